@@ -181,5 +181,6 @@ func (d *demo) rescan(ctx context.Context, name string, revision int, entries []
 }
 
 func newReport(name string, revision int, entries []any) *unstructured.Unstructured {
-	return builder.VulnerabilityReport(team, "ReplicaSet", fmt.Sprintf("%s-%d", name, revision), name, entries)
+	return builder.VulnerabilityReport(team, "ReplicaSet", fmt.Sprintf("%s-%d", name, revision), name, entries,
+		builder.Tag(fmt.Sprint("1.", 26+revision)))
 }

@@ -157,6 +157,9 @@ func deploy(ctx context.Context, namespace, name string) *appsv1.ReplicaSet {
 func applyReport(ctx context.Context, rs *appsv1.ReplicaSet, entries []any) {
 	GinkgoHelper()
 	r := builder.VulnerabilityReport(rs.Namespace, "ReplicaSet", rs.Name, "nginx", entries)
+	if len(entries) == 0 { // only another image counts as a fix
+		builder.Tag("fixed")(r)
+	}
 	r.SetOwnerReferences([]metav1.OwnerReference{*metav1.NewControllerRef(rs, appsv1.SchemeGroupVersion.WithKind("ReplicaSet"))})
 	Expect(cluster.Apply(ctx, client.ApplyConfigurationFromUnstructured(r), client.FieldOwner("candor-e2e"))).To(Succeed())
 }

@@ -59,7 +59,7 @@ func collectMetrics(t *testing.T) (leader, standby families) {
 	populateFleetMetrics(ctx, g, cluster.Client, fleet, startInventory(t))
 
 	waitForMetrics(g, "candor_reports_dropped_total", "candor_llm_calls_total", "candor_explanations", "candor_notification_sinks")
-	var web client.Object = builder.VulnerabilityReport(namespace, "StatefulSet", "web", "main", []any{})
+	var web client.Object = builder.VulnerabilityReport(namespace, "StatefulSet", "web", "main", []any{}, builder.Tag("fixed"))
 	stored := web.DeepCopyObject().(*unstructured.Unstructured)
 	g.Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(web), stored)).To(Succeed())
 	web.SetResourceVersion(stored.GetResourceVersion())

@@ -165,7 +165,7 @@ var _ = Describe("ClusterSignalPolicies", func() {
 		t := p.addTeam(ctx)
 		checks, results := []any{builder.Check("KSV041", "CRITICAL", false, "failed")}, []any{builder.Result("kyverno", "a", "b", "fail", "high")}
 		components := func(hash string, entries ...any) *unstructured.Unstructured {
-			report := builder.VulnerabilityReport("", "ClusterSbomReport", hash, "k8s-cluster", append([]any{}, entries...), builder.ClusterScoped)
+			report := builder.VulnerabilityReport("", "ClusterSbomReport", hash, "k8s-cluster", append([]any{}, entries...), builder.ClusterScoped, builder.Tag(hash))
 			Expect(unstructured.SetNestedField(report.Object, "kubernetes", "report", "artifact", "repository")).To(Succeed())
 			return report
 		}

@@ -120,7 +120,7 @@ var _ = Describe("Explanation controller", func() {
 		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
 		Eventually(usage).Should(Equal(map[string]int32{"library/nginx: 3 high": 1}))
 
-		t.scan(ctx, "web", []any{})
+		t.fix(ctx, "web", []any{})
 		settleExplanations(ctx)
 		t.delete(ctx, t.finding(ctx, "web")())
 		Eventually(usage).Should(BeEmpty())

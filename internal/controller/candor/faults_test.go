@@ -88,7 +88,7 @@ var _ = Describe("Under load", func() {
 		for _, name := range []string{"z", "y", "x"} {
 			t.scan(ctx, name, builder.Vulnerabilities(1, "HIGH"))
 			Eventually(outcome(t.finding(ctx, name))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
-			t.scan(ctx, name, []any{})
+			t.fix(ctx, name, []any{})
 			Eventually(outcome(t.finding(ctx, name))).Should(Equal(candorv1alpha1.OutcomeResolved))
 			clock.Step(2 * time.Minute)
 		}

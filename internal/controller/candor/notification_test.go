@@ -134,7 +134,7 @@ var _ = Describe("Notifications", func() {
 		Expect(t.notificationKinds(sinkserver.Webhook)()).To(Equal([]string{"Summary"}))
 		Expect(t.writes()).NotTo(ContainElement("patch findings/status"), "the first scan does not update each Finding")
 
-		t.scan(ctx, "web", []any{})
+		t.fix(ctx, "web", []any{})
 		settle(ctx)
 		clock.Step(options.Notify.GroupingDelay)
 		Eventually(t.notificationKinds(sinkserver.Webhook)).Should(Equal([]string{"Summary", "FindingResolved"}))
@@ -151,7 +151,7 @@ var _ = Describe("Notifications", func() {
 		))
 
 		Eventually(func() int { return len(t.finding(ctx, "web")().Status.NotifiedStates) }).Should(Equal(4))
-		t.scan(ctx, "web", []any{})
+		t.fix(ctx, "web", []any{})
 		restartManager(ctx)
 		settle(ctx)
 		clock.Step(time.Minute)
@@ -240,7 +240,7 @@ var _ = Describe("Notifications", func() {
 			if isOpen.Load() {
 				entries = builder.Vulnerabilities(1, "HIGH")
 			}
-			t.scan(ctx, "web", entries)
+			t.fix(ctx, "web", entries)
 			Eventually(isKilled.Load).WithTimeout(time.Minute).Should(BeTrue(), "run %d", run)
 		}
 

@@ -91,8 +91,8 @@ var _ = Describe("Publishing Findings as Reports", func() {
 		Expect(t.publishedResults(ctx)()).To(Equal([]string{"db/fail", "web/skip"}))
 
 		Expect(t.reportWritesDuring(ctx, func() {
-			t.scan(ctx, "web", []any{})
-			t.scan(ctx, "db", []any{})
+			t.fix(ctx, "web", []any{})
+			t.fix(ctx, "db", []any{})
 		})).To(Equal([]string{"delete reports"}))
 	})
 

@@ -5,6 +5,7 @@ package candor_test
 
 import (
 	"context"
+	"fmt"
 	"encoding/json"
 	"os"
 	"path/filepath"
@@ -36,7 +37,7 @@ var _ = Describe("The rhacs provider", func() {
 				rhacsserver.Vulnerability{CVE: id, Package: "openssl", Version: "3.0.1", FixedBy: "3.0.2", Severity: "IMPORTANT"})
 		}
 		return rhacsserver.Workload{Cluster: "prod", Namespace: t.name, Kind: "StatefulSet", Name: name, Containers: []rhacsserver.Container{
-			{Name: "app", Image: "registry.example.com/" + name + ":1", Digest: "sha256:" + name, Scan: scan},
+			{Name: "app", Image: "registry.example.com/" + name + ":1", Digest: fmt.Sprint("sha256:", name, len(ids)), Scan: scan},
 		}}
 	}
 	// poll waits for a second request, which proves that the manager has processed the response to the first.

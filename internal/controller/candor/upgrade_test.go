@@ -146,7 +146,7 @@ var _ = Describe("An upgrade", func() {
 		Expect(shop.writesDuring(ctx, func() { restartManager(ctx) })).To(BeEmpty())
 
 		shop.delete(ctx, parseManifest(`{apiVersion: aquasecurity.github.io/v1alpha1, kind: VulnerabilityReport, metadata: {name: announced, namespace: `+shop.name+`}}`))
-		shop.scan(ctx, "announced", []any{})
+		shop.fix(ctx, "announced", []any{})
 		Eventually(shop.notificationKinds(sinkserver.Webhook)).Should(Equal([]string{"FindingCreated", "FindingResolved"}))
 		Expect(shop.findings(ctx)).To(HaveLen(8))
 	}, Entry(nil, "fa67a2f"), Entry(nil, "068a5459"), Entry(nil, "43a85af1"))
