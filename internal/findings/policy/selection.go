@@ -25,7 +25,7 @@ func (f Filter) NextSelection(stored string, now time.Time) string {
 	}
 	previous, earlier := ParseSelection(stored), EarlierSelection(stored, now)
 	isStillWithoutPolicy := previous == nil && len(values) == 0
-	isSameFilter := previous != nil && previous.includes(f) && f.includes(*previous)
+	isSameFilter := previous != nil && previous.values().Encode() == values.Encode()
 	if isStillWithoutPolicy || isSameFilter {
 		return stored
 	}
@@ -62,6 +62,9 @@ func (f Filter) values() url.Values {
 	if f.UnknownRank != findings.Unknown {
 		values.Set("unknown", f.UnknownRank.String())
 	}
+	if f.IsUnratedExploitCritical {
+		values.Set("unratedExploit", findings.Critical.String())
+	}
 	if f.IgnoreUnfixed {
 		values.Set("unfixed", "ignore")
 	}
@@ -77,6 +80,7 @@ func ParseSelection(text string) *Filter {
 	return &Filter{
 		MinRank: findings.RankOf(values.Get("min")), MinExploitedRank: findings.RankOf(values.Get("exploited")),
 		UnknownRank: findings.RankOf(values.Get("unknown")), IgnoreUnfixed: values.Has("unfixed"), DuplicateSources: values["duplicates"],
+		IsUnratedExploitCritical: values.Has("unratedExploit"),
 	}
 }
 
