@@ -94,7 +94,7 @@ func (t accountTransport) RoundTrip(request *http.Request) (*http.Response, erro
 			return nil, t.rateLimited(delay)
 		}
 		select {
-		case <-time.After(t.pageRetryDelay):
+		case <-time.NewTimer(t.pageRetryDelay).C:
 		case <-request.Context().Done():
 			return nil, request.Context().Err()
 		}
