@@ -155,7 +155,7 @@ type FindingSpec struct {
 	// entries. The format is internal to Candor.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Selection",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:hidden"}
 	// +optional
-	// +kubebuilder:validation:MaxLength=256
+	// +kubebuilder:validation:MaxLength=1024
 	Selection string `json:"selection,omitempty"`
 
 	// tracking is Candor's own bookkeeping.

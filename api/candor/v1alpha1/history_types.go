@@ -47,6 +47,15 @@ type EntryDates struct {
 	// +optional
 	ChangeTime metav1.Time `json:"changeTime,omitzero"`
 
+	// loweredFrom is the severity that a scan of an unchanged image has lowered at loweredTime. If that severity returns within 7 days, the
+	// ID has not escalated.
+	// +optional
+	LoweredFrom Severity `json:"loweredFrom,omitempty"`
+
+	// loweredTime is the time when the severity was lowered from loweredFrom.
+	// +optional
+	LoweredTime metav1.Time `json:"loweredTime,omitzero"`
+
 	// noFix is true for a vulnerability that has no fixed version in any package.
 	// +optional
 	NoFix bool `json:"noFix,omitempty"`

@@ -62,10 +62,9 @@ func (s *step) setHistory(next *candorv1alpha1.Finding, scan history.Scan) histo
 	}
 
 	var previous *candorv1alpha1.History
-	scan.PreviousFilter = &scan.Filter
+	scan.PreviousFilter, scan.Inherited = &scan.Filter, s.inheritedIDs()
 	switch stored := s.stored(); {
 	case stored == nil:
-		scan.Inherited = s.inheritedIDs()
 	case stored.Spec.History == nil:
 		previous = migrate.History(stored, scan, s.Policies, s.Now)
 	default:
@@ -77,7 +76,7 @@ func (s *step) setHistory(next *candorv1alpha1.Finding, scan history.Scan) histo
 	if result.History != previous || s.spec.History == nil {
 		next.Spec.History = result.History
 	}
-	if len(scan.Inherited) > 0 && len(result.Opened) == 0 {
+	if previous == nil && len(scan.Inherited) > 0 && len(result.Opened) == 0 {
 		next.Spec.Tracking.InheritedFrom = s.relatives()[0].Name
 	}
 	return result.Changes

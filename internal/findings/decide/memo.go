@@ -36,7 +36,10 @@ func (m *Memo) Next(current *candorv1alpha1.Finding, in Input) (Result, error) {
 	if !dependsOnlyOnImage(current, in) {
 		return Next(current, in)
 	}
-	key := hashCase(current, in)
+	key, err := hashCase(current, in)
+	if err != nil {
+		return Next(current, in)
+	}
 	if nextCheck, isSettled := m.get(key, in); isSettled {
 		return Result{Finding: current, NextCheck: nextCheck}, nil
 	}
@@ -67,11 +70,11 @@ func dependsOnlyOnImage(current *candorv1alpha1.Finding, in Input) bool {
 }
 
 // hashCase hashes the inputs that Next reads if dependsOnlyOnImage is true, without the workload's name and dates.
-func hashCase(current *candorv1alpha1.Finding, in Input) (key [sha256.Size]byte) {
+func hashCase(current *candorv1alpha1.Finding, in Input) (key [sha256.Size]byte, err error) {
 	type rule struct {
 		Reference, SourceVersion string
 		Spec                     *candorv1alpha1.SuppressionSpec
-		Expiration               time.Time
+		Expiration               int64
 	}
 	inputs := struct {
 		Content              findings.Content
@@ -92,16 +95,16 @@ func hashCase(current *candorv1alpha1.Finding, in Input) (key [sha256.Size]byte)
 		if !r.IsActive(in.Now) || !subject.IsSelectedBy(r) {
 			continue
 		}
-		selecting := rule{Reference: r.Reference(), Spec: r.Spec, Expiration: r.Expiration}
+		selecting := rule{Reference: r.Reference(), Spec: r.Spec, Expiration: r.Expiration.Unix()}
 		if r.Source != nil {
 			selecting.SourceVersion = r.Source.ResourceVersion
 		}
 		inputs.Rules = append(inputs.Rules, selecting)
 	}
 	hash := sha256.New()
-	_ = json.NewEncoder(hash).Encode(&inputs) // these types always encode
+	err = json.NewEncoder(hash).Encode(&inputs)
 	hash.Sum(key[:0])
-	return key
+	return key, err
 }
 
 func (m *Memo) get(key [sha256.Size]byte, in Input) (time.Time, bool) {

@@ -22,6 +22,9 @@ const RolloutTime = 10 * time.Minute
 // The reports of all revisions that count are read as one. A revision counts while it has replicas or is the current one, so a clean canary
 // changes nothing while the old revision runs. A gap is a reason why the reports may lack entries, such as a revision without a report or a
 // Pod with an unscanned image. During a gap, IDs are added and none is closed. Without one, outcomeOfID decides for each ID.
+//
+// A Finding is Stale with open IDs if proof is missing for the grace period (Input.Grace), and with closed IDs if they have left an
+// unchanged image. If an ended Finding becomes StillPresent here, its status says Recurred.
 func Next(current *candorv1alpha1.Finding, in Input) (Result, error) {
 	s := newStep(current, in)
 	return s.apply(s.judge())
@@ -77,7 +80,7 @@ func (s *step) judge() verdict {
 		return verdict{}
 	case !s.IsGoverned:
 		return closeAll(candorv1alpha1.OutcomeOutOfPolicy, "")
-	case s.hasSelectedEntries() && !s.isPending():
+	case s.hasSelectedEntries() && !s.isPending(): // there is no Finding, or it has ended
 		return s.takeEntries() // a new Finding, or a rollback that the scanner has reported on
 	case !s.isTracked():
 		return verdict{}
@@ -107,7 +110,7 @@ func (s *step) outcomeOfID(id string) candorv1alpha1.Outcome {
 // judgeReports compares a Finding that has not ended with the reports.
 func (s *step) judgeReports() verdict {
 	s.checkPodsIfImagesDiffer()
-	if s.isConfirmed() {
+	if s.isConfirmed() { // the reports have exactly the Finding's entries
 		return s.takeEntries()
 	}
 	gap := s.findGap()
@@ -162,7 +165,8 @@ func (s *step) closeByID() verdict {
 }
 
 // change replaces the Finding's entries. A rollout that both fixes and adds entries would change the Finding twice, and each change costs
-// an LLM request and ends Suppressions. The first change therefore waits for up to RolloutTime, unless it is urgent.
+// an LLM request and ends Suppressions. The first change therefore waits for up to RolloutTime, unless it raises the severity or
+// adds a known exploit.
 func (s *step) change(entries findings.Evidence, closeAs func(string) candorv1alpha1.Outcome) verdict {
 	delay := s.rolloutDelay(entries)
 	if delay <= 0 || s.isUrgent(entries) {

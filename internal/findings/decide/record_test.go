@@ -9,6 +9,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -63,6 +64,41 @@ func TestBlinkingRatingIsNoNews(t *testing.T) {
 		c.scan(day, image("a", "CVE-1:"+severity))
 	}
 	NewWithT(t).Expect(c.record()).To(Equal([]string{"StillPresent", "CVE-1 1 New@1"}))
+}
+
+func TestRatingThatReturnsIsNoEscalation(t *testing.T) {
+	g, c := NewWithT(t), newCluster(t)
+	for _, severity := range []string{"HIGH", "CRITICAL", "HIGH", "CRITICAL", "HIGH"} {
+		c.scan(day, image("a", "CVE-1:"+severity))
+	}
+	g.Expect(c.record()).To(Equal([]string{"StillPresent", "CVE-1 1 Escalated@2"}))
+	c.scan(8*day, image("a", "CVE-1:CRITICAL"))
+	g.Expect(c.record()).To(Equal([]string{"StillPresent", "CVE-1 1 Escalated@13"}))
+}
+
+func TestRecreatedWorkloadInheritsToo(t *testing.T) {
+	c := newCluster(t)
+	c.scan(0, image("a", "CVE-1"))
+	c.rename("green")
+	c.scan(day, image("a", "CVE-1"))
+	green := c.finding
+	c.name, c.finding, c.others, c.state = "web", c.others[0], nil, reader.WorkloadGone
+	c.scan(time.Minute)
+	blue := c.finding
+	c.name, c.finding, c.state = "green", green, reader.WorkloadExists
+	c.scan(day, image("a", "CVE-1", "CVE-2"))
+	c.name, c.finding, c.others = "web", blue, []*candorv1alpha1.Finding{c.finding}
+	c.scan(10*day, image("a", "CVE-1", "CVE-2"))
+	NewWithT(t).Expect(c.record()).To(Equal([]string{"StillPresent", "CVE-1 0", "CVE-1 0 New@0 WorkloadGone@1", "CVE-2 2"}))
+}
+
+func TestMemoTellsFindingsApartUnderASuppressionThatExpiresInTheYear10000(t *testing.T) {
+	c, never := newCluster(t), metav1.Date(10000, time.January, 1, 0, 0, 0, 0, time.UTC)
+	c.suppressions = []candorv1alpha1.Suppression{{Spec: candorv1alpha1.SuppressionSpec{VulnerabilityIDs: []string{"CVE-9"}, ExpiresAt: &never}}}
+	c.scan(0, image("a", "CVE-1"))
+	c.scan(day, image("a", "CVE-1"))
+	c.scan(day, image("a", "CVE-1", "CVE-2"))
+	NewWithT(t).Expect(c.record()).To(ContainElement("CVE-2 2 New@2"))
 }
 
 func TestBlinkingFixKeepsItsDates(t *testing.T) {

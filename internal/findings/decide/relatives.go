@@ -18,9 +18,10 @@ import (
 // maxRelatives limits the requests for one new Finding.
 const maxRelatives = 5
 
-// relatives returns the Findings from which a new Finding inherits, closest first.
+// relatives returns the Findings from which a new or recreated workload inherits, closest first.
 func (s *step) relatives() []*candorv1alpha1.Finding {
-	if s.current != nil || s.Report == nil || s.Report.Artifact.Repository == "" || s.hasReadRelatives {
+	isNewWorkload := s.current == nil || s.observed() == candorv1alpha1.OutcomeWorkloadGone
+	if !isNewWorkload || !s.hasSelectedEntries() || s.Report.Artifact.Repository == "" || s.hasReadRelatives {
 		return s.related
 	}
 	related, err := s.Lookup.Relatives(s.pickRelatives)
@@ -78,6 +79,8 @@ func (s *step) isRelative(f *candorv1alpha1.Finding) bool {
 	h, image := f.Spec.History, s.Report.Artifact
 	switch {
 	case h == nil || f.Spec.Evidence == nil || f.Spec.Source.Provider != s.ID.Provider:
+		return false
+	case findings.IdentityOf(f) == s.ID:
 		return false
 	case f.Spec.Evidence.Artifact.Registry != image.Registry || f.Spec.Evidence.Artifact.Repository != image.Repository:
 		return false

@@ -32,10 +32,8 @@ func (s *step) trackRenamedIDs(next *candorv1alpha1.FindingSpec) {
 		return
 	}
 	renamed := s.findRenamedIDs()
-	if s.current == nil {
-		for _, f := range s.relatives() {
-			renamed = append(renamed, f.Spec.Tracking.RenamedIDs...)
-		}
+	for _, f := range s.relatives() {
+		renamed = append(renamed, f.Spec.Tracking.RenamedIDs...)
 	}
 	var all []candorv1alpha1.RenamedID
 	for _, pair := range append(renamed, next.Tracking.RenamedIDs...) {

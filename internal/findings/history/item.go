@@ -132,7 +132,7 @@ func closedLast(closed []Item) []Item {
 func times(d *candorv1alpha1.EntryDates) []*metav1.Time {
 	return []*metav1.Time{
 		&d.FirstSeenTime, &d.DeadlineStartTime, &d.ChangeTime, &d.NoFixTime, &d.FixAvailableTime, &d.FixDeadlineStartTime, &d.SuppressionTime,
-		&d.ClosedTime,
+		&d.LoweredTime, &d.ClosedTime,
 	}
 }
 

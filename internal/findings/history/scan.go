@@ -40,7 +40,7 @@ type Scan struct {
 	IsSameImage bool
 	// Renamed lists pairs of IDs that name the same flaw.
 	Renamed []candorv1alpha1.RenamedID
-	// Inherited holds the records of other Findings, from which a new history takes its dates.
+	// Inherited holds the records of other Findings, from which the IDs that are not open take their dates.
 	Inherited []Item
 	// IsPresent is true if the problem is known to be present. Without any open ID or entry, the IDs that were closed last then return.
 	IsPresent bool

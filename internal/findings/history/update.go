@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
 )
 
@@ -163,11 +164,15 @@ func (u *update) rename(recorded, current map[string]Item) {
 func (u *update) add(key string, current Item) Item {
 	item, change := current, candorv1alpha1.ChangeNew
 	item.FirstSeenTime, item.Suppressed = u.now, false
-	if i, wasClosed := u.lastClosed[key]; wasClosed {
-		item, change = u.reopen(&u.closed[i], item)
-	} else if inherited, isKnown := u.inherited[key]; isKnown {
+	i, wasClosed := u.lastClosed[key]
+	inherited, isInherited := u.inherited[key]
+	u.hasReturned = u.hasReturned || wasClosed
+	switch {
+	case isInherited && (!wasClosed || inherited.Outcome == ""): // an ID that is open elsewhere was never gone
 		item, change = inherit(inherited, current)
-	} else if u.lastListed != nil && compareImportance(current, *u.lastListed) > 0 {
+	case wasClosed:
+		item, change = u.reopen(&u.closed[i], item)
+	case u.lastListed != nil && compareImportance(current, *u.lastListed) > 0:
 		item.FirstSeenTime = u.previous.StartTime // the ID may have been omitted
 		return u.suppress(item, current.Suppressed)
 	}
@@ -182,7 +187,6 @@ func (u *update) add(key string, current Item) Item {
 // reopen returns the record of a closed ID that is selected again, and the change to announce, if any. If the ID keeps its dates, closed
 // loses its outcome.
 func (u *update) reopen(closed *Item, fresh Item) (Item, candorv1alpha1.Change) {
-	u.hasReturned = true
 	wasNeverGone := closed.Outcome == candorv1alpha1.OutcomeOutOfPolicy || closed.Outcome == candorv1alpha1.OutcomeStale
 	isRecent := u.now.Sub(closed.ClosedTime.Time) <= ReturnWindow
 	isRetained := u.now.Sub(closed.ClosedTime.Time) <= Retention
@@ -207,12 +211,29 @@ func asOpen(item Item) Item {
 
 // change applies the current state of an ID to its record.
 func (u *update) change(key string, item, current Item) Item {
-	if current.Rank() > item.Rank() && u.previouslySelected[key].Rank() > item.Rank() {
-		item.Change, item.ChangeTime = candorv1alpha1.ChangeEscalated, u.now
-	}
+	item = u.changeSeverity(key, item, current.Severity)
 	item = u.changeFix(item, current.NoFix)
-	item.Severity = current.Severity
 	return u.suppress(item, current.Suppressed)
+}
+
+// changeSeverity records an escalation, unless only a wider policy shows it, or the rating returns to where it recently was.
+func (u *update) changeSeverity(key string, item Item, severity candorv1alpha1.Severity) Item {
+	rank, known := findings.RankOf(string(severity)), item.Rank()
+	if u.now.Sub(item.LoweredTime.Time) <= ReturnWindow {
+		known = max(known, findings.RankOf(string(item.LoweredFrom)))
+	}
+	switch {
+	case rank == item.Rank():
+	case rank >= known:
+		if rank > known && u.previouslySelected[key].Rank() > known {
+			item.Change, item.ChangeTime = candorv1alpha1.ChangeEscalated, u.now
+		}
+		item.LoweredFrom, item.LoweredTime = "", metav1.Time{}
+	case known == item.Rank() && u.scan.IsSameImage:
+		item.LoweredFrom, item.LoweredTime = item.Severity, u.now
+	}
+	item.Severity = severity
+	return item
 }
 
 // changeFix records that an ID has gained or lost its fixed version.

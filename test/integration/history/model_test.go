@@ -36,6 +36,8 @@ var severities = []candorv1alpha1.Severity{"MEDIUM", "HIGH", "CRITICAL"}
 type record struct {
 	severity          int
 	firstSeen, closed time.Time
+	// loweredTime is when a scan of an unchanged image last lowered the severity from critical.
+	loweredTime time.Time
 	// wasFixed is false for a closed ID that is no longer selected, or has vanished from an unchanged image.
 	wasFixed bool
 	// fixSeen is zero while no package has a fix. If the fix has vanished from an unchanged image, lostFix has its previous value.
@@ -156,8 +158,19 @@ func (s *simulation) observeID(w *workload, id string, e entry) {
 			r.fixSeen = now
 		}
 	}
-	if e.severity > r.severity {
-		changes = append(changes, candorv1alpha1.ChangeEscalated)
+	switch {
+	case e.severity > r.severity && now.Sub(r.loweredTime) <= 7*day:
+		r.loweredTime = time.Time{}
+		s.counts["returned rating"]++
+	case e.severity > r.severity:
+		changes, r.loweredTime = append(changes, candorv1alpha1.ChangeEscalated), time.Time{}
+	case e.severity < r.severity && w.observedRevision == len(w.images):
+		r.loweredTime = now
+		for _, to := range s.sinks {
+			if to.minSeverity > e.severity {
+				clear(to.newsFor(w, id).required)
+			}
+		}
 	}
 	switch r.severity = e.severity; {
 	case !e.hasFix:

@@ -42,7 +42,7 @@ func TestAYearOfChangesIsAnnouncedAndDatedDespiteFailures(t *testing.T) {
 			t.Log(s.counts)
 			expected := []string{
 				"crash", "request during an outage", "repeated key", "fixed", "return with the same dates", "return after 7 days",
-				"end of a suppression", "overdue", "vanished from the same image", "quiet return", "returned fix", "renamed ID", "inherited ID",
+				"end of a suppression", "overdue", "vanished from the same image", "quiet return", "returned fix", "returned rating", "renamed ID", "inherited ID",
 				"gap in the policy",
 			}
 			for _, change := range []string{"New", "Returned", "Escalated", "FixAvailable"} {

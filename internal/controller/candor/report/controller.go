@@ -155,7 +155,9 @@ func (r *Reconciler) finish(ctx context.Context, in decide.Input, result decide.
 	isStored := written != metrics.ResultFiltered
 	if isStored {
 		r.Metrics.CountEntries(result.Changes)
-		r.lost.forget(in.ID)
+		if result.Finding.Spec.History != nil {
+			r.lost.forget(in.ID)
+		}
 	}
 	if result.Finding == nil {
 		r.Cluster.Rejections.Forget(in.ID)
