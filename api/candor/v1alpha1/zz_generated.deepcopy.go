@@ -569,6 +569,7 @@ func (in *EntryDates) DeepCopyInto(out *EntryDates) {
 	in.FirstSeenTime.DeepCopyInto(&out.FirstSeenTime)
 	in.DeadlineStartTime.DeepCopyInto(&out.DeadlineStartTime)
 	in.ChangeTime.DeepCopyInto(&out.ChangeTime)
+	in.LoweredTime.DeepCopyInto(&out.LoweredTime)
 	in.NoFixTime.DeepCopyInto(&out.NoFixTime)
 	in.FixAvailableTime.DeepCopyInto(&out.FixAvailableTime)
 	in.FixDeadlineStartTime.DeepCopyInto(&out.FixDeadlineStartTime)

@@ -493,6 +493,12 @@ spec:
                             exploited when it was closed. This field is unset for
                             open IDs.
                           type: boolean
+                        exploitedDate:
+                          description: exploitedDate is the date when the ID was added
+                            to the KEV catalog, such as 2021-12-10. This field is
+                            set only together with exploited.
+                          maxLength: 10
+                          type: string
                         firstSeenTime:
                           description: firstSeenTime is the time when Candor first
                             saw the ID. An ID that returns within 7 days keeps this
@@ -519,6 +525,22 @@ spec:
                             %25.
                           maxLength: 196608
                           minLength: 1
+                          type: string
+                        loweredFrom:
+                          description: |-
+                            loweredFrom is the severity that a scan of an unchanged image has lowered at loweredTime. If that severity returns within 7 days, the
+                            ID has not escalated.
+                          enum:
+                          - LOW
+                          - MEDIUM
+                          - HIGH
+                          - CRITICAL
+                          type: string
+                        loweredTime:
+                          description: loweredTime is the time when the severity was
+                            lowered from loweredFrom.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         noFix:
                           description: noFix is true for a vulnerability that has
@@ -624,6 +646,12 @@ spec:
                             exploited when it was closed. This field is unset for
                             open IDs.
                           type: boolean
+                        exploitedDate:
+                          description: exploitedDate is the date when the ID was added
+                            to the KEV catalog, such as 2021-12-10. This field is
+                            set only together with exploited.
+                          maxLength: 10
+                          type: string
                         firstSeenTime:
                           description: firstSeenTime is the time when Candor first
                             saw the ID. An ID that returns within 7 days keeps this
@@ -650,6 +678,22 @@ spec:
                             %25.
                           maxLength: 196608
                           minLength: 1
+                          type: string
+                        loweredFrom:
+                          description: |-
+                            loweredFrom is the severity that a scan of an unchanged image has lowered at loweredTime. If that severity returns within 7 days, the
+                            ID has not escalated.
+                          enum:
+                          - LOW
+                          - MEDIUM
+                          - HIGH
+                          - CRITICAL
+                          type: string
+                        loweredTime:
+                          description: loweredTime is the time when the severity was
+                            lowered from loweredFrom.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         noFix:
                           description: noFix is true for a vulnerability that has
@@ -803,7 +847,7 @@ spec:
                 description: |-
                   selection records the SignalPolicy settings that selected the entries, so that a wider policy does not cause notifications about old
                   entries. The format is internal to Candor.
-                maxLength: 256
+                maxLength: 1024
                 type: string
               severity:
                 description: severity is the highest severity among all entries, including
@@ -1127,6 +1171,75 @@ spec:
                 format: date-time
                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
+              deadlines:
+                description: |-
+                  deadlines lists the deadlines of each policy that selects the Finding, preceded by the deadlines that applied earlier. Users who
+                  cannot read the policies can calculate the due time of each ID from this field.
+                items:
+                  description: AppliedDeadlines records when a policy's deadlines
+                    applied to a Finding.
+                  properties:
+                    criticalDays:
+                      description: criticalDays is the deadline in days for entries
+                        with severity CRITICAL. If unset, these entries have no deadline.
+                      format: int32
+                      maximum: 3650
+                      minimum: 1
+                      type: integer
+                    endTime:
+                      description: endTime is the time when the deadlines ceased to
+                        apply. This field is unset for current deadlines.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    exploitedDays:
+                      description: |-
+                        exploitedDays is the deadline in days for vulnerabilities with known exploits. The period starts no earlier
+                        than the date when the vulnerability was added to the KEV catalog. If the deadline for the entry's severity is earlier, that
+                        deadline applies instead.
+                      format: int32
+                      maximum: 3650
+                      minimum: 1
+                      type: integer
+                    highDays:
+                      description: highDays is the deadline in days for entries with
+                        severity HIGH. If unset, these entries have no deadline.
+                      format: int32
+                      maximum: 3650
+                      minimum: 1
+                      type: integer
+                    lowDays:
+                      description: lowDays is the deadline in days for entries with
+                        severity LOW. If unset, these entries have no deadline.
+                      format: int32
+                      maximum: 3650
+                      minimum: 1
+                      type: integer
+                    mediumDays:
+                      description: mediumDays is the deadline in days for entries
+                        with severity MEDIUM. If unset, these entries have no deadline.
+                      format: int32
+                      maximum: 3650
+                      minimum: 1
+                      type: integer
+                    startTime:
+                      description: startTime is the time when the deadlines began
+                        to apply. This field is unset if they applied from the start.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    startWhen:
+                      description: |-
+                        startWhen determines when the deadline for an entry's severity starts. With FixAvailable, a vulnerability without a fixed version has
+                        no deadline unless it has known exploits. Defaults to FirstSeen.
+                      enum:
+                      - FirstSeen
+                      - FixAvailable
+                      type: string
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               dueTime:
                 description: |-
                   dueTime is the earliest deadline of the unsuppressed entries, according to spec.deadlines in the SignalPolicies. This field is unset
