@@ -9,10 +9,13 @@ import (
 	"fmt"
 	"net/http"
 
+	"k8s.io/utils/clock"
+
 	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/controller/candor/update"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fixes/registry"
+	"github.com/candor-dev/candor/internal/fixes/registry/cloud"
 	"github.com/candor-dev/candor/internal/netguard"
 )
 
@@ -22,6 +25,8 @@ type FixesOptions struct {
 	RegistryAllowCIDRs string
 	// RegistryMirrors is a comma-separated list of SOURCE=MIRROR pairs.
 	RegistryMirrors string
+	// RegistryCloudIdentity is a comma-separated list of the repositories for which Candor uses the manager's cloud identity.
+	RegistryCloudIdentity string
 }
 
 func (o *FixesOptions) addFlags(fs *flag.FlagSet) {
@@ -29,6 +34,9 @@ func (o *FixesOptions) addFlags(fs *flag.FlagSet) {
 		"Comma-separated list of private, link-local or reserved networks in which Candor can list the tags of image registries.")
 	fs.StringVar(&o.RegistryMirrors, "registry-mirrors", "",
 		"Comma-separated list of registries and the mirrors in which Candor lists their tags, such as docker.io=mirror.example.com/hub.")
+	fs.StringVar(&o.RegistryCloudIdentity, "registry-cloud-identity", "",
+		"Comma-separated list of repositories in ECR, GAR or ACR whose tags Candor lists with the manager's cloud identity, for any namespace. "+
+			"An entry such as example.azurecr.io/shop includes the repositories below it.")
 }
 
 // newRegistryClient uses the guard for tenants, because they choose the images of their workloads. Registries redirect to blob storage.
@@ -41,33 +49,39 @@ func (o *FixesOptions) newRegistryClient(shared ...*egress.CAFile) (*http.Client
 	return out.newHTTPClient(guard, registry.MaxResponseBytes, shared...)
 }
 
-func (o *FixesOptions) parseMirrors() (registry.Mirrors, error) {
-	mirrors, err := registry.ParseMirrors(o.RegistryMirrors)
+func (o *FixesOptions) newRegistry(c clock.PassiveClock, count func(code string), shared ...*egress.CAFile) (*registry.Client, error) {
+	httpClient, err := o.newRegistryClient(shared...)
+	if err != nil {
+		return nil, err
+	}
+	client := registry.NewClient(httpClient.Transport, c, count)
+	client.Mirrors, err = registry.ParseMirrors(o.RegistryMirrors)
 	if err != nil {
 		return nil, fmt.Errorf("--registry-mirrors: %w", err)
 	}
-	return mirrors, nil
+	client.Identity, err = registry.ParseIdentityScope(o.RegistryCloudIdentity, cloud.NewIdentity(httpClient.Transport, c))
+	if err != nil {
+		return nil, fmt.Errorf("--registry-cloud-identity: %w", err)
+	}
+	return client, nil
 }
 
 func (o *FixesOptions) validate() error {
-	_, clientErr := o.newRegistryClient()
-	_, mirrorsErr := o.parseMirrors()
-	return errors.Join(clientErr, mirrorsErr)
+	_, err := o.newRegistry(clock.RealClock{}, nil)
+	return err
 }
 
 func addImageUpdates(b *builder, workers int) error {
-	httpClient, clientErr := b.options.Fixes.newRegistryClient(b.caFiles...)
-	mirrors, mirrorsErr := b.options.Fixes.parseMirrors()
-	if err := errors.Join(clientErr, mirrorsErr); err != nil {
+	c, clk, metrics := b.mgr.GetClient(), b.deps.Clock, update.NewMetrics()
+	registries, err := b.options.Fixes.newRegistry(clk, metrics.CountRequest, b.caFiles...)
+	if err != nil {
 		return err
 	}
-	c, clock, metrics := b.mgr.GetClient(), b.deps.Clock, update.NewMetrics()
 	r := &update.Reconciler{
-		Client: c, Cluster: b.cluster, Registry: registry.NewClient(httpClient.Transport, clock, metrics.CountRequest),
-		Secrets: secrets.NewSecrets(b.mgr.GetAPIReader(), clock), Exploits: b.exploits, Recorder: b.mgr.GetEventRecorder("candor"),
-		Clock: clock, Metrics: metrics,
+		Client: c, Cluster: b.cluster, Registry: registries,
+		Secrets: secrets.NewSecrets(b.mgr.GetAPIReader(), clk), Exploits: b.exploits, Recorder: b.mgr.GetEventRecorder("candor"),
+		Clock: clk, Metrics: metrics,
 	}
-	r.Registry.Mirrors = mirrors
 	return errors.Join(registerMetrics(b.deps.Registry, metrics.Collectors()), r.SetupWithManager(b.mgr, b.controllerOptions(workers)),
 		(&update.InventoryReconciler{Client: c}).SetupWithManager(b.mgr, b.controllerOptions(1)))
 }

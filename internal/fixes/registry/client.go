@@ -40,8 +40,9 @@ const (
 
 // Client sends requests to registries. It limits their rate, and sends none while a registry is rate limiting it.
 type Client struct {
-	// Mirrors must not change after the first call of Open.
-	Mirrors Mirrors
+	// Mirrors and Identity must not change after the first call of Open.
+	Mirrors  Mirrors
+	Identity IdentityScope
 
 	transport http.RoundTripper
 	clock     clock.PassiveClock

@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/internal/secrettext"
 )
 
-// PullSecret holds credentials for registries. The zero value stands for anonymous access.
+// PullSecret holds credentials for registries. The zero value stands for no Secret.
 type PullSecret struct {
 	Name string
 	// DockerConfig holds the contents of a .dockerconfigjson or .dockercfg file.
@@ -44,9 +44,6 @@ func parseDockerConfig(file []byte) map[string]authn.AuthConfig {
 // findCredentials returns the entry of a pull Secret that applies to repository. As in the kubelet, a key can have a scheme, a wildcard in
 // its host and a path, and the most specific key wins. The result is zero if no entry applies.
 func findCredentials(secret PullSecret, repository name.Repository) (authn.AuthConfig, error) {
-	if secret.Name == "" {
-		return authn.AuthConfig{}, nil
-	}
 	entries := parseDockerConfig(secret.DockerConfig)
 	if len(entries) == 0 {
 		return authn.AuthConfig{}, newFault(candorv1alpha1.ReasonRegistryUnauthorized, "Secret %s has no valid credentials in "+

@@ -27,7 +27,7 @@ const MaxResponseBytes = 16 << 20
 
 // Repository is a connection to one repository. It reuses the registry's token between calls.
 type Repository struct {
-	// IsAnonymous is true if the pull Secret has no entry for the repository.
+	// IsAnonymous is true if there are no credentials for the repository.
 	IsAnonymous bool
 
 	client  *Client
@@ -36,9 +36,9 @@ type Repository struct {
 	puller  *remote.Puller
 }
 
-// Open returns a Repository for image, or for its mirror. It sends no request. Open and all methods of Repository return errors of type
-// *fault.Fault, which contain no credentials.
-func (c *Client) Open(image candorv1alpha1.Artifact, secret PullSecret) (*Repository, error) {
+// Open returns a Repository for image, or for its mirror. Without a pull Secret, it uses the manager's identity if that applies. Open and
+// all methods of Repository return errors of type *fault.Fault, which contain no credentials.
+func (c *Client) Open(ctx context.Context, image candorv1alpha1.Artifact, secret PullSecret) (*Repository, error) {
 	repository, err := name.NewRepository(path.Join(image.Registry, image.Repository))
 	if err == nil {
 		repository, err = c.Mirrors.resolve(repository)
@@ -46,7 +46,12 @@ func (c *Client) Open(image candorv1alpha1.Artifact, secret PullSecret) (*Reposi
 	if err != nil {
 		return nil, newFault(candorv1alpha1.ReasonRepositoryNotFound, "The scanner reported an invalid repository name: %v.", err)
 	}
-	credentials, err := findCredentials(secret, repository)
+	var credentials authn.AuthConfig
+	if secret.Name == "" {
+		credentials, err = c.Identity.findCredentials(ctx, repository)
+	} else {
+		credentials, err = findCredentials(secret, repository)
+	}
 	if err != nil {
 		return nil, err
 	}

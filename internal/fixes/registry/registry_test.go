@@ -4,6 +4,8 @@
 package registry
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -12,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/google/go-containerregistry/pkg/authn"
 	"github.com/google/go-containerregistry/pkg/name"
 	. "github.com/onsi/gomega"
 	clocktesting "k8s.io/utils/clock/testing"
@@ -37,7 +40,7 @@ func newSecret(dockerConfig []byte) PullSecret {
 
 func listTags(t *testing.T, c *Client, server *registryserver.Server, dockerConfig []byte) ([]string, error) {
 	t.Helper()
-	repository, err := c.Open(candorv1alpha1.Artifact{Registry: server.Host, Repository: "web"}, newSecret(dockerConfig))
+	repository, err := c.Open(t.Context(), candorv1alpha1.Artifact{Registry: server.Host, Repository: "web"}, newSecret(dockerConfig))
 	if err != nil {
 		return nil, err
 	}
@@ -222,7 +225,7 @@ func TestATagIsResolvedWithGetIfHeadHasNoDigest(t *testing.T) {
 			}
 			return r.Method == http.MethodHead
 		})
-		repository, err := c.Open(image, PullSecret{})
+		repository, err := c.Open(t.Context(), image, PullSecret{})
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(repository.Resolve(t.Context(), "1.0.1")).To(Equal(image.Digest))
 		g.Expect(repository.Resolve(t.Context(), "9.9.9")).To(BeEmpty())
@@ -247,4 +250,40 @@ func TestTheMirrorWithTheLongestSourceIsUsed(t *testing.T) {
 	} {
 		g.Expect(ParseMirrors(invalid)).Error().To(MatchError(Not(ContainSubstring("hunter2"))), invalid)
 	}
+}
+
+type fakeIdentity struct {
+	host string
+	err  error
+}
+
+func (f *fakeIdentity) Supports(host string) bool { return host == f.host }
+
+func (f *fakeIdentity) Credentials(context.Context, string) (authn.AuthConfig, error) {
+	return authn.AuthConfig{Username: "manager", Password: "token"}, f.err
+}
+
+func TestTheIdentityIsUsedOnlyForListedRepositories(t *testing.T) {
+	g := NewWithT(t)
+	server, c, _ := setUp(t)
+	server.Intercept(func(w http.ResponseWriter, r *http.Request) bool {
+		user, _, _ := r.BasicAuth()
+		if user != "manager" {
+			w.Header().Set("WWW-Authenticate", `Basic realm="registry"`)
+			w.WriteHeader(http.StatusUnauthorized)
+		}
+		return user != "manager"
+	})
+	identity := &fakeIdentity{host: server.Host}
+	g.Expect(ParseIdentityScope(server.Host+",quay.io/shop", identity)).Error().To(MatchError(ContainSubstring("entry 2")))
+	var err error
+	c.Identity, err = ParseIdentityScope(server.Host+"/web", identity)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(listTags(t, c, server, nil)).To(HaveLen(1))
+	for repository, isAnonymous := range map[string]bool{"web/api": false, "website": true, "web/../billing": true, "other/web": true} {
+		g.Expect(c.Open(t.Context(), candorv1alpha1.Artifact{Registry: server.Host, Repository: repository}, PullSecret{})).
+			To(HaveField("IsAnonymous", isAnonymous), repository)
+	}
+	identity.err = errors.New("role hunter2 cannot be assumed")
+	g.Expect(listTags(t, c, server, nil)).Error().To(MatchError(And(ContainSubstring("manager's log"), Not(ContainSubstring("hunter2")))))
 }

@@ -21,7 +21,7 @@ import (
 const maxPullSecrets = 10
 
 // withRepository calls search with a connection to the image's repository. If the policy's Secret has an entry for it, only that entry is
-// used. Otherwise, the workload's pull Secrets and then anonymous access are tried until the registry accepts one.
+// used. Otherwise, the workload's pull Secrets are tried until the registry accepts one, and last the manager's identity or none.
 func (r *Reconciler) withRepository(
 	ctx context.Context, u *candorv1alpha1.ImageUpdate, policySecret string, search func(*registry.Repository) error,
 ) error {
@@ -53,7 +53,7 @@ func (r *Reconciler) withRepository(
 			unusable = fmt.Errorf("the registry rejected Secret %s", reference.Name)
 		}
 	}
-	repository, err := r.Registry.Open(u.Spec.Image, registry.PullSecret{})
+	repository, err := r.Registry.Open(ctx, u.Spec.Image, registry.PullSecret{})
 	if err == nil {
 		err = search(repository)
 	}
@@ -82,5 +82,5 @@ func (r *Reconciler) openRepository(ctx context.Context, u *candorv1alpha1.Image
 	if len(config) == 0 {
 		config = data[corev1.DockerConfigKey]
 	}
-	return r.Registry.Open(u.Spec.Image, registry.PullSecret{Name: secret, DockerConfig: config})
+	return r.Registry.Open(ctx, u.Spec.Image, registry.PullSecret{Name: secret, DockerConfig: config})
 }
