@@ -14,6 +14,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/test/scans"
 )
 
 func TestHistoryKeepsTheDatesOfTheFinding(t *testing.T) {
@@ -25,10 +26,7 @@ func TestHistoryKeepsTheDatesOfTheFinding(t *testing.T) {
 	}
 	update := func(ids ...string) *candorv1alpha1.History {
 		filter := policy.Filter{MinRank: findings.High}
-		s := history.Scan{Filter: filter, PreviousFilter: &filter, Close: func(item history.Item) history.Item {
-			item.Outcome = candorv1alpha1.OutcomeResolved
-			return item
-		}}
+		s := history.Scan{Filter: filter, PreviousFilter: &filter, Close: scans.CloseAs(candorv1alpha1.OutcomeResolved)}
 		for _, id := range ids {
 			s.Entries = append(s.Entries, findings.Entry{ID: id, Rank: findings.High})
 		}

@@ -28,6 +28,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/test/kube"
+	"github.com/candor-dev/candor/test/scans"
 )
 
 // startCluster starts an API server with the VulnerabilityReport CRD, and sets KUBECONFIG.
@@ -64,7 +65,7 @@ func recordScan(f *candorv1alpha1.Finding, daysAgo int, unsuppressed []findings.
 	filter := policy.Filter{MinRank: findings.Low}
 	f.Spec.History = history.Update(f.Spec.History, history.Scan{
 		Entries: append(suppressed, unsuppressed...), Unsuppressed: unsuppressed, Filter: filter, PreviousFilter: &filter, HasVersions: true,
-		Missing: candorv1alpha1.OutcomeResolved,
+		Close: scans.CloseAs(candorv1alpha1.OutcomeResolved),
 	}, time.Now().Add(-time.Duration(daysAgo)*24*time.Hour)).History
 }
 

@@ -15,6 +15,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/scans"
 )
 
 // recordsOf allows 10 days for high vulnerabilities and 2 days for known exploits.
@@ -38,7 +39,7 @@ func TestListRecords_GivesEachIDItsOwnState(t *testing.T) {
 	g := NewWithT(t)
 	open := []findings.Entry{high("A"), high("B"), high("C"), high("D 1")}
 	f := newFinding("web", "HIGH", withExploits("B"), scanned(-5, append(open, high("E"))...),
-		scannedWith(-1, history.Scan{Entries: open, Unsuppressed: open[:3], Missing: candorv1alpha1.OutcomeResolved}))
+		scannedWith(-1, history.Scan{Entries: open, Unsuppressed: open[:3], Close: scans.CloseAs(candorv1alpha1.OutcomeResolved)}))
 	f.Spec.Evidence.Exploited[0].DateAdded = "2020-01-01"
 	g.Expect(statesOf(f)).To(Equal(map[string]RecordState{"A": "Open", "B": "Overdue", "C": "Open", "D 1": "Suppressed", "E": "Fixed"}))
 	f.Spec.Observed = candorv1alpha1.OutcomeStale
@@ -61,7 +62,7 @@ func TestSummarize_CountsTheStateAtTheEndAndTheRecentChanges(t *testing.T) {
 			scanned(-30, high("A"), high("B"), high("C"), high("D")), scanned(-26, high("C"), high("D")), scanned(-3, high("D"), critical("E")))),
 		recordsOf(newFinding("api", "HIGH", scanned(-12, high("A")))),
 		recordsOf(newFinding("gone", "HIGH", scanned(-4, high("A")),
-			scannedWith(-2, history.Scan{Missing: candorv1alpha1.OutcomeWorkloadGone}))),
+			scannedWith(-2, history.Scan{Close: scans.CloseAs(candorv1alpha1.OutcomeWorkloadGone)}))),
 	)
 	s := Summarize(records, Window{daysFromNoon(-31).Time, daysFromNoon(-7).Time, noon})
 	g.Expect(s.Days[31].Open).To(Equal(Counts{findings.High: 2, findings.Critical: 1}))
@@ -141,7 +142,7 @@ func summarizeDays(f candorv1alpha1.Finding, start, end int) Summary {
 }
 
 func suppressed(day int, entries ...findings.Entry) findingOption {
-	return scannedWith(day, history.Scan{Entries: entries, Missing: candorv1alpha1.OutcomeResolved})
+	return scannedWith(day, history.Scan{Entries: entries, Close: scans.CloseAs(candorv1alpha1.OutcomeResolved)})
 }
 
 func TestSummarize_ALaterSuppressionDoesNotChangeAPeriod(t *testing.T) {

@@ -18,6 +18,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/golden"
+	"github.com/candor-dev/candor/test/scans"
 )
 
 func high(id string) findings.Entry {
@@ -34,7 +35,7 @@ func unfixed(id string) findings.Entry {
 
 // scanned records a scan that found the entries, some days from noon.
 func scanned(day int, entries ...findings.Entry) findingOption {
-	return scannedWith(day, history.Scan{Entries: entries, Unsuppressed: entries, Missing: candorv1alpha1.OutcomeResolved})
+	return scannedWith(day, history.Scan{Entries: entries, Unsuppressed: entries, Close: scans.CloseAs(candorv1alpha1.OutcomeResolved)})
 }
 
 func scannedWith(day int, s history.Scan) findingOption {
@@ -54,8 +55,8 @@ func TestTheTimelineShowsEachChangeOnce(t *testing.T) {
 		scanned(-30, high("A"), high("B"), unfixed("C"), critical("D")),
 		scanned(-20, high("A"), critical("B"), unfixed("C")),
 		scanned(-10, high("A"), critical("B"), high("C"), critical("D")),
-		scannedWith(-5, history.Scan{Entries: []findings.Entry{high("A")}, Missing: candorv1alpha1.OutcomeStale}),
-		scannedWith(-1, history.Scan{Missing: candorv1alpha1.OutcomeWorkloadGone}))
+		scannedWith(-5, history.Scan{Entries: []findings.Entry{high("A")}, Close: scans.CloseAs(candorv1alpha1.OutcomeStale)}),
+		scannedWith(-1, history.Scan{Close: scans.CloseAs(candorv1alpha1.OutcomeWorkloadGone)}))
 	var rows []string
 	for _, e := range Timeline(&f) {
 		rows = append(rows, fmt.Sprintf("%d %s %s", daysAgo(e.Time), e.Change, e.IDs))
@@ -119,7 +120,7 @@ func TestNewsWarnAboutIncompleteFindings(t *testing.T) {
 func TestASearchShowsSinceWhenAndWhereAnIDWasFixed(t *testing.T) {
 	g, first := NewWithT(t), scanned(-30, high(xz), high("other"))
 	closedAs := func(outcome candorv1alpha1.Outcome) findingOption {
-		return scannedWith(-1, history.Scan{Missing: outcome})
+		return scannedWith(-1, history.Scan{Close: scans.CloseAs(outcome)})
 	}
 	findings := []candorv1alpha1.Finding{
 		newFinding("open", "HIGH", first, withOmittedIDs),

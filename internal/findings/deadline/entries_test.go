@@ -15,16 +15,17 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/test/scans"
 )
 
 // findingAfter returns an open Finding whose history has seen the given entries on the given days.
-func findingAfter(scans map[int][]findings.Entry) *candorv1alpha1.Finding {
+func findingAfter(byDay map[int][]findings.Entry) *candorv1alpha1.Finding {
 	f := &candorv1alpha1.Finding{Status: openStatus(candorv1alpha1.SeverityCritical)}
 	f.Spec.Source.Provider = "trivy"
 	filter := policy.Filter{MinRank: findings.Low}
-	for _, day := range slices.Sorted(maps.Keys(scans)) {
+	for _, day := range slices.Sorted(maps.Keys(byDay)) {
 		f.Spec.History = history.Update(f.Spec.History, history.Scan{
-			Entries: scans[day], Unsuppressed: scans[day], Filter: filter, PreviousFilter: &filter, HasVersions: true, Missing: candorv1alpha1.OutcomeResolved,
+			Entries: byDay[day], Unsuppressed: byDay[day], Filter: filter, PreviousFilter: &filter, HasVersions: true, Close: scans.CloseAs(candorv1alpha1.OutcomeResolved),
 		}, onDay(day)).History
 	}
 	f.Spec.History.Open, f.Spec.History.Closed = nil, nil // as in the manager's cache

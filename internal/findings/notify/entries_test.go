@@ -19,6 +19,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/scans"
 )
 
 var zlibCVE = findings.Entry{ID: "CVE-2026-9999", Rank: findings.Critical, Package: "zlib", Installed: "1.3.0", Fixed: "1.3.1"}
@@ -43,7 +44,7 @@ func rescan(workloads int, before, after []findings.Entry) *scannedWorkloads {
 	filter := policy.Filter{MinRank: findings.Low}
 	var h *candorv1alpha1.History
 	for i, entries := range [][]findings.Entry{before, after} {
-		scan := history.Scan{Entries: entries, Unsuppressed: entries, Filter: filter, PreviousFilter: &filter, HasVersions: true, Missing: "Resolved"}
+		scan := history.Scan{Entries: entries, Unsuppressed: entries, Filter: filter, PreviousFilter: &filter, HasVersions: true, Close: scans.CloseAs("Resolved")}
 		h = history.Update(h, scan, timeAgo([]time.Duration{48 * time.Hour, time.Minute}[i]).Time).History
 	}
 	w := &scannedWorkloads{entries: after}
