@@ -401,7 +401,8 @@ metadata:
             "matchers": [
               "collector.os=\"linux\"",
               "environment=~\"staging|production\""
-            ]
+            ],
+            "name": "node_logs"
           },
           "status": {
             "conditions": [
@@ -416,7 +417,7 @@ metadata:
             "createdAt": "2026-11-30T09:00:00Z",
             "id": "1001",
             "observedGeneration": 1,
-            "syncedName": "node-logs",
+            "syncedName": "node_logs",
             "updatedAt": "2026-11-30T09:00:00Z"
           }
         },
@@ -700,7 +701,7 @@ metadata:
     capabilities: Basic Install
     categories: Security, Monitoring, Logging & Tracing
     certified: "false"
-    containerImage: ghcr.io/candor-dev/candor:v0.3.0
+    containerImage: ghcr.io/candor-dev/candor:v0.4.0
     createdAt: "2026-11-30T00:00:00Z"
     description: Stable, deduplicated security findings with optional LLM explanations,
       and Grafana Fleet Management as custom resources.
@@ -714,7 +715,7 @@ metadata:
     features.operators.openshift.io/token-auth-aws: "false"
     features.operators.openshift.io/token-auth-azure: "false"
     features.operators.openshift.io/token-auth-gcp: "false"
-    olm.skipRange: '>=0.0.0 <0.3.0'
+    olm.skipRange: '>=0.0.0 <0.4.0'
     operator.openshift.io/uninstall-message: Before you uninstall Candor, delete all
       Pipelines and Collectors. Only Candor can remove their finalizers. If you delete
       a Subscription, the CRDs and the other custom resources stay in the cluster.
@@ -733,7 +734,7 @@ metadata:
     operatorframework.io/arch.ppc64le: supported
     operatorframework.io/arch.s390x: supported
     operatorframework.io/os.linux: supported
-  name: candor.v0.3.0
+  name: candor.v0.4.0
   namespace: placeholder
 spec:
   apiservicedefinitions: {}
@@ -890,6 +891,11 @@ spec:
           select reports by provider.
         displayName: Provider
         path: source.provider
+      - description: tracking is Candor's own bookkeeping.
+        displayName: Tracking
+        path: tracking
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:hidden
       - description: |-
           endOfLifeOS is the operating system of the base image, such as "debian 9.13". This field is set only if the scanner reports that the
           operating system no longer receives security updates.
@@ -1074,7 +1080,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:PullRequest
       - description: |-
           scope is Patch or Minor. With Patch, 1.27.1 can become 1.27.5. With Minor, it can also become 1.28.0. Candor never changes the major
-          version. Defaults to Patch.
+          version in a tag. Defaults to Patch.
         displayName: Scope
         path: fixes.scope
         x-descriptors:
@@ -1233,8 +1239,9 @@ spec:
           justification implies NotAffected. If category is AcceptedRisk, the justification is ignored.
         displayName: Justification
         path: justification
-      - description: packages selects entries by package name, such as openssl, or
-          by name and installed version, such as openssl@3.0.1-r0.
+      - description: |-
+          packages selects entries by package name, such as openssl, or by name and installed version, such as openssl@3.0.1-r0. A package
+          URL such as pkg:npm/lodash also selects the type, and pkg:npm/* selects all packages of that type.
         displayName: Packages
         path: packages
       - description: reason explains why the problem is suppressed. This text appears
@@ -1281,6 +1288,11 @@ spec:
           suppressed.
         displayName: Findings
         path: findings
+      - description: |-
+          ignoredProviders lists the providers on whose Findings the Suppression has no effect, because a ClusterSignalPolicy sets
+          spec.ignoreSuppressions. This field is unset for a ClusterSuppression.
+        displayName: Ignored providers
+        path: ignoredProviders
       version: v1alpha1
     - description: |-
         ClusterSignalPolicy acts as an additional SignalPolicy in all namespaces, or in those that match a selector. It can also select problems
@@ -1347,6 +1359,13 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:MEDIUM
         - urn:alm:descriptor:com.tectonic.ui:select:HIGH
         - urn:alm:descriptor:com.tectonic.ui:select:CRITICAL
+      - description: |-
+          ignoreSuppressions controls whether namespaced Suppressions have no effect on the Findings of this policy's providers and namespaces.
+          The setting also affects other policies that select these Findings. ClusterSuppressions and VEXSources still apply.
+        displayName: Ignore namespaced Suppressions
+        path: ignoreSuppressions
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: |-
           ignoreUnfixed controls whether Candor excludes vulnerabilities for which no fixed version is available. This field has no effect on
           failed checks or exposed secrets.
@@ -1495,8 +1514,9 @@ spec:
         path: namespaceSelector
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:selector:core:v1:Namespace
-      - description: packages selects entries by package name, such as openssl, or
-          by name and installed version, such as openssl@3.0.1-r0.
+      - description: |-
+          packages selects entries by package name, such as openssl, or by name and installed version, such as openssl@3.0.1-r0. A package
+          URL such as pkg:npm/lodash also selects the type, and pkg:npm/* selects all packages of that type.
         displayName: Packages
         path: packages
       - description: reason explains why the problem is suppressed. This text appears
@@ -1543,6 +1563,11 @@ spec:
           suppressed.
         displayName: Findings
         path: findings
+      - description: |-
+          ignoredProviders lists the providers on whose Findings the Suppression has no effect, because a ClusterSignalPolicy sets
+          spec.ignoreSuppressions. This field is unset for a ClusterSuppression.
+        displayName: Ignored providers
+        path: ignoredProviders
       version: v1alpha1
     - description: |-
         VEXSource suppresses the vulnerabilities that an OpenVEX document declares not_affected or fixed. It applies to the listed image
@@ -2587,10 +2612,10 @@ spec:
     ## Permissions
 
     Candor does not change workloads. It has no cluster-wide access to Secrets and can read a Secret only if a Role allows it.
-    The [permissions reference](https://github.com/candor-dev/candor/blob/v0.3.0/docs/reference/rbac.md) explains each permission.
+    The [permissions reference](https://github.com/candor-dev/candor/blob/v0.4.0/docs/reference/rbac.md) explains each permission.
 
     Grafana Fleet Management is off by default because OLM gives users with the `edit` role permission to create resources that
-    affect a whole stack. [Enable it](https://github.com/candor-dev/candor/blob/v0.3.0/docs/operations/olm.md#enable-fleet-management) in the
+    affect a whole stack. [Enable it](https://github.com/candor-dev/candor/blob/v0.4.0/docs/operations/olm.md#enable-fleet-management) in the
     Subscription or in the settings ConfigMap.
   displayName: Candor
   icon:
@@ -2654,14 +2679,9 @@ spec:
           - apps
           resources:
           - daemonsets
-          - statefulsets
-          verbs:
-          - get
-        - apiGroups:
-          - apps
-          resources:
           - deployments
           - replicasets
+          - statefulsets
           verbs:
           - get
           - list
@@ -2692,11 +2712,6 @@ spec:
           - batch
           resources:
           - cronjobs
-          verbs:
-          - get
-        - apiGroups:
-          - batch
-          resources:
           - jobs
           verbs:
           - get
@@ -2901,7 +2916,7 @@ spec:
                   valueFrom:
                     fieldRef:
                       fieldPath: metadata.uid
-                image: ghcr.io/candor-dev/candor:v0.3.0
+                image: ghcr.io/candor-dev/candor:v0.4.0
                 livenessProbe:
                   httpGet:
                     path: /healthz
@@ -3038,7 +3053,7 @@ spec:
   - fleet management
   links:
   - name: Documentation
-    url: https://github.com/candor-dev/candor/tree/v0.3.0/docs
+    url: https://github.com/candor-dev/candor/tree/v0.4.0/docs
   - name: Source
     url: https://github.com/candor-dev/candor
   - name: Trivy Operator (optional)
@@ -3052,9 +3067,9 @@ spec:
     name: The Candor Authors
     url: https://github.com/candor-dev/candor
   relatedImages:
-  - image: ghcr.io/candor-dev/candor:v0.3.0
+  - image: ghcr.io/candor-dev/candor:v0.4.0
     name: manager
-  version: 0.3.0
+  version: 0.4.0
   webhookdefinitions:
   - admissionReviewVersions:
     - v1

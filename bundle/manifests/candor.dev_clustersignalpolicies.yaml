@@ -185,6 +185,11 @@ spec:
                 - HIGH
                 - CRITICAL
                 type: string
+              ignoreSuppressions:
+                description: |-
+                  ignoreSuppressions controls whether namespaced Suppressions have no effect on the Findings of this policy's providers and namespaces.
+                  The setting also affects other policies that select these Findings. ClusterSuppressions and VEXSources still apply.
+                type: boolean
               ignoreUnfixed:
                 description: |-
                   ignoreUnfixed controls whether Candor excludes vulnerabilities for which no fixed version is available. This field has no effect on
@@ -267,8 +272,9 @@ spec:
                   description: Sink is a destination for notifications.
                   properties:
                     events:
-                      description: events lists the types of events to send. If empty,
-                        all events except EntriesFixed are sent.
+                      description: |-
+                        events lists the types of events to send. If empty, all events except EntriesFixed and Suppressed are sent. The Slack and Teams
+                        sinks of a ClusterSignalPolicy then also receive Suppressed.
                       items:
                         description: EventType is a type of event that Candor sends
                           notifications about.
@@ -287,6 +293,7 @@ spec:
                         - FixAvailable
                         - EntriesFixed
                         - UpdateProposed
+                        - Suppressed
                         type: string
                       maxItems: 32
                       type: array
@@ -755,6 +762,13 @@ spec:
                       description: |-
                         summaryTime is the time when Candor sent the initial summary of existing Findings to the sink. Candor sends individual notifications
                         only for Findings that have changed since then.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    suppressedEventsStartTime:
+                      description: |-
+                        suppressedEventsStartTime is the time from which the sink receives Suppressed events. Entries that were suppressed earlier are not
+                        announced.
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string

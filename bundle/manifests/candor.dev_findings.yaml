@@ -459,8 +459,8 @@ spec:
                       properties:
                         change:
                           description: |-
-                            change is the most recent change: New, Returned or Escalated. This field is unset for IDs that a wider SignalPolicy brought in, and
-                            for IDs that are older than the history.
+                            change is the most recent change: New, Returned or Escalated. This field is unset for IDs that a wider SignalPolicy brought in, for
+                            IDs that were known from another Finding, and for IDs that are older than the history.
                           maxLength: 64
                           type: string
                         changeTime:
@@ -481,6 +481,24 @@ spec:
                             time moves forward by the duration of the suppression.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        dueTime:
+                          description: dueTime is the deadline that the ID had when
+                            it was closed. This field is unset for open IDs, and if
+                            no deadline applied.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        exploited:
+                          description: exploited is true if the ID was known to be
+                            exploited when it was closed. This field is unset for
+                            open IDs.
+                          type: boolean
+                        exploitedDate:
+                          description: exploitedDate is the date when the ID was added
+                            to the KEV catalog, such as 2021-12-10. This field is
+                            set only together with exploited.
+                          maxLength: 10
                           type: string
                         firstSeenTime:
                           description: firstSeenTime is the time when Candor first
@@ -509,14 +527,37 @@ spec:
                           maxLength: 196608
                           minLength: 1
                           type: string
+                        loweredFrom:
+                          description: |-
+                            loweredFrom is the severity that a scan of an unchanged image has lowered at loweredTime. If that severity returns within 7 days, the
+                            ID has not escalated.
+                          enum:
+                          - LOW
+                          - MEDIUM
+                          - HIGH
+                          - CRITICAL
+                          type: string
+                        loweredTime:
+                          description: loweredTime is the time when the severity was
+                            lowered from loweredFrom.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
                         noFix:
                           description: noFix is true for a vulnerability that has
                             no fixed version in any package.
                           type: boolean
+                        noFixTime:
+                          description: |-
+                            noFixTime is the time when a scan of an unchanged image stopped listing the fixed version. If the version is listed again within 7
+                            days, the dates of the fix stay the same.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
                         outcome:
                           description: |-
                             outcome is the reason why the ID was closed. Only Resolved means that the ID was fixed. OutOfPolicy means that the ID is no longer
-                            selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof.
+                            selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof or from an unchanged image.
                           maxLength: 64
                           type: string
                         severity:
@@ -571,8 +612,8 @@ spec:
                       properties:
                         change:
                           description: |-
-                            change is the most recent change: New, Returned or Escalated. This field is unset for IDs that a wider SignalPolicy brought in, and
-                            for IDs that are older than the history.
+                            change is the most recent change: New, Returned or Escalated. This field is unset for IDs that a wider SignalPolicy brought in, for
+                            IDs that were known from another Finding, and for IDs that are older than the history.
                           maxLength: 64
                           type: string
                         changeTime:
@@ -593,6 +634,24 @@ spec:
                             time moves forward by the duration of the suppression.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        dueTime:
+                          description: dueTime is the deadline that the ID had when
+                            it was closed. This field is unset for open IDs, and if
+                            no deadline applied.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        exploited:
+                          description: exploited is true if the ID was known to be
+                            exploited when it was closed. This field is unset for
+                            open IDs.
+                          type: boolean
+                        exploitedDate:
+                          description: exploitedDate is the date when the ID was added
+                            to the KEV catalog, such as 2021-12-10. This field is
+                            set only together with exploited.
+                          maxLength: 10
                           type: string
                         firstSeenTime:
                           description: firstSeenTime is the time when Candor first
@@ -621,14 +680,37 @@ spec:
                           maxLength: 196608
                           minLength: 1
                           type: string
+                        loweredFrom:
+                          description: |-
+                            loweredFrom is the severity that a scan of an unchanged image has lowered at loweredTime. If that severity returns within 7 days, the
+                            ID has not escalated.
+                          enum:
+                          - LOW
+                          - MEDIUM
+                          - HIGH
+                          - CRITICAL
+                          type: string
+                        loweredTime:
+                          description: loweredTime is the time when the severity was
+                            lowered from loweredFrom.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
                         noFix:
                           description: noFix is true for a vulnerability that has
                             no fixed version in any package.
                           type: boolean
+                        noFixTime:
+                          description: |-
+                            noFixTime is the time when a scan of an unchanged image stopped listing the fixed version. If the version is listed again within 7
+                            days, the dates of the fix stay the same.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
                         outcome:
                           description: |-
                             outcome is the reason why the ID was closed. Only Resolved means that the ID was fixed. OutOfPolicy means that the ID is no longer
-                            selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof.
+                            selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof or from an unchanged image.
                           maxLength: 64
                           type: string
                         severity:
@@ -766,7 +848,7 @@ spec:
                 description: |-
                   selection records the SignalPolicy settings that selected the entries, so that a wider policy does not cause notifications about old
                   entries. The format is internal to Candor.
-                maxLength: 256
+                maxLength: 1024
                 type: string
               severity:
                 description: severity is the highest severity among all entries, including
@@ -836,6 +918,56 @@ spec:
                   uses an LLM to write the summary.
                 maxLength: 1024
                 type: string
+              tracking:
+                description: tracking is Candor's own bookkeeping.
+                properties:
+                  digests:
+                    description: digests lists the images in which the vulnerabilities
+                      were last reported. This field is unset if that is only evidence.artifact.
+                    items:
+                      maxLength: 160
+                      type: string
+                    maxItems: 10
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  inheritedFrom:
+                    description: |-
+                      inheritedFrom is the name of a Finding for the same image repository. It is set if all IDs were already known from such Findings when
+                      this Finding was created.
+                    maxLength: 253
+                    type: string
+                  packageHashes:
+                    description: packageHashes holds a hash of the packages and versions
+                      of each vulnerability that has no CVE ID. The format is internal
+                      to Candor.
+                    maxLength: 8192
+                    type: string
+                  renamedIDs:
+                    description: renamedIDs lists the IDs that have replaced another
+                      ID for the same flaw, newest first.
+                    items:
+                      description: RenamedID records that a scanner reports a flaw
+                        under another ID, such as a GHSA that was assigned a CVE.
+                      properties:
+                        formerID:
+                          description: formerID is the previous ID. Its Suppressions
+                            apply to the current ID.
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        id:
+                          description: id is the current ID.
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                      required:
+                      - formerID
+                      - id
+                      type: object
+                    maxItems: 100
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               upgradePlan:
                 description: |-
                   upgradePlan lists the most effective package upgrades. This field is unset if no unsuppressed vulnerability has a fix and the base
@@ -1040,6 +1172,75 @@ spec:
                 format: date-time
                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
+              deadlines:
+                description: |-
+                  deadlines lists the deadlines of each policy that selects the Finding, preceded by the deadlines that applied earlier. Users who
+                  cannot read the policies can calculate the due time of each ID from this field.
+                items:
+                  description: AppliedDeadlines records when a policy's deadlines
+                    applied to a Finding.
+                  properties:
+                    criticalDays:
+                      description: criticalDays is the deadline in days for entries
+                        with severity CRITICAL. If unset, these entries have no deadline.
+                      format: int32
+                      maximum: 3650
+                      minimum: 1
+                      type: integer
+                    endTime:
+                      description: endTime is the time when the deadlines ceased to
+                        apply. This field is unset for current deadlines.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    exploitedDays:
+                      description: |-
+                        exploitedDays is the deadline in days for vulnerabilities with known exploits. The period starts no earlier
+                        than the date when the vulnerability was added to the KEV catalog. If the deadline for the entry's severity is earlier, that
+                        deadline applies instead.
+                      format: int32
+                      maximum: 3650
+                      minimum: 1
+                      type: integer
+                    highDays:
+                      description: highDays is the deadline in days for entries with
+                        severity HIGH. If unset, these entries have no deadline.
+                      format: int32
+                      maximum: 3650
+                      minimum: 1
+                      type: integer
+                    lowDays:
+                      description: lowDays is the deadline in days for entries with
+                        severity LOW. If unset, these entries have no deadline.
+                      format: int32
+                      maximum: 3650
+                      minimum: 1
+                      type: integer
+                    mediumDays:
+                      description: mediumDays is the deadline in days for entries
+                        with severity MEDIUM. If unset, these entries have no deadline.
+                      format: int32
+                      maximum: 3650
+                      minimum: 1
+                      type: integer
+                    startTime:
+                      description: startTime is the time when the deadlines began
+                        to apply. This field is unset if they applied from the start.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    startWhen:
+                      description: |-
+                        startWhen determines when the deadline for an entry's severity starts. With FixAvailable, a vulnerability without a fixed version has
+                        no deadline unless it has known exploits. Defaults to FirstSeen.
+                      enum:
+                      - FirstSeen
+                      - FixAvailable
+                      type: string
+                  type: object
+                maxItems: 16
+                type: array
+                x-kubernetes-list-type: atomic
               dueTime:
                 description: |-
                   dueTime is the earliest deadline of the unsuppressed entries, according to spec.deadlines in the SignalPolicies. This field is unset
@@ -1182,6 +1383,7 @@ spec:
                       - FixAvailable
                       - EntriesFixed
                       - UpdateProposed
+                      - Suppressed
                       type: string
                     sink:
                       description: sink has the form POLICY/SINK.

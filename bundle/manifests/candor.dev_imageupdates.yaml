@@ -465,7 +465,7 @@ spec:
                       type: string
                     verdict:
                       description: verdict is Better, Rejected or Unknown. This field
-                        is unset until the first scan has ended.
+                        is unset while the candidate is being scanned.
                       maxLength: 64
                       type: string
                   required:
@@ -864,7 +864,7 @@ spec:
                     type: string
                   verdict:
                     description: verdict is Better, Rejected or Unknown. This field
-                      is unset until the first scan has ended.
+                      is unset while the candidate is being scanned.
                     maxLength: 64
                     type: string
                 required:
@@ -985,15 +985,25 @@ spec:
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   inputsHash:
-                    description: inputsHash identifies the scanned digests and spec.entriesHash.
-                      The format is internal to Candor.
+                    description: inputsHash lets Candor detect that the verdicts are
+                      outdated. The format is internal to Candor.
                     maxLength: 64
                     type: string
                   job:
-                    description: job is the name of the Job that requests the scan.
-                      This field is unset once the Job has been deleted.
+                    description: job is the name of the first Job that requests the
+                      scan. This field is unset once the Jobs have been deleted.
                     maxLength: 63
                     type: string
+                  jobs:
+                    description: |-
+                      jobs lists the Jobs that request the scan, one for each image that has no recent report. This field is unset once the Jobs have been
+                      deleted.
+                    items:
+                      maxLength: 63
+                      type: string
+                    maxItems: 4
+                    type: array
+                    x-kubernetes-list-type: atomic
                   startTime:
                     description: startTime is the time when the scan started.
                     format: date-time

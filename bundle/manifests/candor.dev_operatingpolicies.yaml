@@ -394,7 +394,8 @@ spec:
                 properties:
                   maxPullRequests:
                     description: maxPullRequests is the maximum number of pull requests
-                      per window.
+                      per window. One namespace can use half of the cluster's limit,
+                      rounded up.
                     format: int32
                     maximum: 2147483647
                     minimum: 1
@@ -402,7 +403,8 @@ spec:
                   windowSeconds:
                     default: 86400
                     description: windowSeconds is the length of the budget window
-                      in seconds. Defaults to 86400.
+                      in seconds. Defaults to 86400. In a SignalPolicy, at most 31
+                      days apply.
                     format: int32
                     maximum: 2147483647
                     minimum: 60

@@ -246,8 +246,9 @@ spec:
                     type: string
                   registrySecretRef:
                     description: |-
-                      registrySecretRef refers to a Secret of type kubernetes.io/dockerconfigjson that Candor uses to list tags. A Role in the namespace
-                      must allow Candor to get the Secret. If unset, Candor sends no credentials.
+                      registrySecretRef refers to a Secret of type kubernetes.io/dockerconfigjson or kubernetes.io/dockercfg that Candor uses to list
+                      tags. A Role in the namespace must allow Candor to get the Secret. If this field is unset, or the Secret has no entry for a registry,
+                      Candor uses those pull Secrets of the workload that it is allowed to get.
                     properties:
                       name:
                         description: name is the name of the Secret.
@@ -257,7 +258,7 @@ spec:
                   scope:
                     description: |-
                       scope is Patch or Minor. With Patch, 1.27.1 can become 1.27.5. With Minor, it can also become 1.28.0. Candor never changes the major
-                      version. Defaults to Patch.
+                      version in a tag. Defaults to Patch.
                     enum:
                     - Patch
                     - Minor
@@ -378,7 +379,8 @@ spec:
                 properties:
                   maxPullRequests:
                     description: maxPullRequests is the maximum number of pull requests
-                      per window.
+                      per window. One namespace can use half of the cluster's limit,
+                      rounded up.
                     format: int32
                     maximum: 2147483647
                     minimum: 1
@@ -386,7 +388,8 @@ spec:
                   windowSeconds:
                     default: 86400
                     description: windowSeconds is the length of the budget window
-                      in seconds. Defaults to 86400.
+                      in seconds. Defaults to 86400. In a SignalPolicy, at most 31
+                      days apply.
                     format: int32
                     maximum: 2147483647
                     minimum: 60
@@ -400,8 +403,9 @@ spec:
                   description: Sink is a destination for notifications.
                   properties:
                     events:
-                      description: events lists the types of events to send. If empty,
-                        all events except EntriesFixed are sent.
+                      description: |-
+                        events lists the types of events to send. If empty, all events except EntriesFixed and Suppressed are sent. The Slack and Teams
+                        sinks of a ClusterSignalPolicy then also receive Suppressed.
                       items:
                         description: EventType is a type of event that Candor sends
                           notifications about.
@@ -420,6 +424,7 @@ spec:
                         - FixAvailable
                         - EntriesFixed
                         - UpdateProposed
+                        - Suppressed
                         type: string
                       maxItems: 32
                       type: array
@@ -922,6 +927,13 @@ spec:
                       description: |-
                         summaryTime is the time when Candor sent the initial summary of existing Findings to the sink. Candor sends individual notifications
                         only for Findings that have changed since then.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    suppressedEventsStartTime:
+                      description: |-
+                        suppressedEventsStartTime is the time from which the sink receives Suppressed events. Entries that were suppressed earlier are not
+                        announced.
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string

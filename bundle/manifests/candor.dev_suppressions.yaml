@@ -121,8 +121,9 @@ spec:
                 - inline_mitigations_already_exist
                 type: string
               packages:
-                description: packages selects entries by package name, such as openssl,
-                  or by name and installed version, such as openssl@3.0.1-r0.
+                description: |-
+                  packages selects entries by package name, such as openssl, or by name and installed version, such as openssl@3.0.1-r0. A package
+                  URL such as pkg:npm/lodash also selects the type, and pkg:npm/* selects all packages of that type.
                 items:
                   maxLength: 256
                   minLength: 1
@@ -271,6 +272,16 @@ spec:
                 maximum: 2147483647
                 minimum: 0
                 type: integer
+              ignoredProviders:
+                description: |-
+                  ignoredProviders lists the providers on whose Findings the Suppression has no effect, because a ClusterSignalPolicy sets
+                  spec.ignoreSuppressions. This field is unset for a ClusterSuppression.
+                items:
+                  maxLength: 63
+                  type: string
+                maxItems: 64
+                type: array
+                x-kubernetes-list-type: atomic
               observedGeneration:
                 description: observedGeneration is the most recent generation observed
                   by the controller.

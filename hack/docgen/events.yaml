@@ -23,6 +23,7 @@ ProviderStarting: Warning, SignalPolicy
 Available: none
 NoEffect: none
 NoMatch: Normal, Suppression
+Ignored: Normal, Suppression
 Expired: Normal, Suppression
 InvalidSelector: none
 DocumentUnavailable: none

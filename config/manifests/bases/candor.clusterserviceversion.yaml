@@ -111,6 +111,13 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:HIGH
         - urn:alm:descriptor:com.tectonic.ui:select:CRITICAL
       - description: |-
+          ignoreSuppressions controls whether namespaced Suppressions have no effect on the Findings of this policy's providers and namespaces.
+          The setting also affects other policies that select these Findings. ClusterSuppressions and VEXSources still apply.
+        displayName: Ignore namespaced Suppressions
+        path: ignoreSuppressions
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
+      - description: |-
           ignoreUnfixed controls whether Candor excludes vulnerabilities for which no fixed version is available. This field has no effect on
           failed checks or exposed secrets.
         displayName: Ignore unfixed vulnerabilities
@@ -258,8 +265,9 @@ spec:
         path: namespaceSelector
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:selector:core:v1:Namespace
-      - description: packages selects entries by package name, such as openssl, or
-          by name and installed version, such as openssl@3.0.1-r0.
+      - description: |-
+          packages selects entries by package name, such as openssl, or by name and installed version, such as openssl@3.0.1-r0. A package
+          URL such as pkg:npm/lodash also selects the type, and pkg:npm/* selects all packages of that type.
         displayName: Packages
         path: packages
       - description: reason explains why the problem is suppressed. This text appears
@@ -306,6 +314,11 @@ spec:
           suppressed.
         displayName: Findings
         path: findings
+      - description: |-
+          ignoredProviders lists the providers on whose Findings the Suppression has no effect, because a ClusterSignalPolicy sets
+          spec.ignoreSuppressions. This field is unset for a ClusterSuppression.
+        displayName: Ignored providers
+        path: ignoredProviders
       version: v1alpha1
     - description: |-
         CollectorDiscovery imports existing collectors from Fleet Management by creating a Collector resource for each one. If you delete the
@@ -816,6 +829,11 @@ spec:
           select reports by provider.
         displayName: Provider
         path: source.provider
+      - description: tracking is Candor's own bookkeeping.
+        displayName: Tracking
+        path: tracking
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:hidden
       - description: |-
           endOfLifeOS is the operating system of the base image, such as "debian 9.13". This field is set only if the scanner reports that the
           operating system no longer receives security updates.
@@ -1524,7 +1542,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:PullRequest
       - description: |-
           scope is Patch or Minor. With Patch, 1.27.1 can become 1.27.5. With Minor, it can also become 1.28.0. Candor never changes the major
-          version. Defaults to Patch.
+          version in a tag. Defaults to Patch.
         displayName: Scope
         path: fixes.scope
         x-descriptors:
@@ -1683,8 +1701,9 @@ spec:
           justification implies NotAffected. If category is AcceptedRisk, the justification is ignored.
         displayName: Justification
         path: justification
-      - description: packages selects entries by package name, such as openssl, or
-          by name and installed version, such as openssl@3.0.1-r0.
+      - description: |-
+          packages selects entries by package name, such as openssl, or by name and installed version, such as openssl@3.0.1-r0. A package
+          URL such as pkg:npm/lodash also selects the type, and pkg:npm/* selects all packages of that type.
         displayName: Packages
         path: packages
       - description: reason explains why the problem is suppressed. This text appears
@@ -1731,6 +1750,11 @@ spec:
           suppressed.
         displayName: Findings
         path: findings
+      - description: |-
+          ignoredProviders lists the providers on whose Findings the Suppression has no effect, because a ClusterSignalPolicy sets
+          spec.ignoreSuppressions. This field is unset for a ClusterSuppression.
+        displayName: Ignored providers
+        path: ignoredProviders
       version: v1alpha1
     - description: |-
         TenantPolicy limits how tenants can use Fleet Management resources. TenantPolicies have no effect unless the
