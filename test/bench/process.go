@@ -5,10 +5,12 @@ package main
 
 import (
 	"bufio"
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"net/http"
 	"os"
@@ -129,16 +131,28 @@ func (p *process) liveHeap(ctx context.Context) (float64, error) {
 
 // fetchSum returns the sum of the numbers at the end of a page's lines that start with the given prefix.
 func fetchSum(ctx context.Context, url, prefix string) (float64, error) {
+	page, err := fetchPage(ctx, url)
+	if err != nil {
+		return 0, err
+	}
+	return sumLines(page, prefix)
+}
+
+func sumLines(page []byte, prefix string) (float64, error) {
+	return sumSeries(bufio.NewScanner(bytes.NewReader(page)), func(series string) bool { return strings.HasPrefix(series, prefix) })
+}
+
+func fetchPage(ctx context.Context, url string) ([]byte, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {
-		return 0, fmt.Errorf("requesting metrics: %w", err)
+		return nil, fmt.Errorf("requesting metrics: %w", err)
 	}
 	response, err := http.DefaultClient.Do(request)
 	if err != nil {
-		return 0, fmt.Errorf("requesting metrics: %w", err)
+		return nil, fmt.Errorf("requesting metrics: %w", err)
 	}
 	defer func() { _ = response.Body.Close() }()
-	return sumSeries(bufio.NewScanner(response.Body), func(series string) bool { return strings.HasPrefix(series, prefix) })
+	return io.ReadAll(response.Body)
 }
 
 // sumSeries parses metrics in the Prometheus text format and returns the sum of the selected series.

@@ -151,14 +151,15 @@ func (b *bench) measureStart(ctx context.Context, reports int) (c cost, err erro
 		`controller_runtime_reconcile_total{controller="finding"`:      reports,
 		`candor_reports_ingested_total{`:                               reports,
 	}
-	// A scrape lists all Findings, so it waits until the manager seems to be done. The figures are read before the last scrape.
-	for isDone := false; !isDone; {
+	// A scrape lists all Findings, so it waits until the manager seems to be done. A heap profile allocates megabytes, so there is only one.
+	for isDone := false; !isDone; isDone = p.hasReached(ctx, want) {
 		if c.cpu, err = p.waitUntilQuiet(ctx); err != nil {
 			return c, err
 		}
 		c.peakMiB = p.peakMiB()
-		c.allocated, err = fetchSum(ctx, p.pprof+"/heap?debug=1", "# TotalAlloc =")
-		isDone = err == nil && p.hasReached(ctx, want)
+	}
+	if c.allocated, err = fetchSum(ctx, p.pprof+"/heap?debug=1", "# TotalAlloc ="); err != nil {
+		return c, errors.Join(err, p.stop())
 	}
 	after, err := b.countRequests(ctx)
 	c.writes = after.since(before).writes("findings") + after.since(before).writes("findings/status")
@@ -185,11 +186,12 @@ func (p *process) waitUntilQuiet(ctx context.Context) (time.Duration, error) {
 
 // hasReached reports whether the queues are empty, and the series with each prefix add up to at least the given value.
 func (p *process) hasReached(ctx context.Context, want map[string]int) bool {
+	page, err := fetchPage(ctx, p.metrics)
 	for prefix, value := range want {
-		if sum, err := p.metric(ctx, prefix); err != nil || sum < float64(value) {
+		if sum, _ := sumLines(page, prefix); sum < float64(value) {
 			return false
 		}
 	}
-	depth, err := p.metric(ctx, "workqueue_depth{")
+	depth, _ := sumLines(page, "workqueue_depth{")
 	return err == nil && depth == 0
 }
