@@ -14,6 +14,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
+	"unicode/utf8"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -154,5 +156,8 @@ var formulaStart = regexp.MustCompile(`(^|;)([\pZ"]*[=+\-@＝＋－＠])`)
 // escapeCell returns text on one line, with an apostrophe in front of anything that a spreadsheet could evaluate.
 func escapeCell(text string) string {
 	text = findings.Clean(text, maxCellBytes)
+	if !strings.Contains(text, ";") && (text == "" || unicode.IsLetter(rune(text[0])) && text[0] < utf8.RuneSelf) { // the pattern is slow
+		return text
+	}
 	return formulaStart.ReplaceAllString(text, "$1'$2")
 }
