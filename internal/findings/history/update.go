@@ -167,8 +167,10 @@ func (u *update) add(key string, current Item) Item {
 	i, wasClosed := u.lastClosed[key]
 	inherited, isInherited := u.inherited[key]
 	u.hasReturned = u.hasReturned || wasClosed
+	isStillSuppressed := wasClosed && u.closed[i].Suppressed && current.Suppressed
+	wasOpenElsewhere := isInherited && inherited.Outcome == "" && !isStillSuppressed
 	switch {
-	case isInherited && (!wasClosed || inherited.Outcome == ""): // an ID that is open elsewhere was never gone
+	case wasOpenElsewhere, isInherited && !wasClosed:
 		item, change = inherit(inherited, current)
 	case wasClosed:
 		item, change = u.reopen(&u.closed[i], item)
