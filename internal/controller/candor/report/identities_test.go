@@ -122,8 +122,10 @@ func TestAChangedReportOvertakesTheInitialList(t *testing.T) {
 	for _, report := range list {
 		n.HandleReportChange(t.Context(), n.reportType, reports.ReportChange{New: report, IsInitial: true})
 	}
+	g.Expect(n.takeQueued()).To(BeEmpty(), "the list is not complete yet")
+	n.enqueueProvider(t.Context(), n.reportType.Provider)
 	n.HandleReportChange(t.Context(), n.reportType, reports.ReportChange{New: list[499]})
 	queued := n.takeQueued()
-	g.Expect(queued).To(HaveLen(500))
+	g.Expect(queued).To(HaveLen(501), "the Findings' workloads and the changed report's pod")
 	g.Expect(queued[0].Name).To(Equal(list[499].GetName()))
 }

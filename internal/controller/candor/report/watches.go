@@ -160,12 +160,17 @@ func (r *Reconciler) recordDroppedReport(ctx context.Context, reportType finding
 func (r *Reconciler) watchProviders(ctx context.Context, _ identityQueue) error {
 	r.Cluster.AddStateHandler(func(provider string, state crdgate.State) {
 		if state.Phase == crdgate.Serving || state.Phase == crdgate.Absent {
-			for _, id := range r.identitiesForProviders(ctx, provider) {
-				lifecycle.AddWithLowPriority(r.queue, id)
-			}
+			r.enqueueProvider(ctx, provider)
 		}
 	})
 	return nil
+}
+
+// enqueueProvider enqueues all of a provider's identities behind any changed report.
+func (r *Reconciler) enqueueProvider(ctx context.Context, provider string) {
+	for _, id := range r.identitiesForProviders(ctx, provider) {
+		lifecycle.AddWithLowPriority(r.queue, id)
+	}
 }
 
 // watchExploitData enqueues the identities that can have vulnerabilities when the exploit data changes.
