@@ -8,6 +8,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"reflect"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -166,7 +167,8 @@ func (r *Reconciler[T]) finalize(ctx context.Context, obj T) (ctrl.Result, error
 // recordResult applies the given update to obj's status. The event is recorded only after the status update has succeeded.
 func (r *Reconciler[T]) recordResult(ctx context.Context, before, obj T, update statusUpdate) (ctrl.Result, error) {
 	changed := update.setConditions(r.Condition, r.Summary, obj, r.Now())
-	if !equality.Semantic.DeepEqual(before, obj) {
+	// The first comparison is much cheaper, and usually suffices.
+	if !reflect.DeepEqual(before, obj) && !equality.Semantic.DeepEqual(before, obj) {
 		if err := r.Client.Status().Update(ctx, obj); err != nil {
 			return retryConflict(client.IgnoreNotFound(err))
 		}
