@@ -2,5 +2,5 @@ apiVersion: candor.dev/v1alpha1
 kind: ClusterSignalPolicy
 metadata: {name: platform}
 spec:
-  providers: [trivy, trivy/config, trivy/rbac]
+  providers: [trivy, trivy/config, trivy/rbac, coverage]
   clusterResources: true

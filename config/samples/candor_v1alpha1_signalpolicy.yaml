@@ -1,4 +1,4 @@
-# Creates Findings for all HIGH and CRITICAL problems that Trivy Operator reports in this namespace.
+# Creates Findings for all HIGH and CRITICAL problems that Trivy Operator reports in this namespace, and for unscanned containers.
 apiVersion: candor.dev/v1alpha1
 kind: SignalPolicy
 metadata:
@@ -8,4 +8,5 @@ spec:
   - trivy
   - trivy/config
   - trivy/rbac
+  - coverage
   minSeverity: HIGH

@@ -12,5 +12,5 @@ spec:
     metadata:
       name: default
     spec:
-      providers: [trivy, trivy/config, trivy/rbac]
+      providers: [trivy, trivy/config, trivy/rbac, coverage]
       minSeverity: HIGH

@@ -3,7 +3,7 @@ kind: ClusterSignalPolicy
 metadata:
   name: platform
 spec:
-  providers: [trivy, trivy/config, trivy/rbac]
+  providers: [trivy, trivy/config, trivy/rbac, coverage]
   clusterResources: true
   minSeverity: HIGH
 status:

@@ -7,6 +7,7 @@ spec:
   - trivy
   - trivy/config
   - trivy/rbac
+  - coverage
   minSeverity: HIGH
 status:
   observedGeneration: 1

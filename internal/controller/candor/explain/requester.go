@@ -24,6 +24,7 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/controller/candor/model"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/explanation"
 	"github.com/candor-dev/candor/internal/findings/llm"
 	"github.com/candor-dev/candor/internal/findings/policy"
@@ -138,6 +139,8 @@ func explainedCondition(f *candorv1alpha1.Finding, e *candorv1alpha1.Explanation
 		c.Reason, c.Message = candorv1alpha1.ReasonSuppressed, "Suppressed Findings are not explained."
 	case !explanation.IsOpenAndUnsuppressed(f):
 		c.Reason, c.Message = candorv1alpha1.ReasonNotOpen, "Only open Findings are explained."
+	case f.Spec.Source.Provider == coverage.Provider:
+		c.Reason, c.Message = candorv1alpha1.ReasonDisabled, "Findings of the coverage provider are not explained."
 	case mode == candorv1alpha1.ExplanationModeDisabled:
 		c.Reason, c.Message = candorv1alpha1.ReasonDisabled, "Explanations are disabled because a SignalPolicy in this namespace sets spec.explanations.mode to Disabled."
 		if len(f.Status.ClusterPolicies) > 0 {

@@ -1,0 +1,176 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package coveragecheck
+
+import (
+	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/internal/findings/provider/unscanned"
+)
+
+// expiryPeriod is the time in which all reports of a stopped scanner are lost, if it scans daily. It includes an hour of tolerance.
+const expiryPeriod = 25 * time.Hour
+
+// namespace is what is kept between two checks of a namespace.
+type namespace struct {
+	// scanners lists the vulnerability providers of the last check.
+	scanners []string
+	// checked is the start of the last check. due is the time of the next one, or zero if none is needed.
+	checked, due time.Time
+	// newestPod is the latest creation time of all Pods that were checked.
+	newestPod time.Time
+	gaps      map[findings.Identity]*gap
+	// covered is the number of covered containers in the last check. summary lags behind it.
+	covered int32
+	summary Summary
+	// differsSince is the time since which every check has had other counts than summary, or zero.
+	differsSince time.Time
+}
+
+// gap is a container that is not covered.
+type gap struct {
+	coverage.Container
+	// start is the time at which the grace period began, and causeStart the time of the first check with the current Cause.
+	start, causeStart time.Time
+	// isLost is true if the container was covered before, with the same Pod.
+	isLost bool
+	// isHeld is true if the grace period is over, and the Finding waits for the end of an outage.
+	isHeld bool
+	// notBefore gives a scanner that has resumed the time to catch up.
+	notBefore time.Time
+	// reported is the cause in the Finding. It is empty until the Finding is due.
+	reported coverage.Cause
+}
+
+// snapshot is the input of one check.
+type snapshot struct {
+	containers []coverage.Container
+	newestPod  time.Time
+	// nextExpiry is the time at which the next report is outdated, or zero.
+	nextExpiry time.Time
+	// findings holds the Findings of the coverage provider.
+	findings map[findings.Identity]*candorv1alpha1.Finding
+}
+
+// trackGaps replaces n's gaps with those in s.
+func (n *namespace) trackGaps(s snapshot, now time.Time) {
+	gaps := map[findings.Identity]*gap{}
+	for _, c := range s.containers {
+		if c.Cause == "" {
+			continue
+		}
+		id := c.Identity(coverage.Provider)
+		g := n.gaps[id]
+		switch {
+		case g == nil && isOpen(s.findings[id]):
+			g = &gap{start: now, reported: unscanned.CauseOf(s.findings[id])}
+		case g == nil:
+			g = &gap{start: now, isLost: c.Cause == coverage.ReportOutdated || !c.Since.After(n.newestPod)}
+		case !g.isLost && c.Since.After(g.Since): // the Pod has ended, and another one has taken its place
+			g.start = now
+		}
+		if c.Cause != g.Cause {
+			g.causeStart = now
+		}
+		g.Container, gaps[id] = c, g
+	}
+	n.gaps, n.covered = gaps, int32(len(s.containers)-len(gaps))
+	n.newestPod = later(n.newestPod, s.newestPod)
+}
+
+// isOpen reports whether f, which may be nil, exists because its container was uncovered at the last check.
+func isOpen(f *candorv1alpha1.Finding) bool {
+	return f != nil && (f.Spec.Observed == candorv1alpha1.OutcomeStillPresent || f.Spec.Observed == candorv1alpha1.OutcomeOutOfPolicy)
+}
+
+// timing holds what the gaps of all namespaces depend on.
+type timing struct {
+	now, lastScan time.Time
+	// outageEnd is the result of findOutageEnd.
+	outageEnd       time.Time
+	grace, interval time.Duration
+}
+
+// findOutageEnd returns the time at which a stopped scanner has lost all the reports that it is going to lose, plus the grace period.
+// Findings that wait until then share one message. The result is zero if no container has lost its coverage since the last scan.
+func findOutageEnd(namespaces map[string]*namespace, lastScan time.Time, grace time.Duration) time.Time {
+	var first, last time.Time
+	isAnyCovered := false
+	for _, n := range namespaces {
+		isAnyCovered = isAnyCovered || n.covered > 0
+		for _, g := range n.gaps {
+			if g.isLost && g.start.After(lastScan) {
+				first, last = earliest(first, g.start), later(last, g.start)
+			}
+		}
+	}
+	if first.IsZero() {
+		return time.Time{}
+	}
+	end := first.Add(expiryPeriod)
+	if !isAnyCovered {
+		end = earliest(end, last)
+	}
+	return end.Add(grace)
+}
+
+// advance reports g's cause if that is due. It returns the time at which to call it again, or zero.
+func (g *gap) advance(t timing) time.Time {
+	isScannerSilent := g.start.After(t.lastScan)
+	if g.isHeld && !isScannerSilent {
+		g.isHeld, g.notBefore = false, t.now.Add(t.grace)
+	}
+	due := later(g.start.Add(t.grace), g.notBefore)
+	if g.reported != "" { // a rescan changes the cause for minutes
+		due = g.causeStart.Add(t.grace)
+	}
+	switch {
+	case g.reported == g.Cause:
+		return time.Time{}
+	case due.After(t.now):
+		return due
+	case g.reported == "" && isScannerSilent && t.outageEnd.After(t.now):
+		g.isHeld = true
+		return earliest(t.outageEnd, t.now.Add(t.interval)) // other namespaces can end the outage
+	default:
+		g.reported = g.Cause
+		return time.Time{}
+	}
+}
+
+// updateSummary takes over the counts of the last check. Rescans and short-lived Pods must cost no write, so it waits until the counts
+// have differed for the grace period, unless fewer containers are uncovered. It returns the end of that wait, or zero.
+func (n *namespace) updateSummary(t timing) time.Time {
+	current := Summary{Coverage: candorv1alpha1.Coverage{Containers: n.covered + int32(len(n.gaps)), CoveredContainers: n.covered}, Checked: 1}
+	if len(n.scanners) == 0 {
+		current.WithoutScanner = 1
+	}
+	isBetter := int32(len(n.gaps)) < n.summary.Containers-n.summary.CoveredContainers
+	isFirst := n.summary.Checked == 0 || n.summary.WithoutScanner != current.WithoutScanner
+	n.differsSince, n.summary.Failed = earliest(n.differsSince, t.now), 0
+	end := n.differsSince.Add(t.grace)
+	if current != n.summary && !isBetter && !isFirst && end.After(t.now) {
+		return end
+	}
+	n.summary, n.differsSince = current, time.Time{}
+	return time.Time{}
+}
+
+// earliest treats a zero time as unset.
+func earliest(a, b time.Time) time.Time {
+	if a.IsZero() || !b.IsZero() && b.Before(a) {
+		return b
+	}
+	return a
+}
+
+func later(a, b time.Time) time.Time {
+	if b.After(a) {
+		return b
+	}
+	return a
+}

@@ -1,0 +1,90 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package coveragecheck
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/candor-dev/candor/internal/findings/coverage"
+)
+
+const grace = 2 * time.Hour
+
+var start = time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)
+
+// simulate checks one namespace every five minutes for two days. causeOf returns the cause of each container, and lastScan the time of
+// the last scan. The result maps each container to the time of its first report.
+func simulate(names []string, causeOf func(i int, at time.Duration) coverage.Cause, lastScan func(at time.Duration) time.Duration) map[string]time.Duration {
+	n, reported := &namespace{}, map[string]time.Duration{}
+	for at := time.Duration(0); at < 48*time.Hour; at += longInterval {
+		s, now, scanned := snapshot{newestPod: start}, start.Add(at), start.Add(lastScan(at))
+		for i, name := range names {
+			s.containers = append(s.containers, coverage.Container{Name: name, Cause: causeOf(i, at), Since: start})
+		}
+		n.trackGaps(s, now)
+		t := timing{now, scanned, findOutageEnd(map[string]*namespace{"": n}, scanned, grace), grace, longInterval}
+		for id, g := range n.gaps {
+			g.advance(t)
+			if _, isKnown := reported[id.Name]; !isKnown && g.reported != "" {
+				reported[id.Name] = at
+			}
+		}
+	}
+	return reported
+}
+
+// lostAt returns a causeOf for containers that lose their reports at the given hours.
+func lostAt(hours ...time.Duration) func(int, time.Duration) coverage.Cause {
+	return func(i int, at time.Duration) coverage.Cause {
+		if at >= hours[i]*time.Hour {
+			return coverage.NeverScanned
+		}
+		return ""
+	}
+}
+
+func TestLostReports(t *testing.T) {
+	names := []string{"a", "b", "c"}
+	silent := func(time.Duration) time.Duration { return 0 }
+	for name, test := range map[string]struct {
+		causeOf  func(int, time.Duration) coverage.Cause
+		lastScan func(time.Duration) time.Duration
+		want     map[string]time.Duration
+	}{
+		"are reported one by one while the scanner works": {
+			lostAt(1, 9, 99), func(at time.Duration) time.Duration { return at - time.Minute },
+			map[string]time.Duration{"a": 3 * time.Hour, "b": 11 * time.Hour},
+		},
+		"are reported together after the last loss": {
+			lostAt(1, 9, 20), silent, map[string]time.Duration{"a": 22 * time.Hour, "b": 22 * time.Hour, "c": 22 * time.Hour},
+		},
+		"wait a limited time for the remaining reports": {
+			lostAt(1, 9, 40), silent, map[string]time.Duration{"a": 28 * time.Hour, "b": 28 * time.Hour, "c": 42 * time.Hour},
+		},
+		"get another grace period when the scanner resumes": {
+			lostAt(1, 99, 99), func(at time.Duration) time.Duration { return at.Truncate(10 * time.Hour) },
+			map[string]time.Duration{"a": 12 * time.Hour},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			NewWithT(t).Expect(simulate(names, test.causeOf, test.lastScan)).To(Equal(test.want))
+		})
+	}
+}
+
+func TestSuccessiveShortPodsAreNotReported(t *testing.T) {
+	g, n := NewWithT(t), &namespace{}
+	for at := time.Duration(0); at < 3*grace; at += longInterval {
+		now, created := start.Add(at), start.Add(at.Truncate(time.Hour))
+		n.trackGaps(snapshot{containers: []coverage.Container{{Name: "job", Cause: coverage.NeverScanned, Since: created}}, newestPod: created}, now)
+		g.Expect(n.gaps).To(HaveLen(1))
+		for _, gap := range n.gaps {
+			gap.advance(timing{now: now, grace: grace})
+			g.Expect(gap.reported).To(BeEmpty())
+		}
+	}
+}

@@ -1,0 +1,91 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build e2e
+
+package e2e
+
+import (
+	"context"
+	"os"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/builder"
+)
+
+var _ = Describe("The coverage provider", Label("trivy", "scan"), func() {
+	AfterEach(dumpOnFailure)
+
+	It("announces an image that cannot be pulled and a stopped scanner once each, and resolves both after a scan", func(ctx SpecContext) {
+		fakeImage := os.Getenv("E2E_FLEET_IMG")
+		if fakeImage == "" || os.Getenv("E2E_PUSH") == "" {
+			Skip("E2E_FLEET_IMG or E2E_PUSH is not set")
+		}
+		publishAdvisories(ctx)
+		listener := serveFleet(ctx, newNamespace(ctx), fakeImage)
+		install(ctx)
+		kubectl(ctx, "-n", system, "set", "env", deployment,
+			"CANDOR_NOTIFICATION_ALLOW_CIDRS="+privateNetworks, "CANDOR_NOTIFICATION_WINDOW=3s", "CANDOR_EVIDENCE_GRACE=10s")
+		waitUntilAvailable(ctx)
+		namespace := newNamespace(ctx)
+		createPolicyWithSink(ctx, namespace, listener)
+		scanned, names := pushImage(ctx, "scanned:1"), []string{"cart", "search", "web"}
+		for _, name := range names {
+			deployImage(ctx, namespace, name, scanned)
+		}
+		Eventually(reportedIDs).WithContext(ctx).WithArguments(namespace, "1").WithTimeout(scanTimeout).Should(HaveLen(len(names)))
+		kubectl(ctx, "-n", namespace, "wait", "--for=condition=Notifying", "signalpolicy/default", "--timeout=3m")
+		kubectl(ctx, "-n", namespace, "patch", "signalpolicy/default", "--type=merge", "-p", `{"spec": {"providers": ["trivy", "coverage"]}}`)
+		waitForCoverage := func(want string) {
+			GinkgoHelper()
+			Eventually(kubectl).WithContext(ctx).WithArguments("-n", namespace, "get", "signalpolicy/default", "-o",
+				"jsonpath={.status.coverage.coveredContainers} of {.status.coverage.containers}").Should(Equal(want))
+		}
+		waitForCoverage("3 of 3")
+
+		By("deploying an image that is not in the registry")
+		registry, _, _ := strings.Cut(scanned, "scanned:1")
+		missing, d := namespace+":1", builder.Deployment(namespace, "unpullable")
+		d.Spec.Template.Spec.Containers[0].Image = registry + missing
+		Expect(cluster.Create(ctx, d)).To(Succeed())
+		waitForFinding(ctx, namespace, d.Name, And(haveOutcome(candorv1alpha1.OutcomeStillPresent),
+			HaveField("Spec.Source.Provider", "coverage"), HaveField("Spec.Evidence.Top", HaveExactElements(HaveField("ID", "NeverScanned")))))
+		first := HaveField("Events", HaveExactElements(And(HaveField("Kind", "FindingCreated"), HaveField("Resource.Name", d.Name))))
+		Eventually(listener.messages).WithContext(ctx).Should(HaveExactElements(first))
+		for _, format := range []string{"csv", "html"} {
+			Expect(run(ctx, "go", "run", "./cmd/kubectl-candor", "-n", namespace, "export", "-o", format)).
+				To(And(ContainSubstring(d.Name), ContainSubstring("3 of 4 containers")), format)
+		}
+
+		By("stopping Trivy Operator, and letting its reports expire")
+		DeferCleanup(func(ctx SpecContext) { scaleTrivyOperator(ctx, "1") })
+		scaleTrivyOperator(ctx, "0")
+		kubectl(ctx, "-n", namespace, "delete", "vulnerabilityreports", "--all")
+		Eventually(listener.messages).WithContext(ctx).Should(HaveExactElements(first,
+			HaveField("Events", And(HaveLen(len(names)), HaveEach(HaveField("Kind", "FindingCreated"))))))
+		waitForCoverage("0 of 4")
+
+		By("pushing the image, and starting Trivy Operator")
+		pushImage(ctx, missing)
+		scaleTrivyOperator(ctx, "1")
+		for _, name := range append(names, d.Name) {
+			waitForFinding(ctx, namespace, name, haveOutcome(candorv1alpha1.OutcomeResolved))
+		}
+		waitForCoverage("4 of 4")
+	})
+})
+
+// scaleTrivyOperator sets the number of Trivy Operator's replicas, and waits until as many pods exist.
+func scaleTrivyOperator(ctx context.Context, replicas string) {
+	GinkgoHelper()
+	kubectl(ctx, "-n", "trivy-system", "scale", "deployment/trivy-operator", "--replicas="+replicas)
+	kubectl(ctx, "-n", "trivy-system", "rollout", "status", "deployment/trivy-operator", "--timeout=2m")
+	if replicas == "0" {
+		Eventually(kubectl).WithContext(ctx).WithArguments("-n", "trivy-system", "get", "pods", "-o", "name").
+			ShouldNot(ContainSubstring("pod/trivy-operator-"))
+	}
+}
