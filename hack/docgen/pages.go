@@ -33,6 +33,9 @@ func providersPage() (string, error) {
 		if c.Fetch != nil {
 			report, crd = c.Kind.Kind+" (from the tool's API)", "none"
 		}
+		if c.IsInternal {
+			report, crd = "none (Candor compares Pods with vulnerability reports)", "none"
+		}
 		t = append(t, []string{inlineCode(c.Provider), report, crd, c.Many, c.Install})
 	}
 	return "You can use these providers in the `spec.providers` of a SignalPolicy or ClusterSignalPolicy.\n\n" + t.String() +

@@ -223,7 +223,7 @@ func (o *Options) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.PodName, "pod-name", "", "Name of the manager's pod, used for recording events. If empty, no events are recorded on the pod.")
 	fs.StringVar(&o.PodUID, "pod-uid", "", "UID of the manager's pod, used for recording events.")
 	fs.BoolVar(&o.EnableHTTP2, "enable-http2", false, "Enable HTTP/2 for the metrics server.")
-	fs.DurationVar(&o.EvidenceGrace, "evidence-grace", 2*time.Hour, "How long a Finding can go without a report before the Finding is marked Stale. Must be between 0 and 24h.")
+	fs.DurationVar(&o.EvidenceGrace, "evidence-grace", 2*time.Hour, "How long a Finding can go without a report before the Finding is marked Stale, and a container before it gets a coverage Finding. Must be between 0 and 24h.")
 	fs.DurationVar(&o.FindingRetention, "finding-retention", 30*24*time.Hour, "How long to keep Findings that are no longer open. The minimum is 1m. Set to 0 to keep Findings indefinitely.")
 	fs.IntVar(&o.MaxClosedFindings, "max-closed-findings", 1000,
 		"Number of resolved Findings to keep in each namespace, and separately of Stale and OutOfPolicy Findings. "+

@@ -13,10 +13,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/coveragecheck"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
 	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/provider/unscanned"
 )
 
 // addSources adds the gate or poller of each provider, and connects them to the report controller.
@@ -47,4 +49,15 @@ func (b *builder) addSources(r *report.Reconciler) error {
 		return err != nil || namespace == "" || len(policies.For(findings.Identity{Namespace: namespace})) > 0
 	}
 	return errors.Join(selection.SetupWithManager(b.mgr, b.controllerOptions(1)), b.addPollers(r), b.providers.CountOldRevisions(ctx, b.mgr.GetCache()))
+}
+
+// addCoverage adds the source of the coverage provider. Call it after addSources.
+func (b *builder) addCoverage(r *report.Reconciler) error {
+	reportType := unscanned.Containers()
+	b.coverage = &coveragecheck.Reconciler{
+		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Cluster: b.cluster, Clock: b.deps.Clock, Metrics: b.metrics, Grace: r.Grace,
+		OnChange: func(ctx context.Context, change reports.ReportChange) { r.HandleReportChange(ctx, reportType, change) },
+	}
+	b.providers.Sources[reportType.Provider], r.OnPodChange = b.coverage, b.coverage.HandleChange
+	return b.coverage.SetupWithManager(b.mgr, b.controllerOptions(1))
 }

@@ -17,6 +17,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/coveragecheck"
 	"github.com/candor-dev/candor/internal/controller/candor/explain"
 	"github.com/candor-dev/candor/internal/controller/candor/finding"
 	"github.com/candor-dev/candor/internal/controller/candor/metrics"
@@ -128,6 +129,8 @@ type builder struct {
 	watchdog *lifecycle.Watchdog
 	// receiver is nil if the signal receiver is disabled.
 	receiver *report.SignalReceiver
+	// coverage is nil if the report controller is disabled.
+	coverage *coveragecheck.Reconciler
 	// webhooks is true if a certificate is configured for the admission webhooks.
 	webhooks bool
 }
@@ -230,7 +233,7 @@ func addReports(b *builder, workers int) error {
 		return err
 	}
 	restore := manager.RunnableFunc(func(ctx context.Context) error { return r.RestoreReports(ctx, b.deps.Clock) })
-	if err := errors.Join(b.addSources(r), b.mgr.Add(restore)); err != nil {
+	if err := errors.Join(b.addSources(r), b.addCoverage(r), b.mgr.Add(restore)); err != nil {
 		return err
 	}
 	for _, name := range b.providers.ReportTypes.Providers() {
@@ -260,7 +263,7 @@ func addFindings(b *builder, workers int) error {
 func addSignalPolicies(b *builder, workers int) error {
 	r := &status.SignalPolicyReconciler{
 		Client: b.mgr.GetClient(), Providers: b.providers, Models: b.models, Recorder: b.mgr.GetEventRecorder("candor"),
-		Clock: b.deps.Clock, Receiver: b.receiver, Exploits: b.exploits, Ledger: b.ledger,
+		Clock: b.deps.Clock, Receiver: b.receiver, Coverage: b.coverage, Exploits: b.exploits, Ledger: b.ledger,
 	}
 	return errors.Join(r.SetupWithManager(b.mgr, b.controllerOptions(workers)),
 		status.ClusterSignalPolicyReconciler{SignalPolicyReconciler: r, Cache: b.mgr.GetCache()}.SetupWithManager(b.mgr, b.controllerOptions(workers)))

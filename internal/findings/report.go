@@ -31,6 +31,8 @@ type ReportType struct {
 	CRD string
 	// Fetch is set instead of CRD if the reports are not Kubernetes resources. Kind then only names them in messages.
 	Fetch FetchFunc
+	// IsInternal is true if the manager creates the reports itself. There is neither a CRD nor a Fetch, and nothing is sent to an LLM.
+	IsInternal bool
 	// Install describes how to install a tool that writes these reports.
 	Install string
 	// OLMPackage and OLMVersions are set if the tool is in an OLM catalog. Candor's bundle then lists it as an optional dependency.

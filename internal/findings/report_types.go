@@ -45,7 +45,7 @@ func (types ReportTypes) ByProvider(provider string) (ReportType, bool) {
 
 // Watched returns the report types whose reports are Kubernetes resources.
 func (types ReportTypes) Watched() ReportTypes {
-	return slices.DeleteFunc(slices.Clone(types), func(t ReportType) bool { return t.Fetch != nil })
+	return slices.DeleteFunc(slices.Clone(types), func(t ReportType) bool { return t.Fetch != nil || t.IsInternal })
 }
 
 // Polled returns the report types whose reports are fetched from an API.

@@ -9,6 +9,7 @@ import (
 	"math"
 	"math/rand/v2"
 	"slices"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -65,6 +66,9 @@ func (b *bench) report(i int, additional ...any) *unstructured.Unstructured {
 	report := builder.VulnerabilityReport(b.namespace(i), "ReplicaSet", workload(i)+"-1", "nginx", append(entries, additional...))
 	repository, digest := imageOf(i)
 	report.Object["report"].(map[string]any)["artifact"] = map[string]any{"repository": repository, "tag": "1.27", "digest": digest}
+	if b.size.hasCoverage { // an old report covers nothing
+		builder.UpdatedAt(time.Now())(report)
+	}
 	return report
 }
 
@@ -113,6 +117,13 @@ func runningPod(i int, replicaSet client.Object) *corev1.Pod {
 		State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}},
 	}}}
 	return pod
+}
+
+func (s size) providers() []string {
+	if s.hasCoverage {
+		return []string{s.provider(), "coverage"}
+	}
+	return []string{s.provider()}
 }
 
 func (s size) provider() string {

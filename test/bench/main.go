@@ -35,6 +35,8 @@ type size struct {
 	// restarts lists the binaries whose restarts are compared. If it is set, no other step runs.
 	restarts     string
 	writesToEtcd bool
+	// hasCoverage is true if the SignalPolicies also select the coverage provider.
+	hasCoverage bool
 }
 
 // optionalSteps lists the values of --steps for each value of --data. The load and the first start always run.
@@ -56,6 +58,9 @@ func (s size) validate() error {
 	}
 	if s.restarts != "" && (s.data != realistic && s.data != policyReports || s.collectors > 0) {
 		return fmt.Errorf("--restarts requires --data=%s or --data=%s, and no --collectors", realistic, policyReports)
+	}
+	if s.hasCoverage && s.data != realistic {
+		return fmt.Errorf("--coverage requires --data=%s, because the other data has no Pods", realistic)
 	}
 	for step := range strings.SplitSeq(s.steps, ",") {
 		if s.steps != "all" && s.steps != "" && !slices.Contains(known, step) {
@@ -92,6 +97,7 @@ func main() {
 			"policyreports: a PolicyReport with 20 results for each workload")
 	flag.StringVar(&s.steps, "steps", "all", "steps after the first start: all, or some of "+strings.Join(optionalSteps[uniform], ","))
 	flag.BoolVar(&s.writesToEtcd, "etcd", false, "write workloads and reports directly to etcd, which is faster")
+	flag.BoolVar(&s.hasCoverage, "coverage", false, "also select the coverage provider; all containers are covered")
 	flag.StringVar(&s.manager, "manager", "", "path of the manager's binary; by default, the benchmark builds it")
 	flag.StringVar(&s.restarts, "restarts", "", "paths of manager binaries, oldest first and separated by commas; measures only a restart of each")
 	flag.StringVar(&s.pprof, "pprof", "", "address of Candor's pprof endpoint; by default, a free port")

@@ -96,7 +96,7 @@ func (b *bench) createPolicies(ctx context.Context) error {
 		}
 	}
 	for i := range b.size.namespaces {
-		if err := b.cluster.Client.Create(ctx, builder.Policy(b.namespace(i), "default", []string{b.size.provider()}, b.addSinks)); err != nil {
+		if err := b.cluster.Client.Create(ctx, builder.Policy(b.namespace(i), "default", b.size.providers(), b.addSinks)); err != nil {
 			return fmt.Errorf("creating a policy: %w", err)
 		}
 	}

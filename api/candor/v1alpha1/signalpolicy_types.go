@@ -347,6 +347,19 @@ type Omission struct {
 	Remedy string `json:"remedy,omitempty"`
 }
 
+// Coverage counts running containers. A container of a workload counts once, however many Pods run it.
+type Coverage struct {
+	// containers is the number of running containers, including init containers.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Containers int32 `json:"containers"`
+
+	// coveredContainers is the number of containers whose image has a usable vulnerability report that is at most 7 days old.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	CoveredContainers int32 `json:"coveredContainers"`
+}
+
 // SignalPolicyStatus is the current state of a SignalPolicy.
 type SignalPolicyStatus struct {
 	// observedGeneration is the most recent generation observed by the controller.
@@ -380,6 +393,12 @@ type SignalPolicyStatus struct {
 	// +listMapKey=reason
 	// +kubebuilder:validation:MaxItems=16
 	Omitted []Omission `json:"omitted,omitempty"`
+
+	// coverage counts the running containers and those with a current vulnerability report. This field is set only if the policy selects
+	// the coverage provider. New containers and missing reports are counted after the manager's --evidence-grace.
+	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Coverage"
+	// +optional
+	Coverage *Coverage `json:"coverage,omitempty"`
 
 	// pendingExplanations is the number of pending Explanations for this SignalPolicy's open Findings.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Pending Explanations"

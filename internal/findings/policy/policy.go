@@ -133,7 +133,7 @@ func ExplanationSettings(policies []candorv1alpha1.SignalPolicy, name string) (c
 			sharing = max(sharing, slices.Index(sharings, cmp.Or(e.Sharing, candorv1alpha1.SharingCluster)))
 		}
 	}
-	if !selected {
+	if reportType, _ := reportTypes.ByProvider(name); !selected || reportType.IsInternal {
 		return candorv1alpha1.ExplanationModeDisabled, candorv1alpha1.SharingNone
 	}
 	return modes[mode], sharings[sharing]

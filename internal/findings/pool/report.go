@@ -80,6 +80,18 @@ func (r *Report) Subjects() []findings.Subject {
 	return subjects
 }
 
+// Updated returns the time of the latest scan, or zero if it is unknown.
+func (r *Report) Updated() (latest time.Time) {
+	r.namespace.pool.mu.RLock()
+	defer r.namespace.pool.mu.RUnlock()
+	for _, part := range r.parts {
+		if part.updated.After(latest) {
+			latest = part.updated
+		}
+	}
+	return latest
+}
+
 // IsAbout reports whether a resource is one of the Subjects.
 func (r *Report) IsAbout(namespace, kind, name string) bool {
 	r.namespace.pool.mu.RLock()

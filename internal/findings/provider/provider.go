@@ -14,11 +14,13 @@ import (
 	"github.com/candor-dev/candor/internal/findings/provider/openreports"
 	"github.com/candor-dev/candor/internal/findings/provider/rhacs"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
+	"github.com/candor-dev/candor/internal/findings/provider/unscanned"
 )
 
 var reportTypes = findings.ReportTypes{
 	trivy.Vulnerabilities(), trivy.ConfigAudits(), trivy.RBACAssessments(), trivy.ExposedSecrets(), trivy.InfraAssessments(),
 	openreports.Reports(), openreports.PolicyReports(), fleet.Pipelines(), compliance.CheckResults(), rhacs.Vulnerabilities(),
+	unscanned.Containers(),
 	trivy.ClusterVulnerabilities(), trivy.ClusterConfigAudits(), trivy.ClusterRBACAssessments(), trivy.ClusterInfraAssessments(),
 	openreports.ClusterReports(), openreports.ClusterPolicyReports(),
 }

@@ -19,7 +19,7 @@ func TestEveryDeclarationIsComplete(t *testing.T) {
 		seen[reportType.Provider] = true
 		g.Expect([]string{reportType.Provider, reportType.Install, reportType.One, reportType.Many, string(reportType.Class)}).NotTo(ContainElement(""))
 		g.Expect(reportType.Read).NotTo(BeNil())
-		if resource, _ := meta.UnsafeGuessKindToResource(reportType.Kind); reportType.Fetch == nil {
+		if resource, _ := meta.UnsafeGuessKindToResource(reportType.Kind); reportType.Fetch == nil && !reportType.IsInternal {
 			g.Expect(reportType.CRD).To(Equal(resource.GroupResource().String()), "the watch and the permissions use this plural")
 		}
 	}

@@ -148,7 +148,8 @@ func with[V any](base, fields map[string]V) map[string]V {
 }
 
 func TestNoProviderStoresOrSendsASecret(t *testing.T) {
-	samples, providers := newSamples(), append(provider.ReportTypes().Providers(), findings.ProviderWebhook)
+	external := slices.DeleteFunc(provider.ReportTypes(), func(t findings.ReportType) bool { return t.IsInternal })
+	samples, providers := newSamples(), append(external.Providers(), findings.ProviderWebhook)
 	NewWithT(t).Expect(slices.Collect(maps.Keys(samples))).To(ConsistOf(providers), "every provider needs a sample in newSamples")
 	for name, sample := range samples {
 		t.Run(name, func(t *testing.T) {

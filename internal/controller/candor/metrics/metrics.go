@@ -42,6 +42,7 @@ type Metrics struct {
 	reportsIngested, reportsDropped, transitions *prometheus.CounterVec
 	entriesNew, entriesFixed                     *prometheus.CounterVec
 	resolutionTime, fixTime                      *prometheus.HistogramVec
+	containers, coveredContainers                prometheus.Gauge
 	providerUp                                   *prometheus.GaugeVec
 	findings                                     *findingsCollector
 	notifications                                *prometheus.CounterVec
@@ -71,6 +72,12 @@ func NewMetrics(c ctrlcache.Cache) *Metrics {
 			Name: "candor_entry_fix_seconds", Help: "Time from the first sighting of an unsuppressed ID in a Finding to its fix, by severity. Excludes any time during which the ID was suppressed.",
 			Buckets: resolutionBuckets,
 		}, []string{"severity"}),
+		containers: prometheus.NewGauge(prometheus.GaugeOpts{
+			Name: "candor_coverage_containers", Help: "Number of running containers in the namespaces that the coverage provider checks.",
+		}),
+		coveredContainers: prometheus.NewGauge(prometheus.GaugeOpts{
+			Name: "candor_coverage_covered_containers", Help: "Number of checked containers whose image has a current vulnerability report.",
+		}),
 		providerUp: prometheus.NewGaugeVec(prometheus.GaugeOpts{
 			Name: "candor_provider_up", Help: "1 if the provider's reports are being watched, or if its CRD is installed and no policy selects it. 0 otherwise.",
 		}, []string{"provider"}),
@@ -130,7 +137,7 @@ func (m *Metrics) WithPool(reports *pool.Pool) *Metrics {
 func (m *Metrics) Collectors() []prometheus.Collector {
 	return []prometheus.Collector{
 		m.reportsIngested, m.reportsDropped, m.transitions, m.resolutionTime, m.entriesNew, m.entriesFixed, m.fixTime,
-		m.providerUp, m.findings, m.notifications, m.policies, m.explanations, m.memory, m.vex,
+		m.providerUp, m.findings, m.notifications, m.policies, m.explanations, m.memory, m.vex, m.containers, m.coveredContainers,
 	}
 }
 
@@ -141,6 +148,12 @@ func (m *Metrics) SetProviderUp(name string, isUp bool) {
 		value = 1
 	}
 	m.providerUp.WithLabelValues(name).Set(value)
+}
+
+// SetCoverage sets candor_coverage_containers and candor_coverage_covered_containers.
+func (m *Metrics) SetCoverage(total candorv1alpha1.Coverage) {
+	m.containers.Set(float64(total.Containers))
+	m.coveredContainers.Set(float64(total.CoveredContainers))
 }
 
 // CountReport increments candor_reports_ingested_total.

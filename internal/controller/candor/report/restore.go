@@ -40,7 +40,7 @@ func (r *Reconciler) RestoreReports(ctx context.Context, clk clock.WithTicker) e
 
 func (r *Reconciler) restoreReport(ctx context.Context, report *pool.Report) error {
 	reportType, _ := r.Cluster.ReportTypes.ByProvider(report.Provider())
-	if reportType.Fetch != nil { // the next poll restores the report
+	if reportType.CRD == "" { // the next poll or check restores the report
 		return nil
 	}
 	key, object := client.ObjectKeyFromObject(report), reports.EmptyReportObject(reportType)

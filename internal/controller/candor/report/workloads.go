@@ -51,11 +51,21 @@ func (r *Reconciler) followWorkloads(mgr manager.Manager) source.TypedFunc[findi
 		err := follow(reader.PodKind, podFields, func(pod client.Object) {
 			r.enqueueForPod(ctx, pod.(*unstructured.Unstructured))
 			r.enqueueUnlessEnded(ctx, reader.PodKind, pod)
-		}, func() { r.enqueueEnded(ctx) })
+			r.announcePodChange(pod.GetNamespace())
+		}, func() {
+			r.enqueueEnded(ctx)
+			r.announcePodChange("")
+		})
 		for _, kind := range followedKinds {
 			err = errors.Join(err, follow(kind, nil, func(o client.Object) { r.enqueueUnlessEnded(ctx, kind, o) }, r.enqueueUnproven))
 		}
 		return err
+	}
+}
+
+func (r *Reconciler) announcePodChange(namespace string) {
+	if r.OnPodChange != nil {
+		r.OnPodChange(namespace)
 	}
 }
 

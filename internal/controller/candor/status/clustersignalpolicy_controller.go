@@ -84,7 +84,7 @@ func (r ClusterSignalPolicyReconciler) Sync(ctx context.Context, c *candorv1alph
 		return lifecycle.SyncResult{}, err
 	}
 	p.Spec.Providers = c.Spec.Providers
-	result := applyMemoryLimit(p, r.updateProviders(p, clusterWebhookState, clusterTypes))
+	result := applyMemoryLimit(p, r.updateProviders(p, clusterWebhookState, r.updateCoverage(p, namespaces...), clusterTypes))
 	c.Status.SignalPolicyStatus, c.Status.Namespaces = p.Status, int32(len(namespaces))
 	c.Status.ClusterResourceNamespace = r.Providers.ClusterNamespace
 	if problems := validation.NamespaceSelector(c.Spec.NamespaceSelector); len(problems) > 0 {
@@ -179,6 +179,7 @@ func (r ClusterSignalPolicyReconciler) SetupWithManager(mgr manager.Manager, opt
 		Watches(&candorv1alpha1.OperatingPolicy{}, soon, specChanged).
 		Watches(cache.NamespaceType(), later, builder.WithPredicates(predicate.LabelChangedPredicate{})).
 		WatchesRawSource(r.watchProviders(all)).
+		WatchesRawSource(r.watchCoverage(cache.CountDelay, all)).
 		WatchesRawSource(r.watchOmissions(recountDelay, func(ctx context.Context, _ string) []reconcile.Request { return all(ctx, nil) }))
 	return lifecycle.CompleteWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionReady)
 }

@@ -30,11 +30,13 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/coveragecheck"
 	"github.com/candor-dev/candor/internal/controller/candor/model"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
 	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/explanation"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/policy"
@@ -64,6 +66,8 @@ type SignalPolicyReconciler struct {
 	// Receiver is nil if the signal receiver is disabled.
 	Receiver *report.SignalReceiver
 	Exploits *exploits.Store
+	// Coverage is nil if the report controller is disabled.
+	Coverage *coveragecheck.Reconciler
 
 	// decreasedSince maps SignalPolicies to the time since which a count in status.omitted has been too high.
 	decreasedSince  sync.Map
@@ -93,7 +97,7 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 	receiver := r.checkReceiver(ctx, p)
 	receiverFull := r.updateReceiver(ctx, p, receiver, findings)
 
-	result := applyMemoryLimit(p, r.updateProviders(p, receiver.providerState(), nil))
+	result := applyMemoryLimit(p, r.updateProviders(p, receiver.providerState(), r.updateCoverage(p, p.Namespace), nil))
 	result.PollAfter = lifecycle.Earliest(lifecycle.UntilTime(budgetReset, r.Clock.Now()), lifecycle.Earliest(receiver.recheckAfter, omittedRecheck))
 	result.AfterStatusUpdate = func() {
 		if receiverFull {
@@ -201,10 +205,10 @@ type providerState struct {
 	reason, message string
 }
 
-// updateProviders sets the ProviderAvailable condition and returns the SyncResult for the Ready condition. The webhook argument is the
-// state of that provider. The optional report types are read in addition to p's providers if their CRDs are installed.
+// updateProviders sets the ProviderAvailable condition and returns the SyncResult for the Ready condition. webhook and coverageState are the
+// states of those providers. The optional report types are read in addition to p's providers if their CRDs are installed.
 func (r *SignalPolicyReconciler) updateProviders(
-	p *candorv1alpha1.SignalPolicy, webhook providerState, optional findings.ReportTypes,
+	p *candorv1alpha1.SignalPolicy, webhook, coverageState providerState, optional findings.ReportTypes,
 ) lifecycle.SyncResult {
 	mostSevere := providerState{status: metav1.ConditionTrue, reason: candorv1alpha1.ReasonAvailable}
 	var messages, unknown []string
@@ -218,6 +222,8 @@ func (r *SignalPolicyReconciler) updateProviders(
 		switch reportType, isKnown := r.Providers.ReportTypes.ByProvider(provider); {
 		case provider == findings.ProviderWebhook:
 			add(webhook)
+		case provider == coverage.Provider:
+			add(coverageState)
 		case !isKnown || reportType.IsClusterScoped():
 			unknown = append(unknown, provider)
 		default:
@@ -325,6 +331,7 @@ func (r *SignalPolicyReconciler) SetupWithManager(mgr manager.Manager, options c
 		Watches(&candorv1alpha1.OperatingPolicy{}, lifecycle.EnqueueAfter(cache.CountDelay, allPolicies), specChanged).
 		Watches(&candorv1alpha1.Explanation{}, lifecycle.EnqueueAfter(recountDelay, r.policiesForExplanation)).
 		WatchesRawSource(r.watchProviders(allPolicies)).
+		WatchesRawSource(r.watchCoverage(cache.CountDelay, policiesInNamespace)).
 		WatchesRawSource(r.watchOmissions(cache.CountDelay, func(ctx context.Context, namespace string) []reconcile.Request {
 			if namespace == "" { // the report is cluster-scoped
 				return nil
