@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"net/http"
 	"path"
+	"regexp"
 	"strings"
 
 	"github.com/google/go-containerregistry/pkg/authn"
@@ -24,6 +25,8 @@ import (
 
 // MaxResponseBytes is the maximum size of a response. Some registries return all tags in one page.
 const MaxResponseBytes = 16 << 20
+
+var validDigest = regexp.MustCompile(`^sha\d+:[0-9a-f]+$`)
 
 // Repository is a connection to one repository. It reuses the registry's token between calls.
 type Repository struct {
@@ -69,6 +72,9 @@ func (c *Client) Open(ctx context.Context, image candorv1alpha1.Artifact, secret
 
 // Resolve returns a tag's digest, or an empty string if the tag does not exist. It prefers HEAD, which Docker Hub does not count as a pull.
 func (r *Repository) Resolve(ctx context.Context, tag string) (string, error) {
+	if !validTag.MatchString(tag) { // the library does not escape it, so it could name another repository
+		return "", invalidReference("tag", tag)
+	}
 	descriptor, err := r.puller.Head(ctx, r.name.Tag(tag))
 	if needsGet(err) {
 		var manifest *remote.Descriptor
@@ -83,6 +89,17 @@ func (r *Repository) Resolve(ctx context.Context, tag string) (string, error) {
 		return "", classify(r.name, err)
 	}
 	return descriptor.Digest.String(), nil
+}
+
+// MissingTag returns the error for a required tag that Resolve did not find. The registry may be hiding a private repository.
+func (r *Repository) MissingTag(tag string) error {
+	return newFault(candorv1alpha1.ReasonRepositoryNotFound, "The registry does not have %s:%s (HTTP 404). "+
+		"If the repository is private, set spec.fixes.registrySecretRef in the SignalPolicy.", r.name, tag)
+}
+
+func invalidReference(field, value string) error {
+	return newFault(candorv1alpha1.ReasonRepositoryNotFound,
+		"The scanner reported the invalid %s %.160q. Delete the report, so that the workload is scanned again.", field, value)
 }
 
 // needsGet reports whether a registry does not support HEAD, or omits a header such as the digest. The library has no type for that error.
@@ -106,6 +123,9 @@ func (r *Repository) ListPlatforms(ctx context.Context, digest string) (sets.Set
 }
 
 func (r *Repository) readPlatforms(ctx context.Context, digest string) ([]*v1.Platform, error) {
+	if !validDigest.MatchString(digest) {
+		return nil, invalidReference("digest", digest)
+	}
 	descriptor, err := r.puller.Get(ctx, r.name.Digest(digest))
 	if err != nil {
 		return nil, err

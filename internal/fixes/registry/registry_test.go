@@ -287,3 +287,16 @@ func TestTheIdentityIsUsedOnlyForListedRepositories(t *testing.T) {
 	identity.err = errors.New("role hunter2 cannot be assumed")
 	g.Expect(listTags(t, c, server, nil)).Error().To(MatchError(And(ContainSubstring("manager's log"), Not(ContainSubstring("hunter2")))))
 }
+
+func TestAnInvalidTagOrDigestIsNotRequested(t *testing.T) {
+	g := NewWithT(t)
+	server, c, _ := setUp(t)
+	repository, err := c.Open(t.Context(), candorv1alpha1.Artifact{Registry: server.Host, Repository: "web"}, PullSecret{})
+	g.Expect(err).NotTo(HaveOccurred())
+	for _, value := range []string{"", "..", "1/../../../billing/manifests/2", "sha256:ab/../../../billing/manifests/2", "1?a=b", "1%2f2", "1\n"} {
+		g.Expect(repository.Resolve(t.Context(), value)).Error().To(MatchError(ContainSubstring("invalid tag")), "%q", value)
+		_, err := repository.ListPlatforms(t.Context(), value)
+		g.Expect(err).To(MatchError(ContainSubstring("invalid digest")), "%q", value)
+	}
+	g.Expect(server.Requests()).To(BeZero())
+}
