@@ -320,7 +320,9 @@ func (c *Client) updatePauses(procedure string, used Credentials, failure *Error
 		// Do not pause requests. Some stacks do not support GetLimits or version 2 of ListCollectors, and both are optional.
 	case failure.mightBeQuota:
 		// If the cause is the rate limit after all, the next request of another procedure pauses all requests.
-		c.slowDown(failure, now)
+		if last, exists := c.pauses[procedure]; !exists || !last.cause.mightBeQuota { // a full quota fails each retry, however slow
+			c.slowDown(failure, now)
+		}
 		c.beginPause(procedure, failure, now.Add(failure.RetryAfter))
 	case failure.class == rateLimited:
 		if failure.Status == http.StatusTooManyRequests {

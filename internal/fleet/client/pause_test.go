@@ -6,7 +6,9 @@ package client_test
 import (
 	"context"
 	"errors"
+	"io"
 	"net/http"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -381,4 +383,32 @@ func TestTheRateIsReducedAfterA429IfTheStackReportsNoLimit(t *testing.T) {
 			g.Expect(limited).To(Equal(want), "%d requests per second", allowed)
 		})
 	}
+}
+
+func TestTheRateRecoversWhileThePipelineQuotaIsExhausted(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		f := newClient(t, "https://fleet.example", &http.Client{Transport: roundTripper(func(r *http.Request) (*http.Response, error) {
+			if !strings.HasSuffix(r.URL.Path, "/CreatePipeline") {
+				return emptyResponse(http.StatusOK, nil), nil
+			}
+			response := emptyResponse(http.StatusTooManyRequests, http.Header{"Content-Type": {"application/json"}})
+			response.Body, response.ContentLength = io.NopCloser(strings.NewReader(`{"code": "resource_exhausted", "message": "no room"}`)), -1
+			return response, nil
+		})}, func(o *client.Options) { o.Clock, o.RPS, o.Burst = clock.RealClock{}, 3, 50 })
+		retryAndSend := func() time.Duration {
+			_, err := f.CreatePipeline(t.Context(), client.Pipeline{Name: "another", Contents: "logging {}"})
+			g.Expect(err).To(MatchError(ContainSubstring("no room")))
+			begin := time.Now()
+			for range 10 {
+				g.Expect(listPipelines(t.Context(), f.Client)).To(Succeed())
+			}
+			return time.Since(begin)
+		}
+		for range 7 {
+			retryAndSend()
+			time.Sleep(10 * time.Minute)
+		}
+		g.Expect(retryAndSend()).To(BeZero())
+	})
 }
