@@ -46,12 +46,7 @@ func ScanHash(u *candorv1alpha1.ImageUpdate) string {
 
 // IsScanCurrent reports whether the inputs of u's most recent scan are unchanged.
 func IsScanCurrent(u *candorv1alpha1.ImageUpdate) bool {
-	if u.Status.Scan == nil {
-		return false
-	}
-	// Earlier versions stored a hash that includes the candidates.
-	earlier := Hash(append(slices.Sorted(maps.Keys(Containers(u))), u.Spec.EntriesHash, u.Annotations[candorv1alpha1.AnnotationRetry])...)
-	return u.Status.Scan.InputsHash == ScanHash(u) || u.Status.Scan.InputsHash == earlier
+	return u.Status.Scan != nil && u.Status.Scan.InputsHash == ScanHash(u)
 }
 
 // JobName returns the name of the Job for one container in the scan that has the given ID.

@@ -19,10 +19,11 @@ import (
 // maxListed is the maximum length of a VulnerabilitySet's top field.
 const maxListed = 20
 
-// The messages of Unknown verdicts are stored, and HasFailedScan recognizes them.
+// The messages of Unknown verdicts are stored, and HasFailedScan and Choose recognize them.
 const (
 	noReport         = "The scanner wrote no complete report about "
 	noBaselineReport = noReport + "the running image."
+	endOfLife        = "which has reached its end of life, so the scanner may have no advisories for it."
 )
 
 // HasFailedScan reports whether c's verdict is Unknown because a report is missing, which another scan may change.
@@ -36,7 +37,8 @@ func ExplainFailedScan(candidates []candorv1alpha1.Candidate) string {
 	if slices.ContainsFunc(candidates, func(c candorv1alpha1.Candidate) bool { return c.Message == noBaselineReport }) {
 		cause = "does not scan Jobs, is busy, or cannot reach the registry or its database"
 	}
-	return fmt.Sprintf("%s probably %s. Candor retries within an hour. For the cause, run: %s", Scanner.Name, cause, Scanner.LogCommand)
+	return fmt.Sprintf("%s probably %s. Candor retries within an hour, and then less often. For the cause, run: %s",
+		Scanner.Name, cause, Scanner.LogCommand)
 }
 
 // Baseline is the running image, as the scanner reported it.
@@ -105,8 +107,7 @@ func (b Baseline) explainUnknown(tag string, report *findings.Report) string {
 	case report.OSFamily == "" && len(report.Entries) == 0:
 		return fmt.Sprintf("The report about %s has no operating system and no entries, so the scanner may not have read the image.", tag)
 	case report.EndOfLifeOS != "" && (len(report.Entries) == 0 || b.Report.EndOfLifeOS == ""):
-		return fmt.Sprintf("%s is based on %s, which has reached its end of life, so the scanner may have no advisories for it.",
-			tag, report.EndOfLifeOS)
+		return fmt.Sprintf("%s is based on %s, %s", tag, report.EndOfLifeOS, endOfLife)
 	default:
 		return ""
 	}
@@ -156,7 +157,8 @@ func Choose(status *candorv1alpha1.ImageUpdateStatus) *candorv1alpha1.Candidate 
 		c := &status.Candidates[i]
 		if c.Tag == PinnedTag(status) {
 			// A failed scan must not close the pull request, unless the tag now refers to an image that was never scanned.
-			if c.Verdict == candorv1alpha1.VerdictUnknown && c.Digest == status.Proposal.Digest {
+			isInconclusive := c.Verdict == candorv1alpha1.VerdictUnknown && !strings.HasSuffix(c.Message, endOfLife)
+			if isInconclusive && c.Digest == status.Proposal.Digest {
 				return status.Proposal
 			} else if c.Verdict == candorv1alpha1.VerdictBetter {
 				return c.DeepCopy()

@@ -115,3 +115,16 @@ func TestAFailedScanHasALikelyCause(t *testing.T) {
 		NewWithT(t).Expect(ExplainFailedScan([]candorv1alpha1.Candidate{c})).To(And(ContainSubstring(cause), ContainSubstring("kubectl")))
 	}
 }
+
+func TestAnOpenPullRequestSurvivesAFailedScanButNotAnEndOfLife(t *testing.T) {
+	g, baseline := NewWithT(t), Baseline{Report: &findings.Report{OSFamily: "debian"}}
+	proposal := candorv1alpha1.Candidate{Tag: "2.1", Digest: "sha256:21", Verdict: candorv1alpha1.VerdictBetter}
+	chooseAfter := func(report *findings.Report) *candorv1alpha1.Candidate {
+		return Choose(&candorv1alpha1.ImageUpdateStatus{
+			Proposal: &proposal, Candidates: []candorv1alpha1.Candidate{baseline.Judge(proposal, report)},
+			PullRequest: &candorv1alpha1.PullRequestStatus{State: candorv1alpha1.PullRequestOpen},
+		})
+	}
+	g.Expect(chooseAfter(nil)).To(Equal(&proposal))
+	g.Expect(chooseAfter(&findings.Report{OSFamily: "debian", EndOfLifeOS: "debian 9"})).To(BeNil())
+}

@@ -55,6 +55,7 @@ type Reconciler struct {
 	Metrics  *Metrics
 
 	slots   scanSlots
+	retries retries
 	results *sizedcache.Cache[resultKey, scanResult]
 	// images maps namespaces to the []reportedImage in their reports.
 	images *lru.LRUExpireCache
@@ -210,6 +211,7 @@ func describeVerdicts(u *candorv1alpha1.ImageUpdate, pollAfter time.Duration) li
 func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
 	r.images = lru.NewLRUExpireCacheWithClock(maxCachedNamespaces, r.Clock)
 	r.results = sizedcache.New[resultKey, scanResult](maxResultBytes)
+	r.retries = newRetries()
 	updatesIn := func(ctx context.Context, o client.Object) []reconcile.Request {
 		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, client.InNamespace(o.GetNamespace()))
 	}

@@ -73,6 +73,40 @@ var _ = Describe("A search in a registry", func() {
 		t.waitFor(ctx, image, candorv1alpha1.ReasonProposed, time.Minute)
 	})
 
+	It("tries the next Secret if a floating tag is hidden, and keeps the proposal if none finds it", func(ctx SpecContext) {
+		showOnlyTo := func(accepted string) {
+			t.registry.Intercept(func(w http.ResponseWriter, r *http.Request) bool {
+				switch _, sent, _ := r.BasicAuth(); {
+				case sent == accepted:
+					return false
+				case r.URL.Path == "/v2/":
+					w.Header().Set("WWW-Authenticate", `Basic realm="registry"`)
+					w.WriteHeader(http.StatusUnauthorized)
+				default:
+					w.WriteHeader(http.StatusNotFound)
+				}
+				return true
+			})
+		}
+		image = t.push("stable", "CVE-2099-2")
+		t.push("stable")
+		showOnlyTo("valid")
+		for _, name := range []string{"foreign", "valid"} {
+			t.createPullSecret(ctx, name, name)
+			t.allowSecret(ctx, name)
+		}
+		t.run(ctx, "web", image, func(s *appsv1.StatefulSet) {
+			s.Spec.Template.Spec.Containers[0].Image = t.registry.Host + "/web:stable@" + image.Digest
+			s.Spec.Template.Spec.ImagePullSecrets = []corev1.LocalObjectReference{{Name: "foreign"}, {Name: "valid"}}
+		})
+		t.finish(ctx, image, "stable")
+
+		showOnlyTo("rotated")
+		clock.Step(6 * time.Hour)
+		Eventually(func() []metav1.Condition { return t.finish(ctx, image, "stable").Status.Conditions }).
+			Should(ContainElement(HaveField("Reason", candorv1alpha1.ReasonRepositoryNotFound)))
+	})
+
 	It("uses the pull Secret that a pod has from its ServiceAccount", func(ctx SpecContext) {
 		t.requirePassword()
 		t.createPullSecret(ctx, "puller-dockercfg", password)

@@ -51,7 +51,7 @@ func (r *Reconciler) reportType() findings.ReportType {
 // because an admission webhook replaced the image.
 func (r *Reconciler) readScanReports(ctx context.Context, u *candorv1alpha1.ImageUpdate) (map[string]*findings.Report, error) {
 	images, byContainer := imageupdate.Containers(u), map[string]*findings.Report{}
-	for _, job := range jobsOf(u) {
+	for _, job := range u.Status.Scan.Jobs {
 		reports, err := r.Cluster.Reports(ctx, r.reportType(), u.Namespace, reader.Ref{Kind: jobKind, Name: job})
 		if err != nil {
 			return nil, err
@@ -74,6 +74,21 @@ func (r *Reconciler) readFirstRunningReport(ctx context.Context, u *candorv1alph
 		}
 	}
 	return nil, nil
+}
+
+// readNewestRunningReport returns the most recent report about a workload that runs u's image, or nil.
+func (r *Reconciler) readNewestRunningReport(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*findings.Report, error) {
+	var newest *findings.Report
+	for _, container := range u.Spec.Containers {
+		report, err := r.readRunningReport(ctx, u.Namespace, container, u.Spec.Image)
+		if err != nil {
+			return nil, err
+		}
+		if newest == nil || report != nil && report.Updated.After(newest.Updated) {
+			newest = report
+		}
+	}
+	return newest, nil
 }
 
 // readRunningReport returns the report about a workload's container if a revision that counts has the image. Otherwise, it returns nil.

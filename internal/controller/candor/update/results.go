@@ -46,14 +46,14 @@ type results struct {
 	cache    *sizedcache.Cache[resultKey, scanResult]
 	u        *candorv1alpha1.ImageUpdate
 	workload workload
-	// running is the workload's own report, or nil during its rescan.
+	// running is the newest of the workloads' own reports, or nil during their rescan.
 	running *findings.Report
 	now     time.Time
 }
 
 func (r *Reconciler) openResults(ctx context.Context, u *candorv1alpha1.ImageUpdate) (results, error) {
 	w, workloadErr := r.readFirstWorkload(ctx, u)
-	running, reportErr := r.readFirstRunningReport(ctx, u)
+	running, reportErr := r.readNewestRunningReport(ctx, u)
 	return results{r.results, u, w, running, r.Clock.Now()}, errors.Join(workloadErr, reportErr)
 }
 
@@ -90,19 +90,31 @@ func (s results) get(container string) (scanResult, bool) {
 	}
 }
 
-// isOutdated reports whether a candidate was scanned before the running image, and the later scan found a vulnerability that may be new.
-func (s results) isOutdated(candidate, baseline scanResult) bool {
-	if candidate.report == nil || baseline.report == nil || !candidate.started.Before(baseline.started) {
-		return false
+// findOutdated reports which of two results must be replaced before they can be compared. The earlier one is outdated if the later one has a
+// vulnerability that may have been published in between.
+func (s results) findOutdated(candidate, baseline scanResult) (isCandidateOutdated, isBaselineOutdated bool) {
+	if candidate.report == nil || baseline.report == nil {
+		return false, false
 	}
-	if s.running == nil {
-		return true
+	addsIDs := hasOtherIDs(candidate.report, baseline.report)
+	if candidate.started.Before(baseline.started) && hasOtherIDs(baseline.report, candidate.report, s.running) {
+		return true, addsIDs // one scan of both images keeps them from outdating each other in turn
 	}
+	return false, addsIDs && baseline.started.Before(candidate.started)
+}
+
+// hasOtherIDs reports whether report has an ID that is in none of the others, which may be nil.
+func hasOtherIDs(report *findings.Report, others ...*findings.Report) bool {
 	known := sets.New[string]()
-	for _, e := range s.running.Entries {
-		known.Insert(e.ID)
+	for _, other := range others {
+		if other == nil {
+			continue
+		}
+		for _, e := range other.Entries {
+			known.Insert(e.ID)
+		}
 	}
-	return slices.ContainsFunc(baseline.report.Entries, func(e findings.Entry) bool { return !known.Has(e.ID) })
+	return slices.ContainsFunc(report.Entries, func(e findings.Entry) bool { return !known.Has(e.ID) })
 }
 
 // judge sets the missing verdicts. scanned has the reports from the running scan, keyed by container, and nil for each failed scan. A
@@ -134,11 +146,20 @@ func (r *Reconciler) judge(ctx context.Context, u *candorv1alpha1.ImageUpdate, s
 		if c.Verdict != "" || !isAvailable {
 			continue
 		}
-		if stored.isOutdated(result, current) {
+		isCandidateOutdated, isBaselineOutdated := stored.findOutdated(result, current)
+		if isCandidateOutdated {
 			stored.cache.Remove(stored.key(container))
+		}
+		if isBaselineOutdated {
+			stored.cache.Remove(stored.key(imageupdate.CurrentContainer))
+		}
+		if isCandidateOutdated || isBaselineOutdated {
 			continue
 		}
 		u.Status.Candidates[i] = baseline.Judge(c, r.annotate(result.report))
+		if u.Status.Candidates[i].Verdict == candorv1alpha1.VerdictUnknown {
+			r.retries.schedule(u, u.Status.Candidates[i], stored.now)
+		}
 	}
 	return nil
 }

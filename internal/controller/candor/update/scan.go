@@ -6,7 +6,6 @@ package update
 import (
 	"context"
 	"fmt"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -29,8 +28,6 @@ import (
 const (
 	// scanTimeout is how long Candor waits for reports. The scanner writes neither a report nor an error if a scan fails.
 	scanTimeout = 15 * time.Minute
-	// failedScanDelay is the time from the end of a failed scan until it is repeated.
-	failedScanDelay = 30 * time.Minute
 	// blockedRecheck is the time until Candor checks again whether a Role, quota or Secret has been fixed.
 	blockedRecheck = 2 * time.Minute
 	// waitRecheck is the time until Candor checks again whether a scan can start.
@@ -77,7 +74,7 @@ func (r *Reconciler) syncScan(ctx context.Context, u *candorv1alpha1.ImageUpdate
 	var due []string
 	var pollAfter time.Duration
 	for _, c := range u.Status.Candidates {
-		switch remaining, isNeeded := timeUntilScan(u, c, r.Clock.Now()); {
+		switch remaining, isNeeded := r.timeUntilScan(u, c, r.Clock.Now()); {
 		case isNeeded && remaining > 0:
 			pollAfter = lifecycle.Earliest(pollAfter, remaining)
 		case isNeeded:
@@ -92,16 +89,14 @@ func (r *Reconciler) syncScan(ctx context.Context, u *candorv1alpha1.ImageUpdate
 }
 
 // timeUntilScan returns the time until a candidate needs another verdict. The boolean is false if its verdict does not expire.
-func timeUntilScan(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate, now time.Time) (time.Duration, bool) {
+func (r *Reconciler) timeUntilScan(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate, now time.Time) (time.Duration, bool) {
 	switch {
 	case c.MissingPlatforms != "":
 		return 0, false
 	case c.Verdict == "" || !imageupdate.IsScanCurrent(u):
 		return 0, true
-	case imageupdate.HasFailedScan(c):
-		return u.Status.Scan.EndTime.Add(failedScanDelay).Sub(now), true
 	case c.Verdict == candorv1alpha1.VerdictUnknown:
-		return u.Status.Scan.EndTime.Add(resultTTL).Sub(now), true
+		return r.retries.due(u, c).Sub(now), true
 	default:
 		return 0, false
 	}
@@ -154,11 +149,14 @@ func (r *Reconciler) planJobs(ctx context.Context, u *candorv1alpha1.ImageUpdate
 	return names, nil
 }
 
-// continueScan ends the scan once all reports have arrived or the time is up. A scan that an earlier version started has no list of Jobs,
-// so it ends at once, and the images that still lack a report get their own Jobs.
+// continueScan ends the scan once all reports have arrived or the time is up.
 func (r *Reconciler) continueScan(ctx context.Context, u *candorv1alpha1.ImageUpdate) (lifecycle.SyncResult, bool, error) {
 	r.slots.release(u) // the cache now counts the scan
 	scan, now := u.Status.Scan, r.Clock.Now()
+	if len(scan.Jobs) == 0 && scan.Job != "" { // earlier versions put all images in one Job
+		scan.EndTime = metav1.NewTime(now)
+		return scanning("Candor is replacing a scan that an earlier version started.", time.Second), false, nil
+	}
 	reports, err := r.readScanReports(ctx, u)
 	if err != nil {
 		return lifecycle.SyncResult{}, false, err
@@ -177,9 +175,6 @@ func (r *Reconciler) continueScan(ctx context.Context, u *candorv1alpha1.ImageUp
 		} else if exists { // otherwise, the scanner was never asked
 			reports[imageupdate.ContainerOf(job)] = nil
 		}
-	}
-	if len(scan.Jobs) == 0 && scan.Job != "" {
-		clearVerdicts(u, slices.Collect(maps.Keys(imageupdate.Containers(u)))) // earlier versions kept them during a scan
 	}
 	if err := r.judge(ctx, u, reports); err != nil {
 		return lifecycle.SyncResult{}, false, err

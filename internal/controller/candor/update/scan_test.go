@@ -4,14 +4,18 @@
 package update_test
 
 import (
+	"bytes"
 	"context"
+	"io"
+	"net/http"
 	"os"
+	"strings"
+	"sync/atomic"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
-	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -22,6 +26,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/suite"
 )
 
 func installAdmissionPolicy(ctx context.Context) {
@@ -65,8 +70,8 @@ func (t team) finish(ctx context.Context, image candorv1alpha1.Artifact, tag str
 	return u
 }
 
-// storeEarlierScan turns a proposal into the running scan that earlier versions stored, with all images in one Job.
-func (t team) storeEarlierScan(ctx context.Context, u *candorv1alpha1.ImageUpdate) *batchv1.Job {
+// storeEarlierScan turns a finished scan into the running scan that earlier versions stored, with all images in one Job.
+func (t team) storeEarlierScan(ctx context.Context, u *candorv1alpha1.ImageUpdate) {
 	job := imageupdate.NewJob(u, imageupdate.JobName("0", "current"), corev1.PodTemplateSpec{})
 	job.Name = "candor-scan-00112233aabbccdd"
 	for _, c := range u.Status.Candidates {
@@ -74,10 +79,8 @@ func (t team) storeEarlierScan(ctx context.Context, u *candorv1alpha1.ImageUpdat
 		job.Spec.Template.Spec.Containers = append(job.Spec.Template.Spec.Containers, other.Spec.Template.Spec.Containers...)
 	}
 	cluster.Create(ctx, job)
-	u.Status.Proposal = nil
 	u.Status.Scan = &candorv1alpha1.CandidateScan{Job: job.Name, StartTime: metav1.NewTime(clock.Now()), InputsHash: earlierHash(u)}
 	Expect(cluster.Client.Status().Update(ctx, u)).To(Succeed())
-	return job
 }
 
 // earlierHash returns the inputsHash that earlier versions stored for a scan of one candidate.
@@ -162,7 +165,7 @@ var _ = Describe("A scan of candidates", func() {
 		t.finish(ctx, image, "1.0.1")
 	})
 
-	It("continues from the state that earlier versions stored", func(ctx SpecContext) {
+	It("replaces the verdicts of earlier versions without withdrawing the proposal", func(ctx SpecContext) {
 		image, better := t.push("1.0.0", "CVE-2099-1"), t.push("1.0.1")
 		t.run(ctx, "web", image)
 		u := t.finish(ctx, image, "1.0.1")
@@ -172,23 +175,71 @@ var _ = Describe("A scan of candidates", func() {
 			Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(u), u)).To(Succeed())
 		}
 
-		By("keeping a finished scan")
+		var writes, withdrawals atomic.Int32
+		countWithdrawals := func(next http.RoundTripper) http.RoundTripper {
+			return suite.RoundTrip(func(r *http.Request) (*http.Response, error) {
+				if r.Method == http.MethodPut && strings.HasSuffix(r.URL.Path, t.name+"/imageupdates/"+imageupdate.Name(image)+"/status") {
+					body, _ := io.ReadAll(r.Body)
+					r.Body = io.NopCloser(bytes.NewReader(body))
+					writes.Add(1)
+					if !bytes.Contains(body, []byte(`"proposal":{"tag":"1.0.1"`)) {
+						withdrawals.Add(1)
+					}
+				}
+				return next.RoundTrip(r)
+			})
+		}
+
+		By("repeating a finished scan")
 		stop()
 		u.Status.Scan.InputsHash = earlierHash(u)
 		Expect(cluster.Client.Status().Update(ctx, u)).To(Succeed())
-		writes := t.countWrites("jobs")
-		restart(ctx, nil)
-		fence(ctx)
-		Expect(t.countWrites("jobs")).To(Equal(writes))
+		restart(ctx, countWithdrawals)
+		t.expectScans(ctx, image, better)
+		t.finish(ctx, image, "1.0.1")
 
-		By("replacing a Job in which only the running image was scanned")
+		By("replacing a Job that has all images")
 		stop()
 		t.storeEarlierScan(ctx, u)
 		Expect(t.registry.ScanJobs(ctx, cluster.Client, t.name)).To(Succeed())
-		restart(ctx, nil)
-		t.expectScans(ctx, better)
+		restart(ctx, countWithdrawals)
+		t.expectScans(ctx, image, better)
 		t.finish(ctx, image, "1.0.1")
+		Expect(writes.Load()).NotTo(BeZero())
+		Expect(withdrawals.Load()).To(BeZero())
 	})
+
+	It("is followed by one scan of the running image if a later candidate has other IDs", func(ctx SpecContext) {
+		image := t.push("1.0.0", "CVE-2099-1", "CVE-2099-9")
+		t.push("1.0.1", "CVE-2099-9")
+		t.run(ctx, "web", image)
+		t.finish(ctx, image, "1.0.1")
+		later := t.push("1.0.2", "CVE-2099-2")
+		clock.Step(6 * time.Hour)
+		t.expectScans(ctx, later)
+		Expect(t.registry.ScanJobs(ctx, cluster.Client, t.name)).To(Succeed())
+		t.expectScans(ctx, image)
+		Expect(t.finish(ctx, image, "1.0.2").Status.Proposal.Added.Total).To(BeEquivalentTo(1))
+	})
+
+	for _, name := range []string{"api", "web"} {
+		It("is repeated if only the workload "+name+" has a newer report", func(ctx SpecContext) {
+			image, better := t.push("1.0.0", "CVE-2099-1"), t.push("1.0.1")
+			t.run(ctx, "api", image)
+			t.run(ctx, "web", image)
+			Eventually(func() []candorv1alpha1.AffectedContainer { return t.finish(ctx, image, "1.0.1").Spec.Containers }).Should(HaveLen(2))
+			clock.Step(time.Minute)
+			report := t.registry.Report(t.name, "StatefulSet", name, "app", image)
+			report.Object["report"].(map[string]any)["vulnerabilities"] = []any{
+				builder.Vulnerability("CVE-2099-1", "openssl", "HIGH"), builder.Vulnerability("CVE-2099-3", "openssl", "HIGH"),
+			}
+			builder.UpdatedAt(clock.Now())(report)
+			Expect(cluster.Client.Delete(ctx, report.DeepCopy())).To(Succeed())
+			cluster.Create(ctx, report)
+			t.expectScans(ctx, image, better)
+			t.finish(ctx, image, "1.0.1")
+		})
+	}
 
 	It("covers the new digest of a floating tag that is pinned", func(ctx SpecContext) {
 		image, rebuilt := t.push("16", "CVE-2099-1"), t.push("16")

@@ -131,9 +131,12 @@ func resolveCandidates(
 			break
 		}
 		digest, err := repository.Resolve(ctx, tag)
-		if err != nil {
+		switch {
+		case err != nil:
 			return nil, err
-		} else if seen.Has(digest) {
+		case digest == "" && !imageupdate.IsVersioned(u.Spec.Image.Tag): // no list of tags has shown that the credentials work
+			return nil, repository.MissingTag(tag)
+		case seen.Has(digest):
 			continue
 		}
 		seen.Insert(digest)
