@@ -18,7 +18,7 @@ const defaultPause = time.Minute
 type account [sha256.Size]byte
 
 // Pauses records the credentials that have reached a rate limit, because GitHub can ban a client that continues. The zero value is ready to
-// use, and nil records nothing. Pauses is safe for concurrent use.
+// use. Pauses is safe for concurrent use.
 type Pauses struct {
 	mu        sync.Mutex
 	byAccount map[account]pause
@@ -30,9 +30,6 @@ type pause struct {
 }
 
 func (p *Pauses) begin(a account, cause Error, now time.Time) {
-	if p == nil {
-		return
-	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.byAccount == nil {
@@ -46,9 +43,6 @@ func (p *Pauses) begin(a account, cause Error, now time.Time) {
 
 // find returns the response that paused an account, with the remaining delay. It returns nil if the account is not paused.
 func (p *Pauses) find(a account, now time.Time) *Error {
-	if p == nil {
-		return nil
-	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	current := p.byAccount[a]
