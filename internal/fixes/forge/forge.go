@@ -95,7 +95,7 @@ type Options struct {
 	// HTTP sends the requests. It must not forward credentials when it follows a redirect.
 	HTTP  *http.Client
 	Clock clock.PassiveClock
-	// Pauses, if set, stops requests with credentials that have reached a rate limit.
+	// Pauses stops requests with credentials that have reached a rate limit. It is required.
 	Pauses *Pauses
 	// Observe, if set, is called after each request. The status is 0 if there was no response.
 	Observe func(method string, status int)

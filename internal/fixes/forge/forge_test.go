@@ -63,6 +63,7 @@ func connect(t *testing.T, o forge.Options) forge.Repository {
 	if o.Clock == nil {
 		o.Clock = clock.RealClock{}
 	}
+	o.Pauses = &forge.Pauses{}
 	repository, err := forge.New(o)
 	g.Expect(err).NotTo(HaveOccurred())
 	return repository
