@@ -49,7 +49,7 @@ func TestStoredHashesNeverChange(t *testing.T) {
 		id := findings.Identity{Provider: "trivy", Namespace: "shop", Kind: "StatefulSet", Name: "web", Container: "app"}
 		reportType := trivy.Vulnerabilities()
 		reports, drop := reportType.Read(builder.VulnerabilityReport("shop", "StatefulSet", "web", "app", builder.Vulnerabilities(ids, "HIGH")))
-		g.Expect(drop).To(BeNil())
+		g.Expect(drop).To(BeZero())
 		report := reports[0]
 		f := &candorv1alpha1.Finding{
 			ObjectMeta: metav1.ObjectMeta{Namespace: "shop"},

@@ -22,13 +22,17 @@ import (
 	"github.com/candor-dev/candor/internal/findings/provider"
 )
 
-// Provider is the provider that can scan an image that is not running, and Scanner describes its scanner.
-var Provider, Scanner = findScanner()
+var (
+	scanningType = findScanningType()
+	// Provider is the provider that can scan an image that is not running.
+	Provider = scanningType.Provider
+	// Scanner describes the Provider's scanner.
+	Scanner = *scanningType.JobScanner
+)
 
-func findScanner() (string, findings.JobScanner) {
+func findScanningType() findings.ReportType {
 	types := provider.ReportTypes()
-	reportType := types[slices.IndexFunc(types, func(t findings.ReportType) bool { return t.JobScanner != nil })]
-	return reportType.Provider, *reportType.JobScanner
+	return types[slices.IndexFunc(types, func(t findings.ReportType) bool { return t.JobScanner != nil })]
 }
 
 // maxContainers is the maximum length of an ImageUpdate's spec.containers.

@@ -188,6 +188,7 @@ type servingGate struct{ cache informers }
 func (g servingGate) Indexer() toolscache.Indexer {
 	return informer{items: g.cache.byKind["VulnerabilityReport"]}.GetIndexer()
 }
+
 func (servingGate) State() crdgate.State                { return crdgate.State{Phase: crdgate.Serving} }
 func (servingGate) AddEventHandler(func(crdgate.State)) {}
 

@@ -72,7 +72,7 @@ type Reconciler struct {
 	pause      llm.Pause
 	rejections explanation.Rejections
 	// pausedModel is the model that pause and rejections apply to.
-	pausedModel model.ModelID
+	pausedModel model.ID
 }
 
 // Reconcile sends at most one request to the LLM, and then updates the LLMPaused condition.
@@ -247,7 +247,7 @@ func (r *Reconciler) updateStatus(ctx context.Context, e *candorv1alpha1.Explana
 }
 
 // updatePause starts, extends or ends the pause on LLM requests, depending on the result of e's request.
-func (r *Reconciler) updatePause(id model.ModelID, e *candorv1alpha1.Explanation, requestErr *llm.Error) {
+func (r *Reconciler) updatePause(id model.ID, e *candorv1alpha1.Explanation, requestErr *llm.Error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if id != r.pausedModel { // the model or its API key has changed since the request was sent

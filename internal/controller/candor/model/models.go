@@ -71,12 +71,12 @@ func (m *Models) CheckModel(model *candorv1alpha1.Model) (reason, message string
 	return "", ""
 }
 
-// ModelID is a hash of a model's API key, base URL and the settings that are part of a request. Some errors, such as a rejected key,
-// affect all requests with the same ModelID.
-type ModelID [sha256.Size]byte
+// ID is a hash of a model's API key, base URL and the settings that are part of a request. Some errors, such as a rejected key,
+// affect all requests with the same ID.
+type ID [sha256.Size]byte
 
-// ComputeID returns the ModelID for a model and its current API key.
-func (m *Models) ComputeID(model *candorv1alpha1.Model) ModelID {
+// ComputeID returns the ID for a model and its current API key.
+func (m *Models) ComputeID(model *candorv1alpha1.Model) ID {
 	key, _ := m.APIKey(model.Provider) // CheckModel reports an unreadable key
 	return sha256.Sum256([]byte(strings.Join([]string{
 		string(model.Provider), model.BaseURL, model.Name, key,
