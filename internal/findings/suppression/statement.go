@@ -91,7 +91,7 @@ func matchProducts(
 		if p.Image != "" && !slices.ContainsFunc(names, func(name string) bool { return matchesProductName(p, name) }) {
 			continue
 		}
-		if len(p.Packages) == 0 {
+		if len(p.Packages) == 0 && (p.Image != "" || isGoModule(entry)) { // a product with neither is a Go program
 			isMatch, isVersioned = true, isVersioned || p.Digest != ""
 		}
 		for _, pkg := range p.Packages {
@@ -101,6 +101,14 @@ func matchProducts(
 		}
 	}
 	return isMatch, isVersioned
+}
+
+// isGoModule goes by the version if the entry has lost its type, which happens when it is read from a Finding.
+func isGoModule(entry findings.Entry) bool {
+	if entry.Ecosystem == findings.EcosystemUnknown {
+		return strings.HasPrefix(entry.Installed, "v")
+	}
+	return entry.Ecosystem == findings.EcosystemGo
 }
 
 // matchesTag reports whether a product has no tag, or the given one.

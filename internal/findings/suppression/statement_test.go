@@ -142,3 +142,11 @@ func TestStatements_AboutAGoProgramApplyToTheImagesOfTheSource(t *testing.T) {
 		g.Expect(isSuppressed(library, source)).To(BeFalse(), products)
 	}
 }
+
+func TestStatements_AboutAGoProgramCoverOnlyGoModules(t *testing.T) {
+	g := NewWithT(t)
+	source := newSource(g, newStatement("not_affected", 1, "pkg:golang/example.com/tool@v1.25"))
+	g.Expect(isSuppressed(libcurl, source)).To(BeFalse())
+	g.Expect(isSuppressed(findings.Entry{ID: libcurl.ID, Package: libcurl.Package, Installed: libcurl.Installed}, source)).To(BeFalse())
+	g.Expect(isSuppressed(findings.Entry{ID: libcurl.ID, Package: "example.com/lib", Installed: "v0.3.0"}, source)).To(BeTrue())
+}
