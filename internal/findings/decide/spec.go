@@ -9,10 +9,12 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/exploits"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
 	"github.com/candor-dev/candor/internal/findings/verify"
@@ -43,7 +45,7 @@ func (s *step) apply(v verdict) (Result, error) {
 	}
 	s.recordReplaced(&next.Spec)
 
-	suppressed := suppression.ForEntries(s.Rules, next, v.entries.Entries, s.Now)
+	suppressed := suppression.ForStoredEntries(s.Rules, next, v.entries.Entries, s.recordedSuppressions(v), s.Now)
 	if len(v.entries.Entries) > 0 && next.Spec.Evidence != nil {
 		result.checkAt(s.setSuppressed(next, v, suppressed))
 		s.setUpgradePlan(&next.Spec, v, suppressed.Remaining)
@@ -121,6 +123,27 @@ func (s *step) chooseArtifact(entries findings.Evidence) candorv1alpha1.Artifact
 		return candorv1alpha1.Artifact{} // the entries come from two repositories
 	default:
 		return stored.Artifact
+	}
+}
+
+// recordedSuppressions returns what the Finding shows about its suppressed entries during a gap, or nil. The history does not name the rule
+// that hides an ID, so it proves nothing once a rule has ended, or if it may stem from a Suppression of the whole Finding.
+func (s *step) recordedSuppressions(v verdict) suppression.Recorded {
+	if !v.isUnproven || len(v.entries.Entries) == 0 || s.spec.Evidence == nil || s.spec.Evidence.Suppressed == 0 {
+		return nil
+	}
+	evidence, items, hidden := s.spec.Evidence, s.knownIDs(), sets.New[string]()
+	for _, item := range items {
+		if item.Suppressed {
+			hidden.Insert(history.Key(item.ID))
+		}
+	}
+	mayBeWhollySuppressed := len(hidden) == len(items) && evidence.Suppressed < evidence.Total
+	if stillApply, _ := suppression.StillApply(s.Rules, s.current, s.Now); !stillApply || mayBeWhollySuppressed {
+		return nil
+	}
+	return func(r *suppression.Rule, e findings.Entry) bool {
+		return hidden.Has(history.Key(e.ID)) && slices.Contains(evidence.SuppressedBy, r.Reference())
 	}
 }
 

@@ -51,6 +51,20 @@ func (s entrySelector) matches(entry findings.Entry) bool {
 	return isTruncated && s.hasPackage(entry)
 }
 
+// needsType reports whether an entry has no package type, and would match pkg:TYPE/* with the right one.
+func (s entrySelector) needsType(entry findings.Entry) bool {
+	if entry.Ecosystem != findings.EcosystemUnknown || entry.Installed == "" {
+		return false
+	}
+	return slices.ContainsFunc(s.packages, func(p candorv1alpha1.VEXPackage) bool {
+		if p.Name != AnyName {
+			return false
+		}
+		entry.Ecosystem = findings.EcosystemOf("pkg:" + p.Type + "/" + p.Name)
+		return s.matches(entry)
+	})
+}
+
 func (s entrySelector) hasID(id string) bool { return slices.Contains(s.ids, findings.NormalizeID(id)) }
 
 func (s entrySelector) hasPackage(entry findings.Entry) bool {

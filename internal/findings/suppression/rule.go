@@ -37,6 +37,8 @@ type Rule struct {
 	// IgnoredProviders lists the providers whose Findings a Suppression never selects, because a ClusterSignalPolicy ignores it.
 	IgnoredProviders []string
 
+	// Added is set only for a Suppression. Unlike CreationTime, it does not depend on an annotation, which a team could set.
+	Added     time.Time
 	isDeleted bool
 }
 
@@ -64,7 +66,7 @@ func RuleOf(resource metav1.Object, maxAge time.Duration) Rule {
 	r := Rule{Namespace: resource.GetNamespace(), Name: resource.GetName(), isDeleted: !resource.GetDeletionTimestamp().IsZero()}
 	switch o := resource.(type) {
 	case *candorv1alpha1.Suppression:
-		r.Kind, r.Spec = KindSuppression, &o.Spec
+		r.Kind, r.Spec, r.Added = KindSuppression, &o.Spec, o.CreationTimestamp.Time
 	case *candorv1alpha1.ClusterSuppression:
 		r.Kind, r.Spec = KindClusterSuppression, &o.Spec.SuppressionSpec
 		if o.Spec.NamespaceSelector != nil {

@@ -44,6 +44,10 @@ type Match struct {
 
 // MatchEntries returns each pair of an entry and an entry-level rule that suppresses it, in the order of the rules.
 func MatchEntries(rules Rules, f *candorv1alpha1.Finding, entries []findings.Entry, now time.Time) []Match {
+	return matchEntries(rules, f, entries, nil, now)
+}
+
+func matchEntries(rules Rules, f *candorv1alpha1.Finding, entries []findings.Entry, recorded Recorded, now time.Time) []Match {
 	var matches []Match
 	var sources []*Rule
 	subject := Subject{Finding: f}
@@ -55,7 +59,7 @@ func MatchEntries(rules Rules, f *candorv1alpha1.Finding, entries []findings.Ent
 		default:
 			selector := newEntrySelector(r.Spec, f.Spec.Tracking.RenamedIDs)
 			for j := range entries {
-				if selector.matches(entries[j]) {
+				if selector.matches(entries[j]) || recorded != nil && selector.needsType(entries[j]) && recorded(r, entries[j]) {
 					matches = append(matches, Match{Entry: j, Rule: r})
 				}
 			}
@@ -80,7 +84,16 @@ type EntryResult struct {
 
 // ForEntries applies entry-level rules to a Finding's entries.
 func ForEntries(rules Rules, f *candorv1alpha1.Finding, entries []findings.Entry, now time.Time) EntryResult {
-	matches := MatchEntries(rules, f, entries, now)
+	return ForStoredEntries(rules, f, entries, nil, now)
+}
+
+// Recorded reports whether a Finding shows that a rule has suppressed an entry.
+type Recorded func(*Rule, findings.Entry) bool
+
+// ForStoredEntries is like ForEntries for entries that may have been read from a Finding, and so have no package type. For these, recorded
+// decides whether pkg:TYPE/* matches.
+func ForStoredEntries(rules Rules, f *candorv1alpha1.Finding, entries []findings.Entry, recorded Recorded, now time.Time) EntryResult {
+	matches := matchEntries(rules, f, entries, recorded, now)
 	if len(matches) == 0 {
 		return EntryResult{Remaining: entries}
 	}
