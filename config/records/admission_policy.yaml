@@ -21,13 +21,12 @@ spec:
   - name: canWriteStatus
     expression: >-
       variables.access.subresource('status').check('update').allowed() || variables.access.subresource('status').check('patch').allowed()
+  # The manager never removes these fields, but it does remove the other fields of spec.tracking.
   - name: dropsFields
     expression: >-
       request.operation == 'UPDATE' && request.resource.resource == 'findings' && (
       has(oldObject.spec.history) && !has(object.spec.history) ||
-      has(oldObject.spec.tracking) && !has(object.spec.tracking) ||
-      oldObject.spec.?history.?closed.orValue([]).exists(g, has(g.dueTime)) &&
-      !object.spec.?history.?closed.orValue([]).exists(g, has(g.dueTime)))
+      (oldObject.spec.?tracking.?inheritedFrom.hasValue() || oldObject.spec.?tracking.?renamedIDs.hasValue()) && !has(object.spec.tracking))
   validations:
   # An owner reference would let the garbage collector delete the resource.
   - expression: >-
@@ -48,4 +47,5 @@ spec:
   # An update by a client with older Go types drops the newer fields. The manager lacks the update verb, and only sends patches.
   - expression: "!variables.dropsFields || !variables.access.check('update').allowed()"
     reason: Forbidden
-    message: the update would remove fields in spec.history or spec.tracking; upgrade the client's API types, or send a patch
+    message: >-
+      the request would remove spec.history or spec.tracking; upgrade the client's API types, or send a patch that leaves these fields alone

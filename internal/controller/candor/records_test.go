@@ -114,6 +114,18 @@ var _ = Describe("The admission policy for records", func() {
 		}
 	})
 
+	It("lets a manager with all permissions remove the fields that are temporary", func(ctx SpecContext) {
+		kept := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: t.name, Name: "temporary"}, Spec: *f.Spec.DeepCopy()}
+		closed := kept.Spec.History.Open[0]
+		closed.Outcome, closed.ClosedTime, closed.DueTime = candorv1alpha1.OutcomeResolved, closed.FirstSeenTime, closed.FirstSeenTime
+		kept.Spec.History.Closed, kept.Spec.Tracking.Digests = []candorv1alpha1.EntryGroup{closed}, []string{"sha256:a"}
+		cluster.Create(ctx, kept)
+		Expect(patchAs(ctx, cluster.Client, kept, `{"spec": {"tracking": null, "history": {"closed": null}}}`)).To(Succeed())
+
+		Expect(patchAs(ctx, cluster.Client, kept, `{"spec": {"tracking": {"inheritedFrom": "web"}}}`)).To(Succeed())
+		Expect(patchAs(ctx, cluster.Client, kept, `{"spec": {"tracking": null}}`)).To(beDenied("the request would remove"))
+	})
+
 	It("allows restores, garbage collection and the deletion of a namespace", func(ctx SpecContext) {
 		restored := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: t.name, Name: "restored"}, Spec: f.Spec}
 		cluster.Create(ctx, restored)
