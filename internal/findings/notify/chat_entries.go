@@ -157,6 +157,17 @@ func describeUpgrades(events []Event, maxItems int) []section {
 	return sections
 }
 
+// quoteCode quotes and escapes the third-party text in c, for a service that may pass the result of text on as markup.
+func (c chatMessage) quoteCode() {
+	for _, line := range slices.Concat(c.sections...) {
+		for i, span := range line {
+			if span.style == styleCode {
+				line[i] = plain("%s", formatSlackSpan(span))
+			}
+		}
+	}
+}
+
 // text returns the sections without any formatting.
 func (c chatMessage) text() string {
 	var b strings.Builder

@@ -28,7 +28,7 @@ func (t Target) withoutInherited(e Event, list []*candorv1alpha1.Finding) Event 
 	isChat, known, current := FormatOf(t.Sink).isChat, parseState(e.NotifiedState), parseState(e.State)
 	switch {
 	case e.Type == candorv1alpha1.EventResolved:
-		e.Inherited = true
+		e.Inherited = isInheritedAndGone(e.source)
 	case known.status == "" && e.Type == candorv1alpha1.EventCreated && !isChat:
 		current.deadline = t.inheritedState(e.source, list).deadline // a deadline that has passed since the last run gets its own event
 		e.State = candorv1alpha1.NotifiedState(current.String())
@@ -60,7 +60,7 @@ func (t Target) inheritedState(f *candorv1alpha1.Finding, list []*candorv1alpha1
 	current := parseState(StateOf(&f.Status))
 	known := state{recurrences: current.recurrences, suppressionEnd: current.suppressionEnd}
 	var latestTime time.Time
-	isLatestSuppressed := false
+	isLatestSuppressed, isFirstRunUnannounced := false, false
 	for _, earlier := range list {
 		if !isEarlierRun(earlier, f) {
 			continue
@@ -69,6 +69,7 @@ func (t Target) inheritedState(f *candorv1alpha1.Finding, list []*candorv1alpha1
 			latestTime, isLatestSuppressed = earlier.Status.FirstSeenTime.Time, lastOpenState(earlier).status == statusSuppressed
 		}
 		other := t.knownOpenState(earlier)
+		isFirstRunUnannounced = isFirstRunUnannounced || !isInherited(earlier) && other.status == ""
 		if findings.RankOf(other.status) > findings.RankOf(known.status) {
 			known.status = other.status
 		}
@@ -81,6 +82,8 @@ func (t Target) inheritedState(f *candorv1alpha1.Finding, list []*candorv1alpha1
 	switch {
 	case isLatestSuppressed:
 		known.status = statusSuppressed
+	case known.status == "" && isFirstRunUnannounced:
+		return state{}
 	case known.status == "":
 		return current
 	}
@@ -98,10 +101,14 @@ func isEarlierRun(earlier, f *candorv1alpha1.Finding) bool {
 // knownOpenState returns the last state that the sink knows of f from before its end.
 func (t Target) knownOpenState(f *candorv1alpha1.Finding) state {
 	stored, _, isRecorded := t.storedState(f)
-	if known := parseState(stored); isRecorded && known.status != statusResolved {
+	switch known := parseState(stored); {
+	case known.severity() != "" && known.recurrences == "": // lastNotifiedState's guess for a Finding that ended before any delivery
+		return state{}
+	case isRecorded && known.status != statusResolved:
 		return known
+	default:
+		return lastOpenState(f)
 	}
-	return lastOpenState(f)
 }
 
 func lastOpenState(f *candorv1alpha1.Finding) state {

@@ -392,3 +392,23 @@ func TestStoredTimesInTheFutureMuteNothing(t *testing.T) {
 		l.Expect(l.bodies).To(HaveExactElements(match.Substrings("LLM budget exhausted")))
 	})
 }
+
+func TestAnInheritedFindingIsAnnouncedIfChatMissedTheFirstRun(t *testing.T) {
+	l := newTimeline(t, sinkserver.Slack)
+	id := l.newID("CVE-2026-1", "HIGH")
+	blue := l.create("blue", l.withIDs(id))
+	l.now = l.now.Add(time.Hour) // nothing is delivered
+	l.create("green", inherited, l.withIDs(knownID(id.ID, id.Severity)))
+	l.change(blue, gone, l.withIDs(closedAs(id, candorv1alpha1.OutcomeWorkloadGone)))
+	l.Expect(l.deliver()).To(ConsistOf("blue Resolved", "green Created"))
+	l.Expect(l.runHourly(2)).To(BeEmpty())
+}
+
+func TestTheFixOfAnInheritedFindingHasNoMark(t *testing.T) {
+	l := newTimeline(t, sinkserver.Webhook)
+	f := l.create("green", inherited, l.withIDs(knownID("CVE-2025-1", "HIGH")))
+	l.deliver()
+	l.change(f, withOutcome(candorv1alpha1.OutcomeResolved))
+	l.Expect(l.deliver()).To(Equal([]string{"green Resolved"}))
+	l.Expect(l.bodies).To(HaveExactElements(ContainSubstring(`"inherited"`), Not(ContainSubstring(`"inherited"`))))
+}

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
@@ -42,8 +44,8 @@ type Suppression struct {
 	ExpirationTime time.Time                          `json:"expirationTime,omitzero"`
 }
 
-// suppressedKey returns the key in status.notifiedStates for the time up to which a sink knows the Finding's suppressed IDs. The key
-// differs from StateKey so that a Suppressed event neither replaces nor implies another event.
+// suppressedKey returns the key in status.notifiedStates for a sink's suppressedPosition. The key differs from StateKey so that a
+// Suppressed event neither replaces nor implies another event.
 func suppressedKey(p *candorv1alpha1.SignalPolicy, sink string) string {
 	return hash("cluster", p.Name, sink, "suppressed")[:16]
 }
@@ -65,7 +67,7 @@ func (t Target) dueSuppressedMessages(list []*candorv1alpha1.Finding, status can
 	}
 	var events []Event
 	for _, e := range pending {
-		if t.addSuppressedEntries(&e, t.suppressedNotifiedUntil(e.source, start, now), now) {
+		if t.addSuppressedEntries(&e, now) {
 			events = append(events, e)
 		} else {
 			wait = changingRecheck
@@ -75,49 +77,81 @@ func (t Target) dueSuppressedMessages(list []*candorv1alpha1.Finding, status can
 	return t.eventMessages(events, now), wait
 }
 
+// suppressedPosition tells how much a sink knows of what is hidden in a Finding.
+type suppressedPosition struct {
+	// entries is a time in the Finding's history.
+	entries time.Time
+	// rules is the creation time of a Suppression. One that matches only IDs that are already hidden leaves no trace in the history.
+	rules time.Time
+}
+
+func (p suppressedPosition) String() string { return formatTime(p.entries) + "/" + formatTime(p.rules) }
+
 // pendingSuppressedEvents returns a silent event for each open Finding that a team has suppressed in whole or in part, and whose history
-// has changed since the sink was notified. It also returns the time until the next check.
+// or Suppressions have changed since the sink was notified. It also returns the time until the next check.
 func (t Target) pendingSuppressedEvents(list []*candorv1alpha1.Finding, start, now time.Time) ([]Event, time.Duration) {
 	var events []Event
 	wait, key := maxWait, suppressedKey(t.Policy, t.Sink.Name)
 	for _, f := range list {
-		hasSuppressedEntries := slices.ContainsFunc(suppressedBy(f), isTeamReference)
-		mayBeHidden := hasSuppressedEntries || isSuppressed(f)
+		mayBeHidden := slices.ContainsFunc(suppressedBy(f), isTeamReference) || isSuppressed(f)
 		if !mayBeHidden || !t.selects(f) || !verify.IsOpen(f.Status.VerificationOutcome) || f.Spec.History == nil {
-			continue
-		}
-		// A history that was added during an upgrade has no changes, and dates the existing Suppressions to the upgrade.
-		until, isJustAdded := EntriesTime(f), EntriesTime(f).IsZero() && f.Status.NotifiedStates[key] == ""
-		if isJustAdded {
-			until = now
-		} else if !until.After(t.suppressedNotifiedUntil(f, start, now)) {
 			continue
 		}
 		rules, isRead := t.teamRules(f.Namespace)
 		if !isRead {
 			wait = changingRecheck
-		} else if hasSuppressedEntries || suppression.ForFinding(rules, f, now) != nil {
+			continue
+		}
+		applied := namedRules(rules, f)
+		if whole := suppression.ForFinding(rules, f, now); whole != nil && isSuppressed(f) {
+			applied = append(applied, whole)
+		}
+		if len(applied) == 0 {
+			continue
+		}
+		current := suppressedPosition{entries: EntriesTime(f)}
+		for _, r := range applied {
+			if r.Added.Before(now.Add(maxClockSkew)) { // a later time shows that the API server's clock cannot be compared with ours
+				current.rules = later(current.rules, r.Added)
+			}
+		}
+		known := t.knownSuppressedPosition(f, current, start, now)
+		// A history that was added during an upgrade has no changes, and dates the existing Suppressions to the upgrade.
+		isJustAdded := current.entries.IsZero() && f.Status.NotifiedStates[key] == ""
+		if isJustAdded {
+			known.entries = now
+		}
+		if isJustAdded || current.entries.After(known.entries) || current.rules.After(known.rules) {
 			e := t.newEvent(f, candorv1alpha1.EventNewEntries, "", "")
-			e.stateKey, e.suppressedUntil, e.Time = key, until, EntriesTime(f).UTC()
+			e.stateKey, e.Time = key, later(current.entries, current.rules).UTC()
+			e.suppressedSince = known
+			e.suppressedUntil = suppressedPosition{later(known.entries, current.entries), later(known.rules, current.rules)}
 			events = append(events, e)
 		}
 	}
 	return events, wait
 }
 
-// suppressedNotifiedUntil returns the time up to which the sink is assumed to know f's suppressed IDs.
-func (t Target) suppressedNotifiedUntil(f *candorv1alpha1.Finding, start, now time.Time) time.Time {
-	until, err := time.Parse(time.RFC3339, string(f.Status.NotifiedStates[suppressedKey(t.Policy, t.Sink.Name)]))
-	if isInFuture := until.After(now) && until.After(EntriesTime(f)); err != nil || isInFuture {
-		return sinceFirstScan(f, start)
+func later(a, b time.Time) time.Time { return slices.MaxFunc([]time.Time{a, b}, time.Time.Compare) }
+
+// knownSuppressedPosition returns the position up to which the sink is assumed to know f's suppressed IDs.
+func (t Target) knownSuppressedPosition(f *candorv1alpha1.Finding, current suppressedPosition, start, now time.Time) suppressedPosition {
+	parse := func(text string, latest time.Time) time.Time {
+		until, err := time.Parse(time.RFC3339, text)
+		if isInFuture := until.After(now) && until.After(latest); err != nil || isInFuture {
+			return sinceFirstScan(f, start)
+		}
+		return until
 	}
-	return until
+	entries, rules, _ := strings.Cut(string(f.Status.NotifiedStates[suppressedKey(t.Policy, t.Sink.Name)]), "/")
+	return suppressedPosition{parse(entries, current.entries), parse(rules, current.rules)}
 }
 
-// addSuppressedEntries turns e into a Suppressed event if a team's Suppressions have hidden IDs after since. It returns false if e has to
-// wait, because the Finding is changing or cannot be read.
-func (t Target) addSuppressedEntries(e *Event, since, now time.Time) bool {
-	if EntriesTime(e.source).IsZero() {
+// addSuppressedEntries turns e into a Suppressed event if a team's Suppressions hide IDs that the sink does not know about. It returns false
+// if e has to wait, because the Finding is changing or cannot be read.
+func (t Target) addSuppressedEntries(e *Event, now time.Time) bool {
+	since, until := e.suppressedSince, e.suppressedUntil
+	if since == until {
 		return true
 	}
 	rules, areRulesRead := t.teamRules(e.Namespace)
@@ -126,25 +160,41 @@ func (t Target) addSuppressedEntries(e *Event, since, now time.Time) bool {
 		return false
 	}
 	whole, rulesOf := suppression.ForFinding(rules, details.Finding, now), rulesByID(rules, details, now)
-	hidden := &SuppressedEntries{WholeFinding: whole != nil, Suppressions: []Suppression{}}
-	for _, item := range t.newlySuppressed(details, since) {
-		matching := []*suppression.Rule{whole}
-		if whole == nil {
-			matching = rulesOf(item.ID)
+	matching := func(id string) []*suppression.Rule {
+		if whole != nil {
+			return []*suppression.Rule{whole}
 		}
-		if len(matching) == 0 {
+		return rulesOf(id)
+	}
+	hasNewRule := func(id string) bool {
+		return slices.ContainsFunc(matching(id), func(r *suppression.Rule) bool { return r.Added.After(since.rules) && !r.Added.After(until.rules) })
+	}
+	hidden := &SuppressedEntries{WholeFinding: whole != nil, Suppressions: []Suppression{}}
+	for _, item := range t.newlySuppressed(details, since.entries, hasNewRule) {
+		if len(matching(item.ID)) == 0 {
 			continue // a ClusterSuppression or a VEXSource hides the ID
 		}
 		if hidden.Total == 0 {
 			e.Severity = item.Severity
 		}
-		hidden.add(item.ID, matching)
+		hidden.add(item.ID, matching(item.ID))
 	}
 	if hidden.Total > 0 {
 		e.Type, e.Kind, e.Suppressed = candorv1alpha1.EventSuppressed, "Finding"+string(candorv1alpha1.EventSuppressed), hidden
-		e.Key = hash(e.Key, string(e.Type))
+		e.Key = hash(e.Key, string(e.Type), formatTime(until.rules))
 	}
 	return true
+}
+
+// namedRules returns those of the rules that f's evidence names.
+func namedRules(rules suppression.Rules, f *candorv1alpha1.Finding) []*suppression.Rule {
+	var named []*suppression.Rule
+	for _, reference := range suppressedBy(f) {
+		if rule := rules.Find(reference); rule != nil {
+			named = append(named, rule)
+		}
+	}
+	return named
 }
 
 // rulesByID returns a function that finds the entry-level rules for an ID. For an ID whose report is missing, it returns all rules that the
@@ -158,12 +208,7 @@ func rulesByID(rules suppression.Rules, details Details, now time.Time) func(id 
 		key := history.Key(details.Entries[match.Entry].ID)
 		byID[key] = append(byID[key], match.Rule)
 	}
-	var named []*suppression.Rule
-	for _, reference := range suppressedBy(details.Finding) {
-		if rule := rules.Find(reference); rule != nil {
-			named = append(named, rule)
-		}
-	}
+	named := namedRules(rules, details.Finding)
 	return func(id string) []*suppression.Rule {
 		if matching, isReported := byID[history.Key(id)]; isReported {
 			return matching
@@ -172,9 +217,9 @@ func rulesByID(rules suppression.Rules, details Details, now time.Time) func(id 
 	}
 }
 
-// newlySuppressed returns the open IDs that were suppressed after since, or became more severe while suppressed, most severe first. It omits
-// those that the sink would not have been notified about.
-func (t Target) newlySuppressed(details Details, since time.Time) []history.Item {
+// newlySuppressed returns the open IDs that were suppressed after since, became more severe while suppressed, or have a new rule, most
+// severe first. It omits those that the sink would not have been notified about.
+func (t Target) newlySuppressed(details Details, since time.Time, hasNewRule func(id string) bool) []history.Item {
 	h, wasSuppressed, isExploited := details.Finding.Spec.History, map[string]bool{}, map[string]bool{}
 	for _, item := range slices.Backward(history.ClosedEntries(h)) {
 		wasSuppressed[item.ID] = item.Suppressed && item.SuppressionTime.Time.Before(since.Add(time.Second))
@@ -188,7 +233,7 @@ func (t Target) newlySuppressed(details Details, since time.Time) []history.Item
 		hasReturnedSuppressed := wasSuppressed[item.ID] && item.SuppressionTime.Equal(&item.FirstSeenTime)
 		hasBegun := item.SuppressionTime.After(since) && !hasReturnedSuppressed
 		hasEscalated := item.Change == candorv1alpha1.ChangeEscalated && item.ChangeTime.After(since)
-		if isNews := hasBegun || hasEscalated; !item.Suppressed || !isNews {
+		if isNews := hasBegun || hasEscalated || hasNewRule(item.ID); !item.Suppressed || !isNews {
 			continue
 		}
 		item.Suppressed = false
@@ -205,6 +250,18 @@ func (t Target) newlySuppressed(details Details, since time.Time) []history.Item
 func (t Target) teamRules(namespace string) (suppression.Rules, bool) {
 	rules, isRead := t.Rules(namespace)
 	return slices.DeleteFunc(slices.Clone(rules), func(r suppression.Rule) bool { return r.Kind != suppression.KindSuppression }), isRead
+}
+
+// HaveSameSuppressions reports whether two versions of a Finding name the same Suppressions. Only a condition's message names the one that
+// selects the whole Finding.
+func HaveSameSuppressions(a, b *candorv1alpha1.Finding) bool {
+	message := func(f *candorv1alpha1.Finding) string {
+		if !isSuppressed(f) {
+			return ""
+		}
+		return meta.FindStatusCondition(f.Status.Conditions, candorv1alpha1.ConditionSuppressed).Message
+	}
+	return slices.Equal(suppressedBy(a), suppressedBy(b)) && message(a) == message(b)
 }
 
 func isTeamReference(reference string) bool {

@@ -162,3 +162,43 @@ func TestTheLongestSuppressedEventFitsASlackSection(t *testing.T) {
 		NewWithT(t).Expect(len(block.Text.Text)).To(BeNumerically("<=", maxSlackSection))
 	}
 }
+
+func TestASuppressionOfAnIDThatIsAlreadyHiddenIsAnnounced(t *testing.T) {
+	for name, spec := range map[string]*candorv1alpha1.SuppressionSpec{
+		"an entry":    {VulnerabilityIDs: []string{"CVE-2026-3"}},
+		"the Finding": {Workload: &candorv1alpha1.WorkloadReference{Kind: "Job", Name: "web"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			l := newClusterTimeline(t, sinkserver.Webhook, candorv1alpha1.EventSuppressed)
+			l.deliver()
+			f := l.create("web", whollySuppressed, l.withIDs(l.suppressed(l.newID("CVE-2026-3", "HIGH"))))
+			f.Spec.Evidence.SuppressedBy = []string{"ClusterSuppression/curl"}
+			l.Expect(l.deliver()).To(BeEmpty())
+
+			rules, _ := l.target.Rules("")
+			l.target.Rules = func(string) (suppression.Rules, bool) { return rules, true }
+			rule := suppression.RuleOf(&candorv1alpha1.Suppression{ObjectMeta: metav1.ObjectMeta{Name: "forever", CreationTimestamp: l.time()}, Spec: *spec}, 0)
+			rules = append(rules, rule)
+			before := f.DeepCopy()
+			l.Expect(HaveSameSuppressions(before, f)).To(BeTrue())
+			if rule.SelectsWholeFindings() {
+				f.Status.Conditions[0].Message = "Suppressed by forever"
+			} else {
+				f.Spec.Evidence.SuppressedBy = []string{"forever", "ClusterSuppression/curl"}
+			}
+			l.Expect(HaveSameSuppressions(before, f)).To(BeFalse())
+			l.Expect(l.deliver()).To(Equal([]string{"web Suppressed"}))
+			l.Expect(l.bodies).To(HaveExactElements(match.Substrings("CVE-2026-3", "forever")))
+			reads, writes := l.reads, l.writes
+			l.Expect(l.deliver()).To(BeEmpty())
+			l.Expect([]int{l.reads, l.writes}).To(Equal([]int{reads, writes}), "the second run costs nothing")
+		})
+	}
+}
+
+func TestAReasonIsNoMarkupInAnAlert(t *testing.T) {
+	hidden := &SuppressedEntries{}
+	hidden.add("CVE-2026-1", []*suppression.Rule{{Name: "zlib", Spec: &candorv1alpha1.SuppressionSpec{Reason: "`*Safe* <!channel> @here"}}})
+	alerts := Message{Kind: KindEvents, Events: []Event{{Type: candorv1alpha1.EventSuppressed, Suppressed: hidden}}}.alertsBody()
+	NewWithT(t).Expect(alerts[0].Annotations["description"]).To(ContainSubstring("`'*Safe* &lt;!channel&gt; ＠here`"))
+}

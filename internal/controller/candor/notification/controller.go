@@ -157,18 +157,7 @@ func (r *Reconciler) listFindings(ctx context.Context, p *storedPolicy) (policy.
 	if p.cluster != nil {
 		findings = slices.DeleteFunc(findings, policies.Excludes(p.cluster))
 	}
-	return policies, slices.DeleteFunc(findings, func(f *candorv1alpha1.Finding) bool { return r.goesWithNamespace(ctx, f) }), err
-}
-
-// goesWithNamespace reports whether f is being deleted together with its namespace. Any other terminating Finding stays live, because a
-// finalizer can hold it forever.
-func (r *Reconciler) goesWithNamespace(ctx context.Context, f *candorv1alpha1.Finding) bool {
-	if f.DeletionTimestamp.IsZero() {
-		return false
-	}
-	namespace := cache.NamespaceType()
-	err := r.Client.Get(ctx, client.ObjectKey{Name: f.Namespace}, namespace)
-	return apierrors.IsNotFound(err) || !namespace.GetDeletionTimestamp().IsZero()
+	return policies, slices.DeleteFunc(findings, func(f *candorv1alpha1.Finding) bool { return !lifecycle.IsLive(ctx, r.Client, f) }), err
 }
 
 // notifySink sends any messages that are due and updates the sink's status. It returns the time until the next check.

@@ -110,7 +110,8 @@ func (r *Reconciler) enqueueSinks(ctx context.Context, e event.TypedUpdateEvent[
 	hasSamePolicies := !isCluster || slices.Equal(before.ClusterPolicies, after.ClusterPolicies)
 	hasSameEntries := notify.EntriesTime(e.ObjectOld).Equal(notify.EntriesTime(e.ObjectNew))
 	isHistoryAdded := e.ObjectOld.Spec.History == nil && e.ObjectNew.Spec.History != nil
-	if hasSameState && hasSamePolicies && hasSameEntries && !isHistoryAdded {
+	hasSameSuppressions := !isCluster || notify.HaveSameSuppressions(e.ObjectOld, e.ObjectNew)
+	if hasSameState && hasSamePolicies && hasSameEntries && hasSameSuppressions && !isHistoryAdded {
 		return
 	}
 	// Each reconciliation checks all of a sink's Findings, so wait until the change is due.
