@@ -97,6 +97,7 @@ func (m Message) alertsBody() []Alert {
 		return m.Alerts
 	}
 	wording := m.describe(maxChatItems)
+	wording.quoteCode() // Alertmanager's templates for Slack escape nothing
 	annotations := map[string]string{"summary": wording.title, "description": wording.text()}
 	name, severity := "CandorUpdateProposed", "info" // proposals and Suppressions page no one
 	switch m.Kind {

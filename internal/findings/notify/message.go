@@ -126,8 +126,8 @@ type Event struct {
 	lessSevereSince time.Time
 	// stateKey is the key in status.notifiedStates under which the delivery is recorded.
 	stateKey string
-	// suppressedUntil is set if the event covers the Finding's suppressed entries up to this time, instead of its state.
-	suppressedUntil time.Time
+	// suppressedUntil is set if the event covers the Finding's suppressed entries between two positions, instead of its state.
+	suppressedSince, suppressedUntil suppressedPosition
 }
 
 // Resource identifies the resource that a Finding refers to.
@@ -299,8 +299,8 @@ func (e Event) stateToStore(state candorv1alpha1.NotifiedState) FindingState {
 func (m Message) StatesAfterDelivery() []FindingState {
 	var states []FindingState
 	for _, e := range m.Events {
-		if !e.suppressedUntil.IsZero() {
-			states = append(states, e.stateToStore(candorv1alpha1.NotifiedState(formatTime(e.suppressedUntil))))
+		if !e.suppressedUntil.entries.IsZero() {
+			states = append(states, e.stateToStore(candorv1alpha1.NotifiedState(e.suppressedUntil.String())))
 			continue
 		}
 		known, current := parseState(e.NotifiedState), parseState(e.State)

@@ -333,7 +333,7 @@ func (t Target) SeverityDecreases(list []*candorv1alpha1.Finding, delivered []Me
 	sent := sets.New[types.UID]()
 	for _, message := range delivered {
 		for _, e := range message.Events {
-			if e.suppressedUntil.IsZero() {
+			if e.suppressedUntil.entries.IsZero() {
 				sent.Insert(e.UID)
 			}
 		}
