@@ -295,7 +295,8 @@ func TestIDsThatBlinkAreNotAnnounced(t *testing.T) {
 			critical, high := l.newID("CVE-2026-1", "CRITICAL"), l.newID("CVE-2026-2", "HIGH")
 			f := l.create("web", pastDue, l.withIDs(critical, high))
 			l.now = noon
-			l.Expect(len(l.deliver()) == 0).To(Equal(isSummarized))
+			isQuiet := len(l.deliver()) == 0
+			l.Expect(isQuiet).To(Equal(isSummarized))
 			for range 2 {
 				l.change(f, withOutcome(candorv1alpha1.OutcomeStale), l.withIDs(closedAs(critical, "Stale"), closedAs(high, "Stale")))
 				l.Expect(l.deliver()).To(BeEmpty())

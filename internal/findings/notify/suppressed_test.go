@@ -84,7 +84,8 @@ func TestOnlyChatSinksOfAClusterPolicyReceiveSuppressedByDefault(t *testing.T) {
 	} {
 		l.deliver()
 		l.create("migrate", whollySuppressed, l.withIDs(l.suppressed(l.newID("CVE-2026-1", "HIGH"))))
-		l.Expect(len(l.deliver()) > 0).To(Equal(isSent), string(l.target.Sink.Type))
+		isDelivered := len(l.deliver()) > 0
+		l.Expect(isDelivered).To(Equal(isSent), string(l.target.Sink.Type))
 	}
 }
 
