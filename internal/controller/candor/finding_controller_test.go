@@ -23,7 +23,7 @@ var _ = Describe("Finding controller", func() {
 	It("records an event when a problem is resolved or recurs, but not for a new Finding", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		for _, entries := range [][]any{builder.Vulnerabilities(3, "HIGH"), {}, builder.Vulnerabilities(3, "HIGH")} {
-			t.scan(ctx, "web", entries)
+			t.fix(ctx, "web", entries)
 			settle(ctx)
 		}
 		Eventually(func() []string {
