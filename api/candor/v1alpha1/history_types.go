@@ -103,6 +103,12 @@ type EntryDates struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=10
 	ExploitedDate string `json:"exploitedDate,omitempty"`
+
+	// earlierStates holds up to 8 states that the ID had within 90 days, so that an export can describe a past period. The format is
+	// internal. This field is unset if the ID has not changed, or was only closed.
+	// +optional
+	// +kubebuilder:validation:MaxLength=4096
+	EarlierStates string `json:"earlierStates,omitempty"`
 }
 
 // EntryGroup lists IDs that have the same history.

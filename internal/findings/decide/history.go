@@ -26,6 +26,9 @@ func (s *step) newScan(next *candorv1alpha1.FindingSpec, v verdict, unsuppressed
 	if next.Evidence != nil {
 		scan.Exploited, scan.HasSuppressedEntries = next.Evidence.Exploited, next.Evidence.Suppressed > 0
 	}
+	if s.spec.Evidence != nil {
+		scan.PreviousExploited = s.spec.Evidence.Exploited
+	}
 	if v.closeAs != nil {
 		scan.Close = func(item history.Item) history.Item {
 			item.Outcome = v.closeAs(item.ID)

@@ -13,6 +13,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
@@ -110,7 +111,10 @@ func TestBlinkingFixKeepsItsDates(t *testing.T) {
 	c.scan(day, withoutFix)
 	g.Expect(c.item("CVE-1").FixDeadlineStart()).To(BeZero())
 	c.scan(day, withFix)
-	g.Expect(c.item("CVE-1")).To(BeComparableTo(before))
+	after := c.item("CVE-1")
+	g.Expect(after.EarlierStates).To(HavePrefix(before.EarlierStates + " "))
+	after.EarlierStates = before.EarlierStates
+	g.Expect(after).To(BeComparableTo(before))
 
 	c.scan(day, withoutFix)
 	c.scan(8*day, withFix)
@@ -222,6 +226,17 @@ func TestClosedIDKeepsItsDueTime(t *testing.T) {
 	g.Expect(c.item("CVE-1").DueTime.Time).To(BeTemporally("==", start.Add(7*day)))
 	c.scan(day, image("a", "CVE-1:CRITICAL"))
 	g.Expect(c.item("CVE-1").DueTime).To(BeZero())
+}
+
+func TestSuppressedIDRemembersThatItWasExploited(t *testing.T) {
+	g, c := NewWithT(t), newCluster(t)
+	c.scan(0, image("a", "CVE-1", "CVE-2"))
+	c.finding.Spec.Evidence.Exploited = []candorv1alpha1.ExploitedVulnerability{{ID: "CVE-1", DateAdded: "2021-12-10"}}
+	c.suppressions = []candorv1alpha1.Suppression{{Spec: candorv1alpha1.SuppressionSpec{VulnerabilityIDs: []string{"CVE-1"}}}}
+	c.scan(day, image("a", "CVE-1", "CVE-2"))
+	g.Expect(c.item("CVE-1").Suppressed).To(BeTrue())
+	before, _ := history.StateAt(c.item("CVE-1").EntryDates, start)
+	g.Expect(before).To(And(HaveField("Suppressed", false), HaveField("Exploited", true), HaveField("ExploitedDate", "2021-12-10")))
 }
 
 func TestWorkloadThatCannotBeReadEndsWithItsPods(t *testing.T) {

@@ -38,7 +38,10 @@ func withoutFutureTimes(h *candorv1alpha1.History, exploited []candorv1alpha1.Ex
 	now = now.Add(-time.Second) // the next change must be later
 	for _, items := range [][]Item{open, closed} {
 		for i := range items {
-			items[i] = limitTimes(items[i], now)
+			if limited := limitTimes(items[i], now); limited != items[i] {
+				limited.EarlierStates = "" // their ends are wrong too
+				items[i] = limited
+			}
 		}
 	}
 	repaired := &candorv1alpha1.History{

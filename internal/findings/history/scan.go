@@ -32,8 +32,8 @@ type Scan struct {
 	PreviousFilter, EarlierFilter *policy.Filter
 	// HasVersions is true if an entry with a package and without a fixed version has no fix.
 	HasVersions bool
-	// Exploited is the Finding's evidence.exploited.
-	Exploited []candorv1alpha1.ExploitedVulnerability
+	// Exploited is the Finding's evidence.exploited, and PreviousExploited is its value before the scan.
+	Exploited, PreviousExploited []candorv1alpha1.ExploitedVulnerability
 	// Close returns an open item that is not among the entries, with its outcome. If Close is nil, all IDs stay open.
 	Close func(Item) Item
 	// IsSameImage is true if the history's IDs were last reported in the images that were scanned now.

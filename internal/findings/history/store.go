@@ -35,8 +35,8 @@ func Of(items map[string]Item, startTime metav1.Time, exploited []candorv1alpha1
 	return h
 }
 
-// store writes items to h, and summarizes them. If they exceed MaxBytes, it drops the oldest closed items and then the least important
-// open items.
+// store writes items to h, and summarizes them. If they exceed MaxBytes, it drops the earlier states, then the oldest closed items, and
+// then the least important open items.
 func store(h *candorv1alpha1.History, open, closed []Item, exploited []candorv1alpha1.ExploitedVulnerability) {
 	slices.SortFunc(open, compareImportance)
 	slices.SortFunc(closed, func(a, b Item) int { return cmp.Or(b.ClosedTime.Compare(a.ClosedTime.Time), compareImportance(a, b)) })
@@ -45,6 +45,10 @@ func store(h *candorv1alpha1.History, open, closed []Item, exploited []candorv1a
 	h.Open, listed = group(open, &remaining)
 	h.Total, h.Omitted = int32(len(open)), int32(len(open)-listed)
 	h.Closed, listed = group(closed, &remaining)
+	if remaining < 0 && forgetStates(open, closed) {
+		store(h, open, closed, exploited)
+		return
+	}
 	summarize(h, slices.Concat(open, closed[:listed]), exploited)
 }
 

@@ -65,7 +65,14 @@ func Update(previous *candorv1alpha1.History, s Scan, now time.Time) Result {
 		case s.Close == nil:
 			u.open[key] = u.suppress(item, s.keepsSuppressed(item))
 		default:
-			u.close(s.Close(item))
+			u.close(u.remember(item, s.Close(item)))
+		}
+	}
+	for _, earlier := range []map[string]Item{recorded, u.reopened} {
+		for key, before := range earlier {
+			if after, isOpen := u.open[key]; isOpen {
+				u.open[key] = u.remember(before, after)
+			}
 		}
 	}
 	h := &candorv1alpha1.History{Digest: digest(u.open, s.Exploited), StartTime: u.now, ChangeTime: u.now}
@@ -101,6 +108,8 @@ type update struct {
 	closed     []Item
 	lastClosed map[string]int
 	inherited  map[string]Item
+	// reopened holds the closed records of the IDs that have returned and keep their dates.
+	reopened map[string]Item
 	// previouslySelected holds the IDs that the previous filter would select now. A change that only the current filter shows is no news.
 	previouslySelected map[string]Item
 	// lastListed is the last open item that the previous history had room for. It is nil if that history omitted nothing.
@@ -111,7 +120,7 @@ type update struct {
 func newUpdate(previous *candorv1alpha1.History, s Scan, now time.Time) *update {
 	u := &update{
 		scan: s, previous: previous, open: map[string]Item{}, closed: ClosedEntries(previous), lastClosed: map[string]int{},
-		inherited: chooseInherited(s.Inherited, now), previouslySelected: map[string]Item{},
+		inherited: chooseInherited(s.Inherited, now), previouslySelected: map[string]Item{}, reopened: map[string]Item{},
 	}
 	now = now.Truncate(time.Second)
 	if previous != nil {
@@ -201,6 +210,7 @@ func (u *update) reopen(closed *Item, fresh Item) (Item, candorv1alpha1.Change) 
 		return fresh, change
 	}
 	item := asOpen(*closed)
+	u.reopened[Key(item.ID)] = *closed
 	closed.Outcome = ""
 	return item, change
 }

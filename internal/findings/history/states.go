@@ -1,0 +1,124 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package history
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// maxStates is the maximum number of earlier states of an ID.
+const maxStates = 8
+
+// stateFields returns pointers to the fields that a state stores, in their stored order. Add new fields at the end.
+//
+// EarlierStates is a space-separated list of states, oldest first. A state is a comma-separated list of its end and these fields. Times are
+// in Unix seconds, true is 1, and zero values are empty.
+func stateFields(d *candorv1alpha1.EntryDates) []any {
+	return []any{
+		(*string)(&d.Severity), (*string)(&d.Change), &d.NoFix, &d.Exploited, &d.ExploitedDate, &d.Suppressed, &d.SuppressionTime,
+		&d.DeadlineStartTime, &d.FixAvailableTime, &d.FixDeadlineStartTime, (*string)(&d.Outcome), &d.ClosedTime, &d.DueTime,
+	}
+}
+
+// formatState returns a state without its end.
+func formatState(d candorv1alpha1.EntryDates) string {
+	var text []byte
+	for _, field := range stateFields(&d) {
+		switch value := field.(type) {
+		case *string:
+			text = append(text, *value...)
+		case *bool:
+			if *value {
+				text = append(text, '1')
+			}
+		case *metav1.Time:
+			if !value.IsZero() {
+				text = strconv.AppendInt(text, value.Unix(), 10)
+			}
+		}
+		text = append(text, ',')
+	}
+	return strings.TrimRight(string(text), ",")
+}
+
+// parseTime returns the zero time if text is empty or invalid.
+func parseTime(text string) metav1.Time {
+	seconds, err := strconv.ParseInt(text, 10, 64)
+	if err != nil {
+		return metav1.Time{}
+	}
+	return metav1.NewTime(time.Unix(seconds, 0).UTC())
+}
+
+func endOf(state string) time.Time {
+	end, _, _ := strings.Cut(state, ",")
+	return parseTime(end).Time
+}
+
+// StateAt returns the earlier state that an ID had at a time, or d and false if none ended after that time. Unlike the current state of
+// an open ID, an earlier one says whether the ID was exploited. In both cases, ClosedTime can be later than the time.
+func StateAt(d candorv1alpha1.EntryDates, at time.Time) (candorv1alpha1.EntryDates, bool) {
+	for state := range strings.FieldsSeq(d.EarlierStates) {
+		if !endOf(state).After(at) {
+			continue
+		}
+		_, rest, _ := strings.Cut(state, ",")
+		for _, field := range stateFields(&d) {
+			var text string
+			text, rest, _ = strings.Cut(rest, ",")
+			switch value := field.(type) {
+			case *string:
+				*value = text
+			case *bool:
+				*value = text != ""
+			case *metav1.Time:
+				*value = parseTime(text)
+			}
+		}
+		return d, true
+	}
+	return d, false
+}
+
+// remember returns after, with before as an earlier state if the two differ. Closing an ID needs no state, because it overwrites nothing.
+func (u *update) remember(before, after Item) Item {
+	previous, next := withExploit(before, u.scan.PreviousExploited), withExploit(after, u.scan.Exploited)
+	next.Outcome, next.ClosedTime, next.DueTime = "", metav1.Time{}, metav1.Time{}
+	states := strings.Fields(before.EarlierStates)
+	if previous != next && formatState(previous) != formatState(next) {
+		states = append(states, strconv.FormatInt(u.now.Unix(), 10)+","+formatState(previous))
+	} else if u.scan.Close == nil { // if the history omits IDs, an expired state would be the only reason for a write
+		return after
+	}
+	states = slices.DeleteFunc(states, func(state string) bool { return u.now.Sub(endOf(state)) > Retention })
+	after.EarlierStates = strings.Join(states[max(len(states)-maxStates, 0):], " ")
+	return after
+}
+
+// withExploit returns an item's dates, and sets the fields in them that otherwise only a closed item has.
+func withExploit(item Item, exploited []candorv1alpha1.ExploitedVulnerability) candorv1alpha1.EntryDates {
+	for _, v := range exploited {
+		if v.ID == item.ID && item.Outcome == "" {
+			item.Exploited, item.ExploitedDate = true, v.DateAdded
+		}
+	}
+	return item.EntryDates
+}
+
+// forgetStates removes the earlier states of the items, and reports whether there were any.
+func forgetStates(lists ...[]Item) (hadStates bool) {
+	for _, items := range lists {
+		for i := range items {
+			hadStates, items[i].EarlierStates = hadStates || items[i].EarlierStates != "", ""
+		}
+	}
+	return hadStates
+}
