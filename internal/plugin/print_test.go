@@ -6,6 +6,8 @@ package plugin
 import (
 	"bytes"
 	"errors"
+	"io"
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -81,4 +83,14 @@ func TestJSONEscapesInvisibleCharacters(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(printJSON(&out, "ü\u009b\u202e\U000e0001")).To(Succeed())
 	g.Expect(out.String()).To(Equal(`"ü\u009b\u202e\udb40\udc01"` + "\n"))
+}
+
+func TestCOLUMNSDoesNotWrapAPipe(t *testing.T) {
+	t.Setenv("COLUMNS", "40")
+	g, cell := NewWithT(t), strings.Repeat("word ", 20)+"end"
+	reader, writer, err := os.Pipe()
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(errors.Join(printTable(fitTerminal(writer), [][]string{{"REASON"}, {cell}}), writer.Close())).To(Succeed())
+	g.Expect(io.ReadAll(reader)).To(BeEquivalentTo("REASON\n" + cell + "\n"))
+	g.Expect(reader.Close()).To(Succeed())
 }

@@ -5,6 +5,7 @@ package plugin
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -22,11 +23,13 @@ import (
 	"golang.org/x/term"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/triage"
 )
 
@@ -155,14 +158,20 @@ func nameForIDs(source candorv1alpha1.Source, ids []string) string {
 	return strings.TrimLeft(fmt.Sprintf("%s-%x", strings.TrimRight(name[:min(len(name), 200)], "-"), hash[:3]), "-")
 }
 
-// listHidden returns the Records of the open IDs that match, by container.
+// listHidden returns the Records of the open IDs that match, by container. The last IDs of a stale Finding may still be present, and
+// another Suppression may end sooner, so both count.
 func listHidden(list []candorv1alpha1.Finding, matches func(id string) bool) []*triage.Record {
 	var hidden []*triage.Record
 	slices.SortFunc(list, func(a, b candorv1alpha1.Finding) int { return triage.CompareContainers(&a, &b) })
 	for i := range list {
+		latest := sets.New[string]()
+		for _, item := range history.Latest(&list[i].Spec) {
+			latest.Insert(item.ID)
+		}
+		isStale := cmp.Or(list[i].Spec.Observed, list[i].Status.VerificationOutcome) == candorv1alpha1.OutcomeStale
 		for _, r := range triage.ListRecords(&list[i], nil) {
-			r.IDs = slices.DeleteFunc(r.IDs, func(id string) bool { return !matches(id) })
-			if r.Outcome == "" && len(r.IDs) > 0 {
+			r.IDs = slices.DeleteFunc(r.IDs, func(id string) bool { return !latest.Has(id) || !matches(id) })
+			if mayBePresent := r.Outcome == "" || isStale && r.Outcome == candorv1alpha1.OutcomeStale; mayBePresent && len(r.IDs) > 0 {
 				hidden = append(hidden, r)
 			}
 		}
@@ -172,7 +181,6 @@ func listHidden(list []candorv1alpha1.Finding, matches func(id string) bool) []*
 
 // confirm prints what a Suppression hides. If that includes known exploits that --id does not name, it warns, and asks if it can.
 func (in *suppressOptions) confirm(cmd *cobra.Command, hidden []*triage.Record, canAsk bool) error {
-	hidden = slices.DeleteFunc(hidden, func(r *triage.Record) bool { return r.Suppressed })
 	tally := triage.Window{}.Count(hidden, "all")
 	var ids, exploited []string
 	for _, r := range slices.SortedStableFunc(slices.Values(hidden), triage.CompareRecords) {
@@ -181,17 +189,23 @@ func (in *suppressOptions) confirm(cmd *cobra.Command, hidden []*triage.Record, 
 				ids = append(ids, id)
 			}
 		}
-		if r.IsExploited {
-			exploited = triage.AddName(exploited, r.IDs[0])
+		// The evidence omits the exploits of IDs that are suppressed one by one.
+		if before, _ := history.StateAt(r.EntryDates, r.SuppressionTime.Add(-time.Second)); r.IsExploited || r.Suppressed && before.Exploited {
+			for _, id := range r.IDs {
+				exploited = triage.AddName(exploited, id)
+			}
 		}
 	}
 	switch {
 	case len(ids) == 0:
-		cmd.PrintErrln("The Suppression hides no recorded ID that is open and unsuppressed now.")
+		cmd.PrintErrln("The Suppression hides no recorded ID that is open now.")
 	case slices.ContainsFunc(hidden, func(r *triage.Record) bool { return !r.IsVulnerability }):
 		printLine(cmd.ErrOrStderr(), "The Suppression hides %s: %s.", findings.FormatCount(len(ids), "ID"), triage.FormatNames(ids))
 	default:
 		printLine(cmd.ErrOrStderr(), "The Suppression hides %s: %s.", tally, triage.FormatNames(ids))
+	}
+	if slices.ContainsFunc(hidden, func(r *triage.Record) bool { return r.Suppressed }) {
+		cmd.PrintErrln("This includes IDs that another exception already hides. Candor may not know whether they are exploited.")
 	}
 	if len(exploited) == 0 || len(in.ids) > 0 {
 		return nil

@@ -14,8 +14,10 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/triage"
 	"github.com/candor-dev/candor/test/golden"
+	"github.com/candor-dev/candor/test/scans"
 )
 
 func TestASuppressionSelectsTheFindingByFingerprint(t *testing.T) {
@@ -104,4 +106,27 @@ func TestHidingAnUnnamedExploitNeedsConfirmationOnATerminal(t *testing.T) {
 	g.Expect(confirmWith(t, in, hidden, "y\n")).To(HaveSuffix("[y/N] "))
 	_, err = confirmWith(t, in, hidden, "\n")
 	g.Expect(err).To(MatchError("no Suppression was created"))
+}
+
+func TestHidingAnExploitThatIsStaleOrAlreadyHiddenGetsAWarning(t *testing.T) {
+	entries, exploited := []findings.Entry{{ID: xz, Rank: findings.High}}, []candorv1alpha1.ExploitedVulnerability{{ID: xz}}
+	for name, test := range map[string]struct {
+		scan    history.Scan
+		outcome candorv1alpha1.Outcome
+	}{
+		"stale without a report": {history.Scan{Exploited: exploited}, candorv1alpha1.OutcomeStale},
+		"stale after a scan":     {history.Scan{Exploited: exploited, Close: scans.CloseAs(candorv1alpha1.OutcomeStale)}, candorv1alpha1.OutcomeStale},
+		"a suppressed Finding":   {history.Scan{Entries: entries, Exploited: exploited, IsSuppressed: true}, ""},
+		"a suppressed ID":        {history.Scan{Entries: entries}, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFinding("web", "HIGH")
+			recordScan(&f, 2, entries)
+			test.scan.PreviousExploited, f.Spec.Evidence.Exploited, f.Spec.Observed = exploited, test.scan.Exploited, test.outcome
+			f.Spec.History = history.Update(f.Spec.History, test.scan, f.Spec.History.ChangeTime.Add(time.Hour)).History
+			hidden := listHidden([]candorv1alpha1.Finding{f}, func(string) bool { return true })
+			NewWithT(t).Expect(confirmWith(t, suppressOptions{dryRun: "none"}, hidden, "y\n")).To(
+				MatchRegexp(`(?s)hides 1 vulnerability in 1 container.*WARNING.*` + xz + `.*\[y/N\]`))
+		})
+	}
 }

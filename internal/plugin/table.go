@@ -9,7 +9,6 @@ import (
 	"io"
 	"os"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -30,17 +29,14 @@ type terminal struct {
 	width int
 }
 
-// fitTerminal returns a terminal if out is one, or if COLUMNS is set. Otherwise, each row stays on one line for other programs.
+// fitTerminal returns a terminal if out is one. Otherwise, each row stays on one line for other programs.
 func fitTerminal(out io.Writer) io.Writer {
 	file, isFile := out.(*os.File)
 	if !isFile {
 		return out
 	}
-	width, _ := strconv.Atoi(os.Getenv("COLUMNS"))
-	if width <= 0 {
-		width, _, _ = term.GetSize(int(file.Fd()))
-	}
-	if width <= 0 {
+	width, _, err := term.GetSize(int(file.Fd()))
+	if err != nil || width <= 0 {
 		return out
 	}
 	return terminal{out, width}

@@ -5,7 +5,9 @@ package triage
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -24,6 +26,15 @@ type Action struct {
 	Vulnerabilities []*Vulnerability
 	Tally           Tally
 	Images          []string
+	// Details holds what Tally counts.
+	Details []*Detail
+}
+
+// Name returns a text that tells the Action apart from the others, such as "deb libssl3 3.0.9-1 to 3.0.11-1".
+func (a Action) Name() string {
+	s := a.Step
+	return strings.TrimSpace(fmt.Sprintf(
+		"%s %s %s to %s", s.Ecosystem, s.Packages[0], s.InstalledVersion, cmp.Or(s.TargetVersion, s.ReportedVersions, "no fix")))
 }
 
 // ListActions returns the Actions that remove the open vulnerabilities in details, most urgent first. The details of a container must be
@@ -73,6 +84,7 @@ func ListActions(details []*Detail, now time.Time) []Action {
 			}
 			cleared = append(cleared, d)
 		}
+		a.Details = cleared
 		a.Vulnerabilities, a.Tally = ListVulnerabilities(cleared)
 		slices.SortStableFunc(a.Vulnerabilities, compare)
 		actions = append(actions, a)

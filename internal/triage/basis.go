@@ -20,6 +20,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
@@ -45,8 +46,9 @@ type Basis struct {
 	Containers []ContainerCoverage
 	// Unknown lists the reasons why Containers is incomplete.
 	Unknown []string
-	// Unselected lists the namespaces that have running containers and no policy.
-	Unselected []string
+	// Unselected lists the namespaces that have running containers and no policy for a vulnerability scanner. Unconfirmed lists those
+	// for which only a policy that the user cannot read could name one.
+	Unselected, Unconfirmed []string
 	// Stalled lists the signs that the manager is not running.
 	Stalled []string
 }
@@ -87,7 +89,11 @@ func (s *Search) Basis(ctx context.Context, in Scope) (Basis, error) {
 			for _, p := range in.Policies.For(findings.Identity{Namespace: c.Namespace}) {
 				providers[c.Namespace] = append(providers[c.Namespace], p.Spec.Providers...)
 			}
-			if len(providers[c.Namespace]) == 0 && !in.LacksPolicies {
+			switch {
+			case slices.ContainsFunc(providers[c.Namespace], isScanner):
+			case in.LacksPolicies:
+				b.Unconfirmed = append(b.Unconfirmed, c.Namespace)
+			default:
 				b.Unselected = append(b.Unselected, c.Namespace)
 			}
 		}
@@ -95,6 +101,8 @@ func (s *Search) Basis(ctx context.Context, in Scope) (Basis, error) {
 	}
 	return b, nil
 }
+
+func isScanner(name string) bool { return provider.ClassOf(name) == findings.ClassVulnerability }
 
 // considerUnreadReports lets the Findings stand in for the reports that only the manager can read.
 func considerUnreadReports(c coverage.Container, providers []string, open map[findings.Identity]*candorv1alpha1.Finding) ContainerCoverage {
@@ -173,11 +181,15 @@ func (b *Basis) Add(other Basis, cluster, namespace string) {
 			b.Containers = append(b.Containers, c)
 		}
 	}
-	for _, name := range other.Unselected {
-		if namespace == "" || name == namespace {
-			b.Unselected = append(b.Unselected, strings.TrimPrefix(cluster+"/"+name, "/"))
+	addNamespaces := func(to, names []string) []string {
+		for _, name := range names {
+			if namespace == "" || name == namespace {
+				to = append(to, strings.TrimPrefix(cluster+"/"+name, "/"))
+			}
 		}
+		return to
 	}
+	b.Unselected, b.Unconfirmed = addNamespaces(b.Unselected, other.Unselected), addNamespaces(b.Unconfirmed, other.Unconfirmed)
 	b.Unknown, b.Stalled = append(b.Unknown, InCluster(cluster, other.Unknown)...), append(b.Stalled, InCluster(cluster, other.Stalled)...)
 }
 
@@ -211,7 +223,7 @@ func (b Basis) String() string {
 		sentences = append(sentences, "No containers are running.")
 	}
 	if n := len(slices.DeleteFunc(unscanned, func(c ContainerCoverage) bool { return c.Cause != CauseUnknown })); n > 0 {
-		sentences = append(sentences, fmt.Sprintf("Coverage is unknown for %s.", formatCount(n, "container")))
+		sentences = append(sentences, fmt.Sprintf("Coverage is unknown for %s.", findings.FormatCount(n, "container")))
 	}
 	if len(b.Unknown) > 0 {
 		sentences = append(append(sentences, "Coverage is unknown."), b.Unknown...)
@@ -224,8 +236,13 @@ func (b Basis) Warnings() []string {
 	warnings := append([]string{}, b.Stalled...)
 	if len(b.Unselected) > 0 {
 		warnings = append(warnings, fmt.Sprintf(
-			"No policy selects namespace %s, so Candor creates no Findings there. Create a SignalPolicy or a ClusterSignalPolicy.",
-			FormatNames(b.Unselected)))
+			"No policy selects namespace %s for a vulnerability scanner, so its reports become no Findings. "+
+				"Name the scanner's provider in a SignalPolicy or a ClusterSignalPolicy.", FormatNames(b.Unselected)))
+	}
+	if len(b.Unconfirmed) > 0 {
+		warnings = append(warnings, fmt.Sprintf(
+			"No vulnerability scanner has an open Finding in namespace %s, and you cannot list all policies. Check that one selects the namespace.",
+			FormatNames(b.Unconfirmed)))
 	}
 	return warnings
 }

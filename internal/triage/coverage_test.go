@@ -95,12 +95,14 @@ func TestTheBasisNamesWhatAnAnswerLacks(t *testing.T) {
 		scope            Scope
 		summary, warning string
 	}{
-		"a running manager":   {Scope{Policies: selecting("trivy"), Leases: lease(time.Minute)}, half, ""},
-		"an expired Lease":    {Scope{Policies: selecting("trivy"), Leases: lease(time.Hour)}, half, "No manager holds"},
-		"an unrecorded ID":    {Scope{Findings: []candorv1alpha1.Finding{behind}}, half, "lacks " + xz},
-		"no policy":           {Scope{}, half, "No policy selects namespace team-a"},
-		"unreadable policies": {Scope{LacksPolicies: true}, half, ""},
-		"unreadable reports":  {Scope{Policies: selecting("rhacs")}, half + " Coverage is unknown for 1 container.", ""},
+		"a running manager":                       {Scope{Policies: selecting("trivy"), Leases: lease(time.Minute)}, half, ""},
+		"an expired Lease":                        {Scope{Policies: selecting("trivy"), Leases: lease(time.Hour)}, half, "No manager holds"},
+		"an unrecorded ID":                        {Scope{Findings: []candorv1alpha1.Finding{behind}}, half, "lacks " + xz},
+		"no policy":                               {Scope{}, half, "No policy selects namespace team-a"},
+		"unreadable policies":                     {Scope{LacksPolicies: true}, half, "you cannot list all policies"},
+		"a readable policy among unreadable ones": {Scope{Policies: selecting("trivy"), LacksPolicies: true}, half, ""},
+		"a policy without a scanner":              {Scope{Policies: selecting(coverage.Provider)}, half, "No policy selects namespace team-a"},
+		"unreadable reports":                      {Scope{Policies: selecting("rhacs")}, half + " Coverage is unknown for 1 container.", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, s := NewWithT(t), NewSearch(Query{})

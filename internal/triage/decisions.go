@@ -107,10 +107,10 @@ type assessment struct {
 
 // Assess converts the Suppressions and ClusterSuppressions of the open Findings to VEX. It also returns the reasons why the result may be
 // incomplete. A statement is about an image wherever it runs, so not_affected requires that all of the findings agree.
-func (p *Planner) Assess(ctx context.Context, findings []candorv1alpha1.Finding) ([]vex.Assessment, []string, error) {
+func (p *Planner) Assess(ctx context.Context, list []candorv1alpha1.Finding) ([]vex.Assessment, []string, error) {
 	combined, warnings := map[assessed]assessment{}, []string{}
-	for i := range findings {
-		f := &findings[i]
+	for i := range list {
+		f := &list[i]
 		if !HasPackages(f) || !verify.IsOpen(outcomeOf(f)) {
 			continue
 		}
@@ -154,7 +154,7 @@ func (p *Planner) Assess(ctx context.Context, findings []candorv1alpha1.Finding)
 	}
 	slices.Sort(warnings)
 	if warnings = slices.Compact(warnings); len(warnings) > maxGaps {
-		warnings = append(warnings[:maxGaps], fmt.Sprintf("%s omitted.", formatCount(len(warnings)-maxGaps, "more warning")))
+		warnings = append(warnings[:maxGaps], fmt.Sprintf("%s omitted.", findings.FormatCount(len(warnings)-maxGaps, "more warning")))
 	}
 	return assessments, warnings, nil
 }

@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 )
 
@@ -135,7 +136,7 @@ func describeRule(r *suppression.Rule) Exception {
 		Category: r.Spec.Category, Justification: r.Spec.Justification, Reason: r.Spec.Reason,
 	}
 	if r.Source != nil {
-		e.Covers = append(e.Covers, formatCount(len(r.Source.Status.Statements), "statement"))
+		e.Covers = append(e.Covers, findings.FormatCount(len(r.Source.Status.Statements), "statement"))
 		e.Reason = "OpenVEX document by " + cmp.Or(r.Source.Status.Author, "an unknown author")
 	}
 	add := func(prefix string, values ...string) {

@@ -58,10 +58,10 @@ type imageUse struct {
 
 // RankImages returns the images of the open, unsuppressed Findings, sorted by what a rebuild removes: known exploits, then critical, high
 // and all vulnerabilities. It also returns the reasons why the result may be incomplete.
-func (p *Planner) RankImages(ctx context.Context, findings []candorv1alpha1.Finding) (images []Image, warnings []string, err error) {
+func (p *Planner) RankImages(ctx context.Context, list []candorv1alpha1.Finding) (images []Image, warnings []string, err error) {
 	uses := map[candorv1alpha1.Artifact]*imageUse{}
-	for i := range findings {
-		f := &findings[i]
+	for i := range list {
+		f := &list[i]
 		if !HasPackages(f) || !verify.IsOpen(outcomeOf(f)) || p.isSuppressed(f) {
 			continue
 		}
@@ -95,7 +95,7 @@ func (p *Planner) RankImages(ctx context.Context, findings []candorv1alpha1.Find
 	})
 	slices.Sort(warnings)
 	if more := len(warnings) - maxGaps; more > 0 {
-		warnings = append(warnings[:maxGaps], fmt.Sprintf("%s omitted.", formatCount(more, "more warning")))
+		warnings = append(warnings[:maxGaps], fmt.Sprintf("%s omitted.", findings.FormatCount(more, "more warning")))
 	}
 	return images, warnings, nil
 }

@@ -103,7 +103,7 @@ func (p *Planner) Plan(ctx context.Context, f *candorv1alpha1.Finding) (FindingP
 	} else if stored := f.Spec.UpgradePlan; stored != nil {
 		plan.StoredSteps, plan.Suppressed, plan.EndOfLifeOS = stored.Steps, int(f.Spec.Evidence.Suppressed), stored.EndOfLifeOS
 		plan.Warnings = append(plan.Warnings, fmt.Sprintf(
-			"The Finding stores %d of %s.", len(stored.Steps), formatCount(int(stored.TotalSteps), "upgrade")))
+			"The Finding stores %d of %s.", len(stored.Steps), findings.FormatCount(stored.TotalSteps, "upgrade")))
 	}
 	return plan, nil
 }
@@ -134,7 +134,7 @@ func (p *Planner) read(ctx context.Context, f *candorv1alpha1.Finding) (view rea
 	}
 	if omitted := f.Spec.Evidence.CountOmittedExploits(); omitted > 0 && view.Report != nil {
 		warnings = append(warnings, fmt.Sprintf(
-			"The counts of exploited vulnerabilities omit %s that the Finding does not name.", formatCount(omitted, "known exploit")))
+			"The counts of exploited vulnerabilities omit %s that the Finding does not name.", findings.FormatCount(omitted, "known exploit")))
 	}
 	unreadable, _ := listUnreadable(p.rules.In(f.Namespace), f)
 	for _, e := range unreadable {

@@ -17,20 +17,38 @@ type Query struct {
 	ids, texts []string
 }
 
-// ParseQuery parses terms that are separated by commas. An ID can have any spelling that findings.SameID accepts.
+// ParseQuery parses terms that are separated by commas, or by spaces next to the ID of a vulnerability. An ID can have any spelling that
+// findings.SameID accepts.
 func ParseQuery(text string) Query {
 	var q Query
 	for term := range strings.SplitSeq(text, ",") {
-		id := findings.NormalizeID(term)
-		if id == "" {
+		words := strings.Fields(term)
+		if len(words) < 2 || !slices.ContainsFunc(words, isAdvisoryID) {
+			q.add(term)
 			continue
 		}
-		q.ids = append(q.ids, id)
-		if !strings.HasPrefix(id, "CVE-") && AdvisoryURL(id) == "" {
-			q.texts = append(q.texts, strings.ToLower(strings.TrimSpace(term)))
+		q.ids = append(q.ids, findings.NormalizeID(term)) // the ID of a rule can have spaces
+		for _, word := range words {
+			q.add(word)
 		}
 	}
 	return q
+}
+
+func (q *Query) add(term string) {
+	id := findings.NormalizeID(term)
+	if id == "" {
+		return
+	}
+	q.ids = append(q.ids, id)
+	if !isAdvisoryID(term) {
+		q.texts = append(q.texts, strings.ToLower(strings.TrimSpace(term)))
+	}
+}
+
+func isAdvisoryID(term string) bool {
+	id := findings.NormalizeID(term)
+	return strings.HasPrefix(id, "CVE-") || AdvisoryURL(id) != ""
 }
 
 // IsEmpty reports whether the Query has no terms.
@@ -68,11 +86,21 @@ func (q Query) MatchesText(texts ...string) bool {
 	return false
 }
 
-// filter returns the matching entries in a new slice, so that the other entries can be freed. places names the workload and the image
-// that have the entries.
-func (q Query) filter(entries []findings.Entry, places ...string) []findings.Entry {
+// minDigestLength is the length from which a term can be the start of a digest. Shorter terms, such as "db", would match by chance.
+const minDigestLength = 12
+
+// matchesPlace reports whether a term matches a workload, or the name or the digest of its image.
+func (q Query) matchesPlace(id findings.Identity, image candorv1alpha1.Artifact) bool {
+	_, hash, _ := strings.Cut(image.Digest, ":")
+	return q.MatchesText(id.Kind+"/"+id.Name, formatImage(image)) || slices.ContainsFunc(q.texts, func(term string) bool {
+		digest := term[strings.LastIndex(term, "@")+1:]
+		return len(digest) >= minDigestLength && (strings.HasPrefix(image.Digest, digest) || strings.HasPrefix(hash, digest))
+	})
+}
+
+// filter returns the matching entries in a new slice, so that the other entries can be freed. If isPlace is true, all vulnerabilities match.
+func (q Query) filter(entries []findings.Entry, isPlace bool) []findings.Entry {
 	var found []findings.Entry
-	isPlace := q.MatchesText(places...)
 	for _, e := range entries {
 		if q.matchesID(e.ID) || isVulnerability(e) && (isPlace || q.MatchesText(e.Package)) {
 			found = append(found, e)

@@ -136,10 +136,10 @@ func describeUrgency(p Problem, now time.Time) string {
 	}
 	parts = append(parts, describeEntries(p.finding)...)
 	if others := len(p.OtherWorkloads); others > 0 {
-		parts = append(parts, fmt.Sprintf("also in %s", formatCount(others, "other workload")))
+		parts = append(parts, fmt.Sprintf("also in %s", findings.FormatCount(others, "other workload")))
 	}
 	if times := p.finding.Status.TimesRecurred; times > 0 {
-		parts = append(parts, "recurred "+formatCount(int(times), "time"))
+		parts = append(parts, "recurred "+findings.FormatCount(times, "time"))
 	}
 	return strings.Join(parts, "; ")
 }

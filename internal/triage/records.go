@@ -15,7 +15,6 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/deadline"
 	"github.com/candor-dev/candor/internal/findings/history"
-	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
@@ -47,10 +46,12 @@ const (
 	RecordOverdue    RecordState = "Overdue"
 	RecordSuppressed RecordState = "Suppressed"
 	RecordFixed      RecordState = "Fixed"
+	// RecordFixedWhileSuppressed is not counted as a fix.
+	RecordFixedWhileSuppressed RecordState = "FixedWhileSuppressed"
 )
 
-// ListRecords returns the open and the closed IDs of a Finding. The policies that govern the Finding are used only if it does not record
-// its deadlines. A replaced Finding has no Records, because its history continues in its successor.
+// ListRecords returns the open and the closed IDs of a Finding. The policies that govern the Finding are used only if it is open and does
+// not record its deadlines. A replaced Finding has no Records, because its history continues in its successor.
 func ListRecords(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPolicy) []*Record {
 	return ListRecordsAt(f, policies, time.Time{})
 }
@@ -63,11 +64,18 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 	if outcome == candorv1alpha1.OutcomeReplaced || h != nil && f.Spec.Tracking.InheritedFrom != "" && isLater(h.StartTime) {
 		return nil
 	}
-	isScanner := provider.ClassOf(f.Spec.Source.Provider) == findings.ClassVulnerability
+	if !verify.IsOpen(outcome) { // the policies may have changed since the Finding ended
+		policies = nil
+	}
+	isFromScanner := isScanner(f.Spec.Source.Provider)
 	var records []*Record
 	add := func(ids []string, dates candorv1alpha1.EntryDates) {
 		if isLater(dates.FirstSeenTime) {
 			return
+		}
+		evidence := f.Spec.Evidence
+		if state, isEarlier := history.StateAt(dates, at); isEarlier && !at.IsZero() {
+			dates, evidence = state, nil
 		}
 		if dates.Outcome == "" && !verify.IsOpen(outcome) {
 			dates.Outcome, dates.ClosedTime = outcome, cmp.Or(f.Status.LastChangeTime, dates.FirstSeenTime)
@@ -83,7 +91,7 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 		}
 		var last *Record
 		for i, id := range ids {
-			exploit, isVulnerability := findExploit(f, history.Item{ID: id, EntryDates: dates}, at), isScanner || strings.HasPrefix(id, "CVE-")
+			exploit, isVulnerability := findExploit(evidence, history.Item{ID: id, EntryDates: dates}, at), isFromScanner || strings.HasPrefix(id, "CVE-")
 			if last != nil && !last.IsExploited && exploit == nil && last.IsVulnerability == isVulnerability {
 				last.IDs = ids[i-len(last.IDs) : i+1]
 				continue
@@ -110,7 +118,8 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 	return records
 }
 
-// rewind undoes the changes after a time. The history keeps only an ID's latest severity and latest change of suppression.
+// rewind opens an ID that was closed after a time. If the history lacks the ID's state at that time, because an earlier version wrote it or
+// it has reached a limit, rewind also undoes the latest fix and the latest change of suppression.
 func rewind(d candorv1alpha1.EntryDates, at time.Time) candorv1alpha1.EntryDates {
 	if d.ClosedTime.After(at) {
 		d.Outcome, d.ClosedTime = "", metav1.Time{}
@@ -133,12 +142,12 @@ func rewind(d candorv1alpha1.EntryDates, at time.Time) candorv1alpha1.EntryDates
 	return d
 }
 
-// findExploit returns nil unless the item was known to be exploited at a time. The zero time means now.
-func findExploit(f *candorv1alpha1.Finding, item history.Item, at time.Time) *candorv1alpha1.ExploitedVulnerability {
+// findExploit returns nil unless the item was known to be exploited at a time. The zero time means now. e can be nil.
+func findExploit(e *candorv1alpha1.Evidence, item history.Item, at time.Time) *candorv1alpha1.ExploitedVulnerability {
 	var exploit *candorv1alpha1.ExploitedVulnerability
 	if item.Exploited {
 		exploit = &candorv1alpha1.ExploitedVulnerability{ID: item.ID, DateAdded: item.ExploitedDate}
-	} else if e := f.Spec.Evidence; e != nil {
+	} else if e != nil {
 		if i := slices.IndexFunc(e.Exploited, func(v candorv1alpha1.ExploitedVulnerability) bool { return v.ID == item.ID }); i >= 0 {
 			exploit = &e.Exploited[i]
 		}
@@ -166,7 +175,7 @@ func (r *Record) setDeadline(policies []candorv1alpha1.SignalPolicy, at time.Tim
 	}
 	period := deadline.PeriodForItem(policies, f, item)
 	// The stored time of an ID that was closed later can reflect later changes, so it is only the second choice.
-	canRecompute := r.Outcome == "" && isRecorded && (r.Exploit == nil || r.Exploit.DateAdded != "")
+	canRecompute := r.Outcome == "" && isRecorded
 	if !r.DueTime.IsZero() && !canRecompute {
 		period = deadline.Period{Start: cmp.Or(period.Start, item.DeadlineStart()), Due: r.DueTime.UTC()}
 	}
@@ -198,6 +207,8 @@ func listStoredItems(f *candorv1alpha1.Finding) []history.Item {
 // State returns the current state of the IDs.
 func (r *Record) State(now time.Time) RecordState {
 	switch {
+	case r.IsFixed() && r.Suppressed:
+		return RecordFixedWhileSuppressed
 	case r.IsFixed():
 		return RecordFixed
 	case r.Outcome != "":

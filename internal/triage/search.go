@@ -67,7 +67,7 @@ type Search struct {
 func NewSearch(q Query) *Search {
 	s := &Search{inventory: newInventory()}
 	if q.HasOnlyIDs() {
-		s.Keep = func(entries []findings.Entry) []findings.Entry { return q.filter(entries) }
+		s.Keep = func(entries []findings.Entry) []findings.Entry { return q.filter(entries, false) }
 	}
 	return s
 }
@@ -198,8 +198,7 @@ func (s *run) searchReports(
 			return err
 		}
 		for _, report := range view.Reports() {
-			image := formatImage(report.Artifact)
-			s.addOccurrences(id, image, s.query.filter(report.Entries, id.Kind+"/"+id.Name, image))
+			s.addOccurrences(id, formatImage(report.Artifact), s.query.filter(report.Entries, s.query.matchesPlace(id, report.Artifact)))
 		}
 		gap := view.Gap
 		if isExpected && gap == nil {
@@ -259,7 +258,7 @@ func (s *run) searchFinding(f *candorv1alpha1.Finding) {
 		return
 	}
 	entries := findings.StoredEntries(evidence.Top)
-	found := s.query.filter(entries, id.Kind+"/"+id.Name, ImageOf(f))
+	found := s.query.filter(entries, s.query.matchesPlace(id, evidence.Artifact))
 	if item, isOpen := s.query.findItem(history.OpenEntries(f.Spec.History)); isOpen && len(found) == 0 {
 		found = []findings.Entry{{ID: item.ID, Rank: item.Rank()}}
 	}
@@ -335,15 +334,15 @@ func (s *run) describeGaps() []string {
 	}
 	slices.Sort(warnings)
 	if more := len(warnings) - maxGaps; more > 0 {
-		warnings = append(warnings[:maxGaps], fmt.Sprintf("%s could not be fully searched.", formatCount(more, "more container")))
+		warnings = append(warnings[:maxGaps], fmt.Sprintf("%s could not be fully searched.", findings.FormatCount(more, "more container")))
 	}
 	if n := len(s.inventory.unreadable); n > 0 {
 		warnings = append(warnings, fmt.Sprintf(
-			"%s could not be fully read: %s%s.", formatCount(n, "report"), slices.Min(s.inventory.unreadable), formatOmitted(n-1)))
+			"%s could not be fully read: %s%s.", findings.FormatCount(n, "report"), slices.Min(s.inventory.unreadable), formatOmitted(n-1)))
 	}
 	if n := len(s.inconclusive); n > 0 {
 		warnings = append(warnings, fmt.Sprintf("%s could not be fully searched because the evidence is truncated: %s%s.",
-			formatCount(n, "Finding"), slices.Min(s.inconclusive), formatOmitted(n-1)))
+			findings.FormatCount(n, "Finding"), slices.Min(s.inconclusive), formatOmitted(n-1)))
 	}
 	return warnings
 }

@@ -257,3 +257,15 @@ func TestOnlyWellKnownIDsHaveAnAdvisoryURL(t *testing.T) {
 		NewWithT(t).Expect(AdvisoryURL(id)).To(Equal(want), id)
 	}
 }
+
+func TestSearchAcceptsSeveralIDsAndDigests(t *testing.T) {
+	db, digest := newPod("db-0", "StatefulSet/db", "a"), strings.Repeat("a", 64)
+	for text, want := range map[string]int{
+		"CVE-2020-0001 " + xz: 1, xz + "\nCVE-2020-0001": 1, "CVE-2020-0001 xz": 1, "CVE-2020-0001 CVE-2020-0002": 0,
+		"sha256:" + digest: 1, "nginx@sha256:" + digest: 1, digest[:12]: 1, "aaa": 0, "sha256:" + strings.Repeat("b", 64): 0,
+	} {
+		found, _ := search(t, text, db, newReport("StatefulSet", "db", xz))
+		NewWithT(t).Expect(found).To(HaveLen(want), text)
+	}
+	NewWithT(t).Expect(ParseQuery("Exploit of " + xz).matchesID("Exploit of " + xz)).To(BeTrue())
+}

@@ -43,7 +43,7 @@ func (t Tally) String() string {
 	if t.Vulnerabilities == 1 {
 		noun = "vulnerability"
 	}
-	return fmt.Sprintf("%d %s in %s", t.Vulnerabilities, noun, formatCount(t.Containers, "container"))
+	return fmt.Sprintf("%d %s in %s", t.Vulnerabilities, noun, findings.FormatCount(t.Containers, "container"))
 }
 
 // Count counts the Records that are in a state. The Records of a container must be adjacent.

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
@@ -124,11 +125,11 @@ func (h *History) DueFirst() []string {
 }
 
 // DescribeHistoryGaps returns warnings about the Findings whose history omits IDs, and about open Findings that have no history.
-func DescribeHistoryGaps(findings ...candorv1alpha1.Finding) []string {
+func DescribeHistoryGaps(list ...candorv1alpha1.Finding) []string {
 	var truncated, missing []string
 	omitted := 0
-	for i := range findings {
-		f := &findings[i]
+	for i := range list {
+		f := &list[i]
 		switch h, name := f.Spec.History, f.Namespace+"/"+f.Name; {
 		case h == nil && f.Spec.Evidence != nil && verify.IsOpen(outcomeOf(f)):
 			missing = append(missing, name)
@@ -140,7 +141,7 @@ func DescribeHistoryGaps(findings ...candorv1alpha1.Finding) []string {
 	if n := len(truncated); n > 0 {
 		warnings = append(warnings, fmt.Sprintf(
 			"The history of Finding %s%s is at its size limit, and omits %s as well as fixed IDs. To reduce its size, raise minSeverity.",
-			slices.Min(truncated), formatOmitted(n-1), formatCount(omitted, "open ID")))
+			slices.Min(truncated), formatOmitted(n-1), findings.FormatCount(omitted, "open ID")))
 	}
 	if n := len(missing); n > 0 {
 		warnings = append(warnings, fmt.Sprintf(

@@ -107,9 +107,12 @@ func (e *Export) describe(d, today *triage.Detail) map[string]string {
 	if advisory.Score > 0 {
 		row["Score at export"] = strconv.FormatFloat(advisory.Score, 'f', 1, 64)
 	}
-	if d.IsFixed() {
+	switch {
+	case d.IsFixed() && d.Suppressed:
+		row["Fixed (UTC)"] = formatCellTime(d.ClosedTime.Time)
+	case d.IsFixed():
 		row["Fixed (UTC)"], row["Days to fix"] = formatCellTime(d.ClosedTime.Time), strconv.Itoa(int(d.TimeToFix().Round(day)/day))
-	} else {
+	default:
 		row["Closed without fix (UTC)"] = formatCellTime(d.ClosedTime.Time)
 	}
 	for column, text := range describeToday(today) {

@@ -107,6 +107,11 @@ func (e *Export) setPeriod(since, until time.Time) error {
 }
 
 func (e *Export) describeMissing() {
+	for _, s := range e.view.states {
+		if isConnecting := s.index == nil && s.err == nil; isConnecting && (e.view.Cluster == "" || e.view.Cluster == s.context) {
+			e.Missing = append(e.Missing, fmt.Sprintf("Cluster %s has not been read yet.", s.context))
+		}
+	}
 	if namespace := e.view.indexes[0].Namespace; e.view.Namespace != "" {
 		e.Missing = append(e.Missing, fmt.Sprintf("Only namespace %s is included.", e.view.Namespace))
 	} else if namespace != "" {
@@ -115,14 +120,14 @@ func (e *Export) describeMissing() {
 	if !e.view.HasFindings() && e.view.HasAllNamespaces() {
 		e.Missing = append(e.Missing, "No Findings exist. Check that a scanner is running and that a policy selects its reports.")
 	}
-	if e.view.Now.Sub(e.Start) > defaultRetention {
+	if e.hasEnded || e.view.Now.Sub(e.Start) > defaultRetention { // the notes on a past period must not change either
 		e.Missing = append(e.Missing, "By default, Candor deletes a Finding 30 days after all of its entries were closed or its workload was "+
 			"deleted. The vulnerabilities of deleted Findings are missing.")
 	}
 	e.Missing = append(e.Missing,
 		"Only vulnerabilities that a policy selects are included. Images, packages, titles and the details of exceptions are known only for "+
-			"the time of the export. The history keeps only the latest severity and the latest exception of each vulnerability.",
-		"If a Finding's history has reached its limit of about 5,000 IDs, its oldest closed vulnerabilities are missing.",
+			"the time of the export. The history keeps up to 8 earlier states of each vulnerability.",
+		"If a Finding's history has reached its limit of about 5,000 IDs, earlier states and its oldest closed vulnerabilities are missing.",
 		"The time to fix omits the time under an exception.")
 }
 

@@ -61,6 +61,8 @@ type namespaceRow struct {
 	triage.Totals
 	// Unscanned is the number of containers that are not scanned now.
 	Unscanned int
+	// LacksDeadlines is true if Overdue may be too low.
+	LacksDeadlines bool
 }
 
 type problemRow struct {
@@ -149,7 +151,10 @@ func (v *view) listNamespaces(records []*triage.Record, w triage.Window, basis t
 	}
 	var rows []namespaceRow
 	for p, records := range byPlace {
-		rows = append(rows, namespaceRow{link{p.namespace, v.URL("", "cluster", p.cluster, "namespace", p.namespace)}, p.cluster, w.Totals(records), unscanned[p]})
+		rows = append(rows, namespaceRow{
+			link{p.namespace, v.URL("", "cluster", p.cluster, "namespace", p.namespace)}, p.cluster, w.Totals(records), unscanned[p],
+			len(records) > 0 && v.indexOf(records[0]).lacksDeadlines,
+		})
 	}
 	slices.SortFunc(rows, func(a, b namespaceRow) int {
 		return cmp.Or(b.Exploited.Vulnerabilities-a.Exploited.Vulnerabilities, b.Overdue.Vulnerabilities-a.Overdue.Vulnerabilities,

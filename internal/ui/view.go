@@ -62,7 +62,7 @@ func newView(p page, query url.Values, states []clusterState, now time.Time) (*v
 	if len(p.states) > 0 {
 		v.State = cmp.Or(v.State, p.states[0].Value)
 	}
-	v.IsFiltered = v.Search != "" || v.Severity != "" || v.Fix != "" ||
+	v.IsFiltered = v.Search != "" || v.Severity != "" || v.Fix != "" || v.Action() != "" ||
 		v.Namespace != "" || len(p.states) > 0 && v.State != p.states[0].Value
 	if n, err := strconv.Atoi(cmp.Or(query.Get("page"), "1")); err != nil || n < 1 {
 		return v, newBadRequest("page=%s: must be a positive number.", query.Get("page"))
@@ -80,6 +80,7 @@ func (v *view) add(s clusterState) {
 		v.Failures = append(v.Failures, text)
 	}
 	if s.index == nil {
+		v.Basis.Unknown = append(v.Basis.Unknown, fmt.Sprintf("Cluster %s has not been read.", s.context))
 		return
 	}
 	v.indexes = append(v.indexes, s.index)
@@ -290,6 +291,9 @@ func (v *view) SortBy(name, label string) heading {
 	}
 	return h
 }
+
+// Action returns the name of the triage.Action to which a list is limited, or an empty string.
+func (v *view) Action() string { return v.query.Get("action") }
 
 // Sort returns the sort parameter.
 func (v *view) Sort() string { return v.query.Get("sort") }

@@ -35,9 +35,19 @@ type vulnerabilitiesPage struct {
 
 func buildVulnerabilities(_ context.Context, v *view) (any, error) {
 	w := v.window()
-	return v.listVulnerabilities(v.selectDetails(func(d *triage.Detail) bool {
+	includes := func(d *triage.Detail) bool {
 		return d.IsVulnerability && w.HasState(d.Record, v.State) && v.includesRank(d.Rank) && v.includesFix(d.HasFix()) && v.matchesDetail(d)
-	}))
+	}
+	if v.Action() == "" {
+		return v.listVulnerabilities(v.selectDetails(includes))
+	}
+	cleared := sets.New[*triage.Detail]()
+	for _, a := range triage.ListActions(v.listOpen(), v.Now) {
+		if a.Name() == v.Action() {
+			cleared.Insert(a.Details...)
+		}
+	}
+	return v.listVulnerabilities(v.selectDetails(func(d *triage.Detail) bool { return cleared.Has(d) && includes(d) }))
 }
 
 func (v *view) listVulnerabilities(details []*triage.Detail) (vulnerabilitiesPage, error) {
@@ -64,6 +74,7 @@ type vulnerabilityPage struct {
 	Occurrences paged[detailRow]
 	// Unselected holds the containers whose reports list the ID although no Finding does.
 	Unselected paged[matchRow]
+	Warnings   []string
 }
 
 func buildVulnerability(ctx context.Context, v *view) (any, error) {
@@ -73,8 +84,8 @@ func buildVulnerability(ctx context.Context, v *view) (any, error) {
 	}
 	key := history.Key(id)
 	details := v.selectDetails(func(d *triage.Detail) bool { return d.ID == id || strings.EqualFold(d.ID, key) })
-	occurrences, _, err := v.search(ctx, id)
-	var p vulnerabilityPage
+	occurrences, warnings, err := v.search(ctx, id)
+	p := vulnerabilityPage{Warnings: warnings}
 	var records []*triage.Record
 	recorded := sets.New[[4]string]()
 	for _, d := range details {
