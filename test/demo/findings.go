@@ -182,5 +182,5 @@ func (d *demo) rescan(ctx context.Context, name string, revision int, entries []
 
 func newReport(name string, revision int, entries []any) *unstructured.Unstructured {
 	return builder.VulnerabilityReport(team, "ReplicaSet", fmt.Sprintf("%s-%d", name, revision), name, entries,
-		builder.Tag(fmt.Sprint("1.", 26+revision)))
+		builder.Tag(fmt.Sprint("1.", 26+min(revision, 2)))) // later revisions restart the second image
 }
