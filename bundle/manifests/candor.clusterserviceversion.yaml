@@ -15,7 +15,8 @@ metadata:
             "providers": [
               "trivy",
               "trivy/config",
-              "trivy/rbac"
+              "trivy/rbac",
+              "coverage"
             ]
           },
           "status": {
@@ -157,7 +158,8 @@ metadata:
             "providers": [
               "trivy",
               "trivy/config",
-              "trivy/rbac"
+              "trivy/rbac",
+              "coverage"
             ]
           },
           "status": {
@@ -1171,6 +1173,11 @@ spec:
         path: conditions
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes.conditions
+      - description: |-
+          coverage counts the running containers and those with a current vulnerability report. This field is set only if the policy selects
+          the coverage provider. New containers and missing reports are counted after the manager's --evidence-grace.
+        displayName: Coverage
+        path: coverage
       - description: findings is the number of Findings that the SignalPolicy selects,
           including those that are no longer open.
         displayName: Findings
@@ -1436,6 +1443,11 @@ spec:
         path: conditions
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes.conditions
+      - description: |-
+          coverage counts the running containers and those with a current vulnerability report. This field is set only if the policy selects
+          the coverage provider. New containers and missing reports are counted after the manager's --evidence-grace.
+        displayName: Coverage
+        path: coverage
       - description: excludedBuiltInRoles is the number of reported roles and bindings
           that are excluded because spec.builtInRoles is false.
         displayName: Excluded built-in roles

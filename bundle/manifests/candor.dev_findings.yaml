@@ -489,6 +489,12 @@ spec:
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
+                        earlierStates:
+                          description: |-
+                            earlierStates holds up to 8 states that the ID had within 90 days, so that an export can describe a past period. The format is
+                            internal. This field is unset if the ID has not changed, or was only closed.
+                          maxLength: 4096
+                          type: string
                         exploited:
                           description: exploited is true if the ID was known to be
                             exploited when it was closed. This field is unset for
@@ -641,6 +647,12 @@ spec:
                             no deadline applied.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        earlierStates:
+                          description: |-
+                            earlierStates holds up to 8 states that the ID had within 90 days, so that an export can describe a past period. The format is
+                            internal. This field is unset if the ID has not changed, or was only closed.
+                          maxLength: 4096
                           type: string
                         exploited:
                           description: exploited is true if the ID was known to be

@@ -136,6 +136,19 @@ spec:
         description: "{{ $value }} {{ $labels.sink_type }} sinks have not been ready for 30 minutes. Once they recover, Candor will send all changes since the last notification."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorNotificationsFailing.md
 
+    # Single containers get Findings instead. Two hours are enough for the first scan of most clusters.
+    - alert: CandorContainersNotScanned
+      expr: |
+        1 - max by (namespace) (candor_coverage_covered_containers{job="candor"})
+          / max by (namespace) (candor_coverage_containers{job="candor"}) > 0.1
+      for: 2h
+      labels:
+        severity: warning
+      annotations:
+        summary: Containers are not scanned for vulnerabilities.
+        description: "{{ $value | humanizePercentage }} of the running containers have no current vulnerability report."
+        runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorContainersNotScanned.md
+
     # A failed download is retried every five minutes.
     - alert: CandorVEXSourceFailing
       expr: max by (namespace, reason) (candor_vex_sources{job="candor", reason=~"DocumentUnavailable|DocumentInvalid"}) > 0

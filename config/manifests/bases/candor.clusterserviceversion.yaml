@@ -187,6 +187,11 @@ spec:
         path: conditions
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes.conditions
+      - description: |-
+          coverage counts the running containers and those with a current vulnerability report. This field is set only if the policy selects
+          the coverage provider. New containers and missing reports are counted after the manager's --evidence-grace.
+        displayName: Coverage
+        path: coverage
       - description: excludedBuiltInRoles is the number of reported roles and bindings
           that are excluded because spec.builtInRoles is false.
         displayName: Excluded built-in roles
@@ -1633,6 +1638,11 @@ spec:
         path: conditions
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes.conditions
+      - description: |-
+          coverage counts the running containers and those with a current vulnerability report. This field is set only if the policy selects
+          the coverage provider. New containers and missing reports are counted after the manager's --evidence-grace.
+        displayName: Coverage
+        path: coverage
       - description: findings is the number of Findings that the SignalPolicy selects,
           including those that are no longer open.
         displayName: Findings

@@ -749,6 +749,27 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              coverage:
+                description: |-
+                  coverage counts the running containers and those with a current vulnerability report. This field is set only if the policy selects
+                  the coverage provider. New containers and missing reports are counted after the manager's --evidence-grace.
+                properties:
+                  containers:
+                    description: containers is the number of running containers, including
+                      init containers.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 0
+                    type: integer
+                  coveredContainers:
+                    description: coveredContainers is the number of containers whose
+                      image has a usable vulnerability report that is at most 7 days
+                      old.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 0
+                    type: integer
+                type: object
               findings:
                 description: findings is the number of Findings that the SignalPolicy
                   selects, including those that are no longer open.
