@@ -108,7 +108,7 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 	g.Expect(cluster.Client.Status().Update(ctx, &f)).To(Succeed())
 
 	g.Expect(run("top")).To(golden.Message(t, "top in an empty namespace"))
-	g.Expect(run("top", "-A")).To(MatchRegexp(`SEVERITY +NAMESPACE.*\nCRITICAL +team-a +Deployment/web +web +2 high`))
+	g.Expect(run("top", "-A")).To(MatchRegexp(`SEVERITY +NAMESPACE.*\nCRITICAL +team-a +Deployment/web +web +1 critical; 1 fixable\n`))
 	g.Expect(findLine(run("top", "-A"), "OperatingPolicy")).To(golden.Message(t, "top without exploit data"))
 	g.Expect(run("top", "-n=team-a", "-o=json")).To(ContainSubstring(`"finding": "web"`))
 	g.Eventually(func() string { return run("top", "-n=team-a", "--as=dev") }).Should(ContainSubstring("Deployment/web"))
