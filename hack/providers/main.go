@@ -5,13 +5,16 @@
 package main
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
+	"regexp"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/yaml"
 
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider"
@@ -33,14 +36,48 @@ properties:
 `
 
 func main() {
-	write := func(file, content string) error { return os.WriteFile(file, []byte(content), 0o644) } //nolint:gosec // source files are public
 	types := provider.ReportTypes()
 	err := errors.Join(write("internal/findings/provider/zz_generated.rbac.go", markersHeader+markers(types)),
-		write("config/manifests/properties.yaml", propertiesHeader+properties(types)))
+		write("config/manifests/properties.yaml", propertiesHeader+properties(types)), annotate(properties(types)))
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "providers:", err)
 		os.Exit(1)
 	}
+}
+
+func write(file, content string) error {
+	return os.WriteFile(file, []byte(content), 0o644) //nolint:gosec // source files are public
+}
+
+const csvBase = "config/manifests/bases/candor.clusterserviceversion.yaml"
+
+var annotation = regexp.MustCompile(`(?s)candor.dev/optional-dependencies: '(.*?)'`)
+
+// annotate repeats the values of the properties in an annotation of the CSV. Operator SDK folds the line, so an equal value stays as it is.
+func annotate(properties string) error {
+	var listed []struct{ Value any }
+	csv, err := os.ReadFile(csvBase)
+	if err := errors.Join(err, yaml.Unmarshal([]byte(properties), &listed)); err != nil {
+		return err
+	}
+	var values []any
+	for _, property := range listed {
+		values = append(values, property.Value)
+	}
+	var text strings.Builder
+	encoder := json.NewEncoder(&text)
+	encoder.SetEscapeHTML(false)
+	if err := encoder.Encode(values); err != nil {
+		return err
+	}
+	want, found := strings.TrimSpace(text.String()), annotation.FindSubmatch(csv)
+	if found == nil {
+		return fmt.Errorf("%s lacks the annotation candor.dev/optional-dependencies", csvBase)
+	}
+	if strings.Join(strings.Fields(string(found[1])), " ") == want {
+		return nil
+	}
+	return write(csvBase, strings.Replace(string(csv), string(found[1]), want, 1))
 }
 
 func markers(types findings.ReportTypes) string {

@@ -3,8 +3,8 @@ kind: ClusterServiceVersion
 metadata:
   annotations:
     alm-examples: '[]'
-    candor.dev/optional-dependencies: '[{"packageName":"trivy-operator","versionRange":">=0.20.0
-      <1.0.0","gvks":[{"group":"aquasecurity.github.io","version":"v1alpha1","kind":"VulnerabilityReport"},{"group":"aquasecurity.github.io","version":"v1alpha1","kind":"ConfigAuditReport"},{"group":"aquasecurity.github.io","version":"v1alpha1","kind":"RbacAssessmentReport"},{"group":"aquasecurity.github.io","version":"v1alpha1","kind":"ExposedSecretReport"}]},{"packageName":"compliance-operator","versionRange":">=1.0.0","gvks":[{"group":"compliance.openshift.io","version":"v1alpha1","kind":"ComplianceCheckResult"},{"group":"compliance.openshift.io","version":"v1alpha1","kind":"ComplianceScan"}]},{"packageName":"rhacs-operator","versionRange":">=4.5.0"}]'
+    candor.dev/optional-dependencies: '[{"gvks":[{"group":"aquasecurity.github.io","kind":"VulnerabilityReport","version":"v1alpha1"},{"group":"aquasecurity.github.io","kind":"ConfigAuditReport","version":"v1alpha1"},{"group":"aquasecurity.github.io","kind":"RbacAssessmentReport","version":"v1alpha1"},{"group":"aquasecurity.github.io","kind":"ExposedSecretReport","version":"v1alpha1"},{"group":"aquasecurity.github.io","kind":"InfraAssessmentReport","version":"v1alpha1"}],"packageName":"trivy-operator","versionRange":">=0.20.0
+      <1.0.0"},{"gvks":[{"group":"compliance.openshift.io","kind":"ComplianceCheckResult","version":"v1alpha1"},{"group":"compliance.openshift.io","kind":"ComplianceScan","version":"v1alpha1"}],"packageName":"compliance-operator","versionRange":">=1.0.0"},{"packageName":"rhacs-operator","versionRange":">=4.5.0"}]'
     capabilities: Basic Install
     categories: Security, Monitoring, Logging & Tracing
     certified: "false"
