@@ -136,7 +136,7 @@ func (s *step) isContainerRemoved() bool {
 
 // hasLostAllPods reports whether a workload that controls its Pods directly has had no report for RolloutTime, and has no Pod.
 func (s *step) hasLostAllPods() bool {
-	return s.canLoseAllPods() && s.UnprovenFor >= RolloutTime && s.runsNowhere()
+	return s.canLoseAllPods() && s.UnprovenFor >= min(RolloutTime, s.Grace) && s.runsNowhere()
 }
 
 func (s *step) canLoseAllPods() bool {
