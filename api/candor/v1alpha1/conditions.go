@@ -257,7 +257,7 @@ const (
 	ReasonScanForbidden = "ScanForbidden"
 	// ReasonScanRefused means that a quota or an admission policy refused the Job that requests the scan.
 	ReasonScanRefused = "ScanRefused"
-	// ReasonScanIncomplete means that the scanner did not scan or could not read an image.
+	// ReasonScanIncomplete means that the scanner did not scan an image, or that its result proves nothing.
 	ReasonScanIncomplete = "ScanIncomplete"
 )
 

@@ -19,7 +19,7 @@ func Describe(u *candorv1alpha1.ImageUpdate) string {
 	image, proposal := u.Spec.Image, u.Status.Proposal
 	name := path.Base(image.Repository) + " " + image.Tag
 	if proposal.Tag == image.Tag {
-		return fmt.Sprintf("%s was pushed again. Pulling the new image %s.", name, DescribeEffect(proposal))
+		return fmt.Sprintf("%s was pushed again. The new image, %s, %s.", name, proposal.Digest, DescribeEffect(proposal))
 	}
 	text := fmt.Sprintf("%s → %s %s.", name, proposal.Tag, DescribeEffect(proposal))
 	if proposal.RunningIn != "" {

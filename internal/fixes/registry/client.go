@@ -146,7 +146,7 @@ func classify(repository name.Repository, err error) error {
 			"In the SignalPolicy, set spec.fixes.registrySecretRef to a pull Secret that can read the repository.", repository, status)
 	case status == http.StatusNotFound:
 		return newFault(candorv1alpha1.ReasonRepositoryNotFound, "The registry does not have %s (HTTP 404). "+
-			"If the repository is private, set spec.fixes.registrySecretRef in the SignalPolicy.", repository)
+			"If the repository is private, set spec.fixes.registrySecretRef in the SignalPolicy. If it is a mirror, check --registry-mirrors.", repository)
 	case status != 0:
 		return newFault(candorv1alpha1.ReasonRegistryUnavailable,
 			"The registry responded with HTTP %d for %s. Check the registry's status.", status, repository)
