@@ -124,6 +124,7 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 	g.Expect(run("search", "xz", "-A", "--exit-code")).To(HaveSuffix("exit code 2"))
 	g.Expect(run("cve", "zlib", "-n=typo", "--exit-code")).To(HaveSuffix("exit code 3"))
 	g.Expect(run("cve", "zlib", "-A", "--exit-code")).To(And(ContainSubstring("only packages that have"), Not(ContainSubstring("exit code"))))
+	g.Expect(run("coverage", "-n=typo")).To(HavePrefix("error: namespace typo does not exist"))
 	g.Expect(run("top", "-A", "-l=team=other")).To(HavePrefix("No open"))
 	g.Expect(run("top", "-A", "-l=!team")).To(ContainSubstring("Deployment/web"))
 	g.Expect(run("version")).To(Equal("kubectl candor version test\n"))
@@ -170,7 +171,8 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 	g.Expect(cluster.Client.List(ctx, &suppressions)).To(Succeed())
 	g.Expect(suppressions.Items).To(BeEmpty())
 	g.Expect(run(suppress...)).To(MatchRegexp(`^The Suppression hides 1 .*\nsuppression\.candor\.dev/web-[0-9a-f]{8} created\n$`))
-	g.Expect(regexp.MustCompile(`web-[0-9a-f]{8}`).ReplaceAllString(run(suppress...), "web-HASH")).To(golden.Message(t, "suppress twice"))
+	repeated := regexp.MustCompile(`\d{4}-\d\d-\d\dT[\d:]{8}Z`).ReplaceAllString(run(suppress...), "TIME")
+	g.Expect(regexp.MustCompile(`web-[0-9a-f]{8}`).ReplaceAllString(repeated, "web-HASH")).To(golden.Message(t, "suppress twice"))
 
 	create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "default"}}, &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "debug"},

@@ -12,6 +12,10 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/triage"
@@ -34,7 +38,11 @@ Each container has a cause, and each cause has a remedy.`,
 			if err != nil {
 				return withHint(err)
 			}
-			printWarnings(cmd, "", slices.Concat(l.skipped, basis.Warnings()))
+			warnings, err := checkNamespace(cmd.Context(), l, basis)
+			if err != nil {
+				return err
+			}
+			printWarnings(cmd, "", slices.Concat(l.skipped, warnings, basis.Warnings()))
 			if o.output != "" {
 				return printJSON(cmd.OutOrStdout(), basis)
 			}
@@ -44,6 +52,23 @@ Each container has a cause, and each cause has a remedy.`,
 	o.addAllNamespacesFlag(cmd)
 	o.addOutputFlag(cmd, "json", "wide")
 	return cmd
+}
+
+// checkNamespace returns an error if a Basis is empty because its namespace does not exist, and a warning if the user cannot find out.
+func checkNamespace(ctx context.Context, l *loader, basis triage.Basis) ([]string, error) {
+	if l.namespace == "" || len(basis.Containers)+len(basis.Unknown) > 0 {
+		return nil, nil
+	}
+	namespace := &unstructured.Unstructured{}
+	namespace.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Namespace"))
+	switch err := l.client.Get(ctx, client.ObjectKey{Name: l.namespace}, namespace); {
+	case apierrors.IsNotFound(err):
+		return nil, fmt.Errorf("namespace %s does not exist; check its name, or add -A", l.namespace)
+	case err != nil:
+		return []string{fmt.Sprintf("Namespace %s has no running containers and may not exist. Check its name.", l.namespace)}, nil
+	default:
+		return nil, nil
+	}
 }
 
 // loadBasis reads the workloads and the reports only for a Basis.

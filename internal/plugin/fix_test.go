@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/triage"
 	"github.com/candor-dev/candor/test/builder"
 )
@@ -180,4 +181,12 @@ func TestFixNamesTheFileOfAnApplicationsPackage(t *testing.T) {
 	n, entry := newScannedNamespace(t), builder.PackageVulnerability("CVE-1", "HIGH", "golang", "stdlib", "v1.21.0", "1.21.9")
 	entry["target"], entry["class"] = "opt/tools/migrate", "lang-pkgs"
 	n.Expect(findLine(n.printPlan(n.scan("web", "web", []any{entry})), "stdlib")).To(HaveSuffix("1.21.9 application: opt/tools/migrate"))
+}
+
+func TestFixSaysThatAContainerIsNotScanned(t *testing.T) {
+	n, f := newScannedNamespace(t), new(newFinding("web", "HIGH"))
+	f.Spec.Source.Provider = coverage.Provider
+	n.Expect(n.plan(f)).Error().To(MatchError(MatchRegexp("app of Deployment/web is not scanned.*kubectl candor coverage -n team-a$")))
+	f.Spec.Observed = candorv1alpha1.OutcomeResolved
+	n.Expect(n.plan(f)).Error().To(MatchError(ContainSubstring("no package versions")))
 }

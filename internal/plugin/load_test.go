@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -104,4 +105,24 @@ func TestASearchCombinesClustersAndDescribesEachVulnerability(t *testing.T) {
 	g.Expect(result.Warnings).To(ConsistOf(HavePrefix("us: Namespace typo has no workloads")))
 	g.Expect(result.Vulnerabilities).To(ConsistOf(HaveField("Advisory",
 		triage.Advisory{ID: xz, Title: "xz: backdoor", Score: 10, URL: "https://nvd.nist.gov/vuln/detail/" + xz})))
+}
+
+// deniedGets is a user who can only list.
+type deniedGets struct{ client.Reader }
+
+func (deniedGets) Get(_ context.Context, key client.ObjectKey, _ client.Object, _ ...client.GetOption) error {
+	return apierrors.NewForbidden(schema.GroupResource{}, key.Name, nil)
+}
+
+func TestCoverageTellsAMissingNamespaceFromAnEmptyOne(t *testing.T) {
+	g, stored := NewWithT(t), &storedResources{items: make([]unstructured.Unstructured, 1)}
+	stored.items[0].SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Namespace"))
+	stored.items[0].SetName("idle")
+	check := func(c client.Reader, namespace string) ([]string, error) {
+		return checkNamespace(t.Context(), &loader{client: c, namespace: namespace}, triage.Basis{})
+	}
+	g.Expect(check(stored, "idle")).To(BeEmpty())
+	g.Expect(check(stored, "")).To(BeEmpty())
+	g.Expect(check(stored, "idel")).Error().To(MatchError(HavePrefix("namespace idel does not exist")))
+	g.Expect(check(deniedGets{stored}, "idel")).To(ConsistOf(HaveSuffix("Check its name.")))
 }

@@ -79,7 +79,7 @@ for confirmation on a terminal.`,
 				err = c.Create(cmd.Context(), s.DeepCopy(), client.DryRunAll)
 			}
 			if apierrors.IsAlreadyExists(err) {
-				return fmt.Errorf("a Suppression named %[1]s already exists; if it has expired, delete it first: kubectl delete suppression %[1]s -n %[2]s", s.Name, s.Namespace)
+				return describeExisting(s)
 			} else if err != nil {
 				return withHint(err)
 			}
@@ -107,6 +107,17 @@ for confirmation on a terminal.`,
 	_ = cmd.RegisterFlagCompletionFunc("dry-run", cobra.FixedCompletions([]string{"none", "client", "server"}, cobra.ShellCompDirectiveNoFileComp))
 	o.addOutputFlag(cmd, "yaml", "json")
 	return cmd
+}
+
+// describeExisting explains how to give an existing Suppression the end date of s. Deleting it would expose its IDs for a moment.
+func describeExisting(s *candorv1alpha1.Suppression) error {
+	end := "null"
+	if s.Spec.ExpiresAt != nil {
+		end = strconv.Quote(s.Spec.ExpiresAt.UTC().Format(time.RFC3339))
+	}
+	return fmt.Errorf(`a Suppression named %[1]s already exists, and was not changed
+To extend or shorten it as requested, run: kubectl patch suppression %[1]s -n %[2]s --type=merge -p '{"spec":{"expiresAt":%[3]s}}'
+To replace it, or if it has reached the maximum age, delete it first: kubectl delete suppression %[1]s -n %[2]s`, s.Name, s.Namespace, end)
 }
 
 // prepare returns the Suppression, and the open IDs that it hides.

@@ -130,3 +130,13 @@ func TestHidingAnExploitThatIsStaleOrAlreadyHiddenGetsAWarning(t *testing.T) {
 		})
 	}
 }
+
+func TestRepeatingASuppressionShowsHowToExtendIt(t *testing.T) {
+	for until, want := range map[string]string{"2027-06-30": `"2027-07-01T00:00:00Z"`, "": "null"} {
+		g := NewWithT(t)
+		s, err := NewSuppression(new(newFinding("web", "HIGH")), "Accepted", "", until, noon)
+		g.Expect(err).NotTo(HaveOccurred())
+		g.Expect(describeExisting(s)).To(MatchError(ContainSubstring(
+			"kubectl patch suppression " + s.Name + ` -n team-a --type=merge -p '{"spec":{"expiresAt":` + want + "}}'\n")))
+	}
+}

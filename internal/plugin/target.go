@@ -17,14 +17,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/triage"
 )
-
-// shortKinds holds kubectl's short names for workloads.
-var shortKinds = map[string]string{
-	"deploy": "Deployment", "sts": "StatefulSet", "ds": "DaemonSet", "cj": "CronJob", "po": "Pod", "rs": "ReplicaSet", "rc": "ReplicationController",
-}
 
 // requireTarget checks the arguments of a command that takes a Finding or a workload.
 func requireTarget(_ *cobra.Command, args []string) error {
@@ -51,8 +45,7 @@ func findTargets(ctx context.Context, l *loader, argument string) ([]candorv1alp
 	if word == "finding" || word == "findings" {
 		return getFinding(ctx, l, parts[1])
 	}
-	kind := cmp.Or(shortKinds[word], findings.CommonKind(word), findings.KindOfResource(word))
-	list, err := listWorkloadFindings(ctx, l, cmp.Or(kind, word), parts[1])
+	list, err := listWorkloadFindings(ctx, l, cmp.Or(triage.ParseKind(word), word), parts[1])
 	if len(list) > 0 {
 		return list, nil
 	}
@@ -113,7 +106,7 @@ func describeAmbiguity(argument string, list []candorv1alpha1.Finding) error {
 }
 
 // forEachTarget calls show for each Finding that an argument names. If needsPackages is true, a workload stands only for its Findings
-// with vulnerabilities. JSON output describes one Finding.
+// with vulnerabilities, or else for those about missing scans. JSON output describes one Finding.
 func (o *options) forEachTarget(
 	cmd *cobra.Command, argument string, needsPackages bool, show func(*loader, *candorv1alpha1.Finding) error,
 ) error {
@@ -126,7 +119,7 @@ func (o *options) forEachTarget(
 		return err
 	}
 	if needsPackages {
-		list = prefer(list, triage.HasPackages)
+		list = prefer(prefer(list, triage.HasPackages), triage.IsUnscanned)
 	}
 	if err := describeAmbiguity(argument, list); err != nil && o.output != "" {
 		return err

@@ -13,6 +13,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/provider"
@@ -50,6 +51,11 @@ func HasPackages(f *candorv1alpha1.Finding) bool {
 	return reportTypeOf(f).Class == findings.ClassVulnerability && f.Spec.Evidence != nil
 }
 
+// IsUnscanned reports whether a Finding says that its container is not scanned now.
+func IsUnscanned(f *candorv1alpha1.Finding) bool {
+	return f.Spec.Source.Provider == coverage.Provider && verify.IsOpen(outcomeOf(f))
+}
+
 // isSearched reports whether the plugin reads a type of report. Most users cannot read cluster-scoped reports or a tool's API.
 func isSearched(t findings.ReportType) bool {
 	return t.CanContainCVEs() && t.Fetch == nil && !t.IsClusterScoped()
@@ -75,6 +81,10 @@ type FindingPlan struct {
 
 // Plan returns the plan for an open or stale Finding with vulnerabilities in packages. It returns an error for other Findings.
 func (p *Planner) Plan(ctx context.Context, f *candorv1alpha1.Finding) (FindingPlan, error) {
+	if source := f.Spec.Source; IsUnscanned(f) {
+		return FindingPlan{}, fmt.Errorf("container %s of %s/%s is not scanned, so it has no upgrade plan; to see why, run: "+
+			"kubectl candor coverage -n %s", source.Container, source.Kind, source.Name, f.Namespace)
+	}
 	if !HasPackages(f) {
 		return FindingPlan{}, fmt.Errorf("the Finding %s has no package versions; only Findings from a vulnerability scanner have an upgrade plan",
 			f.Name)

@@ -9,19 +9,26 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/suppression"
 )
 
 // Query is a search for IDs, packages, images and workloads. It matches if one of its terms does.
 type Query struct {
 	// ids holds all terms, normalized. texts holds those that are not the ID of a vulnerability, in lowercase.
 	ids, texts []string
+	// packages holds the terms of texts, parsed like the packages of a Suppression.
+	packages []candorv1alpha1.VEXPackage
 }
 
 // ParseQuery parses terms that are separated by commas, or by spaces next to the ID of a vulnerability. An ID can have any spelling that
-// findings.SameID accepts.
+// findings.SameID accepts, and any kind of dash.
 func ParseQuery(text string) Query {
 	var q Query
-	for term := range strings.SplitSeq(text, ",") {
+	for term := range strings.SplitSeq(looseCVE.ReplaceAllString(text, "CVE-$1-$2"), ",") {
+		if plain := dashes.ReplaceAllString(term, "-"); plain != term {
+			q.ids = append(q.ids, findings.NormalizeID(term)) // the ID of a rule can have such dashes
+			term = plain
+		}
 		words := strings.Fields(term)
 		if len(words) < 2 || !slices.ContainsFunc(words, isAdvisoryID) {
 			q.add(term)
@@ -42,7 +49,8 @@ func (q *Query) add(term string) {
 	}
 	q.ids = append(q.ids, id)
 	if !isAdvisoryID(term) {
-		q.texts = append(q.texts, strings.ToLower(strings.TrimSpace(term)))
+		text := strings.ToLower(strings.TrimSpace(term))
+		q.texts, q.packages = append(q.texts, listSpellings(text)...), append(q.packages, suppression.ParsePackage(text))
 	}
 }
 
@@ -91,6 +99,9 @@ const minDigestLength = 12
 
 // matchesPlace reports whether a term matches a workload, or the name or the digest of its image.
 func (q Query) matchesPlace(id findings.Identity, image candorv1alpha1.Artifact) bool {
+	if slices.Contains(q.texts, strings.ToLower(id.Namespace+"/"+id.Kind+"/"+id.Name)) {
+		return true
+	}
 	_, hash, _ := strings.Cut(image.Digest, ":")
 	return q.MatchesText(id.Kind+"/"+id.Name, formatImage(image)) || slices.ContainsFunc(q.texts, func(term string) bool {
 		digest := term[strings.LastIndex(term, "@")+1:]
@@ -102,11 +113,15 @@ func (q Query) matchesPlace(id findings.Identity, image candorv1alpha1.Artifact)
 func (q Query) filter(entries []findings.Entry, isPlace bool) []findings.Entry {
 	var found []findings.Entry
 	for _, e := range entries {
-		if q.matchesID(e.ID) || isVulnerability(e) && (isPlace || q.MatchesText(e.Package)) {
+		if q.matchesID(e.ID) || isVulnerability(e) && (isPlace || q.matchesPackage(e)) {
 			found = append(found, e)
 		}
 	}
 	return found
+}
+
+func (q Query) matchesPackage(e findings.Entry) bool {
+	return q.MatchesText(e.Package) || slices.ContainsFunc(q.packages, func(p candorv1alpha1.VEXPackage) bool { return isPackage(p, e) })
 }
 
 func isVulnerability(e findings.Entry) bool {

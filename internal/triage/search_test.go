@@ -269,3 +269,35 @@ func TestSearchAcceptsSeveralIDsAndDigests(t *testing.T) {
 	}
 	NewWithT(t).Expect(ParseQuery("Exploit of " + xz).matchesID("Exploit of " + xz)).To(BeTrue())
 }
+
+func TestSearchAcceptsTheSpellingsOfOtherTools(t *testing.T) {
+	report := builder.VulnerabilityReport("team-a", "Deployment", "web", "app", []any{
+		builder.PackageVulnerability(xz, "HIGH", "deb", "curl", "1:7.88.1-10+deb12u4", ""),
+		builder.PackageVulnerability("GHSA-rxwq-x6h5-x525", "HIGH", "npm", "ws", "8.20.0", ""),
+		builder.PackageVulnerability("CVE-2025-70002", "HIGH", "npm", "aws-sdk", "2.0.0", ""),
+		builder.PackageVulnerability("CVE-2025-70003", "HIGH", "pypi", "Flask-Cors", "4.0.0", ""),
+		builder.PackageVulnerability("CVE-2025-70004", "HIGH", "maven", "org.yaml:snakeyaml", "1.33", ""),
+	})
+	for want, queries := range map[int][]string{
+		5: {
+			"docker.io/nginx:1.27", "docker.io/nginx", "index.docker.io/nginx", "registry-1.docker.io/library/nginx",
+			"deploy/web", "deployments.apps/web", "team-a/deploy/web",
+		},
+		2: {"pkg:npm/*"},
+		1: {
+			"curl@7.88.1-10", "curl@1:7.88.1-10+deb12u4", "pkg:deb/debian/curl", "pkg:npm/ws", "pkg:npm/ws@8.20.0", "ws@v8.20", "flask_cors",
+			"pkg:maven/org.yaml/snakeyaml", "snakeyaml@1.33", "CVE\u20112024\u20113094", "2024\u20133094", "CVE 2024 3094", "cve,2024,3094",
+			"GHSA\u2212rxwq\u2212x6h5\u2212x525",
+		},
+		0: {
+			"docker.io/nginx:1.26", "quay.io/nginx", "sts/web", "team-b/deploy/web", "team-a", "curl@7.88.2", "ws@8.2", "pkg:pypi/ws",
+			"pkg:maven/org.other/snakeyaml", "CVE 2024 30940",
+		},
+	} {
+		for _, query := range queries {
+			found, _ := search(t, query, report)
+			NewWithT(t).Expect(found).To(HaveLen(want), query)
+		}
+	}
+	NewWithT(t).Expect(ParseQuery("Shell \u2013 root").matchesID("Shell \u2013 root")).To(BeTrue())
+}

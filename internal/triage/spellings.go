@@ -1,0 +1,79 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"cmp"
+	"regexp"
+	"strings"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+)
+
+var (
+	// dashes matches the characters that word processors and web pages put in place of a hyphen.
+	dashes = regexp.MustCompile(`[\p{Pd}\x{2212}\x{AD}]`)
+	// looseCVE matches a CVE ID with any separators. Commas count, because they also separate the arguments of a command.
+	looseCVE = regexp.MustCompile(`(?i)\bCVE[^\pL\pN]*(\d{4})[^\pL\pN]+(\d{4,})`)
+	// dockerHub matches the start of an image reference that names Docker Hub.
+	dockerHub = regexp.MustCompile(`^(index\.|registry-1\.)?docker\.io/(library/)?`)
+	// versionPrefix matches an epoch, or the prefix in v1.2.3 and go1.22.1.
+	versionPrefix = regexp.MustCompile(`^(\d+:|v|go)`)
+
+	nameSeparators = strings.NewReplacer("_", "-", ".", "-")
+)
+
+// shortKinds holds kubectl's short names for workloads.
+var shortKinds = map[string]string{
+	"deploy": "Deployment", "sts": "StatefulSet", "ds": "DaemonSet", "cj": "CronJob", "po": "Pod", "rs": "ReplicaSet", "rc": "ReplicationController",
+}
+
+// ParseKind returns the common kind that kubectl accepts a word for, such as "deploy" or "deployments.apps", or an empty string.
+func ParseKind(word string) string {
+	word, _, _ = strings.Cut(strings.ToLower(word), ".")
+	return cmp.Or(shortKinds[word], findings.CommonKind(word), findings.KindOfResource(word))
+}
+
+// listSpellings returns a lowercase term, and the forms in which reports name the same image or workload.
+func listSpellings(term string) []string {
+	if prefix := dockerHub.FindString(term); prefix != "" && prefix != term {
+		name := strings.TrimPrefix(term, prefix)
+		return []string{term, "docker.io/" + name, "docker.io/library/" + name}
+	}
+	parts := strings.Split(term, "/")
+	if i := len(parts) - 2; i >= 0 && ParseKind(parts[i]) != "" {
+		parts[i] = strings.ToLower(ParseKind(parts[i]))
+		return []string{term, strings.Join(parts, "/")}
+	}
+	return []string{term}
+}
+
+// isPackage reports whether p, in lowercase, names an entry's package. A search must miss nothing, so it accepts more than a Suppression
+// does: the start of a version, and any type for an entry without one.
+func isPackage(p candorv1alpha1.VEXPackage, e findings.Entry) bool {
+	if known := e.Ecosystem.String(); p.Type != "" && known != "" && p.Type != known {
+		return false
+	}
+	isAnyName := p.Type != "" && p.Name == suppression.AnyName
+	return (isAnyName || isSameName(p.Name, e.Package)) && startsWithVersion(e.Installed, p.Version)
+}
+
+// isSameName ignores the separators in a name, and a Maven group that only one of the names has.
+func isSameName(a, b string) bool {
+	if !strings.Contains(a, ":") || !strings.Contains(b, ":") {
+		a, b = a[strings.IndexByte(a, ':')+1:], b[strings.IndexByte(b, ':')+1:]
+	}
+	return len(a) == len(b) && strings.EqualFold(nameSeparators.Replace(a), nameSeparators.Replace(b))
+}
+
+// startsWithVersion reports whether start is empty or has the first parts of a version: 1.2 starts 1.2.3-1, but not 1.20.
+func startsWithVersion(version, start string) bool {
+	if start == "" {
+		return true
+	}
+	rest, isStart := strings.CutPrefix(versionPrefix.ReplaceAllString(strings.ToLower(version), ""), versionPrefix.ReplaceAllString(start, ""))
+	return isStart && strings.TrimLeft(rest, "0123456789") == rest
+}
