@@ -14,6 +14,8 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/internal/findings/provider"
 )
 
 const (
@@ -76,17 +78,37 @@ func describeEntries(events []Event, maxItems int, namespaceFlag string) []secti
 	grouped := groupEntries(slices.DeleteFunc(slices.Clone(events), func(e Event) bool { return len(e.entries) == 0 }))
 	var sections []section
 	more := grouped.OmittedEntries
+	remedies := listRemedies(events)
 	for i, c := range grouped.Entries {
-		if i < maxItems {
-			sections = append(sections, section{c.describe()})
-		} else {
+		switch remedy := remedies[c.ID]; {
+		case i >= maxItems:
 			more++
+		case remedy != "" && c.Change != candorv1alpha1.ChangeFixed:
+			sections = append(sections, section{c.describe(), {plain("%s", remedy)}})
+		default:
+			sections = append(sections, section{c.describe()})
 		}
 	}
 	if more > 0 {
 		sections = append(sections, section{{plain("%d more: ", more), code("kubectl candor new "+namespaceFlag, maxChatName)}})
 	}
 	return sections
+}
+
+var reportTypes = provider.ReportTypes()
+
+// listRemedies returns Candor's own text for each ID that the manager reports itself. The message of an entry is never used, because a
+// tool's message can contain a secret.
+func listRemedies(events []Event) map[string]string {
+	remedies := map[string]string{}
+	for _, e := range events {
+		if reportType, _ := reportTypes.ByProvider(e.Provider); reportType.IsInternal {
+			for _, c := range e.entries {
+				remedies[c.ID] = coverage.Cause(c.ID).Describe()
+			}
+		}
+	}
+	return remedies
 }
 
 // describe returns a line such as "CVE-2026-1234 (CRITICAL, zlib 1.3.0, fixed in 1.3.1) is new in 2 workloads: web, api".
