@@ -152,7 +152,8 @@ func (v *view) listNamespaces(records []*triage.Record, w triage.Window, basis t
 	var rows []namespaceRow
 	for p, records := range byPlace {
 		rows = append(rows, namespaceRow{
-			link{p.namespace, v.URL("", "cluster", p.cluster, "namespace", p.namespace)}, p.cluster, w.Totals(records), unscanned[p],
+			link{p.namespace, v.URL("", "cluster", p.cluster, "namespace", p.namespace)},
+			p.cluster, w.Totals(records), unscanned[p],
 			len(records) > 0 && v.indexOf(records[0]).lacksDeadlines,
 		})
 	}

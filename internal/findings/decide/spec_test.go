@@ -29,7 +29,7 @@ func TestSuppressionOfAPackageTypeOutlastsAGap(t *testing.T) {
 		c.now, c.images, c.suppressions = c.now.Add(time.Minute), []findings.Report{image("b")}, suppressions
 		for range 2 {
 			in := c.input()
-			in.View.Gap = &reader.Gap{Message: "The old revision has no report.", IsStillRunning: true}
+			in.Gap = &reader.Gap{Message: "The old revision has no report.", IsStillRunning: true}
 			result, err := Next(c.finding, in)
 			g.Expect(err).NotTo(HaveOccurred())
 			c.finding = result.Finding
