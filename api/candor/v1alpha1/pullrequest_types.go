@@ -42,7 +42,8 @@ type GitOpsRepo struct {
 	// +kubebuilder:validation:MaxLength=253
 	Repo string `json:"repo"`
 
-	// paths lists the files and directories to search for images. Defaults to path, or to the whole repository if path is unset.
+	// paths lists the files and directories that Candor can change. If no Flux or Argo CD resource in the cluster deploys a workload from
+	// this repository, Candor also searches them for the workload. Defaults to path, or to the whole repository if path is unset.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
@@ -59,7 +60,8 @@ type GitOpsRepo struct {
 	// +kubebuilder:validation:MaxLength=1024
 	YAMLPath string `json:"yamlPath,omitempty"`
 
-	// baseBranch is the target branch for pull requests. Defaults to "main".
+	// baseBranch is the target branch for pull requests. Defaults to "main". With "main", the branch that Flux or Argo CD deploys from this
+	// repository takes precedence.
 	// +optional
 	// +kubebuilder:default=main
 	// +kubebuilder:validation:MaxLength=253
@@ -183,6 +185,11 @@ type PullRequestStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	RepositoryHash string `json:"repositoryHash,omitempty"`
+
+	// originHash lets Candor detect that the workload's Flux or Argo CD resources have changed. The format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	OriginHash string `json:"originHash,omitempty"`
 
 	// placeHash identifies the value that the pull request changes. The format is internal to Candor.
 	// +optional

@@ -1,0 +1,69 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package v1alpha1
+
+// Origin is the Flux or Argo CD resource that deploys a workload.
+type Origin struct {
+	// kind is Kustomization, HelmRelease or Application. This field is unset if no resource has confirmed that it deploys the workload.
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	Kind string `json:"kind,omitempty"`
+
+	// namespace is the namespace of the resource.
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	Namespace string `json:"namespace,omitempty"`
+
+	// name is the name of the resource.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	Name string `json:"name,omitempty"`
+
+	// repository is the Git repository that defines the workload, such as "github.com/shop/deploy".
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Repository string `json:"repository,omitempty"`
+
+	// branch is the branch that is deployed. This field is unset for the repository's default branch, a tag or a commit.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	Branch string `json:"branch,omitempty"`
+
+	// path is the directory in the repository.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Path string `json:"path,omitempty"`
+
+	// chart is the name of the Helm chart.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	Chart string `json:"chart,omitempty"`
+
+	// chartVersion is the version of the Helm chart.
+	// +optional
+	// +kubebuilder:validation:MaxLength=128
+	ChartVersion string `json:"chartVersion,omitempty"`
+
+	// message explains why the origin cannot get a pull request.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Message string `json:"message,omitempty"`
+}
+
+// Reasons for the PullRequest condition of an ImageUpdate that concern the workload's origin.
+const (
+	// ReasonOriginNotFound means that no Flux or Argo CD resource in this cluster deploys the workload.
+	ReasonOriginNotFound = "OriginNotFound"
+	// ReasonOriginNotConfirmed means that the workload names a Flux or Argo CD resource that does not deploy it.
+	ReasonOriginNotConfirmed = "OriginNotConfirmed"
+	// ReasonOriginNotSupported means that the origin's source is not a Git repository, or that the origin uses a feature that Candor cannot
+	// render.
+	ReasonOriginNotSupported = "OriginNotSupported"
+	// ReasonSourcePinned means that the origin deploys a tag or a commit instead of a branch.
+	ReasonSourcePinned = "SourcePinned"
+	// ReasonRepositoryNotAllowed means that the ClusterSignalPolicy's list of repositories does not include the origin's repository.
+	ReasonRepositoryNotAllowed = "RepositoryNotAllowed"
+	// ReasonRenderFailed means that Candor could not render the workload's files.
+	ReasonRenderFailed = "RenderFailed"
+)
