@@ -34,7 +34,7 @@ func (t Target) wouldRepeatOnReturn(f *candorv1alpha1.Finding) bool {
 func (t Target) lessSevereSince(e Event, entriesNotifiedUntil time.Time) time.Time {
 	since, _ := time.Parse(time.RFC3339, parseState(e.NotifiedState).lastDecrease)
 	if _, until, _ := t.storedState(e.source); until.IsZero() && since.IsZero() {
-		since = entriesNotifiedUntil // the sink has only received the summary
+		since = entriesNotifiedUntil.Add(time.Second) // the sink has only received the summary, which includes its last second
 	}
 	if since.After(e.Time) || EntriesTime(e.source).Before(since) {
 		return time.Time{}
