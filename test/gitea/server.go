@@ -102,7 +102,8 @@ func Start(t testing.TB, address string) *Server {
 
 	proxy := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: private.Addr().String()})
 	server := &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if s.requests.Add(1); r.Method != http.MethodGet && r.Method != http.MethodHead {
+		isFetch := strings.HasSuffix(r.URL.Path, "/git-upload-pack") // Git reads with POST
+		if s.requests.Add(1); r.Method != http.MethodGet && r.Method != http.MethodHead && !isFetch {
 			s.writes.Add(1)
 		}
 		proxy.ServeHTTP(w, r)
