@@ -410,7 +410,7 @@ type FindingStatus struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
-	Deadlines []AppliedDeadlines `json:"deadlines,omitempty"`
+	Deadlines []AppliedDeadlines `json:"deadlines,omitempty"` //nolint:kubeapilinter // each deadline and each end of the period is optional
 
 	// previousState is the state of the Finding before the change at lastChangeTime. If a sink has no entry in notifiedStates, Candor
 	// assumes that the sink was last notified about this state.
