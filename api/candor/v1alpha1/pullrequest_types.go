@@ -161,6 +161,16 @@ type PullRequestStatus struct {
 	// +kubebuilder:validation:MaxLength=253
 	Branch string `json:"branch,omitempty"`
 
+	// repository is the URL of the repository, if Candor took it from the workload's origin.
+	// +optional
+	// +kubebuilder:validation:MaxLength=2048
+	Repository string `json:"repository,omitempty"`
+
+	// baseBranch is the target branch, if Candor took it from the workload's origin.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	BaseBranch string `json:"baseBranch,omitempty"`
+
 	// leftAlone is true if a user has changed the pull request, or if it was opened for another namespace or cluster. Candor never closes
 	// such a pull request.
 	// +optional
