@@ -1,0 +1,160 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+// Package render renders manifests with Kustomize and Helm, as Flux and Argo CD do. Templates are not trusted, so a second program does the
+// work. This package starts that program, passes it the files and charts that it requests, and receives the image references.
+package render
+
+import "context"
+
+// Kinds of the resources that deploy manifests.
+const (
+	KindKustomization = "Kustomization"
+	KindHelmRelease   = "HelmRelease"
+	KindApplication   = "Application"
+)
+
+// Resource is a Kubernetes resource in the form of unstructured.Unstructured.Object.
+type Resource = map[string]any
+
+// Source describes what to render. Set Chain, Path or Chart. Path can be followed by a Chain.
+type Source struct {
+	// Chain has the Flux Kustomizations, HelmReleases and Argo CD Applications that lead to a workload, outermost first. If the rendering of
+	// one contains the next, that version from Git replaces the given one.
+	Chain []Resource
+	// Related has the HelmRepositories, OCIRepositories, HelmCharts and ConfigMaps that the Chain refers to. Versions from Git replace them.
+	Related []Resource
+	// RepoURL, if set, is the repoURL by which an Application refers to the Tree. Its sources in other Git repositories are omitted.
+	RepoURL string
+
+	// Path is a kustomization's directory, a chart's directory, a directory of manifests or one manifest. The root is ".".
+	Path string
+	// Chart is a chart to download.
+	Chart *Chart
+	// ReleaseName, Namespace, ValuesFiles and Values apply to the chart in Path or Chart. ValuesFiles are paths in the Tree.
+	ReleaseName, Namespace string
+	ValuesFiles            []string
+	Values                 map[string]any
+
+	// KubeVersion is the cluster's version, such as v1.34.2. It defaults to the version that Helm was built for.
+	KubeVersion string
+	// APIVersions are added to the built-in APIs in a chart's .Capabilities.
+	APIVersions []string
+}
+
+// Chart identifies a chart in a chart repository or an OCI registry.
+type Chart struct {
+	// Repository is an https:// URL with an index.yaml, or an oci:// URL without the chart's name.
+	Repository, Name string
+	// Version is a version, an OCI tag or a range. It is empty for the latest version. Digest, if set, is the digest of an OCI manifest.
+	Version, Digest string
+}
+
+// FetchChart returns the archive of a chart.
+type FetchChart func(ctx context.Context, chart Chart) ([]byte, error)
+
+// Tree reads one commit of a repository. Paths have no leading slash, and the root is "".
+type Tree interface {
+	// List returns the entries of one directory. It is only called for the root and for directories that it has returned.
+	List(ctx context.Context, directory string) ([]Entry, error)
+	// Read returns the content of a file, or the target of a symbolic link. It is only called for entries that List has returned.
+	Read(ctx context.Context, path string) ([]byte, error)
+}
+
+// Entry is a file, a directory or a symbolic link. A Tree omits submodules.
+type Entry struct {
+	// Name has no slash.
+	Name          string
+	IsDir, IsLink bool
+}
+
+// Rendering is the result of rendering a Source. Manifests can contain secrets, so it has only names, image references and hashes.
+type Rendering struct {
+	// Objects are the resources that the last step of the Source yields. Parents are those of the earlier steps.
+	Objects, Parents []Object
+	// Files are the paths of the files that were read, after following symbolic links.
+	Files []string
+	// Charts are the charts that were downloaded.
+	Charts []Chart
+	// Own has the directories and files that belong to this Source. Other environments can use the rest.
+	Own []string
+	// Frozen has the directories of charts that Flux deploys only if their version changes.
+	Frozen []string
+	// Omitted describes the inputs that were not available, such as "values from Secret db" or "cluster lookups".
+	Omitted []string
+	// Automated has the image lists of Argo CD Image Updater.
+	Automated []string
+	// SchemaErrors names the values that a chart's schema rejects, without their content. Omitted values can be the cause.
+	SchemaErrors []string
+}
+
+// Object summarizes a rendered resource.
+type Object struct {
+	// Namespace is empty if neither the manifest nor the Source sets it.
+	APIVersion, Kind, Namespace, Name string
+	// Images has the image of each container, and the other references to an image with one of the request's versions.
+	Images []Image
+	// Hash covers the whole resource, except for the request's versions and for checksums.
+	Hash string
+	// HasVersion is true if the resource contains one of the request's versions. IsEncrypted is true if it is encrypted with SOPS.
+	HasVersion, IsEncrypted bool
+	// Deploys is set for a Flux Kustomization, a HelmRelease and an Application.
+	Deploys *Target
+}
+
+// Image is a reference to an image in a resource.
+type Image struct {
+	// Container is empty if the reference is not the image of a container.
+	Container, Reference string
+	// Version is the value of a field "version" next to the reference, if it is one of the request's versions.
+	Version string
+}
+
+// Target describes what a resource of Flux or Argo CD deploys.
+type Target struct {
+	// Namespace is empty if it is not known.
+	Namespace string
+	// Paths are the directories and values files in Git.
+	Paths []string
+}
+
+// Cause is the reason why a Source cannot be rendered.
+type Cause string
+
+// The causes of an Error.
+const (
+	// Invalid means that Kustomize or Helm rejected the files.
+	Invalid Cause = "Invalid"
+	// RemoteBase means that a kustomization refers to a URL.
+	RemoteBase Cause = "RemoteBase"
+	// Plugin means that the Source needs a plugin of Kustomize or Argo CD.
+	Plugin Cause = "Plugin"
+	// Environment means that a template reads environment variables.
+	Environment Cause = "Environment"
+	// LinkOutside means that a symbolic link leaves the repository.
+	LinkOutside Cause = "LinkOutside"
+	// TimeLimit, MemoryLimit and SizeLimit mean that the rendering exceeded a limit. SizeLimit covers the input and the output.
+	TimeLimit   Cause = "TimeLimit"
+	MemoryLimit Cause = "MemoryLimit"
+	SizeLimit   Cause = "SizeLimit"
+	// ChartUnavailable means that a chart's repository is not known, or that FetchChart failed.
+	ChartUnavailable Cause = "ChartUnavailable"
+	// ValuesRejected means that a chart's templates failed with values that its schema rejects.
+	ValuesRejected Cause = "ValuesRejected"
+	// KubeVersion means that a chart does not support Source.KubeVersion.
+	KubeVersion Cause = "KubeVersion"
+)
+
+// Error means that a Source cannot be rendered.
+type Error struct {
+	Cause Cause
+	// Message states the cause and the remedy. It contains no values and no rendered text.
+	Message string
+	// Err is the error of FetchChart, if any.
+	Err error `json:"-"`
+}
+
+func (e *Error) Error() string { return e.Message }
+
+// Unwrap returns the error of FetchChart.
+func (e *Error) Unwrap() error { return e.Err }
