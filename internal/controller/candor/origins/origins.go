@@ -1,0 +1,145 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+// Package origins reads the Flux and Argo CD resources that deploy the workloads of an ImageUpdate. It reads each resource by name from the
+// API server, so it needs no watch, and the CRDs can be installed or removed at any time.
+package origins
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/go-logr/logr"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/validation"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/fixes/origin"
+)
+
+// +kubebuilder:rbac:groups=kustomize.toolkit.fluxcd.io,resources=kustomizations,verbs=get
+// +kubebuilder:rbac:groups=helm.toolkit.fluxcd.io,resources=helmreleases,verbs=get
+// +kubebuilder:rbac:groups=source.toolkit.fluxcd.io,resources=gitrepositories;helmrepositories;ocirepositories,verbs=get
+// +kubebuilder:rbac:groups=argoproj.io,resources=applications;rollouts,verbs=get
+
+// maxWorkloads is the maximum number of an ImageUpdate's workloads whose origins are read.
+const maxWorkloads = 10
+
+// DefaultArgoNamespaces lists the namespaces in which Argo CD usually runs.
+var DefaultArgoNamespaces = []string{"argocd", "openshift-gitops", "argo-cd"}
+
+var rolloutKind = schema.GroupVersionKind{Group: "argoproj.io", Version: "v1alpha1", Kind: "Rollout"}
+
+// Reader reads origins.
+type Reader struct {
+	// API must read from the API server instead of the cache.
+	API client.Reader
+	// ArgoNamespaces defaults to DefaultArgoNamespaces.
+	ArgoNamespaces []string
+}
+
+// Deployment is an origin with the part of an ImageUpdate that it deploys.
+type Deployment struct {
+	// Origin is nil if no workload names a resource in this cluster.
+	Origin *origin.Origin
+	// Containers lists the containers that have this origin. If Origin is nil, it lists all containers.
+	Containers []candorv1alpha1.AffectedContainer
+	// Owners maps the kind and name of a workload, such as "Deployment/web", to the custom resource that controls it.
+	Owners map[string]origin.Ref
+}
+
+// Find returns the origin of an ImageUpdate. If its workloads have several, the result is the first one that can get a pull request. The
+// others follow once those workloads run another image.
+func (r *Reader) Find(ctx context.Context, u *candorv1alpha1.ImageUpdate) (Deployment, error) {
+	finder := origin.Finder{Get: r.newGetter(), ArgoNamespaces: r.ArgoNamespaces}
+	if len(finder.ArgoNamespaces) == 0 {
+		finder.ArgoNamespaces = DefaultArgoNamespaces
+	}
+	d, byWorkload := Deployment{Owners: map[string]origin.Ref{}}, map[string]*origin.Origin{}
+	for _, c := range u.Spec.Containers {
+		key := c.Kind + "/" + c.Name
+		kind, isReadable := findings.WorkloadKinds[c.Kind]
+		if c.Kind == rolloutKind.Kind {
+			kind, isReadable = rolloutKind, true
+		}
+		if _, isRead := byWorkload[key]; isRead || !isReadable || len(byWorkload) == maxWorkloads {
+			continue
+		}
+		byWorkload[key] = nil
+		workload, err := finder.Get(ctx, kind, u.Namespace, c.Name)
+		if err != nil && origin.AsProblem(err) == nil {
+			return d, err
+		}
+		if workload == nil {
+			continue
+		}
+		if owner := metav1.GetControllerOf(workload); owner != nil {
+			d.Owners[key] = origin.Ref{Kind: owner.Kind, Namespace: u.Namespace, Name: owner.Name}
+		}
+		found, err := finder.Find(ctx, workload)
+		if err != nil {
+			return d, err
+		}
+		if byWorkload[key] = found; rank(found) > rank(d.Origin) {
+			d.Origin = found
+		}
+	}
+	d.Containers = slices.DeleteFunc(slices.Clone(u.Spec.Containers), func(c candorv1alpha1.AffectedContainer) bool {
+		other := byWorkload[c.Kind+"/"+c.Name]
+		return d.Origin != nil && (other == nil || other.Ref != d.Origin.Ref)
+	})
+	return d, nil
+}
+
+func rank(o *origin.Origin) int {
+	switch {
+	case o == nil:
+		return 0
+	case o.Kind == "":
+		return 1
+	case o.Problem != nil:
+		return 2
+	default:
+		return 3
+	}
+}
+
+// Status returns the value for an ImageUpdate's status.origin, which is nil if no workload names a resource in this cluster.
+func (r *Reader) Status(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*candorv1alpha1.Origin, error) {
+	d, err := r.Find(ctx, u)
+	return d.Origin.Status(), err
+}
+
+// newGetter returns a function for origin.Finder that reads each resource only once.
+func (r *Reader) newGetter() func(context.Context, schema.GroupVersionKind, string, string) (*unstructured.Unstructured, error) {
+	read := map[string]*unstructured.Unstructured{}
+	return func(ctx context.Context, kind schema.GroupVersionKind, namespace, name string) (*unstructured.Unstructured, error) {
+		key := fmt.Sprint(kind, " ", namespace, "/", name)
+		isValid := len(validation.IsDNS1123Label(namespace))+len(validation.IsDNS1123Subdomain(name)) == 0 // labels contain arbitrary text
+		if o, isRead := read[key]; isRead || !isValid {
+			return o, nil
+		}
+		o := &unstructured.Unstructured{}
+		o.SetGroupVersionKind(kind)
+		// At high verbosity, the client logs responses, and values can contain secrets.
+		err := r.API.Get(logr.NewContext(ctx, logr.Discard()), client.ObjectKey{Namespace: namespace, Name: name}, o)
+		switch {
+		case apierrors.IsNotFound(err), meta.IsNoMatchError(err):
+			o = nil
+		case apierrors.IsForbidden(err):
+			return nil, &origin.Problem{Reason: candorv1alpha1.ReasonOriginNotFound, Message: fmt.Sprintf(
+				"Candor is not allowed to get %s %s/%s. Apply the ClusterRole of this version of Candor.", kind.Kind, namespace, name)}
+		case err != nil:
+			return nil, fmt.Errorf("reading %s %s/%s: %w", kind.Kind, namespace, name, err)
+		}
+		read[key] = o
+		return o, nil
+	}
+}

@@ -1,0 +1,220 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+// Package origin follows the links of Flux and Argo CD from a workload to the place in Git that defines it. Anyone can set a label, so
+// a link counts only if the resource that it names confirms it.
+package origin
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fault"
+)
+
+// The kinds of an origin.
+const (
+	KindKustomization = "Kustomization"
+	KindHelmRelease   = "HelmRelease"
+	KindApplication   = "Application"
+)
+
+const kindGitRepository, kindHelmRepository, kindOCIRepository = "GitRepository", "HelmRepository", "OCIRepository"
+
+// apis has the group and the supported versions of each kind, newest first.
+var apis = map[string]struct {
+	group    string
+	versions []string
+}{
+	KindKustomization:  {"kustomize.toolkit.fluxcd.io", []string{"v1"}},
+	KindHelmRelease:    {"helm.toolkit.fluxcd.io", []string{"v2", "v2beta2", "v2beta1"}},
+	KindApplication:    {"argoproj.io", []string{"v1alpha1"}},
+	kindGitRepository:  {"source.toolkit.fluxcd.io", []string{"v1"}},
+	kindHelmRepository: {"source.toolkit.fluxcd.io", []string{"v1", "v1beta2"}},
+	kindOCIRepository:  {"source.toolkit.fluxcd.io", []string{"v1", "v1beta2"}},
+}
+
+// Ref identifies a resource.
+type Ref struct{ Kind, Namespace, Name string }
+
+// String formats r for messages, such as "Kustomization flux-system/apps".
+func (r Ref) String() string { return r.Kind + " " + r.Namespace + "/" + r.Name }
+
+func refOf(o *unstructured.Unstructured) Ref { return Ref{o.GetKind(), o.GetNamespace(), o.GetName()} }
+
+// Origin is the Flux or Argo CD resource that deploys a workload.
+type Origin struct {
+	// Ref is zero if no resource has confirmed that it deploys the workload.
+	Ref
+	// Git is the place that defines the workload. It is zero if the workload is not deployed from Git.
+	Git Git
+	// Release is set if the workload comes from a Helm chart in a chart repository, or from a HelmRelease.
+	Release *Release
+	// Spec is the resource's spec.
+	Spec map[string]any
+	// Parent is the Kustomization or Application that applies this resource from Git. It is nil unless Git is the parent's.
+	Parent *Origin
+	// Problem, if set, explains why the origin cannot get a pull request.
+	Problem *Problem
+}
+
+// Git is a directory on a branch.
+type Git struct {
+	Repository Repository
+	// Branch is empty for the repository's default branch. In an Application, it can also be the name of a tag.
+	Branch string
+	// Path is empty for the root.
+	Path string
+}
+
+// Release is an installation of a Helm chart.
+type Release struct {
+	Name, Namespace string
+	Chart           Chart
+	// Values has the values that the HelmRelease or Application itself contains.
+	Values map[string]any
+	// HasOtherValues is true if files, parameters, ConfigMaps or Secrets add to Values.
+	HasOtherValues bool
+}
+
+// Chart identifies a Helm chart.
+type Chart struct {
+	// Repository is the URL of the directory that has index.yaml, or an oci:// URL without the chart's name. It is empty if the chart is in
+	// Git, or if its source is unknown.
+	Repository string
+	Name       string
+	// Path is the chart's directory, if the chart is in the origin's Git repository.
+	Path string
+	// Version is the version or range as it is written, and Deployed is the version that runs, if it is known. Digest is set if an
+	// OCIRepository pins one.
+	Version, Deployed, Digest string
+	// VersionIn is the resource that has Version, and VersionField is the field, such as "spec.chart.spec.version".
+	VersionIn    Ref
+	VersionField string
+	// Secret has the credentials for Repository. It is zero if there are none.
+	Secret Ref
+	// IsInsecure is true if an OCI registry uses plain HTTP.
+	IsInsecure bool
+}
+
+// Problem is the reason and the message of a condition.
+type Problem struct{ Reason, Message string }
+
+// Error implements error.
+func (p *Problem) Error() string { return p.Message }
+
+// AsProblem returns the Problem in an error, or nil.
+func AsProblem(err error) *Problem {
+	problem, _ := errors.AsType[*Problem](err)
+	return problem
+}
+
+func problemf(reason, format string, values ...any) *Problem {
+	return &Problem{reason, fault.OneLine(fmt.Sprintf(format, values...), 1024)}
+}
+
+// Finder finds origins.
+type Finder struct {
+	// Get reads a resource. It returns nil if the resource or its CRD does not exist. An error that is a *Problem becomes the origin's.
+	Get func(ctx context.Context, kind schema.GroupVersionKind, namespace, name string) (*unstructured.Unstructured, error)
+	// ArgoNamespaces lists the namespaces in which Argo CD may run.
+	ArgoNamespaces []string
+}
+
+// Find returns the origin of a workload, of which it needs only the type and the metadata. The result is nil if the workload names no
+// resource that exists in this cluster.
+func (f Finder) Find(ctx context.Context, workload *unstructured.Unstructured) (*Origin, error) {
+	var unconfirmed *Origin
+	// A workload can keep the labels of a tool that deployed it earlier.
+	for _, find := range []func(context.Context, *unstructured.Unstructured) (*Origin, error){
+		f.findHelmRelease, f.findKustomization, f.findApplication,
+	} {
+		o, err := find(ctx, workload)
+		switch problem := AsProblem(err); {
+		case problem != nil && o != nil:
+			o.Problem = problem
+			return o, nil
+		case problem != nil && unconfirmed == nil:
+			unconfirmed = &Origin{Problem: problem}
+		case problem == nil && (o != nil || err != nil):
+			return o, err
+		}
+	}
+	return unconfirmed, nil
+}
+
+// get returns nil if the resource does not exist in any supported version.
+func (f Finder) get(ctx context.Context, ref Ref) (*unstructured.Unstructured, error) {
+	api := apis[ref.Kind]
+	for _, version := range api.versions {
+		o, err := f.Get(ctx, schema.GroupVersionKind{Group: api.group, Version: version, Kind: ref.Kind}, ref.Namespace, ref.Name)
+		if o != nil || err != nil {
+			return o, err
+		}
+	}
+	return nil, nil
+}
+
+// member is a resource as it appears in the inventory of Flux or Argo CD.
+type member struct{ group, kind, namespace, name string }
+
+// isMember reports whether o or its controller is the given member. Operators copy labels from their custom resources to workloads.
+func isMember(o *unstructured.Unstructured, m member) bool {
+	if m == (member{o.GroupVersionKind().Group, o.GetKind(), o.GetNamespace(), o.GetName()}) {
+		return true
+	}
+	owner := metav1.GetControllerOf(o)
+	return owner != nil && m == member{schema.FromAPIVersionAndKind(owner.APIVersion, owner.Kind).Group, owner.Kind, o.GetNamespace(), owner.Name}
+}
+
+func notConfirmed(o, claimed *unstructured.Unstructured, cause string) *Problem {
+	return problemf(candorv1alpha1.ReasonOriginNotConfirmed, "The metadata of %s names %s, but %s. "+
+		"Check that the %s has been applied, or correct the labels and annotations.", refOf(o), refOf(claimed), cause, claimed.GetKind())
+}
+
+// Status returns the origin as an ImageUpdate shows it. o may be nil.
+func (o *Origin) Status() *candorv1alpha1.Origin {
+	if o == nil {
+		return nil
+	}
+	status := &candorv1alpha1.Origin{
+		Kind: o.Kind, Namespace: o.Namespace, Name: o.Name, Repository: fault.OneLine(o.Git.Repository.String(), 1024),
+		Branch: fault.OneLine(o.Git.Branch, 253), Path: fault.OneLine(o.Git.Path, 1024),
+	}
+	if o.Release != nil {
+		status.Chart, status.ChartVersion = fault.OneLine(o.Release.Chart.Name, 253), fault.OneLine(o.Release.Chart.Deployed, 128)
+	}
+	if o.Problem != nil {
+		status.Message = o.Problem.Message
+	}
+	return status
+}
+
+func cleanPath(name string) string { return path.Clean("/" + name)[1:] }
+
+// field returns the value at a path, or the zero value if the path does not exist or has another type.
+func field[T any](object map[string]any, names ...string) T {
+	value, _, _ := unstructured.NestedFieldNoCopy(object, names...)
+	typed, _ := value.(T)
+	return typed
+}
+
+func text(object map[string]any, names ...string) string { return field[string](object, names...) }
+
+// objects returns the objects in the list at a path.
+func objects(object map[string]any, names ...string) []map[string]any {
+	var list []map[string]any
+	for _, item := range field[[]any](object, names...) {
+		if item, isObject := item.(map[string]any); isObject {
+			list = append(list, item)
+		}
+	}
+	return list
+}
