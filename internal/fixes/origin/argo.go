@@ -85,10 +85,8 @@ func (f Finder) findApplication(ctx context.Context, o *unstructured.Unstructure
 	switch {
 	case err != nil:
 		return nil, err
-	case parent != nil && !hasGit:
-		found.Parent, found.Git = parent, parent.Git
-	case parent != nil && parent.Git.isOnBranchOf(found.Git):
-		found.Parent = parent
+	case parent != nil && !hasGit, parent != nil && parent.Source.RepoURL == found.Source.RepoURL && parent.Git.Branch == found.Git.Branch:
+		found.appliedBy(parent)
 	case !hasGit:
 		return found, problemf(candorv1alpha1.ReasonOriginNotFound,
 			"%s has no source in Git, and no Application applies it from a branch. %s", found.Ref, RemedyGitOpsRepo)
@@ -115,8 +113,8 @@ func (f Finder) findParent(ctx context.Context, application *unstructured.Unstru
 
 // readApplication takes Git from the first source in Git, and Release from the first chart. An error is a *Problem.
 func readApplication(application *unstructured.Unstructured) (*Origin, error) {
-	o := &Origin{Ref: refOf(application), Spec: field[map[string]any](application.Object, "spec")}
-	sources := sourcesOf(o.Spec)
+	o, spec := newOrigin(application)
+	sources := sourcesOf(spec)
 	if i := slices.IndexFunc(sources, isChartSource); i >= 0 {
 		o.Release = readRelease(application, sources[i], i)
 	}
@@ -125,8 +123,19 @@ func readApplication(application *unstructured.Unstructured) (*Origin, error) {
 		return o, nil
 	}
 	var err error
+	o.Source.RepoURL = text(sources[i], "repoURL")
 	o.Git, err = readGitSource(o.Ref, sources[i])
-	return o, err
+	if err != nil {
+		return o, err
+	}
+	for _, source := range sources[i+1:] {
+		other, err := readGitSource(o.Ref, source)
+		if other.Repository.Is(o.Git.Repository) && (err != nil || other.Branch != o.Git.Branch) {
+			return o, problemf(candorv1alpha1.ReasonOriginNotSupported,
+				"%s deploys several revisions of %s. Use one branch, or change the image yourself.", o.Ref, o.Git.Repository)
+		}
+	}
+	return o, nil
 }
 
 func readGitSource(application Ref, source map[string]any) (Git, error) {

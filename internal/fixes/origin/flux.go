@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
 // maxReleaseName is the length of the longest name that Helm accepts.
@@ -46,9 +47,9 @@ func (f Finder) findKustomization(ctx context.Context, o *unstructured.Unstructu
 	if !isInInventory(o, kustomization) {
 		return nil, notConfirmed(o, kustomization, "its status.inventory does not list the "+o.GetKind())
 	}
-	found := &Origin{Ref: refOf(kustomization), Spec: field[map[string]any](kustomization.Object, "spec")}
-	found.Git, err = f.readGitRepository(ctx, found.Ref, sourceRef(found.Ref, found.Spec, "sourceRef"))
-	found.Git.Path = cleanPath(text(found.Spec, "path"))
+	found, spec := newOrigin(kustomization)
+	found.Git, err = f.readGitRepository(ctx, found.Ref, sourceRef(found.Ref, spec, "sourceRef"))
+	found.Git.Path = cleanPath(text(spec, "path"))
 	return found, err
 }
 
@@ -57,8 +58,7 @@ func sourceRef(user Ref, spec map[string]any, names ...string) Ref {
 	return Ref{text(ref, "kind"), cmp.Or(text(ref, "namespace"), user.Namespace), text(ref, "name")}
 }
 
-// getSource returns the spec of a source.
-func (f Finder) getSource(ctx context.Context, user, source Ref) (map[string]any, error) {
+func (f Finder) getSource(ctx context.Context, user, source Ref) (render.Resource, error) {
 	o, err := f.get(ctx, source)
 	if err != nil {
 		return nil, err
@@ -66,22 +66,22 @@ func (f Finder) getSource(ctx context.Context, user, source Ref) (map[string]any
 	if o == nil {
 		return nil, problemf(candorv1alpha1.ReasonOriginNotFound, "%s, the source of %s, does not exist. Create it, or correct the reference.", source, user)
 	}
-	return field[map[string]any](o.Object, "spec"), nil
+	return declared(o), nil
 }
 
 func (f Finder) readGitRepository(ctx context.Context, user, source Ref) (Git, error) {
 	if source.Kind != kindGitRepository {
 		return Git{}, problemf(candorv1alpha1.ReasonOriginNotSupported, "The source of %s is %s instead of a GitRepository. %s", user, source, RemedyGitOpsRepo)
 	}
-	spec, err := f.getSource(ctx, user, source)
+	resource, err := f.getSource(ctx, user, source)
 	if err != nil {
 		return Git{}, err
 	}
-	repository, err := repositoryOf(source, text(spec, "url"))
+	repository, err := repositoryOf(source, text(resource, "spec", "url"))
 	if err != nil {
 		return Git{}, err
 	}
-	git, ref := Git{Repository: repository}, field[map[string]any](spec, "ref")
+	git, ref := Git{Repository: repository}, field[map[string]any](resource, "spec", "ref")
 	for _, name := range []string{"commit", "name", "semver", "tag"} { // in Flux's order of precedence
 		value := text(ref, name)
 		branch, isBranch := strings.CutPrefix(value, "refs/heads/")
@@ -111,7 +111,8 @@ func (f Finder) findHelmRelease(ctx context.Context, o *unstructured.Unstructure
 	if resource == nil {
 		return nil, err
 	}
-	ref, spec := refOf(resource), field[map[string]any](resource.Object, "spec")
+	found, spec := newOrigin(resource)
+	ref := found.Ref
 	release := &Release{
 		Name: releaseName(ref, spec), Namespace: cmp.Or(text(spec, "targetNamespace"), ref.Namespace), Values: field[map[string]any](spec, "values"),
 		HasOtherValues: len(objects(spec, "valuesFrom"))+len(field[[]any](spec, "chart", "spec", "valuesFiles")) > 0,
@@ -122,24 +123,25 @@ func (f Finder) findHelmRelease(ctx context.Context, o *unstructured.Unstructure
 	if !isInRelease || o.GetNamespace() != release.Namespace {
 		return nil, notConfirmed(o, resource, fmt.Sprintf("the %s is not part of its release %s in namespace %s", o.GetKind(), release.Name, release.Namespace))
 	}
-	found := &Origin{Ref: ref, Spec: spec, Release: release}
-	chartGit, err := f.readChart(ctx, found)
+	found.Release = release
+	chartGit, err := f.readChart(ctx, found, spec)
 	if history := objects(resource.Object, "status", "history"); len(history) > 0 {
 		release.Chart.Deployed = text(history[0], "chartVersion")
 	}
-	if ref := release.Chart.VersionIn; ref.Kind == kindOCIRepository { // Flux appends the digest
+	if release.Chart.VersionIn.Kind == kindOCIRepository { // Flux appends the digest
 		release.Chart.Deployed, _, _ = strings.Cut(release.Chart.Deployed, "+")
 	}
 	if err != nil {
 		return found, err
 	}
-	if found.Parent, err = f.findKustomization(ctx, resource); found.Parent != nil {
-		found.Git = found.Parent.Git
+	parent, err := f.findKustomization(ctx, resource)
+	if parent != nil {
+		found.appliedBy(parent)
 	}
 	switch {
 	case err != nil:
 		return found, err
-	case found.Parent == nil:
+	case parent == nil:
 		return found, problemf(candorv1alpha1.ReasonOriginNotFound, "No Kustomization applies %s from Git. %s", ref, RemedyGitOpsRepo)
 	case chartGit != nil && !chartGit.isOnBranchOf(found.Git):
 		return found, problemf(candorv1alpha1.ReasonOriginNotSupported,
@@ -149,11 +151,11 @@ func (f Finder) findHelmRelease(ctx context.Context, o *unstructured.Unstructure
 }
 
 // readChart sets the chart of a HelmRelease. If the chart is in Git, it returns that place.
-func (f Finder) readChart(ctx context.Context, o *Origin) (*Git, error) {
-	chart, template := &o.Release.Chart, field[map[string]any](o.Spec, "chart", "spec")
+func (f Finder) readChart(ctx context.Context, o *Origin, releaseSpec map[string]any) (*Git, error) {
+	chart, template := &o.Release.Chart, field[map[string]any](releaseSpec, "chart", "spec")
 	source := sourceRef(o.Ref, template, "sourceRef")
 	if template == nil {
-		source = sourceRef(o.Ref, o.Spec, "chartRef")
+		source = sourceRef(o.Ref, releaseSpec, "chartRef")
 	}
 	chart.Name = text(template, "chart")
 	if source.Kind == kindGitRepository {
@@ -164,10 +166,12 @@ func (f Finder) readChart(ctx context.Context, o *Origin) (*Git, error) {
 	if source.Kind != kindHelmRepository && source.Kind != kindOCIRepository {
 		return nil, problemf(candorv1alpha1.ReasonOriginNotSupported, "Candor cannot read the chart of %s from a %s. Change the image yourself.", o.Ref, source.Kind)
 	}
-	spec, err := f.getSource(ctx, o.Ref, source)
+	resource, err := f.getSource(ctx, o.Ref, source)
 	if err != nil {
 		return nil, err
 	}
+	o.Source.Related = append(o.Source.Related, resource)
+	spec := field[map[string]any](resource, "spec")
 	chart.Repository, chart.IsInsecure = strings.TrimRight(text(spec, "url"), "/"), field[bool](spec, "insecure")
 	if name := text(spec, "secretRef", "name"); name != "" {
 		chart.Secret = Ref{"Secret", source.Namespace, name}

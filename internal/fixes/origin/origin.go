@@ -9,7 +9,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"path"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -17,13 +19,14 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
 // The kinds of an origin.
 const (
-	KindKustomization = "Kustomization"
-	KindHelmRelease   = "HelmRelease"
-	KindApplication   = "Application"
+	KindKustomization = render.KindKustomization
+	KindHelmRelease   = render.KindHelmRelease
+	KindApplication   = render.KindApplication
 )
 
 const kindGitRepository, kindHelmRepository, kindOCIRepository = "GitRepository", "HelmRepository", "OCIRepository"
@@ -57,10 +60,8 @@ type Origin struct {
 	Git Git
 	// Release is set if the workload comes from a Helm chart in a chart repository, or from a HelmRelease.
 	Release *Release
-	// Spec is the resource's spec.
-	Spec map[string]any
-	// Parent is the Kustomization or Application that applies this resource from Git. It is nil unless Git is the parent's.
-	Parent *Origin
+	// Source is what to render. Its resources have no status, so it changes only if a user changes them.
+	Source render.Source
 	// Problem, if set, explains why the origin cannot get a pull request.
 	Problem *Problem
 }
@@ -160,6 +161,30 @@ func (f Finder) get(ctx context.Context, ref Ref) (*unstructured.Unstructured, e
 		}
 	}
 	return nil, nil
+}
+
+// newOrigin returns an origin whose Source has only the given resource, and that resource's spec.
+func newOrigin(o *unstructured.Unstructured) (*Origin, map[string]any) {
+	return &Origin{Ref: refOf(o), Source: render.Source{Chain: []render.Resource{declared(o)}}}, field[map[string]any](o.Object, "spec")
+}
+
+// declared returns the parts of a resource that a rendering depends on.
+func declared(o *unstructured.Unstructured) render.Resource {
+	annotations := maps.Clone(field[map[string]any](o.Object, "metadata", "annotations"))
+	maps.DeleteFunc(annotations, func(key string, _ any) bool { return !strings.HasPrefix(key, "argocd-image-updater.argoproj.io/") })
+	metadata := map[string]any{"namespace": o.GetNamespace(), "name": o.GetName()}
+	if len(annotations) > 0 {
+		metadata["annotations"] = annotations
+	}
+	return render.Resource{"apiVersion": o.GetAPIVersion(), "kind": o.GetKind(), "metadata": metadata, "spec": o.Object["spec"]}
+}
+
+// appliedBy puts the resource that applies o from Git at the start of the chain.
+func (o *Origin) appliedBy(parent *Origin) {
+	o.Source.Chain, o.Source.RepoURL = append(parent.Source.Chain, o.Source.Chain...), parent.Source.RepoURL
+	if o.Git == (Git{}) {
+		o.Git = parent.Git
+	}
 }
 
 // member is a resource as it appears in the inventory of Flux or Argo CD.

@@ -1,0 +1,185 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package origin_test
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/yaml"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/origin"
+	"github.com/candor-dev/candor/test/fakes/gitopscrds"
+)
+
+// cluster maps the kind, namespace and name of each resource to its fields.
+type cluster map[string]string
+
+// find returns the origin of the Deployment shop/web with the given metadata.
+func (c cluster) find(t *testing.T, metadata string) *origin.Origin {
+	t.Helper()
+	workload := &unstructured.Unstructured{}
+	NewWithT(t).Expect(yaml.Unmarshal([]byte("{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: shop, name: web, "+metadata+"}}"),
+		&workload.Object)).To(Succeed())
+	get := func(_ context.Context, kind schema.GroupVersionKind, namespace, name string) (*unstructured.Unstructured, error) {
+		if fields, exists := c[kind.Kind+" "+namespace+"/"+name]; exists {
+			return gitopscrds.New(kind.Kind, namespace, name, fields), nil
+		}
+		return nil, nil
+	}
+	found, err := origin.Finder{Get: get, ArgoNamespaces: []string{"argocd"}}.Find(t.Context(), workload)
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	return found
+}
+
+const (
+	kustomizeLabels = "labels: {kustomize.toolkit.fluxcd.io/namespace: flux, kustomize.toolkit.fluxcd.io/name: apps}"
+	helmLabels      = "labels: {helm.toolkit.fluxcd.io/namespace: flux, helm.toolkit.fluxcd.io/name: web}"
+	helmMetadata    = helmLabels + ", annotations: {meta.helm.sh/release-name: shop-web}"
+	tracked         = "annotations: {argocd.argoproj.io/tracking-id: 'web:apps/Deployment:shop/web'}"
+	listsWeb        = "resources: [{group: apps, kind: Deployment, namespace: shop, name: web}]"
+)
+
+func newFlux() cluster {
+	return cluster{
+		"GitRepository flux/git": "spec: {url: 'https://bot:s3cret@GitHub.com/shop/deploy.git', ref: {branch: live}}",
+		"Kustomization flux/apps": `{spec: {path: ./apps/, sourceRef: {kind: GitRepository, name: git}}, status: {inventory: {entries: [
+  {id: shop_web_apps_Deployment}, {id: flux_web_helm.toolkit.fluxcd.io_HelmRelease}]}}}`,
+		"HelmRelease flux/web": "{metadata: {" + kustomizeLabels + `}, status: {history: [{chartVersion: 2.1.3}]}, spec: {targetNamespace: shop, values: {a: b},
+  chart: {spec: {chart: nginx, version: 2.x, sourceRef: {kind: HelmRepository, namespace: charts, name: public}}}}}`,
+		"HelmRepository charts/public": "spec: {url: 'https://charts.example.com/', secretRef: {name: login}}",
+	}
+}
+
+func (c cluster) with(key, old, replacement string) cluster {
+	c[key] = strings.Replace(c[key], old, replacement, 1)
+	return c
+}
+
+func TestAKustomizationLeadsToItsBranch(t *testing.T) {
+	g := NewWithT(t)
+	g.Expect(newFlux().find(t, kustomizeLabels).Status()).To(Equal(&candorv1alpha1.Origin{
+		Kind: "Kustomization", Namespace: "flux", Name: "apps", Repository: "github.com/shop/deploy", Branch: "live", Path: "apps",
+	}))
+	for ref, branch := range map[string]string{"": "master", "tag: v1, name: refs/heads/next": "next"} {
+		g.Expect(newFlux().with("GitRepository flux/git", "branch: live", ref).find(t, kustomizeLabels).Git.Branch).To(Equal(branch))
+	}
+	g.Expect(cluster{}.find(t, kustomizeLabels)).To(BeNil())
+}
+
+func TestAWorkloadBelongsToTheOriginOfItsOperatorsResource(t *testing.T) {
+	c := newFlux().with("Kustomization flux/apps", "shop_web_apps_Deployment", "shop_main_example.com_Dashboard")
+	found := c.find(t, kustomizeLabels+", ownerReferences: [{apiVersion: example.com/v1, kind: Dashboard, name: main, controller: true}]")
+	NewWithT(t).Expect(found).To(And(HaveField("Name", "apps"), HaveField("Problem", BeNil())))
+}
+
+func TestAHelmReleaseLeadsToItsChartAndItsKustomization(t *testing.T) {
+	g, found := NewWithT(t), newFlux().find(t, helmMetadata)
+	g.Expect(found.Problem).To(BeNil())
+	g.Expect(found.Git.Path).To(Equal("apps"))
+	g.Expect(found.Release).To(Equal(&origin.Release{Name: "shop-web", Namespace: "shop", Values: map[string]any{"a": "b"}, Chart: origin.Chart{
+		Repository: "https://charts.example.com", Name: "nginx", Version: "2.x", Deployed: "2.1.3", VersionIn: found.Ref,
+		VersionField: "spec.chart.spec.version", Secret: origin.Ref{Kind: "Secret", Namespace: "charts", Name: "login"},
+	}}))
+	g.Expect(found.Source.Chain).To(HaveExactElements(HaveKeyWithValue("kind", "Kustomization"), HaveKeyWithValue("kind", "HelmRelease")))
+	g.Expect(found.Source.Chain).NotTo(ContainElement(HaveKey("status")))
+	g.Expect(found.Source.Related).To(ConsistOf(HaveKeyWithValue("kind", "HelmRepository")))
+}
+
+func TestAHelmReleaseOutsideGitStillHasItsChart(t *testing.T) {
+	found := cluster{
+		"HelmRelease flux/web": `{spec: {targetNamespace: shop, chartRef: {kind: OCIRepository, name: nginx}},
+  status: {history: [{chartVersion: 2.1.3+0123456789ab}]}}`,
+		"OCIRepository flux/nginx": "spec: {url: 'oci://registry.example.com/charts/nginx', ref: {tag: 2.1.3}}",
+	}.find(t, helmMetadata)
+	g := NewWithT(t)
+	g.Expect(found.Problem.Reason).To(Equal("OriginNotFound"))
+	g.Expect(found.Release.Chart).To(Equal(origin.Chart{
+		Repository: "oci://registry.example.com/charts", Name: "nginx", Version: "2.1.3", Deployed: "2.1.3",
+		VersionIn: origin.Ref{Kind: "OCIRepository", Namespace: "flux", Name: "nginx"}, VersionField: "spec.ref.tag",
+	}))
+}
+
+func newArgo() cluster {
+	return cluster{
+		"Application argocd/web": `{metadata: {labels: {app.kubernetes.io/instance: root}}, status: {sync: {revision: 2.1.3}, ` + listsWeb + `},
+  spec: {destination: {namespace: shop}, source: {repoURL: registry.example.com/charts, chart: nginx, targetRevision: 2.1.3, helm: {values: "a: b"}}}}`,
+		"Application argocd/root": `{spec: {source: {repoURL: "git@example.com:shop/deploy", path: apps, targetRevision: HEAD}},
+  status: {resources: [{group: argoproj.io, kind: Application, namespace: argocd, name: web}]}}`,
+	}
+}
+
+func TestAnApplicationOfAChartLeadsToItsParent(t *testing.T) {
+	for _, metadata := range []string{tracked, "labels: {app.kubernetes.io/instance: web}", "labels: {app.kubernetes.io/instance: argocd_web}"} {
+		g, found := NewWithT(t), newArgo().find(t, metadata)
+		g.Expect(found.Status()).To(Equal(&candorv1alpha1.Origin{
+			Kind: "Application", Namespace: "argocd", Name: "web", Repository: "example.com/shop/deploy", Path: "apps", Chart: "nginx", ChartVersion: "2.1.3",
+		}))
+		g.Expect(found.Release).To(And(HaveField("Chart.Repository", "oci://registry.example.com/charts"), HaveField("Values", HaveKey("a"))))
+		g.Expect(found.Source.Chain).To(HaveLen(2))
+	}
+}
+
+func TestAChartsOwnInstanceLabelIsNoClaim(t *testing.T) {
+	NewWithT(t).Expect(newArgo().find(t, "labels: {app.kubernetes.io/instance: root}")).To(BeNil())
+}
+
+func TestProblemsHaveAReasonAndRepeatNoCredentials(t *testing.T) {
+	const git, kustomization, release, application = "GitRepository flux/git", "Kustomization flux/apps", "HelmRelease flux/web", "Application argocd/web"
+	gitSource := func(revision string) string { return "repoURL: 'https://example.com/a/b', targetRevision: " + revision }
+	const chartSource = "repoURL: registry.example.com/charts, chart: nginx, targetRevision: 2.1.3"
+	for name, c := range map[string]struct {
+		cluster
+		metadata, reason string
+	}{
+		"another namespace in the inventory": {newFlux().with(kustomization, "shop_web", "other_web"), kustomizeLabels, "OriginNotConfirmed"},
+		"another kind in the inventory":      {newFlux().with(kustomization, "apps_Deployment", "_Service"), kustomizeLabels, "OriginNotConfirmed"},
+		"another cluster":                    {newFlux().with(kustomization, "path:", "kubeConfig: {}, path:"), kustomizeLabels, "OriginNotConfirmed"},
+		"an artifact":                        {newFlux().with(kustomization, "GitRepository", "OCIRepository"), kustomizeLabels, "OriginNotSupported"},
+		"a missing source":                   {newFlux().with(kustomization, "name: git", "name: gone"), kustomizeLabels, "OriginNotFound"},
+		"a URL without an owner":             {newFlux().with(git, "/shop/", "/"), kustomizeLabels, "OriginNotSupported"},
+		"a range of tags":                    {newFlux().with(git, "branch: live", "semver: 1.x"), helmMetadata, "SourcePinned"},
+		"a release in another namespace":     {newFlux().with(release, "targetNamespace: shop", "releaseName: shop-web"), helmMetadata, "OriginNotConfirmed"},
+		"only the labels of a release":       {newFlux(), helmLabels, "OriginNotConfirmed"},
+		"a release with forged labels":       {newFlux().with(kustomization, "flux_web", "flux_db"), helmMetadata, "OriginNotConfirmed"},
+		"an Application of other resources":  {newArgo().with(application, "name: web", "name: db"), tracked, "OriginNotConfirmed"},
+		"a resource that is not in Git":      {newArgo().with(application, "name: web", "name: web, requiresPruning: true"), tracked, "OriginNotConfirmed"},
+		"an Application outside Git":         {newArgo().with(application, "instance: root", "instance: none"), tracked, "OriginNotFound"},
+		"a commit":                           {newArgo().with(application, chartSource, gitSource(strings.Repeat("a", 40))), tracked, "SourcePinned"},
+		"two revisions": {
+			newArgo().with(application, "source:", "sources: [{"+gitSource("main")+"}, {"+gitSource("v1")+"}], source:"), tracked, "OriginNotSupported",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			NewWithT(t).Expect(c.find(t, c.metadata).Problem).To(And(HaveField("Reason", c.reason), HaveField("Message", Not(ContainSubstring("s3cret")))))
+		})
+	}
+}
+
+func TestRepositoryURLsAreNormalized(t *testing.T) {
+	for address, want := range map[string]string{
+		"https://user:pw@Example.com:443/a/b.git/": "https://example.com/a/b",
+		"http://example.com:3000/a/b/c":            "https://example.com:3000/a/b/c",
+		"ssh://git@example.com:2222/a/b.git":       "ssh://example.com/a/b",
+		"git@example.com:a/b.git":                  "ssh://example.com/a/b",
+		"example.com:/a/b":                         "ssh://example.com/a/b",
+		"https://github.com@other.example.com/a/b": "https://other.example.com/a/b",
+		"https://example.com/a/%2e%2e/b":           "",
+		"https://example.com/a//b":                 "",
+		"git@example.com:a/b?c":                    "ssh://example.com/a/b",
+		"file:///a/b":                              "",
+		"":                                         "",
+	} {
+		got := ""
+		if r, isValid := origin.ParseRepository(address); isValid {
+			got = r.URL()
+		}
+		NewWithT(t).Expect(got).To(Equal(want), address)
+	}
+}
