@@ -6,8 +6,12 @@ package app
 import (
 	"flag"
 	"fmt"
+	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/validation"
+
+	"github.com/candor-dev/candor/internal/controller/candor/origins"
 	"github.com/candor-dev/candor/internal/controller/candor/pullrequest"
 	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/fixes/forge"
@@ -18,18 +22,35 @@ import (
 type PullRequestOptions struct {
 	// PollInterval is the time between checks of the Git server for each ImageUpdate.
 	PollInterval time.Duration
+	// ArgoNamespaces is a comma-separated list of the namespaces in which Argo CD may run.
+	ArgoNamespaces string
 }
 
 func (o *PullRequestOptions) addFlags(fs *flag.FlagSet) {
 	fs.DurationVar(&o.PollInterval, "pull-request-poll-interval", 15*time.Minute,
 		"Interval between checks of each open pull request and its base branch. The minimum is 1s.")
+	fs.StringVar(&o.ArgoNamespaces, "argocd-namespaces", strings.Join(origins.DefaultArgoNamespaces, ","),
+		"Comma-separated list of the namespaces in which Candor looks for the Argo CD Application that deploys a workload.")
 }
 
 func (o *PullRequestOptions) validate() error {
 	if o.PollInterval < time.Second {
 		return fmt.Errorf("--pull-request-poll-interval=%s: must be at least 1s", o.PollInterval)
 	}
+	for _, name := range o.argoNamespaces() {
+		if len(validation.IsDNS1123Label(name)) > 0 {
+			return fmt.Errorf("--argocd-namespaces: %q is not the name of a namespace", name)
+		}
+	}
 	return nil
+}
+
+func (o *PullRequestOptions) argoNamespaces() []string {
+	return strings.Fields(strings.ReplaceAll(o.ArgoNamespaces, ",", " "))
+}
+
+func (b *builder) originReader() *origins.Reader {
+	return &origins.Reader{API: b.mgr.GetAPIReader(), ArgoNamespaces: b.options.PullRequests.argoNamespaces()}
 }
 
 func addPullRequests(b *builder, workers int) error {
