@@ -49,8 +49,8 @@ func (o *options) newSuppressCommand() *cobra.Command {
 		Long: `Create a Suppression, and print what it hides.
 
 With --id, the Suppression covers these IDs in all containers of the workload. Without --id, it covers a whole Finding until its content
-changes, for example when a new vulnerability is found. If that hides an exploited vulnerability, the command prints a warning, and asks
-for confirmation on a terminal.`,
+changes, for example when a new vulnerability is found. If that hides an exploited vulnerability, the command prints a warning, and
+requires confirmation on a terminal.`,
 		Example: "  kubectl candor suppress deployment/web -n team-a --id=CVE-2024-3094 --until=2027-03-31 --reason='Not reachable'\n" +
 			"  kubectl candor suppress web-nginx-trivy-fa8dd5a24c3a -n team-a --reason='False positive' --until=90d --dry-run=client -o yaml",
 		RunE: func(cmd *cobra.Command, args []string) error {
