@@ -167,20 +167,39 @@ func (d *demo) rollOut(ctx context.Context, name string, revision int, entries [
 		return err
 	}
 	previous := builder.ReplicaSet(deployment, team, fmt.Sprintf("%s-%d", name, revision-1), revision-1)
+	next := builder.ReplicaSet(deployment, team, fmt.Sprintf("%s-%d", name, revision), revision)
+	container := corev1.Container{Name: name, Image: "nginx:" + tagOf(revision)}
+	next.Spec.Template.Spec.Containers[0] = container
 	return errors.Join(
-		d.cluster.Client.Create(ctx, builder.ReplicaSet(deployment, team, fmt.Sprintf("%s-%d", name, revision), revision)),
-		d.cluster.Client.Create(ctx, newReport(name, revision, entries)),
+		d.cluster.Client.Create(ctx, next),
+		d.cluster.Client.Create(ctx, d.newReport(name, revision, entries)),
+		d.createPod(ctx, team, next.Name, container),
+		client.IgnoreNotFound(d.cluster.Client.Delete(ctx, builder.Pod(team, previous.Name, nil, ""))),
 		client.IgnoreNotFound(d.cluster.Client.Patch(ctx, previous, client.RawPatch(client.Merge.Type(), []byte(`{"spec":{"replicas":0}}`)))),
 	)
 }
 
+// createPod creates the Pod of a ReplicaSet, with the same name.
+func (d *demo) createPod(ctx context.Context, namespace, replicaSet string, container corev1.Container) error {
+	owner := builder.ReplicaSet(nil, namespace, replicaSet, 1)
+	if err := d.cluster.Client.Get(ctx, client.ObjectKeyFromObject(owner), owner); err != nil {
+		return err
+	}
+	pod := builder.Pod(namespace, replicaSet, owner, "ReplicaSet")
+	pod.Spec.Containers[0] = container
+	return d.cluster.Client.Create(ctx, pod)
+}
+
 // rescan replaces the VulnerabilityReport of a revision.
 func (d *demo) rescan(ctx context.Context, name string, revision int, entries []any) error {
-	report := newReport(name, revision, entries)
+	report := d.newReport(name, revision, entries)
 	return errors.Join(d.cluster.Client.Delete(ctx, report), d.cluster.Client.Create(ctx, report))
 }
 
-func newReport(name string, revision int, entries []any) *unstructured.Unstructured {
+func (d *demo) newReport(name string, revision int, entries []any) *unstructured.Unstructured {
 	return builder.VulnerabilityReport(team, "ReplicaSet", fmt.Sprintf("%s-%d", name, revision), name, entries,
-		builder.Tag(fmt.Sprint("1.", 26+min(revision, 2)))) // later revisions restart the second image
+		builder.Tag(tagOf(revision)), builder.UpdatedAt(d.clock.Now()))
 }
+
+// tagOf returns the tag that a revision runs. Later revisions restart the second image.
+func tagOf(revision int) string { return fmt.Sprint("1.", 26+min(revision, 2)) }

@@ -105,6 +105,9 @@ func (d *demo) replayQuarter(ctx context.Context) error {
 		policy := builder.Policy(name, "default", []string{"trivy"}, func(p *candorv1alpha1.SignalPolicy) {
 			p.Spec.MinSeverity = candorv1alpha1.SeverityLow
 			p.Spec.Explanations = &candorv1alpha1.ExplanationPolicy{Mode: candorv1alpha1.ExplanationModeDisabled}
+			p.Spec.Deadlines = &candorv1alpha1.Deadlines{
+				ExploitedDays: 3, CriticalDays: 14, HighDays: 30, MediumDays: 60, LowDays: 90, StartWhen: "FixAvailable",
+			}
 		})
 		if err := errors.Join(
 			d.cluster.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}), d.cluster.Client.Create(ctx, policy),
@@ -118,9 +121,8 @@ func (d *demo) replayQuarter(ctx context.Context) error {
 			return err
 		}
 	}
-	// The manager's timers do not notice that its clock jumps, so the deadlines are set last.
-	settings := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"explanations":{"mode":"Active"},"deadlines":`+
-		`{"exploitedDays":3,"criticalDays":14,"highDays":30,"mediumDays":60,"lowDays":90,"startWhen":"FixAvailable"}}}`))
+	// The manager's timers do not notice that its clock jumps. A change to the policy makes it check the deadlines.
+	settings := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"explanations":{"mode":"Active"}}}`))
 	for name := range namespaces {
 		if err := d.cluster.Client.Patch(ctx, builder.Policy(name, "default", nil), settings); err != nil {
 			return err
@@ -141,11 +143,18 @@ func (d *demo) scanServices(ctx context.Context, daysAgo int) error {
 		for _, e := range entries {
 			expected[s.name].Insert(e.(map[string]any)["vulnerabilityID"].(string))
 		}
-		report := builder.VulnerabilityReport(s.namespace, "ReplicaSet", s.name+"-1", "app", append([]any{}, entries...))
+		report := builder.VulnerabilityReport(s.namespace, "ReplicaSet", s.name+"-1", "app", append([]any{}, entries...),
+			builder.UpdatedAt(d.clock.Now()))
 		body := report.Object["report"].(map[string]any)
 		body["registry"] = map[string]any{"server": "registry.example.com"}
 		body["artifact"] = map[string]any{
 			"repository": s.repository, "tag": tag, "digest": fmt.Sprintf("sha256:%x", sha256.Sum256([]byte(s.repository+tag))),
+		}
+		if isLastScan := daysAgo < scanDays; isLastScan {
+			container := corev1.Container{Name: "app", Image: "registry.example.com/" + s.repository + ":" + tag}
+			if err := d.createPod(ctx, s.namespace, s.name+"-1", container); err != nil {
+				return err
+			}
 		}
 		if daysAgo < quarterDays {
 			if err := d.cluster.Client.Patch(ctx, report, client.Merge); err != nil {
