@@ -9,9 +9,10 @@ WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download
 COPY . .
-RUN go run ./hack/licenses /licenses ./cmd
+RUN go run ./hack/licenses /licenses ./cmd ./cmd/candor-render
 RUN CGO_ENABLED=0 GOOS=${TARGETOS} GOARCH=${TARGETARCH} go build -trimpath -buildvcs=false \
-    -ldflags "-s -w -X github.com/candor-dev/candor/internal/app.Version=${VERSION}" -o /manager ./cmd
+    -ldflags "-s -w -X github.com/candor-dev/candor/internal/app.Version=${VERSION}" -o /manager ./cmd && \
+    CGO_ENABLED=0 GOOS=${TARGETOS} GOARCH=${TARGETARCH} go build -trimpath -buildvcs=false -ldflags "-s -w" -o /candor-render ./cmd/candor-render
 
 FROM ${BASE}
 ARG VERSION=dev
@@ -30,5 +31,6 @@ LABEL org.opencontainers.image.licenses="Apache-2.0"
 LABEL org.opencontainers.image.version="${VERSION}"
 COPY --from=builder /licenses /licenses
 COPY --from=builder /manager /manager
+COPY --from=builder /candor-render /candor-render
 USER 65532:65532
 ENTRYPOINT ["/manager"]

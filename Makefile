@@ -218,6 +218,10 @@ PROCESSES_fleetmanagement := 4
 test-suite-%:
 	@$(control_plane); go run github.com/onsi/ginkgo/v2/ginkgo run --procs=$(PROCESSES_$*) --no-color --succinct $(TESTFLAGS) ./internal/controller/$* -- -test.run=$(PARALLEL_SUITES)
 
+.PHONY: gitops-cases
+gitops-cases: ## Find the edit for each repository in the folders of CASES (default: test/gitops/testdata)
+	@go run ./test/gitops $(or $(CASES),test/gitops/testdata)
+
 .PHONY: golden
 golden: ## Recreate the testdata/messages.golden files
 	@git ls-files '*/testdata/messages.golden' | xargs rm -f
@@ -298,8 +302,9 @@ screenshot: ## Take the README's picture of the web page; needs Chromium
 ##@ Build
 
 .PHONY: build
-build: ## Build bin/manager
+build: ## Build bin/manager and bin/candor-render, which the manager starts
 	$(GO_BUILD) -ldflags '-s -w -X github.com/candor-dev/candor/internal/app.Version=$(VERSION)' -o bin/manager ./cmd
+	$(GO_BUILD) -ldflags '-s -w' -o bin/candor-render ./cmd/candor-render
 
 .PHONY: kubectl-candor
 kubectl-candor: ## Build bin/kubectl-candor, the kubectl plugin
@@ -324,8 +329,8 @@ bin/released/.$(RELEASED_COMMIT):
 	touch $@
 
 .PHONY: run
-run: ## Run the manager locally against the cluster in $KUBECONFIG
-	go run ./cmd
+run: build ## Run the manager locally against the cluster in $KUBECONFIG
+	bin/manager
 
 .PHONY: docker-build
 docker-build: ## Build the image for this machine

@@ -1,11 +1,11 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Command licenses collects the licenses for all code compiled into a binary: this module, Go itself and all dependencies. For a package in
+// Command licenses collects the licenses for all code compiled into binaries: this module, Go itself and all dependencies. For a package in
 // another module, the command copies the licenses in the package's directory and in all parent directories, up to the module root. Run the
 // command in the directory that contains go.mod.
 //
-//	go run ./hack/licenses DIR PACKAGE
+//	go run ./hack/licenses DIR PACKAGE...
 package main
 
 import (
@@ -34,18 +34,18 @@ type dependency struct {
 }
 
 func main() {
-	if len(os.Args) != 3 {
-		fmt.Fprintln(os.Stderr, "usage: licenses DIR PACKAGE")
+	if len(os.Args) < 3 {
+		fmt.Fprintln(os.Stderr, "usage: licenses DIR PACKAGE...")
 		os.Exit(2)
 	}
-	if err := saveLicenses(os.Args[1], os.Args[2]); err != nil {
+	if err := saveLicenses(os.Args[1], os.Args[2:]...); err != nil {
 		fmt.Fprintln(os.Stderr, "licenses:", err)
 		os.Exit(1)
 	}
 }
 
-func saveLicenses(outDir, pkg string) error {
-	dependencies, err := listDependencies(pkg)
+func saveLicenses(outDir string, packages ...string) error {
+	dependencies, err := listDependencies(packages)
 	if err != nil {
 		return err
 	}
@@ -71,13 +71,13 @@ func saveLicenses(outDir, pkg string) error {
 	return nil
 }
 
-// listDependencies returns pkg and its transitive dependencies.
-func listDependencies(pkg string) ([]dependency, error) {
-	command := exec.Command("go", "list", "-deps", "-json=Dir,Standard,Module", pkg)
+// listDependencies returns the packages and their transitive dependencies.
+func listDependencies(packages []string) ([]dependency, error) {
+	command := exec.Command("go", append([]string{"list", "-deps", "-json=Dir,Standard,Module"}, packages...)...)
 	command.Stderr = os.Stderr
 	out, err := command.Output()
 	if err != nil {
-		return nil, fmt.Errorf("listing the dependencies of %s: %w", pkg, err)
+		return nil, fmt.Errorf("listing the dependencies of %s: %w", strings.Join(packages, " "), err)
 	}
 	var all []dependency
 	for decoder := json.NewDecoder(strings.NewReader(string(out))); ; {

@@ -48,7 +48,7 @@ func runInstruction(t *testing.T, dir, fragment string, arguments ...string) {
 		}
 	}
 	g.Expect(found).To(HaveLen(1))
-	command := exec.Command("sh", "-euc", strings.NewReplacer(" /licenses ", " ./licenses ", "-o /manager", "-o ./manager").Replace(found[0]))
+	command := exec.Command("sh", "-euc", strings.NewReplacer(" /licenses ", " ./licenses ", "-o /", "-o ./").Replace(found[0]))
 	command.Dir, command.Env = dir, append(os.Environ(), arguments...)
 	out, err := command.CombinedOutput()
 	g.Expect(err).NotTo(HaveOccurred(), "%s\n%s", found[0], out)
@@ -66,6 +66,7 @@ func TestTheBinaryIsStatic(t *testing.T) {
 	libraries, err := file.ImportedLibraries()
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(libraries).To(BeEmpty())
+	g.Expect(filepath.Join(dir, "candor-render")).To(BeARegularFile())
 	if runtime.GOOS == "linux" {
 		out, err := exec.Command(filepath.Join(dir, "manager"), "--version").Output()
 		g.Expect(err).NotTo(HaveOccurred())
@@ -76,7 +77,7 @@ func TestTheBinaryIsStatic(t *testing.T) {
 func TestImageContainsTheLicensesOfAllDependencies(t *testing.T) {
 	g, dir := NewWithT(t), buildContext(t)
 	runInstruction(t, dir, "licenses")
-	list := exec.Command("go", "list", "-deps", "-f", "{{with .Module}}{{if not .Main}}{{.Path}}{{end}}{{end}}", "./cmd")
+	list := exec.Command("go", "list", "-deps", "-f", "{{with .Module}}{{if not .Main}}{{.Path}}{{end}}{{end}}", "./cmd", "./cmd/candor-render")
 	list.Dir = dir
 	out, err := list.Output()
 	g.Expect(err).NotTo(HaveOccurred())

@@ -98,7 +98,8 @@ func TestTheImageNeedsNeitherAShellNorRoot(t *testing.T) {
 	g.Expect(json.Unmarshal([]byte(image.last("ENTRYPOINT")), &entrypoint)).To(Succeed(), "ENTRYPOINT must use the exec form")
 	g.Expect(entrypoint).To(Equal([]string{"/manager"}))
 	g.Expect(image.last("USER")).To(MatchRegexp(`^[1-9]\d*:[1-9]\d*$`), "runAsNonRoot needs a numeric user ID")
-	g.Expect(image.all("COPY")).To(ConsistOf("--from=builder /licenses /licenses", "--from=builder /manager /manager"))
+	g.Expect(image.all("COPY")).To(ConsistOf("--from=builder /licenses /licenses", "--from=builder /manager /manager",
+		"--from=builder /candor-render /candor-render"))
 }
 
 func TestTheImageIsLabeled(t *testing.T) {

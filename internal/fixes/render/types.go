@@ -48,6 +48,8 @@ type Chart struct {
 	Repository, Name string
 	// Version is a version, an OCI tag or a range. It is empty for the latest version. Digest, if set, is the digest of an OCI manifest.
 	Version, Digest string
+	// Secret is the namespace/name of the secretRef of a Flux source, if any.
+	Secret string
 }
 
 // FetchChart returns the archive of a chart.
@@ -98,6 +100,8 @@ type Object struct {
 	Hash string
 	// HasVersion is true if the resource contains one of the request's versions. IsEncrypted is true if it is encrypted with SOPS.
 	HasVersion, IsEncrypted bool
+	// Chart is the downloaded chart whose template yielded the resource, if any.
+	Chart *Chart
 	// Deploys is set for a Flux Kustomization, a HelmRelease and an Application.
 	Deploys *Target
 }

@@ -1,0 +1,48 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build unix
+
+// Command candor-render renders one Kustomize or Helm source for the manager. Package render describes its input and output.
+package main
+
+import (
+	"fmt"
+	"os"
+	"runtime/debug"
+	"runtime/metrics"
+	"syscall"
+	"time"
+
+	"github.com/candor-dev/candor/internal/fixes/render"
+	"github.com/candor-dev/candor/internal/fixes/renderer"
+)
+
+func main() {
+	if err := renderer.Serve(os.Stdin, os.Stdout, confine); err != nil {
+		fmt.Fprintln(os.Stderr, "candor-render is started by Candor's manager:", err)
+		os.Exit(1)
+	}
+}
+
+// confine limits the time and the memory of this process. It also prevents it from opening any file, pipe or socket.
+func confine(cpuTime time.Duration) error {
+	debug.SetMemoryLimit(render.MaxMemory * 3 / 4)
+	// The runtime opens its own file descriptors for the first timer.
+	ticker := time.NewTicker(5 * time.Millisecond)
+	<-ticker.C
+	go func() {
+		memory := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
+		for range ticker.C {
+			metrics.Read(memory)
+			if memory[0].Value.Uint64()-memory[1].Value.Uint64() > render.MaxMemory {
+				os.Exit(render.ExitMemoryLimit)
+			}
+			var usage syscall.Rusage
+			if syscall.Getrusage(syscall.RUSAGE_SELF, &usage) != nil || time.Duration(usage.Utime.Nano()+usage.Stime.Nano()) > cpuTime {
+				os.Exit(render.ExitTimeLimit)
+			}
+		}
+	}()
+	return syscall.Setrlimit(syscall.RLIMIT_NOFILE, &syscall.Rlimit{})
+}

@@ -1,0 +1,192 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package render
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"github.com/candor-dev/candor/internal/fault"
+)
+
+const (
+	// ProgramName is the name of the executable that renders.
+	ProgramName = "candor-render"
+
+	maxOutput  = 8 << 20
+	maxCharts  = 32
+	maxMessage = 600
+	// maxDuration includes the downloads. The program limits its own CPU time.
+	maxDuration = 5 * time.Minute
+)
+
+// running admits one program at a time, because they share the memory of the manager's container.
+var running = make(chan struct{}, 1)
+
+// Renderer starts the program. The zero value is ready for concurrent use.
+type Renderer struct {
+	// Program defaults to ProgramName in the directory of this executable.
+	Program string
+	// CPUTime defaults to MaxCPUTime.
+	CPUTime time.Duration
+
+	count atomic.Int64
+}
+
+// Request has the inputs of a rendering.
+type Request struct {
+	Source Source
+	// Files and Fetch can be nil if the Source needs no files or no downloads.
+	Files *Files
+	Fetch FetchChart
+	// Edited replaces the content of files.
+	Edited map[string][]byte
+	// Versions are the tags and digests that may differ between two renderings with equal hashes.
+	Versions []string
+}
+
+// Count returns the number of renderings that were started.
+func (r *Renderer) Count() int64 { return r.count.Load() }
+
+// Render renders a Source. If the Source is at fault, the error is an *Error and the Rendering has the Files that were read. Errors of the
+// Tree are returned unchanged.
+func (r *Renderer) Render(ctx context.Context, request Request) (*Rendering, error) {
+	select {
+	case running <- struct{}{}:
+		defer func() { <-running }()
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+	r.count.Add(1)
+	ctx, cancel := context.WithTimeout(ctx, maxDuration)
+	defer cancel()
+	s := &session{Request: request, read: map[string]bool{}}
+	rendering, err := r.run(ctx, s)
+	var refusal *Error
+	if errors.As(err, &refusal) {
+		refusal.Message, rendering = fault.OneLine(refusal.Message, maxMessage), &Rendering{}
+	} else if err != nil {
+		return nil, err
+	}
+	rendering.Files, rendering.Charts = slices.Sorted(maps.Keys(s.read)), s.charts
+	return rendering, err
+}
+
+func (r *Renderer) run(ctx context.Context, s *session) (*Rendering, error) {
+	program := r.Program
+	if program == "" {
+		executable, err := os.Executable()
+		if err != nil {
+			return nil, fmt.Errorf("finding %s: %w", ProgramName, err)
+		}
+		program = filepath.Join(filepath.Dir(executable), ProgramName)
+	}
+	// The standard error is discarded, because the libraries log values.
+	command := exec.CommandContext(ctx, program)
+	command.Env, command.Dir = []string{}, "/"
+	input, inputErr := command.StdinPipe()
+	pipe, outputErr := command.StdoutPipe()
+	if err := errors.Join(inputErr, outputErr); err != nil {
+		return nil, fmt.Errorf("starting %s: %w", ProgramName, err)
+	}
+	if err := command.Start(); err != nil {
+		return nil, fmt.Errorf("starting %s, which must be in the manager's directory: %w", ProgramName, err)
+	}
+	output, cpuTime := &io.LimitedReader{R: pipe, N: maxOutput}, cmp.Or(r.CPUTime, MaxCPUTime)
+	rendering, err := s.converse(ctx, json.NewEncoder(input), json.NewDecoder(output), cpuTime)
+	_ = command.Process.Kill()
+	_ = command.Wait()
+	switch code := command.ProcessState.ExitCode(); {
+	case rendering != nil || err != nil:
+		return rendering, err
+	case ctx.Err() != nil:
+		return nil, fmt.Errorf("rendering: %w", ctx.Err())
+	case output.N == 0:
+		return nil, &Error{Cause: SizeLimit, Message: "The rendering has too many resources. Deploy the workload from a smaller directory."}
+	case code == ExitTimeLimit:
+		return nil, &Error{Cause: TimeLimit, Message: fmt.Sprintf(
+			"The rendering took more than %s of CPU time. Check the templates for endless loops.", cpuTime)}
+	case code == ExitMemoryLimit:
+		return nil, &Error{Cause: MemoryLimit, Message: fmt.Sprintf(
+			"The rendering needed more than %d MiB of memory. Check the templates for unbounded output.", MaxMemory>>20)}
+	}
+	return nil, &Error{Cause: Invalid, Message: fmt.Sprintf(
+		"The renderer ended unexpectedly (%s). Check that kustomize build or helm template accepts the files.", command.ProcessState)}
+}
+
+// session answers the messages of one program.
+type session struct {
+	Request
+	read   map[string]bool
+	charts []Chart
+}
+
+// converse returns neither a Rendering nor an error if the program ends without a result.
+func (s *session) converse(ctx context.Context, input *json.Encoder, output *json.Decoder, cpuTime time.Duration) (*Rendering, error) {
+	var next any = Task{Source: s.Source, Versions: s.Versions, CPUTime: cpuTime}
+	for {
+		var message Message
+		if input.Encode(next) != nil || output.Decode(&message) != nil {
+			return nil, nil
+		}
+		var err error
+		switch {
+		case message.Error != nil:
+			return nil, message.Error
+		case message.Rendering != nil:
+			return message.Rendering, nil
+		case message.Chart != nil:
+			next, err = s.fetch(ctx, *message.Chart)
+		case message.Read != "":
+			next, err = s.readFile(ctx, message.Read)
+		default:
+			next, err = s.Files.Stat(ctx, message.Stat)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+}
+
+func (s *session) readFile(ctx context.Context, name string) (Reply, error) {
+	reply, err := s.Files.Read(ctx, name)
+	if err != nil || reply.Path == "" || reply.IsDir {
+		return reply, err
+	}
+	s.read[reply.Path] = true
+	if content, isEdited := s.Edited[reply.Path]; isEdited {
+		reply.Content = content
+	}
+	return reply, nil
+}
+
+func (s *session) fetch(ctx context.Context, chart Chart) (Reply, error) {
+	if !slices.Contains(s.charts, chart) {
+		s.charts = append(s.charts, chart)
+	}
+	if len(s.charts) > maxCharts {
+		return Reply{}, &Error{Cause: SizeLimit, Message: fmt.Sprintf("The rendering needs more than %d charts. Split the release.", maxCharts)}
+	}
+	name := strings.TrimSpace(chart.Name + " " + chart.Version)
+	if s.Fetch == nil {
+		return Reply{}, &Error{Cause: ChartUnavailable, Message: fmt.Sprintf("Candor cannot download chart %s. Add the chart to the repository.", name)}
+	}
+	archive, err := s.Fetch(ctx, chart)
+	if err != nil {
+		return Reply{}, &Error{Cause: ChartUnavailable, Err: err, Message: fmt.Sprintf("Candor cannot download chart %s: %v", name, err)}
+	}
+	return Reply{Content: archive}, nil
+}

@@ -1,0 +1,53 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package renderer
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"text/template"
+	"time"
+)
+
+// certificate has the fields of the certificates that templates generate.
+type certificate struct{ Cert, Key string }
+
+// templateFunctions replaces the functions whose results vary, so that two renderings differ only if their inputs do.
+func (j *job) templateFunctions() template.FuncMap {
+	functions := template.FuncMap{
+		"now":     func() time.Time { return time.Unix(0, 0).UTC() },
+		"uuidv4":  func() string { return "00000000-0000-4000-8000-000000000000" },
+		"randInt": func(low, _ int) int { return low },
+		"shuffle": func(text string) string { return text },
+		"keys": func(all ...map[string]any) []string {
+			keys := []string{}
+			for _, fields := range all {
+				keys = append(keys, slices.Sorted(maps.Keys(fields))...)
+			}
+			return keys
+		},
+		"values": func(fields map[string]any) []any {
+			values := []any{}
+			for _, key := range slices.Sorted(maps.Keys(fields)) {
+				values = append(values, fields[key])
+			}
+			return values
+		},
+		"lookup": func(_, _, _, _ string) map[string]any {
+			j.omit("cluster lookups")
+			return map[string]any{}
+		},
+	}
+	for _, name := range []string{"randAlphaNum", "randAlpha", "randAscii", "randNumeric", "randBytes"} {
+		functions[name] = func(length int) string { return strings.Repeat("x", length) }
+	}
+	for _, name := range []string{"genPrivateKey", "bcrypt", "htpasswd", "encryptAES"} {
+		functions[name] = func(...any) string { return "generated" }
+	}
+	for _, name := range []string{"genCA", "genCAWithKey", "genSelfSignedCert", "genSelfSignedCertWithKey", "genSignedCert", "genSignedCertWithKey"} {
+		functions[name] = func(...any) certificate { return certificate{Cert: "generated", Key: "generated"} }
+	}
+	return functions
+}

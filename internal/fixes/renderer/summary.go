@@ -1,0 +1,173 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package renderer
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/base64"
+	"fmt"
+	"hash"
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/candor-dev/candor/internal/fixes/render"
+)
+
+var (
+	// checksum matches digests, the checksums that charts put into annotations, and the suffixes that Kustomize adds to generated names.
+	checksum = regexp.MustCompile(`[0-9a-f]{32,}|-[24-9bcdfghkmt]{10}\b`)
+	// reference matches an image reference, and versionedReference finds one with a tag or a digest in a text.
+	reference          = regexp.MustCompile(`^[\w./:@+-]{1,512}$`)
+	versionedReference = regexp.MustCompile(`[a-z0-9][\w.-]*(:\d+)?(/[\w.-]+)*(:\w[\w.-]*(@sha256:[0-9a-f]{64})?|@sha256:[0-9a-f]{64})`)
+)
+
+// summarizer reduces resources to the parts that may leave this process.
+type summarizer struct {
+	// spellings has the versions as charts repeat them, longest first.
+	spellings []string
+	mask      *strings.Replacer
+
+	object *render.Object
+	hash   hash.Hash
+}
+
+func newSummarizer(versions []string) *summarizer {
+	s := &summarizer{}
+	for _, version := range versions {
+		if version == "" {
+			continue
+		}
+		bare := strings.TrimPrefix(version, "v")
+		number, _, _ := strings.Cut(bare, "-")
+		s.spellings = append(s.spellings, bare, strings.NewReplacer(".", "-", "_", "-").Replace(bare), strings.ReplaceAll(bare, "+", "_"))
+		if strings.Contains(number, ".") {
+			s.spellings = append(s.spellings, number)
+		}
+	}
+	slices.SortFunc(s.spellings, func(a, b string) int { return len(b) - len(a) })
+	var pairs []string
+	for _, spelling := range s.spellings {
+		pairs = append(pairs, spelling, "\x00")
+	}
+	s.mask = strings.NewReplacer(pairs...)
+	return s
+}
+
+func (s *summarizer) summarize(all []resource) []render.Object {
+	var objects []render.Object
+	for _, r := range all {
+		s.hash, s.object = sha256.New(), &render.Object{
+			APIVersion: text(r.fields, "apiVersion"), Kind: r.kind(), Namespace: r.namespace(), Name: r.name(),
+			IsEncrypted: r.fields["sops"] != nil, Chart: r.chart, Deploys: targetOf(r),
+		}
+		if r.kind() == "Secret" {
+			decodeData(fieldsOf(r.fields, "data"))
+		}
+		s.visit(r.fields, nil, "", "")
+		if r.kind() == "Secret" || s.object.Deploys != nil {
+			s.object.Images = nil
+		}
+		s.object.Hash = fmt.Sprintf("%.16x", s.hash.Sum(nil))
+		objects = append(objects, *s.object)
+	}
+	return objects
+}
+
+func decodeData(data map[string]any) {
+	for key := range data {
+		if decoded, err := base64.StdEncoding.DecodeString(text(data, key)); err == nil {
+			data[key] = string(decoded)
+		}
+	}
+}
+
+// visit hashes a value and collects its images. The value is in parent under key, and parent is under parentKey.
+func (s *summarizer) visit(value any, parent map[string]any, parentKey, key string) {
+	switch value := value.(type) {
+	case map[string]any:
+		fmt.Fprintf(s.hash, "{%d", len(value))
+		for _, inner := range slices.Sorted(maps.Keys(value)) {
+			fmt.Fprintf(s.hash, "%q", inner)
+			s.visit(value[inner], value, key, inner)
+		}
+	case []any:
+		fmt.Fprintf(s.hash, "[%d", len(value))
+		for _, item := range value {
+			s.visit(item, nil, parentKey, key)
+		}
+	default:
+		scalar := fmt.Sprint(value)
+		fmt.Fprintf(s.hash, "%q", s.mask.Replace(checksum.ReplaceAllString(scalar, "\x01")))
+		s.object.HasVersion = s.object.HasVersion || s.hasVersion(scalar)
+		s.collectImages(scalar, parent, parentKey, key)
+	}
+}
+
+func (s *summarizer) hasVersion(scalar string) bool {
+	return slices.ContainsFunc(s.spellings, func(spelling string) bool { return strings.Contains(scalar, spelling) })
+}
+
+func (s *summarizer) collectImages(scalar string, parent map[string]any, parentKey, key string) {
+	isContainer := key == "image" && (parentKey == "containers" || parentKey == "initContainers") && text(parent, "name") != ""
+	repository := cmp.Or(text(parent, "repository"), text(parent, "image"))
+	isTag := slices.Contains([]string{"tag", "imageTag", "version"}, key) && repository != "" && !strings.ContainsAny(path.Base(repository), ":@")
+	switch {
+	case isContainer:
+		s.addImage(render.Image{Container: text(parent, "name"), Reference: strings.TrimSpace(scalar)})
+	case !s.hasVersion(scalar):
+	case isTag:
+		s.addImage(render.Image{Reference: path.Join(text(parent, "registry"), repository) + ":" + scalar})
+	default:
+		for _, found := range versionedReference.FindAllString(scalar, -1) {
+			image := render.Image{Reference: found}
+			if version := text(parent, "version"); slices.Contains(s.spellings, strings.TrimPrefix(version, "v")) {
+				image.Version = version
+			}
+			if _, version, _ := strings.Cut(path.Base(found), ":"); s.hasVersion(version) || strings.Contains(found, "@") && s.hasVersion(found) {
+				s.addImage(image)
+			}
+		}
+	}
+}
+
+func (s *summarizer) addImage(image render.Image) {
+	if !reference.MatchString(image.Reference) {
+		image.Reference = ""
+	}
+	s.object.Images = append(s.object.Images, image)
+}
+
+// targetOf returns nil unless a resource belongs to Flux or Argo CD and deploys manifests.
+func targetOf(r resource) *render.Target {
+	spec := r.fields["spec"]
+	switch r.group() + "/" + r.kind() {
+	case "kustomize.toolkit.fluxcd.io/" + render.KindKustomization:
+		return &render.Target{Namespace: text(spec, "targetNamespace"), Paths: []string{inRepository(text(spec, "path"))}}
+	case "helm.toolkit.fluxcd.io/" + render.KindHelmRelease:
+		target := &render.Target{Namespace: cmp.Or(text(spec, "targetNamespace"), r.namespace())}
+		if text(spec, "chart", "spec", "sourceRef", "kind") == "GitRepository" {
+			target.Paths = []string{inRepository(text(spec, "chart", "spec", "chart"))}
+		}
+		return target
+	case "argoproj.io/" + render.KindApplication:
+		target := &render.Target{Namespace: text(spec, "destination", "namespace")}
+		for _, source := range sourcesOf(r) {
+			if text(source, "path") != "" {
+				target.Paths = append(target.Paths, inRepository(text(source, "path")))
+			}
+			for _, file := range list(source, "helm", "valueFiles") {
+				target.Paths = append(target.Paths, valuesPath(text(source, "path"), text(file)))
+			}
+		}
+		return target
+	}
+	return nil
+}
+
+// inRepository returns a path relative to the root, which is ".".
+func inRepository(name string) string { return path.Clean("./" + name) }
