@@ -4,13 +4,11 @@
 package manifest
 
 import (
-	"errors"
 	"fmt"
 	"maps"
 	"regexp"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"go.yaml.in/yaml/v3"
 	k8syaml "sigs.k8s.io/yaml"
@@ -19,15 +17,14 @@ import (
 var (
 	tagPattern    = regexp.MustCompile(`^\w[\w.-]{0,127}$`)
 	digestPattern = regexp.MustCompile(`^sha256:[0-9a-f]{64}$`)
-	// valuePrefix matches the text between a node's position and its value.
-	valuePrefix = regexp.MustCompile(`^(!\S*\s+)?["']?`)
-
-	errUnsafeEdit = errors.New("the value cannot be replaced without changing other text")
+	numberPattern = regexp.MustCompile(`\d+([._]\d+)*`)
+	// lineBreak matches everything that the YAML parser counts as the end of a line.
+	lineBreak = regexp.MustCompile("\r\n|[\r\n\u0085\u2028\u2029]")
 )
 
 // Edit is a change to one file.
 type Edit struct {
-	// Image has the tag and digest that the file sets after the edit.
+	File  string
 	Image Image
 	// Content is the new content of the file.
 	Content []byte
@@ -35,59 +32,82 @@ type Edit struct {
 	Diff string
 }
 
-// position identifies a node by the place where it starts.
-type position struct{ line, column int }
+// substitution replaces a version and a digest in a word.
+type substitution struct {
+	// version finds the old version. Its first and last groups are the characters around it.
+	version    *regexp.Regexp
+	newVersion string
+	// Some charts expect a digest without the name of the algorithm, so both digests lack it.
+	oldDigest, newDigest string
+}
 
-func newEdit(p Place, proposed Image) (*Edit, error) {
-	image, values := p.Image, map[*yaml.Node]string{}
-	if image.Tag != "" {
-		if image.Tag = proposed.Tag; !tagPattern.MatchString(image.Tag) {
-			return nil, errors.New("the file sets a tag, but the proposed image has no valid tag")
-		}
-		before, digest, hasDigest := strings.Cut(p.tag.node.Value, "@")
-		values[p.tag.node] = strings.TrimSuffix(before, p.Image.Tag) + image.Tag
-		if hasDigest {
-			values[p.tag.node] += "@" + digest
-		}
+func newSubstitution(from, to Image) substitution {
+	var s substitution
+	if digestPattern.MatchString(from.Digest) && digestPattern.MatchString(to.Digest) {
+		s.oldDigest, s.newDigest = from.Digest[len("sha256:"):], to.Digest[len("sha256:"):]
 	}
-	if image.Digest != "" {
-		if image.Digest = proposed.Digest; !digestPattern.MatchString(image.Digest) {
-			return nil, errors.New("the file sets a digest, but the proposed image has no valid digest")
-		}
-		current, isChanged := values[p.digest.node]
-		if !isChanged {
-			current = p.digest.node.Value
-		}
-		// Some charts expect a digest without the name of the algorithm.
-		values[p.digest.node] = strings.TrimSuffix(current, strings.TrimPrefix(p.Image.Digest, "sha256:")) + image.Digest[len("sha256:"):]
+	if from.Tag == "" || to.Tag == "" {
+		return s
 	}
+	// A template can add the parts that both tags have, as in v{{ .Chart.AppVersion }}-alpine.
+	old := from.Tag
+	s.newVersion = to.Tag
+	oldNumber, newNumber := numberPattern.FindString(from.Tag), numberPattern.FindString(to.Tag)
+	if oldNumber != "" && strings.Replace(from.Tag, oldNumber, newNumber, 1) == to.Tag {
+		old, s.newVersion = oldNumber, newNumber
+	}
+	s.version = regexp.MustCompile(`(^|[^\d.])` + regexp.QuoteMeta(old) + `($|[^\d.])`)
+	return s
+}
 
-	before := p.source.text
-	after, expected := before, map[position]string{}
-	// Replace from the end, so that the remaining positions stay valid.
-	for _, node := range slices.SortedFunc(maps.Keys(values), func(a, b *yaml.Node) int { return offsetOf(before, b) - offsetOf(before, a) }) {
-		start := offsetOf(before, node)
-		start += len(valuePrefix.FindString(before[start:]))
-		if !strings.HasPrefix(before[start:], node.Value) {
-			return nil, errUnsafeEdit
+// apply returns the changed word, and whether the word contains the old version or the old digest.
+func (s substitution) apply(word string) (string, bool) {
+	name, digest, hasDigest := strings.Cut(word, "@")
+	if hasDigest {
+		digest = "@" + digest
+	} else if hexDigest.MatchString(word) {
+		name, digest = "", word
+	}
+	isFound := s.oldDigest != "" && strings.Contains(digest, s.oldDigest)
+	if isFound {
+		digest = strings.Replace(digest, s.oldDigest, s.newDigest, 1)
+	}
+	if s.version == nil {
+		return name + digest, isFound
+	}
+	tagStart := strings.LastIndex(name, ":") + 1
+	if at := s.version.FindStringSubmatchIndex(name[tagStart:]); at != nil {
+		return name[:tagStart+at[3]] + s.newVersion + name[tagStart+at[4]:] + digest, true
+	}
+	return name + digest, isFound
+}
+
+// applyPlaces returns the new content of each file.
+func applyPlaces(places []Place) map[string][]byte {
+	edited := map[string][]byte{}
+	// Replace from the end, so that the remaining offsets stay valid.
+	for _, p := range slices.SortedFunc(slices.Values(places), func(a, b Place) int { return b.offset - a.offset }) {
+		content, isEdited := edited[p.File]
+		if !isEdited {
+			content = p.content
 		}
-		replacement := values[node]
-		if node.Style == 0 && replacement != node.Value && !isString(replacement) {
+		replacement := p.replacement
+		if p.isPlain && replacement != p.word && !isString(replacement) {
 			replacement = `"` + replacement + `"`
 		}
-		after = after[:start] + replacement + after[start+len(node.Value):]
-		expected[position{node.Line, node.Column}] = values[node]
+		edited[p.File] = slices.Concat(content[:p.offset], []byte(replacement), content[p.offset+len(p.word):])
 	}
-	old, oldErr := parse(before)
-	changed, err := parse(after)
-	if errors.Join(oldErr, err) != nil || !differOnlyIn(old, changed, expected) {
-		return nil, errUnsafeEdit
+	return edited
+}
+
+func newEdits(places []Place) []Edit {
+	var edits []Edit
+	edited := applyPlaces(places)
+	for _, file := range slices.Sorted(maps.Keys(edited)) {
+		before := places[slices.IndexFunc(places, func(p Place) bool { return p.File == file })].content
+		edits = append(edits, Edit{File: file, Content: edited[file], Diff: diff(file, string(before), string(edited[file]))})
 	}
-	edit := &Edit{Image: image, Content: []byte(after), Diff: diff(p.File, before, after)}
-	if strings.HasPrefix(string(p.source.Content), byteOrderMark) {
-		edit.Content = []byte(byteOrderMark + after)
-	}
-	return edit, nil
+	return edits
 }
 
 // isString reports whether Helm and kubectl read an unquoted value as a string. They read 1.20 as the number 1.2.
@@ -96,33 +116,10 @@ func isString(plain string) bool {
 	return k8syaml.Unmarshal([]byte(plain), &decoded) == nil && decoded == plain && (&yaml.Node{Kind: yaml.ScalarNode, Value: plain}).ShortTag() == "!!str"
 }
 
-// offsetOf returns the byte offset of a node. The parser counts columns in characters.
-func offsetOf(text string, node *yaml.Node) int {
-	offset := 0
-	if breaks := lineBreak.FindAllStringIndex(text, node.Line-1); len(breaks) > 0 {
-		offset = breaks[len(breaks)-1][1]
-	}
-	for range node.Column - 1 {
-		_, size := utf8.DecodeRuneInString(text[offset:])
-		offset += size
-	}
-	return offset
-}
-
-// differOnlyIn reports whether two lists of nodes are equal, except that the scalars at the given positions have the expected values.
-func differOnlyIn(before, after []*yaml.Node, expected map[position]string) bool {
-	return slices.EqualFunc(before, after, func(a, b *yaml.Node) bool {
-		if value, isEdited := expected[position{a.Line, a.Column}]; isEdited && a.Kind == yaml.ScalarNode {
-			return b.Kind == yaml.ScalarNode && b.Value == value
-		}
-		return a.Kind == b.Kind && a.Tag == b.Tag && a.Value == b.Value && differOnlyIn(a.Content, b.Content, expected)
-	})
-}
-
 func diff(file, before, after string) string {
 	result := fmt.Sprintf("--- a/%[1]s\n+++ b/%[1]s\n", file)
-	changed := lineBreak.Split(after, -1)
-	for i, line := range lineBreak.Split(before, -1) {
+	changed := lineBreak.Split(strings.TrimPrefix(after, byteOrderMark), -1)
+	for i, line := range lineBreak.Split(strings.TrimPrefix(before, byteOrderMark), -1) {
 		if line != changed[i] {
 			result += fmt.Sprintf("@@ -%[1]d +%[1]d @@\n-%s\n+%s\n", i+1, line, changed[i])
 		}

@@ -1,16 +1,22 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package manifest finds the place where YAML files set an image, and changes the image's tag and digest without touching any other byte.
-// It understands plain manifests, Kustomize images and Helm values. It renders nothing.
+// Package manifest finds the edit to a repository that deploys an image or a chart. It renders the repository, changes the places that
+// contain the running version, and renders it again. An edit changes only the bytes of the version.
 package manifest
 
 import (
-	"cmp"
+	"errors"
 	"fmt"
-	"path"
-	"slices"
 	"strings"
+
+	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/fixes/render"
+)
+
+const (
+	maxListed  = 10
+	maxMessage = 2000
 )
 
 // Image is a container image. Either Tag or Digest can be empty.
@@ -29,6 +35,36 @@ func ParseImage(reference string) Image {
 // Version returns the tag and the digest as they appear in an image reference.
 func (i Image) Version() string { return strings.Trim(i.Tag+"@"+i.Digest, "@") }
 
+// String returns the repository with the tag, or else with the digest.
+func (i Image) String() string {
+	if i.Tag == "" {
+		return strings.TrimSuffix(i.Repository+"@"+i.Digest, "@")
+	}
+	return i.Repository + ":" + i.Tag
+}
+
+// Selects reports whether a reference pulls the given image. A digest decides if both have one.
+func (i Image) Selects(image Image) bool {
+	switch {
+	case !isSameRepository(i.Repository, image.Repository):
+		return false
+	case i.Digest != "" && image.Digest != "":
+		return i.Digest == image.Digest
+	}
+	return i.Tag != "" && i.Tag == image.Tag
+}
+
+// replacedBy returns the reference with the tag and the digest of another image. It does not add a part that the reference lacks.
+func (i Image) replacedBy(image Image) Image {
+	if i.Tag != "" {
+		i.Tag = image.Tag
+	}
+	if i.Digest != "" {
+		i.Digest = image.Digest
+	}
+	return i
+}
+
 // isSameRepository ignores the differences between the names of an image on Docker Hub.
 func isSameRepository(a, b string) bool {
 	normalize := func(name string) string {
@@ -40,142 +76,111 @@ func isSameRepository(a, b string) bool {
 	return normalize(a) == normalize(b)
 }
 
-// File is a file in a repository.
-type File struct {
-	Path    string
-	Content []byte
+// Repository is a commit of a repository, with the means to render it.
+type Repository struct {
+	Tree render.Tree
+	// Fetch can be nil. It is called once for each chart.
+	Fetch    render.FetchChart
+	Renderer *render.Renderer
 }
 
 // Container identifies a container of a running workload.
-type Container struct{ Kind, Workload, Name string }
+type Container struct {
+	Kind, Workload, Name string
+	// Owners are the resources that own the workload, directly or not. If the workload is not in Git, one of them can set the image.
+	Owners []Owner
+}
+
+// Owner identifies a resource in the workload's namespace.
+type Owner struct{ Kind, Name string }
 
 // Query describes a running image and its replacement. Both images have the same repository.
 type Query struct {
 	Current, Proposed Image
-	// Namespace and Containers, if set, exclude the manifests of other workloads.
-	Namespace  string
-	Containers []Container
-	// File and YAMLPath, if both are set, exclude all other values in that file. YAMLPath has a form such as image.tag.
+	Namespace         string
+	Containers        []Container
+	// Sources are the origins of the containers. If there are none, they are searched for in Paths, where the root is "".
+	Sources []render.Source
+	Paths   []string
+	// KubeVersion applies to the Sources that have none.
+	KubeVersion string
+	// File and YAMLPath, if both are set, exclude all other tags in that file. YAMLPath has a form such as image.tag. If nothing can be
+	// rendered, this value is edited without verification.
 	File, YAMLPath string
 }
 
-// Place is a place in a file that refers to the image's repository.
-type Place struct {
-	File string
-	Line int
-	// YAMLPath is the path of the value. If the document is a Kubernetes resource, Resource is its kind and name.
-	Resource, YAMLPath string
-	// Image has the tag and digest that the file sets.
-	Image Image
-	// Exclusion explains why the place does not apply to the running workloads. Obstacle explains why it cannot be edited.
-	Exclusion, Obstacle string
-
-	source *source
-	// tag and digest are the values that hold each part. They can be the same value, and either can be nil.
-	tag, digest *value
-	// container is set if the place is a container of a workload's manifest.
-	container *Container
-	// overrides is the image name that the place overrides, if it is an item of a kustomization's images.
-	overrides string
-}
-
-// String describes the place for users.
-func (p Place) String() string {
-	text := fmt.Sprintf("%s:%d", p.File, p.Line)
-	details := slices.DeleteFunc([]string{p.Image.Version(), cmp.Or(p.Exclusion, p.Obstacle)}, func(s string) bool { return s == "" })
-	if len(details) > 0 {
-		text += " (" + strings.Join(details, "; ") + ")"
-	}
-	return text
-}
-
-// sets reports whether the place selects the given image.
-func (p Place) sets(image Image) bool {
-	if p.Image.Digest != "" && image.Digest != "" {
-		return p.Image.Digest == image.Digest
-	}
-	return p.Image.Tag != "" && p.Image.Tag == image.Tag
-}
-
-// Outcome is the conclusion of a search.
+// Outcome is the conclusion of an experiment.
 type Outcome string
 
 const (
-	// Found means that exactly one place sets the running image, and that it can be edited.
+	// Found means that the Result has Edits.
 	Found Outcome = "Found"
-	// NotFound means that no place sets the running image.
+	// NotFound means that the repository does not yield the running image, or that no file in it sets the version.
 	NotFound Outcome = "NotFound"
-	// Ambiguous means that several places set the running image.
+	// Ambiguous means that several roots yield the workload.
 	Ambiguous Outcome = "Ambiguous"
-	// NotEditable means that the only place has an Obstacle.
+	// NotEditable means that another tool manages the version, or that the edit would change more than the image.
 	NotEditable Outcome = "NotEditable"
-	// AlreadyUpdated means that the files set the proposed image instead of the running image.
+	// AlreadyUpdated means that the repository yields the proposed image instead of the running image.
 	AlreadyUpdated Outcome = "AlreadyUpdated"
-	// NotPinned means that only the digest differs, and that the file has no digest.
+	// NotPinned means that only the digest differs, and that the repository sets no digest.
 	NotPinned Outcome = "NotPinned"
+	// NotRendered means that the repository cannot be rendered. The Result has Err.
+	NotRendered Outcome = "NotRendered"
+	// InvalidPaths means that one of the Query's Paths does not exist, or that they contain too many files.
+	InvalidPaths Outcome = "InvalidPaths"
 )
 
-// Result is the result of Find.
+// Result is the result of an experiment.
 type Result struct {
 	Outcome Outcome
-	// Places lists the places that led to the outcome. For NotFound, these are all places that refer to the repository.
+	// Message states the cause and the remedy, unless the outcome is Found.
+	Message string
+	Err     *render.Error
+
+	// Edits has one item for each changed file.
+	Edits []Edit
+	Edit  *Edit
+	// Places are the changed values. The first one sets the tag, if any does.
 	Places []Place
-	// Edit is set if the outcome is Found.
-	Edit *Edit
+	// Image has the tag and the digest that the repository sets after the edit.
+	Image Image
+	// Roots describes what was rendered.
+	Roots []string
+	// IsVerified is true if a rendering has shown the effect of the Edits. IsShared is true if other environments can use an edited file.
+	IsVerified, IsShared bool
 }
 
-// Find searches the files for the one place that sets the running image, and computes the edit.
-func Find(files []File, q Query) Result {
-	var all []Place
-	includes := map[string][]string{}
-	for _, file := range files {
-		s := newSource(file, q)
-		all = append(all, s.findPlaces()...)
-		if len(s.includes) > 0 {
-			includes[path.Dir(file.Path)] = s.includes
-		}
-	}
-	excludeOverridden(all, includes)
-	excludeOtherWorkloads(all, q.Containers)
-	placesOf := func(image Image) []Place {
-		return slices.DeleteFunc(slices.Clone(all), func(p Place) bool { return p.Exclusion != "" || !p.sets(image) })
-	}
-	matches := placesOf(q.Current)
-	switch updated := placesOf(q.Proposed); {
-	case len(matches) == 0 && len(updated) > 0:
-		return Result{Outcome: AlreadyUpdated, Places: updated}
-	case len(matches) == 0:
-		return Result{Outcome: NotFound, Places: all}
-	case len(matches) > 1:
-		return Result{Outcome: Ambiguous, Places: matches}
-	case matches[0].sets(q.Proposed):
-		return Result{Outcome: NotPinned, Places: matches}
-	case matches[0].Obstacle != "":
-		return Result{Outcome: NotEditable, Places: matches}
-	}
-	edit, err := newEdit(matches[0], q.Proposed)
-	if err != nil {
-		matches[0].Obstacle = err.Error()
-		return Result{Outcome: NotEditable, Places: matches}
-	}
-	return Result{Outcome: Found, Places: matches, Edit: edit}
+// refusal ends an experiment with an outcome other than Found.
+type refusal struct{ Result }
+
+func (r *refusal) Error() string { return r.Message }
+
+func refuse(outcome Outcome, format string, arguments ...any) error {
+	return &refusal{Result{Outcome: outcome, Message: fault.OneLine(fmt.Sprintf(format, arguments...), maxMessage)}}
 }
 
-// excludeOtherWorkloads excludes the containers that are not among the running ones. Kustomize can add a prefix and a suffix to a name,
-// so a partial name matches unless another manifest has the full name.
-func excludeOtherWorkloads(places []Place, running []Container) {
-	hasManifest := func(c Container) bool {
-		return slices.ContainsFunc(places, func(p Place) bool { return p.Exclusion == "" && p.container != nil && *p.container == c })
+// conclude converts the errors for which the repository is at fault to a Result.
+func conclude(result Result, err error) (Result, error) {
+	var refused *refusal
+	var notRendered *render.Error
+	switch {
+	case errors.As(err, &refused):
+		return refused.Result, nil
+	case errors.As(err, &notRendered):
+		return Result{Outcome: NotRendered, Message: fault.OneLine(notRendered.Message, maxMessage), Err: notRendered}, nil
 	}
-	for i, p := range places {
-		if p.container == nil || p.Exclusion != "" || len(running) == 0 {
-			continue
-		}
-		if !slices.ContainsFunc(running, func(c Container) bool {
-			return c == *p.container || c.Kind == p.container.Kind && c.Name == p.container.Name &&
-				strings.Contains("-"+c.Workload+"-", "-"+p.container.Workload+"-") && !hasManifest(c)
-		}) {
-			places[i].Exclusion = fmt.Sprintf("container %s of %s does not run this image", p.container.Name, p.Resource)
-		}
+	return result, err
+}
+
+// enumerate lists the first items for users.
+func enumerate[T any](items []T) string {
+	var texts []string
+	for _, item := range items[:min(len(items), maxListed)] {
+		texts = append(texts, fault.OneLine(fmt.Sprint(item), 160))
 	}
+	if more := len(items) - len(texts); more > 0 {
+		texts = append(texts, fmt.Sprint(more, " more"))
+	}
+	return strings.Join(texts, ", ")
 }

@@ -8,7 +8,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
+	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -20,22 +20,175 @@ import (
 	"github.com/candor-dev/candor/internal/secrettext"
 )
 
-const (
-	// MaxFileSize is the size of the largest file that is parsed, in bytes. Parsing takes about 50 times as much memory.
-	MaxFileSize = 1 << 20
-
-	byteOrderMark    = "\ufeff"
-	obstacleTemplate = "the file is a template"
-)
+const obstacleTemplate = "the file is a template"
 
 var (
 	workloadKinds = []string{"Pod", "Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController", "Job", "CronJob"}
 	containerPath = regexp.MustCompile(`[cC]ontainers\[\d+]\.image$`)
 	overridePath  = regexp.MustCompile(`^(spec\.)?images\[\d+]$`)
-	wordPattern   = regexp.MustCompile(`[\w./:@-]+`)
-	// lineBreak matches everything that the YAML parser counts as the end of a line.
-	lineBreak = regexp.MustCompile("\r\n|[\r\n\u0085\u2028\u2029]")
+	valuePrefix   = regexp.MustCompile(`^(!\S*\s+)?["']?`)
+
+	errUnsafeEdit = errors.New("the value cannot be replaced without changing other text")
 )
+
+// match has the fields of a Place that only Find uses.
+type match struct {
+	Exclusion   string
+	source      *source
+	tag, digest *value
+	container   *Container
+	overrides   string
+}
+
+// File is a file in a repository.
+type File struct {
+	Path    string
+	Content []byte
+}
+
+// sets reports whether the place selects the given image.
+func (p Place) sets(image Image) bool {
+	if p.Image.Digest != "" && image.Digest != "" {
+		return p.Image.Digest == image.Digest
+	}
+	return p.Image.Tag != "" && p.Image.Tag == image.Tag
+}
+
+// Find searches the files for the one place that sets the running image, and computes the edit.
+func Find(files []File, q Query) Result {
+	var all []Place
+	includes := map[string][]string{}
+	for _, file := range files {
+		s := newSource(file, q)
+		all = append(all, s.findPlaces()...)
+		if len(s.includes) > 0 {
+			includes[path.Dir(file.Path)] = s.includes
+		}
+	}
+	excludeOverridden(all, includes)
+	excludeOtherWorkloads(all, q.Containers)
+	placesOf := func(image Image) []Place {
+		return slices.DeleteFunc(slices.Clone(all), func(p Place) bool { return p.Exclusion != "" || !p.sets(image) })
+	}
+	matches := placesOf(q.Current)
+	switch updated := placesOf(q.Proposed); {
+	case len(matches) == 0 && len(updated) > 0:
+		return Result{Outcome: AlreadyUpdated, Places: updated}
+	case len(matches) == 0:
+		return Result{Outcome: NotFound, Places: all}
+	case len(matches) > 1:
+		return Result{Outcome: Ambiguous, Places: matches}
+	case matches[0].sets(q.Proposed):
+		return Result{Outcome: NotPinned, Places: matches}
+	case matches[0].Obstacle != "":
+		return Result{Outcome: NotEditable, Places: matches}
+	}
+	edit, err := newEdit(matches[0], q.Proposed)
+	if err != nil {
+		matches[0].Obstacle = err.Error()
+		return Result{Outcome: NotEditable, Places: matches}
+	}
+	return Result{Outcome: Found, Places: matches, Edit: edit}
+}
+
+// excludeOtherWorkloads excludes the containers that are not among the running ones. Kustomize can add a prefix and a suffix to a name,
+// so a partial name matches unless another manifest has the full name.
+func excludeOtherWorkloads(places []Place, running []Container) {
+	hasManifest := func(c Container) bool {
+		return slices.ContainsFunc(places, func(p Place) bool {
+			return p.Exclusion == "" && p.container != nil && p.container.Kind == c.Kind && p.container.Workload == c.Workload && p.container.Name == c.Name
+		})
+	}
+	for i, p := range places {
+		if p.container == nil || p.Exclusion != "" || len(running) == 0 {
+			continue
+		}
+		if !slices.ContainsFunc(running, func(c Container) bool {
+			return c.Kind == p.container.Kind && c.Name == p.container.Name && c.Workload == p.container.Workload || c.Kind == p.container.Kind && c.Name == p.container.Name &&
+				strings.Contains("-"+c.Workload+"-", "-"+p.container.Workload+"-") && !hasManifest(c)
+		}) {
+			places[i].Exclusion = fmt.Sprintf("container %s of %s does not run this image", p.container.Name, p.Resource)
+		}
+	}
+}
+
+// position identifies a node by the place where it starts.
+type position struct{ line, column int }
+
+func newEdit(p Place, proposed Image) (*Edit, error) {
+	image, values := p.Image, map[*yaml.Node]string{}
+	if image.Tag != "" {
+		if image.Tag = proposed.Tag; !tagPattern.MatchString(image.Tag) {
+			return nil, errors.New("the file sets a tag, but the proposed image has no valid tag")
+		}
+		before, digest, hasDigest := strings.Cut(p.tag.node.Value, "@")
+		values[p.tag.node] = strings.TrimSuffix(before, p.Image.Tag) + image.Tag
+		if hasDigest {
+			values[p.tag.node] += "@" + digest
+		}
+	}
+	if image.Digest != "" {
+		if image.Digest = proposed.Digest; !digestPattern.MatchString(image.Digest) {
+			return nil, errors.New("the file sets a digest, but the proposed image has no valid digest")
+		}
+		current, isChanged := values[p.digest.node]
+		if !isChanged {
+			current = p.digest.node.Value
+		}
+		// Some charts expect a digest without the name of the algorithm.
+		values[p.digest.node] = strings.TrimSuffix(current, strings.TrimPrefix(p.Image.Digest, "sha256:")) + image.Digest[len("sha256:"):]
+	}
+
+	before := p.source.text
+	after, expected := before, map[position]string{}
+	// Replace from the end, so that the remaining positions stay valid.
+	for _, node := range slices.SortedFunc(maps.Keys(values), func(a, b *yaml.Node) int { return offsetOf(before, b) - offsetOf(before, a) }) {
+		start := offsetOf(before, node)
+		start += len(valuePrefix.FindString(before[start:]))
+		if !strings.HasPrefix(before[start:], node.Value) {
+			return nil, errUnsafeEdit
+		}
+		replacement := values[node]
+		if node.Style == 0 && replacement != node.Value && !isString(replacement) {
+			replacement = `"` + replacement + `"`
+		}
+		after = after[:start] + replacement + after[start+len(node.Value):]
+		expected[position{node.Line, node.Column}] = values[node]
+	}
+	old, oldErr := parse(before)
+	changed, err := parse(after)
+	if errors.Join(oldErr, err) != nil || !differOnlyIn(old, changed, expected) {
+		return nil, errUnsafeEdit
+	}
+	edit := &Edit{Image: image, Content: []byte(after), Diff: diff(p.File, before, after)}
+	if strings.HasPrefix(string(p.source.Content), byteOrderMark) {
+		edit.Content = []byte(byteOrderMark + after)
+	}
+	return edit, nil
+}
+
+// offsetOf returns the byte offset of a node. The parser counts columns in characters.
+func offsetOf(text string, node *yaml.Node) int {
+	offset := 0
+	if breaks := lineBreak.FindAllStringIndex(text, node.Line-1); len(breaks) > 0 {
+		offset = breaks[len(breaks)-1][1]
+	}
+	for range node.Column - 1 {
+		_, size := utf8.DecodeRuneInString(text[offset:])
+		offset += size
+	}
+	return offset
+}
+
+// differOnlyIn reports whether two lists of nodes are equal, except that the scalars at the given positions have the expected values.
+func differOnlyIn(before, after []*yaml.Node, expected map[position]string) bool {
+	return slices.EqualFunc(before, after, func(a, b *yaml.Node) bool {
+		if value, isEdited := expected[position{a.Line, a.Column}]; isEdited && a.Kind == yaml.ScalarNode {
+			return b.Kind == yaml.ScalarNode && b.Value == value
+		}
+		return a.Kind == b.Kind && a.Tag == b.Tag && a.Value == b.Value && differOnlyIn(a.Content, b.Content, expected)
+	})
+}
 
 // source is a file that is being searched.
 type source struct {
@@ -66,19 +219,6 @@ type scope struct {
 
 func newSource(file File, q Query) *source {
 	return &source{File: file, query: q, text: secrettext.Decode(file.Content), aliased: map[*yaml.Node]bool{}}
-}
-
-func parse(text string) ([]*yaml.Node, error) {
-	var documents []*yaml.Node
-	for decoder := yaml.NewDecoder(strings.NewReader(text)); ; {
-		document := &yaml.Node{}
-		if err := decoder.Decode(document); errors.Is(err, io.EOF) {
-			return documents, nil
-		} else if err != nil {
-			return nil, err
-		}
-		documents = append(documents, document.Content...)
-	}
 }
 
 func (s *source) findPlaces() []Place {
@@ -182,7 +322,7 @@ func (s *source) matchReference(parent *yaml.Node, key string, at scope) bool {
 	if v == nil || v.node.Kind != yaml.ScalarNode {
 		return false
 	}
-	p := Place{Image: ParseImage(strings.TrimSpace(v.node.Value)), tag: v, digest: v}
+	p := Place{Image: ParseImage(strings.TrimSpace(v.node.Value)), match: match{tag: v, digest: v}}
 	if !isSameRepository(p.Image.Repository, s.query.Current.Repository) {
 		return false
 	}
@@ -301,4 +441,47 @@ func text(node *yaml.Node, key string) string {
 		return v.node.Value
 	}
 	return ""
+}
+
+// readIncludes returns the paths of the files and directories that a kustomization includes.
+func readIncludes(file string, root *yaml.Node) []string {
+	var paths []string
+	for _, key := range []string{"resources", "bases", "components", "patchesStrategicMerge", "patches"} {
+		if list := lookUp(root, key); list != nil {
+			for _, item := range list.node.Content {
+				if name := item.Value + text(item, "path"); name != "" {
+					paths = append(paths, path.Join(path.Dir(file), name))
+				}
+			}
+		}
+	}
+	return paths
+}
+
+// excludeOverridden excludes the places whose image a kustomization replaces, because editing them would have no effect. The includes
+// are keyed by the directory of each kustomization.
+func excludeOverridden(places []Place, includes map[string][]string) {
+	for _, override := range slices.Clone(places) {
+		if override.overrides == "" || override.Exclusion != "" || override.Image.Version() == "" {
+			continue
+		}
+		included := slices.Clone(includes[path.Dir(override.File)])
+		for i := 0; i < len(included); i++ {
+			for _, next := range includes[included[i]] {
+				if !slices.Contains(included, next) {
+					included = append(included, next)
+				}
+			}
+		}
+		for i, p := range places {
+			isIncluded := slices.ContainsFunc(included, func(name string) bool {
+				return name == p.File || name == path.Dir(p.File) && isKustomization(p.File)
+			})
+			// Kustomize does not change Helm values, which have no resource or are part of another tool's resource.
+			isAffected := p.container != nil || p.overrides != "" || strings.HasSuffix(p.YAMLPath, "].image")
+			if p.File != override.File && isIncluded && isAffected && isSameRepository(p.Image.Repository, override.overrides) {
+				places[i].Exclusion = "overridden by " + override.File
+			}
+		}
+	}
 }

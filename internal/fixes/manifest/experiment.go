@@ -1,0 +1,199 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package manifest
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/candor-dev/candor/internal/fixes/render"
+)
+
+// maxTrials limits the places that one experiment tries. Each costs a rendering of the roots that read its file.
+const maxTrials = 60
+
+// experiment renders the roots of one commit with different edits.
+type experiment struct {
+	Repository
+	files *render.Files
+	// versions may differ between two renderings.
+	versions []string
+	archives map[render.Chart]archive
+	// mayDownload, if set, limits the downloads. A trial can change the version of an unrelated chart.
+	mayDownload func(render.Chart) bool
+}
+
+// archive is the result of a download.
+type archive struct {
+	content []byte
+	err     error
+}
+
+// root is a Source and its rendering.
+type root struct {
+	source render.Source
+	*render.Rendering
+}
+
+// String describes the root for users.
+func (r root) String() string {
+	parts := append([]string{r.source.Path}, r.source.ValuesFiles...)
+	for _, link := range r.source.Chain {
+		metadata, _ := link["metadata"].(map[string]any)
+		parts = append(parts, fmt.Sprint(link["kind"], " ", metadata["name"]))
+	}
+	if r.source.Chart != nil {
+		parts = append(parts, "chart "+r.source.Chart.Name)
+	}
+	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), " > ")
+}
+
+func newExperiment(repository Repository, versions ...string) *experiment {
+	return &experiment{Repository: repository, files: render.NewFiles(repository.Tree), versions: versions, archives: map[render.Chart]archive{}}
+}
+
+func (e *experiment) render(ctx context.Context, source render.Source, edited map[string][]byte) (root, error) {
+	request := render.Request{Source: source, Files: e.files, Edited: edited, Versions: e.versions}
+	if e.Fetch != nil {
+		request.Fetch = e.download
+	}
+	rendering, err := e.Renderer.Render(ctx, request)
+	return root{source, rendering}, err
+}
+
+var errOtherChart = errors.New("the edit selects another chart")
+
+func (e *experiment) download(ctx context.Context, chart render.Chart) ([]byte, error) {
+	a, isCached := e.archives[chart]
+	if isCached {
+		return a.content, a.err
+	}
+	if e.mayDownload != nil && !e.mayDownload(chart) {
+		return nil, errOtherChart
+	}
+	a.content, a.err = e.Fetch(ctx, chart)
+	e.archives[chart] = a
+	return a.content, a.err
+}
+
+// try renders the roots with the places changed. It returns nil if the edit breaks a rendering.
+func (e *experiment) try(ctx context.Context, roots []root, places []Place) ([]root, error) {
+	after, edited := slices.Clone(roots), applyPlaces(places)
+	for i, before := range roots {
+		if !slices.ContainsFunc(places, func(p Place) bool { return slices.Contains(before.Files, p.File) }) {
+			continue
+		}
+		var err error
+		var broken *render.Error
+		after[i], err = e.render(ctx, before.source, edited)
+		if errors.As(err, &broken) && (broken.Err == nil || errors.Is(err, errOtherChart)) {
+			return nil, nil
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return after, nil
+}
+
+// findPlaces returns the places in the files that the roots have read. Those near the hint come first.
+func (e *experiment) findPlaces(ctx context.Context, roots []root, change substitution, hint string) ([]Place, error) {
+	var files []string
+	for _, r := range roots {
+		files = append(files, r.Files...)
+	}
+	slices.Sort(files)
+	var places []Place
+	for _, file := range slices.Compact(files) {
+		reply, err := e.files.Read(ctx, file)
+		if err != nil {
+			return nil, err
+		}
+		places = append(places, findPlaces(file, reply.Content, change)...)
+	}
+	rank := func(p Place) int {
+		switch {
+		case strings.Contains(p.word, hint) || mentionsIn(p.parent, hint):
+			return 0
+		case p.parent != nil && isOwn(roots, p.File):
+			return 1
+		case p.parent != nil:
+			return 2
+		}
+		return 3
+	}
+	places = slices.DeleteFunc(places, func(p Place) bool { return p.word == p.replacement || path.Ext(p.File) == ".md" })
+	slices.SortStableFunc(places, func(a, b Place) int { return rank(a) - rank(b) })
+	return places, nil
+}
+
+// findSmallest tries each place in turn, and keeps it if the roots then have fewer faults. A value that another one overrides has no
+// effect, so it is never kept. The result has no places unless no fault remains.
+func (e *experiment) findSmallest(ctx context.Context, roots []root, places []Place, countFaults func([]root) int) ([]Place, []root, error) {
+	var kept []Place
+	faults := countFaults(roots)
+	for _, p := range places[:min(len(places), maxTrials)] {
+		after, err := e.try(ctx, roots, append(slices.Clone(kept), p))
+		if err != nil {
+			return nil, nil, err
+		}
+		if after == nil || countFaults(after) >= faults {
+			continue
+		}
+		kept, faults = append(kept, p), countFaults(after)
+		if faults == 0 {
+			return kept, after, nil
+		}
+	}
+	if len(places) > maxTrials {
+		return nil, nil, refuse(NotEditable, "%d values contain the running version, and Candor tried %d. Set gitOpsRepo.path and yamlPath.",
+			len(places), maxTrials)
+	}
+	return nil, nil, nil
+}
+
+// verified returns the result for places whose effect the roots have shown.
+func verified(roots []root, places []Place, before, after Image) (Result, error) {
+	result := Result{Outcome: Found, Image: after, IsVerified: true}
+	for _, r := range roots {
+		result.Roots = append(result.Roots, r.String())
+	}
+	for i, p := range places {
+		places[i].Image, result.IsShared = before, result.IsShared || !isOwn(roots, p.File)
+		if slices.ContainsFunc(roots, func(r root) bool { return isInAny(p.File, r.Frozen) }) {
+			return Result{}, refuse(NotEditable, "Flux deploys a change to %s only with a new chart version. "+
+				"Set reconcileStrategy to Revision in the HelmRelease, or change the version to %s yourself.", p, after.Version())
+		}
+	}
+	slices.SortFunc(places, func(a, b Place) int { return cmp.Or(strings.Compare(a.File, b.File), a.offset-b.offset) })
+	places = slices.Concat(slices.DeleteFunc(slices.Clone(places), Place.isDigest), slices.DeleteFunc(places, func(p Place) bool { return !p.isDigest() }))
+	result.Places, result.Edits = places, newEdits(places)
+	return result, checkObstacles(places, after.Version())
+}
+
+func isOwn(roots []root, file string) bool {
+	return slices.ContainsFunc(roots, func(r root) bool { return isInAny(file, r.Own) })
+}
+
+// isInAny reports whether a file is one of the paths, or is below one of them.
+func isInAny(file string, paths []string) bool {
+	return slices.ContainsFunc(paths, func(name string) bool { return name == "." || name == file || strings.HasPrefix(file, name+"/") })
+}
+
+// describeOmitted returns a clause about the inputs that the roots lacked, or "".
+func describeOmitted(roots []root) string {
+	var omitted []string
+	for _, r := range roots {
+		omitted = append(omitted, r.Omitted...)
+	}
+	if len(omitted) == 0 {
+		return ""
+	}
+	return " without " + enumerate(omitted)
+}
