@@ -278,7 +278,7 @@ func settle(ctx context.Context) {
 	}
 	for range 2 { // the second round covers the controllers' own writes
 		sentinel.scans++
-		id := fmt.Sprintf("CVE-2025-%05d", sentinel.scans)
+		id := fmt.Sprintf("CVE-2025-%05d", sentinel.scans%2) // more IDs would fill the history, and slow down each write
 		sentinel.apply(ctx, builder.StatefulSet(sentinel.name, "sentinel"),
 			builder.VulnerabilityReport(sentinel.name, "StatefulSet", "sentinel", "app", []any{builder.Vulnerability(id, "openssl", "CRITICAL")}))
 		Eventually(sentinel.finding(ctx, "sentinel")).WithPolling(10 * time.Millisecond).Should(Satisfy(func(f *candorv1alpha1.Finding) bool {
