@@ -37,6 +37,14 @@ spec:
     message: >-
       only users who can write the status can change the spec, the finalizers or the owner references; to change labels or annotations,
       send a patch
+  # These labels and annotations decide who is notified.
+  - expression: >-
+      request.operation != 'UPDATE' || variables.canWriteStatus ||
+      ['candor.dev/owner', 'candor.dev/severity'].all(key, object.metadata.?labels[?key] == oldObject.metadata.?labels[?key]) &&
+      ['candor.dev/owner-change-time', 'candor.dev/previous-owner'].all(key,
+      object.metadata.?annotations[?key] == oldObject.metadata.?annotations[?key])
+    reason: Forbidden
+    message: only users who can write the status can change the owner or the severity; to change the owner, label the workload or the namespace
   - expression: request.operation != 'CREATE' || variables.canWriteStatus
     reason: Forbidden
     message: only users who can write the status can create this resource

@@ -36,7 +36,11 @@ const maxAnnotationBytes = 1024
 // cachedMetadata is the set of labels and annotations that controllers read. The cache omits all others.
 var cachedMetadata = sets.New(
 	candorv1alpha1.LabelState,
+	candorv1alpha1.LabelOwner,
+	candorv1alpha1.LabelSeverity,
 	candorv1alpha1.LabelImport,
+	candorv1alpha1.AnnotationOwnerChangeTime,
+	candorv1alpha1.AnnotationPreviousOwner,
 	candorv1alpha1.AnnotationSignalTime,
 	candorv1alpha1.AnnotationRetry,
 	candorv1alpha1.AnnotationOriginalUID,

@@ -124,6 +124,29 @@ type Sink struct {
 	// +kubebuilder:validation:MaxItems=32
 	Events []EventType `json:"events,omitempty"`
 
+	// owners limits the sink to the Findings of these owners. It requires spec.ownerLabel in the OperatingPolicy. If owners, unowned and
+	// otherOwners are all unset, the sink receives the Findings of all owners and those without an owner.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=32
+	// +kubebuilder:validation:items:MaxLength=63
+	// +kubebuilder:validation:items:Pattern=`^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$`
+	Owners []string `json:"owners,omitempty"`
+
+	// unowned limits the sink to the Findings that have no owner, in addition to those that owners and otherOwners select.
+	// +optional
+	Unowned bool `json:"unowned,omitempty"`
+
+	// otherOwners limits the sink to the Findings whose owner no sink in this policy lists, in addition to those that owners and unowned
+	// select. Use it to notice a new team or a misspelled label.
+	// +optional
+	OtherOwners bool `json:"otherOwners,omitempty"`
+
+	// alerts configures the CandorFinding alerts of a sink whose type is Alertmanager.
+	// +optional
+	Alerts *AlertOptions `json:"alerts,omitempty"`
+
 	// urlFrom is deprecated. Use urlSecretRef instead.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="urlFrom (deprecated)",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:hidden"}
 	// +optional
@@ -133,6 +156,22 @@ type Sink struct {
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="signingKeyFrom (deprecated)",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:hidden"}
 	// +optional
 	SigningKeyFrom *SecretKeyReference `json:"signingKeyFrom,omitempty"`
+}
+
+// AlertOptions configures the alerts that stand for Findings in Alertmanager.
+type AlertOptions struct {
+	// tickets prepares the alerts for a receiver that keeps tickets, such as Jira. It adds the labels owner and image, which changes the
+	// identity of existing alerts, and the annotations upgrade and tag. When a Finding changes, Candor also sends the resolved alert
+	// CandorFindingChanged, which makes Alertmanager update the ticket.
+	// +optional
+	Tickets bool `json:"tickets,omitempty"`
+
+	// lifetimeHours is how long an alert keeps firing while Candor is down. Defaults to half an hour. The alert of a Stale Finding keeps
+	// firing for this time too, but for at least 24 hours.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=2160
+	LifetimeHours int32 `json:"lifetimeHours,omitempty"`
 }
 
 // SinkStatus is the current state of a notification sink.

@@ -78,6 +78,11 @@ var _ = Describe("The admission policy for records", func() {
 		Expect(editor.Create(ctx, &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: t.name, GenerateName: "a-"}, Spec: f.Spec})).
 			To(beDenied("can create"))
 
+		for _, metadata := range []string{
+			`"labels": {"candor.dev/owner": "a"}`, `"labels": {"candor.dev/severity": "LOW"}`, `"annotations": {"candor.dev/previous-owner": "a"}`,
+		} {
+			Expect(patchAs(ctx, editor, f, `{"metadata": {`+metadata+`}}`)).To(beDenied("label the workload"))
+		}
 		Expect(patchAs(ctx, editor, f, `{"metadata": {"labels": {"ticket": "a"}, "annotations": {"note": "b"}}}`)).To(Succeed())
 		Eventually(func() error {
 			f = t.finding(ctx, "web")()

@@ -41,31 +41,17 @@ type Alert struct {
 	EndsAt      time.Time         `json:"endsAt"`
 }
 
-// alertMessages returns the messages for an Alertmanager sink. They contain the firing alerts and any alerts resolved within the last
-// alertLifetime. Alerts resolved before then have already expired in Alertmanager.
+// alertMessages returns the messages for an Alertmanager sink. They contain the firing alerts and any alerts resolved within their
+// lifetime. Alerts resolved before then have already expired in Alertmanager.
 func (t Target) alertMessages(findings []*candorv1alpha1.Finding, now time.Time) []Message {
 	var alerts []Alert
 	for _, f := range findings {
-		if !t.selects(f) || !t.subscribesTo(candorv1alpha1.EventCreated) {
-			continue
+		if t.selectsProvider(f) && t.subscribesTo(candorv1alpha1.EventCreated) {
+			alerts = append(alerts, t.findingAlerts(f, now)...)
 		}
-		var severity candorv1alpha1.Severity
-		if outcome := f.Status.VerificationOutcome; t.isRelevant(f) && (verify.IsOpen(outcome) || outcome == candorv1alpha1.OutcomeStale) {
-			severity = parseSeverity(StateOf(&f.Status))
-		}
-		changed := f.Status.LastChangeTime.Time
-		switch end := changed.Add(staleAlertPeriod); {
-		case severity == "":
-		case f.Status.VerificationOutcome != candorv1alpha1.OutcomeStale || now.Before(end):
-			alerts = append(alerts, firingAlert(t.findingLabels(f, severity), findingAnnotations(f), changed, now))
-		case timeRemaining(end, alertLifetime, now) > 0:
-			alerts = append(alerts, resolvedAlert(t.findingLabels(f, severity), findingAnnotations(f), end, now))
-		}
-		// The severity is a label, so a change in severity creates a new alert. The alert with the previous severity must be resolved.
-		previous := parseSeverity(f.Status.PreviousState)
-		if previous != "" && previous != severity && timeRemaining(changed, alertLifetime, now) > 0 {
-			alerts = append(alerts, resolvedAlert(t.findingLabels(f, previous), findingAnnotations(f), changed, now))
-		}
+	}
+	if t.Sink.Alerts != nil {
+		alerts = t.Alerts.complete(alerts, t.findingLifetime(), now)
 	}
 	exhausted := meta.FindStatusCondition(t.Policy.Status.Conditions, candorv1alpha1.ConditionBudgetExhausted)
 	if exhausted != nil && t.subscribesTo(candorv1alpha1.EventBudgetExhausted) {
@@ -88,6 +74,42 @@ func (t Target) alertMessages(findings []*candorv1alpha1.Finding, now time.Time)
 		messages = append(messages, m)
 	}
 	return messages
+}
+
+// findingAlerts returns f's alert, and the resolved alerts for the labels that f had before.
+func (t Target) findingAlerts(f *candorv1alpha1.Finding, now time.Time) []Alert {
+	alerts := t.previousOwnerAlerts(f, now)
+	if !t.selectsOwner(f.Owner()) {
+		return alerts
+	}
+	var severity candorv1alpha1.Severity
+	if outcome := f.Status.VerificationOutcome; t.isRelevant(f) && (verify.IsOpen(outcome) || outcome == candorv1alpha1.OutcomeStale) {
+		severity = parseSeverity(StateOf(&f.Status))
+	}
+	changed, lifetime := f.Status.LastChangeTime.Time, t.findingLifetime()
+	switch end := changed.Add(max(staleAlertPeriod, lifetime)); {
+	case severity == "":
+	case f.Status.VerificationOutcome != candorv1alpha1.OutcomeStale || now.Before(end):
+		alert := firingAlert(t.findingLabels(f, severity), findingAnnotations(f), changed, now)
+		alert.EndsAt = now.Add(lifetime).UTC()
+		alerts = append(alerts, t.withTicketDetails(alert, f, now)...)
+	case timeRemaining(end, lifetime, now) > 0:
+		alerts = append(alerts, resolvedAlert(t.findingLabels(f, severity), findingAnnotations(f), end, now))
+	}
+	// The severity is a label, so a change in severity creates a new alert. The alert with the previous severity must be resolved.
+	previous := parseSeverity(f.Status.PreviousState)
+	if previous != "" && previous != severity && timeRemaining(changed, lifetime, now) > 0 {
+		alerts = append(alerts, resolvedAlert(t.findingLabels(f, previous), findingAnnotations(f), changed, now))
+	}
+	return alerts
+}
+
+// findingLifetime is like alertLifetime for the alerts of Findings.
+func (t Target) findingLifetime() time.Duration {
+	if o := t.Sink.Alerts; o != nil && o.LifetimeHours > 0 {
+		return time.Duration(o.LifetimeHours) * time.Hour
+	}
+	return alertLifetime
 }
 
 // alertsBody returns m's alerts. Any other message becomes one short-lived alert, because a changed annotation on a Finding's own alert
@@ -133,10 +155,14 @@ func resolvedAlert(labels, annotations map[string]string, end, now time.Time) Al
 
 func (t Target) findingLabels(f *candorv1alpha1.Finding, severity candorv1alpha1.Severity) map[string]string {
 	source := f.Spec.Source
-	return addCommonLabels("CandorFinding", t.Cluster, map[string]string{
+	labels := map[string]string{
 		"namespace": f.Namespace, "finding": f.Name, "severity": strings.ToLower(string(severity)), "provider": source.Provider,
 		"resource_kind": source.Kind, "resource_name": source.Name, "container": source.Container,
-	})
+	}
+	if t.hasTickets() {
+		labels["owner"], labels["image"] = f.Owner(), imageRepository(f)
+	}
+	return addCommonLabels("CandorFinding", t.Cluster, labels)
 }
 
 func findingAnnotations(f *candorv1alpha1.Finding) map[string]string {
@@ -155,6 +181,9 @@ func findingAnnotations(f *candorv1alpha1.Finding) map[string]string {
 	}
 	if !f.Status.DueTime.IsZero() {
 		annotations["due"] = formatTime(f.Status.DueTime.Time)
+	}
+	if f.Owner() != "" {
+		annotations["owner"] = f.Owner()
 	}
 	addDeprecatedAnnotations(annotations, f)
 	return annotations

@@ -101,7 +101,7 @@ func (m Message) describeChanges(maxItems int) (string, []section) {
 			covered = append(covered, event)
 		} else {
 			others = append(others, event)
-			counts[event.Type]++
+			counts[event.chatType()]++
 		}
 	}
 	sections := slices.Concat(describeExploited(others, maxItems), describeEntries(m.Events, maxItems, m.namespaceFlag()),
@@ -125,12 +125,23 @@ func (m Message) namespaceFlag() string {
 	return "-n " + m.Namespace
 }
 
+// eventReassigned stands for a Created event about a Finding that is new only to its owner.
+const eventReassigned candorv1alpha1.EventType = "Reassigned"
+
+func (e Event) chatType() candorv1alpha1.EventType {
+	if e.Reassigned {
+		return eventReassigned
+	}
+	return e.Type
+}
+
 // eventNames holds the display name of each event type, in the order in which the types appear in a message title.
 var eventNames = []struct {
 	event candorv1alpha1.EventType
 	name  string
 }{
 	{candorv1alpha1.EventCreated, "new"},
+	{eventReassigned, "reassigned"},
 	{candorv1alpha1.EventEscalated, "more severe"},
 	{candorv1alpha1.EventRecurred, "recurred"},
 	{candorv1alpha1.EventSuppressed, "suppressed"},
@@ -213,7 +224,7 @@ func (r Resource) describe() span {
 func (e Event) describe(namespace string) section {
 	name := ""
 	for _, n := range eventNames {
-		if n.event == e.Type {
+		if n.event == e.chatType() {
 			name = n.name
 		}
 	}
@@ -240,6 +251,12 @@ func (e Event) describe(namespace string) section {
 	finding := line{plain("Finding "), code(e.Finding, maxChatName)}
 	if e.Namespace != namespace {
 		finding = append(finding, plain(" in namespace "), code(e.Namespace, maxChatName))
+	}
+	if e.Owner != "" {
+		finding = append(finding, plain(", owner "), code(e.Owner, maxChatName))
+	}
+	if e.PreviousOwner != "" {
+		finding = append(finding, plain(", previously "), code(e.PreviousOwner, maxChatName))
 	}
 	return append(lines, finding)
 }

@@ -58,6 +58,7 @@ type EntryFinding struct {
 	Namespace string   `json:"namespace"`
 	Finding   string   `json:"finding"`
 	Resource  Resource `json:"resource"`
+	Owner     string   `json:"owner,omitempty"`
 	// Key is the idempotency key of this change in this Finding. It stays the same if the change is sent again, even in another message.
 	Key string `json:"key"`
 }
@@ -206,7 +207,7 @@ func (t Target) changedEntries(details Details, e *Event) []EntryChange {
 		c := EntryChange{
 			ID: findings.Clean(item.ID, findings.MaxName), Change: change, Severity: item.Severity,
 			Findings: []EntryFinding{
-				{e.Namespace, e.Finding, e.Resource, hash(string(f.UID), t.policyID(), t.Sink.Name, item.ID, formatTime(changed))},
+				{e.Namespace, e.Finding, e.Resource, e.Owner, hash(string(f.UID), t.policyID(), t.Sink.Name, item.ID, formatTime(changed))},
 			},
 		}
 		for _, entry := range reported[history.Key(item.ID)] {

@@ -22,7 +22,7 @@ func isInheritedAndGone(f *candorv1alpha1.Finding) bool {
 // withoutInherited reduces an event about an inherited Finding to the changes that the sink does not know from the earlier Findings in
 // list. A program tracks each Finding, so it still receives Created and Resolved, with a mark.
 func (t Target) withoutInherited(e Event, list []*candorv1alpha1.Finding) Event {
-	if !isInherited(e.source) || e.isAboutEntries() {
+	if !isInherited(e.source) || e.isAboutEntries() || e.Reassigned {
 		return e
 	}
 	isChat, known, current := FormatOf(t.Sink).isChat, parseState(e.NotifiedState), parseState(e.State)
@@ -63,6 +63,10 @@ func (t Target) inheritedState(f *candorv1alpha1.Finding, list []*candorv1alpha1
 	isLatestSuppressed, isFirstRunUnannounced := false, false
 	for _, earlier := range list {
 		if !isEarlierRun(earlier, f) {
+			continue
+		}
+		if !t.selectsOwner(earlier.Owner()) {
+			isFirstRunUnannounced = true
 			continue
 		}
 		if earlier.Status.FirstSeenTime.After(latestTime) {

@@ -99,6 +99,11 @@ type Event struct {
 	Upgrade string `json:"upgrade,omitempty"`
 	// Inherited is true if the event is about a known image under a new name.
 	Inherited bool `json:"inherited,omitempty"`
+	// Owner is the Finding's owner, if it has one.
+	Owner string `json:"owner,omitempty"`
+	// Reassigned is true if a Created event is about an existing Finding whose owner has changed from PreviousOwner, which can be empty.
+	Reassigned    bool   `json:"reassigned,omitempty"`
+	PreviousOwner string `json:"previousOwner,omitempty"`
 	// Suppressed is set in a Suppressed event.
 	Suppressed *SuppressedEntries `json:"suppressed,omitempty"`
 	// entriesUpgrade describes the first step of the plan that concerns the changed entries.
@@ -152,7 +157,7 @@ func (t Target) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.EventTy
 		Summary: findings.Clean(f.Spec.Summary, maxSummary), Fingerprint: f.Status.Fingerprint,
 		Key: hash(string(f.UID), t.policyID(), t.Sink.Name, string(withEntriesTime(state, EntriesTime(f)))), source: f,
 		Time: f.Status.LastChangeTime.UTC(), Type: event, NotifiedState: known, State: state, counts: findings.Brief(f.Spec.Evidence),
-		stateKey: StateKey(t.Policy, t.Sink.Name),
+		stateKey: StateKey(t.Policy, t.Sink.Name), Owner: f.Owner(),
 	}
 	if event == candorv1alpha1.EventEscalated { // a Finding can reach the same severity more than once
 		e.Key = hash(e.Key, parseState(known).lastDecrease)

@@ -72,6 +72,9 @@ func StateKeysToRemove(policies []candorv1alpha1.SignalPolicy, f *candorv1alpha1
 	var kept []string
 	for i := range policies {
 		for _, sink := range SinksOf(&policies[i]) {
+			if !SelectsOwner(&policies[i], &sink, f.Owner()) {
+				continue
+			}
 			if key, _ := findStateKey(f, &policies[i], sink.Name); removed.Has(key) && StateKey(&policies[i], sink.Name) != own {
 				removed.Delete(key)
 				kept = append(kept, key)
@@ -106,6 +109,9 @@ func SetSinkStatus(p *candorv1alpha1.SignalPolicy, status candorv1alpha1.SinkSta
 // highest priority.
 var reasonsByPriority = []string{candorv1alpha1.ReasonSinkMisconfigured, candorv1alpha1.ReasonDeliveryFailed, candorv1alpha1.ReasonSummaryPending}
 
+// maxNamedSinks is the maximum number of sinks that the Notifying condition names.
+const maxNamedSinks = 9
+
 // NotifyingCondition summarizes the conditions of a SignalPolicy's sinks.
 func NotifyingCondition(sinks []candorv1alpha1.SinkStatus) metav1.Condition {
 	for _, reason := range reasonsByPriority {
@@ -116,6 +122,9 @@ func NotifyingCondition(sinks []candorv1alpha1.SinkStatus) metav1.Condition {
 				status = ready.Status
 				messages = append(messages, fmt.Sprintf("Sink %s: %s", sink.Name, ready.Message))
 			}
+		}
+		if more := len(messages) - maxNamedSinks; more > 0 {
+			messages = append(messages[:maxNamedSinks], fmt.Sprintf("See status.sinks for %d more.", more))
 		}
 		if len(messages) > 0 {
 			return metav1.Condition{Type: candorv1alpha1.ConditionNotifying, Status: status, Reason: reason, Message: strings.Join(messages, " ")}

@@ -52,6 +52,10 @@ type Target struct {
 	GroupingDelay time.Duration
 	// DigestInterval is the time between digests. Zero disables digests.
 	DigestInterval time.Duration
+	// HasOwners is true if the OperatingPolicy sets spec.ownerLabel.
+	HasOwners bool
+	// Alerts is required if the sink has alert options. Pass the same value for as long as the sink exists.
+	Alerts *AlertMemory
 	// Policies holds all policies that govern the Findings. They determine the deadlines.
 	Policies policy.Set
 	// Read is called only for the Findings in a message that is due. If it returns false, those changes are postponed.
@@ -153,6 +157,9 @@ func (t Target) summaryDelay(findings []*candorv1alpha1.Finding, now time.Time) 
 	}
 	lastChange := available.LastTransitionTime
 	for _, f := range findings {
+		if t.awaitsOwner(f) {
+			return quietPeriod
+		}
 		if !t.selects(f) {
 			continue
 		}
@@ -195,6 +202,9 @@ func (t Target) pendingEvents(list []*candorv1alpha1.Finding, status candorv1alp
 		if event == candorv1alpha1.EventEscalated {
 			e.lessSevereSince = t.lessSevereSince(e, since)
 		}
+		if event == candorv1alpha1.EventCreated && known == "" && t.isReassigned(f, summarized) {
+			e = e.asReassigned()
+		}
 		events = append(events, e)
 	}
 	slices.SortStableFunc(events, compareSeverity)
@@ -211,7 +221,7 @@ func compareSeverity(a, b Event) int {
 func (t Target) pendingFindingEvent(f *candorv1alpha1.Finding, summarized time.Time) (candorv1alpha1.EventType, candorv1alpha1.NotifiedState) {
 	// A stored state can be older than the summary if the policy was recreated. The summary does not replace the events since that state.
 	known, isRecorded := t.lastNotifiedState(f, summarized)
-	isInSummary := !isRecorded && !f.Status.LastChangeTime.After(summarized)
+	isInSummary := !isRecorded && !f.Status.LastChangeTime.After(summarized) && !t.isReassigned(f, summarized)
 	if isInSummary || FormatOf(t.Sink).IsStateless {
 		return "", ""
 	}
@@ -247,7 +257,7 @@ func (t Target) lastNotifiedState(f *candorv1alpha1.Finding, summarized time.Tim
 		return candorv1alpha1.NotifiedState(f.Status.Severity), true
 	case isRecorded:
 		return known, true
-	case f.Status.FirstSeenTime.After(summarized) && parseSeverity(StateOf(&f.Status)) != "":
+	case (f.Status.FirstSeenTime.After(summarized) || t.isReassigned(f, summarized)) && parseSeverity(StateOf(&f.Status)) != "":
 		return "", false // the Finding is new to the sink
 	default:
 		return f.Status.PreviousState, false // no notification was sent, but the summary may have included the Finding
@@ -290,6 +300,9 @@ func (t Target) StatesBeforeDelivery(findings []*candorv1alpha1.Finding) []Findi
 func KeepNotifiedStates(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPolicy, isStateChanged bool) {
 	for i := range policies {
 		for _, sink := range SinksOf(&policies[i]) {
+			if !SelectsOwner(&policies[i], &sink, f.Owner()) {
+				continue
+			}
 			if !isStateChanged && !meta.IsStatusConditionFalse(StatusOf(&policies[i], sink.Name).Conditions, candorv1alpha1.ConditionReady) {
 				continue
 			}
@@ -322,6 +335,9 @@ func (t Target) SeverityDecreases(list []*candorv1alpha1.Finding, delivered []Me
 	}
 	var states []FindingState
 	for _, f := range list {
+		if !t.selectsOwner(f.Owner()) {
+			continue
+		}
 		stored, until, _ := t.storedState(f)
 		known := parseState(stored)
 		if findings.RankOf(string(f.Status.Severity)) < findings.RankOf(known.status) && parseSeverity(StateOf(&f.Status)) != "" {
@@ -362,8 +378,13 @@ func (t Target) remainingGroupingDelay(events []Event, now time.Time) time.Durat
 	return min(delay, timeRemaining(oldest.Time, maxStormDelay, now))
 }
 
-// selects reports whether the SignalPolicy selects f's provider. It returns false if f is not managed.
+// selects reports whether the sink selects f's owner, and its SignalPolicy f's provider.
 func (t Target) selects(f *candorv1alpha1.Finding) bool {
+	return t.selectsOwner(f.Owner()) && t.selectsProvider(f)
+}
+
+// selectsProvider reports whether the SignalPolicy selects f's provider. It returns false if f is not managed.
+func (t Target) selectsProvider(f *candorv1alpha1.Finding) bool {
 	verified := meta.FindStatusCondition(f.Status.Conditions, candorv1alpha1.ConditionVerified)
 	isManaged := verified == nil || verified.Reason != candorv1alpha1.ReasonNotManaged
 	return isManaged && slices.Contains(t.Policy.Spec.Providers, f.Spec.Source.Provider)

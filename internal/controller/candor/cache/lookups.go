@@ -62,6 +62,17 @@ func GetExplanation(ctx context.Context, cache client.Reader, name string) (*can
 	return &e, nil
 }
 
+// GetOwnerLabel returns the OperatingPolicy's spec.ownerLabel, which is empty if Findings have no owners.
+func GetOwnerLabel(ctx context.Context, cache client.Reader) (string, error) {
+	var operatingPolicy candorv1alpha1.OperatingPolicy
+	err := cache.Get(ctx, client.ObjectKey{Name: candorv1alpha1.OperatingPolicyName}, &operatingPolicy,
+		client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
+	if client.IgnoreNotFound(err) != nil {
+		return "", fmt.Errorf("reading the OperatingPolicy: %w", err)
+	}
+	return operatingPolicy.Spec.OwnerLabel, nil
+}
+
 // GetOperatingPolicy returns the OperatingPolicy, or nil if there is none.
 func GetOperatingPolicy(ctx context.Context, reader client.Reader) (*candorv1alpha1.OperatingPolicy, error) {
 	var operatingPolicy candorv1alpha1.OperatingPolicy

@@ -112,6 +112,7 @@ func (r *Reconciler) Sync(ctx context.Context, f *candorv1alpha1.Finding) (lifec
 	if isStateChanged {
 		f.Status.PreviousState, f.Status.LastChangeTime = previousState, metav1.NewTime(now)
 	}
+	notify.DropForeignStates(f, policies)
 	notify.KeepNotifiedStates(f, policies, isStateChanged)
 
 	var expiration time.Time
@@ -309,7 +310,7 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 	allFindings := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, _ client.Object) []reconcile.Request {
 		return r.requestsIn(ctx, metav1.NamespaceAll)
 	})
-	b := lifecycle.BuilderFor(mgr, options, "finding", &candorv1alpha1.Finding{}, predicate.AnnotationChangedPredicate{}).
+	b := lifecycle.BuilderFor(mgr, options, "finding", &candorv1alpha1.Finding{}, predicate.AnnotationChangedPredicate{}, ownerChanged).
 		Watches(&candorv1alpha1.Suppression{}, handler.EnqueueRequestsFromMapFunc(r.requestsForSuppression), ruleChanged).
 		Watches(&candorv1alpha1.ClusterSuppression{}, handler.EnqueueRequestsFromMapFunc(r.requestsForSuppression), ruleChanged).
 		Watches(cache.NamespaceType(), handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
@@ -323,6 +324,12 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 	b = r.Explanations.AddWatches(b)
 	return lifecycle.CompleteWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionVerified)
 }
+
+// ownerChanged matches the updates after which a Finding may store states for the sinks of another owner.
+var ownerChanged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+	before, after := e.ObjectOld.(*candorv1alpha1.Finding), e.ObjectNew.(*candorv1alpha1.Finding)
+	return before.Owner() != after.Owner() && len(after.Status.NotifiedStates) > 0
+}}
 
 // modelOrSuppressionLimitChanged matches OperatingPolicy updates that change the model or the maximum age of Suppressions. Other updates,
 // such as budget changes, do not affect the status of Findings.

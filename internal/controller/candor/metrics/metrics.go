@@ -50,6 +50,7 @@ type Metrics struct {
 	explanations                                 *explanationsCollector
 	memory                                       *memoryCollector
 	vex                                          *vexCollector
+	owners                                       *ownersCollector
 }
 
 // NewMetrics returns the controllers' metrics. Finding counts are computed from the given cache at scrape time.
@@ -98,6 +99,7 @@ func NewMetrics(c ctrlcache.Cache) *Metrics {
 			providerSelected: prometheus.NewDesc("candor_provider_selected",
 				"1 if a SignalPolicy or ClusterSignalPolicy selects the provider, 0 otherwise.", []string{"provider"}, nil),
 		},
+		owners: newOwnersCollector(c),
 		vex: &vexCollector{
 			cache: c,
 			byReason: prometheus.NewDesc("candor_vex_sources",
@@ -138,6 +140,7 @@ func (m *Metrics) Collectors() []prometheus.Collector {
 	return []prometheus.Collector{
 		m.reportsIngested, m.reportsDropped, m.transitions, m.resolutionTime, m.entriesNew, m.entriesFixed, m.fixTime,
 		m.providerUp, m.findings, m.notifications, m.policies, m.explanations, m.memory, m.vex, m.containers, m.coveredContainers,
+		m.owners,
 	}
 }
 

@@ -107,6 +107,14 @@ func (r *Reconciler) Reconcile(ctx context.Context, key SinkKey) (ctrl.Result, e
 	m := r.memoryOf(key, p)
 	target := notify.Target{
 		Cluster: r.Cluster, Policy: &p.SignalPolicy, Sink: sinks[index], GroupingDelay: r.GroupingDelay, DigestInterval: r.DigestInterval,
+		Alerts: &m.alerts,
+	}
+	if notify.SelectsByOwner(&target.Sink) {
+		ownerLabel, err := cache.GetOwnerLabel(ctx, r.Client)
+		if err != nil {
+			return ctrl.Result{}, err
+		}
+		target.HasOwners = ownerLabel != ""
 	}
 	if m.status != nil {
 		target.Policy = p.DeepCopy()
@@ -168,13 +176,14 @@ func (r *Reconciler) notifySink(
 	m.retryTime = time.Time{}
 	if m.delivery == nil {
 		d := r.newDelivery(ctx, target, findings, now)
-		if err := r.addUpdateMessages(ctx, p, target, m, d); err != nil {
+		if err := r.addUpdateMessages(ctx, p, target, m, d, findings); err != nil {
 			return 0, err
 		}
 		m.delivery = d
 	}
 	d := m.delivery
 	destination, err := r.Sinks.Resolve(ctx, cmp.Or(p.Namespace, r.ClusterNamespace), target.Sink)
+	err = cmp.Or(checkOptions(target), err)
 	if err == nil {
 		err = r.deliver(ctx, target, destination, m, &status)
 	}
@@ -207,6 +216,18 @@ func (r *Reconciler) notifySink(
 		return wait, nil
 	}
 	return wait, r.recordDelivery(ctx, m, d.decreases)
+}
+
+// checkOptions returns a SinkError if one of the sink's fields would have no effect.
+func checkOptions(target notify.Target) error {
+	switch sink := &target.Sink; {
+	case sink.Alerts != nil && sink.Type != candorv1alpha1.SinkAlertmanager:
+		return newMisconfiguredError("alerts: The field applies only to the type Alertmanager. Remove the field.")
+	case notify.SelectsByOwner(sink) && !sink.Unowned && !target.HasOwners:
+		return newMisconfiguredError("The sink selects owners, but Findings have none. Set spec.ownerLabel in the OperatingPolicy.")
+	default:
+		return nil
+	}
 }
 
 func (r *Reconciler) newDelivery(ctx context.Context, target notify.Target, findings []*candorv1alpha1.Finding, now time.Time) *delivery {

@@ -43,6 +43,7 @@ type sinkMemory struct {
 	states  map[stateID]notify.FindingState
 	updates map[types.UID]notify.Update
 	status  *candorv1alpha1.SinkStatus
+	alerts  notify.AlertMemory
 }
 
 // stateID identifies a value in a Finding's status.notifiedStates.

@@ -29,7 +29,9 @@ import (
 // +kubebuilder:rbac:groups=candor.dev,resources=imageupdates/status,verbs=patch
 
 // addUpdateMessages adds the messages about image updates to a delivery.
-func (r *Reconciler) addUpdateMessages(ctx context.Context, p *storedPolicy, target notify.Target, m *sinkMemory, d *delivery) error {
+func (r *Reconciler) addUpdateMessages(
+	ctx context.Context, p *storedPolicy, target notify.Target, m *sinkMemory, d *delivery, governed []*candorv1alpha1.Finding,
+) error {
 	if !slices.Contains(p.Spec.Providers, imageupdate.Provider) {
 		return nil
 	}
@@ -45,6 +47,7 @@ func (r *Reconciler) addUpdateMessages(ctx context.Context, p *storedPolicy, tar
 		_, isUnrecorded := m.updates[u.UID]
 		return isUnrecorded || !isGoverned(u.Namespace)
 	})
+	updates = slices.DeleteFunc(updates, target.ForeignUpdates(governed))
 	messages, wait := target.UpdateMessages(updates, imageupdate.Describe, d.startTime)
 	d.remaining, d.wait = append(d.remaining, messages...), min(d.wait, wait)
 	return nil

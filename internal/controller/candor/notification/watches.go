@@ -103,7 +103,7 @@ func sinkKeys(_ context.Context, o client.Object) []SinkKey {
 	return keys
 }
 
-// enqueueSinks enqueues the sinks of a Finding's policies of one kind when the Finding's state or entries change.
+// enqueueSinks enqueues the sinks of a Finding's policies of one kind when the Finding's state, entries or owner change.
 func (r *Reconciler) enqueueSinks(ctx context.Context, e event.TypedUpdateEvent[*candorv1alpha1.Finding], queue sinkQueue, isCluster bool) {
 	before, after := &e.ObjectOld.Status, &e.ObjectNew.Status
 	hasSameState := before.VerificationOutcome == after.VerificationOutcome && notify.StateOf(before) == notify.StateOf(after)
@@ -111,7 +111,8 @@ func (r *Reconciler) enqueueSinks(ctx context.Context, e event.TypedUpdateEvent[
 	hasSameEntries := notify.EntriesTime(e.ObjectOld).Equal(notify.EntriesTime(e.ObjectNew))
 	isHistoryAdded := e.ObjectOld.Spec.History == nil && e.ObjectNew.Spec.History != nil
 	hasSameSuppressions := !isCluster || notify.HaveSameSuppressions(e.ObjectOld, e.ObjectNew)
-	if hasSameState && hasSamePolicies && hasSameEntries && hasSameSuppressions && !isHistoryAdded {
+	owner, previousOwner := e.ObjectNew.Owner(), e.ObjectOld.Owner()
+	if hasSameState && hasSamePolicies && hasSameEntries && hasSameSuppressions && !isHistoryAdded && owner == previousOwner {
 		return
 	}
 	// Each reconciliation checks all of a sink's Findings, so wait until the change is due.
@@ -124,6 +125,9 @@ func (r *Reconciler) enqueueSinks(ctx context.Context, e event.TypedUpdateEvent[
 			continue
 		}
 		for _, sink := range notify.SinksOf(&p) {
+			if !notify.SelectsOwner(&p, &sink, owner) && !notify.SelectsOwner(&p, &sink, previousOwner) {
+				continue
+			}
 			key := SinkKey{p.Namespace, p.Name, sink.Name}
 			if notify.FormatOf(sink).IsStateless {
 				queue.AddAfter(key, r.GroupingDelay)

@@ -5,9 +5,11 @@
 package report
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -58,6 +60,8 @@ type Reconciler struct {
 	origins sync.Map
 	scans   scanWaits
 	lost    lostHistories
+	// ownerWatch is nil unless the OperatingPolicy sets spec.ownerLabel.
+	ownerWatch atomic.Pointer[reports.LabelWatch]
 }
 
 // Reconcile reads what is known about id, decides what its Finding becomes, and writes the Finding if it has changed.
@@ -85,8 +89,13 @@ func (r *Reconciler) Reconcile(ctx context.Context, id findings.Identity) (ctrl.
 		return ctrl.Result{}, err
 	}
 
+	owner, err := ownerReader{r.Client, r.Cluster, r.ownerWatch.Load()}.next(ctx, current, cmp.Or(result.Finding, current), in.Now)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+
 	r.remember(in, result)
-	written, err := r.write(ctx, current, result.Finding, lookup.stored)
+	written, err := r.write(ctx, current, result.Finding, lookup.stored, owner)
 	if apierrors.IsConflict(err) {
 		return ctrl.Result{RequeueAfter: time.Second}, nil // a signal arrived in the meantime
 	}
@@ -105,17 +114,19 @@ func (r *Reconciler) migration() migrate.Findings {
 
 // write creates or patches a Finding. current and next can be nil, and stored is the whole Finding if it was read. write returns the value
 // of the "result" label for candor_reports_ingested_total.
-func (r *Reconciler) write(ctx context.Context, current, next, stored *candorv1alpha1.Finding) (string, error) {
+func (r *Reconciler) write(ctx context.Context, current, next, stored *candorv1alpha1.Finding, owner ownership) (string, error) {
 	var err error
 	written := metrics.ResultCreated
 	switch {
 	case next == nil:
-		return metrics.ResultFiltered, nil
+		return metrics.ResultFiltered, r.patchOwnership(ctx, current, owner)
 	case current == nil:
+		owner.applyTo(next)
 		err = r.Client.Create(ctx, next)
 	case decide.IsUnchanged(current, next):
-		written = metrics.ResultUnchanged
+		written, err = metrics.ResultUnchanged, r.patchOwnership(ctx, current, owner)
 	default:
+		owner.applyTo(next)
 		written, err = metrics.ResultUpdated, client.IgnoreNotFound(r.Client.Patch(ctx, next, patchFrom(current, next, stored)))
 	}
 	r.Cluster.Rejections.Record(next, err)
@@ -137,7 +148,7 @@ func (r *Reconciler) write(ctx context.Context, current, next, stored *candorv1a
 
 // patchFrom returns the patch that turns a cached Finding into next, and completes next for it.
 func patchFrom(cached, next, stored *candorv1alpha1.Finding) client.Patch {
-	base := cached.DeepCopy()
+	base := withUnreadMetadata(cached.DeepCopy(), next)
 	if stored != nil && cached.Spec.History != nil && next.Spec.History != cached.Spec.History {
 		base.Spec.History = stored.Spec.History // otherwise, the patch would not remove an emptied list
 	}

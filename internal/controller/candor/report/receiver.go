@@ -198,7 +198,12 @@ func (r *SignalReceiver) write(ctx context.Context, id findings.Identity, signal
 	if err != nil {
 		return "", err
 	}
+	owner, err := ownerReader{cached: r.Client, cluster: r.Cluster}.next(ctx, current, next.Finding, now)
+	if err != nil {
+		return "", err
+	}
 	f := next.Finding.DeepCopy()
+	owner.applyTo(f)
 	metav1.SetMetaDataAnnotation(&f.ObjectMeta, candorv1alpha1.AnnotationSignalTime, timeOf(signal, current, now).UTC().Format(time.RFC3339))
 	if current == nil {
 		err = r.Client.Create(ctx, f)

@@ -53,6 +53,7 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Ty
 		WatchesRawSource(source.TypedFunc[findings.Identity](r.watchExploitData)).
 		WatchesRawSource(r.followWorkloads(mgr)).
 		WatchesRawSource(r.watchFindings(mgr)).
+		WatchesRawSource(r.watchOwnerLabel(mgr)).
 		WatchesRawSource(watchKind(mgr, &candorv1alpha1.SignalPolicy{}, r.identitiesForPolicy, generationChanged)).
 		WatchesRawSource(watchKind(mgr, &candorv1alpha1.ClusterSignalPolicy{}, r.identitiesForClusterPolicy, generationChanged)).
 		WatchesRawSource(watchKind[client.Object](mgr, &candorv1alpha1.Suppression{}, r.identitiesForRule, cache.RuleChanged)).
@@ -72,7 +73,7 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Ty
 	return nil
 }
 
-// watchFindings enqueues a Finding whose spec or state label has changed, and remembers a lost history first.
+// watchFindings enqueues a Finding whose spec, state label or ownership has changed, and remembers a lost history first.
 func (r *Reconciler) watchFindings(mgr manager.Manager) source.TypedSource[findings.Identity] {
 	type finding = *candorv1alpha1.Finding
 	return source.TypedKind(mgr.GetCache(), &candorv1alpha1.Finding{}, handler.TypedEnqueueRequestsFromMapFunc(r.identitiesForFinding), predicate.TypedFuncs[finding]{
@@ -80,7 +81,8 @@ func (r *Reconciler) watchFindings(mgr manager.Manager) source.TypedSource[findi
 			if e.ObjectNew.Spec.History == nil {
 				r.lost.add(e.ObjectOld, e.ObjectNew.ResourceVersion, true)
 			}
-			return generationChanged(e.ObjectOld, e.ObjectNew) || e.ObjectOld.Labels[candorv1alpha1.LabelState] != e.ObjectNew.Labels[candorv1alpha1.LabelState]
+			hasSameState := e.ObjectOld.Labels[candorv1alpha1.LabelState] == e.ObjectNew.Labels[candorv1alpha1.LabelState]
+			return generationChanged(e.ObjectOld, e.ObjectNew) || !hasSameState || ownershipOf(e.ObjectOld) != ownershipOf(e.ObjectNew)
 		},
 		DeleteFunc: func(e event.TypedDeleteEvent[finding]) bool {
 			r.lost.add(e.Object, e.Object.ResourceVersion, !e.DeleteStateUnknown)

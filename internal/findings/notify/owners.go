@@ -1,0 +1,101 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"slices"
+	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/verify"
+)
+
+// SelectsByOwner reports whether a sink receives only the Findings of some owners.
+func SelectsByOwner(sink *candorv1alpha1.Sink) bool {
+	return len(sink.Owners) > 0 || sink.Unowned || sink.OtherOwners
+}
+
+// SelectsOwner reports whether a sink of p receives the Findings of an owner. An empty owner stands for the Findings that have none.
+func SelectsOwner(p *candorv1alpha1.SignalPolicy, sink *candorv1alpha1.Sink, owner string) bool {
+	switch {
+	case !SelectsByOwner(sink) || slices.Contains(sink.Owners, owner):
+		return true
+	case owner == "":
+		return sink.Unowned
+	case !sink.OtherOwners:
+		return false
+	}
+	for i := range p.Spec.Sinks {
+		if slices.Contains(p.Spec.Sinks[i].Owners, owner) {
+			return false
+		}
+	}
+	return true
+}
+
+func (t Target) selectsOwner(owner string) bool { return SelectsOwner(t.Policy, &t.Sink, owner) }
+
+// ownerChange returns f's previous owner and the time of the change, which is zero if the owner has never changed.
+func ownerChange(f *candorv1alpha1.Finding) (string, time.Time) {
+	text, hasChanged := f.Annotations[candorv1alpha1.AnnotationOwnerChangeTime]
+	if !hasChanged {
+		return "", time.Time{}
+	}
+	changed, _ := time.Parse(time.RFC3339, text)
+	return f.Annotations[candorv1alpha1.AnnotationPreviousOwner], changed
+}
+
+// isReassigned reports whether a change of owner has brought the open Finding f to the sink since its summary.
+func (t Target) isReassigned(f *candorv1alpha1.Finding, summarized time.Time) bool {
+	previous, changed := ownerChange(f)
+	return changed.After(summarized) && !t.selectsOwner(previous) && verify.IsOpen(f.Status.VerificationOutcome)
+}
+
+// asReassigned returns a Created event that announces its Finding as a whole, because none of the IDs is new in the workload.
+func (e Event) asReassigned() Event {
+	previous, changed := ownerChange(e.source)
+	e.Reassigned, e.PreviousOwner, e.entriesSince = true, previous, time.Time{}
+	e.Time, e.Key = later(e.Time, changed).UTC(), hash(e.Key, formatTime(changed))
+	return e
+}
+
+// awaitsOwner reports whether the sink cannot tell yet if it receives f, because spec.ownerLabel was set only just now.
+func (t Target) awaitsOwner(f *candorv1alpha1.Finding) bool {
+	isLabeled := f.Labels[candorv1alpha1.LabelSeverity] != ""
+	return t.HasOwners && SelectsByOwner(&t.Sink) && !isLabeled && verify.IsOpen(f.Status.VerificationOutcome) && t.selectsProvider(f)
+}
+
+// ForeignUpdates returns a function that reports whether an ImageUpdate concerns none of the sink's owners.
+func (t Target) ForeignUpdates(list []*candorv1alpha1.Finding) func(candorv1alpha1.ImageUpdate) bool {
+	if !SelectsByOwner(&t.Sink) {
+		return func(candorv1alpha1.ImageUpdate) bool { return false }
+	}
+	own := map[[2]string]bool{}
+	for _, f := range list {
+		if t.selectsOwner(f.Owner()) {
+			own[[2]string{f.Namespace, f.Name}] = true
+		}
+	}
+	return func(u candorv1alpha1.ImageUpdate) bool {
+		return !slices.ContainsFunc(u.Spec.Containers, func(c candorv1alpha1.AffectedContainer) bool { return own[[2]string{u.Namespace, c.Finding}] })
+	}
+}
+
+// DropForeignStates removes the states that f stores for the sinks of other owners. If f returns to such a sink, it is announced again.
+func DropForeignStates(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPolicy) {
+	for i := range policies {
+		p := &policies[i]
+		for j := range p.Spec.Sinks {
+			sink := &p.Spec.Sinks[j]
+			if len(f.Status.NotifiedStates) == 0 || SelectsOwner(p, sink, f.Owner()) {
+				continue
+			}
+			delete(f.Status.NotifiedStates, StateKey(p, sink.Name))
+			if policy.IsCluster(p) {
+				delete(f.Status.NotifiedStates, suppressedKey(p, sink.Name))
+			}
+		}
+	}
+}

@@ -1,0 +1,167 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/fakes/sinkserver"
+	"github.com/candor-dev/candor/test/match"
+)
+
+func ownedBy(owner string) func(*candorv1alpha1.Finding) {
+	return func(f *candorv1alpha1.Finding) {
+		f.Labels = map[string]string{candorv1alpha1.LabelOwner: owner, candorv1alpha1.LabelSeverity: "HIGH"}
+	}
+}
+
+func reassign(f *candorv1alpha1.Finding, owner string, at time.Time) {
+	f.Annotations = map[string]string{candorv1alpha1.AnnotationPreviousOwner: f.Owner(), candorv1alpha1.AnnotationOwnerChangeTime: formatTime(at)}
+	ownedBy(owner)(f)
+}
+
+func forOwners(owners ...string) func(*candorv1alpha1.SignalPolicy) {
+	return func(p *candorv1alpha1.SignalPolicy) { p.Spec.Sinks[0].Owners = owners }
+}
+
+func TestSinksSelectOwners(t *testing.T) {
+	p := &candorv1alpha1.SignalPolicy{Spec: candorv1alpha1.SignalPolicySpec{Sinks: []candorv1alpha1.Sink{
+		{Name: "all"}, {Name: "red", Owners: []string{"red"}}, {Name: "none", Unowned: true}, {Name: "rest", OtherOwners: true},
+	}}}
+	for owner, want := range map[string][]string{"red": {"all", "red"}, "": {"all", "none"}, "rde": {"all", "rest"}} {
+		var names []string
+		for _, sink := range p.Spec.Sinks {
+			if SelectsOwner(p, &sink, owner) {
+				names = append(names, sink.Name)
+			}
+		}
+		NewWithT(t).Expect(names).To(Equal(want), owner)
+	}
+}
+
+func TestAReassignedFindingIsAnnouncedOnceToItsNewOwner(t *testing.T) {
+	l := newTimeline(t, sinkserver.Slack, forOwners("blue", "green"))
+	f := l.create("web", ownedBy("red"), l.withIDs(l.newID("CVE-2026-1", "HIGH")))
+	l.Expect(l.deliver()).To(BeEmpty())
+	l.Expect(f.Status.NotifiedStates).To(BeEmpty())
+
+	f.Status.FirstSeenTime, f.Status.LastChangeTime = timeAgo(48*time.Hour), timeAgo(48*time.Hour)
+	reassign(f, "blue", l.now)
+	l.Expect(l.deliver()).To(Equal([]string{"web Created"}), "no ID is new")
+	l.Expect(l.bodies).To(HaveExactElements(match.Substrings("1 reassigned", "blue", "previously", "red")))
+	reassign(f, "green", l.now)
+	l.Expect(l.deliver()).To(BeEmpty(), "the sink has both owners")
+
+	reassign(f, "red", l.now)
+	DropForeignStates(f, []candorv1alpha1.SignalPolicy{*l.target.Policy})
+	l.Expect(f.Status.NotifiedStates).To(BeEmpty())
+	reassign(f, "blue", l.now)
+	l.Expect(l.deliver()).To(Equal([]string{"web Created"}))
+}
+
+func TestAnImageThatOnlyAnotherOwnerKnowsIsAnnounced(t *testing.T) {
+	l := newTimeline(t, sinkserver.Slack, forOwners("blue"))
+	l.create("first-run", ownedBy("red"), l.withIDs(l.newID("CVE-2026-1", "HIGH")))
+	l.Expect(l.deliver()).To(BeEmpty())
+	l.create("copy", ownedBy("blue"), inherited, l.withIDs(knownID("CVE-2026-1", "HIGH")))
+	l.Expect(l.deliver()).To(Equal([]string{"copy Created"}))
+	l.create("second-copy", ownedBy("blue"), inherited, l.withIDs(knownID("CVE-2026-1", "HIGH")))
+	l.Expect(l.deliver()).To(BeEmpty())
+}
+
+func TestASummaryWaitsUntilAllFindingsHaveTheirOwner(t *testing.T) {
+	g, target := NewWithT(t), newTarget(withoutSummary, forOwners("blue"))
+	target.HasOwners = true
+	list := []*candorv1alpha1.Finding{newFinding("a", "HIGH", ownedBy("blue")), newFinding("b", "HIGH")}
+	messages, _ := target.DueMessages(list, noon)
+	g.Expect(messages).To(BeEmpty())
+	ownedBy("red")(list[1])
+	messages, _ = target.DueMessages(list, noon)
+	g.Expect(messages).To(HaveExactElements(HaveField("Summary.Open", 1)))
+}
+
+func TestAnImageUpdateGoesToTheOwnersOfItsContainers(t *testing.T) {
+	isForeign := newTarget(forOwners("blue")).ForeignUpdates([]*candorv1alpha1.Finding{
+		newFinding("a", "HIGH", ownedBy("blue")), newFinding("b", "HIGH", ownedBy("red")),
+	})
+	u := candorv1alpha1.ImageUpdate{ObjectMeta: metav1.ObjectMeta{Namespace: "team-a"}}
+	u.Spec.Containers = []candorv1alpha1.AffectedContainer{{Finding: "b"}}
+	NewWithT(t).Expect(isForeign(u)).To(BeTrue())
+	u.Spec.Containers = append(u.Spec.Containers, candorv1alpha1.AffectedContainer{Finding: "a"})
+	NewWithT(t).Expect(isForeign(u)).To(BeFalse())
+}
+
+func TestTheNotifyingConditionNamesOnlySomeSinks(t *testing.T) {
+	failing := slices.Repeat([]candorv1alpha1.SinkStatus{sinkStatus("a", "False", candorv1alpha1.ReasonDeliveryFailed, "Down.")}, 100)
+	NewWithT(t).Expect(NotifyingCondition(failing).Message).To(HaveSuffix("See status.sinks for 91 more."))
+}
+
+func newTicketTarget() Target {
+	target := alertmanagerTarget(withoutSummary)
+	target.Sink.Alerts, target.Alerts = &candorv1alpha1.AlertOptions{Tickets: true, LifetimeHours: 72}, &AlertMemory{}
+	return target
+}
+
+// listTicketAlerts returns a description of each CandorFinding alert, such as "red high true" for one that is firing.
+func listTicketAlerts(target Target, now time.Time, list ...*candorv1alpha1.Finding) (alerts []string) {
+	for _, m := range target.alertMessages(list, now) {
+		for _, a := range m.Alerts {
+			if a.Labels["alertname"] == "CandorFinding" {
+				alerts = append(alerts, fmt.Sprint(a.Labels["owner"], " ", a.Labels["severity"], " ", a.isFiring()))
+			}
+		}
+	}
+	return alerts
+}
+
+func TestAnOwnerChangesNoLabelUnlessTheSinkKeepsTickets(t *testing.T) {
+	g, target := NewWithT(t), alertmanagerTarget()
+	before := target.findingAlerts(newFinding("f", "HIGH"), noon)
+	f := newFinding("f", "HIGH", ownedBy("red"))
+	reassign(f, "blue", noon)
+	g.Expect(target.findingAlerts(f, noon)).To(HaveExactElements(
+		And(HaveField("Labels", before[0].Labels), HaveField("Annotations", HaveKeyWithValue("owner", "blue")))))
+	g.Expect(listTicketAlerts(newTicketTarget(), noon, f)).To(Equal([]string{"blue high true", "red high false"}), "also after a restart")
+}
+
+func TestNoOutdatedAlertKeepsATicketOpen(t *testing.T) {
+	g, target := NewWithT(t), newTicketTarget()
+	g.Expect(listTicketAlerts(target, noon, newFinding("f", "CRITICAL", ownedBy("red")))).To(Equal([]string{"red critical true"}))
+	twoChangesLater := newFinding("f", "HIGH", ownedBy("red"), withPreviousState("HIGH/0"), whollySuppressed)
+	g.Expect(listTicketAlerts(target, noon.Add(time.Minute), twoChangesLater)).To(ConsistOf("red critical false", "red high false"))
+	g.Expect(listTicketAlerts(target, noon.Add(time.Hour))).To(Equal([]string{"red critical false"}), "the Finding was deleted")
+	g.Expect(listTicketAlerts(target, noon.Add(73*time.Hour))).To(BeEmpty())
+}
+
+func TestAStaleFindingKeepsItsTicketForTheLifetime(t *testing.T) {
+	f := newFinding("f", "HIGH", ownedBy("red"), withPreviousState("HIGH/0"), withOutcome(candorv1alpha1.OutcomeStale))
+	NewWithT(t).Expect(listTicketAlerts(newTicketTarget(), noon.Add(71*time.Hour), f)).To(Equal([]string{"red high true"}))
+	NewWithT(t).Expect(listTicketAlerts(newTicketTarget(), noon.Add(73*time.Hour), f)).To(Equal([]string{"red high false"}))
+}
+
+func TestAnUpgradePlanIsReadOnceForAllAlerts(t *testing.T) {
+	g, target, reads := NewWithT(t), newTicketTarget(), 0
+	withPlan := func(f *candorv1alpha1.Finding) {
+		f.Spec.UpgradePlan = &candorv1alpha1.UpgradePlan{Hash: "abc", TotalSteps: 3}
+	}
+	target.Read = func(f *candorv1alpha1.Finding) (Details, bool) {
+		reads++
+		whole := f.DeepCopy()
+		whole.Spec.UpgradePlan.Hash += "-1"
+		whole.Spec.UpgradePlan.Steps = []candorv1alpha1.UpgradeStep{{Packages: []string{"xz"}, TargetVersion: "5.6.2", Vulnerabilities: 1}}
+		return Details{Finding: whole}, true
+	}
+	for range 3 {
+		alerts := target.alertMessages([]*candorv1alpha1.Finding{newFinding("a", "HIGH", withPlan), newFinding("b", "HIGH", withPlan)}, noon)[0].Alerts
+		g.Expect(alerts[:2]).To(HaveEach(HaveField("Annotations", HaveKeyWithValue("upgrade", match.Substrings("xz to 5.6.2", "2 more")))))
+	}
+	g.Expect(reads).To(Equal(1))
+}

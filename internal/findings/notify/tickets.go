@@ -1,0 +1,152 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"fmt"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/upgrade"
+)
+
+// AlertMemory holds what a sink with alert options knows from earlier deliveries. The zero value is ready to use.
+//
+// An alert that is not resolved keeps its ticket open for its whole lifetime. A Finding records only its previous severity and owner, so
+// the memory resolves the other outdated alerts: after several quick changes, a change of image, or the deletion of the Finding.
+type AlertMemory struct {
+	// sent maps the identity of each alert that has fired within its lifetime to its labels.
+	sent map[string]sentAlert
+	// plans maps the hashes of upgrade plans to their descriptions, which saves a request for each alert. usedPlans replaces it after each
+	// delivery.
+	plans, usedPlans map[string]string
+}
+
+type sentAlert struct {
+	labels map[string]string
+	// lastFiring is the last time when the alert was sent as firing.
+	lastFiring time.Time
+}
+
+func (a Alert) isFiring() bool { return a.StartsAt != nil }
+
+func (a Alert) identity() string { return hash(fmt.Sprintf("%q", a.Labels)) } // fmt sorts the keys
+
+// complete adds a resolved alert for each earlier alert that is missing from alerts. The firing alerts come first. Otherwise, an
+// Alertmanager that has just started could close a ticket before it has received the ticket's firing alerts.
+func (m *AlertMemory) complete(alerts []Alert, lifetime time.Duration, now time.Time) []Alert {
+	if m.sent == nil {
+		m.sent = map[string]sentAlert{}
+	}
+	m.plans, m.usedPlans = m.usedPlans, nil
+	var firing, resolved []Alert
+	isListed := map[string]bool{}
+	for _, a := range alerts {
+		id := a.identity()
+		if isListed[id] = true; a.isFiring() {
+			firing, m.sent[id] = append(firing, a), sentAlert{a.Labels, now}
+		} else {
+			resolved = append(resolved, a)
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(m.sent)) {
+		switch earlier := m.sent[id]; {
+		case now.Sub(earlier.lastFiring) > lifetime:
+			delete(m.sent, id)
+		case !isListed[id]:
+			resolved = append(resolved, resolvedAlert(earlier.labels, nil, earlier.lastFiring, now))
+		}
+	}
+	return append(firing, resolved...)
+}
+
+func (t Target) hasTickets() bool { return t.Sink.Alerts != nil && t.Sink.Alerts.Tickets }
+
+// imageRepository omits the tag, so that a ticket continues with the next version if that is still vulnerable.
+func imageRepository(f *candorv1alpha1.Finding) string {
+	if f.Spec.Evidence == nil || f.Spec.Evidence.Artifact.Repository == "" {
+		return ""
+	}
+	return path.Join(f.Spec.Evidence.Artifact.Registry, f.Spec.Evidence.Artifact.Repository)
+}
+
+// previousOwnerAlerts resolves the alert that f had before its owner changed, unless that alert continues.
+func (t Target) previousOwnerAlerts(f *candorv1alpha1.Finding, now time.Time) []Alert {
+	previous, changed := ownerChange(f)
+	isRecent := !changed.IsZero() && timeRemaining(changed, t.findingLifetime(), now) > 0
+	continues := previous == f.Owner() || !t.hasTickets() && t.selectsOwner(f.Owner())
+	if !isRecent || continues || !t.selectsOwner(previous) || findings.RankOf(string(f.Status.Severity)) < t.minRank(f) {
+		return nil
+	}
+	labels := t.findingLabels(f, f.Status.Severity)
+	if delete(labels, "owner"); t.hasTickets() && previous != "" {
+		labels["owner"] = previous
+	}
+	return []Alert{resolvedAlert(labels, findingAnnotations(f), changed, now)}
+}
+
+// withTicketDetails adds the annotations for a ticket to f's firing alert. Alertmanager ignores a changed annotation until the route's
+// repeat_interval ends, but it notifies the receiver of each newly resolved alert. After a change, the result therefore has a second alert,
+// which is already resolved so that it cannot keep the ticket open.
+func (t Target) withTicketDetails(alert Alert, f *candorv1alpha1.Finding, now time.Time) []Alert {
+	if !t.hasTickets() {
+		return []Alert{alert}
+	}
+	if plan := t.describePlan(f); plan != "" {
+		alert.Annotations["upgrade"] = plan
+	}
+	if e := f.Spec.Evidence; e != nil && e.Artifact.Tag != "" {
+		alert.Annotations["tag"] = e.Artifact.Tag
+	}
+	changed := later(f.Status.LastChangeTime.Time, EntriesTime(f))
+	if now.Sub(changed) > alertLifetime {
+		return []Alert{alert}
+	}
+	labels := maps.Clone(alert.Labels)
+	labels["alertname"], labels["key"] = "CandorFindingChanged", hash(fmt.Sprintf("%q", alert.Annotations))
+	return []Alert{alert, resolvedAlert(labels, nil, changed, now)}
+}
+
+// describePlan returns f's upgrade plan with one step per line. The result is empty if there is no plan, or if it cannot be read now.
+func (t Target) describePlan(f *candorv1alpha1.Finding) string {
+	if f.Spec.UpgradePlan == nil {
+		return ""
+	}
+	m, key := t.Alerts, f.Spec.UpgradePlan.Hash
+	text, isKnown := m.usedPlans[key]
+	if !isKnown {
+		text, isKnown = m.plans[key]
+	}
+	if !isKnown {
+		details, isRead := t.Read(f)
+		if !isRead || details.Finding.Spec.UpgradePlan == nil {
+			return ""
+		}
+		text = describeSteps(details.Finding.Spec.UpgradePlan)
+		if key == "" || !strings.HasPrefix(details.Finding.Spec.UpgradePlan.Hash, key) { // the cache is behind
+			return text
+		}
+	}
+	if m.usedPlans == nil {
+		m.usedPlans = map[string]string{}
+	}
+	m.usedPlans[key] = text
+	return text
+}
+
+func describeSteps(plan *candorv1alpha1.UpgradePlan) string {
+	lines := []string{upgrade.DescribeEndOfLife(plan.EndOfLifeOS)}
+	for _, step := range plan.Steps {
+		lines = append(lines, upgrade.Describe(step))
+	}
+	if more := int(plan.TotalSteps) - len(plan.Steps); more > 0 {
+		lines = append(lines, fmt.Sprintf("kubectl candor fix lists %d more.", more))
+	}
+	return strings.TrimSpace(strings.Join(lines, "\n"))
+}
