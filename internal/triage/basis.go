@@ -36,6 +36,7 @@ type ContainerCoverage struct {
 	Cluster string `json:"cluster,omitempty"`
 	coverage.Container
 	Remedy string `json:"remedy,omitempty"`
+	Owner  Owner  `json:"owner,omitempty"`
 }
 
 // Workload returns KIND/NAME.
@@ -60,8 +61,9 @@ type Scope struct {
 	// LacksPolicies is true if the user cannot list the policies of both kinds.
 	LacksPolicies bool
 	// Leases holds the managers' leader election Leases that the user can read.
-	Leases []coordinationv1.Lease
-	Now    time.Time
+	Leases    []coordinationv1.Lease
+	Now       time.Time
+	Ownership Ownership
 }
 
 // Basis returns the basis of all answers from s and the Scope.
@@ -84,6 +86,7 @@ func (s *Search) Basis(ctx context.Context, in Scope) (Basis, error) {
 			open[findings.IdentityOf(f)], providers[f.Namespace] = f, AddName(providers[f.Namespace], f.Spec.Source.Provider)
 		}
 	}
+	owners := s.Owners(in.Findings, in.Ownership)
 	for i, c := range containers {
 		if i == 0 || containers[i-1].Namespace != c.Namespace {
 			for _, p := range in.Policies.For(findings.Identity{Namespace: c.Namespace}) {
@@ -97,9 +100,11 @@ func (s *Search) Basis(ctx context.Context, in Scope) (Basis, error) {
 				b.Unselected = append(b.Unselected, c.Namespace)
 			}
 		}
-		b.Containers = append(b.Containers, considerUnreadReports(c, providers[c.Namespace], open))
+		container := considerUnreadReports(c, providers[c.Namespace], open)
+		container.Owner = owners.Of(c.Namespace, container.Workload())
+		b.Containers = append(b.Containers, container)
 	}
-	return b, nil
+	return b.OfOwner(in.Ownership.Selected), nil
 }
 
 func isScanner(name string) bool { return provider.ClassOf(name) == findings.ClassVulnerability }

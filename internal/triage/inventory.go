@@ -14,6 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/candor-dev/candor/internal/findings"
@@ -37,7 +38,9 @@ type inventory struct {
 	pods    map[key]corev1.Pod
 	// containers holds the container names of each object and pod.
 	containers map[key][]string
-	reports    map[scope]map[reader.Ref][]findings.Report
+	// labels holds the labels of the objects and pods that can be workloads.
+	labels  map[key]labels.Set
+	reports map[scope]map[reader.Ref][]findings.Report
 	// unlisted holds the kinds that could not be listed.
 	unlisted sets.Set[string]
 	// packageURLs and advisories hold the facts in the reports that entries omit.
@@ -53,7 +56,7 @@ func newInventory() *inventory {
 	return &inventory{
 		objects: map[key]reader.Object{}, owned: map[key][]reader.Object{}, pods: map[key]corev1.Pod{}, containers: map[key][]string{},
 		reports: map[scope]map[reader.Ref][]findings.Report{}, unlisted: sets.New[string](),
-		packageURLs: map[installedPackage]string{}, advisories: map[string]Advisory{},
+		packageURLs: map[installedPackage]string{}, advisories: map[string]Advisory{}, labels: map[key]labels.Set{},
 	}
 }
 
@@ -62,6 +65,9 @@ func (c *inventory) addObject(resource *unstructured.Unstructured) {
 	self, owner := key{resource.GetNamespace(), o.Ref}, key{resource.GetNamespace(), o.Owner}
 	if slices.Contains(reader.ObjectKinds, o.Kind) {
 		c.objects[self], c.owned[owner] = o, append(c.owned[owner], o)
+	}
+	if o.Owner == (reader.Ref{}) || !slices.Contains(reader.ObjectKinds, o.Kind) {
+		c.labels[self] = resource.GetLabels()
 	}
 	for _, field := range []string{"initContainers", "containers"} {
 		value, _, _ := unstructured.NestedFieldNoCopy(resource.Object, "spec", "template", "spec", field)
@@ -91,6 +97,9 @@ func (c *inventory) addPod(pod *corev1.Pod) {
 	for _, s := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 		status := corev1.ContainerStatus{Name: s.Name, ImageID: s.ImageID, ContainerID: s.ContainerID}
 		stored.Status.ContainerStatuses = append(stored.Status.ContainerStatuses, status)
+	}
+	if reader.ControllerOf(pod) == (reader.Ref{}) {
+		c.labels[self] = pod.Labels
 	}
 	c.pods[self] = stored
 }

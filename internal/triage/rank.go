@@ -29,6 +29,8 @@ type Problem struct {
 	Finding   string                  `json:"finding"`
 	Workload  string                  `json:"workload"`
 	Severity  candorv1alpha1.Severity `json:"severity"`
+	// Owner is the owner of the Finding that represents the group.
+	Owner string `json:"owner,omitempty"`
 	// Reason explains the Problem's position in the ranking.
 	Reason string `json:"reason"`
 	// Exploited lists the IDs of vulnerabilities with known exploits. If the list omits some of them, ExploitedTotal is their full number.
@@ -86,7 +88,7 @@ func contentKey(f *candorv1alpha1.Finding) string {
 func newProblem(f *candorv1alpha1.Finding, now time.Time) Problem {
 	p := Problem{
 		Namespace: f.Namespace, Finding: f.Name, Workload: f.Spec.Source.Kind + "/" + f.Spec.Source.Name, Severity: f.Status.Severity,
-		DueTime: f.Status.DueTime, IsOverdue: !f.Status.DueTime.IsZero() && f.Status.DueTime.Time.Before(now), finding: f,
+		DueTime: f.Status.DueTime, IsOverdue: !f.Status.DueTime.IsZero() && f.Status.DueTime.Time.Before(now), finding: f, Owner: f.Owner(),
 	}
 	if e := f.Spec.Evidence; e != nil {
 		p.Fixable, p.EPSSPercentile, p.ExploitedTotal = e.Fixable, e.EPSSPercentile, e.ExploitedTotal

@@ -31,6 +31,7 @@ type Occurrence struct {
 	Cluster   string `json:"cluster,omitempty"`
 	Namespace string `json:"namespace"`
 	Workload  string `json:"workload"`
+	Owner     string `json:"owner,omitempty"`
 	Container string `json:"container,omitempty"`
 	Image     string `json:"image,omitempty"`
 	ID        string `json:"id"`

@@ -30,7 +30,7 @@ var csvHeader = []string{
 	"Due (UTC)", "Fixed (UTC)", "Days to fix", "Closed without fix (UTC)", "Packages", "Fixed in", "Exception", "Exception reason",
 	"Exception expires (UTC)", "Finding", "Period start (UTC)", "Period end (UTC)", "Missing data", "Advisory", "Not scanned",
 	"State at export", "Title at export", "Score at export", "Image at export", "Packages at export", "Fixed in at export",
-	"Exception at export", "Exception reason at export", "Exception expires at export (UTC)", "Coverage at export",
+	"Exception at export", "Exception reason at export", "Exception expires at export (UTC)", "Coverage at export", "Owner at export",
 }
 
 // WriteCSV writes a row for each vulnerability in each container, and for each time that a Finding records a container as not
@@ -96,7 +96,7 @@ func (e *Export) describe(d, today *triage.Detail) map[string]string {
 		"Cluster": d.Cluster, "Namespace": f.Namespace, "Workload": workloadOf(f), "Container": f.Spec.Source.Container, "Finding": f.Name,
 		"Vulnerability": d.ID, "Advisory": advisory.URL, "Severity": d.Rank.String(), "State": string(d.State(e.End)),
 		"First seen (UTC)": formatCellTime(d.FirstSeenTime.Time), "Due (UTC)": formatCellTime(d.Deadline.Due),
-		"State at export": string(today.State(e.view.Now)), "Title at export": advisory.Title,
+		"State at export": string(today.State(e.view.Now)), "Title at export": advisory.Title, "Owner at export": f.Owner(),
 	}
 	if isUnscanned(d) {
 		row["Vulnerability"], row["Not scanned"] = "", d.ID

@@ -4,6 +4,7 @@
 package ui
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -26,10 +27,13 @@ func (v *view) listExceptions() paged[exceptionRow] {
 	var rows []exceptionRow
 	for _, x := range v.indexes {
 		exceptions := x.exceptions
-		if v.Namespace != "" {
-			exceptions = x.Rules.ListExceptions(v.Namespace, x.listOpen(v.Namespace), x.Time)
+		if v.Namespace != "" || v.Owner != "" {
+			exceptions = x.Rules.ListExceptions(cmp.Or(v.Namespace, x.Namespace), v.listOpenFindings(x), x.Time)
 		}
 		for _, e := range exceptions {
+			if v.Owner != "" && e.Findings == 0 { // an exception has no owner of its own
+				continue
+			}
 			if v.matches(append([]string{e.Kind, e.Namespace, e.Name, e.Reason}, e.Covers...)...) {
 				rows = append(rows, exceptionRow{e, v.clusterOf(x), !e.ExpirationTime.IsZero() && e.ExpirationTime.Sub(v.Now) < expiresSoon})
 			}

@@ -49,9 +49,9 @@ func NewExport(ctx context.Context, source Source, since, until time.Time) (*Exp
 	return newExport(ctx, url.Values{}, []clusterState{{context: x.context, index: x}}, since, until, x.Time)
 }
 
-// newExport covers the cluster and the namespace that query selects.
+// newExport covers the cluster, the namespace and the owner that query selects.
 func newExport(ctx context.Context, query url.Values, states []clusterState, since, until, now time.Time) (*Export, error) {
-	query = url.Values{"cluster": {query.Get("cluster")}, "namespace": {query.Get("namespace")}}
+	query = url.Values{"cluster": {query.Get("cluster")}, "namespace": {query.Get("namespace")}, "owner": {query.Get("owner")}}
 	v, err := newView(page{title: "Vulnerability report", topics: imageTopics}, query, states, now)
 	if err != nil {
 		return nil, err
@@ -72,7 +72,7 @@ func newExport(ctx context.Context, query url.Values, states []clusterState, sin
 			}
 		}
 		for _, d := range details {
-			if v.includesNamespace(d.Finding.Namespace) && d.IsPresentDuring(e.Start, e.End) {
+			if v.includes(d.Finding) && d.IsPresentDuring(e.Start, e.End) {
 				e.details = append(e.details, d)
 			}
 		}
@@ -116,6 +116,9 @@ func (e *Export) describeMissing() {
 		e.Missing = append(e.Missing, fmt.Sprintf("Only namespace %s is included.", e.view.Namespace))
 	} else if namespace != "" {
 		e.Missing = append(e.Missing, fmt.Sprintf("Only namespace %s is included. To export all namespaces, add -A.", namespace))
+	}
+	if e.view.Owner != "" {
+		e.Missing = append(e.Missing, fmt.Sprintf("Only one owner is included: %s.", describeOwner(triage.Owner(e.view.Owner))))
 	}
 	if !e.view.HasFindings() && e.view.HasAllNamespaces() {
 		e.Missing = append(e.Missing, "No Findings exist. Check that a scanner is running and that a policy selects its reports.")

@@ -70,6 +70,6 @@ func (v *view) includesFinding(p *triage.Problem, hasMatchingID bool) bool {
 		hasState = !isOpen && !isSuppressed
 	}
 	f := p.Resource()
-	return hasState && v.includesNamespace(p.Namespace) && v.includesRank(findings.RankOf(string(p.Severity))) && v.includesFix(p.Fixable > 0) &&
+	return hasState && v.includes(f) && v.includesRank(findings.RankOf(string(p.Severity))) && v.includesFix(p.Fixable > 0) &&
 		(hasMatchingID || v.matches(p.Workload, p.Namespace, p.Finding, f.Spec.Source.Container, f.Spec.Source.Provider, triage.ImageOf(f)))
 }

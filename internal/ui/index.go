@@ -38,6 +38,9 @@ type index struct {
 	// planner has no reports, and basis is unknown, until withReports adds them.
 	planner *triage.Planner
 	basis   triage.Basis
+	owners  triage.Owners
+	// hasOwners is true if the OperatingPolicy sets spec.ownerLabel.
+	hasOwners bool
 }
 
 func keyOf(f *candorv1alpha1.Finding) string { return f.Namespace + "/" + f.Name }
@@ -48,6 +51,7 @@ func newIndex(ctx context.Context, name string, s *Snapshot) *index {
 		updates: map[string]*candorv1alpha1.ImageUpdate{}, planner: triage.NewPlanner(s.Policies, s.Rules, s.Time),
 		ranked: triage.RankFindings(s.Findings, s.Time), basis: triage.Basis{Unknown: []string{"The reports have not been read yet."}},
 	}
+	x.owners, x.hasOwners = x.planner.Search.Owners(s.Findings, s.Ownership), s.Ownership.Label != "" || triage.HasOwners(s.Findings)
 	namespaces, unreadPolicies := sets.New[string](), sets.New[string]()
 	for _, p := range x.ranked {
 		f := p.Resource()
@@ -159,7 +163,9 @@ func (x *index) withReports(ctx context.Context, source Source) *index {
 	if err == nil {
 		full.basis, err = full.planner.Search.Basis(ctx, triage.Scope{
 			Findings: x.Findings, Policies: x.Policies, LacksPolicies: x.LacksPolicies || x.LacksClusterPolicies, Leases: x.Leases, Now: x.Time,
+			Ownership: x.Ownership,
 		})
+		full.owners = full.planner.Search.Owners(x.Findings, x.Ownership)
 	}
 	if err == nil {
 		full.details, err = full.listDetails(ctx, time.Time{})

@@ -38,6 +38,7 @@ type overviewPage struct {
 	overview
 	todoSection
 	Namespaces []namespaceRow
+	Owners     ownerTable
 }
 
 // todoSection is the body of the template "todo".
@@ -101,7 +102,8 @@ func buildOverview(_ context.Context, v *view) (any, error) {
 	if first.After(w.Start) { // Candor has no data about earlier days
 		w.Start = first
 	}
-	return overviewPage{summarize(records, w, "this week"), todoSection{v.listTodo()}, v.listNamespaces(records, w, v.Basis)}, nil
+	owners := ownerTable{v.listOwners(records, w, v.Basis), len(v.Basis.Unknown) == 0}
+	return overviewPage{summarize(records, w, "this week"), todoSection{v.listTodo()}, v.listNamespaces(records, w, v.Basis), owners}, nil
 }
 
 // recordsOf returns the distinct Records of the details, in their order.
@@ -123,7 +125,7 @@ func (v *view) listTodo() todo {
 	}
 	var problems []inCluster[*triage.Problem]
 	for _, x := range v.indexes {
-		ranked := triage.RankProblems(slices.DeleteFunc(x.listOpen(v.Namespace), func(f candorv1alpha1.Finding) bool {
+		ranked := triage.RankProblems(slices.DeleteFunc(v.listOpenFindings(x), func(f candorv1alpha1.Finding) bool {
 			return len(actions) > 0 && triage.HasPackages(&f)
 		}), x.Time)
 		for i := range ranked {
@@ -158,10 +160,15 @@ func (v *view) listNamespaces(records []*triage.Record, w triage.Window, basis t
 		})
 	}
 	slices.SortFunc(rows, func(a, b namespaceRow) int {
-		return cmp.Or(b.Exploited.Vulnerabilities-a.Exploited.Vulnerabilities, b.Overdue.Vulnerabilities-a.Overdue.Vulnerabilities,
-			b.Open.Vulnerabilities-a.Open.Vulnerabilities, cmp.Compare(a.Cluster, b.Cluster), cmp.Compare(a.Text, b.Text))
+		return cmp.Or(compareTotals(a.Totals, b.Totals), cmp.Compare(a.Cluster, b.Cluster), cmp.Compare(a.Text, b.Text))
 	})
 	return rows
+}
+
+// compareTotals puts the most urgent totals first.
+func compareTotals(a, b triage.Totals) int {
+	return cmp.Or(b.Exploited.Vulnerabilities-a.Exploited.Vulnerabilities, b.Overdue.Vulnerabilities-a.Overdue.Vulnerabilities,
+		b.Open.Vulnerabilities-a.Open.Vulnerabilities)
 }
 
 func summarize(records []*triage.Record, w triage.Window, recently string) overview {

@@ -34,7 +34,8 @@ func buildPipelines(_ context.Context, v *view) (any, error) {
 	for _, x := range v.indexes {
 		for i := range x.Pipelines {
 			p := &x.Pipelines[i]
-			if !v.includesNamespace(p.Namespace) || !v.matches(append([]string{p.Namespace, p.Name, p.Spec.Name}, p.Spec.Matchers...)...) {
+			isSelected := v.includesNamespace(p.Namespace) && x.owners.Of(p.Namespace, "Pipeline/"+p.Name).MayBe(v.Owner)
+			if !isSelected || !v.matches(append([]string{p.Namespace, p.Name, p.Spec.Name}, p.Spec.Matchers...)...) {
 				continue
 			}
 			if row := newPipelineRow(v.clusterOf(x), p); row.IsFailing {

@@ -72,6 +72,7 @@ func (e *Export) WriteHTML(ctx context.Context, w io.Writer) error {
 		"UnscannedAtEnd": window.Count(recordsOf(unscanned), "open").Containers, "OthersAtEnd": window.Count(recordsOf(others), "open"),
 		"Policies": v.listPolicies(), "FirstExceptions": with(*v, first), "Exceptions": with(*v, exceptions), "Todo": with(*v, todoSection{v.listTodo()}),
 		"Coverage": v.listCoverage().Rows, "UnscannedNamespaces": v.listNamespaces(nil, window, v.Basis),
+		"Owners":          ownerTable{Rows: v.listOwners(records, window, triage.Basis{})},
 		"Vulnerabilities": with(atEnd, list), "Images": with(*v, v.listImages(ctx)),
 		"Rows": atEnd.listReportRows(vulnerabilities), "Unscanned": atEnd.listReportRows(unscanned), "Others": atEnd.listReportRows(others),
 	})
@@ -121,7 +122,7 @@ func (v *view) listPolicies() []policyRow {
 				describeDeadlines(policies[i : i+1]),
 			})
 		}
-		for _, f := range x.listOpen(v.Namespace) {
+		for _, f := range v.listOpenFindings(x) {
 			filter := policy.ParseSelection(f.Spec.Selection)
 			if names := policy.UnreadClusterNames(policies, &f); len(names) > 0 && filter != nil {
 				add(policyRow{

@@ -49,8 +49,8 @@ func (v *view) search(ctx context.Context, text string) (all []triage.Occurrence
 		if err != nil {
 			return nil, nil, err
 		}
-		for _, o := range occurrences {
-			if o.Cluster = v.clusterOf(x); v.includesNamespace(o.Namespace) {
+		for _, o := range x.owners.Select(occurrences) {
+			if o.Cluster = v.clusterOf(x); v.includesNamespace(o.Namespace) && x.owners.Of(o.Namespace, o.Workload).MayBe(v.Owner) {
 				all = append(all, o)
 			}
 		}

@@ -40,6 +40,7 @@ type Snapshot struct {
 	OperatingPolicy *candorv1alpha1.OperatingPolicy
 	Updates         []candorv1alpha1.ImageUpdate
 	Pipelines       []fleetmanagementv1alpha1.Pipeline
+	Ownership       triage.Ownership
 	Gaps            []Gap
 	// LacksPolicies is true if reading the policies failed.
 	LacksPolicies bool

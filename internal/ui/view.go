@@ -33,7 +33,7 @@ type view struct {
 
 	Title                              string
 	Now                                time.Time
-	Cluster, Namespace                 string
+	Cluster, Namespace, Owner          string
 	Search, Severity, State, Fix       string
 	Basis                              triage.Basis
 	Progress                           progress
@@ -46,7 +46,7 @@ type view struct {
 func newView(p page, query url.Values, states []clusterState, now time.Time) (*view, error) {
 	v := &view{
 		page: p, query: query, states: states, Title: p.title, Now: now, NeedsReports: slices.Contains(p.topics, TopicReports),
-		Cluster: query.Get("cluster"), Namespace: query.Get("namespace"),
+		Cluster: query.Get("cluster"), Namespace: query.Get("namespace"), Owner: query.Get("owner"),
 		Search: strings.TrimSpace(query.Get("q")), Severity: query.Get("severity"), State: query.Get("state"), Fix: query.Get("fix"),
 	}
 	v.Progress = describeProgress(states, v.NeedsReports)
@@ -63,7 +63,7 @@ func newView(p page, query url.Values, states []clusterState, now time.Time) (*v
 		v.State = cmp.Or(v.State, p.states[0].Value)
 	}
 	v.IsFiltered = v.Search != "" || v.Severity != "" || v.Fix != "" || v.Action() != "" ||
-		v.Namespace != "" || len(p.states) > 0 && v.State != p.states[0].Value
+		v.Namespace != "" || v.Owner != "" || len(p.states) > 0 && v.State != p.states[0].Value
 	if n, err := strconv.Atoi(cmp.Or(query.Get("page"), "1")); err != nil || n < 1 {
 		return v, newBadRequest("page=%s: must be a positive number.", query.Get("page"))
 	}
@@ -84,7 +84,7 @@ func (v *view) add(s clusterState) {
 		return
 	}
 	v.indexes = append(v.indexes, s.index)
-	v.Basis.Add(s.index.basis, v.clusterOf(s.index), v.Namespace)
+	v.Basis.Add(s.index.basis.OfOwner(v.Owner), v.clusterOf(s.index), v.Namespace)
 	for _, gap := range s.index.gaps {
 		if len(v.states) > 1 {
 			gap.Text = s.context + ": " + gap.Text
@@ -136,12 +136,12 @@ func (v *view) matchesDetail(d *triage.Detail) bool {
 
 func (v *view) includesFix(hasFix bool) bool { return v.Fix == "" || hasFix == (v.Fix == "available") }
 
-// selectDetails returns the IDs in the selected clusters and namespace that pass a filter, sorted by container.
+// selectDetails returns the IDs of the selected clusters, namespace and owner that pass a filter, sorted by container.
 func (v *view) selectDetails(includes func(*triage.Detail) bool) []*triage.Detail {
 	var details []*triage.Detail
 	for _, x := range v.indexes {
 		for _, d := range x.details {
-			if v.includesNamespace(d.Finding.Namespace) && includes(d) {
+			if v.includes(d.Finding) && includes(d) {
 				details = append(details, d)
 			}
 		}
@@ -177,13 +177,13 @@ func withPairs(query url.Values, pairs []string) url.Values {
 	return query
 }
 
-// URL returns the address of a page for the selected cluster and namespace. pairs holds the names and values of other parameters. A file
-// has no links, so the result is then empty.
+// URL returns the address of a page for the selected cluster, namespace and owner. pairs holds the names and values of other parameters.
+// A file has no links, so the result is then empty.
 func (v *view) URL(path string, pairs ...string) string {
 	if v.IsStatic {
 		return ""
 	}
-	return formatURL(path, withPairs(url.Values{"cluster": {v.Cluster}, "namespace": {v.Namespace}}, pairs))
+	return formatURL(path, withPairs(url.Values{"cluster": {v.Cluster}, "namespace": {v.Namespace}, "owner": {v.Owner}}, pairs))
 }
 
 // With returns the address of the current page with some parameters changed.
@@ -354,6 +354,9 @@ func (v *view) Filters() []filter {
 	}
 	if len(names) > 1 || v.Namespace != "" {
 		filters = append(filters, filter{"namespace", "Namespace", v.Namespace, namespaces})
+	}
+	if v.hasOwners() || v.Owner != "" {
+		filters = append(filters, v.ownerFilter())
 	}
 	return filters
 }

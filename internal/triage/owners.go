@@ -1,0 +1,113 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/labels"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/reader"
+)
+
+// NoOwner selects the workloads that have no owner. It is not a valid value of a label.
+const NoOwner = "_none"
+
+// Ownership holds what is needed to find the owner of a workload that has no Finding.
+type Ownership struct {
+	// Label is the OperatingPolicy's spec.ownerLabel. It is empty if the user cannot read it.
+	Label string
+	// Namespaces holds the labels of the namespaces that the user can read.
+	Namespaces map[string]labels.Set
+	// Selected, if set, limits an answer to one owner.
+	Selected string
+}
+
+// HasOwners reports whether Candor has looked for the owner of any of the Findings.
+func HasOwners(list []candorv1alpha1.Finding) bool {
+	return slices.ContainsFunc(list, func(f candorv1alpha1.Finding) bool {
+		return f.Owner() != "" || f.Labels[candorv1alpha1.LabelSeverity] != ""
+	})
+}
+
+// Owner is the owner of a workload, NoOwner, or empty if it is unknown.
+type Owner string
+
+// OwnerOf returns the owner of a Finding.
+func OwnerOf(f *candorv1alpha1.Finding) Owner { return Owner(cmp.Or(f.Owner(), NoOwner)) }
+
+// Name returns an empty string if there is no known owner.
+func (o Owner) Name() string { return strings.TrimPrefix(string(o), NoOwner) }
+
+// MayBe reports whether a workload belongs in an answer for the selected owner, which is empty for all owners. An unknown owner can be any,
+// so that no answer omits a workload in silence.
+func (o Owner) MayBe(selected string) bool { return selected == "" || o == "" || string(o) == selected }
+
+// Owners finds the owners of workloads.
+type Owners struct {
+	Ownership
+	recorded map[key]Owner
+	labels   map[key]labels.Set
+}
+
+// Owners returns the owners that the Findings record, and for other workloads those that their labels name.
+func (s *Search) Owners(list []candorv1alpha1.Finding, ownership Ownership) Owners {
+	o := Owners{ownership, map[key]Owner{}, s.inventory.labels}
+	for i := range list {
+		f := &list[i]
+		if f.Labels[candorv1alpha1.LabelSeverity] != "" { // a closed Finding can have an earlier owner
+			o.recorded[key{f.Namespace, reader.Ref{Kind: f.Spec.Source.Kind, Name: f.Spec.Source.Name}}] = OwnerOf(f)
+		}
+	}
+	return o
+}
+
+// Of returns the owner of a workload, which is given as KIND/NAME.
+func (o Owners) Of(namespace, workload string) Owner {
+	kind, name, _ := strings.Cut(workload, "/")
+	resource := key{namespace, reader.Ref{Kind: kind, Name: name}}
+	if owner := o.recorded[resource]; owner != "" || o.Label == "" {
+		return owner
+	}
+	if owner := o.labels[resource][o.Label]; owner != "" {
+		return Owner(owner)
+	}
+	if namespaceLabels, isRead := o.Namespaces[namespace]; isRead {
+		return Owner(cmp.Or(namespaceLabels[o.Label], NoOwner))
+	}
+	return ""
+}
+
+// Select sets the owner of each Occurrence, and removes those of other owners than the selected one.
+func (o Owners) Select(occurrences []Occurrence) []Occurrence {
+	selected := occurrences[:0]
+	for _, occurrence := range occurrences {
+		if owner := o.Of(occurrence.Namespace, occurrence.Workload); owner.MayBe(o.Selected) {
+			occurrence.Owner = owner.Name()
+			selected = append(selected, occurrence)
+		}
+	}
+	return selected
+}
+
+// OfOwner returns the part of b that may belong to an owner. If owner is empty, that is all of it.
+func (b Basis) OfOwner(owner string) Basis {
+	if owner != "" {
+		b.Containers = slices.DeleteFunc(slices.Clone(b.Containers), func(c ContainerCoverage) bool { return !c.Owner.MayBe(owner) })
+	}
+	return b
+}
+
+// MedianFixTime returns the median time to fix an ID of any severity in a Window. The boolean is false if no ID was fixed.
+func MedianFixTime(records []*Record, w Window) (time.Duration, bool) {
+	if len(records) == 0 {
+		return 0, false
+	}
+	t := measureFixTime(records, w)
+	return t.Median, t.Fixed > 0
+}
