@@ -29,8 +29,8 @@ const (
 	silence = 45 * time.Second
 )
 
-// createClusterPolicy creates a ClusterSignalPolicy with one Slack sink. The quiet namespace gets its own policy, so that its changes do
-// not count as messages to that sink.
+// createClusterPolicy creates a ClusterSignalPolicy with Slack sinks. The quiet namespace gets its own policy, so that its changes do
+// not count as messages to those sinks.
 func (b *bench) createClusterPolicy(ctx context.Context) error {
 	if err := b.cluster.Client.Create(ctx, builder.Policy(quietNamespace, "default", []string{"trivy"})); err != nil {
 		return fmt.Errorf("creating a policy: %w", err)
@@ -39,7 +39,7 @@ func (b *bench) createClusterPolicy(ctx context.Context) error {
 		s.NamespaceSelector = &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{
 			{Key: corev1.LabelMetadataName, Operator: metav1.LabelSelectorOpNotIn, Values: []string{quietNamespace}},
 		}}
-		s.Sinks = []candorv1alpha1.Sink{{Name: "chat", Type: candorv1alpha1.SinkSlack, URL: b.sinks.URL(sinkserver.Slack, clusterSink)}}
+		s.Sinks = b.clusterSinks()
 	}))
 }
 
@@ -78,7 +78,7 @@ func (b *bench) updateDatabase(ctx context.Context) error {
 	}
 	served, findings := after.since(before), float64(workloads+len(latencies))
 	b.results = append(b.results,
-		fmt.Sprintf("database update: %d workloads in %.0f s; %.2f spec writes and %.2f status writes for each Finding; %d messages to the cluster sink",
+		fmt.Sprintf("database update: %d workloads in %.0f s; %.2f spec writes and %.2f status writes for each Finding; %d messages to the cluster sinks",
 			workloads, duration.Seconds(), served.writes("findings")/findings, served.writes("findings/status")/findings,
 			b.countClusterMessages()-messages),
 		fmt.Sprintf("database update: latency of %d changes in a quiet namespace: %.2f s (p50), %.2f s (maximum)",

@@ -29,6 +29,8 @@ type size struct {
 	reports, namespaces, entries, workers, sinks int
 	// collectors is the number of collectors in the Fleet Management benchmark. If it is 0, the Findings benchmark runs instead.
 	collectors int
+	// teams is the number of owners. If it is 0, Findings have none.
+	teams int
 	// affected is the number of workloads that the database update changes.
 	affected                    int
 	data, steps, manager, pprof string
@@ -73,6 +75,9 @@ func (s size) validate() error {
 	if s.includes("exploits") && !s.includes("explanations") {
 		return errors.New("--steps: exploits requires explanations")
 	}
+	if s.teams < 0 || s.teams > min(maxTeams, s.reports) || s.teams > 0 && s.includes("explanations") {
+		return fmt.Errorf("--teams must be at most %d and at most --reports, and excludes the explanations step", maxTeams)
+	}
 	if s.sinks < 0 || s.sinks > 2 || s.sinks == 0 && s.includes("updates") {
 		return errors.New("--sinks must be 0, 1 or 2, and the updates step requires at least 1")
 	}
@@ -92,6 +97,7 @@ func main() {
 	flag.IntVar(&s.sinks, "sinks", 2, "number of sinks in each namespace: 0, 1 or 2")
 	flag.IntVar(&s.collectors, "collectors", 0, "number of collectors in Fleet Management; 0 selects the benchmark for Findings")
 	flag.IntVar(&s.affected, "affected", 5000, "number of workloads that the database step changes")
+	flag.IntVar(&s.teams, "teams", 0, "number of teams that own the workloads; in the database step, each has a sink in the ClusterSignalPolicy")
 	flag.StringVar(&s.data, "data", uniform,
 		"uniform: each report is different; realistic: ten workloads share each image; overload: realistic, with too little memory; "+
 			"policyreports: a PolicyReport with 20 results for each workload")
@@ -187,7 +193,8 @@ func (b *bench) runFindings(ctx context.Context) error {
 		}
 	}
 	add(true, "load: namespaces, ReplicaSets, reports, policies", b.load)
-	add(s.includes("database"), "load: a ClusterSignalPolicy with a sink", b.createClusterPolicy)
+	add(s.teams > 0, "load: an OperatingPolicy with an owner label", b.setOwnerLabel)
+	add(s.includes("database"), "load: a ClusterSignalPolicy with sinks", b.createClusterPolicy)
 	// A garbage collection in the API server can change one measurement by 10%, so measure three rounds.
 	hasBaseline := s.includes("baseline")
 	for round := range 3 {

@@ -43,7 +43,7 @@ func (b *bench) waitForSummaries(ctx context.Context) error {
 	defer cancel()
 	sinks := b.size.sinks * b.size.namespaces
 	if b.size.includes("database") {
-		sinks++
+		sinks += max(b.size.teams, 1) // with teams, the sink for the remaining Findings has no summary
 	}
 	return b.manager.waitForMetric(ctx, `candor_notifications_total{event="Summary",outcome="delivered"`, float64(sinks))
 }

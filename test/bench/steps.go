@@ -106,6 +106,7 @@ func (b *bench) createPolicies(ctx context.Context) error {
 // createWorkload creates the Deployment with index i, its report and the resources that it owns.
 func (b *bench) createWorkload(ctx context.Context, i int) error {
 	owner := builder.Deployment(b.namespace(i), workload(i))
+	owner.Labels = b.labelsOf(i)
 	if err := b.create(ctx, owner); err != nil {
 		return fmt.Errorf("creating a Deployment: %w", err)
 	}
