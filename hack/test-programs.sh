@@ -3,6 +3,9 @@
 # without starting their services.
 set -euo pipefail
 
+# The test for tickets needs a newer Alertmanager than the packages have.
+make -s -C "$(dirname "$0")/.." tool-alertmanager >/dev/null
+
 # GitHub's runners have Google Chrome. Without a font, Chromium cannot lay out text.
 browser=
 command -v chromium google-chrome chromium-browser >/dev/null || browser='chromium fonts-inter'
