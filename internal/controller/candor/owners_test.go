@@ -77,6 +77,12 @@ var _ = Describe("Owners", func() {
 		Expect(t.writesDuring(ctx, func() { restartManager(ctx) })).To(BeEmpty())
 		Expect(metric("candor_owner_findings", "owner", "storage", "severity", "HIGH")()).To(BeEquivalentTo(1))
 
+		By("filtering in the plugin")
+		for _, args := range [][]string{{"top"}, {"export", "-ocsv"}} {
+			output, _ := runPlugin(ctx, append(args, "-n", t.name, "--owner=storage")...)
+			Expect(output).To(And(ContainSubstring("StatefulSet/db"), Not(ContainSubstring("StatefulSet/web"))), args[0])
+		}
+
 		By("changing and removing labels")
 		setTeam(ctx, builder.StatefulSet(t.name, "db"), "data")
 		Eventually(db).Should(And(haveOwner("data"), HaveField("Annotations", HaveKeyWithValue(candorv1alpha1.AnnotationPreviousOwner, "storage"))))
