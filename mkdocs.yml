@@ -93,6 +93,7 @@ nav:
   - Open pull requests: guides/findings/pull-requests.md
   - Suppress Findings: guides/findings/suppress.md
   - Send notifications: guides/findings/notify.md
+  - Owners and tickets: guides/findings/owners.md
   - Web UI with Policy Reporter: guides/findings/policy-reporter.md
   - Receive signals: guides/findings/receive.md
   - Explain Findings with an LLM: guides/findings/explain.md

@@ -67,6 +67,7 @@ func NewCommand(version string) *cobra.Command {
 			fmt.Fprintln(cmd.OutOrStdout(), "kubectl candor version", version)
 		},
 	})
+	o.addOwnerFlags(root)
 	_ = root.RegisterFlagCompletionFunc("context", o.completeContext)
 	_ = root.RegisterFlagCompletionFunc("namespace", o.completeNamespace)
 	return root

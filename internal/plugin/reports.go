@@ -131,6 +131,7 @@ func loadScope(ctx context.Context, l *loader, list []candorv1alpha1.Finding, no
 	policies, err := loadPolicies(ctx, l)
 	return triage.Scope{
 		Findings: list, Policies: policies, LacksPolicies: err != nil || l.lacksClusterPolicies, Leases: loadLeases(ctx, l), Now: now,
+		Ownership: loadOwnership(ctx, l, list),
 	}
 }
 

@@ -80,6 +80,7 @@ func (s *source) Read(ctx context.Context, progress func(int)) (*ui.Snapshot, er
 	snapshot.LacksClusterPolicies, snapshot.Leases = l.lacksClusterPolicies, loadLeases(ctx, l)
 	record(ui.TopicFindings, "SignalPolicies", err)
 	snapshot.OperatingPolicy, _ = get[candorv1alpha1.OperatingPolicy](ctx, l, candorv1alpha1.OperatingPolicyName) // the pages report a nil
+	snapshot.Ownership = loadOwnership(ctx, l, snapshot.Findings)
 	record(ui.TopicFindings, "OperatingPolicies", nil)
 	snapshot.Rules, err = loadRules(ctx, l)
 	record(ui.TopicExceptions, "Suppressions", err)

@@ -85,7 +85,7 @@ type ClusterSignalPolicySpec struct {
 	// +optional
 	// +listType=map
 	// +listMapKey=name
-	// +kubebuilder:validation:MaxItems=8
+	// +kubebuilder:validation:MaxItems=100
 	// +kubebuilder:validation:XValidation:rule="self.all(s, !has(s.urlFrom) && !has(s.signingKeyFrom))",message="use urlSecretRef and signingKeySecretRef instead of urlFrom and signingKeyFrom"
 	Sinks []Sink `json:"sinks,omitempty"`
 }

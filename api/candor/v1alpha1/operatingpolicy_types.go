@@ -114,6 +114,16 @@ type OperatingPolicySpec struct {
 	// +optional
 	ExploitData *ExploitData `json:"exploitData,omitempty"`
 
+	// ownerLabel is the key of the label that names the owner of a workload or namespace, such as "team". Candor copies the label's value
+	// from each Finding's workload, or else from its namespace, to the Finding's label candor.dev/owner. It also sets the label
+	// candor.dev/severity. If unset, Findings have neither label.
+	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Owner label"
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:XValidation:rule="self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')",message="must be the key of a label without a value, such as team or example.com/team"
+	OwnerLabel string `json:"ownerLabel,omitempty"`
+
 	// allowedGitHosts lists the Git servers to which Candor can send tokens and pull requests, such as "github.com" or
 	// "git.example.com:8443". If empty, Candor opens no pull requests.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Allowed Git hosts"

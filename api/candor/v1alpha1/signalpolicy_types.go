@@ -415,7 +415,7 @@ type SignalPolicyStatus struct {
 	// +optional
 	// +listType=map
 	// +listMapKey=name
-	// +kubebuilder:validation:MaxItems=9
+	// +kubebuilder:validation:MaxItems=100
 	Sinks []SinkStatus `json:"sinks,omitempty"`
 
 	// conditions contains the Ready and ProviderAvailable conditions, and may also contain Notifying, Receiving, ReceiverFull,

@@ -3,6 +3,7 @@
 
 # Pages that docs_test.go does not run.
 excludedPages:
+- docs/guides/findings/owners.md # test/integration/tickets
 - docs/operations/olm.md       # olm_test.go
 - docs/operations/uninstall.md # uninstall_test.go and olm_test.go
 - docs/guides/findings/openshift-scanners.md # requires other products; test/docs applies the manifests
