@@ -78,10 +78,12 @@ func addImageUpdates(b *builder, workers int) error {
 		return err
 	}
 	r := &update.Reconciler{
-		Client: c, Cluster: b.cluster, Registry: registries,
+		Client: c, Cluster: b.cluster, Registry: registries, Origins: b.originReader(),
 		Secrets: secrets.NewSecrets(b.mgr.GetAPIReader(), clk), Exploits: b.exploits, Recorder: b.mgr.GetEventRecorder("candor"),
-		Clock: clk, Metrics: metrics,
+		Clock: clk, Metrics: metrics, ClusterNamespace: b.providers.ClusterNamespace,
 	}
+	orphans := &update.OrphanReconciler{Client: c, APIReader: b.mgr.GetAPIReader(), ClusterNamespace: r.ClusterNamespace}
 	return errors.Join(registerMetrics(b.deps.Registry, metrics.Collectors()), r.SetupWithManager(b.mgr, b.controllerOptions(workers)),
-		(&update.InventoryReconciler{Client: c}).SetupWithManager(b.mgr, b.controllerOptions(1)))
+		(&update.InventoryReconciler{Client: c}).SetupWithManager(b.mgr, b.controllerOptions(1)),
+		orphans.SetupWithManager(b.mgr, b.controllerOptions(1)))
 }

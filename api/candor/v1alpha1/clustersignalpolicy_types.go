@@ -88,6 +88,12 @@ type ClusterSignalPolicySpec struct {
 	// +kubebuilder:validation:MaxItems=100
 	// +kubebuilder:validation:XValidation:rule="self.all(s, !has(s.urlFrom) && !has(s.signingKeyFrom))",message="use urlSecretRef and signingKeySecretRef instead of urlFrom and signingKeyFrom"
 	Sinks []Sink `json:"sinks,omitempty"`
+
+	// fixes configures the search for images that remove vulnerabilities. It requires the trivy provider, and does not apply to a namespace
+	// in which a SignalPolicy sets spec.fixes.
+	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Fixes"
+	// +optional
+	Fixes *ClusterFixes `json:"fixes,omitempty"`
 }
 
 // ClusterSignalPolicyStatus is the current state of a ClusterSignalPolicy. The counts cover all selected namespaces.
@@ -100,8 +106,8 @@ type ClusterSignalPolicyStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	Namespaces int32 `json:"namespaces"`
 
-	// clusterResourceNamespace is the namespace of the sinks' Secrets and of the Findings about cluster-scoped resources. The manager's
-	// --cluster-resource-namespace flag sets it, and defaults to the manager's namespace.
+	// clusterResourceNamespace is the namespace of this policy's Secrets and scan Jobs, and of the Findings about cluster-scoped resources.
+	// The manager's --cluster-resource-namespace flag sets it, and defaults to the manager's namespace.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Cluster resource namespace"
 	// +optional
 	// +kubebuilder:validation:MaxLength=63

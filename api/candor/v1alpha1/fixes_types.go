@@ -50,3 +50,68 @@ type Fixes struct {
 	// +optional
 	RegistrySecretRef *SecretReference `json:"registrySecretRef,omitempty"`
 }
+
+// DefaultGitSecret is the default for a ClusterSignalPolicy's spec.fixes.secretRef. The installation allows Candor to get it.
+const DefaultGitSecret = "candor-git" //nolint:gosec // the name of a Secret
+
+// ClusterFixes configures the search for images that remove vulnerabilities, in all namespaces that a ClusterSignalPolicy selects. Its
+// Secrets and its scan Jobs are in the policy's status.clusterResourceNamespace.
+// +kubebuilder:validation:XValidation:rule="!has(self.mode) || self.mode != 'PullRequest' || has(self.repositories)",fieldPath=".repositories",reason="FieldValueRequired",message="list the repositories that Candor may change, such as github.com/shop/*, or set mode to Suggest"
+// +kubebuilder:validation:XValidation:rule="has(self.provider) || !has(self.repositories) || self.repositories.all(r, r.matches('^(https://)?(github[.]com|gitlab[.]com|codeberg[.]org)/'))",fieldPath=".provider",reason="FieldValueRequired",message="set it to github, gitlab or gitea for a self-hosted server"
+type ClusterFixes struct {
+	// mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has Trivy Operator scan newer
+	// ones, and records the results in ImageUpdates. With PullRequest, Candor also opens pull requests in the repository from which Flux or
+	// Argo CD deploys the workload. Defaults to Disabled.
+	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Mode",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Disabled","urn:alm:descriptor:com.tectonic.ui:select:Suggest","urn:alm:descriptor:com.tectonic.ui:select:PullRequest"}
+	// +optional
+	Mode FixMode `json:"mode,omitempty"`
+
+	// scope is Patch or Minor. With Patch, 1.27.1 can become 1.27.5. With Minor, it can also become 1.28.0. Candor never changes the major
+	// version in a tag. Defaults to Patch.
+	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Scope",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Patch","urn:alm:descriptor:com.tectonic.ui:select:Minor"}
+	// +optional
+	Scope UpdateScope `json:"scope,omitempty"`
+
+	// registrySecretRef refers to a Secret of type kubernetes.io/dockerconfigjson or kubernetes.io/dockercfg with which Candor lists tags
+	// and Trivy Operator scans candidates. Each selected namespace can learn the tags and vulnerabilities of the images that the Secret can
+	// read. Candor never uses the pull Secrets of workloads for a ClusterSignalPolicy.
+	// +optional
+	RegistrySecretRef *SecretReference `json:"registrySecretRef,omitempty"`
+
+	// repositories lists the Git repositories that Candor may change, such as "github.com/shop/*". In the path, "*" matches any characters
+	// but "/", and a final "/**" matches all subgroups. All entries must name the same server, which is reached by HTTPS unless they start
+	// with "http://". The OperatingPolicy's spec.allowedGitHosts must include the server. The mode PullRequest requires this field.
+	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Git repositories"
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=256
+	// +kubebuilder:validation:items:XValidation:rule="self.matches('^(https?://)?[a-z0-9][a-z0-9.-]*(:[0-9]+)?(/[A-Za-z0-9_.*-]+){2,}$') && !self.matches('[*][*].|[^/][*][*]')",message="write HOST/OWNER/REPOSITORY, such as github.com/shop/deploy or github.com/shop/*, with a lowercase host that has no wildcard and no user name"
+	// +kubebuilder:validation:XValidation:rule="self.all(r, r.find('^(https?://)?[^/]+') == self[0].find('^(https?://)?[^/]+'))",message="all entries must start with the same server, because they share one token: use one ClusterSignalPolicy for each server"
+	Repositories []string `json:"repositories,omitempty"`
+
+	// provider is github, gitlab or gitea. Use gitea for Forgejo. This field is required unless the repositories are on github.com,
+	// gitlab.com or codeberg.org.
+	// +optional
+	Provider GitProvider `json:"provider,omitempty"`
+
+	// secretRef refers to the Secret whose "token" key holds the access token for the repositories. For a GitHub App, use the keys
+	// "githubAppID" and "githubAppPrivateKey" instead. Defaults to the Secret candor-git, which Helm and Kustomize allow Candor to get.
+	// +optional
+	SecretRef *SecretReference `json:"secretRef,omitempty"`
+
+	// pullRequestBudget limits the number of pull requests that Candor opens for each namespace. Defaults to 1 per 24 hours.
+	// +optional
+	PullRequestBudget *PullRequestBudget `json:"pullRequestBudget,omitempty"`
+
+	// maxOpenPullRequests is the maximum number of open pull requests for each namespace. Defaults to 5.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=100
+	MaxOpenPullRequests int32 `json:"maxOpenPullRequests,omitempty"`
+
+	// omitVulnerabilities controls whether pull requests omit the IDs and packages of vulnerabilities. Use it for public repositories.
+	// +optional
+	OmitVulnerabilities bool `json:"omitVulnerabilities,omitempty"`
+}

@@ -18,6 +18,12 @@ type ImageUpdateSpec struct {
 	// +kubebuilder:validation:MaxLength=253
 	Policy string `json:"policy,omitempty"`
 
+	// clusterPolicy is the name of the ClusterSignalPolicy whose spec.fixes applies, or last applied. It is set instead of policy.
+	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Cluster signal policy"
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	ClusterPolicy string `json:"clusterPolicy,omitempty"`
+
 	// containers lists up to 100 containers that run the image and have an open or stale Finding that is not suppressed. If the list is
 	// empty, the ImageUpdate is obsolete.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Containers"
@@ -134,6 +140,11 @@ type Candidate struct {
 	// +kubebuilder:validation:MaxLength=160
 	Digest string `json:"digest,omitempty"`
 
+	// chart is set if a Helm chart sets the image. tag and digest then describe the image that this version of the chart sets, and the
+	// verdict covers all images of the release.
+	// +optional
+	Chart *ChartUpdate `json:"chart,omitempty"`
+
 	// verdict is Better, Rejected or Unknown. This field is unset while the candidate is being scanned.
 	// +optional
 	Verdict Verdict `json:"verdict,omitempty"`
@@ -191,9 +202,14 @@ type CandidateScan struct {
 	// deleted.
 	// +optional
 	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=4
+	// +kubebuilder:validation:MaxItems=96
 	// +kubebuilder:validation:items:MaxLength=63
 	Jobs []string `json:"jobs,omitempty"`
+
+	// namespace is the namespace of the Jobs if a ClusterSignalPolicy applies. Otherwise, they are in the ImageUpdate's namespace.
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	Namespace string `json:"namespace,omitempty"`
 
 	// startTime is the time when the scan started.
 	// +required
@@ -249,6 +265,12 @@ type ImageUpdateStatus struct {
 	// +kubebuilder:validation:MaxItems=3
 	Candidates []Candidate `json:"candidates,omitempty"`
 
+	// origin is the Flux or Argo CD resource that deploys the workloads. Candor reads it again when the workloads change, and at least
+	// every 6 hours.
+	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Origin"
+	// +optional
+	Origin *Origin `json:"origin,omitempty"`
+
 	// registryCheck is the most recent search for candidates.
 	// +optional
 	RegistryCheck *RegistryCheck `json:"registryCheck,omitempty"`
@@ -278,7 +300,7 @@ type ImageUpdateStatus struct {
 }
 
 // ImageUpdate records the search for a better version of one running image in a namespace. Candor creates ImageUpdates if a SignalPolicy
-// sets spec.fixes.mode, and proposes only images that the cluster's scanner has scanned.
+// or ClusterSignalPolicy sets spec.fixes.mode, and proposes only images that the cluster's scanner has scanned.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:categories=candor
@@ -288,6 +310,7 @@ type ImageUpdateStatus struct {
 // +kubebuilder:printcolumn:name="Adds",type=integer,JSONPath=`.status.proposal.added.total`
 // +kubebuilder:printcolumn:name="State",type=string,JSONPath=`.status.state`
 // +kubebuilder:printcolumn:name="Pull request",type=string,JSONPath=`.status.pullRequest.url`
+// +kubebuilder:printcolumn:name="Chart",type=string,priority=1,JSONPath=`.status.proposal.chart.version`
 // +kubebuilder:printcolumn:name="Age",type=date,priority=1,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:printcolumn:name="Message",type=string,priority=1,JSONPath=`.status.conditions[?(@.type=="Ready")].message`
 // +operator-sdk:csv:customresourcedefinitions:displayName="Image Update",resources={{Job,v1,""},{Event,v1,""}}

@@ -63,7 +63,8 @@ func ObjectOf(resource *unstructured.Unstructured) Object {
 		count, _, _ := unstructured.NestedNumberAsFloat64(resource.Object, path...)
 		o.HasReplicas = o.HasReplicas || count > 0
 	}
-	if o.Kind == jobKind && o.Owner.Kind == "ImageUpdate" && !o.HasReplicas {
+	isOwnedByCandor := o.Owner.Kind == "ImageUpdate" || o.Owner.Kind == "ClusterSignalPolicy"
+	if o.Kind == jobKind && isOwnedByCandor && !o.HasReplicas {
 		// Tenants can copy an owner reference, so the Job is ignored only while it cannot start a pod. Kueue may resume it.
 		parallelism, isSet, _ := unstructured.NestedNumberAsFloat64(resource.Object, "spec", "parallelism")
 		o.IsScanRequest = isSet && parallelism == 0

@@ -21,6 +21,8 @@ func TestOnlyAJobThatCannotStartIsAScanRequest(t *testing.T) {
 		{"ImageUpdate", `"spec": {"suspend": false, "parallelism": 0}`, true},
 		{"ImageUpdate", `"spec": {"suspend": true}`, false},
 		{"ImageUpdate", `"spec": {"suspend": true, "parallelism": 0}, "status": {"active": 1}`, false},
+		{"ClusterSignalPolicy", `"spec": {"suspend": true, "parallelism": 0}`, true},
+		{"ClusterSignalPolicy", `"spec": {"suspend": true, "parallelism": 1}`, false},
 		{"CronJob", `"spec": {"suspend": true, "parallelism": 0}`, false},
 	} {
 		g, job := NewWithT(t), &unstructured.Unstructured{}

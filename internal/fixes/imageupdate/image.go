@@ -70,27 +70,8 @@ func TagOf(image candorv1alpha1.Artifact) string {
 	return image.Tag[strings.LastIndex(image.Tag, ":")+1:]
 }
 
-// PolicyFor returns the SignalPolicy whose spec.fixes applies to a namespace, or nil. If several policies enable fixes, PullRequest takes
-// precedence over Suggest, and the first name over later ones.
-func PolicyFor(policies []candorv1alpha1.SignalPolicy) *candorv1alpha1.SignalPolicy {
-	for _, mode := range []candorv1alpha1.FixMode{candorv1alpha1.FixModePullRequest, candorv1alpha1.FixModeSuggest} {
-		var first *candorv1alpha1.SignalPolicy
-		for i := range policies {
-			p := &policies[i]
-			isEnabled := p.Spec.Fixes != nil && p.Spec.Fixes.Mode == mode && slices.Contains(p.Spec.Providers, Provider)
-			if isEnabled && p.DeletionTimestamp.IsZero() && (first == nil || p.Name < first.Name) {
-				first = p
-			}
-		}
-		if first != nil {
-			return first
-		}
-	}
-	return nil
-}
-
 // Specs returns the specs of the ImageUpdates for a namespace's Findings, keyed by name.
-func Specs(policy string, findings []*candorv1alpha1.Finding) map[string]candorv1alpha1.ImageUpdateSpec {
+func Specs(settings *Settings, findings []*candorv1alpha1.Finding) map[string]candorv1alpha1.ImageUpdateSpec {
 	byImage := map[string][]*candorv1alpha1.Finding{}
 	for _, f := range findings {
 		if needsUpdate(f) {
@@ -101,7 +82,7 @@ func Specs(policy string, findings []*candorv1alpha1.Finding) map[string]candorv
 	specs := make(map[string]candorv1alpha1.ImageUpdateSpec, len(byImage))
 	for name, group := range byImage {
 		slices.SortFunc(group, func(a, b *candorv1alpha1.Finding) int { return cmp.Compare(a.Name, b.Name) })
-		spec, contents := candorv1alpha1.ImageUpdateSpec{Policy: policy}, sets.New[string]()
+		spec, contents := candorv1alpha1.ImageUpdateSpec{Policy: settings.Policy, ClusterPolicy: settings.ClusterPolicy}, sets.New[string]()
 		for i, f := range group[:min(len(group), maxContainers)] {
 			source, evidence := f.Spec.Source, f.Spec.Evidence
 			// One digest can have the tags 1.27, 1.27.1 and latest. The most specific one has the most candidates.

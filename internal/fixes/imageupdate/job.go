@@ -23,17 +23,44 @@ const (
 	CurrentContainer = "current"
 )
 
+// Pair names the containers for two images that a verdict compares.
+type Pair struct{ Current, Candidate string }
+
+// Pairs returns the images that c's verdict compares: one pair for a tag, and one for each image that a chart changes. The result is empty
+// if c is judged without a scan.
+func Pairs(c candorv1alpha1.Candidate) []Pair {
+	if c.MissingPlatforms != "" {
+		return nil
+	}
+	if c.Chart == nil {
+		return []Pair{{CurrentContainer, ContainerFor(c)}}
+	}
+	var pairs []Pair
+	for _, change := range c.Chart.Images {
+		pairs = append(pairs, Pair{ContainerForImage(change.From), ContainerForImage(change.To)})
+	}
+	return pairs
+}
+
 // Containers returns the images to compare, keyed by container name. The result is empty if no candidate needs a scan.
 func Containers(u *candorv1alpha1.ImageUpdate) map[string]candorv1alpha1.Artifact {
 	images := map[string]candorv1alpha1.Artifact{}
 	for _, c := range u.Status.Candidates {
-		if c.MissingPlatforms == "" {
-			image := u.Spec.Image
-			image.Tag, image.Digest = "", c.Digest
-			images[CurrentContainer], images[ContainerFor(c)] = u.Spec.Image, image
+		for i, pair := range Pairs(c) {
+			change := candorv1alpha1.ImageChange{From: u.Spec.Image, To: u.Spec.Image}
+			change.To.Tag, change.To.Digest = "", c.Digest
+			if c.Chart != nil {
+				change = c.Chart.Images[i]
+			}
+			images[pair.Current], images[pair.Candidate] = change.From, change.To
 		}
 	}
 	return images
+}
+
+// ContainerForImage returns the name of the container for an image of a chart.
+func ContainerForImage(image candorv1alpha1.Artifact) string {
+	return "image-" + Hash(Reference(image))[:8]
 }
 
 // ContainerFor returns the name of the container for a candidate.
@@ -97,4 +124,17 @@ func NewJob(u *candorv1alpha1.ImageUpdate, name string, workload corev1.PodTempl
 		},
 		Spec: batchv1.JobSpec{Suspend: new(true), Parallelism: new(int32(0)), Template: corev1.PodTemplateSpec{Spec: pod}},
 	}
+}
+
+// NewSharedJob is like NewJob for a ClusterSignalPolicy. Other namespaces use the result of the scan, so the Job has the policy's
+// credentials instead of the workload's.
+func NewSharedJob(u *candorv1alpha1.ImageUpdate, name string, workload corev1.PodTemplateSpec, settings *Settings) *batchv1.Job {
+	workload.Spec = corev1.PodSpec{}
+	if settings.RegistrySecret != "" {
+		workload.Spec.ImagePullSecrets = []corev1.LocalObjectReference{{Name: settings.RegistrySecret}}
+	}
+	job := NewJob(u, name, workload)
+	owner := &job.OwnerReferences[0]
+	job.Namespace, owner.Kind, owner.Name, owner.UID = settings.Namespace, "ClusterSignalPolicy", settings.ClusterPolicy, settings.UID
+	return job
 }

@@ -62,13 +62,29 @@ func (b Baseline) Judge(c candorv1alpha1.Candidate, report *findings.Report) can
 		c.Verdict = candorv1alpha1.VerdictUnknown
 		return c
 	}
+	removed, remaining, added, serious := b.compare(report)
+	c.Removed, c.Remaining, c.Added = summarize(removed), summarize(remaining), summarize(added)
+	switch c.Verdict = candorv1alpha1.VerdictRejected; {
+	case len(removed) == 0:
+		c.Message = c.Tag + " removes no vulnerabilities."
+	case serious != nil:
+		c.Message = fmt.Sprintf("%s adds %s.", c.Tag, describeVulnerability(toVulnerability(*serious)))
+	default:
+		c.Verdict, c.Message = candorv1alpha1.VerdictBetter, c.Tag+" "+DescribeEffect(&c)+"."
+	}
+	return c
+}
+
+// compare returns the differences between the baseline and a report. serious is the most urgent added entry that is exploited or as
+// severe as the worst removed one, or nil.
+func (b Baseline) compare(report *findings.Report) (removed, remaining, added []findings.Entry, serious *findings.Entry) {
 	before, after := b.worstByID(b.Report.Entries), b.worstByID(report.Entries)
-	var removed, remaining, added []findings.Entry
+	worstRemoved := findings.Low
 	for id, e := range before {
 		if _, remains := after[id]; b.Wanted.Has(id) && remains {
 			remaining = append(remaining, e)
 		} else if b.Wanted.Has(id) {
-			removed = append(removed, e)
+			removed, worstRemoved = append(removed, e), max(worstRemoved, b.Filter.Rank(e))
 		}
 	}
 	for id, e := range after {
@@ -76,21 +92,11 @@ func (b Baseline) Judge(c candorv1alpha1.Candidate, report *findings.Report) can
 			added = append(added, e)
 		}
 	}
-	c.Removed, c.Remaining, c.Added = summarize(removed), summarize(remaining), summarize(added)
-	worstRemoved := findings.Low
-	for _, e := range removed {
-		worstRemoved = max(worstRemoved, b.Filter.Rank(e))
+	sortByUrgency(added)
+	if i := slices.IndexFunc(added, func(e findings.Entry) bool { return e.Exploit != nil || b.Filter.Rank(e) >= worstRemoved }); i >= 0 {
+		serious = new(added[i])
 	}
-	serious := slices.IndexFunc(added, func(e findings.Entry) bool { return e.Exploit != nil || b.Filter.Rank(e) >= worstRemoved })
-	switch c.Verdict = candorv1alpha1.VerdictRejected; {
-	case len(removed) == 0:
-		c.Message = c.Tag + " removes no vulnerabilities."
-	case serious >= 0:
-		c.Message = fmt.Sprintf("%s adds %s.", c.Tag, describeVulnerability(toVulnerability(added[serious])))
-	default:
-		c.Verdict, c.Message = candorv1alpha1.VerdictBetter, c.Tag+" "+DescribeEffect(&c)+"."
-	}
-	return c
+	return removed, remaining, added, serious
 }
 
 // explainUnknown returns the reason why the two reports cannot be compared, or an empty string. An image that the scanner cannot read
@@ -124,8 +130,7 @@ func (b Baseline) worstByID(entries []findings.Entry) map[string]findings.Entry 
 	return worst
 }
 
-// summarize sorts entries in place.
-func summarize(entries []findings.Entry) *candorv1alpha1.VulnerabilitySet {
+func sortByUrgency(entries []findings.Entry) {
 	urgency := func(e findings.Entry) int {
 		if e.Exploit != nil {
 			return int(findings.Critical + 1 + e.Rank)
@@ -133,6 +138,11 @@ func summarize(entries []findings.Entry) *candorv1alpha1.VulnerabilitySet {
 		return int(e.Rank)
 	}
 	slices.SortFunc(entries, func(a, b findings.Entry) int { return cmp.Or(urgency(b)-urgency(a), cmp.Compare(a.ID, b.ID)) })
+}
+
+// summarize sorts entries in place.
+func summarize(entries []findings.Entry) *candorv1alpha1.VulnerabilitySet {
+	sortByUrgency(entries)
 	set := &candorv1alpha1.VulnerabilitySet{Total: int32(len(entries)), BySeverity: findings.Evidence{Entries: entries}.Counts()}
 	for i, e := range entries {
 		if e.Exploit != nil {
@@ -155,7 +165,7 @@ func Choose(status *candorv1alpha1.ImageUpdateStatus) *candorv1alpha1.Candidate 
 	var best *candorv1alpha1.Candidate
 	for i := range status.Candidates {
 		c := &status.Candidates[i]
-		if c.Tag == PinnedTag(status) {
+		if c.Version() == PinnedTag(status) {
 			// A failed scan must not close the pull request, unless the tag now refers to an image that was never scanned.
 			isInconclusive := c.Verdict == candorv1alpha1.VerdictUnknown && !strings.HasSuffix(c.Message, endOfLife)
 			if isInconclusive && c.Digest == status.Proposal.Digest {
@@ -171,19 +181,19 @@ func Choose(status *candorv1alpha1.ImageUpdateStatus) *candorv1alpha1.Candidate 
 	return best.DeepCopy()
 }
 
-// PinnedTag returns the proposed tag if its pull request is open or merged. A newer tag is no reason to replace that pull request.
+// PinnedTag returns the proposed tag or chart version if its pull request is open or merged. A newer tag is no reason to replace that pull request.
 func PinnedTag(status *candorv1alpha1.ImageUpdateStatus) string {
 	pr := status.PullRequest
 	if status.Proposal == nil || pr == nil || !pr.IsOpen() && pr.State != candorv1alpha1.PullRequestMerged {
 		return ""
 	}
-	return status.Proposal.Tag
+	return status.Proposal.Version()
 }
 
 // benefit returns a key for sorting. A tag whose pull request was declined comes last.
 func benefit(status *candorv1alpha1.ImageUpdateStatus, c *candorv1alpha1.Candidate) []int32 {
 	removed, added, penalty := c.Removed.BySeverity, c.Added.BySeverity, int32(0)
-	if status.PullRequest != nil && slices.Contains(status.PullRequest.DeclinedTags, c.Tag) {
+	if status.PullRequest != nil && slices.Contains(status.PullRequest.DeclinedTags, c.Version()) {
 		penalty = -1
 	}
 	return []int32{

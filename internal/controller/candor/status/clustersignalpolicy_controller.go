@@ -73,7 +73,8 @@ func (r ClusterSignalPolicyReconciler) Sync(ctx context.Context, c *candorv1alph
 		return lifecycle.SyncResult{}, fmt.Errorf("listing Findings: %w", err)
 	}
 	r.updateFindingCounts(ctx, p, slices.DeleteFunc(findings, policies.Excludes(c)))
-	updateFieldsWithoutEffect(p, validation.FieldsWithoutExploitData(p, operatingPolicy), r.Clock.Now())
+	ignored := append(validation.FieldsWithoutExploitData(p, operatingPolicy), validation.ClusterFixesWithoutEffect(c)...)
+	updateFieldsWithoutEffect(p, ignored, r.Clock.Now())
 	recheck, err := r.updateOmitted(p, func() (policy.Omissions, error) {
 		if err := r.updateExcludedRoles(ctx, c, policies, p.Spec.Providers); err != nil {
 			return nil, err

@@ -28,6 +28,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/origins"
 	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/findings/exploits"
@@ -48,30 +50,40 @@ type Reconciler struct {
 	Client   client.Client
 	Cluster  *reports.Cluster
 	Registry *registry.Client
+	Origins  *origins.Reader
 	Secrets  *secrets.Secrets
 	Exploits *exploits.Store
 	Recorder events.EventRecorder
 	Clock    clock.PassiveClock
 	Metrics  *Metrics
+	// ClusterNamespace holds the Secrets and scan Jobs of ClusterSignalPolicies. It can be empty.
+	ClusterNamespace string
 
 	slots   scanSlots
 	retries retries
 	results *sizedcache.Cache[resultKey, scanResult]
 	// images maps namespaces to the []reportedImage in their reports.
 	images *lru.LRUExpireCache
+	// origins maps originKeys to values for status.origin.
+	origins *lru.LRUExpireCache
 }
 
 // Sync implements lifecycle.Syncer.
 func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (lifecycle.SyncResult, error) {
-	p, err := getPolicy(ctx, r.Client, u.Namespace)
+	settings, err := cache.GetFixes(ctx, r.Client, u.Namespace, r.ClusterNamespace)
 	if err != nil {
 		return lifecycle.SyncResult{}, err
 	}
-	if p == nil || len(u.Spec.Containers) == 0 {
+	if settings == nil || len(u.Spec.Containers) == 0 {
 		return r.retire(ctx, u)
 	}
 	if r.Cluster.IsStarting(imageupdate.Provider) || !r.Exploits.Get().ReadAttempted {
 		return lifecycle.SyncResult{}, lifecycle.ErrPending
+	}
+	r.updateOrigin(ctx, u)
+	if settings.Namespace == "" {
+		return conclude(u, notReady(candorv1alpha1.ReasonScanForbidden,
+			"There is no namespace for the scans of a ClusterSignalPolicy. Set the manager's --cluster-resource-namespace flag.")), nil
 	}
 	if !imageupdate.IsVersioned(u.Spec.Image.Tag) {
 		if isPinned, err := r.isPinned(ctx, u); err != nil {
@@ -81,11 +93,11 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 		}
 	}
 	if !isScanRunning(u) {
-		if err := r.searchRegistry(ctx, u, p.Spec.Fixes); err != nil {
+		if err := r.searchRegistry(ctx, u, settings); err != nil {
 			return lifecycle.SyncResult{}, err
 		}
 	}
-	result, isComplete, err := r.syncScan(ctx, u)
+	result, isComplete, err := r.syncScan(ctx, u, settings)
 	if err != nil {
 		return result, err
 	}
@@ -97,7 +109,7 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 		}
 	}
 	if result.Status == metav1.ConditionFalse && (u.Status.Proposal == nil || u.Status.Proposal.RunningIn != "") {
-		if err := r.proposeRunningImage(ctx, u, p.Spec.Fixes.Scope); err != nil {
+		if err := r.proposeRunningImage(ctx, u, settings.Scope); err != nil {
 			return result, err
 		}
 	}
@@ -161,6 +173,11 @@ func (r *Reconciler) retire(ctx context.Context, u *candorv1alpha1.ImageUpdate) 
 // withdraw removes the proposal and cancels a running scan.
 func (r *Reconciler) withdraw(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
 	u.Status.Proposal = nil
+	return r.cancelScan(ctx, u)
+}
+
+// cancelScan ends a running scan and deletes its Jobs, if that is allowed.
+func (r *Reconciler) cancelScan(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
 	if isScanRunning(u) {
 		u.Status.Scan.EndTime, u.Status.Scan.InputsHash = metav1.NewTime(r.Clock.Now()), ""
 	}
@@ -211,16 +228,22 @@ func describeVerdicts(u *candorv1alpha1.ImageUpdate, pollAfter time.Duration) li
 func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
 	r.images = lru.NewLRUExpireCacheWithClock(maxCachedNamespaces, r.Clock)
 	r.results = sizedcache.New[resultKey, scanResult](maxResultBytes)
+	r.origins = lru.NewLRUExpireCacheWithClock(maxCachedOrigins, r.Clock)
 	r.retries = newRetries()
 	updatesIn := func(ctx context.Context, o client.Object) []reconcile.Request {
 		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, client.InNamespace(o.GetNamespace()))
 	}
+	updatesOf := func(ctx context.Context, namespace client.Object) []reconcile.Request {
+		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, client.InNamespace(namespace.GetName()))
+	}
+	specChanged := builder.WithPredicates(predicate.GenerationChangedPredicate{})
 	err := errors.Join(
 		mgr.GetCache().IndexField(context.Background(), &candorv1alpha1.ImageUpdate{}, indexScanning, scanningKeys),
 		ctrl.NewControllerManagedBy(mgr).Named("imageupdate").WithOptions(options).
 			For(&candorv1alpha1.ImageUpdate{}).
-			Watches(&candorv1alpha1.SignalPolicy{}, handler.EnqueueRequestsFromMapFunc(updatesIn),
-				builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+			Watches(&candorv1alpha1.SignalPolicy{}, handler.EnqueueRequestsFromMapFunc(updatesIn), specChanged).
+			Watches(&candorv1alpha1.ClusterSignalPolicy{}, handler.EnqueueRequestsFromMapFunc(updatesIn), specChanged).
+			Watches(cache.NamespaceType(), handler.EnqueueRequestsFromMapFunc(updatesOf), builder.WithPredicates(cache.NamespaceRelabeled)).
 			WatchesRawSource(source.Func(r.watchScanReports)).
 			Complete(reconcile.AsReconciler(r.Client, &lifecycle.Reconciler[*candorv1alpha1.ImageUpdate]{
 				Client: r.Client, Recorder: r.Recorder, Syncer: r, Condition: candorv1alpha1.ConditionReady, Now: r.Clock.Now,

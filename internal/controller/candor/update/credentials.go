@@ -14,6 +14,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/registry"
 )
 
@@ -21,12 +22,14 @@ import (
 const maxPullSecrets = 10
 
 // withRepository calls search with a connection to the image's repository. If the policy's Secret has an entry for it, only that entry is
-// used. Otherwise, the workload's pull Secrets are tried until the registry accepts one, and last the manager's identity or none.
+// used. Otherwise, the workload's pull Secrets are tried until the registry accepts one, and last the manager's identity or none. A
+// ClusterSignalPolicy skips the pull Secrets, because its scans cannot use them, and other namespaces get its results.
 func (r *Reconciler) withRepository(
-	ctx context.Context, u *candorv1alpha1.ImageUpdate, policySecret string, search func(*registry.Repository) error,
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, image candorv1alpha1.Artifact, settings *imageupdate.Settings,
+	search func(*registry.Repository) error,
 ) error {
-	if policySecret != "" {
-		repository, err := r.openRepository(ctx, u, policySecret)
+	if settings.RegistrySecret != "" {
+		repository, err := r.openRepository(ctx, image, client.ObjectKey{Namespace: settings.Namespace, Name: settings.RegistrySecret})
 		if err != nil {
 			return err
 		}
@@ -34,13 +37,17 @@ func (r *Reconciler) withRepository(
 			return search(repository)
 		}
 	}
+	if settings.IsCluster() {
+		return r.withoutSecret(ctx, image, search, fmt.Sprintf("%s does not use the pull Secrets of workloads. "+
+			"Set its spec.fixes.registrySecretRef, or enable fixes in a SignalPolicy in this namespace.", settings.Describe()))
+	}
 	references, err := r.listPullSecrets(ctx, u)
 	if err != nil {
 		return err
 	}
 	var unusable error
 	for _, reference := range references[:min(len(references), maxPullSecrets)] {
-		repository, err := r.openRepository(ctx, u, reference.Name)
+		repository, err := r.openRepository(ctx, image, client.ObjectKey{Namespace: u.Namespace, Name: reference.Name})
 		switch {
 		case isDenied(err):
 			unusable = err
@@ -53,15 +60,24 @@ func (r *Reconciler) withRepository(
 			unusable = fmt.Errorf("the registry rejected Secret %s", reference.Name)
 		}
 	}
-	repository, err := r.Registry.Open(ctx, u.Spec.Image, registry.PullSecret{})
+	var hint string
+	if unusable != nil {
+		hint = "The workload's pull Secrets did not help: " + unusable.Error()
+	}
+	return r.withoutSecret(ctx, image, search, hint)
+}
+
+// withoutSecret calls search with the manager's identity or none. If the registry denies access, the error ends with the hint.
+func (r *Reconciler) withoutSecret(ctx context.Context, image candorv1alpha1.Artifact, search func(*registry.Repository) error, hint string) error {
+	repository, err := r.Registry.Open(ctx, image, registry.PullSecret{})
 	if err == nil {
 		err = search(repository)
 	}
-	if !isDenied(err) || unusable == nil {
+	if !isDenied(err) || hint == "" {
 		return err
 	}
 	denial := *fault.Of(err, "")
-	denial.Err = fmt.Errorf("%w The workload's pull Secrets did not help: %w", denial.Err, unusable)
+	denial.Err = fmt.Errorf("%w %s", denial.Err, hint)
 	return &denial
 }
 
@@ -71,8 +87,8 @@ func isDenied(err error) bool {
 	return isFault && (f.Reason == candorv1alpha1.ReasonRegistryUnauthorized || f.Reason == candorv1alpha1.ReasonRepositoryNotFound)
 }
 
-func (r *Reconciler) openRepository(ctx context.Context, u *candorv1alpha1.ImageUpdate, secret string) (*registry.Repository, error) {
-	data, err := r.Secrets.Read(ctx, client.ObjectKey{Namespace: u.Namespace, Name: secret}, corev1.DockerConfigJsonKey, corev1.DockerConfigKey)
+func (r *Reconciler) openRepository(ctx context.Context, image candorv1alpha1.Artifact, secret client.ObjectKey) (*registry.Repository, error) {
+	data, err := r.Secrets.Read(ctx, secret, corev1.DockerConfigJsonKey, corev1.DockerConfigKey)
 	if _, isUserError := errors.AsType[*secrets.SecretError](err); isUserError {
 		return nil, &fault.Fault{Kind: fault.Wait, After: blockedRecheck, Reason: candorv1alpha1.ReasonRegistryUnauthorized, Err: err}
 	} else if err != nil {
@@ -82,5 +98,5 @@ func (r *Reconciler) openRepository(ctx context.Context, u *candorv1alpha1.Image
 	if len(config) == 0 {
 		config = data[corev1.DockerConfigKey]
 	}
-	return r.Registry.Open(ctx, u.Spec.Image, registry.PullSecret{Name: secret, DockerConfig: config})
+	return r.Registry.Open(ctx, image, registry.PullSecret{Name: secret.Name, DockerConfig: config})
 }

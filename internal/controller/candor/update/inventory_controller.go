@@ -52,7 +52,7 @@ func (r *InventoryReconciler) Reconcile(ctx context.Context, request ctrl.Reques
 		current := &existing.Items[i]
 		spec, isNeeded := desired[current.Name]
 		if !isNeeded { // the policy stays, so that an open pull request can be closed
-			spec = candorv1alpha1.ImageUpdateSpec{Image: current.Spec.Image, Policy: current.Spec.Policy}
+			spec = candorv1alpha1.ImageUpdateSpec{Image: current.Spec.Image, Policy: current.Spec.Policy, ClusterPolicy: current.Spec.ClusterPolicy}
 		}
 		delete(desired, current.Name)
 		if !equality.Semantic.DeepEqual(current.Spec, spec) {
@@ -74,21 +74,28 @@ func (r *InventoryReconciler) Reconcile(ctx context.Context, request ctrl.Reques
 }
 
 func (r *InventoryReconciler) buildSpecs(ctx context.Context, namespace string) (map[string]candorv1alpha1.ImageUpdateSpec, error) {
-	p, err := getPolicy(ctx, r.Client, namespace)
-	if p == nil {
-		return nil, err
+	settings, err := cache.GetFixes(ctx, r.Client, namespace, "")
+	if settings == nil {
+		return nil, client.IgnoreNotFound(err) // the namespace was deleted, or its creation will cause another reconciliation
 	}
 	findings, err := cache.ListFindings(ctx, r.Client, namespace)
-	return imageupdate.Specs(p.Name, findings), err
+	return imageupdate.Specs(settings, findings), err
 }
 
-// getPolicy returns the SignalPolicy that enables fixes in a namespace, or nil. The caller must not modify it.
-func getPolicy(ctx context.Context, c client.Reader, namespace string, options ...client.ListOption) (*candorv1alpha1.SignalPolicy, error) {
-	var policies candorv1alpha1.SignalPolicyList
-	if err := c.List(ctx, &policies, append(options, client.InNamespace(namespace), client.UnsafeDisableDeepCopy)...); err != nil {
-		return nil, fmt.Errorf("listing SignalPolicies: %w", err)
+// allNamespaces returns a request for each namespace, if a ClusterSignalPolicy sets spec.fixes.
+func (r *InventoryReconciler) allNamespaces(ctx context.Context, policy client.Object) []reconcile.Request {
+	if policy.(*candorv1alpha1.ClusterSignalPolicy).Spec.Fixes == nil {
+		return nil
 	}
-	return imageupdate.PolicyFor(policies.Items), nil
+	namespaces, err := cache.ListNamespaceLabels(ctx, r.Client)
+	if err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the namespaces of a ClusterSignalPolicy", "policy", policy.GetName())
+	}
+	requests := make([]reconcile.Request, 0, len(namespaces))
+	for namespace := range namespaces {
+		requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKey{Namespace: namespace}})
+	}
+	return requests
 }
 
 // SetupWithManager registers the imageupdate-inventory controller.
@@ -97,16 +104,22 @@ func (r *InventoryReconciler) SetupWithManager(mgr manager.Manager, options cont
 		return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: o.GetNamespace()}}}
 	}
 	namespaceIfEnabled := func(ctx context.Context, o client.Object) []reconcile.Request {
-		if p, err := getPolicy(ctx, r.Client, o.GetNamespace(), client.DisableReadYourWritesConsistency); p == nil && err == nil {
+		policies, err := cache.LoadPolicies(ctx, r.Client, o.GetNamespace(), client.DisableReadYourWritesConsistency)
+		if err == nil && imageupdate.SettingsFor(policies, o.GetNamespace(), "") == nil {
 			return nil
 		}
 		return namespaceOf(ctx, o)
+	}
+	namespaceItself := func(_ context.Context, namespace client.Object) []reconcile.Request {
+		return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: namespace.GetName()}}}
 	}
 	afterStart := predicate.Funcs{CreateFunc: func(e event.CreateEvent) bool { return !e.IsInInitialList }}
 	specChanged := builder.WithPredicates(predicate.GenerationChangedPredicate{})
 	err := ctrl.NewControllerManagedBy(mgr).Named("imageupdate-inventory").WithOptions(options).
 		Watches(&candorv1alpha1.Finding{}, lifecycle.EnqueueAfter(inventoryDelay, namespaceIfEnabled), builder.WithPredicates(afterStart)).
 		Watches(&candorv1alpha1.SignalPolicy{}, handler.EnqueueRequestsFromMapFunc(namespaceOf), specChanged).
+		Watches(&candorv1alpha1.ClusterSignalPolicy{}, handler.EnqueueRequestsFromMapFunc(r.allNamespaces), specChanged).
+		Watches(cache.NamespaceType(), handler.EnqueueRequestsFromMapFunc(namespaceItself), builder.WithPredicates(cache.NamespaceAddedOrRelabeled)).
 		Watches(&candorv1alpha1.ImageUpdate{}, lifecycle.EnqueueAfter(inventoryDelay, namespaceOf), specChanged).
 		Complete(r)
 	if err != nil {

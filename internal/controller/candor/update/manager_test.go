@@ -63,6 +63,8 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	DeferCleanup(sinks.Close)
 	options.Fixes.RegistryAllowCIDRs, options.ExploitData.Dir = "127.0.0.0/8", GinkgoT().TempDir()
 	options.Notify.AllowCIDRs, options.Notify.CABundle = "127.0.0.0/8", filepath.Join(GinkgoT().TempDir(), "ca.pem")
+	options.ClusterResourceNamespace = admin.name
+	cluster.CreateNamespace(ctx, admin.name)
 	options.Notify.GroupingDelay, options.Notify.DigestInterval = time.Second, 0
 	Expect(os.WriteFile(options.Notify.CABundle, sinks.CA(), 0o600)).To(Succeed())
 	restart(ctx, nil)

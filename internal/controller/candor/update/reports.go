@@ -52,7 +52,7 @@ func (r *Reconciler) reportType() findings.ReportType {
 func (r *Reconciler) readScanReports(ctx context.Context, u *candorv1alpha1.ImageUpdate) (map[string]*findings.Report, error) {
 	images, byContainer := imageupdate.Containers(u), map[string]*findings.Report{}
 	for _, job := range u.Status.Scan.Jobs {
-		reports, err := r.Cluster.Reports(ctx, r.reportType(), u.Namespace, reader.Ref{Kind: jobKind, Name: job})
+		reports, err := r.Cluster.Reports(ctx, r.reportType(), jobNamespace(u), reader.Ref{Kind: jobKind, Name: job})
 		if err != nil {
 			return nil, err
 		}
@@ -226,7 +226,7 @@ func (r *Reconciler) watchScanReports(ctx context.Context, queue workqueue.Typed
 			return
 		}
 		if subjects := report.Subjects(); len(subjects) > 0 && strings.HasPrefix(subjects[0].Name, imageupdate.JobPrefix) {
-			enqueue(client.InNamespace(report.GetNamespace()), client.MatchingFields{indexScanning: "true"})
+			enqueue(client.MatchingFields{indexScanning: report.GetNamespace()})
 		}
 	})
 	r.Cluster.AddStateHandler(func(provider string, _ crdgate.State) {

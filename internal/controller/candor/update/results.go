@@ -34,41 +34,76 @@ type scanResult struct {
 	inputs, retry string
 }
 
-// resultKey has a namespace, because tenants can write reports, and the scanner's ignore policies differ between namespaces.
-type resultKey struct{ namespace, image, annotations string }
+func (r scanResult) hasFailed() bool { return r.report == nil || r.report.IsPartial }
 
-// results gives one ImageUpdate access to the finished scans in its namespace. The reports are deleted with their Jobs, so the results are
-// kept in memory.
+// resultKey has the namespace of the Job, because tenants can write reports, and the scanner's ignore policies differ between namespaces.
+type resultKey struct {
+	namespace, image, annotations string
+	isShared                      bool
+	// sharedSecret is the Secret of a shared scan, because another ClusterSignalPolicy may have no access to the image.
+	sharedSecret string
+}
+
+// results gives one ImageUpdate access to the finished scans in the namespace of its Jobs. The reports are deleted with their Jobs, so the
+// results are kept in memory.
 //
 // The scanner's database changes between scans. A vulnerability that was published after a candidate's scan would look removed, so a result
 // is reused only if it is known to cover the vulnerabilities of the running image.
 type results struct {
 	cache    *sizedcache.Cache[resultKey, scanResult]
 	u        *candorv1alpha1.ImageUpdate
+	settings *imageupdate.Settings
 	workload workload
 	// running is the newest of the workloads' own reports, or nil during their rescan.
 	running *findings.Report
 	now     time.Time
 }
 
-func (r *Reconciler) openResults(ctx context.Context, u *candorv1alpha1.ImageUpdate) (results, error) {
+func (r *Reconciler) openResults(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) (results, error) {
 	w, workloadErr := r.readFirstWorkload(ctx, u)
 	running, reportErr := r.readNewestRunningReport(ctx, u)
-	return results{r.results, u, w, running, r.Clock.Now()}, errors.Join(workloadErr, reportErr)
+	return results{r.results, u, settings, w, running, r.Clock.Now()}, errors.Join(workloadErr, reportErr)
+}
+
+// hasSharedResults reports whether other namespaces have had all containers scanned, so that u needs no slot. An ImageUpdate that waits
+// calls it often, so it reads the workload only if the results exist for one without annotations.
+func (r *Reconciler) hasSharedResults(
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, containers []string,
+) (bool, error) {
+	if !settings.IsCluster() || !(results{cache: r.results, u: u, settings: settings, now: r.Clock.Now()}).hasAll(containers) {
+		return false, nil
+	}
+	stored, err := r.openResults(ctx, u, settings)
+	return stored.hasAll(containers), err
+}
+
+func (s results) hasAll(containers []string) bool {
+	return !slices.ContainsFunc(containers, func(container string) bool {
+		_, isReusable := s.get(container)
+		return !isReusable
+	})
 }
 
 func (s results) key(container string) resultKey {
-	return resultKey{
-		s.u.Namespace, imageupdate.Reference(imageupdate.Containers(s.u)[container]),
-		imageupdate.Hash(fmt.Sprintf("%q", imageupdate.ScanAnnotations(s.workload.pod))),
+	key := resultKey{
+		namespace: s.settings.Namespace, image: imageupdate.Reference(imageupdate.Containers(s.u)[container]),
+		annotations: imageupdate.Hash(fmt.Sprintf("%q", imageupdate.ScanAnnotations(s.workload.pod))),
 	}
+	if s.settings.IsCluster() {
+		key.isShared, key.sharedSecret = true, s.settings.RegistrySecret
+	}
+	return key
 }
 
 // add stores a report from the running scan, and returns its result.
 func (s results) add(container string, report *findings.Report) scanResult {
 	result := scanResult{report, s.u.Status.Scan.StartTime.Time, imageupdate.ScanHash(s.u), s.u.Annotations[candorv1alpha1.AnnotationRetry]}
-	if report != nil && !report.IsPartial && imageupdate.IsScanCurrent(s.u) {
+	switch {
+	case !imageupdate.IsScanCurrent(s.u):
+	case !result.hasFailed():
 		s.cache.Add(s.key(container), result, bytesPerResult+bytesPerEntry*len(report.Entries))
+	case s.settings.IsCluster(): // otherwise, each namespace would wait for the same failure in turn
+		s.cache.Add(s.key(container), scanResult{nil, result.started, result.inputs, result.retry}, bytesPerResult)
 	}
 	return result
 }
@@ -78,6 +113,8 @@ func (s results) get(container string) (scanResult, bool) {
 	result, exists := s.cache.Get(s.key(container))
 	switch {
 	case !exists || s.now.Sub(result.started) >= resultTTL:
+		return result, false
+	case result.hasFailed() && s.now.Sub(result.started) >= failedScanDelay:
 		return result, false
 	case result.inputs == imageupdate.ScanHash(s.u): // the running image's entries have not changed since
 		return result, true
@@ -119,8 +156,10 @@ func hasOtherIDs(report *findings.Report, others ...*findings.Report) bool {
 
 // judge sets the missing verdicts. scanned has the reports from the running scan, keyed by container, and nil for each failed scan. A
 // candidate stays without a verdict if it needs another scan.
-func (r *Reconciler) judge(ctx context.Context, u *candorv1alpha1.ImageUpdate, scanned map[string]*findings.Report) error {
-	stored, err := r.openResults(ctx, u)
+func (r *Reconciler) judge(
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, scanned map[string]*findings.Report,
+) error {
+	stored, err := r.openResults(ctx, u, settings)
 	if err != nil {
 		return err
 	}
@@ -132,34 +171,55 @@ func (r *Reconciler) judge(ctx context.Context, u *candorv1alpha1.ImageUpdate, s
 			available[container] = result
 		}
 	}
-	current, hasBaseline := available[imageupdate.CurrentContainer]
-	if !hasBaseline {
-		return nil
-	}
-	baseline, err := r.newBaseline(ctx, u, r.annotate(current.report))
-	if err != nil {
-		return err
-	}
 	for i, c := range u.Status.Candidates {
-		container := imageupdate.ContainerFor(c)
-		result, isAvailable := available[container]
-		if c.Verdict != "" || !isAvailable {
+		if c.Verdict != "" {
 			continue
 		}
-		isCandidateOutdated, isBaselineOutdated := stored.findOutdated(result, current)
-		if isCandidateOutdated {
-			stored.cache.Remove(stored.key(container))
-		}
-		if isBaselineOutdated {
-			stored.cache.Remove(stored.key(imageupdate.CurrentContainer))
-		}
-		if isCandidateOutdated || isBaselineOutdated {
+		reports, isComparable := stored.selectReports(available, imageupdate.Pairs(c))
+		if !isComparable {
 			continue
 		}
-		u.Status.Candidates[i] = baseline.Judge(c, r.annotate(result.report))
-		if u.Status.Candidates[i].Verdict == candorv1alpha1.VerdictUnknown {
-			r.retries.schedule(u, u.Status.Candidates[i], stored.now)
+		judged, err := r.judgeCandidate(ctx, u, c, reports)
+		if err != nil {
+			return err
+		}
+		u.Status.Candidates[i] = judged
+		if judged.Verdict == candorv1alpha1.VerdictUnknown {
+			r.retries.schedule(u, judged, stored.now)
 		}
 	}
 	return nil
+}
+
+// selectReports returns the reports for the pairs, keyed by container. The boolean is false if a result is missing or outdated. An outdated
+// result is removed, so that its image is scanned again.
+func (s results) selectReports(available map[string]scanResult, pairs []imageupdate.Pair) (map[string]*findings.Report, bool) {
+	reports, isComparable := map[string]*findings.Report{}, true
+	for _, pair := range pairs {
+		current, hasCurrent := available[pair.Current]
+		candidate, hasCandidate := available[pair.Candidate]
+		isCandidateOutdated, isBaselineOutdated := s.findOutdated(candidate, current)
+		if isCandidateOutdated {
+			s.cache.Remove(s.key(pair.Candidate))
+		}
+		if isBaselineOutdated {
+			s.cache.Remove(s.key(pair.Current))
+		}
+		if !hasCurrent || !hasCandidate || isCandidateOutdated || isBaselineOutdated {
+			isComparable = false
+		}
+		reports[pair.Current], reports[pair.Candidate] = current.report, candidate.report
+	}
+	return reports, isComparable
+}
+
+// judgeCandidate returns c with its verdict. reports has a key for each container in c's pairs, with nil for a failed scan.
+func (r *Reconciler) judgeCandidate(
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate, reports map[string]*findings.Report,
+) (candorv1alpha1.Candidate, error) {
+	baseline, err := r.newBaseline(ctx, u, r.annotate(reports[imageupdate.CurrentContainer]))
+	if err != nil {
+		return c, err
+	}
+	return baseline.Judge(c, r.annotate(reports[imageupdate.ContainerFor(c)])), nil
 }

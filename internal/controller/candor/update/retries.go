@@ -26,8 +26,8 @@ type retries struct {
 }
 
 type retryKey struct {
-	update         types.UID
-	inputs, digest string
+	update                  types.UID
+	inputs, version, digest string
 }
 
 type retry struct {
@@ -40,7 +40,7 @@ type retry struct {
 func newRetries() retries { return retries{sizedcache.New[retryKey, retry](maxRetries)} }
 
 func newRetryKey(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate) retryKey {
-	return retryKey{u.UID, imageupdate.ScanHash(u), c.Digest}
+	return retryKey{u.UID, imageupdate.ScanHash(u), c.Version(), c.Digest}
 }
 
 // schedule records that u's most recent scan gave c its verdict at the given time. It returns the time of the next scan.

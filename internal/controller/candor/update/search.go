@@ -15,7 +15,6 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
-	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
@@ -33,24 +32,37 @@ const (
 	maxResolvedTags = 6
 )
 
-// searchRegistry updates the candidates if a search is due. If the search fails, the previous candidates are kept.
-func (r *Reconciler) searchRegistry(ctx context.Context, u *candorv1alpha1.ImageUpdate, fixes *candorv1alpha1.Fixes) error {
-	secret, now := ptr.Deref(fixes.RegistrySecretRef, candorv1alpha1.SecretReference{}).Name, r.Clock.Now()
-	inputs := imageupdate.Hash(u.Spec.Image.Tag, string(fixes.Scope), secret, u.Annotations[candorv1alpha1.AnnotationRetry])
+// searchInputs changes when the settings for the search change.
+func searchInputs(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) string {
+	fields := []string{u.Spec.Image.Tag, string(settings.Scope), settings.RegistrySecret, u.Annotations[candorv1alpha1.AnnotationRetry]}
+	if settings.IsCluster() {
+		fields = append(fields, settings.Namespace)
+	}
+	return imageupdate.Hash(fields...)
+}
+
+// isSearchDue reports whether the most recent search for candidates has expired, or had other settings.
+func isSearchDue(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, now time.Time) bool {
 	last := u.Status.RegistryCheck
-	hasChanged := last != nil && last.InputsHash != inputs
-	if last != nil && !hasChanged && now.Before(last.NextTime.Time) {
+	return last == nil || last.InputsHash != searchInputs(u, settings) || !now.Before(last.NextTime.Time)
+}
+
+// searchRegistry updates the candidates if a search is due. If the search fails, the previous candidates are kept.
+func (r *Reconciler) searchRegistry(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) error {
+	inputs, now := searchInputs(u, settings), r.Clock.Now()
+	if !isSearchDue(u, settings, now) {
 		return nil
 	}
+	hasChanged := u.Status.RegistryCheck != nil && u.Status.RegistryCheck.InputsHash != inputs
 	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
 	defer cancel()
 	var found search
-	err := r.withRepository(ctx, u, secret, func(repository *registry.Repository) (err error) {
+	err := r.withRepository(ctx, u, u.Spec.Image, settings, func(repository *registry.Repository) (err error) {
 		if hasChanged { // a user expects the current tags
 			repository.ForgetTags()
 		}
 		if imageupdate.IsVersioned(u.Spec.Image.Tag) {
-			found, err = findNewerTags(ctx, repository, u, fixes.Scope)
+			found, err = findNewerTags(ctx, repository, u, settings)
 		} else {
 			found, err = findRebuild(ctx, repository, u, now)
 		}
@@ -82,18 +94,18 @@ type search struct {
 }
 
 func findNewerTags(
-	ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, scope candorv1alpha1.UpdateScope,
+	ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings,
 ) (search, error) {
 	tags, listed, err := repository.ListTags(ctx)
 	if err != nil {
 		return search{}, err
 	}
-	image := u.Spec.Image
+	image, scope := u.Spec.Image, settings.Scope
 	newer := imageupdate.NewerTags(image, tags, scope)
 	message := fmt.Sprintf("The registry has %s with the same prefix and suffix within the scope %s.",
 		findings.FormatCount(len(newer), "newer tag"), cmp.Or(scope, candorv1alpha1.UpdateScopePatch))
 	if len(imageupdate.NewerTags(image, tags, candorv1alpha1.UpdateScopeMinor)) > len(newer) {
-		message += " To include newer minor versions, set spec.fixes.scope to Minor in the SignalPolicy."
+		message += " To include newer minor versions, set spec.fixes.scope to Minor in " + settings.Describe() + "."
 	}
 	if i := slices.Index(newer, imageupdate.PinnedTag(&u.Status)); i > 0 {
 		newer = slices.Concat(newer[i:i+1], newer[:i], newer[i+1:])

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
 const (
@@ -24,8 +25,8 @@ const (
 	reservationTime = 30 * time.Second
 	// waiterTimeout is how long a namespace keeps its place in the queue after its last request for a slot.
 	waiterTimeout = 8 * waitRecheck
-	// indexScanning has a single key, "true", which selects the ImageUpdates that have a running scan.
-	indexScanning = "scanning"
+	// indexScanning selects the ImageUpdates that wait for reports, by the namespace of their Jobs or by anyNamespace.
+	indexScanning, anyNamespace = "scanning", "*"
 )
 
 // scanSlots limits the number of concurrent scans, so that candidates do not delay the scans of running workloads. Namespaces get
@@ -33,8 +34,14 @@ const (
 type scanSlots struct {
 	mu sync.Mutex
 	// reserved holds the ImageUpdates whose scans may not be in the cache yet.
-	reserved map[client.ObjectKey]time.Time
+	reserved map[client.ObjectKey]reservation
 	queue    []waiter
+}
+
+type reservation struct {
+	since time.Time
+	// sharedImages is empty unless other namespaces can use the results.
+	sharedImages []string
 }
 
 // waiter is a namespace that waits for a slot.
@@ -44,37 +51,56 @@ type waiter struct {
 }
 
 func scanningKeys(o client.Object) []string {
-	if isScanRunning(o.(*candorv1alpha1.ImageUpdate)) {
-		return []string{"true"}
+	if u := o.(*candorv1alpha1.ImageUpdate); isScanRunning(u) && len(jobsOf(u)) > 0 {
+		return []string{anyNamespace, jobNamespace(u)}
 	}
 	return nil
 }
 
-// acquire reports whether u can start a scan. If so, the slot is reserved until release is called.
-func (s *scanSlots) acquire(ctx context.Context, c client.Reader, u *candorv1alpha1.ImageUpdate, now time.Time) (bool, error) {
+// referencesOf returns the images that u compares.
+func referencesOf(u *candorv1alpha1.ImageUpdate) []string {
+	var references []string
+	for _, image := range imageupdate.Containers(u) {
+		references = append(references, imageupdate.Reference(image))
+	}
+	return references
+}
+
+// acquire reports whether u can start a scan. If so, the slot is reserved until release is called. A shared scan waits for the other
+// shared scans that have one of its images, and then uses their results.
+func (s *scanSlots) acquire(ctx context.Context, c client.Reader, u *candorv1alpha1.ImageUpdate, isShared bool, now time.Time) (bool, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	var running candorv1alpha1.ImageUpdateList
-	if err := c.List(ctx, &running, client.MatchingFields{indexScanning: "true"}, client.UnsafeDisableDeepCopy); err != nil {
+	if err := c.List(ctx, &running, client.MatchingFields{indexScanning: anyNamespace}, client.UnsafeDisableDeepCopy); err != nil {
 		return false, fmt.Errorf("listing the running scans: %w", err)
 	}
-	key, namespaces := client.ObjectKeyFromObject(u), sets.New[string]()
-	maps.DeleteFunc(s.reserved, func(other client.ObjectKey, since time.Time) bool {
-		return other == key || now.Sub(since) > reservationTime
+	key, namespaces, sharedImages := client.ObjectKeyFromObject(u), sets.New[string](), sets.New[string]()
+	maps.DeleteFunc(s.reserved, func(other client.ObjectKey, r reservation) bool {
+		return other == key || now.Sub(r.since) > reservationTime
 	})
-	for other := range s.reserved {
+	for other, r := range s.reserved {
 		namespaces.Insert(other.Namespace)
+		sharedImages.Insert(r.sharedImages...)
 	}
 	for i := range running.Items {
-		namespaces.Insert(running.Items[i].Namespace)
+		other := &running.Items[i]
+		namespaces.Insert(other.Namespace)
+		if other.Status.Scan.Namespace != "" {
+			sharedImages.Insert(referencesOf(other)...)
+		}
 	}
-	if !s.takeTurn(u.Namespace, namespaces, now) {
+	own := reservation{since: now}
+	if isShared {
+		own.sharedImages = referencesOf(u)
+	}
+	if sharedImages.HasAny(own.sharedImages...) || !s.takeTurn(u.Namespace, namespaces, now) {
 		return false, nil
 	}
 	if s.reserved == nil {
-		s.reserved = map[client.ObjectKey]time.Time{}
+		s.reserved = map[client.ObjectKey]reservation{}
 	}
-	s.reserved[key] = now
+	s.reserved[key] = own
 	return true, nil
 }
 

@@ -56,5 +56,5 @@ func (v clusterPolicyValidator) validate(
 		return nil, apierrors.NewInvalid(candorv1alpha1.GroupVersion.WithKind(converted.Kind).GroupKind(), p.Name, problems)
 	}
 	converted.Spec.Providers = p.Spec.Providers
-	return validation.SignalPolicy(old, &converted, v.providers), nil
+	return append(validation.SignalPolicy(old, &converted, v.providers), validation.ClusterFixes(p)...), nil
 }

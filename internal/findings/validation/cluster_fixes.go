@@ -1,0 +1,41 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package validation
+
+import (
+	"slices"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/provider/trivy"
+)
+
+// ClusterFixes returns admission warnings for a ClusterSignalPolicy's spec.fixes.
+func ClusterFixes(p *candorv1alpha1.ClusterSignalPolicy) []string {
+	return warnIgnored(ClusterFixesWithoutEffect(p))
+}
+
+// ClusterFixesWithoutEffect returns the fields of a ClusterSignalPolicy's spec.fixes that are set but ignored.
+func ClusterFixesWithoutEffect(p *candorv1alpha1.ClusterSignalPolicy) []string {
+	fixes, scanner := p.Spec.Fixes, trivy.Vulnerabilities().Provider
+	switch {
+	case fixes == nil:
+		return nil
+	case !slices.Contains(p.Spec.Providers, scanner):
+		return []string{"spec.fixes (requires " + scanner + " in spec.providers)"}
+	case fixes.Mode == candorv1alpha1.FixModePullRequest:
+		return nil
+	}
+	var fields []string
+	for name, isSet := range map[string]bool{
+		"repositories": len(fixes.Repositories) > 0, "provider": fixes.Provider != "", "secretRef": fixes.SecretRef != nil,
+		"pullRequestBudget": fixes.PullRequestBudget != nil, "maxOpenPullRequests": fixes.MaxOpenPullRequests > 0,
+		"omitVulnerabilities": fixes.OmitVulnerabilities,
+	} {
+		if isSet {
+			fields = append(fields, "spec.fixes."+name+" (requires spec.fixes.mode PullRequest)")
+		}
+	}
+	slices.Sort(fields)
+	return fields
+}

@@ -1,0 +1,103 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"cmp"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/policy"
+)
+
+// Settings are the settings for fixes that are in force in a namespace. They share memory with the policy.
+type Settings struct {
+	// Policy is the name of the SignalPolicy, and ClusterPolicy that of the ClusterSignalPolicy. One of them is empty.
+	Policy, ClusterPolicy string
+	// UID is the UID of the policy.
+	UID types.UID
+	// Namespace holds the policy's Secrets and scan Jobs. It is empty if the manager has no cluster resource namespace.
+	Namespace string
+	// Mode is Suggest or PullRequest.
+	Mode  candorv1alpha1.FixMode
+	Scope candorv1alpha1.UpdateScope
+	// RegistrySecret is the name of the Secret for registries. It can be empty.
+	RegistrySecret    string
+	PullRequestBudget *candorv1alpha1.PullRequestBudget
+	// GitOpsRepo is the repository that a SignalPolicy names, or nil.
+	GitOpsRepo *candorv1alpha1.GitOpsRepo
+	// Cluster is nil for a SignalPolicy.
+	Cluster *candorv1alpha1.ClusterFixes
+}
+
+// IsCluster reports whether the settings are those of a ClusterSignalPolicy.
+func (s *Settings) IsCluster() bool { return s.Cluster != nil }
+
+// Describe returns the kind and name of the policy, such as "ClusterSignalPolicy platform".
+func (s *Settings) Describe() string {
+	if s.IsCluster() {
+		return "ClusterSignalPolicy " + s.ClusterPolicy
+	}
+	return "SignalPolicy " + s.Policy
+}
+
+// SettingsFor returns the settings for a namespace, or nil if fixes are disabled there. If any SignalPolicy in the namespace sets
+// spec.fixes, no ClusterSignalPolicy applies. Among several policies, PullRequest takes precedence over Suggest, and the first name over
+// later ones.
+func SettingsFor(policies policy.Set, namespace, clusterNamespace string) *Settings {
+	var own []Settings
+	for i := range policies.Namespaced {
+		p := &policies.Namespaced[i]
+		if p.Namespace != namespace || p.Spec.Fixes == nil || !p.DeletionTimestamp.IsZero() {
+			continue
+		}
+		settings := SettingsOf(p)
+		if !slices.Contains(p.Spec.Providers, Provider) {
+			settings.Mode = candorv1alpha1.FixModeDisabled
+		}
+		own = append(own, *settings)
+	}
+	if len(own) > 0 {
+		return firstEnabled(own)
+	}
+	var shared []Settings
+	for i := range policies.Cluster {
+		p := &policies.Cluster[i]
+		fixes := p.Spec.Fixes
+		if fixes == nil || !p.DeletionTimestamp.IsZero() || !slices.Contains(p.Spec.Providers, Provider) || !policies.NamespaceFilter(p)(namespace) {
+			continue
+		}
+		shared = append(shared, Settings{
+			ClusterPolicy: p.Name, UID: p.UID, Namespace: clusterNamespace, Mode: fixes.Mode, Scope: fixes.Scope,
+			RegistrySecret: secretName(fixes.RegistrySecretRef), PullRequestBudget: fixes.PullRequestBudget, Cluster: fixes,
+		})
+	}
+	return firstEnabled(shared)
+}
+
+// SettingsOf returns the settings of one SignalPolicy, whether or not they are in force. Their mode can be Disabled or empty.
+func SettingsOf(p *candorv1alpha1.SignalPolicy) *Settings {
+	fixes := ptr.Deref(p.Spec.Fixes, candorv1alpha1.Fixes{})
+	return &Settings{
+		Policy: p.Name, UID: p.UID, Namespace: p.Namespace, Mode: fixes.Mode, Scope: fixes.Scope,
+		RegistrySecret: secretName(fixes.RegistrySecretRef), PullRequestBudget: p.Spec.PullRequestBudget, GitOpsRepo: p.Spec.GitOpsRepo,
+	}
+}
+
+func secretName(reference *candorv1alpha1.SecretReference) string {
+	return ptr.Deref(reference, candorv1alpha1.SecretReference{}).Name
+}
+
+func firstEnabled(all []Settings) *Settings {
+	slices.SortFunc(all, func(a, b Settings) int { return cmp.Compare(a.Describe(), b.Describe()) })
+	for _, mode := range []candorv1alpha1.FixMode{candorv1alpha1.FixModePullRequest, candorv1alpha1.FixModeSuggest} {
+		if i := slices.IndexFunc(all, func(s Settings) bool { return s.Mode == mode }); i >= 0 {
+			return &all[i]
+		}
+	}
+	return nil
+}

@@ -1,0 +1,82 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/policy"
+)
+
+func TestANamespacesOwnSettingsWin(t *testing.T) {
+	own := func(namespace, name string, fixes *candorv1alpha1.Fixes) candorv1alpha1.SignalPolicy {
+		return candorv1alpha1.SignalPolicy{
+			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
+			Spec:       candorv1alpha1.SignalPolicySpec{Providers: []string{Provider}, Fixes: fixes},
+		}
+	}
+	shared := func(name, provider string, mode candorv1alpha1.FixMode, selector map[string]string) candorv1alpha1.ClusterSignalPolicy {
+		return candorv1alpha1.ClusterSignalPolicy{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: candorv1alpha1.ClusterSignalPolicySpec{
+			Providers: []string{provider}, Fixes: &candorv1alpha1.ClusterFixes{Mode: mode}, NamespaceSelector: &metav1.LabelSelector{MatchLabels: selector},
+		}}
+	}
+	gitOps := labels.Set{"gitops": "true"}
+	policies := policy.Set{
+		Namespaced: []candorv1alpha1.SignalPolicy{
+			own("suggests", "b", &candorv1alpha1.Fixes{Mode: "Suggest"}), own("suggests", "a", &candorv1alpha1.Fixes{Mode: "Disabled"}),
+			own("declines", "a", &candorv1alpha1.Fixes{Mode: "Disabled"}), own("filters", "a", nil),
+		},
+		Cluster: []candorv1alpha1.ClusterSignalPolicy{
+			shared("second", Provider, "Suggest", nil), shared("first", Provider, "Suggest", nil),
+			shared("with-git", Provider, "PullRequest", gitOps), shared("checks", "trivy/config", "PullRequest", nil),
+		},
+		Labels: map[string]labels.Set{"suggests": gitOps, "declines": gitOps, "filters": gitOps, "other": nil},
+	}
+	for namespace, want := range map[string]string{
+		"suggests": "SignalPolicy b in suggests", "filters": "ClusterSignalPolicy with-git in admin", "other": "ClusterSignalPolicy first in admin",
+		"declines": "", "unknown": "",
+	} {
+		var got string
+		if settings := SettingsFor(policies, namespace, "admin"); settings != nil {
+			got = settings.Describe() + " in " + settings.Namespace
+		}
+		NewWithT(t).Expect(got).To(Equal(want), namespace)
+	}
+}
+
+func TestOnlyListedRepositoriesGetTheToken(t *testing.T) {
+	for _, test := range []struct{ provider, entry, url, want string }{
+		{"", "github.com/shop/*", "https://github.com/Shop/Deploy.git", "github https://github.com Shop Deploy"},
+		{"", "github.com/shop/*", "git@github.com:shop/deploy.git", "github https://github.com shop deploy"},
+		{"", "github.com/shop/deploy.git", "ssh://git@github.com:22/shop/deploy", "github https://github.com shop deploy"},
+		{"", "github.com/shop/app-*", "http://user:secret@GitHub.com/shop/app-1/", "github https://github.com shop app-1"},
+		{"", "gitlab.com/shop/**", "https://gitlab.com:443/shop/eu/deploy", "gitlab https://gitlab.com shop/eu deploy"},
+		{"gitea", "http://git.test:3000/shop/*", "ssh://git@git.test:2222/shop/deploy", "gitea http://git.test:3000 shop deploy"},
+		{"gitea", "http://git.test:3000/shop/*", "http://git.test:3001/shop/deploy", ""},
+		{"", "gitlab.com/shop/*", "https://gitlab.com/shop/eu/deploy", ""},
+		{"", "gitlab.com/shop/eu/**", "https://gitlab.com/shop/eu", ""},
+		{"", "gitlab.com/shop/**", "https://gitlab.com/shop/../other/deploy", ""},
+		{"", "gitlab.com/shop/**", "https://gitlab.com/shop/%2e%2e/other/deploy", ""},
+		{"", "github.com/shop/**", "https://github.com/shop/deploy/issues", ""},
+		{"", "github.com/shop/*", "https://github.com/shopping/deploy", ""},
+		{"", "github.com/shop/*", "https://github.com.example.test/shop/deploy", ""},
+		{"", "github.com/shop/*", "https://github.com@example.test/shop/deploy", ""},
+		{"", "github.com/shop/*", "https://github.com/shop", ""},
+		{"", "github.com/shop/*", "", ""},
+	} {
+		g := NewWithT(t)
+		settings := Settings{Cluster: &candorv1alpha1.ClusterFixes{Provider: candorv1alpha1.GitProvider(test.provider), Repositories: []string{test.entry}}}
+		var got string
+		if r := settings.ListedRepository(test.url); r != nil {
+			got = string(r.Provider) + " " + r.Host + " " + r.Owner + " " + r.Repo
+			g.Expect(r.SecretRef.Name).To(Equal("candor-git"))
+		}
+		g.Expect(got).To(Equal(test.want), "%s for %s", test.entry, test.url)
+	}
+}
