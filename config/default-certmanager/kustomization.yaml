@@ -1,4 +1,4 @@
-# Like config/default, but cert-manager creates and renews the webhook certificate. The manager cannot read any Secrets.
+# Like config/default, but cert-manager creates and renews the webhook certificate. The manager cannot write any Secrets.
 namespace: candor-system
 namePrefix: candor-
 
@@ -13,6 +13,7 @@ resources:
 - ../webhook
 - ../certmanager
 - ../scan-jobs
+- ../fixes/rbac
 - ../records
 
 patches:

@@ -14,6 +14,7 @@ resources:
 - ../webhook
 - ../own-certificate
 - ../scan-jobs
+- ../fixes/rbac
 - ../records
 
 patches:
