@@ -123,6 +123,7 @@ nav:
   - Custom resources: reference/api.md
   - Conditions and events: reference/conditions.md
   - Providers: reference/providers.md
+  - Image updates: reference/image-updates.md
   - Flags: reference/flags.md
   - Metrics: reference/metrics.md
   - Permissions: reference/rbac.md

@@ -83,6 +83,11 @@ controllers:
     # Enforce TenantPolicies.
     enabled: false
 
+fixes:
+  # Allow the `spec.fixes` of ClusterSignalPolicies. In the release's namespace, Candor can then create Jobs that cannot start, and read the
+  # Secrets `candor-git` and `candor-registry`.
+  enabled: true
+
 openReports:
   # Publish each namespace's open Findings as an OpenReports Report for tools such as Policy Reporter.
   enabled: false

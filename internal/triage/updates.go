@@ -22,6 +22,7 @@ type Update struct {
 	Message     string                    `json:"message,omitempty"`
 	Proposal    *candorv1alpha1.Candidate `json:"proposal,omitempty"`
 	PullRequest string                    `json:"pullRequest,omitempty"`
+	Origin      *candorv1alpha1.Origin    `json:"origin,omitempty"`
 }
 
 // Updates maps the namespace and name of each Finding to the Update for its image.
@@ -32,7 +33,7 @@ func IndexUpdates(updates []candorv1alpha1.ImageUpdate) Updates {
 	index := Updates{}
 	for i := range updates {
 		u := &updates[i]
-		update := &Update{Name: u.Name, State: u.Status.State, Proposal: u.Status.Proposal}
+		update := &Update{Name: u.Name, State: u.Status.State, Proposal: u.Status.Proposal, Origin: u.Status.Origin}
 		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); u.Status.Proposal != nil {
 			update.Message = imageupdate.Describe(u)
 		} else if ready != nil {
