@@ -23,6 +23,7 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/webhookcert"
 )
@@ -52,6 +53,8 @@ type Dependencies struct {
 	Exit func(error)
 	// ReportMemory is the number of bytes for reports and their Findings. Defaults to three quarters of GOMEMLIMIT.
 	ReportMemory int
+	// Renderer renders manifests. Defaults to the program in the manager's directory.
+	Renderer *render.Renderer
 	// SkipNameValidation allows several managers to run in one process even though their controllers have the same names.
 	SkipNameValidation bool
 }

@@ -4,17 +4,20 @@
 package app
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/validation"
+	"k8s.io/client-go/discovery"
 
 	"github.com/candor-dev/candor/internal/controller/candor/origins"
 	"github.com/candor-dev/candor/internal/controller/candor/pullrequest"
 	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/netguard"
 )
 
@@ -53,6 +56,19 @@ func (b *builder) originReader() *origins.Reader {
 	return &origins.Reader{API: b.mgr.GetAPIReader(), ArgoNamespaces: b.options.PullRequests.argoNamespaces()}
 }
 
+// kubeVersion returns the version of the API server.
+func (b *builder) kubeVersion() (string, error) {
+	client, err := discovery.NewDiscoveryClientForConfigAndClient(b.mgr.GetConfig(), b.mgr.GetHTTPClient())
+	if err != nil {
+		return "", err
+	}
+	version, err := client.ServerVersion()
+	if err != nil {
+		return "", err
+	}
+	return version.GitVersion, nil
+}
+
 func addPullRequests(b *builder, workers int) error {
 	// Private networks are allowed, because the administrator lists each host in the OperatingPolicy.
 	out := outbound{prefix: "git", profile: netguard.Administrator, maxRedirects: 3, sameOrigin: true}
@@ -67,7 +83,8 @@ func addPullRequests(b *builder, workers int) error {
 	r := &pullrequest.Reconciler{
 		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), HTTP: client, Secrets: secrets.NewSecrets(b.mgr.GetAPIReader(), b.deps.Clock),
 		Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock, Metrics: pullrequest.NewMetrics(), Watchdog: b.watchdog,
-		Cluster: b.options.Notify.ClusterName, PollInterval: b.options.PullRequests.PollInterval,
+		Origins: b.originReader(), Renderer: cmp.Or(b.deps.Renderer, &render.Renderer{}), KubeVersion: b.kubeVersion,
+		ClusterNamespace: b.providers.ClusterNamespace, Cluster: b.options.Notify.ClusterName, PollInterval: b.options.PullRequests.PollInterval,
 	}
 	if err := registerMetrics(b.deps.Registry, r.Metrics.Collectors()); err != nil {
 		return err

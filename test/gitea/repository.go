@@ -10,6 +10,10 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 )
@@ -71,6 +75,26 @@ func (r *Repository) Commit(branch string, files map[string]string) {
 		changes = append(changes, map[string]any{"operation": "upload", "path": name, "content": []byte(content)})
 	}
 	r.send(http.MethodPost, "/contents", map[string]any{"branch": branch, "message": "Change files", "files": changes})
+}
+
+// Link commits a symbolic link to the branch "main". It uses Git, because the API cannot create links.
+func (r *Repository) Link(name, target string) {
+	r.t.Helper()
+	dir := r.t.TempDir()
+	git := func(args ...string) {
+		command := exec.Command("git", append([]string{
+			"-C", dir, "-c", "user.name=Test", "-c", "user.email=test@example.com", "-c", "http.extraHeader=Authorization: token " + r.server.Token,
+		}, args...)...)
+		command.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + dir}
+		if output, err := command.CombinedOutput(); err != nil {
+			r.t.Fatalf("git %s: %v: %s", args[0], err, output)
+		}
+	}
+	git("clone", r.server.direct+strings.TrimPrefix(r.path, "/repos"), ".")
+	check(r.t, os.Symlink(target, filepath.Join(dir, name)))
+	git("add", name)
+	git("commit", "-m", "Add a link")
+	git("push")
 }
 
 // File returns the content of a file on a branch.

@@ -13,6 +13,7 @@ import (
 	"regexp"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/utils/clock"
 )
 
@@ -32,10 +33,14 @@ const (
 // Repository is a repository on a Git server. If the server responds with an error, the methods return an *Error. They never retry. A
 // Repository is not safe for concurrent use.
 type Repository interface {
+	// GetDefaultBranch returns the name of the default branch.
+	GetDefaultBranch(ctx context.Context) (string, error)
+	// GetHead returns the ID of the latest commit of a branch, in one request.
+	GetHead(ctx context.Context, branch string) (string, error)
 	// GetBranch returns the latest commit of a branch.
 	GetBranch(ctx context.Context, name string) (Commit, error)
-	// ListFiles returns the regular files at or below a path, which is empty for the root. The result is empty if the path does not exist.
-	ListFiles(ctx context.Context, commit, path string) ([]File, error)
+	// ListDirectory returns the entries of one directory in a commit, with their full paths. The root has an empty path and the commit's ID.
+	ListDirectory(ctx context.Context, commit string, directory File) ([]File, error)
 	// ReadFile returns the content of a file.
 	ReadFile(ctx context.Context, file File) ([]byte, error)
 	// CreateBranch creates a branch with one commit and returns the commit's ID. It fails if the branch exists.
@@ -54,16 +59,30 @@ type Repository interface {
 // Commit is a Git commit.
 type Commit struct{ ID, Message string }
 
-// File is a file in a commit. ID is the ID of its blob, and Mode is its Git file mode.
+// File is an entry in a commit's tree. ID is the ID of its blob or tree, and Mode is its Git file mode.
 type File struct{ Path, ID, Mode string }
 
-// Change replaces the content of one file on a new branch.
+// IsDirectory reports whether f is a directory.
+func (f File) IsDirectory() bool { return strings.TrimPrefix(f.Mode, "0") == "40000" }
+
+// IsLink reports whether f is a symbolic link. The content of a link is its target.
+func (f File) IsLink() bool { return f.Mode == "120000" }
+
+// IsRegular reports whether f is neither a directory, a link nor a submodule.
+func (f File) IsRegular() bool { return strings.HasPrefix(f.Mode, "100") }
+
+// Change replaces the content of files on a new branch.
 type Change struct {
-	// Base is the branch to start from, and BaseCommit is the commit in which File was found.
+	// Base is the branch to start from, and BaseCommit is the commit in which the files were found.
 	Base, BaseCommit string
 	Branch, Message  string
-	File             File
-	Content          []byte
+	Files            []ChangedFile
+}
+
+// ChangedFile is an existing file with its new content.
+type ChangedFile struct {
+	File
+	Content []byte
 }
 
 // State is the state of a pull request.
@@ -81,6 +100,8 @@ type PullRequest struct {
 	Number           int64
 	URL, Title, Body string
 	State            State
+	// Commit is the latest commit of the pull request's branch. A server can update it some time after a push.
+	Commit string `json:"-"` // not part of the hash that identifies an attempt
 }
 
 // Options identifies a repository and the credentials for it.
@@ -97,6 +118,8 @@ type Options struct {
 	Clock clock.PassiveClock
 	// Pauses stops requests with credentials that have reached a rate limit. It is required.
 	Pauses *Pauses
+	// AppTokens, if set, keeps the tokens of GitHub Apps for other clients of the same repository.
+	AppTokens *cache.LRUExpireCache
 	// Observe, if set, is called after each request. The status is 0 if there was no response.
 	Observe func(method string, status int)
 }

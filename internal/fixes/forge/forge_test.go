@@ -17,11 +17,13 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/utils/clock"
 	clocktesting "k8s.io/utils/clock/testing"
 
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 	"github.com/candor-dev/candor/test/gitea"
@@ -46,7 +48,7 @@ type user interface {
 func newFiles() map[string]string {
 	files := map[string]string{valuesPath: oldValues, "apps/web shop.yaml": "other"}
 	for i := range 150 { // more than one page
-		files[fmt.Sprintf("many/%d/app.yaml", i%3)+fmt.Sprint(i)] = "same"
+		files[fmt.Sprintf("many/%d.yaml", i)] = "same"
 	}
 	return files
 }
@@ -72,8 +74,15 @@ func connect(t *testing.T, o forge.Options) forge.Repository {
 func TestContractWithGitea(t *testing.T) {
 	s := gitea.Start(t, "127.0.0.1:0")
 	u := s.CreateRepository(t, "deploy", newFiles())
-	checkContract(t, forge.Options{Provider: forge.Gitea, Host: s.URL, Token: s.Token}, u)
-	g := NewWithT(t)
+	u.Link("current", "apps/v2")
+	g, options := NewWithT(t), forge.Options{Provider: forge.Gitea, Host: s.URL, Token: s.Token}
+	r := connect(t, options)
+	head, err := r.GetHead(t.Context(), "main")
+	g.Expect(err).NotTo(HaveOccurred())
+	tree := forge.NewCache().Open(r, "deploy", head)
+	g.Expect(tree.List(t.Context(), "")).To(ContainElement(render.Entry{Name: "current", IsLink: true}))
+	g.Expect(tree.Read(t.Context(), "current")).To(BeEquivalentTo("apps/v2"))
+	checkContract(t, options, u)
 	g.Expect(u.PullRequests()).To(HaveLen(2))
 	g.Expect(u.Diff(1)).To(ContainSubstring("\n-tag: 1.27.1\r\n+tag: 1.27.5\r\n"))
 	g.Expect(s.Writes()).To(Equal(10))
@@ -94,6 +103,34 @@ func TestContractWithGitHubApp(t *testing.T) {
 	s := gitserver.StartGitHub(t, newFiles())
 	s.AppKey = &key.PublicKey
 	checkContract(t, forge.Options{Provider: forge.GitHub, Host: s.URL, App: app}, s)
+
+	t.Log("reuses a token until the server rejects it")
+	options := forge.Options{Provider: forge.GitHub, Host: s.URL, App: app, AppTokens: cache.NewLRUExpireCache(1)}
+	countRequests := func() int {
+		before := s.Requests()
+		_, _ = connect(t, options).GetHead(t.Context(), "main")
+		return s.Requests() - before
+	}
+	g.Expect([]int{countRequests(), countRequests()}).To(Equal([]int{3, 1}))
+	s.Intercept(func(w http.ResponseWriter, _ *http.Request, _ http.Handler) { w.WriteHeader(http.StatusUnauthorized) })
+	countRequests()
+	s.Intercept(nil)
+	g.Expect(countRequests()).To(Equal(3))
+}
+
+func TestATreeMarksLinksAndIsReadOnce(t *testing.T) {
+	files := map[string]string{"current": gitserver.LinkPrefix + "apps/v2"}
+	for provider, s := range map[forge.Provider]*gitserver.Server{forge.GitHub: gitserver.StartGitHub(t, files), forge.GitLab: gitserver.StartGitLab(t, files)} {
+		g, objects, r := NewWithT(t), forge.NewCache(), connect(t, forge.Options{Provider: provider, Host: s.URL, Token: gitserver.Token})
+		head, err := r.GetHead(t.Context(), "main")
+		g.Expect(err).NotTo(HaveOccurred())
+		for range 2 {
+			tree := objects.Open(r, "deploy", head)
+			g.Expect(tree.List(t.Context(), "")).To(ConsistOf(render.Entry{Name: "current", IsLink: true}))
+			g.Expect(tree.Read(t.Context(), "current")).To(BeEquivalentTo("apps/v2"))
+			g.Expect(s.Requests()).To(Equal(3))
+		}
+	}
 }
 
 func TestContractWithGitLab(t *testing.T) {
@@ -117,22 +154,25 @@ func checkContract(t *testing.T, o forge.Options, u user) {
 	g.Expect(err).NotTo(HaveOccurred())
 
 	t.Log("lists and reads files")
-	g.Expect(r.ListFiles(ctx, head.ID, "many")).To(HaveLen(150))
-	g.Expect(r.ListFiles(ctx, head.ID, "")).To(ContainElement(HaveField("Path", valuesPath)))
-	g.Expect(r.ListFiles(ctx, head.ID, "apps/web shop")).To(ConsistOf(HaveField("Path", valuesPath)))
-	g.Expect(r.ListFiles(ctx, head.ID, "apps/missing")).To(BeEmpty())
-	g.Expect(r.ListFiles(ctx, head.ID, valuesPath+"/below")).To(BeEmpty())
-	files, err := r.ListFiles(ctx, head.ID, valuesPath)
-	g.Expect(files, err).To(HaveLen(1))
-	g.Expect(r.ReadFile(ctx, files[0])).To(BeEquivalentTo(oldValues))
+	g.Expect(r.GetDefaultBranch(ctx)).To(Equal("main"))
+	g.Expect(r.GetHead(ctx, base)).To(Equal(head.ID))
+	tree := forge.NewCache().Open(r, "deploy", head.ID)
+	g.Expect(tree.List(ctx, "")).To(ContainElement(render.Entry{Name: "many", IsDir: true}))
+	g.Expect(tree.List(ctx, "many")).To(HaveLen(150))
+	g.Expect(tree.List(ctx, "apps")).To(ConsistOf(render.Entry{Name: "web shop", IsDir: true}, render.Entry{Name: "web shop.yaml"}))
+	g.Expect(tree.List(ctx, "apps/web shop")).To(ConsistOf(render.Entry{Name: "values.yaml"}))
+	g.Expect(tree.Read(ctx, valuesPath)).To(BeEquivalentTo(oldValues))
 
 	t.Log("creates a branch only once, and keeps all other bytes")
-	change := forge.Change{Base: base, BaseCommit: head.ID, Branch: "candor/merged", Message: "Update", File: files[0], Content: []byte(newValues)}
+	change := forge.Change{Base: base, BaseCommit: head.ID, Branch: "candor/merged", Message: "Update", Files: []forge.ChangedFile{
+		{File: tree.File(valuesPath), Content: []byte(newValues)}, {File: tree.File("many/7.yaml"), Content: []byte("second")},
+	}}
 	commit, err := r.CreateBranch(ctx, change)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(r.GetBranch(ctx, change.Branch)).To(And(HaveField("ID", commit), HaveField("Message", HavePrefix("Update"))))
 	g.Expect(u.File(change.Branch, valuesPath)).To(Equal(newValues))
 	g.Expect(u.File(change.Branch, "apps/web shop.yaml")).To(Equal("other"))
+	g.Expect(u.File(change.Branch, "many/7.yaml")).To(Equal("second"))
 	g.Expect(u.File(base, valuesPath)).To(Equal(oldValues))
 	_, err = r.CreateBranch(ctx, change)
 	g.Expect(statusOf(err)).To(BeElementOf(400, 422))
@@ -143,7 +183,7 @@ func checkContract(t *testing.T, o forge.Options, u user) {
 	p, err := r.CreatePullRequest(ctx, base, change.Branch, "Title", "Body")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(p.URL).To(HaveSuffix(fmt.Sprint("/", p.Number)))
-	open := &forge.PullRequest{Number: p.Number, URL: p.URL, Title: "Title", Body: "Body", State: forge.Open}
+	open := &forge.PullRequest{Number: p.Number, URL: p.URL, Title: "Title", Body: "Body", State: forge.Open, Commit: commit}
 	g.Expect(r.FindPullRequest(ctx, base, change.Branch)).To(Equal(open))
 	_, err = r.CreatePullRequest(ctx, base, change.Branch, "Title", "Body")
 	g.Expect(statusOf(err)).To(BeElementOf(409, 422))

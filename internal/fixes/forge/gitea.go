@@ -57,27 +57,37 @@ func (g *gitea) GetBranch(ctx context.Context, name string) (Commit, error) {
 	return branch.Commit, err
 }
 
-func (g *gitea) ListFiles(ctx context.Context, commit, target string) ([]File, error) {
-	return listFiles(commit, target, func(directory File, isRecursive bool) ([]File, error) {
-		var files []File
-		for page := 1; len(files) <= maxEntries; page++ {
-			var tree struct {
-				Tree  []struct{ Path, Mode, SHA string }
-				Total int `json:"total_count"`
-			}
-			resource := fmt.Sprintf("/git/trees/%s?recursive=%t&page=%d", url.PathEscape(directory.ID), isRecursive, page)
-			if err := g.send(ctx, http.MethodGet, resource, nil, &tree); err != nil {
-				return nil, err
-			}
-			for _, e := range tree.Tree {
-				files = append(files, File{Path: path.Join(directory.Path, e.Path), ID: e.SHA, Mode: e.Mode})
-			}
-			if len(files) >= tree.Total || len(tree.Tree) == 0 { // "truncated" is also true on the last page
-				return files, nil
-			}
+func (g *gitea) GetDefaultBranch(ctx context.Context) (string, error) {
+	var repository struct {
+		DefaultBranch string `json:"default_branch"`
+	}
+	err := g.send(ctx, http.MethodGet, "", nil, &repository)
+	return required(repository.DefaultBranch, err)
+}
+
+func (g *gitea) GetHead(ctx context.Context, branch string) (string, error) {
+	head, err := g.GetBranch(ctx, branch)
+	return head.ID, err
+}
+
+func (g *gitea) ListDirectory(ctx context.Context, _ string, directory File) ([]File, error) {
+	var files []File
+	for page := 1; len(files) <= maxEntries; page++ {
+		var tree struct {
+			Tree  []struct{ Path, Mode, SHA string }
+			Total int `json:"total_count"`
 		}
-		return nil, ErrTooManyFiles
-	})
+		if err := g.send(ctx, http.MethodGet, fmt.Sprintf("/git/trees/%s?page=%d", url.PathEscape(directory.ID), page), nil, &tree); err != nil {
+			return nil, err
+		}
+		for _, e := range tree.Tree {
+			files = append(files, File{Path: path.Join(directory.Path, e.Path), ID: e.SHA, Mode: e.Mode})
+		}
+		if len(files) >= tree.Total || len(tree.Tree) == 0 { // "truncated" is also true on the last page
+			return files, nil
+		}
+	}
+	return nil, ErrTooManyFiles
 }
 
 func (g *gitea) ReadFile(ctx context.Context, file File) ([]byte, error) {
@@ -86,13 +96,14 @@ func (g *gitea) ReadFile(ctx context.Context, file File) ([]byte, error) {
 	return blob.Content, err
 }
 
-// CreateBranch starts from the base branch, because Gitea cannot start from a commit. Gitea refuses the change if the file has changed.
+// CreateBranch starts from the base branch, because Gitea cannot start from a commit. Gitea refuses the change if a file has changed.
 func (g *gitea) CreateBranch(ctx context.Context, c Change) (string, error) {
+	var files []map[string]any
+	for _, f := range c.Files {
+		files = append(files, map[string]any{"operation": "update", "path": f.Path, "sha": f.ID, "content": f.Content})
+	}
 	var result struct{ Commit struct{ SHA string } }
-	err := g.send(ctx, http.MethodPost, "/contents", map[string]any{
-		"branch": c.Base, "new_branch": c.Branch, "message": c.Message,
-		"files": []map[string]any{{"operation": "update", "path": c.File.Path, "sha": c.File.ID, "content": c.Content}},
-	}, &result)
+	err := g.send(ctx, http.MethodPost, "/contents", map[string]any{"branch": c.Base, "new_branch": c.Branch, "message": c.Message, "files": files}, &result)
 	return result.Commit.SHA, err
 }
 
@@ -123,11 +134,12 @@ func (g *gitea) sendPullRequest(ctx context.Context, method, resource string, in
 		URL                string `json:"html_url"`
 		Title, Body, State string
 		Merged             bool
+		Head               struct{ SHA string }
 	}
 	if err := g.send(ctx, method, resource, in, &p); err != nil {
 		return nil, err
 	}
 	return &PullRequest{
-		Number: p.Number, URL: p.URL, Title: p.Title, Body: p.Body, State: stateOf(p.State == "closed", p.Merged),
+		Number: p.Number, URL: p.URL, Title: p.Title, Body: p.Body, State: stateOf(p.State == "closed", p.Merged), Commit: p.Head.SHA,
 	}, nil
 }

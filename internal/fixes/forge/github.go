@@ -17,6 +17,9 @@ import (
 	"github.com/google/go-github/v93/github"
 )
 
+// appTokenReuse is how long an App's token is given to new clients. The token is valid for an hour.
+const appTokenReuse = 50 * time.Minute
+
 // App holds the credentials of a GitHub App.
 type App struct {
 	id  string
@@ -49,10 +52,16 @@ func newGitHub(o Options, api *url.URL) (Repository, error) {
 	return g, err
 }
 
-// logIn exchanges an App's key for a token that is limited to this repository. The token is valid for an hour and is not renewed.
+// logIn exchanges an App's key for a token that is limited to this repository. A client does not renew its token.
 func (g *gitHub) logIn(ctx context.Context) error {
 	if g.App == nil || g.transport.token != "" {
 		return nil
+	}
+	if g.AppTokens != nil {
+		if token, isCached := g.AppTokens.Get(g.transport.tokenKey()); isCached {
+			g.transport.token = token.(string)
+			return nil
+		}
 	}
 	now := g.Clock.Now()
 	signed, err := jwt.NewWithClaims(jwt.SigningMethodRS256, jwt.RegisteredClaims{
@@ -72,39 +81,53 @@ func (g *gitHub) logIn(ctx context.Context) error {
 	token, _, err = g.client.Apps.CreateInstallationToken(ctx, installation.GetID(), &github.InstallationTokenOptions{
 		Repositories: []string{g.Name}, Permissions: &github.InstallationPermissions{Contents: new("write"), PullRequests: new("write")},
 	})
+	if err == nil && g.AppTokens != nil {
+		g.AppTokens.Add(g.transport.tokenKey(), token.GetToken(), appTokenReuse)
+	}
 	return err
 }
 
-func (g *gitHub) GetBranch(ctx context.Context, name string) (Commit, error) {
+func (g *gitHub) GetDefaultBranch(ctx context.Context) (string, error) {
 	if err := g.logIn(ctx); err != nil {
-		return Commit{}, err
+		return "", err
 	}
-	ref, _, err := g.client.Git.GetRef(ctx, g.Owner, g.Name, "heads/"+name)
+	repository, _, err := g.client.Repositories.Get(ctx, g.Owner, g.Name)
+	return required(repository.GetDefaultBranch(), err)
+}
+
+func (g *gitHub) GetHead(ctx context.Context, branch string) (string, error) {
+	if err := g.logIn(ctx); err != nil {
+		return "", err
+	}
+	ref, _, err := g.client.Git.GetRef(ctx, g.Owner, g.Name, "heads/"+branch)
+	return required(ref.GetObject().GetSHA(), err)
+}
+
+func (g *gitHub) GetBranch(ctx context.Context, name string) (Commit, error) {
+	head, err := g.GetHead(ctx, name)
 	if err != nil {
 		return Commit{}, err
 	}
-	commit, _, err := g.client.Git.GetCommit(ctx, g.Owner, g.Name, ref.GetObject().GetSHA())
+	commit, _, err := g.client.Git.GetCommit(ctx, g.Owner, g.Name, head)
 	return Commit{ID: commit.GetSHA(), Message: commit.GetMessage()}, err
 }
 
-func (g *gitHub) ListFiles(ctx context.Context, commit, target string) ([]File, error) {
+func (g *gitHub) ListDirectory(ctx context.Context, _ string, directory File) ([]File, error) {
 	if err := g.logIn(ctx); err != nil {
 		return nil, err
 	}
-	return listFiles(commit, target, func(directory File, isRecursive bool) ([]File, error) {
-		tree, _, err := g.client.Git.GetTree(ctx, g.Owner, g.Name, directory.ID, isRecursive)
-		if err != nil {
-			return nil, err
-		}
-		if tree.GetTruncated() || len(tree.Entries) > maxEntries {
-			return nil, ErrTooManyFiles
-		}
-		var files []File
-		for _, e := range tree.Entries {
-			files = append(files, File{Path: path.Join(directory.Path, e.GetPath()), ID: e.GetSHA(), Mode: e.GetMode()})
-		}
-		return files, nil
-	})
+	tree, _, err := g.client.Git.GetTree(ctx, g.Owner, g.Name, directory.ID, false)
+	if err != nil {
+		return nil, err
+	}
+	if tree.GetTruncated() || len(tree.Entries) > maxEntries {
+		return nil, ErrTooManyFiles
+	}
+	var files []File
+	for _, e := range tree.Entries {
+		files = append(files, File{Path: path.Join(directory.Path, e.GetPath()), ID: e.GetSHA(), Mode: e.GetMode()})
+	}
+	return files, nil
 }
 
 func (g *gitHub) ReadFile(ctx context.Context, file File) ([]byte, error) {
@@ -123,9 +146,11 @@ func (g *gitHub) CreateBranch(ctx context.Context, c Change) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	tree, _, err := g.client.Git.CreateTree(ctx, g.Owner, g.Name, parent.GetTree().GetSHA(), []*github.TreeEntry{
-		{Path: &c.File.Path, Mode: &c.File.Mode, Type: new("blob"), Content: new(string(c.Content))},
-	})
+	var entries []*github.TreeEntry
+	for _, f := range c.Files {
+		entries = append(entries, &github.TreeEntry{Path: &f.Path, Mode: &f.Mode, Type: new("blob"), Content: new(string(f.Content))})
+	}
+	tree, _, err := g.client.Git.CreateTree(ctx, g.Owner, g.Name, parent.GetTree().GetSHA(), entries)
 	if err != nil {
 		return "", err
 	}
@@ -181,7 +206,7 @@ func fromGitHub(p *github.PullRequest, _ *github.Response, err error) (*PullRequ
 		return nil, err
 	}
 	return &PullRequest{
-		Number: int64(p.GetNumber()), URL: p.GetHTMLURL(), Title: p.GetTitle(), Body: p.GetBody(),
+		Number: int64(p.GetNumber()), URL: p.GetHTMLURL(), Title: p.GetTitle(), Body: p.GetBody(), Commit: p.GetHead().GetSHA(),
 		State: stateOf(p.GetState() == "closed", p.MergedAt != nil), // lists omit the "merged" field
 	}, nil
 }

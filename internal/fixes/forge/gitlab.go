@@ -38,30 +38,39 @@ func (g *gitLab) GetBranch(ctx context.Context, name string) (Commit, error) {
 	return Commit{ID: branch.Commit.ID, Message: branch.Commit.Message}, nil
 }
 
-func (g *gitLab) ListFiles(ctx context.Context, commit, target string) ([]File, error) {
-	return listFiles(commit, target, func(directory File, isRecursive bool) ([]File, error) {
-		options := &gitlab.ListTreeOptions{
-			Ref: &commit, Recursive: &isRecursive, ListOptions: gitlab.ListOptions{Pagination: "keyset", PerPage: 100},
+func (g *gitLab) GetDefaultBranch(ctx context.Context) (string, error) {
+	project, _, err := g.client.Projects.GetProject(g.project, nil, gitlab.WithContext(ctx))
+	if project == nil {
+		return required("", err)
+	}
+	return required(project.DefaultBranch, err)
+}
+
+func (g *gitLab) GetHead(ctx context.Context, branch string) (string, error) {
+	head, err := g.GetBranch(ctx, branch)
+	return head.ID, err
+}
+
+func (g *gitLab) ListDirectory(ctx context.Context, commit string, directory File) ([]File, error) {
+	options := &gitlab.ListTreeOptions{Ref: &commit, ListOptions: gitlab.ListOptions{Pagination: "keyset", PerPage: 100}}
+	if directory.Path != "" {
+		options.Path = &directory.Path
+	}
+	var files []File
+	for next := ""; len(files) <= maxEntries; {
+		nodes, response, err := g.client.Repositories.ListTree(g.project, options, gitlab.WithContext(ctx), gitlab.WithKeysetPaginationParameters(next))
+		if err != nil {
+			return nil, err
 		}
-		if directory.Path != "" {
-			options.Path = &directory.Path
+		for _, n := range nodes {
+			files = append(files, File{Path: n.Path, ID: n.ID, Mode: n.Mode})
 		}
-		var files []File
-		for next := ""; len(files) <= maxEntries; {
-			nodes, response, err := g.client.Repositories.ListTree(g.project, options, gitlab.WithContext(ctx), gitlab.WithKeysetPaginationParameters(next))
-			if err != nil {
-				return nil, err
-			}
-			for _, n := range nodes {
-				files = append(files, File{Path: n.Path, ID: n.ID, Mode: n.Mode})
-			}
-			next = response.NextLink
-			if next == "" || len(nodes) == 0 {
-				return files, nil
-			}
+		next = response.NextLink
+		if next == "" || len(nodes) == 0 {
+			return files, nil
 		}
-		return nil, ErrTooManyFiles
-	})
+	}
+	return nil, ErrTooManyFiles
 }
 
 func (g *gitLab) ReadFile(ctx context.Context, file File) ([]byte, error) {
@@ -70,13 +79,13 @@ func (g *gitLab) ReadFile(ctx context.Context, file File) ([]byte, error) {
 }
 
 func (g *gitLab) CreateBranch(ctx context.Context, c Change) (string, error) {
-	commit, _, err := g.client.Commits.CreateCommit(g.project, &gitlab.CreateCommitOptions{
-		Branch: &c.Branch, StartSHA: &c.BaseCommit, CommitMessage: &c.Message,
-		Actions: []*gitlab.CommitActionOptions{{
-			Action: new(gitlab.FileUpdate), FilePath: &c.File.Path,
-			Encoding: new("base64"), Content: new(base64.StdEncoding.EncodeToString(c.Content)),
-		}},
-	}, gitlab.WithContext(ctx))
+	options := &gitlab.CreateCommitOptions{Branch: &c.Branch, StartSHA: &c.BaseCommit, CommitMessage: &c.Message}
+	for _, f := range c.Files {
+		options.Actions = append(options.Actions, &gitlab.CommitActionOptions{
+			Action: new(gitlab.FileUpdate), FilePath: &f.Path, Encoding: new("base64"), Content: new(base64.StdEncoding.EncodeToString(f.Content)),
+		})
+	}
+	commit, _, err := g.client.Commits.CreateCommit(g.project, options, gitlab.WithContext(ctx))
 	if err != nil {
 		return "", err
 	}
@@ -115,6 +124,6 @@ func fromGitLab(m *gitlab.MergeRequest, _ *gitlab.Response, err error) (*PullReq
 		return nil, err
 	}
 	return &PullRequest{
-		Number: m.IID, URL: m.WebURL, Title: m.Title, Body: m.Description, State: stateOf(m.State == "closed", m.State == "merged"),
+		Number: m.IID, URL: m.WebURL, Title: m.Title, Body: m.Description, State: stateOf(m.State == "closed", m.State == "merged"), Commit: m.SHA,
 	}, nil
 }

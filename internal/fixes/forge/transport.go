@@ -98,6 +98,9 @@ func (t *transport) RoundTrip(request *http.Request) (*http.Response, error) {
 		return nil, fmt.Errorf("%w: the server redirected to %.100q", ErrUnexpectedResponse, response.Request.URL.Path)
 	}
 	failure := t.readError(response)
+	if tokens := t.options.AppTokens; failure.Status == http.StatusUnauthorized && t.options.App != nil && tokens != nil {
+		tokens.Remove(t.tokenKey())
+	}
 	if failure.IsRateLimit {
 		t.options.Pauses.begin(t.account(), *failure, t.options.Clock.Now())
 	}
@@ -111,6 +114,12 @@ func (t *transport) account() account {
 		return sha256.Sum256(fmt.Appendln(nil, t.api.Host, strings.ToLower(t.options.Owner), app.key.N.Bytes()))
 	}
 	return sha256.Sum256(fmt.Appendln(nil, t.api.Host, t.options.Token))
+}
+
+// tokenKey identifies an App's token for the repository. Only a holder of the private key can compute it.
+func (t *transport) tokenKey() account {
+	o := t.options
+	return sha256.Sum256(fmt.Appendln(nil, t.api, o.Owner, o.Name, o.App.id, o.App.key.D.Bytes()))
 }
 
 // describeCause returns the text for an item in the "errors" list of GitHub or Gitea.
@@ -160,3 +169,11 @@ func (t *transport) readError(response *http.Response) *Error {
 
 // ErrUnexpectedResponse is returned if a successful response does not have the format of the provider's API.
 var ErrUnexpectedResponse = errors.New("the response does not have the expected format")
+
+// required returns ErrUnexpectedResponse if a successful response lacks a value.
+func required(value string, err error) (string, error) {
+	if err == nil && value == "" {
+		return "", ErrUnexpectedResponse
+	}
+	return value, err
+}

@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
 const (
@@ -63,17 +64,21 @@ func (b budget) resetTime(attempts []candorv1alpha1.PullRequestAttempt) time.Tim
 // Reserve records an attempt in the OperatingPolicy's status if all rolling budgets have room. An earlier attempt with the same ID is
 // replaced, so that a retry counts once, at the time of the retry. Store the status even if a budget is exhausted, because Reserve also
 // corrects the earlier attempts.
-func Reserve(operating *candorv1alpha1.OperatingPolicy, policy *candorv1alpha1.SignalPolicy, id string, now time.Time) *BudgetError {
+func Reserve(operating *candorv1alpha1.OperatingPolicy, settings *imageupdate.Settings, namespaceName, id string, now time.Time) *BudgetError {
 	cluster := newBudget(operating.Spec.PullRequestRateLimit, defaultClusterBudget)
 	share := budget{(cluster.limit + 1) / 2, cluster.window}
-	namespace := newBudget(policy.Spec.PullRequestBudget, defaultNamespaceBudget)
+	namespace := newBudget(settings.PullRequestBudget, defaultNamespaceBudget)
 	namespace.window = min(namespace.window, MaxWindow)
 
 	operating.Status.PullRequestAttempts = currentAttempts(operating.Status.PullRequestAttempts, max(cluster.window, MaxWindow), now)
 	all := slices.DeleteFunc(slices.Clone(operating.Status.PullRequestAttempts), func(a candorv1alpha1.PullRequestAttempt) bool { return a.ID == id })
-	own := slices.DeleteFunc(slices.Clone(all), func(a candorv1alpha1.PullRequestAttempt) bool { return a.Namespace != policy.Namespace })
+	own := slices.DeleteFunc(slices.Clone(all), func(a candorv1alpha1.PullRequestAttempt) bool { return a.Namespace != namespaceName })
+	field := "The SignalPolicy's pullRequestBudget"
+	if settings.IsCluster() {
+		field = "The ClusterSignalPolicy's fixes.pullRequestBudget"
+	}
 	for _, e := range []BudgetError{
-		{"The SignalPolicy's pullRequestBudget", namespace.resetTime(own)},
+		{field, namespace.resetTime(own)},
 		{"The OperatingPolicy's pullRequestRateLimit", cluster.resetTime(all)},
 		{"The OperatingPolicy's pullRequestRateLimit, of which one namespace can use half,", share.resetTime(own)},
 		{"The limit of 1000 recorded attempts", firstExpiryIfFull(all, maxAttempts)},
@@ -84,7 +89,7 @@ func Reserve(operating *candorv1alpha1.OperatingPolicy, policy *candorv1alpha1.S
 		}
 	}
 	all = append(all, candorv1alpha1.PullRequestAttempt{
-		Namespace: policy.Namespace, ID: id, Time: metav1.NewTime(now), ExpiryTime: metav1.NewTime(now.Add(max(cluster.window, namespace.window))),
+		Namespace: namespaceName, ID: id, Time: metav1.NewTime(now), ExpiryTime: metav1.NewTime(now.Add(max(cluster.window, namespace.window))),
 	})
 	operating.Status.PullRequestAttempts = all
 	return nil

@@ -17,13 +17,10 @@ import (
 	"strings"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
+	"github.com/candor-dev/candor/internal/fixes/origin"
 )
-
-// maxListedPlaces is the maximum number of places in a message.
-const maxListedPlaces = 10
 
 var unsafeInBranch = regexp.MustCompile(`[^\w.-]+|\.{2,}`)
 
@@ -68,9 +65,27 @@ func Paths(repo *candorv1alpha1.GitOpsRepo) []string {
 	return paths
 }
 
-// IsSearched reports whether a file in a listed directory is searched.
-func IsSearched(file forge.File) bool {
-	return path.Ext(file.Path) == ".yaml" || path.Ext(file.Path) == ".yml" || path.Base(file.Path) == "Kustomization"
+// IsInPaths reports whether a file is at or below one of the results of Paths.
+func IsInPaths(paths []string, file string) bool {
+	return slices.ContainsFunc(paths, func(p string) bool { return p == "" || strings.HasPrefix(file+"/", p+"/") })
+}
+
+// IsRepository reports whether an origin's repository is the one that a SignalPolicy names.
+func IsRepository(repo *candorv1alpha1.GitOpsRepo, other origin.Repository) bool {
+	api, err := forge.APIURL(cmp.Or(forge.Provider(repo.Provider), forge.GitHub), repo.Host)
+	if err != nil {
+		return false
+	}
+	host := api.Host
+	if api.Path == "/" { // only GitHub's own servers have a separate host for the API
+		host = strings.TrimPrefix(host, "api.")
+	}
+	prefix := path.Join(api.Path, "../..")
+	if other.IsSSH {
+		prefix = ""
+	}
+	named, isValid := origin.ParseRepository(api.Scheme + "://" + path.Join(host, prefix, repo.Owner, repo.Repo))
+	return isValid && named.Is(other)
 }
 
 // Proposal returns the proposal of an ImageUpdate, or nil if it has none that a common scan of both images has proven.
@@ -89,18 +104,18 @@ func IsOutdated(u *candorv1alpha1.ImageUpdate) bool {
 	})
 }
 
-// NewQuery returns the search for an ImageUpdate that has a proposal.
+// NewQuery returns the experiment for an ImageUpdate that has a proposal, without its containers and sources.
 func NewQuery(u *candorv1alpha1.ImageUpdate, repo *candorv1alpha1.GitOpsRepo) manifest.Query {
+	current, proposed := images(u)
+	return manifest.Query{
+		Current: current, Proposed: proposed, Namespace: u.Namespace, Paths: Paths(repo), File: cleanPath(repo.Path), YAMLPath: repo.YAMLPath,
+	}
+}
+
+func images(u *candorv1alpha1.ImageUpdate) (current, proposed manifest.Image) {
 	name := path.Join(u.Spec.Image.Registry, u.Spec.Image.Repository)
-	q := manifest.Query{
-		Current:   manifest.Image{Repository: name, Tag: u.Spec.Image.Tag, Digest: u.Spec.Image.Digest},
-		Proposed:  manifest.Image{Repository: name, Tag: u.Status.Proposal.Tag, Digest: u.Status.Proposal.Digest},
-		Namespace: u.Namespace, File: cleanPath(repo.Path), YAMLPath: repo.YAMLPath,
-	}
-	for _, c := range u.Spec.Containers {
-		q.Containers = append(q.Containers, manifest.Container{Kind: c.Kind, Workload: c.Name, Name: c.Container})
-	}
-	return q
+	return manifest.Image{Repository: name, Tag: u.Spec.Image.Tag, Digest: u.Spec.Image.Digest},
+		manifest.Image{Repository: name, Tag: u.Status.Proposal.Tag, Digest: u.Status.Proposal.Digest}
 }
 
 // PlaceHash identifies a place in a repository, even if its line number changes.
@@ -110,37 +125,43 @@ func PlaceHash(repositoryHash string, p manifest.Place) string {
 
 // Branch returns the branch for an edit. It depends only on the change, so that all clusters choose the same branch. Changing this
 // function would repeat all open and declined pull requests.
-func Branch(base string, found manifest.Result) string {
-	p, to := found.Places[0], found.Edit.Image
+func Branch(base string, p manifest.Place, to manifest.Image) string {
 	name := unsafeInBranch.ReplaceAllString(strings.Trim(path.Base(p.Image.Repository)+"-"+to.Tag, ".-"), "-")
 	return fmt.Sprintf("candor/%.80s-%.10s", name, Hash(base, p.File, p.Resource, p.YAMLPath, p.Image.Version(), to.Version()))
 }
 
-// Explain returns the reason and the message for a search that found no place to edit.
-func Explain(q manifest.Query, result manifest.Result) (reason, message string) {
-	var list []string
-	for _, p := range result.Places[:min(len(result.Places), maxListedPlaces)] {
-		list = append(list, fault.OneLine(p.String(), 400))
+// OtherBranches returns the branches that the same edit would have for the ImageUpdate's other candidates.
+func OtherBranches(base string, u *candorv1alpha1.ImageUpdate, found manifest.Result) []string {
+	var branches []string
+	for _, candidate := range u.Status.Candidates {
+		to := found.Image
+		if to.Tag != "" {
+			to.Tag = candidate.Tag
+		}
+		if to.Digest != "" {
+			to.Digest = candidate.Digest
+		}
+		if candidate.Tag != u.Status.Proposal.Tag {
+			branches = append(branches, Branch(base, found.Places[0], to))
+		}
 	}
-	if more := len(result.Places) - len(list); more > 0 {
-		list = append(list, fmt.Sprint(more, " more"))
-	}
-	places, image := strings.Join(list, ", "), q.Current.Repository+":"+cmp.Or(q.Current.Tag, q.Current.Digest)
-	switch result.Outcome {
+	return branches
+}
+
+// Reason returns the reason of the condition for an experiment that found no edit.
+func Reason(outcome manifest.Outcome) string {
+	switch outcome {
 	case manifest.Ambiguous:
-		return candorv1alpha1.ReasonImageAmbiguous,
-			fmt.Sprintf("Several places set %s: %s. Select one with gitOpsRepo.paths, or with path and yamlPath.", image, places)
+		return candorv1alpha1.ReasonImageAmbiguous
 	case manifest.NotEditable:
-		return candorv1alpha1.ReasonImageNotEditable, fmt.Sprintf("Candor cannot edit %s. Change the tag to %s yourself.", places, q.Proposed.Tag)
-	case manifest.AlreadyUpdated:
-		return candorv1alpha1.ReasonRolloutPending, fmt.Sprintf("Git already sets the proposed image in %s. Deploy that commit.", places)
-	case manifest.NotPinned:
-		return candorv1alpha1.ReasonRolloutPending,
-			fmt.Sprintf("The tag in %s was pushed again, so Git needs no change. Restart the workload with imagePullPolicy Always.", places)
+		return candorv1alpha1.ReasonImageNotEditable
+	case manifest.AlreadyUpdated, manifest.NotPinned:
+		return candorv1alpha1.ReasonRolloutPending
+	case manifest.InvalidPaths:
+		return candorv1alpha1.ReasonGitMisconfigured
+	case manifest.NotRendered:
+		return candorv1alpha1.ReasonRenderFailed
+	default:
+		return candorv1alpha1.ReasonImageNotInGit
 	}
-	if places != "" {
-		image += "; Candor found only " + places
-	}
-	return candorv1alpha1.ReasonImageNotInGit,
-		fmt.Sprintf("No file sets %s. Check gitOpsRepo.paths, and that a file has both the repository and the tag.", image)
 }

@@ -12,6 +12,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
+	"github.com/candor-dev/candor/internal/fixes/origin"
 )
 
 func TestOnlyListedHostsAreAllowed(t *testing.T) {
@@ -40,9 +41,27 @@ func TestPathsAreNormalized(t *testing.T) {
 }
 
 func TestTheBranchNameNeverChanges(t *testing.T) {
-	found := manifest.Find([]manifest.File{{Path: "a.yaml", Content: []byte("image: web:1.0.0")}},
-		manifest.Query{Current: manifest.ParseImage("web:1.0.0"), Proposed: manifest.ParseImage("web:1.0.5")})
-	NewWithT(t).Expect(Branch("main", found)).To(Equal("candor/web-1.0.5-fe568ce32f"))
+	place := manifest.Place{File: "a.yaml", YAMLPath: "image", Image: manifest.ParseImage("web:1.0.0")}
+	NewWithT(t).Expect(Branch("main", place, manifest.ParseImage("web:1.0.5"))).To(Equal("candor/web-1.0.5-fe568ce32f"))
+}
+
+func TestAnOriginIsComparedWithTheNamedRepository(t *testing.T) {
+	for pair, want := range map[string]bool{
+		"github  git@github.com:Shop/deploy.git":                               true,
+		"github  ssh://git@ssh.github.com:443/shop/deploy":                     true,
+		"gitlab https://example.com/git/ https://example.com/git/shop/deploy":  true,
+		"gitlab https://example.com/git/ git@example.com:shop/deploy":          true,
+		"gitea http://example.com:3000 ssh://git@example.com:2222/shop/deploy": true,
+		"gitea https://example.com:3000 https://example.com/shop/deploy":       false,
+		"gitea https://api.example.com https://example.com/shop/deploy":        false,
+		"gitlab  https://github.com/shop/deploy":                               false,
+		"github  https://github.com/shop/deploy2":                              false,
+	} {
+		fields := strings.Split(pair, " ")
+		repository, _ := origin.ParseRepository(fields[2])
+		named := &candorv1alpha1.GitOpsRepo{Provider: candorv1alpha1.GitProvider(fields[0]), Host: fields[1], Owner: "shop", Repo: "deploy"}
+		NewWithT(t).Expect(IsRepository(named, repository)).To(Equal(want), pair)
+	}
 }
 
 func TestAProposalFromAnotherWorkloadsReportGetsNoPullRequest(t *testing.T) {

@@ -12,24 +12,25 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
+	"github.com/candor-dev/candor/internal/fixes/origin"
 )
 
 // closedPrefix starts the body of a pull request that Candor closed.
 const closedPrefix = "<!-- candor closed -->"
 
 // Title returns the title of a pull request, which is also the subject of its commit.
-func Title(q manifest.Query) string {
-	plain := func(text string) string { return unsafeInBranch.ReplaceAllString(text, "-") }
-	if q.Current.Tag == q.Proposed.Tag {
-		return fmt.Sprintf("Update the digest of %.60s %.80s", plain(path.Base(q.Current.Repository)), plain(q.Proposed.Tag))
+func Title(u *candorv1alpha1.ImageUpdate) string {
+	current, proposed := images(u)
+	if current.Tag == proposed.Tag {
+		return fmt.Sprintf("Update the digest of %.60s %.80s", plain(path.Base(current.Repository)), plain(proposed.Tag))
 	}
-	return fmt.Sprintf("Update %.60s to %.80s", plain(path.Base(q.Current.Repository)), plain(q.Proposed.Tag))
+	return fmt.Sprintf("Update %.60s to %.80s", plain(path.Base(current.Repository)), plain(proposed.Tag))
 }
 
+func plain(text string) string { return unsafeInBranch.ReplaceAllString(text, "-") }
+
 // CommitMessage returns the message of the commit. Candor recognizes its own commits by their last line.
-func CommitMessage(q manifest.Query, branch string) string {
-	return Title(q) + "\n\nCandor-Branch: " + branch
-}
+func CommitMessage(title, branch string) string { return title + "\n\nCandor-Branch: " + branch }
 
 // IsOwnCommit reports whether a message is the result of CommitMessage.
 func IsOwnCommit(message, branch string) bool {
@@ -41,25 +42,77 @@ func code(text string) string {
 	return "`" + strings.ReplaceAll(fault.OneLine(text, 300), "`", "'") + "`"
 }
 
-// Body returns the description of a pull request in Markdown. The owner identifies the namespace and cluster that can close it.
-func Body(u *candorv1alpha1.ImageUpdate, repo *candorv1alpha1.GitOpsRepo, cluster, owner string) string {
+// Description has the facts that a pull request states.
+type Description struct {
+	Update *candorv1alpha1.ImageUpdate
+	// Origin is nil if Candor searched the repository's paths.
+	Origin              *origin.Origin
+	Edit                manifest.Result
+	OmitVulnerabilities bool
+	// Base is the target branch. Cluster can be empty. Owner identifies the namespace and cluster that can close the pull request.
+	Base, Cluster, Owner string
+}
+
+// Body returns the description of a pull request in Markdown.
+func Body(d Description) string {
 	var b strings.Builder
-	q, p := NewQuery(u, repo), u.Status.Proposal
-	fmt.Fprintf(&b, "The cluster's scanner compared two images of %s.\n\n- Running: %s\n- Proposed: %s\n- Namespace: %s\n",
-		code(q.Current.Repository), code(q.Current.Version()), code(q.Proposed.Version()), code(u.Namespace))
-	if cluster != "" {
-		fmt.Fprintf(&b, "- Cluster: %s\n", code(cluster))
+	current, proposed := images(d.Update)
+	fmt.Fprintf(&b, "The cluster's scanner compared two images of %s.\n\n- Running: %s\n- Proposed: %s\n",
+		code(current.Repository), code(current.Version()), code(proposed.Version()))
+	d.writePlace(&b)
+	if d.Edit.IsVerified {
+		b.WriteString("\nCandor rendered the manifests before and after this change. The affected containers get the proposed image, " +
+			"and nothing else changes but other uses of the image and its version.\n")
+	} else {
+		b.WriteString("\n**This change was not verified by a rendering.** Check that the workload uses the changed value.\n")
+	}
+	d.writeWarnings(&b)
+	d.writeVulnerabilities(&b)
+	d.writeFooter(&b, "tag")
+	return b.String()
+}
+
+func (d Description) writePlace(b *strings.Builder) {
+	fmt.Fprintf(b, "- Namespace: %s\n", code(d.Update.Namespace))
+	if d.Cluster != "" {
+		fmt.Fprintf(b, "- Cluster: %s\n", code(d.Cluster))
+	}
+	o := d.Origin
+	switch {
+	case o != nil && o.Kind == origin.KindApplication:
+		fmt.Fprintf(b, "- Origin: Argo CD Application %s\n", code(o.Namespace+"/"+o.Name))
+	case o != nil:
+		fmt.Fprintf(b, "- Origin: Flux %s %s\n", o.Kind, code(o.Namespace+"/"+o.Name))
+	case len(d.Edit.Roots) > 0:
+		fmt.Fprintf(b, "- Origin: %s\n", code(strings.Join(d.Edit.Roots, ", ")))
+	}
+}
+
+func (d Description) writeWarnings(b *strings.Builder) {
+	if d.Edit.IsShared {
+		b.WriteString("\n**Other environments can change too**, because this pull request edits a file outside the origin's own directory.\n")
+	}
+	if o := d.Origin; o != nil && o.Git.Branch != "" && o.Git.Branch != d.Base {
+		fmt.Fprintf(b, "\nThe origin deploys the branch %s, so the change takes effect only when it reaches that branch.\n", code(o.Git.Branch))
+	}
+}
+
+// writeVulnerabilities writes a section for each set that is not empty.
+func (d Description) writeVulnerabilities(b *strings.Builder) {
+	p := d.Update.Status.Proposal
+	if p.Added == nil || p.Added.Total == 0 {
+		b.WriteString("\nThe scan found no added vulnerabilities.\n")
 	}
 	for i, set := range []*candorv1alpha1.VulnerabilitySet{p.Removed, p.Remaining, p.Added} {
-		if set == nil {
-			set = &candorv1alpha1.VulnerabilitySet{}
+		if set == nil || set.Total == 0 {
+			continue
 		}
-		fmt.Fprintf(&b, "\n### %s vulnerabilities: %d\n", []string{"Removed", "Remaining", "Added"}[i], set.Total)
-		if set.Total == 0 || repo.OmitVulnerabilities {
+		fmt.Fprintf(b, "\n### %s vulnerabilities: %d\n", []string{"Removed", "Remaining", "Added"}[i], set.Total)
+		if d.OmitVulnerabilities {
 			continue
 		}
 		s := set.BySeverity
-		fmt.Fprintf(&b, "\n%d critical, %d high, %d medium, %d low, %d unknown. With known exploits: %d.\n\n",
+		fmt.Fprintf(b, "\n%d critical, %d high, %d medium, %d low, %d unknown. With known exploits: %d.\n\n",
 			s.Critical, s.High, s.Medium, s.Low, s.Unknown, set.Exploited)
 		for _, v := range set.Top {
 			line := "- " + code(v.Severity) + " " + code(v.ID)
@@ -72,14 +125,17 @@ func Body(u *candorv1alpha1.ImageUpdate, repo *candorv1alpha1.GitOpsRepo, cluste
 			b.WriteString(line + "\n")
 		}
 		if more := int(set.Total) - len(set.Top); more > 0 {
-			fmt.Fprintf(&b, "- %d more\n", more)
+			fmt.Fprintf(b, "- %d more\n", more)
 		}
 	}
+}
+
+// writeFooter ends a body. The subject is what the pull request proposes, such as "tag".
+func (d Description) writeFooter(b *strings.Builder, subject string) {
 	b.WriteString("\n---\n\nThe lists contain only the vulnerabilities that the scanner reports. Its filters, such as `trivy.severity` and " +
 		"`trivy.ignoreUnfixed`, also hide added ones.\n\n")
 	b.WriteString("A scan does not show that the application works with the new image. If you close this pull request, Candor does " +
-		"not propose this tag again. If you commit to it or edit it, Candor leaves it alone.\n\n" + ownerMarker(owner))
-	return b.String()
+		"not propose this " + subject + " again. If you commit to it or edit it, Candor leaves it alone.\n\n" + ownerMarker(d.Owner))
 }
 
 func ownerMarker(owner string) string { return "<!-- candor owner " + owner + " -->" }

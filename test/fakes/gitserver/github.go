@@ -22,7 +22,7 @@ func StartGitHub(t testing.TB, files map[string]string) *Server {
 		const repository = " /api/v3/repos/" + Owner + "/" + Name
 		for pattern, handle := range map[string]func(*http.Request) (int, any){
 			"GET /git/ref/heads/{branch...}": g.getRef, "POST /git/refs": g.createRef, "GET /git/blobs/{id}": g.getBlob,
-			"GET /git/commits/{id}": g.getCommit, "POST /git/commits": g.createCommit,
+			"GET ": g.getRepository, "GET /git/commits/{id}": g.getCommit, "POST /git/commits": g.createCommit,
 			"GET /git/trees/{id}": g.getTree, "POST /git/trees": g.createTree,
 			"GET /pulls": g.listPulls, "POST /pulls": g.createPull, "GET /pulls/{number}": g.editPull, "PATCH /pulls/{number}": g.editPull,
 		} {

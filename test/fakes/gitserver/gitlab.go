@@ -22,6 +22,7 @@ func StartGitLab(t testing.TB, files map[string]string) *Server {
 		for pattern, handle := range map[string]route{
 			"GET /repository/branches/{branch}": g.getBranch, "GET /repository/tree": g.listTree, "GET /repository/blobs/{id}/raw": g.getBlob,
 			"POST /repository/commits": g.createCommit, "GET /merge_requests": g.listMergeRequests, "POST /merge_requests": g.createMergeRequest,
+			"GET ":                         func(r *http.Request, _ http.Header) (int, any) { return g.getRepository(r) },
 			"GET /merge_requests/{number}": g.editMergeRequest, "PUT /merge_requests/{number}": g.editMergeRequest,
 		} {
 			mux.Handle(strings.Replace(pattern, " ", " /api/v4/projects/{project}", 1), route(func(r *http.Request, h http.Header) (int, any) {

@@ -29,6 +29,9 @@ const (
 	AppID = "4711"
 )
 
+// LinkPrefix makes a file a symbolic link. The rest of its content is the target.
+const LinkPrefix = "\x00link:"
+
 // PullRequest is a pull request. Its state is "open", "closed" or "merged".
 type PullRequest struct {
 	Number                                   int64
@@ -47,6 +50,7 @@ type Server struct {
 
 	mu       sync.Mutex
 	blobs    map[string]string
+	links    map[string]bool              // by blob ID
 	trees    map[string]map[string]string // the blob ID of each path
 	commits  map[string]commit
 	branches map[string]string
@@ -59,6 +63,7 @@ type Server struct {
 
 func start(t testing.TB, files map[string]string, newHandler func(*Server) http.Handler) *Server {
 	s := &Server{blobs: map[string]string{}, trees: map[string]map[string]string{}, commits: map[string]commit{}, branches: map[string]string{}}
+	s.links = map[string]bool{}
 	s.Commit("main", files)
 	handler := newHandler(s)
 	locked := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -181,7 +186,8 @@ func (s *Server) addTree(base string, files map[string]string) string {
 	tree := map[string]string{}
 	maps.Copy(tree, s.trees[base])
 	for name, content := range files {
-		tree[name], s.blobs[hash(content)] = hash(content), content
+		target, isLink := strings.CutPrefix(content, LinkPrefix)
+		tree[name], s.blobs[hash(content)], s.links[hash(content)] = hash(content), target, isLink
 	}
 	s.trees[hash(tree)] = tree
 	return hash(tree)
@@ -215,9 +221,17 @@ func (s *Server) list(tree, directory string, isRecursive bool) []entry {
 		s.trees[id], entries = subtrees[dir], append(entries, entry{dir, "040000", "tree", id})
 	}
 	for _, name := range slices.Sorted(maps.Keys(files)) {
-		entries = append(entries, entry{name, "100644", "blob", files[name]})
+		mode := "100644"
+		if s.links[files[name]] {
+			mode = "120000"
+		}
+		entries = append(entries, entry{name, mode, "blob", files[name]})
 	}
 	return slices.DeleteFunc(entries, func(e entry) bool { return !isRecursive && strings.Contains(e.path, "/") })
+}
+
+func (s *Server) getRepository(*http.Request) (int, any) {
+	return http.StatusOK, object{"default_branch": "main"}
 }
 
 func (s *Server) isProtected(branch string) bool {

@@ -55,8 +55,8 @@ type Deployment struct {
 	Owners map[string]origin.Ref
 }
 
-// Find returns the origin of an ImageUpdate. If its workloads have several, the result is the first one that can get a pull request. The
-// others follow once those workloads run another image.
+// Find returns the origin of an ImageUpdate. If its workloads have several that can get a pull request, the result is the one in
+// status.origin, or else the first. The others follow once those workloads run another image.
 func (r *Reader) Find(ctx context.Context, u *candorv1alpha1.ImageUpdate) (Deployment, error) {
 	finder := origin.Finder{Get: r.newGetter(), ArgoNamespaces: r.ArgoNamespaces}
 	if len(finder.ArgoNamespaces) == 0 {
@@ -87,7 +87,7 @@ func (r *Reader) Find(ctx context.Context, u *candorv1alpha1.ImageUpdate) (Deplo
 		if err != nil {
 			return d, err
 		}
-		if byWorkload[key] = found; rank(found) > rank(d.Origin) {
+		if byWorkload[key] = found; rank(found, u) > rank(d.Origin, u) {
 			d.Origin = found
 		}
 	}
@@ -98,14 +98,16 @@ func (r *Reader) Find(ctx context.Context, u *candorv1alpha1.ImageUpdate) (Deplo
 	return d, nil
 }
 
-func rank(o *origin.Origin) int {
-	switch {
+func rank(o *origin.Origin, u *candorv1alpha1.ImageUpdate) int {
+	switch shown := u.Status.Origin; {
 	case o == nil:
 		return 0
 	case o.Kind == "":
 		return 1
 	case o.Problem != nil:
 		return 2
+	case shown != nil && o.Ref == (origin.Ref{Kind: shown.Kind, Namespace: shown.Namespace, Name: shown.Name}):
+		return 4
 	default:
 		return 3
 	}

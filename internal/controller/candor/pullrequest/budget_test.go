@@ -19,7 +19,7 @@ const day = 24 * time.Hour
 
 // addImage creates a file and an ImageUpdate for an image.
 func (f *fixture) addImage(namespace, image string) *candorv1alpha1.ImageUpdate {
-	f.git.Commit("main", map[string]string{image + ".yaml": "image: " + image + ":1.0.0\n"})
+	f.git.Commit("main", map[string]string{image + ".yaml": deployment(image, image+":1.0.0")})
 	return f.addUpdate(namespace, image)
 }
 

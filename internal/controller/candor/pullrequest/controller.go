@@ -19,7 +19,6 @@ import (
 	"k8s.io/client-go/tools/events"
 	"k8s.io/client-go/util/retry"
 	"k8s.io/utils/clock"
-	"k8s.io/utils/lru"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -31,9 +30,12 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/origins"
 	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
@@ -56,38 +58,44 @@ type Reconciler struct {
 	Clock     clock.PassiveClock
 	Metrics   *Metrics
 	Watchdog  *lifecycle.Watchdog
+	Origins   *origins.Reader
+	Renderer  *render.Renderer
+	// KubeVersion returns the version of the API server, on which charts can depend.
+	KubeVersion func() (string, error)
+	// ClusterNamespace holds the Secrets of ClusterSignalPolicies.
+	ClusterNamespace string
 	// Cluster is the name of the cluster in pull requests. It can be empty.
 	Cluster string
 	// PollInterval is the time between checks of the Git server.
 	PollInterval time.Duration
 
 	// reserving ensures that only one reconciliation at a time checks the limits and reserves a place in Git.
-	reserving sync.Mutex
-	blobsOnce sync.Once
-	blobs     *lru.Cache
-	pauses    forge.Pauses
+	reserving  sync.Mutex
+	cachesOnce sync.Once
+	shared     *caches
+	pauses     forge.Pauses
 }
 
 // inputs holds the resources that determine a pull request.
 type inputs struct {
 	update *candorv1alpha1.ImageUpdate
-	// policy is nil unless it enables pull requests.
-	policy *candorv1alpha1.SignalPolicy
+	// settings is nil unless pull requests are enabled.
+	settings *imageupdate.Settings
 	// operating is empty if there is no OperatingPolicy.
 	operating *candorv1alpha1.OperatingPolicy
 }
 
-func readInputs(ctx context.Context, reader client.Reader, key client.ObjectKey) (inputs, error) {
+func (r *Reconciler) readInputs(ctx context.Context, reader client.Reader, key client.ObjectKey) (inputs, error) {
 	in := inputs{update: &candorv1alpha1.ImageUpdate{}, operating: &candorv1alpha1.OperatingPolicy{}}
-	if err := reader.Get(ctx, key, in.update); err != nil || in.update.Spec.Policy == "" {
+	if err := reader.Get(ctx, key, in.update); err != nil {
 		return in, err
 	}
-	var policy candorv1alpha1.SignalPolicy
-	if err := reader.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: in.update.Spec.Policy}, &policy); err != nil {
-		return in, client.IgnoreNotFound(err)
+	settings, err := cache.GetFixes(ctx, reader, key.Namespace, r.ClusterNamespace)
+	if err != nil {
+		return in, err
 	}
-	if policy.Spec.Fixes != nil && policy.Spec.Fixes.Mode == candorv1alpha1.FixModePullRequest {
-		in.policy = &policy
+	if settings != nil && settings.Mode == candorv1alpha1.FixModePullRequest {
+		in.settings = settings
 	}
 	operating, err := cache.GetOperatingPolicy(ctx, reader)
 	if operating != nil {
@@ -98,7 +106,7 @@ func readInputs(ctx context.Context, reader client.Reader, key client.ObjectKey)
 
 // hash changes whenever the Git server must be checked again. A rescan with the same proposal does not change it.
 func (in inputs) hash() string {
-	if in.policy == nil {
+	if in.settings == nil {
 		return ""
 	}
 	var proposed string
@@ -107,12 +115,12 @@ func (in inputs) hash() string {
 	}
 	u, o := in.update, in.operating.Spec
 	return gitops.Hash(proposed, u.Spec.Image, u.Spec.Containers, u.Annotations[candorv1alpha1.AnnotationRetry],
-		in.policy.Spec.GitOpsRepo, in.policy.Spec.PullRequestBudget, o.Mode, o.AllowedGitHosts, o.PullRequestRateLimit)
+		in.settings.GitOpsRepo, in.settings.Cluster, in.settings.PullRequestBudget, o.Mode, o.AllowedGitHosts, o.PullRequestRateLimit)
 }
 
 // Reconcile checks the Git server if the inputs have changed or the next check is due.
 func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
-	in, err := readInputs(ctx, r.Client, request.NamespacedName)
+	in, err := r.readInputs(ctx, r.Client, request.NamespacedName)
 	if err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
@@ -120,7 +128,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	if stored := in.update.Status.PullRequest; stored != nil {
 		c.record = *stored.DeepCopy()
 	}
-	if in.policy == nil {
+	if in.settings == nil {
 		// Candor must not contact the server, so an open pull request stays open.
 		c.pause()
 		return ctrl.Result{}, c.save(ctx, func(u *candorv1alpha1.ImageUpdate) { lifecycle.RemoveCondition(u, candorv1alpha1.ConditionPullRequest) })
@@ -232,13 +240,18 @@ func (c *check) updateAttempts(ctx context.Context, change func(*candorv1alpha1.
 
 // SetupWithManager registers the pull request controller.
 func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
-	// The OperatingPolicy has no namespace, so it selects all ImageUpdates.
+	// A policy that has no namespace selects all ImageUpdates.
 	enqueueUpdates := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, policy client.Object) []reconcile.Request {
 		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, client.InNamespace(policy.GetNamespace()))
+	})
+	enqueueNamespace := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, namespace client.Object) []reconcile.Request {
+		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, client.InNamespace(namespace.GetName()))
 	})
 	specChanged := builder.WithPredicates(predicate.GenerationChangedPredicate{})
 	err := ctrl.NewControllerManagedBy(mgr).Named("pullrequest").WithOptions(options).For(&candorv1alpha1.ImageUpdate{}).
 		Watches(&candorv1alpha1.SignalPolicy{}, enqueueUpdates, specChanged).
+		Watches(&candorv1alpha1.ClusterSignalPolicy{}, enqueueUpdates, specChanged).
+		Watches(cache.NamespaceType(), enqueueNamespace, builder.WithPredicates(cache.NamespaceAddedOrRelabeled)).
 		Watches(&candorv1alpha1.OperatingPolicy{}, enqueueUpdates, specChanged).
 		Complete(r)
 	if err != nil {

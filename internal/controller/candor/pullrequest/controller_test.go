@@ -14,6 +14,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -25,17 +26,27 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/controller/candor/origins"
 	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/internal/sizedcache"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 	"github.com/candor-dev/candor/test/gitea"
+	"github.com/candor-dev/candor/test/rendertest"
 )
 
 const poll = 15 * time.Minute
 
-var files = map[string]string{"web.yaml": "image: web:1.0.0\r\n", "db.yaml": "image: db:1.0.0\n"}
+var files = map[string]string{"web.yaml": strings.ReplaceAll(deployment("web", "web:1.0.0"), "\n", "\r\n"), "db.yaml": deployment("db", "db:1.0.0")}
+
+// deployment returns the manifest of a Deployment. Its image is in line 9.
+func deployment(name, image string) string {
+	return "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: " + name + "}\nspec:\n  template:\n    spec:\n      containers:\n" +
+		"      - name: app\n        image: " + image + "\n"
+}
 
 // fixture runs a new Reconciler for each reconciliation, as if the manager had restarted.
 type fixture struct {
@@ -50,7 +61,24 @@ type fixture struct {
 	// steps is the number of writes and Git requests before the manager crashes. A negative value means no crash.
 	steps int
 	// running, if set, is used for all reconciliations.
-	running *Reconciler
+	running  *Reconciler
+	renderer *render.Renderer
+	// edits, if set, outlasts restarts.
+	edits *sizedcache.Cache[string, edit]
+}
+
+// stableHost stands for the Git server of any fixture.
+const stableHost = "git.test"
+
+func newEdits() *sizedcache.Cache[string, edit] { return sizedcache.New[string, edit](maxCachedEdits) }
+
+// newCrashFixture returns a fixture that shares the results of renderings with others, because a test of crashes needs hundreds.
+func newCrashFixture(t *testing.T, edits *sizedcache.Cache[string, edit]) *fixture {
+	f := newFixture(t)
+	f.edits = edits
+	f.edit(f.policy, func() { f.policy.Spec.GitOpsRepo.Host = "http://" + stableHost })
+	f.edit(f.operating, func() { f.operating.Spec.AllowedGitHosts = []string{"http://" + stableHost} })
+	return f
 }
 
 var errCrash = errors.New("the manager crashed")
@@ -69,6 +97,9 @@ func (f *fixture) step(action func() error) error {
 }
 
 func (f *fixture) RoundTrip(request *http.Request) (response *http.Response, err error) {
+	if request.URL.Host == stableHost {
+		request.URL.Host = strings.TrimPrefix(f.git.URL, "http://")
+	}
 	if err := f.step(func() error { response, err = f.transport.RoundTrip(request); return err }); err != nil {
 		return nil, err
 	}
@@ -76,10 +107,10 @@ func (f *fixture) RoundTrip(request *http.Request) (response *http.Response, err
 }
 
 func newFixture(t *testing.T) *fixture {
-	f := &fixture{WithT: NewWithT(t), ctx: t.Context(), git: gitserver.StartGitHub(t, files), steps: -1}
+	f := &fixture{WithT: NewWithT(t), ctx: t.Context(), git: gitserver.StartGitHub(t, files), steps: -1, renderer: rendertest.Renderer(t)}
 	f.clock = clocktesting.NewFakeClock(time.Date(2026, time.March, 1, 12, 0, 0, 0, time.UTC))
 	scheme := runtime.NewScheme()
-	f.Expect(errors.Join(candorv1alpha1.AddToScheme(scheme), corev1.AddToScheme(scheme))).To(Succeed())
+	f.Expect(errors.Join(candorv1alpha1.AddToScheme(scheme), corev1.AddToScheme(scheme), appsv1.AddToScheme(scheme))).To(Succeed())
 	f.operating = &candorv1alpha1.OperatingPolicy{ObjectMeta: metav1.ObjectMeta{Name: "default"}}
 	f.operating.Spec.AllowedGitHosts = []string{f.git.URL}
 	f.Client = fake.NewClientBuilder().WithScheme(scheme).WithObjects(f.operating).
@@ -95,6 +126,7 @@ func newFixture(t *testing.T) *fixture {
 func (f *fixture) addNamespace(name string) *candorv1alpha1.SignalPolicy {
 	meta := metav1.ObjectMeta{Namespace: name, Name: "git"}
 	policy := &candorv1alpha1.SignalPolicy{ObjectMeta: meta, Spec: candorv1alpha1.SignalPolicySpec{
+		Providers:  []string{"trivy"},
 		Fixes:      &candorv1alpha1.Fixes{Mode: candorv1alpha1.FixModePullRequest},
 		GitOpsRepo: &candorv1alpha1.GitOpsRepo{Host: f.git.URL, Owner: "shop", Repo: "deploy", SecretRef: candorv1alpha1.SecretReference{Name: "git"}},
 	}}
@@ -154,10 +186,15 @@ func (f *fixture) newReconciler() *Reconciler {
 			return f.step(func() error { return c.Status().Update(ctx, o) })
 		},
 	})
-	return &Reconciler{
+	r := &Reconciler{
 		Client: c, APIReader: c, HTTP: &http.Client{Transport: f}, Secrets: secrets.NewSecrets(c, f.clock), Recorder: &events.FakeRecorder{},
-		Clock: f.clock, Metrics: NewMetrics(), PollInterval: poll,
+		Clock: f.clock, Metrics: NewMetrics(), PollInterval: poll, Origins: &origins.Reader{API: c}, Renderer: f.renderer,
+		KubeVersion: func() (string, error) { return "v1.34.1", nil }, ClusterNamespace: "candor-system",
 	}
+	if f.edits != nil {
+		r.caches().edits = f.edits
+	}
+	return r
 }
 
 func (f *fixture) expect(u *candorv1alpha1.ImageUpdate, after time.Duration, reason string) string {
@@ -179,7 +216,7 @@ func TestLifecycleWithGitea(t *testing.T) {
 	f.edit(f.operating, func() { f.operating.Spec.AllowedGitHosts = []string{strings.TrimPrefix(s.URL, "http://")} })
 	u := f.addUpdate("shop", "web")
 	f.expect(u, 0, "PullRequestOpen")
-	f.Expect(repository.Diff(1)).To(HaveSuffix("@@ -1 +1 @@\n-image: web:1.0.0\r\n+image: web:1.0.5\r\n"))
+	f.Expect(repository.Diff(1)).To(HaveSuffix("- name: app\r\n-        image: web:1.0.0\r\n+        image: web:1.0.5\r\n"))
 	f.Expect(repository.PullRequests()).To(ConsistOf(And(HaveField("URL", u.Status.PullRequest.URL), HaveField("Title", "Update web to 1.0.5"),
 		HaveField("Body", ContainSubstring("- `HIGH` `CVE-2026-1` in `a' /merge @all`, **exploited**\n- 1 more\n")))))
 
@@ -188,7 +225,7 @@ func TestLifecycleWithGitea(t *testing.T) {
 	f.Expect(s.Requests()).To(Equal(requests))
 	f.Expect(u.ResourceVersion).To(Equal(version))
 	f.expect(u, time.Second, "PullRequestOpen")
-	f.Expect([]int{s.Requests(), s.Writes()}).To(Equal([]int{requests + 3, 2}))
+	f.Expect([]int{s.Requests(), s.Writes()}).To(Equal([]int{requests + 2, 2}))
 
 	f.propose(u, "")
 	f.expect(u, 0, "PullRequestClosed")
@@ -205,10 +242,11 @@ func TestLifecycleWithGitea(t *testing.T) {
 }
 
 func TestACrashAtAnyStepLeavesOnePullRequest(t *testing.T) {
+	edits := newEdits()
 	for _, next := range []string{"1.0.5", "", "1.0.6"} {
 		for steps, hasCrashed := 0, true; hasCrashed; steps++ {
 			t.Run(fmt.Sprint("then ", next, " after ", steps), func(t *testing.T) {
-				f := newFixture(t)
+				f := newCrashFixture(t, edits)
 				u := f.addUpdate("shop", "web")
 				f.steps, hasCrashed = steps, false
 				f.reconcile(u, 0)
@@ -265,10 +303,10 @@ func TestAPullRequestIsClosedIfGitMovesOn(t *testing.T) {
 	f := newFixture(t)
 	u := f.addUpdate("shop", "web")
 	f.expect(u, 0, "PullRequestOpen")
-	f.git.Commit("main", map[string]string{"web.yaml": "replicas: 2\nimage: web:1.0.0\n"})
+	f.git.Commit("main", map[string]string{"web.yaml": deployment("web", "web:1.0.0") + "  replicas: 2\n"})
 	f.expect(u, poll, "PullRequestOpen")
-	f.git.Commit("main", map[string]string{"web.yaml": "image: web:2.0.0\n"})
-	f.Expect(f.expect(u, poll, "ImageNotInGit")).To(ContainSubstring("web.yaml:1 (2.0.0)"))
+	f.git.Commit("main", map[string]string{"web.yaml": deployment("web", "web:2.0.0")})
+	f.Expect(f.expect(u, poll, "ImageNotInGit")).To(ContainSubstring("web:2.0.0"))
 	f.Expect(f.git.PullRequests()).To(ConsistOf(HaveField("State", "closed")))
 	f.expect(u, poll, "ImageNotInGit")
 }
@@ -343,8 +381,9 @@ func TestATagThatWasPushedAgainNeedsAnotherScan(t *testing.T) {
 }
 
 func TestTheDescriptionFollowsATagThatWasPushedAgain(t *testing.T) {
+	edits := newEdits()
 	for steps, hasCrashed := 0, true; hasCrashed; steps++ {
-		f := newFixture(t)
+		f := newCrashFixture(t, edits)
 		u := f.addUpdate("shop", "web")
 		f.expect(u, 0, "PullRequestOpen")
 		f.editStatus(u, func() { u.Status.Proposal.Digest = otherDigest })
@@ -379,11 +418,11 @@ func TestAUsersEditIsKeptAfterARefusedDescription(t *testing.T) {
 }
 
 func TestAPullRequestForAReplacedDigestIsClosedEvenIfSeveralPlacesMatch(t *testing.T) {
-	f, pinned := newFixture(t), "image: web:1.0.0@sha256:"+strings.Repeat("a", 64)+"\n"
+	f, pinned := newFixture(t), deployment("web", "web:1.0.0@sha256:"+strings.Repeat("a", 64))
 	f.git.Commit("main", map[string]string{"web.yaml": pinned})
 	u := f.addUpdate("shop", "web")
 	f.expect(u, 0, "PullRequestOpen")
-	f.git.Commit("main", map[string]string{"copy.yaml": pinned})
+	f.git.Commit("main", map[string]string{"copy/web.yaml": pinned})
 	f.expect(u, poll, "PullRequestOpen")
 	f.editStatus(u, func() { u.Status.Proposal.Digest = otherDigest })
 	f.expect(u, 0, "ImageAmbiguous")
@@ -395,7 +434,7 @@ func TestAPullRequestIsNotClosedDuringItsMerge(t *testing.T) {
 	u := f.addUpdate("shop", "web")
 	f.expect(u, 0, "PullRequestOpen")
 	writes := f.git.Writes()
-	f.git.Commit("main", map[string]string{"web.yaml": "image: web:1.0.5\r\n"})
+	f.git.Commit("main", map[string]string{"web.yaml": deployment("web", "web:1.0.5")})
 	f.expect(u, poll, "RolloutPending")
 	f.Expect(f.git.Writes()).To(Equal(writes))
 	f.expect(u, mergeDelay, "RolloutPending")
@@ -446,7 +485,7 @@ func TestAuditModeStoresTheDiff(t *testing.T) {
 	f.edit(f.operating, func() { f.operating.Spec.Mode = candorv1alpha1.ModeAudit })
 	u := f.addUpdate("shop", "web")
 	f.expect(u, 0, "AuditOnly")
-	f.Expect(u.Status.PullRequest.Diff).To(HaveSuffix("-image: web:1.0.0\n+image: web:1.0.5\n"))
+	f.Expect(u.Status.PullRequest.Diff).To(HaveSuffix("-        image: web:1.0.0\n+        image: web:1.0.5\n"))
 	f.Expect(f.git.Writes() + len(f.attempts())).To(BeZero())
 	f.edit(f.operating, func() { f.operating.Spec.Mode = candorv1alpha1.ModeActive })
 	f.edit(f.policy, func() { f.policy.Spec.GitOpsRepo.OmitVulnerabilities = true })
@@ -457,7 +496,7 @@ func TestAuditModeStoresTheDiff(t *testing.T) {
 func TestTheDescriptionSaysThatTheScannersFiltersApply(t *testing.T) {
 	f := newFixture(t)
 	f.expect(f.addUpdate("shop", "web"), 0, "PullRequestOpen")
-	f.Expect(f.git.PullRequests()[0].Body).To(MatchRegexp("(?s)Added vulnerabilities: 0\n.*`trivy.severity`.*`trivy.ignoreUnfixed`"))
+	f.Expect(f.git.PullRequests()[0].Body).To(MatchRegexp("(?s)no added vulnerabilities.*`trivy.severity`.*`trivy.ignoreUnfixed`"))
 }
 
 func TestServerErrorsLoseNothing(t *testing.T) {

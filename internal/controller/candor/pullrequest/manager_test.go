@@ -15,18 +15,24 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/app"
+	"github.com/candor-dev/candor/test/fakes/gitopscrds"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
+	"github.com/candor-dev/candor/test/rendertest"
 	"github.com/candor-dev/candor/test/suite"
 )
 
 func TestInAManager(t *testing.T) { suite.Run(t, "pull request controller") }
 
+const web = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec:\n  template:\n    spec:\n      containers:\n      - name: app\n        image: web:"
+
 var _ = It("opens a pull request with the manager's permissions once the host and the Secret are granted", func(ctx SpecContext) {
-	cluster, git := suite.Start(ctx), gitserver.StartGitLab(GinkgoTB(), map[string]string{"web.yaml": "image: web:1.0.0\n"})
+	cluster, git := suite.Start(ctx), gitserver.StartGitLab(GinkgoTB(), map[string]string{"web.yaml": web + "1.0.0\n"})
 	cluster.CreateNamespace(ctx, "shop")
 	meta, digest := metav1.ObjectMeta{Namespace: "shop", Name: "git"}, "sha256:"+strings.Repeat("b", 64)
 	create := func(o client.Object) { ExpectWithOffset(1, cluster.Client.Create(ctx, o)).To(Succeed()) }
@@ -39,7 +45,7 @@ var _ = It("opens a pull request with the manager's permissions once the host an
 	}})
 	u := &candorv1alpha1.ImageUpdate{ObjectMeta: meta, Spec: candorv1alpha1.ImageUpdateSpec{
 		Policy: "git", Image: candorv1alpha1.Artifact{Repository: "web", Tag: "1.0.0"},
-		Containers: []candorv1alpha1.AffectedContainer{{Kind: "Deployment", Name: "web", Finding: "web"}},
+		Containers: []candorv1alpha1.AffectedContainer{{Kind: "Deployment", Name: "web", Container: "app", Finding: "web"}},
 	}}
 	create(u)
 	u.Status.Proposal = &candorv1alpha1.Candidate{Tag: "1.0.5", Digest: digest, Verdict: candorv1alpha1.VerdictBetter}
@@ -49,7 +55,7 @@ var _ = It("opens a pull request with the manager's permissions once the host an
 	DeferCleanup(stop)
 	clock, options := suite.NewRunningClock(running), suite.NewOptions()
 	suite.EnableOnly(options, "pullrequest")
-	manager := cluster.StartManager(ctx, options, app.Dependencies{Clock: clock})
+	manager := cluster.StartManager(ctx, options, app.Dependencies{Clock: clock, Renderer: rendertest.Renderer(GinkgoT())})
 	DeferCleanup(manager.Stop)
 	waitFor := func(reason string, step time.Duration) {
 		GinkgoHelper()
@@ -75,7 +81,7 @@ var _ = It("opens a pull request with the manager's permissions once the host an
 		Subjects: []rbacv1.Subject{{Kind: "ServiceAccount", Namespace: namespace, Name: name}},
 	})
 	waitFor(candorv1alpha1.ReasonPullRequestOpen, time.Minute)
-	Expect(git.File(u.Status.PullRequest.Branch, "web.yaml")).To(Equal("image: web:1.0.5\n"))
+	Expect(git.File(u.Status.PullRequest.Branch, "web.yaml")).To(Equal(web + "1.0.5\n"))
 	Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(operating), operating)).To(Succeed())
 	Expect(operating.Status.PullRequestAttempts).To(HaveLen(1))
 
@@ -104,4 +110,20 @@ var _ = It("opens a pull request with the manager's permissions once the host an
 	git.Merge(1)
 	waitFor(candorv1alpha1.ReasonPullRequestMerged, 15*time.Minute)
 	Expect(suite.Sum(manager.Registry, "candor_git_requests_total", "operation", "write")).To(BeEquivalentTo(2))
+
+	By("reading a Flux Kustomization whose CRD is installed later")
+	workload := &unstructured.Unstructured{}
+	Expect(yaml.Unmarshal([]byte(`{apiVersion: v1, kind: Pod, spec: {containers: [{name: app, image: "web:1.0.0"}]}, metadata: {namespace: shop, name: web,
+  labels: {kustomize.toolkit.fluxcd.io/namespace: shop, kustomize.toolkit.fluxcd.io/name: apps}}}`), &workload.Object)).To(Succeed())
+	create(workload)
+	u.Spec.Containers[0].Kind = "Pod"
+	Expect(cluster.Client.Update(ctx, u)).To(Succeed())
+	waitFor(candorv1alpha1.ReasonImageNotInGit, 0)
+	for _, crd := range gitopscrds.For("Kustomization", "GitRepository") {
+		create(crd)
+	}
+	Eventually(func() error {
+		return cluster.Client.Create(ctx, gitopscrds.New("Kustomization", "shop", "apps", "spec: {}"))
+	}).Should(Succeed())
+	waitFor(candorv1alpha1.ReasonOriginNotConfirmed, 15*time.Minute)
 })

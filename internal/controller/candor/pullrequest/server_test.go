@@ -39,10 +39,11 @@ func TestARefusedReopeningLeadsToANewPullRequest(t *testing.T) {
 }
 
 func TestACrashAfterARefusedReopeningLosesNoPullRequest(t *testing.T) {
+	edits := newEdits()
 	for next, open := range map[string]int{"1.0.5": 1, "": 0} {
 		for steps, hasCrashed := 0, true; hasCrashed; steps++ {
 			t.Run(fmt.Sprint("then ", next, " after ", steps), func(t *testing.T) {
-				f := newFixture(t)
+				f := newCrashFixture(t, edits)
 				u := f.closeAndDeleteBranch()
 				f.steps, hasCrashed = steps, false
 				f.reconcile(u, 24*time.Hour)

@@ -1,0 +1,111 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package pullrequest
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/controller/candor/model"
+	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/manifest"
+)
+
+// mergeDelay is how long a pull request stays open once the base branch has its change. During a merge, a server updates the base branch
+// before it marks the pull request as merged.
+const mergeDelay = time.Minute
+
+// propose finds the edit in a commit of the base branch. It closes a pull request that no longer fits, and opens the one that does.
+func (c *check) propose(ctx context.Context, commit string) (*outcome, error) {
+	query := c.newQuery()
+	found, err := c.findEdit(ctx, commit, query)
+	if err != nil {
+		return nil, err
+	}
+	c.recordBase(commit)
+	if c.record.IsOpen() {
+		if result, err := c.review(ctx, found.Result); err != nil || c.record.IsOpen() {
+			return result, err
+		}
+		c.recordBase(commit)
+	}
+	if found.Outcome != manifest.Found {
+		return c.describeRefusal(found.Result), nil
+	}
+	proposal := c.update.Status.Proposal
+	if gitops.IsOutdated(c.update) {
+		return nil, &outcome{candorv1alpha1.ReasonNoProposal, fmt.Sprintf(
+			"The registry has changed since tag %s was scanned. Candor is waiting for another scan.", proposal.Tag), c.PollInterval}
+	}
+	var diff string
+	for _, e := range found.Edits {
+		diff += e.Diff
+	}
+	place, branch := found.Places[0], c.branch(found.Result)
+	c.record = candorv1alpha1.PullRequestStatus{
+		DeclinedTags: c.record.DeclinedTags, Branch: branch, PlaceHash: gitops.PlaceHash(c.repositoryHash, place),
+		Tag: proposal.Tag, Digest: proposal.Digest, Diff: strings.ToValidUTF8(diff[:min(len(diff), maxDiff)], ""),
+	}
+	c.recordBase(commit)
+	if model.IsAuditMode(c.operating) {
+		return &outcome{candorv1alpha1.ReasonAuditOnly, fmt.Sprintf("The OperatingPolicy is in Audit mode, so Candor did not change %s. "+
+			"The change is in status.pullRequest.diff.", fault.OneLine(place.String(), 400)), c.PollInterval}, nil
+	}
+	if err := c.checkOthers(ctx, false); err != nil {
+		return nil, err
+	}
+	if err := c.checkBranches(ctx, gitops.OtherBranches(c.base, c.update, found.Result)); err != nil {
+		return nil, err
+	}
+	title := gitops.Title(c.update)
+	return c.open(ctx, title, c.body(found.Result), forge.Change{
+		Base: c.base, BaseCommit: commit, Branch: branch, Message: gitops.CommitMessage(title, branch), Files: found.files,
+	})
+}
+
+// recordBase records where Candor has searched.
+func (c *check) recordBase(commit string) {
+	r := &c.record
+	r.RepositoryHash, r.BaseCommit, r.OriginHash, r.Repository, r.BaseBranch = c.repositoryHash, commit, c.target.hash(), c.target.url, ""
+	if c.target.url != "" {
+		r.BaseBranch = c.base
+	}
+}
+
+// review compares the open pull request with a new experiment, and closes it if its change no longer applies.
+func (c *check) review(ctx context.Context, found manifest.Result) (*outcome, error) {
+	last := c.lastCondition()
+	hasWaited := last.Reason == candorv1alpha1.ReasonRolloutPending && c.Clock.Since(last.LastTransitionTime.Time) >= mergeDelay
+	isUndecided := found.Outcome == manifest.Ambiguous || found.Outcome == manifest.NotRendered
+	switch {
+	case found.Outcome == manifest.Found && c.branch(found) == c.record.Branch:
+		return c.revise(ctx, c.body(found))
+	case isUndecided && c.record.Digest == c.update.Status.Proposal.Digest: // the change was right, and nothing shows that it is not
+		return c.describeRecord(), nil
+	case found.Outcome == manifest.AlreadyUpdated && !hasWaited:
+		return nil, &outcome{candorv1alpha1.ReasonRolloutPending, found.Message, min(c.PollInterval, mergeDelay)}
+	default:
+		return c.close(ctx, "the change no longer applies to the base branch")
+	}
+}
+
+func (c *check) describeRefusal(found manifest.Result) *outcome {
+	return &outcome{gitops.Reason(found.Outcome), found.Message, c.PollInterval}
+}
+
+func (c *check) branch(found manifest.Result) string {
+	return gitops.Branch(c.base, found.Places[0], found.Image)
+}
+
+func (c *check) body(found manifest.Result) string {
+	return gitops.Body(gitops.Description{
+		Update: c.update, Origin: c.target.Origin, Edit: found, OmitVulnerabilities: c.target.repo.OmitVulnerabilities,
+		Base: c.base, Cluster: c.Cluster, Owner: c.owner(),
+	})
+}
