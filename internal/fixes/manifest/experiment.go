@@ -92,11 +92,14 @@ func (e *experiment) try(ctx context.Context, roots []root, places []Place) ([]r
 		var err error
 		var broken *render.Error
 		after[i], err = e.render(ctx, before.source, edited)
-		if errors.As(err, &broken) && (broken.Err == nil || errors.Is(err, errOtherChart)) {
+		switch {
+		case err == nil:
+		case errors.Is(err, errOtherChart):
 			return nil, nil
-		}
-		if err != nil {
+		case !errors.As(err, &broken) || broken.Err != nil || broken.Cause == render.TimeLimit:
 			return nil, err
+		default:
+			return nil, nil
 		}
 	}
 	return after, nil

@@ -8,11 +8,14 @@ import (
 	"context"
 	"errors"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/candor-dev/candor/internal/fixes/render"
 )
+
+var digits, versionPath = regexp.MustCompile(`\d+`), regexp.MustCompile(`(?i)image|version|tag`)
 
 // Propose returns the smallest edit after which the containers get the proposed image and nothing else changes, except for other uses of
 // the image and text that repeats its version. It returns an error only if the Tree or the Renderer fails.
@@ -103,6 +106,10 @@ func (e *experiment) proposeImage(ctx context.Context, roots []root, q Query) (R
 	if err != nil {
 		return Result{}, err
 	}
+	for _, u := range uses {
+		// Some scanners report no digest.
+		q.Current.Digest = cmp.Or(q.Current.Digest, ParseImage(u.in(roots).Reference).Digest)
+	}
 	for _, r := range roots {
 		if err := checkAutomation(q, r.Automated); err != nil {
 			return Result{}, err
@@ -112,6 +119,11 @@ func (e *experiment) proposeImage(ctx context.Context, roots []root, q Query) (R
 	if err != nil {
 		return Result{}, err
 	}
+	numbers, err := e.findNumbers(ctx, roots, q)
+	if err != nil {
+		return Result{}, err
+	}
+	places = append(places, numbers[:min(len(numbers), max(maxTrials-len(places), 0))]...)
 	places = slices.DeleteFunc(places, func(p Place) bool { return q.YAMLPath != "" && p.File == q.File && !q.isYAMLPath(p) && !p.isDigest() })
 	e.mayDownload = func(render.Chart) bool { return false }
 	kept, after, err := e.findSmallest(ctx, roots, places, func(after []root) int { return countFaults(roots, after, uses, q) })
@@ -129,6 +141,29 @@ func (e *experiment) proposeImage(ctx context.Context, roots []root, q Query) (R
 		}
 	}
 	return verified(roots, kept, before, before.replacedBy(q.Proposed))
+}
+
+// findNumbers returns the values from which a template can compose the tag, as in "patch: 4". The tags must differ in only that number.
+func (e *experiment) findNumbers(ctx context.Context, roots []root, q Query) ([]Place, error) {
+	old, changed := digits.FindAllString(q.Current.Tag, -1), digits.FindAllString(q.Proposed.Tag, -1)
+	if len(old) != len(changed) {
+		return nil, nil
+	}
+	var from, to []string
+	for i := range old {
+		if old[i] != changed[i] {
+			from, to = append(from, cmp.Or(strings.TrimLeft(old[i], "0"), "0")), append(to, cmp.Or(strings.TrimLeft(changed[i], "0"), "0"))
+		}
+	}
+	if len(from) != 1 {
+		return nil, nil
+	}
+	places, err := e.findPlaces(ctx, roots, newSubstitution(Image{Tag: from[0]}, Image{Tag: to[0]}), path.Base(q.Current.Repository))
+	places = slices.DeleteFunc(places, func(p Place) bool { return p.word != from[0] || p.parent == nil || !versionPath.MatchString(p.YAMLPath) })
+	for i := range places {
+		places[i].isPlain = false // a number stays a number
+	}
+	return places, err
 }
 
 func (q Query) isYAMLPath(p Place) bool { return strings.TrimLeft(q.YAMLPath, "$.") == p.YAMLPath }

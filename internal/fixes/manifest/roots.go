@@ -225,7 +225,8 @@ func (s *search) explore(ctx context.Context, b *base, source render.Source, has
 	}
 	r, err := s.renderRelease(ctx, source)
 	var broken *render.Error
-	if err != nil && !errors.As(err, &broken) {
+	// A template that loops can be part of every root.
+	if err != nil && (!errors.As(err, &broken) || broken.Cause == render.TimeLimit) {
 		return err
 	}
 	if err == nil || hasImage {

@@ -66,6 +66,11 @@ func (e *experiment) editUnverified(ctx context.Context, files []string, q Query
 		return Result{}, notPinned(enumerate(running))
 	}
 	places, first := running, running[0]
+	if q.Current.Digest == "" && first.Image.Digest != "" {
+		// Some scanners report no digest.
+		q.Current.Digest = first.Image.Digest
+		return e.editUnverified(ctx, files, q, notFound, isSelected)
+	}
 	if first.isShared {
 		places[0].Obstacle = "the value has a YAML anchor, and Candor cannot render its uses"
 	}

@@ -102,7 +102,8 @@ func (s *summarizer) visit(value any, parent map[string]any, parentKey, key stri
 		}
 	default:
 		scalar := fmt.Sprint(value)
-		fmt.Fprintf(s.hash, "%q", s.mask.Replace(checksum.ReplaceAllString(scalar, "\x01")))
+		// In a block of YAML, a version that looks like a number gains quotes.
+		fmt.Fprintf(s.hash, "%q", strings.ReplaceAll(s.mask.Replace(checksum.ReplaceAllString(scalar, "\x01")), "\"\x00\"", "\x00"))
 		s.object.HasVersion = s.object.HasVersion || s.hasVersion(scalar)
 		s.collectImages(scalar, parent, parentKey, key)
 	}
