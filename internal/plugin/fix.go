@@ -30,7 +30,8 @@ func (o *options) newFixCommand() *cobra.Command {
 Upgrades are sorted by known exploits, severity and number of vulnerabilities. Vulnerabilities without a fix are listed separately. If
 versions cannot be compared, they are shown as the scanner reported them. A newer version can have other vulnerabilities.
 
-If the SignalPolicy enables fixes, the output starts with the newer image that a scan has shown to be better.`,
+If a policy enables fixes, the output starts with the newer image that a scan has shown to be better, and with the Flux or Argo CD
+resource that deploys the workload.`,
 		Example: "  kubectl candor fix deployment/web -n team-a",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return o.forEachTarget(cmd, args[0], true, func(l *loader, f *candorv1alpha1.Finding) error {
@@ -104,6 +105,10 @@ func printPlan(w io.Writer, plan triage.FindingPlan) error {
 			text += " Pull request: " + u.PullRequest
 		}
 		fmt.Fprintln(w, findings.Clean(text, len(text)))
+		if u.Origin != nil {
+			origin := "Origin: " + describeOrigin(u.Origin)
+			fmt.Fprintln(w, findings.Clean(origin, len(origin)))
+		}
 	}
 	fmt.Fprintln(w)
 	for _, step := range plan.StoredSteps {
@@ -134,6 +139,25 @@ func printPlan(w io.Writer, plan triage.FindingPlan) error {
 		fmt.Fprintf(w, "\nSuppressed entries not shown: %d\n", plan.Suppressed)
 	}
 	return nil
+}
+
+// describeOrigin returns a phrase such as "Kustomization flux-system/shop, repository github.com/shop/deploy, path apps".
+func describeOrigin(o *candorv1alpha1.Origin) string {
+	text := unknown
+	if o.Kind != "" {
+		text = o.Kind + " " + o.Namespace + "/" + o.Name
+	}
+	for _, part := range [][2]string{
+		{"chart", strings.TrimSpace(o.Chart + " " + o.ChartVersion)}, {"repository", o.Repository}, {"branch", o.Branch}, {"path", o.Path},
+	} {
+		if part[1] != "" {
+			text += ", " + part[0] + " " + part[1]
+		}
+	}
+	if o.Message != "" {
+		text += ". " + o.Message
+	}
+	return text
 }
 
 func groupCells(g upgrade.Group) []string {
