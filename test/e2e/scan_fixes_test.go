@@ -22,6 +22,7 @@ import (
 	"github.com/onsi/gomega/gexec"
 	corev1 "k8s.io/api/core/v1"
 	apimeta "k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -35,8 +36,13 @@ const (
 	// zlibAdvisory affects only the images that contain zlib.
 	zlibAdvisory = "CVE-2098-1005 zlib - CRITICAL 9.8 zlib: a crafted archive runs code"
 
-	manifestPath = "apps/web.yaml"
-	webManifest  = `apiVersion: apps/v1
+	// Production deploys the image of the base. Staging pins the same image in its overlay.
+	basePath, stagingPath = "base/web.yaml", "staging/kustomization.yaml"
+
+	productionOverlay = "namespace: %s\nresources: [../base]\n"
+	stagingOverlay    = productionOverlay + "images:\n- name: %s\n  newTag: %s\n  digest: %s\n"
+
+	webManifest = `apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: web
@@ -52,15 +58,15 @@ spec:
         image: %s # the storefront
 `
 	// The long intervals leave it to the test when Flux fetches the repository.
-	fluxManifests = `apiVersion: source.toolkit.fluxcd.io/v1
+	fluxSource = `apiVersion: source.toolkit.fluxcd.io/v1
 kind: GitRepository
 metadata: {name: deploy}
 spec: {url: "%s", ref: {branch: main}, secretRef: {name: flux}, interval: 1h}
----
-apiVersion: kustomize.toolkit.fluxcd.io/v1
+`
+	fluxKustomization = `apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
-metadata: {name: apps}
-spec: {sourceRef: {kind: GitRepository, name: deploy}, path: ./apps, targetNamespace: %s, prune: false, interval: 1h, retryInterval: 5s}
+metadata: {name: %[1]s}
+spec: {sourceRef: {kind: GitRepository, name: deploy}, path: ./%[1]s, prune: false, interval: 1h, retryInterval: 5s}
 `
 	jobManifest = `apiVersion: batch/v1
 kind: Job
@@ -73,7 +79,7 @@ spec:
 `
 )
 
-var _ = Describe("A SignalPolicy that enables pull requests", Label("trivy", "scan"), func() {
+var _ = Describe("A ClusterSignalPolicy that enables pull requests", Label("trivy", "scan"), func() {
 	AfterEach(func(ctx SpecContext) {
 		if CurrentSpecReport().Failed() {
 			GinkgoWriter.Println(kubectl(ctx, "get", "--all-namespaces", "pods,jobs,vulnerabilityreports,findings", "-o", "wide"))
@@ -82,7 +88,7 @@ var _ = Describe("A SignalPolicy that enables pull requests", Label("trivy", "sc
 		dumpOnFailure(ctx)
 	})
 
-	It("opens one pull request for the image that a scan has proven, and records the fix after the merge", func(ctx SpecContext) {
+	It("opens a pull request for each overlay with the image that a scan has proven, and records the fix after the merge", func(ctx SpecContext) {
 		if os.Getenv("E2E_PUSH_LARGE") == "" || os.Getenv("E2E_EXPOSE") == "" || os.Getenv("E2E_FLUX") == "" {
 			Skip("E2E_PUSH_LARGE, E2E_EXPOSE or E2E_FLUX is not set")
 		}
@@ -95,95 +101,140 @@ var _ = Describe("A SignalPolicy that enables pull requests", Label("trivy", "sc
 
 		By("starting Gitea")
 		server := gitea.Start(GinkgoTB(), "127.0.0.1:0")
-		repository := server.CreateRepository(GinkgoTB(), "deploy", map[string]string{manifestPath: fmt.Sprintf(webManifest, vulnerable)})
 		gitHost := "http://" + exposeToPods(strings.TrimPrefix(server.URL, "http://"))
 
 		install(ctx)
 		kubectl(ctx, "-n", system, "set", "env", deployment,
 			"CANDOR_REGISTRY_ALLOW_CIDRS="+privateNetworks, "CANDOR_PULL_REQUEST_POLL_INTERVAL=2s", "CANDOR_LEADER_ELECTION_RETRY_PERIOD=2s")
-		namespace := newNamespace(ctx)
-		jobs, pods := watchField(namespace, "jobs", ".metadata.uid"), watchField(namespace, "pods", ".metadata.ownerReferences[*].kind")
-		findings := watchField(namespace, "findings", ".spec.source.name")
-		deployWithFlux(ctx, namespace, gitHost, server.Token)
+
+		By("deploying two overlays of one base with Flux")
+		flux, staging, production := newNamespace(ctx), newNamespace(ctx), newNamespace(ctx)
+		namespaces := []string{staging, production}
+		name, vulnerableDigest, _ := strings.Cut(vulnerable, ":1.0.0@")
+		_, fixedDigest, _ := strings.Cut(fixed, "@")
+		repository := server.CreateRepository(GinkgoTB(), "deploy", map[string]string{
+			basePath:                        fmt.Sprintf(webManifest, vulnerable),
+			"base/kustomization.yaml":       "resources: [web.yaml]\n",
+			stagingPath:                     fmt.Sprintf(stagingOverlay, staging, name, "1.0.0", vulnerableDigest),
+			"production/kustomization.yaml": fmt.Sprintf(productionOverlay, production),
+		})
+		jobs, podOwners := watchField(system, "jobs", ".metadata.uid"), watchField(system, "pods", ".metadata.ownerReferences[*].kind")
+		teamJobs := []func() []string{watchField(staging, "jobs", ".metadata.uid"), watchField(production, "jobs", ".metadata.uid")}
+		findings, systemFindings := watchField(staging, "findings", ".spec.source.name"), watchField(system, "findings", ".spec.source.kind")
+		deployWithFlux(ctx, flux, gitHost, server.Token, "staging", "production")
+		for _, namespace := range namespaces {
+			kubectl(ctx, "-n", namespace, "rollout", "status", "deployment/web", "--timeout=2m")
+		}
 		waitUntilAvailable(ctx)
 		managerPod(ctx) // the previous pod cannot reach the registry, so it must not see the policy
-		enablePullRequests(ctx, namespace, gitHost, server.Token)
+		own := builder.Policy(staging, "own", []string{"trivy"}, func(p *candorv1alpha1.SignalPolicy) {
+			p.Spec.Fixes = &candorv1alpha1.Fixes{Mode: candorv1alpha1.FixModeSuggest}
+		})
+		Expect(cluster.Create(ctx, own)).To(Succeed())
+		enablePullRequests(ctx, gitHost, server.Token, namespaces...)
 		// The scan's Job fails some of the least severe configuration checks.
-		Expect(cluster.Create(ctx, builder.Policy(namespace, "config", []string{"trivy/config"}, func(p *candorv1alpha1.SignalPolicy) {
-			p.Spec.MinSeverity = candorv1alpha1.SeverityLow
+		Expect(cluster.Create(ctx, builder.ClusterPolicy("config", []string{"trivy/config"}, func(s *candorv1alpha1.ClusterSignalPolicySpec) {
+			s.NamespaceSelector, s.MinSeverity = selectNamespaces(system, staging), candorv1alpha1.SeverityLow
 		}))).To(Succeed())
 
-		By("allowing scans with the commands in the ImageUpdate's condition")
-		update := waitForUpdate(ctx, namespace, HaveField("Status.Conditions", ContainElement(And(
+		By("checking that a namespace's own SignalPolicy wins, and removing it")
+		update := waitForUpdate(ctx, staging, HaveField("Status.Conditions", ContainElement(And(
 			HaveField("Type", candorv1alpha1.ConditionReady), HaveField("Reason", candorv1alpha1.ReasonScanForbidden)))))
-		_, commands, _ := strings.Cut(apimeta.FindStatusCondition(update.Status.Conditions, candorv1alpha1.ConditionReady).Message, "run: ")
-		runShell(ctx, commands)
-		Eventually(canI).WithContext(ctx).WithArguments("auth", "can-i", "create", "jobs", "-n", namespace, asManager).
-			Should(Equal("yes"))
-		// Any change causes a check. The retry annotation would also repeat a scan that has just started.
-		kubectl(ctx, "-n", namespace, "annotate", "imageupdate", update.Name, "refreshed=true")
+		Expect(update.Spec.Policy).To(Equal(own.Name))
+		Expect(cluster.Delete(ctx, own)).To(Succeed())
+		waitForUpdate(ctx, staging, HaveField("Spec.ClusterPolicy", "fixes"))
+		checkScanPermission(ctx, update, fixed)
 
-		By("checking that the permission does not allow a Job that can start a pod")
-		for _, job := range []string{fmt.Sprintf(jobManifest, false, 0, fixed), fmt.Sprintf(jobManifest, true, 1, fixed)} {
-			Expect(expectRejection(ctx, namespace, job, asManager)).
-				To(ContainSubstring("Candor can only create"))
-		}
+		By("waiting for the pull requests")
+		expectPullRequest(ctx, repository, staging, "staging", "--- a/"+stagingPath, "+++ b/"+stagingPath,
+			"-  newTag: 1.0.0", "-  digest: "+vulnerableDigest, "+  newTag: 1.0.1", "+  digest: "+fixedDigest)
+		expectPullRequest(ctx, repository, production, "production", "--- a/"+basePath, "+++ b/"+basePath,
+			"-        image: "+vulnerable+" # the storefront", "+        image: "+fixed+" # the storefront")
+		Eventually(kubectl).WithContext(ctx).WithArguments("-n", system, "get", "jobs", "-o", "name").Should(BeEmpty())
+		pulls, writes := repository.PullRequests(), server.Writes()
+		Expect(pulls).To(HaveLen(2))
 
-		By("waiting for the pull request")
-		update = waitForUpdate(ctx, namespace, HaveField("Status.State", candorv1alpha1.UpdatePullRequestOpen))
-		Expect(update.Status.Candidates).To(ConsistOf(
-			And(HaveField("Tag", "1.0.1"), HaveField("Verdict", candorv1alpha1.VerdictBetter),
-				HaveField("Removed.Top", HaveExactElements(HaveField("ID", "CVE-2098-1001"), HaveField("ID", "CVE-2098-1002"))),
-				HaveField("Added.Total", BeZero())),
-			And(HaveField("Tag", "1.0.2"), HaveField("Verdict", candorv1alpha1.VerdictRejected),
-				HaveField("Added.Top", HaveExactElements(And(HaveField("ID", "CVE-2098-1005"), HaveField("Severity", "CRITICAL")))))))
-		pulls := repository.PullRequests()
-		Expect(pulls).To(HaveExactElements(And(
-			HaveField("State", "open"), HaveField("Title", "Update shop to 1.0.1"), HaveField("URL", update.Status.PullRequest.URL),
-			HaveField("Body", And(ContainSubstring("CVE-2098-1001"), ContainSubstring("CVE-2098-1002"))))))
-		Expect(regexp.MustCompile(`(?m)^[-+].*`).FindAllString(repository.Diff(pulls[0].Number), -1)).To(HaveExactElements(
-			"--- a/"+manifestPath, "+++ b/"+manifestPath,
-			"-        image: "+vulnerable+" # the storefront", "+        image: "+fixed+" # the storefront"))
-		Eventually(kubectl).WithContext(ctx).WithArguments("-n", namespace, "get", "jobs", "-o", "name").Should(BeEmpty())
-		writes := server.Writes()
-
-		By("restarting the manager, and scanning the workload again")
+		By("restarting the manager, and scanning a workload again")
 		kubectl(ctx, "-n", system, "delete", "pod", managerPod(ctx).Name)
-		waitForGitCheck(ctx, namespace)
-		rescan(ctx, namespace)
-		waitForReport(ctx, namespace, "ReplicaSet", replicaSetName(ctx, namespace, "web", 1), "CVE-2098-1000", "CVE-2098-1001", "CVE-2098-1002")
-		waitForGitCheck(ctx, namespace)
+		waitForGitCheck(ctx, staging)
+		rescan(ctx, staging)
+		waitForReport(ctx, staging, "ReplicaSet", replicaSetName(ctx, staging, "web", 1), "CVE-2098-1000", "CVE-2098-1001", "CVE-2098-1002")
+		waitForGitCheck(ctx, staging)
+		waitForGitCheck(ctx, production)
 		Consistently(func(g Gomega) {
 			g.Expect(jobs()).To(HaveLen(3), "Jobs")
 			g.Expect(server.Writes()).To(Equal(writes), "writes to Gitea")
 		}).WithContext(ctx).WithTimeout(5 * time.Second).Should(Succeed())
 		Expect(repository.PullRequests()).To(Equal(pulls))
 
-		By("merging the pull request, which does not change the Finding")
-		repository.Merge(pulls[0].Number)
-		waitForUpdate(ctx, namespace, HaveField("Status.PullRequest.State", candorv1alpha1.PullRequestMerged))
-		finding := findingGetter(namespace, "web")
-		Expect(finding(ctx)).To(haveOutcome(candorv1alpha1.OutcomeStillPresent))
+		By("merging the pull requests, which does not change the Findings")
+		for _, pull := range pulls {
+			repository.Merge(pull.Number)
+		}
+		for _, namespace := range namespaces {
+			waitForUpdate(ctx, namespace, HaveField("Status.PullRequest.State", candorv1alpha1.PullRequestMerged))
+			Expect(findingGetter(namespace, "web")(ctx)).To(haveOutcome(candorv1alpha1.OutcomeStillPresent))
+		}
 
-		By("notifying Flux of the merge, as a webhook does")
-		kubectl(ctx, "-n", namespace, "annotate", "gitrepository/deploy", "reconcile.fluxcd.io/requestedAt=merged")
-		Eventually(finding).WithContext(ctx).WithTimeout(scanTimeout).Should(haveOutcome(candorv1alpha1.OutcomeResolved))
-		Expect(finding(ctx)).To(HaveField("Spec.History", And(HaveField("Open", BeEmpty()), HaveField("Closed", ConsistOf(
-			And(HaveField("IDs", "CVE-2098-1001"), HaveField("Outcome", candorv1alpha1.OutcomeResolved)),
-			And(HaveField("IDs", "CVE-2098-1002"), HaveField("Outcome", candorv1alpha1.OutcomeResolved)))))))
-		Expect(kubectl(ctx, "-n", namespace, "get", "deployment/web", "-o", "jsonpath={.spec.template.spec.containers[0].image}")).To(Equal(fixed))
-		waitForUpdate(ctx, namespace, HaveField("Status.State", candorv1alpha1.UpdateObsolete))
+		By("notifying Flux of the merges, as a webhook does")
+		kubectl(ctx, "-n", flux, "annotate", "gitrepository/deploy", "reconcile.fluxcd.io/requestedAt=merged")
+		for _, namespace := range namespaces {
+			finding := findingGetter(namespace, "web")
+			Eventually(finding).WithContext(ctx).WithTimeout(scanTimeout).Should(haveOutcome(candorv1alpha1.OutcomeResolved))
+			Expect(finding(ctx)).To(HaveField("Spec.History", And(HaveField("Open", BeEmpty()), HaveField("Closed", ConsistOf(
+				And(HaveField("IDs", "CVE-2098-1001"), HaveField("Outcome", candorv1alpha1.OutcomeResolved)),
+				And(HaveField("IDs", "CVE-2098-1002"), HaveField("Outcome", candorv1alpha1.OutcomeResolved)))))))
+			Expect(kubectl(ctx, "-n", namespace, "get", "deployment/web", "-o", "jsonpath={.spec.template.spec.containers[0].image}")).To(Equal(fixed))
+			waitForUpdate(ctx, namespace, HaveField("Status.State", candorv1alpha1.UpdateObsolete))
+			Expect(kubectl(ctx, "-n", namespace, "get", "signalpolicies,secrets,roles,rolebindings", "-o", "name")).To(BeEmpty())
+		}
 
-		By("checking that each image had one Job, which had no pod and no Finding, and that there was one pull request")
-		Eventually(listFindings).WithContext(ctx).WithArguments(namespace).WithTimeout(scanTimeout).
+		By("checking that each image had one Job in the cluster, which had no pod and no Finding, and that there were two pull requests")
+		Eventually(listFindings).WithContext(ctx).WithArguments(staging).WithTimeout(scanTimeout).
 			Should(ContainElement(HaveField("Spec.Source.Provider", "trivy/config")))
 		Expect(jobs()).To(HaveLen(3))
-		Expect(pods()).To(ConsistOf("ReplicaSet"))
+		Expect(slices.Concat(teamJobs[0](), teamJobs[1]())).To(BeEmpty())
+		Expect(podOwners()).To(ConsistOf("ReplicaSet"))
 		Expect(findings()).To(ConsistOf("web"))
+		Expect(systemFindings()).NotTo(ContainElement(BeElementOf("Job", "ClusterSignalPolicy")))
 		Expect(server.Writes()).To(Equal(writes))
-		Expect(repository.PullRequests()).To(HaveExactElements(HaveField("Merged", true)))
+		Expect(repository.PullRequests()).To(And(HaveLen(2), HaveEach(HaveField("Merged", true))))
 	})
 })
+
+// checkScanPermission runs the commands in the condition of an ImageUpdate whose scans are forbidden, and undoes them. Neither that
+// permission nor the installation's may allow a Job that can start a pod.
+func checkScanPermission(ctx context.Context, update *candorv1alpha1.ImageUpdate, image string) {
+	GinkgoHelper()
+	_, commands, _ := strings.Cut(apimeta.FindStatusCondition(update.Status.Conditions, candorv1alpha1.ConditionReady).Message, "run: ")
+	runShell(ctx, commands)
+	for _, namespace := range []string{update.Namespace, system} {
+		Eventually(canI).WithContext(ctx).WithArguments("auth", "can-i", "create", "jobs", "-n", namespace, asManager).Should(Equal("yes"))
+		for _, job := range []string{fmt.Sprintf(jobManifest, false, 0, image), fmt.Sprintf(jobManifest, true, 1, image)} {
+			Expect(expectRejection(ctx, namespace, job, asManager)).To(ContainSubstring("Candor can only create"))
+		}
+	}
+	kubectl(ctx, "-n", update.Namespace, "delete", "role,rolebinding", "candor-scan")
+}
+
+// expectPullRequest waits for a namespace's pull request, and checks its verdicts, its origin and the changed lines.
+func expectPullRequest(ctx context.Context, repository *gitea.Repository, namespace, overlay string, lines ...string) {
+	GinkgoHelper()
+	update := waitForUpdate(ctx, namespace, HaveField("Status.State", candorv1alpha1.UpdatePullRequestOpen))
+	Expect(update.Status.Candidates).To(ConsistOf(
+		And(HaveField("Tag", "1.0.1"), HaveField("Verdict", candorv1alpha1.VerdictBetter),
+			HaveField("Removed.Top", HaveExactElements(HaveField("ID", "CVE-2098-1001"), HaveField("ID", "CVE-2098-1002"))),
+			HaveField("Added.Total", BeZero())),
+		And(HaveField("Tag", "1.0.2"), HaveField("Verdict", candorv1alpha1.VerdictRejected),
+			HaveField("Added.Top", HaveExactElements(And(HaveField("ID", "CVE-2098-1005"), HaveField("Severity", "CRITICAL")))))))
+	Expect(update.Status.Origin).To(And(HaveField("Kind", "Kustomization"), HaveField("Name", overlay), HaveField("Path", overlay)))
+	number := update.Status.PullRequest.Number
+	Expect(repository.PullRequests()).To(ContainElement(And(
+		HaveField("Number", number), HaveField("State", "open"), HaveField("Title", "Update shop to 1.0.1"),
+		HaveField("URL", update.Status.PullRequest.URL), HaveField("Body", And(ContainSubstring("CVE-2098-1001"), ContainSubstring("CVE-2098-1002"),
+			ContainSubstring(update.Status.Origin.Namespace+"/"+overlay))))))
+	Expect(regexp.MustCompile(`(?m)^[-+].*`).FindAllString(repository.Diff(number), -1)).To(Equal(lines))
+}
 
 // pushLargeImage is like pushImage, but the scan takes longer than Trivy waits for the lock of its cache.
 func pushLargeImage(ctx context.Context, nameAndTag string, packages ...string) string {
@@ -191,36 +242,43 @@ func pushLargeImage(ctx context.Context, nameAndTag string, packages ...string) 
 	return runVariable(ctx, "E2E_PUSH_LARGE", append([]string{nameAndTag, "musl=1.2.5-r10"}, packages...)...)
 }
 
-// deployWithFlux makes Flux apply the repository "deploy", and waits until its Deployment runs.
-func deployWithFlux(ctx context.Context, namespace, host, token string) {
+// deployWithFlux makes Flux apply directories of the repository "deploy". Each has a Kustomization of the same name in the namespace.
+func deployWithFlux(ctx context.Context, namespace, host, token string, directories ...string) {
 	GinkgoHelper()
 	runVariable(ctx, "E2E_FLUX")
 	Expect(cluster.Create(ctx, &corev1.Secret{
 		ObjectMeta: meta(namespace, "flux"), StringData: map[string]string{"username": gitea.Owner, "password": token},
 	})).To(Succeed())
-	manifests := fmt.Sprintf(fluxManifests, host+"/"+gitea.Owner+"/deploy.git", namespace)
-	runWithInput(ctx, manifests, kubectlName(), "-n", namespace, "apply", "-f", "-")
-	kubectl(ctx, "-n", namespace, "wait", "--for=condition=Ready", "gitrepository/deploy", "kustomization/apps", "--timeout=2m")
-	kubectl(ctx, "-n", namespace, "rollout", "status", "deployment/web", "--timeout=2m")
+	manifests := []string{fmt.Sprintf(fluxSource, host+"/"+gitea.Owner+"/deploy.git")}
+	for _, directory := range directories {
+		manifests = append(manifests, fmt.Sprintf(fluxKustomization, directory))
+	}
+	runWithInput(ctx, strings.Join(manifests, "---\n"), kubectlName(), "-n", namespace, "apply", "-f", "-")
+	kubectl(ctx, "-n", namespace, "wait", "--for=condition=Ready", "gitrepositories,kustomizations", "--all", "--timeout=2m")
 }
 
-// enablePullRequests allows a Gitea server, and creates a SignalPolicy that opens pull requests in its repository "deploy".
-func enablePullRequests(ctx context.Context, namespace, host, token string) {
+// enablePullRequests creates all that the pull requests for some namespaces need: the OperatingPolicy, which allows a Gitea server, a Secret,
+// and the ClusterSignalPolicy "fixes".
+func enablePullRequests(ctx context.Context, host, token string, namespaces ...string) {
 	GinkgoHelper()
 	Expect(cluster.Create(ctx, &candorv1alpha1.OperatingPolicy{
 		ObjectMeta: meta("", candorv1alpha1.OperatingPolicyName), Spec: candorv1alpha1.OperatingPolicySpec{AllowedGitHosts: []string{host}},
 	})).To(Succeed())
-	secret := &corev1.Secret{ObjectMeta: meta(namespace, "git"), StringData: map[string]string{"token": token}}
-	Expect(cluster.Create(ctx, secret)).To(Succeed())
-	kubectl(ctx, "-n", namespace, "create", "role", "candor-secrets", "--verb=get", "--resource=secrets", "--resource-name=git")
-	kubectl(ctx, "-n", namespace, "create", "rolebinding", "candor-secrets", "--role=candor-secrets", "--serviceaccount="+managerAccount)
-	Expect(cluster.Create(ctx, builder.Policy(namespace, "default", []string{"trivy"}, func(p *candorv1alpha1.SignalPolicy) {
-		p.Spec.Fixes = &candorv1alpha1.Fixes{Mode: candorv1alpha1.FixModePullRequest, Scope: candorv1alpha1.UpdateScopeMinor}
-		p.Spec.GitOpsRepo = &candorv1alpha1.GitOpsRepo{
-			Provider: candorv1alpha1.GitProviderGitea, Host: host, Owner: gitea.Owner, Repo: "deploy",
-			SecretRef: candorv1alpha1.SecretReference{Name: "git"},
+	Expect(cluster.Create(ctx, &corev1.Secret{
+		ObjectMeta: meta(system, candorv1alpha1.DefaultGitSecret), StringData: map[string]string{"token": token},
+	})).To(Succeed())
+	Expect(cluster.Create(ctx, builder.ClusterPolicy("fixes", []string{"trivy"}, func(s *candorv1alpha1.ClusterSignalPolicySpec) {
+		s.NamespaceSelector, s.Fixes = selectNamespaces(namespaces...), &candorv1alpha1.ClusterFixes{
+			Mode: candorv1alpha1.FixModePullRequest, Scope: candorv1alpha1.UpdateScopeMinor,
+			Provider: candorv1alpha1.GitProviderGitea, Repositories: []string{host + "/" + gitea.Owner + "/*"},
 		}
 	}))).To(Succeed())
+}
+
+func selectNamespaces(names ...string) *metav1.LabelSelector {
+	return &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{
+		{Key: corev1.LabelMetadataName, Operator: metav1.LabelSelectorOpIn, Values: names},
+	}}
 }
 
 // waitForUpdate waits until the namespace has exactly one ImageUpdate, which satisfies the matcher, and returns the ImageUpdate.
