@@ -13,7 +13,7 @@
 //	E2E_RELEASED_IMG
 //	                the manager image of the commit in bin/released. If unset, the upgrade from that commit is skipped.
 //	E2E_LOAD        a Bash command that loads an image that the nodes cannot pull. $1 is the image, and $2 is the path of
-//	                its binary: bin/manager or bin/fakefleet.
+//	                its binary: bin/manager or bin/fakefleet. For the manager, $3 is bin/candor-render, which belongs in the same directory.
 //	E2E_CATALOG     a Bash command that creates a CatalogSource in the olm namespace for a file-based catalog. $1 is the name of the
 //	                CatalogSource, and $2 is the catalog directory. If unset, the OLM tests are skipped.
 //	E2E_SCORECARD   flags for operator-sdk scorecard, such as "--skip-cleanup=false". If unset, the scorecard does not run.
@@ -79,7 +79,7 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	log.SetLogger(GinkgoLogr)
 	requireEnv("KUBECONFIG", "the kubeconfig file for the test cluster")
 	image = requireEnv("E2E_IMG", "the manager image, or run `make e2e`, which uses IMG")
-	loadImage(ctx, image, "bin/manager")
+	loadImage(ctx, image, "bin/manager", "bin/candor-render")
 	conf, err := config.GetConfig()
 	Expect(err).NotTo(HaveOccurred())
 	cluster, err = client.New(conf, client.Options{Scheme: app.NewScheme()})
@@ -88,15 +88,19 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 
 // loadImage copies an image to the nodes by running the command in E2E_LOAD. If E2E_LOAD is not set, the nodes must pull the image
 // themselves.
-func loadImage(ctx context.Context, image, binary string) {
+func loadImage(ctx context.Context, image string, binaries ...string) {
 	GinkgoHelper()
 	if os.Getenv("E2E_LOAD") == "" {
 		return
 	}
 	By("loading " + image)
-	path, err := filepath.Abs(filepath.Join("../..", binary))
-	Expect(err).NotTo(HaveOccurred())
-	runVariable(ctx, "E2E_LOAD", image, path)
+	args := []string{image}
+	for _, binary := range binaries {
+		path, err := filepath.Abs(filepath.Join("../..", binary))
+		Expect(err).NotTo(HaveOccurred())
+		args = append(args, path)
+	}
+	runVariable(ctx, "E2E_LOAD", args...)
 }
 
 // runVariable runs the Bash command in an environment variable and returns its output.
