@@ -99,7 +99,7 @@ run_on_cluster() {
   KUBECONFIG=$(cluster kubeconfig) CLUSTER=$cluster_dir/cluster \
     E2E_IMG=localhost/candor:e2e E2E_RELEASED_IMG=localhost/candor:released E2E_FLEET_IMG=localhost/candor-fakefleet:e2e \
     E2E_SCORECARD_IMG=localhost/candor-scorecard:e2e E2E_SCORECARD="-u localhost/untar:1" \
-    E2E_LOAD='bash "$CLUSTER" image "$1" "/${2##*/}" "$2=/${2##*/}"' E2E_CATALOG='bash "$CLUSTER" catalog "$@"' \
+    E2E_LOAD='bash "$CLUSTER" image "$1" "/${2##*/}" "$2=/${2##*/}" ${3:+"$3=/${3##*/}"}' E2E_CATALOG='bash "$CLUSTER" catalog "$@"' \
     E2E_PUSH='bash "$CLUSTER" app "$@"' E2E_ADVISORIES='bash "$CLUSTER" advisories "$1"' E2E_RESCAN='bash "$CLUSTER" rescan "$1"' \
     E2E_PUSH_LARGE='bash "$CLUSTER" large "$@"' E2E_FLUX='bash "$CLUSTER" flux' \
     E2E_EXPOSE='. .ci/cluster.sh; expose_to_pods "$1"' \
