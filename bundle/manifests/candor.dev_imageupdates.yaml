@@ -36,6 +36,10 @@ spec:
     - jsonPath: .status.pullRequest.url
       name: Pull request
       type: string
+    - jsonPath: .status.proposal.chart.version
+      name: Chart
+      priority: 1
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       priority: 1
@@ -49,7 +53,7 @@ spec:
       openAPIV3Schema:
         description: |-
           ImageUpdate records the search for a better version of one running image in a namespace. Candor creates ImageUpdates if a SignalPolicy
-          sets spec.fixes.mode, and proposes only images that the cluster's scanner has scanned.
+          or ClusterSignalPolicy sets spec.fixes.mode, and proposes only images that the cluster's scanner has scanned.
         properties:
           apiVersion:
             description: |-
@@ -71,6 +75,12 @@ spec:
           spec:
             description: spec describes the running image.
             properties:
+              clusterPolicy:
+                description: clusterPolicy is the name of the ClusterSignalPolicy
+                  whose spec.fixes applies, or last applied. It is set instead of
+                  policy.
+                maxLength: 253
+                type: string
               containers:
                 description: |-
                   containers lists up to 100 containers that run the image and have an open or stale Finding that is not suppressed. If the list is
@@ -246,6 +256,113 @@ spec:
                           type: integer
                       required:
                       - total
+                      type: object
+                    chart:
+                      description: |-
+                        chart is set if a Helm chart sets the image. tag and digest then describe the image that this version of the chart sets, and the
+                        verdict covers all images of the release.
+                      properties:
+                        currentVersion:
+                          description: currentVersion is the version of the chart
+                            that is deployed.
+                          maxLength: 128
+                          minLength: 1
+                          type: string
+                        entriesHash:
+                          description: entriesHash changes when the Findings about
+                            another image of the release change. The format is internal
+                            to Candor.
+                          maxLength: 64
+                          type: string
+                        images:
+                          description: |-
+                            images lists the images of the release that the version changes. This field is unset if Candor scans none of them, for example
+                            because the version rejects the release's values.
+                          items:
+                            description: ImageChange is an image that another version
+                              of a chart replaces.
+                            properties:
+                              from:
+                                description: from is the image that the deployed version
+                                  sets.
+                                properties:
+                                  digest:
+                                    description: digest is the image digest, if the
+                                      scanner reported it.
+                                    maxLength: 160
+                                    type: string
+                                  registry:
+                                    description: registry is the host name of the
+                                      registry.
+                                    maxLength: 256
+                                    type: string
+                                  repository:
+                                    description: repository is the name of the image
+                                      without the registry or tag.
+                                    maxLength: 256
+                                    type: string
+                                  tag:
+                                    description: tag is the image tag. This field
+                                      is unset for images that are referenced by digest.
+                                    maxLength: 128
+                                    type: string
+                                type: object
+                              to:
+                                description: to is the image that the candidate's
+                                  version sets.
+                                properties:
+                                  digest:
+                                    description: digest is the image digest, if the
+                                      scanner reported it.
+                                    maxLength: 160
+                                    type: string
+                                  registry:
+                                    description: registry is the host name of the
+                                      registry.
+                                    maxLength: 256
+                                    type: string
+                                  repository:
+                                    description: repository is the name of the image
+                                      without the registry or tag.
+                                    maxLength: 256
+                                    type: string
+                                  tag:
+                                    description: tag is the image tag. This field
+                                      is unset for images that are referenced by digest.
+                                    maxLength: 128
+                                    type: string
+                                type: object
+                            required:
+                            - from
+                            - to
+                            type: object
+                          maxItems: 16
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        name:
+                          description: name is the name of the chart.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        release:
+                          description: |-
+                            release identifies the release. ImageUpdates that have the same value share one pull request and one notification. The format is
+                            internal to Candor.
+                          maxLength: 64
+                          type: string
+                        repository:
+                          description: repository is the URL of the chart repository.
+                          maxLength: 2048
+                          type: string
+                        version:
+                          description: version is the candidate's version of the chart.
+                          maxLength: 128
+                          minLength: 1
+                          type: string
+                      required:
+                      - currentVersion
+                      - name
+                      - version
                       type: object
                     digest:
                       description: digest is the digest that the tag referred to when
@@ -546,6 +663,53 @@ spec:
                   to each sink. The keys are those of a Finding's status.notifiedStates.
                 maxProperties: 256
                 type: object
+              origin:
+                description: |-
+                  origin is the Flux or Argo CD resource that deploys the workloads. Candor reads it again when the workloads change, and at least
+                  every 6 hours.
+                properties:
+                  branch:
+                    description: branch is the branch that is deployed. This field
+                      is unset for the repository's default branch, a tag or a commit.
+                    maxLength: 253
+                    type: string
+                  chart:
+                    description: chart is the name of the Helm chart.
+                    maxLength: 253
+                    type: string
+                  chartVersion:
+                    description: chartVersion is the version of the Helm chart.
+                    maxLength: 128
+                    type: string
+                  kind:
+                    description: kind is Kustomization, HelmRelease or Application.
+                      This field is unset if no resource has confirmed that it deploys
+                      the workload.
+                    maxLength: 63
+                    type: string
+                  message:
+                    description: message explains why the origin cannot get a pull
+                      request.
+                    maxLength: 1024
+                    type: string
+                  name:
+                    description: name is the name of the resource.
+                    maxLength: 253
+                    type: string
+                  namespace:
+                    description: namespace is the namespace of the resource.
+                    maxLength: 63
+                    type: string
+                  path:
+                    description: path is the directory in the repository.
+                    maxLength: 1024
+                    type: string
+                  repository:
+                    description: repository is the Git repository that defines the
+                      workload, such as "github.com/shop/deploy".
+                    maxLength: 1024
+                    type: string
+                type: object
               proposal:
                 description: |-
                   proposal is the best candidate whose verdict is Better. While a pull request is open, the proposal changes only if a scan rejects it.
@@ -645,6 +809,110 @@ spec:
                         type: integer
                     required:
                     - total
+                    type: object
+                  chart:
+                    description: |-
+                      chart is set if a Helm chart sets the image. tag and digest then describe the image that this version of the chart sets, and the
+                      verdict covers all images of the release.
+                    properties:
+                      currentVersion:
+                        description: currentVersion is the version of the chart that
+                          is deployed.
+                        maxLength: 128
+                        minLength: 1
+                        type: string
+                      entriesHash:
+                        description: entriesHash changes when the Findings about another
+                          image of the release change. The format is internal to Candor.
+                        maxLength: 64
+                        type: string
+                      images:
+                        description: |-
+                          images lists the images of the release that the version changes. This field is unset if Candor scans none of them, for example
+                          because the version rejects the release's values.
+                        items:
+                          description: ImageChange is an image that another version
+                            of a chart replaces.
+                          properties:
+                            from:
+                              description: from is the image that the deployed version
+                                sets.
+                              properties:
+                                digest:
+                                  description: digest is the image digest, if the
+                                    scanner reported it.
+                                  maxLength: 160
+                                  type: string
+                                registry:
+                                  description: registry is the host name of the registry.
+                                  maxLength: 256
+                                  type: string
+                                repository:
+                                  description: repository is the name of the image
+                                    without the registry or tag.
+                                  maxLength: 256
+                                  type: string
+                                tag:
+                                  description: tag is the image tag. This field is
+                                    unset for images that are referenced by digest.
+                                  maxLength: 128
+                                  type: string
+                              type: object
+                            to:
+                              description: to is the image that the candidate's version
+                                sets.
+                              properties:
+                                digest:
+                                  description: digest is the image digest, if the
+                                    scanner reported it.
+                                  maxLength: 160
+                                  type: string
+                                registry:
+                                  description: registry is the host name of the registry.
+                                  maxLength: 256
+                                  type: string
+                                repository:
+                                  description: repository is the name of the image
+                                    without the registry or tag.
+                                  maxLength: 256
+                                  type: string
+                                tag:
+                                  description: tag is the image tag. This field is
+                                    unset for images that are referenced by digest.
+                                  maxLength: 128
+                                  type: string
+                              type: object
+                          required:
+                          - from
+                          - to
+                          type: object
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      name:
+                        description: name is the name of the chart.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      release:
+                        description: |-
+                          release identifies the release. ImageUpdates that have the same value share one pull request and one notification. The format is
+                          internal to Candor.
+                        maxLength: 64
+                        type: string
+                      repository:
+                        description: repository is the URL of the chart repository.
+                        maxLength: 2048
+                        type: string
+                      version:
+                        description: version is the candidate's version of the chart.
+                        maxLength: 128
+                        minLength: 1
+                        type: string
+                    required:
+                    - currentVersion
+                    - name
+                    - version
                     type: object
                   digest:
                     description: digest is the digest that the tag referred to when
@@ -874,6 +1142,11 @@ spec:
               pullRequest:
                 description: pullRequest is the state of the change in Git.
                 properties:
+                  baseBranch:
+                    description: baseBranch is the target branch, if Candor took it
+                      from the workload's origin.
+                    maxLength: 253
+                    type: string
                   baseCommit:
                     description: baseCommit is the commit of the base branch that
                       Candor last searched.
@@ -928,10 +1201,21 @@ spec:
                     format: int64
                     minimum: 1
                     type: integer
+                  originHash:
+                    description: originHash lets Candor detect that the workload's
+                      Flux or Argo CD resources have changed. The format is internal
+                      to Candor.
+                    maxLength: 64
+                    type: string
                   placeHash:
                     description: placeHash identifies the value that the pull request
                       changes. The format is internal to Candor.
                     maxLength: 64
+                    type: string
+                  repository:
+                    description: repository is the URL of the repository, if Candor
+                      took it from the workload's origin.
+                    maxLength: 2048
                     type: string
                   repositoryHash:
                     description: repositoryHash identifies the repository and its
@@ -1001,9 +1285,14 @@ spec:
                     items:
                       maxLength: 63
                       type: string
-                    maxItems: 4
+                    maxItems: 96
                     type: array
                     x-kubernetes-list-type: atomic
+                  namespace:
+                    description: namespace is the namespace of the Jobs if a ClusterSignalPolicy
+                      applies. Otherwise, they are in the ImageUpdate's namespace.
+                    maxLength: 63
+                    type: string
                   startTime:
                     description: startTime is the time when the scan started.
                     format: date-time

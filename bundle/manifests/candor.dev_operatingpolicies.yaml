@@ -388,6 +388,18 @@ spec:
                     minimum: 60
                     type: integer
                 type: object
+              ownerLabel:
+                description: |-
+                  ownerLabel is the key of the label that names the owner of a workload or namespace, such as "team". Candor copies the label's value
+                  from each Finding's workload, or else from its namespace, to the Finding's label candor.dev/owner. It also sets the label
+                  candor.dev/severity. If unset, Findings have neither label.
+                maxLength: 253
+                minLength: 1
+                type: string
+                x-kubernetes-validations:
+                - message: must be the key of a label without a value, such as team
+                    or example.com/team
+                  rule: self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
               pullRequestRateLimit:
                 description: pullRequestRateLimit limits the number of pull requests
                   that Candor opens across the cluster. Defaults to 5 per 24 hours.

@@ -270,8 +270,9 @@ spec:
                 properties:
                   baseBranch:
                     default: main
-                    description: baseBranch is the target branch for pull requests.
-                      Defaults to "main".
+                    description: |-
+                      baseBranch is the target branch for pull requests. Defaults to "main". With "main", the branch that Flux or Argo CD deploys from this
+                      repository takes precedence.
                     maxLength: 253
                     type: string
                   host:
@@ -302,9 +303,9 @@ spec:
                     maxLength: 1024
                     type: string
                   paths:
-                    description: paths lists the files and directories to search for
-                      images. Defaults to path, or to the whole repository if path
-                      is unset.
+                    description: |-
+                      paths lists the files and directories that Candor can change. If no Flux or Argo CD resource in the cluster deploys a workload from
+                      this repository, Candor also searches them for the workload. Defaults to path, or to the whole repository if path is unset.
                     items:
                       maxLength: 1024
                       type: string
@@ -402,6 +403,25 @@ spec:
                 items:
                   description: Sink is a destination for notifications.
                   properties:
+                    alerts:
+                      description: alerts configures the CandorFinding alerts of a
+                        sink whose type is Alertmanager.
+                      properties:
+                        lifetimeHours:
+                          description: |-
+                            lifetimeHours is how long an alert keeps firing while Candor is down. Defaults to half an hour. The alert of a Stale Finding keeps
+                            firing for this time too, but for at least 24 hours.
+                          format: int32
+                          maximum: 2160
+                          minimum: 1
+                          type: integer
+                        tickets:
+                          description: |-
+                            tickets prepares the alerts for a receiver that keeps tickets, such as Jira. It adds the labels owner and image, which changes the
+                            identity of existing alerts, and the annotations upgrade and tag. When a Finding changes, Candor also sends the resolved alert
+                            CandorFindingChanged, which makes Alertmanager update the ticket.
+                          type: boolean
+                      type: object
                     events:
                       description: |-
                         events lists the types of events to send. If empty, all events except EntriesFixed and Suppressed are sent. The Slack and Teams
@@ -456,6 +476,23 @@ spec:
                       x-kubernetes-validations:
                       - message: the name webhook is reserved for spec.webhook
                         rule: self != 'webhook'
+                    otherOwners:
+                      description: |-
+                        otherOwners limits the sink to the Findings whose owner no sink in this policy lists, in addition to those that owners and unowned
+                        select. Use it to notice a new team or a misspelled label.
+                      type: boolean
+                    owners:
+                      description: |-
+                        owners limits the sink to the Findings of these owners. It requires spec.ownerLabel in the OperatingPolicy. If owners, unowned and
+                        otherOwners are all unset, the sink receives the Findings of all owners and those without an owner.
+                      items:
+                        maxLength: 63
+                        pattern: ^[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$
+                        type: string
+                      maxItems: 32
+                      minItems: 1
+                      type: array
+                      x-kubernetes-list-type: set
                     signingKeyFrom:
                       description: signingKeyFrom is deprecated. Use signingKeySecretRef
                         instead.
@@ -511,6 +548,11 @@ spec:
                       - Alertmanager
                       - CloudEvents
                       type: string
+                    unowned:
+                      description: unowned limits the sink to the Findings that have
+                        no owner, in addition to those that owners and otherOwners
+                        select.
+                      type: boolean
                     url:
                       description: url is the URL of the sink. If the URL contains
                         credentials, use urlSecretRef instead.
@@ -961,7 +1003,7 @@ spec:
                   required:
                   - name
                   type: object
-                maxItems: 9
+                maxItems: 100
                 type: array
                 x-kubernetes-list-map-keys:
                 - name

@@ -184,6 +184,130 @@ spec:
                 - HIGH
                 - CRITICAL
                 type: string
+              fixes:
+                description: |-
+                  fixes configures the search for images that remove vulnerabilities. It requires the trivy provider, and does not apply to a namespace
+                  in which a SignalPolicy sets spec.fixes.
+                properties:
+                  maxOpenPullRequests:
+                    description: maxOpenPullRequests is the maximum number of open
+                      pull requests for each namespace. Defaults to 5.
+                    format: int32
+                    maximum: 100
+                    minimum: 1
+                    type: integer
+                  mode:
+                    description: |-
+                      mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has Trivy Operator scan newer
+                      ones, and records the results in ImageUpdates. With PullRequest, Candor also opens pull requests in the repository from which Flux or
+                      Argo CD deploys the workload. Defaults to Disabled.
+                    enum:
+                    - Disabled
+                    - Suggest
+                    - PullRequest
+                    type: string
+                  omitVulnerabilities:
+                    description: omitVulnerabilities controls whether pull requests
+                      omit the IDs and packages of vulnerabilities. Use it for public
+                      repositories.
+                    type: boolean
+                  provider:
+                    description: |-
+                      provider is github, gitlab or gitea. Use gitea for Forgejo. This field is required unless the repositories are on github.com,
+                      gitlab.com or codeberg.org.
+                    enum:
+                    - github
+                    - gitlab
+                    - gitea
+                    type: string
+                  pullRequestBudget:
+                    description: pullRequestBudget limits the number of pull requests
+                      that Candor opens for each namespace. Defaults to 1 per 24 hours.
+                    properties:
+                      maxPullRequests:
+                        description: maxPullRequests is the maximum number of pull
+                          requests per window. One namespace can use half of the cluster's
+                          limit, rounded up.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 1
+                        type: integer
+                      windowSeconds:
+                        default: 86400
+                        description: windowSeconds is the length of the budget window
+                          in seconds. Defaults to 86400. In a SignalPolicy, at most
+                          31 days apply.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 60
+                        type: integer
+                    required:
+                    - maxPullRequests
+                    type: object
+                  registrySecretRef:
+                    description: |-
+                      registrySecretRef refers to a Secret of type kubernetes.io/dockerconfigjson or kubernetes.io/dockercfg with which Candor lists tags
+                      and Trivy Operator scans candidates. Each selected namespace can learn the tags and vulnerabilities of the images that the Secret can
+                      read. Candor never uses the pull Secrets of workloads for a ClusterSignalPolicy.
+                    properties:
+                      name:
+                        description: name is the name of the Secret.
+                        maxLength: 253
+                        type: string
+                    type: object
+                  repositories:
+                    description: |-
+                      repositories lists the Git repositories that Candor may change, such as "github.com/shop/*". In the path, "*" matches any characters
+                      but "/", and a final "/**" matches all subgroups. All entries must name the same server, which is reached by HTTPS unless they start
+                      with "http://". The OperatingPolicy's spec.allowedGitHosts must include the server. The mode PullRequest requires this field.
+                    items:
+                      maxLength: 256
+                      type: string
+                      x-kubernetes-validations:
+                      - message: write HOST/OWNER/REPOSITORY, such as github.com/shop/deploy
+                          or github.com/shop/*, with a lowercase host that has no
+                          wildcard and no user name
+                        rule: self.matches('^(https?://)?[a-z0-9][a-z0-9.-]*(:[0-9]+)?(/[A-Za-z0-9_.*-]+){2,}$')
+                          && !self.matches('[*][*].|[^/][*][*]')
+                    maxItems: 64
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: atomic
+                    x-kubernetes-validations:
+                    - message: 'all entries must start with the same server, because
+                        they share one token: use one ClusterSignalPolicy for each
+                        server'
+                      rule: self.all(r, r.find('^(https?://)?[^/]+') == self[0].find('^(https?://)?[^/]+'))
+                  scope:
+                    description: |-
+                      scope is Patch or Minor. With Patch, 1.27.1 can become 1.27.5. With Minor, it can also become 1.28.0. Candor never changes the major
+                      version in a tag. Defaults to Patch.
+                    enum:
+                    - Patch
+                    - Minor
+                    type: string
+                  secretRef:
+                    description: |-
+                      secretRef refers to the Secret whose "token" key holds the access token for the repositories. For a GitHub App, use the keys
+                      "githubAppID" and "githubAppPrivateKey" instead. Defaults to the Secret candor-git, which Helm and Kustomize allow Candor to get.
+                    properties:
+                      name:
+                        description: name is the name of the Secret.
+                        maxLength: 253
+                        type: string
+                    type: object
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .repositories
+                  message: list the repositories that Candor may change, such as github.com/shop/*,
+                    or set mode to Suggest
+                  reason: FieldValueRequired
+                  rule: '!has(self.mode) || self.mode != ''PullRequest'' || has(self.repositories)'
+                - fieldPath: .provider
+                  message: set it to github, gitlab or gitea for a self-hosted server
+                  reason: FieldValueRequired
+                  rule: has(self.provider) || !has(self.repositories) || self.repositories.all(r,
+                    r.matches('^(https://)?(github[.]com|gitlab[.]com|codeberg[.]org)/'))
               ignoreSuppressions:
                 description: |-
                   ignoreSuppressions controls whether namespaced Suppressions have no effect on the Findings of this policy's providers and namespaces.
@@ -544,8 +668,8 @@ spec:
                 type: object
               clusterResourceNamespace:
                 description: |-
-                  clusterResourceNamespace is the namespace of the sinks' Secrets and of the Findings about cluster-scoped resources. The manager's
-                  --cluster-resource-namespace flag sets it, and defaults to the manager's namespace.
+                  clusterResourceNamespace is the namespace of this policy's Secrets and scan Jobs, and of the Findings about cluster-scoped resources.
+                  The manager's --cluster-resource-namespace flag sets it, and defaults to the manager's namespace.
                 maxLength: 63
                 type: string
               conditions:

@@ -111,6 +111,35 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:HIGH
         - urn:alm:descriptor:com.tectonic.ui:select:CRITICAL
       - description: |-
+          fixes configures the search for images that remove vulnerabilities. It requires the trivy provider, and does not apply to a namespace
+          in which a SignalPolicy sets spec.fixes.
+        displayName: Fixes
+        path: fixes
+      - description: |-
+          mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has Trivy Operator scan newer
+          ones, and records the results in ImageUpdates. With PullRequest, Candor also opens pull requests in the repository from which Flux or
+          Argo CD deploys the workload. Defaults to Disabled.
+        displayName: Mode
+        path: fixes.mode
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:select:Disabled
+        - urn:alm:descriptor:com.tectonic.ui:select:Suggest
+        - urn:alm:descriptor:com.tectonic.ui:select:PullRequest
+      - description: |-
+          repositories lists the Git repositories that Candor may change, such as "github.com/shop/*". In the path, "*" matches any characters
+          but "/", and a final "/**" matches all subgroups. All entries must name the same server, which is reached by HTTPS unless they start
+          with "http://". The OperatingPolicy's spec.allowedGitHosts must include the server. The mode PullRequest requires this field.
+        displayName: Git repositories
+        path: fixes.repositories
+      - description: |-
+          scope is Patch or Minor. With Patch, 1.27.1 can become 1.27.5. With Minor, it can also become 1.28.0. Candor never changes the major
+          version in a tag. Defaults to Patch.
+        displayName: Scope
+        path: fixes.scope
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:select:Patch
+        - urn:alm:descriptor:com.tectonic.ui:select:Minor
+      - description: |-
           ignoreSuppressions controls whether namespaced Suppressions have no effect on the Findings of this policy's providers and namespaces.
           The setting also affects other policies that select these Findings. ClusterSuppressions and VEXSources still apply.
         displayName: Ignore namespaced Suppressions
@@ -176,8 +205,8 @@ spec:
         displayName: LLM budget
         path: budget
       - description: |-
-          clusterResourceNamespace is the namespace of the sinks' Secrets and of the Findings about cluster-scoped resources. The manager's
-          --cluster-resource-namespace flag sets it, and defaults to the manager's namespace.
+          clusterResourceNamespace is the namespace of this policy's Secrets and scan Jobs, and of the Findings about cluster-scoped resources.
+          The manager's --cluster-resource-namespace flag sets it, and defaults to the manager's namespace.
         displayName: Cluster resource namespace
         path: clusterResourceNamespace
       - description: |-
@@ -917,7 +946,7 @@ spec:
       version: v1alpha1
     - description: |-
         ImageUpdate records the search for a better version of one running image in a namespace. Candor creates ImageUpdates if a SignalPolicy
-        sets spec.fixes.mode, and proposes only images that the cluster's scanner has scanned.
+        or ClusterSignalPolicy sets spec.fixes.mode, and proposes only images that the cluster's scanner has scanned.
       displayName: Image Update
       kind: ImageUpdate
       name: imageupdates.candor.dev
@@ -929,6 +958,10 @@ spec:
         name: ""
         version: v1
       specDescriptors:
+      - description: clusterPolicy is the name of the ClusterSignalPolicy whose spec.fixes
+          applies, or last applied. It is set instead of policy.
+        displayName: Cluster signal policy
+        path: clusterPolicy
       - description: |-
           containers lists up to 100 containers that run the image and have an open or stale Finding that is not suppressed. If the list is
           empty, the ImageUpdate is obsolete.
@@ -966,6 +999,11 @@ spec:
         path: conditions
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes.conditions
+      - description: |-
+          origin is the Flux or Argo CD resource that deploys the workloads. Candor reads it again when the workloads change, and at least
+          every 6 hours.
+        displayName: Origin
+        path: origin
       - description: |-
           proposal is the best candidate whose verdict is Better. While a pull request is open, the proposal changes only if a scan rejects it.
           This field is unset if the ImageUpdate is obsolete.
@@ -1186,6 +1224,12 @@ spec:
         path: namespaceBudget.windowSeconds
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
+      - description: |-
+          ownerLabel is the key of the label that names the owner of a workload or namespace, such as "team". Candor copies the label's value
+          from each Finding's workload, or else from its namespace, to the Finding's label candor.dev/owner. It also sets the label
+          candor.dev/severity. If unset, Findings have neither label.
+        displayName: Owner label
+        path: ownerLabel
       - description: pullRequestRateLimit limits the number of pull requests that
           Candor opens across the cluster. Defaults to 5 per 24 hours.
         displayName: Pull request limit

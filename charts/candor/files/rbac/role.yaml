@@ -82,6 +82,13 @@ rules:
   - list
   - watch
 - apiGroups:
+  - argoproj.io
+  resources:
+  - applications
+  - rollouts
+  verbs:
+  - get
+- apiGroups:
   - authorization.k8s.io
   resources:
   - subjectaccessreviews
@@ -209,6 +216,18 @@ rules:
   - patch
   - watch
 - apiGroups:
+  - helm.toolkit.fluxcd.io
+  resources:
+  - helmreleases
+  verbs:
+  - get
+- apiGroups:
+  - kustomize.toolkit.fluxcd.io
+  resources:
+  - kustomizations
+  verbs:
+  - get
+- apiGroups:
   - openreports.io
   resources:
   - clusterreports
@@ -227,6 +246,14 @@ rules:
   - list
   - update
   - watch
+- apiGroups:
+  - source.toolkit.fluxcd.io
+  resources:
+  - gitrepositories
+  - helmrepositories
+  - ocirepositories
+  verbs:
+  - get
 - apiGroups:
   - wgpolicyk8s.io
   resources:
