@@ -90,13 +90,21 @@ func printBasis(cmd *cobra.Command, basis triage.Basis, namespace string) {
 		if namespace != "" {
 			flags = "-n " + namespace
 		}
-		if name := cmp.Or(unscanned[0].Cluster, strings.Trim(cmd.Flag("context").Value.String(), "[]")); name != "" {
+		if name := cmp.Or(unscanned[0].Cluster, firstContext(cmd)); name != "" {
 			flags += " --context=" + name
 		}
 		text += " To list the others, run: kubectl candor coverage " + flags
 	}
 	printLine(cmd.ErrOrStderr(), "%s", text)
 	printWarnings(cmd, "", basis.Warnings())
+}
+
+// firstContext returns the first value of --context, or an empty string.
+func firstContext(cmd *cobra.Command) string {
+	if names, err := cmd.Flags().GetStringArray("context"); err == nil {
+		return cmp.Or(names...)
+	}
+	return cmd.Flag("context").Value.String()
 }
 
 func printCoverage(w io.Writer, basis triage.Basis) error {

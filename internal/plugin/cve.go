@@ -92,6 +92,9 @@ type searchResult struct {
 	Basis           triage.Basis   `json:"coverage"`
 
 	advisories map[string]triage.Advisory
+	failed     failures
+	// cluster is set in the result for one of several clusters.
+	cluster string
 }
 
 // searchClusters searches all reports and Findings that the user can read. If one of several clusters fails, the result is incomplete.
@@ -100,25 +103,32 @@ func searchClusters(ctx context.Context, sources []*source, q triage.Query, now 
 		Items: []triage.Occurrence{}, Warnings: []string{}, Fixed: []triage.FixedOccurrence{}, HistoryGaps: []string{},
 		advisories: map[string]triage.Advisory{},
 	}
-	failures := 0
-	for _, s := range sources {
-		cluster := ""
-		if len(sources) > 1 {
-			cluster = s.context
-		}
-		err := r.add(ctx, &loader{client: s.client, namespace: s.namespace}, cluster, q, now)
-		if err == nil {
-			continue
-		}
-		if failures++; failures == len(sources) {
-			return nil, withHint(err)
-		}
-		text := fmt.Sprintf("Cluster %s could not be searched: %v.", cluster, withHint(err))
-		r.Warnings, r.Basis.Unknown = append(r.Warnings, text), append(r.Basis.Unknown, text)
+	parts, failed, err := readClusters(sources, func(s *source, cluster string) (*searchResult, error) {
+		part := &searchResult{advisories: map[string]triage.Advisory{}}
+		return part, part.add(ctx, s.newLoader(), cluster, q, now)
+	})
+	if err != nil {
+		return nil, err
 	}
+	for _, part := range parts {
+		r.merge(part)
+	}
+	r.failed = failed
+	r.Warnings, r.Basis.Unknown = append(r.Warnings, failed.describe("searched")...), append(r.Basis.Unknown, failed.describe("searched")...)
 	r.IsComplete = len(r.Warnings) == 0
 	r.Vulnerabilities, r.Total = triage.ListMatches(r.Items, func(id string) triage.Advisory { return r.advisories[id] })
 	return r, nil
+}
+
+func (r *searchResult) merge(part *searchResult) {
+	r.Items, r.Fixed = append(r.Items, part.Items...), append(r.Fixed, part.Fixed...)
+	r.Warnings, r.HistoryGaps = append(r.Warnings, part.Warnings...), append(r.HistoryGaps, part.HistoryGaps...)
+	r.Basis.Add(part.Basis, part.cluster, "")
+	for id, advisory := range part.advisories {
+		if r.advisories[id].Title == "" {
+			r.advisories[id] = advisory
+		}
+	}
 }
 
 func (r *searchResult) add(ctx context.Context, l *loader, cluster string, q triage.Query, now time.Time) error {
@@ -160,7 +170,7 @@ func (r *searchResult) add(ctx context.Context, l *loader, cluster string, q tri
 		o.Cluster = cluster
 		r.Fixed = append(r.Fixed, o)
 	}
-	r.Basis.Add(basis, cluster, "")
+	r.Basis, r.cluster = basis, cluster
 	r.Warnings = append(r.Warnings, triage.InCluster(cluster, warnings)...)
 	r.HistoryGaps = append(r.HistoryGaps, triage.InCluster(cluster, historyGaps)...)
 	return nil
@@ -171,12 +181,9 @@ func (o *options) printSearch(cmd *cobra.Command, r *searchResult, text string, 
 	if o.output != "" {
 		return printJSON(w, r)
 	}
-	defer printBasis(cmd, r.Basis, namespace)
+	defer printBasis(cmd, r.Basis, namespaceOfUnscanned(sources, r.Basis))
 	if len(r.Items) == 0 {
-		place := describeNamespace(namespace)
-		if len(sources) > 1 {
-			place = fmt.Sprintf("the %d contexts", len(sources))
-		}
+		place := describePlace(sources, r.failed)
 		printLine(cmd.ErrOrStderr(), "%s was not found in %s. %s %s",
 			text, place, suggestNextStep(namespace, "Only scanned images are searched."), triage.ParseQuery(text).DescribeNoMatch())
 		return printFixedOccurrences(w, r.Fixed, o.clock.Now())

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/candor-dev/candor/internal/findings/vex"
 	"github.com/candor-dev/candor/internal/ui"
@@ -21,10 +22,12 @@ func (o *options) newExportCommand() *cobra.Command {
 	var author, since, until string
 	var contexts []string
 	// formats maps each value of --output to the function that writes the format.
-	formats := map[string]func(*cobra.Command, *loader) error{
-		"openvex": func(cmd *cobra.Command, l *loader) error { return o.exportOpenVEX(cmd, l, author) },
-		"csv":     func(cmd *cobra.Command, l *loader) error { return o.exportHistory(cmd, l, since, until) },
-		"html":    func(cmd *cobra.Command, l *loader) error { return o.exportHistory(cmd, l, since, until) },
+	formats := map[string]func(*cobra.Command, []*source) error{
+		"openvex": func(cmd *cobra.Command, sources []*source) error {
+			return o.exportOpenVEX(cmd, sources[0].newLoader(), author)
+		},
+		"csv":  func(cmd *cobra.Command, sources []*source) error { return o.exportHistory(cmd, sources, since, until) },
+		"html": func(cmd *cobra.Command, sources []*source) error { return o.exportHistory(cmd, sources, since, until) },
 	}
 	cmd := &cobra.Command{
 		Use: "export -o FORMAT", Short: "Write data for audits and other tools", Args: cobra.NoArgs,
@@ -52,20 +55,19 @@ for the categories NotAffected and FalsePositive, and for a justification withou
 			if o.output != "openvex" && cmd.Flags().Changed("author") {
 				return errors.New("--author applies only to openvex: remove it")
 			}
-			for _, name := range contexts { // as in kubectl, the last one is used
-				if o.output != "openvex" && name != contexts[0] {
-					return errors.New("--context: an export covers one cluster; run the command once for each context")
-				}
-				o.overrides.CurrentContext = name
+			if o.output == "openvex" && sets.New(contexts...).Len() > 1 { // clusters can disagree about an image
+				contexts = contexts[len(contexts)-1:]
+				printWarnings(cmd, "", []string{fmt.Sprintf(
+					"An OpenVEX document covers one cluster, so only %s is read. Run the command once for each context.", contexts[0])})
 			}
-			l, err := o.newLoader()
+			sources, err := o.newSources(contexts)
 			if err != nil {
 				return err
 			}
-			return withHint(formats[o.output](cmd, l))
+			return withHint(formats[o.output](cmd, sources))
 		},
 	}
-	o.addContextsFlag(cmd, &contexts, "The `name` of the kubeconfig context to use")
+	o.addContextsFlag(cmd, &contexts, "The `name` of the kubeconfig context to use. For csv and html, repeat the flag to export several clusters.")
 	cmd.Flags().StringVar(&author, "author", "Candor", "Author of the OpenVEX document")
 	cmd.Flags().StringVar(&since, "since", "",
 		"Start of the period: a duration such as 30d, or a date in UTC such as 2026-11-01. Defaults to the start of the history.")
@@ -78,7 +80,7 @@ for the categories NotAffected and FalsePositive, and for a justification withou
 }
 
 // exportHistory writes the csv or the html format.
-func (o *options) exportHistory(cmd *cobra.Command, l *loader, sinceFlag, untilFlag string) error {
+func (o *options) exportHistory(cmd *cobra.Command, sources []*source, sinceFlag, untilFlag string) error {
 	var since, until time.Time
 	var err error
 	if sinceFlag != "" {
@@ -96,15 +98,22 @@ func (o *options) exportHistory(cmd *cobra.Command, l *loader, sinceFlag, untilF
 			return fmt.Errorf("--until=%s: must not be earlier than --since", untilFlag)
 		}
 	}
-	s := &source{context: o.contextName(), client: l.client, clock: o.clock, namespace: l.namespace, selector: l.selector}
-	export, err := ui.NewExport(cmd.Context(), s, since, until)
+	namespace := sources[0].namespace
+	if slices.ContainsFunc(sources, func(s *source) bool { return s.namespace != namespace }) {
+		return errors.New("--context: the contexts have different namespaces; select one with -n, or add -A")
+	}
+	parts, failed, err := readClusters(sources, func(s *source, _ string) (ui.ExportPart, error) { return ui.ReadExportPart(cmd.Context(), s) })
+	if err != nil {
+		return err
+	}
+	export, err := ui.CombineExport(cmd.Context(), parts, failed, since, until)
 	if err != nil {
 		return err
 	}
 	cmd.PrintErrf("The export covers %s from %s to %s.\n",
-		describeNamespace(l.namespace), export.Start.UTC().Format(time.RFC3339), export.End.UTC().Format(time.RFC3339))
+		describePlace(sources, failed), export.Start.UTC().Format(time.RFC3339), export.End.UTC().Format(time.RFC3339))
 	printWarnings(cmd, "", export.Missing)
-	printBasis(cmd, export.Basis, l.namespace)
+	printBasis(cmd, export.Basis, namespace)
 	if o.output == "csv" {
 		return export.WriteCSV(cmd.OutOrStdout())
 	}

@@ -53,7 +53,7 @@ func TestOutputContainsNoControlCharacters(t *testing.T) {
 	cmd.SetErr(&out)
 	printWarnings(cmd, "", []string{f.Spec.Source.Name})
 	g.Expect(printSteps(&out, &f, history.Steps(noon))).To(Succeed())
-	g.Expect(printProblems(&out, triage.RankProblems([]candorv1alpha1.Finding{f}, noon))).To(Succeed())
+	g.Expect(printProblems(&out, []clusterProblem{{"eu\x1b[2J", triage.RankProblems([]candorv1alpha1.Finding{f}, noon)[0]}})).To(Succeed())
 	g.Expect(strings.FieldsFunc(out.String(), func(r rune) bool { return !unicode.IsControl(r) || r == '\n' })).To(BeEmpty())
 	g.Expect(out.String()).NotTo(ContainSubstring("\nCRITICAL"))
 }
@@ -68,9 +68,9 @@ func TestAnUnknownFixIsNotShownAsNoFix(t *testing.T) {
 
 func TestATableFitsATerminalAndStaysWholeInAPipe(t *testing.T) {
 	g, reason := NewWithT(t), strings.Repeat("many words ", 20)+"end"
-	problems := []triage.Problem{{
+	problems := []clusterProblem{{Problem: triage.Problem{
 		Severity: "CRITICAL", Namespace: "customer-billing-production", Workload: "StatefulSet/" + strings.Repeat("long-", 12), Finding: "its-name", Reason: reason,
-	}}
+	}}}
 	var narrow, piped bytes.Buffer
 	g.Expect(errors.Join(printProblems(terminal{&narrow, 120}, problems), printProblems(&piped, problems))).To(Succeed())
 	g.Expect(strings.Split(narrow.String(), "\n")).To(HaveEach(MatchRegexp(`^.{0,120}$`)))

@@ -4,20 +4,14 @@
 package plugin
 
 import (
-	"cmp"
 	"fmt"
 	"os/exec"
 	"runtime"
-	"slices"
 
 	"github.com/spf13/cobra"
-	"k8s.io/client-go/tools/clientcmd"
 
 	"github.com/candor-dev/candor/internal/ui"
 )
-
-// uiRequestTimeout is the default of --request-timeout for the ui command, so that a cluster that never responds is reported.
-const uiRequestTimeout = "1m"
 
 func (o *options) newUICommand() *cobra.Command {
 	var contexts []string
@@ -33,7 +27,7 @@ Without --namespace, the pages cover all namespaces. If you cannot list Findings
 		Example: "  kubectl candor ui\n  kubectl candor ui --context=production --context=staging",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if o.overrides.Timeout == "0" {
-				o.overrides.Timeout = uiRequestTimeout
+				o.overrides.Timeout = requestTimeout
 			}
 			sources, err := o.newSources(contexts)
 			if err != nil {
@@ -65,35 +59,6 @@ Without --namespace, the pages cover all namespaces. If you cannot list Findings
 	o.addAllNamespacesFlag(cmd)
 	o.addSelectorFlag(cmd)
 	return cmd
-}
-
-// newSources returns a source for each of the contexts, or for the current context if there are none.
-func (o *options) newSources(contexts []string) ([]*source, error) {
-	if len(contexts) == 0 {
-		contexts = []string{""}
-	}
-	var sources []*source
-	for _, name := range contexts {
-		overrides := *o.overrides
-		overrides.CurrentContext = name
-		one := options{config: clientcmd.NewNonInteractiveDeferredLoadingClientConfig(o.rules, &overrides), overrides: &overrides}
-		one.allNamespaces, one.selector = o.allNamespaces, o.selector
-		l, err := one.newLoader()
-		if err != nil {
-			return nil, err
-		}
-		s := &source{context: one.contextName(), client: l.client, clock: o.clock, namespace: l.namespace, selector: l.selector}
-		if !slices.ContainsFunc(sources, func(other *source) bool { return other.context == s.context }) {
-			sources = append(sources, s)
-		}
-	}
-	return sources, nil
-}
-
-// contextName returns the name of the selected context. Call connect first, which reports an invalid kubeconfig file.
-func (o *options) contextName() string {
-	config, _ := o.config.RawConfig()
-	return cmp.Or(o.overrides.CurrentContext, config.CurrentContext, ui.UnnamedContext)
 }
 
 func openBrowser(address string) error {

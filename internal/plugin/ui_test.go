@@ -344,7 +344,7 @@ func TestPagesInABrowser(t *testing.T) {
 			"-o=html --since=x": "--since=x", "-o=csv --as=dev": "permission",
 			"-o=csv --until=2020-01-01": "the history starts on", "-o=openvex --since=1d": "only to csv and html",
 			"-o=csv --author=me": "only to openvex", "-o=pdf": "must be csv, html or openvex",
-			"-o=csv --context=down --context=one": "once for each context", "-o=csv --context=dev": "permission",
+			"-o=csv --context=down --context=dev": "no cluster could be read", "-o=csv --context=dev": "permission",
 			"-o=csv --server=" + closed.URL: "the API server is unreachable: dial tcp",
 		} {
 			_, err := runExport(t.Context(), strings.Fields(flags)...)

@@ -1,0 +1,133 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package plugin
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"golang.org/x/sync/errgroup"
+	"k8s.io/client-go/tools/clientcmd"
+
+	"github.com/candor-dev/candor/internal/triage"
+	"github.com/candor-dev/candor/internal/ui"
+)
+
+const (
+	// requestTimeout is the default of --request-timeout for the ui command and for several contexts, so that a cluster that never
+	// responds is reported.
+	requestTimeout = "1m"
+	// maxConcurrentClusters limits the memory for the clusters' reports.
+	maxConcurrentClusters = 8
+)
+
+// newSources returns a source for each of the contexts, or for the current context if there are none.
+func (o *options) newSources(contexts []string) ([]*source, error) {
+	if len(contexts) == 0 {
+		contexts = []string{""}
+	}
+	var sources []*source
+	for _, name := range contexts {
+		one, overrides := *o, *o.overrides
+		overrides.CurrentContext = name
+		if len(contexts) > 1 && overrides.Timeout == "0" {
+			overrides.Timeout = requestTimeout
+		}
+		one.config, one.overrides = clientcmd.NewNonInteractiveDeferredLoadingClientConfig(o.rules, &overrides), &overrides
+		l, err := one.newLoader()
+		if err != nil {
+			return nil, err
+		}
+		s := &source{context: one.contextName(), client: l.client, clock: o.clock, namespace: l.namespace, selector: l.selector}
+		if !slices.ContainsFunc(sources, func(other *source) bool { return other.context == s.context }) {
+			sources = append(sources, s)
+		}
+	}
+	return sources, nil
+}
+
+// contextName returns the name of the selected context. Call connect first, which reports an invalid kubeconfig file.
+func (o *options) contextName() string {
+	config, _ := o.config.RawConfig()
+	return cmp.Or(o.overrides.CurrentContext, config.CurrentContext, ui.UnnamedContext)
+}
+
+func (s *source) newLoader() *loader {
+	return &loader{client: s.client, namespace: s.namespace, selector: s.selector}
+}
+
+// failures maps the names of the clusters that could not be read to their errors.
+type failures map[string]error
+
+// describe returns a sentence for each cluster, such as "Cluster a could not be VERB: ERROR."
+func (f failures) describe(verb string) []string {
+	var texts []string
+	for _, name := range slices.Sorted(maps.Keys(f)) {
+		texts = append(texts, fmt.Sprintf("Cluster %s could not be %s: %v.", name, verb, f[name]))
+	}
+	return texts
+}
+
+// readClusters calls read for the sources concurrently, and returns the results in their order. The cluster argument is empty if there
+// is only one source. readClusters returns an error only if no cluster could be read.
+func readClusters[T any](sources []*source, read func(s *source, cluster string) (T, error)) ([]T, failures, error) {
+	if len(sources) == 1 {
+		result, err := read(sources[0], "")
+		return []T{result}, nil, withHint(err)
+	}
+	all, errs := make([]T, len(sources)), make([]error, len(sources))
+	var group errgroup.Group
+	group.SetLimit(maxConcurrentClusters)
+	for i, s := range sources {
+		group.Go(func() error {
+			all[i], errs[i] = read(s, s.context)
+			return nil
+		})
+	}
+	_ = group.Wait() // errs has the errors
+	var results []T
+	failed := failures{}
+	for i, s := range sources {
+		if errs[i] == nil {
+			results = append(results, all[i])
+		} else {
+			failed[s.context] = errors.New(strings.TrimSuffix(withHint(errs[i]).Error(), "."))
+		}
+	}
+	if len(results) == 0 {
+		return nil, nil, fmt.Errorf("no cluster could be read. %s", strings.Join(failed.describe("read"), " "))
+	}
+	return results, failed, nil
+}
+
+// describePlace names what was read from the sources.
+func describePlace(sources []*source, failed failures) string {
+	switch {
+	case len(sources) == 1:
+		return describeNamespace(sources[0].namespace)
+	case len(failed) > 0:
+		return fmt.Sprintf("%d of the %d contexts", len(sources)-len(failed), len(sources))
+	default:
+		return fmt.Sprintf("the %d contexts", len(sources))
+	}
+}
+
+// namespaceOfUnscanned returns the namespace that was read in the cluster of the first unscanned container.
+func namespaceOfUnscanned(sources []*source, basis triage.Basis) string {
+	unscanned := basis.Unscanned()
+	i := slices.IndexFunc(sources, func(s *source) bool { return len(unscanned) > 0 && s.context == unscanned[0].Cluster })
+	return sources[max(i, 0)].namespace
+}
+
+// prependCluster adds a cell in front of a row, unless cluster is empty.
+func prependCluster(cluster, cell string, row ...string) []string {
+	if cluster == "" {
+		return row
+	}
+	return append([]string{cell}, row...)
+}
