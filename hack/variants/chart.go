@@ -68,6 +68,8 @@ func writeChart(variables map[string][]string) error {
 		"config/webhook/manifests.yaml":       "webhooks.yaml",
 		"config/prometheus/rules.yaml":        "alerts.yaml",
 		"config/grafana/candor.json":          "dashboard.json",
+		"config/prometheus/clusters.yaml":     "clusters-rules.yaml",
+		"config/grafana/clusters.json":        "clusters-dashboard.json",
 	} {
 		if err := copyFiles(from, chart+"files/"+to); err != nil {
 			return err

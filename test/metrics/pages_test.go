@@ -80,7 +80,7 @@ func TestEveryAlertHasARunbook(t *testing.T) {
 	index, err := os.ReadFile(filepath.Join(runbooks, "README.md"))
 	g.Expect(err).NotTo(HaveOccurred())
 	want := []string{"README.md"}
-	for _, rule := range loadRules(t) {
+	for _, rule := range append(loadRules(t), loadCentralAlerts(t)...) {
 		t.Run(rule.Alert, func(t *testing.T) {
 			g, page := NewWithT(t), rule.Alert+".md"
 			g.Expect(rule.Labels["severity"]).To(BeElementOf("critical", "warning"))

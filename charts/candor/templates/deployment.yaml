@@ -127,6 +127,13 @@ spec:
         - name: CANDOR_SIGNAL_RECEIVER_PORT
           value: "9444"
         {{- end }}
+        {{- if .Values.metrics.vulnerabilities }}
+        {{- if not (and .Values.metrics.enabled .Values.signals.enabled) }}
+        {{- fail "metrics.vulnerabilities requires metrics.enabled and signals.enabled" }}
+        {{- end }}
+        - name: CANDOR_VULNERABILITY_METRICS
+          value: "true"
+        {{- end }}
         {{- if not .Values.signals.enabled }}
         {{- range $controllers.signals }}
         - name: {{ . }}

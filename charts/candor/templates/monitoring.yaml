@@ -56,3 +56,32 @@ data:
   candor.json: |
     {{- .Files.Get "files/dashboard.json" | nindent 4 }}
 {{- end }}
+{{- if .Values.alerts.clusters }}
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: {{ $prefix }}-clusters-rules
+  namespace: {{ .Release.Namespace }}
+  labels:
+    {{- include "candor.labels" . | nindent 4 }}
+    {{- with .Values.alerts.labels }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+spec:
+  {{- .Files.Get "files/clusters-rules.yaml" | fromYaml | toYaml | nindent 2 }}
+{{- end }}
+{{- if .Values.grafana.dashboards.clusters }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ $prefix }}-clusters-dashboard
+  namespace: {{ .Release.Namespace }}
+  labels:
+    {{- include "candor.labels" . | nindent 4 }}
+    grafana_dashboard: "1"
+data:
+  candor-clusters.json: |
+    {{- .Files.Get "files/clusters-dashboard.json" | nindent 4 }}
+{{- end }}
