@@ -85,6 +85,7 @@ nav:
   - One policy for the whole cluster: guides/findings/namespaces.md
   - kubectl plugin: guides/findings/kubectl-plugin.md
   - Web page and audit reports: guides/findings/ui.md
+  - Many clusters: guides/findings/clusters.md
   - Trivy Operator: guides/findings/trivy.md
   - Kyverno and other policy engines: guides/findings/openreports.md
   - Compliance Operator and RHACS: guides/findings/openshift-scanners.md

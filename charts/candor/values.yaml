@@ -110,6 +110,8 @@ metrics:
   port: 8443
   # Serve metrics over HTTPS to clients with permission to read `/metrics`. If false, any client can read the metrics over HTTP.
   secure: true
+  # Export series for each open vulnerability, for alerts and a dashboard across clusters.
+  vulnerabilities: false
 
 prometheus:
   # Create a ServiceMonitor. Requires Prometheus Operator.
@@ -120,6 +122,8 @@ prometheus:
 alerts:
   # Create a PrometheusRule with alerts. Requires Prometheus Operator.
   enabled: false
+  # Create a PrometheusRule with the rules for all clusters. Set this only where the central Prometheus runs.
+  clusters: false
   # Labels to add to the PrometheusRule.
   labels: {}
 
@@ -127,6 +131,8 @@ grafana:
   dashboards:
     # Create a ConfigMap with the dashboard, which the Grafana sidecar loads.
     enabled: false
+    # Create a ConfigMap with the dashboard for all clusters. Set this only where the central Grafana runs.
+    clusters: false
 
 networkPolicy:
   # Deny all incoming traffic except webhook requests, metrics requests from namespaces labeled `metrics: enabled`, and signals from

@@ -12,6 +12,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"github.com/candor-dev/candor/internal/controller/candor/exporter"
 	"github.com/candor-dev/candor/internal/controller/candor/metrics"
 	"github.com/candor-dev/candor/internal/controller/candor/pullrequest"
 	"github.com/candor-dev/candor/internal/controller/candor/update"
@@ -28,7 +29,8 @@ var descPattern = regexp.MustCompile(`fqName: "(.*?)", help: "(.*?)", .*variable
 func metricsPage() (string, error) {
 	var rows table
 	collectors := slices.Concat(metrics.NewMetrics(nil).Collectors(), llm.NewMetrics().Collectors(), fleetcontroller.NewMetrics().Collectors(), client.NewMetrics().Collectors(),
-		receiver.NewMetrics(nil).Collectors(), pullrequest.NewMetrics().Collectors(), update.NewMetrics().Collectors())
+		receiver.NewMetrics(nil).Collectors(), pullrequest.NewMetrics().Collectors(), update.NewMetrics().Collectors(),
+		[]prometheus.Collector{&exporter.Exporter{}})
 	for _, collector := range collectors {
 		descriptions := make(chan *prometheus.Desc, 16)
 		collector.Describe(descriptions)

@@ -47,6 +47,7 @@ type Options struct {
 
 	MetricsBindAddress     string
 	MetricsSecure          bool
+	VulnerabilityMetrics   bool
 	HealthProbeBindAddress string
 	PprofBindAddress       string
 	EnableHTTP2            bool
@@ -207,6 +208,7 @@ func (o *Options) addFlags(fs *flag.FlagSet) {
 	fs.DurationVar(&o.RetryPeriod, "leader-election-retry-period", 26*time.Second, "Time between attempts to acquire or renew the lease.")
 	fs.StringVar(&o.MetricsBindAddress, "metrics-bind-address", "0", "Address of the metrics endpoint, for example :8443. Set to 0 to disable the endpoint.")
 	fs.BoolVar(&o.MetricsSecure, "metrics-secure", true, "Serve metrics over HTTPS, and only to clients that are authorized to read /metrics. If false, any client can read metrics over HTTP.")
+	fs.BoolVar(&o.VulnerabilityMetrics, "vulnerability-metrics", false, "Export two series for each of up to 1,000 open vulnerabilities, for alerts and a dashboard across clusters.")
 	fs.StringVar(&o.HealthProbeBindAddress, "health-probe-bind-address", ":8081", "Address on which the /healthz and /readyz probes are served. Set to 0 to disable the probes.")
 	fs.StringVar(&o.PprofBindAddress, "pprof-bind-address", "0", "Address on which pprof profiles are served at /debug/pprof, for example 127.0.0.1:6060. Clients are not authenticated. Set to 0 to disable profiling.")
 	fs.IntVar(&o.WebhookPort, "webhook-port", 9443, "Port for the admission webhooks.")

@@ -185,7 +185,7 @@ func (b *builder) setUp(ctx context.Context) error {
 			return fmt.Errorf("setting up the %s controller: %w", s.name, err)
 		}
 	}
-	return nil
+	return b.addVulnerabilityMetrics()
 }
 
 // addController adds the controller for s if it is enabled. Disabling the controller does not disable its webhook.

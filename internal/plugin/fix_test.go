@@ -153,7 +153,8 @@ func TestImagesAreRankedByWhatARebuildRemovesFromAllWorkloads(t *testing.T) {
 	n.Expect(warnings).To(ConsistOf(ContainSubstring("team-a/unscanned")))
 	n.Expect(images[1].Removed.Total).To(Equal(3))
 	var out bytes.Buffer
-	n.Expect(printImages(&out, images)).To(Succeed())
+	rows, _ := mergeImages([]imageRanking{{images: images}})
+	n.Expect(printImages(&out, rows)).To(Succeed())
 	n.Expect(out.String()).To(Equal(`IMAGE                                    WORKLOADS   REMOVES   EXPLOITED   CRITICAL   HIGH   REMAINS   FINDING
 index.docker.io/exploited:1              1           1         1           0          1      0         team-a/exploited
 index.docker.io/shared:1                 3           1         0           1          0      0         team-a/shared-a

@@ -36,19 +36,6 @@ type Export struct {
 	details []*triage.Detail
 }
 
-// NewExport reads a cluster. If since is zero, the period starts with the recorded history. If until is zero, it ends now.
-func NewExport(ctx context.Context, source Source, since, until time.Time) (*Export, error) {
-	snapshot, err := source.Read(ctx, func(int) {})
-	if err != nil {
-		return nil, err
-	}
-	if i := slices.IndexFunc(snapshot.Gaps, func(g Gap) bool { return g.Topic == TopicAccess }); i >= 0 {
-		return nil, errors.New(snapshot.Gaps[i].Text)
-	}
-	x := newIndex(ctx, source.Context(), snapshot).withReports(ctx, source)
-	return newExport(ctx, url.Values{}, []clusterState{{context: x.context, index: x}}, since, until, x.Time)
-}
-
 // newExport covers the cluster, the namespace and the owner that query selects.
 func newExport(ctx context.Context, query url.Values, states []clusterState, since, until, now time.Time) (*Export, error) {
 	query = url.Values{"cluster": {query.Get("cluster")}, "namespace": {query.Get("namespace")}, "owner": {query.Get("owner")}}

@@ -36,6 +36,8 @@ skip:
 - kubectl candor ui
 - make bundle
 - make catalog
+# Require several clusters; test/integration/clusters runs them.
+- --context=
 
 # Runs before every script.
 prelude: |
