@@ -125,6 +125,7 @@ nav:
   - Conditions and events: reference/conditions.md
   - Providers: reference/providers.md
   - Image updates: reference/image-updates.md
+  - Pull requests: reference/pull-requests.md
   - Flags: reference/flags.md
   - Metrics: reference/metrics.md
   - Permissions: reference/rbac.md
