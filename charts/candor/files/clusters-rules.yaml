@@ -18,10 +18,10 @@ groups:
     expr: max by (cluster) (timestamp(candor_vulnerabilities_open))
 
   # Fires until a day after the first sighting in any cluster. Missing series do not end it, because they do not prove a fix. The last
-  # clause also remembers an older sighting in a cluster that has gone silent.
+  # clause also remembers, for a day, an older sighting in a cluster that has gone silent.
   - alert: CandorNewVulnerability
     expr: |
-      max by (id) (last_over_time(id:candor_vulnerability_clusters:count[1d]))
+      max by (id) (max_over_time(id:candor_vulnerability_clusters:count[1d]))
       and on (id)
       last_over_time(id_backlog:candor_vulnerability_first_seen_timestamp_seconds:min{backlog="false"}[1d])
       unless on (id)
@@ -31,7 +31,7 @@ groups:
       severity: warning
     annotations:
       summary: New vulnerability {{ $labels.id }}
-      description: "Clusters that have reported {{ $labels.id }} so far: {{ $value }}. More can follow as their scanners rescan."
+      description: "Clusters that have reported {{ $labels.id }} so far: {{ $value }}. More can follow as their scanners rescan. This alert ends after a day, whether or not the vulnerability is fixed."
       dashboard_path: /d/candor-clusters?var-id={{ $labels.id | urlquery }}
       runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorNewVulnerability.md
 
