@@ -49,6 +49,16 @@ func findCredentials(secret PullSecret, repository name.Repository) (authn.AuthC
 		return authn.AuthConfig{}, newFault(candorv1alpha1.ReasonRegistryUnauthorized, "Secret %s has no valid credentials in "+
 			".dockerconfigjson or .dockercfg. Create the Secret with kubectl create secret docker-registry.", secret.Name)
 	}
+	return selectEntry(entries, repository.RegistryStr(), repository.RepositoryStr()), nil
+}
+
+// FindPassword returns the user name and password that a .dockerconfigjson file has for a path on a host, or empty strings.
+func FindPassword(dockerConfig []byte, host, path string) (username, password string) {
+	entry := selectEntry(parseDockerConfig(dockerConfig), strings.ToLower(host), strings.Trim(path, "/"))
+	return entry.Username, entry.Password
+}
+
+func selectEntry(entries map[string]authn.AuthConfig, registry, repository string) authn.AuthConfig {
 	best, bestLength := authn.AuthConfig{}, -1
 	for _, key := range slices.Sorted(maps.Keys(entries)) { // wildcards sort first
 		host, prefix, _ := strings.Cut(strings.TrimPrefix(strings.TrimPrefix(key, "https://"), "http://"), "/")
@@ -59,10 +69,10 @@ func findCredentials(secret PullSecret, repository name.Repository) (authn.AuthC
 			host = name.DefaultRegistry
 		}
 		// A wildcard stands for one label of the host name.
-		isHost, _ := path.Match(strings.ReplaceAll(host, ".", "/"), strings.ReplaceAll(repository.RegistryStr(), ".", "/"))
-		if isHost && (prefix == "" || strings.HasPrefix(repository.RepositoryStr()+"/", prefix+"/")) && len(prefix) >= bestLength {
+		isHost, _ := path.Match(strings.ReplaceAll(host, ".", "/"), strings.ReplaceAll(registry, ".", "/"))
+		if isHost && (prefix == "" || strings.HasPrefix(repository+"/", prefix+"/")) && len(prefix) >= bestLength {
 			best, bestLength = entries[key], len(prefix)
 		}
 	}
-	return best, nil
+	return best
 }
