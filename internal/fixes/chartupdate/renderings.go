@@ -1,0 +1,128 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package chartupdate
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/candor-dev/candor/internal/fixes/charts"
+	"github.com/candor-dev/candor/internal/fixes/render"
+)
+
+// maxCachedBytes limits the renderings in memory. The other two values are approximate sizes.
+const maxCachedBytes, bytesPerRendering, bytesPerItem = 4 << 20, 1024, 256
+
+// rendering is what the search keeps of a render.Rendering. It is never modified.
+type rendering struct {
+	containers                   []Container
+	files, omitted, schemaErrors []string
+	charts                       []usedChart
+	// failure is set if the same inputs would fail again.
+	failure *render.Error
+}
+
+// usedChart is a chart that a rendering requested.
+type usedChart struct {
+	requested render.Chart
+	// selector led to version, which describes the archive.
+	selector string
+	version  charts.Version
+	// listed is the version as the repository listed it.
+	listed charts.Version
+}
+
+// variant replaces one chart of the release. The zero value replaces none.
+type variant struct {
+	Chart    render.Chart
+	Selector string
+}
+
+func hash(values ...any) string {
+	encoded, _ := json.Marshal(values)
+	return fmt.Sprintf("%x", sha256.Sum256(encoded))
+}
+
+// render renders a variant once for each value of inputs, as long as the repositories list the same archives.
+func (s *search) render(ctx context.Context, inputs string, v variant) (*rendering, error) {
+	key := hash(s.Source, s.Namespace, s.Deployed, s.Retry, inputs, v)
+	shared, err, _ := s.running.Do(key, func() (any, error) {
+		if cached, isCached := s.renderings.Get(key); isCached {
+			if isCurrent, err := s.isCurrent(ctx, cached); isCurrent || err != nil {
+				return cached, err
+			}
+		}
+		r, err := s.runRenderer(ctx, v)
+		if err == nil {
+			s.renderings.Add(key, r, bytesPerRendering+bytesPerItem*(len(r.containers)+len(r.files)+len(r.charts)+len(r.schemaErrors)))
+		}
+		return r, err
+	})
+	return shared.(*rendering), err
+}
+
+// isCurrent also shows that the caller's credentials give access to the charts.
+func (s *search) isCurrent(ctx context.Context, r *rendering) (bool, error) {
+	for _, used := range r.charts {
+		source, err := s.Open(ctx, used.requested)
+		if err != nil {
+			return false, err
+		}
+		listed, err := s.charts.Resolve(ctx, source, used.selector)
+		if err != nil || listed.Version != used.listed.Version || listed.Digest != used.listed.Digest {
+			return false, err
+		}
+	}
+	return true, nil
+}
+
+func (s *search) runRenderer(ctx context.Context, v variant) (*rendering, error) {
+	r := &rendering{}
+	request := render.Request{Source: s.Source, Files: s.files, Fetch: func(ctx context.Context, chart render.Chart) ([]byte, error) {
+		used, archive, err := s.fetch(ctx, chart, v)
+		if err != nil {
+			return nil, err
+		}
+		if !slices.ContainsFunc(r.charts, func(other usedChart) bool { return other.requested == chart }) {
+			r.charts = append(r.charts, used)
+		}
+		return archive.Data, nil
+	}}
+	result, err := s.renderer.Render(ctx, request)
+	if failure, isFailure := errors.AsType[*render.Error](err); isFailure && failure.Err == nil && ctx.Err() == nil {
+		r.failure = failure
+		return r, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	r.containers, r.files, r.omitted, r.schemaErrors = containersOf(result, s.Namespace), result.Files, result.Omitted, result.SchemaErrors
+	return r, nil
+}
+
+func (s *search) fetch(ctx context.Context, chart render.Chart, v variant) (usedChart, charts.Archive, error) {
+	used := usedChart{requested: chart, selector: cmp.Or(chart.Digest, chart.Version)}
+	switch {
+	case chart == v.Chart:
+		used.selector = v.Selector
+	case chart.Name == s.Deployed.Name && chart.Digest == "" && charts.IsExact(s.Deployed.Version):
+		used.selector = s.Deployed.Version
+	}
+	source, err := s.Open(ctx, chart)
+	if err != nil {
+		return used, charts.Archive{}, err
+	}
+	used.listed, err = s.charts.Resolve(ctx, source, used.selector)
+	if err != nil {
+		return used, charts.Archive{}, err
+	}
+	archive, err := s.charts.Archive(ctx, source, used.selector)
+	used.version = archive.Version
+	return used, archive, err
+}

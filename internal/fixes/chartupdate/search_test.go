@@ -1,0 +1,175 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package chartupdate
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	clocktesting "k8s.io/utils/clock/testing"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/charts"
+	"github.com/candor-dev/candor/internal/fixes/registry"
+	"github.com/candor-dev/candor/internal/fixes/render"
+	"github.com/candor-dev/candor/test/fakes/chartserver"
+	"github.com/candor-dev/candor/test/fakes/registryserver"
+	"github.com/candor-dev/candor/test/rendertest"
+)
+
+const pod = `apiVersion: v1
+kind: Pod
+metadata: {name: %s}
+spec: {containers: [{name: app, image: '%s'}]}
+`
+
+type fixture struct {
+	*WithT
+	*Finder
+	clock    *clocktesting.FakeClock
+	renderer *render.Renderer
+	server   *chartserver.Server
+	query    Query
+}
+
+// newChart returns a version of the chart web. files holds pairs of a name and its contents.
+func newChart(version, tag string, files ...string) chartserver.Chart {
+	c := chartserver.Chart{Name: "web", Version: version, Files: map[string]string{
+		"values.yaml": "tag: " + tag, "templates/pod.yaml": fmt.Sprintf(pod, "web", "nginx:{{ .Values.tag }}{{ .Values.digest }}"),
+	}}
+	for i := 0; i < len(files); i += 2 {
+		c.Files[files[i]] = files[i+1]
+	}
+	return c
+}
+
+// setUp describes nginx 1.0.0, which version 1.0.0 of the chart deploys.
+func setUp(t *testing.T, versions ...chartserver.Chart) *fixture {
+	t.Helper()
+	f := &fixture{WithT: NewWithT(t), clock: clocktesting.NewFakeClock(time.Now()), renderer: rendertest.Renderer(t), server: chartserver.Start()}
+	t.Cleanup(f.server.Close)
+	for _, c := range versions {
+		f.server.Add(c)
+	}
+	f.Finder = NewFinder(charts.NewClient(http.DefaultClient, registry.NewClient(http.DefaultTransport, f.clock, func(string) {}), f.clock), f.renderer)
+	f.query = Query{
+		Source:    render.Source{Chart: &render.Chart{Repository: f.server.URL, Name: "web", Version: "1.0.0"}, Namespace: "shop", KubeVersion: "v1.34.3"},
+		Namespace: "shop", Image: candorv1alpha1.Artifact{Registry: "index.docker.io", Repository: "library/nginx", Tag: "1.0.0"},
+		Containers: []candorv1alpha1.AffectedContainer{{Kind: "Pod", Name: "web", Container: "app"}},
+		Open: func(_ context.Context, c render.Chart) (charts.Source, error) {
+			return charts.Source{URL: c.Repository, Name: c.Name}, nil
+		},
+	}
+	return f
+}
+
+func haveCandidates(candidates ...any) OmegaMatcher {
+	return HaveField("Candidates", HaveExactElements(candidates...))
+}
+
+func changeTag(version, tag string) OmegaMatcher {
+	return And(HaveField("Version", version), HaveField("Changes", HaveExactElements(HaveField("To.Tag", tag))))
+}
+
+func TestAVersionThatCannotBeComparedGetsAVerdictWithoutAScan(t *testing.T) {
+	const unknown, rejected = candorv1alpha1.VerdictUnknown, candorv1alpha1.VerdictRejected
+	for _, c := range []struct {
+		chart   chartserver.Chart
+		verdict candorv1alpha1.Verdict
+		message string
+	}{
+		{newChart("1.0.1", "1.0.0"), rejected, "changes no images"},
+		{newChart("1.0.1", "1.0.1", "values.schema.json", `{"properties": {"password": {"type": "integer"}}}`), rejected, "rejects the release's values"},
+		{newChart("1.0.1", "1.0.1", "templates/proxy.yaml", fmt.Sprintf(pod, "proxy", "envoy:1.0")), unknown, "adds container app of Pod proxy"},
+		{newChart("1.0.1", "1.0.1", "templates/pod.yaml", ""), unknown, "removes container app of Pod web"},
+		{newChart("1.0.1", "not a tag"), unknown, "invalid image reference"},
+		{newChart("1.0.1", "1.0.1", "templates/check.yaml", `{{ fail .Values.password }}`), unknown, "cannot be rendered"},
+	} {
+		f := setUp(t, newChart("1.0.0", "1.0.0"), c.chart)
+		f.query.Source.Values = map[string]any{"password": "hunter2"}
+		f.Expect(f.Find(t.Context(), f.query)).To(haveCandidates(And(HaveField("Verdict", c.verdict), HaveField("Changes", BeEmpty()),
+			HaveField("Message", And(ContainSubstring(c.message), Not(ContainSubstring("hunter2")))))))
+	}
+}
+
+func TestAJobIsPairedEvenIfItsNameChanges(t *testing.T) {
+	const job = `apiVersion: batch/v1
+kind: Job
+metadata: {name: 'migrate-{{ .Chart.Version }}'}
+spec: {template: {spec: {containers: [{name: app, image: 'nginx:{{ .Values.tag }}'}]}}}`
+	f := setUp(t, newChart("1.0.0", "1.0.0", "templates/job.yaml", job), newChart("1.0.1", "1.0.1", "templates/job.yaml", job))
+	f.Expect(f.Find(t.Context(), f.query)).To(haveCandidates(HaveField("Changes", HaveExactElements(HaveField("Containers", HaveLen(2))))))
+}
+
+func TestTheChartIsProposedUnlessTheValuesPinTheTag(t *testing.T) {
+	f := setUp(t, newChart("1.0.0", "1.0.0"), newChart("1.0.1", "1.0.1", "values.yaml", fmt.Sprintf("{tag: 1.0.1, digest: '@sha256:%064d'}", 1)))
+	f.query.Source.Values = map[string]any{"theme": "1.0.0"}
+	f.Expect(f.Find(t.Context(), f.query)).To(haveCandidates(changeTag("1.0.1", "1.0.1")), "the same text for another purpose")
+	f.query.Source.Values = map[string]any{"tag": "1.0.0"}
+	f.Expect(f.Find(t.Context(), f.query)).To(BeNil(), "the chart adds its digest to a pinned tag")
+	f.query.Source.Chart.Name = "missing"
+	f.Expect(f.Find(t.Context(), f.query)).To(BeNil(), "a pinned tag does not need the chart")
+	f.query.Source.Values = nil
+	f.Expect(f.Find(t.Context(), f.query)).Error().To(HaveField("Err", HaveField("Reason", candorv1alpha1.ReasonChartNotFound)))
+}
+
+func TestAChartThatNeedsALookupIsNotReproduced(t *testing.T) {
+	f := setUp(t, newChart("1.0.0", "0.9.0", "templates/pod.yaml",
+		fmt.Sprintf(pod, "web", `nginx:{{ dig "data" "tag" .Values.tag (lookup "v1" "ConfigMap" "shop" "web") }}`)))
+	f.Expect(f.Find(t.Context(), f.query)).Error().To(And(HaveField("Reason", candorv1alpha1.ReasonChartNotReproduced),
+		MatchError(And(ContainSubstring("nginx:0.9.0 for container app of Pod web"), ContainSubstring("lookup"), ContainSubstring("update the chart yourself")))))
+}
+
+func TestAVersionIsRenderedOnceForEachSetOfValues(t *testing.T) {
+	f := setUp(t, newChart("1.0.0", "1.0.0"), newChart("1.0.1", "1.0.1"))
+	find := func(renderings int, version, tag string) {
+		t.Helper()
+		f.Expect(f.Find(t.Context(), f.query)).To(haveCandidates(changeTag(version, tag)))
+		f.Expect(f.renderer.Count()).To(BeEquivalentTo(renderings))
+	}
+	find(2, "1.0.1", "1.0.1")
+	f.clock.Step(6 * time.Hour)
+	find(2, "1.0.1", "1.0.1")
+	f.query.Source.Values = map[string]any{"replicas": 2}
+	find(4, "1.0.1", "1.0.1")
+	f.Expect(f.server.Downloads()).To(Equal(map[string]int{"index.yaml": 1, "web-1.0.0.tgz": 1, "web-1.0.1.tgz": 1}))
+
+	files := map[string]string{
+		"Chart.yaml": "{apiVersion: v2, name: shop, version: 0.1.0, dependencies: [{name: web, version: 1.0.0, repository: '" + f.server.URL + "'}]}",
+	}
+	f.query.Source.Chart, f.query.Source.Path, f.query.Tree, f.query.Commit = nil, ".", rendertest.NewTree(files), "first"
+	find(6, "1.0.1", "1.0.1")
+	find(6, "1.0.1", "1.0.1")
+	f.query.Commit = "a commit that changes other files"
+	find(7, "1.0.1", "1.0.1")
+	files["values.yaml"] = "web: {tag: 1.0.0}"
+	f.query.Tree, f.query.Commit = rendertest.NewTree(files), "a commit that pins the tag"
+	f.Expect(f.Find(t.Context(), f.query)).To(BeNil())
+}
+
+func TestARegistryShowsOnlyInTheArchiveThatAVersionIsUnusableOrWasPushedAgain(t *testing.T) {
+	f, server := setUp(t), registryserver.Start()
+	t.Cleanup(server.Close)
+	push := func(c chartserver.Chart) {
+		f.Expect(server.PushChart("web", c.Version, c.Archive())).Error().NotTo(HaveOccurred())
+	}
+	deprecated, unsupported := newChart("1.0.5", "1.0.5"), newChart("1.0.6", "1.0.6")
+	deprecated.Deprecated, unsupported.KubeVersion = true, ">=1.40.0"
+	for _, c := range []chartserver.Chart{deprecated, unsupported} {
+		push(c)
+	}
+	for patch := range 5 {
+		push(newChart(fmt.Sprint("1.0.", patch), fmt.Sprint("1.0.", patch)))
+	}
+	f.query.Source.Chart.Repository = "oci://" + server.Host
+	f.Expect(f.Find(t.Context(), f.query)).To(haveCandidates(changeTag("1.0.4", "1.0.4"), changeTag("1.0.3", "1.0.3"), changeTag("1.0.2", "1.0.2")))
+	push(newChart("1.0.4", "1.0.9"))
+	f.clock.Step(6 * time.Hour)
+	f.query.Pinned = "1.0.1"
+	f.Expect(f.Find(t.Context(), f.query)).To(haveCandidates(changeTag("1.0.1", "1.0.1"), changeTag("1.0.4", "1.0.9"), changeTag("1.0.3", "1.0.3")))
+}

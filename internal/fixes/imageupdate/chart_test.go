@@ -1,0 +1,50 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// reportWith returns a report whose IDs start with their severity, or nil for "failed".
+func reportWith(ids string) *findings.Report {
+	if ids == "failed" {
+		return nil
+	}
+	report := &findings.Report{OSFamily: "alpine"}
+	for id := range strings.FieldsSeq(ids) {
+		severity, _, _ := strings.Cut(id, "-")
+		report.Entries = append(report.Entries, findings.Entry{ID: id, Rank: findings.RankOf(severity)})
+	}
+	return report
+}
+
+func TestAChartMustBeBetterInSumAndNoImageMayAddASeriousVulnerability(t *testing.T) {
+	for want, c := range map[string][4]string{
+		"Better: Chart version 2.0.1 changes 2 images, removes 2 vulnerabilities and adds none.": {"HIGH-1 HIGH-2", "", "HIGH-1", ""},
+		"Better: Chart version 2.0.1 changes 2 images, removes 1 vulnerability and adds none.":   {"HIGH-1", "", "HIGH-1", "HIGH-1"},
+		"Better: Chart version 2.0.1 changes 2 images, removes 1 vulnerability and adds 1":       {"HIGH-1", "LOW-2", "", ""},
+		"Rejected: Chart version 2.0.1 adds HIGH-3 (HIGH) to worker 7.1.":                        {"CRITICAL-1", "", "HIGH-2", "HIGH-3"},
+		"Rejected: Chart version 2.0.1 adds HIGH-1 (HIGH) to worker 7.1.":                        {"HIGH-1 CRITICAL-2", "", "", "HIGH-1"},
+		"Rejected: Chart version 2.0.1 removes no vulnerabilities.":                              {"HIGH-1", "HIGH-1", "LOW-unselected", ""},
+		"Unknown: The scanner wrote no complete report about worker 7.1 of chart version 2.0.1.": {"CRITICAL-1", "", "", "failed"},
+	} {
+		wanted := sets.New("HIGH-1", "HIGH-2", "CRITICAL-1", "CRITICAL-2")
+		judged := JudgeChart(candorv1alpha1.Candidate{Chart: &candorv1alpha1.ChartUpdate{Version: "2.0.1", Images: []candorv1alpha1.ImageChange{
+			{To: candorv1alpha1.Artifact{Repository: "shop/front", Tag: "3.1"}}, {To: candorv1alpha1.Artifact{Repository: "shop/worker", Tag: "7.1"}},
+		}}}, []Comparison{
+			{Baseline{Report: reportWith(c[0]), Wanted: wanted}, reportWith(c[1])}, {Baseline{Report: reportWith(c[2]), Wanted: wanted}, reportWith(c[3])},
+		})
+		g := NewWithT(t)
+		g.Expect(string(judged.Verdict) + ": " + judged.Message).To(HavePrefix(want))
+		g.Expect(HasFailedScan(judged)).To(Equal(c[3] == "failed"))
+	}
+}
