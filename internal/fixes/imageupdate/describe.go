@@ -17,6 +17,9 @@ import (
 // none." The proposal must be set.
 func Describe(u *candorv1alpha1.ImageUpdate) string {
 	image, proposal := u.Spec.Image, u.Status.Proposal
+	if proposal.Chart != nil {
+		return describeChart(proposal)
+	}
 	name := path.Base(image.Repository) + " " + image.Tag
 	if proposal.Tag == image.Tag {
 		return fmt.Sprintf("%s was pushed again. The new image, %s, %s.", name, proposal.Digest, DescribeEffect(proposal))

@@ -1,0 +1,190 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package update
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/fixes/chartupdate"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/registry"
+)
+
+// incomparable is a phrase for chartupdate.Candidate.Decline.
+type incomparable string
+
+// Error implements error.
+func (e incomparable) Error() string { return string(e) }
+
+// imageResolver finds the digests of the images that the versions of one chart set. It requests each tag once.
+type imageResolver struct {
+	*Reconciler
+	u        *candorv1alpha1.ImageUpdate
+	settings *imageupdate.Settings
+	digests  map[candorv1alpha1.Artifact]string
+}
+
+// setChartCandidates replaces u's candidates. A version that still sets the same images keeps its verdict. If an image cannot be found,
+// the version is declined in found.
+func (r *Reconciler) setChartCandidates(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, found *chartupdate.Result) error {
+	resolver := imageResolver{r, u, settings, map[candorv1alpha1.Artifact]string{}}
+	var candidates []candorv1alpha1.Candidate
+	for i := range found.Candidates {
+		version := &found.Candidates[i]
+		images, err := resolver.resolveChanges(ctx, version.Changes)
+		if problem, isIncomparable := errors.AsType[incomparable](err); isIncomparable {
+			version.Decline(string(problem))
+		} else if err != nil {
+			return err
+		}
+		c := newChartCandidate(u.Spec.Image, found, *version, images)
+		known := slices.IndexFunc(u.Status.Candidates, func(old candorv1alpha1.Candidate) bool {
+			return old.Chart != nil && old.Chart.Version == version.Version && slices.Equal(old.Chart.Images, images)
+		})
+		switch {
+		case len(images) == 0:
+		case known >= 0:
+			chart := c.Chart
+			c = u.Status.Candidates[known]
+			c.Chart = chart
+		default:
+			if err := resolver.checkPlatforms(ctx, &c); err != nil {
+				return err
+			}
+		}
+		candidates = append(candidates, c)
+	}
+	u.Status.Candidates = candidates
+	return nil
+}
+
+// newChartCandidate returns a candidate whose tag and digest are those of the image that replaces the running one, if any.
+func newChartCandidate(
+	running candorv1alpha1.Artifact, found *chartupdate.Result, version chartupdate.Candidate, images []candorv1alpha1.ImageChange,
+) candorv1alpha1.Candidate {
+	own := running
+	if i := slices.IndexFunc(images, func(change candorv1alpha1.ImageChange) bool { return change.From == running }); i >= 0 {
+		own = images[i].To
+	}
+	const unset = "none" // both fields are required
+	c := candorv1alpha1.Candidate{
+		Tag: cmp.Or(own.Tag, unset), Digest: cmp.Or(own.Digest, unset), Verdict: version.Verdict, Message: findings.Clean(version.Message, 512),
+		Chart: &candorv1alpha1.ChartUpdate{
+			Name: found.Name, Repository: found.Repository, Release: found.Release, CurrentVersion: found.CurrentVersion, Version: version.Version,
+			Images: images,
+		},
+	}
+	if len(images) == 0 && c.Verdict == "" { // the tags differ, but not their digests
+		c.Verdict, c.Message = candorv1alpha1.VerdictRejected, fmt.Sprintf("Chart version %s changes no images.", version.Version)
+	}
+	return c
+}
+
+func (r imageResolver) resolveChanges(ctx context.Context, changes []chartupdate.Change) ([]candorv1alpha1.ImageChange, error) {
+	var images []candorv1alpha1.ImageChange
+	for _, change := range changes {
+		from, err := r.findRunning(ctx, change)
+		if err != nil {
+			return nil, err
+		}
+		to, err := r.resolve(ctx, change.To)
+		if err != nil {
+			return nil, err
+		}
+		images = append(images, candorv1alpha1.ImageChange{From: from, To: to})
+	}
+	if !slices.ContainsFunc(images, func(change candorv1alpha1.ImageChange) bool { return change.From.Digest != change.To.Digest }) {
+		return nil, nil
+	}
+	return images, nil
+}
+
+// findRunning returns the image that the scanner reported for the changed containers. A container that does not run, such as that of a
+// hook, has the image to which its tag refers.
+func (r imageResolver) findRunning(ctx context.Context, change chartupdate.Change) (candorv1alpha1.Artifact, error) {
+	if chartupdate.Yields(change.From, r.u.Spec.Image) {
+		return r.u.Spec.Image, nil
+	}
+	for _, c := range change.Containers {
+		if c.Namespace != r.u.Namespace { // the reports in other namespaces are not for this tenant
+			continue
+		}
+		view, err := reader.Reader{Cluster: r.Cluster}.Read(ctx, r.reportType(), findings.Identity{
+			Provider: imageupdate.Provider, Namespace: c.Namespace, Kind: c.Kind, Name: c.Workload, Container: c.Name,
+		})
+		if err != nil {
+			return change.From, err
+		}
+		reports := view.Reports()
+		for _, report := range reports {
+			image := report.Artifact
+			if image.Tag = imageupdate.TagOf(image); chartupdate.Yields(change.From, image) {
+				return image, nil
+			}
+		}
+		if len(reports) > 0 && c.Kind != jobKind { // a finished Job keeps its image
+			return change.From, incomparable(fmt.Sprintf("changes %s, which does not run the image that the deployed version yields", c))
+		}
+	}
+	return r.resolve(ctx, change.From)
+}
+
+func (r imageResolver) resolve(ctx context.Context, image candorv1alpha1.Artifact) (candorv1alpha1.Artifact, error) {
+	if image.Digest != "" {
+		return image, nil
+	}
+	if _, isKnown := r.digests[image]; !isKnown {
+		err := r.withRepository(ctx, r.u, image, r.settings, func(repository *registry.Repository) (err error) {
+			r.digests[image], err = repository.Resolve(ctx, image.Tag)
+			return err
+		})
+		if err != nil {
+			return image, err
+		}
+	}
+	if r.digests[image] == "" {
+		return image, incomparable(fmt.Sprintf("needs a scan of %s, which the registry does not have", imageupdate.DescribeImage(image)))
+	}
+	image.Digest = r.digests[image]
+	return image, nil
+}
+
+// checkPlatforms rejects c if a new image lacks a platform of the image that it replaces.
+func (r imageResolver) checkPlatforms(ctx context.Context, c *candorv1alpha1.Candidate) error {
+	for _, change := range c.Chart.Images {
+		required, requiredErr := r.listPlatforms(ctx, change.From)
+		offered, offeredErr := r.listPlatforms(ctx, change.To)
+		if err := cmp.Or(requiredErr, offeredErr); err != nil {
+			return err
+		}
+		if missing := sets.List(required.Difference(offered)); len(missing) > 0 {
+			c.Verdict, c.MissingPlatforms = candorv1alpha1.VerdictRejected, findings.Clean(strings.Join(missing, ", "), 256)
+			c.Message = findings.Clean(fmt.Sprintf("Chart version %s sets %s, which is not available for %s.",
+				c.Chart.Version, imageupdate.DescribeImage(change.To), c.MissingPlatforms), 512)
+			return nil
+		}
+	}
+	return nil
+}
+
+func (r imageResolver) listPlatforms(ctx context.Context, image candorv1alpha1.Artifact) (platforms sets.Set[string], err error) {
+	if image.Digest == "" {
+		return nil, nil
+	}
+	err = r.withRepository(ctx, r.u, image, r.settings, func(repository *registry.Repository) (err error) {
+		platforms, err = repository.ListPlatforms(ctx, image.Digest)
+		return err
+	})
+	return platforms, err
+}

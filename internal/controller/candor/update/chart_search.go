@@ -1,0 +1,222 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package update
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/controller/candor/chartsource"
+	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/fixes/charts"
+	"github.com/candor-dev/candor/internal/fixes/chartupdate"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/origin"
+	"github.com/candor-dev/candor/internal/fixes/render"
+	"github.com/candor-dev/candor/internal/lifecycle"
+)
+
+const (
+	// chartSearchTimeout includes downloads, renderings and the wait for other renderings.
+	chartSearchTimeout = 5 * time.Minute
+	// gitRecheck is the time until Candor reads a release from Git again after a failure.
+	gitRecheck = 15 * time.Minute
+)
+
+// releaseLabels holds the labels by which charts usually mark their pods.
+var releaseLabels = []string{"app.kubernetes.io/instance", "helm.sh/chart", "release"}
+
+// Charts finds the newer versions of the charts that set images.
+type Charts struct {
+	Finder *chartupdate.Finder
+	Opener *chartsource.Opener
+	// KubeVersion returns the version of the API server.
+	KubeVersion func() (string, error)
+	// ReadGit returns a query that has the Source, Tree and Commit for an ImageUpdate, or nil if Candor may not read them. ReadGit is nil if
+	// the pullrequest controller is disabled.
+	ReadGit func(context.Context, *candorv1alpha1.ImageUpdate) (*chartupdate.Query, error)
+}
+
+// hasGitRecovered reports whether the pullrequest controller has since read Git, and has found no file that sets the image.
+func (r *Reconciler) hasGitRecovered(u *candorv1alpha1.ImageUpdate) bool {
+	_, isUnread := r.unread.Get(u.UID)
+	return isUnread && isNotInGit(u) && !isSetByChart(u)
+}
+
+func isNotInGit(u *candorv1alpha1.ImageUpdate) bool {
+	condition := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)
+	return condition != nil && condition.Reason == candorv1alpha1.ReasonImageNotInGit
+}
+
+// searchChart updates the candidates if a chart sets the image and a search is due. If the search fails, the previous candidates are kept.
+// If no chart sets the image, the search remains due.
+func (r *Reconciler) searchChart(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) error {
+	// A change to another image can be an upgrade of the release.
+	hasChanged, err := r.trackEntries(ctx, u)
+	now := r.Clock.Now()
+	isDue := hasChanged || isSearchDue(u, settings, now) || r.hasGitRecovered(u)
+	if err != nil || !isDue {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, chartSearchTimeout)
+	defer cancel()
+	found, err := r.findChart(ctx, u, settings)
+	condition, delay := metav1.Condition{Type: candorv1alpha1.ConditionChartAvailable, Status: metav1.ConditionFalse}, searchInterval
+	if found != nil {
+		err = r.setChartCandidates(ctx, u, settings, found)
+	}
+	switch f, isFault := errors.AsType[*fault.Fault](err); {
+	case err != nil && (!isFault || errors.Is(ctx.Err(), context.Canceled)):
+		return err
+	case err != nil:
+		condition.Reason, condition.Message, delay = f.Reason, f.Error(), f.After
+	case found != nil:
+		condition.Status, condition.Reason, condition.Message = describeVersions(found, settings)
+	default:
+		r.forgetChart(u)
+		lifecycle.RemoveCondition(u, candorv1alpha1.ConditionChartAvailable)
+		return nil
+	}
+	if condition.Reason == candorv1alpha1.ReasonChartNotReproduced && imageupdate.ReleaseOf(u) == nil { // something else sets the tag
+		r.forgetChart(u)
+		lifecycle.SetCondition(u, now, condition)
+		return nil
+	}
+	if imageupdate.ReleaseOf(u) == nil {
+		u.Status.Candidates = nil
+	}
+	if p := u.Status.Proposal; p != nil && p.Chart == nil {
+		u.Status.Proposal = nil
+	}
+	lifecycle.SetCondition(u, now, condition)
+	lifecycle.RemoveCondition(u, candorv1alpha1.ConditionRegistryAvailable)
+	u.Status.RegistryCheck = &candorv1alpha1.RegistryCheck{NextTime: metav1.NewTime(now.Add(delay)).Rfc3339Copy(), InputsHash: searchInputs(u, settings)}
+	_, err = r.trackEntries(ctx, u)
+	return err
+}
+
+// forgetChart prepares an ImageUpdate for a search among the image's tags.
+func (r *Reconciler) forgetChart(u *candorv1alpha1.ImageUpdate) {
+	if isNotInGit(u) { // one more search is enough
+		r.unread.Remove(u.UID)
+	}
+	if isSetByChart(u) {
+		u.Status.Candidates, u.Status.Proposal, u.Status.RegistryCheck = nil, nil, nil
+	}
+}
+
+// describeVersions names the first version that Candor cannot compare, if there is one.
+func describeVersions(found *chartupdate.Result, settings *imageupdate.Settings) (status metav1.ConditionStatus, reason, message string) {
+	if i := slices.IndexFunc(found.Candidates, func(c chartupdate.Candidate) bool { return c.Reason != "" }); i >= 0 {
+		return metav1.ConditionFalse, found.Candidates[i].Reason, found.Candidates[i].Message
+	}
+	message = fmt.Sprintf("Chart %s %s sets the image, and has %s within the scope %s.", found.Name, found.CurrentVersion,
+		findings.FormatCount(found.Newer, "newer version"), cmp.Or(settings.Scope, candorv1alpha1.UpdateScopePatch))
+	if found.HasMinor {
+		message += " To include newer minor versions, set spec.fixes.scope to Minor in " + settings.Describe() + "."
+	}
+	return metav1.ConditionTrue, candorv1alpha1.ReasonVersionsListed, message
+}
+
+// findChart returns nil if no downloaded chart sets the image.
+func (r *Reconciler) findChart(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) (*chartupdate.Result, error) {
+	deployment, err := r.Origins.Find(ctx, u)
+	if err != nil {
+		return nil, err
+	}
+	q, err := r.readRelease(ctx, u, settings, deployment.Origin)
+	if q == nil {
+		return nil, err
+	}
+	q.Source.KubeVersion, err = r.Charts.KubeVersion()
+	if err != nil {
+		return nil, fmt.Errorf("reading the version of Kubernetes: %w", err)
+	}
+	others, err := r.listRelease(ctx, u)
+	if err != nil {
+		return nil, err
+	}
+	for _, member := range append(others, u) {
+		q.Pinned = cmp.Or(imageupdate.PinnedTag(&member.Status), q.Pinned)
+	}
+	if o := deployment.Origin; hasRemoteChart(o) {
+		q.Deployed = render.Chart{Name: o.Release.Chart.Name, Version: cmp.Or(o.Release.Chart.Deployed, o.Release.Chart.Version)}
+	}
+	q.Namespace, q.Image, q.Containers, q.Scope = u.Namespace, u.Spec.Image, deployment.Containers, settings.Scope
+	q.Retry = u.Annotations[candorv1alpha1.AnnotationRetry]
+	q.Refresh = u.Status.RegistryCheck != nil && u.Status.RegistryCheck.InputsHash != searchInputs(u, settings) // a user expects the current versions
+	q.Open = func(ctx context.Context, chart render.Chart) (charts.Source, error) {
+		return r.Charts.Opener.Open(ctx, deployment.Origin, settings, chart)
+	}
+	found, err := r.Charts.Finder.Find(ctx, *q)
+	_, isFault := errors.AsType[*fault.Fault](err)
+	switch {
+	case err == nil || isFault:
+		return found, err
+	case hasRemoteChart(deployment.Origin) || isSetByChart(u):
+		return nil, cannotRead(err)
+	default: // the PullRequest condition reports that Git cannot be read
+		return nil, nil
+	}
+}
+
+func hasRemoteChart(o *origin.Origin) bool {
+	return o != nil && o.Release != nil && o.Release.Chart.Repository != ""
+}
+
+// readRelease returns what to render, or nil if no downloaded chart can be involved. It reads Git only if the cluster does not say enough.
+func (r *Reconciler) readRelease(
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, o *origin.Origin,
+) (*chartupdate.Query, error) {
+	needsGit, err := r.needsGit(ctx, u, settings, o)
+	if err != nil {
+		return nil, err
+	}
+	if needsGit {
+		q, err := r.Charts.ReadGit(ctx, u)
+		switch {
+		case q != nil:
+			return q, nil
+		case err != nil && !hasRemoteChart(o) && isSetByChart(u): // an outage must not close the pull request
+			return nil, cannotRead(err)
+		case err != nil:
+			r.unread.Add(u.UID, struct{}{}, 1)
+		}
+	}
+	if !hasRemoteChart(o) {
+		return nil, nil
+	}
+	return &chartupdate.Query{Source: render.Source{Chain: o.Source.Chain[len(o.Source.Chain)-1:], Related: o.Source.Related}}, nil
+}
+
+// needsGit reports whether Git can be read, and may have a chart or values that the cluster does not show.
+func (r *Reconciler) needsGit(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, o *origin.Origin) (bool, error) {
+	switch {
+	case r.Charts.ReadGit == nil || settings.Mode != candorv1alpha1.FixModePullRequest:
+		return false, nil
+	case hasRemoteChart(o):
+		return o.Release.HasOtherValues, nil
+	case o != nil:
+		return o.Kind != origin.KindKustomization, nil // Flux does not expand helmCharts
+	case settings.GitOpsRepo == nil:
+		return false, nil
+	}
+	// Without an origin, Candor must render each root in the paths. It does so only for a workload that looks like part of a release.
+	w, err := r.readFirstWorkload(ctx, u)
+	return isSetByChart(u) || slices.ContainsFunc(releaseLabels, func(label string) bool { return w.pod.Labels[label] != "" }), err
+}
+
+func cannotRead(err error) error {
+	return &fault.Fault{Kind: fault.Wait, After: gitRecheck, Reason: candorv1alpha1.ReasonChartUnavailable, Err: fmt.Errorf(
+		"Candor cannot render the release, and will retry: %s", fault.OneLine(err.Error(), 600))} //nolint:staticcheck // a condition's message
+}

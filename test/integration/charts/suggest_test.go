@@ -1,0 +1,164 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package charts
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/fakes/chartserver"
+	"github.com/candor-dev/candor/test/fakes/registryserver"
+)
+
+// proposal counts CVE-2099-2 as removed, although only one of the two images loses it.
+const proposal = "store 1.0.0 → 1.0.1 changes 2 images, removes 3 vulnerabilities and adds none."
+
+// suggest deploys a HelmRelease that is not in Git.
+func (t *team) suggest(ctx context.Context, repositoryFields, releaseFields string) {
+	t.create(ctx, "HelmRepository", "charts", `spec: {url: "$INDEX", `+repositoryFields+`}`)
+	t.create(ctx, "HelmRelease", "store", `{status: {history: [{chartVersion: 1.0.0}]},
+spec: {chart: {spec: {chart: store, version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}}}, `+releaseFields+`}}`)
+	t.runHelmRelease(ctx)
+	t.enable(ctx, candorv1alpha1.FixModeSuggest)
+}
+
+var _ = Describe("In the mode Suggest, a release", func() {
+	It("gets one proposal and one notification, for which each version is downloaded and rendered once", func(ctx SpecContext) {
+		t, renderings := newTeam(ctx), renderer.Count()
+		t.push("worker", "7.0.2", "CVE-2099-9")
+		t.publish("1.0.1", "front: 3.0.1, worker: 7.0.1")
+		t.publish("1.0.2", "front: 3.0.1, worker: 7.0.2")
+		t.publish("2.0.0", "front: 3.0.1, worker: 7.0.1")
+		t.suggest(ctx, "", "")
+		var u *candorv1alpha1.ImageUpdate
+		for image, tag := range map[candorv1alpha1.Artifact]string{t.front: "3.0.1", t.worker: "7.0.1"} {
+			u = t.waitUntil(ctx, image, 3*time.Second, beReady(candorv1alpha1.ReasonProposed, proposal))
+			Expect(u.Status.Proposal.Tag).To(Equal(tag))
+			Expect(u.Status.Candidates).To(HaveExactElements(
+				HaveField("Message", "Chart version 1.0.2 adds CVE-2099-9 (CRITICAL) to worker 7.0.2."), HaveField("Chart.Version", "1.0.1")))
+		}
+		Expect(runPlugin(ctx, "fix", u.Spec.Containers[0].Finding, "-n", t.name)).To(ContainSubstring(proposal))
+		Expect(runPlugin(ctx, "top", "-n", t.name)).To(ContainSubstring("chart store 1.0.1 removes 3 vulnerabilities"))
+		Eventually(func() []string {
+			clock.Step(10 * time.Second)
+			return t.notifications()
+		}).ShouldNot(BeEmpty())
+		countJobs := func() (n int) {
+			for _, r := range requests.Requests() {
+				if r.Namespace == t.name && r.Resource == "jobs" && !r.Reads() {
+					n++
+				}
+			}
+			return n
+		}
+		isIdle := HaveField("Status.Scan", And(HaveField("Jobs", BeEmpty()), HaveField("EndTime.Time", Not(BeZero()))))
+		t.waitUntil(ctx, t.front, 0, isIdle)
+		t.waitUntil(ctx, t.worker, 0, isIdle)
+
+		By("searching the unchanged repository")
+		jobs, indexRequests := countJobs(), t.charts.Requests()
+		clock.Step(6 * time.Hour)
+		for _, image := range []candorv1alpha1.Artifact{t.front, t.worker} {
+			t.waitUntil(ctx, image, 0, HaveField("Status.RegistryCheck.NextTime.Time", BeTemporally(">", clock.Now().Add(5*time.Hour))))
+		}
+		Expect(t.charts.Requests()).To(Equal(indexRequests + 1))
+
+		By("restarting, and waiting for a release in another namespace")
+		restart(ctx)
+		other := newTeam(ctx)
+		other.suggest(ctx, "", "")
+		for _, image := range []candorv1alpha1.Artifact{other.front, other.worker} {
+			other.waitUntil(ctx, image, 3*time.Second, beReady(candorv1alpha1.ReasonNoBetterImage, "Chart store 1.0.0 sets the image, and has 0 newer versions"))
+		}
+		Expect(t.charts.Downloads()).To(Equal(map[string]int{"index.yaml": 1, "store-1.0.0.tgz": 1, "store-1.0.1.tgz": 1, "store-1.0.2.tgz": 1}))
+		Expect(renderer.Count()-renderings).To(BeEquivalentTo(3+1), "three versions, and one for the other release")
+		Expect(countJobs()).To(Equal(jobs))
+		Expect(t.notifications()).To(ConsistOf(And(ContainSubstring("1 image update"), ContainSubstring(proposal))))
+		Expect(t.git.Requests()).To(BeZero())
+	})
+
+	It("keeps the search among tags for an image that the values pin", func(ctx SpecContext) {
+		t := newTeam(ctx)
+		t.publish("1.0.1", "front: 3.0.1, worker: 7.0.1")
+		t.suggest(ctx, "", "values: {images: {worker: 7.0.0}}")
+		t.waitUntil(ctx, t.front, 3*time.Second, beReady(candorv1alpha1.ReasonProposed, "store 1.0.0 → 1.0.1 changes 1 image, removes 2"))
+		u := t.waitUntil(ctx, t.worker, 3*time.Second, beReady(candorv1alpha1.ReasonProposed, "worker 7.0.0 → 7.0.1 removes 1"))
+		Expect(u.Status.Conditions).NotTo(ContainElement(HaveField("Type", candorv1alpha1.ConditionChartAvailable)))
+	})
+
+	It("names each obstacle with its remedy, and recovers", func(ctx SpecContext) {
+		t := newTeam(ctx)
+		t.publish("1.0.1", "front: 3.0.1, worker: 7.0.0")
+		t.charts.SetFile("store-1.0.1.tgz", chartserver.Chart{Name: "store", Version: "1.0.1"}.Archive())
+		t.charts.Intercept(func(w http.ResponseWriter, r *http.Request) bool {
+			http.NotFound(w, r)
+			return true
+		})
+		t.suggest(ctx, "secretRef: {name: charts}", "")
+		t.waitUntil(ctx, t.front, time.Second, beReady(candorv1alpha1.ReasonChartUnauthorized, "Secret charts does not exist. Create it"))
+		cluster.Create(ctx, &corev1.Secret{
+			ObjectMeta: metav1.ObjectMeta{Namespace: t.name, Name: "charts"}, StringData: map[string]string{"username": "shop", "password": "hunter2"},
+		})
+		u := t.waitUntil(ctx, t.front, time.Minute, beReady(candorv1alpha1.ReasonChartNotFound, "has no index.yaml (HTTP 404). Check"))
+		Expect(u.Status).To(And(HaveField("State", candorv1alpha1.UpdateUnknown), HaveField("Candidates", BeEmpty())))
+		t.charts.Intercept(func(w http.ResponseWriter, r *http.Request) bool {
+			_, password, _ := r.BasicAuth()
+			if password != "hunter2" {
+				w.WriteHeader(http.StatusUnauthorized)
+			}
+			return password != "hunter2"
+		})
+		t.waitUntil(ctx, t.front, 5*time.Minute, beReady(candorv1alpha1.ReasonChartDigestMismatch, "Do not deploy this version"))
+
+		By("publishing versions whose images are missing, lack a platform, or cannot be scanned")
+		Expect(t.registry.Push("worker", "7.0.3", registryserver.Image{OS: "alpine", Architectures: []string{"arm64"}})).Error().NotTo(HaveOccurred())
+		Expect(t.registry.Push("worker", "7.0.4", registryserver.Image{IsBroken: true})).Error().NotTo(HaveOccurred())
+		for _, patch := range []string{"2", "3", "4"} {
+			t.publish("1.0."+patch, "front: 3.0.1, worker: 7.0."+patch)
+		}
+		clock.Step(6 * time.Hour)
+		u = t.waitUntil(ctx, t.front, 2*time.Minute, beReady(candorv1alpha1.ReasonChartNotComparable, "worker:7.0.2, which the registry does not have"))
+		Expect(u.Status.Candidates).To(HaveExactElements(
+			And(HaveField("Verdict", candorv1alpha1.VerdictUnknown), HaveField("Message", HavePrefix("The scanner wrote no complete report"))),
+			And(HaveField("Verdict", candorv1alpha1.VerdictRejected), HaveField("MissingPlatforms", "linux/amd64")),
+			HaveField("Verdict", candorv1alpha1.VerdictUnknown)))
+		Expect(u.Status.Proposal).To(BeNil())
+
+		By("publishing a version that changes only one image")
+		t.publish("1.0.5", "front: 3.0.1, worker: 7.0.0")
+		clock.Step(6 * time.Hour)
+		t.waitUntil(ctx, t.front, 2*time.Minute, beReady(candorv1alpha1.ReasonProposed, "store 1.0.0 → 1.0.5 changes 1 image"))
+		t.waitUntil(ctx, t.worker, 2*time.Minute, And(HaveField("Status.Proposal", BeNil()), HaveField("Status.Candidates", ContainElement(
+			And(HaveField("Chart.Version", "1.0.5"), HaveField("Verdict", candorv1alpha1.VerdictBetter))))))
+	})
+
+	It("gets new verdicts when the Findings about another of its images change", func(ctx SpecContext) {
+		t := newTeam(ctx)
+		t.publish("1.0.1", "front: 3.0.1, worker: 7.0.1")
+		t.suggest(ctx, "", "")
+		t.waitUntil(ctx, t.front, 3*time.Second, beReady(candorv1alpha1.ReasonProposed, proposal))
+		suppression := &candorv1alpha1.Suppression{ObjectMeta: metav1.ObjectMeta{Namespace: t.name, Name: "unused"}}
+		suppression.Spec.VulnerabilityIDs, suppression.Spec.Reason = []string{"CVE-2099-3"}, "The worker does not use this feature."
+		cluster.Create(ctx, suppression)
+		t.waitUntil(ctx, t.front, 3*time.Second, beReady(candorv1alpha1.ReasonProposed, "changes 2 images, removes 2 vulnerabilities"))
+	})
+
+	It("says that a Secret has the values that select the image, and still searches among tags", func(ctx SpecContext) {
+		t := newTeam(ctx)
+		t.worker = t.push("worker", "6.0.0", "CVE-2099-3")
+		t.push("worker", "6.0.1")
+		t.publish("1.0.1", "front: 3.0.1, worker: 7.0.1")
+		t.suggest(ctx, "", "valuesFrom: [{kind: Secret, name: values}]")
+		t.waitUntil(ctx, t.worker, 3*time.Second, And(beReady(candorv1alpha1.ReasonProposed, "worker 6.0.0 → 6.0.1"),
+			haveCondition(candorv1alpha1.ConditionChartAvailable, candorv1alpha1.ReasonChartNotReproduced, "Secret values")))
+		t.waitUntil(ctx, t.front, 3*time.Second, beReady(candorv1alpha1.ReasonChartNotComparable, "StatefulSet worker, which does not run the image"))
+	})
+})
