@@ -90,7 +90,7 @@ func (r indexRepository) getIndex(ctx context.Context, maxAge time.Duration) *in
 		}
 		next.err = r.updateIndex(ctx, &next)
 		next.checked = r.clock.Now()
-		if ctx.Err() == nil {
+		if !errors.Is(ctx.Err(), context.Canceled) {
 			r.indexes.Add(key, &next, min(indexOverhead+next.entries.size, maxCachedBytes))
 		}
 		return &next, nil

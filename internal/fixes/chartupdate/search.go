@@ -75,6 +75,8 @@ type Query struct {
 // Result describes the chart that sets the image.
 type Result struct {
 	Name, Repository, CurrentVersion string
+	// Omitted describes the inputs that the renderings lack. It can be empty.
+	Omitted string
 	// Release is equal for all images of the release.
 	Release string
 	// Newer is the number of versions within the scope. HasMinor is true if the scope Minor has more.
@@ -232,6 +234,7 @@ func (s *search) findCandidates(ctx context.Context, chart usedChart) (*Result, 
 		Name: source.ChartName(), Repository: source.Repository(), CurrentVersion: fault.OneLine(current, 128), Newer: len(newer),
 		Release: s.releaseOf(source), HasMinor: len(charts.Newer(versions, current, candorv1alpha1.UpdateScopeMinor, s.Source.KubeVersion)) > len(newer),
 	}
+	result.Omitted = fault.OneLine(strings.Join(s.base.omitted, ", "), 300)
 	if i := slices.IndexFunc(newer, func(v charts.Version) bool { return v.Version == s.Pinned }); i > 0 {
 		newer = slices.Concat(newer[i:i+1], newer[:i], newer[i+1:])
 	}

@@ -127,6 +127,13 @@ func ChooseChart(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.ImageUp
 			shared.Proposal, shared.PullRequest.State = status.Proposal, status.PullRequest.State
 		}
 	}
+	// Choose recognizes the pinned candidate by its digest, which differs between the ImageUpdates of a release.
+	for _, c := range u.Status.Candidates {
+		if p := shared.Proposal; p != nil && c.Version() == p.Version() && slices.Equal(c.Chart.Images, p.Chart.Images) {
+			shared.Proposal = p.DeepCopy()
+			shared.Proposal.Digest = c.Digest
+		}
+	}
 	best := Choose(&shared)
 	if best != nil && best == shared.Proposal { // a scan has failed, and the pull request stays
 		best = u.Status.Proposal

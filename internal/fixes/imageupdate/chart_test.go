@@ -27,6 +27,22 @@ func reportWith(ids string) *findings.Report {
 	return report
 }
 
+func TestAFailedScanKeepsThePullRequestsVersionForAllImagesOfARelease(t *testing.T) {
+	worker, none := candorv1alpha1.Artifact{Repository: "worker", Digest: "old"}, &candorv1alpha1.VulnerabilitySet{}
+	candidate := func(version, digest string, verdict candorv1alpha1.Verdict) *candorv1alpha1.Candidate {
+		chart := &candorv1alpha1.ChartUpdate{Version: version, Images: []candorv1alpha1.ImageChange{{From: worker}}}
+		return &candorv1alpha1.Candidate{Digest: digest, Verdict: verdict, Removed: none, Added: none, Chart: chart}
+	}
+	u, manager := &candorv1alpha1.ImageUpdate{Spec: candorv1alpha1.ImageUpdateSpec{Image: worker}}, &candorv1alpha1.ImageUpdate{}
+	manager.Status.Proposal = candidate("1.0.1", "front", candorv1alpha1.VerdictBetter)
+	manager.Status.PullRequest = &candorv1alpha1.PullRequestStatus{State: candorv1alpha1.PullRequestOpen}
+	u.Status.Proposal = candidate("1.0.1", "worker", candorv1alpha1.VerdictBetter)
+	u.Status.Candidates = []candorv1alpha1.Candidate{
+		*candidate("1.0.2", "newer", candorv1alpha1.VerdictBetter), *candidate("1.0.1", "worker", candorv1alpha1.VerdictUnknown),
+	}
+	NewWithT(t).Expect(ChooseChart(u, []*candorv1alpha1.ImageUpdate{manager})).To(Equal(u.Status.Proposal))
+}
+
 func TestAChartMustBeBetterInSumAndNoImageMayAddASeriousVulnerability(t *testing.T) {
 	for want, c := range map[string][4]string{
 		"Better: Chart version 2.0.1 changes 2 images, removes 2 vulnerabilities and adds none.": {"HIGH-1 HIGH-2", "", "HIGH-1", ""},

@@ -34,7 +34,7 @@ type Opener struct {
 func (p *Opener) Open(ctx context.Context, o *origin.Origin, settings *imageupdate.Settings, chart render.Chart) (charts.Source, error) {
 	source, name := charts.Source{URL: chart.Repository, Name: chart.Name}, client.ObjectKey{Namespace: settings.Namespace, Name: settings.RegistrySecret}
 	keys := []string{corev1.DockerConfigJsonKey, corev1.DockerConfigKey}
-	if o != nil && o.Release != nil && o.Release.Chart.Secret.Name != "" && o.Release.Chart.Repository == strings.TrimRight(chart.Repository, "/") {
+	if hasSecretFor(o, chart) {
 		name = client.ObjectKey{Namespace: o.Release.Chart.Secret.Namespace, Name: o.Release.Chart.Secret.Name}
 		keys = append([]string{corev1.BasicAuthUsernameKey, corev1.BasicAuthPasswordKey}, keys...)
 	}
@@ -51,6 +51,16 @@ func (p *Opener) Open(ctx context.Context, o *origin.Origin, settings *imageupda
 		DockerConfig: []byte(cmp.Or(text(corev1.DockerConfigJsonKey), text(corev1.DockerConfigKey))),
 	}
 	return source, err
+}
+
+// hasSecretFor accepts a Secret in another namespace only for a deployed release, because Flux can forbid such references.
+func hasSecretFor(o *origin.Origin, chart render.Chart) bool {
+	if o == nil || o.Release == nil {
+		return false
+	}
+	named := o.Release.Chart
+	isAllowed := named.Secret.Namespace == o.Namespace || named.Deployed != ""
+	return named.Secret.Name != "" && isAllowed && named.Repository == strings.TrimRight(chart.Repository, "/")
 }
 
 // Fetcher returns the function that downloads the charts of an origin, which can be nil. An error that a user must fix is a *fault.Fault.

@@ -59,7 +59,11 @@ func (r *Reconciler) setChartCandidates(ctx context.Context, u *candorv1alpha1.I
 			c = u.Status.Candidates[known]
 			c.Chart = chart
 		default:
-			if err := resolver.checkPlatforms(ctx, &c); err != nil {
+			switch err := resolver.checkPlatforms(ctx, &c); {
+			case isDenied(err):
+				version.Decline("sets an image to which the registry denies access")
+				c = newChartCandidate(u.Spec.Image, found, *version, nil)
+			case err != nil:
 				return err
 			}
 		}
@@ -149,6 +153,10 @@ func (r imageResolver) resolve(ctx context.Context, image candorv1alpha1.Artifac
 			r.digests[image], err = repository.Resolve(ctx, image.Tag)
 			return err
 		})
+		if isDenied(err) { // another version may not need this repository
+			delete(r.digests, image)
+			return image, incomparable(fmt.Sprintf("needs a scan of %s, to which the registry denies access", imageupdate.DescribeImage(image)))
+		}
 		if err != nil {
 			return image, err
 		}

@@ -27,8 +27,8 @@ import (
 )
 
 const (
-	// chartSearchTimeout includes downloads, renderings and the wait for other renderings.
-	chartSearchTimeout = 5 * time.Minute
+	// chartSearchTimeout includes downloads, renderings and the wait for other renderings. A later search reuses what is done.
+	chartSearchTimeout = 90 * time.Second
 	// gitRecheck is the time until Candor reads a release from Git again after a failure.
 	gitRecheck = 15 * time.Minute
 )
@@ -122,6 +122,9 @@ func describeVersions(found *chartupdate.Result, settings *imageupdate.Settings)
 	}
 	message = fmt.Sprintf("Chart %s %s sets the image, and has %s within the scope %s.", found.Name, found.CurrentVersion,
 		findings.FormatCount(found.Newer, "newer version"), cmp.Or(settings.Scope, candorv1alpha1.UpdateScopePatch))
+	if found.Omitted != "" {
+		message += " The renderings lack " + found.Omitted + ", so Candor does not compare containers that depend on them."
+	}
 	if found.HasMinor {
 		message += " To include newer minor versions, set spec.fixes.scope to Minor in " + settings.Describe() + "."
 	}
