@@ -92,6 +92,7 @@ nav:
   - Decide what to fix first: guides/findings/prioritize.md
   - Find images that fix vulnerabilities: guides/findings/image-updates.md
   - Open pull requests: guides/findings/pull-requests.md
+  - Update Helm charts: guides/findings/chart-updates.md
   - Suppress Findings: guides/findings/suppress.md
   - Send notifications: guides/findings/notify.md
   - Owners and tickets: guides/findings/owners.md

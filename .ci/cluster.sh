@@ -102,6 +102,6 @@ run_on_cluster() {
     E2E_LOAD='bash "$CLUSTER" image "$1" "/${2##*/}" "$2=/${2##*/}" ${3:+"$3=/${3##*/}"}' E2E_CATALOG='bash "$CLUSTER" catalog "$@"' \
     E2E_PUSH='bash "$CLUSTER" app "$@"' E2E_ADVISORIES='bash "$CLUSTER" advisories "$1"' E2E_RESCAN='bash "$CLUSTER" rescan "$1"' \
     E2E_PUSH_LARGE='bash "$CLUSTER" large "$@"' E2E_FLUX='bash "$CLUSTER" flux' \
-    E2E_EXPOSE='. .ci/cluster.sh; expose_to_pods "$1"' \
+    E2E_NEAR_REGISTRY='bash "$CLUSTER" inside "$@"' E2E_EXPOSE='. .ci/cluster.sh; expose_to_pods "$1"' \
     make "$target"
 }

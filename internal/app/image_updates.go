@@ -31,7 +31,7 @@ type FixesOptions struct {
 
 func (o *FixesOptions) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.RegistryAllowCIDRs, "registry-allow-cidrs", "",
-		"Comma-separated list of private, link-local or reserved networks in which Candor can list the tags of image registries.")
+		"Comma-separated list of private, link-local or reserved networks in which Candor can read image registries and chart repositories.")
 	fs.StringVar(&o.RegistryMirrors, "registry-mirrors", "",
 		"Comma-separated list of registries and the mirrors in which Candor lists their tags, such as docker.io=mirror.example.com/hub.")
 	fs.StringVar(&o.RegistryCloudIdentity, "registry-cloud-identity", "",
@@ -39,9 +39,13 @@ func (o *FixesOptions) addFlags(fs *flag.FlagSet) {
 			"An entry such as example.azurecr.io/shop includes the repositories below it.")
 }
 
-// newRegistryClient uses the guard for tenants, because they choose the images of their workloads. Registries redirect to blob storage.
+// outbound uses the guard for tenants, because they choose the images of their workloads. Registries redirect to blob storage.
+func (o *FixesOptions) outbound() outbound {
+	return outbound{prefix: "registry", profile: netguard.Tenant, allow: o.RegistryAllowCIDRs, maxRedirects: 3}
+}
+
 func (o *FixesOptions) newRegistryClient(shared ...*egress.CAFile) (*http.Client, error) {
-	out := outbound{prefix: "registry", profile: netguard.Tenant, allow: o.RegistryAllowCIDRs, maxRedirects: 3}
+	out := o.outbound()
 	guard, err := out.newGuard()
 	if err != nil {
 		return nil, err
@@ -77,8 +81,12 @@ func addImageUpdates(b *builder, workers int) error {
 	if err != nil {
 		return err
 	}
+	charts, err := b.newChartSearch()
+	if err != nil {
+		return err
+	}
 	r := &update.Reconciler{
-		Client: c, Cluster: b.cluster, Registry: registries, Origins: b.originReader(),
+		Client: c, Cluster: b.cluster, Registry: registries, Origins: b.originReader(), Charts: charts,
 		Secrets: secrets.NewSecrets(b.mgr.GetAPIReader(), clk), Exploits: b.exploits, Recorder: b.mgr.GetEventRecorder("candor"),
 		Clock: clk, Metrics: metrics, ClusterNamespace: b.providers.ClusterNamespace,
 	}

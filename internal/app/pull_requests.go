@@ -80,12 +80,17 @@ func addPullRequests(b *builder, workers int) error {
 	if err != nil {
 		return err
 	}
+	charts, err := b.chartOpener()
+	if err != nil {
+		return err
+	}
 	r := &pullrequest.Reconciler{
 		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), HTTP: client, Secrets: secrets.NewSecrets(b.mgr.GetAPIReader(), b.deps.Clock),
 		Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock, Metrics: pullrequest.NewMetrics(), Watchdog: b.watchdog,
-		Origins: b.originReader(), Renderer: cmp.Or(b.deps.Renderer, &render.Renderer{}), KubeVersion: b.kubeVersion,
+		Origins: b.originReader(), Renderer: cmp.Or(b.deps.Renderer, &render.Renderer{}), KubeVersion: b.kubeVersion, Charts: charts,
 		ClusterNamespace: b.providers.ClusterNamespace, Cluster: b.options.Notify.ClusterName, PollInterval: b.options.PullRequests.PollInterval,
 	}
+	b.pullRequests = r
 	if err := registerMetrics(b.deps.Registry, r.Metrics.Collectors()); err != nil {
 		return err
 	}

@@ -17,12 +17,14 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/chartsource"
 	"github.com/candor-dev/candor/internal/controller/candor/coveragecheck"
 	"github.com/candor-dev/candor/internal/controller/candor/explain"
 	"github.com/candor-dev/candor/internal/controller/candor/finding"
 	"github.com/candor-dev/candor/internal/controller/candor/metrics"
 	"github.com/candor-dev/candor/internal/controller/candor/model"
 	"github.com/candor-dev/candor/internal/controller/candor/publish"
+	"github.com/candor-dev/candor/internal/controller/candor/pullrequest"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
 	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/controller/candor/status"
@@ -131,6 +133,9 @@ type builder struct {
 	receiver *report.SignalReceiver
 	// coverage is nil if the report controller is disabled.
 	coverage *coveragecheck.Reconciler
+	// charts is nil until a controller needs it, and pullRequests is nil if that controller is disabled.
+	charts       *chartsource.Opener
+	pullRequests *pullrequest.Reconciler
 	// webhooks is true if a certificate is configured for the admission webhooks.
 	webhooks bool
 }

@@ -39,9 +39,7 @@ func IndexUpdates(updates []candorv1alpha1.ImageUpdate) Updates {
 		} else if ready != nil {
 			update.Message = ready.Message
 		}
-		if u.Status.PullRequest.IsOpen() {
-			update.PullRequest = u.Status.PullRequest.URL
-		}
+		update.PullRequest = imageupdate.PullRequestURL(u)
 		for _, container := range u.Spec.Containers {
 			index[types.NamespacedName{Namespace: u.Namespace, Name: container.Finding}] = update
 		}
@@ -55,7 +53,7 @@ func (u Updates) AddTo(problems []Problem) {
 		p := &problems[i]
 		if update := u[types.NamespacedName{Namespace: p.Namespace, Name: p.Finding}]; update != nil && update.Proposal != nil {
 			p.Update = update
-			p.Reason += fmt.Sprintf("; image %s %s", update.Proposal.Tag, imageupdate.DescribeEffect(update.Proposal))
+			p.Reason += fmt.Sprintf("; %s %s", imageupdate.DescribeTarget(update.Proposal), imageupdate.DescribeEffect(update.Proposal))
 		}
 	}
 }

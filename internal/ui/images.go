@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/triage"
 )
 
@@ -118,10 +119,9 @@ func newUpdate(u *candorv1alpha1.ImageUpdate) *update {
 	if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); ready != nil {
 		result.Message = ready.Message
 	}
-	if request := u.Status.PullRequest; request.IsOpen() {
-		if result.PullRequest.Text = request.URL; strings.HasPrefix(request.URL, "https://") {
-			result.PullRequest.URL = request.URL
-		}
+	result.PullRequest.Text = imageupdate.PullRequestURL(u)
+	if strings.HasPrefix(result.PullRequest.Text, "https://") {
+		result.PullRequest.URL = result.PullRequest.Text
 	}
 	return result
 }

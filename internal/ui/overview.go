@@ -53,7 +53,8 @@ type todo struct {
 
 type actionRow struct {
 	triage.Action
-	Named []*triage.Vulnerability
+	Named     []*triage.Vulnerability
+	Proposals []string
 }
 
 type namespaceRow struct {
@@ -121,7 +122,7 @@ func (v *view) listTodo() todo {
 	var t todo
 	actions := triage.ListActions(v.listOpen(), v.Now)
 	for _, a := range actions[:min(len(actions), maxActions)] {
-		t.Actions = append(t.Actions, actionRow{a, a.Vulnerabilities[:min(len(a.Vulnerabilities), maxNamed)]})
+		t.Actions = append(t.Actions, actionRow{a, a.Vulnerabilities[:min(len(a.Vulnerabilities), maxNamed)], v.listProposals(a)})
 	}
 	var problems []inCluster[*triage.Problem]
 	for _, x := range v.indexes {

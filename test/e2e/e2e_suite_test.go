@@ -28,6 +28,9 @@
 //	E2E_PUSH_LARGE  like E2E_PUSH, but for an image of more than 100 MB. If unset, the test for pull requests is skipped.
 //	E2E_FLUX        a Bash command that starts Flux's source and kustomize controllers, unless they are running. If unset, the test for
 //	                pull requests is skipped.
+//	E2E_NEAR_REGISTRY
+//	                a Bash command that runs its arguments where the registry of E2E_PUSH can be reached. If unset, the test for charts is
+//	                skipped.
 //	E2E_KEEP        if set, the tests do not clean up
 //
 // For example:

@@ -51,13 +51,13 @@ func (t Target) UpdateMessages(
 		if u.Status.State == candorv1alpha1.UpdateScanning {
 			delay = maxScanDelay
 		}
-		if p := u.Status.Proposal; p == nil || u.Status.NotifiedDigests[stateKey] == p.Digest || !t.selectsProposal(p) {
+		if p := u.Status.Proposal; p == nil || isNotified(u, updates, stateKey) || !t.selectsProposal(p) {
 			continue
 		}
 		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); ready != nil && ready.LastTransitionTime.Time.Before(oldest) {
 			oldest = ready.LastTransitionTime.Time
 		}
-		pending = append(pending, newUpdate(u, describe(u)))
+		pending = addUpdate(pending, newUpdate(u, describe(u)))
 	}
 	if len(pending) == 0 {
 		return nil, maxWait
@@ -72,7 +72,7 @@ func (t Target) UpdateMessages(
 	for batch := range slices.Chunk(pending, maxUpdates) {
 		var key []string
 		for _, u := range batch {
-			key = append(key, string(u.UID), u.Proposal.Digest)
+			key = append(key, string(u.UID), ProposalKey(u.Proposal))
 		}
 		m := t.newMessage(KindUpdates, now, key...)
 		m.Updates = batch

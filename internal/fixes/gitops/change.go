@@ -100,7 +100,7 @@ func Proposal(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
 // ends, but its tag may have been deleted or may refer to an image that was never scanned.
 func IsOutdated(u *candorv1alpha1.ImageUpdate) bool {
 	return len(u.Status.Candidates) > 0 && !slices.ContainsFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool {
-		return c.Tag == u.Status.Proposal.Tag && c.Digest == u.Status.Proposal.Digest
+		return Identify(&c) == Identify(u.Status.Proposal)
 	})
 }
 
@@ -136,12 +136,12 @@ func OtherBranches(base string, u *candorv1alpha1.ImageUpdate, found manifest.Re
 	for _, candidate := range u.Status.Candidates {
 		to := found.Image
 		if to.Tag != "" {
-			to.Tag = candidate.Tag
+			to.Tag = candidate.Version()
 		}
 		if to.Digest != "" {
 			to.Digest = candidate.Digest
 		}
-		if candidate.Tag != u.Status.Proposal.Tag {
+		if candidate.Version() != u.Status.Proposal.Version() {
 			branches = append(branches, Branch(base, found.Places[0], to))
 		}
 	}

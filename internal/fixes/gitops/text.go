@@ -20,6 +20,9 @@ const closedPrefix = "<!-- candor closed -->"
 
 // Title returns the title of a pull request, which is also the subject of its commit.
 func Title(u *candorv1alpha1.ImageUpdate) string {
+	if chart := u.Status.Proposal.Chart; chart != nil {
+		return chartTitle(chart)
+	}
 	current, proposed := images(u)
 	if current.Tag == proposed.Tag {
 		return fmt.Sprintf("Update the digest of %.60s %.80s", plain(path.Base(current.Repository)), plain(proposed.Tag))
@@ -55,6 +58,9 @@ type Description struct {
 
 // Body returns the description of a pull request in Markdown.
 func Body(d Description) string {
+	if d.Update.Status.Proposal.Chart != nil {
+		return chartBody(d)
+	}
 	var b strings.Builder
 	current, proposed := images(d.Update)
 	fmt.Fprintf(&b, "The cluster's scanner compared two images of %s.\n\n- Running: %s\n- Proposed: %s\n",

@@ -68,7 +68,11 @@ func ContainerFor(c candorv1alpha1.Candidate) string { return "candidate-" + Has
 
 // ScanHash changes when all of u's verdicts become outdated. A new candidate does not change it.
 func ScanHash(u *candorv1alpha1.ImageUpdate) string {
-	return Hash(u.Name, u.Spec.EntriesHash, u.Annotations[candorv1alpha1.AnnotationRetry])
+	entries := u.Spec.EntriesHash
+	if chart := ReleaseOf(u); chart != nil {
+		entries += chart.EntriesHash
+	}
+	return Hash(u.Name, entries, u.Annotations[candorv1alpha1.AnnotationRetry])
 }
 
 // IsScanCurrent reports whether the inputs of u's most recent scan are unchanged.

@@ -62,7 +62,7 @@ func (r *Reconciler) recordUpdates(ctx context.Context, target notify.Target, m 
 		m.updates[update.UID] = update
 	}
 	for uid, update := range m.updates {
-		digests := map[string]string{notify.StateKey(target.Policy, target.Sink.Name): update.Proposal.Digest}
+		digests := map[string]string{notify.StateKey(target.Policy, target.Sink.Name): notify.ProposalKey(update.Proposal)}
 		patch, err := json.Marshal(map[string]any{"status": map[string]any{"notifiedDigests": digests}})
 		if err == nil {
 			u := &candorv1alpha1.ImageUpdate{ObjectMeta: metav1.ObjectMeta{Namespace: update.Namespace, Name: update.Name}}

@@ -55,7 +55,7 @@ func (c *check) run(ctx context.Context) (*outcome, error) {
 	if proposal == nil {
 		return c.close(ctx, "the image has no open Findings or a scan no longer supports the update")
 	}
-	version := proposal.Tag
+	version := proposal.Version()
 	if c.record.IsOpen() && c.record.Tag != version {
 		if result, err := c.close(ctx, "a scan supports another image"); err != nil || c.record.IsOpen() {
 			return result, err
@@ -64,7 +64,7 @@ func (c *check) run(ctx context.Context) (*outcome, error) {
 	switch last := c.lastCondition(); {
 	case !c.record.IsOpen() && slices.Contains(c.record.DeclinedTags, version):
 		return &outcome{reason: candorv1alpha1.ReasonPullRequestDeclined, message: fmt.Sprintf(
-			"A user closed the pull request for tag %s. Candor does not propose this tag again.", version)}, nil
+			"A user closed the pull request for %s. Candor does not propose this version again.", version)}, nil
 	case c.target.refusal != nil:
 		return nil, c.target.refusal
 	case !c.isUnchanged, c.record.BaseCommit == "": // a pull request that has just ended clears the commit

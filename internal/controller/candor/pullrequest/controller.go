@@ -30,6 +30,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/chartsource"
 	"github.com/candor-dev/candor/internal/controller/candor/origins"
 	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/fixes/forge"
@@ -60,6 +61,7 @@ type Reconciler struct {
 	Watchdog  *lifecycle.Watchdog
 	Origins   *origins.Reader
 	Renderer  *render.Renderer
+	Charts    *chartsource.Opener
 	// KubeVersion returns the version of the API server, on which charts can depend.
 	KubeVersion func() (string, error)
 	// ClusterNamespace holds the Secrets of ClusterSignalPolicies.
@@ -111,7 +113,7 @@ func (in inputs) hash() string {
 	}
 	var proposed string
 	if p := gitops.Proposal(in.update); p != nil {
-		proposed = p.Tag + "@" + p.Digest
+		proposed = gitops.Identify(p)
 	}
 	u, o := in.update, in.operating.Spec
 	return gitops.Hash(proposed, u.Spec.Image, u.Spec.Containers, u.Annotations[candorv1alpha1.AnnotationRetry],

@@ -51,7 +51,7 @@ func (c *check) checkOthers(ctx context.Context, isNew bool) error {
 			continue
 		}
 		if other.Status.PullRequest.PlaceHash == c.record.PlaceHash {
-			return c.conflict(other.Status.PullRequest.Branch)
+			return cmp.Or(c.share(other), c.conflict(other.Status.PullRequest.Branch))
 		} else if other.Namespace == c.update.Namespace {
 			open++
 		}

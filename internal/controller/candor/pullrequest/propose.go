@@ -41,7 +41,7 @@ func (c *check) propose(ctx context.Context, commit string) (*outcome, error) {
 	proposal := c.update.Status.Proposal
 	if gitops.IsOutdated(c.update) {
 		return nil, &outcome{candorv1alpha1.ReasonNoProposal, fmt.Sprintf(
-			"The registry has changed since tag %s was scanned. Candor is waiting for another scan.", proposal.Tag), c.PollInterval}
+			"The registry has changed since %s was scanned. Candor is waiting for another scan.", proposal.Version()), c.PollInterval}
 	}
 	var diff string
 	for _, e := range found.Edits {
@@ -50,7 +50,7 @@ func (c *check) propose(ctx context.Context, commit string) (*outcome, error) {
 	place, branch := found.Places[0], c.branch(found.Result)
 	c.record = candorv1alpha1.PullRequestStatus{
 		DeclinedTags: c.record.DeclinedTags, Branch: branch, PlaceHash: gitops.PlaceHash(c.repositoryHash, place),
-		Tag: proposal.Tag, Digest: proposal.Digest, Diff: strings.ToValidUTF8(diff[:min(len(diff), maxDiff)], ""),
+		Tag: proposal.Version(), Digest: proposal.Digest, Diff: strings.ToValidUTF8(diff[:min(len(diff), maxDiff)], ""),
 	}
 	c.recordBase(commit)
 	if model.IsAuditMode(c.operating) {
@@ -96,7 +96,7 @@ func (c *check) review(ctx context.Context, found manifest.Result) (*outcome, er
 }
 
 func (c *check) describeRefusal(found manifest.Result) *outcome {
-	return &outcome{gitops.Reason(found.Outcome), found.Message, c.PollInterval}
+	return &outcome{c.refusalReason(found), found.Message, c.PollInterval}
 }
 
 func (c *check) branch(found manifest.Result) string {

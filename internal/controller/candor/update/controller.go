@@ -14,6 +14,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	lru "k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
@@ -51,6 +52,7 @@ type Reconciler struct {
 	Cluster  *reports.Cluster
 	Registry *registry.Client
 	Origins  *origins.Reader
+	Charts   Charts
 	Secrets  *secrets.Secrets
 	Exploits *exploits.Store
 	Recorder events.EventRecorder
@@ -66,6 +68,8 @@ type Reconciler struct {
 	images *lru.LRUExpireCache
 	// origins maps originKeys to values for status.origin.
 	origins *lru.LRUExpireCache
+	// unread has the ImageUpdates whose search for a chart could not read Git.
+	unread *sizedcache.Cache[types.UID, struct{}]
 }
 
 // Sync implements lifecycle.Syncer.
@@ -84,6 +88,14 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 	if settings.Namespace == "" {
 		return conclude(u, notReady(candorv1alpha1.ReasonScanForbidden,
 			"There is no namespace for the scans of a ClusterSignalPolicy. Set the manager's --cluster-resource-namespace flag.")), nil
+	}
+	if !isScanRunning(u) {
+		if err := r.searchChart(ctx, u, settings); err != nil {
+			return lifecycle.SyncResult{}, err
+		}
+	}
+	if isSetByChart(u) {
+		return r.syncChart(ctx, u, settings)
 	}
 	if !imageupdate.IsVersioned(u.Spec.Image.Tag) {
 		if isPinned, err := r.isPinned(ctx, u); err != nil {
@@ -229,6 +241,7 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 	r.images = lru.NewLRUExpireCacheWithClock(maxCachedNamespaces, r.Clock)
 	r.results = sizedcache.New[resultKey, scanResult](maxResultBytes)
 	r.origins = lru.NewLRUExpireCacheWithClock(maxCachedOrigins, r.Clock)
+	r.unread = sizedcache.New[types.UID, struct{}](maxCachedOrigins)
 	r.retries = newRetries()
 	updatesIn := func(ctx context.Context, o client.Object) []reconcile.Request {
 		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, client.InNamespace(o.GetNamespace()))
@@ -244,6 +257,7 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 			Watches(&candorv1alpha1.SignalPolicy{}, handler.EnqueueRequestsFromMapFunc(updatesIn), specChanged).
 			Watches(&candorv1alpha1.ClusterSignalPolicy{}, handler.EnqueueRequestsFromMapFunc(updatesIn), specChanged).
 			Watches(cache.NamespaceType(), handler.EnqueueRequestsFromMapFunc(updatesOf), builder.WithPredicates(cache.NamespaceRelabeled)).
+			Watches(&candorv1alpha1.ImageUpdate{}, handler.EnqueueRequestsFromMapFunc(r.chartsNextTo), builder.WithPredicates(affectsRelease)).
 			WatchesRawSource(source.Func(r.watchScanReports)).
 			Complete(reconcile.AsReconciler(r.Client, &lifecycle.Reconciler[*candorv1alpha1.ImageUpdate]{
 				Client: r.Client, Recorder: r.Recorder, Syncer: r, Condition: candorv1alpha1.ConditionReady, Now: r.Clock.Now,

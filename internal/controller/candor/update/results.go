@@ -61,7 +61,7 @@ type results struct {
 
 func (r *Reconciler) openResults(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) (results, error) {
 	w, workloadErr := r.readFirstWorkload(ctx, u)
-	running, reportErr := r.readNewestRunningReport(ctx, u)
+	running, reportErr := r.readNewestReleaseReport(ctx, u)
 	return results{r.results, u, settings, w, running, r.Clock.Now()}, errors.Join(workloadErr, reportErr)
 }
 
@@ -217,6 +217,9 @@ func (s results) selectReports(available map[string]scanResult, pairs []imageupd
 func (r *Reconciler) judgeCandidate(
 	ctx context.Context, u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate, reports map[string]*findings.Report,
 ) (candorv1alpha1.Candidate, error) {
+	if c.Chart != nil {
+		return r.judgeChart(ctx, u, c, reports)
+	}
 	baseline, err := r.newBaseline(ctx, u, r.annotate(reports[imageupdate.CurrentContainer]))
 	if err != nil {
 		return c, err
