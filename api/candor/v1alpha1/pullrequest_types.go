@@ -60,8 +60,8 @@ type GitOpsRepo struct {
 	// +kubebuilder:validation:MaxLength=1024
 	YAMLPath string `json:"yamlPath,omitempty"`
 
-	// baseBranch is the target branch for pull requests. Defaults to "main". With "main", the branch that Flux or Argo CD deploys from this
-	// repository takes precedence.
+	// baseBranch is the target branch for pull requests. Defaults to "main". It applies even if Flux or Argo CD deploys another branch of this
+	// repository.
 	// +optional
 	// +kubebuilder:default=main
 	// +kubebuilder:validation:MaxLength=253

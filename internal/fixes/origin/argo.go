@@ -36,6 +36,7 @@ func (f Finder) getTracking(ctx context.Context, o *unstructured.Unstructured) (
 		case err != nil:
 			return nil, err
 		case application == nil:
+		case isTrackedOnlyByChartLabel(o) && !isForThisCluster(application):
 		case isInResources(o, application):
 			return application, nil
 		case isTrackedOnlyByChartLabel(o):
@@ -49,6 +50,27 @@ func (f Finder) getTracking(ctx context.Context, o *unstructured.Unstructured) (
 // isTrackedOnlyByChartLabel reports whether the name came from app.kubernetes.io/instance, which charts set without Argo CD too.
 func isTrackedOnlyByChartLabel(o *unstructured.Unstructured) bool {
 	return o.GetAnnotations()["argocd.argoproj.io/tracking-id"]+o.GetLabels()["argocd.argoproj.io/instance"] == ""
+}
+
+// isForThisCluster can be false for this cluster too, if it is registered under its external address.
+func isForThisCluster(application *unstructured.Unstructured) bool {
+	destination := field[map[string]any](application.Object, "spec", "destination")
+	return slices.Contains([]string{"", "in-cluster", "https://kubernetes.default.svc"},
+		strings.TrimSuffix(cmp.Or(text(destination, "server"), text(destination, "name")), "/"))
+}
+
+// hasCompared reports whether Argo CD could read the current sources of an Application.
+func hasCompared(application *unstructured.Unstructured) bool {
+	hasFailed := slices.ContainsFunc(objects(application.Object, "status", "conditions"), func(condition map[string]any) bool {
+		return text(condition, "type") == "ComparisonError" || text(condition, "type") == "InvalidSpecError"
+	})
+	compared := field[map[string]any](application.Object, "status", "sync", "comparedTo")
+	if hasFailed || compared == nil {
+		return !hasFailed
+	}
+	return slices.EqualFunc(sourcesOf(compared), sourcesOf(field[map[string]any](application.Object, "spec")), func(a, b map[string]any) bool {
+		return text(a, "repoURL") == text(b, "repoURL") && text(a, "path") == text(b, "path")
+	})
 }
 
 func isInResources(o, application *unstructured.Unstructured) bool {
@@ -114,6 +136,9 @@ func (f Finder) findParent(ctx context.Context, application *unstructured.Unstru
 // readApplication takes Git from the first source in Git, and Release from the first chart. An error is a *Problem.
 func readApplication(application *unstructured.Unstructured) (*Origin, error) {
 	o, spec := newOrigin(application)
+	if !hasCompared(application) {
+		return o, notFetched(o.Ref)
+	}
 	sources := sourcesOf(spec)
 	if i := slices.IndexFunc(sources, isChartSource); i >= 0 {
 		o.Release = readRelease(application, sources[i], i)

@@ -22,6 +22,9 @@ import (
 // maxReleaseName is the length of the longest name that Helm accepts.
 const maxReleaseName = 53
 
+// sourceFailures lists the reasons with which a Kustomization reports that it cannot use its source.
+var sourceFailures = []string{"AccessDenied", "ArtifactFailed"}
+
 // getLabeled returns the Kustomization or HelmRelease that the labels of o name, or nil.
 func (f Finder) getLabeled(ctx context.Context, kind string, o *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	labels, group := o.GetLabels(), apis[kind].group
@@ -39,18 +42,60 @@ func isInInventory(o, owner *unstructured.Unstructured) bool {
 	})
 }
 
-func (f Finder) findKustomization(ctx context.Context, o *unstructured.Unstructured) (*Origin, error) {
+// readKustomization returns the Kustomization that applies o, as an origin and as a resource.
+func (f Finder) readKustomization(ctx context.Context, o *unstructured.Unstructured) (*Origin, *unstructured.Unstructured, error) {
 	kustomization, err := f.getLabeled(ctx, KindKustomization, o)
 	if kustomization == nil {
-		return nil, err
+		return nil, nil, err
 	}
 	if !isInInventory(o, kustomization) {
-		return nil, notConfirmed(o, kustomization, "its status.inventory does not list the "+o.GetKind())
+		return nil, nil, notConfirmed(o, kustomization, "its status.inventory does not list the "+o.GetKind())
 	}
 	found, spec := newOrigin(kustomization)
+	if ready := readyCondition(kustomization); isOutdated(kustomization, ready) || slices.Contains(sourceFailures, text(ready, "reason")) {
+		return found, kustomization, notFetched(found.Ref)
+	}
 	found.Git, err = f.readGitRepository(ctx, found.Ref, sourceRef(found.Ref, spec, "sourceRef"))
 	found.Git.Path = cleanPath(text(spec, "path"))
-	return found, err
+	return found, kustomization, err
+}
+
+// findKustomization also looks for the Kustomization that applies the origin, because the origin's own spec can set an image.
+func (f Finder) findKustomization(ctx context.Context, o *unstructured.Unstructured) (*Origin, error) {
+	found, resource, err := f.readKustomization(ctx, o)
+	if found == nil || err != nil {
+		return found, err
+	}
+	parent, _, err := f.readKustomization(ctx, resource)
+	switch {
+	case AsProblem(err) != nil:
+	case err != nil:
+		return nil, err
+	case parent != nil && parent.Ref != found.Ref && parent.Git.isOnBranchOf(found.Git):
+		found.Applier = parent.Source.Chain[0]
+	}
+	return found, nil
+}
+
+func readyCondition(o *unstructured.Unstructured) map[string]any {
+	for _, condition := range objects(o.Object, "status", "conditions") {
+		if text(condition, "type") == "Ready" {
+			return condition
+		}
+	}
+	return nil
+}
+
+// isOutdated reports whether a status or a condition describes an earlier spec.
+func isOutdated(o *unstructured.Unstructured, status map[string]any) bool {
+	observed, isSet, _ := unstructured.NestedNumberAsFloat64(status, "observedGeneration")
+	return isSet && int64(observed) != o.GetGeneration()
+}
+
+// hasFetched reports whether Flux could read the current URL of a GitRepository. Its CRD defaults status.observedGeneration to -1.
+func hasFetched(source *unstructured.Unstructured) bool {
+	ready := readyCondition(source)
+	return text(ready, "status") != "False" && !isOutdated(source, ready) && !isOutdated(source, field[map[string]any](source.Object, "status"))
 }
 
 func sourceRef(user Ref, spec map[string]any, names ...string) Ref {
@@ -65,6 +110,9 @@ func (f Finder) getSource(ctx context.Context, user, source Ref) (render.Resourc
 	}
 	if o == nil {
 		return nil, problemf(candorv1alpha1.ReasonOriginNotFound, "%s, the source of %s, does not exist. Create it, or correct the reference.", source, user)
+	}
+	if source.Kind == kindGitRepository && !hasFetched(o) {
+		return nil, notFetched(source)
 	}
 	return declared(o), nil
 }

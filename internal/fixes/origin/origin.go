@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"maps"
 	"path"
+	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -62,6 +63,8 @@ type Origin struct {
 	Release *Release
 	// Source is what to render. Its resources have no status, so it changes only if a user changes them.
 	Source render.Source
+	// Applier, if set, is the Kustomization that applies the first Kustomization of Source from the same branch.
+	Applier render.Resource
 	// Problem, if set, explains why the origin cannot get a pull request.
 	Problem *Problem
 }
@@ -182,9 +185,24 @@ func declared(o *unstructured.Unstructured) render.Resource {
 // appliedBy puts the resource that applies o from Git at the start of the chain.
 func (o *Origin) appliedBy(parent *Origin) {
 	o.Source.Chain, o.Source.RepoURL = append(parent.Source.Chain, o.Source.Chain...), parent.Source.RepoURL
+	o.Applier = parent.Applier
 	if o.Git == (Git{}) {
 		o.Git = parent.Git
 	}
+}
+
+// SourceFor returns what to render for a change to one of the versions, which can be empty. It includes the Applier only if the spec that
+// the Applier applies has a version, because an Applier's directory is often the whole cluster.
+func (o *Origin) SourceFor(versions ...string) render.Source {
+	source := o.Source
+	if o.Applier == nil {
+		return source
+	}
+	spec := fmt.Sprint(source.Chain[0]["spec"])
+	if slices.ContainsFunc(versions, func(version string) bool { return version != "" && strings.Contains(spec, version) }) {
+		source.Chain = append([]render.Resource{o.Applier}, source.Chain...)
+	}
+	return source
 }
 
 // member is a resource as it appears in the inventory of Flux or Argo CD.
@@ -202,6 +220,13 @@ func isMember(o *unstructured.Unstructured, m member) bool {
 func notConfirmed(o, claimed *unstructured.Unstructured, cause string) *Problem {
 	return problemf(candorv1alpha1.ReasonOriginNotConfirmed, "The metadata of %s names %s, but %s. "+
 		"Check that the %s has been applied, or correct the labels and annotations.", refOf(o), refOf(claimed), cause, claimed.GetKind())
+}
+
+// notFetched is the problem of a resource whose spec can name a repository that its author is not allowed to read. The inventory would
+// still list the workloads of the earlier spec.
+func notFetched(ref Ref) *Problem {
+	return problemf(candorv1alpha1.ReasonOriginNotConfirmed,
+		"The status of %s does not show that its current source was fetched. Check its conditions, and that it is not suspended.", ref)
 }
 
 // Status returns the origin as an ImageUpdate shows it. o may be nil.

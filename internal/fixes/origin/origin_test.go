@@ -128,6 +128,8 @@ func TestAnApplicationOfAChartLeadsToItsParent(t *testing.T) {
 
 func TestAChartsOwnInstanceLabelIsNoClaim(t *testing.T) {
 	NewWithT(t).Expect(newArgo().find(t, "labels: {app.kubernetes.io/instance: root}")).To(BeNil())
+	remote := newArgo().with("Application argocd/web", "destination: {", "destination: {name: production, ")
+	NewWithT(t).Expect(remote.find(t, "labels: {app.kubernetes.io/instance: web}")).To(BeNil())
 }
 
 func TestProblemsHaveAReasonAndRepeatNoCredentials(t *testing.T) {
@@ -152,6 +154,22 @@ func TestProblemsHaveAReasonAndRepeatNoCredentials(t *testing.T) {
 		"a resource that is not in Git":      {newArgo().with(application, "name: web", "name: web, requiresPruning: true"), tracked, "OriginNotConfirmed"},
 		"an Application outside Git":         {newArgo().with(application, "instance: root", "instance: none"), tracked, "OriginNotFound"},
 		"a commit":                           {newArgo().with(application, chartSource, gitSource(strings.Repeat("a", 40))), tracked, "SourcePinned"},
+		"a URL that Flux cannot read": {
+			newFlux().with(git, "spec:", "status: {conditions: [{type: Ready, status: 'False'}]}\nspec:"), kustomizeLabels, "OriginNotConfirmed",
+		},
+		"a URL that Flux has not tried": {newFlux().with(git, "spec:", "status: {observedGeneration: -1}\nspec:"), helmMetadata, "OriginNotConfirmed"},
+		"a source that Flux denies": {
+			newFlux().with(kustomization, "inventory:", "conditions: [{type: Ready, reason: AccessDenied}], inventory:"), kustomizeLabels, "OriginNotConfirmed",
+		},
+		"a spec that Flux has not seen": {
+			newFlux().with(kustomization, "inventory:", "conditions: [{type: Ready, observedGeneration: 7}], inventory:"), kustomizeLabels, "OriginNotConfirmed",
+		},
+		"a URL that Argo CD cannot read": {
+			newArgo().with(application, "sync:", "conditions: [{type: ComparisonError}], sync:"), tracked, "OriginNotConfirmed",
+		},
+		"a URL that Argo CD has not tried": {
+			newArgo().with(application, "revision:", "comparedTo: {source: {repoURL: other}}, revision:"), tracked, "OriginNotConfirmed",
+		},
 		"two revisions": {
 			newArgo().with(application, "source:", "sources: [{"+gitSource("main")+"}, {"+gitSource("v1")+"}], source:"), tracked, "OriginNotSupported",
 		},

@@ -8,6 +8,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"k8s.io/apimachinery/pkg/util/cache"
 
@@ -61,7 +62,7 @@ func (c *check) newQuery() manifest.Query {
 		q.Containers = append(q.Containers, container)
 	}
 	if o := c.target.Origin; o != nil {
-		q.Sources = []render.Source{o.Source}
+		q.Sources = []render.Source{o.SourceFor(q.Current.Tag, q.Current.Digest, q.Proposed.Tag)}
 	}
 	return q
 }
@@ -97,6 +98,10 @@ func (c *check) findEdit(ctx context.Context, commit string, q manifest.Query) (
 func (c *check) explainFailure(result manifest.Result, err error) error {
 	if unread, isUnread := errors.AsType[*forge.ReadError](err); isUnread {
 		return c.failed("read /"+fault.OneLine(unread.Path, 200), unread.Err)
+	}
+	if errors.Is(err, context.DeadlineExceeded) {
+		return &outcome{candorv1alpha1.ReasonRenderFailed, fmt.Sprintf("The renderings did not finish within %s. Candor will retry. "+
+			"If this recurs, give the manager more CPU, or deploy the workload from a smaller directory.", checkTimeout), max(c.PollInterval, time.Hour)}
 	}
 	if err != nil {
 		return &outcome{candorv1alpha1.ReasonRenderFailed, fmt.Sprintf("Candor could not run the renderer: %s. "+

@@ -241,7 +241,7 @@ func TestASignalPolicyUsesTheOriginInItsRepository(t *testing.T) {
 		change       func(*candorv1alpha1.GitOpsRepo)
 		reason, want string
 	}{
-		"the origin's branch": {"shop/deploy", "{branch: live}", nil, "PullRequestOpen", "(?s)^live .*Origin: Flux"},
+		"the default base branch": {"shop/deploy", "{branch: live}", nil, "PullRequestOpen", "(?s)^main .*Origin: Flux"},
 		"another base branch": {
 			"shop/deploy", "{branch: live}", func(r *candorv1alpha1.GitOpsRepo) { r.BaseBranch = "next" }, "PullRequestOpen", "(?s)^next .*deploys the branch `live`",
 		},
@@ -317,6 +317,8 @@ func TestAnApplicationGetsItsValuesFileChanged(t *testing.T) {
 	f.expectChange(u, chart, "charts/web/values-east.yaml")
 	f.Expect(f.git.PullRequests()[0].Body).To(ContainSubstring("Origin: Argo CD Application `argocd/east`"))
 	f.Expect(f.countCheck(u, "PullRequestOpen")).To(Equal(cost{requests: 2}), "the default branch is recorded")
+	f.clock.Step(day)
+	f.Expect(f.countCheck(u, "PullRequestOpen")).To(Equal(cost{requests: 3}), "and is looked up again the next day")
 }
 
 func TestOnePullRequestChangesSeveralFiles(t *testing.T) {
@@ -359,4 +361,17 @@ func TestAnotherOriginOfTheImageWaitsForTheFirst(t *testing.T) {
 	f.edit(u, func() { u.Spec.Containers = worker })
 	f.expect(u, 0, "PullRequestOpen")
 	f.expectChange(u, all, "jobs/worker.yaml")
+}
+
+func TestATagInAKustomizationsOwnSpecIsChanged(t *testing.T) {
+	f, all := newClusterFixture(t), maps.Clone(overlays)
+	spec := "spec:\n  path: apps/east\n  sourceRef: {kind: GitRepository, name: deploy}\n  images:\n  - name: web\n    newTag: 1.0.0\n"
+	all["cluster/east.yaml"] = "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {namespace: flux-system, name: east}\n" + spec
+	f.git.Commit("main", all)
+	f.setKustomization("root", "cluster", "flux-system_east_kustomize.toolkit.fluxcd.io_Kustomization")
+	east := f.apply("Kustomization", "flux-system", "east", spec+"status: {inventory: {entries: [{id: east_web_apps_Deployment}]}}")
+	f.edit(east, func() { east.SetLabels(fluxLabels("kustomize", "flux-system", "root")) })
+	u := f.run("east", fluxLabels("kustomize", "flux-system", "east"), nil)
+	f.expect(u, 0, "PullRequestOpen")
+	f.expectChange(u, all, "cluster/east.yaml")
 }

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -70,12 +71,15 @@ func (c *check) connect(ctx context.Context) error {
 	return nil
 }
 
-// resolveBase returns the base branch. It looks up the default branch only if the previous check's result no longer counts.
+// resolveBase returns the base branch. While nothing else changes, it looks up the default branch once a day.
 func (c *check) resolveBase(ctx context.Context) (string, error) {
+	const day = 24 * time.Hour
+	wasCheckedToday := c.record.NextCheckTime.Add(-c.PollInterval).Truncate(day).Equal(c.Clock.Now().Truncate(day))
+	isRecorded := c.record.BaseBranch != "" && c.record.BaseCommit != "" && c.record.OriginHash == c.target.hash()
 	switch {
 	case c.target.branch != "":
 		return c.target.branch, nil
-	case c.record.BaseBranch != "" && c.record.BaseCommit != "" && c.record.OriginHash == c.target.hash():
+	case isRecorded && wasCheckedToday:
 		return c.record.BaseBranch, nil
 	}
 	name, err := c.repository.GetDefaultBranch(ctx)

@@ -86,20 +86,17 @@ func (c *check) listedTarget(d origins.Deployment) target {
 	return target{Deployment: d, repo: repo, branch: git.Branch, url: git.Repository.URL()}
 }
 
-// namedTarget returns the target under a SignalPolicy, which is always in its gitOpsRepo. The origin counts only if it deploys from there,
-// because the cluster can also deploy from a mirror or from an artifact that is built from the repository.
+// namedTarget returns the target under a SignalPolicy. It is always the base branch of gitOpsRepo, from which a team may promote changes to
+// the branch that is deployed. The origin counts only if it deploys from that repository, and not from a mirror or an artifact.
 func (c *check) namedTarget(d origins.Deployment) target {
 	repo, o := c.settings.GitOpsRepo, d.Origin
-	branch := cmp.Or(repo.BaseBranch, defaultBaseBranch)
-	t := target{Deployment: origins.Deployment{Containers: c.update.Spec.Containers, Owners: d.Owners}, repo: repo, branch: branch}
-	if branch == defaultBaseBranch && c.record.IsOpen() && c.record.BaseBranch != "" { // the origin can vanish before its pull request
-		t.branch, t.url = c.record.BaseBranch, c.record.Repository
+	t := target{
+		Deployment: origins.Deployment{Containers: c.update.Spec.Containers, Owners: d.Owners},
+		repo:       repo, branch: cmp.Or(repo.BaseBranch, defaultBaseBranch),
 	}
 	isInRepository := o != nil && gitops.IsRepository(repo, o.Git.Repository)
 	switch {
 	case o == nil:
-	case isInRepository && o.Problem == nil && branch == defaultBaseBranch:
-		return target{Deployment: d, repo: repo, branch: o.Git.Branch, url: o.Git.Repository.URL()}
 	case isInRepository && o.Problem == nil:
 		t.Deployment = d
 	case o.Problem == nil, repo.Path != "" && repo.YAMLPath != "":
