@@ -24,8 +24,7 @@ var (
 
 // Edit is a change to one file.
 type Edit struct {
-	File  string
-	Image Image
+	File string
 	// Content is the new content of the file.
 	Content []byte
 	// Diff shows the changed lines in the unified format, without context. Other lines could contain secrets.

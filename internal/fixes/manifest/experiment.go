@@ -11,12 +11,16 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
 // maxTrials limits the places that one experiment tries. Each costs a rendering of the roots that read its file.
 const maxTrials = 60
+
+// slowRenderings is the CPU time of an experiment, as a multiple of the limit for one rendering.
+const slowRenderings = 3
 
 // experiment renders the roots of one commit with different edits.
 type experiment struct {
@@ -27,6 +31,7 @@ type experiment struct {
 	archives map[render.Chart]archive
 	// mayDownload, if set, limits the downloads. A trial can change the version of an unrelated chart.
 	mayDownload func(render.Chart) bool
+	cpuTime     time.Duration
 }
 
 // archive is the result of a download.
@@ -59,11 +64,19 @@ func newExperiment(repository Repository, versions ...string) *experiment {
 }
 
 func (e *experiment) render(ctx context.Context, source render.Source, edited map[string][]byte) (root, error) {
+	// Many slow renderings must end as a result, which is not repeated, and not with the caller's deadline.
+	if budget := slowRenderings * cmp.Or(e.Renderer.CPUTime, render.MaxCPUTime); e.cpuTime > budget {
+		return root{}, &render.Error{Cause: render.TimeLimit, Message: fmt.Sprintf(
+			"The renderings took more than %s of CPU time in total. Simplify the templates, or set gitOpsRepo.path and yamlPath.", budget)}
+	}
 	request := render.Request{Source: source, Files: e.files, Edited: edited, Versions: e.versions}
 	if e.Fetch != nil {
 		request.Fetch = e.download
 	}
 	rendering, err := e.Renderer.Render(ctx, request)
+	if rendering != nil {
+		e.cpuTime += rendering.CPUTime
+	}
 	return root{source, rendering}, err
 }
 
@@ -96,7 +109,7 @@ func (e *experiment) try(ctx context.Context, roots []root, places []Place) ([]r
 		case err == nil:
 		case errors.Is(err, errOtherChart):
 			return nil, nil
-		case !errors.As(err, &broken) || broken.Err != nil || broken.Cause == render.TimeLimit:
+		case !errors.As(err, &broken) || broken.Err != nil || broken.Cause == render.TimeLimit || broken.Cause == render.MemoryLimit:
 			return nil, err
 		default:
 			return nil, nil

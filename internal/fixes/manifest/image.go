@@ -131,11 +131,16 @@ func (e *experiment) proposeImage(ctx context.Context, roots []root, q Query) (R
 		return Result{}, err
 	}
 	before := ParseImage(uses[0].in(roots).Reference)
+	isRead := slices.ContainsFunc(roots, func(r root) bool { return slices.Contains(r.Files, q.File) })
+	if kept == nil && len(q.Sources) > 0 && q.File != "" && q.YAMLPath != "" && !isRead {
+		// The file can define the origin itself, which was read from the cluster.
+		return e.editYAMLPath(ctx, q)
+	}
 	if kept == nil {
 		return Result{}, explainNoEdit(roots, uses[0], places, q)
 	}
 	for i := range roots {
-		if changed := findSideEffect(roots[i], after[i], q); changed != "" {
+		if changed := findSideEffect(roots, roots[i], after[i], q); changed != "" {
 			return Result{}, refuse(NotEditable, "An edit of %s would also change %s. Give the image a value of its own, or change it to %s yourself.",
 				enumerate(kept), changed, q.Proposed)
 		}
@@ -159,7 +164,9 @@ func (e *experiment) findNumbers(ctx context.Context, roots []root, q Query) ([]
 		return nil, nil
 	}
 	places, err := e.findPlaces(ctx, roots, newSubstitution(Image{Tag: from[0]}, Image{Tag: to[0]}), path.Base(q.Current.Repository))
-	places = slices.DeleteFunc(places, func(p Place) bool { return p.word != from[0] || p.parent == nil || !versionPath.MatchString(p.YAMLPath) })
+	places = slices.DeleteFunc(places, func(p Place) bool {
+		return p.word != from[0] || p.parent == nil || !versionPath.MatchString(p.YAMLPath)
+	})
 	for i := range places {
 		places[i].isPlain = false // a number stays a number
 	}
@@ -234,7 +241,7 @@ func countFaults(before, after []root, uses []use, q Query) int {
 }
 
 // findSideEffect describes a change between two renderings that the new image does not explain. It returns "" if there is none.
-func findSideEffect(before, after root, q Query) string {
+func findSideEffect(roots []root, before, after root, q Query) string {
 	old, changed := slices.Concat(before.Parents, before.Objects), slices.Concat(after.Parents, after.Objects)
 	if len(old) != len(changed) {
 		return "the number of resources"
@@ -243,8 +250,13 @@ func findSideEffect(before, after root, q Query) string {
 		return "the values so that the chart's schema rejects " + enumerate(after.SchemaErrors)
 	}
 	for i, o := range old {
-		if o.Hash != changed[i].Hash || len(o.Images) != len(changed[i].Images) {
+		switch {
+		case o.Hash != changed[i].Hash || len(o.Images) != len(changed[i].Images):
 			return o.Kind + " " + o.Name
+		case o.Name != changed[i].Name && !slices.Contains([]string{"ConfigMap", "Secret", "Job"}, o.Kind):
+			return "the name of " + o.Kind + " " + o.Name
+		case o.Deploys != nil && o.Deploys.Hash != changed[i].Deploys.Hash && !isInChain(roots, o):
+			return o.Kind + " " + o.Name + ", which was not rendered"
 		}
 		for k, image := range o.Images {
 			from, to := ParseImage(image.Reference), ParseImage(changed[i].Images[k].Reference)
@@ -258,6 +270,20 @@ func findSideEffect(before, after root, q Query) string {
 		}
 	}
 	return ""
+}
+
+// isInChain reports whether one of the roots has rendered what a resource deploys.
+func isInChain(roots []root, o render.Object) bool {
+	for _, r := range roots {
+		for _, link := range r.source.Chain {
+			metadata, _ := link["metadata"].(map[string]any)
+			namespace, _ := metadata["namespace"].(string)
+			if link["kind"] == o.Kind && metadata["name"] == o.Name && (namespace == "" || o.Namespace == "" || namespace == o.Namespace) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 func explainNoEdit(roots []root, u use, tried []Place, q Query) error {

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 
@@ -108,6 +109,10 @@ func TestOnlyTheValuesInEffectChange(t *testing.T) {
 			"sources: [{repoURL: example.com, chart: proxy, targetRevision: 2.0.0, helm: {valueFiles: [$git/live/web.yaml]}}, "+
 				"{repoURL: 'git@example.com:shop/deploy.git', ref: git}, {repoURL: 'https://example.com/other', path: gone}]")),
 			func(q *manifest.Query) { q.Sources[0].RepoURL = "https://example.com/shop/deploy" })},
+		"the chart of a HelmRelease": {
+			files: files{"web/Chart.yaml": chartYAML, "web/values.yaml": "tag: OLD\n", "web/templates/a.yaml": web("nginx:{{ .Values.tag }}")},
+			query: from(helmRelease("chart: {spec: {chart: web, reconcileStrategy: Revision, sourceRef: {kind: GitRepository}}}")), isShared: true,
+		},
 		"an Application in Git": {files: files{
 			"apps/web.yaml":          application("source: {path: web, kustomize: {images: ['app=nginx:OLD']}}"),
 			"web/kustomization.yaml": "resources: [web.yaml]\n", "web/web.yaml": web("app:1.27.1"),
@@ -198,6 +203,22 @@ func TestRefusalsNameTheCause(t *testing.T) {
 		"another field": {
 			withTemplate(tagged + `        tty: {{ semverCompare ">1.27.2" .Values.tag }}`), from(chart), manifest.NotEditable, "would also change Deployment web",
 		},
+		"the name of a volume": {
+			withTemplate(tagged + "---\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: 'data-{{ .Values.tag }}'}}"),
+			from(chart), manifest.NotEditable, "the name of PersistentVolumeClaim data-1.27.1",
+		},
+		"a selector": {
+			withTemplate(tagged + "  selector: {matchLabels: {version: {{ .Values.tag }} }}"), from(chart), manifest.NotEditable, "would also change Deployment web",
+		},
+		"another release with the same patch": {files{
+			"shop/kustomization.yaml": "resources: [a.yaml]\npatches: [{target: {kind: HelmRelease}, patch: '- {op: add, path: /spec/values, value: {tag: OLD}}'}]\n",
+			"shop/a.yaml":             helmRepository + "---\n" + helmRelease(remoteRelease) + "---\n" + strings.Replace(helmRelease(""), "name: web", "name: db", 1),
+		}, from(shop, helmRelease("")), manifest.NotEditable, "HelmRelease db, which was not rendered"},
+		"another release with the same ConfigMap": {files{
+			"shop/a.yaml": helmRepository + "---\n" + helmRelease(remoteRelease+", valuesFrom: [{kind: ConfigMap, name: a}]") + "---\n" +
+				strings.Replace(helmRelease("valuesFrom: [{kind: ConfigMap, name: a}]"), "name: web", "name: db", 1),
+			"shop/b.yaml": "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {values.yaml: 'tag: OLD'}}",
+		}, from(shop, helmRelease("")), manifest.NotEditable, "HelmRelease db, which was not rendered"},
 		"a chart that Flux would not deploy": {
 			withTemplate(tagged), from(helmRelease("chart: {spec: {chart: web, sourceRef: {kind: GitRepository}}}")), manifest.NotEditable, "reconcileStrategy",
 		},
@@ -280,14 +301,35 @@ func TestYAMLPathIsNotVerifiedIfNothingCanBeRendered(t *testing.T) {
 	g, q := NewWithT(t), inPaths("")
 	all := files{
 		"kustomization.yaml": "resources: ['https://git.invalid/base']\n# nginx",
-		"a.yaml":             "a: {repository: nginx, tag: 1.27.1}\nb: {tag: OLD, sha: SUM}\nc: {repository: redis, tag: 1.27.1}\n",
+		"a.yaml":             "a: {repository: nginx, tag: 1.27.1}\nb: {tag: OLD, sha: SUM}\nc: {repository: acme/nginx, tag: 1.27.1}\nimages: [{name: redis, newTag: 1.27.1}]\n",
 	}
 	q.File, q.YAMLPath = "a.yaml", "b.tag"
 	result := propose(t, all, q)
 	g.Expect(propose(t, expectMarkedEdits(t, all, result), q).Outcome).To(Equal(manifest.AlreadyUpdated))
 	g.Expect(result.IsVerified).To(BeFalse())
-	q.YAMLPath = "c.tag"
-	g.Expect(propose(t, all, q).Outcome).To(Equal(manifest.NotFound))
+	for _, q.YAMLPath = range []string{"c.tag", "images[0].newTag"} {
+		g.Expect(propose(t, all, q).Outcome).To(Equal(manifest.NotFound))
+	}
+}
+
+func TestYAMLPathCanNameTheFileThatDefinesTheOrigin(t *testing.T) {
+	origin := fluxKustomization("shop", "path: shop, images: [{name: nginx, newTag: OLD}]")
+	all, q := files{"cluster/shop.yaml": origin, "shop/web.yaml": web("nginx")}, from(origin)
+	q.File, q.YAMLPath = "cluster/shop.yaml", "spec.images[0].newTag"
+	result := propose(t, all, q)
+	expectMarkedEdits(t, all, result)
+	NewWithT(t).Expect(result.IsVerified).To(BeFalse())
+}
+
+func TestAnExperimentHasABudgetOfCPUTime(t *testing.T) {
+	g := NewWithT(t)
+	repository := newRepository(t, files{
+		"Chart.yaml": chartYAML, "values.yaml": "unused:\n" + strings.Repeat("- nginx:1.27.1\n", 50) + "used: nginx:OLD\n",
+		"templates/a.yaml": "{{ range 1000000 }}{{ end }}" + web("{{ .Values.used }}"),
+	})
+	repository.Renderer.CPUTime = 200 * time.Millisecond
+	g.Expect(manifest.Propose(t.Context(), repository, newQuery())).To(HaveField("Err.Cause", render.TimeLimit))
+	g.Expect(repository.Renderer.Count()).To(BeNumerically("<", 50))
 }
 
 func TestYAMLPathIsRefusedIfItHasNoEffect(t *testing.T) {

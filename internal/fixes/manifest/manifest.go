@@ -140,7 +140,6 @@ type Result struct {
 
 	// Edits has one item for each changed file.
 	Edits []Edit
-	Edit  *Edit
 	// Places are the changed values. The first one sets the tag, if any does.
 	Places []Place
 	// Image has the tag and the digest that the repository sets after the edit.

@@ -18,8 +18,8 @@ import (
 )
 
 const (
-	// MaxFileSize is the size of the largest file that is parsed, in bytes. Parsing takes about 50 times as much memory.
-	MaxFileSize = 1 << 20
+	// maxFileSize is the size of the largest file that is parsed, in bytes. Parsing takes about 50 times as much memory.
+	maxFileSize = 1 << 20
 
 	byteOrderMark     = "\ufeff"
 	updaterAnnotation = "argocd-image-updater.argoproj.io/"
@@ -54,7 +54,6 @@ type Place struct {
 	isPlain, isShared bool
 	// parent is the map that has the value, if the word is a whole value.
 	parent *yaml.Node
-	match
 }
 
 // String describes the place for users.
@@ -105,7 +104,7 @@ func findPlaces(file string, content []byte, change substitution) []Place {
 
 // parseDocuments returns nil for a template, an invalid file and a large file.
 func parseDocuments(content []byte) []*yaml.Node {
-	if len(content) > MaxFileSize {
+	if len(content) > maxFileSize {
 		return nil
 	}
 	documents, err := parse(strings.TrimPrefix(string(content), byteOrderMark))

@@ -4,6 +4,7 @@
 package manifest
 
 import (
+	"cmp"
 	"context"
 	"path"
 	"slices"
@@ -24,9 +25,24 @@ func (o *onlyValues) Unwrap() error { return o.error }
 func (e *experiment) editYAMLPath(ctx context.Context, q Query) (Result, error) {
 	notFound := refuse(NotFound, "The value at %s in %s does not set %s. Correct gitOpsRepo.path and yamlPath.", q.YAMLPath, q.File, q.Current)
 	return e.editUnverified(ctx, []string{q.File}, q, notFound, func(p Place, written Image) bool {
-		repository := written.Repository + child(p.parent, "repository").Value
-		return q.isYAMLPath(p) && (repository == "" || path.Base(repository) == path.Base(q.Current.Repository))
+		named := cmp.Or(written.Repository, namedRepository(p))
+		// A chart can add the registry.
+		return q.isYAMLPath(p) && (named == "" || isSameRepository(named, q.Current.Repository) || strings.HasSuffix(q.Current.Repository, "/"+named))
 	})
+}
+
+// namedRepository returns the repository that the values next to a tag name, or "".
+func namedRepository(p Place) string {
+	keys := []string{"newName", "repository", "repo", "image"}
+	if strings.Contains(strings.ToLower(p.YAMLPath), "image") {
+		keys = append(keys, "name")
+	}
+	for _, key := range keys {
+		if name := child(p.parent, key).Value; name != "" {
+			return path.Join(child(p.parent, "registry").Value, name)
+		}
+	}
+	return ""
 }
 
 // editValues edits the only value that names the image in the values files, without verification.

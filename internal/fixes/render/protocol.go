@@ -5,7 +5,7 @@ package render
 
 import "time"
 
-// Limits of the program for one rendering. MaxMemory fits into the manager's container, because only one program runs at a time.
+// Limits of the program for one rendering. The program shares the memory of the manager's container.
 const (
 	MaxCPUTime = 20 * time.Second
 	MaxMemory  = 192 << 20

@@ -82,6 +82,7 @@ func (r *Renderer) Render(ctx context.Context, request Request) (*Rendering, err
 		return nil, err
 	}
 	rendering.Files, rendering.Charts = slices.Sorted(maps.Keys(s.read)), s.charts
+	rendering.CPUTime = s.cpuTime
 	return rendering, err
 }
 
@@ -109,6 +110,7 @@ func (r *Renderer) run(ctx context.Context, s *session) (*Rendering, error) {
 	rendering, err := s.converse(ctx, json.NewEncoder(input), json.NewDecoder(output), cpuTime)
 	_ = command.Process.Kill()
 	_ = command.Wait()
+	s.cpuTime = command.ProcessState.UserTime() + command.ProcessState.SystemTime()
 	switch code := command.ProcessState.ExitCode(); {
 	case rendering != nil || err != nil:
 		return rendering, err
@@ -130,8 +132,9 @@ func (r *Renderer) run(ctx context.Context, s *session) (*Rendering, error) {
 // session answers the messages of one program.
 type session struct {
 	Request
-	read   map[string]bool
-	charts []Chart
+	read    map[string]bool
+	charts  []Chart
+	cpuTime time.Duration
 }
 
 // converse returns neither a Rendering nor an error if the program ends without a result.

@@ -5,7 +5,10 @@
 // work. This package starts that program, passes it the files and charts that it requests, and receives the image references.
 package render
 
-import "context"
+import (
+	"context"
+	"time"
+)
 
 // Kinds of the resources that deploy manifests.
 const (
@@ -88,6 +91,8 @@ type Rendering struct {
 	Automated []string
 	// SchemaErrors names the values that a chart's schema rejects, without their content. Omitted values can be the cause.
 	SchemaErrors []string
+	// CPUTime is the time that the program has used.
+	CPUTime time.Duration
 }
 
 // Object summarizes a rendered resource.
@@ -120,6 +125,8 @@ type Target struct {
 	Namespace string
 	// Paths are the directories and values files in Git.
 	Paths []string
+	// Hash covers the resource and the ConfigMaps that it refers to, including the request's versions.
+	Hash string
 }
 
 // Cause is the reason why a Source cannot be rendered.

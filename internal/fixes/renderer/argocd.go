@@ -169,7 +169,7 @@ func (j *job) renderArgoChart(application resource, source map[string]any) ([]re
 			return nil, err
 		}
 	}
-	j.ownChart(r.directory, files)
+	j.ownChart(r.directory, files, field(helm, "valuesObject") != nil || field(helm, "values") != nil || field(helm, "parameters") != nil)
 	if values := fieldsOf(helm, "valuesObject"); values != nil {
 		r.merge(values)
 	} else if err := j.addValues(&r, []byte(text(helm, "values")), "Application "+application.name()); err != nil {

@@ -211,7 +211,7 @@ func (j *job) findFluxChart(r *release, hr resource, namespace string) error {
 			return err
 		}
 	}
-	j.ownChart(r.directory, r.defaults)
+	j.ownChart(r.directory, r.defaults, true)
 	return nil
 }
 

@@ -111,7 +111,7 @@ func (j *job) renderRoot() ([]resource, error) {
 		}
 	}
 	r.merge(j.Values)
-	j.ownChart(j.Path, j.ValuesFiles)
+	j.ownChart(j.Path, j.ValuesFiles, len(j.Values) > 0)
 	return j.renderChart(r)
 }
 
@@ -138,10 +138,10 @@ func (j *job) own(name string) {
 	}
 }
 
-// ownChart records what belongs to a release. A chart that is combined with other values files serves other releases too.
-func (j *job) ownChart(directory string, valuesFiles []string) {
+// ownChart records what belongs to a release. A chart that is combined with other values can serve other releases too.
+func (j *job) ownChart(directory string, valuesFiles []string, hasInlineValues bool) {
 	valuesFiles = slices.DeleteFunc(slices.Clone(valuesFiles), func(file string) bool { return file == path.Join(directory, "values.yaml") })
-	if len(valuesFiles) == 0 {
+	if len(valuesFiles) == 0 && !hasInlineValues {
 		j.own(directory)
 	}
 	for _, file := range valuesFiles {

@@ -72,10 +72,27 @@ func (s *summarizer) summarize(all []resource) []render.Object {
 		if r.kind() == "Secret" || s.object.Deploys != nil {
 			s.object.Images = nil
 		}
+		if s.object.Deploys != nil {
+			s.object.Deploys.Hash = hashWithConfigMaps(r, all)
+		}
+		if r.group() == "apps" {
+			// These fields are immutable, so they must not repeat the version.
+			fmt.Fprint(s.hash, field(r.fields, "spec", "selector"), field(r.fields, "spec", "volumeClaimTemplates"))
+		}
 		s.object.Hash = fmt.Sprintf("%.16x", s.hash.Sum(nil))
 		objects = append(objects, *s.object)
 	}
 	return objects
+}
+
+func hashWithConfigMaps(r resource, all []resource) string {
+	inputs := []resource{r}
+	for _, reference := range slices.Concat(list(r.fields, "spec", "valuesFrom"), list(r.fields, "spec", "postBuild", "substituteFrom")) {
+		if found := findResource(all, "ConfigMap", r.namespace(), text(reference, "name"), ""); found != nil {
+			inputs = append(inputs, *found)
+		}
+	}
+	return fmt.Sprintf("%.16x", sha256.Sum256(encodeResources(inputs)))
 }
 
 func decodeData(data map[string]any) {
