@@ -271,8 +271,8 @@ spec:
                   baseBranch:
                     default: main
                     description: |-
-                      baseBranch is the target branch for pull requests. Defaults to "main". With "main", the branch that Flux or Argo CD deploys from this
-                      repository takes precedence.
+                      baseBranch is the target branch for pull requests. Defaults to "main". It applies even if Flux or Argo CD deploys another branch of this
+                      repository.
                     maxLength: 253
                     type: string
                   host:
