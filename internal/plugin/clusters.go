@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	"golang.org/x/sync/errgroup"
 	"k8s.io/client-go/tools/clientcmd"
 
@@ -25,6 +27,20 @@ const (
 	// maxConcurrentClusters limits the memory for the clusters' reports.
 	maxConcurrentClusters = 8
 )
+
+// singleContext is --context for the commands that use one cluster. As in kubectl, the last value wins.
+type singleContext struct {
+	pflag.Value
+	root *cobra.Command
+}
+
+// Set implements pflag.Value.
+func (c singleContext) Set(name string) error {
+	if earlier := c.String(); earlier != "" && earlier != name {
+		printWarnings(c.root, "", []string{fmt.Sprintf("This command uses one cluster, so --context=%s is ignored. Run it once for each context.", earlier)})
+	}
+	return c.Value.Set(name)
+}
 
 // newSources returns a source for each of the contexts, or for the current context if there are none.
 func (o *options) newSources(contexts []string) ([]*source, error) {
@@ -111,7 +127,7 @@ func describePlace(sources []*source, failed failures) string {
 	case len(sources) == 1:
 		return describeNamespace(sources[0].namespace)
 	case len(failed) > 0:
-		return fmt.Sprintf("%d of the %d contexts", len(sources)-len(failed), len(sources))
+		return fmt.Sprintf("the contexts that could be read (%d of %d)", len(sources)-len(failed), len(sources))
 	default:
 		return fmt.Sprintf("the %d contexts", len(sources))
 	}

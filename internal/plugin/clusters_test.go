@@ -88,8 +88,8 @@ func TestCommandsCombineContexts(t *testing.T) {
 	output, _ := run("top", "down", "eu")
 	g.Expect(output).To(HavePrefix("CLUSTER"))
 	for args, want := range map[string]string{
-		"top -n=empty": "No open, unsuppressed Findings in 2 of the 3 contexts.", "cve CVE-0-0": "not found in 2 of the 3 contexts",
-		"export -o=csv": "different namespaces", "export -o=openvex": "only us is read",
+		"top -n=empty": "No open, unsuppressed Findings in the contexts that could be read (2 of 3).", "cve CVE-0-0": "could be read (2 of 3)",
+		"export -o=csv": "different namespaces", "export -o=openvex": "only us is read", "coverage": "--context=eu is ignored",
 	} {
 		_, messages := run(args, "down", "eu", "us")
 		g.Expect(messages).To(ContainSubstring(want), args)

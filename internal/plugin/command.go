@@ -57,6 +57,7 @@ func NewCommand(version string) *cobra.Command {
 	flags := root.PersistentFlags()
 	flags.StringVar(&rules.ExplicitPath, clientcmd.RecommendedConfigPathFlag, "", "Path to the kubeconfig file to use")
 	clientcmd.BindOverrideFlags(overrides, flags, clientcmd.RecommendedConfigOverrideFlags(""))
+	flags.Lookup("context").Value = singleContext{flags.Lookup("context").Value, root}
 	flags.VisitAll(func(f *pflag.Flag) { f.Hidden = !slices.Contains(commonFlags, f.Name) })
 	root.AddCommand(o.newTopCommand(), o.newNewCommand(), o.newCVECommand(), o.newWhyCommand(), o.newSuppressCommand())
 	root.AddCommand(o.newFixCommand(), o.newImagesCommand(), o.newCoverageCommand())
