@@ -58,12 +58,12 @@ func isOnServer(repository origin.Repository, entry *url.URL) bool {
 
 // matchesPath ignores case, as all three providers do.
 func matchesPath(entryPath string, segments []string) bool {
-	pattern := strings.Split(strings.TrimSuffix(strings.Trim(entryPath, "/"), ".git"), "/")
+	pattern := strings.Split(strings.TrimSuffix(strings.Trim(strings.ToLower(entryPath), "/"), ".git"), "/")
 	if last := len(pattern) - 1; pattern[last] == "**" && len(segments) > last {
 		pattern, segments = pattern[:last], segments[:last]
 	}
 	return slices.EqualFunc(pattern, segments, func(p, segment string) bool {
-		isMatch, _ := path.Match(strings.ToLower(p), strings.ToLower(segment))
+		isMatch, _ := path.Match(p, strings.ToLower(segment))
 		return isMatch
 	})
 }

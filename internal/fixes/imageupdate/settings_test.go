@@ -57,6 +57,7 @@ func TestOnlyListedRepositoriesGetTheToken(t *testing.T) {
 		{"", "github.com/shop/deploy.git", "ssh://git@github.com:22/shop/deploy", "github https://github.com shop deploy"},
 		{"", "github.com/shop/*", "ssh://git@ssh.github.com:443/shop/deploy", "github https://github.com shop deploy"},
 		{"", "github.com/shop/*", "ftp://github.com/shop/deploy", ""},
+		{"", "github.com/SHOP/deploy.GIT", "https://github.com/shop/deploy", "github https://github.com shop deploy"},
 		{"", "github.com/shop/app-*", "http://user:secret@GitHub.com/shop/app-1/", "github https://github.com shop app-1"},
 		{"", "gitlab.com/shop/**", "https://gitlab.com:443/shop/eu/deploy", "gitlab https://gitlab.com shop/eu deploy"},
 		{"gitea", "http://git.test:3000/shop/*", "ssh://git@git.test:2222/shop/deploy", "gitea http://git.test:3000 shop deploy"},
