@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
@@ -74,7 +75,11 @@ func (o Owners) Of(namespace, workload string) Owner {
 	if owner := o.recorded[resource]; owner != "" || o.Label == "" {
 		return owner
 	}
-	if owner := o.labels[resource][o.Label]; owner != "" {
+	own, isListed := o.labels[resource]
+	if _, canHaveLabel := findings.WorkloadKinds[kind]; canHaveLabel && !isListed { // such as a CronJob
+		return ""
+	}
+	if owner := own[o.Label]; owner != "" {
 		return Owner(owner)
 	}
 	if namespaceLabels, isRead := o.Namespaces[namespace]; isRead {

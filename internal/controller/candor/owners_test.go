@@ -102,8 +102,13 @@ var _ = Describe("Owners", func() {
 			To(Equal([]string{"patch findings", "update findings/status"}))
 		Expect(web()).To(severityLabel("CRITICAL"))
 
-		By("removing the field")
+		By("deleting the OperatingPolicy, and recreating it without the field")
+		setTeam(ctx, t.namespace(), "shop")
+		Eventually(db).Should(haveOwner("shop"))
 		t.delete(ctx, operatingPolicy)
+		Eventually(db).Should(And(lackSeverity, haveOwner("shop")))
+		settle(ctx)
+		cluster.Create(ctx, newOperatingPolicy())
 		Eventually(db).Should(And(lackSeverity, HaveField("Annotations", before.Annotations), HaveField("Labels", before.Labels)))
 	})
 

@@ -159,8 +159,11 @@ func (t Target) findingLabels(f *candorv1alpha1.Finding, severity candorv1alpha1
 		"namespace": f.Namespace, "finding": f.Name, "severity": strings.ToLower(string(severity)), "provider": source.Provider,
 		"resource_kind": source.Kind, "resource_name": source.Name, "container": source.Container,
 	}
+	if t.hasOwnerLabel() {
+		labels["owner"] = f.Owner()
+	}
 	if t.hasTickets() {
-		labels["owner"], labels["image"] = f.Owner(), imageRepository(f)
+		labels["image"] = imageRepository(f)
 	}
 	return addCommonLabels("CandorFinding", t.Cluster, labels)
 }

@@ -61,26 +61,31 @@ func (e Event) asReassigned() Event {
 	return e
 }
 
-// awaitsOwner reports whether the sink cannot tell yet if it receives f, because spec.ownerLabel was set only just now.
+// awaitsOwner reports whether f's owner is not known yet, because spec.ownerLabel was set only just now.
 func (t Target) awaitsOwner(f *candorv1alpha1.Finding) bool {
 	isLabeled := f.Labels[candorv1alpha1.LabelSeverity] != ""
-	return t.HasOwners && SelectsByOwner(&t.Sink) && !isLabeled && verify.IsOpen(f.Status.VerificationOutcome) && t.selectsProvider(f)
+	return t.HasOwners && !isLabeled && verify.IsOpen(f.Status.VerificationOutcome) && t.selectsProvider(f)
 }
 
-// ForeignUpdates returns a function that reports whether an ImageUpdate concerns none of the sink's owners.
-func (t Target) ForeignUpdates(list []*candorv1alpha1.Finding) func(candorv1alpha1.ImageUpdate) bool {
-	if !SelectsByOwner(&t.Sink) {
-		return func(candorv1alpha1.ImageUpdate) bool { return false }
+// OwnUpdates returns the ImageUpdates that concern the sink's owners, with only their containers. It does not modify its arguments.
+func (t Target) OwnUpdates(updates []candorv1alpha1.ImageUpdate, list []*candorv1alpha1.Finding) []candorv1alpha1.ImageUpdate {
+	if !SelectsByOwner(&t.Sink) || len(updates) == 0 {
+		return updates
 	}
-	own := map[[2]string]bool{}
+	isOwn := map[[2]string]bool{}
 	for _, f := range list {
-		if t.selectsOwner(f.Owner()) {
-			own[[2]string{f.Namespace, f.Name}] = true
+		isOwn[[2]string{f.Namespace, f.Name}] = t.selectsOwner(f.Owner())
+	}
+	var own []candorv1alpha1.ImageUpdate
+	for _, u := range updates {
+		u.Spec.Containers = slices.DeleteFunc(slices.Clone(u.Spec.Containers), func(c candorv1alpha1.AffectedContainer) bool {
+			return !isOwn[[2]string{u.Namespace, c.Finding}]
+		})
+		if len(u.Spec.Containers) > 0 {
+			own = append(own, u)
 		}
 	}
-	return func(u candorv1alpha1.ImageUpdate) bool {
-		return !slices.ContainsFunc(u.Spec.Containers, func(c candorv1alpha1.AffectedContainer) bool { return own[[2]string{u.Namespace, c.Finding}] })
-	}
+	return own
 }
 
 // DropForeignStates removes the states that f stores for the sinks of other owners. If f returns to such a sink, it is announced again.

@@ -80,23 +80,26 @@ func TestAnImageThatOnlyAnotherOwnerKnowsIsAnnounced(t *testing.T) {
 func TestASummaryWaitsUntilAllFindingsHaveTheirOwner(t *testing.T) {
 	g, target := NewWithT(t), newTarget(withoutSummary, forOwners("blue"))
 	target.HasOwners = true
+	target.Policy.Status.Sinks = []candorv1alpha1.SinkStatus{sinkStatus("hook", "False", candorv1alpha1.ReasonSinkMisconfigured, "Since long ago.")}
 	list := []*candorv1alpha1.Finding{newFinding("a", "HIGH", ownedBy("blue")), newFinding("b", "HIGH")}
 	messages, _ := target.DueMessages(list, noon)
 	g.Expect(messages).To(BeEmpty())
+	reassign(list[1], "blue", noon.Add(-time.Second))
+	messages, _ = target.DueMessages(list, noon)
+	g.Expect(messages).To(BeEmpty(), "the Finding would be both counted and announced")
 	ownedBy("red")(list[1])
 	messages, _ = target.DueMessages(list, noon)
 	g.Expect(messages).To(HaveExactElements(HaveField("Summary.Open", 1)))
 }
 
 func TestAnImageUpdateGoesToTheOwnersOfItsContainers(t *testing.T) {
-	isForeign := newTarget(forOwners("blue")).ForeignUpdates([]*candorv1alpha1.Finding{
-		newFinding("a", "HIGH", ownedBy("blue")), newFinding("b", "HIGH", ownedBy("red")),
-	})
-	u := candorv1alpha1.ImageUpdate{ObjectMeta: metav1.ObjectMeta{Namespace: "team-a"}}
-	u.Spec.Containers = []candorv1alpha1.AffectedContainer{{Finding: "b"}}
-	NewWithT(t).Expect(isForeign(u)).To(BeTrue())
-	u.Spec.Containers = append(u.Spec.Containers, candorv1alpha1.AffectedContainer{Finding: "a"})
-	NewWithT(t).Expect(isForeign(u)).To(BeFalse())
+	list := []*candorv1alpha1.Finding{newFinding("a", "HIGH", ownedBy("blue")), newFinding("b", "HIGH", ownedBy("red"))}
+	foreign := candorv1alpha1.ImageUpdate{ObjectMeta: metav1.ObjectMeta{Namespace: "team-a"}}
+	shared := foreign
+	foreign.Spec.Containers = []candorv1alpha1.AffectedContainer{{Finding: "b"}}
+	shared.Spec.Containers = []candorv1alpha1.AffectedContainer{{Finding: "b"}, {Finding: "a"}}
+	NewWithT(t).Expect(newTarget(forOwners("blue")).OwnUpdates([]candorv1alpha1.ImageUpdate{foreign, shared}, list)).To(
+		HaveExactElements(HaveField("Spec.Containers", shared.Spec.Containers[1:])))
 }
 
 func TestTheNotifyingConditionNamesOnlySomeSinks(t *testing.T) {
@@ -164,4 +167,29 @@ func TestAnUpgradePlanIsReadOnceForAllAlerts(t *testing.T) {
 		g.Expect(alerts[:2]).To(HaveEach(HaveField("Annotations", HaveKeyWithValue("upgrade", match.Substrings("xz to 5.6.2", "2 more")))))
 	}
 	g.Expect(reads).To(Equal(1))
+}
+
+func TestAResolvedAlertIsResentOnlyUntilItHasBeenDeliveredForAWhile(t *testing.T) {
+	g, target := NewWithT(t), newTicketTarget()
+	fixed := newFinding("fixed", "HIGH", ownedBy("red"), withPreviousState("HIGH/0"), withOutcome(candorv1alpha1.OutcomeResolved))
+	g.Expect(listTicketAlerts(target, noon, newFinding("deleted", "HIGH", ownedBy("blue")))).To(HaveLen(1))
+	g.Expect(listTicketAlerts(target, noon.Add(5*time.Hour), fixed)).To(ConsistOf("red high false", "blue high false"))
+	target.Alerts.DeliveredTime = noon.Add(5 * time.Hour)
+	g.Expect(listTicketAlerts(target, noon.Add(6*time.Hour), fixed)).To(BeEmpty())
+}
+
+func TestASinkDoesNotResolveTheAlertOfAnotherOwnersSink(t *testing.T) {
+	f := newFinding("f", "HIGH", ownedBy("red"))
+	reassign(f, "blue", noon)
+	NewWithT(t).Expect(listTicketAlerts(alertmanagerTarget(forOwners("red")), noon, f)).To(BeEmpty())
+}
+
+func TestATicketWaitsForItsOwnerAndIsNotRewrittenWithoutItsPlan(t *testing.T) {
+	g, target, f := NewWithT(t), newTicketTarget(), newFinding("f", "HIGH")
+	target.HasOwners, target.Read = true, func(*candorv1alpha1.Finding) (Details, bool) { return Details{}, false }
+	g.Expect(target.findingAlerts(f, noon)).To(BeEmpty())
+	ownedBy("red")(f)
+	f.Spec.UpgradePlan = &candorv1alpha1.UpgradePlan{Hash: "abc"}
+	g.Expect(target.findingAlerts(f, noon)).To(HaveExactElements(
+		HaveField("Annotations", HaveKeyWithValue("upgrade", HaveSuffix("kubectl candor fix f -n team-a")))))
 }

@@ -76,6 +76,9 @@ func (t Target) DueMessages(findings []*candorv1alpha1.Finding, now time.Time) (
 	if needsSummary {
 		ready := meta.FindStatusCondition(status.Conditions, candorv1alpha1.ConditionReady)
 		isOverdue := ready != nil && now.Sub(ready.LastTransitionTime.Time) > maxSummaryDelay
+		if isOverdue && SelectsByOwner(&t.Sink) && ready.Reason == candorv1alpha1.ReasonSinkMisconfigured {
+			isOverdue = false // the sink may have waited for spec.ownerLabel, and the Findings are being labeled only now
+		}
 		wait := t.summaryDelay(findings, now)
 		awaitsProvider, awaitsQuiet := wait > quietPeriod, wait > 0 && !isOverdue
 		if awaitsProvider || awaitsQuiet {
@@ -157,7 +160,7 @@ func (t Target) summaryDelay(findings []*candorv1alpha1.Finding, now time.Time) 
 	}
 	lastChange := available.LastTransitionTime
 	for _, f := range findings {
-		if t.awaitsOwner(f) {
+		if SelectsByOwner(&t.Sink) && t.awaitsOwner(f) {
 			return quietPeriod
 		}
 		if !t.selects(f) {
@@ -166,6 +169,9 @@ func (t Target) summaryDelay(findings []*candorv1alpha1.Finding, now time.Time) 
 		changed := f.Status.LastChangeTime
 		if changed.IsZero() {
 			return quietPeriod
+		}
+		if _, reassigned := ownerChange(f); SelectsByOwner(&t.Sink) && reassigned.After(changed.Time) {
+			changed.Time = reassigned
 		}
 		if lastChange.Before(&changed) {
 			lastChange = changed

@@ -21,6 +21,8 @@ import (
 // An alert that is not resolved keeps its ticket open for its whole lifetime. A Finding records only its previous severity and owner, so
 // the memory resolves the other outdated alerts: after several quick changes, a change of image, or the deletion of the Finding.
 type AlertMemory struct {
+	// DeliveredTime is the time when the latest alerts that the sink has accepted were built. The caller sets it.
+	DeliveredTime time.Time
 	// sent maps the identity of each alert that has fired within its lifetime to its labels.
 	sent map[string]sentAlert
 	// plans maps the hashes of upgrade plans to their descriptions, which saves a request for each alert. usedPlans replaces it after each
@@ -51,19 +53,30 @@ func (m *AlertMemory) complete(alerts []Alert, lifetime time.Duration, now time.
 		id := a.identity()
 		if isListed[id] = true; a.isFiring() {
 			firing, m.sent[id] = append(firing, a), sentAlert{a.Labels, now}
-		} else {
+		} else if !m.hasDelivered(a.EndsAt) {
 			resolved = append(resolved, a)
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(m.sent)) {
 		switch earlier := m.sent[id]; {
-		case now.Sub(earlier.lastFiring) > lifetime:
+		case now.Sub(earlier.lastFiring) > lifetime, !isListed[id] && m.hasDelivered(earlier.lastFiring):
 			delete(m.sent, id)
 		case !isListed[id]:
 			resolved = append(resolved, resolvedAlert(earlier.labels, nil, earlier.lastFiring, now))
 		}
 	}
 	return append(firing, resolved...)
+}
+
+// hasDelivered reports whether an alert that ended at the given time has been resent for long enough to reach all replicas.
+func (m *AlertMemory) hasDelivered(end time.Time) bool {
+	return m.DeliveredTime.Sub(end) > alertLifetime
+}
+
+// hasOwnerLabel reports whether the sink's alerts have the label owner. Two sinks for different owners can share an Alertmanager, so
+// without the label, a sink must not resolve the alert of a Finding that it has lost.
+func (t Target) hasOwnerLabel() bool {
+	return t.hasTickets() || t.Sink.Alerts != nil && SelectsByOwner(&t.Sink)
 }
 
 func (t Target) hasTickets() bool { return t.Sink.Alerts != nil && t.Sink.Alerts.Tickets }
@@ -76,16 +89,16 @@ func imageRepository(f *candorv1alpha1.Finding) string {
 	return path.Join(f.Spec.Evidence.Artifact.Registry, f.Spec.Evidence.Artifact.Repository)
 }
 
-// previousOwnerAlerts resolves the alert that f had before its owner changed, unless that alert continues.
+// previousOwnerAlerts resolves the alert that f had before its owner changed.
 func (t Target) previousOwnerAlerts(f *candorv1alpha1.Finding, now time.Time) []Alert {
 	previous, changed := ownerChange(f)
 	isRecent := !changed.IsZero() && timeRemaining(changed, t.findingLifetime(), now) > 0
-	continues := previous == f.Owner() || !t.hasTickets() && t.selectsOwner(f.Owner())
-	if !isRecent || continues || !t.selectsOwner(previous) || findings.RankOf(string(f.Status.Severity)) < t.minRank(f) {
+	hadOwnAlert := t.hasOwnerLabel() && previous != f.Owner() && t.selectsOwner(previous)
+	if !isRecent || !hadOwnAlert || findings.RankOf(string(f.Status.Severity)) < t.minRank(f) {
 		return nil
 	}
 	labels := t.findingLabels(f, f.Status.Severity)
-	if delete(labels, "owner"); t.hasTickets() && previous != "" {
+	if delete(labels, "owner"); previous != "" {
 		labels["owner"] = previous
 	}
 	return []Alert{resolvedAlert(labels, findingAnnotations(f), changed, now)}
@@ -98,14 +111,18 @@ func (t Target) withTicketDetails(alert Alert, f *candorv1alpha1.Finding, now ti
 	if !t.hasTickets() {
 		return []Alert{alert}
 	}
-	if plan := t.describePlan(f); plan != "" {
+	if _, hasFired := t.Alerts.sent[alert.identity()]; t.awaitsOwner(f) && !hasFired {
+		return nil // a ticket without an owner would close at once
+	}
+	plan, isRead := t.describePlan(f)
+	if plan != "" {
 		alert.Annotations["upgrade"] = plan
 	}
 	if e := f.Spec.Evidence; e != nil && e.Artifact.Tag != "" {
 		alert.Annotations["tag"] = e.Artifact.Tag
 	}
 	changed := later(f.Status.LastChangeTime.Time, EntriesTime(f))
-	if now.Sub(changed) > alertLifetime {
+	if now.Sub(changed) > alertLifetime || !isRead {
 		return []Alert{alert}
 	}
 	labels := maps.Clone(alert.Labels)
@@ -113,10 +130,10 @@ func (t Target) withTicketDetails(alert Alert, f *candorv1alpha1.Finding, now ti
 	return []Alert{alert, resolvedAlert(labels, nil, changed, now)}
 }
 
-// describePlan returns f's upgrade plan with one step per line. The result is empty if there is no plan, or if it cannot be read now.
-func (t Target) describePlan(f *candorv1alpha1.Finding) string {
+// describePlan returns f's upgrade plan with one step per line. If the plan cannot be read now, it returns the command that shows it.
+func (t Target) describePlan(f *candorv1alpha1.Finding) (text string, isRead bool) {
 	if f.Spec.UpgradePlan == nil {
-		return ""
+		return "", true
 	}
 	m, key := t.Alerts, f.Spec.UpgradePlan.Hash
 	text, isKnown := m.usedPlans[key]
@@ -126,18 +143,18 @@ func (t Target) describePlan(f *candorv1alpha1.Finding) string {
 	if !isKnown {
 		details, isRead := t.Read(f)
 		if !isRead || details.Finding.Spec.UpgradePlan == nil {
-			return ""
+			return fmt.Sprintf("To list the upgrades, run: kubectl candor fix %s -n %s", f.Name, f.Namespace), false
 		}
 		text = describeSteps(details.Finding.Spec.UpgradePlan)
 		if key == "" || !strings.HasPrefix(details.Finding.Spec.UpgradePlan.Hash, key) { // the cache is behind
-			return text
+			return text, true
 		}
 	}
 	if m.usedPlans == nil {
 		m.usedPlans = map[string]string{}
 	}
 	m.usedPlans[key] = text
-	return text
+	return text, true
 }
 
 func describeSteps(plan *candorv1alpha1.UpgradePlan) string {

@@ -260,6 +260,7 @@ var _ = It("keeps one ticket for each image and owner", func(ctx SpecContext) {
 	By("changing nothing after a restart")
 	in.waitUntilQuiet()
 	tickets, writes := in.jira.Issues(), in.jira.Writes()+in.countFindingWrites()
+	messages := len(in.slack.Requests())
 	in.manager.Stop()
 	stopped := clock.RealClock{}.Now()
 	in.startManager(ctx)
@@ -268,6 +269,7 @@ var _ = It("keeps one ticket for each image and owner", func(ctx SpecContext) {
 	in.waitUntilQuiet()
 	Expect(in.jira.Writes() + in.countFindingWrites()).To(Equal(writes))
 	Expect(in.jira.Issues()).To(Equal(tickets))
+	Expect(in.slack.Requests()).To(HaveLen(messages))
 
 	By("closing only the ticket of the team that has fixed all of its workloads")
 	closed := ContainSubstring("no open, unsuppressed Finding")

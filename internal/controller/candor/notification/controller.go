@@ -109,7 +109,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, key SinkKey) (ctrl.Result, e
 		Cluster: r.Cluster, Policy: &p.SignalPolicy, Sink: sinks[index], GroupingDelay: r.GroupingDelay, DigestInterval: r.DigestInterval,
 		Alerts: &m.alerts,
 	}
-	if notify.SelectsByOwner(&target.Sink) {
+	if notify.SelectsByOwner(&target.Sink) || target.Sink.Alerts != nil {
 		ownerLabel, err := cache.GetOwnerLabel(ctx, r.Client)
 		if err != nil {
 			return ctrl.Result{}, err
@@ -192,6 +192,9 @@ func (r *Reconciler) notifySink(
 		return time.Millisecond, r.storeSinkStatus(ctx, p, m)
 	}
 	m.delivery = nil
+	if err == nil {
+		m.alerts.DeliveredTime = d.startTime
+	}
 	failure, isSinkError := errors.AsType[*SinkError](err)
 	if err != nil && !isSinkError {
 		return 0, err

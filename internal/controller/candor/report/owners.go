@@ -72,10 +72,13 @@ type ownerReader struct {
 // next returns the ownership that a Finding gets along with the spec of next. current is nil for a new Finding.
 func (r ownerReader) next(ctx context.Context, current, next *candorv1alpha1.Finding, now time.Time) (ownership, error) {
 	key, err := cache.GetOwnerLabel(ctx, r.cached)
-	if key == "" || next == nil || err != nil {
+	if next == nil || err != nil {
 		return ownership{}, err
 	}
 	o := ownershipOf(current)
+	if key == "" {
+		return r.withoutLabel(ctx, o)
+	}
 	if observed := next.Spec.Observed; observed != "" && observed != candorv1alpha1.OutcomeStale && !verify.IsOpen(observed) {
 		o.severity = ""
 		return o, nil
@@ -88,6 +91,20 @@ func (r ownerReader) next(ctx context.Context, current, next *candorv1alpha1.Fin
 	if e := next.Spec.Evidence; e != nil && e.UnsuppressedSeverity != "" {
 		o.severity = string(e.UnsuppressedSeverity)
 	}
+	return o, err
+}
+
+// withoutLabel returns what remains of an ownership without spec.ownerLabel. The owner outlasts a deleted OperatingPolicy, because
+// recreating that resource must neither close tickets nor erase the owners of closed Findings.
+func (r ownerReader) withoutLabel(ctx context.Context, o ownership) (ownership, error) {
+	if o == (ownership{}) {
+		return o, nil
+	}
+	operatingPolicy, err := cache.GetOperatingPolicy(ctx, r.cached)
+	if operatingPolicy != nil && operatingPolicy.Spec.OwnerLabel == "" {
+		return ownership{}, nil
+	}
+	o.severity = ""
 	return o, err
 }
 
@@ -160,6 +177,11 @@ func (r *Reconciler) watchOwnerLabel(mgr manager.Manager) source.TypedFunc[findi
 		return source.TypedKind(mgr.GetCache(), &candorv1alpha1.OperatingPolicy{}, handler.TypedFuncs[operatingPolicy, findings.Identity]{
 			CreateFunc: func(_ context.Context, e event.TypedCreateEvent[operatingPolicy], _ identityQueue) {
 				use(e.Object.Spec.OwnerLabel)
+				for _, f := range cache.ListCachedFindings(ctx, r.Client, metav1.NamespaceAll) {
+					if e.Object.Spec.OwnerLabel == "" && ownershipOf(f) != (ownership{}) && findings.IsManaged(f) { // see withoutLabel
+						lifecycle.AddWithLowPriority(r.queue, findings.IdentityOf(f))
+					}
+				}
 			},
 			UpdateFunc: func(_ context.Context, e event.TypedUpdateEvent[operatingPolicy], _ identityQueue) {
 				use(e.ObjectNew.Spec.OwnerLabel)
