@@ -78,7 +78,7 @@ var _ = Describe("Owners", func() {
 		Expect(metric("candor_owner_findings", "owner", "storage", "severity", "HIGH")()).To(BeEquivalentTo(1))
 
 		By("filtering in the plugin")
-		for _, args := range [][]string{{"top"}, {"export", "-ocsv"}} {
+		for _, args := range [][]string{{"top"}, {"cve", "package-0"}, {"export", "-ocsv"}} {
 			output, _ := runPlugin(ctx, append(args, "-n", t.name, "--owner=storage")...)
 			Expect(output).To(And(ContainSubstring("StatefulSet/db"), Not(ContainSubstring("StatefulSet/web"))), args[0])
 		}
