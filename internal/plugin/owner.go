@@ -61,6 +61,9 @@ func loadOwnership(ctx context.Context, l *loader, list []candorv1alpha1.Finding
 	case ownership.Selected == "":
 	case ownership.Label == "" && client.IgnoreNotFound(err) == nil:
 		l.skipped = append(l.skipped, "Findings have no owners. Set spec.ownerLabel in the OperatingPolicy.")
+	case len(list) == 0:
+		l.skipped = append(l.skipped, fmt.Sprintf("No selected Finding has the owner %s. Letter case matters. "+
+			"To list the owners, run: kubectl get findings -A -L %s", ownership.Selected, candorv1alpha1.LabelOwner))
 	case err != nil || len(quiet.skipped) > 0:
 		l.skipped = append(l.skipped,
 			"You cannot read the OperatingPolicy or the namespaces, so containers of other owners may be included.")

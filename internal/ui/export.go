@@ -107,7 +107,7 @@ func (e *Export) describeMissing() {
 	if e.view.Owner != "" {
 		e.Missing = append(e.Missing, fmt.Sprintf("Only one owner is included: %s.", describeOwner(triage.Owner(e.view.Owner))))
 	}
-	if !e.view.HasFindings() && e.view.HasAllNamespaces() {
+	if !e.view.HasFindings() && e.view.HasAllNamespaces() && e.view.indexes[0].Ownership.Selected == "" {
 		e.Missing = append(e.Missing, "No Findings exist. Check that a scanner is running and that a policy selects its reports.")
 	}
 	if e.hasEnded || e.view.Now.Sub(e.Start) > defaultRetention { // the notes on a past period must not change either

@@ -82,6 +82,8 @@ var _ = Describe("Owners", func() {
 			output, _ := runPlugin(ctx, append(args, "-n", t.name, "--owner=storage")...)
 			Expect(output).To(And(ContainSubstring("StatefulSet/db"), Not(ContainSubstring("StatefulSet/web"))), args[0])
 		}
+		_, warnings := runPlugin(ctx, "export", "-ocsv", "-A", "--owner=Storage")
+		Expect(warnings).To(And(ContainSubstring("has the owner Storage"), Not(ContainSubstring("No Findings exist"))))
 
 		By("changing and removing labels")
 		setTeam(ctx, builder.StatefulSet(t.name, "db"), "data")

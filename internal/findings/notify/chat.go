@@ -75,6 +75,7 @@ func (m Message) describe(maxItems int) chatMessage {
 	case KindSummary:
 		title = "Findings"
 		sections = []section{{{plain("%s. From now on, this channel will be notified of changes.", m.Summary.describe())}}}
+		sections = append(sections, describeOwners(&m.Sink)...)
 	case KindDigest:
 		title, sections = "Digest", []section{m.Digest.describe()}
 	case KindBudgetExhausted:

@@ -5,6 +5,7 @@ package notify
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -36,6 +37,21 @@ func SelectsOwner(p *candorv1alpha1.SignalPolicy, sink *candorv1alpha1.Sink, own
 }
 
 func (t Target) selectsOwner(owner string) bool { return SelectsOwner(t.Policy, &t.Sink, owner) }
+
+// describeOwners returns a section that keeps a sink's summary from reading like the total of all owners.
+func describeOwners(sink *candorv1alpha1.Sink) []section {
+	if !SelectsByOwner(sink) {
+		return nil
+	}
+	owners := slices.Clone(sink.Owners)
+	if sink.Unowned {
+		owners = append(owners, "no owner")
+	}
+	if sink.OtherOwners {
+		owners = append(owners, "owners without a sink")
+	}
+	return []section{{{plain("Limited to: "), code(strings.Join(owners, ", "), maxChatSummary)}}}
+}
 
 // ownerChange returns f's previous owner and the time of the change, which is zero if the owner has never changed.
 func ownerChange(f *candorv1alpha1.Finding) (string, time.Time) {
