@@ -146,6 +146,7 @@ func (r *searchResult) add(ctx context.Context, l *loader, cluster string, q tri
 	if err != nil {
 		return err
 	}
+	occurrences = s.search.Owners(list, loadOwnership(ctx, l, list)).Select(occurrences)
 	warnings := slices.Concat(s.describeFailures(), gaps)
 	if s.count+len(list) == 0 && l.namespace != "" && len(warnings) == 0 {
 		warnings = append(warnings, fmt.Sprintf("Namespace %s has no workloads or reports. Check its name.", l.namespace))
