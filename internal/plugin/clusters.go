@@ -47,6 +47,9 @@ func (o *options) newSources(contexts []string) ([]*source, error) {
 	if len(contexts) == 0 {
 		contexts = []string{""}
 	}
+	if overridesCluster := o.overrides.ClusterInfo.Server != "" || o.overrides.Context.Cluster != ""; overridesCluster && len(contexts) > 1 {
+		return nil, errors.New("--server and --cluster select one cluster for all contexts; remove them, or use one --context")
+	}
 	var sources []*source
 	for _, name := range contexts {
 		one, overrides := *o, *o.overrides

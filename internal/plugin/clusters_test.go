@@ -80,6 +80,8 @@ func TestCommandsCombineContexts(t *testing.T) {
 		g.Expect(messages).To(MatchRegexp(`Warning: .*Cluster down could not be`), args)
 		_, messages = run(args, "down", "gone")
 		g.Expect(messages).To(MatchRegexp(`^error: no cluster could be read. Cluster down .* Cluster gone `), args)
+		_, messages = run(args+" --cluster=one", "eu", "us")
+		g.Expect(messages).To(HavePrefix("error: --server and --cluster"), args)
 	}
 	for _, args := range []string{"top", "images", "top -o=json", "images -o=json"} {
 		output, _ := run(args, "eu", "eu")

@@ -3,38 +3,6 @@
 
 package v1alpha1
 
-// ConditionChartAvailable is True when Candor has rendered the Helm chart that sets the running image, and has listed its versions. The
-// condition is absent if no third-party chart sets the image. Used on ImageUpdate.
-const ConditionChartAvailable = "ChartAvailable"
-
-// Reasons for the ChartAvailable condition of an ImageUpdate. It can also have the reason for a failure of RegistryAvailable.
-// The Ready and PullRequest conditions repeat the reason for a failure.
-const (
-	// ReasonVersionsListed means that Candor has listed the versions of the chart.
-	ReasonVersionsListed = "VersionsListed"
-	// ReasonChartNotFound means that the chart repository has no index, or does not have the chart or its version.
-	ReasonChartNotFound = "ChartNotFound"
-	// ReasonChartUnauthorized means that the chart repository rejected the request, or that Candor cannot use its Secret.
-	ReasonChartUnauthorized = "ChartUnauthorized"
-	// ReasonChartUnavailable means that the chart repository returned an error, cannot be reached, or has a blocked address.
-	ReasonChartUnavailable = "ChartUnavailable"
-	// ReasonChartInvalid means that the repository's index or the chart's archive is malformed or too large.
-	ReasonChartInvalid = "ChartInvalid"
-	// ReasonChartDigestMismatch means that the chart's archive does not have the digest that the repository lists.
-	ReasonChartDigestMismatch = "ChartDigestMismatch"
-	// ReasonChartNotReproduced means that the chart does not yield the running image with the values that Candor can read.
-	ReasonChartNotReproduced = "ChartNotReproduced"
-	// ReasonChartNotComparable means that a newer version of the chart cannot be rendered, adds or removes containers, or sets an image
-	// that Candor cannot find.
-	ReasonChartNotComparable = "ChartNotComparable"
-)
-
-// Reasons for the PullRequest condition of an ImageUpdate that proposes a chart.
-const (
-	// ReasonChartVersionNotEditable means that a version range, a digest or a lock file selects the chart's version.
-	ReasonChartVersionNotEditable = "ChartVersionNotEditable"
-)
-
 // ChartUpdate is another version of the Helm chart that sets the running image.
 type ChartUpdate struct {
 	// name is the name of the chart.

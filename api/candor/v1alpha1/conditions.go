@@ -51,6 +51,9 @@ const (
 	ConditionOverdue = "Overdue"
 	// ConditionRegistryAvailable is True when Candor's last search for candidates in the registry succeeded. Used on ImageUpdate.
 	ConditionRegistryAvailable = "RegistryAvailable"
+	// ConditionChartAvailable is True when Candor has rendered the Helm chart that sets the running image, and has listed its versions. The
+	// condition is absent if no third-party chart sets the image. Used on ImageUpdate.
+	ConditionChartAvailable = "ChartAvailable"
 	// ConditionPullRequest is True when the proposal has a pull request. The condition is absent unless fixes.mode is PullRequest. Used on
 	// ImageUpdate.
 	ConditionPullRequest = "PullRequest"
@@ -320,6 +323,51 @@ const (
 	ReasonGitRateLimited = "GitRateLimited"
 	// ReasonGitUnavailable means that the Git server failed or could not be reached.
 	ReasonGitUnavailable = "GitUnavailable"
+)
+
+// Reasons for the PullRequest condition of an ImageUpdate that concern the workload's origin.
+const (
+	// ReasonOriginNotFound means that no Flux or Argo CD resource in this cluster deploys the workload.
+	ReasonOriginNotFound = "OriginNotFound"
+	// ReasonOriginNotConfirmed means that the workload names a Flux or Argo CD resource that does not deploy it.
+	ReasonOriginNotConfirmed = "OriginNotConfirmed"
+	// ReasonOriginNotSupported means that the origin's source is not a Git repository, or that the origin uses a feature that Candor cannot
+	// render.
+	ReasonOriginNotSupported = "OriginNotSupported"
+	// ReasonSourcePinned means that the origin deploys a tag or a commit instead of a branch.
+	ReasonSourcePinned = "SourcePinned"
+	// ReasonRepositoryNotAllowed means that the ClusterSignalPolicy's list of repositories does not include the origin's repository.
+	ReasonRepositoryNotAllowed = "RepositoryNotAllowed"
+	// ReasonRenderFailed means that Candor could not render the workload's files.
+	ReasonRenderFailed = "RenderFailed"
+)
+
+// Reasons for the ChartAvailable condition of an ImageUpdate. It can also have the reason for a failure of RegistryAvailable.
+// The Ready and PullRequest conditions repeat the reason for a failure.
+const (
+	// ReasonVersionsListed means that Candor has listed the versions of the chart.
+	ReasonVersionsListed = "VersionsListed"
+	// ReasonChartNotFound means that the chart repository has no index, or does not have the chart or its version.
+	ReasonChartNotFound = "ChartNotFound"
+	// ReasonChartUnauthorized means that the chart repository rejected the request, or that Candor cannot use its Secret.
+	ReasonChartUnauthorized = "ChartUnauthorized"
+	// ReasonChartUnavailable means that the chart repository returned an error, cannot be reached, or has a blocked address.
+	ReasonChartUnavailable = "ChartUnavailable"
+	// ReasonChartInvalid means that the repository's index or the chart's archive is malformed or too large.
+	ReasonChartInvalid = "ChartInvalid"
+	// ReasonChartDigestMismatch means that the chart's archive does not have the digest that the repository lists.
+	ReasonChartDigestMismatch = "ChartDigestMismatch"
+	// ReasonChartNotReproduced means that the chart does not yield the running image with the values that Candor can read.
+	ReasonChartNotReproduced = "ChartNotReproduced"
+	// ReasonChartNotComparable means that a newer version of the chart cannot be rendered, adds or removes containers, or sets an image
+	// that Candor cannot find.
+	ReasonChartNotComparable = "ChartNotComparable"
+)
+
+// Reasons for the PullRequest condition of an ImageUpdate that proposes a chart.
+const (
+	// ReasonChartVersionNotEditable means that a version range, a digest or a lock file selects the chart's version.
+	ReasonChartVersionNotEditable = "ChartVersionNotEditable"
 )
 
 // Reasons for the BudgetExhausted condition.

@@ -50,20 +50,3 @@ type Origin struct {
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message,omitempty"`
 }
-
-// Reasons for the PullRequest condition of an ImageUpdate that concern the workload's origin.
-const (
-	// ReasonOriginNotFound means that no Flux or Argo CD resource in this cluster deploys the workload.
-	ReasonOriginNotFound = "OriginNotFound"
-	// ReasonOriginNotConfirmed means that the workload names a Flux or Argo CD resource that does not deploy it.
-	ReasonOriginNotConfirmed = "OriginNotConfirmed"
-	// ReasonOriginNotSupported means that the origin's source is not a Git repository, or that the origin uses a feature that Candor cannot
-	// render.
-	ReasonOriginNotSupported = "OriginNotSupported"
-	// ReasonSourcePinned means that the origin deploys a tag or a commit instead of a branch.
-	ReasonSourcePinned = "SourcePinned"
-	// ReasonRepositoryNotAllowed means that the ClusterSignalPolicy's list of repositories does not include the origin's repository.
-	ReasonRepositoryNotAllowed = "RepositoryNotAllowed"
-	// ReasonRenderFailed means that Candor could not render the workload's files.
-	ReasonRenderFailed = "RenderFailed"
-)

@@ -81,7 +81,7 @@ func TestAWorkloadBelongsToTheOriginOfItsOperatorsResource(t *testing.T) {
 
 func TestAHelmReleaseLeadsToItsChartAndItsKustomization(t *testing.T) {
 	g, found := NewWithT(t), newFlux().find(t, helmMetadata)
-	g.Expect(found.Problem).To(BeNil())
+	g.Expect(found.Problem).NotTo(HaveOccurred())
 	g.Expect(found.Git.Path).To(Equal("apps"))
 	g.Expect(found.Release).To(Equal(&origin.Release{Name: "shop-web", Namespace: "shop", Values: map[string]any{"a": "b"}, Chart: origin.Chart{
 		Repository: "https://charts.example.com", Name: "nginx", Version: "2.x", Deployed: "2.1.3", VersionIn: found.Ref,

@@ -12,8 +12,9 @@ import (
 )
 
 const (
-	// MaxReads and MaxBytes limit the requests to a Tree and the size of its files, for one Files.
+	// MaxReads limits the requests of one Files to its Tree.
 	MaxReads = 2000
+	// MaxBytes limits the total size of the files that one Files reads.
 	MaxBytes = 32 << 20
 
 	maxLinks = 16

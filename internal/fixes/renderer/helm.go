@@ -6,6 +6,7 @@ package renderer
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"io/fs"
 	"maps"
 	"path"
@@ -90,7 +91,7 @@ func (j *job) renderChart(r release) ([]resource, error) {
 	coalesced, _ := values["Values"].(common.Values)
 	rejected := validateValues(chart, coalesced, "")
 	j.result.SchemaErrors = append(j.result.SchemaErrors, rejected...)
-	files, err := engine.Engine{CustomTemplateFuncs: j.templateFunctions()}.Render(chart, values)
+	files, err := engine.Engine{CustomTemplateFuncs: j.templateFunctions()}.RenderWithContext(context.Background(), chart, values)
 	switch {
 	case err == nil:
 	case readsEnvironment.MatchString(err.Error()):
