@@ -220,7 +220,7 @@ func (f Finder) readChart(ctx context.Context, o *Origin, releaseSpec map[string
 	}
 	o.Source.Related = append(o.Source.Related, resource)
 	spec := field[map[string]any](resource, "spec")
-	chart.Repository, chart.IsInsecure = strings.TrimRight(text(spec, "url"), "/"), field[bool](spec, "insecure")
+	chart.Repository = strings.TrimRight(text(spec, "url"), "/")
 	if name := text(spec, "secretRef", "name"); name != "" {
 		chart.Secret = Ref{"Secret", source.Namespace, name}
 	}

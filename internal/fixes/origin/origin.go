@@ -104,8 +104,6 @@ type Chart struct {
 	VersionField string
 	// Secret has the credentials for Repository. It is zero if there are none.
 	Secret Ref
-	// IsInsecure is true if an OCI registry uses plain HTTP.
-	IsInsecure bool
 }
 
 // Problem is the reason and the message of a condition.

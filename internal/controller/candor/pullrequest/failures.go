@@ -53,6 +53,9 @@ func (c *check) failed(action string, err error) *outcome {
 	case isRefusal(err):
 		o.reason = candorv1alpha1.ReasonGitRefused
 		remedy = "Check that the credentials can write contents and pull requests, and that no rule protects branches named candor/*."
+	case errors.Is(err, http.ErrSchemeMismatch):
+		o.reason = candorv1alpha1.ReasonGitMisconfigured
+		remedy = fmt.Sprintf("If the server has no TLS, start its address with http:// in %s.", c.settings.Describe())
 	case errors.As(err, &certificate):
 		remedy = "An administrator can add the issuing CA to the file that --ca-bundle refers to."
 	case errors.Is(err, egress.ErrBodyTooLarge), errors.Is(err, forge.ErrTooManyFiles):

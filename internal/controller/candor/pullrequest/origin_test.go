@@ -135,6 +135,11 @@ func TestOriginsThatAreRefusedGetNoRequest(t *testing.T) {
 		},
 		"a tag":    {func(f *fixture) { f.setSource(f.git.URL+"/shop/deploy", "{branch: main, tag: v3}") }, "SourcePinned", "spec.ref.tag"},
 		"a commit": {func(f *fixture) { f.setSource(f.git.URL+"/shop/deploy", "{commit: abc}") }, "SourcePinned", "spec.ref.commit"},
+		"a server without TLS": {func(f *fixture) {
+			policy, host := &candorv1alpha1.ClusterSignalPolicy{ObjectMeta: metav1.ObjectMeta{Name: "all"}}, strings.TrimPrefix(f.git.URL, "http://")
+			f.edit(policy, func() { policy.Spec.Fixes.Repositories = []string{host + "/shop/*"} })
+			f.edit(f.operating, func() { f.operating.Spec.AllowedGitHosts = []string{host} })
+		}, "GitMisconfigured", "http:// in ClusterSignalPolicy all"},
 		"a host that is not allowed": {
 			func(f *fixture) { f.edit(f.operating, func() { f.operating.Spec.AllowedGitHosts = nil }) }, "GitHostNotAllowed", "allowedGitHosts",
 		},

@@ -58,8 +58,8 @@ func (c *check) connect(ctx context.Context) error {
 			return misconfigured(secrets.SecretRecheck, "In key %s of Secret %s, %v.", keyAppKey, repo.SecretRef.Name, err)
 		}
 	} else if options.Token == "" || strings.ContainsFunc(options.Token, func(r rune) bool { return r <= ' ' || r > '~' }) {
-		return misconfigured(secrets.SecretRecheck, "Secret %s has no valid token. Store only the token in the key %s, or set the keys %s and %s.",
-			repo.SecretRef.Name, keyToken, keyAppID, keyAppKey)
+		return misconfigured(secrets.SecretRecheck, "Secret %s has no valid token. Store only the token in the key %s, or, for a GitHub App, set the keys %s and %s.",
+			c.settings.Namespace+"/"+repo.SecretRef.Name, keyToken, keyAppID, keyAppKey)
 	}
 	if c.repository, err = forge.New(options); err != nil {
 		return misconfigured(secrets.SecretRecheck, "In %s, %v.", place, err)

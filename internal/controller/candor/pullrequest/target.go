@@ -83,7 +83,7 @@ func (c *check) listedTarget(d origins.Deployment) target {
 			d.Origin.Ref, git.Repository, c.settings.Describe()), c.PollInterval}
 		return recorded
 	}
-	return target{Deployment: d, repo: repo, branch: git.Branch, url: git.Repository.URL()}
+	return target{Deployment: d, repo: repo, branch: git.Branch, url: repo.Host + "/" + git.Repository.Path}
 }
 
 // namedTarget returns the target under a SignalPolicy. It is always the base branch of gitOpsRepo, from which a team may promote changes to
