@@ -98,6 +98,22 @@ GitNotFound: Warning, ImageUpdate
 GitRefused: Warning, ImageUpdate
 GitRateLimited: Warning, ImageUpdate
 GitUnavailable: Warning, ImageUpdate
+OriginNotFound: Warning, ImageUpdate
+OriginNotConfirmed: Warning, ImageUpdate
+OriginNotSupported: Warning, ImageUpdate
+SourcePinned: Warning, ImageUpdate
+RepositoryNotAllowed: Warning, ImageUpdate
+RenderFailed: Warning, ImageUpdate
+ChartNotFound: Warning, ImageUpdate
+ChartUnauthorized: Warning, ImageUpdate
+ChartUnavailable: Warning, ImageUpdate
+ChartInvalid: Warning, ImageUpdate
+ChartDigestMismatch: Warning, ImageUpdate
+ChartNotReproduced: Warning, ImageUpdate
+ChartNotComparable: Warning, ImageUpdate
+ChartVersionNotEditable: Warning, ImageUpdate
+condition ChartAvailable: none
+VersionsListed: none
 condition RegistryAvailable: none
 Proposed: Normal, ImageUpdate
 NoBetterImage: Normal, ImageUpdate
