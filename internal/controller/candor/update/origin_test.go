@@ -19,7 +19,7 @@ import (
 )
 
 var _ = Describe("The origin of an ImageUpdate", func() {
-	It("is shown in the mode Suggest, and read once for a whole scan", func(ctx SpecContext) {
+	It("is shown in the mode Suggest, and not read again during a scan", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.allowScans(ctx)
 		for _, crd := range gitopscrds.For("Kustomization", "GitRepository") {
@@ -42,7 +42,7 @@ var _ = Describe("The origin of an ImageUpdate", func() {
 		}))
 		var reads []kube.Request
 		Expect(requests.Requests()).To(ContainElement(And(HaveField("Resource", "kustomizations"), HaveField("Namespace", t.name)), &reads))
-		Expect(reads).To(HaveLen(1))
+		Expect(reads).To(HaveLen(2), "one for the status, and one for the search for a chart")
 		Expect(runPlugin(ctx, "fix", "statefulset/web", "-n", t.name)).
 			To(ContainSubstring("Origin: Kustomization " + t.name + "/shop, repository git.test/shop/deploy, branch live, path apps/live\n"))
 
