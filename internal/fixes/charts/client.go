@@ -195,7 +195,7 @@ func newFault(reason, format string, args ...any) *fault.Fault {
 }
 
 func (s Source) missingVersion(version string) error {
-	return newFault(candorv1alpha1.ReasonChartNotFound, "%s does not have version %.128q of chart %s. Deploy a version that the repository has.",
+	return newFault(candorv1alpha1.ReasonChartNotFound, "%s does not have version %.128q of chart %s. Check the URL, the chart's name and the version.",
 		s.Repository(), version, s.ChartName())
 }
 

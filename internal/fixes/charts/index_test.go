@@ -67,7 +67,7 @@ func TestAMalformedIndexIsAnErrorThatQuotesNothing(t *testing.T) {
 	for _, index := range []string{
 		"", "<html>hunter2</html>", "entries: hunter2", "entries:\n  shop:\n    version: hunter2", "entries:\n  shop:\n  - urls: hunter2\n",
 		"entries:\n  shop:\n  - version: [hunter2\n  - version: 1.0.0", `{"entries": {"shop": [{"version": "1.0.0"}`, `{"entries": ["hunter2"]}`, `{}`,
-		"entries:\n  shop:\n  - description: " + strings.Repeat("x", maxEntryBytes), `{"a": "` + strings.Repeat("x", maxEntryBytes) + `", "entries": {}}`,
+		"entries:\n  shop:\n  - description: " + strings.Repeat("x", maxEntryBytes), `{"a": "` + strings.Repeat("x", 2*maxEntryBytes) + `", "entries": {}}`,
 	} {
 		_, err := parseIndex(strings.NewReader(index))
 		NewWithT(t).Expect(err).To(MatchError(Not(ContainSubstring("hunter2"))), "%.80s", index)

@@ -156,6 +156,12 @@ func (s *search) readFiles(ctx context.Context) error {
 	return nil
 }
 
+// MayPin reports whether a release's values contain an image's tag or digest.
+func MayPin(values map[string]any, image candorv1alpha1.Artifact) bool {
+	text, _ := yaml.Marshal(values)
+	return mentions(text, image)
+}
+
 // mentions reports whether a YAML file contains an image's tag or digest. It ignores the versions of charts, which often equal the tag.
 func mentions(file []byte, image candorv1alpha1.Artifact, chartVersions ...string) bool {
 	text := string(file)

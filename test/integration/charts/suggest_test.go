@@ -140,6 +140,15 @@ var _ = Describe("In the mode Suggest, a release", func() {
 			And(HaveField("Chart.Version", "1.0.5"), HaveField("Verdict", candorv1alpha1.VerdictBetter))))))
 	})
 
+	It("gets no proposal for a tag if its source does not exist", func(ctx SpecContext) {
+		t := newTeam(ctx)
+		t.create(ctx, "HelmRelease", "store", `spec: {chart: {spec: {chart: store, version: 1.0.0, sourceRef: {kind: HelmRepository, name: chrats}}}}`)
+		t.runHelmRelease(ctx)
+		t.enable(ctx, candorv1alpha1.FixModeSuggest)
+		t.waitUntil(ctx, t.front, time.Second, And(HaveField("Status.Proposal", BeNil()),
+			beReady(candorv1alpha1.ReasonChartNotFound, "correct the reference. To check again now")))
+	})
+
 	It("gets new verdicts when the Findings about another of its images change", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.publish("1.0.1", "front: 3.0.1, worker: 7.0.1")

@@ -81,6 +81,9 @@ func describeChartVerdicts(u *candorv1alpha1.ImageUpdate, pollAfter time.Duratio
 			Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonNoBetterImage, Message: strings.TrimSpace(verdicts + " " + search.Message),
 		}
 	}
+	if u.Status.Proposal == nil && !strings.Contains(result.Message, candorv1alpha1.AnnotationRetry) { // Candor does not watch releases
+		result.Message += " To check again now, set the " + candorv1alpha1.AnnotationRetry + " annotation to a new value."
+	}
 	result.PollAfter = pollAfter
 	return result
 }

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -122,6 +123,9 @@ func describeVersions(found *chartupdate.Result, settings *imageupdate.Settings)
 	}
 	message = fmt.Sprintf("Chart %s %s sets the image, and has %s within the scope %s.", found.Name, found.CurrentVersion,
 		findings.FormatCount(found.Newer, "newer version"), cmp.Or(settings.Scope, candorv1alpha1.UpdateScopePatch))
+	if strings.HasPrefix(strings.TrimPrefix(found.CurrentVersion, "v"), "0.") {
+		message += " Below 1.0.0, a minor version counts as a major one, which Candor never proposes."
+	}
 	if found.Omitted != "" {
 		message += " The renderings lack " + found.Omitted + ", so Candor does not compare containers that depend on them."
 	}
@@ -136,6 +140,9 @@ func (r *Reconciler) findChart(ctx context.Context, u *candorv1alpha1.ImageUpdat
 	deployment, err := r.Origins.Find(ctx, u)
 	if err != nil {
 		return nil, err
+	}
+	if o := deployment.Origin; lacksSource(o) && !chartupdate.MayPin(o.Release.Values, u.Spec.Image) {
+		return nil, &fault.Fault{Kind: fault.Wait, After: gitRecheck, Reason: candorv1alpha1.ReasonChartNotFound, Err: o.Problem}
 	}
 	q, err := r.readRelease(ctx, u, settings, deployment.Origin)
 	if q == nil {
@@ -169,8 +176,17 @@ func (r *Reconciler) findChart(ctx context.Context, u *candorv1alpha1.ImageUpdat
 	case hasRemoteChart(deployment.Origin) || isSetByChart(u):
 		return nil, cannotRead(err)
 	default: // the PullRequest condition reports that Git cannot be read
+		r.unread.Add(u.UID, struct{}{}, 1)
 		return nil, nil
 	}
+}
+
+// lacksSource reports whether a HelmRelease names a chart repository that does not exist.
+func lacksSource(o *origin.Origin) bool {
+	if o == nil || o.Release == nil || o.Problem == nil {
+		return false
+	}
+	return o.Release.Chart.Repository+o.Release.Chart.Path == "" && o.Problem.Reason == candorv1alpha1.ReasonOriginNotFound
 }
 
 func hasRemoteChart(o *origin.Origin) bool {
@@ -220,6 +236,6 @@ func (r *Reconciler) needsGit(ctx context.Context, u *candorv1alpha1.ImageUpdate
 }
 
 func cannotRead(err error) error {
-	return &fault.Fault{Kind: fault.Wait, After: gitRecheck, Reason: candorv1alpha1.ReasonChartUnavailable, Err: fmt.Errorf(
-		"Candor cannot render the release, and will retry: %s", fault.OneLine(err.Error(), 600))} //nolint:staticcheck // a condition's message
+	cause := fmt.Errorf("Candor cannot render the release, and will retry: %s", fault.OneLine(err.Error(), 600)) //nolint:staticcheck // a condition's message
+	return &fault.Fault{Kind: fault.Wait, After: gitRecheck, Reason: candorv1alpha1.ReasonChartUnavailable, Err: cause}
 }
