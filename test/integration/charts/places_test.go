@@ -97,7 +97,7 @@ func withArgoCD(files map[string]string) func(context.Context, *team) {
 // withoutOrigin stands for a tool in another cluster.
 func withoutOrigin(ctx context.Context, t *team) {
 	t.commit(map[string]string{"shop/kustomization.yaml": kustomization})
-	t.run(ctx, nil, nil)
+	t.run(ctx, map[string]string{"helm.sh/chart": "store-1.0.0"}, nil)
 }
 
 func (t *team) waitForPullRequest(ctx context.Context, reason, text string) {

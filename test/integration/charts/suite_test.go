@@ -170,7 +170,6 @@ func (t *team) run(ctx context.Context, labels, annotations map[string]string) {
 	for _, image := range []candorv1alpha1.Artifact{t.front, t.worker} {
 		workload := builder.StatefulSet(t.name, image.Repository)
 		workload.Labels, workload.Annotations, workload.Spec.Template.Spec.Containers[0].Name = labels, annotations, "app"
-		workload.Spec.Template.Labels["app.kubernetes.io/instance"] = "store"
 		cluster.Create(ctx, workload)
 		t.report(ctx, image)
 	}

@@ -34,7 +34,7 @@ const (
 	gitRecheck = 15 * time.Minute
 )
 
-// releaseLabels holds the labels by which charts usually mark their pods.
+// releaseLabels holds the labels by which charts usually mark their workloads.
 var releaseLabels = []string{"app.kubernetes.io/instance", "helm.sh/chart", "release"}
 
 // Charts finds the newer versions of the charts that set images.
