@@ -15,15 +15,15 @@ import (
 	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
-// ReadPodSpec reads a pod's spec or a workload's pod template from the API server, with the annotations of the resource itself. The boolean
-// is false if the resource does not exist or cannot be read.
+// ReadPodSpec reads a pod's spec or a workload's pod template from the API server, with the labels and annotations of the resource itself.
+// The boolean is false if the resource does not exist or cannot be read.
 func (c *Cluster) ReadPodSpec(ctx context.Context, namespace string, resource reader.Ref) (corev1.PodTemplateSpec, bool, error) {
 	var object unstructured.Unstructured
 	var pod corev1.PodTemplateSpec
 	if state, err := c.get(ctx, namespace, resource, findings.WorkloadKinds[resource.Kind], &object); state != reader.WorkloadExists {
 		return pod, false, err
 	}
-	pod.Annotations = object.GetAnnotations()
+	pod.Labels, pod.Annotations = object.GetLabels(), object.GetAnnotations()
 	fields := object.Object
 	for _, field := range []string{"spec", "jobTemplate", "spec", "template", "spec"} { // a pod has only the first, and a CronJob has all
 		if nested, ok := fields[field].(map[string]any); ok {
