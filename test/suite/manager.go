@@ -11,6 +11,7 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	"github.com/prometheus/client_golang/prometheus"
+	"k8s.io/utils/clock"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -40,6 +41,19 @@ func NewRunningClock(ctx context.Context) *clocktesting.FakeClock {
 		}
 	}()
 	return c
+}
+
+// RealMetricsClock leaves the work queues' tickers for metrics to the real clock. A fake ticker never stops, and a Step visits each of its
+// ticks, which takes seconds for the tickers that earlier managers have left behind.
+type RealMetricsClock struct{ clock.WithTicker }
+
+// NewTicker implements clock.WithTicker.
+func (c RealMetricsClock) NewTicker(period time.Duration) clock.Ticker {
+	const metricsPeriod = 500 * time.Millisecond
+	if period == metricsPeriod {
+		return clock.RealClock{}.NewTicker(period)
+	}
+	return c.WithTicker.NewTicker(period)
 }
 
 // NewOptions returns the default options with the health probes disabled.

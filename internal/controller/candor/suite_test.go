@@ -73,7 +73,8 @@ func startManager(ctx context.Context) {
 func startManagerWith(ctx context.Context, wrap func(http.RoundTripper) http.RoundTripper) {
 	GinkgoHelper()
 	abandonedWork = countWork()
-	manager = cluster.StartManager(ctx, options, app.Dependencies{Clock: clock, ReportMemory: reportMemory}, requests.Wrap, wrap)
+	deps := app.Dependencies{Clock: suite.RealMetricsClock{WithTicker: clock}, ReportMemory: reportMemory}
+	manager = cluster.StartManager(ctx, options, deps, requests.Wrap, wrap)
 	for _, name := range provider.ReportTypes().Watched().Providers() {
 		Eventually(metric("candor_provider_up", "provider", name)).Should(BeEquivalentTo(1), "the reports of %s are watched", name)
 	}
