@@ -113,6 +113,7 @@ nav:
   - Operator Lifecycle Manager: operations/olm.md
   - Webhooks and certificates: operations/webhooks.md
   - Upgrade: operations/upgrade.md
+  - Upgrade notes for particular commits: operations/upgrade-notes.md
   - Back up and restore: operations/backup.md
   - Migrate from another operator: operations/migrate.md
   - Uninstall: operations/uninstall.md
@@ -124,6 +125,8 @@ nav:
 - Reference:
   - Custom resources: reference/api.md
   - Conditions and events: reference/conditions.md
+  - Findings and their history: reference/findings.md
+  - Fleet Management: reference/fleet.md
   - Providers: reference/providers.md
   - Image updates: reference/image-updates.md
   - Pull requests: reference/pull-requests.md
