@@ -104,7 +104,13 @@ func rbacPage() (string, error) {
 func apiPage() (string, error) {
 	files, err := filepath.Glob("config/crd/bases/*.yaml")
 	body := "This page lists the fields of all custom resources. `kubectl explain` shows the same descriptions and also " +
-		"covers the fields of standard Kubernetes types. In a field path, `[]` denotes the items of a list.\n"
+		"covers the fields of standard Kubernetes types. In a field path, `[]` denotes the items of a list.\n\n" +
+		"Candor stores the fields marked **Bookkeeping** for its own use. Do not edit them or use them in scripts.\n"
+	if err != nil {
+		return "", err
+	}
+	var kinds []string
+	introductions, tables := map[string]string{}, map[string]table{}
 	for _, file := range files {
 		var crd schema
 		if err := readYAML(file, &crd); err != nil {
@@ -113,12 +119,19 @@ func apiPage() (string, error) {
 		spec, names := crd.object("spec"), crd.object("spec").object("names")
 		version := schema(spec["versions"].([]any)[0].(map[string]any))
 		root := version.object("schema").object("openAPIV3Schema")
-		t := root.appendFields(table{{"Field", "Type", "Default", "Validation", "Description"}}, "", "spec", "status")
-		body += fmt.Sprintf("\n## %s\n\n%s\n\nAPI version: `%s/%s`. Scope: %s. To list these resources, run %s.\n\n%s",
-			names["kind"], singleLine(root.text("description")),
-			spec["group"], version["name"], spec["scope"], formatGetCommand(names), t)
+		kind := names.text("kind")
+		kinds = append(kinds, kind)
+		tables[kind] = root.appendFields(table{{"Field", "Type", "Default", "Validation", "Description"}}, "", "spec", "status")
+		introductions[kind] = fmt.Sprintf("\n## %s\n\n%s\n\nAPI version: `%s/%s`. Scope: %s. To list these resources, run %s.\n\n",
+			kind, singleLine(root.text("description")), spec["group"], version["name"], spec["scope"], formatGetCommand(names))
 	}
-	return body, err
+	if err := markBookkeeping(tables, bookkeepingFields); err != nil {
+		return "", err
+	}
+	for _, kind := range kinds {
+		body += introductions[kind] + tables[kind].String()
+	}
+	return body, nil
 }
 
 // formatGetCommand returns the "kubectl get" command for a kind, followed by the kind's short name if it has one.
