@@ -126,10 +126,19 @@ nav:
   - Custom resources: reference/api.md
   - Conditions and events: reference/conditions.md
   - Findings and their history: reference/findings.md
-  - Fleet Management: reference/fleet.md
   - Providers: reference/providers.md
+  - Scanners: reference/scanners.md
+  - Signal receiver: reference/receiver.md
+  - Exploit data and deadlines: reference/priorities.md
+  - Suppressions and VEX: reference/suppressions.md
+  - Notifications: reference/notifications.md
+  - Owners and tickets: reference/owners.md
+  - Explanations: reference/explanations.md
+  - kubectl plugin: reference/kubectl-plugin.md
+  - Many clusters: reference/clusters.md
   - Image updates: reference/image-updates.md
   - Pull requests: reference/pull-requests.md
+  - Fleet Management: reference/fleet.md
   - Flags: reference/flags.md
   - Metrics: reference/metrics.md
   - Permissions: reference/rbac.md
