@@ -55,3 +55,26 @@ func TestStormIsNotSplitByAFindingWhoseStatusIsBehind(t *testing.T) {
 	w.findings[99].Status.Fingerprint = fingerprint
 	g.Expect(w.deliver(formats[sinkserver.Slack])).To(HaveLen(1))
 }
+
+func TestOwnersSinkWaitsForTheEndOfAStormAmongAllOwners(t *testing.T) {
+	for name, test := range map[string]struct {
+		others       int
+		own, theirs  time.Duration
+		wantMessages int
+	}{
+		"a few changes":             {5, time.Minute, time.Second, 1},
+		"a storm":                   {100, time.Minute, time.Second, 0},
+		"a storm that has ended":    {100, time.Minute, 30 * time.Second, 1},
+		"a storm that does not end": {100, 5 * time.Minute, time.Second, 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			findings := []*candorv1alpha1.Finding{newFinding("own", "HIGH", withLastChange(test.own), ownedBy("blue"))}
+			for i := range test.others {
+				findings = append(findings, newFinding(fmt.Sprint("f", i), "HIGH", withLastChange(test.theirs), ownedBy("red")))
+			}
+			messages, wait := newTarget(forOwners("blue")).DueMessages(findings, noon)
+			NewWithT(t).Expect(messages).To(HaveLen(test.wantMessages))
+			NewWithT(t).Expect(wait).To(BeNumerically("<=", 30*time.Second))
+		})
+	}
+}

@@ -62,7 +62,7 @@ func (t Target) dueSuppressedMessages(list []*candorv1alpha1.Finding, status can
 		return []Message{m}, maxWait
 	}
 	pending, wait := t.pendingSuppressedEvents(list, start, now)
-	if delay := t.remainingGroupingDelay(pending, now); delay > 0 {
+	if delay := t.remainingGroupingDelay(pending, list, now); delay > 0 {
 		return nil, min(wait, delay)
 	}
 	var events []Event

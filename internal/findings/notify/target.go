@@ -31,12 +31,6 @@ const (
 	budgetInterval = 24 * time.Hour
 	// changingRecheck is the time to wait for a Finding that is changing while a message is built.
 	changingRecheck = 5 * time.Second
-	// stormSize is the number of pending events from which a message waits until the Findings have stopped changing.
-	stormSize = 25
-	// minStormPause is the shortest pause that ends a storm, because the times of changes are rounded down to seconds.
-	minStormPause = 5 * time.Second
-	// maxStormDelay is the maximum time for which a storm delays an event.
-	maxStormDelay = 5 * time.Minute
 	// maxWait is the maximum time to wait before checking again whether any messages are due.
 	maxWait = 24 * time.Hour
 )
@@ -134,7 +128,7 @@ func (t Target) dueEventMessages(
 	findings []*candorv1alpha1.Finding, status candorv1alpha1.SinkStatus, now time.Time,
 ) ([]Message, time.Duration) {
 	pending := t.pendingEvents(findings, status)
-	if delay := t.remainingGroupingDelay(pending, now); delay > 0 {
+	if delay := t.remainingGroupingDelay(pending, findings, now); delay > 0 {
 		return nil, delay
 	}
 	var events []Event
@@ -361,27 +355,6 @@ func (t Target) SeverityDecreases(list []*candorv1alpha1.Finding, delivered []Me
 		}
 	}
 	return slices.DeleteFunc(states, func(s FindingState) bool { return sent.Has(s.UID) })
-}
-
-// remainingGroupingDelay returns how much longer to wait for more events before sending a message.
-func (t Target) remainingGroupingDelay(events []Event, now time.Time) time.Duration {
-	if len(events) == 0 {
-		return 0
-	}
-	oldest := slices.MinFunc(events, func(a, b Event) int { return a.Time.Compare(b.Time) })
-	if ahead := oldest.Time.Sub(now); ahead > 0 && ahead < quietPeriod { // the times in a history can be a few seconds ahead
-		return t.GroupingDelay
-	}
-	if delay := timeRemaining(oldest.Time, t.GroupingDelay, now); delay > 0 || len(events) < stormSize || t.GroupingDelay == 0 {
-		return delay
-	}
-	newest := slices.MaxFunc(events, func(a, b Event) int { return a.Time.Compare(b.Time) })
-	delay := timeRemaining(newest.Time, max(t.GroupingDelay, minStormPause), now)
-	isChanging := func(e Event) bool { return e.needsDetails() && isStatusBehind(e.source) }
-	if delay == 0 && (newest.Time.After(now) || slices.ContainsFunc(events, isChanging)) {
-		delay = changingRecheck
-	}
-	return min(delay, timeRemaining(oldest.Time, maxStormDelay, now))
 }
 
 // selects reports whether the sink selects f's owner, and its SignalPolicy f's provider.

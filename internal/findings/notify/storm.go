@@ -1,0 +1,66 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"slices"
+	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+const (
+	// stormSize is the number of changes from which a message waits until the Findings have stopped changing.
+	stormSize = 25
+	// minStormPause is the shortest pause that ends a storm, because the times of changes are rounded down to seconds.
+	minStormPause = 5 * time.Second
+	// maxStormDelay is the maximum time for which a storm delays an event.
+	maxStormDelay = 5 * time.Minute
+)
+
+// remainingGroupingDelay returns how much longer to wait for more events before sending a message.
+func (t Target) remainingGroupingDelay(events []Event, findings []*candorv1alpha1.Finding, now time.Time) time.Duration {
+	if len(events) == 0 {
+		return 0
+	}
+	var changes []time.Time
+	for _, e := range events {
+		changes = append(changes, e.Time)
+	}
+	oldest := slices.MinFunc(changes, time.Time.Compare)
+	if ahead := oldest.Sub(now); ahead > 0 && ahead < quietPeriod { // the times in a history can be a few seconds ahead
+		return t.GroupingDelay
+	}
+	if delay := timeRemaining(oldest, t.GroupingDelay, now); delay > 0 || t.GroupingDelay == 0 {
+		return delay
+	}
+	changes = append(changes, t.changesOfOtherOwners(findings, oldest, now)...)
+	if len(changes) < stormSize {
+		return 0
+	}
+	newest := slices.MaxFunc(changes, time.Time.Compare)
+	delay := timeRemaining(newest, max(t.GroupingDelay, minStormPause), now)
+	isChanging := func(e Event) bool { return e.needsDetails() && isStatusBehind(e.source) }
+	expectsChange := newest.After(now) || slices.ContainsFunc(events, isChanging)
+	if delay == 0 && expectsChange {
+		delay = changingRecheck
+	}
+	return min(delay, timeRemaining(oldest, maxStormDelay, now))
+}
+
+// changesOfOtherOwners returns the times in a period at which the Findings that belong to other sinks last changed. One owner's share of a
+// storm can be too small to be recognized as a storm.
+func (t Target) changesOfOtherOwners(findings []*candorv1alpha1.Finding, since, now time.Time) []time.Time {
+	var changes []time.Time
+	for _, f := range findings {
+		if t.selectsOwner(f.Owner()) || !t.selectsProvider(f) {
+			continue
+		}
+		changed := slices.MaxFunc([]time.Time{f.Status.LastChangeTime.Time, EntriesTime(f)}, time.Time.Compare)
+		if !changed.Before(since) && changed.Sub(now) < quietPeriod {
+			changes = append(changes, changed)
+		}
+	}
+	return changes
+}
