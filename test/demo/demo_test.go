@@ -32,6 +32,7 @@ func TestDemo(t *testing.T) {
 	t.Log(out.String())
 	g.Expect(errors.Join(err, out.err)).To(Succeed())
 	g.Expect(out.page).To(And(ContainSubstring("payments/ledger"), MatchRegexp(`\dd overdue`), ContainSubstring("% on time")))
+	g.Expect(out.page).To(ContainSubstring("12 of 12 containers"), "each workload has a Pod and a current report")
 	weeks := regexp.MustCompile(`<td class="number">[1-9]\d*</td></tr>`).FindAllString(out.page, -1)
 	g.Expect(weeks).To(HaveLen(13), "weeks with open vulnerabilities")
 	var costs []string

@@ -38,10 +38,18 @@ func (d *demo) showUpdate(ctx context.Context) error {
 		return err
 	}
 	report := d.registry.Report(namespace, "StatefulSet", "cart", "app", running)
-	for _, o := range []client.Object{role, binding, policy, builder.StatefulSet(namespace, "cart"), report} {
+	builder.UpdatedAt(d.clock.Now())(report)
+	workload := builder.StatefulSet(namespace, "cart")
+	workload.Spec.Template.Spec.Containers[0] = corev1.Container{Name: "app", Image: d.registry.Host + "/nginx:" + running.Tag}
+	for _, o := range []client.Object{role, binding, policy, workload, report} {
 		if err := d.cluster.Client.Create(ctx, o); err != nil {
 			return err
 		}
+	}
+	pod := builder.Pod(namespace, "cart-0", workload, "StatefulSet")
+	pod.Spec.Containers = workload.Spec.Template.Spec.Containers
+	if err := d.cluster.Client.Create(ctx, pod); err != nil {
+		return err
 	}
 	var updates candorv1alpha1.ImageUpdateList
 	err := d.waitFor(ctx, "a proposal", func(ctx context.Context) (bool, error) {
