@@ -23,12 +23,6 @@ import (
 	"github.com/candor-dev/candor/internal/triage"
 )
 
-// leaseName is the name of the manager's leader election Lease.
-const leaseName = "manager.candor.dev"
-
-// templateKinds lists the workloads that are read only to tell injected containers from others.
-var templateKinds = []string{"DaemonSet", "StatefulSet"}
-
 // reportLoader fills a Search with one paged list request for each kind.
 type reportLoader struct {
 	*loader
@@ -55,7 +49,7 @@ func loadReports(ctx context.Context, l *loader, search *triage.Search) (*report
 }
 
 func (s *reportLoader) addWorkloads(ctx context.Context) error {
-	for _, name := range slices.Concat(reader.ObjectKinds, templateKinds, []string{reader.PodKind}) {
+	for _, name := range slices.Concat(reader.ObjectKinds, triage.TemplateKinds, []string{reader.PodKind}) {
 		kind := findings.WorkloadKinds[name]
 		err := s.visit(ctx, kind, func(resource *unstructured.Unstructured) {
 			if s.count++; name != reader.PodKind {
@@ -69,7 +63,7 @@ func (s *reportLoader) addWorkloads(ctx context.Context) error {
 		switch {
 		case err != nil && !apierrors.IsForbidden(err):
 			return err
-		case err != nil && !slices.Contains(templateKinds, name):
+		case err != nil && !slices.Contains(triage.TemplateKinds, name):
 			plural, _ := meta.UnsafeGuessKindToResource(kind)
 			s.recordFailure(plural.GroupResource().String(), err)
 			if s.search.MarkUnlisted(name); name == reader.PodKind {
@@ -137,6 +131,6 @@ func loadScope(ctx context.Context, l *loader, list []candorv1alpha1.Finding, no
 
 func loadLeases(ctx context.Context, l *loader) []coordinationv1.Lease {
 	leases, _ := listAs[coordinationv1.Lease](ctx, &loader{client: l.client}, coordinationv1.SchemeGroupVersion.WithKind("Lease"),
-		client.MatchingFields{"metadata.name": leaseName})
+		client.MatchingFields{"metadata.name": triage.LeaseName})
 	return leases
 }

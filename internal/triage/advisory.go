@@ -9,8 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
 	"github.com/candor-dev/candor/internal/findings"
 )
 
@@ -56,11 +54,8 @@ func (s *Search) Advisory(id string) Advisory {
 }
 
 // addDescriptions keeps the facts in a report that entries omit.
-func (c *inventory) addDescriptions(reportType findings.ReportType, report *unstructured.Unstructured) {
-	if reportType.Describe == nil {
-		return
-	}
-	for d := range reportType.Describe(report) {
+func (c *inventory) addDescriptions(descriptions []findings.Description) {
+	for _, d := range descriptions {
 		if d.PackageURL != "" {
 			c.packageURLs[installedPackage{d.Digest, d.Package, d.Installed, findings.EcosystemOf(d.PackageURL)}] = d.PackageURL
 		}

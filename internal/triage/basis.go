@@ -25,6 +25,9 @@ import (
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
+// LeaseName is the name of the manager's leader election Lease.
+const LeaseName = "manager.candor.dev"
+
 // settleTime is the time that a running manager may need to process a report or a policy.
 const settleTime = time.Minute
 
@@ -79,6 +82,9 @@ func (s *Search) Basis(ctx context.Context, in Scope) (Basis, error) {
 	if s.UnknownCoverage != "" {
 		b.Unknown = []string{s.UnknownCoverage}
 		return b, nil
+	}
+	if s.PartialCoverage != "" {
+		b.Unknown = []string{s.PartialCoverage}
 	}
 	open, providers := map[findings.Identity]*candorv1alpha1.Finding{}, map[string][]string{}
 	for i := range in.Findings {

@@ -12,10 +12,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
@@ -41,8 +38,8 @@ type inventory struct {
 	// labels holds the labels of the objects and pods that can be workloads.
 	labels  map[key]labels.Set
 	reports map[scope]map[reader.Ref][]findings.Report
-	// unlisted holds the kinds that could not be listed.
-	unlisted sets.Set[string]
+	// listedIn has an element for each kind that could not be listed in all namespaces.
+	listedIn map[string]func(namespace string) bool
 	// packageURLs and advisories hold the facts in the reports that entries omit.
 	packageURLs map[installedPackage]string
 	advisories  map[string]Advisory
@@ -55,53 +52,14 @@ type inventory struct {
 func newInventory() *inventory {
 	return &inventory{
 		objects: map[key]reader.Object{}, owned: map[key][]reader.Object{}, pods: map[key]corev1.Pod{}, containers: map[key][]string{},
-		reports: map[scope]map[reader.Ref][]findings.Report{}, unlisted: sets.New[string](),
+		reports: map[scope]map[reader.Ref][]findings.Report{}, listedIn: map[string]func(string) bool{},
 		packageURLs: map[installedPackage]string{}, advisories: map[string]Advisory{}, labels: map[key]labels.Set{},
 	}
 }
 
-func (c *inventory) addObject(resource *unstructured.Unstructured) {
-	o := reader.ObjectOf(resource)
-	self, owner := key{resource.GetNamespace(), o.Ref}, key{resource.GetNamespace(), o.Owner}
-	if slices.Contains(reader.ObjectKinds, o.Kind) {
-		c.objects[self], c.owned[owner] = o, append(c.owned[owner], o)
-	}
-	if o.Owner == (reader.Ref{}) || !slices.Contains(reader.ObjectKinds, o.Kind) {
-		c.labels[self] = resource.GetLabels()
-	}
-	for _, field := range []string{"initContainers", "containers"} {
-		value, _, _ := unstructured.NestedFieldNoCopy(resource.Object, "spec", "template", "spec", field)
-		items, _ := value.([]any)
-		for _, item := range items {
-			fields, _ := item.(map[string]any)
-			if name, ok := fields["name"].(string); ok {
-				c.containers[self] = append(c.containers[self], name)
-			}
-		}
-	}
-}
-
-// addPod stores only the fields that the reader uses, because a cluster can have many large pods.
-func (c *inventory) addPod(pod *corev1.Pod) {
-	self := key{pod.Namespace, reader.Ref{Kind: reader.PodKind, Name: pod.Name}}
-	stored := corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: pod.Namespace, Name: pod.Name, OwnerReferences: pod.OwnerReferences, DeletionTimestamp: pod.DeletionTimestamp,
-		},
-		Status: corev1.PodStatus{Phase: pod.Status.Phase},
-	}
-	for _, container := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
-		stored.Spec.Containers = append(stored.Spec.Containers, corev1.Container{Name: container.Name, Image: container.Image})
-		c.containers[self] = append(c.containers[self], container.Name)
-	}
-	for _, s := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
-		status := corev1.ContainerStatus{Name: s.Name, ImageID: s.ImageID, ContainerID: s.ContainerID}
-		stored.Status.ContainerStatuses = append(stored.Status.ContainerStatuses, status)
-	}
-	if reader.ControllerOf(pod) == (reader.Ref{}) {
-		c.labels[self] = pod.Labels
-	}
-	c.pods[self] = stored
+func (c *inventory) isUnlisted(namespace, kind string) bool {
+	isListed, isLimited := c.listedIn[kind]
+	return isLimited && !isListed(namespace)
 }
 
 func (c *inventory) addReport(provider string, report findings.Report) {
@@ -148,7 +106,7 @@ func (c *inventory) checkCoverage(ctx context.Context, now time.Time) ([]coverag
 // Object implements reader.Cluster. A resource of an unlisted kind is assumed to be a workload, so that its reports count.
 func (c *inventory) Object(_ context.Context, namespace string, resource reader.Ref) (reader.Object, bool, error) {
 	o, exists := c.objects[key{namespace, resource}]
-	return o, exists || c.unlisted.Has(resource.Kind), nil
+	return o, exists || c.isUnlisted(namespace, resource.Kind), nil
 }
 
 // Owned implements reader.Cluster.
@@ -159,7 +117,7 @@ func (c *inventory) Owned(_ context.Context, namespace string, owner reader.Ref)
 // PodController implements reader.Cluster. If pods are unlisted, each pod is assumed to be a workload.
 func (c *inventory) PodController(_ context.Context, namespace, name string) (reader.Ref, bool, error) {
 	pod, exists := c.pods[key{namespace, reader.Ref{Kind: reader.PodKind, Name: name}}]
-	return reader.ControllerOf(&pod), exists || c.unlisted.Has(reader.PodKind), nil
+	return reader.ControllerOf(&pod), exists || c.isUnlisted(namespace, reader.PodKind), nil
 }
 
 // Exists implements reader.Cluster. A DaemonSet or StatefulSet is known only through its pods.

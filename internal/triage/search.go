@@ -60,6 +60,8 @@ type Search struct {
 	Keep func([]findings.Entry) []findings.Entry
 	// UnknownCoverage is the reason why the pods or the vulnerability reports are incomplete. It is empty if they are complete.
 	UnknownCoverage string
+	// PartialCoverage is the reason why the pods of some namespaces are missing. The other namespaces are complete.
+	PartialCoverage string
 
 	inventory *inventory
 }
@@ -89,32 +91,22 @@ type run struct {
 }
 
 // AddObject adds a resource of one of the reader.ObjectKinds, or the pod template of another workload.
-func (s *Search) AddObject(resource *unstructured.Unstructured) { s.inventory.addObject(resource) }
+func (s *Search) AddObject(resource *unstructured.Unstructured) { s.Add(NewObjectPart(resource)) }
 
 // AddPod adds a pod.
-func (s *Search) AddPod(pod *corev1.Pod) { s.inventory.addPod(pod) }
+func (s *Search) AddPod(pod *corev1.Pod) { s.Add(NewPodPart(pod)) }
 
 // MarkUnlisted records that the workloads or reports of a kind could not be listed. The caller must warn about this, because Run does not.
-func (s *Search) MarkUnlisted(kind string) { s.inventory.unlisted.Insert(kind) }
+func (s *Search) MarkUnlisted(kind string) { s.MarkListedIn(kind, func(string) bool { return false }) }
+
+// MarkListedIn is like MarkUnlisted for a kind that could be listed in some namespaces.
+func (s *Search) MarkListedIn(kind string, isListed func(namespace string) bool) {
+	s.inventory.listedIn[kind] = isListed
+}
 
 // AddReport adds a report of one of the SearchedReportTypes. The valid entries of a partly invalid report are searched too.
 func (s *Search) AddReport(reportType findings.ReportType, object *unstructured.Unstructured) {
-	s.inventory.addDescriptions(reportType, object)
-	reports, drop := reportType.Read(object)
-	switch {
-	case drop == nil || drop.Reason == findings.DropOwnReport:
-	case drop.Reason == findings.DropScanJob:
-		return
-	case len(reports) == 0 || reportType.IsCombined: // in other cases, the reader determines whether the report counts
-		s.inventory.unreadable = append(s.inventory.unreadable,
-			fmt.Sprintf("%s %s/%s (%s)", object.GetKind(), object.GetNamespace(), object.GetName(), drop.Detail))
-	}
-	for _, report := range reports {
-		if !report.IsPartial && s.Keep != nil { // to the reader, a partial report without entries is unusable
-			report.Entries = s.Keep(report.Entries)
-		}
-		s.inventory.addReport(reportType.Provider, report)
-	}
+	s.Add(newReportPart(reportType, object))
 }
 
 // Run searches the reports, and those Findings that may have entries that the reports lack. It returns the occurrences, sorted by
@@ -142,9 +134,6 @@ func (s *run) search(ctx context.Context, findings []candorv1alpha1.Finding) ([]
 		return nil, nil, err
 	}
 	for _, reportType := range SearchedReportTypes() {
-		if s.inventory.unlisted.Has(reportType.Kind.Kind) {
-			continue
-		}
 		if err := s.searchReports(ctx, reportType, running, findings); err != nil {
 			return nil, nil, err
 		}
@@ -194,6 +183,9 @@ func (s *run) searchReports(
 		}
 	}
 	for id := range ids {
+		if s.inventory.isUnlisted(id.Namespace, reportType.Kind.Kind) {
+			continue
+		}
 		view, err := reader.Reader{Cluster: s.inventory}.Read(ctx, reportType, id)
 		if err != nil {
 			return err

@@ -1,0 +1,203 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"runtime"
+	"slices"
+	"sync"
+	"weak"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/reader"
+)
+
+// Part holds what a Search needs from one resource. It never changes, so several Searches can share it.
+type Part interface{ addTo(*Search) }
+
+// Add adds a Part.
+func (s *Search) Add(p Part) { p.addTo(s) }
+
+type objectPart struct {
+	namespace  string
+	object     reader.Object
+	labels     labels.Set
+	containers []string
+}
+
+// TemplateKinds lists the workloads that are read only to tell injected containers from others.
+var TemplateKinds = []string{"DaemonSet", "StatefulSet"}
+
+// ObjectPartFields lists the paths that NewObjectPart needs in addition to the metadata.
+var ObjectPartFields = slices.Concat(
+	reader.ObjectFields, []string{"spec.template.spec.initContainers.name", "spec.template.spec.containers.name"})
+
+// NewObjectPart reads a resource of one of the reader.ObjectKinds, or the pod template of another workload.
+func NewObjectPart(resource *unstructured.Unstructured) Part {
+	p := &objectPart{namespace: resource.GetNamespace(), object: reader.ObjectOf(resource)}
+	if p.canBeWorkload() {
+		p.labels = resource.GetLabels()
+	}
+	for _, field := range []string{"initContainers", "containers"} {
+		value, _, _ := unstructured.NestedFieldNoCopy(resource.Object, "spec", "template", "spec", field)
+		items, _ := value.([]any)
+		for _, item := range items {
+			fields, _ := item.(map[string]any)
+			if name, ok := fields["name"].(string); ok {
+				p.containers = append(p.containers, name)
+			}
+		}
+	}
+	return p
+}
+
+func (p *objectPart) canBeWorkload() bool {
+	return p.object.Owner == (reader.Ref{}) || !slices.Contains(reader.ObjectKinds, p.object.Kind)
+}
+
+func (p *objectPart) addTo(s *Search) {
+	c, o := s.inventory, p.object
+	self, owner := key{p.namespace, o.Ref}, key{p.namespace, o.Owner}
+	if slices.Contains(reader.ObjectKinds, o.Kind) {
+		c.objects[self], c.owned[owner] = o, append(c.owned[owner], o)
+	}
+	if p.canBeWorkload() {
+		c.labels[self] = p.labels
+	}
+	c.containers[self] = p.containers
+}
+
+type podPart struct {
+	pod        corev1.Pod
+	labels     labels.Set
+	containers []string
+}
+
+// PodPartFields lists the paths that NewPodPart needs in addition to the metadata.
+var PodPartFields = []string{
+	"metadata.deletionTimestamp", "status.phase",
+	"spec.initContainers.name", "spec.initContainers.image", "spec.containers.name", "spec.containers.image",
+	"status.initContainerStatuses.name", "status.initContainerStatuses.imageID", "status.initContainerStatuses.containerID",
+	"status.containerStatuses.name", "status.containerStatuses.imageID", "status.containerStatuses.containerID",
+}
+
+// NewPodPart keeps only the fields that the reader uses, because a cluster can have many large pods.
+func NewPodPart(pod *corev1.Pod) Part {
+	p := &podPart{pod: corev1.Pod{
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: pod.Namespace, Name: pod.Name, OwnerReferences: pod.OwnerReferences, DeletionTimestamp: pod.DeletionTimestamp,
+		},
+		Status: corev1.PodStatus{Phase: pod.Status.Phase},
+	}}
+	for _, container := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
+		p.pod.Spec.Containers = append(p.pod.Spec.Containers, corev1.Container{Name: container.Name, Image: container.Image})
+		p.containers = append(p.containers, container.Name)
+	}
+	for _, s := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
+		status := corev1.ContainerStatus{Name: s.Name, ImageID: s.ImageID, ContainerID: s.ContainerID}
+		p.pod.Status.ContainerStatuses = append(p.pod.Status.ContainerStatuses, status)
+	}
+	if reader.ControllerOf(pod) == (reader.Ref{}) {
+		p.labels = pod.Labels
+	}
+	return p
+}
+
+func (p *podPart) addTo(s *Search) {
+	self := key{p.pod.Namespace, reader.Ref{Kind: reader.PodKind, Name: p.pod.Name}}
+	if reader.ControllerOf(&p.pod) == (reader.Ref{}) {
+		s.inventory.labels[self] = p.labels
+	}
+	s.inventory.pods[self], s.inventory.containers[self] = p.pod, p.containers
+}
+
+type reportPart struct {
+	provider string
+	reports  []findings.Report
+	content  *reportContent
+	// unreadable is set if the report is invalid and may refer to any workload.
+	unreadable string
+}
+
+// reportContent is the large part of a report. It is equal for all reports about an image.
+type reportContent struct {
+	// Entries has an element for each findings.Report.
+	Entries      [][]findings.Entry
+	Descriptions []findings.Description
+}
+
+// ReportPartFields returns the paths that ReportPool.NewPart needs in addition to the metadata.
+func ReportPartFields(t findings.ReportType) []string {
+	if t.Describe == nil {
+		return t.Fields
+	}
+	return slices.Concat(t.Fields, []string{t.List + ".title", t.List + ".score", t.List + ".packagePURL"})
+}
+
+func newReportPart(reportType findings.ReportType, object *unstructured.Unstructured) *reportPart {
+	p := &reportPart{provider: reportType.Provider, content: &reportContent{}}
+	if reportType.Describe != nil {
+		p.content.Descriptions = slices.Collect(reportType.Describe(object))
+	}
+	reports, drop := reportType.Read(object)
+	switch {
+	case drop == nil || drop.Reason == findings.DropOwnReport:
+	case drop.Reason == findings.DropScanJob:
+		return p
+	case len(reports) == 0 || reportType.IsCombined: // in other cases, the reader determines whether the report counts
+		p.unreadable = fmt.Sprintf("%s %s/%s (%s)", object.GetKind(), object.GetNamespace(), object.GetName(), drop.Detail)
+	}
+	for _, report := range reports {
+		p.content.Entries, report.Entries = append(p.content.Entries, report.Entries), nil
+		p.reports = append(p.reports, report)
+	}
+	return p
+}
+
+func (p *reportPart) addTo(s *Search) {
+	s.inventory.addDescriptions(p.content.Descriptions)
+	if p.unreadable != "" {
+		s.inventory.unreadable = append(s.inventory.unreadable, p.unreadable)
+	}
+	for i, report := range p.reports {
+		report.Entries = p.content.Entries[i]
+		if !report.IsPartial && s.Keep != nil { // to the reader, a partial report without entries is unusable
+			report.Entries = s.Keep(report.Entries)
+		}
+		s.inventory.addReport(p.provider, report)
+	}
+}
+
+// ReportPool lets reports with equal entries share their memory. The zero value is ready, and is safe for concurrent use.
+type ReportPool struct {
+	// contents maps a hash to a weak.Pointer[reportContent].
+	contents sync.Map
+}
+
+// NewPart reads a report of one of the SearchedReportTypes.
+func (pool *ReportPool) NewPart(reportType findings.ReportType, object *unstructured.Unstructured) Part {
+	p, hash := newReportPart(reportType, object), sha256.New()
+	if err := json.NewEncoder(hash).Encode(p.content); err != nil {
+		return p
+	}
+	sum := [sha256.Size]byte(hash.Sum(nil))
+	if known, isKnown := pool.contents.Load(sum); isKnown {
+		if content := known.(weak.Pointer[reportContent]).Value(); content != nil {
+			p.content = content
+			return p
+		}
+	}
+	pointer := weak.Make(p.content)
+	pool.contents.Store(sum, pointer)
+	runtime.AddCleanup(p.content, func(stale weak.Pointer[reportContent]) { pool.contents.CompareAndDelete(sum, stale) }, pointer)
+	return p
+}
