@@ -27,11 +27,11 @@ import (
 
 const benchFindings, benchNamespaces, workloadsPerImage = 10_000, 100, 10
 
-// createBenchFinding creates a Finding with 30 open and 10 fixed vulnerabilities from five scans. The first workload of each image also
+// createBenchFinding creates a Finding with 30 open and 10 fixed vulnerabilities from five scans. The first workload of each image always
 // gets a report, because the pages show the plan of that workload.
-func createBenchFinding(ctx context.Context, c client.Client, i int) error {
+func createBenchFinding(ctx context.Context, c client.Client, i, namespaces int, needsReport bool) error {
 	image, f := i/workloadsPerImage, newFinding(fmt.Sprintf("app-%05d", i), "CRITICAL")
-	f.Namespace, f.Spec.Source.Kind = fmt.Sprint("team-", image%benchNamespaces), "StatefulSet"
+	f.Namespace, f.Spec.Source.Kind = fmt.Sprint("team-", image%namespaces), "StatefulSet"
 	f.Spec.Severity, f.Spec.Summary = "CRITICAL", "30 vulnerabilities"
 	f.Spec.Source.RefKind, f.Spec.Source.RefName = "VulnerabilityReport", f.Name
 	var entries []findings.Entry
@@ -59,27 +59,31 @@ func createBenchFinding(ctx context.Context, c client.Client, i int) error {
 			})
 		}
 	}
-	if err := createWithStatus(ctx, c, &f); err != nil || i%workloadsPerImage > 0 {
+	if err := createWithStatus(ctx, c, &f); err != nil || i%workloadsPerImage > 0 && !needsReport {
 		return err
 	}
 	return c.Create(ctx, builder.VulnerabilityReport(f.Namespace, "StatefulSet", f.Name, "app", reported, builder.Tag(fmt.Sprint(image))))
 }
 
-// BenchmarkUI compares the first page with kubectl, and measures the later pages. Run it with "make bench-ui".
-func BenchmarkUI(b *testing.B) {
-	kubectl, g, c := needs.Program(b, "kubectl"), NewWithT(b), startCluster(b).Client
-	for i := range benchNamespaces {
+func createBenchNamespaces(b *testing.B, c client.Client, n int) {
+	for i := range n {
 		name := fmt.Sprint("team-", i)
 		policy := builder.Policy(name, "default", []string{"trivy"}, func(p *candorv1alpha1.SignalPolicy) {
 			p.Spec.MinSeverity, p.Spec.Deadlines = "LOW", &candorv1alpha1.Deadlines{CriticalDays: 14, HighDays: 30}
 		})
 		namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}
-		g.Expect(errors.Join(c.Create(b.Context(), namespace), c.Create(b.Context(), policy))).To(Succeed())
+		NewWithT(b).Expect(errors.Join(c.Create(b.Context(), namespace), c.Create(b.Context(), policy))).To(Succeed())
 	}
+}
+
+// BenchmarkUI compares the first page with kubectl, and measures the later pages. Run it with "make bench-ui".
+func BenchmarkUI(b *testing.B) {
+	kubectl, g, c := needs.Program(b, "kubectl"), NewWithT(b), startCluster(b).Client
+	createBenchNamespaces(b, c, benchNamespaces)
 	creating, ctx := errgroup.WithContext(b.Context())
 	creating.SetLimit(16)
 	for i := range benchFindings {
-		creating.Go(func() error { return createBenchFinding(ctx, c, i) })
+		creating.Go(func() error { return createBenchFinding(ctx, c, i, benchNamespaces, false) })
 	}
 	g.Expect(creating.Wait()).To(Succeed())
 

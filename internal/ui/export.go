@@ -103,6 +103,8 @@ func (e *Export) describeMissing() {
 		e.Missing = append(e.Missing, fmt.Sprintf("Only namespace %s is included.", e.view.Namespace))
 	} else if namespace != "" {
 		e.Missing = append(e.Missing, fmt.Sprintf("Only namespace %s is included. To export all namespaces, add -A.", namespace))
+	} else if e.view.indexes[0].IsLimited {
+		e.Missing = append(e.Missing, "Only the namespaces in which you can list Findings are included.")
 	}
 	if e.view.Owner != "" {
 		e.Missing = append(e.Missing, fmt.Sprintf("Only one owner is included: %s.", describeOwner(triage.Owner(e.view.Owner))))

@@ -24,7 +24,7 @@ func ReadExportPart(ctx context.Context, source Source) (ExportPart, error) {
 	if i := slices.IndexFunc(snapshot.Gaps, func(g Gap) bool { return g.Topic == TopicAccess }); i >= 0 {
 		return ExportPart{}, errors.New(snapshot.Gaps[i].Text)
 	}
-	return ExportPart{newIndex(ctx, source.Context(), snapshot).withReports(ctx, source)}, nil
+	return ExportPart{newFullIndex(ctx, source, snapshot)}, nil
 }
 
 // CombineExport returns the Export for at least one part. failures maps the names of the clusters that could not be read to their errors.

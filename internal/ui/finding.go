@@ -125,7 +125,7 @@ func (v *view) Hidden() map[string]string {
 
 func formatSuppressCommand(context string, d *triage.Detail) string {
 	command := fmt.Sprintf("kubectl candor suppress %s -n %s", quoteForShell(workloadOf(d.Finding)), d.Finding.Namespace)
-	if context != UnnamedContext { // the current context can have a workload with the same name
+	if context != UnnamedContext && context != SharedContext { // the current context can have a workload with the same name
 		command += " --context=" + quoteForShell(context)
 	}
 	return fmt.Sprintf("%s --id=%s --until=%dd --reason='REASON'", command, quoteForShell(d.ID), suppressionDays)

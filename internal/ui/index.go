@@ -35,6 +35,7 @@ type index struct {
 	namespaces []string
 	// lacksDeadlines is true if some deadlines are neither in a Finding nor in a policy that was read.
 	lacksDeadlines bool
+	unreadPolicies []string
 	// planner has no reports, and basis is unknown, until withReports adds them.
 	planner *triage.Planner
 	basis   triage.Basis
@@ -46,6 +47,24 @@ type index struct {
 func keyOf(f *candorv1alpha1.Finding) string { return f.Namespace + "/" + f.Name }
 
 func newIndex(ctx context.Context, name string, s *Snapshot) *index {
+	x := indexFindings(name, s)
+	x.details, _ = x.listDetails(ctx, time.Time{}) // without reports, nothing can fail
+	x.gaps = slices.Concat(s.Gaps, x.describeGaps())
+	return x
+}
+
+// newFullIndex is like newIndex followed by withReports, but lists the details only once.
+func newFullIndex(ctx context.Context, source Source, s *Snapshot) *index {
+	x := indexFindings(source.Context(), s).withReports(ctx, source)
+	if x.details == nil {
+		x.details, _ = x.listDetails(ctx, time.Time{})
+	}
+	x.gaps = slices.Concat(s.Gaps, x.describeGaps(), x.gaps)
+	return x
+}
+
+// indexFindings returns an index without details and gaps.
+func indexFindings(name string, s *Snapshot) *index {
 	x := &index{
 		Snapshot: s, context: name, findings: make(map[string]*triage.Problem, len(s.Findings)),
 		updates: map[string]*candorv1alpha1.ImageUpdate{}, planner: triage.NewPlanner(s.Policies, s.Rules, s.Time),
@@ -78,8 +97,7 @@ func newIndex(ctx context.Context, name string, s *Snapshot) *index {
 		namespaces.Insert(s.Pipelines[i].Namespace)
 	}
 	x.namespaces, x.lacksDeadlines = sets.List(namespaces.Delete("")), x.lacksDeadlines || len(unreadPolicies) > 0
-	x.details, _ = x.listDetails(ctx, time.Time{}) // without reports, nothing can fail
-	x.gaps = slices.Concat(s.Gaps, x.describeGaps(sets.List(unreadPolicies)))
+	x.unreadPolicies = sets.List(unreadPolicies)
 	return x
 }
 
@@ -109,13 +127,13 @@ func (x *index) listDetails(ctx context.Context, at time.Time) ([]*triage.Detail
 	return all, nil
 }
 
-func (x *index) describeGaps(unreadPolicies []string) []Gap {
+func (x *index) describeGaps() []Gap {
 	texts := slices.Concat(triage.DescribeOmissions(x.Policies.All()), triage.DescribeHistoryGaps(x.Findings...))
 	if x.LacksPolicies && x.lacksDeadlines {
 		texts = append(texts, "The policies could not be read, so vulnerabilities may lack their deadline and be shown as open when overdue.")
-	} else if len(unreadPolicies) > 0 {
+	} else if len(x.unreadPolicies) > 0 {
 		texts = append(texts, fmt.Sprintf("You cannot read ClusterSignalPolicy %s, so its deadlines are missing for single vulnerabilities.",
-			triage.FormatNames(unreadPolicies)))
+			triage.FormatNames(x.unreadPolicies)))
 	}
 	if reason := triage.DescribeMissingExploitData(x.OperatingPolicy); reason != "" && slices.ContainsFunc(x.details, isVulnerability) {
 		texts = append(texts, "Exploit information may be incomplete. "+reason)

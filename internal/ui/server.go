@@ -10,9 +10,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math"
 	"net"
 	"net/http"
-	"slices"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -74,14 +74,19 @@ func (s *Server) refresh(ctx context.Context, age time.Duration) {
 	}
 }
 
-// handle rejects the requests that are not from the user. ctx outlives the request.
-func (s *Server) handle(ctx context.Context, w http.ResponseWriter, r *http.Request) {
+// SetSecurityHeaders sets the headers that every response needs.
+func SetSecurityHeaders(w http.ResponseWriter) {
 	for name, value := range map[string]string{
 		"Content-Security-Policy": contentSecurityPolicy, "X-Content-Type-Options": "nosniff", "Referrer-Policy": "no-referrer",
 		"Cross-Origin-Resource-Policy": "same-origin", "Cross-Origin-Opener-Policy": "same-origin", "Cache-Control": "no-store",
 	} {
 		w.Header().Set(name, value)
 	}
+}
+
+// handle rejects the requests that are not from the user. ctx outlives the request.
+func (s *Server) handle(ctx context.Context, w http.ResponseWriter, r *http.Request) {
+	SetSecurityHeaders(w)
 	token, name, hasSlash := strings.Cut(strings.TrimPrefix(r.URL.Path, "/"), "/")
 	hasToken := func(want string) bool { return subtle.ConstantTimeCompare([]byte(token), []byte(want)) == 1 }
 	switch {
@@ -110,46 +115,20 @@ func isLoopbackHost(host string) bool {
 func (s *Server) route(ctx context.Context, w http.ResponseWriter, r *http.Request, name string) {
 	query := r.URL.Query()
 	switch {
-	case slices.Contains([]string{"style.css", "script.js", "icon.svg"}, name):
-		http.ServeFileFS(w, r, files, "assets/"+name)
+	case IsAsset(name):
+		ServeAsset(w, r, name)
 	case name == "progress":
 		w.Header().Set("Content-Type", "application/json")
 		_ = json.NewEncoder(w).Encode(describeProgress(s.states(), query.Get("reports") == "true"))
-	case name == "vulnerabilities.csv" || name == "report.html":
-		s.download(w, r, name)
+	case IsExport(name):
+		serveExport(w, r, name, s.states(), s.clock.Now(), math.MaxInt)
 	case query.Has("refresh"):
 		s.refresh(ctx, 0)
 		query.Del("refresh")
 		http.Redirect(w, r, "/"+s.token+"/"+formatURL(name, query), http.StatusSeeOther)
 	default:
 		s.refresh(ctx, maxAge)
-		status, content, err := renderPage(r.Context(), name, query, s.states(), s.clock.Now())
-		if err != nil {
-			http.Error(w, "The page could not be shown: "+err.Error(), http.StatusInternalServerError)
-			return
-		}
-		w.Header().Set("Content-Type", "text/html; charset=utf-8")
-		w.WriteHeader(status)
-		_, _ = w.Write(content)
-	}
-}
-
-// download serves an export of the selected clusters and namespace.
-func (s *Server) download(w http.ResponseWriter, r *http.Request, name string) {
-	e, err := newExport(r.Context(), r.URL.Query(), s.states(), time.Time{}, time.Time{}, s.clock.Now())
-	if err != nil {
-		http.Error(w, "The file could not be created: "+err.Error(), http.StatusBadRequest)
-		return
-	}
-	w.Header().Set("Content-Disposition", "attachment; filename="+name)
-	w.Header().Set("Content-Type", "application/octet-stream")
-	if strings.HasSuffix(name, ".csv") {
-		err = e.WriteCSV(w)
-	} else {
-		err = e.WriteHTML(r.Context(), w)
-	}
-	if err != nil {
-		panic(http.ErrAbortHandler) // an incomplete file must not look complete
+		servePage(w, r, name, s.states(), s.clock.Now())
 	}
 }
 

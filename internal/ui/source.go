@@ -19,6 +19,9 @@ import (
 // UnnamedContext is the Context of a cluster that is not from a kubeconfig file.
 const UnnamedContext = "(unnamed)"
 
+// SharedContext is the Context of the shared page, whose users have no kubeconfig file.
+const SharedContext = "this cluster"
+
 // Source reads one cluster. It has two steps because the reports are much larger than the Findings, and the pages can start without them.
 type Source interface {
 	// Context returns the name of the cluster's context in the kubeconfig file.
@@ -48,6 +51,9 @@ type Snapshot struct {
 	LacksClusterPolicies bool
 	// Leases holds the managers' leader election Leases.
 	Leases []coordinationv1.Lease
+	// IsLimited is true if the Snapshot covers only the PermittedNamespaces, of which there can be any number.
+	IsLimited           bool
+	PermittedNamespaces []string
 }
 
 // Gap describes data that is missing, and what to do about it.

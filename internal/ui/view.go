@@ -52,6 +52,9 @@ func newView(p page, query url.Values, states []clusterState, now time.Time) (*v
 	v.Progress = describeProgress(states, v.NeedsReports)
 	if v.Cluster != "" && !slices.ContainsFunc(states, func(s clusterState) bool { return s.context == v.Cluster }) {
 		v.Cluster = ""
+		if v.IsShared() {
+			return v, newBadRequest("cluster=%s: this page shows one cluster. Remove the parameter.", query.Get("cluster"))
+		}
 		return v, newBadRequest("cluster=%s: must be a context that was passed to kubectl candor ui.", query.Get("cluster"))
 	}
 	for _, s := range states {
@@ -368,9 +371,12 @@ func (v *view) SearchHint() string { return v.page.searchHint }
 func (v *view) Scope() string {
 	var names []string
 	for _, x := range v.indexes {
-		if x.Namespace == "" {
+		switch {
+		case x.IsLimited && len(x.PermittedNamespaces) > 0:
+			names = append(names, fmt.Sprintf("%s (namespace %s)", x.context, triage.FormatNames(x.PermittedNamespaces)))
+		case x.Namespace == "":
 			names = append(names, x.context)
-		} else {
+		default:
 			names = append(names, fmt.Sprintf("%s (namespace %s)", x.context, x.Namespace))
 		}
 	}
@@ -407,5 +413,8 @@ func (v *view) LacksUpdates() bool {
 
 // HasAllNamespaces reports whether all namespaces of the selected clusters were read.
 func (v *view) HasAllNamespaces() bool {
-	return !slices.ContainsFunc(v.indexes, func(x *index) bool { return x.Namespace != "" })
+	return !slices.ContainsFunc(v.indexes, func(x *index) bool { return x.Namespace != "" || x.IsLimited })
 }
+
+// IsShared reports whether the user sees the shared page, which has no flags and follows changes by itself.
+func (v *view) IsShared() bool { return len(v.states) == 1 && v.states[0].context == SharedContext }

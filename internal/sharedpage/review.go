@@ -1,0 +1,145 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package sharedpage
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+
+	"golang.org/x/sync/errgroup"
+	authenticationv1 "k8s.io/api/authentication/v1"
+	authorizationv1 "k8s.io/api/authorization/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime"
+	authorizationclient "k8s.io/client-go/kubernetes/typed/authorization/v1"
+	"k8s.io/client-go/rest"
+)
+
+// maxParallelReviews is the number of reviews that one user can have in progress.
+const maxParallelReviews = 16
+
+// reviewer asks the API server about the owner of a token. It has no credentials of its own.
+type reviewer struct {
+	config     *rest.Config
+	httpClient *http.Client
+}
+
+func newReviewer(config *rest.Config) (*reviewer, error) {
+	r := &reviewer{config: rest.AnonymousClientConfig(config)}
+	r.config.QPS, r.config.RateLimiter = -1, nil
+	transport, err := rest.TransportFor(r.config)
+	if err != nil {
+		return nil, fmt.Errorf("creating the client for access reviews: %w", err)
+	}
+	r.httpClient = &http.Client{Transport: transport, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+	return r, nil
+}
+
+// asker sends reviews with one user's token.
+type asker struct {
+	client rest.Interface
+	token  string
+}
+
+func (r *reviewer) as(token string) (asker, error) {
+	c, err := authorizationclient.NewForConfigAndClient(r.config, r.httpClient)
+	if err != nil {
+		return asker{}, err
+	}
+	return asker{c.RESTClient(), token}, nil
+}
+
+func (a asker) post(ctx context.Context, path string, review runtime.Object, body any) error {
+	return a.client.Post().AbsPath(path).SetHeader("Authorization", "Bearer "+a.token).SetHeader("Content-Type", runtime.ContentTypeJSON).
+		Body(body).Do(ctx).Into(review)
+}
+
+// whoAmI returns the user's name. The name is empty if the token may not ask, like those of OpenShift's proxy.
+func (a asker) whoAmI(ctx context.Context) (string, error) {
+	review := &authenticationv1.SelfSubjectReview{}
+	err := a.post(ctx, "/apis/authentication.k8s.io/v1/selfsubjectreviews", review,
+		[]byte(`{"apiVersion":"authentication.k8s.io/v1","kind":"SelfSubjectReview"}`))
+	if apierrors.IsForbidden(err) || apierrors.IsNotFound(err) {
+		return "", nil
+	}
+	return review.Status.UserInfo.Username, err
+}
+
+// question asks whether a user may list a kind in a namespace, or in the whole cluster if the namespace is empty.
+type question struct {
+	kind      *kind
+	namespace string
+}
+
+// ask adds the permitted questions to an access. Any error makes the access unusable.
+func (a asker) ask(ctx context.Context, questions []question, into access) error {
+	group, ctx := errgroup.WithContext(ctx)
+	group.SetLimit(maxParallelReviews)
+	allowed := make([]bool, len(questions))
+	for i, q := range questions {
+		group.Go(func() error {
+			review := &authorizationv1.SelfSubjectAccessReview{}
+			review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{
+				Verb: "list", Namespace: q.namespace, Group: q.kind.resource.Group, Version: q.kind.resource.Version,
+				Resource: q.kind.resource.Resource, Name: q.kind.only,
+			}
+			err := a.post(ctx, "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", review, review)
+			allowed[i] = review.Status.Allowed
+			return err
+		})
+	}
+	if err := group.Wait(); err != nil {
+		return err
+	}
+	for i, q := range questions {
+		if g := into[q.kind]; allowed[i] && q.namespace == "" {
+			into[q.kind] = grant{isEverywhere: true}
+		} else if allowed[i] {
+			into[q.kind] = grant{namespaces: append(g.namespaces, q.namespace)}
+		}
+	}
+	for _, g := range into {
+		slices.Sort(g.namespaces)
+	}
+	return nil
+}
+
+// reviewAccess finds out what a user may list. Each round asks only about the namespaces in which its kinds can appear on a page.
+func (a asker) reviewAccess(ctx context.Context, s store) (access, error) {
+	result := access{}
+	var questions []question
+	add := func(namespaces []string, kinds ...*kind) {
+		for _, k := range kinds {
+			if result[k].isEverywhere || s[k].currentState() == notInstalled {
+				continue
+			}
+			for _, namespace := range namespaces {
+				questions = append(questions, question{k, namespace})
+			}
+		}
+	}
+	own := func() []string { return s.namespacesOf(result[findingKind]) }
+	for _, round := range []func(){
+		func() { add([]string{""}, allKinds...) },
+		func() { add(s.namespacesOf(grant{isEverywhere: true}), findingKind) },
+		func() {
+			add(own(), slices.Concat([]*kind{policyKind, updateKind, podKind}, reportKinds)...)
+			for _, k := range []*kind{suppressionKind, pipelineKind} { // these have pages that need no Findings
+				add(slices.Compact(slices.Sorted(slices.Values(slices.Concat(own(), s[k].namespaces())))), k)
+			}
+		},
+		func() {
+			add(slices.DeleteFunc(slices.Clone(own()), func(namespace string) bool { return !result.needsWorkloads(namespace) }), workloadKinds...)
+		},
+	} {
+		questions = nil
+		round()
+		if err := a.ask(ctx, questions, result); err != nil {
+			return nil, err
+		}
+	}
+	return result, nil
+}

@@ -1,0 +1,180 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package sharedpage
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"net/http"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/go-logr/logr"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/fields"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/watch"
+	"k8s.io/client-go/rest"
+	toolscache "k8s.io/client-go/tools/cache"
+
+	"github.com/candor-dev/candor/internal/listwatch"
+)
+
+const minRetryDelay, maxRetryDelay = time.Second, 30 * time.Second
+
+// tableState says whether a table can be used. Only a table in the state listed has items.
+type tableState int
+
+const (
+	loading tableState = iota
+	listed
+	notInstalled
+	failed
+)
+
+// store holds the resources of all namespaces. Only filter reads its items.
+type store map[*kind]*table
+
+// table holds the resources of one kind. It implements toolscache.ReflectorStore.
+type table struct {
+	mutex sync.RWMutex
+	state tableState
+	// shelves has an element for each namespace that has items.
+	shelves map[string]*shelf
+	changes uint64
+}
+
+// shelf holds the values of the items in one namespace by name.
+type shelf struct {
+	values map[string]any
+	// version is different after each change.
+	version uint64
+}
+
+func newStore() store {
+	s := store{}
+	for _, k := range allKinds {
+		s[k] = &table{}
+	}
+	return s
+}
+
+// isReady reports whether the Findings were listed, and the first attempt has ended for the other kinds.
+func (s store) isReady() bool {
+	isLoading := func(k *kind) bool { return s[k].currentState() == loading }
+	return s[findingKind].currentState() != failed && !slices.ContainsFunc(allKinds, isLoading)
+}
+
+// follow keeps the store current until ctx is canceled.
+func (s store) follow(ctx context.Context, config *rest.Config, httpClient *http.Client) error {
+	for k, t := range s {
+		source, err := listwatch.New(config, httpClient, k.resource, k.decodeItem, func(o any) (any, error) { return o, nil })
+		if err != nil {
+			return fmt.Errorf("watching %s: %w", k, err)
+		}
+		go t.follow(ctx, k, source)
+	}
+	return nil
+}
+
+// pagedLister reads the first state with a paged list, whose error tells a missing CRD from other failures.
+type pagedLister struct{ *toolscache.ListWatch }
+
+func (pagedLister) IsWatchListSemanticsUnSupported() bool { return true }
+
+func (t *table) follow(ctx context.Context, k *kind, source *listwatch.Source) {
+	limit := func(options metav1.ListOptions) metav1.ListOptions {
+		if k.only != "" {
+			options.FieldSelector = fields.OneTermEqualSelector(metav1.ObjectNameField, k.only).String()
+		}
+		return options
+	}
+	reflector := toolscache.NewReflectorWithOptions(pagedLister{&toolscache.ListWatch{
+		ListWithContextFunc: func(ctx context.Context, options metav1.ListOptions) (runtime.Object, error) {
+			return source.ListWithContext(ctx, limit(options))
+		},
+		WatchFuncWithContext: func(ctx context.Context, options metav1.ListOptions) (watch.Interface, error) {
+			return source.WatchWithContext(ctx, limit(options))
+		},
+	}}, nil, t, toolscache.ReflectorOptions{Name: k.String(), TypeDescription: k.String()})
+	for delay := minRetryDelay; ; delay = min(2*delay, maxRetryDelay) {
+		switch err := reflector.ListAndWatchWithContext(ctx); {
+		case ctx.Err() != nil:
+			return
+		case err == nil: // the watch has expired
+			delay = minRetryDelay
+		case apierrors.IsNotFound(err):
+			t.replace(notInstalled, nil)
+			delay = maxRetryDelay
+		default:
+			logr.FromContextOrDiscard(ctx).Error(err, "Cannot list or watch a resource. Check the ServiceAccount's permissions.", "resource", k.String())
+			t.replace(failed, nil)
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(delay):
+		}
+	}
+}
+
+func (t *table) currentState() tableState {
+	t.mutex.RLock()
+	defer t.mutex.RUnlock()
+	return t.state
+}
+
+// namespaces returns the namespaces that have items.
+func (t *table) namespaces() []string {
+	t.mutex.RLock()
+	defer t.mutex.RUnlock()
+	return slices.Collect(maps.Keys(t.shelves))
+}
+
+func (t *table) replace(state tableState, items []any) {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	t.state, t.shelves = state, map[string]*shelf{}
+	for _, i := range items {
+		t.put(i.(*item))
+	}
+}
+
+func (t *table) put(i *item) {
+	if t.shelves[i.Namespace] == nil {
+		t.shelves[i.Namespace] = &shelf{values: map[string]any{}}
+	}
+	t.changes++
+	t.shelves[i.Namespace].values[i.Name], t.shelves[i.Namespace].version = i.value, t.changes
+}
+
+func (t *table) Replace(items []any, _ string) error {
+	t.replace(listed, items)
+	return nil
+}
+
+func (t *table) Add(object any) error { return t.Update(object) }
+
+func (t *table) Update(object any) error {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	t.put(object.(*item))
+	return nil
+}
+
+func (t *table) Delete(object any) error {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	i := object.(*item)
+	t.put(i) // changes the version
+	if delete(t.shelves[i.Namespace].values, i.Name); len(t.shelves[i.Namespace].values) == 0 {
+		delete(t.shelves, i.Namespace)
+	}
+	return nil
+}
+
+func (*table) Resync() error { return nil }
