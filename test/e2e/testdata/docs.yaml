@@ -3,6 +3,7 @@
 
 # Pages that docs_test.go does not run.
 excludedPages:
+- docs/get-started/findings.md   # scan_tutorial_test.go
 - docs/guides/findings/owners.md # test/integration/tickets
 - docs/operations/olm.md       # olm_test.go
 - docs/operations/uninstall.md # uninstall_test.go and olm_test.go
@@ -105,14 +106,9 @@ cleanup: |
 #   after    commands that check the result or prepare for the next page
 pages:
 - files: README.md
-
-- files: docs/get-started/findings.md
-  before:
-    kubectl get findings: scan checkout; eventually kubectl get finding $FINDING -n team-a
-  replace:
-    helm install: helm upgrade --install # Candor is already installed
-    " --watch": ""
   after: |
+    kubectl create deployment web -n team-a --image=nginx:1.25.1
+    scan checkout; eventually kubectl get finding $FINDING -n team-a
     kubectl apply -n team-a -f "$ROOT/config/samples/candor_v1alpha1_signalpolicy.yaml"
     kubectl delete clustersignalpolicy/platform
 
@@ -157,7 +153,6 @@ pages:
     openssl dgst: TIMESTAMP=1 BODY={} KEY=key
   replace:
     https://hooks.slack.com/services/…: http://$FAKE_HOST:8080/notifications
-    finding NAME: finding $FINDING
   after: output_contains team-a kubectl get --raw "${FAKE_PATH}notifications"; wait_for_rollout
 
 - files: docs/guides/findings/kubectl-plugin.md
@@ -194,6 +189,14 @@ pages:
   replace:
     finding NAME: finding $FINDING
   after: kubectl delete clustersuppressions,vexsources --all
+
+- files: docs/guides/findings/image-updates.md
+  after: kubectl delete -n team-a clustersignalpolicy/fixes signalpolicy/fixes role/candor-scan rolebinding/candor-scan
+
+- files: docs/guides/findings/pull-requests.md
+  before:
+    kubectl create secret: echo token > token.txt
+  after: kubectl delete clustersignalpolicy/pull-requests signalpolicy/pull-requests; kubectl delete secret candor-git -n candor-system
 
 - files: docs/operations/security.md
   after: kubectl delete -k config/records
@@ -286,6 +289,8 @@ pages:
 - files: docs/operations/upgrade.md
   before:
     make deploy: uninstall_chart
+
+- files: docs/operations/upgrade-notes.md
 
 - files: docs/operations/migrate.md
   before:
