@@ -15,6 +15,7 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/notification"
 	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/netguard"
 )
@@ -29,6 +30,8 @@ const (
 type NotifyOptions struct {
 	// ClusterName identifies the cluster in notifications.
 	ClusterName string
+	// UIURL is the address of the shared page.
+	UIURL pageurl.Base
 	// GroupingDelay is how long changes are collected before they are sent as one message.
 	GroupingDelay time.Duration
 	// DigestInterval is the time between digests. Zero disables digests.
@@ -43,6 +46,7 @@ type NotifyOptions struct {
 
 func (o *NotifyOptions) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.ClusterName, "cluster-name", "", "Cluster name to show in notifications. Set this flag if multiple clusters send notifications to the same channel.")
+	fs.StringVar((*string)(&o.UIURL), "ui-url", "", "Address of the shared page, such as https://candor.example.com. If set, notifications, alerts and pull requests link to the page.")
 	fs.DurationVar(&o.GroupingDelay, "notification-window", 30*time.Second, "How long to collect changes to Findings before sending them as one notification. Must be between 0s and 10m.")
 	fs.DurationVar(&o.DigestInterval, "digest-interval", 24*time.Hour, "Interval between digests for each sink. The minimum is 1m. Set to 0 to disable digests.")
 	fs.StringVar(&o.AllowCIDRs, flagNotificationAllow, "", "Comma-separated list of private, link-local or reserved networks that notifications can be sent to, such as the cluster's Service CIDR.")
@@ -56,6 +60,9 @@ func (o *NotifyOptions) validate() error {
 	var errs []error
 	if len(o.ClusterName) > maxClusterName {
 		errs = append(errs, fmt.Errorf("--cluster-name=%s: must be at most %d characters long", o.ClusterName, maxClusterName))
+	}
+	if err := o.UIURL.Validate(); err != nil {
+		errs = append(errs, fmt.Errorf("--ui-url: %w", err))
 	}
 	if o.GroupingDelay < 0 || o.GroupingDelay > 10*time.Minute {
 		errs = append(errs, fmt.Errorf("--notification-window=%s: must be between 0s and 10m", o.GroupingDelay))
@@ -95,7 +102,7 @@ func addNotifications(b *builder, workers int) error {
 	sinks.Timeout = cmp.Or(b.deps.SinkTimeout, notification.DefaultSinkTimeout)
 	r := &notification.Reconciler{
 		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Sinks: sinks, Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock,
-		Reports: b.cluster, Exploits: b.exploits, ClusterNamespace: b.providers.ClusterNamespace,
+		Reports: b.cluster, Exploits: b.exploits, ClusterNamespace: b.providers.ClusterNamespace, Page: o.UIURL,
 		Metrics: b.metrics, Watchdog: b.watchdog, Cluster: o.ClusterName, GroupingDelay: o.GroupingDelay, DigestInterval: o.DigestInterval,
 	}
 	options := lifecycle.NewOptions(b.deps.Clock, workers, func(key notification.SinkKey) string { return key.Namespace })

@@ -164,6 +164,7 @@ func TestAllInvalidFlagsAreReported(t *testing.T) {
 	}
 	for name, args := range map[string][]string{
 		"a window that is too long, and digests that are too frequent": {"--notification-window=11m", "--digest-interval=59s"},
+		"an address of the page without a scheme":                      {"--ui-url=candor.example.com"},
 		"an invalid network for sinks":                                 {"--notification-allow-cidrs=ten"},
 		"a missing CA bundle for sinks":                                {"--notification-ca-bundle=/nowhere/ca.pem"},
 		"a missing CA bundle for all clients":                          {"--ca-bundle=/nowhere/ca.pem"},

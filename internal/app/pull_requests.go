@@ -89,6 +89,7 @@ func addPullRequests(b *builder, workers int) error {
 		Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock, Metrics: pullrequest.NewMetrics(), Watchdog: b.watchdog,
 		Origins: b.originReader(), Renderer: cmp.Or(b.deps.Renderer, &render.Renderer{}), KubeVersion: b.kubeVersion, Charts: charts,
 		ClusterNamespace: b.providers.ClusterNamespace, Cluster: b.options.Notify.ClusterName, PollInterval: b.options.PullRequests.PollInterval,
+		Page: b.options.Notify.UIURL,
 	}
 	b.pullRequests = r
 	if err := registerMetrics(b.deps.Registry, r.Metrics.Collectors()); err != nil {

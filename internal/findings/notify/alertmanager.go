@@ -47,7 +47,7 @@ func (t Target) alertMessages(findings []*candorv1alpha1.Finding, now time.Time)
 	var alerts []Alert
 	for _, f := range findings {
 		if t.selectsProvider(f) && t.subscribesTo(candorv1alpha1.EventCreated) {
-			alerts = append(alerts, t.findingAlerts(f, now)...)
+			alerts = append(alerts, withURL(t.findingAlerts(f, now), t.Page.Finding(f.Namespace, f.Name))...)
 		}
 	}
 	if t.Sink.Alerts != nil {
@@ -135,7 +135,17 @@ func (m Message) alertsBody() []Alert {
 		annotations["ids"] = strings.Join(ids[:min(len(ids), maxEventEntries)], ", ")
 	}
 	labels := addCommonLabels(name, m.Cluster, map[string]string{"namespace": m.Namespace, "severity": severity, "key": m.Key})
-	return []Alert{firingAlert(labels, annotations, m.Time, m.Time)}
+	return withURL([]Alert{firingAlert(labels, annotations, m.Time, m.Time)}, m.page.Overview(m.Namespace))
+}
+
+// withURL adds the annotation url to finished alerts, because the label of a ticket's change is a hash of the other annotations.
+func withURL(alerts []Alert, address string) []Alert {
+	for _, a := range alerts {
+		if address != "" && a.Annotations != nil {
+			a.Annotations["url"] = address
+		}
+	}
+	return alerts
 }
 
 func firingAlert(labels, annotations map[string]string, since, now time.Time) Alert {

@@ -204,5 +204,5 @@ func TestNotificationsCountTheExploitsThatAFindingOmits(t *testing.T) {
 
 	oneNew := alertmanagerTarget().newEvent(f, candorv1alpha1.EventExploited, "HIGH/0//2021-12-10", "HIGH/0//2026-02-27")
 	g.Expect(oneNew.ExploitedTotal).To(BeZero())
-	g.Expect(describeExploited([]Event{oneNew}, maxChatItems)).To(HaveLen(1))
+	g.Expect(describeExploited([]Event{oneNew}, maxChatItems, "")).To(HaveLen(1))
 }

@@ -11,6 +11,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/pageurl"
 )
 
 // These values keep every section within Slack's limit of 3000 characters.
@@ -28,6 +29,8 @@ const (
 type chatMessage struct {
 	title    string
 	sections []section
+	// url is the address of the shared page, if there is one.
+	url string
 }
 
 // section is a paragraph.
@@ -41,6 +44,13 @@ type span struct {
 	text  string
 	// limit is the length in bytes at which a bold or code span is truncated.
 	limit int
+	// url is the address that a bold or code span links to, if any.
+	url string
+}
+
+func (s span) linkTo(url string) span {
+	s.url = url
+	return s
 }
 
 type style int
@@ -54,9 +64,9 @@ const (
 // plain returns a span for Candor's own wording. For third-party text, use code.
 func plain(format string, values ...any) span { return span{text: fmt.Sprintf(format, values...)} }
 
-func bold(text string) span { return span{styleBold, text, maxChatName} }
+func bold(text string) span { return span{style: styleBold, text: text, limit: maxChatName} }
 
-func code(text string, limit int) span { return span{styleCode, text, limit} }
+func code(text string, limit int) span { return span{style: styleCode, text: text, limit: limit} }
 
 // renderChat formats m for a chat service. If the result is too large for the service, renderChat lists fewer items and counts the rest.
 func renderChat[Body interface{ fits() bool }](m Message, render func(chatMessage) Body) Body {
@@ -89,7 +99,15 @@ func (m Message) describe(maxItems int) chatMessage {
 	if m.Cluster != "" {
 		title = m.Cluster + ": " + title // the cluster comes first because long titles are truncated
 	}
-	return chatMessage{title, sections}
+	return chatMessage{title, sections, m.page.Overview(m.Namespace)}
+}
+
+// linkedSections returns the sections, followed by a link to the shared page if there is one.
+func (c chatMessage) linkedSections() []section {
+	if c.url == "" {
+		return c.sections
+	}
+	return append(slices.Clip(c.sections), section{{bold("Open in Candor").linkTo(c.url)}})
 }
 
 // describeChanges returns the title and the sections for m's events. Known exploits come first, then the changes by ID, and then the
@@ -105,7 +123,7 @@ func (m Message) describeChanges(maxItems int) (string, []section) {
 			counts[event.chatType()]++
 		}
 	}
-	sections := slices.Concat(describeExploited(others, maxItems), describeEntries(m.Events, maxItems, m.namespaceFlag()),
+	sections := slices.Concat(describeExploited(others, maxItems, m.page), describeEntries(m.Events, maxItems, m.namespaceFlag()),
 		describeUpgrades(covered, maxItems))
 	others = slices.DeleteFunc(others, func(e Event) bool { return e.Type == candorv1alpha1.EventExploited })
 	for _, event := range others[:min(len(others), maxItems)] {
@@ -165,7 +183,7 @@ func describeEvents(counts map[candorv1alpha1.EventType]int) string {
 }
 
 // describeExploited returns one section per vulnerability in the Exploited events. Each section lists the affected workloads.
-func describeExploited(events []Event, maxItems int) []section {
+func describeExploited(events []Event, maxItems int, page pageurl.Base) []section {
 	workloads := map[string][]span{}
 	var ids []string
 	var mostExploited Event
@@ -188,7 +206,7 @@ func describeExploited(events []Event, maxItems int) []section {
 	var sections []section
 	for _, id := range ids[:min(len(ids), maxItems)] {
 		names := workloads[id]
-		text := line{bold(id), plain(" has known exploits and affects %s: ", findings.FormatCount(len(names), "workload"))}
+		text := line{bold(id).linkTo(page.Vulnerability(id)), plain(" has known exploits and affects %s: ", findings.FormatCount(len(names), "workload"))}
 		sections = append(sections, section{append(text, listWorkloads(names)...)})
 	}
 	if more := len(ids) - maxItems; more > 0 {
@@ -249,7 +267,7 @@ func (e Event) describe(namespace string) section {
 	if e.Upgrade != "" {
 		lines = append(lines, line{plain("First step: "), code(e.Upgrade, 2*maxChatName)})
 	}
-	finding := line{plain("Finding "), code(e.Finding, maxChatName)}
+	finding := line{plain("Finding "), code(e.Finding, maxChatName).linkTo(e.URL)}
 	if e.Namespace != namespace {
 		finding = append(finding, plain(" in namespace "), code(e.Namespace, maxChatName))
 	}

@@ -117,6 +117,7 @@ func (c EntryChange) describe() line {
 	if simpleID.MatchString(c.ID) {
 		text = line{bold(c.ID), plain(" (%s", c.Severity)}
 	}
+	text[0] = text[0].linkTo(c.URL)
 	if c.Exploited {
 		text = append(text, plain(", "), bold("known exploits"))
 	} else if c.EPSSPercentile > 0 {

@@ -6,6 +6,7 @@ package notify
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -44,6 +45,8 @@ type EntryChange struct {
 	EPSSPercentile uint8          `json:"epssPercentile,omitempty"`
 	Packages       []Package      `json:"packages,omitempty"`
 	Findings       []EntryFinding `json:"findings"`
+	// URL is the address of the vulnerability on the shared page, if there is one. Other IDs have no page.
+	URL string `json:"url,omitempty"`
 }
 
 // Package is a package that has a vulnerability, or a file that has a secret.
@@ -198,6 +201,7 @@ func (t Target) changedEntries(details Details, e *Event) []EntryChange {
 		isKnown := e.omitsReturned && c == candorv1alpha1.ChangeReturned
 		return !isKnown && t.subscribesTo(eventFor(c))
 	}
+	reportType, _ := reportTypes.ByProvider(f.Spec.Source.Provider)
 	var changes []EntryChange
 	for _, item := range slices.Concat(history.OpenEntries(f.Spec.History), history.ClosedEntries(f.Spec.History)) {
 		change, changed := item.ChangeSince(e.entriesSince, isWanted)
@@ -209,6 +213,9 @@ func (t Target) changedEntries(details Details, e *Event) []EntryChange {
 			Findings: []EntryFinding{
 				{e.Namespace, e.Finding, e.Resource, e.Owner, hash(string(f.UID), t.policyID(), t.Sink.Name, item.ID, formatTime(changed))},
 			},
+		}
+		if reportType.Class == findings.ClassVulnerability || strings.HasPrefix(item.ID, "CVE-") {
+			c.URL = t.Page.Vulnerability(c.ID)
 		}
 		for _, entry := range reported[history.Key(item.ID)] {
 			c.Exploited, c.EPSSPercentile = c.Exploited || entry.Exploit != nil, max(c.EPSSPercentile, entry.EPSSPercentile)
@@ -290,6 +297,7 @@ func groupEntries(events []Event) messageEntries {
 			}
 			group := &result.Entries[index[k]]
 			group.Exploited, group.EPSSPercentile = group.Exploited || c.Exploited, max(group.EPSSPercentile, c.EPSSPercentile)
+			group.URL = cmp.Or(group.URL, c.URL)
 			group.Findings = append(group.Findings, c.Findings...)
 			group.addPackages(c.Packages...)
 		}

@@ -16,6 +16,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/match"
@@ -38,6 +39,7 @@ type scannedWorkloads struct {
 	findings []*candorv1alpha1.Finding
 	entries  []findings.Entry
 	reads    int
+	page     pageurl.Base
 }
 
 func rescan(workloads int, before, after []findings.Entry) *scannedWorkloads {
@@ -65,6 +67,7 @@ func (w *scannedWorkloads) deliver(sink candorv1alpha1.Sink, change ...func(*can
 	target := newTarget(append(change, func(p *candorv1alpha1.SignalPolicy) {
 		p.Spec.Sinks, p.Status.Sinks[0].Name = []candorv1alpha1.Sink{sink}, sink.Name
 	})...)
+	target.Page = w.page
 	target.Read = func(f *candorv1alpha1.Finding) (Details, bool) {
 		w.reads++
 		return Details{f, w.entries}, true

@@ -16,6 +16,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/pageurl"
 )
 
 const (
@@ -56,6 +57,8 @@ type Message struct {
 	// Key is the idempotency key, which stays the same if the message is sent again.
 	Key  string
 	Time time.Time
+	// page is the address of the shared page, if there is one.
+	page pageurl.Base
 
 	// Of the following fields, only the one that corresponds to Kind is set.
 	Events  []Event
@@ -104,6 +107,8 @@ type Event struct {
 	// Reassigned is true if a Created event is about an existing Finding whose owner has changed from PreviousOwner, which can be empty.
 	Reassigned    bool   `json:"reassigned,omitempty"`
 	PreviousOwner string `json:"previousOwner,omitempty"`
+	// URL is the address of the Finding on the shared page, if there is one.
+	URL string `json:"url,omitempty"`
 	// Suppressed is set in a Suppressed event.
 	Suppressed *SuppressedEntries `json:"suppressed,omitempty"`
 	// entriesUpgrade describes the first step of the plan that concerns the changed entries.
@@ -157,7 +162,7 @@ func (t Target) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.EventTy
 		Summary: findings.Clean(f.Spec.Summary, maxSummary), Fingerprint: f.Status.Fingerprint,
 		Key: hash(string(f.UID), t.policyID(), t.Sink.Name, string(withEntriesTime(state, EntriesTime(f)))), source: f,
 		Time: f.Status.LastChangeTime.UTC(), Type: event, NotifiedState: known, State: state, counts: findings.Brief(f.Spec.Evidence),
-		stateKey: StateKey(t.Policy, t.Sink.Name), Owner: f.Owner(),
+		stateKey: StateKey(t.Policy, t.Sink.Name), Owner: f.Owner(), URL: t.Page.Finding(f.Namespace, f.Name),
 	}
 	if event == candorv1alpha1.EventEscalated { // a Finding can reach the same severity more than once
 		e.Key = hash(e.Key, parseState(known).lastDecrease)
@@ -188,7 +193,7 @@ func (t Target) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.EventTy
 func (t Target) newMessage(kind Kind, now time.Time, key ...string) Message {
 	return Message{
 		Kind: kind, Cluster: t.Cluster, Namespace: t.Policy.Namespace, Policy: t.Policy.Name, Sink: t.Sink, Time: now.UTC(),
-		Key: hash(append(key, string(t.Policy.UID), t.Sink.Name, string(kind))...),
+		Key: hash(append(key, string(t.Policy.UID), t.Sink.Name, string(kind))...), page: t.Page,
 	}
 }
 

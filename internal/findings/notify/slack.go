@@ -43,14 +43,11 @@ func (m Message) slackBody() slackMessage { return renderChat(m, newSlackMessage
 func newSlackMessage(chat chatMessage) slackMessage {
 	title := escapeSlack(chat.title, maxSlackHeader)
 	body := slackMessage{Text: "*" + title + "*", Blocks: []slackBlock{{Type: "header", Text: slackText{Type: "plain_text", Text: title}}}}
-	for _, section := range chat.sections {
-		lines := make([]string, len(section))
-		for i, line := range section {
-			for _, span := range line {
-				lines[i] += formatSlackSpan(span)
-			}
+	for _, section := range chat.linkedSections() {
+		text := formatSlackSection(section, formatSlackLink)
+		if utf8.RuneCountInString(text) > maxSlackSection {
+			text = formatSlackSection(section, formatSlackSpan)
 		}
-		text := strings.Join(lines, "\n")
 		body.Text += "\n\n" + text
 		body.Blocks = append(body.Blocks, slackBlock{Type: "section", Text: slackText{Type: "mrkdwn", Text: text, Verbatim: true}})
 	}
@@ -59,6 +56,24 @@ func newSlackMessage(chat chatMessage) slackMessage {
 
 func (m slackMessage) fits() bool {
 	return len(m.Blocks) <= maxSlackBlocks && utf8.RuneCountInString(m.Text) <= maxSlackText
+}
+
+func formatSlackSection(s section, format func(span) string) string {
+	lines := make([]string, len(s))
+	for i, line := range s {
+		for _, span := range line {
+			lines[i] += format(span)
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// formatSlackLink is like formatSlackSpan, but includes the span's link.
+func formatSlackLink(s span) string {
+	if s.url == "" {
+		return formatSlackSpan(s)
+	}
+	return "<" + s.url + "|" + formatSlackSpan(s) + ">"
 }
 
 func formatSlackSpan(s span) string {

@@ -15,6 +15,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/findings/suppression"
@@ -40,8 +41,10 @@ const (
 type Target struct {
 	// Cluster is the cluster name shown in messages. It may be empty.
 	Cluster string
-	Policy  *candorv1alpha1.SignalPolicy
-	Sink    candorv1alpha1.Sink
+	// Page is the address of the shared page. It may be empty, and it is part of no key or label.
+	Page   pageurl.Base
+	Policy *candorv1alpha1.SignalPolicy
+	Sink   candorv1alpha1.Sink
 	// GroupingDelay is how long to collect changes before sending them in one message.
 	GroupingDelay time.Duration
 	// DigestInterval is the time between digests. Zero disables digests.

@@ -45,6 +45,13 @@ type textRun struct {
 	Size     string `json:"size,omitempty"`
 	Weight   string `json:"weight,omitempty"`
 	FontType string `json:"fontType,omitempty"`
+	// SelectAction makes the text a link.
+	SelectAction *cardAction `json:"selectAction,omitempty"`
+}
+
+type cardAction struct {
+	Type string `json:"type"`
+	URL  string `json:"url"`
 }
 
 func (m Message) teamsBody() teamsMessage { return renderChat(m, newTeamsMessage) }
@@ -53,7 +60,7 @@ func newTeamsMessage(chat chatMessage) teamsMessage {
 	title := newTextRun(bold(chat.title))
 	title.Size = "Medium"
 	body := []richTextBlock{{Type: "RichTextBlock", Inlines: []textRun{title}}}
-	for _, section := range chat.sections {
+	for _, section := range chat.linkedSections() {
 		for i, line := range section {
 			block := richTextBlock{Type: "RichTextBlock"}
 			if i > 0 {
@@ -91,6 +98,9 @@ func newTextRun(s span) textRun {
 		run.Text, run.Weight = findings.Clean(s.text, s.limit), "Bolder"
 	case styleCode:
 		run.Text, run.FontType = findings.Clean(s.text, s.limit), "Monospace"
+	}
+	if s.url != "" {
+		run.SelectAction = &cardAction{Type: "Action.OpenUrl", URL: s.url}
 	}
 	run.Text = teamsEscaper.Replace(run.Text)
 	return run

@@ -19,11 +19,12 @@ type webhookHeader struct {
 	Policy    string    `json:"policy"`
 	Key       string    `json:"key"`
 	Time      time.Time `json:"time"`
+	URL       string    `json:"url,omitempty"`
 	deprecatedKeys
 }
 
 func (m Message) webhookBody() any {
-	header := webhookHeader{m.Kind, m.Cluster, m.Namespace, m.Policy, m.Key, m.Time, m.deprecatedKeys()}
+	header := webhookHeader{m.Kind, m.Cluster, m.Namespace, m.Policy, m.Key, m.Time, m.page.Overview(m.Namespace), m.deprecatedKeys()}
 	switch {
 	case m.Kind == KindSummary:
 		return struct {

@@ -11,6 +11,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/fixes/origin"
 )
@@ -54,6 +55,8 @@ type Description struct {
 	OmitVulnerabilities bool
 	// Base is the target branch. Cluster can be empty. Owner identifies the namespace and cluster that can close the pull request.
 	Base, Cluster, Owner string
+	// Page is the address of the shared page. It can be empty. A repository that omits vulnerabilities gets no links.
+	Page pageurl.Base
 }
 
 // Body returns the description of a pull request in Markdown.
@@ -82,6 +85,9 @@ func (d Description) writePlace(b *strings.Builder) {
 	fmt.Fprintf(b, "- Namespace: %s\n", code(d.Update.Namespace))
 	if d.Cluster != "" {
 		fmt.Fprintf(b, "- Cluster: %s\n", code(d.Cluster))
+	}
+	if d.Page != "" && !d.OmitVulnerabilities {
+		fmt.Fprintf(b, "- Findings: [open in Candor](%s)\n", d.Page.Images(d.Update.Namespace))
 	}
 	o := d.Origin
 	switch {
@@ -121,7 +127,11 @@ func (d Description) writeVulnerabilities(b *strings.Builder) {
 		fmt.Fprintf(b, "\n%d critical, %d high, %d medium, %d low, %d unknown. With known exploits: %d.\n\n",
 			s.Critical, s.High, s.Medium, s.Low, s.Unknown, set.Exploited)
 		for _, v := range set.Top {
-			line := "- " + code(v.Severity) + " " + code(v.ID)
+			id := code(v.ID)
+			if d.Page != "" && set != p.Added { // the page has only the vulnerabilities in the cluster
+				id = "[" + id + "](" + d.Page.Vulnerability(v.ID) + ")"
+			}
+			line := "- " + code(v.Severity) + " " + id
 			if v.Package != "" {
 				line += " in " + code(v.Package)
 			}

@@ -33,6 +33,7 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/chartsource"
 	"github.com/candor-dev/candor/internal/controller/candor/origins"
 	"github.com/candor-dev/candor/internal/controller/candor/secrets"
+	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
@@ -68,6 +69,8 @@ type Reconciler struct {
 	ClusterNamespace string
 	// Cluster is the name of the cluster in pull requests. It can be empty.
 	Cluster string
+	// Page is the address of the shared page that pull requests link to. It can be empty.
+	Page pageurl.Base
 	// PollInterval is the time between checks of the Git server.
 	PollInterval time.Duration
 

@@ -106,6 +106,6 @@ func (c *check) branch(found manifest.Result) string {
 func (c *check) body(found manifest.Result) string {
 	return gitops.Body(gitops.Description{
 		Update: c.update, Origin: c.target.Origin, Edit: found, OmitVulnerabilities: c.target.repo.OmitVulnerabilities,
-		Base: c.base, Cluster: c.Cluster, Owner: c.owner(),
+		Base: c.base, Cluster: c.Cluster, Owner: c.owner(), Page: c.Page,
 	})
 }
