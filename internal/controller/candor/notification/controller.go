@@ -35,6 +35,7 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
@@ -78,6 +79,8 @@ type Reconciler struct {
 	Watchdog *lifecycle.Watchdog
 	// Cluster is the cluster name shown in messages.
 	Cluster string
+	// Page is the address of the shared page that messages link to. It can be empty.
+	Page pageurl.Base
 	// ClusterNamespace holds the Secrets for the sinks of ClusterSignalPolicies.
 	ClusterNamespace string
 	// GroupingDelay is how long to collect changes before sending them in one message.
@@ -107,7 +110,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, key SinkKey) (ctrl.Result, e
 	m := r.memoryOf(key, p)
 	target := notify.Target{
 		Cluster: r.Cluster, Policy: &p.SignalPolicy, Sink: sinks[index], GroupingDelay: r.GroupingDelay, DigestInterval: r.DigestInterval,
-		Alerts: &m.alerts,
+		Alerts: &m.alerts, Page: r.Page,
 	}
 	if notify.SelectsByOwner(&target.Sink) || target.Sink.Alerts != nil {
 		ownerLabel, err := cache.GetOwnerLabel(ctx, r.Client)
