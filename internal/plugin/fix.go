@@ -105,6 +105,10 @@ func printPlan(w io.Writer, plan triage.FindingPlan) error {
 			text += " Pull request: " + u.PullRequest
 		}
 		fmt.Fprintln(w, findings.Clean(text, len(text)))
+		if u.Proposal != nil && u.Proposal.Chart != nil {
+			change := fmt.Sprintf("To update the chart, set %s to %s.", describeVersionField(u.Origin, u.Proposal.Chart), u.Proposal.Chart.Version)
+			fmt.Fprintln(w, findings.Clean(change, len(change)))
+		}
 		if u.Origin != nil {
 			origin := "Origin: " + describeOrigin(u.Origin)
 			fmt.Fprintln(w, findings.Clean(origin, len(origin)))
@@ -139,6 +143,22 @@ func printPlan(w io.Writer, plan triage.FindingPlan) error {
 		fmt.Fprintf(w, "\nSuppressed entries not shown: %d\n", plan.Suppressed)
 	}
 	return nil
+}
+
+// describeVersionField names the place that has a chart's version. o can be nil.
+func describeVersionField(o *candorv1alpha1.Origin, chart *candorv1alpha1.ChartUpdate) string {
+	if o == nil || o.Chart != chart.Name {
+		return "the version of " + chart.Name + " in Git (dependencies in Chart.yaml, helmCharts in kustomization.yaml, or the release)"
+	}
+	resource := o.Kind + " " + o.Namespace + "/" + o.Name
+	switch {
+	case o.Kind == "Application":
+		return "targetRevision of the chart's source in " + resource
+	case strings.HasPrefix(chart.Repository, "oci://"):
+		return "spec.chart.spec.version of " + resource + " (with a chartRef, spec.ref.tag of its OCIRepository)"
+	default:
+		return "spec.chart.spec.version of " + resource
+	}
 }
 
 // describeOrigin returns a phrase such as "Kustomization flux-system/shop, repository github.com/shop/deploy, path apps".

@@ -38,6 +38,10 @@ const (
 	retryDelay = 15 * time.Minute
 	// maxDigests is the maximum number of tags whose digests are remembered.
 	maxDigests = 4096
+	// refusedFor is how long a bad archive is not downloaded again. A repository can repair it without listing another digest.
+	refusedFor = 24 * time.Hour
+	// maxRefusals is the maximum number of bad archives that are remembered.
+	maxRefusals = 1024
 )
 
 // Source is a chart in a repository.
@@ -47,6 +51,8 @@ type Source struct {
 	// Name is the name of the chart. If it is empty, an OCI URL ends with the name.
 	Name   string
 	Secret Secret
+	// Retry is the retry annotation. With a new value, a bad archive is downloaded again.
+	Retry string
 }
 
 // Secret holds the credentials for a repository. The zero value stands for no Secret.
@@ -65,6 +71,12 @@ type Archive struct {
 	Data []byte
 }
 
+// refusal is the reason why an archive was bad at some time.
+type refusal struct {
+	err     error
+	checked time.Time
+}
+
 // Client shares indexes and archives between callers that have the same credentials. It is safe for concurrent use. All methods return
 // errors of type *fault.Fault, which contain no credentials.
 type Client struct {
@@ -74,6 +86,7 @@ type Client struct {
 	indexes    *sizedcache.Cache[string, *index]
 	archives   *sizedcache.Cache[string, Archive]
 	digests    *sizedcache.Cache[string, resolvedTag]
+	refusals   *sizedcache.Cache[string, refusal]
 	requests   singleflight.Group
 }
 
@@ -82,6 +95,7 @@ func NewClient(httpClient *http.Client, registries *registry.Client, c clock.Pas
 	return &Client{
 		http: httpClient, registries: registries, clock: c, indexes: sizedcache.New[string, *index](maxCachedBytes),
 		archives: sizedcache.New[string, Archive](maxCachedBytes), digests: sizedcache.New[string, resolvedTag](maxDigests),
+		refusals: sizedcache.New[string, refusal](maxRefusals),
 	}
 }
 
@@ -152,18 +166,34 @@ func (c *Client) Archive(ctx context.Context, source Source, selector string) (A
 		if archive, isCached := c.archives.Get(key); isCached {
 			return archive, nil
 		}
-		r, _ := c.open(source) // Resolve has checked the URL
-		data, err := r.download(ctx, v)
-		if err != nil {
-			return Archive{}, err
+		refusalKey := source.key(key, source.Retry)
+		if last, isRefused := c.refusals.Get(refusalKey); isRefused && c.clock.Since(last.checked) < refusedFor {
+			return Archive{}, last.err
 		}
-		archive, err := inspect(source, v, data)
-		if err == nil {
-			c.archives.Add(key, archive, len(data))
+		archive, err := c.download(ctx, source, v)
+		switch {
+		case err == nil:
+			c.archives.Add(key, archive, len(archive.Data))
+		case isBadArchive(err):
+			c.refusals.Add(refusalKey, refusal{err, c.clock.Now()}, 1)
 		}
 		return archive, err
 	})
 	return shared.(Archive), err
+}
+
+func (c *Client) download(ctx context.Context, source Source, v Version) (Archive, error) {
+	r, _ := c.open(source) // Resolve has checked the URL
+	data, err := r.download(ctx, v)
+	if err != nil {
+		return Archive{}, err
+	}
+	return inspect(source, v, data)
+}
+
+func isBadArchive(err error) bool {
+	reason := fault.Of(err, "").Reason
+	return reason == candorv1alpha1.ReasonChartInvalid || reason == candorv1alpha1.ReasonChartDigestMismatch
 }
 
 // key includes the credentials, so that a private chart is not shared with other tenants.

@@ -221,7 +221,8 @@ func (r indexRepository) get(ctx context.Context, address *url.URL, headers map[
 	username, password := r.source.Secret.Username, r.source.Secret.Password
 	// A tenant chooses the scheme, but a pull Secret can be the administrator's. As for a registry, plain HTTP needs a private address.
 	ip, _ := netip.ParseAddr(address.Hostname())
-	if username+password == "" && (address.Scheme == "https" || ip.IsPrivate() || ip.IsLoopback()) {
+	isProtected := address.Scheme == "https" || ip.IsPrivate() || ip.IsLoopback()
+	if username+password == "" && isProtected {
 		username, password = registry.FindPassword(r.source.Secret.DockerConfig, address.Host, path.Clean(address.Path))
 	}
 	if r.isOwn(address) && username+password != "" {

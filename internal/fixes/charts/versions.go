@@ -35,9 +35,12 @@ func IsExact(selector string) bool {
 
 // IsSame reports whether two strings are the same version, with or without a leading v and build metadata.
 func IsSame(a, b string) bool {
+	if a == b {
+		return true
+	}
 	x, errX := semver.NewVersion(a)
 	y, errY := semver.NewVersion(b)
-	return a == b || errX == nil && errY == nil && x.Equal(y)
+	return errX == nil && errY == nil && x.Equal(y)
 }
 
 // Supports reports whether the chart can be installed on a version of Kubernetes, such as v1.34.3-eks-1. As in Helm, an invalid range
@@ -92,7 +95,8 @@ func Newer(versions []Version, current string, scope candorv1alpha1.UpdateScope,
 	}
 	allowsMinor := scope == candorv1alpha1.UpdateScopeMinor && base.Major() > 0
 	newer := newestFirst(versions, func(v *semver.Version) bool {
-		isInScope := v.Major() == base.Major() && (allowsMinor || v.Minor() == base.Minor())
+		isMinorAllowed := allowsMinor || v.Minor() == base.Minor()
+		isInScope := v.Major() == base.Major() && isMinorAllowed
 		return isInScope && v.Prerelease() == "" && v.GreaterThan(base) && len(v.Original()) <= maxVersionLength
 	})
 	newer = slices.DeleteFunc(newer, func(v Version) bool { return !IsExact(v.Version) || v.Deprecated || !v.Supports(kubernetes) })

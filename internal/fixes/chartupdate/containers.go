@@ -20,7 +20,7 @@ import (
 // maxImages is the maximum number of images that a candidate can change.
 const maxImages = 16
 
-// Container is a container in a rendering.
+// Container is a container in a rendering, or a field of a custom resource that has an image.
 type Container struct {
 	Kind, Namespace, Workload, Name string
 	// Image has no Repository if the reference is invalid.
@@ -31,8 +31,15 @@ type Container struct {
 
 // String formats c for messages, such as "container app of Deployment web".
 func (c Container) String() string {
-	return fault.OneLine(fmt.Sprintf("container %s of %s %s", c.Name, c.Kind, c.Workload), 160)
+	noun := "container"
+	if c.IsField() {
+		noun = "field"
+	}
+	return fault.OneLine(fmt.Sprintf("%s %s of %s %s", noun, c.Name, c.Kind, c.Workload), 160)
 }
+
+// IsField reports whether Name is a path such as spec.image. The name of a container has no dot.
+func (c Container) IsField() bool { return strings.HasPrefix(c.Name, "spec.") }
 
 // Change is an image that a candidate replaces. Its images have a digest only if the chart sets one.
 type Change struct {
@@ -71,7 +78,7 @@ func Yields(rendered, running candorv1alpha1.Artifact) bool {
 func containersOf(r *render.Rendering, namespace string) []Container {
 	var containers []Container
 	for _, o := range r.Objects {
-		for _, image := range o.Images {
+		for _, image := range slices.Concat(o.Images, o.Operands) {
 			if image.Container != "" {
 				containers = append(containers, Container{
 					o.Kind, cmp.Or(o.Namespace, namespace), o.Name, image.Container, parseImage(image.Reference), ptr.Deref(o.Chart, render.Chart{}),

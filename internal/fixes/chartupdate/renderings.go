@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/charts"
 	"github.com/candor-dev/candor/internal/fixes/render"
 )
@@ -24,9 +25,15 @@ type rendering struct {
 	containers                   []Container
 	files, omitted, schemaErrors []string
 	charts                       []usedChart
+	hints                        []hint
+	// missing is set if the rendering ended because this chart could not be downloaded.
+	missing *render.Chart
 	// failure is set if the same inputs would fail again.
 	failure *render.Error
 }
+
+// hint is the render.Object.ImageHints of a resource.
+type hint struct{ resource, hash string }
 
 // usedChart is a chart that a rendering requested.
 type usedChart struct {
@@ -54,21 +61,21 @@ func (s *search) render(ctx context.Context, inputs string, v variant) (*renderi
 	key := hash(s.Source, s.Namespace, s.Deployed, s.Retry, inputs, v)
 	shared, err, _ := s.running.Do(key, func() (any, error) {
 		if cached, isCached := s.renderings.Get(key); isCached {
-			if isCurrent, err := s.isCurrent(ctx, cached); isCurrent || err != nil {
+			if isCurrent, err := s.isCurrent(ctx, cached, v); isCurrent || err != nil {
 				return cached, err
 			}
 		}
 		r, err := s.runRenderer(ctx, v)
-		if err == nil {
-			s.renderings.Add(key, r, bytesPerRendering+bytesPerItem*(len(r.containers)+len(r.files)+len(r.charts)+len(r.schemaErrors)))
+		if r != nil {
+			s.renderings.Add(key, r, bytesPerRendering+bytesPerItem*(len(r.containers)+len(r.hints)+len(r.files)+len(r.charts)+len(r.schemaErrors)))
 		}
 		return r, err
 	})
 	return shared.(*rendering), err
 }
 
-// isCurrent also shows that the caller's credentials give access to the charts.
-func (s *search) isCurrent(ctx context.Context, r *rendering) (bool, error) {
+// isCurrent also shows that the caller's credentials give access to the charts. It returns an error if a missing chart is still missing.
+func (s *search) isCurrent(ctx context.Context, r *rendering, v variant) (bool, error) {
 	for _, used := range r.charts {
 		source, err := s.Open(ctx, used.requested)
 		if err != nil {
@@ -79,14 +86,20 @@ func (s *search) isCurrent(ctx context.Context, r *rendering) (bool, error) {
 			return false, err
 		}
 	}
+	if r.missing != nil {
+		_, _, err := s.fetch(ctx, *r.missing, v)
+		return false, err
+	}
 	return true, nil
 }
 
+// runRenderer returns both a rendering and an error if a chart is missing.
 func (s *search) runRenderer(ctx context.Context, v variant) (*rendering, error) {
 	r := &rendering{}
 	request := render.Request{Source: s.Source, Files: s.files, Fetch: func(ctx context.Context, chart render.Chart) ([]byte, error) {
 		used, archive, err := s.fetch(ctx, chart, v)
 		if err != nil {
+			r.missing = &chart
 			return nil, err
 		}
 		if !slices.ContainsFunc(r.charts, func(other usedChart) bool { return other.requested == chart }) {
@@ -99,8 +112,16 @@ func (s *search) runRenderer(ctx context.Context, v variant) (*rendering, error)
 		r.failure = failure
 		return r, nil
 	}
+	if _, isFault := errors.AsType[*fault.Fault](err); isFault && r.missing != nil {
+		return r, err
+	}
 	if err != nil {
 		return nil, err
+	}
+	for _, o := range result.Objects {
+		if o.ImageHints != "" {
+			r.hints = append(r.hints, hint{o.Kind + " " + o.Name, o.ImageHints})
+		}
 	}
 	r.containers, r.files, r.omitted, r.schemaErrors = containersOf(result, s.Namespace), result.Files, result.Omitted, result.SchemaErrors
 	return r, nil
@@ -118,6 +139,7 @@ func (s *search) fetch(ctx context.Context, chart render.Chart, v variant) (used
 	if err != nil {
 		return used, charts.Archive{}, err
 	}
+	source.Retry = s.Retry
 	used.listed, err = s.charts.Resolve(ctx, source, used.selector)
 	if err != nil {
 		return used, charts.Archive{}, err

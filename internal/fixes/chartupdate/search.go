@@ -77,6 +77,8 @@ type Result struct {
 	Name, Repository, CurrentVersion string
 	// Omitted describes the inputs that the renderings lack. It can be empty.
 	Omitted string
+	// Containers lists the containers of the deployed version. Callers must not modify it.
+	Containers []Container
 	// Release is equal for all images of the release.
 	Release string
 	// Newer is the number of versions within the scope. HasMinor is true if the scope Minor has more.
@@ -89,6 +91,8 @@ type Result struct {
 type Candidate struct {
 	Version string
 	Changes []Change
+	// NotCompared describes what can change too, although Changes cannot show it. It can be empty.
+	NotCompared string
 	// Verdict is set if the version needs no scan. Message explains it, and Reason is the condition's reason if it is Unknown.
 	Verdict         candorv1alpha1.Verdict
 	Reason, Message string
@@ -114,10 +118,17 @@ func (f *Finder) Find(ctx context.Context, q Query) (*Result, error) {
 		s.files = render.NewFiles(q.Tree)
 	}
 	result, err := s.run(ctx)
-	if _, isFault := errors.AsType[*fault.Fault](err); s.isMentioned && (isFault || result != nil && !s.changesTag(result)) {
+	_, isFault := errors.AsType[*fault.Fault](err)
+	switch {
+	case !s.isMentioned:
+		return result, err
+	case isFault: // a pinned tag does not need the chart
 		return nil, nil
+	case result != nil && !s.changesTag(result): // the values pin the tag
+		return nil, nil
+	default:
+		return result, err
 	}
-	return result, err
 }
 
 func (s *search) run(ctx context.Context) (*Result, error) {
@@ -171,7 +182,9 @@ func mentions(file []byte, image candorv1alpha1.Artifact, chartVersions ...strin
 	}
 	_, digest, _ := strings.Cut(image.Digest, ":")
 	tag := regexp.MustCompile(`(^|[^\w.-])v?` + regexp.QuoteMeta(strings.TrimPrefix(image.Tag, "v")) + `($|[^\w.])`)
-	return digest != "" && strings.Contains(text, digest) || image.Tag != "" && tag.MatchString(text)
+	hasDigest := digest != "" && strings.Contains(text, digest)
+	hasTag := image.Tag != "" && tag.MatchString(text)
+	return hasDigest || hasTag
 }
 
 // changesTag reports whether a candidate shows that the values do not pin the image. A chart can add its own digest to a pinned tag.
@@ -240,7 +253,7 @@ func (s *search) findCandidates(ctx context.Context, chart usedChart) (*Result, 
 		Name: source.ChartName(), Repository: source.Repository(), CurrentVersion: fault.OneLine(current, 128), Newer: len(newer),
 		Release: s.releaseOf(source), HasMinor: len(charts.Newer(versions, current, candorv1alpha1.UpdateScopeMinor, s.Source.KubeVersion)) > len(newer),
 	}
-	result.Omitted = fault.OneLine(strings.Join(s.base.omitted, ", "), 300)
+	result.Omitted, result.Containers = fault.OneLine(strings.Join(s.base.omitted, ", "), 300), s.base.containers
 	if i := slices.IndexFunc(newer, func(v charts.Version) bool { return v.Version == s.Pinned }); i > 0 {
 		newer = slices.Concat(newer[i:i+1], newer[:i], newer[i+1:])
 	}
@@ -283,7 +296,8 @@ func (s *search) try(ctx context.Context, chart usedChart, version string) (*Can
 		return nil, err
 	}
 	if slices.ContainsFunc(r.charts, func(used usedChart) bool {
-		return used.requested == chart.requested && (used.version.Deprecated || !used.version.Supports(s.Source.KubeVersion))
+		isUnusable := used.version.Deprecated || !used.version.Supports(s.Source.KubeVersion)
+		return used.requested == chart.requested && isUnusable
 	}) {
 		return nil, nil
 	}
@@ -304,9 +318,36 @@ func (s *search) try(ctx context.Context, chart usedChart, version string) (*Can
 	case len(changes) == 0:
 		c.Verdict, c.Message = candorv1alpha1.VerdictRejected, fmt.Sprintf("Chart version %s changes no images.", version)
 	default:
-		c.Changes = changes
+		c.Changes, c.NotCompared = changes, describeUncompared(s.base, r)
 	}
 	return c, nil
+}
+
+// describeUncompared returns a phrase such as "containers that depend on values from Secret db", or an empty string.
+func describeUncompared(before, after *rendering) string {
+	var parts, changed []string
+	for _, h := range after.hints {
+		if !slices.ContainsFunc(before.hints, func(old hint) bool { return old.hash == h.hash }) {
+			changed = append(changed, h.resource)
+		}
+	}
+	if len(changed) > 0 {
+		parts = append(parts, "images that the changed settings of "+abbreviate(changed)+" select")
+	}
+	if omitted := slices.Concat(before.omitted, after.omitted); len(omitted) > 0 {
+		parts = append(parts, "containers that depend on "+abbreviate(omitted))
+	}
+	return strings.Join(parts, "; ")
+}
+
+// abbreviate names one of the distinct items, and counts the others.
+func abbreviate(items []string) string {
+	items = slices.Compact(slices.Sorted(slices.Values(items)))
+	text := fault.OneLine(items[len(items)-1], 56)
+	if len(items) > 1 {
+		text += fmt.Sprintf(" and %d more", len(items)-1)
+	}
+	return text
 }
 
 // Decline gives c the verdict Unknown. problem is a phrase such as "adds container proxy of Deployment web".

@@ -173,3 +173,46 @@ func TestARegistryShowsOnlyInTheArchiveThatAVersionIsUnusableOrWasPushedAgain(t 
 	f.query.Pinned = "1.0.1"
 	f.Expect(f.Find(t.Context(), f.query)).To(haveCandidates(changeTag("1.0.1", "1.0.1"), changeTag("1.0.4", "1.0.9"), changeTag("1.0.3", "1.0.3")))
 }
+
+func TestABadArchiveIsDownloadedAndRenderedOnce(t *testing.T) {
+	malformed, repaired := newChart("1.0.1", "1.0.1", "Chart.yaml", "["), newChart("1.0.2", "1.0.2")
+	f := setUp(t, newChart("1.0.0", "1.0.0"), malformed, repaired)
+	f.server.SetFile("web-1.0.2.tgz", malformed.Archive())
+	for range 3 {
+		f.Expect(f.Find(t.Context(), f.query)).To(haveCandidates(
+			HaveField("Reason", candorv1alpha1.ReasonChartDigestMismatch), HaveField("Reason", candorv1alpha1.ReasonChartInvalid)))
+		f.clock.Step(6 * time.Hour)
+	}
+	f.Expect(f.server.Downloads()).To(Equal(map[string]int{"index.yaml": 1, "web-1.0.0.tgz": 1, "web-1.0.1.tgz": 1, "web-1.0.2.tgz": 1}))
+	f.Expect(f.renderer.Count()).To(BeEquivalentTo(3))
+
+	f.server.SetFile("web-1.0.2.tgz", repaired.Archive())
+	f.clock.Step(6 * time.Hour)
+	f.Expect(f.Find(t.Context(), f.query)).To(haveCandidates(changeTag("1.0.2", "1.0.2"), HaveField("Changes", BeEmpty())), "after a day")
+	f.query.Retry = "now"
+	f.Expect(f.Find(t.Context(), f.query)).Error().NotTo(HaveOccurred())
+	f.Expect(f.server.Downloads()).To(HaveKeyWithValue("web-1.0.1.tgz", 3))
+}
+
+func TestAnImageOutsideAContainerIsComparedOrNamed(t *testing.T) {
+	const prometheus = "apiVersion: monitoring.coreos.com/v1\nkind: Prometheus\nmetadata: {name: main}\nspec: {%s}"
+	const operator = "apiVersion: v1\nkind: Pod\nmetadata: {name: operator}\nspec: {containers: [{name: app, image: 'operator:1', args: ['%s']}]}"
+	const named = "images that the changed settings of %s select"
+	for _, c := range []struct {
+		manifest, setting string
+		changes           int
+		notCompared       string
+	}{
+		{prometheus, "image: 'quay.io/prometheus/prometheus:v{{ .Values.tag }}'", 2, ""},
+		{prometheus, "thanos: {image: 'thanos:{{ .Values.tag }}'}", 2, ""},
+		{prometheus, "version: '{{ .Values.tag }}'", 1, fmt.Sprintf(named, "Prometheus main")},
+		{prometheus, "image: {repository: prometheus, tag: '{{ .Values.tag }}'}", 1, fmt.Sprintf(named, "Prometheus main")},
+		{prometheus, "version: v3, podMetadata: {labels: {version: '{{ .Values.tag }}'}}", 1, ""},
+		{operator, "--reloader=quay.io/shop/reloader:{{ .Values.tag }}", 1, fmt.Sprintf(named, "Pod operator")},
+		{operator, "--reloader=quay.io/shop/reloader:2 --release={{ .Values.tag }}", 1, ""},
+	} {
+		other := fmt.Sprintf(c.manifest, c.setting)
+		f := setUp(t, newChart("1.0.0", "1.0.0", "templates/other.yaml", other), newChart("1.0.1", "1.0.1", "templates/other.yaml", other))
+		f.Expect(f.Find(t.Context(), f.query)).To(haveCandidates(And(HaveField("Changes", HaveLen(c.changes)), HaveField("NotCompared", c.notCompared))), c.setting)
+	}
+}

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
@@ -17,6 +18,25 @@ import (
 
 // maxMessage is the maximum length of a candidate's message.
 const maxMessage = 512
+
+// limitPrefix starts the last sentence of a candidate's message if its verdict does not cover the whole release.
+const limitPrefix = "Not compared: "
+
+// LimitOf returns a phrase for what the verdict on a chart does not cover, or an empty string.
+func LimitOf(c *candorv1alpha1.Candidate) string {
+	_, limit, _ := strings.Cut(c.Message, limitPrefix)
+	return strings.TrimSuffix(limit, ".")
+}
+
+// WithLimit returns a message that ends with the given result of LimitOf instead of its earlier one.
+func WithLimit(message, limit string) string {
+	message, _, _ = strings.Cut(message, limitPrefix)
+	if limit == "" {
+		return strings.TrimSpace(message)
+	}
+	sentence := " " + limitPrefix + findings.Clean(limit, maxMessage/2) + "."
+	return strings.TrimSpace(findings.Clean(message, maxMessage-len(sentence)) + sentence)
+}
 
 // Comparison has the reports for one image that a chart changes.
 type Comparison struct {
@@ -29,13 +49,14 @@ type Comparison struct {
 // vulnerability, and no image may add one that would reject it as a single update.
 func JudgeChart(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.Candidate {
 	c.Removed, c.Remaining, c.Added = nil, nil, nil
+	limit := LimitOf(&c)
 	subject, rejection := "Chart version "+c.Chart.Version, ""
 	var removed, remaining, added []findings.Entry
 	for i, comparison := range comparisons {
 		image := c.Chart.Images[i].To
 		name := fmt.Sprintf("%.60s %.60s", path.Base(image.Repository), cmp.Or(image.Tag, image.Digest))
 		if cause := comparison.Baseline.explainUnknown(name+" of chart version "+c.Chart.Version, comparison.Report); cause != "" {
-			c.Verdict, c.Message = candorv1alpha1.VerdictUnknown, findings.Clean(cause, maxMessage)
+			c.Verdict, c.Message = candorv1alpha1.VerdictUnknown, WithLimit(findings.Clean(cause, maxMessage), limit)
 			return c
 		}
 		gone, kept, gained, serious := comparison.Baseline.compare(comparison.Report)
@@ -53,6 +74,7 @@ func JudgeChart(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1al
 	default:
 		c.Verdict, c.Message = candorv1alpha1.VerdictBetter, subject+" "+describeChartEffect(&c)+"."
 	}
+	c.Message = WithLimit(c.Message, limit)
 	return c
 }
 
@@ -69,7 +91,7 @@ func summarizeDistinct(entries []findings.Entry) *candorv1alpha1.VulnerabilitySe
 
 // describeChart returns a sentence such as "ingress-nginx 4.11.2 → 4.11.8 changes 2 images, removes 23 vulnerabilities and adds none."
 func describeChart(c *candorv1alpha1.Candidate) string {
-	return fmt.Sprintf("%s %s → %s %s.", c.Chart.Name, c.Chart.CurrentVersion, c.Chart.Version, describeChartEffect(c))
+	return WithLimit(fmt.Sprintf("%s %s → %s %s.", c.Chart.Name, c.Chart.CurrentVersion, c.Chart.Version, describeChartEffect(c)), LimitOf(c))
 }
 
 func describeChartEffect(c *candorv1alpha1.Candidate) string {

@@ -34,7 +34,7 @@ func HasFailedScan(c candorv1alpha1.Candidate) bool {
 // ExplainFailedScan returns the likely cause of the candidates' failed scans, and where to find the actual one.
 func ExplainFailedScan(candidates []candorv1alpha1.Candidate) string {
 	cause := "could not pull the image, or ran out of time or memory"
-	if slices.ContainsFunc(candidates, func(c candorv1alpha1.Candidate) bool { return c.Message == noBaselineReport }) {
+	if slices.ContainsFunc(candidates, func(c candorv1alpha1.Candidate) bool { return strings.HasPrefix(c.Message, noBaselineReport) }) {
 		cause = "does not scan Jobs, is busy, or cannot reach the registry or its database"
 	}
 	return fmt.Sprintf("%s probably %s. Candor retries within an hour, and then less often. For the cause, run: %s",
@@ -167,7 +167,7 @@ func Choose(status *candorv1alpha1.ImageUpdateStatus) *candorv1alpha1.Candidate 
 		c := &status.Candidates[i]
 		if c.Version() == PinnedTag(status) {
 			// A failed scan must not close the pull request, unless the tag now refers to an image that was never scanned.
-			isInconclusive := c.Verdict == candorv1alpha1.VerdictUnknown && !strings.HasSuffix(c.Message, endOfLife)
+			isInconclusive := c.Verdict == candorv1alpha1.VerdictUnknown && !strings.Contains(c.Message, endOfLife)
 			if isInconclusive && c.Digest == status.Proposal.Digest {
 				return status.Proposal
 			} else if c.Verdict == candorv1alpha1.VerdictBetter {

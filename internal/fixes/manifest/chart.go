@@ -162,7 +162,7 @@ func findUnscanned(before, after root, scanned []ImageChange) string {
 func containerImages(r root) []Image {
 	var images []Image
 	for _, o := range r.Objects {
-		for _, image := range o.Images {
+		for _, image := range slices.Concat(o.Images, o.Operands) {
 			if image.Container != "" {
 				images = append(images, ParseImage(image.Reference))
 			}

@@ -63,6 +63,8 @@ type Origin struct {
 	Release *Release
 	// Source is what to render. Its resources have no status, so it changes only if a user changes them.
 	Source render.Source
+	// Revision changes when the resource deploys other values or another commit. It is no input of a rendering, so hashes omit it.
+	Revision string `json:"-"`
 	// Applier, if set, is the Kustomization that applies the first Kustomization of Source from the same branch.
 	Applier render.Resource
 	// Problem, if set, explains why the origin cannot get a pull request.
@@ -166,7 +168,15 @@ func (f Finder) get(ctx context.Context, ref Ref) (*unstructured.Unstructured, e
 
 // newOrigin returns an origin whose Source has only the given resource, and that resource's spec.
 func newOrigin(o *unstructured.Unstructured) (*Origin, map[string]any) {
-	return &Origin{Ref: refOf(o), Source: render.Source{Chain: []render.Resource{declared(o)}}}, field[map[string]any](o.Object, "spec")
+	found := &Origin{Ref: refOf(o), Source: render.Source{Chain: []render.Resource{declared(o)}}, Revision: revisionOf(o)}
+	return found, field[map[string]any](o.Object, "spec")
+}
+
+func revisionOf(o *unstructured.Unstructured) string {
+	if history := objects(o.Object, "status", "history"); o.GetKind() == KindHelmRelease && len(history) > 0 {
+		return text(history[0], "chartVersion") + " " + text(history[0], "configDigest")
+	}
+	return fmt.Sprint(text(o.Object, "status", "sync", "revision"), field[[]any](o.Object, "status", "sync", "revisions"))
 }
 
 // declared returns the parts of a resource that a rendering depends on.

@@ -101,6 +101,10 @@ type Object struct {
 	APIVersion, Kind, Namespace, Name string
 	// Images has the image of each container, and the other references to an image with one of the request's versions.
 	Images []Image
+	// Operands has the images that a custom resource tells its operator to run. Their Container is the field's path, such as spec.image.
+	Operands []Image
+	// ImageHints is a hash of the other values that can select an image, such as a reference in an argument. It is empty if there are none.
+	ImageHints string
 	// Hash covers the whole resource, except for the request's versions and for checksums.
 	Hash string
 	// HasVersion is true if the resource contains one of the request's versions. IsEncrypted is true if it is encrypted with SOPS.

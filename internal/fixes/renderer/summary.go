@@ -75,6 +75,7 @@ func (s *summarizer) summarize(all []resource) []render.Object {
 		if s.object.Deploys != nil {
 			s.object.Deploys.Hash = hashWithConfigMaps(r, all)
 		}
+		s.object.Operands, s.object.ImageHints = findOperands(r)
 		if r.group() == "apps" {
 			// These fields are immutable, so they must not repeat the version.
 			fmt.Fprint(s.hash, field(r.fields, "spec", "selector"), field(r.fields, "spec", "volumeClaimTemplates"))

@@ -45,7 +45,8 @@ var _ = Describe("In the mode Suggest, a release", func() {
 			Expect(u.Status.Candidates).To(HaveExactElements(
 				HaveField("Message", "Chart version 1.0.2 adds CVE-2099-9 (CRITICAL) to worker 7.0.2."), HaveField("Chart.Version", "1.0.1")))
 		}
-		Expect(runPlugin(ctx, "fix", u.Spec.Containers[0].Finding, "-n", t.name)).To(ContainSubstring(proposal))
+		Expect(runPlugin(ctx, "fix", u.Spec.Containers[0].Finding, "-n", t.name)).To(And(ContainSubstring(proposal),
+			ContainSubstring("set spec.chart.spec.version of HelmRelease "+t.name+"/store to 1.0.1.")))
 		Expect(runPlugin(ctx, "top", "-n", t.name)).To(ContainSubstring("chart store 1.0.1 removes 3 vulnerabilities"))
 		Eventually(func() []string {
 			clock.Step(10 * time.Second)

@@ -28,6 +28,9 @@ import (
 
 // isSetByChart reports whether u's candidates are versions of a chart instead of tags.
 func isSetByChart(u *candorv1alpha1.ImageUpdate) bool {
+	if _, release, _ := parseCheck(u.Status.RegistryCheck); release == noRelease {
+		return false
+	}
 	return u.Status.RegistryCheck != nil && meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionChartAvailable) != nil &&
 		meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionRegistryAvailable) == nil
 }
@@ -48,6 +51,9 @@ func (r *Reconciler) syncChart(ctx context.Context, u *candorv1alpha1.ImageUpdat
 	}
 	if !isScanRunning(u) {
 		result.PollAfter = lifecycle.Earliest(result.PollAfter, lifecycle.UntilTime(u.Status.RegistryCheck.NextTime.Time, r.Clock.Now()))
+		if _, release, _ := parseCheck(u.Status.RegistryCheck); release.declared != "" {
+			result.PollAfter = lifecycle.Earliest(result.PollAfter, releaseRecheck)
+		}
 	}
 	result = conclude(u, result)
 	if imageupdate.PullRequestURL(u) != "" && u.Status.Proposal != nil {
@@ -81,7 +87,7 @@ func describeChartVerdicts(u *candorv1alpha1.ImageUpdate, pollAfter time.Duratio
 			Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonNoBetterImage, Message: strings.TrimSpace(verdicts + " " + search.Message),
 		}
 	}
-	if u.Status.Proposal == nil && !strings.Contains(result.Message, candorv1alpha1.AnnotationRetry) { // Candor does not watch releases
+	if u.Status.Proposal == nil && !strings.Contains(result.Message, candorv1alpha1.AnnotationRetry) {
 		result.Message += " To check again now, set the " + candorv1alpha1.AnnotationRetry + " annotation to a new value."
 	}
 	result.PollAfter = pollAfter

@@ -38,6 +38,9 @@ type imageResolver struct {
 // setChartCandidates replaces u's candidates. A version that still sets the same images keeps its verdict. If an image cannot be found,
 // the version is declined in found.
 func (r *Reconciler) setChartCandidates(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, found *chartupdate.Result) error {
+	if err := r.declineUnrendered(ctx, u.Namespace, found); err != nil {
+		return err
+	}
 	resolver := imageResolver{r, u, settings, map[candorv1alpha1.Artifact]string{}}
 	var candidates []candorv1alpha1.Candidate
 	for i := range found.Candidates {
@@ -67,10 +70,63 @@ func (r *Reconciler) setChartCandidates(ctx context.Context, u *candorv1alpha1.I
 				return err
 			}
 		}
+		if len(imageupdate.Pairs(c)) > 0 {
+			c.Message = imageupdate.WithLimit(c.Message, version.NotCompared)
+		}
 		candidates = append(candidates, c)
 	}
 	u.Status.Candidates = candidates
 	return nil
+}
+
+// declineUnrendered declines the versions that need a scan if the renderings lack both an input and a container that runs.
+func (r *Reconciler) declineUnrendered(ctx context.Context, namespace string, found *chartupdate.Result) error {
+	needsScan := func(c chartupdate.Candidate) bool { return c.Verdict == "" }
+	if found.Omitted == "" || !slices.ContainsFunc(found.Candidates, needsScan) {
+		return nil
+	}
+	missing, err := r.findUnrendered(ctx, namespace, found.Containers)
+	if missing == nil {
+		return err
+	}
+	for i, c := range found.Candidates {
+		if needsScan(c) {
+			found.Candidates[i].Decline("may change " + missing.String())
+			found.Candidates[i].Message = fmt.Sprintf("Candor cannot compare %s, because the renderings lack %.150s. "+
+				"Set the values that enable it in the release itself, or review chart version %s yourself.", missing, found.Omitted, c.Version)
+		}
+	}
+	return nil
+}
+
+// findUnrendered returns a container that a rendered workload has only in the cluster, or nil. It skips Pods, to which webhooks add
+// containers, and Jobs, which can be from earlier versions.
+func (r *Reconciler) findUnrendered(ctx context.Context, namespace string, rendered []chartupdate.Container) (*chartupdate.Container, error) {
+	names := map[reader.Ref][]string{}
+	var workloads []reader.Ref
+	for _, c := range rendered {
+		_, hasTemplate := findings.WorkloadKinds[c.Kind]
+		if !hasTemplate || c.Kind == reader.PodKind || c.Kind == jobKind || c.Namespace != namespace {
+			continue
+		}
+		ref := reader.Ref{Kind: c.Kind, Name: c.Workload}
+		if names[ref] == nil {
+			workloads = append(workloads, ref)
+		}
+		names[ref] = append(names[ref], c.Name)
+	}
+	for _, ref := range workloads {
+		pod, _, err := r.Cluster.ReadPodSpec(ctx, namespace, ref)
+		if err != nil {
+			return nil, err
+		}
+		for _, c := range slices.Concat(pod.Spec.Containers, pod.Spec.InitContainers) {
+			if !slices.Contains(names[ref], c.Name) {
+				return &chartupdate.Container{Kind: ref.Kind, Workload: ref.Name, Name: c.Name}, nil
+			}
+		}
+	}
+	return nil, nil
 }
 
 // newChartCandidate returns a candidate whose tag and digest are those of the image that replaces the running one, if any.
@@ -121,7 +177,7 @@ func (r imageResolver) findRunning(ctx context.Context, change chartupdate.Chang
 		return r.u.Spec.Image, nil
 	}
 	for _, c := range change.Containers {
-		if c.Namespace != r.u.Namespace { // the reports in other namespaces are not for this tenant
+		if c.IsField() || c.Namespace != r.u.Namespace { // a field has no report, and those in other namespaces are not for this tenant
 			continue
 		}
 		view, err := reader.Reader{Cluster: r.Cluster}.Read(ctx, r.reportType(), findings.Identity{

@@ -17,6 +17,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/chartsource"
+	"github.com/candor-dev/candor/internal/controller/candor/origins"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/charts"
@@ -59,19 +60,24 @@ func isNotInGit(u *candorv1alpha1.ImageUpdate) bool {
 	return condition != nil && condition.Reason == candorv1alpha1.ReasonImageNotInGit
 }
 
-// searchChart updates the candidates if a chart sets the image and a search is due. If the search fails, the previous candidates are kept.
-// If no chart sets the image, the search remains due.
+// searchChart updates the candidates if a chart sets the image and a search is due. If the search fails, the previous candidates are kept,
+// unless they were for another release than the one that runs. If no chart sets the image, the search remains due.
 func (r *Reconciler) searchChart(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) error {
 	// A change to another image can be an upgrade of the release.
-	hasChanged, err := r.trackEntries(ctx, u)
+	haveEntriesChanged, entriesErr := r.trackEntries(ctx, u)
+	hasReleaseChanged, releaseErr := r.hasReleaseChanged(ctx, u)
 	now := r.Clock.Now()
-	isDue := hasChanged || isSearchDue(u, settings, now) || r.hasGitRecovered(u)
-	if err != nil || !isDue {
+	isDue := haveEntriesChanged || hasReleaseChanged || isChartSearchDue(u, settings, now) || r.hasGitRecovered(u)
+	if err := errors.Join(entriesErr, releaseErr); err != nil || !isDue {
 		return err
 	}
 	ctx, cancel := context.WithTimeout(ctx, chartSearchTimeout)
 	defer cancel()
-	found, err := r.findChart(ctx, u, settings)
+	deployment, err := r.Origins.Find(ctx, u)
+	if err != nil {
+		return err
+	}
+	found, err := r.findChart(ctx, u, settings, deployment)
 	condition, delay := metav1.Condition{Type: candorv1alpha1.ConditionChartAvailable, Status: metav1.ConditionFalse}, searchInterval
 	if found != nil {
 		err = r.setChartCandidates(ctx, u, settings, found)
@@ -93,15 +99,26 @@ func (r *Reconciler) searchChart(ctx context.Context, u *candorv1alpha1.ImageUpd
 		lifecycle.SetCondition(u, now, condition)
 		return nil
 	}
-	if imageupdate.ReleaseOf(u) == nil {
+	_, searched, isRecorded := parseCheck(u.Status.RegistryCheck)
+	release := stateOf(deployment.Origin)
+	isEdited := isRecorded && release.declared != searched.declared
+	switch {
+	case imageupdate.ReleaseOf(u) == nil:
 		u.Status.Candidates = nil
+	case condition.Reason == candorv1alpha1.ReasonChartNotReproduced: // during an upgrade too, so the tags wait for the next search
+		u.Status.Candidates, u.Status.Proposal = nil, nil
+	case err != nil && isEdited:
+		u.Status.Candidates, u.Status.Proposal = nil, nil
+	}
+	if release != searched {
+		withdrawOutdated(u)
 	}
 	if p := u.Status.Proposal; p != nil && p.Chart == nil {
 		u.Status.Proposal = nil
 	}
 	lifecycle.SetCondition(u, now, condition)
 	lifecycle.RemoveCondition(u, candorv1alpha1.ConditionRegistryAvailable)
-	u.Status.RegistryCheck = &candorv1alpha1.RegistryCheck{NextTime: metav1.NewTime(now.Add(delay)).Rfc3339Copy(), InputsHash: searchInputs(u, settings)}
+	u.Status.RegistryCheck = newChartCheck(searchInputs(u, settings), release, now.Add(delay))
 	_, err = r.trackEntries(ctx, u)
 	return err
 }
@@ -136,11 +153,9 @@ func describeVersions(found *chartupdate.Result, settings *imageupdate.Settings)
 }
 
 // findChart returns nil if no downloaded chart sets the image.
-func (r *Reconciler) findChart(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) (*chartupdate.Result, error) {
-	deployment, err := r.Origins.Find(ctx, u)
-	if err != nil {
-		return nil, err
-	}
+func (r *Reconciler) findChart(
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, deployment origins.Deployment,
+) (*chartupdate.Result, error) {
 	if o := deployment.Origin; lacksSource(o) && !chartupdate.MayPin(o.Release.Values, u.Spec.Image) {
 		return nil, &fault.Fault{Kind: fault.Wait, After: gitRecheck, Reason: candorv1alpha1.ReasonChartNotFound, Err: o.Problem}
 	}
@@ -164,7 +179,8 @@ func (r *Reconciler) findChart(ctx context.Context, u *candorv1alpha1.ImageUpdat
 	}
 	q.Namespace, q.Image, q.Containers, q.Scope = u.Namespace, u.Spec.Image, deployment.Containers, settings.Scope
 	q.Retry = u.Annotations[candorv1alpha1.AnnotationRetry]
-	q.Refresh = u.Status.RegistryCheck != nil && u.Status.RegistryCheck.InputsHash != searchInputs(u, settings) // a user expects the current versions
+	inputs, _, _ := parseCheck(u.Status.RegistryCheck)
+	q.Refresh = inputs != "" && inputs != searchInputs(u, settings) // a user expects the current versions
 	q.Open = func(ctx context.Context, chart render.Chart) (charts.Source, error) {
 		return r.Charts.Opener.Open(ctx, deployment.Origin, settings, chart)
 	}
@@ -203,10 +219,11 @@ func (r *Reconciler) readRelease(
 	}
 	if needsGit {
 		q, err := r.Charts.ReadGit(ctx, u)
+		hasNoFallback := !hasRemoteChart(o) || u.Status.Proposal != nil // the cluster has only a part of the values
 		switch {
 		case q != nil:
 			return q, nil
-		case err != nil && !hasRemoteChart(o) && isSetByChart(u): // an outage must not close the pull request
+		case err != nil && isSetByChart(u) && hasNoFallback: // an outage must not close the pull request
 			return nil, cannotRead(err)
 		case err != nil:
 			r.unread.Add(u.UID, struct{}{}, 1)

@@ -66,7 +66,7 @@ type Reconciler struct {
 	results *sizedcache.Cache[resultKey, scanResult]
 	// images maps namespaces to the []reportedImage in their reports.
 	images *lru.LRUExpireCache
-	// origins maps originKeys to values for status.origin.
+	// origins maps originKeys to values for status.origin, and releaseKeys to the releaseStates that were recently confirmed.
 	origins *lru.LRUExpireCache
 	// unread has the ImageUpdates whose search for a chart could not read Git.
 	unread *sizedcache.Cache[types.UID, struct{}]
@@ -101,7 +101,7 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 		if isPinned, err := r.isPinned(ctx, u); err != nil {
 			return lifecycle.SyncResult{}, err
 		} else if !isPinned {
-			return r.skipUnversioned(ctx, u)
+			return r.skipUnversioned(ctx, u, settings)
 		}
 	}
 	if !isScanRunning(u) {
@@ -151,12 +151,22 @@ func conclude(u *candorv1alpha1.ImageUpdate, result lifecycle.SyncResult) lifecy
 	return result
 }
 
-// skipUnversioned handles an image that can have no candidates. Its digest may have run under a version tag before.
-func (r *Reconciler) skipUnversioned(ctx context.Context, u *candorv1alpha1.ImageUpdate) (lifecycle.SyncResult, error) {
+// skipUnversioned handles an image that can have no candidates. Its digest may have run under a version tag before. It records the search
+// for a chart, which would otherwise remain due.
+func (r *Reconciler) skipUnversioned(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) (lifecycle.SyncResult, error) {
 	err := r.withdraw(ctx, u)
-	u.Status.Candidates, u.Status.RegistryCheck = nil, nil
+	now := r.Clock.Now()
+	next := now.Add(searchInterval)
+	switch _, isUnread := r.unread.Get(u.UID); {
+	case !isChartSearchDue(u, settings, now):
+		next = u.Status.RegistryCheck.NextTime.Time
+	case isUnread:
+		next = now.Add(gitRecheck)
+	}
+	r.unread.Remove(u.UID)
+	u.Status.Candidates, u.Status.RegistryCheck = nil, newChartCheck(searchInputs(u, settings), noRelease, next)
 	result := notReady(candorv1alpha1.ReasonTagNotVersioned, describeUnversioned(u.Spec.Image))
-	result.PollAfter = searchInterval // pinning the running digest does not change the ImageUpdate
+	result.PollAfter = lifecycle.UntilTime(u.Status.RegistryCheck.NextTime.Time, now) // pinning the running digest does not change the ImageUpdate
 	return conclude(u, result), err
 }
 

@@ -105,7 +105,7 @@ func (r *Reconciler) reserveScan(
 	}
 	for _, i := range due {
 		c := u.Status.Candidates[i]
-		u.Status.Candidates[i] = candorv1alpha1.Candidate{Tag: c.Tag, Digest: c.Digest, Chart: c.Chart}
+		u.Status.Candidates[i] = candorv1alpha1.Candidate{Tag: c.Tag, Digest: c.Digest, Chart: c.Chart, Message: imageupdate.WithLimit("", imageupdate.LimitOf(&c))}
 	}
 	u.Status.Scan = &candorv1alpha1.CandidateScan{
 		Jobs: jobs, Namespace: sharedNamespace(settings), StartTime: metav1.NewTime(now), InputsHash: imageupdate.ScanHash(u),

@@ -66,7 +66,8 @@ func (r *Reconciler) isPinned(ctx context.Context, u *candorv1alpha1.ImageUpdate
 	if u.Spec.Image.Tag == "" || u.Spec.Image.Digest == "" {
 		return false, nil
 	}
-	wasPinned := u.Status.RegistryCheck != nil // stands while no workload can be read, such as during a rescan
+	_, _, isForChart := parseCheck(u.Status.RegistryCheck)
+	wasPinned := u.Status.RegistryCheck != nil && !isForChart // stands while no workload can be read, such as during a rescan
 	for _, container := range u.Spec.Containers[:min(len(u.Spec.Containers), maxPinChecks)] {
 		w, err := r.readWorkload(ctx, u, container)
 		if err != nil {

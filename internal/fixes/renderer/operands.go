@@ -1,0 +1,74 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package renderer
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/candor-dev/candor/internal/fixes/render"
+)
+
+var (
+	containerImagePath = regexp.MustCompile(`\.(containers|initContainers)\[\d+\]\.image$`)
+	operandPath        = regexp.MustCompile(`^spec\.(.*\.)?(image|imageName)$`)
+	// selectorPath matches the fields from which an operator can derive an image.
+	selectorPath = regexp.MustCompile(`^spec\.(?i:.*image(s|name)?(\.(registry|repository|name|digest|sha))?|.*version|.*tag)$`)
+)
+
+// findOperands returns the values of render.Object.Operands and ImageHints.
+func findOperands(r resource) (operands []render.Image, hintsHash string) {
+	if r.kind() == "Secret" || r.kind() == "CustomResourceDefinition" {
+		return nil, ""
+	}
+	isBuiltIn := !strings.Contains(strings.Trim(r.group(), "."), ".") || strings.HasSuffix(r.group(), ".k8s.io")
+	hasOperator := !isBuiltIn && targetOf(r) == nil
+	var hints []string
+	visit := func(name, value string) {
+		isReference := reference.MatchString(value) && versionedReference.FindString(value) == value
+		switch {
+		case containerImagePath.MatchString(name):
+		case hasOperator && isReference && operandPath.MatchString(name):
+			operands = append(operands, render.Image{Container: name, Reference: value})
+		case !isBuiltIn && selectorPath.MatchString(name):
+			hints = append(hints, name+"="+value)
+		case strings.Contains(value, "/"):
+			for _, found := range versionedReference.FindAllString(value, -1) {
+				if strings.Contains(found, "/") { // unlike an address with a port
+					hints = append(hints, found)
+				}
+			}
+		}
+	}
+	visitScalars("spec", r.fields["spec"], visit)
+	visitScalars("data", r.fields["data"], visit)
+	if len(hints) == 0 {
+		return operands, ""
+	}
+	slices.Sort(hints)
+	return operands, fmt.Sprintf("%.16x", sha256.Sum256(fmt.Appendf(nil, "%q", hints)))
+}
+
+// visitScalars passes the path and the text of each scalar to visit. It skips labels and annotations.
+func visitScalars(name string, value any, visit func(name, value string)) {
+	switch value := value.(type) {
+	case nil:
+	case map[string]any:
+		for _, key := range slices.Sorted(maps.Keys(value)) {
+			if key != "labels" && key != "matchLabels" && key != "annotations" {
+				visitScalars(name+"."+key, value[key], visit)
+			}
+		}
+	case []any:
+		for i, item := range value {
+			visitScalars(fmt.Sprintf("%s[%d]", name, i), item, visit)
+		}
+	default:
+		visit(name, fmt.Sprint(value))
+	}
+}
