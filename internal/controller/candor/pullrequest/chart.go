@@ -22,6 +22,9 @@ import (
 // reservedRecheck is the time until an ImageUpdate looks again for the pull request that another one is opening.
 const reservedRecheck = 10 * time.Second
 
+// maxCachedRoots is the size of the cache of roots, and rootsOverhead that of an empty result, in bytes.
+const maxCachedRoots, rootsOverhead = 1 << 20, 256
+
 // ReadRelease returns a query with the Source, Tree and Commit that define an ImageUpdate's workloads in Git. The result is nil if pull
 // requests are disabled, or if no root yields the workloads. ReadRelease follows the same rules as a check, and writes nothing.
 func (r *Reconciler) ReadRelease(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*chartupdate.Query, error) {
@@ -38,13 +41,8 @@ func (r *Reconciler) ReadRelease(ctx context.Context, u *candorv1alpha1.ImageUpd
 	q := c.newQuery()
 	tree := c.caches().objects.Open(c.repository, c.repositoryHash, commit)
 	if len(q.Sources) == 0 && q.YAMLPath == "" {
-		q.KubeVersion, err = c.KubeVersion()
+		q.Sources, err = c.findRoots(ctx, tree, commit, q)
 		if err != nil {
-			return nil, err
-		}
-		var result manifest.Result
-		q.Sources, result, err = manifest.FindSources(ctx, manifest.Repository{Tree: tree, Fetch: c.Charts.Fetcher(nil, c.settings), Renderer: c.Renderer}, q)
-		if err := c.explainFailure(result, err); err != nil {
 			return nil, err
 		}
 	}
@@ -52,6 +50,25 @@ func (r *Reconciler) ReadRelease(ctx context.Context, u *candorv1alpha1.ImageUpd
 		return nil, nil
 	}
 	return &chartupdate.Query{Source: q.Sources[0], Tree: tree, Commit: c.repositoryHash + commit}, nil
+}
+
+// findRoots returns the roots in the paths that yield the query's containers. It renders them once for each commit.
+func (c *check) findRoots(ctx context.Context, tree render.Tree, commit string, q manifest.Query) ([]render.Source, error) {
+	var err error
+	q.KubeVersion, err = c.KubeVersion()
+	if err != nil {
+		return nil, err
+	}
+	key := gitops.Hash(c.repositoryHash, commit, q, c.update.Annotations[candorv1alpha1.AnnotationRetry])
+	if cached, isCached := c.caches().roots.Get(key); isCached {
+		return cached, nil
+	}
+	sources, result, err := manifest.FindSources(ctx, manifest.Repository{Tree: tree, Fetch: c.Charts.Fetcher(nil, c.settings), Renderer: c.Renderer}, q)
+	if err := c.explainFailure(result, err); err != nil {
+		return nil, err
+	}
+	c.caches().roots.Add(key, sources, rootsOverhead+len(fmt.Sprint(sources)))
+	return sources, nil
 }
 
 // proposeEdit runs the experiment for the proposed image or chart.

@@ -33,13 +33,15 @@ type caches struct {
 	appTokens *cache.LRUExpireCache
 	// edits spares the renderings for a pull request that waits for a budget, for another pull request or for the server.
 	edits *sizedcache.Cache[string, edit]
+	// roots has the results of findRoots.
+	roots *sizedcache.Cache[string, []render.Source]
 }
 
 func (r *Reconciler) caches() *caches {
 	r.cachesOnce.Do(func() {
 		r.shared = &caches{
 			objects: forge.NewCache(), appTokens: cache.NewLRUExpireCacheWithClock(maxCachedAppTokens, r.Clock),
-			edits: sizedcache.New[string, edit](maxCachedEdits),
+			edits: sizedcache.New[string, edit](maxCachedEdits), roots: sizedcache.New[string, []render.Source](maxCachedRoots),
 		}
 	})
 	return r.shared
