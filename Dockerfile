@@ -9,10 +9,11 @@ WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download
 COPY . .
-RUN go run ./hack/licenses /licenses ./cmd ./cmd/candor-render
+RUN go run ./hack/licenses /licenses ./cmd ./cmd/candor-render ./cmd/candor-ui
 RUN CGO_ENABLED=0 GOOS=${TARGETOS} GOARCH=${TARGETARCH} go build -trimpath -buildvcs=false \
     -ldflags "-s -w -X github.com/candor-dev/candor/internal/app.Version=${VERSION}" -o /manager ./cmd && \
-    CGO_ENABLED=0 GOOS=${TARGETOS} GOARCH=${TARGETARCH} go build -trimpath -buildvcs=false -ldflags "-s -w" -o /candor-render ./cmd/candor-render
+    CGO_ENABLED=0 GOOS=${TARGETOS} GOARCH=${TARGETARCH} go build -trimpath -buildvcs=false -ldflags "-s -w" -o /candor-render ./cmd/candor-render && \
+    CGO_ENABLED=0 GOOS=${TARGETOS} GOARCH=${TARGETARCH} go build -trimpath -buildvcs=false -ldflags "-s -w" -o /candor-ui ./cmd/candor-ui
 
 FROM ${BASE}
 ARG VERSION=dev
@@ -32,5 +33,6 @@ LABEL org.opencontainers.image.version="${VERSION}"
 COPY --from=builder /licenses /licenses
 COPY --from=builder /manager /manager
 COPY --from=builder /candor-render /candor-render
+COPY --from=builder /candor-ui /candor-ui
 USER 65532:65532
 ENTRYPOINT ["/manager"]

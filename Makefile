@@ -191,7 +191,7 @@ verify-tools: ## Fail if a go.mod in hack/tools is not tidy; downloads the depen
 ##@ Test
 
 .PHONY: test-programs
-test-programs: ## Install PostgreSQL, MariaDB, promtool, Alertmanager and Chromium, which some tests need (Debian or Ubuntu)
+test-programs: ## Install PostgreSQL, MariaDB, promtool, Alertmanager, Chromium and oauth2-proxy, which some tests need (Debian or Ubuntu)
 	hack/test-programs.sh
 	hack/install-gitea.sh
 
@@ -302,9 +302,10 @@ screenshot: ## Take the README's picture of the web page; needs Chromium
 ##@ Build
 
 .PHONY: build
-build: ## Build bin/manager and bin/candor-render, which the manager starts
+build: ## Build the image's programs: bin/manager, bin/candor-render and bin/candor-ui
 	$(GO_BUILD) -ldflags '-s -w -X github.com/candor-dev/candor/internal/app.Version=$(VERSION)' -o bin/manager ./cmd
 	$(GO_BUILD) -ldflags '-s -w' -o bin/candor-render ./cmd/candor-render
+	$(GO_BUILD) -ldflags '-s -w' -o bin/candor-ui ./cmd/candor-ui
 
 .PHONY: kubectl-candor
 kubectl-candor: ## Build bin/kubectl-candor, the kubectl plugin

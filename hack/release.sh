@@ -50,9 +50,9 @@ push_image() {
 for platform in $PLATFORMS; do
   mkdir -p "$work"/{candor,candor-scorecard,candor-bundle}/"$platform"
   GOOS=${platform%/*} GOARCH=${platform#*/} make --no-print-directory build scorecard-build VERSION="$VERSION" >&2
-  install bin/manager bin/candor-render "$work/candor/$platform"
+  install bin/manager bin/candor-render bin/candor-ui "$work/candor/$platform"
   install -D bin/candor-scorecard "$work/candor-scorecard/$platform/bin/candor-scorecard"
-  go run ./hack/licenses "$work/candor/$platform/licenses" ./cmd ./cmd/candor-render
+  go run ./hack/licenses "$work/candor/$platform/licenses" ./cmd ./cmd/candor-render ./cmd/candor-ui
   cp -r "$work/candor/$platform/licenses" "$work/candor-scorecard/$platform/licenses"
 done
 read_labels Dockerfile

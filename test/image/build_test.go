@@ -67,6 +67,7 @@ func TestTheBinaryIsStatic(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(libraries).To(BeEmpty())
 	g.Expect(filepath.Join(dir, "candor-render")).To(BeARegularFile())
+	g.Expect(filepath.Join(dir, "candor-ui")).To(BeARegularFile())
 	if runtime.GOOS == "linux" {
 		out, err := exec.Command(filepath.Join(dir, "manager"), "--version").Output()
 		g.Expect(err).NotTo(HaveOccurred())
@@ -77,7 +78,8 @@ func TestTheBinaryIsStatic(t *testing.T) {
 func TestImageContainsTheLicensesOfAllDependencies(t *testing.T) {
 	g, dir := NewWithT(t), buildContext(t)
 	runInstruction(t, dir, "licenses")
-	list := exec.Command("go", "list", "-deps", "-f", "{{with .Module}}{{if not .Main}}{{.Path}}{{end}}{{end}}", "./cmd", "./cmd/candor-render")
+	list := exec.Command("go", "list", "-deps", "-f", "{{with .Module}}{{if not .Main}}{{.Path}}{{end}}{{end}}",
+		"./cmd", "./cmd/candor-render", "./cmd/candor-ui")
 	list.Dir = dir
 	out, err := list.Output()
 	g.Expect(err).NotTo(HaveOccurred())

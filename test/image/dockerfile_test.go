@@ -99,7 +99,7 @@ func TestTheImageNeedsNeitherAShellNorRoot(t *testing.T) {
 	g.Expect(entrypoint).To(Equal([]string{"/manager"}))
 	g.Expect(image.last("USER")).To(MatchRegexp(`^[1-9]\d*:[1-9]\d*$`), "runAsNonRoot needs a numeric user ID")
 	g.Expect(image.all("COPY")).To(ConsistOf("--from=builder /licenses /licenses", "--from=builder /manager /manager",
-		"--from=builder /candor-render /candor-render"))
+		"--from=builder /candor-render /candor-render", "--from=builder /candor-ui /candor-ui"))
 }
 
 func TestTheImageIsLabeled(t *testing.T) {
