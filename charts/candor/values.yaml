@@ -96,6 +96,34 @@ receiver:
   # Accept signals from other tools over HTTPS.
   enabled: true
 
+ui:
+  # Run the shared page, which shows each user what Kubernetes RBAC lets them list.
+  enabled: false
+  # Address of the page, such as `https://candor.example.com`. Notifications, alerts and pull requests link to it.
+  url: ""
+  # OpenID Connect issuer that the API server trusts. Required unless `openShift` is true.
+  issuerUrl: ""
+  # Sign in with OpenShift's OAuth server instead of an issuer, and create a Route and a ConsoleLink.
+  openShift: false
+  # Secret with the key `cookie-secret`. For an issuer, it also has `client-id`, `client-secret` and optionally `ca.crt`.
+  existingSecret: candor-ui
+  # Resource requests and limits. The chart sets `GOMEMLIMIT` to 80% of the memory limit.
+  resources:
+    requests:
+      cpu: 10m
+      memory: 128Mi
+    limits:
+      memory: 512Mi
+  # Node selector for the pod.
+  nodeSelector: {}
+  # Tolerations for the pod.
+  tolerations: []
+  proxy:
+    # Image of the proxy that signs users in. Defaults to oauth2-proxy, or to OpenShift's oauth-proxy.
+    image: ""
+    # Additional flags for the proxy, such as `--scope=openid email groups`.
+    args: []
+
 webhook:
   certManager:
     # Use cert-manager to issue the webhook certificate. If false, the manager creates and renews the certificate.

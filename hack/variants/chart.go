@@ -39,7 +39,7 @@ func writeVersion() error {
 	}
 	old := regexp.MustCompile(`(?m)(ghcr\.io/candor-dev/candor(?:-scorecard)?:v|newTag: v|>=0\.0\.0 <|^version: |^appVersion: v|\?ref=v)\d\S*\d`)
 	for _, file := range []string{
-		"config/manager/kustomization.yaml", "config/scorecard/patches/candor.config.yaml",
+		"config/manager/kustomization.yaml", "config/ui/kustomization.yaml", "config/scorecard/patches/candor.config.yaml",
 		"config/manifests/bases/candor.clusterserviceversion.yaml", chart + "Chart.yaml",
 		"docs/operations/hardening.md",
 	} {
@@ -65,6 +65,7 @@ func writeChart(variables map[string][]string) error {
 		"config/rbac/*role*.yaml":             "rbac/",
 		"config/network-policy/allow-*.yaml":  "network-policy/",
 		"config/network-policy/egress/*.yaml": "network-policy/",
+		"config/ui/role.yaml":                 "ui-role.yaml",
 		"config/webhook/manifests.yaml":       "webhooks.yaml",
 		"config/prometheus/rules.yaml":        "alerts.yaml",
 		"config/grafana/candor.json":          "dashboard.json",

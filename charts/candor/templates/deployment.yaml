@@ -123,6 +123,10 @@ spec:
         - name: CANDOR_CLUSTER_NAME
           value: {{ . | quote }}
         {{- end }}
+        {{- with (.Values.ui).url }}
+        - name: CANDOR_UI_URL
+          value: {{ . | quote }}
+        {{- end }}
         {{- if $receiver }}
         - name: CANDOR_SIGNAL_RECEIVER_PORT
           value: "9444"
