@@ -67,9 +67,18 @@ start_cluster_for_olm() {
   cluster image localhost/untar:1 "" "$busybox=/bin/tar" "$busybox=/bin/gzip"
 }
 
+# The program from conda-forge needs the dynamic loader, but no library.
+load_oauth2_proxy() {
+  local program loader=/lib64/ld-linux-x86-64.so.2
+  hack/install-oauth2-proxy.sh
+  program=$(PATH=$HOME/.cache/candor/oauth2-proxy-7.15.1/bin:$PATH command -v oauth2-proxy)
+  cluster image localhost/oauth2-proxy:e2e /oauth2-proxy "$program=/oauth2-proxy" "$loader=$loader"
+}
+
 start_cluster_for_scan() {
   start_cluster
   cluster trivy
+  load_oauth2_proxy
 }
 
 start_cluster_for_upgrade() {
@@ -99,7 +108,8 @@ run_on_cluster() {
   KUBECONFIG=$(cluster kubeconfig) CLUSTER=$cluster_dir/cluster \
     E2E_IMG=localhost/candor:e2e E2E_RELEASED_IMG=localhost/candor:released E2E_FLEET_IMG=localhost/candor-fakefleet:e2e \
     E2E_SCORECARD_IMG=localhost/candor-scorecard:e2e E2E_SCORECARD="-u localhost/untar:1" \
-    E2E_LOAD='bash "$CLUSTER" image "$1" "/${2##*/}" "$2=/${2##*/}" ${3:+"$3=/${3##*/}"}' E2E_CATALOG='bash "$CLUSTER" catalog "$@"' \
+    E2E_LOAD='bash "$CLUSTER" image "$1" "/${2##*/}" "$2=/${2##*/}" ${3:+"$3=/${3##*/}"} ${4:+"$4=/${4##*/}"}' \
+    E2E_PROXY_IMG=localhost/oauth2-proxy:e2e E2E_CATALOG='bash "$CLUSTER" catalog "$@"' \
     E2E_PUSH='bash "$CLUSTER" app "$@"' E2E_ADVISORIES='bash "$CLUSTER" advisories "$1"' E2E_RESCAN='bash "$CLUSTER" rescan "$1"' \
     E2E_PUSH_LARGE='bash "$CLUSTER" large "$@"' E2E_FLUX='bash "$CLUSTER" flux' \
     E2E_NEAR_REGISTRY='bash "$CLUSTER" inside "$@"' E2E_EXPOSE='. .ci/cluster.sh; expose_to_pods "$1"' \

@@ -41,7 +41,7 @@ type Browser struct {
 type object = map[string]any
 
 // Start runs a program with its profile in dir. The browser can reach only 127.0.0.1. It is killed when ctx is canceled.
-func Start(ctx context.Context, program, dir string) (*Browser, error) {
+func Start(ctx context.Context, program, dir string, flags ...string) (*Browser, error) {
 	commandsOut, commands, commandsErr := os.Pipe()
 	replies, repliesIn, repliesErr := os.Pipe()
 	if err := errors.Join(commandsErr, repliesErr); err != nil {
@@ -52,6 +52,7 @@ func Start(ctx context.Context, program, dir string) (*Browser, error) {
 		"--disable-sync", "--disable-extensions", "--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
 		"--hide-scrollbars", "--remote-debugging-pipe", "--user-data-dir=" + dir,
 	}
+	args = append(args, flags...)
 	if os.Geteuid() == 0 { // Chromium's sandbox does not work for root
 		args = append(args, "--no-sandbox")
 	}
@@ -163,13 +164,14 @@ func (b *Browser) Navigate(action func() error) error {
 	return b.WaitFor("!window.isPrevious")
 }
 
-// Evaluate decodes the value of a JavaScript expression into result.
+// Evaluate decodes the value of a JavaScript expression into result. It waits for a promise.
 func (b *Browser) Evaluate(expression string, result any) error {
 	var reply struct {
 		Result           struct{ Value json.RawMessage }
 		ExceptionDetails json.RawMessage
 	}
-	if err := b.call("Runtime.evaluate", object{"expression": expression, "returnByValue": true}, &reply); err != nil {
+	params := object{"expression": expression, "returnByValue": true, "awaitPromise": true}
+	if err := b.call("Runtime.evaluate", params, &reply); err != nil {
 		return err
 	}
 	if reply.ExceptionDetails != nil {

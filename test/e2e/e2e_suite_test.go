@@ -13,7 +13,8 @@
 //	E2E_RELEASED_IMG
 //	                the manager image of the commit in bin/released. If unset, the upgrade from that commit is skipped.
 //	E2E_LOAD        a Bash command that loads an image that the nodes cannot pull. $1 is the image, and $2 is the path of
-//	                its binary: bin/manager or bin/fakefleet. For the manager, $3 is bin/candor-render, which belongs in the same directory.
+//	                its binary: bin/manager or bin/fakefleet. For the manager, $3 and $4 are bin/candor-render and
+//	                bin/candor-ui, which belong in the same directory.
 //	E2E_CATALOG     a Bash command that creates a CatalogSource in the olm namespace for a file-based catalog. $1 is the name of the
 //	                CatalogSource, and $2 is the catalog directory. If unset, the OLM tests are skipped.
 //	E2E_SCORECARD   flags for operator-sdk scorecard, such as "--skip-cleanup=false". If unset, the scorecard does not run.
@@ -31,6 +32,7 @@
 //	E2E_NEAR_REGISTRY
 //	                a Bash command that runs its arguments where the registry of E2E_PUSH can be reached. If unset, the test for charts is
 //	                skipped.
+//	E2E_PROXY_IMG   an oauth2-proxy image that the nodes have or can pull. If unset, the test for the shared page is skipped.
 //	E2E_KEEP        if set, the tests do not clean up
 //
 // For example:
@@ -82,7 +84,7 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	log.SetLogger(GinkgoLogr)
 	requireEnv("KUBECONFIG", "the kubeconfig file for the test cluster")
 	image = requireEnv("E2E_IMG", "the manager image, or run `make e2e`, which uses IMG")
-	loadImage(ctx, image, "bin/manager", "bin/candor-render")
+	loadImage(ctx, image, "bin/manager", "bin/candor-render", "bin/candor-ui")
 	conf, err := config.GetConfig()
 	Expect(err).NotTo(HaveOccurred())
 	cluster, err = client.New(conf, client.Options{Scheme: app.NewScheme()})

@@ -45,6 +45,8 @@ type Options struct {
 	CRDs []string
 	// FeatureGates is the value of the API server's --feature-gates flag, if any.
 	FeatureGates string
+	// Flags maps the names of other flags for the API server to their values.
+	Flags map[string]string
 }
 
 // Cluster is a running API server. Config and Client have administrator permissions. The code under test must use ManagerConfig.
@@ -86,6 +88,9 @@ func Start(opts Options) (*Cluster, error) {
 	env.ControlPlane.Etcd.Configure().Set("quota-backend-bytes", "8589934592") // the default of 2 GiB is too small for the benchmark
 	if opts.FeatureGates != "" {
 		env.ControlPlane.GetAPIServer().Configure().Set("feature-gates", opts.FeatureGates)
+	}
+	for name, value := range opts.Flags {
+		env.ControlPlane.GetAPIServer().Configure().Set(name, value)
 	}
 	c := &Cluster{root: root, env: env}
 	if err := c.start(opts.Scheme); err != nil {
