@@ -1,0 +1,113 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build e2e
+
+package e2e
+
+import (
+	"context"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+
+	"github.com/candor-dev/candor/test/docs"
+	"github.com/candor-dev/candor/test/gitea"
+)
+
+// docs_test.go runs the commands that install Candor, which are the same as the README's.
+var _ = Describe("The tutorial", Label("trivy"), func() {
+	AfterEach(dumpOnFailure)
+
+	It("leads from a vulnerable image to a merged fix, and shows what the commands print", func(ctx SpecContext) {
+		fakeImage := os.Getenv("E2E_FLEET_IMG")
+		if fakeImage == "" || os.Getenv("E2E_EXPOSE") == "" || os.Getenv("E2E_FLUX") == "" {
+			Skip("E2E_FLEET_IMG, E2E_EXPOSE or E2E_FLUX is not set")
+		}
+		publishAdvisories(ctx, opensslAdvisory, curlAdvisory)
+		name, _, _ := strings.Cut(pushImage(ctx, "nginx:1.25.1", "openssl=3.5.3-r0", "curl=8.14.1-r0"), ":1.25.1@")
+		pushImage(ctx, "nginx:1.25.5", "openssl=3.5.4-r0", "curl=8.15.0-r0")
+		server := gitea.Start(GinkgoTB(), "127.0.0.1:0")
+		local := strings.TrimPrefix(server.URL, "http://")
+		gitHost, path := "http://"+exposeToPods(local), "/"+gitea.Owner+"/deploy"
+		repository := server.CreateRepository(GinkgoTB(), "deploy", map[string]string{"README.md": "# Deploy\n"})
+		slack := serveFleet(ctx, newNamespace(ctx), fakeImage)
+		runVariable(ctx, "E2E_FLUX")
+		install(ctx)
+		kubectl(ctx, "-n", system, "set", "env", deployment, "CANDOR_LEADER_ELECTION_RETRY_PERIOD=2s", "CANDOR_NOTIFICATION_WINDOW=1s",
+			"CANDOR_REGISTRY_ALLOW_CIDRS="+privateNetworks, "CANDOR_NOTIFICATION_ALLOW_CIDRS="+privateNetworks)
+		waitUntilAvailable(ctx)
+		managerPod(ctx) // the previous pod cannot reach the registry, so it must not see the policy
+		cleanup(func(ctx SpecContext) { kubectl(ctx, "delete", "namespace", "team-a", "--ignore-not-found", "--timeout=3m") })
+
+		page := tutorial{
+			directory: GinkgoT().TempDir(),
+			toCluster: strings.NewReplacer(
+				"git clone https://github.com/YOU/deploy", "git clone http://"+gitea.Owner+":"+server.Token+"@"+local+path,
+				"git -C deploy commit", "git -C deploy -c user.name=You -c user.email=you@example.com commit",
+				"https://github.com/YOU/deploy", gitHost+path, "[github.com]", "["+gitHost+"]",
+				"[github.com/YOU/deploy]", "["+gitHost+path+"], provider: gitea", "--image=nginx", "--image="+name),
+			toPage: strings.NewReplacer(name, "nginx", server.URL+path+"/pulls/", "https://github.com/YOU/deploy/pull/"),
+		}
+		for file, content := range map[string]string{"token.txt": server.Token, "url.txt": "http://" + slack.host() + ":8080/notifications"} {
+			Expect(os.WriteFile(filepath.Join(page.directory, file), []byte(content+"\n"), 0o600)).To(Succeed())
+		}
+
+		page.follow(ctx, "4. Create a policy", slack)
+		page.follow(ctx, "5. Deploy an old image from Git", slack)
+		page.follow(ctx, "6. Look at the Findings", slack)
+		page.follow(ctx, "7. Get a message and a pull request", slack)
+		Expect(repository.PullRequests()).To(HaveLen(1))
+		Expect(regexp.MustCompile(`(?m)^[-+] .*`).FindAllString(repository.Diff(1), -1)).To(HaveLen(2), "the changed lines")
+		repository.Merge(1)
+		page.follow(ctx, "8. Merge the pull request", slack)
+	})
+})
+
+// tutorial runs the code blocks of the tutorial. The replacers translate between the page's hosts and those of the test.
+type tutorial struct {
+	directory         string
+	toCluster, toPage *strings.Replacer
+}
+
+// follow runs the commands under a heading. It waits until each console block prints the page's output, and each text block is in a message.
+func (t tutorial) follow(ctx context.Context, heading string, slack fakeFleet) {
+	GinkgoHelper()
+	By(heading)
+	blocks, err := docs.ReadBlocks("../../docs/get-started/findings.md")
+	Expect(err).NotTo(HaveOccurred())
+	Expect(blocks).To(ContainElement(HaveField("Heading", heading), &blocks))
+	for _, block := range blocks {
+		script := "cd " + t.directory + "\n" + t.toCluster.Replace(block.Script())
+		switch block.Language {
+		case "shell":
+			run(ctx, "bash", "-euc", script)
+		case "console":
+			_, output, _ := strings.Cut(block.Text, "\n")
+			Eventually(func() (string, error) {
+				printed, err := exec.CommandContext(ctx, "bash", "-euc", script).Output()
+				GinkgoWriter.Println(t.toPage.Replace(string(printed)))
+				return t.normalize(string(printed)), err
+			}).WithContext(ctx).WithTimeout(scanTimeout).WithPolling(5 * time.Second).Should(Equal(t.normalize(output)))
+		default:
+			for line := range strings.Lines(block.Text) {
+				Eventually(func() string { return t.normalize(string(slack.get(ctx, "notifications"))) }).
+					WithContext(ctx).WithTimeout(scanTimeout).WithPolling(5 * time.Second).Should(ContainSubstring(t.normalize(line)))
+			}
+		}
+	}
+}
+
+// ageColumn matches the last column of a table from kubectl.
+var ageColumn = regexp.MustCompile(`(?m) (\d+[sm])+$`)
+
+// normalize removes the ages and the alignment of columns from output.
+func (t tutorial) normalize(output string) string {
+	return strings.Join(strings.Fields(ageColumn.ReplaceAllString(t.toPage.Replace(output), "")), " ")
+}
