@@ -130,7 +130,7 @@ func BenchmarkSharedUI(b *testing.B) {
 		findings    int
 	}{{"team", team, findingsPerNamespace}, {"admin", admin, size}} {
 		content, first := page.get(b, user.token, "")
-		g.Expect(regexp.MustCompile(`(\d),(\d)`).ReplaceAllString(content, "$1$2")).To(ContainSubstring("<strong>%d</strong>", 30*user.findings))
+		g.Expect(regexp.MustCompile(`(\d),(\d)`).ReplaceAllString(content, "$1$2")).To(ContainSubstring("<small>in %d containers", user.findings))
 		var slowest float64
 		for _, path := range []string{
 			"", "?namespace=team-0", "findings", "findings?q=app-00", "vulnerabilities?state=all", "vulnerability?id=CVE-2026-92000", "images",

@@ -62,7 +62,8 @@ func createBenchFinding(ctx context.Context, c client.Client, i, namespaces int,
 	if err := createWithStatus(ctx, c, &f); err != nil || i%workloadsPerImage > 0 && !needsReport {
 		return err
 	}
-	return c.Create(ctx, builder.VulnerabilityReport(f.Namespace, "StatefulSet", f.Name, "app", reported, builder.Tag(fmt.Sprint(image))))
+	return c.Create(ctx, builder.VulnerabilityReport(f.Namespace, "StatefulSet", f.Name, "app", reported,
+		builder.Tag(fmt.Sprint(image)), builder.UpdatedAt(time.Now())))
 }
 
 func createBenchNamespaces(b *testing.B, c client.Client, n int) {
@@ -108,7 +109,7 @@ func BenchmarkUI(b *testing.B) {
 			NewWithT(b).Expect(getPage(b, address)).To(ContainSubstring(`id="progress"`))
 			untilProgress += time.Since(started)
 			waitForData(b, address+"progress")
-			NewWithT(b).Expect(getPage(b, address)).To(ContainSubstring("<strong>300,000</strong>"))
+			NewWithT(b).Expect(getPage(b, address)).To(ContainSubstring("<small>in 10,000 containers"))
 			stop()
 		}
 		b.ReportMetric(untilProgress.Seconds()*1000/float64(b.N), "ms-to-progress")

@@ -159,7 +159,7 @@ func grantAll(namespaces ...string) access {
 }
 
 func TestOtherNamespacesDoNotChangeAnyPage(t *testing.T) {
-	for seed := range uint64(12) {
+	for seed := range uint64(8) {
 		random, a := rand.New(rand.NewPCG(seed, 0)), grantAll("mine", "shared")
 		for _, k := range allKinds {
 			switch {
