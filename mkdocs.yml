@@ -137,6 +137,7 @@ nav:
   - kubectl plugin: reference/kubectl-plugin.md
   - Many clusters: reference/clusters.md
   - Image updates: reference/image-updates.md
+  - Chart updates: reference/chart-updates.md
   - Pull requests: reference/pull-requests.md
   - Fleet Management: reference/fleet.md
   - Flags: reference/flags.md
