@@ -85,6 +85,7 @@ nav:
   - One policy for the whole cluster: guides/findings/namespaces.md
   - kubectl plugin: guides/findings/kubectl-plugin.md
   - Web page and audit reports: guides/findings/ui.md
+  - Shared page: guides/findings/shared-page.md
   - Many clusters: guides/findings/clusters.md
   - Trivy Operator: guides/findings/trivy.md
   - Kyverno and other policy engines: guides/findings/openreports.md
@@ -135,6 +136,7 @@ nav:
   - Owners and tickets: reference/owners.md
   - Explanations: reference/explanations.md
   - kubectl plugin: reference/kubectl-plugin.md
+  - Shared page: reference/shared-page.md
   - Many clusters: reference/clusters.md
   - Image updates: reference/image-updates.md
   - Chart updates: reference/chart-updates.md
