@@ -16,9 +16,9 @@ import (
 const uiValues = `ui: {enabled: true, url: "https://candor.example.com/", issuerUrl: "https://login.example.com"}`
 
 func TestThePageIsOffByDefault(t *testing.T) {
-	g, rendered := NewWithT(t), mustRender(t, "")
+	g, rendered := NewWithT(t), mustRender(t, `ui: {url: "https://candor.example.com"}`)
 	g.Expect(rendered).NotTo(HaveKey(HaveSuffix("candor-ui")))
-	g.Expect(managerEnv(rendered)).NotTo(HaveKey("CANDOR_UI_URL"))
+	g.Expect(managerEnv(rendered)).NotTo(HaveKey("CANDOR_UI_URL"), "nothing links to a page that does not run")
 	g.Expect(managerEnv(mustRender(t, uiValues))).To(HaveKeyWithValue("CANDOR_UI_URL", "https://candor.example.com/"))
 }
 

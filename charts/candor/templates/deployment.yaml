@@ -123,9 +123,9 @@ spec:
         - name: CANDOR_CLUSTER_NAME
           value: {{ . | quote }}
         {{- end }}
-        {{- with (.Values.ui).url }}
+        {{- if (.Values.ui).enabled }}
         - name: CANDOR_UI_URL
-          value: {{ . | quote }}
+          value: {{ .Values.ui.url | quote }}
         {{- end }}
         {{- if $receiver }}
         - name: CANDOR_SIGNAL_RECEIVER_PORT

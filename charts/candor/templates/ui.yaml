@@ -162,7 +162,7 @@ spec:
         - --email-domain=*
         - --pass-authorization-header=true
         - --cookie-samesite=lax
-        - --cookie-refresh=1m # otherwise, the proxy keeps passing a token that has expired
+        - --cookie-refresh=4m # before a token of five minutes expires, but not sooner: the page reviews each new token
         {{- end }}
         {{- with $ui.proxy.args }}
         {{- toYaml . | nindent 8 }}
