@@ -201,7 +201,7 @@ func (in *suppressOptions) confirm(cmd *cobra.Command, hidden []*triage.Record, 
 			}
 		}
 		// The evidence omits the exploits of IDs that are suppressed one by one.
-		if before, _ := history.StateAt(r.EntryDates, r.SuppressionTime.Add(-time.Second)); r.IsExploited || r.Suppressed && before.Exploited {
+		if before, _ := history.StateAt(*r.EntryDates, r.SuppressionTime.Add(-time.Second)); r.IsExploited || r.Suppressed && before.Exploited {
 			for _, id := range r.IDs {
 				exploited = triage.AddName(exploited, id)
 			}

@@ -71,9 +71,10 @@ func (s store) filter(a access) *visible {
 	return v
 }
 
-// measure returns a version that changes only with the result of filter, and the number of Findings in that result.
-func (s store) measure(a access) (version digest, findings int) {
-	hash := sha256.New()
+// measure returns a version that changes only with the result of filter, and the size of a view of that result. The unit of the size
+// is the memory for a Finding, which is enough for about eight other resources.
+func (s store) measure(a access) (version digest, size int) {
+	hash, findings, others := sha256.New(), 0, 0
 	for _, k := range allKinds {
 		if k == leaseKind { // renewed every few seconds
 			continue
@@ -82,11 +83,13 @@ func (s store) measure(a access) (version digest, findings int) {
 		state := s[k].visit(a[k], func(_ string, in *shelf) {
 			if sum = sum*1099511628211 + in.version; k == findingKind {
 				findings += len(in.values)
+			} else {
+				others += len(in.values)
 			}
 		})
 		_, _ = fmt.Fprintln(hash, state, sum)
 	}
-	return digest(hash.Sum(nil)), findings
+	return digest(hash.Sum(nil)), findings + others/8
 }
 
 // visit calls visit for the permitted namespaces in sorted order.

@@ -136,7 +136,7 @@ func (s testStore) fill(namespace string, random *rand.Rand) {
 // render returns the response for each of the paths.
 func (s testStore) render(t *testing.T, a access) map[string]string {
 	server, responses := newServer(s.store, nil, testingclock.NewFakeClock(noon), logr.Discard()), map[string]string{}
-	v, err := server.views.get(t.Context(), &session{access: a, accessKey: a.key()})
+	v, err := server.views.get(httptest.NewRequestWithContext(t.Context(), "GET", "/", nil), &session{access: a, accessKey: a.key()})
 	s.Expect(err).NotTo(HaveOccurred())
 	for _, path := range paths {
 		w, r := httptest.NewRecorder(), httptest.NewRequest("GET", "/"+path, nil)
@@ -221,25 +221,31 @@ func TestPodsWithUnreadableReportsAreNotCalledUnscanned(t *testing.T) {
 	s.fill("shared", rand.New(rand.NewPCG(1, 2)))
 	a[kindNamed("VulnerabilityReport")] = grant{namespaces: []string{"mine"}}
 	page := s.render(t, a)["coverage"]
-	s.Expect(page).To(And(ContainSubstring("unscanned-in-mine"), ContainSubstring("In some namespaces, you cannot list")))
+	s.Expect(page).To(And(ContainSubstring("unscanned-in-mine"), ContainSubstring("In some namespaces, the pods or")))
 	s.Expect(page).NotTo(ContainSubstring("unscanned-in-shared"))
 }
 
 func TestViewsAreRebuiltOnlyForTheirOwnChanges(t *testing.T) {
 	s, clock, a := newTestStore(t), testingclock.NewFakeClock(noon), grantAll("mine")
 	all, user := newViews(s.store, clock), &session{access: a, accessKey: a.key()}
+	path := "/"
 	get := func() *view {
-		v, err := all.get(t.Context(), user)
+		v, err := all.get(httptest.NewRequest("GET", path, nil), user)
 		s.Expect(err).NotTo(HaveOccurred())
 		return v
 	}
 	first := get()
 	s.add(findingKind, newFinding("other", "web"))
 	s.Expect(get()).To(BeIdenticalTo(first))
-	s.add(findingKind, newFinding("mine", "web"))
-	s.Expect(get()).NotTo(BeIdenticalTo(first))
+	pod := builder.Pod("mine", "web", nil, "")
+	s.add(podKind, pod)
+	second := get()
+	s.Expect(second).NotTo(BeIdenticalTo(first))
+	pod.Status.PodIP = "192.0.2.1"
+	s.add(podKind, pod)
+	s.Expect(get()).To(BeIdenticalTo(second))
 
-	for i := range maxSmallFindings {
+	for i := range maxSmallSize + 1 {
 		s.add(findingKind, newFinding("mine", fmt.Sprint("app-", i)))
 	}
 	large := get()
@@ -248,6 +254,14 @@ func TestViewsAreRebuiltOnlyForTheirOwnChanges(t *testing.T) {
 	clock.Step(rebuildInterval)
 	s.Expect(get() == large).To(BeTrue(), "a request does not wait for a large view")
 	s.Eventually(func() bool { return get() == large }, time.Minute).Should(BeFalse())
+
+	for _, path = range []string{"/finding?name=mine/linked-1", "/vulnerability?id=CVE-2026-90002"} {
+		n := path[len(path)-1:]
+		s.add(findingKind, newFinding("mine", "linked-"+n, findings.Entry{ID: "CVE-2026-9000" + n, Rank: findings.High}))
+		clock.Step(minRebuildInterval)
+		address := httptest.NewRequest("GET", path, nil).URL
+		s.Expect(get().pages.Lacks(address.Path[1:], address.Query())).To(BeFalse(), "a link waits for its subject")
+	}
 }
 
 func TestStoredResourcesOmitWhatNoPageShows(t *testing.T) {

@@ -26,6 +26,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/listwatch"
+	"github.com/candor-dev/candor/internal/sharedvalue"
 	"github.com/candor-dev/candor/internal/triage"
 )
 
@@ -83,11 +84,34 @@ func typedKind[T any, P interface {
 		name: reflect.TypeFor[T]().Name(), resource: version.WithResource(plural), decode: listwatch.Typed(P(new(T))),
 		keep: func(o client.Object) (any, error) {
 			delete(o.GetAnnotations(), corev1.LastAppliedConfigAnnotation)
-			if p, isPipeline := o.(*fleetmanagementv1alpha1.Pipeline); isPipeline {
-				p.Spec.Contents = "" // can include credentials
+			switch o := o.(type) {
+			case *fleetmanagementv1alpha1.Pipeline:
+				o.Spec.Contents = "" // can include credentials
+			case *candorv1alpha1.Finding:
+				shrink(o)
 			}
 			return o, nil
 		},
+	}
+}
+
+// The Findings of one image usually have equal evidence and plans.
+var (
+	evidencePool sharedvalue.Pool[candorv1alpha1.Evidence]
+	planPool     sharedvalue.Pool[candorv1alpha1.UpgradePlan]
+)
+
+// shrink reduces the memory for a Finding and its triage.Records.
+func shrink(f *candorv1alpha1.Finding) {
+	f.Spec.Evidence, f.Spec.UpgradePlan = evidencePool.Share(f.Spec.Evidence), planPool.Share(f.Spec.UpgradePlan)
+	if f.Spec.History == nil {
+		return
+	}
+	for _, groups := range []*[]candorv1alpha1.EntryGroup{&f.Spec.History.Open, &f.Spec.History.Closed} {
+		*groups = slices.Clone(*groups) // the decoder leaves unused capacity
+		for i := range *groups {
+			triage.UseUTC(&(*groups)[i].EntryDates)
+		}
 	}
 }
 
@@ -118,9 +142,8 @@ func listWorkloadKinds() []*kind {
 
 func listReportKinds() []*kind {
 	var kinds []*kind
-	pool := &triage.ReportPool{}
 	for _, t := range triage.SearchedReportTypes() {
-		k := sparseKind(t.Kind, triage.ReportPartFields(t), func(u *unstructured.Unstructured) (any, error) { return pool.NewPart(t, u), nil })
+		k := sparseKind(t.Kind, triage.ReportPartFields(t), func(u *unstructured.Unstructured) (any, error) { return triage.NewReportPart(t, u), nil })
 		k.resource.Resource, _, _ = strings.Cut(t.CRD, ".")
 		k.isScanner = t.Class == findings.ClassVulnerability
 		kinds = append(kinds, k)

@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"golang.org/x/sync/errgroup"
+	"golang.org/x/sync/semaphore"
 	authenticationv1 "k8s.io/api/authentication/v1"
 	authorizationv1 "k8s.io/api/authorization/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -18,41 +19,42 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// maxParallelReviews is the number of reviews that one user can have in progress.
-const maxParallelReviews = 16
+// maxParallelReviews is the number of reviews in progress for one token, and maxTotalReviews that for all of them.
+const maxParallelReviews, maxTotalReviews = 16, 64
 
 // reviewer asks the API server about the owner of a token. It has no credentials of its own.
 type reviewer struct {
-	config     *rest.Config
-	httpClient *http.Client
+	client rest.Interface
+	slots  *semaphore.Weighted
 }
 
 func newReviewer(config *rest.Config) (*reviewer, error) {
-	r := &reviewer{config: rest.AnonymousClientConfig(config)}
-	r.config.QPS, r.config.RateLimiter = -1, nil
-	transport, err := rest.TransportFor(r.config)
+	config = rest.AnonymousClientConfig(config)
+	config.QPS, config.RateLimiter = -1, nil
+	transport, err := rest.TransportFor(config)
 	if err != nil {
 		return nil, fmt.Errorf("creating the client for access reviews: %w", err)
 	}
-	r.httpClient = &http.Client{Transport: transport, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
-	return r, nil
+	c, err := authorizationclient.NewForConfigAndClient(config, &http.Client{
+		Transport: transport, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+	})
+	if err != nil {
+		return nil, fmt.Errorf("creating the client for access reviews: %w", err)
+	}
+	return &reviewer{c.RESTClient(), semaphore.NewWeighted(maxTotalReviews)}, nil
 }
 
 // asker sends reviews with one user's token.
 type asker struct {
-	client rest.Interface
-	token  string
-}
-
-func (r *reviewer) as(token string) (asker, error) {
-	c, err := authorizationclient.NewForConfigAndClient(r.config, r.httpClient)
-	if err != nil {
-		return asker{}, err
-	}
-	return asker{c.RESTClient(), token}, nil
+	*reviewer
+	token string
 }
 
 func (a asker) post(ctx context.Context, path string, review runtime.Object, body any) error {
+	if err := a.slots.Acquire(ctx, 1); err != nil {
+		return err
+	}
+	defer a.slots.Release(1)
 	return a.client.Post().AbsPath(path).SetHeader("Authorization", "Bearer "+a.token).SetHeader("Content-Type", runtime.ContentTypeJSON).
 		Body(body).Do(ctx).Into(review)
 }

@@ -23,7 +23,7 @@ import (
 
 const (
 	maxExportRows = 50_000
-	// maxLargeResponses is the number of exports and pages of large views that are computed at the same time.
+	// maxLargeResponses is the number of exports, and the number of pages of large views, that are computed at the same time.
 	maxLargeResponses = 2
 )
 
@@ -39,6 +39,7 @@ type Server struct {
 	log           logr.Logger
 	maxExportRows int
 	largeSlots    chan struct{}
+	exportSlots   chan struct{}
 }
 
 // Start returns a Server that follows the cluster with config's credentials until ctx is canceled. It logs to the logger in ctx.
@@ -54,13 +55,13 @@ func Start(ctx context.Context, config *rest.Config, c clock.PassiveClock) (*Ser
 		return nil, err
 	}
 	data := newStore()
-	return newServer(data, reviewer, c, logr.FromContextOrDiscard(ctx)), data.follow(ctx, config, httpClient)
+	return newServer(data, reviewer, c, logr.FromContextOrDiscard(ctx)), data.follow(ctx, config, httpClient, c)
 }
 
 func newServer(data store, r *reviewer, c clock.PassiveClock, log logr.Logger) *Server {
 	return &Server{
 		isReady: data.isReady, sessions: newSessions(r, data, c), views: newViews(data, c), clock: c, log: log,
-		maxExportRows: maxExportRows, largeSlots: make(chan struct{}, maxLargeResponses),
+		maxExportRows: maxExportRows, largeSlots: make(chan struct{}, maxLargeResponses), exportSlots: make(chan struct{}, maxLargeResponses),
 	}
 }
 
@@ -98,7 +99,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			http.StatusServiceUnavailable)
 	default:
 		if err := s.serveUser(w, r, name, token); err != nil {
-			s.refuse(w, err, token)
+			s.refuse(w, r, err, token)
 		}
 	}
 }
@@ -116,26 +117,28 @@ func (s *Server) serveUser(w http.ResponseWriter, r *http.Request, name, token s
 	if err != nil {
 		return err
 	}
-	cost := 1
+	cost, slots := 1, s.largeSlots
 	if ui.IsExport(name) {
-		cost = exportCost
+		cost, slots = exportCost, s.exportSlots
 	}
 	if !s.sessions.allow(user.user, cost) {
 		return errTooManyRequests
 	}
-	v, err := s.views.get(r.Context(), user)
+	v, err := s.views.get(r, user)
 	if err != nil {
 		return err
 	}
 	if v.isLarge || ui.IsExport(name) {
 		select {
-		case s.largeSlots <- struct{}{}:
+		case slots <- struct{}{}:
 		case <-r.Context().Done():
 			return nil
 		}
-		release := sync.OnceFunc(func() { <-s.largeSlots })
+		release := sync.OnceFunc(func() { <-slots })
 		defer release()
-		w = releasingWriter{w, release}
+		if !ui.IsExport(name) { // an export is computed while it is written
+			w = releasingWriter{w, release}
+		}
 	}
 	v.pages.Serve(w, r, name, s.clock.Now(), s.maxExportRows)
 	return nil
@@ -153,13 +156,17 @@ func (w releasingWriter) Write(data []byte) (int, error) {
 }
 
 // refuse never shows err, which can name another namespace.
-func (s *Server) refuse(w http.ResponseWriter, err error, token string) {
+func (s *Server) refuse(w http.ResponseWriter, r *http.Request, err error, token string) {
 	switch {
 	case errors.Is(err, errTooManyRequests):
 		w.Header().Set("Retry-After", "3")
 		http.Error(w, "You have sent too many requests. Try again in a few seconds.", http.StatusTooManyRequests)
 	case apierrors.IsUnauthorized(err):
-		refuseToken(w, "The API server rejected your token. It may have expired. Sign in again. "+
+		signIn := "/oauth/start" // of OpenShift's proxy
+		if strings.HasSuffix(r.Header.Get("Authorization"), token) {
+			signIn = "/oauth2/start"
+		}
+		refuseToken(w, "The API server rejected your token. It may have expired. Sign in again at "+signIn+". "+
 			"If this continues, ask an administrator whether the API server trusts the token's issuer.")
 	case apierrors.IsForbidden(err):
 		http.Error(w, "Your token may not create SelfSubjectAccessReviews, so your access is unknown. Ask an administrator.", http.StatusForbidden)

@@ -109,10 +109,11 @@ func (s site) later(token, path string) AsyncAssertion {
 // reviewThrough sends the reviews through a proxy, unless intercept answers them.
 func (s site) reviewThrough(t *testing.T, intercept func(http.ResponseWriter, *http.Request) bool) {
 	direct := s.sessions.reviewer
-	target, err := url.Parse(direct.config.Host)
+	target, err := url.Parse(s.cluster.Config.Host)
 	s.Expect(err).NotTo(HaveOccurred())
 	proxy := httputil.NewSingleHostReverseProxy(target)
-	proxy.Transport = direct.httpClient.Transport
+	proxy.Transport, err = rest.TransportFor(rest.AnonymousClientConfig(s.cluster.Config))
+	s.Expect(err).NotTo(HaveOccurred())
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !intercept(w, r) {
 			proxy.ServeHTTP(w, r)
@@ -157,8 +158,7 @@ func TestServer(t *testing.T) {
 			s.Expect(s.get(bob, "/findings")).To(ContainSubstring("team-b"))
 			s.Expect(s.cluster.Client.Delete(s.ctx, bobsBinding)).To(Succeed())
 			s.Eventually(func() (access, error) {
-				asker, _ := s.sessions.reviewer.as(bob)
-				return asker.reviewAccess(s.ctx, s.views.store)
+				return asker{s.sessions.reviewer, bob}.reviewAccess(s.ctx, s.views.store)
 			}, 20*time.Second).Should(BeEmpty())
 			s.clock.Step(time.Minute - time.Second)
 			s.Expect(s.get(bob, "/findings")).To(And(ContainSubstring("You cannot list Findings in any namespace"), Not(ContainSubstring("team-b"))))
@@ -216,7 +216,8 @@ func testRequests(t *testing.T, s site, token string) {
 func testRefusals(t *testing.T, s site, token string) {
 	s.Expect(s.send(http.MethodGet, "/")).To(HavePrefix("401 The request has no token."))
 	s.Expect(s.send(http.MethodGet, "/", "X-Forwarded-User", "admin")).To(HavePrefix("401 The request names a user but has no token."))
-	s.Expect(s.get("expired", "/")).To(HavePrefix("401 The API server rejected your token."))
+	s.Expect(s.get("expired", "/")).To(HavePrefix("401 The API server rejected your token. It may have expired. Sign in again at /oauth2/start."))
+	s.Expect(s.send(http.MethodGet, "/", "X-Forwarded-Access-Token", "expired")).To(ContainSubstring("at /oauth/start."))
 	s.Expect(s.send(http.MethodPost, "/", "Authorization", "Bearer "+token)).To(HavePrefix("405"))
 
 	var reviews atomic.Int32
@@ -228,7 +229,9 @@ func testRefusals(t *testing.T, s site, token string) {
 		return fails
 	})
 	s.Expect(s.get(token, "/")).To(HavePrefix("503 The API server did not answer"))
-	s.Expect(s.get(token, "/")).To(HavePrefix("200"), "an error is not remembered")
+	s.Expect(s.get(token, "/")).To(HavePrefix("503"), "a reload does not repeat the review")
+	s.clock.Step(failureLifetime)
+	s.Expect(s.get(token, "/")).To(HavePrefix("200"))
 
 	s.reviewThrough(t, func(http.ResponseWriter, *http.Request) bool { panic(http.ErrAbortHandler) })
 	s.clock.Step(accessLifetime)
@@ -246,6 +249,22 @@ func testLimits(s site, alice, bob string) {
 	s.Expect(s.get(bob, "/")).To(HavePrefix("200"))
 	s.clock.Step(time.Second)
 	s.Expect(s.get(alice, "/")).To(HavePrefix("200"))
+}
+
+func TestARefusedWatchIsReportedAndKeepsTheItems(t *testing.T) {
+	api := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Query().Has("watch") {
+			w.WriteHeader(http.StatusTooManyRequests)
+			return
+		}
+		_, _ = fmt.Fprint(w, `{"metadata":{"resourceVersion":"1"},"items":[{"metadata":{"namespace":"mine","name":"web"}}]}`)
+	}))
+	t.Cleanup(api.Close)
+	g, logs, data := NewWithT(t), gbytes.NewBuffer(), store{findingKind: &table{}}
+	ctx := logr.NewContext(t.Context(), funcr.New(func(_, line string) { _, _ = fmt.Fprintln(logs, line) }, funcr.Options{}))
+	g.Expect(data.follow(ctx, &rest.Config{Host: api.URL}, api.Client(), testingclock.NewFakeClock(noon))).To(Succeed())
+	g.Eventually(logs, 20*time.Second).Should(gbytes.Say("Cannot list or watch"))
+	g.Consistently(data[findingKind].namespaces).Should(ConsistOf("mine"))
 }
 
 func TestNothingIsServedBeforeTheDataIsLoaded(t *testing.T) {

@@ -23,6 +23,9 @@ const (
 	// accessLifetime counts from the first question. After renewalAge, a request renews the answers in the background.
 	accessLifetime, renewalAge = 50 * time.Second, 30 * time.Second
 	reviewTimeout              = 20 * time.Second
+	// failureLifetime keeps reloads from repeating a review that has failed.
+	failureLifetime = 3 * time.Second
+	minSessionBytes = 2048
 	// maxSessionBytes and maxUsers limit the memory for answers and for rate limits.
 	maxSessionBytes, maxUsers = 16 << 20, 10_000
 
@@ -39,6 +42,8 @@ type session struct {
 	access    access
 	accessKey digest
 	askedTime time.Time
+	// err is set if the review failed.
+	err error
 }
 
 // sessions remembers the API server's answers by the hash of the token.
@@ -61,6 +66,10 @@ func newSessions(r *reviewer, s store, c clock.PassiveClock) *sessions {
 func (s *sessions) get(ctx context.Context, token string) (*session, error) {
 	hash := digest(sha256.Sum256([]byte(token)))
 	known, isKnown := s.known.Get(hash)
+	if isKnown && known.err != nil && s.clock.Since(known.askedTime) < failureLifetime {
+		return nil, known.err
+	}
+	isKnown = isKnown && known.err == nil
 	if isKnown && s.clock.Since(known.askedTime) < renewalAge {
 		return known, nil
 	}
@@ -79,14 +88,11 @@ func (s *sessions) get(ctx context.Context, token string) (*session, error) {
 func (s *sessions) review(ctx context.Context, token string, hash digest) (_ *session, err error) {
 	defer func() {
 		if err != nil {
-			s.known.Remove(hash)
+			s.known.Add(hash, &session{askedTime: s.clock.Now(), err: err}, minSessionBytes)
 		}
 	}()
 	result := &session{askedTime: s.clock.Now()}
-	asker, err := s.reviewer.as(token)
-	if err != nil {
-		return nil, err
-	}
+	asker := asker{s.reviewer, token}
 	name, err := asker.whoAmI(ctx)
 	if err != nil {
 		return nil, err
@@ -101,7 +107,7 @@ func (s *sessions) review(ctx context.Context, token string, hash digest) (_ *se
 		return nil, err
 	}
 	result.accessKey = result.access.key()
-	size := 2048
+	size := minSessionBytes
 	for _, g := range result.access {
 		size += 16 * cap(g.namespaces)
 	}

@@ -179,9 +179,9 @@ func (s *source) ReadReports(_ context.Context, _ *ui.Snapshot, planner *triage.
 	}
 	switch unknown := slices.DeleteFunc(slices.Clone(s.namespaces), s.knowsCoverage); {
 	case len(unknown) == len(s.namespaces):
-		search.UnknownCoverage = "You cannot list both the pods and the scanner's reports."
+		search.UnknownCoverage = "The pods or the scanner's reports could not be listed."
 	case len(unknown) > 0:
-		search.PartialCoverage = "In some namespaces, you cannot list both the pods and the scanner's reports."
+		search.PartialCoverage = "In some namespaces, the pods or the scanner's reports could not be listed."
 	}
 	return append(warnings, s.describeMissing(kinds...)...), nil
 }

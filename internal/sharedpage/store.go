@@ -5,9 +5,11 @@ package sharedpage
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"net/http"
+	"reflect"
 	"slices"
 	"sync"
 	"time"
@@ -20,6 +22,7 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/rest"
 	toolscache "k8s.io/client-go/tools/cache"
+	"k8s.io/utils/clock"
 
 	"github.com/candor-dev/candor/internal/listwatch"
 )
@@ -70,13 +73,13 @@ func (s store) isReady() bool {
 }
 
 // follow keeps the store current until ctx is canceled.
-func (s store) follow(ctx context.Context, config *rest.Config, httpClient *http.Client) error {
+func (s store) follow(ctx context.Context, config *rest.Config, httpClient *http.Client, c clock.PassiveClock) error {
 	for k, t := range s {
 		source, err := listwatch.New(config, httpClient, k.resource, k.decodeItem, func(o any) (any, error) { return o, nil })
 		if err != nil {
 			return fmt.Errorf("watching %s: %w", k, err)
 		}
-		go t.follow(ctx, k, source)
+		go t.follow(ctx, k, source, c)
 	}
 	return nil
 }
@@ -86,7 +89,7 @@ type pagedLister struct{ *toolscache.ListWatch }
 
 func (pagedLister) IsWatchListSemanticsUnSupported() bool { return true }
 
-func (t *table) follow(ctx context.Context, k *kind, source *listwatch.Source) {
+func (t *table) follow(ctx context.Context, k *kind, source *listwatch.Source, c clock.PassiveClock) {
 	limit := func(options metav1.ListOptions) metav1.ListOptions {
 		if k.only != "" {
 			options.FieldSelector = fields.OneTermEqualSelector(metav1.ObjectNameField, k.only).String()
@@ -98,11 +101,20 @@ func (t *table) follow(ctx context.Context, k *kind, source *listwatch.Source) {
 			return source.ListWithContext(ctx, limit(options))
 		},
 		WatchFuncWithContext: func(ctx context.Context, options metav1.ListOptions) (watch.Interface, error) {
-			return source.WatchWithContext(ctx, limit(options))
+			w, err := source.WatchWithContext(ctx, limit(options))
+			if err != nil && !apierrors.IsNotFound(err) {
+				return nil, errors.New(err.Error()) // the reflector would retry some errors forever, and the data would look current
+			}
+			return w, err
 		},
 	}}, nil, t, toolscache.ReflectorOptions{Name: k.String(), TypeDescription: k.String()})
 	for delay := minRetryDelay; ; delay = min(2*delay, maxRetryDelay) {
-		switch err := reflector.ListAndWatchWithContext(ctx); {
+		started := c.Now()
+		err := reflector.ListAndWatchWithContext(ctx)
+		if c.Since(started) > 2*maxRetryDelay {
+			delay = minRetryDelay
+		}
+		switch {
 		case ctx.Err() != nil:
 			return
 		case err == nil: // the watch has expired
@@ -112,7 +124,9 @@ func (t *table) follow(ctx context.Context, k *kind, source *listwatch.Source) {
 			delay = maxRetryDelay
 		default:
 			logr.FromContextOrDiscard(ctx).Error(err, "Cannot list or watch a resource. Check the ServiceAccount's permissions.", "resource", k.String())
-			t.replace(failed, nil)
+			if t.currentState() != listed || delay == maxRetryDelay { // the items outlast a short outage
+				t.replace(failed, nil)
+			}
 		}
 		select {
 		case <-ctx.Done():
@@ -162,7 +176,10 @@ func (t *table) Add(object any) error { return t.Update(object) }
 func (t *table) Update(object any) error {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
-	t.put(object.(*item))
+	i := object.(*item)
+	if in := t.shelves[i.Namespace]; in == nil || !reflect.DeepEqual(in.values[i.Name], i.value) { // most changes of pods affect no page
+		t.put(i)
+	}
 	return nil
 }
 

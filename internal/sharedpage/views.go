@@ -5,6 +5,8 @@ package sharedpage
 
 import (
 	"context"
+	"net/http"
+	"strings"
 	"sync"
 	"time"
 
@@ -16,15 +18,15 @@ import (
 )
 
 const (
-	// maxSmallFindings is the size up to which a request waits for a view to be rebuilt. Larger views are rebuilt in the background, at most
-	// once in rebuildInterval.
-	maxSmallFindings, rebuildInterval = 1000, 30 * time.Second
+	// maxSmallSize is the result of store.measure up to which a view follows each change. Larger views are rebuilt at most once in
+	// rebuildInterval, or in minRebuildInterval for an address that they lack.
+	maxSmallSize                        = 1000
+	rebuildInterval, minRebuildInterval = 30 * time.Second, 5 * time.Second
 	// renewalViewAge is the age at which a view is rebuilt without a change, because exceptions and Leases expire. maxViewAge is the age
 	// at which it is no longer shown.
 	renewalViewAge, maxViewAge = time.Minute, 5 * time.Minute
-	// maxCachedFindings limits the memory for small views, and maxCachedLargeFindings that for the others. A view counts as at least
-	// minViewSize Findings.
-	maxCachedFindings, maxCachedLargeFindings, minViewSize = 3000, 10_000, 10
+	// maxSmallTotal limits the memory for small views, and maxLargeTotal that for the others. A view counts as at least minSize.
+	maxSmallTotal, maxLargeTotal, minSize = 3000, 14_000, 10
 )
 
 // view holds the pages for all users who have the same access.
@@ -48,44 +50,51 @@ type views struct {
 
 func newViews(s store, c clock.PassiveClock) *views {
 	return &views{
-		store: s, clock: c, small: sizedcache.New[digest, *view](maxCachedFindings), large: sizedcache.New[digest, *view](maxCachedLargeFindings),
+		store: s, clock: c, small: sizedcache.New[digest, *view](maxSmallTotal), large: sizedcache.New[digest, *view](maxLargeTotal),
 	}
 }
 
-func (v *views) get(ctx context.Context, user *session) (*view, error) {
-	version, findings := v.store.measure(user.access)
-	isLarge, cache, limit := findings > maxSmallFindings, v.small, maxCachedFindings
+// get returns the view for a request.
+func (v *views) get(r *http.Request, user *session) (*view, error) {
+	version, size := v.store.measure(user.access)
+	isLarge, cache, limit := size > maxSmallSize, v.small, maxSmallTotal
 	if isLarge {
-		cache, limit = v.large, maxCachedLargeFindings
+		cache, limit = v.large, maxLargeTotal
 	}
+	ctx, cost := context.WithoutCancel(r.Context()), min(max(size, minSize), limit)
 	build := func() <-chan singleflight.Result {
 		return v.builds.DoChan(string(user.accessKey[:]), func() (any, error) {
-			built, err := v.build(context.WithoutCancel(ctx), user.access, isLarge)
+			if isLarge {
+				v.largeBuild.Lock()
+				defer v.largeBuild.Unlock()
+			}
+			cache.Add(user.accessKey, nil, cost) // frees the memory of the views that the new one replaces
+			built, err := v.build(ctx, user.access, isLarge)
 			if err == nil {
-				cache.Add(user.accessKey, built, min(max(findings, minViewSize), limit))
+				cache.Add(user.accessKey, built, cost)
 			}
 			return built, err
 		})
 	}
-	if known, isKnown := cache.Get(user.accessKey); isKnown {
-		switch age := v.clock.Since(known.time); {
-		case known.version == version && age < renewalViewAge, isLarge && age < rebuildInterval:
+	if known, _ := cache.Get(user.accessKey); known != nil {
+		age, hasChanged := v.clock.Since(known.time), known.version != version
+		switch {
+		case !hasChanged && age < renewalViewAge:
 			return known, nil
-		case isLarge && age < maxViewAge:
+		case !isLarge || age >= maxViewAge:
+		case hasChanged && age >= minRebuildInterval && known.pages.Lacks(strings.TrimPrefix(r.URL.Path, "/"), r.URL.Query()):
+		case age < rebuildInterval:
+			return known, nil
+		default:
 			build()
 			return known, nil
 		}
-		cache.Remove(user.accessKey)
 	}
 	result := <-build()
 	return result.Val.(*view), result.Err
 }
 
 func (v *views) build(ctx context.Context, a access, isLarge bool) (*view, error) {
-	if isLarge {
-		v.largeBuild.Lock()
-		defer v.largeBuild.Unlock()
-	}
 	built := &view{time: v.clock.Now(), isLarge: isLarge}
 	built.version, _ = v.store.measure(a) // before the filter, so that a change in between causes another build
 	var err error

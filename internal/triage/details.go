@@ -47,7 +47,11 @@ func (p *Planner) ListDetails(ctx context.Context, f *candorv1alpha1.Finding, re
 			byID[key] = append(byID[key], e)
 		}
 	}
-	var details []Detail
+	count := 0
+	for _, r := range records {
+		count += len(r.IDs)
+	}
+	details := slices.Grow([]Detail(nil), count)
 	var suppressed []findings.Entry
 	var owners []int // the index in details for each element of suppressed
 	for _, r := range records {

@@ -4,13 +4,8 @@
 package triage
 
 import (
-	"crypto/sha256"
-	"encoding/json"
 	"fmt"
-	"runtime"
 	"slices"
-	"sync"
-	"weak"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -19,6 +14,7 @@ import (
 
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/sharedvalue"
 )
 
 // Part holds what a Search needs from one resource. It never changes, so several Searches can share it.
@@ -135,7 +131,7 @@ type reportContent struct {
 	Descriptions []findings.Description
 }
 
-// ReportPartFields returns the paths that ReportPool.NewPart needs in addition to the metadata.
+// ReportPartFields returns the paths that NewReportPart needs in addition to the metadata.
 func ReportPartFields(t findings.ReportType) []string {
 	if t.Describe == nil {
 		return t.Fields
@@ -177,27 +173,11 @@ func (p *reportPart) addTo(s *Search) {
 	}
 }
 
-// ReportPool lets reports with equal entries share their memory. The zero value is ready, and is safe for concurrent use.
-type ReportPool struct {
-	// contents maps a hash to a weak.Pointer[reportContent].
-	contents sync.Map
-}
+var reportContents sharedvalue.Pool[reportContent]
 
-// NewPart reads a report of one of the SearchedReportTypes.
-func (pool *ReportPool) NewPart(reportType findings.ReportType, object *unstructured.Unstructured) Part {
-	p, hash := newReportPart(reportType, object), sha256.New()
-	if err := json.NewEncoder(hash).Encode(p.content); err != nil {
-		return p
-	}
-	sum := [sha256.Size]byte(hash.Sum(nil))
-	if known, isKnown := pool.contents.Load(sum); isKnown {
-		if content := known.(weak.Pointer[reportContent]).Value(); content != nil {
-			p.content = content
-			return p
-		}
-	}
-	pointer := weak.Make(p.content)
-	pool.contents.Store(sum, pointer)
-	runtime.AddCleanup(p.content, func(stale weak.Pointer[reportContent]) { pool.contents.CompareAndDelete(sum, stale) }, pointer)
+// NewReportPart reads a report of one of the SearchedReportTypes. Reports with equal entries share their memory.
+func NewReportPart(reportType findings.ReportType, object *unstructured.Unstructured) Part {
+	p := newReportPart(reportType, object)
+	p.content = reportContents.Share(p.content)
 	return p
 }

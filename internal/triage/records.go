@@ -23,7 +23,8 @@ import (
 type Record struct {
 	Finding *candorv1alpha1.Finding
 	IDs     []string
-	candorv1alpha1.EntryDates
+	// EntryDates can point into the Finding, so it must not be changed.
+	*candorv1alpha1.EntryDates
 	Rank findings.Rank
 	// Cluster names the Finding's cluster. The caller sets it if Records of several clusters are counted together.
 	Cluster  string
@@ -69,7 +70,8 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 	}
 	isFromScanner := isScanner(f.Spec.Source.Provider)
 	var records []*Record
-	add := func(ids []string, dates candorv1alpha1.EntryDates) {
+	add := func(ids []string, stored *candorv1alpha1.EntryDates) {
+		dates := *stored
 		if isLater(dates.FirstSeenTime) {
 			return
 		}
@@ -80,14 +82,12 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 		if dates.Outcome == "" && !verify.IsOpen(outcome) {
 			dates.Outcome, dates.ClosedTime = outcome, cmp.Or(f.Status.LastChangeTime, dates.FirstSeenTime)
 		}
-		// In the user's time zone, a day can have 23 or 25 hours.
-		for _, t := range []*metav1.Time{
-			&dates.FirstSeenTime, &dates.DeadlineStartTime, &dates.FixAvailableTime, &dates.FixDeadlineStartTime, &dates.SuppressionTime,
-		} {
-			t.Time = t.UTC()
-		}
+		UseUTC(&dates)
 		if !at.IsZero() {
 			dates = rewind(dates, at)
+		}
+		if dates != *stored {
+			stored = new(dates)
 		}
 		var last *Record
 		for i, id := range ids {
@@ -97,7 +97,7 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 				continue
 			}
 			last = &Record{
-				Finding: f, IDs: ids[i : i+1], EntryDates: dates, Rank: findings.RankOf(string(dates.Severity)), Exploit: exploit,
+				Finding: f, IDs: ids[i : i+1], EntryDates: stored, Rank: findings.RankOf(string(dates.Severity)), Exploit: exploit,
 				IsExploited: exploit != nil, IsVulnerability: isVulnerability,
 			}
 			last.setDeadline(policies, at)
@@ -106,16 +106,24 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 	}
 	if h == nil {
 		for _, item := range listStoredItems(f) {
-			add([]string{item.ID}, item.EntryDates)
+			add([]string{item.ID}, &item.EntryDates)
 		}
 		return records
 	}
 	for _, groups := range [][]candorv1alpha1.EntryGroup{h.Open, h.Closed} {
 		for i := range groups {
-			add(history.SplitIDs(groups[i].IDs), groups[i].EntryDates)
+			add(history.SplitIDs(groups[i].IDs), &groups[i].EntryDates)
 		}
 	}
 	return records
+}
+
+// UseUTC converts the times from which deadlines are computed. In the user's time zone, a day can have 23 or 25 hours. Records need no
+// copies of dates that were converted before.
+func UseUTC(d *candorv1alpha1.EntryDates) {
+	for _, t := range []*metav1.Time{&d.FirstSeenTime, &d.DeadlineStartTime, &d.FixAvailableTime, &d.FixDeadlineStartTime, &d.SuppressionTime} {
+		t.Time = t.UTC()
+	}
 }
 
 // rewind opens an ID that was closed after a time. If the history lacks the ID's state at that time, because an earlier version wrote it or
@@ -160,7 +168,7 @@ func findExploit(e *candorv1alpha1.Evidence, item history.Item, at time.Time) *c
 
 // setDeadline applies the deadlines of a time, or those at which the IDs were closed.
 func (r *Record) setDeadline(policies []candorv1alpha1.SignalPolicy, at time.Time) {
-	f, item := r.Finding, history.Item{EntryDates: r.EntryDates}
+	f, item := r.Finding, history.Item{EntryDates: *r.EntryDates}
 	item.Suppressed = false
 	if r.Suppressed {
 		item.SuppressionTime = metav1.Time{}
@@ -226,7 +234,9 @@ func (r *Record) State(now time.Time) RecordState {
 func (r *Record) IsFixed() bool { return r.Outcome == candorv1alpha1.OutcomeResolved }
 
 // TimeToFix returns how long closed IDs were open. Time spent suppressed does not count.
-func (r *Record) TimeToFix() time.Duration { return history.Item{EntryDates: r.EntryDates}.TimeToFix() }
+func (r *Record) TimeToFix() time.Duration {
+	return history.Item{EntryDates: *r.EntryDates}.TimeToFix()
+}
 
 // IsPresentDuring reports whether the IDs were reported at any time from start to end, whether or not they were suppressed.
 func (r *Record) IsPresentDuring(start, end time.Time) bool {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/lru"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -42,6 +43,8 @@ type index struct {
 	owners  triage.Owners
 	// hasOwners is true if the OperatingPolicy sets spec.ownerLabel.
 	hasOwners bool
+	// overviews, if set, maps a query to its overviewPage, which takes long to compute.
+	overviews *lru.Cache
 }
 
 func keyOf(f *candorv1alpha1.Finding) string { return f.Namespace + "/" + f.Name }

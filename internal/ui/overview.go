@@ -93,6 +93,19 @@ func (v *view) window() triage.Window {
 }
 
 func buildOverview(_ context.Context, v *view) (any, error) {
+	known, query := v.indexes[0].overviews, v.query.Encode()
+	if known == nil {
+		return v.computeOverview(), nil
+	}
+	page, isKnown := known.Get(query)
+	if !isKnown {
+		page = v.computeOverview()
+		known.Add(query, page)
+	}
+	return page, nil
+}
+
+func (v *view) computeOverview() overviewPage {
 	records, w := recordsOf(v.selectDetails(isVulnerability)), v.window()
 	first := w.Recent
 	for _, r := range records {
@@ -104,7 +117,7 @@ func buildOverview(_ context.Context, v *view) (any, error) {
 		w.Start = first
 	}
 	owners := ownerTable{v.listOwners(records, w, v.Basis), len(v.Basis.Unknown) == 0}
-	return overviewPage{summarize(records, w, "this week"), todoSection{v.listTodo()}, v.listNamespaces(records, w, v.Basis), owners}, nil
+	return overviewPage{summarize(records, w, "this week"), todoSection{v.listTodo()}, v.listNamespaces(records, w, v.Basis), owners}
 }
 
 // recordsOf returns the distinct Records of the details, in their order.

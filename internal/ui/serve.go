@@ -7,10 +7,18 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"time"
+
+	"k8s.io/utils/lru"
+
+	"github.com/candor-dev/candor/internal/triage"
 )
+
+// maxOverviews is the number of selections whose overview Pages remembers.
+const maxOverviews = 4
 
 // Pages holds the pages and the exports for one read of a Source. It is safe for concurrent use.
 type Pages struct{ states []clusterState }
@@ -21,7 +29,22 @@ func ReadPages(ctx context.Context, source Source) (*Pages, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Pages{[]clusterState{{context: source.Context(), index: newFullIndex(ctx, source, snapshot)}}}, nil
+	x := newFullIndex(ctx, source, snapshot)
+	x.overviews = lru.New(maxOverviews)
+	return &Pages{[]clusterState{{context: source.Context(), index: x}}}, nil
+}
+
+// Lacks reports whether an address is that of a Finding or a vulnerability that no Finding of p matches.
+func (p *Pages) Lacks(name string, query url.Values) bool {
+	x, id := p.states[0].index, query.Get("id")
+	switch name {
+	case "finding":
+		return x.findings[query.Get("name")] == nil
+	case "vulnerability":
+		return !slices.ContainsFunc(x.details, func(d *triage.Detail) bool { return strings.EqualFold(d.ID, id) })
+	default:
+		return false
+	}
 }
 
 // Serve writes the page or the export with the given name. It refuses an export that has more than maxRows rows.
@@ -65,7 +88,7 @@ func serveExport(w http.ResponseWriter, r *http.Request, name string, states []c
 		return
 	}
 	if len(e.details) > maxRows {
-		http.Error(w, fmt.Sprintf("The file would have %s, but the limit is %s. Select a namespace or an owner, or run: kubectl candor export -A",
+		http.Error(w, fmt.Sprintf("The file would have %s, but the limit is %s. Select a namespace or an owner.",
 			formatCount(len(e.details), "row"), formatNumber(maxRows)), http.StatusUnprocessableEntity)
 		return
 	}
