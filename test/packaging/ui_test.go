@@ -30,6 +30,8 @@ func TestThePageNamesTheValueThatItLacks(t *testing.T) {
 		`ui: {enabled: true, url: "https://a.example"}`:                                          "Set ui.issuerUrl",
 		`ui: {enabled: true, openShift: true, url: "https://a.example", issuerUrl: "https://b"}`: "only one of",
 		`ui: {enabled: true, openShift: true, url: "https://a.example", existingSecret: ""}`:     "Set ui.existingSecret",
+		`ui: {enabled: true, openShift: true, url: "https://A.example"}`:                         "in lowercase",
+		`ui: {enabled: true, openShift: true, url: "https://a.example:8443"}`:                    "Remove the port",
 		`{ui: {enabled: true}, signals: {enabled: false}}`:                                       "requires signals.enabled",
 	} {
 		_, err := render(t, parseValues(t, text))

@@ -4,8 +4,10 @@
 {{- $url := trimSuffix "/" $ui.url }}
 {{- if not .Values.signals.enabled }}
 {{- fail "ui.enabled requires signals.enabled." }}
-{{- else if not (regexMatch "^https://[A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]{1,5})?$" $url) }}
-{{- fail "Set ui.url to the page's HTTPS address without a path, such as https://candor.example.com." }}
+{{- else if not (regexMatch "^https://[a-z0-9][a-z0-9.-]*(:[0-9]{1,5})?$" $url) }}
+{{- fail "Set ui.url to the page's HTTPS address in lowercase and without a path, such as https://candor.example.com." }}
+{{- else if and $ui.openShift (regexMatch ":[0-9]+$" $url) }}
+{{- fail "Remove the port from ui.url, because a Route has none." }}
 {{- else if and $ui.openShift $ui.issuerUrl }}
 {{- fail "Set only one of ui.issuerUrl and ui.openShift." }}
 {{- else if not (or $ui.openShift (hasPrefix "https://" $ui.issuerUrl)) }}
