@@ -28,6 +28,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/sparse"
 	"github.com/candor-dev/candor/internal/triage"
+	"github.com/candor-dev/candor/internal/ui"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/scans"
 )
@@ -40,6 +41,7 @@ var paths = []string{
 	"vulnerability?id=CVE-2026-90000", "vulnerability?id=CVE-2026-90005", "finding?name=mine/app-0", "finding?name=other-0/app-0",
 	"?namespace=other-0", "?owner=owner-other-0", "coverage?namespace=other-1", "search?q=other", "missing", "?cluster=x",
 	"vulnerabilities.csv", "report.html", "vulnerabilities.csv?namespace=other-0", "report.html?namespace=other-0",
+	"pipelines?namespace=other-0", "vulnerabilities.csv?since=2026-01-01", "finding?name=app-0",
 }
 
 func kindNamed(name string) *kind {
@@ -140,7 +142,7 @@ func (s testStore) render(t *testing.T, a access) map[string]string {
 	s.Expect(err).NotTo(HaveOccurred())
 	for _, path := range paths {
 		w, r := httptest.NewRecorder(), httptest.NewRequest("GET", "/"+path, nil)
-		v.pages.Serve(w, r, r.URL.Path[1:], noon, maxExportRows)
+		v.pages.Serve(w, r, r.URL.Path[1:], ui.User{}, noon, maxExportRows)
 		s.Expect(w.Code).To(BeNumerically("<", 500), "%s: %s", path, w.Body)
 		responses[path] = fmt.Sprint(w.Code, w.Header(), w.Body)
 	}
@@ -213,6 +215,23 @@ func TestEachKindNeedsItsOwnPermission(t *testing.T) {
 			s.Expect(limited).To(ContainSubstring("You do not have permission to list %s in namespace shared.", k))
 		}
 	}
+}
+
+func TestMissingAccessDoesNotLookClean(t *testing.T) {
+	s := newTestStore(t)
+	s.fill("mine", rand.New(rand.NewPCG(1, 1)))
+	s.fill("other-0", rand.New(rand.NewPCG(1, 2)))
+	a := grantAll("mine")
+	a[pipelineKind] = grant{namespaces: []string{"mine", "other-0"}}
+	responses := s.render(t, a)
+	for _, path := range []string{"?namespace=other-0", "vulnerabilities.csv?namespace=other-0", "report.html?namespace=other-0"} {
+		s.Expect(responses[path]).To(And(HavePrefix("403"), ContainSubstring("You cannot list Findings in namespace other-0.")))
+	}
+	s.Expect(responses["pipelines?namespace=other-0"]).To(ContainSubstring("of-other-0"))
+	s.Expect(responses["finding?name=other-0/app-0"]).To(ContainSubstring("Either you cannot list Findings in its namespace"))
+	s.Expect(responses["finding?name=app-0"]).To(ContainSubstring("NAMESPACE/NAME"))
+	s.Expect(responses["vulnerabilities.csv?since=2026-01-01"]).To(HavePrefix("400"))
+	s.Expect(responses[""]).To(ContainSubstring("allows listing operatingpolicies.candor.dev"))
 }
 
 func TestPodsWithUnreadableReportsAreNotCalledUnscanned(t *testing.T) {

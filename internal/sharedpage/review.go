@@ -17,6 +17,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	authorizationclient "k8s.io/client-go/kubernetes/typed/authorization/v1"
 	"k8s.io/client-go/rest"
+
+	"github.com/candor-dev/candor/internal/ui"
 )
 
 // maxParallelReviews is the number of reviews in progress for one token, and maxTotalReviews that for all of them.
@@ -59,15 +61,15 @@ func (a asker) post(ctx context.Context, path string, review runtime.Object, bod
 		Body(body).Do(ctx).Into(review)
 }
 
-// whoAmI returns the user's name. The name is empty if the token may not ask, like those of OpenShift's proxy.
-func (a asker) whoAmI(ctx context.Context) (string, error) {
+// whoAmI returns the user. The name is empty if the token may not ask, like those of OpenShift's proxy.
+func (a asker) whoAmI(ctx context.Context) (ui.User, error) {
 	review := &authenticationv1.SelfSubjectReview{}
 	err := a.post(ctx, "/apis/authentication.k8s.io/v1/selfsubjectreviews", review,
 		[]byte(`{"apiVersion":"authentication.k8s.io/v1","kind":"SelfSubjectReview"}`))
 	if apierrors.IsForbidden(err) || apierrors.IsNotFound(err) {
-		return "", nil
+		return ui.User{}, nil
 	}
-	return review.Status.UserInfo.Username, err
+	return ui.User{Name: review.Status.UserInfo.Username, Groups: review.Status.UserInfo.Groups}, err
 }
 
 // question asks whether a user may list a kind in a namespace, or in the whole cluster if the namespace is empty.

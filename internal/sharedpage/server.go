@@ -140,7 +140,7 @@ func (s *Server) serveUser(w http.ResponseWriter, r *http.Request, name, token s
 			w = releasingWriter{w, release}
 		}
 	}
-	v.pages.Serve(w, r, name, s.clock.Now(), s.maxExportRows)
+	v.pages.Serve(w, r, name, user.identity, s.clock.Now(), s.maxExportRows)
 	return nil
 }
 

@@ -162,6 +162,7 @@ func TestServer(t *testing.T) {
 			}, 20*time.Second).Should(BeEmpty())
 			s.clock.Step(time.Minute - time.Second)
 			s.Expect(s.get(bob, "/findings")).To(And(ContainSubstring("You cannot list Findings in any namespace"), Not(ContainSubstring("team-b"))))
+			s.Expect(s.get(bob, "/")).To(ContainSubstring("knows you as <b>system:serviceaccount:default:bob</b>, in the groups system:"))
 		}},
 		{"later pages cost no request", func(t *testing.T, s site) { testRequests(t, s, alice) }},
 		{"refusals", func(t *testing.T, s site) { testRefusals(t, s, alice) }},
@@ -263,7 +264,7 @@ func TestARefusedWatchIsReportedAndKeepsTheItems(t *testing.T) {
 	g, logs, data := NewWithT(t), gbytes.NewBuffer(), store{findingKind: &table{}}
 	ctx := logr.NewContext(t.Context(), funcr.New(func(_, line string) { _, _ = fmt.Fprintln(logs, line) }, funcr.Options{}))
 	g.Expect(data.follow(ctx, &rest.Config{Host: api.URL}, api.Client(), testingclock.NewFakeClock(noon))).To(Succeed())
-	g.Eventually(logs, 20*time.Second).Should(gbytes.Say("Cannot list or watch"))
+	g.Eventually(logs, 20*time.Second).Should(gbytes.Say("Cannot list or watch a resource. Check the connection"))
 	g.Consistently(data[findingKind].namespaces).Should(ConsistOf("mine"))
 }
 

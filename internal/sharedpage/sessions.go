@@ -17,6 +17,7 @@ import (
 	"k8s.io/utils/lru"
 
 	"github.com/candor-dev/candor/internal/sizedcache"
+	"github.com/candor-dev/candor/internal/ui"
 )
 
 const (
@@ -38,6 +39,8 @@ var errTooManyRequests = errors.New("too many requests")
 
 // session is what the API server has said about a token.
 type session struct {
+	identity ui.User
+	// user is the key of the rate limit.
 	user      string
 	access    access
 	accessKey digest
@@ -93,11 +96,10 @@ func (s *sessions) review(ctx context.Context, token string, hash digest) (_ *se
 	}()
 	result := &session{askedTime: s.clock.Now()}
 	asker := asker{s.reviewer, token}
-	name, err := asker.whoAmI(ctx)
-	if err != nil {
+	if result.identity, err = asker.whoAmI(ctx); err != nil {
 		return nil, err
 	}
-	if result.user = "user " + name; name == "" {
+	if result.user = "user " + result.identity.Name; result.identity.Name == "" {
 		result.user = fmt.Sprintf("token %x", hash)
 	}
 	if !s.allow(result.user, reviewCost) {
@@ -107,7 +109,7 @@ func (s *sessions) review(ctx context.Context, token string, hash digest) (_ *se
 		return nil, err
 	}
 	result.accessKey = result.access.key()
-	size := minSessionBytes
+	size := minSessionBytes + 64*len(result.identity.Groups)
 	for _, g := range result.access {
 		size += 16 * cap(g.namespaces)
 	}

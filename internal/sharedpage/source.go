@@ -48,6 +48,7 @@ func (s *source) Read(context.Context, func(int)) (*ui.Snapshot, error) {
 		Pipelines:     valuesOf[fleetmanagementv1alpha1.Pipeline](s, pipelineKind),
 		Leases:        valuesOf[coordinationv1.Lease](s, leaseKind),
 		LacksPolicies: s.lacks(policyKind), LacksClusterPolicies: s.lacks(clusterPolicyKind),
+		LacksOperatingPolicy: s.access[operatingPolicyKind].isEmpty(),
 		Rules: triage.NewRuleSet(suppression.Resources{
 			Suppressions:        valuesOf[candorv1alpha1.Suppression](s, suppressionKind),
 			ClusterSuppressions: valuesOf[candorv1alpha1.ClusterSuppression](s, clusterSuppressionKind),

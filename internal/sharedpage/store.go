@@ -19,6 +19,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/runtime"
+	utilnet "k8s.io/apimachinery/pkg/util/net"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/rest"
 	toolscache "k8s.io/client-go/tools/cache"
@@ -102,8 +103,8 @@ func (t *table) follow(ctx context.Context, k *kind, source *listwatch.Source, c
 		},
 		WatchFuncWithContext: func(ctx context.Context, options metav1.ListOptions) (watch.Interface, error) {
 			w, err := source.WatchWithContext(ctx, limit(options))
-			if err != nil && !apierrors.IsNotFound(err) {
-				return nil, errors.New(err.Error()) // the reflector would retry some errors forever, and the data would look current
+			if apierrors.IsTooManyRequests(err) || utilnet.IsConnectionRefused(err) {
+				return nil, errors.New(err.Error()) // the reflector would retry these errors forever, and the data would look current
 			}
 			return w, err
 		},
@@ -123,7 +124,11 @@ func (t *table) follow(ctx context.Context, k *kind, source *listwatch.Source, c
 			t.replace(notInstalled, nil)
 			delay = maxRetryDelay
 		default:
-			logr.FromContextOrDiscard(ctx).Error(err, "Cannot list or watch a resource. Check the ServiceAccount's permissions.", "resource", k.String())
+			advice := "Check the connection to the API server."
+			if apierrors.IsForbidden(err) || apierrors.IsUnauthorized(err) {
+				advice = "Check the ServiceAccount's permissions."
+			}
+			logr.FromContextOrDiscard(ctx).Error(err, "Cannot list or watch a resource. "+advice, "resource", k.String())
 			if t.currentState() != listed || delay == maxRetryDelay { // the items outlast a short outage
 				t.replace(failed, nil)
 			}

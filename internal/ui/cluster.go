@@ -33,6 +33,8 @@ type clusterState struct {
 	// findings is the number of Findings read so far.
 	findings int
 	endTime  time.Time
+	// user is set only on the shared page.
+	user User
 }
 
 // cluster reads a Source in the background, so that no page waits for it.

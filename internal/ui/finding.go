@@ -62,7 +62,13 @@ func buildFinding(ctx context.Context, v *view) (any, error) {
 			return v.describeFinding(ctx, s.index, s.index.findings[name]), nil
 		}
 	}
-	return nil, &pageError{http.StatusNotFound, fmt.Sprintf("The Finding %s was not found. Candor may have deleted it.", name)}
+	cause := "Candor may have deleted it."
+	if !strings.Contains(name, "/") {
+		cause = "The name must have the form NAMESPACE/NAME."
+	} else if v.IsShared() && !v.HasAllNamespaces() {
+		cause = "Either you cannot list Findings in its namespace, or Candor has deleted it."
+	}
+	return nil, &pageError{http.StatusNotFound, fmt.Sprintf("The Finding %s was not found. %s", name, cause)}
 }
 
 func (v *view) describeFinding(ctx context.Context, x *index, problem *triage.Problem) findingPage {

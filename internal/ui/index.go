@@ -139,6 +139,9 @@ func (x *index) describeGaps() []Gap {
 			triage.FormatNames(x.unreadPolicies)))
 	}
 	if reason := triage.DescribeMissingExploitData(x.OperatingPolicy); reason != "" && slices.ContainsFunc(x.details, isVulnerability) {
+		if x.LacksOperatingPolicy {
+			reason = "To check its source, you need a ClusterRoleBinding that allows listing operatingpolicies.candor.dev."
+		}
 		texts = append(texts, "Exploit information may be incomplete. "+reason)
 	}
 	if i := slices.IndexFunc(x.ranked, func(p *triage.Problem) bool { return p.ExploitedTotal > 0 }); i >= 0 {

@@ -5,6 +5,7 @@ package ui
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -47,12 +48,20 @@ func (p *Pages) Lacks(name string, query url.Values) bool {
 	}
 }
 
+// User is the reader of a page, as the API server names them.
+type User struct {
+	Name   string
+	Groups []string
+}
+
 // Serve writes the page or the export with the given name. It refuses an export that has more than maxRows rows.
-func (p *Pages) Serve(w http.ResponseWriter, r *http.Request, name string, now time.Time, maxRows int) {
+func (p *Pages) Serve(w http.ResponseWriter, r *http.Request, name string, user User, now time.Time, maxRows int) {
+	states := slices.Clone(p.states)
+	states[0].user = user
 	if IsExport(name) {
-		serveExport(w, r, name, p.states, now, maxRows)
+		serveExport(w, r, name, states, now, maxRows)
 	} else {
-		servePage(w, r, name, p.states, now)
+		servePage(w, r, name, states, now)
 	}
 }
 
@@ -82,9 +91,19 @@ func servePage(w http.ResponseWriter, r *http.Request, name string, states []clu
 
 // serveExport serves an export of the selected clusters, namespace and owner.
 func serveExport(w http.ResponseWriter, r *http.Request, name string, states []clusterState, now time.Time, maxRows int) {
-	e, err := newExport(r.Context(), r.URL.Query(), states, time.Time{}, time.Time{}, now)
+	query := r.URL.Query()
+	if query.Has("since") || query.Has("until") {
+		http.Error(w, "A download covers the whole recorded history. Remove since and until. Only kubectl candor export can select a period.",
+			http.StatusBadRequest)
+		return
+	}
+	e, err := newExport(r.Context(), query, states, time.Time{}, time.Time{}, now)
 	if err != nil {
-		http.Error(w, "The file could not be created: "+err.Error(), http.StatusBadRequest)
+		status := http.StatusBadRequest
+		if mistake, isMistake := errors.AsType[*pageError](err); isMistake {
+			status = mistake.status
+		}
+		http.Error(w, "The file could not be created: "+err.Error(), status)
 		return
 	}
 	if len(e.details) > maxRows {

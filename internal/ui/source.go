@@ -49,6 +49,8 @@ type Snapshot struct {
 	LacksPolicies bool
 	// LacksClusterPolicies is true if the user cannot list the ClusterSignalPolicies.
 	LacksClusterPolicies bool
+	// LacksOperatingPolicy is true if the user is known to have no permission for the OperatingPolicy.
+	LacksOperatingPolicy bool
 	// Leases holds the managers' leader election Leases.
 	Leases []coordinationv1.Lease
 	// IsLimited is true if the Snapshot covers only the PermittedNamespaces, of which there can be any number.

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
@@ -57,6 +58,10 @@ func newView(p page, query url.Values, states []clusterState, now time.Time) (*v
 		}
 		return v, newBadRequest("cluster=%s: must be a context that was passed to kubectl candor ui.", query.Get("cluster"))
 	}
+	if v.isNamespaceForbidden() {
+		v.Namespace = ""
+		return v, &pageError{http.StatusForbidden, fmt.Sprintf("You cannot list Findings in namespace %s.", query.Get("namespace"))}
+	}
 	for _, s := range states {
 		if v.Cluster == "" || s.context == v.Cluster {
 			v.add(s)
@@ -72,6 +77,26 @@ func newView(p page, query url.Values, states []clusterState, now time.Time) (*v
 	}
 	return v, cmp.Or(
 		checkOption("severity", v.Severity, severities[1:]), checkOption("state", v.State, p.states), checkOption("fix", v.Fix, fixes[1:]))
+}
+
+// isNamespaceForbidden does not depend on whether the selected namespace exists. Without it, the namespace would look clean.
+func (v *view) isNamespaceForbidden() bool {
+	if !v.IsShared() || v.Namespace == "" {
+		return false
+	}
+	x := v.states[0].index
+	if needsNoFindings := v.page.path == "pipelines" || v.page.path == "exceptions"; needsNoFindings && slices.Contains(x.namespaces, v.Namespace) {
+		return false
+	}
+	return x.IsLimited && !slices.Contains(x.PermittedNamespaces, v.Namespace)
+}
+
+// User returns the user of the shared page. Its Name is empty if it is unknown.
+func (v *view) User() User {
+	if !v.IsShared() {
+		return User{}
+	}
+	return v.states[0].user
 }
 
 func (v *view) add(s clusterState) {
