@@ -81,7 +81,8 @@ func (d *demo) showFleet(ctx context.Context) error {
 			return false, err
 		}
 		err = d.cluster.Client.Get(ctx, client.ObjectKeyFromObject(policy), policy)
-		return meta.IsStatusConditionTrue(policy.Status.Conditions, fleetmanagementv1alpha1.ConditionReady), err
+		isReady := meta.IsStatusConditionTrue(policy.Status.Conditions, fleetmanagementv1alpha1.ConditionReady)
+		return isReady && int(policy.Status.MatchedCount) >= collectors, err
 	})
 	if err != nil {
 		return err
