@@ -92,7 +92,6 @@ func (t tutorial) follow(ctx context.Context, heading string, slack fakeFleet) {
 			_, output, _ := strings.Cut(block.Text, "\n")
 			Eventually(func() (string, error) {
 				printed, err := exec.CommandContext(ctx, "bash", "-euc", script).Output()
-				GinkgoWriter.Println(t.toPage.Replace(string(printed)))
 				return t.normalize(string(printed)), err
 			}).WithContext(ctx).WithTimeout(scanTimeout).WithPolling(5 * time.Second).Should(Equal(t.normalize(output)))
 		default:
@@ -104,10 +103,10 @@ func (t tutorial) follow(ctx context.Context, heading string, slack fakeFleet) {
 	}
 }
 
-// ageColumn matches the last column of a table from kubectl.
-var ageColumn = regexp.MustCompile(`(?m) (\d+[sm])+$`)
+// variableText matches the age in a table from kubectl, and the hash in an ImageUpdate's name, which depends on the registry.
+var variableText = regexp.MustCompile(`(?m) (\d+[sm])+$|-[0-9a-f]{8}\b`)
 
-// normalize removes the ages and the alignment of columns from output.
+// normalize removes the variable text and the alignment of columns from output.
 func (t tutorial) normalize(output string) string {
-	return strings.Join(strings.Fields(ageColumn.ReplaceAllString(t.toPage.Replace(output), "")), " ")
+	return strings.Join(strings.Fields(variableText.ReplaceAllString(t.toPage.Replace(output), "")), " ")
 }
