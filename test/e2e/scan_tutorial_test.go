@@ -51,7 +51,7 @@ var _ = Describe("The tutorial", Label("trivy"), func() {
 			toCluster: strings.NewReplacer(
 				"git clone https://github.com/YOU/deploy", "git clone http://"+gitea.Owner+":"+server.Token+"@"+local+path,
 				"git -C deploy commit", "git -C deploy -c user.name=You -c user.email=you@example.com commit",
-				"https://github.com/YOU/deploy", gitHost+path, "[github.com]", "["+gitHost+"]",
+				"https://github.com/YOU/deploy", gitHost+path, `"github.com"`, `"`+gitHost+`"`,
 				"[github.com/YOU/deploy]", "["+gitHost+path+"], provider: gitea", "--image=nginx", "--image="+name),
 			toPage: strings.NewReplacer(name, "nginx", server.URL+path+"/pulls/", "https://github.com/YOU/deploy/pull/"),
 		}
