@@ -124,6 +124,8 @@ func (r *Renderer) run(ctx context.Context, s *session) (*Rendering, error) {
 	case code == ExitMemoryLimit:
 		return nil, &Error{Cause: MemoryLimit, Message: fmt.Sprintf(
 			"The rendering needed more than %d MiB of memory. Check the templates for unbounded output.", MaxMemory>>20)}
+	case !command.ProcessState.Exited(): // for example by the OOM killer, so the same Source can succeed later
+		return nil, fmt.Errorf("%s was stopped (%s), possibly because the manager's memory limit is too low", ProgramName, command.ProcessState)
 	}
 	return nil, &Error{Cause: Invalid, Message: fmt.Sprintf(
 		"The renderer ended unexpectedly (%s). Check that kustomize build or helm template accepts the files.", command.ProcessState)}
@@ -142,11 +144,16 @@ func (s *session) converse(ctx context.Context, input *json.Encoder, output *jso
 	var next any = Task{Source: s.Source, Versions: s.Versions, CPUTime: cpuTime}
 	for {
 		var message Message
-		if input.Encode(next) != nil || output.Decode(&message) != nil {
+		if input.Encode(next) != nil {
 			return nil, nil
 		}
-		var err error
+		err := output.Decode(&message)
+		_, isMalformed := errors.AsType[*json.SyntaxError](err)
 		switch {
+		case isMalformed:
+			return nil, &Error{Cause: Invalid, Message: "The renderer wrote unexpected output. Check that kustomize build or helm template accepts the files."}
+		case err != nil:
+			return nil, nil
 		case message.Error != nil:
 			return nil, message.Error
 		case message.Rendering != nil:

@@ -110,6 +110,19 @@ func TestTheProgramGetsNoEnvironment(t *testing.T) {
 	g.Expect(err).To(MatchError("token="))
 }
 
+func TestAKilledProgramIsNotTheFaultOfTheSource(t *testing.T) {
+	g := NewWithT(t)
+	run := func(script string) error {
+		program := filepath.Join(t.TempDir(), "program")
+		g.Expect(os.WriteFile(program, []byte("#!/bin/sh\nread -r task\n"+script+"\n"), 0o700)).To(Succeed())
+		_, err := renderFiles(t, &render.Renderer{Program: program}, nil)
+		return err
+	}
+	g.Expect(run("kill -KILL $$")).To(And(MatchError(ContainSubstring("signal: killed")), Not(BeAssignableToTypeOf(&render.Error{}))))
+	g.Expect(run("exit 2")).To(HaveField("Cause", render.Invalid))
+	g.Expect(run("echo warning; read -r reply")).To(HaveField("Cause", render.Invalid), "the Renderer itself kills this one")
+}
+
 func TestAMissingProgramIsNotTheFaultOfTheSource(t *testing.T) {
 	_, err := renderFiles(t, &render.Renderer{}, nil)
 	NewWithT(t).Expect(err).To(And(MatchError(os.ErrNotExist), MatchError(ContainSubstring("must be in the manager's directory"))))
