@@ -64,12 +64,14 @@ func hasSecretFor(o *origin.Origin, chart render.Chart) bool {
 }
 
 // Fetcher returns the function that downloads the charts of an origin, which can be nil. An error that a user must fix is a *fault.Fault.
-func (p *Opener) Fetcher(o *origin.Origin, settings *imageupdate.Settings) render.FetchChart {
+// retry is the retry annotation. A new value repeats the download of a bad archive.
+func (p *Opener) Fetcher(o *origin.Origin, settings *imageupdate.Settings, retry string) render.FetchChart {
 	return func(ctx context.Context, chart render.Chart) ([]byte, error) {
 		source, err := p.Open(ctx, o, settings, chart)
 		if err != nil {
 			return nil, err
 		}
+		source.Retry = retry
 		archive, err := p.Charts.Archive(ctx, source, cmp.Or(chart.Digest, chart.Version))
 		return archive.Data, err
 	}

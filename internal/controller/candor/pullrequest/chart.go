@@ -59,11 +59,12 @@ func (c *check) findRoots(ctx context.Context, tree render.Tree, commit string, 
 	if err != nil {
 		return nil, err
 	}
-	key := gitops.Hash(c.repositoryHash, commit, q, c.update.Annotations[candorv1alpha1.AnnotationRetry])
+	retry := c.update.Annotations[candorv1alpha1.AnnotationRetry]
+	key := gitops.Hash(c.repositoryHash, commit, q, retry)
 	if cached, isCached := c.caches().roots.Get(key); isCached {
 		return cached, nil
 	}
-	sources, result, err := manifest.FindSources(ctx, manifest.Repository{Tree: tree, Fetch: c.Charts.Fetcher(nil, c.settings), Renderer: c.Renderer}, q)
+	sources, result, err := manifest.FindSources(ctx, manifest.Repository{Tree: tree, Fetch: c.Charts.Fetcher(nil, c.settings, retry), Renderer: c.Renderer}, q)
 	if err := c.explainFailure(result, err); err != nil {
 		return nil, err
 	}

@@ -80,7 +80,8 @@ func (c *check) findEdit(ctx context.Context, commit string, q manifest.Query) (
 		return edit{}, fmt.Errorf("reading the version of Kubernetes: %w", err)
 	}
 	tree := c.caches().objects.Open(c.repository, c.repositoryHash, commit)
-	result, err := c.proposeEdit(ctx, manifest.Repository{Tree: tree, Fetch: c.Charts.Fetcher(c.target.Origin, c.settings), Renderer: c.Renderer}, q)
+	fetch := c.Charts.Fetcher(c.target.Origin, c.settings, c.update.Annotations[candorv1alpha1.AnnotationRetry])
+	result, err := c.proposeEdit(ctx, manifest.Repository{Tree: tree, Fetch: fetch, Renderer: c.Renderer}, q)
 	if err := c.explainFailure(result, err); err != nil {
 		return edit{}, err
 	}
