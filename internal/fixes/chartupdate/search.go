@@ -325,19 +325,28 @@ func (s *search) try(ctx context.Context, chart usedChart, version string) (*Can
 
 // describeUncompared returns a phrase such as "containers that depend on values from Secret db", or an empty string.
 func describeUncompared(before, after *rendering) string {
-	var parts, changed []string
-	for _, h := range after.hints {
-		if !slices.ContainsFunc(before.hints, func(old hint) bool { return old.hash == h.hash }) {
-			changed = append(changed, h.resource)
-		}
-	}
-	if len(changed) > 0 {
+	var parts []string
+	if changed := slices.Concat(unmatched(after.hints, before.hints), unmatched(before.hints, after.hints)); len(changed) > 0 {
 		parts = append(parts, "images that the changed settings of "+abbreviate(changed)+" select")
 	}
 	if omitted := slices.Concat(before.omitted, after.omitted); len(omitted) > 0 {
 		parts = append(parts, "containers that depend on "+abbreviate(omitted))
 	}
 	return strings.Join(parts, "; ")
+}
+
+// unmatched returns the resources whose hints are not among others. A resource that is only renamed, as Jobs often are, has a match.
+func unmatched(hints, others []hint) (resources []string) {
+	for _, h := range hints {
+		hasMatch := slices.ContainsFunc(others, func(other hint) bool {
+			mayBeRenamed := other.hash == h.hash && !slices.Contains(hints, other)
+			return other == h || mayBeRenamed
+		})
+		if !hasMatch {
+			resources = append(resources, h.resource)
+		}
+	}
+	return resources
 }
 
 // abbreviate names one of the distinct items, and counts the others.

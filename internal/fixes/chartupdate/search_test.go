@@ -207,6 +207,7 @@ func TestAnImageOutsideAContainerIsComparedOrNamed(t *testing.T) {
 		{prometheus, "thanos: {image: 'thanos:{{ .Values.tag }}'}", 2, ""},
 		{prometheus, "version: '{{ .Values.tag }}'", 1, fmt.Sprintf(named, "Prometheus main")},
 		{prometheus, "image: {repository: prometheus, tag: '{{ .Values.tag }}'}", 1, fmt.Sprintf(named, "Prometheus main")},
+		{prometheus, `replicas: 1, {{ if eq .Chart.Version "1.0.0" }}version: v3{{ end }}`, 1, fmt.Sprintf(named, "Prometheus main")},
 		{prometheus, "version: v3, podMetadata: {labels: {version: '{{ .Values.tag }}'}}", 1, ""},
 		{operator, "--reloader=quay.io/shop/reloader:{{ .Values.tag }}", 1, fmt.Sprintf(named, "Pod operator")},
 		{operator, "--reloader=quay.io/shop/reloader:2 --release={{ .Values.tag }}", 1, ""},
@@ -215,4 +216,10 @@ func TestAnImageOutsideAContainerIsComparedOrNamed(t *testing.T) {
 		f := setUp(t, newChart("1.0.0", "1.0.0", "templates/other.yaml", other), newChart("1.0.1", "1.0.1", "templates/other.yaml", other))
 		f.Expect(f.Find(t.Context(), f.query)).To(haveCandidates(And(HaveField("Changes", HaveLen(c.changes)), HaveField("NotCompared", c.notCompared))), c.setting)
 	}
+}
+
+func TestEqualSettingsOfAnotherResourceCountOnlyForARenamedOne(t *testing.T) {
+	g, before := NewWithT(t), &rendering{hints: []hint{{"Job a", "1"}, {"Job b", "1"}}}
+	g.Expect(describeUncompared(before, &rendering{hints: []hint{{"Job a", "1"}}})).To(Equal("images that the changed settings of Job b select"))
+	g.Expect(describeUncompared(before, &rendering{hints: []hint{{"Job a", "1"}, {"Job c", "1"}}})).To(BeEmpty())
 }
