@@ -55,6 +55,11 @@ var _ = Describe("A proposal", func() {
 		change("HelmRepository", "charts", `{"spec": {"url": "$INDEX"}}`, candorv1alpha1.ReasonProposed, proposal)
 		change("HelmRelease", "store", `{"status": {"history": [{"chartVersion": "1.0.1"}]}}`, candorv1alpha1.ReasonChartNotReproduced, "front:3.0.1")
 		Expect(clock.Now()).To(BeTemporally("<", regular))
+
+		By("searching again while the old image still runs")
+		clock.Step(time.Hour)
+		u := t.waitUntil(ctx, t.front, time.Second, HaveField("Status.RegistryCheck.NextTime.Time", BeTemporally(">", clock.Now().Add(30*time.Minute))))
+		Expect(u).To(And(beReady(candorv1alpha1.ReasonChartNotReproduced, "front:3.0.1"), HaveField("Status.Candidates", BeEmpty())))
 	})
 
 	It("names the Secret that it could not read, and is withdrawn if a container runs that was not compared", func(ctx SpecContext) {

@@ -61,7 +61,7 @@ func isNotInGit(u *candorv1alpha1.ImageUpdate) bool {
 }
 
 // searchChart updates the candidates if a chart sets the image and a search is due. If the search fails, the previous candidates are kept,
-// unless they were for another release than the one that runs. If no chart sets the image, the search remains due.
+// except as described for withdrawStale. If no chart sets the image, the search remains due.
 func (r *Reconciler) searchChart(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) error {
 	// A change to another image can be an upgrade of the release.
 	haveEntriesChanged, entriesErr := r.trackEntries(ctx, u)
@@ -94,33 +94,53 @@ func (r *Reconciler) searchChart(ctx context.Context, u *candorv1alpha1.ImageUpd
 		lifecycle.RemoveCondition(u, candorv1alpha1.ConditionChartAvailable)
 		return nil
 	}
-	if condition.Reason == candorv1alpha1.ReasonChartNotReproduced && imageupdate.ReleaseOf(u) == nil { // something else sets the tag
+	if condition.Reason == candorv1alpha1.ReasonChartNotReproduced && !wasReproduced(u) { // something else sets the tag
 		r.forgetChart(u)
 		lifecycle.SetCondition(u, now, condition)
 		return nil
 	}
-	_, searched, isRecorded := parseCheck(u.Status.RegistryCheck)
 	release := stateOf(deployment.Origin)
-	isEdited := isRecorded && release.declared != searched.declared
-	switch {
-	case imageupdate.ReleaseOf(u) == nil:
-		u.Status.Candidates = nil
-	case condition.Reason == candorv1alpha1.ReasonChartNotReproduced: // during an upgrade too, so the tags wait for the next search
-		u.Status.Candidates, u.Status.Proposal = nil, nil
-	case err != nil && isEdited:
-		u.Status.Candidates, u.Status.Proposal = nil, nil
-	}
-	if release != searched {
-		withdrawOutdated(u)
-	}
-	if p := u.Status.Proposal; p != nil && p.Chart == nil {
-		u.Status.Proposal = nil
-	}
+	withdrawStale(u, release, err)
 	lifecycle.SetCondition(u, now, condition)
 	lifecycle.RemoveCondition(u, candorv1alpha1.ConditionRegistryAvailable)
 	u.Status.RegistryCheck = newChartCheck(searchInputs(u, settings), release, now.Add(delay))
 	_, err = r.trackEntries(ctx, u)
 	return err
+}
+
+// wasReproduced reports whether an earlier search has shown that the chart sets the image. During an upgrade, the chart yields another one.
+func wasReproduced(u *candorv1alpha1.ImageUpdate) bool {
+	if imageupdate.ReleaseOf(u) != nil {
+		return true
+	}
+	if !isSetByChart(u) {
+		return false
+	}
+	last := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionChartAvailable)
+	return last.Reason == candorv1alpha1.ReasonVersionsListed || last.Reason == candorv1alpha1.ReasonChartNotReproduced
+}
+
+// withdrawStale removes the candidates and the proposal that a search has disproved. failure is the search's error, or nil. An outage
+// disproves nothing, even after an edit to the release.
+func withdrawStale(u *candorv1alpha1.ImageUpdate, release releaseState, failure error) {
+	var reason string
+	if f, isFault := errors.AsType[*fault.Fault](failure); isFault {
+		reason = f.Reason
+	}
+	_, searched, isRecorded := parseCheck(u.Status.RegistryCheck)
+	isEdited := isRecorded && release.declared != searched.declared
+	switch {
+	case imageupdate.ReleaseOf(u) == nil:
+		u.Status.Candidates = nil
+	case reason == candorv1alpha1.ReasonChartNotReproduced, reason == candorv1alpha1.ReasonChartNotFound && isEdited:
+		u.Status.Candidates, u.Status.Proposal = nil, nil
+	}
+	if isRecorded && release != searched {
+		withdrawOutdated(u)
+	}
+	if p := u.Status.Proposal; p != nil && p.Chart == nil {
+		u.Status.Proposal = nil
+	}
 }
 
 // forgetChart prepares an ImageUpdate for a search among the image's tags.
