@@ -51,8 +51,8 @@ var _ = Describe("The tutorial", Label("trivy"), func() {
 			toCluster: strings.NewReplacer(
 				"git clone https://github.com/YOU/deploy", "git clone http://"+gitea.Owner+":"+server.Token+"@"+local+path,
 				"git -C deploy commit", "git -C deploy -c user.name=You -c user.email=you@example.com commit",
-				"https://github.com/YOU/deploy", gitHost+path, `"github.com"`, `"`+gitHost+`"`,
-				"[github.com/YOU/deploy]", "["+gitHost+path+"], provider: gitea", "--image=nginx", "--image="+name),
+				"https://github.com/YOU/deploy", gitHost+path, "[github.com]", "["+gitHost+"]",
+				"[github.com/YOU/deploy]", "["+gitHost+path+"], provider: gitea", "--image=nginx", "--image="+name, "kind delete cluster", ""),
 			toPage: strings.NewReplacer(name, "nginx", server.URL+path+"/pulls/", "https://github.com/YOU/deploy/pull/"),
 		}
 		for file, content := range map[string]string{"token.txt": server.Token, "url.txt": "http://" + slack.host() + ":8080/notifications"} {
@@ -67,6 +67,7 @@ var _ = Describe("The tutorial", Label("trivy"), func() {
 		Expect(regexp.MustCompile(`(?m)^[-+] .*`).FindAllString(repository.Diff(1), -1)).To(HaveLen(2), "the changed lines")
 		repository.Merge(1)
 		page.follow(ctx, "8. Merge the pull request", slack)
+		page.follow(ctx, "9. Clean up", slack)
 	})
 })
 
