@@ -161,6 +161,7 @@ pages:
     "sudo ": ""
     /usr/local/bin: path
     "2027-03-31": 30d
+    --id=CVE-2024-3094: --id=CVE-2023-23914
     kubectl candor cve CVE-2024-3094: output_contains Deployment/web kubectl candor cve CVE-2023-23914
   after: output_contains suppress kubectl __complete candor ""; kubectl delete suppressions -n team-a --all
 
