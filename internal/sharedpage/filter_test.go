@@ -269,9 +269,9 @@ func TestViewsAreRebuiltOnlyForTheirOwnChanges(t *testing.T) {
 	}
 	large := get()
 	s.add(findingKind, newFinding("mine", "new"))
-	s.Expect(get() == large).To(BeTrue())
+	s.Expect(get()).To(BeIdenticalTo(large))
 	clock.Step(rebuildInterval)
-	s.Expect(get() == large).To(BeTrue(), "a request does not wait for a large view")
+	s.Expect(get()).To(BeIdenticalTo(large), "a request does not wait for a large view")
 	s.Eventually(func() bool { return get() == large }, time.Minute).Should(BeFalse())
 
 	for _, path = range []string{"/finding?name=mine/linked-1", "/vulnerability?id=CVE-2026-90002"} {

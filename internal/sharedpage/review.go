@@ -33,13 +33,13 @@ type reviewer struct {
 func newReviewer(config *rest.Config) (*reviewer, error) {
 	config = rest.AnonymousClientConfig(config)
 	config.QPS, config.RateLimiter = -1, nil
-	transport, err := rest.TransportFor(config)
+	shared, err := rest.HTTPClientFor(config)
 	if err != nil {
 		return nil, fmt.Errorf("creating the client for access reviews: %w", err)
 	}
-	c, err := authorizationclient.NewForConfigAndClient(config, &http.Client{
-		Transport: transport, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-	})
+	own := *shared // the result can be the process's default client
+	own.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	c, err := authorizationclient.NewForConfigAndClient(config, &own)
 	if err != nil {
 		return nil, fmt.Errorf("creating the client for access reviews: %w", err)
 	}

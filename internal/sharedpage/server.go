@@ -43,6 +43,7 @@ type Server struct {
 }
 
 // Start returns a Server that follows the cluster with config's credentials until ctx is canceled. It logs to the logger in ctx.
+// The clock c measures the age of permissions and views. Failed watches are retried in real time.
 func Start(ctx context.Context, config *rest.Config, c clock.PassiveClock) (*Server, error) {
 	config = rest.CopyConfig(config)
 	config.QPS = -1
@@ -55,7 +56,7 @@ func Start(ctx context.Context, config *rest.Config, c clock.PassiveClock) (*Ser
 		return nil, err
 	}
 	data := newStore()
-	return newServer(data, reviewer, c, logr.FromContextOrDiscard(ctx)), data.follow(ctx, config, httpClient, c)
+	return newServer(data, reviewer, c, logr.FromContextOrDiscard(ctx)), data.follow(ctx, config, httpClient, clock.RealClock{})
 }
 
 func newServer(data store, r *reviewer, c clock.PassiveClock, log logr.Logger) *Server {

@@ -74,7 +74,7 @@ func (s store) isReady() bool {
 }
 
 // follow keeps the store current until ctx is canceled.
-func (s store) follow(ctx context.Context, config *rest.Config, httpClient *http.Client, c clock.PassiveClock) error {
+func (s store) follow(ctx context.Context, config *rest.Config, httpClient *http.Client, c clock.Clock) error {
 	for k, t := range s {
 		source, err := listwatch.New(config, httpClient, k.resource, k.decodeItem, func(o any) (any, error) { return o, nil })
 		if err != nil {
@@ -90,7 +90,7 @@ type pagedLister struct{ *toolscache.ListWatch }
 
 func (pagedLister) IsWatchListSemanticsUnSupported() bool { return true }
 
-func (t *table) follow(ctx context.Context, k *kind, source *listwatch.Source, c clock.PassiveClock) {
+func (t *table) follow(ctx context.Context, k *kind, source *listwatch.Source, c clock.Clock) {
 	limit := func(options metav1.ListOptions) metav1.ListOptions {
 		if k.only != "" {
 			options.FieldSelector = fields.OneTermEqualSelector(metav1.ObjectNameField, k.only).String()
@@ -136,7 +136,7 @@ func (t *table) follow(ctx context.Context, k *kind, source *listwatch.Source, c
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(delay):
+		case <-c.After(delay):
 		}
 	}
 }

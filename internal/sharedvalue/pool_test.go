@@ -14,7 +14,7 @@ import (
 func TestEqualValuesAreSharedWhileInUse(t *testing.T) {
 	g, pool := NewWithT(t), &Pool[[]string]{}
 	first := pool.Share(&[]string{"a"})
-	g.Expect(pool.Share(&[]string{"a"}) == first).To(BeTrue())
+	g.Expect(pool.Share(&[]string{"a"})).To(BeIdenticalTo(first))
 	g.Expect(*pool.Share(&[]string{"b"})).To(ConsistOf("b"))
 	g.Expect(pool.Share(nil)).To(BeNil())
 	g.Eventually(func() (count int) {
