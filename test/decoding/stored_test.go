@@ -68,6 +68,13 @@ var _ = Describe("A manager that starts with undecodable objects", Ordered, func
 		open.Spec.Versions[0].Subresources, open.Spec.Versions[0].SelectableFields = nil, nil
 		open.Spec.Versions[0].Schema.OpenAPIV3Schema = &apiextensionsv1.JSONSchemaProps{Type: "object", XPreserveUnknownFields: new(true)}
 		installCRD(ctx, open)
+		// Until the API server uses the open CRD, it accepts some of the objects but drops their status.
+		Eventually(func() (map[string]any, error) {
+			probe := objects[0].DeepCopy()
+			probe.Object["unknown"] = true
+			err := cluster.Client.Create(ctx, probe, client.DryRunAll)
+			return probe.Object, err
+		}).Should(HaveKey("unknown"))
 		for _, o := range objects {
 			Eventually(func() error { return cluster.Client.Create(ctx, o) }).Should(Succeed())
 		}
