@@ -85,7 +85,8 @@ func (v *view) isNamespaceForbidden() bool {
 		return false
 	}
 	x := v.states[0].index
-	if needsNoFindings := v.page.path == "pipelines" || v.page.path == "exceptions"; needsNoFindings && slices.Contains(x.namespaces, v.Namespace) {
+	needsNoFindings := v.page.path == "pipelines" || v.page.path == "exceptions"
+	if needsNoFindings && slices.Contains(x.namespaces, v.Namespace) {
 		return false
 	}
 	return x.IsLimited && !slices.Contains(x.PermittedNamespaces, v.Namespace)

@@ -21,7 +21,10 @@ type Base string
 
 // Validate accepts an empty Base. The error does not repeat the address, which can contain a password.
 func (b Base) Validate() error {
-	if b != "" && (len(b) > maxLength || !basePattern.MatchString(string(b))) {
+	if b == "" {
+		return nil
+	}
+	if len(b) > maxLength || !basePattern.MatchString(string(b)) {
 		return errors.New("must be an address such as https://candor.example.com, with at most 200 characters and without credentials or a query")
 	}
 	return nil
