@@ -6,6 +6,7 @@ package fleetmanagement
 import (
 	"context"
 	"errors"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -20,14 +21,14 @@ import (
 type limitsAPI struct {
 	limits           fleetclient.Limits
 	unavailable, err error
-	requests         int
+	requests         atomic.Int32
 	rates            []float64
 }
 
 func (a *limitsAPI) Available() error { return a.unavailable }
 
 func (a *limitsAPI) Limits(context.Context) (fleetclient.Limits, error) {
-	a.requests++
+	a.requests.Add(1)
 	return a.limits, a.err
 }
 
@@ -38,7 +39,7 @@ func TestRequestRateStaysBelowTheStackLimit(t *testing.T) {
 	api, metrics := &limitsAPI{unavailable: errors.New("no credentials")}, NewMetrics()
 	limits := NewStackLimits(api, clock.RealClock{}, metrics)
 	limits.update(t.Context())
-	g.Expect(api.requests).To(BeZero())
+	g.Expect(api.requests.Load()).To(BeZero())
 
 	api.unavailable, api.limits = nil, fleetclient.Limits{Pipelines: 100, APIRequestsPerSecond: 10}
 	limits.update(t.Context())
@@ -65,13 +66,13 @@ func TestLimitsAreReadEveryHourAndForNewCredentials(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
 		go func() { _ = limits.Start(ctx) }()
 		synctest.Wait()
-		g.Expect(api.requests).To(Equal(1))
+		g.Expect(api.requests.Load()).To(BeEquivalentTo(1))
 		time.Sleep(time.Hour)
 		synctest.Wait()
-		g.Expect(api.requests).To(Equal(2))
+		g.Expect(api.requests.Load()).To(BeEquivalentTo(2))
 		limits.Recovered()
 		synctest.Wait()
-		g.Expect(api.requests).To(Equal(3))
+		g.Expect(api.requests.Load()).To(BeEquivalentTo(3))
 		cancel()
 		synctest.Wait()
 	})

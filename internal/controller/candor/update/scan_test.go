@@ -176,9 +176,10 @@ var _ = Describe("A scan of candidates", func() {
 		}
 
 		var writes, withdrawals atomic.Int32
+		statusPath := t.name + "/imageupdates/" + imageupdate.Name(image) + "/status" // the manager outlives the spec, and t changes
 		countWithdrawals := func(next http.RoundTripper) http.RoundTripper {
 			return suite.RoundTrip(func(r *http.Request) (*http.Response, error) {
-				if r.Method == http.MethodPut && strings.HasSuffix(r.URL.Path, t.name+"/imageupdates/"+imageupdate.Name(image)+"/status") {
+				if r.Method == http.MethodPut && strings.HasSuffix(r.URL.Path, statusPath) {
 					body, _ := io.ReadAll(r.Body)
 					r.Body = io.NopCloser(bytes.NewReader(body))
 					writes.Add(1)
