@@ -170,7 +170,10 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 	var suppressions candorv1alpha1.SuppressionList
 	g.Expect(cluster.Client.List(ctx, &suppressions)).To(Succeed())
 	g.Expect(suppressions.Items).To(BeEmpty())
-	g.Expect(run(suppress...)).To(MatchRegexp(`^The Suppression hides 1 .*\nsuppression\.candor\.dev/web-[0-9a-f]{8} created\n$`))
+	printed := run(suppress...)
+	g.Expect(printed).To(MatchRegexp(`^The Suppression hides 1 .*\n.*\nsuppression\.candor\.dev/web-[0-9a-f]{8} created\n$`))
+	g.Expect(cluster.Client.List(ctx, &suppressions)).To(Succeed())
+	g.Expect(printed).To(ContainSubstring("\nThe Suppression expires at %s.\n", suppressions.Items[0].Spec.ExpiresAt.UTC().Format(time.RFC3339)))
 	repeated := regexp.MustCompile(`\d{4}-\d\d-\d\dT[\d:]{8}Z`).ReplaceAllString(run(suppress...), "TIME")
 	g.Expect(regexp.MustCompile(`web-[0-9a-f]{8}`).ReplaceAllString(repeated, "web-HASH")).To(golden.Message(t, "suppress twice"))
 

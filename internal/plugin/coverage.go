@@ -54,9 +54,14 @@ Each container has a cause, and each cause has a remedy.`,
 	return cmd
 }
 
+// isEmptyNamespace reports whether a Basis covers one namespace, and shows that nothing runs there.
+func isEmptyNamespace(namespace string, basis triage.Basis) bool {
+	return namespace != "" && len(basis.Containers)+len(basis.Unknown) == 0
+}
+
 // checkNamespace returns an error if a Basis is empty because its namespace does not exist, and a warning if the user cannot find out.
 func checkNamespace(ctx context.Context, l *loader, basis triage.Basis) ([]string, error) {
-	if l.namespace == "" || len(basis.Containers)+len(basis.Unknown) > 0 {
+	if !isEmptyNamespace(l.namespace, basis) {
 		return nil, nil
 	}
 	namespace := &unstructured.Unstructured{}
@@ -94,6 +99,9 @@ func printBasis(cmd *cobra.Command, basis triage.Basis, namespace string) {
 			flags += " --context=" + name
 		}
 		text += " To list the others, run: kubectl candor coverage " + flags
+	}
+	if isEmptyNamespace(namespace, basis) {
+		text += " If you expect some, check the namespace's name."
 	}
 	printLine(cmd.ErrOrStderr(), "%s", text)
 	printWarnings(cmd, "", basis.Warnings())

@@ -91,6 +91,9 @@ requires confirmation on a terminal.`,
 				cmd.Print(string(text))
 				return err
 			default:
+				if end := s.Spec.ExpiresAt; end != nil { // shows that --until=1m is a minute, not a month
+					cmd.PrintErrf("The Suppression expires at %s.\n", end.UTC().Format(time.RFC3339))
+				}
 				cmd.Printf("suppression.candor.dev/%s created%s\n", s.Name, suffix)
 				return nil
 			}
