@@ -217,7 +217,7 @@ spec:
                 default: Active
                 description: |-
                   mode controls whether requests are sent to the LLM. In Audit mode, Candor records requests in Explanations but does not send them.
-                  Switching to Audit takes effect immediately. Defaults to Active.
+                  It also changes no Git repository. Switching to Audit takes effect immediately. Defaults to Active.
                 enum:
                 - Active
                 - Audit

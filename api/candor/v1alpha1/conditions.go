@@ -284,7 +284,7 @@ const (
 const (
 	// ReasonPullRequestOpen means that the pull request is open.
 	ReasonPullRequestOpen = "PullRequestOpen"
-	// ReasonPullRequestLeftAlone means that the pull request is open, and that Candor will not close it. A user has changed it, or it was
+	// ReasonPullRequestLeftAlone means that Candor will not close the open pull request. A user has changed it, or it was
 	// opened for another namespace or cluster.
 	ReasonPullRequestLeftAlone = "PullRequestLeftAlone"
 	// ReasonPullRequestMerged means that the pull request was merged.
