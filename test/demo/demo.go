@@ -82,6 +82,7 @@ func (d *demo) start(ctx context.Context, tour string) error {
 
 	options := app.DefaultOptions()
 	options.HealthProbeBindAddress = "0"
+	options.ClusterResourceNamespace = "candor-system" // as in a Pod, so that the guides' ClusterSignalPolicies work
 	d.llm = llmserver.Start(llmserver.Options{Key: secretKey, Models: []string{modelName}})
 	options.Models.Provider, options.Models.Model, options.Models.BaseURL = "anthropic", modelName, d.llm.AnthropicURL()
 	options.Models.KeyDir = d.path("llm")
