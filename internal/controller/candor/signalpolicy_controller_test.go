@@ -46,8 +46,8 @@ var _ = Describe("SignalPolicy controller", func() {
 	It("reports unknown providers and keeps watching the others", func(ctx SpecContext) {
 		t := newTeam(ctx, "trivy", "trivi")
 		policy := builder.Policy(t.name, "default", nil)
-		Eventually(condition(ctx, policy, candorv1alpha1.ConditionReady)).Should(Equal("False/UnknownProvider"))
-		Expect(formatCondition(policy, candorv1alpha1.ConditionProviderAvailable)).To(Equal("True/Available"))
+		Eventually(condition(ctx, policy, candorv1alpha1.ConditionProviderAvailable)).Should(Equal("True/Available"))
+		Expect(formatCondition(policy, candorv1alpha1.ConditionReady)).To(Equal("False/UnknownProvider"))
 		t.scan(ctx, "web", builder.Vulnerabilities(2, "HIGH"))
 		Eventually(outcome(t.finding(ctx, "web"))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 	})
