@@ -19,12 +19,12 @@ import (
 	ctrlconfig "sigs.k8s.io/controller-runtime/pkg/config"
 	"sigs.k8s.io/controller-runtime/pkg/healthz"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
-	"sigs.k8s.io/controller-runtime/pkg/metrics/filters"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/metricsauth"
 	"github.com/candor-dev/candor/internal/webhookcert"
 )
 
@@ -196,7 +196,7 @@ func managerOptions(options Options, deps Dependencies, certificate *webhookcert
 func metricsOptions(options Options) metricsserver.Options {
 	o := metricsserver.Options{BindAddress: options.MetricsBindAddress, SecureServing: options.MetricsSecure, TLSOpts: tlsOptions(options)}
 	if options.MetricsSecure {
-		o.FilterProvider = filters.WithAuthenticationAndAuthorization
+		o.FilterProvider = metricsauth.NewFilter
 		o.TLSOpts = append(o.TLSOpts, options.ClusterCertificates.useMetricsCertificate)
 	}
 	return o
