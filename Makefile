@@ -53,9 +53,13 @@ TOOL_MODULES = $(dir $(shell git ls-files 'hack/tools/*go.mod'))
 # Every build uses the same flags so that Go compiles each package only once. The race detector requires CGO_ENABLED=1.
 export CGO_ENABLED ?= 0
 # Omitting debug information saves about a quarter of the compile time.
-export GOFLAGS ?= -trimpath -gcflags=all=-dwarf=false
+OPTIMIZED := -trimpath -gcflags=all=-dwarf=false
+# Most dependencies are generated clients in which Candor spends no time, so only these packages are worth optimizing during development.
+BUSY_PACKAGES := std github.com/candor-dev/... k8s.io/apimachinery/... sigs.k8s.io/... go.yaml.in/... github.com/go-json-experiment/...
+export GOFLAGS ?= -trimpath '-gcflags=all=-N -l -dwarf=false' $(BUSY_PACKAGES:%=-gcflags=%=-dwarf=false)
+release kubectl-candor bench bench-ui: export GOFLAGS = $(OPTIMIZED)
 # Less frequent garbage collection speeds up both the compiler and the test API servers.
-test test-long: export GOGC ?= 300
+test test-% vet demo controlplane recording screenshot: export GOGC ?= 400
 
 GO_BUILD = GOGC=400 CGO_ENABLED=$(or $(CGO_$(@F)),0) go build -trimpath -buildvcs=false
 
@@ -95,12 +99,12 @@ TAGS_opm = containers_image_openpgp
 # Vale requires cgo because its parsers are written in C.
 CGO_vale = 1
 
-# These tools run for seconds, so optimizing them costs more time than it saves. They share most of their dependencies, except for Vale.
-UNOPTIMIZED_TOOLS := operator-sdk scorecard-test opm vale
-UNOPTIMIZED := all=-N -l -dwarf=false
+# The other tools run for seconds, so optimizing them would cost more time than it saves.
+OPTIMIZED_TOOLS := golangci-lint controller-gen govulncheck
 
 render = $(KUSTOMIZE) build config/$1 | sed 's|image: $(IMAGE):.*|image: $(IMG)|'
 control_plane = KUBEBUILDER_ASSETS=$${KUBEBUILDER_ASSETS:-$$(go run -C test/controlplane . | tail -n 1)}; export KUBEBUILDER_ASSETS
+demo = $(control_plane); hack/compile.sh bin/demo ./test/demo; exec bin/demo
 require_released_commit = git cat-file -e '$(RELEASED_COMMIT)^{commit}' || \
 	{ echo 'this clone lacks the commit $(RELEASED_COMMIT): run git fetch --unshallow'; exit 1; }
 
@@ -284,20 +288,19 @@ e2e-kind-trivy: $(KIND) $(HELM) ## Run e2e-trivy on a new kind cluster with Triv
 
 .PHONY: controlplane
 controlplane: ## Start an API server with the CRDs but without the manager
-	@$(control_plane); go build -o bin/demo ./test/demo; exec bin/demo -controlplane-only
+	@$(demo) -controlplane-only
 
 .PHONY: demo
 demo: ## Run a demo on a local API server; TOUR=fleet also shows budgets and Fleet Management
-	@$(control_plane); echo "Compiling Candor, which takes a few minutes the first time …"; \
-	go build -o bin/demo ./test/demo; exec bin/demo -tour=$(TOUR) -preparation=$${SECONDS}s
+	@$(demo) -tour=$(TOUR) -preparation=$${SECONDS}s
 
 .PHONY: recording
 recording: ## Record the demo for the README
-	@$(control_plane); go build -o bin/demo ./test/demo; exec bin/demo -record=docs/demo.svg
+	@$(demo) -record=docs/demo.svg
 
 .PHONY: screenshot
 screenshot: ## Take the README's picture of the web page; needs Chromium
-	@$(control_plane); go build -o bin/demo ./test/demo; exec bin/demo -screenshot=docs/ui.png
+	@$(demo) -screenshot=docs/ui.png
 
 ##@ Build
 
@@ -453,6 +456,10 @@ undeploy: uninstall ## Remove the CRDs and all custom resources, and then the ma
 
 ##@ Tools
 
+.PHONY: goflags
+goflags: ## Print the GOFLAGS with which "go test" reuses the packages that make has compiled
+	@echo "$$GOFLAGS"
+
 tool-%: ## Build hack/tools/% and print its path
 	@$(MAKE) --no-print-directory -s $(call tool,$*) && echo $(call tool,$*)
 
@@ -466,6 +473,6 @@ $(LLAMA):
 
 $(TOOLS)/%:
 	@echo "building $(@F) (once per version)" >&2
-	@cd hack/tools/$(@F) && CGO_CFLAGS=-O0 CGO_CXXFLAGS=-O0 $(GO_BUILD) $(if $(filter $(@F),$(UNOPTIMIZED_TOOLS)),-gcflags '$(UNOPTIMIZED)') \
+	@cd hack/tools/$(@F) && CGO_CFLAGS=-O0 CGO_CXXFLAGS=-O0 $(if $(filter $(@F),$(OPTIMIZED_TOOLS)),GOFLAGS='$(OPTIMIZED)') $(GO_BUILD) \
 		-tags '$(TAGS_$(@F))' -ldflags '-s -w $(LDFLAGS_$(@F))' \
 		-o $@.new $$(awk '$$1 == "tool" { print $$2 }' go.mod) && mv $@.new $@
