@@ -22,7 +22,7 @@ import (
 // maxReleaseName is the length of the longest name that Helm accepts.
 const maxReleaseName = 53
 
-// sourceFailures lists the reasons with which a Kustomization reports that it cannot use its source.
+// sourceFailures lists the reasons with which a Kustomization or HelmRelease reports that it cannot use its source.
 var sourceFailures = []string{"AccessDenied", "ArtifactFailed"}
 
 // getLabeled returns the Kustomization or HelmRelease that the labels of o name, or nil.
@@ -52,7 +52,7 @@ func (f Finder) readKustomization(ctx context.Context, o *unstructured.Unstructu
 		return nil, nil, notConfirmed(o, kustomization, "its status.inventory does not list the "+o.GetKind())
 	}
 	found, spec := newOrigin(kustomization)
-	if ready := readyCondition(kustomization); isOutdated(kustomization, ready) || slices.Contains(sourceFailures, text(ready, "reason")) {
+	if !hasAcceptedSource(kustomization) {
 		return found, kustomization, notFetched(found.Ref)
 	}
 	found.Git, err = f.readGitRepository(ctx, found.Ref, sourceRef(found.Ref, spec, "sourceRef"))
@@ -90,6 +90,18 @@ func readyCondition(o *unstructured.Unstructured) map[string]any {
 func isOutdated(o *unstructured.Unstructured, status map[string]any) bool {
 	observed, isSet, _ := unstructured.NestedNumberAsFloat64(status, "observedGeneration")
 	return isSet && int64(observed) != o.GetGeneration()
+}
+
+// hasAcceptedSource reports whether Flux could use the source in the current spec of a Kustomization or HelmRelease. Flux can forbid a
+// reference to another namespace, and the rest of the status then still describes an earlier spec.
+func hasAcceptedSource(o *unstructured.Unstructured) bool {
+	ready := readyCondition(o)
+	if isOutdated(o, ready) || slices.Contains(sourceFailures, text(ready, "reason")) {
+		return false
+	}
+	// A HelmRelease reports progress before it checks the reference, but records an attempt only after it has loaded the chart.
+	attempted, hasAttempted, _ := unstructured.NestedNumberAsFloat64(o.Object, "status", "lastAttemptedGeneration")
+	return !hasAttempted || int64(attempted) == o.GetGeneration()
 }
 
 // hasFetched reports whether Flux could read the current URL of a GitRepository. Its CRD defaults status.observedGeneration to -1.
@@ -169,7 +181,10 @@ func (f Finder) findHelmRelease(ctx context.Context, o *unstructured.Unstructure
 	installedAs := o.GetAnnotations()["meta.helm.sh/release-name"]
 	isInRelease := installedAs == release.Name || installedAs == "" && metav1.GetControllerOf(o) != nil
 	if !isInRelease || o.GetNamespace() != release.Namespace {
-		return nil, notConfirmed(o, resource, fmt.Sprintf("the %s is not part of its release %s in namespace %s", o.GetKind(), release.Name, release.Namespace))
+		return nil, notConfirmed(o, resource, "the "+o.GetKind()+" is not part of its release")
+	}
+	if !hasAcceptedSource(resource) {
+		return found, notFetched(ref)
 	}
 	found.Release = release
 	chartGit, err := f.readChart(ctx, found, spec)

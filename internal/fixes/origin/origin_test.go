@@ -92,6 +92,23 @@ func TestAHelmReleaseLeadsToItsChartAndItsKustomization(t *testing.T) {
 	g.Expect(found.Source.Related).To(ConsistOf(HaveKeyWithValue("kind", "HelmRepository")))
 }
 
+func TestTheChartOfAReleaseIsNotReadUntilFluxHasAcceptedItsSource(t *testing.T) {
+	for name, status := range map[string]string{
+		"Flux denies the reference":              "conditions: [{type: Ready, status: 'False', reason: AccessDenied}]",
+		"Flux has not seen the spec":             "conditions: [{type: Ready, status: 'True', observedGeneration: 7}]",
+		"Flux has not checked the reference yet": "conditions: [{type: Ready, status: Unknown, reason: Progressing}], lastAttemptedGeneration: 7",
+	} {
+		found := newFlux().with("HelmRelease flux/web", "history:", status+", history:").find(t, helmMetadata)
+		NewWithT(t).Expect(found).To(And(HaveField("Problem.Reason", "OriginNotConfirmed"), HaveField("Release", BeNil())), name)
+		NewWithT(t).Expect(found.Source.Related).To(BeEmpty(), name)
+	}
+}
+
+func TestAForgedLabelDoesNotRevealWhereAReleaseIsInstalled(t *testing.T) {
+	found := newFlux().with("HelmRelease flux/web", "targetNamespace: shop", "targetNamespace: payroll, releaseName: salaries").find(t, helmMetadata)
+	NewWithT(t).Expect(found.Problem.Message).NotTo(Or(ContainSubstring("payroll"), ContainSubstring("salaries")))
+}
+
 func TestAHelmReleaseOutsideGitStillHasItsChart(t *testing.T) {
 	found := cluster{
 		"HelmRelease flux/web": `{spec: {targetNamespace: shop, chartRef: {kind: OCIRepository, name: nginx}},

@@ -176,6 +176,9 @@ func describeVersions(found *chartupdate.Result, settings *imageupdate.Settings)
 func (r *Reconciler) findChart(
 	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, deployment origins.Deployment,
 ) (*chartupdate.Result, error) {
+	if o := deployment.Origin; awaitsFlux(o) {
+		return nil, &fault.Fault{Kind: fault.Wait, After: gitRecheck, Reason: candorv1alpha1.ReasonChartUnavailable, Err: o.Problem}
+	}
 	if o := deployment.Origin; lacksSource(o) && !chartupdate.MayPin(o.Release.Values, u.Spec.Image) {
 		return nil, &fault.Fault{Kind: fault.Wait, After: gitRecheck, Reason: candorv1alpha1.ReasonChartNotFound, Err: o.Problem}
 	}
@@ -215,6 +218,11 @@ func (r *Reconciler) findChart(
 		r.unread.Add(u.UID, struct{}{}, 1)
 		return nil, nil
 	}
+}
+
+// awaitsFlux reports whether Flux has not accepted the source in the current spec of a HelmRelease.
+func awaitsFlux(o *origin.Origin) bool {
+	return o != nil && o.Kind == origin.KindHelmRelease && o.Release == nil
 }
 
 // lacksSource reports whether a HelmRelease names a chart repository that does not exist.
