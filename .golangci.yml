@@ -171,7 +171,7 @@ formatters:
   enable: [gci, gofumpt]
   settings:
     gci:
-      sections: [standard, default, localmodule]
+      sections: [standard, default, prefix(github.com/candor-dev/candor)]
   exclusions:
     generated: strict
     paths: [cmd/main.go] # gci would remove the marker for Operator SDK

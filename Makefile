@@ -105,6 +105,8 @@ OPTIMIZED_TOOLS := golangci-lint controller-gen govulncheck
 render = $(KUSTOMIZE) build config/$1 | sed 's|image: $(IMAGE):.*|image: $(IMG)|'
 control_plane = KUBEBUILDER_ASSETS=$${KUBEBUILDER_ASSETS:-$$(go run -C test/controlplane . | tail -n 1)}; export KUBEBUILDER_ASSETS
 demo = $(control_plane); hack/compile.sh bin/demo ./test/demo; exec bin/demo
+# Go would reuse a result after a change to a file outside the module, such as the chart.
+test_checks = go test -C test/checks -count=1 $(TESTFLAGS)
 require_released_commit = git cat-file -e '$(RELEASED_COMMIT)^{commit}' || \
 	{ echo 'this clone lacks the commit $(RELEASED_COMMIT): run git fetch --unshallow'; exit 1; }
 
@@ -162,6 +164,7 @@ lint: $(GOLANGCI_LINT) $(ACTIONLINT) $(VALE) ## Check the code, the GitHub workf
 	$(ACTIONLINT)
 	@! grep 'run:' .github/workflows/*.yml | grep -v 'run: make ' || { echo 'workflows must only run make targets, so that developers can run the same commands'; exit 1; }
 	$(GOLANGCI_LINT) run ./...
+	cd test/checks && $(GOLANGCI_LINT) run ./...
 	$(GOLANGCI_LINT) run --config .golangci-api.yml ./api/...
 	go run ./hack/docgen -messages dist/messages.md
 	$(VALE) $(wildcard *.md) docs charts dist/messages.md
@@ -172,7 +175,7 @@ vulncheck: $(GOVULNCHECK) ## Check for known vulnerabilities that affect the cod
 
 .PHONY: verify
 verify: generate manifests docs bundle verify-compat ## Fail if a change is incompatible, a generated file or a go.mod is outdated, or the Helm chart differs from config/default
-	go test -C test/packaging -vet=off -run TestChartInstallsWhatKustomizeInstalls .
+	$(test_checks) -run TestChartInstallsWhatKustomizeInstalls ./packaging
 	for module in $(MODULES); do go mod tidy -C $$module; done
 	@changed=$$(git status --porcelain --untracked-files=all); \
 	if [ -n "$$changed" ]; then git --no-pager diff; printf 'make verify: review and commit the changes in these files:\n%s\n' "$$changed"; exit 1; fi
@@ -214,13 +217,18 @@ test: ## Run the unit and integration tests against a real etcd and API server
 test-modules:
 	@go test -C hack/compat/olm $(TESTFLAGS) ./...
 	@go test -C test/controlplane $(TESTFLAGS) ./...
-	@$(control_plane); go test -C test/packaging $(TESTFLAGS) ./...
 
 PROCESSES_candor := 2
 PROCESSES_fleetmanagement := 4
 # "go tool ginkgo" would ignore GOFLAGS and compile the standard library again.
 test-suite-%:
 	@$(control_plane); go run github.com/onsi/ginkgo/v2/ginkgo run --procs=$(PROCESSES_$*) --no-color --succinct $(TESTFLAGS) ./internal/controller/$* -- -test.run=$(PARALLEL_SUITES)
+
+.PHONY: test-checks
+test-checks: ## Test the chart, the image, the bundle, the CRDs, the alerts, the shared page, the demo and the development tools
+	@go test -C hack/compat/olm $(TESTFLAGS) ./...
+	@go test -C test/controlplane $(TESTFLAGS) ./...
+	@$(control_plane); $(test_checks) -p 3 ../demo ./...
 
 .PHONY: gitops-cases
 gitops-cases: ## Find the edit for each repository in the folders of CASES (default: test/gitops/testdata)
@@ -243,7 +251,7 @@ test-race: ## Run the unit and integration tests with the race detector; needs a
 
 .PHONY: test-release
 test-release: ## Publish a release to a local registry and install it
-	@$(control_plane); TEST_RELEASE=1 go test -C test/packaging -count=1 $(TESTFLAGS) -run TestReleaseCanBeInstalledFromTheRegistry .
+	@$(control_plane); TEST_RELEASE=1 $(test_checks) -run TestReleaseCanBeInstalledFromTheRegistry ./packaging
 
 .PHONY: eval
 eval: ## Score the explanations of MODEL="NAME ..." at ENDPOINT=URL; defaults to a small local model
@@ -260,7 +268,7 @@ bench-ui: ## Measure the pages of kubectl candor ui with 10,000 Findings; needs 
 .PHONY: e2e
 e2e: build fakefleet-build released-build ## Run the end-to-end tests on the cluster in $KUBECONFIG; see test/e2e for the variables
 	$(e2e) -ginkgo.label-filter='!trivy'
-	E2E_IMG=$${E2E_IMG:-$(IMG)} go test -C test/packaging -count=1 $(TESTFLAGS) -run RealCluster .
+	E2E_IMG=$${E2E_IMG:-$(IMG)} $(test_checks) -run RealCluster ./packaging
 
 .PHONY: e2e-olm
 e2e-olm: build ## Run only the end-to-end tests that install Candor with OLM
@@ -316,7 +324,7 @@ kubectl-candor: ## Build bin/kubectl-candor, the kubectl plugin
 
 .PHONY: scorecard-build
 scorecard-build: ## Build bin/candor-scorecard, our own bundle tests
-	$(GO_BUILD) -ldflags '-s -w' -o bin/candor-scorecard ./test/scorecard
+	cd test/checks && $(GO_BUILD) -ldflags '-s -w' -o ../../bin/candor-scorecard ./scorecard
 
 .PHONY: fakefleet-build
 fakefleet-build: ## Build bin/fakefleet, a fake Fleet Management server for the end-to-end tests
@@ -366,7 +374,7 @@ bundle: manifests $(KUSTOMIZE) $(OPERATOR_SDK) $(PINNER) ## Generate the OLM bun
 
 .PHONY: bundle-validate
 bundle-validate: $(OPERATOR_SDK) $(SCORECARD_TEST) ## Check BUNDLE with Operator SDK and the scorecard tests, without a cluster
-	BUNDLE_DIR=$(abspath $(BUNDLE)) OPERATOR_SDK=$(OPERATOR_SDK) SCORECARD_TEST=$(SCORECARD_TEST) go test -count=1 $(TESTFLAGS) ./test/scorecard/...
+	BUNDLE_DIR=$(abspath $(BUNDLE)) OPERATOR_SDK=$(OPERATOR_SDK) SCORECARD_TEST=$(SCORECARD_TEST) $(test_checks) ./scorecard
 
 .PHONY: bundle-build
 bundle-build: ## Build the image for BUNDLE
@@ -382,7 +390,7 @@ scorecard: $(OPERATOR_SDK) ## Run the scorecard tests for BUNDLE in pods on the 
 
 .PHONY: docker-build-scorecard
 docker-build-scorecard: scorecard-build ## Build the image for our own scorecard tests
-	$(CONTAINER_TOOL) build --file test/scorecard/Dockerfile --tag $(SCORECARD_IMG) .
+	$(CONTAINER_TOOL) build --file test/checks/scorecard/Dockerfile --tag $(SCORECARD_IMG) .
 
 .PHONY: docker-build-fakefleet
 docker-build-fakefleet: fakefleet-build ## Build the fakefleet image for the end-to-end tests

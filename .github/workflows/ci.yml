@@ -21,7 +21,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [lint, vet, site, verify, verify-tools, bundle-validate, test, test-race, test-long, test-release, e2e-kind, e2e-kind-trivy]
+        target: [lint, vet, site, verify, verify-tools, bundle-validate, test, test-checks, test-race, test-long, test-release, e2e-kind, e2e-kind-trivy]
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       with:
@@ -41,6 +41,6 @@ jobs:
         restore-keys: ${{ matrix.target }}-
     - if: matrix.target == 'bundle-validate'
       run: make allow-user-namespaces
-    - if: matrix.target == 'test' || matrix.target == 'test-race'
+    - if: contains(fromJSON('["test", "test-checks", "test-race", "test-long"]'), matrix.target)
       run: make test-programs
     - run: make ${{ matrix.target }}

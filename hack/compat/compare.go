@@ -13,7 +13,7 @@ import (
 	"strings"
 )
 
-// decodable lists, for each format, the constraints that reject only values that Go cannot decode. The tests in test/decoding check this.
+// decodable lists, for each format, the constraints that reject only values that Go cannot decode. The tests in test/checks/decoding check this.
 var decodable = map[any]map[string]any{
 	"int32":     {"minimum": float64(math.MinInt32), "maximum": float64(math.MaxInt32)},
 	"date-time": {"pattern": `^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$`},

@@ -1,6 +1,6 @@
 # Deliberate differences from the releases in released/. Each change is a line that "make verify-compat" would otherwise print.
 
-- reason: The rule rejects only times that Go cannot decode. The tests in test/decoding show that no other value is affected.
+- reason: The rule rejects only times that Go cannot decode. The tests in test/checks/decoding show that no other value is affected.
   changes:
   - '068a5459 Suppression/v1alpha1.spec.expiresAt: format changed from date-time to none'
   - >-

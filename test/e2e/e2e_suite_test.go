@@ -56,6 +56,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/config"
 	"sigs.k8s.io/controller-runtime/pkg/log"
+	"sigs.k8s.io/yaml"
 
 	"github.com/candor-dev/candor/internal/app"
 )
@@ -175,6 +176,14 @@ func requireEnv(variable, what string) string {
 		Fail(variable + " is not set. Set it to " + what + ".")
 	}
 	return value
+}
+
+// readYAML decodes a file whose path is relative to the module root.
+func readYAML(file string, into any) {
+	GinkgoHelper()
+	content, err := os.ReadFile(filepath.Join("../..", file))
+	Expect(err).NotTo(HaveOccurred())
+	Expect(yaml.Unmarshal(content, into)).To(Succeed())
 }
 
 func kubectl(ctx context.Context, args ...string) string {

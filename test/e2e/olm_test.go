@@ -15,14 +15,12 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	"github.com/operator-framework/api/pkg/apis/scorecard/v1alpha3"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/builder"
-	"github.com/candor-dev/candor/test/scorecard/checks"
 )
 
 const (
@@ -31,6 +29,12 @@ const (
 	// packageDir is the directory for the bundles and catalogs.
 	packageDir = "dist/e2e"
 )
+
+// scorecardResult is the result of one test in the output of "operator-sdk scorecard".
+type scorecardResult struct {
+	Name, State         string
+	Errors, Suggestions []string
+}
 
 var _ = Describe("Candor installed with OLM", Ordered, Label("olm"), func() {
 	var (
@@ -134,11 +138,17 @@ var _ = Describe("Candor installed with OLM", Ordered, Label("olm"), func() {
 		}
 		sdk := run(ctx, "make", "-s", "tool-operator-sdk")
 		out := run(ctx, "bash", "-c", `"$1" scorecard "$2" -n "$3" -o json -w 3m --pod-security restricted `+flags, "bash", sdk, filepath.Join(packageDir, current), namespace)
-		var list v1alpha3.TestList
+		var list struct {
+			Items []struct {
+				Status struct{ Results []scorecardResult }
+			}
+		}
 		Expect(json.Unmarshal([]byte(out), &list)).To(Succeed())
-		Expect(list.Items).To(HaveLen(6 + len(checks.Names())))
+		var configuration struct{ Stages []struct{ Tests []any } }
+		readYAML("bundle/tests/scorecard/config.yaml", &configuration)
+		Expect(list.Items).To(HaveLen(len(configuration.Stages[0].Tests)))
 		for _, test := range list.Items {
-			Expect(test.Status.Results).To(HaveEach(And(HaveField("State", v1alpha3.PassState), HaveField("Suggestions", BeEmpty()))), "%v", test)
+			Expect(test.Status.Results).To(HaveEach(And(HaveField("State", "pass"), HaveField("Suggestions", BeEmpty()))), "%v", test)
 		}
 	})
 

@@ -18,7 +18,6 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/builder"
-	"github.com/candor-dev/candor/test/scorecard/checks"
 )
 
 // releasedDir contains the released commit and its manager. "make released-build" creates it.
@@ -108,9 +107,9 @@ var _ = Describe("An upgrade by Subscription from the released commit", Label("u
 
 func bundleVersion(dir string) string {
 	GinkgoHelper()
-	b, err := checks.Read(filepath.Join("../..", dir))
-	Expect(err).NotTo(HaveOccurred())
-	return b.CSV.Spec.Version.String()
+	var csv struct{ Spec struct{ Version string } }
+	readYAML(dir+"/manifests/candor.clusterserviceversion.yaml", &csv)
+	return csv.Spec.Version
 }
 
 // findingEvents returns the sorted reasons of the events about the Findings in a namespace.

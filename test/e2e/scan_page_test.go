@@ -19,7 +19,7 @@ import (
 	"github.com/candor-dev/candor/test/builder"
 )
 
-// No one signs in, so the proxy never contacts the issuer. test/integration/sharedpage covers that.
+// No one signs in, so the proxy never contacts the issuer. test/checks/sharedpage covers that.
 const sharedPageValues = `ui:
   enabled: true
   url: https://candor.example.com

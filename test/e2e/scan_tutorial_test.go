@@ -44,7 +44,9 @@ var _ = Describe("The tutorial", Label("trivy"), func() {
 			"CANDOR_REGISTRY_ALLOW_CIDRS="+privateNetworks, "CANDOR_NOTIFICATION_ALLOW_CIDRS="+privateNetworks)
 		waitUntilAvailable(ctx)
 		managerPod(ctx) // the previous pod cannot reach the registry, so it must not see the policy
-		cleanup(func(ctx SpecContext) { kubectl(ctx, "delete", "namespace", "team-a", "--ignore-not-found", "--timeout=3m") })
+		cleanup(func(ctx SpecContext) {
+			kubectl(ctx, "delete", "namespace", "team-a", "--ignore-not-found", "--timeout=3m")
+		})
 
 		page := tutorial{
 			directory: GinkgoT().TempDir(),

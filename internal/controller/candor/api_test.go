@@ -19,7 +19,6 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/builder"
-	"github.com/candor-dev/candor/test/scorecard/checks"
 )
 
 var strict = client.FieldValidation(metav1.FieldValidationStrict)
@@ -50,11 +49,11 @@ var _ = Describe("The API", func() {
 	})
 
 	It("stores the ClusterServiceVersion examples unchanged", func(ctx SpecContext) {
-		bundle, err := checks.Read("../../../bundle")
+		csv, err := os.ReadFile("../../../bundle/manifests/candor.clusterserviceversion.yaml")
 		Expect(err).NotTo(HaveOccurred())
-		examples, err := bundle.Examples()
-		Expect(err).NotTo(HaveOccurred())
-		Expect(examples).To(HaveLen(len(bundle.V1CRDs)))
+		var examples []unstructured.Unstructured
+		Expect(json.Unmarshal([]byte(parseManifest(string(csv)).GetAnnotations()["alm-examples"]), &examples)).To(Succeed())
+		Expect(filepath.Glob("../../../config/crd/bases/*.yaml")).To(HaveLen(len(examples)))
 		t := newTeam(ctx)
 		manager.Stop() // otherwise, the manager would update the status
 		DeferCleanup(startManager)

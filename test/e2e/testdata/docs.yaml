@@ -6,7 +6,7 @@ excludedPages:
 - docs/get-started/findings.md   # scan_tutorial_test.go
 - docs/guides/findings/owners.md # test/integration/tickets
 - docs/guides/findings/clusters.md # test/integration/clusters
-- docs/guides/findings/shared-page.md # requires an issuer; scan_page_test.go and test/integration/sharedpage
+- docs/guides/findings/shared-page.md # requires an issuer; scan_page_test.go and test/checks/sharedpage
 - docs/operations/olm.md       # olm_test.go
 - docs/operations/uninstall.md # uninstall_test.go and olm_test.go
 - docs/guides/findings/openshift-scanners.md # requires other products; test/docs applies the manifests

@@ -26,7 +26,7 @@ import (
 	"github.com/candor-dev/candor/test/needs"
 )
 
-// inSeconds shortens the waits in the rules and the dashboard. test/metrics tests the real durations.
+// inSeconds shortens the waits in the rules and the dashboard. test/checks/metrics tests the real durations.
 var inSeconds = strings.NewReplacer("interval: 2m", "interval: 1s", "for: 5m", "for: 1s", "[15m]", "[10s]", "> 600", "> 15")
 
 // startAlertmanager uses the guide's route, but also sends resolutions. The returned function lists each message's alerts.

@@ -1,0 +1,177 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package main
+
+import (
+	"cmp"
+	"encoding/base64"
+	"maps"
+	"os"
+	"os/exec"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"github.com/operator-framework/api/pkg/apis/scorecard/v1alpha3"
+	"sigs.k8s.io/yaml"
+
+	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/internal/app"
+	"github.com/candor-dev/candor/test/match"
+)
+
+const (
+	root      = "../../.."
+	committed = root + "/bundle"
+)
+
+// bundleDir is the directory of the bundle under test. "make bundle-validate" can override it by setting BUNDLE_DIR.
+var bundleDir = cmp.Or(os.Getenv("BUNDLE_DIR"), committed)
+
+var readCommitted = sync.OnceValues(func() (*Bundle, error) { return Read(committed) })
+
+// readBundle returns a copy of the committed bundle, which the caller can change. Parsing the CRDs again for each test would be slow.
+func readBundle(t *testing.T) *Bundle {
+	t.Helper()
+	original, err := readCommitted()
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	content := *original.Bundle
+	content.CSV = content.CSV.DeepCopy()
+	content.Objects = deepCopyAll(content.Objects)
+	content.V1CRDs = deepCopyAll(content.V1CRDs)
+	return &Bundle{&content, maps.Clone(original.Annotations), slices.Clone(original.Properties), slices.Clone(original.Dependencies)}
+}
+
+func deepCopyAll[T interface{ DeepCopy() T }](objects []T) []T {
+	var copies []T
+	for _, object := range objects {
+		copies = append(copies, object.DeepCopy())
+	}
+	return copies
+}
+
+func TestBundlePasses(t *testing.T) {
+	results := Run(bundleDir).Results
+	NewWithT(t).Expect(results).To(HaveLen(len(all)))
+	for _, result := range results {
+		t.Run(result.Name, func(t *testing.T) {
+			g := NewWithT(t)
+			g.Expect(result.State).To(Equal(v1alpha3.PassState), "%v", result.Errors)
+			g.Expect(result.Errors).To(BeEmpty())
+			g.Expect(result.Suggestions).To(BeEmpty())
+		})
+	}
+}
+
+func TestFleetManagementControllersAreOptIn(t *testing.T) {
+	g := NewWithT(t)
+	for _, variable := range readBundle(t).container().Env {
+		if strings.HasPrefix(variable.Name, "CANDOR_") {
+			t.Setenv(variable.Name, variable.Value)
+		}
+	}
+	options, err := app.Parse(nil)
+	g.Expect(err).NotTo(HaveOccurred())
+	for _, controller := range app.ControllerNames()[fleetmanagementv1alpha1.GroupVersion.Group] {
+		// The tenant-policy controller does not change Fleet Management.
+		g.Expect(options.Controllers[controller].Enabled).To(Equal(controller == "tenant-policy"), controller)
+	}
+}
+
+func TestBundleWithConsoleResourcesPasses(t *testing.T) {
+	g, dir := NewWithT(t), t.TempDir()
+	g.Expect(os.CopyFS(dir, os.DirFS(committed))).To(Succeed())
+	script := exec.Command(root+"/hack/console.sh", dir)
+	script.Env = append(os.Environ(), "VERSION=9.8.7", "PLUGIN_PLATFORMS=linux/s390x darwin/arm64")
+	output, err := script.CombinedOutput()
+	g.Expect(err).NotTo(HaveOccurred(), "%s", output)
+	g.Expect(Run(dir).Results).To(HaveEach(And(HaveField("Errors", BeEmpty()), HaveField("State", v1alpha3.PassState))))
+
+	b, err := Read(dir)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(b.groupKinds()).To(ContainElements("ConsoleQuickStart.console.openshift.io", "ConsoleYAMLSample.console.openshift.io"))
+	const release = "https://github.com/candor-dev/candor/releases/download/v9.8.7/"
+	g.Expect(b.find("kubectl-candor").Object["spec"]).To(HaveKeyWithValue("links", HaveExactElements(
+		HaveKeyWithValue("href", release+"kubectl-candor-linux-s390x.tar.gz"),
+		HaveKeyWithValue("href", release+"kubectl-candor-darwin-arm64.tar.gz"),
+	)))
+	g.Expect(readBundle(t).groupKinds()).NotTo(ContainElement(HaveSuffix(".openshift.io")), "other clusters lack these APIs")
+}
+
+func TestBundleListsTheArchitecturesOfTheRelease(t *testing.T) {
+	g := NewWithT(t)
+	makefile, err := os.ReadFile(root + "/Makefile")
+	g.Expect(err).NotTo(HaveOccurred())
+	var platforms []string
+	for label := range readBundle(t).CSV.Labels {
+		if arch, found := strings.CutPrefix(label, "operatorframework.io/arch."); found {
+			platforms = append(platforms, "linux/"+arch)
+		}
+	}
+	released := regexp.MustCompile(`(?m)^PLATFORMS \?= (.*)$`).FindStringSubmatch(string(makefile))
+	g.Expect(platforms).To(ConsistOf(strings.Split(released[1], ",")))
+}
+
+func TestInvalidRunsReturnAnError(t *testing.T) {
+	g := NewWithT(t)
+	unknown := Run(bundleDir, "icons").Results
+	g.Expect(unknown).To(HaveExactElements(And(HaveField("State", v1alpha3.ErrorState),
+		HaveField("Errors", ConsistOf(match.Substrings(`"icons"`, "optional-dependency, rbac"))))))
+	g.Expect(Run(t.TempDir(), "rbac").Results).To(HaveExactElements(And(HaveField("State", v1alpha3.ErrorState),
+		HaveField("Errors", ConsistOf(ContainSubstring("unable to find a csv"))))))
+}
+
+func TestTheScorecardRunsEveryCheck(t *testing.T) {
+	g := NewWithT(t)
+	var configuration v1alpha3.Configuration
+	content, err := os.ReadFile(bundleDir + "/tests/scorecard/config.yaml")
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(yaml.Unmarshal(content, &configuration)).To(Succeed())
+	g.Expect(configuration.Stages).To(HaveLen(1))
+	var run []string
+	builtIn := 0
+	for _, test := range configuration.Stages[0].Tests {
+		if test.Labels["suite"] != "candor" {
+			builtIn++
+			continue
+		}
+		g.Expect(test.Entrypoint).To(HaveLen(2))
+		g.Expect(test.Entrypoint[0]).To(Equal("candor-scorecard"))
+		g.Expect(test.Labels).To(HaveKeyWithValue("test", test.Entrypoint[1]+"-test"))
+		run = append(run, test.Entrypoint[1])
+	}
+	g.Expect(run).To(Equal(Names()))
+	g.Expect(builtIn).To(Equal(6))
+}
+
+func TestImageLabelsMatchTheBundleAnnotations(t *testing.T) {
+	g := NewWithT(t)
+	recipe, err := os.ReadFile(committed + ".Dockerfile")
+	g.Expect(err).NotTo(HaveOccurred())
+	labels := map[string]string{}
+	for _, label := range regexp.MustCompile(`(?m)^LABEL ([^=]+)=(.*)$`).FindAllStringSubmatch(string(recipe), -1) {
+		labels[label[1]] = label[2]
+	}
+	g.Expect(labels).To(Equal(readBundle(t).Annotations))
+}
+
+func TestTheIconIsTheOneInTheDocumentation(t *testing.T) {
+	g := NewWithT(t)
+	icon, err := os.ReadFile(root + "/docs/icon.svg")
+	g.Expect(err).NotTo(HaveOccurred())
+	icons := readBundle(t).CSV.Spec.Icon
+	g.Expect(icons).To(HaveExactElements(HaveField("MediaType", "image/svg+xml")))
+	embedded, err := base64.StdEncoding.DecodeString(icons[0].Data)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(string(embedded)).To(Equal(string(icon)))
+}
+
+// If the bundle declared an initialization resource, the console would create that resource in the operator's namespace. However,
+// SignalPolicies belong in workload namespaces.
+func TestConsoleDoesNotOfferAnInitializationResource(t *testing.T) {
+	NewWithT(t).Expect(readBundle(t).CSV.Annotations).NotTo(HaveKey("operatorframework.io/initialization-resource"))
+}

@@ -1,0 +1,65 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package main
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	operatorsv1alpha1 "github.com/operator-framework/api/pkg/operators/v1alpha1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/yaml"
+)
+
+const (
+	// internalAnnotation is the key of the annotation that removes kinds from the operator's page in the console.
+	internalAnnotation = "operators.operatorframework.io/internal-objects"
+	internalObjects    = `["explanations.candor.dev"]`
+	findingsCRD        = "findings.candor.dev"
+)
+
+// checkConsole checks that OpenShift's console shows Findings first and with their state, and that the YAML samples are valid.
+func checkConsole(b *Bundle, n *notes) {
+	if got := b.CSV.Annotations[internalAnnotation]; got != internalObjects {
+		n.errorf("the annotation %s is %s, want %s", internalAnnotation, got, internalObjects)
+	}
+	owned := b.CSV.Spec.CustomResourceDefinitions.Owned
+	if len(owned) == 0 || owned[0].Name != findingsCRD {
+		n.errorf("the first owned CRD is not %s: reorder config/crd/kustomization.yaml", findingsCRD)
+	} else if !slices.ContainsFunc(owned[0].StatusDescriptors, func(d operatorsv1alpha1.StatusDescriptor) bool { return d.Path == "state" }) {
+		n.errorf("%s has no descriptor for status.state, which the console shows in the Status column", findingsCRD)
+	}
+	for i := 1; i < len(owned); i++ {
+		if strings.HasSuffix(owned[i].Name, ".candor.dev") && !strings.HasSuffix(owned[i-1].Name, ".candor.dev") {
+			n.errorf("%s comes after %s: reorder config/crd/kustomization.yaml", owned[i].Name, owned[i-1].Name)
+		}
+	}
+	checkYAMLSamples(b, n)
+}
+
+func checkYAMLSamples(b *Bundle, n *notes) {
+	validators, err := newValidators(b)
+	if err != nil {
+		n.errorf("%v", err)
+		return
+	}
+	for _, o := range b.Objects {
+		if o.GetKind() != "ConsoleYAMLSample" {
+			continue
+		}
+		what := fmt.Sprintf("ConsoleYAMLSample %q", o.GetName())
+		text, _, _ := unstructured.NestedString(o.Object, "spec", "yaml")
+		var sample unstructured.Unstructured
+		if err := yaml.Unmarshal([]byte(text), &sample.Object); err != nil {
+			n.errorf("%s: spec.yaml: %v", what, err)
+			continue
+		}
+		target, _, _ := unstructured.NestedStringMap(o.Object, "spec", "targetResource")
+		if target["apiVersion"] != sample.GetAPIVersion() || target["kind"] != sample.GetKind() {
+			n.errorf("%s: spec.targetResource must have the apiVersion and kind of spec.yaml", what)
+		}
+		n.checkExample(validators, sample, what)
+	}
+}
