@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/candor-dev/candor/test/docs"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 // docsPlan is the schema of testdata/docs.yaml. See that file for a description of each field.
@@ -51,10 +52,8 @@ var _ = Describe("The documentation", Label("docs"), Ordered, ContinueOnFailure,
 	}
 
 	BeforeAll(func(ctx SpecContext) {
+		needs.Variables(GinkgoTB(), "E2E_FLEET_IMG")
 		fleetImage := os.Getenv("E2E_FLEET_IMG")
-		if fleetImage == "" {
-			Skip("E2E_FLEET_IMG is not set")
-		}
 		Expect(exists(ctx, "config/crd/bases")).To(BeFalse(), "the cluster already contains Candor's CRDs: delete them first")
 		fleet := serveFleet(ctx, newNamespace(ctx), fleetImage)
 		for _, host := range []string{"edge-42", "edge-43", "edge-44"} {

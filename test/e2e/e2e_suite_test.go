@@ -35,7 +35,7 @@
 //	E2E_PROXY_IMG   an oauth2-proxy image that the nodes have or can pull. If unset, the test for the shared page is skipped.
 //	E2E_KEEP        if set, the tests do not clean up
 //
-// For example:
+// If CI is set, a test fails instead of being skipped. To run the tests on kind:
 //
 //	make docker-build && E2E_LOAD='kind load docker-image "$1"' make e2e
 package e2e

@@ -25,6 +25,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 const (
@@ -49,10 +50,8 @@ var _ = Describe("Candor with Fleet Management", Ordered, func() {
 	)
 
 	BeforeAll(func(ctx SpecContext) {
+		needs.Variables(GinkgoTB(), "E2E_FLEET_IMG")
 		image := os.Getenv("E2E_FLEET_IMG")
-		if image == "" {
-			Skip("E2E_FLEET_IMG is not set")
-		}
 		fleet = serveFleet(ctx, newNamespace(ctx), image)
 		fleet.put(ctx, "collectors", &collectorv1.Collector{
 			Id:               edge,

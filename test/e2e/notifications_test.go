@@ -30,6 +30,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 const signalKey = "key-of-the-signals"
@@ -41,10 +42,8 @@ var _ = Describe("Notifications and signals", Ordered, func() {
 	)
 
 	BeforeAll(func(ctx SpecContext) {
+		needs.Variables(GinkgoTB(), "E2E_FLEET_IMG")
 		image := os.Getenv("E2E_FLEET_IMG")
-		if image == "" {
-			Skip("E2E_FLEET_IMG is not set")
-		}
 		listener = serveFleet(ctx, newNamespace(ctx), image)
 		install(ctx)
 		if crd := "test/kube/testdata/openreports-crds/reports.yaml"; !exists(ctx, crd) {

@@ -21,6 +21,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 const (
@@ -45,9 +46,7 @@ var _ = Describe("Candor installed with OLM", Ordered, Label("olm"), func() {
 	)
 
 	BeforeAll(func(ctx SpecContext) {
-		if os.Getenv("E2E_CATALOG") == "" {
-			Skip("E2E_CATALOG is not set")
-		}
+		needs.Variables(GinkgoTB(), "E2E_CATALOG")
 		createBundle(ctx, previous, "")
 		subscribe(ctx, previous)
 		namespace = newNamespace(ctx)
@@ -132,10 +131,8 @@ var _ = Describe("Candor installed with OLM", Ordered, Label("olm"), func() {
 	})
 
 	It("passes the scorecard tests in the cluster", func(ctx SpecContext) {
+		needs.Variables(GinkgoTB(), "E2E_SCORECARD")
 		flags := os.Getenv("E2E_SCORECARD")
-		if flags == "" {
-			Skip("E2E_SCORECARD is not set")
-		}
 		sdk := run(ctx, "make", "-s", "tool-operator-sdk")
 		out := run(ctx, "bash", "-c", `"$1" scorecard "$2" -n "$3" -o json -w 3m --pod-security restricted `+flags, "bash", sdk, filepath.Join(packageDir, current), namespace)
 		var list struct {

@@ -18,6 +18,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 // releasedDir contains the released commit and its manager. "make released-build" creates it.
@@ -25,10 +26,8 @@ const releasedDir = "bin/released"
 
 var _ = Describe("An upgrade by Subscription from the released commit", Label("upgrade"), func() {
 	It("keeps the Findings, their history and their Suppressions", func(ctx SpecContext) {
+		needs.Variables(GinkgoTB(), "E2E_RELEASED_IMG", "E2E_CATALOG")
 		releasedImage := os.Getenv("E2E_RELEASED_IMG")
-		if releasedImage == "" || os.Getenv("E2E_CATALOG") == "" {
-			Skip("E2E_RELEASED_IMG or E2E_CATALOG is not set")
-		}
 		from, to := bundleVersion(releasedDir+"/bundle"), bundleVersion("bundle")
 		Expect(to).NotTo(Equal(from), "OLM upgrades only to a newer version: increase VERSION in the Makefile")
 		loadImage(ctx, releasedImage, releasedDir+"/bin/manager")

@@ -21,6 +21,7 @@ import (
 	"github.com/candor-dev/candor/test/fakes/chartserver"
 	"github.com/candor-dev/candor/test/fakes/gitopscrds"
 	"github.com/candor-dev/candor/test/gitea"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 const (
@@ -76,9 +77,7 @@ var _ = Describe("A Helm release whose chart sets the images", Label("trivy", "s
 	})
 
 	It("gets one pull request for the chart version that a scan has proven, and records the fixes after the upgrade", func(ctx SpecContext) {
-		if os.Getenv("E2E_PUSH") == "" || os.Getenv("E2E_NEAR_REGISTRY") == "" || os.Getenv("E2E_EXPOSE") == "" || os.Getenv("E2E_FLUX") == "" {
-			Skip("E2E_PUSH, E2E_NEAR_REGISTRY, E2E_EXPOSE or E2E_FLUX is not set")
-		}
+		needs.Variables(GinkgoTB(), "E2E_PUSH", "E2E_NEAR_REGISTRY", "E2E_EXPOSE", "E2E_FLUX")
 		By("pushing a chart, a version that fixes one image, one that also adds a CRITICAL to the other, and a new major version")
 		publishAdvisories(ctx, opensslAdvisory, curlAdvisory, zlibAdvisory)
 		push := func(nameAndTag string, packages ...string) string {

@@ -15,16 +15,15 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 var _ = Describe("A ClusterSignalPolicy with images that Trivy scans", Label("trivy", "scan"), func() {
 	AfterEach(dumpOnFailure)
 
 	It("covers three namespaces and a ClusterRole, and announces a new CVE once, which one exception suppresses", func(ctx SpecContext) {
+		needs.Variables(GinkgoTB(), "E2E_FLEET_IMG", "E2E_PUSH")
 		fakeImage := os.Getenv("E2E_FLEET_IMG")
-		if fakeImage == "" || os.Getenv("E2E_PUSH") == "" {
-			Skip("E2E_FLEET_IMG or E2E_PUSH is not set")
-		}
 		publishAdvisories(ctx, opensslAdvisory)
 		listener := serveFleet(ctx, newNamespace(ctx), fakeImage)
 		install(ctx)

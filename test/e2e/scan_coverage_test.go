@@ -15,16 +15,15 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 var _ = Describe("The coverage provider", Label("trivy", "scan"), func() {
 	AfterEach(dumpOnFailure)
 
 	It("announces an image that cannot be pulled and a stopped scanner once each, and resolves both after a scan", func(ctx SpecContext) {
+		needs.Variables(GinkgoTB(), "E2E_FLEET_IMG", "E2E_PUSH")
 		fakeImage := os.Getenv("E2E_FLEET_IMG")
-		if fakeImage == "" || os.Getenv("E2E_PUSH") == "" {
-			Skip("E2E_FLEET_IMG or E2E_PUSH is not set")
-		}
 		publishAdvisories(ctx)
 		listener := serveFleet(ctx, newNamespace(ctx), fakeImage)
 		install(ctx)

@@ -28,6 +28,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/gitea"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 const (
@@ -89,9 +90,7 @@ var _ = Describe("A ClusterSignalPolicy that enables pull requests", Label("triv
 	})
 
 	It("opens a pull request for each overlay with the image that a scan has proven, and records the fix after the merge", func(ctx SpecContext) {
-		if os.Getenv("E2E_PUSH_LARGE") == "" || os.Getenv("E2E_EXPOSE") == "" || os.Getenv("E2E_FLUX") == "" {
-			Skip("E2E_PUSH_LARGE, E2E_EXPOSE or E2E_FLUX is not set")
-		}
+		needs.Variables(GinkgoTB(), "E2E_PUSH_LARGE", "E2E_EXPOSE", "E2E_FLUX")
 		By("pushing a vulnerable image, a fixed one, one that adds a CRITICAL vulnerability, and a new major version")
 		publishAdvisories(ctx, opensslAdvisory, curlAdvisory, zlibAdvisory)
 		vulnerable := pushLargeImage(ctx, "shop:1.0.0", "openssl=3.5.3-r0", "curl=8.14.1-r0")

@@ -17,6 +17,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 // No one signs in, so the proxy never contacts the issuer. test/checks/sharedpage covers that.
@@ -34,10 +35,8 @@ const sharedPageValues = `ui:
 
 var _ = Describe("The shared page", Label("trivy", "scan"), func() {
 	It("runs under Pod Security restricted, and shows a ServiceAccount only its namespace", func(ctx SpecContext) {
+		needs.Variables(GinkgoTB(), "E2E_PROXY_IMG")
 		proxyImage := os.Getenv("E2E_PROXY_IMG")
-		if proxyImage == "" {
-			Skip("E2E_PROXY_IMG is not set")
-		}
 		install(ctx)
 		Expect(kubectl(ctx, "get", "namespace", system, "-o", `jsonpath={.metadata.labels.pod-security\.kubernetes\.io/enforce}`)).To(Equal("restricted"))
 

@@ -17,6 +17,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 var _ = Describe("Candor with images that Trivy scans", Ordered, Label("trivy", "scan"), func() {
@@ -26,10 +27,8 @@ var _ = Describe("Candor with images that Trivy scans", Ordered, Label("trivy", 
 	)
 
 	BeforeAll(func(ctx SpecContext) {
+		needs.Variables(GinkgoTB(), "E2E_FLEET_IMG", "E2E_PUSH")
 		fakeImage := os.Getenv("E2E_FLEET_IMG")
-		if fakeImage == "" || os.Getenv("E2E_PUSH") == "" {
-			Skip("E2E_FLEET_IMG or E2E_PUSH is not set")
-		}
 		publishAdvisories(ctx, opensslAdvisory, curlAdvisory)
 		fake = serveFleet(ctx, newNamespace(ctx), fakeImage)
 		install(ctx)

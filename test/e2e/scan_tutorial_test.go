@@ -19,6 +19,7 @@ import (
 
 	"github.com/candor-dev/candor/test/docs"
 	"github.com/candor-dev/candor/test/gitea"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 // docs_test.go runs the commands that install Candor, which are the same as the README's.
@@ -26,10 +27,8 @@ var _ = Describe("The tutorial", Label("trivy"), func() {
 	AfterEach(dumpOnFailure)
 
 	It("leads from a vulnerable image to a merged fix, and shows what the commands print", func(ctx SpecContext) {
+		needs.Variables(GinkgoTB(), "E2E_FLEET_IMG", "E2E_EXPOSE", "E2E_FLUX")
 		fakeImage := os.Getenv("E2E_FLEET_IMG")
-		if fakeImage == "" || os.Getenv("E2E_EXPOSE") == "" || os.Getenv("E2E_FLUX") == "" {
-			Skip("E2E_FLEET_IMG, E2E_EXPOSE or E2E_FLUX is not set")
-		}
 		publishAdvisories(ctx, opensslAdvisory, curlAdvisory)
 		name, _, _ := strings.Cut(pushImage(ctx, "nginx:1.25.1", "openssl=3.5.3-r0", "curl=8.14.1-r0"), ":1.25.1@")
 		pushImage(ctx, "nginx:1.25.5", "openssl=3.5.4-r0", "curl=8.15.0-r0")

@@ -12,6 +12,8 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+
+	"github.com/candor-dev/candor/test/needs"
 )
 
 // The following specs run the commands in docs/operations/uninstall.md.
@@ -22,10 +24,8 @@ var _ = Describe("Uninstalling as documented", func() {
 	)
 
 	BeforeEach(func(ctx SpecContext) {
+		needs.Variables(GinkgoTB(), "E2E_FLEET_IMG")
 		image := os.Getenv("E2E_FLEET_IMG")
-		if image == "" {
-			Skip("E2E_FLEET_IMG is not set")
-		}
 		fleet = serveFleet(ctx, newNamespace(ctx), image)
 		install(ctx)
 		kubectl(ctx, "-n", system, "create", "secret", "generic", "candor-fleet", "--from-literal=base-url=https://"+fleet.host(),

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package needs locates the optional programs that some tests depend on.
+// Package needs checks for the optional programs and environment variables that some tests depend on.
 package needs
 
 import (
@@ -20,10 +20,24 @@ func Program(t testing.TB, names ...string) string {
 			return path
 		}
 	}
-	reason := "not installed: " + strings.Join(names, ", ") + "; on Debian and Ubuntu, run make test-programs"
+	skipOutsideCI(t, "not installed: "+strings.Join(names, ", ")+"; on Debian and Ubuntu, run make test-programs")
+	return ""
+}
+
+// Variables checks that the environment variables are set. If one is not, the test fails in CI and is skipped in other environments.
+func Variables(t testing.TB, names ...string) {
+	t.Helper()
+	for _, name := range names {
+		if os.Getenv(name) == "" {
+			skipOutsideCI(t, name+" is not set")
+		}
+	}
+}
+
+func skipOutsideCI(t testing.TB, reason string) {
+	t.Helper()
 	if os.Getenv("CI") != "" {
 		t.Fatal(reason)
 	}
 	t.Skip(reason)
-	return ""
 }
