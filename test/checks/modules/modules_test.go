@@ -5,8 +5,11 @@
 package modules
 
 import (
+	"go/version"
 	"os"
+	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -15,12 +18,45 @@ import (
 
 const root = "../../.."
 
-func readModule(g Gomega, file string) *modfile.File {
+func readFile(g Gomega, file string) []byte {
 	content, err := os.ReadFile(filepath.Join(root, file))
 	g.Expect(err).NotTo(HaveOccurred())
-	module, err := modfile.Parse(file, content, nil)
+	return content
+}
+
+func readModule(g Gomega, file string) *modfile.File {
+	module, err := modfile.Parse(file, readFile(g, file), nil)
 	g.Expect(err).NotTo(HaveOccurred())
 	return module
+}
+
+func readToolchain(g Gomega) string {
+	toolchain := readModule(g, "go.mod").Toolchain
+	g.Expect(toolchain).NotTo(BeNil(), "go.mod has no toolchain line")
+	return toolchain.Name
+}
+
+// The GitHub workflows install the toolchain of the main module, and do not let Go download another one.
+func TestNoModuleNeedsANewerToolchain(t *testing.T) {
+	g := NewWithT(t)
+	toolchain := readToolchain(g)
+	listed, err := exec.Command("git", "-C", root, "ls-files", "*go.mod").Output()
+	g.Expect(err).NotTo(HaveOccurred())
+	files := strings.Fields(string(listed))
+	g.Expect(files).To(ContainElement(HavePrefix("hack/tools/")))
+	for _, file := range files {
+		needed := "go" + readModule(g, file).Go.Version
+		if version.Compare(needed, toolchain) > 0 {
+			t.Errorf("%s needs %s: raise the toolchain in go.mod from %s", file, needed, toolchain)
+		}
+	}
+}
+
+func TestTheImageAndTheChecksUseTheSameToolchain(t *testing.T) {
+	g := NewWithT(t)
+	toolchain := readToolchain(g)
+	g.Expect(string(readFile(g, "Dockerfile"))).To(ContainSubstring("BUILDER=golang:%s@", strings.TrimPrefix(toolchain, "go")))
+	g.Expect(string(readFile(g, "test/checks/go.work"))).To(ContainSubstring("\ntoolchain %s\n", toolchain))
 }
 
 // With another version, the checks would test code that the product does not contain, and Go would compile it twice.
