@@ -291,7 +291,7 @@ e2e-kind: $(KIND) $(OPERATOR_SDK) ## Run the end-to-end tests on a new kind clus
 	KIND=$(KIND) OPERATOR_SDK=$(OPERATOR_SDK) hack/e2e-kind.sh
 
 .PHONY: e2e-kind-trivy
-e2e-kind-trivy: $(KIND) $(HELM) ## Run e2e-trivy on a new kind cluster with Trivy Operator; needs Linux, docker and kubectl
+e2e-kind-trivy: $(KIND) $(HELM) ## Run e2e-trivy on a new kind cluster with Trivy Operator and Flux; needs Linux, docker, kubectl, and micromamba or conda
 	KIND=$(KIND) HELM=$(HELM) hack/e2e-kind.sh trivy
 
 .PHONY: controlplane

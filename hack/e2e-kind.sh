@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Runs the end-to-end tests on a new kind cluster, then deletes the cluster. Requires docker and kubectl. KIND, OPERATOR_SDK and HELM are
-# the paths to kind, operator-sdk and helm.
+# Runs the end-to-end tests on a new kind cluster, then deletes the cluster. Requires docker and kubectl. The tests with Trivy also require
+# Linux, curl, and micromamba or conda. KIND, OPERATOR_SDK and HELM are the paths to kind, operator-sdk and helm.
 #
 #   hack/e2e-kind.sh                     installs OLM, builds the images and runs "make e2e"
-#   hack/e2e-kind.sh trivy               installs Trivy Operator, builds the images and runs "make e2e-trivy"
+#   hack/e2e-kind.sh trivy               installs Trivy Operator, Flux and Gitea, builds the images and runs "make e2e-trivy"
 #   hack/e2e-kind.sh catalog NAME DIR    creates the CatalogSource NAME for the file-based catalog DIR; used by the tests
 #   hack/e2e-kind.sh rescan NAMESPACE    makes Trivy Operator scan NAMESPACE again; used by the tests
 set -euo pipefail
@@ -12,6 +12,8 @@ cd "$(dirname "$0")/.."
 olm=v0.46.0
 trivy_operator=v0.29.0
 trivy=0.70.0
+flux=v2.9.6
+flux_sha256=9c1fda7e401429531ed1478f67ba06b3edff6513b75da7ee47bde9f1c4d4251c
 cluster=candor-e2e
 registry=candor-e2e-registry
 registry_image=registry:3@sha256:82f6ff4a7f982960c8aa51617fea3aabc485df6e55cce80d22deb1de36f1bc3c
@@ -55,9 +57,13 @@ END
 # The chart comes from Trivy Operator's Go module, so that the Go checksum database verifies it.
 install_trivy_operator() {
   local module=github.com/aquasecurity/trivy-operator@$trivy_operator
+  # Trivy must scan only the images of E2E_PUSH, whose names start with an IP address. Otherwise, it would replace the reports that tests
+  # write. A * does not match a slash.
+  local other_images='[^0-9]*,[^0-9]*/*,[^0-9]*/*/*,[^0-9]*/*/*/*'
   go mod download "$module"
   "$HELM" install trivy-operator "$(go env GOMODCACHE)/$module/deploy/helm" --namespace trivy-system --create-namespace --values - <<END
-excludeNamespaces: kube-system,local-path-storage,trivy-system,candor-system
+excludeNamespaces: kube-system,local-path-storage,trivy-system,flux-system
+trivyOperator: {excludeImages: "$other_images"}
 operator: {sbomGenerationEnabled: false, infraAssessmentScannerEnabled: false, clusterComplianceEnabled: false}
 trivy:
   image: {tag: "$trivy"}
@@ -67,6 +73,36 @@ trivy:
   nonSslRegistries: {e2e: "$images_for_pods"}
   resources: {limits: {cpu: "2"}}
 END
+}
+
+# The test for charts installs its own HelmRelease CRD and does the work of the Helm controller.
+install_flux() {
+  curl --fail --silent --show-error --location --retry 3 --output "$work/flux.yaml" \
+    "https://github.com/fluxcd/flux2/releases/download/$flux/install.yaml"
+  sha256sum --check <<<"$flux_sha256  $work/flux.yaml"
+  kubectl apply --server-side --filename "$work/flux.yaml" \
+    --selector 'app.kubernetes.io/component notin (helm-controller, image-automation-controller, image-reflector-controller)'
+}
+
+# test/e2e/e2e_suite_test.go describes the variables.
+prepare_scan_tests() {
+  local gateway
+  CGO_ENABLED=0 go build -C test/scaninput -ldflags '-s -w' -o ../../bin/scaninput .
+  go build -o bin/forward ./test/e2e/forward
+  # Go's source code has more than 100 MB, in enough files to keep Trivy busy.
+  tar --create --file "$work/large.tar" --directory "$(go env GOROOT)" src
+  # The pods reach this machine at the gateway of the nodes' network.
+  gateway=$(docker inspect --format '{{.NetworkSettings.Networks.kind.Gateway}}' "$registry")
+  E2E_PROXY_IMG=$(grep --only-matching 'quay.io/oauth2-proxy/oauth2-proxy:[^"]*' charts/candor/templates/ui.yaml)
+  export E2E_PROXY_IMG
+  export E2E_PUSH="digest=\$(bin/scaninput image $images/\"\$@\"); echo $images_for_pods/\"\$1@\$digest\""
+  export E2E_PUSH_LARGE="digest=\$(bin/scaninput large $images/\"\$1\" '$work/large.tar' \"\${@:2}\"); echo $images_for_pods/\"\$1@\$digest\""
+  export E2E_ADVISORIES="bin/scaninput database $images/trivy-db:2 \"\$1\""
+  export E2E_RESCAN='hack/e2e-kind.sh rescan "$1"'
+  export E2E_EXPOSE="bin/forward '$gateway' \"\$1\""
+  export E2E_FLUX='kubectl --namespace flux-system wait deployment --all --for=condition=Available --timeout=5m'
+  # On Linux, this machine reaches a container's address directly.
+  export E2E_NEAR_REGISTRY='"$@"'
 }
 
 # Trivy Operator scans a workload whenever its report is missing.
@@ -86,9 +122,9 @@ case ${1:-} in
   *) echo "Unknown command $1. Use trivy, catalog or rescan." >&2; exit 2 ;;
 esac
 
-KUBECONFIG=$(mktemp)
-export KUBECONFIG
-trap 'delete_cluster; rm -f "$KUBECONFIG"' EXIT
+work=$(mktemp -d)
+export KUBECONFIG=$work/kubeconfig
+trap 'delete_cluster; rm -rf "$work"' EXIT
 "$KIND" create cluster --name "$cluster" --wait 3m
 start_registry
 
@@ -102,10 +138,11 @@ done
 # The OLM tests require that Trivy Operator's CRDs are absent, so the two sets of tests cannot share a cluster.
 if [ "${1:-}" = trivy ]; then
   install_trivy_operator
+  install_flux
+  hack/install-gitea.sh
+  prepare_scan_tests
   kubectl --namespace trivy-system rollout status deployment/trivy-operator --timeout=5m
-  CGO_ENABLED=0 go build -C test/scaninput -ldflags '-s -w' -o ../../bin/scaninput .
-  E2E_PUSH="digest=\$(bin/scaninput image $images/\"\$@\"); echo $images_for_pods/\"\$1@\$digest\"" \
-    E2E_ADVISORIES="bin/scaninput database $images/trivy-db:2 \"\$1\"" E2E_RESCAN='hack/e2e-kind.sh rescan "$1"' make e2e-trivy
+  make e2e-trivy
 else
   export E2E_RELEASED_IMG=$images/candor:released
   make released-build

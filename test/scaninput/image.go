@@ -14,6 +14,7 @@ import (
 	"strings"
 	"testing/fstest"
 
+	"github.com/google/go-containerregistry/pkg/crane"
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 	"github.com/google/go-containerregistry/pkg/v1/empty"
 	"github.com/google/go-containerregistry/pkg/v1/mutate"
@@ -52,6 +53,15 @@ func buildImage(packages []string) (v1.Image, error) {
 		return nil, err
 	}
 	return mutate.AppendLayers(image, layer)
+}
+
+// buildLargeImage is like buildImage, but adds the files in a tar archive.
+func buildLargeImage(archive string, packages []string) (v1.Image, error) {
+	image, err := buildImage(packages)
+	if err != nil {
+		return nil, err
+	}
+	return crane.Append(image, archive)
 }
 
 // buildLayer returns a layer of executable files. crane.Layer would omit the permissions.

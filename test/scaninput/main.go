@@ -5,6 +5,8 @@
 // digest of the pushed artifact.
 //
 //	scaninput image REFERENCE PACKAGE=VERSION...   pushes an Alpine image that lists the packages and runs "scaninput sleep"
+//	scaninput large REFERENCE TAR PACKAGE=VERSION...
+//	                                               like image, with the archive TAR as another layer
 //	scaninput database REFERENCE FILE              pushes a database; each line of FILE is ID PACKAGE FIXED-VERSION SEVERITY SCORE TITLE
 //	scaninput sleep                                waits for SIGTERM
 //
@@ -44,10 +46,12 @@ func run(args []string) error {
 		return nil
 	case len(args) >= 2 && args[0] == "image":
 		artifact, err = buildImage(args[2:])
+	case len(args) >= 3 && args[0] == "large":
+		artifact, err = buildLargeImage(args[2], args[3:])
 	case len(args) == 3 && args[0] == "database":
 		artifact, err = buildDatabase(args[2])
 	default:
-		err = errors.New("expected image REFERENCE PACKAGE=VERSION..., database REFERENCE FILE, or sleep")
+		err = errors.New("expected image REFERENCE PACKAGE=VERSION..., large REFERENCE TAR PACKAGE=VERSION..., database REFERENCE FILE, or sleep")
 	}
 	if err != nil {
 		return err
