@@ -4,13 +4,14 @@ SHELL := bash
 .DEFAULT_GOAL := help
 
 # The version of the next release. "make manifests" updates all other files that contain the version.
-VERSION ?= 0.4.0
+VERSION ?= 0.5.0
 IMAGE := ghcr.io/candor-dev/candor
 IMG ?= $(IMAGE):v$(VERSION)
 SCORECARD_IMG ?= $(IMAGE)-scorecard:v$(VERSION)
 FAKEFLEET_IMG ?= $(IMAGE)-fakefleet:v$(VERSION)
-# The last release. The end-to-end tests upgrade from it, and verify-compat checks that OLM v1 accepts the upgrade of its CRDs.
-RELEASED_COMMIT := 43a85af1
+# The releases from which OLM v1 must accept the upgrade of the CRDs, oldest first. The end-to-end tests upgrade from the last one.
+RELEASED_COMMITS := 43a85af1 f43b309b
+RELEASED_COMMIT := $(lastword $(RELEASED_COMMITS))
 # The bundle's OLM channels, the version that the bundle replaces, and the bundle directory.
 CHANNELS ?= candidate
 DEFAULT_CHANNEL ?= candidate
@@ -107,8 +108,7 @@ control_plane = KUBEBUILDER_ASSETS=$${KUBEBUILDER_ASSETS:-$$(go run -C test/cont
 demo = $(control_plane); hack/compile.sh bin/demo ./test/demo; exec bin/demo
 # Go would reuse a result after a change to a file outside the module, such as the chart.
 test_checks = go test -C test/checks -count=1 $(TESTFLAGS)
-require_released_commit = git cat-file -e '$(RELEASED_COMMIT)^{commit}' || \
-	{ echo 'this clone lacks the commit $(RELEASED_COMMIT): run git fetch --unshallow'; exit 1; }
+require_released_commit = git cat-file -e "$1^{commit}" || { echo "this clone lacks the commit $1: run git fetch --unshallow"; exit 1; }
 
 # All variables passed to hack/bundle.sh except the image references.
 bundle = KUSTOMIZE=$(KUSTOMIZE) OPERATOR_SDK=$(OPERATOR_SDK) VERSION=$(VERSION) PREVIOUS_VERSION=$(PREVIOUS_VERSION) \
@@ -185,11 +185,14 @@ verify-compat: manifests docs verify-crd-upgrade ## Fail if a CRD, a flag or a m
 	go run ./hack/compat
 
 .PHONY: verify-crd-upgrade
-verify-crd-upgrade: manifests ## Fail if OLM v1 would refuse to upgrade the CRDs of RELEASED_COMMIT
-	@$(require_released_commit)
-	released=$$(mktemp -d); trap 'rm -rf "$$released"' EXIT; \
-	git archive $(RELEASED_COMMIT):config/crd/bases | tar --extract --directory "$$released"; \
-	go run -C hack/compat/olm . "$$released" "$(CURDIR)/config/crd/bases"
+verify-crd-upgrade: manifests ## Fail if OLM v1 would refuse to upgrade the CRDs of RELEASED_COMMITS
+	@released=$$(mktemp -d); trap 'rm -rf "$$released"' EXIT; \
+	for commit in $(RELEASED_COMMITS); do \
+		echo "checking the upgrade of the CRDs from $$commit"; \
+		$(call require_released_commit,$$commit); \
+		git archive --prefix=$$commit/ $$commit:config/crd/bases | tar --extract --directory "$$released"; \
+		go run -C hack/compat/olm . "$$released/$$commit" "$(CURDIR)/config/crd/bases"; \
+	done
 
 .PHONY: verify-tools
 verify-tools: ## Fail if a go.mod in hack/tools is not tidy; downloads the dependencies of all tools
@@ -334,7 +337,7 @@ fakefleet-build: ## Build bin/fakefleet, a fake Fleet Management server for the 
 released-build: bin/released/.$(RELEASED_COMMIT) ## Extract RELEASED_COMMIT to bin/released and build its manager
 
 bin/released/.$(RELEASED_COMMIT):
-	@$(require_released_commit)
+	@$(call require_released_commit,$(RELEASED_COMMIT))
 	rm -rf bin/released && mkdir -p bin/released
 	git archive $(RELEASED_COMMIT) | tar --extract --directory bin/released --exclude '*.md'
 	$(MAKE) -C bin/released build

@@ -703,7 +703,7 @@ metadata:
     capabilities: Basic Install
     categories: Security, Monitoring, Logging & Tracing
     certified: "false"
-    containerImage: ghcr.io/candor-dev/candor:v0.4.0
+    containerImage: ghcr.io/candor-dev/candor:v0.5.0
     createdAt: "2026-11-30T00:00:00Z"
     description: Stable, deduplicated security findings with optional LLM explanations,
       and Grafana Fleet Management as custom resources.
@@ -717,7 +717,7 @@ metadata:
     features.operators.openshift.io/token-auth-aws: "false"
     features.operators.openshift.io/token-auth-azure: "false"
     features.operators.openshift.io/token-auth-gcp: "false"
-    olm.skipRange: '>=0.0.0 <0.4.0'
+    olm.skipRange: '>=0.0.0 <0.5.0'
     operator.openshift.io/uninstall-message: Before you uninstall Candor, delete all
       Pipelines and Collectors. Only Candor can remove their finalizers. If you delete
       a Subscription, the CRDs and the other custom resources stay in the cluster.
@@ -736,7 +736,7 @@ metadata:
     operatorframework.io/arch.ppc64le: supported
     operatorframework.io/arch.s390x: supported
     operatorframework.io/os.linux: supported
-  name: candor.v0.4.0
+  name: candor.v0.5.0
   namespace: placeholder
 spec:
   apiservicedefinitions: {}
@@ -2668,10 +2668,10 @@ spec:
     ## Permissions
 
     Candor does not change workloads. It has no cluster-wide access to Secrets and can read a Secret only if a Role allows it.
-    The [permissions reference](https://github.com/candor-dev/candor/blob/v0.4.0/docs/reference/rbac.md) explains each permission.
+    The [permissions reference](https://github.com/candor-dev/candor/blob/v0.5.0/docs/reference/rbac.md) explains each permission.
 
     Grafana Fleet Management is off by default because OLM gives users with the `edit` role permission to create resources that
-    affect a whole stack. [Enable it](https://github.com/candor-dev/candor/blob/v0.4.0/docs/operations/olm.md#enable-fleet-management) in the
+    affect a whole stack. [Enable it](https://github.com/candor-dev/candor/blob/v0.5.0/docs/operations/olm.md#enable-fleet-management) in the
     Subscription or in the settings ConfigMap.
   displayName: Candor
   icon:
@@ -2999,7 +2999,7 @@ spec:
                   valueFrom:
                     fieldRef:
                       fieldPath: metadata.uid
-                image: ghcr.io/candor-dev/candor:v0.4.0
+                image: ghcr.io/candor-dev/candor:v0.5.0
                 livenessProbe:
                   httpGet:
                     path: /healthz
@@ -3136,7 +3136,7 @@ spec:
   - fleet management
   links:
   - name: Documentation
-    url: https://github.com/candor-dev/candor/tree/v0.4.0/docs
+    url: https://github.com/candor-dev/candor/tree/v0.5.0/docs
   - name: Source
     url: https://github.com/candor-dev/candor
   - name: Trivy Operator (optional)
@@ -3150,9 +3150,9 @@ spec:
     name: The Candor Authors
     url: https://github.com/candor-dev/candor
   relatedImages:
-  - image: ghcr.io/candor-dev/candor:v0.4.0
+  - image: ghcr.io/candor-dev/candor:v0.5.0
     name: manager
-  version: 0.4.0
+  version: 0.5.0
   webhookdefinitions:
   - admissionReviewVersions:
     - v1

@@ -2,8 +2,8 @@ apiVersion: v2
 name: candor
 description: Turns security scanner reports into stable Findings, and manages Grafana Fleet Management with custom resources
 type: application
-version: 0.4.0
-appVersion: v0.4.0
+version: 0.5.0
+appVersion: v0.5.0
 kubeVersion: ">=1.30.0-0"
 home: https://github.com/candor-dev/candor
 icon: https://raw.githubusercontent.com/candor-dev/candor/main/docs/icon.svg

@@ -11,7 +11,8 @@
 //
 //	go run ./hack/compat record v0.4.0 .
 //
-// Then set RELEASED_COMMIT in the Makefile, which hack/compat/olm compares with by the stricter rules of OLM v1.
+// Then add the commit to RELEASED_COMMITS in the Makefile, which hack/compat/olm compares with by the stricter rules of OLM v1, and raise
+// VERSION.
 package main
 
 import (

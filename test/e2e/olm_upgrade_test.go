@@ -30,7 +30,7 @@ var _ = Describe("An upgrade by Subscription from the released commit", Label("u
 		releasedImage := os.Getenv("E2E_RELEASED_IMG")
 		from, to := bundleVersion(releasedDir+"/bundle"), bundleVersion("bundle")
 		Expect(to).NotTo(Equal(from), "OLM upgrades only to a newer version: increase VERSION in the Makefile")
-		loadImage(ctx, releasedImage, releasedDir+"/bin/manager")
+		loadImage(ctx, releasedImage, releasedDir+"/bin/manager", releasedDir+"/bin/candor-render", releasedDir+"/bin/candor-ui")
 		run(ctx, "bash", "-euc", `rm -rf "$2"; mkdir -p "$2"; cp -r "$1"/. "$2"; sed -i "s|$3|$4|" "$2"/manifests/*.clusterserviceversion.yaml`,
 			"bash", releasedDir+"/bundle", filepath.Join(packageDir, from), "ghcr.io/candor-dev/candor:v"+from, releasedImage)
 		subscribe(ctx, from)
