@@ -21,6 +21,7 @@ import (
 	"helm.sh/helm/v4/pkg/chart/v2/loader"
 	releasev1 "helm.sh/helm/v4/pkg/release/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/kustomize/api/krusty"
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 	"sigs.k8s.io/yaml"
@@ -75,12 +76,40 @@ func mustRender(t *testing.T, text string) objects {
 	return rendered
 }
 
+// Most manifests contain the same large CRDs, so each document is parsed once and each directory is built once.
+var (
+	parsedDocuments = map[string]map[string]any{}
+	builtManifests  = map[string]string{}
+)
+
+func parseDocument(t *testing.T, document string) map[string]any {
+	t.Helper()
+	object, isParsed := parsedDocuments[document]
+	if !isParsed {
+		NewWithT(t).Expect(yaml.Unmarshal([]byte(document), &object)).To(Succeed(), document)
+		parsedDocuments[document] = object
+	}
+	return runtime.DeepCopyJSON(object)
+}
+
+func buildManifest(t *testing.T, dir string) string {
+	t.Helper()
+	if manifest, isBuilt := builtManifests[dir]; isBuilt {
+		return manifest
+	}
+	built, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), filepath.Join(root, "config", dir))
+	NewWithT(t).Expect(err).NotTo(HaveOccurred(), dir)
+	text, err := built.AsYaml()
+	NewWithT(t).Expect(err).NotTo(HaveOccurred(), dir)
+	builtManifests[dir] = string(text)
+	return string(text)
+}
+
 func splitManifest(t *testing.T, manifest string) objects {
 	t.Helper()
 	all := objects{}
 	for _, document := range strings.Split("\n"+manifest, "\n---\n") {
-		object := unstructured.Unstructured{}
-		NewWithT(t).Expect(yaml.Unmarshal([]byte(document), &object.Object)).To(Succeed(), document)
+		object := unstructured.Unstructured{Object: parseDocument(t, document)}
 		if len(object.Object) > 0 {
 			key := object.GetKind() + " " + object.GetName()
 			NewWithT(t).Expect(all).NotTo(HaveKey(key))
@@ -95,11 +124,7 @@ func kustomize(t *testing.T, dirs ...string) objects {
 	t.Helper()
 	all := objects{}
 	for _, dir := range dirs {
-		built, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), filepath.Join(root, "config", dir))
-		NewWithT(t).Expect(err).NotTo(HaveOccurred(), dir)
-		text, err := built.AsYaml()
-		NewWithT(t).Expect(err).NotTo(HaveOccurred(), dir)
-		for key, object := range splitManifest(t, string(text)) {
+		for key, object := range splitManifest(t, buildManifest(t, dir)) {
 			all[key] = object
 		}
 	}
