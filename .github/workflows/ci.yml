@@ -37,7 +37,7 @@ jobs:
           ~/.cache/candor
           ~/.cache/go-build
           ~/go/pkg/mod
-        key: ${{ matrix.target }}-${{ hashFiles('**/go.sum') }}
+        key: ${{ matrix.target }}-${{ hashFiles('go.mod', '**/go.sum') }}
         restore-keys: ${{ matrix.target }}-
     - if: matrix.target == 'bundle-validate'
       run: make allow-user-namespaces
