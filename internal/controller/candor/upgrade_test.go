@@ -78,7 +78,7 @@ var _ = Describe("An upgrade", func() {
 			}
 			Expect(cluster.Client.Create(ctx, manifest, client.DryRunAll, strict)).To(Succeed())
 		}
-	}, Entry(nil, "fa67a2f"), Entry(nil, "068a5459"), Entry(nil, "43a85af1"))
+	}, Entry(nil, "fa67a2f"), Entry(nil, "068a5459"), Entry(nil, "43a85af1"), Entry(nil, "f43b309b"))
 
 	// In each file, the namespace shop has a sink whose URL is in a Secret, and the sink has not yet received the Finding for the workload
 	// "waiting". The namespace private opts out of explanations, and the namespace capped has the default budget of zero requests.
@@ -149,7 +149,7 @@ var _ = Describe("An upgrade", func() {
 		shop.fix(ctx, "announced", []any{})
 		Eventually(shop.notificationKinds(sinkserver.Webhook)).Should(Equal([]string{"FindingCreated", "FindingResolved"}))
 		Expect(shop.findings(ctx)).To(HaveLen(8))
-	}, Entry(nil, "fa67a2f"), Entry(nil, "068a5459"), Entry(nil, "43a85af1"))
+	}, Entry(nil, "fa67a2f"), Entry(nil, "068a5459"), Entry(nil, "43a85af1"), Entry(nil, "f43b309b"))
 
 	It("applies signals to Findings of fa67a2f that the leader has not migrated yet", func(ctx SpecContext) {
 		t := newTeam(ctx, "webhook")
