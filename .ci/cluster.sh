@@ -3,8 +3,6 @@
 cluster_dir=$(cd .. && pwd)/shared/cluster
 cluster_cache=${CLUSTER_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/candor-cluster}
 cluster_started=
-# The same flags as UNOPTIMIZED in the Makefile, so that OLM reuses the packages that were compiled for Operator SDK.
-unoptimized='all=-N -l -dwarf=false'
 
 has_cluster() { [ -e "$cluster_dir/cluster" ]; }
 cluster() { bash "$cluster_dir/cluster" "$@"; }
@@ -19,7 +17,7 @@ build_cluster() {
   opm=$(make -s tool-opm)
   install -C -D "$control_plane/etcd" "$cluster_cache/kubernetes-$(cluster_version KUBERNETES)/etcd"
   install -C -D "$opm" "$cluster_cache/$(basename "$(dirname "$opm")")/opm"
-  GOGC=400 GCFLAGS=$unoptimized cluster build
+  GOGC=400 cluster build
 }
 
 # The cluster would build Trivy Operator only after it has started, and with optimizations.
@@ -27,7 +25,7 @@ build_trivy_operator() {
   local program
   program=$cluster_cache/trivy-operator-$(cluster_version TRIVY)/trivy-operator
   [ ! -x "$program" ] || return 0
-  GOGC=400 go build -C "$cluster_dir/trivy" -buildvcs=false -gcflags "$unoptimized" -ldflags '-s -w' -o "$program.new" \
+  GOGC=400 go build -C "$cluster_dir/trivy" -buildvcs=false -ldflags '-s -w' -o "$program.new" \
     github.com/aquasecurity/trivy-operator/cmd/trivy-operator
   mv "$program.new" "$program"
 }
@@ -40,7 +38,7 @@ build_flux() {
   for name in source-controller kustomize-controller; do
     program=$cluster_cache/flux-$(cluster_version FLUX)/$name
     [ ! -x "$program" ] || continue
-    GOGC=400 go build -C "$logs" -mod=mod -buildvcs=false -gcflags "$unoptimized" -ldflags '-s -w' -o "$program.new" "github.com/fluxcd/$name"
+    GOGC=400 go build -C "$logs" -mod=mod -buildvcs=false -ldflags '-s -w' -o "$program.new" "github.com/fluxcd/$name"
     mv "$program.new" "$program"
   done
 }
