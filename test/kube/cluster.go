@@ -21,6 +21,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"testing"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -60,7 +61,7 @@ type Cluster struct {
 }
 
 // Start runs the etcd and kube-apiserver binaries from the KUBEBUILDER_ASSETS directory. RBAC is enforced, and client-side rate limiting is
-// disabled.
+// disabled. In a test, each process uses one thread, and the API server has the testFlags.
 func Start(opts Options) (*Cluster, error) {
 	assets, err := checkAssetsDir(os.Getenv(assetsVariable))
 	if err != nil {
@@ -84,6 +85,12 @@ func Start(opts Options) (*Cluster, error) {
 		UseExistingCluster:       new(false), // ignore the environment variable that selects an existing cluster
 	}
 	env.ControlPlane.GetAPIServer().Configure().Set("authorization-mode", "RBAC")
+	if testing.Testing() {
+		for name, value := range testFlags {
+			env.ControlPlane.GetAPIServer().Configure().Set(name, value)
+		}
+		defer limitChildrenToOneThread()()
+	}
 	env.ControlPlane.Etcd = &envtest.Etcd{}
 	env.ControlPlane.Etcd.Configure().Set("quota-backend-bytes", "8589934592") // the default of 2 GiB is too small for the benchmark
 	if opts.FeatureGates != "" {

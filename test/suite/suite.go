@@ -56,8 +56,6 @@ func Start(ctx context.Context) *Cluster {
 	log.SetLogger(logger)
 	klog.SetLogger(logger)
 	dropUnusedMetrics()
-	// Several control planes share the machine, so limit each process to one thread to reduce Go scheduler overhead.
-	GinkgoT().Setenv("GOMAXPROCS", "1")
 	started, err := kube.Start(kube.Options{Scheme: app.NewScheme()})
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(started.Stop)
