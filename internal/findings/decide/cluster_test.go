@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"iter"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -32,11 +33,17 @@ var start = time.Date(2026, time.March, 1, 12, 0, 0, 0, time.UTC)
 // fakeCluster holds one workload with its Finding. It implements Lookup and reader.Cluster.
 type fakeCluster struct {
 	reader.Cluster
-	t    *testing.T
-	name string
-	now  time.Time
+	t          *testing.T
+	kind, name string
+	now        time.Time
 	// images has one report for each ReplicaSet. All of them have replicas.
-	images       []findings.Report
+	images []findings.Report
+	// revisions, reports and pods describe a workload in more detail than images. deployments is the highest revision number.
+	revisions   map[reader.Ref]reader.Object
+	reports     map[reader.Ref]findings.Report
+	pods        map[string]corev1.Pod
+	deployments int
+
 	policies     []candorv1alpha1.SignalPolicy
 	suppressions []candorv1alpha1.Suppression
 	state        reader.WorkloadState
@@ -45,14 +52,19 @@ type fakeCluster struct {
 
 	finding *candorv1alpha1.Finding
 	others  []*candorv1alpha1.Finding
+	last    Result
 	lookups int
+	writes  int
 }
 
 func newCluster(t *testing.T) *fakeCluster {
 	p := candorv1alpha1.SignalPolicy{Spec: candorv1alpha1.SignalPolicySpec{
 		Providers: []string{"trivy"}, Deadlines: &candorv1alpha1.Deadlines{CriticalDays: 7, HighDays: 30},
 	}}
-	return &fakeCluster{t: t, name: "web", now: start, policies: []candorv1alpha1.SignalPolicy{p}, state: reader.WorkloadExists, memo: &Memo{}}
+	return &fakeCluster{
+		t: t, kind: reader.DeploymentKind, name: "web", now: start, policies: []candorv1alpha1.SignalPolicy{p}, state: reader.WorkloadExists,
+		memo: &Memo{}, revisions: map[reader.Ref]reader.Object{}, reports: map[reader.Ref]findings.Report{}, pods: map[string]corev1.Pod{},
+	}
 }
 
 // image returns a report with entries of the form ID[:SEVERITY[:PACKAGE[:FIXED]]]. The fixed version "-" stands for none.
@@ -72,7 +84,7 @@ func image(build string, entries ...string) findings.Report {
 
 func (c *fakeCluster) input() Input {
 	in := Input{
-		ID:       findings.Identity{Provider: "trivy", Kind: "Deployment", Name: c.name, Container: "app"},
+		ID:       findings.Identity{Provider: "trivy", Kind: c.kind, Name: c.name, Container: "app"},
 		Type:     findings.ReportType{Provider: "trivy", Class: findings.ClassVulnerability, One: "vulnerability", Many: "vulnerabilities"},
 		Policies: c.policies, Rules: suppression.NewRules(suppression.Resources{Suppressions: c.suppressions}, 0),
 		Grace: grace, UnprovenFor: c.unprovenFor, NewsWindow: 30 * time.Second, Now: c.now, Lookup: c,
@@ -84,11 +96,18 @@ func (c *fakeCluster) input() Input {
 	return in
 }
 
-// scan advances the clock, and stores the result of Next for the given images. It also checks that the result is final.
+// scan advances the clock, and reconciles the given images.
 func (c *fakeCluster) scan(after time.Duration, images ...findings.Report) {
 	c.t.Helper()
-	g := NewWithT(c.t)
 	c.now, c.images = c.now.Add(after), images
+	c.reconcile()
+}
+
+// reconcile stores the result of Next. It also checks that the result is final.
+func (c *fakeCluster) reconcile() {
+	c.t.Helper()
+	g := NewWithT(c.t)
+	wasEnded := c.finding != nil && len(ReturningDigests(&c.finding.Spec)) > 0
 	result, err := c.memo.Next(cached(c.finding), c.input())
 	g.Expect(err).NotTo(HaveOccurred())
 	if next := result.Finding; next != nil && !IsUnchanged(cached(c.finding), next) {
@@ -98,12 +117,20 @@ func (c *fakeCluster) scan(after time.Duration, images ...findings.Report) {
 		if h := next.Spec.History; h.Open == nil && h.Closed == nil {
 			next.Spec.History = c.finding.Spec.History
 		}
+		c.writes++
 		text, _ := json.Marshal(next)
 		c.finding = &candorv1alpha1.Finding{}
 		g.Expect(json.Unmarshal(text, c.finding)).To(Succeed())
 	}
+	if !result.IsUnproven {
+		c.unprovenFor = 0
+	}
 	again, err := Next(cached(c.finding), c.input())
 	g.Expect(err).NotTo(HaveOccurred())
+	c.last = again
+	if hasRecurred := wasEnded && c.finding.Spec.Observed == stillPresent; hasRecurred && again.Finding != nil {
+		again.Finding.Spec.ObservedReason = c.finding.Spec.ObservedReason // an open Finding describes the same gap in other words
+	}
 	g.Expect(again.Finding == nil || IsUnchanged(cached(c.finding), again.Finding)).To(BeTrue(), "a second call changes the Finding")
 }
 
@@ -155,8 +182,11 @@ func (c *fakeCluster) Relatives(pick func([]*candorv1alpha1.Finding) []*candorv1
 	return pick(c.others), nil
 }
 
-func (c *fakeCluster) VisitPods(func([]corev1.Pod)) error {
+func (c *fakeCluster) VisitPods(visit func([]corev1.Pod)) error {
 	c.lookups++
+	for _, name := range slices.Sorted(maps.Keys(c.pods)) {
+		visit([]corev1.Pod{c.pods[name]})
+	}
 	return nil
 }
 
@@ -170,7 +200,12 @@ func (c *fakeCluster) Owned(_ context.Context, _ string, owner reader.Ref) (owne
 	for i, report := range c.images {
 		owned = append(owned, reader.Object{Ref: reader.Ref{Kind: "ReplicaSet", Name: report.Artifact.Tag}, Owner: owner, Number: i, HasReplicas: true})
 	}
-	return owned, nil
+	return slices.AppendSeq(owned, maps.Values(c.revisions)), nil
+}
+
+func (c *fakeCluster) PodController(_ context.Context, _, name string) (reader.Ref, bool, error) {
+	pod, exists := c.pods[name]
+	return reader.ControllerOf(&pod), exists, nil
 }
 
 func (c *fakeCluster) Reports(_ context.Context, _ findings.ReportType, _ string, resource reader.Ref) (reports []findings.Report, _ error) {
@@ -180,9 +215,19 @@ func (c *fakeCluster) Reports(_ context.Context, _ findings.ReportType, _ string
 			reports = append(reports, report)
 		}
 	}
+	if report, exists := c.reports[resource]; exists {
+		report.Subject = findings.Subject{Kind: resource.Kind, Name: resource.Name, Container: cmp.Or(report.Subject.Container, "app")}
+		reports = append(reports, report)
+	}
 	return reports, nil
 }
 
-func (*fakeCluster) ReportedPods(context.Context, findings.ReportType, string, iter.Seq[reader.Ref]) ([]string, error) {
-	return nil, nil
+func (c *fakeCluster) ReportedPods(context.Context, findings.ReportType, string, iter.Seq[reader.Ref]) (names []string, _ error) {
+	for subject := range c.reports {
+		if subject.Kind == reader.PodKind {
+			names = append(names, subject.Name)
+		}
+	}
+	slices.Sort(names)
+	return names, nil
 }
