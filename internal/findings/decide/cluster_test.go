@@ -33,9 +33,10 @@ var start = time.Date(2026, time.March, 1, 12, 0, 0, 0, time.UTC)
 // fakeCluster holds one workload with its Finding. It implements Lookup and reader.Cluster.
 type fakeCluster struct {
 	reader.Cluster
-	t          *testing.T
-	kind, name string
-	now        time.Time
+	t                     *testing.T
+	reportType            findings.ReportType
+	kind, name, container string
+	now                   time.Time
 	// images has one report for each ReplicaSet. All of them have replicas.
 	images []findings.Report
 	// revisions, reports and pods describe a workload in more detail than images. deployments is the highest revision number.
@@ -43,6 +44,8 @@ type fakeCluster struct {
 	reports     map[reader.Ref]findings.Report
 	pods        map[string]corev1.Pod
 	deployments int
+	// results holds the reports of a scan that has one for each check.
+	results []findings.Report
 
 	policies     []candorv1alpha1.SignalPolicy
 	suppressions []candorv1alpha1.Suppression
@@ -62,8 +65,10 @@ func newCluster(t *testing.T) *fakeCluster {
 		Providers: []string{"trivy"}, Deadlines: &candorv1alpha1.Deadlines{CriticalDays: 7, HighDays: 30},
 	}}
 	return &fakeCluster{
-		t: t, kind: reader.DeploymentKind, name: "web", now: start, policies: []candorv1alpha1.SignalPolicy{p}, state: reader.WorkloadExists,
-		memo: &Memo{}, revisions: map[reader.Ref]reader.Object{}, reports: map[reader.Ref]findings.Report{}, pods: map[string]corev1.Pod{},
+		t: t, kind: reader.DeploymentKind, name: "web", container: "app", now: start, state: reader.WorkloadExists,
+		reportType: findings.ReportType{Provider: "trivy", Class: findings.ClassVulnerability, One: "vulnerability", Many: "vulnerabilities"},
+		policies:   []candorv1alpha1.SignalPolicy{p},
+		memo:       &Memo{}, revisions: map[reader.Ref]reader.Object{}, reports: map[reader.Ref]findings.Report{}, pods: map[string]corev1.Pod{},
 	}
 }
 
@@ -84,8 +89,8 @@ func image(build string, entries ...string) findings.Report {
 
 func (c *fakeCluster) input() Input {
 	in := Input{
-		ID:       findings.Identity{Provider: "trivy", Kind: c.kind, Name: c.name, Container: "app"},
-		Type:     findings.ReportType{Provider: "trivy", Class: findings.ClassVulnerability, One: "vulnerability", Many: "vulnerabilities"},
+		ID:       findings.Identity{Provider: "trivy", Kind: c.kind, Name: c.name, Container: c.container},
+		Type:     c.reportType,
 		Policies: c.policies, Rules: suppression.NewRules(suppression.Resources{Suppressions: c.suppressions}, 0),
 		Grace: grace, UnprovenFor: c.unprovenFor, NewsWindow: 30 * time.Second, Now: c.now, Lookup: c,
 	}
@@ -219,7 +224,7 @@ func (c *fakeCluster) Reports(_ context.Context, _ findings.ReportType, _ string
 		report.Subject = findings.Subject{Kind: resource.Kind, Name: resource.Name, Container: cmp.Or(report.Subject.Container, "app")}
 		reports = append(reports, report)
 	}
-	return reports, nil
+	return append(reports, c.results...), nil
 }
 
 func (c *fakeCluster) ReportedPods(context.Context, findings.ReportType, string, iter.Seq[reader.Ref]) (names []string, _ error) {
