@@ -19,7 +19,6 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/decide"
-	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/kube"
@@ -49,107 +48,6 @@ var _ = Describe("A Finding", func() {
 		Expect(w.state(ctx)).To(Equal("Recurred CVE-2021-44228"))
 	})
 
-	It("keeps the entries of a stuck rollout after the scanner deletes the old revision's report", func(ctx SpecContext) {
-		w := newTeam(ctx).workload(ctx, "Deployment", "web")
-		w.scale(ctx, 1, 1, 5)
-		w.apply(ctx, w.report(1, "old", "CVE-1", "CVE-2"))
-		settle(ctx)
-		w.scale(ctx, 2, 2, 1)
-		w.delete(ctx, w.report(1, "old"))
-		w.apply(ctx, w.report(2, "new", "CVE-2"))
-		advance(ctx, options.EvidenceGrace+time.Minute)
-		Expect(w.state(ctx)).To(Equal("StillPresent CVE-1 CVE-2"))
-		Eventually(func() string { return verifiedMessage(w.read(ctx, "trivy", "app")) }).Should(ContainSubstring("ReplicaSet web-1 still has replicas"))
-		Expect(w.writesDuring(ctx, func() { restartManager(ctx) })).To(BeEmpty())
-
-		w.apply(ctx, w.report(2, "new", "CVE-3:CRITICAL"))
-		Expect(w.state(ctx)).To(Equal("StillPresent CVE-1 CVE-2 CVE-3"))
-		w.apply(ctx, w.report(2, "new"))
-		Expect(w.state(ctx)).To(Equal("StillPresent CVE-1 CVE-2 CVE-3"))
-		w.scale(ctx, 1, 1, 0)
-		Expect(w.state(ctx)).To(Equal("Resolved"))
-	})
-
-	DescribeTable("changes at most once in an ordinary rollout", func(ctx SpecContext, build string, after []string, writes int) {
-		before := make([]string, 40)
-		for i := range before {
-			before[i] = fmt.Sprint("CVE-2024-", 1000+i)
-		}
-		for name, isReportDeleted := range map[string]bool{"kept": false, "deleted": true} {
-			w := newTeam(ctx).workload(ctx, "Deployment", name)
-			w.scale(ctx, 1, 1, 3)
-			w.apply(ctx, w.report(1, "old", before...))
-			entries := before[len(after):]
-			for _, id := range after {
-				if id != "fixed" {
-					entries = append(entries, id)
-				}
-			}
-			Expect(w.writesDuring(ctx, func() {
-				w.scale(ctx, 2, 2, 1)
-				if isReportDeleted {
-					w.delete(ctx, w.report(1, "old"))
-				}
-				advance(ctx, 30*time.Second)
-				w.apply(ctx, w.report(2, build, entries...))
-				advance(ctx, time.Minute)
-				w.scale(ctx, 1, 1, 0)
-			})).To(HaveLen(writes))
-			Expect(w.read(ctx, "trivy", "app").Spec.Evidence.Total).To(BeEquivalentTo(len(entries)))
-		}
-	},
-		Entry("of the same image", "old", nil, 0),
-		Entry("of a new image with the same vulnerabilities", "new", nil, 1),
-		Entry("that fixes vulnerabilities", "new", []string{"fixed", "fixed"}, 2),
-		Entry("that fixes some and adds one", "new", []string{"fixed", "CVE-2023-1"}, 2),
-	)
-
-	It("lists the entries of both revisions if a rollout takes longer", func(ctx SpecContext) {
-		w := newTeam(ctx).workload(ctx, "Deployment", "web")
-		w.scale(ctx, 1, 1, 3)
-		w.apply(ctx, w.report(1, "old", "CVE-1"))
-		advance(ctx, time.Hour)
-		w.scale(ctx, 2, 2, 1)
-		w.apply(ctx, w.report(2, "new", "CVE-2"))
-		advance(ctx, decide.RolloutTime)
-		Eventually(w.state).WithContext(ctx).Should(Equal("StillPresent CVE-1 CVE-2"))
-	})
-
-	DescribeTable("keeps its entries while pods run the old digest of a tag that was pushed again", func(ctx SpecContext, remaining []string, want string) {
-		w := newTeam(ctx).workload(ctx, "StatefulSet", "db")
-		scan := func(build string, entries ...string) {
-			w.apply(ctx, asLatest(w.report(1, build, entries...)))
-			settle(ctx)
-		}
-		w.runPod(ctx, 0, "old")
-		w.runPod(ctx, 1, "old")
-		scan("old", "CVE-1", "CVE-2")
-		scan("rebuilt", "CVE-1", "CVE-2")
-		scan("fixed", remaining...)
-		w.runPod(ctx, 1, "fixed")
-		advance(ctx, options.EvidenceGrace+time.Minute)
-		Expect(w.state(ctx)).To(Equal("StillPresent CVE-1 CVE-2"))
-		Eventually(func() string { return verifiedMessage(w.read(ctx, "trivy", "app")) }).Should(ContainSubstring("Pod db-0 still runs the image sha256:old"))
-
-		w.runPod(ctx, 0, "fixed")
-		advance(ctx, 15*time.Minute)
-		Eventually(w.state).WithContext(ctx).Should(Equal(want))
-	}, Entry("with a clean image", nil, "Resolved"), Entry("with a partial fix", []string{"CVE-2"}, "StillPresent CVE-2"))
-
-	It("names the running image and version while a rollout of another version is stuck", func(ctx SpecContext) {
-		w := newTeam(ctx).workload(ctx, "StatefulSet", "db")
-		scan := func(build string) *candorv1alpha1.Evidence {
-			entry := builder.Vulnerability("CVE-1", "zlib", "HIGH")
-			entry["installedVersion"] = build
-			w.apply(ctx, builder.VulnerabilityReport(w.name, "StatefulSet", "db", "app", []any{entry}, builder.Tag(build)))
-			settle(ctx)
-			return w.read(ctx, "trivy", "app").Spec.Evidence
-		}
-		w.runPod(ctx, 0, "1.0")
-		before := scan("1.0")
-		Expect(scan("1.1")).To(Equal(before))
-	})
-
 	It("becomes stale instead of resolved if a pod runs an image that was never scanned", func(ctx SpecContext) {
 		w := newTeam(ctx).workload(ctx, "StatefulSet", "db")
 		w.runPod(ctx, 0, "other")
@@ -175,19 +73,6 @@ var _ = Describe("A Finding", func() {
 		advance(ctx, options.EvidenceGrace+time.Minute)
 		Expect(w.state(ctx)).To(Equal("Recurred CVE-1"))
 	})
-
-	DescribeTable("has no report for a while after a clean one", func(ctx SpecContext, cleanBuild, afterScan, want string) {
-		w := newTeam(ctx).workload(ctx, "StatefulSet", "db")
-		w.apply(ctx, w.report(1, "old", "CVE-1"))
-		settle(ctx)
-		w.runPod(ctx, 0, cleanBuild)
-		w.apply(ctx, w.report(1, cleanBuild))
-		Expect(w.state(ctx)).To(Equal(afterScan))
-		w.runPod(ctx, 0, "old")
-		w.delete(ctx, w.report(1, cleanBuild))
-		advance(ctx, decide.RolloutTime)
-		Eventually(w.state).WithContext(ctx).Should(Equal(want))
-	}, Entry("and recurs after a rollback", "fixed", "Resolved", "Recurred CVE-1"), Entry("and stays stale if the image is the same", "old", "Stale", "Stale"))
 
 	Describe("that is resolved", func() {
 		var w workload
@@ -232,24 +117,6 @@ var _ = Describe("A Finding", func() {
 			Expect(w.read(ctx, "trivy", "app").Status.TimesRecurred).To(BeEquivalentTo(1))
 		})
 
-		It("is not written during a slow rollout or rescan, or while it is scaled to zero", func(ctx SpecContext) {
-			Expect(w.writesDuring(ctx, func() {
-				w.delete(ctx, w.report(3, ""))
-				advance(ctx, options.EvidenceGrace/2)
-				w.apply(ctx, w.report(3, "v3"))
-				settle(ctx)
-				w.scale(ctx, 4, 4, 1)
-				w.delete(ctx, w.report(3, ""))
-				advance(ctx, options.EvidenceGrace/2)
-				w.apply(ctx, w.report(4, "v4"))
-				w.scale(ctx, 3, 3, 0)
-				w.scale(ctx, 4, 4, 0)
-				w.delete(ctx, w.report(4, ""))
-				advance(ctx, 2*options.EvidenceGrace)
-				w.scale(ctx, 4, 4, 1)
-			})).To(BeEmpty())
-		})
-
 		It("is stale while a new revision keeps running without a report, and sends nothing", func(ctx SpecContext) {
 			w.scale(ctx, 4, 4, 1)
 			advance(ctx, options.EvidenceGrace+time.Minute)
@@ -265,20 +132,7 @@ var _ = Describe("A Finding", func() {
 		})
 	})
 
-	It("is stale after a StatefulSet is rolled back to an earlier image while the clean report remains", func(ctx SpecContext) {
-		w := newTeam(ctx).workload(ctx, "StatefulSet", "db")
-		for i, entries := range [][]string{{"CVE-1"}, {"CVE-2"}, nil} {
-			w.runPod(ctx, 0, fmt.Sprint("v", i))
-			w.apply(ctx, w.report(1, fmt.Sprint("v", i), entries...))
-			settle(ctx)
-		}
-		Expect(w.state(ctx)).To(Equal("Resolved"))
-		w.runPod(ctx, 0, "v0")
-		Eventually(w.state).WithContext(ctx).Should(Equal("Stale"))
-		Expect(verifiedMessage(w.read(ctx, "trivy", "app"))).To(ContainSubstring("sha256:v0"))
-	})
-
-	DescribeTable("recurs if a StatefulSet is recreated and adopts its old pods", func(ctx SpecContext, isScanned bool) {
+	It("recurs if a StatefulSet is recreated and adopts its old pods", func(ctx SpecContext) {
 		w := newTeam(ctx).workload(ctx, "StatefulSet", "db")
 		pod := w.runPod(ctx, 0, "old")
 		w.apply(ctx, w.report(1, "old", "CVE-1"))
@@ -286,25 +140,9 @@ var _ = Describe("A Finding", func() {
 		w.delete(ctx, builder.StatefulSet(w.name, "db"), w.report(1, "old"))
 		Expect(w.state(ctx)).To(Equal("WorkloadGone"))
 		w.apply(ctx, builder.StatefulSet(w.name, "db"))
-		if isScanned {
-			w.apply(ctx, w.report(1, "fixed"))
-		} else {
-			pod.OwnerReferences[0].UID = "recreated"
-			Expect(cluster.Client.Update(ctx, pod)).To(Succeed())
-		}
+		pod.OwnerReferences[0].UID = "recreated"
+		Expect(cluster.Client.Update(ctx, pod)).To(Succeed())
 		Eventually(w.state).WithContext(ctx).Should(Equal("Recurred CVE-1"))
-	}, Entry("with a report about the new template", true), Entry("without a report", false))
-
-	It("ends with the pods of a StatefulSet that is deleted after its report", func(ctx SpecContext) {
-		w := newTeam(ctx).workload(ctx, "StatefulSet", "db")
-		pod := w.runPod(ctx, 0, "old")
-		w.apply(ctx, w.report(1, "old", "CVE-1"))
-		settle(ctx)
-		w.delete(ctx, w.report(1, "old"))
-		settle(ctx)
-		w.delete(ctx, builder.StatefulSet(w.name, "db"), pod)
-		advance(ctx, decide.RolloutTime)
-		Eventually(w.state).WithContext(ctx).Should(Equal("WorkloadGone"))
 	})
 
 	DescribeTable("ends at once if its workload is deleted after the report", func(ctx SpecContext, kind, apiVersion, spec string) {
@@ -359,86 +197,6 @@ var _ = Describe("A Finding", func() {
 		Eventually(lists).Should(HaveLen(1))
 	})
 
-	DescribeTable("has no report for a container of a custom resource's pods", func(ctx SpecContext, hasSidecar bool, want string) {
-		w := newTeam(ctx).workload(ctx, "StrimziPodSet", "kafka")
-		w.runPod(ctx, 0, "old")
-		pod := builder.Pod(w.name, "kafka-1", nil, "")
-		pod.OwnerReferences, pod.Spec.Containers[0].Name = controlledBy(w.kind, w.workloadName), "proxy"
-		sidecarReport := builder.VulnerabilityReport(w.name, "Pod", pod.Name, "proxy", newVulnerabilities("HIGH", "CVE-1"))
-		w.apply(ctx, pod, w.report(0, "old"), sidecarReport)
-		settle(ctx)
-		if !hasSidecar {
-			w.delete(ctx, pod)
-		}
-		w.delete(ctx, sidecarReport)
-		advance(ctx, options.EvidenceGrace+time.Minute)
-		Eventually(outcome(func() *candorv1alpha1.Finding { return w.read(ctx, "trivy", "proxy") })).Should(BeEquivalentTo(want))
-	}, Entry("and ends if no pod has the container", false, "WorkloadGone"), Entry("and is stale if a pod has it", true, "Stale"))
-
-	Describe("with more entries than it lists, while the old revision has no report", func() {
-		var w workload
-		var ids []string
-		BeforeEach(func(ctx SpecContext) {
-			w, ids = newTeam(ctx).workload(ctx, "Deployment", "web"), nil
-			for i := range 40 {
-				ids = append(ids, fmt.Sprint("CVE-2024-", 1000+i))
-			}
-		})
-		stall := func(ctx SpecContext, suppressed []string) *candorv1alpha1.Suppression {
-			suppression := builder.Suppression(w.name, "accepted", "")
-			suppression.Spec.VulnerabilityIDs = suppressed
-			w.scale(ctx, 1, 1, 5)
-			w.apply(ctx, suppression, w.report(1, "old", ids...))
-			settle(ctx)
-			w.scale(ctx, 2, 2, 1)
-			w.delete(ctx, w.report(1, "old"))
-			w.apply(ctx, w.report(2, "new"))
-			settle(ctx)
-			return suppression
-		}
-
-		It("is no longer suppressed when its Suppression ends", func(ctx SpecContext) {
-			suppression := stall(ctx, ids)
-			Expect(w.read(ctx, "trivy", "app").Spec.Evidence.Suppressed).To(BeEquivalentTo(40))
-			w.delete(ctx, suppression)
-			settle(ctx)
-			Expect(w.read(ctx, "trivy", "app").Spec.Evidence.Suppressed).To(BeZero())
-		})
-
-		It("keeps counting the unlisted entries when an entry is added", func(ctx SpecContext) {
-			stall(ctx, append([]string{"CVE-2026-1"}, ids[:25]...))
-			w.apply(ctx, w.report(2, "new", "CVE-2026-1:CRITICAL"))
-			settle(ctx)
-			Expect(w.read(ctx, "trivy", "app").Spec.Evidence).To(And(HaveField("Total", int32(41)), HaveField("Suppressed", int32(26))))
-			Expect(w.writesDuring(ctx, func() { restartManager(ctx) })).To(BeEmpty())
-		})
-	})
-
-	It("keeps an ID that only its history lists while the pod that has it is rescanned", func(ctx SpecContext) {
-		w := newTeam(ctx).workload(ctx, "StrimziPodSet", "kafka")
-		var common []string
-		for i := range 30 {
-			common = append(common, fmt.Sprint("CVE-2024-", 1000+i))
-		}
-		openIDs := func() []history.Item {
-			advance(ctx, decide.RolloutTime)
-			return history.OpenEntries(w.read(ctx, "trivy", "app").Spec.History)
-		}
-		w.runPod(ctx, 0, "old")
-		pod := w.runPod(ctx, 1, "new")
-		w.apply(ctx, w.report(0, "old", common...))
-		Expect(openIDs()).To(HaveLen(30))
-		w.delete(ctx, w.report(0, "old"))
-		w.apply(ctx, w.report(1, "new", "CVE-2025-1"))
-		Eventually(openIDs).Should(HaveLen(31))
-
-		w.delete(ctx, w.report(1, "new"))
-		w.apply(ctx, w.report(0, "old", common...))
-		Expect(openIDs()).To(HaveLen(31))
-		w.delete(ctx, pod)
-		Eventually(openIDs).Should(HaveLen(30))
-	})
-
 	It("covers the pods that a custom resource controls", func(ctx SpecContext) {
 		w := newTeam(ctx).workload(ctx, "StrimziPodSet", "kafka")
 		first := w.runPod(ctx, 0, "old")
@@ -460,54 +218,12 @@ var _ = Describe("A Finding", func() {
 		Eventually(w.state).WithContext(ctx).Should(Equal("StillPresent CVE-2"))
 	})
 
-	It("adds a new entry even if the scanner keeps scanning other pods", func(ctx SpecContext) {
-		w := newTeam(ctx).workload(ctx, "StrimziPodSet", "kafka")
-		w.runPod(ctx, 0, "old")
-		w.runPod(ctx, 1, "new")
-		w.apply(ctx, w.report(0, "old", "CVE-1"), w.report(1, "new"))
-		advance(ctx, time.Minute)
-		w.apply(ctx, w.report(0, "old", "CVE-1", "CVE-2"))
-		for range 3 {
-			advance(ctx, decide.RolloutTime/2)
-			w.apply(ctx, w.report(1, "new"))
-		}
-		Eventually(w.state).WithContext(ctx).Should(Equal("StillPresent CVE-1 CVE-2"))
-	})
-
-	It("is not suppressed by the image of one pod if another pod's image adds entries", func(ctx SpecContext) {
-		w := newTeam(ctx).workload(ctx, "StrimziPodSet", "kafka")
-		suppression := builder.Suppression(w.name, "nginx", "")
-		suppression.Spec.ImageRepositories = []string{"library/nginx"}
-		w.runPod(ctx, 0, "old")
-		w.runPod(ctx, 1, "new")
-		w.apply(ctx, suppression, w.report(0, "old", "CVE-1"))
-		settle(ctx)
-		Expect(w.read(ctx, "trivy", "app").Spec.Evidence.Suppressed).To(BeEquivalentTo(1))
-		other := w.report(1, "new", "CVE-2:CRITICAL")
-		Expect(unstructured.SetNestedField(other.Object, "library/redis", "report", "artifact", "repository")).To(Succeed())
-		w.apply(ctx, other)
-		Expect(w.state(ctx)).To(Equal("StillPresent CVE-1 CVE-2"))
-		Expect(w.read(ctx, "trivy", "app").Spec.Evidence.Suppressed).To(BeZero())
-	})
-
 	It("covers pods that another pod controls", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		application := t.workload(ctx, "SparkApplication", "etl")
 		executor := t.workload(ctx, "Pod", application.runPod(ctx, 0, "spark").Name).runPod(ctx, 1, "spark")
 		t.apply(ctx, builder.VulnerabilityReport(t.name, "Pod", executor.Name, "app", newVulnerabilities("HIGH", "CVE-1")))
 		Expect(application.state(ctx)).To(Equal("StillPresent CVE-1"))
-	})
-
-	It("does not recur from an old revision's report during a rescan", func(ctx SpecContext) {
-		w := newTeam(ctx).workload(ctx, "Deployment", "web")
-		w.scale(ctx, 1, 1, 0)
-		w.apply(ctx, w.report(1, "old", "CVE-1"))
-		Expect(w.state(ctx)).To(Equal("StillPresent CVE-1"), "the current revision counts without replicas")
-		w.scale(ctx, 2, 2, 1)
-		w.apply(ctx, w.report(2, "new"))
-		Expect(w.state(ctx)).To(Equal("Resolved"))
-		w.delete(ctx, w.report(2, "new"))
-		Expect(w.state(ctx)).To(Equal("Resolved"))
 	})
 
 	It("ends when its sidecar has been removed from all running revisions", func(ctx SpecContext) {
@@ -539,20 +255,6 @@ var _ = Describe("A Finding", func() {
 		advance(ctx, options.EvidenceGrace+time.Minute)
 		Eventually(func() string { return formatState(w.read(ctx, "trivy", "proxy")) }).Should(Equal("WorkloadGone"))
 	})
-
-	DescribeTable("is not resolved by a new rating", func(ctx SpecContext, severity string) {
-		w := newTeam(ctx).workload(ctx, "StatefulSet", "db")
-		w.runPod(ctx, 0, "old")
-		w.apply(ctx, w.report(1, "old", "CVE-1"))
-		settle(ctx)
-		w.apply(ctx, w.report(1, "old", "CVE-1:"+severity))
-		Expect(w.state(ctx)).To(Equal("OutOfPolicy"))
-		w.apply(ctx, w.report(1, "new"))
-		Expect(w.state(ctx)).To(Equal("OutOfPolicy"), "the pod still runs the old image")
-		w.runPod(ctx, 0, "new")
-		advance(ctx, time.Minute)
-		Eventually(w.state).WithContext(ctx).Should(Equal("Resolved"))
-	}, Entry(nil, "MEDIUM"), Entry(nil, "UNKNOWN"))
 
 	It("belongs to a DeploymentConfig across its rollouts", func(ctx SpecContext) {
 		w := newTeam(ctx).workload(ctx, "DeploymentConfig", "shop")

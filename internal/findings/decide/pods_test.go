@@ -129,10 +129,10 @@ func TestScansOfOtherPodsDoNotPostponeANewEntry(t *testing.T) {
 	c.report(0, image("old", "CVE-1"))
 	c.report(1, image("new"))
 	c.advance(time.Minute)
-	c.report(0, image("old", "CVE-1", "CVE-2"))
+	c.report(1, image("new", "CVE-2"))
 	for range 3 {
 		c.advance(RolloutTime / 2)
-		c.report(1, image("new"))
+		c.report(0, image("old", "CVE-1"))
 	}
 	NewWithT(t).Expect(c.outcome()).To(Equal("StillPresent CVE-1 CVE-2"))
 }

@@ -157,6 +157,9 @@ func (c *fakeCluster) writesDuring(change func()) int {
 
 // outcome returns the Finding's outcome. If that is StillPresent, the listed IDs follow.
 func (c *fakeCluster) outcome() string {
+	if c.finding == nil {
+		return ""
+	}
 	var ids []string
 	if c.finding.Spec.Observed == stillPresent {
 		for _, entry := range c.finding.Spec.Evidence.Top {
