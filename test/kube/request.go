@@ -35,6 +35,15 @@ func (r Request) Reads() bool {
 }
 
 func parseRequest(req *http.Request) Request {
+	r := parseRequestLine(req)
+	if r.Verb == "create" && r.Name == "" {
+		r.Name = postedName(req)
+	}
+	return r
+}
+
+// parseRequestLine is like parseRequest, but does not read the body.
+func parseRequestLine(req *http.Request) Request {
 	r := Request{Verb: strings.ToLower(req.Method), Resource: req.URL.Path}
 	parts := strings.Split(strings.Trim(req.URL.Path, "/"), "/")
 	switch {
@@ -47,9 +56,6 @@ func parseRequest(req *http.Request) Request {
 	}
 	r.parsePath(parts)
 	r.Verb = rbacVerb(req, r.Name != "")
-	if req.Method == http.MethodPost && r.Name == "" {
-		r.Name = postedName(req)
-	}
 	return r
 }
 

@@ -86,8 +86,11 @@ type Manager struct {
 	// Ended receives a value when the manager exits: the manager's error, or nil after a clean shutdown.
 	Ended <-chan error
 
-	manager *app.Manager
-	cluster *Cluster
+	manager  *app.Manager
+	cluster  *Cluster
+	followed *followedWatches
+	// hasStarted is true once Settle has seen the controllers running.
+	hasStarted bool
 }
 
 // StartManager starts a manager with its own metrics registry. The manager authenticates as its ServiceAccount. Pass wrappers to intercept
@@ -101,6 +104,9 @@ func (c *Cluster) StartManager(ctx context.Context, options app.Options, deps ap
 			config.Wrap(wrap)
 		}
 	}
+	followed := &followedWatches{}
+	config.Wrap(followed.wrap)
+	config.Wrap(c.activity.Wrap)
 	registry := prometheus.NewRegistry()
 	deps.Registry, deps.SkipNameValidation = registry, true
 	running, cancel := context.WithCancel(context.Background())
@@ -114,7 +120,7 @@ func (c *Cluster) StartManager(ctx context.Context, options app.Options, deps ap
 		defer close(ended)
 		ended <- mgr.Start(running)
 	}()
-	return &Manager{Registry: registry, Cache: mgr.GetCache(), Cancel: cancel, Ended: ended, manager: mgr, cluster: c}
+	return &Manager{Registry: registry, Cache: mgr.GetCache(), Cancel: cancel, Ended: ended, manager: mgr, cluster: c, followed: followed}
 }
 
 // Stop stops the manager and waits for it to exit. If the manager returns an error, the spec fails. Calling Stop on a nil Manager is a

@@ -23,6 +23,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/collectors"
 	"k8s.io/klog/v2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
@@ -47,6 +48,8 @@ type Cluster struct {
 	*kube.Cluster
 
 	forbidden *kube.ForbiddenLog
+	// activity covers the Cluster's clients and all Managers.
+	activity *kube.Activity
 }
 
 // Start starts a control plane and installs the CRDs and the manager's RBAC resources. The control plane is stopped when the suite ends.
@@ -60,7 +63,11 @@ func Start(ctx context.Context) *Cluster {
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(started.Stop)
 	Expect(started.InstallManagerRBAC(ctx)).To(Succeed())
-	return &Cluster{Cluster: started, forbidden: forbidden}
+	activity := &kube.Activity{}
+	started.Config.Wrap(activity.Wrap)
+	started.Client, err = client.New(started.Config, client.Options{Scheme: started.Client.Scheme()})
+	Expect(err).NotTo(HaveOccurred())
+	return &Cluster{Cluster: started, forbidden: forbidden, activity: activity}
 }
 
 // dropUnusedMetrics unregisters the controller-runtime metrics that specs do not read. Specs poll the registry every few milliseconds, so

@@ -251,7 +251,7 @@ var _ = Describe("VEXSources", func() {
 		Eventually(condition(ctx, s, "Ready")).Should(Equal("False/DocumentUnavailable"))
 		Expect(readyMessage(s)).NotTo(ContainSubstring("hunter2"))
 		Expect(t.suppressedBy(ctx, "web")()).To(HaveLen(1))
-		clock.Step(30 * 24 * time.Hour)
+		stepClock(ctx, 30*24*time.Hour)
 		Eventually(t.suppressedBy(ctx, "web")).Should(BeEmpty())
 	})
 

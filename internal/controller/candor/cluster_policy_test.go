@@ -232,14 +232,13 @@ var _ = Describe("ClusterSignalPolicies", func() {
 		for _, t := range []*team{a, b, c, unselected} {
 			t.scan(ctx, "web", []any{critical})
 		}
-		settle(ctx)
-		clock.Step(11 * time.Minute)
+		stepClock(ctx, 11*time.Minute)
 		Eventually(messages).Should(HaveLen(1))
 		Expect(string(messages()[0].Body)).To(match.Substrings("CVE-2034-0001", "3 workloads in 3 namespaces", b.name+"/StatefulSet/web"))
 		Eventually(a.finding(ctx, "web")).Should(HaveField("Status.NotifiedStates", ConsistOf(Not(BeEmpty()))))
 		settle(ctx)
 		restartManager(ctx)
-		clock.Step(11 * time.Minute)
+		stepClock(ctx, 11*time.Minute)
 		settle(ctx)
 		Expect(messages()).To(HaveLen(1))
 

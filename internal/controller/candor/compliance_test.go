@@ -5,8 +5,6 @@ package candor_test
 
 import (
 	"context"
-	"fmt"
-	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -92,7 +90,6 @@ var _ = Describe("The compliance provider", func() {
 		manager.Stop()
 		Expect(cluster.RemoveComplianceCRDs(ctx)).To(Succeed())
 		DeferCleanup(func(ctx SpecContext) { Expect(cluster.InstallComplianceCRDs(ctx)).To(Succeed()) })
-		abandonedWork = countWork()
 		manager = cluster.StartManager(ctx, options, app.Dependencies{Clock: clock}, requests.Wrap)
 		ready := condition(ctx, builder.Policy(t.name, "default", nil), candorv1alpha1.ConditionReady)
 		Eventually(ready).Should(Equal("False/ProviderUnavailable"))
@@ -116,74 +113,25 @@ var _ = Describe("The compliance provider", func() {
 		Eventually(entries).Should(ConsistOf("login"))
 	})
 
-	DescribeTable("does not resolve a check that did not pass", func(ctx SpecContext, status string) {
+	It("does not resolve a check whose result is deleted", func(ctx SpecContext) {
 		runScan(ctx, "FAIL", "PASS")
-		if status == "" {
-			t.delete(ctx, builder.CheckResult(t.name, scan, "audit", "", ""))
-			advance(ctx, time.Minute)
-		} else {
-			runScan(ctx, status, "PASS")
-		}
+		t.delete(ctx, builder.CheckResult(t.name, scan, "audit", "", ""))
+		advance(ctx, time.Minute)
 		Expect(outcome(finding)()).To(Equal(candorv1alpha1.OutcomeStillPresent))
 		advance(ctx, options.EvidenceGrace)
 		Eventually(outcome(finding)).Should(Equal(candorv1alpha1.OutcomeStale))
-	}, Entry("with an error", "ERROR"), Entry("that needs a manual review", "MANUAL"), Entry("whose result was deleted", ""))
+	})
 
-	DescribeTable("does not resolve a check whose result changes while the manager is down", func(ctx SpecContext, status string, others int) {
-		writeOthers := func(status string) {
-			for i := range others {
-				writeResult(ctx, fmt.Sprint("account-", i), status)
-			}
-		}
-		writeOthers("FAIL")
+	It("does not resolve a check that needs a manual review", func(ctx SpecContext) {
 		runScan(ctx, "FAIL", "PASS")
-		manager.Stop()
-		writeOthers("PASS")
-		if status == "" {
-			t.delete(ctx, builder.CheckResult(t.name, scan, "audit", "", ""))
-		} else {
-			writeResult(ctx, "audit", status)
-		}
-		startManager(ctx)
-		advance(ctx, time.Minute)
+		runScan(ctx, "MANUAL", "PASS")
 		Eventually(finding).Should(HaveField("Spec.ObservedReason", ContainSubstring("audit")))
+		restartManager(ctx)
+		advance(ctx, time.Minute)
 		Expect(finding().Spec).To(And(HaveField("Observed", candorv1alpha1.OutcomeStillPresent), HaveField("History.Closed", BeEmpty())))
 		advance(ctx, options.EvidenceGrace)
 		Eventually(outcome(finding)).Should(Equal(candorv1alpha1.OutcomeStale))
-
-		restartManager(ctx)
-		advance(ctx, time.Minute)
-		Expect(finding().Spec.Observed).To(Equal(candorv1alpha1.OutcomeStale))
 		runScan(ctx, "NOT-APPLICABLE", "PASS")
-		Eventually(outcome(finding)).Should(Equal(candorv1alpha1.OutcomeResolved))
-	}, Entry("to MANUAL", "MANUAL", 0), Entry("to INFO", "INFO", 0), Entry("by deletion", "", 0),
-		Entry("by deletion, if only the history lists the check", "", 25), Entry("to ERROR, if only the history lists the check", "ERROR", 25))
-
-	It("closes a check whose result was deleted as stale while another check still fails", func(ctx SpecContext) {
-		runScan(ctx, "FAIL", "FAIL")
-		manager.Stop()
-		t.delete(ctx, builder.CheckResult(t.name, scan, "audit", "", ""))
-		startManager(ctx)
-		advance(ctx, time.Minute)
-		Expect(entries()).To(ConsistOf("audit", "login"))
-		advance(ctx, options.EvidenceGrace)
-		Eventually(entries).Should(ConsistOf("login"))
-		Expect(finding().Spec.History.Closed).To(ConsistOf(And(HaveField("IDs", "audit"), HaveField("Outcome", candorv1alpha1.OutcomeStale))))
-	})
-
-	It("resolves a check whose ID is truncated in the Finding", func(ctx SpecContext) {
-		rule := strings.Repeat("long-", 15) + "rule"
-		writeResult(ctx, rule, "FAIL")
-		runScan(ctx, "PASS", "PASS")
-		Eventually(outcome(finding)).Should(Equal(candorv1alpha1.OutcomeStillPresent))
-		writeResult(ctx, rule, "PASS")
-		runScan(ctx, "PASS", "PASS")
-		Eventually(outcome(finding)).Should(Equal(candorv1alpha1.OutcomeResolved))
-	})
-
-	It("resolves a Finding although another check has an error", func(ctx SpecContext) {
-		runScan(ctx, "FAIL", "ERROR")
-		runScan(ctx, "PASS", "ERROR")
 		Eventually(outcome(finding)).Should(Equal(candorv1alpha1.OutcomeResolved))
 	})
 

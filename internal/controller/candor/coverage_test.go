@@ -118,6 +118,8 @@ var _ = Describe("The coverage provider", func() {
 
 		By("scanning just after a check")
 		db.runTag(ctx, 1, "1", "1")
+		settle(ctx) // the first change can be checked at once
+		db.runTag(ctx, 2, "1", "1")
 		lists := t.countPodLists()
 		advance(ctx, coverageInterval)
 		Eventually(t.countPodLists).Should(BeNumerically(">", lists))

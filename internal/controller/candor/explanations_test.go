@@ -49,8 +49,7 @@ func startLLM(ctx context.Context, change ...func(*candorv1alpha1.OperatingPolic
 // settleExplanations waits until the controller has sent all requests that are currently allowed.
 func settleExplanations(ctx context.Context) {
 	GinkgoHelper()
-	settle(ctx)
-	clock.Step(30 * time.Second) // changes are collected for up to 30 seconds
+	stepClock(ctx, 30*time.Second) // changes are collected for up to 30 seconds
 	settle(ctx)
 }
 
@@ -234,7 +233,7 @@ var _ = Describe("Explanation controller", func() {
 		Expect(pollExplainedCondition(ctx, t, "web")()).To(Equal("False/Pending"))
 		Expect(server.Stats().Calls).To(Equal(1))
 
-		clock.Step(24 * time.Hour)
+		stepClock(ctx, 24*time.Hour)
 		Eventually(pollExplainedCondition(ctx, t, "web")).Should(Equal("True/Explained"))
 		settleExplanations(ctx)
 		Eventually(condition(ctx, newOperatingPolicy(), candorv1alpha1.ConditionBudgetExhausted)).Should(Equal("False/" + candorv1alpha1.ReasonWithinBudget))

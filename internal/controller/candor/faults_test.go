@@ -90,11 +90,11 @@ var _ = Describe("Under load", func() {
 			Eventually(outcome(t.finding(ctx, name))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 			t.fix(ctx, name, []any{})
 			Eventually(outcome(t.finding(ctx, name))).Should(Equal(candorv1alpha1.OutcomeResolved))
-			clock.Step(2 * time.Minute)
+			stepClock(ctx, 2*time.Minute)
 		}
 		settle(ctx)
 		Expect(t.findings(ctx)).To(HaveLen(4), "sinks may not have been notified yet")
-		clock.Step(time.Hour)
+		stepClock(ctx, time.Hour)
 		Eventually(t.finding(ctx, "z")).Should(BeNil())
 		settle(ctx)
 		Expect(t.findings(ctx)).To(HaveLen(3))
@@ -119,7 +119,7 @@ var _ = Describe("A restore without the status", func() {
 		settle(ctx)
 		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
 		Eventually(pollExplainedCondition(ctx, t, "web")).Should(Equal("True/Explained"))
-		clock.Step(48 * time.Hour)
+		stepClock(ctx, 48*time.Hour)
 		settleExplanations(ctx)
 		f, e := t.finding(ctx, "web")(), &listExplanations(ctx)[0]
 		describe := func() []any {

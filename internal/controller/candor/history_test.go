@@ -37,8 +37,7 @@ var _ = Describe("The history", func() {
 	}
 	// announced waits until the messages that are due have been sent, and returns the bodies of all but the summary and the digests.
 	announced := func(ctx context.Context) []string {
-		settle(ctx)
-		clock.Step(10 * time.Second)
+		stepClock(ctx, 10*time.Second)
 		settle(ctx)
 		var bodies []string
 		for _, r := range t.notifications(sinkserver.Webhook)() {

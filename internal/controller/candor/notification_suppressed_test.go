@@ -40,7 +40,7 @@ var _ = Describe("Suppressed events", func() {
 		}
 
 		By("hiding a new ID with the existing Suppression")
-		clock.Step(time.Minute)
+		stepClock(ctx, time.Minute)
 		t.scan(ctx, "web", append(entries, builder.Vulnerability("CVE-2035-0003", "zlib", "CRITICAL")))
 		Expect(waitForMessage(1)).To(match.Substrings(`"kind":"FindingSuppressed"`, `"ids":["CVE-2035-0003"]`, `"name":"compression"`))
 
@@ -50,7 +50,7 @@ var _ = Describe("Suppressed events", func() {
 
 		settle(ctx)
 		restartManager(ctx)
-		clock.Step(time.Minute)
+		stepClock(ctx, time.Minute)
 		settle(ctx)
 		Expect(messages()[earlier:]).To(HaveLen(2))
 	})

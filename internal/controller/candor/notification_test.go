@@ -135,8 +135,7 @@ var _ = Describe("Notifications", func() {
 		Expect(t.writes()).NotTo(ContainElement("patch findings/status"), "the first scan does not update each Finding")
 
 		t.fix(ctx, "web", []any{})
-		settle(ctx)
-		clock.Step(options.Notify.GroupingDelay)
+		stepClock(ctx, options.Notify.GroupingDelay)
 		Eventually(t.notificationKinds(sinkserver.Webhook)).Should(Equal([]string{"Summary", "FindingResolved"}))
 		Eventually(t.notificationKinds(sinkserver.CloudEvents)).Should(Equal([]string{"dev.candor.policy.summary.v1", "FindingResolved"}))
 		for _, chat := range []sinkserver.Format{sinkserver.Slack, sinkserver.Teams} {
@@ -153,8 +152,7 @@ var _ = Describe("Notifications", func() {
 		Eventually(func() int { return len(t.finding(ctx, "web")().Status.NotifiedStates) }).Should(Equal(4))
 		t.fix(ctx, "web", []any{})
 		restartManager(ctx)
-		settle(ctx)
-		clock.Step(time.Minute)
+		stepClock(ctx, time.Minute)
 		settle(ctx)
 		Expect(t.notificationKinds(sinkserver.Webhook)()).To(HaveLen(2), "neither a scan nor a restart repeats a notification")
 	})

@@ -41,8 +41,7 @@ func (t *team) reportWritesDuring(ctx context.Context, change func()) []string {
 	GinkgoHelper()
 	before := len(t.writes())
 	change()
-	settle(ctx)
-	clock.Step(time.Minute)
+	stepClock(ctx, time.Minute)
 	settle(ctx)
 	var reportWrites []string
 	for _, request := range t.writes()[before:] {

@@ -157,7 +157,7 @@ var _ = Describe("Owners", func() {
 		useOwnerLabel(ctx)
 		setTeam(ctx, t.namespace(), "red")
 		p.waitForStatus(ctx, haveCondition("Notifying", candorv1alpha1.ReasonDelivering))
-		clock.Step(time.Minute)
+		stepClock(ctx, time.Minute)
 		t.scan(ctx, "web", builder.Vulnerabilities(2, "HIGH"))
 		t.scan(ctx, "db", builder.Vulnerabilities(3, "HIGH"))
 		states := func() (keys []string) {

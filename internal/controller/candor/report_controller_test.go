@@ -127,7 +127,7 @@ var _ = Describe("Report controller", func() {
 		Expect(t.writesDuring(ctx, func() {
 			t.delete(ctx, builder.VulnerabilityReport(t.name, "StatefulSet", "web", "app", nil))
 		})).To(BeEmpty())
-		clock.Step(options.EvidenceGrace + time.Second)
+		stepClock(ctx, options.EvidenceGrace+time.Second)
 		Eventually(outcome(t.finding(ctx, "web"))).Should(Equal(candorv1alpha1.OutcomeStale))
 		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
 		Eventually(outcome(t.finding(ctx, "web"))).Should(Equal(candorv1alpha1.OutcomeStillPresent))

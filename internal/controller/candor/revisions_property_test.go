@@ -260,7 +260,7 @@ var _ = Describe("In random histories of rollouts, canaries, rollbacks, rescans 
 			}
 			settle(ctx)
 			checkAll()
-			clock.Step(decide.RolloutTime)
+			stepClock(ctx, decide.RolloutTime)
 			settle(ctx)
 			checkAll()
 		}

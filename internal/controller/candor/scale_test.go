@@ -91,8 +91,7 @@ var _ = Describe("Large clusters", func() {
 		t.scan(ctx, "mixed", mixed)
 		t.scan(ctx, "medium", mixed[1:])
 		for range 2 {
-			settle(ctx)
-			clock.Step(options.EvidenceGrace)
+			stepClock(ctx, options.EvidenceGrace)
 		}
 		Eventually(outcome(t.finding(ctx, "medium"))).Should(Equal(candorv1alpha1.OutcomeStale))
 		settle(ctx)

@@ -188,7 +188,7 @@ var _ = Describe("Signal receiver", Ordered, func() {
 		deploymentFinding := t.findingFor(ctx, findings.WebhookIdentity(t.name, "default", "disk", "Deployment", "web", ""))
 		Eventually(outcome(deploymentFinding)).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 		t.delete(ctx, pod)
-		clock.Step(time.Hour) // Candor caches pod owners for a few minutes
+		stepClock(ctx, time.Hour) // Candor caches pod owners for a few minutes
 		Expect(sendNow(signal{"kind": "Pod", "name": pod.Name, "status": "resolved"})).To(Equal("202 resolved"))
 		Eventually(outcome(deploymentFinding)).Should(Equal(candorv1alpha1.OutcomeResolved))
 	})
@@ -217,8 +217,7 @@ var _ = Describe("Signal receiver", Ordered, func() {
 		Expect(sendNow(signal{"id": "three"})).To(Equal("429 full"))
 		Expect(sendNow(signal{"id": "two", "severity": "CRITICAL"})).To(Equal("202 updated"))
 		policy := builder.Policy(t.name, "default", nil)
-		settle(ctx)
-		clock.Step(30 * time.Second)
+		stepClock(ctx, 30*time.Second)
 		Eventually(condition(ctx, policy, candorv1alpha1.ConditionReceiverFull)).Should(Equal("True/MaxFindings"))
 		Expect(sendNow(signal{"id": "one", "status": "resolved"})).To(Equal("202 resolved"))
 		Eventually(func() string { return sendNow(signal{"id": "three"}) }).Should(Equal("202 created"))
@@ -228,8 +227,7 @@ var _ = Describe("Signal receiver", Ordered, func() {
 		for _, id := range []string{"one", "two"} {
 			Expect(sendNow(signal{"id": id})).To(Equal("202 created"))
 		}
-		settle(ctx)
-		clock.Step(169 * time.Hour)
+		stepClock(ctx, 169*time.Hour)
 		Eventually(outcome(finding(ctx, "one"))).Should(Equal(candorv1alpha1.OutcomeStale))
 		Expect(sendNow(signal{"id": "three"})).To(Equal("202 created"))
 	})
@@ -237,8 +235,7 @@ var _ = Describe("Signal receiver", Ordered, func() {
 	It("marks a Finding stale when its signal is not repeated, and excludes the Finding when the policy changes", func(ctx SpecContext) {
 		Expect(sendNow(nil)).To(Equal("202 created"))
 		Eventually(outcome(finding(ctx, "disk"))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
-		settle(ctx)
-		clock.Step(169 * time.Hour)
+		stepClock(ctx, 169*time.Hour)
 		Eventually(outcome(finding(ctx, "disk"))).Should(Equal(candorv1alpha1.OutcomeStale))
 		Expect(sendNow(nil)).To(Equal("202 updated"))
 		Eventually(outcome(finding(ctx, "disk"))).Should(Equal(candorv1alpha1.OutcomeStillPresent))

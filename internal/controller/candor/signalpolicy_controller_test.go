@@ -24,15 +24,15 @@ var _ = Describe("SignalPolicy controller", func() {
 			return []int32{policy.Status.Findings, policy.Status.OpenFindings}
 		}
 		before := len(t.writes())
+		start := clock.Now()
 		for i := range 12 {
 			t.scan(ctx, fmt.Sprint("web-", i), builder.Vulnerabilities(2, "HIGH"))
-			settle(ctx)
-			clock.Step(5 * time.Second)
+			stepClock(ctx, 5*time.Second)
 			if i == 0 {
 				Eventually(counts).Should(Equal([]int32{1, 1}))
 			}
 		}
-		clock.Step(30 * time.Second)
+		stepClock(ctx, 30*time.Second)
 		Eventually(counts).Should(Equal([]int32{12, 12}))
 		updates := 0
 		for _, request := range t.writes()[before:] {
@@ -40,7 +40,7 @@ var _ = Describe("SignalPolicy controller", func() {
 				updates++
 			}
 		}
-		Expect(updates).To(BeNumerically("<=", 4))
+		Expect(updates).To(BeNumerically("<=", 1+int(clock.Since(start)/(30*time.Second))))
 	})
 
 	It("reports unknown providers and keeps watching the others", func(ctx SpecContext) {

@@ -7,8 +7,10 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"runtime"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -22,7 +24,6 @@ import (
 	"k8s.io/client-go/util/retry"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/app"
@@ -46,7 +47,12 @@ var (
 	reportMemory int
 )
 
-func TestControllers(t *testing.T) { suite.Run(t, "candor.dev controllers") }
+func TestControllers(t *testing.T) {
+	// The specs and the manager take turns, so a second thread would only add scheduler overhead.
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
+	SetDefaultEventuallyPollingInterval(50 * time.Millisecond) // most polls send a request
+	suite.Run(t, "candor.dev controllers")
+}
 
 var _ = BeforeSuite(func(ctx SpecContext) {
 	cluster = suite.Start(ctx)
@@ -56,6 +62,8 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	running, stop := context.WithCancel(context.Background())
 	DeferCleanup(stop)
 	clock, requests, options = suite.NewRunningClock(running), kube.NewCounter(), suite.NewOptions()
+	// Many specs restart the manager, and each controller adds watches. The other controllers have their own suites.
+	suite.EnableOnly(options, "report", "finding", "explanation", "notification", "signalpolicy", "suppression", "operatingpolicy")
 	options.ClusterResourceNamespace = "cluster-resources"
 	cluster.CreateNamespace(ctx, options.ClusterResourceNamespace)
 	startSinks(&options.Notify)
@@ -72,9 +80,8 @@ func startManager(ctx context.Context) {
 // startManagerWith starts the shared manager. If wrap is not nil, it intercepts the manager's requests.
 func startManagerWith(ctx context.Context, wrap func(http.RoundTripper) http.RoundTripper) {
 	GinkgoHelper()
-	abandonedWork = countWork()
 	deps := app.Dependencies{Clock: suite.RealMetricsClock{WithTicker: clock}, ReportMemory: reportMemory}
-	manager = cluster.StartManager(ctx, options, deps, requests.Wrap, wrap)
+	manager = cluster.StartManager(ctx, options, deps, requests.Wrap, recordConflicts, wrap)
 	for _, name := range provider.ReportTypes().Watched().Providers() {
 		Eventually(metric("candor_provider_up", "provider", name)).Should(BeEquivalentTo(1), "the reports of %s are watched", name)
 	}
@@ -243,11 +250,13 @@ func formatCondition(object client.Object, conditionType string) string {
 	return string(c.Status) + "/" + c.Reason
 }
 
-// writes returns the manager's write requests in t's namespace, oldest first. Events are excluded.
+// writes returns the manager's write requests in t's namespace, oldest first. It excludes events, and the attempts that lost a race with
+// another write.
 func (t *team) writes() []string {
 	var all []string
 	for _, r := range requests.Requests() {
-		if !r.Reads() && r.Namespace == t.name && !strings.HasPrefix(r.Resource, "events") {
+		isWrite := !r.Reads() && r.Status != http.StatusConflict
+		if isWrite && r.Namespace == t.name && !strings.HasPrefix(r.Resource, "events") {
 			all = append(all, r.Key())
 		}
 	}
@@ -266,51 +275,35 @@ func (t *team) writesDuring(ctx context.Context, change func()) []string {
 	return after
 }
 
-var sentinel *team
-
-// settle waits until the manager has processed all earlier changes. It waits for the manager's caches to catch up and for the queues to
-// drain. It also writes a report for a separate workload and waits for the Finding, which proves that the controllers are running.
+// settle waits until the manager has processed all earlier changes. A write that has lost a race is retried after a delay, which settle skips.
 func settle(ctx context.Context) {
 	GinkgoHelper()
-	if sentinel == nil {
-		sentinel = &team{name: "sentinel"}
-		cluster.CreateNamespace(ctx, sentinel.name)
-		sentinel.apply(ctx, builder.Policy(sentinel.name, "default", []string{"trivy"}, withoutExplanations))
-	}
-	for range 2 { // the second round covers the controllers' own writes
-		sentinel.scans++
-		id := fmt.Sprintf("CVE-2025-%05d", sentinel.scans%2) // more IDs would fill the history, and slow down each write
-		sentinel.apply(ctx, builder.StatefulSet(sentinel.name, "sentinel"),
-			builder.VulnerabilityReport(sentinel.name, "StatefulSet", "sentinel", "app", []any{builder.Vulnerability(id, "openssl", "CRITICAL")}))
-		Eventually(sentinel.finding(ctx, "sentinel")).WithPolling(10 * time.Millisecond).Should(Satisfy(func(f *candorv1alpha1.Finding) bool {
-			return f != nil && strings.Contains(f.Spec.Summary, id) && f.Status.Fingerprint == findings.Fingerprint(findings.Of(f))
-		}))
-		Eventually(areCachesCurrent).WithContext(ctx).WithPolling(10 * time.Millisecond).Should(BeTrue())
-		waitForQueues()
+	manager.Settle(ctx)
+	for hadConflict.Swap(false) {
+		clock.Step(100 * time.Millisecond) // the delay in the lifecycle package
+		manager.Settle(ctx)
 	}
 }
 
-func areCachesCurrent(ctx context.Context) bool {
-	GinkgoHelper()
-	_, isCurrent := manager.CachedVersions(ctx, &candorv1alpha1.FindingList{}, &candorv1alpha1.SignalPolicyList{}, &candorv1alpha1.SuppressionList{},
-		&candorv1alpha1.OperatingPolicyList{}, &candorv1alpha1.ExplanationList{},
-		&candorv1alpha1.ClusterSignalPolicyList{}, &candorv1alpha1.ClusterSuppressionList{},
-		&candorv1alpha1.VEXSourceList{})
-	return isCurrent && manager.HasCurrentRevisions(ctx) && manager.HasCurrentReports(ctx)
+// hadConflict is true if one of the shared manager's requests has had a conflict since the last call to settle.
+var hadConflict atomic.Bool
+
+func recordConflicts(next http.RoundTripper) http.RoundTripper {
+	return suite.RoundTrip(func(r *http.Request) (*http.Response, error) {
+		response, err := next.RoundTrip(r)
+		if err == nil && response.StatusCode == http.StatusConflict {
+			hadConflict.Store(true)
+		}
+		return response, err
+	})
 }
 
-// abandonedWork is the amount of work that previous managers left unfinished. The metrics still include this work.
-var abandonedWork float64
-
-// countWork returns the total number of queued requests and busy workers.
-func countWork() float64 {
-	return suite.Sum(metrics.Registry, "workqueue_depth") + suite.Sum(metrics.Registry, "controller_runtime_active_workers")
-}
-
-// waitForQueues waits until the controllers are idle.
-func waitForQueues() {
+// stepClock lets time pass once the manager has processed all earlier changes. A controller schedules its next check after its writes, so
+// a spec that has only seen a write would otherwise move the clock too early.
+func stepClock(ctx context.Context, d time.Duration) {
 	GinkgoHelper()
-	Eventually(countWork).WithPolling(10 * time.Millisecond).Should(Equal(abandonedWork))
+	settle(ctx)
+	clock.Step(d)
 }
 
 func withoutExplanations(p *candorv1alpha1.SignalPolicy) {

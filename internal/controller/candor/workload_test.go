@@ -154,7 +154,6 @@ func (t *team) omitted(ctx context.Context) []candorv1alpha1.Omission {
 // advance lets time pass, including for the checks that the manager has scheduled.
 func advance(ctx context.Context, d time.Duration) {
 	GinkgoHelper()
-	settle(ctx)
-	clock.Step(d)
+	stepClock(ctx, d)
 	settle(ctx)
 }
