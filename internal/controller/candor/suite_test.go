@@ -275,7 +275,8 @@ func (t *team) writesDuring(ctx context.Context, change func()) []string {
 	return after
 }
 
-// settle waits until the manager has processed all earlier changes. A write that has lost a race is retried after a delay, which settle skips.
+// settle waits until the manager has processed all earlier changes. A write that has lost a race is retried after a delay, so settle
+// moves the clock past that delay.
 func settle(ctx context.Context) {
 	GinkgoHelper()
 	manager.Settle(ctx)

@@ -71,8 +71,9 @@ func (c *fakeCluster) runPod(ordinal int, build string) {
 		owner = c.subject(ordinal)
 	}
 	name := fmt.Sprintf("%s-%d", c.name, ordinal)
+	controller := metav1.OwnerReference{Kind: owner.Kind, Name: owner.Name, Controller: new(true)}
 	c.pods[name] = corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Name: name, OwnerReferences: []metav1.OwnerReference{{Kind: owner.Kind, Name: owner.Name, Controller: new(true)}}},
+		ObjectMeta: metav1.ObjectMeta{Name: name, OwnerReferences: []metav1.OwnerReference{controller}},
 		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "app", Image: "shop/web:latest"}}},
 		Status:     corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{{Name: "app", ImageID: "shop/web@sha256:" + build}}},
 	}
@@ -117,7 +118,8 @@ func (c *fakeCluster) suppress(specs ...candorv1alpha1.SuppressionSpec) {
 	c.t.Helper()
 	c.suppressions = nil
 	for i, spec := range specs {
-		c.suppressions = append(c.suppressions, candorv1alpha1.Suppression{ObjectMeta: metav1.ObjectMeta{Name: fmt.Sprint("rule-", i)}, Spec: spec})
+		named := metav1.ObjectMeta{Name: fmt.Sprint("rule-", i)}
+		c.suppressions = append(c.suppressions, candorv1alpha1.Suppression{ObjectMeta: named, Spec: spec})
 	}
 	c.reconcile()
 }
