@@ -4,28 +4,47 @@
 package main
 
 import (
-	"sync/atomic"
+	"context"
+	"sync"
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/utils/clock"
+	clocktesting "k8s.io/utils/clock/testing"
 )
 
-const (
-	day = 24 * time.Hour
-	// storyDays is the number of days between the first scan and the present.
-	storyDays = 5
-)
+const day = 24 * time.Hour
 
-// storyClock is the manager's clock. It runs at normal speed, but starts in the past so that the demo can skip days.
+// storyClock is the manager's clock. It runs at normal speed, but starts in the past so that the demo can skip days and delays.
 type storyClock struct {
-	clock.RealClock
-	skippedDays atomic.Int64
+	*clocktesting.FakeClock
+	mu sync.Mutex
+	// lag is how far the clock is behind the real time.
+	lag time.Duration
 }
 
-// Now implements clock.PassiveClock.
-func (c *storyClock) Now() time.Time {
-	return time.Now().Add(time.Duration(c.skippedDays.Load()-storyDays) * day)
+// startClock returns a clock that runs until ctx is done.
+func startClock(ctx context.Context, lag time.Duration) *storyClock {
+	c := &storyClock{FakeClock: clocktesting.NewFakeClock(time.Now().Add(-lag)), lag: lag}
+	go wait.Until(func() { c.skip(0) }, pollInterval, ctx.Done())
+	return c
 }
 
-// Since implements clock.PassiveClock.
-func (c *storyClock) Since(t time.Time) time.Duration { return c.Now().Sub(t) }
+// NewTicker returns a real ticker, because a fake one would visit each of its ticks in the skipped days.
+func (c *storyClock) NewTicker(period time.Duration) clock.Ticker {
+	return clock.RealClock{}.NewTicker(period)
+}
+
+func (c *storyClock) skip(d time.Duration) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.lag -= d
+	c.SetTime(time.Now().Add(-c.lag))
+}
+
+func (c *storyClock) setLag(lag time.Duration) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.lag = lag
+	c.SetTime(time.Now().Add(-c.lag))
+}

@@ -32,25 +32,29 @@ func TestDemo(t *testing.T) {
 	t.Log(out.String())
 	g.Expect(errors.Join(err, out.err)).To(Succeed())
 	g.Expect(out.page).To(And(ContainSubstring("payments/ledger"), MatchRegexp(`\dd overdue`), ContainSubstring("% on time")))
-	g.Expect(out.page).To(ContainSubstring("12 of 12 containers"), "each workload has a Pod and a current report")
+	g.Expect(out.page).To(ContainSubstring("11 of 11 containers"), "each workload has a Pod and a current report")
 	weeks := regexp.MustCompile(`<td class="number">[1-9]\d*</td></tr>`).FindAllString(out.page, -1)
 	g.Expect(weeks).To(HaveLen(13), "weeks with open vulnerabilities")
-	var costs []string
-	for line := range strings.Lines(out.String()) {
-		if strings.HasPrefix(line, "→") {
-			costs = append(costs, strings.TrimSpace(line))
-		}
+	expectStory(g, out.String())
+	g.Expect(outline(out.String())).To(HavePrefix(outline(readRecording(t, "../../docs/demo.svg"))), "docs/demo.svg is out of date: run make recording")
+}
+
+func expectStory(g *WithT, output string) {
+	steps := regexp.MustCompile(`(?m)^\d+\. .*`).Split(output, -1)
+	g.Expect(steps).To(HaveLen(11), "the introduction and ten steps")
+	haveCost := func(findings, messages, explanations int) OmegaMatcher {
+		return MatchRegexp(`→ .* %d Findings?, .* %d Slack messages?, .* %d explanations?`, findings, messages, explanations)
 	}
-	g.Expect(costs).To(HaveExactElements(
-		HaveSuffix("writes: 6, LLM requests: 1, messages: 0"), // two Findings: one create and two status updates each
-		HaveSuffix("LLM requests: 1, messages: 1"),            // a new CVE in both Findings
-		HaveSuffix("LLM requests: 1, messages: 0"),            // patched
-		HaveSuffix("writes: 0, LLM requests: 0, messages: 0"), // rescanned and rolled out
-		HaveSuffix("LLM requests: 0, messages: 2"),            // the budget is exhausted
-	))
-	g.Expect(out.String()).To(MatchRegexp(newCVE + `.*zlib.*fixed in 1\.3\.1-r0.* is new in 2 workloads`))
-	g.Expect(out.String()).To(MatchRegexp(`Fixed +13 +` + newCVE))
-	g.Expect(withoutTimes(out.String())).To(HavePrefix(withoutTimes(readRecording(t, "../../docs/demo.svg"))), "docs/demo.svg is out of date: run make recording")
+	g.Expect(steps[1]).To(haveCost(2, 0, 1), "the first scan")
+	g.Expect(steps[2]).To(And(haveCost(2, 1, 1), ContainSubstring(newCVE)), "the new CVE")
+	g.Expect(steps[3]).To(haveCost(0, 0, 0), "the rescan")
+	g.Expect(steps[4]).To(And(MatchRegexp(`Rejected: 1\.27\.6 .*CVE-2026-90002`), MatchRegexp(`Better: .*1\.27\.5`)))
+	g.Expect(steps[5]).To(And(MatchRegexp(`#1 .*nginx.* 1\.27\.5`), ContainSubstring("Candor rendered"), ContainSubstring(newCVE)))
+	for _, name := range workloads {
+		g.Expect(steps[5]).To(MatchRegexp(`apps/%s.yaml\n  - +image: \S+/nginx:1\.27\.1\n  \+ +image: \S+/nginx:1\.27\.5\n`, name))
+	}
+	g.Expect(steps[6]).To(And(MatchRegexp(`(?m)^Event .* Resolved: `), MatchRegexp(`Fixed +13 +`+newCVE)))
+	g.Expect(steps[7]).To(haveCost(1, 2, 0), "the exhausted budget")
 }
 
 // visitor collects the demo's output. When the demo offers the web page, visitor reads the page and then interrupts the demo.
@@ -91,14 +95,17 @@ func readRecording(t *testing.T, path string) string {
 }
 
 var (
+	// quoted matches the text of messages and pull requests, which is indented.
+	quoted     = regexp.MustCompile(`(?m)^    .*`)
 	emptyLines = regexp.MustCompile(`\n+`)
 	padding    = regexp.MustCompile(` +`)
-	// writes matches counts that depend on whether the LLM responds before a message is sent.
-	writes    = regexp.MustCompile(`writes: [1-9]\d*(, LLM requests: \d+, messages: [1-9])`)
-	durations = regexp.MustCompile(`\b(\d+m)?\d+s\b`)
+	durations  = regexp.MustCompile(`\b(\d+[dhms])+\b`)
 )
 
-func withoutTimes(text string) string {
-	text = writes.ReplaceAllString(text, "writes: N$1")
-	return durations.ReplaceAllString(padding.ReplaceAllString(emptyLines.ReplaceAllString(text, "\n"), " "), "0s")
+// outline removes the quotations and the times from the demo's output.
+func outline(text string) string {
+	text = quoted.ReplaceAllString(text, "")
+	text = emptyLines.ReplaceAllString(text, "\n")
+	text = padding.ReplaceAllString(text, " ")
+	return durations.ReplaceAllString(text, "0s")
 }

@@ -12,12 +12,13 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"path/filepath"
 	"syscall"
 	"time"
 )
 
 func main() {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer stop()
 	flags := flag.NewFlagSet("demo", flag.ExitOnError)
 	controlPlaneOnly := flags.Bool("controlplane-only", false, "Start only an API server with the CRDs, without the manager.")
@@ -63,6 +64,9 @@ func run(ctx context.Context, s settings, out *terminal) (err error) {
 	if tour != "findings" && tour != "fleet" {
 		return fmt.Errorf("unknown tour %q: use findings or fleet", tour)
 	}
+	if err := logTo(filepath.Join(dir, logFile)); err != nil {
+		return err
+	}
 	out.print("Starting an API server …")
 	cluster, err := startCluster(ctx)
 	if err != nil {
@@ -77,7 +81,8 @@ func run(ctx context.Context, s settings, out *terminal) (err error) {
 	if err := d.start(ctx, tour); err != nil {
 		return err
 	}
-	steps := []func(context.Context) error{d.showFirstScan, d.showNewCVE, d.showPatch, d.showRescan, d.showUpdate}
+	out.print("Candor is real. The demo plays Flux and Trivy Operator, and runs stand-ins for GitHub, Slack, the registry and the LLM.")
+	steps := []func(context.Context) error{d.showFirstScan, d.showNewCVE, d.showRescan, d.showCandidates, d.showPullRequest, d.showMerge}
 	if tour == "fleet" {
 		steps = append(steps, d.showBudget, d.showFleet)
 	}

@@ -11,6 +11,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -116,12 +117,11 @@ func (d *demo) replayQuarter(ctx context.Context) error {
 		}
 	}
 	for daysAgo := quarterDays; daysAgo >= 0; daysAgo -= scanDays {
-		d.clock.skippedDays.Store(int64(storyDays - daysAgo))
+		d.clock.setLag(time.Duration(daysAgo) * day)
 		if err := d.scanServices(ctx, daysAgo); err != nil {
 			return err
 		}
 	}
-	// The manager's timers do not notice that its clock jumps. A change to the policy makes it check the deadlines.
 	settings := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"explanations":{"mode":"Active"}}}`))
 	for name := range namespaces {
 		if err := d.cluster.Client.Patch(ctx, builder.Policy(name, "default", nil), settings); err != nil {
@@ -131,7 +131,7 @@ func (d *demo) replayQuarter(ctx context.Context) error {
 	if err := d.addExceptions(ctx); err != nil {
 		return err
 	}
-	return d.settle(ctx)
+	return d.waitUntilQuiet(ctx, 0) // the page must not show times in the future
 }
 
 // scanServices writes a report for each service, and waits until the Findings have recorded them.

@@ -45,6 +45,8 @@ const (
 text { font: 13px ui-monospace, SFMono-Regular, Menlo, Consolas, monospace; fill: #d0d7de; white-space: pre; animation: show 1ms both }
 .title { fill: #56d4dd; font-weight: bold }
 .command { fill: #8b949e }
+.removed { fill: #ff7b72 }
+.added { fill: #7ee787 }
 .cost { fill: #fff; font-weight: bold }
 @keyframes show { from { opacity: 0 } to { opacity: 1 } }
 @media (prefers-reduced-motion) { text { animation: none } }
@@ -73,6 +75,10 @@ func (r *recording) SVG() []byte {
 			class = ` class="command"`
 		case strings.HasPrefix(line.text, "→ "):
 			class = ` class="cost"`
+		case strings.HasPrefix(line.text, removedPrefix):
+			class = ` class="removed"`
+		case strings.HasPrefix(line.text, addedPrefix):
+			class = ` class="added"`
 		}
 		fmt.Fprintf(&b, "<text x=\"16\" y=\"%d\"%s style=\"animation-delay: %.1fs\">%s</text>\n",
 			(i+2)*svgLineHeight, class, delay.Seconds(), html.EscapeString(line.text))

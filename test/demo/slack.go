@@ -10,7 +10,6 @@ import (
 	"fmt"
 	"os"
 	"strings"
-	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -24,22 +23,25 @@ import (
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 )
 
-// groupingDelay is how long the manager collects changes for one message.
-const groupingDelay = 3 * time.Second
-
 // showBudget demonstrates that Candor stops generating explanations for new Findings once the LLM budget is exhausted.
 func (d *demo) showBudget(ctx context.Context) error {
-	d.printStep("You limit Candor to one LLM request per day. Step 3 already used it, so a new Finding is not explained.")
+	if err := d.settle(ctx); err != nil {
+		return err
+	}
+	d.resetCost()
+	d.printStep("You limit Candor to one LLM request per day. Step 2 already used it, so a new Finding is not explained.")
 	policy := &candorv1alpha1.OperatingPolicy{ObjectMeta: metav1.ObjectMeta{Name: candorv1alpha1.OperatingPolicyName}}
 	budget := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"budget":{"maxCalls":1}}}`))
-	if err := errors.Join(
-		d.cluster.Client.Patch(ctx, policy, budget),
-		d.rollOut(ctx, "search", 1, []any{builder.Vulnerability("CVE-2021-44228", "log4j-core", "CRITICAL")}),
-	); err != nil {
+	image, err := d.push("search", "1.0.0", []any{builder.Vulnerability("CVE-2021-44228", "log4j-core", "CRITICAL")})
+	if err := errors.Join(err, d.cluster.Client.Patch(ctx, policy, budget), d.waitUntilQuiet(ctx, 0)); err != nil {
+		return err
+	}
+	d.commit("search", image)
+	if err := d.deploy(ctx, "search"); err != nil {
 		return err
 	}
 	var exhausted *metav1.Condition
-	err := d.waitFor(ctx, "the budget to be exhausted", func(ctx context.Context) (bool, error) {
+	err = d.waitFor(ctx, "the budget to be exhausted", func(ctx context.Context) (bool, error) {
 		err := d.cluster.Client.Get(ctx, client.ObjectKeyFromObject(policy), policy)
 		exhausted = meta.FindStatusCondition(policy.Status.Conditions, candorv1alpha1.ConditionBudgetExhausted)
 		return exhausted != nil && exhausted.Status == metav1.ConditionTrue, err
@@ -49,11 +51,10 @@ func (d *demo) showBudget(ctx context.Context) error {
 	}
 	d.print("The OperatingPolicy reports %s: %s", exhausted.Type, exhausted.Message)
 	d.print("Slack gets two messages:")
-	if err := errors.Join(d.printSlack(ctx, 2), d.settle(ctx)); err != nil {
+	if err := d.printSlack(ctx, 2); err != nil {
 		return err
 	}
-	d.printCost()
-	return nil
+	return d.printCost(ctx)
 }
 
 // addSlack adds a Slack sink to the SignalPolicy, and waits for the summary that each new sink receives. The cost is not counted.
@@ -65,7 +66,7 @@ func (d *demo) addSlack(ctx context.Context) error {
 	if err := d.cluster.Client.Patch(ctx, policy, patch); err != nil {
 		return err
 	}
-	err := d.waitFor(ctx, "the summary in Slack", func(ctx context.Context) (bool, error) {
+	err := d.skipUntil(ctx, "the summary in Slack", func(ctx context.Context) (bool, error) {
 		err := d.cluster.Client.Get(ctx, client.ObjectKeyFromObject(policy), policy)
 		return !notify.StatusOf(policy, "slack").SummaryTime.Time.IsZero(), err
 	})
@@ -79,14 +80,15 @@ func (d *demo) addSlack(ctx context.Context) error {
 // startSlack starts a fake Slack server and allows the manager to send notifications to it.
 func (d *demo) startSlack(o *app.NotifyOptions) error {
 	d.slack = sinkserver.Start(sinkserver.Options{})
-	o.ClusterName, o.GroupingDelay, o.AllowCIDRs, o.CABundle = "demo", groupingDelay, "127.0.0.0/8", d.path("slack-ca.pem")
+	d.Cleanup(d.slack.Close)
+	o.ClusterName, o.AllowCIDRs, o.CABundle = "demo", "127.0.0.0/8", d.path("slack-ca.pem")
 	o.DigestInterval = 0 // each skipped day would cause a digest
 	return os.WriteFile(o.CABundle, d.slack.CA(), 0o600)
 }
 
 // printSlack waits until Slack has received count messages since the last call to resetCost, and prints them.
 func (d *demo) printSlack(ctx context.Context, count int) error {
-	err := d.waitFor(ctx, "a message in Slack", func(context.Context) (bool, error) {
+	err := d.skipUntil(ctx, "a message in Slack", func(context.Context) (bool, error) {
 		return len(d.slack.Requests()) >= d.messages+count, nil
 	})
 	if err != nil {

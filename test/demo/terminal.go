@@ -16,6 +16,9 @@ import (
 	"k8s.io/client-go/rest"
 )
 
+// removedPrefix and addedPrefix start the lines of a diff. They are indented less than the items of a quoted list.
+const removedPrefix, addedPrefix = "  - ", "  + "
+
 type terminal struct {
 	out      io.Writer
 	useColor bool
@@ -42,6 +45,24 @@ func (t *terminal) printIndented(text string) {
 		if row != indent {
 			t.print("%s", row)
 		}
+	}
+}
+
+// printDiff prints the lines from the first to the last one that differ between two versions of a file.
+func (t *terminal) printDiff(file, before, after string) {
+	removed, added := strings.Split(before, "\n"), strings.Split(after, "\n")
+	for min(len(removed), len(added)) > 0 && removed[0] == added[0] {
+		removed, added = removed[1:], added[1:]
+	}
+	for min(len(removed), len(added)) > 0 && removed[len(removed)-1] == added[len(added)-1] {
+		removed, added = removed[:len(removed)-1], added[:len(added)-1]
+	}
+	t.print("    %s", file)
+	for _, line := range removed {
+		t.print("%s", t.style("31", removedPrefix+line))
+	}
+	for _, line := range added {
+		t.print("%s", t.style("32", addedPrefix+line))
 	}
 }
 

@@ -9,14 +9,13 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"testing"
 	"time"
 
 	"github.com/golang-jwt/jwt/v5"
 )
 
 // StartGitHub starts a fake GitHub Enterprise Server whose branch "main" has the given files.
-func StartGitHub(t testing.TB, files map[string]string) *Server {
+func StartGitHub(t Cleaner, files map[string]string) *Server {
 	return start(t, files, func(s *Server) http.Handler {
 		g, mux := gitHub{s}, http.NewServeMux()
 		const repository = " /api/v3/repos/" + Owner + "/" + Name

@@ -12,11 +12,10 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"testing"
 )
 
 // StartGitLab starts a fake GitLab server whose branch "main" has the given files.
-func StartGitLab(t testing.TB, files map[string]string) *Server {
+func StartGitLab(t Cleaner, files map[string]string) *Server {
 	return start(t, files, func(s *Server) http.Handler {
 		g, mux := gitLab{s}, http.NewServeMux()
 		for pattern, handle := range map[string]route{

@@ -18,7 +18,6 @@ import (
 	"strconv"
 	"strings"
 	"sync"
-	"testing"
 )
 
 // The repository's owner and name, and the credentials for it.
@@ -61,7 +60,10 @@ type Server struct {
 	intercept        func(w http.ResponseWriter, r *http.Request, next http.Handler)
 }
 
-func start(t testing.TB, files map[string]string, newHandler func(*Server) http.Handler) *Server {
+// Cleaner stops a server when it is no longer needed. It is implemented by *testing.T.
+type Cleaner interface{ Cleanup(stop func()) }
+
+func start(t Cleaner, files map[string]string, newHandler func(*Server) http.Handler) *Server {
 	s := &Server{blobs: map[string]string{}, trees: map[string]map[string]string{}, commits: map[string]commit{}, branches: map[string]string{}}
 	s.links = map[string]bool{}
 	s.Commit("main", files)

@@ -51,6 +51,8 @@ type Server struct {
 	intercept      func(http.ResponseWriter, *http.Request) bool
 	images         map[string]Image
 	tags           map[string][]string
+	// scannedJobs has the UIDs of the Jobs that have a report, so that polling ScanJobs costs one request.
+	scannedJobs sync.Map
 }
 
 // Start starts a registry on a loopback address.

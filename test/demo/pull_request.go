@@ -1,0 +1,135 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/fakes/gitserver"
+)
+
+// essentialLine matches the lines of a pull request's description that the demo shows.
+var essentialLine = regexp.MustCompile(`Candor rendered|The scan found|### |` + newCVE)
+
+// showCandidates shows the verdicts on the newer tags.
+func (d *demo) showCandidates(ctx context.Context) error {
+	if err := d.waitForRenderer(); err != nil {
+		return err
+	}
+	d.printStep("You enable pull requests. Candor finds newer tags in the registry, and has Trivy Operator scan them:")
+	_, betterErr := d.push("nginx", "1.27.5", betterScan)
+	_, worseErr := d.push("nginx", "1.27.6", worseScan)
+	if err := errors.Join(betterErr, worseErr, d.installFlux(ctx), d.enablePullRequests(ctx)); err != nil {
+		return err
+	}
+	var u *candorv1alpha1.ImageUpdate
+	err := d.skipUntil(ctx, "a proposal", func(ctx context.Context) (bool, error) {
+		var err error
+		u, err = d.getUpdate(ctx)
+		return u.Status.Proposal != nil, errors.Join(err, d.registry.ScanJobs(ctx, d.cluster.Client, team))
+	})
+	if err != nil {
+		return err
+	}
+	for _, c := range u.Status.Candidates {
+		if c.Tag != u.Status.Proposal.Tag {
+			d.printIndented(fmt.Sprintf("%s: %s", c.Verdict, c.Message))
+		}
+	}
+	d.printIndented(fmt.Sprintf("%s: %s", u.Status.Proposal.Verdict, imageupdate.Describe(u)))
+	return nil
+}
+
+// getUpdate returns the ImageUpdate of the running image. It is empty if Candor has not created it yet.
+func (d *demo) getUpdate(ctx context.Context) (*candorv1alpha1.ImageUpdate, error) {
+	u := &candorv1alpha1.ImageUpdate{}
+	key := client.ObjectKey{Namespace: team, Name: imageupdate.Name(d.images[d.revisions["web"].image])}
+	return u, client.IgnoreNotFound(d.cluster.Client.Get(ctx, key, u))
+}
+
+// enablePullRequests gives the manager a token and its permissions, allows the Git server, and changes the SignalPolicy.
+func (d *demo) enablePullRequests(ctx context.Context) error {
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: "git"}, StringData: map[string]string{"token": gitserver.Token}}
+	role, binding := builder.ScanRole(team)
+	role.Rules = append(role.Rules, rbacv1.PolicyRule{
+		APIGroups: []string{""}, Resources: []string{"secrets"}, ResourceNames: []string{secret.Name}, Verbs: []string{"get"},
+	})
+	operating := &candorv1alpha1.OperatingPolicy{ObjectMeta: metav1.ObjectMeta{Name: candorv1alpha1.OperatingPolicyName}}
+	allowHost := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec":{"allowedGitHosts":[%q]}}`, d.git.URL))
+	policy := builder.Policy(team, "default", nil)
+	enable := client.MergeFrom(policy.DeepCopy())
+	policy.Spec.Fixes = &candorv1alpha1.Fixes{Mode: candorv1alpha1.FixModePullRequest}
+	policy.Spec.GitOpsRepo = &candorv1alpha1.GitOpsRepo{
+		Provider: "github", Host: d.git.URL, Owner: gitserver.Owner, Repo: gitserver.Name, SecretRef: candorv1alpha1.SecretReference{Name: secret.Name},
+	}
+	c := d.cluster.Client
+	return errors.Join(c.Create(ctx, secret), c.Create(ctx, role), c.Create(ctx, binding), c.Patch(ctx, operating, allowHost), c.Patch(ctx, policy, enable))
+}
+
+// showPullRequest shows the pull request as the Git server has it.
+func (d *demo) showPullRequest(ctx context.Context) error {
+	d.printStep("Candor opens a pull request. This is its title, an excerpt of its description, and its diff:")
+	err := d.skipUntil(ctx, "a pull request", func(ctx context.Context) (bool, error) {
+		u, err := d.getUpdate(ctx)
+		return u.Status.State == candorv1alpha1.UpdatePullRequestOpen, err
+	})
+	if err != nil {
+		return err
+	}
+	pull := d.git.PullRequests()[0]
+	d.printIndented(fmt.Sprintf("#%d %s", pull.Number, pull.Title))
+	for line := range strings.Lines(pull.Body) {
+		if essentialLine.MatchString(line) {
+			d.printIndented(strings.NewReplacer("### ", "", "*", "", "`", "").Replace(line)) // the Git server renders this markup
+		}
+	}
+	for _, name := range workloads {
+		file := fileOf(name)
+		d.printDiff(file, d.git.File(pull.Base, file), d.git.File(pull.Branch, file))
+	}
+	return nil
+}
+
+// showMerge shows that the scan of the merged image resolves the vulnerability.
+func (d *demo) showMerge(ctx context.Context) error {
+	if err := d.settle(ctx); err != nil {
+		return err
+	}
+	d.clock.setLag(0)
+	d.git.Merge(d.git.PullRequests()[0].Number)
+	if err := d.deploy(ctx, workloads...); err != nil {
+		return err
+	}
+	d.printStep(fmt.Sprintf("You merge it. Flux deploys %s, and Trivy Operator's scan proves the fix:", d.revisions["web"].image))
+	err := d.waitForFindings(ctx, "the Findings to be resolved", len(workloads), func(f candorv1alpha1.Finding) bool {
+		return f.Status.VerificationOutcome == candorv1alpha1.OutcomeResolved && slices.ContainsFunc(history.ClosedEntries(f.Spec.History), isNewCVE)
+	})
+	if err != nil {
+		return err
+	}
+	err = d.waitFor(ctx, "the events about the Findings", func(ctx context.Context) (bool, error) {
+		var events corev1.EventList
+		err := d.cluster.Client.List(ctx, &events, client.InNamespace(team), client.MatchingFields{"reason": "Resolved"})
+		return len(events.Items) >= len(workloads), err
+	})
+	if err != nil {
+		return err
+	}
+	return d.printPlugin(ctx, "Resolved:|WHEN|Detected|Fixed", "why", "deployment/web", "-n", team)
+}
