@@ -18,6 +18,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/serializer"
+	clienttesting "k8s.io/client-go/testing"
 	"k8s.io/client-go/tools/events"
 	clocktesting "k8s.io/utils/clock/testing"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -72,7 +74,7 @@ const stableHost = "git.test"
 
 func newEdits() *sizedcache.Cache[string, edit] { return sizedcache.New[string, edit](maxCachedEdits) }
 
-// newCrashFixture returns a fixture that shares the results of renderings with others, because a test of crashes needs hundreds.
+// newCrashFixture returns a fixture that shares the results of renderings with others, because a test of crashes or failures needs many.
 func newCrashFixture(t *testing.T, edits *sizedcache.Cache[string, edit]) *fixture {
 	f := newFixture(t)
 	f.edits = edits
@@ -113,7 +115,9 @@ func newFixture(t *testing.T) *fixture {
 	f.Expect(errors.Join(candorv1alpha1.AddToScheme(scheme), corev1.AddToScheme(scheme), appsv1.AddToScheme(scheme))).To(Succeed())
 	f.operating = &candorv1alpha1.OperatingPolicy{ObjectMeta: metav1.ObjectMeta{Name: "default"}}
 	f.operating.Spec.AllowedGitHosts = []string{f.git.URL}
-	f.Client = fake.NewClientBuilder().WithScheme(scheme).WithObjects(f.operating).
+	// The default tracker maintains managedFields, which no test reads, and rebuilds a REST mapper for each write.
+	tracker := clienttesting.NewObjectTracker(scheme, serializer.NewCodecFactory(scheme).UniversalDecoder())
+	f.Client = fake.NewClientBuilder().WithScheme(scheme).WithObjectTracker(tracker).WithObjects(f.operating).
 		WithStatusSubresource(&candorv1alpha1.ImageUpdate{}, f.operating).Build()
 	guard, err := netguard.New(netguard.Administrator, netguard.Options{})
 	f.Expect(err).NotTo(HaveOccurred())
@@ -500,10 +504,11 @@ func TestTheDescriptionSaysThatTheScannersFiltersApply(t *testing.T) {
 }
 
 func TestServerErrorsLoseNothing(t *testing.T) {
+	edits := newEdits()
 	for status, reason := range map[int]string{401: "GitUnauthorized", 404: "GitNotFound", 429: "GitRateLimited", 500: "GitUnavailable"} {
 		for _, suffix := range []string{"/main", "/refs", "/pulls"} {
 			t.Run(fmt.Sprint(status, suffix), func(t *testing.T) {
-				f := newFixture(t)
+				f := newCrashFixture(t, edits)
 				f.git.Intercept(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 					if !strings.HasSuffix(r.URL.RequestURI(), suffix) {
 						next.ServeHTTP(w, r)

@@ -46,7 +46,7 @@ func newPlatform(ctx context.Context, fixes candorv1alpha1.ClusterFixes) platfor
 	cluster.Create(ctx, p.policy)
 	DeferCleanup(func(ctx SpecContext) {
 		Expect(cluster.Client.Delete(ctx, p.policy)).To(Succeed())
-		Eventually(p.jobs).WithContext(ctx).Should(BeEmpty())
+		p.awaitJobs(ctx).Should(BeEmpty())
 		cluster.DeleteAll(ctx, p.name, rbacv1.SchemeGroupVersion.WithKind("RoleBinding"), rbacv1.SchemeGroupVersion.WithKind("Role"))
 		p.registry.Close()
 	})
@@ -64,13 +64,12 @@ func (p platform) join(ctx context.Context) team {
 func (p platform) waitIn(ctx context.Context, t team, image candorv1alpha1.Artifact, reason string) *candorv1alpha1.ImageUpdate {
 	GinkgoHelper()
 	var u *candorv1alpha1.ImageUpdate
-	Eventually(func(g Gomega) {
+	awaitSuccess(10*time.Second, func(g Gomega) {
 		u = &candorv1alpha1.ImageUpdate{}
 		g.Expect(p.registry.ScanJobs(ctx, cluster.Client, p.name)).To(Succeed())
-		clock.Step(10 * time.Second)
 		g.Expect(cluster.Client.Get(ctx, client.ObjectKey{Namespace: t.name, Name: imageupdate.Name(image)}, u)).To(Succeed())
 		g.Expect(u.Status.Conditions).To(ContainElement(And(HaveField("Type", candorv1alpha1.ConditionReady), HaveField("Reason", reason))))
-	}).WithPolling(200 * time.Millisecond).Should(Succeed())
+	})
 	return u
 }
 
@@ -109,14 +108,13 @@ var _ = Describe("A ClusterSignalPolicy with fixes", func() {
 		for _, t := range members[1:] {
 			t.run(ctx, "web", image, withPullSecret("own"))
 		}
-		Eventually(p.jobs).WithContext(ctx).Should(And(HaveLen(3), ContainElements(scanOf(image.Digest), scanOf(better.Digest)), HaveEach(And(
+		p.awaitJobs(ctx).Should(And(HaveLen(3), ContainElements(scanOf(image.Digest), scanOf(better.Digest)), HaveEach(And(
 			HaveField("Spec.Template.Spec", And(HaveField("ServiceAccountName", ""), HaveField("ImagePullSecrets", BeEmpty()))),
 			HaveField("OwnerReferences", ConsistOf(HaveField("UID", p.policy.UID)))))))
 		for _, t := range members[1:] {
 			t.waitFor(ctx, image, candorv1alpha1.ReasonScanning, 0)
 		}
 		Expect(p.registry.ScanJobs(ctx, cluster.Client, p.name)).To(Succeed())
-		clock.Step(15 * time.Minute)
 		for _, t := range members {
 			u := p.waitIn(ctx, t, image, candorv1alpha1.ReasonProposed)
 			Expect(u.Spec).To(And(HaveField("Policy", ""), HaveField("ClusterPolicy", p.policy.Name)))
@@ -124,7 +122,7 @@ var _ = Describe("A ClusterSignalPolicy with fixes", func() {
 			Expect(u.Status.Candidates[0].Verdict).To(Equal(candorv1alpha1.VerdictUnknown))
 			Expect(t.countWrites("jobs")).To(BeZero())
 		}
-		Eventually(p.jobs).WithContext(ctx).Should(BeEmpty())
+		p.awaitJobs(ctx).Should(BeEmpty())
 		Expect(created()).To(BeEquivalentTo(3))
 	})
 
@@ -156,7 +154,7 @@ var _ = Describe("A ClusterSignalPolicy with fixes", func() {
 		p.allowSecret(ctx, "candor-registry")
 		Expect(cluster.Client.Patch(ctx, p.policy, client.RawPatch(types.MergePatchType,
 			[]byte(`{"spec": {"fixes": {"registrySecretRef": {"name": "candor-registry"}}}}`)))).To(Succeed())
-		Eventually(p.jobs).WithContext(ctx).Should(And(ConsistOf(scanOf(image.Digest), scanOf(better.Digest)),
+		p.awaitJobs(ctx).Should(And(ConsistOf(scanOf(image.Digest), scanOf(better.Digest)),
 			HaveEach(HaveField("Spec.Template.Spec.ImagePullSecrets", ConsistOf(HaveField("Name", "candor-registry"))))))
 		p.waitIn(ctx, other, image, candorv1alpha1.ReasonProposed)
 	})
@@ -175,10 +173,10 @@ var _ = Describe("A ClusterSignalPolicy with fixes", func() {
 		}
 		expectNewJobs := func(change func()) {
 			GinkgoHelper()
-			Eventually(names).Should(HaveLen(2))
+			await(0, names).Should(HaveLen(2))
 			before := names()
 			change()
-			Eventually(names).Should(And(HaveLen(2), HaveEach(Not(BeElementOf(before)))))
+			await(0, names).Should(And(HaveLen(2), HaveEach(Not(BeElementOf(before)))))
 		}
 		deleteUpdate := func() { cluster.DeleteAll(ctx, t.name, candorv1alpha1.GroupVersion.WithKind("ImageUpdate")) }
 		expectNewJobs(deleteUpdate)
@@ -197,7 +195,7 @@ var _ = Describe("A ClusterSignalPolicy with fixes", func() {
 		t.waitFor(ctx, image, candorv1alpha1.ReasonScanForbidden, 0)
 		Expect(names()).To(BeEmpty())
 		Expect(cluster.Client.Delete(ctx, own)).To(Succeed())
-		Eventually(names).Should(HaveLen(2))
+		await(0, names).Should(HaveLen(2))
 
 		By("removing the namespace's label")
 		Expect(cluster.Client.Patch(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: t.name}},
@@ -210,11 +208,10 @@ var _ = Describe("A ClusterSignalPolicy with fixes", func() {
 		p := newPlatform(ctx, candorv1alpha1.ClusterFixes{Repositories: []string{"github.com/shop/*"}})
 		expectIgnored := func(field string) {
 			GinkgoHelper()
-			Eventually(func(g Gomega) {
-				clock.Step(10 * time.Second)
+			awaitSuccess(10*time.Second, func(g Gomega) {
 				g.Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(p.policy), p.policy)).To(Succeed())
 				g.Expect(p.policy.Status.Conditions).To(ContainElement(HaveField("Message", ContainSubstring(field))))
-			}).Should(Succeed())
+			})
 		}
 		expectIgnored("spec.fixes.repositories (requires spec.fixes.mode PullRequest)")
 		Expect(cluster.Client.Patch(ctx, p.policy, client.RawPatch(types.MergePatchType, []byte(`{"spec": {"providers": ["trivy/config"]}}`)))).To(Succeed())

@@ -43,10 +43,7 @@ func (t team) createPullSecret(ctx context.Context, name, password string) {
 }
 
 func (t team) allowSecret(ctx context.Context, name string) {
-	role, binding := builder.ScanRole(t.name)
-	role.Name, binding.Name, binding.RoleRef.Name = name, name, name
-	role.Rules = []rbacv1.PolicyRule{{APIGroups: []string{""}, Resources: []string{"secrets"}, ResourceNames: []string{name}, Verbs: []string{"get"}}}
-	cluster.Create(ctx, role, binding)
+	t.grant(ctx, name, rbacv1.PolicyRule{APIGroups: []string{""}, Resources: []string{"secrets"}, ResourceNames: []string{name}, Verbs: []string{"get"}})
 }
 
 var _ = Describe("A search in a registry", func() {
@@ -103,7 +100,7 @@ var _ = Describe("A search in a registry", func() {
 
 		showOnlyTo("rotated")
 		clock.Step(6 * time.Hour)
-		Eventually(func() []metav1.Condition { return t.finish(ctx, image, "stable").Status.Conditions }).
+		await(0, func() []metav1.Condition { return t.finish(ctx, image, "stable").Status.Conditions }).
 			Should(ContainElement(HaveField("Reason", candorv1alpha1.ReasonRepositoryNotFound)))
 	})
 

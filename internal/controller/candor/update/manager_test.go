@@ -20,8 +20,10 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
+	authorizationv1 "k8s.io/api/authorization/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -32,11 +34,14 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/app"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/plugin"
 	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/fakes/gitopscrds"
 	"github.com/candor-dev/candor/test/fakes/registryserver"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/kube"
+	"github.com/candor-dev/candor/test/rendertest"
 	"github.com/candor-dev/candor/test/suite"
 )
 
@@ -44,6 +49,7 @@ var (
 	cluster  *suite.Cluster
 	clock    *clocktesting.FakeClock
 	requests *kube.Counter
+	renderer *render.Renderer
 	running  *suite.Manager
 	options  app.Options
 	sinks    *sinkserver.Server
@@ -54,26 +60,44 @@ func TestInAManager(t *testing.T) { suite.Run(t, "imageupdate controllers") }
 
 var _ = BeforeSuite(func(ctx SpecContext) {
 	EnforceDefaultTimeoutsWhenUsingContexts()
+	SetDefaultEventuallyTimeout(3 * time.Minute) // for a busy machine; await limits the time on the manager's clock
 	cluster = suite.Start(ctx)
+	renderer = rendertest.Renderer(GinkgoT())
+	for _, crd := range gitopscrds.For("Kustomization", "HelmRelease", "Application", "GitRepository", "HelmRepository", "OCIRepository") {
+		cluster.Create(ctx, crd)
+	}
 	Expect(cluster.InstallTrivyCRDs(ctx)).To(Succeed())
 	installAdmissionPolicy(ctx)
-	background, stop := context.WithCancel(context.Background())
-	DeferCleanup(stop)
-	clock, requests, options, sinks = suite.NewRunningClock(background), kube.NewCounter(), suite.NewOptions(), sinkserver.Start(sinkserver.Options{})
+	clock, requests, options, sinks = suite.NewClock(), kube.NewCounter(), suite.NewOptions(), sinkserver.Start(sinkserver.Options{})
 	DeferCleanup(sinks.Close)
 	options.Fixes.RegistryAllowCIDRs, options.ExploitData.Dir = "127.0.0.0/8", GinkgoT().TempDir()
 	options.Notify.AllowCIDRs, options.Notify.CABundle = "127.0.0.0/8", filepath.Join(GinkgoT().TempDir(), "ca.pem")
+	suite.EnableOnly(options, "report", "finding", "signalpolicy", "operatingpolicy", "suppression", "notification", "imageupdate", "pullrequest")
 	options.ClusterResourceNamespace = admin.name
 	cluster.CreateNamespace(ctx, admin.name)
 	options.Notify.GroupingDelay, options.Notify.DigestInterval = time.Second, 0
 	Expect(os.WriteFile(options.Notify.CABundle, sinks.CA(), 0o600)).To(Succeed())
+	cluster.Create(ctx, &candorv1alpha1.OperatingPolicy{
+		ObjectMeta: metav1.ObjectMeta{Name: candorv1alpha1.OperatingPolicyName},
+		Spec:       candorv1alpha1.OperatingPolicySpec{PullRequestRateLimit: &candorv1alpha1.PullRequestBudget{MaxPullRequests: 20}},
+	})
 	restart(ctx, nil)
 	DeferCleanup(func() { running.Stop() })
 })
 
+var _ = JustAfterEach(func(ctx SpecContext) {
+	var updates candorv1alpha1.ImageUpdateList
+	if CurrentSpecReport().Failed() && cluster.Client.List(ctx, &updates) == nil {
+		for _, u := range updates.Items {
+			GinkgoWriter.Printf("%s/%s: %+v %+v %+v\n", u.Namespace, u.Name, u.Status.Origin, u.Status.Scan, u.Status.Conditions)
+		}
+	}
+})
+
 func restart(ctx context.Context, wrap func(http.RoundTripper) http.RoundTripper) {
 	running.Stop()
-	running = cluster.StartManager(ctx, options, app.Dependencies{Clock: clock}, wrap, requests.Wrap)
+	dependencies := app.Dependencies{Clock: suite.RealMetricsClock{WithTicker: clock}, Renderer: renderer}
+	running = cluster.StartManager(ctx, options, dependencies, wrap, requests.Wrap)
 }
 
 // team is a namespace that has fixes enabled, with its own registry.
@@ -82,33 +106,61 @@ type team struct {
 	registry *registryserver.Server
 }
 
-func newTeam(ctx context.Context) team {
+// newNamespace returns a team without a SignalPolicy. Any that a spec creates is deleted after the spec.
+func newNamespace(ctx context.Context) team {
 	teams++
 	t := team{fmt.Sprint("team-", teams), registryserver.Start()}
 	DeferCleanup(t.registry.Close)
 	cluster.CreateNamespace(ctx, t.name)
-	cluster.Create(ctx, builder.Policy(t.name, "default", []string{"trivy"}, func(p *candorv1alpha1.SignalPolicy) {
-		p.Spec.Fixes = &candorv1alpha1.Fixes{Mode: candorv1alpha1.FixModeSuggest}
-		p.Spec.Sinks = []candorv1alpha1.Sink{{Name: "chat", Type: candorv1alpha1.SinkSlack, URL: sinks.URL(sinkserver.Slack, t.name)}}
-	}))
 	DeferCleanup(func(ctx SpecContext) {
 		cluster.DeleteAll(ctx, t.name, candorv1alpha1.GroupVersion.WithKind("SignalPolicy"))
 	})
 	return t
 }
 
-func (t team) allowScans(ctx context.Context) {
-	role, binding := builder.ScanRole(t.name)
-	cluster.Create(ctx, role, binding)
+func newTeam(ctx context.Context) team {
+	t := newNamespace(ctx)
+	cluster.Create(ctx, builder.Policy(t.name, "default", []string{"trivy"}, func(p *candorv1alpha1.SignalPolicy) {
+		p.Spec.Fixes = &candorv1alpha1.Fixes{Mode: candorv1alpha1.FixModeSuggest}
+		p.Spec.Sinks = []candorv1alpha1.Sink{{Name: "chat", Type: candorv1alpha1.SinkSlack, URL: sinks.URL(sinkserver.Slack, t.name)}}
+	}))
+	return t
 }
 
-// push pushes an image with HIGH vulnerabilities. The ID "CVE-2099-9" is CRITICAL.
-func (t team) push(tag string, ids ...string) candorv1alpha1.Artifact {
+var scanRule = rbacv1.PolicyRule{APIGroups: []string{"batch"}, Resources: []string{"jobs"}, Verbs: []string{"create", "delete"}}
+
+func (t team) allowScans(ctx context.Context) { t.grant(ctx, "candor-scan", scanRule) }
+
+// grant gives the manager a Role, and waits until the API server applies it. After a refusal, the manager would not retry for minutes.
+func (t team) grant(ctx context.Context, name string, rules ...rbacv1.PolicyRule) {
+	role, binding := builder.ScanRole(t.name)
+	role.Name, binding.Name, binding.RoleRef.Name = name, name, name
+	role.Rules = rules
+	cluster.Create(ctx, role, binding)
+	rule := rules[0]
+	request := &authorizationv1.ResourceAttributes{
+		Namespace: t.name, Verb: rule.Verbs[0], Group: rule.APIGroups[0], Resource: rule.Resources[0], Name: strings.Join(rule.ResourceNames, ""),
+	}
+	Eventually(func() (bool, error) {
+		review := &authorizationv1.SubjectAccessReview{
+			Spec: authorizationv1.SubjectAccessReviewSpec{Groups: []string{binding.Subjects[0].Name}, ResourceAttributes: request},
+		}
+		err := cluster.Client.Create(ctx, review)
+		return review.Status.Allowed, err
+	}).Should(BeTrue())
+}
+
+// imageWith returns an image with HIGH vulnerabilities. The ID "CVE-2099-9" is CRITICAL.
+func imageWith(ids ...string) registryserver.Image {
 	image := registryserver.Image{OS: "alpine"}
 	for _, id := range ids {
 		image.Vulnerabilities = append(image.Vulnerabilities, builder.Vulnerability(id, "openssl", map[bool]string{true: "CRITICAL", false: "HIGH"}[id == "CVE-2099-9"]))
 	}
-	return t.pushImage(tag, image)
+	return image
+}
+
+func (t team) push(tag string, ids ...string) candorv1alpha1.Artifact {
+	return t.pushImage(tag, imageWith(ids...))
 }
 
 func (t team) pushImage(tag string, image registryserver.Image) candorv1alpha1.Artifact {
@@ -136,15 +188,13 @@ func (t team) waitFor(ctx context.Context, image candorv1alpha1.Artifact, reason
 	GinkgoHelper()
 	var u *candorv1alpha1.ImageUpdate
 	var ready *metav1.Condition
-	Eventually(func(g Gomega) {
+	awaitSuccess(step, func(g Gomega) {
 		u = &candorv1alpha1.ImageUpdate{}
 		g.Expect(cluster.Client.Get(ctx, client.ObjectKey{Namespace: t.name, Name: imageupdate.Name(image)}, u)).To(Succeed())
 		g.Expect(t.registry.ScanJobs(ctx, cluster.Client, t.name)).To(Succeed())
-		if ready = meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); ready == nil || ready.Reason != reason {
-			clock.Step(step)
-		}
+		ready = meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady)
 		g.Expect(ready).To(HaveField("Reason", reason))
-	}).WithPolling(200 * time.Millisecond).Should(Succeed())
+	})
 	return u, ready.Message
 }
 
@@ -152,6 +202,10 @@ func (t team) jobs(ctx context.Context) []batchv1.Job {
 	var jobs batchv1.JobList
 	Expect(cluster.Client.List(ctx, &jobs, client.InNamespace(t.name))).To(Succeed())
 	return jobs.Items
+}
+
+func (t team) awaitJobs(ctx context.Context) AsyncAssertion {
+	return await(0, func() []batchv1.Job { return t.jobs(ctx) })
 }
 
 func (t team) deleteJobs(ctx context.Context) {
@@ -201,15 +255,6 @@ func runPlugin(ctx context.Context, args ...string) string {
 }
 
 var _ = Describe("An ImageUpdate", func() {
-	JustAfterEach(func(ctx SpecContext) {
-		var updates candorv1alpha1.ImageUpdateList
-		if CurrentSpecReport().Failed() && cluster.Client.List(ctx, &updates) == nil {
-			for _, u := range updates.Items {
-				GinkgoWriter.Printf("%s/%s: %+v %+v\n", u.Namespace, u.Name, u.Status.Scan, u.Status.Conditions)
-			}
-		}
-	})
-
 	It("proposes the best scanned tag once, and costs nothing after a restart and a rescan", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.allowScans(ctx)
@@ -220,20 +265,19 @@ var _ = Describe("An ImageUpdate", func() {
 		t.push("2.0.0")
 		t.run(ctx, "web", image)
 		t.run(ctx, "api", image)
-		Eventually(t.jobs).WithContext(ctx).Should(And(HaveLen(3), HaveEach(HaveField("Spec.Template.Spec", And(
+		t.awaitJobs(ctx).Should(And(HaveLen(3), HaveEach(HaveField("Spec.Template.Spec", And(
 			HaveField("ServiceAccountName", "puller"), HaveField("Containers", HaveLen(1)))))))
 		const proposal = "web 1.0.0 → 1.0.1 removes 2 vulnerabilities and adds none."
 		u, message := t.waitFor(ctx, image, candorv1alpha1.ReasonProposed, 0)
 		Expect(message).To(Equal(proposal))
 		Expect(u.Status.Candidates).To(HaveExactElements(HaveField("Message", "1.0.3 is not available for linux/amd64."),
 			HaveField("Message", "1.0.2 adds CVE-2099-9 (CRITICAL)."), HaveField("Remaining.Total", int32(1))))
-		Eventually(t.jobs).WithContext(ctx).Should(BeEmpty())
-		Eventually(func(g Gomega) {
-			clock.Step(10 * time.Second)
+		t.awaitJobs(ctx).Should(BeEmpty())
+		awaitSuccess(10*time.Second, func(g Gomega) {
 			u, _ = t.waitFor(ctx, image, candorv1alpha1.ReasonProposed, 0)
 			g.Expect(u.Status.NotifiedDigests).To(HaveLen(1))
 			g.Expect(u.Status.Scan.Job).To(BeEmpty())
-		}).Should(Succeed())
+		})
 		Expect(runPlugin(ctx, "fix", u.Spec.Containers[0].Finding, "-n", t.name)).To(ContainSubstring(proposal))
 		Expect(runPlugin(ctx, "top", "-n", t.name)).To(ContainSubstring("image 1.0.1 removes 2 vulnerabilities"))
 		var findings candorv1alpha1.FindingList
@@ -252,7 +296,7 @@ var _ = Describe("An ImageUpdate", func() {
 
 		By("searching the unchanged registry")
 		clock.Step(6 * time.Hour)
-		Eventually(t.registry.Requests).Should(BeNumerically(">", before[0]))
+		await(0, t.registry.Requests).Should(BeNumerically(">", before[0]))
 		fence(ctx)
 		Expect(t.countWrites("jobs")).To(Equal(before[1]))
 		Expect(t.proposals()).To(ConsistOf(ContainSubstring(proposal)))
@@ -261,10 +305,7 @@ var _ = Describe("An ImageUpdate", func() {
 		cluster.DeleteAll(ctx, t.name, appsv1.SchemeGroupVersion.WithKind("StatefulSet"), t.registry.Report("", "", "", "", image).GroupVersionKind())
 		u, _ = t.waitFor(ctx, image, candorv1alpha1.ReasonObsolete, 0)
 		Expect(u.Status.Proposal).To(BeNil())
-		Eventually(func() error {
-			clock.Step(25 * time.Hour)
-			return cluster.Client.Get(ctx, client.ObjectKeyFromObject(u), u)
-		}).Should(Satisfy(apierrors.IsNotFound))
+		await(25*time.Hour, func() error { return cluster.Client.Get(ctx, client.ObjectKeyFromObject(u), u) }).Should(Satisfy(apierrors.IsNotFound))
 	})
 
 	It("names each obstacle with its remedy, and recovers", func(ctx SpecContext) {
@@ -283,8 +324,7 @@ var _ = Describe("An ImageUpdate", func() {
 		t.registry.Intercept(nil)
 		_, message := t.waitFor(ctx, image, candorv1alpha1.ReasonScanForbidden, 5*time.Minute)
 		Expect(message).To(MatchRegexp(`kubectl -n team-\d+ create rolebinding candor-scan --role=candor-scan --serviceaccount=\S+:\S+$`))
-		Eventually(func() *candorv1alpha1.Candidate {
-			clock.Step(time.Minute)
+		await(time.Minute, func() *candorv1alpha1.Candidate {
 			u, _ = t.waitFor(ctx, image, candorv1alpha1.ReasonScanForbidden, 0)
 			return u.Status.Proposal
 		}).Should(HaveField("RunningIn", "StatefulSet canary"))
@@ -310,18 +350,18 @@ var _ = Describe("An ImageUpdate", func() {
 		t.pushImage("1.0.1", registryserver.Image{})
 		t.pushImage("1.0.2", registryserver.Image{OS: "alpine", IsBroken: true})
 		t.run(ctx, "web", image)
-		Eventually(t.jobs).WithContext(ctx).Should(HaveLen(3))
+		t.awaitJobs(ctx).Should(HaveLen(3))
 		t.waitFor(ctx, image, candorv1alpha1.ReasonScanning, 0)
 		fence(ctx)
 		u, message := t.waitFor(ctx, image, candorv1alpha1.ReasonScanIncomplete, 5*time.Minute)
 		Expect(message).To(HavePrefix("The scanner wrote no complete report about 1.0.2. The scanner detected no operating system in 1.0.1"))
 		Expect(u.Status).To(And(HaveField("State", candorv1alpha1.UpdateUnknown), HaveField("Proposal", BeNil())))
 		Expect(message).To(And(ContainSubstring("probably could not pull the image"), HaveSuffix("logs deployment/trivy-operator")))
-		Eventually(t.jobs).WithContext(ctx).Should(BeEmpty())
+		t.awaitJobs(ctx).Should(BeEmpty())
 
 		By("repeating only the failed scan within the hour")
 		clock.Step(31 * time.Minute)
-		Eventually(t.jobs).WithContext(ctx).Should(ConsistOf(scanOf(u.Status.Candidates[0].Digest)))
+		t.awaitJobs(ctx).Should(ConsistOf(scanOf(u.Status.Candidates[0].Digest)))
 	})
 
 	It("requests a scan again that could not start, and cancels it if the tag is no longer a version", func(ctx SpecContext) {
@@ -330,13 +370,13 @@ var _ = Describe("An ImageUpdate", func() {
 		image := t.push("1.0.0", "CVE-2099-1")
 		t.pushImage("1.0.1", registryserver.Image{IsBroken: true})
 		t.run(ctx, "web", image)
-		Eventually(t.jobs).WithContext(ctx).Should(HaveLen(2))
+		t.awaitJobs(ctx).Should(HaveLen(2))
 		first := t.jobs(ctx)[0].Name
 		running.Stop()
 		t.deleteJobs(ctx)
 		clock.Step(time.Hour)
 		restart(ctx, nil)
-		Eventually(t.jobs).WithContext(ctx).Should(And(HaveLen(2), HaveEach(HaveField("Name", Not(Equal(first))))))
+		t.awaitJobs(ctx).Should(And(HaveLen(2), HaveEach(HaveField("Name", Not(Equal(first))))))
 		image.Tag = ""
 		t.run(ctx, "web", image)
 		u, message := t.waitFor(ctx, image, candorv1alpha1.ReasonTagNotVersioned, 0)
@@ -378,7 +418,7 @@ var _ = Describe("An ImageUpdate", func() {
 					return response, err
 				})
 			})
-			Eventually(hasWritten.Load).Should(BeTrue())
+			await(0, hasWritten.Load).Should(BeTrue())
 			running.Stop()
 			running, u = nil, &candorv1alpha1.ImageUpdate{}
 			Expect(t.registry.ScanJobs(ctx, cluster.Client, t.name)).To(Succeed())

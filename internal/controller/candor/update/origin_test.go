@@ -15,16 +15,12 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/fakes/gitopscrds"
-	"github.com/candor-dev/candor/test/kube"
 )
 
 var _ = Describe("The origin of an ImageUpdate", func() {
 	It("is shown in the mode Suggest, and not read again during a scan", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.allowScans(ctx)
-		for _, crd := range gitopscrds.For("Kustomization", "GitRepository") {
-			Expect(client.IgnoreAlreadyExists(cluster.Client.Create(ctx, crd))).To(Succeed())
-		}
 		kustomization := gitopscrds.New("Kustomization", t.name, "shop", fmt.Sprintf(`{spec: {path: ./apps/live, sourceRef: {kind: GitRepository, name: deploy}}, `+
 			`status: {inventory: {entries: [{id: %s_web_apps_StatefulSet}]}}}`, t.name))
 		source := gitopscrds.New("GitRepository", t.name, "deploy", `spec: {url: "https://robot:hunter2@git.test/shop/deploy.git", ref: {branch: live}}`)
@@ -32,24 +28,33 @@ var _ = Describe("The origin of an ImageUpdate", func() {
 			Eventually(func() error { return cluster.Client.Create(ctx, o) }).Should(Succeed())
 		}
 		image := t.push("1.0.0", "CVE-2099-1")
-		t.push("1.0.1")
+		better := t.push("1.0.1")
 		t.run(ctx, "web", image, func(s *appsv1.StatefulSet) {
 			s.Labels = map[string]string{"kustomize.toolkit.fluxcd.io/name": "shop", "kustomize.toolkit.fluxcd.io/namespace": t.name}
 		})
+		countReads := func() (n int) {
+			for _, r := range requests.Requests() {
+				if r.Resource == "kustomizations" && r.Namespace == t.name {
+					n++
+				}
+			}
+			return n
+		}
+		t.expectScans(ctx, image, better)
+		reads := countReads()
+		Expect(reads).NotTo(BeZero())
 		u := t.finish(ctx, image, "1.0.1")
 		Expect(u.Status.Origin).To(Equal(&candorv1alpha1.Origin{
 			Kind: "Kustomization", Namespace: t.name, Name: "shop", Repository: "git.test/shop/deploy", Branch: "live", Path: "apps/live",
 		}))
-		var reads []kube.Request
-		Expect(requests.Requests()).To(ContainElement(And(HaveField("Resource", "kustomizations"), HaveField("Namespace", t.name)), &reads))
-		Expect(reads).To(HaveLen(2), "one for the status, and one for the search for a chart")
+		Expect(countReads()).To(Equal(reads))
 		Expect(runPlugin(ctx, "fix", "statefulset/web", "-n", t.name)).
 			To(ContainSubstring("Origin: Kustomization " + t.name + "/shop, repository git.test/shop/deploy, branch live, path apps/live\n"))
 
 		By("removing the workload from the inventory before the next search")
 		Expect(cluster.Client.Patch(ctx, kustomization, client.RawPatch(types.MergePatchType, []byte(`{"status": {"inventory": {"entries": []}}}`)))).To(Succeed())
 		clock.Step(6 * time.Hour)
-		Eventually(func() *candorv1alpha1.Origin { return t.finish(ctx, image, "1.0.1").Status.Origin }).
+		await(0, func() *candorv1alpha1.Origin { return t.finish(ctx, image, "1.0.1").Status.Origin }).
 			Should(And(HaveField("Kind", ""), HaveField("Message", ContainSubstring("status.inventory"))))
 	})
 })

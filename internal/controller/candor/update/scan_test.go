@@ -51,21 +51,21 @@ func (t team) expectScans(ctx context.Context, images ...candorv1alpha1.Artifact
 	for _, image := range images {
 		matchers = append(matchers, scanOf(image.Digest))
 	}
-	Eventually(func(g Gomega) {
+	awaitSuccess(0, func(g Gomega) {
 		var updates candorv1alpha1.ImageUpdateList
 		g.Expect(cluster.Client.List(ctx, &updates, client.InNamespace(t.name))).To(Succeed())
 		g.Expect(updates.Items).To(ContainElement(HaveField("Status.Scan", And(Not(BeNil()), HaveField("Jobs", HaveLen(len(images)))))))
 		g.Expect(t.jobs(ctx)).To(ConsistOf(matchers...))
-	}).Should(Succeed())
+	})
 }
 
 // finish plays the scanner until the image has a proposal with the tag, and the Jobs are deleted.
 func (t team) finish(ctx context.Context, image candorv1alpha1.Artifact, tag string) (u *candorv1alpha1.ImageUpdate) {
 	GinkgoHelper()
-	Eventually(func(g Gomega) {
+	awaitSuccess(0, func(g Gomega) {
 		u, _ = t.waitFor(ctx, image, candorv1alpha1.ReasonProposed, 0)
 		g.Expect(u.Status).To(And(HaveField("Proposal.Tag", tag), HaveField("Scan.Job", "")))
-	}).Should(Succeed())
+	})
 	Expect(t.jobs(ctx)).To(BeEmpty())
 	return u
 }
@@ -228,7 +228,7 @@ var _ = Describe("A scan of candidates", func() {
 			image, better := t.push("1.0.0", "CVE-2099-1"), t.push("1.0.1")
 			t.run(ctx, "api", image)
 			t.run(ctx, "web", image)
-			Eventually(func() []candorv1alpha1.AffectedContainer { return t.finish(ctx, image, "1.0.1").Spec.Containers }).Should(HaveLen(2))
+			await(0, func() []candorv1alpha1.AffectedContainer { return t.finish(ctx, image, "1.0.1").Spec.Containers }).Should(HaveLen(2))
 			clock.Step(time.Minute)
 			report := t.registry.Report(t.name, "StatefulSet", name, "app", image)
 			report.Object["report"].(map[string]any)["vulnerabilities"] = []any{

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package charts
+package update_test
 
 import (
 	"context"
@@ -19,13 +19,13 @@ import (
 	"github.com/candor-dev/candor/test/fakes/gitopscrds"
 )
 
-func (t *team) patch(ctx context.Context, kind, name, patch string) {
+func (t *store) patch(ctx context.Context, kind, name, patch string) {
 	GinkgoHelper()
 	Expect(cluster.Client.Patch(ctx, gitopscrds.New(kind, t.name, name, "spec: {}"), client.RawPatch(types.MergePatchType, []byte(t.expand(patch))))).To(Succeed())
 }
 
 // waitForSearch skips to the next regular search.
-func (t *team) waitForSearch(ctx context.Context) {
+func (t *store) waitForSearch(ctx context.Context) {
 	GinkgoHelper()
 	clock.Step(6 * time.Hour)
 	for _, image := range []candorv1alpha1.Artifact{t.front, t.worker} {
@@ -35,12 +35,12 @@ func (t *team) waitForSearch(ctx context.Context) {
 
 var _ = Describe("A proposal", func() {
 	It("is withdrawn before the next regular search if the release changes", func(ctx SpecContext) {
-		t := newTeam(ctx)
+		t := newStore(ctx)
 		t.publish("1.0.1", "front: 3.0.1, worker: 7.0.1", func(c *chartserver.Chart) {
 			c.Files["values.schema.json"] = `{"properties": {"size": {"type": "integer"}}}`
 		})
 		t.suggest(ctx, "", "")
-		t.waitUntil(ctx, t.front, 3*time.Second, beReady(candorv1alpha1.ReasonProposed, proposal))
+		t.waitUntil(ctx, t.front, 3*time.Second, beReady(candorv1alpha1.ReasonProposed, chartProposal))
 		regular := clock.Now().Add(5 * time.Hour)
 		change := func(kind, name, patch, reason, text string) {
 			GinkgoHelper()
@@ -50,9 +50,9 @@ var _ = Describe("A proposal", func() {
 			Expect(u.Status.Proposal != nil).To(Equal(reason == candorv1alpha1.ReasonProposed))
 		}
 		change("HelmRelease", "store", `{"spec": {"values": {"size": "large"}}}`, candorv1alpha1.ReasonNoBetterImage, "rejects the release's values")
-		change("HelmRelease", "store", `{"spec": {"values": null}}`, candorv1alpha1.ReasonProposed, proposal)
+		change("HelmRelease", "store", `{"spec": {"values": null}}`, candorv1alpha1.ReasonProposed, chartProposal)
 		change("HelmRepository", "charts", `{"spec": {"url": "$INDEX/moved"}}`, candorv1alpha1.ReasonChartNotFound, "has no index.yaml")
-		change("HelmRepository", "charts", `{"spec": {"url": "$INDEX"}}`, candorv1alpha1.ReasonProposed, proposal)
+		change("HelmRepository", "charts", `{"spec": {"url": "$INDEX"}}`, candorv1alpha1.ReasonProposed, chartProposal)
 		change("HelmRelease", "store", `{"status": {"history": [{"chartVersion": "1.0.1"}]}}`, candorv1alpha1.ReasonChartNotReproduced, "front:3.0.1")
 		Expect(clock.Now()).To(BeTemporally("<", regular))
 
@@ -63,11 +63,11 @@ var _ = Describe("A proposal", func() {
 	})
 
 	It("names the Secret that it could not read, and is withdrawn if a container runs that was not compared", func(ctx SpecContext) {
-		t := newTeam(ctx)
+		t := newStore(ctx)
 		t.publish("1.0.1", "front: 3.0.1, worker: 7.0.1")
 		t.suggest(ctx, "", "valuesFrom: [{kind: Secret, name: password}]")
 		t.waitUntil(ctx, t.front, 3*time.Second, beReady(candorv1alpha1.ReasonProposed,
-			proposal+" Not compared: containers that depend on values from Secret password."))
+			chartProposal+" Not compared: containers that depend on values from Secret password."))
 
 		sidecar := `{"spec": {"template": {"spec": {"containers": [{"name": "metrics", "image": "exporter:1"}]}}}}`
 		Expect(cluster.Client.Patch(ctx, builder.StatefulSet(t.name, "worker"), client.RawPatch(types.StrategicMergePatchType, []byte(sidecar)))).To(Succeed())
@@ -82,16 +82,16 @@ var _ = Describe("A proposal", func() {
 		t.waitForPullRequest(ctx, candorv1alpha1.ReasonPullRequestOpen, "Pull request http")
 		t.git.Intercept(func(w http.ResponseWriter, _ *http.Request, _ http.Handler) { w.WriteHeader(http.StatusBadGateway) })
 		clock.Step(6 * time.Hour)
-		t.waitUntil(ctx, t.front, time.Second, And(beReady(candorv1alpha1.ReasonProposed, proposal),
+		t.waitUntil(ctx, t.front, time.Second, And(beReady(candorv1alpha1.ReasonProposed, chartProposal),
 			haveCondition(candorv1alpha1.ConditionChartAvailable, candorv1alpha1.ReasonChartUnavailable, "will retry")))
 	})
 
 	It("covers the image in a custom resource, also in its pull request", func(ctx SpecContext) {
-		t := newTeam(ctx)
+		t := newStore(ctx)
 		t.charts = chartserver.Start()
 		DeferCleanup(t.charts.Close)
 		publish := func(version, images, tag string, ids ...string) {
-			t.push("metrics", tag, ids...)
+			t.pushTo("metrics", tag, ids...)
 			t.publish(version, images, func(c *chartserver.Chart) {
 				c.Files["templates/metrics.yaml"] = t.expand("apiVersion: monitoring.coreos.com/v1\nkind: Prometheus\nmetadata: {name: main}\n" +
 					"spec: {version: " + tag + ", image: '$REGISTRY/metrics:" + tag + "'}")
@@ -119,10 +119,10 @@ var _ = Describe("Without an origin, nothing is rendered or downloaded again", f
 	})
 
 	It("for the tag latest, even after a restart", func(ctx SpecContext) {
-		t := newTeam(ctx)
-		t.front, t.worker = t.push("front", "latest", "CVE-2099-1"), t.push("worker", "latest", "CVE-2099-3")
+		t := newStore(ctx)
+		t.front, t.worker = t.pushTo("front", "latest", "CVE-2099-1"), t.pushTo("worker", "latest", "CVE-2099-3")
 		t.commit(map[string]string{"shop/kustomization.yaml": kustomization})
-		t.run(ctx, map[string]string{"helm.sh/chart": "store-1.0.0"}, nil)
+		t.runWorkloads(ctx, map[string]string{"helm.sh/chart": "store-1.0.0"}, nil)
 		renderings := renderer.Count()
 		t.enable(ctx, candorv1alpha1.FixModePullRequest)
 		for _, image := range []candorv1alpha1.Artifact{t.front, t.worker} {
@@ -138,7 +138,7 @@ var _ = Describe("Without an origin, nothing is rendered or downloaded again", f
 			u.Status.Conditions = nil
 			Expect(cluster.Client.Status().Update(ctx, u)).To(Succeed())
 		}
-		restart(ctx)
+		restart(ctx, nil)
 		for _, image := range []candorv1alpha1.Artifact{t.front, t.worker} {
 			t.waitUntil(ctx, image, time.Second, beReady(candorv1alpha1.ReasonTagNotVersioned, ""))
 		}

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package charts
+package update_test
 
 import (
 	"context"
@@ -18,11 +18,11 @@ import (
 	"github.com/candor-dev/candor/test/fakes/registryserver"
 )
 
-// proposal counts CVE-2099-2 as removed, although only one of the two images loses it.
-const proposal = "store 1.0.0 → 1.0.1 changes 2 images, removes 3 vulnerabilities and adds none."
+// chartProposal counts CVE-2099-2 as removed, although only one of the two images loses it.
+const chartProposal = "store 1.0.0 → 1.0.1 changes 2 images, removes 3 vulnerabilities and adds none."
 
 // suggest deploys a HelmRelease that is not in Git.
-func (t *team) suggest(ctx context.Context, repositoryFields, releaseFields string) {
+func (t *store) suggest(ctx context.Context, repositoryFields, releaseFields string) {
 	t.create(ctx, "HelmRepository", "charts", `spec: {url: "$INDEX", `+repositoryFields+`}`)
 	t.create(ctx, "HelmRelease", "store", `{status: {history: [{chartVersion: 1.0.0}]},
 spec: {chart: {spec: {chart: store, version: 1.0.0, sourceRef: {kind: HelmRepository, name: charts}}}, `+releaseFields+`}}`)
@@ -32,40 +32,29 @@ spec: {chart: {spec: {chart: store, version: 1.0.0, sourceRef: {kind: HelmReposi
 
 var _ = Describe("In the mode Suggest, a release", func() {
 	It("gets one proposal and one notification, for which each version is downloaded and rendered once", func(ctx SpecContext) {
-		t, renderings := newTeam(ctx), renderer.Count()
-		t.push("worker", "7.0.2", "CVE-2099-9")
+		t, renderings := newStore(ctx), renderer.Count()
+		t.pushTo("worker", "7.0.2", "CVE-2099-9")
 		t.publish("1.0.1", "front: 3.0.1, worker: 7.0.1")
 		t.publish("1.0.2", "front: 3.0.1, worker: 7.0.2")
 		t.publish("2.0.0", "front: 3.0.1, worker: 7.0.1")
 		t.suggest(ctx, "", "")
 		var u *candorv1alpha1.ImageUpdate
 		for image, tag := range map[candorv1alpha1.Artifact]string{t.front: "3.0.1", t.worker: "7.0.1"} {
-			u = t.waitUntil(ctx, image, 3*time.Second, beReady(candorv1alpha1.ReasonProposed, proposal))
+			u = t.waitUntil(ctx, image, 3*time.Second, beReady(candorv1alpha1.ReasonProposed, chartProposal))
 			Expect(u.Status.Proposal.Tag).To(Equal(tag))
 			Expect(u.Status.Candidates).To(HaveExactElements(
 				HaveField("Message", "Chart version 1.0.2 adds CVE-2099-9 (CRITICAL) to worker 7.0.2."), HaveField("Chart.Version", "1.0.1")))
 		}
-		Expect(runPlugin(ctx, "fix", u.Spec.Containers[0].Finding, "-n", t.name)).To(And(ContainSubstring(proposal),
+		Expect(runPlugin(ctx, "fix", u.Spec.Containers[0].Finding, "-n", t.name)).To(And(ContainSubstring(chartProposal),
 			ContainSubstring("set spec.chart.spec.version of HelmRelease "+t.name+"/store to 1.0.1.")))
 		Expect(runPlugin(ctx, "top", "-n", t.name)).To(ContainSubstring("chart store 1.0.1 removes 3 vulnerabilities"))
-		Eventually(func() []string {
-			clock.Step(10 * time.Second)
-			return t.notifications()
-		}).ShouldNot(BeEmpty())
-		countJobs := func() (n int) {
-			for _, r := range requests.Requests() {
-				if r.Namespace == t.name && r.Resource == "jobs" && !r.Reads() {
-					n++
-				}
-			}
-			return n
-		}
+		await(10*time.Second, t.proposals).ShouldNot(BeEmpty())
 		isIdle := HaveField("Status.Scan", And(HaveField("Jobs", BeEmpty()), HaveField("EndTime.Time", Not(BeZero()))))
 		t.waitUntil(ctx, t.front, 0, isIdle)
 		t.waitUntil(ctx, t.worker, 0, isIdle)
 
 		By("searching the unchanged repository")
-		jobs, indexRequests := countJobs(), t.charts.Requests()
+		jobs, indexRequests := t.countWrites("jobs"), t.charts.Requests()
 		clock.Step(6 * time.Hour)
 		for _, image := range []candorv1alpha1.Artifact{t.front, t.worker} {
 			t.waitUntil(ctx, image, 0, HaveField("Status.RegistryCheck.NextTime.Time", BeTemporally(">", clock.Now().Add(5*time.Hour))))
@@ -73,21 +62,21 @@ var _ = Describe("In the mode Suggest, a release", func() {
 		Expect(t.charts.Requests()).To(Equal(indexRequests + 1))
 
 		By("restarting, and waiting for a release in another namespace")
-		restart(ctx)
-		other := newTeam(ctx)
+		restart(ctx, nil)
+		other := newStore(ctx)
 		other.suggest(ctx, "", "")
 		for _, image := range []candorv1alpha1.Artifact{other.front, other.worker} {
 			other.waitUntil(ctx, image, 3*time.Second, beReady(candorv1alpha1.ReasonNoBetterImage, "Chart store 1.0.0 sets the image, and has 0 newer versions"))
 		}
 		Expect(t.charts.Downloads()).To(Equal(map[string]int{"index.yaml": 1, "store-1.0.0.tgz": 1, "store-1.0.1.tgz": 1, "store-1.0.2.tgz": 1}))
 		Expect(renderer.Count()-renderings).To(BeEquivalentTo(3+1), "three versions, and one for the other release")
-		Expect(countJobs()).To(Equal(jobs))
-		Expect(t.notifications()).To(ConsistOf(And(ContainSubstring("1 image update"), ContainSubstring(proposal))))
+		Expect(t.countWrites("jobs")).To(Equal(jobs))
+		Expect(t.proposals()).To(ConsistOf(And(ContainSubstring("1 image update"), ContainSubstring(chartProposal))))
 		Expect(t.git.Requests()).To(BeZero())
 	})
 
 	It("keeps the search among tags for an image that the values pin", func(ctx SpecContext) {
-		t := newTeam(ctx)
+		t := newStore(ctx)
 		t.publish("1.0.1", "front: 3.0.1, worker: 7.0.1")
 		t.suggest(ctx, "", "values: {images: {worker: 7.0.0}}")
 		t.waitUntil(ctx, t.front, 3*time.Second, beReady(candorv1alpha1.ReasonProposed, "store 1.0.0 → 1.0.1 changes 1 image, removes 2"))
@@ -96,7 +85,7 @@ var _ = Describe("In the mode Suggest, a release", func() {
 	})
 
 	It("names each obstacle with its remedy, and recovers", func(ctx SpecContext) {
-		t := newTeam(ctx)
+		t := newStore(ctx)
 		t.publish("1.0.1", "front: 3.0.1, worker: 7.0.0")
 		t.charts.SetFile("store-1.0.1.tgz", chartserver.Chart{Name: "store", Version: "1.0.1"}.Archive())
 		t.charts.Intercept(func(w http.ResponseWriter, r *http.Request) bool {
@@ -142,7 +131,7 @@ var _ = Describe("In the mode Suggest, a release", func() {
 	})
 
 	It("gets no proposal for a tag if its source does not exist", func(ctx SpecContext) {
-		t := newTeam(ctx)
+		t := newStore(ctx)
 		t.create(ctx, "HelmRelease", "store", `spec: {chart: {spec: {chart: store, version: 1.0.0, sourceRef: {kind: HelmRepository, name: chrats}}}}`)
 		t.runHelmRelease(ctx)
 		t.enable(ctx, candorv1alpha1.FixModeSuggest)
@@ -151,10 +140,10 @@ var _ = Describe("In the mode Suggest, a release", func() {
 	})
 
 	It("gets new verdicts when the Findings about another of its images change", func(ctx SpecContext) {
-		t := newTeam(ctx)
+		t := newStore(ctx)
 		t.publish("1.0.1", "front: 3.0.1, worker: 7.0.1")
 		t.suggest(ctx, "", "")
-		t.waitUntil(ctx, t.front, 3*time.Second, beReady(candorv1alpha1.ReasonProposed, proposal))
+		t.waitUntil(ctx, t.front, 3*time.Second, beReady(candorv1alpha1.ReasonProposed, chartProposal))
 		suppression := &candorv1alpha1.Suppression{ObjectMeta: metav1.ObjectMeta{Namespace: t.name, Name: "unused"}}
 		suppression.Spec.VulnerabilityIDs, suppression.Spec.Reason = []string{"CVE-2099-3"}, "The worker does not use this feature."
 		cluster.Create(ctx, suppression)
@@ -162,9 +151,9 @@ var _ = Describe("In the mode Suggest, a release", func() {
 	})
 
 	It("says that a Secret has the values that select the image, and still searches among tags", func(ctx SpecContext) {
-		t := newTeam(ctx)
-		t.worker = t.push("worker", "6.0.0", "CVE-2099-3")
-		t.push("worker", "6.0.1")
+		t := newStore(ctx)
+		t.worker = t.pushTo("worker", "6.0.0", "CVE-2099-3")
+		t.pushTo("worker", "6.0.1")
 		t.publish("1.0.1", "front: 3.0.1, worker: 7.0.1")
 		t.suggest(ctx, "", "valuesFrom: [{kind: Secret, name: values}]")
 		t.waitUntil(ctx, t.worker, 3*time.Second, And(beReady(candorv1alpha1.ReasonProposed, "worker 6.0.0 → 6.0.1"),

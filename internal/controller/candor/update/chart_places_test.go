@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package charts
+package update_test
 
 import (
 	"context"
@@ -44,7 +44,7 @@ dependencies:
 		" {group: apps, kind: StatefulSet, namespace: $NAMESPACE, name: worker}]}\n"
 )
 
-func (t *team) commit(files map[string]string) {
+func (t *store) commit(files map[string]string) {
 	for name, contents := range files {
 		t.git.Commit("main", map[string]string{name: t.expand(contents)})
 	}
@@ -55,8 +55,8 @@ func manifest(apiVersion, kind, name, fields string) string {
 }
 
 // withFlux has a Kustomization apply a HelmRelease and its source from Git.
-func withFlux(sourceKind, source, release string) func(context.Context, *team) {
-	return func(ctx context.Context, t *team) {
+func withFlux(sourceKind, source, release string) func(context.Context, *store) {
+	return func(ctx context.Context, t *store) {
 		t.commit(map[string]string{
 			"apps/source.yaml":  manifest("source.toolkit.fluxcd.io/v1", sourceKind, "charts", source),
 			"apps/release.yaml": manifest("helm.toolkit.fluxcd.io/v2", "HelmRelease", "store", release),
@@ -71,12 +71,12 @@ status: {inventory: {entries: [{id: $NAMESPACE_store_helm.toolkit.fluxcd.io_Helm
 	}
 }
 
-func (t *team) runApplication(ctx context.Context) {
-	t.run(ctx, nil, map[string]string{"argocd.argoproj.io/tracking-id": "store:apps/StatefulSet:" + t.name + "/front"})
+func (t *store) runApplication(ctx context.Context) {
+	t.runWorkloads(ctx, nil, map[string]string{"argocd.argoproj.io/tracking-id": "store:apps/StatefulSet:" + t.name + "/front"})
 }
 
 // withAppOfApps has an Application apply another one, which names the chart.
-func withAppOfApps(ctx context.Context, t *team) {
+func withAppOfApps(ctx context.Context, t *store) {
 	t.commit(map[string]string{"apps/store.yaml": manifest("argoproj.io/v1alpha1", "Application", "store", application)})
 	t.create(ctx, "Application", "root", `{spec: {source: {repoURL: "$GIT", path: apps, targetRevision: main}},
 status: {resources: [{group: argoproj.io, kind: Application, namespace: $NAMESPACE, name: store}]}}`)
@@ -85,8 +85,8 @@ status: {resources: [{group: argoproj.io, kind: Application, namespace: $NAMESPA
 }
 
 // withArgoCD has an Application deploy the directory shop.
-func withArgoCD(files map[string]string) func(context.Context, *team) {
-	return func(ctx context.Context, t *team) {
+func withArgoCD(files map[string]string) func(context.Context, *store) {
+	return func(ctx context.Context, t *store) {
 		t.commit(files)
 		t.create(ctx, "Application", "store", hasWorkloads+
 			`spec: {destination: {namespace: $NAMESPACE}, source: {repoURL: "$GIT", path: shop, targetRevision: main}}`)
@@ -95,21 +95,21 @@ func withArgoCD(files map[string]string) func(context.Context, *team) {
 }
 
 // withoutOrigin stands for a tool in another cluster.
-func withoutOrigin(ctx context.Context, t *team) {
+func withoutOrigin(ctx context.Context, t *store) {
 	t.commit(map[string]string{"shop/kustomization.yaml": kustomization})
-	t.run(ctx, map[string]string{"helm.sh/chart": "store-1.0.0"}, nil)
+	t.runWorkloads(ctx, map[string]string{"helm.sh/chart": "store-1.0.0"}, nil)
 }
 
-func (t *team) waitForPullRequest(ctx context.Context, reason, text string) {
+func (t *store) waitForPullRequest(ctx context.Context, reason, text string) {
 	GinkgoHelper()
 	for _, image := range []candorv1alpha1.Artifact{t.front, t.worker} {
 		t.waitUntil(ctx, image, 5*time.Second, And(
-			beReady(candorv1alpha1.ReasonProposed, proposal), haveCondition(candorv1alpha1.ConditionPullRequest, reason, text)))
+			beReady(candorv1alpha1.ReasonProposed, chartProposal), haveCondition(candorv1alpha1.ConditionPullRequest, reason, text)))
 	}
 }
 
-func deploy(ctx context.Context, layout func(context.Context, *team)) *team {
-	t := newTeam(ctx)
+func deploy(ctx context.Context, layout func(context.Context, *store)) *store {
+	t := newStore(ctx)
 	t.publish("1.0.1", "front: 3.0.1, worker: 7.0.1")
 	layout(ctx, t)
 	t.enable(ctx, candorv1alpha1.FixModePullRequest)
@@ -117,7 +117,7 @@ func deploy(ctx context.Context, layout func(context.Context, *team)) *team {
 }
 
 var _ = DescribeTable("A release gets one pull request that changes only the version",
-	func(ctx SpecContext, layout func(context.Context, *team), file, line string) {
+	func(ctx SpecContext, layout func(context.Context, *store), file, line string) {
 		t := deploy(ctx, layout)
 		t.waitForPullRequest(ctx, candorv1alpha1.ReasonPullRequestOpen, "Pull request http")
 		Expect(t.git.PullRequests()).To(HaveExactElements(And(HaveField("Title", "Update chart store to 1.0.1"), HaveField("Body", And(
@@ -136,7 +136,7 @@ var _ = DescribeTable("A release gets one pull request that changes only the ver
 )
 
 var _ = DescribeTable("A release keeps its proposal but gets no pull request",
-	func(ctx SpecContext, layout func(context.Context, *team), remedy string) {
+	func(ctx SpecContext, layout func(context.Context, *store), remedy string) {
 		t := deploy(ctx, layout)
 		t.waitForPullRequest(ctx, candorv1alpha1.ReasonChartVersionNotEditable, remedy)
 		Expect(t.git.Writes()).To(BeZero())
@@ -146,7 +146,7 @@ var _ = DescribeTable("A release keeps its proposal but gets no pull request",
 )
 
 var _ = It("proposes a chart that only Git names as soon as Git can be read", func(ctx SpecContext) {
-	t := deploy(ctx, func(ctx context.Context, t *team) {
+	t := deploy(ctx, func(ctx context.Context, t *store) {
 		withArgoCD(map[string]string{"shop/Chart.yaml": umbrella})(ctx, t)
 		t.git.Intercept(func(w http.ResponseWriter, _ *http.Request, _ http.Handler) { w.WriteHeader(http.StatusBadGateway) })
 	})
@@ -161,7 +161,7 @@ var _ = It("proposes a chart that only Git names as soon as Git can be read", fu
 var _ = It("keeps a release's pull request if a newer version appears, and does not repeat it once it is declined", func(ctx SpecContext) {
 	t := deploy(ctx, withFlux("HelmRepository", helmRepository, helmRelease))
 	t.waitForPullRequest(ctx, candorv1alpha1.ReasonPullRequestOpen, "Pull request http")
-	t.push("worker", "7.0.2")
+	t.pushTo("worker", "7.0.2")
 	t.publish("1.0.2", "front: 3.0.1, worker: 7.0.2")
 	clock.Step(6 * time.Hour)
 	for _, image := range []candorv1alpha1.Artifact{t.front, t.worker} {
