@@ -45,8 +45,9 @@ VARIANT ?= default
 TOUR ?= findings
 # Tests skip "go vet" because "make vet" runs it.
 TESTFLAGS ?= -timeout 30m -vet=off
-# These suites spend most of their time waiting, so "make test" splits them across several processes, each with its own API server.
-PARALLEL_SUITES := '^(TestControllers|TestFleetManagement)$$'
+# "make test" starts these packages first, so that the others fill the time in which they wait.
+SLOW_PACKAGES := ./internal/controller/candor ./internal/controller/fleetmanagement ./internal/controller/candor/update
+CONTROLLER_SUITES := '^(TestControllers|TestFleetManagement)$$'
 # The Go modules with Candor's code, and those that only pin the version of a tool.
 MODULES = $(dir $(shell git ls-files '*go.mod' ':!hack/tools'))
 TOOL_MODULES = $(dir $(shell git ls-files 'hack/tools/*go.mod'))
@@ -55,9 +56,11 @@ TOOL_MODULES = $(dir $(shell git ls-files 'hack/tools/*go.mod'))
 export CGO_ENABLED ?= 0
 # Omitting debug information saves about a quarter of the compile time.
 OPTIMIZED := -trimpath -gcflags=all=-dwarf=false
-# Most dependencies are generated clients in which Candor spends no time, so only these packages are worth optimizing during development.
-BUSY_PACKAGES := std github.com/candor-dev/... k8s.io/apimachinery/... sigs.k8s.io/... go.yaml.in/... github.com/go-json-experiment/...
-export GOFLAGS ?= -trimpath '-gcflags=all=-N -l -dwarf=false' $(BUSY_PACKAGES:%=-gcflags=%=-dwarf=false)
+# During development, only these dependencies are worth optimizing. Most others are generated clients in which Candor spends no time.
+# Candor's own packages compile in half the time without inlining.
+BUSY_PACKAGES := std k8s.io/apimachinery/... sigs.k8s.io/... go.yaml.in/... github.com/go-json-experiment/...
+export GOFLAGS ?= -trimpath '-gcflags=all=-N -l -dwarf=false' $(BUSY_PACKAGES:%=-gcflags=%=-dwarf=false) \
+	'-gcflags=github.com/candor-dev/...=-l -dwarf=false'
 release kubectl-candor bench bench-ui: export GOFLAGS = $(OPTIMIZED)
 # Less frequent garbage collection speeds up both the compiler and the test API servers.
 test test-% vet demo controlplane recording screenshot: export GOGC ?= 400
@@ -106,6 +109,7 @@ OPTIMIZED_TOOLS := golangci-lint controller-gen govulncheck
 render = $(KUSTOMIZE) build config/$1 | sed 's|image: $(IMAGE):.*|image: $(IMG)|'
 control_plane = KUBEBUILDER_ASSETS=$${KUBEBUILDER_ASSETS:-$$(go run -C test/controlplane . | tail -n 1)}; export KUBEBUILDER_ASSETS
 demo = $(control_plane); hack/compile.sh bin/demo ./test/demo; exec bin/demo
+list_tested_packages = go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' ./...
 # Go would reuse a result after a change to a file outside the module, such as the chart.
 test_checks = go test -C test/checks -count=1 $(TESTFLAGS)
 require_released_commit = git cat-file -e "$1^{commit}" || { echo "this clone lacks the commit $1: run git fetch --unshallow"; exit 1; }
@@ -212,20 +216,8 @@ allow-user-namespaces: ## Allow user namespaces on Ubuntu so that bundle-validat
 .PHONY: test
 test: ## Run the unit and integration tests against a real etcd and API server
 	@$(control_plane); log=$$(mktemp); trap 'rm -f "$$log"' EXIT; \
-	{ go test -short -p 3 $(TESTFLAGS) -skip=$(PARALLEL_SUITES) ./... && \
-		$(MAKE) --no-print-directory -j 3 test-modules test-suite-candor test-suite-fleetmanagement; } 2>&1 | tee "$$log" || \
+	go test -short -p 4 $(TESTFLAGS) $(SLOW_PACKAGES) $$($(list_tested_packages) | grep -v /test/demo) 2>&1 | tee "$$log" || \
 		{ printf '\nmake test: FAILED\n'; grep -E '^(FAIL\s|panic:|\s*--- FAIL|\s*\[FAIL\])' "$$log"; exit 1; }
-
-.PHONY: test-modules
-test-modules:
-	@go test -C hack/compat/olm $(TESTFLAGS) ./...
-	@go test -C test/controlplane $(TESTFLAGS) ./...
-
-PROCESSES_candor := 2
-PROCESSES_fleetmanagement := 4
-# "go tool ginkgo" would ignore GOFLAGS and compile the standard library again.
-test-suite-%:
-	@$(control_plane); go run github.com/onsi/ginkgo/v2/ginkgo run --procs=$(PROCESSES_$*) --no-color --succinct $(TESTFLAGS) ./internal/controller/$* -- -test.run=$(PARALLEL_SUITES)
 
 .PHONY: test-checks
 test-checks: ## Test the chart, the image, the bundle, the CRDs, the alerts, the shared page, the demo and the development tools
@@ -240,13 +232,13 @@ gitops-cases: ## Find the edit for each repository in the folders of CASES (defa
 .PHONY: golden
 golden: ## Recreate the testdata/messages.golden files
 	@git ls-files '*/testdata/messages.golden' | xargs rm -f
-	@$(control_plane); CI=true UPDATE_GOLDEN=1 go test -short -count=1 -skip=$(PARALLEL_SUITES) \
+	@$(control_plane); CI=true UPDATE_GOLDEN=1 go test -short -count=1 -skip=$(CONTROLLER_SUITES) \
 		$$(git grep -l --untracked '/test/golden"' -- '*_test.go' | xargs -n 1 dirname | sort -u | sed 's|^|./|')
 
 .PHONY: test-long
 test-long: ## Run the load, crash and shutdown tests
-	@$(control_plane); go test $(TESTFLAGS) -skip=$(PARALLEL_SUITES) ./internal/app ./internal/controller/candor/... ./test/integration/... ./test/bench
-	@$(control_plane); go test $(TESTFLAGS) -run=$(PARALLEL_SUITES) ./internal/controller/candor ./internal/controller/fleetmanagement -ginkgo.label-filter=long
+	@$(control_plane); go test $(TESTFLAGS) -skip=$(CONTROLLER_SUITES) ./internal/app ./internal/controller/candor/... ./test/integration/... ./test/bench
+	@$(control_plane); go test $(TESTFLAGS) -run=$(CONTROLLER_SUITES) ./internal/controller/candor ./internal/controller/fleetmanagement -ginkgo.label-filter=long
 
 .PHONY: test-race
 test-race: ## Run the unit and integration tests with the race detector; needs a C compiler

@@ -13,7 +13,8 @@ show_progress() {
 }
 
 printf '%s' "$title"
-go build -v -o "$1" "$2" 2>&1 | {
+# The compiler spends a third of its time collecting garbage, and few packages need this much memory.
+GOGC=off GOMEMLIMIT=1GiB go build -v -o "$1" "$2" 2>&1 | {
   messages=
   while IFS= read -r line; do
     case $line in

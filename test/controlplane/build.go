@@ -84,6 +84,7 @@ func runGo(ctx context.Context, dir string, stdout io.Writer, handleLine func(li
 	// Prevent the caller's GOFLAGS and workspace from affecting the binaries. GOFLAGS must be non-empty, or the go command falls back to
 	// the "go env -w" setting.
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOWORK=off", "GOFLAGS=-mod=readonly", "PWD="+dir)
+	cmd.Env = append(cmd.Env, "GOGC=off", "GOMEMLIMIT=1GiB") // the compiler would spend a third of its time collecting garbage
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
 	cmd.WaitDelay = interruptTimeout
 	stderr, err := cmd.StderrPipe()
