@@ -278,7 +278,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 		cluster.CreateNamespace(ctx, target)
 		DeferCleanup(func(ctx SpecContext) {
 			env.stopManager()
-			cluster.DeleteAll(ctx, target, fleetKinds()...)
+			cluster.DeleteAll(ctx, target, writtenKinds()...)
 		})
 		triggerReconciliation(env.discovery)
 		eventually(env, env.discoveryReady(ctx)).Should(Equal("True/Synced"))

@@ -9,20 +9,20 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	"github.com/prometheus/client_golang/prometheus"
-	dto "github.com/prometheus/client_model/go"
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/uuid"
+	"k8s.io/client-go/rest"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
@@ -36,12 +36,30 @@ import (
 )
 
 // All specs share an API server. Each spec has its own namespace, manager and fake Fleet Management server.
-var cluster *suite.Cluster
+var (
+	cluster *suite.Cluster
+	written writeLog
+	startup startupLog
+)
 
 // `make test` runs this suite in several processes.
 func TestFleetManagement(t *testing.T) { suite.Run(t, "Controllers for fleetmanagement.grafana.com") }
 
-var _ = BeforeSuite(func(ctx SpecContext) { cluster = suite.Start(ctx) })
+var _ = BeforeSuite(func(ctx SpecContext) {
+	previous := runtime.GOMAXPROCS(1) // required by the scheduler type
+	DeferCleanup(func() { runtime.GOMAXPROCS(previous) })
+	GinkgoWriter.TeeTo(&startup)
+	cluster = suite.Start(ctx)
+	written.reset()
+	cluster.Config.Wrap(written.wrap)
+	config := rest.CopyConfig(cluster.Config)
+	config.ContentType = "application/json" // writeLog cannot read protobuf
+	var err error
+	cluster.Client, err = client.New(config, client.Options{Scheme: cluster.Client.Scheme()})
+	Expect(err).NotTo(HaveOccurred())
+})
+
+var _ = BeforeEach(written.reset)
 
 const (
 	username = "123"
@@ -50,6 +68,8 @@ const (
 	pollInterval = 24 * time.Hour
 	// timeout is long enough to avoid flakes on busy machines.
 	timeout = 5 * time.Minute
+	// maxSteps is the number of seconds by which `eventually` can advance the clock. It exceeds the longest backoff.
+	maxSteps = 600
 )
 
 // environment holds one spec's manager and fake Fleet Management server. The clock is frozen until the spec advances it.
@@ -68,8 +88,9 @@ type environment struct {
 	missingPermission string
 	// manager is nil while the manager is stopped.
 	manager *suite.Manager
-	// lastActivity and lastVersions record the manager's state at the end of the last waitUntilIdle call.
-	lastActivity, lastVersions string
+	// fleetTracer and scheduler observe the current manager for waitUntilIdle.
+	fleetTracer *requestTracer
+	scheduler   *scheduler
 }
 
 var environments int
@@ -97,7 +118,7 @@ func newEnvironment(ctx context.Context, change ...func(*fleetserver.Options)) *
 	forbidden := cluster.Forbidden()
 	DeferCleanup(func(ctx SpecContext) {
 		env.stopManager()
-		cluster.DeleteAll(ctx, env.namespace, fleetKinds()...)
+		cluster.DeleteAll(ctx, env.namespace, writtenKinds()...)
 		env.fleet.Close()
 		Expect(slices.DeleteFunc(forbidden(), env.isExpectedInLog)).To(BeEmpty(), "the manager lacks a permission")
 	})
@@ -113,7 +134,7 @@ func (env *environment) isExpectedInLog(line string) bool {
 }
 
 // fleetKinds returns the kinds in fleetmanagement.grafana.com.
-func fleetKinds() []schema.GroupVersionKind {
+var fleetKinds = sync.OnceValue(func() []schema.GroupVersionKind {
 	var all []schema.GroupVersionKind
 	for name, goType := range cluster.Client.Scheme().KnownTypes(fleetmanagementv1alpha1.GroupVersion) {
 		if _, hasMetadata := goType.FieldByName("ObjectMeta"); hasMetadata {
@@ -122,7 +143,7 @@ func fleetKinds() []schema.GroupVersionKind {
 	}
 	slices.SortFunc(all, func(a, b schema.GroupVersionKind) int { return strings.Compare(a.Kind, b.Kind) })
 	return all
-}
+})
 
 // enableControllers selects the controllers to run the next time the manager starts.
 func (env *environment) enableControllers(names ...string) {
@@ -130,36 +151,15 @@ func (env *environment) enableControllers(names ...string) {
 	suite.EnableOnly(env.options, names...)
 }
 
-// controllerKinds maps each controller in app.Options to its kind.
-var controllerKinds = map[string]string{
-	"pipeline": "Pipeline", "collector": "Collector", "policy": "RemoteAttributePolicy", "external-sync": "ExternalAttributeSync",
-	"pipeline-discovery": "PipelineDiscovery", "collector-discovery": "CollectorDiscovery", "tenant-policy": "TenantPolicy",
-}
-
 // startManager starts the manager, and waits until it has listed the pipelines or collectors and has reconciled all existing resources.
 func (env *environment) startManager(ctx context.Context) {
 	GinkgoHelper()
-	before := map[string]float64{}
-	for controller, kind := range controllerKinds {
-		if !env.options.Controllers[controller].Enabled {
-			continue
-		}
-		list := &metav1.PartialObjectMetadataList{}
-		list.SetGroupVersionKind(fleetmanagementv1alpha1.GroupVersion.WithKind(kind))
-		Expect(cluster.Client.List(ctx, list)).To(Succeed())
-		if len(list.Items) > 0 {
-			before[kind] = countReconciliations(kind)
-		}
-	}
-	requests := env.fleet.Count()
-	env.manager = cluster.StartManager(ctx, env.options, app.Dependencies{Clock: env.clock}, env.requests.Wrap, env.wrapTransport)
-	for kind, n := range before {
-		Eventually(countReconciliations).WithArguments(kind).WithTimeout(timeout).Should(BeNumerically(">", n), kind)
-	}
-	_, err := os.Stat(env.options.Fleet.CredentialsDir)
-	if lists := env.options.Controllers["pipeline"].Enabled || env.options.Controllers["collector"].Enabled; lists && err == nil {
-		Eventually(func() int { return env.fleet.Count() }).WithTimeout(timeout).Should(BeNumerically(">", requests), "no list request")
-	}
+	env.fleetTracer = &requestTracer{}
+	env.scheduler = newScheduler()
+	startup.starting.Store(0)
+	deps := app.Dependencies{Clock: suite.RealMetricsClock{WithTicker: env.clock}, Tracer: env.fleetTracer}
+	env.manager = cluster.StartManager(ctx, env.options, deps, written.wrap, env.requests.Wrap, env.wrapTransport)
+	Eventually(startup.starting.Load).WithTimeout(timeout).Should(BeZero(), "controllers that have not started")
 	env.waitUntilIdle()
 }
 
@@ -186,95 +186,36 @@ func countReconciliations(kind string) float64 {
 	return suite.Sum(metrics.Registry, "controller_runtime_reconcile_total", "controller", controller)
 }
 
-// waitUntilIdle waits until the manager has processed all earlier changes. The cache is then current, the queues are empty, and no request
-// is in progress. Delayed work, such as a retry, does not start until the clock advances.
-func (env *environment) waitUntilIdle() {
-	GinkgoHelper()
-	if env.manager == nil {
-		return
-	}
-	// The cache delivers events asynchronously, so require several consecutive idle checks after a change.
-	unchanged := 0
-	Eventually(func() bool {
-		activity, isActive := env.observeActivity()
-		if isActive {
-			env.lastActivity, unchanged = "", 0
-			return false
-		}
-		if unchanged > 0 && activity == env.lastActivity {
-			unchanged++
-			return unchanged > 3
-		}
-		versions, isCurrent := env.observeCache()
-		if isCurrent && activity == env.lastActivity && versions == env.lastVersions {
-			return true // nothing has happened since the last call
-		}
-		env.lastActivity, env.lastVersions, unchanged = "", versions, 0
-		if isCurrent {
-			env.lastActivity, unchanged = activity, 1
-		}
-		return false
-	}).WithTimeout(timeout).Should(BeTrue(), func() string { return "the manager is still busy: " + env.lastActivity + env.lastVersions })
-}
-
-// observeActivity reports whether the manager is working or waiting for a response. The returned activity string changes whenever the
-// manager does any work.
-func (env *environment) observeActivity() (activity string, isActive bool) {
-	GinkgoHelper()
-	families, err := metrics.Registry.Gather()
-	Expect(err).NotTo(HaveOccurred())
-	current := prometheus.GathererFunc(func() ([]*dto.MetricFamily, error) { return families, nil })
-	active := suite.Sum(current, "workqueue_depth") + suite.Sum(current, "controller_runtime_active_workers") +
-		float64(env.requests.Active()+env.fleet.Active())
-	return fmt.Sprint(len(env.requests.Requests()), env.fleet.Count(), suite.Sum(current, "controller_runtime_reconcile_total"), env.clock.Waiters()), active != 0
-}
-
-// observeCache returns the versions of all resources that the manager watches, and reports whether the manager's cache contains those
-// versions.
-func (env *environment) observeCache() (versions string, isCurrent bool) {
-	GinkgoHelper()
-	watched := map[string]bool{}
-	for _, r := range env.requests.Requests() {
-		if r.Verb == "watch" {
-			watched[r.Resource] = true
-		}
-	}
-	var lists []client.ObjectList
-	for _, kind := range append(fleetKinds(), corev1.SchemeGroupVersion.WithKind("Namespace")) {
-		if resource, _ := meta.UnsafeGuessKindToResource(kind); !watched[resource.Resource] {
-			continue
-		}
-		kind.Kind += "List"
-		cached := client.ObjectList(suite.MetadataList(kind))
-		if kind.Group != corev1.GroupName { // the manager caches only the metadata of namespaces
-			typed, err := cluster.Client.Scheme().New(kind)
-			Expect(err).NotTo(HaveOccurred())
-			cached = typed.(client.ObjectList)
-		}
-		lists = append(lists, cached)
-	}
-	return env.manager.CachedVersions(context.Background(), lists...)
-}
-
 // advanceClock advances the clock and waits until the manager is idle again.
 func (env *environment) advanceClock(d time.Duration) {
 	GinkgoHelper()
+	env.waitUntilIdle() // a timer that starts after the step would fire too late
 	env.clock.Step(d)
-	env.lastActivity = ""
 	env.waitUntilIdle()
 }
 
-// eventually polls the `get` function until the assertion passes, advancing the clock by one second between polls. The environment's
-// getters wait for the manager to become idle before they read any state.
-func eventually[T any](env interface{ advanceClock(time.Duration) }, get func() T) AsyncAssertion {
-	isFirst := true
+// steppable is an environment, or a type that embeds one.
+type steppable interface {
+	waitUntilIdle()
+	advanceClock(time.Duration)
+}
+
+// eventually calls the `get` function until the assertion passes, advancing the clock by one second between calls. The manager is idle
+// during each call.
+func eventually[T any](env steppable, get func() T) AsyncAssertion {
+	steps := 0
 	return Eventually(func() T {
-		if !isFirst {
+		if steps > maxSteps {
+			StopTrying(fmt.Sprintf("The clock has advanced by %d seconds. The last value is %v.", maxSteps, get())).Now()
+		}
+		if steps == 0 {
+			env.waitUntilIdle()
+		} else {
 			env.advanceClock(time.Second)
 		}
-		isFirst = false
+		steps++
 		return get()
-	}).WithTimeout(timeout)
+	}).WithTimeout(timeout).WithPolling(0)
 }
 
 // triggerReconciliation changes o's candor.dev/retry annotation. It does nothing if o does not exist. Unlike the
@@ -294,8 +235,8 @@ func (env *environment) reconcile(objects ...client.Object) {
 		env.waitUntilIdle()
 		before := countReconciliations(kind.Kind)
 		triggerReconciliation(o)
-		Eventually(countReconciliations).WithArguments(kind.Kind).WithTimeout(timeout).Should(BeNumerically(">", before))
 		env.waitUntilIdle()
+		Expect(countReconciliations(kind.Kind)).To(BeNumerically(">", before), "reconciliations")
 	}
 }
 
@@ -346,8 +287,7 @@ func (env *environment) expectNoRequests(do func()) {
 	Expect(env.fleetRequests()[requests:]).To(BeEmpty(), "requests to Fleet Management")
 }
 
-// events returns a function that reads the type and reason of each event in the namespace. Events are sent asynchronously, so poll the
-// returned function with `eventually`.
+// events returns a function that reads the type and reason of each event in the namespace.
 func (env *environment) events(ctx context.Context) func() []string {
 	return func() []string {
 		env.waitUntilIdle()

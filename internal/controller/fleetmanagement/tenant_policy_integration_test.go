@@ -61,7 +61,7 @@ func (env *environment) createOtherNamespace(ctx context.Context) string {
 	cluster.CreateNamespace(ctx, name)
 	DeferCleanup(func(ctx SpecContext) {
 		env.stopManager()
-		cluster.DeleteAll(ctx, name, fleetKinds()...)
+		cluster.DeleteAll(ctx, name, writtenKinds()...)
 	})
 	return name
 }

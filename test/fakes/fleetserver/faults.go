@@ -166,8 +166,8 @@ func respond(ctx context.Context, e *exchange, responses []Response) error {
 // wait blocks until the release channel delivers a value or is closed. It returns false if the client disconnects or the server is closed
 // first.
 func wait[T any](e *exchange, release <-chan T) bool {
-	e.server.addActive(-1)
-	defer e.server.addActive(1)
+	e.server.addHeld(1)
+	defer e.server.addHeld(-1)
 	select {
 	case <-release:
 		return true

@@ -50,11 +50,11 @@ func (s *Server) Calls(procedures ...string) []Call {
 // Count returns the number of requests that Calls would return for the same arguments.
 func (s *Server) Count(procedures ...string) int { return len(s.Calls(procedures...)) }
 
-// Active returns the number of requests awaiting a response. Requests delayed by a rule are not counted.
-func (s *Server) Active() int {
+// Held returns the number of requests that a rule is currently delaying.
+func (s *Server) Held() int {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
-	return s.active
+	return s.held
 }
 
 // Reset clears the recorded requests.
@@ -70,10 +70,10 @@ func (s *Server) recordCall(call *Call) {
 	s.journal = append(s.journal, call)
 }
 
-func (s *Server) addActive(n int) {
+func (s *Server) addHeld(n int) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
-	s.active += n
+	s.held += n
 }
 
 func (s *Server) recordRequest(call *Call, request proto.Message) {

@@ -89,7 +89,7 @@ type Server struct {
 	// scopes is nil if the token has all scopes.
 	scopes     []string
 	journal    []*Call
-	active     int
+	held       int
 	rules      []*Rule
 	pipelines  pipelines
 	collectors table[*collectorv1.Collector]
@@ -172,8 +172,6 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if pattern == "" {
 		call.Procedure = r.URL.Path
 	}
-	s.addActive(1)
-	defer s.addActive(-1)
 	s.recordCall(call)
 	e := &exchange{ResponseWriter: w, server: s, call: call, disconnected: r.Context().Done()}
 	if pattern == "" {
