@@ -16,6 +16,7 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	authorizationv1 "k8s.io/api/authorization/v1"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -237,6 +238,14 @@ func (env *syncEnvironment) allowSecret(ctx context.Context, name string) {
 		Subjects: []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: rbacv1.GroupKind, Name: "system:serviceaccounts"}},
 	}
 	env.create(ctx, role, binding)
+	Eventually(func() (bool, error) {
+		review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
+			Groups:             []string{"system:serviceaccounts"},
+			ResourceAttributes: &authorizationv1.ResourceAttributes{Namespace: env.namespace, Verb: "get", Resource: "secrets", Name: name},
+		}}
+		err := cluster.Client.Create(ctx, review)
+		return review.Status.Allowed, err
+	}).Should(BeTrue(), "the permission has not taken effect")
 	DeferCleanup(func(ctx SpecContext) {
 		Expect(cluster.Client.Delete(ctx, binding)).To(Succeed())
 		Expect(cluster.Client.Delete(ctx, role)).To(Succeed())

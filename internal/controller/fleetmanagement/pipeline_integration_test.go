@@ -6,6 +6,7 @@ package fleetmanagement_test
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"strings"
 	"time"
 
@@ -22,6 +23,7 @@ import (
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
 	"github.com/candor-dev/candor/test/kube"
 	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/suite"
 )
 
 // contents is an Alloy configuration in the format that Fleet Management returns.
@@ -541,12 +543,24 @@ var _ = Describe("The name of a pipeline", func() {
 		Expect(user.Patch(ctx, env.newPipeline("two"), mergePatch(`{"spec": {"name": "shared"}}`))).To(inUse)
 	})
 
-	It("does not block admission while the controller adds finalizers to other Pipelines", func(ctx SpecContext) {
+	It("does not block admission while the controller adds a finalizer to another Pipeline", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
-		user := env.startManagerWithWebhooks(ctx, env.options.Fleet.WebhookRemoteValidate)
-		for i := range 60 {
-			Expect(user.Create(ctx, env.newPipeline(fmt.Sprintf("p%d", i)))).To(Succeed())
+		patching := make(chan struct{}, 1)
+		release := make(chan struct{})
+		defer close(release)
+		env.wrapTransport = func(next http.RoundTripper) http.RoundTripper {
+			return suite.RoundTrip(func(r *http.Request) (*http.Response, error) {
+				if r.Method == http.MethodPatch && strings.HasSuffix(r.URL.Path, "/pipelines/one") {
+					patching <- struct{}{}
+					<-release
+				}
+				return next.RoundTrip(r)
+			})
 		}
+		user := env.startManagerWithWebhooks(ctx, env.options.Fleet.WebhookRemoteValidate)
+		Expect(user.Create(ctx, env.newPipeline("one"))).To(Succeed())
+		Eventually(patching).Should(Receive())
+		Expect(user.Create(ctx, env.newPipeline("two"), client.DryRunAll)).To(Succeed())
 	})
 
 	It("follows --pipeline-name-scope and the name-scope annotation without recreating the pipeline", func(ctx SpecContext) {

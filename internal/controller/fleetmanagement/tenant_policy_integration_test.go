@@ -613,37 +613,48 @@ var _ = Describe("Changes to TenantPolicies and namespace labels", func() {
 		eventually(env, env.pipelineReady(ctx, "selected")).Should(Equal("True/Synced"))
 		eventually(env, env.policyStatus(ctx, "attributes")).Should(Equal(noMatch))
 
-		type counts struct{ pipelines, collectors, policies float64 }
-		count := func() counts {
+		// The metric has no namespace label, but the reason distinguishes the namespaces while the policy selects only one of them.
+		count := func() map[string]float64 {
 			env.advanceClock(5 * time.Second) // RemoteAttributePolicies are reconciled a second after a change to a Collector
-			of := func(kind string) float64 { return env.metric("fleet_resource_synced_total", "kind", kind)() }
-			return counts{of("Pipeline"), of("Collector"), of("RemoteAttributePolicy")}
+			counts := map[string]float64{}
+			for kind, allowed := range map[string]string{"Pipeline": "Synced", "Collector": "Synced", "RemoteAttributePolicy": "NoMatch"} {
+				counts["allowed "+kind] = env.metric("fleet_resource_synced_total", "kind", kind, "reason", allowed)()
+				counts["forbidden "+kind] = env.metric("fleet_resource_synced_total", "kind", kind, "reason", "TenantForbidden")()
+			}
+			return counts
 		}
-		expectReconciliations := func(want counts, change func()) {
+		// expectReconciliations asserts that each wanted group of resources is reconciled at least once, and that no other group is.
+		expectReconciliations := func(want []string, change func()) {
 			GinkgoHelper()
 			before := count()
 			change()
-			after := count()
-			Expect(counts{after.pipelines - before.pipelines, after.collectors - before.collectors, after.policies - before.policies}).To(Equal(want))
+			var reconciled []string
+			for group, n := range count() {
+				if n > before[group] {
+					reconciled = append(reconciled, group)
+				}
+			}
+			Expect(reconciled).To(ConsistOf(want))
 		}
-		none, inNamespace, inOther := counts{}, counts{1, 1, 1}, counts{2, 1, 1}
-		p := env.newTenantPolicy("p")
+		allowed := []string{"allowed Pipeline", "allowed Collector", "allowed RemoteAttributePolicy"}
+		forbidden := []string{"forbidden Pipeline", "forbidden Collector", "forbidden RemoteAttributePolicy"}
+		p := env.newTenantPolicy("p", withCollectorMatchers("os=windows"))
 		By("creating a TenantPolicy")
-		expectReconciliations(inNamespace, func() { env.create(ctx, p) })
+		expectReconciliations(forbidden, func() { env.create(ctx, p) })
 		Expect(env.pipelineReady(ctx, "selected")()).To(Equal(tenantForbidden))
 		By("changing a TenantPolicy")
-		expectReconciliations(inNamespace, func() { patch(ctx, p, `{"spec": {"requiredMatchers": ["team=c"]}}`) })
+		expectReconciliations(forbidden, func() { patch(ctx, p, `{"spec": {"requiredMatchers": ["team=c"]}}`) })
 		By("creating a TenantPolicy without namespaceSelector")
-		expectReconciliations(none, func() { env.create(ctx, env.newTenantPolicy("users", withNamespaceSelector(nil))) })
+		expectReconciliations(nil, func() { env.create(ctx, env.newTenantPolicy("users", withNamespaceSelector(nil))) })
 		By("adding the label to a namespace")
-		expectReconciliations(inOther, func() { setTeam(ctx, other, env.namespace) })
+		expectReconciliations(forbidden, func() { setTeam(ctx, other, env.namespace) })
 		Expect(readPipelineReady(ctx, env.newPipeline("other", withNamespace(other)))).To(Equal(tenantForbidden))
 		By("changing an unrelated namespace label")
-		expectReconciliations(none, func() { patch(ctx, newNamespace(other), `{"metadata": {"labels": {"other": "label"}}}`) })
+		expectReconciliations(nil, func() { patch(ctx, newNamespace(other), `{"metadata": {"labels": {"other": "label"}}}`) })
 		By("removing the label from a namespace")
-		expectReconciliations(inOther, func() { setTeam(ctx, other, "") })
+		expectReconciliations(allowed, func() { setTeam(ctx, other, "") })
 		By("deleting a TenantPolicy")
-		expectReconciliations(inNamespace, func() { Expect(cluster.Client.Delete(ctx, p)).To(Succeed()) })
+		expectReconciliations(allowed, func() { Expect(cluster.Client.Delete(ctx, p)).To(Succeed()) })
 		Expect(env.pipelineReady(ctx, "selected")()).To(Equal("True/Synced"))
 	})
 

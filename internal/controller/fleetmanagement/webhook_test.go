@@ -153,7 +153,8 @@ var _ = Describe("The Fleet Management webhooks", Ordered, ContinueOnFailure, fu
 			Eventually(func() error { return cluster.Client.Create(ctx, newPipeline("invalid {{{"), client.DryRunAll) }).
 				Should(Succeed(), "the webhooks are still called")
 		})
-		Eventually(func() error { return cluster.Client.Create(ctx, newPipeline("logging { }"), client.DryRunAll) }).Should(Succeed())
+		Eventually(dryRunCreate(ctx, cluster.Client, newPipeline("invalid {{{"))).
+			Should(MatchError(apierrors.IsInvalid, "Invalid"), "the webhooks are not served")
 	})
 
 	It("reject invalid Alloy configuration, and report the error's position or suggest a fix", func(ctx SpecContext) {

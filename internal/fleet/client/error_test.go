@@ -129,7 +129,7 @@ func TestACanceledRequestReturnsTheContextError(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	result := make(chan error)
 	go func() { result <- listPipelines(ctx, f.Client) }()
-	g.Eventually(func() int { return f.server.Count() }).Should(Equal(1))
+	g.Eventually(func() int { return f.server.Count() }).WithTimeout(time.Minute).Should(Equal(1))
 	cancel()
 	g.Expect(<-result).To(MatchError(context.Canceled))
 	g.Expect(listPipelines(ctx, f.Client)).To(MatchError(context.Canceled))

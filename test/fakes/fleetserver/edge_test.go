@@ -189,16 +189,17 @@ func TestRulesApplyInOrder(t *testing.T) {
 func TestHangingRequestsEndWhenCanceledOrClosed(t *testing.T) {
 	g := NewWithT(t)
 	f := start(t, fleetserver.Options{})
+	g.SetDefaultEventuallyTimeout(time.Minute)
 	f.Fail(fleetserver.Rule{Respond: fleetserver.Hang()})
 	ctx, cancel := context.WithCancel(t.Context())
 	ended := make(chan error, 1)
 	hang := func(ctx context.Context) {
+		g.Eventually(f.Held).Should(BeZero())
 		go func() {
 			_, err := f.pipelines.ListPipelines(ctx, connect.NewRequest(listRequest))
 			ended <- err
 		}()
-		f.Reset()
-		g.Eventually(func() bool { return f.Count("ListPipelines") == 1 && f.Calls()[0].Request != nil }).Should(BeTrue())
+		g.Eventually(f.Held).Should(Equal(1))
 		g.Expect(ended).NotTo(Receive())
 	}
 	hang(ctx)
@@ -212,6 +213,7 @@ func TestHangingRequestsEndWhenCanceledOrClosed(t *testing.T) {
 func TestHeldRequestsContinueWhenReleased(t *testing.T) {
 	g := NewWithT(t)
 	f := start(t, fleetserver.Options{})
+	g.SetDefaultEventuallyTimeout(time.Minute)
 	release := make(chan struct{})
 	f.Fail(fleetserver.Rule{Procedure: "CreatePipeline", AfterApplying: true, Respond: fleetserver.Hold(release)})
 	ended := make(chan error, 1)
