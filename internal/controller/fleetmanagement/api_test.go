@@ -322,6 +322,16 @@ var _ = Describe("The CRDs and webhooks for discoveries, ExternalAttributeSyncs 
 		Entry(nil, webhookOnly, `{subjects: [{kind: User, name: ann}], requiredMatchers: [a=b], namespaceSelector: {matchExpressions: [{key: a, operator: Is}]}}`),
 	)
 
+	It("accept 100 conflicts in the status of a CollectorDiscovery", func(ctx SpecContext) {
+		d := exampleCollectorDiscovery(newEnvironment(ctx).namespace, "", nil, nil)
+		cluster.Create(ctx, d)
+		for _, id := range collectorNames(100) {
+			conflict := fleetmanagementv1alpha1.CollectorConflict{CollectorID: id, CRName: id, Reason: fleetmanagementv1alpha1.ConflictNotOwned}
+			d.Status.Conflicts = append(d.Status.Conflicts, conflict)
+		}
+		Expect(cluster.Client.Status().Update(ctx, d)).To(Succeed())
+	})
+
 	It("do not allow changes to targetNamespace", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		collectors, pipelines := exampleCollectorDiscovery(env.namespace, "", nil, nil), examplePipelineDiscovery(env.namespace, "team-b")

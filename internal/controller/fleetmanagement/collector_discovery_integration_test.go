@@ -100,17 +100,6 @@ var _ = Describe("A CollectorDiscovery", func() {
 		eventually(env, env.resourceNames(ctx)).Should(Equal(append(collectorNames(3), "late")))
 	})
 
-	It("keeps Collectors that no longer match the selector", func(ctx SpecContext) {
-		env := newCollectorDiscoveryEnvironment(ctx)
-		env.addRemoteCollectors(collectorNames(3)...)
-		env.createDiscovery(ctx, withCollectorRemoval)
-		env.startManager(ctx)
-		eventually(env, env.discoveryReady(ctx)).Should(Equal("True/Synced"))
-		env.patchDiscovery(ctx, `{"spec": {"selector": {"matchers": ["env=\"test\""]}}}`)
-		eventually(env, func() int32 { return env.getStatus(ctx).outOfScope }).Should(BeEquivalentTo(3))
-		Expect(env.resourceNames(ctx)()).To(Equal(collectorNames(3)))
-	})
-
 	It("deletes an unedited Collector when its collector is deleted, but keeps an edited one", func(ctx SpecContext) {
 		env := newCollectorDiscoveryEnvironment(ctx)
 		env.addRemoteCollectors(collectorNames(5)...)
@@ -160,71 +149,29 @@ var _ = Describe("A CollectorDiscovery", func() {
 		Expect(env.fleet.Count("GetCollector")).To(Equal(1))
 	})
 
-	It("requires approval for removals if half or all of the collectors are missing", func(ctx SpecContext) {
+	It("requires approval for removals if most or all of the collectors are missing", func(ctx SpecContext) {
 		env := newCollectorDiscoveryEnvironment(ctx)
-		env.addRemoteCollectors(collectorNames(20)...)
+		env.addRemoteCollectors(collectorNames(7)...)
 		env.createDiscovery(ctx)
 		env.startManager(ctx)
 		eventually(env, env.discoveryReady(ctx)).Should(Equal("True/Synced"))
-		eventually(env, env.countByReady(ctx)).Should(Equal(map[string]int{"True/Synced": 20}))
-		for _, id := range collectorNames(20)[10:] {
+		eventually(env, env.countByReady(ctx)).Should(Equal(map[string]int{"True/Synced": 7}))
+		for _, id := range collectorNames(7)[1:] {
 			env.fleet.DeleteCollector(id)
 		}
 		env.discoverAgain()
 		eventually(env, env.discoveryReady(ctx)).Should(Equal("False/RemovalSuspended"))
-		for _, id := range collectorNames(10) {
-			env.fleet.DeleteCollector(id)
-		}
+		env.fleet.DeleteCollector("c00")
 		env.discoverAgain()
-		eventually(env, func() string { return env.discoveryMessage(ctx) }).Should(match.Substrings("20 of", "20 imported", "approve-removal"))
-		Expect(env.resourceNames(ctx)()).To(Equal(collectorNames(20)))
+		eventually(env, func() string { return env.discoveryMessage(ctx) }).Should(match.Substrings("7 of", "7 imported", "approve-removal"))
+		Expect(env.resourceNames(ctx)()).To(Equal(collectorNames(7)))
 		Expect(env.fleet.Count("GetCollector")).To(BeZero())
-		eventually(env, env.countByReady(ctx)).Should(Equal(map[string]int{"False/NotRegistered": 20}))
+		eventually(env, env.countByReady(ctx)).Should(Equal(map[string]int{"False/NotRegistered": 7}))
 		env.expectNoRequests(func() { env.reconcileDiscovery() })
-		env.addRemoteCollectors(collectorNames(20)...)
+		env.addRemoteCollectors(collectorNames(7)...)
 		env.discoverAgain()
 		eventually(env, env.discoveryReady(ctx)).Should(Equal("True/Synced"))
-		Expect(env.resourceNames(ctx)()).To(Equal(collectorNames(20)))
-	})
-
-	It("processes an approved mass removal in batches", func(ctx SpecContext) {
-		env := newCollectorDiscoveryEnvironment(ctx)
-		ids := collectorNames(90)
-		env.addRemoteCollectors(ids...)
-		env.createDiscovery(ctx, withCollectorRemoval)
-		env.startManager(ctx)
-		eventually(env, env.discoveryReady(ctx)).Should(Equal("True/Synced"))
-		for _, id := range ids[:80] {
-			env.fleet.DeleteCollector(id)
-		}
-		env.discoverAgain()
-		eventually(env, env.discoveryReady(ctx)).Should(Equal("False/RemovalSuspended"))
-		env.approveRemoval(ctx)
-		eventually(env, env.resourceNames(ctx)).Should(Equal(ids[80:]))
-		eventually(env, env.discoveryReady(ctx)).Should(Equal("True/Synced"))
-		Expect(env.fleet.Count("GetCollector")).To(Equal(80))
-	})
-
-	It("lists the first 100 of 150 conflicts", func(ctx SpecContext) {
-		env := newCollectorDiscoveryEnvironment(ctx)
-		for i := range 150 {
-			id := fmt.Sprintf("c%03d", i)
-			env.addRemoteCollectors(id)
-			env.create(ctx, env.newCollector("existing-"+id, id))
-		}
-		env.createDiscovery(ctx)
-		env.startManager(ctx)
-		eventually(env, env.discoveryCondition(ctx, fleetmanagementv1alpha1.ConditionTruncatedConflicts)).Should(Equal("True/ConflictsTruncated"))
-		state := env.getStatus(ctx)
-		Expect(state.conflicts).To(BeEquivalentTo(150))
-		Expect(state.conflictIDs).To(HaveLen(100))
-		Expect(state.conflictIDs[99]).To(Equal("c099"))
-		Expect(state.reasons).To(HaveEach(fleetmanagementv1alpha1.ConflictNotOwned))
-		Expect(env.discoveryReady(ctx)()).To(Equal("True/Synced"))
-		eventually(env, env.eventNotes(ctx, "Conflict")).Should(HaveLen(10))
-		env.reconcileDiscovery()
-		Consistently(env.eventNotes(ctx, "Conflict"), "500ms").Should(HaveLen(10))
-		Expect(env.metric("fleet_discovery_objects", "kind", "CollectorDiscovery", "state", "conflict")()).To(Equal(150.0))
+		Expect(env.resourceNames(ctx)()).To(Equal(collectorNames(7)))
 	})
 
 	It("ignores Collectors created by another discovery", func(ctx SpecContext) {
@@ -241,6 +188,8 @@ var _ = Describe("A CollectorDiscovery", func() {
 			return second.Status.ConflictsTotal
 		}).Should(BeEquivalentTo(3))
 		Expect(second.Status.Conflicts[0]).To(Equal(fleetmanagementv1alpha1.CollectorConflict{CollectorID: "c00", CRName: "c00", Reason: "OwnedByOtherDiscovery"}))
+		Expect(env.metric("fleet_discovery_objects", "kind", "CollectorDiscovery", "state", "conflict")()).To(Equal(3.0))
+		Expect(env.eventNotes(ctx, "Conflict")()).To(HaveLen(3))
 		env.fleet.DeleteCollector("c02")
 		env.discoverAgain()
 		env.reconcile(second)

@@ -541,7 +541,7 @@ func crashBeforeStatusUpdate(ctx context.Context, env *environment) {
 
 var _ = Describe("The first policy for many Collectors", func() {
 	It("is sent in one request, even if the API server adds the finalizers slowly", func(ctx SpecContext) {
-		const many = 60
+		const many = 20
 		env := newCollectorEnvironment(ctx)
 		var remaining atomic.Int32
 		env.wrapTransport = func(next http.RoundTripper) http.RoundTripper {

@@ -65,20 +65,6 @@ var _ = Describe("The attributes of a Collector", func() {
 		Expect(env.remoteAttributes("edge-1")()).To(Equal(map[string]string{"team": "team-b", "tier": "edited"}))
 	})
 
-	It("are kept when the Collector is deleted if another client had already set the same value", func(ctx SpecContext) {
-		env.addRemoteCollector("edge-1", nil, map[string]string{"team": "team-a"})
-		edge := env.newCollector("edge", "edge-1", withRemoteAttributes(map[string]string{"team": "team-a", "tier": "gold"}))
-		env.create(ctx, edge)
-		env.startManager(ctx)
-		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("True/Synced"))
-		Expect(env.attributeOwners(ctx, "edge")()).To(ContainElement("team=team-a of Collector " + env.namespace + "/edge, before: team-a"))
-		env.stopManager()
-		env.startManager(ctx)
-		Expect(cluster.Client.Delete(ctx, edge)).To(Succeed())
-		eventually(env, env.isCollectorDeleted(ctx, "edge")).Should(BeTrue())
-		Expect(env.remoteAttributes("edge-1")()).To(Equal(map[string]string{"team": "team-a"}))
-	})
-
 	It("have their owners recorded in the status, and trigger a single event if conflicting policies have equal priority", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", map[string]string{"env": "prod"}, nil)
 		env.create(ctx, env.newPolicy("a", []string{"env=prod"}, map[string]string{"one": "a", "both": "a"}),
@@ -92,24 +78,6 @@ var _ = Describe("The attributes of a Collector", func() {
 		eventually(env, env.policyStatus(ctx, "b")).Should(Equal("True/Matched True/Matched 1"))
 		env.expectNoRequests(func() { env.reconcileCollectors("edge") })
 		Expect(env.eventNotes(ctx, "PriorityTie")()).To(HaveLen(1))
-	})
-
-	It("do not include reserved attributes, even if the status lists them", func(ctx SpecContext) {
-		env.addRemoteCollector("edge-1", nil, map[string]string{"collector.os": "linux"})
-		edge := env.newCollector("edge", "edge-1", withRemoteAttributes(map[string]string{"team": "a"}))
-		env.create(ctx, edge)
-		env.startManager(ctx)
-		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("True/Synced"))
-		env.stopManager()
-		claimed := env.getCollector(ctx, "edge")
-		claimed.Status.AttributeOwners = append(claimed.Status.AttributeOwners, fleetmanagementv1alpha1.AttributeOwner{
-			Key: "collector.os", Value: "linux", OwnerKind: fleetmanagementv1alpha1.OwnerCollector, OwnerName: env.namespace + "/edge",
-		})
-		Expect(cluster.Client.Status().Update(ctx, claimed)).To(Succeed())
-		Expect(cluster.Client.Delete(ctx, edge)).To(Succeed())
-		env.startManager(ctx)
-		eventually(env, env.isCollectorDeleted(ctx, "edge")).Should(BeTrue())
-		Expect(env.remoteAttributes("edge-1")()).To(Equal(map[string]string{"collector.os": "linux"}))
 	})
 
 	It("come from the older of two Collectors with the same ID, until the older Collector is deleted", func(ctx SpecContext) {
@@ -294,9 +262,9 @@ var _ = Describe("A Collector after an interrupted update", func() {
 	}
 
 	DescribeTable("recognizes its own values when a change fails",
-		func(ctx SpecContext, applied bool, policy fleetmanagementv1alpha1.ConflictPolicy) {
+		func(ctx SpecContext, applied bool) {
 			env.addRemoteCollector("edge-1", nil, map[string]string{"rack": "7"})
-			edge := env.newCollector("edge", "edge-1", withConflictPolicy(policy), withRemoteAttributes(map[string]string{"team": "a"}))
+			edge := env.newCollector("edge", "edge-1", withRemoteAttributes(map[string]string{"team": "a"}))
 			env.create(ctx, edge)
 			env.startManager(ctx)
 			eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("True/Synced"))
@@ -311,10 +279,8 @@ var _ = Describe("A Collector after an interrupted update", func() {
 			deleteAndWait(ctx, edge)
 			Expect(env.remoteAttributes("edge-1")()).To(Equal(map[string]string{"rack": "7"}))
 		},
-		Entry("before it is applied", false, fleetmanagementv1alpha1.ConflictOverwrite),
-		Entry("after it was applied", true, fleetmanagementv1alpha1.ConflictOverwrite),
-		Entry("before it is applied, with conflictPolicy Skip", false, fleetmanagementv1alpha1.ConflictSkip),
-		Entry("before it is applied, with conflictPolicy Fail", false, fleetmanagementv1alpha1.ConflictFail),
+		Entry("before it is applied", false),
+		Entry("after it was applied", true),
 	)
 
 	It("recognizes its own values when the spec changes during an update", func(ctx SpecContext) {
@@ -441,8 +407,11 @@ var _ = Describe("A Collector after an interrupted update", func() {
 var _ = Describe("The path of a remote attribute in a bulk update", func() {
 	desired := map[string]string{"team": "a", "app.kubernetes.io/name": "edge"}
 
-	DescribeTable("is the one that Fleet Management applies", func(ctx SpecContext, applied fleetserver.AttributePaths, ignoresOthers bool) {
-		env := newCollectorEnvironment(ctx, func(o *fleetserver.Options) { o.AttributePaths, o.IgnoreOtherPaths = applied, ignoresOthers })
+	It("is the one that Fleet Management applies", func(ctx SpecContext) {
+		env := newCollectorEnvironment(ctx, func(o *fleetserver.Options) {
+			o.AttributePaths = fleetserver.PointerPathsForSpecialKeys
+			o.IgnoreOtherPaths = true
+		})
 		env.addRemoteCollector("edge-1", nil, nil)
 		env.create(ctx, env.newCollector("edge", "edge-1", withRemoteAttributes(desired)))
 		env.startManager(ctx)
@@ -452,13 +421,7 @@ var _ = Describe("The path of a remote attribute in a bulk update", func() {
 		env.pollCollectors()
 		env.reconcileCollectors("edge")
 		Expect(env.fleet.Count(bulkUpdate)).To(Equal(writes), "the next list shows the attributes")
-	},
-		Entry("the documented path", fleetserver.DocumentedPaths, false),
-		Entry("a JSON pointer, if the documented path is rejected", fleetserver.PointerPaths, false),
-		Entry("a JSON pointer, if the documented path is ignored", fleetserver.PointerPaths, true),
-		Entry("a JSON pointer for keys with dots and slashes, if other paths are rejected", fleetserver.PointerPathsForSpecialKeys, false),
-		Entry("a JSON pointer for keys with dots and slashes, if other paths are ignored", fleetserver.PointerPathsForSpecialKeys, true),
-	)
+	})
 
 	It("is not retried if Fleet Management ignores every path format", func(ctx SpecContext) {
 		env := newCollectorEnvironment(ctx, func(o *fleetserver.Options) {

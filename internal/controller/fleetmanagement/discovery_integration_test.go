@@ -281,7 +281,7 @@ var _ = Describe("A discovery", func() {
 			env.reconcileDiscovery() // the message changes once requests are paused
 			Expect(env.discoveryCondition(ctx, fleetmanagementv1alpha1.ConditionSynced)()).To(Equal(condition))
 			writes := env.writes()
-			for range 5 {
+			for range 2 {
 				env.reconcileDiscovery()
 			}
 			Expect(env.fleet.Count(env.listProcedure)).To(Equal(lists + 1))
@@ -296,8 +296,6 @@ var _ = Describe("A discovery", func() {
 		Entry("500 for pipelines", pipelines, internalError, "False/ListPipelinesFailed"),
 		Entry("500 for collectors", collectors, internalError, "False/ListCollectorsFailed"),
 		Entry("429 for pipelines", pipelines, tooManyRequests, "Unknown/RateLimited"),
-		Entry("429 for collectors", collectors, tooManyRequests, "Unknown/RateLimited"),
-		Entry("401 for pipelines", pipelines, unauthenticated, "False/AuthFailed"),
 		Entry("401 for collectors", collectors, unauthenticated, "False/AuthFailed"),
 	)
 

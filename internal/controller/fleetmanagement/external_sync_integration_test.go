@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"sort"
 	"strings"
 	"sync"
 	"time"
@@ -321,10 +322,10 @@ var _ = Describe("An ExternalAttributeSync", func() {
 		env.inventory.respondWith(500, "internal error")
 		before := env.countFetches()
 		env.advanceClock(untilNextFetch)
-		for range 30 {
-			env.reconcileSync("cmdb")
+		for range 29 {
 			env.advanceClock(10 * time.Second)
 		}
+		env.reconcileSync("cmdb")
 		Expect(env.countFetches() - before).To(Equal(4))
 		Expect(env.syncStatus(ctx, "cmdb")()).To(Equal("False/SourceFailed 1"))
 		Expect(env.syncMessage(ctx, "cmdb")).To(And(ContainSubstring("500"), ContainSubstring("internal error")))
@@ -604,19 +605,22 @@ var _ = DescribeTable("The API server accepts the largest status.ownedKeys with"
 	env := newSyncEnvironment(ctx)
 	o := env.newSync("cmdb")
 	env.create(ctx, o)
-	attributes := extsync.Attributes{}
-	for n := range 1000 {
-		collectorAttributes := map[string]string{}
-		for k := range keys {
-			collectorAttributes[fmt.Sprintf("%s%02d", key, k)] = value
-		}
-		attributes[fmt.Sprintf("%s%04d", id, n)] = collectorAttributes
-		owned, truncated := extsync.OwnedKeys(attributes)
-		if truncated {
-			break
-		}
-		o.Status.OwnedKeys = owned
+	collectorAttributes := map[string]string{}
+	for k := range keys {
+		collectorAttributes[fmt.Sprintf("%s%02d", key, k)] = value
 	}
+	ownedKeys := func(collectors int) (owned []fleetmanagementv1alpha1.OwnedKeys, truncated bool) {
+		attributes := extsync.Attributes{}
+		for n := range collectors {
+			attributes[fmt.Sprintf("%s%04d", id, n)] = collectorAttributes
+		}
+		return extsync.OwnedKeys(attributes)
+	}
+	largest := sort.Search(1000, func(n int) bool {
+		_, truncated := ownedKeys(n + 1)
+		return truncated
+	})
+	o.Status.OwnedKeys, _ = ownedKeys(largest)
 	Expect(o.Status.OwnedKeys).NotTo(BeEmpty())
 	Expect(cluster.Client.Status().Update(ctx, o)).To(Succeed(), "%d collectors", len(o.Status.OwnedKeys))
 },

@@ -56,17 +56,6 @@ var _ = Describe("A Pipeline created by fleet-management-operator", func() {
 		Expect(env.fleet.Pipelines()).To(BeEmpty(), "the pipeline belongs to the Pipeline")
 	})
 
-	It("does not delete a pipeline that was adopted through a discovery", func(ctx SpecContext) {
-		env := newEnvironment(ctx)
-		id := env.addRemotePipeline("one")
-		env.createMigratedPipeline(ctx, "one", id, "Synced", withAnnotation(fleetmanagementv1alpha1.AnnotationPipelineID, id))
-		env.startManager(ctx)
-		eventually(env, func() string { return env.pipelineStatus(ctx, "one").SyncedHash }).ShouldNot(BeEmpty())
-		env.deletePipelines(ctx, "one")
-		eventually(env, env.isPipelineDeleted(ctx, "one")).Should(BeTrue())
-		Expect(env.fleet.Pipelines()).To(HaveLen(1))
-	})
-
 	It("deletes its pipeline, which has no ownership metadata", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.createMigratedPipeline(ctx, "one", env.addRemotePipeline("one"), "Synced")

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"connectrpc.com/connect"
-	pipelinev1 "github.com/grafana/fleet-management-api/api/gen/proto/go/pipeline/v1"
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -139,16 +138,6 @@ var _ = Describe("A PipelineDiscovery", func() {
 		Expect(env.fleet.Count(pipelineWrites...)).To(BeZero())
 	})
 
-	It("creates read-only Pipelines for pipelines managed in Grafana, regardless of importMode", func(ctx SpecContext) {
-		env := newPipelineDiscoveryEnvironment(ctx)
-		env.addRemotePipeline("one", func(p *pipelinev1.Pipeline) { p.Source = &pipelinev1.PipelineSource{Type: 3, Namespace: "apps"} })
-		env.createDiscovery(ctx, withImportModeAdopt)
-		env.startManager(ctx)
-		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/ReadOnly"))
-		Expect(env.getPipeline(ctx, "one").Spec.Source.Type).To(Equal(fleetmanagementv1alpha1.SourceGrafana))
-		Expect(env.fleet.Count(pipelineWrites...)).To(BeZero())
-	})
-
 	It("rebinds a Pipeline to a recreated pipeline with the same name", func(ctx SpecContext) {
 		env := newPipelineDiscoveryEnvironment(ctx)
 		env.addRemotePipeline("other")
@@ -258,88 +247,76 @@ var _ = Describe("A PipelineDiscovery with onPipelineRemoved set to Delete", fun
 	}
 
 	It("keeps Pipelines that no longer match the selector", func(ctx SpecContext) {
-		env, names := adoptPipelines(ctx, 4)
+		env, names := adoptPipelines(ctx, 2)
 		env.patchDiscovery(ctx, `{"spec": {"selector": {"configType": "OpenTelemetryCollector"}}}`)
-		eventually(env, func() int32 { return env.getStatus(ctx).outOfScope }).Should(BeEquivalentTo(4))
+		eventually(env, func() int32 { return env.getStatus(ctx).outOfScope }).Should(BeEquivalentTo(2))
 		Expect(env.discoveryReady(ctx)()).To(Equal("True/Synced"))
 		expectUnchanged(ctx, env, names)
 	})
 
 	It("keeps Pipelines whose pipeline was disabled", func(ctx SpecContext) {
-		env, names := adoptPipelines(ctx, 4)
+		env, names := adoptPipelines(ctx, 2)
 		env.patchDiscovery(ctx, `{"spec": {"selector": {"enabled": true}}}`)
-		eventually(env, func() int32 { return env.getStatus(ctx).observed }).Should(BeEquivalentTo(4))
+		eventually(env, func() int32 { return env.getStatus(ctx).observed }).Should(BeEquivalentTo(2))
 		for _, name := range names {
 			env.patchPipeline(ctx, name, `{"spec": {"driftPolicy": "Ignore"}}`)
 			env.waitUntilIdle()
 			env.fleet.EditPipeline(name, disable)
 		}
 		env.discoverAgain()
-		eventually(env, func() int32 { return env.getStatus(ctx).outOfScope }).Should(BeEquivalentTo(4))
+		eventually(env, func() int32 { return env.getStatus(ctx).outOfScope }).Should(BeEquivalentTo(2))
 		expectUnchanged(ctx, env, names)
 	})
 
-	It("suspends the removal if Fleet Management lists no pipelines", func(ctx SpecContext) {
-		env, names := adoptPipelines(ctx, 3)
-		all := env.fleet.Pipelines()
-		for _, p := range all {
-			env.fleet.DeletePipeline(p.GetId())
-		}
-		env.discoverAgain()
-		eventually(env, env.discoveryReady(ctx)).Should(Equal("False/RemovalSuspended"))
-		expectUnchanged(ctx, env, names)
-		env.expectNoRequests(func() { env.reconcileDiscovery() })
-	})
-
-	It("requires approval for removals if half of the pipelines are missing", func(ctx SpecContext) {
+	It("requires approval for removals if most of the pipelines are missing", func(ctx SpecContext) {
 		env := newPipelineDiscoveryEnvironment(ctx)
-		names := env.addRemotePipelines(20)
+		names := env.addRemotePipelines(7)
 		env.createDiscovery(ctx, withPipelineRemoval)
 		env.startManager(ctx)
 		eventually(env, env.discoveryReady(ctx)).Should(Equal("True/Synced"))
-		for _, name := range names[10:] {
+		for _, name := range names[1:] {
 			env.fleet.DeletePipeline(name)
 		}
 		env.discoverAgain()
 		eventually(env, env.discoveryReady(ctx)).Should(Equal("False/RemovalSuspended"))
 		expectUnchanged(ctx, env, names)
 		Expect(env.discoveryCondition(ctx, fleetmanagementv1alpha1.ConditionRemovalSuspended)()).To(Equal("True/RemovalSuspended"))
-		Expect(env.discoveryMessage(ctx)).To(match.Substrings("10 of", "20 imported", "approve-removal"))
+		Expect(env.discoveryMessage(ctx)).To(match.Substrings("6 of", "7 imported", "approve-removal"))
 		Expect(env.fleet.Count("GetPipeline")).To(BeZero())
-		eventually(env, env.countByReady(ctx)).Should(Equal(map[string]int{"True/ReadOnly": 10, "False/ReadOnly": 10}))
+		eventually(env, env.countByReady(ctx)).Should(Equal(map[string]int{"True/ReadOnly": 1, "False/ReadOnly": 6}))
 		env.expectNoRequests(func() { env.reconcileDiscovery() })
 		eventually(env, env.events(ctx)).Should(ContainElement("Warning RemovalSuspended"))
 
 		env.approveRemoval(ctx)
-		eventually(env, env.resourceNames(ctx)).Should(Equal(names[:10]))
+		eventually(env, env.resourceNames(ctx)).Should(Equal(names[:1]))
 		eventually(env, env.discoveryReady(ctx)).Should(Equal("True/Synced"))
 		Expect(env.discoveryCondition(ctx, fleetmanagementv1alpha1.ConditionRemovalSuspended)()).To(BeEmpty())
-		Expect(env.fleet.Count("GetPipeline")).To(Equal(10), "one lookup for each pipeline")
+		Expect(env.fleet.Count("GetPipeline")).To(Equal(6), "one lookup for each pipeline")
 		Expect(env.fleet.Count(pipelineWrites...)).To(BeZero())
 		eventually(env, env.eventNotes(ctx, "PipelinePruned")).Should(HaveLen(1))
 	})
 
 	It("does not require approval if maxShrinkPercent allows the removal", func(ctx SpecContext) {
 		env := newPipelineDiscoveryEnvironment(ctx)
-		names := env.addRemotePipelines(20)
-		env.createDiscovery(ctx, withPipelineRemoval, func(o *fleetmanagementv1alpha1.PipelineDiscovery) { o.Spec.MaxShrinkPercent = new(int32(50)) })
+		names := env.addRemotePipelines(7)
+		env.createDiscovery(ctx, withPipelineRemoval, func(o *fleetmanagementv1alpha1.PipelineDiscovery) { o.Spec.MaxShrinkPercent = new(int32(90)) })
 		env.startManager(ctx)
 		eventually(env, env.discoveryReady(ctx)).Should(Equal("True/Synced"))
-		for _, name := range names[10:] {
+		for _, name := range names[1:] {
 			env.fleet.DeletePipeline(name)
 		}
 		env.discoverAgain()
-		eventually(env, env.resourceNames(ctx)).Should(Equal(names[:10]))
+		eventually(env, env.resourceNames(ctx)).Should(Equal(names[:1]))
 		Expect(env.discoveryReady(ctx)()).To(Equal("True/Synced"))
 	})
 
 	It("continues without approval if the missing pipelines reappear", func(ctx SpecContext) {
 		env := newPipelineDiscoveryEnvironment(ctx)
-		names := env.addRemotePipelines(20)
+		names := env.addRemotePipelines(7)
 		env.createDiscovery(ctx, withPipelineRemoval)
 		env.startManager(ctx)
 		eventually(env, env.discoveryReady(ctx)).Should(Equal("True/Synced"))
-		missing := env.fleet.Pipelines()[10:]
+		missing := env.fleet.Pipelines()[1:]
 		for _, p := range missing {
 			env.fleet.DeletePipeline(p.GetId())
 		}

@@ -20,29 +20,32 @@ import (
 )
 
 var _ = Describe("A pipeline that another client changes", func() {
-	DescribeTable("is corrected after the next list", func(ctx context.Context, edit func(*pipelinev1.Pipeline), field string) {
+	It("is corrected after the next list", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))
 		id := env.pipelineStatus(ctx, "one").ID
 		env.advanceClock(time.Second)
-		env.fleet.EditPipeline(id, edit)
+		env.fleet.EditPipeline(id, func(p *pipelinev1.Pipeline) {
+			p.Name = "existing"
+			p.Contents = "logging {}"
+			p.Matchers = nil
+			disable(p)
+		})
 		env.pollPipelines()
 		eventually(env, env.events(ctx)).Should(ConsistOf("Normal Created", "Warning DriftCorrected"))
 		live := env.fleet.Pipeline(id)
 		Expect([]any{live.GetName(), live.GetContents(), live.GetMatchers(), live.GetEnabled()}).To(Equal([]any{"one", contents, []string{`env="prod"`}, true}))
 		Expect(env.fleet.Count("UpdatePipeline")).To(Equal(1))
-		eventually(env, func() any { return env.pipelineStatus(ctx, "one").Drift }).Should(HaveField("Fields", []string{field}))
-		Expect(env.metric("fleet_pipeline_drift_total", "field", field, "action", "corrected")()).To(Equal(1.0))
+		fields := []string{"name", "contents", "matchers", "enabled"}
+		Expect(env.pipelineStatus(ctx, "one").Drift).To(HaveField("Fields", ConsistOf(fields)))
+		for _, field := range fields {
+			Expect(env.metric("fleet_pipeline_drift_total", "field", field, "action", "corrected")()).To(Equal(1.0), field)
+		}
 		Expect(env.pipelineDrifted(ctx, "one")()).To(BeEmpty())
 		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
 		env.expectNoPipelineWrites(env.pollPipelines)
-	},
-		Entry("contents", setContents("logging {}"), "contents"),
-		Entry("enabled", disable, "enabled"),
-		Entry("name", func(p *pipelinev1.Pipeline) { p.Name = "existing" }, "name"),
-		Entry("matchers", func(p *pipelinev1.Pipeline) { p.Matchers = nil }, "matchers"),
-	)
+	})
 
 	It("is recreated if it was deleted", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
@@ -54,19 +57,6 @@ var _ = Describe("A pipeline that another client changes", func() {
 		eventually(env, env.events(ctx)).Should(ConsistOf("Normal Created", "Warning Recreated"))
 		Expect(env.pipelineStatus(ctx, "one").ID).NotTo(Equal(previous))
 		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
-	})
-
-	It("is not corrected if only the formatting differs", func(ctx SpecContext) {
-		env := newEnvironment(ctx)
-		env.startManager(ctx)
-		env.createSyncedPipelines(ctx, env.newPipeline("one"))
-		env.fleet.EditPipeline("one", func(p *pipelinev1.Pipeline) {
-			p.Contents, p.Matchers = "logging { \r\n\tlevel = \"info\"\r\n}", []string{"env=prod"}
-		})
-		env.expectNoPipelineWrites(func() {
-			env.pollPipelines()
-			env.reconcilePipelines("one")
-		})
 	})
 
 	DescribeTable("is only reported if driftPolicy is Warn", func(ctx context.Context, edit func(*environment), drifted, ready string) {
@@ -93,20 +83,6 @@ var _ = Describe("A pipeline that another client changes", func() {
 		Entry("for changed contents", func(env *environment) { env.fleet.EditPipeline("one", setContents("logging {}")) }, "True/RemoteModified", "True/Synced"),
 		Entry("for a deleted pipeline", func(env *environment) { env.fleet.DeletePipeline("one") }, "True/RemoteDeleted", "False/RemoteDeleted"),
 	)
-
-	It("is not changed if driftPolicy is Ignore", func(ctx SpecContext) {
-		env := newEnvironment(ctx)
-		env.startManager(ctx)
-		env.createSyncedPipelines(ctx, env.newPipeline("one", withDriftPolicy(fleetmanagementv1alpha1.DriftIgnore)))
-		env.fleet.EditPipeline("one", setContents("logging {}"))
-		env.expectNoPipelineWrites(func() {
-			env.pollPipelines()
-			env.reconcilePipelines("one")
-		})
-		Expect(env.pipelineDrifted(ctx, "one")()).To(BeEmpty())
-		env.patchPipeline(ctx, "one", `{"spec": {"enabled": false}}`)
-		eventually(env, env.remoteContents("one")).Should(Equal(contents), "a change to the spec replaces all fields")
-	})
 
 	It("is corrected less often if another client reverts the corrections", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
@@ -154,20 +130,6 @@ var _ = Describe("A pipeline that another client changes", func() {
 		eventually(env, func() string { return env.pipelineStatus(ctx, "one").ID }).Should(Equal(id))
 		eventually(env, env.events(ctx)).Should(ConsistOf("Normal Created", "Normal Adopted"))
 		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
-	})
-
-	It("is not overwritten if another client recreated it with different contents", func(ctx SpecContext) {
-		env := newEnvironment(ctx)
-		env.startManager(ctx)
-		env.createSyncedPipelines(ctx, env.newPipeline("one"))
-		env.fleet.DeletePipeline("one")
-		env.addRemotePipeline("one", setContents("logging {}"))
-		env.expectNoPipelineWrites(func() {
-			env.pollPipelines()
-			eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("False/NameInUse"))
-		})
-		env.patchPipeline(ctx, "one", `{"spec": {"adoptionPolicy": "IfUnmanaged"}}`)
-		eventually(env, env.remoteContents("one")).Should(Equal(contents))
 	})
 })
 

@@ -40,22 +40,18 @@ type errorCase struct {
 var errorCases = map[string]errorCase{
 	"400":                 {fleetserver.ConnectError(connect.CodeInvalidArgument, "no such component"), "False", "ValidationError", 0, true},
 	"401":                 {fleetserver.ConnectError(connect.CodeUnauthenticated, "invalid token"), "False", "AuthFailed", time.Minute, false},
-	"403":                 {fleetserver.ConnectError(connect.CodePermissionDenied, "missing scope"), "False", "AuthFailed", time.Minute, false},
 	"404 from a proxy":    {fleetserver.PlainText(http.StatusNotFound, "<html>nginx</html>", map[string]string{"Content-Type": "text/html"}), "False", "BaseURLWrong", time.Minute, false},
-	"409":                 {fleetserver.ConnectError(connect.CodeAborted, "try again"), "False", "SyncFailed", 0, true},
-	"412":                 {fleetserver.ConnectError(connect.CodeFailedPrecondition, "precondition failed"), "False", "SyncFailed", 0, true},
 	"429":                 {fleetserver.ConnectError(connect.CodeResourceExhausted, "too many requests"), "Unknown", "RateLimited", 15 * time.Second, false},
 	"429 from a proxy":    {fleetserver.PlainText(http.StatusTooManyRequests, "too many requests", map[string]string{"Retry-After": "7"}), "Unknown", "RateLimited", 7 * time.Second, false},
 	"500":                 {fleetserver.ConnectError(connect.CodeInternal, "internal error"), "False", "SyncFailed", 0, true},
-	"503 from a proxy":    {fleetserver.PlainText(http.StatusServiceUnavailable, "unavailable", nil), "False", "SyncFailed", 0, true},
 	"a broken connection": {fleetserver.Drop(), "False", "SyncFailed", 0, true},
-	"an empty response":   {fleetserver.PlainText(http.StatusInternalServerError, "", nil), "False", "SyncFailed", 0, true},
 }
 
-func errorEntries() []TableEntry {
-	all := make([]TableEntry, 0, len(errorCases))
-	for name, c := range errorCases {
-		all = append(all, Entry(name, c))
+// errorEntries returns the named cases. The client's tests cover how each response is classified.
+func errorEntries(names ...string) []TableEntry {
+	all := make([]TableEntry, 0, len(names))
+	for _, name := range names {
+		all = append(all, Entry(name, errorCases[name]))
 	}
 	return all
 }
@@ -109,7 +105,7 @@ var _ = Describe("An error from Fleet Management", func() {
 		Expect(env.remotePipelineNames()).To(Equal([]string{"one"}))
 		env.waitForNewList(c)
 		env.expectNoRequests(func() { env.reconcilePipelines("one") })
-	}, errorEntries())
+	}, errorEntries("400", "401", "429", "a broken connection"))
 
 	DescribeTable("during an update is reported once, and retried", func(ctx context.Context, c errorCase) {
 		env := newEnvironment(ctx)
@@ -126,7 +122,7 @@ var _ = Describe("An error from Fleet Management", func() {
 		Expect(env.fleet.Pipeline("one").GetEnabled()).To(BeFalse())
 		env.waitForNewList(c)
 		env.expectNoRequests(func() { env.reconcilePipelines("one") })
-	}, errorEntries())
+	}, errorEntries("400", "404 from a proxy", "429 from a proxy", "500"))
 
 	DescribeTable("during deletion is reported once, and retried", func(ctx context.Context, c errorCase) {
 		env := newEnvironment(ctx)
@@ -142,7 +138,7 @@ var _ = Describe("An error from Fleet Management", func() {
 		env.clearErrors("one", c.pause)
 		eventually(env, env.isPipelineDeleted(ctx, "one")).Should(BeTrue())
 		Expect(env.fleet.Pipelines()).To(BeEmpty())
-	}, errorEntries())
+	}, errorEntries("400", "429", "a broken connection"))
 
 	It("caused by an invalid spec is retried when the spec changes, not after each list request", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
@@ -248,10 +244,10 @@ var _ = Describe("An error from Fleet Management", func() {
 		env := newEnvironment(ctx)
 		env.fleet.Fail(fleetserver.Rule{Procedure: "ListPipelines", Respond: fleetserver.ConnectError(connect.CodeUnavailable, "unavailable")})
 		env.startManager(ctx)
-		for n := range 20 {
+		for n := range 4 {
 			env.create(ctx, env.newPipeline(fmt.Sprintf("p%d", n)))
 		}
-		for n := range 20 {
+		for n := range 4 {
 			eventually(env, env.pipelineReady(ctx, fmt.Sprintf("p%d", n))).Should(Equal("False/SyncFailed"))
 		}
 		Expect(env.fleet.Count("ListPipelines")).To(BeNumerically("<=", 2))

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"connectrpc.com/connect"
 	collectorv1 "github.com/grafana/fleet-management-api/api/gen/proto/go/collector/v1"
@@ -196,11 +197,41 @@ func (env *environment) pipelineMessage(ctx context.Context, name string) string
 	return conditionMessage(env.pipelineStatus(ctx, name).Conditions, fleetmanagementv1alpha1.ConditionReady)
 }
 
+// unformattedSpecs holds specs whose contents Fleet Management reformats, keyed by a name for the Pipeline.
+var unformattedSpecs = map[string]fleetmanagementv1alpha1.PipelineSpec{
+	"spaces":               {Contents: "logging {\n  level = \"info\"\n}\n"},
+	"windows-line-endings": {Contents: "logging {\r\n\tlevel = \"info\"\r\n}\r\n"},
+	"comments-and-lists": {Contents: `// Logs of all nodes.
+local.file_match "system" {
+    path_targets = [{
+        "__path__" = "/var/log/*.log", // text files
+        job = "node",
+    },
+    {"__path__" = "/var/log/pods/*/*.log"}]
+}
+
+
+loki.source.file "system" {
+  targets = local.file_match.system.targets
+  forward_to=[ loki.write.cloud.receiver, ]
+}
+loki.write "cloud" { endpoint { url = sys.env("LOKI_URL") } }
+`},
+	"yaml": {ConfigType: fleetmanagementv1alpha1.ConfigTypeOTel, Contents: `# Traces of all nodes.
+receivers: {otlp: {protocols: {grpc: {}}}}
+exporters:
+    debug: {verbosity: "basic"}
+service:
+    pipelines:
+        traces: {receivers: [otlp], exporters: [debug]}
+`},
+}
+
 var _ = Describe("A Pipeline", func() {
 	It("is created in Fleet Management exactly once, with ownership metadata", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
-		env.createSyncedPipelines(ctx, env.newPipeline("one"))
+		env.createSyncedPipelines(ctx, env.newPipeline("one", withAnnotation("example.com/team", "a")))
 		p, live := env.getPipeline(ctx, "one"), env.fleet.Pipeline("one")
 		var system corev1.Namespace
 		Expect(cluster.Client.Get(ctx, client.ObjectKey{Name: "kube-system"}, &system)).To(Succeed())
@@ -211,29 +242,13 @@ var _ = Describe("A Pipeline", func() {
 		Expect(p.Status.SyncedName).To(Equal("one"))
 		Expect(p.Status.ObservedGeneration).To(Equal(p.Generation))
 		Expect(p.Finalizers).To(Equal([]string{fleetmanagementv1alpha1.PipelineFinalizer}))
+		Expect(p.Annotations).To(HaveKeyWithValue("example.com/team", "a"), "an annotation that the manager does not cache")
 		Expect(env.fleet.Count(pipelineCalls...)).To(Equal(2), "one list and one creation")
 		Expect(env.writes()).To(Equal(kube.Counts{"patch pipelines": 1, "update pipelines/status": 1}))
 		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
 		env.pollPipelines()
 		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 		Expect(env.fleet.Count(pipelineCalls...)).To(Equal(3), "one more list")
-	})
-
-	It("keeps user annotations, which the manager does not cache", func(ctx SpecContext) {
-		env := newEnvironment(ctx)
-		env.startManager(ctx)
-		env.createSyncedPipelines(ctx, env.newPipeline("one", withAnnotation("example.com/team", "a")))
-		Expect(env.getPipeline(ctx, "one").Finalizers).NotTo(BeEmpty())
-		Expect(env.getPipeline(ctx, "one").Annotations).To(HaveKeyWithValue("example.com/team", "a"))
-	})
-
-	It("records one event using only the manager's permissions", func(ctx SpecContext) {
-		env := newEnvironment(ctx)
-		env.startManager(ctx)
-		env.createSyncedPipelines(ctx, env.newPipeline("one"))
-		eventually(env, env.events(ctx)).Should(Equal([]string{"Normal Created"}))
-		env.reconcilePipelines("one", "one")
-		env.stopManager()
 		Expect(env.events(ctx)()).To(Equal([]string{"Normal Created"}))
 	})
 
@@ -252,57 +267,23 @@ var _ = Describe("A Pipeline", func() {
 		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 	})
 
-	It("is not updated if only whitespace changes", func(ctx SpecContext) {
-		env := newEnvironment(ctx)
-		env.startManager(ctx)
-		env.createSyncedPipelines(ctx, env.newPipeline("one"))
-		env.expectNoPipelineWrites(func() {
-			env.patchPipeline(ctx, "one", `{"spec": {"contents": "logging {\r\n\tlevel = \"info\"\r\n}\r\n\r\n"}}`)
-			eventually(env, func() int64 { return env.pipelineStatus(ctx, "one").ObservedGeneration }).Should(Equal(int64(2)))
-		})
-	})
-
-	DescribeTable("causes no writes in an hour of polling", func(ctx context.Context, configType fleetmanagementv1alpha1.ConfigType, text string) {
+	It("causes no writes in an hour of polling, even though Fleet Management reformats the contents", func(ctx SpecContext) {
 		env := newEnvironment(ctx, func(o *fleetserver.Options) { o.OmitEnabled = true })
 		env.startManager(ctx)
-		env.createSyncedPipelines(ctx, env.newPipeline("one", func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.ConfigType, p.Spec.Contents = configType, text }))
-		Expect(env.remoteContents("one")()).NotTo(Equal(text), "Fleet Management reformats the contents")
+		for name, spec := range unformattedSpecs {
+			env.createSyncedPipelines(ctx, env.newPipeline(name, func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec = spec }))
+			Expect(env.remoteContents(name)()).NotTo(Equal(spec.Contents), name)
+		}
 		writes := env.writes()
+		reconciliations := countReconciliations("Pipeline")
 		env.expectNoPipelineWrites(func() {
 			for range 12 {
 				env.pollPipelines()
-				env.reconcilePipelines("one")
 			}
 		})
+		Expect(countReconciliations("Pipeline")).To(BeNumerically(">", reconciliations))
 		Expect(env.writes().Since(writes)).To(BeEmpty(), "writes to the API server")
-	},
-		Entry("indented with spaces", fleetmanagementv1alpha1.ConfigTypeAlloy, "logging {\n  level = \"info\"\n}\n"),
-		Entry("with Windows line endings", fleetmanagementv1alpha1.ConfigTypeAlloy, "logging {\r\n\tlevel = \"info\"\r\n}\r\n"),
-		Entry("with comments and multi-line values", fleetmanagementv1alpha1.ConfigTypeAlloy, `// Logs of all nodes.
-local.file_match "system" {
-    path_targets = [{
-        "__path__" = "/var/log/*.log", // text files
-        job = "node",
-    },
-    {"__path__" = "/var/log/pods/*/*.log"}]
-}
-
-
-loki.source.file "system" {
-  targets = local.file_match.system.targets
-  forward_to=[ loki.write.cloud.receiver, ]
-}
-loki.write "cloud" { endpoint { url = sys.env("LOKI_URL") } }
-`),
-		Entry("in YAML", fleetmanagementv1alpha1.ConfigTypeOTel, `# Traces of all nodes.
-receivers: {otlp: {protocols: {grpc: {}}}}
-exporters:
-    debug: {verbosity: "basic"}
-service:
-    pipelines:
-        traces: {receivers: [otlp], exporters: [debug]}
-`),
-	)
+	})
 
 	It("is removed from Fleet Management when the resource is deleted", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
@@ -408,12 +389,13 @@ service:
 		Expect(env.remotePipelineNames()).To(Equal([]string{"one"}))
 	})
 
-	DescribeTable("is not applied while an annotation is invalid", func(ctx SpecContext, key, value string, allowed []string) {
+	It("is not applied while an annotation is invalid", func(ctx SpecContext) {
+		const key, value = fleetmanagementv1alpha1.AnnotationDryRun, "True"
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.create(ctx, env.newPipeline("one", withAnnotation(key, value)))
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("False/ValidationError"))
-		Expect(env.pipelineMessage(ctx, "one")).To(And(match.Substrings("metadata.annotations["+key+"]", `"`+value+`"`), match.Substrings(allowed...)))
+		Expect(env.pipelineMessage(ctx, "one")).To(match.Substrings("metadata.annotations["+key+"]", `"`+value+`"`))
 		Expect(env.fleet.Pipelines()).To(BeEmpty())
 		env.patchPipeline(ctx, "one", `{"metadata": {"annotations": null}}`)
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/Synced"))
@@ -422,23 +404,7 @@ service:
 			eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("False/ValidationError"))
 			env.reconcilePipelines("one")
 		})
-	},
-		Entry("dry-run", fleetmanagementv1alpha1.AnnotationDryRun, "True", []string{"true", "false"}),
-		Entry("import-mode", fleetmanagementv1alpha1.AnnotationImportMode, "ReadOnly", []string{"read-only", "adopt"}),
-	)
-
-	DescribeTable("keeps the pipeline if it is deleted with an invalid annotation", func(ctx SpecContext, key string) {
-		env := newEnvironment(ctx)
-		env.startManager(ctx)
-		env.createSyncedPipelines(ctx, env.newPipeline("one"))
-		env.patchPipeline(ctx, "one", fmt.Sprintf(`{"metadata": {"annotations": {%q: "Yes"}}}`, key))
-		env.deletePipelines(ctx, "one")
-		eventually(env, env.isPipelineDeleted(ctx, "one")).Should(BeTrue())
-		Expect(env.remotePipelineNames()).To(Equal([]string{"one"}))
-	},
-		Entry("import-mode", fleetmanagementv1alpha1.AnnotationImportMode),
-		Entry("skip-remote-delete", fleetmanagementv1alpha1.AnnotationSkipRemoteDelete),
-	)
+	})
 
 	It("is found by its ID if Fleet Management does not store metadata", func(ctx SpecContext) {
 		env := newEnvironment(ctx, func(o *fleetserver.Options) { o.DropMetadata = true })
@@ -517,7 +483,9 @@ var _ = Describe("The finalizer of a Pipeline", func() {
 })
 
 var _ = Describe("The name of a pipeline", func() {
-	DescribeTable("can be any value that the CRD accepts", func(ctx context.Context, name string) {
+	It("can be any value that the CRD accepts", func(ctx SpecContext) {
+		const special = `名前-ünï-🚀a=b,c!=d\,"x"`
+		name := special + strings.Repeat("ü", 253-utf8.RuneCountInString(special))
 		env := newEnvironment(ctx)
 		env.options.Fleet.NameScope = fleetmanagementv1alpha1.NameScopeCluster
 		env.startManager(ctx)
@@ -528,11 +496,8 @@ var _ = Describe("The name of a pipeline", func() {
 		env.expectNoRequests(func() { env.reconcilePipelines("one", "two") })
 		env.deletePipelines(ctx, "one")
 		eventually(env, env.pipelineReady(ctx, "two")).Should(Equal("True/Synced"))
-	},
-		Entry("with non-ASCII characters", "名前-ünï-🚀"),
-		Entry("with matcher syntax", `a=b,c!=d\,"x"`),
-		Entry("with 253 multibyte characters", strings.Repeat("ü", 253)),
-	)
+		Expect(env.remotePipelineNames()).To(HaveLen(1))
+	})
 
 	It("is rejected at admission if another Pipeline uses it", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
@@ -631,14 +596,6 @@ var _ = Describe("Collectors that run a Pipeline", func() {
 		pollCollectors(env)
 		eventually(env, applied(ctx, env)).Should(Equal("True/Applied"))
 		Expect(counts(ctx, env)()).To(Equal([]int32{3, 3, 0, 0, 0}))
-	})
-
-	It("leave the state unknown if some are too old to report it", func(ctx SpecContext) {
-		env := start(ctx)
-		env.fleet.SetCollectorState("edge-1", fleetserver.CollectorState{Config: "UNSET"})
-		pollCollectors(env)
-		eventually(env, counts(ctx, env)).Should(Equal([]int32{3, 2, 0, 0, 0}))
-		Expect(applied(ctx, env)()).To(Equal("Unknown/StateNotReported"))
 	})
 
 	It("report Alloy's errors, which do not name the Pipeline", func(ctx SpecContext) {

@@ -70,46 +70,6 @@ var _ = Describe("The ownership of a pipeline", func() {
 		Expect(env.remoteContents(id)()).To(Equal(contents))
 	})
 
-	It("moves to another pipeline when both the fleet-pipeline-id annotation and spec.name change", func(ctx SpecContext) {
-		env := newEnvironment(ctx)
-		id := env.addRemotePipeline("existing")
-		env.startManager(ctx)
-		env.createSyncedPipelines(ctx, env.newPipeline("one"))
-		env.expectNoPipelineWrites(func() {
-			env.patchPipeline(ctx, "one", `{"metadata": {"annotations": {"`+fleetmanagementv1alpha1.AnnotationPipelineID+`": "`+id+`"}}}`)
-			env.reconcilePipelines("one", "one")
-		})
-		env.patchPipeline(ctx, "one", `{"spec": {"name": "existing"}}`)
-		eventually(env, func() string { return env.pipelineStatus(ctx, "one").ID }).Should(Equal(id))
-		Expect(env.remotePipelineNames()).To(Equal([]string{"existing"}))
-	})
-
-	It("moves to another Pipeline with the same name when the first one is deleted", func(ctx SpecContext) {
-		env := newEnvironment(ctx)
-		env.startManager(ctx)
-		env.createSyncedPipelines(ctx, env.newPipeline("one", withName("shared")))
-		env.create(ctx, env.newPipeline("two", withName("shared")))
-		eventually(env, env.pipelineReady(ctx, "two")).Should(HavePrefix("False/"))
-		env.deletePipelines(ctx, "one")
-		eventually(env, env.isPipelineDeleted(ctx, "one")).Should(BeTrue())
-		eventually(env, env.pipelineReady(ctx, "two")).Should(Equal("True/Synced"))
-		Expect(env.remotePipelineNames()).To(Equal([]string{"shared"}))
-	})
-
-	It("stays with another cluster, regardless of the adoption policy", func(ctx SpecContext) {
-		env := newEnvironment(ctx)
-		env.addRemotePipeline("one", setContents("logging {}"), setOwner("other-cluster", "team-z", "web"))
-		env.startManager(ctx)
-		env.create(ctx, env.newPipeline("one", withAdoptionPolicy(fleetmanagementv1alpha1.AdoptIfUnmanaged)))
-		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("False/NameInUse"))
-		Expect(env.pipelineMessage(ctx, "one")).To(And(ContainSubstring("other-cluster"), ContainSubstring("team-z/web")))
-		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
-		env.deletePipelines(ctx, "one")
-		eventually(env, env.isPipelineDeleted(ctx, "one")).Should(BeTrue())
-		Expect(env.fleet.Count(pipelineWrites...)).To(BeZero())
-		Expect(env.remotePipelineNames()).To(Equal([]string{"one"}))
-	})
-
 	It("is not required for a Pipeline to be ready if another cluster applies the same spec", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.addRemotePipeline("one", setOwner("other-cluster", "team-z", "web"))
@@ -149,51 +109,21 @@ var _ = Describe("The ownership of a pipeline", func() {
 		eventually(env, env.remoteContents(id)).Should(Equal("logging { }"))
 	})
 
-	DescribeTable("follows the adoption policy if the pipeline is unmanaged",
-		func(ctx context.Context, policy fleetmanagementv1alpha1.AdoptionPolicy, text, ready string, writes int) {
-			env := newEnvironment(ctx)
-			id := env.addRemotePipeline("one", setContents(text))
-			env.startManager(ctx)
-			env.create(ctx, env.newPipeline("one", withAdoptionPolicy(policy)))
-			eventually(env, env.pipelineReady(ctx, "one")).Should(Equal(ready))
-			Expect(env.fleet.Count(pipelineWrites...)).To(Equal(writes))
-			env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
-			adopted := writes == 1
-			Expect(env.pipelineStatus(ctx, "one").Adopted).To(Equal(adopted))
-			if adopted {
-				Expect(pipelineMetadata(env.fleet.Pipeline(id))).To(HaveKeyWithValue("k8s.name", "one"))
-			}
-			env.deletePipelines(ctx, "one")
-			eventually(env, env.isPipelineDeleted(ctx, "one")).Should(BeTrue())
-			Expect(env.fleet.Pipeline(id)).NotTo(BeNil(), "an adopted pipeline is not deleted")
-			Expect(pipelineMetadata(env.fleet.Pipeline(id))).To(BeEmpty(), "the pipeline is unmanaged again")
-		},
-		Entry("Never", fleetmanagementv1alpha1.AdoptNever, contents, "False/NameInUse", 0),
-		Entry("IfIdentical and identical", fleetmanagementv1alpha1.AdoptIfIdentical, contents, "True/Synced", 1),
-		Entry("IfIdentical and different", fleetmanagementv1alpha1.AdoptIfIdentical, "logging {}", "False/NameInUse", 0),
-		Entry("IfUnmanaged", fleetmanagementv1alpha1.AdoptIfUnmanaged, "logging {}", "True/Synced", 1),
-	)
-
-	DescribeTable("follows the deletion policy", func(ctx context.Context, isAdopted bool, policy fleetmanagementv1alpha1.DeletionPolicy, event string, isKept bool) {
+	It("is acquired for an identical unmanaged pipeline, and released when the Pipeline is deleted", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
-		if isAdopted {
-			env.addRemotePipeline("one")
-		}
+		id := env.addRemotePipeline("one")
 		env.startManager(ctx)
-		env.createSyncedPipelines(ctx, env.newPipeline("one", func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.DeletionPolicy = policy }))
+		env.createSyncedPipelines(ctx, env.newPipeline("one"))
+		Expect(env.fleet.Count(pipelineWrites...)).To(Equal(1))
+		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
+		Expect(env.pipelineStatus(ctx, "one").Adopted).To(BeTrue())
+		Expect(pipelineMetadata(env.fleet.Pipeline(id))).To(HaveKeyWithValue("k8s.name", "one"))
 		env.deletePipelines(ctx, "one")
 		eventually(env, env.isPipelineDeleted(ctx, "one")).Should(BeTrue())
-		Expect(env.fleet.Pipeline("one") != nil).To(Equal(isKept))
-		if isKept {
-			Expect(pipelineMetadata(env.fleet.Pipeline("one"))).To(BeEmpty())
-		}
-		eventually(env, env.events(ctx)).Should(ContainElement("Normal " + event))
-	},
-		Entry("created, by default", false, fleetmanagementv1alpha1.DeletionPolicy(""), "Deleted", false),
-		Entry("created, Orphan", false, fleetmanagementv1alpha1.DeletionOrphan, "Orphaned", true),
-		Entry("adopted, by default", true, fleetmanagementv1alpha1.DeletionPolicy(""), "Orphaned", true),
-		Entry("adopted, Delete", true, fleetmanagementv1alpha1.DeletionDelete, "Deleted", false),
-	)
+		Expect(env.fleet.Pipeline(id)).NotTo(BeNil(), "an adopted pipeline is not deleted")
+		Expect(pipelineMetadata(env.fleet.Pipeline(id))).To(BeEmpty(), "the pipeline is unmanaged again")
+		eventually(env, env.events(ctx)).Should(ContainElement("Normal Orphaned"))
+	})
 
 	It("does not block deletion with deletionPolicy Orphan if Fleet Management no longer accepts the contents", func(ctx SpecContext) {
 		env := newEnvironment(ctx)

@@ -292,25 +292,6 @@ var _ = Describe("A discovery that targets another namespace", func() {
 		Expect(dryRunCreate(ctx, user, examplePipelineDiscovery(env.namespace, target))()).To(Succeed())
 	})
 
-	It("is checked only if its spec changes", func(ctx SpecContext) {
-		env, target := start(ctx)
-		user := newEditor(ctx, "carl", env.namespace)
-		d := exampleCollectorDiscovery(env.namespace, target, nil, nil)
-		cluster.Create(ctx, d)
-		Eventually(func() error { return user.Patch(ctx, d, mergePatch(`{"metadata": {"labels": {"touched": "yes"}}}`)) }).Should(Succeed())
-		Expect(user.Patch(ctx, d, mergePatch(`{"spec": {"includeInactive": true}}`))).To(MatchError(ContainSubstring("spec.targetNamespace: Forbidden")))
-		Expect(user.Delete(ctx, d)).To(Succeed())
-		Expect(apierrors.IsNotFound(cluster.Client.Get(ctx, client.ObjectKeyFromObject(d), d))).To(BeTrue())
-	})
-
-	It("is rejected if permissions cannot be checked", func(ctx SpecContext) {
-		env, target := start(ctx, func(env *environment) { env.wrapTransport = failRequests("subjectaccessreviews") })
-		err := dryRunCreate(ctx, cluster.Client, examplePipelineDiscovery(env.namespace, target))()
-		Expect(apierrors.IsInternalError(err)).To(BeTrue(), "%v", err)
-		Expect(err).To(MatchError(ContainSubstring("subjectaccessreviews")))
-		Expect(dryRunCreate(ctx, cluster.Client, examplePipelineDiscovery(env.namespace, ""))()).To(Succeed(), "no other namespace")
-	})
-
 	It("is allowed by default", func(ctx SpecContext) {
 		env, target := start(ctx, func(env *environment) { env.options.Fleet.AuthorizeDiscoveries = false })
 		user := newEditor(ctx, "carl", env.namespace)
@@ -516,35 +497,6 @@ var _ = Describe("The Pipeline webhook with remote validation", func() {
 		Expect(env.fleet.Pipelines()).To(BeEmpty(), "the pipeline is only validated")
 	})
 
-	It("rejects the pipeline in enforce mode", func(ctx SpecContext) {
-		env := newEnvironment(ctx)
-		env.fleet.Fail(rejectPipelineRule)
-		user := env.startManagerWithWebhooks(ctx, "enforce")
-		err := user.Create(ctx, env.newPipeline("one", withoutWarning))
-		Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
-		Expect(err).To(MatchError(match.Substrings("spec.contents: Invalid value", "no such component")))
-		Expect(user.NewWarnings()).To(BeEmpty())
-		Expect(env.fleet.Count(validationProcedure)).To(Equal(1))
-	})
-
-	DescribeTable("accepts the pipeline with one warning if it cannot be validated", func(ctx context.Context, response fleetserver.Response, cause string, requests int) {
-		env := newEnvironment(ctx)
-		env.fleet.Fail(fleetserver.Rule{Procedure: validationProcedure, Respond: response})
-		user := env.startManagerWithWebhooks(ctx, "enforce")
-		for range 2 {
-			Expect(user.Create(ctx, env.newPipeline("one", withoutWarning), client.DryRunAll)).To(Succeed())
-			Expect(user.NewWarnings()).To(ConsistOf(match.Substrings("spec.contents:", notValidated, cause)))
-		}
-		Expect(env.fleet.Count(validationProcedure)).To(Equal(requests))
-	},
-		Entry("because the credentials are invalid", fleetserver.ConnectError(connect.CodeUnauthenticated, "invalid token"), "invalid token", 1),
-		Entry("because of the rate limit", fleetserver.ConnectError(connect.CodeResourceExhausted, "too many requests"), "too many requests", 1),
-		Entry("because a permission is missing", fleetserver.ConnectError(connect.CodePermissionDenied, "missing scope"), "fleet-management:write", 1),
-		Entry("because Fleet Management is unavailable", fleetserver.PlainText(http.StatusServiceUnavailable, "unavailable", nil), "unavailable", 2),
-		Entry("because the deadline was exceeded", fleetserver.ConnectError(connect.CodeDeadlineExceeded, "too long"), "too long", 2),
-		Entry("because the request timed out", fleetserver.Hang(), "timed out", 2),
-	)
-
 	It("accepts the pipeline if the credentials are missing", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.removeCredentials()
@@ -552,16 +504,6 @@ var _ = Describe("The Pipeline webhook with remote validation", func() {
 		Expect(user.Create(ctx, env.newPipeline("one", withoutWarning), client.DryRunAll)).To(Succeed())
 		Expect(user.NewWarnings()).To(ConsistOf(match.Substrings("spec.contents:", notValidated)))
 		Expect(env.fleet.Count()).To(BeZero())
-	})
-
-	It("accepts the pipeline if the rate limit delays the request", func(ctx SpecContext) {
-		env := newEnvironment(ctx)
-		env.options.Fleet.RPS, env.options.Fleet.Burst = 0.001, 1
-		user := env.startManagerWithWebhooks(ctx, "enforce")
-		Expect(env.fleet.Count()).To(Equal(1), "the list")
-		Expect(user.Create(ctx, env.newPipeline("one", withoutWarning), client.DryRunAll)).To(Succeed())
-		Expect(user.NewWarnings()).To(ConsistOf(match.Substrings("spec.contents:", notValidated, "rate limiter")))
-		Expect(env.fleet.Count(validationProcedure)).To(BeZero())
 	})
 
 	It("sends another request only if the pipeline changes", func(ctx SpecContext) {

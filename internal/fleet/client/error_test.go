@@ -71,6 +71,8 @@ func TestErrorsBecomeFaults(t *testing.T) {
 		"408 from a gateway":                     {gateway(408), fault.Retry, syncFailed},
 		"413 from a gateway":                     {gateway(413), fault.Terminal, invalid},
 		"429 from a gateway":                     {gateway(429), fault.Wait, rateLimited},
+		"500 without a body":                     {fleetserver.PlainText(500, "", nil), fault.Retry, syncFailed},
+		"deadline_exceeded":                      {api(connect.CodeDeadlineExceeded), fault.Retry, syncFailed},
 		"502 from a gateway":                     {gateway(502), fault.Retry, syncFailed},
 		"503 from a gateway":                     {gateway(503), fault.Retry, syncFailed},
 		"404 with JSON from another API":         {typed(404, "application/json", `{"message":"no route"}`), fault.Wait, baseURL},
@@ -99,6 +101,34 @@ func TestErrorsBecomeFaults(t *testing.T) {
 			g.Expect(errors.Is(err, client.ErrMismatch)).To(Equal(name == "aborted" || name == "failed_precondition"))
 			g.Expect(err.Error()).NotTo(Or(ContainSubstring("<"), ContainSubstring("https://127")))
 			g.Expect(f.server.Count()).To(Equal(1), "a Client does not retry")
+		})
+	}
+}
+
+// The webhook shows these errors to users as warnings.
+func TestValidationErrorsNameTheirCause(t *testing.T) {
+	for name, test := range map[string]struct {
+		response fleetserver.Response
+		cause    string
+		// requests is the number of requests that two calls send.
+		requests int
+	}{
+		"invalid credentials":   {fleetserver.ConnectError(connect.CodeUnauthenticated, "invalid token"), "invalid token", 1},
+		"the rate limit":        {fleetserver.ConnectError(connect.CodeResourceExhausted, "too many requests"), "too many requests", 1},
+		"a missing permission":  {fleetserver.ConnectError(connect.CodePermissionDenied, "missing scope"), "fleet-management:write", 1},
+		"an unavailable server": {fleetserver.PlainText(http.StatusServiceUnavailable, "unavailable", nil), "unavailable", 2},
+		"an exceeded deadline":  {fleetserver.ConnectError(connect.CodeDeadlineExceeded, "too long"), "too long", 2},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			f := newFixture(t, fleetserver.Options{})
+			f.server.Fail(fleetserver.Rule{Respond: test.response})
+			for range 2 {
+				err := f.ValidatePipeline(t.Context(), client.Pipeline{Name: "p", Contents: "logging {}"})
+				g.Expect(err).To(MatchError(ContainSubstring(test.cause)))
+				g.Expect(asFault(t, err).Kind).NotTo(Equal(fault.Terminal))
+			}
+			g.Expect(f.server.Count()).To(Equal(test.requests))
 		})
 	}
 }

@@ -223,7 +223,8 @@ func TestCallerTimeoutsDoNotStartAPause(t *testing.T) {
 		})})
 		for range 5 {
 			ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
-			g.Expect(f.ValidatePipeline(ctx, client.Pipeline{Name: "p", Contents: "logging {}"})).To(MatchError(context.DeadlineExceeded))
+			g.Expect(f.ValidatePipeline(ctx, client.Pipeline{Name: "p", Contents: "logging {}"})).
+				To(And(MatchError(context.DeadlineExceeded), MatchError(ContainSubstring("timed out"))))
 			cancel()
 		}
 		g.Expect(f.Available()).To(Succeed())
@@ -289,7 +290,9 @@ func TestRequestsAreRateLimited(t *testing.T) {
 
 		ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
 		defer cancel()
-		g.Expect(listPipelines(ctx, f.Client)).To(MatchError(context.DeadlineExceeded))
+		err := listPipelines(ctx, f.Client)
+		g.Expect(err).To(And(MatchError(context.DeadlineExceeded), MatchError(ContainSubstring("rate limiter"))))
+		g.Expect(asFault(t, err).Kind).NotTo(Equal(fault.Terminal))
 		g.Expect(sent).To(HaveLen(6))
 	})
 }

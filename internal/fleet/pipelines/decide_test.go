@@ -148,6 +148,7 @@ func TestDecide(t *testing.T) {
 		"restores a changed name":                    {newInput(fakeLive{livePipeline("1", "theirs", ownedBy(self))}, withAppliedSpec("1")), result{Update, "DriftCorrected", "1", false}},
 		"recreates a deleted pipeline":               {newInput(nil, withAppliedSpec("1")), result{Create, "Recreated", "", false}},
 		"waits for a discovery to delete a Pipeline": {newInput(nil, withAppliedSpec("1"), func(in *Input) { in.DeletedBy = "team-a/all" }), result{Wait, "RemoteDeleted", "", false}},
+		"applies a changed spec with policy Ignore":  {newInput(fakeLive{livePipeline("1", "metrics", ownedBy(self), changeContents)}, withOutdatedSpec("1"), withDriftPolicy("Ignore")), result{Update, "Updated", "1", false}},
 		"reports changes with policy Warn":           {newInput(fakeLive{livePipeline("1", "metrics", ownedBy(self), changeContents)}, withAppliedSpec("1"), withDriftPolicy("Warn")), result{None, "RemoteModified", "", false}},
 		"reports a deletion with policy Warn":        {newInput(nil, withAppliedSpec("1"), withDriftPolicy("Warn")), result{Wait, "RemoteDeleted", "", false}},
 		"keeps changes with policy Ignore":           {newInput(fakeLive{livePipeline("1", "metrics", ownedBy(self), changeContents)}, withAppliedSpec("1"), withDriftPolicy("Ignore")), inSync},
@@ -180,6 +181,19 @@ func TestDecide(t *testing.T) {
 			NewWithT(t).Expect(result{d.Action, d.Reason, d.Write.ID, IsAdopted(d.Write)}).To(Equal(test.want), d.Message)
 		})
 	}
+}
+
+func TestIgnoredChangesAreNotReportedAsDrift(t *testing.T) {
+	live := fakeLive{livePipeline("1", "metrics", ownedBy(self), changeContents)}
+	NewWithT(t).Expect(Decide(newInput(live, withAppliedSpec("1"), withDriftPolicy("Ignore"))).Drifted).To(BeEmpty())
+}
+
+func TestAConflictNamesTheOwnerInAnotherCluster(t *testing.T) {
+	g := NewWithT(t)
+	owner := Owner{Cluster: "other-cluster", Namespace: "team-z", Name: "web"}
+	in := newInput(fakeLive{livePipeline("7", "metrics", ownedBy(owner), changeContents)}, withAdoptionPolicy("IfUnmanaged"))
+	g.Expect(Decide(in).Message).To(And(ContainSubstring("other-cluster"), ContainSubstring("team-z/web")))
+	g.Expect(Managed(in)).To(BeEmpty(), "deleting the Pipeline would delete every managed pipeline")
 }
 
 func TestWritesKeepMetadataSetByOtherClients(t *testing.T) {
