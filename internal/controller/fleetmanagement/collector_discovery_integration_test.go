@@ -57,7 +57,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 			eventually(env, func() bool { return env.getCollector(ctx, name).Status.Registered }).Should(BeTrue())
 		}
 		Expect(env.fleetRequests()).To(HaveLen(1), "one list")
-		env.expectNoRequests(func() { env.reconcileDiscovery(); env.reconcileDiscovery() })
+		env.expectNoRequests(env.reconcileDiscovery)
 		Expect(env.metric("fleet_discovery_list_collectors_result_size")()).To(Equal(2.0))
 
 		env.addRemoteCollectors("edge-3")

@@ -407,10 +407,10 @@ var _ = Describe("A Collector after an interrupted update", func() {
 var _ = Describe("The path of a remote attribute in a bulk update", func() {
 	desired := map[string]string{"team": "a", "app.kubernetes.io/name": "edge"}
 
-	It("is the one that Fleet Management applies", func(ctx SpecContext) {
+	DescribeTable("is the one that Fleet Management applies", func(ctx SpecContext, ignoresOthers bool) {
 		env := newCollectorEnvironment(ctx, func(o *fleetserver.Options) {
 			o.AttributePaths = fleetserver.PointerPathsForSpecialKeys
-			o.IgnoreOtherPaths = true
+			o.IgnoreOtherPaths = ignoresOthers
 		})
 		env.addRemoteCollector("edge-1", nil, nil)
 		env.create(ctx, env.newCollector("edge", "edge-1", withRemoteAttributes(desired)))
@@ -421,7 +421,10 @@ var _ = Describe("The path of a remote attribute in a bulk update", func() {
 		env.pollCollectors()
 		env.reconcileCollectors("edge")
 		Expect(env.fleet.Count(bulkUpdate)).To(Equal(writes), "the next list shows the attributes")
-	})
+	},
+		Entry("a JSON pointer for keys with dots and slashes, if other paths are rejected", false),
+		Entry("a JSON pointer for keys with dots and slashes, if other paths are ignored", true),
+	)
 
 	It("is not retried if Fleet Management ignores every path format", func(ctx SpecContext) {
 		env := newCollectorEnvironment(ctx, func(o *fleetserver.Options) {

@@ -35,13 +35,29 @@ func (env *environment) waitUntilIdle() {
 
 // findWork describes work that the manager has not finished. It returns an empty string if there is none.
 func (env *environment) findWork() string {
+	current := inputs{writes: written.count(), now: env.clock.Now(), held: env.fleet.Held()}
+	if current == env.processed && current.held == 0 {
+		return ""
+	}
 	if work := env.findPendingInput(); work != "" {
 		return work
 	}
 	if suite.Sum(metrics.Registry, "controller_runtime_active_workers") != 0 {
 		return "a reconciliation is in progress"
 	}
-	return env.findPendingInput() // other goroutines can run while the metrics are gathered
+	work := env.findPendingInput() // other goroutines can run while the metrics are gathered
+	if work == "" {
+		env.processed = current
+	}
+	return work
+}
+
+// inputs summarizes what can wake an idle manager. Webhook calls are omitted, because they end before the request that caused them.
+type inputs struct {
+	writes int
+	now    time.Time
+	// held is the number of requests that Fleet Management is delaying.
+	held int
 }
 
 // findPendingInput describes something that will make the manager continue, or returns an empty string.

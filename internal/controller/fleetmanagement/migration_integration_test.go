@@ -46,7 +46,7 @@ var _ = Describe("A Pipeline created by fleet-management-operator", func() {
 		Expect(env.pipelineStatus(ctx, "one").Adopted).To(BeFalse())
 		Expect(env.fleet.Count(pipelineCalls...)).To(Equal(1), "one list")
 		Expect(env.writes()["update pipelines/status"]).To(Equal(1))
-		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
+		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 
 		env.patchPipeline(ctx, "one", `{"spec": {"enabled": false}}`)
 		eventually(env, func() bool { return env.remotePipeline(id).GetEnabled() }).Should(BeFalse())

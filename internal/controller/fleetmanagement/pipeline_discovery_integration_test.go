@@ -46,7 +46,7 @@ var _ = Describe("A PipelineDiscovery", func() {
 		Expect(env.discoveryMessage(ctx)).To(And(ContainSubstring("2 of 2 pipelines"), Not(ContainSubstring("conflict"))))
 		eventually(env, env.eventNotes(ctx, "PipelineDiscovered")).Should(ConsistOf(match.Substrings("2 Pipelines", env.namespace, "one, two-words-mi6jadqj4x")))
 		Expect(env.fleetRequests()).To(HaveLen(1), "one list")
-		env.expectNoRequests(func() { env.reconcileDiscovery(); env.reconcileDiscovery() })
+		env.expectNoRequests(env.reconcileDiscovery)
 
 		env.fleet.EditPipeline(id, setContents("logging {}"))
 		env.discoverAgain()

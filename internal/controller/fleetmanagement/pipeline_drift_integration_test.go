@@ -43,7 +43,7 @@ var _ = Describe("A pipeline that another client changes", func() {
 			Expect(env.metric("fleet_pipeline_drift_total", "field", field, "action", "corrected")()).To(Equal(1.0), field)
 		}
 		Expect(env.pipelineDrifted(ctx, "one")()).To(BeEmpty())
-		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
+		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 		env.expectNoPipelineWrites(env.pollPipelines)
 	})
 
@@ -56,7 +56,7 @@ var _ = Describe("A pipeline that another client changes", func() {
 		env.pollPipelines()
 		eventually(env, env.events(ctx)).Should(ConsistOf("Normal Created", "Warning Recreated"))
 		Expect(env.pipelineStatus(ctx, "one").ID).NotTo(Equal(previous))
-		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
+		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 	})
 
 	DescribeTable("is only reported if driftPolicy is Warn", func(ctx context.Context, edit func(*environment), drifted, ready string) {
@@ -69,7 +69,7 @@ var _ = Describe("A pipeline that another client changes", func() {
 			env.pollPipelines()
 			eventually(env, env.pipelineDrifted(ctx, "one")).Should(Equal(drifted))
 			Expect(env.pipelineReady(ctx, "one")()).To(Equal(ready))
-			env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
+			env.expectNoRequests(func() { env.reconcilePipelines("one") })
 			writes := env.writes()
 			env.pollPipelines()
 			env.reconcilePipelines("one")
@@ -129,7 +129,7 @@ var _ = Describe("A pipeline that another client changes", func() {
 		env.pollPipelines()
 		eventually(env, func() string { return env.pipelineStatus(ctx, "one").ID }).Should(Equal(id))
 		eventually(env, env.events(ctx)).Should(ConsistOf("Normal Created", "Normal Adopted"))
-		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
+		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 	})
 })
 
@@ -145,7 +145,7 @@ var _ = Describe("A read-only Pipeline", func() {
 		p := env.getPipeline(ctx, "one")
 		Expect([]any{p.Spec.Name, p.Spec.Contents, p.Spec.Matchers, *p.Spec.Enabled}).To(Equal([]any{"Existing pipeline", "logging {}", []string{`env="prod"`}, true}))
 		Expect(p.Status.ID).To(Equal(id))
-		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
+		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 
 		env.advanceClock(time.Second)
 		env.fleet.EditPipeline(id, disable)
@@ -154,12 +154,12 @@ var _ = Describe("A read-only Pipeline", func() {
 		eventually(env, env.events(ctx)).Should(ContainElement("Normal MirrorUpdated"))
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/ReadOnly"))
 		env.reconcilePipelines("one")
-		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
+		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 
 		env.fleet.DeletePipeline(id)
 		env.pollPipelines()
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("False/ReadOnly"))
-		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
+		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 		Expect(env.fleet.Count(pipelineWrites...)).To(BeZero())
 	})
 
@@ -172,7 +172,7 @@ var _ = Describe("A read-only Pipeline", func() {
 		Expect(env.pipelineStatus(ctx, "one").ID).To(Equal(id), "the pipeline with the same name")
 		env.patchPipeline(ctx, "one", `{"spec": {"contents": "logging {}"}}`)
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("False/MirrorEdited"))
-		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
+		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 		env.patchPipeline(ctx, "one", `{"spec": {"contents": "logging {\n\tlevel = \"info\"\n}"}}`)
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/ReadOnly"))
 		env.deletePipelines(ctx, "one")
@@ -202,7 +202,7 @@ var _ = Describe("A read-only Pipeline", func() {
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("False/ReadOnly"))
 		Expect(env.pipelineMessage(ctx, "one")).To(match.Substrings(field, "fix the pipeline"))
 		writes := env.writes()
-		env.reconcilePipelines("one", "one")
+		env.reconcilePipelines("one")
 		Expect(env.writes().Since(writes)).NotTo(HaveKey("update pipelines/status"))
 	},
 		Entry("with a long name", func(p *pipelinev1.Pipeline) { p.Name = strings.Repeat("n", 2000) }, "spec.name"),
@@ -219,7 +219,7 @@ var _ = Describe("A read-only Pipeline", func() {
 		env.create(ctx, env.newPipeline("one", readOnly, withAnnotation(fleetmanagementv1alpha1.AnnotationPipelineID, id)))
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/ReadOnly"))
 		Expect(env.pipelineStatus(ctx, "one").Source.Namespace).To(Equal(strings.Repeat("ü", 512)))
-		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
+		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 	})
 
 	It("removes the ownership metadata from a pipeline that it previously managed", func(ctx SpecContext) {
@@ -230,7 +230,7 @@ var _ = Describe("A read-only Pipeline", func() {
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/ReadOnly"))
 		Expect(pipelineMetadata(env.fleet.Pipeline("one"))).To(BeEmpty(), "with this metadata, the pipeline would be an orphan")
 		Expect(env.getPipeline(ctx, "one").Finalizers).To(BeEmpty())
-		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
+		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 	})
 
 	It("does not revert the latest change to a pipeline that it previously managed", func(ctx SpecContext) {
@@ -266,7 +266,7 @@ var _ = Describe("A read-only Pipeline", func() {
 		env.expectNoPipelineWrites(func() {
 			env.patchPipeline(ctx, "one", update)
 			eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("False/MirrorEdited"))
-			env.reconcilePipelines("one", "one")
+			env.reconcilePipelines("one")
 			env.deletePipelines(ctx, "one")
 			eventually(env, env.isPipelineDeleted(ctx, "one")).Should(BeTrue())
 		})

@@ -62,7 +62,7 @@ func (env *environment) expectReportedOnce(name string, c errorCase) {
 	GinkgoHelper()
 	env.reconcilePipelines(name) // the message changes once requests are paused
 	writes, requests := env.writes(), len(env.fleetRequests())
-	env.reconcilePipelines(name, name)
+	env.reconcilePipelines(name)
 	Expect(env.writes().Since(writes)).To(BeEmpty(), "writes to the API server")
 	if !c.isRetried {
 		Expect(env.fleetRequests()[requests:]).To(BeEmpty(), "requests to Fleet Management")
@@ -133,7 +133,7 @@ var _ = Describe("An error from Fleet Management", func() {
 		eventually(env, env.pipelineCondition(ctx, "one", "Synced")).Should(Equal("False/DeleteFailed"))
 		env.reconcilePipelines("one")
 		writes := env.writes()
-		env.reconcilePipelines("one", "one")
+		env.reconcilePipelines("one")
 		Expect(env.writes().Since(writes)).To(BeEmpty())
 		env.clearErrors("one", c.pause)
 		eventually(env, env.isPipelineDeleted(ctx, "one")).Should(BeTrue())
@@ -260,7 +260,7 @@ var _ = Describe("An error from Fleet Management", func() {
 		env.create(ctx, env.newPipeline("one"))
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("False/ValidationError"))
 		Expect(env.pipelineMessage(ctx, "one")).To(ContainSubstring("secret"))
-		env.reconcilePipelines("one", "one")
+		env.reconcilePipelines("one")
 		env.stopManager()
 		var list eventsv1.EventList
 		Expect(cluster.Client.List(ctx, &list, client.InNamespace(env.namespace))).To(Succeed())

@@ -39,7 +39,7 @@ var _ = Describe("The ownership of a pipeline", func() {
 		eventually(env, env.pipelineReady(ctx, "two")).Should(Equal("False/NameInUse"))
 		Expect(env.getPipeline(ctx, "two").Finalizers).To(BeEmpty())
 		Expect(env.pipelineMessage(ctx, "two")).To(ContainSubstring(env.namespace + "/one"))
-		env.expectNoRequests(func() { env.reconcilePipelines("two", "two") })
+		env.expectNoRequests(func() { env.reconcilePipelines("two") })
 		Expect(env.fleet.Count(pipelineWrites...)).To(Equal(1))
 		env.deletePipelines(ctx, "two")
 		eventually(env, env.isPipelineDeleted(ctx, "two")).Should(BeTrue())
@@ -76,7 +76,7 @@ var _ = Describe("The ownership of a pipeline", func() {
 		env.startManager(ctx)
 		env.create(ctx, env.newPipeline("one"))
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/ManagedElsewhere"))
-		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
+		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 		env.expectNoPipelineWrites(func() {
 			env.patchPipeline(ctx, "one", `{"spec": {"enabled": false}}`)
 			eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("False/NameInUse"))
@@ -115,7 +115,7 @@ var _ = Describe("The ownership of a pipeline", func() {
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))
 		Expect(env.fleet.Count(pipelineWrites...)).To(Equal(1))
-		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
+		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 		Expect(env.pipelineStatus(ctx, "one").Adopted).To(BeTrue())
 		Expect(pipelineMetadata(env.fleet.Pipeline(id))).To(HaveKeyWithValue("k8s.name", "one"))
 		env.deletePipelines(ctx, "one")
@@ -320,7 +320,7 @@ var _ = Describe("A Pipeline with an outdated list of pipelines", func() {
 		env.addRemotePipeline("one", setOwner("other-cluster", "team-z", "web"))
 		env.create(ctx, env.newPipeline("one"))
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/ManagedElsewhere"))
-		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
+		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 	})
 
 	It("recreates a pipeline that was deleted in the meantime", func(ctx SpecContext) {

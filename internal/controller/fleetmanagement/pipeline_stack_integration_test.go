@@ -60,7 +60,7 @@ var _ = Describe("Credentials for another stack", func() {
 		if ready == "True/Synced" {
 			eventually(env, env.remotePipelineNames).Should(Equal([]string{existing, "one"}))
 		}
-		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
+		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 		env.deletePipelines(ctx, "one")
 		eventually(env, env.isPipelineDeleted(ctx, "one")).Should(BeTrue())
 		Expect(env.remotePipelineNames()).To(Equal([]string{existing}))
@@ -124,7 +124,7 @@ var _ = Describe("A manager with a different cluster ID", func() {
 		env.restartManager(ctx)
 		env.reconcilePipelines("one")
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/ManagedElsewhere"))
-		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
+		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 		env.options.Fleet.ClusterID = ""
 		env.restartManager(ctx)
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/Synced"))

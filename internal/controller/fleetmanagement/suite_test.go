@@ -91,6 +91,8 @@ type environment struct {
 	// fleetTracer and scheduler observe the current manager for waitUntilIdle.
 	fleetTracer *requestTracer
 	scheduler   *scheduler
+	// processed holds the inputs at the time when the manager was last found idle.
+	processed inputs
 }
 
 var environments int
@@ -156,6 +158,7 @@ func (env *environment) startManager(ctx context.Context) {
 	GinkgoHelper()
 	env.fleetTracer = &requestTracer{}
 	env.scheduler = newScheduler()
+	env.processed = inputs{}
 	startup.starting.Store(0)
 	deps := app.Dependencies{Clock: suite.RealMetricsClock{WithTicker: env.clock}, Tracer: env.fleetTracer}
 	env.manager = cluster.StartManager(ctx, env.options, deps, written.wrap, env.requests.Wrap, env.wrapTransport)

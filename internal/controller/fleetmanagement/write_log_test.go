@@ -35,6 +35,7 @@ type writeLog struct {
 	mu sync.Mutex
 	// results is keyed by resource, such as "pipelines".
 	results map[string]map[types.UID]writeResult
+	total   int
 }
 
 type writeResult struct {
@@ -90,11 +91,18 @@ func (l *writeLog) record(body []byte) {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	l.total++
 	if l.results[resource] == nil {
 		l.results[resource] = map[types.UID]writeResult{}
 	}
 	last := l.results[resource][uid] // responses can arrive out of order
 	l.results[resource][uid] = writeResult{version: max(version, last.version), isDeleted: isDeleted || last.isDeleted}
+}
+
+func (l *writeLog) count() int {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.total
 }
 
 func (l *writeLog) resultsFor(kind schema.GroupVersionKind) map[types.UID]writeResult {

@@ -46,11 +46,10 @@ func TestBulkUpdateFindsThePathThatWorks(t *testing.T) {
 		options fleetserver.Options
 		first   int
 	}{
-		"the server accepts the documented path":           {fleetserver.Options{}, 1},
-		"the server rejects the documented path":           {fleetserver.Options{AttributePaths: fleetserver.PointerPaths}, 2},
-		"the server ignores the documented path":           {fleetserver.Options{AttributePaths: fleetserver.PointerPaths, IgnoreOtherPaths: true}, 2},
-		"the path depends on the key, others are rejected": {fleetserver.Options{AttributePaths: fleetserver.PointerPathsForSpecialKeys}, 2},
-		"the path depends on the key, others are ignored":  {fleetserver.Options{AttributePaths: fleetserver.PointerPathsForSpecialKeys, IgnoreOtherPaths: true}, 2},
+		"the server accepts the documented path":          {fleetserver.Options{}, 1},
+		"the server rejects the documented path":          {fleetserver.Options{AttributePaths: fleetserver.PointerPaths}, 2},
+		"the server ignores the documented path":          {fleetserver.Options{AttributePaths: fleetserver.PointerPaths, IgnoreOtherPaths: true}, 2},
+		"the path depends on the key, others are ignored": {fleetserver.Options{AttributePaths: fleetserver.PointerPathsForSpecialKeys, IgnoreOtherPaths: true}, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
