@@ -21,7 +21,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/util/cert"
 
-	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/test/fakes/llmserver"
 )
 
@@ -138,8 +138,8 @@ func (f fakeFleet) llmStats(ctx context.Context) llmserver.Stats {
 
 // sinkMessage is the part of the Webhook format that the tests read.
 type sinkMessage struct {
-	Events  []notify.Event
-	Entries []notify.EntryChange
+	Events  []sinkformat.Event
+	Entries []sinkformat.EntryChange
 }
 
 // messages returns the notifications that the server has received, oldest first.

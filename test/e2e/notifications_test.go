@@ -27,7 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/match"
 	"github.com/candor-dev/candor/test/needs"
@@ -72,9 +72,9 @@ var _ = Describe("Notifications and signals", Ordered, func() {
 		GinkgoHelper()
 		return kubectl(ctx, "-n", namespace, "get", "signalpolicy", "default", "-o", `jsonpath={.status.conditions[?(@.type=="`+condition+`")].`+field+`}`)
 	}
-	events := func(ctx context.Context) []notify.Event {
+	events := func(ctx context.Context) []sinkformat.Event {
 		GinkgoHelper()
-		var all []notify.Event
+		var all []sinkformat.Event
 		for _, m := range listener.messages(ctx) {
 			all = append(all, m.Events...)
 		}

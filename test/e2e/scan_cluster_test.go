@@ -14,7 +14,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/test/needs"
 )
 
@@ -59,13 +59,13 @@ var _ = Describe("A ClusterSignalPolicy with images that Trivy scans", Label("tr
 		for _, namespace := range namespaces {
 			kubectl(ctx, "-n", namespace, "delete", "vulnerabilityreports", "--all")
 		}
-		announcements := func() (changes []notify.EntryChange) {
-			var messages []struct{ Entries []notify.EntryChange }
+		announcements := func() (changes []sinkformat.EntryChange) {
+			var messages []struct{ Entries []sinkformat.EntryChange }
 			Expect(json.Unmarshal(listener.get(ctx, "notifications"), &messages)).To(Succeed())
 			for _, m := range messages {
 				changes = append(changes, m.Entries...)
 			}
-			return slices.DeleteFunc(changes, func(c notify.EntryChange) bool { return c.ID != "CVE-2098-1003" })
+			return slices.DeleteFunc(changes, func(c sinkformat.EntryChange) bool { return c.ID != "CVE-2098-1003" })
 		}
 		Eventually(announcements).WithTimeout(scanTimeout).ShouldNot(BeEmpty())
 		Expect(announcements()).To(ConsistOf(HaveField("Findings", ConsistOf(

@@ -15,7 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/needs"
 )
@@ -86,7 +86,7 @@ var _ = Describe("Candor with images that Trivy scans", Ordered, Label("trivy", 
 		received := func(ctx context.Context) []sinkMessage { return fake.messages(ctx)[earlier:] }
 		announcement := HaveField("Entries", HaveExactElements(And(
 			HaveField("ID", "CVE-2098-1004"), HaveField("Change", candorv1alpha1.ChangeNew),
-			HaveField("Packages", HaveExactElements(notify.Package{Name: "curl", InstalledVersion: "8.15.0-r0", FixedVersion: "8.17.0-r0"})),
+			HaveField("Packages", HaveExactElements(sinkformat.Package{Name: "curl", InstalledVersion: "8.15.0-r0", FixedVersion: "8.17.0-r0"})),
 			HaveField("Findings", HaveExactElements(HaveField("Resource.Name", "web"))))))
 
 		By("publishing an advisory that does not change the Finding's severity")

@@ -5,7 +5,6 @@ package notify
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,14 +15,13 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
 const (
 	// alertInterval is the interval at which all alerts are resent.
 	alertInterval = 5 * time.Minute
-	// alertLifetime is the time after which Alertmanager resolves an alert that has not been resent.
-	alertLifetime = 30 * time.Minute
 	// maxClockSkew is how far Alertmanager's clock may lag behind the manager's. Resolved alerts are backdated by up to this amount,
 	// because an alert keeps firing until its end time.
 	maxClockSkew = time.Minute
@@ -33,21 +31,13 @@ const (
 	maxAlerts = 200
 )
 
-// Alert is an alert in the Alertmanager API v2 format. Alertmanager identifies alerts by their labels.
-type Alert struct {
-	Labels      map[string]string `json:"labels"`
-	Annotations map[string]string `json:"annotations,omitempty"`
-	StartsAt    *time.Time        `json:"startsAt,omitempty"`
-	EndsAt      time.Time         `json:"endsAt"`
-}
-
 // alertMessages returns the messages for an Alertmanager sink. They contain the firing alerts and any alerts resolved within their
 // lifetime. Alerts resolved before then have already expired in Alertmanager.
 func (t Target) alertMessages(findings []*candorv1alpha1.Finding, now time.Time) []Message {
-	var alerts []Alert
+	var alerts []sinkformat.Alert
 	for _, f := range findings {
 		if t.selectsProvider(f) && t.subscribesTo(candorv1alpha1.EventCreated) {
-			alerts = append(alerts, withURL(t.findingAlerts(f, now), t.Page.Finding(f.Namespace, f.Name))...)
+			alerts = append(alerts, sinkformat.WithURL(t.findingAlerts(f, now), t.Page.Finding(f.Namespace, f.Name))...)
 		}
 	}
 	if t.Sink.Alerts != nil {
@@ -55,21 +45,21 @@ func (t Target) alertMessages(findings []*candorv1alpha1.Finding, now time.Time)
 	}
 	exhausted := meta.FindStatusCondition(t.Policy.Status.Conditions, candorv1alpha1.ConditionBudgetExhausted)
 	if exhausted != nil && t.subscribesTo(candorv1alpha1.EventBudgetExhausted) {
-		labels := addCommonLabels("CandorBudgetExhausted", t.Cluster, map[string]string{
+		labels := sinkformat.AddCommonLabels("CandorBudgetExhausted", t.Cluster, map[string]string{
 			"namespace": t.Policy.Namespace, "policy": t.Policy.Name, "severity": "warning",
 		})
 		annotations := map[string]string{"summary": "The LLM budget for namespace " + t.Policy.Namespace + " is exhausted."}
 		changed := exhausted.LastTransitionTime.Time
 		if exhausted.Status == metav1.ConditionTrue {
-			alerts = append(alerts, firingAlert(labels, annotations, changed, now))
-		} else if timeRemaining(changed, alertLifetime, now) > 0 {
+			alerts = append(alerts, sinkformat.FiringAlert(labels, annotations, changed, now))
+		} else if timeRemaining(changed, sinkformat.AlertLifetime, now) > 0 {
 			alerts = append(alerts, resolvedAlert(labels, annotations, changed, now))
 		}
 	}
 
 	var messages []Message
 	for batch := range slices.Chunk(alerts, maxAlerts) {
-		m := t.newMessage(KindAlerts, now, formatTime(now), fmt.Sprint(len(messages)))
+		m := t.newMessage(sinkformat.KindAlerts, now, formatTime(now), fmt.Sprint(len(messages)))
 		m.Alerts = batch
 		messages = append(messages, m)
 	}
@@ -77,7 +67,7 @@ func (t Target) alertMessages(findings []*candorv1alpha1.Finding, now time.Time)
 }
 
 // findingAlerts returns f's alert, and the resolved alerts for the labels that f had before.
-func (t Target) findingAlerts(f *candorv1alpha1.Finding, now time.Time) []Alert {
+func (t Target) findingAlerts(f *candorv1alpha1.Finding, now time.Time) []sinkformat.Alert {
 	alerts := t.previousOwnerAlerts(f, now)
 	if !t.selectsOwner(f.Owner()) {
 		return alerts
@@ -90,7 +80,7 @@ func (t Target) findingAlerts(f *candorv1alpha1.Finding, now time.Time) []Alert 
 	switch end := changed.Add(max(staleAlertPeriod, lifetime)); {
 	case severity == "":
 	case f.Status.VerificationOutcome != candorv1alpha1.OutcomeStale || now.Before(end):
-		alert := firingAlert(t.findingLabels(f, severity), findingAnnotations(f), changed, now)
+		alert := sinkformat.FiringAlert(t.findingLabels(f, severity), findingAnnotations(f), changed, now)
 		alert.EndsAt = now.Add(lifetime).UTC()
 		alerts = append(alerts, t.withTicketDetails(alert, f, now)...)
 	case timeRemaining(end, lifetime, now) > 0:
@@ -104,63 +94,19 @@ func (t Target) findingAlerts(f *candorv1alpha1.Finding, now time.Time) []Alert 
 	return alerts
 }
 
-// findingLifetime is like alertLifetime for the alerts of Findings.
+// findingLifetime is like AlertLifetime for the alerts of Findings.
 func (t Target) findingLifetime() time.Duration {
 	if o := t.Sink.Alerts; o != nil && o.LifetimeHours > 0 {
 		return time.Duration(o.LifetimeHours) * time.Hour
 	}
-	return alertLifetime
+	return sinkformat.AlertLifetime
 }
 
-// alertsBody returns m's alerts. Any other message becomes one short-lived alert, because a changed annotation on a Finding's own alert
-// would notify no one. The key label makes each message a new alert.
-func (m Message) alertsBody() []Alert {
-	if len(m.Alerts) > 0 {
-		return m.Alerts
-	}
-	wording := m.describe(maxChatItems)
-	wording.quoteCode() // Alertmanager's templates for Slack escape nothing
-	annotations := map[string]string{"summary": wording.title, "description": wording.text()}
-	name, severity := "CandorUpdateProposed", "info" // proposals and Suppressions page no one
-	switch m.Kind {
-	case KindEvents:
-		name = "CandorSuppressed"
-	case KindEntries:
-		var ids []string
-		var highest findings.Rank
-		for _, c := range groupEntries(m.Events).Entries {
-			ids, highest = append(ids, c.ID), max(highest, findings.RankOf(string(c.Severity)))
-		}
-		name, severity = "CandorEntriesChanged", strings.ToLower(highest.String())
-		annotations["ids"] = strings.Join(ids[:min(len(ids), maxEventEntries)], ", ")
-	}
-	labels := addCommonLabels(name, m.Cluster, map[string]string{"namespace": m.Namespace, "severity": severity, "key": m.Key})
-	return withURL([]Alert{firingAlert(labels, annotations, m.Time, m.Time)}, m.page.Overview(m.Namespace))
-}
-
-// withURL adds the annotation url to finished alerts, because the label of a ticket's change is a hash of the other annotations.
-func withURL(alerts []Alert, address string) []Alert {
-	for _, a := range alerts {
-		if address != "" && a.Annotations != nil {
-			a.Annotations["url"] = address
-		}
-	}
-	return alerts
-}
-
-func firingAlert(labels, annotations map[string]string, since, now time.Time) Alert {
-	if since.After(now) {
-		since = now // Alertmanager rejects alerts that end before they start
-	}
-	since = since.UTC()
-	return Alert{Labels: labels, Annotations: annotations, StartsAt: &since, EndsAt: now.Add(alertLifetime).UTC()}
-}
-
-func resolvedAlert(labels, annotations map[string]string, end, now time.Time) Alert {
+func resolvedAlert(labels, annotations map[string]string, end, now time.Time) sinkformat.Alert {
 	if latest := now.Add(-maxClockSkew); end.After(latest) {
 		end = latest
 	}
-	return Alert{Labels: labels, Annotations: annotations, EndsAt: end.UTC()}
+	return sinkformat.Alert{Labels: labels, Annotations: annotations, EndsAt: end.UTC()}
 }
 
 func (t Target) findingLabels(f *candorv1alpha1.Finding, severity candorv1alpha1.Severity) map[string]string {
@@ -175,7 +121,7 @@ func (t Target) findingLabels(f *candorv1alpha1.Finding, severity candorv1alpha1
 	if t.hasTickets() {
 		labels["image"] = imageRepository(f)
 	}
-	return addCommonLabels("CandorFinding", t.Cluster, labels)
+	return sinkformat.AddCommonLabels("CandorFinding", t.Cluster, labels)
 }
 
 func findingAnnotations(f *candorv1alpha1.Finding) map[string]string {
@@ -200,11 +146,4 @@ func findingAnnotations(f *candorv1alpha1.Finding) map[string]string {
 	}
 	addDeprecatedAnnotations(annotations, f)
 	return annotations
-}
-
-// addCommonLabels adds the alertname and cluster labels, and drops any label with an empty value.
-func addCommonLabels(name, cluster string, labels map[string]string) map[string]string {
-	labels["alertname"], labels["cluster"] = name, cluster
-	maps.DeleteFunc(labels, func(_, value string) bool { return value == "" })
-	return labels
 }

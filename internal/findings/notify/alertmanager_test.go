@@ -200,9 +200,9 @@ func TestNotificationsCountTheExploitsThatAFindingOmits(t *testing.T) {
 
 	allNew := alertmanagerTarget().newEvent(f, candorv1alpha1.EventExploited, "HIGH/0", "HIGH/0//2026-02-27")
 	g.Expect(allNew.ExploitedTotal).To(BeEquivalentTo(18))
-	g.Expect(Message{Events: []Event{allNew}}.slackBody().Text).To(ContainSubstring("has 18 vulnerabilities"))
+	g.Expect(chatText(messageWith(allNew.Event))).To(ContainSubstring("has 18 vulnerabilities"))
 
 	oneNew := alertmanagerTarget().newEvent(f, candorv1alpha1.EventExploited, "HIGH/0//2021-12-10", "HIGH/0//2026-02-27")
 	g.Expect(oneNew.ExploitedTotal).To(BeZero())
-	g.Expect(describeExploited([]Event{oneNew}, maxChatItems, "")).To(HaveLen(1))
+	g.Expect(teamsLines(messageWith(oneNew.Event))).To(HaveLen(2), "the title and one ID")
 }

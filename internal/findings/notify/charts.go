@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 )
 
 // ProposalKey returns the value that status.notifiedDigests stores for a proposal. It is the same for all images of a Helm release.
@@ -32,11 +33,11 @@ func isNotified(u *candorv1alpha1.ImageUpdate, all []candorv1alpha1.ImageUpdate,
 }
 
 // addUpdate adds an update to a list. If the list has the same release, that item gets the containers and the pull request instead.
-func addUpdate(updates []Update, next Update) []Update {
+func addUpdate(updates []sinkformat.Update, next sinkformat.Update) []sinkformat.Update {
 	if next.Proposal.Chart == nil {
 		return append(updates, next)
 	}
-	i := slices.IndexFunc(updates, func(u Update) bool { return ProposalKey(u.Proposal) == ProposalKey(next.Proposal) })
+	i := slices.IndexFunc(updates, func(u sinkformat.Update) bool { return ProposalKey(u.Proposal) == ProposalKey(next.Proposal) })
 	if i < 0 {
 		return append(updates, next)
 	}

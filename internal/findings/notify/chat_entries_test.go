@@ -25,7 +25,7 @@ func TestOnlyAMissingScanComesWithItsRemedy(t *testing.T) {
 		}
 		messages := w.deliver(formats[sinkserver.Webhook], func(p *candorv1alpha1.SignalPolicy) { p.Spec.Providers = []string{provider} })
 		g.Expect(messages).To(HaveLen(1))
-		return messages[0].describe(maxChatItems).text()
+		return chatText(messages[0])
 	}
 	g.Expect(describe(coverage.Provider)).To(HaveSuffix("is new in 2 workloads: Deployment/web-0, Deployment/web-1\n" + remedy))
 	g.Expect(describe("trivy")).To(HaveSuffix("is new in 2 workloads: Deployment/web-0, Deployment/web-1"))

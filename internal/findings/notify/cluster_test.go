@@ -5,6 +5,7 @@ package notify
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -90,10 +91,11 @@ func TestClusterMessagesNameEachNamespace(t *testing.T) {
 	})}
 	messages, _ := target.DueMessages(findings, noon)
 	g.Expect(messages).To(HaveLen(1))
-	g.Expect(messages[0].describe(2).text()).To(match.Substrings(
+	g.Expect(chatText(messages[0])).To(match.Substrings(
 		"\nteam-a/Deployment/storefront", "Finding web in namespace team-a", "\nCluster/kubernetes", "in namespace candor-system"))
-	g.Expect(messages[0].describe(1).text()).To(HaveSuffix("kubectl get findings -A"))
-	g.Expect(messages[0].cloudEvent()).To(And(
+	tooMany := messageWith(slices.Repeat(messages[0].Events, 11)...)
+	g.Expect(chatText(tooMany)).To(HaveSuffix("kubectl get findings -A"))
+	g.Expect(decodeAs[struct{ Source, Subject string }](candorv1alpha1.SinkCloudEvents, messages[0])).To(And(
 		HaveField("Source", "/clusters/prod/clustersignalpolicies/default"), HaveField("Subject", "team-a/web")))
 	g.Expect(target.alertMessages(findings, noon)[0].Alerts).To(HaveExactElements(
 		HaveField("Labels", HaveKeyWithValue("namespace", "team-a")), HaveField("Labels", HaveKeyWithValue("namespace", "candor-system"))))

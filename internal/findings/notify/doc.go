@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package notify determines which notifications to send to a sink and builds requests in the sink's format.
+// Package notify determines which notifications to send to a sink. Package sinkformat encodes them.
 //
 // Each Finding stores the last state that each sink was notified about. Candor sends notifications for the changes between that state and
 // the current one, so a sink catches up even after a long outage. The main types and functions are:
@@ -13,7 +13,4 @@
 //
 // Alertmanager is an exception: Candor sends alerts for all open Findings every five minutes, because Alertmanager resolves alerts that are
 // not resent.
-//
-// Messages contain names, numbers and the evidence summary, but no LLM output. Some strings, such as image names, come from third parties,
-// so each format must escape every string. Slack and Teams share their wording, which is in Message.describe.
 package notify

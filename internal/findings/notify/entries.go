@@ -13,6 +13,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
@@ -22,8 +24,6 @@ const (
 	maxEventEntries = 100
 	// maxInitialEntries is the maximum number of IDs that a Created or Recurred event names. With more, the Finding is announced as a whole.
 	maxInitialEntries = 10
-	// maxPackages is the maximum number of packages to list for an ID.
-	maxPackages = 5
 )
 
 // Details holds the data about a Finding that the manager's cache omits.
@@ -32,38 +32,6 @@ type Details struct {
 	Finding *candorv1alpha1.Finding
 	// Entries are the entries of the current reports, with exploit data.
 	Entries []findings.Entry
-}
-
-// EntryChange is a change to one ID, such as a CVE, in one or more Findings. Its JSON encoding is part of the Webhook and CloudEvents
-// formats.
-type EntryChange struct {
-	ID       string                  `json:"id"`
-	Change   candorv1alpha1.Change   `json:"change"`
-	Severity candorv1alpha1.Severity `json:"severity"`
-	// Exploited is true if the vulnerability is in the KEV catalog.
-	Exploited      bool           `json:"exploited,omitempty"`
-	EPSSPercentile uint8          `json:"epssPercentile,omitempty"`
-	Packages       []Package      `json:"packages,omitempty"`
-	Findings       []EntryFinding `json:"findings"`
-	// URL is the address of the vulnerability on the shared page, if there is one. Other IDs have no page.
-	URL string `json:"url,omitempty"`
-}
-
-// Package is a package that has a vulnerability, or a file that has a secret.
-type Package struct {
-	Name             string `json:"name"`
-	InstalledVersion string `json:"installedVersion,omitempty"`
-	FixedVersion     string `json:"fixedVersion,omitempty"`
-}
-
-// EntryFinding is a Finding in which an ID has changed.
-type EntryFinding struct {
-	Namespace string   `json:"namespace"`
-	Finding   string   `json:"finding"`
-	Resource  Resource `json:"resource"`
-	Owner     string   `json:"owner,omitempty"`
-	// Key is the idempotency key of this change in this Finding. It stays the same if the change is sent again, even in another message.
-	Key string `json:"key"`
 }
 
 // eventFor returns the type of event that a sink must subscribe to in order to receive a change.
@@ -78,13 +46,8 @@ func eventFor(change candorv1alpha1.Change) candorv1alpha1.EventType {
 	}
 }
 
-// isAboutEntries reports whether only the Finding's entries have changed.
-func (e Event) isAboutEntries() bool {
-	return e.Type == candorv1alpha1.EventNewEntries || e.Type == candorv1alpha1.EventFixAvailable || e.Type == candorv1alpha1.EventEntriesFixed
-}
-
 // isSilent reports whether e announces nothing. Its delivery only records the Finding's state.
-func (e Event) isSilent() bool { return e.isAboutEntries() && e.entriesSince.IsZero() }
+func (e pendingEvent) isSilent() bool { return e.IsAboutEntries() && e.entriesSince.IsZero() }
 
 // entriesNotifiedUntil returns the time up to which the sink is assumed to know the changes to f's entries.
 func (t Target) entriesNotifiedUntil(f *candorv1alpha1.Finding, summarized time.Time) time.Time {
@@ -95,7 +58,7 @@ func (t Target) entriesNotifiedUntil(f *candorv1alpha1.Finding, summarized time.
 	if waitStart := summarized.Add(-maxSummaryDelay); f.Spec.History != nil && f.Spec.History.StartTime.Time.Before(waitStart) {
 		summarized = waitStart
 	}
-	hasOwnAlert := FormatOf(t.Sink).IsStateless && t.subscribesTo(candorv1alpha1.EventCreated)
+	hasOwnAlert := sinkformat.FormatOf(t.Sink).IsStateless && t.subscribesTo(candorv1alpha1.EventCreated)
 	if start := firstScanTime(f); hasOwnAlert && start.After(summarized) {
 		return start // the Finding's own alert announces its first entries
 	}
@@ -128,7 +91,7 @@ func (t Target) pendingEntryEvent(f *candorv1alpha1.Finding, since time.Time) (c
 
 // addDetails completes e with the changed entries and the best upgrade. It returns false if e has to wait, because the Finding is changing
 // or cannot be read.
-func (t Target) addDetails(e *Event) bool {
+func (t Target) addDetails(e *pendingEvent) bool {
 	f := e.source
 	if !e.needsDetails() {
 		return true
@@ -154,15 +117,15 @@ func (t Target) addDetails(e *Event) bool {
 	if isInitial := e.Type == candorv1alpha1.EventCreated || e.Type == candorv1alpha1.EventRecurred; isInitial && len(changes) > maxInitialEntries {
 		limit = 0
 	}
-	e.entries = slices.Clone(changes[:min(len(changes), limit)])
-	e.omittedEntries = len(changes) - len(e.entries)
+	e.Entries = slices.Clone(changes[:min(len(changes), limit)])
+	e.OmittedEntries = len(changes) - len(e.Entries)
 	if e.Upgrade != "" {
-		e.entriesUpgrade = describeStepFor(plan, e.entries)
+		e.EntriesUpgrade = describeStepFor(plan, e.Entries)
 	}
 	return true
 }
 
-func (e Event) needsDetails() bool {
+func (e pendingEvent) needsDetails() bool {
 	namesUpgrade := e.Type != candorv1alpha1.EventResolved && !e.isSilent() && e.source.Spec.UpgradePlan != nil
 	return namesUpgrade || !e.entriesSince.IsZero() || !e.lessSevereSince.IsZero()
 }
@@ -179,12 +142,12 @@ func describeStep(plan *candorv1alpha1.UpgradePlan, i int) string {
 
 // describeStepFor describes the first step that upgrades a package with a fix for one of the changes. A reader would take any other step
 // for the remedy, so without such a step, the result only names a base image that is past its end of life.
-func describeStepFor(plan *candorv1alpha1.UpgradePlan, changes []EntryChange) string {
+func describeStepFor(plan *candorv1alpha1.UpgradePlan, changes []sinkformat.EntryChange) string {
 	for i, step := range plan.Steps {
-		isUpgraded := func(p Package) bool {
+		isUpgraded := func(p sinkformat.Package) bool {
 			return p.FixedVersion != "" && p.InstalledVersion == step.InstalledVersion && slices.Contains(step.Packages, p.Name)
 		}
-		if slices.ContainsFunc(changes, func(c EntryChange) bool { return slices.ContainsFunc(c.Packages, isUpgraded) }) {
+		if slices.ContainsFunc(changes, func(c sinkformat.EntryChange) bool { return slices.ContainsFunc(c.Packages, isUpgraded) }) {
 			return describeStep(plan, i)
 		}
 	}
@@ -192,7 +155,7 @@ func describeStepFor(plan *candorv1alpha1.UpgradePlan, changes []EntryChange) st
 }
 
 // changedEntries returns the changes that the sink has not been notified about, most important first.
-func (t Target) changedEntries(details Details, e *Event) []EntryChange {
+func (t Target) changedEntries(details Details, e *pendingEvent) []sinkformat.EntryChange {
 	f, reported := details.Finding, map[string][]findings.Entry{}
 	for _, entry := range details.Entries {
 		reported[history.Key(entry.ID)] = append(reported[history.Key(entry.ID)], entry)
@@ -202,17 +165,18 @@ func (t Target) changedEntries(details Details, e *Event) []EntryChange {
 		return !isKnown && t.subscribesTo(eventFor(c))
 	}
 	reportType, _ := reportTypes.ByProvider(f.Spec.Source.Provider)
-	var changes []EntryChange
+	var changes []sinkformat.EntryChange
 	for _, item := range slices.Concat(history.OpenEntries(f.Spec.History), history.ClosedEntries(f.Spec.History)) {
 		change, changed := item.ChangeSince(e.entriesSince, isWanted)
 		if change == "" {
 			continue
 		}
-		c := EntryChange{
+		c := sinkformat.EntryChange{
 			ID: findings.Clean(item.ID, findings.MaxName), Change: change, Severity: item.Severity,
-			Findings: []EntryFinding{
-				{e.Namespace, e.Finding, e.Resource, e.Owner, hash(string(f.UID), t.policyID(), t.Sink.Name, item.ID, formatTime(changed))},
-			},
+			Findings: []sinkformat.EntryFinding{{
+				Namespace: e.Namespace, Finding: e.Finding, Resource: e.Resource, Owner: e.Owner,
+				Key: hash(string(f.UID), t.policyID(), t.Sink.Name, item.ID, formatTime(changed)),
+			}},
 		}
 		if reportType.Class == findings.ClassVulnerability || strings.HasPrefix(item.ID, "CVE-") {
 			c.URL = t.Page.Vulnerability(c.ID)
@@ -220,14 +184,14 @@ func (t Target) changedEntries(details Details, e *Event) []EntryChange {
 		for _, entry := range reported[history.Key(item.ID)] {
 			c.Exploited, c.EPSSPercentile = c.Exploited || entry.Exploit != nil, max(c.EPSSPercentile, entry.EPSSPercentile)
 			if short := findings.TruncateEntry(entry); short.Package != "" {
-				c.addPackages(Package{short.Package, short.InstalledVersion, short.FixedVersion})
+				c.AddPackages(sinkformat.Package{Name: short.Package, InstalledVersion: short.InstalledVersion, FixedVersion: short.FixedVersion})
 			}
 		}
 		if t.selectsItem(f, item, c.Exploited) {
 			changes = append(changes, c)
 		}
 	}
-	slices.SortFunc(changes, compareChanges)
+	slices.SortFunc(changes, sinkformat.CompareChanges)
 	return changes
 }
 
@@ -241,67 +205,4 @@ func (t Target) selectsItem(f *candorv1alpha1.Finding, item history.Item, isExpl
 	return !item.Suppressed && item.Rank() >= minRank && (!item.NoFix || !t.Policy.Spec.IgnoreUnfixed)
 }
 
-func (c *EntryChange) addPackages(packages ...Package) {
-	for _, p := range packages {
-		if len(c.Packages) < maxPackages && !slices.Contains(c.Packages, p) {
-			c.Packages = append(c.Packages, p)
-		}
-	}
-}
-
-// changeOrder lists the changes by importance.
-var changeOrder = []candorv1alpha1.Change{
-	candorv1alpha1.ChangeNew, candorv1alpha1.ChangeReturned, candorv1alpha1.ChangeEscalated, candorv1alpha1.ChangeFixAvailable, candorv1alpha1.ChangeFixed,
-}
-
-// compareChanges puts exploited vulnerabilities first and fixed entries last.
-func compareChanges(a, b EntryChange) int {
-	class := func(c EntryChange) int {
-		switch {
-		case c.Change == candorv1alpha1.ChangeFixed:
-			return 2
-		case c.Exploited:
-			return 0
-		default:
-			return 1
-		}
-	}
-	return cmp.Or(cmp.Compare(class(a), class(b)), cmp.Compare(findings.RankOf(string(b.Severity)), findings.RankOf(string(a.Severity))),
-		cmp.Compare(slices.Index(changeOrder, a.Change), slices.Index(changeOrder, b.Change)),
-		cmp.Compare(b.EPSSPercentile, a.EPSSPercentile), cmp.Compare(b.ID, a.ID))
-}
-
-// messageEntries is the part of a message that is organized by ID.
-type messageEntries struct {
-	Entries []EntryChange `json:"entries,omitempty"`
-	// OmittedEntries is the number of changes that Entries does not list. An ID counts once for each Finding.
-	OmittedEntries int `json:"omittedEntries,omitempty"`
-}
-
-// groupEntries combines the changes to the same ID in all events.
-func groupEntries(events []Event) messageEntries {
-	type key struct {
-		id       string
-		change   candorv1alpha1.Change
-		severity candorv1alpha1.Severity
-	}
-	var result messageEntries
-	index := map[key]int{}
-	for _, e := range events {
-		result.OmittedEntries += e.omittedEntries
-		for _, c := range e.entries {
-			k := key{c.ID, c.Change, c.Severity}
-			if _, isKnown := index[k]; !isKnown {
-				index[k] = len(result.Entries)
-				result.Entries = append(result.Entries, EntryChange{ID: c.ID, Change: c.Change, Severity: c.Severity})
-			}
-			group := &result.Entries[index[k]]
-			group.Exploited, group.EPSSPercentile = group.Exploited || c.Exploited, max(group.EPSSPercentile, c.EPSSPercentile)
-			group.URL = cmp.Or(group.URL, c.URL)
-			group.Findings = append(group.Findings, c.Findings...)
-			group.addPackages(c.Packages...)
-		}
-	}
-	slices.SortFunc(result.Entries, compareChanges)
-	return result
-}
+var reportTypes = provider.ReportTypes()

@@ -18,6 +18,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/match"
 	"github.com/candor-dev/candor/test/scans"
@@ -80,7 +81,7 @@ func (w *scannedWorkloads) deliver(sink candorv1alpha1.Sink, change ...func(*can
 			w.findings[i].Status.NotifiedStates = map[string]candorv1alpha1.NotifiedState{StateKey(target.Policy, sink.Name): s.State}
 		}
 	}
-	return slices.DeleteFunc(messages, func(m Message) bool { return m.Kind == KindAlerts || m.IsEmpty() })
+	return slices.DeleteFunc(messages, func(m Message) bool { return m.Kind == sinkformat.KindAlerts || m.IsEmpty() })
 }
 
 func TestOneCVEIn300WorkloadsIsOneMessageInEveryFormat(t *testing.T) {
@@ -106,7 +107,7 @@ func TestSummaryAfterARestoreDoesNotReplaceTheChangesDuringTheDowntime(t *testin
 	g, w := NewWithT(t), rescan(1, knownEntries(), append(knownEntries(), zlibCVE))
 	messages := w.deliver(formats[sinkserver.Webhook], justSummarized)
 	g.Expect(messages).To(HaveLen(1))
-	g.Expect(groupEntries(messages[0].Events).Entries).To(HaveExactElements(HaveField("ID", zlibCVE.ID)))
+	g.Expect(sinkformat.GroupEntries(messages[0].Events).Entries).To(HaveExactElements(HaveField("ID", zlibCVE.ID)))
 
 	w = rescan(1, knownEntries(), append(knownEntries(), zlibCVE))
 	w.findings[0].Spec.History.StartTime = timeAgo(2 * time.Minute)
@@ -126,7 +127,7 @@ func TestRecreatedPolicyDeliversTheEntriesThatAFailingSinkMissed(t *testing.T) {
 	recreated.Read = func(f *candorv1alpha1.Finding) (Details, bool) { return Details{f, w.entries}, true }
 	messages, _ := recreated.DueMessages(w.findings, noon.Add(2*time.Hour))
 	g.Expect(messages).To(HaveLen(1))
-	g.Expect(groupEntries(messages[0].Events).Entries).To(HaveExactElements(HaveField("ID", zlibCVE.ID)))
+	g.Expect(sinkformat.GroupEntries(messages[0].Events).Entries).To(HaveExactElements(HaveField("ID", zlibCVE.ID)))
 }
 
 func TestChatMessagesAreOrganizedByIDAndLeadWithExploits(t *testing.T) {
@@ -136,10 +137,10 @@ func TestChatMessagesAreOrganizedByIDAndLeadWithExploits(t *testing.T) {
 	after[0].Fixed, after[40].Rank = "2.37", findings.Critical
 	w := rescan(7, before, slices.Delete(after, 1, 2))
 	w.findings[6].Status.PreviousState, w.findings[6].Status.LastChangeTime = "HIGH/0", timeAgo(time.Minute)
-	wording := w.deliver(formats[sinkserver.Slack])[0].describe(maxChatItems)
+	lines := teamsLines(w.deliver(formats[sinkserver.Slack])[0])
 	const workloads = " 7 workloads: Deployment/web-0, Deployment/web-1, Deployment/web-2, Deployment/web-3, Deployment/web-4 and 2 more"
-	NewWithT(t).Expect(wording.title).To(Equal("prod: 3 IDs new, CVE-2025-0001 more severe, CVE-2024-0000 now fixable in team-a"))
-	NewWithT(t).Expect(strings.Split(wording.text(), "\n")).To(Equal([]string{
+	NewWithT(t).Expect(lines[0]).To(Equal("prod: 3 IDs new, CVE-2025-0001 more severe, CVE-2024-0000 now fixable in team-a"))
+	NewWithT(t).Expect(lines[1:]).To(Equal([]string{
 		"CVE-2026-0001 (HIGH, known exploits, xz 5.6 without a fix) is new in" + workloads,
 		"CVE-2026-9999 (CRITICAL, zlib 1.3.0 fixed in 1.3.1) is new in" + workloads,
 		"CVE-2025-0001 (CRITICAL, curl 8.1 without a fix) became more severe in" + workloads,
@@ -165,7 +166,7 @@ func TestChatMessagesSuggestOnlyAnUpgradeForTheIDsThatTheyName(t *testing.T) {
 			plan.Steps = slices.Insert(plan.Steps, 0,
 				candorv1alpha1.UpgradeStep{Packages: []string{"openssl"}, InstalledVersion: "3.0", TargetVersion: "3.1", Vulnerabilities: 9})
 			message := w.deliver(formats[sinkserver.Slack])[0]
-			_, step, hasStep := strings.Cut(message.describe(maxChatItems).text(), "First step")
+			_, step, hasStep := strings.Cut(chatText(message), "First step")
 			g.Expect(hasStep).To(Equal(test.want != ""))
 			g.Expect(step).To(And(ContainSubstring(test.want), Not(ContainSubstring("openssl"))))
 			g.Expect(message.Events[0].Upgrade).To(ContainSubstring("openssl"), "the upgrade field is about the whole Finding")
@@ -188,7 +189,7 @@ func TestSinksReceiveOnlyTheChangesThatTheySelect(t *testing.T) {
 			test.sink.Name, test.sink.Type = "hook", candorv1alpha1.SinkWebhook
 			var got []string
 			for _, m := range rescan(1, knownEntries(), append(knownEntries()[1:], zlibCVE, high)).deliver(test.sink) {
-				for _, c := range groupEntries(m.Events).Entries {
+				for _, c := range sinkformat.GroupEntries(m.Events).Entries {
 					got = append(got, c.ID+" "+string(c.Change))
 				}
 			}
@@ -210,7 +211,7 @@ func TestLargeChangesFitEveryFormat(t *testing.T) {
 		messages := rescan(30, knownEntries(), entries).deliver(sink)
 		g.Expect(postMessages(t, server, format, messages)).To(BeEmpty(), string(format))
 		for _, m := range messages {
-			grouped := groupEntries(m.Events)
+			grouped := sinkformat.GroupEntries(m.Events)
 			listed, omitted = listed+len(grouped.Entries)*len(m.Events), omitted+grouped.OmittedEntries
 		}
 		g.Expect([]int{listed, omitted}).To(Equal([]int{30 * 100, 30 * 200}), string(format))
@@ -223,5 +224,5 @@ func TestDigestCountsNewFixedAndOverdueIDs(t *testing.T) {
 	messages := w.deliver(formats[sinkserver.Webhook], func(p *candorv1alpha1.SignalPolicy) {
 		p.Spec.Deadlines, p.Status.Sinks[0].LastDigestTime = &candorv1alpha1.Deadlines{CriticalDays: 1}, timeAgo(24*time.Hour)
 	})
-	NewWithT(t).Expect(messages[1].Digest.Entries).To(Equal(EntryCounts{New: 2, Fixed: 60, Overdue: 10}))
+	NewWithT(t).Expect(messages[1].Digest.Entries).To(Equal(sinkformat.EntryCounts{New: 2, Fixed: 60, Overdue: 10}))
 }

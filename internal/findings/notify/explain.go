@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 )
 
 // DescribeDelivery reports whether the sink has been notified of f's current state and returns a human-readable reason. It follows the same
@@ -26,9 +27,9 @@ func (t Target) DescribeDelivery(f *candorv1alpha1.Finding) (isNotified bool, re
 			f.Spec.Source.Provider)
 	case f.Status.VerificationOutcome == candorv1alpha1.OutcomeOutOfPolicy:
 		return false, "No SignalPolicy selects the Finding."
-	case FormatOf(t.Sink).IsStateless && isFailing:
+	case sinkformat.FormatOf(t.Sink).IsStateless && isFailing:
 		return false, ready.Message
-	case FormatOf(t.Sink).IsStateless:
+	case sinkformat.FormatOf(t.Sink).IsStateless:
 		if parseSeverity(StateOf(&f.Status)) == "" || !t.isRelevant(f) || !t.subscribesTo(candorv1alpha1.EventCreated) {
 			return false, t.describeSkipReason(f)
 		}
@@ -45,7 +46,7 @@ func (t Target) DescribeDelivery(f *candorv1alpha1.Finding) (isNotified bool, re
 	}
 	isUnchanged := f.Status.PreviousState == "" && EntriesTime(f).Equal(firstScanTime(f))
 	isNoNews := isUnchanged || isInheritedAndGone(f)
-	if isNoNews && isInherited(f) && FormatOf(t.Sink).isChat {
+	if isNoNews && isInherited(f) && sinkformat.FormatOf(t.Sink).IsChat {
 		return false, fmt.Sprintf("The IDs were already known from Finding %s. A chat sink is notified only of later changes.", f.Spec.Tracking.InheritedFrom)
 	}
 	if pending := t.pendingEvents([]*candorv1alpha1.Finding{f}, status); len(pending) > 0 {

@@ -214,10 +214,10 @@ var codePattern = regexp.MustCompile("`[^`\n]+`")
 func TestSlackDoesNotInterpretThirdPartyText(t *testing.T) {
 	joinSlackText := func(m Message) string {
 		var texts []string
-		for _, block := range m.slackBody().Blocks {
+		for _, block := range slackBody(m).Blocks {
 			texts = append(texts, block.Text.Text)
 		}
-		return strings.Join(append(texts, m.slackBody().Text), "\n")
+		return strings.Join(append(texts, slackBody(m).Text), "\n")
 	}
 	for seed := range uint64(200) {
 		r := rand.New(rand.NewPCG(seed, 0))

@@ -9,6 +9,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
@@ -21,11 +22,11 @@ func isInheritedAndGone(f *candorv1alpha1.Finding) bool {
 
 // withoutInherited reduces an event about an inherited Finding to the changes that the sink does not know from the earlier Findings in
 // list. A program tracks each Finding, so it still receives Created and Resolved, with a mark.
-func (t Target) withoutInherited(e Event, list []*candorv1alpha1.Finding) Event {
-	if !isInherited(e.source) || e.isAboutEntries() || e.Reassigned {
+func (t Target) withoutInherited(e pendingEvent, list []*candorv1alpha1.Finding) pendingEvent {
+	if !isInherited(e.source) || e.IsAboutEntries() || e.Reassigned {
 		return e
 	}
-	isChat, known, current := FormatOf(t.Sink).isChat, parseState(e.NotifiedState), parseState(e.State)
+	isChat, known, current := sinkformat.FormatOf(t.Sink).IsChat, parseState(e.NotifiedState), parseState(e.State)
 	switch {
 	case e.Type == candorv1alpha1.EventResolved:
 		e.Inherited = isInheritedAndGone(e.source)
@@ -46,7 +47,7 @@ func (t Target) withoutInherited(e Event, list []*candorv1alpha1.Finding) Event 
 }
 
 // withKnownState returns the event that remains of e for a sink that knows the given state. The result is silent if nothing remains.
-func (t Target) withKnownState(e Event, known state) Event {
+func (t Target) withKnownState(e pendingEvent, known state) pendingEvent {
 	text := candorv1alpha1.NotifiedState(known.String())
 	event := cmp.Or(eventBetween(text, e.State, t.subscribesTo), candorv1alpha1.EventNewEntries)
 	remaining := t.newEvent(e.source, event, text, e.State)

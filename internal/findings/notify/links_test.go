@@ -4,7 +4,6 @@
 package notify
 
 import (
-	"strings"
 	"testing"
 	"time"
 
@@ -78,11 +77,4 @@ func TestTheLinkChangesNoLabelOfATicket(t *testing.T) {
 	unlinked, linked := without.alertMessages(list, noon)[0].Alerts, with.alertMessages(list, noon)[0].Alerts
 	g.Expect(linked).To(HaveExactElements(HaveField("Labels", unlinked[0].Labels), HaveField("Labels", unlinked[1].Labels)))
 	g.Expect(linked[0].Annotations).To(HaveKeyWithValue("url", HavePrefix(page+"/finding?")))
-}
-
-func TestSlackOmitsALinkThatWouldMakeASectionTooLong(t *testing.T) {
-	link := code("web", maxChatName).linkTo(page)
-	body := newSlackMessage(chatMessage{sections: []section{{{link}}, {{plain("%s", strings.Repeat("a", maxSlackSection-10)), link}}}})
-	NewWithT(t).Expect(body.Blocks[1:]).To(HaveExactElements(
-		HaveField("Text.Text", "<"+page+"|`web`>"), HaveField("Text.Text", HaveSuffix("a`web`"))))
 }

@@ -16,7 +16,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/pageurl"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 )
 
 const (
@@ -29,107 +29,26 @@ const (
 	maxSummary = 1024
 )
 
-// Kind identifies the type of content in a message.
-type Kind string
-
-// Kinds of messages.
-const (
-	KindEvents          Kind = "Events"
-	KindSummary         Kind = "Summary"
-	KindDigest          Kind = "Digest"
-	KindBudgetExhausted Kind = "BudgetExhausted"
-	// KindEntries is like KindEvents if only the entries of the Findings have changed.
-	KindEntries Kind = "Entries"
-	// KindUpdates has proposed image updates.
-	KindUpdates Kind = "Updates"
-	// KindAlerts has the alerts that stand for Findings and budgets in Alertmanager.
-	KindAlerts Kind = "Alerts"
-)
-
-// Message is the content of one HTTP request to a sink.
+// Message is a notification, together with what its delivery changes.
 type Message struct {
-	Kind    Kind
-	Cluster string
-	// Namespace is empty if Policy names a ClusterSignalPolicy.
-	Namespace string
-	Policy    string
-	Sink      candorv1alpha1.Sink
-	// Key is the idempotency key, which stays the same if the message is sent again.
-	Key  string
-	Time time.Time
-	// page is the address of the shared page, if there is one.
-	page pageurl.Base
-
-	// Of the following fields, only the one that corresponds to Kind is set.
-	Events  []Event
-	Summary *Summary
-	Digest  *Digest
-	Budget  *ExhaustedBudget
-	Alerts  []Alert
-	Updates []Update
-
+	sinkformat.Message
+	// pending holds the events whose delivery is recorded in the Findings.
+	pending []pendingEvent
 	// replacesDigest is true if this message is sent instead of a scheduled digest.
 	replacesDigest bool
 	// startsSuppressedEvents is true if the sink receives Suppressed events from this message on.
 	startsSuppressedEvents bool
 }
 
-// Event is a change to a Finding. Its JSON encoding is part of the Webhook and CloudEvents formats.
-type Event struct {
-	// Kind is the event type prefixed with "Finding", such as "FindingCreated".
-	Kind      string                  `json:"kind"`
-	Cluster   string                  `json:"cluster,omitempty"`
-	Namespace string                  `json:"namespace"`
-	Finding   string                  `json:"finding"`
-	UID       types.UID               `json:"uid"`
-	Severity  candorv1alpha1.Severity `json:"severity"`
-	// PreviousSeverity is the last severity that the sink was notified about.
-	PreviousSeverity candorv1alpha1.Severity `json:"previousSeverity,omitempty"`
-	Outcome          candorv1alpha1.Outcome  `json:"outcome"`
-	TimesRecurred    int32                   `json:"timesRecurred"`
-	Provider         string                  `json:"provider"`
-	Resource         Resource                `json:"resource"`
-	Summary          string                  `json:"summary"`
-	Fingerprint      string                  `json:"fingerprint,omitempty"`
-	// Exploited lists the vulnerabilities with known exploits. In an Exploited event, the list contains only the vulnerabilities added to
-	// the KEV catalog since the last notification.
-	Exploited []string `json:"exploited,omitempty"`
-	// ExploitedTotal is the number of the Finding's vulnerabilities with known exploits. It is set only if Exploited may be incomplete.
-	ExploitedTotal int32 `json:"exploitedTotal,omitempty"`
-	// DueTime is the time by which the problem should be resolved.
-	DueTime *time.Time `json:"dueTime,omitempty"`
-	// Upgrade describes the first step of the Finding's upgrade plan.
-	Upgrade string `json:"upgrade,omitempty"`
-	// Inherited is true if the event is about a known image under a new name.
-	Inherited bool `json:"inherited,omitempty"`
-	// Owner is the Finding's owner, if it has one.
-	Owner string `json:"owner,omitempty"`
-	// Reassigned is true if a Created event is about an existing Finding whose owner has changed from PreviousOwner, which can be empty.
-	Reassigned    bool   `json:"reassigned,omitempty"`
-	PreviousOwner string `json:"previousOwner,omitempty"`
-	// URL is the address of the Finding on the shared page, if there is one.
-	URL string `json:"url,omitempty"`
-	// Suppressed is set in a Suppressed event.
-	Suppressed *SuppressedEntries `json:"suppressed,omitempty"`
-	// entriesUpgrade describes the first step of the plan that concerns the changed entries.
-	entriesUpgrade string
-	// Key is the idempotency key, which stays the same if the event is sent again.
-	Key string `json:"key"`
-	// Time is the time of the change.
-	Time time.Time `json:"time"`
-
-	Type candorv1alpha1.EventType `json:"-"`
+// pendingEvent is a change to a Finding that a sink has not received.
+type pendingEvent struct {
+	sinkformat.Event
 	// NotifiedState is the last state that the sink was notified about. State is the current state of the Finding.
-	NotifiedState candorv1alpha1.NotifiedState `json:"-"`
-	State         candorv1alpha1.NotifiedState `json:"-"`
-	// counts is the number of entries by severity, such as "2 critical, 3 high".
-	counts string
+	NotifiedState, State candorv1alpha1.NotifiedState
 	// source is the cached Finding.
 	source *candorv1alpha1.Finding
-	// entriesSince is set if entries have changed. Those that changed after this time are in entries, or are counted in omittedEntries.
-	entriesSince   time.Time
-	entries        []EntryChange
-	omittedEntries int
+	// entriesSince is set if entries have changed after this time.
+	entriesSince time.Time
 	// omitsReturned is true if the sink assumes that the IDs that have returned were never gone.
 	omitsReturned bool
 	// lessSevereSince is set in an Escalated event that may only undo a decrease. The sink knows the IDs from before this time.
@@ -140,29 +59,21 @@ type Event struct {
 	suppressedSince, suppressedUntil suppressedPosition
 }
 
-// Resource identifies the resource that a Finding refers to.
-type Resource struct {
-	// Namespace is set only in the messages of a ClusterSignalPolicy, and only if the resource has a namespace.
-	Namespace string `json:"namespace,omitempty"`
-	Kind      string `json:"kind"`
-	Name      string `json:"name"`
-	Container string `json:"container,omitempty"`
-}
-
-func (t Target) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.EventType, known, state candorv1alpha1.NotifiedState) Event {
+func (t Target) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.EventType, known, state candorv1alpha1.NotifiedState) pendingEvent {
 	source := f.Spec.Source
-	e := Event{
+	e := pendingEvent{NotifiedState: known, State: state, source: f, stateKey: StateKey(t.Policy, t.Sink.Name)}
+	e.Event = sinkformat.Event{
 		Kind: "Finding" + string(event), Cluster: t.Cluster, Namespace: f.Namespace, Finding: f.Name, UID: f.UID,
 		Severity: f.Status.Severity, PreviousSeverity: parseSeverity(known), Outcome: f.Status.VerificationOutcome, TimesRecurred: f.Status.TimesRecurred,
 		Provider: findings.Clean(source.Provider, findings.MaxKind),
-		Resource: Resource{
+		Resource: sinkformat.Resource{
 			Namespace: t.resourceNamespace(f), Kind: findings.Clean(source.Kind, findings.MaxKind),
 			Name: findings.Clean(source.Name, findings.MaxName), Container: findings.Clean(source.Container, findings.MaxName),
 		},
 		Summary: findings.Clean(f.Spec.Summary, maxSummary), Fingerprint: f.Status.Fingerprint,
-		Key: hash(string(f.UID), t.policyID(), t.Sink.Name, string(withEntriesTime(state, EntriesTime(f)))), source: f,
-		Time: f.Status.LastChangeTime.UTC(), Type: event, NotifiedState: known, State: state, counts: findings.Brief(f.Spec.Evidence),
-		stateKey: StateKey(t.Policy, t.Sink.Name), Owner: f.Owner(), URL: t.Page.Finding(f.Namespace, f.Name),
+		Key:  hash(string(f.UID), t.policyID(), t.Sink.Name, string(withEntriesTime(state, EntriesTime(f)))),
+		Time: f.Status.LastChangeTime.UTC(), Type: event, Counts: findings.Brief(f.Spec.Evidence),
+		Owner: f.Owner(), URL: t.Page.Finding(f.Namespace, f.Name),
 	}
 	if event == candorv1alpha1.EventEscalated { // a Finding can reach the same severity more than once
 		e.Key = hash(e.Key, parseState(known).lastDecrease)
@@ -190,55 +101,59 @@ func (t Target) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.EventTy
 
 // newMessage returns an empty message. The idempotency key is derived from the values in key, so those values must uniquely identify the
 // content that the caller adds to the message.
-func (t Target) newMessage(kind Kind, now time.Time, key ...string) Message {
-	return Message{
+func (t Target) newMessage(kind sinkformat.Kind, now time.Time, key ...string) Message {
+	return Message{Message: sinkformat.Message{
 		Kind: kind, Cluster: t.Cluster, Namespace: t.Policy.Namespace, Policy: t.Policy.Name, Sink: t.Sink, Time: now.UTC(),
-		Key: hash(append(key, string(t.Policy.UID), t.Sink.Name, string(kind))...), page: t.Page,
-	}
+		Key: hash(append(key, string(t.Policy.UID), t.Sink.Name, string(kind))...), Page: t.Page,
+	}}
 }
 
 // eventMessages puts events into as few messages as the sink's format allows. Silent events come last, in a message that is empty.
-func (t Target) eventMessages(events []Event, now time.Time) []Message {
-	format := FormatOf(t.Sink)
-	isSingle := format.isSingle || t.Sink.Name == candorv1alpha1.WebhookSinkName
-	var batches [][]Event
-	var batch, silent []Event
+func (t Target) eventMessages(events []pendingEvent, now time.Time) []Message {
+	format := sinkformat.FormatOf(t.Sink)
+	isSingle := format.IsSingle || t.Sink.Name == candorv1alpha1.WebhookSinkName
+	var batches [][]pendingEvent
+	var batch, silent []pendingEvent
 	listed, changes, ids := 0, 0, sets.New[string]()
 	for _, e := range events {
 		if e.isSilent() {
 			silent = append(silent, e)
 			continue
 		}
-		if isSingle && !e.isAboutEntries() {
-			batches = append(batches, []Event{e})
+		if isSingle && !e.IsAboutEntries() {
+			batches = append(batches, []pendingEvent{e})
 			continue
 		}
-		isTooLong := listed == maxEvents || changes+len(e.entries) > maxChanges || len(ids)+len(e.entries) > maxIDs
-		isFull := format.isComplete && isTooLong
+		isTooLong := listed == maxEvents || changes+len(e.Entries) > maxChanges || len(ids)+len(e.Entries) > maxIDs
+		isFull := format.IsComplete && isTooLong
 		if isFull || len(batch) == maxFindings {
 			batches, batch, listed, changes, ids = append(batches, batch), nil, 0, 0, sets.New[string]()
 		}
-		for _, c := range e.entries {
+		for _, c := range e.Entries {
 			ids.Insert(c.ID)
 		}
-		batch, changes = append(batch, e), changes+len(e.entries)
-		if !e.isAboutEntries() {
+		batch, changes = append(batch, e), changes+len(e.Entries)
+		if !e.IsAboutEntries() {
 			listed++
 		}
 	}
 	var messages []Message
 	for _, batch := range append(batches, batch, silent) {
 		if len(batch) > 0 {
-			messages = append(messages, t.newMessage(KindEvents, now).withEvents(batch))
+			messages = append(messages, t.newMessage(sinkformat.KindEvents, now).withEvents(batch))
 		}
 	}
 	return messages
 }
 
-func (m Message) withEvents(events []Event) Message {
-	m.Kind, m.Events, m.Key = KindEntries, events, events[0].Key
-	if slices.ContainsFunc(events, func(e Event) bool { return !e.isAboutEntries() }) {
-		m.Kind = KindEvents
+func (m Message) withEvents(events []pendingEvent) Message {
+	m.Kind, m.pending, m.Key = sinkformat.KindEntries, events, events[0].Key
+	m.Events = make([]sinkformat.Event, len(events))
+	for i, e := range events {
+		m.Events[i] = e.Event
+	}
+	if slices.ContainsFunc(events, func(e pendingEvent) bool { return !e.IsAboutEntries() }) {
+		m.Kind = sinkformat.KindEvents
 	}
 	if len(events) > 1 {
 		keys := make([]string, len(events))
@@ -256,21 +171,7 @@ func (m Message) Split() []Message {
 		return nil
 	}
 	middle := len(m.Events) / 2
-	return []Message{m.withEvents(m.Events[:middle]), m.withEvents(m.Events[middle:])}
-}
-
-// IsEmpty reports whether m has no content. Empty messages do not need to be sent.
-func (m Message) IsEmpty() bool {
-	switch m.Kind {
-	case KindSummary:
-		return m.Summary.Open == 0
-	case KindDigest:
-		return m.Digest.isEmpty()
-	case KindEntries:
-		return !slices.ContainsFunc(m.Events, func(e Event) bool { return len(e.entries) > 0 })
-	default:
-		return false
-	}
+	return []Message{m.withEvents(m.pending[:middle]), m.withEvents(m.pending[middle:])}
 }
 
 // Record marks m as delivered in the sink's status.
@@ -283,11 +184,11 @@ func (m Message) Record(status *candorv1alpha1.SinkStatus) {
 		status.SuppressedEventsStartTime = now
 	}
 	switch m.Kind {
-	case KindSummary:
+	case sinkformat.KindSummary:
 		status.SummaryTime, status.LastDigestTime = now, now
-	case KindDigest:
+	case sinkformat.KindDigest:
 		status.LastDigestTime = now
-	case KindBudgetExhausted:
+	case sinkformat.KindBudgetExhausted:
 		status.BudgetExhaustedTime = metav1.NewTime(m.Budget.ExhaustedTime)
 	}
 }
@@ -301,14 +202,14 @@ type FindingState struct {
 	State     candorv1alpha1.NotifiedState
 }
 
-func (e Event) stateToStore(state candorv1alpha1.NotifiedState) FindingState {
+func (e pendingEvent) stateToStore(state candorv1alpha1.NotifiedState) FindingState {
 	return FindingState{e.Namespace, e.Finding, e.UID, e.stateKey, state}
 }
 
 // StatesAfterDelivery returns the notified state to store for each Finding once m has been delivered.
 func (m Message) StatesAfterDelivery() []FindingState {
 	var states []FindingState
-	for _, e := range m.Events {
+	for _, e := range m.pending {
 		if !e.suppressedUntil.entries.IsZero() {
 			states = append(states, e.stateToStore(candorv1alpha1.NotifiedState(e.suppressedUntil.String())))
 			continue

@@ -5,7 +5,6 @@ package notify
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -38,21 +37,6 @@ func SelectsOwner(p *candorv1alpha1.SignalPolicy, sink *candorv1alpha1.Sink, own
 
 func (t Target) selectsOwner(owner string) bool { return SelectsOwner(t.Policy, &t.Sink, owner) }
 
-// describeOwners returns a section that keeps a sink's summary from reading like the total of all owners.
-func describeOwners(sink *candorv1alpha1.Sink) []section {
-	if !SelectsByOwner(sink) {
-		return nil
-	}
-	owners := slices.Clone(sink.Owners)
-	if sink.Unowned {
-		owners = append(owners, "no owner")
-	}
-	if sink.OtherOwners {
-		owners = append(owners, "owners without a sink")
-	}
-	return []section{{{plain("Limited to: "), code(strings.Join(owners, ", "), maxChatSummary)}}}
-}
-
 // ownerChange returns f's previous owner and the time of the change, which is zero if the owner has never changed.
 func ownerChange(f *candorv1alpha1.Finding) (string, time.Time) {
 	text, hasChanged := f.Annotations[candorv1alpha1.AnnotationOwnerChangeTime]
@@ -70,7 +54,7 @@ func (t Target) isReassigned(f *candorv1alpha1.Finding, summarized time.Time) bo
 }
 
 // asReassigned returns a Created event that announces its Finding as a whole, because none of the IDs is new in the workload.
-func (e Event) asReassigned() Event {
+func (e pendingEvent) asReassigned() pendingEvent {
 	previous, changed := ownerChange(e.source)
 	e.Reassigned, e.PreviousOwner, e.entriesSince = true, previous, time.Time{}
 	e.Time, e.Key = later(e.Time, changed).UTC(), hash(e.Key, formatTime(changed))

@@ -118,7 +118,7 @@ func listTicketAlerts(target Target, now time.Time, list ...*candorv1alpha1.Find
 	for _, m := range target.alertMessages(list, now) {
 		for _, a := range m.Alerts {
 			if a.Labels["alertname"] == "CandorFinding" {
-				alerts = append(alerts, fmt.Sprint(a.Labels["owner"], " ", a.Labels["severity"], " ", a.isFiring()))
+				alerts = append(alerts, fmt.Sprint(a.Labels["owner"], " ", a.Labels["severity"], " ", a.IsFiring()))
 			}
 		}
 	}

@@ -17,6 +17,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/match"
@@ -155,17 +156,17 @@ func (l *timeline) deliver() []string {
 		for _, m := range messages {
 			states = append(states, m.StatesAfterDelivery()...)
 			m.Record(&l.target.Policy.Status.Sinks[0])
-			if m.IsEmpty() || m.Kind == KindAlerts {
+			if m.IsEmpty() || m.Kind == sinkformat.KindAlerts {
 				continue
 			}
 			request, err := m.Request()
 			l.Expect(err).NotTo(HaveOccurred())
 			l.bodies = append(l.bodies, string(request.Body))
 			for _, e := range m.Events {
-				if !e.isAboutEntries() {
+				if !e.IsAboutEntries() {
 					announced = append(announced, e.Finding+" "+string(e.Type))
 				}
-				for _, c := range e.entries {
+				for _, c := range e.Entries {
 					announced = append(announced, c.ID+" "+string(c.Change))
 				}
 			}

@@ -9,6 +9,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 )
 
 // A scanner can miss IDs in one scan of an unchanged image. The Finding then loses its severity, its known exploits or its deadline until
@@ -20,7 +21,7 @@ func (t Target) wouldRepeatOnReturn(f *candorv1alpha1.Finding) bool {
 	_, _, isRecorded := t.storedState(f)
 	summary := StatusOf(t.Policy, t.Sink.Name).SummaryTime
 	isInSummary := !isRecorded && f.Status.FirstSeenTime.Before(&summary)
-	if !isInSummary || FormatOf(t.Sink).IsStateless || !t.selects(f) {
+	if !isInSummary || sinkformat.FormatOf(t.Sink).IsStateless || !t.selects(f) {
 		return false
 	}
 	previous, current := parseState(f.Status.PreviousState), parseState(StateOf(&f.Status))
@@ -31,7 +32,7 @@ func (t Target) wouldRepeatOnReturn(f *candorv1alpha1.Finding) bool {
 
 // lessSevereSince returns the time before which the sink knows the IDs of an Escalated event, or the zero time if the event is news in any
 // case.
-func (t Target) lessSevereSince(e Event, entriesNotifiedUntil time.Time) time.Time {
+func (t Target) lessSevereSince(e pendingEvent, entriesNotifiedUntil time.Time) time.Time {
 	since, _ := time.Parse(time.RFC3339, parseState(e.NotifiedState).lastDecrease)
 	if _, until, _ := t.storedState(e.source); until.IsZero() && since.IsZero() {
 		since = entriesNotifiedUntil.Add(time.Second) // the sink has only received the summary, which includes its last second
@@ -59,7 +60,7 @@ func hasOnlyOlderEntries(f *candorv1alpha1.Finding, severity candorv1alpha1.Seve
 }
 
 // withoutEscalation returns the event that remains of e for a sink that knows the severity.
-func (t Target) withoutEscalation(e Event) Event {
+func (t Target) withoutEscalation(e pendingEvent) pendingEvent {
 	known := parseState(e.NotifiedState)
 	known.status = string(e.Severity)
 	return t.withKnownState(e, known)

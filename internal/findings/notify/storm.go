@@ -20,7 +20,7 @@ const (
 )
 
 // remainingGroupingDelay returns how much longer to wait for more events before sending a message.
-func (t Target) remainingGroupingDelay(events []Event, findings []*candorv1alpha1.Finding, now time.Time) time.Duration {
+func (t Target) remainingGroupingDelay(events []pendingEvent, findings []*candorv1alpha1.Finding, now time.Time) time.Duration {
 	if len(events) == 0 {
 		return 0
 	}
@@ -41,7 +41,7 @@ func (t Target) remainingGroupingDelay(events []Event, findings []*candorv1alpha
 	}
 	newest := slices.MaxFunc(changes, time.Time.Compare)
 	delay := timeRemaining(newest, max(t.GroupingDelay, minStormPause), now)
-	isChanging := func(e Event) bool { return e.needsDetails() && isStatusBehind(e.source) }
+	isChanging := func(e pendingEvent) bool { return e.needsDetails() && isStatusBehind(e.source) }
 	expectsChange := newest.After(now) || slices.ContainsFunc(events, isChanging)
 	if delay == 0 && expectsChange {
 		delay = changingRecheck

@@ -14,35 +14,10 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
-
-// Limits of a Suppressed event. The lengths are in bytes.
-const (
-	maxSuppressedIDs, maxChatSuppressedIDs = 25, 5
-	maxSuppressions, maxChatSuppressions   = 5, 2
-	maxReason, maxChatID                   = 256, 64
-)
-
-// SuppressedEntries describes the IDs that a team's Suppressions have begun to hide in a Finding. Its JSON encoding is part of the Webhook
-// and CloudEvents formats.
-type SuppressedEntries struct {
-	// IDs lists the most severe IDs, and Total counts all of them.
-	IDs   []string `json:"ids"`
-	Total int      `json:"total"`
-	// WholeFinding is true if a Suppression selects the Finding instead of individual entries.
-	WholeFinding bool          `json:"wholeFinding,omitempty"`
-	Suppressions []Suppression `json:"suppressions"`
-}
-
-// Suppression describes a Suppression in the Finding's namespace.
-type Suppression struct {
-	Name           string                             `json:"name"`
-	Reason         string                             `json:"reason"`
-	Category       candorv1alpha1.SuppressionCategory `json:"category,omitempty"`
-	ExpirationTime time.Time                          `json:"expirationTime,omitzero"`
-}
 
 // suppressedKey returns the key in status.notifiedStates for a sink's suppressedPosition. The key differs from StateKey so that a
 // Suppressed event neither replaces nor implies another event.
@@ -57,7 +32,7 @@ func (t Target) dueSuppressedMessages(list []*candorv1alpha1.Finding, status can
 	}
 	start := status.SuppressedEventsStartTime.Time
 	if start.IsZero() || start.After(now) {
-		m := t.newMessage(KindEntries, now) // an empty message is not sent, but it sets the time after which Suppressions are new
+		m := t.newMessage(sinkformat.KindEntries, now) // an empty message is not sent, but it sets the time after which Suppressions are new
 		m.startsSuppressedEvents = true
 		return []Message{m}, maxWait
 	}
@@ -65,7 +40,7 @@ func (t Target) dueSuppressedMessages(list []*candorv1alpha1.Finding, status can
 	if delay := t.remainingGroupingDelay(pending, list, now); delay > 0 {
 		return nil, min(wait, delay)
 	}
-	var events []Event
+	var events []pendingEvent
 	for _, e := range pending {
 		if t.addSuppressedEntries(&e, now) {
 			events = append(events, e)
@@ -89,8 +64,8 @@ func (p suppressedPosition) String() string { return formatTime(p.entries) + "/"
 
 // pendingSuppressedEvents returns a silent event for each open Finding that a team has suppressed in whole or in part, and whose history
 // or Suppressions have changed since the sink was notified. It also returns the time until the next check.
-func (t Target) pendingSuppressedEvents(list []*candorv1alpha1.Finding, start, now time.Time) ([]Event, time.Duration) {
-	var events []Event
+func (t Target) pendingSuppressedEvents(list []*candorv1alpha1.Finding, start, now time.Time) ([]pendingEvent, time.Duration) {
+	var events []pendingEvent
 	wait, key := maxWait, suppressedKey(t.Policy, t.Sink.Name)
 	for _, f := range list {
 		mayBeHidden := slices.ContainsFunc(suppressedBy(f), isTeamReference) || isSuppressed(f)
@@ -149,7 +124,7 @@ func (t Target) knownSuppressedPosition(f *candorv1alpha1.Finding, current suppr
 
 // addSuppressedEntries turns e into a Suppressed event if a team's Suppressions hide IDs that the sink does not know about. It returns false
 // if e has to wait, because the Finding is changing or cannot be read.
-func (t Target) addSuppressedEntries(e *Event, now time.Time) bool {
+func (t Target) addSuppressedEntries(e *pendingEvent, now time.Time) bool {
 	since, until := e.suppressedSince, e.suppressedUntil
 	if since == until {
 		return true
@@ -169,7 +144,7 @@ func (t Target) addSuppressedEntries(e *Event, now time.Time) bool {
 	hasNewRule := func(id string) bool {
 		return slices.ContainsFunc(matching(id), func(r *suppression.Rule) bool { return r.Added.After(since.rules) && !r.Added.After(until.rules) })
 	}
-	hidden := &SuppressedEntries{WholeFinding: whole != nil, Suppressions: []Suppression{}}
+	hidden := &sinkformat.SuppressedEntries{WholeFinding: whole != nil, Suppressions: []sinkformat.Suppression{}}
 	for _, item := range t.newlySuppressed(details, since.entries, hasNewRule) {
 		if len(matching(item.ID)) == 0 {
 			continue // a ClusterSuppression or a VEXSource hides the ID
@@ -177,7 +152,7 @@ func (t Target) addSuppressedEntries(e *Event, now time.Time) bool {
 		if hidden.Total == 0 {
 			e.Severity = item.Severity
 		}
-		hidden.add(item.ID, matching(item.ID))
+		hidden.Add(item.ID, matching(item.ID))
 	}
 	if hidden.Total > 0 {
 		e.Type, e.Kind, e.Suppressed = candorv1alpha1.EventSuppressed, "Finding"+string(candorv1alpha1.EventSuppressed), hidden
@@ -274,35 +249,4 @@ func suppressedBy(f *candorv1alpha1.Finding) []string {
 		return nil
 	}
 	return f.Spec.Evidence.SuppressedBy
-}
-
-func (s *SuppressedEntries) add(id string, rules []*suppression.Rule) {
-	s.Total++
-	if len(s.IDs) < maxSuppressedIDs {
-		s.IDs = append(s.IDs, findings.Clean(id, findings.MaxName))
-	}
-	for _, r := range rules {
-		isListed := slices.ContainsFunc(s.Suppressions, func(listed Suppression) bool { return listed.Name == r.Name })
-		if !isListed && len(s.Suppressions) < maxSuppressions {
-			s.Suppressions = append(s.Suppressions, Suppression{r.Name, findings.Clean(r.Spec.Reason, maxReason), r.Spec.Category, r.Expiration.UTC()})
-		}
-	}
-}
-
-// describe returns one line for the IDs and one for each of the first Suppressions.
-func (s *SuppressedEntries) describe() []line {
-	listed := s.IDs[:min(len(s.IDs), maxChatSuppressedIDs)]
-	ids := line{code(strings.Join(listed, ", "), maxChatSuppressedIDs*maxChatID)}
-	if more := s.Total - len(listed); more > 0 {
-		ids = append(ids, plain(" and %d more", more))
-	}
-	lines := []line{ids}
-	for _, r := range s.Suppressions[:min(len(s.Suppressions), maxChatSuppressions)] {
-		until := cmp.Or(suppression.FormatUntil(r.ExpirationTime), " without expiration")
-		lines = append(lines, line{plain("Suppression "), code(r.Name, maxChatName), plain("%s: ", until), code(r.Reason, maxReason)})
-	}
-	if len(s.Suppressions) > maxChatSuppressions {
-		lines = append(lines, line{plain("Other Suppressions also match.")})
-	}
-	return lines
 }

@@ -14,6 +14,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/match"
@@ -154,13 +155,13 @@ func TestATimeInTheFutureMutesNoSuppression(t *testing.T) {
 }
 
 func TestTheLongestSuppressedEventFitsASlackSection(t *testing.T) {
-	long, hidden := strings.Repeat("<", 4096), &SuppressedEntries{}
-	for i := range 2 * maxSuppressedIDs {
-		hidden.add(long, []*suppression.Rule{{Name: long[i:], Expiration: noon, Spec: &candorv1alpha1.SuppressionSpec{Reason: long}}})
+	long, hidden := strings.Repeat("<", 4096), &sinkformat.SuppressedEntries{}
+	for i := range 50 {
+		hidden.Add(long, []*suppression.Rule{{Name: long[i:], Expiration: noon, Spec: &candorv1alpha1.SuppressionSpec{Reason: long}}})
 	}
-	e := Event{Type: candorv1alpha1.EventSuppressed, Severity: "CRITICAL", Namespace: long[:63], Finding: long, Resource: Resource{long, long, long, long}, Suppressed: hidden}
-	for _, block := range (Message{Events: []Event{e}}).slackBody().Blocks {
-		NewWithT(t).Expect(len(block.Text.Text)).To(BeNumerically("<=", maxSlackSection))
+	e := sinkformat.Event{Type: candorv1alpha1.EventSuppressed, Severity: "CRITICAL", Namespace: long[:63], Finding: long, Resource: sinkformat.Resource{Namespace: long, Kind: long, Name: long, Container: long}, Suppressed: hidden}
+	for _, block := range slackBody(messageWith(e)).Blocks {
+		NewWithT(t).Expect(len(block.Text.Text)).To(BeNumerically("<=", 3000))
 	}
 }
 
@@ -198,8 +199,8 @@ func TestASuppressionOfAnIDThatIsAlreadyHiddenIsAnnounced(t *testing.T) {
 }
 
 func TestAReasonIsNoMarkupInAnAlert(t *testing.T) {
-	hidden := &SuppressedEntries{}
-	hidden.add("CVE-2026-1", []*suppression.Rule{{Name: "zlib", Spec: &candorv1alpha1.SuppressionSpec{Reason: "`*Safe* <!channel> @here"}}})
-	alerts := Message{Kind: KindEvents, Events: []Event{{Type: candorv1alpha1.EventSuppressed, Suppressed: hidden}}}.alertsBody()
+	hidden := &sinkformat.SuppressedEntries{}
+	hidden.Add("CVE-2026-1", []*suppression.Rule{{Name: "zlib", Spec: &candorv1alpha1.SuppressionSpec{Reason: "`*Safe* <!channel> @here"}}})
+	alerts := decodeAs[[]sinkformat.Alert](candorv1alpha1.SinkAlertmanager, messageWith(sinkformat.Event{Type: candorv1alpha1.EventSuppressed, Suppressed: hidden}))
 	NewWithT(t).Expect(alerts[0].Annotations["description"]).To(ContainSubstring("`'*Safe* &lt;!channel&gt; ＠here`"))
 }

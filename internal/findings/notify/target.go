@@ -18,6 +18,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
@@ -66,7 +67,7 @@ type Target struct {
 func (t Target) DueMessages(findings []*candorv1alpha1.Finding, now time.Time) ([]Message, time.Duration) {
 	status := StatusOf(t.Policy, t.Sink.Name)
 	needsSummary := status.SummaryTime.IsZero() || status.SummaryTime.After(now) // a time in the future means that the clock was wrong
-	isStateless := FormatOf(t.Sink).IsStateless
+	isStateless := sinkformat.FormatOf(t.Sink).IsStateless
 	if needsSummary && isStateless { // an empty summary is not sent, but it sets the time after which entries are new
 		return append([]Message{t.summaryMessage(nil, now)}, t.alertMessages(findings, now)...), alertInterval
 	}
@@ -134,7 +135,7 @@ func (t Target) dueEventMessages(
 	if delay := t.remainingGroupingDelay(pending, findings, now); delay > 0 {
 		return nil, delay
 	}
-	var events []Event
+	var events []pendingEvent
 	wait := maxWait
 	for _, e := range pending {
 		e = t.withoutInherited(e, findings)
@@ -179,10 +180,10 @@ func (t Target) summaryDelay(findings []*candorv1alpha1.Finding, now time.Time) 
 
 // pendingEvents returns the events that the sink has not been notified about yet, most severe first. A Finding has at most one event, which
 // also covers the changes to its entries.
-func (t Target) pendingEvents(list []*candorv1alpha1.Finding, status candorv1alpha1.SinkStatus) []Event {
+func (t Target) pendingEvents(list []*candorv1alpha1.Finding, status candorv1alpha1.SinkStatus) []pendingEvent {
 	// The summary is sent after a quiet period and might not include changes made since that period began.
 	summarized := status.SummaryTime.Add(-quietPeriod)
-	var events []Event
+	var events []pendingEvent
 	for _, f := range list {
 		outcome := f.Status.VerificationOutcome
 		isCertain := verify.IsOpen(outcome) || verify.HasEnded(outcome)
@@ -215,7 +216,7 @@ func (t Target) pendingEvents(list []*candorv1alpha1.Finding, status candorv1alp
 }
 
 // compareSeverity puts the most severe event first.
-func compareSeverity(a, b Event) int {
+func compareSeverity(a, b pendingEvent) int {
 	return cmp.Compare(findings.RankOf(string(b.Severity)), findings.RankOf(string(a.Severity)))
 }
 
@@ -225,7 +226,7 @@ func (t Target) pendingFindingEvent(f *candorv1alpha1.Finding, summarized time.T
 	// A stored state can be older than the summary if the policy was recreated. The summary does not replace the events since that state.
 	known, isRecorded := t.lastNotifiedState(f, summarized)
 	isInSummary := !isRecorded && !f.Status.LastChangeTime.After(summarized) && !t.isReassigned(f, summarized)
-	if isInSummary || FormatOf(t.Sink).IsStateless {
+	if isInSummary || sinkformat.FormatOf(t.Sink).IsStateless {
 		return "", ""
 	}
 	event, severity := eventSince(known, f, t.subscribesTo), f.Status.Severity
@@ -233,7 +234,7 @@ func (t Target) pendingFindingEvent(f *candorv1alpha1.Finding, summarized time.T
 		known = f.Status.PreviousState
 		event = eventSince(known, f, t.subscribesTo)
 	}
-	if FormatOf(t.Sink).isChat && isInheritedAndGone(f) {
+	if sinkformat.FormatOf(t.Sink).IsChat && isInheritedAndGone(f) {
 		return "", known
 	}
 	if event == candorv1alpha1.EventResolved {
@@ -270,7 +271,7 @@ func (t Target) lastNotifiedState(f *candorv1alpha1.Finding, summarized time.Tim
 // StatesBeforeDelivery returns the last delivered state of each Finding that has a pending event, unless that state is already stored.
 func (t Target) StatesBeforeDelivery(findings []*candorv1alpha1.Finding) []FindingState {
 	status := StatusOf(t.Policy, t.Sink.Name)
-	if FormatOf(t.Sink).IsStateless || status.SummaryTime.IsZero() {
+	if sinkformat.FormatOf(t.Sink).IsStateless || status.SummaryTime.IsZero() {
 		return nil
 	}
 	isFailing, stateKey := meta.IsStatusConditionFalse(status.Conditions, candorv1alpha1.ConditionReady), StateKey(t.Policy, t.Sink.Name)
@@ -282,11 +283,11 @@ func (t Target) StatesBeforeDelivery(findings []*candorv1alpha1.Finding) []Findi
 			since = e.entriesSince
 		}
 		switch {
-		case e.isAboutEntries() && since.Equal(until): // the history itself keeps the times of these changes
+		case e.IsAboutEntries() && since.Equal(until): // the history itself keeps the times of these changes
 			continue
-		case e.isAboutEntries() && isRecorded:
+		case e.IsAboutEntries() && isRecorded:
 			state = stored
-		case e.isAboutEntries():
+		case e.IsAboutEntries():
 			state = e.State
 		case parseState(state).status == statusResolved && e.Type != candorv1alpha1.EventResolved:
 			state = statusResolved // omit the recurrence count to record that the sink may have been notified of the recurrence
@@ -333,7 +334,7 @@ func (t Target) stateToKeep(f *candorv1alpha1.Finding) (candorv1alpha1.NotifiedS
 // appear in the delivered messages. Sinks are never notified of a decrease, but the caller stores the returned states so that a later
 // increase counts as an escalation.
 func (t Target) SeverityDecreases(list []*candorv1alpha1.Finding, delivered []Message) []FindingState {
-	if FormatOf(t.Sink).IsStateless {
+	if sinkformat.FormatOf(t.Sink).IsStateless {
 		return nil
 	}
 	var states []FindingState
@@ -351,7 +352,7 @@ func (t Target) SeverityDecreases(list []*candorv1alpha1.Finding, delivered []Me
 	}
 	sent := sets.New[types.UID]()
 	for _, message := range delivered {
-		for _, e := range message.Events {
+		for _, e := range message.pending {
 			if e.suppressedUntil.entries.IsZero() {
 				sent.Insert(e.UID)
 			}
@@ -396,7 +397,7 @@ func (t Target) subscribesTo(event candorv1alpha1.EventType) bool {
 	case len(t.Sink.Events) > 0:
 		return slices.Contains(t.Sink.Events, event)
 	case event == candorv1alpha1.EventSuppressed: // a program may reject an event that it does not know
-		return FormatOf(t.Sink).isChat
+		return sinkformat.FormatOf(t.Sink).IsChat
 	default:
 		return event != candorv1alpha1.EventEntriesFixed
 	}

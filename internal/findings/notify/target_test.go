@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 )
 
 // newTarget returns a Target for a sink that received its summary an hour ago.
@@ -101,7 +102,7 @@ func TestASinkFirstReceivesASummary(t *testing.T) {
 	target := newTarget(withoutSummary)
 	messages, _ := target.DueMessages(findings, noon)
 	g.Expect(messages).To(HaveLen(1))
-	g.Expect(messages[0].Summary).To(Equal(&Summary{Open: 2, Suppressed: 1, BySeverity: map[candorv1alpha1.Severity]int{"HIGH": 1, "CRITICAL": 1}}))
+	g.Expect(messages[0].Summary).To(Equal(&sinkformat.Summary{Open: 2, Suppressed: 1, BySeverity: map[candorv1alpha1.Severity]int{"HIGH": 1, "CRITICAL": 1}}))
 
 	status := StatusOf(target.Policy, "hook")
 	messages[0].Record(&status)
@@ -141,7 +142,7 @@ func TestASummaryWaitsForTheFirstScan(t *testing.T) {
 				g.Expect(wait).To(Equal(test.want))
 				return
 			}
-			g.Expect(messages).To(HaveExactElements(HaveField("Kind", KindSummary)))
+			g.Expect(messages).To(HaveExactElements(HaveField("Kind", sinkformat.KindSummary)))
 		})
 	}
 }
@@ -236,7 +237,7 @@ func TestAnExhaustedBudgetIsReportedOnceADay(t *testing.T) {
 	}
 	target := newTarget(exhausted(time.Minute))
 	messages, _ := target.DueMessages(nil, noon)
-	g.Expect(messages).To(HaveExactElements(HaveField("Budget", &ExhaustedBudget{ExhaustedTime: noon.Add(-time.Minute), BudgetStatus: candorv1alpha1.BudgetStatus{Calls: 50}})))
+	g.Expect(messages).To(HaveExactElements(HaveField("Budget", &sinkformat.ExhaustedBudget{ExhaustedTime: noon.Add(-time.Minute), BudgetStatus: candorv1alpha1.BudgetStatus{Calls: 50}})))
 	messages[0].Record(&target.Policy.Status.Sinks[0])
 	messages, _ = target.DueMessages(nil, noon)
 	g.Expect(messages).To(BeEmpty())
@@ -247,7 +248,7 @@ func TestAnExhaustedBudgetIsReportedOnceADay(t *testing.T) {
 	target.Policy.Status.Conditions[1].LastTransitionTime = timeAgo(-24 * time.Hour)
 	target.DigestInterval = 0
 	messages, _ = target.DueMessages(nil, noon.Add(24*time.Hour))
-	g.Expect(messages).To(HaveExactElements(HaveField("Kind", KindBudgetExhausted)))
+	g.Expect(messages).To(HaveExactElements(HaveField("Kind", sinkformat.KindBudgetExhausted)))
 }
 
 func TestADigestContainsTheChangesSinceThePreviousOne(t *testing.T) {
@@ -273,8 +274,8 @@ func TestADigestContainsTheChangesSinceThePreviousOne(t *testing.T) {
 	g.Expect(wait).To(Equal(23 * time.Hour))
 	messages, _ = target.DueMessages(findings, noon.Add(wait))
 	g.Expect(messages).To(HaveLen(1))
-	g.Expect(messages[0].Digest).To(Equal(&Digest{
-		Summary:       Summary{Open: 2, Suppressed: 1, BySeverity: map[candorv1alpha1.Severity]int{"HIGH": 1, "CRITICAL": 1}},
+	g.Expect(messages[0].Digest).To(Equal(&sinkformat.Digest{
+		Summary:       sinkformat.Summary{Open: 2, Suppressed: 1, BySeverity: map[candorv1alpha1.Severity]int{"HIGH": 1, "CRITICAL": 1}},
 		WindowSeconds: 86400, StillPresent: 2, Resolved: 3, Stale: 1, LLMUsage: &candorv1alpha1.BudgetStatus{Calls: 3},
 		Changes: map[candorv1alpha1.EventType]int{candorv1alpha1.EventCreated: 2, candorv1alpha1.EventEscalated: 1, candorv1alpha1.EventResolved: 2},
 	}))

@@ -12,26 +12,14 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 )
-
-// teamsLines returns the text of each line of m's card.
-func teamsLines(m Message) []string {
-	var lines []string
-	for _, block := range m.teamsBody().Attachments[0].Content.Body {
-		text := ""
-		for _, run := range block.Inlines {
-			text += run.Text
-		}
-		lines = append(lines, text)
-	}
-	return lines
-}
 
 func TestTeamsAndSlackHaveTheSameWording(t *testing.T) {
 	withoutMarkup := strings.NewReplacer("*", "", "`", "", "\n\n", "\n")
 	for _, m := range exampleMessages(formats[sinkserver.Teams]) {
-		NewWithT(t).Expect(strings.Join(teamsLines(m), "\n")).To(Equal(withoutMarkup.Replace(m.slackBody().Text)))
+		NewWithT(t).Expect(strings.Join(teamsLines(m), "\n")).To(Equal(withoutMarkup.Replace(slackBody(m).Text)))
 	}
 }
 
@@ -52,10 +40,10 @@ func TestChatMessagesCountTheItemsThatDoNotFit(t *testing.T) {
 	for _, format := range []sinkserver.Format{sinkserver.Slack, sinkserver.Teams} {
 		t.Run(string(format), func(t *testing.T) {
 			g := NewWithT(t)
-			m := Message{Kind: KindEvents, Namespace: "team-a", Sink: formats[format], Key: hash("key")}
+			m := Message{Message: sinkformat.Message{Kind: sinkformat.KindEvents, Namespace: "team-a", Sink: formats[format], Key: hash("key")}}
 			for i := range 100 {
-				e := Event{Type: candorv1alpha1.EventCreated, Severity: "HIGH", Finding: "listed-finding", Summary: strings.Repeat(`"`, maxSummary)}
-				e.Resource = Resource{Kind: "Deployment", Name: fmt.Sprint(i, strings.Repeat("n", 250))}
+				e := sinkformat.Event{Type: candorv1alpha1.EventCreated, Severity: "HIGH", Finding: "listed-finding", Summary: strings.Repeat(`"`, maxSummary)}
+				e.Resource = sinkformat.Resource{Kind: "Deployment", Name: fmt.Sprint(i, strings.Repeat("n", 250))}
 				m.Events = append(m.Events, e)
 				e.Type, e.Exploited = candorv1alpha1.EventExploited, []string{fmt.Sprint("CVE-2026-", i%20)}
 				m.Events = append(m.Events, e)
@@ -64,7 +52,7 @@ func TestChatMessagesCountTheItemsThatDoNotFit(t *testing.T) {
 			defer server.Close()
 			g.Expect(postMessages(t, server, format, []Message{m})).To(BeEmpty())
 
-			text := m.slackBody().Text
+			text := slackBody(m).Text
 			if format == sinkserver.Teams {
 				text = strings.Join(teamsLines(m), "\n")
 			}

@@ -13,6 +13,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
 )
 
@@ -36,22 +37,20 @@ type sentAlert struct {
 	lastFiring time.Time
 }
 
-func (a Alert) isFiring() bool { return a.StartsAt != nil }
-
-func (a Alert) identity() string { return hash(fmt.Sprintf("%q", a.Labels)) } // fmt sorts the keys
+func identityOf(a sinkformat.Alert) string { return hash(fmt.Sprintf("%q", a.Labels)) } // fmt sorts the keys
 
 // complete adds a resolved alert for each earlier alert that is missing from alerts. The firing alerts come first. Otherwise, an
 // Alertmanager that has just started could close a ticket before it has received the ticket's firing alerts.
-func (m *AlertMemory) complete(alerts []Alert, lifetime time.Duration, now time.Time) []Alert {
+func (m *AlertMemory) complete(alerts []sinkformat.Alert, lifetime time.Duration, now time.Time) []sinkformat.Alert {
 	if m.sent == nil {
 		m.sent = map[string]sentAlert{}
 	}
 	m.plans, m.usedPlans = m.usedPlans, nil
-	var firing, resolved []Alert
+	var firing, resolved []sinkformat.Alert
 	isListed := map[string]bool{}
 	for _, a := range alerts {
-		id := a.identity()
-		if isListed[id] = true; a.isFiring() {
+		id := identityOf(a)
+		if isListed[id] = true; a.IsFiring() {
 			firing, m.sent[id] = append(firing, a), sentAlert{a.Labels, now}
 		} else if !m.hasDelivered(a.EndsAt) {
 			resolved = append(resolved, a)
@@ -70,7 +69,7 @@ func (m *AlertMemory) complete(alerts []Alert, lifetime time.Duration, now time.
 
 // hasDelivered reports whether an alert that ended at the given time has been resent for long enough to reach all replicas.
 func (m *AlertMemory) hasDelivered(end time.Time) bool {
-	return m.DeliveredTime.Sub(end) > alertLifetime
+	return m.DeliveredTime.Sub(end) > sinkformat.AlertLifetime
 }
 
 // hasOwnerLabel reports whether the sink's alerts have the label owner. Two sinks for different owners can share an Alertmanager, so
@@ -90,7 +89,7 @@ func imageRepository(f *candorv1alpha1.Finding) string {
 }
 
 // previousOwnerAlerts resolves the alert that f had before its owner changed.
-func (t Target) previousOwnerAlerts(f *candorv1alpha1.Finding, now time.Time) []Alert {
+func (t Target) previousOwnerAlerts(f *candorv1alpha1.Finding, now time.Time) []sinkformat.Alert {
 	previous, changed := ownerChange(f)
 	isRecent := !changed.IsZero() && timeRemaining(changed, t.findingLifetime(), now) > 0
 	hadOwnAlert := t.hasOwnerLabel() && previous != f.Owner() && t.selectsOwner(previous)
@@ -101,17 +100,17 @@ func (t Target) previousOwnerAlerts(f *candorv1alpha1.Finding, now time.Time) []
 	if delete(labels, "owner"); previous != "" {
 		labels["owner"] = previous
 	}
-	return []Alert{resolvedAlert(labels, findingAnnotations(f), changed, now)}
+	return []sinkformat.Alert{resolvedAlert(labels, findingAnnotations(f), changed, now)}
 }
 
 // withTicketDetails adds the annotations for a ticket to f's firing alert. Alertmanager ignores a changed annotation until the route's
 // repeat_interval ends, but it notifies the receiver of each newly resolved alert. After a change, the result therefore has a second alert,
 // which is already resolved so that it cannot keep the ticket open.
-func (t Target) withTicketDetails(alert Alert, f *candorv1alpha1.Finding, now time.Time) []Alert {
+func (t Target) withTicketDetails(alert sinkformat.Alert, f *candorv1alpha1.Finding, now time.Time) []sinkformat.Alert {
 	if !t.hasTickets() {
-		return []Alert{alert}
+		return []sinkformat.Alert{alert}
 	}
-	if _, hasFired := t.Alerts.sent[alert.identity()]; t.awaitsOwner(f) && !hasFired {
+	if _, hasFired := t.Alerts.sent[identityOf(alert)]; t.awaitsOwner(f) && !hasFired {
 		return nil // a ticket without an owner would close at once
 	}
 	plan, isRead := t.describePlan(f)
@@ -122,12 +121,12 @@ func (t Target) withTicketDetails(alert Alert, f *candorv1alpha1.Finding, now ti
 		alert.Annotations["tag"] = e.Artifact.Tag
 	}
 	changed := later(f.Status.LastChangeTime.Time, EntriesTime(f))
-	if now.Sub(changed) > alertLifetime || !isRead {
-		return []Alert{alert}
+	if now.Sub(changed) > sinkformat.AlertLifetime || !isRead {
+		return []sinkformat.Alert{alert}
 	}
 	labels := maps.Clone(alert.Labels)
 	labels["alertname"], labels["key"] = "CandorFindingChanged", hash(fmt.Sprintf("%q", alert.Annotations))
-	return []Alert{alert, resolvedAlert(labels, nil, changed, now)}
+	return []sinkformat.Alert{alert, resolvedAlert(labels, nil, changed, now)}
 }
 
 // describePlan returns f's upgrade plan with one step per line. If the plan cannot be read now, it returns the command that shows it.

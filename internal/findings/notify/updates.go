@@ -5,15 +5,14 @@ package notify
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/types"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 )
 
 const (
@@ -23,19 +22,6 @@ const (
 	maxScanDelay = 10 * time.Minute
 )
 
-// Update is a proposed image update. Its JSON encoding is part of the Webhook and CloudEvents formats.
-type Update struct {
-	Namespace string `json:"namespace"`
-	// Name is the name of the ImageUpdate.
-	Name        string                             `json:"name"`
-	UID         types.UID                          `json:"uid"`
-	Summary     string                             `json:"summary"`
-	Image       candorv1alpha1.Artifact            `json:"image"`
-	Proposal    *candorv1alpha1.Candidate          `json:"proposal"`
-	Containers  []candorv1alpha1.AffectedContainer `json:"containers"`
-	PullRequest string                             `json:"pullRequest,omitempty"`
-}
-
 // UpdateMessages returns the messages about the proposals that the sink has not received, and the time until postponed ones are due. The
 // caller passes the ImageUpdates that the policy governs, and a function that summarizes a proposal in one sentence.
 func (t Target) UpdateMessages(
@@ -44,7 +30,7 @@ func (t Target) UpdateMessages(
 	if status := StatusOf(t.Policy, t.Sink.Name); !t.subscribesTo(candorv1alpha1.EventUpdateProposed) || status.SummaryTime.IsZero() {
 		return nil, maxWait
 	}
-	var pending []Update
+	var pending []sinkformat.Update
 	oldest, delay, stateKey := now, t.GroupingDelay, StateKey(t.Policy, t.Sink.Name)
 	for i := range updates {
 		u := &updates[i]
@@ -64,7 +50,7 @@ func (t Target) UpdateMessages(
 	} else if wait := timeRemaining(oldest, delay, now); wait > 0 {
 		return nil, min(wait, max(t.GroupingDelay, changingRecheck))
 	}
-	slices.SortFunc(pending, func(a, b Update) int {
+	slices.SortFunc(pending, func(a, b sinkformat.Update) int {
 		x, y := a.Proposal.Removed, b.Proposal.Removed
 		return cmp.Or(cmp.Compare(y.Exploited, x.Exploited), cmp.Compare(y.Total, x.Total), cmp.Compare(a.UID, b.UID))
 	})
@@ -74,7 +60,7 @@ func (t Target) UpdateMessages(
 		for _, u := range batch {
 			key = append(key, string(u.UID), ProposalKey(u.Proposal))
 		}
-		m := t.newMessage(KindUpdates, now, key...)
+		m := t.newMessage(sinkformat.KindUpdates, now, key...)
 		m.Updates = batch
 		messages = append(messages, m)
 	}
@@ -95,8 +81,8 @@ func highestRank(counts candorv1alpha1.SeverityCounts) findings.Rank {
 	return highest
 }
 
-func newUpdate(u *candorv1alpha1.ImageUpdate, summary string) Update {
-	update := Update{
+func newUpdate(u *candorv1alpha1.ImageUpdate, summary string) sinkformat.Update {
+	update := sinkformat.Update{
 		Namespace: u.Namespace, Name: u.Name, UID: u.UID, Summary: findings.Clean(summary, maxSummary),
 		Image: u.Spec.Image, Proposal: u.Status.Proposal, Containers: u.Spec.Containers,
 	}
@@ -104,26 +90,4 @@ func newUpdate(u *candorv1alpha1.ImageUpdate, summary string) Update {
 		update.PullRequest = pr.URL
 	}
 	return update
-}
-
-// describeUpdates returns the title and the sections for m's image updates.
-func (m Message) describeUpdates(maxItems int) (string, []section) {
-	var sections []section
-	for _, u := range m.Updates[:min(len(m.Updates), maxItems)] {
-		s := section{
-			{code(u.Summary, maxChatSummary)},
-			{
-				plain("Runs in %s. Details: ", findings.FormatCount(len(u.Containers), "container")),
-				code(fmt.Sprintf("kubectl -n %s describe imageupdate %s", u.Namespace, u.Name), maxChatSummary),
-			},
-		}
-		if u.PullRequest != "" {
-			s = append(s, line{plain("Pull request: "), code(u.PullRequest, maxChatSummary)})
-		}
-		sections = append(sections, s)
-	}
-	if omitted := len(m.Updates) - maxItems; omitted > 0 {
-		sections = append(sections, section{{plain("And %d more.", omitted)}})
-	}
-	return findings.FormatCount(len(m.Updates), "image update"), sections
 }

@@ -23,6 +23,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/pool"
 	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
@@ -197,7 +198,7 @@ func (m *Metrics) CountEntries(changes history.Changes) {
 
 // CountNotification increments the notification counter once for each event in message. A message without events counts as one
 // notification.
-func (m *Metrics) CountNotification(message notify.Message, err error) {
+func (m *Metrics) CountNotification(message sinkformat.Message, err error) {
 	outcome := "delivered"
 	if err != nil {
 		outcome = "failed"

@@ -37,6 +37,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
@@ -207,7 +208,7 @@ func (r *Reconciler) notifySink(
 	meta.SetStatusCondition(&status.Conditions, ready)
 	if failure != nil {
 		wait = failure.retryDelay(now.Sub(status.Conditions[0].LastTransitionTime.Time))
-		if failure.IsRejection || failure.NeedsUserAction || notify.FormatOf(target.Sink).IsStateless {
+		if failure.IsRejection || failure.NeedsUserAction || sinkformat.FormatOf(target.Sink).IsStateless {
 			// Retry soon. A rejected message must not hold up other notifications, a corrected Secret or CA bundle triggers no
 			// reconciliation, and Alertmanager alerts expire unless they are resent.
 			wait = min(wait, maxShortRetryDelay)
@@ -351,7 +352,7 @@ func readyCondition(sink candorv1alpha1.Sink, status candorv1alpha1.SinkStatus, 
 	switch {
 	case failure != nil:
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, failure.Reason, failure.Message
-	case status.SummaryTime.IsZero() && !notify.FormatOf(sink).IsStateless:
+	case status.SummaryTime.IsZero() && !sinkformat.FormatOf(sink).IsStateless:
 		c.Status, c.Reason, c.Message = metav1.ConditionUnknown, candorv1alpha1.ReasonSummaryPending, "Waiting for the first scan to finish."
 	default:
 		c.Status, c.Reason, c.Message = metav1.ConditionTrue, candorv1alpha1.ReasonDelivering, "All notifications have been delivered."

@@ -15,6 +15,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 )
 
 const (
@@ -41,7 +42,7 @@ type sinkMemory struct {
 	// states, updates and status hold the deliveries that the API server has not stored yet. Without them, each retry would repeat the
 	// messages.
 	states  map[stateID]notify.FindingState
-	updates map[types.UID]notify.Update
+	updates map[types.UID]sinkformat.Update
 	status  *candorv1alpha1.SinkStatus
 	alerts  notify.AlertMemory
 }
@@ -145,8 +146,8 @@ func (r *Reconciler) deliverMessage(
 		return err
 	}
 	if !message.IsEmpty() {
-		err := r.Sinks.Send(ctx, to, message)
-		r.Metrics.CountNotification(message, err)
+		err := r.Sinks.Send(ctx, to, message.Message)
+		r.Metrics.CountNotification(message.Message, err)
 		if err != nil {
 			return err
 		}

@@ -18,14 +18,14 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/secrets"
-	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/secrettext"
 )
 
 // reservedHeaders lists the headers that a sink's Secret cannot set, because they describe the message or control the connection.
 var reservedHeaders = []string{
 	"Connection", "Content-Encoding", "Content-Length", "Content-Type", "Expect", "Host", "Keep-Alive", "Proxy-Authorization",
-	"Proxy-Connection", "Te", "Trailer", "Transfer-Encoding", "Upgrade", notify.HeaderKey, notify.HeaderSignature, notify.HeaderTimestamp,
+	"Proxy-Connection", "Te", "Trailer", "Transfer-Encoding", "Upgrade", sinkformat.HeaderKey, sinkformat.HeaderSignature, sinkformat.HeaderTimestamp,
 }
 
 // Destination holds a sink's URL and credentials. It must never appear in logs, conditions or metrics.

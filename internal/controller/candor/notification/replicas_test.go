@@ -24,7 +24,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/egress"
-	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/test/fakes/dnsserver"
 )
@@ -104,9 +104,9 @@ func (r *replicaTest) send(sinkType candorv1alpha1.SinkType) error {
 	r.Expect(err).NotTo(HaveOccurred())
 	defer r.client.HTTP.CloseIdleConnections()
 	to := Destination{url: &url.URL{Scheme: "https", Host: r.host, Path: "/"}, header: http.Header{"Authorization": {"Bearer token"}}}
-	return r.client.Send(r.t.Context(), to, notify.Message{
-		Kind: notify.KindSummary, Summary: &notify.Summary{}, Sink: candorv1alpha1.Sink{Type: sinkType},
-		Alerts: []notify.Alert{{Labels: map[string]string{"finding": "web"}}},
+	return r.client.Send(r.t.Context(), to, sinkformat.Message{
+		Kind: sinkformat.KindSummary, Summary: &sinkformat.Summary{}, Sink: candorv1alpha1.Sink{Type: sinkType},
+		Alerts: []sinkformat.Alert{{Labels: map[string]string{"finding": "web"}}},
 	})
 }
 

@@ -25,7 +25,7 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fault"
-	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/netguard"
 )
 
@@ -90,14 +90,14 @@ func newDeliveryError(format string, values ...any) *SinkError {
 }
 
 // Send posts a message to a sink. It returns a SinkError if delivery fails.
-func (c *SinkClient) Send(ctx context.Context, to Destination, message notify.Message) error {
+func (c *SinkClient) Send(ctx context.Context, to Destination, message sinkformat.Message) error {
 	content, err := message.Request()
 	if err != nil {
 		return err
 	}
 	ctx, cancel := context.WithTimeout(ctx, c.Timeout)
 	defer cancel()
-	if notify.FormatOf(message.Sink).HasReplicas {
+	if sinkformat.FormatOf(message.Sink).HasReplicas {
 		ctx = egress.WithReplicas(ctx, egress.Replicas{Address: c.Replicas[egress.HostPort(to.url)], Grace: c.Timeout / 5})
 	}
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, content.URL(to.url).String(), bytes.NewReader(content.Body))
@@ -117,7 +117,7 @@ func (c *SinkClient) Send(ctx context.Context, to Destination, message notify.Me
 	if status >= 200 && status <= 299 {
 		return nil
 	}
-	advice := notify.FormatOf(message.Sink).Advice(status)
+	advice := sinkformat.FormatOf(message.Sink).Advice(status)
 	statusText := strings.TrimSpace(fmt.Sprintf("%d %s", status, http.StatusText(status)))
 	failure := newDeliveryError("The sink responded with status %s. %s", statusText, cmp.Or(advice, "Candor will retry."))
 	failure.NeedsUserAction = advice != ""

@@ -29,7 +29,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/egress"
-	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/test/golden"
 )
@@ -86,7 +86,7 @@ func TestOnly2xxResponsesCountAsDelivered(t *testing.T) {
 			defer server.Close()
 			address, err := url.Parse(server.URL)
 			g.Expect(err).NotTo(HaveOccurred())
-			message := notify.Message{Kind: notify.KindSummary, Summary: &notify.Summary{Open: 1}, Sink: candorv1alpha1.Sink{Type: candorv1alpha1.SinkWebhook}}
+			message := sinkformat.Message{Kind: sinkformat.KindSummary, Summary: &sinkformat.Summary{Open: 1}, Sink: candorv1alpha1.Sink{Type: candorv1alpha1.SinkWebhook}}
 			err = newSinkClient(t, netguard.Options{Allow: []string{"127.0.0.0/8"}}, nil).Send(t.Context(), Destination{url: address}, message)
 			if test.isDelivered {
 				g.Expect(err).NotTo(HaveOccurred())

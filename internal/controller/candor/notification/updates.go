@@ -23,6 +23,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
@@ -53,10 +54,10 @@ func (r *Reconciler) addUpdateMessages(
 }
 
 // recordUpdates stores delivered proposals in the ImageUpdates. It remembers those that it cannot store, and retries them in later calls.
-func (r *Reconciler) recordUpdates(ctx context.Context, target notify.Target, m *sinkMemory, delivered []notify.Update) error {
+func (r *Reconciler) recordUpdates(ctx context.Context, target notify.Target, m *sinkMemory, delivered []sinkformat.Update) error {
 	for _, update := range delivered {
 		if m.updates == nil {
-			m.updates = map[types.UID]notify.Update{}
+			m.updates = map[types.UID]sinkformat.Update{}
 		}
 		m.updates[update.UID] = update
 	}

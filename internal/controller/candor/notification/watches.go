@@ -26,6 +26,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 )
 
 type sinkQueue = workqueue.TypedRateLimitingInterface[SinkKey]
@@ -129,7 +130,7 @@ func (r *Reconciler) enqueueSinks(ctx context.Context, e event.TypedUpdateEvent[
 				continue
 			}
 			key := SinkKey{p.Namespace, p.Name, sink.Name}
-			if notify.FormatOf(sink).IsStateless {
+			if sinkformat.FormatOf(sink).IsStateless {
 				queue.AddAfter(key, r.GroupingDelay)
 			} else {
 				queue.AddAfter(key, delay)

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package notify
+package sinkformat
 
 import (
 	"net/url"
@@ -24,7 +24,7 @@ type webhookHeader struct {
 }
 
 func (m Message) webhookBody() any {
-	header := webhookHeader{m.Kind, m.Cluster, m.Namespace, m.Policy, m.Key, m.Time, m.page.Overview(m.Namespace), m.deprecatedKeys()}
+	header := webhookHeader{m.Kind, m.Cluster, m.Namespace, m.Policy, m.Key, m.Time, m.Page.Overview(m.Namespace), m.deprecatedKeys()}
 	switch {
 	case m.Kind == KindSummary:
 		return struct {
@@ -49,24 +49,24 @@ func (m Message) webhookBody() any {
 	case m.Kind == KindEntries:
 		return struct {
 			webhookHeader
-			messageEntries
-		}{header, groupEntries(m.Events)}
+			MessageEntries
+		}{header, GroupEntries(m.Events)}
 	case m.Sink.Name == candorv1alpha1.WebhookSinkName:
 		return m.singleEventBody()
 	default:
 		return struct {
 			webhookHeader
 			Events []eventWithDeprecatedKeys `json:"events"`
-			messageEntries
-		}{header, m.eventsWithDeprecatedKeys(), groupEntries(m.Events)}
+			MessageEntries
+		}{header, m.eventsWithDeprecatedKeys(), GroupEntries(m.Events)}
 	}
 }
 
 func (m Message) singleEventBody() any {
 	return struct {
 		eventWithDeprecatedKeys
-		messageEntries
-	}{m.eventsWithDeprecatedKeys()[0], groupEntries(m.Events)}
+		MessageEntries
+	}{m.eventsWithDeprecatedKeys()[0], GroupEntries(m.Events)}
 }
 
 // cloudEvent is a CloudEvents 1.0 event in the structured JSON format.

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package notify
+package sinkformat
 
 import (
 	"cmp"
@@ -99,7 +99,7 @@ func (m Message) describe(maxItems int) chatMessage {
 	if m.Cluster != "" {
 		title = m.Cluster + ": " + title // the cluster comes first because long titles are truncated
 	}
-	return chatMessage{title, sections, m.page.Overview(m.Namespace)}
+	return chatMessage{title, sections, m.Page.Overview(m.Namespace)}
 }
 
 // linkedSections returns the sections, followed by a link to the shared page if there is one.
@@ -123,7 +123,7 @@ func (m Message) describeChanges(maxItems int) (string, []section) {
 			counts[event.chatType()]++
 		}
 	}
-	sections := slices.Concat(describeExploited(others, maxItems, m.page), describeEntries(m.Events, maxItems, m.namespaceFlag()),
+	sections := slices.Concat(describeExploited(others, maxItems, m.Page), describeEntries(m.Events, maxItems, m.namespaceFlag()),
 		describeUpgrades(covered, maxItems))
 	others = slices.DeleteFunc(others, func(e Event) bool { return e.Type == candorv1alpha1.EventExploited })
 	for _, event := range others[:min(len(others), maxItems)] {
@@ -132,7 +132,7 @@ func (m Message) describeChanges(maxItems int) (string, []section) {
 	if more := len(others) - maxItems; more > 0 {
 		sections = append(sections, section{{plain("%d more: ", more), code("kubectl get findings "+m.namespaceFlag(), maxChatName)}})
 	}
-	titles := []string{groupEntries(m.Events).title(), describeEvents(counts)}
+	titles := []string{GroupEntries(m.Events).title(), describeEvents(counts)}
 	return strings.Join(slices.DeleteFunc(titles, func(title string) bool { return title == "" }), "; "), sections
 }
 
@@ -278,55 +278,4 @@ func (e Event) describe(namespace string) section {
 		finding = append(finding, plain(", previously "), code(e.PreviousOwner, maxChatName))
 	}
 	return append(lines, finding)
-}
-
-func (s Summary) describe() string {
-	text := fmt.Sprintf("%d open", s.Open)
-	var parts []string
-	for rank := findings.Critical; rank > findings.Unknown; rank-- {
-		if n := s.BySeverity[rank.Severity()]; n > 0 {
-			parts = append(parts, fmt.Sprintf("%d %s", n, strings.ToLower(rank.String())))
-		}
-	}
-	if len(parts) > 0 {
-		text += " (" + strings.Join(parts, ", ") + ")"
-	}
-	text += fmt.Sprintf(", %d suppressed", s.Suppressed)
-	if s.Exploited > 0 {
-		text += fmt.Sprintf(", %d with known exploits", s.Exploited)
-	}
-	if s.Overdue > 0 {
-		text += fmt.Sprintf(", %d overdue", s.Overdue)
-	}
-	return text
-}
-
-func (d *Digest) describe() section {
-	lines := section{{bold("Findings"), plain(": %s, %d stale", d.Summary.describe(), d.Stale)}}
-	if len(d.Changes) > 0 {
-		lines = append(lines, line{bold(fmt.Sprintf("Last %d hours", (d.WindowSeconds+1800)/3600)), plain(": %s", describeEvents(d.Changes))})
-	}
-	if e := d.Entries; e != (EntryCounts{}) {
-		lines = append(lines, line{bold("Vulnerabilities and checks"), plain(": %d new, %d fixed, %d overdue", e.New, e.Fixed, e.Overdue)})
-	}
-	if d.LLMUsage != nil {
-		lines = append(lines, line{bold("LLM usage"), plain(": %s", describeUsage(*d.LLMUsage))})
-	}
-	return lines
-}
-
-func (b *ExhaustedBudget) describe() section {
-	text := "Findings will not be explained until the budget resets"
-	if b.ResetTime != nil {
-		text += " at " + formatTime(b.ResetTime.Time)
-	}
-	return section{{plain("%s. Usage in this namespace: %s.", text, describeUsage(b.BudgetStatus))}}
-}
-
-func describeUsage(b candorv1alpha1.BudgetStatus) string {
-	text := fmt.Sprintf("%s, %d tokens", findings.FormatCount(b.Calls, "request"), b.Tokens)
-	if b.Cost != "" {
-		text += fmt.Sprintf(", cost %s", b.Cost)
-	}
-	return text
 }

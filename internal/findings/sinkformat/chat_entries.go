@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package notify
+package sinkformat
 
 import (
 	"cmp"
@@ -40,18 +40,18 @@ var changeNames = map[candorv1alpha1.Change]struct{ title, verb string }{
 func (e Event) isCoveredByEntries() bool {
 	switch e.Type {
 	case candorv1alpha1.EventCreated, candorv1alpha1.EventRecurred, candorv1alpha1.EventEscalated:
-		return slices.ContainsFunc(e.entries, func(c EntryChange) bool { return c.Severity == e.Severity && c.Change != candorv1alpha1.ChangeFixed })
+		return slices.ContainsFunc(e.Entries, func(c EntryChange) bool { return c.Severity == e.Severity && c.Change != candorv1alpha1.ChangeFixed })
 	case candorv1alpha1.EventExploited:
 		return len(e.Exploited) > 0 && !slices.ContainsFunc(e.Exploited, func(id string) bool {
-			return !slices.ContainsFunc(e.entries, func(c EntryChange) bool { return c.ID == id })
+			return !slices.ContainsFunc(e.Entries, func(c EntryChange) bool { return c.ID == id })
 		})
 	default:
-		return e.isAboutEntries()
+		return e.IsAboutEntries()
 	}
 }
 
 // title returns a text such as "CVE-2026-1234 new" or "3 IDs new, 1 ID now fixable".
-func (m messageEntries) title() string {
+func (m MessageEntries) title() string {
 	var parts []string
 	for _, change := range changeOrder {
 		ids := sets.New[string]()
@@ -75,7 +75,7 @@ var simpleID = regexp.MustCompile(`^[A-Za-z0-9-]{1,32}$`)
 
 // describeEntries returns one section for each of the first maxItems changes in events, and one that counts the rest.
 func describeEntries(events []Event, maxItems int, namespaceFlag string) []section {
-	grouped := groupEntries(slices.DeleteFunc(slices.Clone(events), func(e Event) bool { return len(e.entries) == 0 }))
+	grouped := GroupEntries(slices.DeleteFunc(slices.Clone(events), func(e Event) bool { return len(e.Entries) == 0 }))
 	var sections []section
 	more := grouped.OmittedEntries
 	remedies := listRemedies(events)
@@ -103,7 +103,7 @@ func listRemedies(events []Event) map[string]string {
 	remedies := map[string]string{}
 	for _, e := range events {
 		if reportType, _ := reportTypes.ByProvider(e.Provider); reportType.IsInternal {
-			for _, c := range e.entries {
+			for _, c := range e.Entries {
 				remedies[c.ID] = coverage.Cause(c.ID).Describe()
 			}
 		}
@@ -161,8 +161,8 @@ func workloadNames(findings []EntryFinding) []span {
 func describeUpgrades(events []Event, maxItems int) []section {
 	findings := map[string][]EntryFinding{}
 	for _, e := range events {
-		if e.entriesUpgrade != "" && len(e.entries) > 0 {
-			findings[e.entriesUpgrade] = append(findings[e.entriesUpgrade], EntryFinding{Resource: e.Resource})
+		if e.EntriesUpgrade != "" && len(e.Entries) > 0 {
+			findings[e.EntriesUpgrade] = append(findings[e.EntriesUpgrade], EntryFinding{Resource: e.Resource})
 		}
 	}
 	upgrades := slices.SortedFunc(maps.Keys(findings), func(a, b string) int {

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package notify
+package sinkformat
 
 import (
 	"bytes"
@@ -35,10 +35,10 @@ type Format struct {
 	IsStateless bool
 	// HasReplicas is true if each replica of the sink needs every request.
 	HasReplicas bool
-	// isComplete is true if a message lists all its events and IDs, which limits their number. isSingle allows only one event.
-	isComplete, isSingle bool
-	// isChat is true if people read each message.
-	isChat bool
+	// IsComplete is true if a message lists all its events and IDs, which limits their number. IsSingle allows only one event.
+	IsComplete, IsSingle bool
+	// IsChat is true if people read each message.
+	IsChat bool
 
 	encode            func(Message) any
 	contentType, path string
@@ -47,13 +47,13 @@ type Format struct {
 }
 
 var sinkFormats = map[candorv1alpha1.SinkType]Format{
-	candorv1alpha1.SinkWebhook:     {encode: Message.webhookBody, isComplete: true},
-	candorv1alpha1.SinkCloudEvents: {encode: asAny(Message.cloudEvent), isComplete: true, isSingle: true, contentType: "application/cloudevents+json"},
-	candorv1alpha1.SinkSlack: {encode: asAny(Message.slackBody), isChat: true, advice: map[int]string{
+	candorv1alpha1.SinkWebhook:     {encode: Message.webhookBody, IsComplete: true},
+	candorv1alpha1.SinkCloudEvents: {encode: asAny(Message.cloudEvent), IsComplete: true, IsSingle: true, contentType: "application/cloudevents+json"},
+	candorv1alpha1.SinkSlack: {encode: asAny(Message.slackBody), IsChat: true, advice: map[int]string{
 		http.StatusUnauthorized: slackDenied, http.StatusForbidden: slackDenied,
 		http.StatusGone: "The channel is archived, so unarchive it or create a webhook for another channel.",
 	}},
-	candorv1alpha1.SinkTeams: {encode: asAny(Message.teamsBody), isChat: true, advice: map[int]string{
+	candorv1alpha1.SinkTeams: {encode: asAny(Message.teamsBody), IsChat: true, advice: map[int]string{
 		http.StatusUnauthorized: teamsDenied, http.StatusForbidden: teamsDenied,
 	}},
 	candorv1alpha1.SinkAlertmanager: {encode: asAny(Message.alertsBody), IsStateless: true, HasReplicas: true, path: "/api/v2/alerts", advice: map[int]string{

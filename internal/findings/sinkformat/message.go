@@ -1,0 +1,138 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+// Package sinkformat defines the content of notifications, and encodes it for each type of sink. Package notify decides what to send.
+//
+// Messages contain names, numbers and the evidence summary, but no LLM output. Some strings, such as image names, come from third parties,
+// so each format must escape every string. Slack and Teams share their wording, which is in Message.describe.
+package sinkformat
+
+import (
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/pageurl"
+)
+
+// Kind identifies the type of content in a message.
+type Kind string
+
+// Kinds of messages.
+const (
+	KindEvents          Kind = "Events"
+	KindSummary         Kind = "Summary"
+	KindDigest          Kind = "Digest"
+	KindBudgetExhausted Kind = "BudgetExhausted"
+	// KindEntries is like KindEvents if only the entries of the Findings have changed.
+	KindEntries Kind = "Entries"
+	// KindUpdates has proposed image updates.
+	KindUpdates Kind = "Updates"
+	// KindAlerts has the alerts that stand for Findings and budgets in Alertmanager.
+	KindAlerts Kind = "Alerts"
+)
+
+// Message is the content of one HTTP request to a sink.
+type Message struct {
+	Kind    Kind
+	Cluster string
+	// Namespace is empty if Policy names a ClusterSignalPolicy.
+	Namespace string
+	Policy    string
+	Sink      candorv1alpha1.Sink
+	// Key is the idempotency key, which stays the same if the message is sent again.
+	Key  string
+	Time time.Time
+	// Page is the address of the shared page, if there is one.
+	Page pageurl.Base
+
+	// Of the following fields, only the one that corresponds to Kind is set.
+	Events  []Event
+	Summary *Summary
+	Digest  *Digest
+	Budget  *ExhaustedBudget
+	Alerts  []Alert
+	Updates []Update
+}
+
+// IsEmpty reports whether m has no content. Empty messages do not need to be sent.
+func (m Message) IsEmpty() bool {
+	switch m.Kind {
+	case KindSummary:
+		return m.Summary.Open == 0
+	case KindDigest:
+		return m.Digest.isEmpty()
+	case KindEntries:
+		return !slices.ContainsFunc(m.Events, func(e Event) bool { return len(e.Entries) > 0 })
+	default:
+		return false
+	}
+}
+
+// Event is a change to a Finding. Its JSON encoding is part of the Webhook and CloudEvents formats.
+type Event struct {
+	// Kind is the event type prefixed with "Finding", such as "FindingCreated".
+	Kind      string                  `json:"kind"`
+	Cluster   string                  `json:"cluster,omitempty"`
+	Namespace string                  `json:"namespace"`
+	Finding   string                  `json:"finding"`
+	UID       types.UID               `json:"uid"`
+	Severity  candorv1alpha1.Severity `json:"severity"`
+	// PreviousSeverity is the last severity that the sink was notified about.
+	PreviousSeverity candorv1alpha1.Severity `json:"previousSeverity,omitempty"`
+	Outcome          candorv1alpha1.Outcome  `json:"outcome"`
+	TimesRecurred    int32                   `json:"timesRecurred"`
+	Provider         string                  `json:"provider"`
+	Resource         Resource                `json:"resource"`
+	Summary          string                  `json:"summary"`
+	Fingerprint      string                  `json:"fingerprint,omitempty"`
+	// Exploited lists the vulnerabilities with known exploits. In an Exploited event, the list contains only the vulnerabilities added to
+	// the KEV catalog since the last notification.
+	Exploited []string `json:"exploited,omitempty"`
+	// ExploitedTotal is the number of the Finding's vulnerabilities with known exploits. It is set only if Exploited may be incomplete.
+	ExploitedTotal int32 `json:"exploitedTotal,omitempty"`
+	// DueTime is the time by which the problem should be resolved.
+	DueTime *time.Time `json:"dueTime,omitempty"`
+	// Upgrade describes the first step of the Finding's upgrade plan.
+	Upgrade string `json:"upgrade,omitempty"`
+	// Inherited is true if the event is about a known image under a new name.
+	Inherited bool `json:"inherited,omitempty"`
+	// Owner is the Finding's owner, if it has one.
+	Owner string `json:"owner,omitempty"`
+	// Reassigned is true if a Created event is about an existing Finding whose owner has changed from PreviousOwner, which can be empty.
+	Reassigned    bool   `json:"reassigned,omitempty"`
+	PreviousOwner string `json:"previousOwner,omitempty"`
+	// URL is the address of the Finding on the shared page, if there is one.
+	URL string `json:"url,omitempty"`
+	// Suppressed is set in a Suppressed event.
+	Suppressed *SuppressedEntries `json:"suppressed,omitempty"`
+	// Key is the idempotency key, which stays the same if the event is sent again.
+	Key string `json:"key"`
+	// Time is the time of the change.
+	Time time.Time `json:"time"`
+
+	Type candorv1alpha1.EventType `json:"-"`
+	// Counts is the number of entries by severity, such as "2 critical, 3 high".
+	Counts string `json:"-"`
+	// Entries lists the changed IDs, and OmittedEntries counts the rest.
+	Entries        []EntryChange `json:"-"`
+	OmittedEntries int           `json:"-"`
+	// EntriesUpgrade describes the first step of the plan that concerns the changed IDs.
+	EntriesUpgrade string `json:"-"`
+}
+
+// IsAboutEntries reports whether only the Finding's entries have changed.
+func (e Event) IsAboutEntries() bool {
+	return e.Type == candorv1alpha1.EventNewEntries || e.Type == candorv1alpha1.EventFixAvailable || e.Type == candorv1alpha1.EventEntriesFixed
+}
+
+// Resource identifies the resource that a Finding refers to.
+type Resource struct {
+	// Namespace is set only in the messages of a ClusterSignalPolicy, and only if the resource has a namespace.
+	Namespace string `json:"namespace,omitempty"`
+	Kind      string `json:"kind"`
+	Name      string `json:"name"`
+	Container string `json:"container,omitempty"`
+}

@@ -1,0 +1,19 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package sinkformat
+
+import (
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+)
+
+func TestSlackOmitsALinkThatWouldMakeASectionTooLong(t *testing.T) {
+	const page = "https://candor.example.com"
+	link := code("web", maxChatName).linkTo(page)
+	body := newSlackMessage(chatMessage{sections: []section{{{link}}, {{plain("%s", strings.Repeat("a", maxSlackSection-10)), link}}}})
+	NewWithT(t).Expect(body.Blocks[1:]).To(HaveExactElements(
+		HaveField("Text.Text", "<"+page+"|`web`>"), HaveField("Text.Text", HaveSuffix("a`web`"))))
+}

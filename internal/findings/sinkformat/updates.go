@@ -1,0 +1,48 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package sinkformat
+
+import (
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// Update is a proposed image update. Its JSON encoding is part of the Webhook and CloudEvents formats.
+type Update struct {
+	Namespace string `json:"namespace"`
+	// Name is the name of the ImageUpdate.
+	Name        string                             `json:"name"`
+	UID         types.UID                          `json:"uid"`
+	Summary     string                             `json:"summary"`
+	Image       candorv1alpha1.Artifact            `json:"image"`
+	Proposal    *candorv1alpha1.Candidate          `json:"proposal"`
+	Containers  []candorv1alpha1.AffectedContainer `json:"containers"`
+	PullRequest string                             `json:"pullRequest,omitempty"`
+}
+
+// describeUpdates returns the title and the sections for m's image updates.
+func (m Message) describeUpdates(maxItems int) (string, []section) {
+	var sections []section
+	for _, u := range m.Updates[:min(len(m.Updates), maxItems)] {
+		s := section{
+			{code(u.Summary, maxChatSummary)},
+			{
+				plain("Runs in %s. Details: ", findings.FormatCount(len(u.Containers), "container")),
+				code(fmt.Sprintf("kubectl -n %s describe imageupdate %s", u.Namespace, u.Name), maxChatSummary),
+			},
+		}
+		if u.PullRequest != "" {
+			s = append(s, line{plain("Pull request: "), code(u.PullRequest, maxChatSummary)})
+		}
+		sections = append(sections, s)
+	}
+	if omitted := len(m.Updates) - maxItems; omitted > 0 {
+		sections = append(sections, section{{plain("And %d more.", omitted)}})
+	}
+	return findings.FormatCount(len(m.Updates), "image update"), sections
+}
