@@ -63,6 +63,7 @@ Unreachable: none
 LimitReached: none
 WithinBudget: none
 Delivering: none
+OwnerNotFound: none
 SummaryPending: none
 DeliveryFailed: Warning, SignalPolicy
 SinkMisconfigured: Warning, SignalPolicy

@@ -105,6 +105,8 @@ const (
 const (
 	// ReasonDelivering means that no notifications are awaiting delivery.
 	ReasonDelivering = "Delivering"
+	// ReasonOwnerNotFound means that no Finding has an owner that a sink lists. The sink works, but the owner may be misspelled.
+	ReasonOwnerNotFound = "OwnerNotFound"
 	// ReasonSummaryPending means that Candor will send a summary once the initial scan of the namespace is complete.
 	ReasonSummaryPending = "SummaryPending"
 	// ReasonDeliveryFailed means that a notification could not be delivered. Candor retries the delivery.

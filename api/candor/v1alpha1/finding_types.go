@@ -184,6 +184,12 @@ type Tracking struct {
 	// +kubebuilder:validation:MaxLength=253
 	InheritedFrom string `json:"inheritedFrom,omitempty"`
 
+	// repository is the last image repository that the evidence named, with its registry. This field is set only while the evidence names
+	// none, because the entries come from several repositories.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	Repository string `json:"repository,omitempty"`
+
 	// renamedIDs lists the IDs that have replaced another ID for the same flaw, newest first.
 	// +optional
 	// +listType=atomic

@@ -29,6 +29,18 @@ type EntryDates struct {
 	// +required
 	Severity Severity `json:"severity,omitempty"`
 
+	// unrated is true if the severity comes from a policy, because the scanner has not rated the ID in some package.
+	// +optional
+	Unrated bool `json:"unrated,omitempty"`
+
+	// rating is the scanner's highest rating in the other packages. This field is set only together with unrated.
+	// +optional
+	Rating Severity `json:"rating,omitempty"`
+
+	// ratingTimes holds the times when the ID reached each rating.
+	// +optional
+	RatingTimes RatingTimes `json:"ratingTimes,omitzero"`
+
 	// firstSeenTime is the time when Candor first saw the ID. An ID that returns within 7 days keeps this time.
 	// +required
 	FirstSeenTime metav1.Time `json:"firstSeenTime,omitzero"`
@@ -47,7 +59,21 @@ type EntryDates struct {
 	// +optional
 	ChangeTime metav1.Time `json:"changeTime,omitzero"`
 
-	// loweredFrom is the severity that a scan of an unchanged image has lowered at loweredTime. If that severity returns within 7 days, the
+	// openedTime is the time when the ID appeared or returned. This field is set only if change is Escalated, because changeTime holds
+	// this time otherwise.
+	// +optional
+	OpenedTime metav1.Time `json:"openedTime,omitzero"`
+
+	// returnedSoon is true if the ID has returned within 7 days after it was closed.
+	// +optional
+	ReturnedSoon bool `json:"returnedSoon,omitempty"`
+
+	// exploitedTime is the time when Candor learned that the ID has known exploits. This field can be unset if that was before the ID
+	// appeared.
+	// +optional
+	ExploitedTime metav1.Time `json:"exploitedTime,omitzero"`
+
+	// loweredFrom is the rating that a scan of an unchanged image has lowered at loweredTime. If that rating returns within 7 days, the
 	// ID has not escalated.
 	// +optional
 	LoweredFrom Severity `json:"loweredFrom,omitempty"`
@@ -111,6 +137,31 @@ type EntryDates struct {
 	EarlierStates string `json:"earlierStates,omitempty"`
 }
 
+// RatingTimes holds the times since which the scanner has rated an ID at least at each severity. A time is unset if the ID has had that
+// rating from the start, or does not have it.
+// +kubebuilder:validation:MinProperties=1
+type RatingTimes struct {
+	// unrated is the time when the ID lost its rating in some package.
+	// +optional
+	Unrated metav1.Time `json:"unrated,omitzero"`
+
+	// low is the time when an unrated ID was rated.
+	// +optional
+	Low metav1.Time `json:"low,omitzero"`
+
+	// medium is the time when the rating reached MEDIUM.
+	// +optional
+	Medium metav1.Time `json:"medium,omitzero"`
+
+	// high is the time when the rating reached HIGH.
+	// +optional
+	High metav1.Time `json:"high,omitzero"`
+
+	// critical is the time when the rating reached CRITICAL.
+	// +optional
+	Critical metav1.Time `json:"critical,omitzero"`
+}
+
 // EntryGroup lists IDs that have the same history.
 type EntryGroup struct {
 	// ids is a space-separated list of IDs. Within an ID, a space is written as %20 and a percent sign as %25.
@@ -141,11 +192,16 @@ type SeverityHistory struct {
 	// +optional
 	FixDeadlineStartTime metav1.Time `json:"fixDeadlineStartTime,omitzero"`
 
-	// changeTime is the latest changeTime of an open ID.
+	// heldUntilTime is the time until which notifications count an ID with this severity, although the latest scan of an unchanged image has
+	// lowered its rating or lacks it.
+	// +optional
+	HeldUntilTime metav1.Time `json:"heldUntilTime,omitzero"`
+
+	// changeTime is the latest time when an open or held ID appeared, got a higher rating, became exploited or stopped being suppressed.
 	// +optional
 	ChangeTime metav1.Time `json:"changeTime,omitzero"`
 
-	// fixAvailableTime is the latest fixAvailableTime of an open ID.
+	// fixAvailableTime is the latest fixAvailableTime of an open or held ID.
 	// +optional
 	FixAvailableTime metav1.Time `json:"fixAvailableTime,omitzero"`
 

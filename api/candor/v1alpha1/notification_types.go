@@ -193,9 +193,13 @@ type SinkStatus struct {
 	// +optional
 	SummaryTime metav1.Time `json:"summaryTime,omitzero"`
 
-	// lastDigestTime is the time when the most recent digest was sent to the sink.
+	// lastDigestTime is the time when the most recent digest or daily message was sent to the sink.
 	// +optional
 	LastDigestTime metav1.Time `json:"lastDigestTime,omitzero"`
+
+	// deadlinesTime is the time up to which a Slack or Teams sink has been notified of the deadlines of vulnerabilities.
+	// +optional
+	DeadlinesTime metav1.Time `json:"deadlinesTime,omitzero"`
 
 	// budgetExhaustedTime is the time when the LLM budget was exhausted. The value comes from the latest BudgetExhausted notification for
 	// this sink.

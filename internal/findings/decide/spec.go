@@ -4,6 +4,7 @@
 package decide
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -98,6 +99,10 @@ func (s *step) setEvidence(next *candorv1alpha1.Finding, entries findings.Eviden
 	report.Artifact = s.chooseArtifact(entries)
 	next.Spec = findings.Spec(s.Type, s.ID, report, entries)
 	next.Spec.Replaces, next.Spec.Tracking = s.spec.Replaces, s.spec.Tracking
+	next.Spec.Tracking.Repository = ""
+	if report.Artifact.Repository == "" {
+		next.Spec.Tracking.Repository = cmp.Or(findings.RepositoryOf(s.spec.Evidence), s.spec.Tracking.Repository)
+	}
 	findings.KeepFingerprint(s.current, &next.Spec)
 	if s.current == nil {
 		replaces, err := s.Lookup.Replaces()

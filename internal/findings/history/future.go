@@ -47,7 +47,7 @@ func withoutFutureTimes(h *candorv1alpha1.History, exploited []candorv1alpha1.Ex
 	repaired := &candorv1alpha1.History{
 		Digest: h.Digest, StartTime: limitTime(h.StartTime, now), ChangeTime: limitTime(h.ChangeTime, now), ReopenedAsNew: h.ReopenedAsNew,
 	}
-	store(repaired, open, closed, exploited)
+	store(repaired, open, closed, Scan{Exploited: exploited})
 	repaired.Total, repaired.Omitted = h.Total, h.Omitted
 	return repaired
 }

@@ -38,10 +38,12 @@ func chooseInherited(items []Item, now time.Time) map[string]Item {
 	return chosen
 }
 
-// inherit returns the first record of an ID that another Finding knows, and the change to announce, if any.
+// inherit returns the first record of an ID that another Finding knows, and its change, if any.
 func inherit(known, current Item) (Item, candorv1alpha1.Change) {
 	item := asOpen(known)
 	item.ID, item.Change, item.ChangeTime, item.EarlierStates = current.ID, "", metav1.Time{}, ""
+	item.OpenedTime = metav1.Time{}
+	item.ReturnedSoon = false
 	switch {
 	case known.Suppressed && !current.Suppressed: // no sink may have heard of the ID
 		return item, candorv1alpha1.ChangeNew

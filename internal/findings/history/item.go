@@ -130,10 +130,9 @@ func closedLast(closed []Item) []Item {
 
 // times returns pointers to the times in d that cannot be in the future.
 func times(d *candorv1alpha1.EntryDates) []*metav1.Time {
-	return []*metav1.Time{
-		&d.FirstSeenTime, &d.DeadlineStartTime, &d.ChangeTime, &d.NoFixTime, &d.FixAvailableTime, &d.FixDeadlineStartTime, &d.SuppressionTime,
-		&d.LoweredTime, &d.ClosedTime,
-	}
+	return append(gainTimes(d),
+		&d.FirstSeenTime, &d.DeadlineStartTime, &d.NoFixTime, &d.FixAvailableTime, &d.FixDeadlineStartTime, &d.SuppressionTime,
+		&d.LoweredTime, &d.ClosedTime)
 }
 
 var (
@@ -145,7 +144,7 @@ func ungroup(groups []candorv1alpha1.EntryGroup) []Item {
 	var items []Item
 	for _, g := range groups {
 		for _, id := range SplitIDs(g.IDs) {
-			items = append(items, Item{id, g.EntryDates})
+			items = append(items, Item{id, g.EntryDates}.withEscalationTimes())
 		}
 	}
 	return items

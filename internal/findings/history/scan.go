@@ -90,7 +90,8 @@ func (s Scan) merge(entries []findings.Entry, filter policy.Filter) map[string]I
 		}
 		key := Key(e.ID)
 		item, isKnown := items[key]
-		item.ID, item.Severity = cmp.Or(item.ID, recordedID(e.ID)), max(item.Rank(), filter.Rank(e)).Severity()
+		item.ID = cmp.Or(item.ID, recordedID(e.ID))
+		item = item.withRanks(max(item.Rank(), filter.Rank(e)), max(item.rating(), e.Rank))
 		item.NoFix = s.HasVersions && e.Package != "" && e.Fixed == "" && (!isKnown || item.NoFix)
 		items[key] = item
 	}
@@ -128,6 +129,9 @@ func digest(open map[string]Item, exploited []candorv1alpha1.ExploitedVulnerabil
 		item := open[key]
 		data = append(append(append(data, key...), 0), item.Severity...)
 		data = strconv.AppendBool(strconv.AppendBool(data, item.NoFix), item.Suppressed)
+		if item.Unrated {
+			data = append(append(data, '?'), item.Rating...)
+		}
 	}
 	for _, v := range exploited {
 		data = append(append(append(data, 0), v.ID...), v.DateAdded...)

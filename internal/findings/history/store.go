@@ -13,7 +13,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings"
 )
 
 const (
@@ -27,17 +26,17 @@ const (
 func Of(items map[string]Item, startTime metav1.Time, exploited []candorv1alpha1.ExploitedVulnerability) *candorv1alpha1.History {
 	h, all := &candorv1alpha1.History{StartTime: startTime}, slices.Collect(maps.Values(items))
 	if len(all) > 0 && all[0].Outcome != "" {
-		store(h, nil, all, nil)
+		store(h, nil, all, Scan{})
 		return h
 	}
 	h.Digest = digest(items, exploited)
-	store(h, all, nil, exploited)
+	store(h, all, nil, Scan{Exploited: exploited})
 	return h
 }
 
 // store writes items to h, and summarizes them. If they exceed MaxBytes, it drops the earlier states, then the oldest closed items, and
 // then the least important open items.
-func store(h *candorv1alpha1.History, open, closed []Item, exploited []candorv1alpha1.ExploitedVulnerability) {
+func store(h *candorv1alpha1.History, open, closed []Item, s Scan) {
 	slices.SortFunc(open, compareImportance)
 	slices.SortFunc(closed, func(a, b Item) int { return cmp.Or(b.ClosedTime.Compare(a.ClosedTime.Time), compareImportance(a, b)) })
 	remaining := MaxBytes - summaryBytes
@@ -46,10 +45,10 @@ func store(h *candorv1alpha1.History, open, closed []Item, exploited []candorv1a
 	h.Total, h.Omitted = int32(len(open)), int32(len(open)-listed)
 	h.Closed, listed = group(closed, &remaining)
 	if remaining < 0 && forgetStates(open, closed) {
-		store(h, open, closed, exploited)
+		store(h, open, closed, s)
 		return
 	}
-	summarize(h, slices.Concat(open, closed[:listed]), exploited)
+	summarize(h, slices.Concat(open, closed[:listed]), s)
 }
 
 // compareImportance orders items by descending severity and then by descending ID, so that the CVEs of recent years come first.
@@ -92,31 +91,4 @@ func inUTC(d candorv1alpha1.EntryDates) candorv1alpha1.EntryDates {
 func jsonBytes(value any) int {
 	text, _ := json.Marshal(value)
 	return len(text)
-}
-
-// summarize sets the fields of h that deadlines and notifications read from the manager's cache.
-func summarize(h *candorv1alpha1.History, items []Item, exploited []candorv1alpha1.ExploitedVulnerability) {
-	var byRank [findings.Critical + 1]candorv1alpha1.SeverityHistory
-	for _, item := range items {
-		s := &byRank[item.Rank()]
-		switch {
-		case item.Suppressed:
-		case item.IsFixed():
-			s.Severity, s.FixedTime.Time = item.Severity, latest(s.FixedTime.Time, item.ClosedTime.Time)
-		case item.Outcome == "":
-			s.Severity, s.Open = item.Severity, s.Open+1
-			s.DeadlineStartTime.Time = earliest(s.DeadlineStartTime.Time, item.DeadlineStart())
-			s.FixDeadlineStartTime.Time = earliest(s.FixDeadlineStartTime.Time, item.FixDeadlineStart())
-			s.ChangeTime.Time = latest(s.ChangeTime.Time, item.ChangeTime.Time)
-			if !item.NoFix {
-				s.FixAvailableTime.Time = latest(s.FixAvailableTime.Time, item.FixAvailableTime.Time)
-			}
-			h.ExploitedStartTime.Time = earliest(h.ExploitedStartTime.Time, item.ExploitedStart(exploited))
-		}
-	}
-	for _, s := range slices.Backward(byRank[findings.Low:]) {
-		if s.Severity != "" {
-			h.BySeverity = append(h.BySeverity, s)
-		}
-	}
 }

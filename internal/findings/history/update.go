@@ -4,15 +4,16 @@
 package history
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
 )
 
@@ -55,7 +56,8 @@ func Update(previous *candorv1alpha1.History, s Scan, now time.Time) Result {
 			continue
 		}
 		if s.Close == nil { // a revision without a report may still have the recorded state
-			item.Severity, item.NoFix = max(item.Rank(), known.Rank()).Severity(), item.NoFix && known.NoFix
+			item = item.withRanks(max(item.Rank(), known.Rank()), max(item.rating(), known.rating()))
+			item.NoFix = item.NoFix && known.NoFix
 		}
 		u.open[key] = u.change(key, known, item)
 	}
@@ -86,7 +88,7 @@ func Update(previous *candorv1alpha1.History, s Scan, now time.Time) Result {
 		}
 	}
 	closed := slices.DeleteFunc(u.closed, func(i Item) bool { return i.Outcome == "" || now.Sub(i.ClosedTime.Time) > Retention })
-	store(h, slices.Collect(maps.Values(u.open)), closed, s.Exploited)
+	store(h, slices.Collect(maps.Values(u.open)), closed, s)
 	if previous != nil && s.Close == nil && previous.Omitted > 0 { // the omitted IDs may still be running
 		h.Omitted = max(h.Omitted, previous.Omitted)
 		if equality.Semantic.DeepEqual(h.Open, previous.Open) {
@@ -110,8 +112,10 @@ type update struct {
 	inherited  map[string]Item
 	// reopened holds the closed records of the IDs that have returned and keep their dates.
 	reopened map[string]Item
-	// previouslySelected holds the IDs that the previous filter would select now. A change that only the current filter shows is no news.
+	// previouslySelected holds the IDs that the previous filter would select now. Any other ID is of unknown age, so it gets no change.
 	previouslySelected map[string]Item
+	// exploited holds the Key of each unsuppressed ID with known exploits.
+	exploited sets.Set[string]
 	// lastListed is the last open item that the previous history had room for. It is nil if that history omitted nothing.
 	lastListed  *Item
 	hasReturned bool
@@ -121,6 +125,12 @@ func newUpdate(previous *candorv1alpha1.History, s Scan, now time.Time) *update 
 	u := &update{
 		scan: s, previous: previous, open: map[string]Item{}, closed: ClosedEntries(previous), lastClosed: map[string]int{},
 		inherited: chooseInherited(s.Inherited, now), previouslySelected: map[string]Item{}, reopened: map[string]Item{},
+	}
+	u.exploited = sets.New[string]()
+	for _, e := range s.Unsuppressed {
+		if e.Exploit != nil {
+			u.exploited.Insert(Key(e.ID))
+		}
 	}
 	now = now.Truncate(time.Second)
 	if previous != nil {
@@ -146,7 +156,7 @@ func (u *update) lastClosedItems() map[string]Item {
 	items := map[string]Item{}
 	for _, item := range closedLast(u.closed) {
 		dates := candorv1alpha1.EntryDates{Severity: item.Severity, NoFix: item.NoFix, Suppressed: u.scan.keepsSuppressed(item)}
-		items[Key(item.ID)] = Item{item.ID, dates}
+		items[Key(item.ID)] = Item{item.ID, dates}.withRanks(item.Rank(), item.rating())
 	}
 	return items
 }
@@ -188,28 +198,32 @@ func (u *update) add(key string, current Item) Item {
 		return u.suppress(item, current.Suppressed)
 	}
 	item = u.change(key, item, current)
-	if _, isNews := u.previouslySelected[key]; isNews && change != "" {
+	if _, wasSelected := u.previouslySelected[key]; wasSelected && change != "" {
 		item.Change, item.ChangeTime = change, u.now
+		item.OpenedTime = metav1.Time{}
 		u.Opened = append(u.Opened, item)
 	}
 	return item
 }
 
-// reopen returns the record of a closed ID that is selected again, and the change to announce, if any. If the ID keeps its dates, closed
+// reopen returns the record of a closed ID that is selected again, and its change, if any. If the ID keeps its dates, closed
 // loses its outcome.
 func (u *update) reopen(closed *Item, fresh Item) (Item, candorv1alpha1.Change) {
-	wasNeverGone := closed.Outcome == candorv1alpha1.OutcomeOutOfPolicy || closed.Outcome == candorv1alpha1.OutcomeStale
-	isRecent := u.now.Sub(closed.ClosedTime.Time) <= ReturnWindow
+	wasNeverGone := closed.wasNeverGone()
+	isSoon := closed.ClosedRecently(u.now.Time)
 	isRetained := u.now.Sub(closed.ClosedTime.Time) <= Retention
 	change := candorv1alpha1.ChangeReturned
 	switch {
-	case wasNeverGone && isRecent: // the scanner or the policy has blinked
+	case wasNeverGone && isSoon: // the scanner or the policy has blinked
 		change = ""
-	case wasNeverGone && isRetained, isRecent:
+	case wasNeverGone && isRetained, isSoon:
 	default:
 		return fresh, change
 	}
 	item := asOpen(*closed)
+	if change != "" {
+		item.ReturnedSoon = isSoon
+	}
 	u.reopened[Key(item.ID)] = *closed
 	closed.Outcome = ""
 	return item, change
@@ -223,34 +237,57 @@ func asOpen(item Item) Item {
 
 // change applies the current state of an ID to its record.
 func (u *update) change(key string, item, current Item) Item {
-	item = u.changeSeverity(key, item, current.Severity)
+	item = u.changeSeverity(key, item, current)
 	item = u.changeFix(item, current.NoFix)
+	item = u.changeExploited(key, item)
 	return u.suppress(item, current.Suppressed)
 }
 
 // changeSeverity records an escalation, unless only a wider policy shows it, or the rating returns to where it recently was.
-func (u *update) changeSeverity(key string, item Item, severity candorv1alpha1.Severity) Item {
-	rank, known := findings.RankOf(string(severity)), item.Rank()
-	if u.now.Sub(item.LoweredTime.Time) <= ReturnWindow {
-		known = max(known, findings.RankOf(string(item.LoweredFrom)))
+func (u *update) changeSeverity(key string, item, current Item) Item {
+	known := max(item.Rank(), item.heldRating(u.now.Time))
+	if current.Rank() > known && u.previouslySelected[key].Rank() > known {
+		item.OpenedTime = metav1.NewTime(cmp.Or(item.AppearanceTime(), item.FirstSeenTime.Time))
+		item.Change = candorv1alpha1.ChangeEscalated
+		item.ChangeTime = u.now
 	}
-	switch {
-	case rank == item.Rank():
-	case rank >= known:
-		if rank > known && u.previouslySelected[key].Rank() > known {
-			item.Change, item.ChangeTime = candorv1alpha1.ChangeEscalated, u.now
-		}
-		item.LoweredFrom, item.LoweredTime = "", metav1.Time{}
-	case known == item.Rank() && u.scan.IsSameImage:
-		item.LoweredFrom, item.LoweredTime = item.Severity, u.now
+	item = u.changeRating(item, current)
+	return item.withRanks(current.Rank(), current.rating())
+}
+
+// changeRating records since when the ID has had each rating, and holds a rating that a scan of an unchanged image has lowered.
+func (u *update) changeRating(item, current Item) Item {
+	held := item.heldRating(u.now.Time)
+	switch rating := current.rating(); {
+	case rating == item.rating():
+	case rating >= held:
+		item.LoweredFrom = ""
+		item.LoweredTime = metav1.Time{}
+	case held == item.rating() && u.scan.IsSameImage:
+		item.LoweredFrom = held.Severity()
+		item.LoweredTime = u.now
 	}
-	item.Severity = severity
+	for rank := held + 1; rank <= current.rating(); rank++ {
+		*ratingTime(&item.RatingTimes, rank) = u.now
+	}
+	if current.Unrated && !item.Unrated {
+		item.RatingTimes.Unrated = u.now
+	}
+	return item
+}
+
+// changeExploited records when the ID became known to be exploited.
+func (u *update) changeExploited(key string, item Item) Item {
+	wasExploited := !item.ExploitedTime.IsZero() || isListed(item.ID, u.scan.PreviousExploited) || u.reopened[key].Exploited
+	if !wasExploited && u.exploited.Has(key) {
+		item.ExploitedTime = u.now
+	}
 	return item
 }
 
 // changeFix records that an ID has gained or lost its fixed version.
 func (u *update) changeFix(item Item, noFix bool) Item {
-	hasBlinked := !item.NoFixTime.IsZero() && u.now.Sub(item.NoFixTime.Time) <= ReturnWindow
+	hasBlinked := isRecent(item.NoFixTime, u.now.Time)
 	switch {
 	case item.NoFix == noFix:
 	case noFix && u.scan.IsSameImage:
@@ -273,8 +310,10 @@ func (u *update) suppress(item Item, isSuppressed bool) Item {
 	}
 	if !isSuppressed {
 		// No sink was notified about the changes during the suppression, so they take effect now.
-		if item.Change != "" && !item.ChangeTime.Before(&item.SuppressionTime) {
-			item.ChangeTime = u.now
+		for _, gained := range gainTimes(&item.EntryDates) {
+			if !gained.IsZero() && !gained.Before(&item.SuppressionTime) {
+				*gained = u.now
+			}
 		}
 		pause := u.now.Sub(item.SuppressionTime.Time)
 		switch {

@@ -88,8 +88,9 @@ func (t Target) countEntries(list []*candorv1alpha1.Finding, since, now time.Tim
 			return counts, false
 		}
 		h, policies := details.Finding.Spec.History, t.Policies.For(findings.IdentityOf(f))
+		viewer := t.viewerOf(f, now)
 		for _, item := range slices.Concat(history.OpenEntries(h), history.ClosedEntries(h)) {
-			if !t.selectsItem(f, item, f.Spec.Evidence != nil && !item.ExploitedStart(f.Spec.Evidence.Exploited).IsZero()) {
+			if !viewer.current(item).isSelected {
 				continue
 			}
 			hasOpened := isNew(item.Change) && item.ChangeTime.After(since)
@@ -118,17 +119,29 @@ func isSuppressed(f *candorv1alpha1.Finding) bool {
 }
 
 func (t Target) summaryMessage(findings []*candorv1alpha1.Finding, now time.Time) Message {
-	s := t.summarize(findings)
+	inView := make([]*candorv1alpha1.Finding, len(findings))
+	for i, f := range findings {
+		inView[i] = withHeldIDs(f, now)
+	}
+	s := t.summarize(inView)
 	m := t.newMessage(sinkformat.KindSummary, now, fmt.Sprint(s))
 	m.Summary, m.startsSuppressedEvents = &s, t.subscribesTo(candorv1alpha1.EventSuppressed)
 	return m
 }
 
-func (t Target) digestMessage(findings []*candorv1alpha1.Finding, since, now time.Time) (m Message, isComplete bool) {
-	m = t.newMessage(sinkformat.KindDigest, now, formatTime(since))
+// digestMessage returns the digest for the time since the previous one. The boolean is false if a Finding could not be read.
+func (t Target) digestMessage(findings []*candorv1alpha1.Finding, since, now time.Time) (Message, bool) {
+	m, isComplete := t.dailyMessage(findings, since, now)
+	if !isComplete {
+		return m, false
+	}
 	m.Digest = t.buildDigest(findings, since, now)
 	m.Digest.Entries, isComplete = t.countEntries(findings, since, now)
 	return m, isComplete
+}
+
+func (t Target) receivesDigests() bool {
+	return t.DigestInterval > 0 && t.subscribesTo(candorv1alpha1.EventDigest)
 }
 
 func (t Target) budgetMessage(exhausted, now time.Time) Message {

@@ -3,12 +3,14 @@
 
 // Package notify determines which notifications to send to a sink. Package sinkformat encodes them.
 //
-// Each Finding stores the last state that each sink was notified about. Candor sends notifications for the changes between that state and
-// the current one, so a sink catches up even after a long outage. The main types and functions are:
+// A Finding's history stores facts about each ID, and its status stores how much each sink has been told. News is the difference between
+// the sink's current view of the facts and its view at that time, so a sink catches up even after a long outage:
 //
-//	StateOf             the part of a Finding's state that triggers notifications, such as HIGH/0
 //	Target.DueMessages  the messages to send now
-//	Message.Request     the HTTP request for a message
+//	viewer              what the sink's own policy makes of an ID's facts
+//	viewer.changeSince  the change to an ID that a program receives, once for each Finding
+//	eventBetween        the event about a Finding as a whole, from two values of StateOf
+//	Target.judge        the change to a vulnerability that a chat sink receives, once for all of its Findings
 //	Message.Record      updates the sink's status after delivery
 //
 // Alertmanager is an exception: Candor sends alerts for all open Findings every five minutes, because Alertmanager resolves alerts that are

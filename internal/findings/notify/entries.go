@@ -4,7 +4,6 @@
 package notify
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -12,7 +11,6 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
-	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
@@ -66,45 +64,52 @@ func (t Target) entriesNotifiedUntil(f *candorv1alpha1.Finding, summarized time.
 }
 
 // pendingEntryEvent returns the most important type of change to f's entries after since, and its time. The result is empty if there is no
-// change for the sink. It does not need the IDs in f's history.
+// change for the sink. It does not need the IDs in f's history, so the views of those IDs can still turn out to be equal.
 func (t Target) pendingEntryEvent(f *candorv1alpha1.Finding, since time.Time) (candorv1alpha1.EventType, time.Time) {
 	h := f.Spec.History
 	if h == nil || !h.ChangeTime.After(since) || isSuppressed(f) {
 		return "", time.Time{}
 	}
-	for _, event := range []candorv1alpha1.EventType{candorv1alpha1.EventNewEntries, candorv1alpha1.EventFixAvailable, candorv1alpha1.EventEntriesFixed} {
-		for _, s := range h.BySeverity {
-			changed := s.ChangeTime
-			switch event {
-			case candorv1alpha1.EventFixAvailable:
-				changed = s.FixAvailableTime
-			case candorv1alpha1.EventEntriesFixed:
-				changed = s.FixedTime
-			}
-			if changed.After(since) && t.subscribesTo(event) && findings.RankOf(string(s.Severity)) >= t.minRank(f) {
-				return event, changed.Time
-			}
+	var gained, fixPublished, fixed time.Time
+	for _, s := range h.BySeverity {
+		if findings.RankOf(string(s.Severity)) >= t.minRank(f) {
+			gained = later(gained, s.ChangeTime.Time)
+			fixPublished = later(fixPublished, s.FixAvailableTime.Time)
+			fixed = later(fixed, s.FixedTime.Time)
 		}
 	}
-	return "", time.Time{}
+	if t.Policy.Spec.IgnoreUnfixed { // the fix brings the ID into the view
+		gained = later(gained, fixPublished)
+	}
+	switch {
+	case gained.After(since) && t.subscribesTo(candorv1alpha1.EventNewEntries):
+		return candorv1alpha1.EventNewEntries, gained
+	case fixPublished.After(since) && t.subscribesTo(candorv1alpha1.EventFixAvailable):
+		return candorv1alpha1.EventFixAvailable, fixPublished
+	case fixed.After(since) && t.receivesFixedIDs(f):
+		return candorv1alpha1.EventEntriesFixed, fixed
+	default:
+		return "", time.Time{}
+	}
 }
 
-// addDetails completes e with the changed entries and the best upgrade. It returns false if e has to wait, because the Finding is changing
-// or cannot be read.
-func (t Target) addDetails(e *pendingEvent) bool {
-	f := e.source
+// read returns the details of a cached Finding. The boolean is false if the Finding is changing or cannot be read.
+func (t Target) read(f *candorv1alpha1.Finding) (Details, bool) {
+	if isStatusBehind(f) {
+		return Details{}, false
+	}
+	details, isRead := t.Read(f)
+	return details, isRead && EntriesTime(details.Finding).Equal(EntriesTime(f))
+}
+
+// addDetails completes e with the changed entries and the best upgrade. It returns false if e has to wait.
+func (t Target) addDetails(e *pendingEvent, now time.Time) bool {
 	if !e.needsDetails() {
 		return true
 	}
-	if isStatusBehind(f) {
+	details, isRead := t.read(e.source)
+	if !isRead {
 		return false
-	}
-	details, isRead := t.Read(f)
-	if !isRead || !EntriesTime(details.Finding).Equal(EntriesTime(f)) {
-		return false
-	}
-	if !e.lessSevereSince.IsZero() && hasOnlyOlderEntries(details.Finding, e.Severity, e.lessSevereSince) {
-		*e = t.withoutEscalation(*e)
 	}
 	plan := details.Finding.Spec.UpgradePlan
 	if plan != nil && len(plan.Steps) > 0 && verify.IsOpen(e.Outcome) {
@@ -113,7 +118,7 @@ func (t Target) addDetails(e *pendingEvent) bool {
 	if e.entriesSince.IsZero() {
 		return true
 	}
-	changes, limit := t.changedEntries(details, e), maxEventEntries
+	changes, limit := t.changedEntries(details, e, now), maxEventEntries
 	if isInitial := e.Type == candorv1alpha1.EventCreated || e.Type == candorv1alpha1.EventRecurred; isInitial && len(changes) > maxInitialEntries {
 		limit = 0
 	}
@@ -127,7 +132,7 @@ func (t Target) addDetails(e *pendingEvent) bool {
 
 func (e pendingEvent) needsDetails() bool {
 	namesUpgrade := e.Type != candorv1alpha1.EventResolved && !e.isSilent() && e.source.Spec.UpgradePlan != nil
-	return namesUpgrade || !e.entriesSince.IsZero() || !e.lessSevereSince.IsZero()
+	return namesUpgrade || !e.entriesSince.IsZero()
 }
 
 // isStatusBehind reports whether f's status lags behind the spec. The next status may result in an event that belongs in the same message.
@@ -154,55 +159,85 @@ func describeStepFor(plan *candorv1alpha1.UpgradePlan, changes []sinkformat.Entr
 	return findings.Clean(upgrade.DescribeEndOfLife(plan.EndOfLifeOS), maxSummary)
 }
 
-// changedEntries returns the changes that the sink has not been notified about, most important first.
-func (t Target) changedEntries(details Details, e *pendingEvent) []sinkformat.EntryChange {
-	f, reported := details.Finding, map[string][]findings.Entry{}
-	for _, entry := range details.Entries {
-		reported[history.Key(entry.ID)] = append(reported[history.Key(entry.ID)], entry)
+// changeSince compares an ID's current view with its view at the time up to which the sink was notified. It returns the most important
+// change that the sink wants, if any, and the time that identifies that change.
+func (v viewer) changeSince(item history.Item, since time.Time, isWanted func(candorv1alpha1.Change) bool) (candorv1alpha1.Change, time.Time) {
+	before, now := v.at(item, since), v.current(item)
+	if !now.isSelected {
+		return "", time.Time{}
 	}
+	isPresent := item.IsPresent(v.now)
+	hasAppeared := isPresent && item.AppearanceTime().After(since)
+	ratingTime := later(item.ChangeTime.Time, item.RatingTime(item.Facts(nil, v.now).Rating))
+	selectionTime := later(ratingTime, later(item.FixAvailableTime.Time, item.ExploitedTime.Time))
+	for _, c := range []struct {
+		change      candorv1alpha1.Change
+		hasHappened bool
+		time        time.Time
+	}{
+		{candorv1alpha1.ChangeFixed, item.IsFixed() && item.ClosedTime.After(since), item.ClosedTime.Time},
+		{candorv1alpha1.ChangeReturned, hasAppeared && item.Change == candorv1alpha1.ChangeReturned, ratingTime},
+		{candorv1alpha1.ChangeNew, hasAppeared && item.Change != candorv1alpha1.ChangeReturned, ratingTime},
+		{candorv1alpha1.ChangeEscalated, isPresent && before.rank != findings.Unknown && now.rank > before.rank, ratingTime},
+		{candorv1alpha1.ChangeNew, isPresent && !before.isSelected && !hasAppeared, selectionTime},
+		{candorv1alpha1.ChangeFixAvailable, isPresent && now.hasFix && !before.hasFix, item.FixAvailableTime.Time},
+	} {
+		if c.hasHappened && isWanted(c.change) {
+			return c.change, c.time
+		}
+	}
+	return "", time.Time{}
+}
+
+// changedEntries returns the changes that the sink has not been notified about, most important first.
+func (t Target) changedEntries(details Details, e *pendingEvent, now time.Time) []sinkformat.EntryChange {
+	f, reported := details.Finding, details.entriesByKey()
 	isWanted := func(c candorv1alpha1.Change) bool {
 		isKnown := e.omitsReturned && c == candorv1alpha1.ChangeReturned
 		return !isKnown && t.subscribesTo(eventFor(c))
 	}
-	reportType, _ := reportTypes.ByProvider(f.Spec.Source.Provider)
+	viewer := t.viewerOf(f, now)
 	var changes []sinkformat.EntryChange
-	for _, item := range slices.Concat(history.OpenEntries(f.Spec.History), history.ClosedEntries(f.Spec.History)) {
-		change, changed := item.ChangeSince(e.entriesSince, isWanted)
+	for _, item := range latestItems(f.Spec.History) {
+		change, changed := viewer.changeSince(item, e.entriesSince, isWanted)
 		if change == "" {
 			continue
 		}
 		c := sinkformat.EntryChange{
-			ID: findings.Clean(item.ID, findings.MaxName), Change: change, Severity: item.Severity,
+			ID: findings.Clean(item.ID, findings.MaxName), Change: change, Severity: viewer.current(item).rank.Severity(),
 			Findings: []sinkformat.EntryFinding{{
 				Namespace: e.Namespace, Finding: e.Finding, Resource: e.Resource, Owner: e.Owner,
 				Key: hash(string(f.UID), t.policyID(), t.Sink.Name, item.ID, formatTime(changed)),
 			}},
 		}
-		if reportType.Class == findings.ClassVulnerability || strings.HasPrefix(item.ID, "CVE-") {
+		if isVulnerability(f) || strings.HasPrefix(item.ID, "CVE-") {
 			c.URL = t.Page.Vulnerability(c.ID)
 		}
+		c.Exploited = item.Outcome != "" && !item.IsFixed() && item.Exploited // a held ID is in no report
 		for _, entry := range reported[history.Key(item.ID)] {
 			c.Exploited, c.EPSSPercentile = c.Exploited || entry.Exploit != nil, max(c.EPSSPercentile, entry.EPSSPercentile)
 			if short := findings.TruncateEntry(entry); short.Package != "" {
 				c.AddPackages(sinkformat.Package{Name: short.Package, InstalledVersion: short.InstalledVersion, FixedVersion: short.FixedVersion})
 			}
 		}
-		if t.selectsItem(f, item, c.Exploited) {
-			changes = append(changes, c)
-		}
+		changes = append(changes, c)
 	}
 	slices.SortFunc(changes, sinkformat.CompareChanges)
 	return changes
 }
 
-// selectsItem reports whether an unsuppressed ID meets the sink's minimum severity and is selected by the sink's own SignalPolicy. Another
-// policy in the namespace may select more.
-func (t Target) selectsItem(f *candorv1alpha1.Finding, item history.Item, isExploited bool) bool {
-	minRank := cmp.Or(findings.RankOf(string(t.Sink.MinSeverity)), policy.MinRank(t.Policy))
-	if isExploited {
-		minRank = t.minRank(f)
+func (d Details) entriesByKey() map[string][]findings.Entry {
+	byKey := map[string][]findings.Entry{}
+	for _, entry := range d.Entries {
+		key := history.Key(entry.ID)
+		byKey[key] = append(byKey[key], entry)
 	}
-	return !item.Suppressed && item.Rank() >= minRank && (!item.NoFix || !t.Policy.Spec.IgnoreUnfixed)
+	return byKey
+}
+
+func isVulnerability(f *candorv1alpha1.Finding) bool {
+	reportType, _ := reportTypes.ByProvider(f.Spec.Source.Provider)
+	return reportType.Class == findings.ClassVulnerability
 }
 
 var reportTypes = provider.ReportTypes()

@@ -46,7 +46,7 @@ func (t Target) DescribeDelivery(f *candorv1alpha1.Finding) (isNotified bool, re
 	}
 	isUnchanged := f.Status.PreviousState == "" && EntriesTime(f).Equal(firstScanTime(f))
 	isNoNews := isUnchanged || isInheritedAndGone(f)
-	if isNoNews && isInherited(f) && sinkformat.FormatOf(t.Sink).IsChat {
+	if isNoNews && isInherited(f) && t.omitsInherited(f) {
 		return false, fmt.Sprintf("The IDs were already known from Finding %s. A chat sink is notified only of later changes.", f.Spec.Tracking.InheritedFrom)
 	}
 	if pending := t.pendingEvents([]*candorv1alpha1.Finding{f}, status); len(pending) > 0 {
@@ -56,6 +56,8 @@ func (t Target) DescribeDelivery(f *candorv1alpha1.Finding) (isNotified bool, re
 		return false, fmt.Sprintf("The %s event will be sent with the next message.", pending[0].Type)
 	}
 	switch {
+	case t.deferralOf(f).isSet():
+		return false, "The sink already knows the vulnerabilities from other workloads. The next daily message will include this Finding."
 	case f.Status.NotifiedStates[stateKey] != "":
 		return true, "The sink has been notified of all relevant changes."
 	case f.Status.FirstSeenTime.After(status.SummaryTime.Add(-quietPeriod)) || !t.isRelevant(f):

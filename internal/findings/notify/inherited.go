@@ -20,6 +20,12 @@ func isInheritedAndGone(f *candorv1alpha1.Finding) bool {
 	return isInherited(f) && f.Status.VerificationOutcome == candorv1alpha1.OutcomeWorkloadGone
 }
 
+// omitsInherited reports whether the sink is spared the creation and deletion of f if f is inherited. Vulnerabilities need no such rule,
+// because a chat sink receives each of them only once.
+func (t Target) omitsInherited(f *candorv1alpha1.Finding) bool {
+	return sinkformat.FormatOf(t.Sink).IsChat && !t.receivesNews(f)
+}
+
 // withoutInherited reduces an event about an inherited Finding to the changes that the sink does not know from the earlier Findings in
 // list. A program tracks each Finding, so it still receives Created and Resolved, with a mark.
 func (t Target) withoutInherited(e pendingEvent, list []*candorv1alpha1.Finding) pendingEvent {

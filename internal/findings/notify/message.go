@@ -38,6 +38,8 @@ type Message struct {
 	replacesDigest bool
 	// startsSuppressedEvents is true if the sink receives Suppressed events from this message on.
 	startsSuppressedEvents bool
+	// coversDeadlines is true if the sink knows all deadlines up to the message's time once it has received the message.
+	coversDeadlines bool
 }
 
 // pendingEvent is a change to a Finding that a sink has not received.
@@ -51,8 +53,8 @@ type pendingEvent struct {
 	entriesSince time.Time
 	// omitsReturned is true if the sink assumes that the IDs that have returned were never gone.
 	omitsReturned bool
-	// lessSevereSince is set in an Escalated event that may only undo a decrease. The sink knows the IDs from before this time.
-	lessSevereSince time.Time
+	// deferral is set if the Finding has changes for the next daily message.
+	deferral deferral
 	// stateKey is the key in status.notifiedStates under which the delivery is recorded.
 	stateKey string
 	// suppressedUntil is set if the event covers the Finding's suppressed entries between two positions, instead of its state.
@@ -62,15 +64,13 @@ type pendingEvent struct {
 func (t Target) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.EventType, known, state candorv1alpha1.NotifiedState) pendingEvent {
 	source := f.Spec.Source
 	e := pendingEvent{NotifiedState: known, State: state, source: f, stateKey: StateKey(t.Policy, t.Sink.Name)}
+	e.deferral = t.deferralOf(f)
 	e.Event = sinkformat.Event{
 		Kind: "Finding" + string(event), Cluster: t.Cluster, Namespace: f.Namespace, Finding: f.Name, UID: f.UID,
 		Severity: f.Status.Severity, PreviousSeverity: parseSeverity(known), Outcome: f.Status.VerificationOutcome, TimesRecurred: f.Status.TimesRecurred,
 		Provider: findings.Clean(source.Provider, findings.MaxKind),
-		Resource: sinkformat.Resource{
-			Namespace: t.resourceNamespace(f), Kind: findings.Clean(source.Kind, findings.MaxKind),
-			Name: findings.Clean(source.Name, findings.MaxName), Container: findings.Clean(source.Container, findings.MaxName),
-		},
-		Summary: findings.Clean(f.Spec.Summary, maxSummary), Fingerprint: f.Status.Fingerprint,
+		Resource: t.resourceOf(f),
+		Summary:  findings.Clean(f.Spec.Summary, maxSummary), Fingerprint: f.Status.Fingerprint,
 		Key:  hash(string(f.UID), t.policyID(), t.Sink.Name, string(withEntriesTime(state, EntriesTime(f)))),
 		Time: f.Status.LastChangeTime.UTC(), Type: event, Counts: findings.Brief(f.Spec.Evidence),
 		Owner: f.Owner(), URL: t.Page.Finding(f.Namespace, f.Name),
@@ -97,6 +97,14 @@ func (t Target) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.EventTy
 		}
 	}
 	return e
+}
+
+func (t Target) resourceOf(f *candorv1alpha1.Finding) sinkformat.Resource {
+	source := f.Spec.Source
+	return sinkformat.Resource{
+		Namespace: t.resourceNamespace(f), Kind: findings.Clean(source.Kind, findings.MaxKind),
+		Name: findings.Clean(source.Name, findings.MaxName), Container: findings.Clean(source.Container, findings.MaxName),
+	}
 }
 
 // newMessage returns an empty message. The idempotency key is derived from the values in key, so those values must uniquely identify the
@@ -171,7 +179,10 @@ func (m Message) Split() []Message {
 		return nil
 	}
 	middle := len(m.Events) / 2
-	return []Message{m.withEvents(m.pending[:middle]), m.withEvents(m.pending[middle:])}
+	first, second := m.withEvents(m.pending[:middle]), m.withEvents(m.pending[middle:])
+	first.News, second.News = splitNews(m.News, second.Events)
+	second.coversDeadlines = false
+	return []Message{first, second}
 }
 
 // Record marks m as delivered in the sink's status.
@@ -182,6 +193,9 @@ func (m Message) Record(status *candorv1alpha1.SinkStatus) {
 	}
 	if m.startsSuppressedEvents {
 		status.SuppressedEventsStartTime = now
+	}
+	if m.coversDeadlines {
+		status.DeadlinesTime = now
 	}
 	switch m.Kind {
 	case sinkformat.KindSummary:
@@ -214,7 +228,8 @@ func (m Message) StatesAfterDelivery() []FindingState {
 			states = append(states, e.stateToStore(candorv1alpha1.NotifiedState(e.suppressedUntil.String())))
 			continue
 		}
-		known, current := parseState(e.NotifiedState), parseState(e.State)
+		known := parseState(e.NotifiedState)
+		current := keepHeld(known, parseState(e.State), e.source, m.Time)
 		if current.severity() != "" {
 			current.lastDecrease = known.lastDecrease
 			if findings.RankOf(current.status) < findings.RankOf(known.status) {
@@ -222,7 +237,7 @@ func (m Message) StatesAfterDelivery() []FindingState {
 			}
 		}
 		state := withEntriesTime(candorv1alpha1.NotifiedState(current.String()), EntriesTime(e.source))
-		states = append(states, e.stateToStore(state))
+		states = append(states, e.stateToStore(state+e.deferral.suffix()))
 	}
 	return states
 }

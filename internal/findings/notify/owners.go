@@ -7,6 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/verify"
@@ -36,6 +38,18 @@ func SelectsOwner(p *candorv1alpha1.SignalPolicy, sink *candorv1alpha1.Sink, own
 }
 
 func (t Target) selectsOwner(owner string) bool { return SelectsOwner(t.Policy, &t.Sink, owner) }
+
+// UnmatchedOwners returns the owners that the sink lists and that none of the Findings has.
+func (t Target) UnmatchedOwners(list []*candorv1alpha1.Finding) []string {
+	if len(t.Sink.Owners) == 0 {
+		return nil
+	}
+	unmatched := sets.New(t.Sink.Owners...)
+	for _, f := range list {
+		unmatched.Delete(f.Owner())
+	}
+	return sets.List(unmatched)
+}
 
 // ownerChange returns f's previous owner and the time of the change, which is zero if the owner has never changed.
 func ownerChange(f *candorv1alpha1.Finding) (string, time.Time) {

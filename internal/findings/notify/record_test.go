@@ -152,7 +152,7 @@ func (l *timeline) deliver() []string {
 	for range 2 {
 		l.now = l.now.Add(time.Minute)
 		messages, _ := l.target.DueMessages(l.findings, l.now)
-		states := l.target.SeverityDecreases(l.findings, messages)
+		states := l.target.SeverityDecreases(l.findings, messages, l.now)
 		for _, m := range messages {
 			states = append(states, m.StatesAfterDelivery()...)
 			m.Record(&l.target.Policy.Status.Sinks[0])

@@ -43,15 +43,16 @@ type state struct {
 	lastDecrease string
 }
 
-// entriesPrefix introduces the last part of a value in status.notifiedStates. That part is the time up to which the sink has been notified
+// entriesPrefix introduces the second part of a value in status.notifiedStates. That part is the time up to which the sink has been notified
 // of changes to the Finding's entries.
 const entriesPrefix = ";entries="
 
-// storedState returns the two parts of the sink's value in f's status.notifiedStates. The boolean is false if there is no such value.
+// storedState returns the first two parts of the sink's value in f's status.notifiedStates. The boolean is false if there is no such value.
 // Times that lie in the future are dropped, because they would hide all changes until then.
 func (t Target) storedState(f *candorv1alpha1.Finding) (candorv1alpha1.NotifiedState, time.Time, bool) {
 	key, isRecorded := findStateKey(f, t.Policy, t.Sink.Name)
-	known, text, _ := strings.Cut(string(f.Status.NotifiedStates[key]), entriesPrefix)
+	text, _, _ := strings.Cut(string(f.Status.NotifiedStates[key]), deferralPrefix)
+	known, text, _ := strings.Cut(text, entriesPrefix)
 	until, _ := time.Parse(time.RFC3339, text)
 	if until.After(EntriesTime(f)) {
 		until = time.Time{}
@@ -156,6 +157,8 @@ func (s state) severity() candorv1alpha1.Severity {
 	}
 	return candorv1alpha1.Severity(s.status)
 }
+
+func (s state) rank() findings.Rank { return findings.RankOf(s.status) }
 
 func parseSeverity(text candorv1alpha1.NotifiedState) candorv1alpha1.Severity {
 	return parseState(text).severity()

@@ -19,22 +19,25 @@ const (
 	maxStormDelay = 5 * time.Minute
 )
 
-// remainingGroupingDelay returns how much longer to wait for more events before sending a message.
-func (t Target) remainingGroupingDelay(events []pendingEvent, findings []*candorv1alpha1.Finding, now time.Time) time.Duration {
+// windowDelay returns how much longer the oldest event waits for others.
+func (t Target) windowDelay(events []pendingEvent, now time.Time) time.Duration {
 	if len(events) == 0 {
 		return 0
 	}
-	var changes []time.Time
-	for _, e := range events {
-		changes = append(changes, e.Time)
-	}
-	oldest := slices.MinFunc(changes, time.Time.Compare)
+	oldest := slices.MinFunc(timesOf(events), time.Time.Compare)
 	if ahead := oldest.Sub(now); ahead > 0 && ahead < quietPeriod { // the times in a history can be a few seconds ahead
 		return t.GroupingDelay
 	}
-	if delay := timeRemaining(oldest, t.GroupingDelay, now); delay > 0 || t.GroupingDelay == 0 {
-		return delay
+	return timeRemaining(oldest, t.GroupingDelay, now)
+}
+
+// stormDelay returns how much longer the events wait after their window, because many Findings are changing.
+func (t Target) stormDelay(events []pendingEvent, findings []*candorv1alpha1.Finding, now time.Time) time.Duration {
+	if len(events) == 0 || t.GroupingDelay == 0 {
+		return 0
 	}
+	changes := timesOf(events)
+	oldest := slices.MinFunc(changes, time.Time.Compare)
 	changes = append(changes, t.changesOfOtherOwners(findings, oldest, now)...)
 	if len(changes) < stormSize {
 		return 0
@@ -47,6 +50,14 @@ func (t Target) remainingGroupingDelay(events []pendingEvent, findings []*candor
 		delay = changingRecheck
 	}
 	return min(delay, timeRemaining(oldest, maxStormDelay, now))
+}
+
+func timesOf(events []pendingEvent) []time.Time {
+	times := make([]time.Time, len(events))
+	for i, e := range events {
+		times[i] = e.Time
+	}
+	return times
 }
 
 // changesOfOtherOwners returns the times in a period at which the Findings that belong to other sinks last changed. One owner's share of a

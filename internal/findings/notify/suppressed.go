@@ -12,7 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/findings/suppression"
@@ -37,7 +36,7 @@ func (t Target) dueSuppressedMessages(list []*candorv1alpha1.Finding, status can
 		return []Message{m}, maxWait
 	}
 	pending, wait := t.pendingSuppressedEvents(list, start, now)
-	if delay := t.remainingGroupingDelay(pending, list, now); delay > 0 {
+	if delay := cmp.Or(t.windowDelay(pending, now), t.stormDelay(pending, list, now)); delay > 0 {
 		return nil, min(wait, delay)
 	}
 	var events []pendingEvent
@@ -145,7 +144,7 @@ func (t Target) addSuppressedEntries(e *pendingEvent, now time.Time) bool {
 		return slices.ContainsFunc(matching(id), func(r *suppression.Rule) bool { return r.Added.After(since.rules) && !r.Added.After(until.rules) })
 	}
 	hidden := &sinkformat.SuppressedEntries{WholeFinding: whole != nil, Suppressions: []sinkformat.Suppression{}}
-	for _, item := range t.newlySuppressed(details, since.entries, hasNewRule) {
+	for _, item := range t.newlySuppressed(details, since.entries, hasNewRule, now) {
 		if len(matching(item.ID)) == 0 {
 			continue // a ClusterSuppression or a VEXSource hides the ID
 		}
@@ -194,7 +193,7 @@ func rulesByID(rules suppression.Rules, details Details, now time.Time) func(id 
 
 // newlySuppressed returns the open IDs that were suppressed after since, became more severe while suppressed, or have a new rule, most
 // severe first. It omits those that the sink would not have been notified about.
-func (t Target) newlySuppressed(details Details, since time.Time, hasNewRule func(id string) bool) []history.Item {
+func (t Target) newlySuppressed(details Details, since time.Time, hasNewRule func(id string) bool, now time.Time) []history.Item {
 	h, wasSuppressed, isExploited := details.Finding.Spec.History, map[string]bool{}, map[string]bool{}
 	for _, item := range slices.Backward(history.ClosedEntries(h)) {
 		wasSuppressed[item.ID] = item.Suppressed && item.SuppressionTime.Time.Before(since.Add(time.Second))
@@ -202,7 +201,7 @@ func (t Target) newlySuppressed(details Details, since time.Time, hasNewRule fun
 	for _, entry := range details.Entries {
 		isExploited[history.Key(entry.ID)] = isExploited[history.Key(entry.ID)] || entry.Exploit != nil
 	}
-	exploitedRank := findings.RankOf(string(cmp.Or(t.Sink.MinSeverity, t.Policy.Spec.ExploitedMinSeverity)))
+	viewer := t.viewerOf(details.Finding, now)
 	var items []history.Item
 	for _, item := range history.OpenEntries(h) {
 		hasReturnedSuppressed := wasSuppressed[item.ID] && item.SuppressionTime.Equal(&item.FirstSeenTime)
@@ -212,8 +211,11 @@ func (t Target) newlySuppressed(details Details, since time.Time, hasNewRule fun
 			continue
 		}
 		item.Suppressed = false
-		isUrgent := isExploited[history.Key(item.ID)] && exploitedRank != findings.Unknown && item.Rank() >= exploitedRank
-		if isUrgent || t.selectsItem(details.Finding, item, false) {
+		item.Exploited = isExploited[history.Key(item.ID)]
+		hasOwnMinimum := t.Sink.MinSeverity != "" || t.Policy.Spec.ExploitedMinSeverity != ""
+		seen := viewer.current(item)
+		isUrgent := item.Exploited && hasOwnMinimum && seen.rank >= viewer.minExploitedRank // even without a fix
+		if isUrgent || seen.isSelected {
 			items = append(items, item)
 		}
 	}

@@ -10,8 +10,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -54,9 +52,12 @@ type Target struct {
 	HasOwners bool
 	// Alerts is required if the sink has alert options. Pass the same value for as long as the sink exists.
 	Alerts *AlertMemory
+	// News saves reading the Findings again for each message to a chat sink. Pass the same value for as long as the policy is unchanged.
+	News *NewsMemory
 	// Policies holds all policies that govern the Findings. They determine the deadlines.
 	Policies policy.Set
-	// Read is called only for the Findings in a message that is due. If it returns false, those changes are postponed.
+	// Read is called for the Findings in a message that is due, and for those that News lacks. If it returns false, the changes are
+	// postponed.
 	Read func(*candorv1alpha1.Finding) (Details, bool)
 	// Rules returns the rules that apply in a namespace. It is called only for Suppressed events. If it returns false, they are postponed.
 	Rules func(namespace string) (suppression.Rules, bool)
@@ -94,23 +95,38 @@ func (t Target) DueMessages(findings []*candorv1alpha1.Finding, now time.Time) (
 	if exhausted := t.unannouncedExhaustion(status, now); !exhausted.IsZero() {
 		messages = append(messages, t.budgetMessage(exhausted, now))
 	}
-	if t.DigestInterval > 0 && t.subscribesTo(candorv1alpha1.EventDigest) {
-		isFailing := meta.IsStatusConditionFalse(status.Conditions, candorv1alpha1.ConditionReady)
-		if delay := timeRemaining(status.LastDigestTime.Time, t.DigestInterval, now); delay > 0 {
-			wait = min(wait, delay)
-		} else if isFailing && len(messages) > 0 && !messages[0].IsEmpty() {
-			messages[0].replacesDigest = true // this message already covers the changes
-		} else if digest, isComplete := t.digestMessage(findings, status.LastDigestTime.Time, now); isComplete {
-			messages = append(messages, digest)
-		} else {
-			wait = min(wait, quietPeriod)
-		}
-	}
+	messages, digestWait := t.withDigest(messages, findings, status, now)
+	wait = min(wait, digestWait)
 	messages = append(messages, suppressed...)
 	if len(messages) > 0 {
 		wait = min(wait, quietPeriod) // Findings can change during delivery
 	}
 	return messages, wait
+}
+
+// withDigest adds the digest or the daily message if it is due. It also returns the time until the next check.
+func (t Target) withDigest(
+	messages []Message, findings []*candorv1alpha1.Finding, status candorv1alpha1.SinkStatus, now time.Time,
+) ([]Message, time.Duration) {
+	last := status.LastDigestTime.Time
+	build, delay := t.digestMessage, timeRemaining(last, t.DigestInterval, now)
+	if !t.receivesDigests() {
+		build, delay = t.dailyMessage, t.dailyDelay(findings, last, now)
+	}
+	if delay > 0 {
+		return messages, delay
+	}
+	isFailing := meta.IsStatusConditionFalse(status.Conditions, candorv1alpha1.ConditionReady)
+	coversDigest := len(messages) > 0 && !messages[0].IsEmpty() && !sinkformat.FormatOf(t.Sink).IsChat
+	if isFailing && coversDigest {
+		messages[0].replacesDigest = true
+		return messages, maxWait
+	}
+	digest, isComplete := build(findings, last, now)
+	if !isComplete {
+		return messages, quietPeriod
+	}
+	return append(messages, digest), maxWait
 }
 
 // unannouncedExhaustion returns the time when the LLM budget was exhausted, or the zero time if no message about it is due.
@@ -132,20 +148,41 @@ func (t Target) dueEventMessages(
 	findings []*candorv1alpha1.Finding, status candorv1alpha1.SinkStatus, now time.Time,
 ) ([]Message, time.Duration) {
 	pending := t.pendingEvents(findings, status)
-	if delay := t.remainingGroupingDelay(pending, findings, now); delay > 0 {
+	if delay := t.windowDelay(pending, now); delay > 0 {
+		return nil, delay
+	}
+	var byVulnerability, byFinding []pendingEvent
+	for _, e := range pending {
+		if t.receivesNews(e.source) {
+			byVulnerability = append(byVulnerability, e)
+		} else {
+			byFinding = append(byFinding, e)
+		}
+	}
+	events, wait := t.dueFindingEvents(byFinding, findings, now)
+	if !sinkformat.FormatOf(t.Sink).IsChat {
+		return t.eventMessages(events, now), wait
+	}
+	news := t.dueNews(byVulnerability, findings, status, now)
+	return t.newsMessages(news, events, now), min(wait, news.wait)
+}
+
+// dueFindingEvents returns those of the pending events that can be sent now, with their details, and the time until the next check.
+func (t Target) dueFindingEvents(pending []pendingEvent, findings []*candorv1alpha1.Finding, now time.Time) ([]pendingEvent, time.Duration) {
+	if delay := t.stormDelay(pending, findings, now); delay > 0 {
 		return nil, delay
 	}
 	var events []pendingEvent
 	wait := maxWait
 	for _, e := range pending {
 		e = t.withoutInherited(e, findings)
-		if t.addDetails(&e) {
+		if t.addDetails(&e, now) {
 			events = append(events, e)
 		} else {
 			wait = changingRecheck
 		}
 	}
-	return t.eventMessages(events, now), wait
+	return events, wait
 }
 
 // summaryDelay returns the time to wait for the first scan of the namespace to finish.
@@ -181,8 +218,7 @@ func (t Target) summaryDelay(findings []*candorv1alpha1.Finding, now time.Time) 
 // pendingEvents returns the events that the sink has not been notified about yet, most severe first. A Finding has at most one event, which
 // also covers the changes to its entries.
 func (t Target) pendingEvents(list []*candorv1alpha1.Finding, status candorv1alpha1.SinkStatus) []pendingEvent {
-	// The summary is sent after a quiet period and might not include changes made since that period began.
-	summarized := status.SummaryTime.Add(-quietPeriod)
+	summarized := summarizedUntil(status)
 	var events []pendingEvent
 	for _, f := range list {
 		outcome := f.Status.VerificationOutcome
@@ -192,6 +228,9 @@ func (t Target) pendingEvents(list []*candorv1alpha1.Finding, status candorv1alp
 		}
 		since := t.entriesNotifiedUntil(f, summarized)
 		entryEvent, changed := t.pendingEntryEvent(f, since)
+		if entryEvent == "" && t.bringsOlderIDs(f, summarized) {
+			entryEvent, changed = candorv1alpha1.EventNewEntries, f.Status.LastChangeTime.Time
+		}
 		event, known := t.pendingFindingEvent(f, summarized)
 		if event == "" && entryEvent == "" {
 			continue
@@ -203,9 +242,6 @@ func (t Target) pendingEvents(list []*candorv1alpha1.Finding, status candorv1alp
 		if event == "" {
 			e.Time = changed.UTC()
 		}
-		if event == candorv1alpha1.EventEscalated {
-			e.lessSevereSince = t.lessSevereSince(e, since)
-		}
 		if event == candorv1alpha1.EventCreated && known == "" && t.isReassigned(f, summarized) {
 			e = e.asReassigned()
 		}
@@ -213,6 +249,12 @@ func (t Target) pendingEvents(list []*candorv1alpha1.Finding, status candorv1alp
 	}
 	slices.SortStableFunc(events, compareSeverity)
 	return events
+}
+
+// summarizedUntil returns the time up to which the sink's summary stands for all changes. The summary is sent after a quiet period, and
+// might not include the changes since that period began.
+func summarizedUntil(status candorv1alpha1.SinkStatus) time.Time {
+	return status.SummaryTime.Add(-quietPeriod)
 }
 
 // compareSeverity puts the most severe event first.
@@ -225,7 +267,7 @@ func compareSeverity(a, b pendingEvent) int {
 func (t Target) pendingFindingEvent(f *candorv1alpha1.Finding, summarized time.Time) (candorv1alpha1.EventType, candorv1alpha1.NotifiedState) {
 	// A stored state can be older than the summary if the policy was recreated. The summary does not replace the events since that state.
 	known, isRecorded := t.lastNotifiedState(f, summarized)
-	isInSummary := !isRecorded && !f.Status.LastChangeTime.After(summarized) && !t.isReassigned(f, summarized)
+	isInSummary := !isRecorded && t.isInSummary(f, summarized)
 	if isInSummary || sinkformat.FormatOf(t.Sink).IsStateless {
 		return "", ""
 	}
@@ -234,7 +276,7 @@ func (t Target) pendingFindingEvent(f *candorv1alpha1.Finding, summarized time.T
 		known = f.Status.PreviousState
 		event = eventSince(known, f, t.subscribesTo)
 	}
-	if sinkformat.FormatOf(t.Sink).IsChat && isInheritedAndGone(f) {
+	if t.omitsInherited(f) && isInheritedAndGone(f) {
 		return "", known
 	}
 	if event == candorv1alpha1.EventResolved {
@@ -248,6 +290,11 @@ func (t Target) pendingFindingEvent(f *candorv1alpha1.Finding, summarized time.T
 		return "", known
 	}
 	return event, known
+}
+
+// isInSummary reports whether the sink's summary has included f's current state.
+func (t Target) isInSummary(f *candorv1alpha1.Finding, summarized time.Time) bool {
+	return !f.Status.LastChangeTime.After(summarized) && !t.isReassigned(f, summarized)
 }
 
 // lastNotifiedState returns the last state of f that the sink is assumed to have received. The boolean reports whether f's status has an
@@ -266,99 +313,6 @@ func (t Target) lastNotifiedState(f *candorv1alpha1.Finding, summarized time.Tim
 	default:
 		return f.Status.PreviousState, false // no notification was sent, but the summary may have included the Finding
 	}
-}
-
-// StatesBeforeDelivery returns the last delivered state of each Finding that has a pending event, unless that state is already stored.
-func (t Target) StatesBeforeDelivery(findings []*candorv1alpha1.Finding) []FindingState {
-	status := StatusOf(t.Policy, t.Sink.Name)
-	if sinkformat.FormatOf(t.Sink).IsStateless || status.SummaryTime.IsZero() {
-		return nil
-	}
-	isFailing, stateKey := meta.IsStatusConditionFalse(status.Conditions, candorv1alpha1.ConditionReady), StateKey(t.Policy, t.Sink.Name)
-	var states []FindingState
-	for _, e := range t.pendingEvents(findings, status) {
-		stored, until, isRecorded := t.storedState(e.source)
-		state, since := e.NotifiedState, until
-		if isFailing && until.IsZero() { // otherwise, the time would be lost with the sink's status if the policy is recreated
-			since = e.entriesSince
-		}
-		switch {
-		case e.IsAboutEntries() && since.Equal(until): // the history itself keeps the times of these changes
-			continue
-		case e.IsAboutEntries() && isRecorded:
-			state = stored
-		case e.IsAboutEntries():
-			state = e.State
-		case parseState(state).status == statusResolved && e.Type != candorv1alpha1.EventResolved:
-			state = statusResolved // omit the recurrence count to record that the sink may have been notified of the recurrence
-		}
-		if _, hasCurrentKey := e.source.Status.NotifiedStates[stateKey]; !hasCurrentKey || state != stored || !since.Equal(until) {
-			states = append(states, e.stateToStore(withEntriesTime(state, since)))
-		}
-	}
-	return states
-}
-
-// KeepNotifiedStates stores the StatesBeforeDelivery of all sinks of the policies in f's status. Doing so as part of the change to f saves
-// one write for each sink. If f's state is unchanged, only failing sinks are considered, because their next attempt can be an hour away.
-func KeepNotifiedStates(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPolicy, isStateChanged bool) {
-	for i := range policies {
-		for _, sink := range SinksOf(&policies[i]) {
-			if !SelectsOwner(&policies[i], &sink, f.Owner()) {
-				continue
-			}
-			if !isStateChanged && !meta.IsStatusConditionFalse(StatusOf(&policies[i], sink.Name).Conditions, candorv1alpha1.ConditionReady) {
-				continue
-			}
-			state, isNeeded := Target{Policy: &policies[i], Sink: sink}.stateToKeep(f)
-			if !isNeeded || len(f.Status.NotifiedStates) >= maxNotifiedStates {
-				continue
-			}
-			if f.Status.NotifiedStates == nil {
-				f.Status.NotifiedStates = map[string]candorv1alpha1.NotifiedState{}
-			}
-			f.Status.NotifiedStates[StateKey(&policies[i], sink.Name)] = state
-		}
-	}
-}
-
-// stateToKeep returns the state that KeepNotifiedStates stores for the sink, if any.
-func (t Target) stateToKeep(f *candorv1alpha1.Finding) (candorv1alpha1.NotifiedState, bool) {
-	if states := t.StatesBeforeDelivery([]*candorv1alpha1.Finding{f}); len(states) > 0 {
-		return states[0].State, true
-	}
-	return f.Status.PreviousState, t.wouldRepeatOnReturn(f)
-}
-
-// SeverityDecreases returns the state of each Finding that has become less severe since the sink was last notified. It skips Findings that
-// appear in the delivered messages. Sinks are never notified of a decrease, but the caller stores the returned states so that a later
-// increase counts as an escalation.
-func (t Target) SeverityDecreases(list []*candorv1alpha1.Finding, delivered []Message) []FindingState {
-	if sinkformat.FormatOf(t.Sink).IsStateless {
-		return nil
-	}
-	var states []FindingState
-	for _, f := range list {
-		if !t.selectsOwner(f.Owner()) {
-			continue
-		}
-		stored, until, _ := t.storedState(f)
-		known := parseState(stored)
-		if findings.RankOf(string(f.Status.Severity)) < findings.RankOf(known.status) && parseSeverity(StateOf(&f.Status)) != "" {
-			known.status, known.lastDecrease = string(f.Status.Severity), formatTime(f.Status.LastChangeTime.Time)
-			state := withEntriesTime(candorv1alpha1.NotifiedState(known.String()), until)
-			states = append(states, FindingState{f.Namespace, f.Name, f.UID, StateKey(t.Policy, t.Sink.Name), state})
-		}
-	}
-	sent := sets.New[types.UID]()
-	for _, message := range delivered {
-		for _, e := range message.pending {
-			if e.suppressedUntil.entries.IsZero() {
-				sent.Insert(e.UID)
-			}
-		}
-	}
-	return slices.DeleteFunc(states, func(s FindingState) bool { return sent.Has(s.UID) })
 }
 
 // selects reports whether the sink selects f's owner, and its SignalPolicy f's provider.

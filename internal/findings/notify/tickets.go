@@ -4,9 +4,9 @@
 package notify
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
-	"path"
 	"slices"
 	"strings"
 	"time"
@@ -80,12 +80,10 @@ func (t Target) hasOwnerLabel() bool {
 
 func (t Target) hasTickets() bool { return t.Sink.Alerts != nil && t.Sink.Alerts.Tickets }
 
-// imageRepository omits the tag, so that a ticket continues with the next version if that is still vulnerable.
+// imageRepository omits the tag, so that a ticket continues with the next version if that is still vulnerable. While the Finding names no
+// image, the ticket continues with the last one.
 func imageRepository(f *candorv1alpha1.Finding) string {
-	if f.Spec.Evidence == nil || f.Spec.Evidence.Artifact.Repository == "" {
-		return ""
-	}
-	return path.Join(f.Spec.Evidence.Artifact.Registry, f.Spec.Evidence.Artifact.Repository)
+	return cmp.Or(findings.RepositoryOf(f.Spec.Evidence), f.Spec.Tracking.Repository)
 }
 
 // previousOwnerAlerts resolves the alert that f had before its owner changed.

@@ -87,7 +87,10 @@ func (m Message) describe(maxItems int) chatMessage {
 		sections = []section{{{plain("%s. From now on, this channel will be notified of changes.", m.Summary.describe())}}}
 		sections = append(sections, describeOwners(&m.Sink)...)
 	case KindDigest:
-		title, sections = "Digest", []section{m.Digest.describe()}
+		title, sections = "Daily changes", m.describeNews(maxItems)
+		if m.Digest != nil {
+			title, sections = "Digest", slices.Insert(sections, 0, m.Digest.describe())
+		}
 	case KindBudgetExhausted:
 		title, sections = "LLM budget exhausted", []section{m.Budget.describe()}
 	case KindUpdates:
@@ -110,21 +113,23 @@ func (c chatMessage) linkedSections() []section {
 	return append(slices.Clip(c.sections), section{{bold("Open in Candor").linkTo(c.url)}})
 }
 
-// describeChanges returns the title and the sections for m's events. Known exploits come first, then the changes by ID, and then the
-// Findings that need more than that.
+// describeChanges returns the title and the sections for m's events. The news comes first, then known exploits, the changes by ID, and
+// the Findings that need more than that.
 func (m Message) describeChanges(maxItems int) (string, []section) {
 	var covered, others []Event
 	counts := map[candorv1alpha1.EventType]int{}
 	for _, event := range m.Events {
-		if event.isCoveredByEntries() {
+		switch {
+		case event.IsInNews:
+		case event.isCoveredByEntries():
 			covered = append(covered, event)
-		} else {
+		default:
 			others = append(others, event)
 			counts[event.chatType()]++
 		}
 	}
-	sections := slices.Concat(describeExploited(others, maxItems, m.Page), describeEntries(m.Events, maxItems, m.namespaceFlag()),
-		describeUpgrades(covered, maxItems))
+	sections := slices.Concat(m.describeNews(maxItems), describeExploited(others, maxItems, m.Page),
+		describeEntries(m.Events, maxItems, m.namespaceFlag()), describeUpgrades(covered, maxItems))
 	others = slices.DeleteFunc(others, func(e Event) bool { return e.Type == candorv1alpha1.EventExploited })
 	for _, event := range others[:min(len(others), maxItems)] {
 		sections = append(sections, event.describe(m.Namespace))
@@ -132,7 +137,7 @@ func (m Message) describeChanges(maxItems int) (string, []section) {
 	if more := len(others) - maxItems; more > 0 {
 		sections = append(sections, section{{plain("%d more: ", more), code("kubectl get findings "+m.namespaceFlag(), maxChatName)}})
 	}
-	titles := []string{GroupEntries(m.Events).title(), describeEvents(counts)}
+	titles := []string{newsTitle(m.News), GroupEntries(m.Events).title(), describeEvents(counts)}
 	return strings.Join(slices.DeleteFunc(titles, func(title string) bool { return title == "" }), "; "), sections
 }
 

@@ -55,15 +55,21 @@ type Message struct {
 	Budget  *ExhaustedBudget
 	Alerts  []Alert
 	Updates []Update
+
+	// News is set only for chat sinks, in addition to Events or Digest. A message of KindDigest without a Digest is the daily message.
+	News []NewsLine
 }
 
 // IsEmpty reports whether m has no content. Empty messages do not need to be sent.
 func (m Message) IsEmpty() bool {
+	if len(m.News) > 0 {
+		return false
+	}
 	switch m.Kind {
 	case KindSummary:
 		return m.Summary.Open == 0
 	case KindDigest:
-		return m.Digest.isEmpty()
+		return m.Digest == nil || m.Digest.isEmpty()
 	case KindEntries:
 		return !slices.ContainsFunc(m.Events, func(e Event) bool { return len(e.Entries) > 0 })
 	default:
@@ -121,6 +127,8 @@ type Event struct {
 	OmittedEntries int           `json:"-"`
 	// EntriesUpgrade describes the first step of the plan that concerns the changed IDs.
 	EntriesUpgrade string `json:"-"`
+	// IsInNews is true if the message's News says everything about the event.
+	IsInNews bool `json:"-"`
 }
 
 // IsAboutEntries reports whether only the Finding's entries have changed.

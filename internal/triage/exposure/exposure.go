@@ -108,7 +108,7 @@ type image struct {
 	containers int
 }
 
-// Count returns the vulnerabilities in the Summaries of all Findings: exploited first, then recent, then severe.
+// Count returns the vulnerabilities in the Summaries of all Findings: exploited first, then CRITICAL, then recent, then severe.
 func Count(summaries []*Summary, now time.Time) []*Vulnerability {
 	var all []*Vulnerability
 	byID := map[string]*Vulnerability{}
@@ -131,10 +131,15 @@ func Count(summaries []*Summary, now time.Time) []*Vulnerability {
 		}
 	}
 	priority := func(v *Vulnerability) int {
+		isRecent := !v.IsBacklog() && now.Sub(v.FirstSeenTime()) < recentPeriod
 		switch {
 		case v.IsExploited:
+			return 4
+		case v.Rank == findings.Critical && isRecent:
+			return 3
+		case v.Rank == findings.Critical:
 			return 2
-		case !v.IsBacklog() && now.Sub(v.FirstSeenTime()) < recentPeriod:
+		case isRecent:
 			return 1
 		default:
 			return 0

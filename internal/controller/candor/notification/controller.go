@@ -111,7 +111,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, key SinkKey) (ctrl.Result, e
 	m := r.memoryOf(key, p)
 	target := notify.Target{
 		Cluster: r.Cluster, Policy: &p.SignalPolicy, Sink: sinks[index], GroupingDelay: r.GroupingDelay, DigestInterval: r.DigestInterval,
-		Alerts: &m.alerts, Page: r.Page,
+		Alerts: &m.alerts, News: &m.news, Page: r.Page,
 	}
 	if notify.SelectsByOwner(&target.Sink) || target.Sink.Alerts != nil {
 		ownerLabel, err := cache.GetOwnerLabel(ctx, r.Client)
@@ -203,7 +203,7 @@ func (r *Reconciler) notifySink(
 	if err != nil && !isSinkError {
 		return 0, err
 	}
-	wait, ready := d.wait, readyCondition(target.Sink, status, failure)
+	wait, ready := d.wait, readyCondition(target.Sink, status, failure, d.unmatchedOwners)
 	ready.LastTransitionTime = metav1.NewTime(now)
 	meta.SetStatusCondition(&status.Conditions, ready)
 	if failure != nil {
@@ -248,7 +248,10 @@ func (r *Reconciler) newDelivery(ctx context.Context, target notify.Target, find
 	}
 	target.Rules = r.ruleReader(ctx)
 	messages, wait := target.DueMessages(findings, now)
-	return &delivery{startTime: now, remaining: messages, decreases: target.SeverityDecreases(findings, messages), wait: wait}
+	return &delivery{
+		startTime: now, remaining: messages, decreases: target.SeverityDecreases(findings, messages, now), wait: wait,
+		unmatchedOwners: target.UnmatchedOwners(findings),
+	}
 }
 
 // storeSinkStatus stores the sink's status if m holds one.
@@ -345,17 +348,4 @@ func (r *Reconciler) updatePolicy(ctx context.Context, p *storedPolicy, status c
 		return fmt.Errorf("updating the status of %s: %w", policy.Describe(&p.SignalPolicy), err)
 	}
 	return nil
-}
-
-func readyCondition(sink candorv1alpha1.Sink, status candorv1alpha1.SinkStatus, failure *SinkError) metav1.Condition {
-	c := metav1.Condition{Type: candorv1alpha1.ConditionReady}
-	switch {
-	case failure != nil:
-		c.Status, c.Reason, c.Message = metav1.ConditionFalse, failure.Reason, failure.Message
-	case status.SummaryTime.IsZero() && !sinkformat.FormatOf(sink).IsStateless:
-		c.Status, c.Reason, c.Message = metav1.ConditionUnknown, candorv1alpha1.ReasonSummaryPending, "Waiting for the first scan to finish."
-	default:
-		c.Status, c.Reason, c.Message = metav1.ConditionTrue, candorv1alpha1.ReasonDelivering, "All notifications have been delivered."
-	}
-	return c
 }

@@ -45,6 +45,7 @@ type sinkMemory struct {
 	updates map[types.UID]sinkformat.Update
 	status  *candorv1alpha1.SinkStatus
 	alerts  notify.AlertMemory
+	news    notify.NewsMemory
 }
 
 // stateID identifies a value in a Finding's status.notifiedStates.
@@ -60,6 +61,8 @@ type delivery struct {
 	// decreases are stored when the delivery is complete, and wait is the time until the next check.
 	decreases []notify.FindingState
 	wait      time.Duration
+	// unmatchedOwners lists the sink's owners that no Finding has.
+	unmatchedOwners []string
 	// rejections counts consecutive rejections. rejection is the error for the last message that could not be split.
 	rejections int
 	rejection  error
@@ -74,6 +77,7 @@ func (r *Reconciler) memoryOf(key SinkKey, p *storedPolicy) *sinkMemory {
 	}
 	if m.policyUID != p.UID || m.generation != p.Generation {
 		m.policyUID, m.generation, m.retryTime, m.delivery = p.UID, p.Generation, time.Time{}, nil
+		m.news = notify.NewsMemory{}
 	}
 	if m.delivery != nil && r.Clock.Since(m.delivery.startTime) > maxDeliveryAge {
 		m.delivery = nil

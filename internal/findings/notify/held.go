@@ -1,0 +1,60 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"cmp"
+	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
+)
+
+// While a history holds an ID that the scanner has lowered or missed, the Finding's status lacks that ID's severity, exploits and deadline.
+// This file keeps them in what the sink knows about the Finding as a whole, so that their return is no event.
+
+// keepHeld returns the state to store for a sink that knows an earlier state and has received the current one.
+func keepHeld(known, current state, f *candorv1alpha1.Finding, now time.Time) state {
+	held := history.HeldRank(f.Spec.History, now)
+	isStillOpen := known.severity() != "" && current.severity() != "" && known.recurrences == current.recurrences
+	if held == findings.Unknown || !isStillOpen {
+		return current
+	}
+	current.status = max(current.rank(), min(known.rank(), held)).String()
+	current.exploited = max(current.exploited, known.exploited)
+	current.deadline = cmp.Or(current.deadline, known.deadline)
+	return current
+}
+
+// wouldRepeatOnReturn reports whether f has just lost something that can return, and the sink has no stored state that remembers it.
+func (t Target) wouldRepeatOnReturn(f *candorv1alpha1.Finding) bool {
+	_, _, isRecorded := t.storedState(f)
+	hasSummary := !StatusOf(t.Policy, t.Sink.Name).SummaryTime.Time.IsZero()
+	if isRecorded || !hasSummary || sinkformat.FormatOf(t.Sink).IsStateless || !t.selects(f) {
+		return false
+	}
+	previous, current := parseState(f.Status.PreviousState), parseState(StateOf(&f.Status))
+	hasLostSeverity := min(previous.rank(), history.HeldRank(f.Spec.History, f.Status.LastChangeTime.Time)) > current.rank()
+	hasLostDeadline := previous.deadline != "" && previous.deadline != current.deadline
+	hasLostExploit := previous.exploited > current.exploited
+	hasLost := hasLostSeverity || hasLostDeadline || hasLostExploit
+	return hasLost && current.severity() != "" && previous.rank() >= t.minRank(f)
+}
+
+// withHeldIDs returns f as a summary counts it: open at the highest severity of the IDs that can return without an event.
+func withHeldIDs(f *candorv1alpha1.Finding, now time.Time) *candorv1alpha1.Finding {
+	rank := history.HeldRank(f.Spec.History, now)
+	if hasOpenIDs := f.Spec.History != nil && f.Spec.History.Digest != ""; hasOpenIDs {
+		rank = max(rank, findings.RankOf(string(f.Status.Severity)))
+	}
+	if rank == findings.Unknown || parseState(StateOf(&f.Status)).status == statusResolved {
+		return f
+	}
+	held := *f
+	held.Status.VerificationOutcome = candorv1alpha1.OutcomeStillPresent
+	held.Status.Severity = rank.Severity()
+	return &held
+}

@@ -1,0 +1,70 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"slices"
+	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/history"
+)
+
+// position is how much a chat sink has been told about a Finding.
+type position struct {
+	// isNew is true if the sink has been told nothing, because the Finding is new or has a new owner.
+	isNew bool
+	// time is the time in the Finding's history up to which the sink has been told.
+	time time.Time
+	// untoldExploits lists exploited IDs that the sink has not been told about. Earlier versions recorded no time for those.
+	untoldExploits []string
+}
+
+func (t Target) positionOf(f *candorv1alpha1.Finding, summarized time.Time) position {
+	known, _, isRecorded := t.storedState(f)
+	isNew := known == ""
+	if !isRecorded {
+		isNew = f.Status.FirstSeenTime.After(summarized) || t.isReassigned(f, summarized)
+	}
+	if isNew {
+		return position{isNew: true}
+	}
+	return position{time: t.entriesNotifiedUntil(f, summarized)}
+}
+
+func (t Target) positionOfEvent(e pendingEvent, summarized time.Time) position {
+	told := t.positionOf(e.source, summarized)
+	if e.Type == candorv1alpha1.EventExploited {
+		told.untoldExploits = e.Exploited
+	}
+	return told
+}
+
+// isBeforeClosing reports whether an item of f was closed after the position. What ended under a previous owner does not count.
+func (p position) isBeforeClosing(f *candorv1alpha1.Finding, item history.Item) bool {
+	_, reassigned := ownerChange(f)
+	if p.isNew {
+		return item.ClosedTime.After(reassigned)
+	}
+	return item.ClosedTime.After(p.time)
+}
+
+// told returns what the sink has been told about an item. An ID that has returned within 7 days counts as told.
+func (v viewer) told(item history.Item, p position) view {
+	appeared := item.AppearanceTime()
+	if item.ReturnedSoon {
+		appeared = item.FirstSeenTime.Time
+	}
+	if p.isNew || appeared.After(p.time) || item.SuppressionTime.After(p.time) {
+		return view{}
+	}
+	told := v.at(item, p.time)
+	if !told.isSelected {
+		return view{}
+	}
+	if item.ExploitedTime.IsZero() && slices.Contains(p.untoldExploits, item.ID) {
+		told.isExploited = false
+	}
+	return told
+}

@@ -1,0 +1,205 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"iter"
+	"slices"
+	"strings"
+	"time"
+	"unique"
+
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/deadline"
+	"github.com/candor-dev/candor/internal/findings/history"
+)
+
+// NewsMemory holds what a chat sink knows from each Finding, because the manager's cache omits the IDs. It only saves requests: all of it
+// follows from the Findings. The zero value is ready to use.
+type NewsMemory struct {
+	byFinding map[types.UID]recollection
+}
+
+// recollection is what a sink knows from one version of a Finding.
+type recollection struct {
+	version version
+	groups  []idGroup
+	// expiry is the time when the first held fact ends, or the zero time.
+	expiry time.Time
+}
+
+// version holds the inputs of a recollection that the manager's cache has.
+type version struct {
+	history, told, due int64
+	isNew              bool
+}
+
+func versionOf(f *candorv1alpha1.Finding, told position) version {
+	changed := EntriesTime(f).Unix()
+	return version{history: changed, told: min(told.time.Unix(), changed), due: f.Status.DueTime.Unix(), isNew: told.isNew}
+}
+
+// idGroup lists IDs that have the same standing. Findings for the same image share the list.
+type idGroup struct {
+	ids unique.Handle[string]
+	standing
+}
+
+const idSeparator = "\n"
+
+func (g idGroup) all() iter.Seq[string] { return strings.SplitSeq(g.ids.Value(), idSeparator) }
+
+// standing describes an ID that is in the sink's view of one Finding, or has left it within 7 days.
+type standing struct {
+	told view
+	// isPresent is true if the ID is open or held.
+	isPresent, returnedSoon bool
+	period                  deadline.Period
+	closedTime              time.Time
+}
+
+// knowledge is what a sink knows about an ID from all of its Findings.
+type knowledge struct {
+	view
+	isPresent bool
+	urgency   urgency
+}
+
+// survey looks IDs up in all Findings of a chat sink.
+type survey struct {
+	Target
+	findings []*candorv1alpha1.Finding
+	// pending holds the groups of the Findings that have an event in this delivery.
+	pending                        map[types.UID][]idGroup
+	summarized, deadlinesTime, now time.Time
+	hasDeadlinesTime               bool
+}
+
+func (t Target) newSurvey(list []*candorv1alpha1.Finding, status candorv1alpha1.SinkStatus, now time.Time) *survey {
+	if t.News == nil {
+		t.News = &NewsMemory{}
+	}
+	s := &survey{Target: t, pending: map[types.UID][]idGroup{}, summarized: summarizedUntil(status), deadlinesTime: now, now: now}
+	if told := status.DeadlinesTime.Time; !told.IsZero() && !told.After(now) {
+		s.deadlinesTime = told
+		s.hasDeadlinesTime = true
+	}
+	remembered := make(map[types.UID]recollection, len(t.News.byFinding))
+	for _, f := range list {
+		if !t.receivesNews(f) || !t.selects(f) || hasNoRecentIDs(f, now) {
+			continue
+		}
+		s.findings = append(s.findings, f)
+		if r, isRemembered := t.News.byFinding[f.UID]; isRemembered {
+			remembered[f.UID] = r
+		}
+	}
+	t.News.byFinding = remembered
+	return s
+}
+
+func hasNoRecentIDs(f *candorv1alpha1.Finding, now time.Time) bool {
+	return f.Spec.History.Digest == "" && now.Sub(EntriesTime(f)) > history.ReturnWindow
+}
+
+// addPending adds a complete Finding that has an event. It also remembers what the sink will know after the delivery.
+func (s *survey) addPending(f *candorv1alpha1.Finding, told position) {
+	s.pending[f.UID] = s.recollect(f, told).groups
+	s.News.byFinding[f.UID] = s.recollect(f, position{time: EntriesTime(f)})
+}
+
+// groupsOf returns the IDs of a cached Finding. The boolean is false if the Finding could not be read.
+func (s *survey) groupsOf(f *candorv1alpha1.Finding) ([]idGroup, bool) {
+	if groups, isPending := s.pending[f.UID]; isPending {
+		return groups, true
+	}
+	told := s.positionOf(f, s.summarized)
+	r, isRemembered := s.News.byFinding[f.UID]
+	hasExpired := !r.expiry.IsZero() && s.now.After(r.expiry)
+	if isRemembered && !hasExpired && r.version == versionOf(f, told) {
+		return r.groups, true
+	}
+	details, isRead := s.Read(f)
+	if !isRead {
+		return nil, false
+	}
+	r = s.recollect(details.Finding, told)
+	s.News.byFinding[f.UID] = r
+	return r.groups, true
+}
+
+func (s *survey) recollect(f *candorv1alpha1.Finding, told position) recollection {
+	r := recollection{version: versionOf(f, told)}
+	v, policies := s.viewerOf(f, s.now), s.Policies.For(findings.IdentityOf(f))
+	ids := map[standing][]string{}
+	for _, item := range latestItems(f.Spec.History) {
+		isRecent := item.Outcome == "" || item.ClosedRecently(v.now)
+		if !isRecent || !v.current(item).isSelected {
+			continue
+		}
+		key := standing{
+			told: v.told(item, told), isPresent: item.IsPresent(v.now), returnedSoon: item.ReturnedSoon,
+			period: deadline.PeriodForItem(policies, f, item), closedTime: item.ClosedTime.Time,
+		}
+		ids[key] = append(ids[key], history.Key(item.ID))
+		r.expiry = earlier(r.expiry, item.HeldUntil(v.now))
+	}
+	for key, list := range ids {
+		r.groups = append(r.groups, idGroup{unique.Make(strings.Join(list, idSeparator)), key})
+	}
+	return r
+}
+
+// earlier ignores a zero time.
+func earlier(a, b time.Time) time.Time {
+	if a.IsZero() || b.IsZero() {
+		return later(a, b)
+	}
+	return slices.MinFunc([]time.Time{a, b}, time.Time.Compare)
+}
+
+// lookUp returns what the sink knows about the IDs, by history.Key. The boolean is false if a Finding could not be read.
+func (s *survey) lookUp(ids []string) (map[string]knowledge, bool) {
+	known := make(map[string]knowledge, len(ids))
+	if len(ids) == 0 {
+		return known, true
+	}
+	for _, id := range ids {
+		known[id] = knowledge{}
+	}
+	type source struct {
+		ids unique.Handle[string]
+		knowledge
+	}
+	sources, isComplete := sets.New[source](), true
+	for _, f := range s.findings {
+		groups, isRead := s.groupsOf(f)
+		isComplete = isComplete && isRead
+		for _, g := range groups {
+			sources.Insert(source{g.ids, knowledge{g.told, g.isPresent, s.toldUrgency(f, g.standing)}})
+		}
+	}
+	for source := range sources {
+		for id := range strings.SplitSeq(source.ids.Value(), idSeparator) {
+			if k, isWanted := known[id]; isWanted {
+				known[id] = k.merge(source.knowledge)
+			}
+		}
+	}
+	return known, isComplete
+}
+
+func (k knowledge) merge(other knowledge) knowledge {
+	k.rank = max(k.rank, other.rank)
+	k.isSelected = k.isSelected || other.isSelected
+	k.hasFix = k.hasFix || other.hasFix
+	k.isExploited = k.isExploited || other.isExploited
+	k.isPresent = k.isPresent || other.isPresent
+	k.urgency = max(k.urgency, other.urgency)
+	return k
+}

@@ -1,0 +1,84 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"cmp"
+	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/policy"
+)
+
+// view is what one sink sees of an ID at one time. News is the difference between two views.
+type view struct {
+	// rank is the severity that the sink's own policy assigns.
+	rank findings.Rank
+	// isSelected is true if the ID meets that policy and the sink's minimum severity.
+	isSelected          bool
+	hasFix, isExploited bool
+}
+
+// viewer computes the views of one Finding's IDs for one sink. The other policies that govern the Finding have no influence.
+type viewer struct {
+	filter policy.Filter
+	// minRank and minExploitedRank are the lowest ranks that the sink receives.
+	minRank, minExploitedRank findings.Rank
+	exploited                 []candorv1alpha1.ExploitedVulnerability
+	now                       time.Time
+}
+
+func (t Target) viewerOf(f *candorv1alpha1.Finding, now time.Time) viewer {
+	filter, _ := policy.FilterFor([]candorv1alpha1.SignalPolicy{*t.Policy}, f.Spec.Source.Provider)
+	own := findings.RankOf(string(t.Sink.MinSeverity))
+	v := viewer{filter: filter, now: later(now, EntriesTime(f))}
+	v.minRank = cmp.Or(own, filter.MinRank)
+	v.minExploitedRank = min(cmp.Or(own, filter.MinExploitedRank, filter.MinRank), v.minRank)
+	if f.Spec.Evidence != nil {
+		v.exploited = f.Spec.Evidence.Exploited
+	}
+	return v
+}
+
+// current returns the view of the item's current facts, whether or not the item is still present.
+func (v viewer) current(item history.Item) view {
+	return v.judge(item, item.Facts(v.exploited, v.now))
+}
+
+// at returns the view of the facts that the item had at an earlier time, whether or not the item was present then.
+func (v viewer) at(item history.Item, at time.Time) view {
+	return v.judge(item, item.FactsAt(item.Facts(v.exploited, v.now), at))
+}
+
+func (v viewer) judge(item history.Item, facts history.Facts) view {
+	result := view{rank: facts.Rating, hasFix: facts.HasFix, isExploited: facts.IsExploited}
+	for _, entry := range facts.Entries() {
+		result.rank = max(result.rank, min(v.filter.Rank(entry), item.Rank()))
+	}
+	minRank := v.minRank
+	if facts.IsExploited {
+		minRank = v.minExploitedRank
+	}
+	isIgnored := v.filter.IgnoreUnfixed && !facts.HasFix
+	result.isSelected = result.rank >= minRank && !isIgnored && !item.Suppressed
+	return result
+}
+
+// latestItems returns one item for each ID in a history: the open one, or else the one that was closed last.
+func latestItems(h *candorv1alpha1.History) []history.Item {
+	items := history.OpenEntries(h)
+	isListed := make(map[string]bool, len(items))
+	for _, item := range items {
+		isListed[item.ID] = true
+	}
+	for _, item := range history.ClosedEntries(h) {
+		if !isListed[item.ID] {
+			isListed[item.ID] = true
+			items = append(items, item)
+		}
+	}
+	return items
+}

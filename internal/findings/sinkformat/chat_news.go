@@ -1,0 +1,254 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package sinkformat
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// These values keep a message short, and every line within Slack's limit for a section. The lengths are in bytes.
+const (
+	maxNewsLines     = 10
+	maxNewsIDs       = 3
+	maxNewsWorkloads = 3
+	maxNewsVersions  = 2
+	maxNewsName      = 160
+	maxNewsLabel     = 70
+)
+
+// newsWording holds each change's wording in a title, and in a sentence about one or several IDs.
+var newsWording = map[NewsChange]struct{ title, one, many string }{
+	NewsNew:          {"new", "is new in", "are new in"},
+	NewsEscalated:    {"more severe", "became more severe in", "became more severe in"},
+	NewsExploited:    {"exploited", "now has known exploits, and is in", "now have known exploits, and are in"},
+	NewsOverdue:      {"overdue", "is overdue in", "are overdue in"},
+	NewsDueSoon:      {"due soon", "is due soon in", "are due soon in"},
+	NewsFixAvailable: {"now fixable", "can now be fixed in", "can now be fixed in"},
+	NewsUnsuppressed: {"no longer suppressed", "is no longer suppressed in", "are no longer suppressed in"},
+	NewsFixed:        {"fixed", "is fixed everywhere, last in", "are fixed everywhere, last in"},
+	NewsReached:      {"", "is now also in", "are now also in"},
+	NewsFixedInSome:  {"", "was fixed in", "were fixed in"},
+}
+
+// newsTitle returns a text such as "CVE-2026-1234 new" or "3 vulnerabilities new, CVE-2026-1234 fixed".
+func newsTitle(lines []NewsLine) string {
+	var parts []string
+	for _, change := range newsOrder {
+		ids := sets.New[string]()
+		for _, line := range lines {
+			if line.Change != change {
+				continue
+			}
+			for _, id := range line.IDs {
+				ids.Insert(id.ID)
+			}
+		}
+		if len(ids) > 0 {
+			parts = append(parts, describeSubject(ids.UnsortedList())+" "+newsWording[change].title)
+		}
+	}
+	return strings.Join(parts, ", ")
+}
+
+func describeSubject(ids []string) string {
+	switch {
+	case len(ids) > 1:
+		return fmt.Sprintf("%d vulnerabilities", len(ids))
+	case simpleID.MatchString(ids[0]):
+		return ids[0]
+	default:
+		return "1 vulnerability"
+	}
+}
+
+// describeNews returns one section for each of the first lines, and one that counts the rest.
+func (m Message) describeNews(maxItems int) []section {
+	listed := min(len(m.News), maxItems, maxNewsLines)
+	var sections []section
+	for i, l := range m.News[:listed] {
+		where := describeWorkloads(l.Workloads, l.Change.isAboutOpenIDs())
+		if i > 0 && !l.Change.IsAboutWorkloads() && slices.Equal(l.Workloads, m.News[i-1].Workloads) {
+			where = line{plain("the same %s", choose(len(l.Workloads), "workload", "workloads"))}
+		}
+		sections = append(sections, section{l.describe(where, m.Time)})
+	}
+	if rest := m.News[listed:]; len(rest) > 0 {
+		var workloads []*Workload
+		for _, l := range rest {
+			workloads = append(workloads, l.Workloads...)
+		}
+		count := findings.FormatCount(countWorkloads(workloads), "workload")
+		sections = append(sections, section{{
+			plain("%d more %s in %s: ", len(rest), choose(len(rest), "change", "changes"), count),
+			code("kubectl candor new "+m.namespaceFlag(), maxChatName),
+		}})
+	}
+	return sections
+}
+
+func choose(count int, one, many string) string {
+	if count == 1 {
+		return one
+	}
+	return many
+}
+
+// describe returns a line such as "CRITICAL zlib: CVE-2026-1234 is new in Deployment/web (nginx:1.27). Fixed in 1.3.1. Due 2026-03-08."
+func (l NewsLine) describe(where line, now time.Time) line {
+	switch l.Change {
+	case NewsAdded:
+		return slices.Concat(line{bold("New workloads"), plain(" with known vulnerabilities: ")}, where)
+	case NewsDeleted:
+		return slices.Concat(line{bold("Deleted workloads"), plain(": ")}, where)
+	}
+	wording := newsWording[l.Change]
+	text := slices.Concat(l.describePackages(), l.describeIDs(), line{plain(" %s ", choose(len(l.IDs), wording.one, wording.many))}, where)
+	text = append(text, plain("."))
+	if !l.Change.isAboutOpenIDs() {
+		return text
+	}
+	if n := l.AwaitedRescans; n > 0 {
+		text = append(text, plain(" %d more %s a rescan.", n, choose(n, "container with the same image awaits", "containers with the same image await")))
+	}
+	return slices.Concat(text, l.describeFix(), l.describeDeadline(now))
+}
+
+func (l NewsLine) describePackages() line {
+	highest := slices.MaxFunc(l.IDs, func(a, b NewsID) int { return cmp.Compare(a.Rank, b.Rank) })
+	text := line{bold(highest.Rank.String())}
+	if len(l.Packages) > 0 {
+		text = append(text, plain(" "), code(l.Packages[0], maxNewsName))
+	}
+	if more := len(l.Packages) - 1; more > 0 {
+		text = append(text, plain(" and %d more %s", more, choose(more, "package", "packages")))
+	}
+	return append(text, plain(": "))
+}
+
+func (l NewsLine) describeIDs() line {
+	var text line
+	for i, id := range l.IDs[:min(len(l.IDs), maxNewsIDs)] {
+		if i > 0 {
+			text = append(text, plain(", "))
+		}
+		name := code(id.ID, maxNewsLabel)
+		if simpleID.MatchString(id.ID) {
+			name = bold(id.ID)
+		}
+		text = append(text, name.linkTo(id.URL))
+		switch {
+		case l.Change == NewsExploited || !l.Change.isAboutOpenIDs():
+		case id.IsExploited:
+			text = append(text, plain(" ("), bold("known exploits"), plain(")"))
+		case id.epssPercentile > 0:
+			text = append(text, plain(" (EPSS top %d%%)", 100-id.epssPercentile))
+		}
+	}
+	if more := len(l.IDs) - maxNewsIDs; more > 0 {
+		text = append(text, plain(" and %d more", more))
+	}
+	return text
+}
+
+func (l NewsLine) describeFix() line {
+	fixable, versions := 0, sets.New[string]()
+	for _, id := range l.IDs {
+		if id.HasFix {
+			fixable++
+		}
+		versions.Insert(id.fixedVersions...)
+	}
+	switch {
+	case fixable == 0:
+		return line{plain(" No fix yet.")}
+	case fixable < len(l.IDs):
+		return line{plain(" %d of %d can be fixed.", fixable, len(l.IDs))}
+	case len(versions) == 0 || len(versions) > maxNewsVersions:
+		return line{plain(" %s available.", choose(len(l.IDs), "A fix is", "Fixes are"))}
+	default:
+		return line{plain(" Fixed in "), code(strings.Join(sets.List(versions), ", "), maxNewsName), plain(".")}
+	}
+}
+
+func (l NewsLine) describeDeadline(now time.Time) line {
+	date := l.DueTime.UTC().Format(time.DateOnly)
+	switch {
+	case l.DueTime.IsZero():
+		return nil
+	case l.DueTime.After(now):
+		return line{plain(" Due %s.", date)}
+	default:
+		return line{plain(" Was due %s.", date)}
+	}
+}
+
+// describeWorkloads names the first containers and counts the workloads of the rest. Neighbors with the same image name it once.
+func describeWorkloads(all []*Workload, withImages bool) line {
+	listed := all[:min(len(all), maxNewsWorkloads)]
+	var text line
+	for i, w := range listed {
+		if i > 0 {
+			text = append(text, plain(", "))
+		}
+		text = append(text, w.describe()...)
+		if withImages && w.IsDeleted {
+			text = append(text, plain(", since deleted"))
+		}
+		isRepeated := i+1 < len(listed) && listed[i+1].imageName() == w.imageName()
+		if withImages && w.imageName() != "" && !isRepeated {
+			text = append(text, plain(" ("), code(w.imageName(), maxNewsName), plain(")"))
+		}
+	}
+	switch more := countWorkloads(all) - countWorkloads(listed); {
+	case more > 0:
+		return append(text, plain(" and %d more %s", more, choose(more, "workload", "workloads")))
+	case len(all) > len(listed):
+		return append(text, plain(" and other containers"))
+	default:
+		return text
+	}
+}
+
+func countWorkloads(all []*Workload) int {
+	names := sets.New[Resource]()
+	for _, w := range all {
+		name := w.Resource
+		name.Container = ""
+		names.Insert(name)
+	}
+	return len(names)
+}
+
+func (w *Workload) describe() line {
+	name := w.Resource.describe().linkTo(w.URL)
+	name.limit = maxChatName
+	text := line{name}
+	if container := w.Resource.Container; container != "" && container != w.Resource.Name {
+		text = append(text, plain(" container "), code(container, maxNewsLabel))
+	}
+	switch {
+	case w.IsReassigned && w.PreviousOwner != "":
+		text = append(text, plain(", reassigned from "), code(w.PreviousOwner, maxNewsLabel))
+	case w.IsReassigned:
+		text = append(text, plain(", newly assigned"))
+	}
+	return text
+}
+
+// imageName omits the registry, which is long and seldom tells images apart.
+func (w *Workload) imageName() string {
+	name := strings.TrimPrefix(w.Image.Repository, "library/")
+	if name == "" || w.Image.Tag == "" {
+		return findings.Clean(name, maxNewsName)
+	}
+	return findings.Clean(name+":"+w.Image.Tag, maxNewsName)
+}

@@ -1,0 +1,167 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package sinkformat
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// NewsChange is a change to a vulnerability that a chat sink receives.
+type NewsChange string
+
+// Changes that are announced at once. The daily message has some of them too.
+const (
+	NewsNew          NewsChange = "New"
+	NewsEscalated    NewsChange = "Escalated"
+	NewsExploited    NewsChange = "Exploited"
+	NewsOverdue      NewsChange = "Overdue"
+	NewsDueSoon      NewsChange = "DueSoon"
+	NewsFixAvailable NewsChange = "FixAvailable"
+	NewsUnsuppressed NewsChange = "Unsuppressed"
+	NewsFixed        NewsChange = "Fixed"
+)
+
+// Changes that only the daily message has.
+const (
+	// NewsReached means that a known vulnerability has appeared in further workloads.
+	NewsReached NewsChange = "Reached"
+	// NewsFixedInSome means that a vulnerability was fixed in some workloads.
+	NewsFixedInSome NewsChange = "FixedInSome"
+	// NewsAdded stands for the many known vulnerabilities of a workload that is new to the sink.
+	NewsAdded NewsChange = "Added"
+	// NewsDeleted stands for the vulnerabilities of a deleted workload.
+	NewsDeleted NewsChange = "Deleted"
+)
+
+// newsOrder lists the changes by urgency.
+var newsOrder = []NewsChange{
+	NewsExploited, NewsNew, NewsEscalated, NewsOverdue, NewsDueSoon, NewsFixAvailable, NewsUnsuppressed, NewsReached,
+	NewsAdded, NewsFixed, NewsFixedInSome, NewsDeleted,
+}
+
+// IsAboutWorkloads reports whether a line with this change names no packages and IDs.
+func (c NewsChange) IsAboutWorkloads() bool { return c == NewsAdded || c == NewsDeleted }
+
+// isAboutOpenIDs reports whether a line with this change names IDs that need a fix.
+func (c NewsChange) isAboutOpenIDs() bool {
+	return c != NewsFixed && c != NewsFixedInSome && !c.IsAboutWorkloads()
+}
+
+// NewsLine is one change to the vulnerabilities of one package.
+type NewsLine struct {
+	Change NewsChange
+	// Packages has several names if the vulnerabilities affect all of them. It is empty if no current report has the IDs.
+	Packages  []string
+	IDs       []NewsID
+	Workloads []*Workload
+	// DueTime is the earliest deadline, or the zero time.
+	DueTime time.Time
+	// AwaitedRescans is the number of other containers that run the same images.
+	AwaitedRescans int
+}
+
+// NewsID is a vulnerability in a NewsLine.
+type NewsID struct {
+	ID string
+	// URL is the address of the vulnerability on the shared page, if there is one.
+	URL                 string
+	Rank                findings.Rank
+	IsExploited, HasFix bool
+
+	epssPercentile uint8
+	fixedVersions  []string
+}
+
+// AddEntry adds the details of one affected package.
+func (n *NewsID) AddEntry(entry findings.Entry) {
+	n.epssPercentile = max(n.epssPercentile, entry.EPSSPercentile)
+	n.addFixedVersion(findings.TruncateEntry(entry).FixedVersion)
+}
+
+// Merge adds what other workloads show about the same ID.
+func (n *NewsID) Merge(other NewsID) {
+	n.Rank = max(n.Rank, other.Rank)
+	n.IsExploited = n.IsExploited || other.IsExploited
+	n.HasFix = n.HasFix || other.HasFix
+	n.epssPercentile = max(n.epssPercentile, other.epssPercentile)
+	for _, version := range other.fixedVersions {
+		n.addFixedVersion(version)
+	}
+}
+
+func (n *NewsID) addFixedVersion(version string) {
+	if version != "" && !slices.Contains(n.fixedVersions, version) {
+		n.fixedVersions = append(n.fixedVersions, version)
+	}
+}
+
+// Workload is the container that a Finding is about.
+type Workload struct {
+	// UID and URL are those of the Finding.
+	UID      types.UID
+	URL      string
+	Resource Resource
+	Image    candorv1alpha1.Artifact
+	// IsReassigned is true if the workload is new to the sink only because its owner has changed from PreviousOwner, which can be empty.
+	IsReassigned, IsDeleted bool
+	PreviousOwner           string
+}
+
+// SortNews puts the most urgent line first, and the most urgent ID first in each line. It merges the repetitions of an ID in a line.
+func SortNews(lines []NewsLine) []NewsLine {
+	for i := range lines {
+		line := &lines[i]
+		line.IDs = mergeIDs(line.IDs)
+		slices.SortFunc(line.IDs, func(a, b NewsID) int {
+			return cmp.Or(compareUrgency(a, b), cmp.Compare(b.epssPercentile, a.epssPercentile), cmp.Compare(b.ID, a.ID))
+		})
+		slices.SortFunc(line.Workloads, func(a, b *Workload) int {
+			x, y := a.Resource, b.Resource
+			return cmp.Or(cmp.Compare(x.Namespace, y.Namespace), cmp.Compare(x.Kind, y.Kind), cmp.Compare(x.Name, y.Name),
+				cmp.Compare(x.Container, y.Container), cmp.Compare(a.UID, b.UID))
+		})
+	}
+	slices.SortFunc(lines, func(a, b NewsLine) int {
+		byChange := cmp.Compare(slices.Index(newsOrder, a.Change), slices.Index(newsOrder, b.Change))
+		if !a.Change.isAboutOpenIDs() || !b.Change.isAboutOpenIDs() {
+			return cmp.Or(byChange, slices.Compare(a.Packages, b.Packages))
+		}
+		// A package with few IDs comes before one with many, such as the kernel's headers.
+		return cmp.Or(compareUrgency(a.IDs[0], b.IDs[0]), byChange, cmp.Compare(b.IDs[0].epssPercentile, a.IDs[0].epssPercentile),
+			cmp.Compare(len(a.IDs), len(b.IDs)), slices.Compare(a.Packages, b.Packages))
+	})
+	return lines
+}
+
+func mergeIDs(ids []NewsID) []NewsID {
+	var merged []NewsID
+	index := map[string]int{}
+	for _, id := range ids {
+		if i, isListed := index[id.ID]; isListed {
+			merged[i].Merge(id)
+			continue
+		}
+		index[id.ID] = len(merged)
+		merged = append(merged, id)
+	}
+	return merged
+}
+
+func compareUrgency(a, b NewsID) int {
+	switch {
+	case a.IsExploited == b.IsExploited:
+		return cmp.Compare(b.Rank, a.Rank)
+	case a.IsExploited:
+		return -1
+	default:
+		return 1
+	}
+}
