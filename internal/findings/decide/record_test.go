@@ -4,6 +4,7 @@
 package decide
 
 import (
+	"cmp"
 	"fmt"
 	"testing"
 	"time"
@@ -48,6 +49,18 @@ func TestIDsOfACanaryFollowItsImage(t *testing.T) {
 	c.scan(day, stable)
 	g.Expect(c.record()).To(Equal([]string{"StillPresent", "CVE-1 0 New@0", "CVE-2 1 New@1 Stale@2", "CVE-3 1 New@1 Resolved@3"}))
 	g.Expect(c.finding.Spec.Tracking).To(BeZero())
+}
+
+func TestFindingRemembersItsRepositoryDuringACanaryFromAnother(t *testing.T) {
+	g, c, stable := NewWithT(t), newCluster(t), image("a", "CVE-1")
+	c.scan(0, stable)
+	for _, canary := range []findings.Report{image("b", "CVE-2:CRITICAL"), image("c", "CVE-3:CRITICAL")} {
+		canary.Artifact.Repository = "mirror/web"
+		c.scan(day, stable, canary)
+		g.Expect(cmp.Or(findings.RepositoryOf(c.finding.Spec.Evidence), c.finding.Spec.Tracking.Repository)).To(Equal("shop/web"))
+	}
+	c.scan(day, stable)
+	g.Expect(c.finding.Spec.Tracking.Repository).To(BeEmpty())
 }
 
 func TestOutcomeDoesNotDependOnTheTopEntries(t *testing.T) {

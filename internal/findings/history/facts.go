@@ -50,7 +50,7 @@ func (i Item) Facts(exploited []candorv1alpha1.ExploitedVulnerability, now time.
 		Rating:      i.heldRating(now),
 		IsUnrated:   i.Unrated,
 		HasFix:      !i.NoFix || isRecent(i.NoFixTime, now),
-		IsExploited: i.Exploited || !i.ExploitedTime.IsZero() || isListed(i.ID, exploited),
+		IsExploited: !i.ExploitedTime.IsZero() || isListed(i.ID, exploited),
 	}
 }
 
@@ -94,6 +94,17 @@ func (i Item) AppearanceTime() time.Time {
 		return i.OpenedTime.Time
 	}
 	return i.ChangeTime.Time
+}
+
+// AbsenceStart returns the time when an item that has returned within ReturnWindow was closed. If the history has forgotten that time, the
+// result is the time of the return. It is zero for any other item.
+func (i Item) AbsenceStart() time.Time {
+	if !i.ReturnedSoon {
+		return time.Time{}
+	}
+	returned := i.AppearanceTime()
+	before, _ := StateAt(i.EntryDates, returned.Add(-time.Second))
+	return earliest(before.ClosedTime.Time, returned)
 }
 
 // RatingTime returns the time when the item's rating reached a rank, or the zero time if it has had that rank from the start.

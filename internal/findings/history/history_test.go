@@ -180,6 +180,9 @@ func TestLimitHoldsAYearOfChangesTo5000IDs(t *testing.T) {
 	g, filter, entries := NewWithT(t), policy.Filter{MinRank: findings.High}, manyEntries(5000, findings.High, "GHSA-aaaa-bbbb-%04d")
 	var h *candorv1alpha1.History
 	for week := range 52 {
+		if testing.Short() && week%17 > 0 {
+			continue
+		}
 		h = Update(h, scanWith(filter, entries[:5000-51+week]), onDay(7*week)).History
 	}
 	g.Expect(OpenEntries(h)).To(HaveLen(5000))

@@ -238,7 +238,7 @@ func asOpen(item Item) Item {
 // change applies the current state of an ID to its record.
 func (u *update) change(key string, item, current Item) Item {
 	item = u.changeSeverity(key, item, current)
-	item = u.changeFix(item, current.NoFix)
+	item = u.changeFix(key, item, current.NoFix)
 	item = u.changeExploited(key, item)
 	return u.suppress(item, current.Suppressed)
 }
@@ -251,21 +251,21 @@ func (u *update) changeSeverity(key string, item, current Item) Item {
 		item.Change = candorv1alpha1.ChangeEscalated
 		item.ChangeTime = u.now
 	}
-	item = u.changeRating(item, current)
+	item = u.changeRating(key, item, current)
 	return item.withRanks(current.Rank(), current.rating())
 }
 
 // changeRating records since when the ID has had each rating, and holds a rating that a scan of an unchanged image has lowered.
-func (u *update) changeRating(item, current Item) Item {
+func (u *update) changeRating(key string, item, current Item) Item {
 	held := item.heldRating(u.now.Time)
 	switch rating := current.rating(); {
 	case rating == item.rating():
 	case rating >= held:
 		item.LoweredFrom = ""
 		item.LoweredTime = metav1.Time{}
-	case held == item.rating() && u.scan.IsSameImage:
+	case rating < item.rating() && u.scan.IsSameImage:
 		item.LoweredFrom = held.Severity()
-		item.LoweredTime = u.now
+		item.LoweredTime = u.lossTime(key)
 	}
 	for rank := held + 1; rank <= current.rating(); rank++ {
 		*ratingTime(&item.RatingTimes, rank) = u.now
@@ -276,9 +276,18 @@ func (u *update) changeRating(item, current Item) Item {
 	return item
 }
 
+// lossTime returns the time since which an ID has lacked a rating or a fix. If that loss closed the ID, a wider policy that selects it again
+// must not extend the hold.
+func (u *update) lossTime(key string) metav1.Time {
+	if closed, isReopened := u.reopened[key]; isReopened && closed.wasNeverGone() {
+		return closed.ClosedTime
+	}
+	return u.now
+}
+
 // changeExploited records when the ID became known to be exploited.
 func (u *update) changeExploited(key string, item Item) Item {
-	wasExploited := !item.ExploitedTime.IsZero() || isListed(item.ID, u.scan.PreviousExploited) || u.reopened[key].Exploited
+	wasExploited := !item.ExploitedTime.IsZero() || isListed(item.ID, u.scan.PreviousExploited)
 	if !wasExploited && u.exploited.Has(key) {
 		item.ExploitedTime = u.now
 	}
@@ -286,12 +295,12 @@ func (u *update) changeExploited(key string, item Item) Item {
 }
 
 // changeFix records that an ID has gained or lost its fixed version.
-func (u *update) changeFix(item Item, noFix bool) Item {
+func (u *update) changeFix(key string, item Item, noFix bool) Item {
 	hasBlinked := isRecent(item.NoFixTime, u.now.Time)
 	switch {
 	case item.NoFix == noFix:
 	case noFix && u.scan.IsSameImage:
-		item.NoFixTime = u.now
+		item.NoFixTime = u.lossTime(key)
 	case noFix: // the package with the fix was upgraded, and another one remains
 		item.FixAvailableTime, item.FixDeadlineStartTime = metav1.Time{}, metav1.Time{}
 	case hasBlinked:
@@ -331,6 +340,9 @@ func (u *update) suppress(item Item, isSuppressed bool) Item {
 
 func (u *update) close(item Item) {
 	item.ClosedTime = u.now
+	if item.ExploitedTime.IsZero() && isListed(item.ID, u.scan.PreviousExploited) { // the evidence is about to lose this fact
+		item.ExploitedTime = item.FirstSeenTime
+	}
 	u.closed = append(u.closed, item)
 	if item.IsFixed() {
 		u.Fixed = append(u.Fixed, item)

@@ -12,13 +12,17 @@ import (
 )
 
 // decodeAs encodes a message for a type of sink, and decodes the request's body.
-func decodeAs[Body any](sinkType candorv1alpha1.SinkType, m Message) (body Body) {
+func decodeAs[Body any](sinkType candorv1alpha1.SinkType, m Message) Body {
 	m.Sink.Type = sinkType
 	request, err := m.Request()
-	if err == nil {
-		err = json.Unmarshal(request.Body, &body)
-	}
 	if err != nil {
+		panic(err)
+	}
+	return parseBody[Body](request.Body)
+}
+
+func parseBody[Body any](text []byte) (body Body) {
+	if err := json.Unmarshal(text, &body); err != nil {
 		panic(err)
 	}
 	return body

@@ -4,8 +4,9 @@
 package notify
 
 import (
+	"cmp"
+	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -22,6 +23,7 @@ import (
 // changeSet combines the changes to the same ID in several Findings, so that a large update needs little memory.
 type changeSet struct {
 	target Target
+	now    time.Time
 	byKey  map[changeKey]*sharedChange
 }
 
@@ -30,35 +32,39 @@ type changeKey struct {
 	id     string
 	change sinkformat.NewsChange
 	view
-	// packages lists the names of the affected packages, separated by idSeparator.
-	packages string
 }
 
 type sharedChange struct {
 	id        sinkformat.NewsID
+	packages  sets.Set[string]
 	workloads []*sinkformat.Workload
 	dueTime   time.Time
 }
 
-func newChangeSet(t Target) *changeSet {
-	return &changeSet{target: t, byKey: map[changeKey]*sharedChange{}}
+func (c *sharedChange) merge(other *sharedChange) {
+	c.id.Merge(other.id)
+	maps.Copy(c.packages, other.packages)
+	c.workloads = append(c.workloads, other.workloads...)
+	c.dueTime = earlier(c.dueTime, other.dueTime)
 }
 
-// addChanges adds the changes to a Finding since a position. See changeIn for hasEvent.
-func (s *changeSet) addChanges(details Details, told position, hasEvent bool, now time.Time) {
-	f := details.Finding
-	v := s.target.viewerOf(f, now)
-	workload := s.add(details, now, func(item history.Item) sinkformat.NewsChange { return s.target.changeIn(f, v, item, told, hasEvent) })
-	if previous, reassigned := ownerChange(f); told.isNew && !reassigned.IsZero() {
-		workload.IsReassigned = true
-		workload.PreviousOwner = previous
+func newChangeSet(t Target, now time.Time) *changeSet {
+	return &changeSet{target: t, now: now, byKey: map[changeKey]*sharedChange{}}
+}
+
+// readForLine is like Read, but does without the entries if the reports cannot be read. The line then names no package.
+func (t Target) readForLine(f *candorv1alpha1.Finding) (Details, bool) {
+	if details, isRead := t.Read(f); isRead {
+		return details, true
 	}
+	whole, isRead := t.ReadFinding(f)
+	return Details{Finding: whole}, isRead
 }
 
 // add adds each ID of a Finding for which changeOf returns a change.
-func (s *changeSet) add(details Details, now time.Time, changeOf func(history.Item) sinkformat.NewsChange) *sinkformat.Workload {
+func (s *changeSet) add(details Details, told position, changeOf func(history.Item) sinkformat.NewsChange) {
 	t, f := s.target, details.Finding
-	workload, v := t.workloadOf(f), t.viewerOf(f, now)
+	workload, v := t.workloadOf(f, told), t.viewerOf(f, s.now)
 	reported, policies := details.entriesByKey(), t.Policies.For(findings.IdentityOf(f))
 	for _, item := range latestItems(f.Spec.History) {
 		change := changeOf(item)
@@ -66,29 +72,21 @@ func (s *changeSet) add(details Details, now time.Time, changeOf func(history.It
 			continue
 		}
 		key := changeKey{id: history.Key(item.ID), change: change, view: v.current(item)}
-		entries := reported[key.id]
-		key.packages = packageNames(entries)
 		if s.byKey[key] == nil {
-			s.byKey[key] = &sharedChange{id: t.newsID(item, key.view)}
+			s.byKey[key] = &sharedChange{id: t.newsID(item, key.view), packages: sets.New[string]()}
 		}
 		shared := s.byKey[key]
 		shared.workloads = append(shared.workloads, workload)
-		for _, entry := range entries {
+		for _, entry := range reported[key.id] {
 			shared.id.AddEntry(entry)
+			if name := findings.TruncateEntry(entry).Package; name != "" {
+				shared.packages.Insert(name)
+			}
 		}
 		if item.Outcome == "" {
 			shared.dueTime = earlier(shared.dueTime, deadline.PeriodForItem(policies, f, item).Due)
 		}
 	}
-	return workload
-}
-
-func packageNames(entries []findings.Entry) string {
-	names := sets.New[string]()
-	for _, entry := range entries {
-		names.Insert(findings.TruncateEntry(entry).Package)
-	}
-	return strings.Join(sets.List(names.Delete("")), idSeparator)
 }
 
 func (t Target) newsID(item history.Item, seen view) sinkformat.NewsID {
@@ -96,13 +94,17 @@ func (t Target) newsID(item history.Item, seen view) sinkformat.NewsID {
 	return sinkformat.NewsID{ID: id, URL: t.Page.Vulnerability(id), Rank: seen.rank, IsExploited: seen.isExploited, HasFix: seen.hasFix}
 }
 
-func (t Target) workloadOf(f *candorv1alpha1.Finding) *sinkformat.Workload {
+func (t Target) workloadOf(f *candorv1alpha1.Finding, told position) *sinkformat.Workload {
 	w := &sinkformat.Workload{
 		UID: f.UID, Resource: t.resourceOf(f), URL: t.Page.Finding(f.Namespace, f.Name),
 		IsDeleted: f.Spec.Observed == candorv1alpha1.OutcomeWorkloadGone,
 	}
 	if f.Spec.Evidence != nil && f.Spec.Observed != candorv1alpha1.OutcomeResolved { // a resolved Finding names the image that was replaced
 		w.Image = f.Spec.Evidence.Artifact
+	}
+	if previous, reassigned := ownerChange(f); told.isNew && !reassigned.IsZero() {
+		w.IsReassigned = true
+		w.PreviousOwner = previous
 	}
 	return w
 }
@@ -115,22 +117,21 @@ func (s *changeSet) ids() []string {
 	return ids
 }
 
-// keep gives each change the name that judge returns, and removes it if that is empty. It returns the Findings that have lost a change.
+// keep gives each change the name that judge returns, and removes it if that is empty. It then combines the views of an ID, and returns
+// the Findings that have lost a change.
 func (s *changeSet) keep(judge func(changeKey) sinkformat.NewsChange) sets.Set[types.UID] {
 	kept, removed := map[changeKey]*sharedChange{}, sets.New[types.UID]()
 	for key, shared := range s.byKey {
-		key.change = judge(key)
-		switch other := kept[key]; {
-		case key.change == "":
+		judged := changeKey{id: key.id, change: judge(key)}
+		switch other := kept[judged]; {
+		case judged.change == "":
 			for _, w := range shared.workloads {
 				removed.Insert(w.UID)
 			}
 		case other != nil:
-			other.workloads = append(other.workloads, shared.workloads...)
-			other.dueTime = earlier(other.dueTime, shared.dueTime)
-			other.id.Merge(shared.id)
+			other.merge(shared)
 		default:
-			kept[key] = shared
+			kept[judged] = shared
 		}
 	}
 	s.byKey = kept
@@ -139,35 +140,38 @@ func (s *changeSet) keep(judge func(changeKey) sinkformat.NewsChange) sets.Set[t
 
 // lines returns one line for each package and change, the most urgent first.
 func (s *changeSet) lines() []sinkformat.NewsLine {
+	s.keep(func(key changeKey) sinkformat.NewsChange { return key.change })
 	type lineKey struct {
-		change   sinkformat.NewsChange
-		packages string
+		change sinkformat.NewsChange
+		pkg    string
 	}
 	byLine := map[lineKey][]*sharedChange{}
 	for key, shared := range s.byKey {
-		line := lineKey{key.change, key.packages}
-		if key.change.IsAboutWorkloads() {
-			line.packages = ""
+		line := lineKey{change: key.change}
+		if len(shared.packages) > 0 && !key.change.IsAboutWorkloads() {
+			line.pkg = slices.MinFunc(shared.packages.UnsortedList(), comparePackages)
 		}
 		byLine[line] = append(byLine[line], shared)
 	}
 	var lines []sinkformat.NewsLine
 	for key, changes := range byLine {
 		line := sinkformat.NewsLine{Change: key.change}
-		if key.packages != "" {
-			line.Packages = strings.Split(key.packages, idSeparator)
-		}
-		workloads := sets.New[*sinkformat.Workload]()
+		packages, workloads := sets.New[string](), sets.New[*sinkformat.Workload]()
 		for _, shared := range changes {
 			line.IDs = append(line.IDs, shared.id)
 			line.DueTime = earlier(line.DueTime, shared.dueTime)
+			maps.Copy(packages, shared.packages)
 			workloads.Insert(shared.workloads...)
 		}
+		line.Packages = slices.SortedFunc(maps.Keys(packages), comparePackages)
 		line.Workloads = workloads.UnsortedList()
 		lines = append(lines, line)
 	}
 	return sinkformat.SortNews(lines)
 }
+
+// comparePackages puts the shortest name first, because a line is named after it: libc6 stands for libc6-dev and libc-bin.
+func comparePackages(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) }
 
 // countAwaitedRescans counts for each new vulnerability the other containers that run one of the affected images.
 func countAwaitedRescans(lines []sinkformat.NewsLine, list []*candorv1alpha1.Finding) {

@@ -15,6 +15,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/match"
@@ -31,7 +32,7 @@ func TestOneCVEIn200NamespacesIsOneMessageInEveryFormat(t *testing.T) {
 	defer server.Close()
 	for format, sink := range formats {
 		t.Run(string(format), func(t *testing.T) {
-			g, w := NewWithT(t), rescan(200, knownEntries(), append(knownEntries(), zlibCVE))
+			g, w := NewWithT(t), rescan(200, knownEntries()[:1], append(knownEntries()[:1], zlibCVE))
 			for i := range w.findings {
 				f := w.findings[i]
 				f.Namespace = fmt.Sprint("team-", i)
@@ -43,6 +44,9 @@ func TestOneCVEIn200NamespacesIsOneMessageInEveryFormat(t *testing.T) {
 			request, err := messages[0].Request()
 			g.Expect(err).NotTo(HaveOccurred())
 			want := []string{"CVE-2026-9999 new in the cluster", "200 workloads in 200 namespaces", "team-0/Deployment/web-0"}
+			if sinkformat.FormatOf(sink).IsChat {
+				want[1] = "is new in 200 workloads"
+			}
 			if sink.Type == candorv1alpha1.SinkWebhook || sink.Type == candorv1alpha1.SinkCloudEvents {
 				want = []string{`"id":"CVE-2026-9999"`, `{"namespace":"team-199","finding":"web-199"`}
 			}

@@ -4,10 +4,13 @@
 package notify
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/deadline"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/sinkformat"
 )
@@ -75,34 +78,37 @@ func (t Target) dailyDelay(list []*candorv1alpha1.Finding, last, now time.Time) 
 // dailyMessage returns a message with the deferred changes. The boolean is false if a Finding could not be read.
 func (t Target) dailyMessage(list []*candorv1alpha1.Finding, since, now time.Time) (Message, bool) {
 	m := t.newMessage(sinkformat.KindDigest, now, formatTime(since))
-	changes := newChangeSet(t)
+	changes := newChangeSet(t, now)
 	for _, f := range list {
 		d := t.deferralOf(f)
 		if !d.isSet() || !t.receivesNews(f) || !t.selects(f) {
 			continue
 		}
-		details, isRead := t.Read(f)
+		details, isRead := t.readForLine(f)
 		if !isRead {
 			return m, false
 		}
-		v := t.viewerOf(details.Finding, now)
-		changes.add(details, now, func(item history.Item) sinkformat.NewsChange {
-			return dailyChange(t.changeIn(details.Finding, v, item, d.told, true), details.Finding, d.told)
+		f = details.Finding
+		c := comparison{Target: t, viewer: t.viewerOf(f, now), finding: f, told: d.told, wantsNewIDs: true}
+		dayStart := later(since, d.time.Add(-dailyInterval))
+		changes.add(details, d.told, func(item history.Item) sinkformat.NewsChange {
+			return cmp.Or(c.dailyChangeOf(item), c.deadlineSince(item, dayStart))
 		})
 	}
 	m.News = changes.lines()
 	return m, true
 }
 
-// dailyChange returns the name that a change has in the daily message.
-func dailyChange(change sinkformat.NewsChange, f *candorv1alpha1.Finding, told position) sinkformat.NewsChange {
-	isBacklog := told.isNew && f.Spec.History.Total > maxInitialEntries
+// dailyChangeOf is like changeOf, with the names that changes have in the daily message.
+func (c comparison) dailyChangeOf(item history.Item) sinkformat.NewsChange {
+	change := c.changeOf(item)
+	isBacklog := c.told.isNew && c.finding.Spec.History.Total > maxInitialEntries
 	switch {
 	case change == "":
 		return ""
 	case change == sinkformat.NewsFixed:
 		return sinkformat.NewsFixedInSome
-	case f.Spec.Observed == candorv1alpha1.OutcomeWorkloadGone:
+	case c.finding.Spec.Observed == candorv1alpha1.OutcomeWorkloadGone:
 		return sinkformat.NewsDeleted
 	case change == sinkformat.NewsNew && isBacklog:
 		return sinkformat.NewsAdded
@@ -111,4 +117,17 @@ func dailyChange(change sinkformat.NewsChange, f *candorv1alpha1.Finding, told p
 	default:
 		return change
 	}
+}
+
+// deadlineSince returns the change for an open ID that has become due soon or overdue after a time, or "".
+func (c comparison) deadlineSince(item history.Item, since time.Time) sinkformat.NewsChange {
+	if item.Outcome != "" || !c.viewer.current(item).isSelected {
+		return ""
+	}
+	period := deadline.PeriodForItem(c.Policies.For(findings.IdentityOf(c.finding)), c.finding, item)
+	current := urgencyAt(period, c.viewer.now)
+	if current <= urgencyAt(period, since) || !c.subscribesTo(urgencyEvents[current]) {
+		return ""
+	}
+	return urgencyNews[current]
 }

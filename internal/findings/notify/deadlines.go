@@ -6,6 +6,7 @@ package notify
 import (
 	"time"
 
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -49,14 +50,15 @@ func (s state) urgency() urgency {
 // sink was told. A new policy or rating can also move a deadline into the past, so the sink must have been told about f as well.
 func (s *survey) toldUrgency(f *candorv1alpha1.Finding, ids standing) urgency {
 	told := urgencyAt(ids.period, earlier(s.deadlinesTime, ids.closedTime))
-	if told == onTime || !ids.closedTime.IsZero() || ids.returnedSoon {
+	if told == onTime || !ids.closedTime.IsZero() {
 		return told
 	}
 	known, isRecorded := s.lastNotifiedState(f, s.summarized)
 	if !isRecorded && s.isInSummary(f, s.summarized) {
 		return told
 	}
-	return min(told, parseState(known).urgency())
+	beforeAbsence := urgencyAt(ids.period, ids.absenceStart) // the state of a Finding that has ended has no deadline
+	return min(told, max(parseState(known).urgency(), beforeAbsence))
 }
 
 // dueDeadlines holds the IDs whose urgency has risen in some Finding.
@@ -75,27 +77,23 @@ type risenIDs struct {
 	urgency urgency
 }
 
-// findDeadlines reads only the Findings that are due soon or overdue. The boolean is false if one of them could not be read.
-func (s *survey) findDeadlines() (*dueDeadlines, bool) {
+// findDeadlines reads only the Findings that are due soon or overdue.
+func (s *survey) findDeadlines() *dueDeadlines {
 	d := &dueDeadlines{survey: s, wait: maxWait}
-	if !s.subscribesTo(candorv1alpha1.EventDueSoon) && !s.subscribesTo(candorv1alpha1.EventOverdue) {
-		return d, true
+	if !s.subscribesToAny(candorv1alpha1.EventDueSoon, candorv1alpha1.EventOverdue) {
+		return d
 	}
 	for _, f := range s.findings {
 		limit := parseState(StateOf(&f.Status)).urgency()
 		if limit == onTime {
 			continue
 		}
-		groups, isRead := s.groupsOf(f)
-		if !isRead {
-			return d, false
-		}
 		d.hasMoved = d.hasMoved || !s.hasDeadlinesTime
-		for _, g := range groups {
+		for _, g := range s.groupsOf(f) {
 			d.add(f, g, limit)
 		}
 	}
-	return d, true
+	return d
 }
 
 // add checks one group of IDs. They are at most as urgent as the Finding's status says, so that they wait for the Finding's event.
@@ -137,27 +135,30 @@ func (d *dueDeadlines) ids() []string {
 }
 
 // addTo adds the IDs that are more urgent than the sink knows from any Finding. An ID that is in the news anyway shows its deadline there.
-// The result is false if a Finding could not be read.
-func (d *dueDeadlines) addTo(changes *changeSet, known map[string]knowledge, now time.Time) bool {
-	inNews := sets.New(changes.ids()...)
+// It returns the Findings in which an ID has only become as urgent as elsewhere.
+func (d *dueDeadlines) addTo(changes *changeSet, known map[string]knowledge) sets.Set[types.UID] {
+	inNews, deferred := sets.New(changes.ids()...), sets.New[types.UID]()
 	byFinding := map[*candorv1alpha1.Finding]map[string]urgency{}
 	for _, r := range d.risen {
 		for id := range r.group.all() {
-			if r.urgency <= known[id].urgency || inNews.Has(id) {
-				continue
+			switch {
+			case inNews.Has(id):
+			case r.urgency <= known[id].urgency:
+				deferred.Insert(r.finding.UID)
+			case byFinding[r.finding] == nil:
+				byFinding[r.finding] = map[string]urgency{id: r.urgency}
+			default:
+				byFinding[r.finding][id] = r.urgency
 			}
-			if byFinding[r.finding] == nil {
-				byFinding[r.finding] = map[string]urgency{}
-			}
-			byFinding[r.finding][id] = r.urgency
 		}
 	}
 	for f, ids := range byFinding {
-		details, isRead := d.survey.Read(f)
+		details, isRead := d.survey.readForLine(f)
 		if !isRead {
-			return false
+			d.survey.isIncomplete = true
+			break
 		}
-		changes.add(details, now, func(item history.Item) sinkformat.NewsChange { return urgencyNews[ids[history.Key(item.ID)]] })
+		changes.add(details, position{}, func(item history.Item) sinkformat.NewsChange { return urgencyNews[ids[history.Key(item.ID)]] })
 	}
-	return true
+	return deferred
 }

@@ -10,7 +10,8 @@
 //	viewer              what the sink's own policy makes of an ID's facts
 //	viewer.changeSince  the change to an ID that a program receives, once for each Finding
 //	eventBetween        the event about a Finding as a whole, from two values of StateOf
-//	Target.judge        the change to a vulnerability that a chat sink receives, once for all of its Findings
+//	comparison.changeOf the change to a vulnerability in one Finding, for a chat sink
+//	Target.judge        whether that change is news in all of the sink's Findings, or waits for the daily message
 //	Message.Record      updates the sink's status after delivery
 //
 // Alertmanager is an exception: Candor sends alerts for all open Findings every five minutes, because Alertmanager resolves alerts that are

@@ -82,7 +82,7 @@ func (t Target) pendingEntryEvent(f *candorv1alpha1.Finding, since time.Time) (c
 		gained = later(gained, fixPublished)
 	}
 	switch {
-	case gained.After(since) && t.subscribesTo(candorv1alpha1.EventNewEntries):
+	case gained.After(since) && t.receivesGains(f):
 		return candorv1alpha1.EventNewEntries, gained
 	case fixPublished.After(since) && t.subscribesTo(candorv1alpha1.EventFixAvailable):
 		return candorv1alpha1.EventFixAvailable, fixPublished

@@ -73,6 +73,7 @@ func (w *scannedWorkloads) deliver(sink candorv1alpha1.Sink, change ...func(*can
 		w.reads++
 		return Details{f, w.entries}, true
 	}
+	target.ReadFinding = func(f *candorv1alpha1.Finding) (*candorv1alpha1.Finding, bool) { return f, true }
 	target.Policies.Namespaced = []candorv1alpha1.SignalPolicy{*target.Policy}
 	messages, _ := target.DueMessages(w.findings, noon)
 	for _, m := range messages {
@@ -89,7 +90,7 @@ func TestOneCVEIn300WorkloadsIsOneMessageInEveryFormat(t *testing.T) {
 	defer server.Close()
 	for format, sink := range formats {
 		t.Run(string(format), func(t *testing.T) {
-			g, w := NewWithT(t), rescan(300, knownEntries(), append(knownEntries(), zlibCVE))
+			g, w := NewWithT(t), rescan(300, knownEntries()[:3], append(knownEntries()[:3], zlibCVE))
 			messages := w.deliver(sink)
 			g.Expect(messages).To(HaveLen(1))
 			g.Expect(postMessages(t, server, format, messages)).To(BeEmpty())
@@ -130,14 +131,14 @@ func TestRecreatedPolicyDeliversTheEntriesThatAFailingSinkMissed(t *testing.T) {
 	g.Expect(sinkformat.GroupEntries(messages[0].Events).Entries).To(HaveExactElements(HaveField("ID", zlibCVE.ID)))
 }
 
-func TestChatMessagesAreOrganizedByIDAndLeadWithExploits(t *testing.T) {
+func TestTheWordingForEachFindingIsOrganizedByIDAndLeadsWithExploits(t *testing.T) {
 	before := append(knownEntries(), findings.Entry{ID: "CVE-2025-0001", Rank: findings.High, Package: "curl", Installed: "8.1"})
 	after := append(slices.Clone(before), zlibCVE, findings.Entry{ID: "Shell <!here>", Rank: findings.High}, findings.Entry{ID: "CVE-2026-0002", Rank: findings.Low},
 		findings.Entry{ID: "CVE-2026-0001", Rank: findings.High, Package: "xz", Installed: "5.6", Exploit: &candorv1alpha1.ExploitedVulnerability{}})
 	after[0].Fixed, after[40].Rank = "2.37", findings.Critical
 	w := rescan(7, before, slices.Delete(after, 1, 2))
 	w.findings[6].Status.PreviousState, w.findings[6].Status.LastChangeTime = "HIGH/0", timeAgo(time.Minute)
-	lines := teamsLines(w.deliver(formats[sinkserver.Slack])[0])
+	lines := teamsLines(w.deliver(formats[sinkserver.Webhook])[0])
 	const workloads = " 7 workloads: Deployment/web-0, Deployment/web-1, Deployment/web-2, Deployment/web-3, Deployment/web-4 and 2 more"
 	NewWithT(t).Expect(lines[0]).To(Equal("prod: 3 IDs new, CVE-2025-0001 more severe, CVE-2024-0000 now fixable in team-a"))
 	NewWithT(t).Expect(lines[1:]).To(Equal([]string{
@@ -150,7 +151,7 @@ func TestChatMessagesAreOrganizedByIDAndLeadWithExploits(t *testing.T) {
 	}))
 }
 
-func TestChatMessagesSuggestOnlyAnUpgradeForTheIDsThatTheyName(t *testing.T) {
+func TestTheWordingForEachFindingSuggestsOnlyAnUpgradeForItsIDs(t *testing.T) {
 	for name, test := range map[string]struct{ installed, fixed, endOfLifeOS, want string }{
 		"a later step":                 {installed: "1.3.0", fixed: "1.3.1", want: "Upgrade zlib from 1.3.0 to 1.3.1"},
 		"no fix":                       {installed: "1.3.0"},
@@ -165,7 +166,7 @@ func TestChatMessagesSuggestOnlyAnUpgradeForTheIDsThatTheyName(t *testing.T) {
 			plan.EndOfLifeOS = test.endOfLifeOS
 			plan.Steps = slices.Insert(plan.Steps, 0,
 				candorv1alpha1.UpgradeStep{Packages: []string{"openssl"}, InstalledVersion: "3.0", TargetVersion: "3.1", Vulnerabilities: 9})
-			message := w.deliver(formats[sinkserver.Slack])[0]
+			message := w.deliver(formats[sinkserver.Webhook])[0]
 			_, step, hasStep := strings.Cut(chatText(message), "First step")
 			g.Expect(hasStep).To(Equal(test.want != ""))
 			g.Expect(step).To(And(ContainSubstring(test.want), Not(ContainSubstring("openssl"))))
@@ -202,7 +203,7 @@ func TestLargeChangesFitEveryFormat(t *testing.T) {
 	server := sinkserver.Start(sinkserver.Options{})
 	defer server.Close()
 	var entries []findings.Entry
-	for i := range 300 {
+	for i := range 120 {
 		long := strings.Repeat("<@&", 10) + strings.Repeat("x", 300)
 		entries = append(entries, findings.Entry{ID: fmt.Sprint(i, long), Rank: findings.High, Package: long, Installed: long, Fixed: long})
 	}
@@ -210,11 +211,15 @@ func TestLargeChangesFitEveryFormat(t *testing.T) {
 		g, listed, omitted := NewWithT(t), 0, 0
 		messages := rescan(30, knownEntries(), entries).deliver(sink)
 		g.Expect(postMessages(t, server, format, messages)).To(BeEmpty(), string(format))
+		if sinkformat.FormatOf(sink).IsChat {
+			g.Expect(chatText(messages[0])).To(ContainSubstring(" and 117 more are new in 30 workloads"), string(format))
+			continue
+		}
 		for _, m := range messages {
 			grouped := sinkformat.GroupEntries(m.Events)
 			listed, omitted = listed+len(grouped.Entries)*len(m.Events), omitted+grouped.OmittedEntries
 		}
-		g.Expect([]int{listed, omitted}).To(Equal([]int{30 * 100, 30 * 200}), string(format))
+		g.Expect([]int{listed, omitted}).To(Equal([]int{30 * 100, 30 * 20}), string(format))
 	}
 }
 

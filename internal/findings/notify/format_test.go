@@ -219,12 +219,12 @@ func TestSlackDoesNotInterpretThirdPartyText(t *testing.T) {
 		}
 		return strings.Join(append(texts, slackBody(m).Text), "\n")
 	}
+	want := exampleMessages(formats[sinkserver.Slack])
 	for seed := range uint64(200) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		hostile := func(f *candorv1alpha1.Finding) {
 			f.Spec.Source.Kind, f.Spec.Source.Name, f.Spec.Source.Container, f.Spec.Summary = hostileText(r), hostileText(r), hostileText(r), hostileText(r)
 		}
-		want := exampleMessages(formats[sinkserver.Slack])
 		for i, m := range exampleMessages(formats[sinkserver.Slack], hostile) {
 			g := NewWithT(t)
 			text := joinSlackText(m)

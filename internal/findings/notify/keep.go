@@ -32,6 +32,8 @@ func (t Target) StatesBeforeDelivery(findings []*candorv1alpha1.Finding) []Findi
 			since = e.entriesSince
 		}
 		switch {
+		case t.receivesNews(e.source) && t.positionOf(e.source, summarizedUntil(status)).isNew:
+			state, since = "", time.Time{}
 		case e.IsAboutEntries() && since.Equal(until): // the history itself keeps the times of these changes
 			continue
 		case e.IsAboutEntries() && isRecorded:

@@ -67,6 +67,13 @@ func (t Target) isReassigned(f *candorv1alpha1.Finding, summarized time.Time) bo
 	return changed.After(summarized) && !t.selectsOwner(previous) && verify.IsOpen(f.Status.VerificationOutcome)
 }
 
+// isNewOnlyToOwner is like isReassigned for a Finding that the sink has not received. Its owner may have changed twice.
+func (t Target) isNewOnlyToOwner(f *candorv1alpha1.Finding, summarized time.Time) bool {
+	_, changed := ownerChange(f)
+	isOlderThanSummary := changed.After(summarized) && !f.Status.FirstSeenTime.After(summarized)
+	return isOlderThanSummary || t.isReassigned(f, summarized)
+}
+
 // asReassigned returns a Created event that announces its Finding as a whole, because none of the IDs is new in the workload.
 func (e pendingEvent) asReassigned() pendingEvent {
 	previous, changed := ownerChange(e.source)

@@ -48,7 +48,7 @@ func TestSinksSelectOwners(t *testing.T) {
 }
 
 func TestAReassignedFindingIsAnnouncedOnceToItsNewOwner(t *testing.T) {
-	l := newTimeline(t, sinkserver.Slack, forOwners("blue", "green"))
+	l := newTimeline(t, sinkserver.Slack, forOwners("blue", "green"), aboutSecrets)
 	f := l.create("web", ownedBy("red"), l.withIDs(l.newID("CVE-2026-1", "HIGH")))
 	l.Expect(l.deliver()).To(BeEmpty())
 	l.Expect(f.Status.NotifiedStates).To(BeEmpty())
@@ -68,7 +68,7 @@ func TestAReassignedFindingIsAnnouncedOnceToItsNewOwner(t *testing.T) {
 }
 
 func TestAnImageThatOnlyAnotherOwnerKnowsIsAnnounced(t *testing.T) {
-	l := newTimeline(t, sinkserver.Slack, forOwners("blue"))
+	l := newTimeline(t, sinkserver.Slack, forOwners("blue"), aboutSecrets)
 	l.create("first-run", ownedBy("red"), l.withIDs(l.newID("CVE-2026-1", "HIGH")))
 	l.Expect(l.deliver()).To(BeEmpty())
 	l.create("copy", ownedBy("blue"), inherited, l.withIDs(knownID("CVE-2026-1", "HIGH")))
@@ -100,6 +100,22 @@ func TestAnImageUpdateGoesToTheOwnersOfItsContainers(t *testing.T) {
 	shared.Spec.Containers = []candorv1alpha1.AffectedContainer{{Finding: "b"}, {Finding: "a"}}
 	NewWithT(t).Expect(newTarget(forOwners("blue")).OwnUpdates([]candorv1alpha1.ImageUpdate{foreign, shared}, list)).To(
 		HaveExactElements(HaveField("Spec.Containers", shared.Spec.Containers[1:])))
+}
+
+func TestOwnersThatNoFindingHasAreListed(t *testing.T) {
+	g, list := NewWithT(t), []*candorv1alpha1.Finding{newFinding("a", "HIGH", ownedBy("blue")), newFinding("b", "HIGH")}
+	g.Expect(newTarget(forOwners("rde", "blue", "gren")).UnmatchedOwners(list)).To(Equal([]string{"gren", "rde"}))
+	g.Expect(newTarget(forOwners("blue")).UnmatchedOwners(list)).To(BeEmpty())
+	g.Expect(newTarget().UnmatchedOwners(nil)).To(BeEmpty())
+}
+
+func TestATicketKeepsItsImageWhileTheFindingNamesNone(t *testing.T) {
+	g, target, f := NewWithT(t), newTicketTarget(), newFinding("f", "HIGH")
+	f.Spec.Evidence = &candorv1alpha1.Evidence{Artifact: candorv1alpha1.Artifact{Registry: "example.com", Repository: "shop/web"}}
+	before := target.findingLabels(f, "HIGH")
+	g.Expect(before).To(HaveKeyWithValue("image", "example.com/shop/web"))
+	f.Spec.Evidence, f.Spec.Tracking.Repository = &candorv1alpha1.Evidence{}, "example.com/shop/web"
+	g.Expect(target.findingLabels(f, "HIGH")).To(Equal(before))
 }
 
 func TestTheNotifyingConditionNamesOnlySomeSinks(t *testing.T) {

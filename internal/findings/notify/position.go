@@ -17,6 +17,8 @@ type position struct {
 	isNew bool
 	// time is the time in the Finding's history up to which the sink has been told.
 	time time.Time
+	// start is the time of the sink's summary or of the Finding's last change of owner. The sink knows no ID that had left by then.
+	start time.Time
 	// untoldExploits lists exploited IDs that the sink has not been told about. Earlier versions recorded no time for those.
 	untoldExploits []string
 }
@@ -27,10 +29,14 @@ func (t Target) positionOf(f *candorv1alpha1.Finding, summarized time.Time) posi
 	if !isRecorded {
 		isNew = f.Status.FirstSeenTime.After(summarized) || t.isReassigned(f, summarized)
 	}
-	if isNew {
-		return position{isNew: true}
+	p := position{isNew: isNew, start: summarized}
+	if _, reassigned := ownerChange(f); SelectsByOwner(&t.Sink) {
+		p.start = later(p.start, reassigned)
 	}
-	return position{time: t.entriesNotifiedUntil(f, summarized)}
+	if !isNew {
+		p.time = t.entriesNotifiedUntil(f, summarized)
+	}
+	return p
 }
 
 func (t Target) positionOfEvent(e pendingEvent, summarized time.Time) position {
@@ -53,18 +59,24 @@ func (p position) isBeforeClosing(f *candorv1alpha1.Finding, item history.Item) 
 // told returns what the sink has been told about an item. An ID that has returned within 7 days counts as told.
 func (v viewer) told(item history.Item, p position) view {
 	appeared := item.AppearanceTime()
-	if item.ReturnedSoon {
+	if item.AbsenceStart().After(p.start) {
 		appeared = item.FirstSeenTime.Time
 	}
-	if p.isNew || appeared.After(p.time) || item.SuppressionTime.After(p.time) {
+	hadLeft := !item.IsPresent(v.now) && item.ClosedTime.Time.Before(p.start)
+	if p.isNew || hadLeft || appeared.After(p.time) || item.SuppressionTime.After(p.time) {
 		return view{}
 	}
-	told := v.at(item, p.time)
-	if !told.isSelected {
-		return view{}
+	if told := v.atPosition(item, p); told.isSelected {
+		return told
 	}
+	return view{}
+}
+
+// atPosition is like at for a sink's position.
+func (v viewer) atPosition(item history.Item, p position) view {
+	earlier := v.at(item, p.time)
 	if item.ExploitedTime.IsZero() && slices.Contains(p.untoldExploits, item.ID) {
-		told.isExploited = false
+		earlier.isExploited = false
 	}
-	return told
+	return earlier
 }

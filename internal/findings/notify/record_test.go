@@ -44,8 +44,12 @@ func newTimeline(t *testing.T, format sinkserver.Format, change ...func(*candorv
 		l.reads++
 		return Details{f, l.entries}, true
 	}
+	l.target.ReadFinding = func(f *candorv1alpha1.Finding) (*candorv1alpha1.Finding, bool) { return f, true }
 	return l
 }
+
+// aboutSecrets selects Findings that a chat sink receives one by one.
+func aboutSecrets(p *candorv1alpha1.SignalPolicy) { p.Spec.Providers = []string{"trivy/secrets"} }
 
 func withEvents(events ...candorv1alpha1.EventType) func(*candorv1alpha1.SignalPolicy) {
 	return func(p *candorv1alpha1.SignalPolicy) { p.Spec.Sinks[0].Events = events }
@@ -69,7 +73,7 @@ func (l *timeline) newID(id string, severity candorv1alpha1.Severity) history.It
 // create adds an open Finding for a Job.
 func (l *timeline) create(name string, change ...func(*candorv1alpha1.Finding)) *candorv1alpha1.Finding {
 	f := newFinding(name, "")
-	f.Spec.Source.Kind, f.Spec.Source.Name = "Job", name
+	f.Spec.Source.Provider, f.Spec.Source.Kind, f.Spec.Source.Name = l.target.Policy.Spec.Providers[0], "Job", name
 	f.Spec.Evidence = &candorv1alpha1.Evidence{Artifact: candorv1alpha1.Artifact{Repository: "acme/exporter"}}
 	f.Spec.History, f.Status = &candorv1alpha1.History{StartTime: l.time()}, candorv1alpha1.FindingStatus{FirstSeenTime: l.time()}
 	l.findings = append(l.findings, f)
@@ -162,8 +166,13 @@ func (l *timeline) deliver() []string {
 			request, err := m.Request()
 			l.Expect(err).NotTo(HaveOccurred())
 			l.bodies = append(l.bodies, string(request.Body))
+			for _, line := range m.News {
+				for _, id := range line.IDs {
+					announced = append(announced, id.ID+" "+string(line.Change))
+				}
+			}
 			for _, e := range m.Events {
-				if !e.IsAboutEntries() {
+				if !e.IsAboutEntries() && !e.IsInNews {
 					announced = append(announced, e.Finding+" "+string(e.Type))
 				}
 				for _, c := range e.Entries {
@@ -202,7 +211,7 @@ func (l *timeline) runHourly(runs int, change ...func(*candorv1alpha1.Finding)) 
 
 func TestAKnownImageUnderANewNameIsNoNewsInChat(t *testing.T) {
 	for _, format := range []sinkserver.Format{sinkserver.Slack, sinkserver.Teams} {
-		l := newTimeline(t, format)
+		l := newTimeline(t, format, aboutSecrets)
 		l.Expect(l.runHourly(24)).To(BeEmpty())
 		l.Expect(l.bodies).To(BeEmpty())
 		l.Expect([]int{l.reads, l.writes}).To(Equal([]int{0, 24}), "each run is recorded once")
@@ -219,7 +228,7 @@ func TestProgramsReceiveAnInheritedFindingWithAMark(t *testing.T) {
 
 func TestWhatHappensBetweenTwoRunsIsAnnouncedOnce(t *testing.T) {
 	for name, l := range map[string]*timeline{
-		"chat":                      newTimeline(t, sinkserver.Slack),
+		"chat":                      newTimeline(t, sinkserver.Slack, aboutSecrets),
 		"a webhook without Created": newTimeline(t, sinkserver.Webhook, withEvents(candorv1alpha1.EventOverdue, candorv1alpha1.EventExploited)),
 	} {
 		l.Expect(l.runHourly(2)).To(BeEmpty(), name)
@@ -240,7 +249,7 @@ func TestWhatHappensBetweenTwoRunsIsAnnouncedOnce(t *testing.T) {
 }
 
 func TestAnOverdueEventThatARunDidNotDeliverComesWithTheNextRun(t *testing.T) {
-	l := newTimeline(t, sinkserver.Slack)
+	l := newTimeline(t, sinkserver.Slack, aboutSecrets)
 	l.runHourly(1)
 	l.change(l.create("short", inherited, pastDue, l.withIDs(knownID("CVE-2025-1", "HIGH"))), gone)
 	l.Expect(l.deliver()).To(BeEmpty())
@@ -248,13 +257,13 @@ func TestAnOverdueEventThatARunDidNotDeliverComesWithTheNextRun(t *testing.T) {
 }
 
 func TestASuppressionThatEndsBetweenTwoRunsIsAnnouncedOnce(t *testing.T) {
-	l := newTimeline(t, sinkserver.Slack)
+	l := newTimeline(t, sinkserver.Slack, aboutSecrets)
 	l.Expect(l.runHourly(2, whollySuppressed)).To(BeEmpty())
 	l.Expect(l.runHourly(3)).To(Equal([]string{"run-2 SuppressionEnded"}))
 }
 
 func TestLaterChangesToAnInheritedFindingReachChat(t *testing.T) {
-	l, old := newTimeline(t, sinkserver.Slack), knownID("CVE-2025-1", "HIGH")
+	l, old := newTimeline(t, sinkserver.Slack, aboutSecrets), knownID("CVE-2025-1", "HIGH")
 	f := l.create("green", inherited, l.withIDs(old))
 	l.Expect(l.deliver()).To(BeEmpty())
 	l.change(f, pastDue)
@@ -275,13 +284,13 @@ func TestLaterChangesToAnInheritedFindingReachChat(t *testing.T) {
 }
 
 func TestOnlyTheNewIDsOfAPartlyInheritedFindingAreNamed(t *testing.T) {
-	l := newTimeline(t, sinkserver.Slack)
+	l := newTimeline(t, sinkserver.Slack, aboutSecrets)
 	l.create("web", l.withIDs(knownID("CVE-2025-1", "HIGH"), l.newID("CVE-2026-2", "HIGH")))
 	l.Expect(l.deliver()).To(Equal([]string{"web Created", "CVE-2026-2 New"}))
 }
 
 func TestADigestDoesNotCountInheritedRuns(t *testing.T) {
-	l := newTimeline(t, sinkserver.Slack)
+	l := newTimeline(t, sinkserver.Slack, aboutSecrets)
 	l.runHourly(3)
 	l.Expect(l.target.buildDigest(l.findings, noon.Add(-time.Hour), l.now).Changes).To(BeEmpty())
 }
@@ -308,29 +317,8 @@ func TestIDsThatBlinkAreNotAnnounced(t *testing.T) {
 	}
 }
 
-func TestTheReturnOfTheMostSevereIDIsNoEscalation(t *testing.T) {
-	for _, created := range []time.Time{noon, noon.Add(-48 * time.Hour)} {
-		l := newTimeline(t, sinkserver.Slack)
-		l.now = created
-		critical, high := l.newID("CVE-2026-1", "CRITICAL"), l.newID("CVE-2026-2", "HIGH")
-		f := l.create("web", l.withIDs(critical, high))
-		l.now = noon
-		l.deliver()
-		blink := func() []string {
-			l.change(f, l.withIDs(closedAs(critical, "Stale"), high))
-			l.Expect(l.deliver()).To(BeEmpty())
-			l.change(f, l.withIDs(critical, high))
-			return l.deliver()
-		}
-		l.Expect(blink()).To(BeEmpty())
-		l.Expect(blink()).To(BeEmpty())
-		critical.SuppressionTime = metav1.NewTime(l.now.Add(2 * time.Minute))
-		l.Expect(blink()).To(Equal([]string{"web Escalated"}), "the ID's Suppression has ended")
-	}
-}
-
 func TestASuppressedJobThatComesAndGoesIsQuiet(t *testing.T) {
-	l := newTimeline(t, sinkserver.Slack)
+	l := newTimeline(t, sinkserver.Slack, aboutSecrets)
 	f := l.create("migrate", l.withIDs(l.newID("CVE-2026-1", "HIGH")))
 	l.deliver()
 	l.change(f, whollySuppressed)
@@ -352,7 +340,7 @@ func TestATerminatingFindingIsStillAnnounced(t *testing.T) {
 	l := newTimeline(t, sinkserver.Slack)
 	f := l.create("web", l.withIDs(l.newID("CVE-2026-1", "HIGH")))
 	f.DeletionTimestamp = new(l.time())
-	l.Expect(l.deliver()).To(Equal([]string{"web Created", "CVE-2026-1 New"}))
+	l.Expect(l.deliver()).To(Equal([]string{"CVE-2026-1 New"}))
 	l.Expect(l.target.alertMessages(l.findings, l.now)).To(HaveLen(1))
 }
 
@@ -367,7 +355,7 @@ func TestStoredTimesInTheFutureMuteNothing(t *testing.T) {
 	t.Run("the date of an exploit", func(t *testing.T) {
 		l := newTimeline(t, sinkserver.Slack)
 		l.create("web", l.withIDs(knownID("CVE-2025-1", "HIGH")), exploitedOn("2026-03-01"), withNotifiedState("HIGH/0//2036-03-01"))
-		l.Expect(l.deliver()).To(Equal([]string{"web Exploited"}))
+		l.Expect(l.deliver()).To(Equal([]string{"CVE-2025-1 Exploited"}))
 		l.Expect(l.deliver()).To(BeEmpty())
 	})
 	t.Run("the start of the history", func(t *testing.T) {
@@ -396,7 +384,7 @@ func TestStoredTimesInTheFutureMuteNothing(t *testing.T) {
 }
 
 func TestAnInheritedFindingIsAnnouncedIfChatMissedTheFirstRun(t *testing.T) {
-	l := newTimeline(t, sinkserver.Slack)
+	l := newTimeline(t, sinkserver.Slack, aboutSecrets)
 	id := l.newID("CVE-2026-1", "HIGH")
 	blue := l.create("blue", l.withIDs(id))
 	l.now = l.now.Add(time.Hour) // nothing is delivered

@@ -14,12 +14,16 @@ import (
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 )
 
-func TestOneCVEIn5000WorkloadsIsOneMessageInEveryFormat(t *testing.T) {
+func TestOneCVEInManyWorkloadsIsOneMessageInEveryFormat(t *testing.T) {
+	workloads := 5000
+	if testing.Short() {
+		workloads = maxEvents + 1
+	}
 	for format, sink := range formats {
 		t.Run(string(format), func(t *testing.T) {
-			messages := rescan(5000, knownEntries(), append(knownEntries(), zlibCVE)).deliver(sink)
+			messages := rescan(workloads, knownEntries()[:1], append(knownEntries()[:1], zlibCVE)).deliver(sink)
 			NewWithT(t).Expect(messages).To(HaveLen(1))
-			NewWithT(t).Expect(messages[0].Events).To(HaveLen(5000))
+			NewWithT(t).Expect(messages[0].Events).To(HaveLen(workloads))
 		})
 	}
 }
@@ -51,9 +55,9 @@ func TestStormIsNotSplitByAFindingWhoseStatusIsBehind(t *testing.T) {
 	g, w := NewWithT(t), rescan(100, knownEntries(), append(knownEntries(), zlibCVE))
 	fingerprint := w.findings[99].Status.Fingerprint
 	w.findings[99].Status.Fingerprint = "outdated"
-	g.Expect(w.deliver(formats[sinkserver.Slack])).To(BeEmpty())
+	g.Expect(w.deliver(formats[sinkserver.Webhook])).To(BeEmpty())
 	w.findings[99].Status.Fingerprint = fingerprint
-	g.Expect(w.deliver(formats[sinkserver.Slack])).To(HaveLen(1))
+	g.Expect(w.deliver(formats[sinkserver.Webhook])).To(HaveLen(1))
 }
 
 func TestOwnersSinkWaitsForTheEndOfAStormAmongAllOwners(t *testing.T) {

@@ -211,10 +211,12 @@ func (t Target) newlySuppressed(details Details, since time.Time, hasNewRule fun
 			continue
 		}
 		item.Suppressed = false
-		item.Exploited = isExploited[history.Key(item.ID)]
+		if isExploited[history.Key(item.ID)] { // the history does not record this while the ID is suppressed
+			item.ExploitedTime.Time = now
+		}
 		hasOwnMinimum := t.Sink.MinSeverity != "" || t.Policy.Spec.ExploitedMinSeverity != ""
 		seen := viewer.current(item)
-		isUrgent := item.Exploited && hasOwnMinimum && seen.rank >= viewer.minExploitedRank // even without a fix
+		isUrgent := seen.isExploited && hasOwnMinimum && seen.rank >= viewer.minExploitedRank // even without a fix
 		if isUrgent || seen.isSelected {
 			items = append(items, item)
 		}

@@ -94,7 +94,7 @@ func TestOnlyNewlyHiddenIDsAreAnnounced(t *testing.T) {
 	l := newClusterTimeline(t, sinkserver.Slack)
 	open, existing := l.newID("CVE-2026-9", "HIGH"), l.suppressed(l.newID("CVE-2026-1", "HIGH"))
 	f := l.create("web", partlySuppressed, l.withIDs(open, existing))
-	l.Expect(l.deliver()).To(Equal([]string{"web Created", "CVE-2026-9 New"}), "the Suppression is older than the upgrade")
+	l.Expect(l.deliver()).To(Equal([]string{"CVE-2026-9 New"}), "the Suppression is older than the upgrade")
 
 	byCluster, low := l.suppressed(l.newID("CVE-2026-3", "CRITICAL")), l.suppressed(l.newID("CVE-2026-2", "LOW"))
 	l.change(f, l.withIDs(open, existing, byCluster, low))

@@ -35,13 +35,15 @@ type recollection struct {
 
 // version holds the inputs of a recollection that the manager's cache has.
 type version struct {
-	history, told, due int64
-	isNew              bool
+	history, told, start, due int64
+	isNew                     bool
 }
 
 func versionOf(f *candorv1alpha1.Finding, told position) version {
 	changed := EntriesTime(f).Unix()
-	return version{history: changed, told: min(told.time.Unix(), changed), due: f.Status.DueTime.Unix(), isNew: told.isNew}
+	return version{
+		history: changed, told: min(told.time.Unix(), changed), start: told.start.Unix(), due: f.Status.DueTime.Unix(), isNew: told.isNew,
+	}
 }
 
 // idGroup lists IDs that have the same standing. Findings for the same image share the list.
@@ -58,9 +60,12 @@ func (g idGroup) all() iter.Seq[string] { return strings.SplitSeq(g.ids.Value(),
 type standing struct {
 	told view
 	// isPresent is true if the ID is open or held.
-	isPresent, returnedSoon bool
-	period                  deadline.Period
-	closedTime              time.Time
+	isPresent bool
+	// hasUntoldFix is true if a later delivery reports that the ID was fixed. Until then, it is not fixed everywhere.
+	hasUntoldFix bool
+	period       deadline.Period
+	// absenceStart is set for an ID that has returned within 7 days.
+	closedTime, absenceStart time.Time
 }
 
 // knowledge is what a sink knows about an ID from all of its Findings.
@@ -78,6 +83,8 @@ type survey struct {
 	pending                        map[types.UID][]idGroup
 	summarized, deadlinesTime, now time.Time
 	hasDeadlinesTime               bool
+	// isIncomplete is true if a Finding could not be read.
+	isIncomplete bool
 }
 
 func (t Target) newSurvey(list []*candorv1alpha1.Finding, status candorv1alpha1.SinkStatus, now time.Time) *survey {
@@ -110,27 +117,31 @@ func hasNoRecentIDs(f *candorv1alpha1.Finding, now time.Time) bool {
 // addPending adds a complete Finding that has an event. It also remembers what the sink will know after the delivery.
 func (s *survey) addPending(f *candorv1alpha1.Finding, told position) {
 	s.pending[f.UID] = s.recollect(f, told).groups
-	s.News.byFinding[f.UID] = s.recollect(f, position{time: EntriesTime(f)})
+	for i := range s.pending[f.UID] {
+		s.pending[f.UID][i].hasUntoldFix = false
+	}
+	s.News.byFinding[f.UID] = s.recollect(f, position{time: EntriesTime(f), start: told.start})
 }
 
-// groupsOf returns the IDs of a cached Finding. The boolean is false if the Finding could not be read.
-func (s *survey) groupsOf(f *candorv1alpha1.Finding) ([]idGroup, bool) {
+// groupsOf returns the IDs of a cached Finding.
+func (s *survey) groupsOf(f *candorv1alpha1.Finding) []idGroup {
 	if groups, isPending := s.pending[f.UID]; isPending {
-		return groups, true
+		return groups
 	}
 	told := s.positionOf(f, s.summarized)
 	r, isRemembered := s.News.byFinding[f.UID]
 	hasExpired := !r.expiry.IsZero() && s.now.After(r.expiry)
 	if isRemembered && !hasExpired && r.version == versionOf(f, told) {
-		return r.groups, true
+		return r.groups
 	}
-	details, isRead := s.Read(f)
+	whole, isRead := s.ReadFinding(f)
 	if !isRead {
-		return nil, false
+		s.isIncomplete = true
+		return nil
 	}
-	r = s.recollect(details.Finding, told)
+	r = s.recollect(whole, told)
 	s.News.byFinding[f.UID] = r
-	return r.groups, true
+	return r.groups
 }
 
 func (s *survey) recollect(f *candorv1alpha1.Finding, told position) recollection {
@@ -138,13 +149,13 @@ func (s *survey) recollect(f *candorv1alpha1.Finding, told position) recollectio
 	v, policies := s.viewerOf(f, s.now), s.Policies.For(findings.IdentityOf(f))
 	ids := map[standing][]string{}
 	for _, item := range latestItems(f.Spec.History) {
-		isRecent := item.Outcome == "" || item.ClosedRecently(v.now)
-		if !isRecent || !v.current(item).isSelected {
+		if !v.isRecent(item) || !v.current(item).isSelected {
 			continue
 		}
 		key := standing{
-			told: v.told(item, told), isPresent: item.IsPresent(v.now), returnedSoon: item.ReturnedSoon,
+			told: v.told(item, told), isPresent: item.IsPresent(v.now), absenceStart: item.AbsenceStart(),
 			period: deadline.PeriodForItem(policies, f, item), closedTime: item.ClosedTime.Time,
+			hasUntoldFix: item.IsFixed() && told.isBeforeClosing(f, item),
 		}
 		ids[key] = append(ids[key], history.Key(item.ID))
 		r.expiry = earlier(r.expiry, item.HeldUntil(v.now))
@@ -163,11 +174,11 @@ func earlier(a, b time.Time) time.Time {
 	return slices.MinFunc([]time.Time{a, b}, time.Time.Compare)
 }
 
-// lookUp returns what the sink knows about the IDs, by history.Key. The boolean is false if a Finding could not be read.
-func (s *survey) lookUp(ids []string) (map[string]knowledge, bool) {
+// lookUp returns what the sink knows about the IDs, by history.Key.
+func (s *survey) lookUp(ids []string) map[string]knowledge {
 	known := make(map[string]knowledge, len(ids))
 	if len(ids) == 0 {
-		return known, true
+		return known
 	}
 	for _, id := range ids {
 		known[id] = knowledge{}
@@ -176,12 +187,10 @@ func (s *survey) lookUp(ids []string) (map[string]knowledge, bool) {
 		ids unique.Handle[string]
 		knowledge
 	}
-	sources, isComplete := sets.New[source](), true
+	sources := sets.New[source]()
 	for _, f := range s.findings {
-		groups, isRead := s.groupsOf(f)
-		isComplete = isComplete && isRead
-		for _, g := range groups {
-			sources.Insert(source{g.ids, knowledge{g.told, g.isPresent, s.toldUrgency(f, g.standing)}})
+		for _, g := range s.groupsOf(f) {
+			sources.Insert(source{g.ids, knowledge{g.told, g.isPresent || g.hasUntoldFix, s.toldUrgency(f, g.standing)}})
 		}
 	}
 	for source := range sources {
@@ -191,7 +200,7 @@ func (s *survey) lookUp(ids []string) (map[string]knowledge, bool) {
 			}
 		}
 	}
-	return known, isComplete
+	return known
 }
 
 func (k knowledge) merge(other knowledge) knowledge {

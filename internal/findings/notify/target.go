@@ -56,9 +56,10 @@ type Target struct {
 	News *NewsMemory
 	// Policies holds all policies that govern the Findings. They determine the deadlines.
 	Policies policy.Set
-	// Read is called for the Findings in a message that is due, and for those that News lacks. If it returns false, the changes are
-	// postponed.
+	// Read is called for the Findings in a message that is due. If it returns false, the changes are postponed.
 	Read func(*candorv1alpha1.Finding) (Details, bool)
+	// ReadFinding is like Read, but omits the entries of the reports. It is called for the Findings that News lacks.
+	ReadFinding func(*candorv1alpha1.Finding) (*candorv1alpha1.Finding, bool)
 	// Rules returns the rules that apply in a namespace. It is called only for Suppressed events. If it returns false, they are postponed.
 	Rules func(namespace string) (suppression.Rules, bool)
 }
@@ -242,7 +243,7 @@ func (t Target) pendingEvents(list []*candorv1alpha1.Finding, status candorv1alp
 		if event == "" {
 			e.Time = changed.UTC()
 		}
-		if event == candorv1alpha1.EventCreated && known == "" && t.isReassigned(f, summarized) {
+		if event == candorv1alpha1.EventCreated && known == "" && t.isNewOnlyToOwner(f, summarized) {
 			e = e.asReassigned()
 		}
 		events = append(events, e)
@@ -355,6 +356,10 @@ func (t Target) subscribesTo(event candorv1alpha1.EventType) bool {
 	default:
 		return event != candorv1alpha1.EventEntriesFixed
 	}
+}
+
+func (t Target) subscribesToAny(events ...candorv1alpha1.EventType) bool {
+	return slices.ContainsFunc(events, t.subscribesTo)
 }
 
 // minRank returns the minimum severity at which the sink is notified about f. If the sink sets no minimum, the SignalPolicy's minimum

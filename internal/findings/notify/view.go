@@ -67,6 +67,11 @@ func (v viewer) judge(item history.Item, facts history.Facts) view {
 	return result
 }
 
+// isRecent reports whether the item is open, or was closed within 7 days.
+func (v viewer) isRecent(item history.Item) bool {
+	return item.Outcome == "" || item.ClosedRecently(v.now)
+}
+
 // latestItems returns one item for each ID in a history: the open one, or else the one that was closed last.
 func latestItems(h *candorv1alpha1.History) []history.Item {
 	items := history.OpenEntries(h)

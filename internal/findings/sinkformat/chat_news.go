@@ -29,7 +29,7 @@ const (
 var newsWording = map[NewsChange]struct{ title, one, many string }{
 	NewsNew:          {"new", "is new in", "are new in"},
 	NewsEscalated:    {"more severe", "became more severe in", "became more severe in"},
-	NewsExploited:    {"exploited", "now has known exploits, and is in", "now have known exploits, and are in"},
+	NewsExploited:    {"exploited", "now has known exploits, and affects", "now have known exploits, and affect"},
 	NewsOverdue:      {"overdue", "is overdue in", "are overdue in"},
 	NewsDueSoon:      {"due soon", "is due soon in", "are due soon in"},
 	NewsFixAvailable: {"now fixable", "can now be fixed in", "can now be fixed in"},
@@ -75,11 +75,13 @@ func (m Message) describeNews(maxItems int) []section {
 	listed := min(len(m.News), maxItems, maxNewsLines)
 	var sections []section
 	for i, l := range m.News[:listed] {
-		where := describeWorkloads(l.Workloads, l.Change.isAboutOpenIDs())
-		if i > 0 && !l.Change.IsAboutWorkloads() && slices.Equal(l.Workloads, m.News[i-1].Workloads) {
-			where = line{plain("the same %s", choose(len(l.Workloads), "workload", "workloads"))}
+		isRepeated := i > 0 && l.Change.isAboutOpenIDs() && slices.Equal(l.Workloads, m.News[i-1].Workloads)
+		if isRepeated {
+			sections = append(sections, section{l.describe("the same "+choose(countWorkloads(l.Workloads), "workload", "workloads"), m.Time)})
+			continue
 		}
-		sections = append(sections, section{l.describe(where, m.Time)})
+		count := findings.FormatCount(countWorkloads(l.Workloads), "workload")
+		sections = append(sections, section{l.describe(count, m.Time), describeWorkloads(l.Workloads, l.Change.isAboutOpenIDs())})
 	}
 	if rest := m.News[listed:]; len(rest) > 0 {
 		var workloads []*Workload
@@ -102,24 +104,28 @@ func choose(count int, one, many string) string {
 	return many
 }
 
-// describe returns a line such as "CRITICAL zlib: CVE-2026-1234 is new in Deployment/web (nginx:1.27). Fixed in 1.3.1. Due 2026-03-08."
-func (l NewsLine) describe(where line, now time.Time) line {
+// describe returns a line such as "CRITICAL zlib: CVE-2026-1234 is new in 2 workloads. Fixed in 1.3.1. Due 2026-03-08."
+func (l NewsLine) describe(workloads string, now time.Time) line {
 	switch l.Change {
 	case NewsAdded:
-		return slices.Concat(line{bold("New workloads"), plain(" with known vulnerabilities: ")}, where)
+		return line{bold("Added"), plain(": %s with known vulnerabilities.", workloads)}
 	case NewsDeleted:
-		return slices.Concat(line{bold("Deleted workloads"), plain(": ")}, where)
+		return line{bold("Deleted"), plain(": %s with vulnerabilities.", workloads)}
 	}
 	wording := newsWording[l.Change]
-	text := slices.Concat(l.describePackages(), l.describeIDs(), line{plain(" %s ", choose(len(l.IDs), wording.one, wording.many))}, where)
-	text = append(text, plain("."))
+	text := slices.Concat(l.describePackages(), l.describeIDs(), line{plain(" %s %s.", choose(len(l.IDs), wording.one, wording.many), workloads)})
 	if !l.Change.isAboutOpenIDs() {
 		return text
 	}
-	if n := l.AwaitedRescans; n > 0 {
-		text = append(text, plain(" %d more %s a rescan.", n, choose(n, "container with the same image awaits", "containers with the same image await")))
+	return slices.Concat(text, l.describeFix(), l.describeDeadline(now), l.describeRescans())
+}
+
+func (l NewsLine) describeRescans() line {
+	n := l.AwaitedRescans
+	if n == 0 {
+		return nil
 	}
-	return slices.Concat(text, l.describeFix(), l.describeDeadline(now))
+	return line{plain(" %d more %s a rescan.", n, choose(n, "container with the same image awaits", "containers with the same image await"))}
 }
 
 func (l NewsLine) describePackages() line {
@@ -191,26 +197,25 @@ func (l NewsLine) describeDeadline(now time.Time) line {
 	}
 }
 
-// describeWorkloads names the first containers and counts the workloads of the rest. Neighbors with the same image name it once.
-func describeWorkloads(all []*Workload, withImages bool) line {
+// describeWorkloads names the first containers and counts the workloads of the rest. Neighbors with the same details show them once.
+func describeWorkloads(all []*Workload, isAffected bool) line {
 	listed := all[:min(len(all), maxNewsWorkloads)]
 	var text line
 	for i, w := range listed {
 		if i > 0 {
 			text = append(text, plain(", "))
 		}
-		text = append(text, w.describe()...)
-		if withImages && w.IsDeleted {
-			text = append(text, plain(", since deleted"))
-		}
-		isRepeated := i+1 < len(listed) && listed[i+1].imageName() == w.imageName()
-		if withImages && w.imageName() != "" && !isRepeated {
-			text = append(text, plain(" ("), code(w.imageName(), maxNewsName), plain(")"))
+		name := w.Resource.describe().linkTo(w.URL)
+		name.limit = maxChatName
+		text = append(text, name)
+		details := w.describeDetails(isAffected)
+		if isRepeated := i+1 < len(listed) && slices.Equal(details, listed[i+1].describeDetails(isAffected)); !isRepeated {
+			text = append(text, details...)
 		}
 	}
 	switch more := countWorkloads(all) - countWorkloads(listed); {
 	case more > 0:
-		return append(text, plain(" and %d more %s", more, choose(more, "workload", "workloads")))
+		return append(text, plain(" and %d more", more))
 	case len(all) > len(listed):
 		return append(text, plain(" and other containers"))
 	default:
@@ -228,20 +233,28 @@ func countWorkloads(all []*Workload) int {
 	return len(names)
 }
 
-func (w *Workload) describe() line {
-	name := w.Resource.describe().linkTo(w.URL)
-	name.limit = maxChatName
-	text := line{name}
+// describeDetails returns a text such as " (container proxy, image nginx:1.27)". isAffected is false in a line about a fix or a deletion.
+func (w *Workload) describeDetails(isAffected bool) line {
+	var text line
+	add := func(spans ...span) { text = slices.Concat(text, line{plain(", ")}, spans) }
 	if container := w.Resource.Container; container != "" && container != w.Resource.Name {
-		text = append(text, plain(" container "), code(container, maxNewsLabel))
+		add(plain("container "), code(container, maxNewsLabel))
+	}
+	if image := w.imageName(); isAffected && image != "" {
+		add(plain("image "), code(image, maxNewsName))
 	}
 	switch {
+	case isAffected && w.IsDeleted:
+		add(plain("since deleted"))
 	case w.IsReassigned && w.PreviousOwner != "":
-		text = append(text, plain(", reassigned from "), code(w.PreviousOwner, maxNewsLabel))
+		add(plain("reassigned from "), code(w.PreviousOwner, maxNewsLabel))
 	case w.IsReassigned:
-		text = append(text, plain(", newly assigned"))
+		add(plain("newly assigned"))
 	}
-	return text
+	if len(text) == 0 {
+		return nil
+	}
+	return slices.Concat(line{plain(" (")}, text[1:], line{plain(")")})
 }
 
 // imageName omits the registry, which is long and seldom tells images apart.

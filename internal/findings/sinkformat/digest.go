@@ -88,7 +88,8 @@ func (d *Digest) describe() section {
 		lines = append(lines, line{bold(fmt.Sprintf("Last %d hours", (d.WindowSeconds+1800)/3600)), plain(": %s", describeEvents(d.Changes))})
 	}
 	if e := d.Entries; e != (EntryCounts{}) {
-		lines = append(lines, line{bold("Vulnerabilities and checks"), plain(": %d new, %d fixed, %d overdue", e.New, e.Fixed, e.Overdue)})
+		counts := fmt.Sprintf("%d new, %d fixed, %d overdue (counted for each container)", e.New, e.Fixed, e.Overdue)
+		lines = append(lines, line{bold("Vulnerabilities and checks"), plain(": %s", counts)})
 	}
 	if d.LLMUsage != nil {
 		lines = append(lines, line{bold("LLM usage"), plain(": %s", describeUsage(*d.LLMUsage))})

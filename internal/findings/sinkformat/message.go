@@ -72,6 +72,8 @@ func (m Message) IsEmpty() bool {
 		return m.Digest == nil || m.Digest.isEmpty()
 	case KindEntries:
 		return !slices.ContainsFunc(m.Events, func(e Event) bool { return len(e.Entries) > 0 })
+	case KindEvents: // the first of several messages has the news about all events
+		return !slices.ContainsFunc(m.Events, func(e Event) bool { return !e.IsInNews })
 	default:
 		return false
 	}

@@ -58,7 +58,7 @@ func (c NewsChange) isAboutOpenIDs() bool {
 // NewsLine is one change to the vulnerabilities of one package.
 type NewsLine struct {
 	Change NewsChange
-	// Packages has several names if the vulnerabilities affect all of them. It is empty if no current report has the IDs.
+	// Packages starts with the name that stands for all affected packages. It is empty if no current report has the IDs.
 	Packages  []string
 	IDs       []NewsID
 	Workloads []*Workload
@@ -115,11 +115,10 @@ type Workload struct {
 	PreviousOwner           string
 }
 
-// SortNews puts the most urgent line first, and the most urgent ID first in each line. It merges the repetitions of an ID in a line.
+// SortNews puts the most urgent line first, and the most urgent ID first in each line.
 func SortNews(lines []NewsLine) []NewsLine {
 	for i := range lines {
 		line := &lines[i]
-		line.IDs = mergeIDs(line.IDs)
 		slices.SortFunc(line.IDs, func(a, b NewsID) int {
 			return cmp.Or(compareUrgency(a, b), cmp.Compare(b.epssPercentile, a.epssPercentile), cmp.Compare(b.ID, a.ID))
 		})
@@ -136,23 +135,9 @@ func SortNews(lines []NewsLine) []NewsLine {
 		}
 		// A package with few IDs comes before one with many, such as the kernel's headers.
 		return cmp.Or(compareUrgency(a.IDs[0], b.IDs[0]), byChange, cmp.Compare(b.IDs[0].epssPercentile, a.IDs[0].epssPercentile),
-			cmp.Compare(len(a.IDs), len(b.IDs)), slices.Compare(a.Packages, b.Packages))
+			cmp.Compare(len(a.IDs), len(b.IDs)), cmp.Compare(len(b.Workloads), len(a.Workloads)), slices.Compare(a.Packages, b.Packages))
 	})
 	return lines
-}
-
-func mergeIDs(ids []NewsID) []NewsID {
-	var merged []NewsID
-	index := map[string]int{}
-	for _, id := range ids {
-		if i, isListed := index[id.ID]; isListed {
-			merged[i].Merge(id)
-			continue
-		}
-		index[id.ID] = len(merged)
-		merged = append(merged, id)
-	}
-	return merged
 }
 
 func compareUrgency(a, b NewsID) int {

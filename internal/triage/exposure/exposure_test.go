@@ -77,11 +77,13 @@ func TestTheFirstDayOfAScannerAndAWiderPolicyAreBacklog(t *testing.T) {
 	)).To(ConsistOf("CVE-1 HIGH x2 30h backlog", "CVE-2 HIGH x2 5h", "CVE-3 HIGH x1 4h backlog", "CVE-4 HIGH x1 7h backlog", "CVE-5 HIGH x1 2h backlog"))
 }
 
-func TestExploitedIDsComeFirstThenRecentThenSevere(t *testing.T) {
-	f := newFinding("trivy", "web", seen("CVE-1 CVE-2", "LOW", 900), seen("CVE-3", "CRITICAL", 200), seen("CVE-4", "MEDIUM", 100))
+func TestExploitedIDsComeFirstThenCriticalThenRecentThenSevere(t *testing.T) {
+	f := newFinding("trivy", "web", seen("CVE-1 CVE-2", "LOW", 900), seen("CVE-3", "CRITICAL", 200), seen("CVE-4", "MEDIUM", 100),
+		seen("CVE-5", "HIGH", 200), seen("CVE-6", "CRITICAL", 100))
 	f.Spec.Evidence.Exploited = []candorv1alpha1.ExploitedVulnerability{{ID: "CVE-1"}}
 	NewWithT(t).Expect(count(f)).To(Equal([]string{
-		"CVE-1 LOW x1 900h exploited backlog", "CVE-4 MEDIUM x1 100h", "CVE-3 CRITICAL x1 200h", "CVE-2 LOW x1 900h backlog",
+		"CVE-1 LOW x1 900h exploited backlog", "CVE-6 CRITICAL x1 100h", "CVE-3 CRITICAL x1 200h",
+		"CVE-4 MEDIUM x1 100h", "CVE-5 HIGH x1 200h", "CVE-2 LOW x1 900h backlog",
 	}))
 }
 

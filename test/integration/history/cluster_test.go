@@ -23,6 +23,10 @@ import (
 	"github.com/candor-dev/candor/test/builder"
 )
 
+const ownerLabel = "team"
+
+var owners = []string{namedOwner, "green", "blue"}
+
 var packages = []string{"zlib", "openssl", "curl", "glibc", "expat", "pcre"}
 
 // advisory is a vulnerability in one package. It affects all versions before fixedIn, which is zero until a fix is published.
@@ -41,13 +45,17 @@ type entry struct {
 // image maps packages to their versions.
 type image map[string]int
 
-// workload is a Deployment.
+// workload is a resource with one container.
 type workload struct {
-	namespace, name string
+	kind, namespace, name string
+	// key is that of the Finding.
+	key   client.ObjectKey
+	owner string
 	// images lists all revisions, the running one last.
-	images  []image
-	report  []entry
-	records map[string]*record
+	images    []image
+	report    []entry
+	records   map[string]*record
+	sightings map[string]*sighting
 	// started is the time when Candor first selected one of the IDs.
 	started time.Time
 	// repository is shared with the workload's copy. observedRevision is the last revision in which Candor has selected an ID.
@@ -60,25 +68,66 @@ type workload struct {
 }
 
 func (w *workload) identity() findings.Identity {
-	return findings.Identity{Provider: "trivy", Namespace: w.namespace, Kind: "Deployment", Name: w.name, Container: "app"}
-}
-
-func (w *workload) findingKey() client.ObjectKey {
-	return client.ObjectKey{Namespace: w.namespace, Name: w.identity().FindingName()}
+	return findings.Identity{Provider: "trivy", Namespace: w.namespace, Kind: w.kind, Name: w.name, Container: "app"}
 }
 
 func (w *workload) addRevision(i image) { w.images = append(w.images, maps.Clone(i)) }
 
-func (s *simulation) addWorkload(namespace, name string, packages ...string) {
-	w := &workload{namespace: namespace, name: name, images: []image{{}}, records: map[string]*record{}, repository: name, formerIDs: map[string]string{}}
+// newWorkload adds a workload that has not been scanned yet.
+func (s *simulation) newWorkload(kind, namespace, name, owner string, packages ...string) *workload {
+	w := &workload{
+		kind: kind, namespace: namespace, name: name, repository: name, images: []image{{}},
+		records: map[string]*record{}, sightings: map[string]*sighting{}, formerIDs: map[string]string{},
+	}
+	w.key = client.ObjectKey{Namespace: namespace, Name: w.identity().FindingName()}
 	for _, pkg := range packages {
 		w.images[0][pkg] = s.latestVersion
 	}
 	s.workloads = append(s.workloads, w)
-	s.scan(w)
+	s.setOwner(w, owner)
+	return w
 }
 
-// scan replaces a workload's ReplicaSet and report.
+func (s *simulation) addWorkload(namespace, name string, packages ...string) {
+	s.scan(s.newWorkload("Deployment", namespace, name, pick(s, owners...), packages...))
+}
+
+func (w *workload) metadata() *metav1.PartialObjectMetadata {
+	return &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: w.name, Labels: map[string]string{ownerLabel: w.owner}}}
+}
+
+func (s *simulation) setOwner(w *workload, owner string) {
+	w.owner = owner
+	s.api.stored.put(w.metadata())
+}
+
+// ownerOf returns the owner of w's Finding, which keeps its last one while it is closed.
+func (s *simulation) ownerOf(w *workload) string {
+	if f, exists := s.api.current(&candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: w.key.Name}}).(*candorv1alpha1.Finding); exists {
+		return f.Owner()
+	}
+	return w.owner
+}
+
+func (w *workload) ref() reader.Ref { return reader.Ref{Kind: w.kind, Name: w.name} }
+
+// expireReport deletes a workload's report.
+func (s *simulation) expireReport(w *workload) {
+	delete(s.informers.byKind["VulnerabilityReport"], reports.IndexKey(w.namespace, w.ref()))
+	s.enqueue(w, 0)
+}
+
+// deleteWorkload deletes a Job or a Pod. The next scan creates it again.
+func (s *simulation) deleteWorkload(w *workload) {
+	deleted := w.metadata()
+	deleted.DeletionTimestamp = new(metav1.NewTime(s.clock.Now()))
+	s.api.stored.put(deleted)
+	delete(s.informers.byKind[w.kind], w.namespace+"/"+w.name)
+	w.report = nil
+	s.expireReport(w)
+}
+
+// scan replaces a workload's report, and the ReplicaSet of a Deployment.
 func (s *simulation) scan(w *workload) {
 	running, vulnerabilities := w.images[len(w.images)-1], []any{}
 	w.report = nil
@@ -96,13 +145,22 @@ func (s *simulation) scan(w *workload) {
 			vulnerabilities, w.report = append(vulnerabilities, v), append(w.report, entry{a.id, a.severity, a.fixedIn > 0})
 		}
 	}
-	owner := reader.Ref{Kind: "Deployment", Name: w.name}
-	revision := reader.Ref{Kind: "ReplicaSet", Name: fmt.Sprint(w.name, "-", len(w.images))}
-	s.informers.byKind["Deployment"][w.namespace+"/"+w.name] = &reports.CachedObject{Object: reader.Object{Ref: owner, HasReplicas: true}}
-	s.informers.byKind["ReplicaSet"][reports.IndexKey(w.namespace, owner)] = reports.NewCachedObject(w.namespace, "",
-		reader.Object{Ref: revision, Owner: owner, HasReplicas: true})
+	if len(vulnerabilities) > 0 { // a report without any rating would prove nothing
+		vulnerabilities = append(vulnerabilities, builder.PackageVulnerability("CVE-2020-2", "LOW", "deb", "tar", "1.0", ""))
+	}
+	owner, revision := w.ref(), w.ref()
+	s.api.stored.put(w.metadata())
+	if w.kind != "Pod" {
+		s.informers.byKind[w.kind][w.namespace+"/"+w.name] = &reports.CachedObject{Object: reader.Object{Ref: owner, HasReplicas: true}}
+	}
+	if w.kind == "Deployment" {
+		revision = reader.Ref{Kind: "ReplicaSet", Name: fmt.Sprint(w.name, "-", len(w.images))}
+		s.informers.byKind["ReplicaSet"][reports.IndexKey(w.namespace, owner)] = reports.NewCachedObject(w.namespace, "",
+			reader.Object{Ref: revision, Owner: owner, HasReplicas: true})
+	}
 	report := builder.VulnerabilityReport(w.namespace, revision.Kind, revision.Name, "app", vulnerabilities,
 		builder.Tag(fmt.Sprint("v", len(w.images))), builder.UpdatedAt(s.clock.Now()))
+	must(0, unstructured.SetNestedField(report.Object, fmt.Sprint("sha256:", w.repository, len(w.images)), "report", "artifact", "digest"))
 	must(0, unstructured.SetNestedField(report.Object, w.repository, "report", "artifact", "repository"))
 	w.blink = nil
 	trivy, _ := provider.ReportTypes().ByProvider("trivy")
@@ -116,7 +174,7 @@ func (s *simulation) addAdvisory() {
 		id = strings.Replace(id, "CVE", "GHSA", 1)
 	}
 	for i := range pick(s, 1, 1, 1, 2) {
-		s.advisories = append(s.advisories, &advisory{id: id, pkg: packages[(first+i)%len(packages)], severity: s.random.IntN(len(severities))})
+		s.advisories = append(s.advisories, &advisory{id: id, pkg: packages[(first+i)%len(packages)], severity: pick(s, unrated, medium, high, high, critical, critical)})
 		if s.random.IntN(2) == 0 {
 			s.publishFix(s.advisories[len(s.advisories)-1])
 		}
@@ -138,7 +196,7 @@ func (s *simulation) updateDatabase() {
 		s.addAdvisory()
 	}
 	for range s.random.IntN(3) {
-		s.recentAdvisory().severity = s.random.IntN(len(severities))
+		s.recentAdvisory().severity = pick(s, medium, high, critical)
 	}
 	for _, a := range s.advisories {
 		if a.fixedIn == 0 && s.random.IntN(12) == 0 {
@@ -151,7 +209,9 @@ func (s *simulation) updateDatabase() {
 }
 
 func (s *simulation) addToKEV() {
-	if id := s.recentAdvisory().id; s.kev[id].IsZero() && strings.HasPrefix(id, "CVE") {
+	id := s.recentAdvisory().id
+	isRated := !slices.ContainsFunc(s.advisories, func(a *advisory) bool { return a.id == id && a.severity == unrated })
+	if s.kev[id].IsZero() && strings.HasPrefix(id, "CVE") && isRated {
 		s.kev[id] = s.clock.Now().Truncate(day)
 	}
 	rows := []string{"cveID,dateAdded", "CVE-2020-0001,2020-01-01"}
@@ -205,11 +265,17 @@ func (s *simulation) deleteOldestSuppression() {
 	}
 }
 
-// restore recreates the SignalPolicies and Findings from a backup that has no status.
+// restore recreates the policies and Findings from a backup that has no status.
 func (s *simulation) restore() {
 	s.stopManager(2 * day)
 	for _, p := range list[*candorv1alpha1.SignalPolicy](s.api.stored) {
 		s.api.create(p)
+	}
+	s.api.create(s.clusterPolicy())
+	for _, to := range s.sinks {
+		for _, b := range to.beliefs {
+			b.isRecorded = b.isRecorded && b.isTrue // the new summary does not stand for the IDs that were fixed
+		}
 	}
 	for _, f := range list[*candorv1alpha1.Finding](s.api.stored) {
 		s.api.create(f)

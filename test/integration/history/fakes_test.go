@@ -40,14 +40,27 @@ func (s objects) put(o client.Object) {
 
 func (s objects) Get(_ context.Context, key client.ObjectKey, o client.Object, _ ...client.GetOption) error {
 	switch o.(type) {
-	case *unstructured.Unstructured, *metav1.PartialObjectMetadata: // workloads and namespaces are never deleted
-		return nil
+	case *unstructured.Unstructured, *metav1.PartialObjectMetadata:
+		return s.getWorkload(key, o)
 	}
 	stored, exists := s[reflect.TypeOf(o).Elem()][key.String()]
 	if !exists {
 		return apierrors.NewNotFound(schema.GroupResource{}, key.Name)
 	}
 	reflect.ValueOf(o).Elem().Set(reflect.ValueOf(stored.DeepCopyObject()).Elem())
+	return nil
+}
+
+// getWorkload reads the labels of a workload. Any resource exists unless it is stored with a deletion time.
+func (s objects) getWorkload(key client.ObjectKey, o client.Object) error {
+	stored, isStored := s[reflect.TypeFor[metav1.PartialObjectMetadata]()][key.String()]
+	switch {
+	case !isStored:
+	case stored.GetDeletionTimestamp() != nil:
+		return apierrors.NewNotFound(schema.GroupResource{}, key.Name)
+	default:
+		o.SetLabels(stored.GetLabels())
+	}
 	return nil
 }
 

@@ -28,6 +28,8 @@ import (
 	"github.com/candor-dev/candor/internal/netguard"
 )
 
+const groupingDelay = 30 * time.Second
+
 var errCrashed = errors.New("the manager has crashed")
 
 // manager runs the reconcilers one at a time, in a random order. Its queue replaces the watches.
@@ -63,18 +65,23 @@ func (s *simulation) startManager() {
 		}),
 		notifications: &notification.Reconciler{
 			Client: s.api, APIReader: s.api.stored, Reports: cluster, Exploits: &s.exploits, Recorder: recorder, Clock: s.clock,
-			Metrics: s.metrics, GroupingDelay: 30 * time.Second, DigestInterval: day,
+			Metrics: s.metrics, GroupingDelay: groupingDelay, DigestInterval: day,
 			Sinks: &notification.SinkClient{HTTP: &http.Client{Transport: s}, Guard: &netguard.Guard{}, Clock: s.clock, Timeout: time.Hour},
 		},
 	}
+	available := metav1.Condition{
+		Type: candorv1alpha1.ConditionProviderAvailable, Status: metav1.ConditionTrue, LastTransitionTime: metav1.NewTime(s.clock.Now()),
+	}
 	for _, p := range list[*candorv1alpha1.SignalPolicy](s.api.stored) {
-		if meta.SetStatusCondition(&p.Status.Conditions, metav1.Condition{
-			Type: candorv1alpha1.ConditionProviderAvailable, Status: metav1.ConditionTrue, LastTransitionTime: metav1.NewTime(s.clock.Now()),
-		}) {
+		if meta.SetStatusCondition(&p.Status.Conditions, available) {
 			s.api.updateStatus(p)
 		}
-		s.enqueueAffected(p, false)
 	}
+	p := s.clusterPolicy()
+	if meta.SetStatusCondition(&p.Status.Conditions, available) {
+		s.api.updateStatus(p)
+	}
+	s.enqueueAffected(p, false)
 }
 
 func (s *simulation) stopManager(downtime time.Duration) {
@@ -83,7 +90,7 @@ func (s *simulation) stopManager(downtime time.Duration) {
 
 // beforeWrite is called before each write to the API server and each request to a sink. After a crash, all of them fail.
 func (s *simulation) beforeWrite() error {
-	if s.manager.hasCrashed = s.manager.hasCrashed || s.random.IntN(40) == 0; s.manager.hasCrashed {
+	if s.manager.hasCrashed = s.manager.hasCrashed || s.hasFailures && s.random.IntN(60) == 0; s.manager.hasCrashed {
 		return errCrashed
 	}
 	return nil
@@ -103,14 +110,21 @@ func (s *simulation) enqueue(key any, delay time.Duration) {
 
 func (s *simulation) enqueueAffected(o client.Object, isStatus bool) {
 	_, isFinding := o.(*candorv1alpha1.Finding)
+	concerns := func(namespace string) bool {
+		return namespace == "" || o.GetNamespace() == "" || namespace == o.GetNamespace()
+	}
 	for _, w := range s.workloads {
-		if !isStatus && w.namespace == o.GetNamespace() && (!isFinding || w.findingKey().Name == o.GetName()) {
+		if !isStatus && concerns(w.namespace) && (!isFinding || w.key.Name == o.GetName()) {
 			s.enqueue(w, 0)
-			s.enqueue(w.findingKey(), 0)
+			s.enqueue(w.key, 0)
 		}
 	}
 	for _, to := range s.sinks {
-		if to.namespace == o.GetNamespace() && (isFinding || !isStatus) {
+		switch {
+		case !to.exists || !concerns(to.namespace):
+		case isFinding:
+			s.enqueue(to, groupingDelay)
+		case !isStatus:
 			s.enqueue(to, 0)
 		}
 	}
@@ -158,7 +172,7 @@ func (s *simulation) reconcile(ctx context.Context, key any) {
 	case client.ObjectKey:
 		result, err = s.manager.findings.Reconcile(ctx, reconcile.Request{NamespacedName: key})
 	case *sink:
-		key.lastKeys = nil
+		key.lastKeys, key.lastBeliefs = nil, nil
 		result, err = s.manager.notifications.Reconcile(ctx, notification.SinkKey{Namespace: key.namespace, Policy: "default", Sink: key.name})
 		if s.manager.hasCrashed {
 			key.allowRepeats()

@@ -10,16 +10,17 @@ import (
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/builder"
 )
 
 // blink rescans a workload's unchanged image with a wrong result, which the next scan corrects.
 func (s *simulation) blink() {
-	w, id := pick(s, s.workloads...), s.recentAdvisory().id
+	w, id, lowered := pick(s, s.workloads...), s.recentAdvisory().id, pick(s, medium, high)
 	w.blink = pick(s,
 		func(*advisory) bool { return false },
 		func(a *advisory) bool { return a.id != id },
 		func(a *advisory) bool {
-			a.severity = medium
+			a.severity = min(a.severity, lowered)
 			return true
 		},
 		func(a *advisory) bool {
@@ -29,6 +30,7 @@ func (s *simulation) blink() {
 			return true
 		})
 	s.scan(w)
+	s.counts["blink"]++
 }
 
 // catchUp scans all workloads, and runs until the manager and the sinks have processed everything.
@@ -65,9 +67,12 @@ func (s *simulation) assignCVE() {
 		if r := w.records[former]; r != nil && r.isOpen() {
 			w.records[id], w.formerIDs[id] = r, former
 			delete(w.records, former)
+			w.sightings[id] = w.sightings[former]
+			delete(w.sightings, former)
 			for _, to := range s.sinks {
-				to.news[subject{w, id}] = to.newsFor(w, former)
-				delete(to.news, subject{w, former})
+				for _, f := range allFacts {
+					*to.belief(w, id, f), *to.belief(w, former, f) = *to.belief(w, former, f), belief{}
+				}
 			}
 			s.counts["renamed ID"]++
 		}
@@ -78,36 +83,40 @@ func (s *simulation) assignCVE() {
 // copyWorkload runs a workload's image under a second name, as a blue/green deployment does.
 func (s *simulation) copyWorkload(blue *workload) {
 	s.catchUp()
-	green := &workload{
-		namespace: blue.namespace, name: blue.name + "-green", repository: blue.repository, images: slices.Clone(blue.images),
-		records: map[string]*record{}, formerIDs: maps.Clone(blue.formerIDs), started: s.clock.Now(),
-	}
+	green := s.newWorkload(blue.kind, blue.namespace, blue.name+"-green", blue.owner)
+	green.repository, green.images, green.formerIDs, green.started = blue.repository, slices.Clone(blue.images), maps.Clone(blue.formerIDs), s.clock.Now()
 	for id, r := range blue.records {
 		if !r.isOpen() {
 			continue
 		}
 		green.records[id] = new(*r)
 		green.records[id].pauses = slices.Clone(r.pauses)
-		if r.isSuppressed && !s.isSuppressed(green, id) {
-			s.forEachNews(green, id, func(n *news) {
-				n.require(s.clock.Now(), candorv1alpha1.ChangeNew)
-				n.allowed.Insert(candorv1alpha1.ChangeNew)
-			})
+		green.sightings[id] = new(*blue.sightings[id])
+		for _, to := range s.sinks {
+			for _, f := range allFacts {
+				if !r.isSuppressed || s.isSuppressed(green, id) { // otherwise, no sink may have heard of the ID
+					*to.belief(green, id, f) = *to.belief(blue, id, f)
+					to.belief(green, id, f).isRecorded = false
+				}
+			}
 		}
 		s.counts["inherited ID"]++
 	}
-	s.workloads = append(s.workloads, green)
 	s.catchUp()
 }
 
 // pausePolicies stops selecting the reports while the database is updated.
 func (s *simulation) pausePolicies() {
+	if slices.ContainsFunc(s.sinks, s.awaitsSummary) {
+		return // the summary would be empty, and what a wider policy adds to it later is no news
+	}
 	selectProvider := func(name string) {
 		s.isPaused = name != "trivy"
 		for _, p := range list[*candorv1alpha1.SignalPolicy](s.api.stored) {
 			p.Spec.Providers = []string{name}
 			s.api.save(p, false)
 		}
+		s.changeClusterPolicy(func(spec *candorv1alpha1.ClusterSignalPolicySpec) { spec.Providers = []string{name} })
 	}
 	selectProvider("trivy/config")
 	s.runFor(time.Minute)
@@ -115,4 +124,61 @@ func (s *simulation) pausePolicies() {
 	s.runFor(pick(s, 20*time.Second, time.Hour))
 	selectProvider("trivy")
 	s.counts["gap in the policy"]++
+}
+
+func (s *simulation) awaitsSummary(to *sink) bool {
+	statuses := s.clusterPolicy().Status.Sinks
+	for _, p := range list[*candorv1alpha1.SignalPolicy](s.api.stored) {
+		statuses = append(statuses, p.Status.Sinks...)
+	}
+	return to.exists && !slices.ContainsFunc(statuses, func(status candorv1alpha1.SinkStatus) bool {
+		return status.Name == to.name && !status.SummaryTime.IsZero()
+	})
+}
+
+func (s *simulation) clusterPolicy() *candorv1alpha1.ClusterSignalPolicy {
+	return list[*candorv1alpha1.ClusterSignalPolicy](s.api.stored)[0]
+}
+
+func (s *simulation) changeClusterPolicy(change func(*candorv1alpha1.ClusterSignalPolicySpec)) {
+	p := s.clusterPolicy()
+	change(&p.Spec)
+	p.Generation++
+	s.api.save(p, false)
+}
+
+// addSink adds the next sink that does not exist yet to the ClusterSignalPolicy, right after a scan has blinked.
+func (s *simulation) addSink() {
+	s.blink()
+	s.runFor(pick(s, time.Second, time.Hour))
+	to := s.sinks[slices.IndexFunc(s.sinks, func(to *sink) bool { return !to.exists })]
+	to.downUntil = later(to.downUntil, s.clock.Now())
+	s.changeClusterPolicy(func(spec *candorv1alpha1.ClusterSignalPolicySpec) { to.addTo(&spec.Sinks) })
+}
+
+// changeTeamPolicy replaces or deletes the SignalPolicy that a team has next to the ClusterSignalPolicy.
+func (s *simulation) changeTeamPolicy() {
+	p := builder.Policy(changingNamespace, "ours", []string{"trivy"})
+	s.teamSelection = pick(s, nil, &plainSelection, &selection{minSeverity: medium}, &selection{minSeverity: medium, ignoreUnfixed: true},
+		&selection{minSeverity: high, unknownSeverity: critical}, &selection{minSeverity: critical, unknownSeverity: high})
+	if s.teamSelection == nil {
+		s.api.remove(p)
+		return
+	}
+	p.Spec.MinSeverity, p.Spec.IgnoreUnfixed = severities[s.teamSelection.minSeverity], s.teamSelection.ignoreUnfixed
+	if unknown := s.teamSelection.unknownSeverity; unknown != unrated {
+		p.Spec.UnknownSeverity = candorv1alpha1.UnknownSeverity(severities[unknown])
+	}
+	s.api.create(p)
+	s.counts["policy of a team"]++
+}
+
+// changeOwner relabels a workload, and sometimes corrects the label within the same window.
+func (s *simulation) changeOwner() {
+	w := pick(s, s.workloads...)
+	for range pick(s, 1, 2) {
+		s.setOwner(w, pick(s, owners...))
+		s.enqueue(w, 0)
+		s.runFor(5 * time.Second)
+	}
 }

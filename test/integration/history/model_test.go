@@ -15,29 +15,59 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// This file states what Candor should do. It must not use the packages under test.
+// This file states which dates Candor should record. It must not use the packages under test.
 
 const (
 	day = 24 * time.Hour
-	// The SignalPolicies select HIGH and CRITICAL entries, and set these deadlines.
+	// The SignalPolicies that have sinks select HIGH and CRITICAL entries, and set these deadlines.
 	criticalDays, highDays, exploitedDays = 7, 30, 3
 )
 
 // Indexes of severities.
 const (
-	medium = iota
+	unrated = iota
+	low
+	medium
 	high
 	critical
 )
 
-var severities = []candorv1alpha1.Severity{"MEDIUM", "HIGH", "CRITICAL"}
+var severities = []candorv1alpha1.Severity{"UNKNOWN", "LOW", "MEDIUM", "HIGH", "CRITICAL"}
+
+// selection is the part of a policy that selects entries.
+type selection struct {
+	minSeverity, unknownSeverity int
+	ignoreUnfixed                bool
+}
+
+var (
+	plainSelection   = selection{minSeverity: high}
+	clusterSelection = selection{minSeverity: high, ignoreUnfixed: true}
+)
+
+func (p selection) severityOf(e entry) int { return cmp.Or(e.severity, p.unknownSeverity) }
+
+func (p selection) selects(e entry) bool {
+	isIgnored := p.ignoreUnfixed && !e.hasFix
+	return p.severityOf(e) >= p.minSeverity && !isIgnored
+}
+
+// selectionIn returns what all policies of a namespace select together.
+func (s *simulation) selectionIn(namespace string) selection {
+	switch team := s.teamSelection; {
+	case namespace != changingNamespace:
+		return plainSelection
+	case team == nil:
+		return clusterSelection
+	default:
+		return selection{min(team.minSeverity, clusterSelection.minSeverity), team.unknownSeverity, team.ignoreUnfixed}
+	}
+}
 
 // record is the expected history of an ID in a workload.
 type record struct {
 	severity          int
 	firstSeen, closed time.Time
-	// loweredTime is when a scan of an unchanged image last lowered the severity from critical.
-	loweredTime time.Time
 	// wasFixed is false for a closed ID that is no longer selected, or has vanished from an unchanged image.
 	wasFixed bool
 	// fixSeen is zero while no package has a fix. If the fix has vanished from an unchanged image, lostFix has its previous value.
@@ -86,30 +116,16 @@ func (r *record) due(waitsForFix bool, kevDate time.Time) time.Time {
 	return due
 }
 
-// news holds the changes to an ID in a workload that a sink has not received.
-type news struct {
-	// required holds the times of the changes that must be announced while the ID is open, unsuppressed and severe enough.
-	required map[candorv1alpha1.Change]time.Time
-	// allowed also has the changes that no longer matter.
-	allowed sets.Set[candorv1alpha1.Change]
-	// unconfirmed was received, but Candor could not record that. A later change may be announced under the same name.
-	unconfirmed sets.Set[candorv1alpha1.Change]
-}
-
-func (n *news) require(now time.Time, changes ...candorv1alpha1.Change) {
-	for _, change := range changes {
-		n.required[change] = now
-	}
-}
-
 // observe updates the model when Candor has read a workload's report. Candor cannot know what came and went while it was down.
 func (s *simulation) observe(w *workload) {
 	now, selected, reported := s.clock.Now(), map[string]entry{}, sets.New[string]()
+	policies := s.selectionIn(w.namespace)
 	for _, e := range w.report {
-		if reported.Insert(e.id); e.severity >= high && !s.isPaused { // the same ID in two packages is one item
-			selected[e.id] = entry{severity: max(e.severity, selected[e.id].severity), hasFix: e.hasFix || selected[e.id].hasFix}
+		if reported.Insert(e.id); policies.selects(e) && !s.isPaused { // the same ID in two packages is one item
+			selected[e.id] = entry{severity: max(policies.severityOf(e), selected[e.id].severity), hasFix: e.hasFix || selected[e.id].hasFix}
 		}
 	}
+	fixed := sets.New[string]()
 	for id, r := range w.records {
 		if _, isSelected := selected[id]; isSelected || !r.isOpen() {
 			continue
@@ -119,7 +135,9 @@ func (s *simulation) observe(w *workload) {
 		if isGone && !r.wasFixed {
 			s.counts["vanished from the same image"]++
 		}
-		s.forEachNews(w, id, func(n *news) { clear(n.required) })
+		if r.wasFixed {
+			fixed.Insert(id)
+		}
 		if r.wasFixed && !r.isSuppressed {
 			s.fixed[severities[r.severity]] = s.fixed[severities[r.severity]].add(now.Sub(r.firstSeen) - r.pausedSince(r.firstSeen))
 			s.counts["fixed"]++
@@ -128,6 +146,7 @@ func (s *simulation) observe(w *workload) {
 	for _, id := range slices.Sorted(maps.Keys(selected)) {
 		s.observeID(w, id, selected[id])
 	}
+	s.updateViews(w, fixed)
 	if len(selected) > 0 {
 		w.observedRevision = len(w.images)
 	}
@@ -135,21 +154,19 @@ func (s *simulation) observe(w *workload) {
 
 func (s *simulation) observeID(w *workload, id string, e entry) {
 	now, r := s.clock.Now(), w.records[id]
-	var changes, synonyms []candorv1alpha1.Change
+	lossTime := now
+	if r != nil && !r.isOpen() && !r.wasFixed {
+		lossTime = r.closed
+	}
 	switch {
-	case r == nil:
-		changes = append(changes, candorv1alpha1.ChangeNew)
-	case r.isOpen():
+	case r == nil || r.isOpen():
 	case now.Sub(r.closed) > 90*day: // the history may have dropped the ID
-		changes, synonyms, r = append(changes, candorv1alpha1.ChangeReturned), append(synonyms, candorv1alpha1.ChangeNew), nil
+		r = nil
 	case now.Sub(r.closed) > 7*day && r.wasFixed:
-		changes, r = append(changes, candorv1alpha1.ChangeReturned), nil
+		r = nil
 		s.counts["return after 7 days"]++
-	case now.Sub(r.closed) <= 7*day && !r.wasFixed:
-		r.closed = time.Time{}
-		s.counts["quiet return"]++
 	default:
-		changes, r.closed = append(changes, candorv1alpha1.ChangeReturned), time.Time{}
+		r.closed = time.Time{}
 		s.counts["return with the same dates"]++
 	}
 	if r == nil {
@@ -158,57 +175,25 @@ func (s *simulation) observeID(w *workload, id string, e entry) {
 			r.fixSeen = now
 		}
 	}
-	switch {
-	case e.severity > r.severity && now.Sub(r.loweredTime) <= 7*day:
-		r.loweredTime = time.Time{}
-		s.counts["returned rating"]++
-	case e.severity > r.severity:
-		changes, r.loweredTime = append(changes, candorv1alpha1.ChangeEscalated), time.Time{}
-	case e.severity < r.severity && w.observedRevision == len(w.images):
-		r.loweredTime = now
-		for _, to := range s.sinks {
-			if to.minSeverity > e.severity {
-				clear(to.newsFor(w, id).required)
-			}
-		}
-	}
 	switch r.severity = e.severity; {
 	case !e.hasFix:
 		if !r.fixSeen.IsZero() && w.observedRevision == len(w.images) {
-			r.lostFix, r.fixLostTime = r.fixSeen, now
+			r.lostFix, r.fixLostTime = r.fixSeen, lossTime
 		}
 		r.fixSeen = time.Time{}
-		s.forEachNews(w, id, func(n *news) { delete(n.required, candorv1alpha1.ChangeFixAvailable) })
 	case !r.fixSeen.IsZero():
 	case now.Sub(r.fixLostTime) <= 7*day:
 		r.fixSeen, r.fixLostTime = r.lostFix, time.Time{}
 		s.counts["returned fix"]++
 	default:
-		changes, r.fixSeen, r.fixLostTime = append(changes, candorv1alpha1.ChangeFixAvailable), now, time.Time{}
+		r.fixSeen, r.fixLostTime = now, time.Time{}
 	}
 	switch isSuppressed := s.isSuppressed(w, id); {
 	case isSuppressed && !r.isSuppressed:
 		r.isSuppressed, r.pauses = true, append(r.pauses, pause{start: now})
-		s.forEachNews(w, id, func(n *news) { clear(n.required) }) // the user has seen the ID
 	case !isSuppressed && r.isSuppressed:
 		r.isSuppressed, r.pauses[len(r.pauses)-1].end = false, now
-		s.forEachNews(w, id, func(n *news) { n.require(now, slices.Collect(maps.Keys(n.required))...) })
 		s.counts["end of a suppression"]++
-	}
-	if len(changes) > 0 {
-		s.logf(w, id, "%v: %+v", changes, r)
-		s.forEachNews(w, id, func(n *news) {
-			n.require(now, changes...)
-			n.allowed.Insert(slices.Concat(changes, synonyms)...)
-		})
-	}
-}
-
-func (s *simulation) forEachNews(w *workload, id string, visit func(*news)) {
-	for _, to := range s.sinks {
-		if to.namespace == w.namespace {
-			visit(to.newsFor(w, id))
-		}
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
-	"maps"
 	"net/http"
 	"slices"
 	"time"
@@ -17,18 +16,30 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// sink is the receiving end of one of a SignalPolicy's sinks.
+// sink is the receiving end of one of a policy's sinks. namespace is empty for the ClusterSignalPolicy.
 type sink struct {
 	namespace, name string
 	format          candorv1alpha1.SinkType
+	policy          selection
 	minSeverity     int
+	events          []candorv1alpha1.EventType
+	// owner is the only owner that the sink selects, or otherOwners, or empty.
+	owner string
+	// exists is false until the sink is added to its policy.
+	exists bool
 	// downUntil is the end of the latest outage.
 	downUntil time.Time
-	news      map[subject]*news
-	// received maps each key to its announcement. lastKeys holds the keys of the current reconciliation.
-	received map[string]*announcement
-	lastKeys []string
+	beliefs   map[beliefKey]*belief
+	// received maps each key to its announcement. lastKeys and lastBeliefs are those of the current reconciliation.
+	received    map[string]*announcement
+	lastKeys    []string
+	lastBeliefs []*belief
+	// posts holds the messages to a chat sink.
+	posts []post
 }
+
+// otherOwners stands for all owners except namedOwner.
+const otherOwners, namedOwner = "*", "red"
 
 type subject struct {
 	workload *workload
@@ -37,33 +48,56 @@ type subject struct {
 
 type announcement struct {
 	subject
-	change    candorv1alpha1.Change
 	mayRepeat bool
 }
 
-func (to *sink) path() string { return "/" + to.namespace + "/" + to.name }
+func (s *simulation) newSink(to sink) *sink {
+	to.beliefs, to.received = map[beliefKey]*belief{}, map[string]*announcement{}
+	s.sinks = append(s.sinks, &to)
+	return &to
+}
 
-func (to *sink) newsFor(w *workload, id string) *news {
-	key := subject{w, id}
-	if to.news[key] == nil {
-		type changes = sets.Set[candorv1alpha1.Change]
-		to.news[key] = &news{required: map[candorv1alpha1.Change]time.Time{}, allowed: changes{}, unconfirmed: changes{}}
+// addTo adds the sink to the sinks of a policy.
+func (to *sink) addTo(sinks *[]candorv1alpha1.Sink) {
+	spec := candorv1alpha1.Sink{
+		Name: to.name, Type: to.format, URL: "https://sink.example" + to.path(), MinSeverity: severities[to.minSeverity], Events: to.events,
+		OtherOwners: to.owner == otherOwners,
 	}
-	return to.news[key]
+	if to.owner != "" && to.owner != otherOwners {
+		spec.Owners = []string{to.owner}
+	}
+	*sinks, to.exists = append(*sinks, spec), true
+}
+
+func (to *sink) path() string { return "/sinks/" + to.namespace + ":" + to.name }
+
+func (to *sink) isChat() bool { return to.format == candorv1alpha1.SinkSlack }
+
+func (to *sink) receivesFixes() bool {
+	return to.events == nil || slices.Contains(to.events, candorv1alpha1.EventFixAvailable)
+}
+
+func (to *sink) selectsOwner(owner string) bool {
+	if to.owner == otherOwners {
+		return owner != namedOwner && owner != ""
+	}
+	return to.owner == "" || to.owner == owner
 }
 
 // allowRepeats is called if Candor may not know that the sink has received the latest messages.
 func (to *sink) allowRepeats() {
 	for _, key := range to.lastKeys {
-		a := to.received[key]
-		a.mayRepeat = true
-		to.newsFor(a.workload, a.id).unconfirmed.Insert(a.change)
+		to.received[key].mayRepeat = true
+	}
+	for _, b := range to.lastBeliefs {
+		b.isRecorded = false
 	}
 }
 
 // message holds the fields of a Webhook message, and of a CloudEvent and its data.
 type message struct {
 	Kind, Finding  string
+	Reassigned     bool
 	Data           *message
 	Events         []message
 	OmittedEntries int
@@ -86,14 +120,14 @@ func (s *simulation) RoundTrip(request *http.Request) (*http.Response, error) {
 		s.counts["request during an outage"]++
 		return &http.Response{StatusCode: http.StatusServiceUnavailable, Body: http.NoBody}, nil
 	}
-	body, m := must(io.ReadAll(request.Body)), message{}
+	body := must(io.ReadAll(request.Body))
 	must(s.transcript.Write(body))
-	must(0, json.Unmarshal(body, &m))
-	if to.format == candorv1alpha1.SinkCloudEvents {
-		m = *m.Data
+	if to.isChat() {
+		s.receivePost(to, body)
+	} else {
+		s.receiveMessage(to, body)
 	}
-	s.receive(to, m)
-	if s.random.IntN(100) == 0 {
+	if s.hasFailures && s.random.IntN(100) == 0 {
 		to.allowRepeats()
 		to.downUntil = s.clock.Now().Add(pick(s, time.Second, day))
 		return nil, errors.New("the response was lost")
@@ -101,86 +135,74 @@ func (s *simulation) RoundTrip(request *http.Request) (*http.Response, error) {
 	return &http.Response{StatusCode: http.StatusOK, Body: http.NoBody}, nil
 }
 
-func (s *simulation) receive(to *sink, m message) {
+func (s *simulation) receiveMessage(to *sink, body []byte) {
+	var m message
+	must(0, json.Unmarshal(body, &m))
+	if to.format == candorv1alpha1.SinkCloudEvents {
+		m = *m.Data
+	}
 	named := sets.New[string]()
 	for _, e := range m.Entries {
 		for _, f := range e.Findings {
-			w := s.workloads[slices.IndexFunc(s.workloads, func(w *workload) bool {
-				return w.namespace == to.namespace && w.findingKey().Name == f.Finding
-			})]
+			w := s.workloadOf(f.Finding)
 			named.Insert(f.Finding)
-			s.logf(w, e.ID, "%s received %s with key %s", to.name, e.Change, f.Key)
-			r := w.records[e.ID]
-			if r == nil || !r.isOpen() || r.isSuppressed || r.severity < to.minSeverity || e.Severity != severities[r.severity] {
-				s.failAbout(w, e.ID, "%s received %+v about %+v", to.name, e, r)
-			}
-			if e.Exploited == s.kev[e.ID].IsZero() {
-				s.failAbout(w, e.ID, "%s received %+v, but the KEV date is %s", to.name, e, s.kev[e.ID])
-			}
-			s.receiveChange(to, announcement{subject: subject{w, e.ID}, change: e.Change}, f.Key)
+			s.logf(w, e.ID, "%s received %s as %s with key %s", to.name, e.Change, e.Severity, f.Key)
+			s.receiveKey(to, subject{w, e.ID}, f.Key)
+			told := factOf(e.Change, e.Severity)
+			s.receiveFact(to, w, e.ID, told)
+			s.markTold(to, w, e.ID, told)
+			s.checkEntry(to, subject{w, e.ID}, e.Severity, e.Exploited)
+			s.counts[string(to.format)+" "+string(e.Change)]++
 		}
 	}
-	// A Finding that opens with many IDs is announced as a whole.
+	// A Finding that opens with many IDs, or has a new owner, is announced as a whole.
 	for _, e := range append(m.Events, m) {
-		if (e.Kind == "FindingCreated" || e.Kind == "FindingRecurred") && m.OmittedEntries > 10 && !named.Has(e.Finding) {
-			s.waive(to, func(w *workload, _ time.Time) bool { return w.findingKey().Name == e.Finding })
+		hasOpened := e.Kind == "FindingCreated" || e.Kind == "FindingRecurred"
+		if e.Reassigned || hasOpened && m.OmittedEntries > 10 && !named.Has(e.Finding) {
+			s.waiveWorkload(to, s.workloadOf(e.Finding))
+		}
+		if e.Reassigned {
+			s.counts["reassigned Finding"]++
 		}
 	}
-	// The summary for a sink without a status replaces the earlier changes and the first scans.
-	if recent := s.clock.Now().Add(-10 * time.Minute); m.Kind == "Summary" {
-		s.waive(to, func(w *workload, changed time.Time) bool { return !changed.After(recent) || !w.started.Before(recent) })
+	if m.Kind == "Summary" {
+		s.receiveSummary(to)
 	}
 }
 
-func (s *simulation) receiveChange(to *sink, a announcement, key string) {
-	n, first := to.newsFor(a.workload, a.id), to.received[key]
-	// An ID that escalates before the sink has heard of it is still new to the sink.
-	isStillNew := a.change == candorv1alpha1.ChangeNew && n.allowed.Has(candorv1alpha1.ChangeEscalated) &&
-		n.allowed.Union(n.unconfirmed).Has(candorv1alpha1.ChangeReturned)
+func (s *simulation) workloadOf(finding string) *workload {
+	return s.workloads[slices.IndexFunc(s.workloads, func(w *workload) bool { return w.key.Name == finding })]
+}
+
+func factOf(change candorv1alpha1.Change, severity candorv1alpha1.Severity) fact {
 	switch {
-	case first != nil && (!first.mayRepeat || first.subject != a.subject):
-		s.failAbout(a.workload, a.id, "%s received the key %s again without a crash", to.name, key)
-	case first != nil:
-		s.counts["repeated key"]++
-		delete(n.required, candorv1alpha1.ChangeFixAvailable) // the repeated message has the fixed version
-	case !n.allowed.Has(a.change) && (len(n.allowed) == 0 || !n.unconfirmed.Has(a.change)) && !isStillNew:
-		s.failAbout(a.workload, a.id, "%s received %s with a new key, but the changes are %v", to.name, a.change, sets.List(n.allowed))
-	case a.change == candorv1alpha1.ChangeFixAvailable:
-		delete(n.required, a.change)
-		n.allowed.Delete(a.change)
+	case change == candorv1alpha1.ChangeFixAvailable:
+		return fixable
+	case change == candorv1alpha1.ChangeEscalated && severity == candorv1alpha1.SeverityCritical:
+		return severe
 	default:
-		clear(n.required)
-		n.allowed.Clear()
-	}
-	n.unconfirmed.Clear()
-	s.counts[string(to.format)+" "+string(a.change)]++
-	to.received[key], to.lastKeys = &a, append(to.lastKeys, key)
-}
-
-// waive stops requiring the changes to unsuppressed IDs that isCovered selects.
-func (s *simulation) waive(to *sink, isCovered func(w *workload, changed time.Time) bool) {
-	for about, n := range to.news {
-		for change, changed := range n.required {
-			if !about.workload.records[about.id].isSuppressed && isCovered(about.workload, changed) {
-				s.logf(about.workload, about.id, "%s received a message that stands for %s", to.name, change)
-				delete(n.required, change)
-			}
-		}
+		return present
 	}
 }
 
-// checkDelivery fails if a sink lacks a change that Candor has had enough time to deliver.
-func (s *simulation) checkDelivery(to *sink) {
-	const maxRetryDelay, maxGroupingDelay = time.Hour, 2 * time.Minute
-	ready := later(s.manager.started, to.downUntil.Add(maxRetryDelay))
-	for about, n := range to.news {
-		r := about.workload.records[about.id]
-		if len(n.required) == 0 || r.isSuppressed || r.severity < to.minSeverity {
-			continue
-		}
-		lastChange := slices.MaxFunc(slices.Collect(maps.Values(n.required)), time.Time.Compare)
-		if s.clock.Since(later(lastChange, ready)) > maxGroupingDelay {
-			s.failAbout(about.workload, about.id, "%s has not received %v", to.name, n.required)
-		}
+// checkEntry compares the severity and the exploit in a message with the reports.
+func (s *simulation) checkEntry(to *sink, about subject, severity candorv1alpha1.Severity, isExploited bool) {
+	w, id := about.workload, about.id
+	v, isCritical := w.sightings[id], severity == candorv1alpha1.SeverityCritical
+	if to.has(v, severe) && !isCritical || isCritical && !s.canHold(to, w, id, severe) {
+		s.failAbout(w, id, "%s received the wrong severity %s", to.name, severity)
 	}
+	if to.has(v, present) && isExploited == s.kev[id].IsZero() {
+		s.failAbout(w, id, "%s received exploited: %t, but the KEV date is %s", to.name, isExploited, s.kev[id])
+	}
+}
+
+func (s *simulation) receiveKey(to *sink, about subject, key string) {
+	if first := to.received[key]; first != nil {
+		if !first.mayRepeat || first.subject != about {
+			s.failAbout(about.workload, about.id, "%s received the key %s again without a crash", to.name, key)
+		}
+		s.counts["repeated key"]++
+	}
+	to.received[key], to.lastKeys = &announcement{subject: about}, append(to.lastKeys, key)
 }

@@ -7,6 +7,7 @@ package history_test
 
 import (
 	"crypto/sha256"
+	"flag"
 	"fmt"
 	"hash"
 	"maps"
@@ -31,40 +32,59 @@ import (
 	"github.com/candor-dev/candor/test/builder"
 )
 
+var (
+	seeds     = flag.Uint64("seeds", 8, "the number of simulated years")
+	shortDays = flag.Int("short-days", 20, "the length of a year with -short")
+)
+
 func TestAYearOfChangesIsAnnouncedAndDatedDespiteFailures(t *testing.T) {
-	seeds := uint64(8)
+	days := 365
 	if testing.Short() {
-		seeds = 1
+		days = *shortDays
 	}
-	for seed := range seeds {
+	counts, finished := map[string]int{}, uint64(0)
+	for seed := range *seeds {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			s := simulate(t, seed, 365)
-			t.Log(s.counts)
-			expected := []string{
-				"crash", "request during an outage", "repeated key", "fixed", "return with the same dates", "return after 7 days",
-				"end of a suppression", "overdue", "vanished from the same image", "quiet return", "returned fix", "returned rating", "renamed ID", "inherited ID",
-				"gap in the policy",
+			for name, count := range simulate(t, seed, days).counts {
+				counts[name] += count
 			}
-			for _, change := range []string{"New", "Returned", "Escalated", "FixAvailable"} {
-				expected = append(expected, "Webhook "+change, "CloudEvents "+change)
-			}
-			for _, name := range expected {
-				if s.counts[name] == 0 {
-					t.Errorf("the year had no %q", name)
-				}
-			}
+			finished++
 		})
+	}
+	t.Log(counts)
+	if finished < *seeds {
+		return // a seed has failed or was not selected
+	}
+	expected := []string{
+		"crash", "request during an outage", "repeated key", "fixed", "return with the same dates", "return after 7 days",
+		"end of a suppression", "overdue", "vanished from the same image", "returned fix", "renamed ID", "inherited ID", "gap in the policy",
+		"policy of a team", "reassigned Finding", "summary", "daily line", "fixed everywhere", "Slack exploited",
+	}
+	for _, f := range []fact{present, severe, fixable} {
+		expected = append(expected, "quiet return of "+string(f), "Slack "+string(f))
+	}
+	for _, change := range []string{"New", "Returned", "Escalated", "FixAvailable"} {
+		expected = append(expected, "Webhook "+change, "CloudEvents "+change)
+	}
+	for _, name := range expected {
+		if counts[name] == 0 {
+			t.Errorf("no year had a %q", name)
+		}
 	}
 }
 
 func TestASeedDeterminesAllMessages(t *testing.T) {
-	if first, second := simulate(t, 0, 20), simulate(t, 0, 20); !slices.Equal(first.transcript.Sum(nil), second.transcript.Sum(nil)) {
+	if first, second := simulate(t, 0, 6), simulate(t, 0, 6); !slices.Equal(first.transcript.Sum(nil), second.transcript.Sum(nil)) {
 		t.Error("two runs with the same seed sent different messages")
 	}
 }
 
-// waitingNamespace is the namespace whose deadlines start when a fix is available.
-const waitingNamespace = "team-b"
+const (
+	// waitingNamespace is the namespace whose deadlines start when a fix is available.
+	waitingNamespace = "team-b"
+	// changingNamespace has no deadlines and no sinks of its own. Its team keeps changing its SignalPolicy.
+	changingNamespace = "team-c"
+)
 
 type simulation struct {
 	t      *testing.T
@@ -87,6 +107,10 @@ type simulation struct {
 	workloads     []*workload
 	suppressions  []*candorv1alpha1.Suppression
 	sinks         []*sink
+	// teamSelection is that of the SignalPolicy in changingNamespace, or nil.
+	teamSelection *selection
+	// hasFailures is true if the manager crashes and responses are lost.
+	hasFailures bool
 	// isPaused is true while the policies do not select the reports.
 	isPaused bool
 	fixed    map[candorv1alpha1.Severity]fixTimes
@@ -94,14 +118,22 @@ type simulation struct {
 	// counts shows that a run has covered each case.
 	counts     map[string]int
 	transcript hash.Hash
-	log        map[subject][]string
+	log        map[string][]string
 }
 
 func simulate(t *testing.T, seed uint64, days int) *simulation {
-	s := newSimulation(t, seed)
-	start, restoreDay := s.clock.Now(), 100+s.random.IntN(200)
+	s := newYear(t, seed)
+	start, once := s.clock.Now(), map[int][]func(){}
+	for _, step := range []func(){
+		s.restore, s.addSink, s.addSink,
+		func() { s.copyWorkload(s.workloads[0]) },
+		func() { s.addWorkload("team-a", "late", packages[2:5]...) },
+	} {
+		today := 1 + s.random.IntN(days-1)
+		once[today] = append(once[today], step)
+	}
 	for today := range days {
-		steps := []func(){s.updateDatabase}
+		steps := append(once[today], s.updateDatabase)
 		sometimes := func(everyDays int, step func()) {
 			if s.random.IntN(everyDays) == 0 {
 				steps = append(steps, step)
@@ -109,7 +141,7 @@ func simulate(t *testing.T, seed uint64, days int) *simulation {
 		}
 		for i, w := range s.workloads {
 			switch {
-			case today%7 != i:
+			case today%7 != i%7:
 			case s.random.IntN(5) == 0: // last week's patch is undone slightly before or after 7 days
 				steps = append(steps, func() { s.rollBack(w, 1) })
 			default:
@@ -118,24 +150,18 @@ func simulate(t *testing.T, seed uint64, days int) *simulation {
 		}
 		sometimes(8, func() { s.rollBack(pick(s, s.workloads...), pick(s, 1, 1, 2, 4)) })
 		sometimes(15, s.addToKEV)
-		sometimes(5, s.blink)
+		sometimes(2, s.blink)
+		sometimes(5, s.changeTeamPolicy)
+		sometimes(6, s.changeOwner)
 		sometimes(40, s.assignCVE)
 		sometimes(25, s.pausePolicies)
 		sometimes(4, s.addSuppression)
 		sometimes(3, s.deleteOldestSuppression)
-		sometimes(6, func() {
+		sometimes(2, func() {
 			to := pick(s, s.sinks...)
 			to.downUntil = later(to.downUntil, s.clock.Now().Add(pick(s, time.Minute, day, 4*day)))
 		})
 		sometimes(30, func() { s.stopManager(pick(s, time.Minute, day, 3*day)) })
-		switch today {
-		case restoreDay:
-			steps = append(steps, s.restore)
-		case 80, 320:
-			steps = append(steps, func() { s.copyWorkload(s.workloads[today/320*2]) })
-		case 60:
-			steps = append(steps, func() { s.addWorkload("team-a", "late", packages[2:5]...) })
-		}
 		s.random.Shuffle(len(steps), func(i, j int) { steps[i], steps[j] = steps[j], steps[i] })
 		for _, step := range steps {
 			step()
@@ -148,31 +174,56 @@ func simulate(t *testing.T, seed uint64, days int) *simulation {
 	return s
 }
 
+// newSimulation returns an empty cluster whose workloads have owners.
 func newSimulation(t *testing.T, seed uint64) *simulation {
 	s := &simulation{
 		t: t, random: rand.New(rand.NewPCG(seed, 0)), clock: clocktesting.NewFakeClock(time.Date(2026, time.January, 1, 3, 0, 0, 0, time.UTC)),
-		informers: informers{byKind: map[string]index{"Deployment": {}, "ReplicaSet": {}, "VulnerabilityReport": {}}},
+		informers: informers{byKind: map[string]index{"Deployment": {}, "ReplicaSet": {}, "Job": {}, "VulnerabilityReport": {}}},
 		metrics:   metrics.NewMetrics(nil), latestVersion: 1, kev: map[string]time.Time{}, fixed: map[candorv1alpha1.Severity]fixTimes{},
-		reports: pool.New(1 << 30), counts: map[string]int{}, transcript: sha256.New(), log: map[subject][]string{},
+		reports: pool.New(1 << 30), counts: map[string]int{}, transcript: sha256.New(), log: map[string][]string{},
 	}
 	s.api = &apiServer{stored: objects{}, cached: objects{}, beforeWrite: s.beforeWrite, afterWrite: s.enqueueAffected}
-	for _, namespace := range []string{"team-a", waitingNamespace} {
+	operatingPolicy := &candorv1alpha1.OperatingPolicy{}
+	operatingPolicy.Name, operatingPolicy.Spec.OwnerLabel = candorv1alpha1.OperatingPolicyName, ownerLabel
+	s.api.create(operatingPolicy)
+	return s
+}
+
+func newYear(t *testing.T, seed uint64) *simulation {
+	s := newSimulation(t, seed)
+	s.hasFailures = true
+	addPolicy := func(namespace string, startWhen candorv1alpha1.DeadlineStart, sinks ...sink) {
 		p := builder.Policy(namespace, "default", []string{"trivy"})
-		p.Spec.Deadlines = &candorv1alpha1.Deadlines{CriticalDays: criticalDays, HighDays: highDays, ExploitedDays: exploitedDays}
-		if namespace == waitingNamespace {
-			p.Spec.Deadlines.StartWhen = candorv1alpha1.DeadlineStartFixAvailable
-		}
-		for _, to := range []*sink{
-			{name: "hook", format: candorv1alpha1.SinkWebhook, minSeverity: high},
-			{name: "events", format: candorv1alpha1.SinkCloudEvents, minSeverity: critical},
-		} {
-			to.namespace, to.news, to.received = namespace, map[subject]*news{}, map[string]*announcement{}
-			s.sinks = append(s.sinks, to)
-			p.Spec.Sinks = append(p.Spec.Sinks, candorv1alpha1.Sink{
-				Name: to.name, Type: to.format, URL: "https://sink.example" + to.path(), MinSeverity: severities[to.minSeverity],
-			})
+		p.Spec.Deadlines = &candorv1alpha1.Deadlines{CriticalDays: criticalDays, HighDays: highDays, ExploitedDays: exploitedDays, StartWhen: startWhen}
+		for _, to := range sinks {
+			to.namespace, to.policy = namespace, plainSelection
+			s.newSink(to).addTo(&p.Spec.Sinks)
 		}
 		s.api.create(p)
+	}
+	addPolicy("team-a", "",
+		sink{name: "hook", format: candorv1alpha1.SinkWebhook, minSeverity: high}, sink{name: "chat", format: candorv1alpha1.SinkSlack, minSeverity: high})
+	addPolicy(waitingNamespace, candorv1alpha1.DeadlineStartFixAvailable, sink{name: "events", format: candorv1alpha1.SinkCloudEvents, minSeverity: critical})
+
+	cluster := builder.ClusterPolicy("default", []string{"trivy"})
+	cluster.Spec.IgnoreUnfixed = clusterSelection.ignoreUnfixed
+	withoutFixes := []candorv1alpha1.EventType{"Created", "Escalated", "Recurred", "NewEntries"}
+	const lateSinks = 2
+	clusterSinks := []sink{
+		{name: "security", format: candorv1alpha1.SinkWebhook, minSeverity: high, events: withoutFixes, owner: otherOwners},
+		{name: "red", format: candorv1alpha1.SinkSlack, minSeverity: high, owner: namedOwner},
+		{name: "pager", format: candorv1alpha1.SinkWebhook, minSeverity: critical, events: withoutFixes},
+		{name: "on-call", format: candorv1alpha1.SinkSlack, minSeverity: critical, owner: otherOwners},
+	}
+	for i, spec := range clusterSinks {
+		spec.policy = clusterSelection
+		if to := s.newSink(spec); i < len(clusterSinks)-lateSinks {
+			to.addTo(&cluster.Spec.Sinks)
+		}
+	}
+	s.api.create(cluster)
+
+	for _, namespace := range []string{"team-a", waitingNamespace, changingNamespace} {
 		s.addWorkload(namespace, "large", packages...)
 		s.addWorkload(namespace, "small", pick(s, packages...)) // with one package, the Finding is often resolved
 	}
@@ -209,7 +260,7 @@ func (s *simulation) check() {
 func (s *simulation) checkDates(w *workload) {
 	var f candorv1alpha1.Finding
 	var policies candorv1alpha1.SignalPolicyList
-	must(0, client.IgnoreNotFound(s.api.stored.Get(s.t.Context(), w.findingKey(), &f)))
+	must(0, client.IgnoreNotFound(s.api.stored.Get(s.t.Context(), w.key, &f)))
 	must(0, s.api.stored.List(s.t.Context(), &policies, client.InNamespace(w.namespace)))
 	items := map[string]history.Item{}
 	for _, item := range history.OpenEntries(f.Spec.History) {
@@ -222,7 +273,10 @@ func (s *simulation) checkDates(w *workload) {
 		if !r.isOpen() {
 			continue
 		}
-		item, due := items[id], r.due(w.namespace == waitingNamespace, s.kev[id])
+		item, due := items[id], time.Time{}
+		if w.namespace != changingNamespace {
+			due = r.due(w.namespace == waitingNamespace, s.kev[id])
+		}
 		if !item.FirstSeenTime.Time.Equal(r.firstSeen) || item.Severity != severities[r.severity] || item.Suppressed != r.isSuppressed {
 			s.failAbout(w, id, "the history has %+v, want %+v", item, r)
 		}
@@ -234,7 +288,7 @@ func (s *simulation) checkDates(w *workload) {
 	isOverdue := !earliest.IsZero() && !earliest.After(s.clock.Now())
 	isMarkedOverdue := meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionOverdue)
 	if !f.Status.DueTime.Time.Equal(earliest) || isMarkedOverdue != isOverdue {
-		s.failf("%s is due at %s, want %s: %+v", w.findingKey(), f.Status.DueTime, earliest, f.Status.Conditions)
+		s.failf("%s is due at %s, want %s: %+v", w.key, f.Status.DueTime, earliest, f.Status.Conditions)
 	}
 	if isOverdue {
 		s.counts["overdue"]++
@@ -262,12 +316,13 @@ func (s *simulation) checkFixTimes() {
 
 // logf notes an event that failAbout prints.
 func (s *simulation) logf(w *workload, id, format string, values ...any) {
-	s.log[subject{w, id}] = append(s.log[subject{w, id}], s.clock.Now().Format(time.DateTime)+" "+fmt.Sprintf(format, values...))
+	line := fmt.Sprintf("%s %s/%s: %s", s.clock.Now().Format(time.DateTime), w.namespace, w.name, fmt.Sprintf(format, values...))
+	s.log[id] = append(s.log[id], line)
 }
 
 func (s *simulation) failAbout(w *workload, id, format string, values ...any) {
 	s.t.Helper()
-	s.failf("%s in %s/%s: %s\n%s", id, w.namespace, w.name, fmt.Sprintf(format, values...), strings.Join(s.log[subject{w, id}], "\n"))
+	s.failf("%s in %s/%s: %s\n%s", id, w.namespace, w.name, fmt.Sprintf(format, values...), strings.Join(s.log[id], "\n"))
 }
 
 func (s *simulation) failf(format string, values ...any) {

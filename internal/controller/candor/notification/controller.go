@@ -238,14 +238,13 @@ func checkOptions(target notify.Target) error {
 }
 
 func (r *Reconciler) newDelivery(ctx context.Context, target notify.Target, findings []*candorv1alpha1.Finding, now time.Time) *delivery {
+	// ReadFinding has more time, because a chat sink receives nothing until it has succeeded for all Findings.
+	surveyCtx, cancelSurvey := context.WithTimeout(ctx, 2*readTimeout)
+	defer cancelSurvey()
+	target.ReadFinding = func(f *candorv1alpha1.Finding) (*candorv1alpha1.Finding, bool) { return r.readFinding(surveyCtx, f) }
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
-	target.Read = func(f *candorv1alpha1.Finding) (notify.Details, bool) {
-		if ctx.Err() != nil {
-			return notify.Details{}, false
-		}
-		return r.readDetails(ctx, f)
-	}
+	target.Read = func(f *candorv1alpha1.Finding) (notify.Details, bool) { return r.readDetails(ctx, f) }
 	target.Rules = r.ruleReader(ctx)
 	messages, wait := target.DueMessages(findings, now)
 	return &delivery{

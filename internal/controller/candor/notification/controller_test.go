@@ -291,6 +291,15 @@ func TestMisconfiguredSinkReportsTheMissingSecret(t *testing.T) {
 	n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering:"))
 }
 
+func TestSinkWhoseOwnersMatchNoFindingReportsThem(t *testing.T) {
+	g, sink := NewWithT(t), candorv1alpha1.Sink{Name: "chat", Type: candorv1alpha1.SinkSlack}
+	status := candorv1alpha1.SinkStatus{Name: sink.Name, SummaryTime: metav1.Unix(1, 0)}
+	status.Conditions = []metav1.Condition{readyCondition(sink, status, nil, []string{"billng", "serach"})}
+	g.Expect(notify.NotifyingCondition([]candorv1alpha1.SinkStatus{status})).To(And(
+		HaveField("Status", metav1.ConditionTrue), HaveField("Reason", candorv1alpha1.ReasonOwnerNotFound),
+		HaveField("Message", ContainSubstring("billng or serach"))))
+}
+
 func TestStateOfARemovedSinkIsDeleted(t *testing.T) {
 	n := newNotificationTest(t, 1)
 	n.reconcileAfter(time.Minute)

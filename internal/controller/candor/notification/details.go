@@ -17,17 +17,29 @@ import (
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
-// readDetails returns the parts of a cached Finding that a message needs. It logs errors, because they must not delay the other Findings.
-func (r *Reconciler) readDetails(ctx context.Context, cached *candorv1alpha1.Finding) (notify.Details, bool) {
-	f, err := cache.GetFindingByName(ctx, r.APIReader, cached.Namespace, cached.Name)
-	var entries []findings.Entry
-	if f != nil {
-		entries, err = r.readEntries(ctx, f)
+// readFinding returns a cached Finding with its IDs. It logs errors, because they must not fail the sink's other messages.
+func (r *Reconciler) readFinding(ctx context.Context, cached *candorv1alpha1.Finding) (*candorv1alpha1.Finding, bool) {
+	if ctx.Err() != nil {
+		return nil, false
 	}
+	f, err := cache.GetFindingByName(ctx, r.APIReader, cached.Namespace, cached.Name)
 	if err != nil {
 		logf.FromContext(ctx).Error(err, "Failed to read a Finding for a notification", "finding", cached.Name)
 	}
-	return notify.Details{Finding: f, Entries: entries}, err == nil && f != nil && f.UID == cached.UID
+	return f, err == nil && f != nil && f.UID == cached.UID
+}
+
+// readDetails is like readFinding, and adds the entries of the Finding's reports.
+func (r *Reconciler) readDetails(ctx context.Context, cached *candorv1alpha1.Finding) (notify.Details, bool) {
+	f, isRead := r.readFinding(ctx, cached)
+	if !isRead {
+		return notify.Details{}, false
+	}
+	entries, err := r.readEntries(ctx, f)
+	if err != nil {
+		logf.FromContext(ctx).Error(err, "Failed to read a Finding's reports for a notification", "finding", cached.Name)
+	}
+	return notify.Details{Finding: f, Entries: entries}, err == nil
 }
 
 // readEntries returns the entries in f's current reports. While a report is missing, f's top entries stand in for it.

@@ -1,0 +1,96 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"cmp"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
+)
+
+// A scanner reaches the workloads of a cluster one by one, but a person wants to read about a vulnerability once. A chat sink is therefore
+// notified in two steps: changeOf finds the change to an ID in one Finding, and judge compares it with what the sink knows from all Findings.
+
+// comparison compares one Finding with a chat sink's position in it.
+type comparison struct {
+	Target
+	viewer  viewer
+	finding *candorv1alpha1.Finding
+	told    position
+	// wantsNewIDs is true if the sink subscribes to NewEntries, or to an event about the Finding as a whole that stands for its new IDs.
+	wantsNewIDs bool
+}
+
+// changeOf returns the most important change to an ID that the sink subscribes to, or "".
+func (c comparison) changeOf(item history.Item) sinkformat.NewsChange {
+	current := c.viewer.current(item)
+	switch {
+	case !current.isSelected:
+		return ""
+	case !item.IsPresent(c.viewer.now) && !c.told.isBeforeClosing(c.finding, item): // the sink knows that the ID has left
+		return ""
+	case item.IsFixed() && c.receivesFixedIDs(c.finding):
+		return sinkformat.NewsFixed
+	case item.IsFixed():
+		return ""
+	case !c.viewer.isRecent(item):
+		return c.deletionOf(item)
+	case c.wantsNewIDs && c.isUnsuppressed(item):
+		return sinkformat.NewsUnsuppressed
+	case c.wantsNewIDs && c.hasAppeared(item): // also in a Job that has ended in the meantime
+		return sinkformat.NewsNew
+	default:
+		return cmp.Or(c.gainBetween(c.viewer.atPosition(item, c.told), current), c.deletionOf(item))
+	}
+}
+
+// judge returns the change to announce now for a change in some workloads, or "" if the daily message is enough. known is what the sink
+// knows about the ID from all of its Findings.
+func (t Target) judge(c changeKey, known knowledge) sinkformat.NewsChange {
+	switch {
+	case c.change == sinkformat.NewsDeleted:
+		return ""
+	case c.change == sinkformat.NewsFixed && known.isPresent: // other workloads still have the ID
+		return ""
+	case c.change == sinkformat.NewsFixed:
+		return sinkformat.NewsFixed
+	case !known.isSelected: // the first sighting, or a return after the ID was gone everywhere for 7 days
+		return c.change
+	default:
+		return t.gainBetween(known.view, c.view)
+	}
+}
+
+// gainBetween returns the most important difference between two views of an ID that the sink subscribes to, or "".
+func (t Target) gainBetween(before, after view) sinkformat.NewsChange {
+	switch {
+	case after.isExploited && !before.isExploited && t.subscribesTo(candorv1alpha1.EventExploited):
+		return sinkformat.NewsExploited
+	case after.rank > before.rank && t.subscribesToAny(candorv1alpha1.EventNewEntries, candorv1alpha1.EventEscalated):
+		return sinkformat.NewsEscalated
+	case after.hasFix && !before.hasFix && t.subscribesTo(candorv1alpha1.EventFixAvailable):
+		return sinkformat.NewsFixAvailable
+	default:
+		return ""
+	}
+}
+
+func (c comparison) hasAppeared(item history.Item) bool {
+	return !c.viewer.told(item, c.told).isSelected || item.AppearanceTime().After(c.told.time)
+}
+
+// isUnsuppressed reports whether the end of a suppression has brought back an ID that was open before the suppression began.
+func (c comparison) isUnsuppressed(item history.Item) bool {
+	hasEnded := !c.told.isNew && item.SuppressionTime.After(c.told.time)
+	return hasEnded && item.AppearanceTime().Before(item.SuppressionTime.Time)
+}
+
+func (c comparison) deletionOf(item history.Item) sinkformat.NewsChange {
+	if item.Outcome == candorv1alpha1.OutcomeWorkloadGone && c.subscribesTo(candorv1alpha1.EventResolved) {
+		return sinkformat.NewsDeleted
+	}
+	return ""
+}

@@ -1,0 +1,133 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package history_test
+
+import (
+	"encoding/json"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// post is a message in a Slack channel.
+type post struct {
+	time        time.Time
+	title, text string
+	lines       []chatLine
+}
+
+func (p post) isSummary() bool { return strings.HasPrefix(p.title, "Findings in") }
+
+func (p post) isDaily() bool {
+	return strings.HasPrefix(p.title, "Digest") || strings.HasPrefix(p.title, "Daily changes")
+}
+
+// chatLine is a line about the vulnerabilities of one package.
+type chatLine struct {
+	pkg, verb string
+	ids       []string
+	// hasMore is true if the line counts further IDs.
+	hasMore bool
+	// workloads is the number of workloads that the line names or counts.
+	workloads int
+}
+
+var (
+	linePattern = regexp.MustCompile("^\\*[A-Z]+\\*(?: `(.+?)`)?.*?: (.+?)( and \\d+ more)? ((?:is|are|became|now|can|was|were) .+?) (\\d+|the same) workloads?\\.")
+	idPattern   = regexp.MustCompile(`(CVE|GHSA)-\d+-\d+`)
+)
+
+func parsePost(body []byte, now time.Time) post {
+	var m struct {
+		Text   string
+		Blocks []struct{ Text struct{ Text string } }
+	}
+	must(0, json.Unmarshal(body, &m))
+	p := post{time: now, title: m.Blocks[0].Text.Text, text: m.Text}
+	for _, block := range m.Blocks[1:] {
+		parts := linePattern.FindStringSubmatch(block.Text.Text)
+		if parts == nil {
+			continue
+		}
+		line := chatLine{pkg: parts[1], ids: idPattern.FindAllString(parts[2], -1), hasMore: parts[3] != "", verb: parts[4]}
+		if parts[5] == "the same" {
+			line.workloads = p.lines[len(p.lines)-1].workloads
+		} else {
+			line.workloads = must(strconv.Atoi(parts[5]))
+		}
+		p.lines = append(p.lines, line)
+	}
+	return p
+}
+
+// fact returns "" for a line about a deadline or a fixed ID.
+func (l chatLine) fact() fact {
+	switch has := func(words string) bool { return strings.Contains(l.verb, words) }; {
+	case has("new in"), has("also in"), has("no longer suppressed"):
+		return present
+	case has("more severe"):
+		return severe
+	case has("can now be fixed"):
+		return fixable
+	case has("known exploits"):
+		return exploited
+	default:
+		return ""
+	}
+}
+
+// receivePost counts only the messages that are sent at once. The daily message is too late for a first sighting.
+func (s *simulation) receivePost(to *sink, body []byte) {
+	p := parsePost(body, s.clock.Now())
+	to.posts = append(to.posts, p)
+	switch {
+	case p.isSummary():
+		s.receiveSummary(to)
+	case p.isDaily():
+		s.counts["daily line"] += len(p.lines)
+	default:
+		s.receiveLines(to, p)
+	}
+}
+
+func (s *simulation) receiveLines(to *sink, p post) {
+	first := s.workloads[0]
+	for _, line := range p.lines {
+		for _, id := range line.ids {
+			s.logf(first, id, "%s received %q", to.name, line.verb)
+			if line.fact() != "" {
+				s.receiveFact(to, first, id, line.fact())
+			}
+			if strings.Contains(line.verb, "fixed everywhere") {
+				s.checkFixedEverywhere(to, id)
+			}
+		}
+	}
+	for _, line := range p.lines {
+		for _, id := range line.ids {
+			if line.fact() != "" {
+				s.markTold(to, first, id, line.fact())
+			}
+		}
+	}
+	for _, a := range s.advisories {
+		isCounted := slices.ContainsFunc(p.lines, func(l chatLine) bool { return l.hasMore && l.fact() != "" && (l.pkg == a.pkg || l.pkg == "") })
+		if isCounted || strings.Contains(p.text, " more change") {
+			for _, w := range s.workloads {
+				s.waive(to, w, a.id)
+			}
+		}
+	}
+}
+
+func (s *simulation) checkFixedEverywhere(to *sink, id string) {
+	for _, w := range s.workloads {
+		if v := w.sightings[id]; v != nil && to.governs(w) && to.has(v, present) {
+			s.failAbout(w, id, "%s was told that the ID is fixed everywhere", to.name)
+		}
+	}
+	s.counts["fixed everywhere"]++
+}
