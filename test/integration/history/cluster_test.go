@@ -274,7 +274,7 @@ func (s *simulation) restore() {
 	s.api.create(s.clusterPolicy())
 	for _, to := range s.sinks {
 		for _, b := range to.beliefs {
-			b.isRecorded = b.isRecorded && b.isTrue // the new summary does not stand for the IDs that were fixed
+			b.isRecorded = false
 		}
 	}
 	for _, f := range list[*candorv1alpha1.Finding](s.api.stored) {

@@ -11,7 +11,6 @@ import (
 	"reflect"
 	"slices"
 
-	jsonpatch "github.com/evanphx/json-patch/v5"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -65,11 +64,15 @@ func (s objects) getWorkload(key client.ObjectKey, o client.Object) error {
 }
 
 func (s objects) List(_ context.Context, list client.ObjectList, options ...client.ListOption) error {
-	namespace := (&client.ListOptions{}).ApplyOptions(options).Namespace
+	applied := (&client.ListOptions{}).ApplyOptions(options)
 	stored := s[reflect.ValueOf(list).Elem().FieldByName("Items").Type().Elem()]
 	var items []runtime.Object
 	for _, key := range slices.Sorted(maps.Keys(stored)) {
-		if namespace == "" || stored[key].GetNamespace() == namespace {
+		switch {
+		case applied.Namespace != "" && stored[key].GetNamespace() != applied.Namespace:
+		case applied.UnsafeDisableDeepCopy != nil:
+			items = append(items, stored[key])
+		default:
 			items = append(items, stored[key].DeepCopyObject())
 		}
 	}
@@ -126,13 +129,41 @@ func (s *apiServer) patch(o client.Object, patch client.Patch, isStatus bool) er
 	if err := s.beforeWrite(); err != nil {
 		return err
 	}
-	s.save(decode(o, must(jsonpatch.MergePatch(must(json.Marshal(s.current(o))), must(patch.Data(o))))), isStatus)
+	if !isStatus {
+		s.save(decode(o, mergePatch(must(json.Marshal(s.current(o))), must(patch.Data(o)))), false)
+		return nil
+	}
+	// Most patches are about the status, and encoding the spec would take longer than everything else.
+	status := must(json.Marshal(map[string]any{"status": statusOf(s.current(o)).Interface()}))
+	s.setStatus(o, decode(o, mergePatch(status, must(patch.Data(o)))))
 	return nil
 }
 
+// mergePatch applies a JSON merge patch. It decodes only the objects that the patch changes.
+func mergePatch(original, patch json.RawMessage) json.RawMessage {
+	if patch[0] != '{' {
+		return patch
+	}
+	fields, changes := map[string]json.RawMessage{}, map[string]json.RawMessage{}
+	if len(original) > 0 && original[0] == '{' {
+		must(0, json.Unmarshal(original, &fields))
+	}
+	must(0, json.Unmarshal(patch, &changes))
+	for name, change := range changes {
+		if fields[name] = mergePatch(fields[name], change); string(change) == "null" {
+			delete(fields, name)
+		}
+	}
+	return must(json.Marshal(fields))
+}
+
 func (s *apiServer) updateStatus(o client.Object) {
+	s.setStatus(o, decode(o, must(json.Marshal(map[string]any{"status": statusOf(o).Interface()}))))
+}
+
+func (s *apiServer) setStatus(o, from client.Object) {
 	updated := s.current(o).DeepCopyObject().(client.Object)
-	statusOf(updated).Set(statusOf(decode(o, must(json.Marshal(o)))))
+	statusOf(updated).Set(statusOf(from))
 	s.save(updated, true)
 }
 
