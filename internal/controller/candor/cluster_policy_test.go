@@ -234,7 +234,7 @@ var _ = Describe("ClusterSignalPolicies", func() {
 		}
 		stepClock(ctx, 11*time.Minute)
 		Eventually(messages).Should(HaveLen(1))
-		Expect(string(messages()[0].Body)).To(match.Substrings("CVE-2034-0001", "3 workloads in 3 namespaces", b.name+"/StatefulSet/web"))
+		Expect(string(messages()[0].Body)).To(match.Substrings("CVE-2034-0001", "is new in 3 workloads", b.name+"/StatefulSet/web"))
 		Eventually(a.finding(ctx, "web")).Should(HaveField("Status.NotifiedStates", ConsistOf(Not(BeEmpty()))))
 		settle(ctx)
 		restartManager(ctx)

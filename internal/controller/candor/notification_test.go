@@ -140,7 +140,7 @@ var _ = Describe("Notifications", func() {
 		Eventually(t.notificationKinds(sinkserver.CloudEvents)).Should(Equal([]string{"dev.candor.policy.summary.v1", "FindingResolved"}))
 		for _, chat := range []sinkserver.Format{sinkserver.Slack, sinkserver.Teams} {
 			Eventually(t.notificationKinds(chat)).Should(HaveExactElements(
-				match.Substrings("prod-eu", "Findings", t.name), match.Substrings("prod-eu", "1 resolved", t.name)))
+				match.Substrings("prod-eu", "Findings", t.name), match.Substrings("prod-eu", " fixed in "+t.name)))
 		}
 		Eventually(func() []sinkserver.Event {
 			all := t.notifications(sinkserver.Alertmanager)()

@@ -40,6 +40,8 @@ import (
 const (
 	guide     = "../../../docs/guides/findings/owners.md"
 	namespace = "team-a"
+	// existingRoute is like one of OpenShift's default routes. It would take the alerts of CRITICAL Findings if it came first.
+	existingRoute = "  - receiver: Critical\n    matchers: ['severity = critical']\n"
 )
 
 var alertmanagerProgram string
@@ -89,7 +91,9 @@ func install(ctx context.Context) *installation {
 	blocks, err := docs.ReadBlocks(guide)
 	Expect(err).NotTo(HaveOccurred())
 	replacer := strings.NewReplacer("https://hooks.slack.com/services/", in.slack.URL(sinkserver.Slack, "channel-"),
-		"https://example.atlassian.net", in.jira.URL, "/etc/alertmanager/jira-token", in.write("token", "api-token"),
+		// Alertmanager recognizes Jira Cloud by an address that the imitation does not have.
+		"api_url: https://example.atlassian.net", "api_type: cloud\n    api_url: "+in.jira.URL,
+		"/etc/alertmanager/jira-token", in.write("token", "api-token"),
 		"alertmanager-operated.monitoring.svc:9093", in.alertmanager, "group_wait: 1m", "group_wait: 1s", "group_interval: 5m", "group_interval: 1s")
 	in.blocks = map[string][]docs.Block{}
 	for _, b := range blocks {
@@ -237,7 +241,8 @@ var _ = It("keeps one ticket for each image and owner", func(ctx SpecContext) {
 	}).WithPolling(300 * time.Millisecond).Should(HaveExactElements(match.Substrings("2 open", "Limited to", "payments"), ContainSubstring("1 open")))
 
 	By("opening two tickets for three workloads")
-	in.startAlertmanager(in.blocks["Open Jira tickets"][0].Text)
+	route, receivers, _ := strings.Cut(in.blocks["Open Jira tickets"][0].Text, "receivers:\n")
+	in.startAlertmanager(route + existingRoute + "receivers:\n- name: Critical\n" + receivers)
 	in.jira.Throttle(1)
 	in.follow(ctx, "Open Jira tickets")
 	list, err := in.findings(ctx)
@@ -290,6 +295,13 @@ var _ = It("keeps one ticket for each image and owner", func(ctx SpecContext) {
 	in.run(ctx, "kubectl label statefulset refunds -n team-a team=billing")
 	Eventually(in.jira.Issues).Should(ConsistOf(
 		ticket("payments", closed, "Done", "To Do", "Done"), ticket("search", closed, "Done"), ticket("billing", both)))
-	Eventually(in.channel("platform")).Should(HaveExactElements(match.Substrings("1 reassigned", "refunds", "billing")))
+	Eventually(in.channel("platform")).Should(HaveExactElements(match.Substrings("CVE-2031-0001", "refunds", "reassigned from `payments`")))
+
+	By("keeping the ticket open when a HIGH Finding becomes CRITICAL")
+	others := []any{ticket("payments", closed, "Done", "To Do", "Done"), ticket("search", closed, "Done")}
+	in.scan(ctx, "refunds", "1.29", zlib)
+	Eventually(in.jira.Issues).Should(ConsistOf(append(others, ticket("billing", Not(ContainSubstring("curl"))))...))
+	in.scan(ctx, "refunds", "1.29", curl, zlib)
+	Eventually(in.jira.Issues).Should(ConsistOf(append(others, ticket("billing", both))...))
 	Expect(in.jira.Problems()).To(BeEmpty())
 })
