@@ -110,6 +110,11 @@ func TestUpdateRecordsEachID(t *testing.T) {
 			map[int]Scan{0: scanOf("A:CRITICAL"), 3: scanOf("A:CRITICAL", "B:HIGH", "C:CRITICAL").with(widened)},
 			[]string{"C CRITICAL 3 New@3", "A CRITICAL 0 New@0", "B HIGH 3"},
 		},
+		"a wider policy that combines the rating and the fix of two packages": {
+			map[int]Scan{0: scanOf(), 3: scanWith(policy.Filter{MinRank: findings.Low}, parseEntries("A:HIGH:x", "A:LOW:y:2", "B:HIGH:x")).with(
+				func(s *Scan) { s.PreviousFilter = &policy.Filter{MinRank: findings.High, IgnoreUnfixed: true} })},
+			[]string{"B HIGH 3", "A HIGH 3 New@3"},
+		},
 		"another spelling":    {map[int]Scan{0: scanOf("KSV014:HIGH"), 3: scanOf("AVD-KSV-0014:HIGH")}, []string{"KSV014 HIGH 0 New@0"}},
 		"spaces and percents": {map[int]Scan{0: scanOf("Shell in %20 pod:HIGH")}, []string{"Shell in %20 pod HIGH 0 New@0"}},
 		"a suppression": {

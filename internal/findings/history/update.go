@@ -198,12 +198,22 @@ func (u *update) add(key string, current Item) Item {
 		return u.suppress(item, current.Suppressed)
 	}
 	item = u.change(key, item, current)
-	if _, wasSelected := u.previouslySelected[key]; wasSelected && change != "" {
+	if change != "" && u.wasSelected(key, current) {
 		item.Change, item.ChangeTime = change, u.now
 		item.OpenedTime = metav1.Time{}
 		u.Opened = append(u.Opened, item)
 	}
 	return item
+}
+
+// wasSelected reports whether an ID would be recorded without a policy that has just been widened. An ID can also have its rating in one
+// package and its fix in another. Its facts then meet a policy that ignores unfixed entries, so that policy's sinks need its change.
+func (u *update) wasSelected(key string, current Item) bool {
+	if _, isSelected := u.previouslySelected[key]; isSelected {
+		return true
+	}
+	filter := u.scan.PreviousFilter
+	return filter != nil && filter.IgnoreUnfixed && slices.ContainsFunc(current.Facts(nil, u.now.Time).Entries(), filter.Matches)
 }
 
 // reopen returns the record of a closed ID that is selected again, and its change, if any. If the ID keeps its dates, closed

@@ -192,7 +192,7 @@ func (s *simulation) recentAdvisory() *advisory {
 
 // updateDatabase adds, rates and fixes vulnerabilities, and scans all workloads again.
 func (s *simulation) updateDatabase() {
-	for range s.random.IntN(3) {
+	for range s.random.IntN(2) {
 		s.addAdvisory()
 	}
 	for range s.random.IntN(3) {

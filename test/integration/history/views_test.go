@@ -219,6 +219,9 @@ func (s *simulation) updateBelief(to *sink, key beliefKey, previous *sighting, i
 		}
 		b.gained, b.appeared, b.certainUntil = now, cmp.Or(b.appeared, now), forever
 		b.isTold = s.isTold(to, w, key.id, key.fact)
+		if previous.owner != "" && !to.selectsOwner(previous.owner) { // a summary also stands for a recent change of owner
+			b.appeared = w.started
+		}
 	case isFixed && to.isChat(): // a rollback is left to the daily message
 		b.certainUntil = held
 		b.isTold = b.isTold || to.exists && s.canHold(to, w, key.id, key.fact) && !previous.isSuppressed

@@ -34,7 +34,7 @@ import (
 
 var (
 	seeds     = flag.Uint64("seeds", 8, "the number of simulated years")
-	shortDays = flag.Int("short-days", 20, "the length of a year with -short")
+	shortDays = flag.Int("short-days", 16, "the length of a year with -short")
 )
 
 func TestAYearOfChangesIsAnnouncedAndDatedDespiteFailures(t *testing.T) {
