@@ -44,7 +44,7 @@ func TestHistoryKeepsTheDatesOfTheFinding(t *testing.T) {
 
 	f.Spec.Observed = candorv1alpha1.OutcomeResolved
 	returned := known
-	returned.Change, returned.ChangeTime = candorv1alpha1.ChangeReturned, onDay(9)
+	returned.Change, returned.ChangeTime, returned.ReturnedSoon = candorv1alpha1.ChangeReturned, onDay(9), true
 	returned.EarlierStates = fmt.Sprintf("%d,HIGH,,,,,,,%d,,,Resolved,%d", onDay(9).Unix(), onDay(2).Unix(), onDay(8).Unix())
 	g.Expect(update("A", "B").Open).To(BeComparableTo([]candorv1alpha1.EntryGroup{
 		{IDs: "B", EntryDates: candorv1alpha1.EntryDates{Severity: "HIGH", FirstSeenTime: onDay(9), Change: "New", ChangeTime: onDay(9)}},

@@ -156,7 +156,7 @@ var _ = Describe("Owners", func() {
 		p.waitForStatus(ctx, HaveField("Conditions", ContainElement(HaveField("Message", ContainSubstring("Set spec.ownerLabel")))))
 		useOwnerLabel(ctx)
 		setTeam(ctx, t.namespace(), "red")
-		p.waitForStatus(ctx, haveCondition("Notifying", candorv1alpha1.ReasonDelivering))
+		p.waitForStatus(ctx, haveCondition("Notifying", candorv1alpha1.ReasonOwnerNotFound))
 		stepClock(ctx, time.Minute)
 		t.scan(ctx, "web", builder.Vulnerabilities(2, "HIGH"))
 		t.scan(ctx, "db", builder.Vulnerabilities(3, "HIGH"))

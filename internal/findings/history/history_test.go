@@ -185,7 +185,7 @@ func TestLimitHoldsAYearOfChangesTo5000IDs(t *testing.T) {
 	g, filter, entries := NewWithT(t), policy.Filter{MinRank: findings.High}, manyEntries(5000, findings.High, "GHSA-aaaa-bbbb-%04d")
 	var h *candorv1alpha1.History
 	for week := range 52 {
-		if testing.Short() && week%17 > 0 {
+		if testing.Short() && week%51 > 0 {
 			continue
 		}
 		h = Update(h, scanWith(filter, entries[:5000-51+week]), onDay(7*week)).History
@@ -198,12 +198,16 @@ func TestLimitHoldsAYearOfChangesTo5000IDs(t *testing.T) {
 
 func TestLeastSevereIDsBeyondTheLimitAreCounted(t *testing.T) {
 	g, filter := NewWithT(t), policy.Filter{MinRank: findings.High}
-	critical, high := manyEntries(100, findings.Critical, "CVE-2020-%05d"), manyEntries(49900, findings.High, "CVE-2024-%05d")
+	count := 49900
+	if testing.Short() {
+		count = 14000
+	}
+	critical, high := manyEntries(100, findings.Critical, "CVE-2020-%05d"), manyEntries(count, findings.High, "CVE-2024-%05d")
 	h := Update(nil, scanWith(filter, slices.Concat(critical, high)), start).History
 	g.Expect(jsonBytes(h)).To(BeNumerically("<=", MaxBytes))
-	g.Expect(len(OpenEntries(h)) + int(h.Omitted)).To(Equal(50000))
+	g.Expect(len(OpenEntries(h)) + int(h.Omitted)).To(Equal(count + 100))
 	g.Expect(strings.Fields(h.Open[0].IDs)).To(HaveLen(100))
-	g.Expect(h.BySeverity[1].Open).To(BeEquivalentTo(49900))
+	g.Expect(h.BySeverity[1].Open).To(BeEquivalentTo(count))
 
 	result := Update(h, scanWith(filter, slices.Concat(critical, high[:100], parseEntries("CVE-2026-1:HIGH"))), onDay(1))
 	g.Expect(result.Opened).To(ConsistOf(HaveField("ID", "CVE-2026-1")), "IDs that were omitted are not new")

@@ -113,7 +113,8 @@ func (l NewsLine) describe(workloads string, now time.Time) line {
 		return line{bold("Deleted"), plain(": %s with vulnerabilities.", workloads)}
 	}
 	wording := newsWording[l.Change]
-	text := slices.Concat(l.describePackages(), l.describeIDs(), line{plain(" %s %s.", choose(len(l.IDs), wording.one, wording.many), workloads)})
+	verb := choose(len(l.IDs), wording.one, wording.many)
+	text := slices.Concat(l.describePackages(), l.describeIDs(), line{plain(" %s %s.", verb, workloads)})
 	if !l.Change.isAboutOpenIDs() {
 		return text
 	}

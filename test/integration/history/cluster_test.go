@@ -93,7 +93,8 @@ func (s *simulation) addWorkload(namespace, name string, packages ...string) {
 }
 
 func (w *workload) metadata() *metav1.PartialObjectMetadata {
-	return &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: w.name, Labels: map[string]string{ownerLabel: w.owner}}}
+	labels := map[string]string{ownerLabel: w.owner}
+	return &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: w.name, Labels: labels}}
 }
 
 func (s *simulation) setOwner(w *workload, owner string) {
@@ -103,7 +104,8 @@ func (s *simulation) setOwner(w *workload, owner string) {
 
 // ownerOf returns the owner of w's Finding, which keeps its last one while it is closed.
 func (s *simulation) ownerOf(w *workload) string {
-	if f, exists := s.api.current(&candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: w.key.Name}}).(*candorv1alpha1.Finding); exists {
+	named := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: w.key.Name}}
+	if f, exists := s.api.current(named).(*candorv1alpha1.Finding); exists {
 		return f.Owner()
 	}
 	return w.owner

@@ -30,7 +30,6 @@ func (s *simulation) blink() {
 			return true
 		})
 	s.scan(w)
-	s.counts["blink"]++
 }
 
 // catchUp scans all workloads, and runs until the manager and the sinks have processed everything.
@@ -84,7 +83,8 @@ func (s *simulation) assignCVE() {
 func (s *simulation) copyWorkload(blue *workload) {
 	s.catchUp()
 	green := s.newWorkload(blue.kind, blue.namespace, blue.name+"-green", blue.owner)
-	green.repository, green.images, green.formerIDs, green.started = blue.repository, slices.Clone(blue.images), maps.Clone(blue.formerIDs), s.clock.Now()
+	green.repository, green.started = blue.repository, s.clock.Now()
+	green.images, green.formerIDs = slices.Clone(blue.images), maps.Clone(blue.formerIDs)
 	for id, r := range blue.records {
 		if !r.isOpen() {
 			continue

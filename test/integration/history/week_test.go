@@ -62,10 +62,9 @@ func TestAnOrdinaryWeekHasFewMessagesAndMissesNoWorkload(t *testing.T) {
 				} else {
 					atOnce = append(atOnce, p)
 				}
-				t.Logf("%s\n%s", p.time, p.text)
 			}
 			t.Logf("%d messages at once, and %d daily ones", len(atOnce), len(daily))
-			g.Expect(len(atOnce)).To(BeNumerically("<=", 4))
+			g.Expect(len(atOnce)).To(BeNumerically("<=", 4), "%+v", atOnce)
 			for i := 1; i < len(daily); i++ {
 				g.Expect(daily[i].time.Sub(daily[i-1].time)).To(BeNumerically(">=", day))
 			}
