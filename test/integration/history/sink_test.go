@@ -94,6 +94,13 @@ func (to *sink) allowRepeats() {
 	}
 }
 
+// allowRepeatsAbout is called when a Finding leaves the sink. If it returns, it is announced again.
+func (to *sink) allowRepeatsAbout(about subject) {
+	for _, a := range to.received {
+		a.mayRepeat = a.mayRepeat || a.subject == about
+	}
+}
+
 // message holds the fields of a Webhook message, and of a CloudEvent and its data.
 type message struct {
 	Kind, Finding  string

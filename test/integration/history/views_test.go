@@ -16,7 +16,7 @@ import (
 // This file states what each sink must be told. It must not use the packages under test.
 //
 // Once a sink is up, it has been told each fact that its own policy selects in the latest reports, and it is told no fact twice. A program
-// is told for each workload, and a chat sink once for all of its workloads. Only a summary, a message about a whole Finding, and the two
+// is told for each workload, and a chat sink once for all of its workloads. Only a summary, a message about a whole Finding, and the
 // cases that updateBelief names can stand for a fact.
 
 // holdPeriod is how long a lost fact can return without being news. holdMargin allows for the rounding of times.
@@ -177,6 +177,9 @@ func (s *simulation) updateViews(w *workload, fixed sets.Set[string]) {
 		next.holdAfter(previous, s.clock.Now())
 		w.sightings[id] = next
 		for _, to := range s.sinks {
+			if owner != previous.owner && !to.selectsOwner(owner) {
+				to.allowRepeatsAbout(subject{w, id})
+			}
 			for _, f := range allFacts {
 				if to.governs(w) {
 					s.updateBelief(to, beliefKey{subject{w, id}, f}, previous, fixed.Has(id))
@@ -208,17 +211,19 @@ func (s *simulation) updateBelief(to *sink, key beliefKey, previous *sighting, i
 	b, v := to.belief(w, key.id, key.fact), w.sightings[key.id]
 	wasTrue := b.isTrue
 	b.isTrue = to.has(v, key.fact)
+	b.isTold = s.canHold(to, w, key.id, key.fact) && s.isTold(to, w, key.id, key.fact)
 	held := earlier(b.certainUntil, now.Add(holdPeriod-holdMargin))
 	switch {
 	case b.isTrue && wasTrue && v.isSuppressed && !previous.isSuppressed: // the user has seen the ID, so a program need not receive it
 		b.isTold = true
+	case b.isTrue && v.isSuppressed && previous.isSuppressed && v.owner != previous.owner: // nor need the program of a later owner
+		b.isTold, b.certainUntil = true, forever
 	case b.isTrue && wasTrue && v.isSuppressed == previous.isSuppressed:
 	case b.isTrue:
 		if !wasTrue && b.isRecorded {
 			s.counts["quiet return of "+string(key.fact)]++
 		}
 		b.gained, b.appeared, b.certainUntil = now, cmp.Or(b.appeared, now), forever
-		b.isTold = s.isTold(to, w, key.id, key.fact)
 		if previous.owner != "" && !to.selectsOwner(previous.owner) { // a summary also stands for a recent change of owner
 			b.appeared = w.started
 		}
