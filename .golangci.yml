@@ -25,7 +25,7 @@ linters:
   - unparam
   - unused
   settings:
-    # A layer must not import the layers above it. From top to bottom, the layers are app, controllers and webhooks, signals and fleet, and
+    # A layer must not import the layers above it. From top to bottom, the layers are app, controllers and webhooks, findings and fleet, and
     # the shared packages.
     depguard:
       rules:
