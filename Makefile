@@ -216,7 +216,8 @@ allow-user-namespaces: ## Allow user namespaces on Ubuntu so that bundle-validat
 .PHONY: test
 test: ## Run the unit and integration tests against a real etcd and API server
 	@$(control_plane); log=$$(mktemp); trap 'rm -f "$$log"' EXIT; \
-	go test -short -p 4 $(TESTFLAGS) $(SLOW_PACKAGES) $$($(list_tested_packages) | grep -v /test/demo) 2>&1 | tee "$$log" || \
+	packages=$$($(list_tested_packages) | grep -v /test/demo); \
+	go test -short -p 4 $(TESTFLAGS) $(SLOW_PACKAGES) $$packages 2>&1 | tee "$$log" || \
 		{ printf '\nmake test: FAILED\n'; grep -E '^(FAIL\s|panic:|\s*--- FAIL|\s*\[FAIL\])' "$$log"; exit 1; }
 
 .PHONY: test-checks

@@ -59,8 +59,8 @@ type EntryDates struct {
 	// +optional
 	ChangeTime metav1.Time `json:"changeTime,omitzero"`
 
-	// openedTime is the time when the ID appeared or returned. This field is set only if change is Escalated, because changeTime holds
-	// this time otherwise.
+	// openedTime is the time when the ID appeared or returned. This field is set only if changeTime does not hold this time: if change
+	// is Escalated, or if a recreated workload has inherited the ID.
 	// +optional
 	OpenedTime metav1.Time `json:"openedTime,omitzero"`
 

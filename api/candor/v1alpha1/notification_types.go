@@ -201,6 +201,10 @@ type SinkStatus struct {
 	// +optional
 	DeadlinesTime metav1.Time `json:"deadlinesTime,omitzero"`
 
+	// fixesStartTime is the time from which a Slack or Teams sink that receives Resolved is notified of each fixed vulnerability.
+	// +optional
+	FixesStartTime metav1.Time `json:"fixesStartTime,omitzero"`
+
 	// budgetExhaustedTime is the time when the LLM budget was exhausted. The value comes from the latest BudgetExhausted notification for
 	// this sink.
 	// +optional

@@ -191,6 +191,9 @@ func (u *update) add(key string, current Item) Item {
 	switch {
 	case wasOpenElsewhere, isInherited && !wasClosed:
 		item, change = inherit(inherited, current)
+		if wasHereRecently := wasClosed && u.closed[i].ClosedRecently(u.now.Time); u.previous != nil && !wasHereRecently {
+			item.OpenedTime = u.now // the other Finding can have other sinks
+		}
 	case wasClosed:
 		item, change = u.reopen(&u.closed[i], item)
 	case u.lastListed != nil && compareImportance(current, *u.lastListed) > 0:
@@ -257,7 +260,7 @@ func (u *update) change(key string, item, current Item) Item {
 func (u *update) changeSeverity(key string, item, current Item) Item {
 	known := max(item.Rank(), item.heldRating(u.now.Time))
 	if current.Rank() > known && u.previouslySelected[key].Rank() > known {
-		item.OpenedTime = metav1.NewTime(cmp.Or(item.AppearanceTime(), item.FirstSeenTime.Time))
+		item.OpenedTime = metav1.NewTime(cmp.Or(item.AppearanceTime(), item.OpenedTime.Time, item.FirstSeenTime.Time))
 		item.Change = candorv1alpha1.ChangeEscalated
 		item.ChangeTime = u.now
 	}

@@ -83,11 +83,11 @@ func (t Target) countEntries(list []*candorv1alpha1.Finding, since, now time.Tim
 		if !hasCounts || !t.selects(f) || f.Spec.History == nil {
 			continue
 		}
-		details, isRead := t.Read(f)
+		whole, isRead := t.ReadFinding(f)
 		if !isRead {
 			return counts, false
 		}
-		h, policies := details.Finding.Spec.History, t.Policies.For(findings.IdentityOf(f))
+		h, policies := whole.Spec.History, t.Policies.For(findings.IdentityOf(f))
 		viewer := t.viewerOf(f, now)
 		for _, item := range slices.Concat(history.OpenEntries(h), history.ClosedEntries(h)) {
 			if !viewer.current(item).isSelected {

@@ -86,7 +86,7 @@ func (t Target) pendingEntryEvent(f *candorv1alpha1.Finding, since time.Time) (c
 		return candorv1alpha1.EventNewEntries, gained
 	case fixPublished.After(since) && t.subscribesTo(candorv1alpha1.EventFixAvailable):
 		return candorv1alpha1.EventFixAvailable, fixPublished
-	case fixed.After(since) && t.receivesFixedIDs(f):
+	case fixed.After(since) && t.receivesFixAt(f, fixed):
 		return candorv1alpha1.EventEntriesFixed, fixed
 	default:
 		return "", time.Time{}

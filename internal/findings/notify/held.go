@@ -16,6 +16,9 @@ import (
 // While a history holds an ID that the scanner has lowered or missed, the Finding's status lacks that ID's severity, exploits and deadline.
 // This file keeps them in what the sink knows about the Finding as a whole, so that their return is no event.
 
+// maxHistoryLead is how far the time of a change in a history can be ahead of the clock, because each change takes at least a second.
+const maxHistoryLead = 5 * time.Second
+
 // keepHeld returns the state to store for a sink that knows an earlier state and has received the current one.
 func keepHeld(known, current state, f *candorv1alpha1.Finding, now time.Time) state {
 	held := history.HeldRank(f.Spec.History, now)
@@ -27,6 +30,24 @@ func keepHeld(known, current state, f *candorv1alpha1.Finding, now time.Time) st
 	current.exploited = max(current.exploited, known.exploited)
 	current.deadline = cmp.Or(current.deadline, known.deadline)
 	return current
+}
+
+// withoutHeldRank returns what a sink knows if another ID than the held one has just raised f's severity again, which is an escalation.
+// told is the time up to which the sink knows f's IDs.
+func withoutHeldRank(known candorv1alpha1.NotifiedState, f *candorv1alpha1.Finding, told time.Time) candorv1alpha1.NotifiedState {
+	stored, previous := parseState(known), parseState(f.Status.PreviousState)
+	rank := findings.RankOf(string(f.Status.Severity))
+	hasRisen := previous.severity() != "" && previous.rank() < rank
+	if !hasRisen || stored.rank() < rank || f.Spec.History == nil {
+		return known
+	}
+	for _, s := range f.Spec.History.BySeverity {
+		isCause := s.Severity == f.Status.Severity && !s.ChangeTime.After(f.Status.LastChangeTime.Add(maxHistoryLead))
+		if isCause && s.ChangeTime.After(told) {
+			stored.status = previous.status
+		}
+	}
+	return candorv1alpha1.NotifiedState(stored.String())
 }
 
 // wouldRepeatOnReturn reports whether f has just lost something that can return, and the sink has no stored state that remembers it.

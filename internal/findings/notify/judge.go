@@ -32,7 +32,7 @@ func (c comparison) changeOf(item history.Item) sinkformat.NewsChange {
 		return ""
 	case !item.IsPresent(c.viewer.now) && !c.told.isBeforeClosing(c.finding, item): // the sink knows that the ID has left
 		return ""
-	case item.IsFixed() && c.receivesFixedIDs(c.finding):
+	case item.IsFixed() && c.receivesFixAt(c.finding, item.ClosedTime.Time):
 		return sinkformat.NewsFixed
 	case item.IsFixed():
 		return ""

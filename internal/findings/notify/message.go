@@ -7,6 +7,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -173,16 +174,32 @@ func (m Message) withEvents(events []pendingEvent) Message {
 	return m
 }
 
-// Split divides m's events evenly between two messages. It returns nil if m has fewer than two events.
+// Split divides m's events evenly between two messages. With fewer than two events, it divides the news. It returns nil if m
+// cannot be divided.
 func (m Message) Split() []Message {
 	if len(m.Events) < 2 {
-		return nil
+		return m.splitLines()
 	}
 	middle := len(m.Events) / 2
 	first, second := m.withEvents(m.pending[:middle]), m.withEvents(m.pending[middle:])
 	first.News, second.News = splitNews(m.News, second.Events)
 	second.coversDeadlines = false
 	return []Message{first, second}
+}
+
+// splitLines divides m's news between two messages. The first also has the rest of m's content.
+func (m Message) splitLines() []Message {
+	if len(m.News) < 2 {
+		return nil
+	}
+	middle := len(m.News) / 2
+	rest := Message{Message: m.Message}
+	rest.Events = nil
+	rest.Digest = nil
+	rest.Key = hash(m.Key, strconv.Itoa(len(m.News)))
+	rest.News = m.News[middle:]
+	m.News = m.News[:middle]
+	return []Message{m, rest}
 }
 
 // Record marks m as delivered in the sink's status.
@@ -193,6 +210,9 @@ func (m Message) Record(status *candorv1alpha1.SinkStatus) {
 	}
 	if m.startsSuppressedEvents {
 		status.SuppressedEventsStartTime = now
+	}
+	if sinkformat.FormatOf(m.Sink).IsChat && !isPast(status.FixesStartTime, m.Time) {
+		status.FixesStartTime = now
 	}
 	if m.coversDeadlines {
 		status.DeadlinesTime = now

@@ -19,12 +19,19 @@ func (t Target) receivesNews(f *candorv1alpha1.Finding) bool {
 	return sinkformat.FormatOf(t.Sink).IsChat && f.Spec.History != nil && isVulnerability(f)
 }
 
-// receivesFixedIDs reports whether the sink is notified when some of f's IDs are fixed.
-func (t Target) receivesFixedIDs(f *candorv1alpha1.Finding) bool {
-	if t.subscribesTo(candorv1alpha1.EventEntriesFixed) {
+// receivesFixAt reports whether the sink is notified that some of f's IDs were fixed at a time.
+func (t Target) receivesFixAt(f *candorv1alpha1.Finding, fixed time.Time) bool {
+	switch {
+	case t.subscribesTo(candorv1alpha1.EventEntriesFixed):
 		return true
+	case !t.receivesNews(f) || !t.subscribesTo(candorv1alpha1.EventResolved):
+		return false
+	case f.Spec.Observed == candorv1alpha1.OutcomeResolved && fixed.Equal(EntriesTime(f)):
+		return true
+	default: // earlier versions announced no other fixes, so the sink's position can be months before them
+		start := StatusOf(t.Policy, t.Sink.Name).FixesStartTime.Time
+		return !start.IsZero() && !fixed.Before(start)
 	}
-	return t.receivesNews(f) && t.subscribesTo(candorv1alpha1.EventResolved)
 }
 
 // receivesGains reports whether the sink is notified when one of f's IDs appears, becomes more severe or becomes exploited.

@@ -58,7 +58,7 @@ func (p position) isBeforeClosing(f *candorv1alpha1.Finding, item history.Item) 
 
 // told returns what the sink has been told about an item. An ID that has returned within 7 days counts as told.
 func (v viewer) told(item history.Item, p position) view {
-	appeared := item.AppearanceTime()
+	appeared := later(item.AppearanceTime(), item.OpenedTime.Time)
 	if item.AbsenceStart().After(p.start) {
 		appeared = item.FirstSeenTime.Time
 	}

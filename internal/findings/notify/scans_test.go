@@ -123,7 +123,7 @@ func (s *scanner) apply(name string, missing candorv1alpha1.Outcome, entries []f
 		}
 	}
 	for _, other := range slices.Sorted(maps.Keys(s.histories)) {
-		if strings.HasPrefix(name, "run") && s.histories[name] == nil {
+		if strings.HasPrefix(name, "run") && other != name && s.isNewOrDeleted(f) {
 			scan.Inherited = slices.Concat(scan.Inherited, history.OpenEntries(s.histories[other]), history.ClosedEntries(s.histories[other]))
 		}
 	}
@@ -141,6 +141,10 @@ func (s *scanner) apply(name string, missing candorv1alpha1.Outcome, entries []f
 		f.Status.VerificationOutcome, f.Status.PreviousOutcome, f.Status.TimesRecurred = next.Outcome, next.Previous, next.TimesRecurred
 	}, s.withDeadline)
 	return f
+}
+
+func (s *scanner) isNewOrDeleted(f *candorv1alpha1.Finding) bool {
+	return s.histories[f.Name] == nil || f.Spec.Observed == candorv1alpha1.OutcomeWorkloadGone
 }
 
 func (s *scanner) setHistory(f *candorv1alpha1.Finding, h *candorv1alpha1.History) {

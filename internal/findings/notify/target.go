@@ -165,7 +165,11 @@ func (t Target) dueEventMessages(
 		return t.eventMessages(events, now), wait
 	}
 	news := t.dueNews(byVulnerability, findings, status, now)
-	return t.newsMessages(news, events, now), min(wait, news.wait)
+	messages := t.newsMessages(news, events, now)
+	if len(messages) == 0 && !isPast(status.FixesStartTime, now) {
+		messages = append(messages, t.newMessage(sinkformat.KindEntries, now)) // an empty message is not sent, but it sets that time
+	}
+	return messages, min(wait, news.wait)
 }
 
 // dueFindingEvents returns those of the pending events that can be sent now, with their details, and the time until the next check.
@@ -272,6 +276,7 @@ func (t Target) pendingFindingEvent(f *candorv1alpha1.Finding, summarized time.T
 	if isInSummary || sinkformat.FormatOf(t.Sink).IsStateless {
 		return "", ""
 	}
+	known = withoutHeldRank(known, f, t.entriesNotifiedUntil(f, summarized))
 	event, severity := eventSince(known, f, t.subscribesTo), f.Status.Severity
 	if event == "" && !isRecorded { // the sink does not subscribe to Created events
 		known = f.Status.PreviousState
@@ -367,6 +372,9 @@ func (t Target) subscribesToAny(events ...candorv1alpha1.EventType) bool {
 func (t Target) minRank(f *candorv1alpha1.Finding) findings.Rank {
 	return cmp.Or(findings.RankOf(string(t.Sink.MinSeverity)), policy.MinRankFor(t.Policy, f))
 }
+
+// isPast is false for the zero time, and for a time that a wrong clock has stored.
+func isPast(t metav1.Time, now time.Time) bool { return !t.IsZero() && !t.After(now) }
 
 // timeRemaining returns the time left in a period that began at start. If start is in the future, the clock must have been wrong, so the
 // period is treated as elapsed.

@@ -23,7 +23,7 @@ func newTarget(change ...func(*candorv1alpha1.SignalPolicy)) Target {
 			Providers: []string{"trivy"}, MinSeverity: "HIGH", Sinks: []candorv1alpha1.Sink{{Name: "hook", Type: candorv1alpha1.SinkWebhook}},
 		},
 		Status: candorv1alpha1.SignalPolicyStatus{
-			Sinks: []candorv1alpha1.SinkStatus{{Name: "hook", SummaryTime: timeAgo(time.Hour), LastDigestTime: timeAgo(time.Hour)}},
+			Sinks: []candorv1alpha1.SinkStatus{{Name: "hook", SummaryTime: timeAgo(time.Hour), LastDigestTime: timeAgo(time.Hour), FixesStartTime: timeAgo(time.Hour)}},
 			Conditions: []metav1.Condition{
 				{Type: candorv1alpha1.ConditionProviderAvailable, Status: metav1.ConditionTrue, LastTransitionTime: timeAgo(2 * time.Hour)},
 			},

@@ -9,9 +9,11 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 )
 
@@ -200,4 +202,48 @@ func TestAnUpgradeAnnouncesNothingAgainAndDeliversWhatWasWaiting(t *testing.T) {
 			}, withDeadlines)
 		})
 	}
+}
+
+func TestAnUpgradeAnnouncesNoEarlierFixInChat(t *testing.T) {
+	s := newScanner(t, sinkserver.Slack)
+	s.summarize("web", "CVE-1 HIGH", "CVE-2 HIGH", "CVE-3 HIGH")
+	s.release("web", "CVE-1 HIGH", "CVE-2 HIGH")
+	s.target.Policy.Status.Sinks[0].FixesStartTime = metav1.Time{}
+	s.Expect(s.deliverAfter(time.Hour)).To(BeEmpty())
+	s.Expect(s.writes).To(BeZero())
+	s.release("web", "CVE-1 HIGH")
+	s.Expect(s.deliver()).To(Equal([]string{"CVE-2 Fixed"}))
+}
+
+func TestAnotherIDEscalatesAFindingWhileARatingIsHeld(t *testing.T) {
+	s := newScanner(t, sinkserver.Webhook, withEvents("Created", "Escalated"))
+	s.scan("web", "CVE-1 CRITICAL")
+	s.Expect(s.deliver()).To(Equal([]string{"web Created"}))
+	s.scan("web", "CVE-1 HIGH")
+	s.Expect(s.deliver()).To(BeEmpty())
+	s.scan("web", "CVE-1 HIGH", "CVE-2 CRITICAL")
+	s.Expect(s.deliver()).To(Equal([]string{"web Escalated"}))
+	s.scan("web", "CVE-1 HIGH", "CVE-2 CRITICAL", "CVE-3 CRITICAL")
+	s.Expect(s.deliver()).To(BeEmpty())
+}
+
+func TestChatReceivesAnIDThatARecreatedJobInheritsFromAnotherOwner(t *testing.T) {
+	s := newScanner(t, sinkserver.Slack, forOwners("red"))
+	ownedBy("red")(s.finding("run"))
+	ownedBy("blue")(s.finding("web"))
+	s.scan("run", "CVE-1 HIGH")
+	s.remove("run")
+	s.scan("web", "CVE-1 HIGH", "CVE-2 CRITICAL")
+	s.Expect(s.deliver()).To(Equal([]string{"CVE-1 New"}))
+	s.release("run", "CVE-1 HIGH", "CVE-2 CRITICAL")
+	s.Expect(s.deliver()).To(Equal([]string{"CVE-2 New"}))
+}
+
+func TestARejectedDailyMessageIsSplitByItsLines(t *testing.T) {
+	g, daily := NewWithT(t), newTarget().newMessage(sinkformat.KindDigest, noon)
+	daily.News = []sinkformat.NewsLine{{Change: sinkformat.NewsAdded}, {Change: sinkformat.NewsDeleted}}
+	halves := daily.Split()
+	g.Expect(halves).To(HaveExactElements(HaveField("News", daily.News[:1]), HaveField("News", daily.News[1:])))
+	g.Expect(halves[0].Key).NotTo(Equal(halves[1].Key))
+	g.Expect(halves[0].Split()).To(BeEmpty())
 }

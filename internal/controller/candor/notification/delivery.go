@@ -127,14 +127,15 @@ func (r *Reconciler) deliver(
 		if d.rejections++; !isRejection(err) || d.rejections == maxConsecutiveRejections {
 			return err
 		}
-		if len(message.Events) == 0 {
+		halves := message.Split()
+		if halves == nil && len(message.Events) == 0 {
 			message.Record(status) // a summary or digest that the sink never accepts must not delay later notifications
 		}
-		if len(message.Events) <= 1 {
+		if halves == nil {
 			d.rejection = err
 		}
 		// Shuffle the messages. In a fixed order, every retry would fail on the same events, and the remaining events would never be sent.
-		d.remaining = slices.Concat(d.remaining, message.Split())
+		d.remaining = slices.Concat(d.remaining, halves)
 		rand.Shuffle(len(d.remaining), func(i, j int) { d.remaining[i], d.remaining[j] = d.remaining[j], d.remaining[i] })
 	}
 	return d.rejection
