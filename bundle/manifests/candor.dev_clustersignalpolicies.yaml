@@ -921,6 +921,19 @@ spec:
                       x-kubernetes-list-map-keys:
                       - type
                       x-kubernetes-list-type: map
+                    deadlinesTime:
+                      description: deadlinesTime is the time up to which a Slack or
+                        Teams sink has been notified of the deadlines of vulnerabilities.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    fixesStartTime:
+                      description: fixesStartTime is the time from which a Slack or
+                        Teams sink that receives Resolved is notified of each fixed
+                        vulnerability.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
                     lastDigest:
                       description: lastDigest is deprecated. Candor moves the value
                         to lastDigestTime.
@@ -929,7 +942,7 @@ spec:
                       type: string
                     lastDigestTime:
                       description: lastDigestTime is the time when the most recent
-                        digest was sent to the sink.
+                        digest or daily message was sent to the sink.
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string

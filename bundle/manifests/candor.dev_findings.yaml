@@ -395,8 +395,9 @@ spec:
                         of one severity.
                       properties:
                         changeTime:
-                          description: changeTime is the latest changeTime of an open
-                            ID.
+                          description: changeTime is the latest time when an open
+                            or held ID appeared, got a higher rating, became exploited
+                            or stopped being suppressed.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
@@ -408,7 +409,7 @@ spec:
                           type: string
                         fixAvailableTime:
                           description: fixAvailableTime is the latest fixAvailableTime
-                            of an open ID.
+                            of an open or held ID.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
@@ -421,6 +422,13 @@ spec:
                         fixedTime:
                           description: fixedTime is the latest time when an ID was
                             fixed.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        heldUntilTime:
+                          description: |-
+                            heldUntilTime is the time until which notifications count an ID with this severity, although the latest scan of an unchanged image has
+                            lowered its rating or lacks it.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
@@ -506,6 +514,13 @@ spec:
                             set only together with exploited.
                           maxLength: 10
                           type: string
+                        exploitedTime:
+                          description: |-
+                            exploitedTime is the time when Candor learned that the ID has known exploits. This field can be unset if that was before the ID
+                            appeared.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
                         firstSeenTime:
                           description: firstSeenTime is the time when Candor first
                             saw the ID. An ID that returns within 7 days keeps this
@@ -535,7 +550,7 @@ spec:
                           type: string
                         loweredFrom:
                           description: |-
-                            loweredFrom is the severity that a scan of an unchanged image has lowered at loweredTime. If that severity returns within 7 days, the
+                            loweredFrom is the rating that a scan of an unchanged image has lowered at loweredTime. If that rating returns within 7 days, the
                             ID has not escalated.
                           enum:
                           - LOW
@@ -560,12 +575,68 @@ spec:
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
+                        openedTime:
+                          description: |-
+                            openedTime is the time when the ID appeared or returned. This field is set only if changeTime does not hold this time: if change
+                            is Escalated, or if a recreated workload has inherited the ID.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
                         outcome:
                           description: |-
                             outcome is the reason why the ID was closed. Only Resolved means that the ID was fixed. OutOfPolicy means that the ID is no longer
                             selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof or from an unchanged image.
                           maxLength: 64
                           type: string
+                        rating:
+                          description: rating is the scanner's highest rating in the
+                            other packages. This field is set only together with unrated.
+                          enum:
+                          - LOW
+                          - MEDIUM
+                          - HIGH
+                          - CRITICAL
+                          type: string
+                        ratingTimes:
+                          description: ratingTimes holds the times when the ID reached
+                            each rating.
+                          minProperties: 1
+                          properties:
+                            critical:
+                              description: critical is the time when the rating reached
+                                CRITICAL.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                            high:
+                              description: high is the time when the rating reached
+                                HIGH.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                            low:
+                              description: low is the time when an unrated ID was
+                                rated.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                            medium:
+                              description: medium is the time when the rating reached
+                                MEDIUM.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                            unrated:
+                              description: unrated is the time when the ID lost its
+                                rating in some package.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                          type: object
+                        returnedSoon:
+                          description: returnedSoon is true if the ID has returned
+                            within 7 days after it was closed.
+                          type: boolean
                         severity:
                           description: severity is the highest severity of the ID
                             in any package.
@@ -585,6 +656,11 @@ spec:
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
+                        unrated:
+                          description: unrated is true if the severity comes from
+                            a policy, because the scanner has not rated the ID in
+                            some package.
+                          type: boolean
                       required:
                       - firstSeenTime
                       - ids
@@ -665,6 +741,13 @@ spec:
                             set only together with exploited.
                           maxLength: 10
                           type: string
+                        exploitedTime:
+                          description: |-
+                            exploitedTime is the time when Candor learned that the ID has known exploits. This field can be unset if that was before the ID
+                            appeared.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
                         firstSeenTime:
                           description: firstSeenTime is the time when Candor first
                             saw the ID. An ID that returns within 7 days keeps this
@@ -694,7 +777,7 @@ spec:
                           type: string
                         loweredFrom:
                           description: |-
-                            loweredFrom is the severity that a scan of an unchanged image has lowered at loweredTime. If that severity returns within 7 days, the
+                            loweredFrom is the rating that a scan of an unchanged image has lowered at loweredTime. If that rating returns within 7 days, the
                             ID has not escalated.
                           enum:
                           - LOW
@@ -719,12 +802,68 @@ spec:
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
+                        openedTime:
+                          description: |-
+                            openedTime is the time when the ID appeared or returned. This field is set only if changeTime does not hold this time: if change
+                            is Escalated, or if a recreated workload has inherited the ID.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
                         outcome:
                           description: |-
                             outcome is the reason why the ID was closed. Only Resolved means that the ID was fixed. OutOfPolicy means that the ID is no longer
                             selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof or from an unchanged image.
                           maxLength: 64
                           type: string
+                        rating:
+                          description: rating is the scanner's highest rating in the
+                            other packages. This field is set only together with unrated.
+                          enum:
+                          - LOW
+                          - MEDIUM
+                          - HIGH
+                          - CRITICAL
+                          type: string
+                        ratingTimes:
+                          description: ratingTimes holds the times when the ID reached
+                            each rating.
+                          minProperties: 1
+                          properties:
+                            critical:
+                              description: critical is the time when the rating reached
+                                CRITICAL.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                            high:
+                              description: high is the time when the rating reached
+                                HIGH.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                            low:
+                              description: low is the time when an unrated ID was
+                                rated.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                            medium:
+                              description: medium is the time when the rating reached
+                                MEDIUM.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                            unrated:
+                              description: unrated is the time when the ID lost its
+                                rating in some package.
+                              format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                              type: string
+                          type: object
+                        returnedSoon:
+                          description: returnedSoon is true if the ID has returned
+                            within 7 days after it was closed.
+                          type: boolean
                         severity:
                           description: severity is the highest severity of the ID
                             in any package.
@@ -744,6 +883,11 @@ spec:
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
+                        unrated:
+                          description: unrated is true if the severity comes from
+                            a policy, because the scanner has not rated the ID in
+                            some package.
+                          type: boolean
                       required:
                       - firstSeenTime
                       - ids
@@ -979,6 +1123,12 @@ spec:
                     maxItems: 100
                     type: array
                     x-kubernetes-list-type: atomic
+                  repository:
+                    description: |-
+                      repository is the last image repository that the evidence named, with its registry. This field is set only while the evidence names
+                      none, because the entries come from several repositories.
+                    maxLength: 1024
+                    type: string
                 type: object
               upgradePlan:
                 description: |-

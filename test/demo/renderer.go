@@ -31,7 +31,8 @@ func (d *demo) compileRenderer(ctx context.Context) {
 	}()
 	d.Cleanup(func() {
 		cancel()
-		<-d.compiled
+		for range d.compiled { // an interrupted compiler always fails
+		}
 	})
 }
 

@@ -2014,6 +2014,7 @@ func (in *SinkStatus) DeepCopyInto(out *SinkStatus) {
 	in.SummaryTime.DeepCopyInto(&out.SummaryTime)
 	in.LastDigestTime.DeepCopyInto(&out.LastDigestTime)
 	in.DeadlinesTime.DeepCopyInto(&out.DeadlinesTime)
+	in.FixesStartTime.DeepCopyInto(&out.FixesStartTime)
 	in.BudgetExhaustedTime.DeepCopyInto(&out.BudgetExhaustedTime)
 	in.SuppressedEventsStartTime.DeepCopyInto(&out.SuppressedEventsStartTime)
 	in.DeprecatedSinkStatus.DeepCopyInto(&out.DeprecatedSinkStatus)

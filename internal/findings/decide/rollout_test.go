@@ -85,7 +85,8 @@ func TestOrdinaryRolloutWritesAtMostOnce(t *testing.T) {
 					c.scaleToZero(1)
 				})).To(Equal(test.writes))
 				g.Expect(c.finding.Spec.Evidence.Total).To(BeEquivalentTo(len(test.after)))
-				g.Expect(findings.Fingerprint(findings.Of(c.finding)) != fingerprint).To(Equal(test.hasNewFingerprint))
+				hasNewFingerprint := findings.Fingerprint(findings.Of(c.finding)) != fingerprint
+				g.Expect(hasNewFingerprint).To(Equal(test.hasNewFingerprint))
 			})
 		}
 	}

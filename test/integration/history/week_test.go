@@ -98,8 +98,10 @@ func newWeek(t *testing.T) *week {
 	}
 	k.api.create(p)
 	k.advisories = []*advisory{
-		{id: "CVE-2024-1", pkg: "libc6", severity: high}, {id: "CVE-2024-2", pkg: "zlib", severity: critical},
-		{id: "CVE-2024-3", pkg: "iptables", severity: high}, {id: hookCVE, pkg: "flyway", severity: critical},
+		{id: "CVE-2024-1", pkg: "libc6", severity: high},
+		{id: "CVE-2024-2", pkg: "zlib", severity: critical},
+		{id: "CVE-2024-3", pkg: "iptables", severity: high},
+		{id: hookCVE, pkg: "flyway", severity: critical},
 	}
 	for i := range 40 {
 		installed := []string{"libc6", "zlib"}

@@ -133,7 +133,7 @@ func simulate(t *testing.T, seed uint64, days int) *simulation {
 		once[today] = append(once[today], step)
 	}
 	for today := range days {
-		steps := append(once[today], s.updateDatabase)
+		steps := append(slices.Clone(once[today]), s.updateDatabase)
 		sometimes := func(everyDays int, step func()) {
 			if s.random.IntN(everyDays) == 0 {
 				steps = append(steps, step)

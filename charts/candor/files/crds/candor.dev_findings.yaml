@@ -576,8 +576,8 @@ spec:
                           type: string
                         openedTime:
                           description: |-
-                            openedTime is the time when the ID appeared or returned. This field is set only if change is Escalated, because changeTime holds
-                            this time otherwise.
+                            openedTime is the time when the ID appeared or returned. This field is set only if changeTime does not hold this time: if change
+                            is Escalated, or if a recreated workload has inherited the ID.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
@@ -803,8 +803,8 @@ spec:
                           type: string
                         openedTime:
                           description: |-
-                            openedTime is the time when the ID appeared or returned. This field is set only if change is Escalated, because changeTime holds
-                            this time otherwise.
+                            openedTime is the time when the ID appeared or returned. This field is set only if changeTime does not hold this time: if change
+                            is Escalated, or if a recreated workload has inherited the ID.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string

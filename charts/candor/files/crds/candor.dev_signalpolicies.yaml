@@ -968,6 +968,13 @@ spec:
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
+                    fixesStartTime:
+                      description: fixesStartTime is the time from which a Slack or
+                        Teams sink that receives Resolved is notified of each fixed
+                        vulnerability.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
                     lastDigest:
                       description: lastDigest is deprecated. Candor moves the value
                         to lastDigestTime.
