@@ -230,10 +230,28 @@ func expectUnchanged(stored *unstructured.Unstructured, f *candorv1alpha1.Findin
 	if before.Spec.History == nil { // commits before 43a85af1 stored no history
 		return
 	}
-	Expect(f.Spec.History).To(BeComparableTo(before.Spec.History))
+	if f.Spec.Source.Name == "unrated" {
+		expectMarkedAsUnrated(before.Spec.History, f.Spec.History)
+	} else {
+		Expect(f.Spec.History).To(BeComparableTo(before.Spec.History))
+	}
 	Expect(f.Status.DueTime).To(BeComparableTo(before.Status.DueTime))
 	Expect(f.Status.State).To(Equal(before.Status.State))
 	Expect(f.Status.Explanation).To(Equal(before.Status.Explanation))
+}
+
+// expectMarkedAsUnrated checks that a history has only gained the fact that its ID has no rating from the scanner.
+func expectMarkedAsUnrated(before, after *candorv1alpha1.History) {
+	GinkgoHelper()
+	Expect(after.StartTime).To(BeComparableTo(before.StartTime))
+	Expect(after.Closed).To(BeComparableTo(before.Closed))
+	Expect(after.Open).To(HaveExactElements(HaveField("Unrated", true)))
+	kept := after.Open[0]
+	kept.Unrated = false
+	kept.RatingTimes = candorv1alpha1.RatingTimes{}
+	kept.LoweredFrom = ""
+	kept.LoweredTime.Reset()
+	Expect([]candorv1alpha1.EntryGroup{kept}).To(BeComparableTo(before.Open))
 }
 
 var storedNames = strings.NewReplacer(`"firstSeen":`, `"firstSeenTime":`, `"installed":`, `"installedVersion":`, `"fixed":`, `"fixedVersion":`,
