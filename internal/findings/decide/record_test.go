@@ -142,7 +142,7 @@ func TestAdvisoryKeepsItsDatesUnderItsCVE(t *testing.T) {
 		isPaired      bool
 	}{
 		"with the same package and versions": {[]string{advisory}, []string{cve}, "a", true},
-		"with a higher rating":               {[]string{advisory}, []string{"CVE-2026-7:CRITICAL:jinja"}, "a", true},
+		"with a higher rating":               {[]string{advisory}, []string{"CVE-2026-7:CRITICAL:jinja"}, "a", false},
 		"beyond the top entries":             {append(manyIDs(30, "CVE-1%02d:CRITICAL"), advisory), append(manyIDs(31, "CVE-1%02d:CRITICAL"), cve), "a", true},
 		"in another image":                   {[]string{advisory}, []string{cve}, "b", false},
 		"with another fixed version":         {[]string{advisory}, []string{cve + ":3"}, "a", false},

@@ -46,7 +46,7 @@ func (s *step) trackRenamedIDs(next *candorv1alpha1.FindingSpec) {
 }
 
 // findRenamedIDs pairs each advisory that has disappeared from an unchanged image with a new CVE that has the same packages and versions,
-// if no other ID that came or went has them too.
+// if no other ID that came or went has them too. A more severe CVE is never paired, because it would take over the advisory's Suppressions.
 func (s *step) findRenamedIDs() []candorv1alpha1.RenamedID {
 	if s.spec.Tracking.PackageHashes == "" || !s.areImagesUnchanged() {
 		return nil
@@ -61,18 +61,27 @@ func (s *step) findRenamedIDs() []candorv1alpha1.RenamedID {
 	if len(gone) == 0 {
 		return nil
 	}
-	known := map[string]bool{}
+	known := map[string]findings.Rank{}
 	for _, item := range s.knownIDs() {
-		known[history.Key(item.ID)] = true
+		known[history.Key(item.ID)] = item.Rank()
+	}
+	isNew := func(id string) bool {
+		_, isKnown := known[history.Key(id)]
+		return !isKnown
 	}
 	added := map[string][]string{}
-	for id, hash := range hashPackages(s.selected.Entries, func(id string) bool { return !known[history.Key(id)] }) {
+	for id, hash := range hashPackages(s.selected.Entries, isNew) {
 		added[hash] = append(added[hash], id)
 	}
 	var pairs []candorv1alpha1.RenamedID
+	ranks := s.selectedRanks()
 	for _, hash := range slices.Sorted(maps.Keys(gone)) {
-		if len(gone[hash]) == 1 && len(added[hash]) == 1 && isCVE(added[hash][0]) {
-			pairs = append(pairs, candorv1alpha1.RenamedID{ID: added[hash][0], FormerID: gone[hash][0]})
+		if len(gone[hash]) != 1 || len(added[hash]) != 1 {
+			continue
+		}
+		id, former := added[hash][0], gone[hash][0]
+		if isCVE(id) && ranks[history.Key(id)] <= known[history.Key(former)] {
+			pairs = append(pairs, candorv1alpha1.RenamedID{ID: id, FormerID: former})
 		}
 	}
 	return pairs
