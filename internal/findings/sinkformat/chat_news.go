@@ -34,8 +34,8 @@ var newsWording = map[NewsChange]struct{ title, one, many string }{
 	NewsDueSoon:      {"due soon", "is due soon in", "are due soon in"},
 	NewsFixAvailable: {"now fixable", "can now be fixed in", "can now be fixed in"},
 	NewsUnsuppressed: {"no longer suppressed", "is no longer suppressed in", "are no longer suppressed in"},
-	NewsFixed:        {"fixed", "is fixed everywhere, last in", "are fixed everywhere, last in"},
-	NewsReached:      {"", "is now also in", "are now also in"},
+	NewsFixed:        {"fixed", "is fixed everywhere, most recently in", "are fixed everywhere, most recently in"},
+	NewsReached:      {"", "was found in", "were found in"},
 	NewsFixedInSome:  {"", "was fixed in", "were fixed in"},
 }
 

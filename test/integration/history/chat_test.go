@@ -66,7 +66,7 @@ func parsePost(body []byte, now time.Time) post {
 // fact returns "" for a line about a deadline or a fixed ID.
 func (l chatLine) fact() fact {
 	switch has := func(words string) bool { return strings.Contains(l.verb, words) }; {
-	case has("new in"), has("also in"), has("no longer suppressed"):
+	case has("new in"), has("found in"), has("no longer suppressed"):
 		return present
 	case has("more severe"):
 		return severe
