@@ -32,9 +32,10 @@ var _ = Describe("The rhacs provider", func() {
 	)
 	newWorkload := func(name string, ids ...string) rhacsserver.Workload {
 		scan := &rhacsserver.Scan{OperatingSystem: "rhel:9"}
+		version := fmt.Sprint("3.0.", 9-len(ids)) // a fix is another version
 		for _, id := range ids {
 			scan.Vulnerabilities = append(scan.Vulnerabilities,
-				rhacsserver.Vulnerability{CVE: id, Package: "openssl", Version: "3.0.1", FixedBy: "3.0.2", Severity: "IMPORTANT"})
+				rhacsserver.Vulnerability{CVE: id, Package: "openssl", Version: version, FixedBy: "3.0.9", Severity: "IMPORTANT"})
 		}
 		return rhacsserver.Workload{Cluster: "prod", Namespace: t.name, Kind: "StatefulSet", Name: name, Containers: []rhacsserver.Container{
 			{Name: "app", Image: "registry.example.com/" + name + ":1", Digest: fmt.Sprint("sha256:", name, len(ids)), Scan: scan},

@@ -102,7 +102,7 @@ func (w workload) runTag(ctx context.Context, ordinal int, tag, build string) *c
 // report returns a report about a revision that runs the given build. Each entry has the form ID or ID:SEVERITY, and is HIGH by default.
 // Like a real image, every build also has a LOW vulnerability.
 func (w workload) report(revision int, build string, entries ...string) *unstructured.Unstructured {
-	vulnerabilities := newVulnerabilities("LOW", "CVE-2005-2541")
+	vulnerabilities := []any{builder.Vulnerability("CVE-2005-2541", "tar", "LOW")}
 	for _, entry := range entries {
 		id, severity, _ := strings.Cut(entry+":HIGH", ":")
 		vulnerabilities = append(vulnerabilities, newVulnerabilities(strings.TrimSuffix(severity, ":HIGH"), id)...)

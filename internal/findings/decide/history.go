@@ -73,7 +73,7 @@ func (s *step) setHistory(next *candorv1alpha1.Finding, scan history.Scan) histo
 	default:
 		previous = stored.Spec.History
 		scan.PreviousFilter, scan.EarlierFilter = policy.ParseSelection(stored.Spec.Selection), policy.EarlierSelection(stored.Spec.Selection, s.Now)
-		scan.IsSameImage = s.areImagesUnchanged()
+		scan.IsUnchanged = s.keepsAllPackages
 	}
 	result := history.Update(previous, scan, s.Now)
 	if result.History != previous || s.spec.History == nil {

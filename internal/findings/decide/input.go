@@ -84,6 +84,8 @@ type step struct {
 	podsByDigest map[string]string
 
 	reportedIDs      sets.Set[string]
+	reportedPackages sets.Set[string]
+	packages         packageIndex
 	whole            *candorv1alpha1.Finding
 	hasReadWhole     bool
 	related          []*candorv1alpha1.Finding

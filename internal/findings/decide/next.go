@@ -24,7 +24,7 @@ const RolloutTime = 10 * time.Minute
 // Pod with an unscanned image. During a gap, IDs are added and none is closed. Without one, outcomeOfID decides for each ID.
 //
 // A Finding is Stale with open IDs if proof is missing for the grace period (Input.Grace), and with closed IDs if they have left an
-// unchanged image. If an ended Finding becomes StillPresent here, its status says Recurred.
+// unchanged package. If an ended Finding becomes StillPresent here, its status says Recurred.
 func Next(current *candorv1alpha1.Finding, in Input) (Result, error) {
 	s := newStep(current, in)
 	return s.apply(s.judge())
@@ -100,7 +100,7 @@ func (s *step) outcomeOfID(id string) candorv1alpha1.Outcome {
 	switch {
 	case s.isReported(id): // its rating was lowered, or the policy was narrowed
 		return candorv1alpha1.OutcomeOutOfPolicy
-	case s.areImagesUnchanged(): // nothing was fixed, the scanner has changed its result
+	case s.keepsAnyPackage(id): // nothing was fixed, the scanner has changed its result
 		return candorv1alpha1.OutcomeStale
 	default: // another image was scanned and runs everywhere, or a check passes
 		return candorv1alpha1.OutcomeResolved
@@ -158,10 +158,19 @@ func (s *step) closeByID() verdict {
 			v.outcome, v.reason = outcome, ""
 			return v
 		case candorv1alpha1.OutcomeStale:
-			v.outcome, v.reason = outcome, "The scanner no longer reports the vulnerabilities, but the image is unchanged. Check the scanner's log and database."
+			v.outcome, v.reason = outcome, s.explainStaleIDs()
 		}
 	}
 	return v
+}
+
+func (s *step) explainStaleIDs() string {
+	switch {
+	case s.areImagesUnchanged():
+		return "The scanner no longer reports the vulnerabilities, but the image is unchanged. Check the scanner's log and database."
+	default:
+		return "The scanner no longer reports a vulnerability, but its package is unchanged. Check the scanner's log and database."
+	}
 }
 
 // change replaces the Finding's entries. A rollout that both fixes and adds entries would change the Finding twice, and each change costs

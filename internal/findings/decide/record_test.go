@@ -48,7 +48,7 @@ func TestIDsOfACanaryFollowItsImage(t *testing.T) {
 	c.scan(day, stable, image("b", "CVE-1", "CVE-3"))
 	c.scan(day, stable)
 	g.Expect(c.record()).To(Equal([]string{"StillPresent", "CVE-1 0 New@0", "CVE-2 1 New@1 Stale@2", "CVE-3 1 New@1 Resolved@3"}))
-	g.Expect(c.finding.Spec.Tracking).To(BeZero())
+	g.Expect(c.finding.Spec.Tracking.Digests).To(BeZero())
 }
 
 func TestFindingRemembersItsRepositoryDuringACanaryFromAnother(t *testing.T) {
@@ -144,7 +144,7 @@ func TestAdvisoryKeepsItsDatesUnderItsCVE(t *testing.T) {
 		"with the same package and versions": {[]string{advisory}, []string{cve}, "a", true},
 		"with a higher rating":               {[]string{advisory}, []string{"CVE-2026-7:CRITICAL:jinja"}, "a", false},
 		"beyond the top entries":             {append(manyIDs(30, "CVE-1%02d:CRITICAL"), advisory), append(manyIDs(31, "CVE-1%02d:CRITICAL"), cve), "a", true},
-		"in another image":                   {[]string{advisory}, []string{cve}, "b", false},
+		"in another image":                   {[]string{advisory}, []string{cve}, "b", true},
 		"with another fixed version":         {[]string{advisory}, []string{cve + ":3"}, "a", false},
 		"with two candidates":                {[]string{advisory}, []string{cve, "CVE-2026-8:HIGH:jinja"}, "a", false},
 		"with two advisories":                {[]string{advisory, "GHSA-dddd:HIGH:jinja"}, []string{cve}, "a", false},

@@ -45,10 +45,10 @@ func (s *step) trackRenamedIDs(next *candorv1alpha1.FindingSpec) {
 	next.Tracking.PackageHashes = encodeHashes(hashPackages(s.selected.Entries, func(id string) bool { return !isCVE(id) }))
 }
 
-// findRenamedIDs pairs each advisory that has disappeared from an unchanged image with a new CVE that has the same packages and versions,
+// findRenamedIDs pairs each advisory that has disappeared with a new CVE that has the same packages and versions,
 // if no other ID that came or went has them too. A more severe CVE is never paired, because it would take over the advisory's Suppressions.
 func (s *step) findRenamedIDs() []candorv1alpha1.RenamedID {
-	if s.spec.Tracking.PackageHashes == "" || !s.areImagesUnchanged() {
+	if s.spec.Tracking.PackageHashes == "" {
 		return nil
 	}
 	gone := map[string][]string{}

@@ -38,6 +38,7 @@ func (s *step) apply(v verdict) (Result, error) {
 	if v.action == replaceEvidence {
 		s.setEvidence(next, v.entries)
 		s.trackRenamedIDs(&next.Spec)
+		s.trackPackages(&next.Spec, v)
 	}
 	verify.SetObserved(next, v.outcome)
 	next.Spec.ObservedReason = v.reason

@@ -36,8 +36,8 @@ type Scan struct {
 	Exploited, PreviousExploited []candorv1alpha1.ExploitedVulnerability
 	// Close returns an open item that is not among the entries, with its outcome. If Close is nil, all IDs stay open.
 	Close func(Item) Item
-	// IsSameImage is true if the history's IDs were last reported in the images that were scanned now.
-	IsSameImage bool
+	// IsUnchanged, if set, reports whether the packages in which an ID was last reported still have the same versions.
+	IsUnchanged func(id string) bool
 	// Renamed lists pairs of IDs that name the same flaw.
 	Renamed []candorv1alpha1.RenamedID
 	// Inherited holds the records of other Findings, from which the IDs that are not open take their dates.
@@ -97,6 +97,8 @@ func (s Scan) merge(entries []findings.Entry, filter policy.Filter) map[string]I
 	}
 	return items
 }
+
+func (s Scan) isUnchanged(item Item) bool { return s.IsUnchanged != nil && s.IsUnchanged(item.ID) }
 
 // keepsSuppressed reports whether an item that the scan has no entry for counts as suppressed.
 func (s Scan) keepsSuppressed(item Item) bool {

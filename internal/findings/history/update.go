@@ -276,7 +276,7 @@ func (u *update) changeRating(key string, item, current Item) Item {
 	case rating >= held:
 		item.LoweredFrom = ""
 		item.LoweredTime = metav1.Time{}
-	case rating < item.rating() && u.scan.IsSameImage:
+	case rating < item.rating() && u.scan.isUnchanged(item):
 		item.LoweredFrom = held.Severity()
 		item.LoweredTime = u.lossTime(key)
 	}
@@ -312,7 +312,7 @@ func (u *update) changeFix(key string, item Item, noFix bool) Item {
 	hasBlinked := isRecent(item.NoFixTime, u.now.Time)
 	switch {
 	case item.NoFix == noFix:
-	case noFix && u.scan.IsSameImage:
+	case noFix && u.scan.isUnchanged(item):
 		item.NoFixTime = u.lossTime(key)
 	case noFix: // the package with the fix was upgraded, and another one remains
 		item.FixAvailableTime, item.FixDeadlineStartTime = metav1.Time{}, metav1.Time{}

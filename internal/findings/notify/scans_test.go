@@ -115,7 +115,8 @@ func (s *scanner) apply(name string, missing candorv1alpha1.Outcome, entries []f
 	selected := filter.Select(entries)
 	scan := history.Scan{
 		Entries: selected.Entries, Unsuppressed: selected.Entries, Filter: filter, PreviousFilter: &filter, HasVersions: true,
-		IsSameImage: missing == candorv1alpha1.OutcomeStale, PreviousExploited: f.Spec.Evidence.Exploited, Close: scans.CloseAs(missing),
+		IsUnchanged:       func(string) bool { return missing == candorv1alpha1.OutcomeStale },
+		PreviousExploited: f.Spec.Evidence.Exploited, Close: scans.CloseAs(missing),
 	}
 	for _, e := range selected.Entries {
 		if e.Exploit != nil {

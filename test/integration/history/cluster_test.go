@@ -61,6 +61,10 @@ type workload struct {
 	// repository is shared with the workload's copy. observedRevision is the last revision in which Candor has selected an ID.
 	repository       string
 	observedRevision int
+	// reportedPackages has the package and version of each element of report. observedPackages has those of each ID that Candor has
+	// selected in observedRevision.
+	reportedPackages []string
+	observedPackages map[string][]string
 	// formerIDs maps the IDs that were renamed while they were open to their previous names.
 	formerIDs map[string]string
 	// blink changes the next scan of an advisory, and reports whether that scan lists it.
@@ -125,14 +129,14 @@ func (s *simulation) deleteWorkload(w *workload) {
 	deleted.DeletionTimestamp = new(metav1.NewTime(s.clock.Now()))
 	s.api.stored.put(deleted)
 	delete(s.informers.byKind[w.kind], w.namespace+"/"+w.name)
-	w.report = nil
+	w.report, w.reportedPackages = nil, nil
 	s.expireReport(w)
 }
 
 // scan replaces a workload's report, and the ReplicaSet of a Deployment.
 func (s *simulation) scan(w *workload) {
 	running, vulnerabilities := w.images[len(w.images)-1], []any{}
-	w.report = nil
+	w.report, w.reportedPackages = nil, nil
 	for _, known := range s.advisories {
 		a := *known
 		if w.blink != nil && !w.blink(&a) {
@@ -145,6 +149,7 @@ func (s *simulation) scan(w *workload) {
 			}
 			v := builder.PackageVulnerability(a.id, string(severities[a.severity]), "deb", a.pkg, fmt.Sprint("1.", installed), fixed)
 			vulnerabilities, w.report = append(vulnerabilities, v), append(w.report, entry{a.id, a.severity, a.fixedIn > 0})
+			w.reportedPackages = append(w.reportedPackages, fmt.Sprint(a.pkg, "@", installed))
 		}
 	}
 	if len(vulnerabilities) > 0 { // a report without any rating would prove nothing

@@ -68,7 +68,7 @@ func (s *simulation) selectionIn(namespace string) selection {
 type record struct {
 	severity          int
 	firstSeen, closed time.Time
-	// wasFixed is false for a closed ID that is no longer selected, or has vanished from an unchanged image.
+	// wasFixed is false for a closed ID that is no longer selected, or has vanished from an unchanged package.
 	wasFixed bool
 	// fixSeen is zero while no package has a fix. If the fix has vanished from an unchanged image, lostFix has its previous value.
 	fixSeen, lostFix, fixLostTime time.Time
@@ -131,7 +131,7 @@ func (s *simulation) observe(w *workload) {
 			continue
 		}
 		isGone := !reported.Has(id) && !s.isPaused
-		r.closed, r.wasFixed = now, isGone && w.observedRevision != len(w.images)
+		r.closed, r.wasFixed = now, isGone && !w.keepsAnyPackage(id)
 		if isGone && !r.wasFixed {
 			s.counts["vanished from the same image"]++
 		}
@@ -148,8 +148,24 @@ func (s *simulation) observe(w *workload) {
 	}
 	s.updateViews(w, fixed)
 	if len(selected) > 0 {
-		w.observedRevision = len(w.images)
+		w.observedRevision, w.observedPackages = len(w.images), map[string][]string{}
+		for i, e := range w.report {
+			if policies.selects(e) {
+				w.observedPackages[e.id] = append(w.observedPackages[e.id], w.reportedPackages[i])
+			}
+		}
 	}
+}
+
+// keepsAnyPackage reports whether the image is unchanged, or the report still has a package that had the ID.
+func (w *workload) keepsAnyPackage(id string) bool {
+	return w.observedRevision == len(w.images) || sets.New(w.reportedPackages...).HasAny(w.observedPackages[id]...)
+}
+
+// keepsAllPackages is like keepsAnyPackage for all packages that had the ID.
+func (w *workload) keepsAllPackages(id string) bool {
+	former := w.observedPackages[id]
+	return w.observedRevision == len(w.images) || len(former) > 0 && sets.New(w.reportedPackages...).HasAll(former...)
 }
 
 func (s *simulation) observeID(w *workload, id string, e entry) {
@@ -177,7 +193,7 @@ func (s *simulation) observeID(w *workload, id string, e entry) {
 	}
 	switch r.severity = e.severity; {
 	case !e.hasFix:
-		if !r.fixSeen.IsZero() && w.observedRevision == len(w.images) {
+		if !r.fixSeen.IsZero() && w.keepsAllPackages(id) {
 			r.lostFix, r.fixLostTime = r.fixSeen, lossTime
 		}
 		r.fixSeen = time.Time{}

@@ -232,7 +232,7 @@ func (s *simulation) updateBelief(to *sink, key beliefKey, previous *sighting, i
 		b.isTold = b.isTold || to.exists && s.canHold(to, w, key.id, key.fact) && !previous.isSuppressed
 	case isFixed:
 		*b = belief{}
-	case !to.selectsOwner(v.owner), to.isChat() && (v.isSuppressed || v.owner != previous.owner), w.observedRevision != len(w.images):
+	case !to.selectsOwner(v.owner), to.isChat() && (v.isSuppressed || v.owner != previous.owner), !w.keepsAllPackages(key.id):
 		b.certainUntil = time.Time{}
 	default:
 		b.certainUntil = held

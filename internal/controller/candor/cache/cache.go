@@ -169,6 +169,9 @@ func TransformFinding(object any) (any, error) {
 	if h := f.Spec.History; h != nil {
 		h.Open, h.Closed = nil, nil
 	}
+	if f.Spec.Tracking.InstalledPackages != "" {
+		f.Spec.Tracking.InstalledPackages = "-" // without a placeholder, a patch could remove all of spec.tracking
+	}
 	if evidence := f.Spec.Evidence; evidence != nil {
 		evidence.Top = findings.TopPlaceholder(evidence.Top)
 	}
