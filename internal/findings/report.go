@@ -137,6 +137,8 @@ type Report struct {
 	Artifact candorv1alpha1.Artifact
 	// OSFamily is the operating system that the scanner detected in the image, such as "debian".
 	OSFamily string
+	// IsOSUnsupported is true if the scanner skips the packages of that operating system. The report then proves nothing about them.
+	IsOSUnsupported bool
 	// EndOfLifeOS is the image's operating system if it no longer receives security updates, such as "debian 9.13".
 	EndOfLifeOS string
 	// Entries are deduplicated and sorted by descending severity. Cached reports share them, so clone them before any change.

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/sharedvalue"
 )
@@ -80,7 +81,7 @@ type podPart struct {
 
 // PodPartFields lists the paths that NewPodPart needs in addition to the metadata.
 var PodPartFields = []string{
-	"metadata.deletionTimestamp", "status.phase",
+	"metadata.deletionTimestamp", "status.phase", "spec.os", "spec.nodeSelector",
 	"spec.initContainers.name", "spec.initContainers.image", "spec.containers.name", "spec.containers.image",
 	"status.initContainerStatuses.name", "status.initContainerStatuses.imageID", "status.initContainerStatuses.containerID",
 	"status.containerStatuses.name", "status.containerStatuses.imageID", "status.containerStatuses.containerID",
@@ -94,6 +95,9 @@ func NewPodPart(pod *corev1.Pod) Part {
 		},
 		Status: corev1.PodStatus{Phase: pod.Status.Phase},
 	}}
+	if coverage.RunsOnWindows(pod) {
+		p.pod.Spec.OS = &corev1.PodOS{Name: corev1.Windows}
+	}
 	for _, container := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
 		p.pod.Spec.Containers = append(p.pod.Spec.Containers, corev1.Container{Name: container.Name, Image: container.Image})
 		p.containers = append(p.containers, container.Name)

@@ -35,10 +35,11 @@ const (
 	ReportInvalid  Cause = "ReportInvalid"
 	OtherImage     Cause = "OtherImageRunning"
 	ReportOutdated Cause = "ReportOutdated"
+	UnsupportedOS  Cause = "UnsupportedOS"
 )
 
 // causes is sorted by the distance from being covered, farthest first.
-var causes = []Cause{NeverScanned, Injected, ReportInvalid, OtherImage, ReportOutdated, ""}
+var causes = []Cause{NeverScanned, Injected, ReportInvalid, OtherImage, ReportOutdated, UnsupportedOS, ""}
 
 var descriptions = map[Cause]string{
 	NeverScanned: "The container has no vulnerability report. Check that the scanner covers the namespace and can pull the image.",
@@ -47,6 +48,7 @@ var descriptions = map[Cause]string{
 	ReportInvalid:  "The vulnerability report is invalid or was omitted. See status.omitted in the policy.",
 	OtherImage:     "A pod runs another image than the scanned one. Restart the pod, or deploy the image by digest.",
 	ReportOutdated: "The vulnerability report is more than 7 days old. Check that the scanner is running.",
+	UnsupportedOS:  "The scanner cannot check the packages of the image's operating system. Use a base image that it supports.",
 }
 
 // Describe returns the cause and its remedy. The text names no pod, so a rollout does not change it.
@@ -185,9 +187,19 @@ func (c *Checker) compare(reportType findings.ReportType, view reader.View, pod 
 		return ReportInvalid
 	case !latest.Updated.IsZero() && c.Now.Sub(latest.Updated) > MaxAge:
 		return ReportOutdated
+	case latest.IsOSUnsupported || RunsOnWindows(pod):
+		return UnsupportedOS
 	default:
 		return ""
 	}
+}
+
+// RunsOnWindows reports whether a pod asks for Windows. The report on such an image looks like that on one without an operating system.
+func RunsOnWindows(pod *corev1.Pod) bool {
+	if pod.Spec.OS != nil {
+		return pod.Spec.OS.Name == corev1.Windows
+	}
+	return pod.Spec.NodeSelector[corev1.LabelOSStable] == string(corev1.Windows)
 }
 
 // prefer returns the matching reports, or all reports if none matches.

@@ -102,6 +102,8 @@ func (s *step) outcomeOfID(id string) candorv1alpha1.Outcome {
 		return candorv1alpha1.OutcomeOutOfPolicy
 	case s.keepsAnyPackage(id): // nothing was fixed, the scanner has changed its result
 		return candorv1alpha1.OutcomeStale
+	case !s.couldBeReported(id): // the scanner skips the packages of the new operating system
+		return candorv1alpha1.OutcomeStale
 	default: // another image was scanned and runs everywhere, or a check passes
 		return candorv1alpha1.OutcomeResolved
 	}
@@ -168,6 +170,8 @@ func (s *step) explainStaleIDs() string {
 	switch {
 	case s.areImagesUnchanged():
 		return "The scanner no longer reports the vulnerabilities, but the image is unchanged. Check the scanner's log and database."
+	case s.hasUnsupportedOS():
+		return "The scanner cannot check the packages of the image's operating system. Use a base image that it supports."
 	default:
 		return "The scanner no longer reports a vulnerability, but its package is unchanged. Check the scanner's log and database."
 	}

@@ -25,10 +25,24 @@ const (
 )
 
 // installedPackage identifies one version of a package.
-type installedPackage struct{ hash string }
+type installedPackage struct {
+	hash string
+	// isApplication is true if the package is known not to belong to the operating system.
+	isApplication bool
+}
+
+// applicationMark precedes the hash of an application's package.
+const applicationMark = "+"
 
 func packageOf(e findings.Entry) installedPackage {
-	return installedPackage{hash: shortHash(e.Package + "\x00" + e.Installed)}
+	return installedPackage{shortHash(e.Package + "\x00" + e.Installed), e.Part == findings.PartApplication}
+}
+
+func (p installedPackage) String() string {
+	if p.isApplication {
+		return applicationMark + p.hash
+	}
+	return p.hash
 }
 
 func shortHash(text string) string {
@@ -58,7 +72,7 @@ func (x packageIndex) encode() string {
 	words := map[string]string{}
 	for _, idHash := range slices.Sorted(maps.Keys(x)) {
 		for _, p := range x[idHash] {
-			words[p.hash] += idHash
+			words[p.String()] += idHash
 		}
 	}
 	var text strings.Builder
@@ -73,8 +87,9 @@ func (x packageIndex) encode() string {
 func decodePackages(text string) packageIndex {
 	x := packageIndex{}
 	for word := range strings.FieldsSeq(text) {
-		for i := shortHashLength; i+shortHashLength <= len(word); i += shortHashLength {
-			x.add(word[i:i+shortHashLength], installedPackage{hash: word[:shortHashLength]})
+		hashes, isApplication := strings.CutPrefix(word, applicationMark)
+		for i := shortHashLength; i+shortHashLength <= len(hashes); i += shortHashLength {
+			x.add(hashes[i:i+shortHashLength], installedPackage{hashes[:shortHashLength], isApplication})
 		}
 	}
 	return x
@@ -126,6 +141,21 @@ func (s *step) keepsAllPackages(id string) bool {
 	packages := s.formerPackagesOf(id)
 	isReplaced := func(p installedPackage) bool { return !s.isInstalled(p) }
 	return len(packages) > 0 && !slices.ContainsFunc(packages, isReplaced)
+}
+
+func (s *step) hasUnsupportedOS() bool {
+	isUnsupported := func(r findings.Report) bool { return r.IsOSUnsupported }
+	return s.Type.Class == findings.ClassVulnerability && slices.ContainsFunc(s.Reports(), isUnsupported)
+}
+
+// couldBeReported reports whether the scanner reads the kind of packages that had the ID.
+func (s *step) couldBeReported(id string) bool {
+	if !s.hasUnsupportedOS() {
+		return true
+	}
+	packages := s.formerPackagesOf(id)
+	mayBeSystemPackage := func(p installedPackage) bool { return !p.isApplication }
+	return len(packages) > 0 && !slices.ContainsFunc(packages, mayBeSystemPackage)
 }
 
 // trackPackages sets next.Tracking.InstalledPackages. The cache omits the field, so it is set only in a write that changes the evidence.

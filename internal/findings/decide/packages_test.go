@@ -88,3 +88,19 @@ func TestInstalledPackagesFitTheirField(t *testing.T) {
 	g.Expect(len(decodePackages(text))).To(BeNumerically(">", 7000))
 	g.Expect(decodePackages("a bc defghij")).To(BeEmpty(), "truncated words are ignored")
 }
+
+func TestAReportOnAnUnsupportedSystemProvesOnlyFixesInApplications(t *testing.T) {
+	g, c := NewWithT(t), newCluster(t)
+	before, unsupported := image("a", "CVE-1:HIGH:glibc", "CVE-2:HIGH:flask", "CVE-3:HIGH:unlocated"), image("b")
+	for i, e := range before.Entries {
+		before.Entries[i].Part = map[string]findings.Part{"glibc": findings.PartOS, "flask": findings.PartApplication}[e.Package]
+	}
+	unsupported.IsOSUnsupported = true
+	c.scan(0, before)
+	c.scan(day, unsupported)
+	g.Expect(c.record()).To(HaveExactElements("Stale", "CVE-1 0 New@0 Stale@1", "CVE-2 0 New@0 Resolved@1", "CVE-3 0 New@0 Stale@1"))
+	g.Expect(c.finding.Spec.ObservedReason).To(ContainSubstring("operating system"))
+
+	c.scan(day, image("c"))
+	g.Expect(c.finding.Spec.Observed).To(Equal(resolved), "a supported system is clean")
+}

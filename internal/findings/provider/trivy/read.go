@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -29,6 +30,9 @@ const (
 
 // scanJob matches the names of the Jobs that Trivy Operator itself runs.
 var scanJob = regexp.MustCompile(`^(scan-[a-z]+report|node-collector)-[a-z0-9]+$`)
+
+// unsupportedFamilies lists the operating systems that Trivy detects, but has no vulnerability data for.
+var unsupportedFamilies = []string{"centos-stream", "fedora"}
 
 // paths returns the fields that readReport needs in addition to the metadata.
 func (r entryReader) paths() []string {
@@ -60,6 +64,7 @@ func (r entryReader) readReport(object *unstructured.Unstructured) ([]findings.R
 		Artifact: untrusted.Artifact(text("registry", "server"), text("artifact", "repository"), text("artifact", "tag"), text("artifact", "digest")),
 		OSFamily: findings.Clean(text("os", "family"), maxOSBytes),
 	}
+	report.IsOSUnsupported = slices.Contains(unsupportedFamilies, report.OSFamily)
 	if isEndOfLife, _, _ := unstructured.NestedBool(body, "os", "eosl"); isEndOfLife {
 		report.EndOfLifeOS = cmp.Or(findings.Clean(text("os", "family")+" "+text("os", "name"), maxOSBytes), "unknown")
 	}
