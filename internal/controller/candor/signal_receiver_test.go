@@ -210,6 +210,16 @@ var _ = Describe("Signal receiver", Ordered, func() {
 		Expect(t.send(nil, func(*http.Request, []byte) {})).To(HavePrefix("401"))
 	})
 
+	It("accepts a new signal after more repeated and filtered ones than the rate allows", func(ctx SpecContext) {
+		Expect(sendNow(nil)).To(Equal("202 created"))
+		settle(ctx)
+		for range 60 {
+			Expect(t.send(nil, withToken(signalToken))).To(Equal("202 unchanged"))
+			Expect(t.send(signal{"id": "noise", "severity": "LOW"}, withToken(signalToken))).To(Equal("202 filtered"))
+		}
+		Expect(t.send(signal{"id": "shell", "severity": "CRITICAL"}, withToken(signalToken))).To(Equal("202 created"))
+	})
+
 	It("rejects new signals when maxFindings is reached", func(ctx SpecContext) {
 		for _, id := range []string{"one", "two"} {
 			Expect(sendNow(signal{"id": id})).To(Equal("202 created"))

@@ -174,7 +174,7 @@ var _ = Describe("An upgrade", func() {
 		send := func(id string, delay time.Duration, isResolved bool) (receiver.Result, error) {
 			return r.WriteSignal(ctx, client.ObjectKeyFromObject(policy), receiver.Signal{
 				Kind: "Database", Name: "orders", ID: id, Severity: "HIGH", Time: signaledAt.Add(delay), Resolved: isResolved,
-			})
+			}, func() bool { return true })
 		}
 		Expect(send("cleared", -time.Second, false)).To(Equal(receiver.Late))
 		Expect(send("cleared", time.Second, true)).To(Equal(receiver.Unchanged))

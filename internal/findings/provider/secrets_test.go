@@ -195,7 +195,7 @@ func (*specStore) GetCredentials(context.Context, types.NamespacedName) (receive
 	return receiver.Credentials{Token: []byte(canary)}, nil
 }
 
-func (s *specStore) WriteSignal(_ context.Context, p types.NamespacedName, signal receiver.Signal) (receiver.Result, error) {
+func (s *specStore) WriteSignal(_ context.Context, p types.NamespacedName, signal receiver.Signal, _ func() bool) (receiver.Result, error) {
 	id := findings.WebhookIdentity(p.Namespace, p.Name, signal.ID, signal.Kind, signal.Name, signal.Container)
 	s.spec = findings.WebhookSpec(id, findings.RankOf(string(signal.Severity)), signal.Summary)
 	return receiver.Created, nil

@@ -7,6 +7,7 @@ package receiver
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -36,13 +37,17 @@ const (
 	maxLimiters = 10_000
 )
 
+// ErrRateLimited is the error of a Store that was not allowed to make a request for a signal.
+var ErrRateLimited = errors.New("too many signals")
+
 // Store reads credentials and writes Findings through the Kubernetes API. If a method returns an error, the sender should retry the
 // signal.
 type Store interface {
 	// GetCredentials returns the credentials for a SignalPolicy. If the policy does not accept signals, the credentials are empty.
 	GetCredentials(ctx context.Context, policy types.NamespacedName) (Credentials, error)
-	// WriteSignal creates or updates the Finding for an authenticated signal.
-	WriteSignal(ctx context.Context, policy types.NamespacedName, signal Signal) (Result, error)
+	// WriteSignal creates or updates the Finding for an authenticated signal. Unless the cache answers the signal, WriteSignal first calls
+	// allow, and returns ErrRateLimited if the result is false. Repeated and filtered signals therefore cannot displace others.
+	WriteSignal(ctx context.Context, policy types.NamespacedName, signal Signal, allow func() bool) (Result, error)
 }
 
 // Options configures a handler.
@@ -115,12 +120,13 @@ func (h *handler) receive(w http.ResponseWriter, r *http.Request) response {
 		h.Metrics.countReceived(signal.Format, Filtered)
 		return response{status: http.StatusAccepted, Result: Filtered}
 	}
-	if !h.limiterFor(policy).AllowN(h.Clock.Now(), 1) {
+	signal.Time = signedAt
+	allow := func() bool { return h.limiterFor(limiterKey{policy, signal.Resolved}).AllowN(h.Clock.Now(), 1) }
+	result, err := h.Store.WriteSignal(ctx, policy, signal, allow)
+	if errors.Is(err, ErrRateLimited) {
 		h.Metrics.countRefused(ReasonRate)
 		return response{status: http.StatusTooManyRequests, retryAfter: 1, Error: fmt.Sprintf("the SignalPolicy is receiving more than %d signals per second: retry later", signalsPerSecond)}
 	}
-	signal.Time = signedAt
-	result, err := h.Store.WriteSignal(ctx, policy, signal)
 	if err != nil {
 		return h.refuseUnavailable(policy, err)
 	}
@@ -140,14 +146,20 @@ func (h *handler) refuseUnavailable(policy types.NamespacedName, err error) resp
 	return response{status: http.StatusServiceUnavailable, retryAfter: 1, Error: "the Kubernetes API is not available: retry later"}
 }
 
-func (h *handler) limiterFor(policy types.NamespacedName) *rate.Limiter {
+// limiterKey gives resolved signals a limit of their own, because each costs a request even if it changes nothing.
+type limiterKey struct {
+	policy     types.NamespacedName
+	isResolved bool
+}
+
+func (h *handler) limiterFor(key limiterKey) *rate.Limiter {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if limiter, isKnown := h.limiters.Get(policy); isKnown {
+	if limiter, isKnown := h.limiters.Get(key); isKnown {
 		return limiter.(*rate.Limiter)
 	}
 	limiter := rate.NewLimiter(signalsPerSecond, signalBurst)
-	h.limiters.Add(policy, limiter)
+	h.limiters.Add(key, limiter)
 	return limiter
 }
 

@@ -52,7 +52,10 @@ func (f *fakeStore) GetCredentials(_ context.Context, policy types.NamespacedNam
 	}
 }
 
-func (f *fakeStore) WriteSignal(_ context.Context, _ types.NamespacedName, s Signal) (Result, error) {
+func (f *fakeStore) WriteSignal(_ context.Context, _ types.NamespacedName, s Signal, allow func() bool) (Result, error) {
+	if needsRequest := f.result != Unchanged || s.Resolved; needsRequest && !allow() {
+		return "", ErrRateLimited
+	}
 	f.signals = append(f.signals, s)
 	return f.result, f.err
 }
@@ -209,6 +212,20 @@ func TestEachPolicyHasItsOwnRateLimit(t *testing.T) {
 	f.clock.SetTime(start.Add(time.Second / signalsPerSecond))
 	g.Expect(send("signals")).To(Equal(http.StatusAccepted))
 	g.Expect(send("signals")).To(Equal(http.StatusTooManyRequests))
+}
+
+func TestSignalsThatChangeNothingDoNotDisplaceANewOne(t *testing.T) {
+	resolved := strings.Replace(diskFull, "{", `{"status":"resolved",`, 1)
+	for noise, lastStatus := range map[string]int{diskFull: http.StatusAccepted, resolved: http.StatusTooManyRequests} {
+		g, f := NewWithT(t), newFixture()
+		f.store.result = Unchanged
+		for range 2 * signalBurst {
+			f.send(http.MethodPost, path, noise, withToken(token)...)
+		}
+		g.Expect(f.send(http.MethodPost, path, noise, withToken(token)...)).To(HaveHTTPStatus(lastStatus))
+		f.store.result = Created
+		g.Expect(f.send(http.MethodPost, path, diskFull, withToken(token)...)).To(HaveHTTPStatus(http.StatusAccepted))
+	}
 }
 
 func TestFalcoEventsFromOtherNamespacesAreFiltered(t *testing.T) {

@@ -114,7 +114,9 @@ func (r *SignalReceiver) ReadCredentials(ctx context.Context, p *candorv1alpha1.
 }
 
 // WriteSignal implements receiver.Store.
-func (r *SignalReceiver) WriteSignal(ctx context.Context, policyName types.NamespacedName, signal receiver.Signal) (receiver.Result, error) {
+func (r *SignalReceiver) WriteSignal(
+	ctx context.Context, policyName types.NamespacedName, signal receiver.Signal, allow func() bool,
+) (receiver.Result, error) {
 	p, err := r.getPolicy(ctx, policyName)
 	if err != nil {
 		return "", err
@@ -150,6 +152,9 @@ func (r *SignalReceiver) WriteSignal(ctx context.Context, policyName types.Names
 	}
 	if result, needsWrite := classify(migrate.WithCurrentSpec(cached), id, signal, p, r.Clock.Now()); !needsWrite && !signal.Resolved {
 		return result, nil
+	}
+	if !allow() {
+		return "", receiver.ErrRateLimited
 	}
 	var result receiver.Result
 	err = retry.OnError(retry.DefaultBackoff, isConcurrentWrite, func() (err error) {
