@@ -5,6 +5,7 @@ package triage
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"strings"
 	"time"
@@ -54,11 +55,13 @@ type Owners struct {
 	Ownership
 	recorded map[key]Owner
 	labels   map[key]labels.Set
+	// podValues holds the values of the label on each workload's pods.
+	podValues map[key][]string
 }
 
 // Owners returns the owners that the Findings record, and for other workloads those that their labels name.
 func (s *Search) Owners(list []candorv1alpha1.Finding, ownership Ownership) Owners {
-	o := Owners{ownership, map[key]Owner{}, s.inventory.labels}
+	o := Owners{ownership, map[key]Owner{}, s.inventory.labels, s.inventory.listPodValues(ownership.Label)}
 	for i := range list {
 		f := &list[i]
 		if f.Labels[candorv1alpha1.LabelSeverity] != "" { // a closed Finding can have an earlier owner
@@ -66,6 +69,18 @@ func (s *Search) Owners(list []candorv1alpha1.Finding, ownership Ownership) Owne
 		}
 	}
 	return o
+}
+
+// listPodValues returns the values of a label on the pods of each workload.
+func (c *inventory) listPodValues(label string) map[key][]string {
+	values := map[key][]string{}
+	for resource := range c.pods {
+		if value := c.pods[resource].Labels[label]; value != "" {
+			workload, _, _ := reader.Reader{Cluster: c}.Resolve(context.Background(), resource.namespace, resource.Ref) // c makes no requests
+			values[key{resource.namespace, workload}] = append(values[key{resource.namespace, workload}], value)
+		}
+	}
+	return values
 }
 
 // Of returns the owner of a workload, which is given as KIND/NAME.
@@ -79,7 +94,7 @@ func (o Owners) Of(namespace, workload string) Owner {
 	if _, canHaveLabel := findings.WorkloadKinds[kind]; canHaveLabel && !isListed { // such as a CronJob
 		return ""
 	}
-	if owner := own[o.Label]; owner != "" {
+	if owner := cmp.Or(own[o.Label], reader.ChooseLabel(o.podValues[resource], "")); owner != "" {
 		return Owner(owner)
 	}
 	if namespaceLabels, isRead := o.Namespaces[namespace]; isRead {

@@ -26,3 +26,22 @@ func TestAWorkloadWithoutAFindingHasTheOwnerOfItsLabels(t *testing.T) {
 		NewWithT(t).Expect(owners.Of("shop", workload)).To(Equal(want), workload)
 	}
 }
+
+func TestALabelOnThePodsCountsAfterTheWorkloadsAndBeforeTheNamespaces(t *testing.T) {
+	labeled := newRevision("StatefulSet", "labeled", "", 1)
+	labeled.SetLabels(map[string]string{"team": "red"})
+	resources := []any{labeled, newRevision("StatefulSet", "plain", "", 1), newRevision("ReplicaSet", "canary-1", "Rollout/canary", 1)}
+	for name, controller := range map[string]string{"a": "StatefulSet/labeled", "b": "StatefulSet/plain", "c": "ReplicaSet/canary-1", "d": "Kafka/bus"} {
+		pod := newPod(name, controller, "a")
+		pod.Labels = map[string]string{"team": "green"}
+		resources = append(resources, pod)
+	}
+	s := NewSearch(Query{})
+	fill(s, resources)
+	owners := s.Owners(nil, Ownership{Label: "team", Namespaces: map[string]labels.Set{"team-a": {"team": "blue"}}})
+	for workload, want := range map[string]Owner{
+		"StatefulSet/labeled": "red", "StatefulSet/plain": "green", "Rollout/canary": "green", "Kafka/bus": "green", "Kafka/other": "blue",
+	} {
+		NewWithT(t).Expect(owners.Of("team-a", workload)).To(Equal(want), workload)
+	}
+}

@@ -75,9 +75,12 @@ func (p *objectPart) addTo(s *Search) {
 
 type podPart struct {
 	pod        corev1.Pod
-	labels     labels.Set
+	labels     *labels.Set
 	containers []string
 }
+
+// podLabels lets the pods of a revision share their labels.
+var podLabels sharedvalue.Pool[labels.Set]
 
 // PodPartFields lists the paths that NewPodPart needs in addition to the metadata.
 var PodPartFields = []string{
@@ -106,16 +109,15 @@ func NewPodPart(pod *corev1.Pod) Part {
 		status := corev1.ContainerStatus{Name: s.Name, ImageID: s.ImageID, ContainerID: s.ContainerID}
 		p.pod.Status.ContainerStatuses = append(p.pod.Status.ContainerStatuses, status)
 	}
-	if reader.ControllerOf(pod) == (reader.Ref{}) {
-		p.labels = pod.Labels
-	}
+	p.labels = podLabels.Share(new(labels.Set(pod.Labels)))
+	p.pod.Labels = *p.labels
 	return p
 }
 
 func (p *podPart) addTo(s *Search) {
 	self := key{p.pod.Namespace, reader.Ref{Kind: reader.PodKind, Name: p.pod.Name}}
 	if reader.ControllerOf(&p.pod) == (reader.Ref{}) {
-		s.inventory.labels[self] = p.labels
+		s.inventory.labels[self] = *p.labels
 	}
 	s.inventory.pods[self], s.inventory.containers[self] = p.pod, p.containers
 }

@@ -140,6 +140,37 @@ var _ = Describe("Owners", func() {
 		Expect(api()).To(And(haveOwner("payments"), lackSeverity, HaveField("Annotations", BeEmpty())))
 	})
 
+	It("come from the Pods before the namespace, and stay while there is no Pod", func(ctx SpecContext) {
+		t := newTeam(ctx)
+		useOwnerLabel(ctx)
+		setTeam(ctx, t.namespace(), "platform")
+		revision := builder.ReplicaSet(nil, t.name, "checkout-1", 1)
+		revision.OwnerReferences = controlledBy("Rollout", "checkout")
+		t.apply(ctx, revision, builder.VulnerabilityReport(t.name, "ReplicaSet", revision.Name, "nginx", builder.Vulnerabilities(1, "HIGH")))
+		checkout := t.findingFor(ctx, findings.Identity{Provider: "trivy", Kind: "Rollout", Name: "checkout", Container: "nginx"})
+		Eventually(checkout).Should(haveOwner("platform"))
+
+		pod := builder.Pod(t.name, "checkout-1-a", revision, "ReplicaSet")
+		pod.Labels = map[string]string{"team": "payments"}
+		t.apply(ctx, pod)
+		Eventually(checkout).Should(haveOwner("payments"))
+		lists := t.countPodLists()
+		Expect(t.writesDuring(ctx, func() { restartManager(ctx) })).To(BeEmpty())
+		Expect(t.countPodLists()).To(Equal(lists), "the watch has the label")
+		Expect(t.writesDuring(ctx, func() {
+			t.delete(ctx, pod)
+			Eventually(t.countPodLists).Should(BeNumerically(">", lists))
+		})).To(BeEmpty())
+
+		pod = builder.Pod(t.name, "checkout-1-b", revision, "ReplicaSet")
+		pod.Labels = map[string]string{"team": "shipping"}
+		t.apply(ctx, pod)
+		Eventually(checkout).Should(haveOwner("shipping"))
+		setTeam(ctx, pod, nil)
+		Eventually(checkout).Should(haveOwner("platform"))
+		t.delete(ctx, pod)
+	})
+
 	It("route to their own sinks, and hear of reassigned Findings in one message", func(ctx SpecContext) {
 		p := newPlatform(ctx, []string{"trivy"})
 		t := p.addTeam(ctx)

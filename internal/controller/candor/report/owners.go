@@ -108,29 +108,55 @@ func (r ownerReader) withoutLabel(ctx context.Context, o ownership) (ownership, 
 	return o, err
 }
 
-// readOwner returns the value of a label on f's workload, or else on its namespace. If the workload was deleted, f keeps its last owner,
-// who is then notified of the end.
+// readOwner returns the value of a label on f's workload, or else on its pods, or else on its namespace. If the workload was deleted, f
+// keeps its last owner, who is then notified of the end.
 func (r ownerReader) readOwner(ctx context.Context, f *candorv1alpha1.Finding, key, last string) (string, error) {
 	if f.Spec.Source.ClusterScoped { // the Finding's namespace is not the resource's
 		return "", nil
 	}
-	workload, value, isWatched := reader.Ref{Kind: f.Spec.Source.Kind, Name: f.Spec.Source.Name}, "", false
-	if r.watch != nil && r.watch.Key == key {
-		value, isWatched = r.watch.Get(f.Namespace, workload)
+	workload := reader.Ref{Kind: f.Spec.Source.Kind, Name: f.Spec.Source.Name}
+	controllers, err := reader.Reader{Cluster: r.cluster}.Controllers(ctx, f.Namespace, workload)
+	if err != nil {
+		return "", err
 	}
+	value, isWatched := r.readWatch(f.Namespace, workload, controllers, key, last)
 	if value != "" {
 		return value, nil
 	}
 	namespace, err := cache.GetNamespaceLabels(ctx, r.cached, f.Namespace)
-	if err != nil || isWatched && (last == "" || last == namespace[key]) {
-		return namespace[key], err
+	if err != nil {
+		return "", err
 	}
-	// To the watch, a deleted workload looks like one whose label was removed.
+	losesOwner := last != "" && last != namespace[key]
+	if isWatched && !losesOwner && workload.Kind != "CronJob" { // a CronJob seldom has pods, so its template is read
+		return namespace[key], nil
+	}
+	// To the watch, a deleted workload or one without pods looks like one whose label was removed.
 	value, state, err := r.cluster.ReadLabel(ctx, f.Namespace, workload, key)
-	if state == reader.WorkloadGone {
-		value = last
+	canHavePods := state != reader.WorkloadUnknown || f.Spec.Source.Container != "" || len(controllers) > 1
+	switch {
+	case state == reader.WorkloadGone:
+		return cmp.Or(last, namespace[key]), nil
+	case err != nil || value != "" || !losesOwner || !canHavePods:
+		return cmp.Or(value, namespace[key]), err
 	}
-	return cmp.Or(value, namespace[key]), err
+	values, err := r.cluster.ReadPodLabels(ctx, f.Namespace, workload, controllers, key)
+	if len(values) == 0 && state == reader.WorkloadUnknown { // only pods show the label of a custom resource
+		return last, err
+	}
+	return cmp.Or(reader.ChooseLabel(values, last), namespace[key]), err
+}
+
+// readWatch returns the value on a workload or its pods. The boolean is false if the watch does not know it.
+func (r ownerReader) readWatch(namespace string, workload reader.Ref, controllers []reader.Ref, key, last string) (string, bool) {
+	if r.watch == nil || r.watch.Key != key {
+		return "", false
+	}
+	if value, isListed := r.watch.Get(namespace, workload); value != "" || !isListed {
+		return value, isListed
+	}
+	values, isListed := r.watch.GetPodLabels(namespace, controllers)
+	return reader.ChooseLabel(values, last), isListed
 }
 
 // patchOwnership writes only the ownership of a cached Finding, unless it is up to date. f can be nil.
@@ -199,7 +225,12 @@ func (r *Reconciler) useOwnerLabel(ctx context.Context, metadataClient metadata.
 	}
 	var next *reports.LabelWatch
 	if key != "" {
-		next = reports.WatchLabel(ctx, metadataClient, key, func(namespace string, workload reader.Ref) {
+		next = reports.WatchLabel(ctx, metadataClient, key, func(namespace string, resource reader.Ref) {
+			workload := resource
+			if resource.Kind != reader.PodKind { // a pod that is announced is a workload, and reading it would cost a request
+				owner, _, _ := reader.Reader{Cluster: r.Cluster}.Resolve(ctx, namespace, resource)
+				workload = cmp.Or(owner, resource)
+			}
 			r.enqueueUnlessEnded(ctx, workload.Kind, &metav1.PartialObjectMetadata{
 				ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: workload.Name},
 			})

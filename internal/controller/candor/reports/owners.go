@@ -4,13 +4,17 @@
 package reports
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/metadata"
@@ -23,14 +27,30 @@ import (
 // ownerListTimeout is how long after its start a LabelWatch waits for its lists.
 const ownerListTimeout = 30 * time.Second
 
-// ReadLabel reads a label of a workload from the API server. The value is empty if Candor cannot read the workload's kind.
+// ReadLabel reads a label of a workload, or else of its pod template, from the API server. The value is empty if Candor cannot read the
+// workload's kind.
 func (c *Cluster) ReadLabel(ctx context.Context, namespace string, workload reader.Ref, key string) (string, reader.WorkloadState, error) {
-	var object metav1.PartialObjectMetadata
+	var object unstructured.Unstructured
 	state, err := c.get(ctx, namespace, workload, findings.WorkloadKinds[workload.Kind], &object)
-	return object.Labels[key], state, err
+	template, _, _ := unstructured.NestedString(object.Object, "spec", "template", "metadata", "labels", key)
+	jobTemplate, _, _ := unstructured.NestedString(object.Object, "spec", "jobTemplate", "spec", "template", "metadata", "labels", key)
+	return cmp.Or(object.GetLabels()[key], template, jobTemplate), state, err
 }
 
-// LabelWatch holds the value of one label for all workloads. The API server sends only the resources that have the label.
+// ReadPodLabels reads a label of a workload's pods from the API server. The result has one value for each pod, which can be empty.
+func (c *Cluster) ReadPodLabels(ctx context.Context, namespace string, workload reader.Ref, controllers []reader.Ref, key string) ([]string, error) {
+	var values []string
+	err := c.VisitPods(ctx, namespace, workload, func(pods []corev1.Pod) {
+		for i := range pods {
+			if slices.Contains(controllers, reader.ControllerOf(&pods[i])) {
+				values = append(values, pods[i].Labels[key])
+			}
+		}
+	})
+	return values, err
+}
+
+// LabelWatch holds the value of one label for all workloads and their pods. The API server sends only the resources that have the label.
 type LabelWatch struct {
 	// Key is the key of the label.
 	Key string
@@ -38,15 +58,17 @@ type LabelWatch struct {
 	Stop context.CancelFunc
 
 	kinds map[string]*labelStore
+	pods  *podLabels
 	// overdue is closed when ownerListTimeout has passed.
 	overdue <-chan struct{}
 }
 
-// WatchLabel starts a LabelWatch. It calls changed for each workload whose value changes after the first list.
+// WatchLabel starts a LabelWatch. It calls changed for each workload or controller of pods whose value changes after the first list.
 func WatchLabel(ctx context.Context, client metadata.Interface, key string, changed func(namespace string, workload reader.Ref)) *LabelWatch {
 	ctx, stop := context.WithCancel(ctx)
 	listing, stopListing := context.WithTimeout(ctx, ownerListTimeout)
 	w := &LabelWatch{Key: key, Stop: func() { stopListing(); stop() }, kinds: map[string]*labelStore{}, overdue: listing.Done()}
+	w.pods = &podLabels{key: key, changed: changed}
 	for kind, gvk := range findings.WorkloadKinds {
 		resource, _ := meta.UnsafeGuessKindToResource(gvk)
 		source := &toolscache.ListWatch{
@@ -61,7 +83,11 @@ func WatchLabel(ctx context.Context, client metadata.Interface, key string, chan
 		}
 		w.kinds[kind] = &labelStore{kind: kind, key: key, changed: changed, listed: make(chan struct{})}
 		options := toolscache.ReflectorOptions{Name: fmt.Sprintf("%s with the label %s", resource.Resource, key)}
-		go toolscache.NewReflectorWithOptions(source, &metav1.PartialObjectMetadata{}, w.kinds[kind], options).RunWithContext(ctx)
+		var store toolscache.ReflectorStore = w.kinds[kind]
+		if kind == reader.PodKind {
+			store = podStore{w.kinds[kind], w.pods}
+		}
+		go toolscache.NewReflectorWithOptions(source, &metav1.PartialObjectMetadata{}, store, options).RunWithContext(ctx)
 	}
 	return w
 }
@@ -80,6 +106,12 @@ func (w *LabelWatch) Get(namespace string, workload reader.Ref) (string, bool) {
 	store.mutex.Lock()
 	defer store.mutex.Unlock()
 	return store.values[toolscache.NewObjectName(namespace, workload.Name)], store.values != nil
+}
+
+// GetPodLabels is like Get for the pods of some controllers. It omits the pods without a value.
+func (w *LabelWatch) GetPodLabels(namespace string, controllers []reader.Ref) ([]string, bool) {
+	_, isListed := w.Get(namespace, reader.Ref{Kind: reader.PodKind})
+	return w.pods.get(namespace, controllers), isListed
 }
 
 // labelStore is the store of a reflector for one kind. It keeps only the label's values.
