@@ -122,6 +122,11 @@ func printCoverage(w io.Writer, basis triage.Basis) error {
 		rows = append(rows, []string{c.Namespace, c.Workload(), c.Container.Container, string(c.Cause), c.Image})
 		remedies = triage.AddName(remedies, string(c.Cause)+": "+c.Remedy)
 	}
+	for _, c := range basis.MatchedByTag() {
+		rows = append(rows, []string{c.Namespace, c.Workload(), c.Container.Container, "MatchedByTag", c.Image})
+		remedies = triage.AddName(remedies, "MatchedByTag: The tag is scanned, but no report names the digest that a pod runs. "+
+			"To be sure that it is the same image, deploy it by digest.")
+	}
 	if len(remedies) > 0 {
 		if err := printTable(w, rows); err != nil {
 			return err

@@ -72,7 +72,7 @@ type Scope struct {
 // Basis returns the basis of all answers from s and the Scope.
 func (s *Search) Basis(ctx context.Context, in Scope) (Basis, error) {
 	var b Basis
-	containers, err := s.inventory.checkCoverage(ctx, in.Now)
+	containers, err := s.inventory.checkCoverage(ctx, in.Findings, in.Now)
 	if err != nil {
 		return b, err
 	}
@@ -218,6 +218,11 @@ func (b Basis) Unscanned() []ContainerCoverage {
 	return slices.DeleteFunc(append([]ContainerCoverage{}, b.Containers...), func(c ContainerCoverage) bool { return c.Cause == "" })
 }
 
+// MatchedByTag returns the covered containers that run a digest which no report names.
+func (b Basis) MatchedByTag() []ContainerCoverage {
+	return slices.DeleteFunc(append([]ContainerCoverage{}, b.Containers...), func(c ContainerCoverage) bool { return !c.IsMatchedByTag })
+}
+
 // IsComplete reports whether all containers are known to be covered.
 func (b Basis) IsComplete() bool { return len(b.Unknown) == 0 && len(b.Unscanned()) == 0 }
 
@@ -232,6 +237,9 @@ func (b Basis) String() string {
 		sentences = append(sentences, fmt.Sprintf("%d of %d containers are scanned.", total-len(unscanned), total))
 	case len(b.Unknown) == 0:
 		sentences = append(sentences, "No containers are running.")
+	}
+	if n := len(b.MatchedByTag()); n > 0 {
+		sentences = append(sentences, fmt.Sprintf("That includes %s matched by tag only.", findings.FormatCount(n, "container")))
 	}
 	if n := len(slices.DeleteFunc(unscanned, func(c ContainerCoverage) bool { return c.Cause != CauseUnknown })); n > 0 {
 		sentences = append(sentences, fmt.Sprintf("Coverage is unknown for %s.", findings.FormatCount(n, "container")))
@@ -258,11 +266,11 @@ func (b Basis) Warnings() []string {
 	return warnings
 }
 
-// MarshalJSON lists only the containers that are not scanned.
+// MarshalJSON lists only the containers that are not scanned, or are matched by tag only.
 func (b Basis) MarshalJSON() ([]byte, error) {
 	unscanned := b.Unscanned()
 	return json.Marshal(map[string]any{
 		"summary": b.String(), "known": len(b.Unknown) == 0, "containers": len(b.Containers), "scanned": len(b.Containers) - len(unscanned),
-		"unscanned": unscanned, "warnings": b.Warnings(),
+		"unscanned": unscanned, "matchedByTag": b.MatchedByTag(), "warnings": b.Warnings(),
 	})
 }

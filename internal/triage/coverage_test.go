@@ -31,6 +31,11 @@ func withSidecar(pod *corev1.Pod) *corev1.Pod {
 	return pod
 }
 
+func withImage(pod *corev1.Pod, image string) *corev1.Pod {
+	pod.Spec.Containers[0].Image = image
+	return pod
+}
+
 func TestEachUncoveredContainerHasACause(t *testing.T) {
 	fresh := func(kind, name string, ids ...string) any {
 		return scannedAt(newReport(kind, name, ids...), noon.Add(-coverage.MaxAge))
@@ -48,7 +53,7 @@ func TestEachUncoveredContainerHasACause(t *testing.T) {
 		"an old report":        {[]any{db, scannedAt(newReport("StatefulSet", "db"), noon.Add(-coverage.MaxAge-time.Second))}, "db/app:ReportOutdated"},
 		"an invalid report":    {[]any{db, invalid}, "db/app:ReportInvalid"},
 		"a partial report":     {[]any{db, fresh("StatefulSet", "db", "", xz)}, "db/app:ReportInvalid"},
-		"one pod that differs": {[]any{newPod("db-1", "StatefulSet/db", "b"), db, fresh("StatefulSet", "db")}, "db/app:OtherImageRunning"},
+		"one pod that differs": {[]any{withImage(newPod("db-1", "StatefulSet/db", "b"), "nginx:1.26"), db, fresh("StatefulSet", "db")}, "db/app:OtherImageRunning"},
 		"a pod without owner":  {[]any{newPod("debug", "", "a"), fresh("Pod", "debug")}, "debug/app:"},
 		"an injected container": {
 			[]any{rs("web-1"), withSidecar(newPod("web-1-a", "ReplicaSet/web-1", "a")), fresh("ReplicaSet", "web-1")},
@@ -107,7 +112,7 @@ func TestTheBasisNamesWhatAnAnswerLacks(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g, s := NewWithT(t), NewSearch(Query{})
 			fill(s, []any{
-				newPod("db-0", "StatefulSet/db", "a"), newRevision("ReplicaSet", "web-1", "Deployment/web", 1), newPod("web-1-a", "ReplicaSet/web-1", "a"),
+				newPod("db-0", "StatefulSet/db", "b"), newRevision("ReplicaSet", "web-1", "Deployment/web", 1), newPod("web-1-a", "ReplicaSet/web-1", "a"),
 				scannedAt(newReport("ReplicaSet", "web-1", xz), noon.Add(-time.Hour)),
 			})
 			test.scope.Now = noon

@@ -14,6 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/reader"
@@ -28,7 +29,10 @@ type key struct {
 // scope identifies one provider's reports in a namespace.
 type scope struct{ provider, namespace string }
 
-// inventory implements reader.Cluster with resources that were listed in advance.
+// imageKey identifies one provider's reports about an image.
+type imageKey struct{ provider, digest string }
+
+// inventory implements coverage.Cluster with resources that were listed in advance.
 type inventory struct {
 	objects map[key]reader.Object
 	owned   map[key][]reader.Object
@@ -38,6 +42,8 @@ type inventory struct {
 	// labels holds the labels of the objects and pods that can be workloads.
 	labels  map[key]labels.Set
 	reports map[scope]map[reader.Ref][]findings.Report
+	// images holds the subjects whose reports name each image.
+	images map[imageKey][]key
 	// listedIn has an element for each kind that could not be listed in all namespaces.
 	listedIn map[string]func(namespace string) bool
 	// packageURLs and advisories hold the facts in the reports that entries omit.
@@ -52,7 +58,7 @@ type inventory struct {
 func newInventory() *inventory {
 	return &inventory{
 		objects: map[key]reader.Object{}, owned: map[key][]reader.Object{}, pods: map[key]corev1.Pod{}, containers: map[key][]string{},
-		reports: map[scope]map[reader.Ref][]findings.Report{}, listedIn: map[string]func(string) bool{},
+		reports: map[scope]map[reader.Ref][]findings.Report{}, images: map[imageKey][]key{}, listedIn: map[string]func(string) bool{},
 		packageURLs: map[installedPackage]string{}, advisories: map[string]Advisory{}, labels: map[key]labels.Set{},
 	}
 }
@@ -68,6 +74,9 @@ func (c *inventory) addReport(provider string, report findings.Report) {
 		c.reports[in] = map[reader.Ref][]findings.Report{}
 	}
 	c.reports[in][subject] = append(c.reports[in][subject], report)
+	if image := (imageKey{provider, report.Artifact.Digest}); image.digest != "" {
+		c.images[image] = append(c.images[image], key{in.namespace, subject})
+	}
 }
 
 // listRunning returns the objects that have replicas, and the pods that have neither finished nor been deleted.
@@ -88,13 +97,17 @@ func (c *inventory) listRunning() []key {
 }
 
 // checkCoverage returns the running containers. The first call must follow the last change, and must not be concurrent with others.
-func (c *inventory) checkCoverage(ctx context.Context, now time.Time) ([]coverage.Container, error) {
+func (c *inventory) checkCoverage(ctx context.Context, list []candorv1alpha1.Finding, now time.Time) ([]coverage.Container, error) {
 	if c.checked != nil {
 		return c.checked, nil
 	}
 	checker := coverage.Checker{Cluster: c, Now: now, Types: slices.DeleteFunc(SearchedReportTypes(), func(t findings.ReportType) bool {
 		return t.Class != findings.ClassVulnerability
 	})}
+	checker.Findings = map[findings.Identity]*candorv1alpha1.Finding{}
+	for i := range list {
+		checker.Findings[findings.IdentityOf(&list[i])] = &list[i]
+	}
 	pods := slices.SortedFunc(maps.Values(c.pods), func(a, b corev1.Pod) int { return cmp.Compare(a.Name, b.Name) })
 	if err := checker.Add(ctx, pods); err != nil {
 		return nil, err
@@ -141,6 +154,23 @@ func (c *inventory) Reports(
 	_ context.Context, reportType findings.ReportType, namespace string, resource reader.Ref,
 ) ([]findings.Report, error) {
 	return c.reports[scope{reportType.Provider, namespace}][resource], nil
+}
+
+// ImageReports implements coverage.Cluster.
+func (c *inventory) ImageReports(_ context.Context, reportType findings.ReportType, digest string) ([]findings.Report, error) {
+	return c.imageReports(reportType.Provider, digest), nil
+}
+
+func (c *inventory) imageReports(provider, digest string) []findings.Report {
+	var reports []findings.Report
+	for _, subject := range c.images[imageKey{provider, digest}] {
+		for _, report := range c.reports[scope{provider, subject.namespace}][subject.Ref] {
+			if report.Artifact.Digest == digest {
+				reports = append(reports, report)
+			}
+		}
+	}
+	return reports
 }
 
 // ReportedPods implements reader.Cluster.

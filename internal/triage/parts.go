@@ -86,8 +86,8 @@ var podLabels sharedvalue.Pool[labels.Set]
 var PodPartFields = []string{
 	"metadata.deletionTimestamp", "status.phase", "spec.os", "spec.nodeSelector",
 	"spec.initContainers.name", "spec.initContainers.image", "spec.containers.name", "spec.containers.image",
-	"status.initContainerStatuses.name", "status.initContainerStatuses.imageID", "status.initContainerStatuses.containerID",
-	"status.containerStatuses.name", "status.containerStatuses.imageID", "status.containerStatuses.containerID",
+	"status.initContainerStatuses.name", "status.initContainerStatuses.imageID",
+	"status.containerStatuses.name", "status.containerStatuses.imageID",
 }
 
 // NewPodPart keeps only the fields that the reader uses, because a cluster can have many large pods.
@@ -106,7 +106,7 @@ func NewPodPart(pod *corev1.Pod) Part {
 		p.containers = append(p.containers, container.Name)
 	}
 	for _, s := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
-		status := corev1.ContainerStatus{Name: s.Name, ImageID: s.ImageID, ContainerID: s.ContainerID}
+		status := corev1.ContainerStatus{Name: s.Name, ImageID: s.ImageID}
 		p.pod.Status.ContainerStatuses = append(p.pod.Status.ContainerStatuses, status)
 	}
 	p.labels = podLabels.Share(new(labels.Set(pod.Labels)))

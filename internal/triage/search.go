@@ -79,8 +79,8 @@ func NewSearch(q Query) *Search {
 type run struct {
 	query     Query
 	inventory *inventory
-	// causes holds the running containers that are not covered, as identities without a provider.
-	causes map[findings.Identity]coverage.Cause
+	// containers holds the coverage of the running containers, by their identity without a provider.
+	containers map[findings.Identity]coverage.Container
 	// covered holds the identities whose reports describe everything that is running.
 	covered     sets.Set[findings.Identity]
 	occurrences []Occurrence
@@ -114,16 +114,16 @@ func (s *Search) AddReport(reportType findings.ReportType, object *unstructured.
 func (s *Search) Run(
 	ctx context.Context, q Query, list []candorv1alpha1.Finding, now time.Time,
 ) (occurrences []Occurrence, warnings []string, err error) {
-	containers, err := s.inventory.checkCoverage(ctx, now)
+	containers, err := s.inventory.checkCoverage(ctx, list, now)
 	if err != nil {
 		return nil, nil, err
 	}
 	r := &run{
-		query: q, inventory: s.inventory, causes: map[findings.Identity]coverage.Cause{}, covered: sets.New[findings.Identity](),
+		query: q, inventory: s.inventory, containers: map[findings.Identity]coverage.Container{}, covered: sets.New[findings.Identity](),
 		occurrences: []Occurrence{}, gaps: map[findings.Identity]string{},
 	}
 	for _, c := range containers {
-		r.causes[c.Identity("")] = c.Cause
+		r.containers[c.Identity("")] = c
 	}
 	return r.search(ctx, list)
 }
@@ -193,6 +193,9 @@ func (s *run) searchReports(
 		for _, report := range view.Reports() {
 			s.addOccurrences(id, formatImage(report.Artifact), s.query.filter(report.Entries, s.query.matchesPlace(id, report.Artifact)))
 		}
+		if isExpected {
+			s.searchSharedReports(id, view)
+		}
 		gap := view.Gap
 		if isExpected && gap == nil {
 			gap = s.findUncovered(reportType, id, view)
@@ -204,6 +207,28 @@ func (s *run) searchReports(
 		}
 	}
 	return nil
+}
+
+// searchSharedReports searches the reports about other containers that have the same image as id's.
+func (s *run) searchSharedReports(id findings.Identity, view reader.View) {
+	for _, digest := range s.coverageOf(id).SharedDigests {
+		reports := s.inventory.imageReports(id.Provider, digest)
+		if len(reports) == 0 {
+			continue
+		}
+		image := reports[0].Artifact // one name for all reports, so that their occurrences are duplicates
+		if i := slices.IndexFunc(view.Reports(), func(r findings.Report) bool { return r.Artifact.Digest == digest }); i >= 0 {
+			image = view.Reports()[i].Artifact
+		}
+		for _, report := range reports {
+			s.addOccurrences(id, formatImage(image), s.query.filter(report.Entries, s.query.matchesPlace(id, image)))
+		}
+	}
+}
+
+func (s *run) coverageOf(id findings.Identity) coverage.Container {
+	id.Provider = ""
+	return s.containers[id]
 }
 
 // listReportedIdentities returns the identities that have a report about an existing resource.
@@ -230,12 +255,13 @@ func (s *run) listReportedIdentities(ctx context.Context, reportType findings.Re
 
 // findUncovered returns a Gap if a container is not covered. A workload without pods only needs a report.
 func (s *run) findUncovered(reportType findings.ReportType, id findings.Identity, view reader.View) *reader.Gap {
-	id.Provider = ""
-	switch cause := s.causes[id]; {
+	switch c := s.coverageOf(id); {
 	case view.Workload != (reader.Ref{}):
 		return nil
-	case cause != "":
-		return &reader.Gap{Message: cause.Describe()}
+	case c.Cause != "":
+		return &reader.Gap{Message: c.Cause.Describe()}
+	case len(c.SharedDigests) > 0:
+		return nil
 	case view.Report == nil && !view.IsContainerRemoved:
 		return &reader.Gap{Message: fmt.Sprintf("There is no usable %s. Check that the scanner covers the workload.", reportType.Kind.Kind)}
 	default:

@@ -144,7 +144,7 @@ func TestSearch(t *testing.T) {
 		"a running revision without a report":   {[]any{rs("web-1", 3), rs("web-2", 1), newReport("ReplicaSet", "web-2")}, nil, true},
 		"a report about an old revision only":   {[]any{rs("web-1", 0), rs("web-2", 1), newReport("ReplicaSet", "web-1", xz)}, nil, true},
 		"a workload that was never scanned":     {[]any{newPod("db-0", "StatefulSet/db", "a")}, nil, true},
-		"a pod with an image that is unscanned": {[]any{newPod("db-0", "StatefulSet/db", "b"), newReport("StatefulSet", "db")}, nil, true},
+		"a pod with an image that is unscanned": {[]any{withImage(newPod("db-0", "StatefulSet/db", "b"), "nginx:1.26"), newReport("StatefulSet", "db")}, nil, true},
 		"a pod of a custom resource": {
 			[]any{newPod("kafka-0", "StrimziPodSet/kafka", "a"), newReport("Pod", "kafka-0", xz)},
 			[]string{"StrimziPodSet/kafka app xz 1.0.0"},

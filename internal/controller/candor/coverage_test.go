@@ -12,6 +12,7 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -37,14 +38,19 @@ func (t *team) runUnscanned(ctx context.Context, name string) workload {
 	set.Spec.Template.Spec.Containers[0].Name = "app"
 	t.apply(ctx, set)
 	w := workload{t, "StatefulSet", name}
-	w.runTag(ctx, 0, "1", "1")
+	w.runTag(ctx, 0, "1", w.build())
 	return w
 }
 
 func (w workload) scanClean(ctx context.Context) {
 	GinkgoHelper()
-	w.apply(ctx, w.report(0, "1"))
+	report := w.report(0, w.build())
+	Expect(unstructured.SetNestedField(report.Object, "1", "report", "artifact", "tag")).To(Succeed())
+	w.apply(ctx, report)
 }
+
+// build gives each workload an image of its own, because a report covers all containers with its digest.
+func (w workload) build() string { return w.name + "-" + w.workloadName }
 
 // coverage waits for the manager, and returns the outcome and the cause in the workload's coverage Finding.
 func (w workload) coverage(ctx context.Context) string {
@@ -117,9 +123,9 @@ var _ = Describe("The coverage provider", func() {
 		Expect(t.writes()[writes:]).To(BeEmpty())
 
 		By("scanning just after a check")
-		db.runTag(ctx, 1, "1", "1")
+		db.runTag(ctx, 1, "1", db.build())
 		settle(ctx) // the first change can be checked at once
-		db.runTag(ctx, 2, "1", "1")
+		db.runTag(ctx, 2, "1", db.build())
 		lists := t.countPodLists()
 		advance(ctx, coverageInterval)
 		Eventually(t.countPodLists).Should(BeNumerically(">", lists))
@@ -131,7 +137,8 @@ var _ = Describe("The coverage provider", func() {
 	It("writes nothing for rescans and short-lived Pods, and limits its requests", func(ctx SpecContext) {
 		t := useCoverageTeam(ctx, "coverage-rescan")
 		web, db, old := t.runScanned(ctx, "web"), t.runUnscanned(ctx, "db"), t.runScanned(ctx, "old")
-		old.runTag(ctx, 0, "1", "0")
+		t.delete(ctx, builder.Pod(t.name, "old-0", nil, ""))
+		old.runTag(ctx, 0, "0", "0")
 		t.selectProviders(ctx, "trivy", "coverage")
 		advance(ctx, options.EvidenceGrace+coverageInterval)
 		Eventually(old.coverage).WithContext(ctx).Should(Equal("StillPresent OtherImageRunning"))
@@ -160,7 +167,7 @@ var _ = Describe("The coverage provider", func() {
 		advance(ctx, 24*time.Hour)
 		Expect(t.countPodLists()).To(Equal(lists), "nothing has changed")
 		for ordinal := 1; ordinal <= 4; ordinal++ {
-			web.runTag(ctx, ordinal, "1", "1")
+			web.runTag(ctx, ordinal, "1", web.build())
 			advance(ctx, 10*time.Second)
 		}
 		Expect(t.countPodLists()).To(Equal(lists + 1))
@@ -169,6 +176,17 @@ var _ = Describe("The coverage provider", func() {
 		t.delete(ctx, builder.Pod(t.name, "old-0", nil, ""), builder.StatefulSet(t.name, "old"))
 		advance(ctx, coverageInterval)
 		Eventually(old.coverage).WithContext(ctx).Should(Equal("WorkloadGone"))
+	})
+
+	It("follows a report about the same digest in another namespace", func(ctx SpecContext) {
+		t, other := useCoverageTeam(ctx, "coverage-digest"), useCoverageTeam(ctx, "coverage-gateway")
+		proxy, gateway := t.runUnscanned(ctx, "proxy"), other.runUnscanned(ctx, "gateway")
+		proxy.runTag(ctx, 0, "1", gateway.build())
+		t.selectProviders(ctx, "trivy", "coverage")
+		Eventually(t.coverageStatus(ctx)).Should(haveCoverage(0, 1))
+		gateway.scanClean(ctx)
+		advance(ctx, coverageInterval)
+		Eventually(t.coverageStatus(ctx)).Should(haveCoverage(1, 1))
 	})
 
 	It("sends one message if the reports of a stopped scanner become outdated one by one", func(ctx SpecContext) {

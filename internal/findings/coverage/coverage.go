@@ -70,6 +70,10 @@ type Container struct {
 	Cause Cause `json:"cause,omitempty"`
 	// Since is the creation time of the oldest pod that has the Cause.
 	Since time.Time `json:"-"`
+	// IsMatchedByTag is true if the container is covered, but a pod runs a digest that no report names.
+	IsMatchedByTag bool `json:"matchedByTag,omitempty"`
+	// SharedDigests lists the container's images that the reports about other containers describe.
+	SharedDigests []string `json:"-"`
 }
 
 // Identity returns the identity of a provider's Finding about the container.
@@ -77,12 +81,21 @@ func (c Container) Identity(provider string) findings.Identity {
 	return findings.Identity{Provider: provider, Namespace: c.Namespace, Kind: c.Kind, Name: c.Name, Container: c.Container}
 }
 
+// Cluster gives a Checker access to workloads and reports.
+type Cluster interface {
+	reader.Cluster
+	// ImageReports returns the reports about an image, in all namespaces that the caller may read.
+	ImageReports(ctx context.Context, reportType findings.ReportType, digest string) ([]findings.Report, error)
+}
+
 // Checker checks pods in any number of pages. It keeps one Container for each container of a workload, and no pods.
 type Checker struct {
-	Cluster reader.Cluster
+	Cluster Cluster
 	// Types lists the types of vulnerability reports. A report of any of them covers a container.
 	Types findings.ReportTypes
-	Now   time.Time
+	// Findings holds the scanners' Findings, which name the images that were scanned before.
+	Findings map[findings.Identity]*candorv1alpha1.Finding
+	Now      time.Time
 
 	containers map[findings.Identity]Container
 }
@@ -103,8 +116,14 @@ func (c *Checker) Add(ctx context.Context, pods []corev1.Pod) error {
 			return err
 		}
 		for _, spec := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
-			container := Container{pod.Namespace, workload.Kind, workload.Name, spec.Name, spec.Image, NeverScanned, pod.CreationTimestamp.Time}
-			if container.Cause, err = c.check(ctx, pod, container, views); err != nil {
+			container := Container{
+				Namespace: pod.Namespace, Kind: workload.Kind, Name: workload.Name, Container: spec.Name, Image: spec.Image,
+				Since: pod.CreationTimestamp.Time,
+			}
+			if container.Cause, container.IsMatchedByTag, err = c.checkOwnReports(ctx, pod, container, views); err != nil {
+				return err
+			}
+			if err := c.checkSharedReports(ctx, pod, &container); err != nil {
 				return err
 			}
 			c.keepWorst(container)
@@ -125,9 +144,13 @@ func (c *Checker) keepWorst(container Container) {
 	id := container.Identity("")
 	known, isKnown := c.containers[id]
 	isOlder := container.Cause == known.Cause && container.Since.Before(known.Since)
+	worst := known
 	if !isKnown || isOlder || container.Cause.isWorseThan(known.Cause) {
-		c.containers[id] = container
+		worst = container
 	}
+	worst.IsMatchedByTag = worst.Cause == "" && (known.IsMatchedByTag || container.IsMatchedByTag)
+	worst.SharedDigests = slices.Compact(slices.Sorted(slices.Values(slices.Concat(known.SharedDigests, container.SharedDigests))))
+	c.containers[id] = worst
 }
 
 // findWorkload returns the pod itself if it has no controller or has outlived it.
@@ -141,46 +164,86 @@ func (c *Checker) findWorkload(ctx context.Context, pod *corev1.Pod) (reader.Ref
 	return reader.Ref{Kind: reader.PodKind, Name: pod.Name}, nil
 }
 
-// check returns the best result of all report types for a container in one pod.
-func (c *Checker) check(ctx context.Context, pod *corev1.Pod, container Container, views map[findings.Identity]reader.View) (Cause, error) {
-	best := NeverScanned
+// checkOwnReports returns the best result of all report types for a container in one pod, and whether that rests on the tag alone.
+func (c *Checker) checkOwnReports(
+	ctx context.Context, pod *corev1.Pod, container Container, views map[findings.Identity]reader.View,
+) (best Cause, isMatchedByTag bool, err error) {
+	best, isMatchedByDigest := NeverScanned, false
 	for _, reportType := range c.Types {
 		id := container.Identity(reportType.Provider)
 		if _, isRead := views[id]; !isRead {
-			view, err := reader.Reader{Cluster: c.Cluster}.Read(ctx, reportType, id)
-			if err != nil {
-				return "", err
+			if views[id], err = (reader.Reader{Cluster: c.Cluster}).Read(ctx, reportType, id); err != nil {
+				return "", false, err
 			}
-			views[id] = view
 		}
-		cause := c.compare(reportType, views[id], pod, id.Container)
+		cause := c.compare(reportType, views[id], pod, id)
 		if cause == NeverScanned {
-			var err error
 			if cause, err = c.explainMissingReport(ctx, reportType, pod, id); err != nil {
-				return "", err
+				return "", false, err
 			}
 		}
 		if best.isWorseThan(cause) {
 			best = cause
 		}
+		if cause == "" && slices.ContainsFunc(reader.Digests(pod, id.Container), views[id].HasScanned) {
+			isMatchedByDigest = true
+		}
 	}
-	return best, nil
+	return best, best == "" && !isMatchedByDigest && reader.HasImage(pod, container.Container), nil
+}
+
+// checkSharedReports improves the result for a container in one pod with the reports about other containers that have its digest.
+func (c *Checker) checkSharedReports(ctx context.Context, pod *corev1.Pod, container *Container) error {
+	if container.Cause == "" && !container.IsMatchedByTag {
+		return nil
+	}
+	for _, digest := range reader.Digests(pod, container.Container) {
+		for _, reportType := range c.Types {
+			reports, err := c.Cluster.ImageReports(ctx, reportType, digest)
+			if err != nil {
+				return err
+			}
+			if len(reports) == 0 {
+				continue
+			}
+			container.SharedDigests = append(container.SharedDigests, digest)
+			if cause := c.rate(reports, pod); !cause.isWorseThan(container.Cause) {
+				container.Cause, container.IsMatchedByTag = cause, false
+			}
+		}
+	}
+	return nil
 }
 
 // compare checks a container in one pod against the usable reports about its workload.
-func (c *Checker) compare(reportType findings.ReportType, view reader.View, pod *corev1.Pod, container string) Cause {
+func (c *Checker) compare(reportType findings.ReportType, view reader.View, pod *corev1.Pod, id findings.Identity) Cause {
 	if view.Report == nil {
 		return NeverScanned
 	}
-	controller := reader.ControllerOf(pod)
-	if gap := view.CheckPods(reportType, []corev1.Pod{*pod}, candorv1alpha1.Artifact{}, true); gap != nil {
-		if gap.IsUnscanned || slices.Contains(view.Unreported(), controller) {
+	digest := reader.RunningDigest(pod, id.Container)
+	isRevisionUnreported := view.Gap != nil && slices.Contains(view.Unreported(), reader.ControllerOf(pod))
+	if isRevisionUnreported && digest != "" && !slices.ContainsFunc(reader.Digests(pod, id.Container), view.HasScanned) {
+		return NeverScanned // another revision's tag says nothing about this one
+	}
+	if gap := view.CheckPods(reportType, []corev1.Pod{*pod}, candorv1alpha1.Artifact{}, true, scannedDigests(c.Findings[id])...); gap != nil {
+		if gap.IsUnscanned || isRevisionUnreported {
 			return NeverScanned
 		}
 		return OtherImage
 	}
-	digest, reports := reader.RunningDigest(pod, container), view.Reports()
-	reports = prefer(reports, func(r findings.Report) bool { return digest != "" && r.Artifact.Digest == digest })
+	return c.rate(prefer(view.Reports(), func(r findings.Report) bool { return digest != "" && r.Artifact.Digest == digest }), pod)
+}
+
+// scannedDigests returns the images that f, which may be nil, has had entries for.
+func scannedDigests(f *candorv1alpha1.Finding) []string {
+	if f == nil || f.Spec.Evidence == nil {
+		return nil
+	}
+	return slices.Concat([]string{f.Spec.Evidence.Artifact.Digest}, f.Spec.EarlierDigests, f.Spec.Tracking.Digests)
+}
+
+// rate judges the latest of the reports that describe the image of one of pod's containers.
+func (c *Checker) rate(reports []findings.Report, pod *corev1.Pod) Cause {
 	reports = prefer(reports, func(r findings.Report) bool { return !r.IsPartial })
 	switch latest := slices.MaxFunc(reports, func(a, b findings.Report) int { return a.Updated.Compare(b.Updated) }); {
 	case latest.IsPartial:

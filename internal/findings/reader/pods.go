@@ -19,8 +19,8 @@ import (
 // CheckPods returns a Gap if one of the workload's pods runs an image that the reports do not describe. Pods of other workloads are
 // ignored. previous is the image in the existing Finding, and earlier lists the digests of its other images.
 //
-// A pod with a scanned tag and an unknown digest is a Gap only if needsProof is true. Otherwise, a runtime that reports other digests than
-// the scanner would keep fixed entries in the Finding forever.
+// A pod with a scanned tag and an unknown digest is a Gap only if needsProof is true and the tag is the previous one. Otherwise, a runtime
+// that reports other digests than the scanner would keep fixed entries in the Finding forever.
 func (v View) CheckPods(
 	reportType findings.ReportType, pods []corev1.Pod, previous candorv1alpha1.Artifact, needsProof bool, earlier ...string,
 ) *Gap {
@@ -55,7 +55,7 @@ func (v View) CheckPods(
 				return unscanned
 			}
 			gap = cmp.Or(gap, unscanned)
-		case needsProof && digest != "" && v.hasDigests() && !v.isNewTagOnCRIO(status, image, previous):
+		case needsProof && digest != "" && v.hasDigests() && !v.isNewScannedTag(tagOf(image), previous):
 			gap = cmp.Or(gap, &Gap{Message: fmt.Sprintf(
 				"%s runs the image %s, which the scanner has not reported on. Restart the pod, or deploy the image by digest.", ref, digest)})
 		}
@@ -84,6 +84,18 @@ func RunningDigest(pod *corev1.Pod, container string) string {
 	}
 	_, digest, _ := strings.Cut(containerStatus(pod, container).ImageID, "@")
 	return digest
+}
+
+// Digests returns the digests that identify a container's image: the one that runs, and the one in the pod's spec. Both can be missing.
+func Digests(pod *corev1.Pod, container string) []string {
+	image, _ := containerImage(pod, container)
+	digests := slices.Compact([]string{RunningDigest(pod, container), pinnedDigest(image)})
+	return slices.DeleteFunc(digests, func(digest string) bool { return digest == "" })
+}
+
+// HasImage reports whether a node has pulled a container's image.
+func HasImage(pod *corev1.Pod, container string) bool {
+	return containerStatus(pod, container).ImageID != ""
 }
 
 func hasFinished(pod *corev1.Pod) bool {
@@ -124,12 +136,10 @@ func (v View) HasScanned(digest string) bool {
 	return digest != "" && slices.ContainsFunc(v.parts, func(r findings.Report) bool { return r.Artifact.Digest == digest })
 }
 
-// isNewTagOnCRIO reports whether a container runs on CRI-O, with a scanned tag that replaces the previous one. For a multi-platform image,
-// CRI-O can report the platform's digest instead of the digest that scanners report, so the tag is the only evidence.
-func (v View) isNewTagOnCRIO(status corev1.ContainerStatus, image string, previous candorv1alpha1.Artifact) bool {
-	return strings.HasPrefix(status.ContainerID, "cri-o://") && tagOf(image) != previous.Tag && slices.ContainsFunc(v.parts, func(r findings.Report) bool {
-		return r.Artifact.Tag != "" && r.Artifact.Tag == tagOf(image)
-	})
+// isNewScannedTag reports whether a tag was scanned and replaces the previous one. The tag is the only evidence if a node knows the image
+// by another digest than the scanner, as after an import, with a mirror, or for one platform of several.
+func (v View) isNewScannedTag(tag string, previous candorv1alpha1.Artifact) bool {
+	return tag != "" && tag != previous.Tag && slices.ContainsFunc(v.parts, func(r findings.Report) bool { return r.Artifact.Tag == tag })
 }
 
 // tagOf returns the tag in an image reference. The result is empty if the reference has only a digest.

@@ -20,31 +20,31 @@ func TestCheckPods(t *testing.T) {
 	previous, scanned := candorv1alpha1.Artifact{Tag: "1", Digest: "sha256:old"}, candorv1alpha1.Artifact{Tag: "2", Digest: "sha256:new"}
 	movedTag := candorv1alpha1.Artifact{Tag: "1", Digest: "sha256:new"}
 	for name, test := range map[string]struct {
-		scanned                 candorv1alpha1.Artifact
-		image, imageID, runtime string
-		isPartialFix            bool
-		want                    string
+		scanned        candorv1alpha1.Artifact
+		image, imageID string
+		isPartialFix   bool
+		want           string
 	}{
-		"the scanned digest from a mirror":         {scanned, "db:2", "mirror.example:5000/db@sha256:new", "containerd", false, none},
-		"the scanned digest under another tag":     {scanned, "db:stable", "db@sha256:new", "containerd", false, none},
-		"a pinned digest":                          {scanned, "db@sha256:new", "db@sha256:platform", "cri-o", false, none},
-		"the previous digest of a moved tag":       {movedTag, "db:1", "db@sha256:old", "containerd", false, stillRunning},
-		"the previous tag, without a digest in it": {scanned, "registry.example:5000/db:1", "sha256:configuration", "containerd", false, stillRunning},
-		"the previous tag, with a report by tag":   {candorv1alpha1.Artifact{Tag: "2"}, "db:1", "db@sha256:old", "containerd", false, stillRunning},
-		"the scanned tag, with a report by tag":    {candorv1alpha1.Artifact{Tag: "2"}, "db:2", "db@sha256:new", "containerd", false, none},
-		"an earlier tag":                           {scanned, "db:0", "db@sha256:older", "containerd", false, expiring},
-		"an earlier tag after a partial fix":       {scanned, "db:0", "db@sha256:older", "containerd", true, stillRunning},
-		"an unknown digest":                        {scanned, "db:2", "db@sha256:other", "containerd", false, expiring},
-		"an unknown digest after a partial fix":    {scanned, "db:2", "db@sha256:other", "containerd", true, none},
-		"a new tag on CRI-O":                       {scanned, "db:2", "db@sha256:platform", "cri-o", false, none},
-		"a moved tag on CRI-O":                     {movedTag, "db:1", "db@sha256:platform", "cri-o", false, expiring},
+		"the scanned digest from a mirror":         {scanned, "db:2", "mirror.example:5000/db@sha256:new", false, none},
+		"the scanned digest under another tag":     {scanned, "db:stable", "db@sha256:new", false, none},
+		"a pinned digest":                          {scanned, "db@sha256:new", "db@sha256:platform", false, none},
+		"the previous digest of a moved tag":       {movedTag, "db:1", "db@sha256:old", false, stillRunning},
+		"the previous tag, without a digest in it": {scanned, "registry.example:5000/db:1", "sha256:configuration", false, stillRunning},
+		"the previous tag, with a report by tag":   {candorv1alpha1.Artifact{Tag: "2"}, "db:1", "db@sha256:old", false, stillRunning},
+		"the scanned tag, with a report by tag":    {candorv1alpha1.Artifact{Tag: "2"}, "db:2", "db@sha256:new", false, none},
+		"an earlier tag":                           {scanned, "db:0", "db@sha256:older", false, expiring},
+		"an earlier tag after a partial fix":       {scanned, "db:0", "db@sha256:older", true, stillRunning},
+		"an unknown digest after a partial fix":    {scanned, "db:2", "db@sha256:other", true, none},
+		"a new tag with an unknown digest":         {scanned, "db:2", "db@sha256:platform", false, none},
+		"a new tag with the previous digest":       {scanned, "db:2", "db@sha256:old", false, stillRunning},
+		"a moved tag with an unknown digest":       {movedTag, "db:1", "db@sha256:platform", false, expiring},
 	} {
 		t.Run(name, func(t *testing.T) {
 			v := View{id: findings.Identity{Kind: PodKind, Name: "db", Container: "app"}, parts: []findings.Report{{Artifact: test.scanned}}}
 			pod := corev1.Pod{
 				ObjectMeta: metav1.ObjectMeta{Name: "db"},
 				Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "app", Image: test.image}}},
-				Status:     corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{{Name: "app", ImageID: test.imageID, ContainerID: test.runtime + "://1"}}},
+				Status:     corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{{Name: "app", ImageID: test.imageID}}},
 			}
 			got := none
 			if gap := v.CheckPods(findings.ReportType{}, []corev1.Pod{pod}, previous, !test.isPartialFix); gap != nil && gap.IsStillRunning {

@@ -6,6 +6,8 @@ package coveragecheck
 import (
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
@@ -24,6 +26,8 @@ type namespace struct {
 	// newestPod is the latest creation time of all Pods that were checked.
 	newestPod time.Time
 	gaps      map[findings.Identity]*gap
+	// wantedDigests holds the images without a current report of their own. A report about them in any namespace causes a check.
+	wantedDigests sets.Set[string]
 	// covered is the number of covered containers in the last check. summary lags behind it.
 	covered int32
 	summary Summary
@@ -48,8 +52,9 @@ type gap struct {
 
 // snapshot is the input of one check.
 type snapshot struct {
-	containers []coverage.Container
-	newestPod  time.Time
+	containers    []coverage.Container
+	newestPod     time.Time
+	wantedDigests sets.Set[string]
 	// nextExpiry is the time at which the next report is outdated, or zero.
 	nextExpiry time.Time
 	// findings holds the Findings of the coverage provider.
@@ -79,7 +84,7 @@ func (n *namespace) trackGaps(s snapshot, now time.Time) {
 		g.Container, gaps[id] = c, g
 	}
 	n.gaps, n.covered = gaps, int32(len(s.containers)-len(gaps))
-	n.newestPod = later(n.newestPod, s.newestPod)
+	n.newestPod, n.wantedDigests = later(n.newestPod, s.newestPod), s.wantedDigests
 }
 
 // isOpen reports whether f, which may be nil, exists because its container was uncovered at the last check.

@@ -6,6 +6,7 @@ package coveragecheck
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -16,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
-	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/findings/pool"
 )
 
 // podPageSize is the maximum number of Pods in memory.
@@ -29,12 +30,17 @@ func (r *Reconciler) readSnapshot(ctx context.Context, namespace string, scanner
 	if err != nil || len(scanners) == 0 {
 		return s, err
 	}
+	cluster := newCheckCache(r.Cluster)
+	checker := coverage.Checker{Cluster: cluster, Types: scanners, Findings: map[findings.Identity]*candorv1alpha1.Finding{}, Now: now}
 	for _, f := range all {
-		if f.Spec.Source.Provider == coverage.Provider && findings.IsManaged(f) {
+		switch {
+		case !findings.IsManaged(f):
+		case f.Spec.Source.Provider == coverage.Provider:
 			s.findings[findings.IdentityOf(f)] = f
+		default:
+			checker.Findings[findings.IdentityOf(f)] = f
 		}
 	}
-	checker := coverage.Checker{Cluster: templateCache{r.Cluster, map[findings.Subject]bool{}}, Types: scanners, Now: now}
 	for page := ""; ; {
 		var pods corev1.PodList
 		if err := r.APIReader.List(ctx, &pods, client.InNamespace(namespace), client.Limit(podPageSize), client.Continue(page)); err != nil {
@@ -51,41 +57,28 @@ func (r *Reconciler) readSnapshot(ctx context.Context, namespace string, scanner
 			break
 		}
 	}
-	s.containers = checker.Containers()
-	s.nextExpiry, err = r.findNextExpiry(ctx, namespace, scanners, now)
+	s.containers, s.wantedDigests = checker.Containers(), cluster.wantedDigests
+	s.nextExpiry, err = r.findNextExpiry(ctx, namespace, scanners, cluster.sharedReports, now)
 	return s, err
 }
 
-// findNextExpiry returns the time at which the next of a namespace's reports is outdated, or zero.
-func (r *Reconciler) findNextExpiry(ctx context.Context, namespace string, scanners findings.ReportTypes, now time.Time) (time.Time, error) {
-	var next time.Time
+// findNextExpiry returns the time at which the next of a namespace's reports or of the shared ones is outdated, or zero.
+func (r *Reconciler) findNextExpiry(
+	ctx context.Context, namespace string, scanners findings.ReportTypes, shared []*pool.Report, now time.Time,
+) (time.Time, error) {
+	all := slices.Clone(shared)
 	for _, scanner := range scanners {
 		reports, err := r.Cluster.List(ctx, scanner, toolscache.NamespaceIndex, namespace)
 		if err != nil {
 			return time.Time{}, err
 		}
-		for _, report := range reports {
-			if expiry := report.Updated().Add(coverage.MaxAge + time.Second); expiry.After(now) {
-				next = earliest(next, expiry)
-			}
+		all = append(all, reports...)
+	}
+	var next time.Time
+	for _, report := range all {
+		if expiry := report.Updated().Add(coverage.MaxAge + time.Second); expiry.After(now) {
+			next = earliest(next, expiry)
 		}
 	}
 	return next, nil
-}
-
-// templateCache reads a pod template once for each check, instead of once for each Pod.
-type templateCache struct {
-	reader.Cluster
-	lacks map[findings.Subject]bool
-}
-
-// LacksContainer implements reader.Cluster.
-func (c templateCache) LacksContainer(ctx context.Context, namespace string, resource reader.Ref, container string) (bool, error) {
-	key := findings.Subject{Namespace: namespace, Kind: resource.Kind, Name: resource.Name, Container: container}
-	if lacks, isKnown := c.lacks[key]; isKnown {
-		return lacks, nil
-	}
-	lacks, err := c.Cluster.LacksContainer(ctx, namespace, resource, container)
-	c.lacks[key] = lacks
-	return lacks, err
 }

@@ -5,6 +5,7 @@ package coveragecheck
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"time"
 
@@ -108,6 +109,7 @@ func (r *Reconciler) handleReport(t findings.ReportType, report *pool.Report) {
 		return
 	}
 	name, scanned, subjects := report.GetNamespace(), report.Updated(), report.Subjects()
+	digests := slices.Collect(report.Digests)
 	if now := r.Clock.Now(); scanned.After(now) {
 		scanned = now
 	}
@@ -119,6 +121,11 @@ func (r *Reconciler) handleReport(t findings.ReportType, report *pool.Report) {
 		interval = shortInterval
 	}
 	r.scheduleAfter(name, interval)
+	for other, n := range r.namespaces {
+		if n.wantedDigests.HasAny(digests...) {
+			r.scheduleAfter(other, r.interval())
+		}
+	}
 }
 
 // hasFindingFor relies on revisions and Pods being named after their workload. A wrong result only changes the time of a check.
