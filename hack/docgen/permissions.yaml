@@ -5,7 +5,7 @@
 apps/deployments get,list,watch: Find the Knative Service that a report belongs to, and check whether a Finding's workload still exists.
 apps/daemonsets get,list,watch: Check whether a Finding's workload and container still exist, and read the workload's selector.
 apps/statefulsets get,list,watch: Check whether a Finding's workload and container still exist, and read the workload's selector.
-batch/cronjobs get,list,watch: Check whether a Finding's workload and container still exist.
+batch/cronjobs get,list,watch: Check whether a Finding's workload and container still exist, and which images need a report.
 apps/replicasets get,list,watch: Find the Deployment that a report belongs to, and the revisions that have replicas.
 batch/jobs get,list,watch: Find the CronJob that a report belongs to, and the Jobs that are running.
 kustomize.toolkit.fluxcd.io/kustomizations get: Find the files in Git that deploy a workload, if fixes are enabled.

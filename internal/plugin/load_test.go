@@ -91,7 +91,7 @@ func TestASearchListsEachKindOnce(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(result.Items).To(HaveLen(50))
 	g.Expect(result.Warnings).To(BeEmpty())
-	g.Expect(stored.lists).To(Equal(14), "7 kinds of workloads, 3 of reports, 2 of policies, Leases and Findings")
+	g.Expect(stored.lists).To(Equal(15), "8 kinds of workloads, 3 of reports, 2 of policies, Leases and Findings")
 }
 
 func TestASearchCombinesClustersAndDescribesEachVulnerability(t *testing.T) {

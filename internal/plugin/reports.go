@@ -49,7 +49,7 @@ func loadReports(ctx context.Context, l *loader, search *triage.Search) (*report
 }
 
 func (s *reportLoader) addWorkloads(ctx context.Context) error {
-	for _, name := range slices.Concat(reader.ObjectKinds, triage.TemplateKinds, []string{reader.PodKind}) {
+	for _, name := range slices.Concat(triage.WorkloadKinds, []string{reader.PodKind}) {
 		kind := findings.WorkloadKinds[name]
 		err := s.visit(ctx, kind, func(resource *unstructured.Unstructured) {
 			if s.count++; name != reader.PodKind {
@@ -63,7 +63,7 @@ func (s *reportLoader) addWorkloads(ctx context.Context) error {
 		switch {
 		case err != nil && !apierrors.IsForbidden(err):
 			return err
-		case err != nil && !slices.Contains(triage.TemplateKinds, name):
+		case err != nil:
 			plural, _ := meta.UnsafeGuessKindToResource(kind)
 			s.recordFailure(plural.GroupResource().String(), err)
 			if s.search.MarkUnlisted(name); name == reader.PodKind {

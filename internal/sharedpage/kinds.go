@@ -133,7 +133,7 @@ func keepPod(u *unstructured.Unstructured) (any, error) {
 
 func listWorkloadKinds() []*kind {
 	var kinds []*kind
-	for _, name := range slices.Concat(reader.ObjectKinds, triage.TemplateKinds) {
+	for _, name := range triage.WorkloadKinds {
 		kinds = append(kinds, sparseKind(findings.WorkloadKinds[name], triage.ObjectPartFields,
 			func(u *unstructured.Unstructured) (any, error) { return triage.NewObjectPart(u), nil }))
 	}

@@ -166,9 +166,7 @@ func (s *source) ReadReports(_ context.Context, _ *ui.Snapshot, planner *triage.
 		if k == podKind {
 			isListed = permissions.knowsCoverage
 		}
-		if !slices.Contains(triage.TemplateKinds, k.name) {
-			search.MarkListedIn(k.name, isListed)
-		}
+		search.MarkListedIn(k.name, isListed)
 		for _, i := range s.items[k] {
 			if part, isValid := i.value.(triage.Part); isValid && isListed(i.namespace) && s.access[findingKind].allows(i.namespace) {
 				search.Add(part)
@@ -192,5 +190,5 @@ func (s *source) isNeeded(k *kind) bool {
 	if !slices.Contains(workloadKinds, k) {
 		return true
 	}
-	return !slices.Contains(triage.TemplateKinds, k.name) && slices.ContainsFunc(s.listForbidden(k), s.access.needsWorkloads)
+	return slices.ContainsFunc(s.listForbidden(k), s.access.needsWorkloads)
 }

@@ -13,6 +13,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -37,6 +38,8 @@ type inventory struct {
 	objects map[key]reader.Object
 	owned   map[key][]reader.Object
 	pods    map[key]corev1.Pod
+	// planned holds the pods that CronJobs are going to start.
+	planned []corev1.Pod
 	// containers holds the container names of each object and pod.
 	containers map[key][]string
 	// labels holds the labels of the objects and pods that can be workloads.
@@ -96,7 +99,35 @@ func (c *inventory) listRunning() []key {
 	return running
 }
 
-// checkCoverage returns the running containers. The first call must follow the last change, and must not be concurrent with others.
+// listIdle returns the containers of the workloads that can start pods and have none, as identities without a provider.
+func (c *inventory) listIdle(ctx context.Context, running sets.Set[findings.Identity]) (sets.Set[findings.Identity], error) {
+	active, idle := sets.New[key](), sets.New[findings.Identity]()
+	for id := range running {
+		active.Insert(key{id.Namespace, reader.Ref{Kind: id.Kind, Name: id.Name}})
+	}
+	for resource, containers := range c.containers {
+		hasEnded := resource.Kind == reader.PodKind || resource.Kind == "Job" || c.objects[resource].IsTerminating
+		if hasEnded || c.isUnlisted(resource.namespace, reader.PodKind) {
+			continue
+		}
+		workload, exists, err := reader.Reader{Cluster: c}.Resolve(ctx, resource.namespace, resource.Ref)
+		if err != nil {
+			return nil, err
+		}
+		_, hasTemplate := findings.WorkloadKinds[workload.Kind]
+		isOldTemplate := hasTemplate && workload != resource.Ref
+		if !exists || isOldTemplate || active.Has(key{resource.namespace, workload}) {
+			continue
+		}
+		for _, container := range containers {
+			idle.Insert(findings.Identity{Namespace: resource.namespace, Kind: workload.Kind, Name: workload.Name, Container: container})
+		}
+	}
+	return idle, nil
+}
+
+// checkCoverage returns the containers that run or are planned. The first call must follow the last change, and must not be concurrent
+// with others.
 func (c *inventory) checkCoverage(ctx context.Context, list []candorv1alpha1.Finding, now time.Time) ([]coverage.Container, error) {
 	if c.checked != nil {
 		return c.checked, nil
@@ -109,7 +140,7 @@ func (c *inventory) checkCoverage(ctx context.Context, list []candorv1alpha1.Fin
 		checker.Findings[findings.IdentityOf(&list[i])] = &list[i]
 	}
 	pods := slices.SortedFunc(maps.Values(c.pods), func(a, b corev1.Pod) int { return cmp.Compare(a.Name, b.Name) })
-	if err := checker.Add(ctx, pods); err != nil {
+	if err := checker.Add(ctx, append(pods, c.planned...)); err != nil {
 		return nil, err
 	}
 	c.checked = append([]coverage.Container{}, checker.Containers()...)

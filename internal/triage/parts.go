@@ -7,15 +7,18 @@ import (
 	"fmt"
 	"slices"
 
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/sharedvalue"
+	"github.com/candor-dev/candor/internal/sparse"
 )
 
 // Part holds what a Search needs from one resource. It never changes, so several Searches can share it.
@@ -29,23 +32,37 @@ type objectPart struct {
 	object     reader.Object
 	labels     labels.Set
 	containers []string
+	// planned holds the pod that a CronJob is going to start.
+	planned []corev1.Pod
 }
 
-// TemplateKinds lists the workloads that are read only to tell injected containers from others.
-var TemplateKinds = []string{"DaemonSet", "StatefulSet"}
+// WorkloadKinds lists the kinds that NewObjectPart reads.
+var WorkloadKinds = slices.Concat(reader.ObjectKinds, []string{cronJobKind, "DaemonSet", "StatefulSet"})
+
+const cronJobKind = "CronJob"
 
 // ObjectPartFields lists the paths that NewObjectPart needs in addition to the metadata.
 var ObjectPartFields = slices.Concat(
-	reader.ObjectFields, []string{"spec.template.spec.initContainers.name", "spec.template.spec.containers.name"})
+	reader.ObjectFields, []string{"spec.template.spec.initContainers.name", "spec.template.spec.containers.name", "spec.suspend"},
+	sparse.Under("spec.jobTemplate.spec.template.spec",
+		"initContainers.name", "initContainers.image", "containers.name", "containers.image", "os", "nodeSelector"))
 
-// NewObjectPart reads a resource of one of the reader.ObjectKinds, or the pod template of another workload.
+// NewObjectPart reads a resource of one of the WorkloadKinds.
 func NewObjectPart(resource *unstructured.Unstructured) Part {
 	p := &objectPart{namespace: resource.GetNamespace(), object: reader.ObjectOf(resource)}
 	if p.canBeWorkload() {
 		p.labels = resource.GetLabels()
 	}
+	podSpec := []string{"spec", "template", "spec"}
+	if p.object.Kind == cronJobKind {
+		podSpec = []string{"spec", "jobTemplate", "spec", "template", "spec"}
+		var cronJob batchv1.CronJob
+		if runtime.DefaultUnstructuredConverter.FromUnstructured(resource.Object, &cronJob) == nil {
+			p.planned = coverage.PlannedPods(cronJob)
+		}
+	}
 	for _, field := range []string{"initContainers", "containers"} {
-		value, _, _ := unstructured.NestedFieldNoCopy(resource.Object, "spec", "template", "spec", field)
+		value, _, _ := unstructured.NestedFieldNoCopy(resource.Object, append(podSpec, field)...)
 		items, _ := value.([]any)
 		for _, item := range items {
 			fields, _ := item.(map[string]any)
@@ -70,7 +87,7 @@ func (p *objectPart) addTo(s *Search) {
 	if p.canBeWorkload() {
 		c.labels[self] = p.labels
 	}
-	c.containers[self] = p.containers
+	c.containers[self], c.planned = p.containers, append(c.planned, p.planned...)
 }
 
 type podPart struct {

@@ -81,6 +81,8 @@ type run struct {
 	inventory *inventory
 	// containers holds the coverage of the running containers, by their identity without a provider.
 	containers map[findings.Identity]coverage.Container
+	// idle holds the containers of the workloads without pods, as identities without a provider.
+	idle sets.Set[findings.Identity]
 	// covered holds the identities whose reports describe everything that is running.
 	covered     sets.Set[findings.Identity]
 	occurrences []Occurrence
@@ -90,7 +92,7 @@ type run struct {
 	inconclusive []string
 }
 
-// AddObject adds a resource of one of the reader.ObjectKinds, or the pod template of another workload.
+// AddObject adds a resource of one of the WorkloadKinds.
 func (s *Search) AddObject(resource *unstructured.Unstructured) { s.Add(NewObjectPart(resource)) }
 
 // AddPod adds a pod.
@@ -133,8 +135,12 @@ func (s *run) search(ctx context.Context, findings []candorv1alpha1.Finding) ([]
 	if err != nil {
 		return nil, nil, err
 	}
+	if s.idle, err = s.inventory.listIdle(ctx, running); err != nil {
+		return nil, nil, err
+	}
+	expected := running.Union(s.idle)
 	for _, reportType := range SearchedReportTypes() {
-		if err := s.searchReports(ctx, reportType, running, findings); err != nil {
+		if err := s.searchReports(ctx, reportType, expected, findings); err != nil {
 			return nil, nil, err
 		}
 	}
@@ -163,7 +169,7 @@ func (s *run) resolveRunning(ctx context.Context) (sets.Set[findings.Identity], 
 }
 
 func (s *run) searchReports(
-	ctx context.Context, reportType findings.ReportType, running sets.Set[findings.Identity], list []candorv1alpha1.Finding,
+	ctx context.Context, reportType findings.ReportType, expected sets.Set[findings.Identity], list []candorv1alpha1.Finding,
 ) error {
 	ids, err := s.listReportedIdentities(ctx, reportType)
 	if err != nil {
@@ -172,7 +178,7 @@ func (s *run) searchReports(
 	// A vulnerability scanner is expected to report on every container. Other tools choose the resources that they report on.
 	isExpected := reportType.Class == findings.ClassVulnerability
 	if isExpected {
-		for id := range running {
+		for id := range expected {
 			id.Provider = reportType.Provider
 			ids.Insert(id)
 		}
@@ -211,7 +217,9 @@ func (s *run) searchReports(
 
 // searchSharedReports searches the reports about other containers that have the same image as id's.
 func (s *run) searchSharedReports(id findings.Identity, view reader.View) {
-	for _, digest := range s.coverageOf(id).SharedDigests {
+	container := id
+	container.Provider = ""
+	for _, digest := range s.containers[container].SharedDigests {
 		reports := s.inventory.imageReports(id.Provider, digest)
 		if len(reports) == 0 {
 			continue
@@ -224,11 +232,6 @@ func (s *run) searchSharedReports(id findings.Identity, view reader.View) {
 			s.addOccurrences(id, formatImage(image), s.query.filter(report.Entries, s.query.matchesPlace(id, image)))
 		}
 	}
-}
-
-func (s *run) coverageOf(id findings.Identity) coverage.Container {
-	id.Provider = ""
-	return s.containers[id]
 }
 
 // listReportedIdentities returns the identities that have a report about an existing resource.
@@ -255,17 +258,20 @@ func (s *run) listReportedIdentities(ctx context.Context, reportType findings.Re
 
 // findUncovered returns a Gap if a container is not covered. A workload without pods only needs a report.
 func (s *run) findUncovered(reportType findings.ReportType, id findings.Identity, view reader.View) *reader.Gap {
-	switch c := s.coverageOf(id); {
+	id.Provider = ""
+	switch c := s.containers[id]; {
 	case view.Workload != (reader.Ref{}):
 		return nil
 	case c.Cause != "":
 		return &reader.Gap{Message: c.Cause.Describe()}
 	case len(c.SharedDigests) > 0:
 		return nil
-	case view.Report == nil && !view.IsContainerRemoved:
-		return &reader.Gap{Message: fmt.Sprintf("There is no usable %s. Check that the scanner covers the workload.", reportType.Kind.Kind)}
-	default:
+	case view.Report != nil || view.IsContainerRemoved:
 		return nil
+	case s.idle.Has(id):
+		return &reader.Gap{Message: fmt.Sprintf("The workload is idle and has no %s. Check its image before it starts.", reportType.Kind.Kind)}
+	default:
+		return &reader.Gap{Message: fmt.Sprintf("There is no usable %s. Check that the scanner covers the workload.", reportType.Kind.Kind)}
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -79,6 +80,16 @@ func ReplicaSet(owner *appsv1.Deployment, namespace, name string, revision int) 
 		rs.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(owner, appsv1.SchemeGroupVersion.WithKind("Deployment"))}
 	}
 	return rs
+}
+
+// CronJob returns a CronJob with one container that runs once a year.
+func CronJob(namespace, name string) *batchv1.CronJob {
+	template := podTemplate(name)
+	template.Spec.RestartPolicy = corev1.RestartPolicyNever
+	return &batchv1.CronJob{
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
+		Spec:       batchv1.CronJobSpec{Schedule: "0 3 1 7 *", JobTemplate: batchv1.JobTemplateSpec{Spec: batchv1.JobSpec{Template: template}}},
+	}
 }
 
 // StatefulSet returns a StatefulSet with one container.

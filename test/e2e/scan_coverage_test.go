@@ -12,6 +12,9 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/builder"
@@ -75,8 +78,42 @@ var _ = Describe("The coverage provider", Label("trivy", "scan"), func() {
 			waitForFinding(ctx, namespace, name, haveOutcome(candorv1alpha1.OutcomeResolved))
 		}
 		waitForCoverage("4 of 4")
+
+		By("adding a container with a scanned image to a Pod, as a mesh does, and a nightly CronJob whose image is not in the registry")
+		injectContainer(ctx, namespace, names[0], scanned)
+		nightly := builder.CronJob(namespace, "nightly")
+		nightly.Spec.JobTemplate.Spec.Template.Spec.Containers[0].Image = registry + namespace + "-nightly:1"
+		Expect(cluster.Create(ctx, nightly)).To(Succeed())
+		waitForWorkloadFinding(ctx, namespace, "CronJob", nightly.Name, And(haveOutcome(candorv1alpha1.OutcomeStillPresent),
+			HaveField("Spec.Evidence.Top", HaveExactElements(HaveField("ID", "NeverScanned")))))
+		waitForCoverage("5 of 6")
+		Expect(listFindings(ctx, namespace)).NotTo(ContainElement(HaveField("Spec.Source",
+			And(HaveField("Kind", "Deployment"), HaveField("Container", "injected")))))
 	})
 })
+
+// injectContainer replaces the Pod of a Deployment from deployImage with one that has a further container, and waits until it runs. The
+// ReplicaSet keeps the new Pod, because it deletes the one with the lower deletion cost.
+func injectContainer(ctx context.Context, namespace, name, image string) {
+	GinkgoHelper()
+	var pods corev1.PodList
+	Expect(cluster.List(ctx, &pods, client.InNamespace(namespace), client.MatchingLabels{"app": name})).To(Succeed())
+	Expect(pods.Items).To(HaveLen(1))
+	original := pods.Items[0]
+	pod := &corev1.Pod{
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name + "-injected", Annotations: map[string]string{corev1.PodDeletionCost: "1"}},
+		Spec:       original.Spec,
+	}
+	sidecar := *original.Spec.Containers[0].DeepCopy()
+	sidecar.Name, sidecar.Image = "injected", image
+	pod.Spec.Containers = append(pod.Spec.Containers, sidecar)
+	Expect(cluster.Create(ctx, pod)).To(Succeed())
+	// A ReplicaSet would delete a Pod that is not ready, so the Pod joins it only afterwards.
+	kubectl(ctx, "-n", namespace, "wait", "--for=condition=Ready", "pod/"+pod.Name, "--timeout=2m")
+	patch := client.MergeFrom(pod.DeepCopy())
+	pod.Labels, pod.OwnerReferences = original.Labels, original.OwnerReferences
+	Expect(cluster.Patch(ctx, pod, patch)).To(Succeed())
+}
 
 // scaleTrivyOperator sets the number of Trivy Operator's replicas, and waits until as many pods exist.
 func scaleTrivyOperator(ctx context.Context, replicas string) {

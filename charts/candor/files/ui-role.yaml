@@ -11,7 +11,7 @@ rules:
   resources: [daemonsets, deployments, replicasets, statefulsets]
   verbs: [list, watch]
 - apiGroups: [batch]
-  resources: [jobs]
+  resources: [cronjobs, jobs]
   verbs: [list, watch]
 - apiGroups: [candor.dev]
   resources: [clustersignalpolicies, clustersuppressions, findings, imageupdates, operatingpolicies, signalpolicies, suppressions, vexsources]

@@ -189,6 +189,20 @@ var _ = Describe("The coverage provider", func() {
 		Eventually(t.coverageStatus(ctx)).Should(haveCoverage(1, 1))
 	})
 
+	It("creates a Finding for a new CronJob that has no Pod", func(ctx SpecContext) {
+		t := useCoverageTeam(ctx, "coverage-cronjob")
+		t.selectProviders(ctx, "trivy", "coverage")
+		cronJob := builder.CronJob(t.name, "nightly")
+		cronJob.Spec.JobTemplate.Spec.Template.Spec.Containers[0].Name = "app"
+		t.apply(ctx, cronJob)
+		DeferCleanup(func(ctx SpecContext) { t.delete(ctx, cronJob) })
+		advance(ctx, coverageInterval)
+		advance(ctx, options.EvidenceGrace+coverageInterval)
+		nightly := workload{t, "CronJob", "nightly"}
+		Eventually(nightly.coverage).WithContext(ctx).Should(Equal("StillPresent NeverScanned"))
+		Eventually(t.coverageStatus(ctx)).Should(haveCoverage(0, 1))
+	})
+
 	It("sends one message if the reports of a stopped scanner become outdated one by one", func(ctx SpecContext) {
 		t := useCoverageTeam(ctx, "coverage-outage")
 		var all []workload

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -41,25 +42,43 @@ func (r *Reconciler) readSnapshot(ctx context.Context, namespace string, scanner
 			checker.Findings[findings.IdentityOf(f)] = f
 		}
 	}
-	for page := ""; ; {
-		var pods corev1.PodList
-		if err := r.APIReader.List(ctx, &pods, client.InNamespace(namespace), client.Limit(podPageSize), client.Continue(page)); err != nil {
-			return s, fmt.Errorf("listing the pods in namespace %s: %w", namespace, err)
+	err = r.visitPods(ctx, namespace, func(pods []corev1.Pod) error {
+		for i := range pods {
+			s.newestPod = later(s.newestPod, pods[i].CreationTimestamp.Time)
 		}
-		if err := checker.Add(ctx, pods.Items); err != nil {
-			return s, err
-		}
-		for i := range pods.Items {
-			s.newestPod = later(s.newestPod, pods.Items[i].CreationTimestamp.Time)
-		}
-		page = pods.Continue
-		if page == "" {
-			break
-		}
+		return checker.Add(ctx, pods)
+	})
+	if err != nil {
+		return s, err
 	}
 	s.containers, s.wantedDigests = checker.Containers(), cluster.wantedDigests
 	s.nextExpiry, err = r.findNextExpiry(ctx, namespace, scanners, cluster.sharedReports, now)
 	return s, err
+}
+
+// visitPods passes a namespace's Pods to visit, page by page, and then those that its CronJobs are going to start.
+func (r *Reconciler) visitPods(ctx context.Context, namespace string, visit func([]corev1.Pod) error) error {
+	for page, isLast := "", false; !isLast; {
+		var pods corev1.PodList
+		if err := r.APIReader.List(ctx, &pods, client.InNamespace(namespace), client.Limit(podPageSize), client.Continue(page)); err != nil {
+			return fmt.Errorf("listing the pods in namespace %s: %w", namespace, err)
+		}
+		if err := visit(pods.Items); err != nil {
+			return err
+		}
+		page, isLast = pods.Continue, pods.Continue == ""
+	}
+	for page, isLast := "", false; !isLast; {
+		var cronJobs batchv1.CronJobList
+		if err := r.APIReader.List(ctx, &cronJobs, client.InNamespace(namespace), client.Limit(podPageSize), client.Continue(page)); err != nil {
+			return fmt.Errorf("listing the CronJobs in namespace %s: %w", namespace, err)
+		}
+		if err := visit(coverage.PlannedPods(cronJobs.Items...)); err != nil {
+			return err
+		}
+		page, isLast = cronJobs.Continue, cronJobs.Continue == ""
+	}
+	return nil
 }
 
 // findNextExpiry returns the time at which the next of a namespace's reports or of the shared ones is outdated, or zero.

@@ -47,7 +47,7 @@ type Reconciler struct {
 	// NewsWindow is how long changes are collected for one notification.
 	NewsWindow time.Duration
 	Metrics    *metrics.Metrics
-	// OnPodChange, if set, is called with the namespace of each changed pod. The namespace is empty if changes were missed.
+	// OnPodChange, if set, is called with the namespace of each changed pod or CronJob. The namespace is empty if changes were missed.
 	OnPodChange func(namespace string)
 
 	queue identityQueue

@@ -57,7 +57,12 @@ func (r *Reconciler) followWorkloads(mgr manager.Manager) source.TypedFunc[findi
 			r.announcePodChange("")
 		})
 		for _, kind := range followedKinds {
-			err = errors.Join(err, follow(kind, nil, func(o client.Object) { r.enqueueUnlessEnded(ctx, kind, o) }, r.enqueueUnproven))
+			err = errors.Join(err, follow(kind, nil, func(o client.Object) {
+				r.enqueueUnlessEnded(ctx, kind, o)
+				if kind == "CronJob" { // coverage includes the pod that it is going to start
+					r.announcePodChange(o.GetNamespace())
+				}
+			}, r.enqueueUnproven))
 		}
 		return err
 	}

@@ -34,7 +34,7 @@ func (r *SignalPolicyReconciler) updateCoverage(p *candorv1alpha1.SignalPolicy, 
 	case summary.Failed > 0:
 		return providerState{
 			priorityUnreachable, metav1.ConditionUnknown, candorv1alpha1.ReasonProviderUnreachable,
-			"Failed to list Pods for the coverage provider. Check the manager's log and permissions.",
+			"Failed to list Pods or CronJobs for the coverage provider. Check the manager's log and permissions.",
 		}
 	case summary.Checked < len(namespaces):
 		return providerState{priorityStarting, metav1.ConditionUnknown, candorv1alpha1.ReasonProviderStarting, "Checking coverage."}
