@@ -53,6 +53,8 @@ type Basis struct {
 	// Unselected lists the namespaces that have running containers and no policy for a vulnerability scanner. Unconfirmed lists those
 	// for which only a policy that the user cannot read could name one.
 	Unselected, Unconfirmed []string
+	// Skipped lists the platform's namespaces that are left out because no scanner reports there.
+	Skipped []string
 	// Stalled lists the signs that the manager is not running.
 	Stalled []string
 }
@@ -83,6 +85,7 @@ func (s *Search) Basis(ctx context.Context, in Scope) (Basis, error) {
 		b.Unknown = []string{s.UnknownCoverage}
 		return b, nil
 	}
+	b.Skipped = sets.List(s.inventory.skipped)
 	if s.PartialCoverage != "" {
 		b.Unknown = []string{s.PartialCoverage}
 	}
@@ -201,6 +204,7 @@ func (b *Basis) Add(other Basis, cluster, namespace string) {
 		return to
 	}
 	b.Unselected, b.Unconfirmed = addNamespaces(b.Unselected, other.Unselected), addNamespaces(b.Unconfirmed, other.Unconfirmed)
+	b.Skipped = addNamespaces(b.Skipped, other.Skipped)
 	b.Unknown, b.Stalled = append(b.Unknown, InCluster(cluster, other.Unknown)...), append(b.Stalled, InCluster(cluster, other.Stalled)...)
 }
 
@@ -235,7 +239,7 @@ func (b Basis) String() string {
 		sentences = append(sentences, fmt.Sprintf("%d of 1 container is scanned.", total-len(unscanned)))
 	case total > 1:
 		sentences = append(sentences, fmt.Sprintf("%d of %d containers are scanned.", total-len(unscanned), total))
-	case len(b.Unknown) == 0:
+	case len(b.Unknown)+len(b.Skipped) == 0:
 		sentences = append(sentences, "No containers are running.")
 	}
 	if n := len(b.MatchedByTag()); n > 0 {
@@ -243,6 +247,9 @@ func (b Basis) String() string {
 	}
 	if n := len(slices.DeleteFunc(unscanned, func(c ContainerCoverage) bool { return c.Cause != CauseUnknown })); n > 0 {
 		sentences = append(sentences, fmt.Sprintf("Coverage is unknown for %s.", findings.FormatCount(n, "container")))
+	}
+	if n := len(b.Skipped); n > 0 {
+		sentences = append(sentences, fmt.Sprintf("Skipped %s without reports.", findings.FormatCount(n, "platform namespace")))
 	}
 	if len(b.Unknown) > 0 {
 		sentences = append(append(sentences, "Coverage is unknown."), b.Unknown...)
@@ -272,5 +279,6 @@ func (b Basis) MarshalJSON() ([]byte, error) {
 	return json.Marshal(map[string]any{
 		"summary": b.String(), "known": len(b.Unknown) == 0, "containers": len(b.Containers), "scanned": len(b.Containers) - len(unscanned),
 		"unscanned": unscanned, "matchedByTag": b.MatchedByTag(), "warnings": b.Warnings(),
+		"skippedNamespaces": append([]string{}, b.Skipped...),
 	})
 }

@@ -56,6 +56,8 @@ type inventory struct {
 	unreadable []string
 	// checked caches the result of checkCoverage.
 	checked []coverage.Container
+	// skipped holds the namespaces that checkCoverage has left out.
+	skipped sets.Set[string]
 }
 
 func newInventory() *inventory {
@@ -140,11 +142,37 @@ func (c *inventory) checkCoverage(ctx context.Context, list []candorv1alpha1.Fin
 		checker.Findings[findings.IdentityOf(&list[i])] = &list[i]
 	}
 	pods := slices.SortedFunc(maps.Values(c.pods), func(a, b corev1.Pod) int { return cmp.Compare(a.Name, b.Name) })
-	if err := checker.Add(ctx, append(pods, c.planned...)); err != nil {
+	pods = append(pods, c.planned...)
+	c.skipped = c.findSkipped(pods, list, checker.Types)
+	pods = slices.DeleteFunc(pods, func(pod corev1.Pod) bool { return c.skipped.Has(pod.Namespace) })
+	if err := checker.Add(ctx, pods); err != nil {
 		return nil, err
 	}
 	c.checked = append([]coverage.Container{}, checker.Containers()...)
 	return c.checked, nil
+}
+
+// findSkipped returns the platform's namespaces that no scanner reports on. If there are no others, they are what the user has asked for.
+func (c *inventory) findSkipped(pods []corev1.Pod, list []candorv1alpha1.Finding, scanners findings.ReportTypes) sets.Set[string] {
+	skipped, hasOthers := sets.New[string](), false
+	for i := range pods {
+		hasOthers = hasOthers || !coverage.IsPlatformNamespace(pods[i].Namespace)
+	}
+	if !hasOthers {
+		return skipped
+	}
+	for resource := range c.containers {
+		hasReports := func(t findings.ReportType) bool { return len(c.reports[scope{t.Provider, resource.namespace}]) > 0 }
+		if coverage.IsPlatformNamespace(resource.namespace) && !slices.ContainsFunc(scanners, hasReports) {
+			skipped.Insert(resource.namespace)
+		}
+	}
+	for i := range list { // the plugin cannot read the reports of all scanners
+		if f := &list[i]; IsUnscanned(f) || HasPackages(f) {
+			skipped.Delete(f.Namespace)
+		}
+	}
+	return skipped
 }
 
 // Object implements reader.Cluster. A resource of an unlisted kind is assumed to be a workload, so that its reports count.

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -130,7 +131,7 @@ func (s *Search) Run(
 	return r.search(ctx, list)
 }
 
-func (s *run) search(ctx context.Context, findings []candorv1alpha1.Finding) ([]Occurrence, []string, error) {
+func (s *run) search(ctx context.Context, list []candorv1alpha1.Finding) ([]Occurrence, []string, error) {
 	running, err := s.resolveRunning(ctx)
 	if err != nil {
 		return nil, nil, err
@@ -139,13 +140,14 @@ func (s *run) search(ctx context.Context, findings []candorv1alpha1.Finding) ([]
 		return nil, nil, err
 	}
 	expected := running.Union(s.idle)
+	maps.DeleteFunc(expected, func(id findings.Identity, _ sets.Empty) bool { return s.inventory.skipped.Has(id.Namespace) })
 	for _, reportType := range SearchedReportTypes() {
-		if err := s.searchReports(ctx, reportType, expected, findings); err != nil {
+		if err := s.searchReports(ctx, reportType, expected, list); err != nil {
 			return nil, nil, err
 		}
 	}
-	for i := range findings {
-		s.searchFinding(&findings[i])
+	for i := range list {
+		s.searchFinding(&list[i])
 	}
 	return sortOccurrences(s.occurrences), s.describeGaps(), nil
 }

@@ -232,6 +232,31 @@ var _ = Describe("The coverage provider", func() {
 		Eventually(t.coverageStatus(ctx)).Should(haveCoverage(0, 3))
 	})
 
+	It("skips a namespace of the platform until the scanner reports there", func(ctx SpecContext) {
+		t := useCoverageTeam(ctx, "openshift-coverage")
+		t.delete(ctx, builder.Policy(t.name, "default", nil))
+		t.runUnscanned(ctx, "router")
+		c := builder.ClusterPolicy("coverage-platform", []string{"trivy", "coverage"}, func(s *candorv1alpha1.ClusterSignalPolicySpec) {
+			s.NamespaceSelector = &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: t.name}}
+		})
+		t.apply(ctx, c)
+		DeferCleanup(func(ctx SpecContext) { t.delete(ctx, c) })
+		status := func() *candorv1alpha1.Coverage {
+			condition(ctx, c, "Ready")()
+			return c.Status.Coverage
+		}
+		Eventually(status).Should(Equal(&candorv1alpha1.Coverage{SkippedNamespaces: 1}))
+		advance(ctx, options.EvidenceGrace+coverageInterval)
+		Expect(t.findings(ctx)).To(BeEmpty())
+
+		t.runScanned(ctx, "console")
+		advance(ctx, coverageInterval)
+		advance(ctx, options.EvidenceGrace+coverageInterval)
+		Eventually(workload{t, "StatefulSet", "router"}.coverage).WithContext(ctx).Should(Equal("StillPresent NeverScanned"))
+		advance(ctx, coverageInterval)
+		Eventually(status).Should(haveCoverage(1, 2))
+	})
+
 	It("reports a missing vulnerability provider in the policy, and adds up the namespaces of a ClusterSignalPolicy", func(ctx SpecContext) {
 		t, other := useCoverageTeam(ctx, "coverage-alone"), useCoverageTeam(ctx, "coverage-other")
 		t.runUnscanned(ctx, "web")

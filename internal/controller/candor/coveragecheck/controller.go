@@ -77,6 +77,7 @@ func (r *Reconciler) Summarize(namespaces []string) Summary {
 		if n := r.namespaces[name]; n != nil {
 			sum.Containers += n.summary.Containers
 			sum.CoveredContainers += n.summary.CoveredContainers
+			sum.SkippedNamespaces += n.summary.SkippedNamespaces
 			sum.Checked += n.summary.Checked
 			sum.WithoutScanner += n.summary.WithoutScanner
 			sum.Failed += n.summary.Failed
@@ -115,7 +116,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 	if delay, isDue := r.startCheck(name, scanners.Providers(), now); !isDue {
 		return reconcile.Result{RequeueAfter: delay}, nil
 	}
-	s, err := r.readSnapshot(ctx, name, scanners, now)
+	s, err := r.readSnapshot(ctx, name, policies, scanners, now)
 	if err != nil {
 		r.recordFailure(name, now)
 		return reconcile.Result{}, err

@@ -29,8 +29,9 @@ type namespace struct {
 	// wantedDigests holds the images without a current report of their own. A report about them in any namespace causes a check.
 	wantedDigests sets.Set[string]
 	// covered is the number of covered containers in the last check. summary lags behind it.
-	covered int32
-	summary Summary
+	covered   int32
+	summary   Summary
+	isSkipped bool
 	// differsSince is the time since which every check has had other counts than summary, or zero.
 	differsSince time.Time
 }
@@ -52,6 +53,8 @@ type gap struct {
 
 // snapshot is the input of one check.
 type snapshot struct {
+	// isSkipped is true for a namespace of the platform that no scanner reports on. It has no containers.
+	isSkipped     bool
 	containers    []coverage.Container
 	newestPod     time.Time
 	wantedDigests sets.Set[string]
@@ -84,6 +87,7 @@ func (n *namespace) trackGaps(s snapshot, now time.Time) {
 		g.Container, gaps[id] = c, g
 	}
 	n.gaps, n.covered = gaps, int32(len(s.containers)-len(gaps))
+	n.isSkipped = s.isSkipped
 	n.newestPod, n.wantedDigests = later(n.newestPod, s.newestPod), s.wantedDigests
 }
 
@@ -153,6 +157,9 @@ func (n *namespace) updateSummary(t timing) time.Time {
 	current := Summary{Coverage: candorv1alpha1.Coverage{Containers: n.covered + int32(len(n.gaps)), CoveredContainers: n.covered}, Checked: 1}
 	if len(n.scanners) == 0 {
 		current.WithoutScanner = 1
+	}
+	if n.isSkipped {
+		current.SkippedNamespaces = 1
 	}
 	isBetter := int32(len(n.gaps)) < n.summary.Containers-n.summary.CoveredContainers
 	isFirst := n.summary.Checked == 0 || n.summary.WithoutScanner != current.WithoutScanner

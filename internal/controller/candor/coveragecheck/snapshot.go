@@ -18,6 +18,7 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/pool"
 )
 
@@ -25,7 +26,9 @@ import (
 const podPageSize = 100
 
 // readSnapshot compares a namespace's Pods with the scanners' reports. Without a scanner, it makes no request and the result is empty.
-func (r *Reconciler) readSnapshot(ctx context.Context, namespace string, scanners findings.ReportTypes, now time.Time) (snapshot, error) {
+func (r *Reconciler) readSnapshot(
+	ctx context.Context, namespace string, policies []candorv1alpha1.SignalPolicy, scanners findings.ReportTypes, now time.Time,
+) (snapshot, error) {
 	s := snapshot{findings: map[findings.Identity]*candorv1alpha1.Finding{}}
 	all, err := cache.ListFindings(ctx, r.Client, namespace, client.DisableReadYourWritesConsistency)
 	if err != nil || len(scanners) == 0 {
@@ -42,6 +45,11 @@ func (r *Reconciler) readSnapshot(ctx context.Context, namespace string, scanner
 			checker.Findings[findings.IdentityOf(f)] = f
 		}
 	}
+	own, err := r.listReports(ctx, namespace, scanners)
+	s.isSkipped = len(own) == 0 && isSkippable(namespace, policies)
+	if err != nil || s.isSkipped {
+		return s, err
+	}
 	err = r.visitPods(ctx, namespace, func(pods []corev1.Pod) error {
 		for i := range pods {
 			s.newestPod = later(s.newestPod, pods[i].CreationTimestamp.Time)
@@ -52,8 +60,16 @@ func (r *Reconciler) readSnapshot(ctx context.Context, namespace string, scanner
 		return s, err
 	}
 	s.containers, s.wantedDigests = checker.Containers(), cluster.wantedDigests
-	s.nextExpiry, err = r.findNextExpiry(ctx, namespace, scanners, cluster.sharedReports, now)
-	return s, err
+	s.nextExpiry = findNextExpiry(append(own, cluster.sharedReports...), now)
+	return s, nil
+}
+
+// isSkippable reports whether a namespace belongs to the platform, and has no SignalPolicy of its own that asks for coverage.
+func isSkippable(namespace string, policies []candorv1alpha1.SignalPolicy) bool {
+	asksForCoverage := func(p candorv1alpha1.SignalPolicy) bool {
+		return !policy.IsCluster(&p) && slices.Contains(p.Spec.Providers, coverage.Provider)
+	}
+	return coverage.IsPlatformNamespace(namespace) && !slices.ContainsFunc(policies, asksForCoverage)
 }
 
 // visitPods passes a namespace's Pods to visit, page by page, and then those that its CronJobs are going to start.
@@ -81,23 +97,25 @@ func (r *Reconciler) visitPods(ctx context.Context, namespace string, visit func
 	return nil
 }
 
-// findNextExpiry returns the time at which the next of a namespace's reports or of the shared ones is outdated, or zero.
-func (r *Reconciler) findNextExpiry(
-	ctx context.Context, namespace string, scanners findings.ReportTypes, shared []*pool.Report, now time.Time,
-) (time.Time, error) {
-	all := slices.Clone(shared)
+func (r *Reconciler) listReports(ctx context.Context, namespace string, scanners findings.ReportTypes) ([]*pool.Report, error) {
+	var all []*pool.Report
 	for _, scanner := range scanners {
 		reports, err := r.Cluster.List(ctx, scanner, toolscache.NamespaceIndex, namespace)
 		if err != nil {
-			return time.Time{}, err
+			return nil, err
 		}
 		all = append(all, reports...)
 	}
+	return all, nil
+}
+
+// findNextExpiry returns the time at which the next of the reports is outdated, or zero.
+func findNextExpiry(reports []*pool.Report, now time.Time) time.Time {
 	var next time.Time
-	for _, report := range all {
+	for _, report := range reports {
 		if expiry := report.Updated().Add(coverage.MaxAge + time.Second); expiry.After(now) {
 			next = earliest(next, expiry)
 		}
 	}
-	return next, nil
+	return next
 }
