@@ -139,14 +139,14 @@ spec:
     # Single containers get Findings instead. Two hours are enough for the first scan of most clusters.
     - alert: CandorContainersNotScanned
       expr: |
-        1 - max by (namespace) (candor_coverage_covered_containers{job="candor"})
+        1 - max by (namespace) (candor_coverage_covered_containers{job="candor"} + candor_coverage_suppressed_containers{job="candor"})
           / max by (namespace) (candor_coverage_containers{job="candor"}) > 0.1
       for: 2h
       labels:
         severity: warning
       annotations:
         summary: Containers are not scanned for vulnerabilities.
-        description: "{{ $value | humanizePercentage }} of the running containers have no current vulnerability report."
+        description: "{{ $value | humanizePercentage }} of the running containers have no current vulnerability report and no Suppression."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorContainersNotScanned.md
 
     # A failed download is retried every five minutes.

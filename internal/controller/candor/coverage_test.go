@@ -201,6 +201,17 @@ var _ = Describe("The coverage provider", func() {
 		nightly := workload{t, "CronJob", "nightly"}
 		Eventually(nightly.coverage).WithContext(ctx).Should(Equal("StillPresent NeverScanned"))
 		Eventually(t.coverageStatus(ctx)).Should(haveCoverage(0, 1))
+
+		By("accepting the gap")
+		advance(ctx, coverageInterval)
+		t.apply(ctx, builder.Suppression(t.name, "accepted", "", func(s *candorv1alpha1.Suppression) {
+			s.Spec.VulnerabilityIDs = []string{"NeverScanned"}
+		}))
+		Eventually(func() float64 {
+			advance(ctx, coverageInterval)
+			return metric("candor_coverage_suppressed_containers")()
+		}).Should(BeEquivalentTo(1))
+		Eventually(t.coverageStatus(ctx)).Should(HaveField("SuppressedContainers", BeEquivalentTo(1)))
 	})
 
 	It("sends one message if the reports of a stopped scanner become outdated one by one", func(ctx SpecContext) {

@@ -238,14 +238,21 @@ func TestAlertsFireInEachScenario(t *testing.T) {
 			},
 		},
 		"a fifth of the containers is not scanned": {
-			healthySeries(`candor_coverage_containers{} 150x400`, `candor_coverage_covered_containers{} 150x30 120x300`), 3 * time.Hour,
+			healthySeries(`candor_coverage_containers{} 150x400`, `candor_coverage_covered_containers{} 150x30 120x300`,
+				`candor_coverage_suppressed_containers{} 0x400`), 3 * time.Hour,
 			[]string{`CandorContainersNotScanned{namespace="candor-system", severity="warning"}`},
 		},
+		"the containers that are not scanned are suppressed": {
+			healthySeries(`candor_coverage_containers{} 150x400`, `candor_coverage_covered_containers{} 60x400`,
+				`candor_coverage_suppressed_containers{} 88x400`), 3 * time.Hour, nil,
+		},
 		"a few containers are not scanned": {
-			healthySeries(`candor_coverage_containers{} 150x400`, `candor_coverage_covered_containers{} 142x400`), 3 * time.Hour, nil,
+			healthySeries(`candor_coverage_containers{} 150x400`, `candor_coverage_covered_containers{} 142x400`,
+				`candor_coverage_suppressed_containers{} 0x400`), 3 * time.Hour, nil,
 		},
 		"no policy selects the coverage provider": {
-			healthySeries(`candor_coverage_containers{} 0x400`, `candor_coverage_covered_containers{} 0x400`), 3 * time.Hour, nil,
+			healthySeries(`candor_coverage_containers{} 0x400`, `candor_coverage_covered_containers{} 0x400`,
+				`candor_coverage_suppressed_containers{} 0x400`), 3 * time.Hour, nil,
 		},
 		"a VEXSource fails for two hours": {
 			healthySeries(`candor_vex_sources{reason="DocumentInvalid"} 0x60 1x200`, `candor_vex_sources{reason="NoMatch"} 2x400`), 3 * time.Hour,

@@ -77,6 +77,7 @@ func (r *Reconciler) Summarize(namespaces []string) Summary {
 		if n := r.namespaces[name]; n != nil {
 			sum.Containers += n.summary.Containers
 			sum.CoveredContainers += n.summary.CoveredContainers
+			sum.SuppressedContainers += n.summary.SuppressedContainers
 			sum.SkippedNamespaces += n.summary.SkippedNamespaces
 			sum.Checked += n.summary.Checked
 			sum.WithoutScanner += n.summary.WithoutScanner

@@ -4,6 +4,7 @@
 package coveragecheck
 
 import (
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -28,10 +29,10 @@ type namespace struct {
 	gaps      map[findings.Identity]*gap
 	// wantedDigests holds the images without a current report of their own. A report about them in any namespace causes a check.
 	wantedDigests sets.Set[string]
-	// covered is the number of covered containers in the last check. summary lags behind it.
-	covered   int32
-	summary   Summary
-	isSkipped bool
+	// covered and suppressed count the covered containers and the accepted gaps in the last check. summary lags behind them.
+	covered, suppressed int32
+	summary             Summary
+	isSkipped           bool
 	// differsSince is the time since which every check has had other counts than summary, or zero.
 	differsSince time.Time
 }
@@ -67,6 +68,7 @@ type snapshot struct {
 // trackGaps replaces n's gaps with those in s.
 func (n *namespace) trackGaps(s snapshot, now time.Time) {
 	gaps := map[findings.Identity]*gap{}
+	n.suppressed = 0
 	for _, c := range s.containers {
 		if c.Cause == "" {
 			continue
@@ -84,6 +86,9 @@ func (n *namespace) trackGaps(s snapshot, now time.Time) {
 		if c.Cause != g.Cause {
 			g.causeStart = now
 		}
+		if isSuppressed(s.findings[id]) {
+			n.suppressed++
+		}
 		g.Container, gaps[id] = c, g
 	}
 	n.gaps, n.covered = gaps, int32(len(s.containers)-len(gaps))
@@ -94,6 +99,14 @@ func (n *namespace) trackGaps(s snapshot, now time.Time) {
 // isOpen reports whether f, which may be nil, exists because its container was uncovered at the last check.
 func isOpen(f *candorv1alpha1.Finding) bool {
 	return f != nil && (f.Spec.Observed == candorv1alpha1.OutcomeStillPresent || f.Spec.Observed == candorv1alpha1.OutcomeOutOfPolicy)
+}
+
+// isSuppressed reports whether f, which may be nil, has open IDs, and all of them are suppressed.
+func isSuppressed(f *candorv1alpha1.Finding) bool {
+	if !isOpen(f) || f.Spec.History == nil || f.Spec.History.Total == 0 {
+		return false
+	}
+	return !slices.ContainsFunc(f.Spec.History.BySeverity, func(s candorv1alpha1.SeverityHistory) bool { return s.Open > 0 })
 }
 
 // timing holds what the gaps of all namespaces depend on.
@@ -152,16 +165,18 @@ func (g *gap) advance(t timing) time.Time {
 }
 
 // updateSummary takes over the counts of the last check. Rescans and short-lived Pods must cost no write, so it waits until the counts
-// have differed for the grace period, unless fewer containers are uncovered. It returns the end of that wait, or zero.
+// have differed for the grace period, unless fewer containers are uncovered or more are suppressed. It returns the end of that wait,
+// or zero.
 func (n *namespace) updateSummary(t timing) time.Time {
 	current := Summary{Coverage: candorv1alpha1.Coverage{Containers: n.covered + int32(len(n.gaps)), CoveredContainers: n.covered}, Checked: 1}
+	current.SuppressedContainers = n.suppressed
 	if len(n.scanners) == 0 {
 		current.WithoutScanner = 1
 	}
 	if n.isSkipped {
 		current.SkippedNamespaces = 1
 	}
-	isBetter := int32(len(n.gaps)) < n.summary.Containers-n.summary.CoveredContainers
+	isBetter := int32(len(n.gaps)) < n.summary.Containers-n.summary.CoveredContainers || n.suppressed > n.summary.SuppressedContainers
 	isFirst := n.summary.Checked == 0 || n.summary.WithoutScanner != current.WithoutScanner
 	n.differsSince, n.summary.Failed = earliest(n.differsSince, t.now), 0
 	end := n.differsSince.Add(t.grace)

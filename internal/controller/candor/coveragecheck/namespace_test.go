@@ -9,6 +9,8 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
 )
 
@@ -87,4 +89,23 @@ func TestSuccessiveShortPodsAreNotReported(t *testing.T) {
 			g.Expect(gap.reported).To(BeEmpty())
 		}
 	}
+}
+
+func TestAcceptedGapsAreCountedAtOnce(t *testing.T) {
+	g, n := NewWithT(t), &namespace{}
+	c := coverage.Container{Name: "web", Cause: coverage.Injected}
+	f := &candorv1alpha1.Finding{Spec: candorv1alpha1.FindingSpec{
+		Observed: candorv1alpha1.OutcomeStillPresent,
+		History:  &candorv1alpha1.History{Total: 1, BySeverity: []candorv1alpha1.SeverityHistory{{Open: 1}}},
+	}}
+	count := func() candorv1alpha1.Coverage {
+		n.trackGaps(snapshot{
+			containers: []coverage.Container{c}, findings: map[findings.Identity]*candorv1alpha1.Finding{c.Identity(coverage.Provider): f},
+		}, start)
+		n.updateSummary(timing{now: start, grace: grace})
+		return n.summary.Coverage
+	}
+	g.Expect(count()).To(Equal(candorv1alpha1.Coverage{Containers: 1}))
+	f.Spec.History.BySeverity = nil
+	g.Expect(count()).To(Equal(candorv1alpha1.Coverage{Containers: 1, SuppressedContainers: 1}))
 }

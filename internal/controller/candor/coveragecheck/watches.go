@@ -65,7 +65,7 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 		Watches(&candorv1alpha1.SignalPolicy{}, enqueue(client.Object.GetNamespace), specChanged).
 		Watches(&candorv1alpha1.ClusterSignalPolicy{}, enqueue(client.Object.GetNamespace), specChanged).
 		Watches(cache.NamespaceType(), enqueue(client.Object.GetName), builder.WithPredicates(predicate.LabelChangedPredicate{})).
-		Watches(&candorv1alpha1.Finding{}, handler.Funcs{CreateFunc: r.handleNewFinding}).
+		Watches(&candorv1alpha1.Finding{}, handler.Funcs{CreateFunc: r.handleNewFinding, UpdateFunc: r.handleChangedFinding}).
 		Complete(r)
 }
 
@@ -73,6 +73,14 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 func (r *Reconciler) handleNewFinding(_ context.Context, e event.CreateEvent, _ workqueue.TypedRateLimitingInterface[reconcile.Request]) {
 	if f := e.Object.(*candorv1alpha1.Finding); !e.IsInInitialList && f.Spec.Source.Provider == coverage.Provider {
 		r.HandleChange(f.Namespace)
+	}
+}
+
+// handleChangedFinding counts again when a Suppression starts or ends.
+func (r *Reconciler) handleChangedFinding(_ context.Context, e event.UpdateEvent, _ workqueue.TypedRateLimitingInterface[reconcile.Request]) {
+	before, after := e.ObjectOld.(*candorv1alpha1.Finding), e.ObjectNew.(*candorv1alpha1.Finding)
+	if after.Spec.Source.Provider == coverage.Provider && isSuppressed(before) != isSuppressed(after) {
+		r.HandleChange(after.Namespace)
 	}
 }
 

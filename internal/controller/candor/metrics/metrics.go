@@ -46,6 +46,7 @@ type Metrics struct {
 	reportsIngested, reportsDropped, transitions *prometheus.CounterVec
 	entriesNew, entriesFixed                     *prometheus.CounterVec
 	resolutionTime, fixTime                      *prometheus.HistogramVec
+	suppressedContainers                         prometheus.Gauge
 	containers, coveredContainers                prometheus.Gauge
 	providerUp                                   *prometheus.GaugeVec
 	findings                                     *findingsCollector
@@ -82,6 +83,9 @@ func NewMetrics(c ctrlcache.Cache) *Metrics {
 		}),
 		coveredContainers: prometheus.NewGauge(prometheus.GaugeOpts{
 			Name: "candor_coverage_covered_containers", Help: "Number of checked containers whose image has a current vulnerability report.",
+		}),
+		suppressedContainers: prometheus.NewGauge(prometheus.GaugeOpts{
+			Name: "candor_coverage_suppressed_containers", Help: "Number of checked containers without a current report whose Finding is suppressed.",
 		}),
 		providerUp: prometheus.NewGaugeVec(prometheus.GaugeOpts{
 			Name: "candor_provider_up", Help: "1 if the provider's reports are being watched, or if its CRD is installed and no policy selects it. 0 otherwise.",
@@ -144,6 +148,7 @@ func (m *Metrics) Collectors() []prometheus.Collector {
 	return []prometheus.Collector{
 		m.reportsIngested, m.reportsDropped, m.transitions, m.resolutionTime, m.entriesNew, m.entriesFixed, m.fixTime,
 		m.providerUp, m.findings, m.notifications, m.policies, m.explanations, m.memory, m.vex, m.containers, m.coveredContainers,
+		m.suppressedContainers,
 		m.owners,
 	}
 }
@@ -157,10 +162,11 @@ func (m *Metrics) SetProviderUp(name string, isUp bool) {
 	m.providerUp.WithLabelValues(name).Set(value)
 }
 
-// SetCoverage sets candor_coverage_containers and candor_coverage_covered_containers.
+// SetCoverage sets the candor_coverage_* metrics.
 func (m *Metrics) SetCoverage(total candorv1alpha1.Coverage) {
 	m.containers.Set(float64(total.Containers))
 	m.coveredContainers.Set(float64(total.CoveredContainers))
+	m.suppressedContainers.Set(float64(total.SuppressedContainers))
 }
 
 // CountReport increments candor_reports_ingested_total.
