@@ -178,6 +178,20 @@ var _ = Describe("The coverage provider", func() {
 		Eventually(old.coverage).WithContext(ctx).Should(Equal("WorkloadGone"))
 	})
 
+	It("continues the grace period after a restart", func(ctx SpecContext) {
+		advance(ctx, max(-clock.Since(time.Now()), 0)) // the API server's clock sets the Pod's creation time
+		t := useCoverageTeam(ctx, "coverage-restart")
+		db := t.runUnscanned(ctx, "db")
+		t.selectProviders(ctx, "trivy", "coverage")
+		Eventually(t.coverageStatus(ctx)).Should(haveCoverage(0, 1))
+		advance(ctx, options.EvidenceGrace-2*coverageInterval)
+		restartManager(ctx)
+		Eventually(metric("candor_provider_up", "provider", "coverage")).Should(BeEquivalentTo(1))
+		Expect(t.findings(ctx)).To(BeEmpty())
+		advance(ctx, 3*coverageInterval)
+		Eventually(db.coverage).WithContext(ctx).Should(Equal("StillPresent NeverScanned"))
+	})
+
 	It("follows a report about the same digest in another namespace", func(ctx SpecContext) {
 		t, other := useCoverageTeam(ctx, "coverage-digest"), useCoverageTeam(ctx, "coverage-gateway")
 		proxy, gateway := t.runUnscanned(ctx, "proxy"), other.runUnscanned(ctx, "gateway")

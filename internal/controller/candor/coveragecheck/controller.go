@@ -122,8 +122,22 @@ func (r *Reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 		r.recordFailure(name, now)
 		return reconcile.Result{}, err
 	}
+	if isFirstAfterStart := !r.isServing.Load() && r.Summarize([]string{name}).Checked == 0; isFirstAfterStart {
+		s.selectedSince = findEarlierSelection(policies)
+	}
 	r.unchecked.Delete(name)
 	return reconcile.Result{}, r.replaceReports(ctx, name, r.finishCheck(name, s, now))
+}
+
+// findEarlierSelection returns the creation time of the oldest policy whose status shows that its coverage was checked, or zero.
+func findEarlierSelection(policies []candorv1alpha1.SignalPolicy) time.Time {
+	var since time.Time
+	for i := range policies {
+		if p := &policies[i]; p.Status.Coverage != nil {
+			since = earliest(since, p.CreationTimestamp.Time)
+		}
+	}
+	return since
 }
 
 // enqueueAll enqueues the namespaces that are selected, or were so before.
@@ -232,8 +246,11 @@ func (r *Reconciler) finishCheck(name string, s snapshot, now time.Time) []*unst
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	n := r.namespaces[name]
-	n.trackGaps(s, now)
+	n.trackGaps(s, now, r.Grace)
 	t := timing{now: now, lastScan: r.lastScan, outageEnd: findOutageEnd(r.namespaces, r.lastScan, r.Grace), grace: r.Grace, interval: r.interval()}
+	for _, other := range r.namespaces {
+		t.lastCatchUp = later(t.lastCatchUp, other.lastCatchUp)
+	}
 	next := n.updateSummary(t)
 	if !s.nextExpiry.IsZero() {
 		next = earliest(next, later(s.nextExpiry, now.Add(t.interval)))

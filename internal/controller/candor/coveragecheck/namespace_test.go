@@ -4,10 +4,12 @@
 package coveragecheck
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -27,8 +29,8 @@ func simulate(names []string, causeOf func(i int, at time.Duration) coverage.Cau
 		for i, name := range names {
 			s.containers = append(s.containers, coverage.Container{Name: name, Cause: causeOf(i, at), Since: start})
 		}
-		n.trackGaps(s, now)
-		t := timing{now, scanned, findOutageEnd(map[string]*namespace{"": n}, scanned, grace), grace, longInterval}
+		n.trackGaps(s, now, grace)
+		t := timing{now, scanned, findOutageEnd(map[string]*namespace{"": n}, scanned, grace), n.lastCatchUp, grace, longInterval}
 		for id, g := range n.gaps {
 			g.advance(t)
 			if _, isKnown := reported[id.Name]; !isKnown && g.reported != "" {
@@ -82,7 +84,7 @@ func TestSuccessiveShortPodsAreNotReported(t *testing.T) {
 	g, n := NewWithT(t), &namespace{}
 	for at := time.Duration(0); at < 3*grace; at += longInterval {
 		now, created := start.Add(at), start.Add(at.Truncate(time.Hour))
-		n.trackGaps(snapshot{containers: []coverage.Container{{Name: "job", Cause: coverage.NeverScanned, Since: created}}, newestPod: created}, now)
+		n.trackGaps(snapshot{containers: []coverage.Container{{Name: "job", Cause: coverage.NeverScanned, Since: created}}, newestPod: created}, now, grace)
 		g.Expect(n.gaps).To(HaveLen(1))
 		for _, gap := range n.gaps {
 			gap.advance(timing{now: now, grace: grace})
@@ -101,11 +103,67 @@ func TestAcceptedGapsAreCountedAtOnce(t *testing.T) {
 	count := func() candorv1alpha1.Coverage {
 		n.trackGaps(snapshot{
 			containers: []coverage.Container{c}, findings: map[findings.Identity]*candorv1alpha1.Finding{c.Identity(coverage.Provider): f},
-		}, start)
+		}, start, grace)
 		n.updateSummary(timing{now: start, grace: grace})
 		return n.summary.Coverage
 	}
 	g.Expect(count()).To(Equal(candorv1alpha1.Coverage{Containers: 1}))
 	f.Spec.History.BySeverity = nil
 	g.Expect(count()).To(Equal(candorv1alpha1.Coverage{Containers: 1, SuppressedContainers: 1}))
+}
+
+func TestAScannerThatWorksThroughItsBacklogCausesNoWave(t *testing.T) {
+	for name, test := range map[string]struct {
+		count int
+		// isWaiting reports whether a container other than the first lacks its report. All lose it after an hour.
+		isWaiting func(i int, at time.Duration) bool
+		want      time.Duration
+	}{
+		"after its last scan":      {10, func(i int, at time.Duration) bool { return at < time.Duration(1+i)*time.Hour }, 12 * time.Hour},
+		"after a limited time":     {25, func(i int, at time.Duration) bool { return at < time.Duration(1+i)*time.Hour }, 26 * time.Hour},
+		"despite ordinary rescans": {2, func(_ int, at time.Duration) bool { return at%time.Hour < 2*longInterval }, 3 * time.Hour},
+	} {
+		t.Run("an image that cannot be scanned is reported "+name, func(t *testing.T) {
+			names := []string{"broken"}
+			for i := 1; i < test.count; i++ {
+				names = append(names, fmt.Sprint("app-", i))
+			}
+			causeOf := func(i int, at time.Duration) coverage.Cause {
+				isMissing := i == 0 || test.isWaiting(i, at)
+				if at >= time.Hour && isMissing {
+					return coverage.NeverScanned
+				}
+				return ""
+			}
+			reported := simulate(names, causeOf, func(at time.Duration) time.Duration { return at - time.Minute })
+			NewWithT(t).Expect(reported).To(Equal(map[string]time.Duration{"broken": test.want}))
+		})
+	}
+}
+
+func TestARestartDoesNotStartTheGracePeriodAgain(t *testing.T) {
+	const restart = 90 * time.Minute
+	before := start.Add(-time.Hour)
+	for name, test := range map[string]struct {
+		pod, selectedSince time.Time
+		isRecentlyScanned  bool
+		want               time.Duration
+	}{
+		"a Pod that was never scanned":    {start, before, false, grace},
+		"a policy that is newer":          {before, start, false, grace},
+		"a grace period that is over":     {before, before, false, restart + rescanTime},
+		"a report that was lost":          {start, before, true, restart + grace},
+		"a policy that was never checked": {start, time.Time{}, false, restart + grace},
+	} {
+		t.Run(name, func(t *testing.T) {
+			n, c := &namespace{}, coverage.Container{Name: "web", Cause: coverage.NeverScanned, Since: test.pod}
+			s := snapshot{containers: []coverage.Container{c}, selectedSince: test.selectedSince}
+			if test.isRecentlyScanned {
+				s.recentlyScanned = sets.New(c.Identity(""))
+			}
+			n.trackGaps(s, start.Add(restart), grace)
+			due := n.gaps[c.Identity(coverage.Provider)].advance(timing{now: start.Add(restart), grace: grace})
+			NewWithT(t).Expect(due.Sub(start)).To(Equal(test.want))
+		})
+	}
 }

@@ -11,6 +11,7 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -29,7 +30,7 @@ const podPageSize = 100
 func (r *Reconciler) readSnapshot(
 	ctx context.Context, namespace string, policies []candorv1alpha1.SignalPolicy, scanners findings.ReportTypes, now time.Time,
 ) (snapshot, error) {
-	s := snapshot{findings: map[findings.Identity]*candorv1alpha1.Finding{}}
+	s := snapshot{findings: map[findings.Identity]*candorv1alpha1.Finding{}, recentlyScanned: sets.New[findings.Identity]()}
 	all, err := cache.ListFindings(ctx, r.Client, namespace, client.DisableReadYourWritesConsistency)
 	if err != nil || len(scanners) == 0 {
 		return s, err
@@ -37,12 +38,17 @@ func (r *Reconciler) readSnapshot(
 	cluster := newCheckCache(r.Cluster)
 	checker := coverage.Checker{Cluster: cluster, Types: scanners, Findings: map[findings.Identity]*candorv1alpha1.Finding{}, Now: now}
 	for _, f := range all {
+		id := findings.IdentityOf(f)
 		switch {
 		case !findings.IsManaged(f):
-		case f.Spec.Source.Provider == coverage.Provider:
-			s.findings[findings.IdentityOf(f)] = f
-		default:
-			checker.Findings[findings.IdentityOf(f)] = f
+		case id.Provider == coverage.Provider:
+			s.findings[id] = f
+		case slices.Contains(scanners.Providers(), id.Provider):
+			checker.Findings[id] = f
+			if f.Spec.Observed == candorv1alpha1.OutcomeStillPresent {
+				id.Provider = ""
+				s.recentlyScanned.Insert(id)
+			}
 		}
 	}
 	own, err := r.listReports(ctx, namespace, scanners)
