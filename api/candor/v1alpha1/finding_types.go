@@ -178,6 +178,12 @@ type Tracking struct {
 	// +kubebuilder:validation:MaxLength=8192
 	PackageHashes string `json:"packageHashes,omitempty"`
 
+	// installedPackages holds hashes of the installed packages and of the vulnerabilities in each. It is set when the evidence changes. The
+	// format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=32768
+	InstalledPackages string `json:"installedPackages,omitempty"`
+
 	// inheritedFrom is the name of a Finding for the same image repository. It is set if all IDs were already known from such Findings when
 	// this Finding was created.
 	// +optional

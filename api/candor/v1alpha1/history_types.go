@@ -109,7 +109,7 @@ type EntryDates struct {
 	SuppressionTime metav1.Time `json:"suppressionTime,omitzero"`
 
 	// outcome is the reason why the ID was closed. Only Resolved means that the ID was fixed. OutOfPolicy means that the ID is no longer
-	// selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof or from an unchanged image.
+	// selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof or from an unchanged package.
 	// +optional
 	Outcome Outcome `json:"outcome,omitempty"`
 

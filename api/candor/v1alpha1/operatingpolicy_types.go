@@ -115,8 +115,8 @@ type OperatingPolicySpec struct {
 	ExploitData *ExploitData `json:"exploitData,omitempty"`
 
 	// ownerLabel is the key of the label that names the owner of a workload or namespace, such as "team". Candor copies the label's value
-	// from each Finding's workload, or else from its namespace, to the Finding's label candor.dev/owner. It also sets the label
-	// candor.dev/severity. If unset, Findings have neither label.
+	// from each Finding's workload, or else from its Pods or its namespace, to the Finding's label candor.dev/owner. It also sets the
+	// label candor.dev/severity. If unset, Findings have neither label.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Owner label"
 	// +optional
 	// +kubebuilder:validation:MinLength=1

@@ -349,7 +349,7 @@ type Omission struct {
 
 // Coverage counts running containers. A container of a workload counts once, however many Pods run it.
 type Coverage struct {
-	// containers is the number of running containers, including init containers.
+	// containers is the number of running containers, including init containers and those of CronJobs that are not suspended.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Containers int32 `json:"containers"`
@@ -358,6 +358,17 @@ type Coverage struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	CoveredContainers int32 `json:"coveredContainers"`
+
+	// suppressedContainers is the number of containers that are not covered, and whose Finding is suppressed.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	SuppressedContainers int32 `json:"suppressedContainers,omitempty"`
+
+	// skippedNamespaces is the number of namespaces that are not counted, because their name starts with kube- or openshift- and they have
+	// no vulnerability report.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	SkippedNamespaces int32 `json:"skippedNamespaces,omitempty"`
 }
 
 // SignalPolicyStatus is the current state of a SignalPolicy.

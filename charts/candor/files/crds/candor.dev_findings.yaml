@@ -584,7 +584,7 @@ spec:
                         outcome:
                           description: |-
                             outcome is the reason why the ID was closed. Only Resolved means that the ID was fixed. OutOfPolicy means that the ID is no longer
-                            selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof or from an unchanged image.
+                            selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof or from an unchanged package.
                           maxLength: 64
                           type: string
                         rating:
@@ -811,7 +811,7 @@ spec:
                         outcome:
                           description: |-
                             outcome is the reason why the ID was closed. Only Resolved means that the ID was fixed. OutOfPolicy means that the ID is no longer
-                            selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof or from an unchanged image.
+                            selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof or from an unchanged package.
                           maxLength: 64
                           type: string
                         rating:
@@ -1090,6 +1090,12 @@ spec:
                       inheritedFrom is the name of a Finding for the same image repository. It is set if all IDs were already known from such Findings when
                       this Finding was created.
                     maxLength: 253
+                    type: string
+                  installedPackages:
+                    description: |-
+                      installedPackages holds hashes of the installed packages and of the vulnerabilities in each. It is set when the evidence changes. The
+                      format is internal to Candor.
+                    maxLength: 32768
                     type: string
                   packageHashes:
                     description: packageHashes holds a hash of the packages and versions

@@ -798,7 +798,7 @@ spec:
                 properties:
                   containers:
                     description: containers is the number of running containers, including
-                      init containers.
+                      init containers and those of CronJobs that are not suspended.
                     format: int32
                     maximum: 2147483647
                     minimum: 0
@@ -807,6 +807,21 @@ spec:
                     description: coveredContainers is the number of containers whose
                       image has a usable vulnerability report that is at most 7 days
                       old.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 0
+                    type: integer
+                  skippedNamespaces:
+                    description: |-
+                      skippedNamespaces is the number of namespaces that are not counted, because their name starts with kube- or openshift- and they have
+                      no vulnerability report.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 0
+                    type: integer
+                  suppressedContainers:
+                    description: suppressedContainers is the number of containers
+                      that are not covered, and whose Finding is suppressed.
                     format: int32
                     maximum: 2147483647
                     minimum: 0
