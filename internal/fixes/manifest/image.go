@@ -48,8 +48,7 @@ func (e *experiment) findRoots(ctx context.Context, q Query, isForChart bool) ([
 	}
 	var roots []root
 	for _, source := range q.Sources {
-		source.KubeVersion = cmp.Or(source.KubeVersion, q.KubeVersion)
-		r, err := e.render(ctx, source, nil)
+		r, err := e.render(ctx, q.inCluster(source), nil)
 		if err != nil {
 			return nil, err
 		}
@@ -62,6 +61,12 @@ func (e *experiment) findRoots(ctx context.Context, q Query, isForChart bool) ([
 		}
 	}
 	return roots, nil
+}
+
+func (q Query) inCluster(source render.Source) render.Source {
+	source.KubeVersion = q.KubeVersion
+	source.APIVersions = q.APIVersions
+	return source
 }
 
 // use is the position of an image in the renderings of the roots.

@@ -102,8 +102,9 @@ type Query struct {
 	// Sources are the origins of the containers. If there are none, they are searched for in Paths, where the root is "".
 	Sources []render.Source
 	Paths   []string
-	// KubeVersion applies to the Sources that have none.
+	// KubeVersion and APIVersions describe the cluster, for all Sources.
 	KubeVersion string
+	APIVersions []string
 	// File and YAMLPath, if both are set, exclude all other tags in that file. YAMLPath has a form such as image.tag. If nothing can be
 	// rendered, this value is edited without verification.
 	File, YAMLPath string

@@ -122,7 +122,9 @@ func (s *search) findBases(ctx context.Context) ([]*base, error) {
 		if b == nil || seen[b.file] {
 			continue
 		}
-		seen[b.file], b.source.Related, b.source.KubeVersion = true, related, s.query.KubeVersion
+		seen[b.file] = true
+		b.source = s.query.inCluster(b.source)
+		b.source.Related = related
 		set := map[string]bool{}
 		// A broken reference fails the rendering, if the base is rendered.
 		var broken *render.Error
