@@ -44,6 +44,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"encoding/json"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -53,6 +54,7 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/config"
 	"sigs.k8s.io/controller-runtime/pkg/log"
@@ -117,17 +119,37 @@ func runVariable(ctx context.Context, variable string, args ...string) string {
 }
 
 // install applies config/default and installs the VulnerabilityReport CRD if necessary. Everything it installs is deleted during cleanup.
-func install(ctx context.Context) {
+// The settings are environment variables for the manager, as NAME=VALUE.
+func install(ctx context.Context, settings ...string) {
 	GinkgoHelper()
 	By("installing config/default and the VulnerabilityReport CRD")
 	run(ctx, "make", "-s", "build-installer", "VARIANT=default", "IMG="+image)
 	Expect(exists(ctx, installer)).To(BeFalse(), "the cluster already contains Candor's resources: uninstall Candor first")
 	apply(ctx, installer)
+	if len(settings) > 0 {
+		configureManager(ctx, settings)
+	}
 	waitUntilAvailable(ctx)
+	managerPod(ctx) // a previous pod lacks the settings, so it must not see the spec's policies
 	if !exists(ctx, reportCRD) {
 		deleteLater(reportCRD)
 		installReportCRD(ctx)
 	}
+}
+
+// configureManager replaces the manager's pod. The new one checks its lease and its readiness more often, so that the spec waits less.
+func configureManager(ctx context.Context, settings []string) {
+	GinkgoHelper()
+	env := []corev1.EnvVar{{Name: "CANDOR_LEADER_ELECTION_RETRY_PERIOD", Value: "2s"}}
+	for _, setting := range settings {
+		name, value, _ := strings.Cut(setting, "=")
+		env = append(env, corev1.EnvVar{Name: name, Value: value})
+	}
+	container, err := json.Marshal(corev1.Container{
+		Name: "manager", Env: env, ReadinessProbe: &corev1.Probe{InitialDelaySeconds: 1, PeriodSeconds: 1, FailureThreshold: 30},
+	})
+	Expect(err).NotTo(HaveOccurred())
+	kubectl(ctx, "-n", system, "patch", deployment, "-p", `{"spec": {"template": {"spec": {"containers": [`+string(container)+`]}}}}`)
 }
 
 // exists reports whether any resource defined in the file exists in the cluster.

@@ -11,6 +11,8 @@ import (
 	"net/http"
 	"os/exec"
 	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -134,7 +136,9 @@ func newNamespace(ctx context.Context) string {
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "candor-e2e-"}}
 	Expect(cluster.Create(ctx, namespace)).To(Succeed())
 	cleanup(func(ctx SpecContext) {
-		kubectl(ctx, "delete", "namespace", namespace.Name, "--ignore-not-found", "--timeout=3m")
+		// Finalizers need the manager, which is uninstalled next. The specs for scans have none, and their pods take long to terminate.
+		mustWait := !slices.Contains(CurrentSpecReport().Labels(), "scan")
+		kubectl(ctx, "delete", "namespace", namespace.Name, "--ignore-not-found", "--timeout=3m", "--wait="+strconv.FormatBool(mustWait))
 	})
 	return namespace.Name
 }

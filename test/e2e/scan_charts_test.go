@@ -101,9 +101,7 @@ var _ = Describe("A Helm release whose chart sets the images", Label("trivy", "s
 		By("starting Gitea")
 		server := gitea.Start(GinkgoTB(), "127.0.0.1:0")
 		gitHost := "http://" + exposeToPods(strings.TrimPrefix(server.URL, "http://"))
-		install(ctx)
-		kubectl(ctx, "-n", system, "set", "env", deployment,
-			"CANDOR_REGISTRY_ALLOW_CIDRS="+privateNetworks, "CANDOR_PULL_REQUEST_POLL_INTERVAL=2s", "CANDOR_LEADER_ELECTION_RETRY_PERIOD=2s")
+		install(ctx, "CANDOR_REGISTRY_ALLOW_CIDRS="+privateNetworks, "CANDOR_PULL_REQUEST_POLL_INTERVAL=2s")
 
 		By("applying the HelmRelease with Flux, and installing it with Helm")
 		flux, namespace := newNamespace(ctx), newNamespace(ctx)
@@ -122,8 +120,6 @@ var _ = Describe("A Helm release whose chart sets the images", Label("trivy", "s
 		}
 		upgrade()
 		jobs := watchField(system, "jobs", ".metadata.uid")
-		waitUntilAvailable(ctx)
-		managerPod(ctx) // the previous pod cannot reach the registry, so it must not see the policy
 		enablePullRequests(ctx, gitHost, server.Token, namespace)
 
 		By("waiting for the pull request")

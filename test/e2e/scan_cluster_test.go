@@ -26,7 +26,7 @@ var _ = Describe("A ClusterSignalPolicy with images that Trivy scans", Label("tr
 		fakeImage := os.Getenv("E2E_FLEET_IMG")
 		publishAdvisories(ctx, opensslAdvisory)
 		listener := serveFleet(ctx, newNamespace(ctx), fakeImage)
-		install(ctx)
+		install(ctx, "CANDOR_NOTIFICATION_ALLOW_CIDRS="+privateNetworks, "CANDOR_NOTIFICATION_WINDOW=1m")
 		apply(ctx, "config/samples/candor_v1alpha1_clustersignalpolicy.yaml")
 
 		By("creating the workloads and a ClusterRole after the policy")
@@ -49,9 +49,6 @@ var _ = Describe("A ClusterSignalPolicy with images that Trivy scans", Label("tr
 		Expect(listFindings(ctx, system)).NotTo(ContainElement(HaveField("Spec.Source.Name", Or(HavePrefix("system:"), Equal("cluster-admin")))))
 
 		By("adding a sink, and publishing a CVE")
-		kubectl(ctx, "-n", system, "set", "env", deployment,
-			"CANDOR_NOTIFICATION_ALLOW_CIDRS=10.0.0.0/8,172.16.0.0/12,192.168.0.0/16", "CANDOR_NOTIFICATION_WINDOW=1m")
-		waitUntilAvailable(ctx)
 		kubectl(ctx, "patch", "clustersignalpolicy/platform", "--type=merge", "-p",
 			`{"spec": {"sinks": [{"name": "hook", "type": "Webhook", "url": "http://`+listener.host()+`:8080/notifications"}]}}`)
 		kubectl(ctx, "wait", "--for=condition=Notifying", "clustersignalpolicy/platform", "--timeout=4m")

@@ -29,10 +29,7 @@ var _ = Describe("The coverage provider", Label("trivy", "scan"), func() {
 		fakeImage := os.Getenv("E2E_FLEET_IMG")
 		publishAdvisories(ctx)
 		listener := serveFleet(ctx, newNamespace(ctx), fakeImage)
-		install(ctx)
-		kubectl(ctx, "-n", system, "set", "env", deployment,
-			"CANDOR_NOTIFICATION_ALLOW_CIDRS="+privateNetworks, "CANDOR_NOTIFICATION_WINDOW=3s", "CANDOR_EVIDENCE_GRACE=10s")
-		waitUntilAvailable(ctx)
+		install(ctx, "CANDOR_NOTIFICATION_ALLOW_CIDRS="+privateNetworks, "CANDOR_NOTIFICATION_WINDOW=3s", "CANDOR_EVIDENCE_GRACE=10s")
 		namespace := newNamespace(ctx)
 		createPolicyWithSink(ctx, namespace, listener)
 		scanned, names := pushImage(ctx, "scanned:1"), []string{"cart", "search", "web"}

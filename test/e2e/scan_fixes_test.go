@@ -102,9 +102,7 @@ var _ = Describe("A ClusterSignalPolicy that enables pull requests", Label("triv
 		server := gitea.Start(GinkgoTB(), "127.0.0.1:0")
 		gitHost := "http://" + exposeToPods(strings.TrimPrefix(server.URL, "http://"))
 
-		install(ctx)
-		kubectl(ctx, "-n", system, "set", "env", deployment,
-			"CANDOR_REGISTRY_ALLOW_CIDRS="+privateNetworks, "CANDOR_PULL_REQUEST_POLL_INTERVAL=2s", "CANDOR_LEADER_ELECTION_RETRY_PERIOD=2s")
+		install(ctx, "CANDOR_REGISTRY_ALLOW_CIDRS="+privateNetworks, "CANDOR_PULL_REQUEST_POLL_INTERVAL=2s")
 
 		By("deploying two overlays of one base with Flux")
 		flux, staging, production := newNamespace(ctx), newNamespace(ctx), newNamespace(ctx)
@@ -124,8 +122,6 @@ var _ = Describe("A ClusterSignalPolicy that enables pull requests", Label("triv
 		for _, namespace := range namespaces {
 			kubectl(ctx, "-n", namespace, "rollout", "status", "deployment/web", "--timeout=2m")
 		}
-		waitUntilAvailable(ctx)
-		managerPod(ctx) // the previous pod cannot reach the registry, so it must not see the policy
 		own := builder.Policy(staging, "own", []string{"trivy"}, func(p *candorv1alpha1.SignalPolicy) {
 			p.Spec.Fixes = &candorv1alpha1.Fixes{Mode: candorv1alpha1.FixModeSuggest}
 		})

@@ -38,11 +38,8 @@ var _ = Describe("The tutorial", Label("trivy"), func() {
 		repository := server.CreateRepository(GinkgoTB(), "deploy", map[string]string{"README.md": "# Deploy\n"})
 		slack := serveFleet(ctx, newNamespace(ctx), fakeImage)
 		runVariable(ctx, "E2E_FLUX")
-		install(ctx)
-		kubectl(ctx, "-n", system, "set", "env", deployment, "CANDOR_LEADER_ELECTION_RETRY_PERIOD=2s", "CANDOR_NOTIFICATION_WINDOW=1s",
+		install(ctx, "CANDOR_NOTIFICATION_WINDOW=1s",
 			"CANDOR_REGISTRY_ALLOW_CIDRS="+privateNetworks, "CANDOR_NOTIFICATION_ALLOW_CIDRS="+privateNetworks)
-		waitUntilAvailable(ctx)
-		managerPod(ctx) // the previous pod cannot reach the registry, so it must not see the policy
 		cleanup(func(ctx SpecContext) {
 			kubectl(ctx, "delete", "namespace", "team-a", "--ignore-not-found", "--timeout=3m")
 		})
