@@ -215,7 +215,7 @@ var _ = Describe("Signal receiver", Ordered, func() {
 		settle(ctx)
 		for range 60 {
 			Expect(t.send(nil, withToken(signalToken))).To(Equal("202 unchanged"))
-			Expect(t.send(signal{"id": "noise", "severity": "LOW"}, withToken(signalToken))).To(Equal("202 filtered"))
+			Expect(t.send(signal{"id": "noise", "severity": "LOW", "kind": "Pod", "name": "deleted"}, withToken(signalToken))).To(Equal("202 filtered"))
 		}
 		Expect(t.send(signal{"id": "shell", "severity": "CRITICAL"}, withToken(signalToken))).To(Equal("202 created"))
 	})

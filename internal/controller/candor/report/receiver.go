@@ -10,12 +10,14 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	lru "k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/client-go/util/retry"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -53,6 +55,9 @@ type SignalReceiver struct {
 	Cluster   *reports.Cluster
 	Clock     clock.PassiveClock
 	Metrics   *metrics.Metrics
+
+	missingPods     *lru.LRUExpireCache
+	initMissingPods sync.Once
 }
 
 // GetCredentials implements receiver.Store.
@@ -124,13 +129,8 @@ func (r *SignalReceiver) WriteSignal(
 	if p == nil {
 		return receiver.Filtered, nil
 	}
-	resolver, object := reader.Reader{Cluster: r.Cluster}, reader.Ref{Kind: signal.Kind, Name: signal.Name}
-	workload, exists, err := resolver.Resolve(ctx, p.Namespace, object)
-	if err == nil && !exists {
-		if workload = object; object.Kind == reader.PodKind {
-			workload, err = resolver.ResolveDeletedPod(ctx, p.Namespace, object.Name)
-		}
-	}
+	allow = sync.OnceValue(allow)
+	workload, err := r.findWorkload(ctx, p.Namespace, reader.Ref{Kind: signal.Kind, Name: signal.Name}, allow)
 	if err != nil {
 		return "", err
 	}

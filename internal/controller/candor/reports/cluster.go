@@ -89,6 +89,12 @@ func (c *Cluster) PodController(ctx context.Context, namespace, name string) (re
 	return controller.Ref, controller.exists, nil
 }
 
+// IsPodCached reports whether PodController needs no request for a pod.
+func (c *Cluster) IsPodCached(namespace, name string) bool {
+	_, isKnown := c.lookups.Get(types.NamespacedName{Namespace: namespace, Name: name})
+	return isKnown
+}
+
 // ReadState returns the state of a workload. sourceKind is the provider's SourceKind. It is needed only for Pipelines and scans, which
 // are the subjects of their Findings and are not listed in findings.WorkloadKinds.
 func (c *Cluster) ReadState(
