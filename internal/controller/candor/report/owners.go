@@ -128,7 +128,8 @@ func (r ownerReader) readOwner(ctx context.Context, f *candorv1alpha1.Finding, k
 		return "", err
 	}
 	losesOwner := last != "" && last != namespace[key]
-	if isWatched && !losesOwner && workload.Kind != "CronJob" { // a CronJob seldom has pods, so its template is read
+	mayAwaitFirstPod := workload.Kind == "CronJob" && f.CreationTimestamp.IsZero()
+	if isWatched && !losesOwner && !mayAwaitFirstPod {
 		return namespace[key], nil
 	}
 	// To the watch, a deleted workload or one without pods looks like one whose label was removed.
