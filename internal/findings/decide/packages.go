@@ -172,5 +172,5 @@ func (s *step) trackPackages(next *candorv1alpha1.FindingSpec, v verdict) {
 }
 
 func isSameEvidence(stored, next *candorv1alpha1.Evidence) bool {
-	return stored != nil && stored.Digest == next.Digest && stored.CanonicalDigest == next.CanonicalDigest
+	return stored != nil && stored.Digest == next.Digest && stored.CanonicalDigest == next.CanonicalDigest && stored.Artifact == next.Artifact
 }

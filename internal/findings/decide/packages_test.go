@@ -68,6 +68,16 @@ func TestAFindingWithoutInstalledPackagesNeedsNoWriteAndUsesItsTopEntries(t *tes
 	g.Expect(c.item("CVE-2").Outcome).To(Equal(isStale))
 }
 
+func TestAFindingWithoutInstalledPackagesGetsThemWithTheNextRelease(t *testing.T) {
+	c, crowd := newCluster(t), manyIDs(30, "CVE-1%02d:CRITICAL")
+	all := append(slices.Clone(crowd), "CVE-1:HIGH:yaml", "CVE-2:HIGH:yaml")
+	c.scan(0, image("a", all...))
+	c.finding.Spec.Tracking.InstalledPackages = ""
+	c.scan(day, image("b", all...))
+	c.scan(day, image("c", all[:len(all)-1]...))
+	NewWithT(t).Expect(c.item("CVE-2").Outcome).To(Equal(isStale))
+}
+
 func TestARatingThatBlinksInAReleaseWithTheSamePackageIsNoEscalation(t *testing.T) {
 	for version, want := range map[string]string{"1": "CVE-1 0 New@0", "1.5": "CVE-1 0 Escalated@2"} {
 		c := newCluster(t)

@@ -28,6 +28,7 @@ func TestEntriesStayWhilePodsRunTheOldDigestOfATag(t *testing.T) {
 			c.runPod(1, "old")
 			c.report(0, latest("old", "CVE-1", "CVE-2"))
 			c.report(0, latest("rebuilt", "CVE-1", "CVE-2"))
+			g.Expect(c.finding.Spec.Evidence.Artifact.Digest).To(Equal("sha256:old"))
 			c.report(0, latest("fixed", test.remaining...))
 			c.runPod(1, "fixed")
 			c.advance(grace + time.Minute)

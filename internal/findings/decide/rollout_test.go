@@ -145,3 +145,18 @@ func TestUnlistedEntriesStillCountWhenAnEntryIsAddedDuringAGap(t *testing.T) {
 	g.Expect(c.finding.Spec.Evidence).To(And(HaveField("Total", int32(41)), HaveField("Suppressed", int32(26))))
 	g.Expect(c.writesDuring(c.restart)).To(BeZero())
 }
+
+func TestAnIDThatOnlyAnAbandonedCanaryHadIsClosed(t *testing.T) {
+	g := NewWithT(t)
+	c := newDeployment(t, "CVE-1")
+	c.deploy(2)
+	c.deleteReport(1)
+	c.report(2, image("new", "CVE-1", "CVE-2"))
+	c.advance(grace + time.Minute)
+	g.Expect(c.outcome()).To(Equal("StillPresent CVE-1 CVE-2"))
+
+	c.report(2, image("new", "CVE-1"))
+	c.scaleToZero(2)
+	c.report(1, image("old", "CVE-1"))
+	g.Expect(c.outcome()).To(Equal("StillPresent CVE-1"))
+}
