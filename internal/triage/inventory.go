@@ -216,14 +216,10 @@ func (c *inventory) Reports(
 }
 
 // ImageReports implements coverage.Cluster.
-func (c *inventory) ImageReports(_ context.Context, reportType findings.ReportType, digest string) ([]findings.Report, error) {
-	return c.imageReports(reportType.Provider, digest), nil
-}
-
-func (c *inventory) imageReports(provider, digest string) []findings.Report {
+func (c *inventory) ImageReports(reportType findings.ReportType, digest string) []findings.Report {
 	var reports []findings.Report
-	for _, subject := range c.images[imageKey{provider, digest}] {
-		for _, report := range c.reports[scope{provider, subject.namespace}][subject.Ref] {
+	for _, subject := range c.images[imageKey{reportType.Provider, digest}] {
+		for _, report := range c.reports[scope{reportType.Provider, subject.namespace}][subject.Ref] {
 			if report.Artifact.Digest == digest {
 				reports = append(reports, report)
 			}

@@ -74,6 +74,11 @@ func (s *Search) Owners(list []candorv1alpha1.Finding, ownership Ownership) Owne
 // listPodValues returns the values of a label on the pods of each workload.
 func (c *inventory) listPodValues(label string) map[key][]string {
 	values := map[key][]string{}
+	for i := range c.planned {
+		pod := &c.planned[i]
+		workload := key{pod.Namespace, reader.ControllerOf(pod)}
+		values[workload] = append(values[workload], pod.Labels[label])
+	}
 	for resource := range c.pods {
 		if value := c.pods[resource].Labels[label]; value != "" {
 			workload, _, _ := reader.Reader{Cluster: c}.Resolve(context.Background(), resource.namespace, resource.Ref) // c makes no requests

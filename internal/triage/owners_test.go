@@ -37,9 +37,10 @@ func TestALabelOnThePodsCountsAfterTheWorkloadsAndBeforeTheNamespaces(t *testing
 		resources = append(resources, pod)
 	}
 	s := NewSearch(Query{})
-	fill(s, resources)
+	fill(s, append(resources, newCronJob("nightly", "nginx:1.27", false)))
 	owners := s.Owners(nil, Ownership{Label: "team", Namespaces: map[string]labels.Set{"team-a": {"team": "blue"}}})
 	for workload, want := range map[string]Owner{
+		"CronJob/nightly":     "green",
 		"StatefulSet/labeled": "red", "StatefulSet/plain": "green", "Rollout/canary": "green", "Kafka/bus": "green", "Kafka/other": "blue",
 	} {
 		NewWithT(t).Expect(owners.Of("team-a", workload)).To(Equal(want), workload)

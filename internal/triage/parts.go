@@ -44,7 +44,7 @@ const cronJobKind = "CronJob"
 // ObjectPartFields lists the paths that NewObjectPart needs in addition to the metadata.
 var ObjectPartFields = slices.Concat(
 	reader.ObjectFields, []string{"spec.template.spec.initContainers.name", "spec.template.spec.containers.name", "spec.suspend"},
-	sparse.Under("spec.jobTemplate.spec.template.spec",
+	[]string{"spec.jobTemplate.spec.template.metadata.labels"}, sparse.Under("spec.jobTemplate.spec.template.spec",
 		"initContainers.name", "initContainers.image", "containers.name", "containers.image", "os", "nodeSelector"))
 
 // NewObjectPart reads a resource of one of the WorkloadKinds.

@@ -202,7 +202,7 @@ func (s *run) searchReports(
 			s.addOccurrences(id, formatImage(report.Artifact), s.query.filter(report.Entries, s.query.matchesPlace(id, report.Artifact)))
 		}
 		if isExpected {
-			s.searchSharedReports(id, view)
+			s.searchSharedReports(reportType, id, view)
 		}
 		gap := view.Gap
 		if isExpected && gap == nil {
@@ -218,11 +218,11 @@ func (s *run) searchReports(
 }
 
 // searchSharedReports searches the reports about other containers that have the same image as id's.
-func (s *run) searchSharedReports(id findings.Identity, view reader.View) {
+func (s *run) searchSharedReports(reportType findings.ReportType, id findings.Identity, view reader.View) {
 	container := id
 	container.Provider = ""
 	for _, digest := range s.containers[container].SharedDigests {
-		reports := s.inventory.imageReports(id.Provider, digest)
+		reports := s.inventory.ImageReports(reportType, digest)
 		if len(reports) == 0 {
 			continue
 		}
@@ -268,6 +268,8 @@ func (s *run) findUncovered(reportType findings.ReportType, id findings.Identity
 		return &reader.Gap{Message: c.Cause.Describe()}
 	case len(c.SharedDigests) > 0:
 		return nil
+	case s.idle.Has(id) && slices.ContainsFunc(view.Reports(), func(r findings.Report) bool { return r.IsOSUnsupported }):
+		return &reader.Gap{Message: coverage.UnsupportedOS.Describe()}
 	case view.Report != nil || view.IsContainerRemoved:
 		return nil
 	case s.idle.Has(id):

@@ -85,7 +85,7 @@ func (c Container) Identity(provider string) findings.Identity {
 type Cluster interface {
 	reader.Cluster
 	// ImageReports returns the reports about an image, in all namespaces that the caller may read.
-	ImageReports(ctx context.Context, reportType findings.ReportType, digest string) ([]findings.Report, error)
+	ImageReports(reportType findings.ReportType, digest string) []findings.Report
 }
 
 // Checker checks pods in any number of pages. It keeps one Container for each container of a workload, and no pods.
@@ -123,9 +123,7 @@ func (c *Checker) Add(ctx context.Context, pods []corev1.Pod) error {
 			if container.Cause, container.IsMatchedByTag, err = c.checkOwnReports(ctx, pod, container, views); err != nil {
 				return err
 			}
-			if err := c.checkSharedReports(ctx, pod, &container); err != nil {
-				return err
-			}
+			c.addSharedReports(pod, &container)
 			c.keepWorst(container)
 		}
 	}
@@ -192,27 +190,24 @@ func (c *Checker) checkOwnReports(
 	return best, best == "" && !isMatchedByDigest && reader.HasImage(pod, container.Container), nil
 }
 
-// checkSharedReports improves the result for a container in one pod with the reports about other containers that have its digest.
-func (c *Checker) checkSharedReports(ctx context.Context, pod *corev1.Pod, container *Container) error {
+// addSharedReports improves the result for a container in one pod with the reports about other containers that have its digest.
+func (c *Checker) addSharedReports(pod *corev1.Pod, container *Container) {
 	if container.Cause == "" && !container.IsMatchedByTag {
-		return nil
+		return
 	}
 	for _, digest := range reader.Digests(pod, container.Container) {
 		for _, reportType := range c.Types {
-			reports, err := c.Cluster.ImageReports(ctx, reportType, digest)
-			if err != nil {
-				return err
-			}
+			reports := c.Cluster.ImageReports(reportType, digest)
 			if len(reports) == 0 {
 				continue
 			}
 			container.SharedDigests = append(container.SharedDigests, digest)
 			if cause := c.rate(reports, pod); !cause.isWorseThan(container.Cause) {
-				container.Cause, container.IsMatchedByTag = cause, false
+				container.Cause = cause
+				container.IsMatchedByTag = false
 			}
 		}
 	}
-	return nil
 }
 
 // compare checks a container in one pod against the usable reports about its workload.
@@ -226,7 +221,7 @@ func (c *Checker) compare(reportType findings.ReportType, view reader.View, pod 
 		return NeverScanned // another revision's tag says nothing about this one
 	}
 	if gap := view.CheckPods(reportType, []corev1.Pod{*pod}, candorv1alpha1.Artifact{}, true, scannedDigests(c.Findings[id])...); gap != nil {
-		if gap.IsUnscanned || isRevisionUnreported {
+		if gap.IsUnscanned || isRevisionUnreported || isPlanned(pod) {
 			return NeverScanned
 		}
 		return OtherImage

@@ -15,6 +15,7 @@ import (
 func (p *Pool) count(r *Report, sign int) {
 	r.namespace.count(r, sign, findings.Unknown, func(c *content) *usage { return &c.alone })
 	p.cluster.count(r, sign, r.namespace.floor, func(c *content) *usage { return &c.added })
+	p.images.count(r, sign)
 }
 
 // setFloor changes the floor of a namespace's own limit, and reports whether it differs from the previous one.

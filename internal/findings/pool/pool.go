@@ -33,6 +33,7 @@ type Pool struct {
 	unpacked   unpacked
 	cluster    budget
 	namespaces map[string]*namespace
+	images     imageIndex
 	// spare holds the namespaces that no policy selects and that are not omitted yet.
 	spare    sets.Set[*namespace]
 	version  uint64
@@ -53,6 +54,7 @@ func New(limit int) *Pool {
 	return &Pool{
 		contents: contents{byHash: map[findings.Content]*content{}, byList: map[findings.Content]*content{}, texts: map[string]*text{}},
 		cluster:  newBudget(limit), namespaces: map[string]*namespace{}, spare: sets.New[*namespace](),
+		images:     imageIndex{},
 		IsSelected: func(string) bool { return true },
 	}
 }

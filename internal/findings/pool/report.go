@@ -92,33 +92,6 @@ func (r *Report) Updated() (latest time.Time) {
 	return latest
 }
 
-// Digests yields the digest of each scanned image. The caller must not use the Pool in the loop.
-func (r *Report) Digests(yield func(digest string) bool) {
-	r.namespace.pool.mu.RLock()
-	defer r.namespace.pool.mu.RUnlock()
-	for _, part := range r.parts {
-		if part.content != nil && part.content.details.Artifact.Digest != "" && !yield(part.content.details.Artifact.Digest) {
-			return
-		}
-	}
-}
-
-// DescribeImage returns the results for an image without their entries, which would have to be unpacked.
-func (r *Report) DescribeImage(digest string) []findings.Report {
-	r.namespace.pool.mu.RLock()
-	defer r.namespace.pool.mu.RUnlock()
-	var reports []findings.Report
-	for _, part := range r.parts {
-		if c := part.content; c != nil && c.details.Artifact.Digest == digest {
-			report := c.details
-			report.Subject, report.Updated = part.subject, part.updated
-			report.IsPartial = report.IsPartial || c.counts[r.floor] < c.counts[findings.Unknown]
-			reports = append(reports, report)
-		}
-	}
-	return reports
-}
-
 // IsAbout reports whether a resource is one of the Subjects.
 func (r *Report) IsAbout(namespace, kind, name string) bool {
 	r.namespace.pool.mu.RLock()

@@ -5,12 +5,12 @@ package coveragecheck
 
 import (
 	"context"
+	"time"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/pool"
 	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
@@ -18,21 +18,14 @@ import (
 type checkCache struct {
 	*reports.Cluster
 	lacks map[findings.Subject]bool
-	// byDigest indexes each provider's reports. An index in the informer would use memory even if all containers have their own report.
-	byDigest map[string]map[string][]*pool.Report
-	images   map[imageKey][]findings.Report
-	// wantedDigests holds the images that ImageReports was called for, and sharedReports the reports that it found.
-	wantedDigests sets.Set[string]
-	sharedReports []*pool.Report
+	// images holds the results of ImageReports.
+	images map[imageKey][]findings.Report
 }
 
 type imageKey struct{ provider, digest string }
 
 func newCheckCache(cluster *reports.Cluster) *checkCache {
-	return &checkCache{
-		Cluster: cluster, lacks: map[findings.Subject]bool{}, byDigest: map[string]map[string][]*pool.Report{},
-		images: map[imageKey][]findings.Report{}, wantedDigests: sets.New[string](),
-	}
+	return &checkCache{Cluster: cluster, lacks: map[findings.Subject]bool{}, images: map[imageKey][]findings.Report{}}
 }
 
 // LacksContainer implements reader.Cluster.
@@ -47,33 +40,30 @@ func (c *checkCache) LacksContainer(ctx context.Context, namespace string, resou
 }
 
 // ImageReports implements coverage.Cluster.
-func (c *checkCache) ImageReports(ctx context.Context, reportType findings.ReportType, digest string) ([]findings.Report, error) {
+func (c *checkCache) ImageReports(reportType findings.ReportType, digest string) []findings.Report {
 	key := imageKey{reportType.Provider, digest}
-	if described, isKnown := c.images[key]; isKnown {
-		return described, nil
+	if _, isKnown := c.images[key]; !isKnown {
+		c.images[key] = c.Pool.DescribeImage(key.provider, digest)
 	}
-	index, err := c.indexByDigest(ctx, reportType)
-	var described []findings.Report
-	for _, report := range index[digest] {
-		described = append(described, report.DescribeImage(digest)...)
-	}
-	c.images[key] = described
-	c.wantedDigests.Insert(digest)
-	c.sharedReports = append(c.sharedReports, index[digest]...)
-	return described, err
+	return c.images[key]
 }
 
-func (c *checkCache) indexByDigest(ctx context.Context, reportType findings.ReportType) (map[string][]*pool.Report, error) {
-	if index, exists := c.byDigest[reportType.Provider]; exists {
-		return index, nil
+// wantedDigests returns the images that ImageReports was called for.
+func (c *checkCache) wantedDigests() sets.Set[string] {
+	digests := sets.New[string]()
+	for key := range c.images {
+		digests.Insert(key.digest)
 	}
-	all, err := c.ListAll(ctx, reportType)
-	index := map[string][]*pool.Report{}
-	for _, report := range all {
-		for digest := range report.Digests {
-			index[digest] = append(index[digest], report)
+	return digests
+}
+
+// scanTimes returns the times of the reports that ImageReports has found.
+func (c *checkCache) scanTimes() []time.Time {
+	var times []time.Time
+	for _, described := range c.images {
+		for _, report := range described {
+			times = append(times, report.Updated)
 		}
 	}
-	c.byDigest[reportType.Provider] = index
-	return index, err
+	return times
 }

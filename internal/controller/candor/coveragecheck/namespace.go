@@ -37,6 +37,8 @@ type namespace struct {
 	covered, suppressed int32
 	summary             Summary
 	isSkipped           bool
+	// lastReportChange is the last time that one of the namespace's vulnerability reports was created, changed or deleted.
+	lastReportChange time.Time
 	// lastCatchUp is the last time that a container was covered after it had waited for half of the grace period.
 	lastCatchUp time.Time
 	// differsSince is the time since which every check has had other counts than summary, or zero.
@@ -48,8 +50,6 @@ type gap struct {
 	coverage.Container
 	// start is the time at which the grace period began, and causeStart the time of the first check with the current Cause.
 	start, causeStart time.Time
-	// noticed is the time of the first check with the gap. It is later than start only after a restart.
-	noticed time.Time
 	// isLost is true if the container was covered before, with the same Pod.
 	isLost bool
 	// isHeld is true if the grace period is over, and the Finding waits for the end of an outage.
@@ -73,8 +73,8 @@ type snapshot struct {
 	findings map[findings.Identity]*candorv1alpha1.Finding
 	// selectedSince is set in the first check after a restart, to the creation time of the policy that selected coverage before it.
 	selectedSince time.Time
-	// recentlyScanned holds the containers that a scanner's open Finding is about, as identities without a provider.
-	recentlyScanned sets.Set[findings.Identity]
+	// scannedBefore holds the containers that a scanner's Finding is about, as identities without a provider.
+	scannedBefore sets.Set[findings.Identity]
 }
 
 // trackGaps replaces n's gaps with those in s.
@@ -85,20 +85,20 @@ func (n *namespace) trackGaps(s snapshot, now time.Time, grace time.Duration) {
 		id := c.Identity(coverage.Provider)
 		g := n.gaps[id]
 		if c.Cause == "" {
-			if g != nil && g.reported == "" && now.Sub(g.noticed) >= grace/2 { // an ordinary rescan is much faster
+			if g != nil && g.reported == "" && now.Sub(g.start) >= grace/2 { // an ordinary rescan is much faster
 				n.lastCatchUp = now
 			}
 			continue
 		}
 		switch {
 		case g == nil && isOpen(s.findings[id]):
-			g = &gap{start: now, noticed: now, reported: unscanned.CauseOf(s.findings[id])}
+			g = &gap{start: now, reported: unscanned.CauseOf(s.findings[id])}
 		case g == nil && s.predatesRestart(c):
-			g = &gap{start: earliest(now, later(c.Since, s.selectedSince)), noticed: now, notBefore: now.Add(min(grace, rescanTime))}
+			g = &gap{start: earliest(now, later(c.Since, s.selectedSince)), notBefore: now.Add(min(grace, rescanTime))}
 		case g == nil:
-			g = &gap{start: now, noticed: now, isLost: c.Cause == coverage.ReportOutdated || !c.Since.After(n.newestPod)}
+			g = &gap{start: now, isLost: c.Cause == coverage.ReportOutdated || !c.Since.After(n.newestPod)}
 		case !g.isLost && c.Since.After(g.Since): // the Pod has ended, and another one has taken its place
-			g.start, g.noticed = now, now
+			g.start = now
 		}
 		if c.Cause != g.Cause {
 			g.causeStart = now
@@ -116,7 +116,7 @@ func (n *namespace) trackGaps(s snapshot, now time.Time, grace time.Duration) {
 // predatesRestart reports whether the manager has restarted, and nothing suggests that a container was covered at any time.
 func (s snapshot) predatesRestart(c coverage.Container) bool {
 	isFromTheStart := c.Cause == coverage.NeverScanned || c.Cause == coverage.Injected || c.Cause == coverage.UnsupportedOS
-	return !s.selectedSince.IsZero() && isFromTheStart && !s.recentlyScanned.Has(c.Identity(""))
+	return !s.selectedSince.IsZero() && isFromTheStart && !s.scannedBefore.Has(c.Identity(""))
 }
 
 // isOpen reports whether f, which may be nil, exists because its container was uncovered at the last check.
@@ -173,7 +173,7 @@ func (g *gap) advance(t timing) time.Time {
 	}
 	due := later(g.start.Add(t.grace), g.notBefore)
 	if !t.lastCatchUp.IsZero() { // the scanner is working through a backlog
-		due = later(due, earliest(t.lastCatchUp.Add(t.grace), later(g.noticed, g.notBefore).Add(expiryPeriod)))
+		due = later(due, earliest(t.lastCatchUp.Add(t.grace), later(g.start, g.notBefore).Add(expiryPeriod)))
 	}
 	if g.reported != "" { // a rescan changes the cause for minutes
 		due = g.causeStart.Add(t.grace)

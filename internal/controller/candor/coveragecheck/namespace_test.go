@@ -146,7 +146,7 @@ func TestARestartDoesNotStartTheGracePeriodAgain(t *testing.T) {
 	before := start.Add(-time.Hour)
 	for name, test := range map[string]struct {
 		pod, selectedSince time.Time
-		isRecentlyScanned  bool
+		wasScanned         bool
 		want               time.Duration
 	}{
 		"a Pod that was never scanned":    {start, before, false, grace},
@@ -158,12 +158,36 @@ func TestARestartDoesNotStartTheGracePeriodAgain(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			n, c := &namespace{}, coverage.Container{Name: "web", Cause: coverage.NeverScanned, Since: test.pod}
 			s := snapshot{containers: []coverage.Container{c}, selectedSince: test.selectedSince}
-			if test.isRecentlyScanned {
-				s.recentlyScanned = sets.New(c.Identity(""))
+			if test.wasScanned {
+				s.scannedBefore = sets.New(c.Identity(""))
 			}
 			n.trackGaps(s, start.Add(restart), grace)
 			due := n.gaps[c.Identity(coverage.Provider)].advance(timing{now: start.Add(restart), grace: grace})
 			NewWithT(t).Expect(due.Sub(start)).To(Equal(test.want))
 		})
+	}
+}
+
+func TestARestartDuringABacklogCausesNoWave(t *testing.T) {
+	const count = 30
+	n := &namespace{}
+	for scanned := range count {
+		now := start.Add(time.Duration(scanned) * longInterval)
+		var s snapshot
+		if scanned == 0 {
+			s.selectedSince = start.Add(-expiryPeriod)
+		}
+		for i := range count {
+			c := coverage.Container{Name: fmt.Sprint("app-", i), Since: start.Add(-expiryPeriod)}
+			if i >= scanned {
+				c.Cause = coverage.NeverScanned
+			}
+			s.containers = append(s.containers, c)
+		}
+		n.trackGaps(s, now, grace)
+		for _, g := range n.gaps {
+			g.advance(timing{now: now, lastScan: now, lastCatchUp: n.lastCatchUp, grace: grace})
+			NewWithT(t).Expect(g.reported).To(BeEmpty(), "%s after %d scans", g.Name, scanned)
+		}
 	}
 }

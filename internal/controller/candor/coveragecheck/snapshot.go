@@ -20,7 +20,6 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/policy"
-	"github.com/candor-dev/candor/internal/findings/pool"
 )
 
 // podPageSize is the maximum number of Pods in memory.
@@ -30,7 +29,7 @@ const podPageSize = 100
 func (r *Reconciler) readSnapshot(
 	ctx context.Context, namespace string, policies []candorv1alpha1.SignalPolicy, scanners findings.ReportTypes, now time.Time,
 ) (snapshot, error) {
-	s := snapshot{findings: map[findings.Identity]*candorv1alpha1.Finding{}, recentlyScanned: sets.New[findings.Identity]()}
+	s := snapshot{findings: map[findings.Identity]*candorv1alpha1.Finding{}, scannedBefore: sets.New[findings.Identity]()}
 	all, err := cache.ListFindings(ctx, r.Client, namespace, client.DisableReadYourWritesConsistency)
 	if err != nil || len(scanners) == 0 {
 		return s, err
@@ -45,14 +44,12 @@ func (r *Reconciler) readSnapshot(
 			s.findings[id] = f
 		case slices.Contains(scanners.Providers(), id.Provider):
 			checker.Findings[id] = f
-			if f.Spec.Observed == candorv1alpha1.OutcomeStillPresent {
-				id.Provider = ""
-				s.recentlyScanned.Insert(id)
-			}
+			id.Provider = ""
+			s.scannedBefore.Insert(id)
 		}
 	}
-	own, err := r.listReports(ctx, namespace, scanners)
-	s.isSkipped = len(own) == 0 && isSkippable(namespace, policies)
+	scanTimes, err := r.listScanTimes(ctx, namespace, scanners)
+	s.isSkipped = len(scanTimes) == 0 && isSkippable(namespace, policies) && !r.expectsRescan(namespace, now)
 	if err != nil || s.isSkipped {
 		return s, err
 	}
@@ -65,9 +62,17 @@ func (r *Reconciler) readSnapshot(
 	if err != nil {
 		return s, err
 	}
-	s.containers, s.wantedDigests = checker.Containers(), cluster.wantedDigests
-	s.nextExpiry = findNextExpiry(append(own, cluster.sharedReports...), now)
+	s.containers = checker.Containers()
+	s.wantedDigests = cluster.wantedDigests()
+	s.nextExpiry = findNextExpiry(append(scanTimes, cluster.scanTimes()...), now)
 	return s, nil
+}
+
+// expectsRescan reports whether one of a namespace's reports has changed or was deleted within the grace period.
+func (r *Reconciler) expectsRescan(namespace string, now time.Time) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return now.Before(r.namespaces[namespace].lastReportChange.Add(r.Grace))
 }
 
 // isSkippable reports whether a namespace belongs to the platform, and has no SignalPolicy of its own that asks for coverage.
@@ -103,23 +108,26 @@ func (r *Reconciler) visitPods(ctx context.Context, namespace string, visit func
 	return nil
 }
 
-func (r *Reconciler) listReports(ctx context.Context, namespace string, scanners findings.ReportTypes) ([]*pool.Report, error) {
-	var all []*pool.Report
+// listScanTimes returns one time for each of the scanners' reports in a namespace.
+func (r *Reconciler) listScanTimes(ctx context.Context, namespace string, scanners findings.ReportTypes) ([]time.Time, error) {
+	var times []time.Time
 	for _, scanner := range scanners {
 		reports, err := r.Cluster.List(ctx, scanner, toolscache.NamespaceIndex, namespace)
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, reports...)
+		for _, report := range reports {
+			times = append(times, report.Updated())
+		}
 	}
-	return all, nil
+	return times, nil
 }
 
-// findNextExpiry returns the time at which the next of the reports is outdated, or zero.
-func findNextExpiry(reports []*pool.Report, now time.Time) time.Time {
+// findNextExpiry returns the time at which the next of the scans is outdated, or zero.
+func findNextExpiry(scanTimes []time.Time, now time.Time) time.Time {
 	var next time.Time
-	for _, report := range reports {
-		if expiry := report.Updated().Add(coverage.MaxAge + time.Second); expiry.After(now) {
+	for _, scanned := range scanTimes {
+		if expiry := scanned.Add(coverage.MaxAge + time.Second); expiry.After(now) {
 			next = earliest(next, expiry)
 		}
 	}

@@ -5,7 +5,6 @@ package coveragecheck
 
 import (
 	"context"
-	"slices"
 	"strings"
 	"time"
 
@@ -117,7 +116,7 @@ func (r *Reconciler) handleReport(t findings.ReportType, report *pool.Report) {
 		return
 	}
 	name, scanned, subjects := report.GetNamespace(), report.Updated(), report.Subjects()
-	digests := slices.Collect(report.Digests)
+	digests := report.Digests()
 	if now := r.Clock.Now(); scanned.After(now) {
 		scanned = now
 	}
@@ -125,8 +124,11 @@ func (r *Reconciler) handleReport(t findings.ReportType, report *pool.Report) {
 	defer r.mu.Unlock()
 	r.lastScan = later(r.lastScan, scanned)
 	interval := r.interval()
-	if n := r.namespaces[name]; n != nil && n.hasFindingFor(subjects) {
-		interval = shortInterval
+	if n := r.namespaces[name]; n != nil {
+		n.lastReportChange = r.Clock.Now()
+		if n.hasFindingFor(subjects) {
+			interval = shortInterval
+		}
 	}
 	r.scheduleAfter(name, interval)
 	for other, n := range r.namespaces {
