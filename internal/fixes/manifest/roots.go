@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
@@ -337,7 +338,7 @@ func (s *search) findYielding(c Container) []candidate {
 }
 
 func (s *search) explainNoRoot(c Container) error {
-	for _, application := range s.findResources(render.KindApplication) {
+	for _, application := range s.findResources(deployer.KindApplication) {
 		metadata, _ := application["metadata"].(map[string]any)
 		annotations, _ := metadata["annotations"].(map[string]any)
 		if err := checkAutomation(s.query, []string{fmt.Sprint(annotations[updaterAnnotation+"image-list"])}); err != nil {

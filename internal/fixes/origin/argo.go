@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/deployer"
 )
 
 // pinnedRevision matches a commit, a reference that is not a branch, or a range of versions. A plain tag looks like a branch.
@@ -31,17 +32,20 @@ func (f Finder) getTracking(ctx context.Context, o *unstructured.Unstructured) (
 	}
 	var unconfirmed error
 	for _, namespace := range namespaces {
-		application, err := f.get(ctx, Ref{KindApplication, namespace, name})
-		switch {
-		case err != nil:
+		resource, err := f.get(ctx, Ref{KindApplication, namespace, name})
+		if err != nil {
 			return nil, err
-		case application == nil:
+		}
+		if resource == nil {
+			continue
+		}
+		switch application := deployer.Read[deployer.Application](resource.Object); {
 		case isTrackedOnlyByChartLabel(o) && !isForThisCluster(application):
-		case isInResources(o, application):
-			return application, nil
+		case isMember(o, application.Members()):
+			return resource, nil
 		case isTrackedOnlyByChartLabel(o):
 		default:
-			unconfirmed = notConfirmed(o, application, "its status.resources does not list the "+o.GetKind())
+			unconfirmed = notConfirmed(o, resource, "its status.resources does not list the "+o.GetKind())
 		}
 	}
 	return nil, unconfirmed
@@ -53,43 +57,23 @@ func isTrackedOnlyByChartLabel(o *unstructured.Unstructured) bool {
 }
 
 // isForThisCluster can be false for this cluster too, if it is registered under its external address.
-func isForThisCluster(application *unstructured.Unstructured) bool {
-	destination := field[map[string]any](application.Object, "spec", "destination")
-	return slices.Contains([]string{"", "in-cluster", "https://kubernetes.default.svc"},
-		strings.TrimSuffix(cmp.Or(text(destination, "server"), text(destination, "name")), "/"))
+func isForThisCluster(application deployer.Application) bool {
+	destination := application.Spec.Destination
+	return slices.Contains([]string{"", "in-cluster", "https://kubernetes.default.svc"}, strings.TrimSuffix(cmp.Or(destination.Server, destination.Name), "/"))
 }
 
 // hasCompared reports whether Argo CD could read the current sources of an Application.
-func hasCompared(application *unstructured.Unstructured) bool {
-	hasFailed := slices.ContainsFunc(objects(application.Object, "status", "conditions"), func(condition map[string]any) bool {
-		return text(condition, "type") == "ComparisonError" || text(condition, "type") == "InvalidSpecError"
+func hasCompared(application deployer.Application) bool {
+	hasFailed := slices.ContainsFunc(application.Status.Conditions, func(c deployer.Condition) bool {
+		return c.Type == "ComparisonError" || c.Type == "InvalidSpecError"
 	})
-	compared := field[map[string]any](application.Object, "status", "sync", "comparedTo")
+	compared := application.Status.Sync.ComparedTo
 	if hasFailed || compared == nil {
 		return !hasFailed
 	}
-	return slices.EqualFunc(sourcesOf(compared), sourcesOf(field[map[string]any](application.Object, "spec")), func(a, b map[string]any) bool {
-		return text(a, "repoURL") == text(b, "repoURL") && text(a, "path") == text(b, "path")
+	return slices.EqualFunc(compared.AllSources(), application.Spec.AllSources(), func(a, b deployer.ApplicationSource) bool {
+		return a.RepoURL == b.RepoURL && a.Path == b.Path
 	})
-}
-
-func isInResources(o, application *unstructured.Unstructured) bool {
-	return slices.ContainsFunc(objects(application.Object, "status", "resources"), func(r map[string]any) bool {
-		// Argo CD lists any resource that has its label, but marks those that are not in Git for pruning.
-		return !field[bool](r, "requiresPruning") && isMember(o, member{text(r, "group"), text(r, "kind"), text(r, "namespace"), text(r, "name")})
-	})
-}
-
-// sourcesOf returns the sources of an Application.
-func sourcesOf(spec map[string]any) []map[string]any {
-	if sources := objects(spec, "sources"); len(sources) > 0 {
-		return sources
-	}
-	return []map[string]any{field[map[string]any](spec, "source")}
-}
-
-func isChartSource(source map[string]any) bool {
-	return text(source, "chart") != "" || strings.HasPrefix(text(source, "repoURL"), "oci://")
 }
 
 func (f Finder) findApplication(ctx context.Context, o *unstructured.Unstructured) (*Origin, error) {
@@ -134,21 +118,23 @@ func (f Finder) findParent(ctx context.Context, application *unstructured.Unstru
 }
 
 // readApplication takes Git from the first source in Git, and Release from the first chart. An error is a *Problem.
-func readApplication(application *unstructured.Unstructured) (*Origin, error) {
-	o, spec := newOrigin(application)
+func readApplication(resource *unstructured.Unstructured) (*Origin, error) {
+	application := deployer.Read[deployer.Application](resource.Object)
+	o := newOrigin(resource)
+	o.Revision = fmt.Sprint(application.Status.Sync.Revision, application.Status.Sync.Revisions)
 	if !hasCompared(application) {
 		return o, notFetched(o.Ref)
 	}
-	sources := sourcesOf(spec)
-	if i := slices.IndexFunc(sources, isChartSource); i >= 0 {
-		o.Release = readRelease(application, sources[i], i)
+	sources := application.Spec.AllSources()
+	if i := slices.IndexFunc(sources, deployer.ApplicationSource.IsChart); i >= 0 {
+		o.Release = readRelease(o.Ref, application, i)
 	}
-	i := slices.IndexFunc(sources, func(source map[string]any) bool { return !isChartSource(source) })
+	i := slices.IndexFunc(sources, func(source deployer.ApplicationSource) bool { return !source.IsChart() })
 	if i < 0 {
 		return o, nil
 	}
 	var err error
-	o.Source.RepoURL = text(sources[i], "repoURL")
+	o.Source.RepoURL = sources[i].RepoURL
 	o.Git, err = readGitSource(o.Ref, sources[i])
 	if err != nil {
 		return o, err
@@ -163,12 +149,13 @@ func readApplication(application *unstructured.Unstructured) (*Origin, error) {
 	return o, nil
 }
 
-func readGitSource(application Ref, source map[string]any) (Git, error) {
-	repository, err := repositoryOf(application, text(source, "repoURL"))
+func readGitSource(application Ref, source deployer.ApplicationSource) (Git, error) {
+	repository, err := repositoryOf(application, source.RepoURL)
+	git := Git{Repository: repository, Path: cleanPath(source.Path)}
 	if err != nil {
-		return Git{}, err
+		return git, err
 	}
-	git, revision := Git{Repository: repository, Path: cleanPath(text(source, "path"))}, strings.TrimPrefix(text(source, "targetRevision"), "refs/heads/")
+	revision := strings.TrimPrefix(source.TargetRevision, "refs/heads/")
 	if pinnedRevision.MatchString(revision) {
 		return git, Pinned(application, "targetRevision", revision)
 	}
@@ -178,39 +165,28 @@ func readGitSource(application Ref, source map[string]any) (Git, error) {
 	return git, nil
 }
 
-func readRelease(application *unstructured.Unstructured, source map[string]any, index int) *Release {
-	helm := field[map[string]any](source, "helm")
+// readRelease describes the chart that is the source with the given index.
+func readRelease(ref Ref, application deployer.Application, index int) *Release {
+	source := application.Spec.AllSources()[index]
+	helm := source.Helm
 	release := &Release{
-		Name: cmp.Or(text(helm, "releaseName"), application.GetName()), Namespace: text(application.Object, "spec", "destination", "namespace"),
-		Chart: chartOf(source), Values: field[map[string]any](helm, "valuesObject"),
-		HasOtherValues: len(field[[]any](helm, "valueFiles"))+len(objects(helm, "parameters"))+len(objects(helm, "fileParameters")) > 0,
+		Name: application.ReleaseName(source), Namespace: application.Spec.Destination.Namespace, Values: helm.ValuesObject,
+		HasOtherValues: len(helm.ValueFiles)+len(helm.Parameters)+len(helm.FileParameters) > 0,
 	}
-	if release.Values == nil && yaml.Unmarshal([]byte(text(helm, "values")), &release.Values) != nil {
+	if release.Values == nil && yaml.Unmarshal([]byte(helm.Values), &release.Values) != nil {
 		release.HasOtherValues = true
 	}
-	chart := &release.Chart
-	chart.VersionIn, chart.VersionField = refOf(application), "spec.source.targetRevision"
-	chart.Deployed = text(application.Object, "status", "sync", "revision")
-	if len(objects(application.Object, "spec", "sources")) > 0 {
-		chart.VersionField = fmt.Sprintf("spec.sources[%d].targetRevision", index)
+	field := "spec.source.targetRevision"
+	if len(application.Spec.Sources) > 0 {
+		field = fmt.Sprintf("spec.sources[%d].targetRevision", index)
 	}
-	if revisions := field[[]any](application.Object, "status", "sync", "revisions"); index < len(revisions) {
-		chart.Deployed, _ = revisions[index].(string)
+	release.Chart.locate(source.RemoteChart(), ref, field)
+	deployed := application.Status.Sync.Revision
+	if revisions := application.Status.Sync.Revisions; index < len(revisions) {
+		deployed = revisions[index]
 	}
-	if strings.HasPrefix(chart.Deployed, "sha256:") { // the revision of an oci:// source
-		chart.Deployed = ""
+	if !strings.HasPrefix(deployed, "sha256:") { // the revision of an oci:// source
+		release.Chart.Deployed = deployed
 	}
 	return release
-}
-
-func chartOf(source map[string]any) Chart {
-	chart := Chart{Repository: strings.TrimRight(text(source, "repoURL"), "/"), Name: text(source, "chart"), Version: text(source, "targetRevision")}
-	switch {
-	case !strings.Contains(chart.Repository, "://"): // Argo CD writes the registry of a chart without a scheme
-		chart.Repository = "oci://" + chart.Repository
-	case strings.HasPrefix(chart.Repository, "oci://"): // and with a scheme, the URL includes the chart
-		i := strings.LastIndex(chart.Repository, "/")
-		chart.Repository, chart.Name = chart.Repository[:i], chart.Repository[i+1:]
-	}
-	return chart
 }

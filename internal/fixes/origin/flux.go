@@ -6,8 +6,6 @@ package origin
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
-	"fmt"
 	"path"
 	"slices"
 	"strings"
@@ -16,11 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fixes/render"
+	"github.com/candor-dev/candor/internal/fixes/deployer"
 )
-
-// maxReleaseName is the length of the longest name that Helm accepts.
-const maxReleaseName = 53
 
 // sourceFailures lists the reasons with which a Kustomization or HelmRelease reports that it cannot use its source.
 var sourceFailures = []string{"AccessDenied", "ArtifactFailed"}
@@ -28,36 +23,27 @@ var sourceFailures = []string{"AccessDenied", "ArtifactFailed"}
 // getLabeled returns the Kustomization or HelmRelease that the labels of o name, or nil.
 func (f Finder) getLabeled(ctx context.Context, kind string, o *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	labels, group := o.GetLabels(), apis[kind].group
-	owner, err := f.get(ctx, Ref{kind, labels[group+"/namespace"], labels[group+"/name"]})
-	if owner != nil && field[any](owner.Object, "spec", "kubeConfig") != nil {
-		return nil, notConfirmed(o, owner, "that resource deploys to another cluster")
-	}
-	return owner, err
-}
-
-func isInInventory(o, owner *unstructured.Unstructured) bool {
-	return slices.ContainsFunc(objects(owner.Object, "status", "inventory", "entries"), func(entry map[string]any) bool {
-		parts := strings.Split(text(entry, "id"), "_")
-		return len(parts) == 4 && isMember(o, member{namespace: parts[0], name: parts[1], group: parts[2], kind: parts[3]})
-	})
+	return f.get(ctx, Ref{kind, labels[group+"/namespace"], labels[group+"/name"]})
 }
 
 // readKustomization returns the Kustomization that applies o, as an origin and as a resource.
 func (f Finder) readKustomization(ctx context.Context, o *unstructured.Unstructured) (*Origin, *unstructured.Unstructured, error) {
-	kustomization, err := f.getLabeled(ctx, KindKustomization, o)
-	if kustomization == nil {
+	resource, err := f.getLabeled(ctx, KindKustomization, o)
+	if resource == nil {
 		return nil, nil, err
 	}
-	if !isInInventory(o, kustomization) {
-		return nil, nil, notConfirmed(o, kustomization, "its status.inventory does not list the "+o.GetKind())
+	k := deployer.Read[deployer.Kustomization](resource.Object)
+	if k.Spec.KubeConfig != nil || !isMember(o, k.Status.Members()) {
+		return nil, nil, notConfirmed(o, resource, "its status.inventory does not list the "+o.GetKind()+" in this cluster")
 	}
-	found, spec := newOrigin(kustomization)
-	if !hasAcceptedSource(kustomization) {
-		return found, kustomization, notFetched(found.Ref)
+	found := newOrigin(resource)
+	if !hasAcceptedSource(k.Metadata, k.Status) {
+		return found, resource, notFetched(found.Ref)
 	}
-	found.Git, err = f.readGitRepository(ctx, found.Ref, sourceRef(found.Ref, spec, "sourceRef"))
-	found.Git.Path = cleanPath(text(spec, "path"))
-	return found, kustomization, err
+	source := k.Spec.SourceRef
+	found.Git, err = f.readGitRepository(ctx, found, Ref{source.Kind, cmp.Or(source.Namespace, found.Namespace), source.Name})
+	found.Git.Path = cleanPath(k.Spec.Path)
+	return found, resource, err
 }
 
 // findKustomization also looks for the Kustomization that applies the origin, because the origin's own spec can set an image.
@@ -77,93 +63,84 @@ func (f Finder) findKustomization(ctx context.Context, o *unstructured.Unstructu
 	return found, nil
 }
 
-func readyCondition(o *unstructured.Unstructured) map[string]any {
-	for _, condition := range objects(o.Object, "status", "conditions") {
-		if text(condition, "type") == "Ready" {
-			return condition
-		}
-	}
-	return nil
-}
-
-// isOutdated reports whether a status or a condition describes an earlier spec.
-func isOutdated(o *unstructured.Unstructured, status map[string]any) bool {
-	observed, isSet, _ := unstructured.NestedNumberAsFloat64(status, "observedGeneration")
-	return isSet && int64(observed) != o.GetGeneration()
+// isOutdated reports whether a generation in a status is set, and belongs to an earlier spec.
+func isOutdated(generation *int64, metadata deployer.Metadata) bool {
+	return generation != nil && *generation != metadata.Generation
 }
 
 // hasAcceptedSource reports whether Flux could use the source in the current spec of a Kustomization or HelmRelease. Flux can forbid a
 // reference to another namespace, and the rest of the status then still describes an earlier spec.
-func hasAcceptedSource(o *unstructured.Unstructured) bool {
-	ready := readyCondition(o)
-	if isOutdated(o, ready) || slices.Contains(sourceFailures, text(ready, "reason")) {
+func hasAcceptedSource(metadata deployer.Metadata, status deployer.FluxStatus) bool {
+	ready := status.Ready()
+	if isOutdated(ready.ObservedGeneration, metadata) || slices.Contains(sourceFailures, ready.Reason) {
 		return false
 	}
 	// A HelmRelease reports progress before it checks the reference, but records an attempt only after it has loaded the chart.
-	attempted, hasAttempted, _ := unstructured.NestedNumberAsFloat64(o.Object, "status", "lastAttemptedGeneration")
-	return !hasAttempted || int64(attempted) == o.GetGeneration()
+	return !isOutdated(status.LastAttemptedGeneration, metadata)
 }
 
 // hasFetched reports whether Flux could read the current URL of a GitRepository. Its CRD defaults status.observedGeneration to -1.
-func hasFetched(source *unstructured.Unstructured) bool {
-	ready := readyCondition(source)
-	return text(ready, "status") != "False" && !isOutdated(source, ready) && !isOutdated(source, field[map[string]any](source.Object, "status"))
+func hasFetched(source deployer.Source) bool {
+	ready := source.Status.Ready()
+	return ready.Status != "False" && !isOutdated(ready.ObservedGeneration, source.Metadata) &&
+		!isOutdated(source.Status.ObservedGeneration, source.Metadata)
 }
 
-func sourceRef(user Ref, spec map[string]any, names ...string) Ref {
-	ref := field[map[string]any](spec, names...)
-	return Ref{text(ref, "kind"), cmp.Or(text(ref, "namespace"), user.Namespace), text(ref, "name")}
-}
-
-func (f Finder) getSource(ctx context.Context, user, source Ref) (render.Resource, error) {
+func (f Finder) getSource(ctx context.Context, user, source Ref) (*unstructured.Unstructured, error) {
 	o, err := f.get(ctx, source)
-	if err != nil {
-		return nil, err
-	}
-	if o == nil {
+	if o == nil && err == nil {
 		return nil, problemf(candorv1alpha1.ReasonOriginNotFound, "%s, the source of %s, does not exist. Create it, or correct the reference.", source, user)
 	}
-	if source.Kind == kindGitRepository && !hasFetched(o) {
-		return nil, notFetched(source)
-	}
-	return declared(o), nil
+	return o, err
 }
 
-func (f Finder) readGitRepository(ctx context.Context, user, source Ref) (Git, error) {
-	if source.Kind != kindGitRepository {
-		return Git{}, problemf(candorv1alpha1.ReasonOriginNotSupported, "The source of %s is %s instead of a GitRepository. %s", user, source, RemedyGitOpsRepo)
+func (f Finder) readGitRepository(ctx context.Context, user *Origin, ref Ref) (Git, error) {
+	if ref.Kind != deployer.KindGitRepository {
+		return Git{}, problemf(candorv1alpha1.ReasonOriginNotSupported, "The source of %s is %s instead of a GitRepository. %s", user.Ref, ref, RemedyGitOpsRepo)
 	}
-	resource, err := f.getSource(ctx, user, source)
+	resource, err := f.getSource(ctx, user.Ref, ref)
 	if err != nil {
 		return Git{}, err
 	}
-	repository, err := repositoryOf(source, text(resource, "spec", "url"))
-	if err != nil {
-		return Git{}, err
+	source := deployer.Read[deployer.Source](resource.Object)
+	if !hasFetched(source) {
+		return Git{}, notFetched(ref)
 	}
-	git, ref := Git{Repository: repository}, field[map[string]any](resource, "spec", "ref")
-	for _, name := range []string{"commit", "name", "semver", "tag"} { // in Flux's order of precedence
-		value := text(ref, name)
-		branch, isBranch := strings.CutPrefix(value, "refs/heads/")
-		switch {
-		case name == "name" && isBranch:
-			git.Branch = branch
-			return git, nil
-		case value != "":
-			return git, Pinned(source, "spec.ref."+name, value)
-		}
+	repository, err := repositoryOf(ref, source.Spec.URL)
+	git := Git{Repository: repository}
+	selected := source.Spec.Ref
+	branch, isBranch := strings.CutPrefix(selected.Name, "refs/heads/")
+	switch { // in Flux's order of precedence
+	case err != nil:
+		return git, err
+	case selected.Commit != "":
+		return git, Pinned(ref, "spec.ref.commit", selected.Commit)
+	case isBranch:
+		git.Branch = branch
+	case selected.Name != "":
+		return git, Pinned(ref, "spec.ref.name", selected.Name)
+	case selected.SemVer != "":
+		return git, Pinned(ref, "spec.ref.semver", selected.SemVer)
+	case selected.Tag != "":
+		return git, Pinned(ref, "spec.ref.tag", selected.Tag)
+	default:
+		git.Branch = cmp.Or(selected.Branch, "master")
 	}
-	git.Branch = cmp.Or(text(ref, "branch"), "master")
 	return git, nil
 }
 
-// releaseName returns the name under which Flux installs a HelmRelease.
-func releaseName(ref Ref, spec map[string]any) string {
-	name := cmp.Or(text(spec, "releaseName"), strings.TrimPrefix(text(spec, "targetNamespace")+"-"+ref.Name, "-"))
-	if len(name) > maxReleaseName {
-		return fmt.Sprintf("%.40s-%.6x", name, sha256.Sum256([]byte(name)))
+// isInRelease reports whether a HelmRelease installs o in this cluster.
+func isInRelease(o *unstructured.Unstructured, release deployer.HelmRelease) bool {
+	installedAs := o.GetAnnotations()["meta.helm.sh/release-name"]
+	switch {
+	case release.Spec.KubeConfig != nil:
+		return false
+	case o.GetNamespace() != release.ReleaseNamespace():
+		return false
+	case installedAs == "": // Helm annotates the resources that it creates, but not those that an operator creates from them
+		return metav1.GetControllerOf(o) != nil
 	}
-	return name
+	return installedAs == release.ReleaseName()
 }
 
 func (f Finder) findHelmRelease(ctx context.Context, o *unstructured.Unstructured) (*Origin, error) {
@@ -171,29 +148,24 @@ func (f Finder) findHelmRelease(ctx context.Context, o *unstructured.Unstructure
 	if resource == nil {
 		return nil, err
 	}
-	found, spec := newOrigin(resource)
-	ref := found.Ref
-	release := &Release{
-		Name: releaseName(ref, spec), Namespace: cmp.Or(text(spec, "targetNamespace"), ref.Namespace), Values: field[map[string]any](spec, "values"),
-		HasOtherValues: len(objects(spec, "valuesFrom"))+len(field[[]any](spec, "chart", "spec", "valuesFiles")) > 0,
+	release := deployer.Read[deployer.HelmRelease](resource.Object)
+	if !isInRelease(o, release) {
+		return nil, notConfirmed(o, resource, "the "+o.GetKind()+" is not part of its release in this cluster")
 	}
-	// Helm annotates the resources that it creates, but not those that an operator creates from them.
-	installedAs := o.GetAnnotations()["meta.helm.sh/release-name"]
-	isInRelease := installedAs == release.Name || installedAs == "" && metav1.GetControllerOf(o) != nil
-	if !isInRelease || o.GetNamespace() != release.Namespace {
-		return nil, notConfirmed(o, resource, "the "+o.GetKind()+" is not part of its release")
+	found := newOrigin(resource)
+	deployed := ""
+	if history := release.Status.History; len(history) > 0 {
+		deployed = history[0].ChartVersion
+		found.Revision = deployed + " " + history[0].ConfigDigest
 	}
-	if !hasAcceptedSource(resource) {
-		return found, notFetched(ref)
+	if !hasAcceptedSource(release.Metadata, release.Status) {
+		return found, notFetched(found.Ref)
 	}
-	found.Release = release
-	chartGit, err := f.readChart(ctx, found, spec)
-	if history := objects(resource.Object, "status", "history"); len(history) > 0 {
-		release.Chart.Deployed = text(history[0], "chartVersion")
+	found.Release = &Release{
+		Name: release.ReleaseName(), Namespace: release.ReleaseNamespace(), Chart: Chart{Deployed: deployed}, Values: release.Spec.Values,
+		HasOtherValues: len(release.Spec.ValuesFrom)+len(release.Spec.Chart.Spec.ValuesFiles) > 0,
 	}
-	if release.Chart.VersionIn.Kind == kindOCIRepository { // Flux appends the digest
-		release.Chart.Deployed, _, _ = strings.Cut(release.Chart.Deployed, "+")
-	}
+	chartGit, err := f.readChart(ctx, found, release)
 	if err != nil {
 		return found, err
 	}
@@ -205,49 +177,50 @@ func (f Finder) findHelmRelease(ctx context.Context, o *unstructured.Unstructure
 	case err != nil:
 		return found, err
 	case parent == nil:
-		return found, problemf(candorv1alpha1.ReasonOriginNotFound, "No Kustomization applies %s from Git. %s", ref, RemedyGitOpsRepo)
+		return found, problemf(candorv1alpha1.ReasonOriginNotFound, "No Kustomization applies %s from Git. %s", found.Ref, RemedyGitOpsRepo)
 	case chartGit != nil && !chartGit.isOnBranchOf(found.Git):
 		return found, problemf(candorv1alpha1.ReasonOriginNotSupported,
-			"The chart of %s is in another Git repository or branch than the HelmRelease. Change the image yourself.", ref)
+			"The chart of %s is in another Git repository or branch than the HelmRelease. Change the image yourself.", found.Ref)
 	}
 	return found, nil
 }
 
 // readChart sets the chart of a HelmRelease. If the chart is in Git, it returns that place.
-func (f Finder) readChart(ctx context.Context, o *Origin, releaseSpec map[string]any) (*Git, error) {
-	chart, template := &o.Release.Chart, field[map[string]any](releaseSpec, "chart", "spec")
-	source := sourceRef(o.Ref, template, "sourceRef")
-	if template == nil {
-		source = sourceRef(o.Ref, releaseSpec, "chartRef")
-	}
-	chart.Name = text(template, "chart")
-	if source.Kind == kindGitRepository {
-		chart.Name, chart.Path = path.Base(chart.Name), cmp.Or(cleanPath(chart.Name), ".")
-		git, err := f.readGitRepository(ctx, o.Ref, source)
+func (f Finder) readChart(ctx context.Context, o *Origin, release deployer.HelmRelease) (*Git, error) {
+	chart := &o.Release.Chart
+	template := release.Spec.Chart.Spec
+	reference := release.ChartSource()
+	ref := Ref{reference.Kind, reference.Namespace, reference.Name}
+	chart.Name = template.Chart
+	if ref.Kind == deployer.KindGitRepository {
+		chart.Name = path.Base(template.Chart)
+		chart.Path = cmp.Or(cleanPath(template.Chart), ".")
+		git, err := f.readGitRepository(ctx, o, ref)
 		return &git, err
 	}
-	if source.Kind != kindHelmRepository && source.Kind != kindOCIRepository {
-		return nil, problemf(candorv1alpha1.ReasonOriginNotSupported, "Candor cannot read the chart of %s from a %s. Change the image yourself.", o.Ref, source.Kind)
+	if ref.Kind != deployer.KindHelmRepository && ref.Kind != deployer.KindOCIRepository {
+		return nil, problemf(candorv1alpha1.ReasonOriginNotSupported, "Candor cannot read the chart of %s from a %s. Change the image yourself.", o.Ref, ref.Kind)
 	}
-	resource, err := f.getSource(ctx, o.Ref, source)
+	resource, err := f.getSource(ctx, o.Ref, ref)
 	if err != nil {
 		return nil, err
 	}
-	o.Source.Related = append(o.Source.Related, resource)
-	spec := field[map[string]any](resource, "spec")
-	chart.Repository = strings.TrimRight(text(spec, "url"), "/")
-	if name := text(spec, "secretRef", "name"); name != "" {
-		chart.Secret = Ref{"Secret", source.Namespace, name}
+	o.Source.Related = append(o.Source.Related, declared(resource))
+	source := deployer.Read[deployer.Source](resource.Object).Spec
+	if name := source.SecretRef.Name; name != "" {
+		chart.Secret = Ref{"Secret", ref.Namespace, name}
 	}
-	if source.Kind == kindHelmRepository {
-		chart.Version, chart.VersionIn, chart.VersionField = cmp.Or(text(template, "version"), "*"), o.Ref, "spec.chart.spec.version"
+	if ref.Kind == deployer.KindHelmRepository {
+		chart.locate(source.HelmChart(template), o.Ref, "spec.chart.spec.version")
+		chart.Version = cmp.Or(chart.Version, "*")
 		return nil, nil
 	}
-	directory, name := path.Split(chart.Repository)
-	chart.Repository, chart.Name, chart.Digest = strings.TrimSuffix(directory, "/"), name, text(spec, "ref", "digest")
-	chart.Version, chart.VersionIn, chart.VersionField = cmp.Or(text(spec, "ref", "tag"), "latest"), source, "spec.ref.tag"
-	if constraint := text(spec, "ref", "semver"); constraint != "" {
-		chart.Version, chart.VersionField = constraint, "spec.ref.semver"
+	field := "spec.ref.tag"
+	if source.Ref.SemVer != "" {
+		field = "spec.ref.semver"
 	}
+	chart.locate(source.OCIChart(), ref, field)
+	chart.Version = cmp.Or(chart.Version, "latest")
+	chart.Deployed, _, _ = strings.Cut(chart.Deployed, "+") // Flux appends the digest
 	return nil, nil
 }

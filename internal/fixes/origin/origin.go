@@ -9,7 +9,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -20,29 +19,28 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
 // The kinds of an origin.
 const (
-	KindKustomization = render.KindKustomization
-	KindHelmRelease   = render.KindHelmRelease
-	KindApplication   = render.KindApplication
+	KindKustomization = deployer.KindKustomization
+	KindHelmRelease   = deployer.KindHelmRelease
+	KindApplication   = deployer.KindApplication
 )
-
-const kindGitRepository, kindHelmRepository, kindOCIRepository = "GitRepository", "HelmRepository", "OCIRepository"
 
 // apis has the group and the supported versions of each kind, newest first.
 var apis = map[string]struct {
 	group    string
 	versions []string
 }{
-	KindKustomization:  {"kustomize.toolkit.fluxcd.io", []string{"v1"}},
-	KindHelmRelease:    {"helm.toolkit.fluxcd.io", []string{"v2", "v2beta2", "v2beta1"}},
-	KindApplication:    {"argoproj.io", []string{"v1alpha1"}},
-	kindGitRepository:  {"source.toolkit.fluxcd.io", []string{"v1"}},
-	kindHelmRepository: {"source.toolkit.fluxcd.io", []string{"v1", "v1beta2"}},
-	kindOCIRepository:  {"source.toolkit.fluxcd.io", []string{"v1", "v1beta2"}},
+	KindKustomization:           {deployer.GroupKustomize, []string{"v1"}},
+	KindHelmRelease:             {deployer.GroupHelm, []string{"v2", "v2beta2", "v2beta1"}},
+	KindApplication:             {deployer.GroupArgo, []string{"v1alpha1"}},
+	deployer.KindGitRepository:  {deployer.GroupSource, []string{"v1"}},
+	deployer.KindHelmRepository: {deployer.GroupSource, []string{"v1", "v1beta2"}},
+	deployer.KindOCIRepository:  {deployer.GroupSource, []string{"v1", "v1beta2"}},
 }
 
 // Ref identifies a resource.
@@ -108,6 +106,16 @@ type Chart struct {
 	Secret Ref
 }
 
+// locate sets the fields of a chart outside Git.
+func (c *Chart) locate(remote deployer.Chart, versionIn Ref, versionField string) {
+	c.Repository = remote.Repository
+	c.Name = remote.Name
+	c.Version = remote.Version
+	c.Digest = remote.Digest
+	c.VersionIn = versionIn
+	c.VersionField = versionField
+}
+
 // Problem is the reason and the message of a condition.
 type Problem struct{ Reason, Message string }
 
@@ -166,23 +174,20 @@ func (f Finder) get(ctx context.Context, ref Ref) (*unstructured.Unstructured, e
 	return nil, nil
 }
 
-// newOrigin returns an origin whose Source has only the given resource, and that resource's spec.
-func newOrigin(o *unstructured.Unstructured) (*Origin, map[string]any) {
-	found := &Origin{Ref: refOf(o), Source: render.Source{Chain: []render.Resource{declared(o)}}, Revision: revisionOf(o)}
-	return found, field[map[string]any](o.Object, "spec")
-}
-
-func revisionOf(o *unstructured.Unstructured) string {
-	if history := objects(o.Object, "status", "history"); o.GetKind() == KindHelmRelease && len(history) > 0 {
-		return text(history[0], "chartVersion") + " " + text(history[0], "configDigest")
-	}
-	return fmt.Sprint(text(o.Object, "status", "sync", "revision"), field[[]any](o.Object, "status", "sync", "revisions"))
+// newOrigin returns an origin whose Source has only the given resource.
+func newOrigin(o *unstructured.Unstructured) *Origin {
+	// The hashes of Revision are stored, so its form must not change.
+	return &Origin{Ref: refOf(o), Source: render.Source{Chain: []render.Resource{declared(o)}}, Revision: "[]"}
 }
 
 // declared returns the parts of a resource that a rendering depends on.
 func declared(o *unstructured.Unstructured) render.Resource {
-	annotations := maps.Clone(field[map[string]any](o.Object, "metadata", "annotations"))
-	maps.DeleteFunc(annotations, func(key string, _ any) bool { return !strings.HasPrefix(key, "argocd-image-updater.argoproj.io/") })
+	annotations := map[string]any{}
+	for key, value := range o.GetAnnotations() {
+		if strings.HasPrefix(key, "argocd-image-updater.argoproj.io/") {
+			annotations[key] = value
+		}
+	}
 	metadata := map[string]any{"namespace": o.GetNamespace(), "name": o.GetName()}
 	if len(annotations) > 0 {
 		metadata["annotations"] = annotations
@@ -213,18 +218,23 @@ func (o *Origin) SourceFor(versions ...string) render.Source {
 	return source
 }
 
-// member is a resource as it appears in the inventory of Flux or Argo CD.
-type member struct{ group, kind, namespace, name string }
-
-// isMember reports whether o or its controller is the given member. Operators copy labels from their custom resources to workloads.
-func isMember(o *unstructured.Unstructured, m member) bool {
-	if m == (member{o.GroupVersionKind().Group, o.GetKind(), o.GetNamespace(), o.GetName()}) {
+// isMember reports whether o or its controller is one of the members. Operators copy labels from their custom resources to workloads.
+func isMember(o *unstructured.Unstructured, members []deployer.Member) bool {
+	m := deployer.Member{Group: o.GroupVersionKind().Group, Kind: o.GetKind(), Namespace: o.GetNamespace(), Name: o.GetName()}
+	if slices.Contains(members, m) {
 		return true
 	}
 	owner := metav1.GetControllerOf(o)
-	return owner != nil && m == member{schema.FromAPIVersionAndKind(owner.APIVersion, owner.Kind).Group, owner.Kind, o.GetNamespace(), owner.Name}
+	if owner == nil {
+		return false
+	}
+	m.Group = schema.FromAPIVersionAndKind(owner.APIVersion, owner.Kind).Group
+	m.Kind = owner.Kind
+	m.Name = owner.Name
+	return slices.Contains(members, m)
 }
 
+// notConfirmed repeats nothing about the claimed resource but its name, because o can belong to another team.
 func notConfirmed(o, claimed *unstructured.Unstructured, cause string) *Problem {
 	return problemf(candorv1alpha1.ReasonOriginNotConfirmed, "The metadata of %s names %s, but %s. "+
 		"Check that the %s has been applied, or correct the labels and annotations.", refOf(o), refOf(claimed), cause, claimed.GetKind())
@@ -256,23 +266,3 @@ func (o *Origin) Status() *candorv1alpha1.Origin {
 }
 
 func cleanPath(name string) string { return path.Clean("/" + name)[1:] }
-
-// field returns the value at a path, or the zero value if the path does not exist or has another type.
-func field[T any](object map[string]any, names ...string) T {
-	value, _, _ := unstructured.NestedFieldNoCopy(object, names...)
-	typed, _ := value.(T)
-	return typed
-}
-
-func text(object map[string]any, names ...string) string { return field[string](object, names...) }
-
-// objects returns the objects in the list at a path.
-func objects(object map[string]any, names ...string) []map[string]any {
-	var list []map[string]any
-	for _, item := range field[[]any](object, names...) {
-		if item, isObject := item.(map[string]any); isObject {
-			list = append(list, item)
-		}
-	}
-	return list
-}

@@ -105,8 +105,14 @@ func TestTheChartOfAReleaseIsNotReadUntilFluxHasAcceptedItsSource(t *testing.T) 
 }
 
 func TestAForgedLabelDoesNotRevealWhereAReleaseIsInstalled(t *testing.T) {
-	found := newFlux().with("HelmRelease flux/web", "targetNamespace: shop", "targetNamespace: payroll, releaseName: salaries").find(t, helmMetadata)
-	NewWithT(t).Expect(found.Problem.Message).NotTo(Or(ContainSubstring("payroll"), ContainSubstring("salaries")))
+	find := func(spec string) *origin.Origin {
+		return newFlux().with("HelmRelease flux/web", "targetNamespace: shop", spec).find(t, helmMetadata)
+	}
+	g, found := NewWithT(t), find("targetNamespace: payroll, releaseName: salaries")
+	g.Expect(found).To(Equal(&origin.Origin{Problem: found.Problem}))
+	for _, spec := range []string{"targetNamespace: other", "targetNamespace: shop, kubeConfig: {secretRef: {name: edge}}"} {
+		g.Expect(find(spec)).To(Equal(found), spec)
+	}
 }
 
 func TestAHelmReleaseOutsideGitStillHasItsChart(t *testing.T) {

@@ -10,13 +10,6 @@ import (
 	"time"
 )
 
-// Kinds of the resources that deploy manifests.
-const (
-	KindKustomization = "Kustomization"
-	KindHelmRelease   = "HelmRelease"
-	KindApplication   = "Application"
-)
-
 // Resource is a Kubernetes resource in the form of unstructured.Unstructured.Object.
 type Resource = map[string]any
 

@@ -6,34 +6,27 @@ package renderer
 import (
 	"cmp"
 	"path"
+	"reflect"
 	"regexp"
 	"strings"
 
 	"github.com/gobwas/glob"
-	"helm.sh/helm/v4/pkg/chart/v2/loader"
 	"helm.sh/helm/v4/pkg/strvals"
-	"sigs.k8s.io/kustomize/api/types"
 	"sigs.k8s.io/yaml"
 
+	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
 // urlDecoration matches the parts in which the URLs of one Git repository can differ.
 var urlDecoration = regexp.MustCompile(`^(\w+://)?([^/@]+@)?|:\d+\b|(\.git)?/?$`)
 
-func sourcesOf(application resource) []any {
-	if sources := list(application.fields, "spec", "sources"); len(sources) > 0 {
-		return sources
-	}
-	return []any{field(application.fields, "spec", "source")}
-}
-
 // isInTree reports whether a source of an Application is in the repository that is rendered.
-func (j *job) isInTree(source any) bool {
+func (j *job) isInTree(source deployer.ApplicationSource) bool {
 	normalize := func(url string) string {
 		return strings.ToLower(strings.Replace(urlDecoration.ReplaceAllString(url, ""), ":", "/", 1))
 	}
-	return j.RepoURL == "" || normalize(j.RepoURL) == normalize(text(source, "repoURL"))
+	return j.RepoURL == "" || normalize(j.RepoURL) == normalize(source.RepoURL)
 }
 
 // valuesPath resolves an item of valueFiles. An item that starts with a slash or with $ref is relative to the root.
@@ -45,78 +38,82 @@ func valuesPath(directory, file string) string {
 	return inRepository(path.Join(directory, file))
 }
 
+// application is an Application with its manifest.
+type application struct {
+	deployer.Application
+	resource
+}
+
 // renderApplication follows Argo CD's repository server.
-func (j *job) renderApplication(application resource) ([]resource, error) {
-	if images := text(application.fields, "metadata", "annotations", "argocd-image-updater.argoproj.io/image-list"); images != "" {
+func (j *job) renderApplication(r resource) ([]resource, error) {
+	typed, err := decode[deployer.Application](r, r.fields)
+	if err != nil {
+		return nil, err
+	}
+	a := application{typed, r}
+	if images := text(r.fields, "metadata", "annotations", "argocd-image-updater.argoproj.io/image-list"); images != "" {
 		j.result.Automated = append(j.result.Automated, images)
 	}
 	var all []resource
-	for _, source := range sourcesOf(application) {
-		found, err := j.renderArgoSource(application, fieldsOf(source))
+	for _, source := range a.Spec.AllSources() {
+		found, err := j.renderArgoSource(a, source)
 		if err != nil {
 			return nil, err
 		}
 		all = append(all, found...)
 	}
-	setDefaultNamespace(all, text(application.fields, "spec", "destination", "namespace"))
+	setDefaultNamespace(all, a.Spec.Destination.Namespace)
 	return all, nil
 }
 
-func (j *job) renderArgoSource(application resource, source map[string]any) ([]resource, error) {
-	url, directory := text(source, "repoURL"), inRepository(text(source, "path"))
+func (j *job) renderArgoSource(a application, source deployer.ApplicationSource) ([]resource, error) {
+	directory := inRepository(source.Path)
 	switch {
-	case text(source, "chart") != "" || strings.HasPrefix(url, "oci://"):
-		return j.renderArgoChart(application, source)
-	case text(source, "path") == "" && text(source, "ref") != "":
+	case source.IsChart():
+		return j.renderArgoChart(a, source)
+	case source.Path == "" && source.Ref != "":
 		return nil, nil
 	case !j.isInTree(source):
-		j.omit("the sources of Application %s in other repositories", application.name())
+		j.omit("the sources of Application %s in other repositories", a.name())
 		return nil, nil
 	}
-	for _, name := range []string{".argocd-source.yaml", ".argocd-source-" + application.name() + ".yaml"} {
-		var overrides map[string]any
-		if yaml.Unmarshal(j.read(path.Join(directory, name)).Content, &overrides) != nil {
+	for _, name := range []string{".argocd-source.yaml", ".argocd-source-" + a.name() + ".yaml"} {
+		if yaml.Unmarshal(j.read(path.Join(directory, name)).Content, &source) != nil {
 			return nil, refuse(render.Invalid, "The file %s is not valid YAML in UTF-8. Correct it.", path.Join(directory, name))
 		}
-		source = loader.MergeMaps(source, overrides)
 	}
-	if source["plugin"] != nil {
-		return nil, refuse(render.Plugin, "Application %s needs a plugin, which Candor does not run. Set gitOpsRepo.path and yamlPath.", application.name())
+	if source.Plugin != nil {
+		return nil, refuse(render.Plugin, "Application %s needs a plugin, which Candor does not run. Set gitOpsRepo.path and yamlPath.", a.name())
 	}
-	if j.isChart(directory) && source["kustomize"] == nil {
-		return j.renderArgoChart(application, source)
+	if j.isChart(directory) && reflect.ValueOf(source.Kustomize).IsZero() {
+		return j.renderArgoChart(a, source)
 	}
 	j.own(directory)
 	if j.findKustomization(directory) != "" {
-		return j.renderArgoKustomization(application, directory, source["kustomize"])
+		return j.renderArgoKustomization(a, directory, source.Kustomize)
 	}
-	include, includeErr := glob.Compile(cmp.Or(text(source, "directory", "include"), "*"))
-	exclude, excludeErr := glob.Compile(text(source, "directory", "exclude"))
+	return j.renderArgoDirectory(a, directory, source.Directory)
+}
+
+func (j *job) renderArgoDirectory(a application, directory string, options deployer.DirectoryOptions) ([]resource, error) {
+	include, includeErr := glob.Compile(cmp.Or(options.Include, "*"))
+	exclude, excludeErr := glob.Compile(options.Exclude)
 	if includeErr != nil || excludeErr != nil {
-		return nil, refuse(render.Invalid, "The include or exclude pattern of Application %s is not valid. Correct it.", application.name())
+		return nil, refuse(render.Invalid, "The include or exclude pattern of Application %s is not valid. Correct it.", a.name())
 	}
 	return j.readManifests(directory, func(name string, isDir bool) bool {
 		if isDir {
-			return field(source, "directory", "recurse") == true
+			return options.Recurse
 		}
 		name = strings.TrimPrefix(name, directory+"/")
 		return include.Match(name) && !exclude.Match(name)
 	})
 }
 
-func (j *job) renderArgoKustomization(application resource, directory string, options any) ([]resource, error) {
-	var spec struct {
-		Namespace, NamePrefix, NameSuffix string
-		Components, Images                []string
-		Patches                           []types.Patch
-	}
-	if err := decodeSpec(application, options, &spec); err != nil {
-		return nil, err
-	}
-	o := overlay{TargetNamespace: spec.Namespace, NamePrefix: spec.NamePrefix, NameSuffix: spec.NameSuffix, Components: spec.Components, Patches: spec.Patches}
-	for _, item := range spec.Images {
-		// An item has the form [name=]newName[:tag][@digest].
-		var image types.Image
+func (j *job) renderArgoKustomization(a application, directory string, options deployer.KustomizeOptions) ([]resource, error) {
+	var images []deployer.Image
+	for _, item := range options.Images {
+		var image deployer.Image
 		name, replacement, isRenamed := strings.Cut(item, "=")
 		image.NewName, image.Digest, _ = strings.Cut(cmp.Or(replacement, name), "@")
 		if i := strings.LastIndex(image.NewName, ":"); i > strings.LastIndex(image.NewName, "/") {
@@ -126,41 +123,32 @@ func (j *job) renderArgoKustomization(application resource, directory string, op
 		if isRenamed {
 			image.Name = name
 		}
-		o.Images = append(o.Images, image)
+		images = append(images, image)
+	}
+	o, err := newOverlay(a.resource, options.Overlay, options.Namespace, images)
+	if err != nil {
+		return nil, err
 	}
 	return j.kustomize(directory, o.apply)
 }
 
-func (j *job) renderArgoChart(application resource, source map[string]any) ([]resource, error) {
-	helm, url := source["helm"], text(source, "repoURL")
-	r := release{
-		name:      cmp.Or(text(helm, "releaseName"), application.name()),
-		namespace: cmp.Or(text(helm, "namespace"), text(application.fields, "spec", "destination", "namespace")),
-	}
-	switch name, version := text(source, "chart"), text(source, "targetRevision"); {
-	case name != "" && !strings.Contains(url, "://"):
-		r.remote = &render.Chart{Repository: "oci://" + url, Name: name, Version: version}
-	case name != "":
-		r.remote = &render.Chart{Repository: url, Name: name, Version: version}
-	case strings.HasPrefix(url, "oci://"):
-		r.remote = &render.Chart{Version: version}
-		r.remote.Repository, r.remote.Name = path.Split(strings.TrimSuffix(url, "/"))
-	default:
-		r.directory = inRepository(text(source, "path"))
-	}
-	for _, version := range list(helm, "apiVersions") {
-		r.apiVersions = append(r.apiVersions, text(version))
+func (j *job) renderArgoChart(a application, source deployer.ApplicationSource) ([]resource, error) {
+	helm := source.Helm
+	r := release{name: a.ReleaseName(source), namespace: cmp.Or(helm.Namespace, a.Spec.Destination.Namespace), apiVersions: helm.APIVersions}
+	if source.IsChart() {
+		r.remote = newChart(source.RemoteChart())
+	} else {
+		r.directory = inRepository(source.Path)
 	}
 	var files []string
-	for _, item := range list(helm, "valueFiles") {
-		name := text(item)
+	for _, name := range helm.ValueFiles {
 		file := valuesPath(r.directory, name)
 		switch {
-		case strings.Contains(name, "://") || strings.HasPrefix(name, "$") && !j.isReferenceInTree(application, name):
-			j.omit("the values file %s of Application %s", path.Base(file), application.name())
+		case strings.Contains(name, "://") || strings.HasPrefix(name, "$") && !j.isReferenceInTree(a, name):
+			j.omit("the values file %s of Application %s", path.Base(file), a.name())
 		case r.remote != nil && !strings.HasPrefix(name, "$"):
 			r.defaults = append(r.defaults, "values.yaml", name)
-		case field(helm, "ignoreMissingValueFiles") != true || j.stat(file).Path != "":
+		case !helm.IgnoreMissingValueFiles || j.stat(file).Path != "":
 			files = append(files, file)
 		}
 	}
@@ -169,35 +157,30 @@ func (j *job) renderArgoChart(application resource, source map[string]any) ([]re
 			return nil, err
 		}
 	}
-	j.ownChart(r.directory, files, field(helm, "valuesObject") != nil || field(helm, "values") != nil || field(helm, "parameters") != nil)
-	if values := fieldsOf(helm, "valuesObject"); values != nil {
-		r.merge(values)
-	} else if err := j.addValues(&r, []byte(text(helm, "values")), "Application "+application.name()); err != nil {
+	j.ownChart(r.directory, files, helm.ValuesObject != nil || helm.Values != "" || helm.Parameters != nil)
+	if helm.ValuesObject != nil {
+		r.merge(helm.ValuesObject)
+	} else if err := j.addValues(&r, []byte(helm.Values), "Application "+a.name()); err != nil {
 		return nil, err
 	}
 	r.merge(nil)
-	for _, parameter := range list(helm, "parameters") {
-		parse, value := strvals.ParseInto, text(parameter, "value")
-		if field(parameter, "forceString") == true {
+	for _, parameter := range helm.Parameters {
+		parse, value := strvals.ParseInto, parameter.Value
+		if parameter.ForceString {
 			parse = strvals.ParseIntoString
 		}
 		if !strings.HasPrefix(value, "{") {
 			value = strings.ReplaceAll(strings.ReplaceAll(value, `\,`, ","), ",", `\,`)
 		}
-		if parse(text(parameter, "name")+"="+value, r.values) != nil {
-			return nil, refuse(render.Invalid, "The parameter %s of Application %s is not valid. Correct it.", text(parameter, "name"), application.name())
+		if parse(parameter.Name+"="+value, r.values) != nil {
+			return nil, refuse(render.Invalid, "The parameter %s of Application %s is not valid. Correct it.", parameter.Name, a.name())
 		}
 	}
 	return j.renderChart(r)
 }
 
 // isReferenceInTree reports whether a values file of the form $ref/path is in the repository that is rendered.
-func (j *job) isReferenceInTree(application resource, file string) bool {
-	reference, _, _ := strings.Cut(file[1:], "/")
-	for _, source := range sourcesOf(application) {
-		if text(source, "ref") == reference {
-			return j.isInTree(source) && j.stat(".").Path != ""
-		}
-	}
-	return false
+func (j *job) isReferenceInTree(a application, file string) bool {
+	i := a.Spec.Referenced(file)
+	return i >= 0 && j.isInTree(a.Spec.AllSources()[i]) && j.stat(".").Path != ""
 }

@@ -13,37 +13,27 @@ import (
 	"helm.sh/helm/v4/pkg/strvals"
 	"sigs.k8s.io/kustomize/api/types"
 
+	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
-// overlay has the fields that a Flux Kustomization and a HelmRelease's post renderer add to a kustomization.
-type overlay struct {
-	TargetNamespace, NamePrefix, NameSuffix string
-	Components                              []string
-	Images                                  []types.Image
-	Patches                                 []types.Patch
-}
-
-func (o overlay) apply(k *types.Kustomization) {
-	k.Namespace = cmp.Or(o.TargetNamespace, k.Namespace)
-	k.NamePrefix, k.NameSuffix = cmp.Or(o.NamePrefix, k.NamePrefix), cmp.Or(o.NameSuffix, k.NameSuffix)
-	k.Components, k.Patches = append(k.Components, o.Components...), append(k.Patches, o.Patches...)
-	setImages(k, o.Images)
-}
-
 // renderFluxKustomization follows kustomize-controller. The namespace applies if the resource has none.
 func (j *job) renderFluxKustomization(r resource, namespace string) ([]resource, error) {
-	var o overlay
-	if err := decodeSpec(r, r.fields["spec"], &o); err != nil {
+	spec, err := decode[deployer.KustomizationSpec](r, r.fields["spec"])
+	if err != nil {
 		return nil, err
 	}
-	directory := inRepository(text(r.fields, "spec", "path"))
+	o, err := newOverlay(r, spec.Overlay, spec.TargetNamespace, spec.Images)
+	if err != nil {
+		return nil, err
+	}
+	directory := inRepository(spec.Path)
 	j.own(directory)
 	all, err := j.buildFluxDirectory(directory, o)
 	if err != nil {
 		return nil, err
 	}
-	variables := j.readVariables(field(r.fields, "spec", "postBuild"), cmp.Or(r.namespace(), namespace))
+	variables := j.readVariables(spec.PostBuild, cmp.Or(r.namespace(), namespace))
 	if len(variables) == 0 {
 		return all, nil
 	}
@@ -84,25 +74,28 @@ func (j *job) buildFluxDirectory(directory string, o overlay) ([]resource, error
 	})
 }
 
-func (j *job) readVariables(postBuild any, namespace string) map[string]string {
-	all := map[string]any{}
-	for _, reference := range list(postBuild, "substituteFrom") {
-		maps.Copy(all, j.readData(reference, namespace, "variables"))
+func (j *job) readVariables(postBuild deployer.PostBuild, namespace string) map[string]string {
+	all := map[string]string{}
+	for _, reference := range postBuild.SubstituteFrom {
+		data := j.readData(reference, namespace, "variables")
+		for name := range data {
+			all[name] = text(data, name)
+		}
 	}
-	maps.Copy(all, fieldsOf(postBuild, "substitute"))
+	maps.Copy(all, postBuild.Substitute)
 	variables := map[string]string{}
-	for name := range all {
-		variables[name] = strings.ReplaceAll(text(all, name), "\n", "")
+	for name, value := range all {
+		variables[name] = strings.ReplaceAll(value, "\n", "")
 	}
-	if len(list(postBuild, "substituteFrom")) > 0 {
+	if len(postBuild.SubstituteFrom) > 0 {
 		variables[""] = "" // Flux substitutes even if Candor can read none of the variables
 	}
 	return variables
 }
 
 // readData returns the data of a ConfigMap. It returns nil for a Secret, and for a ConfigMap that is not known.
-func (j *job) readData(reference any, namespace, purpose string) map[string]any {
-	kind, name := text(reference, "kind"), text(reference, "name")
+func (j *job) readData(reference deployer.DataReference, namespace, purpose string) map[string]any {
+	kind, name := reference.Kind, reference.Name
 	found := j.lookUp(kind, namespace, name)
 	switch {
 	case found != nil && found.fields["sops"] != nil:
@@ -117,22 +110,26 @@ func (j *job) readData(reference any, namespace, purpose string) map[string]any 
 
 // renderHelmRelease follows helm-controller. The namespace applies if the resource has none.
 func (j *job) renderHelmRelease(hr resource, namespace string) ([]resource, error) {
-	spec, namespace := hr.fields["spec"], cmp.Or(hr.namespace(), namespace)
-	target := text(spec, "targetNamespace")
-	r := release{name: cmp.Or(text(spec, "releaseName"), strings.TrimPrefix(target+"-"+hr.name(), "-")), namespace: cmp.Or(target, namespace)}
-	if err := j.findFluxChart(&r, hr, namespace); err != nil {
+	typed, err := decode[deployer.HelmRelease](hr, hr.fields)
+	if err != nil {
+		return nil, err
+	}
+	typed.Metadata.Namespace = cmp.Or(hr.namespace(), namespace)
+	spec := typed.Spec
+	r := release{name: typed.ReleaseName(), namespace: typed.ReleaseNamespace()}
+	if err := j.findFluxChart(&r, typed); err != nil {
 		return nil, err
 	}
 	var assignments []string
-	for _, reference := range list(spec, "valuesFrom") {
-		content := text(j.readData(reference, namespace, "values"), cmp.Or(text(reference, "valuesKey"), "values.yaml"))
-		if targetPath := text(reference, "targetPath"); targetPath != "" && content != "" {
-			assignments = append(assignments, targetPath+"="+content)
-		} else if err := j.addValues(&r, []byte(content), "ConfigMap "+text(reference, "name")); err != nil {
+	for _, reference := range spec.ValuesFrom {
+		content := text(j.readData(reference, typed.Metadata.Namespace, "values"), cmp.Or(reference.ValuesKey, "values.yaml"))
+		if reference.TargetPath != "" && content != "" {
+			assignments = append(assignments, reference.TargetPath+"="+content)
+		} else if err := j.addValues(&r, []byte(content), "ConfigMap "+reference.Name); err != nil {
 			return nil, err
 		}
 	}
-	r.merge(fieldsOf(spec, "values"))
+	r.merge(spec.Values)
 	// A value with a targetPath overrides the inline values too.
 	for _, assignment := range assignments {
 		if strvals.ParseInto(assignment, r.values) != nil {
@@ -146,9 +143,9 @@ func (j *job) renderHelmRelease(hr resource, namespace string) ([]resource, erro
 	if err != nil {
 		return nil, err
 	}
-	for _, postRenderer := range list(spec, "postRenderers") {
-		var o overlay
-		if err := decodeSpec(hr, field(postRenderer, "kustomize"), &o); err != nil {
+	for _, postRenderer := range spec.PostRenderers {
+		o, err := newOverlay(hr, deployer.Overlay{Patches: postRenderer.Kustomize.Patches}, "", postRenderer.Kustomize.Images)
+		if err != nil {
 			return nil, err
 		}
 		all, err = j.transform("postRenderers", all, o.apply)
@@ -160,51 +157,36 @@ func (j *job) renderHelmRelease(hr resource, namespace string) ([]resource, erro
 }
 
 // findFluxChart sets the chart of a release.
-func (j *job) findFluxChart(r *release, hr resource, namespace string) error {
-	follow := func(reference any) (*resource, error) {
-		namespace = cmp.Or(text(reference, "namespace"), namespace)
-		if found := j.lookUp(text(reference, "kind"), namespace, text(reference, "name")); found != nil {
-			return found, nil
-		}
-		return nil, refuse(render.ChartUnavailable, "Candor cannot find %s %s, which has the chart of HelmRelease %s. "+
-			"If Flux runs in another cluster, add its file to gitOpsRepo.paths.", text(reference, "kind"), text(reference, "name"), hr.name())
-	}
-	spec := field(hr.fields, "spec", "chart", "spec")
-	if reference := field(hr.fields, "spec", "chartRef"); reference != nil {
-		source, err := follow(reference)
+func (j *job) findFluxChart(r *release, hr deployer.HelmRelease) error {
+	reference := hr.ChartSource()
+	spec := hr.Spec.Chart.Spec
+	if reference.Kind == deployer.KindHelmChart {
+		var err error
+		spec, err = readSource[deployer.HelmChartSpec](j, hr, reference)
 		if err != nil {
 			return err
 		}
-		spec = source.fields["spec"]
-		if source.kind() == "OCIRepository" {
-			repository, name := path.Split(strings.TrimSuffix(text(spec, "url"), "/"))
-			r.remote = &render.Chart{
-				Repository: repository, Name: name, Version: cmp.Or(text(spec, "ref", "semver"), text(spec, "ref", "tag")),
-				Digest: text(spec, "ref", "digest"), Secret: secretOf(spec, namespace),
-			}
-			return nil
-		}
+		reference.Kind = spec.SourceRef.Kind
+		reference.Name = spec.SourceRef.Name
 	}
-	for _, file := range list(spec, "valuesFiles") {
-		r.defaults = append(r.defaults, text(file))
-	}
-	if text(spec, "sourceRef", "kind") != "GitRepository" {
-		source, err := follow(field(spec, "sourceRef"))
-		if err != nil {
-			return err
+	r.defaults = spec.ValuesFiles
+	if reference.Kind != deployer.KindGitRepository {
+		source, err := readSource[deployer.SourceSpec](j, hr, reference)
+		r.remote = newChart(source.HelmChart(spec))
+		if reference.Kind == deployer.KindOCIRepository {
+			r.remote = newChart(source.OCIChart())
 		}
-		r.remote = &render.Chart{
-			Repository: text(source.fields, "spec", "url"), Name: text(spec, "chart"), Version: text(spec, "version"),
-			Secret: secretOf(source.fields["spec"], namespace),
+		if name := source.SecretRef.Name; name != "" {
+			r.remote.Secret = reference.Namespace + "/" + name
 		}
-		return nil
+		return err
 	}
-	r.directory = inRepository(text(spec, "chart"))
-	if text(spec, "reconcileStrategy") != "Revision" {
+	r.directory = inRepository(spec.Chart)
+	if spec.ReconcileStrategy != "Revision" {
 		j.result.Frozen = append(j.result.Frozen, j.stat(r.directory).Path)
 	}
 	for _, file := range r.defaults {
-		if field(spec, "ignoreMissingValuesFiles") == true && j.stat(file).Path == "" {
+		if spec.IgnoreMissingValuesFiles && j.stat(file).Path == "" {
 			continue
 		}
 		if err := j.addValuesFile(r, inRepository(file)); err != nil {
@@ -215,9 +197,17 @@ func (j *job) findFluxChart(r *release, hr resource, namespace string) error {
 	return nil
 }
 
-func secretOf(spec any, namespace string) string {
-	if name := text(spec, "secretRef", "name"); name != "" {
-		return namespace + "/" + name
+// readSource returns the spec of a resource that leads to the chart of a HelmRelease.
+func readSource[Spec any](j *job, hr deployer.HelmRelease, reference deployer.Reference) (Spec, error) {
+	found := j.lookUp(reference.Kind, reference.Namespace, reference.Name)
+	if found == nil {
+		var none Spec
+		return none, refuse(render.ChartUnavailable, "Candor cannot find %s %s, which has the chart of HelmRelease %s. "+
+			"If Flux runs in another cluster, add its file to gitOpsRepo.paths.", reference.Kind, reference.Name, hr.Metadata.Name)
 	}
-	return ""
+	return decode[Spec](*found, found.fields["spec"])
+}
+
+func newChart(c deployer.Chart) *render.Chart {
+	return &render.Chart{Repository: c.Repository, Name: c.Name, Version: c.Version, Digest: c.Digest}
 }

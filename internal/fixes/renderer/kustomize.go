@@ -244,17 +244,6 @@ func (j *job) inflate(directory string, k *types.Kustomization, chart types.Helm
 	return j.renderChart(r)
 }
 
-// setImages replaces the kustomization's images that have the same names, and adds the others.
-func setImages(k *types.Kustomization, images []types.Image) {
-	for _, image := range images {
-		if i := slices.IndexFunc(k.Images, func(old types.Image) bool { return old.Name == image.Name }); i >= 0 {
-			k.Images[i] = image
-		} else {
-			k.Images = append(k.Images, image)
-		}
-	}
-}
-
 func remoteBase(name string) error {
 	return refuse(render.RemoteBase, "%s refers to a remote base or file, which Candor does not download. "+
 		"Copy it into the repository, or set gitOpsRepo.path and yamlPath.", name)

@@ -16,6 +16,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
@@ -75,11 +76,11 @@ func (j *job) renderSource() ([]resource, error) {
 			link = *inGit
 		}
 		switch link.kind() {
-		case render.KindKustomization:
+		case deployer.KindKustomization:
 			last, err = j.renderFluxKustomization(link, resource{fields: given}.namespace())
-		case render.KindHelmRelease:
+		case deployer.KindHelmRelease:
 			last, err = j.renderHelmRelease(link, resource{fields: given}.namespace())
-		case render.KindApplication:
+		case deployer.KindApplication:
 			last, err = j.renderApplication(link)
 		default:
 			err = refuse(render.Invalid, "Candor cannot render a %s.", link.kind())

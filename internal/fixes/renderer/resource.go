@@ -6,7 +6,6 @@ package renderer
 import (
 	"bufio"
 	"bytes"
-	"encoding/json"
 	"errors"
 	"io"
 	"path"
@@ -16,6 +15,7 @@ import (
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/yaml"
 
+	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
@@ -58,13 +58,13 @@ func fieldsOf(value any, keys ...string) map[string]any {
 	return result
 }
 
-// decodeSpec copies a part of a resource to a struct.
-func decodeSpec(r resource, value, into any) error {
-	encoded, err := json.Marshal(value)
-	if err != nil || json.Unmarshal(encoded, into) != nil {
-		return refuse(render.Invalid, "A field of %s %s has the wrong type. Validate its manifest.", r.kind(), r.name())
+// decode returns a typed copy of a value in a resource.
+func decode[T any](r resource, value any) (T, error) {
+	typed, err := deployer.Decode[T](value)
+	if err != nil {
+		return typed, refuse(render.Invalid, "A field of %s %s has the wrong type. Validate its manifest.", r.kind(), r.name())
 	}
-	return nil
+	return typed, nil
 }
 
 // findResource returns a resource, or nil. An empty namespace or group matches any, but an equal namespace is preferred.

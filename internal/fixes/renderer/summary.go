@@ -15,6 +15,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
@@ -163,24 +164,26 @@ func (s *summarizer) addImage(image render.Image) {
 
 // targetOf returns nil unless a resource belongs to Flux or Argo CD and deploys manifests.
 func targetOf(r resource) *render.Target {
-	spec := r.fields["spec"]
 	switch r.group() + "/" + r.kind() {
-	case "kustomize.toolkit.fluxcd.io/" + render.KindKustomization:
-		return &render.Target{Namespace: text(spec, "targetNamespace"), Paths: []string{inRepository(text(spec, "path"))}}
-	case "helm.toolkit.fluxcd.io/" + render.KindHelmRelease:
-		target := &render.Target{Namespace: cmp.Or(text(spec, "targetNamespace"), r.namespace())}
-		if text(spec, "chart", "spec", "sourceRef", "kind") == "GitRepository" {
-			target.Paths = []string{inRepository(text(spec, "chart", "spec", "chart"))}
+	case deployer.GroupKustomize + "/" + deployer.KindKustomization:
+		spec := deployer.Read[deployer.Kustomization](r.fields).Spec
+		return &render.Target{Namespace: spec.TargetNamespace, Paths: []string{inRepository(spec.Path)}}
+	case deployer.GroupHelm + "/" + deployer.KindHelmRelease:
+		release := deployer.Read[deployer.HelmRelease](r.fields)
+		target := &render.Target{Namespace: release.ReleaseNamespace()}
+		if release.ChartSource().Kind == deployer.KindGitRepository {
+			target.Paths = []string{inRepository(release.Spec.Chart.Spec.Chart)}
 		}
 		return target
-	case "argoproj.io/" + render.KindApplication:
-		target := &render.Target{Namespace: text(spec, "destination", "namespace")}
-		for _, source := range sourcesOf(r) {
-			if text(source, "path") != "" {
-				target.Paths = append(target.Paths, inRepository(text(source, "path")))
+	case deployer.GroupArgo + "/" + deployer.KindApplication:
+		spec := deployer.Read[deployer.Application](r.fields).Spec
+		target := &render.Target{Namespace: spec.Destination.Namespace}
+		for _, source := range spec.AllSources() {
+			if source.Path != "" {
+				target.Paths = append(target.Paths, inRepository(source.Path))
 			}
-			for _, file := range list(source, "helm", "valueFiles") {
-				target.Paths = append(target.Paths, valuesPath(text(source, "path"), text(file)))
+			for _, file := range source.Helm.ValueFiles {
+				target.Paths = append(target.Paths, valuesPath(source.Path, file))
 			}
 		}
 		return target

@@ -1,0 +1,165 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package deployer
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// Application is an Argo CD Application.
+type Application struct {
+	Metadata Metadata
+	Spec     ApplicationSpec
+	Status   struct {
+		Conditions []Condition
+		Resources  []struct {
+			Member
+			RequiresPruning bool
+		}
+		Sync struct {
+			Revision   string
+			Revisions  []string
+			ComparedTo *ApplicationSpec
+		}
+		SourceHydrator struct {
+			LastSuccessfulOperation struct{ SourceHydrator SourceHydrator }
+		}
+	}
+}
+
+// Members returns the resources that the Application applies.
+func (a Application) Members() []Member {
+	var members []Member
+	for _, r := range a.Status.Resources {
+		// Argo CD lists any resource that has its label, but marks those that are not in Git for pruning.
+		if !r.RequiresPruning {
+			members = append(members, r.Member)
+		}
+	}
+	return members
+}
+
+// ReleaseName returns the name with which Argo CD renders the chart of a source.
+func (a Application) ReleaseName(source ApplicationSource) string {
+	return cmp.Or(source.Helm.ReleaseName, a.Metadata.Name)
+}
+
+// ApplicationSpec is the spec of an Application.
+type ApplicationSpec struct {
+	Source         ApplicationSource
+	Sources        []ApplicationSource
+	SourceHydrator *SourceHydrator
+	Destination    struct{ Server, Name, Namespace string }
+	Project        string
+	SyncPolicy     struct {
+		SyncOptions []string
+
+		_ struct{} `inert:"automated managedNamespaceMetadata retry"`
+	}
+	IgnoreDifferences []struct {
+		JSONPointers, JQPathExpressions []string
+
+		_ struct{} `inert:"group kind managedFieldsManagers name namespace"`
+	}
+
+	_ struct{} `inert:"info revisionHistoryLimit"`
+}
+
+// SourceHydrator makes Argo CD commit the rendering of DrySource to another branch, and deploy that branch.
+type SourceHydrator struct {
+	DrySource ApplicationSource
+
+	_ struct{} `inert:"hydrateTo syncSource"`
+}
+
+// AllSources returns the sources that users edit, which is at least one.
+func (s ApplicationSpec) AllSources() []ApplicationSource {
+	switch {
+	case s.SourceHydrator != nil:
+		return []ApplicationSource{s.SourceHydrator.DrySource}
+	case len(s.Sources) > 0:
+		return s.Sources
+	}
+	return []ApplicationSource{s.Source}
+}
+
+// Referenced returns the index in AllSources of the source that a values file of the form $ref/path names, or -1.
+func (s ApplicationSpec) Referenced(file string) int {
+	return slices.IndexFunc(s.AllSources(), func(source ApplicationSource) bool {
+		return source.Ref != "" && strings.HasPrefix(file, "$"+source.Ref+"/")
+	})
+}
+
+// ApplicationSource is a directory in Git, or a chart.
+type ApplicationSource struct {
+	RepoURL, TargetRevision, Path, Chart, Ref string
+
+	Helm      HelmOptions
+	Kustomize KustomizeOptions
+	Directory DirectoryOptions
+	Plugin    any
+
+	_ struct{} `inert:"name tagPrefix"`
+}
+
+// IsChart reports whether the source is a chart outside Git.
+func (s ApplicationSource) IsChart() bool {
+	return s.Chart != "" || strings.HasPrefix(s.RepoURL, "oci://")
+}
+
+// RemoteChart returns the chart of a source for which IsChart is true.
+func (s ApplicationSource) RemoteChart() Chart {
+	chart := Chart{Repository: strings.TrimRight(s.RepoURL, "/"), Name: s.Chart, Version: s.TargetRevision}
+	switch {
+	case !strings.Contains(s.RepoURL, "://"): // Argo CD writes the registry of a chart without a scheme
+		chart.Repository = "oci://" + chart.Repository
+	case strings.HasPrefix(s.RepoURL, "oci://") && (s.Chart == "" || strings.HasSuffix(chart.Repository, "/"+s.Chart)):
+		chart.Repository, chart.Name = splitChartURL(s.RepoURL)
+	}
+	return chart
+}
+
+// Capabilities replace the version and the APIs of the cluster in a rendering.
+type Capabilities struct {
+	KubeVersion string
+	APIVersions []string
+}
+
+// HelmOptions are the arguments of helm template. Each of ValueFiles, the values, Parameters and FileParameters overrides those before it.
+type HelmOptions struct {
+	Capabilities
+	ReleaseName, Namespace  string
+	ValueFiles              []string
+	IgnoreMissingValueFiles bool
+	// ValuesObject, if set, replaces Values.
+	Values       string
+	ValuesObject map[string]any
+	Parameters   []struct {
+		Name, Value string
+		ForceString bool
+	}
+	FileParameters []struct{ Name, Path string }
+
+	_ struct{} `inert:"passCredentials skipCrds skipSchemaValidation skipTests version"`
+}
+
+// KustomizeOptions are the changes that Argo CD makes to a kustomization.
+type KustomizeOptions struct {
+	Overlay
+	Capabilities
+	Namespace string
+	// Images have the form [name=]newName[:tag][@digest].
+	Images []string
+
+	_ struct{} `inert:"commonAnnotations commonAnnotationsEnvsubst commonLabels forceCommonAnnotations forceCommonLabels labelIncludeTemplates labelWithoutSelector replicas version"`
+}
+
+// DirectoryOptions select the manifests in a directory.
+type DirectoryOptions struct {
+	Recurse          bool
+	Include, Exclude string
+	Jsonnet          any
+}
