@@ -124,14 +124,14 @@ func DefaultOptions() Options {
 }
 
 // Parse reads the options from args, environment variables and the settings directory, in that order of precedence. If a value is invalid,
-// the error identifies the flag, variable or key and describes the valid values. Parse exports the settings' proxy variables, so call it
-// before the process sends a request.
+// the error identifies the flag, variable or key and describes the valid values. Parse exports the settings' proxy and OTEL_ variables, so
+// call it before the process sends a request.
 func Parse(args []string) (Options, error) {
 	options, err := parse(args, os.Environ(), os.Stderr)
 	if err != nil {
 		return options, err
 	}
-	for name, value := range options.Settings.proxy {
+	for name, value := range options.Settings.exported {
 		if err := os.Setenv(name, value); err != nil {
 			return options, fmt.Errorf("%s: %s: %w", settingsConfigMap, name, err)
 		}
@@ -149,7 +149,6 @@ func parse(args, environ []string, help io.Writer) (Options, error) {
 	options.UnknownVariables = unknownVariables(fs, environ)
 	options.Models.readKeys(lookup)
 	options.Fleet.readCredentials(lookup)
-	options.Tracing = isTracingEnabled(lookup)
 	if err := applyEnv(fs, lookup); err != nil {
 		return options, err
 	}
@@ -163,6 +162,7 @@ func parse(args, environ []string, help io.Writer) (Options, error) {
 	if err := options.Settings.apply(fs, lookup); err != nil {
 		return options, err
 	}
+	options.Tracing = isTracingEnabled(options.Settings.extendLookup(lookup))
 	if options.Fleet.OptIn {
 		options.disableFleetControllers(func(name string) bool {
 			return isFlagSet(fs, lookup, name) || slices.Contains(options.Settings.Applied, EnvName(name))

@@ -24,6 +24,8 @@ const (
 	settingsConfigMap  = "ConfigMap candor-settings"
 
 	httpProxy, httpsProxy, noProxy = "HTTP_PROXY", "HTTPS_PROXY", "NO_PROXY"
+	// otelPrefix starts the variables that the OpenTelemetry SDK reads.
+	otelPrefix = "OTEL_"
 )
 
 var proxyVariables = []string{httpProxy, httpsProxy, noProxy}
@@ -35,8 +37,8 @@ type Settings struct {
 	Dir string
 	// Applied lists the keys that are in effect. Overridden lists the keys for which a flag or an environment variable is set.
 	Applied, Overridden []string
-	// proxy holds the environment variables that the process must set before it sends a request.
-	proxy map[string]string
+	// exported holds the environment variables that the process must set before it sends a request.
+	exported map[string]string
 }
 
 // apply reads the settings and applies those that are not overridden. Call it after parsing the flags.
@@ -48,7 +50,7 @@ func (s *Settings) apply(flags *flag.FlagSet, lookup func(string) (string, bool)
 	if err != nil {
 		return fmt.Errorf("--%s=%s: must be a directory with one file for each setting: %w", flagSettingsDir, s.Dir, err)
 	}
-	s.proxy = map[string]string{}
+	s.exported = map[string]string{}
 	var errs []error
 	for _, entry := range entries {
 		if key := entry.Name(); !strings.HasPrefix(key, "..") { // the kubelet's own entries start with two dots
@@ -58,14 +60,17 @@ func (s *Settings) apply(flags *flag.FlagSet, lookup func(string) (string, bool)
 		}
 	}
 	// The Kubernetes client also uses the proxy, which usually cannot reach the API server's cluster IP.
-	if apiServer, _ := lookup("KUBERNETES_SERVICE_HOST"); apiServer != "" && s.proxy[httpsProxy] != "" {
-		s.proxy[noProxy] = strings.Join(append(splitList(cmp.Or(s.proxy[noProxy], getProxyVariable(lookup, noProxy))), apiServer), ",")
-		s.proxy[strings.ToLower(noProxy)] = s.proxy[noProxy] // libraries differ in which name takes precedence
+	if apiServer, _ := lookup("KUBERNETES_SERVICE_HOST"); apiServer != "" && s.exported[httpsProxy] != "" {
+		s.exported[noProxy] = strings.Join(append(splitList(cmp.Or(s.exported[noProxy], getProxyVariable(lookup, noProxy))), apiServer), ",")
+		s.exported[strings.ToLower(noProxy)] = s.exported[noProxy] // libraries differ in which name takes precedence
 	}
 	return errors.Join(errs...)
 }
 
 func (s *Settings) applyKey(key string, flags *flag.FlagSet, lookup func(string) (string, bool)) error {
+	if strings.HasPrefix(key, otelPrefix) {
+		return s.applyOTelKey(key, lookup)
+	}
 	f, isProxy := findSettingFlag(flags, key), slices.Contains(proxyVariables, key)
 	if f == nil && !isProxy {
 		return newUnknownKeyError(flags, key)
@@ -80,13 +85,37 @@ func (s *Settings) applyKey(key string, flags *flag.FlagSet, lookup func(string)
 	}
 	s.Applied = append(s.Applied, key)
 	if isProxy {
-		s.proxy[key] = value
+		s.exported[key] = value
 		return validateProxyVariable(key, value)
 	}
 	if err := f.Value.Set(value); err != nil {
 		return fmt.Errorf("%q must be %s. %s", value, describeValidValues(f.Value), f.Usage)
 	}
 	return nil
+}
+
+func (s *Settings) applyOTelKey(key string, lookup func(string) (string, bool)) error {
+	if _, isSet := lookup(key); isSet {
+		s.Overridden = append(s.Overridden, key)
+		return nil
+	}
+	value, err := readSetting(filepath.Join(s.Dir, key))
+	if err != nil {
+		return err
+	}
+	s.Applied = append(s.Applied, key)
+	s.exported[key] = value
+	return nil
+}
+
+// extendLookup returns a lookup that also finds the variables that the settings export.
+func (s *Settings) extendLookup(lookup func(string) (string, bool)) func(string) (string, bool) {
+	return func(name string) (string, bool) {
+		if value, isExported := s.exported[name]; isExported {
+			return value, true
+		}
+		return lookup(name)
+	}
 }
 
 // findSettingFlag returns the flag that a key sets, or nil if there is none.
@@ -116,7 +145,7 @@ func newUnknownKeyError(flags *flag.FlagSet, key string) error {
 	if similar := findSimilarKey(flags, name); similar != "" {
 		return fmt.Errorf("unknown key. Remove it, or rename it to %s if the name is misspelled", similar)
 	}
-	return fmt.Errorf("unknown key. Remove it, or use the variable of a flag, such as %s, or one of %s. Credentials belong in the "+
+	return fmt.Errorf("unknown key. Remove it, or use the variable of a flag, such as %s, an OTEL_ variable, or one of %s. Credentials belong in the "+
 		"Secrets candor-llm, candor-rhacs and candor-fleet", EnvName("evidence-grace"), strings.Join(proxyVariables, ", "))
 }
 

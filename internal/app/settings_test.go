@@ -152,3 +152,23 @@ func TestProxySettingsApplyToEverythingButTheAPIServer(t *testing.T) {
 		})
 	}
 }
+
+func TestSettingsCanEnableTraces(t *testing.T) {
+	const endpoint, sampler = "OTEL_EXPORTER_OTLP_ENDPOINT", "OTEL_TRACES_SAMPLER"
+	g := NewWithT(t)
+	settings := mountSettings(t, keys{endpoint: "http://alloy.monitoring:4317\n", sampler: "always_off"})
+	t.Setenv(sampler, "always_on")
+	t.Setenv(endpoint, "") // restores the variable after the test
+	g.Expect(os.Unsetenv(endpoint)).To(Succeed())
+
+	options, err := Parse([]string{settings})
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(options.Tracing).To(BeTrue())
+	g.Expect(os.Getenv(endpoint)).To(Equal("http://alloy.monitoring:4317"), "the SDK reads the environment")
+	g.Expect(os.Getenv(sampler)).To(Equal("always_on"))
+	g.Expect(options.Settings.Overridden).To(ConsistOf(sampler))
+
+	options, err = parseOptions(keys{"OTEL_SDK_DISABLED": "true"}, settings)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(options.Tracing).To(BeFalse())
+}
