@@ -102,7 +102,7 @@ var _ = Describe("A ClusterSignalPolicy with fixes", func() {
 		members := []team{p.join(ctx), p.join(ctx), p.join(ctx), p.join(ctx), p.join(ctx)}
 		members[0].run(ctx, "web", image, withPullSecret("own"))
 		_, message := members[0].waitFor(ctx, image, candorv1alpha1.ReasonScanForbidden, 0)
-		Expect(message).To(And(ContainSubstring("in namespace platform"), ContainSubstring("fixes.enabled"), ContainSubstring("config/fixes")))
+		Expect(message).To(And(ContainSubstring("in namespace platform"), ContainSubstring("fixes.enabled"), ContainSubstring("admission.yaml")))
 
 		p.allowScans(ctx)
 		for _, t := range members[1:] {

@@ -135,11 +135,11 @@ func describeRefusal(settings *imageupdate.Settings, err error) (lifecycle.SyncR
 	result.Reason = candorv1alpha1.ReasonScanForbidden
 	commands := fmt.Sprintf("kubectl -n %[1]s create role candor-scan --verb=create,delete --resource=jobs.batch "+
 		"&& kubectl -n %[1]s create rolebinding candor-scan --role=candor-scan --serviceaccount=%[2]s", settings.Namespace, match[1])
-	result.Message = "Candor is not allowed to request scans. With OLM, an administrator must first apply the admission policy in " +
-		"config/scan-jobs. To grant access, run: " + commands
+	result.Message = "Candor is not allowed to request scans. With OLM, an administrator must first apply the release file " +
+		"admission.yaml. To grant access, run: " + commands
 	if settings.IsCluster() {
 		result.Message = fmt.Sprintf("Candor is not allowed to request scans in namespace %s. An administrator can set the Helm value "+
-			"fixes.enabled or, with OLM, apply config/fixes. If the manager runs in another namespace, also run: %s", settings.Namespace, commands)
+			"fixes.enabled or, with OLM, apply the release file admission.yaml. If the manager runs in another namespace, also run: %s", settings.Namespace, commands)
 	}
 	return result, nil
 }
