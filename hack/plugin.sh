@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds VERSION of the kubectl plugin for all PLUGIN_PLATFORMS. Writes the archives and the krew manifest, candor.yaml, to DIR.
-# Requires GNU tar.
+# hack/relocate.sh describes the other variables. Requires GNU tar.
 #
 #   hack/plugin.sh DIR
 set -euo pipefail
@@ -12,7 +12,7 @@ trap 'rm -rf "$work"' EXIT
 mkdir -p "$out"
 go run ./hack/licenses "$work/licenses" ./cmd/kubectl-candor
 
-cat > "$out/candor.yaml" <<END
+hack/relocate.sh > "$out/candor.yaml" <<END
 apiVersion: krew.googlecontainertools.github.com/v1alpha2
 kind: Plugin
 metadata:
@@ -41,7 +41,7 @@ for platform in $PLUGIN_PLATFORMS; do
   tar --create --gzip --file "$out/$archive" --directory "$work/archive" --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner .
   rm -r "$work/archive"
   case $arch in ppc64le | s390x) continue ;; esac # krew's index rejects a manifest with a platform that krew does not support
-  cat >> "$out/candor.yaml" <<END
+  hack/relocate.sh >> "$out/candor.yaml" <<END
   - selector:
       matchLabels: {os: $os, arch: $arch}
     uri: https://github.com/candor-dev/candor/releases/download/v$VERSION/$archive

@@ -1,9 +1,11 @@
 #!/usr/bin/env bash
-# Publishes a release to REGISTRY: the manager and scorecard images for all PLATFORMS, the OLM bundle and the Helm chart. The manager image
-# with the -ubi suffix uses Red Hat's base image, which OpenShift certification requires. Writes install.yaml, the chart, the bundle, the
-# kubectl plugin and the release notes to dist/release, and the published images with their digests to dist/release/images.txt. CRANE and
-# HELM are the paths to the tools. hack/bundle.sh describes the other variables. Requires GNU tar.
+# Publishes a release to REGISTRY: the manager and scorecard images for all PLATFORMS, the OLM bundle and the Helm chart. The images are
+# pushed with the tag "unreleased", and get the version's tag only after everything is built and has passed "make scan". Writes the files of
+# the GitHub release, the bundle and the release notes to dist/release, and the published images with their digests to
+# dist/release/images.txt. CRANE, HELM and GRYPE are the paths to the tools. hack/bundle.sh and hack/relocate.sh describe the other
+# variables. Requires GNU tar.
 set -euo pipefail
+shopt -s inherit_errexit
 cd "$(dirname "$0")/.."
 
 tag=v$VERSION
@@ -13,8 +15,6 @@ if [ "${TAG:-$tag}" != "$tag" ]; then
 fi
 out=dist/release
 base=$(sed -n 's/^ARG BASE=//p' Dockerfile)
-# ubi-micro is smaller, but it is not used because it has no CA certificates.
-ubi=registry.access.redhat.com/ubi9/ubi-minimal:9.7-1778072020@sha256:b9b10f42d7eba7ad4a6d5ef26b7d34fdc892b2ffe59b8d0372ec884008569eb6
 rm -rf "$out"
 mkdir -p "$out"
 work=$(mktemp -d)
@@ -26,25 +26,26 @@ read_labels() {
   labels=()
   while read -r label; do
     labels+=(--label "$label")
-  done < <(sed -n -e 's/"//g' -e "s/\${VERSION}/$VERSION/" -e 's/^LABEL //p' "$1")
+  done < <(sed -n -e 's/"//g' -e "s/\${VERSION}/$VERSION/" -e 's/^LABEL //p' "$1" | hack/relocate.sh)
 }
 
-# push_image NAME TAG BASE FLAG... pushes an image for all platforms. Each image contains the files in $work/NAME/PLATFORM on top of BASE,
-# which can be empty. The flags are passed to "crane mutate".
+# push_image NAME BASE FLAG... pushes an image for all platforms, and prints its digest. Each image contains the files in
+# $work/NAME/PLATFORM on top of BASE, which can be empty. The flags are passed to "crane mutate".
 push_image() {
-  local name=$1 tag=$2 base=$3 repository=$REGISTRY/$1 platform image manifests=()
-  shift 3
+  local name=$1 base=$2 repository=$REGISTRY/$1 platform image digest manifests=()
+  shift 2
   for platform in $PLATFORMS; do
     tar --create --file "$work/layer.tar" --directory "$work/$name/$platform" --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner .
-    image=$("$CRANE" append ${base:+--base "$base"} --platform "$platform" --new_layer "$work/layer.tar" --new_tag "$repository:$tag-${platform#*/}")
-    manifests+=(--manifest "$("$CRANE" mutate "$image" --set-platform "$platform" "$@" \
-      --label "org.opencontainers.image.source=https://github.com/candor-dev/candor" --label "org.opencontainers.image.licenses=Apache-2.0" \
+    image=$("$CRANE" append ${base:+--base "$base"} --platform "$platform" --new_layer "$work/layer.tar" --new_tag "$repository:unreleased")
+    image=$("$CRANE" mutate "$image" --set-platform "$platform" "$@" \
+      --label "org.opencontainers.image.source=https://github.com/$GITHUB_REPOSITORY" --label "org.opencontainers.image.licenses=Apache-2.0" \
       --label "org.opencontainers.image.version=$VERSION" \
-      --label "org.opencontainers.image.revision=$(git rev-parse HEAD)")")
+      --label "org.opencontainers.image.revision=$(git rev-parse HEAD)")
+    manifests+=(--manifest "$image")
   done
-  "$CRANE" index append "${manifests[@]}" --tag "$repository:$tag" >/dev/null
-  image=$repository@$("$CRANE" digest "$repository:$tag")
-  echo "$image" | tee -a "$out/images.txt"
+  "$CRANE" index append "${manifests[@]}" --tag "$repository:unreleased" >/dev/null
+  digest=$("$CRANE" digest "$repository:unreleased")
+  echo "$repository@$digest" | tee -a "$out/images.txt"
 }
 
 for platform in $PLATFORMS; do
@@ -56,28 +57,42 @@ for platform in $PLATFORMS; do
   cp -r "$work/candor/$platform/licenses" "$work/candor-scorecard/$platform/licenses"
 done
 read_labels Dockerfile
-manager=$(push_image candor "$tag" "${BASE_IMAGE:-$base}" --entrypoint /manager --user 65532:65532 "${labels[@]}")
-[ -z "${GITHUB_OUTPUT:-}" ] || echo "digest=${manager#*@}" >> "$GITHUB_OUTPUT" # for the provenance attestation
-push_image candor "$tag-ubi" "${BASE_IMAGE:-$ubi}" --entrypoint /manager --user 65532:65532 "${labels[@]}" >/dev/null
-scorecard=$(push_image candor-scorecard "$tag" "" --entrypoint /bin/candor-scorecard --user 65532:65532)
+manager=$(push_image candor "${BASE_IMAGE:-$base}" --entrypoint /manager --user 65532:65532 "${labels[@]}")
+[ -z "${GITHUB_OUTPUT:-}" ] || printf 'image=%s\ndigest=%s\n' "${manager%@*}" "${manager#*@}" >> "$GITHUB_OUTPUT" # for the provenance attestation
+scorecard=$(push_image candor-scorecard "" --entrypoint /bin/candor-scorecard --user 65532:65532)
 
 CREATED_AT=$(date --utc +%FT%TZ) IMG=$manager SCORECARD_IMG=$scorecard hack/bundle.sh "$out/bundle" >&2
+hack/relocate.sh "$out/bundle"
 for platform in $PLATFORMS; do
   cp -r "$out"/bundle/. "$work/candor-bundle/$platform"
 done
 read_labels "$out/bundle.Dockerfile"
-push_image candor-bundle "$tag" "" "${labels[@]}" >/dev/null
+push_image candor-bundle "" "${labels[@]}" >/dev/null
 
 make --no-print-directory build-installer IMG="$manager" >&2
-mv dist/install.yaml "$out/install.yaml"
+hack/relocate.sh < dist/install.yaml > "$out/install.yaml"
+IMG=$manager hack/release-files.sh "$out"
 
-"$HELM" package charts/candor --version "$VERSION" --app-version "$tag" --destination "$out" >&2
-plain_http=
-case $REGISTRY in localhost:* | 127.0.0.1:*) plain_http=--plain-http ;; esac
-"$HELM" push "$out/candor-$VERSION.tgz" "oci://$REGISTRY/charts" $plain_http 2>&1 | tee /dev/stderr |
-  sed -n "s|^Digest: |$REGISTRY/charts/candor@|p" >> "$out/images.txt"
+cp -r charts/candor "$work/chart"
+hack/relocate.sh "$work/chart"
+"$HELM" package "$work/chart" --version "$VERSION" --app-version "$tag" --destination "$out" >&2
 
 hack/plugin.sh "$out"
 
-awk -v heading="## $VERSION" '$0 ~ "^## " { found = index($0, heading) == 1; next } found' CHANGELOG.md > "$out/notes.md"
+awk -v heading="## $VERSION" '$0 ~ "^## " { found = index($0, heading) == 1; next } found' CHANGELOG.md |
+  sed -E "s#\]\(([A-Za-z][^:)]*)\)#](https://github.com/$GITHUB_REPOSITORY/blob/$tag/\1)#g" > "$out/notes.md"
+
+if [ -n "${CI:-}" ] || command -v "$GRYPE" >/dev/null; then
+  make --no-print-directory scan GRYPE="$GRYPE" >&2
+else
+  echo "the images were not scanned, because $GRYPE is not installed" >&2
+fi
+
+while read -r image; do
+  "$CRANE" tag "$image" "$tag"
+done < "$out/images.txt"
+plain_http=
+case $REGISTRY in localhost:* | 127.0.0.1:*) plain_http=--plain-http ;; esac
+"$HELM" push "$out/candor-$VERSION.tgz" "oci://$REGISTRY/charts" $plain_http 2>&1 | tee "$work/push.log" >&2
+sed -n "s|^Digest: |$REGISTRY/charts/candor@|p" "$work/push.log" >> "$out/images.txt"
 cat "$out/images.txt"

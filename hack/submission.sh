@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Adds VERSION to a community catalog: hack/submission.sh DIR. DIR is a clone of REPOSITORY, which is k8s-operatorhub/community-operators or
 # redhat-openshift-ecosystem/community-operators-prod. The bundle refers to the released images, whose digests CRANE reads from REGISTRY.
-# REVIEWERS lists the GitHub users who can merge without a review. hack/bundle.sh and hack/console.sh describe the other variables.
+# REVIEWERS lists the GitHub users who can merge without a review, and MAINTAINER_EMAIL replaces the bundle's contact address.
+# hack/bundle.sh, hack/console.sh and hack/relocate.sh describe the other variables.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -11,6 +12,10 @@ redhat-openshift-ecosystem/community-operators-prod) is_openshift=true ;;
 *) echo "unknown REPOSITORY $REPOSITORY: use k8s-operatorhub/community-operators or redhat-openshift-ecosystem/community-operators-prod" >&2; exit 1 ;;
 esac
 operator=$1/operators/candor
+if [ -z "$REVIEWERS" ] && [ ! -e "$operator/ci.yaml" ]; then
+  echo "the first submission needs a reviewer. Set REVIEWERS to your GitHub user name" >&2
+  exit 1
+fi
 mkdir -p "$operator"
 # A channel must have one head, so the bundle replaces the catalog's latest earlier version by default.
 if [ -z "${PREVIOUS_VERSION:-}" ]; then
@@ -19,13 +24,14 @@ if [ -z "${PREVIOUS_VERSION:-}" ]; then
   export PREVIOUS_VERSION
 fi
 
-digest() { echo "$REGISTRY/$1@$("$CRANE" digest "$REGISTRY/$1:v$VERSION")"; }
-manager=$(digest candor)
-scorecard=$(digest candor-scorecard)
+manager=$REGISTRY/candor@$("$CRANE" digest "$REGISTRY/candor:v$VERSION")
+scorecard=$REGISTRY/candor-scorecard@$("$CRANE" digest "$REGISTRY/candor-scorecard:v$VERSION")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 IMG=$manager SCORECARD_IMG=$scorecard hack/bundle.sh "$work/bundle"
 ! $is_openshift || hack/console.sh "$work/bundle"
+hack/relocate.sh "$work/bundle"
+[ -z "${MAINTAINER_EMAIL:-}" ] || sed --in-place "s|^  - email: .*|  - email: $MAINTAINER_EMAIL|" "$work"/bundle/manifests/*.clusterserviceversion.yaml
 rm -rf "${operator:?}/$VERSION"
 mv "$work/bundle" "$operator/$VERSION"
 

@@ -40,13 +40,13 @@ jobs:
     - run: make vulncheck
     - id: release
       run: make release TAG="$GITHUB_REF_NAME"
-    - run: make scan
       env:
+        PROXY_IMG: ${{ vars.PROXY_IMG }}
         GRYPE: ${{ steps.grype.outputs.cmd }}
     - run: make sign
     - uses: actions/attest-build-provenance@a2bbfa25375fe432b6a289bc6b6cd05ecd0c4c32 # v4.1.0
       with:
-        subject-name: ghcr.io/candor-dev/candor
+        subject-name: ${{ steps.release.outputs.image }}
         subject-digest: ${{ steps.release.outputs.digest }}
         push-to-registry: true
     - uses: actions/attest-build-provenance@a2bbfa25375fe432b6a289bc6b6cd05ecd0c4c32 # v4.1.0
@@ -84,6 +84,7 @@ jobs:
       GH_TOKEN: ${{ secrets.CATALOG_TOKEN }}
       AUTHOR: ${{ vars.CATALOG_AUTHOR }}
       REPOSITORY: ${{ matrix.repository }}
+      PROXY_IMG: ${{ vars.PROXY_IMG }}
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       with:

@@ -2,10 +2,12 @@
 
 The pages are written for GitHub, where they link to files outside docs/. README.md, CHANGELOG.md, CONTRIBUTING.md and
 SECURITY.md become site pages so that mkdocs checks their links too. Links to other files point to GitHub.
+All addresses are those of the repository that publishes the site.
 """
 
 import posixpath
 import re
+import subprocess
 from pathlib import Path
 
 from mkdocs.structure.files import File
@@ -19,6 +21,16 @@ ROOT_PAGES = {
 }
 SOURCES = {page: source for source, page in ROOT_PAGES.items()}
 LINK = re.compile(r"(?<=\]\()(?![a-z]+:|#)([^)\s#]+)")
+
+
+def relocate(text):
+    return subprocess.run([ROOT / "hack/relocate.sh"], input=text, stdout=subprocess.PIPE, encoding="utf-8", check=True).stdout
+
+
+def on_config(config):
+    config.site_url = relocate(config.site_url).strip()
+    config.repo_url = relocate(config.repo_url).strip()
+    return config
 
 
 def on_files(files, config):
@@ -41,4 +53,4 @@ def on_page_markdown(markdown, page, config, files):
             return f"{config.repo_url}blob/main/{target}"
         return posixpath.relpath(target, posixpath.dirname("docs/" + uri))
 
-    return LINK.sub(rewrite, markdown)
+    return LINK.sub(rewrite, relocate(markdown))

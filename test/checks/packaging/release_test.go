@@ -24,12 +24,20 @@ import (
 	"helm.sh/helm/v4/pkg/cli"
 	"helm.sh/helm/v4/pkg/kube"
 	"helm.sh/helm/v4/pkg/registry"
+
+	"github.com/candor-dev/candor/test/match"
 )
 
-const version = "9.8.7"
+const (
+	firstVersion, version = "9.8.6", "9.8.7"
+	// owner publishes the releases. GitHub allows capitals in its name, but registries do not.
+	owner      = "Ada-Labs"
+	repository = owner + "/scanner"
+	proxyImage = "registry.example.com/ose-oauth-proxy-rhel9@sha256:0f8712a36f0a800ea929f7ee8289889c6ea14c378fad17c6782121cdb44bb8fb"
+)
 
-// publish runs "make release" against a local registry and returns the registry's address.
-func publish(t *testing.T) string {
+// startRegistry starts a registry, configures make to publish there as the owner, and returns the prefix of the owner's images.
+func startRegistry(t *testing.T) string {
 	t.Helper()
 	if os.Getenv("TEST_RELEASE") == "" {
 		t.Skip("builds several tools, which takes minutes the first time: run make test-release")
@@ -37,21 +45,39 @@ func publish(t *testing.T) string {
 	g := NewWithT(t)
 	server := httptest.NewServer(ociregistry.New(ociregistry.Logger(log.New(io.Discard, "", 0))))
 	t.Cleanup(server.Close)
-	address := strings.TrimPrefix(server.URL, "http://")
+	host := strings.TrimPrefix(server.URL, "http://")
 	base, err := random.Image(1024, 1)
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(remote.Write(parseReference(t, address+"/base:latest"), base)).To(Succeed())
-	t.Setenv("BASE_IMAGE", address+"/base:latest")
-	runMake(t, "release", "VERSION="+version, "REGISTRY="+address, "PLATFORMS=linux/"+runtime.GOARCH, "PLUGIN_PLATFORMS=linux/"+runtime.GOARCH)
+	g.Expect(remote.Write(parseReference(t, host+"/base:latest"), base)).To(Succeed())
+	address := host + "/" + strings.ToLower(owner)
+	for variable, value := range map[string]string{
+		"BASE_IMAGE": host + "/base:latest", "GITHUB_REPOSITORY": repository, "REGISTRY": address, "PROXY_IMG": proxyImage,
+		"GITHUB_OUTPUT": filepath.Join(t.TempDir(), "output"),
+	} {
+		t.Setenv(variable, value)
+	}
 	return address
 }
 
-func runMake(t *testing.T, arguments ...string) {
+// publish runs "make release" for one platform. The scanner stands in for Grype.
+func publish(t *testing.T, version, scanner string, arguments ...string) (string, error) {
+	t.Helper()
+	platform := "linux/" + runtime.GOARCH
+	return tryMake(t, append(arguments, "release", "VERSION="+version, "GRYPE="+scanner, "PLATFORMS="+platform, "PLUGIN_PLATFORMS="+platform)...)
+}
+
+func tryMake(t *testing.T, arguments ...string) (string, error) {
 	t.Helper()
 	command := exec.CommandContext(t.Context(), "make", append([]string{"--no-print-directory"}, arguments...)...)
 	command.Dir = root
 	output, err := command.CombinedOutput()
-	NewWithT(t).Expect(err).NotTo(HaveOccurred(), string(output))
+	return string(output), err
+}
+
+func runMake(t *testing.T, arguments ...string) {
+	t.Helper()
+	output, err := tryMake(t, arguments...)
+	NewWithT(t).Expect(err).NotTo(HaveOccurred(), output)
 }
 
 func parseReference(t *testing.T, text string) name.Reference {
@@ -69,11 +95,46 @@ func readFile(t *testing.T, path ...string) string {
 }
 
 func TestReleaseCanBeInstalledFromTheRegistry(t *testing.T) {
-	g, address := NewWithT(t), publish(t)
+	g, address := NewWithT(t), startRegistry(t)
+	server := newGitHub(t)
+
+	output, err := publish(t, firstVersion, "false")
+	g.Expect(err).To(HaveOccurred(), "the scan has failed")
+	g.Expect(output).To(ContainSubstring("scan] Error"))
+	for _, image := range []string{"candor", "candor-scorecard", "candor-bundle"} {
+		g.Expect(remote.List(parseReference(t, address+"/"+image).Context())).To(ConsistOf("unreleased"), image)
+	}
+
+	output, err = publish(t, firstVersion, "true", "BASE_IMAGE="+address+"/missing")
+	g.Expect(err).To(HaveOccurred(), output)
+	g.Expect(filepath.Join(root, "dist/release/images.txt")).NotTo(BeAnExistingFile(), "a failed push ends the release")
+
+	for _, v := range []string{firstVersion, version} {
+		output, err := publish(t, v, "true")
+		g.Expect(err).NotTo(HaveOccurred(), output)
+		server.submit(v)
+	}
 	images := strings.Fields(readFile(t, root, "dist/release/images.txt"))
 	g.Expect(images).To(HaveExactElements(
-		HavePrefix(address+"/candor@sha256:"), HavePrefix(address+"/candor@sha256:"), HavePrefix(address+"/candor-scorecard@sha256:"),
+		HavePrefix(address+"/candor@sha256:"), HavePrefix(address+"/candor-scorecard@sha256:"),
 		HavePrefix(address+"/candor-bundle@sha256:"), HavePrefix(address+"/charts/candor@sha256:")))
+	g.Expect(readFile(t, os.Getenv("GITHUB_OUTPUT"))).To(HaveSuffix("image=" + strings.Replace(images[0], "@", "\ndigest=", 1) + "\n"))
+
+	t.Run("no address of the original owner", func(t *testing.T) {
+		for _, v := range []string{firstVersion, version} {
+			for _, image := range []string{"candor:v", "candor-scorecard:v", "candor-bundle:v", "charts/candor:"} {
+				expectImageWithoutOriginalOwner(t, address+"/"+image+v)
+			}
+		}
+		files, err := filepath.Glob(root + "/dist/release/*.yaml")
+		NewWithT(t).Expect(files, err).To(HaveLen(6))
+		for _, dir := range []string{root + "/dist/release/bundle", server.clone(operatorHub), server.clone(openShift)} {
+			files = append(files, listFiles(t, dir)...)
+		}
+		for _, file := range files {
+			expectWithoutOriginalOwner(t, file, []byte(readFile(t, file)))
+		}
+	})
 
 	t.Run("image", func(t *testing.T) {
 		g := NewWithT(t)
@@ -91,9 +152,18 @@ func TestReleaseCanBeInstalledFromTheRegistry(t *testing.T) {
 		g.Expect(config.Config.Labels).To(And(HaveKeyWithValue("version", version), HaveKeyWithValue("vendor", "The Candor Authors")))
 	})
 
-	t.Run("image for OpenShift certification", func(t *testing.T) {
-		_, err := remote.Index(parseReference(t, address+"/candor:v"+version+"-ubi"))
-		NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	t.Run("release files", func(t *testing.T) {
+		g := NewWithT(t)
+		g.Expect(readFile(t, root, "dist/release/shared-page.yaml")).To(match.Substrings("image: "+images[0], "image: "+proxyImage))
+		g.Expect(readFile(t, root, "dist/release/monitoring.yaml")).To(ContainSubstring("https://github.com/" + repository + "/blob/"))
+		csv := readFile(t, root, "dist/release/bundle/manifests/candor.clusterserviceversion.yaml")
+		g.Expect(csv).To(match.Substrings("- image: "+proxyImage, repository+"/releases/download/v"+version+"/admission.yaml"))
+		for _, file := range []string{"admission.yaml", "monitoring.yaml", "openshift.yaml", "shared-page.yaml"} {
+			var marker map[string]any
+			g.Expect(splitManifest(t, readFile(t, root, "dist/release", file))).To(
+				ContainElement(HaveKeyWithValue("data", values{file: version}), &marker))
+			g.Expect(csv).To(ContainSubstring("name: %s\n", marker["metadata"].(values)["name"]), "the manager mounts the ConfigMap")
+		}
 	})
 
 	t.Run("install.yaml", func(t *testing.T) {
@@ -103,7 +173,7 @@ func TestReleaseCanBeInstalledFromTheRegistry(t *testing.T) {
 	t.Run("kubectl plugin", func(t *testing.T) {
 		archive := "kubectl-candor-linux-" + runtime.GOARCH + ".tar.gz"
 		NewWithT(t).Expect(readFile(t, root, "dist/release/candor.yaml")).To(And(
-			ContainSubstring("/releases/download/v"+version+"/"+archive), ContainSubstring("sha256: %x", sha256.Sum256([]byte(readFile(t, root, "dist/release", archive)))),
+			ContainSubstring(repository+"/releases/download/v"+version+"/"+archive), ContainSubstring("sha256: %x", sha256.Sum256([]byte(readFile(t, root, "dist/release", archive)))),
 		))
 	})
 
@@ -123,29 +193,40 @@ func TestReleaseCanBeInstalledFromTheRegistry(t *testing.T) {
 		c.Expect(err).NotTo(HaveOccurred())
 		c.Expect(c.get("apps/v1", "Deployment", "candor-controller-manager").Object).To(
 			HaveKeyWithValue("spec", HaveKeyWithValue("template", HaveKeyWithValue("spec", HaveKeyWithValue("containers",
-				ConsistOf(HaveKeyWithValue("image", "ghcr.io/candor-dev/candor:v"+version)))))))
+				ConsistOf(HaveKeyWithValue("image", address+"/candor:v"+version)))))))
 	})
 
-	t.Run("submission to a community catalog", func(t *testing.T) {
+	t.Run("submission to OperatorHub.io", func(t *testing.T) {
+		g, operator := NewWithT(t), server.clone(operatorHub)
+		const csv = "manifests/candor.clusterserviceversion.yaml"
+		g.Expect(readFile(t, operator, firstVersion, csv)).NotTo(ContainSubstring("replaces:"))
+		g.Expect(readFile(t, operator, version, csv)).To(match.Substrings(
+			"replaces: candor.v"+firstVersion+"\n", "containerImage: "+images[0], "email: ada@example.com\n"))
+		g.Expect(readFile(t, operator, "ci.yaml")).To(Equal("---\nreviewers: [ada]\nupdateGraph: replaces-mode\n"))
+		g.Expect(filepath.Join(operator, version, "release-config.yaml")).NotTo(BeAnExistingFile())
+		g.Expect(filepath.Join(operator, version, "manifests/candor-cli-download.yaml")).NotTo(BeAnExistingFile())
+	})
+
+	t.Run("submission to OpenShift's catalog", func(t *testing.T) {
+		g, operator := NewWithT(t), server.clone(openShift)
+		g.Expect(readFile(t, operator, version, "manifests/candor-cli-download.yaml")).To(
+			ContainSubstring(repository + "/releases/download/v" + version + "/kubectl-candor-linux-s390x.tar.gz"))
+		g.Expect(readFile(t, operator, "ci.yaml")).To(And(ContainSubstring("reviewers: [ada]\nfbc:\n  enabled: true"), Not(ContainSubstring("updateGraph"))))
+		g.Expect(readFile(t, operator, version, "release-config.yaml")).To(match.Substrings("template_name: basic.yaml", "replaces: candor.v"+firstVersion))
+	})
+
+	t.Run("submission by hand", func(t *testing.T) {
 		g, clone := NewWithT(t), t.TempDir()
 		operator := filepath.Join(clone, "operators/candor")
 		for _, earlier := range []string{"0.0.9", "0.0.10"} {
 			g.Expect(os.MkdirAll(filepath.Join(operator, earlier), 0o755)).To(Succeed())
 		}
-		runMake(t, "submission", "VERSION="+version, "REGISTRY="+address, "SUBMISSION="+clone, "REVIEWERS=ada")
-		g.Expect(readFile(t, operator, version, "manifests/candor.clusterserviceversion.yaml")).To(ContainSubstring("replaces: candor.v0.0.10\n"))
-		g.Expect(readFile(t, operator, "ci.yaml")).To(Equal("---\nreviewers: [ada]\nupdateGraph: replaces-mode\n"))
-		g.Expect(filepath.Join(operator, version, "release-config.yaml")).NotTo(BeAnExistingFile())
-		g.Expect(readFile(t, operator, version, "manifests/candor.clusterserviceversion.yaml")).To(ContainSubstring("containerImage: " + images[0]))
-
-		download := filepath.Join(operator, version, "manifests/candor-cli-download.yaml")
-		g.Expect(download).NotTo(BeAnExistingFile())
-		g.Expect(os.RemoveAll(operator)).To(Succeed())
-		runMake(t, "submission", "VERSION="+version, "REGISTRY="+address, "SUBMISSION="+clone,
-			"REPOSITORY=redhat-openshift-ecosystem/community-operators-prod")
-		g.Expect(readFile(t, download)).To(ContainSubstring("/v" + version + "/kubectl-candor-linux-s390x.tar.gz"))
-		g.Expect(readFile(t, operator, "ci.yaml")).To(And(ContainSubstring("fbc:\n  enabled: true"), Not(ContainSubstring("updateGraph"))))
-		g.Expect(readFile(t, operator, version, "release-config.yaml")).To(ContainSubstring("template_name: basic.yaml"))
+		output, err := tryMake(t, "submission", "VERSION="+version, "SUBMISSION="+clone)
+		g.Expect(err).To(HaveOccurred())
+		g.Expect(output).To(ContainSubstring("Set REVIEWERS"))
+		runMake(t, "submission", "VERSION="+version, "SUBMISSION="+clone, "REVIEWERS=ada", "PROXY_IMG=")
+		g.Expect(readFile(t, operator, version, "manifests/candor.clusterserviceversion.yaml")).To(And(
+			match.Substrings("replaces: candor.v0.0.10\n", `disconnected: "true"`), Not(ContainSubstring("oauth-proxy"))))
 	})
 
 	t.Run("catalog with digests", func(t *testing.T) {
@@ -155,7 +236,7 @@ func TestReleaseCanBeInstalledFromTheRegistry(t *testing.T) {
 		t.Setenv("CONTAINERS_POLICY_JSON", dir+"/policy.json") // opm pulls no image without a signature policy
 		runMake(t, "catalog", "BUNDLES="+address+"/candor-bundle:v"+version, "CATALOG="+dir+"/catalog", "USE_IMAGE_DIGESTS=true")
 		g.Expect(readFile(t, dir, "catalog/candor/index.yaml")).To(And(
-			ContainSubstring("\nimage: "+images[3]), ContainSubstring("- image: "+images[0])))
+			ContainSubstring("\nimage: "+images[2]), ContainSubstring("- image: "+images[0])))
 		runMake(t, "bundle", "IMG="+address+"/candor:v"+version, "BUNDLE="+dir+"/bundle", "USE_IMAGE_DIGESTS=true")
 		g.Expect(readFile(t, dir, "bundle/manifests/candor.clusterserviceversion.yaml")).To(ContainSubstring("- image: " + images[0]))
 	})
