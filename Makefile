@@ -8,6 +8,8 @@ VERSION ?= 0.5.0
 IMAGE := ghcr.io/candor-dev/candor
 IMG ?= $(IMAGE):v$(VERSION)
 SCORECARD_IMG ?= $(IMAGE)-scorecard:v$(VERSION)
+# The shared page's proxy on OpenShift. Set it to a digest for a release.
+PROXY_IMG ?=
 FAKEFLEET_IMG ?= $(IMAGE)-fakefleet:v$(VERSION)
 # The releases from which OLM v1 must accept the upgrade of the CRDs, oldest first. The end-to-end tests upgrade from the last one.
 RELEASED_COMMITS := 43a85af1 f43b309b
@@ -29,9 +31,12 @@ SCORECARD_NAMESPACE ?= default
 SCORECARD_FLAGS ?=
 PLATFORMS ?= linux/amd64,linux/arm64,linux/ppc64le,linux/s390x
 PLUGIN_PLATFORMS ?= $(PLATFORMS),darwin/amd64,darwin/arm64,windows/amd64,windows/arm64
+# The repository that publishes a release, which GitHub Actions sets. hack/relocate.sh derives all addresses in a release from it.
+export GITHUB_REPOSITORY ?= candor-dev/candor
 # The release registry, the community catalog's repository, and the GitHub users who can merge Candor updates into that catalog without a
 # review.
-REGISTRY ?= ghcr.io/candor-dev
+OWNER := $(shell echo '$(GITHUB_REPOSITORY)' | cut -d / -f 1 | tr A-Z a-z)
+export REGISTRY ?= ghcr.io/$(OWNER)
 REPOSITORY ?= k8s-operatorhub/community-operators
 SUBMISSION ?= dist/submission
 REVIEWERS ?=
@@ -61,10 +66,14 @@ OPTIMIZED := -trimpath -gcflags=all=-dwarf=false
 BUSY_PACKAGES := std k8s.io/apimachinery/... sigs.k8s.io/... go.yaml.in/... github.com/go-json-experiment/...
 export GOFLAGS ?= -trimpath '-gcflags=all=-N -l -dwarf=false' $(BUSY_PACKAGES:%=-gcflags=%=-dwarf=false) \
 	'-gcflags=github.com/candor-dev/...=-l -dwarf=false'
-release kubectl-candor bench bench-ui: export GOFLAGS = $(OPTIMIZED)
+# The test of the release sets RELEASE_GOFLAGS, so that it need not compile all packages again.
+RELEASE_GOFLAGS ?= $(OPTIMIZED)
+release kubectl-candor: export GOFLAGS = $(RELEASE_GOFLAGS)
+bench bench-ui: export GOFLAGS = $(OPTIMIZED)
 # Less frequent garbage collection speeds up both the compiler and the test API servers.
 test test-% vet demo controlplane recording screenshot: export GOGC ?= 400
 
+APP := github.com/candor-dev/candor/internal/app
 GO_BUILD = GOGC=400 CGO_ENABLED=$(or $(CGO_$(@F)),0) go build -trimpath -buildvcs=false
 
 # The version of each tool is defined in hack/tools/<tool>/go.mod. Tools are built once, outside the checkout.
@@ -114,9 +123,10 @@ list_tested_packages = go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.Import
 test_checks = go test -C test/checks -count=1 $(TESTFLAGS)
 require_released_commit = git cat-file -e "$1^{commit}" || { echo "this clone lacks the commit $1: run git fetch --unshallow"; exit 1; }
 
-# All variables passed to hack/bundle.sh except the image references.
+# All variables passed to hack/bundle.sh except Candor's own images.
 bundle = KUSTOMIZE=$(KUSTOMIZE) OPERATOR_SDK=$(OPERATOR_SDK) VERSION=$(VERSION) PREVIOUS_VERSION=$(PREVIOUS_VERSION) \
-	CHANNELS=$(CHANNELS) DEFAULT_CHANNEL=$(DEFAULT_CHANNEL)
+	CHANNELS=$(CHANNELS) DEFAULT_CHANNEL=$(DEFAULT_CHANNEL) \
+	PROXY_IMG=$(or $(PROXY_IMG),$(shell grep -o 'registry.redhat.io/.*' config/ui/deployment.yaml))
 
 # pin converts image references to digests if USE_IMAGE_DIGESTS is true.
 PINNER := $(if $(filter true,$(USE_IMAGE_DIGESTS)),$(CRANE))
@@ -246,8 +256,8 @@ test-race: ## Run the unit and integration tests with the race detector; needs a
 	@$(MAKE) --no-print-directory test CGO_ENABLED=1 TESTFLAGS='$(TESTFLAGS) -race'
 
 .PHONY: test-release
-test-release: ## Publish a release to a local registry and install it
-	@$(control_plane); TEST_RELEASE=1 $(test_checks) -run TestReleaseCanBeInstalledFromTheRegistry ./packaging
+test-release: ## Publish two releases under another owner's name to a local registry and catalog, and install one
+	@$(control_plane); TEST_RELEASE=1 RELEASE_GOFLAGS="$$GOFLAGS" $(test_checks) -run TestReleaseCanBeInstalledFromTheRegistry ./packaging
 
 .PHONY: eval
 eval: ## Score the explanations of MODEL="NAME ..." at ENDPOINT=URL; defaults to a small local model
@@ -263,7 +273,7 @@ bench-ui: ## Measure the pages of kubectl candor ui with 10,000 Findings; needs 
 
 .PHONY: e2e
 e2e: build fakefleet-build released-build ## Run the end-to-end tests on the cluster in $KUBECONFIG; see test/e2e for the variables
-	$(e2e) -ginkgo.label-filter='!trivy'
+	$(e2e) -ginkgo.label-filter='!trivy && !guide'
 	E2E_IMG=$${E2E_IMG:-$(IMG)} $(test_checks) -run RealCluster ./packaging
 
 .PHONY: e2e-olm
@@ -281,6 +291,10 @@ e2e-trivy: build fakefleet-build ## Run the end-to-end tests that require Trivy 
 .PHONY: e2e-scan
 e2e-scan: build fakefleet-build ## Run only the tests of e2e-trivy in which Trivy scans images
 	$(e2e) -ginkgo.label-filter=scan
+
+.PHONY: e2e-guide
+e2e-guide: build fakefleet-build ## Follow the guide for OLM to a pull request; needs OLM, Trivy Operator and Flux in the cluster
+	$(e2e) -ginkgo.label-filter=guide
 
 .PHONY: e2e-kind
 e2e-kind: $(KIND) $(OPERATOR_SDK) ## Run the end-to-end tests on a new kind cluster with OLM; needs docker and kubectl
@@ -310,7 +324,7 @@ screenshot: ## Take the README's picture of the web page; needs Chromium
 
 .PHONY: build
 build: ## Build the image's programs: bin/manager, bin/candor-render and bin/candor-ui
-	$(GO_BUILD) -ldflags '-s -w -X github.com/candor-dev/candor/internal/app.Version=$(VERSION)' -o bin/manager ./cmd
+	$(GO_BUILD) -ldflags '-s -w -X $(APP).Version=$(VERSION) -X $(APP).Repository=$(GITHUB_REPOSITORY)' -o bin/manager ./cmd
 	$(GO_BUILD) -ldflags '-s -w' -o bin/candor-render ./cmd/candor-render
 	$(GO_BUILD) -ldflags '-s -w' -o bin/candor-ui ./cmd/candor-ui
 
@@ -361,6 +375,10 @@ build-installer: $(KUSTOMIZE) ## Write dist/install.yaml
 	@mkdir -p dist
 	$(call render,$(VARIANT)) > dist/install.yaml
 
+.PHONY: release-files
+release-files: $(KUSTOMIZE) ## Write the resources that an OLM bundle cannot contain to dist/release-files
+	$(bundle) IMG=$(IMG) hack/release-files.sh dist/release-files
+
 ##@ Package
 
 .PHONY: bundle
@@ -409,11 +427,11 @@ catalog-push: ## Push the image for CATALOG
 
 .PHONY: release
 release: $(CRANE) $(HELM) $(KUSTOMIZE) $(OPERATOR_SDK) ## Publish the images, the bundle and the Helm chart for VERSION to REGISTRY, and build the kubectl plugin
-	$(bundle) TAG=$(TAG) REGISTRY=$(REGISTRY) PLATFORMS="$(subst $(comma), ,$(PLATFORMS))" \
+	$(bundle) TAG=$(TAG) GRYPE=$(GRYPE) PLATFORMS="$(subst $(comma), ,$(PLATFORMS))" \
 		PLUGIN_PLATFORMS="$(subst $(comma), ,$(PLUGIN_PLATFORMS))" CRANE=$(CRANE) HELM=$(HELM) hack/release.sh
 
 .PHONY: scan
-scan: ## Fail if a published image has a fixable high or critical vulnerability; needs grype
+scan: ## Fail if an image of the release has a fixable high or critical vulnerability; needs grype
 	grep -v /charts/ dist/release/images.txt | xargs -n 1 $(GRYPE) --only-fixed --fail-on high
 
 .PHONY: sign
@@ -422,7 +440,7 @@ sign: ## Sign the published images and the chart, and attach SBOMs; needs cosign
 
 .PHONY: github-release
 github-release: ## Create the GitHub release for VERSION; needs gh
-	gh release create v$(VERSION) --verify-tag --notes-file dist/release/notes.md dist/release/install.yaml dist/release/*.tgz dist/release/*.tar.gz dist/release/candor.yaml
+	gh release create v$(VERSION) --verify-tag --notes-file dist/release/notes.md dist/release/*.yaml dist/release/*.tgz dist/release/*.tar.gz
 
 .PHONY: site-publish
 site-publish: export PATH := $(SITE)/bin:$(PATH)
@@ -433,12 +451,12 @@ site-publish: $(SITE)/bin/mkdocs ## Add the documentation for VERSION's minor re
 
 .PHONY: submission
 submission: $(CRANE) $(KUSTOMIZE) $(OPERATOR_SDK) ## Add the published VERSION to SUBMISSION, a clone of the community catalog REPOSITORY
-	$(bundle) REGISTRY=$(REGISTRY) REVIEWERS="$(REVIEWERS)" REPOSITORY=$(REPOSITORY) CRANE=$(CRANE) \
+	$(bundle) REVIEWERS="$(REVIEWERS)" REPOSITORY=$(REPOSITORY) CRANE=$(CRANE) \
 		PLUGIN_PLATFORMS="$(subst $(comma), ,$(PLUGIN_PLATFORMS))" hack/submission.sh $(abspath $(SUBMISSION))
 
 .PHONY: catalog-pull-request
 catalog-pull-request: ## Open a pull request that adds the published VERSION to the community catalog REPOSITORY; needs gh
-	VERSION=$(VERSION) REPOSITORY=$(REPOSITORY) hack/catalog-pull-request.sh
+	VERSION=$(VERSION) REPOSITORY=$(REPOSITORY) REVIEWERS="$(REVIEWERS)" hack/catalog-pull-request.sh
 
 ##@ Deploy
 

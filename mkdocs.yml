@@ -1,7 +1,7 @@
 # Configuration for the documentation site. `make site` builds the site and checks all links.
 site_name: Candor
 site_url: https://candor-dev.github.io/candor/
-site_description: Stable security findings for Kubernetes, and GitOps for Grafana Fleet Management
+site_description: Follows a new CVE from your scanner's report to its fix, and manages Grafana Fleet Management with custom resources
 repo_url: https://github.com/candor-dev/candor
 edit_uri: edit/main/docs/
 docs_dir: docs

@@ -84,6 +84,12 @@ start_cluster_for_upgrade() {
   start_cluster_for_olm
 }
 
+start_cluster_for_guide() {
+  start_cluster
+  cluster olm
+  cluster trivy
+}
+
 start_cluster_for_e2e() { start_cluster_for_upgrade; }
 start_cluster_for_trivy() { start_cluster_for_scan; }
 

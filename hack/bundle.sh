@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Creates an OLM bundle: hack/bundle.sh DIR. Variables:
 #   VERSION IMG SCORECARD_IMG   version and image of the manager, and the image of the custom scorecard tests
+#   PROXY_IMG                   image of the shared page's proxy
 #   CHANNELS DEFAULT_CHANNEL    bundle channels
 #   PREVIOUS_VERSION            version that the bundle replaces, if any
 #   CREATED_AT                  release time; defaults to the time in config/manifests
@@ -20,6 +21,12 @@ csv=bundle/manifests/candor.clusterserviceversion.yaml
 # A bundle can be installed from a mirror registry only if it refers to its images by digest.
 disconnected=false
 case $IMG in *@sha256:*) disconnected=true ;; esac
+# A proxy without a digest would take that ability away, although the page is optional.
+proxy=$PROXY_IMG
+if $disconnected && [[ $proxy != *@sha256:* ]]; then
+  echo "PROXY_IMG has no digest, so the bundle omits it, and mirrors will lack the shared page's proxy" >&2
+  proxy=
+fi
 replaces='/^  replaces: /d'
 [ -z "${PREVIOUS_VERSION:-}" ] || replaces="s|^  replaces: .*|  replaces: candor.v$PREVIOUS_VERSION|"
 
@@ -30,6 +37,7 @@ sed -e "s|ghcr.io/candor-dev/candor:[^ \"]*|$IMG|" \
   -e "s|olm.skipRange: .*|olm.skipRange: '>=0.0.0 <$VERSION'|" \
   -e "s|features.operators.openshift.io/disconnected: .*|features.operators.openshift.io/disconnected: \"$disconnected\"|" \
   -e "s;candor-dev/candor/\(blob\|tree\)/main/;candor-dev/candor/\1/v$VERSION/;g" \
+  -e "s;candor-dev/candor/releases/download/v[^/]*/;candor-dev/candor/releases/download/v$VERSION/;g" \
   -e "$replaces" "$work/built.yaml" > "$work/manifests.yaml"
 
 # operator-sdk reads PROJECT from the working directory and writes bundle.Dockerfile there. It accepts standard input only from a pipe.
@@ -41,11 +49,13 @@ cat "$work/manifests.yaml" | (cd "$work" && "$OPERATOR_SDK" generate bundle -q -
 created=${CREATED_AT:+\"$CREATED_AT\"}
 created=${created:-$(sed -n 's/^    createdAt: //p' config/manifests/bases/candor.clusterserviceversion.yaml)}
 mv "$work/$csv" "$work/generated.yaml"
-awk -v created="$created" -v image="$IMG" '
+awk -v created="$created" -v image="$IMG" -v proxy="$proxy" '
   /^    createdAt: / { $0 = "    createdAt: " created }
   /^  version: / { print "  relatedImages:\n  - image: " image "\n    name: manager" }
+  /^  version: / && proxy { print "  - image: " proxy "\n    name: shared-page-proxy" }
   { print }' "$work/generated.yaml" > "$work/$csv"
 rm "$work/bundle/manifests/candor-webhook-service_v1_service.yaml" # OLM creates this Service
+"$KUSTOMIZE" build config/manifests/secrets --output "$work/bundle/manifests"
 
 openshift=v4.17 # ships Kubernetes 1.30, the value of minKubeVersion
 printf '\n  # The OpenShift versions that can install the bundle.\n  com.redhat.openshift.versions: %s\n' "$openshift" >> "$work/bundle/metadata/annotations.yaml"

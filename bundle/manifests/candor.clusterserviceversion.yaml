@@ -183,15 +183,15 @@ metadata:
           "apiVersion": "candor.dev/v1alpha1",
           "kind": "ClusterSuppression",
           "metadata": {
-            "name": "zlib-minizip"
+            "name": "not-affected"
           },
           "spec": {
             "category": "NotAffected",
             "justification": "vulnerable_code_not_present",
-            "reason": "The zlib package is built without MiniZip.",
+            "reason": "Our images are built without the affected feature.",
             "untilFixAvailable": true,
             "vulnerabilityIDs": [
-              "CVE-2023-45853"
+              "CVE-2099-0001"
             ]
           },
           "status": {
@@ -263,50 +263,16 @@ metadata:
             "name": "default"
           },
           "spec": {
-            "budget": {
-              "maxCalls": 200,
-              "maxCost": "2.00",
-              "maxTokens": 1000000,
-              "windowSeconds": 86400
-            },
-            "defaultNamespaceBudget": {
-              "maxCalls": 50,
-              "windowSeconds": 86400
-            },
-            "mode": "Active",
-            "model": {
-              "maxConcurrent": 2,
-              "maxOutputTokens": 1024,
-              "name": "claude-haiku-4-5",
-              "prices": {
-                "inputPerMillionTokens": "1.00",
-                "outputPerMillionTokens": "5.00"
-              },
-              "provider": "Anthropic",
-              "timeoutSeconds": 60
-            }
+            "allowedGitHosts": [
+              "github.com"
+            ],
+            "mode": "Active"
           },
           "status": {
-            "budget": {
-              "calls": 2,
-              "callsLeft": 198,
-              "cost": "0.0069",
-              "resetTime": "2026-06-02T01:00:00Z",
-              "tokens": 4180,
-              "tokensLeft": 995820
-            },
             "conditions": [
               {
                 "lastTransitionTime": "2026-06-01T00:10:00Z",
-                "message": "No explanation is delayed by a budget.",
-                "observedGeneration": 1,
-                "reason": "WithinBudget",
-                "status": "False",
-                "type": "BudgetExhausted"
-              },
-              {
-                "lastTransitionTime": "2026-06-01T00:10:00Z",
-                "message": "Findings will be explained by claude-haiku-4-5 (Anthropic API).",
+                "message": "No model is configured, so Findings will not be explained.",
                 "observedGeneration": 1,
                 "reason": "Active",
                 "status": "True",
@@ -399,7 +365,7 @@ metadata:
             "adoptionPolicy": "IfIdentical",
             "configType": "Alloy",
             "contents": "local.file_match \"system\" {\n  path_targets = [{\"__path__\" = \"/var/log/*.log\"}]\n}\n\nloki.source.file \"system\" {\n  targets    = local.file_match.system.targets\n  forward_to = [loki.write.cloud.receiver]\n}\n\nloki.write \"cloud\" {\n  endpoint {\n    url = sys.env(\"LOKI_URL\")\n  }\n}\n",
-            "enabled": true,
+            "enabled": false,
             "matchers": [
               "collector.os=\"linux\"",
               "environment=~\"staging|production\""
@@ -481,7 +447,7 @@ metadata:
             "priority": 10,
             "selector": {
               "matchers": [
-                "collector.os=\"linux\""
+                "collector.ID=~\".*[.]example[.]com\""
               ]
             }
           },
@@ -603,7 +569,7 @@ metadata:
             "schedule": "15m",
             "selector": {
               "matchers": [
-                "collector.os=\"linux\""
+                "collector.ID=~\".*[.]example[.]com\""
               ]
             },
             "source": {
@@ -705,8 +671,8 @@ metadata:
     certified: "false"
     containerImage: ghcr.io/candor-dev/candor:v0.5.0
     createdAt: "2026-11-30T00:00:00Z"
-    description: Stable, deduplicated security findings with optional LLM explanations,
-      and Grafana Fleet Management as custom resources.
+    description: Follows a new CVE from your scanner's report to its fix, and manages
+      Grafana Fleet Management with custom resources
     features.operators.openshift.io/cnf: "false"
     features.operators.openshift.io/cni: "false"
     features.operators.openshift.io/csi: "false"
@@ -723,6 +689,7 @@ metadata:
       a Subscription, the CRDs and the other custom resources stay in the cluster.
       If you delete a ClusterExtension, OLM v1 deletes all Findings, policies and
       Suppressions.
+    operatorframework.io/initialization-resource: '{"apiVersion":"candor.dev/v1alpha1","kind":"ClusterSignalPolicy","metadata":{"name":"platform"},"spec":{"providers":["trivy","trivy/config","trivy/rbac","coverage"],"clusterResources":true,"minSeverity":"HIGH"}}'
     operatorframework.io/suggested-namespace: candor-system
     operators.openshift.io/valid-subscription: '[]'
     operators.operatorframework.io/builder: operator-sdk-v1.42.3
@@ -1168,7 +1135,7 @@ spec:
         path: budget
       - description: |-
           conditions contains the Ready and ProviderAvailable conditions, and may also contain Notifying, Receiving, ReceiverFull,
-          BudgetExhausted, MemoryLimitReached and FieldsWithoutEffect.
+          BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect and InstallationIncomplete.
         displayName: Conditions
         path: conditions
         x-descriptors:
@@ -1467,7 +1434,7 @@ spec:
         path: clusterResourceNamespace
       - description: |-
           conditions contains the Ready and ProviderAvailable conditions, and may also contain Notifying, Receiving, ReceiverFull,
-          BudgetExhausted, MemoryLimitReached and FieldsWithoutEffect.
+          BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect and InstallationIncomplete.
         displayName: Conditions
         path: conditions
         x-descriptors:
@@ -1886,8 +1853,8 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: |-
           ownerLabel is the key of the label that names the owner of a workload or namespace, such as "team". Candor copies the label's value
-          from each Finding's workload, or else from its namespace, to the Finding's label candor.dev/owner. It also sets the label
-          candor.dev/severity. If unset, Findings have neither label.
+          from each Finding's workload, or else from its Pods or its namespace, to the Finding's label candor.dev/owner. It also sets the
+          label candor.dev/severity. If unset, Findings have neither label.
         displayName: Owner label
         path: ownerLabel
       - description: pullRequestRateLimit limits the number of pull requests that
@@ -2625,39 +2592,34 @@ spec:
         path: matchedNamespaces
       version: v1alpha1
   description: |
-    Scanners such as Trivy Operator write new reports on every rescan and rollout. Candor turns these reports into one Finding
-    per container or resource and tracks each Finding until it is fixed. An LLM can explain Findings within a budget that you set.
-
-    Candor can also manage Grafana Fleet Management with custom resources. You can use either feature on its own.
+    Candor is a Kubernetes operator that follows a new CVE from your scanner's report to its fix. It sends one message, and opens a
+    pull request for an image that a scan has shown to be better. After you merge it and the next scan confirms the fix, Candor
+    records the CVE as resolved. It also manages Grafana Fleet Management pipelines as custom resources.
 
     ## Features
 
-    * **One Finding per container, not per scan.** Candor reads reports from Trivy Operator, RHACS, the Compliance Operator,
-      Kyverno and other tools that write PolicyReports. Falco and CI jobs can post results over HTTPS.
-    * **Remediation tracking.** Each Finding shows whether the problem is still present, has been resolved or has recurred.
-    * **Suppressions.** Record accepted risks, each with a reason and an expiry date.
-    * **Notifications.** Get notified through Slack, Teams, Alertmanager or a webhook.
-    * **LLM explanations.** Optional. Identical Findings are explained only once. You can limit requests, tokens and cost.
-    * **Grafana Fleet Management.** Optional. Manage the pipelines and remote attributes of Alloy and OpenTelemetry collectors
-      from Git, with drift detection.
+    * **One Finding per container or resource**, across rescans and rollouts. Candor reads reports from Trivy Operator, RHACS, the
+      Compliance Operator and Kyverno, and reports containers that no scanner covers.
+    * **Messages for each vulnerability**, in Slack, Teams, Alertmanager or a webhook, routed to the owning team.
+    * **Pull requests** on GitHub, GitLab or Gitea for workloads that Flux or Argo CD deploys. They require Trivy Operator.
+    * **Priorities and deadlines**, from severity, known exploits and EPSS scores.
+    * **Suppressions and VEX** for the risks that you accept, each with a reason.
+    * **A web page** that shows each user what Kubernetes RBAC allows, and reports for an audit.
+    * **Optional LLM explanations**, within a budget that you set.
+    * **Grafana Fleet Management** pipelines and remote attributes from Git, with drift detection.
 
     ## Get started
 
-    Candor creates Findings only in namespaces that have a SignalPolicy. Create one in your application's namespace, not the
-    operator's:
+    1. Apply the admission policies, which an OLM bundle cannot contain. They keep teams from editing their deadlines. Replace
+       `operators` with the operator's namespace:
 
-    ```
-    apiVersion: candor.dev/v1alpha1
-    kind: SignalPolicy
-    metadata:
-      name: default
-      namespace: my-application
-    spec:
-      providers: [trivy, trivy/config, trivy/rbac]
-      minSeverity: HIGH
-    ```
+       ```
+       kubectl apply -n operators -f https://github.com/candor-dev/candor/releases/download/v0.5.0/admission.yaml
+       ```
 
-    Then open the *Finding* tab, or run `kubectl get findings -n my-application`.
+    2. Create the example ClusterSignalPolicy, which selects the HIGH and CRITICAL problems in all namespaces.
+    3. Open the *Finding* tab, or run `kubectl get findings -A`.
+    4. [Get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/v0.5.0/docs/operations/olm.md#get-a-message-and-a-pull-request).
 
     ## Trivy Operator
 
@@ -2667,7 +2629,8 @@ spec:
 
     ## Permissions
 
-    Candor does not change workloads. It has no cluster-wide access to Secrets and can read a Secret only if a Role allows it.
+    Candor does not change workloads. It can read only the Secrets `candor-git`, `candor-registry` and `candor-sinks` in its own
+    namespace, unless you create a Role for another.
     The [permissions reference](https://github.com/candor-dev/candor/blob/v0.5.0/docs/reference/rbac.md) explains each permission.
 
     Grafana Fleet Management is off by default because OLM gives users with the `edit` role permission to create resources that
@@ -3056,6 +3019,9 @@ spec:
                 - mountPath: /etc/candor/metrics-cert
                   name: metrics-cert
                   readOnly: true
+                - mountPath: /etc/candor/release-files
+                  name: release-files
+                  readOnly: true
               enableServiceLinks: false
               securityContext:
                 runAsNonRoot: true
@@ -3097,6 +3063,18 @@ spec:
                   name: candor-exploit-data
                   optional: true
                 name: exploit-data
+              - name: release-files
+                projected:
+                  sources:
+                  - configMap:
+                      name: candor-admission-version
+                      optional: true
+                  - configMap:
+                      name: candor-monitoring-version
+                      optional: true
+                  - configMap:
+                      name: candor-shared-page-version
+                      optional: true
       permissions:
       - rules:
         - apiGroups:
@@ -3152,6 +3130,8 @@ spec:
   relatedImages:
   - image: ghcr.io/candor-dev/candor:v0.5.0
     name: manager
+  - image: registry.redhat.io/openshift4/ose-oauth-proxy-rhel9:v4.20
+    name: shared-page-proxy
   version: 0.5.0
   webhookdefinitions:
   - admissionReviewVersions:

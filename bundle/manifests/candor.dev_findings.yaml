@@ -585,7 +585,7 @@ spec:
                         outcome:
                           description: |-
                             outcome is the reason why the ID was closed. Only Resolved means that the ID was fixed. OutOfPolicy means that the ID is no longer
-                            selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof or from an unchanged image.
+                            selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof or from an unchanged package.
                           maxLength: 64
                           type: string
                         rating:
@@ -812,7 +812,7 @@ spec:
                         outcome:
                           description: |-
                             outcome is the reason why the ID was closed. Only Resolved means that the ID was fixed. OutOfPolicy means that the ID is no longer
-                            selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof or from an unchanged image.
+                            selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof or from an unchanged package.
                           maxLength: 64
                           type: string
                         rating:
@@ -1091,6 +1091,12 @@ spec:
                       inheritedFrom is the name of a Finding for the same image repository. It is set if all IDs were already known from such Findings when
                       this Finding was created.
                     maxLength: 253
+                    type: string
+                  installedPackages:
+                    description: |-
+                      installedPackages holds hashes of the installed packages and of the vulnerabilities in each. It is set when the evidence changes. The
+                      format is internal to Candor.
+                    maxLength: 32768
                     type: string
                   packageHashes:
                     description: packageHashes holds a hash of the packages and versions

@@ -391,8 +391,8 @@ spec:
               ownerLabel:
                 description: |-
                   ownerLabel is the key of the label that names the owner of a workload or namespace, such as "team". Candor copies the label's value
-                  from each Finding's workload, or else from its namespace, to the Finding's label candor.dev/owner. It also sets the label
-                  candor.dev/severity. If unset, Findings have neither label.
+                  from each Finding's workload, or else from its Pods or its namespace, to the Finding's label candor.dev/owner. It also sets the
+                  label candor.dev/severity. If unset, Findings have neither label.
                 maxLength: 253
                 minLength: 1
                 type: string

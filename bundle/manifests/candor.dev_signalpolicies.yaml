@@ -731,7 +731,7 @@ spec:
               conditions:
                 description: |-
                   conditions contains the Ready and ProviderAvailable conditions, and may also contain Notifying, Receiving, ReceiverFull,
-                  BudgetExhausted, MemoryLimitReached and FieldsWithoutEffect.
+                  BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect and InstallationIncomplete.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -799,7 +799,7 @@ spec:
                 properties:
                   containers:
                     description: containers is the number of running containers, including
-                      init containers.
+                      init containers and those of CronJobs that are not suspended.
                     format: int32
                     maximum: 2147483647
                     minimum: 0
@@ -808,6 +808,21 @@ spec:
                     description: coveredContainers is the number of containers whose
                       image has a usable vulnerability report that is at most 7 days
                       old.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 0
+                    type: integer
+                  skippedNamespaces:
+                    description: |-
+                      skippedNamespaces is the number of namespaces that are not counted, because their name starts with kube- or openshift- and they have
+                      no vulnerability report.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 0
+                    type: integer
+                  suppressedContainers:
+                    description: suppressedContainers is the number of containers
+                      that are not covered, and whose Finding is suppressed.
                     format: int32
                     maximum: 2147483647
                     minimum: 0

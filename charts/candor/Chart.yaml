@@ -1,6 +1,9 @@
 apiVersion: v2
 name: candor
-description: Turns security scanner reports into stable Findings, and manages Grafana Fleet Management with custom resources
+description: >-
+  Candor is a Kubernetes operator that follows a new CVE from your scanner's report to its fix. It sends one message, and opens a
+  pull request for an image that a scan has shown to be better. After you merge it and the next scan confirms the fix, Candor
+  records the CVE as resolved. It also manages Grafana Fleet Management pipelines as custom resources.
 type: application
 version: 0.5.0
 appVersion: v0.5.0

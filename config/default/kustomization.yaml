@@ -15,6 +15,7 @@ resources:
 - ../own-certificate
 - ../scan-jobs
 - ../fixes/rbac
+- ../secrets
 - ../records
 
 patches:

@@ -1,5 +1,4 @@
-# Prepares a ClusterSignalPolicy's spec.fixes after an installation with OLM, which would grant the Role in all namespaces. Helm and
-# config/default include the same resources.
+# The Role for scan Jobs, and the admission policy that limits it. config/release/admission includes both.
 namespace: candor-system # the manager's namespace
 
 resources:

@@ -48,6 +48,10 @@ spec:
   - expression: request.operation != 'CREATE' || variables.canWriteStatus
     reason: Forbidden
     message: only users who can write the status can create this resource
+  # The manager sends this name in a dry run, and reports in the status of policies if the request is not denied.
+  - expression: request.operation != 'CREATE' || object.metadata.name != 'candor-protection-check'
+    reason: Forbidden
+    message: this name is reserved for Candor's check of the admission policy
   # The namespace controller cannot write the status.
   - expression: request.operation != 'DELETE' || variables.canWriteStatus || has(namespaceObject.metadata.deletionTimestamp)
     reason: Forbidden

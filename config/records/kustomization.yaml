@@ -1,4 +1,4 @@
-# Protects Findings and ImageUpdates from edits. An OLM bundle cannot contain these kinds, so apply this directory yourself with OLM.
+# Protects Findings and ImageUpdates from edits.
 resources:
 - admission_policy.yaml
 - admission_policy_binding.yaml

@@ -1,4 +1,4 @@
-# Limits the Jobs that the manager can create. An OLM bundle cannot contain these kinds, so apply this directory yourself with OLM.
+# Limits the Jobs that the manager can create.
 resources:
 - admission_policy.yaml
 - admission_policy_binding.yaml

@@ -48,7 +48,7 @@ spec:
           capabilities:
             drop: [ALL]
       - name: proxy
-        image: quay.io/openshift/origin-oauth-proxy:4.18
+        image: registry.redhat.io/openshift4/ose-oauth-proxy-rhel9:v4.20
         args:
         - --upstream=http://127.0.0.1:8080
         - --skip-provider-button=true

@@ -3,6 +3,7 @@
 condition Ready: by reason
 condition ProviderAvailable: none
 condition FieldsWithoutEffect: none
+condition InstallationIncomplete: none
 condition Verified: by reason
 condition Suppressed: by reason
 condition Explained: by reason
@@ -22,6 +23,8 @@ ProviderUnreachable: Warning, SignalPolicy
 ProviderStarting: Warning, SignalPolicy
 Available: none
 NoEffect: none
+RecordUnprotected: none
+VersionMismatch: none
 NoMatch: Normal, Suppression
 Ignored: Normal, Suppression
 Expired: Normal, Suppression

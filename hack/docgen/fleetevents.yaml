@@ -83,3 +83,4 @@ Conflict: Warning, CollectorDiscovery
 PipelineRebound: Normal, PipelineDiscovery
 PriorityTie: Warning, Collector
 Resumed: Normal, Pipeline
+ControllerDisabled: none

@@ -61,8 +61,7 @@ func providerPurposes() map[string]string {
 
 func rbacPage() (string, error) {
 	body := "The manager's ServiceAccount has the following permissions.\n\n" +
-		"With `config/default`, the manager can read only the Secret that stores its webhook certificate. With\n" +
-		"`config/default-certmanager` or OLM, the manager cannot read any Secrets. To use a Secret for a\n" +
+		"The manager can read only the Secrets that this page names, in its own namespace. To use another Secret for a\n" +
 		"[source](../guides/fleet/attributes.md#the-secret), a [sink](../guides/findings/notify.md) or a\n" +
 		"[receiver](../guides/findings/receive.md), create a Role that allows the manager to read that Secret.\n"
 	purposes, err := readDescriptions("hack/docgen/permissions.yaml")
@@ -70,7 +69,10 @@ func rbacPage() (string, error) {
 		return "", err
 	}
 	generated := providerPurposes()
-	for _, file := range []string{"rbac/role", "rbac/leader_election_role", "rbac/metrics_auth_role", "own-certificate/role", "own-certificate/cluster_role"} {
+	for _, file := range []string{
+		"rbac/role", "rbac/leader_election_role", "rbac/metrics_auth_role", "secrets/role", "fixes/rbac/role",
+		"own-certificate/role", "own-certificate/cluster_role",
+	} {
 		var role rbacv1.ClusterRole // Roles have the same fields
 		if err := readYAML("config/"+file+".yaml", &role); err != nil {
 			return "", err

@@ -28,7 +28,7 @@ candor.dev/operatingpolicies get,list,watch: Read the settings for LLM explanati
 candor.dev/operatingpolicies/status update: Report the status, and count pull requests against the budgets.
 candor.dev/explanations create,delete,get,list,patch,watch: Create an Explanation for each LLM request, copy its status to an annotation for backups, and delete unused Explanations.
 candor.dev/explanations/status update: Record LLM requests and their responses.
-candor.dev/imageupdates create,delete,get,list,patch,watch: Keep an ImageUpdate for each vulnerable image if fixes are enabled.
+candor.dev/imageupdates create,delete,get,list,patch,watch: Keep an ImageUpdate for each vulnerable image if fixes are enabled. With OLM, probe the admission policy with a dry run.
 candor.dev/imageupdates/status patch,update: Record scans, pull requests and notifications.
 candor.dev/ledgers get: Count the LLM usage that commit fa67a2f recorded against the budgets.
 candor.dev/suppressions get,list,patch,watch: Determine which Findings are suppressed, and record the creation time in an annotation.
@@ -40,6 +40,8 @@ candor.dev/vexsources/status update: Store the last valid OpenVEX document, and 
 coordination.k8s.io/leases create: Create the manager's leases.
 coordination.k8s.io/leases get,update: Acquire, renew and release the leader election lease. Store the OperatingPolicy's last mode.
 /events create,patch: Record which replica became the leader.
+/secrets get: Read the credentials for Git, registries and the sinks of ClusterSignalPolicies.
+batch/jobs create,delete: Request scans of newer images. An admission policy allows only Jobs that cannot start. With OLM, this Role is in admission.yaml.
 /secrets get,update: Store the webhook certificate.
 admissionregistration.k8s.io/validatingwebhookconfigurations get,update: Inject the CA bundle into the webhook configuration.
 authentication.k8s.io/tokenreviews create: Authenticate clients of the metrics endpoint.

@@ -37,11 +37,12 @@ func writeVersion() error {
 	if version == nil {
 		return errors.New("the Makefile does not set VERSION")
 	}
-	old := regexp.MustCompile(`(?m)(ghcr\.io/candor-dev/candor(?:-scorecard)?:v|newTag: v|>=0\.0\.0 <|^version: |^appVersion: v|\?ref=v)\d\S*\d`)
+	old := regexp.MustCompile(`(?m)(ghcr\.io/candor-dev/candor(?:-scorecard)?:v|newTag: v|>=0\.0\.0 <|^version: |^appVersion: v|\?ref=v|candor/releases/download/v)\d[\w.+-]*\d`)
 	for _, file := range []string{
 		"config/manager/kustomization.yaml", "config/ui/kustomization.yaml", "config/scorecard/patches/candor.config.yaml",
 		"config/manifests/bases/candor.clusterserviceversion.yaml", chart + "Chart.yaml",
-		"docs/operations/hardening.md",
+		"docs/operations/hardening.md", "docs/operations/olm.md", "docs/operations/openshift.md", "docs/operations/monitoring.md",
+		"docs/operations/upgrade.md", "docs/guides/findings/shared-page.md",
 	} {
 		content, err := os.ReadFile(file)
 		if err != nil {

@@ -8,6 +8,7 @@ import (
 	"math"
 	"net/http"
 	"runtime/debug"
+	"slices"
 
 	"k8s.io/utils/clock"
 	ctrlclient "sigs.k8s.io/controller-runtime/pkg/client"
@@ -15,6 +16,7 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	fleetcontroller "github.com/candor-dev/candor/internal/controller/fleetmanagement"
+	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fleet/attributes"
 	"github.com/candor-dev/candor/internal/fleet/client"
@@ -124,6 +126,21 @@ func addPipelines(b *builder, workers int) error {
 		return err
 	}
 	return fleetcontroller.SetupPipelines(b.mgr, b.controllerOptions(workers), f.pipelines)
+}
+
+// reportDisabledPipelines runs a stand-in for the pipeline controller if that is disabled. If all Fleet Management controllers are disabled,
+// the Pipelines can belong to another operator, so their status is not changed.
+func (b *builder) reportDisabledPipelines() error {
+	isEnabled := func(controller string) bool { return b.disablingFlagFor(controller) == "" }
+	if isEnabled("pipeline") || !slices.ContainsFunc(ControllerNames()[fleetmanagementv1alpha1.GroupVersion.Group], isEnabled) {
+		return nil
+	}
+	isInstalled, err := crdgate.CRDInstalled(b.mgr.GetRESTMapper(), fleetmanagementv1alpha1.GroupVersion.WithKind("Pipeline"))
+	if err != nil || !isInstalled {
+		return err
+	}
+	b.mgr.GetLogger().WithName("setup").Info("Pipelines will report that their controller is disabled")
+	return fleetcontroller.SetupDisabledPipelines(b.mgr, b.controllerOptions(1), b.deps.Clock)
 }
 
 func addCollectors(b *builder, workers int) error {

@@ -55,6 +55,8 @@ type Dependencies struct {
 	ReportMemory int
 	// Renderer renders manifests. Defaults to the program in the manager's directory.
 	Renderer *render.Renderer
+	// ReleaseFilesDir has the versions of the applied release files. Defaults to the directory that the OLM bundle mounts.
+	ReleaseFilesDir string
 	// SkipNameValidation allows several managers to run in one process even though their controllers have the same names.
 	SkipNameValidation bool
 }

@@ -190,6 +190,9 @@ func (b *builder) setUp(ctx context.Context) error {
 			return fmt.Errorf("setting up the %s controller: %w", s.name, err)
 		}
 	}
+	if err := b.reportDisabledPipelines(); err != nil {
+		return fmt.Errorf("setting up the status of disabled Pipelines: %w", err)
+	}
 	return b.addVulnerabilityMetrics()
 }
 
@@ -266,9 +269,13 @@ func addFindings(b *builder, workers int) error {
 }
 
 func addSignalPolicies(b *builder, workers int) error {
+	installation, err := b.addInstallationCheck()
+	if err != nil {
+		return err
+	}
 	r := &status.SignalPolicyReconciler{
 		Client: b.mgr.GetClient(), Providers: b.providers, Models: b.models, Recorder: b.mgr.GetEventRecorder("candor"),
-		Clock: b.deps.Clock, Receiver: b.receiver, Coverage: b.coverage, Exploits: b.exploits, Ledger: b.ledger,
+		Clock: b.deps.Clock, Receiver: b.receiver, Coverage: b.coverage, Exploits: b.exploits, Ledger: b.ledger, Installation: installation,
 	}
 	return errors.Join(r.SetupWithManager(b.mgr, b.controllerOptions(workers)),
 		status.ClusterSignalPolicyReconciler{SignalPolicyReconciler: r, Cache: b.mgr.GetCache()}.SetupWithManager(b.mgr, b.controllerOptions(workers)))

@@ -30,6 +30,7 @@ const (
 	root = "../.."
 	// exampleNamespace is the namespace for manifests that do not specify one.
 	exampleNamespace = "team-a"
+	defaultManager   = "kubectl"
 )
 
 var (
@@ -37,6 +38,8 @@ var (
 	heredoc = regexp.MustCompile(`(?ms)^(?:kubectl|oc) apply([^\n]*) -f - <<'?END'?\n(.*?)^END$`)
 	sample  = regexp.MustCompile(`(?m)^(?:kubectl|oc) apply([^\n]*) -f (config/samples/\S+)$`)
 	option  = regexp.MustCompile(`(?:-n|--namespace)[ =](\S+)`)
+	// fieldManager matches the option with which a page changes only its own fields of a shared resource.
+	fieldManager = regexp.MustCompile(`--server-side .*--field-manager=(\S+)`)
 	// deletion matches commands that delete a namespace or a single resource.
 	deletion = regexp.MustCompile(`(?m)^(?:kubectl|oc) delete ([a-z]\S*) ([a-z]\S*)(?: -n (\S+))?$`)
 )
@@ -45,6 +48,8 @@ var (
 type example struct {
 	page   string
 	object *unstructured.Unstructured
+	// manager is the field manager that applies the resource.
+	manager string
 }
 
 // TestExamplesKeepEarlierResources works through the documentation in order, applying each page's manifests and deletions. A page may add
@@ -64,13 +69,20 @@ func TestExamplesKeepEarlierResources(t *testing.T) {
 			continue
 		}
 		g, blocks := NewWithT(t), readCodeBlocks(t, file)
-		for _, object := range findExamples(t, file, blocks) {
+		for _, found := range findExamples(t, file, blocks) {
+			object := found.object
+			if object.GetKind() == "OperatingPolicy" {
+				g.Expect(found.manager).NotTo(Equal(defaultManager), "%s must apply the OperatingPolicy with its own --field-manager", file)
+			}
 			if !ensureNamespace(t, cluster.Client, object) {
 				continue
 			}
-			err := cluster.Client.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(object.DeepCopy()), client.FieldOwner("kubectl"))
+			err := cluster.Client.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(object.DeepCopy()), client.FieldOwner(found.manager))
 			g.Expect(err).NotTo(HaveOccurred(), "%s: %s %s", file, object.GetKind(), object.GetName())
-			created = append(created, example{file, getStored(t, cluster.Client, object)})
+			if object.GetKind() != "OperatingPolicy" { // another page may change the defaults of the shared policy
+				found.object = getStored(t, cluster.Client, object)
+			}
+			created = append(created, found)
 			applied[file]++
 		}
 		for _, command := range deletion.FindAllStringSubmatch(strings.Join(blocks, "\n"), -1) {
@@ -118,13 +130,17 @@ func pagesInOrder(t *testing.T) []string {
 
 // findExamples returns the objects that a page's examples create or update. It looks for them in YAML blocks, shell heredocs and references
 // to config/samples.
-func findExamples(t *testing.T, file string, blocks []string) []*unstructured.Unstructured {
+func findExamples(t *testing.T, file string, blocks []string) []example {
 	t.Helper()
-	var objects []*unstructured.Unstructured
+	var objects []example
 	add := func(options, manifests string) {
 		namespace := exampleNamespace
 		if match := option.FindStringSubmatch(options); match != nil {
 			namespace = match[1]
+		}
+		manager := defaultManager
+		if match := fieldManager.FindStringSubmatch(options); match != nil {
+			manager = match[1]
 		}
 		for manifest := range strings.SplitSeq(manifests, "\n---\n") {
 			object := &unstructured.Unstructured{}
@@ -132,7 +148,7 @@ func findExamples(t *testing.T, file string, blocks []string) []*unstructured.Un
 			if object.GetNamespace() == "" {
 				object.SetNamespace(namespace)
 			}
-			objects = append(objects, object)
+			objects = append(objects, example{file, object, manager})
 		}
 	}
 	for _, block := range blocks {

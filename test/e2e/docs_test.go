@@ -48,7 +48,7 @@ var _ = Describe("The documentation", Label("docs"), Ordered, ContinueOnFailure,
 	// Leave pipefail off to match a typical user's shell.
 	runScript := func(ctx context.Context, script string) {
 		GinkgoHelper()
-		run(ctx, "bash", "-euxc", plan.Prelude+script)
+		run(ctx, "bash", "-euxc", plan.Prelude+withLocalReleaseFiles(script))
 	}
 
 	BeforeAll(func(ctx SpecContext) {
@@ -107,6 +107,16 @@ func readScript(files ...string) string {
 		}
 	}
 	return script.String()
+}
+
+var releaseFile = regexp.MustCompile(`https://github\.com/\S+/releases/download/v[^/]+/((admission|monitoring|openshift|shared-page)\.yaml)`)
+
+// withLocalReleaseFiles replaces the addresses of the release files with the paths to which "make release-files" writes them.
+func withLocalReleaseFiles(script string) string {
+	GinkgoHelper()
+	dir, err := filepath.Abs("../../dist/release-files")
+	Expect(err).NotTo(HaveOccurred())
+	return releaseFile.ReplaceAllString(script, dir+"/$1")
 }
 
 // shellCommand matches a line together with its heredoc or its continuation lines.

@@ -73,12 +73,18 @@ var _ = Describe("Candor installed with OLM", Ordered, Label("olm"), func() {
 		Expect(managerPod(ctx).Status.ContainerStatuses).To(HaveExactElements(HaveField("RestartCount", int32(0))))
 	})
 
-	It("has the permissions in the ClusterServiceVersion and no access to Secrets", func(ctx SpecContext) {
+	It("has the permissions in the ClusterServiceVersion, and access to only three Secrets in its own namespace", func(ctx SpecContext) {
 		who := "--as=system:serviceaccount:" + system + ":candor-controller-manager"
 		for _, verb := range []string{"get", "list", "watch"} {
 			Expect(canI(ctx, "auth", "can-i", verb, "secrets", "--all-namespaces", who)).To(Equal("no"))
 		}
+		expectAccessToOwnSecrets(ctx, system)
 		Expect(kubectl(ctx, "-n", system, "logs", deployment)).NotTo(ContainSubstring("forbidden"))
+	})
+
+	It("reports that the record is unprotected", func(ctx SpecContext) {
+		Eventually(installationProblem).WithContext(ctx).WithArguments(namespace, "signalpolicy/default").Should(
+			And(HavePrefix("RecordUnprotected: "), ContainSubstring("kubectl apply -n "+system)))
 	})
 
 	It("serves its webhooks with OLM's certificate", func(ctx SpecContext) {
@@ -208,6 +214,27 @@ var _ = Describe("Candor installed with OLM", Ordered, Label("olm"), func() {
 		Expect(kubectl(ctx, "get", "namespace", system, "--ignore-not-found")).To(BeEmpty())
 	})
 })
+
+// expectAccessToOwnSecrets checks that OLM has created the bundle's Role in the manager's namespace, and has not widened it.
+func expectAccessToOwnSecrets(ctx context.Context, namespace string) {
+	GinkgoHelper()
+	canGet := func(namespace, secret, manager string) string {
+		return canI(ctx, "auth", "can-i", "get", "secret/"+secret, "-n", namespace, "--as=system:serviceaccount:"+manager+":candor-controller-manager")
+	}
+	for _, secret := range []string{"candor-git", "candor-registry", "candor-sinks"} {
+		Expect(canGet(namespace, secret, namespace)).To(Equal("yes"), secret)
+		Expect(canGet("default", secret, namespace)).To(Equal("no"), secret)
+	}
+	Expect(canGet(namespace, "other", namespace)).To(Equal("no"))
+	Expect(canGet(namespace, "candor-git", "default")).To(Equal("no"))
+}
+
+// installationProblem returns the reason and the message of a policy's InstallationIncomplete condition, or "" if it is absent.
+func installationProblem(ctx context.Context, namespace, policy string) string {
+	GinkgoHelper()
+	return kubectl(ctx, "-n", namespace, "get", policy, "-o",
+		`jsonpath={range .status.conditions[?(@.type=="InstallationIncomplete")]}{.reason}: {.message}{end}`)
+}
 
 func dumpOLMOnFailure(ctx SpecContext) {
 	if CurrentSpecReport().Failed() {

@@ -69,6 +69,7 @@ var _ = Describe("An upgrade by Subscription from the released commit", Label("u
 		waitForCSV(ctx, to)
 		waitUntilAvailable(ctx)
 		Expect(managerPod(ctx).Spec.Containers[0].Image).To(Equal(image))
+		expectAccessToOwnSecrets(ctx, system)
 		states := map[string]candorv1alpha1.FindingState{"open": "Open", "suppressed": "Suppressed", "resolved": "Resolved", "recurred": "Open"}
 		expectKept := func(f candorv1alpha1.Finding) {
 			GinkgoHelper()

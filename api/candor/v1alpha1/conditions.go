@@ -4,7 +4,7 @@
 package v1alpha1
 
 // Condition types. In normal operation, conditions are True. The exceptions are ReceiverFull, FieldsWithoutEffect, BudgetExhausted,
-// LLMPaused, MemoryLimitReached, Expired, Suppressed and Overdue.
+// LLMPaused, MemoryLimitReached, InstallationIncomplete, Expired, Suppressed and Overdue.
 const (
 	// ConditionReady is True on a SignalPolicy, OperatingPolicy or Suppression when Candor can apply the resource's entire spec. On an
 	// Explanation, the condition is True when the LLM has returned at least one hypothesis. On a sink, the condition is True when no
@@ -26,6 +26,9 @@ const (
 	// ConditionFieldsWithoutEffect is True when the spec contains fields that have no effect. The condition is absent otherwise. Used on
 	// SignalPolicy and OperatingPolicy.
 	ConditionFieldsWithoutEffect = "FieldsWithoutEffect"
+	// ConditionInstallationIncomplete is True when an installation with OLM lacks the admission policies, or has a release file from
+	// another version. The condition is absent otherwise. Used on SignalPolicy and ClusterSignalPolicy.
+	ConditionInstallationIncomplete = "InstallationIncomplete"
 	// ConditionBudgetExhausted is True when explanations are delayed because a budget is exhausted. Used on SignalPolicy and
 	// OperatingPolicy.
 	ConditionBudgetExhausted = "BudgetExhausted"
@@ -65,6 +68,15 @@ const ReasonFailed = "Failed"
 
 // ReasonNoEffect means that some fields in the spec have no effect. The message of the FieldsWithoutEffect condition lists these fields.
 const ReasonNoEffect = "NoEffect"
+
+// Reasons for the InstallationIncomplete condition.
+const (
+	// ReasonRecordUnprotected means that the admission policy for Findings is missing or outdated, so teams might be able to change their
+	// deadlines. Apply the release file admission.yaml.
+	ReasonRecordUnprotected = "RecordUnprotected"
+	// ReasonVersionMismatch means that a release file in the cluster is from another version than the manager. Apply the file again.
+	ReasonVersionMismatch = "VersionMismatch"
+)
 
 // Reasons for the Ready and ProviderAvailable conditions of a SignalPolicy.
 const (

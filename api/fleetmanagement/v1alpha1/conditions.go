@@ -65,6 +65,8 @@ const (
 	ReasonNoCredentials = "NoCredentials"
 	// ReasonBaseURLWrong means that the configured URL does not point to the Fleet Management API.
 	ReasonBaseURLWrong = "BaseURLWrong"
+	// ReasonControllerDisabled means that Candor is not applying the Pipeline because the pipeline controller is disabled.
+	ReasonControllerDisabled = "ControllerDisabled"
 	// ReasonPaused means that Candor is not applying changes because spec.paused is true.
 	ReasonPaused = "Paused"
 	// ReasonDryRun means that Candor is not applying changes because the dry-run annotation is set.

@@ -12,10 +12,6 @@ rules:
 - apiGroups: [batch]
   resources: [jobs]
   verbs: [create, delete]
-- apiGroups: [""]
-  resources: [secrets]
-  resourceNames: [candor-git, candor-registry]
-  verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -140,7 +140,7 @@ spec:
           capabilities:
             drop: [ALL]
       - name: proxy
-        image: {{ $ui.proxy.image | default (ternary "quay.io/openshift/origin-oauth-proxy:4.18" "quay.io/oauth2-proxy/oauth2-proxy:v7.15.1" $ui.openShift) }}
+        image: {{ $ui.proxy.image | default (ternary "registry.redhat.io/openshift4/ose-oauth-proxy-rhel9:v4.20" "quay.io/oauth2-proxy/oauth2-proxy:v7.15.3" $ui.openShift) }}
         args:
         - --upstream=http://127.0.0.1:8080
         - --skip-provider-button=true

@@ -1,4 +1,4 @@
-# Allows the scans and the Secrets of a ClusterSignalPolicy's spec.fixes.
+# Allows the scans of a ClusterSignalPolicy's spec.fixes.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -9,7 +9,3 @@ rules:
 - apiGroups: [batch]
   resources: [jobs]
   verbs: [create, delete]
-- apiGroups: [""]
-  resources: [secrets]
-  resourceNames: [candor-git, candor-registry]
-  verbs: [get]

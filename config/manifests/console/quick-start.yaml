@@ -3,7 +3,7 @@ kind: ConsoleQuickStart
 metadata:
   name: candor-findings
 spec:
-  displayName: Track security findings with Candor
+  displayName: Follow a CVE to its fix with Candor
   description: Turn scanner reports into Findings, and suppress a risk that you accept.
   durationMinutes: 10
   tags: [security]
@@ -12,7 +12,10 @@ spec:
   - You can edit a project that runs a workload.
   accessReviewResources:
   - {group: candor.dev, resource: signalpolicies, verb: create}
-  introduction: Candor creates one Finding for each affected container or resource, and tracks the Finding until the problem is fixed.
+  introduction: >-
+    Candor is a Kubernetes operator that follows a new CVE from your scanner's report to its fix. It sends one message, and opens a
+    pull request for an image that a scan has shown to be better. After you merge it and the next scan confirms the fix, Candor
+    records the CVE as resolved. It also manages Grafana Fleet Management pipelines as custom resources.
   tasks:
   - title: Create a SignalPolicy
     description: |-
@@ -31,7 +34,7 @@ spec:
     review:
       instructions: Does the list contain a Finding?
       failedTaskHelp: >-
-        Follow the [checklist](https://github.com/candor-dev/candor/blob/main/docs/concepts/findings.md#why-did-nothing-appear).
+        Follow the [checklist](https://github.com/candor-dev/candor/blob/main/docs/operations/troubleshooting.md#why-did-nothing-appear).
   - title: Suppress a Finding
     description: |-
       1. Copy the **Fingerprint** from the details of a Finding.
@@ -42,4 +45,4 @@ spec:
       failedTaskHelp: Check that the Suppression is in the same project as the Finding, and that its other selectors are empty.
   conclusion: >-
     When you deploy a fix, the Finding becomes **Resolved**. Next, you can
-    [set up notifications](https://github.com/candor-dev/candor/blob/main/docs/guides/findings/notify.md).
+    [get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/main/docs/operations/olm.md#get-a-message-and-a-pull-request).

@@ -1,13 +1,13 @@
 apiVersion: candor.dev/v1alpha1
 kind: ClusterSuppression
 metadata:
-  name: zlib-minizip
+  name: not-affected
 spec:
-  vulnerabilityIDs: [CVE-2023-45853]
+  vulnerabilityIDs: [CVE-2099-0001]
   untilFixAvailable: true
   category: NotAffected
   justification: vulnerable_code_not_present
-  reason: The zlib package is built without MiniZip.
+  reason: Our images are built without the affected feature.
 status:
   observedGeneration: 1
   findings: 1

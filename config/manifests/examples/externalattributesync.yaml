@@ -14,7 +14,7 @@ spec:
   schedule: 15m
   selector:
     matchers:
-    - collector.os="linux"
+    - collector.ID=~".*[.]example[.]com"
   mapping:
     collectorIDField: fqdn
     attributeFields:

@@ -7,7 +7,7 @@ spec:
   matchers:
   - collector.os="linux"
   - environment=~"staging|production"
-  enabled: true
+  enabled: false
   configType: Alloy
   adoptionPolicy: IfIdentical
   contents: |

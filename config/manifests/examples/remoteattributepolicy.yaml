@@ -5,7 +5,7 @@ metadata:
 spec:
   selector:
     matchers:
-    - collector.os="linux"
+    - collector.ID=~".*[.]example[.]com"
   attributes:
     region: eu-central-1
   priority: 10

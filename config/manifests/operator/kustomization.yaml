@@ -51,3 +51,18 @@ patches:
           - name: manager
             env:
             - {name: CANDOR_FLEET_OPT_IN, value: "true"}
+# Each release file has a ConfigMap with its version, which the manager compares with its own. See hack/release-files.sh.
+- target: {kind: Deployment}
+  patch: |-
+    - op: add
+      path: /spec/template/spec/containers/0/volumeMounts/-
+      value: {name: release-files, mountPath: /etc/candor/release-files, readOnly: true}
+    - op: add
+      path: /spec/template/spec/volumes/-
+      value:
+        name: release-files
+        projected:
+          sources:
+          - configMap: {name: candor-admission-version, optional: true}
+          - configMap: {name: candor-monitoring-version, optional: true}
+          - configMap: {name: candor-shared-page-version, optional: true}

@@ -80,7 +80,7 @@ func startManager(ctx context.Context) {
 // startManagerWith starts the shared manager. If wrap is not nil, it intercepts the manager's requests.
 func startManagerWith(ctx context.Context, wrap func(http.RoundTripper) http.RoundTripper) {
 	GinkgoHelper()
-	deps := app.Dependencies{Clock: suite.RealMetricsClock{WithTicker: clock}, ReportMemory: reportMemory}
+	deps := app.Dependencies{Clock: suite.RealMetricsClock{WithTicker: clock}, ReportMemory: reportMemory, ReleaseFilesDir: releaseFilesDir}
 	manager = cluster.StartManager(ctx, options, deps, requests.Wrap, recordConflicts, wrap)
 	for _, name := range provider.ReportTypes().Watched().Providers() {
 		Eventually(metric("candor_provider_up", "provider", name)).Should(BeEquivalentTo(1), "the reports of %s are watched", name)

@@ -142,7 +142,7 @@ type startupLog struct {
 
 // Write implements io.Writer.
 func (l *startupLog) Write(line []byte) (int, error) {
-	if bytes.Contains(line, []byte(`"Controller enabled"`)) {
+	if bytes.Contains(line, []byte(`"Controller enabled"`)) || bytes.Contains(line, []byte(`"Pipelines will report`)) {
 		l.starting.Add(1)
 	}
 	if bytes.Contains(line, []byte(`"Starting workers"`)) {

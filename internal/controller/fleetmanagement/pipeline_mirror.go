@@ -79,14 +79,21 @@ func (s *PipelineSyncer) syncMirror(ctx context.Context, p *fleetmanagementv1alp
 // checkFormerMirror returns a fault if p used to be a mirror, unless its import mode is explicitly set to "adopt". Without this check,
 // removing the import-mode annotation would be enough to adopt the pipeline, because a mirror's spec already matches the pipeline.
 func checkFormerMirror(p *fleetmanagementv1alpha1.Pipeline) error {
-	ready := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionReady)
-	if ready == nil || ready.Reason != fleetmanagementv1alpha1.ReasonReadOnly && ready.Reason != fleetmanagementv1alpha1.ReasonMirrorEdited ||
-		p.Annotations[fleetmanagementv1alpha1.AnnotationImportMode] == fleetmanagementv1alpha1.ImportModeAdopt {
+	if !wasMirror(p) || p.Annotations[fleetmanagementv1alpha1.AnnotationImportMode] == fleetmanagementv1alpha1.ImportModeAdopt {
 		return nil
 	}
 	return &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonMirrorEdited, Err: fmt.Errorf(
 		"this Pipeline was previously a mirror: set its %s annotation to %s to manage the pipeline, or to %s to restore the mirror",
 		fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeAdopt, fleetmanagementv1alpha1.ImportModeReadOnly)}
+}
+
+// wasMirror reports whether p's Ready condition records that p is or was a mirror.
+func wasMirror(p *fleetmanagementv1alpha1.Pipeline) bool {
+	ready := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionReady)
+	if ready == nil {
+		return false
+	}
+	return ready.Reason == fleetmanagementv1alpha1.ReasonReadOnly || ready.Reason == fleetmanagementv1alpha1.ReasonMirrorEdited
 }
 
 // findMirrored returns the pipeline that p mirrors. The ID in p's annotation takes precedence over the ID in p's status. If neither is set,

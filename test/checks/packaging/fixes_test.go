@@ -4,9 +4,12 @@
 package packaging
 
 import (
+	"maps"
+	"slices"
 	"testing"
 
 	. "github.com/onsi/gomega"
+	rbacv1 "k8s.io/api/rbac/v1"
 )
 
 func TestOneDirectoryPreparesFixesAfterAnInstallationWithOLM(t *testing.T) {
@@ -20,5 +23,24 @@ func TestOneDirectoryPreparesFixesAfterAnInstallationWithOLM(t *testing.T) {
 func TestThePermissionsForFixesCanBeOmitted(t *testing.T) {
 	for _, text := range []string{"fixes: {enabled: false}", "signals: {enabled: false}"} {
 		NewWithT(t).Expect(mustRender(t, text)).NotTo(Or(HaveKey("Role candor-fixes-role"), HaveKey("RoleBinding candor-fixes-rolebinding")))
+	}
+}
+
+func TestWithoutFixesOnlyTheSecretForSinksIsReadable(t *testing.T) {
+	g := NewWithT(t)
+	role := convert[rbacv1.Role](t, mustRender(t, "fixes: {enabled: false}")["Role candor-secrets-role"])
+	g.Expect(role.Rules).To(HaveExactElements(HaveField("ResourceNames", ConsistOf("candor-sinks"))))
+	g.Expect(mustRender(t, "signals: {enabled: false}")).NotTo(HaveKey("Role candor-secrets-role"))
+}
+
+// The same names let the release file replace the resources of those who applied the directories.
+func TestTheReleaseFileForAdmissionReplacesTwoDirectories(t *testing.T) {
+	g, file := NewWithT(t), kustomize(t, "release/admission")
+	g.Expect(slices.Collect(maps.Keys(file))).To(ConsistOf(slices.Collect(maps.Keys(kustomize(t, "records", "fixes")))))
+}
+
+func TestReleaseFilesForAllClustersNameNoNamespace(t *testing.T) {
+	for _, dir := range []string{"release/admission", "release/monitoring"} {
+		NewWithT(t).Expect(buildManifest(t, dir)).NotTo(MatchRegexp(`(?m)^ +namespace: \S*system$`), dir)
 	}
 }

@@ -90,6 +90,25 @@ func TestBrokenBundlesFail(t *testing.T) {
 			"an additional binding", "rbac", "ClusterRoleBinding more",
 			func(b *Bundle) { b.add("rbac.authorization.k8s.io/v1", "ClusterRoleBinding", "more") },
 		},
+		{"no Role for Secrets", "rbac", "must allow exactly", func(b *Bundle) { b.drop(secretsRole) }},
+		{
+			"a Role for all Secrets", "least-privilege", `but allows ["get secrets"]`,
+			func(b *Bundle) {
+				delete(b.find(secretsRole).Object["rules"].([]any)[0].(map[string]any), "resourceNames")
+			},
+		},
+		{
+			"a RoleBinding that works in only one namespace", "rbac", "without naming a namespace",
+			func(b *Bundle) {
+				b.find(secretsRole + "binding").Object["subjects"].([]any)[0].(map[string]any)["namespace"] = "candor-system"
+			},
+		},
+		{
+			"a first resource that belongs in a team's namespace", "console", "must contain a ClusterSignalPolicy",
+			func(b *Bundle) {
+				b.CSV.Annotations[initializationAnnotation] = strings.Replace(b.CSV.Annotations[initializationAnnotation], "Cluster", "", 1)
+			},
+		},
 		{"any verb", "least-privilege", "wildcard", func(b *Bundle) { b.grant("apps", "deployments", "*") }},
 		{"any resource", "least-privilege", "wildcard", func(b *Bundle) { b.grant("apps", "*", "get") }},
 		{"any group", "least-privilege", "wildcard", func(b *Bundle) { b.grant("*", "deployments", "get") }},

@@ -17,6 +17,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	"github.com/operator-framework/api/pkg/apis/scorecard/v1alpha3"
+	operatorsv1alpha1 "github.com/operator-framework/api/pkg/operators/v1alpha1"
 	"sigs.k8s.io/yaml"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
@@ -170,8 +171,23 @@ func TestTheIconIsTheOneInTheDocumentation(t *testing.T) {
 	g.Expect(string(embedded)).To(Equal(string(icon)))
 }
 
-// If the bundle declared an initialization resource, the console would create that resource in the operator's namespace. However,
-// SignalPolicies belong in workload namespaces.
-func TestConsoleDoesNotOfferAnInitializationResource(t *testing.T) {
-	NewWithT(t).Expect(readBundle(t).CSV.Annotations).NotTo(HaveKey("operatorframework.io/initialization-resource"))
+func TestOneDescriptionServesAllCatalogs(t *testing.T) {
+	g := NewWithT(t)
+	oneLine := func(text string) string { return strings.Join(strings.Fields(text), " ") }
+	description, _, _ := strings.Cut(readBundle(t).CSV.Spec.Description, "\n\n")
+	g.Expect(description).To(ContainSubstring("pull request"))
+	for _, file := range []string{"charts/candor/Chart.yaml", "config/manifests/console/quick-start.yaml", "docs/README.md"} {
+		content, err := os.ReadFile(root + "/" + file)
+		g.Expect(err).NotTo(HaveOccurred())
+		g.Expect(oneLine(string(content))).To(ContainSubstring(oneLine(description)), file)
+	}
+}
+
+func TestBundleListsTheProxyOfTheSharedPage(t *testing.T) {
+	g := NewWithT(t)
+	page, err := os.ReadFile(root + "/config/ui/deployment.yaml")
+	g.Expect(err).NotTo(HaveOccurred())
+	var proxy operatorsv1alpha1.RelatedImage
+	g.Expect(readBundle(t).CSV.Spec.RelatedImages).To(ContainElement(HaveField("Name", proxyImage), &proxy))
+	g.Expect(string(page)).To(ContainSubstring("image: " + proxy.Image + "\n"))
 }

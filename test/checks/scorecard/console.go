@@ -18,6 +18,8 @@ const (
 	internalAnnotation = "operators.operatorframework.io/internal-objects"
 	internalObjects    = `["explanations.candor.dev"]`
 	findingsCRD        = "findings.candor.dev"
+
+	initializationAnnotation = "operatorframework.io/initialization-resource"
 )
 
 // checkConsole checks that OpenShift's console shows Findings first and with their state, and that the YAML samples are valid.
@@ -37,6 +39,23 @@ func checkConsole(b *Bundle, n *notes) {
 		}
 	}
 	checkYAMLSamples(b, n)
+	checkFirstResource(b, n)
+}
+
+// checkFirstResource checks the resource that the console offers after the installation. It must be cluster-scoped, because the console
+// would create a SignalPolicy in the operator's namespace.
+func checkFirstResource(b *Bundle, n *notes) {
+	var first unstructured.Unstructured
+	if err := first.UnmarshalJSON([]byte(b.CSV.Annotations[initializationAnnotation])); err != nil || first.GetKind() != "ClusterSignalPolicy" {
+		n.errorf("the annotation %s must contain a ClusterSignalPolicy in JSON", initializationAnnotation)
+		return
+	}
+	validators, err := newValidators(b)
+	if err != nil {
+		n.errorf("%v", err)
+		return
+	}
+	n.checkExample(validators, first, initializationAnnotation)
 }
 
 func checkYAMLSamples(b *Bundle, n *notes) {

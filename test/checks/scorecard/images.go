@@ -14,6 +14,8 @@ const (
 	disconnectedAnnotation = "features.operators.openshift.io/disconnected"
 	imageAnnotation        = "containerImage"
 	relatedVariable        = "RELATED_IMAGE_"
+	// proxyImage is the name of the image that the release file shared-page.yaml uses beside the manager's.
+	proxyImage = "shared-page-proxy"
 )
 
 // checkImages checks that spec.relatedImages lists exactly the images that the bundle uses. Mirroring tools rely on this list and require
@@ -33,7 +35,7 @@ func checkImages(b *Bundle, n *notes) {
 	}
 	pinned := true
 	for _, related := range b.CSV.Spec.RelatedImages {
-		if !used[related.Image] {
+		if !used[related.Image] && related.Name != proxyImage {
 			n.errorf("spec.relatedImages contains %s, which no container uses", related.Image)
 		}
 		delete(used, related.Image)

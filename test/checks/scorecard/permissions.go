@@ -18,6 +18,8 @@ const (
 	// prefix is the string that kustomize prepends to the resource names in config/.
 	prefix  = "candor-"
 	account = "controller-manager"
+
+	secretsRole = prefix + "secrets-role"
 )
 
 // checkRBAC checks that the permissions OLM grants to the manager and to users match those in config/rbac.
@@ -51,6 +53,36 @@ func checkRBAC(b *Bundle, n *notes) {
 	n.compareRules("clusterPermissions", granted, cluster)
 	n.compareRules("permissions", namespaced, namespace)
 	b.compareUserRoles(n, objects)
+	b.checkSecretsRole(n)
+}
+
+// checkSecretsRole checks the only Role and RoleBinding outside the ClusterServiceVersion, which OLM creates in the operator's namespace.
+func (b *Bundle) checkSecretsRole(n *notes) {
+	var role rbacv1.Role
+	var binding rbacv1.RoleBinding
+	for _, o := range b.Objects {
+		var err error
+		switch kind, name := o.GetKind(), o.GetName(); {
+		case kind == "Role" && name == secretsRole:
+			err = runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, &role)
+		case kind == "RoleBinding" && name == secretsRole+"binding":
+			err = runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, &binding)
+		case kind == "Role", kind == "RoleBinding", kind == "ClusterRoleBinding":
+			n.errorf("the bundle contains %s %s: move the manager's permissions to the ClusterServiceVersion", kind, name)
+		}
+		if err != nil {
+			n.errorf("%s %s: %v", o.GetKind(), o.GetName(), err)
+		}
+	}
+	permissions := slices.Sorted(maps.Keys(expandRules(role.Rules)))
+	if want := []string{"get secrets./candor-git", "get secrets./candor-registry", "get secrets./candor-sinks"}; !slices.Equal(permissions, want) {
+		n.errorf("Role %s must allow exactly %q, but allows %q", secretsRole, want, permissions)
+	}
+	// A subject without a namespace is in that of the RoleBinding.
+	manager := []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Name: prefix + account}}
+	if binding.RoleRef.Kind != "Role" || binding.RoleRef.Name != secretsRole || !slices.Equal(binding.Subjects, manager) {
+		n.errorf("a RoleBinding must bind Role %s to the ServiceAccount %s alone, without naming a namespace", secretsRole, prefix+account)
+	}
 }
 
 // compareUserRoles checks that the bundle's user-facing ClusterRoles match those in config/rbac. A role is user-facing if it has no
@@ -90,25 +122,24 @@ func (b *Bundle) compareUserRoles(n *notes, objects []unstructured.Unstructured)
 	}
 }
 
-// clusterRoles returns the bundle's ClusterRoles. It reports any Roles or bindings in the bundle as errors.
+// clusterRoles returns the bundle's ClusterRoles.
 func (b *Bundle) clusterRoles(n *notes) []rbacv1.ClusterRole {
 	var roles []rbacv1.ClusterRole
 	for _, o := range b.Objects {
-		switch o.GetKind() {
-		case "ClusterRole":
-			var role rbacv1.ClusterRole
-			if err := runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, &role); err != nil {
-				n.errorf("ClusterRole %s: %v", o.GetName(), err)
-			}
-			roles = append(roles, role)
-		case "Role", "RoleBinding", "ClusterRoleBinding":
-			n.errorf("the bundle contains %s %s: move the manager's permissions to the ClusterServiceVersion", o.GetKind(), o.GetName())
+		if o.GetKind() != "ClusterRole" {
+			continue
 		}
+		var role rbacv1.ClusterRole
+		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, &role); err != nil {
+			n.errorf("ClusterRole %s: %v", o.GetName(), err)
+		}
+		roles = append(roles, role)
 	}
 	return roles
 }
 
-// checkLeastPrivilege checks that the bundle's RBAC rules do not use wildcards, grant access to Secrets or allow privilege escalation.
+// checkLeastPrivilege checks that the bundle's RBAC rules do not use wildcards, allow privilege escalation, or grant access to Secrets other
+// than those of checkSecretsRole.
 func checkLeastPrivilege(b *Bundle, n *notes) {
 	install := b.strategy()
 	for _, entry := range install.ClusterPermissions {
@@ -126,6 +157,7 @@ func checkLeastPrivilege(b *Bundle, n *notes) {
 		n.checkRules("ClusterRole "+role.Name, role.Rules)
 		n.checkUserRole(role)
 	}
+	b.checkSecretsRole(n)
 }
 
 // fleet is the API group for Fleet Management. The resources in this group affect the whole Fleet Management stack.

@@ -7,7 +7,7 @@ excludedPages:
 - docs/guides/findings/owners.md # test/integration/tickets
 - docs/guides/findings/clusters.md # test/integration/clusters
 - docs/guides/findings/shared-page.md # requires an issuer; scan_page_test.go and test/checks/sharedpage
-- docs/operations/olm.md       # olm_test.go
+- docs/operations/olm.md       # olm_test.go and olm_guide_test.go
 - docs/operations/uninstall.md # uninstall_test.go and olm_test.go
 - docs/guides/findings/openshift-scanners.md # requires other products; test/docs applies the manifests
 
@@ -80,6 +80,7 @@ prelude: |
 
 # Runs once. The Prometheus Operator CRDs are schemaless stubs, which are enough to check names and patches.
 setup: |
+  make release-files
   mkdir path crds
   ln -s "$ROOT"/{bin,charts,config} .
   echo "$FAKE_CA" > fake-ca.crt
@@ -132,7 +133,7 @@ pages:
 - files: docs/guides/findings/namespaces.md
   before:
     kubectl label: echo https://hooks.slack.invalid > url.txt
-  after: kubectl delete -n candor-system clustersignalpolicy/production secret/slack role/candor-slack rolebinding/candor-slack
+  after: kubectl delete -n candor-system clustersignalpolicy/production secret/candor-sinks
 
 - files: docs/guides/findings/receive.md
   before:
@@ -181,10 +182,12 @@ pages:
         {"op": "add", "path": "/spec/history/open/0/deadlineStartTime", "value": "2024-01-01T00:00:00Z"}]'
       kubectl patch signalpolicy default -n team-a --type=merge -p '{"spec": {"deadlines": {"criticalDays": 7}}}'
       kubectl wait finding/$FINDING -n team-a --for=condition=Overdue
-      kubectl patch operatingpolicy default --type=merge -p '{"spec": {"exploitData": {"kev": {"file": "kev.json"}}}}'
+      kubectl patch operatingpolicy default --type=merge -p '{"spec": {"exploitData": {"kev": {"url": null, "file": "kev.json"}, "epss": null}}}'
     kubectl get findings: eventually output_contains CVE-2023-23914 kubectl candor top -A; kubectl delete configmap candor-exploit-data -n candor-system
   replace:
-    https://www.cisa.gov/sites/default/files/feeds/known_exploited_vulnerabilities.json: file://$WORK/kev.json
+    "url: https://www.cisa.gov": "url: https://kev.invalid"
+    https://epss.empiricalsecurity.com: https://epss.invalid
+    curl -sf https://www.cisa.gov/sites/default/files/feeds/known_exploited_vulnerabilities.json: curl -sf file://$WORK/kev.json
 
 - files: docs/guides/findings/suppress.md
   before:
@@ -202,7 +205,6 @@ pages:
   after: kubectl delete clustersignalpolicy/pull-requests signalpolicy/pull-requests; kubectl delete secret candor-git -n candor-system
 
 - files: docs/operations/security.md
-  after: kubectl delete -k config/records
 
 - files: docs/get-started/fleet-management.md
   before:
@@ -264,8 +266,11 @@ pages:
 
 - files: docs/operations/openshift.md
   before:
-    oc apply -k: kubectl create namespace openshift-monitoring
-  after: kubectl delete -k config/openshift --ignore-not-found; kubectl delete namespace openshift-monitoring
+    openshift.yaml: kubectl create namespace openshift-monitoring
+  after: |
+    kubectl delete -f "$ROOT/dist/release-files/openshift.yaml" --ignore-not-found
+    kubectl delete -n candor-system -f "$ROOT/dist/release-files/admission.yaml"
+    kubectl delete namespace openshift-monitoring
 
 - files: docs/operations/troubleshooting.md
   replace:
@@ -292,6 +297,7 @@ pages:
 - files: docs/operations/upgrade.md
   before:
     make deploy: uninstall_chart
+  after: kubectl delete -n candor-system -f "$ROOT/dist/release-files/admission.yaml"
 
 - files: docs/operations/upgrade-notes.md
 

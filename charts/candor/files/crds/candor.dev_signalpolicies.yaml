@@ -730,7 +730,7 @@ spec:
               conditions:
                 description: |-
                   conditions contains the Ready and ProviderAvailable conditions, and may also contain Notifying, Receiving, ReceiverFull,
-                  BudgetExhausted, MemoryLimitReached and FieldsWithoutEffect.
+                  BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect and InstallationIncomplete.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.

@@ -75,6 +75,7 @@ func (r ClusterSignalPolicyReconciler) Sync(ctx context.Context, c *candorv1alph
 	r.updateFindingCounts(ctx, p, slices.DeleteFunc(findings, policies.Excludes(c)))
 	ignored := append(validation.FieldsWithoutExploitData(p, operatingPolicy), validation.ClusterFixesWithoutEffect(c)...)
 	updateFieldsWithoutEffect(p, ignored, r.Clock.Now())
+	r.Installation.updateCondition(p)
 	recheck, err := r.updateOmitted(p, func() (policy.Omissions, error) {
 		if err := r.updateExcludedRoles(ctx, c, policies, p.Spec.Providers); err != nil {
 			return nil, err
@@ -180,6 +181,7 @@ func (r ClusterSignalPolicyReconciler) SetupWithManager(mgr manager.Manager, opt
 		Watches(&candorv1alpha1.OperatingPolicy{}, soon, specChanged).
 		Watches(cache.NamespaceType(), later, builder.WithPredicates(predicate.LabelChangedPredicate{})).
 		WatchesRawSource(r.watchProviders(all)).
+		WatchesRawSource(r.Installation.watch(all)).
 		WatchesRawSource(r.watchCoverage(cache.CountDelay, all)).
 		WatchesRawSource(r.watchOmissions(recountDelay, func(ctx context.Context, _ string) []reconcile.Request { return all(ctx, nil) }))
 	return lifecycle.CompleteWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionReady)

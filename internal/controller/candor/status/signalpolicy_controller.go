@@ -68,6 +68,8 @@ type SignalPolicyReconciler struct {
 	Exploits *exploits.Store
 	// Coverage is nil if the report controller is disabled.
 	Coverage *coveragecheck.Reconciler
+	// Installation is nil unless OLM has installed Candor.
+	Installation *Installation
 
 	// decreasedSince maps SignalPolicies to the time since which a count in status.omitted has been too high.
 	decreasedSince  sync.Map
@@ -90,6 +92,7 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 		return lifecycle.SyncResult{}, err
 	}
 	updateFieldsWithoutEffect(p, append(validation.FieldsWithoutEffect(p), validation.FieldsWithoutExploitData(p, operatingPolicy)...), r.Clock.Now())
+	r.Installation.updateCondition(p)
 	omittedRecheck, err := r.updateOmitted(p, func() (policy.Omissions, error) { return r.countOmissions(ctx, p) })
 	if err != nil {
 		return lifecycle.SyncResult{}, err
@@ -331,6 +334,7 @@ func (r *SignalPolicyReconciler) SetupWithManager(mgr manager.Manager, options c
 		Watches(&candorv1alpha1.OperatingPolicy{}, lifecycle.EnqueueAfter(cache.CountDelay, allPolicies), specChanged).
 		Watches(&candorv1alpha1.Explanation{}, lifecycle.EnqueueAfter(recountDelay, r.policiesForExplanation)).
 		WatchesRawSource(r.watchProviders(allPolicies)).
+		WatchesRawSource(r.Installation.watch(allPolicies)).
 		WatchesRawSource(r.watchCoverage(cache.CountDelay, policiesInNamespace)).
 		WatchesRawSource(r.watchOmissions(cache.CountDelay, func(ctx context.Context, namespace string) []reconcile.Request {
 			if namespace == "" { // the report is cluster-scoped

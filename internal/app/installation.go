@@ -1,0 +1,37 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package app
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+
+	"github.com/candor-dev/candor/internal/controller/candor/status"
+)
+
+// Repository is the GitHub repository that has published this version. It is set at build time.
+var Repository = "candor-dev/candor"
+
+// releaseFilesDir is mounted only by the OLM bundle. The other installation methods upgrade all resources together.
+const releaseFilesDir = "/etc/candor/release-files"
+
+// addInstallationCheck returns nil unless OLM has installed Candor.
+func (b *builder) addInstallationCheck() (*status.Installation, error) {
+	dir := cmp.Or(b.deps.ReleaseFilesDir, releaseFilesDir)
+	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	uncached, err := b.newUncachedClient() // the cached client would wait for the result of a dry run
+	if err != nil {
+		return nil, err
+	}
+	installation := &status.Installation{
+		Client: uncached, Clock: b.deps.Clock, Dir: dir, Namespace: b.options.podNamespace(), Version: Version,
+		DownloadURL: fmt.Sprintf("https://github.com/%s/releases/download/v%s", Repository, Version),
+	}
+	return installation, b.mgr.Add(installation)
+}
