@@ -163,7 +163,7 @@ func (s *Server) refuse(w http.ResponseWriter, r *http.Request, err error, token
 		w.Header().Set("Retry-After", "3")
 		http.Error(w, "You have sent too many requests. Try again in a few seconds.", http.StatusTooManyRequests)
 	case apierrors.IsUnauthorized(err):
-		signIn := "/oauth/start" // of OpenShift's proxy
+		signIn := "/oauth/sign_out" // OpenShift's proxy would return to /oauth/start after each sign-in
 		if strings.HasSuffix(r.Header.Get("Authorization"), token) {
 			signIn = "/oauth2/start"
 		}

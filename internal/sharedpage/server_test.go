@@ -218,7 +218,7 @@ func testRefusals(t *testing.T, s site, token string) {
 	s.Expect(s.send(http.MethodGet, "/")).To(HavePrefix("401 The request has no token."))
 	s.Expect(s.send(http.MethodGet, "/", "X-Forwarded-User", "admin")).To(HavePrefix("401 The request names a user but has no token."))
 	s.Expect(s.get("expired", "/")).To(HavePrefix("401 The API server rejected your token. It may have expired. Sign in again at /oauth2/start."))
-	s.Expect(s.send(http.MethodGet, "/", "X-Forwarded-Access-Token", "expired")).To(ContainSubstring("at /oauth/start."))
+	s.Expect(s.send(http.MethodGet, "/", "X-Forwarded-Access-Token", "expired")).To(ContainSubstring("at /oauth/sign_out."))
 	s.Expect(s.send(http.MethodPost, "/", "Authorization", "Bearer "+token)).To(HavePrefix("405"))
 
 	var reviews atomic.Int32
