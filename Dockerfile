@@ -5,13 +5,15 @@ FROM --platform=$BUILDPLATFORM ${BUILDER} AS builder
 ARG TARGETOS=linux
 ARG TARGETARCH
 ARG VERSION=dev
+ARG GITHUB_REPOSITORY=candor-dev/candor
 WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download
 COPY . .
 RUN go run ./hack/licenses /licenses ./cmd ./cmd/candor-render ./cmd/candor-ui
 RUN CGO_ENABLED=0 GOOS=${TARGETOS} GOARCH=${TARGETARCH} go build -trimpath -buildvcs=false \
-    -ldflags "-s -w -X github.com/candor-dev/candor/internal/app.Version=${VERSION}" -o /manager ./cmd && \
+    -ldflags "-s -w -X github.com/candor-dev/candor/internal/app.Version=${VERSION} -X github.com/candor-dev/candor/internal/app.Repository=${GITHUB_REPOSITORY}" \
+    -o /manager ./cmd && \
     CGO_ENABLED=0 GOOS=${TARGETOS} GOARCH=${TARGETARCH} go build -trimpath -buildvcs=false -ldflags "-s -w" -o /candor-render ./cmd/candor-render && \
     CGO_ENABLED=0 GOOS=${TARGETOS} GOARCH=${TARGETARCH} go build -trimpath -buildvcs=false -ldflags "-s -w" -o /candor-ui ./cmd/candor-ui
 

@@ -356,7 +356,7 @@ run: build ## Run the manager locally against the cluster in $KUBECONFIG
 
 .PHONY: docker-build
 docker-build: ## Build the image for this machine
-	$(CONTAINER_TOOL) build --build-arg VERSION=$(VERSION) --tag $(IMG) .
+	$(CONTAINER_TOOL) build --build-arg VERSION=$(VERSION) --build-arg GITHUB_REPOSITORY --tag $(IMG) .
 
 .PHONY: docker-push
 docker-push: ## Push the image
@@ -364,7 +364,7 @@ docker-push: ## Push the image
 
 .PHONY: docker-buildx
 docker-buildx: ## Build and push the image for all PLATFORMS
-	$(CONTAINER_TOOL) buildx build --push --platform $(PLATFORMS) --build-arg VERSION=$(VERSION) --tag $(IMG) .
+	$(CONTAINER_TOOL) buildx build --push --platform $(PLATFORMS) --build-arg VERSION=$(VERSION) --build-arg GITHUB_REPOSITORY --tag $(IMG) .
 
 .PHONY: kind-load
 kind-load: docker-build $(KIND) ## Build the image and load it into a kind cluster

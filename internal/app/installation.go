@@ -13,8 +13,8 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/status"
 )
 
-// Repository is the GitHub repository that has published this version. It is set at build time.
-var Repository = "candor-dev/candor"
+// Repository is the OWNER/NAME of the GitHub repository that publishes this version. It is set at build time.
+var Repository string
 
 // releaseFilesDir is mounted only by the OLM bundle. The other installation methods upgrade all resources together.
 const releaseFilesDir = "/etc/candor/release-files"

@@ -84,7 +84,7 @@ var _ = Describe("Candor installed with OLM", Ordered, Label("olm"), func() {
 
 	It("reports that the record is unprotected", func(ctx SpecContext) {
 		Eventually(installationProblem).WithContext(ctx).WithArguments(namespace, "signalpolicy/default").Should(
-			And(HavePrefix("RecordUnprotected: "), ContainSubstring("kubectl apply -n "+system)))
+			And(HavePrefix("RecordUnprotected: "), MatchRegexp(`kubectl apply -n `+system+` -f https://github.com/[^/]+/[^/]+/releases/download/v`)))
 	})
 
 	It("serves its webhooks with OLM's certificate", func(ctx SpecContext) {

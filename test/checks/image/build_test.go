@@ -56,7 +56,7 @@ func runInstruction(t *testing.T, dir, fragment string, arguments ...string) {
 
 func TestTheBinaryIsStatic(t *testing.T) {
 	g, dir := NewWithT(t), buildContext(t)
-	runInstruction(t, dir, "go build", "TARGETOS=linux", "TARGETARCH="+runtime.GOARCH, "VERSION=1.2.3-test")
+	runInstruction(t, dir, "go build", "TARGETOS=linux", "TARGETARCH="+runtime.GOARCH, "VERSION=1.2.3-test", "GITHUB_REPOSITORY=ada/candor")
 	file, err := elf.Open(filepath.Join(dir, "manager"))
 	g.Expect(err).NotTo(HaveOccurred())
 	defer file.Close()

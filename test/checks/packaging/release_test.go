@@ -7,11 +7,13 @@ import (
 	"crypto/sha256"
 	"io"
 	"log"
+	"maps"
 	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 
@@ -160,7 +162,7 @@ func TestReleaseCanBeInstalledFromTheRegistry(t *testing.T) {
 		g.Expect(csv).To(match.Substrings("- image: "+proxyImage, repository+"/releases/download/v"+version+"/admission.yaml"))
 		for _, file := range []string{"admission.yaml", "monitoring.yaml", "openshift.yaml", "shared-page.yaml"} {
 			var marker map[string]any
-			g.Expect(splitManifest(t, readFile(t, root, "dist/release", file))).To(
+			g.Expect(slices.Collect(maps.Values(splitManifest(t, readFile(t, root, "dist/release", file))))).To(
 				ContainElement(HaveKeyWithValue("data", values{file: version}), &marker))
 			g.Expect(csv).To(ContainSubstring("name: %s\n", marker["metadata"].(values)["name"]), "the manager mounts the ConfigMap")
 		}
