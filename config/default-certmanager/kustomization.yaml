@@ -14,6 +14,7 @@ resources:
 - ../certmanager
 - ../scan-jobs
 - ../fixes/rbac
+- ../secrets
 - ../records
 
 patches:
