@@ -79,8 +79,9 @@ func TestExamplesKeepEarlierResources(t *testing.T) {
 			}
 			err := cluster.Client.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(object.DeepCopy()), client.FieldOwner(found.manager))
 			g.Expect(err).NotTo(HaveOccurred(), "%s: %s %s", file, object.GetKind(), object.GetName())
-			if object.GetKind() != "OperatingPolicy" { // another page may change the defaults of the shared policy
-				found.object = getStored(t, cluster.Client, object)
+			found.object = getStored(t, cluster.Client, object)
+			if object.GetKind() == "OperatingPolicy" { // its mode has a default, which one page may change
+				unstructured.RemoveNestedField(found.object.Object, "spec", "mode")
 			}
 			created = append(created, found)
 			applied[file]++
