@@ -41,7 +41,7 @@ spec:
 var handWrittenObject = regexp.MustCompile(`(?m)^kind: |^kubectl .*create `)
 
 var _ = Describe("The guide for OLM", Label("guide"), func() {
-	const operators, policy = "operators", "clustersignalpolicy/fixes"
+	const operators, policy = "operators", "clustersignalpolicy/gitops"
 
 	JustAfterEach(func(ctx SpecContext) {
 		if CurrentSpecReport().Failed() {
