@@ -40,7 +40,7 @@ func (c *testCase) judgeChart() result {
 		})
 		comparisons = append(comparisons, imageupdate.Comparison{Baseline: newBaseline(r.OSFamily, r.Before), Report: newReport(r.OSFamily, r.After)})
 	}
-	return verdictOf(imageupdate.JudgeChart(candorv1alpha1.Candidate{Chart: chart}, comparisons))
+	return verdictOf(imageupdate.Judge(candorv1alpha1.Candidate{Chart: chart}, comparisons))
 }
 
 func newBaseline(family string, ids []string) imageupdate.Baseline {

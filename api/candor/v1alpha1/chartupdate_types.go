@@ -41,6 +41,12 @@ type ChartUpdate struct {
 	// +kubebuilder:validation:MaxItems=16
 	Images []ImageChange `json:"images,omitempty"`
 
+	// notCompared describes other images that the version can change, and that Candor does not scan, such as an image in a container's
+	// arguments.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	NotCompared string `json:"notCompared,omitempty"`
+
 	// entriesHash changes when the Findings about another image of the release change. The format is internal to Candor.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64

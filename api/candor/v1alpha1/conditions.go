@@ -369,7 +369,7 @@ const (
 	ReasonChartUnavailable = "ChartUnavailable"
 	// ReasonChartInvalid means that the repository's index or the chart's archive is malformed or too large.
 	ReasonChartInvalid = "ChartInvalid"
-	// ReasonChartDigestMismatch means that the chart's archive does not have the digest that the repository lists.
+	// ReasonChartDigestMismatch means that the chart's archive does not have the digest that its OCI registry lists.
 	ReasonChartDigestMismatch = "ChartDigestMismatch"
 	// ReasonChartNotReproduced means that the chart does not yield the running image with the values that Candor can read.
 	ReasonChartNotReproduced = "ChartNotReproduced"

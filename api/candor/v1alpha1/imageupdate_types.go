@@ -79,6 +79,22 @@ const (
 	VerdictUnknown Verdict = "Unknown"
 )
 
+// VerdictReason is the cause of the verdict Unknown. Clients must accept unknown values.
+// +kubebuilder:validation:MaxLength=64
+type VerdictReason string
+
+// Causes of the verdict Unknown.
+const (
+	// UnknownScanFailed means that the scanner wrote no complete report about an image of the candidate.
+	UnknownScanFailed VerdictReason = "ScanFailed"
+	// UnknownRunningScanFailed means that the scanner wrote no complete report about a running image.
+	UnknownRunningScanFailed VerdictReason = "RunningScanFailed"
+	// UnknownEndOfLife means that the operating system of the candidate has reached its end of life.
+	UnknownEndOfLife VerdictReason = "EndOfLife"
+	// UnknownNotComparable means that the reports, or the versions of a chart, cannot be compared.
+	UnknownNotComparable VerdictReason = "NotComparable"
+)
+
 // Vulnerability is a vulnerability in an image.
 type Vulnerability struct {
 	// id is the ID of the vulnerability, such as CVE-2024-1234.
@@ -149,6 +165,10 @@ type Candidate struct {
 	// +optional
 	Verdict Verdict `json:"verdict,omitempty"`
 
+	// reason is set if the verdict is Unknown. It is ScanFailed, RunningScanFailed, EndOfLife or NotComparable.
+	// +optional
+	Reason VerdictReason `json:"reason,omitempty"`
+
 	// message explains the verdict.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
@@ -159,6 +179,14 @@ type Candidate struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	MissingPlatforms string `json:"missingPlatforms,omitempty"`
+
+	// unreadImages lists the images of a chart that the verdict does not cover, because the scanner found no operating system and no
+	// vulnerabilities in either version.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:items:MaxLength=128
+	UnreadImages []string `json:"unreadImages,omitempty"`
 
 	// runningIn is set if the verdict is based on the report about a workload that already runs the candidate. The two images may then
 	// have been scanned with different databases, so Candor opens no pull request.
@@ -179,8 +207,26 @@ type Candidate struct {
 	Added *VulnerabilitySet `json:"added,omitempty"`
 }
 
+// SearchKind is the source of an ImageUpdate's candidates. Clients must accept unknown values.
+// +kubebuilder:validation:MaxLength=64
+type SearchKind string
+
+// Kinds of search.
+const (
+	// SearchTags means that the candidates are tags in the image's repository.
+	SearchTags SearchKind = "Tags"
+	// SearchChart means that the candidates are versions of the Helm chart that sets the image.
+	SearchChart SearchKind = "Chart"
+	// SearchNone means that no chart sets the image, and that its tag is not a version.
+	SearchNone SearchKind = "None"
+)
+
 // RegistryCheck is the most recent search for candidates.
 type RegistryCheck struct {
+	// kind is Tags, Chart or None.
+	// +optional
+	Kind SearchKind `json:"kind,omitempty"`
+
 	// nextTime is the time of the next search. To search earlier, set the candor.dev/retry annotation to a new value.
 	// +required
 	NextTime metav1.Time `json:"nextTime,omitzero"`
@@ -189,6 +235,40 @@ type RegistryCheck struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	InputsHash string `json:"inputsHash,omitempty"`
+
+	// releaseHash lets Candor detect that the spec of a chart's release or source has changed. The format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	ReleaseHash string `json:"releaseHash,omitempty"`
+
+	// revisionHash lets Candor detect that a chart's release has been deployed again. The format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	RevisionHash string `json:"revisionHash,omitempty"`
+}
+
+// RenderAttempt is a rendering that has started but not ended. A rendering can exhaust the memory of the manager's container, so a
+// restarted manager does not repeat it at once.
+type RenderAttempt struct {
+	// retryTime is the earliest time when a restarted manager repeats the rendering. To repeat it earlier, set the candor.dev/retry
+	// annotation to a new value.
+	// +required
+	RetryTime metav1.Time `json:"retryTime,omitzero"`
+
+	// interruptions is the number of consecutive earlier attempts that did not end. Each one doubles the delay.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Interruptions int32 `json:"interruptions,omitempty"`
+
+	// process identifies the run of the manager that started the rendering. The format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Process string `json:"process,omitempty"`
+
+	// retryHash lets Candor detect a new value of the candor.dev/retry annotation. The format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	RetryHash string `json:"retryHash,omitempty"`
 }
 
 // CandidateScan is the most recent scan of the running image and its candidates.
@@ -274,6 +354,10 @@ type ImageUpdateStatus struct {
 	// registryCheck is the most recent search for candidates.
 	// +optional
 	RegistryCheck *RegistryCheck `json:"registryCheck,omitempty"`
+
+	// rendering is set while the search for candidates renders a release, and after a restart has interrupted the rendering.
+	// +optional
+	Rendering *RenderAttempt `json:"rendering,omitempty"`
 
 	// scan is the most recent scan of the candidates.
 	// +optional

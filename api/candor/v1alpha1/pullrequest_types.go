@@ -181,6 +181,10 @@ type PullRequestStatus struct {
 	// +optional
 	NextCheckTime metav1.Time `json:"nextCheckTime,omitzero"`
 
+	// rendering is set while Candor renders the repository to find the change, and after a restart has interrupted the rendering.
+	// +optional
+	Rendering *RenderAttempt `json:"rendering,omitempty"`
+
 	// commit is the latest commit of the branch when Candor first saw the pull request.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64

@@ -39,7 +39,7 @@ func chartBody(d Description) string {
 		fmt.Fprintf(&b, "- %s → %s\n", code(from), code(to))
 	}
 	b.WriteString("\n**Other resources can change too**, including CRDs and the images that an operator starts. Read the chart's release notes.\n")
-	if limit := imageupdate.LimitOf(d.Update.Status.Proposal); limit != "" {
+	if limit := imageupdate.NotCompared(d.Update.Status.Proposal); limit != "" {
 		fmt.Fprintf(&b, "\n**Not compared:** %s\n", code(limit))
 	}
 	d.writeWarnings(&b)

@@ -4,6 +4,7 @@
 package imageupdate
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 
@@ -18,7 +19,8 @@ import (
 func Describe(u *candorv1alpha1.ImageUpdate) string {
 	image, proposal := u.Spec.Image, u.Status.Proposal
 	if proposal.Chart != nil {
-		return describeChart(proposal)
+		chart := proposal.Chart
+		return fmt.Sprintf("%s %s → %s %s", chart.Name, chart.CurrentVersion, chart.Version, describeChartEffect(proposal))
 	}
 	name := path.Base(image.Repository) + " " + image.Tag
 	if proposal.Tag == image.Tag {
@@ -54,4 +56,83 @@ func describeVulnerability(v candorv1alpha1.Vulnerability) string {
 		return fmt.Sprintf("%s (%s, exploited)", v.ID, v.Severity)
 	}
 	return fmt.Sprintf("%s (%s)", v.ID, v.Severity)
+}
+
+// DescribeTarget returns a phrase such as "image 1.27.5" or "chart ingress-nginx 4.11.8".
+func DescribeTarget(c *candorv1alpha1.Candidate) string {
+	if c.Chart != nil {
+		return "chart " + c.Chart.Name + " " + c.Chart.Version
+	}
+	return "image " + c.Tag
+}
+
+// DescribeImage returns a reference for messages, with the tag if there is one.
+func DescribeImage(image candorv1alpha1.Artifact) string {
+	switch {
+	case image.Repository == "":
+		return fmt.Sprintf("the invalid image %q", image.Tag)
+	case image.Tag != "":
+		image.Digest = ""
+	}
+	return findings.Clean(Reference(image), 200)
+}
+
+// NotCompared returns a phrase for the images that c's verdict does not cover, or an empty string.
+func NotCompared(c *candorv1alpha1.Candidate) string {
+	if c.Chart == nil {
+		return ""
+	}
+	return c.Chart.NotCompared
+}
+
+// describeChartEffect returns the end of a sentence, such as "changes 2 images, removes 23 vulnerabilities and adds none."
+func describeChartEffect(c *candorv1alpha1.Candidate) string {
+	text := fmt.Sprintf("changes %s, %s.", findings.FormatCount(len(c.Chart.Images), "image"), DescribeEffect(c))
+	if images := NotCompared(c); images != "" {
+		text += " Not compared: " + images + "."
+	}
+	return text
+}
+
+func describeBetter(c *candorv1alpha1.Candidate) string {
+	if c.Chart == nil {
+		return c.Tag + " " + DescribeEffect(c) + "."
+	}
+	return findings.Clean(nameCandidate(c)+" "+describeChartEffect(c), maxMessage)
+}
+
+func describeAddition(c *candorv1alpha1.Candidate, image int, v candorv1alpha1.Vulnerability) string {
+	if c.Chart == nil {
+		return fmt.Sprintf("%s adds %s.", c.Tag, describeVulnerability(v))
+	}
+	return fmt.Sprintf("%s adds %s to %s.", nameCandidate(c), describeVulnerability(v), abbreviate(c.Chart.Images[image].To))
+}
+
+func describeMissingPlatforms(c *candorv1alpha1.Candidate, image int) string {
+	if c.Chart == nil {
+		return fmt.Sprintf("%s is not available for %s.", c.Tag, c.MissingPlatforms)
+	}
+	return findings.Clean(fmt.Sprintf("%s sets %s, which is not available for %s.",
+		nameCandidate(c), DescribeImage(c.Chart.Images[image].To), c.MissingPlatforms), maxMessage)
+}
+
+// nameCandidate returns the subject of a sentence about c.
+func nameCandidate(c *candorv1alpha1.Candidate) string {
+	if c.Chart == nil {
+		return c.Tag
+	}
+	return "Chart version " + c.Chart.Version
+}
+
+// nameImage returns a phrase for the new image that has the given index in Changes.
+func nameImage(c *candorv1alpha1.Candidate, image int) string {
+	if c.Chart == nil {
+		return c.Tag
+	}
+	return abbreviate(c.Chart.Images[image].To) + " of chart version " + c.Chart.Version
+}
+
+// abbreviate returns a phrase such as "busybox 1.37".
+func abbreviate(image candorv1alpha1.Artifact) string {
+	return fmt.Sprintf("%.60s %.60s", path.Base(image.Repository), cmp.Or(image.Tag, image.Digest))
 }

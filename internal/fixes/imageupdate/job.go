@@ -46,13 +46,10 @@ func Pairs(c candorv1alpha1.Candidate) []Pair {
 func Containers(u *candorv1alpha1.ImageUpdate) map[string]candorv1alpha1.Artifact {
 	images := map[string]candorv1alpha1.Artifact{}
 	for _, c := range u.Status.Candidates {
+		changes := Changes(u.Spec.Image, c)
 		for i, pair := range Pairs(c) {
-			change := candorv1alpha1.ImageChange{From: u.Spec.Image, To: u.Spec.Image}
-			change.To.Tag, change.To.Digest = "", c.Digest
-			if c.Chart != nil {
-				change = c.Chart.Images[i]
-			}
-			images[pair.Current], images[pair.Candidate] = change.From, change.To
+			images[pair.Current] = changes[i].From
+			images[pair.Candidate] = changes[i].To
 		}
 	}
 	return images

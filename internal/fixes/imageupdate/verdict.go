@@ -19,22 +19,18 @@ import (
 // maxListed is the maximum length of a VulnerabilitySet's top field.
 const maxListed = 20
 
-// The messages of Unknown verdicts are stored, and HasFailedScan and Choose recognize them.
-const (
-	noReport         = "The scanner wrote no complete report about "
-	noBaselineReport = noReport + "the running image."
-	endOfLife        = "which has reached its end of life, so the scanner may have no advisories for it."
-)
+// maxMessage is the maximum length of a candidate's message.
+const maxMessage = 512
 
 // HasFailedScan reports whether c's verdict is Unknown because a report is missing, which another scan may change.
 func HasFailedScan(c candorv1alpha1.Candidate) bool {
-	return c.Verdict == candorv1alpha1.VerdictUnknown && strings.HasPrefix(c.Message, noReport)
+	return c.Reason == candorv1alpha1.UnknownScanFailed || c.Reason == candorv1alpha1.UnknownRunningScanFailed
 }
 
 // ExplainFailedScan returns the likely cause of the candidates' failed scans, and where to find the actual one.
 func ExplainFailedScan(candidates []candorv1alpha1.Candidate) string {
 	cause := "could not pull the image, or ran out of time or memory"
-	if slices.ContainsFunc(candidates, func(c candorv1alpha1.Candidate) bool { return strings.HasPrefix(c.Message, noBaselineReport) }) {
+	if slices.ContainsFunc(candidates, func(c candorv1alpha1.Candidate) bool { return c.Reason == candorv1alpha1.UnknownRunningScanFailed }) {
 		cause = "does not scan Jobs, is busy, or cannot reach the registry or its database"
 	}
 	return fmt.Sprintf("%s probably %s. Candor retries within an hour, and then less often. For the cause, run: %s",
@@ -50,28 +46,69 @@ type Baseline struct {
 	Filter policy.Filter
 }
 
-// Judge returns c with the verdict on its report, which is nil if the candidate was not scanned. The report's entries must have exploit
-// data.
+// Comparison has the reports for one image that a candidate replaces.
+type Comparison struct {
+	Baseline Baseline
+	// Report is about the new image. It is nil if that image was not scanned. Its entries must have exploit data.
+	Report *findings.Report
+}
+
+// Judge is the function Judge for a candidate that has one image.
 func (b Baseline) Judge(c candorv1alpha1.Candidate, report *findings.Report) candorv1alpha1.Candidate {
-	c.Removed, c.Remaining, c.Added = nil, nil, nil
-	if c.MissingPlatforms != "" {
-		c.Verdict, c.Message = candorv1alpha1.VerdictRejected, fmt.Sprintf("%s is not available for %s.", c.Tag, c.MissingPlatforms)
-		return c
+	return Judge(c, []Comparison{{b, report}})
+}
+
+// Judge returns c with the verdict on all of its images. comparisons corresponds to Changes. One image must lose a vulnerability, and no
+// image may add a serious one.
+func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.Candidate {
+	c = WithoutVerdict(c)
+	var rejection string
+	var removed, remaining, added []findings.Entry
+	for i, comparison := range comparisons {
+		if reason, message := comparison.explainUnknown(nameImage(&c, i)); reason != "" {
+			c.Verdict = candorv1alpha1.VerdictUnknown
+			c.Reason = reason
+			c.Message = findings.Clean(message, maxMessage)
+			return c
+		}
+		gone, kept, gained, serious := comparison.Baseline.compare(comparison.Report)
+		removed = append(removed, gone...)
+		remaining = append(remaining, kept...)
+		added = append(added, gained...)
+		if serious != nil && rejection == "" {
+			rejection = describeAddition(&c, i, toVulnerability(*serious))
+		}
 	}
-	if c.Message = b.explainUnknown(c.Tag, report); c.Message != "" {
-		c.Verdict = candorv1alpha1.VerdictUnknown
-		return c
-	}
-	removed, remaining, added, serious := b.compare(report)
-	c.Removed, c.Remaining, c.Added = summarize(removed), summarize(remaining), summarize(added)
-	switch c.Verdict = candorv1alpha1.VerdictRejected; {
+	c.Removed = summarize(removed)
+	c.Remaining = summarize(remaining)
+	c.Added = summarize(added)
+	c.Verdict = candorv1alpha1.VerdictRejected
+	switch {
 	case len(removed) == 0:
-		c.Message = c.Tag + " removes no vulnerabilities."
-	case serious != nil:
-		c.Message = fmt.Sprintf("%s adds %s.", c.Tag, describeVulnerability(toVulnerability(*serious)))
+		c.Message = nameCandidate(&c) + " removes no vulnerabilities."
+	case rejection != "":
+		c.Message = rejection
 	default:
-		c.Verdict, c.Message = candorv1alpha1.VerdictBetter, c.Tag+" "+DescribeEffect(&c)+"."
+		c.Verdict = candorv1alpha1.VerdictBetter
+		c.Message = describeBetter(&c)
 	}
+	return c
+}
+
+// WithoutVerdict returns c as it was before its scan.
+func WithoutVerdict(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
+	return candorv1alpha1.Candidate{Tag: c.Tag, Digest: c.Digest, Chart: c.Chart, RunningIn: c.RunningIn}
+}
+
+// CheckPlatforms returns c, which is rejected if its image with the given index in Changes lacks a required platform.
+func CheckPlatforms(c candorv1alpha1.Candidate, image int, required, offered sets.Set[string]) candorv1alpha1.Candidate {
+	missing := sets.List(required.Difference(offered))
+	if len(missing) == 0 {
+		return c
+	}
+	c.Verdict = candorv1alpha1.VerdictRejected
+	c.MissingPlatforms = findings.Clean(strings.Join(missing, ", "), 256)
+	c.Message = describeMissingPlatforms(&c, image)
 	return c
 }
 
@@ -99,23 +136,25 @@ func (b Baseline) compare(report *findings.Report) (removed, remaining, added []
 	return removed, remaining, added, serious
 }
 
-// explainUnknown returns the reason why the two reports cannot be compared, or an empty string. An image that the scanner cannot read
-// looks clean.
-func (b Baseline) explainUnknown(tag string, report *findings.Report) string {
+// explainUnknown returns an empty reason if the two reports can be compared. An image that the scanner cannot read looks clean.
+func (c Comparison) explainUnknown(image string) (reason candorv1alpha1.VerdictReason, message string) {
+	before, after := c.Baseline.Report, c.Report
 	switch {
-	case b.Report == nil || b.Report.IsPartial:
-		return noBaselineReport
-	case report == nil || report.IsPartial:
-		return noReport + tag + "."
-	case report.OSFamily != b.Report.OSFamily:
-		return fmt.Sprintf("The scanner detected %s in %s, but %s in the running image.",
-			cmp.Or(report.OSFamily, "no operating system"), tag, cmp.Or(b.Report.OSFamily, "none"))
-	case report.OSFamily == "" && len(report.Entries) == 0:
-		return fmt.Sprintf("The report about %s has no operating system and no entries, so the scanner may not have read the image.", tag)
-	case report.EndOfLifeOS != "" && (len(report.Entries) == 0 || b.Report.EndOfLifeOS == ""):
-		return fmt.Sprintf("%s is based on %s, %s", tag, report.EndOfLifeOS, endOfLife)
+	case before == nil || before.IsPartial:
+		return candorv1alpha1.UnknownRunningScanFailed, "The scanner wrote no complete report about the running image."
+	case after == nil || after.IsPartial:
+		return candorv1alpha1.UnknownScanFailed, "The scanner wrote no complete report about " + image + "."
+	case after.OSFamily != before.OSFamily:
+		return candorv1alpha1.UnknownNotComparable, fmt.Sprintf("The scanner detected %s in %s, but %s in the running image.",
+			cmp.Or(after.OSFamily, "no operating system"), image, cmp.Or(before.OSFamily, "none"))
+	case after.OSFamily == "" && len(after.Entries) == 0:
+		return candorv1alpha1.UnknownNotComparable, fmt.Sprintf(
+			"The report about %s has no operating system and no entries, so the scanner may not have read the image.", image)
+	case after.EndOfLifeOS != "" && (len(after.Entries) == 0 || before.EndOfLifeOS == ""):
+		return candorv1alpha1.UnknownEndOfLife, fmt.Sprintf(
+			"%s is based on %s, which has reached its end of life, so the scanner may have no advisories for it.", image, after.EndOfLifeOS)
 	default:
-		return ""
+		return "", ""
 	}
 }
 
@@ -140,9 +179,15 @@ func sortByUrgency(entries []findings.Entry) {
 	slices.SortFunc(entries, func(a, b findings.Entry) int { return cmp.Or(urgency(b)-urgency(a), cmp.Compare(a.ID, b.ID)) })
 }
 
-// summarize sorts entries in place.
+// summarize counts an ID once, even if several images have it. It modifies entries.
 func summarize(entries []findings.Entry) *candorv1alpha1.VulnerabilitySet {
 	sortByUrgency(entries)
+	seen := sets.New[string]()
+	entries = slices.DeleteFunc(entries, func(e findings.Entry) bool {
+		isRepeated := seen.Has(e.ID)
+		seen.Insert(e.ID)
+		return isRepeated
+	})
 	set := &candorv1alpha1.VulnerabilitySet{Total: int32(len(entries)), BySeverity: findings.Evidence{Entries: entries}.Counts()}
 	for i, e := range entries {
 		if e.Exploit != nil {
@@ -158,46 +203,4 @@ func summarize(entries []findings.Entry) *candorv1alpha1.VulnerabilitySet {
 func toVulnerability(e findings.Entry) candorv1alpha1.Vulnerability {
 	stored := findings.TruncateEntry(e)
 	return candorv1alpha1.Vulnerability{ID: stored.ID, Severity: stored.Severity, Package: stored.Package, Exploited: e.Exploit != nil}
-}
-
-// Choose returns the proposal for a status whose candidates all have verdicts. Among equally good candidates, the first one wins.
-func Choose(status *candorv1alpha1.ImageUpdateStatus) *candorv1alpha1.Candidate {
-	var best *candorv1alpha1.Candidate
-	for i := range status.Candidates {
-		c := &status.Candidates[i]
-		if c.Version() == PinnedTag(status) {
-			// A failed scan must not close the pull request, unless the tag now refers to an image that was never scanned.
-			isInconclusive := c.Verdict == candorv1alpha1.VerdictUnknown && !strings.Contains(c.Message, endOfLife)
-			if isInconclusive && c.Digest == status.Proposal.Digest {
-				return status.Proposal
-			} else if c.Verdict == candorv1alpha1.VerdictBetter {
-				return c.DeepCopy()
-			}
-		}
-		if c.Verdict == candorv1alpha1.VerdictBetter && (best == nil || slices.Compare(benefit(status, c), benefit(status, best)) > 0) {
-			best = c
-		}
-	}
-	return best.DeepCopy()
-}
-
-// PinnedTag returns the proposed tag or chart version if its pull request is open or merged. A newer tag is no reason to replace that pull request.
-func PinnedTag(status *candorv1alpha1.ImageUpdateStatus) string {
-	pr := status.PullRequest
-	if status.Proposal == nil || pr == nil || !pr.IsOpen() && pr.State != candorv1alpha1.PullRequestMerged {
-		return ""
-	}
-	return status.Proposal.Version()
-}
-
-// benefit returns a key for sorting. A tag whose pull request was declined comes last.
-func benefit(status *candorv1alpha1.ImageUpdateStatus, c *candorv1alpha1.Candidate) []int32 {
-	removed, added, penalty := c.Removed.BySeverity, c.Added.BySeverity, int32(0)
-	if status.PullRequest != nil && slices.Contains(status.PullRequest.DeclinedTags, c.Version()) {
-		penalty = -1
-	}
-	return []int32{
-		penalty, c.Removed.Exploited, removed.Critical - added.Critical, removed.High - added.High, removed.Medium - added.Medium,
-		c.Removed.Total - c.Added.Total,
-	}
 }

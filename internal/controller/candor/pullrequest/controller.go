@@ -39,6 +39,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/migrate"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=imageupdates,verbs=get;list;watch
@@ -95,6 +96,7 @@ func (r *Reconciler) readInputs(ctx context.Context, reader client.Reader, key c
 	if err := reader.Get(ctx, key, in.update); err != nil {
 		return in, err
 	}
+	migrate.ImageUpdateStatus(&in.update.Status) // the imageupdate controller may not have stored the result yet
 	settings, err := cache.GetFixes(ctx, reader, key.Namespace, r.ClusterNamespace)
 	if err != nil {
 		return in, err

@@ -9,7 +9,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
@@ -58,9 +57,7 @@ func (r *Reconciler) setChartCandidates(ctx context.Context, u *candorv1alpha1.I
 		switch {
 		case len(images) == 0:
 		case known >= 0:
-			chart := c.Chart
-			c = u.Status.Candidates[known]
-			c.Chart = chart
+			c = imageupdate.KeepVerdict(u.Status.Candidates[known], c.Chart)
 		default:
 			switch err := resolver.checkPlatforms(ctx, &c); {
 			case isDenied(err):
@@ -69,9 +66,6 @@ func (r *Reconciler) setChartCandidates(ctx context.Context, u *candorv1alpha1.I
 			case err != nil:
 				return err
 			}
-		}
-		if len(imageupdate.Pairs(c)) > 0 {
-			c.Message = imageupdate.WithLimit(c.Message, version.NotCompared)
 		}
 		candidates = append(candidates, c)
 	}
@@ -144,6 +138,12 @@ func newChartCandidate(
 			Name: found.Name, Repository: found.Repository, Release: found.Release, CurrentVersion: found.CurrentVersion, Version: version.Version,
 			Images: images,
 		},
+	}
+	if len(images) > 0 {
+		c.Chart.NotCompared = findings.Clean(version.NotCompared, 256)
+	}
+	if c.Verdict == candorv1alpha1.VerdictUnknown {
+		c.Reason = candorv1alpha1.UnknownNotComparable
 	}
 	if len(images) == 0 && c.Verdict == "" { // the tags differ, but not their digests
 		c.Verdict, c.Message = candorv1alpha1.VerdictRejected, fmt.Sprintf("Chart version %s changes no images.", version.Version)
@@ -226,16 +226,14 @@ func (r imageResolver) resolve(ctx context.Context, image candorv1alpha1.Artifac
 
 // checkPlatforms rejects c if a new image lacks a platform of the image that it replaces.
 func (r imageResolver) checkPlatforms(ctx context.Context, c *candorv1alpha1.Candidate) error {
-	for _, change := range c.Chart.Images {
+	for i, change := range c.Chart.Images {
 		required, requiredErr := r.listPlatforms(ctx, change.From)
 		offered, offeredErr := r.listPlatforms(ctx, change.To)
 		if err := cmp.Or(requiredErr, offeredErr); err != nil {
 			return err
 		}
-		if missing := sets.List(required.Difference(offered)); len(missing) > 0 {
-			c.Verdict, c.MissingPlatforms = candorv1alpha1.VerdictRejected, findings.Clean(strings.Join(missing, ", "), 256)
-			c.Message = findings.Clean(fmt.Sprintf("Chart version %s sets %s, which is not available for %s.",
-				c.Chart.Version, imageupdate.DescribeImage(change.To), c.MissingPlatforms), 512)
+		*c = imageupdate.CheckPlatforms(*c, i, required, offered)
+		if c.MissingPlatforms != "" {
 			return nil
 		}
 	}

@@ -7,10 +7,7 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
-	"strings"
 	"time"
-
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
@@ -26,9 +23,6 @@ type releaseState struct {
 	declared, revision string
 }
 
-// noRelease is recorded for an image that no chart sets.
-var noRelease = releaseState{revision: "none"}
-
 // releaseKey is the key of a releaseState among the cached origins.
 type releaseKey originKey
 
@@ -40,25 +34,9 @@ func stateOf(o *origin.Origin) releaseState {
 	return releaseState{imageupdate.Hash(string(declared)), imageupdate.Hash(o.Revision)}
 }
 
-// newChartCheck records a search for a chart. Its hash never equals that of a search among tags.
-func newChartCheck(inputs string, release releaseState, next time.Time) *candorv1alpha1.RegistryCheck {
-	return &candorv1alpha1.RegistryCheck{NextTime: metav1.NewTime(next).Rfc3339Copy(), InputsHash: inputs + "." + release.declared + "." + release.revision}
-}
-
-// parseCheck returns the searchInputs of the latest search. isForChart is true if newChartCheck has recorded it with the release.
-func parseCheck(check *candorv1alpha1.RegistryCheck) (inputs string, release releaseState, isForChart bool) {
-	if check == nil {
-		return "", release, false
-	}
-	inputs, rest, isForChart := strings.Cut(check.InputsHash, ".")
-	release.declared, release.revision, _ = strings.Cut(rest, ".")
-	return inputs, release, isForChart
-}
-
-// isChartSearchDue is like isSearchDue, but accepts both kinds of search.
-func isChartSearchDue(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, now time.Time) bool {
-	inputs, _, _ := parseCheck(u.Status.RegistryCheck)
-	return inputs != searchInputs(u, settings) || !now.Before(u.Status.RegistryCheck.NextTime.Time)
+// searchedRelease returns the state of the release at the time of a search for a chart.
+func searchedRelease(check *candorv1alpha1.RegistryCheck) releaseState {
+	return releaseState{check.ReleaseHash, check.RevisionHash}
 }
 
 // hasReleaseChanged reports whether the origin of an image that a chart sets differs from that of the latest search.
@@ -66,8 +44,8 @@ func (r *Reconciler) hasReleaseChanged(ctx context.Context, u *candorv1alpha1.Im
 	if !isSetByChart(u) {
 		return false, nil
 	}
-	_, searched, _ := parseCheck(u.Status.RegistryCheck)
-	key := releaseKey{u.UID, u.Status.RegistryCheck.InputsHash}
+	searched := searchedRelease(u.Status.RegistryCheck)
+	key := releaseKey{u.UID, imageupdate.Hash(u.Status.RegistryCheck.InputsHash, searched.declared, searched.revision)}
 	if _, isConfirmed := r.origins.Get(key); isConfirmed {
 		return false, nil
 	}

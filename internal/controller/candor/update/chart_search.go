@@ -63,11 +63,14 @@ func isNotInGit(u *candorv1alpha1.ImageUpdate) bool {
 // searchChart updates the candidates if a chart sets the image and a search is due. If the search fails, the previous candidates are kept,
 // except as described for withdrawStale. If no chart sets the image, the search remains due.
 func (r *Reconciler) searchChart(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) error {
+	if isScanRunning(u) {
+		return nil
+	}
 	// A change to another image can be an upgrade of the release.
 	haveEntriesChanged, entriesErr := r.trackEntries(ctx, u)
 	hasReleaseChanged, releaseErr := r.hasReleaseChanged(ctx, u)
 	now := r.Clock.Now()
-	isDue := haveEntriesChanged || hasReleaseChanged || isChartSearchDue(u, settings, now) || r.hasGitRecovered(u)
+	isDue := haveEntriesChanged || hasReleaseChanged || isSearchDue(u, settings, now) || r.hasGitRecovered(u)
 	if err := errors.Join(entriesErr, releaseErr); err != nil || !isDue {
 		return err
 	}
@@ -103,7 +106,9 @@ func (r *Reconciler) searchChart(ctx context.Context, u *candorv1alpha1.ImageUpd
 	withdrawStale(u, release, err)
 	lifecycle.SetCondition(u, now, condition)
 	lifecycle.RemoveCondition(u, candorv1alpha1.ConditionRegistryAvailable)
-	u.Status.RegistryCheck = newChartCheck(searchInputs(u, settings), release, now.Add(delay))
+	u.Status.RegistryCheck = newCheck(candorv1alpha1.SearchChart, u, settings, now.Add(delay))
+	u.Status.RegistryCheck.ReleaseHash = release.declared
+	u.Status.RegistryCheck.RevisionHash = release.revision
 	_, err = r.trackEntries(ctx, u)
 	return err
 }
@@ -117,6 +122,9 @@ func wasReproduced(u *candorv1alpha1.ImageUpdate) bool {
 		return false
 	}
 	last := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionChartAvailable)
+	if last == nil {
+		return false
+	}
 	return last.Reason == candorv1alpha1.ReasonVersionsListed || last.Reason == candorv1alpha1.ReasonChartNotReproduced
 }
 
@@ -127,15 +135,18 @@ func withdrawStale(u *candorv1alpha1.ImageUpdate, release releaseState, failure 
 	if f, isFault := errors.AsType[*fault.Fault](failure); isFault {
 		reason = f.Reason
 	}
-	_, searched, isRecorded := parseCheck(u.Status.RegistryCheck)
-	isEdited := isRecorded && release.declared != searched.declared
+	searched := release
+	if isSetByChart(u) {
+		searched = searchedRelease(u.Status.RegistryCheck)
+	}
+	isEdited := release.declared != searched.declared
 	switch {
 	case imageupdate.ReleaseOf(u) == nil:
 		u.Status.Candidates = nil
 	case reason == candorv1alpha1.ReasonChartNotReproduced, reason == candorv1alpha1.ReasonChartNotFound && isEdited:
 		u.Status.Candidates, u.Status.Proposal = nil, nil
 	}
-	if isRecorded && release != searched {
+	if release != searched {
 		withdrawOutdated(u)
 	}
 	if p := u.Status.Proposal; p != nil && p.Chart == nil {
@@ -202,8 +213,8 @@ func (r *Reconciler) findChart(
 	}
 	q.Namespace, q.Image, q.Containers, q.Scope = u.Namespace, u.Spec.Image, deployment.Containers, settings.Scope
 	q.Retry = u.Annotations[candorv1alpha1.AnnotationRetry]
-	inputs, _, _ := parseCheck(u.Status.RegistryCheck)
-	q.Refresh = inputs != "" && inputs != searchInputs(u, settings) // a user expects the current versions
+	last := u.Status.RegistryCheck
+	q.Refresh = last != nil && last.InputsHash != searchInputs(u, settings) // a user expects the current versions
 	q.Open = func(ctx context.Context, chart render.Chart) (charts.Source, error) {
 		return r.Charts.Opener.Open(ctx, deployment.Origin, settings, chart)
 	}

@@ -5,7 +5,6 @@ package update
 
 import (
 	"testing"
-	"time"
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -16,7 +15,8 @@ import (
 
 func TestAChartProposalIsWithdrawnOnlyIfASearchDisprovesIt(t *testing.T) {
 	release := releaseState{"spec", "revision"}
-	same, edited := newChartCheck("inputs", release, time.Time{}), newChartCheck("inputs", releaseState{"other", "revision"}, time.Time{})
+	same := &candorv1alpha1.RegistryCheck{Kind: candorv1alpha1.SearchChart, ReleaseHash: "spec", RevisionHash: "revision"}
+	edited := &candorv1alpha1.RegistryCheck{Kind: candorv1alpha1.SearchChart, ReleaseHash: "other", RevisionHash: "revision"}
 	failure := func(reason string) error { return &fault.Fault{Reason: reason} }
 	for name, c := range map[string]struct {
 		last    *candorv1alpha1.RegistryCheck
@@ -44,13 +44,13 @@ func TestAChartProposalIsWithdrawnOnlyIfASearchDisprovesIt(t *testing.T) {
 func TestAChartWithoutCandidatesCanStillSetTheImage(t *testing.T) {
 	g, u := NewWithT(t), &candorv1alpha1.ImageUpdate{}
 	g.Expect(wasReproduced(u)).To(BeFalse(), "before the first search")
-	u.Status.RegistryCheck = newChartCheck("inputs", releaseState{}, time.Time{})
 	for reason, expected := range map[string]bool{
 		candorv1alpha1.ReasonVersionsListed: true, candorv1alpha1.ReasonChartNotReproduced: true, candorv1alpha1.ReasonChartUnauthorized: false,
 	} {
+		u.Status.RegistryCheck = &candorv1alpha1.RegistryCheck{Kind: candorv1alpha1.SearchChart}
 		u.Status.Conditions = []metav1.Condition{{Type: candorv1alpha1.ConditionChartAvailable, Reason: reason}}
 		g.Expect(wasReproduced(u)).To(Equal(expected), reason)
-		u.Status.Conditions = append(u.Status.Conditions, metav1.Condition{Type: candorv1alpha1.ConditionRegistryAvailable})
+		u.Status.RegistryCheck.Kind = candorv1alpha1.SearchTags
 		g.Expect(wasReproduced(u)).To(BeFalse(), "after a search among tags")
 	}
 }

@@ -8,8 +8,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -37,6 +35,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/registry"
 	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/migrate"
 	"github.com/candor-dev/candor/internal/sizedcache"
 )
 
@@ -72,8 +71,21 @@ type Reconciler struct {
 	unread *sizedcache.Cache[types.UID, struct{}]
 }
 
-// Sync implements lifecycle.Syncer.
+// progress is the state of one reconciliation.
+type progress struct {
+	u        *candorv1alpha1.ImageUpdate
+	settings *imageupdate.Settings
+	result   lifecycle.SyncResult
+	// isJudged is true if all candidates have a current verdict.
+	isJudged bool
+	// isDone skips the remaining steps.
+	isDone bool
+}
+
+// Sync implements lifecycle.Syncer. Tags and versions of a chart take the same steps. Each ImageUpdate of a chart's release reaches the
+// same verdicts, from shared renderings and scans.
 func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (lifecycle.SyncResult, error) {
+	migrate.ImageUpdateStatus(&u.Status)
 	settings, err := cache.GetFixes(ctx, r.Client, u.Namespace, r.ClusterNamespace)
 	if err != nil {
 		return lifecycle.SyncResult{}, err
@@ -84,57 +96,30 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 	if r.Cluster.IsStarting(imageupdate.Provider) || !r.Exploits.Get().ReadAttempted {
 		return lifecycle.SyncResult{}, lifecycle.ErrPending
 	}
-	r.updateOrigin(ctx, u)
-	if settings.Namespace == "" {
-		return conclude(u, notReady(candorv1alpha1.ReasonScanForbidden,
-			"There is no namespace for the scans of a ClusterSignalPolicy. Set the manager's --cluster-resource-namespace flag.")), nil
-	}
-	if !isScanRunning(u) {
-		if err := r.searchChart(ctx, u, settings); err != nil {
+	p := &progress{u: u, settings: settings}
+	for _, step := range []func(context.Context, *progress) error{
+		r.findOrigin,
+		r.listCandidates,
+		r.scanCandidates,
+		r.propose,
+	} {
+		if err := step(ctx, p); err != nil {
 			return lifecycle.SyncResult{}, err
 		}
-	}
-	if isSetByChart(u) {
-		return r.syncChart(ctx, u, settings)
-	}
-	if !imageupdate.IsVersioned(u.Spec.Image.Tag) {
-		if isPinned, err := r.isPinned(ctx, u); err != nil {
-			return lifecycle.SyncResult{}, err
-		} else if !isPinned {
-			return r.skipUnversioned(ctx, u, settings)
+		if p.isDone {
+			break
 		}
 	}
-	if !isScanRunning(u) {
-		if err := r.searchRegistry(ctx, u, settings); err != nil {
-			return lifecycle.SyncResult{}, err
-		}
-	}
-	result, isComplete, err := r.syncScan(ctx, u, settings)
-	if err != nil {
-		return result, err
-	}
-	if isComplete {
-		previous := u.Status.Proposal
-		u.Status.Proposal = imageupdate.Choose(&u.Status)
-		if result = describeVerdicts(u, result.PollAfter); result.Status == metav1.ConditionFalse && previous != nil && previous.RunningIn != "" {
-			u.Status.Proposal = previous
-		}
-	}
-	if result.Status == metav1.ConditionFalse && (u.Status.Proposal == nil || u.Status.Proposal.RunningIn != "") {
-		if err := r.proposeRunningImage(ctx, u, settings.Scope); err != nil {
-			return result, err
-		}
-	}
-	if !isScanRunning(u) {
-		result.PollAfter = lifecycle.Earliest(result.PollAfter, lifecycle.UntilTime(u.Status.RegistryCheck.NextTime.Time, r.Clock.Now()))
-	}
-	return conclude(u, result), nil
+	p.result.PollAfter = lifecycle.Earliest(p.result.PollAfter, r.timeUntilSearch(p))
+	return conclude(u, p.result), nil
 }
 
 // conclude sets status.state to match the result.
 func conclude(u *candorv1alpha1.ImageUpdate, result lifecycle.SyncResult) lifecycle.SyncResult {
 	switch {
 	case u.Status.PullRequest != nil && u.Status.PullRequest.State == candorv1alpha1.PullRequestOpen:
+		u.Status.State = candorv1alpha1.UpdatePullRequestOpen
+	case u.Status.Proposal != nil && imageupdate.ReleaseOf(u) != nil && imageupdate.PullRequestURL(u) != "":
 		u.Status.State = candorv1alpha1.UpdatePullRequestOpen
 	case u.Status.Proposal != nil:
 		u.Status.State = candorv1alpha1.UpdateProposed
@@ -149,25 +134,6 @@ func conclude(u *candorv1alpha1.ImageUpdate, result lifecycle.SyncResult) lifecy
 	}
 	result.Silent = result.Reason == candorv1alpha1.ReasonScanning || result.Reason == candorv1alpha1.ReasonObsolete
 	return result
-}
-
-// skipUnversioned handles an image that can have no candidates. Its digest may have run under a version tag before. It records the search
-// for a chart, which would otherwise remain due.
-func (r *Reconciler) skipUnversioned(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) (lifecycle.SyncResult, error) {
-	err := r.withdraw(ctx, u)
-	now := r.Clock.Now()
-	next := now.Add(searchInterval)
-	switch _, isUnread := r.unread.Get(u.UID); {
-	case !isChartSearchDue(u, settings, now):
-		next = u.Status.RegistryCheck.NextTime.Time
-	case isUnread:
-		next = now.Add(gitRecheck)
-	}
-	r.unread.Remove(u.UID)
-	u.Status.Candidates, u.Status.RegistryCheck = nil, newChartCheck(searchInputs(u, settings), noRelease, next)
-	result := notReady(candorv1alpha1.ReasonTagNotVersioned, describeUnversioned(u.Spec.Image))
-	result.PollAfter = lifecycle.UntilTime(u.Status.RegistryCheck.NextTime.Time, now) // pinning the running digest does not change the ImageUpdate
-	return conclude(u, result), err
 }
 
 // retire withdraws the proposal, and deletes u once it has been obsolete for a while and its pull request is closed.
@@ -211,39 +177,6 @@ func (r *Reconciler) cancelScan(ctx context.Context, u *candorv1alpha1.ImageUpda
 
 func notReady(reason, message string) lifecycle.SyncResult {
 	return lifecycle.SyncResult{Status: metav1.ConditionFalse, Reason: reason, Message: message}
-}
-
-func describeUnversioned(image candorv1alpha1.Artifact) string {
-	const remedy = "Deploy the image with a version tag such as 1.2.3, optionally followed by a digest."
-	if image.Tag == "" {
-		return "The image is referenced only by its digest, so Candor cannot tell which images are newer. " + remedy
-	}
-	return fmt.Sprintf("The tag %q is not a version, so Candor cannot tell which images are newer. %s", image.Tag, remedy)
-}
-
-// describeVerdicts returns the result for an ImageUpdate whose candidates all have verdicts.
-func describeVerdicts(u *candorv1alpha1.ImageUpdate, pollAfter time.Duration) lifecycle.SyncResult {
-	result := lifecycle.SyncResult{Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonNoBetterImage, PollAfter: pollAfter}
-	var messages []string
-	for _, c := range u.Status.Candidates {
-		messages = append(messages, c.Message)
-	}
-	verdicts := strings.Join(slices.Compact(messages), " ")
-	switch search := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionRegistryAvailable); {
-	case u.Status.Proposal != nil:
-		result.Reason, result.Message = candorv1alpha1.ReasonProposed, imageupdate.Describe(u)
-	case search != nil && search.Status != metav1.ConditionTrue:
-		result.Status, result.Reason, result.Message = metav1.ConditionFalse, search.Reason, search.Message
-	case slices.ContainsFunc(u.Status.Candidates, imageupdate.HasFailedScan):
-		result.Status, result.Reason = metav1.ConditionFalse, candorv1alpha1.ReasonScanIncomplete
-		result.Message = verdicts + " " + imageupdate.ExplainFailedScan(u.Status.Candidates)
-	case hasVerdict(u, candorv1alpha1.VerdictUnknown):
-		result.Status, result.Reason = metav1.ConditionFalse, candorv1alpha1.ReasonScanIncomplete
-		result.Message = verdicts + " Compare the images yourself, or wait for a newer tag."
-	case search != nil:
-		result.Message = strings.TrimSpace(verdicts + " " + search.Message)
-	}
-	return result
 }
 
 // SetupWithManager registers the imageupdate controller.

@@ -27,18 +27,20 @@ type originKey struct {
 	inputs string
 }
 
-// updateOrigin sets status.origin. A proposal does not depend on that field, so an error only keeps the previous value.
-func (r *Reconciler) updateOrigin(ctx context.Context, u *candorv1alpha1.ImageUpdate) {
+// findOrigin sets status.origin. A proposal does not depend on that field, so an error only keeps the previous value.
+func (r *Reconciler) findOrigin(ctx context.Context, p *progress) error {
+	u := p.u
 	key := originKey{u.UID, imageupdate.Hash(fmt.Sprint(u.Spec.Containers), u.Annotations[candorv1alpha1.AnnotationRetry])}
 	if cached, isCached := r.origins.Get(key); isCached {
 		u.Status.Origin = cached.(*candorv1alpha1.Origin).DeepCopy()
-		return
+		return nil
 	}
 	origin, err := r.Origins.Status(ctx, u)
 	if err != nil {
 		logf.FromContext(ctx).Error(err, "Failed to read the origin of the workloads")
-		return
+		return nil
 	}
 	r.origins.Add(key, origin, originTTL)
 	u.Status.Origin = origin.DeepCopy()
+	return nil
 }

@@ -213,16 +213,23 @@ func (s results) selectReports(available map[string]scanResult, pairs []imageupd
 	return reports, isComparable
 }
 
-// judgeCandidate returns c with its verdict. reports has a key for each container in c's pairs, with nil for a failed scan.
+// judgeCandidate returns c with its verdict. reports has a key for each container in c's pairs, with nil for a failed scan. Only the
+// vulnerabilities in open Findings count as removed.
 func (r *Reconciler) judgeCandidate(
 	ctx context.Context, u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate, reports map[string]*findings.Report,
 ) (candorv1alpha1.Candidate, error) {
-	if c.Chart != nil {
-		return r.judgeChart(ctx, u, c, reports)
+	var comparisons []imageupdate.Comparison
+	changes := imageupdate.Changes(u.Spec.Image, c)
+	for i, pair := range imageupdate.Pairs(c) {
+		owner, err := r.getUpdateFor(ctx, u, changes[i].From)
+		if err != nil {
+			return c, err
+		}
+		baseline, err := r.newBaseline(ctx, owner, r.annotate(reports[pair.Current]))
+		if err != nil {
+			return c, err
+		}
+		comparisons = append(comparisons, imageupdate.Comparison{Baseline: baseline, Report: r.annotate(reports[pair.Candidate])})
 	}
-	baseline, err := r.newBaseline(ctx, u, r.annotate(reports[imageupdate.CurrentContainer]))
-	if err != nil {
-		return c, err
-	}
-	return baseline.Judge(c, r.annotate(reports[imageupdate.ContainerFor(c)])), nil
+	return imageupdate.Judge(c, comparisons), nil
 }

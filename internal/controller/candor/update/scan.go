@@ -37,6 +37,12 @@ func hasVerdict(u *candorv1alpha1.ImageUpdate, verdict candorv1alpha1.Verdict) b
 	return slices.ContainsFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Verdict == verdict })
 }
 
+// scanCandidates requests the missing scans, and judges the candidates whose reports have arrived.
+func (r *Reconciler) scanCandidates(ctx context.Context, p *progress) (err error) {
+	p.result, p.isJudged, err = r.syncScan(ctx, p.u, p.settings)
+	return err
+}
+
 // syncScan advances the scan by one step, and reports whether all candidates have a current verdict. Each step is stored before the next
 // one starts: the Jobs' names before the Jobs are created, and the verdicts before they are deleted. A restart therefore repeats no scan.
 func (r *Reconciler) syncScan(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) (lifecycle.SyncResult, bool, error) {
@@ -104,8 +110,7 @@ func (r *Reconciler) reserveScan(
 		}
 	}
 	for _, i := range due {
-		c := u.Status.Candidates[i]
-		u.Status.Candidates[i] = candorv1alpha1.Candidate{Tag: c.Tag, Digest: c.Digest, Chart: c.Chart, Message: imageupdate.WithLimit("", imageupdate.LimitOf(&c))}
+		u.Status.Candidates[i] = imageupdate.WithoutVerdict(u.Status.Candidates[i])
 	}
 	u.Status.Scan = &candorv1alpha1.CandidateScan{
 		Jobs: jobs, Namespace: sharedNamespace(settings), StartTime: metav1.NewTime(now), InputsHash: imageupdate.ScanHash(u),

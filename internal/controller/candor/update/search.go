@@ -4,33 +4,84 @@
 package update
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"slices"
-	"strings"
-	"sync"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
-	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
-	"github.com/candor-dev/candor/internal/fixes/registry"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
-const (
-	// searchInterval is the time between two searches in the registry.
-	searchInterval = 6 * time.Hour
-	searchTimeout  = 90 * time.Second
-	// maxResolvedTags limits the requests for tags that turn out to be duplicates or deleted.
-	maxResolvedTags = 6
-)
+// searchInterval is the time between two searches for candidates.
+const searchInterval = 6 * time.Hour
+
+// listCandidates searches for versions of the chart that sets the image, or else for tags. The candidates do not change during a scan.
+func (r *Reconciler) listCandidates(ctx context.Context, p *progress) error {
+	u, settings := p.u, p.settings
+	if settings.Namespace == "" {
+		p.result = notReady(candorv1alpha1.ReasonScanForbidden,
+			"There is no namespace for the scans of a ClusterSignalPolicy. Set the manager's --cluster-resource-namespace flag.")
+		p.isDone = true
+		return nil
+	}
+	if err := r.searchChart(ctx, u, settings); err != nil {
+		return err
+	}
+	if isSetByChart(u) {
+		return nil
+	}
+	isComparable, err := r.hasComparableTag(ctx, u)
+	if err != nil {
+		return err
+	}
+	if !isComparable {
+		return r.skipUnversioned(ctx, p)
+	}
+	return r.searchRegistry(ctx, u, settings)
+}
+
+// isSetByChart reports whether u's candidates are versions of a chart instead of tags.
+func isSetByChart(u *candorv1alpha1.ImageUpdate) bool {
+	return imageupdate.KindOf(u) == candorv1alpha1.SearchChart
+}
+
+// hasComparableTag reports whether the image's tag is a version, or is pinned to a digest that a new image can replace.
+func (r *Reconciler) hasComparableTag(ctx context.Context, u *candorv1alpha1.ImageUpdate) (bool, error) {
+	if imageupdate.IsVersioned(u.Spec.Image.Tag) {
+		return true, nil
+	}
+	return r.isPinned(ctx, u)
+}
+
+// skipUnversioned handles an image that can have no candidates. Its digest may have run under a version tag before. It records the search
+// for a chart, which would otherwise remain due.
+func (r *Reconciler) skipUnversioned(ctx context.Context, p *progress) error {
+	u, now := p.u, r.Clock.Now()
+	next := now.Add(searchInterval)
+	switch _, isUnread := r.unread.Get(u.UID); {
+	case !isSearchDue(u, p.settings, now):
+		next = u.Status.RegistryCheck.NextTime.Time
+	case isUnread:
+		next = now.Add(gitRecheck)
+	}
+	r.unread.Remove(u.UID)
+	u.Status.Candidates = nil
+	u.Status.RegistryCheck = newCheck(candorv1alpha1.SearchNone, u, p.settings, next)
+	p.result = notReady(candorv1alpha1.ReasonTagNotVersioned, describeUnversioned(u.Spec.Image))
+	p.isDone = true
+	return r.withdraw(ctx, u)
+}
+
+func describeUnversioned(image candorv1alpha1.Artifact) string {
+	const remedy = "Deploy the image with a version tag such as 1.2.3, optionally followed by a digest."
+	if image.Tag == "" {
+		return "The image is referenced only by its digest, so Candor cannot tell which images are newer. " + remedy
+	}
+	return fmt.Sprintf("The tag %q is not a version, so Candor cannot tell which images are newer. %s", image.Tag, remedy)
+}
 
 // searchInputs changes when the settings for the search change.
 func searchInputs(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) string {
@@ -47,128 +98,19 @@ func isSearchDue(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, 
 	return last == nil || last.InputsHash != searchInputs(u, settings) || !now.Before(last.NextTime.Time)
 }
 
-// searchRegistry updates the candidates if a search is due. If the search fails, the previous candidates are kept.
-func (r *Reconciler) searchRegistry(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) error {
-	inputs, now := searchInputs(u, settings), r.Clock.Now()
-	if !isSearchDue(u, settings, now) {
-		return nil
-	}
-	hasChanged := u.Status.RegistryCheck != nil && u.Status.RegistryCheck.InputsHash != inputs
-	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
-	defer cancel()
-	var found search
-	err := r.withRepository(ctx, u, u.Spec.Image, settings, func(repository *registry.Repository) (err error) {
-		if hasChanged { // a user expects the current tags
-			repository.ForgetTags()
-		}
-		if imageupdate.IsVersioned(u.Spec.Image.Tag) {
-			found, err = findNewerTags(ctx, repository, u, settings)
-		} else {
-			found, err = findRebuild(ctx, repository, u, now)
-		}
-		return err
-	})
-	condition := metav1.Condition{Type: candorv1alpha1.ConditionRegistryAvailable}
-	var next time.Time
-	switch f, isFault := errors.AsType[*fault.Fault](err); {
-	case err == nil:
-		condition.Status, condition.Reason, condition.Message = metav1.ConditionTrue, candorv1alpha1.ReasonTagsListed, found.message
-		u.Status.Candidates, next = found.candidates, found.listed.Add(searchInterval)
-	case isFault && !errors.Is(ctx.Err(), context.Canceled):
-		condition.Status, condition.Reason, condition.Message, next = metav1.ConditionFalse, f.Reason, f.Error(), now.Add(f.After)
-	default:
-		return err
-	}
-	lifecycle.SetCondition(u, now, condition)
-	u.Status.RegistryCheck = &candorv1alpha1.RegistryCheck{NextTime: metav1.NewTime(next).Rfc3339Copy(), InputsHash: inputs}
-	return nil
+func newCheck(kind candorv1alpha1.SearchKind, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, next time.Time) *candorv1alpha1.RegistryCheck {
+	return &candorv1alpha1.RegistryCheck{Kind: kind, NextTime: metav1.NewTime(next).Rfc3339Copy(), InputsHash: searchInputs(u, settings)}
 }
 
-// search is the result of a search in the registry.
-type search struct {
-	candidates []candorv1alpha1.Candidate
-	// message describes the repository's tags.
-	message string
-	// listed is the time when the registry listed the tags, possibly for another ImageUpdate.
-	listed time.Time
-}
-
-func findNewerTags(
-	ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings,
-) (search, error) {
-	tags, listed, err := repository.ListTags(ctx)
-	if err != nil {
-		return search{}, err
+// timeUntilSearch returns the time until a search can be due, or zero if another event comes first.
+func (r *Reconciler) timeUntilSearch(p *progress) time.Duration {
+	check := p.u.Status.RegistryCheck
+	if check == nil || isScanRunning(p.u) || p.settings.Namespace == "" {
+		return 0
 	}
-	image, scope := u.Spec.Image, settings.Scope
-	newer := imageupdate.NewerTags(image, tags, scope)
-	message := fmt.Sprintf("The registry has %s with the same prefix and suffix within the scope %s.",
-		findings.FormatCount(len(newer), "newer tag"), cmp.Or(scope, candorv1alpha1.UpdateScopePatch))
-	if len(imageupdate.NewerTags(image, tags, candorv1alpha1.UpdateScopeMinor)) > len(newer) {
-		message += " To include newer minor versions, set spec.fixes.scope to Minor in " + settings.Describe() + "."
+	remaining := lifecycle.UntilTime(check.NextTime.Time, r.Clock.Now())
+	if check.ReleaseHash != "" {
+		return lifecycle.Earliest(remaining, releaseRecheck)
 	}
-	if i := slices.Index(newer, imageupdate.PinnedTag(&u.Status)); i > 0 {
-		newer = slices.Concat(newer[i:i+1], newer[:i], newer[i+1:])
-	}
-	newer = newer[:min(len(newer), maxResolvedTags)]
-	if image.Digest != "" && !imageupdate.IsPreRelease(image.Tag) { // the tag may have been pushed again
-		newer = append(newer, image.Tag)
-	}
-	candidates, err := resolveCandidates(ctx, repository, u, newer)
-	return search{candidates, message, listed}, err
-}
-
-// findRebuild returns the image that a tag such as "16" or "stable" refers to now, unless it is the running image.
-func findRebuild(ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, now time.Time) (search, error) {
-	candidates, err := resolveCandidates(ctx, repository, u, []string{u.Spec.Image.Tag})
-	message := fmt.Sprintf("The tag %q is not a version, so the only candidate is a new image with that tag.", u.Spec.Image.Tag)
-	return search{candidates, message, now}, err
-}
-
-// resolveCandidates returns a candidate for each of the first tags that have distinct digests. A digest that is already a candidate keeps
-// its verdict, and its manifest is not requested again.
-func resolveCandidates(
-	ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, tags []string,
-) ([]candorv1alpha1.Candidate, error) {
-	var candidates []candorv1alpha1.Candidate
-	seen := sets.New("", u.Spec.Image.Digest)
-	currentPlatforms := sync.OnceValues(func() (sets.Set[string], error) {
-		if u.Spec.Image.Digest == "" {
-			return nil, nil
-		}
-		return repository.ListPlatforms(ctx, u.Spec.Image.Digest)
-	})
-	for _, tag := range tags {
-		if len(candidates) == imageupdate.MaxCandidates {
-			break
-		}
-		digest, err := repository.Resolve(ctx, tag)
-		switch {
-		case err != nil:
-			return nil, err
-		case digest == "" && !imageupdate.IsVersioned(u.Spec.Image.Tag): // no list of tags has shown that the credentials work
-			return nil, repository.MissingTag(tag)
-		case seen.Has(digest):
-			continue
-		}
-		seen.Insert(digest)
-		if i := slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Tag == tag && c.Digest == digest }); i >= 0 {
-			candidates = append(candidates, u.Status.Candidates[i])
-			continue
-		}
-		required, err := currentPlatforms()
-		if err != nil {
-			return nil, err
-		}
-		offered, err := repository.ListPlatforms(ctx, digest)
-		if err != nil {
-			return nil, err
-		}
-		c := candorv1alpha1.Candidate{Tag: tag, Digest: digest}
-		if c.MissingPlatforms = findings.Clean(strings.Join(sets.List(required.Difference(offered)), ", "), 256); c.MissingPlatforms != "" {
-			c = imageupdate.Baseline{}.Judge(c, nil)
-		}
-		candidates = append(candidates, c)
-	}
-	return candidates, nil
+	return remaining
 }

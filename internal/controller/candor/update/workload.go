@@ -13,6 +13,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
 // maxPinChecks is the maximum number of workloads that Candor reads to find out whether an image is pinned.
@@ -66,8 +67,7 @@ func (r *Reconciler) isPinned(ctx context.Context, u *candorv1alpha1.ImageUpdate
 	if u.Spec.Image.Tag == "" || u.Spec.Image.Digest == "" {
 		return false, nil
 	}
-	_, _, isForChart := parseCheck(u.Status.RegistryCheck)
-	wasPinned := u.Status.RegistryCheck != nil && !isForChart // stands while no workload can be read, such as during a rescan
+	wasPinned := imageupdate.KindOf(u) == candorv1alpha1.SearchTags // stands while no workload can be read, such as during a rescan
 	for _, container := range u.Spec.Containers[:min(len(u.Spec.Containers), maxPinChecks)] {
 		w, err := r.readWorkload(ctx, u, container)
 		if err != nil {

@@ -40,7 +40,7 @@ func TestAFailedScanKeepsThePullRequestsVersionForAllImagesOfARelease(t *testing
 	u.Status.Candidates = []candorv1alpha1.Candidate{
 		*candidate("1.0.2", "newer", candorv1alpha1.VerdictBetter), *candidate("1.0.1", "worker", candorv1alpha1.VerdictUnknown),
 	}
-	NewWithT(t).Expect(ChooseChart(u, []*candorv1alpha1.ImageUpdate{manager})).To(Equal(u.Status.Proposal))
+	NewWithT(t).Expect(ChooseFor(u, []*candorv1alpha1.ImageUpdate{manager})).To(Equal(u.Status.Proposal))
 }
 
 func TestAChartMustBeBetterInSumAndNoImageMayAddASeriousVulnerability(t *testing.T) {
@@ -54,7 +54,7 @@ func TestAChartMustBeBetterInSumAndNoImageMayAddASeriousVulnerability(t *testing
 		"Unknown: The scanner wrote no complete report about worker 7.1 of chart version 2.0.1.": {"CRITICAL-1", "", "", "failed"},
 	} {
 		wanted := sets.New("HIGH-1", "HIGH-2", "CRITICAL-1", "CRITICAL-2")
-		judged := JudgeChart(candorv1alpha1.Candidate{Chart: &candorv1alpha1.ChartUpdate{Version: "2.0.1", Images: []candorv1alpha1.ImageChange{
+		judged := Judge(candorv1alpha1.Candidate{Chart: &candorv1alpha1.ChartUpdate{Version: "2.0.1", Images: []candorv1alpha1.ImageChange{
 			{To: candorv1alpha1.Artifact{Repository: "shop/front", Tag: "3.1"}}, {To: candorv1alpha1.Artifact{Repository: "shop/worker", Tag: "7.1"}},
 		}}}, []Comparison{
 			{Baseline{Report: reportWith(c[0]), Wanted: wanted}, reportWith(c[1])}, {Baseline{Report: reportWith(c[2]), Wanted: wanted}, reportWith(c[3])},

@@ -9,10 +9,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -23,76 +21,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
-	"github.com/candor-dev/candor/internal/lifecycle"
 )
-
-// isSetByChart reports whether u's candidates are versions of a chart instead of tags.
-func isSetByChart(u *candorv1alpha1.ImageUpdate) bool {
-	if _, release, _ := parseCheck(u.Status.RegistryCheck); release == noRelease {
-		return false
-	}
-	return u.Status.RegistryCheck != nil && meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionChartAvailable) != nil &&
-		meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionRegistryAvailable) == nil
-}
-
-// syncChart is Sync for an image that a chart sets. Each ImageUpdate of a release reaches the same verdicts, from shared renderings and scans.
-func (r *Reconciler) syncChart(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) (lifecycle.SyncResult, error) {
-	result, isComplete, err := r.syncScan(ctx, u, settings)
-	if err != nil {
-		return result, err
-	}
-	if isComplete {
-		others, err := r.listRelease(ctx, u)
-		if err != nil {
-			return result, err
-		}
-		u.Status.Proposal = imageupdate.ChooseChart(u, others)
-		result = describeChartVerdicts(u, result.PollAfter)
-	}
-	if !isScanRunning(u) {
-		result.PollAfter = lifecycle.Earliest(result.PollAfter, lifecycle.UntilTime(u.Status.RegistryCheck.NextTime.Time, r.Clock.Now()))
-		if _, release, _ := parseCheck(u.Status.RegistryCheck); release.declared != "" {
-			result.PollAfter = lifecycle.Earliest(result.PollAfter, releaseRecheck)
-		}
-	}
-	result = conclude(u, result)
-	if imageupdate.PullRequestURL(u) != "" && u.Status.Proposal != nil {
-		u.Status.State = candorv1alpha1.UpdatePullRequestOpen
-	}
-	return result, nil
-}
-
-// describeChartVerdicts returns the result for an ImageUpdate whose chart versions all have verdicts.
-func describeChartVerdicts(u *candorv1alpha1.ImageUpdate, pollAfter time.Duration) lifecycle.SyncResult {
-	var messages []string
-	for _, c := range u.Status.Candidates {
-		messages = append(messages, c.Message)
-	}
-	verdicts, search := strings.Join(slices.Compact(messages), " "), meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionChartAvailable)
-	var result lifecycle.SyncResult
-	switch {
-	case u.Status.Proposal != nil:
-		result = lifecycle.SyncResult{Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonProposed, Message: imageupdate.Describe(u)}
-	case search.Status != metav1.ConditionTrue:
-		result = notReady(search.Reason, search.Message)
-	case slices.ContainsFunc(u.Status.Candidates, imageupdate.HasFailedScan):
-		result = notReady(candorv1alpha1.ReasonScanIncomplete, verdicts+" "+imageupdate.ExplainFailedScan(u.Status.Candidates))
-	case hasVerdict(u, candorv1alpha1.VerdictUnknown):
-		result = notReady(candorv1alpha1.ReasonScanIncomplete, verdicts+" Compare the images yourself, or wait for a newer version.")
-	default:
-		if hasVerdict(u, candorv1alpha1.VerdictBetter) {
-			verdicts = "The best version for the release does not change this image."
-		}
-		result = lifecycle.SyncResult{
-			Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonNoBetterImage, Message: strings.TrimSpace(verdicts + " " + search.Message),
-		}
-	}
-	if u.Status.Proposal == nil && !strings.Contains(result.Message, candorv1alpha1.AnnotationRetry) {
-		result.Message += " To check again now, set the " + candorv1alpha1.AnnotationRetry + " annotation to a new value."
-	}
-	result.PollAfter = pollAfter
-	return result
-}
 
 // listCharts returns the ImageUpdates in a namespace whose candidates are versions of a chart. The caller must not modify them.
 func (r *Reconciler) listCharts(ctx context.Context, namespace string, options ...client.ListOption) ([]*candorv1alpha1.ImageUpdate, error) {
@@ -191,25 +120,6 @@ func (r *Reconciler) readNewestReleaseReport(ctx context.Context, u *candorv1alp
 		}
 	}
 	return newest, nil
-}
-
-// judgeChart is judgeCandidate for a chart. Only the vulnerabilities in open Findings count as removed.
-func (r *Reconciler) judgeChart(
-	ctx context.Context, u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate, reports map[string]*findings.Report,
-) (candorv1alpha1.Candidate, error) {
-	var comparisons []imageupdate.Comparison
-	for i, pair := range imageupdate.Pairs(c) {
-		owner, err := r.getUpdateFor(ctx, u, c.Chart.Images[i].From)
-		if err != nil {
-			return c, err
-		}
-		baseline, err := r.newBaseline(ctx, owner, r.annotate(reports[pair.Current]))
-		if err != nil {
-			return c, err
-		}
-		comparisons = append(comparisons, imageupdate.Comparison{Baseline: baseline, Report: r.annotate(reports[pair.Candidate])})
-	}
-	return imageupdate.JudgeChart(c, comparisons), nil
 }
 
 // chartsNextTo returns the ImageUpdates that may have o's image in their release.

@@ -1,0 +1,79 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package update
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/lifecycle"
+)
+
+// propose chooses among the judged candidates. If the search or the scan of tags has failed, it falls back on an image that already runs.
+func (r *Reconciler) propose(ctx context.Context, p *progress) error {
+	u, previous := p.u, p.u.Status.Proposal
+	if p.isJudged {
+		others, err := r.listRelease(ctx, u)
+		if err != nil {
+			return err
+		}
+		u.Status.Proposal = imageupdate.ChooseFor(u, others)
+		result := describeVerdicts(u)
+		result.PollAfter = p.result.PollAfter
+		p.result = result
+	}
+	isProven := u.Status.Proposal != nil && u.Status.Proposal.RunningIn == ""
+	if isProven || isSetByChart(u) || p.result.Status != metav1.ConditionFalse {
+		return nil
+	}
+	if previous != nil && previous.RunningIn != "" {
+		u.Status.Proposal = previous
+	}
+	return r.proposeRunningImage(ctx, u, p.settings.Scope)
+}
+
+// describeVerdicts returns the result for an ImageUpdate whose candidates all have verdicts.
+func describeVerdicts(u *candorv1alpha1.ImageUpdate) lifecycle.SyncResult {
+	if u.Status.Proposal != nil {
+		return lifecycle.SyncResult{Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonProposed, Message: imageupdate.Describe(u)}
+	}
+	if !isSetByChart(u) {
+		return explainNoProposal(u, candorv1alpha1.ConditionRegistryAvailable, "tag")
+	}
+	result := explainNoProposal(u, candorv1alpha1.ConditionChartAvailable, "version")
+	if !strings.Contains(result.Message, candorv1alpha1.AnnotationRetry) {
+		result.Message += " To check again now, set the " + candorv1alpha1.AnnotationRetry + " annotation to a new value."
+	}
+	return result
+}
+
+// explainNoProposal takes the type of the condition that reports the search, and the noun for a candidate.
+func explainNoProposal(u *candorv1alpha1.ImageUpdate, searchCondition, noun string) lifecycle.SyncResult {
+	var messages []string
+	for _, c := range u.Status.Candidates {
+		messages = append(messages, c.Message)
+	}
+	verdicts := strings.Join(slices.Compact(messages), " ")
+	search := meta.FindStatusCondition(u.Status.Conditions, searchCondition)
+	switch {
+	case search != nil && search.Status != metav1.ConditionTrue:
+		return notReady(search.Reason, search.Message)
+	case slices.ContainsFunc(u.Status.Candidates, imageupdate.HasFailedScan):
+		return notReady(candorv1alpha1.ReasonScanIncomplete, verdicts+" "+imageupdate.ExplainFailedScan(u.Status.Candidates))
+	case hasVerdict(u, candorv1alpha1.VerdictUnknown):
+		return notReady(candorv1alpha1.ReasonScanIncomplete, verdicts+" Compare the images yourself, or wait for a newer "+noun+".")
+	case hasVerdict(u, candorv1alpha1.VerdictBetter):
+		verdicts = "The best version for the release does not change this image."
+	}
+	if search != nil {
+		verdicts = strings.TrimSpace(verdicts + " " + search.Message)
+	}
+	return lifecycle.SyncResult{Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonNoBetterImage, Message: verdicts}
+}

@@ -1,0 +1,153 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package update
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/registry"
+	"github.com/candor-dev/candor/internal/lifecycle"
+)
+
+const (
+	searchTimeout = 90 * time.Second
+	// maxResolvedTags limits the requests for tags that turn out to be duplicates or deleted.
+	maxResolvedTags = 6
+)
+
+// searchRegistry updates the candidates if a search is due. If the search fails, the previous candidates are kept.
+func (r *Reconciler) searchRegistry(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) error {
+	now, last := r.Clock.Now(), u.Status.RegistryCheck
+	hasChanged := last != nil && (last.Kind != candorv1alpha1.SearchTags || last.InputsHash != searchInputs(u, settings))
+	isDue := hasChanged || isSearchDue(u, settings, now)
+	if isScanRunning(u) || !isDue {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
+	defer cancel()
+	var found search
+	err := r.withRepository(ctx, u, u.Spec.Image, settings, func(repository *registry.Repository) (err error) {
+		if hasChanged { // a user expects the current tags
+			repository.ForgetTags()
+		}
+		if imageupdate.IsVersioned(u.Spec.Image.Tag) {
+			found, err = findNewerTags(ctx, repository, u, settings)
+		} else {
+			found, err = findRebuild(ctx, repository, u, now)
+		}
+		return err
+	})
+	condition := metav1.Condition{Type: candorv1alpha1.ConditionRegistryAvailable}
+	var next time.Time
+	switch f, isFault := errors.AsType[*fault.Fault](err); {
+	case err == nil:
+		condition.Status, condition.Reason, condition.Message = metav1.ConditionTrue, candorv1alpha1.ReasonTagsListed, found.message
+		u.Status.Candidates, next = found.candidates, found.listed.Add(searchInterval)
+	case isFault && !errors.Is(ctx.Err(), context.Canceled):
+		condition.Status, condition.Reason, condition.Message, next = metav1.ConditionFalse, f.Reason, f.Error(), now.Add(f.After)
+	default:
+		return err
+	}
+	lifecycle.SetCondition(u, now, condition)
+	u.Status.RegistryCheck = newCheck(candorv1alpha1.SearchTags, u, settings, next)
+	return nil
+}
+
+// search is the result of a search in the registry.
+type search struct {
+	candidates []candorv1alpha1.Candidate
+	// message describes the repository's tags.
+	message string
+	// listed is the time when the registry listed the tags, possibly for another ImageUpdate.
+	listed time.Time
+}
+
+func findNewerTags(
+	ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings,
+) (search, error) {
+	tags, listed, err := repository.ListTags(ctx)
+	if err != nil {
+		return search{}, err
+	}
+	image, scope := u.Spec.Image, settings.Scope
+	newer := imageupdate.NewerTags(image, tags, scope)
+	message := fmt.Sprintf("The registry has %s with the same prefix and suffix within the scope %s.",
+		findings.FormatCount(len(newer), "newer tag"), cmp.Or(scope, candorv1alpha1.UpdateScopePatch))
+	if len(imageupdate.NewerTags(image, tags, candorv1alpha1.UpdateScopeMinor)) > len(newer) {
+		message += " To include newer minor versions, set spec.fixes.scope to Minor in " + settings.Describe() + "."
+	}
+	if i := slices.Index(newer, imageupdate.PinnedTag(&u.Status)); i > 0 {
+		newer = slices.Concat(newer[i:i+1], newer[:i], newer[i+1:])
+	}
+	newer = newer[:min(len(newer), maxResolvedTags)]
+	if image.Digest != "" && !imageupdate.IsPreRelease(image.Tag) { // the tag may have been pushed again
+		newer = append(newer, image.Tag)
+	}
+	candidates, err := resolveCandidates(ctx, repository, u, newer)
+	return search{candidates, message, listed}, err
+}
+
+// findRebuild returns the image that a tag such as "16" or "stable" refers to now, unless it is the running image.
+func findRebuild(ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, now time.Time) (search, error) {
+	candidates, err := resolveCandidates(ctx, repository, u, []string{u.Spec.Image.Tag})
+	message := fmt.Sprintf("The tag %q is not a version, so the only candidate is a new image with that tag.", u.Spec.Image.Tag)
+	return search{candidates, message, now}, err
+}
+
+// resolveCandidates returns a candidate for each of the first tags that have distinct digests. A digest that is already a candidate keeps
+// its verdict, and its manifest is not requested again.
+func resolveCandidates(
+	ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, tags []string,
+) ([]candorv1alpha1.Candidate, error) {
+	var candidates []candorv1alpha1.Candidate
+	seen := sets.New("", u.Spec.Image.Digest)
+	currentPlatforms := sync.OnceValues(func() (sets.Set[string], error) {
+		if u.Spec.Image.Digest == "" {
+			return nil, nil
+		}
+		return repository.ListPlatforms(ctx, u.Spec.Image.Digest)
+	})
+	for _, tag := range tags {
+		if len(candidates) == imageupdate.MaxCandidates {
+			break
+		}
+		digest, err := repository.Resolve(ctx, tag)
+		switch {
+		case err != nil:
+			return nil, err
+		case digest == "" && !imageupdate.IsVersioned(u.Spec.Image.Tag): // no list of tags has shown that the credentials work
+			return nil, repository.MissingTag(tag)
+		case seen.Has(digest):
+			continue
+		}
+		seen.Insert(digest)
+		if i := slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Tag == tag && c.Digest == digest }); i >= 0 {
+			candidates = append(candidates, u.Status.Candidates[i])
+			continue
+		}
+		required, err := currentPlatforms()
+		if err != nil {
+			return nil, err
+		}
+		offered, err := repository.ListPlatforms(ctx, digest)
+		if err != nil {
+			return nil, err
+		}
+		candidates = append(candidates, imageupdate.CheckPlatforms(candorv1alpha1.Candidate{Tag: tag, Digest: digest}, 0, required, offered))
+	}
+	return candidates, nil
+}

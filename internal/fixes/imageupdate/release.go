@@ -1,0 +1,56 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// Changes returns the images that a candidate replaces. A tag is a release with one image.
+func Changes(running candorv1alpha1.Artifact, c candorv1alpha1.Candidate) []candorv1alpha1.ImageChange {
+	if c.Chart != nil {
+		return c.Chart.Images
+	}
+	proposed := running
+	proposed.Tag = c.Tag
+	proposed.Digest = c.Digest
+	return []candorv1alpha1.ImageChange{{From: running, To: proposed}}
+}
+
+// KindOf returns the kind of u's most recent search, or an empty string before the first one.
+func KindOf(u *candorv1alpha1.ImageUpdate) candorv1alpha1.SearchKind {
+	if u.Status.RegistryCheck == nil {
+		return ""
+	}
+	return u.Status.RegistryCheck.Kind
+}
+
+// KeepVerdict returns the candidate from an earlier search with the chart from the latest one, which changes the same images.
+func KeepVerdict(earlier candorv1alpha1.Candidate, chart *candorv1alpha1.ChartUpdate) candorv1alpha1.Candidate {
+	earlier.Chart = chart
+	if earlier.Verdict == candorv1alpha1.VerdictBetter {
+		earlier.Message = describeBetter(&earlier)
+	}
+	return earlier
+}
+
+// ReleaseOf returns the chart of u's first candidate, or nil if u's candidates are tags.
+func ReleaseOf(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ChartUpdate {
+	if len(u.Status.Candidates) == 0 {
+		return nil
+	}
+	return u.Status.Candidates[0].Chart
+}
+
+// PullRequestURL returns the URL of u's open pull request, which another ImageUpdate of the release can manage, or an empty string.
+func PullRequestURL(u *candorv1alpha1.ImageUpdate) string {
+	pr, condition := u.Status.PullRequest, meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)
+	isShared := pr != nil && pr.State == "" && condition != nil && condition.Reason == candorv1alpha1.ReasonPullRequestOpen
+	if pr.IsOpen() || isShared {
+		return pr.URL
+	}
+	return ""
+}

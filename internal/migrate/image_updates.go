@@ -1,0 +1,71 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package migrate
+
+import (
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// Earlier versions stored decisions only in these parts of a candidate's message. Never change them.
+const (
+	storedNoReport        = "The scanner wrote no complete report about "
+	storedNoRunningReport = "The scanner wrote no complete report about the running image."
+	storedEndOfLife       = "which has reached its end of life, so the scanner may have no advisories for it."
+	storedNotCompared     = "Not compared: "
+)
+
+// ImageUpdateStatus sets the typed fields of a status that an earlier version has stored. It changes no other status.
+func ImageUpdateStatus(status *candorv1alpha1.ImageUpdateStatus) {
+	if status.RegistryCheck == nil || status.RegistryCheck.Kind != "" {
+		return
+	}
+	convertCheck(status.RegistryCheck, status.Conditions)
+	for i := range status.Candidates {
+		convertCandidate(&status.Candidates[i])
+	}
+	if status.Proposal != nil {
+		convertCandidate(status.Proposal)
+	}
+}
+
+// convertCheck splits the hash of a search for a chart, which was INPUTS.RELEASE.REVISION, or INPUTS..none if no chart set the image.
+func convertCheck(check *candorv1alpha1.RegistryCheck, conditions []metav1.Condition) {
+	inputs, rest, _ := strings.Cut(check.InputsHash, ".")
+	release, revision, _ := strings.Cut(rest, ".")
+	hasChart := meta.FindStatusCondition(conditions, "ChartAvailable") != nil
+	hasTags := meta.FindStatusCondition(conditions, "RegistryAvailable") != nil
+	check.InputsHash = inputs
+	switch {
+	case revision == "none":
+		check.Kind = candorv1alpha1.SearchNone
+	case hasChart && !hasTags:
+		check.Kind = candorv1alpha1.SearchChart
+		check.ReleaseHash = release
+		check.RevisionHash = revision
+	default:
+		check.Kind = candorv1alpha1.SearchTags
+	}
+}
+
+func convertCandidate(c *candorv1alpha1.Candidate) {
+	if _, images, isLimited := strings.Cut(c.Message, storedNotCompared); isLimited && c.Chart != nil {
+		c.Chart.NotCompared = strings.TrimSuffix(images, ".")
+	}
+	switch {
+	case c.Verdict != candorv1alpha1.VerdictUnknown:
+	case strings.HasPrefix(c.Message, storedNoRunningReport):
+		c.Reason = candorv1alpha1.UnknownRunningScanFailed
+	case strings.HasPrefix(c.Message, storedNoReport):
+		c.Reason = candorv1alpha1.UnknownScanFailed
+	case strings.Contains(c.Message, storedEndOfLife):
+		c.Reason = candorv1alpha1.UnknownEndOfLife
+	default:
+		c.Reason = candorv1alpha1.UnknownNotComparable
+	}
+}
