@@ -4,14 +4,11 @@
 package app
 
 import (
-	"cmp"
-
 	"github.com/candor-dev/candor/internal/controller/candor/chartsource"
 	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/controller/candor/update"
 	"github.com/candor-dev/candor/internal/fixes/charts"
 	"github.com/candor-dev/candor/internal/fixes/chartupdate"
-	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
 // chartOpener returns the Opener that all controllers share. Tenants choose chart repositories, so the guard for registries applies.
@@ -44,11 +41,7 @@ func (b *builder) newChartSearch() (update.Charts, error) {
 	if err != nil {
 		return update.Charts{}, err
 	}
-	search := update.Charts{
-		Finder: chartupdate.NewFinder(opener.Charts, cmp.Or(b.deps.Renderer, &render.Renderer{})), Opener: opener, KubeVersion: b.kubeVersion,
-	}
-	if b.pullRequests != nil {
-		search.ReadGit = b.pullRequests.ReadRelease
-	}
-	return search, nil
+	return update.Charts{
+		Finder: chartupdate.NewFinder(opener.Charts, b.deps.Renderer), Opener: opener, KubeVersion: b.kubeVersion, Git: b.git,
+	}, nil
 }

@@ -132,6 +132,9 @@ func New(ctx context.Context, cfg *rest.Config, options Options, deps Dependenci
 	if deps.Clock == nil {
 		deps.Clock = clock.RealClock{}
 	}
+	if deps.Renderer == nil {
+		deps.Renderer = &render.Renderer{}
+	}
 	source, err := options.webhookCertificate()
 	if err != nil {
 		return nil, err

@@ -4,7 +4,6 @@
 package app
 
 import (
-	"cmp"
 	"flag"
 	"fmt"
 	"strings"
@@ -13,11 +12,10 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/client-go/discovery"
 
+	"github.com/candor-dev/candor/internal/controller/candor/gitaccess"
 	"github.com/candor-dev/candor/internal/controller/candor/origins"
 	"github.com/candor-dev/candor/internal/controller/candor/pullrequest"
-	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/fixes/forge"
-	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/netguard"
 )
 
@@ -84,14 +82,16 @@ func addPullRequests(b *builder, workers int) error {
 	if err != nil {
 		return err
 	}
+	metrics := pullrequest.NewMetrics()
+	b.git = &gitaccess.Client{
+		HTTP: client, Secrets: charts.Secrets, Clock: b.deps.Clock, Origins: b.originReader(), Renderer: b.deps.Renderer, Charts: charts,
+		KubeVersion: b.kubeVersion, CountRequest: metrics.CountRequest, PollInterval: b.options.PullRequests.PollInterval,
+	}
 	r := &pullrequest.Reconciler{
-		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), HTTP: client, Secrets: secrets.NewSecrets(b.mgr.GetAPIReader(), b.deps.Clock),
-		Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock, Metrics: pullrequest.NewMetrics(), Watchdog: b.watchdog,
-		Origins: b.originReader(), Renderer: cmp.Or(b.deps.Renderer, &render.Renderer{}), KubeVersion: b.kubeVersion, Charts: charts,
-		ClusterNamespace: b.providers.ClusterNamespace, Cluster: b.options.Notify.ClusterName, PollInterval: b.options.PullRequests.PollInterval,
+		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Git: b.git, Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock,
+		Metrics: metrics, Watchdog: b.watchdog, ClusterNamespace: b.providers.ClusterNamespace, Cluster: b.options.Notify.ClusterName,
 		Page: b.options.Notify.UIURL,
 	}
-	b.pullRequests = r
 	if err := registerMetrics(b.deps.Registry, r.Metrics.Collectors()); err != nil {
 		return err
 	}

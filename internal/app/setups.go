@@ -21,10 +21,10 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/coveragecheck"
 	"github.com/candor-dev/candor/internal/controller/candor/explain"
 	"github.com/candor-dev/candor/internal/controller/candor/finding"
+	"github.com/candor-dev/candor/internal/controller/candor/gitaccess"
 	"github.com/candor-dev/candor/internal/controller/candor/metrics"
 	"github.com/candor-dev/candor/internal/controller/candor/model"
 	"github.com/candor-dev/candor/internal/controller/candor/publish"
-	"github.com/candor-dev/candor/internal/controller/candor/pullrequest"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
 	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/controller/candor/status"
@@ -133,9 +133,9 @@ type builder struct {
 	receiver *report.SignalReceiver
 	// coverage is nil if the report controller is disabled.
 	coverage *coveragecheck.Reconciler
-	// charts is nil until a controller needs it, and pullRequests is nil if that controller is disabled.
-	charts       *chartsource.Opener
-	pullRequests *pullrequest.Reconciler
+	// charts is nil until a controller needs it, and git is nil if the pullrequest controller is disabled.
+	charts *chartsource.Opener
+	git    *gitaccess.Client
 	// webhooks is true if a certificate is configured for the admission webhooks.
 	webhooks bool
 }

@@ -7,6 +7,7 @@ package forge
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -188,4 +189,10 @@ func stateOf(isClosed, isMerged bool) State {
 	default:
 		return Open
 	}
+}
+
+// IsRefusal reports whether the server certainly did not carry out a request.
+func IsRefusal(err error) bool {
+	var response *Error
+	return errors.As(err, &response) && response.Status < http.StatusInternalServerError && response.Status != http.StatusRequestTimeout
 }

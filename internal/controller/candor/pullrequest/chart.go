@@ -10,10 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fixes/chartupdate"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/fixes/render"
@@ -21,56 +18,6 @@ import (
 
 // reservedRecheck is the time until an ImageUpdate looks again for the pull request that another one is opening.
 const reservedRecheck = 10 * time.Second
-
-// maxCachedRoots is the size of the cache of roots, and rootsOverhead that of an empty result, in bytes.
-const maxCachedRoots, rootsOverhead = 1 << 20, 256
-
-// ReadRelease returns a query with the Source, Tree and Commit that define an ImageUpdate's workloads in Git. The result is nil if pull
-// requests are disabled, or if no root yields the workloads. ReadRelease follows the same rules as a check, and writes nothing.
-func (r *Reconciler) ReadRelease(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*chartupdate.Query, error) {
-	in, err := r.readInputs(ctx, r.Client, client.ObjectKeyFromObject(u))
-	if err != nil || in.settings == nil {
-		return nil, err
-	}
-	in.update.Status.Proposal = &candorv1alpha1.Candidate{Tag: u.Spec.Image.Tag} // a query needs one, but the search for roots does not
-	c := &check{Reconciler: r, inputs: in}
-	commit, err := c.reach(ctx)
-	if err != nil {
-		return nil, err
-	}
-	q := c.newQuery()
-	tree := c.caches().objects.Open(c.repository, c.repositoryHash, commit)
-	if len(q.Sources) == 0 && q.YAMLPath == "" {
-		q.Sources, err = c.findRoots(ctx, tree, commit, q)
-		if err != nil {
-			return nil, err
-		}
-	}
-	if len(q.Sources) == 0 {
-		return nil, nil
-	}
-	return &chartupdate.Query{Source: q.Sources[0], Tree: tree, Commit: c.repositoryHash + commit}, nil
-}
-
-// findRoots returns the roots in the paths that yield the query's containers. It renders them once for each commit.
-func (c *check) findRoots(ctx context.Context, tree render.Tree, commit string, q manifest.Query) ([]render.Source, error) {
-	var err error
-	q.KubeVersion, err = c.KubeVersion()
-	if err != nil {
-		return nil, err
-	}
-	retry := c.update.Annotations[candorv1alpha1.AnnotationRetry]
-	key := gitops.Hash(c.repositoryHash, commit, q, retry)
-	if cached, isCached := c.caches().roots.Get(key); isCached {
-		return cached, nil
-	}
-	sources, result, err := manifest.FindSources(ctx, manifest.Repository{Tree: tree, Fetch: c.Charts.Fetcher(nil, c.settings, retry), Renderer: c.Renderer}, q)
-	if err := c.explainFailure(result, err); err != nil {
-		return nil, err
-	}
-	c.caches().roots.Add(key, sources, rootsOverhead+len(fmt.Sprint(sources)))
-	return sources, nil
-}
 
 // proposeEdit runs the experiment for the proposed image or chart.
 func (c *check) proposeEdit(ctx context.Context, repository manifest.Repository, q manifest.Query) (manifest.Result, error) {
@@ -106,11 +53,11 @@ func (c *check) proposeEdit(ctx context.Context, repository manifest.Repository,
 }
 
 func (c *check) resolveChart(ctx context.Context, chart render.Chart) (string, error) {
-	source, err := c.Charts.Open(ctx, c.target.Origin, c.settings, chart)
+	source, err := c.Git.Charts.Open(ctx, c.git.Target.Origin, c.settings, chart)
 	if err != nil {
 		return "", err
 	}
-	version, err := c.Charts.Charts.Resolve(ctx, source, chart.Version)
+	version, err := c.Git.Charts.Charts.Resolve(ctx, source, chart.Version)
 	return version.Digest, err
 }
 
@@ -133,5 +80,5 @@ func (c *check) share(other *candorv1alpha1.ImageUpdate) *outcome {
 	}
 	c.record.URL = pr.URL
 	return &outcome{candorv1alpha1.ReasonPullRequestOpen, fmt.Sprintf(
-		"Pull request %s is open. ImageUpdate %s manages it for the release.", pr.URL, other.Name), c.PollInterval}
+		"Pull request %s is open. ImageUpdate %s manages it for the release.", pr.URL, other.Name), c.Git.PollInterval}
 }

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/controller/candor/gitaccess"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 )
@@ -20,29 +21,26 @@ type check struct {
 	// record is the ImageUpdate's status.pullRequest.
 	record candorv1alpha1.PullRequestStatus
 
-	target               target
-	repository           forge.Repository
-	base, repositoryHash string
+	git *gitaccess.Session
 	// isUnchanged is true if the previous check had the same inputs, origin and commit.
 	isUnchanged bool
 	// pull is the recorded pull request, as the server last returned it.
 	pull *forge.PullRequest
 }
 
-// run brings the pull request up to date. An error is either an *outcome or a failure of the Kubernetes API.
+// run brings the pull request up to date. An error is an *outcome, a *gitaccess.Problem or a failure of the Kubernetes API.
 func (c *check) run(ctx context.Context) (*outcome, error) {
 	proposal := gitops.Proposal(c.update)
 	if proposal == nil && !c.record.IsOpen() {
 		return c.describeRecord(), nil
 	}
-	head, err := c.reach(ctx)
-	if err != nil {
+	if err := c.connect(ctx); err != nil {
 		return nil, err
 	}
-	if c.record.RepositoryHash != c.repositoryHash {
+	if c.record.RepositoryHash != c.git.RepositoryHash {
 		c.forget()
 	}
-	c.isUnchanged = proposal != nil && c.record.BaseCommit == head && c.record.OriginHash == c.target.hash()
+	c.isUnchanged = proposal != nil && c.record.BaseCommit == c.git.Head && c.record.OriginHash == c.git.Target.Hash()
 	if c.record.IsOpen() || c.isPaused() {
 		if err := c.refresh(ctx); err != nil {
 			return nil, err
@@ -65,24 +63,24 @@ func (c *check) run(ctx context.Context) (*outcome, error) {
 	case !c.record.IsOpen() && slices.Contains(c.record.DeclinedTags, version):
 		return &outcome{reason: candorv1alpha1.ReasonPullRequestDeclined, message: fmt.Sprintf(
 			"A user closed the pull request for %s. Candor does not propose this version again.", version)}, nil
-	case c.target.refusal != nil:
-		return nil, c.target.refusal
+	case c.git.Target.Refusal != nil:
+		return nil, c.git.Target.Refusal
 	case !c.isUnchanged, c.record.BaseCommit == "": // a pull request that has just ended clears the commit
-		return c.propose(ctx, head)
+		return c.propose(ctx)
 	case c.record.IsOpen():
 		return c.describeRecord(), nil
 	default:
-		return &outcome{last.Reason, last.Message, c.PollInterval}, nil
+		return &outcome{last.Reason, last.Message, c.Git.PollInterval}, nil
 	}
 }
 
-// reach finds the repository, connects to it, and returns the latest commit of the base branch.
-func (c *check) reach(ctx context.Context) (string, error) {
-	if err := c.locate(ctx); err != nil {
-		return "", err
+// connect opens the session with the Git server. If the target forbids that, Candor stops checking the recorded pull request.
+func (c *check) connect(ctx context.Context) (err error) {
+	c.git, err = c.Git.Open(ctx, gitaccess.Request{
+		Update: c.update, Settings: c.settings, AllowedHosts: c.operating.Spec.AllowedGitHosts, Record: c.record,
+	})
+	if c.git.IsRefused() {
+		c.pause()
 	}
-	if err := c.connect(ctx); err != nil {
-		return "", err
-	}
-	return c.readHead(ctx)
+	return err
 }

@@ -8,7 +8,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"sync"
 	"time"
 
@@ -30,16 +29,13 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/controller/candor/chartsource"
-	"github.com/candor-dev/candor/internal/controller/candor/origins"
-	"github.com/candor-dev/candor/internal/controller/candor/secrets"
+	"github.com/candor-dev/candor/internal/controller/candor/gitaccess"
 	"github.com/candor-dev/candor/internal/findings/pageurl"
-	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
-	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/migrate"
+	"github.com/candor-dev/candor/internal/sizedcache"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=imageupdates,verbs=get;list;watch
@@ -55,31 +51,22 @@ type Reconciler struct {
 	Client client.Client
 	// APIReader reads from the API server instead of the cache.
 	APIReader client.Reader
-	HTTP      *http.Client
-	Secrets   *secrets.Secrets
+	Git       *gitaccess.Client
 	Recorder  events.EventRecorder
 	Clock     clock.PassiveClock
 	Metrics   *Metrics
 	Watchdog  *lifecycle.Watchdog
-	Origins   *origins.Reader
-	Renderer  *render.Renderer
-	Charts    *chartsource.Opener
-	// KubeVersion returns the version of the API server, on which charts can depend.
-	KubeVersion func() (string, error)
 	// ClusterNamespace holds the Secrets of ClusterSignalPolicies.
 	ClusterNamespace string
 	// Cluster is the name of the cluster in pull requests. It can be empty.
 	Cluster string
 	// Page is the address of the shared page that pull requests link to. It can be empty.
 	Page pageurl.Base
-	// PollInterval is the time between checks of the Git server.
-	PollInterval time.Duration
 
 	// reserving ensures that only one reconciliation at a time checks the limits and reserves a place in Git.
-	reserving  sync.Mutex
-	cachesOnce sync.Once
-	shared     *caches
-	pauses     forge.Pauses
+	reserving sync.Mutex
+	editsOnce sync.Once
+	edits     *sizedcache.Cache[string, edit]
 }
 
 // inputs holds the resources that determine a pull request.
@@ -144,7 +131,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	switch {
 	case c.record.InputsHash != in.hash():
 		c.record.BaseCommit = ""
-	case next.Sub(now) > max(gitops.MaxWindow, r.PollInterval): // stored by an earlier version, or under a fast clock
+	case next.Sub(now) > max(gitops.MaxWindow, r.Git.PollInterval): // stored by an earlier version, or under a fast clock
 	case next.IsZero() || now.Before(next):
 		return ctrl.Result{RequeueAfter: lifecycle.UntilTime(next, now)}, nil
 	}
@@ -153,6 +140,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	checkCtx, cancel := context.WithTimeout(ctx, checkTimeout)
 	defer cancel()
 	result, err := c.run(checkCtx)
+	if problem, isProblem := errors.AsType[*gitaccess.Problem](err); isProblem {
+		err = &outcome{problem.Reason, problem.Message, problem.Recheck}
+	}
 	if failure := (*outcome)(nil); errors.As(err, &failure) {
 		result, c.record.BaseCommit = failure, ""
 	} else if err != nil {

@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/controller/candor/gitaccess"
 	"github.com/candor-dev/candor/internal/controller/candor/origins"
 	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/egress"
@@ -190,13 +191,16 @@ func (f *fixture) newReconciler() *Reconciler {
 			return f.step(func() error { return c.Status().Update(ctx, o) })
 		},
 	})
+	metrics := NewMetrics()
 	r := &Reconciler{
-		Client: c, APIReader: c, HTTP: &http.Client{Transport: f}, Secrets: secrets.NewSecrets(c, f.clock), Recorder: &events.FakeRecorder{},
-		Clock: f.clock, Metrics: NewMetrics(), PollInterval: poll, Origins: &origins.Reader{API: c}, Renderer: f.renderer,
-		KubeVersion: func() (string, error) { return "v1.34.1", nil }, ClusterNamespace: "candor-system",
+		Client: c, APIReader: c, Recorder: &events.FakeRecorder{}, Clock: f.clock, Metrics: metrics, ClusterNamespace: "candor-system",
+		Git: &gitaccess.Client{
+			HTTP: &http.Client{Transport: f}, Secrets: secrets.NewSecrets(c, f.clock), Clock: f.clock, CountRequest: metrics.CountRequest,
+			PollInterval: poll, Origins: &origins.Reader{API: c}, Renderer: f.renderer, KubeVersion: func() (string, error) { return "v1.34.1", nil },
+		},
 	}
 	if f.edits != nil {
-		r.caches().edits = f.edits
+		r.editsOnce.Do(func() { r.edits = f.edits })
 	}
 	return r
 }

@@ -20,9 +20,9 @@ import (
 // belongs to another cluster, or if the status was lost in a restore.
 func (c *check) checkBranches(ctx context.Context, branches []string) error {
 	for _, branch := range branches {
-		pull, err := c.repository.FindPullRequest(ctx, c.base, branch)
+		pull, err := c.git.Repository.FindPullRequest(ctx, c.git.Base, branch)
 		if err != nil {
-			return c.failed("search for pull requests", err)
+			return c.git.Explain("search for pull requests", err)
 		}
 		if pull != nil && pull.State == forge.Open {
 			return c.conflict(branch)
@@ -34,7 +34,7 @@ func (c *check) checkBranches(ctx context.Context, branches []string) error {
 func (c *check) conflict(branch string) *outcome {
 	return &outcome{
 		candorv1alpha1.ReasonPullRequestConflict,
-		fmt.Sprintf("The pull request for branch %s already changes this value. Merge or close it.", branch), c.PollInterval,
+		fmt.Sprintf("The pull request for branch %s already changes this value. Merge or close it.", branch), c.Git.PollInterval,
 	}
 }
 
@@ -56,7 +56,7 @@ func (c *check) checkOthers(ctx context.Context, isNew bool) error {
 			open++
 		}
 	}
-	if !isNew || open < cmp.Or(c.target.repo.MaxOpenPullRequests, gitops.DefaultMaxOpen) {
+	if !isNew || open < cmp.Or(c.git.Target.Repo.MaxOpenPullRequests, gitops.DefaultMaxOpen) {
 		return nil
 	}
 	remedy := "Merge or close one, or raise gitOpsRepo.maxOpenPullRequests."
@@ -65,7 +65,7 @@ func (c *check) checkOthers(ctx context.Context, isNew bool) error {
 	}
 	return &outcome{
 		candorv1alpha1.ReasonPullRequestLimitReached,
-		fmt.Sprintf("The namespace has reached its limit of open pull requests (%d). %s", open, remedy), c.PollInterval,
+		fmt.Sprintf("The namespace has reached its limit of open pull requests (%d). %s", open, remedy), c.Git.PollInterval,
 	}
 }
 

@@ -30,7 +30,8 @@ func (m *Metrics) Collectors() []prometheus.Collector {
 	return []prometheus.Collector{m.requests, m.changes}
 }
 
-func (m *Metrics) countRequest(method string, status int) {
+// CountRequest counts a request to a Git server.
+func (m *Metrics) CountRequest(method string, status int) {
 	operation := "write"
 	if method == http.MethodGet {
 		operation = "read"

@@ -21,19 +21,18 @@ import (
 // before it marks the pull request as merged.
 const mergeDelay = time.Minute
 
-// propose finds the edit in a commit of the base branch. It closes a pull request that no longer fits, and opens the one that does.
-func (c *check) propose(ctx context.Context, commit string) (*outcome, error) {
-	query := c.newQuery()
-	found, err := c.findEdit(ctx, commit, query)
+// propose finds the edit in the head of the base branch. It closes a pull request that no longer fits, and opens the one that does.
+func (c *check) propose(ctx context.Context) (*outcome, error) {
+	found, err := c.findEdit(ctx, c.git.InTarget(gitops.NewQuery(c.update, c.git.Target.Repo)))
 	if err != nil {
 		return nil, err
 	}
-	c.recordBase(commit)
+	c.recordBase()
 	if c.record.IsOpen() {
 		if result, err := c.review(ctx, found.Result); err != nil || c.record.IsOpen() {
 			return result, err
 		}
-		c.recordBase(commit)
+		c.recordBase()
 	}
 	if found.Outcome != manifest.Found {
 		return c.describeRefusal(found.Result), nil
@@ -41,7 +40,7 @@ func (c *check) propose(ctx context.Context, commit string) (*outcome, error) {
 	proposal := c.update.Status.Proposal
 	if gitops.IsOutdated(c.update) {
 		return nil, &outcome{candorv1alpha1.ReasonNoProposal, fmt.Sprintf(
-			"The registry has changed since %s was scanned. Candor is waiting for another scan.", proposal.Version()), c.PollInterval}
+			"The registry has changed since %s was scanned. Candor is waiting for another scan.", proposal.Version()), c.Git.PollInterval}
 	}
 	var diff string
 	for _, e := range found.Edits {
@@ -49,32 +48,32 @@ func (c *check) propose(ctx context.Context, commit string) (*outcome, error) {
 	}
 	place, branch := found.Places[0], c.branch(found.Result)
 	c.record = candorv1alpha1.PullRequestStatus{
-		DeclinedTags: c.record.DeclinedTags, Branch: branch, PlaceHash: gitops.PlaceHash(c.repositoryHash, place),
+		DeclinedTags: c.record.DeclinedTags, Branch: branch, PlaceHash: gitops.PlaceHash(c.git.RepositoryHash, place),
 		Tag: proposal.Version(), Digest: proposal.Digest, Diff: strings.ToValidUTF8(diff[:min(len(diff), maxDiff)], ""),
 	}
-	c.recordBase(commit)
+	c.recordBase()
 	if model.IsAuditMode(c.operating) {
 		return &outcome{candorv1alpha1.ReasonAuditOnly, fmt.Sprintf("The OperatingPolicy is in Audit mode, so Candor did not change %s. "+
-			"The change is in status.pullRequest.diff.", fault.OneLine(place.String(), 400)), c.PollInterval}, nil
+			"The change is in status.pullRequest.diff.", fault.OneLine(place.String(), 400)), c.Git.PollInterval}, nil
 	}
 	if err := c.checkOthers(ctx, false); err != nil {
 		return nil, err
 	}
-	if err := c.checkBranches(ctx, gitops.OtherBranches(c.base, c.update, found.Result)); err != nil {
+	if err := c.checkBranches(ctx, gitops.OtherBranches(c.git.Base, c.update, found.Result)); err != nil {
 		return nil, err
 	}
 	title := gitops.Title(c.update)
 	return c.open(ctx, title, c.body(found.Result), forge.Change{
-		Base: c.base, BaseCommit: commit, Branch: branch, Message: gitops.CommitMessage(title, branch), Files: found.files,
+		Base: c.git.Base, BaseCommit: c.git.Head, Branch: branch, Message: gitops.CommitMessage(title, branch), Files: found.files,
 	})
 }
 
 // recordBase records where Candor has searched.
-func (c *check) recordBase(commit string) {
+func (c *check) recordBase() {
 	r := &c.record
-	r.RepositoryHash, r.BaseCommit, r.OriginHash, r.Repository, r.BaseBranch = c.repositoryHash, commit, c.target.hash(), c.target.url, ""
-	if c.target.url != "" {
-		r.BaseBranch = c.base
+	r.RepositoryHash, r.BaseCommit, r.OriginHash, r.Repository, r.BaseBranch = c.git.RepositoryHash, c.git.Head, c.git.Target.Hash(), c.git.Target.URL, ""
+	if c.git.Target.URL != "" {
+		r.BaseBranch = c.git.Base
 	}
 }
 
@@ -89,23 +88,23 @@ func (c *check) review(ctx context.Context, found manifest.Result) (*outcome, er
 	case isUndecided && c.record.Digest == c.update.Status.Proposal.Digest: // the change was right, and nothing shows that it is not
 		return c.describeRecord(), nil
 	case found.Outcome == manifest.AlreadyUpdated && !hasWaited:
-		return nil, &outcome{candorv1alpha1.ReasonRolloutPending, found.Message, min(c.PollInterval, mergeDelay)}
+		return nil, &outcome{candorv1alpha1.ReasonRolloutPending, found.Message, min(c.Git.PollInterval, mergeDelay)}
 	default:
 		return c.close(ctx, "the change no longer applies to the base branch")
 	}
 }
 
 func (c *check) describeRefusal(found manifest.Result) *outcome {
-	return &outcome{c.refusalReason(found), found.Message, c.PollInterval}
+	return &outcome{c.refusalReason(found), found.Message, c.Git.PollInterval}
 }
 
 func (c *check) branch(found manifest.Result) string {
-	return gitops.Branch(c.base, found.Places[0], found.Image)
+	return gitops.Branch(c.git.Base, found.Places[0], found.Image)
 }
 
 func (c *check) body(found manifest.Result) string {
 	return gitops.Body(gitops.Description{
-		Update: c.update, Origin: c.target.Origin, Edit: found, OmitVulnerabilities: c.target.repo.OmitVulnerabilities,
-		Base: c.base, Cluster: c.Cluster, Owner: c.owner(), Page: c.Page,
+		Update: c.update, Origin: c.git.Target.Origin, Edit: found, OmitVulnerabilities: c.git.Target.Repo.OmitVulnerabilities,
+		Base: c.git.Base, Cluster: c.Cluster, Owner: c.owner(), Page: c.Page,
 	})
 }

@@ -44,20 +44,20 @@ func (c *check) refresh(ctx context.Context) error {
 	if c.record.Number == 0 {
 		return c.find(ctx)
 	}
-	pull, err := c.repository.GetPullRequest(ctx, c.record.Number)
+	pull, err := c.git.Repository.GetPullRequest(ctx, c.record.Number)
 	if forge.IsNotFound(err) { // the base branch is readable, so a user has deleted the pull request
 		pull = &forge.PullRequest{Number: c.record.Number, URL: c.record.URL, State: forge.Closed}
 	} else if err != nil {
-		return c.failed("read the pull request", err)
+		return c.git.Explain("read the pull request", err)
 	}
 	return c.observe(ctx, pull)
 }
 
 // find records the pull request for the record's branch, if there is one.
 func (c *check) find(ctx context.Context) error {
-	pull, err := c.repository.FindPullRequest(ctx, c.base, c.record.Branch)
+	pull, err := c.git.Repository.FindPullRequest(ctx, c.git.Base, c.record.Branch)
 	if err != nil {
-		return c.failed("search for pull requests", err)
+		return c.git.Explain("search for pull requests", err)
 	} else if pull == nil {
 		c.pull, c.record.State, c.record.BaseCommit = nil, "", ""
 		return nil
@@ -67,9 +67,9 @@ func (c *check) find(ctx context.Context) error {
 
 // readBranch returns the latest commit of the record's branch. The result is empty if the branch does not exist.
 func (c *check) readBranch(ctx context.Context) (forge.Commit, error) {
-	head, err := c.repository.GetBranch(ctx, c.record.Branch)
+	head, err := c.git.Repository.GetBranch(ctx, c.record.Branch)
 	if err != nil && !forge.IsNotFound(err) {
-		return head, c.failed("read branch "+c.record.Branch, err)
+		return head, c.git.Explain("read branch "+c.record.Branch, err)
 	}
 	return head, nil
 }
@@ -117,9 +117,9 @@ func (c *check) describeRecord() *outcome {
 	case candorv1alpha1.PullRequestOpen:
 		if c.record.LeftAlone {
 			return &outcome{candorv1alpha1.ReasonPullRequestLeftAlone, subject + " is open. " +
-				"Candor will not close it, because a user changed it, or it was opened for another namespace or cluster or before a restore.", c.PollInterval}
+				"Candor will not close it, because a user changed it, or it was opened for another namespace or cluster or before a restore.", c.Git.PollInterval}
 		}
-		return &outcome{candorv1alpha1.ReasonPullRequestOpen, subject + " is open.", c.PollInterval}
+		return &outcome{candorv1alpha1.ReasonPullRequestOpen, subject + " is open.", c.Git.PollInterval}
 	case candorv1alpha1.PullRequestMerged:
 		return &outcome{reason: candorv1alpha1.ReasonPullRequestMerged, message: subject + " was merged."}
 	case candorv1alpha1.PullRequestDeclined:

@@ -31,12 +31,12 @@ func (c *check) revise(ctx context.Context, body string) (*outcome, error) {
 	if err := c.save(ctx, nil); err != nil {
 		return nil, err
 	}
-	pull, err := c.repository.UpdatePullRequest(ctx, c.record.Number, forge.Open, body)
+	pull, err := c.git.Repository.UpdatePullRequest(ctx, c.record.Number, forge.Open, body)
 	if err != nil {
-		if isRefusal(err) {
+		if forge.IsRefusal(err) {
 			c.record.TextHash = previous
 		}
-		return nil, c.failed("edit the pull request", err)
+		return nil, c.git.Explain("edit the pull request", err)
 	}
 	c.record.Digest = digest
 	err = c.observe(ctx, pull)
@@ -51,9 +51,9 @@ func (c *check) close(ctx context.Context, cause string) (*outcome, error) {
 	if err := c.confirm(ctx); err != nil {
 		return nil, err
 	}
-	pull, err := c.repository.UpdatePullRequest(ctx, c.record.Number, forge.Closed, gitops.ClosedBody(c.pull.Body, cause, c.Clock.Now()))
+	pull, err := c.git.Repository.UpdatePullRequest(ctx, c.record.Number, forge.Closed, gitops.ClosedBody(c.pull.Body, cause, c.Clock.Now()))
 	if err != nil {
-		return nil, c.failed("close the pull request", err)
+		return nil, c.git.Explain("close the pull request", err)
 	}
 	err = c.observe(ctx, pull)
 	return c.describeRecord(), err
@@ -71,9 +71,9 @@ func (c *check) open(ctx context.Context, title, body string, change forge.Chang
 		return nil, err
 	} else if head.ID != "" && !gitops.IsOwnCommit(head.Message, change.Branch) {
 		return nil, &outcome{candorv1alpha1.ReasonPullRequestConflict, fmt.Sprintf(
-			"Branch %s has commits that Candor did not make. Delete the branch, or open a pull request for it.", change.Branch), c.PollInterval}
+			"Branch %s has commits that Candor did not make. Delete the branch, or open a pull request for it.", change.Branch), c.Git.PollInterval}
 	}
-	attempt := gitops.Hash(c.repositoryHash, change.Branch, c.pull) // each reopening is another attempt
+	attempt := gitops.Hash(c.git.RepositoryHash, change.Branch, c.pull) // each reopening is another attempt
 	if err := c.reserve(ctx, attempt); err != nil {
 		return nil, err
 	}
@@ -82,10 +82,10 @@ func (c *check) open(ctx context.Context, title, body string, change forge.Chang
 	}
 
 	if head.ID == "" {
-		if head.ID, err = c.repository.CreateBranch(ctx, change); err != nil {
-			failure := c.failed("create branch "+change.Branch, err)
-			if failure.reason == candorv1alpha1.ReasonGitUnavailable && c.target.repo.Provider == candorv1alpha1.GitProviderGitea {
-				failure.message += " Gitea responds with status 500 if a rule protects branches named candor/*."
+		if head.ID, err = c.git.Repository.CreateBranch(ctx, change); err != nil {
+			failure := c.git.Explain("create branch "+change.Branch, err)
+			if failure.Reason == candorv1alpha1.ReasonGitUnavailable && c.git.Target.Repo.Provider == candorv1alpha1.GitProviderGitea {
+				failure.Message += " Gitea responds with status 500 if a rule protects branches named candor/*."
 			}
 			return nil, cmp.Or(c.release(ctx, attempt), error(failure))
 		}
@@ -93,7 +93,7 @@ func (c *check) open(ctx context.Context, title, body string, change forge.Chang
 	const action = "open the pull request"
 	var pull *forge.PullRequest
 	if c.pull != nil {
-		pull, err = c.repository.UpdatePullRequest(ctx, c.pull.Number, forge.Open, body)
+		pull, err = c.git.Repository.UpdatePullRequest(ctx, c.pull.Number, forge.Open, body)
 	}
 	if forge.IsUnprocessable(err) { // GitHub cannot reopen a pull request whose branch was created again
 		// Without a number, a restarted manager searches for the branch's latest pull request.
@@ -103,12 +103,12 @@ func (c *check) open(ctx context.Context, title, body string, change forge.Chang
 		}
 	}
 	if c.pull == nil {
-		pull, err = c.repository.CreatePullRequest(ctx, change.Base, change.Branch, title, body)
+		pull, err = c.git.Repository.CreatePullRequest(ctx, change.Base, change.Branch, title, body)
 	}
-	if isRefusal(err) {
-		return nil, cmp.Or(c.release(ctx, attempt), error(c.failed(action, err)))
+	if forge.IsRefusal(err) {
+		return nil, cmp.Or(c.release(ctx, attempt), error(c.git.Explain(action, err)))
 	} else if err != nil {
-		return nil, c.failed(action, err) // the record stays Reserved, because the request may have succeeded
+		return nil, c.git.Explain(action, err) // the record stays Reserved, because the request may have succeeded
 	}
 	c.record.Commit, c.record.BaseCommit = head.ID, change.BaseCommit
 	err = c.observe(ctx, pull)

@@ -16,7 +16,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/controller/candor/chartsource"
+	"github.com/candor-dev/candor/internal/controller/candor/gitaccess"
 	"github.com/candor-dev/candor/internal/controller/candor/origins"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/findings"
@@ -44,9 +46,8 @@ type Charts struct {
 	Opener *chartsource.Opener
 	// KubeVersion returns the version of the API server.
 	KubeVersion func() (string, error)
-	// ReadGit returns a query that has the Source, Tree and Commit for an ImageUpdate, or nil if Candor may not read them. ReadGit is nil if
-	// the pullrequest controller is disabled.
-	ReadGit func(context.Context, *candorv1alpha1.ImageUpdate) (*chartupdate.Query, error)
+	// Git is nil if the pullrequest controller is disabled.
+	Git *gitaccess.Client
 }
 
 // hasGitRecovered reports whether the pullrequest controller has since read Git, and has found no file that sets the image.
@@ -257,7 +258,7 @@ func (r *Reconciler) readRelease(
 		return nil, err
 	}
 	if needsGit {
-		q, err := r.Charts.ReadGit(ctx, u)
+		q, err := r.readGit(ctx, u, settings)
 		hasNoFallback := !hasRemoteChart(o) || u.Status.Proposal != nil // the cluster has only a part of the values
 		switch {
 		case q != nil:
@@ -274,10 +275,30 @@ func (r *Reconciler) readRelease(
 	return &chartupdate.Query{Source: render.Source{Chain: o.Source.Chain[len(o.Source.Chain)-1:], Related: o.Source.Related}}, nil
 }
 
+// readGit returns the release as Git defines it, or nil if no root yields u's workloads.
+func (r *Reconciler) readGit(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) (*chartupdate.Query, error) {
+	request := gitaccess.Request{Update: u, Settings: settings}
+	if u.Status.PullRequest != nil {
+		request.Record = *u.Status.PullRequest
+	}
+	operating, err := cache.GetOperatingPolicy(ctx, r.Client)
+	if err != nil {
+		return nil, err
+	}
+	if operating != nil {
+		request.AllowedHosts = operating.Spec.AllowedGitHosts
+	}
+	git, err := r.Charts.Git.Open(ctx, request)
+	if err != nil {
+		return nil, err
+	}
+	return git.ReadRelease(ctx)
+}
+
 // needsGit reports whether Git can be read, and may have a chart or values that the cluster does not show.
 func (r *Reconciler) needsGit(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, o *origin.Origin) (bool, error) {
 	switch {
-	case r.Charts.ReadGit == nil || settings.Mode != candorv1alpha1.FixModePullRequest:
+	case r.Charts.Git == nil || settings.Mode != candorv1alpha1.FixModePullRequest:
 		return false, nil
 	case hasRemoteChart(o):
 		return o.Release.HasOtherValues, nil

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package pullrequest
+package gitaccess
 
 import (
 	"cmp"
@@ -24,29 +24,29 @@ import (
 const keyToken, keyAppID, keyAppKey = "token", "githubAppID", "githubAppPrivateKey"
 
 // connect creates the client for the repository. It reads the Secret only if the host is allowed.
-func (c *check) connect(ctx context.Context) error {
-	repo := c.target.repo
+func (s *Session) connect(ctx context.Context) error {
+	repo := s.Target.Repo
 	options := forge.Options{
 		Provider: cmp.Or(forge.Provider(repo.Provider), forge.GitHub), Host: repo.Host, Owner: repo.Owner, Name: repo.Repo,
-		HTTP: c.HTTP, Clock: c.Clock, Pauses: &c.pauses, AppTokens: c.caches().appTokens, Observe: c.Metrics.countRequest,
+		HTTP: s.HTTP, Clock: s.Clock, Pauses: &s.pauses, AppTokens: s.caches().appTokens, Observe: s.CountRequest,
 	}
 	place := "gitOpsRepo"
-	if c.settings.IsCluster() {
-		place = c.settings.Describe()
+	if s.Settings.IsCluster() {
+		place = s.Settings.Describe()
 	}
 	api, err := forge.APIURL(options.Provider, options.Host)
 	if err != nil {
 		return misconfigured(0, "In %s, %v.", place, err)
 	}
-	if !gitops.IsAllowed(api, c.operating.Spec.AllowedGitHosts) {
+	if !gitops.IsAllowed(api, s.AllowedHosts) {
 		host := strings.TrimPrefix(api.Scheme+"://"+strings.Replace(api.Host, "api.github.com", "github.com", 1), "https://")
-		return &outcome{reason: candorv1alpha1.ReasonGitHostNotAllowed, message: fmt.Sprintf(
+		return &Problem{Reason: candorv1alpha1.ReasonGitHostNotAllowed, Message: fmt.Sprintf(
 			"The Git server is not allowed. An administrator can add %q to spec.allowedGitHosts in the OperatingPolicy.", host)}
 	}
-	if c.settings.Namespace == "" {
+	if s.Settings.Namespace == "" {
 		return misconfigured(0, "The manager has no namespace for the Secret of %s. Set --cluster-resource-namespace.", place)
 	}
-	secret, err := c.Secrets.Read(ctx, client.ObjectKey{Namespace: c.settings.Namespace, Name: repo.SecretRef.Name}, keyToken, keyAppID, keyAppKey)
+	secret, err := s.Secrets.Read(ctx, client.ObjectKey{Namespace: s.Settings.Namespace, Name: repo.SecretRef.Name}, keyToken, keyAppID, keyAppKey)
 	if unusable := (*secrets.SecretError)(nil); errors.As(err, &unusable) {
 		return misconfigured(secrets.SecretRecheck, "%s", unusable.Message)
 	} else if err != nil {
@@ -59,47 +59,47 @@ func (c *check) connect(ctx context.Context) error {
 		}
 	} else if options.Token == "" || strings.ContainsFunc(options.Token, func(r rune) bool { return r <= ' ' || r > '~' }) {
 		return misconfigured(secrets.SecretRecheck, "Secret %s has no valid token. Store only the token in the key %s, or, for a GitHub App, set the keys %s and %s.",
-			c.settings.Namespace+"/"+repo.SecretRef.Name, keyToken, keyAppID, keyAppKey)
+			s.Settings.Namespace+"/"+repo.SecretRef.Name, keyToken, keyAppID, keyAppKey)
 	}
-	if c.repository, err = forge.New(options); err != nil {
+	if s.Repository, err = forge.New(options); err != nil {
 		return misconfigured(secrets.SecretRecheck, "In %s, %v.", place, err)
 	}
-	if c.base, err = c.resolveBase(ctx); err != nil {
+	if s.Base, err = s.resolveBase(ctx); err != nil {
 		return err
 	}
-	c.repositoryHash = gitops.Hash(api.String(), strings.ToLower(repo.Owner+"/"+strings.TrimSuffix(repo.Repo, ".git")), c.base)
+	s.RepositoryHash = gitops.Hash(api.String(), strings.ToLower(repo.Owner+"/"+strings.TrimSuffix(repo.Repo, ".git")), s.Base)
 	return nil
 }
 
 // resolveBase returns the base branch. While nothing else changes, it looks up the default branch once a day.
-func (c *check) resolveBase(ctx context.Context) (string, error) {
+func (s *Session) resolveBase(ctx context.Context) (string, error) {
 	const day = 24 * time.Hour
-	wasCheckedToday := c.record.NextCheckTime.Add(-c.PollInterval).Truncate(day).Equal(c.Clock.Now().Truncate(day))
-	isRecorded := c.record.BaseBranch != "" && c.record.BaseCommit != "" && c.record.OriginHash == c.target.hash()
+	wasCheckedToday := s.Record.NextCheckTime.Add(-s.PollInterval).Truncate(day).Equal(s.Clock.Now().Truncate(day))
+	isRecorded := s.Record.BaseBranch != "" && s.Record.BaseCommit != "" && s.Record.OriginHash == s.Target.Hash()
 	switch {
-	case c.target.branch != "":
-		return c.target.branch, nil
+	case s.Target.branch != "":
+		return s.Target.branch, nil
 	case isRecorded && wasCheckedToday:
-		return c.record.BaseBranch, nil
+		return s.Record.BaseBranch, nil
 	}
-	name, err := c.repository.GetDefaultBranch(ctx)
+	name, err := s.Repository.GetDefaultBranch(ctx)
 	if err != nil {
-		return "", c.failed("read the repository's default branch", err)
+		return "", s.Explain("read the repository's default branch", err)
 	}
 	return name, nil
 }
 
 // readHead returns the latest commit of the base branch.
-func (c *check) readHead(ctx context.Context) (string, error) {
-	head, err := c.repository.GetHead(ctx, c.base)
+func (s *Session) readHead(ctx context.Context) (string, error) {
+	head, err := s.Repository.GetHead(ctx, s.Base)
 	if err == nil {
 		return head, nil
 	}
 	// An Application does not say whether its revision is a branch or a tag.
-	if o := c.target.Origin; forge.IsNotFound(err) && o != nil && o.Kind == origin.KindApplication && o.Git.Branch == c.base {
-		if _, err := c.repository.GetDefaultBranch(ctx); err == nil {
-			return "", c.refuse(origin.Pinned(o.Ref, "targetRevision", c.base))
+	if o := s.Target.Origin; forge.IsNotFound(err) && o != nil && o.Kind == origin.KindApplication && o.Git.Branch == s.Base {
+		if _, err := s.Repository.GetDefaultBranch(ctx); err == nil {
+			return "", s.refuse(origin.Pinned(o.Ref, "targetRevision", s.Base))
 		}
 	}
-	return "", c.failed("read branch "+c.base, err)
+	return "", s.Explain("read branch "+s.Base, err)
 }

@@ -1,0 +1,116 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package gitaccess
+
+import (
+	"cmp"
+	"context"
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/manifest"
+	"github.com/candor-dev/candor/internal/netguard"
+)
+
+// minRetryDelay is the delay after the first failed request.
+const minRetryDelay = time.Minute
+
+// Problem is a failure that the PullRequest condition can report.
+type Problem struct {
+	Reason, Message string
+	// Recheck is the time until the next attempt. If it is zero, only a change to the policies can help.
+	Recheck time.Duration
+}
+
+// Error implements error.
+func (p *Problem) Error() string { return p.Message }
+
+func misconfigured(recheck time.Duration, format string, values ...any) *Problem {
+	return &Problem{candorv1alpha1.ReasonGitMisconfigured, fmt.Sprintf(format, values...), recheck}
+}
+
+// Explain converts the error of a request to a Problem. The delay grows with the time for which the PullRequest condition has been False.
+func (s *Session) Explain(action string, err error) *Problem {
+	o, remedy := &Problem{Reason: candorv1alpha1.ReasonGitUnavailable, Recheck: minRetryDelay}, "Candor will retry."
+	last := meta.FindStatusCondition(s.Update.Status.Conditions, candorv1alpha1.ConditionPullRequest)
+	if last != nil && strings.HasPrefix(last.Reason, "Git") {
+		o.Recheck = max(min(s.Clock.Since(last.LastTransitionTime.Time), s.PollInterval), minRetryDelay)
+	}
+	if wrapped := (*url.Error)(nil); errors.As(err, &wrapped) {
+		err = wrapped.Err
+	}
+	response, certificate := &forge.Error{}, (*tls.CertificateVerificationError)(nil)
+	errors.As(err, &response)
+	o.Recheck = max(o.Recheck, response.RetryAfter)
+	switch {
+	case response.IsRateLimit:
+		o.Reason = candorv1alpha1.ReasonGitRateLimited
+		o.Message = fmt.Sprintf("Candor could not %s: %v. Candor sends no request with these credentials until the limit resets.", action, response)
+		return o
+	case response.Status == http.StatusUnauthorized:
+		o.Reason, remedy = candorv1alpha1.ReasonGitUnauthorized, "Store valid credentials in Secret "+s.Target.Repo.SecretRef.Name+"."
+	case response.Status == http.StatusNotFound:
+		o.Reason = candorv1alpha1.ReasonGitNotFound
+		remedy = fmt.Sprintf("Check %s, that the branch exists, and that the credentials give access to the repository.", s.repositoryFields())
+	case response.Status == http.StatusBadRequest && strings.HasPrefix(s.Target.Repo.Host, "http://"):
+		o.Reason, remedy = candorv1alpha1.ReasonGitRefused, "If the server requires HTTPS, use https:// in "+s.Settings.Describe()+"."
+	case forge.IsRefusal(err):
+		o.Reason = candorv1alpha1.ReasonGitRefused
+		remedy = "Check that the credentials can write contents and pull requests, and that no rule protects branches named candor/*."
+	case errors.Is(err, http.ErrSchemeMismatch):
+		o.Reason = candorv1alpha1.ReasonGitMisconfigured
+		remedy = fmt.Sprintf("If the server has no TLS, start its address with http:// in %s.", s.Settings.Describe())
+	case errors.As(err, &certificate):
+		remedy = "An administrator can add the issuing CA to the file that --ca-bundle refers to."
+	case errors.Is(err, egress.ErrBodyTooLarge), errors.Is(err, forge.ErrTooManyFiles):
+		o.Reason, o.Recheck = candorv1alpha1.ReasonGitMisconfigured, s.PollInterval
+		remedy = "Deploy the workload from a smaller directory, or set gitOpsRepo.paths in a SignalPolicy so that fewer files are searched."
+	case errors.Is(err, egress.ErrRedirect):
+		o.Reason, remedy = candorv1alpha1.ReasonGitMisconfigured, "If the repository was renamed or moved, update its URL in Flux or Argo CD, and "+s.repositoryFields()+"."
+	case errors.Is(err, netguard.ErrDisallowed), errors.Is(err, forge.ErrUnexpectedResponse):
+		o.Reason, remedy = candorv1alpha1.ReasonGitMisconfigured, "Check "+s.repositoryFields()+"."
+	}
+	o.Message = fmt.Sprintf("Candor could not %s: %s. %s To check again now, set the %s annotation to a new value.",
+		action, fault.OneLine(err.Error(), 400), remedy, candorv1alpha1.AnnotationRetry)
+	return o
+}
+
+// repositoryFields names the settings that select the repository.
+func (s *Session) repositoryFields() string {
+	if s.Settings.IsCluster() {
+		return "fixes.provider and fixes.repositories in " + s.Settings.Describe()
+	}
+	return "provider, host, owner and repo in gitOpsRepo"
+}
+
+// ExplainRendering returns a Problem if an experiment failed for a cause outside the repository, so that the next check repeats it.
+func (s *Session) ExplainRendering(result manifest.Result, err error) error {
+	if unread, isUnread := errors.AsType[*forge.ReadError](err); isUnread {
+		return s.Explain("read /"+fault.OneLine(unread.Path, 200), unread.Err)
+	}
+	if errors.Is(err, context.DeadlineExceeded) {
+		return &Problem{candorv1alpha1.ReasonRenderFailed, "The renderings did not finish in time. Candor will retry. " +
+			"If this recurs, give the manager more CPU, or deploy the workload from a smaller directory.", max(s.PollInterval, time.Hour)}
+	}
+	if err != nil {
+		return &Problem{candorv1alpha1.ReasonRenderFailed, fmt.Sprintf("Candor could not run the renderer: %s. "+
+			"Check that the manager runs from Candor's image. Candor will retry.", fault.OneLine(err.Error(), 400)), s.PollInterval}
+	}
+	if result.Err != nil && result.Err.Err != nil { // a chart could not be downloaded
+		cause := fault.Of(result.Err.Err, candorv1alpha1.ReasonRenderFailed)
+		return &Problem{cause.Reason, result.Message, cmp.Or(cause.After, s.PollInterval)}
+	}
+	return nil
+}

@@ -1,0 +1,73 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package gitaccess
+
+import (
+	"context"
+	"fmt"
+	"path"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/chartupdate"
+	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/manifest"
+	"github.com/candor-dev/candor/internal/fixes/render"
+)
+
+// InTarget returns q with the target's containers and source.
+func (s *Session) InTarget(q manifest.Query) manifest.Query {
+	for _, affected := range s.Target.Containers {
+		container := manifest.Container{Kind: affected.Kind, Workload: affected.Name, Name: affected.Container}
+		if owner, hasOwner := s.Target.Owners[affected.Kind+"/"+affected.Name]; hasOwner {
+			container.Owners = []manifest.Owner{{Kind: owner.Kind, Name: owner.Name}}
+		}
+		q.Containers = append(q.Containers, container)
+	}
+	if o := s.Target.Origin; o != nil {
+		q.Sources = []render.Source{o.SourceFor(q.Current.Tag, q.Current.Digest, q.Proposed.Tag)}
+	}
+	return q
+}
+
+// ReadRelease returns a query with the Source, Tree and Commit that define the ImageUpdate's workloads. The result is nil if no root yields
+// the workloads.
+func (s *Session) ReadRelease(ctx context.Context) (*chartupdate.Query, error) {
+	image := s.Update.Spec.Image
+	q := s.InTarget(manifest.Query{
+		Current:   manifest.Image{Repository: path.Join(image.Registry, image.Repository), Tag: image.Tag, Digest: image.Digest},
+		Namespace: s.Update.Namespace, Paths: gitops.Paths(s.Target.Repo),
+	})
+	tree := s.Tree()
+	if len(q.Sources) == 0 && s.Target.Repo.YAMLPath == "" {
+		var err error
+		q.Sources, err = s.findRoots(ctx, tree, q)
+		if err != nil {
+			return nil, err
+		}
+	}
+	if len(q.Sources) == 0 {
+		return nil, nil
+	}
+	return &chartupdate.Query{Source: q.Sources[0], Tree: tree, Commit: s.RepositoryHash + s.Head}, nil
+}
+
+// findRoots returns the roots in the paths that yield the query's containers. It renders them once for each commit.
+func (s *Session) findRoots(ctx context.Context, tree render.Tree, q manifest.Query) ([]render.Source, error) {
+	var err error
+	q.KubeVersion, err = s.KubeVersion()
+	if err != nil {
+		return nil, err
+	}
+	retry := s.Update.Annotations[candorv1alpha1.AnnotationRetry]
+	key := gitops.Hash(s.RepositoryHash, s.Head, q, retry)
+	if cached, isCached := s.caches().roots.Get(key); isCached {
+		return cached, nil
+	}
+	sources, result, err := manifest.FindSources(ctx, manifest.Repository{Tree: tree, Fetch: s.Charts.Fetcher(nil, s.Settings, retry), Renderer: s.Renderer}, q)
+	if err := s.ExplainRendering(result, err); err != nil {
+		return nil, err
+	}
+	s.caches().roots.Add(key, sources, rootsOverhead+len(fmt.Sprint(sources)))
+	return sources, nil
+}
