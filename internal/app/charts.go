@@ -25,7 +25,7 @@ func (b *builder) chartOpener() (*chartsource.Opener, error) {
 	if err != nil {
 		return nil, err
 	}
-	registries, err := b.options.Fixes.newRegistry(b.deps.Clock, func(string) {}, b.caFiles...)
+	registries, err := b.registryClient()
 	if err != nil {
 		return nil, err
 	}

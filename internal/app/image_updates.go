@@ -11,7 +11,6 @@ import (
 
 	"k8s.io/utils/clock"
 
-	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/controller/candor/update"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fixes/registry"
@@ -75,9 +74,23 @@ func (o *FixesOptions) validate() error {
 	return err
 }
 
+// registryClient returns the one client for images and charts, so that its rate limit, its pauses and its metric cover all requests.
+func (b *builder) registryClient() (*registry.Client, error) {
+	if b.registries != nil {
+		return b.registries, nil
+	}
+	b.updateMetrics = update.NewMetrics()
+	if err := registerMetrics(b.deps.Registry, b.updateMetrics.Collectors()); err != nil {
+		return nil, err
+	}
+	var err error
+	b.registries, err = b.options.Fixes.newRegistry(b.deps.Clock, b.updateMetrics.CountRequest, b.caFiles...)
+	return b.registries, err
+}
+
 func addImageUpdates(b *builder, workers int) error {
-	c, clk, metrics := b.mgr.GetClient(), b.deps.Clock, update.NewMetrics()
-	registries, err := b.options.Fixes.newRegistry(clk, metrics.CountRequest, b.caFiles...)
+	c, clk := b.mgr.GetClient(), b.deps.Clock
+	registries, err := b.registryClient()
 	if err != nil {
 		return err
 	}
@@ -87,11 +100,11 @@ func addImageUpdates(b *builder, workers int) error {
 	}
 	r := &update.Reconciler{
 		Client: c, Cluster: b.cluster, Registry: registries, Origins: b.originReader(), Charts: charts,
-		Secrets: secrets.NewSecrets(b.mgr.GetAPIReader(), clk), Exploits: b.exploits, Recorder: b.mgr.GetEventRecorder("candor"),
-		Clock: clk, Metrics: metrics, ClusterNamespace: b.providers.ClusterNamespace,
+		Secrets: charts.Opener.Secrets, Exploits: b.exploits, Recorder: b.mgr.GetEventRecorder("candor"),
+		Clock: clk, Metrics: b.updateMetrics, ClusterNamespace: b.providers.ClusterNamespace,
 	}
 	orphans := &update.OrphanReconciler{Client: c, APIReader: b.mgr.GetAPIReader(), ClusterNamespace: r.ClusterNamespace}
-	return errors.Join(registerMetrics(b.deps.Registry, metrics.Collectors()), r.SetupWithManager(b.mgr, b.controllerOptions(workers)),
+	return errors.Join(r.SetupWithManager(b.mgr, b.controllerOptions(workers)),
 		(&update.InventoryReconciler{Client: c}).SetupWithManager(b.mgr, b.controllerOptions(1)),
 		orphans.SetupWithManager(b.mgr, b.controllerOptions(1)))
 }

@@ -28,12 +28,14 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/report"
 	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/controller/candor/status"
+	"github.com/candor-dev/candor/internal/controller/candor/update"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/pool"
 	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/fixes/registry"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/migrate"
 	candorwebhook "github.com/candor-dev/candor/internal/webhook/candor/v1alpha1"
@@ -133,6 +135,9 @@ type builder struct {
 	receiver *report.SignalReceiver
 	// coverage is nil if the report controller is disabled.
 	coverage *coveragecheck.Reconciler
+	// registries and updateMetrics are nil until a controller needs them.
+	registries    *registry.Client
+	updateMetrics *update.Metrics
 	// charts is nil until a controller needs it, and git is nil if the pullrequest controller is disabled.
 	charts *chartsource.Opener
 	git    *gitaccess.Client
