@@ -11,6 +11,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/imagename"
 )
 
 var (
@@ -18,8 +19,6 @@ var (
 	dashes = regexp.MustCompile(`[\p{Pd}\x{2212}\x{AD}]`)
 	// looseCVE matches a CVE ID with any separators. Commas count, because they also separate the arguments of a command.
 	looseCVE = regexp.MustCompile(`(?i)\bCVE[^\pL\pN]*(\d{4})[^\pL\pN]+(\d{4,})`)
-	// dockerHub matches the start of an image reference that names Docker Hub.
-	dockerHub = regexp.MustCompile(`^(index\.|registry-1\.)?docker\.io/(library/)?`)
 	// versionPrefix matches an epoch, or the prefix in v1.2.3 and go1.22.1.
 	versionPrefix = regexp.MustCompile(`^(\d+:|v|go)`)
 
@@ -39,8 +38,8 @@ func ParseKind(word string) string {
 
 // listSpellings returns a lowercase term, and the forms in which reports name the same image or workload.
 func listSpellings(term string) []string {
-	if prefix := dockerHub.FindString(term); prefix != "" && prefix != term {
-		name := strings.TrimPrefix(term, prefix)
+	registry, _ := imagename.CutRegistry(term)
+	if name := imagename.Shorten(term); imagename.IsDockerHub(registry) && name != "" {
 		return []string{term, "docker.io/" + name, "docker.io/library/" + name}
 	}
 	parts := strings.Split(term, "/")

@@ -15,6 +15,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/imagename"
 )
 
 // PromptVersion is the version of the prompt. Increment it whenever a change makes Compose return different text for the same evidence.
@@ -193,13 +194,8 @@ func describeEvidence(source candorv1alpha1.Source, entries []candorv1alpha1.Ent
 
 // parseRepository strips the registry, tag and digest from an image name. Some scanners include these parts in the repository name.
 func parseRepository(image string) string {
-	image, _, _ = strings.Cut(image, "@")
-	if tag := strings.LastIndexByte(image, ':'); tag > strings.LastIndexByte(image, '/') {
-		image = image[:tag]
-	}
-	if registry, rest, ok := strings.Cut(image, "/"); ok && (registry == "localhost" || strings.ContainsAny(registry, ".:")) {
-		image = rest
-	}
+	image, _, _ = imagename.Split(image)
+	_, image = imagename.CutRegistry(image)
 	return sanitizeText(image, 256)
 }
 

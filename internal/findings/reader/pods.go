@@ -6,7 +6,6 @@ package reader
 import (
 	"cmp"
 	"fmt"
-	"path"
 	"slices"
 	"strings"
 
@@ -14,6 +13,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/imagename"
 )
 
 // CheckPods returns a Gap if one of the workload's pods runs an image that the reports do not describe. Pods of other workloads are
@@ -144,15 +144,14 @@ func (v View) isNewScannedTag(tag string, previous candorv1alpha1.Artifact) bool
 
 // tagOf returns the tag in an image reference. The result is empty if the reference has only a digest.
 func tagOf(image string) string {
-	name, _, isPinned := strings.Cut(image, "@")
-	if _, tag, hasTag := strings.Cut(path.Base(name), ":"); hasTag || isPinned {
+	if _, tag, digest := imagename.Split(image); tag != "" || digest != "" {
 		return tag
 	}
 	return "latest"
 }
 
 func pinnedDigest(image string) string {
-	_, digest, _ := strings.Cut(image, "@")
+	_, _, digest := imagename.Split(image)
 	return digest
 }
 

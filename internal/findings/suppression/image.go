@@ -8,10 +8,8 @@ import (
 	"strings"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/imagename"
 )
-
-// dockerHubNames lists Docker Hub's host names. Scanners report "index.docker.io", but users usually write "docker.io".
-var dockerHubNames = []string{"index.docker.io", "docker.io", "registry-1.docker.io"}
 
 // matchesImage reports whether image matches any of the patterns. The pattern "PREFIX/*" matches all repositories whose names start with
 // "PREFIX/". Letter case and spaces around a pattern are ignored.
@@ -34,8 +32,8 @@ func imageNames(image candorv1alpha1.Artifact) []string {
 	}
 	image.Registry, image.Repository = strings.ToLower(image.Registry), strings.ToLower(image.Repository)
 	repositories, registries := []string{image.Repository}, []string{image.Registry}
-	if slices.Contains(dockerHubNames, image.Registry) {
-		registries = dockerHubNames
+	if imagename.IsDockerHub(image.Registry) {
+		registries = imagename.DockerHubHosts
 		if short, isOfficial := strings.CutPrefix(image.Repository, "library/"); isOfficial {
 			repositories = append(repositories, short)
 		}

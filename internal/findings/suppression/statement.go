@@ -10,6 +10,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/imagename"
 )
 
 // matchStatements applies VEXSources to the entries of an image. Only a source's newest statements about an entry count. The entry is
@@ -134,8 +135,8 @@ func originalNames(image candorv1alpha1.Artifact, mirrors []candorv1alpha1.Image
 // normalizeRegistry converts a name to lowercase, and gives Docker Hub one host name.
 func normalizeRegistry(name string) string {
 	name = strings.ToLower(name)
-	if host, _, _ := strings.Cut(name, "/"); slices.Contains(dockerHubNames, host) {
-		return "docker.io" + name[len(host):]
+	if host, _, _ := strings.Cut(name, "/"); imagename.IsDockerHub(host) {
+		return imagename.DockerHub + name[len(host):]
 	}
 	return name
 }

@@ -15,6 +15,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/render"
+	"github.com/candor-dev/candor/internal/imagename"
 )
 
 // maxImages is the maximum number of images that a candidate can change.
@@ -50,16 +51,15 @@ type Change struct {
 
 // parseImage spells a reference as the scanner does.
 func parseImage(reference string) candorv1alpha1.Artifact {
-	tagged, digest, _ := strings.Cut(reference, "@")
-	tag, err := name.NewTag(tagged)
-	if _, referenceErr := name.ParseReference(reference); err != nil || referenceErr != nil || len(tag.RegistryStr()) > 256 {
+	repository, tag, digest := imagename.Split(reference)
+	parsed, err := name.NewRepository(repository)
+	if _, referenceErr := name.ParseReference(reference); err != nil || referenceErr != nil || len(parsed.RegistryStr()) > 256 {
 		return candorv1alpha1.Artifact{Tag: fault.OneLine(reference, 128)}
 	}
-	image := candorv1alpha1.Artifact{Registry: tag.RegistryStr(), Repository: tag.RepositoryStr(), Tag: tag.TagStr(), Digest: digest}
-	if digest != "" && !strings.HasSuffix(tagged, ":"+image.Tag) {
-		image.Tag = ""
+	if tag == "" && digest == "" {
+		tag = name.DefaultTag
 	}
-	return image
+	return candorv1alpha1.Artifact{Registry: parsed.RegistryStr(), Repository: parsed.RepositoryStr(), Tag: tag, Digest: digest}
 }
 
 // Yields reports whether a rendered image is the one that the scanner reported.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/render"
+	"github.com/candor-dev/candor/internal/imagename"
 )
 
 const (
@@ -24,12 +25,8 @@ type Image struct{ Repository, Tag, Digest string }
 
 // ParseImage splits an image reference into its parts.
 func ParseImage(reference string) Image {
-	var image Image
-	image.Repository, image.Digest, _ = strings.Cut(reference, "@")
-	if i := strings.LastIndex(image.Repository, ":"); i > strings.LastIndex(image.Repository, "/") {
-		image.Repository, image.Tag = image.Repository[:i], image.Repository[i+1:]
-	}
-	return image
+	repository, tag, digest := imagename.Split(reference)
+	return Image{repository, tag, digest}
 }
 
 // Version returns the tag and the digest as they appear in an image reference.
@@ -67,13 +64,7 @@ func (i Image) replacedBy(image Image) Image {
 
 // isSameRepository ignores the differences between the names of an image on Docker Hub.
 func isSameRepository(a, b string) bool {
-	normalize := func(name string) string {
-		for _, prefix := range []string{"index.docker.io/", "registry-1.docker.io/", "docker.io/", "library/"} {
-			name = strings.TrimPrefix(name, prefix)
-		}
-		return name
-	}
-	return normalize(a) == normalize(b)
+	return imagename.Shorten(a) == imagename.Shorten(b)
 }
 
 // Repository is a commit of a repository, with the means to render it.

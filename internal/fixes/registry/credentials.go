@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/name"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/imagename"
 	"github.com/candor-dev/candor/internal/secrettext"
 )
 
@@ -65,7 +66,7 @@ func selectEntry(entries map[string]authn.AuthConfig, registry, repository strin
 		if prefix = strings.Trim(prefix, "/"); prefix == "v1" || prefix == "v2" {
 			prefix = ""
 		}
-		if host = strings.ToLower(host); host == "docker.io" || host == "registry-1.docker.io" {
+		if host = strings.ToLower(host); imagename.IsDockerHub(host) {
 			host = name.DefaultRegistry
 		}
 		// A wildcard stands for one label of the host name.
