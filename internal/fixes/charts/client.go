@@ -34,6 +34,8 @@ const (
 	sharedFor = time.Hour
 	// recheckAfter replaces sharedFor after a failure, and if an index lacks a version.
 	recheckAfter = time.Minute
+	// downloadTimeout limits the requests for one index, list of tags or archive.
+	downloadTimeout = time.Minute
 	// retryDelay is the time until a caller repeats a failed request.
 	retryDelay = 15 * time.Minute
 	// maxDigests is the maximum number of tags whose digests are remembered.
@@ -88,6 +90,7 @@ type Client struct {
 	digests    *sizedcache.Cache[string, resolvedTag]
 	refusals   *sizedcache.Cache[string, refusal]
 	requests   singleflight.Group
+	timeout    time.Duration
 }
 
 // NewClient returns a Client. httpClient must allow responses of MaxIndexBytes.
@@ -95,7 +98,7 @@ func NewClient(httpClient *http.Client, registries *registry.Client, c clock.Pas
 	return &Client{
 		http: httpClient, registries: registries, clock: c, indexes: sizedcache.New[string, *index](maxCachedBytes),
 		archives: sizedcache.New[string, Archive](maxCachedBytes), digests: sizedcache.New[string, resolvedTag](maxDigests),
-		refusals: sizedcache.New[string, refusal](maxRefusals),
+		refusals: sizedcache.New[string, refusal](maxRefusals), timeout: downloadTimeout,
 	}
 }
 
@@ -128,6 +131,8 @@ func (c *Client) Versions(ctx context.Context, source Source, refresh bool) ([]V
 	if err != nil {
 		return nil, err
 	}
+	ctx, cancel := context.WithTimeout(ctx, c.timeout)
+	defer cancel()
 	if refresh {
 		return r.list(ctx, 0)
 	}
@@ -141,6 +146,8 @@ func (c *Client) Resolve(ctx context.Context, source Source, selector string) (V
 	if err != nil {
 		return Version{}, err
 	}
+	ctx, cancel := context.WithTimeout(ctx, c.timeout)
+	defer cancel()
 	if IsExact(selector) || strings.HasPrefix(selector, "sha256:") {
 		return r.find(ctx, selector)
 	}
@@ -184,6 +191,8 @@ func (c *Client) Archive(ctx context.Context, source Source, selector string) (A
 
 func (c *Client) download(ctx context.Context, source Source, v Version) (Archive, error) {
 	r, _ := c.open(source) // Resolve has checked the URL
+	ctx, cancel := context.WithTimeout(ctx, c.timeout)
+	defer cancel()
 	data, err := r.download(ctx, v)
 	if err != nil {
 		return Archive{}, err

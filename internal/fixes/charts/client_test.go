@@ -249,3 +249,15 @@ func TestABadArchiveIsRefused(t *testing.T) {
 	f.Expect(f.registry.Push("charts/shop", "1.1.0", registryserver.Image{})).Error().NotTo(HaveOccurred())
 	f.Expect(f.Archive(t.Context(), f.pushed, "1.1.0")).Error().To(failWith(candorv1alpha1.ReasonChartInvalid, "is not a Helm chart"))
 }
+
+func TestAnEndlessDownloadTimesOut(t *testing.T) {
+	f := setUp(t, "1.0.0")
+	f.Expect(f.Resolve(t.Context(), f.web, "1.0.0")).Error().NotTo(HaveOccurred())
+	f.timeout = 50 * time.Millisecond
+	f.server.Intercept(func(w http.ResponseWriter, r *http.Request) bool {
+		w.(http.Flusher).Flush()
+		<-r.Context().Done()
+		return true
+	})
+	f.Expect(f.Archive(t.Context(), f.web, "1.0.0")).Error().To(failWith(candorv1alpha1.ReasonChartUnavailable, "did not end in time"))
+}

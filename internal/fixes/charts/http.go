@@ -248,6 +248,9 @@ func (r indexRepository) unreachable(err error) error {
 	if failure, hasURL := errors.AsType[*url.Error](err); hasURL { // the URL can contain a token
 		err = failure.Err
 	}
+	if errors.Is(err, context.DeadlineExceeded) {
+		return newFault(candorv1alpha1.ReasonChartUnavailable, "The download from %s did not end in time. Check the repository's status.", r.source.Repository())
+	}
 	remedy := " Check the manager's network access and --ca-bundle."
 	if errors.Is(err, netguard.ErrDisallowed) {
 		remedy = ""

@@ -19,6 +19,9 @@ import (
 	"github.com/candor-dev/candor/internal/fault"
 )
 
+// requestTimeout limits each request to a Git server, including its response.
+const requestTimeout = time.Minute
+
 // Error is an error response from a Git server. It contains no credentials.
 type Error struct {
 	Status int
@@ -62,6 +65,7 @@ type transport struct {
 func (t *transport) newClient() *http.Client {
 	client := *t.options.HTTP
 	client.Transport = t
+	client.Timeout = requestTimeout
 	return &client
 }
 

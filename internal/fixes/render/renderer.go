@@ -16,6 +16,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -29,12 +30,9 @@ const (
 	maxOutput  = 8 << 20
 	maxCharts  = 32
 	maxMessage = 600
-	// maxDuration includes the downloads. The program limits its own CPU time.
+	// maxDuration includes the downloads and the waits for the slot. The program limits its own CPU time.
 	maxDuration = 5 * time.Minute
 )
-
-// running admits one program at a time, because they share the memory of the manager's container.
-var running = make(chan struct{}, 1)
 
 // Renderer starts the program. The zero value is ready for concurrent use.
 type Renderer struct {
@@ -64,17 +62,14 @@ func (r *Renderer) Count() int64 { return r.count.Load() }
 // Render renders a Source. If the Source is at fault, the error is an *Error and the Rendering has the Files that were read. Errors of the
 // Tree are returned unchanged.
 func (r *Renderer) Render(ctx context.Context, request Request) (*Rendering, error) {
-	select {
-	case running <- struct{}{}:
-		defer func() { <-running }()
-	case <-ctx.Done():
-		return nil, ctx.Err()
-	}
 	r.count.Add(1)
 	ctx, cancel := context.WithTimeout(ctx, maxDuration)
 	defer cancel()
-	s := &session{Request: request, read: map[string]bool{}}
+	s := &session{Request: request, read: map[string]bool{}, archives: map[Chart][]byte{}}
 	rendering, err := r.run(ctx, s)
+	for errors.Is(err, errYielded) {
+		rendering, err = r.run(ctx, s)
+	}
 	var refusal *Error
 	if errors.As(err, &refusal) {
 		refusal.Message, rendering = fault.OneLine(refusal.Message, maxMessage), &Rendering{}
@@ -86,6 +81,7 @@ func (r *Renderer) Render(ctx context.Context, request Request) (*Rendering, err
 	return rendering, err
 }
 
+// run starts the program once. It returns errYielded if the program had to end during a download, which the session then has.
 func (r *Renderer) run(ctx context.Context, s *session) (*Rendering, error) {
 	program := r.Program
 	if program == "" {
@@ -95,6 +91,11 @@ func (r *Renderer) run(ctx context.Context, s *session) (*Rendering, error) {
 		}
 		program = filepath.Join(filepath.Dir(executable), ProgramName)
 	}
+	slot, err := takeSlot(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defer slot.release()
 	// The standard error is discarded, because the libraries log values.
 	command := exec.CommandContext(ctx, program)
 	command.Env, command.Dir = []string{}, "/"
@@ -107,10 +108,13 @@ func (r *Renderer) run(ctx context.Context, s *session) (*Rendering, error) {
 		return nil, fmt.Errorf("starting %s, which must be in the manager's directory: %w", ProgramName, err)
 	}
 	output, cpuTime := &io.LimitedReader{R: pipe, N: maxOutput}, cmp.Or(r.CPUTime, MaxCPUTime)
-	rendering, err := s.converse(ctx, json.NewEncoder(input), json.NewDecoder(output), cpuTime)
-	_ = command.Process.Kill()
-	_ = command.Wait()
-	s.cpuTime = command.ProcessState.UserTime() + command.ProcessState.SystemTime()
+	slot.stopProgram = sync.OnceFunc(func() {
+		_ = command.Process.Kill()
+		_ = command.Wait()
+	})
+	rendering, err := s.converse(ctx, slot, json.NewEncoder(input), json.NewDecoder(output), cpuTime)
+	slot.stopProgram()
+	s.cpuTime += command.ProcessState.UserTime() + command.ProcessState.SystemTime()
 	switch code := command.ProcessState.ExitCode(); {
 	case rendering != nil || err != nil:
 		return rendering, err
@@ -131,16 +135,17 @@ func (r *Renderer) run(ctx context.Context, s *session) (*Rendering, error) {
 		"The renderer ended unexpectedly (%s). Check that kustomize build or helm template accepts the files.", command.ProcessState)}
 }
 
-// session answers the messages of one program.
+// session answers the messages of the program. It keeps the downloads if the program must start again.
 type session struct {
 	Request
-	read    map[string]bool
-	charts  []Chart
-	cpuTime time.Duration
+	read     map[string]bool
+	charts   []Chart
+	archives map[Chart][]byte
+	cpuTime  time.Duration
 }
 
 // converse returns neither a Rendering nor an error if the program ends without a result.
-func (s *session) converse(ctx context.Context, input *json.Encoder, output *json.Decoder, cpuTime time.Duration) (*Rendering, error) {
+func (s *session) converse(ctx context.Context, slot *slot, input *json.Encoder, output *json.Decoder, cpuTime time.Duration) (*Rendering, error) {
 	var next any = Task{Source: s.Source, Versions: s.Versions, CPUTime: cpuTime}
 	for {
 		var message Message
@@ -158,16 +163,25 @@ func (s *session) converse(ctx context.Context, input *json.Encoder, output *jso
 			return nil, message.Error
 		case message.Rendering != nil:
 			return message.Rendering, nil
-		case message.Chart != nil:
-			next, err = s.fetch(ctx, *message.Chart)
-		case message.Read != "":
-			next, err = s.readFile(ctx, message.Read)
-		default:
-			next, err = s.Files.Stat(ctx, message.Stat)
 		}
+		hasYielded := slot.whileDownloading(func() { next, err = s.answer(ctx, message) })
 		if err != nil {
 			return nil, err
 		}
+		if hasYielded {
+			return nil, errYielded
+		}
+	}
+}
+
+func (s *session) answer(ctx context.Context, message Message) (Reply, error) {
+	switch {
+	case message.Chart != nil:
+		return s.fetch(ctx, *message.Chart)
+	case message.Read != "":
+		return s.readFile(ctx, message.Read)
+	default:
+		return s.Files.Stat(ctx, message.Stat)
 	}
 }
 
@@ -184,9 +198,10 @@ func (s *session) readFile(ctx context.Context, name string) (Reply, error) {
 }
 
 func (s *session) fetch(ctx context.Context, chart Chart) (Reply, error) {
-	if !slices.Contains(s.charts, chart) {
-		s.charts = append(s.charts, chart)
+	if archive, isFetched := s.archives[chart]; isFetched {
+		return Reply{Content: archive}, nil
 	}
+	s.charts = append(s.charts, chart)
 	if len(s.charts) > maxCharts {
 		return Reply{}, &Error{Cause: SizeLimit, Message: fmt.Sprintf("The rendering needs more than %d charts. Split the release.", maxCharts)}
 	}
@@ -198,5 +213,6 @@ func (s *session) fetch(ctx context.Context, chart Chart) (Reply, error) {
 	if err != nil {
 		return Reply{}, &Error{Cause: ChartUnavailable, Err: err, Message: fmt.Sprintf("Candor cannot download chart %s: %v", name, err)}
 	}
+	s.archives[chart] = archive
 	return Reply{Content: archive}, nil
 }

@@ -165,3 +165,18 @@ func TestTheManagerLinksNeitherKustomizeNorHelm(t *testing.T) {
 	g.Expect(strings.Fields(string(out))).To(And(
 		ContainElement(HaveSuffix("/internal/fixes/render")), Not(ContainElement(Or(HavePrefix("helm.sh/"), HavePrefix("sigs.k8s.io/kustomize/"))))))
 }
+
+func TestASlowDownloadDoesNotDelayOtherRenderings(t *testing.T) {
+	g, renderer := NewWithT(t), rendertest.Renderer(t)
+	var downloads int
+	slow, err := renderer.Render(t.Context(), render.Request{
+		Source: render.Source{Chart: &render.Chart{Repository: "oci://example.com", Name: "web", Version: "1.0.0"}},
+		Fetch: func(context.Context, render.Chart) ([]byte, error) {
+			downloads++
+			g.Expect(renderFiles(t, renderer, chartWith(pod))).To(HaveField("Objects", HaveLen(1)), "the download ends only after this rendering")
+			return rendertest.Archive(chartWith(pod)), nil
+		},
+	})
+	g.Expect(slow, err).To(And(HaveField("Objects", HaveLen(1)), HaveField("Charts", HaveLen(1))))
+	g.Expect(downloads).To(Equal(1))
+}
