@@ -101,7 +101,7 @@ func addImageUpdates(b *builder, workers int) error {
 	r := &update.Reconciler{
 		Client: c, Cluster: b.cluster, Registry: registries, Origins: b.originReader(), Charts: charts,
 		Secrets: charts.Opener.Secrets, Exploits: b.exploits, Recorder: b.mgr.GetEventRecorder("candor"),
-		Clock: clk, Metrics: b.updateMetrics, ClusterNamespace: b.providers.ClusterNamespace,
+		Clock: clk, Metrics: b.updateMetrics, ClusterNamespace: b.providers.ClusterNamespace, Process: b.process,
 	}
 	orphans := &update.OrphanReconciler{Client: c, APIReader: b.mgr.GetAPIReader(), ClusterNamespace: r.ClusterNamespace}
 	return errors.Join(r.SetupWithManager(b.mgr, b.controllerOptions(workers)),

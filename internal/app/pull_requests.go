@@ -90,7 +90,7 @@ func addPullRequests(b *builder, workers int) error {
 	r := &pullrequest.Reconciler{
 		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Git: b.git, Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock,
 		Metrics: metrics, Watchdog: b.watchdog, ClusterNamespace: b.providers.ClusterNamespace, Cluster: b.options.Notify.ClusterName,
-		Page: b.options.Notify.UIURL,
+		Page: b.options.Notify.UIURL, Process: b.process,
 	}
 	if err := registerMetrics(b.deps.Registry, r.Metrics.Collectors()); err != nil {
 		return err

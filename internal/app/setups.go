@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/util/uuid"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -127,6 +128,8 @@ type builder struct {
 	ledger    *migrate.Ledger
 	exploits  *exploits.Store
 	fleet     *fleet
+	// process identifies this run of the manager.
+	process string
 	// caFiles holds the CA bundles that all HTTP clients trust.
 	caFiles []*egress.CAFile
 	// watchdog is nil if leader election is disabled or Dependencies.Exit is unset.
@@ -160,7 +163,7 @@ func newBuilder(mgr manager.Manager, options Options, deps Dependencies) (*build
 		reportTypes[i] = reportTypes[i].WithClusterNamespace(clusterNamespace)
 	}
 	b := &builder{
-		mgr: mgr, options: options, deps: deps, fleet: fleet, caFiles: caFiles,
+		mgr: mgr, options: options, deps: deps, fleet: fleet, caFiles: caFiles, process: string(uuid.NewUUID()),
 		providers: &reports.Providers{ReportTypes: reportTypes, ClusterNamespace: clusterNamespace, Pool: list},
 		metrics:   metrics.NewMetrics(mgr.GetCache()).WithPool(list),
 		exploits:  &exploits.Store{},

@@ -129,6 +129,23 @@ func EnsureFinalizer(ctx context.Context, c client.Writer, obj client.Object, fi
 	return nil
 }
 
+// StoreIntent applies change to obj's status and persists that change alone, before Sync starts work that a restarted manager must know
+// of. Other in-memory changes to obj's status are preserved.
+func StoreIntent[T Object](ctx context.Context, c client.Client, obj T, change func(T)) error {
+	stored := reflect.New(reflect.TypeOf(obj).Elem()).Interface().(T)
+	if err := c.Get(ctx, client.ObjectKeyFromObject(obj), stored); err != nil {
+		return err
+	}
+	stored.SetResourceVersion(obj.GetResourceVersion())
+	change(stored)
+	if err := c.Status().Update(ctx, stored); err != nil {
+		return err
+	}
+	change(obj)
+	obj.SetResourceVersion(stored.GetResourceVersion())
+	return nil
+}
+
 // RemoveFinalizer removes finalizer from obj and persists the change. In-memory changes to obj's status are preserved.
 func RemoveFinalizer(ctx context.Context, c client.Writer, obj client.Object, finalizer string) error {
 	return updateFinalizers(ctx, c, obj, finalizer, controllerutil.RemoveFinalizer)

@@ -59,11 +59,17 @@ func hash(values ...any) string {
 // render renders a variant once for each value of inputs, as long as the repositories list the same archives.
 func (s *search) render(ctx context.Context, inputs string, v variant) (*rendering, error) {
 	key := hash(s.Source, s.Namespace, s.Deployed, s.Retry, inputs, v)
+	if cached, err := s.lookUp(ctx, key, v); cached != nil || err != nil {
+		return cached, err
+	}
+	if s.BeforeRender != nil {
+		if err := s.BeforeRender(ctx); err != nil {
+			return nil, err
+		}
+	}
 	shared, err, _ := s.running.Do(key, func() (any, error) {
-		if cached, isCached := s.renderings.Get(key); isCached {
-			if isCurrent, err := s.isCurrent(ctx, cached, v); isCurrent || err != nil {
-				return cached, err
-			}
+		if cached, err := s.lookUp(ctx, key, v); cached != nil || err != nil { // another search may have just ended
+			return cached, err
 		}
 		r, err := s.runRenderer(ctx, v)
 		if r != nil {
@@ -72,6 +78,18 @@ func (s *search) render(ctx context.Context, inputs string, v variant) (*renderi
 		return r, err
 	})
 	return shared.(*rendering), err
+}
+
+// lookUp returns a cached rendering that is still current, or nil.
+func (s *search) lookUp(ctx context.Context, key string, v variant) (*rendering, error) {
+	cached, isCached := s.renderings.Get(key)
+	if !isCached {
+		return nil, nil
+	}
+	if isCurrent, err := s.isCurrent(ctx, cached, v); !isCurrent {
+		return nil, err
+	}
+	return cached, nil
 }
 
 // isCurrent also shows that the caller's credentials give access to the charts. It returns an error if a missing chart is still missing.

@@ -60,6 +60,8 @@ type Query struct {
 	Deployed render.Chart
 	// Open returns the source of a chart, with its credentials.
 	Open func(context.Context, render.Chart) (charts.Source, error)
+	// BeforeRender, if set, is called before each rendering that is not cached. Its error ends the search.
+	BeforeRender func(context.Context) error
 
 	Namespace  string
 	Image      candorv1alpha1.Artifact

@@ -31,8 +31,8 @@ func (s *Session) InTarget(q manifest.Query) manifest.Query {
 }
 
 // ReadRelease returns a query with the Source, Tree and Commit that define the ImageUpdate's workloads. The result is nil if no root yields
-// the workloads.
-func (s *Session) ReadRelease(ctx context.Context) (*chartupdate.Query, error) {
+// the workloads. beforeRender is as in chartupdate.Query.
+func (s *Session) ReadRelease(ctx context.Context, beforeRender func(context.Context) error) (*chartupdate.Query, error) {
 	image := s.Update.Spec.Image
 	q := s.InTarget(manifest.Query{
 		Current:   manifest.Image{Repository: path.Join(image.Registry, image.Repository), Tag: image.Tag, Digest: image.Digest},
@@ -41,7 +41,7 @@ func (s *Session) ReadRelease(ctx context.Context) (*chartupdate.Query, error) {
 	tree := s.Tree()
 	if len(q.Sources) == 0 && s.Target.Repo.YAMLPath == "" {
 		var err error
-		q.Sources, err = s.findRoots(ctx, tree, q)
+		q.Sources, err = s.findRoots(ctx, tree, q, beforeRender)
 		if err != nil {
 			return nil, err
 		}
@@ -53,7 +53,9 @@ func (s *Session) ReadRelease(ctx context.Context) (*chartupdate.Query, error) {
 }
 
 // findRoots returns the roots in the paths that yield the query's containers. It renders them once for each commit.
-func (s *Session) findRoots(ctx context.Context, tree render.Tree, q manifest.Query) ([]render.Source, error) {
+func (s *Session) findRoots(
+	ctx context.Context, tree render.Tree, q manifest.Query, beforeRender func(context.Context) error,
+) ([]render.Source, error) {
 	var err error
 	q.KubeVersion, err = s.KubeVersion()
 	if err != nil {
@@ -63,6 +65,9 @@ func (s *Session) findRoots(ctx context.Context, tree render.Tree, q manifest.Qu
 	key := gitops.Hash(s.RepositoryHash, s.Head, q, retry)
 	if cached, isCached := s.caches().roots.Get(key); isCached {
 		return cached, nil
+	}
+	if err := beforeRender(ctx); err != nil {
+		return nil, err
 	}
 	sources, result, err := manifest.FindSources(ctx, manifest.Repository{Tree: tree, Fetch: s.Charts.Fetcher(nil, s.Settings, retry), Renderer: s.Renderer}, q)
 	if err := s.ExplainRendering(result, err); err != nil {

@@ -58,6 +58,8 @@ type Reconciler struct {
 	Watchdog  *lifecycle.Watchdog
 	// ClusterNamespace holds the Secrets of ClusterSignalPolicies.
 	ClusterNamespace string
+	// Process identifies this run of the manager.
+	Process string
 	// Cluster is the name of the cluster in pull requests. It can be empty.
 	Cluster string
 	// Page is the address of the shared page that pull requests link to. It can be empty.

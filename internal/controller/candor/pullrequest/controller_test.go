@@ -540,3 +540,27 @@ func TestAProtectedBranchUsesNoBudget(t *testing.T) {
 	f.Expect(f.expect(f.addUpdate("shop", "web"), 0, "GitRefused")).To(ContainSubstring("candor/*"))
 	f.Expect(f.attempts()).To(BeEmpty())
 }
+
+func TestARenderingThatKilledTheManagerIsNotRepeatedAtOnce(t *testing.T) {
+	f := newFixture(t)
+	u := f.addUpdate("shop", "web")
+	f.running = f.newReconciler()
+	f.running.Process = "killed"
+	f.git.Intercept(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+		if f.renderer.Count() > 0 || strings.Contains(r.URL.Path, "/trees/") {
+			f.steps = 0
+			w.WriteHeader(http.StatusBadGateway)
+			return
+		}
+		next.ServeHTTP(w, r)
+	})
+	f.reconcile(u, 0)
+	f.git.Intercept(nil)
+	f.running = nil
+	f.steps = -1
+	renderings := f.renderer.Count()
+	f.Expect(f.expect(u, time.Minute, "RenderFailed")).To(ContainSubstring("waits until 2026-03-01T12:15:00Z"))
+	f.Expect(f.renderer.Count()).To(Equal(renderings))
+	f.expect(u, 14*time.Minute, "PullRequestOpen")
+	f.Expect(u.Status.PullRequest.Rendering).To(BeNil())
+}

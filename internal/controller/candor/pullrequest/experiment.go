@@ -5,12 +5,14 @@ package pullrequest
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/sizedcache"
 )
@@ -34,15 +36,20 @@ type edit struct {
 func (c *check) findEdit(ctx context.Context, q manifest.Query) (edit, error) {
 	key := gitops.Hash(c.git.RepositoryHash, c.git.Head, c.git.Target.Hash(), c.hash(), c.update.Namespace)
 	if cached, isCached := c.cachedEdits().Get(key); isCached {
+		c.record.Rendering = nil
 		return cached, nil
 	}
 	var err error
 	if q.KubeVersion, err = c.Git.KubeVersion(); err != nil {
 		return edit{}, fmt.Errorf("reading the version of Kubernetes: %w", err)
 	}
+	if err := c.beginRendering(ctx); err != nil {
+		return edit{}, err
+	}
 	tree := c.git.Tree()
 	fetch := c.Git.Charts.Fetcher(c.git.Target.Origin, c.settings, c.update.Annotations[candorv1alpha1.AnnotationRetry])
 	result, err := c.proposeEdit(ctx, manifest.Repository{Tree: tree, Fetch: fetch, Renderer: c.Git.Renderer}, q)
+	c.record.Rendering = nil
 	if err := c.git.ExplainRendering(result, err); err != nil {
 		return edit{}, err
 	}
@@ -56,4 +63,17 @@ func (c *check) findEdit(ctx context.Context, q manifest.Query) (edit, error) {
 	}
 	c.cachedEdits().Add(key, found, size)
 	return found, nil
+}
+
+// beginRendering stores the time of the next attempt, in case the rendering exhausts the container's memory.
+func (c *check) beginRendering(ctx context.Context) error {
+	now := c.Clock.Now()
+	next, err := imageupdate.NextAttempt(c.record.Rendering, c.update, c.Process, now)
+	if interrupted, mustWait := errors.AsType[*imageupdate.InterruptedError](err); mustWait {
+		return &outcome{candorv1alpha1.ReasonRenderFailed, fmt.Sprintf(
+			"Candor cannot search for the change: %v. To check again now, set the %s annotation to a new value.", err, candorv1alpha1.AnnotationRetry,
+		), min(interrupted.RetryTime.Sub(now), c.Git.PollInterval)}
+	}
+	c.record.Rendering = next
+	return c.save(ctx, nil)
 }

@@ -21,7 +21,7 @@ import (
 const maxDeclinedTags, maxDiff, maxURL = 32, 4096, 2048
 
 func (c *check) forget() {
-	c.record = candorv1alpha1.PullRequestStatus{DeclinedTags: c.record.DeclinedTags}
+	c.record = candorv1alpha1.PullRequestStatus{DeclinedTags: c.record.DeclinedTags, Rendering: c.record.Rendering}
 }
 
 // pause is for a record that Candor stops checking. It keeps the record of an open pull request, but without a state. Otherwise, Candor

@@ -81,7 +81,11 @@ func (r *Reconciler) searchChart(ctx context.Context, u *candorv1alpha1.ImageUpd
 	if err != nil {
 		return err
 	}
-	found, err := r.findChart(ctx, u, settings, deployment)
+	attempt := &renderAttempt{Reconciler: r, u: u}
+	found, err := r.findChart(ctx, u, settings, deployment, attempt)
+	if err := attempt.end(); err != nil {
+		return err
+	}
 	condition, delay := metav1.Condition{Type: candorv1alpha1.ConditionChartAvailable, Status: metav1.ConditionFalse}, searchInterval
 	if found != nil {
 		err = r.setChartCandidates(ctx, u, settings, found)
@@ -98,7 +102,7 @@ func (r *Reconciler) searchChart(ctx context.Context, u *candorv1alpha1.ImageUpd
 		lifecycle.RemoveCondition(u, candorv1alpha1.ConditionChartAvailable)
 		return nil
 	}
-	if condition.Reason == candorv1alpha1.ReasonChartNotReproduced && !wasReproduced(u) { // something else sets the tag
+	if staysWithTags(u, condition.Reason) {
 		r.forgetChart(u)
 		lifecycle.SetCondition(u, now, condition)
 		return nil
@@ -112,6 +116,18 @@ func (r *Reconciler) searchChart(ctx context.Context, u *candorv1alpha1.ImageUpd
 	u.Status.RegistryCheck.RevisionHash = release.revision
 	_, err = r.trackEntries(ctx, u)
 	return err
+}
+
+// staysWithTags reports whether the image's tags are the candidates, although the search for a chart has ended with the given reason.
+func staysWithTags(u *candorv1alpha1.ImageUpdate, reason string) bool {
+	switch reason {
+	case candorv1alpha1.ReasonChartNotReproduced: // something else sets the tag
+		return !wasReproduced(u)
+	case candorv1alpha1.ReasonChartUnavailable: // an outage must not close the pull request for a tag
+		return imageupdate.KindOf(u) == candorv1alpha1.SearchTags && u.Status.Proposal != nil
+	default:
+		return false
+	}
 }
 
 // wasReproduced reports whether an earlier search has shown that the chart sets the image. During an upgrade, the chart yields another one.
@@ -186,7 +202,7 @@ func describeVersions(found *chartupdate.Result, settings *imageupdate.Settings)
 
 // findChart returns nil if no downloaded chart sets the image.
 func (r *Reconciler) findChart(
-	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, deployment origins.Deployment,
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, deployment origins.Deployment, attempt *renderAttempt,
 ) (*chartupdate.Result, error) {
 	if o := deployment.Origin; awaitsFlux(o) {
 		return nil, &fault.Fault{Kind: fault.Wait, After: gitRecheck, Reason: candorv1alpha1.ReasonChartUnavailable, Err: o.Problem}
@@ -194,7 +210,7 @@ func (r *Reconciler) findChart(
 	if o := deployment.Origin; lacksSource(o) && !chartupdate.MayPin(o.Release.Values, u.Spec.Image) {
 		return nil, &fault.Fault{Kind: fault.Wait, After: gitRecheck, Reason: candorv1alpha1.ReasonChartNotFound, Err: o.Problem}
 	}
-	q, err := r.readRelease(ctx, u, settings, deployment.Origin)
+	q, err := r.readRelease(ctx, u, settings, deployment.Origin, attempt)
 	if q == nil {
 		return nil, err
 	}
@@ -216,6 +232,7 @@ func (r *Reconciler) findChart(
 	q.Retry = u.Annotations[candorv1alpha1.AnnotationRetry]
 	last := u.Status.RegistryCheck
 	q.Refresh = last != nil && last.InputsHash != searchInputs(u, settings) // a user expects the current versions
+	q.BeforeRender = attempt.begin
 	q.Open = func(ctx context.Context, chart render.Chart) (charts.Source, error) {
 		return r.Charts.Opener.Open(ctx, deployment.Origin, settings, chart)
 	}
@@ -251,14 +268,14 @@ func hasRemoteChart(o *origin.Origin) bool {
 
 // readRelease returns what to render, or nil if no downloaded chart can be involved. It reads Git only if the cluster does not say enough.
 func (r *Reconciler) readRelease(
-	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, o *origin.Origin,
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, o *origin.Origin, attempt *renderAttempt,
 ) (*chartupdate.Query, error) {
 	needsGit, err := r.needsGit(ctx, u, settings, o)
 	if err != nil {
 		return nil, err
 	}
 	if needsGit {
-		q, err := r.readGit(ctx, u, settings)
+		q, err := r.readGit(ctx, u, settings, attempt)
 		hasNoFallback := !hasRemoteChart(o) || u.Status.Proposal != nil // the cluster has only a part of the values
 		switch {
 		case q != nil:
@@ -276,7 +293,9 @@ func (r *Reconciler) readRelease(
 }
 
 // readGit returns the release as Git defines it, or nil if no root yields u's workloads.
-func (r *Reconciler) readGit(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) (*chartupdate.Query, error) {
+func (r *Reconciler) readGit(
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, attempt *renderAttempt,
+) (*chartupdate.Query, error) {
 	request := gitaccess.Request{Update: u, Settings: settings}
 	if u.Status.PullRequest != nil {
 		request.Record = *u.Status.PullRequest
@@ -292,7 +311,7 @@ func (r *Reconciler) readGit(ctx context.Context, u *candorv1alpha1.ImageUpdate,
 	if err != nil {
 		return nil, err
 	}
-	return git.ReadRelease(ctx)
+	return git.ReadRelease(ctx, attempt.begin)
 }
 
 // needsGit reports whether Git can be read, and may have a chart or values that the cluster does not show.

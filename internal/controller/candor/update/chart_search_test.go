@@ -54,3 +54,12 @@ func TestAChartWithoutCandidatesCanStillSetTheImage(t *testing.T) {
 		g.Expect(wasReproduced(u)).To(BeFalse(), "after a search among tags")
 	}
 }
+
+func TestAnOutageOfTheChartKeepsTheProposalOfATag(t *testing.T) {
+	g, u := NewWithT(t), &candorv1alpha1.ImageUpdate{}
+	g.Expect(staysWithTags(u, candorv1alpha1.ReasonChartUnavailable)).To(BeFalse(), "before the first search")
+	u.Status.RegistryCheck = &candorv1alpha1.RegistryCheck{Kind: candorv1alpha1.SearchTags}
+	u.Status.Proposal = &candorv1alpha1.Candidate{Tag: "1.0.1"}
+	g.Expect(staysWithTags(u, candorv1alpha1.ReasonChartUnavailable)).To(BeTrue())
+	g.Expect(staysWithTags(u, candorv1alpha1.ReasonVersionsListed)).To(BeFalse())
+}

@@ -12,6 +12,7 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/fakes/chartserver"
@@ -128,6 +129,33 @@ var _ = Describe("In the mode Suggest, a release", func() {
 		t.waitUntil(ctx, t.front, 2*time.Minute, beReady(candorv1alpha1.ReasonProposed, "store 1.0.0 → 1.0.5 changes 1 image"))
 		t.waitUntil(ctx, t.worker, 2*time.Minute, And(HaveField("Status.Proposal", BeNil()), HaveField("Status.Candidates", ContainElement(
 			And(HaveField("Chart.Version", "1.0.5"), HaveField("Verdict", candorv1alpha1.VerdictBetter))))))
+	})
+
+	It("is not rendered again at once if the manager stopped during the rendering", func(ctx SpecContext) {
+		t := newStore(ctx)
+		t.publish("1.0.1", "front: 3.0.1, worker: 7.0.1")
+		t.charts.Intercept(func(_ http.ResponseWriter, r *http.Request) bool {
+			<-r.Context().Done()
+			return true
+		})
+		t.suggest(ctx, "", "")
+		Eventually(func() ([]candorv1alpha1.ImageUpdate, error) { // the manager does not become idle
+			clock.Step(idlePoll)
+			var updates candorv1alpha1.ImageUpdateList
+			err := cluster.Client.List(ctx, &updates, client.InNamespace(t.name))
+			return updates.Items, err
+		}).WithPolling(idlePoll).Should(And(HaveLen(2), HaveEach(HaveField("Status.Rendering", Not(BeNil())))))
+		running.Stop()
+		running = nil
+		t.charts.Intercept(nil)
+		renderings := renderer.Count()
+		restart(ctx, nil)
+		for _, image := range []candorv1alpha1.Artifact{t.front, t.worker} {
+			t.waitUntil(ctx, image, 0, beReady(candorv1alpha1.ReasonChartUnavailable, "the manager stopped during the previous rendering"))
+		}
+		Expect(renderer.Count()).To(Equal(renderings))
+		clock.Step(15 * time.Minute)
+		t.waitUntil(ctx, t.front, 3*time.Second, And(beReady(candorv1alpha1.ReasonProposed, chartProposal), HaveField("Status.Rendering", BeNil())))
 	})
 
 	It("gets no proposal for a tag if its source does not exist", func(ctx SpecContext) {

@@ -59,6 +59,8 @@ type Reconciler struct {
 	Metrics  *Metrics
 	// ClusterNamespace holds the Secrets and scan Jobs of ClusterSignalPolicies. It can be empty.
 	ClusterNamespace string
+	// Process identifies this run of the manager.
+	Process string
 
 	slots   scanSlots
 	retries retries

@@ -1,0 +1,47 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"fmt"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// The delay after an interrupted rendering starts at minRenderDelay, and doubles with each further one.
+const minRenderDelay, maxRenderDelay = 15 * time.Minute, 24 * time.Hour
+
+// InterruptedError means that a rendering must wait, because the previous one may have exhausted the container's memory.
+type InterruptedError struct{ RetryTime time.Time }
+
+// Error implements error.
+func (e *InterruptedError) Error() string {
+	return fmt.Sprintf("the manager stopped during the previous rendering, so the next one waits until %s. "+
+		"If its container was OOMKilled, raise the memory limit", e.RetryTime.UTC().Format(time.RFC3339))
+}
+
+// NextAttempt returns the record to store before a rendering for u. last is the stored one, or nil. process identifies this run of the
+// manager, which has survived its own attempts. The error is an *InterruptedError.
+func NextAttempt(
+	last *candorv1alpha1.RenderAttempt, u *candorv1alpha1.ImageUpdate, process string, now time.Time,
+) (*candorv1alpha1.RenderAttempt, error) {
+	next := &candorv1alpha1.RenderAttempt{Process: process, RetryHash: Hash(u.Annotations[candorv1alpha1.AnnotationRetry])}
+	switch {
+	case last == nil || last.RetryHash != next.RetryHash:
+	case last.Process == process && now.Before(last.RetryTime.Time):
+		return last, nil
+	case last.Process == process:
+		next.Interruptions = last.Interruptions
+	case now.Before(last.RetryTime.Time):
+		return nil, &InterruptedError{last.RetryTime.Time}
+	default:
+		next.Interruptions = last.Interruptions + 1
+	}
+	delay := min(minRenderDelay<<min(next.Interruptions, 10), maxRenderDelay)
+	next.RetryTime = metav1.NewTime(now.Add(delay)).Rfc3339Copy()
+	return next, nil
+}
