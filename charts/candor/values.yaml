@@ -204,7 +204,7 @@ manager:
   env: []
   # Additional environment variables, as a map of names to values.
   envOverrides: {}
-  # Resource requests and limits. The chart sets `GOMEMLIMIT` to 80% of the memory limit.
+  # Resource requests and limits. The manager derives its memory target from the memory limit.
   resources:
     requests:
       cpu: 10m

@@ -10,7 +10,6 @@ import (
 	"fmt"
 	"os"
 	"runtime/debug"
-	"runtime/metrics"
 	"syscall"
 	"time"
 
@@ -27,15 +26,14 @@ func main() {
 
 // confine limits the time and the memory of this process. It also prevents it from opening any file, pipe or socket.
 func confine(cpuTime time.Duration) error {
-	debug.SetMemoryLimit(render.MaxMemory * 3 / 4)
+	maxMemory := min(debug.SetMemoryLimit(-1), render.MaxMemory)
+	debug.SetMemoryLimit(maxMemory * 3 / 4)
 	// The runtime opens its own file descriptors for the first timer.
 	ticker := time.NewTicker(5 * time.Millisecond)
 	<-ticker.C
 	go func() {
-		memory := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
 		for range ticker.C {
-			metrics.Read(memory)
-			if memory[0].Value.Uint64()-memory[1].Value.Uint64() > render.MaxMemory {
+			if render.UsedMemory() > maxMemory {
 				os.Exit(render.ExitMemoryLimit)
 			}
 			var usage syscall.Rusage

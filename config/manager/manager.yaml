@@ -50,9 +50,12 @@ spec:
             resourceFieldRef:
               resource: limits.cpu
               divisor: "1"
-        # GOMEMLIMIT is 80% of the memory limit.
-        - name: GOMEMLIMIT
-          value: 410MiB
+        # The manager derives its memory target from the limit, unless GOMEMLIMIT is set.
+        - name: CONTAINER_MEMORY_LIMIT
+          valueFrom:
+            resourceFieldRef:
+              resource: limits.memory
+              divisor: "1"
         # The manager needs its pod's name and UID to record events on the pod.
         - name: CANDOR_POD_NAME
           valueFrom:

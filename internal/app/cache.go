@@ -172,6 +172,6 @@ var stateLabels = map[string]map[string]string{
 	"stale": {candorv1alpha1.LabelState: "stale"}, "excluded": {candorv1alpha1.LabelState: "excluded"},
 }
 
-// reportMemoryLimit returns the number of bytes for reports and their Findings, which is three quarters of GOMEMLIMIT. If GOMEMLIMIT is not
+// reportMemoryLimit returns the number of bytes for reports and their Findings, which is three quarters of the memory target. If none is
 // set, there is no limit.
 func reportMemoryLimit() int { return int(debug.SetMemoryLimit(-1) / 4 * 3) }

@@ -83,7 +83,7 @@ func newFleet(options FleetOptions, deps Dependencies, reader ctrlclient.Reader,
 }
 
 // externalAttributesMemoryLimit returns the number of bytes available for attributes from external sources. The limit is an eighth of
-// GOMEMLIMIT, or 64 MiB if GOMEMLIMIT is not set.
+// the memory target, or 64 MiB if there is none.
 func externalAttributesMemoryLimit() int64 {
 	const unset, share = 512 << 20, 8
 	if limit := debug.SetMemoryLimit(-1); limit < math.MaxInt64 {

@@ -7,6 +7,7 @@ import (
 	"context"
 	"crypto/tls"
 	"fmt"
+	"runtime/debug"
 	"time"
 
 	"go.opentelemetry.io/otel/trace"
@@ -51,7 +52,7 @@ type Dependencies struct {
 	// Exit ends the process without a graceful shutdown. If Exit is nil, Candor does not check whether the leader's process has been
 	// suspended.
 	Exit func(error)
-	// ReportMemory is the number of bytes for reports and their Findings. Defaults to three quarters of GOMEMLIMIT.
+	// ReportMemory is the number of bytes for reports and their Findings. Defaults to three quarters of the memory target.
 	ReportMemory int
 	// Renderer renders manifests. Defaults to the program in the manager's directory.
 	Renderer *render.Renderer
@@ -63,6 +64,9 @@ type Dependencies struct {
 
 // Run runs the manager until ctx is done. If Run returns an error, controllers may still be running, so the caller must exit.
 func Run(ctx context.Context, options Options) error {
+	if options.Memory.Target > 0 {
+		debug.SetMemoryLimit(options.Memory.Target)
+	}
 	cfg, err := ctrl.GetConfig()
 	if err != nil {
 		return fmt.Errorf("loading the Kubernetes client configuration: %w", err)
@@ -133,7 +137,7 @@ func New(ctx context.Context, cfg *rest.Config, options Options, deps Dependenci
 		deps.Clock = clock.RealClock{}
 	}
 	if deps.Renderer == nil {
-		deps.Renderer = &render.Renderer{}
+		deps.Renderer = &render.Renderer{ContainerMemory: options.Memory.Container}
 	}
 	source, err := options.webhookCertificate()
 	if err != nil {

@@ -96,6 +96,7 @@ type Options struct {
 	Controllers map[string]*ControllerOptions
 
 	Settings Settings
+	Memory   Memory
 
 	// UnknownVariables lists the CANDOR_* environment variables that do not correspond to a flag.
 	UnknownVariables []string
@@ -169,6 +170,10 @@ func parse(args, environ []string, help io.Writer) (Options, error) {
 		})
 	}
 	var err error
+	options.Memory, err = readMemory(lookup)
+	if err != nil {
+		return options, err
+	}
 	if options.Deprecations, err = applyDeprecatedFlags(fs, lookup); err != nil {
 		return options, err
 	}

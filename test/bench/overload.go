@@ -15,7 +15,7 @@ import (
 )
 
 const (
-	// shippedMemoryMiB is the GOMEMLIMIT in config/manager.
+	// shippedMemoryMiB is the memory target for the limit in config/manager.
 	shippedMemoryMiB = 410
 	// overloadReports is the size of the cluster that the overload data represents. A smaller benchmark gets proportionally less memory.
 	overloadReports = 100_000

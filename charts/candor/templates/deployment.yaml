@@ -96,9 +96,12 @@ spec:
             resourceFieldRef:
               resource: limits.cpu
               divisor: "1"
-        {{- with dig "limits" "memory" "" .Values.manager.resources | include "candor.goMemoryLimit" }}
-        - name: GOMEMLIMIT
-          value: {{ . }}
+        {{- if dig "limits" "memory" "" .Values.manager.resources }}
+        - name: CONTAINER_MEMORY_LIMIT
+          valueFrom:
+            resourceFieldRef:
+              resource: limits.memory
+              divisor: "1"
         {{- end }}
         - name: CANDOR_POD_NAME
           valueFrom:

@@ -301,7 +301,7 @@ func (s *ExternalSyncSyncer) fetch(ctx context.Context, o *fleetmanagementv1alph
 	}
 	if !s.Attributes.Reserve(o.UID, records.Size) {
 		return nil, 0, source.Failed("the combined attributes of all ExternalAttributeSyncs need more than %d MiB of memory: "+
-			"map fewer fields, or increase the manager's memory limit and GOMEMLIMIT", s.Attributes.MaxBytes>>20)
+			"map fewer fields, or increase the manager's memory limit, and GOMEMLIMIT if you have set it", s.Attributes.MaxBytes>>20)
 	}
 	return records, 0, nil
 }

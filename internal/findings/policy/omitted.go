@@ -20,7 +20,7 @@ const (
 	notEvaluated = "not_evaluated"
 )
 
-const moreMemory = "Ask an administrator to increase GOMEMLIMIT and the manager's memory limit."
+const moreMemory = "Ask an administrator to increase the manager's memory limit, and GOMEMLIMIT if it is set."
 
 // omissionKinds holds the reason and the remedy for each cause of an omission. Drops that are routine, such as reports about a scanner's
 // own Jobs, are not listed.

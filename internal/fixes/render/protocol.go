@@ -5,7 +5,8 @@ package render
 
 import "time"
 
-// Limits of the program for one rendering. The program shares the memory of the manager's container.
+// Limits of the program for one rendering. The program shares the memory of the manager's container, so GOMEMLIMIT can
+// set a lower limit than MaxMemory.
 const (
 	MaxCPUTime = 20 * time.Second
 	MaxMemory  = 192 << 20

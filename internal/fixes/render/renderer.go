@@ -40,6 +40,8 @@ type Renderer struct {
 	Program string
 	// CPUTime defaults to MaxCPUTime.
 	CPUTime time.Duration
+	// ContainerMemory is the memory limit in bytes that the program shares with this process, or zero if there is none.
+	ContainerMemory int64
 
 	count atomic.Int64
 }
@@ -96,9 +98,15 @@ func (r *Renderer) run(ctx context.Context, s *session) (*Rendering, error) {
 		return nil, err
 	}
 	defer slot.release()
+	memory, restoreTarget, err := r.reserveMemory()
+	if err != nil {
+		return nil, err
+	}
+	slot.restoreTarget = restoreTarget
 	// The standard error is discarded, because the libraries log values.
 	command := exec.CommandContext(ctx, program)
-	command.Env, command.Dir = []string{}, "/"
+	command.Env = []string{fmt.Sprint("GOMEMLIMIT=", memory)}
+	command.Dir = "/"
 	input, inputErr := command.StdinPipe()
 	pipe, outputErr := command.StdoutPipe()
 	if err := errors.Join(inputErr, outputErr); err != nil {
@@ -125,6 +133,8 @@ func (r *Renderer) run(ctx context.Context, s *session) (*Rendering, error) {
 	case code == ExitTimeLimit:
 		return nil, &Error{Cause: TimeLimit, Message: fmt.Sprintf(
 			"The rendering took more than %s of CPU time. Check the templates for endless loops.", cpuTime)}
+	case code == ExitMemoryLimit && memory < MaxMemory:
+		return nil, errNoMemory
 	case code == ExitMemoryLimit:
 		return nil, &Error{Cause: MemoryLimit, Message: fmt.Sprintf(
 			"The rendering needed more than %d MiB of memory. Check the templates for unbounded output.", MaxMemory>>20)}

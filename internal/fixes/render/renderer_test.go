@@ -11,6 +11,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime/debug"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -179,4 +180,17 @@ func TestASlowDownloadDoesNotDelayOtherRenderings(t *testing.T) {
 	})
 	g.Expect(slow, err).To(And(HaveField("Objects", HaveLen(1)), HaveField("Charts", HaveLen(1))))
 	g.Expect(downloads).To(Equal(1))
+}
+
+func TestAFullContainerIsNotTheFaultOfTheSource(t *testing.T) {
+	g, renderer := NewWithT(t), rendertest.Renderer(t)
+	beRetried := And(MatchError(ContainSubstring("raise its memory limit")), Not(BeAssignableToTypeOf(&render.Error{})))
+	renderer.ContainerMemory = 64 << 20
+	g.Expect(renderFiles(t, renderer, chartWith(pod))).Error().To(beRetried)
+
+	debug.FreeOSMemory()
+	renderer.ContainerMemory = render.UsedMemory() + 160<<20
+	g.Expect(renderFiles(t, renderer, chartWith(pod))).To(HaveField("Objects", HaveLen(1)))
+	_, err := renderFiles(t, renderer, chartWith(`{{ repeat 2000000000 "x" }}`))
+	g.Expect(err).To(beRetried)
 }

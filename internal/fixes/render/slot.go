@@ -30,6 +30,8 @@ var (
 type slot struct {
 	// stopProgram returns when the program has ended. It and release can be called more than once.
 	stopProgram, release func()
+	// restoreTarget, if set, gives the program's memory back to the manager.
+	restoreTarget func()
 	// waited is the time that the program has spent waiting for its inputs.
 	waited time.Duration
 }
@@ -38,7 +40,14 @@ func takeSlot(ctx context.Context) (*slot, error) {
 	for {
 		select {
 		case running <- struct{}{}:
-			return &slot{release: sync.OnceFunc(func() { <-running })}, nil
+			s := &slot{}
+			s.release = sync.OnceFunc(func() {
+				if s.restoreTarget != nil {
+					s.restoreTarget()
+				}
+				<-running
+			})
+			return s, nil
 		case wanted <- struct{}{}:
 		case <-ctx.Done():
 			return nil, fmt.Errorf("waiting for other renderings to end: %w", ctx.Err())

@@ -235,7 +235,8 @@ func TestValuesFromOtherChartsAreAccepted(t *testing.T) {
 	t.Run("candor", func(t *testing.T) {
 		g, rendered := NewWithT(t), read(t, "candor.yaml")
 		g.Expect(managerEnv(rendered)).To(And(
-			HaveKeyWithValue("CANDOR_DIGEST_INTERVAL", "12h"), HaveKeyWithValue("HTTPS_PROXY", "http://proxy:3128"), HaveKeyWithValue("GOMEMLIMIT", "819MiB"),
+			HaveKeyWithValue("CANDOR_DIGEST_INTERVAL", "12h"), HaveKeyWithValue("HTTPS_PROXY", "http://proxy:3128"), HaveKey("CONTAINER_MEMORY_LIMIT"),
+			Not(HaveKey("GOMEMLIMIT")),
 		))
 		g.Expect(rendered).To(HaveKey("ServiceMonitor candor-controller-manager-metrics-monitor"))
 		g.Expect(rendered).To(HaveKey("NetworkPolicy candor-allow-metrics-traffic"))

@@ -104,8 +104,11 @@ func startManager(t *testing.T, cluster *kube.Cluster, arguments ...string) *pro
 		if strings.HasPrefix(variable.Name, "GO") {
 			p.Env = append(p.Env, variable.Name+"="+variable.Value)
 		}
+		if from := variable.ValueFrom; from != nil && from.ResourceFieldRef != nil && from.ResourceFieldRef.Resource == "limits.memory" {
+			p.Env = append(p.Env, variable.Name+"="+strconv.Itoa(p.limitMiB<<20))
+		}
 	}
-	g.Expect(p.Env).To(ContainElement(HavePrefix("GOMEMLIMIT=")))
+	g.Expect(p.Env).To(ContainElement(HavePrefix("CONTAINER_MEMORY_LIMIT=")))
 	g.Expect(p.Start()).To(Succeed())
 	go func() {
 		defer close(p.exited)

@@ -1,0 +1,57 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package render
+
+import (
+	"errors"
+	"runtime/debug"
+	"runtime/metrics"
+)
+
+const (
+	// minMemory is the least memory with which the program starts.
+	minMemory = 48 << 20
+	// containerOverhead is the memory that neither Go runtime counts, such as that of the kernel and of the executables.
+	containerOverhead = 32 << 20
+	// managerHeadroom lets the manager allocate during a rendering without collecting garbage all the time.
+	managerHeadroom = 16 << 20
+)
+
+// errNoMemory is not the fault of the Source, which can be rendered later.
+var errNoMemory = errors.New("the manager's container has too little free memory for this rendering, so raise its memory limit")
+
+// footprint returns the peak of a program that ends at the given memory. It notices that limit only after an allocation.
+func footprint(memory int64) int64 { return memory * 4 / 3 }
+
+// divideMemory returns the program's limit and the manager's target, which together fit the container. used is the manager's memory.
+func divideMemory(container, used int64) (program, manager int64) {
+	available := container - containerOverhead
+	manager = max(available-footprint(MaxMemory), used+managerHeadroom)
+	return (available - manager) * 3 / 4, manager
+}
+
+// reserveMemory returns the program's limit, and lowers the manager's target until restore is called. The caller must hold the slot.
+func (r *Renderer) reserveMemory() (limit int64, restore func(), err error) {
+	if r.ContainerMemory == 0 {
+		return MaxMemory, func() {}, nil
+	}
+	limit, target := divideMemory(r.ContainerMemory, UsedMemory())
+	if limit < MaxMemory {
+		debug.FreeOSMemory()
+		limit, target = divideMemory(r.ContainerMemory, UsedMemory())
+	}
+	if limit < minMemory {
+		return 0, nil, errNoMemory
+	}
+	usual := debug.SetMemoryLimit(-1)
+	debug.SetMemoryLimit(min(usual, target))
+	return limit, func() { debug.SetMemoryLimit(usual) }, nil
+}
+
+// UsedMemory returns the memory that the Go runtime of this process holds.
+func UsedMemory() int64 {
+	samples := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
+	metrics.Read(samples)
+	return int64(samples[0].Value.Uint64() - samples[1].Value.Uint64())
+}
