@@ -19,16 +19,23 @@ import (
 // MaxCandidates is the maximum number of candidates for one image.
 const MaxCandidates = 3
 
+// maxVariantDigits tells the version of a runtime, such as 22 or 312, from a date.
+const maxVariantDigits = 3
+
 var (
-	// versionedTag matches tags such as 1.27.1 and v2.4-alpine. Tags with a single number are excluded, because they can be dates, build
-	// numbers or commit hashes.
-	versionedTag = regexp.MustCompile(`^([A-Za-z]*[-_]?)(\d{1,9}(?:\.\d{1,9})+)((?:[-_+A-Za-z].*|\.dev\d+.*)?)$`)
+	// versionedTag matches tags such as 1.27.1, v2.4-alpine and openshift-v0.6.0. Tags with a single number are excluded, because they can
+	// be dates, build numbers or commit hashes.
+	versionedTag = regexp.MustCompile(`^([A-Za-z]*[-_]?|(?:[A-Za-z][A-Za-z\d]*[-_])+v?)(\d{1,9}(?:\.\d{1,9})+)((?:[-_+A-Za-z].*|\.dev\d+.*)?)$`)
 	// preRelease matches a marker such as -rc.1, b2 or -SNAPSHOT. Without a number, -dev is a variant that has a shell.
 	preRelease = regexp.MustCompile(
 		`(?i)(?:^[ab]\d+|(?:^|[-_.+])(?:(?:alpha|beta|rc|pre|preview|snapshot|nightly|canary|ea)(?:[-_.]?\d+)*|(?:dev\.?|m)\d+))($|[-_.+])`)
-	// buildNumber matches the start of a suffix such as _7-jre or -1227.1726694542. Other long numbers than dates and Unix times can be
+	// buildNumber matches the start of a suffix such as _7-jre or -1227.1726694542. Other long numbers than dates and times can be
 	// commit hashes, and a dotted number is the version of another component.
-	buildNumber = regexp.MustCompile(`^([-_])(\d{1,6}|20\d{6}|1\d{9})(?:\.(1\d{9}))?($|[-_].*)`)
+	buildNumber = regexp.MustCompile(`^([-_])(\d{1,6}|20\d{6}(?:\d{4}|\d{6})?|1\d{9})(?:\.(1\d{9}))?($|[-_].*)`)
+	// timestamp matches a date and a time such as -20260105T0930Z, which then form one build number.
+	timestamp = regexp.MustCompile(`^([-_]20\d{6})[-_T](\d{4}|\d{6})Z?\b`)
+	// commitHash matches a part of a suffix such as -a1b2c3d, -ga1b2c3d or -sha-a1b2c3d.
+	commitHash = regexp.MustCompile(`([-_.]g?)[0-9a-f]{7,40}($|[-_.])`)
 	// rebuildNumber matches the end of a suffix such as -debian-12-r9 or -ls275.
 	rebuildNumber = regexp.MustCompile(`^(.*-(?:r|ls))(\d{1,9})$`)
 )
@@ -39,11 +46,15 @@ var patchesInSecondPart = map[string]int{"postgres": 10, "postgresql": 10, "debi
 
 // version is a parsed tag.
 type version struct {
-	// variant holds everything that must stay the same: the prefix, the number of parts, and the suffix without its counters.
+	// variant holds everything that must stay the same: the prefix, the number of parts, and the suffix without its counters and commit.
 	variant string
 	// numbers holds the dotted parts, followed by the numbers of the build and the rebuild if there are any.
-	numbers      []int
-	isPreRelease bool
+	numbers []int
+	// dotted is the number of dotted parts.
+	dotted int
+	// mayHaveVariantNumber is true if a hyphen and a number follow the dotted parts. That number can be a build, or the version of a runtime.
+	mayHaveVariantNumber bool
+	isPreRelease         bool
 }
 
 func parseVersion(tag string) (version, bool) {
@@ -52,19 +63,21 @@ func parseVersion(tag string) (version, bool) {
 		return version{}, false
 	}
 	prefix, parts, suffix := match[1], strings.Split(match[2], "."), match[3]
-	v := version{isPreRelease: preRelease.MatchString(prefix) || preRelease.MatchString(suffix)}
+	v := version{dotted: len(parts), isPreRelease: preRelease.MatchString(prefix) || preRelease.MatchString(suffix)}
 	if preRelease.MatchString(prefix) {
 		prefix = ""
 	}
 	suffix = preRelease.ReplaceAllString(suffix, "$1")
-	dotted := len(parts)
+	suffix = timestamp.ReplaceAllString(suffix, "$1$2")
 	if build := buildNumber.FindStringSubmatch(suffix); build != nil {
 		parts, suffix = append(parts, build[2], build[3]), build[1]+"#"+build[4]
+		v.mayHaveVariantNumber = build[1] == "-" && len(build[2]) <= maxVariantDigits
 	}
 	if rebuild := rebuildNumber.FindStringSubmatch(suffix); rebuild != nil {
 		parts, suffix = append(parts, rebuild[2]), rebuild[1]+"#"
 	}
-	v.variant = fmt.Sprint(prefix, "/", dotted, "/", suffix)
+	suffix = commitHash.ReplaceAllString(suffix, "$1@$2")
+	v.variant = fmt.Sprint(prefix, "/", v.dotted, "/", suffix)
 	for _, part := range parts {
 		number, _ := strconv.Atoi(part)
 		v.numbers = append(v.numbers, number)
@@ -79,6 +92,25 @@ func (v version) isNewerRelease(base version) bool {
 	}
 	order := slices.Compare(v.numbers, base.numbers)
 	return order > 0 || order == 0 && base.isPreRelease
+}
+
+// hasVariantNumber reports whether the number after v's dotted parts selects a variant, such as Node.js 22 in 4.0.13-22. Other versions
+// then have the same number. A counter can repeat too, but starts again for each version.
+func (v version) hasVariantNumber(others map[string]version) bool {
+	if !v.mayHaveVariantNumber || v.numbers[v.dotted] <= 1 {
+		return false
+	}
+	isRepeated := false
+	for _, other := range others {
+		isSameVersion := slices.Equal(other.numbers[:v.dotted], v.numbers[:v.dotted])
+		switch number := other.numbers[v.dotted]; {
+		case isSameVersion && number <= 1:
+			return false
+		case !isSameVersion && number == v.numbers[v.dotted]:
+			isRepeated = true
+		}
+	}
+	return isRepeated
 }
 
 // IsPreRelease reports whether tag is a version such as 3.2.0-rc1.
@@ -110,9 +142,18 @@ func NewerTags(image candorv1alpha1.Artifact, tags []string, scope candorv1alpha
 	if scope == candorv1alpha1.UpdateScopeMinor {
 		fixedParts = 1
 	}
-	numbers := map[string][]int{}
+	related := map[string]version{}
 	for _, tag := range tags {
-		if v, _ := parseVersion(tag); v.isNewerRelease(base) && slices.Equal(v.numbers[:fixedParts], base.numbers[:fixedParts]) {
+		if v, _ := parseVersion(tag); v.variant == base.variant {
+			related[tag] = v
+		}
+	}
+	hasVariantNumber := base.hasVariantNumber(related)
+	numbers := map[string][]int{}
+	for tag, v := range related {
+		isOtherVariant := hasVariantNumber && v.numbers[base.dotted] != base.numbers[base.dotted]
+		isInScope := slices.Equal(v.numbers[:fixedParts], base.numbers[:fixedParts])
+		if v.isNewerRelease(base) && isInScope && !isOtherVariant {
 			numbers[tag] = v.numbers
 		}
 	}

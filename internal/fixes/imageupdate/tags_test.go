@@ -101,3 +101,26 @@ func TestBuildNumbersCanChange(t *testing.T) {
 		{"app:1.2.3-debian-11", "", "1.2.3-debian-12", ""},
 	})
 }
+
+func TestANumberThatOtherVersionsRepeatIsAVariant(t *testing.T) {
+	checkNewerTags(t, []tagsTest{
+		{"tools:3.1.7-20-slim", "", "3.1.7-22-slim 3.1.8-20-slim 3.1.8-22-slim", "3.1.8-20-slim"},
+		{"db:5.2.1-15", "Minor", "5.2.0-15 5.2.1-16 5.3.0-16", ""},
+		{"packaged:1.2.3-1", "", "1.2.2-1 1.2.3-2 1.2.4-1", "1.2.4-1 1.2.3-2"},
+		{"packaged:1.2.3-2", "", "1.2.2-2 1.2.3-1 1.2.3-3 1.2.4-1", "1.2.4-1 1.2.3-3"},
+		{"temurin:21.0.4_7", "", "21.0.6_7 21.0.9_10", "21.0.9_10 21.0.6_7"},
+		{"dated:1.2.3-20260105", "", "1.1.9-20260105 1.2.3-20260201", "1.2.3-20260201"},
+	})
+}
+
+func TestACommitOrATimeCanChangeWithTheVersion(t *testing.T) {
+	checkNewerTags(t, []tagsTest{
+		{"api:2.0.1-0c4fe91", "", "2.0.1-ffa0312 2.0.2 2.0.2-5530871 2.0.3-77ab0e2 2.1.0-1d2e3f4", "2.0.3-77ab0e2 2.0.2-5530871"},
+		{"api:2.0.1-g0c4fe91-alpine", "", "2.0.2-g77ab0e2 2.0.2-g77ab0e2-alpine", "2.0.2-g77ab0e2-alpine"},
+		{"api:2.0.1-sha-0c4fe91", "", "2.0.2-sha-77ab0e2 2.0.2-rc1-sha-77ab0e2", "2.0.2-sha-77ab0e2"},
+		{"api:2.0.1-20260105T0930Z", "", "2.0.1-20260104T1100Z 2.0.2-20260301T0800Z", "2.0.2-20260301T0800Z"},
+		{"api:2.0.1-20260105093000", "", "2.0.1-20260105101500", "2.0.1-20260105101500"},
+		{"agent:okd-v0.6.0", "", "v0.6.2 okd-v0.6.1", "okd-v0.6.1"},
+		{"agent:ubi8-2.41-2", "Minor", "ubi9-2.42-1 ubi8-2.42-1", "ubi8-2.42-1"},
+	})
+}
