@@ -86,23 +86,34 @@ func newestFirst(versions []Version, keep func(*semver.Version) bool) []Version 
 	return slices.CompactFunc(kept, func(a, b Version) bool { return parsed[a.Version].Equal(parsed[b.Version]) })
 }
 
-// Newer returns the releases that follow current, are within the scope, support the version of Kubernetes, and are not deprecated. Below
-// 1.0.0, a minor version counts as a major one. The newest patch version comes first, followed by the others from newest to oldest.
+// Newer returns the releases that follow current, support the version of Kubernetes, and are not deprecated. The scope Minor adds only the
+// next minor version, because many charts support no larger step. The newest patch of each minor version comes first, starting with the
+// running one. The others follow from newest to oldest.
 func Newer(versions []Version, current string, scope candorv1alpha1.UpdateScope, kubernetes string) []Version {
 	base, err := semver.NewVersion(current)
 	if err != nil {
 		return nil
 	}
-	allowsMinor := scope == candorv1alpha1.UpdateScopeMinor && base.Major() > 0
 	newer := newestFirst(versions, func(v *semver.Version) bool {
-		isMinorAllowed := allowsMinor || v.Minor() == base.Minor()
-		isInScope := v.Major() == base.Major() && isMinorAllowed
-		return isInScope && v.Prerelease() == "" && v.GreaterThan(base) && len(v.Original()) <= maxVersionLength
+		isRelease := v.Prerelease() == "" && IsExact(v.Original()) && len(v.Original()) <= maxVersionLength
+		return isRelease && v.Major() == base.Major() && v.GreaterThan(base)
 	})
-	newer = slices.DeleteFunc(newer, func(v Version) bool { return !IsExact(v.Version) || v.Deprecated || !v.Supports(kubernetes) })
-	isPatch := func(v Version) bool { return semver.MustParse(v.Version).Minor() == base.Minor() }
-	if i := slices.IndexFunc(newer, isPatch); i > 0 {
-		newer = slices.Concat(newer[i:i+1], newer[:i], newer[i+1:])
+	minorOf := func(v Version) uint64 { return semver.MustParse(v.Version).Minor() }
+	lastMinor := base.Minor()
+	for _, v := range newer { // ends with the lowest one
+		if scope == candorv1alpha1.UpdateScopeMinor && minorOf(v) > base.Minor() {
+			lastMinor = minorOf(v)
+		}
 	}
-	return newer
+	var newest, older []Version
+	for _, v := range newer {
+		switch {
+		case minorOf(v) > lastMinor || v.Deprecated || !v.Supports(kubernetes):
+		case len(newest) == 0 || minorOf(v) != minorOf(newest[0]):
+			newest = slices.Insert(newest, 0, v)
+		default:
+			older = append(older, v)
+		}
+	}
+	return append(newest, older...)
 }

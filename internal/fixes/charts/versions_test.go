@@ -22,7 +22,8 @@ func names(versions []Version) string {
 
 func TestNewerVersionsStayWithinTheScopeAndSkipUnusableOnes(t *testing.T) {
 	versions := []Version{{Version: "2.3.7", Deprecated: true}, {Version: "2.3.8", KubeVersion: ">=1.40.0-0"}, {Version: "2.3.6", KubeVersion: ">=1.30.0"}}
-	for _, v := range strings.Fields("0.4.1 0.4.2 0.5.0 2.3.3 2.3.4 2.3.5 2.3.5 2.3.9-rc.1 v2.4.0 2.10.1+build.7 2.11 3.0.0 latest") {
+	versions = append(versions, Version{Version: "2.12.0", KubeVersion: "<1.30.0"})
+	for _, v := range strings.Fields("0.4.1 0.4.2 0.5.0 2.3.3 2.3.4 2.3.5 2.3.5 2.3.9-rc.1 v2.4.0 2.4.1 2.10.1+build.7 2.11 2.13.0 3.0.0 latest") {
 		versions = append(versions, Version{Version: v})
 	}
 	for _, c := range []struct {
@@ -31,10 +32,13 @@ func TestNewerVersionsStayWithinTheScopeAndSkipUnusableOnes(t *testing.T) {
 		want    string
 	}{
 		{"2.3.4", "", "2.3.6 2.3.5"},
-		{"2.3.4", candorv1alpha1.UpdateScopeMinor, "2.3.6 2.10.1+build.7 v2.4.0 2.3.5"},
+		{"2.3.4", candorv1alpha1.UpdateScopeMinor, "2.3.6 2.4.1 v2.4.0 2.3.5"},
+		{"2.4.1", candorv1alpha1.UpdateScopeMinor, "2.10.1+build.7"},
+		{"2.10.1", candorv1alpha1.UpdateScopeMinor, ""},
 		{"2.3.5-rc.1", candorv1alpha1.UpdateScopePatch, "2.3.6 2.3.5"},
 		{"2.3.6+0123456789ab", candorv1alpha1.UpdateScopePatch, ""},
-		{"0.4.1", candorv1alpha1.UpdateScopeMinor, "0.4.2"},
+		{"0.4.1", candorv1alpha1.UpdateScopeMinor, "0.4.2 0.5.0"},
+		{"0.4.1", candorv1alpha1.UpdateScopePatch, "0.4.2"},
 		{"latest", candorv1alpha1.UpdateScopeMinor, ""},
 	} {
 		NewWithT(t).Expect(names(Newer(versions, c.current, c.scope, "v1.34.3-eks-1"))).To(Equal(c.want), "%v", c)

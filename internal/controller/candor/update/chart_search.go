@@ -9,7 +9,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -188,9 +187,6 @@ func describeVersions(found *chartupdate.Result, settings *imageupdate.Settings)
 	}
 	message = fmt.Sprintf("Chart %s %s sets the image, and has %s within the scope %s.", found.Name, found.CurrentVersion,
 		findings.FormatCount(found.Newer, "newer version"), cmp.Or(settings.Scope, candorv1alpha1.UpdateScopePatch))
-	if strings.HasPrefix(strings.TrimPrefix(found.CurrentVersion, "v"), "0.") {
-		message += " Below 1.0.0, a minor version counts as a major one, which Candor never proposes."
-	}
 	if found.Omitted != "" {
 		message += " The renderings lack " + found.Omitted + ", so Candor does not compare containers that depend on them."
 	}
