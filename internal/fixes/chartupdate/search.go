@@ -215,15 +215,16 @@ func (s *search) reproduce() error {
 	}
 	got := "none of the containers that run the image"
 	for _, c := range s.base.containers {
-		isAffected := c.Namespace == s.Namespace && slices.ContainsFunc(s.Containers, func(a candorv1alpha1.AffectedContainer) bool {
-			return a.Kind == c.Kind && a.Name == c.Workload && a.Container == c.Name
-		})
+		isAffected := s.isAffected(c)
 		switch {
 		case isAffected && Yields(c.Image, s.Image):
 			s.affected = append(s.affected, c)
 		case isAffected:
 			got = fmt.Sprintf("%s for %s", imageupdate.DescribeImage(c.Image), c)
 		}
+	}
+	if len(s.affected) == 0 {
+		s.affected = s.findOperands()
 	}
 	switch {
 	case len(s.affected) > 0:
@@ -234,6 +235,27 @@ func (s *search) reproduce() error {
 	default:
 		return notReproduced("The rendering of %s has %s. If an upgrade is in progress, wait for it. Otherwise, update the chart yourself.", subject, got)
 	}
+}
+
+// findOperands returns the fields of custom resources that have the running image, if an operator can have created its workloads.
+func (s *search) findOperands() []Container {
+	var fields []Container
+	for _, c := range s.base.containers {
+		if s.isAffected(c) { // the chart creates the workload, with another image
+			return nil
+		}
+		if c.IsField() && c.Namespace == s.Namespace && Yields(c.Image, s.Image) {
+			fields = append(fields, c)
+		}
+	}
+	return fields
+}
+
+// isAffected reports whether c is one of the containers that run the image.
+func (s *search) isAffected(c Container) bool {
+	return c.Namespace == s.Namespace && slices.ContainsFunc(s.Containers, func(a candorv1alpha1.AffectedContainer) bool {
+		return a.Kind == c.Kind && a.Name == c.Workload && a.Container == c.Name
+	})
 }
 
 func notReproduced(format string, values ...any) error {

@@ -223,3 +223,13 @@ func TestEqualSettingsOfAnotherResourceCountOnlyForARenamedOne(t *testing.T) {
 	g.Expect(describeUncompared(before, &rendering{hints: []hint{{"Job a", "1"}}})).To(Equal("images that the changed settings of Job b select"))
 	g.Expect(describeUncompared(before, &rendering{hints: []hint{{"Job a", "1"}, {"Job c", "1"}}})).To(BeEmpty())
 }
+
+func TestAChartSetsTheImageThatAnOperatorRuns(t *testing.T) {
+	const cache = "{apiVersion: example.com/v1, kind: Cache, metadata: {name: main}, spec: {image: 'memcached:{{ .Values.tag }}'}}"
+	f := setUp(t, newChart("1.0.0", "1.0.0", "templates/pod.yaml", cache), newChart("1.0.1", "1.0.1", "templates/pod.yaml", cache))
+	f.query.Image.Repository = "library/memcached"
+	f.query.Containers = []candorv1alpha1.AffectedContainer{{Kind: "StatefulSet", Name: "cache-main", Container: "server"}}
+	f.Expect(f.Find(t.Context(), f.query)).To(haveCandidates(changeTag("1.0.1", "1.0.1")))
+	f.query.Image.Tag = "0.9.0"
+	f.Expect(f.Find(t.Context(), f.query)).Error().To(HaveField("Reason", candorv1alpha1.ReasonChartNotReproduced))
+}
