@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"fmt"
 	"path"
+	"strings"
 
 	"k8s.io/utils/ptr"
 
@@ -79,10 +80,14 @@ func DescribeImage(image candorv1alpha1.Artifact) string {
 
 // NotCompared returns a phrase for the images that c's verdict does not cover, or an empty string.
 func NotCompared(c *candorv1alpha1.Candidate) string {
-	if c.Chart == nil {
-		return ""
+	var parts []string
+	if len(c.UnreadImages) > 0 {
+		parts = append(parts, strings.Join(c.UnreadImages, ", ")+", in which the scanner found nothing")
 	}
-	return c.Chart.NotCompared
+	if c.Chart != nil && c.Chart.NotCompared != "" {
+		parts = append(parts, c.Chart.NotCompared)
+	}
+	return strings.Join(parts, "; ")
 }
 
 // describeChartEffect returns the end of a sentence, such as "changes 2 images, removes 23 vulnerabilities and adds none."

@@ -64,3 +64,23 @@ func TestAChartMustBeBetterInSumAndNoImageMayAddASeriousVulnerability(t *testing
 		g.Expect(HasFailedScan(judged)).To(Equal(c[3] == "failed"))
 	}
 }
+
+func TestAnImageWithTwoEmptyReportsIsNamedAndDecidesNothing(t *testing.T) {
+	g, empty := NewWithT(t), &findings.Report{}
+	c := candorv1alpha1.Candidate{Chart: &candorv1alpha1.ChartUpdate{Version: "2.0.1", Images: []candorv1alpha1.ImageChange{
+		{To: candorv1alpha1.Artifact{Repository: "library/busybox", Tag: "1.37"}}, {To: candorv1alpha1.Artifact{Repository: "front", Tag: "3.1"}},
+	}}}
+	unread := Comparison{Baseline{Report: empty}, empty}
+	fixed := Comparison{Baseline{Report: reportWith("HIGH-1"), Wanted: sets.New("HIGH-1")}, reportWith("")}
+	judged := Judge(c, []Comparison{unread, fixed})
+	g.Expect(judged.Verdict).To(Equal(candorv1alpha1.VerdictBetter))
+	g.Expect(judged.Message).To(HaveSuffix("Not compared: busybox 1.37, in which the scanner found nothing."))
+
+	searchedAgain := *c.Chart
+	searchedAgain.NotCompared = "shop/reloader in Deployment web"
+	g.Expect(KeepVerdict(judged, &searchedAgain).Message).To(HaveSuffix("found nothing; shop/reloader in Deployment web."))
+
+	g.Expect(Judge(c, []Comparison{unread, unread}).Verdict).To(Equal(candorv1alpha1.VerdictUnknown))
+	g.Expect(Judge(c, []Comparison{{Baseline{Report: empty}, nil}, fixed}).Reason).To(Equal(candorv1alpha1.UnknownScanFailed))
+	g.Expect(Judge(c, []Comparison{{fixed.Baseline, empty}, fixed}).Reason).To(Equal(candorv1alpha1.UnknownNotComparable))
+}

@@ -64,7 +64,12 @@ func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.
 	c = WithoutVerdict(c)
 	var rejection string
 	var removed, remaining, added []findings.Entry
+	hasReadImage := slices.ContainsFunc(comparisons, func(c Comparison) bool { return !c.isUnread() })
 	for i, comparison := range comparisons {
+		if hasReadImage && comparison.isUnread() {
+			c.UnreadImages = append(c.UnreadImages, findings.Clean(abbreviate(c.Chart.Images[i].To), 128))
+			continue
+		}
 		if reason, message := comparison.explainUnknown(nameImage(&c, i)); reason != "" {
 			c.Verdict = candorv1alpha1.VerdictUnknown
 			c.Reason = reason
@@ -136,6 +141,15 @@ func (b Baseline) compare(report *findings.Report) (removed, remaining, added []
 	return removed, remaining, added, serious
 }
 
+// isUnread reports whether the scanner has found nothing in either image, as for busybox. Such a pair shows neither a gain nor a loss.
+func (c Comparison) isUnread() bool {
+	return isEmpty(c.Baseline.Report) && isEmpty(c.Report)
+}
+
+func isEmpty(report *findings.Report) bool {
+	return report != nil && !report.IsPartial && report.OSFamily == "" && len(report.Entries) == 0
+}
+
 // explainUnknown returns an empty reason if the two reports can be compared. An image that the scanner cannot read looks clean.
 func (c Comparison) explainUnknown(image string) (reason candorv1alpha1.VerdictReason, message string) {
 	before, after := c.Baseline.Report, c.Report
@@ -147,7 +161,7 @@ func (c Comparison) explainUnknown(image string) (reason candorv1alpha1.VerdictR
 	case after.OSFamily != before.OSFamily:
 		return candorv1alpha1.UnknownNotComparable, fmt.Sprintf("The scanner detected %s in %s, but %s in the running image.",
 			cmp.Or(after.OSFamily, "no operating system"), image, cmp.Or(before.OSFamily, "none"))
-	case after.OSFamily == "" && len(after.Entries) == 0:
+	case isEmpty(after):
 		return candorv1alpha1.UnknownNotComparable, fmt.Sprintf(
 			"The report about %s has no operating system and no entries, so the scanner may not have read the image.", image)
 	case after.EndOfLifeOS != "" && (len(after.Entries) == 0 || before.EndOfLifeOS == ""):
