@@ -52,11 +52,6 @@ func inspect(source Source, listed Version, data []byte) (Archive, error) {
 
 func digestOf(data []byte) string { return fmt.Sprintf("%x", sha256.Sum256(data)) }
 
-// allows reports whether the repository lists the given digest for v, or none.
-func (v Version) allows(digest string) bool {
-	return v.Digest == "" || strings.EqualFold(strings.TrimPrefix(v.Digest, "sha256:"), strings.TrimPrefix(digest, "sha256:"))
-}
-
 // walk reads an archive and those in it, subtracts their expanded sizes from remaining, and returns Chart.yaml.
 func walk(compressed io.Reader, remaining *int64, depth int) ([]byte, error) {
 	if depth > maxNesting {

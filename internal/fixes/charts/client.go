@@ -162,7 +162,7 @@ func (c *Client) Resolve(ctx context.Context, source Source, selector string) (V
 	return r.find(ctx, v.Version)
 }
 
-// Archive returns the archive for a selector, as described for Resolve. The archive has the digest that the repository lists.
+// Archive returns the archive for a selector, as described for Resolve.
 func (c *Client) Archive(ctx context.Context, source Source, selector string) (Archive, error) {
 	v, err := c.Resolve(ctx, source, selector)
 	if err != nil {

@@ -168,7 +168,7 @@ func TestAnIndexCanReferToARegistry(t *testing.T) {
 	f.server.Add(chart, inRegistry)
 	f.server.Add(chartserver.Chart{Name: "shop", Version: "1.0.1"}, inRegistry)
 	f.Expect(f.Archive(t.Context(), f.web, "1.0.0")).To(HaveField("Data", chart.Archive()))
-	f.Expect(f.Archive(t.Context(), f.web, "1.0.1")).Error().To(failWith(candorv1alpha1.ReasonChartDigestMismatch, "Do not deploy"))
+	f.Expect(f.Archive(t.Context(), f.web, "1.0.1")).Error().To(failWith(candorv1alpha1.ReasonChartInvalid, `contains version "1.0.0"`))
 }
 
 func TestAnUnusableRepositoryIsNamedWithARemedy(t *testing.T) {
@@ -243,9 +243,8 @@ func TestABadArchiveIsRefused(t *testing.T) {
 		}
 		return isBlob
 	})
-	for _, source := range []Source{f.web, f.pushed} {
-		f.Expect(f.Archive(t.Context(), source, "1.0.0")).Error().To(failWith(candorv1alpha1.ReasonChartDigestMismatch, "Do not deploy"))
-	}
+	f.Expect(f.Archive(t.Context(), f.web, "1.0.0")).To(HaveField("Data", replaced), "Helm does not compare it with the index either")
+	f.Expect(f.Archive(t.Context(), f.pushed, "1.0.0")).Error().To(failWith(candorv1alpha1.ReasonChartDigestMismatch, "Do not deploy"))
 	f.Expect(f.registry.Push("charts/shop", "1.1.0", registryserver.Image{})).Error().NotTo(HaveOccurred())
 	f.Expect(f.Archive(t.Context(), f.pushed, "1.1.0")).Error().To(failWith(candorv1alpha1.ReasonChartInvalid, "is not a Helm chart"))
 }

@@ -180,7 +180,7 @@ func TestABadArchiveIsDownloadedAndRenderedOnce(t *testing.T) {
 	f.server.SetFile("web-1.0.2.tgz", malformed.Archive())
 	for range 3 {
 		f.Expect(f.Find(t.Context(), f.query)).To(haveCandidates(
-			HaveField("Reason", candorv1alpha1.ReasonChartDigestMismatch), HaveField("Reason", candorv1alpha1.ReasonChartInvalid)))
+			HaveField("Reason", candorv1alpha1.ReasonChartInvalid), HaveField("Reason", candorv1alpha1.ReasonChartInvalid)))
 		f.clock.Step(6 * time.Hour)
 	}
 	f.Expect(f.server.Downloads()).To(Equal(map[string]int{"index.yaml": 1, "web-1.0.0.tgz": 1, "web-1.0.1.tgz": 1, "web-1.0.2.tgz": 1}))

@@ -15,7 +15,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/test/fakes/chartserver"
 	"github.com/candor-dev/candor/test/fakes/registryserver"
 )
 
@@ -88,7 +87,7 @@ var _ = Describe("In the mode Suggest, a release", func() {
 	It("names each obstacle with its remedy, and recovers", func(ctx SpecContext) {
 		t := newStore(ctx)
 		t.publish("1.0.1", "front: 3.0.1, worker: 7.0.0")
-		t.charts.SetFile("store-1.0.1.tgz", chartserver.Chart{Name: "store", Version: "1.0.1"}.Archive())
+		t.charts.SetFile("store-1.0.1.tgz", []byte("truncated"))
 		t.charts.Intercept(func(w http.ResponseWriter, r *http.Request) bool {
 			http.NotFound(w, r)
 			return true
@@ -107,7 +106,7 @@ var _ = Describe("In the mode Suggest, a release", func() {
 			}
 			return password != "hunter2"
 		})
-		t.waitUntil(ctx, t.front, 5*time.Minute, beReady(candorv1alpha1.ReasonChartDigestMismatch, "Do not deploy this version"))
+		t.waitUntil(ctx, t.front, 5*time.Minute, beReady(candorv1alpha1.ReasonChartInvalid, "Report it to the chart's maintainers"))
 
 		By("publishing versions whose images are missing, lack a platform, or cannot be scanned")
 		Expect(t.registry.Push("worker", "7.0.3", registryserver.Image{OS: "alpine", Architectures: []string{"arm64"}})).Error().NotTo(HaveOccurred())
