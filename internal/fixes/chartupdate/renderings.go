@@ -32,9 +32,6 @@ type rendering struct {
 	failure *render.Error
 }
 
-// hint is the render.Object.ImageHints of a resource.
-type hint struct{ resource, hash string }
-
 // usedChart is a chart that a rendering requested.
 type usedChart struct {
 	requested render.Chart
@@ -136,11 +133,7 @@ func (s *search) runRenderer(ctx context.Context, v variant) (*rendering, error)
 	if err != nil {
 		return nil, err
 	}
-	for _, o := range result.Objects {
-		if o.ImageHints != "" {
-			r.hints = append(r.hints, hint{o.Kind + " " + o.Name, o.ImageHints})
-		}
-	}
+	r.hints = hintsOf(result)
 	r.containers, r.files, r.omitted, r.schemaErrors = containersOf(result, s.Namespace), result.Files, result.Omitted, result.SchemaErrors
 	return r, nil
 }

@@ -93,7 +93,7 @@ type Result struct {
 type Candidate struct {
 	Version string
 	Changes []Change
-	// NotCompared describes what can change too, although Changes cannot show it. It can be empty.
+	// NotCompared names the images that can change too, although Changes cannot show it. It can be empty.
 	NotCompared string
 	// Verdict is set if the version needs no scan. Message explains it, and Reason is the condition's reason if it is Unknown.
 	Verdict         candorv1alpha1.Verdict
@@ -345,42 +345,6 @@ func (s *search) try(ctx context.Context, chart usedChart, version string) (*Can
 		c.Changes, c.NotCompared = changes, describeUncompared(s.base, r)
 	}
 	return c, nil
-}
-
-// describeUncompared returns a phrase such as "containers that depend on values from Secret db", or an empty string.
-func describeUncompared(before, after *rendering) string {
-	var parts []string
-	if changed := slices.Concat(unmatched(after.hints, before.hints), unmatched(before.hints, after.hints)); len(changed) > 0 {
-		parts = append(parts, "images that the changed settings of "+abbreviate(changed)+" select")
-	}
-	if omitted := slices.Concat(before.omitted, after.omitted); len(omitted) > 0 {
-		parts = append(parts, "containers that depend on "+abbreviate(omitted))
-	}
-	return strings.Join(parts, "; ")
-}
-
-// unmatched returns the resources whose hints are not among others. A resource that is only renamed, as Jobs often are, has a match.
-func unmatched(hints, others []hint) (resources []string) {
-	for _, h := range hints {
-		hasMatch := slices.ContainsFunc(others, func(other hint) bool {
-			mayBeRenamed := other.hash == h.hash && !slices.Contains(hints, other)
-			return other == h || mayBeRenamed
-		})
-		if !hasMatch {
-			resources = append(resources, h.resource)
-		}
-	}
-	return resources
-}
-
-// abbreviate names one of the distinct items, and counts the others.
-func abbreviate(items []string) string {
-	items = slices.Compact(slices.Sorted(slices.Values(items)))
-	text := fault.OneLine(items[len(items)-1], 56)
-	if len(items) > 1 {
-		text += fmt.Sprintf(" and %d more", len(items)-1)
-	}
-	return text
 }
 
 // Decline gives c the verdict Unknown. problem is a phrase such as "adds container proxy of Deployment web".

@@ -197,7 +197,7 @@ func TestABadArchiveIsDownloadedAndRenderedOnce(t *testing.T) {
 func TestAnImageOutsideAContainerIsComparedOrNamed(t *testing.T) {
 	const prometheus = "apiVersion: monitoring.coreos.com/v1\nkind: Prometheus\nmetadata: {name: main}\nspec: {%s}"
 	const operator = "apiVersion: v1\nkind: Pod\nmetadata: {name: operator}\nspec: {containers: [{name: app, image: 'operator:1', args: ['%s']}]}"
-	const named = "images that the changed settings of %s select"
+	const named = "the image for %s of Prometheus main"
 	for _, c := range []struct {
 		manifest, setting string
 		changes           int
@@ -205,11 +205,13 @@ func TestAnImageOutsideAContainerIsComparedOrNamed(t *testing.T) {
 	}{
 		{prometheus, "image: 'quay.io/prometheus/prometheus:v{{ .Values.tag }}'", 2, ""},
 		{prometheus, "thanos: {image: 'thanos:{{ .Values.tag }}'}", 2, ""},
-		{prometheus, "version: '{{ .Values.tag }}'", 1, fmt.Sprintf(named, "Prometheus main")},
-		{prometheus, "image: {repository: prometheus, tag: '{{ .Values.tag }}'}", 1, fmt.Sprintf(named, "Prometheus main")},
-		{prometheus, `replicas: 1, {{ if eq .Chart.Version "1.0.0" }}version: v3{{ end }}`, 1, fmt.Sprintf(named, "Prometheus main")},
+		{prometheus, "version: '{{ .Values.tag }}'", 1, fmt.Sprintf(named, "spec.version")},
+		{prometheus, "image: {repository: prometheus, tag: '{{ .Values.tag }}'}", 1, fmt.Sprintf(named, "spec.image.tag")},
+		{prometheus, `replicas: 1, {{ if eq .Chart.Version "1.0.0" }}version: v3{{ end }}`, 1, fmt.Sprintf(named, "spec.version")},
 		{prometheus, "version: v3, podMetadata: {labels: {version: '{{ .Values.tag }}'}}", 1, ""},
-		{operator, "--reloader=quay.io/shop/reloader:{{ .Values.tag }}", 1, fmt.Sprintf(named, "Pod operator")},
+		{operator, "--reloader=quay.io/shop/reloader:{{ .Values.tag }}", 1, "quay.io/shop/reloader in Pod operator"},
+		{prometheus, "version: '{{ .Values.tag }}', image: 'shop/db:{{ .Values.tag }}', args: ['shop/db:{{ .Values.tag }}']", 2, ""},
+		{operator, `--password={{ (lookup "v1" "Secret" "shop" "db").data }}`, 1, ""},
 		{operator, "--reloader=quay.io/shop/reloader:2 --release={{ .Values.tag }}", 1, ""},
 	} {
 		other := fmt.Sprintf(c.manifest, c.setting)
@@ -219,9 +221,10 @@ func TestAnImageOutsideAContainerIsComparedOrNamed(t *testing.T) {
 }
 
 func TestEqualSettingsOfAnotherResourceCountOnlyForARenamedOne(t *testing.T) {
-	g, before := NewWithT(t), &rendering{hints: []hint{{"Job a", "1"}, {"Job b", "1"}}}
-	g.Expect(describeUncompared(before, &rendering{hints: []hint{{"Job a", "1"}}})).To(Equal("images that the changed settings of Job b select"))
-	g.Expect(describeUncompared(before, &rendering{hints: []hint{{"Job a", "1"}, {"Job c", "1"}}})).To(BeEmpty())
+	g, tool := NewWithT(t), render.ImageHint{Name: "shop/tool", Hash: "1"}
+	before := &rendering{hints: []hint{{tool, "Job a"}, {tool, "Job b"}}}
+	g.Expect(describeUncompared(before, &rendering{hints: []hint{{tool, "Job a"}}})).To(Equal("shop/tool in Job b"))
+	g.Expect(describeUncompared(before, &rendering{hints: []hint{{tool, "Job a"}, {tool, "Job c"}}})).To(BeEmpty())
 }
 
 func TestAChartSetsTheImageThatAnOperatorRuns(t *testing.T) {

@@ -7,8 +7,13 @@ package render
 
 import (
 	"context"
+	"crypto/sha256"
+	"fmt"
 	"time"
 )
+
+// OmittedLookups is the entry of Rendering.Omitted for a chart that calls lookup.
+const OmittedLookups = "cluster lookups"
 
 // Resource is a Kubernetes resource in the form of unstructured.Unstructured.Object.
 type Resource = map[string]any
@@ -96,8 +101,8 @@ type Object struct {
 	Images []Image
 	// Operands has the images that a custom resource tells its operator to run. Their Container is the field's path, such as spec.image.
 	Operands []Image
-	// ImageHints is a hash of the other values that can select an image, such as a reference in an argument. It is empty if there are none.
-	ImageHints string
+	// ImageHints has the other values that can select an image.
+	ImageHints []ImageHint
 	// Hash covers the whole resource, except for the request's versions and for checksums.
 	Hash string
 	// HasVersion is true if the resource contains one of the request's versions. IsEncrypted is true if it is encrypted with SOPS.
@@ -115,6 +120,17 @@ type Image struct {
 	// Version is the value of a field "version" next to the reference, if it is one of the request's versions.
 	Version string
 }
+
+// ImageHint is a value outside a container that can select an image, such as a reference in an argument.
+type ImageHint struct {
+	// Name is the repository in a reference, or the path of a field such as spec.version.
+	Name string
+	// Hash is the HashValue of the reference or the field. A text that only looks like a reference can have a password in place of the tag.
+	Hash string
+}
+
+// HashValue returns the Hash of an ImageHint.
+func HashValue(value string) string { return fmt.Sprintf("%.16x", sha256.Sum256([]byte(value))) }
 
 // Target describes what a resource of Flux or Argo CD deploys.
 type Target struct {

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"text/template"
 	"time"
+
+	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
 // certificate has the fields of the certificates that templates generate.
@@ -36,7 +38,7 @@ func (j *job) templateFunctions() template.FuncMap {
 			return values
 		},
 		"lookup": func(_, _, _, _ string) map[string]any {
-			j.omit("cluster lookups")
+			j.omit(render.OmittedLookups)
 			return map[string]any{}
 		},
 	}

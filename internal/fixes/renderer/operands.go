@@ -4,7 +4,6 @@
 package renderer
 
 import (
-	"crypto/sha256"
 	"fmt"
 	"maps"
 	"regexp"
@@ -12,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/candor-dev/candor/internal/fixes/render"
+	"github.com/candor-dev/candor/internal/imagename"
 )
 
 var (
@@ -22,13 +22,12 @@ var (
 )
 
 // findOperands returns the values of render.Object.Operands and ImageHints.
-func findOperands(r resource) (operands []render.Image, hintsHash string) {
+func findOperands(r resource) (operands []render.Image, hints []render.ImageHint) {
 	if r.kind() == "Secret" || r.kind() == "CustomResourceDefinition" {
-		return nil, ""
+		return nil, nil
 	}
 	isBuiltIn := !strings.Contains(strings.Trim(r.group(), "."), ".") || strings.HasSuffix(r.group(), ".k8s.io")
 	hasOperator := !isBuiltIn && targetOf(r) == nil
-	var hints []string
 	visit := func(name, value string) {
 		isReference := reference.MatchString(value) && versionedReference.FindString(value) == value
 		switch {
@@ -36,22 +35,19 @@ func findOperands(r resource) (operands []render.Image, hintsHash string) {
 		case hasOperator && isReference && operandPath.MatchString(name):
 			operands = append(operands, render.Image{Container: name, Reference: value})
 		case !isBuiltIn && selectorPath.MatchString(name):
-			hints = append(hints, name+"="+value)
+			hints = append(hints, render.ImageHint{Name: name, Hash: render.HashValue(value)})
 		case strings.Contains(value, "/"):
 			for _, found := range versionedReference.FindAllString(value, -1) {
 				if strings.Contains(found, "/") { // unlike an address with a port
-					hints = append(hints, found)
+					repository, _, _ := imagename.Split(found)
+					hints = append(hints, render.ImageHint{Name: repository, Hash: render.HashValue(found)})
 				}
 			}
 		}
 	}
 	visitScalars("spec", r.fields["spec"], visit)
 	visitScalars("data", r.fields["data"], visit)
-	if len(hints) == 0 {
-		return operands, ""
-	}
-	slices.Sort(hints)
-	return operands, fmt.Sprintf("%.16x", sha256.Sum256(fmt.Appendf(nil, "%q", hints)))
+	return operands, hints
 }
 
 // visitScalars passes the path and the text of each scalar to visit. It skips labels and annotations.

@@ -94,7 +94,7 @@ var _ = Describe("A proposal", func() {
 			t.pushTo("metrics", tag, ids...)
 			t.publish(version, images, func(c *chartserver.Chart) {
 				c.Files["templates/metrics.yaml"] = t.expand("apiVersion: monitoring.coreos.com/v1\nkind: Prometheus\nmetadata: {name: main}\n" +
-					"spec: {version: " + tag + ", image: '$REGISTRY/metrics:" + tag + "'}")
+					"spec: {thanos: {version: " + tag + "}, image: '$REGISTRY/metrics:" + tag + "'}")
 			})
 		}
 		publish("1.0.0", "front: 3.0.0, worker: 7.0.0", "2.0.0")
@@ -105,7 +105,7 @@ var _ = Describe("A proposal", func() {
 		u := t.waitUntil(ctx, t.front, 5*time.Second, haveCondition(candorv1alpha1.ConditionPullRequest, candorv1alpha1.ReasonPullRequestOpen, "Pull request http"))
 		Expect(u.Status.Candidates).To(HaveExactElements(
 			HaveField("Verdict", candorv1alpha1.VerdictBetter), HaveField("Message", ContainSubstring("adds CVE-2099-9 (CRITICAL) to metrics 2.0.1."))))
-		Expect(t.git.PullRequests()).To(HaveExactElements(HaveField("Body", And(ContainSubstring("metrics:2.0.2"), ContainSubstring("**Not compared:**")))))
+		Expect(t.git.PullRequests()).To(HaveExactElements(HaveField("Body", And(ContainSubstring("metrics:2.0.2"), ContainSubstring("**Not compared:** `the image for spec.thanos.version of Prometheus main`")))))
 	})
 })
 

@@ -140,7 +140,7 @@ func newChartCandidate(
 		},
 	}
 	if len(images) > 0 {
-		c.Chart.NotCompared = findings.Clean(version.NotCompared, 256)
+		c.Chart.NotCompared = findings.Clean(version.NotCompared, 512)
 	}
 	if c.Verdict == candorv1alpha1.VerdictUnknown {
 		c.Reason = candorv1alpha1.UnknownNotComparable
