@@ -2952,8 +2952,11 @@ spec:
                     resourceFieldRef:
                       divisor: "1"
                       resource: limits.cpu
-                - name: GOMEMLIMIT
-                  value: 410MiB
+                - name: CONTAINER_MEMORY_LIMIT
+                  valueFrom:
+                    resourceFieldRef:
+                      divisor: "1"
+                      resource: limits.memory
                 - name: CANDOR_POD_NAME
                   valueFrom:
                     fieldRef:

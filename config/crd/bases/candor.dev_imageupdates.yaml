@@ -343,6 +343,12 @@ spec:
                           maxLength: 253
                           minLength: 1
                           type: string
+                        notCompared:
+                          description: |-
+                            notCompared describes other images that the version can change, and that Candor does not scan, such as an image in a container's
+                            arguments.
+                          maxLength: 512
+                          type: string
                         release:
                           description: |-
                             release identifies the release. ImageUpdates that have the same value share one pull request and one notification. The format is
@@ -378,6 +384,11 @@ spec:
                         missingPlatforms lists the platforms of the running image that the candidate lacks, such as "linux/arm64". Candor does not scan such
                         a candidate.
                       maxLength: 256
+                      type: string
+                    reason:
+                      description: reason is set if the verdict is Unknown. It is
+                        ScanFailed, RunningScanFailed, EndOfLife or NotComparable.
+                      maxLength: 64
                       type: string
                     remaining:
                       description: remaining contains the selected, unsuppressed vulnerabilities
@@ -579,6 +590,16 @@ spec:
                       maxLength: 128
                       minLength: 1
                       type: string
+                    unreadImages:
+                      description: |-
+                        unreadImages lists the images of a chart that the verdict does not cover, because the scanner found no operating system and no
+                        vulnerabilities in either version.
+                      items:
+                        maxLength: 128
+                        type: string
+                      maxItems: 16
+                      type: array
+                      x-kubernetes-list-type: atomic
                     verdict:
                       description: verdict is Better, Rejected or Unknown. This field
                         is unset while the candidate is being scanned.
@@ -893,6 +914,12 @@ spec:
                         maxLength: 253
                         minLength: 1
                         type: string
+                      notCompared:
+                        description: |-
+                          notCompared describes other images that the version can change, and that Candor does not scan, such as an image in a container's
+                          arguments.
+                        maxLength: 512
+                        type: string
                       release:
                         description: |-
                           release identifies the release. ImageUpdates that have the same value share one pull request and one notification. The format is
@@ -928,6 +955,11 @@ spec:
                       missingPlatforms lists the platforms of the running image that the candidate lacks, such as "linux/arm64". Candor does not scan such
                       a candidate.
                     maxLength: 256
+                    type: string
+                  reason:
+                    description: reason is set if the verdict is Unknown. It is ScanFailed,
+                      RunningScanFailed, EndOfLife or NotComparable.
+                    maxLength: 64
                     type: string
                   remaining:
                     description: remaining contains the selected, unsuppressed vulnerabilities
@@ -1129,6 +1161,16 @@ spec:
                     maxLength: 128
                     minLength: 1
                     type: string
+                  unreadImages:
+                    description: |-
+                      unreadImages lists the images of a chart that the verdict does not cover, because the scanner found no operating system and no
+                      vulnerabilities in either version.
+                    items:
+                      maxLength: 128
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
                   verdict:
                     description: verdict is Better, Rejected or Unknown. This field
                       is unset while the candidate is being scanned.
@@ -1211,6 +1253,38 @@ spec:
                       changes. The format is internal to Candor.
                     maxLength: 64
                     type: string
+                  rendering:
+                    description: rendering is set while Candor renders the repository
+                      to find the change, and after a restart has interrupted the
+                      rendering.
+                    properties:
+                      interruptions:
+                        description: interruptions is the number of consecutive earlier
+                          attempts that did not end. Each one doubles the delay.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
+                      process:
+                        description: process identifies the run of the manager that
+                          started the rendering. The format is internal to Candor.
+                        maxLength: 64
+                        type: string
+                      retryHash:
+                        description: retryHash lets Candor detect a new value of the
+                          candor.dev/retry annotation. The format is internal to Candor.
+                        maxLength: 64
+                        type: string
+                      retryTime:
+                        description: |-
+                          retryTime is the earliest time when a restarted manager repeats the rendering. To repeat it earlier, set the candor.dev/retry
+                          annotation to a new value.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                    required:
+                    - retryTime
+                    type: object
                   repository:
                     description: repository is the URL of the repository, if Candor
                       took it from the workload's origin.
@@ -1249,14 +1323,60 @@ spec:
                       changed. The format is internal to Candor.
                     maxLength: 64
                     type: string
+                  kind:
+                    description: kind is Tags, Chart or None.
+                    maxLength: 64
+                    type: string
                   nextTime:
                     description: nextTime is the time of the next search. To search
                       earlier, set the candor.dev/retry annotation to a new value.
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
+                  releaseHash:
+                    description: releaseHash lets Candor detect that the spec of a
+                      chart's release or source has changed. The format is internal
+                      to Candor.
+                    maxLength: 64
+                    type: string
+                  revisionHash:
+                    description: revisionHash lets Candor detect that a chart's release
+                      has been deployed again. The format is internal to Candor.
+                    maxLength: 64
+                    type: string
                 required:
                 - nextTime
+                type: object
+              rendering:
+                description: rendering is set while the search for candidates renders
+                  a release, and after a restart has interrupted the rendering.
+                properties:
+                  interruptions:
+                    description: interruptions is the number of consecutive earlier
+                      attempts that did not end. Each one doubles the delay.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 0
+                    type: integer
+                  process:
+                    description: process identifies the run of the manager that started
+                      the rendering. The format is internal to Candor.
+                    maxLength: 64
+                    type: string
+                  retryHash:
+                    description: retryHash lets Candor detect a new value of the candor.dev/retry
+                      annotation. The format is internal to Candor.
+                    maxLength: 64
+                    type: string
+                  retryTime:
+                    description: |-
+                      retryTime is the earliest time when a restarted manager repeats the rendering. To repeat it earlier, set the candor.dev/retry
+                      annotation to a new value.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                    type: string
+                required:
+                - retryTime
                 type: object
               scan:
                 description: scan is the most recent scan of the candidates.
