@@ -53,7 +53,8 @@ func (p *Opener) Open(ctx context.Context, o *origin.Origin, settings *imageupda
 	return source, err
 }
 
-// hasSecretFor accepts a Secret in another namespace only for a deployed release, because Flux can forbid such references.
+// hasSecretFor accepts a Secret in another namespace only for a deployed release. Flux can forbid such a reference, and a new release has no
+// status that could show the refusal.
 func hasSecretFor(o *origin.Origin, chart render.Chart) bool {
 	if o == nil || o.Release == nil {
 		return false
