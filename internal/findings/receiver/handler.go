@@ -20,6 +20,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/lru"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
 const (
@@ -121,7 +123,11 @@ func (h *handler) receive(w http.ResponseWriter, r *http.Request) response {
 		return response{status: http.StatusAccepted, Result: Filtered}
 	}
 	signal.Time = signedAt
-	allow := func() bool { return h.limiterFor(limiterKey{policy, signal.Resolved}).AllowN(h.Clock.Now(), 1) }
+	key := limiterKey{policy, signal.Severity}
+	if signal.Resolved {
+		key.severity = ""
+	}
+	allow := func() bool { return h.limiterFor(key).AllowN(h.Clock.Now(), 1) }
 	result, err := h.Store.WriteSignal(ctx, policy, signal, allow)
 	if errors.Is(err, ErrRateLimited) {
 		h.Metrics.countRefused(ReasonRate)
@@ -146,10 +152,12 @@ func (h *handler) refuseUnavailable(policy types.NamespacedName, err error) resp
 	return response{status: http.StatusServiceUnavailable, retryAfter: 1, Error: "the Kubernetes API is not available: retry later"}
 }
 
-// limiterKey gives resolved signals a limit of their own, because each costs a request even if it changes nothing.
+// limiterKey gives each severity a limit of its own, so that noise cannot displace a more severe signal. Resolved signals have one too,
+// because each costs a request even if it changes nothing.
 type limiterKey struct {
-	policy     types.NamespacedName
-	isResolved bool
+	policy types.NamespacedName
+	// severity is empty for resolved signals.
+	severity candorv1alpha1.Severity
 }
 
 func (h *handler) limiterFor(key limiterKey) *rate.Limiter {

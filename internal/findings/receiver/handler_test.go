@@ -199,7 +199,7 @@ func TestClientsWithoutCredentialsCannotKeepConnectionsOpen(t *testing.T) {
 	g.Expect(f.send(http.MethodPost, path, diskFull, withToken(token)...).Header().Get("Connection")).To(BeEmpty())
 }
 
-func TestEachPolicyHasItsOwnRateLimit(t *testing.T) {
+func TestEachPolicyAndSeverityHasItsOwnRateLimit(t *testing.T) {
 	g, f := NewWithT(t), newFixture()
 	send := func(policy string) int {
 		return f.send(http.MethodPost, "/webhook/team-a/"+policy, diskFull, withToken(token)...).Code
@@ -209,6 +209,8 @@ func TestEachPolicyHasItsOwnRateLimit(t *testing.T) {
 	}
 	g.Expect(send("signals")).To(Equal(http.StatusTooManyRequests))
 	g.Expect(send("token")).To(Equal(http.StatusAccepted))
+	critical := strings.Replace(diskFull, "HIGH", "CRITICAL", 1)
+	g.Expect(f.send(http.MethodPost, path, critical, withToken(token)...)).To(HaveHTTPStatus(http.StatusAccepted))
 	f.clock.SetTime(start.Add(time.Second / signalsPerSecond))
 	g.Expect(send("signals")).To(Equal(http.StatusAccepted))
 	g.Expect(send("signals")).To(Equal(http.StatusTooManyRequests))
