@@ -7,13 +7,11 @@ import (
 	"crypto/sha256"
 	"io"
 	"log"
-	"maps"
 	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"runtime"
-	"slices"
 	"strings"
 	"testing"
 
@@ -160,11 +158,13 @@ func TestReleaseCanBeInstalledFromTheRegistry(t *testing.T) {
 		g.Expect(readFile(t, root, "dist/release/monitoring.yaml")).To(ContainSubstring("https://github.com/" + repository + "/blob/"))
 		csv := readFile(t, root, "dist/release/bundle/manifests/candor.clusterserviceversion.yaml")
 		g.Expect(csv).To(match.Substrings("- image: "+proxyImage, repository+"/releases/download/v"+version+"/admission.yaml"))
-		for _, file := range []string{"admission.yaml", "monitoring.yaml", "openshift.yaml", "shared-page.yaml"} {
-			var marker map[string]any
-			g.Expect(slices.Collect(maps.Values(splitManifest(t, readFile(t, root, "dist/release", file))))).To(
-				ContainElement(HaveKeyWithValue("data", values{file: version}), &marker))
-			g.Expect(csv).To(ContainSubstring("name: %s\n", marker["metadata"].(values)["name"]), "the manager mounts the ConfigMap")
+		for file, purpose := range map[string]string{
+			"admission.yaml": "admission", "monitoring.yaml": "monitoring", "openshift.yaml": "monitoring", "shared-page.yaml": "shared-page",
+		} {
+			marker := "candor-" + purpose + "-version"
+			g.Expect(splitManifest(t, readFile(t, root, "dist/release", file))["ConfigMap "+marker]).To(
+				HaveKeyWithValue("data", values{file: version}))
+			g.Expect(csv).To(ContainSubstring("name: %s\n", marker), "the manager mounts the ConfigMap")
 		}
 	})
 
