@@ -39,7 +39,7 @@ func TestWhatWillRunNeedsAReport(t *testing.T) {
 		"a CronJob":                     {[]any{nightly}, coverage.NeverScanned, coverage.NeverScanned.Describe()},
 		"a scanned CronJob":             {[]any{nightly, report}, "", ""},
 		"a CronJob with a new tag":      {[]any{newCronJob("nightly", "nginx:2", false), report}, coverage.NeverScanned, "no vulnerability report"},
-		"a CronJob with a new digest":   {[]any{newCronJob("nightly", "nginx@sha256:fe", false), report}, coverage.NeverScanned, "no vulnerability report"},
+		"a CronJob with a new digest":   {[]any{newCronJob("nightly", "nginx:1.27@sha256:fe", false), report}, coverage.NeverScanned, "no vulnerability report"},
 		"a suspended CronJob":           {[]any{newCronJob("nightly", "nginx:1.27", true)}, "", idle},
 		"a Deployment without replicas": {[]any{paused, oldRevision}, "", idle},
 		"the same with a report":        {[]any{paused, oldRevision, newReport("ReplicaSet", "web-1")}, "", ""},

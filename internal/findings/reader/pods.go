@@ -55,7 +55,7 @@ func (v View) CheckPods(
 				return unscanned
 			}
 			gap = cmp.Or(gap, unscanned)
-		case needsProof && digest != "" && v.hasDigests() && !v.isNewScannedTag(tagOf(image), previous):
+		case needsProof && digest != "" && v.hasDigests() && !v.hasNewScannedTag(image, previous):
 			gap = cmp.Or(gap, &Gap{Message: fmt.Sprintf(
 				"%s runs the image %s, which the scanner has not reported on. Restart the pod, or deploy the image by digest.", ref, digest)})
 		}
@@ -136,10 +136,14 @@ func (v View) HasScanned(digest string) bool {
 	return digest != "" && slices.ContainsFunc(v.parts, func(r findings.Report) bool { return r.Artifact.Digest == digest })
 }
 
-// isNewScannedTag reports whether a tag was scanned and replaces the previous one. The tag is the only evidence if a node knows the image
-// by another digest than the scanner, as after an import, with a mirror, or for one platform of several.
-func (v View) isNewScannedTag(tag string, previous candorv1alpha1.Artifact) bool {
-	return tag != "" && tag != previous.Tag && slices.ContainsFunc(v.parts, func(r findings.Report) bool { return r.Artifact.Tag == tag })
+// hasNewScannedTag reports whether an image's tag was scanned and replaces the previous one. The tag is the only evidence if a node knows
+// the image by another digest than the scanner, as after an import, with a mirror, or for one platform of several.
+func (v View) hasNewScannedTag(image string, previous candorv1alpha1.Artifact) bool {
+	if pinnedDigest(image) != "" { // the scanner would have reported this digest
+		return false
+	}
+	tag := tagOf(image)
+	return tag != previous.Tag && slices.ContainsFunc(v.parts, func(r findings.Report) bool { return r.Artifact.Tag == tag })
 }
 
 // tagOf returns the tag in an image reference. The result is empty if the reference has only a digest.
