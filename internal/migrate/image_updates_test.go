@@ -1,0 +1,59 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package migrate
+
+import (
+	"encoding/json"
+	"os"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// readStored returns parts of the statuses that a manager of version 0.4.0 has stored, by the name of the image.
+func readStored(g *WithT) map[string]*candorv1alpha1.ImageUpdateStatus {
+	data, err := os.ReadFile("testdata/imageupdates-0.4.0.json")
+	g.Expect(err).NotTo(HaveOccurred())
+	var stored map[string]*candorv1alpha1.ImageUpdateStatus
+	g.Expect(json.Unmarshal(data, &stored)).To(Succeed())
+	return stored
+}
+
+func TestAStoredImageUpdateGetsItsTypedFieldsOnce(t *testing.T) {
+	g := NewWithT(t)
+	stored := readStored(g)
+	for name, kind := range map[string]candorv1alpha1.SearchKind{"web": "Tags", "legacy": "Tags", "static": "Tags", "store": "Chart", "tool": "None"} {
+		ImageUpdateStatus(stored[name])
+		g.Expect(stored[name].RegistryCheck).To(And(HaveField("Kind", kind), HaveField("InputsHash", MatchRegexp(`^[0-9a-f]{16}$`))), name)
+	}
+	g.Expect(stored["web"].Candidates).To(ConsistOf(HaveField("Reason", BeEmpty())))
+	g.Expect(stored["legacy"].Candidates).To(ConsistOf(HaveField("Reason", candorv1alpha1.UnknownEndOfLife)))
+	g.Expect(stored["static"].Candidates).To(ConsistOf(HaveField("Reason", candorv1alpha1.UnknownNotComparable)))
+
+	chart := stored["store"]
+	g.Expect(chart.RegistryCheck).To(And(HaveField("ReleaseHash", "394ad7273727553b"), HaveField("RevisionHash", "8d466a3888d1dc46")))
+	g.Expect(chart.Candidates).To(ConsistOf(*chart.Proposal))
+	g.Expect(chart.Proposal.Chart.NotCompared).To(Equal("containers that depend on values from Secret db"))
+
+	chart.Proposal.Message += " Not compared: a later wording."
+	converted := chart.DeepCopy()
+	ImageUpdateStatus(chart)
+	g.Expect(chart).To(Equal(converted))
+}
+
+func TestAStoredMessageNamesTheScanThatFailed(t *testing.T) {
+	g := NewWithT(t)
+	for message, reason := range map[string]candorv1alpha1.VerdictReason{
+		"The scanner wrote no complete report about 1.0.1.":                             candorv1alpha1.UnknownScanFailed,
+		"The scanner wrote no complete report about worker 7.1 of chart version 2.0.1.": candorv1alpha1.UnknownScanFailed,
+		"The scanner wrote no complete report about the running image.":                 candorv1alpha1.UnknownRunningScanFailed,
+	} {
+		status := readStored(g)["static"]
+		status.Candidates[0].Message = message
+		ImageUpdateStatus(status)
+		g.Expect(status.Candidates[0].Reason).To(Equal(reason), message)
+	}
+}
