@@ -32,8 +32,9 @@ func confine(cpuTime time.Duration) error {
 	ticker := time.NewTicker(5 * time.Millisecond)
 	<-ticker.C
 	go func() {
+		usedMemory := render.NewMemoryGauge()
 		for range ticker.C {
-			if render.UsedMemory() > maxMemory {
+			if usedMemory() > maxMemory {
 				os.Exit(render.ExitMemoryLimit)
 			}
 			var usage syscall.Rusage

@@ -36,10 +36,11 @@ func (r *Renderer) reserveMemory() (limit int64, restore func(), err error) {
 	if r.ContainerMemory == 0 {
 		return MaxMemory, func() {}, nil
 	}
-	limit, target := divideMemory(r.ContainerMemory, UsedMemory())
+	usedMemory := NewMemoryGauge()
+	limit, target := divideMemory(r.ContainerMemory, usedMemory())
 	if limit < MaxMemory {
 		debug.FreeOSMemory()
-		limit, target = divideMemory(r.ContainerMemory, UsedMemory())
+		limit, target = divideMemory(r.ContainerMemory, usedMemory())
 	}
 	if limit < minMemory {
 		return 0, nil, errNoMemory
@@ -49,9 +50,12 @@ func (r *Renderer) reserveMemory() (limit int64, restore func(), err error) {
 	return limit, func() { debug.SetMemoryLimit(usual) }, nil
 }
 
-// UsedMemory returns the memory that the Go runtime of this process holds.
-func UsedMemory() int64 {
+// NewMemoryGauge returns a function that reads the memory that the Go runtime of this process holds. The function allocates nothing,
+// because an allocation can wait for the garbage collector while a template fills the memory.
+func NewMemoryGauge() func() int64 {
 	samples := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
-	metrics.Read(samples)
-	return int64(samples[0].Value.Uint64() - samples[1].Value.Uint64())
+	return func() int64 {
+		metrics.Read(samples)
+		return int64(samples[0].Value.Uint64() - samples[1].Value.Uint64())
+	}
 }

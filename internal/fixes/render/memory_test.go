@@ -36,3 +36,8 @@ func TestTheManagersTargetIsLoweredButNeverRaised(t *testing.T) {
 		g.Expect(debug.SetMemoryLimit(-1)).To(Equal(usual))
 	}
 }
+
+func TestReadingTheMemoryAllocatesNothing(t *testing.T) {
+	usedMemory := NewMemoryGauge()
+	NewWithT(t).Expect(testing.AllocsPerRun(100, func() { usedMemory() })).To(BeZero())
+}

@@ -189,7 +189,7 @@ func TestAFullContainerIsNotTheFaultOfTheSource(t *testing.T) {
 	g.Expect(renderFiles(t, renderer, chartWith(pod))).Error().To(beRetried)
 
 	debug.FreeOSMemory()
-	renderer.ContainerMemory = render.UsedMemory() + 160<<20
+	renderer.ContainerMemory = render.NewMemoryGauge()() + 160<<20
 	g.Expect(renderFiles(t, renderer, chartWith(pod))).To(HaveField("Objects", HaveLen(1)))
 	_, err := renderFiles(t, renderer, chartWith(`{{ repeat 2000000000 "x" }}`))
 	g.Expect(err).To(beRetried)
