@@ -5,6 +5,7 @@ package deployer
 
 import (
 	"cmp"
+	"path"
 	"slices"
 	"strings"
 )
@@ -105,6 +106,29 @@ type ApplicationSource struct {
 	_ struct{} `inert:"name tagPrefix"`
 }
 
+// Merge returns the source with the overrides from an .argocd-source file. Objects are merged, and other values are replaced.
+func (s ApplicationSource) Merge(overrides map[string]any) (ApplicationSource, error) {
+	return Decode[ApplicationSource](merge(Read[any](s), overrides))
+}
+
+// merge ignores the case of keys, because the structs have no JSON tags.
+func merge(base, override any) any {
+	merged, isObject := base.(map[string]any)
+	fields, isOverriddenByObject := override.(map[string]any)
+	if !isObject || !isOverriddenByObject {
+		return override
+	}
+	for key, value := range fields {
+		for existing := range merged {
+			if strings.EqualFold(existing, key) {
+				key = existing
+			}
+		}
+		merged[key] = merge(merged[key], value)
+	}
+	return merged
+}
+
 // IsChart reports whether the source is a chart outside Git.
 func (s ApplicationSource) IsChart() bool {
 	return s.Chart != "" || strings.HasPrefix(s.RepoURL, "oci://")
@@ -162,4 +186,59 @@ type DirectoryOptions struct {
 	Recurse          bool
 	Include, Exclude string
 	Jsonnet          any
+}
+
+// ApplicationSet is an Argo CD ApplicationSet.
+type ApplicationSet struct {
+	Metadata Metadata
+	Spec     ApplicationSetSpec
+	// Status lists the generated Applications. Earlier versions of Argo CD list none.
+	Status struct{ Resources []Member }
+}
+
+// ApplicationSetSpec is the spec of an ApplicationSet.
+type ApplicationSetSpec struct {
+	Template struct {
+		// Spec is that of an Application, with placeholders in its strings.
+		Spec any
+
+		_ struct{} `inert:"metadata"`
+	}
+	// The other fields can keep a value in Template from reaching an Application.
+	Generators, IgnoreApplicationDifferences any
+	TemplatePatch                            string
+	SyncPolicy                               struct {
+		ApplicationsSync string
+
+		_ struct{} `inert:"preserveResourcesOnDeletion"`
+	}
+
+	_ struct{} `inert:"applyNestedSelectors goTemplate goTemplateOptions preservedFields strategy"`
+}
+
+// KindImageUpdater is the kind that configures Argo CD Image Updater since version 1.0.
+const KindImageUpdater = "ImageUpdater"
+
+// ImageUpdater lists the images that Argo CD Image Updater manages.
+type ImageUpdater struct {
+	Spec struct {
+		ApplicationRefs []struct {
+			NamePattern string
+			Images      []struct{ ImageName string }
+		}
+	}
+}
+
+// ImagesOf returns the images that are managed for an Application, or for any Application if the name is empty.
+func (u ImageUpdater) ImagesOf(application string) []string {
+	var images []string
+	for _, ref := range u.Spec.ApplicationRefs {
+		if isMatch, _ := path.Match(ref.NamePattern, application); !isMatch && application != "" {
+			continue
+		}
+		for _, image := range ref.Images {
+			images = append(images, image.ImageName)
+		}
+	}
+	return images
 }

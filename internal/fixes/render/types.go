@@ -20,9 +20,13 @@ type Resource = map[string]any
 
 // Source describes what to render. Set Chain, Path or Chart. Path can be followed by a Chain.
 type Source struct {
-	// Chain has the Flux Kustomizations, HelmReleases and Argo CD Applications that lead to a workload, outermost first. If the rendering of
-	// one contains the next, that version from Git replaces the given one.
+	// Chain has the Flux Kustomizations, HelmReleases, ApplicationSets and Applications that lead to a workload, outermost first. If the
+	// rendering of one contains the next, that version from Git replaces the given one.
 	Chain []Resource
+	// Optional is the number of links at the start of Chain that the rest does not need. One that cannot be rendered is omitted.
+	Optional int `json:",omitempty"`
+	// Unfollowed names the fields outside Chain and Related that can change the result.
+	Unfollowed []string `json:",omitempty"`
 	// Related has the HelmRepositories, OCIRepositories, HelmCharts and ConfigMaps that the Chain refers to. Versions from Git replace them.
 	Related []Resource
 	// RepoURL, if set, is the repoURL by which an Application refers to the Tree. Its sources in other Git repositories are omitted.
@@ -85,6 +89,10 @@ type Rendering struct {
 	Frozen []string
 	// Omitted describes the inputs that were not available, such as "values from Secret db" or "cluster lookups".
 	Omitted []string
+	// Outranked maps items of Omitted to a hash of the values that they can override. An edit that changes a hash may have no effect.
+	Outranked map[string]string
+	// LooseValues are the values files of a chart in another Git repository, which cannot be rendered.
+	LooseValues []string
 	// Automated has the image lists of Argo CD Image Updater.
 	Automated []string
 	// SchemaErrors names the values that a chart's schema rejects, without their content. Omitted values can be the cause.
@@ -105,11 +113,13 @@ type Object struct {
 	ImageHints []ImageHint
 	// Hash covers the whole resource, except for the request's versions and for checksums.
 	Hash string
+	// Immutable is a hash of the fields that the API server refuses to change. It is empty if there are none, or if the resource is recreated.
+	Immutable string
 	// HasVersion is true if the resource contains one of the request's versions. IsEncrypted is true if it is encrypted with SOPS.
 	HasVersion, IsEncrypted bool
 	// Chart is the downloaded chart whose template yielded the resource, if any.
 	Chart *Chart
-	// Deploys is set for a Flux Kustomization, a HelmRelease and an Application.
+	// Deploys is set for a Flux Kustomization, a HelmRelease, an Application and an ApplicationSet.
 	Deploys *Target
 }
 
@@ -138,7 +148,7 @@ type Target struct {
 	Namespace string
 	// Paths are the directories and values files in Git.
 	Paths []string
-	// Hash covers the resource and the ConfigMaps that it refers to, including the request's versions.
+	// Hash covers the resource and the ConfigMaps and the chart source that it refers to, including the request's versions.
 	Hash string
 }
 

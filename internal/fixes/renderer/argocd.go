@@ -5,13 +5,13 @@ package renderer
 
 import (
 	"cmp"
+	"os"
 	"path"
-	"reflect"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/gobwas/glob"
-	"helm.sh/helm/v4/pkg/strvals"
 	"sigs.k8s.io/yaml"
 
 	"github.com/candor-dev/candor/internal/fixes/deployer"
@@ -21,81 +21,138 @@ import (
 // urlDecoration matches the parts in which the URLs of one Git repository can differ.
 var urlDecoration = regexp.MustCompile(`^(\w+://)?([^/@]+@)?|:\d+\b|(\.git)?/?$`)
 
-// isInTree reports whether a source of an Application is in the repository that is rendered.
-func (j *job) isInTree(source deployer.ApplicationSource) bool {
-	normalize := func(url string) string {
-		return strings.ToLower(strings.Replace(urlDecoration.ReplaceAllString(url, ""), ":", "/", 1))
-	}
-	return j.RepoURL == "" || normalize(j.RepoURL) == normalize(source.RepoURL)
-}
-
-// valuesPath resolves an item of valueFiles. An item that starts with a slash or with $ref is relative to the root.
-func valuesPath(directory, file string) string {
-	if strings.HasPrefix(file, "$") || strings.HasPrefix(file, "/") {
-		_, file, _ = strings.Cut(file, "/")
-		return inRepository(file)
-	}
-	return inRepository(path.Join(directory, file))
-}
-
 // application is an Application with its manifest.
 type application struct {
 	deployer.Application
 	resource
 }
 
+// instanceNames returns the names by which Argo CD can know the Application. The first applies outside Argo CD's own namespace, which a
+// manifest does not show. Files with that name exist only in that case.
+func (a application) instanceNames() []string {
+	return []string{a.namespace() + "_" + a.name(), a.name()}
+}
+
+// expand replaces Argo CD's variables, except for those that Candor does not know, such as the commit.
+func (a application) expand(text, instanceName string, source deployer.ApplicationSource) string {
+	variables := map[string]string{
+		"$":                                 "$",
+		"ARGOCD_APP_NAME":                   instanceName,
+		"ARGOCD_APP_NAMESPACE":              a.Spec.Destination.Namespace,
+		"ARGOCD_APP_PROJECT_NAME":           a.Spec.Project,
+		"ARGOCD_APP_SOURCE_PATH":            source.Path,
+		"ARGOCD_APP_SOURCE_REPO_URL":        source.RepoURL,
+		"ARGOCD_APP_SOURCE_TARGET_REVISION": source.TargetRevision,
+	}
+	return os.Expand(text, func(name string) string { return cmp.Or(variables[name], "$"+name) })
+}
+
+// isInTree reports whether a source of an Application is in the repository that is rendered.
+func (j *job) isInTree(source deployer.ApplicationSource) bool {
+	normalize := func(url string) string {
+		return strings.ToLower(strings.Replace(urlDecoration.ReplaceAllString(url, ""), ":", "/", 1))
+	}
+	isSameURL := j.RepoURL == "" || normalize(j.RepoURL) == normalize(source.RepoURL)
+	return isSameURL && j.stat(".").Path != ""
+}
+
 // renderApplication follows Argo CD's repository server.
 func (j *job) renderApplication(r resource) ([]resource, error) {
-	typed, err := decode[deployer.Application](r, r.fields)
+	spec, err := follow[deployer.ApplicationSpec](j, r)
 	if err != nil {
 		return nil, err
 	}
-	a := application{typed, r}
-	if images := text(r.fields, "metadata", "annotations", "argocd-image-updater.argoproj.io/image-list"); images != "" {
-		j.result.Automated = append(j.result.Automated, images)
+	a := application{deployer.Application{Metadata: deployer.Metadata{Namespace: r.namespace(), Name: r.name()}, Spec: spec}, r}
+	for _, rule := range spec.IgnoreDifferences {
+		j.omitIgnored(r, "spec.ignoreDifferences", slices.Concat(rule.JSONPointers, rule.JQPathExpressions))
 	}
 	var all []resource
-	for _, source := range a.Spec.AllSources() {
-		found, err := j.renderArgoSource(a, source)
+	for _, source := range spec.AllSources() {
+		var found []resource
+		switch {
+		case source.IsChart():
+			found, err = j.renderArgoChart(a, source)
+		case source.Path == "" && source.Ref != "":
+		case j.isInTree(source):
+			found, err = j.renderArgoPath(a, source)
+		default:
+			// Of two resources with the same name, Argo CD applies that of the later source.
+			j.omitAbove(encodeResources(all), "the sources of Application %s in other repositories", a.name())
+			j.recordLooseValues(a, source)
+		}
 		if err != nil {
 			return nil, err
 		}
 		all = append(all, found...)
 	}
-	setDefaultNamespace(all, a.Spec.Destination.Namespace)
+	setDefaultNamespace(all, spec.Destination.Namespace)
+	markForcedByArgo(all, spec.SyncPolicy.SyncOptions)
+	j.recordAutomation(a, slices.Concat(j.rendered, all))
 	return all, nil
 }
 
-func (j *job) renderArgoSource(a application, source deployer.ApplicationSource) ([]resource, error) {
-	directory := inRepository(source.Path)
-	switch {
-	case source.IsChart():
-		return j.renderArgoChart(a, source)
-	case source.Path == "" && source.Ref != "":
-		return nil, nil
-	case !j.isInTree(source):
-		j.omit("the sources of Application %s in other repositories", a.name())
-		return nil, nil
+// recordAutomation records the images that Argo CD Image Updater manages for an Application.
+func (j *job) recordAutomation(a application, all []resource) {
+	if images := a.annotation("argocd-image-updater.argoproj.io/image-list"); images != "" {
+		j.result.Automated = append(j.result.Automated, images)
 	}
-	for _, name := range []string{".argocd-source.yaml", ".argocd-source-" + a.name() + ".yaml"} {
-		if yaml.Unmarshal(j.read(path.Join(directory, name)).Content, &source) != nil {
-			return nil, refuse(render.Invalid, "The file %s is not valid YAML in UTF-8. Correct it.", path.Join(directory, name))
+	for _, r := range all {
+		if r.kind() == deployer.KindImageUpdater {
+			j.result.Automated = append(j.result.Automated, deployer.Read[deployer.ImageUpdater](r.fields).ImagesOf(a.name())...)
 		}
 	}
-	if source.Plugin != nil {
+}
+
+// renderArgoPath renders a source in the Tree with the tool that its options or its files select.
+func (j *job) renderArgoPath(a application, source deployer.ApplicationSource) ([]resource, error) {
+	directory := inRepository(source.Path)
+	source, err := j.applySourceFiles(a, directory, source)
+	switch {
+	case err != nil:
+		return nil, err
+	case source.Plugin != nil:
 		return nil, refuse(render.Plugin, "Application %s needs a plugin, which Candor does not run. Set gitOpsRepo.path and yamlPath.", a.name())
-	}
-	if j.isChart(directory) && reflect.ValueOf(source.Kustomize).IsZero() {
+	case hasOptions(source.Directory):
+		return j.renderArgoDirectory(a, directory, source.Directory)
+	case hasOptions(source.Helm) && j.isChart(directory):
 		return j.renderArgoChart(a, source)
-	}
-	j.own(directory)
-	if j.findKustomization(directory) != "" {
-		return j.renderArgoKustomization(a, directory, source.Kustomize)
+	case j.findKustomization(directory) != "":
+		return j.renderArgoKustomization(a, directory, source)
+	case j.isChart(directory):
+		return j.renderArgoChart(a, source)
 	}
 	return j.renderArgoDirectory(a, directory, source.Directory)
 }
 
+func hasOptions(options any) bool { return !deployer.IsEmpty(deployer.Read[any](options)) }
+
+// applySourceFiles returns a source with the overrides in its directory.
+func (j *job) applySourceFiles(a application, directory string, source deployer.ApplicationSource) (deployer.ApplicationSource, error) {
+	files := []string{path.Join(directory, ".argocd-source.yaml")}
+	for _, name := range a.instanceNames() {
+		if file := path.Join(directory, ".argocd-source-"+name+".yaml"); j.stat(file).Path != "" {
+			files = append(files, file)
+			break
+		}
+	}
+	for _, file := range files {
+		var overrides map[string]any
+		err := yaml.Unmarshal(j.read(file).Content, &overrides)
+		if err == nil {
+			source, err = source.Merge(overrides)
+		}
+		if err != nil {
+			return source, invalidYAML(file)
+		}
+		if len(deployer.Unfollowed[deployer.ApplicationSource](overrides)) > 0 {
+			j.omitUnfollowed("the unknown fields in %s", file)
+		}
+	}
+	return source, nil
+}
+
 func (j *job) renderArgoDirectory(a application, directory string, options deployer.DirectoryOptions) ([]resource, error) {
+	j.own(directory)
 	include, includeErr := glob.Compile(cmp.Or(options.Include, "*"))
 	exclude, excludeErr := glob.Compile(options.Exclude)
 	if includeErr != nil || excludeErr != nil {
@@ -106,81 +163,35 @@ func (j *job) renderArgoDirectory(a application, directory string, options deplo
 			return options.Recurse
 		}
 		name = strings.TrimPrefix(name, directory+"/")
-		return include.Match(name) && !exclude.Match(name)
-	})
+		isSelected := include.Match(name) && !exclude.Match(name)
+		if isSelected && path.Ext(name) == ".jsonnet" {
+			j.omit("the Jsonnet files in %s", directory)
+		}
+		return isSelected
+	}, invalidYAML)
 }
 
-func (j *job) renderArgoKustomization(a application, directory string, options deployer.KustomizeOptions) ([]resource, error) {
-	var images []deployer.Image
-	for _, item := range options.Images {
-		var image deployer.Image
-		name, replacement, isRenamed := strings.Cut(item, "=")
-		image.NewName, image.Digest, _ = strings.Cut(cmp.Or(replacement, name), "@")
-		if i := strings.LastIndex(image.NewName, ":"); i > strings.LastIndex(image.NewName, "/") {
-			image.NewName, image.NewTag = image.NewName[:i], image.NewName[i+1:]
-		}
-		image.Name = image.NewName
-		if isRenamed {
-			image.Name = name
-		}
-		images = append(images, image)
-	}
-	o, err := newOverlay(a.resource, options.Overlay, options.Namespace, images)
+func (j *job) renderArgoKustomization(a application, directory string, source deployer.ApplicationSource) ([]resource, error) {
+	j.own(directory)
+	options := source.Kustomize
+	defer j.useCapabilities(options.Capabilities)()
+	o, err := j.newOverlay(a.resource, directory, options.Overlay)
 	if err != nil {
 		return nil, err
+	}
+	o.namespace = options.Namespace
+	for _, argument := range options.Images {
+		o.images = append(o.images, argoImage(a.expand(argument, a.name(), source)))
 	}
 	return j.kustomize(directory, o.apply)
 }
 
-func (j *job) renderArgoChart(a application, source deployer.ApplicationSource) ([]resource, error) {
-	helm := source.Helm
-	r := release{name: a.ReleaseName(source), namespace: cmp.Or(helm.Namespace, a.Spec.Destination.Namespace), apiVersions: helm.APIVersions}
-	if source.IsChart() {
-		r.remote = newChart(source.RemoteChart())
-	} else {
-		r.directory = inRepository(source.Path)
+// useCapabilities replaces the cluster's version and APIs with those that a source sets, until the result is called.
+func (j *job) useCapabilities(c deployer.Capabilities) (restore func()) {
+	original := j.Source
+	j.KubeVersion = cmp.Or(c.KubeVersion, j.KubeVersion)
+	if len(c.APIVersions) > 0 {
+		j.APIVersions = c.APIVersions
 	}
-	var files []string
-	for _, name := range helm.ValueFiles {
-		file := valuesPath(r.directory, name)
-		switch {
-		case strings.Contains(name, "://") || strings.HasPrefix(name, "$") && !j.isReferenceInTree(a, name):
-			j.omit("the values file %s of Application %s", path.Base(file), a.name())
-		case r.remote != nil && !strings.HasPrefix(name, "$"):
-			r.defaults = append(r.defaults, "values.yaml", name)
-		case !helm.IgnoreMissingValueFiles || j.stat(file).Path != "":
-			files = append(files, file)
-		}
-	}
-	for _, file := range files {
-		if err := j.addValuesFile(&r, file); err != nil {
-			return nil, err
-		}
-	}
-	j.ownChart(r.directory, files, helm.ValuesObject != nil || helm.Values != "" || helm.Parameters != nil)
-	if helm.ValuesObject != nil {
-		r.merge(helm.ValuesObject)
-	} else if err := j.addValues(&r, []byte(helm.Values), "Application "+a.name()); err != nil {
-		return nil, err
-	}
-	r.merge(nil)
-	for _, parameter := range helm.Parameters {
-		parse, value := strvals.ParseInto, parameter.Value
-		if parameter.ForceString {
-			parse = strvals.ParseIntoString
-		}
-		if !strings.HasPrefix(value, "{") {
-			value = strings.ReplaceAll(strings.ReplaceAll(value, `\,`, ","), ",", `\,`)
-		}
-		if parse(parameter.Name+"="+value, r.values) != nil {
-			return nil, refuse(render.Invalid, "The parameter %s of Application %s is not valid. Correct it.", parameter.Name, a.name())
-		}
-	}
-	return j.renderChart(r)
-}
-
-// isReferenceInTree reports whether a values file of the form $ref/path is in the repository that is rendered.
-func (j *job) isReferenceInTree(a application, file string) bool {
-	i := a.Spec.Referenced(file)
-	return i >= 0 && j.isInTree(a.Spec.AllSources()[i]) && j.stat(".").Path != ""
+	return func() { j.Source = original }
 }

@@ -7,49 +7,51 @@ import (
 	"cmp"
 	"maps"
 	"path"
+	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/fluxcd/pkg/envsubst"
-	"helm.sh/helm/v4/pkg/strvals"
 	"sigs.k8s.io/kustomize/api/types"
 
 	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
+// variableUse matches a variable with its default. The group is its name.
+var variableUse = regexp.MustCompile(`\$\{(\w+)[^}]*\}`)
+
 // renderFluxKustomization follows kustomize-controller. The namespace applies if the resource has none.
 func (j *job) renderFluxKustomization(r resource, namespace string) ([]resource, error) {
-	spec, err := decode[deployer.KustomizationSpec](r, r.fields["spec"])
+	spec, err := follow[deployer.KustomizationSpec](j, r)
 	if err != nil {
 		return nil, err
 	}
-	o, err := newOverlay(r, spec.Overlay, spec.TargetNamespace, spec.Images)
-	if err != nil {
-		return nil, err
+	for _, rule := range spec.Ignore {
+		j.omitIgnored(r, "spec.ignore", rule.Paths)
 	}
 	directory := inRepository(spec.Path)
 	j.own(directory)
+	o, err := j.newOverlay(r, directory, spec.Overlay)
+	if err != nil {
+		return nil, err
+	}
+	o.namespace = spec.TargetNamespace
+	o.images = fluxImages(spec.Images)
 	all, err := j.buildFluxDirectory(directory, o)
 	if err != nil {
 		return nil, err
 	}
-	variables := j.readVariables(spec.PostBuild, cmp.Or(r.namespace(), namespace))
-	if len(variables) == 0 {
+	if spec.Force {
+		for _, one := range all {
+			one.annotate(recreatedAnnotation, "true")
+		}
+	}
+	postBuild := spec.PostBuild
+	if len(postBuild.Substitute)+len(postBuild.SubstituteFrom) == 0 && postBuild.SubstituteStrategy != "Always" {
 		return all, nil
 	}
-	for i, one := range all {
-		const key = "kustomize.toolkit.fluxcd.io/substitute"
-		if text(one.fields, "metadata", "labels", key) == "disabled" || text(one.fields, "metadata", "annotations", key) == "disabled" {
-			continue
-		}
-		substituted, err := envsubst.Eval(string(encodeResources(all[i:i+1])), func(name string) (string, bool) { return variables[name], true })
-		parsed, parseErr := parseResources([]byte(substituted))
-		if err != nil || parseErr != nil || len(parsed) != 1 {
-			return nil, refuse(render.Invalid, "The variables in %s %s cannot be substituted. Check postBuild of Kustomization %s.", one.kind(), one.name(), r.name())
-		}
-		all[i].fields = parsed[0].fields
-	}
-	return all, nil
+	return all, substitute(r, all, j.readVariables(postBuild, cmp.Or(r.namespace(), namespace), all))
 }
 
 // buildFluxDirectory builds a directory. If it has no kustomization, Flux generates one that lists the manifests and kustomizations below it.
@@ -64,6 +66,10 @@ func (j *job) buildFluxDirectory(directory string, o overlay) ([]resource, error
 			return false
 		}
 		return isDir || path.Ext(name) != ".json"
+	}, func(string) error {
+		// Flux fails on such a file, so its source usually excludes it, as with .sourceignore.
+		j.omit("the files in %s that are not valid YAML", directory)
+		return nil
 	})
 	if err != nil {
 		return nil, err
@@ -74,140 +80,85 @@ func (j *job) buildFluxDirectory(directory string, o overlay) ([]resource, error
 	})
 }
 
-func (j *job) readVariables(postBuild deployer.PostBuild, namespace string) map[string]string {
-	all := map[string]string{}
-	for _, reference := range postBuild.SubstituteFrom {
-		data := j.readData(reference, namespace, "variables")
-		for name := range data {
-			all[name] = text(data, name)
+func substitute(kustomization resource, all []resource, variables map[string]string) error {
+	const key = "kustomize.toolkit.fluxcd.io/substitute"
+	for i, one := range all {
+		if text(one.fields, "metadata", "labels", key) == "disabled" || one.annotation(key) == "disabled" {
+			continue
+		}
+		substituted, err := envsubst.Eval(string(encodeResources(all[i:i+1])), func(name string) (string, bool) {
+			return strings.ReplaceAll(variables[name], "\n", ""), true
+		})
+		parsed, parseErr := parseResources([]byte(substituted))
+		if err != nil || parseErr != nil || len(parsed) != 1 {
+			return refuse(render.Invalid, "The variables in %s %s cannot be substituted. Check postBuild of Kustomization %s.",
+				one.kind(), one.name(), kustomization.name())
+		}
+		all[i].fields = parsed[0].fields
+	}
+	return nil
+}
+
+// readVariables returns the variables for the given resources.
+func (j *job) readVariables(postBuild deployer.PostBuild, namespace string, all []resource) map[string]string {
+	var sources []data
+	variables := map[string]string{}
+	// setBy has the index of the source whose value is in effect.
+	setBy := map[string]int{}
+	for i, reference := range postBuild.SubstituteFrom {
+		sources = append(sources, j.readData(reference, namespace))
+		for name, value := range sources[i].values {
+			variables[name] = value
+			setBy[name] = i
 		}
 	}
-	maps.Copy(all, postBuild.Substitute)
-	variables := map[string]string{}
-	for name, value := range all {
-		variables[name] = strings.ReplaceAll(value, "\n", "")
+	for name, value := range postBuild.Substitute {
+		variables[name] = value
+		setBy[name] = len(sources)
 	}
-	if len(postBuild.SubstituteFrom) > 0 {
-		variables[""] = "" // Flux substitutes even if Candor can read none of the variables
+	uses := variableUse.FindAllStringSubmatch(string(encodeResources(all)), -1)
+	for i, source := range sources {
+		if source.values != nil {
+			continue
+		}
+		var outranked []string
+		for _, use := range uses {
+			if name := use[1]; setBy[name] <= i && source.mayHave(name) {
+				outranked = append(outranked, use[0], variables[name])
+			}
+		}
+		j.omitAbove(outranked, "variables from %s", source.name)
 	}
 	return variables
 }
 
-// readData returns the data of a ConfigMap. It returns nil for a Secret, and for a ConfigMap that is not known.
-func (j *job) readData(reference deployer.DataReference, namespace, purpose string) map[string]any {
-	kind, name := reference.Kind, reference.Name
-	found := j.lookUp(kind, namespace, name)
-	switch {
-	case found != nil && found.fields["sops"] != nil:
-		j.omit("%s from %s %s, which is encrypted with SOPS", purpose, kind, name)
-	case found == nil || kind != "ConfigMap":
-		j.omit("%s from %s %s", purpose, kind, name)
-	default:
-		return fieldsOf(found.fields, "data")
-	}
-	return nil
+// data is a ConfigMap or a Secret.
+type data struct {
+	name string
+	// values is nil unless the resource is a known ConfigMap without encryption.
+	values map[string]string
+	// keys is set if the resource is in Git, because encryption does not hide its keys.
+	keys []string
 }
 
-// renderHelmRelease follows helm-controller. The namespace applies if the resource has none.
-func (j *job) renderHelmRelease(hr resource, namespace string) ([]resource, error) {
-	typed, err := decode[deployer.HelmRelease](hr, hr.fields)
-	if err != nil {
-		return nil, err
-	}
-	typed.Metadata.Namespace = cmp.Or(hr.namespace(), namespace)
-	spec := typed.Spec
-	r := release{name: typed.ReleaseName(), namespace: typed.ReleaseNamespace()}
-	if err := j.findFluxChart(&r, typed); err != nil {
-		return nil, err
-	}
-	var assignments []string
-	for _, reference := range spec.ValuesFrom {
-		content := text(j.readData(reference, typed.Metadata.Namespace, "values"), cmp.Or(reference.ValuesKey, "values.yaml"))
-		if reference.TargetPath != "" && content != "" {
-			assignments = append(assignments, reference.TargetPath+"="+content)
-		} else if err := j.addValues(&r, []byte(content), "ConfigMap "+reference.Name); err != nil {
-			return nil, err
-		}
-	}
-	r.merge(spec.Values)
-	// A value with a targetPath overrides the inline values too.
-	for _, assignment := range assignments {
-		if strvals.ParseInto(assignment, r.values) != nil {
-			return nil, refuse(render.Invalid, "A targetPath of HelmRelease %s or its value is not valid. Correct it.", hr.name())
-		}
-	}
-	if hr.fields["sops"] != nil {
-		j.omit("the values of HelmRelease %s that are encrypted with SOPS", hr.name())
-	}
-	all, err := j.renderChart(r)
-	if err != nil {
-		return nil, err
-	}
-	for _, postRenderer := range spec.PostRenderers {
-		o, err := newOverlay(hr, deployer.Overlay{Patches: postRenderer.Kustomize.Patches}, "", postRenderer.Kustomize.Images)
-		if err != nil {
-			return nil, err
-		}
-		all, err = j.transform("postRenderers", all, o.apply)
-		if err != nil {
-			return nil, err
-		}
-	}
-	return all, nil
-}
+func (d data) mayHave(key string) bool { return d.keys == nil || slices.Contains(d.keys, key) }
 
-// findFluxChart sets the chart of a release.
-func (j *job) findFluxChart(r *release, hr deployer.HelmRelease) error {
-	reference := hr.ChartSource()
-	spec := hr.Spec.Chart.Spec
-	if reference.Kind == deployer.KindHelmChart {
-		var err error
-		spec, err = readSource[deployer.HelmChartSpec](j, hr, reference)
-		if err != nil {
-			return err
-		}
-		reference.Kind = spec.SourceRef.Kind
-		reference.Name = spec.SourceRef.Name
-	}
-	r.defaults = spec.ValuesFiles
-	if reference.Kind != deployer.KindGitRepository {
-		source, err := readSource[deployer.SourceSpec](j, hr, reference)
-		r.remote = newChart(source.HelmChart(spec))
-		if reference.Kind == deployer.KindOCIRepository {
-			r.remote = newChart(source.OCIChart())
-		}
-		if name := source.SecretRef.Name; name != "" {
-			r.remote.Secret = reference.Namespace + "/" + name
-		}
-		return err
-	}
-	r.directory = inRepository(spec.Chart)
-	if spec.ReconcileStrategy != "Revision" {
-		j.result.Frozen = append(j.result.Frozen, j.stat(r.directory).Path)
-	}
-	for _, file := range r.defaults {
-		if spec.IgnoreMissingValuesFiles && j.stat(file).Path == "" {
-			continue
-		}
-		if err := j.addValuesFile(r, inRepository(file)); err != nil {
-			return err
-		}
-	}
-	j.ownChart(r.directory, r.defaults, true)
-	return nil
-}
-
-// readSource returns the spec of a resource that leads to the chart of a HelmRelease.
-func readSource[Spec any](j *job, hr deployer.HelmRelease, reference deployer.Reference) (Spec, error) {
-	found := j.lookUp(reference.Kind, reference.Namespace, reference.Name)
+func (j *job) readData(reference deployer.DataReference, namespace string) data {
+	d := data{name: reference.Kind + " " + reference.Name}
+	found := j.lookUp(reference.Kind, namespace, reference.Name)
 	if found == nil {
-		var none Spec
-		return none, refuse(render.ChartUnavailable, "Candor cannot find %s %s, which has the chart of HelmRelease %s. "+
-			"If Flux runs in another cluster, add its file to gitOpsRepo.paths.", reference.Kind, reference.Name, hr.Metadata.Name)
+		return d
 	}
-	return decode[Spec](*found, found.fields["spec"])
-}
-
-func newChart(c deployer.Chart) *render.Chart {
-	return &render.Chart{Repository: c.Repository, Name: c.Name, Version: c.Version, Digest: c.Digest}
+	d.keys = slices.Collect(maps.Keys(fieldsOf(found.fields, "data")))
+	d.keys = slices.AppendSeq(d.keys, maps.Keys(fieldsOf(found.fields, "stringData")))
+	switch {
+	case found.fields["sops"] != nil:
+		d.name += ", which is encrypted with SOPS"
+	case reference.Kind == "ConfigMap":
+		d.values = map[string]string{}
+		for _, key := range d.keys {
+			d.values[key] = text(found.fields, "data", key)
+		}
+	}
+	return d
 }

@@ -6,6 +6,7 @@ package renderer
 import (
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"text/template"
 	"time"
@@ -16,12 +17,16 @@ import (
 // certificate has the fields of the certificates that templates generate.
 type certificate struct{ Cert, Key string }
 
-// templateFunctions replaces the functions whose results vary, so that two renderings differ only if their inputs do.
-func (j *job) templateFunctions() template.FuncMap {
+// templateFunctions replaces the functions whose results vary, so that two renderings differ only if their inputs do. The
+// times and the random texts differ between revisions.
+func (j *job) templateFunctions(revision int) template.FuncMap {
+	offset := revision - 1
 	functions := template.FuncMap{
-		"now":     func() time.Time { return time.Unix(0, 0).UTC() },
-		"uuidv4":  func() string { return "00000000-0000-4000-8000-000000000000" },
-		"randInt": func(low, _ int) int { return low },
+		"now": func() time.Time { return time.Unix(int64(offset)*1e9, 0).UTC() },
+		"uuidv4": func() string {
+			return strings.ReplaceAll("x0000000-0000-4000-8000-00000000000x", "x", strconv.Itoa(offset))
+		},
+		"randInt": func(low, high int) int { return max(low, min(low+offset, high-1)) },
 		"shuffle": func(text string) string { return text },
 		"keys": func(all ...map[string]any) []string {
 			keys := []string{}
@@ -43,7 +48,7 @@ func (j *job) templateFunctions() template.FuncMap {
 		},
 	}
 	for _, name := range []string{"randAlphaNum", "randAlpha", "randAscii", "randNumeric", "randBytes"} {
-		functions[name] = func(length int) string { return strings.Repeat("x", length) }
+		functions[name] = func(length int) string { return strings.Repeat(string(rune('x'+offset)), length) }
 	}
 	for _, name := range []string{"genPrivateKey", "bcrypt", "htpasswd", "encryptAES"} {
 		functions[name] = func(...any) string { return "generated" }

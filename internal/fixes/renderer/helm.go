@@ -39,11 +39,23 @@ type release struct {
 	directory   string
 	values      map[string]any
 	apiVersions []string
-	// defaults are the files in a remote chart that replace its values.yaml.
-	defaults []string
+
+	// load sets chart, and downloaded, which maps the aliases of dependencies to their charts.
+	chart      *chartv2.Chart
+	downloaded map[string]*render.Chart
 }
 
 func (r *release) merge(values map[string]any) { r.values = loader.MergeMaps(r.values, values) }
+
+// readPackaged returns a file of the chart. The boolean is false if there is none.
+func (r *release) readPackaged(name string) ([]byte, bool) {
+	for _, file := range r.chart.Raw {
+		if file.Name == path.Clean(name) {
+			return file.Data, true
+		}
+	}
+	return nil, false
+}
 
 func (j *job) isChart(directory string) bool {
 	return j.stat(path.Join(directory, "Chart.yaml")).Path != ""
@@ -63,35 +75,56 @@ func (j *job) addValues(r *release, content []byte, description string) error {
 	case err != nil:
 		return refuse(render.Invalid, "The values in %s are not valid YAML in UTF-8. Correct them.", description)
 	case field(values, "sops", "mac") != nil:
-		j.omit("%s, which is encrypted with SOPS", description)
+		j.omitValues(r, values, "%s, which is encrypted with SOPS", description)
 	default:
 		r.merge(values)
 	}
 	return nil
 }
 
-// renderChart returns the resources of a release, without its tests.
-func (j *job) renderChart(r release) ([]resource, error) {
-	remote := map[string]*render.Chart{}
-	chart, err := j.loadRelease(r, remote)
-	if err != nil {
-		return nil, err
+// renderChart returns the resources of a loaded release, without its tests.
+func (j *job) renderChart(r *release) ([]resource, error) {
+	r.merge(nil)
+	if chartutil.ProcessDependencies(r.chart, r.values) != nil {
+		return nil, valuesDoNotFit(r.chart)
 	}
+	all, err := j.renderRevision(r, 1)
+	if err != nil || !slices.ContainsFunc(all, isFixedJob) {
+		return all, err
+	}
+	// A chart can name a Job after the revision, the time or a random number. Each upgrade then creates another Job.
+	upgraded, err := j.renderRevision(r, 2)
+	for _, one := range all {
+		if err == nil && isFixedJob(one) && findResource(upgraded, one.kind(), one.namespace(), one.name(), one.group()) == nil {
+			one.annotate(recreatedAnnotation, "true")
+		}
+	}
+	return all, nil
+}
+
+func valuesDoNotFit(chart *chartv2.Chart) error {
+	return refuse(render.Invalid, "The values do not fit chart %s. Run helm template to see the error.", chart.Name())
+}
+
+func (j *job) renderRevision(r *release, revision int) ([]resource, error) {
+	chart := r.chart
 	capabilities, err := j.capabilities(chart, r.apiVersions)
 	if err != nil {
 		return nil, err
 	}
-	options := common.ReleaseOptions{Name: cmp.Or(r.name, "release-name"), Namespace: cmp.Or(r.namespace, "default"), Revision: 1, IsInstall: true}
-	r.merge(nil)
-	dependenciesErr := chartutil.ProcessDependencies(chart, r.values)
+	options := common.ReleaseOptions{
+		Name: cmp.Or(r.name, "release-name"), Namespace: cmp.Or(r.namespace, "default"), Revision: revision, IsInstall: revision == 1, IsUpgrade: revision > 1,
+	}
 	values, err := commonutil.ToRenderValuesWithSchemaValidation(chart, r.values, options, capabilities, true)
-	if dependenciesErr != nil || err != nil {
-		return nil, refuse(render.Invalid, "The values do not fit chart %s. Run helm template to see the error.", chart.Name())
+	if err != nil {
+		return nil, valuesDoNotFit(chart)
 	}
 	coalesced, _ := values["Values"].(common.Values)
 	rejected := validateValues(chart, coalesced, "")
-	j.result.SchemaErrors = append(j.result.SchemaErrors, rejected...)
-	files, err := engine.Engine{CustomTemplateFuncs: j.templateFunctions()}.RenderWithContext(context.Background(), chart, values)
+	if options.IsInstall {
+		j.result.SchemaErrors = append(j.result.SchemaErrors, rejected...)
+	}
+	files, err := engine.Engine{CustomTemplateFuncs: j.templateFunctions(revision)}.RenderWithContext(context.Background(), chart, values)
 	switch {
 	case err == nil:
 	case readsEnvironment.MatchString(err.Error()):
@@ -113,7 +146,7 @@ func (j *job) renderChart(r release) ([]resource, error) {
 		}
 		delete(files, file)
 		for _, one := range found {
-			one.chart = cmp.Or(r.remote, remoteDependency(file, remote))
+			one.chart = cmp.Or(r.remote, remoteDependency(file, r.downloaded))
 			if !strings.HasPrefix(text(one.fields, "metadata", "annotations", "helm.sh/hook"), "test") {
 				all = append(all, one)
 			}
@@ -158,27 +191,15 @@ func (j *job) capabilities(chart *chartv2.Chart, apiVersions []string) (*common.
 	return capabilities, nil
 }
 
-func (j *job) loadRelease(r release, remote map[string]*render.Chart) (*chartv2.Chart, error) {
-	if r.remote == nil {
-		return j.loadDirectory(r.directory, 0, remote)
+// load reads or downloads the chart of a release. Call it before adding values.
+func (j *job) load(r *release) (err error) {
+	r.downloaded = map[string]*render.Chart{}
+	if r.remote != nil {
+		r.chart, err = j.download(r.remote)
+	} else {
+		r.chart, err = j.loadDirectory(r.directory, 0, r.downloaded)
 	}
-	chart, err := j.download(r.remote)
-	if err != nil || len(r.defaults) == 0 {
-		return chart, err
-	}
-	var defaults release
-	for _, name := range r.defaults {
-		for _, file := range chart.Raw {
-			if file.Name != path.Clean(name) {
-				continue
-			}
-			if err := j.addValues(&defaults, file.Data, name); err != nil {
-				return nil, err
-			}
-		}
-	}
-	chart.Values = defaults.values
-	return chart, nil
+	return err
 }
 
 func (j *job) download(remote *render.Chart) (*chartv2.Chart, error) {

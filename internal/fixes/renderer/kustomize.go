@@ -109,15 +109,11 @@ func (f *fileSystem) build(description string) ([]resource, error) {
 // generate writes resources to the generatedFile of a directory.
 func (f *fileSystem) generate(directory string, all []resource) {
 	for _, r := range all {
-		metadata := fieldsOf(r.fields, "metadata")
-		if r.chart == nil || metadata == nil {
-			continue
+		if r.chart != nil {
+			key := r.chart.Repository + "/" + r.chart.Name + ":" + r.chart.Version
+			f.charts[key] = r.chart
+			r.annotate(chartAnnotation, key)
 		}
-		if fieldsOf(metadata, "annotations") == nil {
-			metadata["annotations"] = map[string]any{}
-		}
-		key := r.chart.Repository + "/" + r.chart.Name + ":" + r.chart.Version
-		f.charts[key], fieldsOf(metadata, "annotations")[chartAnnotation] = r.chart, key
 	}
 	f.generated[path.Join(directory, generatedFile)] = encodeResources(all)
 }
@@ -217,7 +213,7 @@ func (j *job) inflate(directory string, k *types.Kustomization, chart types.Helm
 	if k.HelmGlobals != nil {
 		home = cmp.Or(k.HelmGlobals.ChartHome, home)
 	}
-	r := release{name: chart.ReleaseName, namespace: cmp.Or(chart.Namespace, k.Namespace), apiVersions: chart.ApiVersions}
+	r := &release{name: chart.ReleaseName, namespace: cmp.Or(chart.Namespace, k.Namespace), apiVersions: chart.ApiVersions}
 	r.directory = path.Join(directory, home, chart.Name)
 	if chart.Repo != "" && chart.Version != "" {
 		r.directory = path.Join(directory, home, chart.Name+"-"+chart.Version, chart.Name)
@@ -225,11 +221,14 @@ func (j *job) inflate(directory string, k *types.Kustomization, chart types.Helm
 	if chart.Repo != "" && !j.isChart(r.directory) {
 		r.remote = &render.Chart{Repository: chart.Repo, Name: chart.Name, Version: chart.Version}
 	}
+	if err := j.load(r); err != nil {
+		return nil, err
+	}
 	if chart.ValuesMerge == "merge" {
 		r.merge(chart.ValuesInline)
 	}
 	if chart.ValuesFile != "" && (chart.ValuesMerge != "replace" || len(chart.ValuesInline) == 0) {
-		if err := j.addValuesFile(&r, path.Join(directory, chart.ValuesFile)); err != nil {
+		if err := j.addValuesFile(r, path.Join(directory, chart.ValuesFile)); err != nil {
 			return nil, err
 		}
 	}
@@ -237,7 +236,7 @@ func (j *job) inflate(directory string, k *types.Kustomization, chart types.Helm
 		r.merge(chart.ValuesInline)
 	}
 	for _, file := range chart.AdditionalValuesFiles {
-		if err := j.addValuesFile(&r, path.Join(directory, file)); err != nil {
+		if err := j.addValuesFile(r, path.Join(directory, file)); err != nil {
 			return nil, err
 		}
 	}

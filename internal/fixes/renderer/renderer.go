@@ -29,6 +29,10 @@ type job struct {
 	output *json.Encoder
 	// rendered has the resources of all steps so far.
 	rendered []resource
+	// unfollowed names the omitted inputs that can override any value.
+	unfollowed []string
+	// generator is the ApplicationSet that generates the next link, or nil.
+	generator *generator
 	// usedNetwork is true if Kustomize has tried to download a file.
 	usedNetwork bool
 }
@@ -52,6 +56,7 @@ func Serve(input io.Reader, output io.Writer, confine func(time.Duration) error)
 	if err != nil {
 		return err
 	}
+	j.outrankEverything()
 	s := newSummarizer(task.Versions)
 	j.result.Parents, j.result.Objects = s.summarize(j.rendered[:len(j.rendered)-len(last)]), s.summarize(last)
 	return j.output.Encode(render.Message{Rendering: &j.result})
@@ -70,20 +75,16 @@ func (j *job) renderSource() ([]resource, error) {
 		return nil, err
 	}
 	j.rendered = last
-	for _, given := range j.Chain {
-		link := resource{fields: given}
-		if inGit := findResource(last, link.kind(), link.namespace(), link.name(), link.group()); inGit != nil {
-			link = *inGit
-		}
-		switch link.kind() {
-		case deployer.KindKustomization:
-			last, err = j.renderFluxKustomization(link, resource{fields: given}.namespace())
-		case deployer.KindHelmRelease:
-			last, err = j.renderHelmRelease(link, resource{fields: given}.namespace())
-		case deployer.KindApplication:
-			last, err = j.renderApplication(link)
-		default:
-			err = refuse(render.Invalid, "Candor cannot render a %s.", link.kind())
+	for _, name := range j.Unfollowed {
+		j.omitUnfollowed("%s", name)
+	}
+	for i, fields := range j.Chain {
+		given := resource{fields: fields}
+		last, err = j.renderLink(given, last)
+		if _, isRefusal := errors.AsType[*render.Error](err); isRefusal && i < j.Optional {
+			j.omit("the files of %s %s, which Candor cannot render", given.kind(), given.name())
+			j.usedNetwork = false
+			continue
 		}
 		if err != nil {
 			return nil, err
@@ -93,9 +94,27 @@ func (j *job) renderSource() ([]resource, error) {
 	return last, nil
 }
 
+// renderLink renders an item of the Chain. previous has the resources of the step before it.
+func (j *job) renderLink(given resource, previous []resource) ([]resource, error) {
+	link := given
+	if inGit := findResource(previous, given.kind(), given.namespace(), given.name(), given.group()); inGit != nil {
+		link = *inGit
+	}
+	switch link.kind() {
+	case deployer.KindKustomization:
+		return j.renderFluxKustomization(link, given.namespace())
+	case deployer.KindHelmRelease:
+		return j.renderHelmRelease(link, given.namespace())
+	case deployer.KindApplicationSet:
+		return nil, j.readApplicationSet(link, given)
+	case deployer.KindApplication:
+		return j.renderApplication(j.generator.regenerate(link))
+	}
+	return nil, refuse(render.Invalid, "Candor cannot render a %s.", link.kind())
+}
+
 // renderRoot renders the Source's Path or Chart.
 func (j *job) renderRoot() ([]resource, error) {
-	r := release{name: j.ReleaseName, namespace: j.Namespace, remote: j.Chart, directory: j.Path}
 	switch {
 	case j.Chart == nil && j.Path == "":
 		return nil, nil
@@ -104,10 +123,14 @@ func (j *job) renderRoot() ([]resource, error) {
 		if j.findKustomization(j.Path) != "" {
 			return j.kustomize(j.Path, nil)
 		}
-		return j.readManifests(j.Path, func(string, bool) bool { return true })
+		return j.readManifests(j.Path, func(string, bool) bool { return true }, invalidYAML)
+	}
+	r := &release{name: j.ReleaseName, namespace: j.Namespace, remote: j.Chart, directory: j.Path}
+	if err := j.load(r); err != nil {
+		return nil, err
 	}
 	for _, file := range j.ValuesFiles {
-		if err := j.addValuesFile(&r, file); err != nil {
+		if err := j.addValuesFile(r, file); err != nil {
 			return nil, err
 		}
 	}
@@ -147,12 +170,6 @@ func (j *job) ownChart(directory string, valuesFiles []string, hasInlineValues b
 	}
 	for _, file := range valuesFiles {
 		j.own(file)
-	}
-}
-
-func (j *job) omit(format string, arguments ...any) {
-	if text := fmt.Sprintf(format, arguments...); !slices.Contains(j.result.Omitted, text) {
-		j.result.Omitted = append(j.result.Omitted, text)
 	}
 }
 

@@ -34,6 +34,21 @@ func (r resource) name() string      { return text(r.fields, "metadata", "name")
 func (r resource) namespace() string { return text(r.fields, "metadata", "namespace") }
 func (r resource) group() string     { return path.Dir(text(r.fields, "apiVersion")) }
 
+func (r resource) annotation(key string) string {
+	return text(r.fields, "metadata", "annotations", key)
+}
+
+func (r resource) annotate(key, value string) {
+	metadata := fieldsOf(r.fields, "metadata")
+	if metadata == nil {
+		return
+	}
+	if fieldsOf(metadata, "annotations") == nil {
+		metadata["annotations"] = map[string]any{}
+	}
+	fieldsOf(metadata, "annotations")[key] = value
+}
+
 // field returns a nested value, or nil.
 func field(value any, keys ...string) any {
 	for _, key := range keys {
@@ -153,19 +168,24 @@ func (j *job) walk(name string, depth int, include func(name string, isDir bool)
 	return nil
 }
 
-// readManifests returns the resources in a file, or in the YAML and JSON files below a directory. It skips hidden entries.
-func (j *job) readManifests(name string, include func(name string, isDir bool) bool) ([]resource, error) {
+// readManifests returns the resources in a file, or in the YAML and JSON files below a directory. It skips hidden entries. If a file is not
+// valid, it returns the result of onInvalid unless that is nil.
+func (j *job) readManifests(name string, include func(name string, isDir bool) bool, onInvalid func(name string) error) ([]resource, error) {
 	var all []resource
 	err := j.walk(name, 0, func(name string, isDir bool) bool {
 		isManifest := slices.Contains([]string{".yaml", ".yml", ".json"}, path.Ext(name))
-		return !strings.HasPrefix(path.Base(name), ".") && (isDir || isManifest) && include(name, isDir)
+		return !strings.HasPrefix(path.Base(name), ".") && include(name, isDir) && (isDir || isManifest)
 	}, func(name string, content []byte) error {
 		found, err := parseResources(content)
 		if err != nil {
-			return refuse(render.Invalid, "The file %s is not valid YAML in UTF-8. Correct it.", name)
+			return onInvalid(name)
 		}
 		all = append(all, found...)
 		return nil
 	})
 	return all, err
+}
+
+func invalidYAML(file string) error {
+	return refuse(render.Invalid, "The file %s is not valid YAML in UTF-8. Correct it.", file)
 }

@@ -74,21 +74,25 @@ func (s *summarizer) summarize(all []resource) []render.Object {
 			s.object.Images = nil
 		}
 		if s.object.Deploys != nil {
-			s.object.Deploys.Hash = hashWithConfigMaps(r, all)
+			s.object.Deploys.Hash = hashWithInputs(r, all)
 		}
 		s.object.Operands, s.object.ImageHints = findOperands(r)
-		if r.group() == "apps" {
-			// These fields are immutable, so they must not repeat the version.
-			fmt.Fprint(s.hash, field(r.fields, "spec", "selector"), field(r.fields, "spec", "volumeClaimTemplates"))
-		}
+		s.object.Immutable = hashImmutable(r)
 		s.object.Hash = fmt.Sprintf("%.16x", s.hash.Sum(nil))
 		objects = append(objects, *s.object)
 	}
 	return objects
 }
 
-func hashWithConfigMaps(r resource, all []resource) string {
+// hashWithInputs returns the value of render.Target.Hash.
+func hashWithInputs(r resource, all []resource) string {
 	inputs := []resource{r}
+	if r.kind() == deployer.KindHelmRelease {
+		source := deployer.Read[deployer.HelmRelease](r.fields).ChartSource()
+		if found := findResource(all, source.Kind, source.Namespace, source.Name, deployer.GroupSource); found != nil {
+			inputs = append(inputs, *found)
+		}
+	}
 	for _, reference := range slices.Concat(list(r.fields, "spec", "valuesFrom"), list(r.fields, "spec", "postBuild", "substituteFrom")) {
 		if found := findResource(all, "ConfigMap", r.namespace(), text(reference, "name"), ""); found != nil {
 			inputs = append(inputs, *found)
@@ -187,6 +191,8 @@ func targetOf(r resource) *render.Target {
 			}
 		}
 		return target
+	case deployer.GroupArgo + "/" + deployer.KindApplicationSet:
+		return &render.Target{}
 	}
 	return nil
 }

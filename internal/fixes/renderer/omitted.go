@@ -1,0 +1,114 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package renderer
+
+import (
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	chartv2 "helm.sh/helm/v4/pkg/chart/v2"
+
+	"github.com/candor-dev/candor/internal/fixes/deployer"
+)
+
+// imageField matches a JSON pointer or a jq path that leads to an image.
+var imageField = regexp.MustCompile(`[/.]image$|[/.](containers|initContainers)(/\d+|\[[^]]*\]\??)?$`)
+
+// omit records an input that was not available, and that overrides no value in Git.
+func (j *job) omit(format string, arguments ...any) {
+	if name := fmt.Sprintf(format, arguments...); !slices.Contains(j.result.Omitted, name) {
+		j.result.Omitted = append(j.result.Omitted, name)
+	}
+}
+
+// omitAbove records an input that was not available, and that can override the given values.
+func (j *job) omitAbove(outranked any, format string, arguments ...any) {
+	name := fmt.Sprintf(format, arguments...)
+	j.omit("%s", name)
+	if j.result.Outranked == nil {
+		j.result.Outranked = map[string]string{}
+	}
+	j.result.Outranked[name] = hashOf(j.result.Outranked[name], outranked)
+}
+
+// omitUnfollowed records an input whose effect is not known.
+func (j *job) omitUnfollowed(format string, arguments ...any) {
+	j.omit(format, arguments...)
+	j.unfollowed = append(j.unfollowed, fmt.Sprintf(format, arguments...))
+}
+
+// outrankEverything completes the records of omitUnfollowed, after the last step.
+func (j *job) outrankEverything() {
+	if len(j.unfollowed) == 0 {
+		return
+	}
+	everything := hashOf(encodeResources(j.rendered))
+	for _, name := range j.unfollowed {
+		j.omitAbove(everything, "%s", name)
+	}
+	j.result.LooseValues = nil
+}
+
+// follow returns the spec of a resource of Flux or Argo CD, and omits the fields that the type does not know.
+func follow[Spec any](j *job, r resource) (Spec, error) {
+	for _, name := range deployer.Unfollowed[Spec](r.fields["spec"]) {
+		j.omitUnfollowed("%s of %s %s", name, r.kind(), r.name())
+	}
+	return decode[Spec](r, r.fields["spec"])
+}
+
+// omitIgnored omits a rule that keeps Flux or Argo CD from applying a changed image.
+func (j *job) omitIgnored(r resource, rule string, paths []string) {
+	if slices.ContainsFunc(paths, imageField.MatchString) {
+		j.omitUnfollowed("%s of %s %s", rule, r.kind(), r.name())
+	}
+}
+
+// omitValues records values that would be merged next. keys is nil unless their structure is known.
+func (j *job) omitValues(r *release, keys map[string]any, format string, arguments ...any) {
+	outranked := []any{selectKeys(r.values, keys)}
+	if r.remote == nil {
+		outranked = append(outranked, defaultsInGit(r.chart))
+	}
+	j.omitAbove(outranked, format, arguments...)
+}
+
+// selectKeys returns the parts of a value that another one with the given keys would replace.
+func selectKeys(value any, keys map[string]any) any {
+	if keys == nil {
+		return value
+	}
+	selected := map[string]any{}
+	for key := range keys {
+		selected[key] = selectKeys(field(value, key), fieldsOf(keys, key))
+	}
+	return selected
+}
+
+// defaultsInGit hashes the parts of a chart that can set a tag, except for those of dependencies from a chart repository.
+func defaultsInGit(chart *chartv2.Chart) string {
+	dependencies := map[string]string{}
+	for _, inner := range chart.Dependencies() {
+		isDownloaded := slices.ContainsFunc(chart.Metadata.Dependencies, func(d *chartv2.Dependency) bool {
+			return d.Name == inner.Name() && d.Repository != "" && !strings.HasPrefix(d.Repository, "file://")
+		})
+		if !isDownloaded {
+			dependencies[inner.Name()] = defaultsInGit(inner)
+		}
+	}
+	templates := map[string][]byte{}
+	for _, file := range chart.Templates {
+		templates[file.Name] = file.Data
+	}
+	return hashOf(chart.Values, templates, chart.Metadata.Version, chart.Metadata.AppVersion, dependencies)
+}
+
+func hashOf(values ...any) string {
+	encoded, _ := json.Marshal(values)
+	return fmt.Sprintf("%.16x", sha256.Sum256(encoded))
+}
