@@ -19,6 +19,9 @@ import (
 // closedPrefix starts the body of a pull request that Candor closed.
 const closedPrefix = "<!-- candor closed -->"
 
+// maxListed limits the lists of images and inputs in a body.
+const maxListed = 20
+
 // Title returns the title of a pull request, which is also the subject of its commit.
 func Title(u *candorv1alpha1.ImageUpdate) string {
 	if chart := u.Status.Proposal.Chart; chart != nil {
@@ -69,16 +72,38 @@ func Body(d Description) string {
 	fmt.Fprintf(&b, "The cluster's scanner compared two images of %s.\n\n- Running: %s\n- Proposed: %s\n",
 		code(current.Repository), code(current.Version()), code(proposed.Version()))
 	d.writePlace(&b)
-	if d.Edit.IsVerified {
-		b.WriteString("\nCandor rendered the manifests before and after this change. The affected containers get the proposed image, " +
-			"and nothing else changes but other uses of the image and its version.\n")
-	} else {
-		b.WriteString("\n**This change was not verified by a rendering.** Check that the workload uses the changed value.\n")
-	}
+	d.writeProof(&b)
 	d.writeWarnings(&b)
 	d.writeVulnerabilities(&b)
 	d.writeFooter(&b, "tag")
 	return b.String()
+}
+
+// writeProof states what the renderings have shown about an image.
+func (d Description) writeProof(b *strings.Builder) {
+	if !d.Edit.IsVerified {
+		b.WriteString("\n**This change was not verified by a rendering.** Check that the workload uses the changed value.\n")
+		return
+	}
+	b.WriteString("\nCandor rendered the manifests before and after this change. The affected containers get the proposed image, " +
+		"and nothing else changes but other uses of the image and its version.\n")
+	if len(d.Edit.Companions) > 0 {
+		b.WriteString("\n**These images get the same tag.** Candor has not scanned them, and has not checked that they exist:\n\n")
+		writeList(b, d.Edit.Companions)
+	}
+	if len(d.Edit.Omitted) > 0 {
+		b.WriteString("\nThe renderings lacked these inputs:\n\n")
+		writeList(b, d.Edit.Omitted)
+	}
+}
+
+func writeList[T any](b *strings.Builder, items []T) {
+	for _, item := range items[:min(len(items), maxListed)] {
+		fmt.Fprintf(b, "- %s\n", code(fmt.Sprint(item)))
+	}
+	if more := len(items) - maxListed; more > 0 {
+		fmt.Fprintf(b, "- %d more\n", more)
+	}
 }
 
 func (d Description) writePlace(b *strings.Builder) {
@@ -101,12 +126,21 @@ func (d Description) writePlace(b *strings.Builder) {
 }
 
 func (d Description) writeWarnings(b *strings.Builder) {
-	if d.Edit.IsShared {
+	switch {
+	case d.editsSharedTemplate():
+		fmt.Fprintf(b, "\n**Other environments can change too**, because this pull request edits the template of ApplicationSet %s.\n",
+			code(d.Origin.SharedTemplate))
+	case d.Edit.IsShared:
 		b.WriteString("\n**Other environments can change too**, because this pull request edits a file outside the origin's own directory.\n")
 	}
 	if o := d.Origin; o != nil && o.Git.Branch != "" && o.Git.Branch != d.Base {
 		fmt.Fprintf(b, "\nThe origin deploys the branch %s, so the change takes effect only when it reaches that branch.\n", code(o.Git.Branch))
 	}
+}
+
+// editsSharedTemplate reports whether the edit changes an ApplicationSet that can generate other Applications too.
+func (d Description) editsSharedTemplate() bool {
+	return d.Origin != nil && d.Origin.SharedTemplate != "" && d.Edit.ChangesTemplate
 }
 
 // writeVulnerabilities writes a section for each set that is not empty.

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
@@ -71,14 +72,29 @@ func (e *experiment) proposeChart(ctx context.Context, q ChartQuery) (Result, er
 		return Result{}, err
 	}
 	if kept == nil {
-		return Result{}, refuse(NotFound, "No value in the files that %s reads changes chart %s from %s to a version %s that can be rendered. "+
-			"Change the version yourself.", r, current.Name, q.Current.Version, q.Proposed.Version)
+		return Result{}, refuse(NotFound, "No value in the files that %s reads changes chart %s from %s to a version %s that can be rendered. %s",
+			r, current.Name, q.Current.Version, q.Proposed.Version, remedyForChart(r))
+	}
+	if other := findOtherRelease(r, changed[0]); other != "" {
+		return Result{}, refuse(NotEditable, "An edit of %s would also change %s, whose images were not compared. "+
+			"Give each release a version of its own, or change the version yourself.", enumerate(kept), other)
 	}
 	if unexpected := findUnscanned(r, changed[0], q.Images); unexpected != "" {
 		return Result{}, refuse(NotEditable, "With the values in Git, chart %s %s %s. Deploy the branch, or change the version yourself.",
 			current.Name, q.Proposed.Version, unexpected)
 	}
-	return verified(roots, kept, before, after)
+	return verified(roots, changed, kept, before, after)
+}
+
+// remedyForChart names the resource that has the version, if no rendered file defines it.
+func remedyForChart(r root) string {
+	for _, source := range r.source.Related {
+		isInGit := slices.ContainsFunc(r.Parents, func(o render.Object) bool { return isResource(source, o) })
+		if source["kind"] == deployer.KindOCIRepository && !isInGit {
+			return "Change the version in " + describeLink(source) + " yourself."
+		}
+	}
+	return remedyForSpec(r)
 }
 
 // normalizeVersion removes the differences between a chart's version and its OCI tag.

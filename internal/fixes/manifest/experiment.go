@@ -50,8 +50,7 @@ type root struct {
 func (r root) String() string {
 	parts := append([]string{r.source.Path}, r.source.ValuesFiles...)
 	for _, link := range r.source.Chain {
-		metadata, _ := link["metadata"].(map[string]any)
-		parts = append(parts, fmt.Sprint(link["kind"], " ", metadata["name"]))
+		parts = append(parts, describeLink(link))
 	}
 	if r.source.Chart != nil {
 		parts = append(parts, "chart "+r.source.Chart.Name)
@@ -174,11 +173,20 @@ func (e *experiment) findSmallest(ctx context.Context, roots []root, places []Pl
 	return nil, nil, nil
 }
 
-// verified returns the result for places whose effect the roots have shown.
-func verified(roots []root, places []Place, before, after Image) (Result, error) {
-	result := Result{Outcome: Found, Image: after, IsVerified: true}
-	for _, r := range roots {
+// verified returns the result for places whose effect the roots have shown. edited has the roots with the places changed.
+func verified(roots, edited []root, places []Place, before, after Image) (Result, error) {
+	result := Result{Outcome: Found, Image: after, IsVerified: true, Omitted: listOmitted(roots)}
+	for i, r := range roots {
 		result.Roots = append(result.Roots, r.String())
+		result.ChangesTemplate = result.ChangesTemplate || changesTemplate(r, edited[i])
+		if input := findOutranking(r, edited[i]); input != "" {
+			return Result{}, refuse(NotEditable, "An edit of %s may have no effect, because Candor does not follow %s, which can override it. "+
+				"Set the version in a value of higher precedence, or change it to %s yourself.", enumerate(places), input, after.Version())
+		}
+		if o := findImmutable(r, edited[i]); o != "" {
+			return Result{}, refuse(NotEditable, "An edit of %s would also change %s in a field that the API server refuses to change. "+
+				"Let Flux or Argo CD recreate that resource, or change the version to %s yourself.", enumerate(places), o, after.Version())
+		}
 	}
 	for i, p := range places {
 		places[i].Image, result.IsShared = before, result.IsShared || !isOwn(roots, p.File)
@@ -202,14 +210,20 @@ func isInAny(file string, paths []string) bool {
 	return slices.ContainsFunc(paths, func(name string) bool { return name == "." || name == file || strings.HasPrefix(file, name+"/") })
 }
 
-// describeOmitted returns a clause about the inputs that the roots lacked, or "".
-func describeOmitted(roots []root) string {
+func listOmitted(roots []root) []string {
 	var omitted []string
 	for _, r := range roots {
 		omitted = append(omitted, r.Omitted...)
 	}
+	return slices.Compact(slices.Sorted(slices.Values(omitted)))
+}
+
+// refuseOtherResult explains why the roots do not yield what is running.
+func refuseOtherResult(roots []root, got, remedy string) error {
+	omitted := listOmitted(roots)
 	if len(omitted) == 0 {
-		return ""
+		return refuse(NotFound, "%s yields %s. %s", enumerate(roots), got, remedy)
 	}
-	return " without " + enumerate(omitted)
+	return refuse(NotFound, "%s without %s yields %s. If an omitted input sets the image, change it yourself. Otherwise, %s",
+		enumerate(roots), enumerate(omitted), got, strings.ToLower(remedy[:1])+remedy[1:])
 }

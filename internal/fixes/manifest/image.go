@@ -7,11 +7,13 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
@@ -30,15 +32,21 @@ func Propose(ctx context.Context, repository Repository, q Query) (Result, error
 	}
 	failure, otherErr := conclude(Result{}, err)
 	var bare *onlyValues
+	var result Result
 	switch {
 	case otherErr != nil || failure.Outcome == InvalidPaths || failure.Outcome == NotEditable:
 		return failure, otherErr
 	case q.File != "" && q.YAMLPath != "":
-		return conclude(e.editYAMLPath(ctx, q))
+		result, err = e.editYAMLPath(ctx, q)
 	case errors.As(err, &bare):
-		return conclude(e.editValues(ctx, bare, q))
+		result, err = e.editValues(ctx, bare, q)
+	default:
+		return failure, nil
 	}
-	return failure, nil
+	if err == nil {
+		err = checkOriginOverrides(q, result.Places[0])
+	}
+	return conclude(result, err)
 }
 
 // findRoots renders the Query's Sources, or else searches for them. Each container or one of its owners is in one of the roots.
@@ -56,8 +64,12 @@ func (e *experiment) findRoots(ctx context.Context, q Query, isForChart bool) ([
 	}
 	for _, c := range q.Containers {
 		if len(findUses(roots, q, c)) == 0 {
-			return nil, refuse(NotFound, "%s%s yields no container %s of %s %s. Check that the branch is deployed, and that Git names the image.",
-				enumerate(roots), describeOmitted(roots), c.Name, c.Kind, c.Workload)
+			err := refuseOtherResult(roots, fmt.Sprintf("no container %s of %s %s", c.Name, c.Kind, c.Workload),
+				"Check that the branch is deployed, and that Git names the image.")
+			if files := roots[0].LooseValues; len(files) > 0 {
+				return nil, &onlyValues{error: err, files: files, isOfRelease: true}
+			}
+			return nil, err
 		}
 	}
 	return roots, nil
@@ -144,13 +156,18 @@ func (e *experiment) proposeImage(ctx context.Context, roots []root, q Query) (R
 	if kept == nil {
 		return Result{}, explainNoEdit(roots, uses[0], places, q)
 	}
+	var companions []Image
 	for i := range roots {
-		if changed := findSideEffect(roots, roots[i], after[i], q); changed != "" {
-			return Result{}, refuse(NotEditable, "An edit of %s would also change %s. Give the image a value of its own, or change it to %s yourself.",
-				enumerate(kept), changed, q.Proposed)
+		moved, changed := findSideEffects(roots, roots[i], after[i], q)
+		if changed != "" {
+			return Result{}, refuse(NotEditable, "An edit of %s would also change %s. Change the image to %s yourself.", enumerate(kept), changed, q.Proposed)
 		}
+		companions = append(companions, moved...)
 	}
-	return verified(roots, kept, before, before.replacedBy(q.Proposed))
+	result, err := verified(roots, after, kept, before, before.replacedBy(q.Proposed))
+	slices.SortFunc(companions, func(a, b Image) int { return strings.Compare(a.String(), b.String()) })
+	result.Companions = slices.Compact(companions)
+	return result, err
 }
 
 // findNumbers returns the values from which a template can compose the tag, as in "patch: 4". The tags must differ in only that number.
@@ -195,9 +212,9 @@ func findOutdatedUses(roots []root, q Query) ([]use, error) {
 			case got.Repository == "" && r.Objects[u.object].IsEncrypted:
 				return nil, refuse(NotEditable, "The image of %s %s is encrypted with SOPS. Change it to %s yourself.", c.Kind, c.Workload, q.Proposed)
 			default:
-				return nil, refuse(NotFound, "%s%s yields %s for container %s of %s %s, but %s is running. "+
-					"Deploy the branch, or set the running image in Git.",
-					r, describeOmitted([]root{r}), cmp.Or(u.in(roots).Reference, "no valid image"), c.Name, c.Kind, c.Workload, q.Current)
+				other := fmt.Sprintf("%s for container %s of %s %s, but %s is running",
+					cmp.Or(u.in(roots).Reference, "no valid image"), c.Name, c.Kind, c.Workload, q.Current)
+				return nil, refuseOtherResult([]root{r}, other, "Deploy the branch, or set the running image in Git.")
 			}
 		}
 	}
@@ -245,50 +262,14 @@ func countFaults(before, after []root, uses []use, q Query) int {
 	return faults
 }
 
-// findSideEffect describes a change between two renderings that the new image does not explain. It returns "" if there is none.
-func findSideEffect(roots []root, before, after root, q Query) string {
-	old, changed := slices.Concat(before.Parents, before.Objects), slices.Concat(after.Parents, after.Objects)
-	if len(old) != len(changed) {
-		return "the number of resources"
-	}
-	if len(after.SchemaErrors) > len(before.SchemaErrors) {
-		return "the values so that the chart's schema rejects " + enumerate(after.SchemaErrors)
-	}
-	for i, o := range old {
-		switch {
-		case o.Hash != changed[i].Hash || len(o.Images) != len(changed[i].Images):
-			return o.Kind + " " + o.Name
-		case o.Name != changed[i].Name && !slices.Contains([]string{"ConfigMap", "Secret", "Job"}, o.Kind):
-			return "the name of " + o.Kind + " " + o.Name
-		case o.Deploys != nil && o.Deploys.Hash != changed[i].Deploys.Hash && !isInChain(roots, o):
-			return o.Kind + " " + o.Name + ", which was not rendered"
-		}
-		for k, image := range o.Images {
-			from, to := ParseImage(image.Reference), ParseImage(changed[i].Images[k].Reference)
-			// Values in a ConfigMap can lack the registry, which a chart adds.
-			if image.Container == "" && strings.HasSuffix(q.Current.Repository, "/"+from.Repository) {
-				from.Repository, to.Repository = q.Current.Repository, q.Current.Repository
-			}
-			if from != to && (!from.Selects(q.Current) || to != from.replacedBy(q.Proposed)) {
-				return "image " + from.String() + " in " + o.Kind + " " + o.Name
-			}
+// remedyForSpec is the next step if a version is in the spec of an origin, but in no file.
+func remedyForSpec(r root) string {
+	for _, link := range r.source.Chain {
+		if link["kind"] == deployer.KindApplicationSet {
+			return "Change the version in " + describeLink(link) + " or its generators yourself."
 		}
 	}
-	return ""
-}
-
-// isInChain reports whether one of the roots has rendered what a resource deploys.
-func isInChain(roots []root, o render.Object) bool {
-	for _, r := range roots {
-		for _, link := range r.source.Chain {
-			metadata, _ := link["metadata"].(map[string]any)
-			namespace, _ := metadata["namespace"].(string)
-			if link["kind"] == o.Kind && metadata["name"] == o.Name && (namespace == "" || o.Namespace == "" || namespace == o.Namespace) {
-				return true
-			}
-		}
-	}
-	return false
+	return "Change the version yourself."
 }
 
 func explainNoEdit(roots []root, u use, tried []Place, q Query) error {
@@ -298,6 +279,10 @@ func explainNoEdit(roots []root, u use, tried []Place, q Query) error {
 	}
 	if q.File != "" && q.YAMLPath != "" {
 		return refuse(NotFound, "The value at %s in %s does not set %s%s. Correct or remove gitOpsRepo.yamlPath.", q.YAMLPath, q.File, q.Current, effect)
+	}
+	if link := findOverride(r.source, q.Current); link != nil {
+		return refuse(NotFound, "%s sets the version of %s in its spec, but no value in the files that %s reads changes that spec. %s",
+			describeLink(link), q.Current, r, remedyForSpec(r))
 	}
 	if chart := r.Objects[u.object].Chart; chart != nil {
 		return refuse(NotFound, "Chart %s %s sets the tag or the digest of %s%s. Update the chart.", chart.Name, chart.Version, q.Current, effect)

@@ -90,7 +90,7 @@ func TestOnlyTheValuesInEffectChange(t *testing.T) {
 		}, query: from(fluxKustomization("cluster", "path: cluster"), shop)},
 		"a HelmRelease with values in a ConfigMap": {files: files{
 			"shop/kustomization.yaml": "namespace: shop\nresources: [a.yaml]\nconfigMapGenerator: [{name: values, files: [values.yaml], options: {disableNameSuffixHash: true}}]\n",
-			"shop/a.yaml":             helmRepository + "---\n" + helmRelease(remoteRelease+", valuesFrom: [{kind: ConfigMap, name: values}, {kind: Secret, name: db}]"),
+			"shop/a.yaml":             helmRepository + "---\n" + helmRelease(remoteRelease+", valuesFrom: [{kind: Secret, name: db}, {kind: ConfigMap, name: values}]"),
 			"shop/values.yaml":        "tag: OLD\n",
 		}, query: from(shop, helmRelease(""))},
 		"a HelmRelease with a post renderer": {files: files{
@@ -106,8 +106,8 @@ func TestOnlyTheValuesInEffectChange(t *testing.T) {
 			"proxy/Chart.yaml": "apiVersion: v2\nname: proxy\nversion: 1.0.0\n", "proxy/templates/a.yaml": web("{{ .Values.name }}:{{ .Values.tag }}"),
 		}, query: from(application("source: {path: web, helm: {valueFiles: [live.yaml], parameters: [{name: front.name, value: nginx}]}}"))},
 		"an Application with two sources": {files: files{"live/web.yaml": "tag: OLD\n"}, query: with(from(application(
-			"sources: [{repoURL: example.com, chart: proxy, targetRevision: 2.0.0, helm: {valueFiles: [$git/live/web.yaml]}}, "+
-				"{repoURL: 'git@example.com:shop/deploy.git', ref: git}, {repoURL: 'https://example.com/other', path: gone}]")),
+			"sources: [{repoURL: 'https://example.com/other', path: gone}, {repoURL: 'git@example.com:shop/deploy.git', ref: git}, "+
+				"{repoURL: example.com, chart: proxy, targetRevision: 2.0.0, helm: {valueFiles: [$git/live/web.yaml]}}]")),
 			func(q *manifest.Query) { q.Sources[0].RepoURL = "https://example.com/shop/deploy" })},
 		"the chart of a HelmRelease": {
 			files: files{"web/Chart.yaml": chartYAML, "web/values.yaml": "tag: OLD\n", "web/templates/a.yaml": web("nginx:{{ .Values.tag }}")},

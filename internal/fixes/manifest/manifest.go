@@ -111,7 +111,8 @@ const (
 	NotFound Outcome = "NotFound"
 	// Ambiguous means that several roots yield the workload.
 	Ambiguous Outcome = "Ambiguous"
-	// NotEditable means that another tool manages the version, or that the edit would change more than the image.
+	// NotEditable means that another tool manages the version, that an omitted input can override it, or that the edit would
+	// change more than the image.
 	NotEditable Outcome = "NotEditable"
 	// AlreadyUpdated means that the repository yields the proposed image instead of the running image.
 	AlreadyUpdated Outcome = "AlreadyUpdated"
@@ -138,8 +139,14 @@ type Result struct {
 	Image Image
 	// Roots describes what was rendered.
 	Roots []string
+	// Omitted describes the inputs that the renderings lacked. None of them outranks the Places.
+	Omitted []string
+	// Companions are other images that get the same tag, as they are after the edit. They were not scanned.
+	Companions []Image
 	// IsVerified is true if a rendering has shown the effect of the Edits. IsShared is true if other environments can use an edited file.
 	IsVerified, IsShared bool
+	// ChangesTemplate is true if the Edits change an ApplicationSet.
+	ChangesTemplate bool
 }
 
 // refusal ends an experiment with an outcome other than Found.

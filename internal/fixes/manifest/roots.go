@@ -58,6 +58,8 @@ type search struct {
 	deployed   map[string]bool
 	candidates []candidate
 	rendered   int
+	// loose has the values files outside any chart that the paths name.
+	loose map[string]bool
 }
 
 // FindSources returns the Query's Sources, or else the roots in its Paths that yield its containers. The files need not mention the image.
@@ -81,7 +83,12 @@ func (e *experiment) searchRoots(ctx context.Context, q Query, isForChart bool) 
 	if err != nil {
 		return nil, err
 	}
-	s := &search{experiment: e, inventory: v, query: q, isForChart: isForChart, deployed: map[string]bool{}}
+	s := &search{experiment: e, inventory: v, query: q, isForChart: isForChart, deployed: map[string]bool{}, loose: map[string]bool{}}
+	for _, file := range v.named {
+		if s.loose[file], err = s.isLooseValues(ctx, file); err != nil {
+			return nil, err
+		}
+	}
 	bases, err := s.findBases(ctx)
 	if err != nil {
 		return nil, err
@@ -99,6 +106,11 @@ func (e *experiment) searchRoots(ctx context.Context, q Query, isForChart bool) 
 	if err != nil && len(bases) == 0 {
 		values := slices.DeleteFunc(slices.Clone(v.listed), func(file string) bool { return !strings.Contains(file, "values") && !slices.Contains(v.named, file) })
 		return nil, &onlyValues{error: err, files: values}
+	}
+	for _, r := range roots {
+		if err := s.checkUnrendered(ctx, r); err != nil {
+			return nil, err
+		}
 	}
 	return roots, err
 }
@@ -183,7 +195,7 @@ func (s *search) newChartBase(directory string) *base {
 		return isInAny(file, []string{directory}) && !isOfChart
 	}
 	for _, file := range s.named {
-		if isValues(file) {
+		if isValues(file) || s.loose[file] {
 			b.source.ValuesFiles = append(b.source.ValuesFiles, file)
 		}
 	}
@@ -242,7 +254,7 @@ func (s *search) explore(ctx context.Context, b *base, source render.Source, has
 	for _, o := range r.Objects {
 		link := render.Resource{"apiVersion": o.APIVersion, "kind": o.Kind, "metadata": map[string]any{"namespace": o.Namespace, "name": o.Name}}
 		isCycle := slices.ContainsFunc(source.Chain, func(other render.Resource) bool { return fmt.Sprint(other) == fmt.Sprint(link) })
-		if o.Deploys == nil || isCycle || slices.Contains(o.Deploys.Paths, source.Path) {
+		if o.Deploys == nil || o.Kind == deployer.KindApplicationSet || isCycle || slices.Contains(o.Deploys.Paths, source.Path) {
 			continue
 		}
 		set := map[string]bool{}

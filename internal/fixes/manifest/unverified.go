@@ -7,16 +7,21 @@ import (
 	"cmp"
 	"context"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
 )
 
+var imageTagPath = regexp.MustCompile(`(?i)image\.?tag$`)
+
 // onlyValues means that the paths have nothing to render. Their values files can belong to a chart in another repository.
 type onlyValues struct {
 	error
 	files []string
+	// isOfRelease is true if the files are known to belong to the workload's release, so that a tag need not name its image.
+	isOfRelease bool
 }
 
 func (o *onlyValues) Unwrap() error { return o.error }
@@ -25,10 +30,13 @@ func (o *onlyValues) Unwrap() error { return o.error }
 func (e *experiment) editYAMLPath(ctx context.Context, q Query) (Result, error) {
 	notFound := refuse(NotFound, "The value at %s in %s does not set %s. Correct gitOpsRepo.path and yamlPath.", q.YAMLPath, q.File, q.Current)
 	return e.editUnverified(ctx, []string{q.File}, q, notFound, func(p Place, written Image) bool {
-		named := cmp.Or(written.Repository, namedRepository(p))
-		// A chart can add the registry.
-		return q.isYAMLPath(p) && (named == "" || isSameRepository(named, q.Current.Repository) || strings.HasSuffix(q.Current.Repository, "/"+named))
+		return q.isYAMLPath(p) && mayBeRepository(cmp.Or(written.Repository, namedRepository(p)), q)
 	})
+}
+
+// mayBeRepository reports whether a name in the values, which can be empty, fits the running image. A chart can add the registry.
+func mayBeRepository(name string, q Query) bool {
+	return name == "" || isSameRepository(name, q.Current.Repository) || strings.HasSuffix(q.Current.Repository, "/"+name)
 }
 
 // namedRepository returns the repository that the values next to a tag name, or "".
@@ -50,6 +58,9 @@ func (e *experiment) editValues(ctx context.Context, bare *onlyValues, q Query) 
 	return e.editUnverified(ctx, bare.files, q, bare.error, func(p Place, written Image) bool {
 		if written.Repository != "" {
 			return isSameRepository(written.Repository, q.Current.Repository)
+		}
+		if bare.isOfRelease && imageTagPath.MatchString(p.YAMLPath) && mayBeRepository(namedRepository(p), q) {
+			return true
 		}
 		return slices.ContainsFunc(p.parent.Content, func(sibling *yaml.Node) bool {
 			return isSameRepository(path.Join(child(p.parent, "registry").Value, sibling.Value), q.Current.Repository)
@@ -86,6 +97,9 @@ func (e *experiment) editUnverified(ctx context.Context, files []string, q Query
 		// Some scanners report no digest.
 		q.Current.Digest = first.Image.Digest
 		return e.editUnverified(ctx, files, q, notFound, isSelected)
+	}
+	if err := e.checkSourceFiles(ctx, q, first); err != nil {
+		return Result{}, err
 	}
 	if first.isShared {
 		places[0].Obstacle = "the value has a YAML anchor, and Candor cannot render its uses"

@@ -1,0 +1,136 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package manifest
+
+import (
+	"fmt"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/candor-dev/candor/internal/fixes/deployer"
+	"github.com/candor-dev/candor/internal/fixes/render"
+)
+
+// findOutranking returns an omitted input that can override an edit, or "".
+func findOutranking(before, after root) string {
+	for _, input := range slices.Sorted(maps.Keys(after.Outranked)) {
+		if hash, exists := before.Outranked[input]; exists && hash != after.Outranked[input] {
+			return input
+		}
+	}
+	return ""
+}
+
+// findImmutable describes a resource that the API server would refuse to update, or returns "".
+func findImmutable(before, after root) string {
+	hashes := map[[3]string]string{}
+	for _, o := range slices.Concat(before.Parents, before.Objects) {
+		hashes[[3]string{o.Kind, o.Namespace, o.Name}] = o.Immutable
+	}
+	for _, o := range slices.Concat(after.Parents, after.Objects) {
+		if old := hashes[[3]string{o.Kind, o.Namespace, o.Name}]; old != "" && o.Immutable != "" && old != o.Immutable {
+			return o.Kind + " " + o.Name
+		}
+	}
+	return ""
+}
+
+// findSideEffects compares the renderings before and after the edit of an image. changed describes a difference that neither the image nor
+// its companions explain, or is "".
+func findSideEffects(roots []root, before, after root, q Query) (companions []Image, changed string) {
+	old, edited := slices.Concat(before.Parents, before.Objects), slices.Concat(after.Parents, after.Objects)
+	if len(old) != len(edited) {
+		return nil, "the number of resources"
+	}
+	if len(after.SchemaErrors) > len(before.SchemaErrors) {
+		return nil, "the values so that the chart's schema rejects " + enumerate(after.SchemaErrors)
+	}
+	for i, o := range old {
+		switch {
+		case o.Hash != edited[i].Hash || len(o.Images) != len(edited[i].Images):
+			return nil, o.Kind + " " + o.Name
+		case o.Name != edited[i].Name && !slices.Contains([]string{"ConfigMap", "Secret", "Job"}, o.Kind):
+			return nil, "the name of " + o.Kind + " " + o.Name
+		case deploysUnseenChange(roots, o, edited[i]):
+			return nil, o.Kind + " " + o.Name + ", which was not rendered"
+		}
+		for k, image := range o.Images {
+			from, to := ParseImage(image.Reference), ParseImage(edited[i].Images[k].Reference)
+			// Values in a ConfigMap can lack the registry, which a chart adds.
+			if image.Container == "" && strings.HasSuffix(q.Current.Repository, "/"+from.Repository) {
+				from.Repository, to.Repository = q.Current.Repository, q.Current.Repository
+			}
+			switch {
+			case from == to:
+			case from.Selects(q.Current) && to == from.replacedBy(q.Proposed):
+			case isCompanion(from, to, q):
+				companions = append(companions, to)
+			default:
+				return nil, "image " + from.String() + " in " + o.Kind + " " + o.Name
+			}
+		}
+	}
+	return companions, ""
+}
+
+// isCompanion reports whether another image of the same publisher gets the same change of its tag, as a worker does with its server. An
+// image with a digest would not change, and the official images on Docker Hub have different publishers.
+func isCompanion(from, to Image, q Query) bool {
+	hasSameTags := from.Tag == q.Current.Tag && from.Digest == "" && to == Image{Repository: from.Repository, Tag: q.Proposed.Tag}
+	sibling := path.Join(path.Dir(q.Current.Repository), path.Base(from.Repository))
+	isOfficial := isSameRepository(sibling, path.Base(sibling))
+	return hasSameTags && !isOfficial && isSameRepository(sibling, from.Repository)
+}
+
+// findOtherRelease describes what the edit of a chart's version changes outside its release, or returns "".
+func findOtherRelease(before, after root) string {
+	if len(before.Parents) != len(after.Parents) {
+		return "the number of resources"
+	}
+	for i, o := range before.Parents {
+		edited := after.Parents[i]
+		hasOtherImages := !slices.Equal(o.Images, edited.Images) || !slices.Equal(o.Operands, edited.Operands)
+		if hasOtherImages || deploysUnseenChange([]root{before}, o, edited) {
+			return o.Kind + " " + o.Name
+		}
+	}
+	return ""
+}
+
+// changesTemplate reports whether an edit changes an ApplicationSet. The renderings must have equally many Parents.
+func changesTemplate(before, after root) bool {
+	for i, o := range before.Parents {
+		if o.Kind == deployer.KindApplicationSet && deploysChange(o, after.Parents[i]) {
+			return true
+		}
+	}
+	return false
+}
+
+func deploysChange(before, after render.Object) bool {
+	return before.Deploys != nil && after.Deploys != nil && before.Deploys.Hash != after.Deploys.Hash
+}
+
+// deploysUnseenChange reports whether an edit changes a resource of Flux or Argo CD that none of the roots has rendered.
+func deploysUnseenChange(roots []root, before, after render.Object) bool {
+	return deploysChange(before, after) && !slices.ContainsFunc(roots, func(r root) bool {
+		return slices.ContainsFunc(r.source.Chain, func(link render.Resource) bool { return isResource(link, before) })
+	})
+}
+
+func isResource(link render.Resource, o render.Object) bool {
+	m := metadataOf(link)
+	isInNamespace := m.Namespace == "" || o.Namespace == "" || m.Namespace == o.Namespace
+	return link["kind"] == o.Kind && m.Name == o.Name && isInNamespace
+}
+
+func metadataOf(link render.Resource) deployer.Metadata {
+	return deployer.Read[deployer.Metadata](link["metadata"])
+}
+
+func describeLink(link render.Resource) string {
+	return fmt.Sprint(link["kind"], " ", metadataOf(link).Name)
+}
