@@ -47,6 +47,9 @@ func (c *testCase) propose(ctx context.Context) (result, error) {
 		q.Sources = []render.Source{o.SourceFor(q.Current.Tag, q.Current.Digest, q.Proposed.Tag)}
 	}
 	if slices.ContainsFunc(c.Want, func(want string) bool { return strings.HasPrefix(want, chartPrefix) }) {
+		if o != nil && o.Release != nil {
+			q.Sources = []render.Source{o.SourceForChart(o.Release.Chart.Version)}
+		}
 		return c.proposeChart(ctx, repository, o, q)
 	}
 	found, err := manifest.Propose(ctx, repository, q)

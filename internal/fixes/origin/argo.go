@@ -21,17 +21,38 @@ import (
 // pinnedRevision matches a commit, a reference that is not a branch, or a range of versions. A plain tag looks like a branch.
 var pinnedRevision = regexp.MustCompile(`^[0-9a-f]{40,64}$|^refs/|[*^~<>= ]`)
 
-// getTracking returns the Application that the tracking annotation or label of o names, or nil.
-func (f Finder) getTracking(ctx context.Context, o *unstructured.Unstructured) (*unstructured.Unstructured, error) {
-	name, _, _ := strings.Cut(o.GetAnnotations()["argocd.argoproj.io/tracking-id"], ":")
+// managedByLabel is the label with which OpenShift GitOps assigns a namespace to the Argo CD in another one.
+const managedByLabel = "argocd.argoproj.io/managed-by"
+
+// trackedBy returns the Application that the tracking annotation or label of o names. The namespace is empty for that of Argo CD itself.
+func trackedBy(o *unstructured.Unstructured) (namespace, name string) {
+	name, _, _ = strings.Cut(o.GetAnnotations()["argocd.argoproj.io/tracking-id"], ":")
 	name = cmp.Or(name, o.GetLabels()["argocd.argoproj.io/instance"], o.GetLabels()["app.kubernetes.io/instance"])
-	// An instance of Argo CD that manages one namespace usually runs in it.
-	namespaces := slices.Compact(append(slices.Clone(f.ArgoNamespaces), o.GetNamespace()))
 	if namespace, rest, hasNamespace := strings.Cut(name, "_"); hasNamespace {
-		namespaces, name = []string{namespace}, rest
+		return namespace, rest
+	}
+	return "", name
+}
+
+// getTracking returns the Application in o's cluster that o names and that confirms it, or nil.
+func (f Finder) getTracking(ctx context.Context, o *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	// An instance of Argo CD that manages one namespace usually runs in it.
+	namespaces := append(slices.Clone(f.ArgoNamespaces), o.GetNamespace())
+	return f.getConfirming(ctx, o, namespaces, func(application deployer.Application) bool {
+		return !isTrackedOnlyByChartLabel(o) || isForThisCluster(application)
+	})
+}
+
+// getConfirming returns the Application that o names in one of Argo CD's namespaces, or nil. It ignores those that are not eligible.
+func (f Finder) getConfirming(
+	ctx context.Context, o *unstructured.Unstructured, namespaces []string, isEligible func(deployer.Application) bool,
+) (*unstructured.Unstructured, error) {
+	own, name := trackedBy(o)
+	if own != "" {
+		namespaces = []string{own}
 	}
 	var unconfirmed error
-	for _, namespace := range namespaces {
+	for _, namespace := range slices.Compact(namespaces) {
 		resource, err := f.get(ctx, Ref{KindApplication, namespace, name})
 		if err != nil {
 			return nil, err
@@ -40,11 +61,10 @@ func (f Finder) getTracking(ctx context.Context, o *unstructured.Unstructured) (
 			continue
 		}
 		switch application := deployer.Read[deployer.Application](resource.Object); {
-		case isTrackedOnlyByChartLabel(o) && !isForThisCluster(application):
+		case !isEligible(application):
 		case isMember(o, application.Members()):
 			return resource, nil
-		case isTrackedOnlyByChartLabel(o):
-		default:
+		case !isTrackedOnlyByChartLabel(o):
 			unconfirmed = notConfirmed(o, resource, "its status.resources does not list the "+o.GetKind())
 		}
 	}
@@ -71,53 +91,151 @@ func hasCompared(application deployer.Application) bool {
 	if hasFailed || compared == nil {
 		return !hasFailed
 	}
+	if hydrator := application.Spec.SourceHydrator; hydrator != nil {
+		// Argo CD compares the hydrated branch, which can be in another repository.
+		hydrated := application.Status.SourceHydrator.LastSuccessfulOperation.SourceHydrator.DrySource
+		return hydrator.DrySource.RepoURL == compared.Source.RepoURL || hydrator.DrySource.RepoURL == hydrated.RepoURL
+	}
 	return slices.EqualFunc(compared.AllSources(), application.Spec.AllSources(), func(a, b deployer.ApplicationSource) bool {
 		return a.RepoURL == b.RepoURL && a.Path == b.Path
 	})
 }
 
 func (f Finder) findApplication(ctx context.Context, o *unstructured.Unstructured) (*Origin, error) {
+	if _, name := trackedBy(o); name == "" {
+		return nil, nil
+	}
+	namespace, err := f.get(ctx, Ref{Kind: kindNamespace, Name: o.GetNamespace()})
+	if err != nil {
+		return nil, err
+	}
+	if namespace != nil && namespace.GetLabels()[managedByLabel] != "" {
+		f.ArgoNamespaces = append([]string{namespace.GetLabels()[managedByLabel]}, f.ArgoNamespaces...)
+	}
 	application, err := f.getTracking(ctx, o)
 	if application == nil {
 		return nil, err
 	}
+	return f.followApplication(ctx, application)
+}
+
+// findApplication returns the origin of a workload in this cluster. A hub's other Applications can list workloads with the same name, so
+// they do not count. A nil Hub finds nothing.
+func (h *Hub) findApplication(ctx context.Context, o *unstructured.Unstructured) (*Origin, error) {
+	if _, name := trackedBy(o); h == nil || name == "" {
+		return nil, nil
+	}
+	application, err := h.getConfirming(ctx, o, h.ArgoNamespaces, func(application deployer.Application) bool {
+		destination := application.Spec.Destination
+		return slices.Contains(h.Destinations, strings.TrimSuffix(cmp.Or(destination.Server, destination.Name), "/"))
+	})
+	if application == nil {
+		return nil, err
+	}
+	return h.followApplication(ctx, application)
+}
+
+// followApplication returns the origin for an Application. Its own values and overrides are in the files of the resource that applies it.
+func (f Finder) followApplication(ctx context.Context, application *unstructured.Unstructured) (*Origin, error) {
 	found, err := readApplication(application)
 	if err != nil {
 		return found, err
 	}
-	// The Application's own values and overrides are in the files of the Application that applies it.
-	parent, err := f.findParent(ctx, application)
+	applied, err := f.getDeclaring(ctx, application)
+	var parent *Origin
+	if applied != nil {
+		parent, err = f.findApplier(ctx, applied)
+	}
+	problem := AsProblem(err)
 	hasGit := found.Git != Git{}
 	switch {
-	case err != nil:
+	case err != nil && problem == nil:
 		return nil, err
-	case parent != nil && !hasGit, parent != nil && parent.Source.RepoURL == found.Source.RepoURL && parent.Git.Branch == found.Git.Branch:
-		found.appliedBy(parent)
-	case !hasGit:
-		return found, problemf(candorv1alpha1.ReasonOriginNotFound,
-			"%s has no source in Git, and no Application applies it from a branch. %s", found.Ref, RemedyGitOpsRepo)
+	case parent != nil:
+		found.addApplier(parent, applied)
+	case hasGit:
+	case problem != nil && problem.Reason != candorv1alpha1.ReasonOriginNotConfirmed:
+		return found, problem
+	default:
+		return found, problemf(candorv1alpha1.ReasonOriginNotFound, "%s has no source in Git, and no Application or Kustomization applies %s from a branch. %s",
+			found.Ref, refOf(cmp.Or(applied, application)), RemedyGitOpsRepo)
 	}
 	return found, nil
 }
 
-// findParent returns the Application that applies another one from a branch, or nil.
-func (f Finder) findParent(ctx context.Context, application *unstructured.Unstructured) (*Origin, error) {
-	resource, err := f.getTracking(ctx, application)
-	if AsProblem(err) != nil {
-		return nil, nil
+// getDeclaring returns the resource whose manifest has an Application's spec: its ApplicationSet, or else the Application itself. The result
+// is nil if another controller generates the Application.
+func (f Finder) getDeclaring(ctx context.Context, application *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	switch owners := application.GetOwnerReferences(); {
+	case len(owners) == 0:
+		return application, nil
+	case owners[0].Kind == deployer.KindApplicationSet:
+		return f.get(ctx, Ref{deployer.KindApplicationSet, application.GetNamespace(), owners[0].Name})
 	}
-	if resource == nil {
+	return nil, nil
+}
+
+// findApplier returns the Application or Kustomization that applies a resource from a branch, or nil.
+func (f Finder) findApplier(ctx context.Context, resource *unstructured.Unstructured) (*Origin, error) {
+	application, err := f.getTracking(ctx, resource)
+	var parent *Origin
+	switch {
+	case application != nil:
+		parent, err = readApplication(application)
+	case err == nil:
+		parent, _, err = f.readKustomization(ctx, resource)
+	}
+	if err != nil || parent == nil || parent.Git == (Git{}) {
 		return nil, err
-	}
-	parent, problem := readApplication(resource)
-	// An Application that an ApplicationSet generates is not in Git, even if the parent lists its owner.
-	if problem != nil || parent.Git == (Git{}) || len(application.GetOwnerReferences()) > 0 {
-		return nil, nil
 	}
 	return parent, nil
 }
 
-// readApplication takes Git from the first source in Git, and Release from the first chart. An error is a *Problem.
+// addApplier adds the parent that applies an Application or its ApplicationSet, unless the Application deploys another branch.
+func (o *Origin) addApplier(parent *Origin, applied *unstructured.Unstructured) {
+	hasGit := o.Git != Git{}
+	mayBeSameBranch := o.Git.Branch == parent.Git.Branch || o.Git.Branch == "" || parent.Git.Branch == ""
+	if hasGit && (!mayBeSameBranch || !o.Git.Repository.Is(parent.Git.Repository)) {
+		return
+	}
+	isGenerated := applied.GetKind() == deployer.KindApplicationSet
+	if isGenerated {
+		parent.Source.Chain = append(parent.Source.Chain, declared(applied))
+		if len(deployer.Read[deployer.ApplicationSet](applied.Object).Status.Resources) != 1 {
+			o.SharedTemplate = applied.GetName()
+		}
+	}
+	if !hasGit {
+		o.appliedBy(parent)
+		return
+	}
+	if o.Git.Branch != parent.Git.Branch {
+		o.AssumedDefault = cmp.Or(o.Git.Branch, parent.Git.Branch)
+	}
+	if isGenerated || parent.Kind == KindKustomization {
+		o.Applier = parent.Source.Chain
+		return
+	}
+	// An app of apps is small, and can also configure Argo CD Image Updater.
+	o.Source = withOptional(parent.Source.Chain, o.Source)
+}
+
+// selectGitSource returns the index of the source whose repository gets pull requests, or -1. The last values file that another source
+// provides overrides the chart and the other files.
+func selectGitSource(spec deployer.ApplicationSpec) int {
+	sources := spec.AllSources()
+	selected := slices.IndexFunc(sources, func(source deployer.ApplicationSource) bool { return !source.IsChart() })
+	for _, source := range sources {
+		for _, file := range source.Helm.ValueFiles {
+			if i := spec.Referenced(file); i >= 0 && !sources[i].IsChart() {
+				selected = i
+			}
+		}
+	}
+	return selected
+}
+
+// readApplication takes Git from selectGitSource, and Release from the first chart. An error is a *Problem.
 func readApplication(resource *unstructured.Unstructured) (*Origin, error) {
 	application := deployer.Read[deployer.Application](resource.Object)
 	o := newOrigin(resource)
@@ -129,7 +247,7 @@ func readApplication(resource *unstructured.Unstructured) (*Origin, error) {
 	if i := slices.IndexFunc(sources, deployer.ApplicationSource.IsChart); i >= 0 {
 		o.Release = readRelease(o.Ref, application, i)
 	}
-	i := slices.IndexFunc(sources, func(source deployer.ApplicationSource) bool { return !source.IsChart() })
+	i := selectGitSource(application.Spec)
 	if i < 0 {
 		return o, nil
 	}
@@ -139,8 +257,11 @@ func readApplication(resource *unstructured.Unstructured) (*Origin, error) {
 	if err != nil {
 		return o, err
 	}
-	for _, source := range sources[i+1:] {
+	for _, source := range sources {
 		other, err := readGitSource(o.Ref, source)
+		if other.Repository.Is(o.Git.Repository) {
+			o.Git.Path = cmp.Or(o.Git.Path, other.Path)
+		}
 		if other.Repository.Is(o.Git.Repository) && (err != nil || other.Branch != o.Git.Branch) {
 			return o, problemf(candorv1alpha1.ReasonOriginNotSupported,
 				"%s deploys several revisions of %s. Use one branch, or change the image yourself.", o.Ref, o.Git.Repository)

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"path"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -58,7 +59,7 @@ func (f Finder) findKustomization(ctx context.Context, o *unstructured.Unstructu
 	case err != nil:
 		return nil, err
 	case parent != nil && parent.Ref != found.Ref && parent.Git.isOnBranchOf(found.Git):
-		found.Applier = parent.Source.Chain[0]
+		found.Applier = parent.Source.Chain
 	}
 	return found, nil
 }
@@ -106,6 +107,9 @@ func (f Finder) readGitRepository(ctx context.Context, user *Origin, ref Ref) (G
 	if !hasFetched(source) {
 		return Git{}, notFetched(ref)
 	}
+	for _, field := range deployer.Unfollowed[deployer.SourceSpec](resource.Object["spec"]) {
+		user.Source.Unfollowed = append(user.Source.Unfollowed, field+" of GitRepository "+ref.Name)
+	}
 	repository, err := repositoryOf(ref, source.Spec.URL)
 	git := Git{Repository: repository}
 	selected := source.Spec.Ref
@@ -135,6 +139,9 @@ func isInRelease(o *unstructured.Unstructured, release deployer.HelmRelease) boo
 	switch {
 	case release.Spec.KubeConfig != nil:
 		return false
+	case isMember(o, release.Status.Members()):
+		return true
+	// The inventory omits hooks, and earlier versions of Flux have none.
 	case o.GetNamespace() != release.ReleaseNamespace():
 		return false
 	case installedAs == "": // Helm annotates the resources that it creates, but not those that an operator creates from them
@@ -182,7 +189,30 @@ func (f Finder) findHelmRelease(ctx context.Context, o *unstructured.Unstructure
 		return found, problemf(candorv1alpha1.ReasonOriginNotSupported,
 			"The chart of %s is in another Git repository or branch than the HelmRelease. Change the image yourself.", found.Ref)
 	}
-	return found, nil
+	return found, f.findChartApplier(ctx, found)
+}
+
+// findChartApplier looks for the Kustomization that applies the resource with the chart's version, if that is not the HelmRelease.
+func (f Finder) findChartApplier(ctx context.Context, o *Origin) error {
+	ref := o.Release.Chart.VersionIn
+	if ref.Kind != deployer.KindOCIRepository {
+		return nil
+	}
+	source, err := f.getSource(ctx, o.Ref, ref)
+	if err != nil {
+		return err
+	}
+	applier, _, err := f.readKustomization(ctx, source)
+	switch {
+	case AsProblem(err) != nil:
+		return nil
+	case applier == nil || err != nil:
+		return err
+	}
+	if link := applier.Source.Chain[0]; applier.Git.isOnBranchOf(o.Git) && !reflect.DeepEqual(link, o.Source.Chain[0]) {
+		o.ChartApplier = link
+	}
+	return nil
 }
 
 // readChart sets the chart of a HelmRelease. If the chart is in Git, it returns that place.

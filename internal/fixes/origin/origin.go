@@ -6,10 +6,12 @@
 package origin
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"path"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -30,6 +32,14 @@ const (
 	KindApplication   = deployer.KindApplication
 )
 
+const (
+	kindNamespace = "Namespace"
+	// olmGroup has the resources from which OLM creates operators. They come from catalogs instead of Git.
+	olmGroup = "operators.coreos.com"
+	// maxOwners limits the length of a chain of owners.
+	maxOwners = 3
+)
+
 // apis has the group and the supported versions of each kind, newest first.
 var apis = map[string]struct {
 	group    string
@@ -38,6 +48,8 @@ var apis = map[string]struct {
 	KindKustomization:           {deployer.GroupKustomize, []string{"v1"}},
 	KindHelmRelease:             {deployer.GroupHelm, []string{"v2", "v2beta2", "v2beta1"}},
 	KindApplication:             {deployer.GroupArgo, []string{"v1alpha1"}},
+	deployer.KindApplicationSet: {deployer.GroupArgo, []string{"v1alpha1"}},
+	kindNamespace:               {"", []string{"v1"}},
 	deployer.KindGitRepository:  {deployer.GroupSource, []string{"v1"}},
 	deployer.KindHelmRepository: {deployer.GroupSource, []string{"v1", "v1beta2"}},
 	deployer.KindOCIRepository:  {deployer.GroupSource, []string{"v1", "v1beta2"}},
@@ -63,8 +75,16 @@ type Origin struct {
 	Source render.Source
 	// Revision changes when the resource deploys other values or another commit. It is no input of a rendering, so hashes omit it.
 	Revision string `json:"-"`
-	// Applier, if set, is the Kustomization that applies the first Kustomization of Source from the same branch.
-	Applier render.Resource
+	// Applier has the links that apply the first link of Source from the same branch.
+	Applier []render.Resource
+	// ChartApplier, if set, is another Kustomization that applies the OCIRepository of the release from the same branch.
+	ChartApplier render.Resource `json:",omitempty"`
+	// AssumedDefault is set if the optional links are on the same branch only if the repository's default branch has this name.
+	AssumedDefault string `json:",omitempty"`
+	// SharedTemplate is the name of the ApplicationSet that generates the origin, unless its status shows that it generates nothing else.
+	SharedTemplate string `json:",omitempty"`
+	// Owner is set if the origin deploys this owner of the workload, which has not passed its labels on.
+	Owner Ref `json:",omitzero"`
 	// Problem, if set, explains why the origin cannot get a pull request.
 	Problem *Problem
 }
@@ -138,15 +158,66 @@ type Finder struct {
 	Get func(ctx context.Context, kind schema.GroupVersionKind, namespace, name string) (*unstructured.Unstructured, error)
 	// ArgoNamespaces lists the namespaces in which Argo CD may run.
 	ArgoNamespaces []string
+	// Hub is nil unless an Argo CD in another cluster deploys to this one.
+	Hub *Hub
+}
+
+// Hub is an Argo CD in another cluster.
+type Hub struct {
+	// Finder reads that cluster.
+	Finder
+	// Destinations has the names and URLs by which the hub knows this cluster.
+	Destinations []string
 }
 
 // Find returns the origin of a workload, of which it needs only the type and the metadata. The result is nil if the workload names no
 // resource that exists in this cluster.
 func (f Finder) Find(ctx context.Context, workload *unstructured.Unstructured) (*Origin, error) {
+	found, err := f.findNamed(ctx, workload)
+	for owned, depth := workload, 0; found == nil && err == nil && depth < maxOwners; depth++ {
+		owned, err = f.getOwner(ctx, owned)
+		if problem := AsProblem(err); problem != nil {
+			return &Origin{Problem: problem}, nil
+		}
+		if owned == nil {
+			break
+		}
+		found, err = f.findNamed(ctx, owned)
+		if found != nil {
+			found.Owner = refOf(owned)
+		}
+	}
+	return found, err
+}
+
+// getOwner returns the custom resource that controls o, or nil. Anyone can write an owner reference, so the owner must be in o's namespace.
+func (f Finder) getOwner(ctx context.Context, o *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	reference := metav1.GetControllerOf(o)
+	if reference == nil {
+		return nil, nil
+	}
+	kind := schema.FromAPIVersionAndKind(reference.APIVersion, reference.Kind)
+	isBuiltIn := !strings.Contains(kind.Group, ".") || strings.HasSuffix(kind.Group, ".k8s.io")
+	if isBuiltIn || kind.Group == olmGroup {
+		return nil, nil
+	}
+	owner, err := f.Get(ctx, kind, o.GetNamespace(), reference.Name)
+	switch {
+	case AsProblem(err) != nil:
+		return nil, problemf(candorv1alpha1.ReasonOriginNotFound, "%s names no origin, and Candor is not allowed to read its owner, %s %s. "+
+			"If that resource is in Git, give Candor the permission to get %s.", refOf(o), kind.Kind, reference.Name, kind.GroupKind())
+	case owner == nil || owner.GetNamespace() != o.GetNamespace():
+		return nil, err
+	}
+	return owner, nil
+}
+
+// findNamed returns the origin that the metadata of a resource names, or nil.
+func (f Finder) findNamed(ctx context.Context, workload *unstructured.Unstructured) (*Origin, error) {
 	var unconfirmed *Origin
 	// A workload can keep the labels of a tool that deployed it earlier.
 	for _, find := range []func(context.Context, *unstructured.Unstructured) (*Origin, error){
-		f.findHelmRelease, f.findKustomization, f.findApplication,
+		f.findHelmRelease, f.findKustomization, f.findApplication, f.Hub.findApplication,
 	} {
 		o, err := find(ctx, workload)
 		switch problem := AsProblem(err); {
@@ -197,7 +268,9 @@ func declared(o *unstructured.Unstructured) render.Resource {
 
 // appliedBy puts the resource that applies o from Git at the start of the chain.
 func (o *Origin) appliedBy(parent *Origin) {
-	o.Source.Chain, o.Source.RepoURL = append(parent.Source.Chain, o.Source.Chain...), parent.Source.RepoURL
+	o.Source.Chain = append(parent.Source.Chain, o.Source.Chain...)
+	o.Source.RepoURL = cmp.Or(o.Source.RepoURL, parent.Source.RepoURL)
+	o.Source.Unfollowed = append(o.Source.Unfollowed, parent.Source.Unfollowed...)
 	o.Applier = parent.Applier
 	if o.Git == (Git{}) {
 		o.Git = parent.Git
@@ -207,14 +280,29 @@ func (o *Origin) appliedBy(parent *Origin) {
 // SourceFor returns what to render for a change to one of the versions, which can be empty. It includes the Applier only if the spec that
 // the Applier applies has a version, because an Applier's directory is often the whole cluster.
 func (o *Origin) SourceFor(versions ...string) render.Source {
-	source := o.Source
 	if o.Applier == nil {
+		return o.Source
+	}
+	spec := fmt.Sprint(o.Source.Chain[0]["spec"])
+	if slices.ContainsFunc(versions, func(version string) bool { return version != "" && strings.Contains(spec, version) }) {
+		return withOptional(o.Applier, o.Source)
+	}
+	return o.Source
+}
+
+// SourceForChart is like SourceFor, for a change to the given version of a chart.
+func (o *Origin) SourceForChart(version string) render.Source {
+	source := o.SourceFor(strings.TrimPrefix(version, "v"))
+	isIncluded := slices.ContainsFunc(source.Chain, func(link render.Resource) bool { return reflect.DeepEqual(link, o.ChartApplier) })
+	if o.ChartApplier == nil || isIncluded {
 		return source
 	}
-	spec := fmt.Sprint(source.Chain[0]["spec"])
-	if slices.ContainsFunc(versions, func(version string) bool { return version != "" && strings.Contains(spec, version) }) {
-		source.Chain = append([]render.Resource{o.Applier}, source.Chain...)
-	}
+	return withOptional([]render.Resource{o.ChartApplier}, source)
+}
+
+func withOptional(links []render.Resource, source render.Source) render.Source {
+	source.Chain = slices.Concat(links, source.Chain)
+	source.Optional += len(links)
 	return source
 }
 

@@ -21,24 +21,39 @@ import (
 // cluster maps the kind, namespace and name of each resource to its fields.
 type cluster map[string]string
 
+func (c cluster) get(_ context.Context, kind schema.GroupVersionKind, namespace, name string) (*unstructured.Unstructured, error) {
+	fields, exists := c[kind.Kind+" "+namespace+"/"+name]
+	switch {
+	case !exists:
+		return nil, nil
+	case fields == forbidden:
+		return nil, &origin.Problem{}
+	}
+	o := gitopscrds.New(kind.Kind, namespace, name, fields)
+	o.SetGroupVersionKind(kind)
+	return o, nil
+}
+
 // find returns the origin of the Deployment shop/web with the given metadata.
 func (c cluster) find(t *testing.T, metadata string) *origin.Origin {
+	t.Helper()
+	return findWith(t, origin.Finder{Get: c.get, ArgoNamespaces: []string{"argocd"}}, metadata)
+}
+
+func findWith(t *testing.T, finder origin.Finder, metadata string) *origin.Origin {
 	t.Helper()
 	workload := &unstructured.Unstructured{}
 	NewWithT(t).Expect(yaml.Unmarshal([]byte("{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: shop, name: web, "+metadata+"}}"),
 		&workload.Object)).To(Succeed())
-	get := func(_ context.Context, kind schema.GroupVersionKind, namespace, name string) (*unstructured.Unstructured, error) {
-		if fields, exists := c[kind.Kind+" "+namespace+"/"+name]; exists {
-			return gitopscrds.New(kind.Kind, namespace, name, fields), nil
-		}
-		return nil, nil
-	}
-	found, err := origin.Finder{Get: get, ArgoNamespaces: []string{"argocd"}}.Find(t.Context(), workload)
+	found, err := finder.Find(t.Context(), workload)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	return found
 }
 
 const (
+	// forbidden stands for a resource that Candor may not read.
+	forbidden = "forbidden"
+
 	kustomizeLabels = "labels: {kustomize.toolkit.fluxcd.io/namespace: flux, kustomize.toolkit.fluxcd.io/name: apps}"
 	helmLabels      = "labels: {helm.toolkit.fluxcd.io/namespace: flux, helm.toolkit.fluxcd.io/name: web}"
 	helmMetadata    = helmLabels + ", annotations: {meta.helm.sh/release-name: shop-web}"
@@ -158,7 +173,6 @@ func TestAChartsOwnInstanceLabelIsNoClaim(t *testing.T) {
 func TestProblemsHaveAReasonAndRepeatNoCredentials(t *testing.T) {
 	const git, kustomization, release, application = "GitRepository flux/git", "Kustomization flux/apps", "HelmRelease flux/web", "Application argocd/web"
 	gitSource := func(revision string) string { return "repoURL: 'https://example.com/a/b', targetRevision: " + revision }
-	const chartSource = "repoURL: registry.example.com/charts, chart: nginx, targetRevision: 2.1.3"
 	for name, c := range map[string]struct {
 		cluster
 		metadata, reason string

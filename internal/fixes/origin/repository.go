@@ -20,6 +20,9 @@ const RemedyGitOpsRepo = "To name the repository yourself, set gitOpsRepo in a S
 var (
 	scpURL      = regexp.MustCompile(`^([^/:]+@)?([^/:@]+):/?([^/].*)$`)
 	pathSegment = regexp.MustCompile(`^[\w.-]*[\w-][\w.-]*$`)
+	azureURL    = regexp.MustCompile(`[@/.](dev\.azure|visualstudio)\.com[:/]|/_git/`)
+	// bitbucketURL matches the cloud service, and the path for HTTPS and the default port for SSH of Bitbucket Data Center.
+	bitbucketURL = regexp.MustCompile(`[@/.]bitbucket\.org[:/]|^https?://[^/]+(/bitbucket)?/scm/[^/]+/[^/]+/?$|^ssh://[^/]+:7999/`)
 	// sshHosts maps the hosts that offer SSH on port 443 to their servers.
 	sshHosts = map[string]string{"ssh.github.com": "github.com", "altssh.gitlab.com": "gitlab.com"}
 )
@@ -66,11 +69,28 @@ func withoutPort(host string) string {
 // repositoryOf does not repeat the address in its error, because the address can contain a password.
 func repositoryOf(source Ref, address string) (Repository, error) {
 	r, isValid := ParseRepository(address)
+	if server := findUnsupportedServer(address); server != "" {
+		return r, problemf(candorv1alpha1.ReasonOriginNotSupported,
+			"The URL in %s names a repository on %s, where Candor cannot open pull requests. Make the proposed change yourself.", source, server)
+	}
 	if !isValid {
 		return r, problemf(candorv1alpha1.ReasonOriginNotSupported,
 			"The URL in %s does not name a repository on GitHub, GitLab or Gitea. %s", source, RemedyGitOpsRepo)
 	}
 	return r, nil
+}
+
+// findUnsupportedServer returns the name of the product that has a repository, or "".
+func findUnsupportedServer(address string) string {
+	address = strings.ToLower(address)
+	switch {
+	case azureURL.MatchString(address):
+		return "Azure DevOps"
+	// A group on GitLab can be named scm.
+	case bitbucketURL.MatchString(address) && !strings.Contains(address, "gitlab"):
+		return "Bitbucket"
+	}
+	return ""
 }
 
 // String returns the host and the path, such as "github.com/shop/deploy".

@@ -25,9 +25,10 @@ import (
 )
 
 // +kubebuilder:rbac:groups=kustomize.toolkit.fluxcd.io,resources=kustomizations,verbs=get
-// +kubebuilder:rbac:groups=helm.toolkit.fluxcd.io,resources=helmreleases,verbs=get
+// +kubebuilder:rbac:groups=helm.toolkit.fluxcd.io,resources=helmreleases,verbs=get;list
 // +kubebuilder:rbac:groups=source.toolkit.fluxcd.io,resources=gitrepositories;helmrepositories;ocirepositories,verbs=get
-// +kubebuilder:rbac:groups=argoproj.io,resources=applications;rollouts,verbs=get
+// +kubebuilder:rbac:groups=argoproj.io,resources=applications;applicationsets;rollouts,verbs=get
+// +kubebuilder:rbac:groups=apps.openshift.io,resources=deploymentconfigs,verbs=get
 
 // maxWorkloads is the maximum number of an ImageUpdate's workloads whose origins are read.
 const maxWorkloads = 10
@@ -35,7 +36,14 @@ const maxWorkloads = 10
 // DefaultArgoNamespaces lists the namespaces in which Argo CD usually runs.
 var DefaultArgoNamespaces = []string{"argocd", "openshift-gitops", "argo-cd"}
 
-var rolloutKind = schema.GroupVersionKind{Group: "argoproj.io", Version: "v1alpha1", Kind: "Rollout"}
+// customWorkloadKinds has the kinds of workloads that not every cluster has.
+var customWorkloadKinds = map[string]schema.GroupVersionKind{
+	"Rollout":          {Group: "argoproj.io", Version: "v1alpha1", Kind: "Rollout"},
+	"DeploymentConfig": {Group: "apps.openshift.io", Version: "v1", Kind: "DeploymentConfig"},
+}
+
+// getter is the type of origin.Finder.Get.
+type getter = func(ctx context.Context, kind schema.GroupVersionKind, namespace, name string) (*unstructured.Unstructured, error)
 
 // Reader reads origins.
 type Reader struct {
@@ -58,7 +66,7 @@ type Deployment struct {
 // Find returns the origin of an ImageUpdate. If its workloads have several that can get a pull request, the result is the one in
 // status.origin, or else the first. The others follow once those workloads run another image.
 func (r *Reader) Find(ctx context.Context, u *candorv1alpha1.ImageUpdate) (Deployment, error) {
-	finder := origin.Finder{Get: r.newGetter(), ArgoNamespaces: r.ArgoNamespaces}
+	finder := origin.Finder{Get: readOnce(r.get), ArgoNamespaces: r.ArgoNamespaces}
 	if len(finder.ArgoNamespaces) == 0 {
 		finder.ArgoNamespaces = DefaultArgoNamespaces
 	}
@@ -66,8 +74,8 @@ func (r *Reader) Find(ctx context.Context, u *candorv1alpha1.ImageUpdate) (Deplo
 	for _, c := range u.Spec.Containers {
 		key := c.Kind + "/" + c.Name
 		kind, isReadable := findings.WorkloadKinds[c.Kind]
-		if c.Kind == rolloutKind.Kind {
-			kind, isReadable = rolloutKind, true
+		if !isReadable {
+			kind, isReadable = customWorkloadKinds[c.Kind]
 		}
 		if _, isRead := byWorkload[key]; isRead || !isReadable || len(byWorkload) == maxWorkloads {
 			continue
@@ -86,6 +94,9 @@ func (r *Reader) Find(ctx context.Context, u *candorv1alpha1.ImageUpdate) (Deplo
 		found, err := finder.Find(ctx, workload)
 		if err != nil {
 			return d, err
+		}
+		if found != nil && found.Owner.Kind != "" {
+			d.Owners[key] = found.Owner
 		}
 		if byWorkload[key] = found; rank(found, u) > rank(d.Origin, u) {
 			d.Origin = found
@@ -119,29 +130,44 @@ func (r *Reader) Status(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*ca
 	return d.Origin.Status(), err
 }
 
-// newGetter returns a function for origin.Finder that reads each resource only once.
-func (r *Reader) newGetter() func(context.Context, schema.GroupVersionKind, string, string) (*unstructured.Unstructured, error) {
+// readOnce returns a getter that reads each resource only once, and none with an invalid name. Labels contain arbitrary text.
+func readOnce(get getter) getter {
 	read := map[string]*unstructured.Unstructured{}
 	return func(ctx context.Context, kind schema.GroupVersionKind, namespace, name string) (*unstructured.Unstructured, error) {
 		key := fmt.Sprint(kind, " ", namespace, "/", name)
-		isValid := len(validation.IsDNS1123Label(namespace))+len(validation.IsDNS1123Subdomain(name)) == 0 // labels contain arbitrary text
-		if o, isRead := read[key]; isRead || !isValid {
+		hasValidNamespace := len(validation.IsDNS1123Label(namespace)) == 0 || kind.Kind == "Namespace"
+		if o, isRead := read[key]; isRead || !hasValidNamespace || len(validation.IsDNS1123Subdomain(name)) > 0 {
 			return o, nil
 		}
-		o := &unstructured.Unstructured{}
-		o.SetGroupVersionKind(kind)
-		// At high verbosity, the client logs responses, and values can contain secrets.
-		err := r.API.Get(logr.NewContext(ctx, logr.Discard()), client.ObjectKey{Namespace: namespace, Name: name}, o)
-		switch {
-		case apierrors.IsNotFound(err), meta.IsNoMatchError(err):
-			o = nil
-		case apierrors.IsForbidden(err):
-			return nil, &origin.Problem{Reason: candorv1alpha1.ReasonOriginNotFound, Message: fmt.Sprintf(
-				"Candor is not allowed to get %s %s/%s. Apply the ClusterRole of this version of Candor.", kind.Kind, namespace, name)}
-		case err != nil:
-			return nil, fmt.Errorf("reading %s %s/%s: %w", kind.Kind, namespace, name, err)
+		o, err := get(ctx, kind, namespace, name)
+		if err == nil {
+			read[key] = o
 		}
-		read[key] = o
-		return o, nil
+		return o, err
+	}
+}
+
+func (r *Reader) get(ctx context.Context, kind schema.GroupVersionKind, namespace, name string) (*unstructured.Unstructured, error) {
+	o := &unstructured.Unstructured{}
+	o.SetGroupVersionKind(kind)
+	err := r.API.Get(withoutLog(ctx), client.ObjectKey{Namespace: namespace, Name: name}, o)
+	switch {
+	case apierrors.IsNotFound(err), meta.IsNoMatchError(err):
+		return nil, nil
+	case apierrors.IsForbidden(err):
+		return nil, notAllowed(fmt.Sprintf("get %s %s/%s", kind.Kind, namespace, name))
+	case err != nil:
+		return nil, fmt.Errorf("reading %s %s/%s: %w", kind.Kind, namespace, name, err)
+	}
+	return o, nil
+}
+
+// withoutLog keeps the client from logging responses at high verbosity, because values can contain secrets.
+func withoutLog(ctx context.Context) context.Context { return logr.NewContext(ctx, logr.Discard()) }
+
+func notAllowed(action string) *origin.Problem {
+	return &origin.Problem{
+		Reason:  candorv1alpha1.ReasonOriginNotFound,
+		Message: "Candor is not allowed to " + action + ". Apply the ClusterRole of this version of Candor.",
 	}
 }
