@@ -1,0 +1,10 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: till}
+spec:
+  template:
+    spec:
+      containers:
+      - name: main
+        image: quay.io/acme/till:3.8.0
+      - {name: receipts, image: "quay.io/acme/receipts:0"}

@@ -1,0 +1,3 @@
+{{ if .Values.notes }}
+notes: [
+{{ end }}
