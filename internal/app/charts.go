@@ -41,7 +41,11 @@ func (b *builder) newChartSearch() (update.Charts, error) {
 	if err != nil {
 		return update.Charts{}, err
 	}
+	cluster, err := b.clusterDiscovery()
+	if err != nil {
+		return update.Charts{}, err
+	}
 	return update.Charts{
-		Finder: chartupdate.NewFinder(opener.Charts, b.deps.Renderer), Opener: opener, KubeVersion: b.kubeVersion, Git: b.git,
+		Finder: chartupdate.NewFinder(opener.Charts, b.deps.Renderer), Opener: opener, Capabilities: cluster.Capabilities, Git: b.git,
 	}, nil
 }

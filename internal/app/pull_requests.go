@@ -6,15 +6,19 @@ package app
 import (
 	"flag"
 	"fmt"
+	"net/http"
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/client-go/discovery"
 
 	"github.com/candor-dev/candor/internal/controller/candor/gitaccess"
 	"github.com/candor-dev/candor/internal/controller/candor/origins"
 	"github.com/candor-dev/candor/internal/controller/candor/pullrequest"
+	"github.com/candor-dev/candor/internal/controller/candor/secrets"
+	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/netguard"
 )
@@ -25,6 +29,8 @@ type PullRequestOptions struct {
 	PollInterval time.Duration
 	// ArgoNamespaces is a comma-separated list of the namespaces in which Argo CD may run.
 	ArgoNamespaces string
+	// HubSecret is the name of the Secret for an Argo CD in another cluster. It is empty if there is none.
+	HubSecret string
 }
 
 func (o *PullRequestOptions) addFlags(fs *flag.FlagSet) {
@@ -32,11 +38,17 @@ func (o *PullRequestOptions) addFlags(fs *flag.FlagSet) {
 		"Interval between checks of each open pull request and its base branch. The minimum is 1s.")
 	fs.StringVar(&o.ArgoNamespaces, "argocd-namespaces", strings.Join(origins.DefaultArgoNamespaces, ","),
 		"Comma-separated list of the namespaces in which Candor looks for the Argo CD Application that deploys a workload.")
+	fs.StringVar(&o.HubSecret, "argocd-hub-secret", "",
+		"Name of a Secret in the cluster resource namespace for an Argo CD in another cluster. Its key kubeconfig has a read-only kubeconfig "+
+			"for that cluster, and its key destination has the name or URL of this cluster in the Applications.")
 }
 
 func (o *PullRequestOptions) validate() error {
 	if o.PollInterval < time.Second {
 		return fmt.Errorf("--pull-request-poll-interval=%s: must be at least 1s", o.PollInterval)
+	}
+	if o.HubSecret != "" && len(validation.IsDNS1123Subdomain(o.HubSecret)) > 0 {
+		return fmt.Errorf("--argocd-hub-secret: %q is not the name of a Secret", o.HubSecret)
 	}
 	for _, name := range o.argoNamespaces() {
 		if len(validation.IsDNS1123Label(name)) > 0 {
@@ -51,20 +63,38 @@ func (o *PullRequestOptions) argoNamespaces() []string {
 }
 
 func (b *builder) originReader() *origins.Reader {
-	return &origins.Reader{API: b.mgr.GetAPIReader(), ArgoNamespaces: b.options.PullRequests.argoNamespaces()}
+	reader := &origins.Reader{API: b.mgr.GetAPIReader(), ArgoNamespaces: b.options.PullRequests.argoNamespaces()}
+	if name := b.options.PullRequests.HubSecret; name != "" {
+		reader.Hub = &origins.Hub{
+			Secrets: secrets.NewSecrets(b.mgr.GetAPIReader(), b.deps.Clock), NewClient: b.newHubClient,
+			Secret: types.NamespacedName{Namespace: b.providers.ClusterNamespace, Name: name},
+		}
+	}
+	return reader
 }
 
-// kubeVersion returns the version of the API server.
-func (b *builder) kubeVersion() (string, error) {
+// newHubClient allows private networks, because the administrator writes the kubeconfig.
+func (b *builder) newHubClient(ca []byte) (*http.Client, error) {
+	guard, err := netguard.New(netguard.Administrator, netguard.Options{})
+	if err != nil {
+		return nil, err
+	}
+	return egress.NewClient(egress.Options{
+		Guard: guard, Proxy: http.ProxyFromEnvironment, CABundle: ca, CAFiles: b.caFiles, MaxBody: origins.MaxHubResponse,
+	})
+}
+
+// clusterDiscovery returns the Discovery that all controllers share.
+func (b *builder) clusterDiscovery() (*origins.Discovery, error) {
+	if b.discovery != nil {
+		return b.discovery, nil
+	}
 	client, err := discovery.NewDiscoveryClientForConfigAndClient(b.mgr.GetConfig(), b.mgr.GetHTTPClient())
 	if err != nil {
-		return "", err
+		return nil, err
 	}
-	version, err := client.ServerVersion()
-	if err != nil {
-		return "", err
-	}
-	return version.GitVersion, nil
+	b.discovery = &origins.Discovery{Client: client, Clock: b.deps.Clock}
+	return b.discovery, nil
 }
 
 func addPullRequests(b *builder, workers int) error {
@@ -82,10 +112,14 @@ func addPullRequests(b *builder, workers int) error {
 	if err != nil {
 		return err
 	}
+	cluster, err := b.clusterDiscovery()
+	if err != nil {
+		return err
+	}
 	metrics := pullrequest.NewMetrics()
 	b.git = &gitaccess.Client{
 		HTTP: client, Secrets: charts.Secrets, Clock: b.deps.Clock, Origins: b.originReader(), Renderer: b.deps.Renderer, Charts: charts,
-		KubeVersion: b.kubeVersion, CountRequest: metrics.CountRequest, PollInterval: b.options.PullRequests.PollInterval,
+		Capabilities: cluster.Capabilities, CountRequest: metrics.CountRequest, PollInterval: b.options.PullRequests.PollInterval,
 	}
 	r := &pullrequest.Reconciler{
 		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Git: b.git, Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock,

@@ -25,6 +25,7 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/gitaccess"
 	"github.com/candor-dev/candor/internal/controller/candor/metrics"
 	"github.com/candor-dev/candor/internal/controller/candor/model"
+	"github.com/candor-dev/candor/internal/controller/candor/origins"
 	"github.com/candor-dev/candor/internal/controller/candor/publish"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
 	"github.com/candor-dev/candor/internal/controller/candor/reports"
@@ -142,8 +143,9 @@ type builder struct {
 	registries    *registry.Client
 	updateMetrics *update.Metrics
 	// charts is nil until a controller needs it, and git is nil if the pullrequest controller is disabled.
-	charts *chartsource.Opener
-	git    *gitaccess.Client
+	charts    *chartsource.Opener
+	discovery *origins.Discovery
+	git       *gitaccess.Client
 	// webhooks is true if a certificate is configured for the admission webhooks.
 	webhooks bool
 }

@@ -56,7 +56,7 @@ func (e *experiment) findRoots(ctx context.Context, q Query, isForChart bool) ([
 	}
 	var roots []root
 	for _, source := range q.Sources {
-		r, err := e.render(ctx, q.inCluster(source), nil)
+		r, err := e.render(ctx, q.InCluster(source), nil)
 		if err != nil {
 			return nil, err
 		}
@@ -75,7 +75,8 @@ func (e *experiment) findRoots(ctx context.Context, q Query, isForChart bool) ([
 	return roots, nil
 }
 
-func (q Query) inCluster(source render.Source) render.Source {
+// InCluster returns a Source with the Query's KubeVersion and APIVersions.
+func (q Query) InCluster(source render.Source) render.Source {
 	source.KubeVersion = q.KubeVersion
 	source.APIVersions = q.APIVersions
 	return source

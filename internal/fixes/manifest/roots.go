@@ -136,7 +136,7 @@ func (s *search) findBases(ctx context.Context) ([]*base, error) {
 			continue
 		}
 		seen[b.file] = true
-		b.source = s.query.inCluster(b.source)
+		b.source = s.query.InCluster(b.source)
 		b.source.Related = related
 		set := map[string]bool{}
 		// A broken reference fails the rendering, if the base is rendered.

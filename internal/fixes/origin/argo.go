@@ -119,11 +119,14 @@ func (f Finder) findApplication(ctx context.Context, o *unstructured.Unstructure
 	return f.followApplication(ctx, application)
 }
 
-// findApplication returns the origin of a workload in this cluster. A hub's other Applications can list workloads with the same name, so
-// they do not count. A nil Hub finds nothing.
-func (h *Hub) findApplication(ctx context.Context, o *unstructured.Unstructured) (*Origin, error) {
-	if _, name := trackedBy(o); h == nil || name == "" {
+// findInHub ignores the hub's Applications for other clusters, which can list workloads with the same name.
+func (f Finder) findInHub(ctx context.Context, o *unstructured.Unstructured) (*Origin, error) {
+	if _, name := trackedBy(o); f.OpenHub == nil || name == "" {
 		return nil, nil
+	}
+	h, err := f.OpenHub()
+	if err != nil {
+		return nil, err
 	}
 	application, err := h.getConfirming(ctx, o, h.ArgoNamespaces, func(application deployer.Application) bool {
 		destination := application.Spec.Destination

@@ -111,8 +111,9 @@ func TestANamespaceNamesItsOwnArgoCD(t *testing.T) {
 func TestAHubsApplicationMustDeployToThisClusterAndConfirmTheWorkload(t *testing.T) {
 	find := func(destination, listed string) *origin.Origin {
 		hub := newArgo().with(webApplication, "destination: {", "destination: {"+destination+", ").with(webApplication, "name: web", "name: "+listed)
-		return findWith(t, origin.Finder{Get: cluster{}.get, Hub: &origin.Hub{
-			Finder: origin.Finder{Get: hub.get, ArgoNamespaces: []string{"argocd"}}, Destinations: []string{"east", "https://east.example.com"},
+		return findWith(t, origin.Finder{Get: cluster{}.get, OpenHub: func() (*origin.Hub, error) {
+			finder := origin.Finder{Get: hub.get, ArgoNamespaces: []string{"argocd"}}
+			return &origin.Hub{Finder: finder, Destinations: []string{"east", "https://east.example.com"}}, nil
 		}}, tracked)
 	}
 	g := NewWithT(t)

@@ -158,8 +158,8 @@ type Finder struct {
 	Get func(ctx context.Context, kind schema.GroupVersionKind, namespace, name string) (*unstructured.Unstructured, error)
 	// ArgoNamespaces lists the namespaces in which Argo CD may run.
 	ArgoNamespaces []string
-	// Hub is nil unless an Argo CD in another cluster deploys to this one.
-	Hub *Hub
+	// OpenHub is nil unless an Argo CD in another cluster deploys to this one. It is called only if this cluster has no origin.
+	OpenHub func() (*Hub, error)
 }
 
 // Hub is an Argo CD in another cluster.
@@ -217,7 +217,7 @@ func (f Finder) findNamed(ctx context.Context, workload *unstructured.Unstructur
 	var unconfirmed *Origin
 	// A workload can keep the labels of a tool that deployed it earlier.
 	for _, find := range []func(context.Context, *unstructured.Unstructured) (*Origin, error){
-		f.findHelmRelease, f.findKustomization, f.findApplication, f.Hub.findApplication,
+		f.findHelmRelease, f.findKustomization, f.findApplication, f.findInHub,
 	} {
 		o, err := find(ctx, workload)
 		switch problem := AsProblem(err); {

@@ -18,6 +18,7 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/chartsource"
 	"github.com/candor-dev/candor/internal/controller/candor/origins"
 	"github.com/candor-dev/candor/internal/controller/candor/secrets"
+	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/render"
@@ -38,8 +39,8 @@ type Client struct {
 	Origins  *origins.Reader
 	Renderer *render.Renderer
 	Charts   *chartsource.Opener
-	// KubeVersion returns the version of the API server, on which charts can depend.
-	KubeVersion func() (string, error)
+	// Capabilities returns the version and the APIs of the cluster, on which charts can depend.
+	Capabilities func() (deployer.Capabilities, error)
 	// CountRequest is called for each request to a Git server.
 	CountRequest func(method string, status int)
 	// PollInterval is the time between checks of the Git server.

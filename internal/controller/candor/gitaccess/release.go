@@ -30,6 +30,38 @@ func (s *Session) InTarget(q manifest.Query) manifest.Query {
 	return q
 }
 
+// QueryForEdit completes the result of InTarget for the ImageUpdate's proposal. It can send requests, so call it only before a rendering.
+func (s *Session) QueryForEdit(ctx context.Context, q manifest.Query) (manifest.Query, error) {
+	q, err := s.inCluster(q)
+	o := s.Target.Origin
+	if err != nil || o == nil {
+		return q, err
+	}
+	source := q.Sources[0]
+	if chart := s.Update.Status.Proposal.Chart; chart != nil {
+		source = o.SourceForChart(chart.CurrentVersion)
+	}
+	if o.AssumedDefault != "" && source.Optional > 0 {
+		name, err := s.Repository.GetDefaultBranch(ctx)
+		if err != nil {
+			return q, s.Explain("read the repository's default branch", err)
+		}
+		if name != o.AssumedDefault { // the parent's files in this branch are not deployed
+			source.Chain = source.Chain[source.Optional:]
+			source.Optional = 0
+		}
+	}
+	q.Sources = []render.Source{q.InCluster(source)}
+	return q, nil
+}
+
+func (s *Session) inCluster(q manifest.Query) (manifest.Query, error) {
+	capabilities, err := s.Capabilities()
+	q.KubeVersion = capabilities.KubeVersion
+	q.APIVersions = capabilities.APIVersions
+	return q, err
+}
+
 // ReadRelease returns a query with the Source, Tree and Commit that define the ImageUpdate's workloads. The result is nil if no root yields
 // the workloads. beforeRender is as in chartupdate.Query.
 func (s *Session) ReadRelease(ctx context.Context, beforeRender func(context.Context) error) (*chartupdate.Query, error) {
@@ -56,8 +88,7 @@ func (s *Session) ReadRelease(ctx context.Context, beforeRender func(context.Con
 func (s *Session) findRoots(
 	ctx context.Context, tree render.Tree, q manifest.Query, beforeRender func(context.Context) error,
 ) ([]render.Source, error) {
-	var err error
-	q.KubeVersion, err = s.KubeVersion()
+	q, err := s.inCluster(q)
 	if err != nil {
 		return nil, err
 	}

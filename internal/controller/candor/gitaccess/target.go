@@ -6,10 +6,12 @@ package gitaccess
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/origins"
+	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/origin"
 )
@@ -43,6 +45,9 @@ func (s *Session) locate(ctx context.Context) error {
 		return misconfigured(0, "%s has no gitOpsRepo. Add it, or set fixes.mode to Suggest.", s.Settings.Describe())
 	}
 	deployment, err := s.Origins.Find(ctx, s.Update)
+	if f, isFault := errors.AsType[*fault.Fault](err); isFault {
+		return &Problem{f.Reason, f.Error(), f.After}
+	}
 	if err != nil {
 		return err
 	}
@@ -69,7 +74,8 @@ func (s *Session) listedTarget(d origins.Deployment) Target {
 	if d.Origin == nil {
 		recorded.Refusal = &Problem{
 			candorv1alpha1.ReasonOriginNotFound,
-			"No Flux or Argo CD resource in this cluster deploys the workload. " + origin.RemedyGitOpsRepo, s.PollInterval,
+			"No Flux or Argo CD resource in this cluster deploys the workload. If Argo CD does, set the manager's --argocd-namespaces or " +
+				"--argocd-hub-secret flag. " + origin.RemedyGitOpsRepo, s.PollInterval,
 		}
 		return recorded
 	}

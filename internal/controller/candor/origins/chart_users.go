@@ -11,7 +11,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/origin"
 )
@@ -19,11 +18,11 @@ import (
 // releasesPerPage limits the memory of a list, because a HelmRelease has its values.
 const releasesPerPage = 50
 
-// CheckChartUsers returns an *origin.Problem if another HelmRelease takes its version from the origin's OCIRepository. A rendering shows only
-// the releases of the same Kustomization. o can be nil.
-func (r *Reader) CheckChartUsers(ctx context.Context, o *origin.Origin) error {
+// DescribeSharedVersion returns a message if another HelmRelease takes its version from the origin's OCIRepository, or else "". A rendering
+// shows only the releases of the same Kustomization. o can be nil. A missing permission is an *origin.Problem.
+func (r *Reader) DescribeSharedVersion(ctx context.Context, o *origin.Origin) (string, error) {
 	if o == nil || o.Release == nil || o.Release.Chart.VersionIn.Kind != deployer.KindOCIRepository {
-		return nil
+		return "", nil
 	}
 	source := o.Release.Chart.VersionIn
 	own := unstructured.Unstructured{Object: o.Source.Chain[len(o.Source.Chain)-1]}
@@ -32,32 +31,32 @@ func (r *Reader) CheckChartUsers(ctx context.Context, o *origin.Origin) error {
 		page.SetGroupVersionKind(own.GroupVersionKind().GroupVersion().WithKind(deployer.KindHelmRelease + "List"))
 		err := r.API.List(withoutLog(ctx), page, client.Limit(releasesPerPage), client.Continue(next))
 		if apierrors.IsForbidden(err) {
-			return notAllowed("list HelmReleases")
+			return "", notAllowed("list HelmReleases")
 		}
 		if err != nil {
-			return fmt.Errorf("listing HelmReleases: %w", err)
+			return "", fmt.Errorf("listing HelmReleases: %w", err)
 		}
 		for _, item := range page.Items {
 			used := deployer.Read[deployer.HelmRelease](item.Object).ChartSource()
 			isOther := item.GetNamespace() != o.Namespace || item.GetName() != o.Name
 			if isOther && source == (origin.Ref{Kind: used.Kind, Namespace: used.Namespace, Name: used.Name}) {
-				return sharedVersion(o, &item)
+				return sharedVersion(o, &item), nil
 			}
 		}
 		next = page.GetContinue()
 		if next == "" {
-			return nil
+			return "", nil
 		}
 	}
 }
 
 // sharedVersion does not name a release in another namespace, which can belong to another team.
-func sharedVersion(o *origin.Origin, other *unstructured.Unstructured) *origin.Problem {
+func sharedVersion(o *origin.Origin, other *unstructured.Unstructured) string {
 	name := "a HelmRelease in another namespace"
 	if other.GetNamespace() == o.Namespace {
 		name = "HelmRelease " + other.GetName()
 	}
-	return &origin.Problem{Reason: candorv1alpha1.ReasonChartVersionNotEditable, Message: fmt.Sprintf(
+	return fmt.Sprintf(
 		"%s also sets the version of %s, whose images were not compared. Give each release a version of its own, or change the version yourself.",
-		o.Release.Chart.VersionIn, name)}
+		o.Release.Chart.VersionIn, name)
 }

@@ -9,6 +9,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync"
 
 	"github.com/go-logr/logr"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -51,6 +52,8 @@ type Reader struct {
 	API client.Reader
 	// ArgoNamespaces defaults to DefaultArgoNamespaces.
 	ArgoNamespaces []string
+	// Hub is nil unless an Argo CD in another cluster deploys to this one.
+	Hub *Hub
 }
 
 // Deployment is an origin with the part of an ImageUpdate that it deploys.
@@ -64,11 +67,15 @@ type Deployment struct {
 }
 
 // Find returns the origin of an ImageUpdate. If its workloads have several that can get a pull request, the result is the one in
-// status.origin, or else the first. The others follow once those workloads run another image.
+// status.origin, or else the first. The others follow once those workloads run another image. If the hub cannot be read, the error
+// is a *fault.Fault.
 func (r *Reader) Find(ctx context.Context, u *candorv1alpha1.ImageUpdate) (Deployment, error) {
 	finder := origin.Finder{Get: readOnce(r.get), ArgoNamespaces: r.ArgoNamespaces}
 	if len(finder.ArgoNamespaces) == 0 {
 		finder.ArgoNamespaces = DefaultArgoNamespaces
+	}
+	if r.Hub != nil {
+		finder.OpenHub = sync.OnceValues(func() (*origin.Hub, error) { return r.Hub.open(ctx) })
 	}
 	d, byWorkload := Deployment{Owners: map[string]origin.Ref{}}, map[string]*origin.Origin{}
 	for _, c := range u.Spec.Containers {

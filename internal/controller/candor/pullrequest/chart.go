@@ -13,6 +13,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
+	"github.com/candor-dev/candor/internal/fixes/origin"
 	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
@@ -50,6 +51,18 @@ func (c *check) proposeEdit(ctx context.Context, repository manifest.Repository,
 		query.Proposed.Digest = digest
 	}
 	return manifest.ProposeChart(ctx, repository, query)
+}
+
+// describeSharedVersion returns a message if the proposed version of a chart would reach another release too, or else "".
+func (c *check) describeSharedVersion(ctx context.Context) (string, error) {
+	if c.update.Status.Proposal.Chart == nil {
+		return "", nil
+	}
+	message, err := c.Git.Origins.DescribeSharedVersion(ctx, c.git.Target.Origin)
+	if problem := origin.AsProblem(err); problem != nil {
+		return "", &outcome{problem.Reason, problem.Message, c.Git.PollInterval}
+	}
+	return message, err
 }
 
 func (c *check) resolveChart(ctx context.Context, chart render.Chart) (string, error) {

@@ -32,6 +32,7 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/origins"
 	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/netguard"
@@ -196,7 +197,8 @@ func (f *fixture) newReconciler() *Reconciler {
 		Client: c, APIReader: c, Recorder: &events.FakeRecorder{}, Clock: f.clock, Metrics: metrics, ClusterNamespace: "candor-system",
 		Git: &gitaccess.Client{
 			HTTP: &http.Client{Transport: f}, Secrets: secrets.NewSecrets(c, f.clock), Clock: f.clock, CountRequest: metrics.CountRequest,
-			PollInterval: poll, Origins: &origins.Reader{API: c}, Renderer: f.renderer, KubeVersion: func() (string, error) { return "v1.34.1", nil },
+			PollInterval: poll, Origins: &origins.Reader{API: c}, Renderer: f.renderer,
+			Capabilities: func() (deployer.Capabilities, error) { return deployer.Capabilities{KubeVersion: "v1.34.1"}, nil },
 		},
 	}
 	if f.edits != nil {

@@ -39,9 +39,16 @@ func (c *check) findEdit(ctx context.Context, q manifest.Query) (edit, error) {
 		c.record.Rendering = nil
 		return cached, nil
 	}
-	var err error
-	if q.KubeVersion, err = c.Git.KubeVersion(); err != nil {
-		return edit{}, fmt.Errorf("reading the version of Kubernetes: %w", err)
+	q, err := c.git.QueryForEdit(ctx, q)
+	if err != nil {
+		return edit{}, err
+	}
+	shared, err := c.describeSharedVersion(ctx)
+	if err != nil {
+		return edit{}, err
+	}
+	if shared != "" {
+		return edit{Result: manifest.Result{Outcome: manifest.NotEditable, Message: shared}}, nil
 	}
 	if err := c.beginRendering(ctx); err != nil {
 		return edit{}, err

@@ -380,3 +380,37 @@ func TestATagInAKustomizationsOwnSpecIsChanged(t *testing.T) {
 	f.expect(u, 0, "PullRequestOpen")
 	f.expectChange(u, all, "cluster/east.yaml")
 }
+
+func TestAParentThatDeploysHEADCountsOnlyOnTheDefaultBranch(t *testing.T) {
+	for branch, reason := range map[string]string{"main": "PullRequestOpen", "live": "ImageNotInGit"} {
+		t.Run(branch, func(t *testing.T) {
+			f, all := newClusterFixture(t), maps.Clone(overlays)
+			spec := fmt.Sprintf("spec:\n  destination: {namespace: east}\n  source: {repoURL: '%s/shop/deploy', path: apps/east, targetRevision: %s, "+
+				"kustomize: {images: ['web:1.0.0']}}\n", f.git.URL, branch)
+			all["root/east.yaml"] = "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: east}\n" + spec
+			f.git.Commit("main", all)
+			f.git.CreateBranch("live")
+			f.apply("Application", "argocd", "root", fmt.Sprintf(`{spec: {source: {repoURL: '%s/shop/deploy.git', path: root, targetRevision: HEAD}},
+  status: {resources: [{group: argoproj.io, kind: Application, namespace: argocd, name: east}]}}`, f.git.URL))
+			f.apply("Application", "argocd", "east", spec+"metadata: {labels: {argocd.argoproj.io/instance: root}}\n"+
+				"status: {resources: [{group: apps, kind: Deployment, namespace: east, name: web}]}")
+			f.expect(f.run("east", map[string]string{"argocd.argoproj.io/instance": "east"}, nil), 0, reason)
+		})
+	}
+}
+
+func TestAChartVersionThatAnotherReleaseUsesIsNotEdited(t *testing.T) {
+	f := newClusterFixture(t)
+	const spec = "spec: {chartRef: {kind: OCIRepository, namespace: flux-system, name: web}}"
+	f.apply("OCIRepository", "flux-system", "web", "spec: {url: 'oci://charts.invalid/web', ref: {tag: 1.0.0}}")
+	f.setKustomization("releases", "releases", "east_web_helm.toolkit.fluxcd.io_HelmRelease")
+	release := f.apply("HelmRelease", "east", "web", spec)
+	f.edit(release, func() { release.SetLabels(fluxLabels("kustomize", "flux-system", "releases")) })
+	f.apply("HelmRelease", "payroll", "salaries", spec)
+	u := f.run("east", fluxLabels("helm", "east", "web"), map[string]string{"meta.helm.sh/release-name": "web"})
+	f.editStatus(u, func() {
+		u.Status.Proposal.Chart = &candorv1alpha1.ChartUpdate{Name: "web", CurrentVersion: "1.0.0", Version: "1.0.5"}
+	})
+	f.Expect(f.expect(u, 0, "ChartVersionNotEditable")).To(And(ContainSubstring("a HelmRelease in another namespace"), Not(MatchRegexp("payroll|salaries"))))
+	f.Expect(f.renderer.Count()).To(BeZero())
+}

@@ -31,9 +31,12 @@ const (
 	maxSecrets = 1024
 	// maxValueBytes is the maximum length of a URL, signing key or token.
 	maxValueBytes = 8 << 10
-	// maxPullSecretBytes is larger, because OpenShift repeats a token for each name of its registry.
-	maxPullSecretBytes = 32 << 10
+	// maxConfigBytes is larger, because OpenShift repeats a token for each name of its registry, and has several CAs in a kubeconfig.
+	maxConfigBytes = 32 << 10
 )
+
+// KeyKubeconfig is the key of a kubeconfig in a Secret.
+const KeyKubeconfig = "kubeconfig"
 
 // SecretRecheck is how often signal receiver credentials and misconfigured sinks are rechecked. Polling is necessary because Candor does
 // not watch Secrets.
@@ -99,8 +102,8 @@ func (s *Secrets) Read(ctx context.Context, name types.NamespacedName, keys ...s
 	values := map[string][]byte{}
 	for _, key := range keys {
 		limit := maxValueBytes
-		if key == corev1.DockerConfigJsonKey || key == corev1.DockerConfigKey {
-			limit = maxPullSecretBytes
+		if key == corev1.DockerConfigJsonKey || key == corev1.DockerConfigKey || key == KeyKubeconfig {
+			limit = maxConfigBytes
 		}
 		if len(secret.Data[key]) > limit {
 			secretErr := &SecretError{fmt.Sprintf("The value of key %s in Secret %s exceeds %d KiB.", key, name.Name, limit>>10)}

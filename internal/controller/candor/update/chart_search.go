@@ -23,6 +23,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/charts"
 	"github.com/candor-dev/candor/internal/fixes/chartupdate"
+	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/origin"
 	"github.com/candor-dev/candor/internal/fixes/render"
@@ -43,8 +44,8 @@ var releaseLabels = []string{"app.kubernetes.io/instance", "helm.sh/chart", "rel
 type Charts struct {
 	Finder *chartupdate.Finder
 	Opener *chartsource.Opener
-	// KubeVersion returns the version of the API server.
-	KubeVersion func() (string, error)
+	// Capabilities returns the version and the APIs of the cluster.
+	Capabilities func() (deployer.Capabilities, error)
 	// Git is nil if the pullrequest controller is disabled.
 	Git *gitaccess.Client
 }
@@ -210,10 +211,12 @@ func (r *Reconciler) findChart(
 	if q == nil {
 		return nil, err
 	}
-	q.Source.KubeVersion, err = r.Charts.KubeVersion()
+	capabilities, err := r.Charts.Capabilities()
 	if err != nil {
-		return nil, fmt.Errorf("reading the version of Kubernetes: %w", err)
+		return nil, err
 	}
+	q.Source.KubeVersion = capabilities.KubeVersion
+	q.Source.APIVersions = capabilities.APIVersions
 	others, err := r.listRelease(ctx, u)
 	if err != nil {
 		return nil, err
@@ -317,7 +320,7 @@ func (r *Reconciler) needsGit(ctx context.Context, u *candorv1alpha1.ImageUpdate
 		return false, nil
 	case hasRemoteChart(o):
 		return o.Release.HasOtherValues, nil
-	case o != nil:
+	case o != nil && o.Kind != "":
 		return o.Kind != origin.KindKustomization, nil // Flux does not expand helmCharts
 	case settings.GitOpsRepo == nil:
 		return false, nil
