@@ -2706,6 +2706,12 @@ spec:
           - list
           - watch
         - apiGroups:
+          - apps.openshift.io
+          resources:
+          - deploymentconfigs
+          verbs:
+          - get
+        - apiGroups:
           - aquasecurity.github.io
           resources:
           - clusterconfigauditreports
@@ -2725,6 +2731,7 @@ spec:
           - argoproj.io
           resources:
           - applications
+          - applicationsets
           - rollouts
           verbs:
           - get
@@ -2861,6 +2868,7 @@ spec:
           - helmreleases
           verbs:
           - get
+          - list
         - apiGroups:
           - kustomize.toolkit.fluxcd.io
           resources:

@@ -9,11 +9,13 @@ batch/cronjobs get,list,watch: Check whether a Finding's workload and container 
 apps/replicasets get,list,watch: Find the Deployment that a report belongs to, and the revisions that have replicas.
 batch/jobs get,list,watch: Find the CronJob that a report belongs to, and the Jobs that are running.
 kustomize.toolkit.fluxcd.io/kustomizations get: Find the files in Git that deploy a workload, if fixes are enabled.
-helm.toolkit.fluxcd.io/helmreleases get: Find the chart and values that deploy a workload, if fixes are enabled.
+helm.toolkit.fluxcd.io/helmreleases get,list: Find the chart and values that deploy a workload, and the other releases that share its version, if fixes are enabled.
 source.toolkit.fluxcd.io/gitrepositories get: Find the repository and branch that Flux deploys.
 source.toolkit.fluxcd.io/helmrepositories get: Find the repository of a HelmRelease's chart.
 source.toolkit.fluxcd.io/ocirepositories get: Find the repository and version of a HelmRelease's chart.
 argoproj.io/applications get: Find the sources that Argo CD deploys a workload from, if fixes are enabled.
+argoproj.io/applicationsets get: Find the template that generates an Application.
+apps.openshift.io/deploymentconfigs get: Read the labels and annotations that name a DeploymentConfig's origin.
 argoproj.io/rollouts get: Read the labels and annotations that name a Rollout's origin.
 events.k8s.io/events create,patch: Record events on custom resources and on the manager's pod.
 openreports.io/reports create,delete,get,list,update,watch: Read reports for the openreports provider. Publish Findings if --enable-openreports-controller is set.

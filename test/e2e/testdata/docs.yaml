@@ -41,6 +41,8 @@ skip:
 - make catalog
 # Require several clusters; test/integration/clusters runs them.
 - --context=
+# Requires a hub; the specs of the pullrequest controller start one.
+- --from-file=kubeconfig=
 
 # Runs before every script.
 prelude: |

@@ -66,6 +66,12 @@ rules:
   - list
   - watch
 - apiGroups:
+  - apps.openshift.io
+  resources:
+  - deploymentconfigs
+  verbs:
+  - get
+- apiGroups:
   - aquasecurity.github.io
   resources:
   - clusterconfigauditreports
@@ -85,6 +91,7 @@ rules:
   - argoproj.io
   resources:
   - applications
+  - applicationsets
   - rollouts
   verbs:
   - get
@@ -221,6 +228,7 @@ rules:
   - helmreleases
   verbs:
   - get
+  - list
 - apiGroups:
   - kustomize.toolkit.fluxcd.io
   resources:
