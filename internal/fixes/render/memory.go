@@ -5,8 +5,11 @@ package render
 
 import (
 	"errors"
+	"fmt"
+	"os"
 	"runtime/debug"
 	"runtime/metrics"
+	"time"
 )
 
 const (
@@ -16,6 +19,7 @@ const (
 	containerOverhead = 32 << 20
 	// managerHeadroom lets the manager allocate during a rendering without collecting garbage all the time.
 	managerHeadroom = 16 << 20
+	watchInterval   = 10 * time.Millisecond
 )
 
 // errNoMemory is not the fault of the Source, which can be rendered later.
@@ -58,4 +62,36 @@ func NewMemoryGauge() func() int64 {
 		metrics.Read(samples)
 		return int64(samples[0].Value.Uint64() - samples[1].Value.Uint64())
 	}
+}
+
+// watchMemory kills a program that outgrows its limit, until the result is called. The result reports whether it has. The program's own
+// check pauses with its garbage collector, which one large allocation can block. Without /proc, only that check applies.
+func watchMemory(program *os.Process, limit int64) (stop func() (hasKilled bool)) {
+	done := make(chan struct{})
+	killed := make(chan bool)
+	go func() {
+		ticker := time.NewTicker(watchInterval)
+		defer ticker.Stop()
+		for readPrivateMemory(program.Pid) <= limit {
+			select {
+			case <-ticker.C:
+			case <-done:
+				killed <- false
+				return
+			}
+		}
+		killed <- program.Kill() == nil
+	}()
+	return func() bool {
+		close(done)
+		return <-killed
+	}
+}
+
+// readPrivateMemory returns the resident memory of a process without its executable, or zero.
+func readPrivateMemory(pid int) int64 {
+	statm, _ := os.ReadFile(fmt.Sprintf("/proc/%d/statm", pid))
+	var size, resident, shared int64
+	_, _ = fmt.Sscan(string(statm), &size, &resident, &shared)
+	return (resident - shared) * int64(os.Getpagesize())
 }

@@ -116,6 +116,7 @@ func (r *Renderer) run(ctx context.Context, s *session) (*Rendering, error) {
 		return nil, fmt.Errorf("starting %s, which must be in the manager's directory: %w", ProgramName, err)
 	}
 	output, cpuTime := &io.LimitedReader{R: pipe, N: maxOutput}, cmp.Or(r.CPUTime, MaxCPUTime)
+	stopWatching := watchMemory(command.Process, memory*9/8) // the program usually notices first
 	slot.stopProgram = sync.OnceFunc(func() {
 		_ = command.Process.Kill()
 		_ = command.Wait()
@@ -123,7 +124,11 @@ func (r *Renderer) run(ctx context.Context, s *session) (*Rendering, error) {
 	rendering, err := s.converse(ctx, slot, json.NewEncoder(input), json.NewDecoder(output), cpuTime)
 	slot.stopProgram()
 	s.cpuTime += command.ProcessState.UserTime() + command.ProcessState.SystemTime()
-	switch code := command.ProcessState.ExitCode(); {
+	code := command.ProcessState.ExitCode()
+	if stopWatching() && !command.ProcessState.Exited() {
+		code = ExitMemoryLimit
+	}
+	switch {
 	case rendering != nil || err != nil:
 		return rendering, err
 	case ctx.Err() != nil:

@@ -11,6 +11,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"runtime/debug"
 	"strings"
 	"sync/atomic"
@@ -193,4 +194,15 @@ func TestAFullContainerIsNotTheFaultOfTheSource(t *testing.T) {
 	g.Expect(renderFiles(t, renderer, chartWith(pod))).To(HaveField("Objects", HaveLen(1)))
 	_, err := renderFiles(t, renderer, chartWith(`{{ repeat 2000000000 "x" }}`))
 	g.Expect(err).To(beRetried)
+}
+
+func TestAProgramThatMissesItsMemoryLimitIsStopped(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("only Linux has /proc")
+	}
+	g, program := NewWithT(t), filepath.Join(t.TempDir(), "program")
+	script := "#!/bin/sh\nread -r task\ns=x\nwhile [ ${#s} -lt 200000000 ]; do s=$s$s; done\nread -r reply\n"
+	g.Expect(os.WriteFile(program, []byte(script), 0o700)).To(Succeed())
+	_, err := renderFiles(t, &render.Renderer{Program: program}, nil)
+	g.Expect(err).To(HaveField("Cause", render.MemoryLimit))
 }
