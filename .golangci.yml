@@ -51,6 +51,7 @@ linters:
         findings:
           files: ["${base-path}/internal/{findings,fixes,triage}/**"]
           deny:
+          - {pkg: github.com/candor-dev/candor/internal/load, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/api/fleetmanagement, desc: the domains are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/fleet, desc: the domains are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}

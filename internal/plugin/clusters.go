@@ -16,7 +16,6 @@ import (
 	"golang.org/x/sync/errgroup"
 	"k8s.io/client-go/tools/clientcmd"
 
-	"github.com/candor-dev/candor/internal/triage"
 	"github.com/candor-dev/candor/internal/ui"
 )
 
@@ -58,11 +57,10 @@ func (o *options) newSources(contexts []string) ([]*source, error) {
 			overrides.Timeout = requestTimeout
 		}
 		one.config, one.overrides = clientcmd.NewNonInteractiveDeferredLoadingClientConfig(o.rules, &overrides), &overrides
-		l, err := one.newLoader()
+		s, err := one.newSource()
 		if err != nil {
 			return nil, err
 		}
-		s := &source{context: one.contextName(), client: l.client, clock: o.clock, namespace: l.namespace, selector: l.selector}
 		if !slices.ContainsFunc(sources, func(other *source) bool { return other.context == s.context }) {
 			sources = append(sources, s)
 		}
@@ -76,18 +74,14 @@ func (o *options) contextName() string {
 	return cmp.Or(o.overrides.CurrentContext, config.CurrentContext, ui.UnnamedContext)
 }
 
-func (s *source) newLoader() *loader {
-	return &loader{client: s.client, namespace: s.namespace, selector: s.selector}
-}
-
 // failures maps the names of the clusters that could not be read to their errors.
 type failures map[string]error
 
-// describe returns a sentence for each cluster, such as "Cluster a could not be VERB: ERROR."
-func (f failures) describe(verb string) []string {
+// describe returns a sentence for each cluster, such as "Cluster a could not be read: ERROR."
+func (f failures) describe() []string {
 	var texts []string
 	for _, name := range slices.Sorted(maps.Keys(f)) {
-		texts = append(texts, fmt.Sprintf("Cluster %s could not be %s: %v.", name, verb, f[name]))
+		texts = append(texts, fmt.Sprintf("Cluster %s could not be read: %v.", name, f[name]))
 	}
 	return texts
 }
@@ -119,34 +113,7 @@ func readClusters[T any](sources []*source, read func(s *source, cluster string)
 		}
 	}
 	if len(results) == 0 {
-		return nil, nil, fmt.Errorf("no cluster could be read. %s", strings.Join(failed.describe("read"), " "))
+		return nil, nil, fmt.Errorf("no cluster could be read. %s", strings.Join(failed.describe(), " "))
 	}
 	return results, failed, nil
-}
-
-// describePlace names what was read from the sources.
-func describePlace(sources []*source, failed failures) string {
-	switch {
-	case len(sources) == 1:
-		return describeNamespace(sources[0].namespace)
-	case len(failed) > 0:
-		return fmt.Sprintf("the contexts that could be read (%d of %d)", len(sources)-len(failed), len(sources))
-	default:
-		return fmt.Sprintf("the %d contexts", len(sources))
-	}
-}
-
-// namespaceOfUnscanned returns the namespace that was read in the cluster of the first unscanned container.
-func namespaceOfUnscanned(sources []*source, basis triage.Basis) string {
-	unscanned := basis.Unscanned()
-	i := slices.IndexFunc(sources, func(s *source) bool { return len(unscanned) > 0 && s.context == unscanned[0].Cluster })
-	return sources[max(i, 0)].namespace
-}
-
-// prependCluster adds a cell in front of a row, unless cluster is empty.
-func prependCluster(cluster, cell string, row ...string) []string {
-	if cluster == "" {
-		return row
-	}
-	return append([]string{cell}, row...)
 }

@@ -46,6 +46,7 @@ func TestCommandsCombineContexts(t *testing.T) {
 		namespace, f := "team-"+name, newFinding("web", severity)
 		config.Contexts[name] = config.Contexts[config.CurrentContext].DeepCopy()
 		config.Contexts[name].Namespace, f.Namespace = namespace, namespace
+		f.Spec.Evidence.Top[0] = candorv1alpha1.Entry{ID: xz, Severity: string(severity), Package: "xz", InstalledVersion: "1.0.0", FixedVersion: "1.0.1"}
 		f.Spec.Severity, f.Spec.Summary, f.Spec.Source.RefKind, f.Spec.Source.RefName = severity, "Some", "VulnerabilityReport", "web"
 		g.Expect(cluster.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})).To(Succeed())
 		g.Expect(createWithStatus(ctx, cluster.Client, &f)).To(Succeed())
@@ -70,6 +71,8 @@ func TestCommandsCombineContexts(t *testing.T) {
 		"top":                     `^CLUSTER +SEVERITY .*\nus +CRITICAL +team-us .*\neu +HIGH +team-eu .*\n$`,
 		"images":                  `^CLUSTER +IMAGE .*\nus .*team-us/web\neu .*team-eu/web\n$`,
 		"cve " + xz:               `\neu/team-eu .*\nus/team-us `,
+		"coverage -o=json":        `Cluster down has not been read`,
+		"new -o=json":             `Cluster down could not be read`,
 		"top -o=json":             `(?s)"known": false.*"cluster": "us".*"cluster": "eu".*Cluster down could not be read`,
 		"images -o=json":          `(?s)"cluster": "us".*"cluster": "eu".*Cluster down could not be read`,
 		"export -o=csv -nteam-eu": `\neu,team-eu,.*Cluster down could not be read.*\nus,team-eu,`,
@@ -91,7 +94,7 @@ func TestCommandsCombineContexts(t *testing.T) {
 	g.Expect(output).To(HavePrefix("CLUSTER"))
 	for args, want := range map[string]string{
 		"top -n=empty": "No open, unsuppressed Findings in the contexts that could be read (2 of 3).", "cve CVE-0-0": "could be read (2 of 3)",
-		"export -o=csv": "different namespaces", "export -o=openvex": "only us is read", "coverage": "--context=eu is ignored",
+		"export -o=csv": "different namespaces", "export -o=openvex": "only us is read", "suppressions": "--context=eu is ignored",
 	} {
 		_, messages := run(args, "down", "eu", "us")
 		g.Expect(messages).To(ContainSubstring(want), args)

@@ -24,6 +24,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/load"
 )
 
 var openFindings = client.MatchingLabels{candorv1alpha1.LabelState: "open"}
@@ -37,6 +38,7 @@ type options struct {
 	rules         *clientcmd.ClientConfigLoadingRules
 	overrides     *clientcmd.ConfigOverrides
 	clock         clock.PassiveClock
+	newClient     client.NewClientFunc
 	allNamespaces bool
 	output        string
 	// selector is the value of --selector.
@@ -45,6 +47,10 @@ type options struct {
 
 // NewCommand returns the `kubectl candor` command.
 func NewCommand(version string) *cobra.Command {
+	return newCommand(version, client.New, clock.RealClock{})
+}
+
+func newCommand(version string, newClient client.NewClientFunc, c clock.PassiveClock) *cobra.Command {
 	root := &cobra.Command{
 		Use: "kubectl-candor", Short: "Show what to fix first, and why", Version: version, SilenceUsage: true, SilenceErrors: true,
 		Annotations: map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl candor"},
@@ -52,7 +58,7 @@ func NewCommand(version string) *cobra.Command {
 	rules, overrides := clientcmd.NewDefaultClientConfigLoadingRules(), &clientcmd.ConfigOverrides{}
 	o := &options{
 		config: clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, overrides), rules: rules, overrides: overrides,
-		clock: clock.RealClock{},
+		clock: c, newClient: newClient,
 	}
 	flags := root.PersistentFlags()
 	flags.StringVar(&rules.ExplicitPath, clientcmd.RecommendedConfigPathFlag, "", "Path to the kubeconfig file to use")
@@ -101,14 +107,17 @@ func (o *options) addSelectorFlag(cmd *cobra.Command) {
 	cmd.Flags().StringVarP(&o.selector, "selector", "l", "", "Label selector for the Findings, such as key=value")
 }
 
-// newLoader connects to the cluster.
-func (o *options) newLoader() (*loader, error) {
+// newSource connects to the cluster.
+func (o *options) newSource() (*source, error) {
 	selector, err := labels.Parse(o.selector)
 	if err != nil {
 		return nil, fmt.Errorf("--selector=%s: %w", o.selector, err)
 	}
 	c, namespace, err := o.connect()
-	return &loader{client: c, namespace: namespace, selector: selector}, err
+	if err != nil {
+		return nil, err
+	}
+	return &source{context: o.contextName(), client: c, clock: o.clock, namespace: namespace, selector: selector}, nil
 }
 
 func (o *options) addAllNamespacesFlag(cmd *cobra.Command) {
@@ -129,7 +138,7 @@ func (o *options) connect() (client.Client, string, error) {
 	if err := errors.Join(corev1.AddToScheme(scheme), candorv1alpha1.AddToScheme(scheme)); err != nil {
 		return nil, "", err
 	}
-	c, err := client.New(config, client.Options{Scheme: scheme})
+	c, err := o.newClient(config, client.Options{Scheme: scheme})
 	if err != nil || o.allNamespaces {
 		return c, "", err
 	}
@@ -144,7 +153,7 @@ func (o *options) completeFinding(cmd *cobra.Command, args []string, prefix stri
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
 	findings := &metav1.PartialObjectMetadataList{}
-	findings.SetGroupVersionKind(listKind(candorv1alpha1.GroupVersion.WithKind("Finding")))
+	findings.SetGroupVersionKind(listKind(load.Findings.GroupVersionKind))
 	var names []string
 	err = forEachItem(cmd.Context(), c, findings, func(f *metav1.PartialObjectMetadata) {
 		if strings.HasPrefix(f.Name, prefix) {
@@ -163,11 +172,12 @@ func (o *options) completeContext(*cobra.Command, []string, string) ([]string, c
 }
 
 func (o *options) completeNamespace(cmd *cobra.Command, _ []string, _ string) ([]string, cobra.ShellCompDirective) {
-	var all map[string]labels.Set
+	var names []string
 	if c, _, err := o.connect(); err == nil {
-		all, _ = loadNamespaceLabels(cmd.Context(), &loader{client: c}, "")
+		l := &lister{client: c, scope: load.Grant{IsEverywhere: true}}
+		l.List(cmd.Context(), load.Namespaces, func(i load.Item) { names = append(names, i.Name) })
 	}
-	return slices.Sorted(maps.Keys(all)), cobra.ShellCompDirectiveNoFileComp
+	return names, cobra.ShellCompDirectiveNoFileComp
 }
 
 // ExitCode is the error of a command that has printed its result, and must end the process with this code.
@@ -182,7 +192,7 @@ func withHint(err error) error {
 	case meta.IsNoMatchError(err):
 		return fmt.Errorf("the Candor CRDs are not installed in this cluster; select another cluster with --context, or install Candor: https://candor-dev.github.io/candor/operations/install/")
 	case apierrors.IsForbidden(err):
-		return fmt.Errorf("%w; use -n to select a namespace that you have access to, or ask an administrator for the view ClusterRole (or the edit ClusterRole to create Suppressions)", err)
+		return fmt.Errorf("%w; use -n to select the namespaces that you have access to, such as -n a,b, or ask an administrator for the view ClusterRole (or the edit ClusterRole to create Suppressions)", err)
 	default:
 		return err
 	}

@@ -141,12 +141,11 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 	policy.Status.Omitted = []candorv1alpha1.Omission{{Reason: "Unrated", Count: 2}}
 	g.Expect(cluster.Client.Status().Update(ctx, policy)).To(Succeed())
 	g.Expect(findLine(run("top", "-A"), "status.omitted")).To(golden.Message(t, "top with omitted entries"))
-	g.Expect(strings.Count(run("cve", xz, "-n=team-a", "--as=dev"), "status.omitted")).To(Equal(1))
 	g.Expect(run("cve", xz, "-n=team-a", "-o=json")).To(And(ContainSubstring(`"complete": true`), Not(ContainSubstring("Warning"))))
 
 	g.Expect(run("why", "web", "-n=team-a")).NotTo(ContainSubstring("Warning"))
 	g.Expect(findLine(run("why", "web", "-n=team-a"), "Notified")).To(golden.Message(t, "why without a sink"))
-	g.Expect(findLine(run("why", "finding.candor.dev/web", "-n=team-a", "--as=dev"), "Events")).To(golden.Message(t, "why without permission"))
+	g.Expect(findLine(run("why", "finding.candor.dev/web", "-n=team-a", "--as=dev"), "events")).To(golden.Message(t, "why without permission"))
 	g.Expect(findLine(run("why", "web", "-n=team-a"), "Fixed")).To(Equal("3d ago Fixed 1 CVE-2"))
 	g.Expect(run("why", "web", "-n=team-a", "-o=json")).To(And(ContainSubstring(`"change": "Fixed"`), ContainSubstring(`"dueFirst": []`)))
 	for _, name := range []string{"finding/web", "Finding/web", "findings.candor.dev/web", "deployment/web", "team-a/web"} {
@@ -159,9 +158,9 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 	g.Expect(findLine(run("fix", "web", "-n=team-a"), "xz")).To(Equal("xz 1.0.0 1 CRITICAL 0 not compared: 1.0.1 <unknown>"))
 	g.Expect(run("fix", "web", "-n=team-a", "-o=json")).To(And(ContainSubstring(xz), ContainSubstring(`"warnings": []`)))
 	g.Expect(run("fix", "web", "-n=team-a", "--as=dev")).To(And(HavePrefix("error: "), ContainSubstring("suppressions")))
-	g.Expect(run("images", "-A")).To(MatchRegexp(`library/nginx:1.27 +1 +1 +0 +1 +0 +0 +team-a/web\n$`))
+	g.Expect(run("images", "-A")).To(MatchRegexp(`library/nginx:1.27 +1 +1 +0 +1 +0 +0 +\w+ ago +team-a/web\n`))
 	g.Expect(run("images", "-n=team-a", "-o=json")).To(ContainSubstring(`"team-a/Deployment/web"`))
-	g.Expect(run("images", "-o=json")).To(MatchJSON(`{"items": [], "warnings": []}`))
+	g.Expect(run("images", "-o=json")).To(And(ContainSubstring(`"items": []`), ContainSubstring(`"coverage": {`), Not(ContainSubstring("Warning"))))
 
 	suppress := []string{"suppress", "web", "-n=team-a", "--reason=accepted", "--until=90d"}
 	g.Expect(run("suppress", "web", "-n=team-a")).To(Equal(`error: required flag(s) "reason" not set`))
@@ -182,6 +181,6 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "shell", Image: "busybox"}}},
 	})
 	g.Expect(run("top", "-A")).To(ContainSubstring("0 of 1 container is scanned. To list the others, run: kubectl candor coverage -A\n"))
-	g.Expect(findLine(run("coverage", "-A"), "debug")).To(Equal("team-a Pod/debug shell NeverScanned busybox"))
-	g.Expect(run("top", "-n=team-a", "--as=dev")).To(ContainSubstring("Coverage is unknown. You cannot list pods"))
+	g.Expect(findLine(run("coverage", "-A"), "debug")).To(Equal("team-a Pod/debug shell NoReport busybox"))
+	g.Expect(run("top", "-n=team-a", "--as=dev")).To(ContainSubstring("Coverage is unknown. The pods or"))
 }

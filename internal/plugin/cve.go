@@ -14,10 +14,9 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"k8s.io/apimachinery/pkg/util/sets"
 
-	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/triage"
 )
 
@@ -36,13 +35,15 @@ func (o *options) newCVECommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "cve (ID | PACKAGE | IMAGE | WORKLOAD)...", Aliases: []string{"search"}, ValidArgsFunction: cobra.NoFileCompletions,
 		Short: "Search the reports for a vulnerability, a package, an image or a workload",
-		Long: `Show the vulnerabilities that match an ID, or part of the name of a package, an image or a workload.
+		Long: `Show the vulnerabilities that match a search. Each word of an argument must be part of an ID, a package, a version, an image, a workload
+or a namespace. Several arguments, or terms with commas between them, are alternatives.
 
 The command searches the VulnerabilityReports, PolicyReports and Reports of all running revisions, including vulnerabilities that no
 SignalPolicy selects. It also searches open Findings, and prints a warning if the list may be incomplete.
 
 For vulnerabilities that a Finding records, the output shows when they were first seen and where they were fixed.`,
-		Example: "  kubectl candor cve CVE-2024-3094 -A\n  kubectl candor search log4j-core -A --context=production --context=staging",
+		Example: "  kubectl candor cve CVE-2024-3094 -A\n  kubectl candor cve 'log4j 2.14' -A\n" +
+			"  kubectl candor search log4j-core -A --context=production --context=staging",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			text := strings.Join(args, ",")
 			if triage.ParseQuery(text).IsEmpty() {
@@ -52,18 +53,17 @@ For vulnerabilities that a Finding records, the output shows when they were firs
 			if err != nil {
 				return err
 			}
-			result, err := searchClusters(cmd.Context(), sources, triage.ParseQuery(text), o.clock.Now())
-			if err != nil {
-				return err
-			}
-			printWarnings(cmd, incompleteList, result.Warnings)
-			printWarnings(cmd, incompleteHistory, result.HistoryGaps)
-			switch err := o.printSearch(cmd, result, text, sources); {
+			var result searchResult
+			g, err := answer(cmd, sources, newSearchQuestion(triage.ParseQuery(text), func(parts []searchResult, g *grounds) error {
+				result = mergeSearches(parts)
+				return o.printSearch(cmd, result, text, g)
+			}))
+			switch {
 			case err != nil || !usesExitCode:
 				return err
-			case len(result.Items) > 0:
+			case len(result.items) > 0:
 				return exitFound
-			case !result.IsComplete:
+			case len(g.listSearchGaps()) > 0:
 				return exitIncomplete
 			default:
 				return nil
@@ -78,128 +78,128 @@ For vulnerabilities that a Finding records, the output shows when they were firs
 	return cmd
 }
 
-// searchResult is the JSON output of the cve command.
+// searchResult is the result of the cve command for one cluster, or for all.
 type searchResult struct {
-	Items []triage.Occurrence `json:"items"`
-	// IsComplete is false if Items may lack affected workloads. Warnings lists the reasons.
-	IsComplete bool                     `json:"complete"`
-	Warnings   []string                 `json:"warnings"`
-	Fixed      []triage.FixedOccurrence `json:"fixed"`
-	// HistoryGaps lists the reasons why first-seen times or fixes may be missing.
-	HistoryGaps     []string       `json:"historyGaps"`
-	Vulnerabilities []triage.Match `json:"vulnerabilities"`
-	Total           triage.Tally   `json:"total"`
-	Basis           triage.Basis   `json:"coverage"`
-
-	advisories map[string]triage.Advisory
-	failed     failures
-	// cluster is set in the result for one of several clusters.
-	cluster string
+	items []triage.Occurrence
+	fixed []triage.FixedOccurrence
+	// historyGaps lists the reasons why first-seen times or fixes may be missing.
+	historyGaps []string
+	advisories  map[string]triage.Advisory
 }
 
-// searchClusters searches all reports and Findings that the user can read. If one of several clusters fails, the result is incomplete.
-func searchClusters(ctx context.Context, sources []*source, q triage.Query, now time.Time) (*searchResult, error) {
-	r := &searchResult{
-		Items: []triage.Occurrence{}, Warnings: []string{}, Fixed: []triage.FixedOccurrence{}, HistoryGaps: []string{},
-		advisories: map[string]triage.Advisory{},
+// newSearchQuestion searches all reports and Findings that the user can read.
+func newSearchQuestion(q triage.Query, printResults func([]searchResult, *grounds) error) question[searchResult] {
+	return question[searchResult]{
+		topics: []load.Topic{load.TopicReports}, needsEnded: true, print: printResults,
+		keep: func(s *load.Snapshot) entryFilter { return keepAlso(q.WithRenamedIDs(s.Findings).Keep()) },
+		ask: func(ctx context.Context, c *cluster) (searchResult, error) {
+			return search(ctx, c, q.WithRenamedIDs(c.Findings))
+		},
 	}
-	parts, failed, err := readClusters(sources, func(s *source, cluster string) (*searchResult, error) {
-		part := &searchResult{advisories: map[string]triage.Advisory{}}
-		return part, part.add(ctx, s.newLoader(), cluster, q, now)
-	})
-	if err != nil {
-		return nil, err
+}
+
+func search(ctx context.Context, c *cluster, q triage.Query) (searchResult, error) {
+	s, owners := c.reports.Planner.Search, c.reports.Owners
+	if err := checkRequired(c.Snapshot, load.Findings); err != nil && !s.HasReports() {
+		return searchResult{}, err
 	}
-	for _, part := range parts {
-		r.merge(part)
+	if err := s.Prepare(ctx, c.Findings, c.Time); err != nil {
+		return searchResult{}, err
 	}
-	r.failed = failed
-	r.Warnings, r.Basis.Unknown = append(r.Warnings, failed.describe("searched")...), append(r.Basis.Unknown, failed.describe("searched")...)
-	r.IsComplete = len(r.Warnings) == 0
-	r.Vulnerabilities, r.Total = triage.ListMatches(r.Items, func(id string) triage.Advisory { return r.advisories[id] })
+	found := s.Run(q, func(namespace, workload string) bool { return owners.Of(namespace, workload).MayBe(owners.Selected) })
+	c.warnings = append(c.warnings, found.Warnings...)
+	owners.AddTo(found.Occurrences)
+	fixed, historyGaps := q.AddHistory(found.Occurrences, c.Findings)
+	r := searchResult{found.Occurrences, fixed, triage.InCluster(c.name, historyGaps), map[string]triage.Advisory{}}
+	for i, o := range r.items {
+		r.items[i].Cluster = c.name
+		r.advisories[o.ID] = s.Advisory(o.ID)
+	}
+	for i := range r.fixed {
+		r.fixed[i].Cluster = c.name
+	}
 	return r, nil
 }
 
-func (r *searchResult) merge(part *searchResult) {
-	r.Items, r.Fixed = append(r.Items, part.Items...), append(r.Fixed, part.Fixed...)
-	r.Warnings, r.HistoryGaps = append(r.Warnings, part.Warnings...), append(r.HistoryGaps, part.HistoryGaps...)
-	r.Basis.Add(part.Basis, part.cluster, "")
-	for id, advisory := range part.advisories {
-		if r.advisories[id].Title == "" {
-			r.advisories[id] = advisory
+func mergeSearches(parts []searchResult) searchResult {
+	r := searchResult{[]triage.Occurrence{}, []triage.FixedOccurrence{}, []string{}, map[string]triage.Advisory{}}
+	for _, part := range parts {
+		r.items = append(r.items, part.items...)
+		r.fixed = append(r.fixed, part.fixed...)
+		r.historyGaps = append(r.historyGaps, part.historyGaps...)
+		for id, advisory := range part.advisories {
+			if r.advisories[id].Title == "" {
+				r.advisories[id] = advisory
+			}
 		}
 	}
+	return r
 }
 
-func (r *searchResult) add(ctx context.Context, l *loader, cluster string, q triage.Query, now time.Time) error {
-	list, findingsErr := listFindings(ctx, l, false)
-	q = q.WithRenamedIDs(list)
-	s, err := loadReports(ctx, l, triage.NewSearch(q))
-	if err != nil {
-		return err
+// listSearchGaps returns all reasons why a search may lack affected workloads. The reports do not depend on the manager.
+func (g *grounds) listSearchGaps() []string {
+	gaps := slices.Clone(g.warnings)
+	if !g.basis.IsComplete() {
+		gaps = append(gaps, g.basis.String())
 	}
-	if findingsErr != nil && !s.hasReports {
-		return findingsErr
+	if len(g.basis.Stale) > 0 {
+		gaps = append(gaps, g.basis.DescribeStale())
 	}
-	s.recordFailure("findings."+candorv1alpha1.GroupVersion.Group, findingsErr)
-	occurrences, gaps, err := s.search.Run(ctx, q, list, now)
-	if err != nil {
-		return err
-	}
-	occurrences = s.search.Owners(list, loadOwnership(ctx, l, list)).Select(occurrences)
-	warnings := slices.Concat(s.describeFailures(), gaps)
-	if s.count+len(list) == 0 && l.namespace != "" && len(warnings) == 0 {
-		warnings = append(warnings, fmt.Sprintf("Namespace %s has no workloads or reports. Check its name.", l.namespace))
-	}
-	scope := loadScope(ctx, l, list, now)
-	// Omitted entries matter only for Findings that were searched in place of their reports.
-	warnings = append(warnings, triage.DescribeOmissions(slices.DeleteFunc(scope.Policies.All(), func(p candorv1alpha1.SignalPolicy) bool {
-		return !sets.New(p.Spec.Providers...).HasAny(s.unreadProviders...)
-	}))...)
-	basis, err := s.search.Basis(ctx, scope)
-	if err != nil {
-		return err
-	}
-	fixed, historyGaps := q.AddHistory(occurrences, list)
-	for _, o := range occurrences {
-		o.Cluster = cluster
-		if r.Items = append(r.Items, o); r.advisories[o.ID].Title == "" {
-			r.advisories[o.ID] = s.search.Advisory(o.ID)
-		}
-	}
-	for _, o := range fixed {
-		o.Cluster = cluster
-		r.Fixed = append(r.Fixed, o)
-	}
-	r.Basis, r.cluster = basis, cluster
-	r.Warnings = append(r.Warnings, triage.InCluster(cluster, warnings)...)
-	r.HistoryGaps = append(r.HistoryGaps, triage.InCluster(cluster, historyGaps)...)
-	return nil
+	return gaps
 }
 
-func (o *options) printSearch(cmd *cobra.Command, r *searchResult, text string, sources []*source) error {
-	w, namespace := cmd.OutOrStdout(), sources[0].namespace
+func (o *options) printSearch(cmd *cobra.Command, r searchResult, text string, g *grounds) error {
+	w := cmd.OutOrStdout()
+	matches, total := triage.ListMatches(r.items, func(id string) triage.Advisory { return r.advisories[id] })
+	owners := countOwners(r.items)
+	defer printWarnings(cmd, incompleteHistory, r.historyGaps)
 	if o.output != "" {
-		return printJSON(w, r)
+		gaps := g.listSearchGaps()
+		return g.printJSON(w, map[string]any{
+			"items": r.items, "complete": len(gaps) == 0, "warnings": gaps, "fixed": r.fixed, "historyGaps": r.historyGaps,
+			"vulnerabilities": matches, "total": total, "owners": owners,
+		})
 	}
-	defer printBasis(cmd, r.Basis, namespaceOfUnscanned(sources, r.Basis))
-	if len(r.Items) == 0 {
-		place := describePlace(sources, r.failed)
-		printLine(cmd.ErrOrStderr(), "%s was not found in %s. %s %s",
-			text, place, suggestNextStep(namespace, "Only scanned images are searched."), triage.ParseQuery(text).DescribeNoMatch())
-		return printFixedOccurrences(w, r.Fixed, o.clock.Now())
+	if len(r.items) == 0 {
+		printLine(cmd.ErrOrStderr(), "%s was not found in %s. %s %s", text, g.describePlace(),
+			suggestNextStep(g.sources[0].namespace, "Only scanned images are searched."), triage.ParseQuery(text).DescribeNoMatch())
+		return printFixedOccurrences(w, r.fixed, o.clock.Now())
 	}
-	if err := printOccurrences(w, r.Items, o.clock.Now()); err != nil {
+	if err := printOccurrences(w, r.items, o.clock.Now()); err != nil {
 		return err
 	}
-	fmt.Fprintf(w, "\n%s:\n", r.Total)
-	for _, m := range r.Vulnerabilities[:min(len(r.Vulnerabilities), maxDescribed)] {
+	fmt.Fprintln(w)
+	printLine(w, "%s%s:", total, describeOwners(owners))
+	for _, m := range matches[:min(len(matches), maxDescribed)] {
 		printMatch(w, m)
 	}
-	if more := len(r.Vulnerabilities) - maxDescribed; more > 0 {
+	if more := len(matches) - maxDescribed; more > 0 {
 		fmt.Fprintf(w, "\nTo describe the other %d, add -o json.\n", more)
 	}
-	return printFixedOccurrences(w, r.Fixed, o.clock.Now())
+	return printFixedOccurrences(w, r.fixed, o.clock.Now())
+}
+
+// countOwners returns the number of containers for each known owner in the sorted occurrences.
+func countOwners(occurrences []triage.Occurrence) []triage.Share {
+	containers := map[string]int{}
+	for i, o := range occurrences {
+		if o.Owner != "" && (i == 0 || !o.IsInSameContainer(occurrences[i-1])) {
+			containers[o.Owner]++
+		}
+	}
+	return triage.ListShares(containers)
+}
+
+// describeOwners returns a text such as " (payments 19, data 7)", or an empty string.
+func describeOwners(owners []triage.Share) string {
+	if len(owners) == 0 {
+		return ""
+	}
+	parts := make([]string, len(owners))
+	for i, share := range owners {
+		parts[i] = fmt.Sprint(share.Name, " ", share.Containers)
+	}
+	return " (" + strings.Join(parts, ", ") + ")"
 }
 
 func printMatch(w io.Writer, m triage.Match) {
@@ -229,7 +229,7 @@ func withCluster(cluster, namespace string) string {
 const unknown = "<unknown>"
 
 func printOccurrences(w io.Writer, occurrences []triage.Occurrence, now time.Time) error {
-	rows := [][]string{{"NAMESPACE", "WORKLOAD", "CONTAINER", "SEVERITY", "PACKAGE", "INSTALLED", "FIXED IN", "FIRST SEEN"}}
+	rows := [][]string{{"NAMESPACE", "WORKLOAD", "CONTAINER", "OWNER", "SEVERITY", "PACKAGE", "INSTALLED", "FIXED IN", "FIRST SEEN", "STATE"}}
 	for _, o := range occurrences {
 		fixed := cmp.Or(o.Fixed, "no fix")
 		if o.Package == "" {
@@ -240,8 +240,8 @@ func printOccurrences(w io.Writer, occurrences []triage.Occurrence, now time.Tim
 			firstSeen = triage.FormatAge(o.FirstSeenTime.Time, now)
 		}
 		rows = append(rows, []string{
-			withCluster(o.Cluster, o.Namespace), o.Workload, cmp.Or(o.Container, unknown), o.Severity, cmp.Or(o.Package, unknown),
-			cmp.Or(o.Installed, unknown), fixed, firstSeen,
+			withCluster(o.Cluster, o.Namespace), o.Workload, cmp.Or(o.Container, unknown), o.Owner, o.Severity, cmp.Or(o.Package, unknown),
+			cmp.Or(o.Installed, unknown), fixed, firstSeen, describeState(o),
 		})
 	}
 	if slices.ContainsFunc(occurrences, func(o triage.Occurrence) bool { return o.ID != occurrences[0].ID }) {
@@ -250,7 +250,18 @@ func printOccurrences(w io.Writer, occurrences []triage.Occurrence, now time.Tim
 			rows[i+1] = append(rows[i+1], o.ID)
 		}
 	}
-	return printTable(w, rows, "FIRST SEEN", "SEVERITY", "CONTAINER")
+	return printTable(w, withoutEmpty(rows, "OWNER", "STATE"), "FIRST SEEN", "SEVERITY", "CONTAINER")
+}
+
+func describeState(o triage.Occurrence) string {
+	switch {
+	case o.IsSuppressed:
+		return "Suppressed"
+	case o.IsLastKnown:
+		return "LastKnown"
+	default:
+		return ""
+	}
 }
 
 func printFixedOccurrences(w io.Writer, fixed []triage.FixedOccurrence, now time.Time) error {
@@ -258,12 +269,12 @@ func printFixedOccurrences(w io.Writer, fixed []triage.FixedOccurrence, now time
 		return nil
 	}
 	fmt.Fprintln(w, "\nAlready fixed:")
-	rows := [][]string{{"NAMESPACE", "WORKLOAD", "CONTAINER", "FIRST SEEN", "FIXED"}}
+	rows := [][]string{{"NAMESPACE", "WORKLOAD", "CONTAINER", "OWNER", "FIRST SEEN", "FIXED"}}
 	for _, o := range fixed {
 		rows = append(rows, []string{
-			withCluster(o.Cluster, o.Namespace), o.Workload, cmp.Or(o.Container, unknown),
+			withCluster(o.Cluster, o.Namespace), o.Workload, cmp.Or(o.Container, unknown), o.Owner,
 			triage.FormatAge(o.FirstSeenTime.Time, now), triage.FormatAge(o.FixedTime.Time, now),
 		})
 	}
-	return printTable(w, rows)
+	return printTable(w, withoutEmpty(rows, "OWNER"))
 }

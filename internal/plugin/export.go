@@ -4,6 +4,7 @@
 package plugin
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"maps"
@@ -15,6 +16,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/candor-dev/candor/internal/findings/vex"
+	"github.com/candor-dev/candor/internal/load"
+	"github.com/candor-dev/candor/internal/triage"
 	"github.com/candor-dev/candor/internal/ui"
 )
 
@@ -24,7 +27,7 @@ func (o *options) newExportCommand() *cobra.Command {
 	// formats maps each value of --output to the function that writes the format.
 	formats := map[string]func(*cobra.Command, []*source) error{
 		"openvex": func(cmd *cobra.Command, sources []*source) error {
-			return o.exportOpenVEX(cmd, sources[0].newLoader(), author)
+			return o.exportOpenVEX(cmd, sources, author)
 		},
 		"csv":  func(cmd *cobra.Command, sources []*source) error { return o.exportHistory(cmd, sources, since, until) },
 		"html": func(cmd *cobra.Command, sources []*source) error { return o.exportHistory(cmd, sources, since, until) },
@@ -64,7 +67,7 @@ for the categories NotAffected and FalsePositive, and for a justification withou
 			if err != nil {
 				return err
 			}
-			return withHint(formats[o.output](cmd, sources))
+			return formats[o.output](cmd, sources)
 		},
 	}
 	o.addContextsFlag(cmd, &contexts, "The `name` of the kubeconfig context to use. For csv and html, repeat the flag to export several clusters.")
@@ -80,66 +83,54 @@ for the categories NotAffected and FalsePositive, and for a justification withou
 }
 
 // exportHistory writes the csv or the html format.
-func (o *options) exportHistory(cmd *cobra.Command, sources []*source, sinceFlag, untilFlag string) error {
-	var since, until time.Time
-	var err error
-	if sinceFlag != "" {
-		if since, err = parseSince(sinceFlag, o.clock.Now()); err != nil {
-			return err
-		}
+func (o *options) exportHistory(cmd *cobra.Command, sources []*source, since, until string) error {
+	period, err := triage.ParsePeriod("--", since, until, o.clock.Now())
+	if err != nil {
+		return err
 	}
-	if untilFlag != "" {
-		if lastDay, err := time.Parse(time.DateOnly, untilFlag); err == nil {
-			until = lastDay.AddDate(0, 0, 1).Add(-time.Second)
-		} else if until, err = parseSince(untilFlag, o.clock.Now()); err != nil {
-			return fmt.Errorf("--until=%s: must be a date such as 2026-11-30, or a duration such as 2w", untilFlag)
-		}
-		if until.Before(since) {
-			return fmt.Errorf("--until=%s: must not be earlier than --since", untilFlag)
-		}
-	}
-	namespace := sources[0].namespace
-	if slices.ContainsFunc(sources, func(s *source) bool { return s.namespace != namespace }) {
+	if slices.ContainsFunc(sources, func(s *source) bool { return s.namespace != sources[0].namespace }) {
 		return errors.New("--context: the contexts have different namespaces; select one with -n, or add -A")
 	}
-	parts, failed, err := readClusters(sources, func(s *source, _ string) (ui.ExportPart, error) { return ui.ReadExportPart(cmd.Context(), s) })
-	if err != nil {
-		return err
-	}
-	export, err := ui.CombineExport(cmd.Context(), parts, failed, since, until)
-	if err != nil {
-		return err
-	}
-	cmd.PrintErrf("The export covers %s from %s to %s.\n",
-		describePlace(sources, failed), export.Start.UTC().Format(time.RFC3339), export.End.UTC().Format(time.RFC3339))
-	printWarnings(cmd, "", export.Missing)
-	printBasis(cmd, export.Basis, namespace)
-	if o.output == "csv" {
-		return export.WriteCSV(cmd.OutOrStdout())
-	}
-	return export.WriteHTML(cmd.Context(), cmd.OutOrStdout())
+	_, err = answer(cmd, sources, question[ui.ExportPart]{
+		topics: ui.ExportTopics, requires: []*load.Kind{load.Findings}, needsEnded: true,
+		ask: func(ctx context.Context, c *cluster) (ui.ExportPart, error) {
+			return ui.NewExportPart(ctx, c.source.context, c.Snapshot, c.reports)
+		},
+		print: func(parts []ui.ExportPart, g *grounds) error {
+			export, err := ui.CombineExport(cmd.Context(), parts, g.failed, period)
+			if err != nil {
+				return err
+			}
+			cmd.PrintErrf("The export covers %s from %s to %s.\n",
+				g.describePlace(), export.Start.UTC().Format(time.RFC3339), export.End.UTC().Format(time.RFC3339))
+			g.add(export.Missing)
+			if o.output == "csv" {
+				return export.WriteCSV(cmd.OutOrStdout())
+			}
+			return export.WriteHTML(cmd.OutOrStdout())
+		},
+	})
+	return err
 }
 
-func (o *options) exportOpenVEX(cmd *cobra.Command, l *loader, author string) error {
+func (o *options) exportOpenVEX(cmd *cobra.Command, sources []*source, author string) error {
 	if strings.TrimSpace(author) == "" {
 		return errors.New("--author must not be blank")
 	}
-	findings, err := listFindings(cmd.Context(), l, true)
-	if err != nil {
-		return err
-	}
-	planner, warnings, err := loadPlanner(cmd.Context(), l, o.clock.Now())
-	if err != nil {
-		return err
-	}
-	assessments, gaps, err := planner.Assess(cmd.Context(), findings)
-	if err != nil {
-		return err
-	}
-	printWarnings(cmd, "the document may be incomplete. ", append(gaps, warnings...))
-	if len(assessments) == 0 {
-		cmd.PrintErrf("No suppressed vulnerabilities were exported from %s. %s\n", describeNamespace(l.namespace),
-			suggestNextStep(l.namespace, "Statements from VEXSources are not exported."))
-	}
-	return vex.Write(cmd.OutOrStdout(), assessments, author, o.clock.Now())
+	_, err := answer(cmd, sources, question[[]vex.Assessment]{
+		topics:   []load.Topic{load.TopicPolicies, load.TopicExceptions, load.TopicReports},
+		requires: []*load.Kind{load.Findings, load.Policies, load.Suppressions},
+		ask: func(ctx context.Context, c *cluster) ([]vex.Assessment, error) {
+			assessments, gaps, err := c.reports.Planner.Assess(ctx, c.Findings)
+			c.warnings = append(c.warnings, gaps...)
+			return assessments, err
+		},
+		print: func(parts [][]vex.Assessment, g *grounds) error {
+			if len(parts[0]) == 0 {
+				g.printEmpty(cmd, "No suppressed vulnerabilities were exported from %s.", "Statements from VEXSources are not exported.")
+			}
+			return vex.Write(cmd.OutOrStdout(), parts[0], author, o.clock.Now())
+		},
+	})
+	return err
 }

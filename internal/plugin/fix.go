@@ -10,7 +10,6 @@ import (
 	"io"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/types"
@@ -34,12 +33,12 @@ If a policy enables fixes, the output starts with the newer image that a scan ha
 resource that deploys the workload.`,
 		Example: "  kubectl candor fix deployment/web -n team-a",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return o.forEachTarget(cmd, args[0], true, func(l *loader, f *candorv1alpha1.Finding) error {
-				plan, err := planFinding(cmd.Context(), l, f, o.clock.Now())
+			return o.forEachTarget(cmd, args[0], true, func(s *source, f *candorv1alpha1.Finding) error {
+				plan, err := planFinding(cmd.Context(), s, f)
 				if err != nil {
 					return err
 				}
-				plan.Update = loadUpdates(cmd.Context(), l)[types.NamespacedName{Namespace: f.Namespace, Name: f.Name}]
+				plan.Update = s.readUpdates(cmd.Context())[types.NamespacedName{Namespace: f.Namespace, Name: f.Name}]
 				defer printWarnings(cmd, incompleteList, plan.Warnings)
 				if o.output != "" {
 					return printJSON(cmd.OutOrStdout(), plan)
@@ -52,45 +51,14 @@ resource that deploys the workload.`,
 	return cmd
 }
 
-func planFinding(ctx context.Context, l *loader, f *candorv1alpha1.Finding, now time.Time) (triage.FindingPlan, error) {
-	planner, warnings, err := loadPlanner(ctx, l, now)
+func planFinding(ctx context.Context, s *source, f *candorv1alpha1.Finding) (triage.FindingPlan, error) {
+	planner, warnings, err := s.readPlanner(ctx)
 	if err != nil {
 		return triage.FindingPlan{}, err
 	}
 	plan, err := planner.Plan(ctx, f)
 	plan.Warnings = append(plan.Warnings, warnings...)
 	return plan, err
-}
-
-// loadPlanner reads the resources that upgrade plans depend on. It requires the permission to list SignalPolicies and Suppressions, and
-// returns warnings about the other resources that it cannot read.
-func loadPlanner(ctx context.Context, l *loader, now time.Time) (*triage.Planner, []string, error) {
-	policies, err := loadPolicies(ctx, l)
-	if err != nil {
-		return nil, nil, err
-	}
-	rules, err := loadRules(ctx, l)
-	if err != nil {
-		return nil, nil, err
-	}
-	planner := triage.NewPlanner(policies, rules, now)
-	warnings, err := fillPlanner(ctx, l, planner)
-	return planner, warnings, err
-}
-
-// fillPlanner adds the workloads and the reports to a planner. It returns warnings about the resources that it cannot read.
-func fillPlanner(ctx context.Context, l *loader, planner *triage.Planner) ([]string, error) {
-	s, err := loadReports(ctx, l, planner.Search)
-	if err != nil {
-		return nil, err
-	}
-	return s.describeFailures(), nil
-}
-
-// loadUpdates ignores errors, because older clusters lack the kind, and no command depends on it.
-func loadUpdates(ctx context.Context, l *loader) triage.Updates {
-	updates, _ := list[candorv1alpha1.ImageUpdate](ctx, l)
-	return triage.IndexUpdates(updates)
 }
 
 func printPlan(w io.Writer, plan triage.FindingPlan) error {
@@ -114,6 +82,10 @@ func printPlan(w io.Writer, plan triage.FindingPlan) error {
 			fmt.Fprintln(w, findings.Clean(origin, len(origin)))
 		}
 	}
+	var optional []string
+	if isNarrow(w) {
+		optional = []string{"PART OF"}
+	}
 	fmt.Fprintln(w)
 	for _, step := range plan.StoredSteps {
 		fmt.Fprintln(w, upgrade.Describe(step))
@@ -123,7 +95,7 @@ func printPlan(w io.Writer, plan triage.FindingPlan) error {
 		for _, step := range plan.Steps {
 			rows = append(rows, append(groupCells(step.Group), describeTarget(step), describePart(step.Group)))
 		}
-		if err := printTable(w, rows); err != nil {
+		if err := printTable(w, rows, optional...); err != nil {
 			return err
 		}
 	} else if len(plan.StoredSteps) == 0 {
@@ -135,7 +107,7 @@ func printPlan(w io.Writer, plan triage.FindingPlan) error {
 		for _, group := range plan.Unfixed {
 			rows = append(rows, append(groupCells(group), abbreviate(group.IDs, ", "), describePart(group)))
 		}
-		if err := printTable(w, rows); err != nil {
+		if err := printTable(w, rows, optional...); err != nil {
 			return err
 		}
 	}

@@ -5,6 +5,7 @@ package plugin
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"strings"
@@ -17,7 +18,10 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/triage"
 	"github.com/candor-dev/candor/test/builder"
 )
@@ -56,7 +60,7 @@ func (n *scannedNamespace) suppress(name string, change func(*candorv1alpha1.Sup
 }
 
 func (n *scannedNamespace) plan(f *candorv1alpha1.Finding) (triage.FindingPlan, error) {
-	return planFinding(n.t.Context(), &loader{client: &n.storedResources}, f, noon)
+	return planFinding(n.t.Context(), n.source(""), f)
 }
 
 func (n *scannedNamespace) printPlan(f *candorv1alpha1.Finding) string {
@@ -131,51 +135,61 @@ func TestFixShowsTheStoredStepsIfThereIsNoReport(t *testing.T) {
 	n.Expect(n.plan(f)).Error().To(MatchError(ContainSubstring("no package versions")))
 }
 
-func TestImagesAreRankedByWhatARebuildRemovesFromAllWorkloads(t *testing.T) {
+func TestImagesAreRankedByWhatTheTableShows(t *testing.T) {
 	n := newScannedNamespace(t)
-	critical := func(id string) any { return debianVulnerability(id, "CRITICAL", "zlib", "1.1-1") }
-	for _, name := range []string{"shared-a", "shared-b", "shared-c", "shared-suppressed"} {
-		n.scan(name, "shared", []any{critical("CVE-1"), debianVulnerability("CVE-1", "HIGH", "minizip", "1.1-1")})
+	entry := func(id string, rank findings.Rank, pkg, fixed string) findings.Entry {
+		return findings.Entry{ID: id, Rank: rank, Package: pkg, Installed: "1.0-1", Fixed: fixed}
 	}
-	n.scan("single", "single", []any{
-		critical("CVE-1"), critical("CVE-2"), critical("CVE-3"), debianVulnerability("CVE-3", "HIGH", "perl", ""),
-	}, builder.EndOfLife)
-	n.scan("exploited", "exploited", []any{debianVulnerability("CVE-EXPLOITED", "HIGH", "xz", "1.1-1")})
-	n.scan("accepted", "accepted", []any{critical("CVE-1")})
-	n.store("Finding", "unscanned", new(newFinding("unscanned", "HIGH")))
-	n.suppress("image", func(s *candorv1alpha1.Suppression) { s.Spec.ImageRepositories = []string{"accepted"} })
-	n.suppress("workload", func(s *candorv1alpha1.Suppression) {
-		s.Spec.Workload = &candorv1alpha1.WorkloadReference{Kind: "StatefulSet", Name: "shared-suppressed"}
-	})
+	critical := func(id string) findings.Entry { return entry(id, findings.Critical, "zlib", "1.1-1") }
+	for _, name := range []string{"shared-a", "shared-b", "shared-c"} {
+		n.record(name, "shared", false, critical("CVE-1"), entry("CVE-1", findings.High, "minizip", "1.1-1"))
+	}
+	n.record("shared-suppressed", "shared", true, critical("CVE-1"))
+	n.record("single", "single", false, critical("CVE-1"), critical("CVE-2"), critical("CVE-3"), entry("CVE-3", findings.High, "perl", ""))
+	n.record("exploited", "exploited", false, entry("CVE-EXPLOITED", findings.High, "xz", "1.1-1"))
+	n.record("accepted", "accepted", true, critical("CVE-1"))
 
-	images, warnings, err := rankImages(t.Context(), &loader{client: &n.storedResources}, noon)
-	n.Expect(err).NotTo(HaveOccurred())
-	n.Expect(warnings).To(ConsistOf(ContainSubstring("team-a/unscanned")))
-	n.Expect(images[1].Removed.Total).To(Equal(3))
-	var out bytes.Buffer
-	rows, _ := mergeImages([]imageRanking{{images: images}})
-	n.Expect(printImages(&out, rows)).To(Succeed())
-	n.Expect(out.String()).To(Equal(`IMAGE                                    WORKLOADS   REMOVES   EXPLOITED   CRITICAL   HIGH   REMAINS   FINDING
-index.docker.io/exploited:1              1           1         1           0          1      0         team-a/exploited
-index.docker.io/shared:1                 3           1         0           1          0      0         team-a/shared-a
-index.docker.io/single:1 (end of life)   1           2         0           2          0      1         team-a/single
+	table, _ := n.run(t, "images", "-A")
+	n.Expect(table).To(Equal(`IMAGE                                       WORKLOADS   REMOVES   EXPLOITED   CRITICAL   HIGH   REMAINS   SCANNED   FINDING
+index.docker.io/exploited:1 (end of life)   1           1         1           0          1      0         5h ago    team-a/exploited
+index.docker.io/single:1 (end of life)      1           2         0           2          0      1         5h ago    team-a/single
+index.docker.io/shared:1 (end of life)      3           1         0           1          0      0         5h ago    team-a/shared-a
 `))
+	text, _ := n.run(t, "images", "-A", "-o=json")
+	var result struct{ Items []triage.Image }
+	n.Expect(json.Unmarshal([]byte(text), &result)).To(Succeed())
+	n.Expect(result.Items[2].Removed.Total).To(Equal(3), "an ID counts once for each workload")
+}
+
+// record is like scan for a Finding with a history.
+func (n *scannedNamespace) record(name, image string, isSuppressed bool, entries ...findings.Entry) {
+	var reported []any
+	for _, e := range entries {
+		reported = append(reported, debianVulnerability(e.ID, e.Rank.String(), e.Package, e.Fixed))
+	}
+	f := n.scan(name, image, reported, builder.EndOfLife, builder.UpdatedAt(noon.Add(-5*time.Hour)))
+	scan := history.Scan{Entries: entries, Filter: policy.Filter{MinRank: findings.High}, HasVersions: true}
+	if !isSuppressed {
+		scan.Unsuppressed = entries
+	}
+	f.Spec.History = history.Update(nil, scan, noon.Add(-time.Hour)).History
+	n.items = n.items[:len(n.items)-1]
+	n.store("Finding", name, f)
 }
 
 func TestFindingsWhoseReportsAreNotReadAreNamed(t *testing.T) {
 	n, f := newScannedNamespace(t), new(newFinding("web", "HIGH"))
 	f.Spec.Source.Provider = "rhacs"
 	n.store("Finding", f.Name, f)
-	l, namesProvider := &loader{client: &n.storedResources}, ContainElement(ContainSubstring("reports of the rhacs provider"))
-	planner, _, err := loadPlanner(t.Context(), l, noon)
+	namesProvider := ContainElement(ContainSubstring("reports of the rhacs provider"))
+	planner, _, err := n.source("").readPlanner(t.Context())
 	n.Expect(err).NotTo(HaveOccurred())
 
-	_, images, imagesErr := rankImages(t.Context(), l, noon)
 	_, statements, statementsErr := planner.Assess(t.Context(), []candorv1alpha1.Finding{*f})
 	_, decisions, decisionsErr := planner.ListDecisions(t.Context(), f)
 	plan, planErr := n.plan(f)
-	n.Expect(errors.Join(imagesErr, statementsErr, decisionsErr, planErr)).To(Succeed())
-	n.Expect([][]string{images, statements, decisions, plan.Warnings}).To(HaveEach(namesProvider))
+	n.Expect(errors.Join(statementsErr, decisionsErr, planErr)).To(Succeed())
+	n.Expect([][]string{statements, decisions, plan.Warnings}).To(HaveEach(namesProvider))
 }
 
 func TestFixNamesTheFileOfAnApplicationsPackage(t *testing.T) {

@@ -18,13 +18,13 @@ import (
 func TestSinceIsADurationOrADate(t *testing.T) {
 	g, now := NewWithT(t), time.Date(2026, 12, 15, 12, 0, 0, 0, time.UTC)
 	for text, hours := range map[string]time.Duration{"36h": 36, "7d": 7 * 24, "2w": 14 * 24, "1d12h": 36, "2026-12-14": 36} {
-		g.Expect(parseSince(text, now)).To(Equal(now.Add(-hours*time.Hour)), text)
+		g.Expect(triage.ParseSince("--since", text, now)).To(Equal(now.Add(-hours*time.Hour)), text)
 	}
 	for _, text := range []string{"", "7", "-7d", "1.5d", "7 days", "yesterday", "2026-13-01", "12/01/2026", "99999999999w"} {
-		g.Expect(parseSince(text, now)).Error().To(MatchError(HavePrefix("--since=" + text + ": must be a duration such as")))
+		g.Expect(triage.ParseSince("--since", text, now)).Error().To(MatchError(HavePrefix("--since=" + text + ": must be a duration such as")))
 	}
 	for _, text := range []string{"0", "0d", "2026-12-16"} {
-		g.Expect(parseSince(text, now)).Error().To(MatchError("--since=" + text + ": must be in the past"))
+		g.Expect(triage.ParseSince("--since", text, now)).Error().To(MatchError("--since=" + text + ": must be in the past"))
 	}
 }
 

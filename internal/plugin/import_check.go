@@ -15,6 +15,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/ignorelist"
 	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/triage"
 )
 
@@ -41,7 +42,7 @@ func (o *options) checkImportedRules(ctx context.Context, in *importOptions, rul
 		probes[i].Name, probes[i].Spec.SuppressionSpec = strconv.Itoa(i), rule.Selectors(in.images)
 	}
 	ruleSet := triage.NewRuleSet(suppression.Resources{ClusterSuppressions: probes})
-	matched, warnings, err := findMatchingRules(ctx, &loader{client: c, namespace: namespace}, ruleSet, o.clock.Now())
+	matched, warnings, err := findMatchingRules(ctx, &source{client: c, namespace: namespace, clock: o.clock}, ruleSet)
 	if err != nil {
 		return notCompared(err)
 	}
@@ -54,20 +55,19 @@ func (o *options) checkImportedRules(ctx context.Context, in *importOptions, rul
 }
 
 // findMatchingRules returns the references of the rules that match an entry of an open Finding, and why the result may be incomplete.
-func findMatchingRules(ctx context.Context, l *loader, rules triage.RuleSet, now time.Time) (sets.Set[string], []string, error) {
-	open, err := list[candorv1alpha1.Finding](ctx, l, openFindings)
+func findMatchingRules(ctx context.Context, s *source, rules triage.RuleSet) (sets.Set[string], []string, error) {
+	l := s.newLister()
+	l.omitsEnded = true
+	snapshot, err := l.read(ctx, s.clock, load.TopicFindings)
+	if err == nil {
+		err = checkRequired(snapshot, load.Findings, load.Policies)
+	}
 	if err != nil {
 		return nil, nil, err
 	}
-	policies, err := loadPolicies(ctx, l)
-	if err != nil {
-		return nil, nil, err
-	}
-	planner := triage.NewPlanner(policies, rules, now)
-	warnings, err := fillPlanner(ctx, l, planner)
-	if err != nil {
-		return nil, nil, err
-	}
+	open, now := snapshot.Findings, snapshot.Time
+	planner := triage.NewPlanner(snapshot.Policies, rules, now)
+	warnings := append(load.SelectGaps(snapshot.Gaps, load.TopicFindings), l.reader().ReadReports(ctx, planner.Search)...)
 	matched := sets.New[string]()
 	for i := range open {
 		f := &open[i]
@@ -82,5 +82,5 @@ func findMatchingRules(ctx context.Context, l *loader, rules triage.RuleSet, now
 			matched.Insert(d.Source)
 		}
 	}
-	return matched, warnings, nil
+	return matched, warnings, ctx.Err()
 }

@@ -5,14 +5,21 @@ package plugin
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
+	"os"
+	"slices"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/client-go/rest"
+	testingclock "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -24,6 +31,8 @@ import (
 type storedResources struct {
 	items []unstructured.Unstructured
 	lists int
+	// forbidden lists the kinds that the user cannot read.
+	forbidden []string
 }
 
 func (s *storedResources) add(kind, name string, content map[string]any) {
@@ -35,6 +44,9 @@ func (s *storedResources) add(kind, name string, content map[string]any) {
 }
 
 func (s *storedResources) Get(_ context.Context, key client.ObjectKey, into client.Object, _ ...client.GetOption) error {
+	if slices.Contains(s.forbidden, into.GetObjectKind().GroupVersionKind().Kind) {
+		return apierrors.NewForbidden(schema.GroupResource{}, key.Name, nil)
+	}
 	for _, item := range s.items {
 		if item.GetName() == key.Name && item.GroupVersionKind() == into.GetObjectKind().GroupVersionKind() {
 			item.DeepCopyInto(into.(*unstructured.Unstructured))
@@ -44,18 +56,62 @@ func (s *storedResources) Get(_ context.Context, key client.ObjectKey, into clie
 	return apierrors.NewNotFound(schema.GroupResource{}, key.Name)
 }
 
-func (s *storedResources) List(_ context.Context, into client.ObjectList, _ ...client.ListOption) error {
+func (s *storedResources) List(_ context.Context, into client.ObjectList, options ...client.ListOption) error {
 	s.lists++
+	result, isUnstructured := into.(*unstructured.UnstructuredList)
+	if !isUnstructured {
+		return nil
+	}
+	kind, selected := strings.TrimSuffix(result.GetKind(), "List"), (&client.ListOptions{}).ApplyOptions(options)
+	if slices.Contains(s.forbidden, kind) {
+		return apierrors.NewForbidden(schema.GroupResource{}, "", nil)
+	}
 	for _, item := range s.items {
-		if result, ok := into.(*unstructured.UnstructuredList); ok && result.GetKind() == item.GetKind()+"List" {
+		isInNamespace := selected.Namespace == "" || selected.Namespace == item.GetNamespace()
+		hasLabels := selected.LabelSelector == nil || selected.LabelSelector.Matches(labels.Set(item.GetLabels()))
+		if item.GetKind() == kind && isInNamespace && hasLabels {
 			result.Items = append(result.Items, item)
 		}
 	}
 	return nil
 }
 
-func (s *storedResources) search(t *testing.T, text string) (*searchResult, error) {
-	return searchClusters(t.Context(), []*source{{client: s}}, triage.ParseQuery(text), noon)
+func (s *storedResources) source(namespace string) *source {
+	return &source{context: "test", client: s, clock: testingclock.NewFakePassiveClock(noon), namespace: namespace}
+}
+
+// run runs a command at noon. An error is the last of the messages.
+func (s *storedResources) run(t *testing.T, args ...string) (output, messages string) {
+	connect := func(*rest.Config, client.Options) (client.Client, error) {
+		return struct {
+			*storedResources
+			writer
+		}{storedResources: s}, nil
+	}
+	var stdout, stderr strings.Builder
+	cmd := newCommand("test", connect, testingclock.NewFakePassiveClock(noon))
+	cmd.SetOut(&stdout)
+	cmd.SetErr(&stderr)
+	cmd.SetArgs(append(args, "--kubeconfig="+os.DevNull, "--server=https://unused.invalid"))
+	if err := cmd.ExecuteContext(t.Context()); err != nil {
+		stderr.WriteString("error: " + err.Error())
+	}
+	return stdout.String(), stderr.String()
+}
+
+// writer supplies the methods of a client that no test with storedResources calls.
+type writer struct{ client.Client }
+
+// searchOutput has some fields of the JSON output of the cve command.
+type searchOutput struct {
+	Items    []triage.Occurrence
+	Warnings []string
+}
+
+func (s *storedResources) search(t *testing.T, text string) (result searchOutput, _ error) {
+	output, _ := s.run(t, "cve", text, "-A", "-o=json")
+	err := json.Unmarshal([]byte(output), &result)
+	return result, err
 }
 
 func TestUndecodableResourcesAreSkippedAndNamed(t *testing.T) {
@@ -65,19 +121,18 @@ func TestUndecodableResourcesAreSkippedAndNamed(t *testing.T) {
 	stored.add("OperatingPolicy", candorv1alpha1.OperatingPolicyName, map[string]any{"spec": map[string]any{"mode": true}})
 	stored.add("Finding", "bad", map[string]any{"status": map[string]any{"dueTime": "soon"}})
 
-	l := &loader{client: stored}
-	history, _, err := readHistory(t.Context(), l, new(newFinding("web", "HIGH")))
+	history, missing, err := readHistory(t.Context(), stored.source(""), new(newFinding("web", "HIGH")))
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(history.Rules).To(ConsistOf(HaveField("Name", "good")))
 	g.Expect(history.OperatingPolicy).To(BeNil())
-	g.Expect(l.skipped).To(ConsistOf(
+	g.Expect(missing).To(ConsistOf(
 		ContainSubstring("spec.expiresAt in Suppression team-a/bad"), ContainSubstring("spec.mode in OperatingPolicy")))
 
 	result, err := stored.search(t, xz)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(result.Warnings).To(ConsistOf(ContainSubstring("status.dueTime in Finding team-a/bad")))
 
-	_, err = getFinding(t.Context(), &loader{client: stored, namespace: "team-a"}, "bad")
+	_, err = getFinding(t.Context(), stored.source("team-a"), "bad")
 	g.Expect(err).To(MatchError(ContainSubstring("status.dueTime in Finding team-a/bad")))
 }
 
@@ -91,38 +146,46 @@ func TestASearchListsEachKindOnce(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(result.Items).To(HaveLen(50))
 	g.Expect(result.Warnings).To(BeEmpty())
-	g.Expect(stored.lists).To(Equal(15), "8 kinds of workloads, 3 of reports, 2 of policies, Leases and Findings")
+	g.Expect(stored.lists).To(Equal(16), "8 kinds of workloads, 3 of reports, 2 of policies, namespaces, Leases and Findings")
 }
 
 func TestASearchCombinesClustersAndDescribesEachVulnerability(t *testing.T) {
 	g, entry := NewWithT(t), builder.Vulnerability(xz, "xz", "HIGH")
 	entry["title"], entry["score"], entry["primaryLink"] = "xz: backdoor", int64(10), "https://untrusted.example"
 	eu := &storedResources{items: []unstructured.Unstructured{*builder.VulnerabilityReport("team-a", "StatefulSet", "db", "app", []any{entry})}}
-	result, err := searchClusters(t.Context(), []*source{{context: "eu", client: eu}, {context: "us", client: &storedResources{}, namespace: "typo"}},
-		triage.ParseQuery("xz"), noon)
+	sources := []*source{eu.source(""), (&storedResources{}).source("typo")}
+	sources[0].context, sources[1].context = "eu", "us"
+	parts, grounds, err := newSearchQuestion(triage.ParseQuery("xz"), nil).askAll(t.Context(), sources)
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(result.Items).To(ConsistOf(HaveField("Cluster", "eu")))
-	g.Expect(result.Warnings).To(ConsistOf(HavePrefix("us: Namespace typo has no workloads")))
-	g.Expect(result.Vulnerabilities).To(ConsistOf(HaveField("Advisory",
-		triage.Advisory{ID: xz, Title: "xz: backdoor", Score: 10, URL: "https://nvd.nist.gov/vuln/detail/" + xz})))
-}
-
-// deniedGets is a user who can only list.
-type deniedGets struct{ client.Reader }
-
-func (deniedGets) Get(_ context.Context, key client.ObjectKey, _ client.Object, _ ...client.GetOption) error {
-	return apierrors.NewForbidden(schema.GroupResource{}, key.Name, nil)
+	result := mergeSearches(parts)
+	g.Expect(result.items).To(ConsistOf(HaveField("Cluster", "eu")))
+	g.Expect(grounds.warnings).To(ConsistOf(HavePrefix("us: Namespace typo does not exist")))
+	g.Expect(result.advisories).To(ConsistOf(triage.Advisory{ID: xz, Title: "xz: backdoor", Score: 10, URL: "https://nvd.nist.gov/vuln/detail/" + xz}))
 }
 
 func TestCoverageTellsAMissingNamespaceFromAnEmptyOne(t *testing.T) {
 	g, stored := NewWithT(t), &storedResources{items: make([]unstructured.Unstructured, 1)}
 	stored.items[0].SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Namespace"))
 	stored.items[0].SetName("idle")
-	check := func(c client.Reader, namespace string) ([]string, error) {
-		return checkNamespace(t.Context(), &loader{client: c, namespace: namespace}, triage.Basis{})
+	check := func(flag string) string {
+		_, messages := stored.run(t, "coverage", flag)
+		return messages
 	}
-	g.Expect(check(stored, "idle")).To(BeEmpty())
-	g.Expect(check(stored, "")).To(BeEmpty())
-	g.Expect(check(stored, "idel")).Error().To(MatchError(HavePrefix("namespace idel does not exist")))
-	g.Expect(check(deniedGets{stored}, "idel")).To(ConsistOf(HaveSuffix("Check its name.")))
+	g.Expect(check("-n=idle")).To(BeEmpty())
+	g.Expect(check("-A")).To(BeEmpty())
+	g.Expect(check("-n=idel")).To(HavePrefix("error: namespace idel does not exist"))
+	stored.forbidden = []string{"Namespace"}
+	g.Expect(check("-n=idel")).To(HaveSuffix("may not exist. Check its name.\n"))
+}
+
+func TestSeveralNamespacesAreReadOneByOne(t *testing.T) {
+	g, stored := NewWithT(t), &storedResources{}
+	for _, namespace := range []string{"team-a", "team-b", "team-c"} {
+		report := builder.VulnerabilityReport(namespace, "StatefulSet", "db", "app", []any{builder.Vulnerability(xz, "xz", "HIGH")})
+		stored.items = append(stored.items, *report)
+	}
+	output, _ := stored.run(t, "cve", xz, "-n=team-c,team-a")
+	g.Expect(output).To(And(MatchRegexp(`\nteam-a .*\nteam-c `), Not(ContainSubstring("team-b"))))
+	_, messages := stored.run(t, "why", "web", "-n=team-c,team-a")
+	g.Expect(messages).To(ContainSubstring("select the one namespace"))
 }

@@ -42,8 +42,8 @@ func printLine(out io.Writer, format string, args ...any) {
 	fmt.Fprintln(out, findings.Clean(text, len(text)))
 }
 
-// incompleteList introduces a warning about a list of results.
-const incompleteList = "the list may be incomplete. "
+// incompleteList introduces a warning about a list or an export.
+const incompleteList = "the result may be incomplete. "
 
 // incompleteHistory introduces a warning about first-seen times, fixes and other changes.
 const incompleteHistory = "the history may be incomplete. "

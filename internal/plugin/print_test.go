@@ -78,6 +78,13 @@ func TestATableFitsATerminalAndStaysWholeInAPipe(t *testing.T) {
 	g.Expect(findLine(piped.String(), "its-name")).To(HaveSuffix(reason))
 }
 
+func TestANarrowTableSplitsNoWord(t *testing.T) {
+	var out bytes.Buffer
+	g, rows := NewWithT(t), [][]string{{"A", "B"}, {"application: opt/tools", strings.Repeat("some words ", 4)}}
+	g.Expect(printTable(terminal{&out, 25}, rows)).To(Succeed())
+	g.Expect(out.String()).To(ContainSubstring("application:"))
+}
+
 func TestJSONEscapesInvisibleCharacters(t *testing.T) {
 	var out bytes.Buffer
 	g := NewWithT(t)

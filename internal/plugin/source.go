@@ -5,18 +5,16 @@ package plugin
 
 import (
 	"context"
-	"errors"
-	"fmt"
-	"net"
+	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/triage"
 	"github.com/candor-dev/candor/internal/ui"
 )
@@ -26,73 +24,76 @@ type source struct {
 	context string
 	client  client.Reader
 	clock   clock.PassiveClock
-	// namespace is empty for all namespaces. If the user cannot list the Findings in namespace, fallback is used unless it is empty.
+	// namespace is empty for all namespaces, and can list several with commas. If the user cannot list the Findings there, fallback is used
+	// unless it is empty.
 	namespace, fallback string
-	selector            labels.Selector
+	// selector, if set, limits the Findings.
+	selector labels.Selector
+}
+
+// scope returns the namespaces that the user has selected.
+func (s *source) scope() load.Grant {
+	if s.namespace == "" {
+		return load.Grant{IsEverywhere: true}
+	}
+	names := sets.New(strings.Split(s.namespace, ",")...).Delete("")
+	return load.Grant{Namespaces: sets.List(names)}
+}
+
+func (s *source) newLister() *lister {
+	return &lister{client: s.client, scope: s.scope(), selector: s.selector}
 }
 
 // Context implements ui.Source.
 func (s *source) Context() string { return s.context }
 
 // Read implements ui.Source.
-func (s *source) Read(ctx context.Context, progress func(int)) (*ui.Snapshot, error) {
-	snapshot, l := &ui.Snapshot{}, &loader{client: s.client, namespace: s.namespace, selector: s.selector, progress: progress}
-	var err error
-	if snapshot.Findings, err = listFindings(ctx, l, false); apierrors.IsForbidden(err) && s.fallback != "" {
-		l.namespace = s.fallback
-		snapshot.Findings, err = listFindings(ctx, l, false)
-		snapshot.Gaps = append(snapshot.Gaps, ui.Gap{Topic: ui.TopicFindings, Text: fmt.Sprintf(
-			"You cannot list Findings in all namespaces, so only namespace %s was read. To select another one, add -n.", s.fallback)})
+func (s *source) Read(ctx context.Context, progress func(int)) (*load.Snapshot, error) {
+	l := s.newLister()
+	l.progress = progress
+	snapshot, err := l.read(ctx, s.clock, ui.Topics...)
+	if err == nil && s.fallback != "" && apierrors.IsForbidden(snapshot.Listings[load.Findings].Err) {
+		l.scope = load.Grant{Namespaces: []string{s.fallback}}
+		return l.read(ctx, s.clock, ui.Topics...)
 	}
-	l.progress, snapshot.Namespace = nil, l.namespace
-	networkErr, isUnreachable := errors.AsType[*net.OpError](err)
-	switch {
-	case isUnreachable:
-		return nil, fmt.Errorf("the API server is unreachable: %w; check your connection and the address in your kubeconfig file", networkErr)
-	case meta.IsNoMatchError(err):
-		snapshot.Gaps = append(snapshot.Gaps, ui.Gap{Topic: ui.TopicAccess, Text: "The Finding CRD is not installed in this cluster. " +
-			"Select another cluster with --context, or install Candor."})
-	case apierrors.IsUnauthorized(err):
-		return nil, errors.New("the API server rejected your credentials; log in again")
-	case err != nil && !apierrors.IsForbidden(err):
-		return nil, err
-	}
-	// record turns an error and the skipped resources into Gaps. A kind whose CRD is not installed has no resources to miss.
-	record := func(topic ui.Topic, kinds string, err error) {
-		if apierrors.IsForbidden(err) {
-			l.skipped = append(l.skipped, fmt.Sprintf("You do not have permission to list %s in %s. "+
-				"Select another namespace with -n, or ask an administrator for access.", kinds, describeNamespace(l.namespace)))
-		} else if ignoreUnreadable(err) != nil {
-			l.skipped = append(l.skipped, fmt.Sprintf("Listing %s failed: %v.", kinds, err))
-		}
-		for _, text := range l.skipped {
-			snapshot.Gaps = append(snapshot.Gaps, ui.Gap{Topic: topic, Text: text})
-		}
-		l.skipped = nil
-	}
-	if s.selector != nil && !s.selector.Empty() {
-		l.skipped = append(l.skipped, fmt.Sprintf("Only Findings with the labels %s are included.", s.selector))
-	}
-	record(ui.TopicFindings, "Findings", nil)
-	record(ui.TopicAccess, "Findings", err)
-	snapshot.Policies, err = loadPolicies(ctx, l)
-	snapshot.LacksPolicies = err != nil && !meta.IsNoMatchError(err)
-	snapshot.LacksClusterPolicies, snapshot.Leases = l.lacksClusterPolicies, loadLeases(ctx, l)
-	record(ui.TopicFindings, "SignalPolicies", err)
-	snapshot.OperatingPolicy, _ = get[candorv1alpha1.OperatingPolicy](ctx, l, candorv1alpha1.OperatingPolicyName) // the pages report a nil
-	snapshot.Ownership = loadOwnership(ctx, l, snapshot.Findings)
-	record(ui.TopicFindings, "OperatingPolicies", nil)
-	snapshot.Rules, err = loadRules(ctx, l)
-	record(ui.TopicExceptions, "Suppressions", err)
-	snapshot.Updates, err = list[candorv1alpha1.ImageUpdate](ctx, l)
-	record(ui.TopicUpdates, "ImageUpdates", err)
-	snapshot.Pipelines, err = listAs[fleetmanagementv1alpha1.Pipeline](ctx, l, fleetmanagementv1alpha1.GroupVersion.WithKind("Pipeline"))
-	record(ui.TopicPipelines, "Pipelines", err)
-	snapshot.Time = s.clock.Now()
-	return snapshot, ctx.Err()
+	return snapshot, err
 }
 
 // ReadReports implements ui.Source.
-func (s *source) ReadReports(ctx context.Context, snapshot *ui.Snapshot, planner *triage.Planner) ([]string, error) {
-	return fillPlanner(ctx, &loader{client: s.client, namespace: snapshot.Namespace}, planner)
+func (s *source) ReadReports(ctx context.Context, snapshot *load.Snapshot, search *triage.Search) []string {
+	l := &lister{client: s.client, scope: load.Grant{IsEverywhere: !snapshot.IsLimited, Namespaces: snapshot.Namespaces}}
+	return l.reader().ReadReports(ctx, search)
+}
+
+// listValid returns the resources of a kind that can be decoded.
+func listValid[T any](ctx context.Context, s *source, k *load.Kind) ([]T, error) {
+	var values []T
+	listing := s.newLister().List(ctx, k, func(i load.Item) {
+		if value, isValid := i.Value.(*T); isValid {
+			values = append(values, *value)
+		}
+	})
+	return values, listing.Err
+}
+
+// readUpdates ignores errors, because older clusters lack the kind, and no command depends on it.
+func (s *source) readUpdates(ctx context.Context) triage.Updates {
+	updates, _ := listValid[candorv1alpha1.ImageUpdate](ctx, s, load.Updates)
+	return triage.IndexUpdates(updates)
+}
+
+// readPlanner reads the resources that upgrade plans depend on. It requires the permission to list SignalPolicies and Suppressions, and
+// returns warnings about the other resources that it cannot read.
+func (s *source) readPlanner(ctx context.Context) (*triage.Planner, []string, error) {
+	l := s.newLister()
+	snapshot, err := l.read(ctx, s.clock, load.TopicExceptions)
+	if err == nil {
+		err = checkRequired(snapshot, load.Policies, load.Suppressions)
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	planner := triage.NewPlanner(snapshot.Policies, snapshot.Rules, snapshot.Time)
+	warnings := l.reader().ReadReports(ctx, planner.Search)
+	return planner, append(warnings, load.SelectGaps(snapshot.Gaps, load.TopicPolicies, load.TopicExceptions)...), ctx.Err()
 }

@@ -65,7 +65,7 @@ requires confirmation on a terminal.`,
 			if err != nil {
 				return err
 			}
-			s, hidden, err := in.prepare(cmd.Context(), &loader{client: c, namespace: namespace}, args[0], o.clock.Now())
+			s, hidden, err := in.prepare(cmd.Context(), &source{client: c, namespace: namespace}, args[0], o.clock.Now())
 			if err != nil {
 				return err
 			}
@@ -125,9 +125,9 @@ To replace it, or if it has reached the maximum age, delete it first: kubectl de
 
 // prepare returns the Suppression, and the open IDs that it hides.
 func (in *suppressOptions) prepare(
-	ctx context.Context, l *loader, argument string, now time.Time,
+	ctx context.Context, from *source, argument string, now time.Time,
 ) (*candorv1alpha1.Suppression, []*triage.Record, error) {
-	list, err := findTargets(ctx, l, argument)
+	list, err := findTargets(ctx, from, argument)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -142,7 +142,7 @@ func (in *suppressOptions) prepare(
 		return s, listHidden(list, func(string) bool { return true }), nil
 	}
 	source := list[0].Spec.Source
-	if list, err = listWorkloadFindings(ctx, l, source.Kind, source.Name); err != nil {
+	if list, err = listWorkloadFindings(ctx, from, source.Kind, source.Name); err != nil {
 		return nil, nil, withHint(err)
 	}
 	for _, id := range in.ids {
@@ -151,7 +151,7 @@ func (in *suppressOptions) prepare(
 			id = matches[0].IDs[0]
 		} else if len(triage.DescribeHistoryGaps(list...)) == 0 {
 			return nil, nil, fmt.Errorf("--id=%s: no Finding of %s/%s lists this ID as open; to search the reports, run: kubectl candor cve %[1]s -n %[4]s",
-				id, source.Kind, source.Name, l.namespace)
+				id, source.Kind, source.Name, from.namespace)
 		}
 		s.Spec.VulnerabilityIDs = triage.AddName(s.Spec.VulnerabilityIDs, strings.TrimSpace(id))
 	}
@@ -195,7 +195,7 @@ func listHidden(list []candorv1alpha1.Finding, matches func(id string) bool) []*
 
 // confirm prints what a Suppression hides. If that includes known exploits that --id does not name, it warns, and asks if it can.
 func (in *suppressOptions) confirm(cmd *cobra.Command, hidden []*triage.Record, canAsk bool) error {
-	tally := triage.Window{}.Count(hidden, "all")
+	tally := triage.Window{}.Count(hidden, triage.StateAll)
 	var ids, exploited []string
 	for _, r := range slices.SortedStableFunc(slices.Values(hidden), triage.CompareRecords) {
 		for _, id := range r.IDs {

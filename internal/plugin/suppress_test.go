@@ -56,7 +56,7 @@ func TestASuppressionIncludesItsLastDay(t *testing.T) {
 	}
 }
 
-func newWorkloadWithAnExploit(t *testing.T) *loader {
+func newWorkloadWithAnExploit(t *testing.T) *source {
 	n := newScannedNamespace(t)
 	for _, container := range []string{"app", "proxy"} {
 		f := newFinding("web-"+container, "HIGH")
@@ -65,7 +65,7 @@ func newWorkloadWithAnExploit(t *testing.T) *loader {
 		recordScan(&f, 1, []findings.Entry{{ID: xz, Rank: findings.High}, {ID: "CVE-2025-70001", Rank: findings.High}})
 		n.store("Finding", f.Name, &f)
 	}
-	return &loader{client: &n.storedResources, namespace: "team-a"}
+	return &source{client: &n.storedResources, namespace: "team-a"}
 }
 
 // confirmWith returns what confirm prints if the user types an answer.

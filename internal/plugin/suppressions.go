@@ -5,6 +5,7 @@ package plugin
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"io"
 	"slices"
@@ -16,6 +17,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/triage"
 )
 
@@ -35,13 +37,13 @@ If you name a Finding, the command lists its suppressed vulnerabilities instead,
 				return errors.New("use -n instead of -A to select the Finding's namespace")
 			}
 			if len(args) > 0 {
-				return o.forEachTarget(cmd, args[0], true, func(l *loader, f *candorv1alpha1.Finding) error { return o.showDecisions(cmd, l, f) })
+				return o.forEachTarget(cmd, args[0], true, func(s *source, f *candorv1alpha1.Finding) error { return o.showDecisions(cmd, s, f) })
 			}
-			l, err := o.newLoader()
-			if err != nil {
-				return err
+			s, err := o.newSource()
+			if err == nil {
+				_, err = answer(cmd, []*source{s}, o.newExceptionsQuestion(cmd))
 			}
-			return o.showExceptions(cmd, l)
+			return err
 		},
 	}
 	o.addAllNamespacesFlag(cmd)
@@ -49,29 +51,27 @@ If you name a Finding, the command lists its suppressed vulnerabilities instead,
 	return cmd
 }
 
-func (o *options) showExceptions(cmd *cobra.Command, l *loader) error {
-	rules, err := loadRules(cmd.Context(), l)
-	if err != nil {
-		return withHint(err)
+func (o *options) newExceptionsQuestion(cmd *cobra.Command) question[[]triage.Exception] {
+	return question[[]triage.Exception]{
+		topics: []load.Topic{load.TopicExceptions}, requires: []*load.Kind{load.Suppressions, load.Findings}, keep: keepForBasis,
+		ask: func(_ context.Context, c *cluster) ([]triage.Exception, error) {
+			return c.Rules.ListExceptions(c.Namespace(), c.Findings, c.Time), nil
+		},
+		print: func(parts [][]triage.Exception, g *grounds) error {
+			exceptions := parts[0]
+			switch {
+			case o.output != "":
+				return g.printJSON(cmd.OutOrStdout(), map[string]any{"items": exceptions})
+			case len(exceptions) == 0:
+				g.printEmpty(cmd, "No exceptions were found in %s.", "Expired Suppressions are not listed.")
+				return nil
+			}
+			if slices.ContainsFunc(exceptions, func(e triage.Exception) bool { return len(e.Covers) == 0 }) {
+				defer cmd.PrintErrln("You cannot read all ClusterSuppressions and VEXSources. Their rows show only what the Findings record.")
+			}
+			return printExceptions(cmd.OutOrStdout(), exceptions)
+		},
 	}
-	findings, err := list[candorv1alpha1.Finding](cmd.Context(), l, openFindings)
-	if err != nil {
-		return withHint(err)
-	}
-	exceptions, warnings := rules.ListExceptions(l.namespace, findings, o.clock.Now()), append([]string{}, l.skipped...)
-	if slices.ContainsFunc(exceptions, func(e triage.Exception) bool { return len(e.Covers) == 0 }) {
-		warnings = append(warnings, "You cannot read all ClusterSuppressions and VEXSources. Their rows show only what the Findings record.")
-	}
-	defer printWarnings(cmd, incompleteList, warnings)
-	if o.output != "" {
-		return printJSON(cmd.OutOrStdout(), map[string]any{"items": exceptions, "warnings": warnings})
-	}
-	if len(exceptions) == 0 {
-		cmd.PrintErrf("No exceptions were found in %s. %s\n", describeNamespace(l.namespace),
-			suggestNextStep(l.namespace, "Expired Suppressions are not listed."))
-		return nil
-	}
-	return printExceptions(cmd.OutOrStdout(), exceptions)
 }
 
 func printExceptions(w io.Writer, exceptions []triage.Exception) error {
@@ -93,8 +93,8 @@ func printExceptions(w io.Writer, exceptions []triage.Exception) error {
 	return printTable(w, rows)
 }
 
-func (o *options) showDecisions(cmd *cobra.Command, l *loader, f *candorv1alpha1.Finding) error {
-	planner, warnings, err := loadPlanner(cmd.Context(), l, o.clock.Now())
+func (o *options) showDecisions(cmd *cobra.Command, s *source, f *candorv1alpha1.Finding) error {
+	planner, warnings, err := s.readPlanner(cmd.Context())
 	if err != nil {
 		return err
 	}

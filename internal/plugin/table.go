@@ -5,6 +5,7 @@ package plugin
 
 import (
 	"bufio"
+	"cmp"
 	"fmt"
 	"io"
 	"os"
@@ -19,8 +20,11 @@ import (
 
 const (
 	columnGap = 3
-	// A table wraps its last column down to minLastWidth, and then its widest columns down to minWidth.
-	minLastWidth, minWidth = 36, 10
+	// A table wraps its last column down to minLastWidth, and then its widest columns down to minWidth. It splits only words that are
+	// longer than maxWordWidth.
+	minLastWidth, minWidth, maxWordWidth = 36, 10, 20
+	// separators holds the characters after which a cell can wrap.
+	separators = "/-:."
 )
 
 // terminal is an output that tables must fit.
@@ -40,6 +44,28 @@ func fitTerminal(out io.Writer) io.Writer {
 		return out
 	}
 	return terminal{out, width}
+}
+
+// withoutEmpty removes those of the named columns that no row has a value in. In the others, it fills the empty cells.
+func withoutEmpty(rows [][]string, columns ...string) [][]string {
+	for _, name := range columns {
+		i := slices.Index(rows[0], name)
+		isUsed := slices.ContainsFunc(rows[1:], func(row []string) bool { return row[i] != "" })
+		for r := range rows {
+			if isUsed {
+				rows[r][i] = cmp.Or(rows[r][i], "<none>")
+			} else {
+				rows[r] = slices.Delete(rows[r], i, i+1)
+			}
+		}
+	}
+	return rows
+}
+
+// isNarrow reports whether out is a terminal that is too narrow for tables with many columns.
+func isNarrow(out io.Writer) bool {
+	t, isTerminal := out.(terminal)
+	return isTerminal && t.width < 100
 }
 
 // printTable prints rows in the style of `kubectl get`. The first row is the header. If the table is too wide for a terminal, the
@@ -62,7 +88,7 @@ func printTable(out io.Writer, rows [][]string, optional ...string) error {
 				}
 			}
 		}
-		shrink(widths, t.width)
+		shrink(widths, measureWords(rows), t.width)
 	}
 	w := bufio.NewWriter(out)
 	for _, row := range rows {
@@ -86,12 +112,35 @@ func totalWidth(widths []int) int {
 	return total
 }
 
-func shrink(widths []int, limit int) {
-	for last := len(widths) - 1; totalWidth(widths) > limit && slices.Max(widths) > minWidth; {
-		if widths[last] > minLastWidth {
+// measureWords returns the width of each column at which cutLine splits no word.
+func measureWords(rows [][]string) []int {
+	widths := slices.Repeat([]int{minWidth}, len(rows[0]))
+	for _, row := range rows {
+		for i, cell := range row {
+			for word := range strings.FieldsFuncSeq(cell, func(r rune) bool { return strings.ContainsRune(" "+separators, r) }) {
+				widths[i] = max(widths[i], min(utf8.RuneCountInString(word)+1, maxWordWidth))
+			}
+		}
+	}
+	return widths
+}
+
+// shrink reduces the widths until they fit into the limit, or until each has reached its minimum.
+func shrink(widths, minimums []int, limit int) {
+	for last := len(widths) - 1; totalWidth(widths) > limit; {
+		widest := -1
+		for i, width := range widths {
+			if width > minimums[i] && (widest < 0 || width > widths[widest]) {
+				widest = i
+			}
+		}
+		switch {
+		case widths[last] > minLastWidth:
 			widths[last]--
-		} else {
-			widths[slices.Index(widths, slices.Max(widths))]--
+		case widest < 0:
+			return
+		default:
+			widths[widest]--
 		}
 	}
 }
@@ -104,7 +153,7 @@ func cutLine(cell string, width int) (line, rest string) {
 	line = string([]rune(cell)[:width])
 	if i := strings.LastIndex(line, " "); i > 0 {
 		line = line[:i]
-	} else if i := strings.LastIndexAny(line, "/-:."); i > 0 {
+	} else if i := strings.LastIndexAny(line, separators); i > 0 {
 		line = line[:i+1]
 	}
 	return line, strings.TrimLeft(cell[len(line):], " ")

@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/triage"
 )
 
@@ -29,56 +30,59 @@ func requireTarget(_ *cobra.Command, args []string) error {
 }
 
 // findTargets returns the Findings that an argument names: [NAMESPACE/]FINDING or [NAMESPACE/]KIND/NAME. For a workload, it returns the
-// open Findings if there are any. It sets l's namespace to that of the result.
-func findTargets(ctx context.Context, l *loader, argument string) ([]candorv1alpha1.Finding, error) {
+// open Findings if there are any. It sets s's namespace to that of the result.
+func findTargets(ctx context.Context, s *source, argument string) ([]candorv1alpha1.Finding, error) {
 	parts := strings.Split(argument, "/")
 	if len(parts) > 3 || slices.Contains(parts, "") {
 		return nil, fmt.Errorf("%q must have the form [NAMESPACE/]FINDING or [NAMESPACE/]KIND/NAME", argument)
 	}
 	if len(parts) == 3 {
-		l.namespace, parts = parts[0], parts[1:]
+		s.namespace, parts = parts[0], parts[1:]
+	}
+	if strings.Contains(s.namespace, ",") {
+		return nil, fmt.Errorf("--namespace=%s: select the one namespace of %s", s.namespace, argument)
 	}
 	if len(parts) == 1 {
-		return getFinding(ctx, l, parts[0])
+		return getFinding(ctx, s, parts[0])
 	}
 	word, _, _ := strings.Cut(strings.ToLower(parts[0]), ".")
 	if word == "finding" || word == "findings" {
-		return getFinding(ctx, l, parts[1])
+		return getFinding(ctx, s, parts[1])
 	}
-	list, err := listWorkloadFindings(ctx, l, cmp.Or(triage.ParseKind(word), word), parts[1])
+	list, err := listWorkloadFindings(ctx, s, cmp.Or(triage.ParseKind(word), word), parts[1])
 	if len(list) > 0 {
 		return list, nil
 	}
-	other := &loader{client: l.client, namespace: parts[0]}
+	other := &source{client: s.client, namespace: parts[0]}
 	if list, otherErr := getFinding(ctx, other, parts[1]); otherErr == nil {
-		l.namespace = other.namespace
+		s.namespace = other.namespace
 		return list, nil
 	}
 	if err != nil {
 		return nil, withHint(err)
 	}
 	return nil, fmt.Errorf("%s is neither a Finding nor a workload with Findings in namespace %s; to check whether it is scanned, run: "+
-		"kubectl candor coverage -n %[2]s", argument, l.namespace)
+		"kubectl candor coverage -n %[2]s", argument, s.namespace)
 }
 
-func getFinding(ctx context.Context, l *loader, name string) ([]candorv1alpha1.Finding, error) {
+func getFinding(ctx context.Context, s *source, name string) ([]candorv1alpha1.Finding, error) {
 	resource := &unstructured.Unstructured{}
-	resource.SetGroupVersionKind(kindOf[candorv1alpha1.Finding]())
-	err := l.client.Get(ctx, client.ObjectKey{Namespace: l.namespace, Name: name}, resource)
+	resource.SetGroupVersionKind(load.Findings.GroupVersionKind)
+	err := s.client.Get(ctx, client.ObjectKey{Namespace: s.namespace, Name: name}, resource)
 	if apierrors.IsNotFound(err) {
-		return nil, fmt.Errorf("namespace %s has no Finding named %s; to search all namespaces, run: kubectl get findings -A", l.namespace, name)
+		return nil, fmt.Errorf("namespace %s has no Finding named %s; to search all namespaces, run: kubectl get findings -A", s.namespace, name)
 	} else if err != nil {
 		return nil, withHint(err)
 	}
-	f, err := decode[candorv1alpha1.Finding](resource)
+	f, err := decode(load.Findings.Decode, resource)
 	if err != nil {
 		return nil, err
 	}
-	return []candorv1alpha1.Finding{*f}, nil
+	return []candorv1alpha1.Finding{*f.(*candorv1alpha1.Finding)}, nil
 }
 
-func listWorkloadFindings(ctx context.Context, l *loader, kind, name string) ([]candorv1alpha1.Finding, error) {
-	all, err := listFindings(ctx, l, false)
+func listWorkloadFindings(ctx context.Context, s *source, kind, name string) ([]candorv1alpha1.Finding, error) {
+	all, err := listValid[candorv1alpha1.Finding](ctx, s, load.Findings)
 	all = slices.DeleteFunc(all, func(f candorv1alpha1.Finding) bool {
 		return !strings.EqualFold(f.Spec.Source.Kind, kind) || f.Spec.Source.Name != name
 	})
@@ -108,13 +112,13 @@ func describeAmbiguity(argument string, list []candorv1alpha1.Finding) error {
 // forEachTarget calls show for each Finding that an argument names. If needsPackages is true, a workload stands only for its Findings
 // with vulnerabilities, or else for those about missing scans. JSON output describes one Finding.
 func (o *options) forEachTarget(
-	cmd *cobra.Command, argument string, needsPackages bool, show func(*loader, *candorv1alpha1.Finding) error,
+	cmd *cobra.Command, argument string, needsPackages bool, show func(*source, *candorv1alpha1.Finding) error,
 ) error {
-	l, err := o.newLoader()
+	s, err := o.newSource()
 	if err != nil {
 		return err
 	}
-	list, err := findTargets(cmd.Context(), l, argument)
+	list, err := findTargets(cmd.Context(), s, argument)
 	if err != nil {
 		return err
 	}
@@ -128,7 +132,7 @@ func (o *options) forEachTarget(
 		if i > 0 {
 			fmt.Fprintln(cmd.OutOrStdout())
 		}
-		if err := show(&loader{client: l.client, namespace: l.namespace}, &list[i]); err != nil {
+		if err := show(s, &list[i]); err != nil {
 			return withHint(err)
 		}
 	}

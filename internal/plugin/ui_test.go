@@ -281,8 +281,9 @@ func TestPagesInABrowser(t *testing.T) {
 		b.Expect(b.read(`document.querySelector(".tiles").innerText`)).To(MatchRegexp(`Overdue\s+Unknown`))
 		b.Expect(b.visit(dev + "images")).To(ContainSubstring(hostile("step")))
 		b.Expect(b.read(`document.querySelector(".notice").textContent`)).To(And(
-			ContainSubstring("only namespace team-a"), ContainSubstring("ImageUpdates"), ContainSubstring("vulnerabilityreports")))
-		b.Expect(b.visit(dev + "pipelines")).To(ContainSubstring("permission to list Pipelines"))
+			ContainSubstring("imageupdates"), ContainSubstring("vulnerabilityreports")))
+		b.Expect(b.read(`document.querySelector(".top").innerText`)).To(And(ContainSubstring("namespace team-a"), Not(ContainSubstring("Pipelines"))))
+		b.Expect(b.visit(dev + "pipelines")).To(ContainSubstring("permission to list pipelines"))
 		b.Expect(b.visit(startUI(t.Context(), t, "--context=dev", "-A"))).To(ContainSubstring("No Findings could be read"))
 	})
 
@@ -341,10 +342,10 @@ func TestPagesInABrowser(t *testing.T) {
 		closed.Close()
 		for flags, problem := range map[string]string{
 			"-o=csv --until=soon": "--until=soon", "-o=csv --since=1d --until=2020-01-01": "earlier than --since",
-			"-o=html --since=x": "--since=x", "-o=csv --as=dev": "permission",
+			"-o=html --since=x": "--since=x", "-o=csv --as=dev": "forbidden",
 			"-o=csv --until=2020-01-01": "the history starts on", "-o=openvex --since=1d": "only to csv and html",
 			"-o=csv --author=me": "only to openvex", "-o=pdf": "must be csv, html or openvex",
-			"-o=csv --context=down --context=dev": "no cluster could be read", "-o=csv --context=dev": "permission",
+			"-o=csv --context=down --context=dev": "no cluster could be read", "-o=csv --context=dev": "forbidden",
 			"-o=csv --server=" + closed.URL: "the API server is unreachable: dial tcp",
 		} {
 			_, err := runExport(t.Context(), strings.Fields(flags)...)
@@ -361,6 +362,6 @@ func TestPagesInABrowser(t *testing.T) {
 				WithContext(t.Context()).Should(MatchError(ContainSubstring("not found")))
 		}
 		b.Expect(b.visit(startUI(t.Context(), t) + "images")).To(ContainSubstring(hostile("reportedTag")))
-		b.Expect(b.read("document.body.textContent")).NotTo(Or(ContainSubstring("ImageUpdate"), ContainSubstring("Pipelines")))
+		b.Expect(b.read("document.body.textContent")).NotTo(Or(MatchRegexp("(?i)ImageUpdate"), ContainSubstring("Pipelines")))
 	})
 }

@@ -7,9 +7,8 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"maps"
-	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -19,6 +18,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/triage"
 )
 
@@ -35,18 +35,15 @@ The output includes the reason for each step and the IDs that are due first. A t
 changed and was fixed.`,
 		Example: "  kubectl candor why deployment/web -n team-a",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return o.forEachTarget(cmd, args[0], false, func(l *loader, f *candorv1alpha1.Finding) error {
-				history, unreadable, err := readHistory(cmd.Context(), l, f)
+			return o.forEachTarget(cmd, args[0], false, func(s *source, f *candorv1alpha1.Finding) error {
+				history, missing, err := readHistory(cmd.Context(), s, f)
 				if err != nil {
 					return err
 				}
 				now := o.clock.Now()
 				steps, timeline, gaps := history.Steps(now), triage.Timeline(f), triage.DescribeHistoryGaps(*f)
 				defer printWarnings(cmd, incompleteHistory, gaps)
-				if len(unreadable) > 0 {
-					cmd.PrintErrf("Warning: some reasons may be missing because you do not have permission to read %s.\n", joinWithOr(unreadable))
-				}
-				printWarnings(cmd, "some reasons may be missing. ", l.skipped)
+				printWarnings(cmd, "some reasons may be missing. ", missing)
 				if o.output != "" {
 					return printJSON(cmd.OutOrStdout(), map[string]any{
 						"items": steps, "timeline": timeline, "dueFirst": history.DueFirst(), "historyGaps": gaps,
@@ -63,58 +60,50 @@ changed and was fixed.`,
 	return cmd
 }
 
-// readHistory reads the resources that explain the state of a Finding. It also returns the resource types that the user is not allowed to
-// read.
-func readHistory(ctx context.Context, l *loader, f *candorv1alpha1.Finding) (*triage.History, []string, error) {
-	h := &triage.History{Finding: f}
-	reads := map[string]func() error{
-		"SignalPolicies": func() error {
-			policies, err := loadPolicies(ctx, l)
-			h.Policies = policies.For(findings.IdentityOf(f))
-			return err
-		},
-		"Suppressions": func() error {
-			rules, err := loadRules(ctx, l)
-			h.Rules = rules.In(f.Namespace)
-			return err
-		},
-		"Events": func() error {
-			var events corev1.EventList
-			err := l.client.List(ctx, &events, client.InNamespace(f.Namespace), client.MatchingFields{"involvedObject.uid": string(f.UID)})
-			h.Events = events.Items
-			return err
-		},
-		"the OperatingPolicy": func() (err error) {
-			h.OperatingPolicy, err = get[candorv1alpha1.OperatingPolicy](ctx, l, candorv1alpha1.OperatingPolicyName)
-			return err
-		},
+// readHistory reads the resources that explain the state of a Finding, and describes those that are missing. Few users may read the
+// cluster-scoped ones, so the steps only say what is unknown without them.
+func readHistory(ctx context.Context, s *source, f *candorv1alpha1.Finding) (*triage.History, []string, error) {
+	snapshot, err := s.newLister().read(ctx, s.clock, load.TopicExceptions)
+	if err != nil {
+		return nil, nil, err
 	}
-	if f.Status.Explanation != nil {
-		reads["Explanations"] = func() (err error) {
-			h.Explanation, err = get[candorv1alpha1.Explanation](ctx, l, f.Status.Explanation.Name)
-			return err
+	h := &triage.History{
+		Finding: f, Policies: snapshot.Policies.For(findings.IdentityOf(f)), Rules: snapshot.Rules.In(f.Namespace),
+		OperatingPolicy: snapshot.OperatingPolicy,
+	}
+	missing := load.SelectGaps(snapshot.Gaps, load.TopicPolicies, load.TopicExceptions)
+	check := func(kinds string, err error) {
+		if apierrors.IsForbidden(err) {
+			missing = append(missing, fmt.Sprintf("You do not have permission to list %s in namespace %s.", kinds, f.Namespace))
+		} else if err != nil {
+			missing = append(missing, fmt.Sprintf("Listing %s failed: %v.", kinds, err))
 		}
 	}
+	var events corev1.EventList
+	check("events", s.client.List(ctx, &events, client.InNamespace(f.Namespace), client.MatchingFields{"involvedObject.uid": string(f.UID)}))
+	h.Events = events.Items
 	if f.Spec.Observed == candorv1alpha1.OutcomeReplaced {
-		reads["other Findings"] = func() (err error) {
-			h.Others, err = list[candorv1alpha1.Finding](ctx, l)
-			return err
-		}
+		h.Others, err = listValid[candorv1alpha1.Finding](ctx, s, load.Findings)
+		check(load.Findings.String(), err)
 	}
-	var unreadable []string
-	for _, name := range slices.Sorted(maps.Keys(reads)) {
-		if err := reads[name](); apierrors.IsForbidden(err) {
-			unreadable = append(unreadable, name)
-		} else if client.IgnoreNotFound(err) != nil {
-			return nil, nil, err
-		}
+	var explanation candorv1alpha1.Explanation
+	if ref := f.Status.Explanation; ref != nil && s.client.Get(ctx, client.ObjectKey{Name: ref.Name}, &explanation) == nil {
+		h.Explanation = &explanation
 	}
-	return h, unreadable, nil
+	return h, missing, nil
 }
 
 func printSteps(w io.Writer, f *candorv1alpha1.Finding, steps []triage.Step) error {
 	workload := findings.Clean(f.Spec.Source.Kind+"/"+f.Spec.Source.Name, 320)
-	fmt.Fprintf(w, "%s (%s in namespace %s)\n%s: %s\n\n", f.Name, workload, f.Namespace, f.Status.Severity, findings.Clean(f.Spec.Summary, 1024))
+	content := f.Spec.Summary
+	if triage.HasPackages(f) && f.Spec.History != nil && len(f.Spec.History.Open) > 0 { // the summary also counts each further package
+		content = strings.TrimSuffix(strings.Join(triage.DescribeEntries(f), "; ")+"; image "+triage.ImageOf(f), "; image ")
+	}
+	owner := ""
+	if f.Owner() != "" {
+		owner = ", owner " + f.Owner()
+	}
+	fmt.Fprintf(w, "%s (%s in namespace %s%s)\n%s: %s\n\n", f.Name, workload, f.Namespace, owner, f.Status.Severity, findings.Clean(content, 1024))
 	rows := [][]string{{"STEP", "RESULT", "REASON"}}
 	for _, s := range steps {
 		rows = append(rows, []string{s.Name, s.Result, s.Reason})

@@ -8,63 +8,55 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
+
+	coordinationv1 "k8s.io/api/coordination/v1"
+
+	"github.com/candor-dev/candor/internal/load"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
-// grant says where a user may list one kind.
-type grant struct {
-	isEverywhere bool
-	// namespaces is sorted.
-	namespaces []string
-}
-
-func (g grant) allows(namespace string) bool {
-	_, isListed := slices.BinarySearch(g.namespaces, namespace)
-	return g.isEverywhere || isListed
-}
-
-func (g grant) isEmpty() bool { return !g.isEverywhere && len(g.namespaces) == 0 }
-
 // access says what a user may list. A missing kind is forbidden.
-type access map[*kind]grant
+type access map[*load.Kind]load.Grant
 
-// needsWorkloads reports whether the user sees pods or reports in a namespace. A workload only names their owner.
-func (a access) needsWorkloads(namespace string) bool {
-	return a[podKind].allows(namespace) || slices.ContainsFunc(reportKinds, func(k *kind) bool { return a[k].allows(namespace) })
-}
+func (a access) grantOf(k *load.Kind) load.Grant { return a[k] }
 
 type digest [sha256.Size]byte
 
 // key is equal for users with the same access.
 func (a access) key() digest {
 	hash := sha256.New()
-	for _, k := range allKinds {
-		_, _ = fmt.Fprintln(hash, a[k].isEverywhere, a[k].namespaces)
+	for _, k := range load.AllKinds {
+		_, _ = fmt.Fprintln(hash, a[k].IsEverywhere, a[k].Namespaces)
 	}
 	return digest(hash.Sum(nil))
+}
+
+// reading returns where a kind is read for the user. Every user learns whether the manager holds its Lease, and nothing else about it.
+func (a access) reading(k *load.Kind) load.Grant {
+	if k == load.Leases {
+		return load.Grant{IsEverywhere: true}
+	}
+	return a[k]
 }
 
 // visible holds the resources that one user may list.
 type visible struct {
 	access access
-	states map[*kind]tableState
+	states map[*load.Kind]tableState
 	// items is sorted by namespace and name.
-	items map[*kind][]namedValue
+	items map[*load.Kind][]load.Item
 	// namespaces lists the namespaces that the pages cover. It is not shown, because the user may be unable to list namespaces.
 	namespaces []string
 }
 
-type namedValue struct {
-	namespace, name string
-	value           any
-}
-
 // filter returns the resources that a user may list. It is the only way from the store to a page.
 func (s store) filter(a access) *visible {
-	v := &visible{access: a, states: map[*kind]tableState{}, items: map[*kind][]namedValue{}, namespaces: s.namespacesOf(a[findingKind])}
-	for _, k := range allKinds {
-		v.states[k] = s[k].visit(a[k], func(namespace string, in *shelf) {
+	v := &visible{access: a, states: map[*load.Kind]tableState{}, items: map[*load.Kind][]load.Item{}, namespaces: s.namespacesOf(a[load.Findings])}
+	for _, k := range load.AllKinds {
+		v.states[k] = s[k].visit(a.reading(k), func(namespace string, in *shelf) {
 			for _, name := range slices.Sorted(maps.Keys(in.values)) {
-				v.items[k] = append(v.items[k], namedValue{namespace, name, in.values[name]})
+				v.items[k] = append(v.items[k], load.Item{Namespace: namespace, Name: name, Value: in.values[name]})
 			}
 		})
 	}
@@ -73,15 +65,15 @@ func (s store) filter(a access) *visible {
 
 // measure returns a version that changes only with the result of filter, and the size of a view of that result. The unit of the size
 // is the memory for a Finding, which is enough for about eight other resources.
-func (s store) measure(a access) (version digest, size int) {
+func (s store) measure(a access, now time.Time) (version digest, size int) {
 	hash, findings, others := sha256.New(), 0, 0
-	for _, k := range allKinds {
-		if k == leaseKind { // renewed every few seconds
+	for _, k := range load.AllKinds {
+		if k == load.Leases { // renewed every few seconds
 			continue
 		}
 		var sum uint64
 		state := s[k].visit(a[k], func(_ string, in *shelf) {
-			if sum = sum*1099511628211 + in.version; k == findingKind {
+			if sum = sum*1099511628211 + in.version; k == load.Findings {
 				findings += len(in.values)
 			} else {
 				others += len(in.values)
@@ -89,15 +81,28 @@ func (s store) measure(a access) (version digest, size int) {
 		})
 		_, _ = fmt.Fprintln(hash, state, sum)
 	}
+	_, _ = fmt.Fprintln(hash, s.isManagerStopped(now))
 	return digest(hash.Sum(nil)), findings + others/8
 }
 
+func (s store) isManagerStopped(now time.Time) bool {
+	var leases []coordinationv1.Lease
+	s[load.Leases].visit(load.Grant{IsEverywhere: true}, func(_ string, in *shelf) {
+		for _, value := range in.values {
+			if lease, isValid := value.(*coordinationv1.Lease); isValid {
+				leases = append(leases, *lease)
+			}
+		}
+	})
+	return triage.IsManagerStopped(leases, now)
+}
+
 // visit calls visit for the permitted namespaces in sorted order.
-func (t *table) visit(g grant, visit func(namespace string, in *shelf)) tableState {
+func (t *table) visit(g load.Grant, visit func(namespace string, in *shelf)) tableState {
 	t.mutex.RLock()
 	defer t.mutex.RUnlock()
-	namespaces := g.namespaces
-	if g.isEverywhere {
+	namespaces := g.Namespaces
+	if g.IsEverywhere {
 		namespaces = slices.Sorted(maps.Keys(t.shelves))
 	}
 	for _, namespace := range namespaces {
@@ -109,12 +114,12 @@ func (t *table) visit(g grant, visit func(namespace string, in *shelf)) tableSta
 }
 
 // namespacesOf returns the sorted names of the namespaces that a grant allows.
-func (s store) namespacesOf(g grant) []string {
-	if !g.isEverywhere {
-		return g.namespaces
+func (s store) namespacesOf(g load.Grant) []string {
+	if !g.IsEverywhere {
+		return g.Namespaces
 	}
-	names := s[findingKind].namespaces()
-	s[namespaceKind].visit(g, func(_ string, in *shelf) { names = slices.AppendSeq(names, maps.Keys(in.values)) })
+	names := s[load.Findings].namespaces()
+	s[load.Namespaces].visit(g, func(_ string, in *shelf) { names = slices.AppendSeq(names, maps.Keys(in.values)) })
 	slices.Sort(names)
 	return slices.Compact(names)
 }

@@ -26,6 +26,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/sparse"
 	"github.com/candor-dev/candor/internal/triage"
 	"github.com/candor-dev/candor/internal/ui"
@@ -44,9 +45,9 @@ var paths = []string{
 	"pipelines?namespace=other-0", "vulnerabilities.csv?since=2026-01-01", "finding?name=app-0",
 }
 
-func kindNamed(name string) *kind {
-	for _, k := range allKinds {
-		if k.name == name {
+func kindNamed(name string) *load.Kind {
+	for _, k := range load.AllKinds {
+		if k.Kind == name {
 			return k
 		}
 	}
@@ -88,10 +89,10 @@ func newTestStore(t *testing.T) testStore {
 	return s
 }
 
-func (s testStore) add(k *kind, object any) {
+func (s testStore) add(k *load.Kind, object any) {
 	data, err := json.Marshal(object)
 	s.Expect(err).NotTo(HaveOccurred())
-	i, err := k.decodeItem(sparse.NewDecoder(bytes.NewReader(data)))
+	i, err := decodeItem(k, sparse.NewDecoder(bytes.NewReader(data)))
 	s.Expect(err).NotTo(HaveOccurred())
 	s.Expect(s.store[k].Add(i)).To(Succeed())
 }
@@ -99,7 +100,7 @@ func (s testStore) add(k *kind, object any) {
 // fill adds resources of each kind to a namespace. All namespaces use the same names, IDs and images.
 func (s testStore) fill(namespace string, random *rand.Rand) {
 	in := metav1.ObjectMeta{Namespace: namespace, Name: "of-" + namespace}
-	s.add(namespaceKind, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace, Labels: map[string]string{"team": "label-" + namespace}}})
+	s.add(load.Namespaces, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace, Labels: map[string]string{"team": "label-" + namespace}}})
 	for i := range 1 + random.IntN(4) {
 		name := fmt.Sprint("app-", i)
 		var entries []findings.Entry
@@ -111,38 +112,38 @@ func (s testStore) fill(namespace string, random *rand.Rand) {
 			entries, reported = append(entries, e), append(reported, v)
 		}
 		workload := builder.StatefulSet(namespace, name)
-		s.add(findingKind, newFinding(namespace, name, entries...))
+		s.add(load.Findings, newFinding(namespace, name, entries...))
 		s.add(kindNamed("StatefulSet"), workload)
-		s.add(podKind, builder.Pod(namespace, name+"-0", workload, "StatefulSet"))
+		s.add(load.Pods, builder.Pod(namespace, name+"-0", workload, "StatefulSet"))
 		s.add(kindNamed("VulnerabilityReport"), builder.VulnerabilityReport(namespace, "StatefulSet", name, "nginx", reported))
 	}
-	s.add(podKind, builder.Pod(namespace, "unscanned-in-"+namespace, nil, ""))
+	s.add(load.Pods, builder.Pod(namespace, "unscanned-in-"+namespace, nil, ""))
 	s.add(kindNamed("VulnerabilityReport"), builder.VulnerabilityReport(namespace, "", "broken", "nginx", []any{"invalid"}))
 	s.add(kindNamed("PolicyReport"), builder.PolicyReport(namespace, in.Name, []any{"invalid"}))
-	s.add(findingKind, map[string]any{"kind": "Finding", "metadata": in, "spec": map[string]any{"summary": 1}})
-	s.add(policyKind, builder.Policy(namespace, in.Name, []string{"trivy"}, func(p *candorv1alpha1.SignalPolicy) {
+	s.add(load.Findings, map[string]any{"kind": "Finding", "metadata": in, "spec": map[string]any{"summary": 1}})
+	s.add(load.Policies, builder.Policy(namespace, in.Name, []string{"trivy"}, func(p *candorv1alpha1.SignalPolicy) {
 		p.Spec.Deadlines = &candorv1alpha1.Deadlines{CriticalDays: 1 + random.Int32N(30)}
 		p.Status.Omitted = []candorv1alpha1.Omission{{Reason: "Malformed", Count: 1 + random.Int32N(9)}}
 	}))
-	s.add(suppressionKind, builder.Suppression(namespace, in.Name, "", func(s *candorv1alpha1.Suppression) {
+	s.add(load.Suppressions, builder.Suppression(namespace, in.Name, "", func(s *candorv1alpha1.Suppression) {
 		s.Spec.VulnerabilityIDs = []string{"CVE-2026-90001"}
 	}))
 	update := &candorv1alpha1.ImageUpdate{ObjectMeta: in}
 	update.Spec.Containers = []candorv1alpha1.AffectedContainer{{Finding: "app-0"}}
 	update.Status.Proposal = &candorv1alpha1.Candidate{Tag: "tag-" + namespace}
-	s.add(updateKind, update)
-	s.add(pipelineKind, &fleetmanagementv1alpha1.Pipeline{ObjectMeta: in})
-	s.add(leaseKind, &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: triage.LeaseName}})
+	s.add(load.Updates, update)
+	s.add(load.Pipelines, &fleetmanagementv1alpha1.Pipeline{ObjectMeta: in})
+	s.add(load.Leases, &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: triage.LeaseName}})
 }
 
 // render returns the response for each of the paths.
 func (s testStore) render(t *testing.T, a access) map[string]string {
 	server, responses := newServer(s.store, nil, testingclock.NewFakeClock(noon), logr.Discard()), map[string]string{}
-	v, err := server.views.get(httptest.NewRequestWithContext(t.Context(), "GET", "/", nil), &session{access: a, accessKey: a.key()})
+	v, _, err := server.views.get(httptest.NewRequestWithContext(t.Context(), "GET", "/", nil), &session{access: a, accessKey: a.key()})
 	s.Expect(err).NotTo(HaveOccurred())
 	for _, path := range paths {
 		w, r := httptest.NewRecorder(), httptest.NewRequest("GET", "/"+path, nil)
-		v.pages.Serve(w, r, r.URL.Path[1:], ui.User{}, noon, maxExportRows)
+		v.pages.Serve(w, r, r.URL.Path[1:], ui.Visit{Time: noon, MaxRows: maxExportRows})
 		s.Expect(w.Code).To(BeNumerically("<", 500), "%s: %s", path, w.Body)
 		responses[path] = fmt.Sprint(w.Code, w.Header(), w.Body)
 	}
@@ -152,9 +153,9 @@ func (s testStore) render(t *testing.T, a access) map[string]string {
 // grantAll allows each namespaced kind in some namespaces.
 func grantAll(namespaces ...string) access {
 	a := access{}
-	for _, k := range allKinds {
-		if !k.isClusterWide {
-			a[k] = grant{namespaces: namespaces}
+	for _, k := range load.AllKinds {
+		if !k.IsClusterWide {
+			a[k] = load.Grant{Namespaces: namespaces}
 		}
 	}
 	return a
@@ -163,13 +164,13 @@ func grantAll(namespaces ...string) access {
 func TestOtherNamespacesDoNotChangeAnyPage(t *testing.T) {
 	for seed := range uint64(8) {
 		random, a := rand.New(rand.NewPCG(seed, 0)), grantAll("mine", "shared")
-		for _, k := range allKinds {
+		for _, k := range load.AllKinds {
 			switch {
-			case seed == 0 || k == findingKind || k == leaseKind:
-			case k.isClusterWide:
-				a[k] = grant{isEverywhere: random.IntN(2) == 0}
+			case seed == 0 || k == load.Findings || k == load.Leases:
+			case k.IsClusterWide:
+				a[k] = load.Grant{IsEverywhere: random.IntN(2) == 0}
 			default:
-				a[k] = grant{namespaces: a[k].namespaces[:random.IntN(3)]}
+				a[k] = load.Grant{Namespaces: a[k].Namespaces[:random.IntN(3)]}
 			}
 		}
 		render := func(others int) map[string]string {
@@ -181,8 +182,8 @@ func TestOtherNamespacesDoNotChangeAnyPage(t *testing.T) {
 				s.fill(fmt.Sprint("other-", i), random)
 				clusterPolicy.Status.Omitted = []candorv1alpha1.Omission{{Reason: "Malformed", Count: int32(others)}}
 			}
-			s.add(clusterPolicyKind, clusterPolicy)
-			s.add(operatingPolicyKind, &candorv1alpha1.OperatingPolicy{Spec: candorv1alpha1.OperatingPolicySpec{OwnerLabel: "team"}})
+			s.add(load.ClusterPolicies, clusterPolicy)
+			s.add(load.OperatingPolicies, &candorv1alpha1.OperatingPolicy{Spec: candorv1alpha1.OperatingPolicySpec{OwnerLabel: "team"}})
 			return s.render(t, a)
 		}
 		g, alone, together := NewWithT(t), render(0), render(1+random.IntN(3))
@@ -208,10 +209,10 @@ func TestEachKindNeedsItsOwnPermission(t *testing.T) {
 	} {
 		a, k := grantAll("shared"), kindNamed(name)
 		s.Expect(strings.Contains(renderAll(a), text)).To(BeTrue(), "with %s", name)
-		a[k] = grant{namespaces: []string{"mine"}}
+		a[k] = load.Grant{Namespaces: []string{"mine"}}
 		limited := renderAll(a)
 		s.Expect(strings.Contains(limited, text)).To(BeFalse(), "without %s", name)
-		if k != findingKind {
+		if k != load.Findings {
 			s.Expect(limited).To(ContainSubstring("You do not have permission to list %s in namespace shared.", k))
 		}
 	}
@@ -222,7 +223,7 @@ func TestMissingAccessDoesNotLookClean(t *testing.T) {
 	s.fill("mine", rand.New(rand.NewPCG(1, 1)))
 	s.fill("other-0", rand.New(rand.NewPCG(1, 2)))
 	a := grantAll("mine")
-	a[pipelineKind] = grant{namespaces: []string{"mine", "other-0"}}
+	a[load.Pipelines] = load.Grant{Namespaces: []string{"mine", "other-0"}}
 	responses := s.render(t, a)
 	for _, path := range []string{"?namespace=other-0", "vulnerabilities.csv?namespace=other-0", "report.html?namespace=other-0"} {
 		s.Expect(responses[path]).To(And(HavePrefix("403"), ContainSubstring("You cannot list Findings in namespace other-0.")))
@@ -230,15 +231,15 @@ func TestMissingAccessDoesNotLookClean(t *testing.T) {
 	s.Expect(responses["pipelines?namespace=other-0"]).To(ContainSubstring("of-other-0"))
 	s.Expect(responses["finding?name=other-0/app-0"]).To(ContainSubstring("Either you cannot list Findings in its namespace"))
 	s.Expect(responses["finding?name=app-0"]).To(ContainSubstring("NAMESPACE/NAME"))
-	s.Expect(responses["vulnerabilities.csv?since=2026-01-01"]).To(HavePrefix("400"))
-	s.Expect(responses[""]).To(ContainSubstring("allows listing operatingpolicies.candor.dev"))
+	s.Expect(responses["vulnerabilities.csv?since=2026-01-01"]).To(HavePrefix("200"))
+	s.Expect(responses[""]).NotTo(ContainSubstring("Exploit information"), "it is not known to be incomplete")
 }
 
 func TestPodsWithUnreadableReportsAreNotCalledUnscanned(t *testing.T) {
 	s, a := newTestStore(t), grantAll("mine", "shared")
 	s.fill("mine", rand.New(rand.NewPCG(1, 1)))
 	s.fill("shared", rand.New(rand.NewPCG(1, 2)))
-	a[kindNamed("VulnerabilityReport")] = grant{namespaces: []string{"mine"}}
+	a[kindNamed("VulnerabilityReport")] = load.Grant{Namespaces: []string{"mine"}}
 	page := s.render(t, a)["coverage"]
 	s.Expect(page).To(And(ContainSubstring("unscanned-in-mine"), ContainSubstring("In some namespaces, the pods or")))
 	s.Expect(page).NotTo(ContainSubstring("unscanned-in-shared"))
@@ -247,46 +248,70 @@ func TestPodsWithUnreadableReportsAreNotCalledUnscanned(t *testing.T) {
 func TestViewsAreRebuiltOnlyForTheirOwnChanges(t *testing.T) {
 	s, clock, a := newTestStore(t), testingclock.NewFakeClock(noon), grantAll("mine")
 	all, user := newViews(s.store, clock), &session{access: a, accessKey: a.key()}
-	path := "/"
-	get := func() *view {
-		v, err := all.get(httptest.NewRequest("GET", path, nil), user)
+	path, isBehind := "/", false
+	get := func() (v *view) {
+		var err error
+		v, isBehind, err = all.get(httptest.NewRequest("GET", path, nil), user)
 		s.Expect(err).NotTo(HaveOccurred())
 		return v
 	}
 	first := get()
-	s.add(findingKind, newFinding("other", "web"))
+	s.add(load.Findings, newFinding("other", "web"))
 	s.Expect(get()).To(BeIdenticalTo(first))
 	pod := builder.Pod("mine", "web", nil, "")
-	s.add(podKind, pod)
+	s.add(load.Pods, pod)
 	second := get()
 	s.Expect(second).NotTo(BeIdenticalTo(first))
 	pod.Status.PodIP = "192.0.2.1"
-	s.add(podKind, pod)
+	s.add(load.Pods, pod)
 	s.Expect(get()).To(BeIdenticalTo(second))
 
 	for i := range maxSmallSize + 1 {
-		s.add(findingKind, newFinding("mine", fmt.Sprint("app-", i)))
+		s.add(load.Findings, newFinding("mine", fmt.Sprint("app-", i)))
 	}
 	large := get()
-	s.add(findingKind, newFinding("mine", "new"))
+	s.add(load.Findings, newFinding("mine", "new"))
 	s.Expect(get()).To(BeIdenticalTo(large))
-	clock.Step(rebuildInterval)
-	s.Expect(get()).To(BeIdenticalTo(large), "a request does not wait for a large view")
-	s.Eventually(func() bool { return get() == large }, time.Minute).Should(BeFalse())
+	s.Expect(isBehind).To(BeTrue())
+	clock.Step(maxLag)
+	rebuilt := get()
+	s.Expect([]bool{rebuilt == large, isBehind}).To(Equal([]bool{false, false}))
 
-	for _, path = range []string{"/finding?name=mine/linked-1", "/vulnerability?id=CVE-2026-90002"} {
-		n := path[len(path)-1:]
-		s.add(findingKind, newFinding("mine", "linked-"+n, findings.Entry{ID: "CVE-2026-9000" + n, Rank: findings.High}))
-		clock.Step(minRebuildInterval)
-		address := httptest.NewRequest("GET", path, nil).URL
-		s.Expect(get().pages.Lacks(address.Path[1:], address.Query())).To(BeFalse(), "a link waits for its subject")
+	s.add(load.Findings, newFinding("mine", "linked"))
+	path = "/?refresh=true"
+	s.Expect(get()).To(BeIdenticalTo(rebuilt), "a refresh cannot cause one build after another")
+	clock.Step(minLag)
+	s.Expect(get()).NotTo(BeIdenticalTo(rebuilt))
+}
+
+func TestEveryUserLearnsThatTheViewIsBehindOrTheManagerHasStopped(t *testing.T) {
+	s, clock, a := newTestStore(t), testingclock.NewFakeClock(noon), grantAll("mine")
+	s.add(load.Leases, &coordinationv1.Lease{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "operators", Name: triage.LeaseName},
+		Spec:       coordinationv1.LeaseSpec{HolderIdentity: new("pod-1"), LeaseDurationSeconds: new(int32(15)), RenewTime: new(metav1.NewMicroTime(noon))},
+	})
+	all := newViews(s.store, clock)
+	get := func(path string, isBehind bool) string {
+		w, r := httptest.NewRecorder(), httptest.NewRequest("GET", "/"+path, nil)
+		v, _, err := all.get(r, &session{access: a, accessKey: a.key()})
+		s.Expect(err).NotTo(HaveOccurred())
+		v.pages.Serve(w, r, r.URL.Path[1:], ui.Visit{Time: clock.Now(), IsBehind: isBehind, MaxRows: maxExportRows})
+		return w.Body.String()
+	}
+	const stopped, behind = "The manager is not running", "The cluster has changed since"
+	s.Expect(get("", false)).NotTo(Or(ContainSubstring(stopped), ContainSubstring(behind)))
+	clock.Step(16 * time.Second)
+	for _, path := range paths {
+		if isRefused := strings.Contains(path, "namespace=other") || strings.Contains(path, "cluster="); !isRefused {
+			s.Expect(get(path, true)).To(And(ContainSubstring(stopped), ContainSubstring(behind), Not(MatchRegexp("operators|pod-1"))), path)
+		}
 	}
 }
 
 func TestStoredResourcesOmitWhatNoPageShows(t *testing.T) {
 	s, pipeline := newTestStore(t), &fleetmanagementv1alpha1.Pipeline{}
 	pipeline.Annotations, pipeline.Spec.Contents = map[string]string{corev1.LastAppliedConfigAnnotation: "password"}, "password"
-	s.add(pipelineKind, pipeline)
-	stored := s.filter(access{pipelineKind: {isEverywhere: true}}).items[pipelineKind][0].value.(client.Object)
+	s.add(load.Pipelines, pipeline)
+	stored := s.filter(access{load.Pipelines: {IsEverywhere: true}}).items[load.Pipelines][0].Value.(client.Object)
 	s.Expect(json.Marshal(stored)).NotTo(ContainSubstring("password"))
 }

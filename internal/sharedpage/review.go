@@ -18,6 +18,7 @@ import (
 	authorizationclient "k8s.io/client-go/kubernetes/typed/authorization/v1"
 	"k8s.io/client-go/rest"
 
+	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/ui"
 )
 
@@ -74,7 +75,7 @@ func (a asker) whoAmI(ctx context.Context) (ui.User, error) {
 
 // question asks whether a user may list a kind in a namespace, or in the whole cluster if the namespace is empty.
 type question struct {
-	kind      *kind
+	kind      *load.Kind
 	namespace string
 }
 
@@ -87,8 +88,8 @@ func (a asker) ask(ctx context.Context, questions []question, into access) error
 		group.Go(func() error {
 			review := &authorizationv1.SelfSubjectAccessReview{}
 			review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{
-				Verb: "list", Namespace: q.namespace, Group: q.kind.resource.Group, Version: q.kind.resource.Version,
-				Resource: q.kind.resource.Resource, Name: q.kind.only,
+				Verb: "list", Namespace: q.namespace, Group: q.kind.Resource.Group, Version: q.kind.Resource.Version,
+				Resource: q.kind.Resource.Resource, Name: q.kind.Only,
 			}
 			err := a.post(ctx, "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", review, review)
 			allowed[i] = review.Status.Allowed
@@ -100,13 +101,13 @@ func (a asker) ask(ctx context.Context, questions []question, into access) error
 	}
 	for i, q := range questions {
 		if g := into[q.kind]; allowed[i] && q.namespace == "" {
-			into[q.kind] = grant{isEverywhere: true}
+			into[q.kind] = load.Grant{IsEverywhere: true}
 		} else if allowed[i] {
-			into[q.kind] = grant{namespaces: append(g.namespaces, q.namespace)}
+			into[q.kind] = load.Grant{Namespaces: append(g.Namespaces, q.namespace)}
 		}
 	}
 	for _, g := range into {
-		slices.Sort(g.namespaces)
+		slices.Sort(g.Namespaces)
 	}
 	return nil
 }
@@ -115,9 +116,9 @@ func (a asker) ask(ctx context.Context, questions []question, into access) error
 func (a asker) reviewAccess(ctx context.Context, s store) (access, error) {
 	result := access{}
 	var questions []question
-	add := func(namespaces []string, kinds ...*kind) {
+	add := func(namespaces []string, kinds ...*load.Kind) {
 		for _, k := range kinds {
-			if result[k].isEverywhere || s[k].currentState() == notInstalled {
+			if result.reading(k).IsEverywhere || s[k].currentState() == notInstalled {
 				continue
 			}
 			for _, namespace := range namespaces {
@@ -125,18 +126,18 @@ func (a asker) reviewAccess(ctx context.Context, s store) (access, error) {
 			}
 		}
 	}
-	own := func() []string { return s.namespacesOf(result[findingKind]) }
+	own := func() []string { return s.namespacesOf(result[load.Findings]) }
 	for _, round := range []func(){
-		func() { add([]string{""}, allKinds...) },
-		func() { add(s.namespacesOf(grant{isEverywhere: true}), findingKind) },
+		func() { add([]string{""}, load.AllKinds...) },
+		func() { add(s.namespacesOf(load.Grant{IsEverywhere: true}), load.Findings) },
 		func() {
-			add(own(), slices.Concat([]*kind{policyKind, updateKind, podKind}, reportKinds)...)
-			for _, k := range []*kind{suppressionKind, pipelineKind} { // these have pages that need no Findings
+			add(own(), slices.Concat([]*load.Kind{load.Policies, load.Updates, load.Pods}, load.ReportKinds)...)
+			for _, k := range []*load.Kind{load.Suppressions, load.Pipelines} { // these have pages that need no Findings
 				add(slices.Compact(slices.Sorted(slices.Values(slices.Concat(own(), s[k].namespaces())))), k)
 			}
 		},
 		func() {
-			add(slices.DeleteFunc(slices.Clone(own()), func(namespace string) bool { return !result.needsWorkloads(namespace) }), workloadKinds...)
+			add(slices.DeleteFunc(slices.Clone(own()), func(namespace string) bool { return !load.NeedsWorkloads(result.grantOf, namespace) }), load.WorkloadKinds...)
 		},
 	} {
 		questions = nil

@@ -125,7 +125,7 @@ func (s *Server) serveUser(w http.ResponseWriter, r *http.Request, name, token s
 	if !s.sessions.allow(user.user, cost) {
 		return errTooManyRequests
 	}
-	v, err := s.views.get(r, user)
+	v, isBehind, err := s.views.get(r, user)
 	if err != nil {
 		return err
 	}
@@ -141,7 +141,7 @@ func (s *Server) serveUser(w http.ResponseWriter, r *http.Request, name, token s
 			w = releasingWriter{w, release}
 		}
 	}
-	v.pages.Serve(w, r, name, user.identity, s.clock.Now(), s.maxExportRows)
+	v.pages.Serve(w, r, name, ui.Visit{User: user.identity, Time: s.clock.Now(), IsBehind: isBehind, MaxRows: s.maxExportRows})
 	return nil
 }
 

@@ -33,6 +33,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/kube"
 )
@@ -261,11 +262,11 @@ func TestARefusedWatchIsReportedAndKeepsTheItems(t *testing.T) {
 		_, _ = fmt.Fprint(w, `{"metadata":{"resourceVersion":"1"},"items":[{"metadata":{"namespace":"mine","name":"web"}}]}`)
 	}))
 	t.Cleanup(api.Close)
-	g, logs, data := NewWithT(t), gbytes.NewBuffer(), store{findingKind: &table{}}
+	g, logs, data := NewWithT(t), gbytes.NewBuffer(), store{load.Findings: &table{}}
 	ctx := logr.NewContext(t.Context(), funcr.New(func(_, line string) { _, _ = fmt.Fprintln(logs, line) }, funcr.Options{}))
 	g.Expect(data.follow(ctx, &rest.Config{Host: api.URL}, api.Client(), testingclock.NewFakeClock(noon))).To(Succeed())
 	g.Eventually(logs, 20*time.Second).Should(gbytes.Say("Cannot list or watch a resource. Check the connection"))
-	g.Consistently(data[findingKind].namespaces).Should(ConsistOf("mine"))
+	g.Consistently(data[load.Findings].namespaces).Should(ConsistOf("mine"))
 }
 
 func TestNothingIsServedBeforeTheDataIsLoaded(t *testing.T) {
@@ -278,7 +279,7 @@ func TestNothingIsServedBeforeTheDataIsLoaded(t *testing.T) {
 	}
 	s.Expect([]int{probe("/healthz"), probe("/readyz"), probe("/findings")}).To(Equal([]int{200, 200, 404}))
 	for _, state := range []tableState{loading, failed} {
-		data.store[findingKind].replace(state, nil)
+		data.store[load.Findings].replace(state, nil)
 		s.Expect([]int{probe("/healthz"), probe("/readyz")}).To(Equal([]int{200, 503}))
 		s.Expect(s.get("token", "/")).To(HavePrefix("503 The data is not loaded."))
 	}

@@ -111,7 +111,7 @@ func (s *sessions) review(ctx context.Context, token string, hash digest) (_ *se
 	result.accessKey = result.access.key()
 	size := minSessionBytes + 64*len(result.identity.Groups)
 	for _, g := range result.access {
-		size += 16 * cap(g.namespaces)
+		size += 16 * cap(g.Namespaces)
 	}
 	s.known.Add(hash, result, size)
 	return result, nil

@@ -14,6 +14,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/go-json-experiment/json/jsontext"
 	"github.com/go-logr/logr"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -24,8 +25,10 @@ import (
 	"k8s.io/client-go/rest"
 	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/candor-dev/candor/internal/listwatch"
+	"github.com/candor-dev/candor/internal/load"
 )
 
 const minRetryDelay, maxRetryDelay = time.Second, 30 * time.Second
@@ -41,7 +44,7 @@ const (
 )
 
 // store holds the resources of all namespaces. Only filter reads its items.
-type store map[*kind]*table
+type store map[*load.Kind]*table
 
 // table holds the resources of one kind. It implements toolscache.ReflectorStore.
 type table struct {
@@ -61,7 +64,7 @@ type shelf struct {
 
 func newStore() store {
 	s := store{}
-	for _, k := range allKinds {
+	for _, k := range load.AllKinds {
 		s[k] = &table{}
 	}
 	return s
@@ -69,14 +72,15 @@ func newStore() store {
 
 // isReady reports whether the Findings were listed, and the first attempt has ended for the other kinds.
 func (s store) isReady() bool {
-	isLoading := func(k *kind) bool { return s[k].currentState() == loading }
-	return s[findingKind].currentState() != failed && !slices.ContainsFunc(allKinds, isLoading)
+	isLoading := func(k *load.Kind) bool { return s[k].currentState() == loading }
+	return s[load.Findings].currentState() != failed && !slices.ContainsFunc(load.AllKinds, isLoading)
 }
 
 // follow keeps the store current until ctx is canceled.
 func (s store) follow(ctx context.Context, config *rest.Config, httpClient *http.Client, c clock.Clock) error {
 	for k, t := range s {
-		source, err := listwatch.New(config, httpClient, k.resource, k.decodeItem, func(o any) (any, error) { return o, nil })
+		decode := func(d *jsontext.Decoder) (client.Object, error) { return decodeItem(k, d) }
+		source, err := listwatch.New(config, httpClient, k.Resource, decode, func(o any) (any, error) { return o, nil })
 		if err != nil {
 			return fmt.Errorf("watching %s: %w", k, err)
 		}
@@ -90,10 +94,10 @@ type pagedLister struct{ *toolscache.ListWatch }
 
 func (pagedLister) IsWatchListSemanticsUnSupported() bool { return true }
 
-func (t *table) follow(ctx context.Context, k *kind, source *listwatch.Source, c clock.Clock) {
+func (t *table) follow(ctx context.Context, k *load.Kind, source *listwatch.Source, c clock.Clock) {
 	limit := func(options metav1.ListOptions) metav1.ListOptions {
-		if k.only != "" {
-			options.FieldSelector = fields.OneTermEqualSelector(metav1.ObjectNameField, k.only).String()
+		if k.Only != "" {
+			options.FieldSelector = fields.OneTermEqualSelector(metav1.ObjectNameField, k.Only).String()
 		}
 		return options
 	}

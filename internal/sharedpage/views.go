@@ -6,7 +6,6 @@ package sharedpage
 import (
 	"context"
 	"net/http"
-	"strings"
 	"sync"
 	"time"
 
@@ -18,13 +17,12 @@ import (
 )
 
 const (
-	// maxSmallSize is the result of store.measure up to which a view follows each change. Larger views are rebuilt at most once in
-	// rebuildInterval, or in minRebuildInterval for an address that they lack.
-	maxSmallSize                        = 1000
-	rebuildInterval, minRebuildInterval = 30 * time.Second, 5 * time.Second
-	// renewalViewAge is the age at which a view is rebuilt without a change, because exceptions and Leases expire. maxViewAge is the age
-	// at which it is no longer shown.
-	renewalViewAge, maxViewAge = time.Minute, 5 * time.Minute
+	// maxSmallSize is the result of store.measure up to which a view follows each change. A larger view may be behind for maxLag, or for
+	// minLag if the user asks for a refresh.
+	maxSmallSize   = 1000
+	maxLag, minLag = 30 * time.Second, 5 * time.Second
+	// maxSmallAge and maxLargeAge are the ages at which a view is rebuilt without a change, because exceptions expire and deadlines pass.
+	maxSmallAge, maxLargeAge = time.Minute, 5 * time.Minute
 	// maxSmallTotal limits the memory for small views, and maxLargeTotal that for the others. A view counts as at least minSize.
 	maxSmallTotal, maxLargeTotal, minSize = 3000, 14_000, 10
 )
@@ -54,50 +52,55 @@ func newViews(s store, c clock.PassiveClock) *views {
 	}
 }
 
-// get returns the view for a request.
-func (v *views) get(r *http.Request, user *session) (*view, error) {
-	version, size := v.store.measure(user.access)
+// get returns the view for a request, and whether the cluster has changed since the view was built.
+func (v *views) get(r *http.Request, user *session) (_ *view, isBehind bool, _ error) {
+	version, size := v.store.measure(user.access, v.clock.Now())
 	isLarge, cache, limit := size > maxSmallSize, v.small, maxSmallTotal
 	if isLarge {
 		cache, limit = v.large, maxLargeTotal
 	}
-	ctx, cost := context.WithoutCancel(r.Context()), min(max(size, minSize), limit)
-	build := func() <-chan singleflight.Result {
-		return v.builds.DoChan(string(user.accessKey[:]), func() (any, error) {
-			if isLarge {
-				v.largeBuild.Lock()
-				defer v.largeBuild.Unlock()
-			}
-			cache.Add(user.accessKey, nil, cost) // frees the memory of the views that the new one replaces
-			built, err := v.build(ctx, user.access, isLarge)
-			if err == nil {
-				cache.Add(user.accessKey, built, cost)
-			}
-			return built, err
-		})
-	}
 	if known, _ := cache.Get(user.accessKey); known != nil {
-		age, hasChanged := v.clock.Since(known.time), known.version != version
-		switch {
-		case !hasChanged && age < renewalViewAge:
-			return known, nil
-		case !isLarge || age >= maxViewAge:
-		case hasChanged && age >= minRebuildInterval && known.pages.Lacks(strings.TrimPrefix(r.URL.Path, "/"), r.URL.Query()):
-		case age < rebuildInterval:
-			return known, nil
-		default:
-			build()
-			return known, nil
+		isBehind := known.version != version
+		if v.clock.Since(known.time) < chooseMaxAge(isLarge, isBehind, r.URL.Query().Has("refresh")) {
+			return known, isBehind, nil
 		}
 	}
-	result := <-build()
-	return result.Val.(*view), result.Err
+	ctx, cost := context.WithoutCancel(r.Context()), min(max(size, minSize), limit)
+	result, err, _ := v.builds.Do(string(user.accessKey[:]), func() (any, error) {
+		if isLarge {
+			v.largeBuild.Lock()
+			defer v.largeBuild.Unlock()
+		}
+		cache.Add(user.accessKey, nil, cost) // frees the memory of the views that the new one replaces
+		built, err := v.build(ctx, user.access, isLarge)
+		if err == nil {
+			cache.Add(user.accessKey, built, cost)
+		}
+		return built, err
+	})
+	return result.(*view), false, err
+}
+
+// chooseMaxAge returns the age at which a request waits for a new view.
+func chooseMaxAge(isLarge, isBehind, isRefresh bool) time.Duration {
+	switch {
+	case !isLarge && isBehind:
+		return 0
+	case !isLarge:
+		return maxSmallAge
+	case !isBehind:
+		return maxLargeAge
+	case isRefresh:
+		return minLag
+	default:
+		return maxLag
+	}
 }
 
 func (v *views) build(ctx context.Context, a access, isLarge bool) (*view, error) {
 	built := &view{time: v.clock.Now(), isLarge: isLarge}
-	built.version, _ = v.store.measure(a) // before the filter, so that a change in between causes another build
+	built.version, _ = v.store.measure(a, built.time) // before the filter, so that a change in between causes another build
 	var err error
-	built.pages, err = ui.ReadPages(ctx, &source{v.store.filter(a), built.time})
+	built.pages, err = ui.ReadPages(ctx, &source{v.store.filter(a), v.clock})
 	return built, err
 }

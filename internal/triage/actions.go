@@ -59,9 +59,6 @@ func ListActions(details []*Detail, now time.Time) []Action {
 	for _, group := range plan.Unfixed {
 		plan.Steps = append(plan.Steps, upgrade.Step{Group: group})
 	}
-	compare := func(a, b *Vulnerability) int {
-		return cmp.Or(trueFirst(a.IsExploited, b.IsExploited), trueFirst(a.IsOverdue(now), b.IsOverdue(now)), cmp.Compare(b.Rank, a.Rank))
-	}
 	actions := make([]Action, 0, len(plan.Steps))
 	for _, step := range plan.Steps {
 		var affected []int
@@ -80,17 +77,16 @@ func ListActions(details []*Detail, now time.Time) []Action {
 				continue
 			}
 			if len(cleared) == 0 || cleared[len(cleared)-1].Image != d.Image {
-				a.Images = AddName(a.Images, d.ImageName())
+				a.Images = AddName(a.Images, d.Image.Name)
 			}
 			cleared = append(cleared, d)
 		}
 		a.Details = cleared
-		a.Vulnerabilities, a.Tally = ListVulnerabilities(cleared)
-		slices.SortStableFunc(a.Vulnerabilities, compare)
+		a.Vulnerabilities, a.Tally = ListVulnerabilities(cleared, now)
 		actions = append(actions, a)
 	}
 	slices.SortStableFunc(actions, func(a, b Action) int {
-		return cmp.Or(compare(a.Vulnerabilities[0], b.Vulnerabilities[0]), cmp.Compare(b.Tally.Containers, a.Tally.Containers))
+		return cmp.Or(a.Vulnerabilities[0].urgency(now).compare(b.Vulnerabilities[0].urgency(now)), cmp.Compare(b.Tally.Containers, a.Tally.Containers))
 	})
 	return actions
 }

@@ -80,10 +80,10 @@ type Match struct {
 // ListMatches returns a Match for each ID in the sorted occurrences, most severe first, and their Tally.
 func ListMatches(occurrences []Occurrence, describe func(id string) Advisory) ([]Match, Tally) {
 	matches, positions, last := []Match{}, map[string]int{}, map[string]int{}
-	containers := 0
+	var tally Tally
 	for i, o := range occurrences {
 		if i == 0 || !o.IsInSameContainer(occurrences[i-1]) {
-			containers++
+			tally.Containers++
 		}
 		if _, isKnown := positions[o.ID]; !isKnown {
 			positions[o.ID], matches = len(matches), append(matches, Match{Advisory: describe(o.ID), Packages: []string{}, Images: []string{}})
@@ -91,14 +91,17 @@ func ListMatches(occurrences []Occurrence, describe func(id string) Advisory) ([
 		m := &matches[positions[o.ID]]
 		m.Severity = max(findings.RankOf(m.Severity), findings.RankOf(o.Severity)).String()
 		m.Packages, m.Images = AddName(m.Packages, o.Package), AddName(m.Images, o.Image)
-		if last[o.ID] != containers {
-			m.Containers, last[o.ID] = m.Containers+1, containers
+		if last[o.ID] != tally.Containers {
+			last[o.ID] = tally.Containers
+			m.Containers++
+			tally.Occurrences++
 		}
 	}
 	slices.SortFunc(matches, func(a, b Match) int {
 		return cmp.Or(cmp.Compare(findings.RankOf(b.Severity), findings.RankOf(a.Severity)), cmp.Compare(b.Score, a.Score), cmp.Compare(b.ID, a.ID))
 	})
-	return matches, Tally{len(matches), containers}
+	tally.Vulnerabilities = len(matches)
+	return matches, tally
 }
 
 // AddName adds a name to a sorted list, unless the name is empty or already listed.

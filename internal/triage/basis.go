@@ -11,28 +11,26 @@ import (
 	"strings"
 	"time"
 
-	coordinationv1 "k8s.io/api/coordination/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
-	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
-	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/provider"
-	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
-// LeaseName is the name of the manager's leader election Lease.
-const LeaseName = "manager.candor.dev"
-
-// settleTime is the time that a running manager may need to process a report or a policy.
-const settleTime = time.Minute
-
 // CauseUnknown marks a container that may have a report which the plugin cannot read.
 const CauseUnknown coverage.Cause = "Unknown"
+
+// NameCause returns the name of a cause for people. NeverScanned would be wrong for a container whose report was deleted.
+func NameCause(c coverage.Cause) string {
+	if c == coverage.NeverScanned {
+		return "NoReport"
+	}
+	return string(c)
+}
 
 // ContainerCoverage is a running container, with the next step if it is not scanned.
 type ContainerCoverage struct {
@@ -50,13 +48,14 @@ type Basis struct {
 	Containers []ContainerCoverage
 	// Unknown lists the reasons why Containers is incomplete.
 	Unknown []string
-	// Unselected lists the namespaces that have running containers and no policy for a vulnerability scanner. Unconfirmed lists those
-	// for which only a policy that the user cannot read could name one.
-	Unselected, Unconfirmed []string
+	// Unselected lists the namespaces that have running containers and no policy for a vulnerability scanner.
+	Unselected []string
 	// Skipped lists the platform's namespaces that are left out because no scanner reports there.
 	Skipped []string
 	// Stalled lists the signs that the manager is not running.
 	Stalled []string
+	// Stale holds the Findings that have last known vulnerabilities.
+	Stale []*candorv1alpha1.Finding
 }
 
 // Scope holds the resources that a Basis depends on, apart from workloads and reports.
@@ -65,10 +64,11 @@ type Scope struct {
 	Policies policy.Set
 	// LacksPolicies is true if the user cannot list the policies of both kinds.
 	LacksPolicies bool
-	// Leases holds the managers' leader election Leases that the user can read.
-	Leases    []coordinationv1.Lease
-	Now       time.Time
-	Ownership Ownership
+	// LacksFindings is true if Findings may omit some that are open or stale.
+	LacksFindings    bool
+	IsManagerStopped bool
+	Now              time.Time
+	Ownership        Ownership
 }
 
 // Basis returns the basis of all answers from s and the Scope.
@@ -78,9 +78,10 @@ func (s *Search) Basis(ctx context.Context, in Scope) (Basis, error) {
 	if err != nil {
 		return b, err
 	}
-	if b.Stalled, err = s.findStall(ctx, in); err != nil {
+	if b.Stalled, err = s.findStall(ctx, in, containers); err != nil {
 		return b, err
 	}
+	b.Stale = ListStale(in.Findings)
 	if s.UnknownCoverage != "" {
 		b.Unknown = []string{s.UnknownCoverage}
 		return b, nil
@@ -101,11 +102,7 @@ func (s *Search) Basis(ctx context.Context, in Scope) (Basis, error) {
 			for _, p := range in.Policies.For(findings.Identity{Namespace: c.Namespace}) {
 				providers[c.Namespace] = append(providers[c.Namespace], p.Spec.Providers...)
 			}
-			switch {
-			case slices.ContainsFunc(providers[c.Namespace], isScanner):
-			case in.LacksPolicies:
-				b.Unconfirmed = append(b.Unconfirmed, c.Namespace)
-			default:
+			if !in.LacksPolicies && !slices.ContainsFunc(providers[c.Namespace], isScanner) {
 				b.Unselected = append(b.Unselected, c.Namespace)
 			}
 		}
@@ -114,6 +111,18 @@ func (s *Search) Basis(ctx context.Context, in Scope) (Basis, error) {
 		b.Containers = append(b.Containers, container)
 	}
 	return b.OfOwner(in.Ownership.Selected), nil
+}
+
+// ListStale returns the Findings that have last known vulnerabilities which are not suppressed.
+func ListStale(list []candorv1alpha1.Finding) []*candorv1alpha1.Finding {
+	var stale []*candorv1alpha1.Finding
+	isOpen := func(r *Record) bool { return r.IsLastKnown && !r.Suppressed }
+	for i := range list {
+		if f := &list[i]; isStale(f) && slices.ContainsFunc(ListRecords(f, nil), isOpen) {
+			stale = append(stale, f)
+		}
+	}
+	return stale
 }
 
 func isScanner(name string) bool { return provider.ClassOf(name) == findings.ClassVulnerability }
@@ -138,56 +147,6 @@ func considerUnreadReports(c coverage.Container, providers []string, open map[fi
 	return result
 }
 
-// findStall returns the first sign that the manager is not running. Few users can read its Lease, so it also looks for undone work.
-func (s *Search) findStall(ctx context.Context, in Scope) ([]string, error) {
-	const advice = " Findings may be outdated. Check that the manager is running."
-	isHeld := func(l coordinationv1.Lease) bool {
-		validity := time.Duration(ptr.Deref(l.Spec.LeaseDurationSeconds, 0)) * time.Second
-		return l.Spec.RenewTime != nil && ptr.Deref(l.Spec.HolderIdentity, "") != "" && in.Now.Sub(l.Spec.RenewTime.Time) <= validity
-	}
-	if len(in.Leases) > 0 && !slices.ContainsFunc(in.Leases, isHeld) {
-		return []string{fmt.Sprintf("No manager holds the Lease %s/%s.", in.Leases[0].Namespace, in.Leases[0].Name) + advice}, nil
-	}
-	for _, p := range in.Policies.All() {
-		if created := p.CreationTimestamp; len(p.Status.Conditions) == 0 && !created.IsZero() && in.Now.Sub(created.Time) > settleTime {
-			return []string{fmt.Sprintf("Candor has not processed %s.", policy.Describe(&p)) + advice}, nil
-		}
-	}
-	for i := range in.Findings {
-		f := &in.Findings[i]
-		id, err := s.findUnrecordedID(ctx, f, in.Now)
-		if err != nil {
-			return nil, err
-		}
-		if id != "" {
-			return []string{fmt.Sprintf("Finding %s/%s lacks %s, which its report lists.", f.Namespace, f.Name, id) + advice}, nil
-		}
-	}
-	return nil, nil
-}
-
-// findUnrecordedID returns a selected ID that f's report has and its history lacks, or an empty string.
-func (s *Search) findUnrecordedID(ctx context.Context, f *candorv1alpha1.Finding, now time.Time) (string, error) {
-	h, filter := f.Spec.History, policy.ParseSelection(f.Spec.Selection)
-	if !HasPackages(f) || !verify.IsOpen(outcomeOf(f)) || h == nil || h.Omitted > 0 || filter == nil {
-		return "", nil
-	}
-	view, err := reader.Reader{Cluster: s.inventory}.Read(ctx, reportTypeOf(f), findings.IdentityOf(f))
-	if err != nil || view.Latest == nil || now.Sub(view.Latest.Updated) < settleTime {
-		return "", err
-	}
-	recorded := sets.New[string]()
-	for _, item := range history.OpenEntries(h) {
-		recorded.Insert(history.Key(item.ID))
-	}
-	for _, e := range filter.Select(slices.Clone(view.Report.Entries)).Entries {
-		if !recorded.Has(history.Key(e.ID)) {
-			return e.ID, nil
-		}
-	}
-	return "", nil
-}
-
 // Add adds the part of another Basis that is in a namespace, or all of it if namespace is empty. cluster is empty if there is only one.
 func (b *Basis) Add(other Basis, cluster, namespace string) {
 	for _, c := range other.Containers {
@@ -203,7 +162,12 @@ func (b *Basis) Add(other Basis, cluster, namespace string) {
 		}
 		return to
 	}
-	b.Unselected, b.Unconfirmed = addNamespaces(b.Unselected, other.Unselected), addNamespaces(b.Unconfirmed, other.Unconfirmed)
+	for _, f := range other.Stale {
+		if namespace == "" || f.Namespace == namespace {
+			b.Stale = append(b.Stale, f)
+		}
+	}
+	b.Unselected = addNamespaces(b.Unselected, other.Unselected)
 	b.Skipped = addNamespaces(b.Skipped, other.Skipped)
 	b.Unknown, b.Stalled = append(b.Unknown, InCluster(cluster, other.Unknown)...), append(b.Stalled, InCluster(cluster, other.Stalled)...)
 }
@@ -219,12 +183,22 @@ func InCluster(cluster string, texts []string) []string {
 
 // Unscanned returns the containers that are not known to be covered.
 func (b Basis) Unscanned() []ContainerCoverage {
-	return slices.DeleteFunc(append([]ContainerCoverage{}, b.Containers...), func(c ContainerCoverage) bool { return c.Cause == "" })
+	return b.filter(func(c *ContainerCoverage) bool { return c.Cause != "" })
 }
 
 // MatchedByTag returns the covered containers that run a digest which no report names.
 func (b Basis) MatchedByTag() []ContainerCoverage {
-	return slices.DeleteFunc(append([]ContainerCoverage{}, b.Containers...), func(c ContainerCoverage) bool { return !c.IsMatchedByTag })
+	return b.filter(func(c *ContainerCoverage) bool { return c.IsMatchedByTag })
+}
+
+func (b Basis) filter(includes func(*ContainerCoverage) bool) []ContainerCoverage {
+	included := []ContainerCoverage{}
+	for i := range b.Containers {
+		if includes(&b.Containers[i]) {
+			included = append(included, b.Containers[i])
+		}
+	}
+	return included
 }
 
 // IsComplete reports whether all containers are known to be covered.
@@ -257,7 +231,7 @@ func (b Basis) String() string {
 	return strings.Join(sentences, " ")
 }
 
-// Warnings returns the reasons why scanned containers may lack current Findings.
+// Warnings returns the reasons why the Findings may not be current.
 func (b Basis) Warnings() []string {
 	warnings := append([]string{}, b.Stalled...)
 	if len(b.Unselected) > 0 {
@@ -265,12 +239,24 @@ func (b Basis) Warnings() []string {
 			"No policy selects namespace %s for a vulnerability scanner, so its reports become no Findings. "+
 				"Name the scanner's provider in a SignalPolicy or a ClusterSignalPolicy.", FormatNames(b.Unselected)))
 	}
-	if len(b.Unconfirmed) > 0 {
-		warnings = append(warnings, fmt.Sprintf(
-			"No vulnerability scanner has an open Finding in namespace %s, and you cannot list all policies. Check that one selects the namespace.",
-			FormatNames(b.Unconfirmed)))
+	if len(b.Stale) > 0 {
+		warnings = append(warnings, b.DescribeStale())
 	}
 	return warnings
+}
+
+// DescribeStale returns the warning about the stale Findings.
+func (b Basis) DescribeStale() string {
+	exploited := sets.New[string]()
+	for _, f := range b.Stale {
+		exploited = exploited.Union(exploitedIDs(f))
+	}
+	including := ""
+	if len(exploited) > 0 {
+		including = fmt.Sprintf(", including %d exploited,", len(exploited))
+	}
+	return fmt.Sprintf("The vulnerabilities of %s%s are last known: the scanner no longer confirms them. Check that it is running.",
+		findings.FormatCount(len(b.Stale), "stale Finding"), including)
 }
 
 // MarshalJSON lists only the containers that are not scanned, or are matched by tag only.
@@ -279,6 +265,6 @@ func (b Basis) MarshalJSON() ([]byte, error) {
 	return json.Marshal(map[string]any{
 		"summary": b.String(), "known": len(b.Unknown) == 0, "containers": len(b.Containers), "scanned": len(b.Containers) - len(unscanned),
 		"unscanned": unscanned, "matchedByTag": b.MatchedByTag(), "warnings": b.Warnings(),
-		"skippedNamespaces": append([]string{}, b.Skipped...),
+		"skippedNamespaces": append([]string{}, b.Skipped...), "staleFindings": len(b.Stale),
 	})
 }

@@ -67,7 +67,7 @@ func TestEachUncoveredContainerHasACause(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g, s := NewWithT(t), NewSearch(Query{})
+			g, s := NewWithT(t), NewSearch()
 			fill(s, test.resources)
 			checker := coverage.Checker{Cluster: s.inventory, Types: SearchedReportTypes()[:1], Now: noon}
 			for _, resource := range test.resources {
@@ -89,28 +89,31 @@ func TestTheBasisNamesWhatAnAnswerLacks(t *testing.T) {
 		return policy.Set{Namespaced: []candorv1alpha1.SignalPolicy{*builder.Policy("team-a", "default", []string{name})}}
 	}
 	behind := newFinding("web", "HIGH", scanned(-1, high("A")))
+	tracked := []candorv1alpha1.Finding{newFinding("web", "HIGH", scanned(-1, high(xz)))}
 	behind.Spec.Selection, behind.Spec.Source.Container = "min=HIGH", "app"
-	lease := func(age time.Duration) []coordinationv1.Lease {
-		return []coordinationv1.Lease{{Spec: coordinationv1.LeaseSpec{
+	isStopped := func(age time.Duration) bool {
+		return IsManagerStopped([]coordinationv1.Lease{{Spec: coordinationv1.LeaseSpec{
 			HolderIdentity: new("a"), LeaseDurationSeconds: new(int32(137)), RenewTime: &metav1.MicroTime{Time: noon.Add(-age)},
-		}}}
+		}}}, noon)
 	}
 	const half = "1 of 2 containers are scanned."
 	for name, test := range map[string]struct {
 		scope            Scope
 		summary, warning string
 	}{
-		"a running manager":                       {Scope{Policies: selecting("trivy"), Leases: lease(time.Minute)}, half, ""},
-		"an expired Lease":                        {Scope{Policies: selecting("trivy"), Leases: lease(time.Hour)}, half, "No manager holds"},
+		"a running manager":                       {Scope{Policies: selecting("trivy"), Findings: tracked, IsManagerStopped: isStopped(time.Minute)}, half, ""},
+		"an expired Lease":                        {Scope{Policies: selecting("trivy"), IsManagerStopped: isStopped(time.Hour)}, half, ManagerStopped},
 		"an unrecorded ID":                        {Scope{Findings: []candorv1alpha1.Finding{behind}}, half, "lacks " + xz},
 		"no policy":                               {Scope{}, half, "No policy selects namespace team-a"},
-		"unreadable policies":                     {Scope{LacksPolicies: true}, half, "you cannot list all policies"},
-		"a readable policy among unreadable ones": {Scope{Policies: selecting("trivy"), LacksPolicies: true}, half, ""},
+		"unreadable policies":                     {Scope{LacksPolicies: true}, half, "has no open Finding"},
+		"a report without a Finding":              {Scope{Policies: selecting("trivy")}, half, "has no open Finding"},
+		"a Finding that a selector may omit":      {Scope{Policies: selecting("trivy"), LacksFindings: true}, half, ""},
+		"a readable policy among unreadable ones": {Scope{Policies: selecting("trivy"), Findings: tracked, LacksPolicies: true}, half, ""},
 		"a policy without a scanner":              {Scope{Policies: selecting(coverage.Provider)}, half, "No policy selects namespace team-a"},
 		"unreadable reports":                      {Scope{Policies: selecting("rhacs")}, half + " Coverage is unknown for 1 container.", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g, s := NewWithT(t), NewSearch(Query{})
+			g, s := NewWithT(t), NewSearch()
 			fill(s, []any{
 				newPod("db-0", "StatefulSet/db", "b"), newRevision("ReplicaSet", "web-1", "Deployment/web", 1), newPod("web-1-a", "ReplicaSet/web-1", "a"),
 				scannedAt(newReport("ReplicaSet", "web-1", xz), noon.Add(-time.Hour)),

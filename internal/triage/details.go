@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -21,24 +22,83 @@ type Detail struct {
 	// Entries has an element for each affected package. It is empty if neither a report nor the Finding's evidence lists the ID.
 	Entries []findings.Entry
 	// Image is the image that the Finding's container runs now, or ran last.
-	Image *candorv1alpha1.Artifact
+	Image *ScannedImage
 	// Decisions holds the rules that suppress the ID, without packages. It is empty if the rules have expired or were deleted.
 	Decisions []Decision
 }
 
-// ListDetails returns a Detail for each ID in records, which must belong to f. Without a report, it uses the entries that f stores.
-func (p *Planner) ListDetails(ctx context.Context, f *candorv1alpha1.Finding, records []*Record) ([]Detail, error) {
-	entries, image := listStoredEntries(f), &cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{}).Artifact
-	isOpen := verify.IsOpen(outcomeOf(f))
-	if isOpen && HasPackages(f) {
-		view, _, err := p.read(ctx, f)
+// ScannedImage is the image of a Finding's container.
+type ScannedImage struct {
+	candorv1alpha1.Artifact
+	Name        string
+	EndOfLifeOS string
+	// ScanTime is zero if no report was read.
+	ScanTime time.Time
+
+	// revisions holds the reports about each image during a rollout. It is empty if there is only one report.
+	revisions []findings.Report
+}
+
+func imageOfReport(r *findings.Report) *ScannedImage {
+	return &ScannedImage{Artifact: r.Artifact, Name: formatImage(r.Artifact), EndOfLifeOS: r.EndOfLifeOS, ScanTime: r.Updated}
+}
+
+// readEntries returns f's entries and image from its reports, or else from f itself.
+func (p *Planner) readEntries(ctx context.Context, f *candorv1alpha1.Finding) ([]findings.Entry, *ScannedImage, error) {
+	if reportType := reportTypeOf(f); verify.IsOpen(outcomeOf(f)) && HasPackages(f) && isSearched(reportType) {
+		view, err := p.Search.inventory.read(ctx, reportType, findings.IdentityOf(f))
+		if err != nil {
+			return nil, nil, err
+		}
+		if view.Report != nil {
+			image := imageOfReport(view.Report)
+			if len(view.Reports()) > 1 {
+				image.revisions = view.Reports()
+			}
+			return view.Report.Entries, image, nil
+		}
+	}
+	stored := findings.Report{
+		Artifact:    cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{}).Artifact,
+		EndOfLifeOS: cmp.Or(f.Spec.UpgradePlan, &candorv1alpha1.UpgradePlan{}).EndOfLifeOS,
+	}
+	return listStoredEntries(f), imageOfReport(&stored), nil
+}
+
+// ListAllDetails returns the Details of each Finding that has any, sorted by container. The order does not depend on how a history groups
+// its IDs.
+func (p *Planner) ListAllDetails(
+	ctx context.Context, list []candorv1alpha1.Finding, recordsOf func(*candorv1alpha1.Finding) []*Record,
+) ([][]*Detail, error) {
+	sorted := make([]*candorv1alpha1.Finding, len(list))
+	for i := range list {
+		sorted[i] = &list[i]
+	}
+	slices.SortFunc(sorted, func(a, b *candorv1alpha1.Finding) int {
+		return cmp.Or(CompareContainers(a, b), cmp.Compare(a.Name, b.Name))
+	})
+	byFinding := make([][]*Detail, len(sorted))
+	for n, f := range sorted {
+		details, err := p.ListDetails(ctx, f, recordsOf(f))
 		if err != nil {
 			return nil, err
 		}
-		if view.Report != nil {
-			entries, image = view.Report.Entries, &view.Report.Artifact
+		byFinding[n] = make([]*Detail, len(details))
+		for i := range details {
+			byFinding[n][i] = &details[i]
 		}
+		slices.SortFunc(byFinding[n], func(a, b *Detail) int { return cmp.Or(CompareRecords(a.Record, b.Record), cmp.Compare(a.ID, b.ID)) })
 	}
+	return slices.DeleteFunc(byFinding, func(details []*Detail) bool { return len(details) == 0 }), nil
+}
+
+// ListDetails returns a Detail for each ID in records, which must belong to f. Without a report, it uses the entries that f stores.
+func (p *Planner) ListDetails(ctx context.Context, f *candorv1alpha1.Finding, records []*Record) ([]Detail, error) {
+	entries, image, err := p.readEntries(ctx, f)
+	if err != nil {
+		return nil, err
+	}
+	isOpen := verify.IsOpen(outcomeOf(f))
 	byID := make(map[string][]findings.Entry, len(entries))
 	for i, e := range entries {
 		if key := history.Key(e.ID); byID[key] == nil {
@@ -85,7 +145,7 @@ func (p *Planner) ListDetails(ctx context.Context, f *candorv1alpha1.Finding, re
 	}
 	unreadable, _ := listUnreadable(p.rules.In(f.Namespace), f)
 	for _, i := range owners {
-		if d := &details[i]; len(d.Decisions) == 0 && d.Outcome == "" {
+		if d := &details[i]; len(d.Decisions) == 0 && d.IsCurrent() {
 			for _, e := range unreadable {
 				d.Decisions = append(d.Decisions, Decision{Source: e.Kind + "/" + e.Name, ExpirationTime: e.ExpirationTime, Reason: e.Reason})
 			}
@@ -106,9 +166,6 @@ func listStoredEntries(f *candorv1alpha1.Finding) []findings.Entry {
 	}
 	return entries
 }
-
-// ImageName returns the name of the Detail's image, or an empty string.
-func (d *Detail) ImageName() string { return formatImage(*d.Image) }
 
 // HasFix reports whether a fixed version is known.
 func (d *Detail) HasFix() bool {

@@ -18,6 +18,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
 // RuleSet holds the rules that a user can read.
@@ -25,11 +26,15 @@ type RuleSet struct {
 	Rules suppression.Rules
 	// Labels holds the labels of the namespaces. A rule with a namespace selector does not apply in a namespace that is missing.
 	Labels map[string]labels.Set
+
+	// created maps the kind, namespace and name of a rule to the time when it was first created.
+	created map[[3]string]time.Time
 }
 
 // NewRuleSet returns a RuleSet without labels. It takes expiration times from the status of the resources, because the status reflects the
 // maximum age in the OperatingPolicy, which most users cannot read.
 func NewRuleSet(resources suppression.Resources) RuleSet {
+	created := map[[3]string]time.Time{}
 	useStatus := func(generation int64, spec *candorv1alpha1.SuppressionSpec, status candorv1alpha1.SuppressionStatus) {
 		if status.ExpirationTime != nil && status.ObservedGeneration == generation {
 			spec.ExpiresAt = status.ExpirationTime
@@ -39,12 +44,18 @@ func NewRuleSet(resources suppression.Resources) RuleSet {
 		s := &resources.Suppressions[i]
 		s.TranslateDeprecated()
 		useStatus(s.Generation, &s.Spec, s.Status)
+		created[[3]string{suppression.KindSuppression, s.Namespace, s.Name}] = suppression.CreationTime(s)
 	}
 	for i := range resources.ClusterSuppressions {
 		s := &resources.ClusterSuppressions[i]
 		useStatus(s.Generation, &s.Spec.SuppressionSpec, s.Status)
+		created[[3]string{suppression.KindClusterSuppression, "", s.Name}] = suppression.CreationTime(s)
 	}
-	return RuleSet{Rules: suppression.NewRules(resources, 0), Labels: map[string]labels.Set{}}
+	for i := range resources.VEXSources {
+		s := &resources.VEXSources[i]
+		created[[3]string{suppression.KindVEXSource, "", s.Name}] = s.CreationTimestamp.Time
+	}
+	return RuleSet{Rules: suppression.NewRules(resources, 0), Labels: map[string]labels.Set{}, created: created}
 }
 
 // In returns the rules that are known to apply in a namespace.
@@ -62,8 +73,9 @@ type Exception struct {
 	Name      string `json:"name"`
 	// Covers describes the selectors. It is empty if the user cannot read the resource.
 	Covers []string `json:"covers"`
-	// Findings counts only the Findings that were passed to ListExceptions.
+	// Findings counts only the open Findings that were passed to ListExceptions.
 	Findings       int                                `json:"findings"`
+	CreationTime   time.Time                          `json:"creationTime,omitzero"`
 	ExpirationTime time.Time                          `json:"expirationTime,omitzero"`
 	Category       candorv1alpha1.SuppressionCategory `json:"category,omitempty"`
 	Justification  candorv1alpha1.Justification       `json:"justification,omitempty"`
@@ -101,6 +113,7 @@ func (s RuleSet) ListExceptions(namespace string, findings []candorv1alpha1.Find
 	add := func(e Exception, findings int) {
 		key := [3]string{e.Kind, e.Namespace, e.Name}
 		if _, isListed := positions[key]; !isListed {
+			e.CreationTime = s.created[key].UTC()
 			positions[key], exceptions = len(exceptions), append(exceptions, e)
 		}
 		exceptions[positions[key]].Findings += findings
@@ -113,6 +126,9 @@ func (s RuleSet) ListExceptions(namespace string, findings []candorv1alpha1.Find
 	byNamespace := map[string]suppression.Rules{}
 	for i := range findings {
 		f := &findings[i]
+		if !verify.IsOpen(outcomeOf(f)) {
+			continue
+		}
 		if _, isKnown := byNamespace[f.Namespace]; !isKnown {
 			byNamespace[f.Namespace] = s.In(f.Namespace)
 		}

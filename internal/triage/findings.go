@@ -9,30 +9,42 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
 // RankFindings returns a Problem for every Finding, in the order of CompareUrgency. Unlike RankProblems, it neither groups nor omits any.
-func RankFindings(findings []candorv1alpha1.Finding, now time.Time) []*Problem {
-	problems := make([]*Problem, len(findings))
+func RankFindings(findings []candorv1alpha1.Finding, now time.Time, recordsOf func(*candorv1alpha1.Finding) []*Record) []*Problem {
+	problems, groups := make([]*Problem, len(findings)), map[string][]*Problem{}
 	for i := range findings {
-		p := newProblem(&findings[i], now)
-		if p.Reason = p.finding.Spec.Summary; p.State() == candorv1alpha1.FindingOpen {
-			p.Reason = describeUrgency(p, now)
+		f := &findings[i]
+		p := new(newProblem(f, now))
+		if p.State() == candorv1alpha1.FindingOpen {
+			p.urgency = findUrgency(p, recordsOf(f), now)
+			groups[contentKey(f)] = append(groups[contentKey(f)], p)
 		}
-		problems[i] = &p
+		problems[i] = p
+	}
+	for _, group := range groups {
+		workloads := sets.New[[2]string]()
+		for _, p := range group {
+			workloads.Insert([2]string{p.Namespace, p.Workload})
+		}
+		for _, p := range group {
+			p.workloads = len(workloads)
+		}
 	}
 	slices.SortFunc(problems, CompareUrgency)
 	return problems
 }
 
-// CompareUrgency sorts open Problems like RankProblems. The others follow, starting with the one that changed last.
+// CompareUrgency puts the most urgent open Problem first. The others follow, starting with the one that changed last.
 func CompareUrgency(a, b *Problem) int {
 	isOpenA, isOpenB := a.State() == candorv1alpha1.FindingOpen, b.State() == candorv1alpha1.FindingOpen
 	if isOpenA && isOpenB {
-		return compareProblems(*a, *b)
+		return compareProblems(a, b)
 	}
 	return cmp.Or(
 		trueFirst(isOpenA, isOpenB), b.finding.Status.LastChangeTime.Compare(a.finding.Status.LastChangeTime.Time),

@@ -5,15 +5,12 @@ package triage
 
 import (
 	"cmp"
-	"context"
-	"fmt"
 	"iter"
-	"maps"
 	"slices"
+	"time"
 
-	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/verify"
+	"github.com/candor-dev/candor/internal/findings/history"
 )
 
 // Image is a scanned image, with the effect of rebuilding it with all available fixes.
@@ -26,7 +23,14 @@ type Image struct {
 	Findings  []string `json:"findings"`
 	// Rebuild counts an ID once for each workload, and Distinct counts it once.
 	Rebuild
-	Distinct Rebuild `json:"distinct"`
+	Distinct Rebuild  `json:"distinct"`
+	Owners   []string `json:"owners,omitempty"`
+	// ScanTime is the time of the latest report that was read.
+	ScanTime time.Time `json:"scanTime,omitzero"`
+	// IsLastKnown is true if all Findings of the image are stale.
+	IsLastKnown bool `json:"lastKnown,omitempty"`
+	// Containers has one Detail of each Finding.
+	Containers []*Detail `json:"-"`
 }
 
 // Rebuild is the effect of rebuilding an image.
@@ -50,137 +54,145 @@ type vulnerabilityState struct {
 	isExploited, isUnfixed bool
 }
 
-// imageUse holds the vulnerabilities of one image, by workload and ID.
-type imageUse struct {
-	image           Image
-	vulnerabilities map[[2]string]vulnerabilityState
-}
-
-// RankImages returns the images of the open, unsuppressed Findings, sorted by what a rebuild removes: known exploits, then critical, high
-// and all vulnerabilities. It also returns the reasons why the result may be incomplete.
-func (p *Planner) RankImages(ctx context.Context, list []candorv1alpha1.Finding) (images []Image, warnings []string, err error) {
-	uses := map[candorv1alpha1.Artifact]*imageUse{}
-	for i := range list {
-		f := &list[i]
-		if !HasPackages(f) || !verify.IsOpen(outcomeOf(f)) || p.isSuppressed(f) {
-			continue
-		}
-		view, gaps, err := p.read(ctx, f)
-		if err != nil {
-			return nil, nil, err
-		}
-		for _, gap := range gaps {
-			warnings = append(warnings, fmt.Sprintf("Finding %s/%s: %s", f.Namespace, f.Name, gap))
-		}
-		for _, report := range view.Reports() {
-			entries, artifact := p.selectEntries(f, report).Remaining, report.Artifact
-			if len(entries) == 0 {
-				continue
-			}
-			if artifact.Digest != "" { // one image can have several names
-				artifact = candorv1alpha1.Artifact{Digest: artifact.Digest}
-			}
-			if uses[artifact] == nil {
-				uses[artifact] = &imageUse{vulnerabilities: map[[2]string]vulnerabilityState{}}
-			}
-			uses[artifact].add(f, report, entries)
-		}
-	}
-	images = make([]Image, 0, len(uses))
-	for _, use := range uses {
-		images = append(images, use.summarize())
-	}
-	slices.SortFunc(images, func(a, b Image) int {
-		return cmp.Or(a.compare(b.Rebuild), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Digest, b.Digest))
-	})
-	slices.Sort(warnings)
-	if more := len(warnings) - maxGaps; more > 0 {
-		warnings = append(warnings[:maxGaps], fmt.Sprintf("%s omitted.", findings.FormatCount(more, "more warning")))
-	}
-	return images, warnings, nil
-}
-
-func (u *imageUse) add(f *candorv1alpha1.Finding, report findings.Report, entries []findings.Entry) {
-	name, workload := formatImage(report.Artifact), f.Namespace+"/"+f.Spec.Source.Kind+"/"+f.Spec.Source.Name
-	u.image.Name, u.image.Digest = min(cmp.Or(u.image.Name, name), name), report.Artifact.Digest
-	u.image.EndOfLifeOS = cmp.Or(u.image.EndOfLifeOS, report.EndOfLifeOS)
-	u.image.Workloads, u.image.Findings = append(u.image.Workloads, workload), append(u.image.Findings, f.Namespace+"/"+f.Name)
-	for _, e := range entries {
-		key := [2]string{workload, e.ID}
-		u.vulnerabilities[key] = u.vulnerabilities[key].merge(vulnerabilityState{e.Rank, e.Exploit != nil, e.Fixed == ""})
-	}
-}
-
-func (u *imageUse) summarize() Image {
-	image := u.image
-	slices.Sort(image.Workloads)
-	slices.Sort(image.Findings)
-	image.Workloads, image.Findings = slices.Compact(image.Workloads), slices.Compact(image.Findings)
-	distinct := map[string]vulnerabilityState{}
-	for key, v := range u.vulnerabilities {
-		distinct[key[1]] = distinct[key[1]].merge(v)
-	}
-	image.Rebuild, image.Distinct = countRebuild(maps.Values(u.vulnerabilities)), countRebuild(maps.Values(distinct))
-	return image
-}
-
 func (v vulnerabilityState) merge(other vulnerabilityState) vulnerabilityState {
 	return vulnerabilityState{max(v.rank, other.rank), v.isExploited || other.isExploited, v.isUnfixed || other.isUnfixed}
 }
 
-func countRebuild(vulnerabilities iter.Seq[vulnerabilityState]) (r Rebuild) {
-	for v := range vulnerabilities {
-		if v.isUnfixed {
-			r.Remaining++
-			continue
-		}
-		r.Removed.Total++
-		if v.isExploited {
-			r.Removed.Exploited++
-		}
-		switch v.rank {
-		case findings.Critical:
-			r.Removed.Critical++
-		case findings.High:
-			r.Removed.High++
-		}
+func (r *Rebuild) add(v vulnerabilityState) {
+	if v.isUnfixed {
+		r.Remaining++
+		return
 	}
-	return r
+	r.Removed.Total++
+	if v.isExploited {
+		r.Removed.Exploited++
+	}
+	switch v.rank {
+	case findings.Critical:
+		r.Removed.Critical++
+	case findings.High:
+		r.Removed.High++
+	}
 }
 
-func (r Rebuild) compare(other Rebuild) int {
-	a, b := r.Removed, other.Removed
-	return cmp.Or(b.Exploited-a.Exploited, b.Critical-a.Critical, b.High-a.High, b.Total-a.Total)
+// imageUse holds the vulnerabilities of an image in one container.
+type imageUse struct {
+	image   *ScannedImage
+	details []*Detail
 }
 
-// RunningImage is an image in a list of Details. An ID counts once.
-type RunningImage struct {
-	Name, Digest string
-	Rebuild
-	// Findings has one Detail of each Finding.
-	Findings []*Detail
-
-	vulnerabilities map[string]vulnerabilityState
-}
-
-// ListImages groups open vulnerabilities by image, and sorts the images like RankImages. The details of a Finding must be adjacent.
-func ListImages(details []*Detail) []*RunningImage {
-	var image *RunningImage
-	byKey := map[string]*RunningImage{}
-	for i, d := range details {
-		if i == 0 || d.Finding != details[i-1].Finding {
-			key := cmp.Or(d.Image.Digest, d.ImageName()) // one image can have several names
-			image = cmp.Or(byKey[key], &RunningImage{Name: d.ImageName(), Digest: d.Image.Digest, vulnerabilities: map[string]vulnerabilityState{}})
-			byKey[key], image.Findings = image, append(image.Findings, d)
+// ListImages groups open vulnerabilities by image, in the order of CompareImages. The details must be sorted by container.
+func ListImages(details []*Detail) []*Image {
+	byKey := map[string][]imageUse{}
+	for ofFinding := range SplitByFinding(details) {
+		for _, use := range splitByImage(ofFinding) {
+			key := cmp.Or(use.image.Digest, use.image.Name) // one image can have several names
+			byKey[key] = append(byKey[key], use)
 		}
-		isUnfixed := !d.HasFix() || slices.ContainsFunc(d.Entries, func(e findings.Entry) bool { return e.Fixed == "" })
-		image.vulnerabilities[d.ID] = image.vulnerabilities[d.ID].merge(vulnerabilityState{d.Rank, d.IsExploited, isUnfixed})
 	}
-	delete(byKey, "")
-	for _, image := range byKey {
-		image.Rebuild = countRebuild(maps.Values(image.vulnerabilities))
+	images := make([]*Image, 0, len(byKey))
+	for _, uses := range byKey {
+		images = append(images, summarizeImage(uses))
 	}
-	return slices.SortedFunc(maps.Values(byKey), func(a, b *RunningImage) int {
-		return cmp.Or(a.compare(b.Rebuild), len(b.Findings)-len(a.Findings), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Digest, b.Digest))
-	})
+	slices.SortFunc(images, CompareImages)
+	return images
+}
+
+// CompareImages sorts by what a rebuild removes: known exploits, then critical, high and all vulnerabilities.
+func CompareImages(a, b *Image) int {
+	x, y := a.Distinct.Removed, b.Distinct.Removed
+	return cmp.Or(
+		y.Exploited-x.Exploited, y.Critical-x.Critical, y.High-x.High, y.Total-x.Total,
+		len(b.Workloads)-len(a.Workloads), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Digest, b.Digest))
+}
+
+// SplitByFinding returns the runs of details that have the same Finding.
+func SplitByFinding(details []*Detail) iter.Seq[[]*Detail] {
+	return func(yield func([]*Detail) bool) {
+		for rest := details; len(rest) > 0; {
+			end := 1
+			for end < len(rest) && rest[end].Finding == rest[0].Finding {
+				end++
+			}
+			if !yield(rest[:end]) {
+				return
+			}
+			rest = rest[end:]
+		}
+	}
+}
+
+// splitByImage divides the details of a Finding among the images that its container runs.
+func splitByImage(details []*Detail) []imageUse {
+	image := details[0].Image
+	if len(image.revisions) == 0 {
+		return []imageUse{{image, details}}
+	}
+	var uses []imageUse
+	for i := range image.revisions {
+		reported := history.Keys(image.revisions[i].Entries)
+		own := slices.DeleteFunc(slices.Clone(details), func(d *Detail) bool { return !reported.Has(history.Key(d.ID)) })
+		if len(own) > 0 {
+			uses = append(uses, imageUse{imageOfReport(&image.revisions[i]), own})
+		}
+	}
+	return uses
+}
+
+func summarizeImage(uses []imageUse) *Image {
+	image := &Image{Name: uses[0].image.Name, Digest: uses[0].image.Digest, IsLastKnown: true}
+	type counted struct {
+		vulnerabilityState
+		// workloads is the number of workloads up to the last one that has the ID.
+		workloads int
+	}
+	byID, workloads := make(map[string]counted, len(uses[0].details)), 0
+	for i, use := range uses {
+		image.addContainer(use)
+		if i == 0 || !use.details[0].isInSameWorkload(uses[i-1].details[0].Record) {
+			workloads++
+		}
+		for _, d := range use.details {
+			state, known := vulnerabilityState{d.Rank, d.IsExploited, d.lacksAnyFix()}, byID[d.ID]
+			if known.workloads != workloads {
+				image.Rebuild.add(state)
+			}
+			byID[d.ID] = counted{known.merge(state), workloads}
+		}
+	}
+	for _, v := range byID {
+		image.Distinct.add(v.vulnerabilityState)
+	}
+	return image
+}
+
+func (i *Image) addContainer(use imageUse) {
+	d, f := use.details[0], use.details[0].Finding
+	if n := len(i.Containers); n == 0 || i.Containers[n-1] != d {
+		i.Containers = append(i.Containers, d)
+	}
+	i.Name = min(i.Name, use.image.Name)
+	i.EndOfLifeOS = cmp.Or(i.EndOfLifeOS, use.image.EndOfLifeOS)
+	i.Workloads = AddName(i.Workloads, f.Namespace+"/"+f.Spec.Source.Kind+"/"+f.Spec.Source.Name)
+	i.Findings = AddName(i.Findings, f.Namespace+"/"+f.Name)
+	i.Owners = AddName(i.Owners, f.Owner())
+	i.IsLastKnown = i.IsLastKnown && d.IsLastKnown
+	if use.image.ScanTime.After(i.ScanTime) {
+		i.ScanTime = use.image.ScanTime.UTC()
+	}
+}
+
+func (r *Record) isInSameWorkload(other *Record) bool {
+	a, b := r.Finding, other.Finding
+	return r.Cluster == other.Cluster && a.Namespace == b.Namespace && a.Spec.Source.Kind == b.Spec.Source.Kind && a.Spec.Source.Name == b.Spec.Source.Name
+}
+
+// lacksAnyFix reports whether one of the affected packages has no fix.
+func (d *Detail) lacksAnyFix() bool {
+	for i := range d.Entries {
+		if d.Entries[i].Fixed == "" {
+			return true
+		}
+	}
+	return len(d.Entries) == 0 && !d.HasFix()
 }

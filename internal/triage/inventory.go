@@ -9,6 +9,7 @@ import (
 	"iter"
 	"maps"
 	"slices"
+	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -56,6 +57,8 @@ type inventory struct {
 	unreadable []string
 	// checked caches the result of checkCoverage.
 	checked []coverage.Container
+	// views maps a findings.Identity to the *reader.View that read has returned for it.
+	views sync.Map
 	// skipped holds the namespaces that checkCoverage has left out.
 	skipped sets.Set[string]
 }
@@ -82,6 +85,18 @@ func (c *inventory) addReport(provider string, report findings.Report) {
 	if image := (imageKey{provider, report.Artifact.Digest}); image.digest != "" {
 		c.images[image] = append(c.images[image], key{in.namespace, subject})
 	}
+}
+
+// read returns what the reports show about an identity. The first call must follow the last change.
+func (c *inventory) read(ctx context.Context, reportType findings.ReportType, id findings.Identity) (*reader.View, error) {
+	if view, isKnown := c.views.Load(id); isKnown {
+		return view.(*reader.View), nil
+	}
+	view, err := reader.Reader{Cluster: c}.Read(ctx, reportType, id)
+	if err == nil {
+		c.views.Store(id, &view)
+	}
+	return &view, err
 }
 
 // listRunning returns the objects that have replicas, and the pods that have neither finished nor been deleted.

@@ -32,11 +32,14 @@ type News struct {
 
 // ChangedFinding is a Finding in which an ID has changed.
 type ChangedFinding struct {
+	// Cluster is set only if several clusters were read.
+	Cluster   string      `json:"cluster,omitempty"`
 	Namespace string      `json:"namespace"`
 	Finding   string      `json:"finding"`
 	Workload  string      `json:"workload"`
 	Container string      `json:"container,omitempty"`
 	Time      metav1.Time `json:"time"`
+	Owner     string      `json:"owner,omitempty"`
 }
 
 // newsOrder lists the changes that are news, by importance.
@@ -80,7 +83,7 @@ func ListNews(list []candorv1alpha1.Finding, since time.Time) (news []News, warn
 			if changed.Before(n.Time.Time) {
 				n.Time.Time = changed
 			}
-			n.Findings = append(n.Findings, ChangedFinding{f.Namespace, f.Name, workload, f.Spec.Source.Container, metav1.NewTime(changed)})
+			n.Findings = append(n.Findings, ChangedFinding{"", f.Namespace, f.Name, workload, f.Spec.Source.Container, metav1.NewTime(changed), f.Owner()})
 		}
 	}
 	for i := range news {
@@ -93,6 +96,29 @@ func ListNews(list []candorv1alpha1.Finding, since time.Time) (news []News, warn
 			"Not all exploited IDs are marked, because evidence.exploited is truncated in Finding %s%s.", truncated[0], formatOmitted(n-1)))
 	}
 	return news, warnings
+}
+
+// MergeNews combines the results of ListNews for several clusters.
+func MergeNews(parts [][]News) []News {
+	merged, positions := []News{}, map[[2]string]int{}
+	for _, n := range slices.Concat(parts...) {
+		key := [2]string{history.Key(n.ID), string(n.Change)}
+		i, isListed := positions[key]
+		if !isListed {
+			positions[key] = len(merged)
+			merged = append(merged, n)
+			continue
+		}
+		m := &merged[i]
+		m.Severity = max(findings.RankOf(string(m.Severity)), findings.RankOf(string(n.Severity))).Severity()
+		m.IsExploited = m.IsExploited || n.IsExploited
+		m.Findings = append(m.Findings, n.Findings...)
+		if n.Time.Before(&m.Time) {
+			m.Time = n.Time
+		}
+	}
+	slices.SortFunc(merged, compareNews)
+	return merged
 }
 
 func compareNews(a, b News) int {

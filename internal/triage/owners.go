@@ -108,22 +108,34 @@ func (o Owners) Of(namespace, workload string) Owner {
 	return ""
 }
 
-// Select sets the owner of each Occurrence, and removes those of other owners than the selected one.
-func (o Owners) Select(occurrences []Occurrence) []Occurrence {
-	selected := occurrences[:0]
-	for _, occurrence := range occurrences {
-		if owner := o.Of(occurrence.Namespace, occurrence.Workload); owner.MayBe(o.Selected) {
-			occurrence.Owner = owner.Name()
-			selected = append(selected, occurrence)
-		}
+// AddTo sets the owner of each Occurrence.
+func (o Owners) AddTo(occurrences []Occurrence) {
+	for i := range occurrences {
+		occurrences[i].Owner = o.Of(occurrences[i].Namespace, occurrences[i].Workload).Name()
 	}
-	return selected
+}
+
+// Share is the number of containers that an owner, a namespace or a fix has among others.
+type Share struct {
+	Name       string `json:"name"`
+	Containers int    `json:"containers"`
+}
+
+// ListShares returns the largest count first.
+func ListShares(containers map[string]int) []Share {
+	shares := make([]Share, 0, len(containers))
+	for name, n := range containers {
+		shares = append(shares, Share{name, n})
+	}
+	slices.SortFunc(shares, func(a, b Share) int { return cmp.Or(b.Containers-a.Containers, cmp.Compare(a.Name, b.Name)) })
+	return shares
 }
 
 // OfOwner returns the part of b that may belong to an owner. If owner is empty, that is all of it.
 func (b Basis) OfOwner(owner string) Basis {
 	if owner != "" {
 		b.Containers = slices.DeleteFunc(slices.Clone(b.Containers), func(c ContainerCoverage) bool { return !c.Owner.MayBe(owner) })
+		b.Stale = slices.DeleteFunc(slices.Clone(b.Stale), func(f *candorv1alpha1.Finding) bool { return !OwnerOf(f).MayBe(owner) })
 	}
 	return b
 }

@@ -12,14 +12,14 @@ import (
 )
 
 func TestAWorkloadWithoutAFindingHasTheOwnerOfItsLabels(t *testing.T) {
-	s := NewSearch(Query{})
+	s := NewSearch()
 	for name, own := range map[string]map[string]string{"labeled": {"team": "red"}, "plain": nil} {
 		deployment := &unstructured.Unstructured{}
 		deployment.SetKind("Deployment")
 		deployment.SetNamespace("shop")
 		deployment.SetName(name)
 		deployment.SetLabels(own)
-		s.AddObject(deployment)
+		s.Add(NewObjectPart(deployment))
 	}
 	owners := s.Owners(nil, Ownership{Label: "team", Namespaces: map[string]labels.Set{"shop": {"team": "blue"}}})
 	for workload, want := range map[string]Owner{"Deployment/labeled": "red", "Deployment/plain": "blue", "Rollout/a": "blue", "CronJob/unread": ""} {
@@ -36,7 +36,7 @@ func TestALabelOnThePodsCountsAfterTheWorkloadsAndBeforeTheNamespaces(t *testing
 		pod.Labels = map[string]string{"team": "green"}
 		resources = append(resources, pod)
 	}
-	s := NewSearch(Query{})
+	s := NewSearch()
 	fill(s, append(resources, newCronJob("nightly", "nginx:1.27", false)))
 	owners := s.Owners(nil, Ownership{Label: "team", Namespaces: map[string]labels.Set{"team-a": {"team": "blue"}}})
 	for workload, want := range map[string]Owner{

@@ -162,7 +162,8 @@ func ReportPartFields(t findings.ReportType) []string {
 	return slices.Concat(t.Fields, []string{t.List + ".title", t.List + ".score", t.List + ".packagePURL"})
 }
 
-func newReportPart(reportType findings.ReportType, object *unstructured.Unstructured) *reportPart {
+// NewReportPart reads a report of one of the SearchedReportTypes. The valid entries of a partly invalid report are searched too.
+func NewReportPart(reportType findings.ReportType, object *unstructured.Unstructured) Part {
 	p := &reportPart{provider: reportType.Provider, content: &reportContent{}}
 	if reportType.Describe != nil {
 		p.content.Descriptions = slices.Collect(reportType.Describe(object))
@@ -198,9 +199,9 @@ func (p *reportPart) addTo(s *Search) {
 
 var reportContents sharedvalue.Pool[reportContent]
 
-// NewReportPart reads a report of one of the SearchedReportTypes. Reports with equal entries share their memory.
-func NewReportPart(reportType findings.ReportType, object *unstructured.Unstructured) Part {
-	p := newReportPart(reportType, object)
-	p.content = reportContents.Share(p.content)
-	return p
+// ShareEntries lets a new Part of a report share its memory with the reports that have equal entries. It leaves other Parts unchanged.
+func ShareEntries(part Part) {
+	if p, isReport := part.(*reportPart); isReport {
+		p.content = reportContents.Share(p.content)
+	}
 }

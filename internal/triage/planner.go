@@ -35,7 +35,7 @@ type Planner struct {
 
 // NewPlanner returns a Planner for Findings in the namespaces of the policies.
 func NewPlanner(policies policy.Set, rules RuleSet, now time.Time) *Planner {
-	return &Planner{Search: NewSearch(Query{}), policies: policies, rules: rules, now: now}
+	return &Planner{Search: NewSearch(), policies: policies, rules: rules, now: now}
 }
 
 var reportTypes = provider.ReportTypes()
@@ -50,6 +50,9 @@ func reportTypeOf(f *candorv1alpha1.Finding) findings.ReportType {
 func HasPackages(f *candorv1alpha1.Finding) bool {
 	return reportTypeOf(f).Class == findings.ClassVulnerability && f.Spec.Evidence != nil
 }
+
+// CanHaveCVEs reports whether a Finding's provider can report vulnerabilities.
+func CanHaveCVEs(f *candorv1alpha1.Finding) bool { return reportTypeOf(f).CanContainCVEs() }
 
 // IsUnscanned reports whether a Finding says that its container is not scanned now.
 func IsUnscanned(f *candorv1alpha1.Finding) bool {
@@ -125,13 +128,13 @@ func (p *Planner) isSuppressed(f *candorv1alpha1.Finding) bool {
 }
 
 // read returns the reports for f, and the reasons why they may lack some of its entries.
-func (p *Planner) read(ctx context.Context, f *candorv1alpha1.Finding) (view reader.View, warnings []string, err error) {
+func (p *Planner) read(ctx context.Context, f *candorv1alpha1.Finding) (view *reader.View, warnings []string, err error) {
 	reportType := reportTypeOf(f)
 	if !isSearched(reportType) {
-		return view, []string{fmt.Sprintf(
+		return &reader.View{}, []string{fmt.Sprintf(
 			"The plugin cannot read the reports of the %s provider. For the stored entries, see spec.evidence.", reportType.Provider)}, nil
 	}
-	if view, err = (reader.Reader{Cluster: p.Search.inventory}).Read(ctx, reportType, findings.IdentityOf(f)); err != nil {
+	if view, err = p.Search.inventory.read(ctx, reportType, findings.IdentityOf(f)); err != nil {
 		return view, nil, err
 	}
 	switch {

@@ -6,126 +6,198 @@ package triage
 import (
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 )
 
-// Query is a search for IDs, packages, images and workloads. It matches if one of its terms does.
-type Query struct {
-	// ids holds all terms, normalized. texts holds those that are not the ID of a vulnerability, in lowercase.
-	ids, texts []string
-	// packages holds the terms of texts, parsed like the packages of a Suppression.
-	packages []candorv1alpha1.VEXPackage
+// Query is the text of a search box or of the cve command. It matches if one of its terms does. The zero Query matches everything.
+type Query struct{ terms []term }
+
+// term matches an entry that has one of the ids, if there are any, and that all of the words match.
+type term struct {
+	// ids holds normalized IDs.
+	ids   []string
+	words []word
 }
 
-// ParseQuery parses terms that are separated by commas, or by spaces next to the ID of a vulnerability. An ID can have any spelling that
-// findings.SameID accepts, and any kind of dash.
+// word is a part of an ID, a package, a version, an image, a workload or a namespace.
+type word struct {
+	// spellings is in lowercase, and starts with the word as it was typed.
+	spellings []string
+	asPackage candorv1alpha1.VEXPackage
+}
+
+const (
+	// minDigestLength and minIDLength are the lengths from which a word can be a part of a digest or an ID. Shorter words, such as "db" or
+	// "jq", would match by chance.
+	minDigestLength = 12
+	minIDLength     = 4
+)
+
+// ParseQuery parses terms that are separated by commas. Every word of a term must match, except that several whole IDs are alternatives. An
+// ID can have any spelling that findings.SameID accepts, and any kind of dash.
 func ParseQuery(text string) Query {
 	var q Query
-	for term := range strings.SplitSeq(looseCVE.ReplaceAllString(text, "CVE-$1-$2"), ",") {
-		if plain := dashes.ReplaceAllString(term, "-"); plain != term {
-			q.ids = append(q.ids, findings.NormalizeID(term)) // the ID of a rule can have such dashes
-			term = plain
-		}
-		words := strings.Fields(term)
-		if len(words) < 2 || !slices.ContainsFunc(words, isAdvisoryID) {
-			q.add(term)
+	for typed := range strings.SplitSeq(looseCVE.ReplaceAllString(text, "CVE-$1-$2"), ",") {
+		plain := dashes.ReplaceAllString(typed, "-")
+		if strings.TrimSpace(plain) == "" {
 			continue
 		}
-		q.ids = append(q.ids, findings.NormalizeID(term)) // the ID of a rule can have spaces
-		for _, word := range words {
-			q.add(word)
-		}
+		asRule := term{ids: []string{findings.NormalizeID(typed), findings.NormalizeID(plain)}} // the ID of a rule can be any text
+		q.terms = append(q.terms, asRule, parseTerm(plain))
 	}
 	return q
 }
 
-func (q *Query) add(term string) {
-	id := findings.NormalizeID(term)
-	if id == "" {
-		return
+// NewIDQuery returns a Query for one whole ID.
+func NewIDQuery(id string) Query { return Query{[]term{{ids: []string{findings.NormalizeID(id)}}}} }
+
+func parseTerm(text string) term {
+	var t term
+	for field := range strings.FieldsSeq(strings.ToLower(text)) {
+		if isWholeID(field) {
+			t.ids = append(t.ids, findings.NormalizeID(field))
+		} else {
+			t.words = append(t.words, word{listSpellings(field), suppression.ParsePackage(field)})
+		}
 	}
-	q.ids = append(q.ids, id)
-	if !isAdvisoryID(term) {
-		text := strings.ToLower(strings.TrimSpace(term))
-		q.texts, q.packages = append(q.texts, listSpellings(text)...), append(q.packages, suppression.ParsePackage(text))
-	}
+	return t
 }
 
-func isAdvisoryID(term string) bool {
-	id := findings.NormalizeID(term)
-	return strings.HasPrefix(id, "CVE-") || AdvisoryURL(id) != ""
+func isWholeID(text string) bool {
+	id := findings.NormalizeID(text)
+	if strings.HasPrefix(id, "CVE-") {
+		return !startOfCVE.MatchString(id)
+	}
+	return AdvisoryURL(id) != ""
 }
 
 // IsEmpty reports whether the Query has no terms.
-func (q Query) IsEmpty() bool { return len(q.ids) == 0 }
+func (q Query) IsEmpty() bool { return len(q.terms) == 0 }
 
 // HasOnlyIDs reports whether the Query has terms, and all are IDs of vulnerabilities.
-func (q Query) HasOnlyIDs() bool { return !q.IsEmpty() && len(q.texts) == 0 }
+func (q Query) HasOnlyIDs() bool {
+	return !q.IsEmpty() && !slices.ContainsFunc(q.terms, func(t term) bool { return len(t.ids) == 0 || len(t.words) > 0 })
+}
+
+func (q Query) hasOneID() bool {
+	isOther := func(id string) bool { return id != q.terms[0].ids[0] }
+	return q.HasOnlyIDs() && !slices.ContainsFunc(q.terms, func(t term) bool { return slices.ContainsFunc(t.ids, isOther) })
+}
 
 // WithRenamedIDs returns a Query that also finds the IDs which have replaced the searched ones, such as the CVE for a GHSA.
 func (q Query) WithRenamedIDs(list []candorv1alpha1.Finding) Query {
+	terms := slices.Clone(q.terms)
 	for i := range list {
 		for _, renamed := range list[i].Spec.Tracking.RenamedIDs {
-			if q.matchesID(renamed.FormerID) && !q.matchesID(renamed.ID) {
-				q.ids = append(slices.Clip(q.ids), findings.NormalizeID(renamed.ID))
+			for n, t := range terms {
+				if t.hasID(renamed.FormerID) && !t.hasID(renamed.ID) {
+					terms[n].ids = append(slices.Clip(t.ids), findings.NormalizeID(renamed.ID))
+				}
 			}
 		}
 	}
-	return q
+	return Query{terms}
 }
 
-// matchesID also accepts the form POLICY/RULE, which IDs can have in a report that several tools share.
-func (q Query) matchesID(id string) bool {
-	has := func(id string) bool { return slices.Contains(q.ids, findings.NormalizeID(id)) }
-	policy, rule, hasRule := strings.Cut(id, "/")
-	return has(id) || hasRule && (has(policy) || has(rule))
-}
-
-// MatchesText reports whether a term is part of one of the texts, in any letter case.
-func (q Query) MatchesText(texts ...string) bool {
-	for _, term := range q.texts {
-		if slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(strings.ToLower(text), term) }) {
-			return true
-		}
+// In returns what is left for the entries of a container to match, after its namespace, workload, name and image have matched some words.
+func (q Query) In(id findings.Identity, image candorv1alpha1.Artifact) Query {
+	if q.IsEmpty() || q.HasOnlyIDs() {
+		return q
 	}
-	return false
-}
-
-// minDigestLength is the length from which a term can be the start of a digest. Shorter terms, such as "db", would match by chance.
-const minDigestLength = 12
-
-// matchesPlace reports whether a term matches a workload, or the name or the digest of its image.
-func (q Query) matchesPlace(id findings.Identity, image candorv1alpha1.Artifact) bool {
-	if slices.Contains(q.texts, strings.ToLower(id.Namespace+"/"+id.Kind+"/"+id.Name)) {
-		return true
-	}
-	_, hash, _ := strings.Cut(image.Digest, ":")
-	return q.MatchesText(id.Kind+"/"+id.Name, formatImage(image)) || slices.ContainsFunc(q.texts, func(term string) bool {
-		digest := term[strings.LastIndex(term, "@")+1:]
-		return len(digest) >= minDigestLength && (strings.HasPrefix(image.Digest, digest) || strings.HasPrefix(hash, digest))
+	workload := strings.ToLower(id.Kind + "/" + id.Name)
+	texts := []string{id.Namespace, workload, strings.ToLower(id.Container), strings.ToLower(formatImage(image))}
+	return q.without(func(w word) bool {
+		return w.isInAny(texts) || slices.Contains(w.spellings, id.Namespace+"/"+workload) || w.startsDigest(image.Digest)
 	})
 }
 
-// filter returns the matching entries in a new slice, so that the other entries can be freed. If isPlace is true, all vulnerabilities match.
-func (q Query) filter(entries []findings.Entry, isPlace bool) []findings.Entry {
+// InText is like In for other texts about the entries, such as their state. The texts can also contain the searched IDs.
+func (q Query) InText(texts ...string) Query {
+	if q.IsEmpty() {
+		return q
+	}
+	lower := make([]string, len(texts))
+	for i, text := range texts {
+		lower[i] = strings.ToLower(text)
+	}
+	left := q.without(func(w word) bool { return w.isInAny(lower) })
+	isNamed := func(id string) bool { return word{spellings: []string{strings.ToLower(id)}}.isInAny(lower) }
+	for i, t := range left.terms {
+		if slices.ContainsFunc(t.ids, isNamed) {
+			left.terms[i].ids = nil
+		}
+	}
+	return left
+}
+
+func (q Query) without(isMatched func(word) bool) Query {
+	terms := slices.Clone(q.terms)
+	for i, t := range terms {
+		if slices.ContainsFunc(t.words, isMatched) {
+			terms[i].words = slices.DeleteFunc(slices.Clone(t.words), isMatched)
+		}
+	}
+	return Query{terms}
+}
+
+// IsMatched reports whether In and InText have left nothing to match.
+func (q Query) IsMatched() bool {
+	return q.IsEmpty() || slices.ContainsFunc(q.terms, func(t term) bool { return len(t.ids)+len(t.words) == 0 })
+}
+
+// Matches reports whether an entry's ID, package and version match what is left of a term.
+func (q Query) Matches(e *findings.Entry) bool {
+	for i := range q.terms {
+		if q.terms[i].matches(e) {
+			return true
+		}
+	}
+	return q.IsEmpty()
+}
+
+// MatchesDetail is like Matches for any of a Detail's packages.
+func (q Query) MatchesDetail(d *Detail) bool {
+	for i := range d.Entries {
+		if q.Matches(&d.Entries[i]) {
+			return true
+		}
+	}
+	return len(d.Entries) == 0 && q.Matches(&findings.Entry{ID: d.ID})
+}
+
+// MatchesOccurrence reports whether q also matches the result of another search.
+func (q Query) MatchesOccurrence(o Occurrence) bool {
+	kind, name, _ := strings.Cut(o.Workload, "/")
+	id := findings.Identity{Namespace: o.Namespace, Kind: kind, Name: name, Container: o.Container}
+	return q.In(id, candorv1alpha1.Artifact{}).InText(o.Image).Matches(&findings.Entry{ID: o.ID, Package: o.Package, Installed: o.Installed})
+}
+
+// matchesID reports whether a term names a whole ID, and has nothing else left to match.
+func (q Query) matchesID(id string) bool {
+	return slices.ContainsFunc(q.terms, func(t term) bool { return len(t.words) == 0 && t.hasID(id) })
+}
+
+// Keep returns a value for Search.Keep that drops only entries which q cannot match. It is nil if that depends on their container.
+func (q Query) Keep() func([]findings.Entry) []findings.Entry {
+	if !q.HasOnlyIDs() {
+		return nil
+	}
+	return q.filter
+}
+
+// filter returns the matching entries in a new slice, so that the other entries can be freed. Only its whole ID finds a failed check.
+func (q Query) filter(entries []findings.Entry) []findings.Entry {
 	var found []findings.Entry
-	for _, e := range entries {
-		if q.matchesID(e.ID) || isVulnerability(e) && (isPlace || q.matchesPackage(e)) {
-			found = append(found, e)
+	for i := range entries {
+		if e := &entries[i]; q.Matches(e) && (isVulnerability(*e) || q.matchesID(e.ID)) {
+			found = append(found, *e)
 		}
 	}
 	return found
-}
-
-func (q Query) matchesPackage(e findings.Entry) bool {
-	return q.MatchesText(e.Package) || slices.ContainsFunc(q.packages, func(p candorv1alpha1.VEXPackage) bool { return isPackage(p, e) })
-}
-
-func isVulnerability(e findings.Entry) bool {
-	return e.Installed != "" || strings.HasPrefix(findings.NormalizeID(e.ID), "CVE-")
 }
 
 // DescribeNoMatch explains what an empty result does not prove. It returns an empty string if there is nothing to add.
@@ -133,5 +205,76 @@ func (q Query) DescribeNoMatch() string {
 	if q.HasOnlyIDs() {
 		return ""
 	}
-	return "Reports list only packages that have vulnerabilities, so a package can be installed although the search does not find it."
+	text := "Reports list only packages that have vulnerabilities, so a package can be installed although the search does not find it."
+	if slices.ContainsFunc(q.terms, func(t term) bool { return min(len(t.ids), 1)+len(t.words) > 1 }) {
+		text += " Every word must match. To search for alternatives, separate them with commas."
+	}
+	return text
+}
+
+func (t *term) matches(e *findings.Entry) bool {
+	if len(t.ids) > 0 && !t.hasID(e.ID) {
+		return false
+	}
+	for i := range t.words {
+		if !t.words[i].matches(e) {
+			return false
+		}
+	}
+	return true
+}
+
+// hasID also accepts the form POLICY/RULE, which IDs can have in a report that several tools share.
+func (t *term) hasID(id string) bool {
+	if isNormalized := strings.HasPrefix(id, "CVE-") && !strings.Contains(id, "/"); isNormalized { // nearly all IDs of a large cluster
+		return slices.ContainsFunc(t.ids, func(searched string) bool { return strings.EqualFold(searched, id) })
+	}
+	has := func(id string) bool { return slices.Contains(t.ids, findings.NormalizeID(id)) }
+	policy, rule, hasRule := strings.Cut(id, "/")
+	return has(id) || hasRule && (has(policy) || has(rule))
+}
+
+func (w *word) matches(e *findings.Entry) bool {
+	typed := w.spellings[0]
+	switch {
+	case containsFold(e.Package, typed), containsFold(e.Installed, typed):
+		return true
+	case len(typed) >= minIDLength && containsFold(e.ID, typed):
+		return true
+	default:
+		return isPackage(w.asPackage, *e)
+	}
+}
+
+// isInAny requires texts in lowercase.
+func (w word) isInAny(texts []string) bool {
+	for _, spelling := range w.spellings {
+		if slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, spelling) }) {
+			return true
+		}
+	}
+	return false
+}
+
+func (w word) startsDigest(digest string) bool {
+	typed := w.spellings[0]
+	start := typed[strings.LastIndex(typed, "@")+1:]
+	_, hash, _ := strings.Cut(digest, ":")
+	return len(start) >= minDigestLength && (strings.HasPrefix(digest, start) || strings.HasPrefix(hash, start))
+}
+
+// containsFold is like strings.Contains in any letter case. It does not allocate, because a search compares every entry in a cluster.
+func containsFold(text, part string) bool {
+	for end := len(part); end <= len(text); end++ {
+		start := end - len(part)
+		canMatch := text[start]|0x20 == part[0]|0x20 || part[0] >= utf8.RuneSelf
+		if canMatch && strings.EqualFold(text[start:end], part) {
+			return true
+		}
+	}
+	return false
+}
+
+func isVulnerability(e findings.Entry) bool {
+	return e.Installed != "" || strings.HasPrefix(findings.NormalizeID(e.ID), "CVE-")
 }

@@ -12,14 +12,12 @@ import (
 	"strings"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
-	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
 // Problem is a group of open Findings with the same provider and entries. The most urgent Finding represents the group. A single fix
@@ -31,7 +29,7 @@ type Problem struct {
 	Severity  candorv1alpha1.Severity `json:"severity"`
 	// Owner is the owner of the Finding that represents the group.
 	Owner string `json:"owner,omitempty"`
-	// Reason explains the Problem's position in the ranking.
+	// Reason is the result of Describe. RankFindings does not set it.
 	Reason string `json:"reason"`
 	// Exploited lists the IDs of vulnerabilities with known exploits. If the list omits some of them, ExploitedTotal is their full number.
 	Exploited      []string    `json:"exploited,omitempty"`
@@ -47,33 +45,35 @@ type Problem struct {
 	Update *Update `json:"update,omitempty"`
 
 	finding *candorv1alpha1.Finding
+	urgency urgency
+	// workloads is the number of workloads in the group.
+	workloads int
 }
 
 // RankProblems groups the open, unsuppressed Findings by content. It returns one Problem per group, most urgent first.
 func RankProblems(findings []candorv1alpha1.Finding, now time.Time) []Problem {
-	groups := map[string][]Problem{}
-	for i := range findings {
-		f := &findings[i]
-		if verify.IsOpen(f.Status.VerificationOutcome) && !meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionSuppressed) {
-			key := contentKey(f)
-			groups[key] = append(groups[key], newProblem(f, now))
+	return GroupProblems(RankFindings(findings, now, func(f *candorv1alpha1.Finding) []*Record { return ListRecords(f, nil) }), now)
+}
+
+// GroupProblems is like RankProblems for a result of RankFindings.
+func GroupProblems(ranked []*Problem, now time.Time) []Problem {
+	problems, positions := []Problem{}, map[string]int{}
+	for _, p := range ranked {
+		if p.State() != candorv1alpha1.FindingOpen {
+			continue
+		}
+		i, isListed := positions[contentKey(p.finding)]
+		switch {
+		case !isListed:
+			positions[contentKey(p.finding)] = len(problems)
+			problems = append(problems, *p)
+		case p.Namespace != problems[i].Namespace || p.Workload != problems[i].Workload:
+			problems[i].OtherWorkloads = AddName(problems[i].OtherWorkloads, p.Namespace+"/"+p.Workload)
 		}
 	}
-	problems := make([]Problem, 0, len(groups))
-	for _, group := range groups {
-		slices.SortFunc(group, compareProblems)
-		first := group[0]
-		for _, other := range group[1:] {
-			if other.Namespace != first.Namespace || other.Workload != first.Workload {
-				first.OtherWorkloads = append(first.OtherWorkloads, other.Namespace+"/"+other.Workload)
-			}
-		}
-		slices.Sort(first.OtherWorkloads)
-		first.OtherWorkloads = slices.Compact(first.OtherWorkloads)
-		first.Reason = describeUrgency(first, now)
-		problems = append(problems, first)
+	for i := range problems {
+		problems[i].Reason = problems[i].Describe(now)
 	}
-	slices.SortFunc(problems, compareProblems)
 	return problems
 }
 
@@ -110,33 +110,34 @@ func trueFirst(a, b bool) int {
 	}
 }
 
-func compareProblems(a, b Problem) int {
-	deadline := func(p Problem) int64 {
+func compareProblems(a, b *Problem) int {
+	deadline := func(p *Problem) int64 {
 		if p.DueTime.IsZero() {
 			return 1<<63 - 1
 		}
 		return p.DueTime.Unix()
 	}
 	return cmp.Or(
-		trueFirst(len(a.Exploited) > 0, len(b.Exploited) > 0),
-		trueFirst(a.IsOverdue, b.IsOverdue),
-		cmp.Compare(findings.RankOf(string(b.Severity)), findings.RankOf(string(a.Severity))),
+		a.urgency.compare(b.urgency),
 		cmp.Compare(b.EPSSPercentile, a.EPSSPercentile),
 		trueFirst(a.Fixable > 0, b.Fixable > 0),
-		cmp.Compare(len(b.OtherWorkloads), len(a.OtherWorkloads)),
+		cmp.Compare(b.workloads, a.workloads),
 		cmp.Compare(deadline(a), deadline(b)),
 		a.finding.Status.FirstSeenTime.Compare(b.finding.Status.FirstSeenTime.Time),
 		cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Finding, b.Finding),
 	)
 }
 
-// describeUrgency returns the value of Problem.Reason, such as "overdue by 5d; 1 high; 1 fixable".
-func describeUrgency(p Problem, now time.Time) string {
+// Describe explains the Problem's position in the ranking, such as "overdue by 5d; 1 high; 1 fixable".
+func (p *Problem) Describe(now time.Time) string {
+	if p.State() != candorv1alpha1.FindingOpen {
+		return p.finding.Spec.Summary
+	}
 	parts := describeDeadline(p, now)
 	if p.EPSSPercentile > 0 && len(p.Exploited) == 0 {
 		parts = append(parts, fmt.Sprintf("EPSS percentile %d", p.EPSSPercentile))
 	}
-	parts = append(parts, describeEntries(p.finding)...)
+	parts = append(parts, DescribeEntries(p.finding)...)
 	if others := len(p.OtherWorkloads); others > 0 {
 		parts = append(parts, fmt.Sprintf("also in %s", findings.FormatCount(others, "other workload")))
 	}
@@ -147,7 +148,7 @@ func describeUrgency(p Problem, now time.Time) string {
 }
 
 // describeDeadline returns the known exploit and the deadline. If the deadline is that of other IDs, the text says so.
-func describeDeadline(p Problem, now time.Time) []string {
+func describeDeadline(p *Problem, now time.Time) []string {
 	var parts []string
 	subject := ""
 	if len(p.Exploited) > 0 {
@@ -166,12 +167,12 @@ func describeDeadline(p Problem, now time.Time) []string {
 	return parts
 }
 
-// describeEntries counts the distinct, unsuppressed IDs. If they are not vulnerabilities, it also describes the first one.
-func describeEntries(f *candorv1alpha1.Finding) []string {
+// DescribeEntries counts the distinct, unsuppressed IDs. If they are not vulnerabilities, it also describes the first one.
+func DescribeEntries(f *candorv1alpha1.Finding) []string {
 	const maxBytes = 80
 	evidence := cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{})
 	if f.Spec.Source.Provider == coverage.Provider && len(evidence.Top) > 0 {
-		return []string{"not scanned: " + evidence.Top[0].ID}
+		return []string{"not scanned: " + NameCause(coverage.Cause(evidence.Top[0].ID))}
 	}
 	counts, fixable := findings.Brief(evidence), int(evidence.Fixable)
 	if h := f.Spec.History; h != nil && h.Omitted == 0 && HasPackages(f) {

@@ -15,6 +15,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/deadline"
 	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
@@ -33,6 +34,9 @@ type Record struct {
 	Exploit         *candorv1alpha1.ExploitedVulnerability
 	IsExploited     bool
 	IsVulnerability bool
+	// IsLastKnown is true for the vulnerabilities that a Finding had when it became stale. Nothing shows that they are gone, so they count
+	// as open although they have an Outcome.
+	IsLastKnown bool
 
 	// due is Deadline.Due. Suppressed IDs have no Deadline, but keep the due time that they had before the suppression.
 	due time.Time
@@ -57,6 +61,14 @@ func ListRecords(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPoli
 	return ListRecordsAt(f, policies, time.Time{})
 }
 
+// ListGovernedRecords is like ListRecordsAt with the policies of a whole cluster.
+func ListGovernedRecords(f *candorv1alpha1.Finding, policies policy.Set, at time.Time) []*Record {
+	if len(f.Status.Deadlines) > 0 {
+		return ListRecordsAt(f, nil, at)
+	}
+	return ListRecordsAt(f, policies.For(findings.IdentityOf(f)), at)
+}
+
 // ListRecordsAt returns what ListRecords would have returned at an earlier time. The zero time means now.
 func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPolicy, at time.Time) []*Record {
 	outcome, h := outcomeOf(f), f.Spec.History
@@ -70,7 +82,7 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 	}
 	isFromScanner := isScanner(f.Spec.Source.Provider)
 	var records []*Record
-	add := func(ids []string, stored *candorv1alpha1.EntryDates) {
+	add := func(ids []string, stored *candorv1alpha1.EntryDates, isLatest bool) {
 		dates := *stored
 		if isLater(dates.FirstSeenTime) {
 			return
@@ -82,6 +94,7 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 		if dates.Outcome == "" && !verify.IsOpen(outcome) {
 			dates.Outcome, dates.ClosedTime = outcome, cmp.Or(f.Status.LastChangeTime, dates.FirstSeenTime)
 		}
+		isLastKnown := isLatest && isStale(f) && dates.Outcome == candorv1alpha1.OutcomeStale && !isLater(dates.ClosedTime)
 		UseUTC(&dates)
 		if !at.IsZero() {
 			dates = rewind(dates, at)
@@ -98,7 +111,7 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 			}
 			last = &Record{
 				Finding: f, IDs: ids[i : i+1], EntryDates: stored, Rank: findings.RankOf(string(dates.Severity)), Exploit: exploit,
-				IsExploited: exploit != nil, IsVulnerability: isVulnerability,
+				IsExploited: exploit != nil, IsVulnerability: isVulnerability, IsLastKnown: isLastKnown && isVulnerability,
 			}
 			last.setDeadline(policies, at)
 			records = append(records, last)
@@ -106,16 +119,23 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 	}
 	if h == nil {
 		for _, item := range listStoredItems(f) {
-			add([]string{item.ID}, &item.EntryDates)
+			add([]string{item.ID}, &item.EntryDates, true)
 		}
 		return records
 	}
-	for _, groups := range [][]candorv1alpha1.EntryGroup{h.Open, h.Closed} {
-		for i := range groups {
-			add(history.SplitIDs(groups[i].IDs), &groups[i].EntryDates)
-		}
+	for i := range h.Open {
+		add(history.SplitIDs(h.Open[i].IDs), &h.Open[i].EntryDates, true)
+	}
+	for i := range h.Closed {
+		wasClosedLast := len(h.Open) == 0 && h.Closed[i].ClosedTime.Equal(&h.Closed[0].ClosedTime)
+		add(history.SplitIDs(h.Closed[i].IDs), &h.Closed[i].EntryDates, wasClosedLast)
 	}
 	return records
+}
+
+// isStale reports whether a Finding's problems are neither confirmed nor known to be gone. A signal ends by becoming stale.
+func isStale(f *candorv1alpha1.Finding) bool {
+	return outcomeOf(f) == candorv1alpha1.OutcomeStale && !f.Spec.WasResolved && f.Spec.Source.Provider != findings.ProviderWebhook
 }
 
 // UseUTC converts the times from which deadlines are computed. In the user's time zone, a day can have 23 or 25 hours. Records need no
@@ -183,7 +203,7 @@ func (r *Record) setDeadline(policies []candorv1alpha1.SignalPolicy, at time.Tim
 	}
 	period := deadline.PeriodForItem(policies, f, item)
 	// The stored time of an ID that was closed later can reflect later changes, so it is only the second choice.
-	canRecompute := r.Outcome == "" && isRecorded
+	canRecompute := r.IsCurrent() && isRecorded
 	if !r.DueTime.IsZero() && !canRecompute {
 		period = deadline.Period{Start: cmp.Or(period.Start, item.DeadlineStart()), Due: r.DueTime.UTC()}
 	}
@@ -230,6 +250,14 @@ func (r *Record) State(now time.Time) RecordState {
 	}
 }
 
+// IsCurrent reports whether the IDs are still reported or are last known, whether or not they are suppressed.
+func (r *Record) IsCurrent() bool { return r.Outcome == "" || r.IsLastKnown }
+
+// IsOpenVulnerability reports whether the IDs are current, unsuppressed vulnerabilities.
+func (r *Record) IsOpenVulnerability() bool {
+	return r.IsVulnerability && r.IsCurrent() && !r.Suppressed
+}
+
 // IsFixed reports whether a scan proved that the IDs are gone.
 func (r *Record) IsFixed() bool { return r.Outcome == candorv1alpha1.OutcomeResolved }
 
@@ -240,11 +268,11 @@ func (r *Record) TimeToFix() time.Duration {
 
 // IsPresentDuring reports whether the IDs were reported at any time from start to end, whether or not they were suppressed.
 func (r *Record) IsPresentDuring(start, end time.Time) bool {
-	return !r.FirstSeenTime.After(end) && (r.Outcome == "" || !r.ClosedTime.Time.Before(start))
+	return !r.FirstSeenTime.After(end) && (r.IsCurrent() || !r.ClosedTime.Time.Before(start))
 }
 
 func (r *Record) isPresentAt(t time.Time) bool {
-	return !r.FirstSeenTime.After(t) && (r.Outcome == "" || r.ClosedTime.After(t))
+	return !r.FirstSeenTime.After(t) && (r.IsCurrent() || r.ClosedTime.After(t))
 }
 
 func (r *Record) isSuppressedAt(t time.Time) bool { return r.Suppressed && !r.SuppressionTime.After(t) }
@@ -274,7 +302,7 @@ func isWithin(t, start, end time.Time) bool { return !t.Before(start) && !t.Afte
 // CompareRecords sorts open IDs first, then suppressed and closed ones. Within each, it sorts by known exploits, severity and age.
 func CompareRecords(a, b *Record) int {
 	return cmp.Or(
-		trueFirst(a.Outcome == "", b.Outcome == ""), b.ClosedTime.Compare(a.ClosedTime.Time), trueFirst(!a.Suppressed, !b.Suppressed),
+		trueFirst(a.IsCurrent(), b.IsCurrent()), b.ClosedTime.Compare(a.ClosedTime.Time), trueFirst(!a.Suppressed, !b.Suppressed),
 		trueFirst(a.IsExploited, b.IsExploited), cmp.Compare(b.Rank, a.Rank), a.FirstSeenTime.Compare(b.FirstSeenTime.Time),
 	)
 }

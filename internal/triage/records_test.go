@@ -66,9 +66,9 @@ func TestSummarize_CountsTheStateAtTheEndAndTheRecentChanges(t *testing.T) {
 	)
 	s := Summarize(records, Window{daysFromNoon(-31).Time, daysFromNoon(-7).Time, noon})
 	g.Expect(s.Days[31].Open).To(Equal(Counts{findings.High: 2, findings.Critical: 1}))
-	g.Expect(s.Totals).To(Equal(Totals{Open: Tally{3, 2}, New: Tally{2, 2}, Fixed: Tally{1, 1}, Overdue: Tally{2, 2}}))
+	g.Expect(s.Totals).To(Equal(Totals{Open: Tally{3, 2, 3}, New: Tally{2, 2, 2}, Fixed: Tally{1, 1, 1}, Overdue: Tally{2, 2, 2}}))
 	g.Expect(s.Days).To(HaveLen(32))
-	for daysAgo, open := range map[int]int{31: 0, 30: 4, 27: 4, 26: 2, 12: 3, 4: 3, 3: 3, 2: 3, 0: 3} {
+	for daysAgo, open := range map[int]int{31: 0, 30: 4, 27: 4, 26: 2, 12: 3, 4: 4, 3: 4, 2: 3, 0: 3} {
 		g.Expect(s.Days[31-daysAgo].Open.Total()).To(Equal(open), "%d days ago", daysAgo)
 	}
 	g.Expect(s.FixTimes).To(Equal([]FixTime{
@@ -77,7 +77,7 @@ func TestSummarize_CountsTheStateAtTheEndAndTheRecentChanges(t *testing.T) {
 	}))
 
 	past := Summarize(records, Window{daysFromNoon(-25).Time, daysFromNoon(-25).Time, daysFromNoon(-15).Time})
-	g.Expect(past.Totals).To(Equal(Totals{Open: Tally{2, 1}, Overdue: Tally{2, 1}}))
+	g.Expect(past.Totals).To(Equal(Totals{Open: Tally{2, 1, 2}, Overdue: Tally{2, 1, 2}}))
 }
 
 func detailsOf(t *testing.T, cluster string, list ...candorv1alpha1.Finding) (all []*Detail) {
@@ -94,8 +94,8 @@ func detailsOf(t *testing.T, cluster string, list ...candorv1alpha1.Finding) (al
 func TestListVulnerabilities_CountsAContainerOnceInEachCluster(t *testing.T) {
 	g, web := NewWithT(t), newFinding("web", "HIGH", scanned(-5, high("A"), critical("B")))
 	otherScanner := newFinding("web", "HIGH", scanned(-9, high("A")))
-	all, tally := ListVulnerabilities(slices.Concat(detailsOf(t, "eu", web, otherScanner), detailsOf(t, "us", otherScanner)))
-	g.Expect(tally).To(Equal(Tally{2, 2}))
+	all, tally := ListVulnerabilities(slices.Concat(detailsOf(t, "eu", web, otherScanner), detailsOf(t, "us", otherScanner)), noon)
+	g.Expect(tally).To(Equal(Tally{2, 2, 3}))
 	g.Expect(all).To(HaveExactElements(
 		And(HaveField("ID", "B"), HaveField("Containers", 1)),
 		And(HaveField("ID", "A"), HaveField("Containers", 2), HaveField("DueTime", daysFromNoon(1).Time)),
@@ -118,7 +118,7 @@ func TestListActions_ListsAnUpgradeOnceForAllImages(t *testing.T) {
 	}
 	NewWithT(t).Expect(ListActions(details, noon)).To(HaveExactElements(
 		And(HaveField("Step.Packages", []string{"shell"}), HaveField("Vulnerabilities", ConsistOf(HaveField("IsExploited", true)))),
-		And(HaveField("Step.TargetVersion", "1.10-1"), HaveField("Tally", Tally{2, 2}), HaveField("Images", []string{"api", "web"})),
+		And(HaveField("Step.TargetVersion", "1.10-1"), HaveField("Tally", Tally{2, 2, 2}), HaveField("Images", []string{"api", "web"})),
 	))
 }
 
@@ -126,14 +126,14 @@ func TestRecordedDeadlinesNeedNoPolicyAndDescribeTheirOwnIDs(t *testing.T) {
 	g, f := NewWithT(t), newFinding("web", "HIGH", withExploits("B"), scanned(-20, high("A")), scanned(-1, high("A"), high("B")))
 	f.Status.Deadlines = []candorv1alpha1.AppliedDeadlines{{Deadlines: candorv1alpha1.Deadlines{HighDays: 10}}}
 	f.Status.DueTime = daysFromNoon(-10)
-	g.Expect(Window{End: noon}.Count(ListRecords(&f, nil), "overdue")).To(Equal(Tally{1, 1}))
+	g.Expect(Window{End: noon}.Count(ListRecords(&f, nil), "overdue")).To(Equal(Tally{1, 1, 1}))
 	g.Expect(RankProblems([]candorv1alpha1.Finding{f}, noon)[0].Reason).To(HavePrefix("exploited: B; others overdue by 10d; 2 high"))
 }
 
 func TestListVulnerabilities_ClaimsNoFixWithoutVersions(t *testing.T) {
 	scan, signal := newFinding("web", "HIGH", scanned(-1, high("CVE-2"))), newFinding("api", "HIGH", scanned(-1, high("CVE-1")))
 	signal.Spec.Source.Provider = findings.ProviderWebhook
-	all, _ := ListVulnerabilities(detailsOf(t, "", scan, signal))
+	all, _ := ListVulnerabilities(detailsOf(t, "", scan, signal), noon)
 	NewWithT(t).Expect(all).To(HaveExactElements(HaveField("HasFix", true), HaveField("HasFix", false)))
 }
 
@@ -148,8 +148,8 @@ func suppressed(day int, entries ...findings.Entry) findingOption {
 func TestSummarize_ALaterSuppressionDoesNotChangeAPeriod(t *testing.T) {
 	g, f := NewWithT(t), newFinding("web", "HIGH", scanned(-30, high("A")), suppressed(-5, high("A")))
 	past, current := summarizeDays(f, -31, -10), summarizeDays(f, -31, 0)
-	g.Expect(past.Totals).To(Equal(Totals{Open: Tally{1, 1}, New: Tally{1, 1}, Overdue: Tally{1, 1}}))
-	g.Expect(current.Totals).To(Equal(Totals{Suppressed: Tally{1, 1}}))
+	g.Expect(past.Totals).To(Equal(Totals{Open: Tally{1, 1, 1}, New: Tally{1, 1, 1}, Overdue: Tally{1, 1, 1}}))
+	g.Expect(current.Totals).To(Equal(Totals{Suppressed: Tally{1, 1, 1}}))
 }
 
 func TestSummarize_SuppressedIDsDoNotShortenTheTimeToFix(t *testing.T) {
@@ -174,4 +174,49 @@ func TestSummarize_WaitingForAFixIsNotLate(t *testing.T) {
 	p.Spec.Deadlines = &candorv1alpha1.Deadlines{HighDays: 10, StartWhen: candorv1alpha1.DeadlineStartFixAvailable}
 	s := Summarize(ListRecords(&f, []candorv1alpha1.SignalPolicy{*p}), Window{daysFromNoon(-31).Time, noon, noon})
 	g.Expect(s.FixTimes[0]).To(And(HaveField("Median", 29*24*time.Hour), HaveField("OnTime", 1), HaveField("IsLate()", false)))
+}
+
+func TestSummarize_AScannerOutageIsNoProgress(t *testing.T) {
+	g, f := NewWithT(t), newFinding("web", "HIGH", withExploits("A"), scanned(-30, high("A"), high("B"), high("C")), scanned(-25, high("A"), high("B")))
+	f.Status.Deadlines = []candorv1alpha1.AppliedDeadlines{{Deadlines: candorv1alpha1.Deadlines{HighDays: 10}}}
+	before := summarizeDays(f, -31, 0)
+	f.Spec.Observed, f.Status.LastChangeTime = candorv1alpha1.OutcomeStale, daysFromNoon(-2)
+	after := summarizeDays(f, -31, 0)
+	g.Expect([]Tally{after.Open, after.Exploited, after.Overdue, after.Fixed}).To(Equal([]Tally{before.Open, before.Exploited, before.Overdue, before.Fixed}))
+	g.Expect([]Tally{after.LastKnown, after.OfLastKnown.Exploited}).To(Equal([]Tally{{2, 1, 2}, {1, 1, 1}}))
+	g.Expect(after.Days[28:30]).To(HaveExactElements(
+		And(HaveField("LastKnown", 0), HaveField("Total()", 2)), And(HaveField("LastKnown", 2), HaveField("Total()", 2))))
+
+	f.Spec.Observed = candorv1alpha1.OutcomeWorkloadGone
+	g.Expect(summarizeDays(f, -31, 0).Open).To(BeZero())
+	f.Spec.Observed, f.Spec.Source.Provider = candorv1alpha1.OutcomeStale, findings.ProviderWebhook
+	g.Expect(summarizeDays(f, -31, 0).Open).To(BeZero(), "a signal ends by becoming stale")
+}
+
+func TestAnIDThatOneScanLacksIsLastKnownOnlyIfItsFindingIsStale(t *testing.T) {
+	lacking := func(day int, entries ...findings.Entry) findingOption {
+		return scannedWith(day, history.Scan{Entries: entries, Unsuppressed: entries, Close: scans.CloseAs(candorv1alpha1.OutcomeStale)})
+	}
+	g, f := NewWithT(t), newFinding("web", "HIGH", scanned(-30, high("A"), high("B")), lacking(-20, high("B")))
+	g.Expect(summarizeDays(f, -31, 0).LastKnown).To(BeZero())
+	lacking(-5)(&f)
+	f.Spec.Observed = candorv1alpha1.OutcomeStale
+	g.Expect(summarizeDays(f, -31, 0).LastKnown).To(Equal(Tally{1, 1, 1}))
+}
+
+func TestFindingsAndVulnerabilitiesHaveTheSameOrder(t *testing.T) {
+	list := []candorv1alpha1.Finding{
+		newFinding("fresh-exploit", "CRITICAL", withExploits("X"), scanned(-40, high("A")), scanned(-1, high("A"), critical("X")), withEPSS(99)),
+		newFinding("late-exploit", "HIGH", withExploits("Y"), scanned(-20, high("Y"))),
+	}
+	var details []*Detail
+	for i := range list {
+		list[i].Status.Deadlines = []candorv1alpha1.AppliedDeadlines{{Deadlines: candorv1alpha1.Deadlines{HighDays: 10}}}
+		list[i].Status.DueTime = daysFromNoon(-10)
+		details = append(details, detailsOf(t, "", list[i])...)
+	}
+	g := NewWithT(t)
+	vulnerabilities, _ := ListVulnerabilities(details, noon)
+	g.Expect(vulnerabilities).To(HaveExactElements(HaveField("ID", "Y"), HaveField("ID", "X"), HaveField("ID", "A")))
+	g.Expect(RankProblems(list, noon)).To(HaveExactElements(HaveField("Finding", "late-exploit"), HaveField("Finding", "fresh-exploit")))
 }

@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 )
 
@@ -24,46 +25,50 @@ type FixedOccurrence struct {
 	Severity      candorv1alpha1.Severity `json:"severity"`
 	FirstSeenTime metav1.Time             `json:"firstSeenTime"`
 	FixedTime     metav1.Time             `json:"fixedTime"`
+	Owner         string                  `json:"owner,omitempty"`
 }
 
 // location identifies a container. The workload has the form KIND/NAME.
 type location struct{ namespace, workload, container string }
 
-// AddHistory sets FirstSeenTime in the occurrences that Search.Run returned. It returns the other containers in which the vulnerability was
-// fixed, and the reasons why either may be missing.
-func (q Query) AddHistory(occurrences []Occurrence, findings []candorv1alpha1.Finding) (fixed []FixedOccurrence, warnings []string) {
-	fixed, firstSeen := []FixedOccurrence{}, map[location]map[string]metav1.Time{}
+// AddHistory sets FirstSeenTime and IsSuppressed in the occurrences that Search.Run returned. It returns the other containers in which the
+// vulnerability was fixed, and the reasons why either may be missing.
+func (q Query) AddHistory(occurrences []Occurrence, list []candorv1alpha1.Finding) (fixed []FixedOccurrence, warnings []string) {
+	fixed, recorded := []FixedOccurrence{}, map[location]map[string]history.Item{}
 	for _, o := range occurrences {
-		firstSeen[location{o.Namespace, o.Workload, o.Container}] = map[string]metav1.Time{}
+		recorded[location{o.Namespace, o.Workload, o.Container}] = map[string]history.Item{}
 	}
 	var unlisted []candorv1alpha1.Finding
-	for i := range findings {
-		f := &findings[i]
+	for i := range list {
+		f := &list[i]
 		if outcomeOf(f) == candorv1alpha1.OutcomeReplaced { // the history continues in another Finding
 			continue
 		}
 		at := location{f.Namespace, f.Spec.Source.Kind + "/" + f.Spec.Source.Name, f.Spec.Source.Container}
-		open, times := history.OpenEntries(f.Spec.History), firstSeen[at]
+		open, items := history.OpenEntries(f.Spec.History), recorded[at]
 		for _, item := range open {
-			if known := times[item.ID]; times != nil && (known.IsZero() || item.FirstSeenTime.Before(&known)) {
-				times[item.ID] = item.FirstSeenTime
+			item.Suppressed = item.Suppressed || isSuppressed(f)
+			if known, isKnown := items[item.ID]; items != nil && (!isKnown || item.FirstSeenTime.Before(&known.FirstSeenTime)) {
+				items[item.ID] = item
 			}
 		}
-		if _, isOpen := q.findItem(open); isOpen {
+		left := q.In(findings.IdentityOf(f), cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{}).Artifact)
+		if _, isOpen := left.findItem(open); isOpen {
 			continue
 		}
-		if last, isClosed := q.findItem(history.ClosedEntries(f.Spec.History)); last.IsFixed() {
+		if last, isClosed := left.findItem(history.ClosedEntries(f.Spec.History)); last.IsFixed() {
 			fixed = append(fixed, FixedOccurrence{
-				"", last.ID, at.namespace, at.workload, at.container, f.Name, last.Severity, last.FirstSeenTime, last.ClosedTime,
+				"", last.ID, at.namespace, at.workload, at.container, f.Name, last.Severity, last.FirstSeenTime, last.ClosedTime, f.Owner(),
 			})
-		} else if _, isSearched := SearchedReportTypes().ByProvider(f.Spec.Source.Provider); isSearched && !isClosed {
+		} else if isSearched(reportTypeOf(f)) && !isClosed {
 			unlisted = append(unlisted, *f)
 		}
 	}
 	for i, o := range occurrences {
-		occurrences[i].FirstSeenTime = firstSeen[location{o.Namespace, o.Workload, o.Container}][o.ID]
+		item := recorded[location{o.Namespace, o.Workload, o.Container}][o.ID]
+		occurrences[i].FirstSeenTime, occurrences[i].IsSuppressed = item.FirstSeenTime, item.Suppressed
 	}
-	fixed = slices.DeleteFunc(fixed, func(o FixedOccurrence) bool { return firstSeen[location{o.Namespace, o.Workload, o.Container}] != nil })
+	fixed = slices.DeleteFunc(fixed, func(o FixedOccurrence) bool { return recorded[location{o.Namespace, o.Workload, o.Container}] != nil })
 	slices.SortFunc(fixed, func(a, b FixedOccurrence) int {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Workload, b.Workload), cmp.Compare(a.Finding, b.Finding))
 	})

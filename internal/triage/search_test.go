@@ -83,28 +83,42 @@ func fill(s *Search, resources []any) (list []candorv1alpha1.Finding) {
 	for _, resource := range resources {
 		switch r := resource.(type) {
 		case unlisted:
-			s.MarkUnlisted(string(r))
+			s.MarkListedIn(string(r), func(string) bool { return false })
 		case candorv1alpha1.Finding:
 			list = append(list, r)
 		case *corev1.Pod:
-			s.AddPod(r)
+			s.Add(NewPodPart(r))
 		case *unstructured.Unstructured:
 			types := SearchedReportTypes()
 			if i := slices.IndexFunc(types, func(t findings.ReportType) bool { return t.Kind == r.GroupVersionKind() }); i >= 0 {
-				s.AddReport(types[i], r)
+				s.Add(NewReportPart(types[i], r))
 			} else {
-				s.AddObject(r)
+				s.Add(NewObjectPart(r))
 			}
 		}
 	}
 	return list
 }
 
-func search(t *testing.T, id string, resources ...any) (found, warnings []string) {
+func runSearch(t *testing.T, q Query, s *Search, list []candorv1alpha1.Finding) Result {
+	NewWithT(t).Expect(s.Prepare(t.Context(), list, scanTime)).To(Succeed())
+	return s.Run(q, func(string, string) bool { return true })
+}
+
+// search returns the matches, and the warnings of both the search and its basis.
+func search(t *testing.T, text string, resources ...any) (found, warnings []string) {
 	t.Helper()
-	s := NewSearch(ParseQuery(id))
-	occurrences, warnings, err := s.Run(t.Context(), ParseQuery(id), fill(s, resources), scanTime)
-	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	s, q := NewSearch(), ParseQuery(text)
+	s.Keep = q.Keep()
+	result := runSearch(t, q, s, fill(s, resources))
+	occurrences, warnings := result.Occurrences, result.Warnings
+	basis := readBasis(t, resources...)
+	for _, c := range basis.Unscanned() {
+		warnings = append(warnings, fmt.Sprintf("%s in namespace %s, container %s: %s", c.Workload(), c.Namespace, c.Container.Container, c.Remedy))
+	}
+	if len(basis.Stale) > 0 {
+		warnings = append(warnings, basis.DescribeStale())
+	}
 	for _, o := range occurrences {
 		found = append(found, strings.TrimSpace(strings.Join([]string{o.Workload, o.Container, o.Package, o.Installed}, " ")))
 	}
@@ -189,7 +203,12 @@ func TestSearch(t *testing.T) {
 		"a Finding during a rollout": {
 			[]any{rs("web-1", 3), rs("web-2", 1), newReport("ReplicaSet", "web-2"), newFindingWithEntry("trivy", 1, xz)}, []string{inFinding}, true,
 		},
-		"a stale Finding":                   {[]any{newFindingWithEntry("trivy", 1, xz, markStale)}, nil, true},
+		"a stale Finding": {[]any{newFindingWithEntry("trivy", 1, xz, markStale)}, []string{inFinding}, true},
+		"a stale Finding whose image is scanned elsewhere": {
+			[]any{rs("web-1", 1), newPod("web-1-a", "ReplicaSet/web-1", "a"), newReport("StatefulSet", "db", xz), newFindingWithEntry("trivy", 1, xz, markStale)},
+			[]string{inReport, "StatefulSet/db app xz 1.0.0"},
+			true,
+		},
 		"a truncated Finding":               {[]any{newFindingWithEntry("policyreport", 30, other)}, nil, true},
 		"a truncated Finding with a report": {[]any{clean, newFindingWithEntry("trivy", 30, other)}, nil, false},
 		"an exploit in a truncated Finding": {
@@ -217,11 +236,11 @@ func TestSearchAcceptsIDsAsTheyAreTyped(t *testing.T) {
 }
 
 func TestTheNumberOfWarningsIsLimited(t *testing.T) {
-	var pods []any
+	var idle []any
 	for i := range maxGaps + 2 {
-		pods = append(pods, newPod(fmt.Sprint("db-", i), fmt.Sprint("StatefulSet/db-", i), "a"))
+		idle = append(idle, newRevision("StatefulSet", fmt.Sprint("db-", i), "", 0))
 	}
-	_, warnings := search(t, xz, pods...)
+	_, warnings := search(t, xz, idle...)
 	NewWithT(t).Expect(warnings[maxGaps:]).To(Equal([]string{"2 more containers could not be fully searched."}))
 }
 
@@ -234,6 +253,33 @@ func TestSearchFindsPackagesImagesAndWorkloads(t *testing.T) {
 		found, _ := search(t, query, db, newReport("Deployment", "web", xz))
 		NewWithT(t).Expect(found).To(Equal(want), query)
 	}
+}
+
+func TestEveryWordMustMatch(t *testing.T) {
+	const parser, tls = "CVE-2025-70011", "CVE-2026-70012"
+	report := func(namespace, name, version string) any {
+		return builder.VulnerabilityReport(namespace, "StatefulSet", name, "app", []any{
+			builder.PackageVulnerability(parser, "HIGH", "maven", "org.acme:Parser-core", version, ""),
+			builder.PackageVulnerability(tls, "HIGH", "deb", "libtls", "3.0.9-1", ""),
+			builder.PackageVulnerability("GHSA-jqwq-x6h5-x525", "HIGH", "npm", "left", "1.0.0", ""),
+		})
+	}
+	resources := []any{report("billing", "ledger", "4.18.1"), report("shop", "cart", "4.21.0")}
+	for text, want := range map[string]int{
+		"parser 4.18": 1, "4.18 PARSER": 1, "parser 4.19": 0, "cart parser": 1, "billing": 3, "billing cart": 0, "billing, cart": 6,
+		"70012": 2, "CVE-2026": 2, "cve-2026-": 2, tls + " shop": 1, tls + " " + parser + " shop": 2, tls + " parser": 0, "nginx:1.27 libtls": 2,
+		"jq": 0, "jqwq": 2,
+	} {
+		found, _ := search(t, text, resources...)
+		NewWithT(t).Expect(found).To(HaveLen(want), text)
+	}
+}
+
+func TestAStaleFindingAnswersWithItsWholeHistory(t *testing.T) {
+	g, f := NewWithT(t), newFinding("web", "HIGH", scanned(-40, high("CVE-2025-70001"), high(xz)), scanned(-35, high(xz), high("CVE-2025-70002")))
+	f.Spec.Observed = candorv1alpha1.OutcomeStale
+	found := runSearch(t, ParseQuery("team-a"), NewSearch(), []candorv1alpha1.Finding{f}).Occurrences
+	g.Expect(found).To(And(HaveExactElements(HaveField("ID", xz), HaveField("ID", "CVE-2025-70002")), HaveEach(HaveField("IsLastKnown", true))))
 }
 
 func TestAFormerIDLeadsToTheCurrentOne(t *testing.T) {
@@ -261,7 +307,7 @@ func TestOnlyWellKnownIDsHaveAnAdvisoryURL(t *testing.T) {
 func TestSearchAcceptsSeveralIDsAndDigests(t *testing.T) {
 	db, digest := newPod("db-0", "StatefulSet/db", "a"), strings.Repeat("a", 64)
 	for text, want := range map[string]int{
-		"CVE-2020-0001 " + xz: 1, xz + "\nCVE-2020-0001": 1, "CVE-2020-0001 xz": 1, "CVE-2020-0001 CVE-2020-0002": 0,
+		"CVE-2020-0001 " + xz: 1, xz + "\nCVE-2020-0001": 1, "CVE-2020-0001, xz": 1, "CVE-2020-0001 xz": 0, "CVE-2020-0001 CVE-2020-0002": 0,
 		"sha256:" + digest: 1, "nginx@sha256:" + digest: 1, digest[:12]: 1, "aaa": 0, "sha256:" + strings.Repeat("b", 64): 0,
 	} {
 		found, _ := search(t, text, db, newReport("StatefulSet", "db", xz))
@@ -281,7 +327,7 @@ func TestSearchAcceptsTheSpellingsOfOtherTools(t *testing.T) {
 	for want, queries := range map[int][]string{
 		5: {
 			"docker.io/nginx:1.27", "docker.io/nginx", "index.docker.io/nginx", "registry-1.docker.io/library/nginx",
-			"deploy/web", "deployments.apps/web", "team-a/deploy/web",
+			"deploy/web", "deployments.apps/web", "team-a/deploy/web", "team-a",
 		},
 		2: {"pkg:npm/*"},
 		1: {
@@ -290,7 +336,7 @@ func TestSearchAcceptsTheSpellingsOfOtherTools(t *testing.T) {
 			"GHSA\u2212rxwq\u2212x6h5\u2212x525",
 		},
 		0: {
-			"docker.io/nginx:1.26", "quay.io/nginx", "sts/web", "team-b/deploy/web", "team-a", "curl@7.88.2", "ws@8.2", "pkg:pypi/ws",
+			"docker.io/nginx:1.26", "quay.io/nginx", "sts/web", "team-b/deploy/web", "curl@7.88.2", "ws@8.2", "pkg:pypi/ws",
 			"pkg:maven/org.other/snakeyaml", "CVE 2024 30940",
 		},
 	} {

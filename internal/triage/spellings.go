@@ -19,6 +19,8 @@ var (
 	dashes = regexp.MustCompile(`[\p{Pd}\x{2212}\x{AD}]`)
 	// looseCVE matches a CVE ID with any separators. Commas count, because they also separate the arguments of a command.
 	looseCVE = regexp.MustCompile(`(?i)\bCVE[^\pL\pN]*(\d{4})[^\pL\pN]+(\d{4,})`)
+	// startOfCVE matches what is too short to be a whole CVE ID, such as CVE-2026.
+	startOfCVE = regexp.MustCompile(`^CVE-(\d{4}(-\d{0,3})?)?$`)
 	// versionPrefix matches an epoch, or the prefix in v1.2.3 and go1.22.1.
 	versionPrefix = regexp.MustCompile(`^(\d+:|v|go)`)
 

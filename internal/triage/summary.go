@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"math/big"
 	"slices"
 	"sort"
 	"time"
@@ -31,10 +30,12 @@ func (c Counts) Total() (total int) {
 	return total
 }
 
-// Tally is the unit in which people count: distinct IDs, and the containers that have them.
+// Tally counts distinct IDs, and the containers that have them.
 type Tally struct {
 	Vulnerabilities int `json:"vulnerabilities"`
 	Containers      int `json:"containers"`
+	// Occurrences counts an ID once for each container. It is the unit of progress, because every fix changes it.
+	Occurrences int `json:"occurrences"`
 }
 
 // String returns a text such as "3 vulnerabilities in 70 containers".
@@ -46,66 +47,117 @@ func (t Tally) String() string {
 	return fmt.Sprintf("%d %s in %s", t.Vulnerabilities, noun, findings.FormatCount(t.Containers, "container"))
 }
 
-// Count counts the Records that are in a state. The Records of a container must be adjacent.
-func (w Window) Count(records []*Record, state string) Tally {
-	var last *Record
-	ids, containers := sets.New[string](), 0
-	for _, r := range records {
-		if !w.HasState(r, state) {
-			continue
-		}
-		if ids.Insert(r.IDs...); !r.IsInSameContainer(last) {
-			containers++
-		}
-		last = r
-	}
-	return Tally{len(ids), containers}
-}
+// State selects Records in a Window.
+type State string
 
-// HasState reports whether a Record is "open", "exploited", "overdue" or "suppressed" at the end of the Window, or is recently "new" or
-// "fixed". All Records have any other state.
-func (w Window) HasState(r *Record, state string) bool {
+// States. New and fixed refer to the recent part of the Window, and the others to its end.
+const (
+	StateAll        State = "all"
+	StateOpen       State = "open"
+	StateExploited  State = "exploited"
+	StateOverdue    State = "overdue"
+	StateLastKnown  State = "stale"
+	StateSuppressed State = "suppressed"
+	StateNew        State = "new"
+	StateFixed      State = "fixed"
+)
+
+// HasState reports whether a Record is in a state.
+func (w Window) HasState(r *Record, state State) bool {
 	switch state {
-	case "open":
+	case StateOpen:
 		return r.IsOpenAt(w.End)
-	case "exploited":
+	case StateExploited:
 		return r.IsExploited && r.IsOpenAt(w.End)
-	case "overdue":
+	case StateOverdue:
 		return r.IsOverdueAt(w.End)
-	case "suppressed":
-		return r.isPresentAt(w.End) && r.isSuppressedAt(w.End)
-	case "new":
+	case StateLastKnown:
+		return r.IsLastKnown && r.IsOpenAt(w.End)
+	case StateSuppressed:
+		return r.isSuppressedAt(w.End) && r.isPresentAt(w.End)
+	case StateNew:
 		return r.IsNewDuring(w.Recent, w.End)
-	case "fixed":
+	case StateFixed:
 		return r.IsFixedDuring(w.Recent, w.End)
 	default:
 		return true
 	}
 }
 
-// Totals counts the Records in each state of Window.HasState. Open includes Exploited and Overdue.
-type Totals struct{ Open, Exploited, Overdue, Suppressed, New, Fixed Tally }
+// Count counts the Records that are in a state. The Records of a container must be adjacent.
+func (w Window) Count(records []*Record, state State) Tally {
+	ids := sets.New[string]()
+	tally := w.count(records, state, func(r *Record) { ids.Insert(r.IDs...) })
+	tally.Vulnerabilities = len(ids)
+	return tally
+}
+
+// CountOccurrences is like Count without the distinct IDs, which take most of the time.
+func (w Window) CountOccurrences(records []*Record, state State) Tally {
+	return w.count(records, state, func(*Record) {})
+}
+
+func (w Window) count(records []*Record, state State, visit func(*Record)) Tally {
+	var tally Tally
+	var last *Record
+	for _, r := range records {
+		if !w.HasState(r, state) {
+			continue
+		}
+		if !r.IsInSameContainer(last) {
+			tally.Containers++
+		}
+		tally.Occurrences += len(r.IDs)
+		last = r
+		visit(r)
+	}
+	return tally
+}
+
+// Totals has a Tally for each State. Open includes Exploited, Overdue and LastKnown.
+type Totals struct{ Open, Exploited, Overdue, LastKnown, Suppressed, New, Fixed Tally }
 
 // Totals counts Records. Those of a container must be adjacent.
-func (w Window) Totals(records []*Record) Totals {
-	count := func(state string) Tally { return w.Count(records, state) }
-	return Totals{count("open"), count("exploited"), count("overdue"), count("suppressed"), count("new"), count("fixed")}
+func (w Window) Totals(records []*Record) Totals { return newTotals(records, w.Count) }
+
+// OccurrenceTotals is like Totals without the distinct IDs.
+func (w Window) OccurrenceTotals(records []*Record) Totals {
+	return newTotals(records, w.CountOccurrences)
+}
+
+func newTotals(records []*Record, count func([]*Record, State) Tally) Totals {
+	return Totals{
+		Open:       count(records, StateOpen),
+		Exploited:  count(records, StateExploited),
+		Overdue:    count(records, StateOverdue),
+		LastKnown:  count(records, StateLastKnown),
+		Suppressed: count(records, StateSuppressed),
+		New:        count(records, StateNew),
+		Fixed:      count(records, StateFixed),
+	}
 }
 
 // Summary describes a Window.
 type Summary struct {
 	Totals
+	// OfLastKnown counts only the last known vulnerabilities.
+	OfLastKnown Totals
 	// Days has a sample for every 24 hours, oldest first. The last one is the end of the Window.
 	Days []Day
 	// FixTimes has an element for each severity with an ID in the Window, most severe first.
 	FixTimes []FixTime
 }
 
-// Day holds the numbers of distinct open IDs at a time. An ID counts with its highest severity.
+// Day holds the numbers of open occurrences at a time.
 type Day struct {
 	Time time.Time
-	Open Counts
+	// Open omits the occurrences that are only LastKnown.
+	Open      Counts
+	LastKnown int
 }
+
+// Total returns the number of all open occurrences.
+func (d Day) Total() int { return d.Open.Total() + d.LastKnown }
 
 // FixTime describes how fast the IDs of one severity were fixed. An ID counts once for each container.
 type FixTime struct {
@@ -125,43 +177,38 @@ func Summarize(records []*Record, w Window) Summary {
 		s.Days = append(s.Days, Day{Time: t})
 	}
 	slices.Reverse(s.Days)
-	type presence struct {
-		rank findings.Rank
-		days big.Int // a bit for each day on which the ID was open in any container
-	}
 	var byRank [len(Counts{})][]*Record
-	byID := map[string]*presence{}
+	var lastKnown []*Record
 	for _, r := range records {
 		if !r.IsPresentDuring(w.Start, w.End) {
 			continue
 		}
 		byRank[r.Rank] = append(byRank[r.Rank], r)
-		var days big.Int
-		first := sort.Search(len(s.Days), func(i int) bool { return !r.FirstSeenTime.After(s.Days[i].Time) })
-		for i := first; i < len(s.Days) && r.IsOpenAt(s.Days[i].Time); i++ {
-			days.SetBit(&days, i, 1)
+		if r.IsLastKnown {
+			lastKnown = append(lastKnown, r)
 		}
-		for _, id := range r.IDs {
-			p := byID[id]
-			if p == nil {
-				p = &presence{}
-				byID[id] = p
-			}
-			p.rank = max(p.rank, r.Rank)
-			p.days.Or(&p.days, &days)
-		}
+		addToDays(s.Days, r)
 	}
-	for _, p := range byID {
-		for i := range s.Days {
-			s.Days[i].Open[p.rank] += int(p.days.Bit(i))
-		}
-	}
+	s.OfLastKnown = w.Totals(lastKnown)
 	for _, sameRank := range slices.Backward(byRank[:]) {
 		if len(sameRank) > 0 {
 			s.FixTimes = append(s.FixTimes, measureFixTime(sameRank, w))
 		}
 	}
 	return s
+}
+
+// addToDays counts a Record on the days on which it was open.
+func addToDays(days []Day, r *Record) {
+	days = days[sort.Search(len(days), func(i int) bool { return !r.FirstSeenTime.After(days[i].Time) }):]
+	days = days[:sort.Search(len(days), func(i int) bool { return !r.IsOpenAt(days[i].Time) })]
+	for i := range days {
+		if r.IsLastKnown && !r.ClosedTime.After(days[i].Time) {
+			days[i].LastKnown += len(r.IDs)
+		} else {
+			days[i].Open[r.Rank] += len(r.IDs)
+		}
+	}
 }
 
 // measureFixTime requires at least one Record, and Records of the same rank.

@@ -135,11 +135,10 @@ func TestASearchShowsSinceWhenAndWhereAnIDWasFixed(t *testing.T) {
 		newFinding("huge", "HIGH", scanned(-30, high("other")), withOmittedIDs),
 	}
 	q := ParseQuery("2024-3094")
-	s := NewSearch(q)
-	s.AddReport(SearchedReportTypes()[0], newReport("Deployment", "returned-unselected", xz))
-	s.MarkUnlisted("Deployment")
-	occurrences, _, err := s.Run(t.Context(), q, findings, scanTime)
-	g.Expect(err).NotTo(HaveOccurred())
+	s := NewSearch()
+	s.Add(NewReportPart(SearchedReportTypes()[0], newReport("Deployment", "returned-unselected", xz)))
+	s.MarkListedIn("Deployment", func(string) bool { return false })
+	occurrences := runSearch(t, q, s, findings).Occurrences
 	fixed, warnings := q.AddHistory(occurrences, findings)
 	since := map[string]metav1.Time{}
 	for _, o := range occurrences {
@@ -149,7 +148,7 @@ func TestASearchShowsSinceWhenAndWhereAnIDWasFixed(t *testing.T) {
 		"Deployment/open": daysFromNoon(-30), "Deployment/returned": daysFromNoon(-2), "Deployment/returned-unselected": {},
 	}))
 	g.Expect(fixed).To(HaveExactElements(
-		FixedOccurrence{"", xz, "team-a", "Deployment/patched", "app", "patched", "HIGH", daysFromNoon(-30), daysFromNoon(-20)},
-		FixedOccurrence{"", xz, "team-a", "Deployment/resolved", "app", "resolved", "HIGH", daysFromNoon(-30), daysFromNoon(-3)}))
+		FixedOccurrence{"", xz, "team-a", "Deployment/patched", "app", "patched", "HIGH", daysFromNoon(-30), daysFromNoon(-20), ""},
+		FixedOccurrence{"", xz, "team-a", "Deployment/resolved", "app", "resolved", "HIGH", daysFromNoon(-30), daysFromNoon(-3), ""}))
 	g.Expect(warnings).To(HaveExactElements(ContainSubstring("Finding team-a/huge is at its size limit, and omits 12 open IDs")))
 }

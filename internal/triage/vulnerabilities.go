@@ -19,15 +19,15 @@ type Vulnerability struct {
 	Rank                              findings.Rank
 	FirstSeenTime, DueTime, FixedTime time.Time
 	IsExploited, HasFix               bool
-	Containers                        int
-	Packages                          []string
+	// LastKnown is the number of those Containers in which the vulnerability is only last known.
+	Containers, LastKnown int
+	Packages              []string
 
 	last *Record
 }
 
-// ListVulnerabilities returns the IDs of the details, sorted by known exploits, severity and number of containers. The details of a
-// container must be adjacent.
-func ListVulnerabilities(details []*Detail) ([]*Vulnerability, Tally) {
+// ListVulnerabilities returns the IDs of the details, most urgent first. The details of a container must be adjacent.
+func ListVulnerabilities(details []*Detail, now time.Time) ([]*Vulnerability, Tally) {
 	var all []*Vulnerability
 	byID, containers := map[string]*Vulnerability{}, 0
 	for i, d := range details {
@@ -42,10 +42,13 @@ func ListVulnerabilities(details []*Detail) ([]*Vulnerability, Tally) {
 		v.add(d)
 	}
 	slices.SortFunc(all, func(a, b *Vulnerability) int {
-		return cmp.Or(
-			trueFirst(a.IsExploited, b.IsExploited), cmp.Compare(b.Rank, a.Rank), cmp.Compare(b.Containers, a.Containers), cmp.Compare(b.ID, a.ID))
+		return cmp.Or(a.urgency(now).compare(b.urgency(now)), cmp.Compare(b.Containers, a.Containers), cmp.Compare(b.ID, a.ID))
 	})
-	return all, Tally{len(all), containers}
+	tally := Tally{Vulnerabilities: len(all), Containers: containers}
+	for _, v := range all {
+		tally.Occurrences += v.Containers
+	}
+	return all, tally
 }
 
 func (v *Vulnerability) add(d *Detail) {
@@ -53,7 +56,7 @@ func (v *Vulnerability) add(d *Detail) {
 	if d.FirstSeenTime.Time.Before(v.FirstSeenTime) {
 		v.FirstSeenTime = d.FirstSeenTime.Time
 	}
-	if due := d.Deadline.Due; d.Outcome == "" && !due.IsZero() && (v.DueTime.IsZero() || due.Before(v.DueTime)) {
+	if due := d.Deadline.Due; d.IsCurrent() && !due.IsZero() && (v.DueTime.IsZero() || due.Before(v.DueTime)) {
 		v.DueTime = due
 	}
 	if d.IsFixed() && d.ClosedTime.After(v.FixedTime) {
@@ -64,6 +67,9 @@ func (v *Vulnerability) add(d *Detail) {
 	}
 	if !d.IsInSameContainer(v.last) {
 		v.Containers, v.last = v.Containers+1, d.Record
+		if d.IsLastKnown {
+			v.LastKnown++
+		}
 	}
 }
 

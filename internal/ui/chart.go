@@ -12,7 +12,7 @@ import (
 	"github.com/candor-dev/candor/internal/triage"
 )
 
-// chart is a stacked chart of open vulnerabilities. A day is one unit wide, and a vulnerability is one unit high.
+// chart is a stacked chart of open occurrences. A day is one unit wide, and an occurrence is one unit high.
 type chart struct {
 	Width, Height int
 	// Bands starts with the most severe, which is at the bottom.
@@ -24,10 +24,24 @@ type chart struct {
 }
 
 type band struct {
-	Rank findings.Rank
-	Path string
+	// Class is the CSS class for the band's color.
+	Label, Class, Path string
 	// Last is the count on the last day.
-	Last int
+	Last  int
+	count func(triage.Day) int
+}
+
+// Count returns the band's height on a day.
+func (b band) Count(d triage.Day) int { return b.count(d) }
+
+// listBands returns the bands without their paths, from the bottom to the top.
+func listBands() []band {
+	var bands []band
+	for _, rank := range []findings.Rank{findings.Critical, findings.High, findings.Medium, findings.Low, findings.Unknown} {
+		label := severityOf(rank)
+		bands = append(bands, band{Label: label, Class: strings.ToLower(label), count: func(d triage.Day) int { return d.Open[rank] }})
+	}
+	return append(bands, band{Label: "Last known", Class: "stale", count: func(d triage.Day) int { return d.LastKnown }})
 }
 
 type tick struct{ Position, Label, Anchor string }
@@ -42,7 +56,7 @@ type column struct {
 func newChart(days []triage.Day) *chart {
 	highest := 0
 	for _, d := range days {
-		highest = max(highest, d.Open.Total())
+		highest = max(highest, d.Total())
 	}
 	if highest == 0 {
 		return nil
@@ -59,15 +73,16 @@ func newChart(days []triage.Day) *chart {
 		}
 	}
 	below := make([]int, len(days))
-	for rank := findings.Critical; rank >= findings.Unknown; rank-- {
-		if slices.ContainsFunc(days, func(d triage.Day) bool { return d.Open[rank] > 0 }) {
-			c.Bands = append(c.Bands, band{rank, c.stack(days, rank, below), days[len(days)-1].Open[rank]})
+	for _, b := range listBands() {
+		if slices.ContainsFunc(days, func(d triage.Day) bool { return b.count(d) > 0 }) {
+			b.Path, b.Last = c.stack(days, b, below), b.count(days[len(days)-1])
+			c.Bands = append(c.Bands, b)
 		}
 	}
 	for i, d := range slices.Backward(days) {
-		title := fmt.Sprintf("%s: %s open", formatDate(d.Time), formatNumber(d.Open.Total()))
+		title := fmt.Sprintf("%s: %s open", formatDate(d.Time), formatNumber(d.Total()))
 		for _, b := range c.Bands {
-			title += fmt.Sprintf("\n%s: %s", severityOf(b.Rank), formatNumber(d.Open[b.Rank]))
+			title += fmt.Sprintf("\n%s: %s", b.Label, formatNumber(b.count(d)))
 		}
 		c.Columns = append(c.Columns, column{i, title})
 		if (len(days)-1-i)%7 == 0 {
@@ -77,16 +92,16 @@ func newChart(days []triage.Day) *chart {
 	return c
 }
 
-// stack returns the SVG path of one severity on top of the counts in below, and adds the severity to those counts.
-func (c *chart) stack(days []triage.Day, rank findings.Rank, below []int) string {
+// stack returns the SVG path of a band on top of the counts in below, and adds the band to those counts.
+func (c *chart) stack(days []triage.Day, b band, below []int) string {
 	var path strings.Builder
 	fmt.Fprintf(&path, "M0 %d", c.Height-below[0])
 	for i, d := range days {
-		fmt.Fprintf(&path, "V%dH%d", c.Height-below[i]-d.Open[rank], i+1)
+		fmt.Fprintf(&path, "V%dH%d", c.Height-below[i]-b.count(d), i+1)
 	}
 	for i, d := range slices.Backward(days) {
 		fmt.Fprintf(&path, "V%dH%d", c.Height-below[i], i)
-		below[i] += d.Open[rank]
+		below[i] += b.count(d)
 	}
 	return path.String() + "Z"
 }

@@ -4,6 +4,7 @@
 package ui
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"time"
@@ -33,8 +34,9 @@ type clusterState struct {
 	// findings is the number of Findings read so far.
 	findings int
 	endTime  time.Time
-	// user is set only on the shared page.
-	user User
+	// user and isBehind are set only on the shared page.
+	user     User
+	isBehind bool
 }
 
 // cluster reads a Source in the background, so that no page waits for it.
@@ -75,16 +77,19 @@ func (c *cluster) refresh(ctx context.Context, age time.Duration) {
 
 func (c *cluster) read(ctx context.Context) {
 	snapshot, err := c.source.Read(ctx, func(n int) { c.update(func(s *clusterState) { s.findings = n }) })
+	var x *index
+	if err == nil {
+		x, err = indexFindings(c.source.Context(), snapshot).withoutReports(ctx)
+	}
 	if err != nil {
 		c.update(func(s *clusterState) { s.err, s.phase, s.endTime = err, idle, c.clock.Now() })
 		return
 	}
-	x := newIndex(ctx, c.source.Context(), snapshot)
 	c.update(func(s *clusterState) { s.index, s.err, s.phase = x, nil, readingReports })
-	x = x.withReports(ctx, c.source)
+	full, err := x.readReports(ctx, c.source)
 	c.update(func(s *clusterState) {
 		if ctx.Err() == nil {
-			s.index, s.phase, s.endTime = x, idle, c.clock.Now()
+			s.index, s.err, s.phase, s.endTime = cmp.Or(full, x), err, idle, c.clock.Now()
 		}
 	})
 }

@@ -11,6 +11,7 @@ import (
 	"maps"
 	"path"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -43,7 +44,7 @@ func (e *Export) WriteCSV(w io.Writer) error {
 	out := csv.NewWriter(w)
 	out.UseCRLF = true
 	_ = out.Write(csvHeader) // Error returns the errors of all writes
-	notes := map[string]string{"Missing data": strings.Join(e.Missing, " "), "Coverage at export": e.describeBasis()}
+	notes := map[string]string{"Missing data": strings.Join(slices.Concat(e.Missing, e.Notes), " "), "Coverage at export": e.describeBasis()}
 	write := func(row map[string]string) {
 		maps.Copy(row, notes)
 		row["Period start (UTC)"], row["Period end (UTC)"], notes = formatCellTime(e.Start), formatCellTime(e.End), nil
@@ -62,8 +63,11 @@ func (e *Export) WriteCSV(w io.Writer) error {
 			write(e.describe(d, cmp.Or(current[occurrenceOf(d)], d)))
 		}
 	}
+	for _, o := range e.unrecorded {
+		write(e.describeUnrecorded(o))
+	}
 	if notes != nil {
-		write(map[string]string{"Cluster": e.view.indexes[0].context, "Namespace": e.view.indexes[0].Namespace})
+		write(map[string]string{"Cluster": e.view.indexes[0].context, "Namespace": e.view.indexes[0].Namespace()})
 	}
 	out.Flush()
 	return out.Error()
@@ -125,10 +129,27 @@ func (e *Export) describe(d, today *triage.Detail) map[string]string {
 	return row
 }
 
+// describeUnrecorded returns the cells for an occurrence that only a report lists.
+func (e *Export) describeUnrecorded(o triage.Occurrence) map[string]string {
+	advisory := e.view.Advisory(o.ID)
+	row := map[string]string{
+		"Cluster": cmp.Or(o.Cluster, e.view.indexes[0].context), "Namespace": o.Namespace, "Workload": o.Workload, "Container": o.Container,
+		"Vulnerability": o.ID, "Advisory": advisory.URL, "Severity": o.Severity, "Title at export": advisory.Title, "Owner at export": o.Owner,
+	}
+	today := map[string]string{"State": "NoFinding", "Image": o.Image, "Packages": strings.TrimSpace(o.Package + " " + o.Installed)}
+	if o.Fixed != "" {
+		today["Fixed in"] = o.Package + " " + o.Fixed
+	}
+	for column, text := range today {
+		row[column], row[column+" at export"] = text, text
+	}
+	return row
+}
+
 // describeToday returns the cells that the history does not record.
 func describeToday(d *triage.Detail) map[string]string {
-	image := d.ImageName()
-	if len(d.Entries) == 0 && d.Outcome != "" { // the Finding names the image that replaced the vulnerable one
+	image := d.Image.Name
+	if len(d.Entries) == 0 && !d.IsCurrent() { // the Finding names the image that replaced the vulnerable one
 		image = ""
 	}
 	return map[string]string{

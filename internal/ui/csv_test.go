@@ -42,6 +42,6 @@ func TestAnExportOfOneNamespaceSaysThatTheOthersAreMissing(t *testing.T) {
 		g := NewWithT(t)
 		export, err := NewExport(t.Context(), &fakeSource{findings: 1, namespace: "team-0"}, time.Time{}, time.Time{})
 		g.Expect(err).NotTo(HaveOccurred())
-		g.Expect(export.Missing).To(ContainElement(HavePrefix("Only namespace team-0 is included.")))
+		g.Expect(export.Notes).To(ContainElement(HavePrefix("Only namespace team-0 is included.")))
 	})
 }

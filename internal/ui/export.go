@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/triage"
@@ -26,6 +27,8 @@ type Export struct {
 	Start, End time.Time
 	// Missing lists the reasons why the data may be incomplete.
 	Missing []string
+	// Notes describes the scope, and the limits that every export has.
+	Notes []string
 	// Basis describes the time of the export.
 	Basis triage.Basis
 
@@ -34,12 +37,16 @@ type Export struct {
 	hasEnded bool
 	// details holds the IDs of all classes as they were at End.
 	details []*triage.Detail
+	// id, if set, is the only vulnerability. unrecorded then holds its occurrences that are in no Finding.
+	id         string
+	unrecorded []triage.Occurrence
 }
 
-// newExport covers the cluster, the namespace and the owner that query selects.
-func newExport(ctx context.Context, query url.Values, states []clusterState, since, until, now time.Time) (*Export, error) {
+// newExport covers the cluster, the namespace, the owner and the vulnerability that query selects.
+func newExport(ctx context.Context, query url.Values, states []clusterState, period triage.Period, now time.Time) (*Export, error) {
+	id := strings.TrimSpace(query.Get("id"))
 	query = url.Values{"cluster": {query.Get("cluster")}, "namespace": {query.Get("namespace")}, "owner": {query.Get("owner")}}
-	v, err := newView(page{title: "Vulnerability report", topics: imageTopics}, query, states, now)
+	v, err := newView(page{title: "Vulnerability report", topics: ExportTopics}, query, states, now)
 	if err != nil {
 		return nil, err
 	}
@@ -47,25 +54,42 @@ func newExport(ctx context.Context, query url.Values, states []clusterState, sin
 		return nil, errors.New("no cluster has been read yet")
 	}
 	v.IsStatic, v.Now = true, v.ReadTime()
-	e := &Export{view: v, Missing: slices.Concat(v.Failures, v.Gaps), Basis: v.Basis}
-	if err := e.setPeriod(since, until); err != nil {
+	e := &Export{view: v, Basis: v.Basis, id: id}
+	if err := e.setPeriod(period.Since, period.Until); err != nil {
 		return nil, err
 	}
-	for _, x := range v.indexes {
-		details := x.details
-		if e.hasEnded {
-			if details, err = x.listDetails(ctx, e.End); err != nil {
-				return nil, err
-			}
-		}
-		for _, d := range details {
-			if v.includes(d.Finding) && d.IsPresentDuring(e.Start, e.End) {
-				e.details = append(e.details, d)
-			}
-		}
+	if err := e.addDetails(ctx); err != nil {
+		return nil, err
+	}
+	if id != "" && !e.hasEnded {
+		e.unrecorded = v.removeRecorded(v.findOccurrences(id), e.details)
 	}
 	e.describeMissing()
+	e.describeScope()
 	return e, ctx.Err()
+}
+
+func (e *Export) addDetails(ctx context.Context) error {
+	v, hasID := e.view, matchID(e.id)
+	for _, x := range v.indexes {
+		byFinding := x.details
+		if e.hasEnded {
+			var err error
+			byFinding, err = x.planner.ListAllDetails(ctx, x.Findings, func(f *candorv1alpha1.Finding) []*triage.Record {
+				if !v.includes(f) {
+					return nil
+				}
+				return x.listRecords(f, e.End)
+			})
+			if err != nil {
+				return err
+			}
+		}
+		e.details = v.appendSelected(e.details, byFinding, func(d *triage.Detail) bool {
+			return d.IsPresentDuring(e.Start, e.End) && (e.id == "" || hasID(d))
+		})
+	}
+	return nil
 }
 
 func (e *Export) setPeriod(since, until time.Time) error {
@@ -94,31 +118,47 @@ func (e *Export) setPeriod(since, until time.Time) error {
 }
 
 func (e *Export) describeMissing() {
+	e.Missing = slices.Concat(e.view.Failures, e.view.Gaps, e.Missing)
 	for _, s := range e.view.states {
 		if isConnecting := s.index == nil && s.err == nil; isConnecting && (e.view.Cluster == "" || e.view.Cluster == s.context) {
 			e.Missing = append(e.Missing, fmt.Sprintf("Cluster %s has not been read yet.", s.context))
 		}
 	}
-	if namespace := e.view.indexes[0].Namespace; e.view.Namespace != "" {
-		e.Missing = append(e.Missing, fmt.Sprintf("Only namespace %s is included.", e.view.Namespace))
-	} else if namespace != "" {
-		e.Missing = append(e.Missing, fmt.Sprintf("Only namespace %s is included. To export all namespaces, add -A.", namespace))
-	} else if e.view.indexes[0].IsLimited {
-		e.Missing = append(e.Missing, "Only the namespaces in which you can list Findings are included.")
-	}
-	if e.view.Owner != "" {
-		e.Missing = append(e.Missing, fmt.Sprintf("Only one owner is included: %s.", describeOwner(triage.Owner(e.view.Owner))))
-	}
-	if !e.view.HasFindings() && e.view.HasAllNamespaces() && e.view.indexes[0].Ownership.Selected == "" {
+	isEmpty := !e.view.HasFindings() && len(e.Basis.Containers) == 0
+	if isEmpty && e.view.HasAllNamespaces() && e.view.indexes[0].Selector == "" {
 		e.Missing = append(e.Missing, "No Findings exist. Check that a scanner is running and that a policy selects its reports.")
 	}
-	if e.hasEnded || e.view.Now.Sub(e.Start) > defaultRetention { // the notes on a past period must not change either
-		e.Missing = append(e.Missing, "By default, Candor deletes a Finding 30 days after all of its entries were closed or its workload was "+
+	if e.view.IsBehind() {
+		e.Missing = append(e.Missing, "The cluster has changed since it was read. For current data, download the file again in a minute.")
+	}
+}
+
+func (e *Export) describeScope() {
+	v, first := e.view, e.view.indexes[0]
+	switch {
+	case v.Namespace != "":
+		e.Notes = append(e.Notes, fmt.Sprintf("Only namespace %s is included.", v.Namespace))
+	case first.IsLimited && v.IsShared():
+		e.Notes = append(e.Notes, "Only the namespaces in which you can list Findings are included.")
+	case first.IsLimited:
+		e.Notes = append(e.Notes, fmt.Sprintf("Only namespace %s is included. To export all namespaces, add -A.", strings.Join(first.Namespaces, ", ")))
+	}
+	if first.Selector != "" {
+		e.Notes = append(e.Notes, fmt.Sprintf("Only Findings with the labels %s are included.", first.Selector))
+	}
+	if v.Owner != "" {
+		e.Notes = append(e.Notes, fmt.Sprintf("Only one owner is included: %s.", describeOwner(triage.Owner(v.Owner))))
+	}
+	if e.id != "" {
+		e.Notes = append(e.Notes, fmt.Sprintf("Only %s is included.", e.id))
+	}
+	if e.hasEnded || v.Now.Sub(e.Start) > defaultRetention { // the notes on a past period must not change either
+		e.Notes = append(e.Notes, "By default, Candor deletes a Finding 30 days after all of its entries were closed or its workload was "+
 			"deleted. The vulnerabilities of deleted Findings are missing.")
 	}
-	e.Missing = append(e.Missing,
-		"Only vulnerabilities that a policy selects are included. Images, packages, titles and the details of exceptions are known only for "+
-			"the time of the export. The history keeps up to 8 earlier states of each vulnerability.",
+	e.Notes = append(e.Notes,
+		"Only vulnerabilities that a policy selects are included. Images, packages, titles, owners and the details of exceptions are known only "+
+			"for the time of the export. The history keeps up to 8 earlier states of each vulnerability.",
 		"If a Finding's history has reached its limit of about 5,000 IDs, earlier states and its oldest closed vulnerabilities are missing.",
 		"The time to fix omits the time under an exception.")
 }

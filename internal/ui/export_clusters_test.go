@@ -6,13 +6,15 @@ package ui
 import (
 	"context"
 	"time"
+
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 // NewExport returns the Export for one cluster.
 func NewExport(ctx context.Context, source Source, since, until time.Time) (*Export, error) {
-	part, err := ReadExportPart(ctx, source)
+	pages, err := ReadPages(ctx, source)
 	if err != nil {
 		return nil, err
 	}
-	return CombineExport(ctx, []ExportPart{part}, nil, since, until)
+	return CombineExport(ctx, []ExportPart{{pages.states[0].index}}, nil, triage.Period{Since: since, Until: until})
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/scans"
 )
@@ -91,7 +92,7 @@ func TestAFindingThatHasEndedGetsNoLaterDeadlines(t *testing.T) {
 	applyScan(&f, 20, "absent")
 	p := builder.Policy("shop", "default", []string{"trivy"})
 	p.Spec.Deadlines = &candorv1alpha1.Deadlines{HighDays: 10}
-	e, err := NewExport(t.Context(), &storedSource{snapshot: Snapshot{
+	e, err := NewExport(t.Context(), &storedSource{snapshot: load.Snapshot{
 		Time: march(40).Time, Findings: []candorv1alpha1.Finding{f}, Policies: policy.Set{Namespaced: []candorv1alpha1.SignalPolicy{*p}},
 	}}, time.Time{}, march(31).Time)
 	g.Expect(err).NotTo(HaveOccurred())

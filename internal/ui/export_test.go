@@ -20,22 +20,25 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/triage"
 )
 
 // storedSource returns the same Findings at each read, and a running pod without a report.
 type storedSource struct {
 	fakeSource
-	snapshot Snapshot
+	snapshot load.Snapshot
 }
 
-func (s *storedSource) Read(context.Context, func(int)) (*Snapshot, error) { return &s.snapshot, nil }
+func (s *storedSource) Read(context.Context, func(int)) (*load.Snapshot, error) {
+	return &s.snapshot, nil
+}
 
-func (s *storedSource) ReadReports(_ context.Context, _ *Snapshot, planner *triage.Planner) ([]string, error) {
-	planner.Search.AddPod(&corev1.Pod{
+func (s *storedSource) ReadReports(_ context.Context, _ *load.Snapshot, search *triage.Search) []string {
+	search.Add(triage.NewPodPart(&corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "vendor", Name: "erp"}, Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "app"}}},
-	})
-	return nil, nil
+	}))
+	return nil
 }
 
 func march(day int) metav1.Time {
@@ -61,11 +64,11 @@ func group(ids string, firstSeen int, change func(*candorv1alpha1.EntryDates)) c
 
 // exportMarch returns the columns and the part of the HTML file that describe the period.
 func exportMarch(t *testing.T, today int, list ...candorv1alpha1.Finding) (rows []string, period, html string) {
-	g, source := NewWithT(t), &storedSource{snapshot: Snapshot{Time: march(today).Time, Findings: list}}
+	g, source := NewWithT(t), &storedSource{snapshot: load.Snapshot{Time: march(today).Time, Findings: list}}
 	e, err := NewExport(t.Context(), source, march(2).Time, march(31).Time)
 	g.Expect(err).NotTo(HaveOccurred())
 	var table, page strings.Builder
-	g.Expect(errors.Join(e.WriteCSV(&table), e.WriteHTML(t.Context(), &page))).To(Succeed())
+	g.Expect(errors.Join(e.WriteCSV(&table), e.WriteHTML(&page))).To(Succeed())
 	records, err := csv.NewReader(strings.NewReader(table.String())).ReadAll()
 	g.Expect(err).NotTo(HaveOccurred())
 	for _, cells := range records[1:] {
@@ -120,14 +123,14 @@ func TestAnUnscannedContainerIsInBothExportsAndIsNoVulnerability(t *testing.T) {
 	rows, period, html := exportMarch(t, 33, newRecordedFinding("vendor", coverage.Provider, group(string(coverage.NeverScanned), 5, nil)))
 	g.Expect(rows).To(ConsistOf(MatchRegexp(`^test\|vendor\|Deployment/web\|{4}HIGH\|\|Overdue\|.*\|NeverScanned$`)))
 	g.Expect(period).To(And(ContainSubstring("record 1 container as not scanned"), ContainSubstring("Open vulnerabilities<strong>0<")))
-	g.Expect(html).To(And(ContainSubstring("vendor: 1 not scanned"), ContainSubstring("Containers not scanned in the period")))
+	g.Expect(html).To(And(ContainSubstring("Pod/erp"), ContainSubstring("Containers not scanned in the period")))
 }
 
 func TestAnUnscannedNamespaceDoesNotLookClean(t *testing.T) {
 	g, f := NewWithT(t), newRecordedFinding("vendor", coverage.Provider, group(string(coverage.NeverScanned), 5, nil))
 	f.Spec.Evidence.Top = []candorv1alpha1.Entry{{ID: string(coverage.NeverScanned), Severity: "HIGH"}}
-	for want, list := range map[string][]candorv1alpha1.Finding{"No policy selects namespace vendor": nil, "not scanned: NeverScanned": {f}} {
-		e, err := NewExport(t.Context(), &storedSource{snapshot: Snapshot{Time: march(9).Time, Findings: list}}, time.Time{}, time.Time{})
+	for want, list := range map[string][]candorv1alpha1.Finding{"No policy selects namespace vendor": nil, "not scanned: NoReport": {f}} {
+		e, err := NewExport(t.Context(), &storedSource{snapshot: load.Snapshot{Time: march(9).Time, Findings: list}}, time.Time{}, time.Time{})
 		g.Expect(err).NotTo(HaveOccurred())
 		_, html, err := renderPage(t.Context(), "", url.Values{"namespace": {"vendor"}}, e.view.states, march(9).Time)
 		g.Expect(string(html), err).To(And(ContainSubstring("0 of 1 container is scanned."), ContainSubstring(want)))

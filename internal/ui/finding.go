@@ -26,8 +26,9 @@ const (
 
 type findingPage struct {
 	problemRow
-	Finding *candorv1alpha1.Finding
-	Steps   []triage.Step
+	Finding  *candorv1alpha1.Finding
+	ScanTime time.Time
+	Steps    []triage.Step
 	// Timeline starts with the latest change.
 	Timeline              []timelineRow
 	Plan                  plan
@@ -86,22 +87,24 @@ func (v *view) describeFinding(ctx context.Context, x *index, problem *triage.Pr
 		Rules: x.Rules.In(f.Namespace),
 	}
 	if f.Spec.Observed == candorv1alpha1.OutcomeReplaced {
-		history.Others = x.listOpen(f.Namespace)
+		history.Others = slices.DeleteFunc(slices.Clone(x.Findings), func(other candorv1alpha1.Finding) bool { return other.Namespace != f.Namespace })
 	}
 	p.Steps = history.Steps(v.Now)
 	for _, e := range slices.Backward(triage.Timeline(f)) {
 		named := min(len(e.IDs), maxTimelineIDs)
 		p.Timeline = append(p.Timeline, timelineRow{e, e.IDs[:named], len(e.IDs) - named})
 	}
-	details := slices.DeleteFunc(slices.Clone(x.details), func(d *triage.Detail) bool { return d.Finding != f })
-	if len(details) > 0 {
+	var details []*triage.Detail
+	if i := slices.IndexFunc(x.details, func(details []*triage.Detail) bool { return details[0].Finding == f }); i >= 0 {
+		details = slices.Clone(x.details[i])
+		p.ScanTime = details[0].Image.ScanTime
 		chosen := details[max(slices.IndexFunc(details, func(d *triage.Detail) bool { return d.ID == v.query.Get("suppress") }), 0)]
 		if chosen.IsOpenAt(v.Now) {
 			p.SuppressID, p.Command = chosen.ID, formatSuppressCommand(x.context, chosen)
 		}
 	}
 	details = slices.DeleteFunc(details, func(d *triage.Detail) bool {
-		return !v.matches(d.ID, describePackages(d.Entries), string(d.State(v.Now)))
+		return !v.filter.InText(string(d.State(v.Now))).MatchesDetail(d)
 	})
 	p.Entries = paginate(v, details, pageSize, v.newDetailRow)
 	return p
@@ -116,17 +119,6 @@ func (v *view) newDetailRow(d *triage.Detail) detailRow {
 		row.SuppressURL = row.Location.URL + "&suppress=" + url.QueryEscape(d.ID) + "#suppress"
 	}
 	return row
-}
-
-// Hidden returns the parameters that the form for searching the entries must keep.
-func (v *view) Hidden() map[string]string {
-	hidden := map[string]string{}
-	for _, name := range []string{"name", "in", "cluster", "namespace"} {
-		if value := v.query.Get(name); value != "" {
-			hidden[name] = value
-		}
-	}
-	return hidden
 }
 
 func formatSuppressCommand(context string, d *triage.Detail) string {

@@ -21,18 +21,14 @@ var findingStates = []option{
 	{"exploited", "Exploited"},
 	{"overdue", "Overdue"},
 	{"suppressed", "Suppressed"},
+	{"stale", "Stale"},
 	{"closed", "Closed or stale"},
 	{"all", "All"},
 }
 
 func buildFindings(_ context.Context, v *view) (any, error) {
 	var selected []inCluster[*triage.Problem]
-	matching := map[*candorv1alpha1.Finding]bool{}
-	if v.Search != "" {
-		for _, d := range v.selectDetails(func(d *triage.Detail) bool { return (d.Outcome == "" || v.State == "all") && v.matchesDetail(d) }) {
-			matching[d.Finding] = true
-		}
-	}
+	matching := v.findMatchingFindings(func(d *triage.Detail) bool { return d.IsCurrent() || v.State == "all" })
 	for _, x := range v.indexes {
 		for _, p := range x.ranked {
 			if v.includesFinding(p, matching[p.Resource()]) {
@@ -54,6 +50,22 @@ func buildFindings(_ context.Context, v *view) (any, error) {
 	return paginate(v, selected, pageSize, v.newProblemRow), err
 }
 
+// findMatchingFindings returns the Findings in which the search matches one of the included IDs. The result is empty without a search.
+func (v *view) findMatchingFindings(includes func(*triage.Detail) bool) map[*candorv1alpha1.Finding]bool {
+	matching, matches := map[*candorv1alpha1.Finding]bool{}, v.matchSearch()
+	if v.filter.IsEmpty() {
+		return matching
+	}
+	for _, x := range v.indexes {
+		for _, details := range x.details {
+			if slices.ContainsFunc(details, func(d *triage.Detail) bool { return includes(d) && matches(d) }) {
+				matching[details[0].Finding] = true
+			}
+		}
+	}
+	return matching
+}
+
 func (v *view) includesFinding(p *triage.Problem, hasMatchingID bool) bool {
 	isOpen, isSuppressed := p.State() == candorv1alpha1.FindingOpen, p.State() == candorv1alpha1.FindingSuppressed
 	hasState := true
@@ -66,10 +78,21 @@ func (v *view) includesFinding(p *triage.Problem, hasMatchingID bool) bool {
 		hasState = isOpen && p.IsOverdue
 	case "suppressed":
 		hasState = isSuppressed
+	case "stale":
+		hasState = p.State() == candorv1alpha1.FindingState(candorv1alpha1.OutcomeStale)
 	case "closed":
 		hasState = !isOpen && !isSuppressed
 	}
 	f := p.Resource()
 	return hasState && v.includes(f) && v.includesRank(findings.RankOf(string(p.Severity))) && v.includesFix(p.Fixable > 0) &&
-		(hasMatchingID || v.matches(p.Workload, p.Namespace, p.Finding, f.Spec.Source.Container, f.Spec.Source.Provider, triage.ImageOf(f)))
+		(hasMatchingID || v.matchesFinding(f))
+}
+
+// matchesFinding reports whether the search matches f regardless of its entries.
+func (v *view) matchesFinding(f *candorv1alpha1.Finding) bool {
+	if v.filter.IsEmpty() {
+		return true
+	}
+	image := cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{}).Artifact
+	return v.filter.In(findings.IdentityOf(f), image).InText(f.Name, f.Spec.Source.Provider).IsMatched()
 }

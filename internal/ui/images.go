@@ -23,7 +23,7 @@ const (
 )
 
 type imageRow struct {
-	*triage.RunningImage
+	*triage.Image
 	Locations []location
 	// Others is the number of Findings that Locations omits, and OthersURL lists all of them.
 	Others    int
@@ -56,29 +56,24 @@ type update struct {
 	PullRequest link
 }
 
-func buildImages(ctx context.Context, v *view) (any, error) { return v.listImages(ctx), nil }
-
-func (v *view) listImages(ctx context.Context) paged[imageRow] {
+func buildImages(ctx context.Context, v *view) (any, error) {
 	images := triage.ListImages(v.listOpen())
 	if v.Search != "" {
-		matching := map[*candorv1alpha1.Finding]bool{}
-		for _, d := range v.listOpen() {
-			matching[d.Finding] = matching[d.Finding] || v.matchesDetail(d)
-		}
-		images = slices.DeleteFunc(images, func(i *triage.RunningImage) bool {
-			return !v.matches(i.Digest) && !slices.ContainsFunc(i.Findings, func(d *triage.Detail) bool { return matching[d.Finding] })
+		matching := v.findMatchingFindings(func(d *triage.Detail) bool { return d.IsOpenVulnerability() })
+		images = slices.DeleteFunc(images, func(i *triage.Image) bool {
+			return !slices.ContainsFunc(i.Containers, func(d *triage.Detail) bool { return matching[d.Finding] })
 		})
 	}
-	return paginate(v, images, imagesPerPage, func(i *triage.RunningImage) imageRow { return v.newImageRow(ctx, i) })
+	return paginate(v, images, imagesPerPage, func(i *triage.Image) imageRow { return v.newImageRow(ctx, i) }), nil
 }
 
-func (v *view) newImageRow(ctx context.Context, i *triage.RunningImage) imageRow {
-	first := i.Findings[0]
-	row := imageRow{RunningImage: i, Plan: newPlan(ctx, v.indexOf(first.Record), first.Finding), OthersURL: v.URL("findings", "q", i.Name)}
+func (v *view) newImageRow(ctx context.Context, i *triage.Image) imageRow {
+	first := i.Containers[0]
+	row := imageRow{Image: i, Plan: newPlan(ctx, v.indexOf(first.Record), first.Finding), OthersURL: v.URL("findings", "q", i.Name)}
 	if omitted := len(row.Plan.Steps) - maxImageSteps; omitted > 0 {
 		row.Plan.Steps, row.Plan.Omitted = row.Plan.Steps[:maxImageSteps], row.Plan.Omitted+omitted
 	}
-	for _, d := range i.Findings {
+	for _, d := range i.Containers {
 		x := v.indexOf(d.Record)
 		if len(row.Locations) < maxImageFindings {
 			row.Locations = append(row.Locations, v.locate(x, d.Finding))
@@ -87,7 +82,7 @@ func (v *view) newImageRow(ctx context.Context, i *triage.RunningImage) imageRow
 			row.Update = u
 		}
 	}
-	row.Others = len(i.Findings) - len(row.Locations)
+	row.Others = len(i.Containers) - len(row.Locations)
 	return row
 }
 

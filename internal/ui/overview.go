@@ -4,7 +4,6 @@
 package ui
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -27,7 +26,7 @@ type overview struct {
 	triage.Summary
 	// Recently says when the changes happened, such as "this week".
 	Recently string
-	// OpenBefore is the number of open vulnerabilities when the recent changes began.
+	// OpenBefore is the number of open occurrences when the recent changes began. It is zero if the history is shorter.
 	OpenBefore   int
 	Chart        *chart
 	FixTimes     []fixTimeRow
@@ -37,8 +36,7 @@ type overview struct {
 type overviewPage struct {
 	overview
 	todoSection
-	Namespaces []namespaceRow
-	Owners     ownerTable
+	Tables []totalsTable
 }
 
 // todoSection is the body of the template "todo".
@@ -57,16 +55,6 @@ type actionRow struct {
 	Proposals []string
 }
 
-type namespaceRow struct {
-	link
-	Cluster string
-	triage.Totals
-	// Unscanned is the number of containers that are not scanned now.
-	Unscanned int
-	// LacksDeadlines is true if Overdue may be too low.
-	LacksDeadlines bool
-}
-
 type problemRow struct {
 	*triage.Problem
 	Location location
@@ -74,7 +62,7 @@ type problemRow struct {
 	Image    string
 }
 
-// reason is a part of Problem.Reason.
+// reason is a part of the result of Problem.Describe.
 type reason struct {
 	Text     string
 	IsUrgent bool
@@ -106,7 +94,7 @@ func buildOverview(_ context.Context, v *view) (any, error) {
 }
 
 func (v *view) computeOverview() overviewPage {
-	records, w := recordsOf(v.selectDetails(isVulnerability)), v.window()
+	records, w := v.listRecords(), v.window()
 	first := w.Recent
 	for _, r := range records {
 		if r.FirstSeenTime.Time.Before(first) {
@@ -116,8 +104,20 @@ func (v *view) computeOverview() overviewPage {
 	if first.After(w.Start) { // Candor has no data about earlier days
 		w.Start = first
 	}
-	owners := ownerTable{v.listOwners(records, w, v.Basis), len(v.Basis.Unknown) == 0}
-	return overviewPage{summarize(records, w, "this week"), todoSection{v.listTodo()}, v.listNamespaces(records, w, v.Basis), owners}
+	return overviewPage{summarize(records, w, "this week"), todoSection{v.listTodo()}, v.listTotalsTables(records, w)}
+}
+
+// listRecords returns the Records of the selected vulnerabilities, sorted by container.
+func (v *view) listRecords() []*triage.Record {
+	var records []*triage.Record
+	for _, x := range v.indexes {
+		for _, details := range x.details {
+			if f := details[0].Finding; v.includes(f) {
+				records = append(records, x.recordsOf(f)...)
+			}
+		}
+	}
+	return slices.DeleteFunc(records, func(r *triage.Record) bool { return !r.IsVulnerability })
 }
 
 // recordsOf returns the distinct Records of the details, in their order.
@@ -139,8 +139,8 @@ func (v *view) listTodo() todo {
 	}
 	var problems []inCluster[*triage.Problem]
 	for _, x := range v.indexes {
-		ranked := triage.RankProblems(slices.DeleteFunc(v.listOpenFindings(x), func(f candorv1alpha1.Finding) bool {
-			return len(actions) > 0 && triage.HasPackages(&f)
+		ranked := triage.GroupProblems(slices.DeleteFunc(slices.Clone(x.ranked), func(p *triage.Problem) bool {
+			return !v.includes(p.Resource()) || len(actions) > 0 && triage.HasPackages(p.Resource())
 		}), x.Time)
 		for i := range ranked {
 			problems = append(problems, inCluster[*triage.Problem]{x, &ranked[i]})
@@ -153,41 +153,9 @@ func (v *view) listTodo() todo {
 	return t
 }
 
-// listNamespaces returns the totals of each namespace that has records or unscanned containers, most urgent first.
-func (v *view) listNamespaces(records []*triage.Record, w triage.Window, basis triage.Basis) []namespaceRow {
-	type place struct{ cluster, namespace string }
-	byPlace, unscanned := map[place][]*triage.Record{}, map[place]int{}
-	for _, c := range basis.Unscanned() {
-		unscanned[place{c.Cluster, c.Namespace}]++
-		byPlace[place{c.Cluster, c.Namespace}] = nil
-	}
-	for _, r := range records {
-		p := place{v.clusterOf(v.indexOf(r)), r.Finding.Namespace}
-		byPlace[p] = append(byPlace[p], r)
-	}
-	var rows []namespaceRow
-	for p, records := range byPlace {
-		rows = append(rows, namespaceRow{
-			link{p.namespace, v.URL("", "cluster", p.cluster, "namespace", p.namespace)},
-			p.cluster, w.Totals(records), unscanned[p],
-			len(records) > 0 && v.indexOf(records[0]).lacksDeadlines,
-		})
-	}
-	slices.SortFunc(rows, func(a, b namespaceRow) int {
-		return cmp.Or(compareTotals(a.Totals, b.Totals), cmp.Compare(a.Cluster, b.Cluster), cmp.Compare(a.Text, b.Text))
-	})
-	return rows
-}
-
-// compareTotals puts the most urgent totals first.
-func compareTotals(a, b triage.Totals) int {
-	return cmp.Or(b.Exploited.Vulnerabilities-a.Exploited.Vulnerabilities, b.Overdue.Vulnerabilities-a.Overdue.Vulnerabilities,
-		b.Open.Vulnerabilities-a.Open.Vulnerabilities)
-}
-
 func summarize(records []*triage.Record, w triage.Window, recently string) overview {
 	o := overview{Summary: triage.Summarize(records, w), Recently: recently}
-	o.Chart, o.OpenBefore = newChart(o.Days), triage.Window{End: w.Recent}.Count(records, "open").Vulnerabilities
+	o.Chart, o.OpenBefore = newChart(o.Days), triage.Window{End: w.Recent}.CountOccurrences(records, triage.StateOpen).Occurrences
 	for _, t := range o.Summary.FixTimes {
 		scale := max(t.Median, t.MinDeadline, time.Hour) * 5 / 4
 		o.HasDeadlines = o.HasDeadlines || t.MinDeadline > 0 || t.WithDeadline > 0
@@ -208,11 +176,11 @@ func (v *view) newProblemRow(p inCluster[*triage.Problem]) problemRow {
 	row := problemRow{Problem: p.item, Location: v.locate(p.index, f), Image: triage.ImageOf(f)}
 	urgent := 0 // the urgent reasons come first
 	for _, applies := range []bool{len(p.item.Exploited) > 0, p.item.IsOverdue} {
-		if applies && p.item.Reason != f.Spec.Summary {
+		if applies && p.item.State() == candorv1alpha1.FindingOpen {
 			urgent++
 		}
 	}
-	for i, text := range strings.Split(p.item.Reason, "; ") {
+	for i, text := range strings.Split(p.item.Describe(p.index.Time), "; ") {
 		row.Reasons = append(row.Reasons, reason{text, i < urgent})
 	}
 	return row

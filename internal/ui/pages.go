@@ -11,6 +11,8 @@ import (
 	"net/url"
 	"slices"
 	"time"
+
+	"github.com/candor-dev/candor/internal/load"
 )
 
 // page is one of the pages that the Server serves.
@@ -18,7 +20,7 @@ type page struct {
 	path, template, title string
 	// section is the path of the tab that the page belongs to.
 	section string
-	topics  []Topic
+	topics  []load.Topic
 	// states lists the values of the state filter, starting with the default.
 	states      []option
 	hasSeverity bool
@@ -32,13 +34,12 @@ type page struct {
 type option struct{ Value, Label string }
 
 var (
-	findingTopics = []Topic{TopicAccess, TopicFindings, TopicReports}
-	reportTopics  = []Topic{TopicAccess, TopicReports}
-	detailTopics  = []Topic{TopicAccess, TopicFindings, TopicExceptions, TopicReports}
-	imageTopics   = []Topic{TopicAccess, TopicFindings, TopicExceptions, TopicReports, TopicUpdates}
+	reportTopics  = []load.Topic{load.TopicAccess, load.TopicFindings, load.TopicReports}
+	findingTopics = slices.Concat(reportTopics, []load.Topic{load.TopicPolicies, load.TopicOmissions, load.TopicExploits})
+	detailTopics  = slices.Concat(findingTopics, []load.Topic{load.TopicExceptions})
 )
 
-const filterHint = "ID, package, image or workload"
+const filterHint = "ID, package, version, image or workload"
 
 var pages = []page{
 	{path: "", template: "overview", title: "Overview", topics: findingTopics, build: buildOverview},
@@ -52,7 +53,7 @@ var pages = []page{
 	},
 	{
 		path: "images", section: "images", template: "images", title: "Images", build: buildImages, searchHint: filterHint,
-		topics: imageTopics,
+		topics: ExportTopics,
 	},
 	{
 		path: "coverage", section: "coverage", template: "coverage", title: "Coverage", build: buildCoverage, topics: reportTopics,
@@ -61,16 +62,16 @@ var pages = []page{
 	{path: "search", section: "none", template: "search", title: "Search", topics: reportTopics, build: buildSearch},
 	{
 		path: "exceptions", section: "exceptions", template: "exceptions", title: "Exceptions", build: buildExceptions,
-		topics: []Topic{TopicAccess, TopicExceptions}, searchHint: "Name, ID or reason",
+		topics: []load.Topic{load.TopicAccess, load.TopicFindings, load.TopicExceptions}, searchHint: "Name, ID or reason",
 	},
 	{
 		path: "pipelines", section: "pipelines", template: "pipelines", title: "Pipelines", build: buildPipelines,
-		topics: []Topic{TopicPipelines}, searchHint: "Name or matcher",
+		topics: []load.Topic{load.TopicPipelines}, searchHint: "Name or matcher",
 	},
 	{path: "finding", section: "findings", template: "finding", title: "Finding", topics: detailTopics, build: buildFinding},
 	{
 		path: "vulnerability", section: "vulnerabilities", template: "vulnerability", title: "Vulnerability", topics: detailTopics,
-		build: buildVulnerability,
+		build: buildVulnerability, searchHint: "Workload, namespace, image or version",
 	},
 }
 

@@ -11,11 +11,12 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/load"
 )
 
 func TestFixFirstNamesAProposalThatRemovesTheActionsVulnerability(t *testing.T) {
 	for removed, want := range map[string]int{"CVE-2026-90000": 1, "CVE-2026-1": 0} {
-		overview, _ := renderChanged(t, func(s *Snapshot) {
+		overview, _ := renderChanged(t, func(s *load.Snapshot) {
 			f, u := &s.Findings[0], candorv1alpha1.ImageUpdate{}
 			entry := &f.Spec.Evidence.Top[0]
 			entry.Package, entry.InstalledVersion, entry.FixedVersion = "openssl", "3.0.0", "3.0.1"

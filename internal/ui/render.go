@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
 	"github.com/candor-dev/candor/internal/triage"
 )
@@ -33,6 +34,7 @@ var templates = sync.OnceValue(func() *template.Template {
 		"number": formatNumber, "count": formatCount, "date": formatDate, "time": formatTime, "days": formatDays, "age": triage.FormatAge,
 		"due": formatDue, "severity": severityOf, "words": splitWords, "join": strings.Join, "names": triage.FormatNames,
 		"packages": upgrade.DescribePackages, "endOfLife": upgrade.DescribeEndOfLife, "lower": strings.ToLower,
+		"cause": formatCause, "locate": locateContainer,
 		"shortNames": formatShortNames, "lastDay": func(expiration time.Time) time.Time { return expiration.Add(-time.Second) },
 	}).ParseFS(files, "templates/*.html"))
 })
@@ -116,6 +118,11 @@ func splitWords(name any) string {
 		words.WriteRune(r)
 	}
 	return words.String()
+}
+
+// formatCause returns a text such as "No report" for a coverage.Cause, or for the ID that stores one.
+func formatCause(cause any) string {
+	return strings.Replace(splitWords(triage.NameCause(coverage.Cause(fmt.Sprint(cause)))), " o s", " OS", 1)
 }
 
 // formatPercent returns part as a percentage of whole, for an SVG attribute. The result is 0% if whole is zero.

@@ -5,11 +5,11 @@ package ui
 
 import (
 	"cmp"
-	"context"
 	"crypto/sha256"
 	"encoding/base64"
 	"html/template"
 	"io"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -22,20 +22,14 @@ import (
 	"github.com/candor-dev/candor/internal/triage"
 )
 
-// maxSummaryRows is the number of exceptions that fit into the summary of the HTML export.
-const maxSummaryRows = 8
-
-// reportRow lists the IDs of a container that have the same dates, state and exceptions.
-type reportRow struct {
-	detailRow
-	IDs []string
-}
+// The printed report lists only the most urgent rows, because the CSV file has all of them.
+const maxReportVulnerabilities, maxReportRows = 100, 50
 
 // policyRow describes a policy. Only Name and Selection are known if the user cannot read the policy.
 type policyRow struct{ Name, Providers, Selection, Deadlines string }
 
 // WriteHTML writes a page that needs no other files.
-func (e *Export) WriteHTML(ctx context.Context, w io.Writer) error {
+func (e *Export) WriteHTML(w io.Writer) error {
 	style, err := files.ReadFile("assets/style.css")
 	if err != nil {
 		return err
@@ -57,24 +51,31 @@ func (e *Export) WriteHTML(ctx context.Context, w io.Writer) error {
 			others = append(others, d)
 		}
 	}
-	list, err := atEnd.listVulnerabilities(vulnerabilities)
+	list, err := atEnd.listVulnerabilities(vulnerabilities, maxReportVulnerabilities)
 	if err != nil {
 		return err
 	}
 	records, window := recordsOf(vulnerabilities), triage.Window{Start: e.Start, Recent: e.Start, End: e.End}
-	exceptions := v.listExceptions()
-	first := exceptions
-	first.Rows = first.Rows[:min(len(first.Rows), maxSummaryRows)]
+	tables := v.listTotalsTables(records, window)
+	for i := range tables {
+		tables[i].IsToday = e.hasEnded
+	}
+	otherIDs, _ := triage.ListVulnerabilities(others, e.End)
 	hash := sha256.Sum256(style)
 	content, err := render("report", map[string]any{
 		"View": v, "Export": e, "Style": template.CSS(style), "StyleHash": base64.StdEncoding.EncodeToString(hash[:]),
-		"Overview": with(atEnd, summarize(records, window, "in the period")), "Namespaces": v.listNamespaces(records, window, triage.Basis{}),
-		"UnscannedAtEnd": window.Count(recordsOf(unscanned), "open").Containers, "OthersAtEnd": window.Count(recordsOf(others), "open"),
-		"Policies": v.listPolicies(), "FirstExceptions": with(*v, first), "Exceptions": with(*v, exceptions), "Todo": with(*v, todoSection{v.listTodo()}),
-		"Coverage": v.listCoverage().Rows, "UnscannedNamespaces": v.listNamespaces(nil, window, v.Basis),
-		"Owners":          ownerTable{Rows: v.listOwners(records, window, triage.Basis{})},
-		"Vulnerabilities": with(atEnd, list), "Images": with(*v, v.listImages(ctx)),
-		"Rows": atEnd.listReportRows(vulnerabilities), "Unscanned": atEnd.listReportRows(unscanned), "Others": atEnd.listReportRows(others),
+		"Overview":        with(atEnd, summarize(records, window, "in the period")),
+		"Tables":          tables,
+		"UnscannedAtEnd":  window.Count(recordsOf(unscanned), triage.StateOpen).Containers,
+		"OthersAtEnd":     window.Count(recordsOf(others), triage.StateOpen),
+		"Policies":        v.listPolicies(),
+		"Exceptions":      with(*v, v.listExceptions(math.MaxInt32)),
+		"Todo":            with(*v, todoSection{v.listTodo()}),
+		"Coverage":        v.listCoverage(),
+		"Unscanned":       paginate(v, unscanned, maxReportRows, atEnd.newDetailRow),
+		"Others":          otherIDs,
+		"Vulnerabilities": with(atEnd, list),
+		"Images":          paginate(v, triage.ListImages(v.listOpen()), maxReportRows, func(i *triage.Image) *triage.Image { return i }),
 	})
 	if err == nil {
 		_, err = w.Write(content)
@@ -84,22 +85,6 @@ func (e *Export) WriteHTML(ctx context.Context, w io.Writer) error {
 
 // isUnscanned reports whether the ID is the cause why a container was not scanned.
 func isUnscanned(d *triage.Detail) bool { return d.Finding.Spec.Source.Provider == coverage.Provider }
-
-func (v *view) listReportRows(details []*triage.Detail) []reportRow {
-	var rows []reportRow
-	for i, d := range details {
-		if i == 0 || !haveSameRow(details[i-1], d) {
-			rows = append(rows, reportRow{detailRow: v.newDetailRow(d)})
-		}
-		rows[len(rows)-1].IDs = append(rows[len(rows)-1].IDs, d.ID)
-	}
-	return rows
-}
-
-func haveSameRow(a, b *triage.Detail) bool {
-	return a.Finding == b.Finding && triage.CompareRecords(a.Record, b.Record) == 0 && a.Outcome == b.Outcome &&
-		a.Deadline.Due.Equal(b.Deadline.Due) && slices.Equal(a.Decisions, b.Decisions)
-}
 
 // listPolicies returns the policies that apply in the exported namespaces.
 func (v *view) listPolicies() []policyRow {
@@ -112,7 +97,7 @@ func (v *view) listPolicies() []policyRow {
 			}
 		}
 		policies := x.Policies.All()
-		if namespace := cmp.Or(v.Namespace, x.Namespace); namespace != "" {
+		if namespace := cmp.Or(v.Namespace, x.Namespace()); namespace != "" {
 			policies = x.Policies.For(findings.Identity{Namespace: namespace})
 		}
 		for i := range policies {

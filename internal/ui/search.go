@@ -4,6 +4,7 @@
 package ui
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -13,11 +14,11 @@ import (
 
 type searchPage struct {
 	Tally           triage.Tally
+	Owners          shareList
 	Vulnerabilities paged[triage.Match]
 	Containers      paged[matchRow]
 	// Unscanned holds the matching containers that could not be searched.
-	Unscanned []triage.ContainerCoverage
-	Warnings  []string
+	Unscanned paged[triage.ContainerCoverage]
 	Hint      string
 }
 
@@ -26,50 +27,108 @@ type matchRow struct {
 	Location      location
 	Image         string
 	Packages, IDs []string
+	IsLastKnown   bool
 }
 
-func buildSearch(ctx context.Context, v *view) (any, error) {
-	q := triage.ParseQuery(v.Search)
-	if q.IsEmpty() {
+func buildSearch(_ context.Context, v *view) (any, error) {
+	if v.filter.IsEmpty() {
 		return searchPage{}, nil
 	}
-	occurrences, warnings, err := v.search(ctx, v.Search)
+	occurrences := v.search(v.filter)
 	matches, tally := triage.ListMatches(occurrences, v.Advisory)
+	unscanned := slices.DeleteFunc(v.Basis.Unscanned(), func(c triage.ContainerCoverage) bool { return !v.matchesContainer(c) })
 	return searchPage{
-		Tally: tally, Vulnerabilities: paginate(v, matches, pageSize, func(m triage.Match) triage.Match { return m }),
-		Containers: v.listMatchRows(occurrences), Warnings: warnings, Hint: q.DescribeNoMatch(),
-		Unscanned: slices.DeleteFunc(v.Basis.Unscanned(), func(c triage.ContainerCoverage) bool { return !q.MatchesText(c.Workload(), c.Image) }),
-	}, err
+		Tally: tally, Owners: v.listShares(locateOccurrences(occurrences)), Hint: v.filter.DescribeNoMatch(),
+		Vulnerabilities: paginate(v, matches, pageSize, func(m triage.Match) triage.Match { return m }),
+		Containers:      v.listMatchRows(occurrences),
+		Unscanned:       paginate(v, unscanned, pageSize, func(c triage.ContainerCoverage) triage.ContainerCoverage { return c }),
+	}, nil
 }
 
-// search runs the search of the cve command in the selected clusters and namespace.
-func (v *view) search(ctx context.Context, text string) (all []triage.Occurrence, warnings []string, err error) {
+// search runs the search of the cve command for the selected clusters, namespace and owner. Its warnings become Gaps of the page.
+func (v *view) search(q triage.Query) []triage.Occurrence {
+	var all []triage.Occurrence
 	for _, x := range v.indexes {
-		occurrences, gaps, err := x.planner.Search.Run(ctx, triage.ParseQuery(text).WithRenamedIDs(x.Findings), x.Findings, x.Time)
-		if err != nil {
-			return nil, nil, err
+		found := x.planner.Search.Run(q, func(namespace, workload string) bool {
+			return v.includesNamespace(namespace) && (v.Owner == "" || x.owners.Of(namespace, workload).MayBe(v.Owner))
+		})
+		x.owners.AddTo(found.Occurrences)
+		for i := range found.Occurrences {
+			found.Occurrences[i].Cluster = v.clusterOf(x)
 		}
-		for _, o := range x.owners.Select(occurrences) {
-			if o.Cluster = v.clusterOf(x); v.includesNamespace(o.Namespace) && x.owners.Of(o.Namespace, o.Workload).MayBe(v.Owner) {
-				all = append(all, o)
-			}
-		}
-		warnings = append(warnings, triage.InCluster(v.clusterOf(x), gaps)...)
+		all = append(all, found.Occurrences...)
+		v.Gaps = append(v.Gaps, triage.InCluster(v.clusterOf(x), found.Warnings)...)
 	}
-	return all, warnings, nil
+	return all
+}
+
+// splitByContainer returns the runs of sorted occurrences that are in one container.
+func splitByContainer(occurrences []triage.Occurrence) [][]triage.Occurrence {
+	var runs [][]triage.Occurrence
+	for start, end := 0, 0; start < len(occurrences); start = end {
+		for end < len(occurrences) && occurrences[end].IsInSameContainer(occurrences[start]) {
+			end++
+		}
+		runs = append(runs, occurrences[start:end])
+	}
+	return runs
+}
+
+func locateOccurrence(o triage.Occurrence) location {
+	return location{link{Text: o.Workload}, o.Cluster, o.Namespace, o.Container, o.Owner}
+}
+
+// locateOccurrences returns the containers of sorted occurrences.
+func locateOccurrences(occurrences []triage.Occurrence) []location {
+	var locations []location
+	for _, run := range splitByContainer(occurrences) {
+		locations = append(locations, locateOccurrence(run[0]))
+	}
+	return locations
 }
 
 func (v *view) listMatchRows(occurrences []triage.Occurrence) paged[matchRow] {
-	var rows []matchRow
-	for i, o := range occurrences {
-		if i == 0 || !o.IsInSameContainer(occurrences[i-1]) {
-			address := v.URL("findings", "cluster", o.Cluster, "namespace", o.Namespace, "q", o.Workload, "state", "all")
-			rows = append(rows, matchRow{Location: location{link{o.Workload, address}, o.Cluster, o.Namespace, o.Container}, Image: o.Image})
+	return paginate(v, splitByContainer(occurrences), pageSize, func(run []triage.Occurrence) matchRow {
+		first := run[0]
+		row := matchRow{Location: locateOccurrence(first), Image: first.Image, IsLastKnown: first.IsLastKnown}
+		row.Location.URL = v.URL("findings", "cluster", first.Cluster, "namespace", first.Namespace, "q", first.Workload, "state", "all")
+		for _, o := range run {
+			row.Packages = triage.AddName(row.Packages, strings.TrimSpace(o.Package+" "+o.Installed))
+			row.IDs = triage.AddName(row.IDs, o.ID)
 		}
-		row, text := &rows[len(rows)-1], strings.TrimSpace(o.Package+" "+o.Installed)
-		row.Packages, row.IDs = triage.AddName(row.Packages, text), triage.AddName(row.IDs, o.ID)
+		return row
+	})
+}
+
+// shareList divides containers among their owners, or among their namespaces if there are no owners.
+type shareList struct {
+	Subject string
+	Rows    []shareRow
+}
+
+// shareRow links to the current page for one owner or namespace.
+type shareRow struct {
+	link
+	Containers int
+}
+
+func (v *view) listShares(locations []location) shareList {
+	list, containers := shareList{Subject: "namespace"}, map[string]int{}
+	if v.hasOwners() {
+		list.Subject = "owner"
 	}
-	return paginate(v, rows, pageSize, func(row matchRow) matchRow { return row })
+	for _, l := range locations {
+		if list.Subject == "owner" {
+			containers[cmp.Or(l.Owner, triage.NoOwner)]++
+		} else {
+			containers[l.Namespace]++
+		}
+	}
+	for _, share := range triage.ListShares(containers) {
+		text := cmp.Or(triage.Owner(share.Name).Name(), "No known owner")
+		list.Rows = append(list.Rows, shareRow{link{text, v.With(list.Subject, share.Name, "page", "")}, share.Containers})
+	}
+	return list
 }
 
 // GlobalSearch returns the text in the search box that every page has.

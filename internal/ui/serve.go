@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -30,22 +29,12 @@ func ReadPages(ctx context.Context, source Source) (*Pages, error) {
 	if err != nil {
 		return nil, err
 	}
-	x := newFullIndex(ctx, source, snapshot)
+	x, err := indexFindings(source.Context(), snapshot).readReports(ctx, source)
+	if err != nil {
+		return nil, err
+	}
 	x.overviews = lru.New(maxOverviews)
 	return &Pages{[]clusterState{{context: source.Context(), index: x}}}, nil
-}
-
-// Lacks reports whether an address is that of a Finding or a vulnerability that no Finding of p matches.
-func (p *Pages) Lacks(name string, query url.Values) bool {
-	x, id := p.states[0].index, query.Get("id")
-	switch name {
-	case "finding":
-		return x.findings[query.Get("name")] == nil
-	case "vulnerability":
-		return !slices.ContainsFunc(x.details, func(d *triage.Detail) bool { return strings.EqualFold(d.ID, id) })
-	default:
-		return false
-	}
 }
 
 // User is the reader of a page, as the API server names them.
@@ -54,14 +43,24 @@ type User struct {
 	Groups []string
 }
 
-// Serve writes the page or the export with the given name. It refuses an export that has more than maxRows rows.
-func (p *Pages) Serve(w http.ResponseWriter, r *http.Request, name string, user User, now time.Time, maxRows int) {
+// Visit describes a request for a page or an export.
+type Visit struct {
+	User User
+	Time time.Time
+	// IsBehind is true if the cluster has changed since the Pages were read.
+	IsBehind bool
+	// MaxRows is the size of the largest CSV file.
+	MaxRows int
+}
+
+// Serve writes the page or the export with the given name.
+func (p *Pages) Serve(w http.ResponseWriter, r *http.Request, name string, visit Visit) {
 	states := slices.Clone(p.states)
-	states[0].user = user
+	states[0].user, states[0].isBehind = visit.User, visit.IsBehind
 	if IsExport(name) {
-		serveExport(w, r, name, states, now, maxRows)
+		serveExport(w, r, name, states, visit.Time, visit.MaxRows)
 	} else {
-		servePage(w, r, name, states, now)
+		servePage(w, r, name, states, visit.Time)
 	}
 }
 
@@ -79,7 +78,9 @@ func ServeAsset(w http.ResponseWriter, r *http.Request, name string) {
 func IsExport(name string) bool { return name == "vulnerabilities.csv" || name == "report.html" }
 
 func servePage(w http.ResponseWriter, r *http.Request, name string, states []clusterState, now time.Time) {
-	status, content, err := renderPage(r.Context(), name, r.URL.Query(), states, now)
+	query := r.URL.Query()
+	query.Del("refresh") // the page's links must not repeat it
+	status, content, err := renderPage(r.Context(), name, query, states, now)
 	if err != nil {
 		http.Error(w, "The page could not be shown: "+err.Error(), http.StatusInternalServerError)
 		return
@@ -89,15 +90,14 @@ func servePage(w http.ResponseWriter, r *http.Request, name string, states []clu
 	_, _ = w.Write(content)
 }
 
-// serveExport serves an export of the selected clusters, namespace and owner.
+// serveExport serves an export of the selected clusters, namespace, owner, vulnerability and period.
 func serveExport(w http.ResponseWriter, r *http.Request, name string, states []clusterState, now time.Time, maxRows int) {
 	query := r.URL.Query()
-	if query.Has("since") || query.Has("until") {
-		http.Error(w, "A download covers the whole recorded history. Remove since and until. Only kubectl candor export can select a period.",
-			http.StatusBadRequest)
-		return
+	var e *Export
+	period, err := triage.ParsePeriod("", query.Get("since"), query.Get("until"), now)
+	if err == nil {
+		e, err = newExport(r.Context(), query, states, period, now)
 	}
-	e, err := newExport(r.Context(), query, states, time.Time{}, time.Time{}, now)
 	if err != nil {
 		status := http.StatusBadRequest
 		if mistake, isMistake := errors.AsType[*pageError](err); isMistake {
@@ -106,17 +106,18 @@ func serveExport(w http.ResponseWriter, r *http.Request, name string, states []c
 		http.Error(w, "The file could not be created: "+err.Error(), status)
 		return
 	}
-	if len(e.details) > maxRows {
-		http.Error(w, fmt.Sprintf("The file would have %s, but the limit is %s. Select a namespace or an owner.",
+	isCSV := strings.HasSuffix(name, ".csv")
+	if isCSV && len(e.details) > maxRows {
+		http.Error(w, fmt.Sprintf("The file would have %s, but the limit is %s. Select a namespace, an owner or a shorter period.",
 			formatCount(len(e.details), "row"), formatNumber(maxRows)), http.StatusUnprocessableEntity)
 		return
 	}
 	w.Header().Set("Content-Disposition", "attachment; filename="+name)
 	w.Header().Set("Content-Type", "application/octet-stream")
-	if strings.HasSuffix(name, ".csv") {
+	if isCSV {
 		err = e.WriteCSV(w)
 	} else {
-		err = e.WriteHTML(r.Context(), w)
+		err = e.WriteHTML(w)
 	}
 	if err != nil {
 		panic(http.ErrAbortHandler) // an incomplete file must not look complete

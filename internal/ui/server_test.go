@@ -19,6 +19,7 @@ import (
 	"k8s.io/utils/clock"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/triage"
 )
 
@@ -31,11 +32,11 @@ type fakeSource struct {
 
 func (s *fakeSource) Context() string { return "test" }
 
-func (s *fakeSource) Read(_ context.Context, progress func(int)) (*Snapshot, error) {
+func (s *fakeSource) Read(_ context.Context, progress func(int)) (*load.Snapshot, error) {
 	s.reads++
 	progress(1200)
 	time.Sleep(time.Second)
-	snapshot := &Snapshot{Time: time.Now(), Namespace: s.namespace}
+	snapshot := &load.Snapshot{Time: time.Now(), IsLimited: s.namespace != "", Namespaces: strings.Fields(s.namespace)}
 	for i := range s.findings {
 		f := candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: fmt.Sprint("team-", i%2), Name: fmt.Sprintf("app-%03d", i)}}
 		f.Spec.Source = candorv1alpha1.Source{Provider: "trivy", Kind: "Deployment", Name: f.Name}
@@ -46,9 +47,9 @@ func (s *fakeSource) Read(_ context.Context, progress func(int)) (*Snapshot, err
 	return snapshot, s.err
 }
 
-func (s *fakeSource) ReadReports(context.Context, *Snapshot, *triage.Planner) ([]string, error) {
+func (s *fakeSource) ReadReports(context.Context, *load.Snapshot, *triage.Search) []string {
 	time.Sleep(time.Second)
-	return nil, nil
+	return nil
 }
 
 // withServer runs a test with a fake clock. The test's requests do not use the network.
@@ -106,7 +107,7 @@ func TestPagesShowProgressAndKeepOldDataAfterAFailure(t *testing.T) {
 		g.Expect(s.get("")).To(ContainSubstring("1,200 Findings so far"))
 		wait(time.Second)
 		g.Expect(s.get("")).To(And(ContainSubstring("app-000"), ContainSubstring("Coverage is unknown")))
-		g.Expect(s.get("exceptions")).NotTo(ContainSubstring(`id="progress"`))
+		g.Expect(s.get("pipelines")).NotTo(ContainSubstring(`id="progress"`))
 		g.Expect(s.get("images")).To(ContainSubstring(`id="progress"`))
 		wait(maxAge)
 		g.Expect(s.get("images")).NotTo(ContainSubstring(`id="progress"`))

@@ -18,6 +18,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/triage"
 )
 
@@ -31,6 +32,8 @@ type view struct {
 	query   url.Values
 	states  []clusterState
 	indexes []*index // of the selected clusters that have been read
+	// filter is the parsed Search.
+	filter triage.Query
 
 	Title                              string
 	Now                                time.Time
@@ -46,7 +49,7 @@ type view struct {
 // newView returns a usable view even if it also returns an error about the query.
 func newView(p page, query url.Values, states []clusterState, now time.Time) (*view, error) {
 	v := &view{
-		page: p, query: query, states: states, Title: p.title, Now: now, NeedsReports: slices.Contains(p.topics, TopicReports),
+		page: p, query: query, states: states, Title: p.title, Now: now, NeedsReports: p.path != "pipelines",
 		Cluster: query.Get("cluster"), Namespace: query.Get("namespace"), Owner: query.Get("owner"),
 		Search: strings.TrimSpace(query.Get("q")), Severity: query.Get("severity"), State: query.Get("state"), Fix: query.Get("fix"),
 	}
@@ -67,10 +70,11 @@ func newView(p page, query url.Values, states []clusterState, now time.Time) (*v
 			v.add(s)
 		}
 	}
+	v.filter = v.parseQuery(v.Search)
 	if len(p.states) > 0 {
 		v.State = cmp.Or(v.State, p.states[0].Value)
 	}
-	v.IsFiltered = v.Search != "" || v.Severity != "" || v.Fix != "" || v.Action() != "" ||
+	v.IsFiltered = v.Search != "" || v.Severity != "" || v.Fix != "" || v.Action() != "" || v.Exception() != "" ||
 		v.Namespace != "" || v.Owner != "" || len(p.states) > 0 && v.State != p.states[0].Value
 	if n, err := strconv.Atoi(cmp.Or(query.Get("page"), "1")); err != nil || n < 1 {
 		return v, newBadRequest("page=%s: must be a positive number.", query.Get("page"))
@@ -89,7 +93,7 @@ func (v *view) isNamespaceForbidden() bool {
 	if needsNoFindings && slices.Contains(x.namespaces, v.Namespace) {
 		return false
 	}
-	return x.IsLimited && !slices.Contains(x.PermittedNamespaces, v.Namespace)
+	return x.IsLimited && !slices.Contains(x.Namespaces, v.Namespace)
 }
 
 // User returns the user of the shared page. Its Name is empty if it is unknown.
@@ -120,7 +124,7 @@ func (v *view) add(s clusterState) {
 		}
 		switch {
 		case !slices.Contains(v.page.topics, gap.Topic):
-		case gap.Topic == TopicAccess:
+		case gap.Topic == load.TopicAccess:
 			v.Failures = append(v.Failures, gap.Text)
 		default:
 			v.Gaps = append(v.Gaps, gap.Text)
@@ -147,20 +151,34 @@ func (v *view) includesRank(rank findings.Rank) bool {
 	return v.Severity == "" || rank.String() == v.Severity
 }
 
-// matches reports whether each word of the search is in one of the texts, in any letter case.
-func (v *view) matches(texts ...string) bool {
-	for word := range strings.FieldsSeq(strings.ToLower(v.Search)) {
-		if !slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(strings.ToLower(text), word) }) {
-			return false
+// parseQuery also finds the IDs that have replaced the searched ones.
+func (v *view) parseQuery(text string) triage.Query {
+	q := triage.ParseQuery(text)
+	for _, x := range v.indexes {
+		if !q.IsEmpty() {
+			q = q.WithRenamedIDs(x.Findings)
 		}
 	}
-	return true
+	return q
 }
 
-// matchesDetail reports whether the search matches an ID, its packages, its image or its workload.
-func (v *view) matchesDetail(d *triage.Detail) bool {
-	f := d.Finding
-	return v.Search == "" || v.matches(d.ID, describePackages(d.Entries), d.ImageName(), workloadOf(f), f.Namespace, f.Spec.Source.Container)
+// matches reports whether the search matches a row that has only these texts.
+func (v *view) matches(texts ...string) bool { return v.filter.InText(texts...).IsMatched() }
+
+// matchSearch returns a function that reports whether the search matches an ID in its container. It is fastest for adjacent details of a
+// Finding.
+func (v *view) matchSearch() func(*triage.Detail) bool {
+	var last *candorv1alpha1.Finding
+	var left triage.Query
+	return func(d *triage.Detail) bool {
+		if v.filter.IsEmpty() {
+			return true
+		}
+		if d.Finding != last {
+			last, left = d.Finding, v.filter.In(findings.IdentityOf(d.Finding), d.Image.Artifact)
+		}
+		return left.MatchesDetail(d)
+	}
 }
 
 func (v *view) includesFix(hasFix bool) bool { return v.Fix == "" || hasFix == (v.Fix == "available") }
@@ -169,13 +187,23 @@ func (v *view) includesFix(hasFix bool) bool { return v.Fix == "" || hasFix == (
 func (v *view) selectDetails(includes func(*triage.Detail) bool) []*triage.Detail {
 	var details []*triage.Detail
 	for _, x := range v.indexes {
-		for _, d := range x.details {
-			if v.includes(d.Finding) && includes(d) {
-				details = append(details, d)
+		details = v.appendSelected(details, x.details, includes)
+	}
+	return details
+}
+
+func (v *view) appendSelected(to []*triage.Detail, byFinding [][]*triage.Detail, includes func(*triage.Detail) bool) []*triage.Detail {
+	for _, details := range byFinding {
+		if !v.includes(details[0].Finding) {
+			continue
+		}
+		for _, d := range details {
+			if includes(d) {
+				to = append(to, d)
 			}
 		}
 	}
-	return details
+	return to
 }
 
 // listOpen returns the open, unsuppressed vulnerabilities.
@@ -232,7 +260,7 @@ func (v *view) LinkToID(id string) link { return link{id, v.URL("vulnerability",
 // location says where a Finding is. Cluster is empty if there is only one.
 type location struct {
 	link
-	Cluster, Namespace, Container string
+	Cluster, Namespace, Container, Owner string
 }
 
 func (v *view) clusterOf(x *index) string {
@@ -249,7 +277,7 @@ func (v *view) indexOf(r *triage.Record) *index {
 
 func (v *view) locate(x *index, f *candorv1alpha1.Finding) location {
 	address := v.URL("finding", "name", keyOf(f), "in", v.clusterOf(x))
-	return location{link{workloadOf(f), address}, v.clusterOf(x), f.Namespace, f.Spec.Source.Container}
+	return location{link{workloadOf(f), address}, v.clusterOf(x), f.Namespace, f.Spec.Source.Container, f.Owner()}
 }
 
 // paged is one page of a list. First and Last count from 1.
@@ -259,11 +287,11 @@ type paged[T any] struct {
 	Previous, Next     string
 }
 
-// paginate converts the items on the requested page to rows. A file has all items on one page.
+// Omitted returns the number of items that are not on the page.
+func (p paged[T]) Omitted() int { return p.Total - len(p.Rows) }
+
+// paginate converts the items on the requested page to rows. A file has only the first page.
 func paginate[T, R any](v *view, items []T, size int, convert func(T) R) paged[R] {
-	if v.IsStatic {
-		size = max(len(items), 1)
-	}
 	number, _ := strconv.Atoi(v.query.Get("page"))
 	number = max(min(number, (len(items)+size-1)/size), 1)
 	p := paged[R]{First: (number-1)*size + 1, Last: min(number*size, len(items)), Total: len(items)}
@@ -324,6 +352,21 @@ func (v *view) SortBy(name, label string) heading {
 // Action returns the name of the triage.Action to which a list is limited, or an empty string.
 func (v *view) Action() string { return v.query.Get("action") }
 
+// Exception returns the KIND/NAME of the exception to whose vulnerabilities a list is limited, or an empty string.
+func (v *view) Exception() string { return v.query.Get("exception") }
+
+// Hidden returns the parameters that the form for filtering a page must keep.
+func (v *view) Hidden() map[string]string {
+	hidden, filters := map[string]string{}, v.Filters()
+	for _, name := range []string{"name", "in", "id", "action", "exception", "sort", "cluster", "namespace", "owner"} {
+		isShown := v.page.path != "finding" && slices.ContainsFunc(filters, func(f filter) bool { return f.Name == name })
+		if value := v.query.Get(name); value != "" && !isShown {
+			hidden[name] = value
+		}
+	}
+	return hidden
+}
+
 // Sort returns the sort parameter.
 func (v *view) Sort() string { return v.query.Get("sort") }
 
@@ -342,7 +385,7 @@ type tab struct {
 // Tabs returns the navigation.
 func (v *view) Tabs() []tab {
 	hasPipelines := v.page.path == "pipelines" || slices.ContainsFunc(v.states, func(s clusterState) bool {
-		return s.index != nil && (len(s.index.Pipelines) > 0 || s.index.hasGap(TopicPipelines))
+		return s.index != nil && len(s.index.Pipelines) > 0
 	})
 	var tabs []tab
 	for _, p := range pages {
@@ -390,6 +433,9 @@ func (v *view) Filters() []filter {
 	return filters
 }
 
+// ListsFindings reports whether the page lists what the Findings record, which can be less than the reports have.
+func (v *view) ListsFindings() bool { return slices.Contains(v.page.topics, load.TopicOmissions) }
+
 // SearchHint returns the placeholder of the search field, or an empty string if the page has none.
 func (v *view) SearchHint() string { return v.page.searchHint }
 
@@ -397,14 +443,14 @@ func (v *view) SearchHint() string { return v.page.searchHint }
 func (v *view) Scope() string {
 	var names []string
 	for _, x := range v.indexes {
-		switch {
-		case x.IsLimited && len(x.PermittedNamespaces) > 0:
-			names = append(names, fmt.Sprintf("%s (namespace %s)", x.context, triage.FormatNames(x.PermittedNamespaces)))
-		case x.Namespace == "":
-			names = append(names, x.context)
-		default:
-			names = append(names, fmt.Sprintf("%s (namespace %s)", x.context, x.Namespace))
+		var limits []string
+		if len(x.Namespaces) > 0 {
+			limits = append(limits, "namespace "+triage.FormatNames(x.Namespaces))
 		}
+		if x.Selector != "" {
+			limits = append(limits, "labels "+x.Selector)
+		}
+		names = append(names, strings.TrimSuffix(x.context+" ("+strings.Join(limits, "; ")+")", " ()"))
 	}
 	return triage.FormatNames(names)
 }
@@ -432,14 +478,20 @@ func (v *view) LacksDeadlines() bool {
 	return slices.ContainsFunc(v.indexes, func(x *index) bool { return x.lacksDeadlines })
 }
 
-// LacksUpdates reports whether some ImageUpdates were not read.
-func (v *view) LacksUpdates() bool {
-	return slices.ContainsFunc(v.indexes, func(x *index) bool { return x.hasGap(TopicUpdates) })
+// IsBehind reports whether the cluster has changed since the shared page read it.
+func (v *view) IsBehind() bool { return v.IsShared() && v.states[0].isBehind }
+
+// Warnings returns what is known to be wrong with the page's Findings. Gaps has the rest.
+func (v *view) Warnings() []string {
+	if !v.NeedsReports {
+		return v.Basis.Stalled
+	}
+	return v.Basis.Warnings()
 }
 
 // HasAllNamespaces reports whether all namespaces of the selected clusters were read.
 func (v *view) HasAllNamespaces() bool {
-	return !slices.ContainsFunc(v.indexes, func(x *index) bool { return x.Namespace != "" || x.IsLimited })
+	return !slices.ContainsFunc(v.indexes, func(x *index) bool { return x.IsLimited })
 }
 
 // IsShared reports whether the user sees the shared page, which has no flags and follows changes by itself.

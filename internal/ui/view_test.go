@@ -6,40 +6,48 @@ package ui
 import (
 	"context"
 	"errors"
+	"fmt"
 	"html"
+	"net/http/httptest"
 	"net/url"
 	"regexp"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/load"
+	"github.com/candor-dev/candor/internal/triage"
+	"github.com/candor-dev/candor/test/builder"
 )
 
 // changedSource changes the Snapshot of a fakeSource.
 type changedSource struct {
 	fakeSource
-	change func(*Snapshot)
+	change func(*load.Snapshot)
 }
 
-func (s *changedSource) Read(ctx context.Context, progress func(int)) (*Snapshot, error) {
+func (s *changedSource) Read(ctx context.Context, progress func(int)) (*load.Snapshot, error) {
 	snapshot, err := s.fakeSource.Read(ctx, progress)
 	s.change(snapshot)
 	return snapshot, err
 }
 
 // renderChanged returns a page, and what an export lists as missing, for a Snapshot that has one Finding before the change.
-func renderChanged(t *testing.T, change func(*Snapshot), path string, query url.Values) (content string, missing []string) {
+func renderChanged(t *testing.T, change func(*load.Snapshot), path string, query url.Values) (content string, missing []string) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		export, err := NewExport(t.Context(), &changedSource{fakeSource{findings: 1}, change}, time.Time{}, time.Time{})
 		g.Expect(err).NotTo(HaveOccurred())
 		_, page, err := renderPage(t.Context(), path, query, export.view.states, time.Now())
 		g.Expect(err).NotTo(HaveOccurred())
-		content, missing = string(page), export.Missing
+		content, missing = string(page), slices.Concat(export.Missing, export.Notes)
 	})
 	return content, missing
 }
@@ -47,10 +55,10 @@ func renderChanged(t *testing.T, change func(*Snapshot), path string, query url.
 func TestUnreadPoliciesAreNotShownAsNoDeadlines(t *testing.T) {
 	g := NewWithT(t)
 	claims := []string{"Overdue<strong>0<", "No deadline", "spec.deadlines"}
-	complete, _ := renderChanged(t, func(*Snapshot) {}, "", url.Values{})
-	for name, change := range map[string]func(*Snapshot){
-		"SignalPolicy": func(s *Snapshot) { s.LacksPolicies = true },
-		"ClusterSignalPolicy": func(s *Snapshot) {
+	complete, _ := renderChanged(t, func(*load.Snapshot) {}, "", url.Values{})
+	for name, change := range map[string]func(*load.Snapshot){
+		"SignalPolicy": func(s *load.Snapshot) { s.Lacks = sets.New(load.Policies) },
+		"ClusterSignalPolicy": func(s *load.Snapshot) {
 			s.Findings[0].Status.ClusterPolicies, s.Findings[0].Status.DueTime = []string{"default"}, metav1.Now()
 		},
 	} {
@@ -61,29 +69,29 @@ func TestUnreadPoliciesAreNotShownAsNoDeadlines(t *testing.T) {
 		}
 		g.Expect(missing).To(ContainElement(MatchRegexp(`read.*, so .*deadline`)), name)
 		detail, _ := renderChanged(t, change, "vulnerability", url.Values{"id": {"CVE-2026-90000"}})
-		g.Expect([]string{overview, detail}).To(HaveEach(ContainSubstring("Overdue<strong>Unknown<")), name)
+		g.Expect(overview).To(ContainSubstring("Overdue<strong>Unknown<"), name)
+		g.Expect(detail).To(ContainSubstring("Deadlines unknown"), name)
 	}
 }
 
 func TestUnreadImageUpdatesAreNotShownAsNone(t *testing.T) {
-	for want, gaps := range map[string][]Gap{">None<": nil, ">None could be read<": {{TopicUpdates, "Forbidden."}}} {
-		content, _ := renderChanged(t, func(s *Snapshot) {
-			s.Gaps, s.Findings[0].Spec.Evidence.Artifact = gaps, candorv1alpha1.Artifact{Repository: "app", Tag: "1"}
-		}, "images", url.Values{})
-		NewWithT(t).Expect(content).To(ContainSubstring(want))
-	}
+	content, _ := renderChanged(t, func(s *load.Snapshot) {
+		s.Gaps = load.NewGaps(load.TopicUpdates, "Forbidden.")
+		s.Findings[0].Spec.Evidence.Artifact = candorv1alpha1.Artifact{Repository: "app", Tag: "1"}
+	}, "images", url.Values{})
+	NewWithT(t).Expect(content).To(And(ContainSubstring("app:1"), ContainSubstring("Forbidden."), Not(ContainSubstring("Proposed update"))))
 }
 
 func TestAnEmptyNamespaceIsNotBlamedOnTheScanner(t *testing.T) {
 	g := NewWithT(t)
-	content, missing := renderChanged(t, func(s *Snapshot) { s.Namespace, s.Findings = "typo", nil }, "", url.Values{})
+	content, missing := renderChanged(t, func(s *load.Snapshot) { s.IsLimited, s.Namespaces, s.Findings = true, []string{"typo"}, nil }, "", url.Values{})
 	g.Expect(content).To(And(ContainSubstring("No Findings in test (namespace typo)"), Not(ContainSubstring("ClusterSignalPolicy"))))
 	g.Expect(missing).To(And(ContainElement(MatchRegexp("namespace typo.*add -A")), Not(ContainElement(ContainSubstring("scanner")))))
 }
 
 func TestASearchWithoutResultsLinksToAllStates(t *testing.T) {
 	g := NewWithT(t)
-	resolve := func(s *Snapshot) {
+	resolve := func(s *load.Snapshot) {
 		s.Findings[0].Spec.Observed, s.Findings[0].Status.VerificationOutcome = candorv1alpha1.OutcomeResolved, candorv1alpha1.OutcomeResolved
 	}
 	content, _ := renderChanged(t, resolve, "vulnerabilities", url.Values{"q": {"90000"}})
@@ -94,13 +102,13 @@ func TestASearchWithoutResultsLinksToAllStates(t *testing.T) {
 
 func TestAClusterThatWasNotReadIsPartOfTheBasis(t *testing.T) {
 	g, now := NewWithT(t), march(9).Time
-	first, err := NewExport(t.Context(), &storedSource{snapshot: Snapshot{Time: now}}, time.Time{}, time.Time{})
+	first, err := NewExport(t.Context(), &storedSource{snapshot: load.Snapshot{Time: now}}, time.Time{}, time.Time{})
 	g.Expect(err).NotTo(HaveOccurred())
 	for _, other := range []clusterState{{context: "asia"}, {context: "asia", err: errors.New("connection refused")}} {
 		states := []clusterState{first.view.states[0], other}
 		_, page, err := renderPage(t.Context(), "", url.Values{}, states, now)
 		g.Expect(string(page), err).To(ContainSubstring("Coverage is unknown. Cluster asia has not been read."))
-		e, err := newExport(t.Context(), url.Values{}, states, time.Time{}, time.Time{}, now)
+		e, err := newExport(t.Context(), url.Values{}, states, triage.Period{}, now)
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(e.describeBasis()).To(ContainSubstring("Cluster asia has not been read."))
 		g.Expect(e.Missing).To(ContainElement(HavePrefix("Cluster asia")))
@@ -110,7 +118,7 @@ func TestAClusterThatWasNotReadIsPartOfTheBasis(t *testing.T) {
 // renderStored returns a page for the Findings, as a user sees it who cannot read the policies.
 func renderStored(t *testing.T, address string, list ...candorv1alpha1.Finding) string {
 	g, now := NewWithT(t), march(9).Time
-	e, err := NewExport(t.Context(), &storedSource{snapshot: Snapshot{Time: now, Findings: list, LacksPolicies: true}}, time.Time{}, time.Time{})
+	e, err := NewExport(t.Context(), &storedSource{snapshot: load.Snapshot{Time: now, Findings: list, Lacks: sets.New(load.Policies)}}, time.Time{}, time.Time{})
 	g.Expect(err).NotTo(HaveOccurred())
 	target, err := url.Parse(address)
 	g.Expect(err).NotTo(HaveOccurred())
@@ -130,7 +138,7 @@ func TestAnActionOpensTheListThatItCounts(t *testing.T) {
 	g.Expect(links).To(HaveLen(2))
 	for _, link := range links {
 		g.Expect(link[2]).To(Equal("1 vulnerability in 1 container"))
-		g.Expect(renderStored(t, html.UnescapeString(link[1]), shop, blog)).To(And(ContainSubstring(link[2]), Not(ContainSubstring("CVE-2"))))
+		g.Expect(renderStored(t, html.UnescapeString(link[1]), shop, blog)).To(And(ContainSubstring(link[2]), ContainSubstring(`id="containers"`), Not(ContainSubstring("CVE-2"))))
 	}
 }
 
@@ -141,5 +149,32 @@ func TestTheNamespaceTableDoesNotShowUnknownAsZero(t *testing.T) {
 }
 
 func TestThePageOfAVulnerabilityShowsWhatWasNotSearched(t *testing.T) {
-	NewWithT(t).Expect(renderStored(t, "vulnerability?id=CVE-2026-90001")).To(MatchRegexp(`may be incomplete.*Pod/erp in namespace vendor`))
+	NewWithT(t).Expect(renderStored(t, "vulnerability?id=CVE-2026-90001")).To(ContainSubstring("Show the 1 not scanned"))
+}
+
+func TestAnExceptionLinksToWhatItHides(t *testing.T) {
+	hide := func(d *candorv1alpha1.EntryDates) { d.Suppressed, d.SuppressionTime = true, march(6) }
+	g, f := NewWithT(t), newRecordedFinding("shop", "trivy", group("CVE-1 CVE-2", 5, hide), group("CVE-3", 5, nil))
+	var resources suppression.Resources
+	for name, id := range map[string]string{"first": "CVE-1", "second": "CVE-2"} {
+		s := builder.Suppression("shop", name, "", func(s *candorv1alpha1.Suppression) { s.Spec.VulnerabilityIDs = []string{id} })
+		s.CreationTimestamp = march(6)
+		resources.Suppressions = append(resources.Suppressions, *s)
+	}
+	pages, err := ReadPages(t.Context(), &storedSource{snapshot: load.Snapshot{
+		Time: march(9).Time, Findings: []candorv1alpha1.Finding{f}, Rules: triage.NewRuleSet(resources),
+	}})
+	g.Expect(err).NotTo(HaveOccurred())
+	page := serve(pages, "exceptions?q=second", march(9).Time)
+	link := regexp.MustCompile(`href="\./(vulnerabilities\?[^"]+)">1 vulnerability in 1 container<`).FindStringSubmatch(page)
+	g.Expect(page).To(ContainSubstring("Mar 6, 2026"))
+	g.Expect(link).To(HaveLen(2))
+	g.Expect(serve(pages, html.UnescapeString(link[1]), march(9).Time)).To(And(ContainSubstring("CVE-2"), Not(MatchRegexp("CVE-[13]"))))
+}
+
+// serve returns the status and the content of a page or an export.
+func serve(pages *Pages, address string, now time.Time) string {
+	w, r := httptest.NewRecorder(), httptest.NewRequest("GET", "/"+address, nil)
+	pages.Serve(w, r, r.URL.Path[1:], Visit{Time: now, MaxRows: 1000})
+	return fmt.Sprint(w.Code, " ", w.Body)
 }

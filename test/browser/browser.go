@@ -141,7 +141,7 @@ func (b *Browser) record(method string, params json.RawMessage) {
 	}
 	_ = json.Unmarshal(params, &event) // other events have other fields
 	switch {
-	case method == "Network.requestWillBeSent":
+	case method == "Network.requestWillBeSent" && !strings.HasPrefix(event.Request.URL, "data:"): // such as the icon of a date field
 		b.Requests = append(b.Requests, event.Request.URL)
 	case method == "Page.javascriptDialogOpening":
 		b.Problems = append(b.Problems, string(params))

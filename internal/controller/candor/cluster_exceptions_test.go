@@ -318,6 +318,6 @@ var _ = Describe("kubectl candor export", func() {
 		suppress("api", unused("api"))
 		statements, messages = export()
 		Expect(statements).To(ConsistOf(accepted, "[CVE-2033-0001] [{deb curl 7.0}] not_affected component_not_present"))
-		Expect(messages).To(BeEmpty())
+		Expect(messages).To(Equal("No containers are running.\n"))
 	})
 })

@@ -1,0 +1,231 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/findings/verify"
+)
+
+// targets holds what every search looks at. It does not depend on the query.
+type targets struct {
+	// reported is sorted like the occurrences.
+	reported []target
+	// findings holds the Findings that may have entries which the reports lack.
+	findings []*candorv1alpha1.Finding
+}
+
+// target is a container that has a report or should have one.
+type target struct {
+	id findings.Identity
+	// workload is KIND/NAME.
+	workload string
+	images   []reportedImage
+	// gap is the reason why the images may lack entries.
+	gap string
+}
+
+type reportedImage struct {
+	name     string
+	artifact candorv1alpha1.Artifact
+	entries  []findings.Entry
+}
+
+// preparation is the state of a call of Prepare. Its identities have no provider, except for those in covered.
+type preparation struct {
+	targets
+	inventory  *inventory
+	containers map[findings.Identity]*coverage.Container
+	// idle holds the containers of the workloads without pods.
+	idle sets.Set[findings.Identity]
+	// covered holds the identities whose reports describe everything that is running.
+	covered sets.Set[findings.Identity]
+}
+
+// Prepare finds the reports and the Findings that Run must search. It must follow the last Add, and must not be concurrent with other calls.
+func (s *Search) Prepare(ctx context.Context, list []candorv1alpha1.Finding, now time.Time) error {
+	containers, err := s.inventory.checkCoverage(ctx, list, now)
+	if err != nil {
+		return err
+	}
+	p := &preparation{inventory: s.inventory, containers: map[findings.Identity]*coverage.Container{}, covered: sets.New[findings.Identity]()}
+	for i := range containers {
+		p.containers[containers[i].Identity("")] = &containers[i]
+	}
+	running, err := p.resolveRunning(ctx)
+	if err != nil {
+		return err
+	}
+	if p.idle, err = s.inventory.listIdle(ctx, running); err != nil {
+		return err
+	}
+	expected := running.Union(p.idle)
+	maps.DeleteFunc(expected, func(id findings.Identity, _ sets.Empty) bool { return s.inventory.skipped.Has(id.Namespace) })
+	for _, reportType := range SearchedReportTypes() {
+		if err := p.addReports(ctx, reportType, expected, list); err != nil {
+			return err
+		}
+	}
+	slices.SortFunc(p.reported, func(a, b target) int {
+		return cmp.Or(cmp.Compare(a.id.Namespace, b.id.Namespace), cmp.Compare(a.workload, b.workload), cmp.Compare(a.id.Container, b.id.Container))
+	})
+	for i := range list {
+		f := &list[i]
+		hasEntries := f.Spec.Evidence != nil && (verify.IsOpen(outcomeOf(f)) || isStale(f))
+		isInReports := p.covered.Has(findings.IdentityOf(f)) && f.Spec.ObservedReason == ""
+		if hasEntries && !isInReports {
+			p.findings = append(p.findings, f)
+		}
+	}
+	s.targets = new(p.targets)
+	return nil
+}
+
+// resolveRunning returns the running containers as identities without a provider.
+func (s *preparation) resolveRunning(ctx context.Context) (sets.Set[findings.Identity], error) {
+	running := sets.New[findings.Identity]()
+	for _, resource := range s.inventory.listRunning() {
+		workload, exists, err := reader.Reader{Cluster: s.inventory}.Resolve(ctx, resource.namespace, resource.Ref)
+		if err != nil {
+			return nil, err
+		}
+		if !exists { // the pod has outlived its controller
+			workload = resource.Ref
+		}
+		for _, container := range s.inventory.containers[resource] {
+			running.Insert(findings.Identity{Namespace: resource.namespace, Kind: workload.Kind, Name: workload.Name, Container: container})
+		}
+	}
+	return running, nil
+}
+
+func (s *preparation) addReports(
+	ctx context.Context, reportType findings.ReportType, expected sets.Set[findings.Identity], list []candorv1alpha1.Finding,
+) error {
+	ids, err := s.listReportedIdentities(ctx, reportType)
+	if err != nil {
+		return err
+	}
+	// A vulnerability scanner is expected to report on every container. Other tools choose the resources that they report on.
+	isExpected := reportType.Class == findings.ClassVulnerability
+	if isExpected {
+		for id := range expected {
+			id.Provider = reportType.Provider
+			ids.Insert(id)
+		}
+		for i := range list {
+			if f := &list[i]; f.Spec.Source.Provider == reportType.Provider && verify.IsOpen(outcomeOf(f)) {
+				ids.Insert(findings.IdentityOf(f))
+			}
+		}
+	}
+	for id := range ids {
+		if s.inventory.isUnlisted(id.Namespace, reportType.Kind.Kind) {
+			continue
+		}
+		view, err := s.inventory.read(ctx, reportType, id)
+		if err != nil {
+			return err
+		}
+		t := target{id: id, workload: id.Kind + "/" + id.Name}
+		for _, report := range view.Reports() {
+			t.images = append(t.images, reportedImage{formatImage(report.Artifact), report.Artifact, report.Entries})
+		}
+		isUnscanned := false
+		if isExpected {
+			t.images = append(t.images, s.listSharedImages(reportType, id, view)...)
+			t.gap, isUnscanned = s.findGap(reportType, id, view)
+		}
+		hasGap := t.gap != "" || isUnscanned || view.Gap != nil
+		if !hasGap && (view.Report != nil || view.IsContainerRemoved) {
+			s.covered.Insert(id)
+		}
+		s.reported = append(s.reported, t)
+	}
+	return nil
+}
+
+// containerOf returns the zero Container if id's container is not running.
+func (s *preparation) containerOf(id findings.Identity) *coverage.Container {
+	id.Provider = ""
+	return cmp.Or(s.containers[id], &coverage.Container{})
+}
+
+// listSharedImages returns the reports about other containers that have the same image as id's.
+func (s *preparation) listSharedImages(reportType findings.ReportType, id findings.Identity, view *reader.View) []reportedImage {
+	var images []reportedImage
+	for _, digest := range s.containerOf(id).SharedDigests {
+		reports := s.inventory.ImageReports(reportType, digest)
+		if len(reports) == 0 {
+			continue
+		}
+		image := reports[0].Artifact // one name for all reports, so that their occurrences are duplicates
+		if i := slices.IndexFunc(view.Reports(), func(r findings.Report) bool { return r.Artifact.Digest == digest }); i >= 0 {
+			image = view.Reports()[i].Artifact
+		}
+		for _, report := range reports {
+			images = append(images, reportedImage{formatImage(image), image, report.Entries})
+		}
+	}
+	return images
+}
+
+// listReportedIdentities returns the identities that have a report about an existing resource.
+func (s *preparation) listReportedIdentities(ctx context.Context, reportType findings.ReportType) (sets.Set[findings.Identity], error) {
+	ids := sets.New[findings.Identity]()
+	for in, subjects := range s.inventory.reports {
+		if in.provider != reportType.Provider {
+			continue
+		}
+		for subject, reports := range subjects {
+			workload, exists, err := reader.Reader{Cluster: s.inventory}.Resolve(ctx, in.namespace, subject)
+			if err != nil {
+				return nil, err
+			}
+			for i := 0; exists && i < len(reports); i++ {
+				ids.Insert(findings.Identity{
+					Provider: in.provider, Namespace: in.namespace, Kind: workload.Kind, Name: workload.Name, Container: reports[i].Subject.Container,
+				})
+			}
+		}
+	}
+	return ids, nil
+}
+
+// findGap returns the reason why a scanner's reports may lack a container's entries. If the Basis counts the container as not scanned, it
+// returns true instead. A workload without pods only needs a report.
+func (s *preparation) findGap(reportType findings.ReportType, id findings.Identity, view *reader.View) (gap string, isUnscanned bool) {
+	c := s.containerOf(id)
+	id.Provider = ""
+	switch {
+	case view.Workload != (reader.Ref{}):
+		return "", false
+	case c.Cause != "":
+		return "", true
+	case view.Gap != nil:
+		return view.Gap.Message, false
+	case len(c.SharedDigests) > 0:
+		return "", false
+	case s.idle.Has(id) && slices.ContainsFunc(view.Reports(), func(r findings.Report) bool { return r.IsOSUnsupported }):
+		return coverage.UnsupportedOS.Describe(), false
+	case view.Report != nil || view.IsContainerRemoved:
+		return "", false
+	case s.idle.Has(id):
+		return fmt.Sprintf("The workload is idle and has no %s. Check its image before it starts.", reportType.Kind.Kind), false
+	default:
+		return fmt.Sprintf("There is no usable %s. Check that the scanner covers the workload.", reportType.Kind.Kind), false
+	}
+}
