@@ -17,6 +17,9 @@ func SameID(a, b string) bool { return a == b || NormalizeID(a) == NormalizeID(b
 // NormalizeID returns a form of id that does not depend on letter case, surrounding spaces, a missing "CVE-" prefix or the spelling of a
 // Trivy check ID. Use the result only for comparisons: never store, hash or display it.
 func NormalizeID(id string) string {
+	if isPlainCVE(id) {
+		return id // most IDs need no change
+	}
 	id = strings.ToUpper(strings.TrimSpace(id))
 	if year, number, _ := strings.Cut(id, "-"); len(year) == 4 && len(number) >= 4 && isDigits(year) && isDigits(number) {
 		return "CVE-" + id
@@ -50,6 +53,17 @@ func cutPrefixFold(text, prefix string) (string, bool) {
 	return text[len(prefix):], true
 }
 
+func isPlainCVE(id string) bool {
+	rest, isCVE := strings.CutPrefix(id, "CVE-")
+	year, number, _ := strings.Cut(rest, "-")
+	return isCVE && isDigits(year) && isDigits(number)
+}
+
 func isDigits(text string) bool {
-	return !strings.ContainsFunc(text, func(r rune) bool { return r < '0' || r > '9' })
+	for i := range len(text) {
+		if text[i] < '0' || text[i] > '9' {
+			return false
+		}
+	}
+	return true
 }
