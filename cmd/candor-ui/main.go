@@ -14,6 +14,7 @@ import (
 	"net/http"
 	"os"
 	"os/signal"
+	"runtime/debug"
 	"strconv"
 	"syscall"
 	"time"
@@ -28,6 +29,9 @@ import (
 	"github.com/candor-dev/candor/internal/sharedpage"
 )
 
+// gcPercent replaces Go's default of 100. Nearly all memory holds the cluster's resources, so the default would double it for little gain.
+const gcPercent = 40
+
 func main() {
 	flags := flag.NewFlagSet("candor-ui", flag.ExitOnError)
 	port := flags.Int("port", 8080, "Port for the pages. It is always on 127.0.0.1, where only the sign-in proxy can reach it.")
@@ -39,6 +43,9 @@ func main() {
 	if flags.NArg() > 0 {
 		log.Error(fmt.Errorf("unexpected argument %q", flags.Arg(0)), "The program takes only flags")
 		os.Exit(2)
+	}
+	if configured := debug.SetGCPercent(gcPercent); configured != 100 { // GOGC takes precedence
+		debug.SetGCPercent(configured)
 	}
 	if err := run(log, *port, *probeAddress); err != nil {
 		log.Error(err, "Cannot serve the pages")

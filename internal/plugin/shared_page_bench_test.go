@@ -16,6 +16,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strconv"
+	"strings"
 	"testing"
 	"time"
 
@@ -57,7 +58,7 @@ type sharedPage struct {
 // startSharedPage returns when the program is ready. It has the Deployment's GOMEMLIMIT.
 func startSharedPage(b *testing.B, program string) sharedPage {
 	g, cmd := NewWithT(b), exec.CommandContext(b.Context(), program, "--port=0", "--health-probe-bind-address=127.0.0.1:0")
-	cmd.Env = append(os.Environ(), "GOMEMLIMIT=409MiB")
+	cmd.Env = append(os.Environ(), "GOMEMLIMIT=409MiB", "GOGC=100")
 	logs, err := cmd.StderrPipe()
 	g.Expect(errors.Join(err, cmd.Start())).To(Succeed())
 	b.Cleanup(func() { _ = cmd.Wait() })
@@ -92,6 +93,16 @@ func (p sharedPage) peakMiB(b *testing.B) float64 {
 	NewWithT(b).Expect(err).NotTo(HaveOccurred(), "the peak memory is known only on Linux")
 	kibibytes, _ := strconv.ParseFloat(string(regexp.MustCompile(`VmHWM:\s*(\d+)`).FindSubmatch(status)[1]), 64)
 	return kibibytes / 1024
+}
+
+// cpuMilliseconds returns the CPU time so far, which depends less on other processes than the time of a request does.
+func (p sharedPage) cpuMilliseconds(b *testing.B) float64 {
+	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", p.pid))
+	NewWithT(b).Expect(err).NotTo(HaveOccurred())
+	fields := strings.Fields(string(stat))
+	user, _ := strconv.ParseFloat(fields[13], 64)
+	system, _ := strconv.ParseFloat(fields[14], 64)
+	return 10 * (user + system)
 }
 
 // BenchmarkSharedUI measures candor-ui with 10,000 Findings in 500 namespaces. Each Finding has a StatefulSet, a pod and a report.
@@ -129,20 +140,23 @@ func BenchmarkSharedUI(b *testing.B) {
 		name, token string
 		findings    int
 	}{{"team", team, findingsPerNamespace}, {"admin", admin, size}} {
+		cpu := page.cpuMilliseconds(b)
 		content, first := page.get(b, user.token, "")
+		metrics[user.name+"-first-page-cpu-ms"] = page.cpuMilliseconds(b) - cpu
 		g.Expect(regexp.MustCompile(`(\d),(\d)`).ReplaceAllString(content, "$1$2")).To(ContainSubstring("<small>in %d containers", user.findings))
 		var slowest float64
 		for _, path := range []string{
 			"", "?namespace=team-0", "findings", "findings?q=app-00", "vulnerabilities?state=all", "vulnerability?id=CVE-2026-92000", "images",
-			"finding?name=team-0/app-00000", "exceptions", "coverage",
+			"finding?name=team-0/app-00000", "exceptions", "coverage", "search?q=92000",
 		} {
+			cpu = page.cpuMilliseconds(b)
 			_, later := page.get(b, user.token, path)
 			slowest = max(slowest, later)
-			fmt.Printf("%s /%s: %.0f ms\n", user.name, path, later)
+			fmt.Printf("%s /%s: %.0f ms, CPU %.0f ms\n", user.name, path, later, page.cpuMilliseconds(b)-cpu)
 		}
 		metrics[user.name+"-first-page-ms"], metrics[user.name+"-slowest-later-page-ms"] = first, slowest
 	}
-	// The memory is highest while a large view is rebuilt, and the previous one is still in use.
+	// The memory is highest while a large view is rebuilt.
 	g.Expect(createBenchFinding(b.Context(), c, size, namespaces, true)).To(Succeed())
 	g.Eventually(func() string {
 		content, _ := page.get(b, admin, fmt.Sprintf("findings?q=app-%05d", size))

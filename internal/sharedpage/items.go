@@ -36,9 +36,10 @@ func compact(value any) {
 	}
 }
 
-// The Findings of one image usually have equal evidence and plans.
+// The Findings of one image usually have equal evidence and plans. Their histories are equal if they were scanned at the same times.
 var (
 	evidencePool sharedvalue.Pool[candorv1alpha1.Evidence]
+	historyPool  sharedvalue.Pool[candorv1alpha1.History]
 	planPool     sharedvalue.Pool[candorv1alpha1.UpgradePlan]
 )
 
@@ -54,6 +55,7 @@ func shrink(f *candorv1alpha1.Finding) {
 			triage.UseUTC(&(*groups)[i].EntryDates)
 		}
 	}
+	f.Spec.History = historyPool.Share(f.Spec.History)
 }
 
 // item is a stored resource. It has the metadata that a reflector needs.

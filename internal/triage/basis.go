@@ -97,6 +97,7 @@ func (s *Search) Basis(ctx context.Context, in Scope) (Basis, error) {
 		}
 	}
 	owners := s.Owners(in.Findings, in.Ownership)
+	b.Containers = slices.Grow(b.Containers, len(containers))
 	for i, c := range containers {
 		if i == 0 || containers[i-1].Namespace != c.Namespace {
 			for _, p := range in.Policies.For(findings.Identity{Namespace: c.Namespace}) {
@@ -149,6 +150,9 @@ func considerUnreadReports(c coverage.Container, providers []string, open map[fi
 
 // Add adds the part of another Basis that is in a namespace, or all of it if namespace is empty. cluster is empty if there is only one.
 func (b *Basis) Add(other Basis, cluster, namespace string) {
+	if namespace == "" {
+		b.Containers = slices.Grow(b.Containers, len(other.Containers))
+	}
 	for _, c := range other.Containers {
 		if c.Cluster = cluster; namespace == "" || c.Namespace == namespace {
 			b.Containers = append(b.Containers, c)

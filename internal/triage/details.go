@@ -99,14 +99,7 @@ func (p *Planner) ListDetails(ctx context.Context, f *candorv1alpha1.Finding, re
 		return nil, err
 	}
 	isOpen := verify.IsOpen(outcomeOf(f))
-	byID := make(map[string][]findings.Entry, len(entries))
-	for i, e := range entries {
-		if key := history.Key(e.ID); byID[key] == nil {
-			byID[key] = entries[i : i+1 : i+1] // most IDs have one entry, which is then not copied
-		} else {
-			byID[key] = append(byID[key], e)
-		}
-	}
+	byID := indexEntries(entries)
 	count := 0
 	for _, r := range records {
 		count += len(r.IDs)
@@ -152,6 +145,19 @@ func (p *Planner) ListDetails(ctx context.Context, f *candorv1alpha1.Finding, re
 		}
 	}
 	return details, nil
+}
+
+// indexEntries groups entries by the history.Key of their ID.
+func indexEntries(entries []findings.Entry) map[string][]findings.Entry {
+	byID := make(map[string][]findings.Entry, len(entries))
+	for i := range entries {
+		if key := history.Key(entries[i].ID); byID[key] == nil {
+			byID[key] = entries[i : i+1 : i+1] // most IDs have one entry, which is then not copied
+		} else {
+			byID[key] = append(byID[key], entries[i])
+		}
+	}
+	return byID
 }
 
 // listStoredEntries returns the entries in f's evidence. Only its upgrade plan stores their ecosystems.

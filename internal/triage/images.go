@@ -182,11 +182,6 @@ func (i *Image) addContainer(use imageUse) {
 	}
 }
 
-func (r *Record) isInSameWorkload(other *Record) bool {
-	a, b := r.Finding, other.Finding
-	return r.Cluster == other.Cluster && a.Namespace == b.Namespace && a.Spec.Source.Kind == b.Spec.Source.Kind && a.Spec.Source.Name == b.Spec.Source.Name
-}
-
 // lacksAnyFix reports whether one of the affected packages has no fix.
 func (d *Detail) lacksAnyFix() bool {
 	for i := range d.Entries {

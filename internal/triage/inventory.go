@@ -38,7 +38,7 @@ type imageKey struct{ provider, digest string }
 type inventory struct {
 	objects map[key]reader.Object
 	owned   map[key][]reader.Object
-	pods    map[key]corev1.Pod
+	pods    map[key]*corev1.Pod
 	// planned holds the pods that CronJobs are going to start.
 	planned []corev1.Pod
 	// containers holds the container names of each object and pod.
@@ -65,7 +65,7 @@ type inventory struct {
 
 func newInventory() *inventory {
 	return &inventory{
-		objects: map[key]reader.Object{}, owned: map[key][]reader.Object{}, pods: map[key]corev1.Pod{}, containers: map[key][]string{},
+		objects: map[key]reader.Object{}, owned: map[key][]reader.Object{}, pods: map[key]*corev1.Pod{}, containers: map[key][]string{},
 		reports: map[scope]map[reader.Ref][]findings.Report{}, images: map[imageKey][]key{}, listedIn: map[string]func(string) bool{},
 		packageURLs: map[installedPackage]string{}, advisories: map[string]Advisory{}, labels: map[key]labels.Set{},
 	}
@@ -156,7 +156,10 @@ func (c *inventory) checkCoverage(ctx context.Context, list []candorv1alpha1.Fin
 	for i := range list {
 		checker.Findings[findings.IdentityOf(&list[i])] = &list[i]
 	}
-	pods := slices.SortedFunc(maps.Values(c.pods), func(a, b corev1.Pod) int { return cmp.Compare(a.Name, b.Name) })
+	pods := make([]corev1.Pod, 0, len(c.pods)+len(c.planned))
+	for _, pod := range slices.SortedFunc(maps.Values(c.pods), func(a, b *corev1.Pod) int { return cmp.Compare(a.Name, b.Name) }) {
+		pods = append(pods, *pod)
+	}
 	pods = append(pods, c.planned...)
 	c.skipped = c.findSkipped(pods, list, checker.Types)
 	pods = slices.DeleteFunc(pods, func(pod corev1.Pod) bool { return c.skipped.Has(pod.Namespace) })
@@ -204,13 +207,16 @@ func (c *inventory) Owned(_ context.Context, namespace string, owner reader.Ref)
 // PodController implements reader.Cluster. If pods are unlisted, each pod is assumed to be a workload.
 func (c *inventory) PodController(_ context.Context, namespace, name string) (reader.Ref, bool, error) {
 	pod, exists := c.pods[key{namespace, reader.Ref{Kind: reader.PodKind, Name: name}}]
-	return reader.ControllerOf(&pod), exists || c.isUnlisted(namespace, reader.PodKind), nil
+	if !exists {
+		return reader.Ref{}, c.isUnlisted(namespace, reader.PodKind), nil
+	}
+	return reader.ControllerOf(pod), true, nil
 }
 
 // Exists implements reader.Cluster. A DaemonSet or StatefulSet is known only through its pods.
 func (c *inventory) Exists(_ context.Context, namespace string, workload reader.Ref) (bool, error) {
 	for resource := range c.pods {
-		if resource.namespace == namespace && reader.ControllerOf(new(c.pods[resource])) == workload {
+		if resource.namespace == namespace && reader.ControllerOf(c.pods[resource]) == workload {
 			return true, nil
 		}
 	}

@@ -136,7 +136,7 @@ func (p *podPart) addTo(s *Search) {
 	if reader.ControllerOf(&p.pod) == (reader.Ref{}) {
 		s.inventory.labels[self] = *p.labels
 	}
-	s.inventory.pods[self], s.inventory.containers[self] = p.pod, p.containers
+	s.inventory.pods[self], s.inventory.containers[self] = &p.pod, p.containers
 }
 
 type reportPart struct {

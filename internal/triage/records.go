@@ -88,8 +88,10 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 			return
 		}
 		evidence := f.Spec.Evidence
-		if state, isEarlier := history.StateAt(dates, at); isEarlier && !at.IsZero() {
-			dates, evidence = state, nil
+		if !at.IsZero() {
+			if state, isEarlier := history.StateAt(dates, at); isEarlier {
+				dates, evidence = state, nil
+			}
 		}
 		if dates.Outcome == "" && !verify.IsOpen(outcome) {
 			dates.Outcome, dates.ClosedTime = outcome, cmp.Or(f.Status.LastChangeTime, dates.FirstSeenTime)
@@ -104,7 +106,7 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 		}
 		var last *Record
 		for i, id := range ids {
-			exploit, isVulnerability := findExploit(evidence, history.Item{ID: id, EntryDates: dates}, at), isFromScanner || strings.HasPrefix(id, "CVE-")
+			exploit, isVulnerability := findExploit(evidence, id, stored, at), isFromScanner || strings.HasPrefix(id, "CVE-")
 			if last != nil && !last.IsExploited && exploit == nil && last.IsVulnerability == isVulnerability {
 				last.IDs = ids[i-len(last.IDs) : i+1]
 				continue
@@ -170,13 +172,13 @@ func rewind(d candorv1alpha1.EntryDates, at time.Time) candorv1alpha1.EntryDates
 	return d
 }
 
-// findExploit returns nil unless the item was known to be exploited at a time. The zero time means now. e can be nil.
-func findExploit(e *candorv1alpha1.Evidence, item history.Item, at time.Time) *candorv1alpha1.ExploitedVulnerability {
+// findExploit returns nil unless an ID was known to be exploited at a time. The zero time means now. e can be nil.
+func findExploit(e *candorv1alpha1.Evidence, id string, d *candorv1alpha1.EntryDates, at time.Time) *candorv1alpha1.ExploitedVulnerability {
 	var exploit *candorv1alpha1.ExploitedVulnerability
-	if item.Exploited {
-		exploit = &candorv1alpha1.ExploitedVulnerability{ID: item.ID, DateAdded: item.ExploitedDate}
+	if d.Exploited {
+		exploit = &candorv1alpha1.ExploitedVulnerability{ID: id, DateAdded: d.ExploitedDate}
 	} else if e != nil {
-		if i := slices.IndexFunc(e.Exploited, func(v candorv1alpha1.ExploitedVulnerability) bool { return v.ID == item.ID }); i >= 0 {
+		if i := slices.IndexFunc(e.Exploited, func(v candorv1alpha1.ExploitedVulnerability) bool { return v.ID == id }); i >= 0 {
 			exploit = &e.Exploited[i]
 		}
 	}
@@ -214,7 +216,15 @@ func (r *Record) setDeadline(policies []candorv1alpha1.SignalPolicy, at time.Tim
 
 // IsInSameContainer reports whether two Records have the same location. other can be nil.
 func (r *Record) IsInSameContainer(other *Record) bool {
-	return other != nil && r.Cluster == other.Cluster && (r.Finding == other.Finding || CompareContainers(r.Finding, other.Finding) == 0)
+	if other == nil || r.Cluster != other.Cluster {
+		return false
+	}
+	return r.Finding == other.Finding || r.isInSameWorkload(other) && r.Finding.Spec.Source.Container == other.Finding.Spec.Source.Container
+}
+
+func (r *Record) isInSameWorkload(other *Record) bool {
+	a, b := &r.Finding.Spec.Source, &other.Finding.Spec.Source
+	return a.Name == b.Name && a.Kind == b.Kind && r.Finding.Namespace == other.Finding.Namespace && r.Cluster == other.Cluster
 }
 
 // listStoredItems returns the IDs in the evidence of a Finding that has no history, with the dates of the Finding.
@@ -301,6 +311,9 @@ func isWithin(t, start, end time.Time) bool { return !t.Before(start) && !t.Afte
 
 // CompareRecords sorts open IDs first, then suppressed and closed ones. Within each, it sorts by known exploits, severity and age.
 func CompareRecords(a, b *Record) int {
+	if a == b {
+		return 0
+	}
 	return cmp.Or(
 		trueFirst(a.IsCurrent(), b.IsCurrent()), b.ClosedTime.Compare(a.ClosedTime.Time), trueFirst(!a.Suppressed, !b.Suppressed),
 		trueFirst(a.IsExploited, b.IsExploited), cmp.Compare(b.Rank, a.Rank), a.FirstSeenTime.Compare(b.FirstSeenTime.Time),

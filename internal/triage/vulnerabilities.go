@@ -23,7 +23,8 @@ type Vulnerability struct {
 	Containers, LastKnown int
 	Packages              []string
 
-	last *Record
+	// last is the number of the last container that was counted.
+	last int
 }
 
 // ListVulnerabilities returns the IDs of the details, most urgent first. The details of a container must be adjacent.
@@ -39,7 +40,7 @@ func ListVulnerabilities(details []*Detail, now time.Time) ([]*Vulnerability, Ta
 			v = &Vulnerability{ID: d.ID, FirstSeenTime: d.FirstSeenTime.Time}
 			byID[d.ID], all = v, append(all, v)
 		}
-		v.add(d)
+		v.add(d, containers)
 	}
 	slices.SortFunc(all, func(a, b *Vulnerability) int {
 		return cmp.Or(a.urgency(now).compare(b.urgency(now)), cmp.Compare(b.Containers, a.Containers), cmp.Compare(b.ID, a.ID))
@@ -51,7 +52,7 @@ func ListVulnerabilities(details []*Detail, now time.Time) ([]*Vulnerability, Ta
 	return all, tally
 }
 
-func (v *Vulnerability) add(d *Detail) {
+func (v *Vulnerability) add(d *Detail, container int) {
 	v.Rank, v.IsExploited, v.HasFix = max(v.Rank, d.Rank), v.IsExploited || d.IsExploited, v.HasFix || d.HasFix()
 	if d.FirstSeenTime.Time.Before(v.FirstSeenTime) {
 		v.FirstSeenTime = d.FirstSeenTime.Time
@@ -65,8 +66,8 @@ func (v *Vulnerability) add(d *Detail) {
 	for i := range d.Entries {
 		v.Packages = AddName(v.Packages, d.Entries[i].Package)
 	}
-	if !d.IsInSameContainer(v.last) {
-		v.Containers, v.last = v.Containers+1, d.Record
+	if v.last != container {
+		v.Containers, v.last = v.Containers+1, container
 		if d.IsLastKnown {
 			v.LastKnown++
 		}

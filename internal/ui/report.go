@@ -97,7 +97,7 @@ func (v *view) listPolicies() []policyRow {
 			}
 		}
 		policies := x.Policies.All()
-		if namespace := cmp.Or(v.Namespace, x.Namespace()); namespace != "" {
+		if namespace := cmp.Or(v.Namespace, x.onlyNamespace()); namespace != "" {
 			policies = x.Policies.For(findings.Identity{Namespace: namespace})
 		}
 		for i := range policies {
