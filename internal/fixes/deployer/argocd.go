@@ -61,9 +61,11 @@ type ApplicationSpec struct {
 		_ struct{} `inert:"automated managedNamespaceMetadata retry"`
 	}
 	IgnoreDifferences []struct {
+		// Kind can be a pattern.
+		Kind, Name                      string
 		JSONPointers, JQPathExpressions []string
 
-		_ struct{} `inert:"group kind managedFieldsManagers name namespace"`
+		_ struct{} `inert:"group managedFieldsManagers namespace"`
 	}
 
 	_ struct{} `inert:"info revisionHistoryLimit"`

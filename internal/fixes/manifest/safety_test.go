@@ -89,6 +89,41 @@ func TestAnOmittedInputPreventsOnlyTheEditsThatItOutranks(t *testing.T) {
 	})
 }
 
+func TestAnEditThatIsNeverAppliedIsRefused(t *testing.T) {
+	plain := files{"shop/a.yaml": web("nginx:OLD")}
+	ignoring := func(rule string) manifest.Query {
+		return from(application("source: {path: shop}, ignoreDifferences: [{" + rule + "}]"))
+	}
+	const image = "jsonPointers: [/spec/template/spec/containers/0/image]"
+	child := application("sources: [{path: web, helm: {parameters: [{name: tag, value: OLD}]}}]")
+	apps := localChart("1.0", "shop/web.yaml", child)
+	below := func(rule string) manifest.Query {
+		parent := application("source: {path: shop}, ignoreDifferences: [{kind: Application, " + rule + "}]")
+		return from(strings.Replace(parent, "name: web", "name: root", 1), child)
+	}
+	marked := func(annotation string) string {
+		return ", annotations: {kustomize.toolkit.fluxcd.io/" + annotation + "}"
+	}
+	annotated := func(annotation string) files {
+		return files{"shop/a.yaml": deployment("name: web"+marked(annotation), "nginx:OLD")}
+	}
+	runSafetyCases(t, map[string]safetyCase{
+		"the workload's image":          {plain, ignoring("kind: '*', name: web, " + image), "ignoreDifferences"},
+		"the image of another workload": {plain, ignoring("kind: Deployment, name: db, " + image), ""},
+		"the image of another kind":     {plain, ignoring("kind: StatefulSet, " + image), ""},
+		"an image in Flux":              {plain, inShop("ignore: [{paths: [/spec/template/spec/containers/0/image]}]"), "spec.ignore of"},
+		"a child's field by pointer":    {apps, below("jsonPointers: [/spec/sources/0/helm]"), "ignoreDifferences of Application root"},
+		"a child's field by jq":         {apps, below("jqPathExpressions: ['.spec.sources[].helm.parameters']"), "ignoreDifferences of Application root"},
+		"a child's other fields":        {apps, below("jsonPointers: [/spec/syncPolicy, /spec/sources/0/targetRevision]"), ""},
+		"created only once":             {annotated("ssa: IfNotPresent"), inShop(""), "ssa of Deployment web"},
+		"not reconciled":                {annotated("reconcile: disabled"), inShop(""), "reconcile of Deployment web"},
+		"merged":                        {annotated("ssa: Merge"), inShop(""), ""},
+		"another workload is skipped": {
+			files{"shop/a.yaml": web("nginx:OLD"), "shop/b.yaml": deployment("name: db"+marked("ssa: Ignore"), "redis:7")}, inShop(""), "",
+		},
+	})
+}
+
 func TestArgoCDsInputsAreFollowed(t *testing.T) {
 	const tag, old = "tag: 1.27.1\n", "tag: OLD\n"
 	runSafetyCases(t, map[string]safetyCase{

@@ -89,7 +89,7 @@ type Rendering struct {
 	Frozen []string
 	// Omitted describes the inputs that were not available, such as "values from Secret db" or "cluster lookups".
 	Omitted []string
-	// Outranked maps items of Omitted to a hash of the values that they can override. An edit that changes a hash may have no effect.
+	// Outranked maps inputs, such as those in Omitted, to a hash of the values that they can override. An edit that changes a hash may have no effect.
 	Outranked map[string]string
 	// LooseValues are the values files of a chart in another Git repository, which cannot be rendered.
 	LooseValues []string

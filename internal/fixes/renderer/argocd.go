@@ -63,9 +63,6 @@ func (j *job) renderApplication(r resource) ([]resource, error) {
 		return nil, err
 	}
 	a := application{deployer.Application{Metadata: deployer.Metadata{Namespace: r.namespace(), Name: r.name()}, Spec: spec}, r}
-	for _, rule := range spec.IgnoreDifferences {
-		j.omitIgnored(r, "spec.ignoreDifferences", slices.Concat(rule.JSONPointers, rule.JQPathExpressions))
-	}
 	var all []resource
 	for _, source := range spec.AllSources() {
 		var found []resource
@@ -87,6 +84,7 @@ func (j *job) renderApplication(r resource) ([]resource, error) {
 	}
 	setDefaultNamespace(all, spec.Destination.Namespace)
 	markForcedByArgo(all, spec.SyncPolicy.SyncOptions)
+	j.recordIgnoredByArgo(a, all)
 	j.recordAutomation(a, slices.Concat(j.rendered, all))
 	return all, nil
 }

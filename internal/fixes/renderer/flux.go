@@ -27,9 +27,6 @@ func (j *job) renderFluxKustomization(r resource, namespace string) ([]resource,
 	if err != nil {
 		return nil, err
 	}
-	for _, rule := range spec.Ignore {
-		j.omitIgnored(r, "spec.ignore", rule.Paths)
-	}
 	directory := inRepository(spec.Path)
 	j.own(directory)
 	o, err := j.newOverlay(r, directory, spec.Overlay)
@@ -48,10 +45,11 @@ func (j *job) renderFluxKustomization(r resource, namespace string) ([]resource,
 		}
 	}
 	postBuild := spec.PostBuild
-	if len(postBuild.Substitute)+len(postBuild.SubstituteFrom) == 0 && postBuild.SubstituteStrategy != "Always" {
-		return all, nil
+	if len(postBuild.Substitute)+len(postBuild.SubstituteFrom) > 0 || postBuild.SubstituteStrategy == "Always" {
+		err = substitute(r, all, j.readVariables(postBuild, cmp.Or(r.namespace(), namespace), all))
 	}
-	return all, substitute(r, all, j.readVariables(postBuild, cmp.Or(r.namespace(), namespace), all))
+	j.recordIgnoredByFlux(r, spec, all)
+	return all, err
 }
 
 // buildFluxDirectory builds a directory. If it has no kustomization, Flux generates one that lists the manifests and kustomizations below it.

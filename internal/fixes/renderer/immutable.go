@@ -30,9 +30,8 @@ func isFixedJob(r resource) bool {
 }
 
 func isRecreated(r resource) bool {
-	const fluxForce = "kustomize.toolkit.fluxcd.io/force"
 	isHook := r.annotation("helm.sh/hook") != "" || r.annotation("argocd.argoproj.io/hook") != ""
-	isForcedByFlux := strings.EqualFold(r.annotation(fluxForce), "enabled") || strings.EqualFold(text(r.fields, "metadata", "labels", fluxForce), "enabled")
+	isForcedByFlux := r.isMarked("kustomize.toolkit.fluxcd.io/force", "enabled")
 	return isHook || isForcedByFlux || r.annotation(recreatedAnnotation) != ""
 }
 

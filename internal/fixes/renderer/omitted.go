@@ -7,7 +7,6 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -15,9 +14,6 @@ import (
 
 	"github.com/candor-dev/candor/internal/fixes/deployer"
 )
-
-// imageField matches a JSON pointer or a jq path that leads to an image.
-var imageField = regexp.MustCompile(`[/.]image$|[/.](containers|initContainers)(/\d+|\[[^]]*\]\??)?$`)
 
 // omit records an input that was not available, and that overrides no value in Git.
 func (j *job) omit(format string, arguments ...any) {
@@ -30,6 +26,11 @@ func (j *job) omit(format string, arguments ...any) {
 func (j *job) omitAbove(outranked any, format string, arguments ...any) {
 	name := fmt.Sprintf(format, arguments...)
 	j.omit("%s", name)
+	j.outrank(outranked, name)
+}
+
+// outrank records that an edit of the given values may have no effect.
+func (j *job) outrank(outranked any, name string) {
 	if j.result.Outranked == nil {
 		j.result.Outranked = map[string]string{}
 	}
@@ -60,13 +61,6 @@ func follow[Spec any](j *job, r resource) (Spec, error) {
 		j.omitUnfollowed("%s of %s %s", name, r.kind(), r.name())
 	}
 	return decode[Spec](r, r.fields["spec"])
-}
-
-// omitIgnored omits a rule that keeps Flux or Argo CD from applying a changed image.
-func (j *job) omitIgnored(r resource, rule string, paths []string) {
-	if slices.ContainsFunc(paths, imageField.MatchString) {
-		j.omitUnfollowed("%s of %s %s", rule, r.kind(), r.name())
-	}
 }
 
 // omitValues records values that would be merged next. keys is nil unless their structure is known.
