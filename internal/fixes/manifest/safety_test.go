@@ -124,6 +124,19 @@ func TestAnEditThatIsNeverAppliedIsRefused(t *testing.T) {
 	})
 }
 
+func TestAnEncryptedPasswordDoesNotPreventAnEdit(t *testing.T) {
+	const sops = "sops: {mac: x, version: 3.9.0}\n"
+	const withKey = "'secrets+age-import:///keys/key.txt?b.yaml'"
+	fallback := localChart("OLD", "web/b.yaml", "global: {imageTag: x}\n"+sops,
+		"web/templates/a.yaml", web("nginx:{{ (.Values.global).imageTag | default .Values.tag }}"))
+	runSafetyCases(t, map[string]safetyCase{
+		"the chart's default":   {localChart("OLD", "web/b.yaml", "password: x\n"+sops), withHelm("valueFiles: [b.yaml]"), ""},
+		"a scheme with a key":   {localChart("1.0", "web/a.yaml", "tag: OLD\n", "web/b.yaml", "password: x\n"+sops), withHelm("valueFiles: [a.yaml, " + withKey + "]"), ""},
+		"an encrypted tag":      {localChart("OLD", "web/b.yaml", "tag: x\n"+sops), withHelm("valueFiles: [" + withKey + "]"), "b.yaml, which is encrypted"},
+		"a tag by another name": {fallback, withHelm("valueFiles: [b.yaml]"), "SOPS"},
+	})
+}
+
 func TestArgoCDsInputsAreFollowed(t *testing.T) {
 	const tag, old = "tag: 1.27.1\n", "tag: OLD\n"
 	runSafetyCases(t, map[string]safetyCase{

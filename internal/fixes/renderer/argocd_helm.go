@@ -6,6 +6,7 @@ package renderer
 import (
 	"cmp"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -15,6 +16,9 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/render"
 )
+
+// secretsScheme matches the prefix with which the plugin helm-secrets decrypts a file whose keys are visible. It can name a private key.
+var secretsScheme = regexp.MustCompile(`^secrets(://|\+(age|gpg)-import(-kubernetes)?://[^?]*\?)`)
 
 // location tells where a file for Helm is.
 type location int
@@ -162,8 +166,7 @@ func (j *job) listValueFiles(a application, source deployer.ApplicationSource) [
 
 // locate resolves an item of valueFiles or fileParameters. The name can be a pattern.
 func (j *job) locate(a application, source deployer.ApplicationSource, item string) helmFile {
-	// The plugin helm-secrets decrypts a file whose keys are visible.
-	item = strings.TrimPrefix(item, "secrets://")
+	item = secretsScheme.ReplaceAllString(item, "")
 	holder := source
 	name := item
 	if i := a.Spec.Referenced(item); i >= 0 {

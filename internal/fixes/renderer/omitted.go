@@ -7,6 +7,7 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -14,6 +15,9 @@ import (
 
 	"github.com/candor-dev/candor/internal/fixes/deployer"
 )
+
+// versionKey matches the keys of the values from which charts usually compose an image.
+var versionKey = regexp.MustCompile(`(?i)images?$|tag|version|digest|sha(256)?$`)
 
 // omit records an input that was not available, and that overrides no value in Git.
 func (j *job) omit(format string, arguments ...any) {
@@ -66,10 +70,28 @@ func follow[Spec any](j *job, r resource) (Spec, error) {
 // omitValues records values that would be merged next. keys is nil unless their structure is known.
 func (j *job) omitValues(r *release, keys map[string]any, format string, arguments ...any) {
 	outranked := []any{selectKeys(r.values, keys)}
-	if r.remote == nil {
+	switch {
+	case r.remote != nil:
+	case keys == nil || hasVersionKey(keys):
 		outranked = append(outranked, defaultsInGit(r.chart))
+	default:
+		outranked = append(outranked, selectKeys(r.chart.Values, keys))
 	}
 	j.omitAbove(outranked, format, arguments...)
+}
+
+// hasVersionKey reports whether values can select an image. A template can prefer such a value to one with another name, or to appVersion.
+func hasVersionKey(value any) bool {
+	if items, isList := value.([]any); isList {
+		return slices.ContainsFunc(items, hasVersionKey)
+	}
+	for key, inner := range fieldsOf(value) {
+		isMetadata := key == "sops"
+		if !isMetadata && (versionKey.MatchString(key) || hasVersionKey(inner)) {
+			return true
+		}
+	}
+	return false
 }
 
 // selectKeys returns the parts of a value that another one with the given keys would replace.
