@@ -96,7 +96,7 @@ type KustomizationSpec struct {
 	// KubeConfig is set if the resources are in another cluster.
 	KubeConfig any
 
-	_ struct{} `inert:"buildMetadata commonMetadata decryption deletionPolicy dependsOn healthCheckExprs healthChecks interval prune retryInterval serviceAccountName suspend timeout wait"`
+	_ struct{} `inert:"buildMetadata commonMetadata decryption deletionPolicy dependsOn healthCheckExprs healthChecks interval prune retryInterval serviceAccountName suspend timeout validation wait"`
 }
 
 // PostBuild has the variables of a Kustomization. Later items of SubstituteFrom override earlier ones, and Substitute overrides all.

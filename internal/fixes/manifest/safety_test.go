@@ -67,6 +67,7 @@ func TestAnOmittedInputPreventsOnlyTheEditsThatItOutranks(t *testing.T) {
 		"a new field of a HelmRelease":   {release("values: {tag: OLD}, upgrade: {keep: true}"), released, "spec.upgrade.keep of HelmRelease web"},
 		"a new field of an Application":  {localChart("OLD"), withHelm("jsonParameters: [a]"), "spec.source.helm.jsonParameters of Application web"},
 		"empty and inert fields":         {plain, inShop("pins: [], interval: 1m, healthChecks: [{kind: Deployment}]"), ""},
+		"a field of v1beta2":             {plain, inShop("validation: client"), ""},
 		"a field of the source": {
 			plain, with(inShop(""), func(q *manifest.Query) { q.Sources[0].Unfollowed = []string{"spec.include"} }), "does not follow spec.include",
 		},
