@@ -65,7 +65,7 @@ func parseVersion(tag string) (version, bool) {
 	prefix, parts, suffix := match[1], strings.Split(match[2], "."), match[3]
 	v := version{dotted: len(parts), isPreRelease: preRelease.MatchString(prefix) || preRelease.MatchString(suffix)}
 	if preRelease.MatchString(prefix) {
-		prefix = ""
+		prefix = strings.TrimLeft(preRelease.ReplaceAllString(prefix, "$1"), "-_")
 	}
 	suffix = preRelease.ReplaceAllString(suffix, "$1")
 	suffix = timestamp.ReplaceAllString(suffix, "$1$2")
