@@ -101,6 +101,10 @@ func install(ctx context.Context) *installation {
 		in.blocks[b.Heading] = append(in.blocks[b.Heading], b)
 	}
 
+	secretsRole, err := filepath.Abs("../../../config/manifests/secrets") // part of every installation
+	Expect(err).NotTo(HaveOccurred())
+	in.run(ctx, "kubectl apply -n candor-system -k '"+secretsRole+"'")
+
 	running, stop := context.WithCancel(context.Background())
 	DeferCleanup(stop)
 	in.clock = suite.NewRunningClock(running)
