@@ -86,7 +86,11 @@ func (c *cluster) read(ctx context.Context) {
 		return
 	}
 	c.update(func(s *clusterState) { s.index, s.err, s.phase = x, nil, readingReports })
-	full, err := x.readReports(ctx, c.source)
+	var full *index
+	reports, err := readReports(ctx, c.source, snapshot)
+	if err == nil {
+		full, err = x.withReports(ctx, reports)
+	}
 	c.update(func(s *clusterState) {
 		if ctx.Err() == nil {
 			s.index, s.err, s.phase, s.endTime = cmp.Or(full, x), err, idle, c.clock.Now()

@@ -103,13 +103,8 @@ func (x *index) listRecords(f *candorv1alpha1.Finding, at time.Time) []*triage.R
 
 func (x *index) recordsOf(f *candorv1alpha1.Finding) []*triage.Record { return x.records[f] }
 
-// readReports returns a copy of x that includes the reports of a Source.
-func (x *index) readReports(ctx context.Context, source Source) (*index, error) {
-	reports, err := x.NewReports(ctx, func(search *triage.Search) []string { return source.ReadReports(ctx, x.Snapshot, search) })
-	if err != nil {
-		return nil, err
-	}
-	return x.withReports(ctx, reports)
+func readReports(ctx context.Context, source Source, s *load.Snapshot) (*load.Reports, error) {
+	return s.NewReports(ctx, func(search *triage.Search) []string { return source.ReadReports(ctx, s, search) })
 }
 
 // withoutReports returns a copy of x for the time until its reports have been read.
@@ -173,8 +168,6 @@ func (x *index) describeGaps() []load.Gap {
 	}
 	return load.NewGaps(load.TopicOmissions, texts...)
 }
-
-func isVulnerability(d *triage.Detail) bool { return d.IsVulnerability }
 
 func workloadOf(f *candorv1alpha1.Finding) string {
 	return f.Spec.Source.Kind + "/" + f.Spec.Source.Name

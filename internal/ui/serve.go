@@ -29,7 +29,14 @@ func ReadPages(ctx context.Context, source Source) (*Pages, error) {
 	if err != nil {
 		return nil, err
 	}
-	x, err := indexFindings(source.Context(), snapshot).readReports(ctx, source)
+	// Both steps take long in a large cluster, and a user waits for them.
+	indexed := make(chan *index, 1)
+	go func() { indexed <- indexFindings(source.Context(), snapshot) }()
+	reports, err := readReports(ctx, source, snapshot)
+	if err != nil {
+		return nil, err
+	}
+	x, err := (<-indexed).withReports(ctx, reports)
 	if err != nil {
 		return nil, err
 	}
