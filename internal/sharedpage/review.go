@@ -137,7 +137,8 @@ func (a asker) reviewAccess(ctx context.Context, s store) (access, error) {
 			}
 		},
 		func() {
-			add(slices.DeleteFunc(slices.Clone(own()), func(namespace string) bool { return !load.NeedsWorkloads(result.grantOf, namespace) }), load.WorkloadKinds...)
+			isUnneeded := func(namespace string) bool { return !load.NeedsWorkloads(result.grantOf, namespace) }
+			add(slices.DeleteFunc(slices.Clone(own()), isUnneeded), load.WorkloadKinds...)
 		},
 	} {
 		questions = nil

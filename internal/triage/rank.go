@@ -130,6 +130,9 @@ func compareProblems(a, b *Problem) int {
 
 // Describe explains the Problem's position in the ranking, such as "overdue by 5d; 1 high; 1 fixable".
 func (p *Problem) Describe(now time.Time) string {
+	if f := p.finding; isStale(f) && HasPackages(f) && f.Spec.History != nil && len(f.Spec.History.Open) > 0 {
+		return "last known: " + strings.Join(DescribeEntries(f), "; ")
+	}
 	if p.State() != candorv1alpha1.FindingOpen {
 		return p.finding.Spec.Summary
 	}

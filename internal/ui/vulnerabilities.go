@@ -74,7 +74,8 @@ func (v *view) locateDetails(details []*triage.Detail) []location {
 	var locations []location
 	for i, d := range details {
 		if f := d.Finding; i == 0 || !d.IsInSameContainer(details[i-1].Record) {
-			locations = append(locations, location{link{Text: workloadOf(f)}, v.clusterOf(v.indexOf(d.Record)), f.Namespace, f.Spec.Source.Container, f.Owner()})
+			cluster := v.clusterOf(v.indexOf(d.Record))
+			locations = append(locations, location{link{Text: workloadOf(f)}, cluster, f.Namespace, f.Spec.Source.Container, f.Owner()})
 		}
 	}
 	return locations
