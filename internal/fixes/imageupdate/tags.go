@@ -63,8 +63,9 @@ func parseVersion(tag string) (version, bool) {
 		return version{}, false
 	}
 	prefix, parts, suffix := match[1], strings.Split(match[2], "."), match[3]
-	v := version{dotted: len(parts), isPreRelease: preRelease.MatchString(prefix) || preRelease.MatchString(suffix)}
-	if preRelease.MatchString(prefix) {
+	v := version{dotted: len(parts), isPreRelease: preRelease.MatchString(suffix)}
+	if preRelease.MatchString(prefix) && !strings.ContainsAny(prefix, "0123456789") { // a100 and m1 are variants
+		v.isPreRelease = true
 		prefix = strings.TrimLeft(preRelease.ReplaceAllString(prefix, "$1"), "-_")
 	}
 	suffix = preRelease.ReplaceAllString(suffix, "$1")

@@ -74,6 +74,7 @@ func TestAPreReleaseLeadsOnlyToReleases(t *testing.T) {
 		{"app:5.0.0.dev3", "Patch", "5.0.1.dev3 5.0.1", "5.0.1"},
 		{"app:nightly-1.4.0", "Patch", "nightly-1.4.1", ""},
 		{"app:nightly-1.4.0", "Patch", "1.4.1", "1.4.1"},
+		{"app:a100-1.4.0", "Patch", "1.4.2 a100-1.4.1", "a100-1.4.1"},
 		{"app:cuda-nightly-1.4.0", "Patch", "1.4.2 cuda-1.4.1", "cuda-1.4.1"},
 		{"app:beta-alpine-v1.4.0", "Patch", "1.4.2 v1.4.2 alpine-v1.4.1", "alpine-v1.4.1"},
 		{"app:1.4.0-dev", "Patch", "1.4.1 1.4.1-dev", "1.4.1-dev"},
