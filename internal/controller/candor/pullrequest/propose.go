@@ -90,7 +90,7 @@ func (c *check) review(ctx context.Context, found manifest.Result) (*outcome, er
 	case found.Outcome == manifest.AlreadyUpdated && !hasWaited:
 		return nil, &outcome{candorv1alpha1.ReasonRolloutPending, found.Message, min(c.Git.PollInterval, mergeDelay)}
 	default:
-		return c.close(ctx, "the change no longer applies to the base branch")
+		return c.close(ctx, "the change no longer applies to the base branch, or can no longer be verified")
 	}
 }
 
