@@ -36,17 +36,19 @@ func TestWhatWillRunNeedsAReport(t *testing.T) {
 		cause     coverage.Cause
 		warning   string
 	}{
-		"a CronJob":                     {[]any{nightly}, coverage.NeverScanned, coverage.NeverScanned.Describe()},
-		"a scanned CronJob":             {[]any{nightly, report}, "", ""},
-		"a CronJob with a new tag":      {[]any{newCronJob("nightly", "nginx:2", false), report}, coverage.NeverScanned, "no vulnerability report"},
-		"a CronJob with a new digest":   {[]any{newCronJob("nightly", "nginx:1.27@sha256:fe", false), report}, coverage.NeverScanned, "no vulnerability report"},
-		"a suspended CronJob":           {[]any{newCronJob("nightly", "nginx:1.27", true)}, "", idle},
-		"a Deployment without replicas": {[]any{paused, oldRevision}, "", idle},
-		"the same with a report":        {[]any{paused, oldRevision, newReport("ReplicaSet", "web-1")}, "", ""},
-		"the same on Fedora":            {[]any{paused, oldRevision, onFedora}, "", coverage.UnsupportedOS.Describe()},
-		"a StatefulSet without pods":    {[]any{newRevision("StatefulSet", "db", "", 0)}, "", idle},
-		"a Rollout without replicas":    {[]any{newRevision("ReplicaSet", "canary-1", "Rollout/canary", 0)}, "", idle},
-		"a finished Job":                {[]any{newRevision("Job", "migrate", "", 0)}, "", ""},
+		"a CronJob":                      {[]any{nightly}, coverage.NeverScanned, coverage.NeverScanned.Describe()},
+		"a scanned CronJob":              {[]any{nightly, report}, "", ""},
+		"a CronJob with a new tag":       {[]any{newCronJob("nightly", "nginx:2", false), report}, coverage.NeverScanned, "no vulnerability report"},
+		"a CronJob with a new digest":    {[]any{newCronJob("nightly", "nginx:1.27@sha256:fe", false), report}, coverage.NeverScanned, "no vulnerability report"},
+		"a suspended CronJob":            {[]any{newCronJob("nightly", "nginx:1.27", true)}, "", idle},
+		"the same with an old report":    {[]any{newCronJob("nightly", "nginx:2", true), report}, "", "about another image"},
+		"the same with a current report": {[]any{newCronJob("nightly", "nginx:1.27", true), report}, "", ""},
+		"a Deployment without replicas":  {[]any{paused, oldRevision}, "", idle},
+		"the same with a report":         {[]any{paused, oldRevision, newReport("ReplicaSet", "web-1")}, "", ""},
+		"the same on Fedora":             {[]any{paused, oldRevision, onFedora}, "", coverage.UnsupportedOS.Describe()},
+		"a StatefulSet without pods":     {[]any{newRevision("StatefulSet", "db", "", 0)}, "", idle},
+		"a Rollout without replicas":     {[]any{newRevision("ReplicaSet", "canary-1", "Rollout/canary", 0)}, "", idle},
+		"a finished Job":                 {[]any{newRevision("Job", "migrate", "", 0)}, "", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

@@ -20,6 +20,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
 // key identifies a resource across namespaces.
@@ -43,6 +44,8 @@ type inventory struct {
 	planned []corev1.Pod
 	// containers holds the container names of each object and pod.
 	containers map[key][]string
+	// templateImages holds the images of the containers of the objects that can be workloads.
+	templateImages map[key][]string
 	// labels holds the labels of the objects and pods that can be workloads.
 	labels  map[key]labels.Set
 	reports map[scope]map[reader.Ref][]findings.Report
@@ -68,6 +71,7 @@ func newInventory() *inventory {
 		objects: map[key]reader.Object{}, owned: map[key][]reader.Object{}, pods: map[key]*corev1.Pod{}, containers: map[key][]string{},
 		reports: map[scope]map[reader.Ref][]findings.Report{}, images: map[imageKey][]key{}, listedIn: map[string]func(string) bool{},
 		packageURLs: map[installedPackage]string{}, advisories: map[string]Advisory{}, labels: map[key]labels.Set{},
+		templateImages: map[key][]string{},
 	}
 }
 
@@ -143,6 +147,16 @@ func (c *inventory) listIdle(ctx context.Context, running sets.Set[findings.Iden
 	return idle, nil
 }
 
+// templateImage returns the image of a container in its workload's pod template, or an empty string if the template is unknown.
+func (c *inventory) templateImage(id findings.Identity) string {
+	workload := key{id.Namespace, reader.Ref{Kind: id.Kind, Name: id.Name}}
+	images, i := c.templateImages[workload], slices.Index(c.containers[workload], id.Container)
+	if i < 0 || i >= len(images) {
+		return ""
+	}
+	return images[i]
+}
+
 // checkCoverage returns the containers that run or are planned. The first call must follow the last change, and must not be concurrent
 // with others.
 func (c *inventory) checkCoverage(ctx context.Context, list []candorv1alpha1.Finding, now time.Time) ([]coverage.Container, error) {
@@ -186,7 +200,9 @@ func (c *inventory) findSkipped(pods []corev1.Pod, list []candorv1alpha1.Finding
 		}
 	}
 	for i := range list { // the plugin cannot read the reports of all scanners
-		if f := &list[i]; IsUnscanned(f) || HasPackages(f) {
+		f := &list[i]
+		isAboutAScan := IsUnscanned(f) || HasPackages(f)
+		if isAboutAScan && verify.IsOpen(outcomeOf(f)) {
 			skipped.Delete(f.Namespace)
 		}
 	}

@@ -32,6 +32,8 @@ type objectPart struct {
 	object     reader.Object
 	labels     labels.Set
 	containers []string
+	// images has an element for each container, unless the resource is only a revision.
+	images []string
 	// planned holds the pod that a CronJob is going to start.
 	planned []corev1.Pod
 }
@@ -43,8 +45,9 @@ const cronJobKind = "CronJob"
 
 // ObjectPartFields lists the paths that NewObjectPart needs in addition to the metadata.
 var ObjectPartFields = slices.Concat(
-	reader.ObjectFields, []string{"spec.template.spec.initContainers.name", "spec.template.spec.containers.name", "spec.suspend"},
-	[]string{"spec.jobTemplate.spec.template.metadata.labels"}, sparse.Under("spec.jobTemplate.spec.template.spec",
+	reader.ObjectFields, []string{"spec.suspend", "spec.jobTemplate.spec.template.metadata.labels"},
+	sparse.Under("spec.template.spec", "initContainers.name", "initContainers.image", "containers.name", "containers.image"),
+	sparse.Under("spec.jobTemplate.spec.template.spec",
 		"initContainers.name", "initContainers.image", "containers.name", "containers.image", "os", "nodeSelector"))
 
 // NewObjectPart reads a resource of one of the WorkloadKinds.
@@ -66,8 +69,11 @@ func NewObjectPart(resource *unstructured.Unstructured) Part {
 		items, _ := value.([]any)
 		for _, item := range items {
 			fields, _ := item.(map[string]any)
-			if name, ok := fields["name"].(string); ok {
-				p.containers = append(p.containers, name)
+			name, _ := fields["name"].(string)
+			image, _ := fields["image"].(string)
+			p.containers = append(p.containers, name)
+			if p.canBeWorkload() {
+				p.images = append(p.images, image)
 			}
 		}
 	}
@@ -86,6 +92,7 @@ func (p *objectPart) addTo(s *Search) {
 	}
 	if p.canBeWorkload() {
 		c.labels[self] = p.labels
+		c.templateImages[self] = p.images
 	}
 	c.containers[self], c.planned = p.containers, append(c.planned, p.planned...)
 }

@@ -14,6 +14,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/provider"
 )
 
@@ -111,14 +112,14 @@ func (s *Search) Run(q Query, includes func(namespace, workload string) bool) Re
 	}
 	for _, f := range s.targets.findings {
 		if includes(f.Namespace, f.Spec.Source.Kind+"/"+f.Spec.Source.Name) {
-			r.searchFinding(f)
+			r.searchFinding(f, s.targets.withdrawn.Has(f))
 		}
 	}
 	return Result{sortOccurrences(r.occurrences), r.describeGaps(s.inventory.unreadable)}
 }
 
 // searchFinding searches the entries and the history that f stores.
-func (s *run) searchFinding(f *candorv1alpha1.Finding) {
+func (s *run) searchFinding(f *candorv1alpha1.Finding, isWithdrawn bool) {
 	id, evidence := findings.IdentityOf(f), f.Spec.Evidence
 	q, entries := s.query.In(id, evidence.Artifact), findings.StoredEntries(evidence.Top)
 	isSearched, isFromScanner := isSearched(reportTypeOf(f)), isScanner(id.Provider)
@@ -141,7 +142,11 @@ func (s *run) searchFinding(f *candorv1alpha1.Finding) {
 	for _, v := range evidence.Exploited {
 		addID(findings.Entry{ID: v.ID})
 	}
+	found = withoutFixed(found, f)
 	s.add(id, ImageOf(f), found, isStale(f))
+	if isWithdrawn {
+		return
+	}
 
 	if f.Spec.ObservedReason != "" && hasVulnerabilities {
 		s.gaps[id] = f.Spec.ObservedReason
@@ -150,6 +155,20 @@ func (s *run) searchFinding(f *candorv1alpha1.Finding) {
 	if isTruncated && !isAnswered && (isSearched || hasVulnerabilities) {
 		s.inconclusive = append(s.inconclusive, f.Namespace+"/"+f.Name)
 	}
+}
+
+// withoutFixed omits the entries that were fixed before a Finding became stale. Its evidence still lists them.
+func withoutFixed(entries []findings.Entry, f *candorv1alpha1.Finding) []findings.Entry {
+	if len(entries) == 0 || !isStale(f) {
+		return entries
+	}
+	fixed := sets.New[string]()
+	for _, item := range history.ClosedEntries(f.Spec.History) {
+		if item.Outcome == candorv1alpha1.OutcomeResolved {
+			fixed.Insert(history.Key(item.ID))
+		}
+	}
+	return slices.DeleteFunc(entries, func(e findings.Entry) bool { return fixed.Has(history.Key(e.ID)) })
 }
 
 // outcomeOf prefers the spec, which Candor writes before the status.

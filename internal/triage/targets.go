@@ -26,6 +26,8 @@ type targets struct {
 	reported []target
 	// findings holds the Findings that may have entries which the reports lack.
 	findings []*candorv1alpha1.Finding
+	// withdrawn holds those of the Findings whose IDs have all left complete reports without a fix. They hide no other match.
+	withdrawn sets.Set[*candorv1alpha1.Finding]
 }
 
 // target is a container that has a report or should have one.
@@ -82,12 +84,17 @@ func (s *Search) Prepare(ctx context.Context, list []candorv1alpha1.Finding, now
 	slices.SortFunc(p.reported, func(a, b target) int {
 		return cmp.Or(cmp.Compare(a.id.Namespace, b.id.Namespace), cmp.Compare(a.workload, b.workload), cmp.Compare(a.id.Container, b.id.Container))
 	})
+	p.withdrawn = sets.New[*candorv1alpha1.Finding]()
 	for i := range list {
 		f := &list[i]
 		hasEntries := f.Spec.Evidence != nil && (verify.IsOpen(outcomeOf(f)) || isStale(f))
-		isInReports := p.covered.Has(findings.IdentityOf(f)) && f.Spec.ObservedReason == ""
+		isCovered := p.covered.Has(findings.IdentityOf(f))
+		isInReports := isCovered && f.Spec.ObservedReason == ""
 		if hasEntries && !isInReports {
 			p.findings = append(p.findings, f)
+		}
+		if isCovered && isStale(f) && f.Spec.History != nil && f.Spec.History.Total == 0 {
+			p.withdrawn.Insert(f)
 		}
 	}
 	s.targets = new(p.targets)
@@ -221,6 +228,8 @@ func (s *preparation) findGap(reportType findings.ReportType, id findings.Identi
 		return "", false
 	case s.idle.Has(id) && slices.ContainsFunc(view.Reports(), func(r findings.Report) bool { return r.IsOSUnsupported }):
 		return coverage.UnsupportedOS.Describe(), false
+	case s.idle.Has(id) && view.Report != nil && !view.Describes(s.inventory.templateImage(id)):
+		return "The workload is idle, and its report is about another image. Check its image before it starts.", false
 	case view.Report != nil || view.IsContainerRemoved:
 		return "", false
 	case s.idle.Has(id):

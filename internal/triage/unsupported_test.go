@@ -9,6 +9,7 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/coverage"
 )
 
@@ -36,4 +37,24 @@ func TestAReportOnAnUnsupportedSystemLeavesTheSearchIncomplete(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestAStaleFindingWithCompleteReportsAnswersOnlyForItsUnfixedIDs(t *testing.T) {
+	const fixed = "CVE-2020-0001"
+	g := NewWithT(t)
+	f := newFindingWithEntry("trivy", 2, xz, func(f *candorv1alpha1.Finding) {
+		f.Spec.Observed = candorv1alpha1.OutcomeStale
+		f.Spec.ObservedReason = "The scanner no longer reports a vulnerability, but its package is unchanged."
+		f.Spec.History = &candorv1alpha1.History{Closed: []candorv1alpha1.EntryGroup{
+			{IDs: xz, EntryDates: candorv1alpha1.EntryDates{Severity: "CRITICAL", Outcome: candorv1alpha1.OutcomeStale}},
+			{IDs: fixed, EntryDates: candorv1alpha1.EntryDates{Severity: "HIGH", Outcome: candorv1alpha1.OutcomeResolved}},
+		}}
+	})
+	f.Spec.Evidence.Top = append(f.Spec.Evidence.Top, candorv1alpha1.Entry{ID: fixed, Severity: "HIGH", Package: "ws"})
+	run := func(text string) Result {
+		s := NewSearch()
+		return runSearch(t, ParseQuery(text), s, fill(s, []any{f, newRevision("Deployment", "web", "", 1), newReport("Deployment", "web")}))
+	}
+	g.Expect(run(xz).Occurrences).To(ConsistOf(HaveField("IsLastKnown", true)))
+	g.Expect(run(fixed)).To(And(HaveField("Occurrences", BeEmpty()), HaveField("Warnings", BeEmpty())))
 }

@@ -136,6 +136,14 @@ func (v View) HasScanned(digest string) bool {
 	return digest != "" && slices.ContainsFunc(v.parts, func(r findings.Report) bool { return r.Artifact.Digest == digest })
 }
 
+// Describes reports whether the reports can be about an image in a pod template. The result is true for an empty image.
+func (v View) Describes(image string) bool {
+	if digest := pinnedDigest(image); digest != "" && v.hasDigests() {
+		return v.HasScanned(digest)
+	}
+	return image == "" || !v.lacksTag(tagOf(image))
+}
+
 // hasNewScannedTag reports whether an image's tag was scanned and replaces the previous one. The tag is the only evidence if a node knows
 // the image by another digest than the scanner, as after an import, with a mirror, or for one platform of several.
 func (v View) hasNewScannedTag(image string, previous candorv1alpha1.Artifact) bool {
