@@ -37,18 +37,22 @@ func writeVersion() error {
 	if version == nil {
 		return errors.New("the Makefile does not set VERSION")
 	}
-	old := regexp.MustCompile(`(?m)(ghcr\.io/candor-dev/candor(?:-scorecard)?:v|newTag: v|>=0\.0\.0 <|^version: |^appVersion: v|\?ref=v|candor/releases/download/v)\d[\w.+-]*\d`)
+	// The patterns name neither the owner nor the repository, which hack/relocate.sh changes in a fork's documentation.
+	old := regexp.MustCompile(`(?m)(ghcr\.io/[\w-]+/candor(?:-scorecard)?:v|newTag: v|>=0\.0\.0 <|^version: |^appVersion: v|release\.yml@refs/tags/v)\d[\w.+-]*\d`)
+	oldReleaseFile := regexp.MustCompile(`(/releases/download/v)[^/]+(/(?:admission|monitoring|openshift|shared-page)\.yaml)`)
 	for _, file := range []string{
 		"config/manager/kustomization.yaml", "config/ui/kustomization.yaml", "config/scorecard/patches/candor.config.yaml",
 		"config/manifests/bases/candor.clusterserviceversion.yaml", chart + "Chart.yaml",
-		"docs/operations/hardening.md", "docs/operations/olm.md", "docs/operations/openshift.md", "docs/operations/monitoring.md",
+		"docs/operations/install.md", "docs/operations/olm.md", "docs/operations/openshift.md", "docs/operations/monitoring.md",
 		"docs/operations/upgrade.md", "docs/guides/findings/shared-page.md",
 	} {
 		content, err := os.ReadFile(file)
 		if err != nil {
 			return err
 		}
-		if err := writeFile(file, old.ReplaceAll(content, append([]byte("${1}"), version[1]...))); err != nil {
+		content = old.ReplaceAll(content, fmt.Appendf(nil, "${1}%s", version[1]))
+		content = oldReleaseFile.ReplaceAll(content, fmt.Appendf(nil, "${1}%s${2}", version[1]))
+		if err := writeFile(file, content); err != nil {
 			return err
 		}
 	}

@@ -56,7 +56,7 @@ prelude: |
   # helm uses the chart and the image under test.
   helm() {
     if [ "$1" = install ] || [ "$1" = upgrade ]; then
-      set -- "${@#oci://ghcr.io/candor-dev/}" --set "image.repository=${E2E_IMG%:*},image.tag=${E2E_IMG##*:}" \
+      set -- "${@#oci://ghcr.io/*/}" --set "image.repository=${E2E_IMG%:*},image.tag=${E2E_IMG##*:}" \
         --set manager.envOverrides.CANDOR_LEADER_ELECTION_RETRY_PERIOD=1s --wait
     fi
     "$HELM" "$@"
