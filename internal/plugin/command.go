@@ -190,7 +190,7 @@ func (c ExitCode) Error() string { return fmt.Sprintf("exit code %d", int(c)) }
 func withHint(err error) error {
 	switch {
 	case meta.IsNoMatchError(err):
-		return fmt.Errorf("the Candor CRDs are not installed in this cluster; select another cluster with --context, or install Candor: https://candor-dev.github.io/candor/operations/install/")
+		return errors.New("the Candor CRDs are not installed in this cluster; select another cluster with --context, or install Candor")
 	case apierrors.IsForbidden(err):
 		return fmt.Errorf("%w; use -n to select the namespaces that you have access to, such as -n a,b, or ask an administrator for the view ClusterRole (or the edit ClusterRole to create Suppressions)", err)
 	default:
