@@ -1135,7 +1135,7 @@ spec:
         path: budget
       - description: |-
           conditions contains the Ready and ProviderAvailable conditions, and may also contain Notifying, Receiving, ReceiverFull,
-          BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect and InstallationIncomplete.
+          BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect, FixesBlocked and InstallationIncomplete.
         displayName: Conditions
         path: conditions
         x-descriptors:
@@ -1434,7 +1434,7 @@ spec:
         path: clusterResourceNamespace
       - description: |-
           conditions contains the Ready and ProviderAvailable conditions, and may also contain Notifying, Receiving, ReceiverFull,
-          BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect and InstallationIncomplete.
+          BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect, FixesBlocked and InstallationIncomplete.
         displayName: Conditions
         path: conditions
         x-descriptors:
@@ -2016,6 +2016,10 @@ spec:
         displayName: Signal policy
         path: policy
       statusDescriptors:
+      - description: advice is the next step if there is no better image, or if an
+          operator or OLM manages the workload.
+        displayName: Advice
+        path: advice
       - description: candidates lists the images that Candor compares with the running
           image.
         displayName: Candidates
@@ -2041,7 +2045,7 @@ spec:
         displayName: Pull request
         path: pullRequest
       - description: state is Scanning, Proposed, PullRequestOpen, NoBetterImage,
-          Unknown or Obsolete.
+          NoCandidates, Ignored, Unknown or Obsolete.
         displayName: State
         path: state
       version: v1alpha1
@@ -2894,6 +2898,18 @@ spec:
           - list
           - update
           - watch
+        - apiGroups:
+          - operators.coreos.com
+          resources:
+          - installplans
+          verbs:
+          - get
+        - apiGroups:
+          - operators.coreos.com
+          resources:
+          - subscriptions
+          verbs:
+          - list
         - apiGroups:
           - source.toolkit.fluxcd.io
           resources:

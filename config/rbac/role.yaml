@@ -255,6 +255,18 @@ rules:
   - update
   - watch
 - apiGroups:
+  - operators.coreos.com
+  resources:
+  - installplans
+  verbs:
+  - get
+- apiGroups:
+  - operators.coreos.com
+  resources:
+  - subscriptions
+  verbs:
+  - list
+- apiGroups:
   - source.toolkit.fluxcd.io
   resources:
   - gitrepositories

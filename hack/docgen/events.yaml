@@ -4,6 +4,7 @@ condition Ready: by reason
 condition ProviderAvailable: none
 condition FieldsWithoutEffect: none
 condition InstallationIncomplete: none
+condition FixesBlocked: none
 condition Verified: by reason
 condition Suppressed: by reason
 condition Explained: by reason
@@ -23,6 +24,7 @@ ProviderUnreachable: Warning, SignalPolicy
 ProviderStarting: Warning, SignalPolicy
 Available: none
 NoEffect: none
+SetupIncomplete: none
 RecordUnprotected: none
 VersionMismatch: none
 NoMatch: Normal, Suppression
@@ -121,6 +123,8 @@ VersionsListed: none
 condition RegistryAvailable: none
 Proposed: Normal, ImageUpdate
 NoBetterImage: Normal, ImageUpdate
+NoCandidates: none
+ImageIgnored: none
 Scanning: none
 Obsolete: none
 TagsListed: none

@@ -17,6 +17,8 @@ argoproj.io/applications get: Find the sources that Argo CD deploys a workload f
 argoproj.io/applicationsets get: Find the template that generates an Application.
 apps.openshift.io/deploymentconfigs get: Read the labels and annotations that name a DeploymentConfig's origin.
 argoproj.io/rollouts get: Read the labels and annotations that name a Rollout's origin.
+operators.coreos.com/subscriptions list: Name the Subscription and channel of a vulnerable operator, if fixes are enabled.
+operators.coreos.com/installplans get: Name the InstallPlan that awaits approval for a vulnerable operator.
 events.k8s.io/events create,patch: Record events on custom resources and on the manager's pod.
 openreports.io/reports create,delete,get,list,update,watch: Read reports for the openreports provider. Publish Findings if --enable-openreports-controller is set.
 apiextensions.k8s.io/customresourcedefinitions get,list,watch: Detect when the CRDs for reports and Pipelines are installed, so that Candor can start watching those resources.

@@ -29,6 +29,9 @@ const (
 	// ConditionInstallationIncomplete is True when an installation with OLM lacks the admission policies, or has a release file from
 	// another version. The condition is absent otherwise. Used on SignalPolicy and ClusterSignalPolicy.
 	ConditionInstallationIncomplete = "InstallationIncomplete"
+	// ConditionFixesBlocked is True when spec.fixes lacks the permission for scan Jobs, an allowed Git host or a token. The condition is
+	// absent otherwise. Used on SignalPolicy and ClusterSignalPolicy.
+	ConditionFixesBlocked = "FixesBlocked"
 	// ConditionBudgetExhausted is True when explanations are delayed because a budget is exhausted. Used on SignalPolicy and
 	// OperatingPolicy.
 	ConditionBudgetExhausted = "BudgetExhausted"
@@ -68,6 +71,9 @@ const ReasonFailed = "Failed"
 
 // ReasonNoEffect means that some fields in the spec have no effect. The message of the FieldsWithoutEffect condition lists these fields.
 const ReasonNoEffect = "NoEffect"
+
+// ReasonSetupIncomplete means that scans or pull requests cannot work yet. The message of the FixesBlocked condition lists each missing step.
+const ReasonSetupIncomplete = "SetupIncomplete"
 
 // Reasons for the InstallationIncomplete condition.
 const (
@@ -262,8 +268,12 @@ const (
 const (
 	// ReasonProposed means that a scan has shown that another image removes vulnerabilities.
 	ReasonProposed = "Proposed"
-	// ReasonNoBetterImage means that the registry has no candidates, or that all of them were rejected.
+	// ReasonNoBetterImage means that Candor compared candidates, and rejected all of them.
 	ReasonNoBetterImage = "NoBetterImage"
+	// ReasonNoCandidates means that the search found no tag or chart version to compare.
+	ReasonNoCandidates = "NoCandidates"
+	// ReasonImageIgnored means that fixes.rules.ignore lists the image, its chart, or another image that the chart would change.
+	ReasonImageIgnored = "ImageIgnored"
 	// ReasonScanning means that the candidates are being scanned, or are waiting for other scans to end.
 	ReasonScanning = "Scanning"
 	// ReasonObsolete means that the image no longer has open Findings, or that fixes were disabled.

@@ -49,6 +49,44 @@ type Fixes struct {
 	// Candor uses those pull Secrets of the workload that it is allowed to get.
 	// +optional
 	RegistrySecretRef *SecretReference `json:"registrySecretRef,omitempty"`
+
+	// rules lists the images and charts that Candor ignores, and the conventions that its pull requests follow.
+	// +optional
+	Rules *FixRules `json:"rules,omitempty"`
+}
+
+// FixRules adapts proposals and pull requests to a team's conventions. Only ignore affects pull requests that are already open.
+type FixRules struct {
+	// ignore lists the images and charts that get no proposal, such as "postgres", "ghcr.io/shop/*" or "cert-manager". An entry is the name
+	// of a chart, or of an image without a tag. "*" matches any characters but "/", and a final "/**" matches all longer names. Findings are
+	// not affected.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=256
+	// +kubebuilder:validation:items:XValidation:rule="self.matches('^([a-z0-9*.-]+:[0-9]+/)?[a-z0-9_.*-]+(/[a-z0-9_.*-]+)*$')",message="write the lowercase name of a chart or an image, such as postgres or ghcr.io/shop/*, without a scheme, tag or digest"
+	Ignore []string `json:"ignore,omitempty"`
+
+	// labels lists the labels for new pull requests. On Gitea, the labels must exist, and the token needs the scope write:issue.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	// +kubebuilder:validation:items:MaxLength=50
+	// +kubebuilder:validation:items:XValidation:rule="self.matches('^[^,[:space:]]([^,[:cntrl:]]*[^,[:space:]])?$')",message="write one label in each entry, without commas or surrounding spaces"
+	Labels []string `json:"labels,omitempty"`
+
+	// titlePrefix starts the title and the commit message of new pull requests, such as "fix(deps):".
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	// +kubebuilder:validation:XValidation:rule="!self.matches('[[:cntrl:]]')",message="write the prefix on one line"
+	TitlePrefix string `json:"titlePrefix,omitempty"`
+
+	// signOff is the identity in the Signed-off-by line of new commits, such as "Candor <candor@example.com>". It is also their author,
+	// unless a GitHub App makes them.
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	// +kubebuilder:validation:XValidation:rule="self.matches('^[^<>[:space:]][^<>[:cntrl:]]* <[^<>@[:space:]]+@[^<>@[:space:]]+>$')",message="write a name and an email address, such as Candor <candor@example.com>"
+	SignOff string `json:"signOff,omitempty"`
 }
 
 // DefaultGitSecret is the default for a ClusterSignalPolicy's spec.fixes.secretRef. The installation allows Candor to get it.
@@ -114,4 +152,8 @@ type ClusterFixes struct {
 	// omitVulnerabilities controls whether pull requests omit the IDs and packages of vulnerabilities. Use it for public repositories.
 	// +optional
 	OmitVulnerabilities bool `json:"omitVulnerabilities,omitempty"`
+
+	// rules lists the images and charts that Candor ignores, and the conventions that its pull requests follow.
+	// +optional
+	Rules *FixRules `json:"rules,omitempty"`
 }

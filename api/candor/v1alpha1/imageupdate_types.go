@@ -317,17 +317,54 @@ const (
 	UpdateProposed ImageUpdateState = "Proposed"
 	// UpdatePullRequestOpen means that a pull request is open.
 	UpdatePullRequestOpen ImageUpdateState = "PullRequestOpen"
-	// UpdateNoBetterImage means that there are no candidates, or that all of them were rejected.
+	// UpdateNoBetterImage means that Candor compared candidates, and rejected all of them.
 	UpdateNoBetterImage ImageUpdateState = "NoBetterImage"
+	// UpdateNoCandidates means that the search found nothing to compare.
+	UpdateNoCandidates ImageUpdateState = "NoCandidates"
+	// UpdateIgnored means that the policy's fixes.rules.ignore lists the image or its chart.
+	UpdateIgnored ImageUpdateState = "Ignored"
 	// UpdateUnknown means that Candor could not find or scan candidates. The Ready condition has the cause.
 	UpdateUnknown ImageUpdateState = "Unknown"
 	// UpdateObsolete means that the image no longer has open Findings, or that fixes were disabled.
 	UpdateObsolete ImageUpdateState = "Obsolete"
 )
 
+// AdviceAction is a step that a user can take. Clients must accept unknown values.
+// +kubebuilder:validation:MaxLength=64
+type AdviceAction string
+
+// Actions.
+const (
+	// AdviceRebuild means that packages in the image have fixes, which a new build can include.
+	AdviceRebuild AdviceAction = "Rebuild"
+	// AdviceAwaitFix means that no vulnerable package in the image has a fix.
+	AdviceAwaitFix AdviceAction = "AwaitFix"
+	// AdviceChangeRelease means that a chart sets the image, and that none of the versions in scope is better.
+	AdviceChangeRelease AdviceAction = "ChangeRelease"
+	// AdviceChangeResource means that an operator creates the workload from a custom resource.
+	AdviceChangeResource AdviceAction = "ChangeResource"
+	// AdviceApproveInstallPlan means that OLM manages the workload, and that an update awaits approval.
+	AdviceApproveInstallPlan AdviceAction = "ApproveInstallPlan"
+	// AdviceUpdateOperator means that OLM manages the workload, and that no update awaits approval.
+	AdviceUpdateOperator AdviceAction = "UpdateOperator"
+)
+
+// Advice is the next step for an image that has no proposal, or whose workload is managed by an operator.
+type Advice struct {
+	// action is Rebuild, AwaitFix, ChangeRelease, ChangeResource, ApproveInstallPlan or UpdateOperator.
+	// +required
+	Action AdviceAction `json:"action,omitempty"`
+
+	// message describes the step, and names the packages or resources.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=2048
+	Message string `json:"message,omitempty"`
+}
+
 // ImageUpdateStatus is the current state of an ImageUpdate.
 type ImageUpdateStatus struct {
-	// state is Scanning, Proposed, PullRequestOpen, NoBetterImage, Unknown or Obsolete.
+	// state is Scanning, Proposed, PullRequestOpen, NoBetterImage, NoCandidates, Ignored, Unknown or Obsolete.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="State"
 	// +optional
 	State ImageUpdateState `json:"state,omitempty"`
@@ -337,6 +374,11 @@ type ImageUpdateStatus struct {
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Proposal"
 	// +optional
 	Proposal *Candidate `json:"proposal,omitempty"`
+
+	// advice is the next step if there is no better image, or if an operator or OLM manages the workload.
+	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Advice"
+	// +optional
+	Advice *Advice `json:"advice,omitempty"`
 
 	// candidates lists the images that Candor compares with the running image.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Candidates"

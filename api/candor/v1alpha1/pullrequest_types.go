@@ -176,6 +176,10 @@ type PullRequestStatus struct {
 	// +optional
 	LeftAlone bool `json:"leftAlone,omitempty"`
 
+	// needsLabels is true until Candor has added the labels from fixes.rules to a pull request that it opened.
+	// +optional
+	NeedsLabels bool `json:"needsLabels,omitempty"`
+
 	// nextCheckTime is the time when Candor next contacts the Git server. To check earlier, set the candor.dev/retry annotation to a new
 	// value.
 	// +optional

@@ -430,7 +430,7 @@ type SignalPolicyStatus struct {
 	Sinks []SinkStatus `json:"sinks,omitempty"`
 
 	// conditions contains the Ready and ProviderAvailable conditions, and may also contain Notifying, Receiving, ReceiverFull,
-	// BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect and InstallationIncomplete.
+	// BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect, FixesBlocked and InstallationIncomplete.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
 	// +listType=map

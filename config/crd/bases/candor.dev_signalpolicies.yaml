@@ -254,6 +254,59 @@ spec:
                         maxLength: 253
                         type: string
                     type: object
+                  rules:
+                    description: rules lists the images and charts that Candor ignores,
+                      and the conventions that its pull requests follow.
+                    properties:
+                      ignore:
+                        description: |-
+                          ignore lists the images and charts that get no proposal, such as "postgres", "ghcr.io/shop/*" or "cert-manager". An entry is the name
+                          of a chart, or of an image without a tag. "*" matches any characters but "/", and a final "/**" matches all longer names. Findings are
+                          not affected.
+                        items:
+                          maxLength: 256
+                          type: string
+                          x-kubernetes-validations:
+                          - message: write the lowercase name of a chart or an image,
+                              such as postgres or ghcr.io/shop/*, without a scheme,
+                              tag or digest
+                            rule: self.matches('^([a-z0-9*.-]+:[0-9]+/)?[a-z0-9_.*-]+(/[a-z0-9_.*-]+)*$')
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      labels:
+                        description: labels lists the labels for new pull requests.
+                          On Gitea, the labels must exist, and the token needs the
+                          scope write:issue.
+                        items:
+                          maxLength: 50
+                          type: string
+                          x-kubernetes-validations:
+                          - message: write one label in each entry, without commas
+                              or surrounding spaces
+                            rule: self.matches('^[^,[:space:]]([^,[:cntrl:]]*[^,[:space:]])?$')
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      signOff:
+                        description: |-
+                          signOff is the identity in the Signed-off-by line of new commits, such as "Candor <candor@example.com>". It is also their author,
+                          unless a GitHub App makes them.
+                        maxLength: 256
+                        type: string
+                        x-kubernetes-validations:
+                        - message: write a name and an email address, such as Candor
+                            <candor@example.com>
+                          rule: self.matches('^[^<>[:space:]][^<>[:cntrl:]]* <[^<>@[:space:]]+@[^<>@[:space:]]+>$')
+                      titlePrefix:
+                        description: titlePrefix starts the title and the commit message
+                          of new pull requests, such as "fix(deps):".
+                        maxLength: 64
+                        type: string
+                        x-kubernetes-validations:
+                        - message: write the prefix on one line
+                          rule: '!self.matches(''[[:cntrl:]]'')'
+                    type: object
                   scope:
                     description: |-
                       scope is Patch or Minor. With Patch, 1.27.1 can become 1.27.5. With Minor, it can also become 1.28.0. Candor never changes the major
@@ -730,7 +783,7 @@ spec:
               conditions:
                 description: |-
                   conditions contains the Ready and ProviderAvailable conditions, and may also contain Notifying, Receiving, ReceiverFull,
-                  BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect and InstallationIncomplete.
+                  BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect, FixesBlocked and InstallationIncomplete.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.

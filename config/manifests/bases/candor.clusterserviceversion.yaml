@@ -212,7 +212,7 @@ spec:
         path: clusterResourceNamespace
       - description: |-
           conditions contains the Ready and ProviderAvailable conditions, and may also contain Notifying, Receiving, ReceiverFull,
-          BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect and InstallationIncomplete.
+          BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect, FixesBlocked and InstallationIncomplete.
         displayName: Conditions
         path: conditions
         x-descriptors:
@@ -989,6 +989,10 @@ spec:
         displayName: Signal policy
         path: policy
       statusDescriptors:
+      - description: advice is the next step if there is no better image, or if an
+          operator or OLM manages the workload.
+        displayName: Advice
+        path: advice
       - description: candidates lists the images that Candor compares with the running
           image.
         displayName: Candidates
@@ -1014,7 +1018,7 @@ spec:
         displayName: Pull request
         path: pullRequest
       - description: state is Scanning, Proposed, PullRequestOpen, NoBetterImage,
-          Unknown or Obsolete.
+          NoCandidates, Ignored, Unknown or Obsolete.
         displayName: State
         path: state
       version: v1alpha1
@@ -1678,7 +1682,7 @@ spec:
         path: budget
       - description: |-
           conditions contains the Ready and ProviderAvailable conditions, and may also contain Notifying, Receiving, ReceiverFull,
-          BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect and InstallationIncomplete.
+          BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect, FixesBlocked and InstallationIncomplete.
         displayName: Conditions
         path: conditions
         x-descriptors:

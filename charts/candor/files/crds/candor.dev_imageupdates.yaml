@@ -154,6 +154,25 @@ spec:
             description: status contains the candidates, their verdicts and the pull
               request.
             properties:
+              advice:
+                description: advice is the next step if there is no better image,
+                  or if an operator or OLM manages the workload.
+                properties:
+                  action:
+                    description: action is Rebuild, AwaitFix, ChangeRelease, ChangeResource,
+                      ApproveInstallPlan or UpdateOperator.
+                    maxLength: 64
+                    type: string
+                  message:
+                    description: message describes the step, and names the packages
+                      or resources.
+                    maxLength: 2048
+                    minLength: 1
+                    type: string
+                required:
+                - action
+                - message
+                type: object
               candidates:
                 description: candidates lists the images that Candor compares with
                   the running image.
@@ -1230,6 +1249,10 @@ spec:
                       leftAlone is true if a user has changed the pull request, or if it was opened for another namespace or cluster. Candor never closes
                       such a pull request.
                     type: boolean
+                  needsLabels:
+                    description: needsLabels is true until Candor has added the labels
+                      from fixes.rules to a pull request that it opened.
+                    type: boolean
                   nextCheckTime:
                     description: |-
                       nextCheckTime is the time when Candor next contacts the Git server. To check earlier, set the candor.dev/retry annotation to a new
@@ -1422,7 +1445,7 @@ spec:
                 type: object
               state:
                 description: state is Scanning, Proposed, PullRequestOpen, NoBetterImage,
-                  Unknown or Obsolete.
+                  NoCandidates, Ignored, Unknown or Obsolete.
                 maxLength: 64
                 type: string
             type: object
