@@ -22,6 +22,7 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/coveragecheck"
 	"github.com/candor-dev/candor/internal/controller/candor/explain"
 	"github.com/candor-dev/candor/internal/controller/candor/finding"
+	"github.com/candor-dev/candor/internal/controller/candor/fixsetup"
 	"github.com/candor-dev/candor/internal/controller/candor/gitaccess"
 	"github.com/candor-dev/candor/internal/controller/candor/metrics"
 	"github.com/candor-dev/candor/internal/controller/candor/model"
@@ -29,6 +30,7 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/publish"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
 	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/controller/candor/status"
 	"github.com/candor-dev/candor/internal/controller/candor/update"
 	"github.com/candor-dev/candor/internal/crdgate"
@@ -286,6 +288,7 @@ func addSignalPolicies(b *builder, workers int) error {
 	r := &status.SignalPolicyReconciler{
 		Client: b.mgr.GetClient(), Providers: b.providers, Models: b.models, Recorder: b.mgr.GetEventRecorder("candor"),
 		Clock: b.deps.Clock, Receiver: b.receiver, Coverage: b.coverage, Exploits: b.exploits, Ledger: b.ledger, Installation: installation,
+		FixSetup: fixsetup.NewChecker(b.mgr.GetClient(), secrets.NewSecrets(b.mgr.GetAPIReader(), b.deps.Clock), b.deps.Clock),
 	}
 	return errors.Join(r.SetupWithManager(b.mgr, b.controllerOptions(workers)),
 		status.ClusterSignalPolicyReconciler{SignalPolicyReconciler: r, Cache: b.mgr.GetCache()}.SetupWithManager(b.mgr, b.controllerOptions(workers)))

@@ -35,7 +35,7 @@ func IndexUpdates(updates []candorv1alpha1.ImageUpdate) Updates {
 		u := &updates[i]
 		update := &Update{Name: u.Name, State: u.Status.State, Proposal: u.Status.Proposal, Origin: u.Status.Origin}
 		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); u.Status.Proposal != nil {
-			update.Message = imageupdate.Describe(u)
+			update.Message = imageupdate.DescribeWithAdvice(u)
 		} else if ready != nil {
 			update.Message = ready.Message
 		}

@@ -51,6 +51,7 @@ type step struct {
 type update struct {
 	State    candorv1alpha1.ImageUpdateState
 	Proposal *candorv1alpha1.Candidate
+	Advice   *candorv1alpha1.Advice
 	Message  string
 	// PullRequest has a URL only if the address uses HTTPS.
 	PullRequest link
@@ -110,7 +111,7 @@ func newUpdate(u *candorv1alpha1.ImageUpdate) *update {
 	if u == nil || u.Status.State == candorv1alpha1.UpdateObsolete {
 		return nil
 	}
-	result := &update{State: cmp.Or(u.Status.State, candorv1alpha1.UpdateUnknown), Proposal: u.Status.Proposal}
+	result := &update{State: cmp.Or(u.Status.State, candorv1alpha1.UpdateUnknown), Proposal: u.Status.Proposal, Advice: u.Status.Advice}
 	if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); ready != nil {
 		result.Message = ready.Message
 	}

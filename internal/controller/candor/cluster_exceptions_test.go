@@ -269,6 +269,7 @@ var _ = Describe("VEXSources", func() {
 		Expect(readyMessage(s)).To(ContainSubstring("--resource=configmaps --resource-name=vex"))
 
 		_, account, _ := strings.Cut(readyMessage(s), "--serviceaccount=")
+		account, _, _ = strings.Cut(account, " ")
 		t.apply(ctx, &rbacv1.Role{ObjectMeta: named, Rules: []rbacv1.PolicyRule{
 			{APIGroups: []string{""}, Resources: []string{"configmaps"}, ResourceNames: []string{"vex"}, Verbs: []string{"get"}},
 		}}, &rbacv1.RoleBinding{

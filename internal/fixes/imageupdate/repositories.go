@@ -28,26 +28,48 @@ func (s *Settings) ListedRepository(cloneURL string) *candorv1alpha1.GitOpsRepo 
 	}
 	segments := strings.Split(clone.Path, "/")
 	for _, entry := range s.Cluster.Repositories {
-		if !strings.Contains(entry, "://") {
-			entry = "https://" + entry
-		}
-		pattern, err := url.Parse(entry)
+		pattern, err := parseEntry(entry)
 		if err != nil || !isOnServer(clone, pattern) || !matchesPath(pattern.Path, segments) {
 			continue
 		}
 		last := len(segments) - 1
-		repository := &candorv1alpha1.GitOpsRepo{
-			Provider: cmp.Or(s.Cluster.Provider, publicServers[pattern.Host]), Host: pattern.Scheme + "://" + pattern.Host,
-			Owner: path.Join(segments[:last]...), Repo: segments[last],
-			MaxOpenPullRequests: s.Cluster.MaxOpenPullRequests, OmitVulnerabilities: s.Cluster.OmitVulnerabilities,
-			SecretRef: candorv1alpha1.SecretReference{Name: cmp.Or(secretName(s.Cluster.SecretRef), candorv1alpha1.DefaultGitSecret)},
-		}
+		repository := s.onServer(pattern)
+		repository.Owner = path.Join(segments[:last]...)
+		repository.Repo = segments[last]
 		if last > 1 && repository.Provider != candorv1alpha1.GitProviderGitLab { // only GitLab has subgroups
 			return nil
 		}
 		return repository
 	}
 	return nil
+}
+
+// GitServer returns the server and the Secret that all of the policy's pull requests use, or nil if the policy names no repository.
+func (s *Settings) GitServer() *candorv1alpha1.GitOpsRepo {
+	if !s.IsCluster() || len(s.Cluster.Repositories) == 0 {
+		return s.GitOpsRepo
+	}
+	entry, err := parseEntry(s.Cluster.Repositories[0])
+	if err != nil {
+		return nil
+	}
+	return s.onServer(entry)
+}
+
+func parseEntry(entry string) (*url.URL, error) {
+	if !strings.Contains(entry, "://") {
+		entry = "https://" + entry
+	}
+	return url.Parse(entry)
+}
+
+// onServer returns the settings that all repositories on the server of a list's entry share.
+func (s *Settings) onServer(entry *url.URL) *candorv1alpha1.GitOpsRepo {
+	return &candorv1alpha1.GitOpsRepo{
+		Provider: cmp.Or(s.Cluster.Provider, publicServers[entry.Host]), Host: entry.Scheme + "://" + entry.Host,
+		MaxOpenPullRequests: s.Cluster.MaxOpenPullRequests, OmitVulnerabilities: s.Cluster.OmitVulnerabilities,
+		SecretRef: candorv1alpha1.SecretReference{Name: cmp.Or(secretName(s.Cluster.SecretRef), candorv1alpha1.DefaultGitSecret)},
+	}
 }
 
 // isOnServer reports whether a repository is on the server of a list's entry.

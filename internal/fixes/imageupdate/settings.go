@@ -28,6 +28,8 @@ type Settings struct {
 	// RegistrySecret is the name of the Secret for registries. It can be empty.
 	RegistrySecret    string
 	PullRequestBudget *candorv1alpha1.PullRequestBudget
+	// Rules can be nil.
+	Rules *candorv1alpha1.FixRules
 	// GitOpsRepo is the repository that a SignalPolicy names, or nil.
 	GitOpsRepo *candorv1alpha1.GitOpsRepo
 	// Cluster is nil for a SignalPolicy.
@@ -71,10 +73,7 @@ func SettingsFor(policies policy.Set, namespace, clusterNamespace string) *Setti
 		if fixes == nil || !p.DeletionTimestamp.IsZero() || !slices.Contains(p.Spec.Providers, Provider) || !policies.NamespaceFilter(p)(namespace) {
 			continue
 		}
-		shared = append(shared, Settings{
-			ClusterPolicy: p.Name, UID: p.UID, Namespace: clusterNamespace, Mode: fixes.Mode, Scope: fixes.Scope,
-			RegistrySecret: secretName(fixes.RegistrySecretRef), PullRequestBudget: fixes.PullRequestBudget, Cluster: fixes,
-		})
+		shared = append(shared, *ClusterSettingsOf(p, clusterNamespace))
 	}
 	return firstEnabled(shared)
 }
@@ -83,8 +82,17 @@ func SettingsFor(policies policy.Set, namespace, clusterNamespace string) *Setti
 func SettingsOf(p *candorv1alpha1.SignalPolicy) *Settings {
 	fixes := ptr.Deref(p.Spec.Fixes, candorv1alpha1.Fixes{})
 	return &Settings{
-		Policy: p.Name, UID: p.UID, Namespace: p.Namespace, Mode: fixes.Mode, Scope: fixes.Scope,
+		Policy: p.Name, UID: p.UID, Namespace: p.Namespace, Mode: fixes.Mode, Scope: fixes.Scope, Rules: fixes.Rules,
 		RegistrySecret: secretName(fixes.RegistrySecretRef), PullRequestBudget: p.Spec.PullRequestBudget, GitOpsRepo: p.Spec.GitOpsRepo,
+	}
+}
+
+// ClusterSettingsOf is like SettingsOf for a ClusterSignalPolicy.
+func ClusterSettingsOf(p *candorv1alpha1.ClusterSignalPolicy, clusterNamespace string) *Settings {
+	fixes := cmp.Or(p.Spec.Fixes, &candorv1alpha1.ClusterFixes{})
+	return &Settings{
+		ClusterPolicy: p.Name, UID: p.UID, Namespace: clusterNamespace, Mode: fixes.Mode, Scope: fixes.Scope, Rules: fixes.Rules,
+		RegistrySecret: secretName(fixes.RegistrySecretRef), PullRequestBudget: fixes.PullRequestBudget, Cluster: fixes,
 	}
 }
 

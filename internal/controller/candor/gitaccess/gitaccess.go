@@ -27,6 +27,7 @@ import (
 
 const (
 	maxCachedAppTokens = 256
+	maxCachedHeads     = 1024
 	// maxCachedRoots is the size of the cache of roots, and rootsOverhead that of an empty result, in bytes.
 	maxCachedRoots, rootsOverhead = 1 << 20, 256
 )
@@ -54,6 +55,8 @@ type Client struct {
 type caches struct {
 	objects   *forge.Cache
 	appTokens *lru.LRUExpireCache
+	// heads has the latest commits of base branches, for half of the PollInterval.
+	heads *lru.LRUExpireCache
 	// roots has the results of findRoots.
 	roots *sizedcache.Cache[string, []render.Source]
 }
@@ -63,6 +66,7 @@ func (c *Client) caches() *caches {
 		c.shared = &caches{
 			objects:   forge.NewCache(),
 			appTokens: lru.NewLRUExpireCacheWithClock(maxCachedAppTokens, c.Clock),
+			heads:     lru.NewLRUExpireCacheWithClock(maxCachedHeads, c.Clock),
 			roots:     sizedcache.New[string, []render.Source](maxCachedRoots),
 		}
 	})
@@ -77,6 +81,8 @@ type Request struct {
 	AllowedHosts []string
 	// Record is the ImageUpdate's status.pullRequest.
 	Record candorv1alpha1.PullRequestStatus
+	// MayShareHead allows a Head that another session has recently read.
+	MayShareHead bool
 }
 
 // Session is a connection to the repository of one ImageUpdate.
@@ -90,6 +96,8 @@ type Session struct {
 	Base, Head string
 	// RepositoryHash identifies the server, the repository and the base branch.
 	RepositoryHash string
+
+	isHeadShared bool
 }
 
 // Open finds the repository, connects to it, and reads the head of the base branch. An error is either a *Problem or a failure of the
@@ -108,6 +116,9 @@ func (c *Client) Open(ctx context.Context, request Request) (*Session, error) {
 }
 
 // Tree returns the files of the Head.
-func (s *Session) Tree() *forge.Tree {
-	return s.caches().objects.Open(s.Repository, s.RepositoryHash, s.Head)
+func (s *Session) Tree() *forge.Tree { return s.TreeAt(s.Head) }
+
+// TreeAt returns the files of a commit.
+func (s *Session) TreeAt(commit string) *forge.Tree {
+	return s.caches().objects.Open(s.Repository, s.RepositoryHash, commit)
 }

@@ -7,21 +7,16 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"strings"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/origin"
-	"github.com/candor-dev/candor/internal/secrettext"
 )
-
-const keyToken, keyAppID, keyAppKey = "token", "githubAppID", "githubAppPrivateKey"
 
 // connect creates the client for the repository. It reads the Secret only if the host is allowed.
 func (s *Session) connect(ctx context.Context) error {
@@ -30,36 +25,17 @@ func (s *Session) connect(ctx context.Context) error {
 		Provider: cmp.Or(forge.Provider(repo.Provider), forge.GitHub), Host: repo.Host, Owner: repo.Owner, Name: repo.Repo,
 		HTTP: s.HTTP, Clock: s.Clock, Pauses: &s.pauses, AppTokens: s.caches().appTokens, Observe: s.CountRequest,
 	}
-	place := "gitOpsRepo"
-	if s.Settings.IsCluster() {
-		place = s.Settings.Describe()
-	}
-	api, err := forge.APIURL(options.Provider, options.Host)
-	if err != nil {
-		return misconfigured(0, "In %s, %v.", place, err)
-	}
-	if !gitops.IsAllowed(api, s.AllowedHosts) {
-		host := strings.TrimPrefix(api.Scheme+"://"+strings.Replace(api.Host, "api.github.com", "github.com", 1), "https://")
-		return &Problem{Reason: candorv1alpha1.ReasonGitHostNotAllowed, Message: fmt.Sprintf(
-			"The Git server is not allowed. An administrator can add %q to spec.allowedGitHosts in the OperatingPolicy.", host)}
+	place := describePlace(s.Settings)
+	api, problem := checkHost(repo, place, s.AllowedHosts)
+	if problem != nil {
+		return problem
 	}
 	if s.Settings.Namespace == "" {
 		return misconfigured(0, "The manager has no namespace for the Secret of %s. Set --cluster-resource-namespace.", place)
 	}
-	secret, err := s.Secrets.Read(ctx, client.ObjectKey{Namespace: s.Settings.Namespace, Name: repo.SecretRef.Name}, keyToken, keyAppID, keyAppKey)
-	if unusable := (*secrets.SecretError)(nil); errors.As(err, &unusable) {
-		return misconfigured(secrets.SecretRecheck, "%s", unusable.Message)
-	} else if err != nil {
+	err := readCredentials(ctx, s.Secrets, client.ObjectKey{Namespace: s.Settings.Namespace, Name: repo.SecretRef.Name}, &options)
+	if err != nil {
 		return err
-	}
-	value := func(key string) string { return strings.TrimSpace(secrettext.Decode(secret[key])) }
-	if options.Token = value(keyToken); options.Token == "" && value(keyAppID) != "" {
-		if options.App, err = forge.NewApp(value(keyAppID), value(keyAppKey)); err != nil {
-			return misconfigured(secrets.SecretRecheck, "In key %s of Secret %s, %v.", keyAppKey, repo.SecretRef.Name, err)
-		}
-	} else if options.Token == "" || strings.ContainsFunc(options.Token, func(r rune) bool { return r <= ' ' || r > '~' }) {
-		return misconfigured(secrets.SecretRecheck, "Secret %s has no valid token. Store only the token in the key %s, or, for a GitHub App, set the keys %s and %s.",
-			s.Settings.Namespace+"/"+repo.SecretRef.Name, keyToken, keyAppID, keyAppKey)
 	}
 	if s.Repository, err = forge.New(options); err != nil {
 		return misconfigured(secrets.SecretRecheck, "In %s, %v.", place, err)
@@ -91,8 +67,14 @@ func (s *Session) resolveBase(ctx context.Context) (string, error) {
 
 // readHead returns the latest commit of the base branch.
 func (s *Session) readHead(ctx context.Context) (string, error) {
+	key := gitops.Hash(s.RepositoryHash, s.Settings.Namespace, s.Target.Repo.SecretRef.Name) // other credentials may have no access
+	if shared, isShared := s.caches().heads.Get(key); isShared && s.MayShareHead {
+		s.isHeadShared = true
+		return shared.(string), nil
+	}
 	head, err := s.Repository.GetHead(ctx, s.Base)
 	if err == nil {
+		s.caches().heads.Add(key, head, s.PollInterval/2)
 		return head, nil
 	}
 	// An Application does not say whether its revision is a branch or a tag.
@@ -102,4 +84,18 @@ func (s *Session) readHead(ctx context.Context) (string, error) {
 		}
 	}
 	return "", s.Explain("read branch "+s.Base, err)
+}
+
+// ConfirmHead returns an error if Head comes from another session and is no longer the latest commit. Call it before a write.
+func (s *Session) ConfirmHead(ctx context.Context) error {
+	if !s.isHeadShared {
+		return nil
+	}
+	s.MayShareHead = false
+	s.isHeadShared = false
+	head, err := s.readHead(ctx)
+	if err == nil && head != s.Head {
+		return errors.New("the base branch changed during the reconciliation")
+	}
+	return err
 }

@@ -48,7 +48,7 @@ func (r *Reconciler) addUpdateMessages(
 		_, isUnrecorded := m.updates[u.UID]
 		return isUnrecorded || !isGoverned(u.Namespace)
 	})
-	messages, wait := target.UpdateMessages(target.OwnUpdates(updates, governed), imageupdate.Describe, d.startTime)
+	messages, wait := target.UpdateMessages(target.OwnUpdates(updates, governed), imageupdate.DescribeWithAdvice, d.startTime)
 	d.remaining, d.wait = append(d.remaining, messages...), min(d.wait, wait)
 	return nil
 }

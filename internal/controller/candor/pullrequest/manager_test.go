@@ -75,6 +75,7 @@ var _ = It("opens a pull request with the manager's permissions once the host an
 	Expect(git.Requests()).To(BeZero())
 
 	_, account, _ := strings.Cut(u.Status.Conditions[0].Message, "--serviceaccount=")
+	account, _, _ = strings.Cut(account, " ")
 	namespace, name, _ := strings.Cut(account, ":")
 	create(&rbacv1.Role{ObjectMeta: meta, Rules: []rbacv1.PolicyRule{{APIGroups: []string{""}, Resources: []string{"secrets"}, Verbs: []string{"get"}}}})
 	create(&rbacv1.RoleBinding{

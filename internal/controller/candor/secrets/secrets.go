@@ -7,7 +7,6 @@ package secrets
 import (
 	"context"
 	"fmt"
-	"regexp"
 	"strings"
 	"time"
 
@@ -114,18 +113,4 @@ func (s *Secrets) Read(ctx context.Context, name types.NamespacedName, keys ...s
 	}
 	s.cache.Add(cacheKey, values, secretTTL)
 	return values, nil
-}
-
-var serviceAccountPattern = regexp.MustCompile(`"system:serviceaccount:([a-z0-9-]+):([a-z0-9.-]+)"`)
-
-// DescribeForbidden returns the message for a Forbidden error, including the kubectl commands that grant access to the Secret or ConfigMap.
-func DescribeForbidden(kind string, name types.NamespacedName, err error) string {
-	account := "NAMESPACE:NAME"
-	if match := serviceAccountPattern.FindStringSubmatch(err.Error()); match != nil {
-		account = match[1] + ":" + match[2]
-	}
-	return fmt.Sprintf("Candor is not allowed to read %[4]s %[2]s. To grant access, run: "+
-		"kubectl -n %[1]s create role candor-%[2]s --verb=get --resource=%[5]ss --resource-name=%[2]s "+
-		"&& kubectl -n %[1]s create rolebinding candor-%[2]s --role=candor-%[2]s --serviceaccount=%[3]s",
-		name.Namespace, name.Name, account, kind, strings.ToLower(kind))
 }

@@ -25,6 +25,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/pool"
 	"github.com/candor-dev/candor/internal/findings/validation"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
@@ -76,6 +77,10 @@ func (r ClusterSignalPolicyReconciler) Sync(ctx context.Context, c *candorv1alph
 	ignored := append(validation.FieldsWithoutExploitData(p, operatingPolicy), validation.ClusterFixesWithoutEffect(c)...)
 	updateFieldsWithoutEffect(p, ignored, r.Clock.Now())
 	r.Installation.updateCondition(p)
+	fixesRecheck, err := r.updateFixesBlocked(ctx, p, imageupdate.ClusterSettingsOf(c, r.Providers.ClusterNamespace), operatingPolicy)
+	if err != nil {
+		return lifecycle.SyncResult{}, err
+	}
 	recheck, err := r.updateOmitted(p, func() (policy.Omissions, error) {
 		if err := r.updateExcludedRoles(ctx, c, policies, p.Spec.Providers); err != nil {
 			return nil, err
@@ -93,7 +98,8 @@ func (r ClusterSignalPolicyReconciler) Sync(ctx context.Context, c *candorv1alph
 		result.Status, result.Reason, result.Message = metav1.ConditionFalse, candorv1alpha1.ReasonInvalidSelector, problems[0].Error()
 	}
 	// Events about cluster-scoped resources are stored in the default namespace, whose users must not learn about other namespaces.
-	result.PollAfter, result.Silent = recheck, true
+	result.Silent = true
+	result.PollAfter = lifecycle.Earliest(recheck, fixesRecheck)
 	return result, nil
 }
 

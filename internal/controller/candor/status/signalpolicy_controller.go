@@ -31,6 +31,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/controller/candor/coveragecheck"
+	"github.com/candor-dev/candor/internal/controller/candor/fixsetup"
 	"github.com/candor-dev/candor/internal/controller/candor/model"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
 	"github.com/candor-dev/candor/internal/controller/candor/reports"
@@ -42,6 +43,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/validation"
 	"github.com/candor-dev/candor/internal/findings/verify"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/migrate"
 )
@@ -70,6 +72,8 @@ type SignalPolicyReconciler struct {
 	Coverage *coveragecheck.Reconciler
 	// Installation is nil unless OLM has installed Candor.
 	Installation *Installation
+	// FixSetup can be nil.
+	FixSetup *fixsetup.Checker
 
 	// decreasedSince maps SignalPolicies to the time since which a count in status.omitted has been too high.
 	decreasedSince  sync.Map
@@ -93,6 +97,10 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 	}
 	updateFieldsWithoutEffect(p, append(validation.FieldsWithoutEffect(p), validation.FieldsWithoutExploitData(p, operatingPolicy)...), r.Clock.Now())
 	r.Installation.updateCondition(p)
+	fixesRecheck, err := r.updateFixesBlocked(ctx, p, imageupdate.SettingsOf(p), operatingPolicy)
+	if err != nil {
+		return lifecycle.SyncResult{}, err
+	}
 	omittedRecheck, err := r.updateOmitted(p, func() (policy.Omissions, error) { return r.countOmissions(ctx, p) })
 	if err != nil {
 		return lifecycle.SyncResult{}, err
@@ -102,6 +110,7 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 
 	result := applyMemoryLimit(p, r.updateProviders(p, receiver.providerState(), r.updateCoverage(p, p.Namespace), nil))
 	result.PollAfter = lifecycle.Earliest(lifecycle.UntilTime(budgetReset, r.Clock.Now()), lifecycle.Earliest(receiver.recheckAfter, omittedRecheck))
+	result.PollAfter = lifecycle.Earliest(result.PollAfter, fixesRecheck)
 	result.AfterStatusUpdate = func() {
 		if receiverFull {
 			lifecycle.RecordConditionEvent(r.Recorder, p, candorv1alpha1.ConditionReceiverFull)

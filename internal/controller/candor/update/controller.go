@@ -8,6 +8,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -69,6 +70,8 @@ type Reconciler struct {
 	images *lru.LRUExpireCache
 	// origins maps originKeys to values for status.origin, and releaseKeys to the releaseStates that were recently confirmed.
 	origins *lru.LRUExpireCache
+	// owners maps ownerKeys to the results of FindOwner.
+	owners *lru.LRUExpireCache
 	// unread has the ImageUpdates whose search for a chart could not read Git.
 	unread *sizedcache.Cache[types.UID, struct{}]
 }
@@ -101,7 +104,9 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 	p := &progress{u: u, settings: settings}
 	for _, step := range []func(context.Context, *progress) error{
 		r.findOrigin,
+		r.skipIgnoredImage,
 		r.listCandidates,
+		r.skipIgnoredRelease,
 		r.scanCandidates,
 		r.propose,
 	} {
@@ -112,8 +117,16 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 			break
 		}
 	}
+	if err := r.advise(ctx, p); err != nil {
+		return lifecycle.SyncResult{}, err
+	}
 	p.result.PollAfter = lifecycle.Earliest(p.result.PollAfter, r.timeUntilSearch(p))
 	return conclude(u, p.result), nil
+}
+
+// silentReasons lists the reasons that cause no event.
+var silentReasons = []string{
+	candorv1alpha1.ReasonScanning, candorv1alpha1.ReasonObsolete, candorv1alpha1.ReasonNoCandidates, candorv1alpha1.ReasonImageIgnored,
 }
 
 // conclude sets status.state to match the result.
@@ -131,10 +144,14 @@ func conclude(u *candorv1alpha1.ImageUpdate, result lifecycle.SyncResult) lifecy
 		u.Status.State = candorv1alpha1.UpdateScanning
 	case result.Reason == candorv1alpha1.ReasonNoBetterImage:
 		u.Status.State = candorv1alpha1.UpdateNoBetterImage
+	case result.Reason == candorv1alpha1.ReasonNoCandidates:
+		u.Status.State = candorv1alpha1.UpdateNoCandidates
+	case result.Reason == candorv1alpha1.ReasonImageIgnored:
+		u.Status.State = candorv1alpha1.UpdateIgnored
 	default:
 		u.Status.State = candorv1alpha1.UpdateUnknown
 	}
-	result.Silent = result.Reason == candorv1alpha1.ReasonScanning || result.Reason == candorv1alpha1.ReasonObsolete
+	result.Silent = slices.Contains(silentReasons, result.Reason)
 	return result
 }
 
@@ -143,6 +160,7 @@ func (r *Reconciler) retire(ctx context.Context, u *candorv1alpha1.ImageUpdate) 
 	if err := r.withdraw(ctx, u); err != nil {
 		return lifecycle.SyncResult{}, err
 	}
+	u.Status.Advice = nil
 	result := notReady(candorv1alpha1.ReasonObsolete, "The image has no open Findings, or fixes are disabled.")
 	ready, now := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady), r.Clock.Now()
 	if ready == nil || ready.Reason != candorv1alpha1.ReasonObsolete {
@@ -186,6 +204,7 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 	r.images = lru.NewLRUExpireCacheWithClock(maxCachedNamespaces, r.Clock)
 	r.results = sizedcache.New[resultKey, scanResult](maxResultBytes)
 	r.origins = lru.NewLRUExpireCacheWithClock(maxCachedOrigins, r.Clock)
+	r.owners = lru.NewLRUExpireCacheWithClock(maxCachedOrigins, r.Clock)
 	r.unread = sizedcache.New[types.UID, struct{}](maxCachedOrigins)
 	r.retries = newRetries()
 	updatesIn := func(ctx context.Context, o client.Object) []reconcile.Request {

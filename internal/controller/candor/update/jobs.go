@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/controller/candor/fixsetup"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
@@ -113,7 +114,7 @@ func isRefusal(reason string) bool {
 
 var (
 	// missingPermission matches the API server's message if RBAC denies a request.
-	missingPermission = regexp.MustCompile(`"system:serviceaccount:([a-z0-9-]+:[a-z0-9.-]+)" cannot`)
+	missingPermission = regexp.MustCompile(`"system:serviceaccount:[a-z0-9-]+:[a-z0-9.-]+" cannot`)
 	jobName           = regexp.MustCompile(imageupdate.JobPrefix + `[0-9a-f]+`)
 )
 
@@ -128,18 +129,9 @@ func describeRefusal(settings *imageupdate.Settings, err error) (lifecycle.SyncR
 		Status: metav1.ConditionFalse, Reason: candorv1alpha1.ReasonScanRefused, PollAfter: blockedRecheck,
 		Message: fmt.Sprintf("The API server refused the Job that requests the scan: %s. Raise the quota, or exempt the Job from the policy.", cause),
 	}
-	match := missingPermission.FindStringSubmatch(cause)
-	if match == nil {
-		return result, nil
-	}
-	result.Reason = candorv1alpha1.ReasonScanForbidden
-	commands := fmt.Sprintf("kubectl -n %[1]s create role candor-scan --verb=create,delete --resource=jobs.batch "+
-		"&& kubectl -n %[1]s create rolebinding candor-scan --role=candor-scan --serviceaccount=%[2]s", settings.Namespace, match[1])
-	result.Message = "Candor is not allowed to request scans. With OLM, an administrator must first apply the release file " +
-		"admission.yaml. To grant access, run: " + commands
-	if settings.IsCluster() {
-		result.Message = fmt.Sprintf("Candor is not allowed to request scans in namespace %s. An administrator can set the Helm value "+
-			"fixes.enabled or, with OLM, apply the release file admission.yaml. If the manager runs in another namespace, also run: %s", settings.Namespace, commands)
+	if user := missingPermission.FindString(cause); user != "" {
+		result.Reason = candorv1alpha1.ReasonScanForbidden
+		result.Message = fixsetup.DescribeForbiddenScans(settings, user)
 	}
 	return result, nil
 }

@@ -323,7 +323,7 @@ var _ = Describe("An ImageUpdate", func() {
 		t.run(ctx, "canary", better)
 		t.registry.Intercept(nil)
 		_, message := t.waitFor(ctx, image, candorv1alpha1.ReasonScanForbidden, 5*time.Minute)
-		Expect(message).To(MatchRegexp(`kubectl -n team-\d+ create rolebinding candor-scan --role=candor-scan --serviceaccount=\S+:\S+$`))
+		Expect(message).To(MatchRegexp(`kubectl -n team-\d+ create rolebinding candor-scan --role=candor-scan --serviceaccount=\S+:\S+ .* auth reconcile -f -$`))
 		await(time.Minute, func() *candorv1alpha1.Candidate {
 			u, _ = t.waitFor(ctx, image, candorv1alpha1.ReasonScanForbidden, 0)
 			return u.Status.Proposal

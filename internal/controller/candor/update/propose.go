@@ -75,5 +75,9 @@ func explainNoProposal(u *candorv1alpha1.ImageUpdate, searchCondition, noun stri
 	if search != nil {
 		verdicts = strings.TrimSpace(verdicts + " " + search.Message)
 	}
-	return lifecycle.SyncResult{Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonNoBetterImage, Message: verdicts}
+	reason := candorv1alpha1.ReasonNoBetterImage
+	if len(u.Status.Candidates) == 0 {
+		reason = candorv1alpha1.ReasonNoCandidates
+	}
+	return lifecycle.SyncResult{Status: metav1.ConditionTrue, Reason: reason, Message: verdicts}
 }

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/controller/candor/fixsetup"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
@@ -22,8 +23,7 @@ const searchInterval = 6 * time.Hour
 func (r *Reconciler) listCandidates(ctx context.Context, p *progress) error {
 	u, settings := p.u, p.settings
 	if settings.Namespace == "" {
-		p.result = notReady(candorv1alpha1.ReasonScanForbidden,
-			"There is no namespace for the scans of a ClusterSignalPolicy. Set the manager's --cluster-resource-namespace flag.")
+		p.result = notReady(candorv1alpha1.ReasonScanForbidden, fixsetup.NoNamespace)
 		p.isDone = true
 		return nil
 	}
@@ -76,11 +76,10 @@ func (r *Reconciler) skipUnversioned(ctx context.Context, p *progress) error {
 }
 
 func describeUnversioned(image candorv1alpha1.Artifact) string {
-	const remedy = "Deploy the image with a version tag such as 1.2.3, optionally followed by a digest."
 	if image.Tag == "" {
-		return "The image is referenced only by its digest, so Candor cannot tell which images are newer. " + remedy
+		return "The image is referenced only by its digest, so Candor cannot tell which images are newer."
 	}
-	return fmt.Sprintf("The tag %q is not a version, so Candor cannot tell which images are newer. %s", image.Tag, remedy)
+	return fmt.Sprintf("The tag %q is not a version, so Candor cannot tell which images are newer.", image.Tag)
 }
 
 // searchInputs changes when the settings for the search change.

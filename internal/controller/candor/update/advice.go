@@ -1,0 +1,114 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package update
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/lifecycle"
+)
+
+// subscriptionRecheck is the time until Candor reads a Subscription again. OLM is optional, so nothing watches its resources.
+const subscriptionRecheck = 10 * time.Minute
+
+// ownerKey changes with the workload and the retry annotation.
+type ownerKey struct {
+	update   types.UID
+	workload candorv1alpha1.AffectedContainer
+	retry    string
+}
+
+// advise sets status.advice, and adds it to the result of a finished search. The message of a failure has its own remedy.
+func (r *Reconciler) advise(ctx context.Context, p *progress) error {
+	u := p.u
+	advice, err := r.chooseAdvice(ctx, p)
+	if err != nil {
+		return err
+	}
+	u.Status.Advice = advice
+	if imageupdate.IsManagedByOLM(u) {
+		p.result.PollAfter = lifecycle.Earliest(p.result.PollAfter, subscriptionRecheck)
+	}
+	hasOwner := imageupdate.IsManagedByOLM(u) || advice != nil && advice.Action == candorv1alpha1.AdviceChangeResource
+	if p.result.Reason == candorv1alpha1.ReasonTagNotVersioned && !hasOwner {
+		p.result.Message += " Deploy the image with a version tag such as 1.2.3, optionally followed by a digest."
+	}
+	if advice != nil && (hasNoBetterImage(p) || p.result.Reason == candorv1alpha1.ReasonProposed) {
+		p.result.Message += " " + advice.Message
+	}
+	return nil
+}
+
+// hasNoBetterImage reports whether the search has ended without a proposal, and without a failure.
+func hasNoBetterImage(p *progress) bool {
+	reasons := []string{candorv1alpha1.ReasonNoBetterImage, candorv1alpha1.ReasonNoCandidates, candorv1alpha1.ReasonTagNotVersioned}
+	return p.u.Status.Proposal == nil && slices.Contains(reasons, p.result.Reason)
+}
+
+func (r *Reconciler) chooseAdvice(ctx context.Context, p *progress) (*candorv1alpha1.Advice, error) {
+	u := p.u
+	switch {
+	case p.result.Reason == candorv1alpha1.ReasonImageIgnored:
+		return nil, nil
+	case isSetByChart(u) && hasNoBetterImage(p):
+		return imageupdate.AdviseRelease(), nil
+	case isSetByChart(u):
+		return nil, nil
+	}
+	owner, err := r.findOwner(ctx, u)
+	switch {
+	case err != nil: // the verdicts must still be stored
+		logf.FromContext(ctx).Error(err, "Failed to read the owner of the workload")
+		p.result.PollAfter = lifecycle.Earliest(p.result.PollAfter, blockedRecheck)
+		return u.Status.Advice, nil
+	case owner != nil:
+		return imageupdate.AdviseOwner(*owner), nil
+	case hasNoBetterImage(p):
+		return r.adviseRebuild(ctx, u)
+	default:
+		return nil, nil
+	}
+}
+
+func (r *Reconciler) findOwner(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*imageupdate.Owner, error) {
+	key := ownerKey{u.UID, u.Spec.Containers[0], u.Annotations[candorv1alpha1.AnnotationRetry]}
+	if cached, isCached := r.owners.Get(key); isCached {
+		return cached.(*imageupdate.Owner), nil
+	}
+	owner, err := r.Origins.FindOwner(ctx, u)
+	if err != nil {
+		return nil, err
+	}
+	ttl := originTTL
+	if owner != nil && owner.IsOLM {
+		ttl = subscriptionRecheck / 2
+	}
+	r.owners.Add(key, owner, ttl)
+	return owner, nil
+}
+
+// adviseRebuild names the packages of the selected, unsuppressed vulnerabilities.
+func (r *Reconciler) adviseRebuild(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*candorv1alpha1.Advice, error) {
+	report, err := r.readFirstRunningReport(ctx, u)
+	if report == nil { // the advice stays during a rescan
+		return u.Status.Advice, err
+	}
+	baseline, err := r.newBaseline(ctx, u, report)
+	if err != nil {
+		return nil, err
+	}
+	wanted := slices.DeleteFunc(baseline.Filter.Select(report.Entries).Entries, func(e findings.Entry) bool { return !baseline.Wanted.Has(e.ID) })
+	if len(wanted) == 0 { // the Findings are about to end
+		return nil, nil
+	}
+	return imageupdate.AdviseRebuild(wanted), nil
+}

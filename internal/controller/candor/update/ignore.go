@@ -1,0 +1,44 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package update
+
+import (
+	"context"
+	"fmt"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/lifecycle"
+)
+
+// skipIgnoredImage ends the steps for an image that the policy ignores, before any request to a registry.
+func (r *Reconciler) skipIgnoredImage(ctx context.Context, p *progress) error {
+	u := p.u
+	if !p.settings.IgnoresImage(u.Spec.Image) {
+		return nil
+	}
+	u.Status.Candidates = nil
+	u.Status.RegistryCheck = nil
+	lifecycle.RemoveCondition(u, candorv1alpha1.ConditionRegistryAvailable)
+	lifecycle.RemoveCondition(u, candorv1alpha1.ConditionChartAvailable)
+	return r.skipIgnored(ctx, p, "the image")
+}
+
+// skipIgnoredRelease ends the steps before any scan. Only the search shows whether the chart sets the image, and what else it changes.
+func (r *Reconciler) skipIgnoredRelease(ctx context.Context, p *progress) error {
+	if ignored := p.settings.IgnoredInRelease(p.u); ignored != "" {
+		return r.skipIgnored(ctx, p, ignored)
+	}
+	return nil
+}
+
+func (r *Reconciler) skipIgnored(ctx context.Context, p *progress, subject string) error {
+	p.result = lifecycle.SyncResult{
+		Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonImageIgnored,
+		Message: fmt.Sprintf("In %s, spec.fixes.rules.ignore lists %s.", p.settings.Describe(), subject),
+	}
+	p.isDone = true
+	return r.withdraw(ctx, p.u)
+}

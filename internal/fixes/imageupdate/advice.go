@@ -1,0 +1,139 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/upgrade"
+)
+
+const (
+	// maxAdvice is the maximum length of an ImageUpdate's status.advice.message.
+	maxAdvice = 2048
+	// maxNamed is the maximum number of packages or operators in one list.
+	maxNamed = 3
+)
+
+// systemEcosystems identifies the packages of the operating system if a report lacks their part.
+var systemEcosystems = []string{findings.EcosystemAPK.String(), findings.EcosystemDeb.String(), findings.EcosystemRPM.String()}
+
+// Owner is the resource from which an operator or OLM creates a workload.
+type Owner struct {
+	// Kind and Name identify the resource, which is in Namespace.
+	Kind, Namespace, Name string
+	// IsOLM is true for a ClusterServiceVersion.
+	IsOLM bool
+	// Subscription is nil unless OLM has installed the operator from one that Candor can read.
+	Subscription *Subscription
+}
+
+// Subscription is the state of an OLM Subscription.
+type Subscription struct {
+	Name string
+	// Channel is empty for the package's default channel.
+	Channel string
+	// IsLatest is true if OLM has found no newer version in the channel.
+	IsLatest bool
+	// InstallPlan is set if that plan awaits approval. Installs lists the ClusterServiceVersions in it.
+	InstallPlan string
+	Installs    []string
+}
+
+func newAdvice(action candorv1alpha1.AdviceAction, format string, values ...any) *candorv1alpha1.Advice {
+	return &candorv1alpha1.Advice{Action: action, Message: findings.Clean(fmt.Sprintf(format, values...), maxAdvice)}
+}
+
+// AdviseOwner returns the advice for an image whose workload has an owner, which would undo a change to the workload.
+func AdviseOwner(o Owner) *candorv1alpha1.Advice {
+	if !o.IsOLM {
+		return newAdvice(candorv1alpha1.AdviceChangeResource, "An operator runs the image for %s %s, so change the image or version in that resource. "+
+			"If the resource sets neither, the image is the operator's default, so update the operator.", o.Kind, o.Name)
+	}
+	s := o.Subscription
+	if s == nil {
+		return newAdvice(candorv1alpha1.AdviceUpdateOperator,
+			"OLM runs the image for ClusterServiceVersion %s. Update that operator with its Subscription, or install a newer bundle.", o.Name)
+	}
+	channel := "the default channel"
+	if s.Channel != "" {
+		channel = "channel " + s.Channel
+	}
+	source := fmt.Sprintf("OLM installs the image with Subscription %s from %s", s.Name, channel)
+	switch {
+	case s.InstallPlan != "":
+		return newAdvice(candorv1alpha1.AdviceApproveInstallPlan, "%s. InstallPlan %s awaits approval and installs %s, which Candor has not scanned. "+
+			`To approve the plan, run: kubectl -n %s patch installplan %[2]s --type=merge -p '{"spec":{"approved":true}}'`,
+			source, s.InstallPlan, nameFirst(s.Installs), o.Namespace)
+	case s.IsLatest:
+		return newAdvice(candorv1alpha1.AdviceUpdateOperator,
+			"%s, which has no newer version. Choose a newer channel, or ask the operator's publisher for a fix.", source)
+	default:
+		return newAdvice(candorv1alpha1.AdviceUpdateOperator, "%s. No InstallPlan awaits approval, so check the Subscription's status for an update.", source)
+	}
+}
+
+// IsManagedByOLM reports whether u's advice concerns an operator that OLM has installed.
+func IsManagedByOLM(u *candorv1alpha1.ImageUpdate) bool {
+	advice := u.Status.Advice
+	return advice != nil && (advice.Action == candorv1alpha1.AdviceApproveInstallPlan || advice.Action == candorv1alpha1.AdviceUpdateOperator)
+}
+
+// AdviseRelease returns the advice for an image whose chart has no better version in scope.
+func AdviseRelease() *candorv1alpha1.Advice {
+	return newAdvice(candorv1alpha1.AdviceChangeRelease, "Check the chart's later versions, or set a newer image in the release's values.")
+}
+
+// AdviseRebuild returns the advice for an image that has the given vulnerabilities and no better tag. A report does not show who builds
+// the image, so the advice covers both cases.
+func AdviseRebuild(entries []findings.Entry) *candorv1alpha1.Advice {
+	var system, application []string
+	for _, step := range upgrade.Compute(entries).Steps {
+		if step.Part == "os" || slices.Contains(systemEcosystems, step.Ecosystem) {
+			system = appendNew(system, step.Packages)
+		} else {
+			application = appendNew(application, step.Packages)
+		}
+	}
+	var changes []string
+	if len(system) > 0 {
+		changes = append(changes, "a base image that has the fixes for "+nameFirst(system))
+	}
+	if len(application) > 0 {
+		changes = append(changes, "the fixed versions of "+nameFirst(application))
+	}
+	if len(changes) == 0 {
+		return newAdvice(candorv1alpha1.AdviceAwaitFix,
+			"No vulnerable package has a fix yet. Remove the packages from the image, or create a Suppression until there is a fix.")
+	}
+	return newAdvice(candorv1alpha1.AdviceRebuild,
+		"Rebuild the image with %s. If you do not build the image, ask its publisher for a new build.", strings.Join(changes, ", and with "))
+}
+
+func appendNew(list, names []string) []string {
+	for _, name := range names {
+		if !slices.Contains(list, name) {
+			list = append(list, name)
+		}
+	}
+	return list
+}
+
+// nameFirst returns a phrase such as "a, b, c and 2 more".
+func nameFirst(names []string) string {
+	named := min(len(names), maxNamed)
+	return upgrade.DescribePackages(candorv1alpha1.UpgradeStep{Packages: names[:named], OmittedPackages: int32(len(names) - named)})
+}
+
+// DescribeWithAdvice is like Describe, but adds the advice if there is any.
+func DescribeWithAdvice(u *candorv1alpha1.ImageUpdate) string {
+	if u.Status.Advice == nil {
+		return Describe(u)
+	}
+	return Describe(u) + " " + u.Status.Advice.Message
+}

@@ -1,0 +1,71 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+func TestRebuildAdviceSeparatesTheBaseImageFromTheApplication(t *testing.T) {
+	g := NewWithT(t)
+	unfixed := findings.Entry{ID: "CVE-1", Package: "bash", Installed: "5.1", Ecosystem: findings.EcosystemDeb}
+	g.Expect(AdviseRebuild([]findings.Entry{unfixed}).Action).To(Equal(candorv1alpha1.AdviceAwaitFix))
+	advice := AdviseRebuild([]findings.Entry{
+		unfixed,
+		{ID: "CVE-2", Package: "zlib", Installed: "1.2", Fixed: "1.3", Ecosystem: findings.EcosystemDeb},
+		{ID: "CVE-3", Package: "lodash", Installed: "4.17.1", Fixed: "4.17.21"},
+		{ID: "CVE-3", Package: "lodash", Installed: "3.0.0", Fixed: "4.17.21"},
+	})
+	g.Expect(advice.Action).To(Equal(candorv1alpha1.AdviceRebuild))
+	g.Expect(advice.Message).To(MatchRegexp(`base image .* zlib, and with the fixed versions of lodash\.`))
+	g.Expect(advice.Message).NotTo(ContainSubstring("bash"))
+}
+
+func TestAdviceNamesTheOwner(t *testing.T) {
+	operator := func(s *Subscription) Owner {
+		return Owner{Namespace: "operators", Name: "till.v1", IsOLM: true, Subscription: s}
+	}
+	for _, c := range []struct {
+		owner   Owner
+		action  candorv1alpha1.AdviceAction
+		pattern string
+	}{
+		{Owner{Kind: "Grafana", Name: "main"}, candorv1alpha1.AdviceChangeResource, "Grafana main.*operator's default"},
+		{operator(nil), candorv1alpha1.AdviceUpdateOperator, "OLM.*till.v1.*Subscription"},
+		{operator(&Subscription{Name: "till"}), candorv1alpha1.AdviceUpdateOperator, "till from the default channel.*status"},
+		{operator(&Subscription{Name: "till", Channel: "fast", IsLatest: true}), candorv1alpha1.AdviceUpdateOperator, "fast, which has no newer"},
+		{
+			operator(&Subscription{Name: "till", InstallPlan: "install-x", Installs: []string{"till.v2", "other.v7"}}),
+			candorv1alpha1.AdviceApproveInstallPlan, "till.v2 and other.v7.*kubectl -n operators patch installplan install-x ",
+		},
+	} {
+		NewWithT(t).Expect(*AdviseOwner(c.owner)).To(And(HaveField("Action", c.action), HaveField("Message", MatchRegexp(c.pattern))))
+	}
+}
+
+func TestIgnoreMatchesWholeNames(t *testing.T) {
+	g := NewWithT(t)
+	ignoring := func(entry string) *Settings {
+		return &Settings{Rules: &candorv1alpha1.FixRules{Ignore: []string{entry}}}
+	}
+	postgres := candorv1alpha1.Artifact{Registry: "index.docker.io", Repository: "library/postgres"}
+	web := candorv1alpha1.Artifact{Registry: "ghcr.io", Repository: "shop/team/web"}
+	for entry, want := range map[string][2]bool{
+		"postgres": {true, false}, "docker.io/postgres": {true, false}, "docker.io/library/*": {true, false}, "post": {}, "web": {},
+		"ghcr.io/shop/*": {}, "ghcr.io/shop/**": {false, true}, "ghcr.io/shop/team/web": {false, true}, "ghcr.io/postgres": {},
+	} {
+		g.Expect([2]bool{ignoring(entry).IgnoresImage(postgres), ignoring(entry).IgnoresImage(web)}).To(Equal(want), entry)
+	}
+	u := &candorv1alpha1.ImageUpdate{}
+	u.Status.Candidates = []candorv1alpha1.Candidate{{Chart: &candorv1alpha1.ChartUpdate{Name: "store", Images: []candorv1alpha1.ImageChange{{From: postgres}}}}}
+	g.Expect(ignoring("store").IgnoredInRelease(u)).To(ContainSubstring("chart store"))
+	g.Expect(ignoring("postgres").IgnoredInRelease(u)).To(ContainSubstring("postgres"))
+	g.Expect(ignoring("other").IgnoredInRelease(u)).To(BeEmpty())
+	g.Expect((&Settings{}).IgnoredInRelease(u)).To(BeEmpty())
+}

@@ -1,0 +1,48 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/imagename"
+)
+
+// IgnoresImage reports whether fixes.rules.ignore lists an image. An image on Docker Hub matches with and without the registry's name.
+func (s *Settings) IgnoresImage(image candorv1alpha1.Artifact) bool {
+	if s.Rules == nil {
+		return false
+	}
+	names := []string{path.Join(image.Registry, image.Repository)}
+	if imagename.IsDockerHub(image.Registry) {
+		short := strings.TrimPrefix(image.Repository, "library/")
+		names = append(names, image.Repository, "docker.io/"+image.Repository, short, "docker.io/"+short)
+	}
+	return slices.ContainsFunc(names, s.ignores)
+}
+
+// IgnoredInRelease returns the chart or image that fixes.rules.ignore lists and that u's candidates would change, or an empty string.
+func (s *Settings) IgnoredInRelease(u *candorv1alpha1.ImageUpdate) string {
+	for _, c := range u.Status.Candidates {
+		if c.Chart == nil {
+			continue
+		}
+		if s.ignores(c.Chart.Name) {
+			return "the chart " + c.Chart.Name
+		}
+		for _, change := range c.Chart.Images {
+			if s.IgnoresImage(change.From) {
+				return DescribeImage(change.From) + ", which the chart would change"
+			}
+		}
+	}
+	return ""
+}
+
+func (s *Settings) ignores(name string) bool {
+	return s.Rules != nil && slices.ContainsFunc(s.Rules.Ignore, func(entry string) bool { return matchesPath(entry, strings.Split(name, "/")) })
+}
