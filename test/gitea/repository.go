@@ -30,6 +30,7 @@ type PullRequest struct {
 	Number             int64
 	Title, Body, State string
 	Merged             bool
+	Labels             []struct{ Name string }
 	URL                string `json:"html_url"`
 }
 
@@ -147,4 +148,31 @@ func (r *Repository) Merge(number int64) {
 		}
 		time.Sleep(100 * time.Millisecond)
 	}
+}
+
+// CreateLabel creates a label in the repository.
+func (r *Repository) CreateLabel(name string) {
+	r.t.Helper()
+	r.send(http.MethodPost, "/labels", map[string]string{"name": name, "color": "#00aabb"})
+}
+
+// Open opens a pull request from a new branch that changes files.
+func (r *Repository) Open(branch, title string, files map[string]string) {
+	r.t.Helper()
+	r.CreateBranch(branch)
+	r.Commit(branch, files)
+	r.send(http.MethodPost, "/pulls", map[string]string{"base": "main", "head": branch, "title": title})
+}
+
+// Head returns the message and the author of a branch's latest commit.
+func (r *Repository) Head(branch string) (message, author string) {
+	r.t.Helper()
+	var head struct {
+		Commit struct {
+			Message string
+			Author  struct{ Name, Email string }
+		}
+	}
+	check(r.t, json.Unmarshal(r.send(http.MethodGet, "/branches/"+branch, nil), &head))
+	return head.Commit.Message, head.Commit.Author.Name + " <" + head.Commit.Author.Email + ">"
 }

@@ -89,7 +89,7 @@ func Start(t testing.TB, address string) *Server {
 	for _, args := range []string{
 		"migrate",
 		"admin user create --username " + Owner + " --email shop@example.com --random-password --must-change-password=false",
-		"admin user generate-access-token --username " + Owner + " --scopes write:repository,write:user --raw",
+		"admin user generate-access-token --username " + Owner + " --scopes write:repository,write:issue,write:user --raw",
 	} {
 		output, err := newCommand(strings.Fields(args)...).CombinedOutput()
 		if err != nil {

@@ -53,6 +53,10 @@ type Repository interface {
 	GetPullRequest(ctx context.Context, number int64) (*PullRequest, error)
 	// CreatePullRequest opens a pull request.
 	CreatePullRequest(ctx context.Context, base, branch, title, body string) (*PullRequest, error)
+	// ListOpenPullRequests returns the newest open pull requests from this repository's other branches to base, in one request.
+	ListOpenPullRequests(ctx context.Context, base string) ([]*PullRequest, error)
+	// AddLabels adds labels to a pull request. GitHub and GitLab create a label that does not exist, and Gitea yields a *MissingLabelError.
+	AddLabels(ctx context.Context, number int64, labels []string) error
 	// UpdatePullRequest closes or reopens a pull request and replaces its body, in one request.
 	UpdatePullRequest(ctx context.Context, number int64, state State, body string) (*PullRequest, error)
 }
@@ -78,7 +82,23 @@ type Change struct {
 	Base, BaseCommit string
 	Branch, Message  string
 	Files            []ChangedFile
+	// Author is nil for the user of the credentials. A GitHub App ignores it, because GitHub would not sign the commit.
+	Author *Author
 }
+
+// Author is the author of a commit.
+type Author struct{ Name, Email string }
+
+// MissingLabelError means that neither the repository nor its organization has a label.
+type MissingLabelError struct{ Label string }
+
+// Error implements error.
+func (e *MissingLabelError) Error() string {
+	return fmt.Sprintf("the label %q does not exist", e.Label)
+}
+
+// pageSize is the largest page that GitHub and GitLab return. By default, Gitea returns half as many items.
+const pageSize = 100
 
 // ChangedFile is an existing file with its new content.
 type ChangedFile struct {

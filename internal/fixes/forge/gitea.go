@@ -12,6 +12,7 @@ import (
 	"net/http"
 	"net/url"
 	"path"
+	"slices"
 	"strings"
 )
 
@@ -103,7 +104,11 @@ func (g *gitea) CreateBranch(ctx context.Context, c Change) (string, error) {
 		files = append(files, map[string]any{"operation": "update", "path": f.Path, "sha": f.ID, "content": f.Content})
 	}
 	var result struct{ Commit struct{ SHA string } }
-	err := g.send(ctx, http.MethodPost, "/contents", map[string]any{"branch": c.Base, "new_branch": c.Branch, "message": c.Message, "files": files}, &result)
+	request := map[string]any{"branch": c.Base, "new_branch": c.Branch, "message": c.Message, "files": files}
+	if c.Author != nil {
+		request["author"] = map[string]string{"name": c.Author.Name, "email": c.Author.Email}
+	}
+	err := g.send(ctx, http.MethodPost, "/contents", request, &result)
 	return result.Commit.SHA, err
 }
 
@@ -128,18 +133,52 @@ func (g *gitea) UpdatePullRequest(ctx context.Context, number int64, state State
 	return g.sendPullRequest(ctx, http.MethodPatch, fmt.Sprint("/pulls/", number), update)
 }
 
-func (g *gitea) sendPullRequest(ctx context.Context, method, resource string, in any) (*PullRequest, error) {
-	var p struct {
-		Number             int64
-		URL                string `json:"html_url"`
-		Title, Body, State string
-		Merged             bool
-		Head               struct{ SHA string }
+func (g *gitea) ListOpenPullRequests(ctx context.Context, base string) ([]*PullRequest, error) {
+	var list []giteaPullRequest
+	err := g.send(ctx, http.MethodGet, fmt.Sprint("/pulls?state=open&limit=", pageSize), nil, &list)
+	var pulls []*PullRequest
+	for _, p := range list {
+		if p.Base.Ref == base && p.Head.Repository == p.Base.Repository {
+			pulls = append(pulls, p.convert())
+		}
 	}
+	return pulls, err
+}
+
+// AddLabels checks the response, because Gitea skips a label that does not exist.
+func (g *gitea) AddLabels(ctx context.Context, number int64, labels []string) error {
+	type label struct{ Name string }
+	var added []label
+	if err := g.send(ctx, http.MethodPost, fmt.Sprintf("/issues/%d/labels", number), map[string]any{"labels": labels}, &added); err != nil {
+		return err
+	}
+	for _, name := range labels {
+		if !slices.Contains(added, label{name}) {
+			return &MissingLabelError{name}
+		}
+	}
+	return nil
+}
+
+type giteaPullRequest struct {
+	Number             int64
+	URL                string `json:"html_url"`
+	Title, Body, State string
+	Merged             bool
+	Head, Base         struct {
+		SHA, Ref   string
+		Repository int64 `json:"repo_id"`
+	}
+}
+
+func (p giteaPullRequest) convert() *PullRequest {
+	return &PullRequest{Number: p.Number, URL: p.URL, Title: p.Title, Body: p.Body, State: stateOf(p.State == "closed", p.Merged), Commit: p.Head.SHA}
+}
+
+func (g *gitea) sendPullRequest(ctx context.Context, method, resource string, in any) (*PullRequest, error) {
+	var p giteaPullRequest
 	if err := g.send(ctx, method, resource, in, &p); err != nil {
 		return nil, err
 	}
-	return &PullRequest{
-		Number: p.Number, URL: p.URL, Title: p.Title, Body: p.Body, State: stateOf(p.State == "closed", p.Merged), Commit: p.Head.SHA,
-	}, nil
+	return p.convert(), nil
 }

@@ -155,8 +155,12 @@ func (g *gitHub) CreateBranch(ctx context.Context, c Change) (string, error) {
 		return "", err
 	}
 	// GitHub signs an App's commit only if it has no author or committer.
+	var author *github.CommitAuthor
+	if c.Author != nil && g.App == nil {
+		author = &github.CommitAuthor{Name: &c.Author.Name, Email: &c.Author.Email}
+	}
 	commit, _, err := g.client.Git.CreateCommit(ctx, g.Owner, g.Name, github.Commit{
-		Message: &c.Message, Tree: &github.Tree{SHA: tree.SHA}, Parents: []*github.Commit{{SHA: &c.BaseCommit}},
+		Author: author, Message: &c.Message, Tree: &github.Tree{SHA: tree.SHA}, Parents: []*github.Commit{{SHA: &c.BaseCommit}},
 	}, nil)
 	if err != nil {
 		return "", err
@@ -199,6 +203,30 @@ func (g *gitHub) UpdatePullRequest(ctx context.Context, number int64, state Stat
 	}
 	update := &github.PullRequest{State: new(strings.ToLower(string(state))), Body: &body}
 	return fromGitHub(g.client.PullRequests.Edit(ctx, g.Owner, g.Name, int(number), update))
+}
+
+func (g *gitHub) ListOpenPullRequests(ctx context.Context, base string) ([]*PullRequest, error) {
+	if err := g.logIn(ctx); err != nil {
+		return nil, err
+	}
+	filter := &github.PullRequestListOptions{State: "open", Base: base, ListOptions: github.ListOptions{PerPage: pageSize}}
+	list, _, err := g.client.PullRequests.List(ctx, g.Owner, g.Name, filter)
+	var pulls []*PullRequest
+	for _, p := range list {
+		if p.GetHead().GetRepo().GetID() == p.GetBase().GetRepo().GetID() {
+			pull, _ := fromGitHub(p, nil, nil)
+			pulls = append(pulls, pull)
+		}
+	}
+	return pulls, err
+}
+
+func (g *gitHub) AddLabels(ctx context.Context, number int64, labels []string) error {
+	if err := g.logIn(ctx); err != nil {
+		return err
+	}
+	_, _, err := g.client.Issues.AddLabelsToIssue(ctx, g.Owner, g.Name, int(number), labels)
+	return err
 }
 
 func fromGitHub(p *github.PullRequest, _ *github.Response, err error) (*PullRequest, error) {

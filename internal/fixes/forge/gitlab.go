@@ -80,6 +80,10 @@ func (g *gitLab) ReadFile(ctx context.Context, file File) ([]byte, error) {
 
 func (g *gitLab) CreateBranch(ctx context.Context, c Change) (string, error) {
 	options := &gitlab.CreateCommitOptions{Branch: &c.Branch, StartSHA: &c.BaseCommit, CommitMessage: &c.Message}
+	if c.Author != nil {
+		options.AuthorName = &c.Author.Name
+		options.AuthorEmail = &c.Author.Email
+	}
 	for _, f := range c.Files {
 		options.Actions = append(options.Actions, &gitlab.CommitActionOptions{
 			Action: new(gitlab.FileUpdate), FilePath: &f.Path, Encoding: new("base64"), Content: new(base64.StdEncoding.EncodeToString(f.Content)),
@@ -117,6 +121,26 @@ func (g *gitLab) CreatePullRequest(ctx context.Context, base, branch, title, bod
 func (g *gitLab) UpdatePullRequest(ctx context.Context, number int64, state State, body string) (*PullRequest, error) {
 	update := &gitlab.UpdateMergeRequestOptions{StateEvent: new(map[State]string{Open: "reopen", Closed: "close"}[state]), Description: &body}
 	return fromGitLab(g.client.MergeRequests.UpdateMergeRequest(g.project, number, update, gitlab.WithContext(ctx)))
+}
+
+func (g *gitLab) ListOpenPullRequests(ctx context.Context, base string) ([]*PullRequest, error) {
+	list, _, err := g.client.MergeRequests.ListProjectMergeRequests(g.project, &gitlab.ListProjectMergeRequestsOptions{
+		State: new("opened"), TargetBranch: &base, ListOptions: gitlab.ListOptions{PerPage: pageSize},
+	}, gitlab.WithContext(ctx))
+	var pulls []*PullRequest
+	for _, m := range list {
+		if m.SourceProjectID == m.TargetProjectID {
+			pull, _ := fromGitLab(&gitlab.MergeRequest{BasicMergeRequest: *m}, nil, nil)
+			pulls = append(pulls, pull)
+		}
+	}
+	return pulls, err
+}
+
+func (g *gitLab) AddLabels(ctx context.Context, number int64, labels []string) error {
+	update := &gitlab.UpdateMergeRequestOptions{AddLabels: new(gitlab.LabelOptions(labels))}
+	_, _, err := g.client.MergeRequests.UpdateMergeRequest(g.project, number, update, gitlab.WithContext(ctx))
+	return err
 }
 
 func fromGitLab(m *gitlab.MergeRequest, _ *gitlab.Response, err error) (*PullRequest, error) {

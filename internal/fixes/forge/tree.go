@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"path"
+	"strings"
 
 	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/sizedcache"
@@ -113,4 +114,22 @@ func (t *Tree) Read(ctx context.Context, name string) ([]byte, error) {
 		t.cache.objects.Add(key, object{content: content}, entryOverhead+len(content))
 	}
 	return content, nil
+}
+
+// Find is like Read for a file whose directories have not been listed. It returns nil if there is no such file.
+func (t *Tree) Find(ctx context.Context, name string) ([]byte, error) {
+	var reached string
+	for segment := range strings.SplitSeq(name, "/") {
+		if !t.listed[reached].IsDirectory() {
+			return nil, nil
+		}
+		if _, err := t.List(ctx, reached); err != nil {
+			return nil, err
+		}
+		reached = path.Join(reached, segment)
+	}
+	if !t.listed[name].IsRegular() {
+		return nil, nil
+	}
+	return t.Read(ctx, name)
 }

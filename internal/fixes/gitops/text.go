@@ -12,6 +12,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/findings/pageurl"
+	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/fixes/origin"
 )
@@ -36,8 +37,14 @@ func Title(u *candorv1alpha1.ImageUpdate) string {
 
 func plain(text string) string { return unsafeInBranch.ReplaceAllString(text, "-") }
 
-// CommitMessage returns the message of the commit. Candor recognizes its own commits by their last line.
-func CommitMessage(title, branch string) string { return title + "\n\nCandor-Branch: " + branch }
+// CommitMessage returns the message of the commit. Candor recognizes its own commits by their last line. signOff can be nil.
+func CommitMessage(title, branch string, signOff *forge.Author) string {
+	trailers := "Candor-Branch: " + branch
+	if signOff != nil {
+		trailers = fmt.Sprintf("Signed-off-by: %s <%s>\n%s", signOff.Name, signOff.Email, trailers)
+	}
+	return title + "\n\n" + trailers
+}
 
 // IsOwnCommit reports whether a message is the result of CommitMessage.
 func IsOwnCommit(message, branch string) bool {
@@ -52,6 +59,8 @@ func code(text string) string {
 // Description has the facts that a pull request states.
 type Description struct {
 	Update *candorv1alpha1.ImageUpdate
+	// Workloads lists the workloads whose Findings the change concerns, such as "Deployment/web".
+	Workloads []string
 	// Origin is nil if Candor searched the repository's paths.
 	Origin              *origin.Origin
 	Edit                manifest.Result
@@ -108,6 +117,9 @@ func writeList[T any](b *strings.Builder, items []T) {
 
 func (d Description) writePlace(b *strings.Builder) {
 	fmt.Fprintf(b, "- Namespace: %s\n", code(d.Update.Namespace))
+	if len(d.Workloads) > 0 {
+		fmt.Fprintf(b, "- Workloads: %s\n", describeWorkloads(d.Workloads))
+	}
 	if d.Cluster != "" {
 		fmt.Fprintf(b, "- Cluster: %s\n", code(d.Cluster))
 	}
@@ -123,6 +135,18 @@ func (d Description) writePlace(b *strings.Builder) {
 	case len(d.Edit.Roots) > 0:
 		fmt.Fprintf(b, "- Origin: %s\n", code(strings.Join(d.Edit.Roots, ", ")))
 	}
+}
+
+func describeWorkloads(workloads []string) string {
+	const maxWorkloads = 10
+	var names []string
+	for _, workload := range workloads[:min(len(workloads), maxWorkloads)] {
+		names = append(names, code(workload))
+	}
+	if more := len(workloads) - maxWorkloads; more > 0 {
+		names = append(names, fmt.Sprintf("%d more", more))
+	}
+	return strings.Join(names, ", ")
 }
 
 func (d Description) writeWarnings(b *strings.Builder) {
@@ -188,7 +212,9 @@ func (d Description) writeFooter(b *strings.Builder, subject string) {
 		"not propose this " + subject + " again. If you commit to it or edit it, Candor leaves it alone.\n\n" + ownerMarker(d.Owner))
 }
 
-func ownerMarker(owner string) string { return "<!-- candor owner " + owner + " -->" }
+const ownerPrefix = "<!-- candor owner "
+
+func ownerMarker(owner string) string { return ownerPrefix + owner + " -->" }
 
 // IsOwnBody reports whether a body was written for the given owner.
 func IsOwnBody(body, owner string) bool {

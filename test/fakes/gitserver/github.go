@@ -24,6 +24,7 @@ func StartGitHub(t Cleaner, files map[string]string) *Server {
 			"GET ": g.getRepository, "GET /git/commits/{id}": g.getCommit, "POST /git/commits": g.createCommit,
 			"GET /git/trees/{id}": g.getTree, "POST /git/trees": g.createTree,
 			"GET /pulls": g.listPulls, "POST /pulls": g.createPull, "GET /pulls/{number}": g.editPull, "PATCH /pulls/{number}": g.editPull,
+			"POST /issues/{number}/labels": g.addLabels,
 		} {
 			mux.Handle(strings.Replace(pattern, " ", repository, 1), route(func(r *http.Request, _ http.Header) (int, any) {
 				if r.Header.Get("Authorization") != "Bearer "+Token {
@@ -95,11 +96,14 @@ func (g gitHub) createCommit(r *http.Request) (int, any) {
 	in := decode[struct {
 		Message, Tree string
 		Parents       []string
+		Author        struct{ Name, Email string }
 	}](r)
 	if g.trees[in.Tree] == nil || len(in.Parents) != 1 {
 		return http.StatusUnprocessableEntity, "Validation Failed"
 	}
-	return http.StatusCreated, object{"sha": g.addCommit(in.Parents[0], in.Message, in.Tree)}
+	id := g.addCommit(in.Parents[0], in.Message, in.Tree)
+	g.setAuthor(id, in.Author.Name, in.Author.Email)
+	return http.StatusCreated, object{"sha": id}
 }
 
 func (g gitHub) getTree(r *http.Request) (int, any) {
@@ -160,9 +164,23 @@ func (g gitHub) editPull(r *http.Request) (int, any) {
 	return http.StatusOK, g.format(p)
 }
 
+func (g gitHub) addLabels(r *http.Request) (int, any) {
+	p := g.pull(r)
+	if p == nil {
+		return http.StatusNotFound, "Not Found"
+	}
+	p.Labels = append(p.Labels, decode[[]string](r)...)
+	return http.StatusOK, []object{}
+}
+
 func (g gitHub) format(p *PullRequest) object {
+	repository := 1
+	if p.isFork {
+		repository = 2
+	}
 	out := object{
-		"number": p.Number, "title": p.Title, "body": p.Body, "state": p.State, "head": object{"sha": p.Commit},
+		"number": p.Number, "title": p.Title, "body": p.Body, "state": p.State,
+		"head": object{"sha": p.Commit, "repo": object{"id": repository}}, "base": object{"repo": object{"id": 1}},
 		"html_url": fmt.Sprintf("%s/%s/%s/pull/%d", g.URL, Owner, Name, p.Number),
 	}
 	if p.State == "merged" {

@@ -81,6 +81,8 @@ func (g gitLab) createCommit(r *http.Request, _ http.Header) (int, any) {
 		Branch  string
 		Start   string `json:"start_sha"`
 		Message string `json:"commit_message"`
+		Name    string `json:"author_name"`
+		Email   string `json:"author_email"`
 		Actions []struct {
 			Content, Encoding string
 			Path              string `json:"file_path"`
@@ -98,6 +100,7 @@ func (g gitLab) createCommit(r *http.Request, _ http.Header) (int, any) {
 		}
 	}
 	g.branches[in.Branch] = g.addCommit(in.Start, in.Message, g.addTree(g.commits[in.Start].tree, files))
+	g.setAuthor(g.branches[in.Branch], in.Name, in.Email)
 	return http.StatusCreated, object{"id": g.branches[in.Branch]}
 }
 
@@ -105,6 +108,9 @@ func (g gitLab) createCommit(r *http.Request, _ http.Header) (int, any) {
 func (g gitLab) listMergeRequests(r *http.Request, _ http.Header) (int, any) {
 	query, list := r.URL.Query(), []object{}
 	for _, p := range slices.Backward(g.pulls) {
+		if query.Get("state") == "opened" && p.State != "open" {
+			continue
+		}
 		if p.Branch == cmp.Or(query.Get("source_branch"), p.Branch) && p.Base == cmp.Or(query.Get("target_branch"), p.Base) {
 			list = append(list, g.format(p))
 		}
@@ -129,6 +135,9 @@ func (g gitLab) editMergeRequest(r *http.Request, _ http.Header) (int, any) {
 		p.State = cmp.Or(map[string]string{"close": "closed", "reopen": "open"}[in["state_event"]], p.State)
 	}
 	p.Body = cmp.Or(in["description"], p.Body)
+	if labels := in["add_labels"]; labels != "" {
+		p.Labels = append(p.Labels, strings.Split(labels, ",")...)
+	}
 	return http.StatusOK, g.format(p)
 }
 

@@ -35,11 +35,12 @@ const LinkPrefix = "\x00link:"
 type PullRequest struct {
 	Number                                   int64
 	Title, Body, State, Base, Branch, Commit string
+	Labels                                   []string
 	// isFork is true if the branch is in another repository.
 	isFork bool
 }
 
-type commit struct{ message, tree string }
+type commit struct{ message, tree, author string }
 
 // Server is a fake Git server. Its exported methods perform a user's actions, and are safe for concurrent use.
 type Server struct {
@@ -163,6 +164,28 @@ func (s *Server) PullRequests() []PullRequest {
 func (s *Server) OpenFromFork(branch string) {
 	defer s.lock()()
 	s.pulls = append(s.pulls, &PullRequest{Number: int64(len(s.pulls) + 1), State: "open", Base: "main", Branch: branch, isFork: true})
+}
+
+// Open opens a pull request from a new branch that changes files.
+func (s *Server) Open(branch, title string, files map[string]string) {
+	s.CreateBranch(branch)
+	s.Commit(branch, files)
+	defer s.lock()()
+	s.open("main", branch, title, "")
+}
+
+// Head returns the message and the author of a branch's latest commit. The author is empty unless the client has set one.
+func (s *Server) Head(branch string) (message, author string) {
+	defer s.lock()()
+	head := s.commits[s.branches[branch]]
+	return head.message, head.author
+}
+
+func (s *Server) setAuthor(id, name, email string) {
+	if c := s.commits[id]; name != "" {
+		c.author = name + " <" + email + ">"
+		s.commits[id] = c
+	}
 }
 
 // Edit changes a pull request.

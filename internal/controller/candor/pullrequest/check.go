@@ -12,6 +12,7 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/gitaccess"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
 // check is one comparison of an ImageUpdate with the Git server.
@@ -20,6 +21,9 @@ type check struct {
 	inputs
 	// record is the ImageUpdate's status.pullRequest.
 	record candorv1alpha1.PullRequestStatus
+
+	// isPeriodic is true if only the time has made the check due.
+	isPeriodic bool
 
 	git *gitaccess.Session
 	// isUnchanged is true if the previous check had the same inputs, origin and commit.
@@ -33,6 +37,11 @@ func (c *check) run(ctx context.Context) (*outcome, error) {
 	proposal := gitops.Proposal(c.update)
 	if proposal == nil && !c.record.IsOpen() {
 		return c.describeRecord(), nil
+	}
+	if imageupdate.IsManagedByOLM(c.update) && !c.record.IsOpen() {
+		return &outcome{
+			candorv1alpha1.ReasonOriginNotSupported, "OLM takes the image from a catalog instead of Git. Follow status.advice.", c.Git.PollInterval,
+		}, nil
 	}
 	if err := c.connect(ctx); err != nil {
 		return nil, err
@@ -77,7 +86,7 @@ func (c *check) run(ctx context.Context) (*outcome, error) {
 // connect opens the session with the Git server. If the target forbids that, Candor stops checking the recorded pull request.
 func (c *check) connect(ctx context.Context) (err error) {
 	c.git, err = c.Git.Open(ctx, gitaccess.Request{
-		Update: c.update, Settings: c.settings, AllowedHosts: c.operating.Spec.AllowedGitHosts, Record: c.record,
+		Update: c.update, Settings: c.settings, AllowedHosts: c.operating.Spec.AllowedGitHosts, Record: c.record, MayShareHead: c.isPeriodic,
 	})
 	if c.git.IsRefused() {
 		c.pause()

@@ -110,8 +110,14 @@ func (in inputs) hash() string {
 		proposed = gitops.Identify(p)
 	}
 	u, o := in.update, in.operating.Spec
-	return gitops.Hash(proposed, u.Spec.Image, u.Spec.Containers, u.Annotations[candorv1alpha1.AnnotationRetry],
-		in.settings.GitOpsRepo, in.settings.Cluster, in.settings.PullRequestBudget, o.Mode, o.AllowedGitHosts, o.PullRequestRateLimit)
+	values := []any{
+		proposed, u.Spec.Image, u.Spec.Containers, u.Annotations[candorv1alpha1.AnnotationRetry],
+		in.settings.GitOpsRepo, in.settings.Cluster, in.settings.PullRequestBudget, o.Mode, o.AllowedGitHosts, o.PullRequestRateLimit,
+	}
+	if in.settings.Rules != nil { // the hashes that earlier versions have stored stay valid
+		values = append(values, in.settings.Rules)
+	}
+	return gitops.Hash(values...)
 }
 
 // Reconcile checks the Git server if the inputs have changed or the next check is due.
@@ -137,11 +143,15 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	case next.IsZero() || now.Before(next):
 		return ctrl.Result{RequeueAfter: lifecycle.UntilTime(next, now)}, nil
 	}
+	c.isPeriodic = c.record.InputsHash == in.hash()
 	c.record.InputsHash = "" // until the result is stored
 
 	checkCtx, cancel := context.WithTimeout(ctx, checkTimeout)
 	defer cancel()
 	result, err := c.run(checkCtx)
+	if err == nil {
+		err = c.addLabels(checkCtx, result)
+	}
 	if problem, isProblem := errors.AsType[*gitaccess.Problem](err); isProblem {
 		err = &outcome{problem.Reason, problem.Message, problem.Recheck}
 	}

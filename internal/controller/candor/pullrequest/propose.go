@@ -6,14 +6,19 @@ package pullrequest
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/model"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 )
 
@@ -62,9 +67,11 @@ func (c *check) propose(ctx context.Context) (*outcome, error) {
 	if err := c.checkBranches(ctx, gitops.OtherBranches(c.git.Base, c.update, found.Result)); err != nil {
 		return nil, err
 	}
-	title := gitops.Title(c.update)
-	return c.open(ctx, title, c.body(found.Result), forge.Change{
-		Base: c.git.Base, BaseCommit: c.git.Head, Branch: branch, Message: gitops.CommitMessage(title, branch), Files: found.files,
+	title := gitops.WithPrefix(gitops.Title(c.update), c.settings.Rules)
+	author := gitops.SignOff(c.settings.Rules)
+	return c.open(ctx, title, c.body(ctx, found.Result), forge.Change{
+		Base: c.git.Base, BaseCommit: c.git.Head, Branch: branch, Files: found.files,
+		Message: gitops.CommitMessage(title, branch, author), Author: author,
 	})
 }
 
@@ -84,7 +91,7 @@ func (c *check) review(ctx context.Context, found manifest.Result) (*outcome, er
 	isUndecided := found.Outcome == manifest.Ambiguous || found.Outcome == manifest.NotRendered
 	switch {
 	case found.Outcome == manifest.Found && c.branch(found) == c.record.Branch:
-		return c.revise(ctx, c.body(found))
+		return c.revise(ctx, c.body(ctx, found))
 	case isUndecided && c.record.Digest == c.update.Status.Proposal.Digest: // the change was right, and nothing shows that it is not
 		return c.describeRecord(), nil
 	case found.Outcome == manifest.AlreadyUpdated && !hasWaited:
@@ -102,9 +109,28 @@ func (c *check) branch(found manifest.Result) string {
 	return gitops.Branch(c.git.Base, found.Places[0], found.Image)
 }
 
-func (c *check) body(found manifest.Result) string {
+func (c *check) body(ctx context.Context, found manifest.Result) string {
 	return gitops.Body(gitops.Description{
 		Update: c.update, Origin: c.git.Target.Origin, Edit: found, OmitVulnerabilities: c.git.Target.Repo.OmitVulnerabilities,
-		Base: c.git.Base, Cluster: c.Cluster, Owner: c.owner(), Page: c.Page,
+		Base: c.git.Base, Cluster: c.Cluster, Owner: c.owner(), Page: c.Page, Workloads: c.listWorkloads(ctx),
 	})
+}
+
+// listWorkloads returns the origin's workloads that run the image. For a chart, it adds those of the other images that change.
+func (c *check) listWorkloads(ctx context.Context) []string {
+	containers := slices.Clone(c.git.Target.Containers)
+	if chart := c.update.Status.Proposal.Chart; chart != nil {
+		for _, change := range chart.Images {
+			var other candorv1alpha1.ImageUpdate
+			key := client.ObjectKey{Namespace: c.update.Namespace, Name: imageupdate.Name(change.From)}
+			if key.Name != c.update.Name && c.Client.Get(ctx, key, &other) == nil { // an image without Findings has no ImageUpdate
+				containers = append(containers, other.Spec.Containers...)
+			}
+		}
+	}
+	workloads := sets.New[string]()
+	for _, container := range containers {
+		workloads.Insert(container.Kind + "/" + container.Name)
+	}
+	return sets.List(workloads)
 }

@@ -73,6 +73,10 @@ func (c *check) open(ctx context.Context, title, body string, change forge.Chang
 		return nil, &outcome{candorv1alpha1.ReasonPullRequestConflict, fmt.Sprintf(
 			"Branch %s has commits that Candor did not make. Delete the branch, or open a pull request for it.", change.Branch), c.Git.PollInterval}
 	}
+	if err := c.checkProposedElsewhere(ctx, change.Files[0]); err != nil {
+		return nil, err
+	}
+	c.record.NeedsLabels = len(c.labels()) > 0
 	attempt := gitops.Hash(c.git.RepositoryHash, change.Branch, c.pull) // each reopening is another attempt
 	if err := c.reserve(ctx, attempt); err != nil {
 		return nil, err
@@ -122,6 +126,9 @@ func (c *check) confirm(ctx context.Context) error {
 		return err
 	} else if latest.hash() != c.hash() {
 		return errors.New("the ImageUpdate or its policies changed during the reconciliation")
+	}
+	if err := c.git.ConfirmHead(ctx); err != nil {
+		return err
 	}
 	return c.Watchdog.Check()
 }

@@ -1,0 +1,84 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package pullrequest
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/controller/candor/model"
+	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/gitops"
+)
+
+// maxCompared is the maximum number of other pull requests whose files are read in one check.
+const maxCompared = 3
+
+func (c *check) labels() []string {
+	if c.settings.Rules == nil {
+		return nil
+	}
+	return c.settings.Rules.Labels
+}
+
+// addLabels adds the labels to a pull request that Candor has opened. The pull request works without them, so a failure only adds to the
+// outcome, and the next check repeats the request.
+func (c *check) addLabels(ctx context.Context, result *outcome) error {
+	isDue := c.record.NeedsLabels && c.record.State == candorv1alpha1.PullRequestOpen
+	if !isDue || len(c.labels()) == 0 || model.IsAuditMode(c.operating) {
+		return nil
+	}
+	if err := c.Watchdog.Check(); err != nil {
+		return err
+	}
+	err := c.git.Repository.AddLabels(ctx, c.record.Number, c.labels())
+	_, isMissing := errors.AsType[*forge.MissingLabelError](err)
+	switch {
+	case err == nil:
+		c.record.NeedsLabels = false
+	case isMissing:
+		result.message += fmt.Sprintf(" Candor could not add a label: %v. Create the label in the repository.", err)
+	default:
+		result.message += fmt.Sprintf(" Candor could not add the labels, and will retry: %s.", fault.OneLine(err.Error(), 400))
+	}
+	return nil
+}
+
+// checkProposedElsewhere returns an outcome if a pull request from a user or another tool, such as Renovate, already has the edit's version.
+// Its text alone is not enough, because it can concern another environment. Anyone can open one from a fork, so forks do not count.
+func (c *check) checkProposedElsewhere(ctx context.Context, file forge.ChangedFile) error {
+	proposal := c.update.Status.Proposal
+	name := path.Base(c.update.Spec.Image.Repository)
+	running := c.update.Spec.Image.Tag
+	if proposal.Chart != nil {
+		name = proposal.Chart.Name
+		running = proposal.Chart.CurrentVersion
+	}
+	if running == proposal.Version() { // only the digest changes
+		return nil
+	}
+	pulls, err := c.git.Repository.ListOpenPullRequests(ctx, c.git.Base)
+	if err != nil {
+		return c.git.Explain("list the open pull requests", err)
+	}
+	compared := 0
+	for _, pull := range pulls {
+		if compared == maxCompared || !gitops.MayPropose(pull, name, proposal.Version()) {
+			continue
+		}
+		compared++
+		content, err := c.git.TreeAt(pull.Commit).Find(ctx, file.Path)
+		// An unreadable branch must not hold up a fix.
+		if err == nil && gitops.HasVersion(content, file.Content, running, proposal.Version()) {
+			return &outcome{candorv1alpha1.ReasonPullRequestConflict, fmt.Sprintf(
+				"Pull request %s already proposes %s, so Candor opens none. Merge or close it.", fault.OneLine(pull.URL, maxURL), proposal.Version(),
+			), c.Git.PollInterval}
+		}
+	}
+	return nil
+}
