@@ -36,6 +36,22 @@ func ClusterFixesWithoutEffect(p *candorv1alpha1.ClusterSignalPolicy) []string {
 			fields = append(fields, "spec.fixes."+name+" (requires spec.fixes.mode PullRequest)")
 		}
 	}
+	fields = append(fields, listPullRequestRules(fixes.Rules)...)
+	slices.Sort(fields)
+	return fields
+}
+
+// listPullRequestRules returns the rules that are set and that only the mode PullRequest uses. rules can be nil.
+func listPullRequestRules(rules *candorv1alpha1.FixRules) []string {
+	if rules == nil {
+		return nil
+	}
+	var fields []string
+	for name, isSet := range map[string]bool{"labels": len(rules.Labels) > 0, "titlePrefix": rules.TitlePrefix != "", "signOff": rules.SignOff != ""} {
+		if isSet {
+			fields = append(fields, "spec.fixes.rules."+name+" (requires spec.fixes.mode PullRequest)")
+		}
+	}
 	slices.Sort(fields)
 	return fields
 }

@@ -71,6 +71,9 @@ func FieldsWithoutEffect(p *candorv1alpha1.SignalPolicy) []string {
 	if p.Spec.PullRequestBudget != nil && !opensPullRequests {
 		fields = append(fields, "spec.pullRequestBudget"+remedy)
 	}
+	if p.Spec.Fixes != nil && !opensPullRequests {
+		fields = append(fields, listPullRequestRules(p.Spec.Fixes.Rules)...)
+	}
 	if p.Spec.GitOpsRepo == nil && opensPullRequests {
 		fields = append(fields, "spec.fixes.mode PullRequest (requires spec.gitOpsRepo)")
 	}
