@@ -188,3 +188,21 @@ func TestEveryAnswerStatesWhatIsWrongAndNothingElse(t *testing.T) {
 		})
 	}
 }
+
+func TestAWordNextToAnIDDoesNotNarrowTheCVECommand(t *testing.T) {
+	s := newRandomNamespace(t, 1, managerStopped)
+	for text, isFound := range map[string]bool{
+		latestID + " zlib": true, "CVE-2020-0001 zlib xz": true, "CVE-2020-0001 zlib": false, "zlib xz": false, "app-0 xz": true,
+	} {
+		_, messages := s.run(t, "cve", text, "-n=team-a", "--exit-code")
+		NewWithT(t).Expect(strings.HasSuffix(messages, exitFound.Error())).To(Equal(isFound), "%s: %s", text, messages)
+	}
+}
+
+func TestTheJSONOfExceptionsWarnsAboutThoseThatTheUserCannotRead(t *testing.T) {
+	s, f := newRandomNamespace(t, 0, healthy), newFinding("web", "HIGH")
+	f.Spec.Evidence.SuppressedBy = []string{"ClusterSuppression/platform"}
+	s.put(t, load.Findings, &f)
+	output, _ := s.run(t, "suppressions", "-n=team-a", "-o=json")
+	NewWithT(t).Expect(output).To(MatchRegexp(`"warnings": \[\s*"You cannot read all ClusterSuppressions`))
+}

@@ -36,7 +36,7 @@ func (o *options) newCVECommand() *cobra.Command {
 		Use: "cve (ID | PACKAGE | IMAGE | WORKLOAD)...", Aliases: []string{"search"}, ValidArgsFunction: cobra.NoFileCompletions,
 		Short: "Search the reports for a vulnerability, a package, an image or a workload",
 		Long: `Show the vulnerabilities that match a search. Each word of an argument must be part of an ID, a package, a version, an image, a workload
-or a namespace. Several arguments, or terms with commas between them, are alternatives.
+or a namespace. Several arguments, terms with commas between them, and the words next to a whole ID are alternatives.
 
 The command searches the VulnerabilityReports, PolicyReports and Reports of all running revisions, including vulnerabilities that no
 SignalPolicy selects. It also searches open Findings, and prints a warning if the list may be incomplete.
@@ -46,7 +46,8 @@ For vulnerabilities that a Finding records, the output shows when they were firs
 			"  kubectl candor search log4j-core -A --context=production --context=staging",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			text := strings.Join(args, ",")
-			if triage.ParseQuery(text).IsEmpty() {
+			query := triage.ParseQuery(text).WithIDsAsAlternatives() // scripts pass lists such as 'CVE-2024-3094 xz'
+			if query.IsEmpty() {
 				return errors.New("the search is empty: specify an ID such as CVE-2024-3094, a package, an image or a workload")
 			}
 			sources, err := o.newSources(contexts)
@@ -54,9 +55,9 @@ For vulnerabilities that a Finding records, the output shows when they were firs
 				return err
 			}
 			var result searchResult
-			g, err := answer(cmd, sources, newSearchQuestion(triage.ParseQuery(text), func(parts []searchResult, g *grounds) error {
+			g, err := answer(cmd, sources, newSearchQuestion(query, func(parts []searchResult, g *grounds) error {
 				result = mergeSearches(parts)
-				return o.printSearch(cmd, result, text, g)
+				return o.printSearch(cmd, result, text, query, g)
 			}))
 			switch {
 			case err != nil || !usesExitCode:
@@ -148,7 +149,7 @@ func (g *grounds) listSearchGaps() []string {
 	return gaps
 }
 
-func (o *options) printSearch(cmd *cobra.Command, r searchResult, text string, g *grounds) error {
+func (o *options) printSearch(cmd *cobra.Command, r searchResult, text string, q triage.Query, g *grounds) error {
 	w := cmd.OutOrStdout()
 	matches, total := triage.ListMatches(r.items, func(id string) triage.Advisory { return r.advisories[id] })
 	owners := countOwners(r.items)
@@ -162,7 +163,7 @@ func (o *options) printSearch(cmd *cobra.Command, r searchResult, text string, g
 	}
 	if len(r.items) == 0 {
 		printLine(cmd.ErrOrStderr(), "%s was not found in %s. %s %s", text, g.describePlace(),
-			suggestNextStep(g.sources[0].namespace, "Only scanned images are searched."), triage.ParseQuery(text).DescribeNoMatch())
+			suggestNextStep(g.sources[0].namespace, "Only scanned images are searched."), q.DescribeNoMatch())
 		return printFixedOccurrences(w, r.fixed, o.clock.Now())
 	}
 	if err := printOccurrences(w, r.items, o.clock.Now()); err != nil {

@@ -58,16 +58,21 @@ func (o *options) newExceptionsQuestion(cmd *cobra.Command) question[[]triage.Ex
 			return c.Rules.ListExceptions(c.Namespace(), c.Findings, c.Time), nil
 		},
 		print: func(parts [][]triage.Exception, g *grounds) error {
+			const unreadable = "You cannot read all ClusterSuppressions and VEXSources. Their rows show only what the Findings record."
 			exceptions := parts[0]
+			hasUnreadable := slices.ContainsFunc(exceptions, func(e triage.Exception) bool { return len(e.Covers) == 0 })
 			switch {
 			case o.output != "":
+				if hasUnreadable {
+					g.add([]string{unreadable})
+				}
 				return g.printJSON(cmd.OutOrStdout(), map[string]any{"items": exceptions})
 			case len(exceptions) == 0:
 				g.printEmpty(cmd, "No exceptions were found in %s.", "Expired Suppressions are not listed.")
 				return nil
 			}
-			if slices.ContainsFunc(exceptions, func(e triage.Exception) bool { return len(e.Covers) == 0 }) {
-				defer cmd.PrintErrln("You cannot read all ClusterSuppressions and VEXSources. Their rows show only what the Findings record.")
+			if hasUnreadable {
+				defer cmd.PrintErrln(unreadable)
 			}
 			return printExceptions(cmd.OutOrStdout(), exceptions)
 		},

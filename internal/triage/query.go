@@ -52,6 +52,22 @@ func ParseQuery(text string) Query {
 	return q
 }
 
+// WithIDsAsAlternatives returns a Query in which the words next to a whole ID widen the search instead of narrowing it.
+func (q Query) WithIDsAsAlternatives() Query {
+	var terms []term
+	for _, t := range q.terms {
+		if len(t.ids) == 0 {
+			terms = append(terms, t)
+			continue
+		}
+		terms = append(terms, term{ids: t.ids})
+		for _, w := range t.words {
+			terms = append(terms, ParseQuery(w.spellings[0]).terms...)
+		}
+	}
+	return Query{terms}
+}
+
 // NewIDQuery returns a Query for one whole ID.
 func NewIDQuery(id string) Query { return Query{[]term{{ids: []string{findings.NormalizeID(id)}}}} }
 

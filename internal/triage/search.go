@@ -168,6 +168,11 @@ func withoutFixed(entries []findings.Entry, f *candorv1alpha1.Finding) []finding
 			fixed.Insert(history.Key(item.ID))
 		}
 	}
+	for _, item := range history.Latest(&f.Spec) {
+		if !item.IsFixed() { // the ID has returned after its fix
+			fixed.Delete(history.Key(item.ID))
+		}
+	}
 	return slices.DeleteFunc(entries, func(e findings.Entry) bool { return fixed.Has(history.Key(e.ID)) })
 }
 

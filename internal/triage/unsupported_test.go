@@ -10,7 +10,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/test/scans"
 )
 
 func TestAReportOnAnUnsupportedSystemLeavesTheSearchIncomplete(t *testing.T) {
@@ -57,4 +60,18 @@ func TestAStaleFindingWithCompleteReportsAnswersOnlyForItsUnfixedIDs(t *testing.
 	}
 	g.Expect(run(xz).Occurrences).To(ConsistOf(HaveField("IsLastKnown", true)))
 	g.Expect(run(fixed)).To(And(HaveField("Occurrences", BeEmpty()), HaveField("Warnings", BeEmpty())))
+}
+
+func TestAnIDThatReturnedAfterItsFixIsLastKnown(t *testing.T) {
+	f := newFindingWithEntry("trivy", 1, xz, func(f *candorv1alpha1.Finding) { f.Spec.Observed = candorv1alpha1.OutcomeStale })
+	present := []findings.Entry{{ID: xz, Rank: findings.Critical}}
+	for i, scan := range []history.Scan{
+		{Entries: present, Unsuppressed: present}, {Close: scans.CloseAs(candorv1alpha1.OutcomeResolved)},
+		{Entries: present, Unsuppressed: present}, {Close: scans.CloseAs(candorv1alpha1.OutcomeStale)},
+	} {
+		f.Spec.History = history.Update(f.Spec.History, scan, scanTime.AddDate(0, 0, 10*(i-4))).History
+	}
+	g, s := NewWithT(t), NewSearch()
+	g.Expect(f.Spec.History.Closed).To(HaveLen(2))
+	g.Expect(runSearch(t, ParseQuery(xz), s, fill(s, []any{f})).Occurrences).To(ConsistOf(HaveField("IsLastKnown", true)))
 }
