@@ -66,7 +66,7 @@ func (b *builder) originReader() *origins.Reader {
 	reader := &origins.Reader{API: b.mgr.GetAPIReader(), ArgoNamespaces: b.options.PullRequests.argoNamespaces()}
 	if name := b.options.PullRequests.HubSecret; name != "" {
 		reader.Hub = &origins.Hub{
-			Secrets: secrets.NewSecrets(b.mgr.GetAPIReader(), b.deps.Clock), NewClient: b.newHubClient,
+			Secrets: secrets.NewSecrets(b.mgr.GetAPIReader(), b.deps.Clock), NewClient: b.newHubClient, Clock: b.deps.Clock,
 			Secret: types.NamespacedName{Namespace: b.providers.ClusterNamespace, Name: name},
 		}
 	}

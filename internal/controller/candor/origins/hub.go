@@ -12,10 +12,13 @@ import (
 	"net/url"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -41,11 +44,21 @@ type Hub struct {
 	Secret client.ObjectKey
 	// NewClient returns a client that also trusts the given PEM certificates, and that follows no redirects.
 	NewClient func(ca []byte) (*http.Client, error)
+	Clock     clock.PassiveClock
 
 	mutex sync.Mutex
 	// client trusts ca.
 	client *http.Client
 	ca     string
+
+	outage atomic.Pointer[outage]
+}
+
+// outage is a request that got no response. Until end, it stands for all requests, which would each hold a worker for hubTimeout.
+type outage struct {
+	connection connection
+	err        error
+	end        time.Time
 }
 
 // hubFault is not an origin.Problem, because an outage must not withdraw the proposals that depend on an origin.
@@ -71,7 +84,7 @@ func (h *Hub) open(ctx context.Context) (*origin.Hub, error) {
 	if err != nil {
 		return nil, hubFault("The certificate-authority-data in Secret %s has no valid certificate. Correct it.", h.Secret)
 	}
-	hub := &origin.Hub{Finder: origin.Finder{Get: readOnce(hubReader{c, httpClient, h.Secret}.get), ArgoNamespaces: []string{c.namespace}}}
+	hub := &origin.Hub{Finder: origin.Finder{Get: readOnce(hubReader{c, httpClient, h}.get), ArgoNamespaces: []string{c.namespace}}}
 	for destination := range strings.SplitSeq(secrettext.Decode(data[keyDestination]), ",") {
 		if destination = strings.TrimSuffix(strings.TrimSpace(destination), "/"); destination != "" {
 			hub.Destinations = append(hub.Destinations, destination)
@@ -101,7 +114,7 @@ func (h *Hub) clientFor(ca string) (*http.Client, error) {
 type hubReader struct {
 	connection
 	client *http.Client
-	secret client.ObjectKey
+	hub    *Hub
 }
 
 // get implements origin.Finder.Get for the resources of Argo CD.
@@ -109,11 +122,14 @@ func (r hubReader) get(ctx context.Context, kind schema.GroupVersionKind, namesp
 	if kind.Group != deployer.GroupArgo {
 		return nil, nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, hubTimeout)
+	if last := r.hub.outage.Load(); last != nil && last.connection == r.connection && r.hub.Clock.Now().Before(last.end) {
+		return nil, last.err
+	}
+	limited, cancel := context.WithTimeout(ctx, hubTimeout)
 	defer cancel()
 	resource := strings.ToLower(kind.Kind) + "s"
 	address := fmt.Sprintf("%s/apis/%s/namespaces/%s/%s/%s", strings.TrimRight(r.server, "/"), kind.GroupVersion(), namespace, resource, name)
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
+	request, err := http.NewRequestWithContext(limited, http.MethodGet, address, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -121,11 +137,15 @@ func (r hubReader) get(ctx context.Context, kind schema.GroupVersionKind, namesp
 	request.Header.Set("Accept", "application/json")
 	response, err := r.client.Do(request)
 	if failure, isFailure := errors.AsType[*url.Error](err); isFailure {
-		return nil, hubFault("Candor cannot reach the Argo CD hub: %v. Check the kubeconfig in Secret %s.", failure.Err, r.secret)
+		err = hubFault("Candor cannot reach the Argo CD hub: %v. Check the kubeconfig in Secret %s.", failure.Err, r.hub.Secret)
+		if ctx.Err() == nil {
+			r.hub.outage.Store(&outage{connection: r.connection, err: err, end: r.hub.Clock.Now().Add(secrets.SecretRecheck)})
+		}
+		return nil, err
 	}
 	defer response.Body.Close()
 	switch status := response.StatusCode; {
-	case status == http.StatusNotFound:
+	case status == http.StatusNotFound && isFromAPIServer(response):
 		return nil, nil
 	case status == http.StatusForbidden && namespace != r.namespace:
 		// A chart's label can look like the name of an Application in any namespace, so this must not stop the search.
@@ -133,17 +153,24 @@ func (r hubReader) get(ctx context.Context, kind schema.GroupVersionKind, namesp
 	case status == http.StatusForbidden:
 		return nil, hubFault("%s", r.describeForbidden(resource, namespace))
 	case status == http.StatusUnauthorized:
-		return nil, hubFault("The Argo CD hub rejects the token in Secret %s. Replace it.", r.secret)
+		return nil, hubFault("The Argo CD hub rejects the token in Secret %s. Replace it.", r.hub.Secret)
 	case status != http.StatusOK:
-		return nil, hubFault("The Argo CD hub responded with status %d. Candor will retry.", status)
+		return nil, hubFault("The Argo CD hub responded with status %d. If that persists, check the server in Secret %s.", status, r.hub.Secret)
 	}
 	o := &unstructured.Unstructured{}
 	if json.NewDecoder(response.Body).Decode(o) != nil || o.GroupVersionKind() != kind {
-		return nil, hubFault("The Argo CD hub did not respond with a resource. Check that the server in Secret %s is a Kubernetes API server.", r.secret)
+		return nil, hubFault("The Argo CD hub did not respond with a resource. Check that the server in Secret %s is a Kubernetes API server.",
+			r.hub.Secret)
 	}
 	return o, nil
 }
 
+// isFromAPIServer reports whether an error response is about the resource. A proxy also responds with 404 while it has no route to the hub.
+func isFromAPIServer(response *http.Response) bool {
+	var body metav1.TypeMeta
+	return json.NewDecoder(response.Body).Decode(&body) == nil && body.Kind == "Status"
+}
+
 func (r hubReader) describeForbidden(resource, namespace string) string {
-	return fmt.Sprintf("The token in Secret %s is not allowed to get %s in the hub's namespace %s. Add a Role there.", r.secret, resource, namespace)
+	return fmt.Sprintf("The token in Secret %s is not allowed to get %s in the hub's namespace %s. Add a Role there.", r.hub.Secret, resource, namespace)
 }

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/yaml"
 
 	"github.com/candor-dev/candor/internal/fault"
@@ -69,6 +70,9 @@ func parseKubeconfig(text string) (connection, error) {
 	}
 	if c.token == "" || strings.ContainsFunc(c.token, func(r rune) bool { return r <= ' ' || r > '~' }) {
 		return connection{}, errors.New("has no valid token for its current context")
+	}
+	if len(validation.IsDNS1123Label(c.namespace)) > 0 {
+		return connection{}, errors.New("has an invalid namespace in its current context")
 	}
 	return c, nil
 }

@@ -37,6 +37,7 @@ func TestAKubeconfigCanNameNoProgramAndNoFile(t *testing.T) {
 		"https:// URL":                  {"https://hub", "http://hub"},
 		"no current context":            {"current-context: hub", ""},
 		"no valid token":                {"s3cret", "'s3cret 2'"},
+		"invalid namespace":             {"gitops", "GitOps"},
 		"not valid YAML":                {"s3cret}", "s3cret"},
 	} {
 		_, err := parseKubeconfig(strings.Replace(validKubeconfig, change[0], change[1], 1))
