@@ -148,6 +148,16 @@ func (s ApplicationSource) RemoteChart() Chart {
 	return chart
 }
 
+// ValuesPath returns the path in its repository of a values file of the source in a directory. A name that starts with $ref/ or / is relative
+// to the root.
+func ValuesPath(directory, file string) string {
+	if strings.HasPrefix(file, "$") || strings.HasPrefix(file, "/") {
+		_, file, _ = strings.Cut(file, "/")
+		return path.Clean("./" + file)
+	}
+	return path.Clean("./" + path.Join(directory, file))
+}
+
 // Capabilities replace the version and the APIs of the cluster in a rendering.
 type Capabilities struct {
 	KubeVersion string

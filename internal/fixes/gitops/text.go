@@ -6,6 +6,7 @@ package gitops
 import (
 	"fmt"
 	"path"
+	"slices"
 	"strings"
 	"time"
 
@@ -156,6 +157,9 @@ func (d Description) writeWarnings(b *strings.Builder) {
 			code(d.Origin.SharedTemplate))
 	case d.Edit.IsShared:
 		b.WriteString("\n**Other environments can change too**, because this pull request edits a file outside the origin's own directory.\n")
+	case slices.ContainsFunc(d.Edit.Places, func(p manifest.Place) bool { return d.Origin.SharesThroughTemplate(p.File) }):
+		fmt.Fprintf(b, "\n**Other environments can change too**, because ApplicationSet %s can use the edited file for other Applications.\n",
+			code(d.Origin.SharedTemplate))
 	}
 	if o := d.Origin; o != nil && o.Git.Branch != "" && o.Git.Branch != d.Base {
 		fmt.Fprintf(b, "\nThe origin deploys the branch %s, so the change takes effect only when it reaches that branch.\n", code(o.Git.Branch))

@@ -147,6 +147,7 @@ func (f Finder) followApplication(ctx context.Context, application *unstructured
 	applied, err := f.getDeclaring(ctx, application)
 	var parent *Origin
 	if applied != nil {
+		found.readTemplate(applied, application)
 		parent, err = f.findApplier(ctx, applied)
 	}
 	problem := AsProblem(err)
@@ -204,9 +205,6 @@ func (o *Origin) addApplier(parent *Origin, applied *unstructured.Unstructured) 
 	isGenerated := applied.GetKind() == deployer.KindApplicationSet
 	if isGenerated {
 		parent.Source.Chain = append(parent.Source.Chain, declared(applied))
-		if len(deployer.Read[deployer.ApplicationSet](applied.Object).Status.Resources) != 1 {
-			o.SharedTemplate = applied.GetName()
-		}
 	}
 	if !hasGit {
 		o.appliedBy(parent)

@@ -4,6 +4,8 @@
 package origin_test
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -79,6 +81,30 @@ func TestAGeneratedApplicationLeadsToItsApplicationSet(t *testing.T) {
 	g.Expect(found.SharedTemplate).To(Equal("web"))
 	g.Expect(found.SourceFor("2.0").Chain).To(HaveLen(1))
 	g.Expect(found.SourceFor("1.0")).To(And(HaveField("Chain", HaveLen(3)), HaveField("Optional", 2)))
+}
+
+func TestAnApplicationSetSharesTheFilesThatNoGeneratorSelects(t *testing.T) {
+	const source = "repoURL: 'https://example.com/shop/deploy.git', "
+	for fields, want := range map[string][]string{
+		"path: web":    {"web/values.yaml", "web/east.yaml", "east/values.yaml"},
+		"path: 'NAME'": {"web/values.yaml", "web/east.yaml"},
+		"path: web, helm: {valueFiles: [values.yaml, 'NAME.yaml']}": {"web/values.yaml", "east/values.yaml"},
+		"path: web, helm: {valueFiles: ['$live/NAME/values.yaml']}": {"web/values.yaml", "web/east.yaml"},
+		"path: web, targetRevision: 'NAME'":                         nil,
+	} {
+		c := newArgo().with(webApplication, "labels: {app.kubernetes.io/instance: root}", "ownerReferences: [{kind: ApplicationSet, name: web}]")
+		c.with(webApplication, chartSource+`, helm: {values: "a: b"}`, source+strings.ReplaceAll(fields, "NAME", "east"))
+		c["ApplicationSet argocd/web"] = "{spec: {template: {spec: {source: {" + source + strings.ReplaceAll(fields, "NAME", "{{name}}") + "}}}}}"
+		listShared := func() []string {
+			found := c.find(t, tracked)
+			files := []string{"web/values.yaml", "web/east.yaml", "east/values.yaml"}
+			return slices.DeleteFunc(files, func(file string) bool { return !found.SharesThroughTemplate(file) })
+		}
+		NewWithT(t).Expect(listShared()).To(ConsistOf(want), fields)
+
+		c.with("ApplicationSet argocd/web", "{spec:", "{status: {resources: [{name: web}]}, spec:")
+		NewWithT(t).Expect(listShared()).To(BeEmpty(), fields)
+	}
 }
 
 func TestAParentCountsOnlyIfItCanBeOnTheSameBranch(t *testing.T) {

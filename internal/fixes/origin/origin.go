@@ -83,6 +83,8 @@ type Origin struct {
 	AssumedDefault string `json:",omitempty"`
 	// SharedTemplate is the name of the ApplicationSet that generates the origin, unless its status shows that it generates nothing else.
 	SharedTemplate string `json:",omitempty"`
+	// GeneratedPaths has the files and directories that the generators of SharedTemplate select for this origin.
+	GeneratedPaths []string `json:",omitempty"`
 	// Owner is set if the origin deploys this owner of the workload, which has not passed its labels on.
 	Owner Ref `json:",omitzero"`
 	// Problem, if set, explains why the origin cannot get a pull request.

@@ -185,21 +185,12 @@ func (j *job) locate(a application, source deployer.ApplicationSource, item stri
 		case holder.IsChart() || !j.isInTree(holder):
 			return helmFile{unavailable, item}
 		}
-		file = helmFile{inTree, valuesPath(source.Path, expanded)}
+		file = helmFile{inTree, deployer.ValuesPath(source.Path, expanded)}
 		if len(j.glob(".", strings.Split(file.name, "/"))) > 0 {
 			break
 		}
 	}
 	return file
-}
-
-// valuesPath resolves an item of valueFiles. An item that starts with a slash or with $ref is relative to the root.
-func valuesPath(directory, file string) string {
-	if strings.HasPrefix(file, "$") || strings.HasPrefix(file, "/") {
-		_, file, _ = strings.Cut(file, "/")
-		return inRepository(file)
-	}
-	return inRepository(path.Join(directory, file))
 }
 
 func isPattern(name string) bool { return strings.ContainsAny(name, "*?[") }

@@ -187,7 +187,7 @@ func targetOf(r resource) *render.Target {
 				target.Paths = append(target.Paths, inRepository(source.Path))
 			}
 			for _, file := range source.Helm.ValueFiles {
-				target.Paths = append(target.Paths, valuesPath(source.Path, file))
+				target.Paths = append(target.Paths, deployer.ValuesPath(source.Path, file))
 			}
 		}
 		return target
