@@ -7,6 +7,7 @@ package e2e
 
 import (
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"os"
 	"path/filepath"
@@ -17,6 +18,7 @@ import (
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -28,7 +30,8 @@ const (
 	previous = "0.0.9"
 	current  = "0.1.0"
 	// packageDir is the directory for the bundles and catalogs.
-	packageDir = "dist/e2e"
+	packageDir   = "dist/e2e"
+	subscription = "subscription.operators.coreos.com/candor"
 )
 
 // scorecardResult is the result of one test in the output of "operator-sdk scorecard".
@@ -43,6 +46,8 @@ var _ = Describe("Candor installed with OLM", Ordered, Label("olm"), func() {
 		web       *appsv1.ReplicaSet
 		finding   func(context.Context) (*candorv1alpha1.Finding, error)
 		pod       types.UID
+		// approve is the command from the advice.
+		approve string
 	)
 
 	BeforeAll(func(ctx SpecContext) {
@@ -121,12 +126,47 @@ var _ = Describe("Candor installed with OLM", Ordered, Label("olm"), func() {
 		kubectl(ctx, "delete", "namespace", team, "--timeout=2m")
 	})
 
+	It("names an operator's Subscription and the InstallPlan that awaits approval, and approves nothing", func(ctx SpecContext) {
+		policy := builder.Policy(system, "advice", []string{"trivy"}, func(p *candorv1alpha1.SignalPolicy) {
+			p.Spec.Fixes = &candorv1alpha1.Fixes{Mode: candorv1alpha1.FixModeSuggest}
+		})
+		Expect(cluster.Create(ctx, policy)).To(Succeed())
+		replicaSet := managerPod(ctx).OwnerReferences[0]
+		report := builder.VulnerabilityReport(system, "ReplicaSet", replicaSet.Name, "manager", builder.Vulnerabilities(1, "HIGH"), builder.Tag(""))
+		report.SetOwnerReferences([]metav1.OwnerReference{replicaSet})
+		Expect(cluster.Create(ctx, report)).To(Succeed())
+		advice := func(ctx context.Context) string {
+			kubectl(ctx, "-n", system, "annotate", "imageupdates", "--all", "--overwrite", candorv1alpha1.AnnotationRetry+"="+rand.Text())
+			return kubectl(ctx, "-n", system, "get", "imageupdates", "-o", `jsonpath={.items[*].status.conditions[?(@.type=="Ready")].message}`)
+		}
+		channel := kubectl(ctx, "-n", system, "get", subscription, "-o", "jsonpath={.spec.channel}")
+		Eventually(advice).WithContext(ctx).Should(MatchRegexp("OLM .* Subscription candor from .*" + channel + ".*no newer version"))
+
+		By("offering a new version")
+		setApproval(ctx, "Manual")
+		createBundle(ctx, current, previous)
+		serveCatalog(ctx, previous, current)
+		Eventually(advice).WithContext(ctx).WithTimeout(5 * time.Minute).Should(ContainSubstring("awaits approval and installs candor.v" + current))
+		_, approve, _ = strings.Cut(advice(ctx), "run: ")
+		Expect(getCSVField(ctx, current, "{.metadata.name}")).To(BeEmpty())
+
+		By("running the policy's remedy twice")
+		blocked := func(ctx context.Context) string {
+			return kubectl(ctx, "-n", system, "get", "signalpolicy/advice", "-o", `jsonpath={.status.conditions[?(@.type=="FixesBlocked")].message}`)
+		}
+		_, grant, _ := strings.Cut(blocked(ctx), "run: ")
+		runShell(ctx, grant)
+		runShell(ctx, grant)
+		Expect(canI(ctx, "auth", "can-i", "delete", "jobs", "-n", system, "--as=system:serviceaccount:"+system+":candor-controller-manager")).To(Equal("yes"))
+		kubectl(ctx, "-n", system, "delete", "signalpolicy/advice", "role/candor-scan", "rolebinding/candor-scan")
+	})
+
 	It("keeps all Findings unchanged during an upgrade", func(ctx SpecContext) {
 		before, err := finding(ctx)
 		Expect(err).NotTo(HaveOccurred())
-		createBundle(ctx, current, previous)
-		serveCatalog(ctx, previous, current)
+		runShell(ctx, approve)
 		waitForCSV(ctx, current)
+		setApproval(ctx, "Automatic")
 		waitUntilAvailable(ctx)
 		Expect(managerPod(ctx).UID).NotTo(Equal(pod))
 
@@ -296,6 +336,11 @@ func serveCatalog(ctx context.Context, versions ...string) {
 func getCSVField(ctx context.Context, version, path string) string {
 	GinkgoHelper()
 	return kubectl(ctx, "-n", system, "get", "clusterserviceversion", "candor.v"+version, "--ignore-not-found", "-o", "jsonpath="+path)
+}
+
+func setApproval(ctx context.Context, approval string) {
+	GinkgoHelper()
+	kubectl(ctx, "-n", system, "patch", subscription, "--type=merge", "-p", `{"spec":{"installPlanApproval":"`+approval+`"}}`)
 }
 
 func waitForCSV(ctx context.Context, version string) {
