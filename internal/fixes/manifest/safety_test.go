@@ -227,12 +227,15 @@ func TestTheTemplateOfAnApplicationSetIsEdited(t *testing.T) {
 		return c
 	}
 	runSafetyCases(t, map[string]safetyCase{
-		"a literal":             generated("tag: OLD", "tag: OLD", ""),
-		"next to a placeholder": generated(`{host: "{{ .name }}.example.com", tag: OLD}`, `{host: "east.example.com", tag: OLD}`, ""),
-		"in a generator":        refused(generated("tag: {{ .tag }}", "tag: OLD", "generators: [{list: {elements: [{tag: OLD}]}}], "), "ApplicationSet all or its generators"),
-		"in a condition":        refused(generated("tag: {{ if .a }}OLD{{ else }}{{ .tag }}{{ end }}", "tag: OLD", ""), "ApplicationSet all or its generators"),
-		"below a patch":         refused(generated("tag: OLD", "tag: OLD", "templatePatch: 'spec: {source: {}}', "), "spec.templatePatch"),
-		"never updated":         refused(generated("tag: OLD", "tag: OLD", "syncPolicy: {applicationsSync: create-only}, "), "applicationsSync"),
+		"a literal":               generated("tag: OLD", "tag: OLD", ""),
+		"next to a placeholder":   generated(`{host: "{{ .name }}.example.com", tag: OLD}`, `{host: "east.example.com", tag: OLD}`, ""),
+		"in a generator":          refused(generated("tag: {{ .tag }}", "tag: OLD", "generators: [{list: {elements: [{tag: OLD}]}}], "), "ApplicationSet all or its generators"),
+		"in a condition":          refused(generated("tag: {{ if .a }}OLD{{ else }}{{ .tag }}{{ end }}", "tag: OLD", ""), "ApplicationSet all or its generators"),
+		"below a patch":           refused(generated("tag: OLD", "tag: OLD", "templatePatch: 'spec: {source: {}}', "), "spec.templatePatch"),
+		"below a generated patch": refused(generated("tag: OLD", "tag: OLD", "templatePatch: '{{ .patch }}', "), "spec.templatePatch"),
+		"in an ignored spec":      refused(generated("tag: OLD", "tag: OLD", "ignoreApplicationDifferences: [{jsonPointers: [/spec]}], "), "ignoreApplicationDifferences"),
+		"beside an ignored field": generated("tag: OLD", "tag: OLD", "ignoreApplicationDifferences: [{jsonPointers: [/spec/syncPolicy]}], "),
+		"never updated":           refused(generated("tag: OLD", "tag: OLD", "syncPolicy: {applicationsSync: create-only}, "), "applicationsSync"),
 	})
 }
 

@@ -17,6 +17,10 @@ var (
 	placeholder = regexp.MustCompile(`(?s)\{\{.*?\}\}`)
 	// controlAction starts a part of a Go template that can be skipped or repeated.
 	controlAction = regexp.MustCompile(`\{\{-?\s*(if|range|with|define|block)\b`)
+	// patchesSource matches a templatePatch that names a source, or that inserts whole fields from a generator.
+	patchesSource = regexp.MustCompile(`(?m)source|^\s*(spec:\s*)?\{\{-?\s*(\.|\$\w*(\.|\s*[|}-])|toYaml|toJson|tpl)`)
+	// ignoresSource matches a JSON pointer or jq expression that names a source or the whole spec.
+	ignoresSource = regexp.MustCompile(`source|[/.]spec([\s\]]|$)`)
 )
 
 // generator has the specs in the template of an ApplicationSet. Candor runs no generators. Instead, it makes the same changes in the live
@@ -35,8 +39,8 @@ func (j *job) readApplicationSet(inGit, live resource) error {
 		name  string
 		isSet bool
 	}{
-		{"spec.templatePatch", strings.Contains(spec.TemplatePatch, "source")},
-		{"spec.ignoreApplicationDifferences", strings.Contains(fmt.Sprint(spec.IgnoreApplicationDifferences), "source")},
+		{"spec.templatePatch", patchesSource.MatchString(spec.TemplatePatch)},
+		{"spec.ignoreApplicationDifferences", ignoresSource.MatchString(fmt.Sprint(spec.IgnoreApplicationDifferences))},
 		{"spec.syncPolicy.applicationsSync", slices.Contains([]string{"create-only", "create-delete"}, spec.SyncPolicy.ApplicationsSync)},
 		{"the template in a generator", hasTemplateWithSource(spec.Generators)},
 	} {
