@@ -5,14 +5,18 @@ package lifecycle
 
 import (
 	"cmp"
+	"context"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/events"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/candor-dev/candor/internal/fault"
 )
@@ -108,6 +112,16 @@ func SetCondition(obj Object, now time.Time, c metav1.Condition) bool {
 	}
 	meta.SetStatusCondition(obj.StatusConditions(), c)
 	return changed
+}
+
+// WriteCondition sets a condition and writes the status if that has changed it. Unlike a Reconciler, it leaves status.observedGeneration.
+func WriteCondition(ctx context.Context, writer client.StatusClient, obj Object, now time.Time, c metav1.Condition) error {
+	before := slices.Clone(*obj.StatusConditions())
+	SetCondition(obj, now, c)
+	if equality.Semantic.DeepEqual(before, *obj.StatusConditions()) {
+		return nil
+	}
+	return writer.Status().Update(ctx, obj)
 }
 
 // RemoveCondition removes the condition with the given type, if it exists.

@@ -6,7 +6,6 @@ package fleetmanagement
 import (
 	"context"
 
-	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/clock"
@@ -37,16 +36,11 @@ func (r *disabledPipelineReconciler) Reconcile(ctx context.Context, p *fleetmana
 	if wasMirror(p) { // the reason prevents an accidental adoption
 		return reconcile.Result{}, nil
 	}
-	before := p.DeepCopy()
-	lifecycle.SetCondition(p, r.clock.Now(), metav1.Condition{
+	err := lifecycle.WriteCondition(ctx, r.client, p, r.clock.Now(), metav1.Condition{
 		Type: fleetmanagementv1alpha1.ConditionReady, Status: metav1.ConditionFalse, Reason: fleetmanagementv1alpha1.ReasonControllerDisabled,
 		Message: "The pipeline controller is disabled. Set CANDOR_ENABLE_PIPELINE_CONTROLLER to true in the ConfigMap candor-settings and " +
 			"restart the manager or, with Helm, set controllers.pipeline.enabled.",
 	})
-	if equality.Semantic.DeepEqual(before.Status, p.Status) {
-		return reconcile.Result{}, nil
-	}
-	err := r.client.Status().Update(ctx, p)
 	if apierrors.IsConflict(err) {
 		return reconcile.Result{RequeueAfter: minBackoff}, nil
 	}
