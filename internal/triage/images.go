@@ -155,7 +155,7 @@ func summarizeImage(uses []imageUse) *Image {
 		for _, d := range use.details {
 			state, known := vulnerabilityState{d.Rank, d.IsExploited, d.lacksAnyFix()}, byID[d.ID]
 			if known.workloads != workloads {
-				image.Rebuild.add(state)
+				image.add(state)
 			}
 			byID[d.ID] = counted{known.merge(state), workloads}
 		}

@@ -25,7 +25,8 @@ func TestAnInterruptedRenderingWaitsLongerEachTime(t *testing.T) {
 		g.Expect(last.RetryTime.Sub(now).Hours()).To(Equal(hours))
 		g.Expect(NextAttempt(last, u, process, now)).To(BeIdenticalTo(last), "the same process continues, and has nothing to store")
 		now = last.RetryTime.Time
-		g.Expect(NextAttempt(last, u, "restarted", now.Add(-time.Second))).Error().To(Equal(&InterruptedError{now}))
+		_, err = NextAttempt(last, u, "restarted", now.Add(-time.Second))
+		g.Expect(err).To(MatchError(&InterruptedError{now}))
 	}
 	u.Annotations = map[string]string{candorv1alpha1.AnnotationRetry: "now"}
 	g.Expect(NextAttempt(last, u, "restarted", now.Add(-time.Hour))).To(HaveField("Interruptions", BeZero()))
