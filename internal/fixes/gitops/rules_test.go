@@ -29,3 +29,11 @@ func TestAnotherPullRequestMustHaveTheSameVersionInTheSamePlaces(t *testing.T) {
 		g.Expect(HasVersion([]byte(other), []byte("web:1.0.5 db:2"), "1.0.0", "1.0.5")).To(Equal(want), other)
 	}
 }
+
+func TestAnEditOfAnotherImageWithTheSameVersionDoesNotCount(t *testing.T) {
+	for other, want := range map[string]bool{
+		"web:1.0.0 web-worker:1.0.5": false, "web:1.0.5 web-worker:1.0.0": true, "web:1.0.5 web-worker:1.0.5": true, "web:1.0.5 web-worker:2": true,
+	} {
+		NewWithT(t).Expect(HasVersion([]byte(other), []byte("web:1.0.5 web-worker:1.0.0"), "1.0.0", "1.0.5")).To(Equal(want), other)
+	}
+}
