@@ -35,10 +35,15 @@ type check struct {
 // run brings the pull request up to date. An error is an *outcome, a *gitaccess.Problem or a failure of the Kubernetes API.
 func (c *check) run(ctx context.Context) (*outcome, error) {
 	proposal := gitops.Proposal(c.update)
+	closingCause := "the image has no open Findings or a scan no longer supports the update"
+	if c.isIgnored() { // the imageupdate controller may not have withdrawn the proposal yet
+		proposal = nil
+		closingCause = "the policy's fixes.rules.ignore excludes the update"
+	}
 	if proposal == nil && !c.record.IsOpen() {
 		return c.describeRecord(), nil
 	}
-	if imageupdate.IsManagedByOLM(c.update) && !c.record.IsOpen() {
+	if c.isOnlyFromOLM() && !c.record.IsOpen() {
 		return &outcome{
 			candorv1alpha1.ReasonOriginNotSupported, "OLM takes the image from a catalog instead of Git. Follow status.advice.", c.Git.PollInterval,
 		}, nil
@@ -60,7 +65,7 @@ func (c *check) run(ctx context.Context) (*outcome, error) {
 		}
 	}
 	if proposal == nil {
-		return c.close(ctx, "the image has no open Findings or a scan no longer supports the update")
+		return c.close(ctx, closingCause)
 	}
 	version := proposal.Version()
 	if c.record.IsOpen() && c.record.Tag != version {
@@ -81,6 +86,13 @@ func (c *check) run(ctx context.Context) (*outcome, error) {
 	default:
 		return &outcome{last.Reason, last.Message, c.Git.PollInterval}, nil
 	}
+}
+
+// isOnlyFromOLM also checks the origin, because the advice concerns only the first workload. Another one can get the same image from Git.
+func (c *check) isOnlyFromOLM() bool {
+	origin := c.update.Status.Origin
+	isConfirmed := origin != nil && origin.Kind != ""
+	return imageupdate.IsManagedByOLM(c.update) && !isConfirmed
 }
 
 // connect opens the session with the Git server. If the target forbids that, Candor stops checking the recorded pull request.

@@ -19,6 +19,10 @@ import (
 // maxCompared is the maximum number of other pull requests whose files are read in one check.
 const maxCompared = 3
 
+func (c *check) isIgnored() bool {
+	return c.settings.IgnoresImage(c.update.Spec.Image) || c.settings.IgnoredInRelease(c.update) != ""
+}
+
 func (c *check) labels() []string {
 	if c.settings.Rules == nil {
 		return nil

@@ -108,6 +108,20 @@ func TestAnOperatorFromOLMGetsNoPullRequest(t *testing.T) {
 	f.Expect(f.Status().Update(f.ctx, u)).To(Succeed())
 	f.Expect(f.expect(u, 0, "OriginNotSupported")).To(ContainSubstring("OLM"))
 	f.Expect(f.git.Requests()).To(BeZero())
+
+	u.Status.Origin = &candorv1alpha1.Origin{Kind: "Kustomization", Name: "apps"}
+	f.Expect(f.Status().Update(f.ctx, u)).To(Succeed())
+	f.expect(u, poll, "PullRequestOpen")
+}
+
+func TestIgnoreAppliesBeforeTheProposalIsWithdrawn(t *testing.T) {
+	f := newFixture(t)
+	web, db := f.addUpdate("shop", "web"), f.addUpdate("shop", "db")
+	f.expect(web, 0, "PullRequestOpen")
+	f.edit(f.policy, func() { f.policy.Spec.Fixes.Rules = &candorv1alpha1.FixRules{Ignore: []string{"web", "db"}} })
+	f.expect(db, 25*time.Hour, "NoProposal")
+	f.expect(web, 0, "PullRequestClosed")
+	f.Expect(f.git.PullRequests()).To(ConsistOf(HaveField("Body", ContainSubstring("fixes.rules.ignore"))))
 }
 
 func TestProposalsShareTheRequestForTheHead(t *testing.T) {
