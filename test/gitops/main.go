@@ -3,6 +3,7 @@
 
 // Command gitops runs cases through the code that proposes image updates, prints a line for each, and fails if any is wrong. A case is a
 // folder with a case.json, a directory "repo", and optionally a directory "charts" with a chart named NAME-VERSION for each version.
+// A case that has Owners but no repository tests the advice.
 //
 //	make gitops-cases CASES=DIR
 package main
@@ -36,7 +37,8 @@ type testCase struct {
 	// Owners have the form Kind/name. They default to the resources after which an operator would have named the workload.
 	Owners []string
 	// Want lists the acceptable results: "none" for any refusal, an outcome, the reason of an origin's problem, a verdict, or the changed
-	// lines, such as "a.yaml:3,9 b.yaml:4". After "chart ", it can also be the proposed version.
+	// lines, such as "a.yaml:3,9 b.yaml:4". After "chart ", it can also be the proposed version. Advice matches its action, and
+	// "a message that names TEXT".
 	Want []string
 	// WantText lists phrases that the refusal, or the description of the pull request, must contain.
 	WantText []string
@@ -136,6 +138,8 @@ func run(ctx context.Context, folder string) (got string, isRight bool, err erro
 		r = c.judgeEndOfLife()
 	case c.Reports != nil:
 		r = c.judgeChart()
+	case len(c.Owners) > 0 && !c.hasRepository():
+		r = c.advise()
 	default:
 		r, err = c.propose(ctx)
 	}

@@ -5,6 +5,8 @@ package main
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -57,4 +59,22 @@ func newReport(family string, ids []string) *findings.Report {
 
 func verdictOf(judged candorv1alpha1.Candidate) result {
 	return result{names: []string{string(judged.Verdict)}, summary: fmt.Sprintf("%s: %s", judged.Verdict, judged.Message)}
+}
+
+func (c *testCase) hasRepository() bool {
+	_, err := os.Stat(filepath.Join(c.folder, "repo"))
+	return err == nil
+}
+
+// advise returns the advice for the first owner.
+func (c *testCase) advise() result {
+	kind, name, _ := strings.Cut(c.Owners[0], "/")
+	advice := imageupdate.AdviseOwner(imageupdate.Owner{Kind: kind, Namespace: c.Namespace, Name: name, IsOLM: kind == "ClusterServiceVersion"})
+	r := result{names: []string{string(advice.Action)}, summary: fmt.Sprintf("%s: %s", advice.Action, advice.Message)}
+	for _, want := range c.Want {
+		if text, isPhrase := strings.CutPrefix(want, "a message that names "); isPhrase && strings.Contains(advice.Message, text) {
+			r.names = append(r.names, want)
+		}
+	}
+	return r
 }
