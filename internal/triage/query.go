@@ -10,7 +10,6 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/suppression"
 )
 
 // Query is the text of a search box or of the cve command. It matches if one of its terms does. The zero Query matches everything.
@@ -47,7 +46,10 @@ func ParseQuery(text string) Query {
 			continue
 		}
 		asRule := term{ids: []string{findings.NormalizeID(typed), findings.NormalizeID(plain)}} // the ID of a rule can be any text
-		q.terms = append(q.terms, asRule, parseTerm(plain))
+		q.terms = append(q.terms, asRule)
+		if t := parseTerm(plain); len(t.ids)+len(t.words) > 0 { // an empty term would match everything
+			q.terms = append(q.terms, t)
+		}
 	}
 	return q
 }
@@ -74,13 +76,28 @@ func NewIDQuery(id string) Query { return Query{[]term{{ids: []string{findings.N
 func parseTerm(text string) term {
 	var t term
 	for field := range strings.FieldsSeq(strings.ToLower(text)) {
-		if isWholeID(field) {
-			t.ids = append(t.ids, findings.NormalizeID(field))
-		} else {
-			t.words = append(t.words, word{listSpellings(field), suppression.ParsePackage(field)})
+		field = trimPunctuation(field)
+		if ids := extractIDs(field); len(ids) > 0 {
+			t.ids = append(t.ids, ids...)
+		} else if field != "" {
+			t.words = append(t.words, word{listSpellings(field), parsePackage(field)})
 		}
 	}
 	return t
+}
+
+// extractIDs returns the normalized IDs in a field that is a URL or starts with an ID. In other fields, an ID can be part of a name.
+func extractIDs(field string) []string {
+	if !isWholeID(field) && !strings.Contains(field, "://") {
+		return nil
+	}
+	var ids []string
+	for _, part := range possibleID.FindAllString(field, -1) {
+		if isWholeID(part) {
+			ids = append(ids, findings.NormalizeID(part))
+		}
+	}
+	return ids
 }
 
 func isWholeID(text string) bool {
@@ -221,7 +238,8 @@ func (q Query) DescribeNoMatch() string {
 	if q.HasOnlyIDs() {
 		return ""
 	}
-	text := "Reports list only packages that have vulnerabilities, so a package can be installed although the search does not find it."
+	text := "The search covers IDs, packages, versions, images, workloads and namespaces, but not titles or descriptions. " +
+		"Reports list only packages that have vulnerabilities, so a package can be installed although the search does not find it."
 	if slices.ContainsFunc(q.terms, func(t term) bool { return min(len(t.ids), 1)+len(t.words) > 1 }) {
 		text += " Every word must match. To search for alternatives, separate them with commas."
 	}

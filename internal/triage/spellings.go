@@ -23,6 +23,10 @@ var (
 	startOfCVE = regexp.MustCompile(`^CVE-(\d{4}(-\d{0,3})?)?$`)
 	// versionPrefix matches an epoch, or the prefix in v1.2.3 and go1.22.1.
 	versionPrefix = regexp.MustCompile(`^(\d+:|v|go)`)
+	// possibleID matches the lowercase parts of a URL or a list that can be IDs. Some IDs have a colon, but no CVE ID does.
+	possibleID = regexp.MustCompile(`cve-[\pL\pN-]+|[\pL\pN:-]+`)
+	// packageFile matches the name and the version in a file name such as lib/log4j-core-2.14.1.jar.
+	packageFile = regexp.MustCompile(`^(?:[^:@]*/)?([^/:@]+)-(\d+(?:\.\d+)+|\d{4,})[^/:@]*$`)
 
 	nameSeparators = strings.NewReplacer("_", "-", ".", "-")
 )
@@ -50,6 +54,20 @@ func listSpellings(term string) []string {
 		return []string{term, strings.Join(parts, "/")}
 	}
 	return []string{term}
+}
+
+// trimPunctuation removes the quotes, brackets and punctuation that are copied together with a word from a sentence.
+func trimPunctuation(field string) string {
+	const enclosing = "()[]{}<>\"'`“”‘’«»"
+	return strings.TrimRight(strings.TrimLeft(field, enclosing), enclosing+".:;!?")
+}
+
+// parsePackage accepts the name of a package's file in addition to the forms that a Suppression accepts.
+func parsePackage(field string) candorv1alpha1.VEXPackage {
+	if parts := packageFile.FindStringSubmatch(field); parts != nil {
+		return candorv1alpha1.VEXPackage{Name: parts[1], Version: parts[2]}
+	}
+	return suppression.ParsePackage(field)
 }
 
 // isPackage reports whether p, in lowercase, names an entry's package. A search must miss nothing, so it accepts more than a Suppression
