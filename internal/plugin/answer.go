@@ -26,6 +26,8 @@ type question[T any] struct {
 	requires []*load.Kind
 	// needsEnded is true if the result also depends on the Findings that are neither open nor stale.
 	needsEnded bool
+	// needsWorkloads is true if there is no result when listing pods or workloads fails. A missing permission is only a warning.
+	needsWorkloads bool
 	// keep, if set, reduces the entries of each report to those that ask needs.
 	keep func(*load.Snapshot) entryFilter
 	// ask computes the result for one cluster. It is called concurrently.
@@ -154,6 +156,9 @@ func (q question[T]) read(ctx context.Context, s *source, name string) (*cluster
 		}
 		return l.reader().ReadReports(ctx, search)
 	})
+	if err == nil && q.needsWorkloads {
+		err = l.workloadErr
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -214,6 +219,17 @@ func (g *grounds) printEmpty(cmd *cobra.Command, format, hint string) {
 
 // describePlace names what was read.
 func (g *grounds) describePlace() string {
+	selector := g.sources[0].selector
+	if selector == nil || selector.Empty() {
+		return g.describeSources()
+	}
+	if owner, hasOwner := selector.RequiresExactMatch(candorv1alpha1.LabelOwner); hasOwner {
+		return g.describeSources() + " for the owner " + owner
+	}
+	return g.describeSources() + " for the labels " + selector.String()
+}
+
+func (g *grounds) describeSources() string {
 	switch n := len(g.sources); {
 	case n == 1:
 		return describeNamespace(g.sources[0].namespace)

@@ -206,3 +206,37 @@ func TestTheJSONOfExceptionsWarnsAboutThoseThatTheUserCannotRead(t *testing.T) {
 	output, _ := s.run(t, "suppressions", "-n=team-a", "-o=json")
 	NewWithT(t).Expect(output).To(MatchRegexp(`"warnings": \[\s*"You cannot read all ClusterSuppressions`))
 }
+
+func TestAStaleFindingIsNoAllClearAndBlamesOnlyAScannerWithoutAReport(t *testing.T) {
+	g, s := NewWithT(t), &storedResources{}
+	s.addWorkload(t, "app", nil, findingsStale)
+	_, messages := s.run(t, "top", "-n=team-a")
+	g.Expect(messages).To(HavePrefix("Vulnerabilities may remain in namespace team-a: top omits 1 stale Finding."))
+	g.Expect(messages).To(ContainSubstring("Check that it is running"))
+
+	s.items = append(s.items, *builder.VulnerabilityReport("team-a", "StatefulSet", "app", "nginx", []any{}, builder.UpdatedAt(noon.Add(-time.Hour))))
+	_, messages = s.run(t, "top", "-n=team-a")
+	g.Expect(messages).To(And(ContainSubstring("The containers are scanned"), Not(ContainSubstring("Check that it is running"))))
+}
+
+func TestAnEmptyAnswerNamesItsFilter(t *testing.T) {
+	g, s := NewWithT(t), newRandomNamespace(t, 1, healthy)
+	_, messages := s.run(t, "cve", latestID, "-A", "--owner=payments")
+	g.Expect(messages).To(HavePrefix(latestID + " was not found in the cluster for the owner payments."))
+
+	s.put(t, load.Namespaces, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "idle"}})
+	f := newFinding("web", "HIGH")
+	f.Labels = map[string]string{candorv1alpha1.LabelOwner: "payments"}
+	s.put(t, load.Findings, &f)
+	pages, err := ui.ReadPages(t.Context(), s.source(""))
+	g.Expect(err).NotTo(HaveOccurred())
+	for query, isUnknown := range map[string]bool{
+		"owner=paymnets": true, "namespace=shpo": true, "owner=payments": false, "owner=_none": false, "namespace=team-a": false, "namespace=idle": false,
+	} {
+		for _, path := range []string{"", "findings", "vulnerabilities.csv"} {
+			w := httptest.NewRecorder()
+			pages.Serve(w, httptest.NewRequest("GET", "/"+path+"?"+query, nil), path, ui.Visit{Time: noon, MaxRows: 1000})
+			g.Expect(strings.Contains(w.Body.String(), "Check its name")).To(Equal(isUnknown), "%s?%s:\n%s", path, query, w.Body)
+		}
+	}
+}

@@ -34,7 +34,7 @@ Each container has a cause, and each cause has a remedy.`,
 // newCoverageQuestion returns a question whose result is the basis itself. The pods and the reports are enough for it.
 func (o *options) newCoverageQuestion(cmd *cobra.Command) question[struct{}] {
 	return question[struct{}]{
-		topics: []load.Topic{load.TopicReports}, keep: keepForBasis,
+		topics: []load.Topic{load.TopicReports}, needsWorkloads: true, keep: keepForBasis,
 		ask: func(_ context.Context, c *cluster) (struct{}, error) {
 			if len(c.missing) > 0 {
 				return struct{}{}, fmt.Errorf("namespace %s does not exist; check its name, or add -A", c.missing[0])

@@ -91,7 +91,7 @@ type searchResult struct {
 // newSearchQuestion searches all reports and Findings that the user can read.
 func newSearchQuestion(q triage.Query, printResults func([]searchResult, *grounds) error) question[searchResult] {
 	return question[searchResult]{
-		topics: []load.Topic{load.TopicReports}, needsEnded: true, print: printResults,
+		topics: []load.Topic{load.TopicReports}, needsEnded: true, needsWorkloads: true, print: printResults,
 		keep: func(s *load.Snapshot) entryFilter { return keepAlso(q.WithRenamedIDs(s.Findings).Keep()) },
 		ask: func(ctx context.Context, c *cluster) (searchResult, error) {
 			return search(ctx, c, q.WithRenamedIDs(c.Findings))

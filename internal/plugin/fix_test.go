@@ -128,6 +128,8 @@ func TestFixShowsTheStoredStepsIfThereIsNoReport(t *testing.T) {
 	}
 	n.Expect(n.printPlan(f)).To(HaveSuffix("\nUpgrade xz to 5.6.2 to remove 2 vulnerabilities.\n"))
 	n.Expect(n.plan(f)).To(HaveField("Warnings", ConsistOf(ContainSubstring("VulnerabilityReport"), ContainSubstring("1 of 7"))))
+	f.Spec.UpgradePlan.TotalSteps = 1
+	n.Expect(n.plan(f)).To(HaveField("Warnings", ConsistOf(ContainSubstring("VulnerabilityReport"))))
 
 	f.Spec.Observed = candorv1alpha1.OutcomeResolved
 	n.Expect(n.plan(f)).Error().To(MatchError(ContainSubstring("Resolved")))

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -41,6 +42,8 @@ type lister struct {
 	omitsEnded bool
 	// progress, if set, is called with the number of Findings read so far.
 	progress func(int)
+	// workloadErr is set if listing pods or workloads has failed although the user has the permission.
+	workloadErr error
 }
 
 func (l *lister) reader() load.Reader {
@@ -78,6 +81,9 @@ func (l *lister) List(ctx context.Context, k *load.Kind, visit func(load.Item)) 
 		case meta.IsNoMatchError(err), apierrors.IsNotFound(err):
 			return load.Listing{State: load.NotInstalled, Err: err}
 		case err != nil:
+			if k == load.Pods || slices.Contains(load.WorkloadKinds, k) {
+				l.workloadErr = fmt.Errorf("listing %s: %w", k, err)
+			}
 			return load.Listing{State: load.Failed, Err: err}
 		case namespace != metav1.NamespaceAll:
 			listing.Grant.Namespaces = append(listing.Grant.Namespaces, namespace)

@@ -15,6 +15,7 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -23,6 +24,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/triage"
 	"github.com/candor-dev/candor/test/builder"
 )
@@ -33,6 +35,8 @@ type storedResources struct {
 	lists int
 	// forbidden lists the kinds that the user cannot read.
 	forbidden []string
+	// failing is a kind for which the server has an error.
+	failing string
 }
 
 func (s *storedResources) add(kind, name string, content map[string]any) {
@@ -65,6 +69,9 @@ func (s *storedResources) List(_ context.Context, into client.ObjectList, option
 	kind, selected := strings.TrimSuffix(result.GetKind(), "List"), (&client.ListOptions{}).ApplyOptions(options)
 	if slices.Contains(s.forbidden, kind) {
 		return apierrors.NewForbidden(schema.GroupResource{}, "", nil)
+	}
+	if kind == s.failing {
+		return apierrors.NewServiceUnavailable("try again")
 	}
 	for _, item := range s.items {
 		isInNamespace := selected.Namespace == "" || selected.Namespace == item.GetNamespace()
@@ -188,4 +195,30 @@ func TestSeveralNamespacesAreReadOneByOne(t *testing.T) {
 	g.Expect(output).To(And(MatchRegexp(`\nteam-a .*\nteam-c `), Not(ContainSubstring("team-b"))))
 	_, messages := stored.run(t, "why", "web", "-n=team-c,team-a")
 	g.Expect(messages).To(ContainSubstring("select the one namespace"))
+}
+
+func TestCoverageSearchesAndPlansFailIfListingWorkloadsFails(t *testing.T) {
+	for _, kind := range []string{"Pod", "ReplicaSet"} {
+		for _, args := range [][]string{{"coverage", "-A"}, {"cve", xz, "-A"}} {
+			_, messages := (&storedResources{failing: kind}).run(t, args...)
+			NewWithT(t).Expect(messages).To(MatchRegexp(`^error: listing .*try again`), "%s, %s", kind, args)
+			_, messages = (&storedResources{forbidden: []string{kind}}).run(t, args...)
+			NewWithT(t).Expect(messages).NotTo(ContainSubstring("error: "), "%s, %s", kind, args)
+		}
+		_, _, err := (&storedResources{failing: kind}).source("").readPlanner(t.Context())
+		NewWithT(t).Expect(err).To(MatchError(ContainSubstring("try again")), kind)
+	}
+}
+
+func TestSeveralNamespacesHaveOnlyTheClusterSuppressionsThatSelectThem(t *testing.T) {
+	stored := &storedResources{}
+	for _, name := range []string{"team-a", "team-b", "team-c"} {
+		selected := map[string]string{"team": name}
+		stored.put(t, load.Namespaces, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: selected}})
+		rule := &candorv1alpha1.ClusterSuppression{ObjectMeta: metav1.ObjectMeta{Name: "for-" + name}}
+		rule.Spec.VulnerabilityIDs, rule.Spec.NamespaceSelector = []string{xz}, &metav1.LabelSelector{MatchLabels: selected}
+		stored.put(t, load.ClusterSuppressions, rule)
+	}
+	output, _ := stored.run(t, "suppressions", "-n=team-a,team-b")
+	NewWithT(t).Expect(output).To(And(ContainSubstring("for-team-a"), ContainSubstring("for-team-b"), Not(ContainSubstring("for-team-c"))))
 }

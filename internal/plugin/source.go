@@ -4,6 +4,7 @@
 package plugin
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
@@ -95,5 +96,5 @@ func (s *source) readPlanner(ctx context.Context) (*triage.Planner, []string, er
 	}
 	planner := triage.NewPlanner(snapshot.Policies, snapshot.Rules, snapshot.Time)
 	warnings := l.reader().ReadReports(ctx, planner.Search)
-	return planner, append(warnings, load.SelectGaps(snapshot.Gaps, load.TopicPolicies, load.TopicExceptions)...), ctx.Err()
+	return planner, append(warnings, load.SelectGaps(snapshot.Gaps, load.TopicPolicies, load.TopicExceptions)...), cmp.Or(l.workloadErr, ctx.Err())
 }

@@ -55,7 +55,7 @@ func (o *options) newExceptionsQuestion(cmd *cobra.Command) question[[]triage.Ex
 	return question[[]triage.Exception]{
 		topics: []load.Topic{load.TopicExceptions}, requires: []*load.Kind{load.Suppressions, load.Findings}, keep: keepForBasis,
 		ask: func(_ context.Context, c *cluster) ([]triage.Exception, error) {
-			return c.Rules.ListExceptions(c.Namespace(), c.Findings, c.Time), nil
+			return c.Rules.ListExceptions(c.Namespaces, c.Findings, c.Time), nil
 		},
 		print: func(parts [][]triage.Exception, g *grounds) error {
 			const unreadable = "You cannot read all ClusterSuppressions and VEXSources. Their rows show only what the Findings record."

@@ -10,6 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/triage"
 )
@@ -50,6 +52,11 @@ func (o *options) newTopQuestion(cmd *cobra.Command, limit int) question[[]clust
 			switch {
 			case o.output != "":
 				return g.printJSON(cmd.OutOrStdout(), map[string]any{"items": problems})
+			case len(problems) == 0 && len(g.basis.Stale) > 0:
+				printLine(cmd.ErrOrStderr(), "Vulnerabilities may remain in %s: top omits %s. To list all stale Findings, run: "+
+					"kubectl get findings -A -l %s=stale",
+					g.describePlace(), findings.FormatCount(len(g.basis.Stale), "stale Finding"), candorv1alpha1.LabelState)
+				return nil
 			case len(problems) == 0:
 				g.printEmpty(cmd, "No open, unsuppressed Findings in %s.",
 					"If you expect Findings, check that a policy exists: kubectl get clustersignalpolicies,signalpolicies -A")

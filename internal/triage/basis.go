@@ -259,8 +259,29 @@ func (b Basis) DescribeStale() string {
 	if len(exploited) > 0 {
 		including = fmt.Sprintf(", including %d exploited,", len(exploited))
 	}
-	return fmt.Sprintf("The vulnerabilities of %s%s are last known: the scanner no longer confirms them. Check that it is running.",
-		findings.FormatCount(len(b.Stale), "stale Finding"), including)
+	nextStep := "Check that it is running."
+	if b.scansAllStale() {
+		nextStep = "The containers are scanned. For the reason, run: kubectl candor why FINDING"
+	}
+	return fmt.Sprintf("The vulnerabilities of %s%s are last known: the scanner no longer confirms them. %s",
+		findings.FormatCount(len(b.Stale), "stale Finding"), including, nextStep)
+}
+
+// scansAllStale reports whether the container of each stale Finding is known to be scanned.
+func (b Basis) scansAllStale() bool {
+	scanned, unscanned := sets.New[findings.Identity](), sets.New[findings.Identity]()
+	for i := range b.Containers {
+		if c := &b.Containers[i]; c.Cause == "" {
+			scanned.Insert(c.Identity(coverage.Provider))
+		} else { // another cluster can have a container with the same name
+			unscanned.Insert(c.Identity(coverage.Provider))
+		}
+	}
+	return !slices.ContainsFunc(b.Stale, func(f *candorv1alpha1.Finding) bool {
+		id := findings.IdentityOf(f)
+		id.Provider = coverage.Provider
+		return !scanned.Has(id) || unscanned.Has(id)
+	})
 }
 
 // MarshalJSON lists only the containers that are not scanned, or are matched by tag only.

@@ -102,12 +102,15 @@ func listUnreadable(rules suppression.Rules, f *candorv1alpha1.Finding) (unreada
 	return append(unreadable, e), true
 }
 
-// ListExceptions returns the active rules in a namespace, or in all namespaces if namespace is empty. It adds the rules that the user
+// ListExceptions returns the active rules in some namespaces, or in all if namespaces is empty. It adds the rules that the user
 // cannot read but that the findings name.
-func (s RuleSet) ListExceptions(namespace string, findings []candorv1alpha1.Finding, now time.Time) []Exception {
-	rules := s.Rules
-	if namespace != "" {
-		rules = s.In(namespace)
+func (s RuleSet) ListExceptions(namespaces []string, findings []candorv1alpha1.Finding, now time.Time) []Exception {
+	var rules suppression.Rules
+	for _, namespace := range namespaces {
+		rules = append(rules, s.In(namespace)...)
+	}
+	if len(namespaces) == 0 {
+		rules = s.Rules
 	}
 	exceptions, positions := []Exception{}, map[[3]string]int{}
 	add := func(e Exception, findings int) {

@@ -115,8 +115,10 @@ func (p *Planner) Plan(ctx context.Context, f *candorv1alpha1.Finding) (FindingP
 		plan.Image = formatImage(view.Report.Artifact)
 	} else if stored := f.Spec.UpgradePlan; stored != nil {
 		plan.StoredSteps, plan.Suppressed, plan.EndOfLifeOS = stored.Steps, int(f.Spec.Evidence.Suppressed), stored.EndOfLifeOS
-		plan.Warnings = append(plan.Warnings, fmt.Sprintf(
-			"The Finding stores %d of %s.", len(stored.Steps), findings.FormatCount(stored.TotalSteps, "upgrade")))
+		if len(stored.Steps) < int(stored.TotalSteps) {
+			plan.Warnings = append(plan.Warnings, fmt.Sprintf(
+				"The Finding stores %d of %s.", len(stored.Steps), findings.FormatCount(stored.TotalSteps, "upgrade")))
+		}
 	}
 	return plan, nil
 }

@@ -32,7 +32,7 @@ func (v *view) listExceptions(size int) paged[exceptionRow] {
 	for _, x := range v.indexes {
 		exceptions := x.exceptions
 		if v.Namespace != "" || v.Owner != "" {
-			exceptions = x.Rules.ListExceptions(cmp.Or(v.Namespace, x.onlyNamespace()), v.listOpenFindings(x), x.Time)
+			exceptions = x.Rules.ListExceptions(v.namespacesIn(x), v.listOpenFindings(x), x.Time)
 		}
 		for _, e := range exceptions {
 			if v.Owner != "" && e.Findings == 0 { // an exception has no owner of its own

@@ -110,7 +110,7 @@ func (e *Export) setPeriod(since, until time.Time) error {
 	if e.End.Before(e.Start) {
 		return fmt.Errorf("the history starts on %s, after the end of the period: choose a later period", recorded.UTC().Format(time.DateOnly))
 	}
-	if !since.IsZero() && since.Before(recorded) {
+	if firstDay := recorded.Truncate(day); !since.IsZero() && since.Before(firstDay) {
 		e.Missing = append(e.Missing, fmt.Sprintf(
 			"The period was requested from %s, but the history starts on %s.", formatDate(since), formatDate(recorded)))
 	}

@@ -136,3 +136,13 @@ func TestAnUnscannedNamespaceDoesNotLookClean(t *testing.T) {
 		g.Expect(string(html), err).To(And(ContainSubstring("0 of 1 container is scanned."), ContainSubstring(want)))
 	}
 }
+
+func TestAnExportWarnsOnlyIfTheHistoryStartsOnALaterDay(t *testing.T) {
+	list := []candorv1alpha1.Finding{newRecordedFinding("shop", "trivy", group("CVE-1", 5, nil))}
+	midnight := march(5).Truncate(day)
+	for since, warns := range map[time.Time]bool{midnight: false, midnight.Add(-time.Second): true} {
+		e, err := NewExport(t.Context(), &storedSource{snapshot: load.Snapshot{Time: march(9).Time, Findings: list}}, since, time.Time{})
+		NewWithT(t).Expect(err).NotTo(HaveOccurred())
+		NewWithT(t).Expect(strings.Contains(strings.Join(e.Missing, " "), "history starts")).To(Equal(warns), since.String())
+	}
+}

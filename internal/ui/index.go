@@ -80,16 +80,16 @@ func indexFindings(name string, s *load.Snapshot) *index {
 			x.updates[s.Updates[i].Namespace+"/"+c.Finding] = &s.Updates[i]
 		}
 	}
-	x.exceptions = s.Rules.ListExceptions(x.onlyNamespace(), s.Findings, s.Time)
+	x.exceptions = s.Rules.ListExceptions(x.selectedNamespaces(), s.Findings, s.Time)
 	return x
 }
 
-// onlyNamespace returns the one namespace that was read, or an empty string. The shared page can have Suppressions of other namespaces.
-func (x *index) onlyNamespace() string {
+// selectedNamespaces returns the namespaces that were read, or nil for all. The shared page can have Suppressions of other namespaces.
+func (x *index) selectedNamespaces() []string {
 	if x.context == SharedContext {
-		return ""
+		return nil
 	}
-	return x.Namespace()
+	return x.Namespaces
 }
 
 // listRecords returns f's Records as they were at a time, or now if it is zero.

@@ -97,8 +97,8 @@ func (v *view) listPolicies() []policyRow {
 			}
 		}
 		policies := x.Policies.All()
-		if namespace := cmp.Or(v.Namespace, x.onlyNamespace()); namespace != "" {
-			policies = x.Policies.For(findings.Identity{Namespace: namespace})
+		if namespaces := v.namespacesIn(x); len(namespaces) == 1 {
+			policies = x.Policies.For(findings.Identity{Namespace: namespaces[0]})
 		}
 		for i := range policies {
 			p := &policies[i]

@@ -70,6 +70,7 @@ func newView(p page, query url.Values, states []clusterState, now time.Time) (*v
 			v.add(s)
 		}
 	}
+	v.Failures = append(v.Failures, v.describeUnknownScope()...)
 	v.filter = v.parseQuery(v.Search)
 	if len(p.states) > 0 {
 		v.State = cmp.Or(v.State, p.states[0].Value)
