@@ -4,7 +4,7 @@
 package v1alpha1
 
 // Condition types. In normal operation, conditions are True. The exceptions are ReceiverFull, FieldsWithoutEffect, BudgetExhausted,
-// LLMPaused, MemoryLimitReached, InstallationIncomplete, Expired, Suppressed and Overdue.
+// LLMPaused, MemoryLimitReached, InstallationIncomplete, FixesBlocked, Expired, Suppressed and Overdue.
 const (
 	// ConditionReady is True on a SignalPolicy, OperatingPolicy or Suppression when Candor can apply the resource's entire spec. On an
 	// Explanation, the condition is True when the LLM has returned at least one hypothesis. On a sink, the condition is True when no
