@@ -185,14 +185,17 @@ func verified(roots, edited []root, places []Place, before, after Image) (Result
 		}
 		if o := findImmutable(r, edited[i]); o != "" {
 			return Result{}, refuse(NotEditable, "An edit of %s would also change %s in a field that the API server refuses to change. "+
-				"Let Flux or Argo CD recreate that resource, or change the version to %s yourself.", enumerate(places), o, after.Version())
+				"Make that resource a hook or force its replacement, or delete it when you change the version to %s.", enumerate(places), o, after.Version())
 		}
 	}
 	for i, p := range places {
-		places[i].Image, result.IsShared = before, result.IsShared || !isOwn(roots, p.File)
+		places[i].Image = before
+		if !isOwn(roots, p.File) {
+			result.IsShared = true
+		}
 		if slices.ContainsFunc(roots, func(r root) bool { return isInAny(p.File, r.Frozen) }) {
 			return Result{}, refuse(NotEditable, "Flux deploys a change to %s only with a new chart version. "+
-				"Set reconcileStrategy to Revision in the HelmRelease, or change the version to %s yourself.", p, after.Version())
+				"Set reconcileStrategy to Revision in the HelmRelease, or raise the chart's version when you change the image to %s.", p, after.Version())
 		}
 	}
 	slices.SortFunc(places, func(a, b Place) int { return cmp.Or(strings.Compare(a.File, b.File), a.offset-b.offset) })

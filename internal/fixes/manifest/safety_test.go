@@ -190,14 +190,16 @@ func TestAJobChangesOnlyIfItIsRecreated(t *testing.T) {
 		"shop/a.yaml": web("nginx") + job("name: migrate", "", "nginx"), "shop/kustomization.yaml": "resources: [a.yaml]\nimages: [{name: nginx, newTag: OLD}]\n",
 	}
 	runSafetyCases(t, map[string]safetyCase{
-		"a fixed name":    {withJob("name: migrate-1", ""), withHelm(""), "Job migrate-1 in a field that the API server refuses"},
-		"a hook":          {withJob("name: migrate, annotations: {helm.sh/hook: pre-upgrade}", ""), withHelm(""), ""},
-		"a time to live":  {withJob("name: migrate", "ttlSecondsAfterFinished: 0, "), withHelm(""), ""},
-		"a random name":   {withJob("name: 'migrate-{{ randAlphaNum 5 }}'", ""), withHelm(""), ""},
-		"a name with tag": {withJob("name: 'migrate-{{ .Values.tag }}'", ""), withHelm(""), ""},
-		"forced by Argo":  {withJob("name: migrate, annotations: {argocd.argoproj.io/sync-options: 'Replace=true, Force=true'}", ""), withHelm(""), ""},
-		"forced by Flux":  {inFlux, inShop("force: true"), ""},
-		"not forced":      {inFlux, inShop(""), "Job migrate"},
+		"a fixed name":                {withJob("name: migrate-1", ""), withHelm(""), "Job migrate-1 in a field that the API server refuses"},
+		"a hook":                      {withJob("name: migrate, annotations: {helm.sh/hook: pre-upgrade}", ""), withHelm(""), ""},
+		"a time to live":              {withJob("name: migrate", "ttlSecondsAfterFinished: 0, "), withHelm(""), ""},
+		"a long time to live":         {withJob("name: migrate", "ttlSecondsAfterFinished: 2592000, "), withHelm(""), "Job migrate"},
+		"forced for another deployer": {withJob("name: migrate, annotations: {kustomize.toolkit.fluxcd.io/force: enabled}", ""), withHelm(""), "Job migrate"},
+		"a random name":               {withJob("name: 'migrate-{{ randAlphaNum 5 }}'", ""), withHelm(""), ""},
+		"a name with tag":             {withJob("name: 'migrate-{{ .Values.tag }}'", ""), withHelm(""), ""},
+		"forced by Argo":              {withJob("name: migrate, annotations: {argocd.argoproj.io/sync-options: 'Replace=true, Force=true'}", ""), withHelm(""), ""},
+		"forced by Flux":              {inFlux, inShop("force: true"), ""},
+		"not forced":                  {inFlux, inShop(""), "Job migrate"},
 	})
 }
 

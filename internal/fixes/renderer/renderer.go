@@ -89,6 +89,7 @@ func (j *job) renderSource() ([]resource, error) {
 		if err != nil {
 			return nil, err
 		}
+		removeIgnoredAnnotations(last, given.kind())
 		j.rendered = append(j.rendered, last...)
 	}
 	return last, nil
