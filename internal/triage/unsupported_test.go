@@ -66,8 +66,10 @@ func TestAnIDThatReturnedAfterItsFixIsLastKnown(t *testing.T) {
 	f := newFindingWithEntry("trivy", 1, xz, func(f *candorv1alpha1.Finding) { f.Spec.Observed = candorv1alpha1.OutcomeStale })
 	present := []findings.Entry{{ID: xz, Rank: findings.Critical}}
 	for i, scan := range []history.Scan{
-		{Entries: present, Unsuppressed: present}, {Close: scans.CloseAs(candorv1alpha1.OutcomeResolved)},
-		{Entries: present, Unsuppressed: present}, {Close: scans.CloseAs(candorv1alpha1.OutcomeStale)},
+		{Entries: present, Unsuppressed: present},
+		{Close: scans.CloseAs(candorv1alpha1.OutcomeResolved)},
+		{Entries: present, Unsuppressed: present},
+		{Close: scans.CloseAs(candorv1alpha1.OutcomeStale)},
 	} {
 		f.Spec.History = history.Update(f.Spec.History, scan, scanTime.AddDate(0, 0, 10*(i-4))).History
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 func TestOnlyAPrefixWithAColonChangesTheCaseOfATitle(t *testing.T) {
-	for prefix, want := range map[string]string{"": "Update web", "fix(deps): ": "fix(deps): update web", "[OPS-1]": "[OPS-1] Update web"} {
+	for want, prefix := range map[string]string{"Update web": "", "fix(deps): update web": "fix(deps): ", "[OPS-1] Update web": "[OPS-1]"} {
 		NewWithT(t).Expect(WithPrefix("Update web", &candorv1alpha1.FixRules{TitlePrefix: prefix})).To(Equal(want))
 	}
 }
