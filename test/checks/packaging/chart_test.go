@@ -235,8 +235,12 @@ func TestValuesFromOtherChartsAreAccepted(t *testing.T) {
 	t.Run("candor", func(t *testing.T) {
 		g, rendered := NewWithT(t), read(t, "candor.yaml")
 		g.Expect(managerEnv(rendered)).To(And(
-			HaveKeyWithValue("CANDOR_DIGEST_INTERVAL", "12h"), HaveKeyWithValue("HTTPS_PROXY", "http://proxy:3128"), HaveKey("CONTAINER_MEMORY_LIMIT"),
-			Not(HaveKey("GOMEMLIMIT")),
+			HaveKeyWithValue("CANDOR_DIGEST_INTERVAL", "12h"), HaveKeyWithValue("HTTPS_PROXY", "http://proxy:3128"), Not(HaveKey("GOMEMLIMIT")),
+		))
+		containers, _, _ := unstructured.NestedSlice(rendered.deployment(), "spec", "template", "spec", "containers")
+		g.Expect(containers[0]).To(And(
+			HaveKeyWithValue("resources", HaveKeyWithValue("limits", HaveKeyWithValue("memory", "1Gi"))),
+			HaveKeyWithValue("env", ContainElement(HaveKeyWithValue("name", "CONTAINER_MEMORY_LIMIT"))),
 		))
 		g.Expect(rendered).To(HaveKey("ServiceMonitor candor-controller-manager-metrics-monitor"))
 		g.Expect(rendered).To(HaveKey("NetworkPolicy candor-allow-metrics-traffic"))
