@@ -163,6 +163,7 @@ spec:
                     description: action is Rebuild, AwaitFix, ChangeRelease, ChangeResource,
                       ApproveInstallPlan or UpdateOperator.
                     maxLength: 64
+                    minLength: 1
                     type: string
                   message:
                     description: message describes the step, and names the packages

@@ -330,6 +330,7 @@ const (
 )
 
 // AdviceAction is a step that a user can take. Clients must accept unknown values.
+// +kubebuilder:validation:MinLength=1
 // +kubebuilder:validation:MaxLength=64
 type AdviceAction string
 
