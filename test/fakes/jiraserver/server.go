@@ -45,6 +45,7 @@ type Server struct {
 	issues, indexed []Issue
 	writes          int
 	throttled       int
+	indexesAtOnce   bool
 	problems        []string
 }
 
@@ -75,6 +76,9 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request, handle func(*http
 		w.Header().Set("Retry-After", "1")
 		w.WriteHeader(http.StatusTooManyRequests)
 		return
+	}
+	if s.indexesAtOnce {
+		s.indexed = slices.Clone(s.issues)
 	}
 	status, body := http.StatusUnauthorized, any("Basic authentication with an email address and a token is required.")
 	if user, token, _ := r.BasicAuth(); user == s.options.User && token == s.options.Token {
@@ -112,6 +116,13 @@ func (s *Server) Reindex() {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
 	s.indexed = slices.Clone(s.issues)
+}
+
+// IndexAtOnce turns the lag of searches off or on. Without it, the server is like Jira for requests that are minutes apart.
+func (s *Server) IndexAtOnce(isEnabled bool) {
+	s.mutex.Lock()
+	defer s.mutex.Unlock()
+	s.indexesAtOnce = isEnabled
 }
 
 // Throttle rejects the next requests with status 429.

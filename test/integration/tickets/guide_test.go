@@ -248,6 +248,8 @@ var _ = It("keeps one ticket for each image and owner", func(ctx SpecContext) {
 	route, receivers, _ := strings.Cut(in.blocks["Open Jira tickets"][0].Text, "receivers:\n")
 	in.startAlertmanager(route + existingRoute + "receivers:\n- name: Critical\n" + receivers)
 	in.jira.Throttle(1)
+	// Alertmanager skips group_wait for an old alert, so a ticket can get its second workload one group_interval later.
+	in.jira.IndexAtOnce(true)
 	in.follow(ctx, "Open Jira tickets")
 	list, err := in.findings(ctx)
 	Expect(err).NotTo(HaveOccurred())
@@ -256,6 +258,7 @@ var _ = It("keeps one ticket for each image and owner", func(ctx SpecContext) {
 	Eventually(in.jira.Issues).Should(ConsistOf(
 		ticket("payments", And(match.Substrings("StatefulSet/checkout", "StatefulSet/refunds", "Upgrade curl", "Due: 2"), Not(ContainSubstring("indexer")))),
 		ticket("search", And(match.Substrings("StatefulSet/indexer", "Upgrade curl", "Due: 2"), Not(ContainSubstring("checkout"))))))
+	in.jira.IndexAtOnce(false)
 	Expect(in.alerts()).To(HaveEach(HaveField("EndsAt", BeTemporally(">", in.clock.Now().Add(167*time.Hour)))), "an outage closes nothing")
 
 	By("updating them with a further vulnerability that changes no label")
