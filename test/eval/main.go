@@ -1,8 +1,6 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Command eval measures how accurately LLMs explain the sample reports in this repository. It uses the same requests and client as the
-// manager. Run it from the repository root.
 package main
 
 import (
@@ -29,7 +27,7 @@ func main() {
 	flag.StringVar(&models, "models", "", "space-separated names of the models to compare")
 	flag.StringVar(&settings, "settings", "", "other fields of spec.model in the OperatingPolicy, as YAML")
 	flag.IntVar(&runs, "runs", 1, "number of requests per case")
-	flag.StringVar(&pattern, "cases", "", "regular expression that selects cases by name; if set, the table in the documentation is not updated")
+	flag.StringVar(&pattern, "cases", "", "regular expression that selects cases by name; if set, the table in results.md is not updated")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	err := run(ctx, endpoint, strings.Fields(models), settings, pattern, runs)
@@ -87,7 +85,7 @@ func run(ctx context.Context, endpoint string, models []string, settings, patter
 		rows = append(rows, e.row())
 		fmt.Printf("\n%s\n\n", strings.Join(rows, "\n"))
 		if pattern == "" {
-			if err := updatePage(name, e.row()); err != nil {
+			if err := updateResults(name, e.row()); err != nil {
 				return err
 			}
 		}

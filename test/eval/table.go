@@ -12,7 +12,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/llm"
 )
 
-const page = "docs/reference/figures.md"
+const resultsFile = "test/eval/results.md"
 
 func header() string {
 	titles := []string{"Model"}
@@ -38,16 +38,16 @@ func (e *evaluation) row() string {
 
 func formatRow(cells []string) string { return "| " + strings.Join(cells, " | ") + " |" }
 
-// updatePage adds a row to the table in the documentation, replacing any row for the same model.
-func updatePage(model, row string) error {
-	content, err := os.ReadFile(page)
+// updateResults adds a row to the table in resultsFile, replacing any row for the same model.
+func updateResults(model, row string) error {
+	content, err := os.ReadFile(resultsFile)
 	if err != nil {
 		return err
 	}
 	lines := strings.Split(string(content), "\n")
 	headerLine := slices.Index(lines, header())
 	if headerLine < 0 {
-		return fmt.Errorf("%s has no table with the header %q", page, header())
+		return fmt.Errorf("%s has no table with the header %q", resultsFile, header())
 	}
 	start := headerLine + 2 // below the delimiter row
 	end := start + slices.Index(lines[start:], "")
@@ -55,5 +55,5 @@ func updatePage(model, row string) error {
 		return strings.HasPrefix(old, "| "+model+" |")
 	})
 	lines = slices.Concat(lines[:start], others, []string{row}, lines[end:])
-	return os.WriteFile(page, []byte(strings.Join(lines, "\n")), 0o644) //nolint:gosec // documentation is public
+	return os.WriteFile(resultsFile, []byte(strings.Join(lines, "\n")), 0o644) //nolint:gosec // the results are public
 }
