@@ -95,7 +95,7 @@ func TestEveryAlertHasARunbook(t *testing.T) {
 					headings = append(headings, strings.TrimSpace(line))
 				}
 			}
-			g.Expect(headings).To(Equal([]string{"# " + rule.Alert, "## Meaning", "## Impact", "## Diagnosis", "## Mitigation"}))
+			g.Expect(headings).To(Equal([]string{"# " + rule.Alert, "## Diagnosis", "## Mitigation"}))
 		})
 		want = append(want, rule.Alert+".md")
 	}
