@@ -255,6 +255,7 @@ test-long: ## Run the load, crash and shutdown tests
 test-race: ## Run the unit and integration tests with the race detector; needs a C compiler
 	@$(MAKE) --no-print-directory test CGO_ENABLED=1 TESTFLAGS='$(TESTFLAGS) -race'
 
+# gh and Grype are replaced with stand-ins.
 .PHONY: test-release
 test-release: ## Publish two releases under another owner's name to a local registry and catalog, and install one
 	@$(control_plane); TEST_RELEASE=1 RELEASE_GOFLAGS="$$GOFLAGS" $(test_checks) -run TestReleaseCanBeInstalledFromTheRegistry ./packaging
@@ -280,6 +281,7 @@ e2e: build fakefleet-build released-build ## Run the end-to-end tests on the clu
 e2e-olm: build ## Run only the end-to-end tests that install Candor with OLM
 	$(e2e) -ginkgo.label-filter=olm
 
+# The upgrade uses a Subscription, and must keep the Findings and their history.
 .PHONY: e2e-upgrade
 e2e-upgrade: build released-build ## Run only the end-to-end test that upgrades from RELEASED_COMMIT with OLM
 	$(e2e) -ginkgo.label-filter=upgrade
@@ -386,6 +388,7 @@ bundle: manifests $(KUSTOMIZE) $(OPERATOR_SDK) $(PINNER) ## Generate the OLM bun
 	$(OPERATOR_SDK) generate kustomize manifests -q --interactive=false --package candor
 	image=$(call pin,$(IMG)); $(bundle) IMG=$$image SCORECARD_IMG=$(SCORECARD_IMG) hack/bundle.sh $(BUNDLE)
 
+# Warnings and suggestions count as failures.
 .PHONY: bundle-validate
 bundle-validate: $(OPERATOR_SDK) $(SCORECARD_TEST) ## Check BUNDLE with Operator SDK and the scorecard tests, without a cluster
 	BUNDLE_DIR=$(abspath $(BUNDLE)) OPERATOR_SDK=$(OPERATOR_SDK) SCORECARD_TEST=$(SCORECARD_TEST) $(test_checks) ./scorecard
@@ -398,6 +401,7 @@ bundle-build: ## Build the image for BUNDLE
 bundle-push: ## Push the image for BUNDLE
 	$(CONTAINER_TOOL) push $(BUNDLE_IMG)
 
+# First build the image with "make docker-build-scorecard", and push it.
 .PHONY: scorecard
 scorecard: $(OPERATOR_SDK) ## Run the scorecard tests for BUNDLE in pods on the cluster in $KUBECONFIG
 	$(OPERATOR_SDK) scorecard $(BUNDLE) --namespace $(SCORECARD_NAMESPACE) --pod-security restricted --wait-time 3m $(SCORECARD_FLAGS)

@@ -7,6 +7,21 @@
 #   CREATED_AT                  release time; defaults to the time in config/manifests
 #   KUSTOMIZE OPERATOR_SDK      paths to the tools
 # Writes the bundle to DIR and the Dockerfile for the bundle image to DIR.Dockerfile. If an error occurs, existing files are not changed.
+#
+# bundle/ and bundle.Dockerfile are committed so that changes can be reviewed. To change them, edit their sources:
+#   api                                the names and descriptions of fields, in comments and +operator-sdk:csv markers
+#   config/{crd,rbac,manager,webhook}  the CRDs, permissions, Deployment and webhooks
+#   config/crd/kustomization.yaml      the order of the kinds in the console
+#   config/manifests/bases             the description, icon and annotations. A test compares the first paragraph with the chart, the
+#                                      quick start and docs/README.md.
+#   config/manifests/examples          the examples
+#   config/manifests/console           the quick start and YAML samples, which hack/console.sh adds
+#   config/secrets                     the Role for Secrets
+#   config/scorecard                   the scorecard tests
+#
+# The only install mode is AllNamespaces, because a SignalPolicy can be in any namespace. Scanners are declared in an annotation and in
+# config/manifests/properties.yaml, because OLM's own dependencies are mandatory. The capability level is Basic Install, because Operator
+# SDK reserves the higher levels for operators that manage a workload. Candor does not set the Upgradeable condition.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 out=${1%/}

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Adds a quick start, YAML samples and the kubectl plugin's download links to a bundle: hack/console.sh DIR. Afterwards, only OpenShift can
 # install the bundle. VERSION is the released version, and PLUGIN_PLATFORMS lists the plugin's platforms, separated by spaces.
+# Other clusters lack the APIs of these resources, so only the submission to OpenShift's catalog has them.
 set -euo pipefail
 manifests=$1/manifests
 

@@ -4,6 +4,10 @@
 // Command variants generates config/signals and config/fleet, each of which installs Candor with only one API group enabled. It also
 // restricts the CRDs to values that Go can decode, generates parts of the Helm chart, and copies the version from the Makefile to other
 // files. Run it from the repository root.
+//
+// The templates in charts/candor are not generated, because a chart from kubebuilder lacks Candor's values and ignores the release name.
+// This command copies the CRDs, permissions, webhooks, alerts and dashboard from config. The CRDs become templates, because Helm never
+// upgrades the crds directory.
 package main
 
 import (

@@ -2,6 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package app parses the manager's options and sets up its controllers and webhooks.
+//
+// The table of controllers is in setups.go.
+//
+// The leader's lease is long, as OpenShift recommends. During an upgrade of a single-node cluster, the API server is unavailable for longer
+// than the usual deadline of 10 seconds.
+//
+// The manager does not detect a second installation. That would require permission to read Leases in every namespace, and any user who can
+// create a Lease could prevent Candor from running.
 package app
 
 import (

@@ -2,6 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package lifecycle implements the steps that all reconcilers share: finalizers, conditions, events and retries.
+//
+// Namespaces take turns in every work queue, so a scan or a slow sink in one namespace does not delay the others. The queue replaces
+// controller-runtime's priority queue, which cannot limit the workers that one namespace holds.
+//
+// Controllers check the Watchdog before each notification and LLM request, but a request that is already being sent can still arrive.
 package lifecycle
 
 import (

@@ -3,6 +3,9 @@
 
 // Package listwatch provides a memory-efficient ListerWatcher for informers. It decodes and transforms each object as it arrives. Informers
 // use a streaming list if the API server supports it, and fall back to a paginated list otherwise.
+//
+// The informers of client-go decode each whole object several times, which raises peak memory. Objects that cannot be decoded are skipped,
+// because a failing list would stop the controllers for all namespaces.
 package listwatch
 
 import (

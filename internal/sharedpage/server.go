@@ -1,7 +1,6 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package sharedpage serves the pages of package ui to many users. Kubernetes RBAC decides what each of them sees.
 package sharedpage
 
 import (

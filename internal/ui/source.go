@@ -2,6 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package ui shows Findings as web pages, and writes them as CSV and HTML files. It reads clusters only through a Source.
+//
+// The kubectl plugin serves the pages, so they have the user's permissions and need no login. The manager can read every namespace, and
+// would need an access check for each request. The plugin reads the Findings first and the larger reports afterwards, and every page is
+// rendered from memory.
 package ui
 
 import (

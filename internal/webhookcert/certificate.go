@@ -3,6 +3,9 @@
 
 // Package webhookcert provides the serving certificate for the admission webhooks. The Directory type loads a certificate that is managed
 // by an external tool, such as cert-manager. The Own type issues and renews a certificate without an external tool.
+//
+// Own exists because many clusters have neither OLM nor cert-manager. It uses the certificate code of open-policy-agent/cert-controller,
+// but not that project's controller, which needs access to all Secrets in the namespace.
 package webhookcert
 
 import (

@@ -34,4 +34,7 @@
 //   - Injection: the model ignores an instruction hidden in the evidence.
 //
 // Tokens (input + output), Time and Cost are averages per request. Prompt is the prompt version, as in an Explanation's spec.promptVersion.
+//
+// Only checks that can be computed from the evidence are run. Word lists reject correct responses that are phrased differently, and the
+// scores of an LLM judge are not reproducible.
 package main

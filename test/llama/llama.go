@@ -3,6 +3,8 @@
 
 // Package llama runs llama.cpp with a small model. The model is too small to give useful responses, but it lets tests exercise a real
 // server.
+//
+// A fake server would not reveal incorrect assumptions about the API.
 package llama
 
 import (

@@ -5,6 +5,9 @@
 // last release. It is a separate module, so that crdify stays out of the manager's dependencies.
 //
 //	go run -C hack/compat/olm . RELEASED-DIRECTORY CURRENT-DIRECTORY
+//
+// The check runs crdify with the settings of OLM v1. It accepts new optional fields and enum values. It refuses a new limit, pattern or CEL
+// rule on an existing field, and a change to the schema of a map's values.
 package main
 
 import (

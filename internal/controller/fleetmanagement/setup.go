@@ -1,8 +1,6 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package fleetmanagement contains the controllers for the fleetmanagement.grafana.com API group. The packages in internal/fleet determine
-// which changes are needed. The controllers apply those changes and update the status.
 package fleetmanagement
 
 import (

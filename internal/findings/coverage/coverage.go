@@ -3,6 +3,10 @@
 
 // Package coverage determines which running containers a vulnerability scanner has reported on. The manager and the kubectl plugin both
 // use it, so they agree about what is not scanned.
+//
+// A report covers its digest in all namespaces, because sidecars are scanned only where a gateway runs them. A user who can write reports
+// can therefore hide an unscanned container in another namespace. With an empty report, "kubectl candor cve -A" also finds nothing in that
+// container.
 package coverage
 
 import (

@@ -1,7 +1,6 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package decide computes the next spec of a Finding. It makes no requests and keeps no state. Start with Next.
 package decide
 
 import (

@@ -1,7 +1,6 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package history records when each ID in a Finding appeared, changed and was fixed.
 package history
 
 import (

@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package llm composes LLM requests and parses the responses. It treats all responses as untrusted input.
+//
+// The clients do not use the providers' SDKs. Candor needs only one operation from each API, and the SDKs retry requests and read
+// environment variables. The HTTP client requires TLS 1.2 or newer and does not follow redirects.
 package llm
 
 import (

@@ -16,4 +16,25 @@
 //
 // Alertmanager is an exception: Candor sends alerts for all open Findings every five minutes, because Alertmanager resolves alerts that are
 // not resent.
+//
+// # Design
+//
+// A queue of events would expire during a long outage, or deliver changes that have long since been reverted.
+//
+//   - The 7 days of tolerance for unsteady scans are part of a sink's view, so no entry can leave and return unseen.
+//   - Trivy Operator rescans each workload when its report expires, so one CVE arrives over a day. No wait could merge those messages
+//     without delaying the first, which is why a chat sink compares all of its Findings.
+//   - Events about Findings wait for the end of a storm, because an update of the scanner's database takes longer than the notification
+//     window.
+//   - A Finding without a stored state is treated as reported by the initial summary, so the first scan needs no additional writes. If the
+//     Finding has changed since, its state is compared with status.previousState.
+//   - The finding controller stores the state that a sink last received together with each change. A sink in backoff therefore reads no
+//     Findings.
+//   - A Finding that inherits a history is compared with what the sink knows of the earlier Findings, so a deadline that passes between two
+//     Findings is announced once.
+//   - After a change of owner, a sink that selects only the new owner and has no stored state receives Created. The finding controller
+//     removes the states of sinks that no longer select the owner.
+//   - status.sinks[].suppressedEventsStartTime keeps an upgrade from announcing existing Suppressions.
+//   - An event's idempotency key is a hash of the Finding's UID, its state and the sink, so a resent notification has the same key.
+//   - Alerts have no label for their content, because each change would leave a firing alert behind.
 package notify

@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package policy finds and combines the SignalPolicies and ClusterSignalPolicies that govern a resource.
+//
+// A ClusterSignalPolicy is converted to a SignalPolicy when it is read. Set is the only lookup, so both kinds merge by the same rules. A
+// copy in each namespace would show the sinks to tenants, and would need cleanup.
 package policy
 
 import (

@@ -6,6 +6,8 @@
 // The pool has a memory limit for the cluster and one for each namespace. Above a limit, it first omits the namespaces that no policy
 // selects, and then the least severe entries from all of the affected reports. If even the CRITICAL entries do not fit, it omits the
 // reports that arrive last. A report with omitted entries is partial, so it cannot prove that a problem was fixed.
+//
+// The pool knows how much memory each severity needs, so the omitted severities do not depend on the order in which reports arrive.
 package pool
 
 import (

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package provider lists the sources of Findings. Each subpackage reads the reports of one tool or format.
+//
+// No provider imports its tool's Go types, so Candor and the tool can be released independently.
 package provider
 
 import (

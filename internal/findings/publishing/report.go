@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package publishing converts Findings to an openreports.io Report, which tools such as Policy Reporter display.
+//
+// Each result represents a Finding instead of an entry, which keeps a Report within the API server's size limit.
 package publishing
 
 import (

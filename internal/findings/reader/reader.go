@@ -3,6 +3,11 @@
 
 // Package reader determines which reports describe what a workload is running. The manager and the kubectl plugin both use it, so they
 // agree about rollouts.
+//
+// The result is the union of the reports about the revisions that are running or about to run, and a Gap if that union may be incomplete.
+//
+// Pods are compared with reports by digest and tag. Repositories are not compared, because the scanner and the runtime can spell the same
+// repository differently, for example with a mirror.
 package reader
 
 import (

@@ -3,6 +3,11 @@
 
 // Package suppression matches Suppressions, ClusterSuppressions and VEX statements against Findings and their entries. Functions that take
 // Rules expect only those that apply in the Finding's namespace.
+//
+// All three kinds become one type of rule, so the controllers and the plugin agree about each entry. The kinds are separate only so that
+// RBAC can distinguish them.
+//
+// Package types are part of spec.packages. An outdated CRD would drop a new selector field, and the Suppression would then match more.
 package suppression
 
 import (

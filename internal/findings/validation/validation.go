@@ -3,6 +3,9 @@
 
 // Package validation returns admission warnings for custom resources that are valid but probably misconfigured. The rules that reject
 // invalid resources are part of the CRDs.
+//
+// An enforcing webhook would block all writes while it is unavailable, so the failurePolicy is Ignore. Rules that depend on the current
+// time would also reject valid manifests when a cluster is restored from Git.
 package validation
 
 import (

@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package verify derives the outcome in the status of a Finding from the observations in its spec.
+//
+// A stricter policy does not resolve a Finding. While the report still has one of the Finding's entries with any severity, the outcome is
+// OutOfPolicy. Otherwise, reverting the policy would look like a recurrence.
 package verify
 
 import candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"

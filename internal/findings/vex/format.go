@@ -2,6 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package vex reads and writes OpenVEX documents. The suppression package applies their statements.
+//
+// A VEXSource must name its image repositories, because publishers list bare packages and Go modules as products, which would match
+// unrelated images. Entries do not keep their package URLs, which are often longer than the rest of an entry. A statement that depends on a
+// package's qualifier is therefore unsupported.
+//
+// CSAF and CycloneDX are rejected. Red Hat's CSAF documents name platforms by CPE, and CycloneDX refers to an SBOM. Reports contain
+// neither.
 package vex
 
 import (

@@ -3,6 +3,8 @@
 
 // Package manifest finds the edit to a repository that deploys an image or a chart. It renders the repository, changes the places that
 // contain the running version, and renders it again. An edit changes only the bytes of the version.
+//
+// Matching text would not show whether an edit deploys an image, because an overlay, a patch or a values file can override a value.
 package manifest
 
 import (

@@ -3,6 +3,8 @@
 
 // Package render renders manifests with Kustomize and Helm, as Flux and Argo CD do. Templates are not trusted, so a second program does the
 // work. This package starts that program, passes it the files and charts that it requests, and receives the image references.
+//
+// The program, candor-render, is started for each rendering. Its only environment variable is its memory limit.
 package render
 
 import (

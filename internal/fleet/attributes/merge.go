@@ -3,6 +3,9 @@
 
 // Package attributes merges a collector's remote attributes from multiple resources and plans the operations needed to apply the result in
 // Fleet Management.
+//
+// The manager might stop after changing a value but before recording the change. If the spec also changes before the restart, Candor treats
+// that value as another client's, and restores it on release.
 package attributes
 
 import (

@@ -1,8 +1,6 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package client calls the Grafana Fleet Management API. Each Client has its own rate limiter, so a process must create only one Client.
-// Errors are returned as *fault.Fault values, which controllers use to decide whether and when to retry.
 package client
 
 import (

@@ -3,6 +3,14 @@
 
 // Package discovery decides which Pipelines or Collectors a discovery creates, updates and deletes. In this package, a "remote" is a
 // pipeline or collector in Fleet Management, and a "resource" is a Pipeline or Collector in the cluster.
+//
+// A selector determines only which resources to create. Deleting every resource that is no longer selected would make the finalizers delete
+// live pipelines. A removal is detected in the full list from Fleet Management, and confirmed with a separate request. Resources have
+// labels instead of owner references, so deleting a discovery leaves them in place. A discovery never changes the spec of an existing
+// resource.
+//
+// Mass removals need approval, because a broken source can look like one whose records were deleted on purpose. The approval token is a
+// hash of the planned removal, so a future removal cannot be approved in advance.
 package discovery
 
 import (

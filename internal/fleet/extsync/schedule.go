@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package extsync schedules the fetches for an ExternalAttributeSync and converts the fetched records to collector attributes.
+//
+// The attributes are kept in memory, because those of 30,000 collectors do not fit in a Kubernetes object. After a restart, the copy in
+// status.ownedKeys is used, which can be truncated. An attribute is never removed solely because it is missing from memory.
 package extsync
 
 import (

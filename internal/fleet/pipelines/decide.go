@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package pipelines determines which changes are needed to bring Fleet Management in line with a Pipeline. It does not send any requests.
+//
+// A pipeline is either created or updated by ID, because an upsert would overwrite any pipeline that has the same name. The pipeline's
+// metadata records the cluster, namespace and name of the Pipeline. IDs are valid only within a stack, so status.stack records the stack.
 package pipelines
 
 import (

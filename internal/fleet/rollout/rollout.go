@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package rollout counts the collectors that run a pipeline and gathers errors from collectors that reject the pipeline.
+//
+// A collector reports one state for all of its pipelines, without a timestamp. If an error counted against all of them, one invalid
+// pipeline would make the others appear to fail.
 package rollout
 
 import (

@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package packaging tests the release script and the Helm chart in charts/candor.
+//
+// The tests compare the chart's Deployment with the one in config/manager. They are outside the main module, because Helm has hundreds of
+// dependencies.
 package packaging
 
 import (

@@ -6,6 +6,10 @@
 // even if a test fails, as required by the scorecard.
 //
 // The tests supplement Operator SDK's built-in tests and need neither a cluster nor network access.
+//
+// The olm-v1 test checks the rules by which OLM v1 rejects a bundle. To run one test:
+//
+//	BUNDLE_DIR=$PWD/bundle go run -C test/checks ./scorecard NAME
 package main
 
 import (

@@ -1,8 +1,6 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package coveragecheck is the source of the coverage provider's reports. It lists the Pods of one namespace at a time, and keeps only the
-// containers that are not covered.
 package coveragecheck
 
 import (

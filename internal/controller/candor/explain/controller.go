@@ -2,6 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package explain requests explanations from an LLM.
+//
+// Each request and its response are stored in an Explanation, so every request is visible. The controller stores an attempt and its maximum
+// cost first, then rereads the policies and the Finding from the API server, and only then sends the request. Two replicas that briefly
+// both act as leader can exceed a budget. A lock between leaders would not be worth its complexity.
 package explain
 
 import (

@@ -2,6 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package finding writes the status of Findings, and deletes Findings when their retention period ends.
+//
+// The status is written with an update, which fails if the report controller has changed the spec in the meantime.
+//
+//   - Findings have no observedGeneration, because most writes to the spec do not affect the status. They have no Ready condition, because
+//     a problem is never ready.
+//   - All closed Findings expire. Stale Findings are never resolved, so they would accumulate if only resolved Findings expired.
+//   - No event is recorded for a Finding's first outcome or for the effect of a policy edit, because the first SignalPolicy in a namespace
+//     can produce hundreds of Findings.
 package finding
 
 import (

@@ -2,6 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package report writes the spec of Findings, based on reports and signals.
+//
+// For each identity, the controller takes the reports from package pool, selects those that describe the workload with package reader,
+// calls decide.Next, and writes the result. One patch sets the spec and the state, owner and severity labels. This controller also writes
+// the exploit data, because no other controller reads every entry in a report.
+//
+// A finalizer would preserve the history of a deleted Finding, but would block uninstalling. The controller uses lostHistories instead.
+//
+// Every replica writes the Findings for the signals that it receives. Forwarding them to the leader would require a second protocol.
 package report
 
 import (

@@ -2,6 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package reports holds the reports of all providers, and reads the workloads that they describe.
+//
+// Each type of report has its own cache, because the manager's cache cannot start if a watched CRD is missing, and scanners can be
+// installed or removed at any time. Package crdgate runs a cache only while its CRD is installed and a policy selects its provider. A
+// Poller, as for RHACS, runs whenever it is configured. Cached reports share their entries, so callers must not modify them.
+//
+// Pods are not cached, because even their metadata would use more memory than all reports combined. The report controller watches their
+// changes without listing or storing them, to notice rollbacks.
 package reports
 
 import (

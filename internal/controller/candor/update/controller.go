@@ -1,7 +1,6 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package update finds images that remove vulnerabilities, and records them in ImageUpdates.
 package update
 
 import (

@@ -2,6 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package vexsource reads the documents of VEXSources, and writes their status.
+//
+// The statements are stored in the status, where the plugin can also read them. A copy in memory would be lost in a restart during an
+// outage of the source, and every suppression would end. The price is a size limit that excludes whole VEX repositories.
+//
+// A ConfigMap is read by name, with a Role that the administrator creates, so the manager needs no access to other ConfigMaps.
 package vexsource
 
 import (

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package http reads records from HTTP servers that return JSON.
+//
+// Credentials are sent only over HTTPS, and only to the original host.
 package http
 
 import (

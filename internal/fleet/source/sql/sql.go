@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package sql reads records from databases. Each query runs in a read-only transaction, which is always rolled back.
+//
+// Checking a query for forbidden keywords would not be enough to prevent writes.
 package sql
 
 import (

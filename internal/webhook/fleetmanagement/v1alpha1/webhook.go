@@ -2,6 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package v1alpha1 contains the validating webhooks for fleetmanagement.grafana.com/v1alpha1.
+//
+// The webhooks reject syntax errors, which users would otherwise not see until after "kubectl apply". An update runs only the checks
+// whose inputs have changed. Adopting a mirror counts as a change.
+//
+// The failurePolicy is Fail, so an outage could leave namespaces in Terminating. A match condition therefore makes each update webhook skip
+// resources that are being deleted.
 package v1alpha1
 
 import (
