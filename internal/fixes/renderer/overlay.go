@@ -61,6 +61,7 @@ func setUnlessKept(field *string, value string) {
 }
 
 // fluxImages returns images that keep the name or the version if Flux does not set it.
+// This merges them field by field, as kustomize-controller 1.9 does.
 func fluxImages(images []deployer.Image) []deployer.Image {
 	for i, image := range images {
 		images[i].NewName = cmp.Or(image.NewName, keep)
