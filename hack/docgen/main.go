@@ -30,6 +30,7 @@ var referencePages = []generatedPage{
 	{"docs/reference/conditions.md", "Conditions, reasons and events", conditionsPage},
 	{"docs/reference/metrics.md", "Metrics", metricsPage},
 	{"docs/reference/rbac.md", "Permissions of the manager", rbacPage},
+	{"docs/reference/kubectl-plugin.md", "kubectl plugin commands", pluginPage},
 }
 
 func main() {

@@ -45,7 +45,8 @@ type options struct {
 	selector string
 }
 
-// NewCommand returns the `kubectl candor` command.
+// NewCommand returns the `kubectl candor` command. make docs turns its help into docs/reference/kubectl-plugin.md, so write the help as
+// paragraphs and Markdown lists, wrapped at 80 columns.
 func NewCommand(version string) *cobra.Command {
 	return newCommand(version, client.New, clock.RealClock{})
 }
@@ -54,7 +55,22 @@ func newCommand(version string, newClient client.NewClientFunc, c clock.PassiveC
 	root := &cobra.Command{
 		Use: "kubectl-candor", Short: "Show what to fix first, and why", Version: version, SilenceUsage: true, SilenceErrors: true,
 		Annotations: map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl candor"},
+		Long: `Show what to fix first, and why. The plugin uses your Kubernetes permissions,
+and accepts the same connection flags as kubectl.
+
+A command that takes a FINDING also takes a workload, such as deployment/web.
+You can put the namespace first, as in team-a/deployment/web.
+
+Commands that have the --owner flag also accept several namespaces, as in
+--namespace=shop,billing. To select several owners, or Findings without an
+owner, use -l with the label candor.dev/owner. To find the owner of a container
+that has no Finding, the plugin reads the OperatingPolicy and the namespace. If
+you cannot read both, that container appears under every owner.
+
+On a terminal, tables wrap and omit columns to fit. In a pipe or with -o wide,
+each row is one complete line.`,
 	}
+	root.SetUsageTemplate(strings.ReplaceAll(root.UsageTemplate(), ".FlagUsages ", ".FlagUsagesWrapped 80 "))
 	rules, overrides := clientcmd.NewDefaultClientConfigLoadingRules(), &clientcmd.ConfigOverrides{}
 	o := &options{
 		config: clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, overrides), rules: rules, overrides: overrides,

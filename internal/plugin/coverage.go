@@ -19,9 +19,22 @@ func (o *options) newCoverageCommand() *cobra.Command {
 	var contexts []string
 	cmd := &cobra.Command{
 		Use: "coverage", Short: "Show which running containers are not scanned", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
-		Long: `Show the running containers that have no usable vulnerability report from the last 7 days for their image.
+		Long: `Show the running containers whose image has no usable vulnerability report from
+the last 7 days, each with a cause and a remedy.
 
-Each container has a cause, and each cause has a remedy.`,
+A report covers every container that runs the same image digest. The command
+uses only the reports that you can read in the selected namespaces, so -A can
+show more containers as scanned.
+
+- NoReport is the table's name for the cause NeverScanned.
+- Unknown means that the scanner is RHACS and the container has no Finding. The
+  plugin cannot read the reports of RHACS, so check the image there.
+- MatchedByTag means that a report has the container's image tag, but no report
+  has its digest. The container counts as scanned. In JSON, matchedByTag lists
+  these containers.
+
+The command skips the platform's own namespaces if they have no reports. In
+JSON, skippedNamespaces names them. To check one, select it with -n.`,
 		Example: "  kubectl candor coverage -A",
 		RunE:    func(cmd *cobra.Command, _ []string) error { return o.newCoverageQuestion(cmd).run(cmd, o, contexts) },
 	}

@@ -35,13 +35,38 @@ func (o *options) newCVECommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "cve (ID | PACKAGE | IMAGE | WORKLOAD)...", Aliases: []string{"search"}, ValidArgsFunction: cobra.NoFileCompletions,
 		Short: "Search the reports for a vulnerability, a package, an image or a workload",
-		Long: `Show the vulnerabilities that match a search. Each word of an argument must be part of an ID, a package, a version, an image, a workload
-or a namespace. Several arguments, terms with commas between them, and the words next to a whole ID are alternatives.
+		Long: `Search the VulnerabilityReports, PolicyReports and Reports of all running
+revisions, including vulnerabilities that are suppressed or that no policy
+selects. If the reports may not cover everything that a workload runs, the
+command also searches the workload's Finding.
 
-The command searches the VulnerabilityReports, PolicyReports and Reports of all running revisions, including vulnerabilities that no
-SignalPolicy selects. It also searches open Findings, and prints a warning if the list may be incomplete.
+- Each word of an argument must be part of an ID, a package, a version, an
+  image, a workload, a container or a namespace. A part of an ID needs at least
+  four characters.
+- Several arguments, or terms with commas between them, are alternatives. So are
+  a whole ID and the words next to it: "CVE-2024-3094 xz" finds either.
+- You can paste an advisory's URL, or names such as docker.io/nginx:1.25,
+  deploy/web, pkg:npm/ws, curl@7.88.1 and log4j-core-2.14.1.jar.
+- The search does not find titles such as Log4Shell, or packages that have no
+  vulnerabilities.
 
-For vulnerabilities that a Finding records, the output shows when they were first seen and where they were fixed.`,
+The STATE column marks vulnerabilities that are Suppressed, or LastKnown because
+their Finding is stale. FIRST SEEN and "Already fixed" come from the history of
+the Findings. A workload is listed as fixed only if a scan proved the fix. A
+match that is only in a PolicyReport or Report has no container, package or
+version.
+
+The command warns, and sets "complete" to false in JSON, if affected workloads
+may be missing from the result. The causes are:
+
+- A container is not scanned, except in a platform namespace that the coverage
+  command skips.
+- A report is invalid, or a workload without pods has no report.
+- A Finding is stale, or lists only some of its entries.
+- You do not have permission to list a kind of resource.
+
+Errors have the exit code 1. A failure to list pods or workloads is an error,
+unless the cause is a missing permission.`,
 		Example: "  kubectl candor cve CVE-2024-3094 -A\n  kubectl candor cve 'log4j 2.14' -A\n" +
 			"  kubectl candor search log4j-core -A --context=production --context=staging",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -72,7 +97,7 @@ For vulnerabilities that a Finding records, the output shows when they were firs
 		},
 	}
 	cmd.Flags().BoolVar(&usesExitCode, "exit-code", false,
-		"Exit with 2 if there is a match, and with 3 if there is none but the search is incomplete")
+		"Exit with 2 if there is a match, with 3 if there is none but the search is incomplete, and otherwise with 0")
 	o.addContextsFlag(cmd, &contexts, "Name of the kubeconfig context to use. Repeat the flag to search several clusters.")
 	o.addAllNamespacesFlag(cmd)
 	o.addOutputFlag(cmd, "json", "wide")

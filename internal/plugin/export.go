@@ -35,16 +35,21 @@ func (o *options) newExportCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "export -o FORMAT", Short: "Write data for audits and other tools", Args: cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
-		Long: `Write data for audits and other tools to standard output.
+		Long: `Write data for audits and other tools to standard output. The formats are:
 
-csv: a row for each vulnerability in each container of a workload, with its dates and its exception.
+- csv: a row for each vulnerability in each container of a workload, with its
+  dates and its exception.
+- html: one self-contained file for printing, with a summary and the tables.
+- openvex: a statement for each vulnerability that a Suppression or
+  ClusterSuppression covers in an open Finding. Findings from RHACS are omitted
+  with a warning.
 
-html: one self-contained file for printing, with a summary and the tables.
+If the period has ended, csv and html describe its end. Values from the time of
+the export are marked as such.
 
-If the period has ended, csv and html describe its end. Values from the time of the export are marked as such.
-
-openvex: a statement for each vulnerability that a Suppression or ClusterSuppression covers in an open Finding. The status is not_affected
-for the categories NotAffected and FalsePositive, and for a justification without a category. Otherwise, the status is affected.`,
+An OpenVEX statement has the status not_affected for the categories NotAffected
+and FalsePositive, and for a justification without a category. Otherwise, the
+status is affected.`,
 		Example: "  kubectl candor export -A -o csv --since=2026-11-01 --until=2026-11-30 > november.csv\n" +
 			"  kubectl candor export -A -o html > report.html\n" +
 			"  kubectl candor export -A -o openvex --author='Example Corp' > candor.openvex.json",

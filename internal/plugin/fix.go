@@ -24,13 +24,24 @@ func (o *options) newFixCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "fix (FINDING | KIND/NAME)", Short: "Show which package upgrades remove a Finding's vulnerabilities",
 		Args: requireTarget, ValidArgsFunction: o.completeFinding,
-		Long: `Show the lowest version of each package that removes its selected, unsuppressed vulnerabilities.
+		Long: `Show the lowest version of each package that removes its selected, unsuppressed
+vulnerabilities. If that is a new major version, the command also shows the best
+upgrade within the installed major version. A newer version can have other
+vulnerabilities, so scan the rebuilt image.
 
-Upgrades are sorted by known exploits, severity and number of vulnerabilities. Vulnerabilities without a fix are listed separately. If
-versions cannot be compared, they are shown as the scanner reported them. A newer version can have other vulnerabilities.
+Upgrades are sorted by known exploits, severity and number of vulnerabilities. A
+base image that is past its end of life comes first, and vulnerabilities without
+a fix come last. If a policy enables fixes, the output starts with the proposed
+image and the Flux or Argo CD resource that deploys the workload.
 
-If a policy enables fixes, the output starts with the newer image that a scan has shown to be better, and with the Flux or Argo CD
-resource that deploys the workload.`,
+Candor compares versions for these package URL types: apk, deb, rpm, bitnami,
+cargo, composer, gem, golang, hex, maven, npm, nuget, pub, pypi and swift. For
+other types, version ranges, and reports from Trivy Operator before v0.23.0, the
+command prints "not compared" and the scanner's text.
+
+If the scanner is RHACS, or if you cannot list VulnerabilityReports, the command
+shows only the first five upgrades, which the Finding stores in
+spec.upgradePlan.`,
 		Example: "  kubectl candor fix deployment/web -n team-a",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return o.forEachTarget(cmd, args[0], true, func(s *source, f *candorv1alpha1.Finding) error {

@@ -25,9 +25,12 @@ func (o *options) newImagesCommand() *cobra.Command {
 	var contexts []string
 	cmd := &cobra.Command{
 		Use: "images", Short: "Show which images to rebuild first", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
-		Long: `Show how many selected, unsuppressed vulnerabilities a rebuild of each image with all available fixes would remove.
+		Long: `Show how many selected, unsuppressed vulnerabilities a rebuild of each image
+with all available fixes would remove. A vulnerability remains if one of its
+packages has no fix.
 
-Images are sorted by the number of known exploits that a rebuild removes, and then by the number of critical, high and all vulnerabilities.`,
+Images are sorted by the number of known exploits that a rebuild removes, and
+then by the number of critical, high and all vulnerabilities.`,
 		Example: "  kubectl candor images -A\n  kubectl candor images -n team-a -o json\n  kubectl candor images -A --context=production --context=staging",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return o.newImagesQuestion(cmd, limit).run(cmd, o, contexts)

@@ -36,12 +36,15 @@ func (o *options) newImportCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "import FILE (--image-repository=REPOSITORY | --all-images)", Short: "Convert an ignore file to Suppressions",
 		Args: cobra.ExactArgs(1),
-		Long: `Convert a .trivyignore, .trivyignore.yaml or .grype.yaml file of up to 2 MiB to Suppressions, and print the manifests.
+		Long: `Convert a .trivyignore, .trivyignore.yaml or .grype.yaml file of up to 2 MiB to
+Suppressions, and print the manifests.
 
-The command does not change the cluster. It skips and names each rule that a Suppression cannot express. If the cluster is reachable, it also
-names each rule that matches no open Finding. If FILE is -, the command reads standard input.
+The command does not change the cluster. It skips and names each rule that a
+Suppression cannot express. If the cluster is reachable, it also names each rule
+that matches no open Finding. If FILE is -, the command reads standard input.
 
-The manifests have the label candor.dev/import with the value of --name, for kubectl apply --prune.`,
+The manifests have the label candor.dev/import with the value of --name, so that
+kubectl apply can prune them.`,
 		Example: "  kubectl candor import .trivyignore -n team-a --image-repository=registry.example.com/team-a/web > suppressions.yaml\n" +
 			"  kubectl candor import .grype.yaml --cluster --all-images --name=platform",
 		RunE: func(cmd *cobra.Command, args []string) error {

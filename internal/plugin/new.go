@@ -24,9 +24,16 @@ func (o *options) newNewCommand() *cobra.Command {
 	var contexts []string
 	cmd := &cobra.Command{
 		Use: "new", Short: "Show new vulnerabilities and other recent changes", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
-		Long: `Show the open, unsuppressed IDs, such as CVEs, that are new, have returned, have become more severe or can now be fixed.
+		Long: `Show the open, unsuppressed entries, such as vulnerabilities, that are new, have
+returned, have become more severe or can now be fixed. Entries with known
+exploits come first, followed by the most severe.
 
-Each row is one type of change to one ID. IDs with known exploits come first, followed by the most severe.`,
+Each row is one change to one entry: New, Returned, Escalated or FixAvailable.
+WHEN is the earliest time of that change in any workload. An entry that both
+appeared and got a fix within the period is listed only as New.
+
+All entries of a new Finding are New, so the list has every open entry right
+after you install Candor.`,
 		Example: "  kubectl candor new -A\n  kubectl candor new -n team-a --since=36h -o json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			since, err := triage.ParseSince("--since", sinceFlag, o.clock.Now())

@@ -46,11 +46,17 @@ func (o *options) newSuppressCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "suppress (FINDING | KIND/NAME) [--id=ID] --reason=REASON", Short: "Accept a risk or mark a false positive", Args: requireTarget,
 		ValidArgsFunction: o.completeFinding,
-		Long: `Create a Suppression, and print what it hides.
+		Long: `Create a Suppression, and print what it hides. If the Suppression already
+exists, the command fails and prints a kubectl patch command that sets the new
+end date.
 
-With --id, the Suppression covers these IDs in all containers of the workload. Without --id, it covers a whole Finding until its content
-changes, for example when a new vulnerability is found. If that hides an exploited vulnerability, the command prints a warning, and
-requires confirmation on a terminal.`,
+With --id, the Suppression covers the named entries in all containers of the
+workload.
+
+Without --id, the Suppression covers a whole Finding until its content changes,
+for example when a new vulnerability is found. If that hides an exploited
+vulnerability, the command prints a warning, and requires confirmation on a
+terminal.`,
 		Example: "  kubectl candor suppress deployment/web -n team-a --id=CVE-2024-3094 --until=2027-03-31 --reason='Not reachable'\n" +
 			"  kubectl candor suppress web-nginx-trivy-fa8dd5a24c3a -n team-a --reason='False positive' --until=90d --dry-run=client -o yaml",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -102,7 +108,7 @@ requires confirmation on a terminal.`,
 	flags := cmd.Flags()
 	flags.StringSliceVar(&in.ids, "id", nil, "ID of a vulnerability or check to suppress in the workload. Can be repeated.")
 	flags.StringVar(&in.reason, "reason", "", "Reason for suppressing the Finding. Shown in the Finding's Suppressed condition.")
-	flags.StringVar(&in.until, "until", "", "Last day on which the Suppression applies, such as 2027-03-31, or a duration, such as 90d or 2w. If unset, only the maximum age set in the OperatingPolicy applies.")
+	flags.StringVar(&in.until, "until", "", "Last day on which the Suppression applies, such as 2027-03-31, or a duration, such as 12h, 90d, 2w or 1y. The unit m means minutes. If unset, only the maximum age set in the OperatingPolicy applies.")
 	flags.StringVar(&in.category, "category", "", "Triage result: "+strings.Join(categories, ", "))
 	flags.StringVar(&in.dryRun, "dry-run", "none", "Must be none, client or server. If client, the Suppression is not sent to the API server. If server, the Suppression is validated but not stored. To generate a manifest for Git, use --dry-run=client -o yaml.")
 	_ = cmd.MarkFlagRequired("reason")

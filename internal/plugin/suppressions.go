@@ -28,9 +28,11 @@ func (o *options) newSuppressionsCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "suppressions [FINDING | KIND/NAME]", Short: "List the exceptions in force", Args: cobra.MaximumNArgs(1),
 		ValidArgsFunction: o.completeFinding,
-		Long: `List the Suppressions, ClusterSuppressions and VEXSources in force, with the number of open Findings that each one covers.
+		Long: `List the Suppressions, ClusterSuppressions and VEXSources in force, with the
+number of open Findings that each one covers.
 
-If you name a Finding, the command lists its suppressed vulnerabilities instead, each with its source and reason.`,
+If you name a Finding, the command lists its suppressed vulnerabilities instead,
+each with its source and reason.`,
 		Example: "  kubectl candor suppressions -A\n  kubectl candor suppressions web-nginx-trivy-fa8dd5a24c3a -n team-a",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) > 0 && o.allNamespaces {

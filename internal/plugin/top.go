@@ -21,10 +21,14 @@ func (o *options) newTopCommand() *cobra.Command {
 	var contexts []string
 	cmd := &cobra.Command{
 		Use: "top", Short: "Show what to fix first", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
-		Long: `Show open, unsuppressed Findings, starting with the most urgent.
+		Long: `Show open, unsuppressed Findings, starting with the most urgent. Findings in one
+cluster that have the same provider and the same entries share a row. A
+vulnerability in several packages is counted once.
 
-Findings are sorted by their most urgent ID: a known exploit, a missed deadline, and then the severity.
-Findings that have the same provider and the same entries are shown in a single row for each cluster.`,
+A Finding's most urgent entry decides its position: a known exploit comes first,
+then a missed deadline, and then the severity. Ties are broken by EPSS
+percentile, an available fix, the number of workloads, the earliest deadline and
+the earliest detection. The web page uses the same order.`,
 		Example: "  kubectl candor top -A\n  kubectl candor top -n team-a -o json\n  kubectl candor top -A --context=production --context=staging",
 		RunE:    func(cmd *cobra.Command, _ []string) error { return o.newTopQuestion(cmd, limit).run(cmd, o, contexts) },
 	}

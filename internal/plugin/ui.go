@@ -19,11 +19,16 @@ func (o *options) newUICommand() *cobra.Command {
 	var opensBrowser bool
 	cmd := &cobra.Command{
 		Use: "ui", Short: "Show Findings in the browser", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
-		Long: `Show Findings, vulnerabilities, images, exceptions and Pipelines in the browser, with your permissions.
+		Long: `Show Findings, vulnerabilities, images, exceptions and Pipelines in the browser,
+with your permissions. The pages are read-only and are served on 127.0.0.1 until
+you press Ctrl-C. Their address contains a random token.
 
-The pages are read-only and are served on 127.0.0.1 until you press Ctrl-C. Their address contains a random token.
+Without --namespace, the pages cover all namespaces. If you cannot list Findings
+in all of them, the pages cover the context's namespace.
 
-Without --namespace, the pages cover all namespaces. If you cannot list Findings in all of them, they cover the context's namespace.`,
+The command reads the cluster again when you choose Refresh, or when you open a
+page whose data is more than 5 minutes old. With several contexts, the pages
+name an unreachable cluster and show the others without waiting for it.`,
 		Example: "  kubectl candor ui\n  kubectl candor ui --context=production --context=staging",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if o.overrides.Timeout == "0" {
@@ -54,7 +59,7 @@ Without --namespace, the pages cover all namespaces. If you cannot list Findings
 		},
 	}
 	o.addContextsFlag(cmd, &contexts, "Name of the kubeconfig context to use. Repeat the flag to show several clusters.")
-	cmd.Flags().Uint16Var(&port, "port", 0, "Port to listen on. If 0, any free port is used.")
+	cmd.Flags().Uint16Var(&port, "port", 0, "Port to listen on, for example for an SSH tunnel. If 0, any free port is used.")
 	cmd.Flags().BoolVar(&opensBrowser, "open", true, "Open the page in the default browser")
 	o.addAllNamespacesFlag(cmd)
 	o.addSelectorFlag(cmd)

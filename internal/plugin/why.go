@@ -29,10 +29,23 @@ func (o *options) newWhyCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "why (FINDING | KIND/NAME)", Short: "Show what happened to a Finding, and why", Args: requireTarget,
 		ValidArgsFunction: o.completeFinding,
-		Long: `Show when a Finding was detected, whether notifications were sent, and whether the Finding was explained or suppressed.
+		Long: `Show when a Finding was detected, whether notifications were sent, and whether
+the Finding was explained or suppressed. Each step has a reason, such as the pod
+that still runs an old image. The output also has the entries that are due
+first, up to 10 events, and the successor of a Replaced Finding.
 
-The output includes the reason for each step and the IDs that are due first. A timeline shows when each ID appeared,
-changed and was fixed.`,
+A timeline shows the last 20 changes to the entries. JSON output has all of
+them.
+
+- Detected: Candor first saw the entry. An entry that is older than the history
+  gets the date of its Finding.
+- Returned, Escalated: the entry was reported again, or became more severe. Only
+  the latest of these changes is shown.
+- FixAvailable: a fixed version was published.
+- Suppressed, SuppressionEnded: a suppression started or ended. Only the latest
+  of these changes is shown.
+- Fixed: a scan proved that the entry is gone.
+- WorkloadGone, OutOfPolicy, Stale: the entry was closed without proof of a fix.`,
 		Example: "  kubectl candor why deployment/web -n team-a",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return o.forEachTarget(cmd, args[0], false, func(s *source, f *candorv1alpha1.Finding) error {
