@@ -70,7 +70,7 @@ func describeSubject(ids []string) string {
 	}
 }
 
-// describeNews returns one section for each of the first lines, and one that counts the rest.
+// describeNews returns one section for each of the first lines, one that counts the rest, and the advice for their images.
 func (m Message) describeNews(maxItems int) []section {
 	listed := min(len(m.News), maxItems, maxNewsLines)
 	var sections []section
@@ -94,7 +94,7 @@ func (m Message) describeNews(maxItems int) []section {
 			code("kubectl candor new "+m.namespaceFlag(), maxChatName),
 		}})
 	}
-	return sections
+	return append(sections, m.describeAdvice(m.News[:listed])...)
 }
 
 func choose(count int, one, many string) string {

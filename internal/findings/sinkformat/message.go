@@ -58,6 +58,8 @@ type Message struct {
 
 	// News is set only for chat sinks, in addition to Events or Digest. A message of KindDigest without a Digest is the daily message.
 	News []NewsLine
+	// Advice has the next step for the Findings in News whose image has no proposal, by the Finding's UID.
+	Advice map[types.UID]string
 }
 
 // IsEmpty reports whether m has no content. Empty messages do not need to be sent.

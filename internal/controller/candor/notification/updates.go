@@ -29,7 +29,7 @@ import (
 
 // +kubebuilder:rbac:groups=candor.dev,resources=imageupdates/status,verbs=patch
 
-// addUpdateMessages adds the messages about image updates to a delivery.
+// addUpdateMessages adds the messages about proposals to a delivery, and the advice for other images to its messages.
 func (r *Reconciler) addUpdateMessages(
 	ctx context.Context, p *storedPolicy, target notify.Target, m *sinkMemory, d *delivery, governed []*candorv1alpha1.Finding,
 ) error {
@@ -48,6 +48,7 @@ func (r *Reconciler) addUpdateMessages(
 		_, isUnrecorded := m.updates[u.UID]
 		return isUnrecorded || !isGoverned(u.Namespace)
 	})
+	notify.AddAdvice(d.remaining, updates, governed)
 	messages, wait := target.UpdateMessages(target.OwnUpdates(updates, governed), imageupdate.DescribeWithAdvice, d.startTime)
 	d.remaining, d.wait = append(d.remaining, messages...), min(d.wait, wait)
 	return nil

@@ -33,6 +33,15 @@ func (t team) setRules(ctx context.Context, rules string) error {
 	return cluster.Client.Patch(ctx, policy, client.RawPatch(types.MergePatchType, []byte(`{"spec": {"fixes": {"rules": `+rules+`}}}`)))
 }
 
+func (t team) messages() (bodies []string) {
+	for _, r := range sinks.Requests() {
+		if strings.HasSuffix(r.Path, t.name) {
+			bodies = append(bodies, string(r.Body))
+		}
+	}
+	return bodies
+}
+
 var _ = Describe("Advice", func() {
 	It("is to rebuild an image without candidates, and names OLM even if its CRDs are missing", func(ctx SpecContext) {
 		t := newTeam(ctx)
@@ -46,6 +55,18 @@ var _ = Describe("Advice", func() {
 		Expect(runPlugin(ctx, "fix", "statefulset/web", "-n", t.name)).To(ContainSubstring(u.Status.Advice.Message))
 		_, message = t.waitFor(ctx, operator, candorv1alpha1.ReasonTagNotVersioned, 0)
 		Expect(message).To(And(MatchRegexp("OLM .*operator.v1.2.0.*Subscription"), Not(ContainSubstring("Deploy the image"))))
+	})
+
+	It("is in the message about a new vulnerability", func(ctx SpecContext) {
+		t := newTeam(ctx)
+		image := t.push("1.0.0", "CVE-2099-1")
+		t.run(ctx, "web", image)
+		await(10*time.Second, t.messages).Should(HaveLen(1), "the summary")
+		t.waitFor(ctx, image, candorv1alpha1.ReasonNoCandidates, 0)
+		other := t.push("2.0.0", "CVE-2099-2")
+		t.run(ctx, "api", other)
+		t.waitFor(ctx, other, candorv1alpha1.ReasonNoCandidates, 0)
+		await(10*time.Second, t.messages).Should(ContainElement(MatchRegexp("CVE-2099-2.*Next step for `web:2.0.0`: `Rebuild the image .*openssl")))
 	})
 
 	It("names an operator's resource in the notification, until the policy ignores the image", func(ctx SpecContext) {

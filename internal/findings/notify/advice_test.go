@@ -1,0 +1,52 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+func TestNewsHasTheAdviceForImagesWithoutAProposal(t *testing.T) {
+	const advice = "Rebuild <!channel>."
+	for name, test := range map[string]struct {
+		entries []string
+		change  func(*candorv1alpha1.ImageUpdate)
+		want    int
+	}{
+		"a fix":             {entries: []string{"CVE-1 HIGH"}, want: 1},
+		"two packages":      {entries: []string{"CVE-1 HIGH", "CVE-2 HIGH curl"}, want: 1},
+		"no fix":            {entries: []string{"CVE-1 HIGH unfixed"}},
+		"a proposal":        {entries: []string{"CVE-1 HIGH"}, change: func(u *candorv1alpha1.ImageUpdate) { u.Status.Proposal = &candorv1alpha1.Candidate{} }},
+		"a running scan":    {entries: []string{"CVE-1 HIGH"}, change: func(u *candorv1alpha1.ImageUpdate) { u.Status.Advice = nil }},
+		"outdated advice":   {entries: []string{"CVE-1 HIGH"}, change: func(u *candorv1alpha1.ImageUpdate) { u.Status.Advice.Action = "AwaitFix" }},
+		"another namespace": {entries: []string{"CVE-1 HIGH"}, change: func(u *candorv1alpha1.ImageUpdate) { u.Namespace = "other" }},
+		"another workload":  {entries: []string{"CVE-1 HIGH"}, change: func(u *candorv1alpha1.ImageUpdate) { u.Spec.Containers[0].Finding = "web" }},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newChannel(t, []string{backlog})
+			f := s.scan("api", append(test.entries, backlog)...)
+			var u candorv1alpha1.ImageUpdate
+			u.Namespace = f.Namespace
+			u.Spec.Containers = []candorv1alpha1.AffectedContainer{{Finding: f.Name}}
+			u.Status.Advice = &candorv1alpha1.Advice{Action: candorv1alpha1.AdviceRebuild, Message: advice}
+			if test.change != nil {
+				test.change(&u)
+			}
+			messages, _ := s.target.DueMessages(s.findings, s.now.Add(time.Hour))
+			AddAdvice(messages, []candorv1alpha1.ImageUpdate{u}, s.findings)
+			s.Expect(messages).To(HaveLen(1))
+			request, err := messages[0].Request()
+			s.Expect(err).NotTo(HaveOccurred())
+			s.Expect(request.Body).To(And(ContainSubstring("CVE-1"), Not(ContainSubstring("<!channel>"))))
+			s.Expect(strings.Count(string(request.Body), "Next step for `shop/api:1.0`: `Rebuild ")).To(Equal(test.want))
+			s.Expect(strings.Count(string(request.Body), "Next step")).To(Equal(test.want))
+		})
+	}
+}
