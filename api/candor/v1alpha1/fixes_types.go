@@ -57,9 +57,9 @@ type Fixes struct {
 
 // FixRules adapts proposals and pull requests to a team's conventions. Only ignore affects pull requests that are already open.
 type FixRules struct {
-	// ignore lists the images and charts that get no proposal, such as "postgres", "ghcr.io/shop/*" or "cert-manager". An entry is the name
-	// of a chart, or of an image without a tag. "*" matches any characters but "/", and a final "/**" matches all longer names. Findings are
-	// not affected.
+	// ignore lists the images and charts that get no proposal, such as "postgres", "ghcr.io/shop/*" or "cert-manager". Each item is the name
+	// of a chart, or of an image without a tag. A name without a registry matches in every registry. "*" matches any characters but "/", and
+	// a final "/**" matches all longer names. Findings are not affected.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64

@@ -59,6 +59,7 @@ func TestIgnoreMatchesWholeNames(t *testing.T) {
 	for entry, want := range map[string][2]bool{
 		"postgres": {true, false}, "docker.io/postgres": {true, false}, "docker.io/library/*": {true, false}, "post": {}, "web": {},
 		"ghcr.io/shop/*": {}, "ghcr.io/shop/**": {false, true}, "ghcr.io/shop/team/web": {false, true}, "ghcr.io/postgres": {},
+		"shop/team/web": {false, true}, "shop/**": {false, true}, "team/web": {},
 	} {
 		g.Expect([2]bool{ignoring(entry).IgnoresImage(postgres), ignoring(entry).IgnoresImage(web)}).To(Equal(want), entry)
 	}

@@ -12,15 +12,15 @@ import (
 	"github.com/candor-dev/candor/internal/imagename"
 )
 
-// IgnoresImage reports whether fixes.rules.ignore lists an image. An image on Docker Hub matches with and without the registry's name.
+// IgnoresImage reports whether fixes.rules.ignore lists an image. As in a Suppression, the list can omit the registry.
 func (s *Settings) IgnoresImage(image candorv1alpha1.Artifact) bool {
 	if s.Rules == nil {
 		return false
 	}
-	names := []string{path.Join(image.Registry, image.Repository)}
+	names := []string{path.Join(image.Registry, image.Repository), image.Repository}
 	if imagename.IsDockerHub(image.Registry) {
 		short := strings.TrimPrefix(image.Repository, "library/")
-		names = append(names, image.Repository, "docker.io/"+image.Repository, short, "docker.io/"+short)
+		names = append(names, "docker.io/"+image.Repository, short, "docker.io/"+short)
 	}
 	return slices.ContainsFunc(names, s.ignores)
 }
