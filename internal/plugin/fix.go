@@ -83,6 +83,9 @@ func printPlan(w io.Writer, plan triage.FindingPlan) error {
 		if u.PullRequest != "" {
 			text += " Pull request: " + u.PullRequest
 		}
+		if u.PullRequestMessage != "" {
+			text += " No pull request is open. " + u.PullRequestMessage
+		}
 		fmt.Fprintln(w, findings.Clean(text, len(text)))
 		if u.Proposal != nil && u.Proposal.Chart != nil {
 			change := fmt.Sprintf("To update the chart, set %s to %s.", describeVersionField(u.Origin, u.Proposal.Chart), u.Proposal.Chart.Version)

@@ -23,6 +23,8 @@ type Update struct {
 	Proposal    *candorv1alpha1.Candidate `json:"proposal,omitempty"`
 	PullRequest string                    `json:"pullRequest,omitempty"`
 	Origin      *candorv1alpha1.Origin    `json:"origin,omitempty"`
+	// PullRequestMessage describes why a proposal has no open pull request, if its policy enables pull requests.
+	PullRequestMessage string `json:"pullRequestMessage,omitempty"`
 }
 
 // Updates maps the namespace and name of each Finding to the Update for its image.
@@ -40,6 +42,10 @@ func IndexUpdates(updates []candorv1alpha1.ImageUpdate) Updates {
 			update.Message = ready.Message
 		}
 		update.PullRequest = imageupdate.PullRequestURL(u)
+		condition := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)
+		if condition != nil && update.Proposal != nil && update.PullRequest == "" {
+			update.PullRequestMessage = condition.Message
+		}
 		for _, container := range u.Spec.Containers {
 			index[types.NamespacedName{Namespace: u.Namespace, Name: container.Finding}] = update
 		}

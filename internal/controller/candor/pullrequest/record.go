@@ -128,6 +128,6 @@ func (c *check) describeRecord() *outcome {
 		return &outcome{reason: candorv1alpha1.ReasonPullRequestClosed, message: subject + " was obsolete, so Candor closed it."}
 	default:
 		c.pause()
-		return &outcome{reason: candorv1alpha1.ReasonNoProposal, message: "No scan has proven a better image. See the Ready condition."}
+		return &outcome{reason: candorv1alpha1.ReasonNoProposal, message: "Candor proposes no image. The Ready condition has the cause."}
 	}
 }

@@ -1,0 +1,29 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+func TestUpdateExplainsAMissingPullRequestOnlyForAProposal(t *testing.T) {
+	g := NewWithT(t)
+	var u candorv1alpha1.ImageUpdate
+	u.Spec.Containers = []candorv1alpha1.AffectedContainer{{Finding: "web"}}
+	u.Status.Conditions = []metav1.Condition{{Type: candorv1alpha1.ConditionPullRequest, Message: "Add the host."}}
+	message := func() string {
+		return IndexUpdates([]candorv1alpha1.ImageUpdate{u})[types.NamespacedName{Name: "web"}].PullRequestMessage
+	}
+	g.Expect(message()).To(BeEmpty())
+	u.Status.Proposal = &candorv1alpha1.Candidate{Tag: "1.0.1", Removed: &candorv1alpha1.VulnerabilitySet{}, Added: &candorv1alpha1.VulnerabilitySet{}}
+	g.Expect(message()).To(Equal("Add the host."))
+	u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{State: candorv1alpha1.PullRequestOpen, URL: "https://git.test/1"}
+	g.Expect(message()).To(BeEmpty())
+}
