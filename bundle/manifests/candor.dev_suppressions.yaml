@@ -49,7 +49,7 @@ spec:
       openAPIV3Schema:
         description: |-
           Suppression records a decision to ignore entire Findings or individual entries, such as a single vulnerability. A Suppression applies
-          only to Findings in the same namespace. Suppressed Findings do not trigger notifications and have no deadline.
+          only to Findings in the same namespace. Suppressed entries have no deadline, and sinks are not notified of their changes.
         properties:
           apiVersion:
             description: |-

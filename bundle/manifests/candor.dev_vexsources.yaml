@@ -78,8 +78,8 @@ spec:
                   reads the document once a minute.
                 properties:
                   key:
-                    description: key is the name of the entry to read. You can omit
-                      the key if the ConfigMap has only one entry.
+                    description: key is the key to read from the ConfigMap. You can
+                      omit this field if the ConfigMap has only one key.
                     maxLength: 253
                     minLength: 1
                     type: string

@@ -61,9 +61,8 @@ func providerPurposes() map[string]string {
 
 func rbacPage() (string, error) {
 	body := "The manager's ServiceAccount has the following permissions.\n\n" +
-		"The manager can read only the Secrets that this page names, in its own namespace. To use another Secret for a\n" +
-		"[source](../guides/fleet/attributes.md#the-secret), a [sink](../guides/findings/notify.md) or a\n" +
-		"[receiver](../guides/findings/receive.md), create a Role that allows the manager to read that Secret.\n"
+		"The manager can read only the Secrets that this page names, in its own namespace. For any other Secret,\n" +
+		"[create a Role](../operations/security.md#allow-candor-to-read-a-secret).\n"
 	purposes, err := readDescriptions("hack/docgen/permissions.yaml")
 	if err != nil {
 		return "", err

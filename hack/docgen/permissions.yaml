@@ -34,7 +34,7 @@ candor.dev/explanations create,delete,get,list,patch,watch: Create an Explanatio
 candor.dev/explanations/status update: Record LLM requests and their responses.
 candor.dev/imageupdates create,delete,get,list,patch,watch: Keep an ImageUpdate for each vulnerable image if fixes are enabled. With OLM, probe the admission policy with a dry run.
 candor.dev/imageupdates/status patch,update: Record scans, pull requests and notifications.
-candor.dev/ledgers get: Count the LLM usage that commit fa67a2f recorded against the budgets.
+candor.dev/ledgers get: Count the LLM usage that an earlier version recorded against the budgets.
 candor.dev/suppressions get,list,patch,watch: Determine which Findings are suppressed, and record the creation time in an annotation.
 candor.dev/suppressions/status update: Report the status.
 candor.dev/clustersuppressions get,list,patch,watch: Determine which Findings are suppressed, and record the creation time in an annotation.

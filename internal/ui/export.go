@@ -159,7 +159,7 @@ func (e *Export) describeScope() {
 	e.Notes = append(e.Notes,
 		"Only vulnerabilities that a policy selects are included. Images, packages, titles, owners and the details of exceptions are known only "+
 			"for the time of the export. The history keeps up to 8 earlier states of each vulnerability.",
-		"If a Finding's history has reached its limit of about 5,000 IDs, earlier states and its oldest closed vulnerabilities are missing.",
+		"If a Finding's history has reached its limit of about 5,000 entries, earlier states and its oldest closed vulnerabilities are missing.",
 		"The time to fix omits the time under an exception.")
 }
 

@@ -104,8 +104,8 @@ const (
 const (
 	// ReasonNoMatch means that the resource does not match any Findings. The condition is still True.
 	ReasonNoMatch = "NoMatch"
-	// ReasonIgnored means that a ClusterSignalPolicy ignores the Suppression for some providers, and that no other Findings match. The
-	// condition is still True.
+	// ReasonIgnored means that a ClusterSignalPolicy ignores the Suppression for some providers. No other Findings match, and the condition
+	// is still True.
 	ReasonIgnored = "Ignored"
 	// ReasonExpired means that the Suppression or ClusterSuppression has expired. The Ready condition is still True.
 	ReasonExpired = "Expired"
@@ -272,7 +272,8 @@ const (
 	ReasonNoBetterImage = "NoBetterImage"
 	// ReasonNoCandidates means that the search found no tag or chart version to compare.
 	ReasonNoCandidates = "NoCandidates"
-	// ReasonImageIgnored means that fixes.rules.ignore lists the image, its chart, or another image that the chart would change.
+	// ReasonImageIgnored means that the policy's fixes.rules.ignore lists the image, its chart, or another image that the chart would
+	// change.
 	ReasonImageIgnored = "ImageIgnored"
 	// ReasonScanning means that the candidates are being scanned, or are waiting for other scans to end.
 	ReasonScanning = "Scanning"
@@ -321,7 +322,7 @@ const (
 	ReasonPullRequestLimitReached = "PullRequestLimitReached"
 	// ReasonPullRequestConflict means that another pull request changes the same value, or that the branch has other commits.
 	ReasonPullRequestConflict = "PullRequestConflict"
-	// ReasonNoProposal means that no scan has proven a better image.
+	// ReasonNoProposal means that Candor proposes no image. The Ready condition has the cause.
 	ReasonNoProposal = "NoProposal"
 	// ReasonAuditOnly means that the OperatingPolicy is in Audit mode. The change is in status.pullRequest.diff.
 	ReasonAuditOnly = "AuditOnly"
@@ -329,11 +330,12 @@ const (
 	ReasonImageNotInGit = "ImageNotInGit"
 	// ReasonImageAmbiguous means that several places in Git set the running image.
 	ReasonImageAmbiguous = "ImageAmbiguous"
-	// ReasonImageNotEditable means that the image is set by a template, a YAML anchor or another tool.
+	// ReasonImageNotEditable means that Candor cannot safely edit the image. A template, a YAML anchor or another tool sets the image, an
+	// input that Candor cannot read could override the edit, or the edit has a side effect.
 	ReasonImageNotEditable = "ImageNotEditable"
 	// ReasonRolloutPending means that Git already selects the proposed image.
 	ReasonRolloutPending = "RolloutPending"
-	// ReasonGitMisconfigured means that gitOpsRepo is missing or not valid, or that Candor cannot use its Secret.
+	// ReasonGitMisconfigured means that the policy's gitOpsRepo is missing or not valid, or that Candor cannot use its Secret.
 	ReasonGitMisconfigured = "GitMisconfigured"
 	// ReasonGitHostNotAllowed means that the OperatingPolicy's allowedGitHosts does not include the Git server.
 	ReasonGitHostNotAllowed = "GitHostNotAllowed"
@@ -351,14 +353,16 @@ const (
 
 // Reasons for the PullRequest condition of an ImageUpdate that concern the workload's origin.
 const (
-	// ReasonOriginNotFound means that no Flux or Argo CD resource in this cluster deploys the workload.
+	// ReasonOriginNotFound means that no Flux or Argo CD resource deploys the workload from Git, or that Candor cannot read the Argo CD hub
+	// or the workload's owner.
 	ReasonOriginNotFound = "OriginNotFound"
-	// ReasonOriginNotConfirmed means that the workload names a Flux or Argo CD resource that does not deploy it.
+	// ReasonOriginNotConfirmed means that the workload names a Flux or Argo CD resource that does not list the workload, or has not fetched
+	// its source.
 	ReasonOriginNotConfirmed = "OriginNotConfirmed"
-	// ReasonOriginNotSupported means that the origin's source is not a Git repository, or that the origin uses a feature that Candor cannot
-	// render.
+	// ReasonOriginNotSupported means that OLM manages the workload, the origin's source is not a Git repository, or the origin uses a
+	// feature that Candor cannot render.
 	ReasonOriginNotSupported = "OriginNotSupported"
-	// ReasonSourcePinned means that the origin deploys a tag or a commit instead of a branch.
+	// ReasonSourcePinned means that the origin deploys a tag, a range of tags or a commit instead of a branch.
 	ReasonSourcePinned = "SourcePinned"
 	// ReasonRepositoryNotAllowed means that the ClusterSignalPolicy's list of repositories does not include the origin's repository.
 	ReasonRepositoryNotAllowed = "RepositoryNotAllowed"
@@ -375,16 +379,17 @@ const (
 	ReasonChartNotFound = "ChartNotFound"
 	// ReasonChartUnauthorized means that the chart repository rejected the request, or that Candor cannot use its Secret.
 	ReasonChartUnauthorized = "ChartUnauthorized"
-	// ReasonChartUnavailable means that the chart repository returned an error, cannot be reached, or has a blocked address.
+	// ReasonChartUnavailable means that the chart repository returned an error, cannot be reached, or has a blocked address. It is also the
+	// reason if a rendering ran out of memory or was interrupted.
 	ReasonChartUnavailable = "ChartUnavailable"
 	// ReasonChartInvalid means that the repository's index or the chart's archive is malformed or too large.
 	ReasonChartInvalid = "ChartInvalid"
 	// ReasonChartDigestMismatch means that the chart's archive does not have the digest that its OCI registry lists.
 	ReasonChartDigestMismatch = "ChartDigestMismatch"
-	// ReasonChartNotReproduced means that the chart does not yield the running image with the values that Candor can read.
+	// ReasonChartNotReproduced means that the chart does not render the running image with the values that Candor can read.
 	ReasonChartNotReproduced = "ChartNotReproduced"
-	// ReasonChartNotComparable means that a newer version of the chart cannot be rendered, adds or removes containers, or sets an image
-	// that Candor cannot find.
+	// ReasonChartNotComparable means that a newer version of the chart cannot be rendered, adds or removes containers, or sets an image that
+	// Candor cannot find. It is also the reason if the rendering lacks a running container.
 	ReasonChartNotComparable = "ChartNotComparable"
 )
 

@@ -164,7 +164,7 @@ type FindingSpec struct {
 	Tracking Tracking `json:"tracking,omitzero"`
 }
 
-// Tracking holds what Candor needs to follow a Finding's IDs across images and names.
+// Tracking holds what Candor needs to follow a Finding's entries across images and names.
 type Tracking struct {
 	// digests lists the images in which the vulnerabilities were last reported. This field is unset if that is only evidence.artifact.
 	// +optional
@@ -184,7 +184,7 @@ type Tracking struct {
 	// +kubebuilder:validation:MaxLength=32768
 	InstalledPackages string `json:"installedPackages,omitempty"`
 
-	// inheritedFrom is the name of a Finding for the same image repository. It is set if all IDs were already known from such Findings when
+	// inheritedFrom is the name of a Finding for the same image repository. It is set if all entries were already known from such Findings when
 	// this Finding was created.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
@@ -418,13 +418,13 @@ type FindingStatus struct {
 	ClusterPolicies []string `json:"clusterPolicies,omitempty"`
 
 	// deadlines lists the deadlines of each policy that selects the Finding, preceded by the deadlines that applied earlier. Users who
-	// cannot read the policies can calculate the due time of each ID from this field.
+	// cannot read the policies can calculate the due time of each entry from this field.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	Deadlines []AppliedDeadlines `json:"deadlines,omitempty"` //nolint:kubeapilinter // each deadline and each end of the period is optional
 
-	// previousState is the state of the Finding before the change at lastChangeTime. If a sink has no entry in notifiedStates, Candor
+	// previousState is the state of the Finding before the change at lastChangeTime. If notifiedStates lacks a sink, Candor
 	// assumes that the sink was last notified about this state.
 	// +optional
 	PreviousState NotifiedState `json:"previousState,omitempty"`

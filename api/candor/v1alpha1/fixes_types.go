@@ -45,7 +45,7 @@ type Fixes struct {
 	Scope UpdateScope `json:"scope,omitempty"`
 
 	// registrySecretRef refers to a Secret of type kubernetes.io/dockerconfigjson or kubernetes.io/dockercfg that Candor uses to list
-	// tags. A Role in the namespace must allow Candor to get the Secret. If this field is unset, or the Secret has no entry for a registry,
+	// tags. A Role in the namespace must allow Candor to get the Secret. If this field is unset, or the Secret has no credentials for a registry,
 	// Candor uses those pull Secrets of the workload that it is allowed to get.
 	// +optional
 	RegistrySecretRef *SecretReference `json:"registrySecretRef,omitempty"`
@@ -117,7 +117,7 @@ type ClusterFixes struct {
 	RegistrySecretRef *SecretReference `json:"registrySecretRef,omitempty"`
 
 	// repositories lists the Git repositories that Candor may change, such as "github.com/shop/*". In the path, "*" matches any characters
-	// but "/", and a final "/**" matches all subgroups. All entries must name the same server, which is reached by HTTPS unless they start
+	// but "/", and a final "/**" matches all subgroups. All items must name the same server, which is reached by HTTPS unless they start
 	// with "http://". The OperatingPolicy's spec.allowedGitHosts must include the server. The mode PullRequest requires this field.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Git repositories"
 	// +optional

@@ -23,13 +23,13 @@ const (
 	ChangeFixed Change = "Fixed"
 )
 
-// EntryDates is the history of an ID, such as a CVE, in one Finding.
+// EntryDates is the history of an entry, such as a CVE, in one Finding.
 type EntryDates struct {
-	// severity is the highest severity of the ID in any package.
+	// severity is the highest severity of the entry in any package.
 	// +required
 	Severity Severity `json:"severity,omitempty"`
 
-	// unrated is true if the severity comes from a policy, because the scanner has not rated the ID in some package.
+	// unrated is true if the severity comes from a policy, because the scanner has not rated the entry in some package.
 	// +optional
 	Unrated bool `json:"unrated,omitempty"`
 
@@ -37,11 +37,11 @@ type EntryDates struct {
 	// +optional
 	Rating Severity `json:"rating,omitempty"`
 
-	// ratingTimes holds the times when the ID reached each rating.
+	// ratingTimes holds the times when the entry reached each rating.
 	// +optional
 	RatingTimes RatingTimes `json:"ratingTimes,omitzero"`
 
-	// firstSeenTime is the time when Candor first saw the ID. An ID that returns within 7 days keeps this time.
+	// firstSeenTime is the time when Candor first saw the entry. An entry that returns within 7 days keeps this time.
 	// +required
 	FirstSeenTime metav1.Time `json:"firstSeenTime,omitzero"`
 
@@ -50,31 +50,31 @@ type EntryDates struct {
 	// +optional
 	DeadlineStartTime metav1.Time `json:"deadlineStartTime,omitzero"`
 
-	// change is the most recent change: New, Returned or Escalated. This field is unset for IDs that a wider SignalPolicy brought in, for
-	// IDs that were known from another Finding, and for IDs that are older than the history.
+	// change is the most recent change: New, Returned or Escalated. This field is unset for entries that a wider SignalPolicy brought in, for
+	// entries that were known from another Finding, and for entries that are older than the history.
 	// +optional
 	Change Change `json:"change,omitempty"`
 
-	// changeTime is the time of the most recent change. A change to a suppressed ID takes effect when the suppression ends.
+	// changeTime is the time of the most recent change. A change to a suppressed entry takes effect when the suppression ends.
 	// +optional
 	ChangeTime metav1.Time `json:"changeTime,omitzero"`
 
-	// openedTime is the time when the ID appeared or returned. This field is set only if changeTime does not hold this time: if change
-	// is Escalated, or if a recreated workload has inherited the ID.
+	// openedTime is the time when the entry appeared or returned. This field is set only if changeTime does not hold this time: if change
+	// is Escalated, or if a recreated workload has inherited the entry.
 	// +optional
 	OpenedTime metav1.Time `json:"openedTime,omitzero"`
 
-	// returnedSoon is true if the ID has returned within 7 days after it was closed.
+	// returnedSoon is true if the entry has returned within 7 days after it was closed.
 	// +optional
 	ReturnedSoon bool `json:"returnedSoon,omitempty"`
 
-	// exploitedTime is the time when Candor learned that the ID has known exploits. This field can be unset if that was before the ID
+	// exploitedTime is the time when Candor learned that the entry has known exploits. This field can be unset if that was before the entry
 	// appeared.
 	// +optional
 	ExploitedTime metav1.Time `json:"exploitedTime,omitzero"`
 
 	// loweredFrom is the rating that a scan of an unchanged image has lowered at loweredTime. If that rating returns within 7 days, the
-	// ID has not escalated.
+	// entry has not escalated.
 	// +optional
 	LoweredFrom Severity `json:"loweredFrom,omitempty"`
 
@@ -100,7 +100,7 @@ type EntryDates struct {
 	// +optional
 	FixDeadlineStartTime metav1.Time `json:"fixDeadlineStartTime,omitzero"`
 
-	// suppressed is true if Suppressions match the ID in every package.
+	// suppressed is true if Suppressions match the entry in every package.
 	// +optional
 	Suppressed bool `json:"suppressed,omitempty"`
 
@@ -108,44 +108,46 @@ type EntryDates struct {
 	// +optional
 	SuppressionTime metav1.Time `json:"suppressionTime,omitzero"`
 
-	// outcome is the reason why the ID was closed. Only Resolved means that the ID was fixed. OutOfPolicy means that the ID is no longer
-	// selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof or from an unchanged package.
+	// outcome is the reason why the entry was closed. Only Resolved means that the entry was fixed. OutOfPolicy means that the entry is no
+	// longer selected, WorkloadGone that the workload was deleted, and Stale that the entry disappeared without proof or from an unchanged
+	// package.
 	// +optional
 	Outcome Outcome `json:"outcome,omitempty"`
 
-	// closedTime is the time when the ID was closed.
+	// closedTime is the time when the entry was closed.
 	// +optional
 	ClosedTime metav1.Time `json:"closedTime,omitzero"`
 
-	// dueTime is the deadline that the ID had when it was closed. This field is unset for open IDs, and if no deadline applied.
+	// dueTime is the deadline that the entry had when it was closed. This field is unset for open entries, and if no deadline applied.
 	// +optional
 	DueTime metav1.Time `json:"dueTime,omitzero"`
 
-	// exploited is true if the ID was known to be exploited when it was closed. This field is unset for open IDs.
+	// exploited is true if the entry was known to be exploited when it was closed. This field is unset for open entries.
 	// +optional
 	Exploited bool `json:"exploited,omitempty"`
 
-	// exploitedDate is the date when the ID was added to the KEV catalog, such as 2021-12-10. This field is set only together with exploited.
+	// exploitedDate is the date when the entry was added to the KEV catalog, such as 2021-12-10. This field is set only together with
+	// exploited.
 	// +optional
 	// +kubebuilder:validation:MaxLength=10
 	ExploitedDate string `json:"exploitedDate,omitempty"`
 
-	// earlierStates holds up to 8 states that the ID had within 90 days, so that an export can describe a past period. The format is
-	// internal. This field is unset if the ID has not changed, or was only closed.
+	// earlierStates holds up to 8 states that the entry had within 90 days, so that an export can describe a past period. The format is
+	// internal. This field is unset if the entry has not changed, or was only closed.
 	// +optional
 	// +kubebuilder:validation:MaxLength=4096
 	EarlierStates string `json:"earlierStates,omitempty"`
 }
 
-// RatingTimes holds the times since which the scanner has rated an ID at least at each severity. A time is unset if the ID has had that
-// rating from the start, or does not have it.
+// RatingTimes holds the times since which the scanner has rated an entry at least at each severity. A time is unset if the entry has had
+// that rating from the start, or does not have it.
 // +kubebuilder:validation:MinProperties=1
 type RatingTimes struct {
-	// unrated is the time when the ID lost its rating in some package.
+	// unrated is the time when the entry lost its rating in some package.
 	// +optional
 	Unrated metav1.Time `json:"unrated,omitzero"`
 
-	// low is the time when an unrated ID was rated.
+	// low is the time when an unrated entry was rated.
 	// +optional
 	Low metav1.Time `json:"low,omitzero"`
 
@@ -162,7 +164,7 @@ type RatingTimes struct {
 	Critical metav1.Time `json:"critical,omitzero"`
 }
 
-// EntryGroup lists IDs that have the same history.
+// EntryGroup lists entries that have the same history.
 type EntryGroup struct {
 	// ids is a space-separated list of IDs. Within an ID, a space is written as %20 and a percent sign as %25.
 	// +required
@@ -173,18 +175,18 @@ type EntryGroup struct {
 	EntryDates `json:",inline"`
 }
 
-// SeverityHistory summarizes the unsuppressed IDs of one severity.
+// SeverityHistory summarizes the unsuppressed entries of one severity.
 type SeverityHistory struct {
-	// severity is the severity of the IDs.
+	// severity is the severity of the entries.
 	// +required
 	Severity Severity `json:"severity,omitempty"`
 
-	// open is the number of open IDs.
+	// open is the number of open entries.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Open int32 `json:"open,omitempty"`
 
-	// deadlineStartTime is the earliest time from which the deadline of an open ID is calculated.
+	// deadlineStartTime is the earliest time from which the deadline of an open entry is calculated.
 	// +optional
 	DeadlineStartTime metav1.Time `json:"deadlineStartTime,omitzero"`
 
@@ -192,28 +194,28 @@ type SeverityHistory struct {
 	// +optional
 	FixDeadlineStartTime metav1.Time `json:"fixDeadlineStartTime,omitzero"`
 
-	// heldUntilTime is the time until which notifications count an ID with this severity, although the latest scan of an unchanged image has
-	// lowered its rating or lacks it.
+	// heldUntilTime is the time until which notifications count an entry with this severity, although the latest scan of an unchanged image
+	// has lowered its rating or lacks it.
 	// +optional
 	HeldUntilTime metav1.Time `json:"heldUntilTime,omitzero"`
 
-	// changeTime is the latest time when an open or held ID appeared, got a higher rating, became exploited or stopped being suppressed.
+	// changeTime is the latest time when an open or held entry appeared, got a higher rating, became exploited or stopped being suppressed.
 	// +optional
 	ChangeTime metav1.Time `json:"changeTime,omitzero"`
 
-	// fixAvailableTime is the latest fixAvailableTime of an open or held ID.
+	// fixAvailableTime is the latest fixAvailableTime of an open or held entry.
 	// +optional
 	FixAvailableTime metav1.Time `json:"fixAvailableTime,omitzero"`
 
-	// fixedTime is the latest time when an ID was fixed.
+	// fixedTime is the latest time when an entry was fixed.
 	// +optional
 	FixedTime metav1.Time `json:"fixedTime,omitzero"`
 }
 
-// History records when each of a Finding's IDs appeared, changed and was fixed. An ID that affects several packages counts once. The
+// History records when each of a Finding's entries appeared, changed and was fixed. An entry that affects several packages counts once. The
 // history is limited to 192 KiB, which holds more than 5,000 CVEs.
 type History struct {
-	// digest is a hash of the open IDs and their state.
+	// digest is a hash of the open entries and their state.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Digest string `json:"digest,omitempty"`
@@ -226,11 +228,11 @@ type History struct {
 	// +optional
 	ChangeTime metav1.Time `json:"changeTime,omitzero"`
 
-	// reopenedAsNew is true if all IDs were closed, and none of them was among the IDs that opened the Finding again.
+	// reopenedAsNew is true if all entries were closed, and none of them was among the entries that opened the Finding again.
 	// +optional
 	ReopenedAsNew bool `json:"reopenedAsNew,omitempty"`
 
-	// exploitedStartTime is the earliest time from which the deadline of an ID in evidence.exploited is calculated.
+	// exploitedStartTime is the earliest time from which the deadline of an entry in evidence.exploited is calculated.
 	// +optional
 	ExploitedStartTime metav1.Time `json:"exploitedStartTime,omitzero"`
 
@@ -240,24 +242,24 @@ type History struct {
 	// +kubebuilder:validation:MaxItems=4
 	BySeverity []SeverityHistory `json:"bySeverity,omitempty"`
 
-	// total is the number of open IDs, including those that are suppressed or omitted.
+	// total is the number of open entries, including those that are suppressed or omitted.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Total int32 `json:"total,omitempty"`
 
-	// open lists all selected IDs, including those that evidence.top omits.
+	// open lists all selected entries, including those that evidence.top omits.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=4096
 	Open []EntryGroup `json:"open,omitempty"`
 
-	// closed lists the IDs that were closed in the 90 days before changeTime. At the size limit, the oldest are removed first.
+	// closed lists the entries that were closed in the 90 days before changeTime. At the size limit, the oldest are removed first.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=4096
 	Closed []EntryGroup `json:"closed,omitempty"`
 
-	// omitted is the number of open IDs that exceed the size limit. The least severe IDs are omitted first.
+	// omitted is the number of open entries that exceed the size limit. The least severe entries are omitted first.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Omitted int32 `json:"omitted,omitempty"`

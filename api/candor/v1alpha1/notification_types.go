@@ -87,11 +87,11 @@ type Sink struct {
 	// +kubebuilder:validation:MaxLength=2048
 	URL string `json:"url,omitempty"`
 
-	// urlSecretRef refers to the Secret that contains the URL. By default, Candor reads the entry named "url".
+	// urlSecretRef refers to the Secret that contains the URL. By default, Candor reads the key "url".
 	// +optional
 	URLSecretRef *SecretKeyReference `json:"urlSecretRef,omitempty"`
 
-	// tokenKey is the name of the entry that contains a bearer token for the Authorization header. The entry must be in the Secret that
+	// tokenKey is the key whose value contains a bearer token for the Authorization header. The key must be in the Secret that
 	// urlSecretRef refers to, so that only users who can edit that Secret can choose where the token is sent.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
@@ -99,7 +99,7 @@ type Sink struct {
 	// +kubebuilder:validation:Pattern=`^[-._a-zA-Z0-9]+$`
 	TokenKey string `json:"tokenKey,omitempty"`
 
-	// headersKey is the name of the entry that contains additional HTTP headers, one per line, in the form "Name: value". The entry must be
+	// headersKey is the key whose value contains additional HTTP headers, one per line, in the form "Name: value". The key must be
 	// in the Secret that urlSecretRef refers to.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
@@ -107,7 +107,7 @@ type Sink struct {
 	// +kubebuilder:validation:Pattern=`^[-._a-zA-Z0-9]+$`
 	HeadersKey string `json:"headersKey,omitempty"`
 
-	// signingKeySecretRef refers to the Secret that contains the signing key. By default, Candor reads the entry named "secret". If
+	// signingKeySecretRef refers to the Secret that contains the signing key. By default, Candor reads the key "secret". If
 	// signingKeySecretRef is set, Candor signs each request's timestamp and body with HMAC-SHA256 and sends the signature in a header.
 	// +optional
 	SigningKeySecretRef *SecretKeyReference `json:"signingKeySecretRef,omitempty"`

@@ -62,7 +62,7 @@ type SecretKeyReference struct {
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name,omitempty"`
 
-	// key is the name of the entry to read from the Secret's data. Defaults to "url" for urlSecretRef and "secret" for signingKeySecretRef.
+	// key is the key to read from the Secret's data. Defaults to "url" for urlSecretRef and "secret" for signingKeySecretRef.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Key string `json:"key,omitempty"`

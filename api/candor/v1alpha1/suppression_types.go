@@ -175,7 +175,7 @@ type SuppressionStatus struct {
 }
 
 // Suppression records a decision to ignore entire Findings or individual entries, such as a single vulnerability. A Suppression applies
-// only to Findings in the same namespace. Suppressed Findings do not trigger notifications and have no deadline.
+// only to Findings in the same namespace. Suppressed entries have no deadline, and sinks are not notified of their changes.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=suppr,categories=candor

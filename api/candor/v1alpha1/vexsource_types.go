@@ -21,7 +21,7 @@ type ConfigMapKeyReference struct {
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$`
 	Name string `json:"name,omitempty"`
 
-	// key is the name of the entry to read. You can omit the key if the ConfigMap has only one entry.
+	// key is the key to read from the ConfigMap. You can omit this field if the ConfigMap has only one key.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253

@@ -160,7 +160,7 @@ type PipelineDiscoveryStatus struct {
 	PipelinesManaged int32 `json:"pipelinesManaged"`
 
 	// stalePipelines lists the IDs of removed pipelines whose Pipeline resources are marked as stale. The list is sorted alphabetically and
-	// limited to 100 entries.
+	// limited to 100 items.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
@@ -177,7 +177,7 @@ type PipelineDiscoveryStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	OutOfScope int32 `json:"outOfScope,omitempty"`
 
-	// conflicts lists the pipelines that Candor cannot import. The list is sorted alphabetically and limited to 100 entries.
+	// conflicts lists the pipelines that Candor cannot import. The list is sorted alphabetically and limited to 100 items.
 	// +optional
 	// +listType=map
 	// +listMapKey=pipelineID

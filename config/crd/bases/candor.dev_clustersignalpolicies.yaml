@@ -258,7 +258,7 @@ spec:
                   repositories:
                     description: |-
                       repositories lists the Git repositories that Candor may change, such as "github.com/shop/*". In the path, "*" matches any characters
-                      but "/", and a final "/**" matches all subgroups. All entries must name the same server, which is reached by HTTPS unless they start
+                      but "/", and a final "/**" matches all subgroups. All items must name the same server, which is reached by HTTPS unless they start
                       with "http://". The OperatingPolicy's spec.allowedGitHosts must include the server. The mode PullRequest requires this field.
                     items:
                       maxLength: 256
@@ -284,9 +284,9 @@ spec:
                     properties:
                       ignore:
                         description: |-
-                          ignore lists the images and charts that get no proposal, such as "postgres", "ghcr.io/shop/*" or "cert-manager". An entry is the name
-                          of a chart, or of an image without a tag. "*" matches any characters but "/", and a final "/**" matches all longer names. Findings are
-                          not affected.
+                          ignore lists the images and charts that get no proposal, such as "postgres", "ghcr.io/shop/*" or "cert-manager". Each item is the name
+                          of a chart, or of an image without a tag. A name without a registry matches in every registry. "*" matches any characters but "/", and
+                          a final "/**" matches all longer names. Findings are not affected.
                         items:
                           maxLength: 256
                           type: string
@@ -495,7 +495,7 @@ spec:
                       x-kubernetes-list-type: set
                     headersKey:
                       description: |-
-                        headersKey is the name of the entry that contains additional HTTP headers, one per line, in the form "Name: value". The entry must be
+                        headersKey is the key whose value contains additional HTTP headers, one per line, in the form "Name: value". The key must be
                         in the Secret that urlSecretRef refers to.
                       maxLength: 253
                       minLength: 1
@@ -542,9 +542,8 @@ spec:
                         instead.
                       properties:
                         key:
-                          description: key is the name of the entry to read from the
-                            Secret's data. Defaults to "url" for urlSecretRef and
-                            "secret" for signingKeySecretRef.
+                          description: key is the key to read from the Secret's data.
+                            Defaults to "url" for urlSecretRef and "secret" for signingKeySecretRef.
                           maxLength: 253
                           type: string
                         name:
@@ -557,13 +556,12 @@ spec:
                       type: object
                     signingKeySecretRef:
                       description: |-
-                        signingKeySecretRef refers to the Secret that contains the signing key. By default, Candor reads the entry named "secret". If
+                        signingKeySecretRef refers to the Secret that contains the signing key. By default, Candor reads the key "secret". If
                         signingKeySecretRef is set, Candor signs each request's timestamp and body with HMAC-SHA256 and sends the signature in a header.
                       properties:
                         key:
-                          description: key is the name of the entry to read from the
-                            Secret's data. Defaults to "url" for urlSecretRef and
-                            "secret" for signingKeySecretRef.
+                          description: key is the key to read from the Secret's data.
+                            Defaults to "url" for urlSecretRef and "secret" for signingKeySecretRef.
                           maxLength: 253
                           type: string
                         name:
@@ -576,7 +574,7 @@ spec:
                       type: object
                     tokenKey:
                       description: |-
-                        tokenKey is the name of the entry that contains a bearer token for the Authorization header. The entry must be in the Secret that
+                        tokenKey is the key whose value contains a bearer token for the Authorization header. The key must be in the Secret that
                         urlSecretRef refers to, so that only users who can edit that Secret can choose where the token is sent.
                       maxLength: 253
                       minLength: 1
@@ -607,9 +605,8 @@ spec:
                       description: urlFrom is deprecated. Use urlSecretRef instead.
                       properties:
                         key:
-                          description: key is the name of the entry to read from the
-                            Secret's data. Defaults to "url" for urlSecretRef and
-                            "secret" for signingKeySecretRef.
+                          description: key is the key to read from the Secret's data.
+                            Defaults to "url" for urlSecretRef and "secret" for signingKeySecretRef.
                           maxLength: 253
                           type: string
                         name:
@@ -622,12 +619,11 @@ spec:
                       type: object
                     urlSecretRef:
                       description: urlSecretRef refers to the Secret that contains
-                        the URL. By default, Candor reads the entry named "url".
+                        the URL. By default, Candor reads the key "url".
                       properties:
                         key:
-                          description: key is the name of the entry to read from the
-                            Secret's data. Defaults to "url" for urlSecretRef and
-                            "secret" for signingKeySecretRef.
+                          description: key is the key to read from the Secret's data.
+                            Defaults to "url" for urlSecretRef and "secret" for signingKeySecretRef.
                           maxLength: 253
                           type: string
                         name:

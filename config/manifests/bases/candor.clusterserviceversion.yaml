@@ -128,7 +128,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:PullRequest
       - description: |-
           repositories lists the Git repositories that Candor may change, such as "github.com/shop/*". In the path, "*" matches any characters
-          but "/", and a final "/**" matches all subgroups. All entries must name the same server, which is reached by HTTPS unless they start
+          but "/", and a final "/**" matches all subgroups. All items must name the same server, which is reached by HTTPS unless they start
           with "http://". The OperatingPolicy's spec.allowedGitHosts must include the server. The mode PullRequest requires this field.
         displayName: Git repositories
         path: fixes.repositories
@@ -1716,7 +1716,7 @@ spec:
       version: v1alpha1
     - description: |-
         Suppression records a decision to ignore entire Findings or individual entries, such as a single vulnerability. A Suppression applies
-        only to Findings in the same namespace. Suppressed Findings do not trigger notifications and have no deadline.
+        only to Findings in the same namespace. Suppressed entries have no deadline, and sinks are not notified of their changes.
       displayName: Suppression
       kind: Suppression
       name: suppressions.candor.dev

@@ -47,7 +47,7 @@ func (t Target) DescribeDelivery(f *candorv1alpha1.Finding) (isNotified bool, re
 	isUnchanged := f.Status.PreviousState == "" && EntriesTime(f).Equal(firstScanTime(f))
 	isNoNews := isUnchanged || isInheritedAndGone(f)
 	if isNoNews && isInherited(f) && t.omitsInherited(f) {
-		return false, fmt.Sprintf("The IDs were already known from Finding %s. A chat sink is notified only of later changes.", f.Spec.Tracking.InheritedFrom)
+		return false, fmt.Sprintf("The entries were already known from Finding %s. A chat sink is notified only of later changes.", f.Spec.Tracking.InheritedFrom)
 	}
 	if pending := t.pendingEvents([]*candorv1alpha1.Finding{f}, status); len(pending) > 0 {
 		if isFailing {

@@ -236,7 +236,7 @@ func (s *search) isOtherNamespace(namespace string) bool {
 func (s *search) explore(ctx context.Context, b *base, source render.Source, hasImage bool) error {
 	s.rendered++
 	if s.rendered > maxRoots {
-		return refuse(InvalidPaths, "The paths contain more than %d roots. Set gitOpsRepo.paths to the directories of this namespace.", maxRoots)
+		return refuse(InvalidPaths, "The paths contain more than %d kustomizations, charts and manifests. Set gitOpsRepo.paths to the directories of this namespace.", maxRoots)
 	}
 	r, err := s.renderRelease(ctx, source)
 	var broken *render.Error
@@ -323,7 +323,7 @@ func (s *search) selectRoots() ([]root, error) {
 		found = append(found, failed...)
 		switch {
 		case len(found) > 1:
-			return nil, refuse(Ambiguous, "Several roots can yield %s %s in namespace %s: %s. Select one with gitOpsRepo.paths.",
+			return nil, refuse(Ambiguous, "Several paths define %s %s in namespace %s: %s. Select one with gitOpsRepo.paths.",
 				c.Kind, c.Workload, s.query.Namespace, enumerate(found))
 		case len(found[0].base.choices) > 0:
 			return nil, found[0].base.severalValuesFiles()

@@ -390,25 +390,25 @@ spec:
                     description: bySeverity summarizes the open and closed fields,
                       most severe first.
                     items:
-                      description: SeverityHistory summarizes the unsuppressed IDs
+                      description: SeverityHistory summarizes the unsuppressed entries
                         of one severity.
                       properties:
                         changeTime:
                           description: changeTime is the latest time when an open
-                            or held ID appeared, got a higher rating, became exploited
+                            or held entry appeared, got a higher rating, became exploited
                             or stopped being suppressed.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         deadlineStartTime:
                           description: deadlineStartTime is the earliest time from
-                            which the deadline of an open ID is calculated.
+                            which the deadline of an open entry is calculated.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         fixAvailableTime:
                           description: fixAvailableTime is the latest fixAvailableTime
-                            of an open or held ID.
+                            of an open or held entry.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
@@ -419,26 +419,26 @@ spec:
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         fixedTime:
-                          description: fixedTime is the latest time when an ID was
-                            fixed.
+                          description: fixedTime is the latest time when an entry
+                            was fixed.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         heldUntilTime:
                           description: |-
-                            heldUntilTime is the time until which notifications count an ID with this severity, although the latest scan of an unchanged image has
-                            lowered its rating or lacks it.
+                            heldUntilTime is the time until which notifications count an entry with this severity, although the latest scan of an unchanged image
+                            has lowered its rating or lacks it.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         open:
-                          description: open is the number of open IDs.
+                          description: open is the number of open entries.
                           format: int32
                           maximum: 2147483647
                           minimum: 0
                           type: integer
                         severity:
-                          description: severity is the severity of the IDs.
+                          description: severity is the severity of the entries.
                           enum:
                           - LOW
                           - MEDIUM
@@ -458,27 +458,27 @@ spec:
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   closed:
-                    description: closed lists the IDs that were closed in the 90 days
-                      before changeTime. At the size limit, the oldest are removed
-                      first.
+                    description: closed lists the entries that were closed in the
+                      90 days before changeTime. At the size limit, the oldest are
+                      removed first.
                     items:
-                      description: EntryGroup lists IDs that have the same history.
+                      description: EntryGroup lists entries that have the same history.
                       properties:
                         change:
                           description: |-
-                            change is the most recent change: New, Returned or Escalated. This field is unset for IDs that a wider SignalPolicy brought in, for
-                            IDs that were known from another Finding, and for IDs that are older than the history.
+                            change is the most recent change: New, Returned or Escalated. This field is unset for entries that a wider SignalPolicy brought in, for
+                            entries that were known from another Finding, and for entries that are older than the history.
                           maxLength: 64
                           type: string
                         changeTime:
                           description: changeTime is the time of the most recent change.
-                            A change to a suppressed ID takes effect when the suppression
+                            A change to a suppressed entry takes effect when the suppression
                             ends.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         closedTime:
-                          description: closedTime is the time when the ID was closed.
+                          description: closedTime is the time when the entry was closed.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
@@ -490,40 +490,40 @@ spec:
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         dueTime:
-                          description: dueTime is the deadline that the ID had when
-                            it was closed. This field is unset for open IDs, and if
-                            no deadline applied.
+                          description: dueTime is the deadline that the entry had
+                            when it was closed. This field is unset for open entries,
+                            and if no deadline applied.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         earlierStates:
                           description: |-
-                            earlierStates holds up to 8 states that the ID had within 90 days, so that an export can describe a past period. The format is
-                            internal. This field is unset if the ID has not changed, or was only closed.
+                            earlierStates holds up to 8 states that the entry had within 90 days, so that an export can describe a past period. The format is
+                            internal. This field is unset if the entry has not changed, or was only closed.
                           maxLength: 4096
                           type: string
                         exploited:
-                          description: exploited is true if the ID was known to be
-                            exploited when it was closed. This field is unset for
-                            open IDs.
+                          description: exploited is true if the entry was known to
+                            be exploited when it was closed. This field is unset for
+                            open entries.
                           type: boolean
                         exploitedDate:
-                          description: exploitedDate is the date when the ID was added
-                            to the KEV catalog, such as 2021-12-10. This field is
-                            set only together with exploited.
+                          description: |-
+                            exploitedDate is the date when the entry was added to the KEV catalog, such as 2021-12-10. This field is set only together with
+                            exploited.
                           maxLength: 10
                           type: string
                         exploitedTime:
                           description: |-
-                            exploitedTime is the time when Candor learned that the ID has known exploits. This field can be unset if that was before the ID
+                            exploitedTime is the time when Candor learned that the entry has known exploits. This field can be unset if that was before the entry
                             appeared.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         firstSeenTime:
                           description: firstSeenTime is the time when Candor first
-                            saw the ID. An ID that returns within 7 days keeps this
-                            time.
+                            saw the entry. An entry that returns within 7 days keeps
+                            this time.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
@@ -550,7 +550,7 @@ spec:
                         loweredFrom:
                           description: |-
                             loweredFrom is the rating that a scan of an unchanged image has lowered at loweredTime. If that rating returns within 7 days, the
-                            ID has not escalated.
+                            entry has not escalated.
                           enum:
                           - LOW
                           - MEDIUM
@@ -576,15 +576,16 @@ spec:
                           type: string
                         openedTime:
                           description: |-
-                            openedTime is the time when the ID appeared or returned. This field is set only if changeTime does not hold this time: if change
-                            is Escalated, or if a recreated workload has inherited the ID.
+                            openedTime is the time when the entry appeared or returned. This field is set only if changeTime does not hold this time: if change
+                            is Escalated, or if a recreated workload has inherited the entry.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         outcome:
                           description: |-
-                            outcome is the reason why the ID was closed. Only Resolved means that the ID was fixed. OutOfPolicy means that the ID is no longer
-                            selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof or from an unchanged package.
+                            outcome is the reason why the entry was closed. Only Resolved means that the entry was fixed. OutOfPolicy means that the entry is no
+                            longer selected, WorkloadGone that the workload was deleted, and Stale that the entry disappeared without proof or from an unchanged
+                            package.
                           maxLength: 64
                           type: string
                         rating:
@@ -597,8 +598,8 @@ spec:
                           - CRITICAL
                           type: string
                         ratingTimes:
-                          description: ratingTimes holds the times when the ID reached
-                            each rating.
+                          description: ratingTimes holds the times when the entry
+                            reached each rating.
                           minProperties: 1
                           properties:
                             critical:
@@ -614,7 +615,7 @@ spec:
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                               type: string
                             low:
-                              description: low is the time when an unrated ID was
+                              description: low is the time when an unrated entry was
                                 rated.
                               format: date-time
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
@@ -626,18 +627,18 @@ spec:
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                               type: string
                             unrated:
-                              description: unrated is the time when the ID lost its
-                                rating in some package.
+                              description: unrated is the time when the entry lost
+                                its rating in some package.
                               format: date-time
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                               type: string
                           type: object
                         returnedSoon:
-                          description: returnedSoon is true if the ID has returned
+                          description: returnedSoon is true if the entry has returned
                             within 7 days after it was closed.
                           type: boolean
                         severity:
-                          description: severity is the highest severity of the ID
+                          description: severity is the highest severity of the entry
                             in any package.
                           enum:
                           - LOW
@@ -647,7 +648,7 @@ spec:
                           type: string
                         suppressed:
                           description: suppressed is true if Suppressions match the
-                            ID in every package.
+                            entry in every package.
                           type: boolean
                         suppressionTime:
                           description: suppressionTime is the time when the suppressed
@@ -657,8 +658,8 @@ spec:
                           type: string
                         unrated:
                           description: unrated is true if the severity comes from
-                            a policy, because the scanner has not rated the ID in
-                            some package.
+                            a policy, because the scanner has not rated the entry
+                            in some package.
                           type: boolean
                       required:
                       - firstSeenTime
@@ -669,43 +670,43 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   digest:
-                    description: digest is a hash of the open IDs and their state.
+                    description: digest is a hash of the open entries and their state.
                     maxLength: 64
                     type: string
                   exploitedStartTime:
                     description: exploitedStartTime is the earliest time from which
-                      the deadline of an ID in evidence.exploited is calculated.
+                      the deadline of an entry in evidence.exploited is calculated.
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   omitted:
-                    description: omitted is the number of open IDs that exceed the
-                      size limit. The least severe IDs are omitted first.
+                    description: omitted is the number of open entries that exceed
+                      the size limit. The least severe entries are omitted first.
                     format: int32
                     maximum: 2147483647
                     minimum: 0
                     type: integer
                   open:
-                    description: open lists all selected IDs, including those that
-                      evidence.top omits.
+                    description: open lists all selected entries, including those
+                      that evidence.top omits.
                     items:
-                      description: EntryGroup lists IDs that have the same history.
+                      description: EntryGroup lists entries that have the same history.
                       properties:
                         change:
                           description: |-
-                            change is the most recent change: New, Returned or Escalated. This field is unset for IDs that a wider SignalPolicy brought in, for
-                            IDs that were known from another Finding, and for IDs that are older than the history.
+                            change is the most recent change: New, Returned or Escalated. This field is unset for entries that a wider SignalPolicy brought in, for
+                            entries that were known from another Finding, and for entries that are older than the history.
                           maxLength: 64
                           type: string
                         changeTime:
                           description: changeTime is the time of the most recent change.
-                            A change to a suppressed ID takes effect when the suppression
+                            A change to a suppressed entry takes effect when the suppression
                             ends.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         closedTime:
-                          description: closedTime is the time when the ID was closed.
+                          description: closedTime is the time when the entry was closed.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
@@ -717,40 +718,40 @@ spec:
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         dueTime:
-                          description: dueTime is the deadline that the ID had when
-                            it was closed. This field is unset for open IDs, and if
-                            no deadline applied.
+                          description: dueTime is the deadline that the entry had
+                            when it was closed. This field is unset for open entries,
+                            and if no deadline applied.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         earlierStates:
                           description: |-
-                            earlierStates holds up to 8 states that the ID had within 90 days, so that an export can describe a past period. The format is
-                            internal. This field is unset if the ID has not changed, or was only closed.
+                            earlierStates holds up to 8 states that the entry had within 90 days, so that an export can describe a past period. The format is
+                            internal. This field is unset if the entry has not changed, or was only closed.
                           maxLength: 4096
                           type: string
                         exploited:
-                          description: exploited is true if the ID was known to be
-                            exploited when it was closed. This field is unset for
-                            open IDs.
+                          description: exploited is true if the entry was known to
+                            be exploited when it was closed. This field is unset for
+                            open entries.
                           type: boolean
                         exploitedDate:
-                          description: exploitedDate is the date when the ID was added
-                            to the KEV catalog, such as 2021-12-10. This field is
-                            set only together with exploited.
+                          description: |-
+                            exploitedDate is the date when the entry was added to the KEV catalog, such as 2021-12-10. This field is set only together with
+                            exploited.
                           maxLength: 10
                           type: string
                         exploitedTime:
                           description: |-
-                            exploitedTime is the time when Candor learned that the ID has known exploits. This field can be unset if that was before the ID
+                            exploitedTime is the time when Candor learned that the entry has known exploits. This field can be unset if that was before the entry
                             appeared.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         firstSeenTime:
                           description: firstSeenTime is the time when Candor first
-                            saw the ID. An ID that returns within 7 days keeps this
-                            time.
+                            saw the entry. An entry that returns within 7 days keeps
+                            this time.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
@@ -777,7 +778,7 @@ spec:
                         loweredFrom:
                           description: |-
                             loweredFrom is the rating that a scan of an unchanged image has lowered at loweredTime. If that rating returns within 7 days, the
-                            ID has not escalated.
+                            entry has not escalated.
                           enum:
                           - LOW
                           - MEDIUM
@@ -803,15 +804,16 @@ spec:
                           type: string
                         openedTime:
                           description: |-
-                            openedTime is the time when the ID appeared or returned. This field is set only if changeTime does not hold this time: if change
-                            is Escalated, or if a recreated workload has inherited the ID.
+                            openedTime is the time when the entry appeared or returned. This field is set only if changeTime does not hold this time: if change
+                            is Escalated, or if a recreated workload has inherited the entry.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         outcome:
                           description: |-
-                            outcome is the reason why the ID was closed. Only Resolved means that the ID was fixed. OutOfPolicy means that the ID is no longer
-                            selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof or from an unchanged package.
+                            outcome is the reason why the entry was closed. Only Resolved means that the entry was fixed. OutOfPolicy means that the entry is no
+                            longer selected, WorkloadGone that the workload was deleted, and Stale that the entry disappeared without proof or from an unchanged
+                            package.
                           maxLength: 64
                           type: string
                         rating:
@@ -824,8 +826,8 @@ spec:
                           - CRITICAL
                           type: string
                         ratingTimes:
-                          description: ratingTimes holds the times when the ID reached
-                            each rating.
+                          description: ratingTimes holds the times when the entry
+                            reached each rating.
                           minProperties: 1
                           properties:
                             critical:
@@ -841,7 +843,7 @@ spec:
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                               type: string
                             low:
-                              description: low is the time when an unrated ID was
+                              description: low is the time when an unrated entry was
                                 rated.
                               format: date-time
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
@@ -853,18 +855,18 @@ spec:
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                               type: string
                             unrated:
-                              description: unrated is the time when the ID lost its
-                                rating in some package.
+                              description: unrated is the time when the entry lost
+                                its rating in some package.
                               format: date-time
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                               type: string
                           type: object
                         returnedSoon:
-                          description: returnedSoon is true if the ID has returned
+                          description: returnedSoon is true if the entry has returned
                             within 7 days after it was closed.
                           type: boolean
                         severity:
-                          description: severity is the highest severity of the ID
+                          description: severity is the highest severity of the entry
                             in any package.
                           enum:
                           - LOW
@@ -874,7 +876,7 @@ spec:
                           type: string
                         suppressed:
                           description: suppressed is true if Suppressions match the
-                            ID in every package.
+                            entry in every package.
                           type: boolean
                         suppressionTime:
                           description: suppressionTime is the time when the suppressed
@@ -884,8 +886,8 @@ spec:
                           type: string
                         unrated:
                           description: unrated is true if the severity comes from
-                            a policy, because the scanner has not rated the ID in
-                            some package.
+                            a policy, because the scanner has not rated the entry
+                            in some package.
                           type: boolean
                       required:
                       - firstSeenTime
@@ -896,8 +898,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   reopenedAsNew:
-                    description: reopenedAsNew is true if all IDs were closed, and
-                      none of them was among the IDs that opened the Finding again.
+                    description: reopenedAsNew is true if all entries were closed,
+                      and none of them was among the entries that opened the Finding
+                      again.
                     type: boolean
                   startTime:
                     description: startTime is the time when Candor first detected
@@ -906,7 +909,7 @@ spec:
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   total:
-                    description: total is the number of open IDs, including those
+                    description: total is the number of open entries, including those
                       that are suppressed or omitted.
                     format: int32
                     maximum: 2147483647
@@ -1087,7 +1090,7 @@ spec:
                     x-kubernetes-list-type: atomic
                   inheritedFrom:
                     description: |-
-                      inheritedFrom is the name of a Finding for the same image repository. It is set if all IDs were already known from such Findings when
+                      inheritedFrom is the name of a Finding for the same image repository. It is set if all entries were already known from such Findings when
                       this Finding was created.
                     maxLength: 253
                     type: string
@@ -1342,7 +1345,7 @@ spec:
               deadlines:
                 description: |-
                   deadlines lists the deadlines of each policy that selects the Finding, preceded by the deadlines that applied earlier. Users who
-                  cannot read the policies can calculate the due time of each ID from this field.
+                  cannot read the policies can calculate the due time of each entry from this field.
                 items:
                   description: AppliedDeadlines records when a policy's deadlines
                     applied to a Finding.
@@ -1584,7 +1587,7 @@ spec:
                 type: string
               previousState:
                 description: |-
-                  previousState is the state of the Finding before the change at lastChangeTime. If a sink has no entry in notifiedStates, Candor
+                  previousState is the state of the Finding before the change at lastChangeTime. If notifiedStates lacks a sink, Candor
                   assumes that the sink was last notified about this state.
                 maxLength: 192
                 type: string

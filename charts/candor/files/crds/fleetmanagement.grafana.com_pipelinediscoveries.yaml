@@ -220,7 +220,7 @@ spec:
                 x-kubernetes-list-type: map
               conflicts:
                 description: conflicts lists the pipelines that Candor cannot import.
-                  The list is sorted alphabetically and limited to 100 entries.
+                  The list is sorted alphabetically and limited to 100 items.
                 items:
                   description: PipelineConflict describes a pipeline that Candor cannot
                     import.
@@ -300,7 +300,7 @@ spec:
               stalePipelines:
                 description: |-
                   stalePipelines lists the IDs of removed pipelines whose Pipeline resources are marked as stale. The list is sorted alphabetically and
-                  limited to 100 entries.
+                  limited to 100 items.
                 items:
                   maxLength: 512
                   type: string

@@ -72,10 +72,10 @@ func NewMetrics(c ctrlcache.Cache) *Metrics {
 			Name: "candor_finding_resolution_seconds", Help: "Time taken to resolve a Finding, by severity. Measured from status.deadlineStartTime, or from status.firstSeenTime if status.deadlineStartTime is not set. Excludes any time during which the Finding was suppressed.",
 			Buckets: resolutionBuckets,
 		}, []string{"severity"}),
-		entriesNew:   counter("candor_entries_new_total", "Number of times an unsuppressed ID, such as a CVE, appeared in a Finding or returned to it, by severity.", "severity"),
-		entriesFixed: counter("candor_entries_fixed_total", "Number of times an unsuppressed ID, such as a CVE, was fixed in a Finding, by severity.", "severity"),
+		entriesNew:   counter("candor_entries_new_total", "Number of times an unsuppressed entry, such as a CVE, appeared in a Finding or returned to it, by severity.", "severity"),
+		entriesFixed: counter("candor_entries_fixed_total", "Number of times an unsuppressed entry, such as a CVE, was fixed in a Finding, by severity.", "severity"),
 		fixTime: prometheus.NewHistogramVec(prometheus.HistogramOpts{
-			Name: "candor_entry_fix_seconds", Help: "Time from the first sighting of an unsuppressed ID in a Finding to its fix, by severity. Excludes any time during which the ID was suppressed.",
+			Name: "candor_entry_fix_seconds", Help: "Time from the first sighting of an unsuppressed entry in a Finding to its fix, by severity. Excludes any time during which the entry was suppressed.",
 			Buckets: resolutionBuckets,
 		}, []string{"severity"}),
 		containers: prometheus.NewGauge(prometheus.GaugeOpts{
@@ -93,7 +93,7 @@ func NewMetrics(c ctrlcache.Cache) *Metrics {
 		findings: &findingsCollector{
 			cache:      c,
 			byOutcome:  prometheus.NewDesc("candor_findings", "Number of unsuppressed Findings, by severity and outcome.", []string{"severity", "outcome"}, nil),
-			entries:    prometheus.NewDesc("candor_entries_open", "Number of unsuppressed IDs, such as CVEs, in open Findings, by severity. An ID counts once for each Finding.", []string{"severity"}, nil),
+			entries:    prometheus.NewDesc("candor_entries_open", "Number of unsuppressed entries, such as CVEs, in open Findings, by severity. An entry counts once for each Finding.", []string{"severity"}, nil),
 			suppressed: prometheus.NewDesc("candor_findings_suppressed", "Number of suppressed Findings.", nil, nil),
 			exploited:  prometheus.NewDesc("candor_findings_exploited", "Number of open, unsuppressed Findings with known exploits, by severity.", []string{"severity"}, nil),
 			overdue:    prometheus.NewDesc("candor_findings_overdue", "Number of open Findings whose deadline has passed, by severity.", []string{"severity"}, nil),
