@@ -4,6 +4,7 @@
 package notify
 
 import (
+	"encoding/json"
 	"strings"
 	"testing"
 	"time"
@@ -44,9 +45,11 @@ func TestNewsHasTheAdviceForImagesWithoutAProposal(t *testing.T) {
 			s.Expect(messages).To(HaveLen(1))
 			request, err := messages[0].Request()
 			s.Expect(err).NotTo(HaveOccurred())
-			s.Expect(request.Body).To(And(ContainSubstring("CVE-1"), Not(ContainSubstring("<!channel>"))))
-			s.Expect(strings.Count(string(request.Body), "Next step for `shop/api:1.0`: `Rebuild ")).To(Equal(test.want))
-			s.Expect(strings.Count(string(request.Body), "Next step")).To(Equal(test.want))
+			var body struct{ Text string }
+			s.Expect(json.Unmarshal(request.Body, &body)).To(Succeed())
+			s.Expect(body.Text).To(And(ContainSubstring("CVE-1"), Not(ContainSubstring("<!channel>"))))
+			s.Expect(strings.Count(body.Text, "Next step for `shop/api:1.0`: `Rebuild ")).To(Equal(test.want))
+			s.Expect(strings.Count(body.Text, "Next step")).To(Equal(test.want))
 		})
 	}
 }

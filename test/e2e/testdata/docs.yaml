@@ -13,26 +13,23 @@ excludedPages:
 
 # Commands that contain any of these strings are not run.
 skip:
-# Require internet access, Docker or an LLM.
+# Require internet access or Docker.
 - git clone
 - kind create
 - kind delete
 - make kind-load
 - make docker-build
 - make catalog-build
-- make eval
 - --repo https://
 - kubectl krew
 - cosign verify
 # Require other products.
-- "kind: Application"
 - "kind: CatalogSource"
 - service/policy-reporter-ui
 - certificates.cert-manager.io
 - webhook-server-cert
 - -n openshift-monitoring
 - kubectl top
-- helm uninstall RELEASE
 # Run by CI, test/demo, internal/plugin and olm_test.go.
 - make test
 - make demo
@@ -69,6 +66,11 @@ prelude: |
   uninstall_chart() { kubectl delete $MANAGER --cascade=foreground; helm uninstall candor -n candor-system; }
   # The kubelet updates mounted Secrets and ConfigMaps immediately when the pod changes.
   refresh_volumes() { kubectl annotate pods -n candor-system --all --overwrite refreshed="$RANDOM"; }
+  # allow_secret NAMESPACE NAME follows the recipe in security.md, to which the guides link.
+  allow_secret() {
+    kubectl -n "$1" create role "read-$2" --verb=get --resource=secrets --resource-name="$2"
+    kubectl -n "$1" create rolebinding "read-$2" --role="read-$2" --serviceaccount=candor-system:candor-controller-manager
+  }
   # scan simulates a Trivy Operator scan of each revision of the tutorial's Deployment. The argument is the name of a sample report.
   scan() {
     eventually output_contains web- kubectl get replicasets -n team-a
@@ -124,21 +126,20 @@ pages:
     --timeout=1h: --timeout=1m
   after: scan checkout
 
-- files: docs/guides/findings/policies.md
 - files: docs/guides/findings/openreports.md
-- files: docs/guides/findings/models.md
 
 - files: docs/guides/findings/policy-reporter.md
   replace:
     kubectl get reports: eventually kubectl get reports
 
-- files: docs/guides/findings/namespaces.md
+- files: docs/guides/findings/policies.md
   before:
     kubectl label: echo https://hooks.slack.invalid > url.txt
   after: kubectl delete -n candor-system clustersignalpolicy/production secret/candor-sinks
 
 - files: docs/guides/findings/receive.md
   before:
+    create secret generic signals: allow_secret team-a signals
     kubectl get validatingwebhookconfiguration: wait_for_rollout
     kubectl create secret tls: openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=signals -keyout tls.key -out tls.crt
   replace:
@@ -154,7 +155,9 @@ pages:
 
 - files: docs/guides/findings/notify.md
   before:
-    create secret: kubectl set env $MANAGER CANDOR_NOTIFICATION_ALLOW_CIDRS=10.0.0.0/8,172.16.0.0/12,192.168.0.0/16; wait_for_rollout
+    create secret: |
+      allow_secret team-a slack
+      kubectl set env $MANAGER CANDOR_NOTIFICATION_ALLOW_CIDRS=10.0.0.0/8,172.16.0.0/12,192.168.0.0/16; wait_for_rollout
     openssl dgst: TIMESTAMP=1 BODY={} KEY=key
   replace:
     https://hooks.slack.com/services/…: http://$FAKE_HOST:8080/notifications
@@ -199,12 +202,12 @@ pages:
   after: kubectl delete clustersuppressions,vexsources --all
 
 - files: docs/guides/findings/image-updates.md
-  after: kubectl delete -n team-a clustersignalpolicy/fixes signalpolicy/fixes role/candor-scan rolebinding/candor-scan
+  after: kubectl delete -n team-a clustersignalpolicy/fixes role/candor-scan rolebinding/candor-scan
 
 - files: docs/guides/findings/pull-requests.md
   before:
     kubectl create secret: echo token > token.txt
-  after: kubectl delete clustersignalpolicy/pull-requests signalpolicy/pull-requests; kubectl delete secret candor-git -n candor-system
+  after: kubectl delete secret candor-git -n candor-system
 
 - files: docs/operations/security.md
 
@@ -218,18 +221,10 @@ pages:
   replace:
     STACK-ID: $FAKE_USER
     fleet-management-prod-001.grafana.net: $FAKE_HOST
-
-- files: docs/guides/fleet/migrating.md
-  before:
-    kubectl scale: |
-      kubectl create deployment old -n team-b --image=old --replicas=0
-      kubectl label deployment old -n team-b app.kubernetes.io/name=fleet-management-operator app.kubernetes.io/instance=RELEASE
-    kubectl get fmp: wait_for_rollout
-  replace:
-    NAMESPACE: team-b
-    base-url=…: base-url=https://$FAKE_HOST
-    username=…: username=$FAKE_USER
-  after: wait_for_rollout
+  after: | # the tutorial deletes the Secret, which the guides need
+    kubectl create secret generic candor-fleet -n candor-system \
+      --from-literal=base-url=https://$FAKE_HOST --from-literal=username=$FAKE_USER --from-file=password=token.txt
+    kubectl rollout restart $MANAGER; wait_for_rollout
 
 - files: docs/guides/fleet/discovery.md
 
@@ -248,7 +243,7 @@ pages:
 
 - files: docs/guides/fleet/attributes.md
   before:
-    kubectl create secret: echo token > cmdb-token.txt
+    kubectl create secret: echo token > cmdb-token.txt; allow_secret imported cmdb
   replace:
     <<'END': <<END
     https://cmdb.example.com/api/v1/hosts: "https://$FAKE_HOST/records\n      caCertificates: $(jq -Rs . fake-ca.crt)"
@@ -301,13 +296,15 @@ pages:
     make deploy: uninstall_chart
   after: kubectl delete -n candor-system -f "$ROOT/dist/release-files/admission.yaml"
 
-- files: docs/operations/upgrade-notes.md
-
 - files: docs/operations/migrate.md
   before:
     helm get values: |
       kubectl delete $MANAGER --cascade=foreground
       helm install candor charts/candor -n candor-system --take-ownership --force-conflicts
+    kubectl scale: |
+      kubectl create deployment old -n NAMESPACE --image=old --replicas=0
+      kubectl label deployment old -n NAMESPACE app.kubernetes.io/name=fleet-management-operator app.kubernetes.io/instance=RELEASE
+    kubectl get fmp: kubectl delete deployment old -n NAMESPACE; wait_for_rollout
   replace:
     NAMESPACE: candor-system
     RELEASE: candor
