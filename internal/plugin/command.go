@@ -63,9 +63,10 @@ You can put the namespace first, as in team-a/deployment/web.
 
 Commands that have the --owner flag also accept several namespaces, as in
 --namespace=shop,billing. To select several owners, or Findings without an
-owner, use -l with the label candor.dev/owner. To find the owner of a container
-that has no Finding, the plugin reads the OperatingPolicy and the namespace. If
-you cannot read both, that container appears under every owner.
+owner, use -l with the label candor.dev/owner, except with cve and coverage. To
+find the owner of a container that has no Finding, the plugin reads the
+OperatingPolicy and the namespace. If you cannot read both, that container
+appears under every owner.
 
 On a terminal, tables wrap and omit columns to fit. In a pipe or with -o wide,
 each row is one complete line.`,

@@ -84,7 +84,7 @@ func printPlan(w io.Writer, plan triage.FindingPlan) error {
 			text += " Pull request: " + u.PullRequest
 		}
 		if u.PullRequestMessage != "" {
-			text += " No pull request is open. " + u.PullRequestMessage
+			text += " " + u.PullRequestMessage
 		}
 		fmt.Fprintln(w, findings.Clean(text, len(text)))
 		if u.Proposal != nil && u.Proposal.Chart != nil {

@@ -23,7 +23,7 @@ type Update struct {
 	Proposal    *candorv1alpha1.Candidate `json:"proposal,omitempty"`
 	PullRequest string                    `json:"pullRequest,omitempty"`
 	Origin      *candorv1alpha1.Origin    `json:"origin,omitempty"`
-	// PullRequestMessage describes why a proposal has no open pull request, if its policy enables pull requests.
+	// PullRequestMessage is the message of the PullRequest condition, if there is a proposal but no pull request to link to.
 	PullRequestMessage string `json:"pullRequestMessage,omitempty"`
 }
 

@@ -184,8 +184,8 @@ type Tracking struct {
 	// +kubebuilder:validation:MaxLength=32768
 	InstalledPackages string `json:"installedPackages,omitempty"`
 
-	// inheritedFrom is the name of a Finding for the same image repository. It is set if all entries were already known from such Findings when
-	// this Finding was created.
+	// inheritedFrom is the name of a Finding for the same image repository. It is set if all entries were already known from such Findings
+	// when this Finding was created.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	InheritedFrom string `json:"inheritedFrom,omitempty"`
@@ -374,8 +374,8 @@ type FindingStatus struct {
 	// +optional
 	DueTime metav1.Time `json:"dueTime,omitzero"`
 
-	// exploitedDate is the most recent dateAdded in spec.evidence.exploited. Candor sends a notification when this field changes to a later
-	// date.
+	// exploitedDate is the most recent dateAdded in spec.evidence.exploited. A later date causes an Exploited event. Slack and Teams are
+	// notified of each newly exploited vulnerability instead.
 	// +optional
 	// +kubebuilder:validation:MaxLength=10
 	ExploitedDate string `json:"exploitedDate,omitempty"`

@@ -17,23 +17,37 @@ func AddAdvice(messages []Message, updates []candorv1alpha1.ImageUpdate, list []
 	if !slices.ContainsFunc(messages, func(m Message) bool { return len(m.News) > 0 }) {
 		return
 	}
-	byName := map[types.NamespacedName]string{}
+	byFinding := map[types.NamespacedName]*candorv1alpha1.ImageUpdate{}
 	for i := range updates {
 		u := &updates[i]
-		if u.Status.Proposal != nil || u.Status.Advice == nil || u.Status.Advice.Action == candorv1alpha1.AdviceAwaitFix {
-			continue
-		}
-		for _, container := range u.Spec.Containers {
-			byName[types.NamespacedName{Namespace: u.Namespace, Name: container.Finding}] = u.Status.Advice.Message
+		for _, container := range advisedContainers(u) {
+			byFinding[types.NamespacedName{Namespace: u.Namespace, Name: container.Finding}] = u
 		}
 	}
-	byUID := map[types.UID]string{}
+	advice := map[types.UID]string{}
 	for _, f := range list {
-		if advice := byName[types.NamespacedName{Namespace: f.Namespace, Name: f.Name}]; advice != "" {
-			byUID[f.UID] = advice
+		u := byFinding[types.NamespacedName{Namespace: f.Namespace, Name: f.Name}]
+		// Right after a rollout, the previous image's ImageUpdate still lists the Finding.
+		if u != nil && f.Spec.Evidence != nil && f.Spec.Evidence.Artifact.Digest == u.Spec.Image.Digest {
+			advice[f.UID] = u.Status.Advice.Message
 		}
 	}
 	for i := range messages {
-		messages[i].Advice = byUID
+		messages[i].Advice = advice
+	}
+}
+
+// advisedContainers returns the containers whose news should have u's advice.
+func advisedContainers(u *candorv1alpha1.ImageUpdate) []candorv1alpha1.AffectedContainer {
+	if u.Status.Proposal != nil || u.Status.Advice == nil {
+		return nil
+	}
+	switch u.Status.Advice.Action {
+	case candorv1alpha1.AdviceAwaitFix:
+		return nil
+	case candorv1alpha1.AdviceRebuild, candorv1alpha1.AdviceChangeRelease:
+		return u.Spec.Containers
+	default: // the advice names the resource that controls the first workload
+		return u.Spec.Containers[:min(len(u.Spec.Containers), 1)]
 	}
 }

@@ -28,13 +28,19 @@ func TestNewsHasTheAdviceForImagesWithoutAProposal(t *testing.T) {
 		"a running scan":    {entries: []string{"CVE-1 HIGH"}, change: func(u *candorv1alpha1.ImageUpdate) { u.Status.Advice = nil }},
 		"outdated advice":   {entries: []string{"CVE-1 HIGH"}, change: func(u *candorv1alpha1.ImageUpdate) { u.Status.Advice.Action = "AwaitFix" }},
 		"another namespace": {entries: []string{"CVE-1 HIGH"}, change: func(u *candorv1alpha1.ImageUpdate) { u.Namespace = "other" }},
-		"another workload":  {entries: []string{"CVE-1 HIGH"}, change: func(u *candorv1alpha1.ImageUpdate) { u.Spec.Containers[0].Finding = "web" }},
+		"an earlier image":  {entries: []string{"CVE-1 HIGH"}, change: func(u *candorv1alpha1.ImageUpdate) { u.Spec.Image.Digest = "sha256:old" }},
+		"its own resource":  {entries: []string{"CVE-1 HIGH"}, change: func(u *candorv1alpha1.ImageUpdate) { u.Status.Advice.Action = "ChangeResource" }, want: 1},
+		"another workload's resource": {entries: []string{"CVE-1 HIGH"}, change: func(u *candorv1alpha1.ImageUpdate) {
+			u.Status.Advice.Action = "ChangeResource"
+			u.Spec.Containers = []candorv1alpha1.AffectedContainer{{Finding: "web"}, {Finding: "api"}}
+		}},
+		"another workload": {entries: []string{"CVE-1 HIGH"}, change: func(u *candorv1alpha1.ImageUpdate) { u.Spec.Containers[0].Finding = "web" }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newChannel(t, []string{backlog})
 			f := s.scan("api", append(test.entries, backlog)...)
 			var u candorv1alpha1.ImageUpdate
-			u.Namespace = f.Namespace
+			u.Namespace, u.Spec.Image = f.Namespace, f.Spec.Evidence.Artifact
 			u.Spec.Containers = []candorv1alpha1.AffectedContainer{{Finding: f.Name}}
 			u.Status.Advice = &candorv1alpha1.Advice{Action: candorv1alpha1.AdviceRebuild, Message: advice}
 			if test.change != nil {

@@ -36,5 +36,5 @@
 //     removes the states of sinks that no longer select the owner.
 //   - status.sinks[].suppressedEventsStartTime keeps an upgrade from announcing existing Suppressions.
 //   - An event's idempotency key is a hash of the Finding's UID, its state and the sink, so a resent notification has the same key.
-//   - Alerts have no label for their content, because each change would leave a firing alert behind.
+//   - The alerts for open Findings have no label for their content, because each change would leave a firing alert behind.
 package notify
