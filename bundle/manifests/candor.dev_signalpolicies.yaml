@@ -247,8 +247,8 @@ spec:
                   registrySecretRef:
                     description: |-
                       registrySecretRef refers to a Secret of type kubernetes.io/dockerconfigjson or kubernetes.io/dockercfg that Candor uses to list
-                      tags. A Role in the namespace must allow Candor to get the Secret. If this field is unset, or the Secret has no credentials for a registry,
-                      Candor uses those pull Secrets of the workload that it is allowed to get.
+                      tags. A Role in the namespace must allow Candor to get the Secret. If this field is unset, or the Secret has no credentials for a
+                      registry, Candor uses those pull Secrets of the workload that it is allowed to get.
                     properties:
                       name:
                         description: name is the name of the Secret.

@@ -34,8 +34,8 @@ func (o *FixesOptions) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.RegistryMirrors, "registry-mirrors", "",
 		"Comma-separated list of registries and the mirrors in which Candor lists their tags, such as docker.io=mirror.example.com/hub.")
 	fs.StringVar(&o.RegistryCloudIdentity, "registry-cloud-identity", "",
-		"Comma-separated list of repositories in ECR, GAR or ACR whose tags Candor lists with the manager's cloud identity, for any namespace. "+
-			"An entry such as example.azurecr.io/shop includes the repositories below it.")
+		"Comma-separated list of repositories in ECR, GAR or ACR that Candor accesses with the manager's cloud identity. "+
+			"An item such as example.azurecr.io/shop includes the repositories below it. Every namespace with fixes can learn their tags.")
 }
 
 // outbound uses the guard for tenants, because they choose the images of their workloads. Registries redirect to blob storage.

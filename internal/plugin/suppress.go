@@ -55,8 +55,8 @@ workload.
 
 Without --id, the Suppression covers a whole Finding until its content changes,
 for example when a new vulnerability is found. If that hides an exploited
-vulnerability, the command prints a warning, and requires confirmation on a
-terminal.`,
+vulnerability, the command prints a warning. On a terminal, it also waits for
+your confirmation. In a script, it continues.`,
 		Example: "  kubectl candor suppress deployment/web -n team-a --id=CVE-2024-3094 --until=2027-03-31 --reason='Not reachable'\n" +
 			"  kubectl candor suppress web-nginx-trivy-fa8dd5a24c3a -n team-a --reason='False positive' --until=90d --dry-run=client -o yaml",
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -130,7 +130,7 @@ type Evidence struct {
 	Digest string `json:"digest"`
 
 	// canonicalDigest is the digest of the entries in their canonical spelling. It lets the fingerprint stay the same when a scanner
-	// respells check IDs or reorders fixed versions. This field is unset if it is equal to digest.
+	// changes the spelling of a check's ID, such as KSV001 to KSV-0001, or reorders fixed versions. Unset if equal to digest.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	CanonicalDigest string `json:"canonicalDigest,omitempty"`

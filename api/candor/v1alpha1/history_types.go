@@ -118,7 +118,7 @@ type EntryDates struct {
 	// +optional
 	ClosedTime metav1.Time `json:"closedTime,omitzero"`
 
-	// dueTime is the deadline that the entry had when it was closed. This field is unset for open entries, and if no deadline applied.
+	// dueTime is the deadline that the entry had when it was closed. This field is set only for closed entries that had a deadline.
 	// +optional
 	DueTime metav1.Time `json:"dueTime,omitzero"`
 

@@ -30,7 +30,7 @@ type ConfigMapKeyReference struct {
 
 // ImageMirror maps the names of copied images to the names that a VEX document uses.
 type ImageMirror struct {
-	// prefix is a registry, a path or a repository that contains copies, such as registry.example.com/hub.
+	// prefix is the registry, path or repository with which the names of the mirrored images start, such as registry.example.com/hub.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512

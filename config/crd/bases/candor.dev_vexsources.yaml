@@ -124,8 +124,8 @@ spec:
                       pattern: ^[A-Za-z0-9][-\w.]*(:[0-9]+)?(/[-\w.]+)*$
                       type: string
                     prefix:
-                      description: prefix is a registry, a path or a repository that
-                        contains copies, such as registry.example.com/hub.
+                      description: prefix is the registry, path or repository with
+                        which the names of the mirrored images start, such as registry.example.com/hub.
                       maxLength: 512
                       minLength: 1
                       pattern: ^[A-Za-z0-9][-\w.]*(:[0-9]+)?(/[-\w.]+)*$

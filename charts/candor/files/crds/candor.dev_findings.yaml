@@ -177,7 +177,7 @@ spec:
                   canonicalDigest:
                     description: |-
                       canonicalDigest is the digest of the entries in their canonical spelling. It lets the fingerprint stay the same when a scanner
-                      respells check IDs or reorders fixed versions. This field is unset if it is equal to digest.
+                      changes the spelling of a check's ID, such as KSV001 to KSV-0001, or reorders fixed versions. Unset if equal to digest.
                     maxLength: 64
                     type: string
                   digest:
@@ -491,8 +491,8 @@ spec:
                           type: string
                         dueTime:
                           description: dueTime is the deadline that the entry had
-                            when it was closed. This field is unset for open entries,
-                            and if no deadline applied.
+                            when it was closed. This field is set only for closed
+                            entries that had a deadline.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
@@ -719,8 +719,8 @@ spec:
                           type: string
                         dueTime:
                           description: dueTime is the deadline that the entry had
-                            when it was closed. This field is unset for open entries,
-                            and if no deadline applied.
+                            when it was closed. This field is set only for closed
+                            entries that had a deadline.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
@@ -1090,8 +1090,8 @@ spec:
                     x-kubernetes-list-type: atomic
                   inheritedFrom:
                     description: |-
-                      inheritedFrom is the name of a Finding for the same image repository. It is set if all entries were already known from such Findings when
-                      this Finding was created.
+                      inheritedFrom is the name of a Finding for the same image repository. It is set if all entries were already known from such Findings
+                      when this Finding was created.
                     maxLength: 253
                     type: string
                   installedPackages:
@@ -1446,8 +1446,8 @@ spec:
                 type: object
               exploitedDate:
                 description: |-
-                  exploitedDate is the most recent dateAdded in spec.evidence.exploited. Candor sends a notification when this field changes to a later
-                  date.
+                  exploitedDate is the most recent dateAdded in spec.evidence.exploited. A later date causes an Exploited event. Slack and Teams are
+                  notified of each newly exploited vulnerability instead.
                 maxLength: 10
                 type: string
               fingerprint:
