@@ -62,11 +62,16 @@ var _ = Describe("Advice", func() {
 		image := t.push("1.0.0", "CVE-2099-1")
 		t.run(ctx, "web", image)
 		await(10*time.Second, t.messages).Should(HaveLen(1), "the summary")
-		t.waitFor(ctx, image, candorv1alpha1.ReasonNoCandidates, 0)
+		setGroupingDelay := func(ctx SpecContext, delay time.Duration) {
+			options.Notify.GroupingDelay = delay
+			restart(ctx, nil)
+		}
+		DeferCleanup(setGroupingDelay, options.Notify.GroupingDelay)
+		setGroupingDelay(ctx, time.Hour) // the message must not be due before the advice exists
 		other := t.push("2.0.0", "CVE-2099-2")
 		t.run(ctx, "api", other)
 		t.waitFor(ctx, other, candorv1alpha1.ReasonNoCandidates, 0)
-		await(10*time.Second, t.messages).Should(ContainElement(MatchRegexp("CVE-2099-2.*Next step for `web:2.0.0`: `Rebuild the image .*openssl")))
+		await(10*time.Minute, t.messages).Should(ContainElement(MatchRegexp("CVE-2099-2.*Next step for `web:2.0.0`: `Rebuild the image .*openssl")))
 	})
 
 	It("names an operator's resource in the notification, until the policy ignores the image", func(ctx SpecContext) {
