@@ -1363,7 +1363,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:Patch
         - urn:alm:descriptor:com.tectonic.ui:select:Minor
       - description: |-
-          ignoreSuppressions, if true, makes Candor ignore namespaced Suppressions for the Findings that this policy selects.
+          ignoreSuppressions makes Candor ignore namespaced Suppressions for the Findings that this policy selects.
           The setting also affects other policies that select these Findings. ClusterSuppressions and VEXSources still apply.
         displayName: Ignore namespaced Suppressions
         path: ignoreSuppressions

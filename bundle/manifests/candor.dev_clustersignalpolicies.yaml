@@ -364,7 +364,7 @@ spec:
                     r.matches('^(https://)?(github[.]com|gitlab[.]com|codeberg[.]org)/'))
               ignoreSuppressions:
                 description: |-
-                  ignoreSuppressions, if true, makes Candor ignore namespaced Suppressions for the Findings that this policy selects.
+                  ignoreSuppressions makes Candor ignore namespaced Suppressions for the Findings that this policy selects.
                   The setting also affects other policies that select these Findings. ClusterSuppressions and VEXSources still apply.
                 type: boolean
               ignoreUnfixed:

@@ -61,7 +61,7 @@ type ClusterSignalPolicySpec struct {
 	// +optional
 	IgnoreUnfixed bool `json:"ignoreUnfixed,omitempty"`
 
-	// ignoreSuppressions, if true, makes Candor ignore namespaced Suppressions for the Findings that this policy selects.
+	// ignoreSuppressions makes Candor ignore namespaced Suppressions for the Findings that this policy selects.
 	// The setting also affects other policies that select these Findings. ClusterSuppressions and VEXSources still apply.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Ignore namespaced Suppressions",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:booleanSwitch"}
 	// +optional
