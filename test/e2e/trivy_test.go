@@ -92,6 +92,8 @@ var _ = Describe("Candor with Trivy Operator", Ordered, Label("trivy"), func() {
 	})
 
 	It("resolves Findings when the checks pass", func(ctx SpecContext) {
+		// The Pods never start, so a rolling update would keep the old revisions, and with them their failed checks.
+		kubectl(ctx, "-n", namespace, "patch", "deployment", "web", "-p", `{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}`)
 		kubectl(ctx, "-n", namespace, "patch", "deployment", "web", "--type=strategic", "-p", `{"spec":{"template":{"spec":{
 			"securityContext":{"runAsNonRoot":true,"runAsUser":65532,"runAsGroup":65532,"seccompProfile":{"type":"RuntimeDefault"}},
 			"containers":[{"name":"app","securityContext":{"readOnlyRootFilesystem":true,"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]}}}]}}}}`)
