@@ -207,7 +207,7 @@ pages:
 - files: docs/guides/findings/pull-requests.md
   before:
     kubectl create secret: echo token > token.txt
-  after: kubectl delete secret candor-git -n candor-system
+  after: kubectl delete clustersignalpolicy/pull-requests; kubectl delete secret candor-git -n candor-system
 
 - files: docs/operations/security.md
 
