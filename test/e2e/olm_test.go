@@ -295,8 +295,9 @@ func subscribe(ctx context.Context, version string) {
 	serveCatalog(ctx, version)
 	cleanup(func(ctx SpecContext) { // in case a spec fails before the uninstall steps run
 		kubectl(ctx, "-n", system, "delete", "subscription.operators.coreos.com,clusterserviceversion", "--all", "--timeout=2m")
-		kubectl(ctx, "delete", "clusterrole", "-l", "olm.managed=true,app.kubernetes.io/name=candor")
 		kubectl(ctx, "delete", "namespace", system, "--ignore-not-found", "--timeout=3m")
+		// OLM can repeat a recent InstallPlan and create the roles again, until the plan is deleted with its namespace.
+		kubectl(ctx, "delete", "clusterrole", "-l", "olm.managed=true,app.kubernetes.io/name=candor")
 	})
 	catalog := strings.NewReplacer("source: candor", "source: candor-e2e", "openshift-marketplace", "olm")
 	runShell(ctx, catalog.Replace(documentedScripts("olm", "Install")[0]))
