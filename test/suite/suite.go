@@ -47,17 +47,24 @@ func Run(t *testing.T, description string) {
 type Cluster struct {
 	*kube.Cluster
 
-	forbidden *kube.ForbiddenLog
 	// activity covers the Cluster's clients and all Managers.
 	activity *kube.Activity
+}
+
+// forbiddenLog is set up when the package is loaded. If a unit test logs after 30 seconds without a logger, controller-runtime discards all
+// logs of the process, and the specs that read them would see nothing.
+var forbiddenLog = captureLogs()
+
+func captureLogs() *kube.ForbiddenLog {
+	logger, forbidden := kube.WatchForbidden(GinkgoLogr)
+	log.SetLogger(logger)
+	klog.SetLogger(logger)
+	return forbidden
 }
 
 // Start starts a control plane and installs the CRDs and the manager's RBAC resources. The control plane is stopped when the suite ends.
 func Start(ctx context.Context) *Cluster {
 	GinkgoHelper()
-	logger, forbidden := kube.WatchForbidden(GinkgoLogr)
-	log.SetLogger(logger)
-	klog.SetLogger(logger)
 	dropUnusedMetrics()
 	started, err := kube.Start(kube.Options{Scheme: app.NewScheme()})
 	Expect(err).NotTo(HaveOccurred())
@@ -67,7 +74,7 @@ func Start(ctx context.Context) *Cluster {
 	started.Config.Wrap(activity.Wrap)
 	started.Client, err = client.New(started.Config, client.Options{Scheme: started.Client.Scheme()})
 	Expect(err).NotTo(HaveOccurred())
-	return &Cluster{Cluster: started, forbidden: forbidden, activity: activity}
+	return &Cluster{Cluster: started, activity: activity}
 }
 
 // dropUnusedMetrics unregisters the controller-runtime metrics that specs do not read. Specs poll the registry every few milliseconds, so
@@ -87,6 +94,6 @@ func dropUnusedMetrics() {
 // Forbidden starts tracking log lines that contain "forbidden". These lines indicate that the manager lacks a permission. Call the returned
 // function to get the lines logged since tracking started.
 func (c *Cluster) Forbidden() func() []string {
-	before := len(c.forbidden.Lines())
-	return func() []string { return c.forbidden.Lines()[before:] }
+	before := len(forbiddenLog.Lines())
+	return func() []string { return forbiddenLog.Lines()[before:] }
 }
