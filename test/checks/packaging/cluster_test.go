@@ -16,6 +16,7 @@ import (
 	"helm.sh/helm/v4/pkg/cli"
 	kubeclient "helm.sh/helm/v4/pkg/kube"
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/kubernetes/scheme"
@@ -26,7 +27,7 @@ import (
 	"github.com/candor-dev/candor/test/kube"
 )
 
-// This test follows the tutorial, except that it creates the report itself because Trivy Operator is not installed. "make e2e" runs the
+// This test follows the tutorial without Flux and Trivy Operator, so it creates the Deployment and the report itself. "make e2e" runs the
 // test against the cluster in KUBECONFIG, using the image in E2E_IMG.
 func TestTutorialCreatesAFindingOnARealCluster(t *testing.T) {
 	image := os.Getenv("E2E_IMG")
@@ -63,27 +64,27 @@ func TestTutorialCreatesAFindingOnARealCluster(t *testing.T) {
 	g.Expect((&kube.Cluster{Client: api}).InstallTrivyCRDs(t.Context(), "vulnerabilityreports")).To(Succeed())
 	tutorial := regexp.MustCompile(`(?s)<<'END'\n(.*?)\nEND\n`).FindStringSubmatch(readFile(t, root, "docs/get-started/findings.md"))
 	g.Expect(tutorial).To(HaveLen(2))
-	for _, manifest := range strings.Split(tutorial[1], "\n---\n") {
-		object := &unstructured.Unstructured{Object: parseValues(t, manifest)}
-		g.Expect(api.Create(t.Context(), object)).To(Succeed(), manifest)
-		t.Cleanup(func() {
-			g.Expect(client.IgnoreNotFound(api.Delete(context.Background(), object))).To(Succeed(), manifest)
-		})
+	policy := &unstructured.Unstructured{Object: parseValues(t, tutorial[1])}
+	team := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "team-"}}
+	for _, object := range []client.Object{policy, team} {
+		g.Expect(api.Create(t.Context(), object)).To(Succeed())
+		t.Cleanup(func() { g.Expect(api.Delete(context.Background(), object)).To(Succeed()) })
 	}
+	g.Expect(api.Create(t.Context(), builder.Deployment(team.Name, "web"))).To(Succeed())
 
 	var replicaSets appsv1.ReplicaSetList
 	g.Eventually(func() ([]appsv1.ReplicaSet, error) {
-		err := api.List(t.Context(), &replicaSets, client.InNamespace("team-a"))
+		err := api.List(t.Context(), &replicaSets, client.InNamespace(team.Name))
 		return replicaSets.Items, err
 	}).WithTimeout(time.Minute).Should(HaveLen(1))
 	vulnerabilities := []any{builder.Vulnerability("CVE-2024-5535", "openssl", "CRITICAL")}
 	replicaSet := &replicaSets.Items[0]
-	report := builder.VulnerabilityReport("team-a", "ReplicaSet", replicaSet.Name, "nginx", vulnerabilities)
+	report := builder.VulnerabilityReport(team.Name, "ReplicaSet", replicaSet.Name, "nginx", vulnerabilities)
 	report.SetOwnerReferences([]metav1.OwnerReference{*metav1.NewControllerRef(replicaSet, appsv1.SchemeGroupVersion.WithKind("ReplicaSet"))})
 	g.Expect(api.Create(t.Context(), report)).To(Succeed())
 	g.Eventually(func() ([]candorv1alpha1.Finding, error) {
 		var findings candorv1alpha1.FindingList
-		err := api.List(t.Context(), &findings, client.InNamespace("team-a"))
+		err := api.List(t.Context(), &findings, client.InNamespace(team.Name))
 		return findings.Items, err
 	}).WithTimeout(time.Minute).Should(ConsistOf(HaveField("Status.VerificationOutcome", candorv1alpha1.OutcomeStillPresent)))
 }
