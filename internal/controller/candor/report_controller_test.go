@@ -6,6 +6,9 @@ package candor_test
 import (
 	"context"
 	"math/rand/v2"
+	"net/http"
+	"strings"
+	"sync/atomic"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -13,8 +16,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/app"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/suite"
 )
 
 func newVulnerabilities(severity string, ids ...string) []any {
@@ -163,6 +168,28 @@ var _ = Describe("Report controller", func() {
 		policy(func(*candorv1alpha1.SignalPolicySpec) {})
 		Eventually(outcome(t.finding(ctx, "web"))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 		Expect(t.finding(ctx, "web")().Status.TimesRecurred).To(BeZero())
+	})
+
+	It("closes a Finding whose policy is deleted while the reports are being listed", func(ctx SpecContext) {
+		t := newTeam(ctx)
+		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
+		Eventually(outcome(t.finding(ctx, "web"))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
+		var isListing atomic.Bool
+		manager.Stop()
+		manager = cluster.StartManager(ctx, options, app.Dependencies{Clock: clock}, func(next http.RoundTripper) http.RoundTripper {
+			return suite.RoundTrip(func(r *http.Request) (*http.Response, error) {
+				if strings.HasSuffix(r.URL.Path, "/vulnerabilityreports") {
+					isListing.Store(true)
+					<-r.Context().Done()
+				}
+				return next.RoundTrip(r)
+			})
+		})
+		DeferCleanup(restartManager)
+		Eventually(isListing.Load).Should(BeTrue())
+
+		t.delete(ctx, builder.Policy(t.name, "default", nil))
+		Eventually(outcome(t.finding(ctx, "web"))).Should(Equal(candorv1alpha1.OutcomeOutOfPolicy))
 	})
 
 	DescribeTable("reverts changes by other clients",

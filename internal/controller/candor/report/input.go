@@ -17,7 +17,6 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/decide"
 	"github.com/candor-dev/candor/internal/findings/policy"
@@ -30,13 +29,27 @@ func (r *Reconciler) waitForReports(ctx context.Context, id findings.Identity) (
 		return 0, false, nil
 	}
 	reportType, isKnown := r.Cluster.ReportTypes.ByProvider(id.Provider)
-	state, _ := r.Cluster.State(id.Provider)
-	isBeingListed := reportType.Fetch == nil && state.Phase == crdgate.Starting && state.Err == nil
-	if !isKnown || isBeingListed {
+	if !isKnown || r.needsUnlistedReports(ctx, reportType, id) {
 		return 0, true, nil
 	}
 	delay, err = r.waitForScan(ctx, reportType, id)
 	return delay, delay > 0, err
+}
+
+// needsUnlistedReports reports whether a policy selects id, and id's reports have not been listed yet. This is true for every Finding at
+// startup, so it reads only the policies. If they cannot be read, readInput returns the error.
+func (r *Reconciler) needsUnlistedReports(ctx context.Context, reportType findings.ReportType, id findings.Identity) bool {
+	if !r.Cluster.IsStarting(id.Provider) {
+		return false
+	}
+	policies, err := cache.ListPolicies(ctx, r.Client, id)
+	_, isSelected := policy.FilterFor(policies, id.Provider)
+	return err == nil && isSelected && !r.isInWrongNamespace(reportType, id)
+}
+
+// isInWrongNamespace reports whether id is about a cluster-scoped resource, but is not in the namespace for such Findings.
+func (r *Reconciler) isInWrongNamespace(reportType findings.ReportType, id findings.Identity) bool {
+	return reportType.IsClusterScoped() && id.Namespace != r.Cluster.ClusterNamespace
 }
 
 // readInput reads the caches. The boolean is false if the reports or the exploit data are still being loaded. A watch then enqueues id
@@ -60,7 +73,7 @@ func (r *Reconciler) readInput(ctx context.Context, id findings.Identity, curren
 	}
 	in.Filter, in.IsGoverned = policy.FilterFor(in.Policies, id.Provider)
 	in.Filter.IgnoreUnfixed = in.Filter.IgnoreUnfixed && in.Type.Class == findings.ClassVulnerability
-	if in.Type.IsClusterScoped() && id.Namespace != r.Cluster.ClusterNamespace {
+	if r.isInWrongNamespace(in.Type, id) {
 		in.IsGoverned = false
 	}
 	if !in.IsGoverned {
