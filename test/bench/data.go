@@ -56,24 +56,29 @@ func (b *bench) report(i int, additional ...any) *unstructured.Unstructured {
 	}
 	if b.size.data == uniform {
 		entries := append(uniformEntries(i, b.size.entries), additional...)
-		return builder.VulnerabilityReport(b.namespace(i), "ReplicaSet", workload(i)+"-1", "nginx", entries)
+		return builder.VulnerabilityReport(b.namespace(i), "ReplicaSet", workload(i)+"-1", "nginx", entries, withImage(i))
 	}
 	image := i / workloadsPerImage
 	entries := imageEntries(image)
 	if !b.size.isCritical(i) {
 		entries = slices.DeleteFunc(entries, func(e any) bool { return e.(map[string]any)["severity"] == "CRITICAL" })
 	}
-	report := builder.VulnerabilityReport(b.namespace(i), "ReplicaSet", workload(i)+"-1", "nginx", append(entries, additional...))
-	repository, digest := imageOf(i)
-	report.Object["report"].(map[string]any)["artifact"] = map[string]any{"repository": repository, "tag": "1.27", "digest": digest}
+	report := builder.VulnerabilityReport(b.namespace(i), "ReplicaSet", workload(i)+"-1", "nginx", append(entries, additional...), withImage(image))
 	if b.size.hasCoverage { // an old report covers nothing
 		builder.UpdatedAt(time.Now())(report)
 	}
 	return report
 }
 
-func imageOf(workload int) (repository, digest string) {
-	repository = fmt.Sprintf("shop/service-%04d", workload/workloadsPerImage)
+func withImage(image int) func(*unstructured.Unstructured) {
+	return func(report *unstructured.Unstructured) {
+		repository, digest := nameImage(image)
+		report.Object["report"].(map[string]any)["artifact"] = map[string]any{"repository": repository, "tag": "1.27", "digest": digest}
+	}
+}
+
+func nameImage(image int) (repository, digest string) {
+	repository = fmt.Sprintf("shop/service-%04d", image)
 	return repository, fmt.Sprintf("sha256:%x", sha256.Sum256([]byte(repository)))
 }
 
@@ -110,7 +115,7 @@ func (b *bench) dependents(i int, owner *appsv1.Deployment) []client.Object {
 // runningPod returns the Pod of the workload with index i. The API server drops its status, unless it is written to etcd.
 func runningPod(i int, replicaSet client.Object) *corev1.Pod {
 	pod := builder.Pod(replicaSet.GetNamespace(), replicaSet.GetName()+"-x7k2p", replicaSet, "ReplicaSet")
-	repository, digest := imageOf(i)
+	repository, digest := nameImage(i / workloadsPerImage)
 	pod.Labels, pod.Spec.Containers[0].Image = map[string]string{"app": workload(i)}, repository+":1.27"
 	pod.Status = corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{{
 		Name: "nginx", Image: repository + ":1.27", ImageID: repository + "@" + digest, Ready: true,
