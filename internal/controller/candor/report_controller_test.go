@@ -5,6 +5,7 @@ package candor_test
 
 import (
 	"context"
+	"errors"
 	"math/rand/v2"
 	"net/http"
 	"strings"
@@ -28,6 +29,22 @@ func newVulnerabilities(severity string, ids ...string) []any {
 		entries[i] = builder.Vulnerability(id, "openssl", severity)
 	}
 	return entries
+}
+
+// startManagerWithoutReports starts a manager whose requests for VulnerabilityReports call onRequest and then fail. The usual manager
+// replaces it after the spec.
+func startManagerWithoutReports(ctx context.Context, onRequest func(*http.Request)) {
+	GinkgoHelper()
+	manager = cluster.StartManager(ctx, options, app.Dependencies{Clock: clock}, func(next http.RoundTripper) http.RoundTripper {
+		return suite.RoundTrip(func(r *http.Request) (*http.Response, error) {
+			if !strings.HasSuffix(r.URL.Path, "/vulnerabilityreports") {
+				return next.RoundTrip(r)
+			}
+			onRequest(r)
+			return nil, errors.New("the reports are unavailable")
+		})
+	})
+	DeferCleanup(restartManager)
 }
 
 var _ = Describe("Report controller", func() {
@@ -176,16 +193,10 @@ var _ = Describe("Report controller", func() {
 		Eventually(outcome(t.finding(ctx, "web"))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 		var isListing atomic.Bool
 		manager.Stop()
-		manager = cluster.StartManager(ctx, options, app.Dependencies{Clock: clock}, func(next http.RoundTripper) http.RoundTripper {
-			return suite.RoundTrip(func(r *http.Request) (*http.Response, error) {
-				if strings.HasSuffix(r.URL.Path, "/vulnerabilityreports") {
-					isListing.Store(true)
-					<-r.Context().Done()
-				}
-				return next.RoundTrip(r)
-			})
+		startManagerWithoutReports(ctx, func(r *http.Request) {
+			isListing.Store(true)
+			<-r.Context().Done()
 		})
-		DeferCleanup(restartManager)
 		Eventually(isListing.Load).Should(BeTrue())
 
 		t.delete(ctx, builder.Policy(t.name, "default", nil))

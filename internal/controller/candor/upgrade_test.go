@@ -7,6 +7,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"net/http"
 	"os"
 	"regexp"
 	"strings"
@@ -191,6 +192,21 @@ var _ = Describe("An upgrade", func() {
 			Eventually(func() []candorv1alpha1.Finding { return t.findings(ctx) }).Should(ContainElement(And(
 				HaveField("Name", identity(id).LegacyFindingName()), HaveField("Status.VerificationOutcome", candorv1alpha1.OutcomeResolved))))
 		}
+	})
+
+	It("migrates a Finding while its reports cannot be listed", func(ctx SpecContext) {
+		t := newTeam(ctx)
+		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
+		settle(ctx)
+		manager.Stop()
+		legacy := t.finding(ctx, "web")()
+		t.delete(ctx, legacy)
+		legacy.ObjectMeta = metav1.ObjectMeta{Namespace: t.name, Name: findings.IdentityOf(legacy).LegacyFindingName()}
+		legacy.Spec.Observed = "Present"
+		t.apply(ctx, legacy)
+
+		startManagerWithoutReports(ctx, func(*http.Request) {})
+		Eventually(condition(ctx, legacy, candorv1alpha1.ConditionVerified)).Should(Equal("True/StillPresent"))
 	})
 
 	It("ends a Finding with the legacy name if the same problem has a Finding with the current name", func(ctx SpecContext) {

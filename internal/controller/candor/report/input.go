@@ -36,10 +36,12 @@ func (r *Reconciler) waitForReports(ctx context.Context, id findings.Identity) (
 	return delay, delay > 0, err
 }
 
-// needsUnlistedReports reports whether a policy selects id, and id's reports have not been listed yet. This is true for every Finding at
+// needsUnlistedReports reports whether a policy selects id, and id's reports are about to be listed. This is true for every Finding at
 // startup, so it reads only the policies. If they cannot be read, readInput returns the error.
 func (r *Reconciler) needsUnlistedReports(ctx context.Context, reportType findings.ReportType, id findings.Identity) bool {
-	if !r.Cluster.IsStarting(id.Provider) {
+	state, _ := r.Cluster.State(id.Provider)
+	mayTakeLong := state.Err != nil || reportType.Fetch != nil // Findings must be migrated in the meantime
+	if mayTakeLong || !r.Cluster.IsStarting(id.Provider) {
 		return false
 	}
 	policies, err := cache.ListPolicies(ctx, r.Client, id)

@@ -157,11 +157,11 @@ func (r *Reconciler) recordDroppedReport(ctx context.Context, reportType finding
 	log.Info("Ignoring all or part of a report", "reason", drop.Reason, "detail", drop.Detail)
 }
 
-// watchProviders enqueues a provider's identities when the provider's reports have been listed or its CRD has been removed. In any other
-// state, Candor cannot determine which reports are missing.
+// watchProviders enqueues a provider's identities when its reports have been listed, its CRD has been removed, or it has failed. Each of these
+// ends the wait in waitForReports.
 func (r *Reconciler) watchProviders(ctx context.Context, _ identityQueue) error {
 	r.Cluster.AddStateHandler(func(provider string, state crdgate.State) {
-		if state.Phase == crdgate.Serving || state.Phase == crdgate.Absent {
+		if state.Phase == crdgate.Serving || state.Phase == crdgate.Absent || state.Err != nil {
 			r.enqueueProvider(ctx, provider)
 		}
 	})
