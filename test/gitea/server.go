@@ -13,6 +13,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"sync/atomic"
 	"syscall"
@@ -50,6 +51,9 @@ ENABLED = false
 LEVEL = Error
 `
 
+// tokenPattern finds the access token among the log lines, which Gitea can print before and after it.
+var tokenPattern = regexp.MustCompile(`\b[0-9a-f]{40}\b`)
+
 // Server is a running Gitea server.
 type Server struct {
 	// URL is the address for the client under test. It leads to a proxy that counts requests.
@@ -86,17 +90,19 @@ func Start(t testing.TB, address string) *Server {
 		killWithParent(command.SysProcAttr)
 		return command
 	}
+	var output []byte
 	for _, args := range []string{
 		"migrate",
 		"admin user create --username " + Owner + " --email shop@example.com --random-password --must-change-password=false",
 		"admin user generate-access-token --username " + Owner + " --scopes write:repository,write:issue,write:user --raw",
 	} {
-		output, err := newCommand(strings.Fields(args)...).CombinedOutput()
+		output, err = newCommand(strings.Fields(args)...).CombinedOutput()
 		if err != nil {
 			t.Fatalf("gitea %s: %v: %s", args, err, output)
 		}
-		s.Token = strings.TrimSpace(string(output))
-		s.Token = s.Token[strings.LastIndex(s.Token, "\n")+1:] // warnings come first
+	}
+	if s.Token = string(tokenPattern.Find(output)); s.Token == "" {
+		t.Fatalf("Gitea printed no token: %s", output)
 	}
 	s.run(t, newCommand("web"))
 
