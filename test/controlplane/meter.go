@@ -33,7 +33,7 @@ func isTerminal(file *os.File) bool {
 }
 
 func (m *meter) start() {
-	fmt.Fprintf(m.out, "▸ %s: building (first run only, about 5 minutes on two cores) …\n", m.title)
+	fmt.Fprintf(m.out, "▸ %s: building (first run only, can take minutes) …\n", m.title)
 	m.show("Go modules", 0)
 }
 
