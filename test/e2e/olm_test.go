@@ -296,7 +296,8 @@ func subscribe(ctx context.Context, version string) {
 	cleanup(func(ctx SpecContext) { // in case a spec fails before the uninstall steps run
 		kubectl(ctx, "-n", system, "delete", "subscription.operators.coreos.com,clusterserviceversion", "--all", "--timeout=2m")
 		kubectl(ctx, "delete", "namespace", system, "--ignore-not-found", "--timeout=3m")
-		// OLM can repeat a recent InstallPlan and create the roles again, until the plan is deleted with its namespace.
+		// OLM can run an InstallPlan several times. Deleting the plan does not stop a run in progress, which would create the roles again.
+		kubectl(ctx, "-n", "olm", "delete", "pod", "-l", "app=catalog-operator", "--timeout=2m")
 		kubectl(ctx, "delete", "clusterrole", "-l", "olm.managed=true,app.kubernetes.io/name=candor")
 	})
 	catalog := strings.NewReplacer("source: candor", "source: candor-e2e", "openshift-marketplace", "olm")
