@@ -57,22 +57,46 @@ func (b *bench) putInEtcd(ctx context.Context, object client.Object) error {
 		resource.Group = ""
 	}
 	key := path.Join("/registry", resource.Group, resource.Resource, object.GetNamespace(), object.GetName())
-	body, err := json.Marshal(map[string][]byte{"key": []byte(key), "value": value})
-	if err != nil {
-		return err
+	if _, err := b.callEtcd(ctx, "/v3/kv/put", map[string][]byte{"key": []byte(key), "value": value}); err != nil {
+		return fmt.Errorf("writing %s to etcd: %w", key, err)
 	}
-	request, err := http.NewRequestWithContext(ctx, http.MethodPost, b.cluster.EtcdURL()+"/v3/kv/put", bytes.NewReader(body))
+	return nil
+}
+
+// printEtcdSize prints the size that counts against etcd's quota. It includes old revisions and free pages.
+func (b *bench) printEtcdSize(ctx context.Context) error {
+	response, err := b.callEtcd(ctx, "/v3/maintenance/status", map[string][]byte{})
 	if err != nil {
-		return err
+		return fmt.Errorf("reading etcd's status: %w", err)
+	}
+	var status struct {
+		DBSize int64 `json:"dbSize,string"`
+	}
+	if err := json.Unmarshal(response, &status); err != nil {
+		return fmt.Errorf("decoding etcd's status: %w", err)
+	}
+	fmt.Printf("  etcd: %d MiB\n", status.DBSize>>20)
+	return nil
+}
+
+// callEtcd sends a request to etcd's JSON gateway and returns the response's body.
+func (b *bench) callEtcd(ctx context.Context, route string, fields map[string][]byte) ([]byte, error) {
+	body, err := json.Marshal(fields)
+	if err != nil {
+		return nil, err
+	}
+	request, err := http.NewRequestWithContext(ctx, http.MethodPost, b.cluster.EtcdURL()+route, bytes.NewReader(body))
+	if err != nil {
+		return nil, err
 	}
 	response, err := etcdClient.Do(request)
 	if err != nil {
-		return fmt.Errorf("writing %s to etcd: %w", key, err)
+		return nil, err
 	}
 	defer func() { _ = response.Body.Close() }()
 	message, err := io.ReadAll(response.Body)
 	if response.StatusCode != http.StatusOK {
-		return fmt.Errorf("writing %s to etcd: %s: %s", key, response.Status, message)
+		return nil, fmt.Errorf("%s: %s", response.Status, message)
 	}
-	return err
+	return message, err
 }

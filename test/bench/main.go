@@ -229,6 +229,9 @@ func (b *bench) runFindings(ctx context.Context) error {
 		if err := b.printHeap(ctx); err != nil {
 			return err
 		}
+		if err := b.printEtcdSize(ctx); err != nil {
+			return err
+		}
 	}
 	b.printSummary()
 	return b.manager.stop()
