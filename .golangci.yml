@@ -39,6 +39,7 @@ linters:
           - {pkg: github.com/candor-dev/candor/api, desc: the shared packages must not depend on the API types}
           - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/controller, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/cluster, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/webhook, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/findings, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/fixes, desc: lower layers must not import higher layers}
@@ -49,13 +50,14 @@ linters:
           deny:
           - {pkg: github.com/candor-dev/candor/internal/triage, desc: lower layers must not import higher layers}
         findings:
-          files: ["${base-path}/internal/{findings,fixes,triage}/**"]
+          files: ["${base-path}/internal/{findings,fixes,triage}/**", "${base-path}/cmd/candor-render/**"]
           deny:
           - {pkg: github.com/candor-dev/candor/internal/load, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/api/fleetmanagement, desc: the domains are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/fleet, desc: the domains are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/controller, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/cluster, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/webhook, desc: lower layers must not import higher layers}
           - {pkg: sigs.k8s.io/controller-runtime, desc: domain packages must not access the cluster}
         fleet:
@@ -67,8 +69,15 @@ linters:
           - {pkg: github.com/candor-dev/candor/internal/triage, desc: the domains are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/controller, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/cluster, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/webhook, desc: lower layers must not import higher layers}
           - {pkg: sigs.k8s.io/controller-runtime, desc: domain packages must not access the cluster}
+        cluster:
+          files: ["${base-path}/internal/cluster/**"]
+          deny:
+          - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/controller, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/webhook, desc: lower layers must not import higher layers}
         controllers:
           files: ["${base-path}/internal/controller/**", "!$test"]
           deny:
@@ -79,8 +88,9 @@ linters:
           deny:
           - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/controller, desc: controllers and webhooks must only share domain packages}
+          - {pkg: github.com/candor-dev/candor/internal/cluster, desc: controllers and webhooks must only share domain packages}
         shells-candor:
-          files: ["${base-path}/internal/{controller,webhook}/candor/**"]
+          files: ["${base-path}/internal/{controller,webhook}/candor/**", "${base-path}/internal/cluster/**"]
           deny:
           - {pkg: github.com/candor-dev/candor/api/fleetmanagement, desc: the API groups are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/fleet, desc: the API groups are independent of each other}
@@ -94,6 +104,7 @@ linters:
           - {pkg: github.com/candor-dev/candor/internal/fixes, desc: the API groups are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/triage, desc: the API groups are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/controller/candor, desc: the API groups are independent of each other}
+          - {pkg: github.com/candor-dev/candor/internal/cluster, desc: the API groups are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/webhook/candor, desc: the API groups are independent of each other}
         fleet-sdk:
           files: ["!${base-path}/internal/fleet/client/**", "!$test", "!${base-path}/test/**"]

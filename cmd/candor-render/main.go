@@ -13,12 +13,12 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/candor-dev/candor/cmd/candor-render/internal/engine"
 	"github.com/candor-dev/candor/internal/fixes/render"
-	"github.com/candor-dev/candor/internal/fixes/renderer"
 )
 
 func main() {
-	if err := renderer.Serve(os.Stdin, os.Stdout, confine); err != nil {
+	if err := engine.Serve(os.Stdin, os.Stdout, confine); err != nil {
 		fmt.Fprintln(os.Stderr, "candor-render is started by Candor's manager:", err)
 		os.Exit(1)
 	}

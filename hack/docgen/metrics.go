@@ -12,8 +12,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"github.com/candor-dev/candor/internal/cluster/metrics"
 	"github.com/candor-dev/candor/internal/controller/candor/exporter"
-	"github.com/candor-dev/candor/internal/controller/candor/metrics"
 	"github.com/candor-dev/candor/internal/controller/candor/pullrequest"
 	"github.com/candor-dev/candor/internal/controller/candor/update"
 	fleetcontroller "github.com/candor-dev/candor/internal/controller/fleetmanagement"

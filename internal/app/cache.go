@@ -21,8 +21,8 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	fleetcontroller "github.com/candor-dev/candor/internal/controller/fleetmanagement"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/reader"
@@ -69,7 +69,7 @@ var cachedMetadata = sets.New(
 func cacheOptions() ctrlcache.Options {
 	options := ctrlcache.Options{DefaultTransform: transformCached, ByObject: map[client.Object]ctrlcache.ByObject{}}
 	for _, kind := range reader.ObjectKinds {
-		options.ByObject[reports.ObjectType(kind)] = ctrlcache.ByObject{Transform: func(o any) (any, error) { return o, nil }} // already minimal
+		options.ByObject[reportstore.ObjectType(kind)] = ctrlcache.ByObject{Transform: func(o any) (any, error) { return o, nil }} // already minimal
 	}
 	options.ByObject[&candorv1alpha1.Explanation{}] = ctrlcache.ByObject{Transform: cache.TransformExplanation}
 	options.ByObject[&corev1.Namespace{}] = ctrlcache.ByObject{Transform: fleetcontroller.CompactNamespace}
@@ -102,7 +102,7 @@ func newCache(cfg *rest.Config, options ctrlcache.Options) (ctrlcache.Cache, err
 	}
 	objectInformers := map[schema.GroupVersionKind]func(time.Duration, toolscache.Indexers) toolscache.SharedIndexInformer{}
 	for _, kind := range reader.ObjectKinds {
-		newInformer, err := reports.NewObjectInformer(cfg, options.HTTPClient, kind)
+		newInformer, err := reportstore.NewObjectInformer(cfg, options.HTTPClient, kind)
 		if err != nil {
 			return nil, err
 		}

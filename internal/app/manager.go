@@ -22,7 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/metricsauth"
@@ -128,7 +128,7 @@ func (afterCacheSync) NeedLeaderElection() bool { return false }
 type Manager struct {
 	manager.Manager
 	// Providers gives access to the caches of reports, which are separate from the manager's cache.
-	Providers *reports.Providers
+	Providers *reportstore.Providers
 }
 
 // New returns a manager with the enabled controllers and webhooks.

@@ -18,8 +18,8 @@ import (
 	coordinationclient "k8s.io/client-go/kubernetes/typed/coordination/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/controller/candor/explain"
-	"github.com/candor-dev/candor/internal/controller/candor/model"
 	"github.com/candor-dev/candor/internal/controller/candor/status"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/findings/llm"
@@ -106,7 +106,7 @@ func (o *ModelOptions) outbound() outbound {
 	return outbound{prefix: "llm", profile: netguard.Administrator, allow: o.AllowCIDRs, deny: o.DenyCIDRs, bundle: o.CABundle}
 }
 
-func (o *ModelOptions) newModels(shared ...*egress.CAFile) (*model.Models, error) {
+func (o *ModelOptions) newModels(shared ...*egress.CAFile) (*llmsettings.Models, error) {
 	defaultModel, err := o.defaultModel()
 	if err != nil {
 		return nil, err
@@ -119,7 +119,7 @@ func (o *ModelOptions) newModels(shared ...*egress.CAFile) (*model.Models, error
 	if err != nil {
 		return nil, err
 	}
-	return &model.Models{
+	return &llmsettings.Models{
 		Default:  defaultModel,
 		APIKey:   o.readKey,
 		CheckURL: func(baseURL string) error { return checkBaseURL(guard, baseURL) },

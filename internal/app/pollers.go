@@ -15,8 +15,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider"
@@ -55,7 +55,7 @@ func (o *Options) validatePollers() error {
 	return errors.Join(errs...)
 }
 
-// connect implements reports.Poller.Connect.
+// connect implements reportstore.Poller.Connect.
 func (o *PollerOptions) connect(caFiles []*egress.CAFile) (findings.Connection, bool, error) {
 	files, err := os.ReadDir(o.CredentialsDir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -87,11 +87,13 @@ func (o *PollerOptions) connect(caFiles []*egress.CAFile) (findings.Connection, 
 func (b *builder) addPollers(r *report.Reconciler) error {
 	for _, reportType := range b.providers.ReportTypes.Polled() {
 		options := b.options.Pollers[reportType.Provider]
-		poller := &reports.Poller{
+		poller := &reportstore.Poller{
 			ReportType: reportType, Interval: options.Interval, Clock: b.deps.Clock, Pool: b.providers.Pool,
-			Connect:  func() (findings.Connection, bool, error) { return options.connect(b.caFiles) },
-			OnChange: func(ctx context.Context, change reports.ReportChange) { r.HandleReportChange(ctx, reportType, change) },
-			Log:      b.mgr.GetLogger().WithName("poller").WithValues("provider", reportType.Provider),
+			Connect: func() (findings.Connection, bool, error) { return options.connect(b.caFiles) },
+			OnChange: func(ctx context.Context, change reportstore.ReportChange) {
+				r.HandleReportChange(ctx, reportType, change)
+			},
+			Log: b.mgr.GetLogger().WithName("poller").WithValues("provider", reportType.Provider),
 		}
 		b.providers.Sources[reportType.Provider] = poller
 		if err := b.mgr.Add(poller); err != nil {

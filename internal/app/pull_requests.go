@@ -14,10 +14,10 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/client-go/discovery"
 
-	"github.com/candor-dev/candor/internal/controller/candor/gitaccess"
-	"github.com/candor-dev/candor/internal/controller/candor/origins"
+	"github.com/candor-dev/candor/internal/cluster/deployers"
+	"github.com/candor-dev/candor/internal/cluster/gitaccess"
+	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/controller/candor/pullrequest"
-	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/netguard"
@@ -36,7 +36,7 @@ type PullRequestOptions struct {
 func (o *PullRequestOptions) addFlags(fs *flag.FlagSet) {
 	fs.DurationVar(&o.PollInterval, "pull-request-poll-interval", 15*time.Minute,
 		"Interval between checks of each open pull request and its base branch. The minimum is 1s.")
-	fs.StringVar(&o.ArgoNamespaces, "argocd-namespaces", strings.Join(origins.DefaultArgoNamespaces, ","),
+	fs.StringVar(&o.ArgoNamespaces, "argocd-namespaces", strings.Join(deployers.DefaultArgoNamespaces, ","),
 		"Comma-separated list of the namespaces in which Candor looks for the Argo CD Application that deploys a workload.")
 	fs.StringVar(&o.HubSecret, "argocd-hub-secret", "",
 		"Name of a Secret in the cluster resource namespace for an Argo CD in another cluster. Its key kubeconfig has a read-only kubeconfig "+
@@ -62,10 +62,10 @@ func (o *PullRequestOptions) argoNamespaces() []string {
 	return strings.Fields(strings.ReplaceAll(o.ArgoNamespaces, ",", " "))
 }
 
-func (b *builder) originReader() *origins.Reader {
-	reader := &origins.Reader{API: b.mgr.GetAPIReader(), ArgoNamespaces: b.options.PullRequests.argoNamespaces()}
+func (b *builder) originReader() *deployers.Reader {
+	reader := &deployers.Reader{API: b.mgr.GetAPIReader(), ArgoNamespaces: b.options.PullRequests.argoNamespaces()}
 	if name := b.options.PullRequests.HubSecret; name != "" {
-		reader.Hub = &origins.Hub{
+		reader.Hub = &deployers.Hub{
 			Secrets: secrets.NewSecrets(b.mgr.GetAPIReader(), b.deps.Clock), NewClient: b.newHubClient, Clock: b.deps.Clock,
 			Secret: types.NamespacedName{Namespace: b.providers.ClusterNamespace, Name: name},
 		}
@@ -80,12 +80,12 @@ func (b *builder) newHubClient(ca []byte) (*http.Client, error) {
 		return nil, err
 	}
 	return egress.NewClient(egress.Options{
-		Guard: guard, Proxy: http.ProxyFromEnvironment, CABundle: ca, CAFiles: b.caFiles, MaxBody: origins.MaxHubResponse,
+		Guard: guard, Proxy: http.ProxyFromEnvironment, CABundle: ca, CAFiles: b.caFiles, MaxBody: deployers.MaxHubResponse,
 	})
 }
 
 // clusterDiscovery returns the Discovery that all controllers share.
-func (b *builder) clusterDiscovery() (*origins.Discovery, error) {
+func (b *builder) clusterDiscovery() (*deployers.Discovery, error) {
 	if b.discovery != nil {
 		return b.discovery, nil
 	}
@@ -93,7 +93,7 @@ func (b *builder) clusterDiscovery() (*origins.Discovery, error) {
 	if err != nil {
 		return nil, err
 	}
-	b.discovery = &origins.Discovery{Client: client, Clock: b.deps.Clock}
+	b.discovery = &deployers.Discovery{Client: client, Clock: b.deps.Clock}
 	return b.discovery, nil
 }
 

@@ -12,8 +12,8 @@ import (
 
 	"k8s.io/utils/clock"
 
+	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
-	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/findings/receiver"
 	"github.com/candor-dev/candor/internal/webhookcert"
 )

@@ -12,10 +12,10 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/controller/candor/coveragecheck"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider/unscanned"
@@ -27,13 +27,13 @@ func (b *builder) addSources(r *report.Reconciler) error {
 	if err != nil {
 		return fmt.Errorf("creating a metadata client: %w", err)
 	}
-	b.providers.Sources = map[string]reports.Source{}
+	b.providers.Sources = map[string]reportstore.Source{}
 	selection := report.SelectionReconciler{Client: b.mgr.GetClient(), Gates: map[string]*crdgate.Gate{}}
 	for _, reportType := range b.providers.ReportTypes.Watched() {
 		gate := &crdgate.Gate{
 			CRD: reportType.CRD, Kind: reportType.Kind, Metadata: metadataClient, Live: b.mgr.GetAPIReader(), Log: b.mgr.GetLogger().WithName("gate"),
 			NewInformer: func(ctx context.Context, onError func(error)) (toolscache.SharedIndexInformer, error) {
-				return b.providers.NewInformer(b.mgr, reportType, func(c reports.ReportChange) { r.HandleReportChange(ctx, reportType, c) }, onError)
+				return b.providers.NewInformer(b.mgr, reportType, func(c reportstore.ReportChange) { r.HandleReportChange(ctx, reportType, c) }, onError)
 			},
 			Deactivate: func() { b.providers.Pool.ReleaseAll(reportType.Provider) },
 		}
@@ -56,7 +56,9 @@ func (b *builder) addCoverage(r *report.Reconciler) error {
 	reportType := unscanned.Containers()
 	b.coverage = &coveragecheck.Reconciler{
 		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Cluster: b.cluster, Clock: b.deps.Clock, Metrics: b.metrics, Grace: r.Grace,
-		OnChange: func(ctx context.Context, change reports.ReportChange) { r.HandleReportChange(ctx, reportType, change) },
+		OnChange: func(ctx context.Context, change reportstore.ReportChange) {
+			r.HandleReportChange(ctx, reportType, change)
+		},
 	}
 	b.providers.Sources[reportType.Provider], r.OnPodChange = b.coverage, b.coverage.HandleChange
 	return b.coverage.SetupWithManager(b.mgr, b.controllerOptions(1))

@@ -17,20 +17,20 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/controller/candor/chartsource"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/chartsource"
+	"github.com/candor-dev/candor/internal/cluster/deployers"
+	"github.com/candor-dev/candor/internal/cluster/fixsetup"
+	"github.com/candor-dev/candor/internal/cluster/gitaccess"
+	"github.com/candor-dev/candor/internal/cluster/llmsettings"
+	"github.com/candor-dev/candor/internal/cluster/metrics"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
+	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/controller/candor/coveragecheck"
 	"github.com/candor-dev/candor/internal/controller/candor/explain"
 	"github.com/candor-dev/candor/internal/controller/candor/finding"
-	"github.com/candor-dev/candor/internal/controller/candor/fixsetup"
-	"github.com/candor-dev/candor/internal/controller/candor/gitaccess"
-	"github.com/candor-dev/candor/internal/controller/candor/metrics"
-	"github.com/candor-dev/candor/internal/controller/candor/model"
-	"github.com/candor-dev/candor/internal/controller/candor/origins"
 	"github.com/candor-dev/candor/internal/controller/candor/publish"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
-	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/controller/candor/status"
 	"github.com/candor-dev/candor/internal/controller/candor/update"
 	"github.com/candor-dev/candor/internal/crdgate"
@@ -124,10 +124,10 @@ type builder struct {
 	mgr       manager.Manager
 	options   Options
 	deps      Dependencies
-	providers *reports.Providers
-	cluster   *reports.Cluster
+	providers *reportstore.Providers
+	cluster   *reportstore.Cluster
 	metrics   *metrics.Metrics
-	models    *model.Models
+	models    *llmsettings.Models
 	ledger    *migrate.Ledger
 	exploits  *exploits.Store
 	fleet     *fleet
@@ -146,7 +146,7 @@ type builder struct {
 	updateMetrics *update.Metrics
 	// charts is nil until a controller needs it, and git is nil if the pullrequest controller is disabled.
 	charts    *chartsource.Opener
-	discovery *origins.Discovery
+	discovery *deployers.Discovery
 	git       *gitaccess.Client
 	// webhooks is true if a certificate is configured for the admission webhooks.
 	webhooks bool
@@ -168,12 +168,12 @@ func newBuilder(mgr manager.Manager, options Options, deps Dependencies) (*build
 	}
 	b := &builder{
 		mgr: mgr, options: options, deps: deps, fleet: fleet, caFiles: caFiles, process: string(uuid.NewUUID()),
-		providers: &reports.Providers{ReportTypes: reportTypes, ClusterNamespace: clusterNamespace, Pool: list},
+		providers: &reportstore.Providers{ReportTypes: reportTypes, ClusterNamespace: clusterNamespace, Pool: list},
 		metrics:   metrics.NewMetrics(mgr.GetCache()).WithPool(list),
 		exploits:  &exploits.Store{},
 		ledger:    &migrate.Ledger{APIReader: mgr.GetAPIReader()},
 	}
-	b.cluster = reports.NewCluster(b.providers, mgr.GetCache(), mgr.GetAPIReader(), deps.Clock)
+	b.cluster = reportstore.NewCluster(b.providers, mgr.GetCache(), mgr.GetAPIReader(), deps.Clock)
 	// Start with empty exploit data. The operatingpolicy controller loads the data, but that controller might be disabled.
 	b.exploits.Set(exploits.Data{KEV: &exploits.Dataset{}, EPSS: &exploits.Dataset{}, ReadAttempted: true})
 	return b, b.setUpModels(caFiles)
@@ -194,7 +194,7 @@ func (b *builder) setUp(ctx context.Context) error {
 	if err := cache.AddIndexes(ctx, b.mgr.GetCache()); err != nil {
 		return fmt.Errorf("adding indexes: %w", err)
 	}
-	if err := reports.AddObjectIndexes(ctx, b.mgr.GetCache()); err != nil {
+	if err := reportstore.AddObjectIndexes(ctx, b.mgr.GetCache()); err != nil {
 		return fmt.Errorf("adding indexes: %w", err)
 	}
 	for _, s := range setups() {

@@ -20,8 +20,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
@@ -58,7 +58,7 @@ func (m *Manager) HasCurrentRevisions(ctx context.Context, resources ...string) 
 			continue
 		}
 		stored := m.storedVersions(ctx, findings.WorkloadKinds[kind])
-		objects, err := cache.ListCachedObjects(ctx, m.manager.GetCache(), reports.ObjectType(kind))
+		objects, err := cache.ListCachedObjects(ctx, m.manager.GetCache(), reportstore.ObjectType(kind))
 		cached := map[client.ObjectKey]string{}
 		for _, o := range objects {
 			cached[client.ObjectKeyFromObject(o)] = o.GetResourceVersion()

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/provider"
@@ -119,7 +119,7 @@ func (w *workload) ref() reader.Ref { return reader.Ref{Kind: w.kind, Name: w.na
 
 // expireReport deletes a workload's report.
 func (s *simulation) expireReport(w *workload) {
-	delete(s.informers.byKind["VulnerabilityReport"], reports.IndexKey(w.namespace, w.ref()))
+	delete(s.informers.byKind["VulnerabilityReport"], reportstore.IndexKey(w.namespace, w.ref()))
 	s.enqueue(w, 0)
 }
 
@@ -158,11 +158,11 @@ func (s *simulation) scan(w *workload) {
 	owner, revision := w.ref(), w.ref()
 	s.api.stored.put(w.metadata())
 	if w.kind != "Pod" {
-		s.informers.byKind[w.kind][w.namespace+"/"+w.name] = &reports.CachedObject{Object: reader.Object{Ref: owner, HasReplicas: true}}
+		s.informers.byKind[w.kind][w.namespace+"/"+w.name] = &reportstore.CachedObject{Object: reader.Object{Ref: owner, HasReplicas: true}}
 	}
 	if w.kind == "Deployment" {
 		revision = reader.Ref{Kind: "ReplicaSet", Name: fmt.Sprint(w.name, "-", len(w.images))}
-		s.informers.byKind["ReplicaSet"][reports.IndexKey(w.namespace, owner)] = reports.NewCachedObject(w.namespace, "",
+		s.informers.byKind["ReplicaSet"][reportstore.IndexKey(w.namespace, owner)] = reportstore.NewCachedObject(w.namespace, "",
 			reader.Object{Ref: revision, Owner: owner, HasReplicas: true})
 	}
 	report := builder.VulnerabilityReport(w.namespace, revision.Kind, revision.Name, "app", vulnerabilities,
@@ -171,7 +171,7 @@ func (s *simulation) scan(w *workload) {
 	must(0, unstructured.SetNestedField(report.Object, w.repository, "report", "artifact", "repository"))
 	w.blink = nil
 	trivy, _ := provider.ReportTypes().ByProvider("trivy")
-	s.informers.byKind["VulnerabilityReport"][reports.IndexKey(w.namespace, owner)] = s.reports.Add(trivy, report)
+	s.informers.byKind["VulnerabilityReport"][reportstore.IndexKey(w.namespace, owner)] = s.reports.Add(trivy, report)
 	s.enqueue(w, 0)
 }
 

@@ -17,12 +17,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/cluster/llmsettings"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/controller/candor/explain"
 	"github.com/candor-dev/candor/internal/controller/candor/finding"
-	"github.com/candor-dev/candor/internal/controller/candor/model"
 	"github.com/candor-dev/candor/internal/controller/candor/notification"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/netguard"
@@ -49,8 +49,8 @@ type task struct {
 }
 
 func (s *simulation) startManager() {
-	providers := &reports.Providers{ReportTypes: provider.ReportTypes(), Sources: map[string]reports.Source{"trivy": servingGate{s.informers}}}
-	cluster, recorder := reports.NewCluster(providers, s.informers, s.api.stored, s.clock), &events.FakeRecorder{}
+	providers := &reportstore.Providers{ReportTypes: provider.ReportTypes(), Sources: map[string]reportstore.Source{"trivy": servingGate{s.informers}}}
+	cluster, recorder := reportstore.NewCluster(providers, s.informers, s.api.stored, s.clock), &events.FakeRecorder{}
 	s.manager = &manager{
 		started: s.clock.Now(),
 		reports: &report.Reconciler{
@@ -60,7 +60,7 @@ func (s *simulation) startManager() {
 			Client: s.api, Recorder: recorder, Condition: candorv1alpha1.ConditionVerified, Now: s.clock.Now,
 			Syncer: &finding.Reconciler{
 				Client: s.api, Recorder: recorder, Clock: s.clock, Metrics: s.metrics,
-				Explanations: &explain.Requester{Client: s.api, Models: &model.Models{}, Clock: s.clock},
+				Explanations: &explain.Requester{Client: s.api, Models: &llmsettings.Models{}, Clock: s.clock},
 			},
 		}),
 		notifications: &notification.Reconciler{

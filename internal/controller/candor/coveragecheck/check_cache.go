@@ -9,14 +9,14 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
 // checkCache implements coverage.Cluster. It reads a pod template or an image's reports once for each check, instead of once for each Pod.
 type checkCache struct {
-	*reports.Cluster
+	*reportstore.Cluster
 	lacks map[findings.Subject]bool
 	// images holds the results of ImageReports.
 	images map[imageKey][]findings.Report
@@ -24,7 +24,7 @@ type checkCache struct {
 
 type imageKey struct{ provider, digest string }
 
-func newCheckCache(cluster *reports.Cluster) *checkCache {
+func newCheckCache(cluster *reportstore.Cluster) *checkCache {
 	return &checkCache{Cluster: cluster, lacks: map[findings.Subject]bool{}, images: map[imageKey][]findings.Report{}}
 }
 

@@ -22,9 +22,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/controller/candor/metrics"
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/metrics"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
@@ -32,17 +32,17 @@ import (
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
-// Reconciler checks the namespaces in which a policy selects the coverage provider. It implements reports.Source. A request without a
+// Reconciler checks the namespaces in which a policy selects the coverage provider. It implements reportstore.Source. A request without a
 // namespace stands for all namespaces.
 type Reconciler struct {
 	Client, APIReader client.Reader
-	Cluster           *reports.Cluster
+	Cluster           *reportstore.Cluster
 	Clock             clock.PassiveClock
 	Metrics           *metrics.Metrics
 	// Grace is how long a container can be uncovered before it gets a Finding.
 	Grace time.Duration
 	// OnChange is called for each report that has changed.
-	OnChange func(context.Context, reports.ReportChange)
+	OnChange func(context.Context, reportstore.ReportChange)
 
 	index     toolscache.Indexer
 	isServing atomic.Bool

@@ -13,8 +13,8 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
@@ -22,10 +22,10 @@ import (
 	"github.com/candor-dev/candor/internal/findings/provider/unscanned"
 )
 
-// Indexer implements reports.Source.
+// Indexer implements reportstore.Source.
 func (r *Reconciler) Indexer() toolscache.Indexer { return r.index }
 
-// State implements reports.Source. The phase is Starting until all selected namespaces have been checked once.
+// State implements reportstore.Source. The phase is Starting until all selected namespaces have been checked once.
 func (r *Reconciler) State() crdgate.State {
 	if r.isServing.Load() {
 		return crdgate.State{Phase: crdgate.Serving}
@@ -33,7 +33,7 @@ func (r *Reconciler) State() crdgate.State {
 	return crdgate.State{Phase: crdgate.Starting}
 }
 
-// AddEventHandler implements reports.Source. A handler that is added after the start is called at once.
+// AddEventHandler implements reportstore.Source. A handler that is added after the start is called at once.
 func (r *Reconciler) AddEventHandler(handler func(crdgate.State)) {
 	r.mu.Lock()
 	r.stateHandlers = append(r.stateHandlers, handler)
@@ -112,19 +112,19 @@ func (r *Reconciler) replaceReports(ctx context.Context, namespace string, objec
 	for _, report := range cache.AsObjects[*pool.Report](items) {
 		previous[report.GetName()] = report
 	}
-	var changes []reports.ReportChange
+	var changes []reportstore.ReportChange
 	for _, object := range objects {
 		report, old := r.Cluster.Pool.Add(unscanned.Containers(), object), previous[object.GetName()]
 		delete(previous, object.GetName())
 		err = errors.Join(err, r.index.Update(report))
 		if !report.Equal(old) {
-			changes = append(changes, reports.ReportChange{Old: old, New: report})
+			changes = append(changes, reportstore.ReportChange{Old: old, New: report})
 		}
 	}
 	for _, old := range previous {
 		err = errors.Join(err, r.index.Delete(old))
 		r.Cluster.Pool.Release(old)
-		changes = append(changes, reports.ReportChange{Old: old})
+		changes = append(changes, reportstore.ReportChange{Old: old})
 	}
 	for _, change := range changes {
 		r.OnChange(ctx, change)

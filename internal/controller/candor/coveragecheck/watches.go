@@ -23,8 +23,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
@@ -52,7 +52,7 @@ func requestFor(namespace string) reconcile.Request {
 
 // SetupWithManager registers the coverage controller. It must have one worker.
 func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
-	r.index, r.namespaces = toolscache.NewIndexer(toolscache.MetaNamespaceKeyFunc, reports.ReportIndexers()), map[string]*namespace{}
+	r.index, r.namespaces = toolscache.NewIndexer(toolscache.MetaNamespaceKeyFunc, reportstore.ReportIndexers()), map[string]*namespace{}
 	enqueue := func(namespaceOf func(client.Object) string) handler.EventHandler {
 		return handler.EnqueueRequestsFromMapFunc(func(_ context.Context, o client.Object) []reconcile.Request {
 			return []reconcile.Request{requestFor(namespaceOf(o))}

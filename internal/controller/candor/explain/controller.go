@@ -31,8 +31,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/controller/candor/model"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/explanation"
 	"github.com/candor-dev/candor/internal/findings/llm"
@@ -64,7 +64,7 @@ type Reconciler struct {
 	Client client.Client
 	// APIReader reads from the API server instead of the cache.
 	APIReader client.Reader
-	Models    *model.Models
+	Models    *llmsettings.Models
 	Ledger    *migrate.Ledger
 	Recorder  events.EventRecorder
 	Clock     clock.PassiveClock
@@ -76,7 +76,7 @@ type Reconciler struct {
 	pause      llm.Pause
 	rejections explanation.Rejections
 	// pausedModel is the model that pause and rejections apply to.
-	pausedModel model.ID
+	pausedModel llmsettings.ID
 }
 
 // Reconcile sends at most one request to the LLM, and then updates the LLMPaused condition.
@@ -128,13 +128,13 @@ func (r *Reconciler) reserveRequest(ctx context.Context, slot CallSlot, operatin
 		r.pause, r.rejections, r.pausedModel = llm.Pause{}, explanation.Rejections{}, id
 	}
 	if reason, _ := r.Models.CheckModel(m); reason != "" {
-		return nil, model.KeyCheckInterval, nil
+		return nil, llmsettings.KeyCheckInterval, nil
 	}
 	now := r.Clock.Now()
 	if r.pause.Err != nil && slot > 0 {
-		return nil, model.KeyCheckInterval, nil // after the pause, slot 0 probes the LLM provider with a single request
+		return nil, llmsettings.KeyCheckInterval, nil // after the pause, slot 0 probes the LLM provider with a single request
 	} else if now.Before(r.pause.Until) {
-		return nil, lifecycle.Earliest(model.KeyCheckInterval, lifecycle.UntilTime(r.pause.Until, now)), nil
+		return nil, lifecycle.Earliest(llmsettings.KeyCheckInterval, lifecycle.UntilTime(r.pause.Until, now)), nil
 	}
 
 	var explanations candorv1alpha1.ExplanationList
@@ -163,7 +163,7 @@ func (r *Reconciler) reserveRequest(ctx context.Context, slot CallSlot, operatin
 	if request == nil {
 		r.pause.End() // any pause has elapsed, and there is no request to probe the LLM provider with
 		if slot == 0 && len(r.rejections) > 0 {
-			return nil, lifecycle.Earliest(model.KeyCheckInterval, lifecycle.UntilTime(recheck, now)), nil
+			return nil, lifecycle.Earliest(llmsettings.KeyCheckInterval, lifecycle.UntilTime(recheck, now)), nil
 		}
 		return nil, lifecycle.UntilTime(recheck, now), nil
 	}
@@ -251,7 +251,7 @@ func (r *Reconciler) updateStatus(ctx context.Context, e *candorv1alpha1.Explana
 }
 
 // updatePause starts, extends or ends the pause on LLM requests, depending on the result of e's request.
-func (r *Reconciler) updatePause(id model.ID, e *candorv1alpha1.Explanation, requestErr *llm.Error) {
+func (r *Reconciler) updatePause(id llmsettings.ID, e *candorv1alpha1.Explanation, requestErr *llm.Error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if id != r.pausedModel { // the model or its API key has changed since the request was sent
@@ -278,7 +278,7 @@ func (r *Reconciler) updatePauseCondition(ctx context.Context) error {
 			return err
 		}
 		updated, becamePaused := operatingPolicy.DeepCopy(), false
-		if m := r.Models.Get(updated); r.pause.Err == nil || m == nil || model.IsAuditMode(updated) {
+		if m := r.Models.Get(updated); r.pause.Err == nil || m == nil || llmsettings.IsAuditMode(updated) {
 			lifecycle.RemoveCondition(updated, candorv1alpha1.ConditionLLMPaused)
 		} else {
 			becamePaused = lifecycle.SetCondition(updated, r.Clock.Now(), metav1.Condition{

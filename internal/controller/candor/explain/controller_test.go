@@ -31,8 +31,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/controller/candor/model"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/llm"
 	"github.com/candor-dev/candor/internal/findings/llm/anthropic"
@@ -82,7 +82,7 @@ func newExplanationTest(t *testing.T) *explanationTest {
 				return err
 			},
 		}).Build()
-	models := &model.Models{
+	models := &llmsettings.Models{
 		APIKey:   func(candorv1alpha1.ModelProvider) (string, error) { return e.apiKey, nil },
 		CheckURL: func(string) error { return nil },
 		NewBackend: func(_ candorv1alpha1.ModelProvider, baseURL string) llm.Backend {

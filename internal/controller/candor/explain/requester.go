@@ -21,8 +21,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/controller/candor/model"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/explanation"
@@ -40,7 +40,7 @@ type Requester struct {
 	Client client.Client
 	// APIReader is used to read a Finding's entries, because the cache omits them.
 	APIReader client.Reader
-	Models    *model.Models
+	Models    *llmsettings.Models
 	Clock     clock.PassiveClock
 }
 

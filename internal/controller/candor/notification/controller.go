@@ -30,9 +30,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/controller/candor/metrics"
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/metrics"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/internal/findings/pageurl"
@@ -72,7 +72,7 @@ type Reconciler struct {
 	APIReader client.Reader
 	Sinks     *SinkClient
 	// Reports and Exploits provide the details about changed entries.
-	Reports  *reports.Cluster
+	Reports  *reportstore.Cluster
 	Exploits *exploits.Store
 	Recorder events.EventRecorder
 	Clock    clock.PassiveClock

@@ -22,7 +22,7 @@ import (
 	"k8s.io/utils/clock"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/secrets"
+	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/findings/sinkformat"

@@ -28,9 +28,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/gitaccess"
-	"github.com/candor-dev/candor/internal/controller/candor/origins"
-	"github.com/candor-dev/candor/internal/controller/candor/secrets"
+	"github.com/candor-dev/candor/internal/cluster/deployers"
+	"github.com/candor-dev/candor/internal/cluster/gitaccess"
+	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/forge"
@@ -197,7 +197,7 @@ func (f *fixture) newReconciler() *Reconciler {
 		Client: c, APIReader: c, Recorder: &events.FakeRecorder{}, Clock: f.clock, Metrics: metrics, ClusterNamespace: "candor-system",
 		Git: &gitaccess.Client{
 			HTTP: &http.Client{Transport: f}, Secrets: secrets.NewSecrets(c, f.clock), Clock: f.clock, CountRequest: metrics.CountRequest,
-			PollInterval: poll, Origins: &origins.Reader{API: c}, Renderer: f.renderer,
+			PollInterval: poll, Origins: &deployers.Reader{API: c}, Renderer: f.renderer,
 			Capabilities: func() (deployer.Capabilities, error) { return deployer.Capabilities{KubeVersion: "v1.34.1"}, nil },
 		},
 	}

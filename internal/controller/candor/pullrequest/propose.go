@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/model"
+	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
@@ -57,7 +57,7 @@ func (c *check) propose(ctx context.Context) (*outcome, error) {
 		Tag: proposal.Version(), Digest: proposal.Digest, Diff: strings.ToValidUTF8(diff[:min(len(diff), maxDiff)], ""),
 	}
 	c.recordBase()
-	if model.IsAuditMode(c.operating) {
+	if llmsettings.IsAuditMode(c.operating) {
 		return &outcome{candorv1alpha1.ReasonAuditOnly, fmt.Sprintf("The OperatingPolicy is in Audit mode, so Candor did not change %s. "+
 			"The change is in status.pullRequest.diff.", fault.OneLine(place.String(), 400)), c.Git.PollInterval}, nil
 	}

@@ -10,7 +10,7 @@ import (
 	"path"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/model"
+	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
@@ -34,7 +34,7 @@ func (c *check) labels() []string {
 // outcome, and the next check repeats the request.
 func (c *check) addLabels(ctx context.Context, result *outcome) error {
 	isDue := c.record.NeedsLabels && c.record.State == candorv1alpha1.PullRequestOpen
-	if !isDue || len(c.labels()) == 0 || model.IsAuditMode(c.operating) {
+	if !isDue || len(c.labels()) == 0 || llmsettings.IsAuditMode(c.operating) {
 		return nil
 	}
 	if err := c.Watchdog.Check(); err != nil {

@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/model"
+	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 )
@@ -20,7 +20,7 @@ import (
 // revise replaces the description of the open pull request if its tag now refers to another image, except in Audit mode.
 func (c *check) revise(ctx context.Context, body string) (*outcome, error) {
 	digest := c.update.Status.Proposal.Digest
-	if c.record.Digest == digest || model.IsAuditMode(c.operating) {
+	if c.record.Digest == digest || llmsettings.IsAuditMode(c.operating) {
 		return c.describeRecord(), nil
 	}
 	if err := c.confirm(ctx); err != nil {
@@ -45,7 +45,7 @@ func (c *check) revise(ctx context.Context, body string) (*outcome, error) {
 
 // close closes the recorded pull request if it is open, except in Audit mode.
 func (c *check) close(ctx context.Context, cause string) (*outcome, error) {
-	if !c.record.IsOpen() || model.IsAuditMode(c.operating) {
+	if !c.record.IsOpen() || llmsettings.IsAuditMode(c.operating) {
 		return c.describeRecord(), nil
 	}
 	if err := c.confirm(ctx); err != nil {

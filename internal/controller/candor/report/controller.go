@@ -29,8 +29,8 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/metrics"
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/cluster/metrics"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/decide"
 	"github.com/candor-dev/candor/internal/findings/exploits"
@@ -47,7 +47,7 @@ type Reconciler struct {
 	Client client.Client
 	// APIReader is used to read a Finding's entries, because the cache omits them.
 	APIReader client.Reader
-	Cluster   *reports.Cluster
+	Cluster   *reportstore.Cluster
 	Clock     clock.PassiveClock
 	Exploits  *exploits.Store
 	// Grace is how long the reports can fail to confirm or resolve a Finding before the Finding becomes stale.
@@ -69,7 +69,7 @@ type Reconciler struct {
 	scans   scanWaits
 	lost    lostHistories
 	// ownerWatch is nil unless the OperatingPolicy sets spec.ownerLabel.
-	ownerWatch atomic.Pointer[reports.LabelWatch]
+	ownerWatch atomic.Pointer[reportstore.LabelWatch]
 }
 
 // Reconcile reads what is known about id, decides what its Finding becomes, and writes the Finding if it has changed.

@@ -19,8 +19,8 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/pool"
@@ -127,7 +127,7 @@ func (r *Reconciler) identitiesForOperatingPolicy(ctx context.Context, _ *candor
 // identitiesForObject returns the identities that a change to a revision affects. These include the identities of the reports about the
 // workload's other revisions, because a rollout changes which of them count.
 func (r *Reconciler) identitiesForObject(ctx context.Context, o client.Object) []findings.Identity {
-	changed, namespace := o.(*reports.CachedObject).Object, o.GetNamespace()
+	changed, namespace := o.(*reportstore.CachedObject).Object, o.GetNamespace()
 	workload, _, err := reader.Reader{Cluster: r.Cluster}.Resolve(ctx, namespace, cmp.Or(changed.Owner, changed.Ref))
 	resources := []reader.Ref{changed.Ref}
 	for _, owner := range slices.Compact([]reader.Ref{changed.Ref, cmp.Or(changed.Owner, changed.Ref)}) {

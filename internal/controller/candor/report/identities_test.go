@@ -14,8 +14,8 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/pool"
 	"github.com/candor-dev/candor/internal/findings/provider/openreports"
@@ -38,19 +38,19 @@ func statefulSet(i int) findings.Identity {
 
 func newLargeNamespace(t *testing.T) largeNamespace {
 	n := largeNamespace{cache: fakecache.New(), reportType: openreports.PolicyReports()}
-	providers := &reports.Providers{
+	providers := &reportstore.Providers{
 		ReportTypes: findings.ReportTypes{n.reportType}, Pool: pool.New(1 << 30),
-		Sources: map[string]reports.Source{"policyreport": n.cache.Source(reports.EmptyReportObject(n.reportType), reports.ReportIndexers())},
+		Sources: map[string]reportstore.Source{"policyreport": n.cache.Source(reportstore.EmptyReportObject(n.reportType), reportstore.ReportIndexers())},
 	}
 	clock := clocktesting.NewFakeClock(time.Time{})
 	n.Reconciler = &Reconciler{
-		Client: n.cache.Client(), Cluster: reports.NewCluster(providers, n.cache, n.cache, clock), Clock: clock,
+		Client: n.cache.Client(), Cluster: reportstore.NewCluster(providers, n.cache, n.cache, clock), Clock: clock,
 		queue: lifecycle.NewOptions(clock, 1, func(id findings.Identity) string { return id.Namespace }).
 			NewQueue("", workqueue.DefaultTypedControllerRateLimiter[findings.Identity]()),
 	}
 	t.Cleanup(n.queue.ShutDown)
 	NewWithT(t).Expect(cache.AddIndexes(t.Context(), n.cache)).To(Succeed())
-	NewWithT(t).Expect(reports.AddObjectIndexes(t.Context(), n.cache)).To(Succeed())
+	NewWithT(t).Expect(reportstore.AddObjectIndexes(t.Context(), n.cache)).To(Succeed())
 	for i := range 500 {
 		id := statefulSet(i)
 		n.cache.Add(&candorv1alpha1.Finding{}, &candorv1alpha1.Finding{
@@ -72,8 +72,8 @@ func (n largeNamespace) addPod(t *testing.T, owner findings.Identity, name strin
 	n.cache.Add(pod, pod)
 	full := builder.PolicyReport("shop", name, []any{builder.Result("kyverno", name, "", "fail", "high")}, builder.Scope("Pod", name))
 	report := n.Cluster.Pool.Add(n.reportType, full)
-	n.cache.Add(reports.EmptyReportObject(n.reportType), report)
-	n.HandleReportChange(t.Context(), n.reportType, reports.ReportChange{New: report})
+	n.cache.Add(reportstore.EmptyReportObject(n.reportType), report)
+	n.HandleReportChange(t.Context(), n.reportType, reportstore.ReportChange{New: report})
 	n.takeQueued()
 }
 
@@ -89,7 +89,7 @@ func (n largeNamespace) takeQueued() (ids []findings.Identity) {
 func TestAChangedRevisionReadsOnlyTheFindingsOfItsWorkload(t *testing.T) {
 	g, n, id := NewWithT(t), newLargeNamespace(t), statefulSet(7)
 	job := reader.Object{Ref: reader.Ref{Kind: "Job", Name: "backup"}, Owner: reader.Ref{Kind: id.Kind, Name: id.Name}}
-	g.Expect(n.identitiesForObject(t.Context(), reports.NewCachedObject("shop", "1", job))).To(ConsistOf(id))
+	g.Expect(n.identitiesForObject(t.Context(), reportstore.NewCachedObject("shop", "1", job))).To(ConsistOf(id))
 	g.Expect(n.cache.Reads).To(BeNumerically("<", 20))
 }
 
@@ -120,11 +120,11 @@ func TestAChangedReportOvertakesTheInitialList(t *testing.T) {
 	list, err := n.Cluster.ListAll(t.Context(), n.reportType)
 	g.Expect(list, err).To(HaveLen(500))
 	for _, report := range list {
-		n.HandleReportChange(t.Context(), n.reportType, reports.ReportChange{New: report, IsInitial: true})
+		n.HandleReportChange(t.Context(), n.reportType, reportstore.ReportChange{New: report, IsInitial: true})
 	}
 	g.Expect(n.takeQueued()).To(BeEmpty(), "the list is not complete yet")
 	n.enqueueProvider(t.Context(), n.reportType.Provider)
-	n.HandleReportChange(t.Context(), n.reportType, reports.ReportChange{New: list[499]})
+	n.HandleReportChange(t.Context(), n.reportType, reportstore.ReportChange{New: list[499]})
 	queued := n.takeQueued()
 	g.Expect(queued).To(HaveLen(501), "the Findings' workloads and the changed report's pod")
 	g.Expect(queued[0].Name).To(Equal(list[499].GetName()))

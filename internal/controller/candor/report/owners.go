@@ -19,8 +19,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/findings/verify"
@@ -64,9 +64,9 @@ func (o ownership) applyTo(f *candorv1alpha1.Finding) {
 // ownerReader determines the owners of Findings.
 type ownerReader struct {
 	cached  client.Reader
-	cluster *reports.Cluster
+	cluster *reportstore.Cluster
 	// watch saves a request for each Finding. It can be nil.
-	watch *reports.LabelWatch
+	watch *reportstore.LabelWatch
 }
 
 // next returns the ownership that a Finding gets along with the spec of next. current is nil for a new Finding.
@@ -224,9 +224,9 @@ func (r *Reconciler) useOwnerLabel(ctx context.Context, metadataClient metadata.
 	if previous == nil && key == "" || previous != nil && previous.Key == key {
 		return
 	}
-	var next *reports.LabelWatch
+	var next *reportstore.LabelWatch
 	if key != "" {
-		next = reports.WatchLabel(ctx, metadataClient, key, func(namespace string, resource reader.Ref) {
+		next = reportstore.WatchLabel(ctx, metadataClient, key, func(namespace string, resource reader.Ref) {
 			workload := resource
 			if resource.Kind != reader.PodKind { // a pod that is announced is a workload, and reading it would cost a request
 				owner, _, _ := reader.Reader{Cluster: r.Cluster}.Resolve(ctx, namespace, resource)

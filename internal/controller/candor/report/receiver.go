@@ -23,10 +23,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/controller/candor/metrics"
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
-	"github.com/candor-dev/candor/internal/controller/candor/secrets"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/metrics"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
+	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/decide"
 	"github.com/candor-dev/candor/internal/findings/policy"
@@ -52,7 +52,7 @@ type SignalReceiver struct {
 	Client    client.Client
 	APIReader client.Reader
 	Secrets   *secrets.Secrets
-	Cluster   *reports.Cluster
+	Cluster   *reportstore.Cluster
 	Clock     clock.PassiveClock
 	Metrics   *metrics.Metrics
 

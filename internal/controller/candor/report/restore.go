@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/findings/pool"
 )
 
@@ -43,7 +43,7 @@ func (r *Reconciler) restoreReport(ctx context.Context, report *pool.Report) err
 	if reportType.CRD == "" { // the next poll or check restores the report
 		return nil
 	}
-	key, object := client.ObjectKeyFromObject(report), reports.EmptyReportObject(reportType)
+	key, object := client.ObjectKeyFromObject(report), reportstore.EmptyReportObject(reportType)
 	if err := r.APIReader.Get(ctx, key, object); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("reading %s %s: %w", reportType.Kind.Kind, key, err)
 	} else if err != nil {
@@ -51,7 +51,7 @@ func (r *Reconciler) restoreReport(ctx context.Context, report *pool.Report) err
 		return nil
 	}
 	if r.Cluster.Pool.Restore(reportType, report, object) {
-		r.HandleReportChange(ctx, reportType, reports.ReportChange{New: report})
+		r.HandleReportChange(ctx, reportType, reportstore.ReportChange{New: report})
 	}
 	return nil
 }

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	lru "k8s.io/apimachinery/pkg/util/cache"
 
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/findings/receiver"
 )
@@ -38,7 +38,7 @@ func (r *SignalReceiver) findWorkload(ctx context.Context, namespace string, obj
 
 // limitedCluster counts the requests for pods towards the receiver's rate, and makes none for a repeated signal.
 type limitedCluster struct {
-	*reports.Cluster
+	*reportstore.Cluster
 	missingPods *lru.LRUExpireCache
 	allow       func() bool
 }

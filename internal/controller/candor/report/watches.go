@@ -23,8 +23,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/pool"
@@ -65,7 +65,7 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Ty
 			return suppression.MaxAge(before) != suppression.MaxAge(after)
 		}))
 	for _, kind := range reader.ObjectKinds {
-		b = b.WatchesRawSource(source.TypedKind(mgr.GetCache(), reports.ObjectType(kind), handler.TypedEnqueueRequestsFromMapFunc(r.identitiesForObject), objectChanged))
+		b = b.WatchesRawSource(source.TypedKind(mgr.GetCache(), reportstore.ObjectType(kind), handler.TypedEnqueueRequestsFromMapFunc(r.identitiesForObject), objectChanged))
 	}
 	if err := b.Complete(r); err != nil {
 		return fmt.Errorf("setting up the report controller: %w", err)
@@ -96,7 +96,7 @@ func (r *Reconciler) watchFindings(mgr manager.Manager) source.TypedSource[findi
 var objectChanged = predicate.Funcs{
 	CreateFunc: func(e event.CreateEvent) bool { return !e.IsInInitialList },
 	UpdateFunc: func(e event.UpdateEvent) bool {
-		return e.ObjectOld.(*reports.CachedObject).Object != e.ObjectNew.(*reports.CachedObject).Object
+		return e.ObjectOld.(*reportstore.CachedObject).Object != e.ObjectNew.(*reportstore.CachedObject).Object
 	},
 }
 
@@ -119,7 +119,7 @@ func vexSourceChanged(before, after client.Object) bool {
 }
 
 // HandleReportChange enqueues the identities that a change to a report affects.
-func (r *Reconciler) HandleReportChange(ctx context.Context, reportType findings.ReportType, change reports.ReportChange) {
+func (r *Reconciler) HandleReportChange(ctx context.Context, reportType findings.ReportType, change reportstore.ReportChange) {
 	if change.New != nil {
 		r.recordDroppedReport(ctx, reportType, change.New)
 		r.Cluster.IndexPods(change.New)

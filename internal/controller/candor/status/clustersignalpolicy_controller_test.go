@@ -12,8 +12,8 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/pool"
@@ -27,8 +27,8 @@ func TestClusterPolicyReadsOnlyTheReportsOfChangedNamespaces(t *testing.T) {
 	g, cached, reportType, reportPool := NewWithT(t), fakecache.New(), trivy.Vulnerabilities(), pool.New(1<<30)
 	r := ClusterSignalPolicyReconciler{Cache: cached, SignalPolicyReconciler: &SignalPolicyReconciler{
 		Client: cached.Client(), Clock: clocktesting.NewFakeClock(time.Time{}), Exploits: &exploits.Store{},
-		Providers: &reports.Providers{ReportTypes: findings.ReportTypes{reportType}, Sources: map[string]reports.Source{
-			"trivy": cached.Source(reports.EmptyReportObject(reportType), reports.ReportIndexers()),
+		Providers: &reportstore.Providers{ReportTypes: findings.ReportTypes{reportType}, Sources: map[string]reportstore.Source{
+			"trivy": cached.Source(reportstore.EmptyReportObject(reportType), reportstore.ReportIndexers()),
 		}},
 	}}
 	r.Exploits.Set(exploits.Data{ReadAttempted: true})
@@ -38,7 +38,7 @@ func TestClusterPolicyReadsOnlyTheReportsOfChangedNamespaces(t *testing.T) {
 		cached.Add(namespace, namespace)
 		full := builder.VulnerabilityReport(team, "StatefulSet", fmt.Sprint("web", workload), "app", builder.Vulnerabilities(unrated, "UNKNOWN"))
 		report := reportPool.Add(reportType, full)
-		cached.Add(reports.EmptyReportObject(reportType), report)
+		cached.Add(reportstore.EmptyReportObject(reportType), report)
 	}
 	for i := range list {
 		scan("large", i, 1)

@@ -24,8 +24,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/controller/candor/model"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/findings/explanation"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/validation"
@@ -37,7 +37,7 @@ import (
 // vulnerabilities with known exploits. Other controllers set the LLMPaused and ExploitDataAvailable conditions.
 type OperatingPolicyReconciler struct {
 	Client   client.Client
-	Models   *model.Models
+	Models   *llmsettings.Models
 	Ledger   *migrate.Ledger
 	Exploits *exploits.Store
 	Recorder events.EventRecorder
@@ -82,7 +82,7 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 		result.Message = fmt.Sprintf("Findings will be explained by %s (%s API).", m.Name, m.Provider)
 		var exhausted *explanation.Budget
 		isWaiting := false
-		if !model.IsAuditMode(p) {
+		if !llmsettings.IsAuditMode(p) {
 			if exhausted, isWaiting, err = r.checkBudget(ctx, explanations.Items, budgets, m); err != nil {
 				return lifecycle.SyncResult{}, err
 			}
@@ -95,7 +95,7 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 			result = lifecycle.SyncResult{Status: metav1.ConditionFalse, Reason: candorv1alpha1.ReasonModelInvalid, Message: message}
 		}
 	}
-	if model.IsAuditMode(p) {
+	if llmsettings.IsAuditMode(p) {
 		result = lifecycle.SyncResult{Reason: candorv1alpha1.ReasonAudit, Message: "Audit mode is enabled, so no requests will be sent to the LLM. Explanations contain the requests that would be sent in Active mode."}
 	}
 	var findings candorv1alpha1.FindingList
@@ -112,7 +112,7 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 		p.Status.ExploitedVulnerabilities, p.Status.ExploitedVulnerabilitiesIncomplete = exploited, isIncomplete
 	}
 
-	result.PollAfter = lifecycle.Earliest(model.KeyCheckInterval, lifecycle.UntilTime(budget.ResetTime, now))
+	result.PollAfter = lifecycle.Earliest(llmsettings.KeyCheckInterval, lifecycle.UntilTime(budget.ResetTime, now))
 	result.AfterStatusUpdate = func() {
 		if becameExhausted {
 			lifecycle.RecordConditionEvent(r.Recorder, p, candorv1alpha1.ConditionBudgetExhausted)

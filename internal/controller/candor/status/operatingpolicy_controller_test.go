@@ -19,8 +19,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/controller/candor/model"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/findings/explanation"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/policy"
@@ -34,7 +34,7 @@ func TestOperatingPolicyReadsOneFindingOfABacklog(t *testing.T) {
 		Model:  &candorv1alpha1.Model{Provider: candorv1alpha1.ModelProviderOpenAI, Name: "small"},
 		Budget: &candorv1alpha1.Budget{MaxCalls: new(int32(0))},
 	}}
-	models := &model.Models{
+	models := &llmsettings.Models{
 		APIKey: func(candorv1alpha1.ModelProvider) (string, error) { return "key", nil }, CheckURL: func(string) error { return nil },
 	}
 	signalPolicy := builder.Policy("team-a", "default", []string{"trivy"})

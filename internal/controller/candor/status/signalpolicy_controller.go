@@ -29,12 +29,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/fixsetup"
+	"github.com/candor-dev/candor/internal/cluster/llmsettings"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/controller/candor/coveragecheck"
-	"github.com/candor-dev/candor/internal/controller/candor/fixsetup"
-	"github.com/candor-dev/candor/internal/controller/candor/model"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
@@ -60,8 +60,8 @@ const (
 // remaining LLM budget. The notification controller writes status.sinks and the Notifying condition.
 type SignalPolicyReconciler struct {
 	Client    client.Client
-	Providers *reports.Providers
-	Models    *model.Models
+	Providers *reportstore.Providers
+	Models    *llmsettings.Models
 	Ledger    *migrate.Ledger
 	Recorder  events.EventRecorder
 	Clock     clock.PassiveClock
@@ -199,7 +199,7 @@ func (r *SignalPolicyReconciler) updateBudget(ctx context.Context, p *candorv1al
 		}
 	}
 	cost, isWaiting := explanation.PendingCost(pending, func(name string) []*candorv1alpha1.Finding { return byExplanation[name] }, budgets, m)
-	isWaiting = (isWaiting || migrate.MayWaitForBudget(p.Status.Conditions, findings)) && !model.IsAuditMode(operatingPolicy)
+	isWaiting = (isWaiting || migrate.MayWaitForBudget(p.Status.Conditions, findings)) && !llmsettings.IsAuditMode(operatingPolicy)
 	return budget.ResetTime, updateBudgetExhausted(p, isWaiting, budgets.FindExhausted(p.Namespace, cost), now), nil
 }
 

@@ -15,10 +15,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/controller/candor/chartsource"
-	"github.com/candor-dev/candor/internal/controller/candor/gitaccess"
-	"github.com/candor-dev/candor/internal/controller/candor/origins"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/chartsource"
+	"github.com/candor-dev/candor/internal/cluster/deployers"
+	"github.com/candor-dev/candor/internal/cluster/gitaccess"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/charts"
@@ -199,7 +199,7 @@ func describeVersions(found *chartupdate.Result, settings *imageupdate.Settings)
 
 // findChart returns nil if no downloaded chart sets the image.
 func (r *Reconciler) findChart(
-	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, deployment origins.Deployment, attempt *renderAttempt,
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, deployment deployers.Deployment, attempt *renderAttempt,
 ) (*chartupdate.Result, error) {
 	if o := deployment.Origin; awaitsFlux(o) {
 		return nil, &fault.Fault{Kind: fault.Wait, After: gitRecheck, Reason: candorv1alpha1.ReasonChartUnavailable, Err: o.Problem}

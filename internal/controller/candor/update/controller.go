@@ -27,10 +27,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/controller/candor/origins"
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
-	"github.com/candor-dev/candor/internal/controller/candor/secrets"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/deployers"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
+	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/registry"
@@ -48,9 +48,9 @@ const obsoleteRetention = 24 * time.Hour
 type Reconciler struct {
 	// Client must read its own writes. Otherwise, the limits on scans could be exceeded.
 	Client   client.Client
-	Cluster  *reports.Cluster
+	Cluster  *reportstore.Cluster
 	Registry *registry.Client
-	Origins  *origins.Reader
+	Origins  *deployers.Reader
 	Charts   Charts
 	Secrets  *secrets.Secrets
 	Exploits *exploits.Store

@@ -30,8 +30,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
-	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/policy"
@@ -57,7 +57,7 @@ type Reconciler struct {
 	// APIReader reads ConfigMaps, which are not cached.
 	APIReader client.Reader
 	HTTP      *http.Client
-	Cluster   *reports.Cluster
+	Cluster   *reportstore.Cluster
 	Exploits  *exploits.Store
 	Clock     clock.PassiveClock
 

@@ -1,0 +1,70 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package engine
+
+import (
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/candor-dev/candor/internal/fixes/render"
+	"github.com/candor-dev/candor/internal/imagename"
+)
+
+var (
+	containerImagePath = regexp.MustCompile(`\.(containers|initContainers)\[\d+\]\.image$`)
+	operandPath        = regexp.MustCompile(`^spec\.(.*\.)?(image|imageName)$`)
+	// selectorPath matches the fields from which an operator can derive an image.
+	selectorPath = regexp.MustCompile(`^spec\.(?i:.*image(s|name)?(\.(registry|repository|name|digest|sha))?|.*version|.*tag)$`)
+)
+
+// findOperands returns the values of render.Object.Operands and ImageHints.
+func findOperands(r resource) (operands []render.Image, hints []render.ImageHint) {
+	if r.kind() == "Secret" || r.kind() == "CustomResourceDefinition" {
+		return nil, nil
+	}
+	isBuiltIn := !strings.Contains(strings.Trim(r.group(), "."), ".") || strings.HasSuffix(r.group(), ".k8s.io")
+	hasOperator := !isBuiltIn && targetOf(r) == nil
+	visit := func(name, value string) {
+		isReference := reference.MatchString(value) && versionedReference.FindString(value) == value
+		switch {
+		case containerImagePath.MatchString(name):
+		case hasOperator && isReference && operandPath.MatchString(name):
+			operands = append(operands, render.Image{Container: name, Reference: value})
+		case !isBuiltIn && selectorPath.MatchString(name):
+			hints = append(hints, render.ImageHint{Name: name, Hash: render.HashValue(value)})
+		case strings.Contains(value, "/"):
+			for _, found := range versionedReference.FindAllString(value, -1) {
+				if strings.Contains(found, "/") { // unlike an address with a port
+					repository, _, _ := imagename.Split(found)
+					hints = append(hints, render.ImageHint{Name: repository, Hash: render.HashValue(found)})
+				}
+			}
+		}
+	}
+	visitScalars("spec", r.fields["spec"], visit)
+	visitScalars("data", r.fields["data"], visit)
+	return operands, hints
+}
+
+// visitScalars passes the path and the text of each scalar to visit. It skips labels and annotations.
+func visitScalars(name string, value any, visit func(name, value string)) {
+	switch value := value.(type) {
+	case nil:
+	case map[string]any:
+		for _, key := range slices.Sorted(maps.Keys(value)) {
+			if key != "labels" && key != "matchLabels" && key != "annotations" {
+				visitScalars(name+"."+key, value[key], visit)
+			}
+		}
+	case []any:
+		for i, item := range value {
+			visitScalars(fmt.Sprintf("%s[%d]", name, i), item, visit)
+		}
+	default:
+		visit(name, fmt.Sprint(value))
+	}
+}

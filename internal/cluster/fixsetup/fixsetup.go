@@ -1,0 +1,113 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+// Package fixsetup finds what a policy's scans and pull requests lack, without a scan or a request to a Git server.
+package fixsetup
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	authenticationv1 "k8s.io/api/authentication/v1"
+	authorizationv1 "k8s.io/api/authorization/v1"
+	lru "k8s.io/apimachinery/pkg/util/cache"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/cluster/gitaccess"
+	"github.com/candor-dev/candor/internal/cluster/secrets"
+	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+)
+
+const (
+	// Recheck is the time until an incomplete setup is checked again. Candor watches neither Roles nor Secrets.
+	Recheck = secrets.SecretRecheck
+	// completeTTL is how long a complete setup is not checked again, because a policy is reconciled whenever its counts change.
+	completeTTL = time.Hour
+	maxResults  = 4096
+)
+
+// Checker checks the setup of policies. It is safe for concurrent use.
+type Checker struct {
+	client  client.Writer
+	secrets *secrets.Secrets
+	results *lru.LRUExpireCache
+}
+
+// NewChecker returns a Checker that reviews the permissions of c's user.
+func NewChecker(c client.Writer, s *secrets.Secrets, clk clock.PassiveClock) *Checker {
+	return &Checker{client: c, secrets: s, results: lru.NewLRUExpireCacheWithClock(maxResults, clk)}
+}
+
+// ListMissing returns a message with a remedy for each missing step. The caller must not modify the result.
+func (c *Checker) ListMissing(ctx context.Context, settings *imageupdate.Settings, allowedHosts []string) ([]string, error) {
+	opensPullRequests := settings.Mode == candorv1alpha1.FixModePullRequest
+	if !opensPullRequests && settings.Mode != candorv1alpha1.FixModeSuggest {
+		return nil, nil
+	}
+	if settings.Namespace == "" {
+		return []string{NoNamespace}, nil
+	}
+	key := gitops.Hash(settings, allowedHosts)
+	if cached, isCached := c.results.Get(key); isCached {
+		return cached.([]string), nil
+	}
+	var missing []string
+	if opensPullRequests {
+		var err error
+		missing, err = gitaccess.ListMissing(ctx, c.secrets, settings, allowedHosts)
+		if err != nil {
+			return nil, err
+		}
+	}
+	forbidden, err := c.checkScans(ctx, settings)
+	if err != nil {
+		return nil, err
+	}
+	if forbidden != "" {
+		missing = append(missing, forbidden)
+	}
+	ttl := completeTTL
+	if len(missing) > 0 {
+		ttl = Recheck / 2
+	}
+	c.results.Add(key, missing, ttl)
+	return missing, nil
+}
+
+// NoNamespace is the message for a ClusterSignalPolicy whose manager has no cluster resource namespace.
+const NoNamespace = "There is no namespace for the scans of a ClusterSignalPolicy. Set the manager's --cluster-resource-namespace flag."
+
+// checkScans returns an empty string if the manager may create and delete Jobs.
+func (c *Checker) checkScans(ctx context.Context, settings *imageupdate.Settings) (string, error) {
+	for _, verb := range []string{"create", "delete"} {
+		var access authorizationv1.SelfSubjectAccessReview
+		access.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{Namespace: settings.Namespace, Verb: verb, Group: "batch", Resource: "jobs"}
+		if err := c.client.Create(ctx, &access, client.DisableReadYourWritesConsistency); err != nil {
+			return "", fmt.Errorf("reviewing the permission to %s Jobs: %w", verb, err)
+		}
+		if access.Status.Allowed {
+			continue
+		}
+		var self authenticationv1.SelfSubjectReview
+		if err := c.client.Create(ctx, &self, client.DisableReadYourWritesConsistency); err != nil {
+			return "", fmt.Errorf("reading the manager's username: %w", err)
+		}
+		return DescribeForbiddenScans(settings, self.Status.UserInfo.Username), nil
+	}
+	return "", nil
+}
+
+// DescribeForbiddenScans returns the message for a manager that may not manage Jobs. user is a text that contains its username.
+func DescribeForbiddenScans(settings *imageupdate.Settings, user string) string {
+	command := secrets.GrantCommand(settings.Namespace, "candor-scan", "--verb=create,delete --resource=jobs.batch", user)
+	if settings.IsCluster() {
+		return fmt.Sprintf("Candor is not allowed to request scans in namespace %s. An administrator can set the Helm value "+
+			"fixes.enabled or, with OLM, apply the release file admission.yaml. If the manager runs in another namespace, also run: %s", settings.Namespace, command)
+	}
+	return "Candor is not allowed to request scans. With OLM, an administrator must first apply the release file " +
+		"admission.yaml. To grant access, run: " + command
+}

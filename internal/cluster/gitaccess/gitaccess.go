@@ -1,0 +1,124 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+// Package gitaccess connects to the Git repository that defines an ImageUpdate's workloads, under the rules of its policies. The
+// imageupdate controller reads releases through it, and the pullrequest controller also writes.
+package gitaccess
+
+import (
+	"context"
+	"net/http"
+	"sync"
+	"time"
+
+	lru "k8s.io/apimachinery/pkg/util/cache"
+	"k8s.io/utils/clock"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/cluster/chartsource"
+	"github.com/candor-dev/candor/internal/cluster/deployers"
+	"github.com/candor-dev/candor/internal/cluster/secrets"
+	"github.com/candor-dev/candor/internal/fixes/deployer"
+	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/render"
+	"github.com/candor-dev/candor/internal/sizedcache"
+)
+
+const (
+	maxCachedAppTokens = 256
+	maxCachedHeads     = 1024
+	// maxCachedRoots is the size of the cache of roots, and rootsOverhead that of an empty result, in bytes.
+	maxCachedRoots, rootsOverhead = 1 << 20, 256
+)
+
+// Client holds what all sessions share. It is safe for concurrent use.
+type Client struct {
+	HTTP     *http.Client
+	Secrets  *secrets.Secrets
+	Clock    clock.PassiveClock
+	Origins  *deployers.Reader
+	Renderer *render.Renderer
+	Charts   *chartsource.Opener
+	// Capabilities returns the version and the APIs of the cluster, on which charts can depend.
+	Capabilities func() (deployer.Capabilities, error)
+	// CountRequest is called for each request to a Git server.
+	CountRequest func(method string, status int)
+	// PollInterval is the time between checks of the Git server.
+	PollInterval time.Duration
+
+	cachesOnce sync.Once
+	shared     *caches
+	pauses     forge.Pauses
+}
+
+type caches struct {
+	objects   *forge.Cache
+	appTokens *lru.LRUExpireCache
+	// heads has the latest commits of base branches, for half of the PollInterval.
+	heads *lru.LRUExpireCache
+	// roots has the results of findRoots.
+	roots *sizedcache.Cache[string, []render.Source]
+}
+
+func (c *Client) caches() *caches {
+	c.cachesOnce.Do(func() {
+		c.shared = &caches{
+			objects:   forge.NewCache(),
+			appTokens: lru.NewLRUExpireCacheWithClock(maxCachedAppTokens, c.Clock),
+			heads:     lru.NewLRUExpireCacheWithClock(maxCachedHeads, c.Clock),
+			roots:     sizedcache.New[string, []render.Source](maxCachedRoots),
+		}
+	})
+	return c.shared
+}
+
+// Request has the inputs of a Session, which does not modify them.
+type Request struct {
+	Update   *candorv1alpha1.ImageUpdate
+	Settings *imageupdate.Settings
+	// AllowedHosts is the OperatingPolicy's spec.allowedGitHosts.
+	AllowedHosts []string
+	// Record is the ImageUpdate's status.pullRequest.
+	Record candorv1alpha1.PullRequestStatus
+	// MayShareHead allows a Head that another session has recently read.
+	MayShareHead bool
+}
+
+// Session is a connection to the repository of one ImageUpdate.
+type Session struct {
+	*Client
+	Request
+
+	Target     Target
+	Repository forge.Repository
+	// Base is the base branch, and Head is its latest commit.
+	Base, Head string
+	// RepositoryHash identifies the server, the repository and the base branch.
+	RepositoryHash string
+
+	isHeadShared bool
+}
+
+// Open finds the repository, connects to it, and reads the head of the base branch. An error is either a *Problem or a failure of the
+// Kubernetes API. Even then, the Session has the Target if it is known.
+func (c *Client) Open(ctx context.Context, request Request) (*Session, error) {
+	s := &Session{Client: c, Request: request}
+	if err := s.locate(ctx); err != nil {
+		return s, err
+	}
+	if err := s.connect(ctx); err != nil {
+		return s, err
+	}
+	var err error
+	s.Head, err = s.readHead(ctx)
+	return s, err
+}
+
+// Tree returns the files of the Head.
+func (s *Session) Tree() *forge.Tree { return s.TreeAt(s.Head) }
+
+// TreeAt returns the files of a commit.
+func (s *Session) TreeAt(commit string) *forge.Tree {
+	return s.caches().objects.Open(s.Repository, s.RepositoryHash, commit)
+}

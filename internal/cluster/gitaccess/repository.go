@@ -1,0 +1,101 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package gitaccess
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/candor-dev/candor/internal/cluster/secrets"
+	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/origin"
+)
+
+// connect creates the client for the repository. It reads the Secret only if the host is allowed.
+func (s *Session) connect(ctx context.Context) error {
+	repo := s.Target.Repo
+	options := forge.Options{
+		Provider: cmp.Or(forge.Provider(repo.Provider), forge.GitHub), Host: repo.Host, Owner: repo.Owner, Name: repo.Repo,
+		HTTP: s.HTTP, Clock: s.Clock, Pauses: &s.pauses, AppTokens: s.caches().appTokens, Observe: s.CountRequest,
+	}
+	place := describePlace(s.Settings)
+	api, problem := checkHost(repo, place, s.AllowedHosts)
+	if problem != nil {
+		return problem
+	}
+	if s.Settings.Namespace == "" {
+		return misconfigured(0, "The manager has no namespace for the Secret of %s. Set --cluster-resource-namespace.", place)
+	}
+	err := readCredentials(ctx, s.Secrets, client.ObjectKey{Namespace: s.Settings.Namespace, Name: repo.SecretRef.Name}, &options)
+	if err != nil {
+		return err
+	}
+	if s.Repository, err = forge.New(options); err != nil {
+		return misconfigured(secrets.SecretRecheck, "In %s, %v.", place, err)
+	}
+	if s.Base, err = s.resolveBase(ctx); err != nil {
+		return err
+	}
+	s.RepositoryHash = gitops.Hash(api.String(), strings.ToLower(repo.Owner+"/"+strings.TrimSuffix(repo.Repo, ".git")), s.Base)
+	return nil
+}
+
+// resolveBase returns the base branch. While nothing else changes, it looks up the default branch once a day.
+func (s *Session) resolveBase(ctx context.Context) (string, error) {
+	const day = 24 * time.Hour
+	wasCheckedToday := s.Record.NextCheckTime.Add(-s.PollInterval).Truncate(day).Equal(s.Clock.Now().Truncate(day))
+	isRecorded := s.Record.BaseBranch != "" && s.Record.BaseCommit != "" && s.Record.OriginHash == s.Target.Hash()
+	switch {
+	case s.Target.branch != "":
+		return s.Target.branch, nil
+	case isRecorded && wasCheckedToday:
+		return s.Record.BaseBranch, nil
+	}
+	name, err := s.Repository.GetDefaultBranch(ctx)
+	if err != nil {
+		return "", s.Explain("read the repository's default branch", err)
+	}
+	return name, nil
+}
+
+// readHead returns the latest commit of the base branch.
+func (s *Session) readHead(ctx context.Context) (string, error) {
+	key := gitops.Hash(s.RepositoryHash, s.Settings.Namespace, s.Target.Repo.SecretRef.Name) // other credentials may have no access
+	if shared, isShared := s.caches().heads.Get(key); isShared && s.MayShareHead {
+		s.isHeadShared = true
+		return shared.(string), nil
+	}
+	head, err := s.Repository.GetHead(ctx, s.Base)
+	if err == nil {
+		s.caches().heads.Add(key, head, s.PollInterval/2)
+		return head, nil
+	}
+	// An Application does not say whether its revision is a branch or a tag.
+	if o := s.Target.Origin; forge.IsNotFound(err) && o != nil && o.Kind == origin.KindApplication && o.Git.Branch == s.Base {
+		if _, err := s.Repository.GetDefaultBranch(ctx); err == nil {
+			return "", s.refuse(origin.Pinned(o.Ref, "targetRevision", s.Base))
+		}
+	}
+	return "", s.Explain("read branch "+s.Base, err)
+}
+
+// ConfirmHead returns an error if Head comes from another session and is no longer the latest commit. Call it before a write.
+func (s *Session) ConfirmHead(ctx context.Context) error {
+	if !s.isHeadShared {
+		return nil
+	}
+	s.MayShareHead = false
+	s.isHeadShared = false
+	head, err := s.readHead(ctx)
+	if err == nil && head != s.Head {
+		return errors.New("the base branch changed during the reconciliation")
+	}
+	return err
+}

@@ -1,0 +1,88 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package gitaccess
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/url"
+	"strings"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/cluster/secrets"
+	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/secrettext"
+)
+
+const keyToken, keyAppID, keyAppKey = "token", "githubAppID", "githubAppPrivateKey"
+
+// ListMissing returns the messages about a policy's host and Secret. It does not contact the Git server.
+func ListMissing(ctx context.Context, store *secrets.Secrets, settings *imageupdate.Settings, allowedHosts []string) ([]string, error) {
+	server := settings.GitServer()
+	if server == nil {
+		return []string{"The mode PullRequest requires spec.gitOpsRepo."}, nil
+	}
+	var missing []string
+	if _, problem := checkHost(server, describePlace(settings), allowedHosts); problem != nil {
+		missing = append(missing, problem.Message)
+	}
+	err := readCredentials(ctx, store, client.ObjectKey{Namespace: settings.Namespace, Name: server.SecretRef.Name}, &forge.Options{})
+	if problem, isProblem := errors.AsType[*Problem](err); isProblem {
+		return append(missing, problem.Message), nil
+	}
+	return missing, err
+}
+
+// describePlace names the settings that contain the server.
+func describePlace(settings *imageupdate.Settings) string {
+	if settings.IsCluster() {
+		return settings.Describe()
+	}
+	return "gitOpsRepo"
+}
+
+// checkHost returns the URL of the server's API if the server is allowed.
+func checkHost(repo *candorv1alpha1.GitOpsRepo, place string, allowedHosts []string) (*url.URL, *Problem) {
+	api, err := forge.APIURL(cmp.Or(forge.Provider(repo.Provider), forge.GitHub), repo.Host)
+	if err != nil {
+		return nil, misconfigured(0, "In %s, %v.", place, err)
+	}
+	if !gitops.IsAllowed(api, allowedHosts) {
+		host := strings.TrimPrefix(api.Scheme+"://"+strings.Replace(api.Host, "api.github.com", "github.com", 1), "https://")
+		return nil, &Problem{Reason: candorv1alpha1.ReasonGitHostNotAllowed, Message: fmt.Sprintf(
+			"The Git server is not allowed. An administrator can add %q to spec.allowedGitHosts in the OperatingPolicy.", host)}
+	}
+	return api, nil
+}
+
+// readCredentials sets the token or the App in options. An error is a *Problem or a failure of the Kubernetes API.
+func readCredentials(ctx context.Context, store *secrets.Secrets, name client.ObjectKey, options *forge.Options) error {
+	secret, err := store.Read(ctx, name, keyToken, keyAppID, keyAppKey)
+	if unusable, isUnusable := errors.AsType[*secrets.SecretError](err); isUnusable {
+		return misconfigured(secrets.SecretRecheck, "%s", unusable.Message)
+	}
+	if err != nil {
+		return err
+	}
+	value := func(key string) string { return strings.TrimSpace(secrettext.Decode(secret[key])) }
+	options.Token = value(keyToken)
+	if options.Token == "" && value(keyAppID) != "" {
+		options.App, err = forge.NewApp(value(keyAppID), value(keyAppKey))
+		if err != nil {
+			return misconfigured(secrets.SecretRecheck, "In key %s of Secret %s, %v.", keyAppKey, name.Name, err)
+		}
+		return nil
+	}
+	if options.Token == "" || strings.ContainsFunc(options.Token, func(r rune) bool { return r <= ' ' || r > '~' }) {
+		return misconfigured(secrets.SecretRecheck, "Secret %s has no valid token. Store only the token in the key %s, or, for a GitHub App, set the keys %s and %s.",
+			name, keyToken, keyAppID, keyAppKey)
+	}
+	return nil
+}
