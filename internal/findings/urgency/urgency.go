@@ -1,0 +1,93 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+// Package urgency defines the one order in which Candor spends scans, pull requests, lines of a message and lines of an LLM request.
+//
+// Urgency belongs to a single entry. Combining the severity of one entry with the fix of another would put an image with an unfixable
+// CRITICAL and a fixable HIGH level with one whose CRITICAL can be fixed today.
+//
+// The order is independent of the order in which entries are hashed, so changing it changes no fingerprint.
+package urgency
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// Entry holds the facts about one entry that decide its urgency. The zero value is the least urgent.
+type Entry struct {
+	IsExploited bool
+	// IsFixable is true for a vulnerability with a fixed version, and for every failed check or exposed secret.
+	IsFixable      bool
+	IsOverdue      bool
+	Rank           findings.Rank
+	EPSSPercentile uint8
+}
+
+// OfVulnerability returns the urgency of a report's vulnerability, which has no deadline.
+func OfVulnerability(e findings.Entry) Entry {
+	return Entry{IsExploited: e.Exploit != nil, IsFixable: e.Fixed != "", Rank: e.Rank, EPSSPercentile: e.EPSSPercentile}
+}
+
+// Compare returns a negative number if e is more urgent than other, so sorting puts the most urgent entry first.
+func (e Entry) Compare(other Entry) int {
+	return cmp.Or(e.compareWithoutEPSS(other), cmp.Compare(other.EPSSPercentile, e.EPSSPercentile))
+}
+
+func (e Entry) compareWithoutEPSS(other Entry) int {
+	return cmp.Or(
+		trueFirst(e.IsExploited, other.IsExploited),
+		trueFirst(e.isSevereAndFixable(), other.isSevereAndFixable()),
+		trueFirst(e.IsOverdue, other.IsOverdue),
+		cmp.Compare(other.Rank, e.Rank),
+	)
+}
+
+func (e Entry) isSevereAndFixable() bool { return e.IsFixable && e.Rank >= findings.High }
+
+// Group is the urgency of several entries, such as those of a Finding or an image, or those that an update removes.
+type Group struct {
+	// Worst is the most urgent entry.
+	Worst Entry
+	// Entries is the number of entries that are as urgent as Worst, apart from their EPSS.
+	Entries    int
+	Containers int
+	// Since is the time when the group appeared.
+	Since time.Time
+}
+
+// Add includes one entry in the group.
+func (g *Group) Add(e Entry) {
+	switch order := e.compareWithoutEPSS(g.Worst); {
+	case g.Entries == 0, order < 0:
+		g.Worst, g.Entries = e, 1
+	case order == 0:
+		g.Entries++
+		if e.EPSSPercentile > g.Worst.EPSSPercentile {
+			g.Worst = e
+		}
+	}
+}
+
+// Compare returns a negative number if g is more urgent than other. Callers break the remaining ties by name.
+func (g Group) Compare(other Group) int {
+	return cmp.Or(
+		g.Worst.Compare(other.Worst),
+		cmp.Compare(other.Entries, g.Entries),
+		cmp.Compare(other.Containers, g.Containers),
+		g.Since.Compare(other.Since),
+	)
+}
+
+func trueFirst(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case a:
+		return -1
+	default:
+		return 1
+	}
+}
