@@ -59,16 +59,30 @@ type Group struct {
 }
 
 // Add includes one entry in the group.
-func (g *Group) Add(e Entry) {
+func (g *Group) Add(e Entry) { g.add(e, 1) }
+
+func (g *Group) add(e Entry, times int) {
 	switch order := e.compareWithoutEPSS(g.Worst); {
+	case times == 0:
 	case g.Entries == 0, order < 0:
-		g.Worst, g.Entries = e, 1
+		g.Worst, g.Entries = e, times
 	case order == 0:
-		g.Entries++
+		g.Entries += times
 		if e.EPSSPercentile > g.Worst.EPSSPercentile {
 			g.Worst = e
 		}
 	}
+}
+
+// Merge includes more containers of the same image, whose entries therefore do not add up.
+func (g *Group) Merge(other Group) {
+	if cmp.Or(other.Worst.Compare(g.Worst), cmp.Compare(g.Entries, other.Entries)) < 0 {
+		g.Worst, g.Entries = other.Worst, other.Entries
+	}
+	if g.Containers == 0 || other.Since.Before(g.Since) {
+		g.Since = other.Since
+	}
+	g.Containers += other.Containers
 }
 
 // Compare returns a negative number if g is more urgent than other. Callers break the remaining ties by name.

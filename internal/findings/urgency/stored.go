@@ -1,0 +1,91 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package urgency
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/deadline"
+	"github.com/candor-dev/candor/internal/findings/history"
+)
+
+// OfItem returns the urgency of an open ID in f's history. It has no EPSS, which a history does not store.
+func OfItem(f *candorv1alpha1.Finding, item history.Item, now time.Time) Entry {
+	isItem := func(v candorv1alpha1.ExploitedVulnerability) bool { return v.ID == item.ID }
+	e := Entry{IsExploited: slices.ContainsFunc(evidenceOf(f).Exploited, isItem), IsFixable: !item.NoFix, Rank: item.Rank()}
+	if hasPassed(f.Status.DueTime.Time, now) {
+		period := deadline.PeriodForItem(deadline.RecordedAt(f, time.Time{}), f, item)
+		e.IsOverdue = hasPassed(period.Due, now)
+	}
+	return e
+}
+
+// OfFinding returns the urgency of the unsuppressed IDs of an open Finding, in one container. The EPSS is the highest of all these IDs,
+// because a Finding stores no other.
+//
+// The manager's cache omits the IDs. For a cached Finding, the number of entries is therefore an upper bound, and an exploited entry has
+// no severity, fix or deadline. Compare the result only with that of another cached Finding.
+func OfFinding(f *candorv1alpha1.Finding, now time.Time) Group {
+	g := Group{Containers: 1, Since: f.Status.FirstSeenTime.Time}
+	switch h := f.Spec.History; {
+	case h == nil:
+		g.Add(ofWhole(f, now))
+	case len(h.Open) == 0:
+		g.addSummaries(f, now)
+	default:
+		g.addIDs(f, now)
+	}
+	g.Worst.EPSSPercentile = uint8(evidenceOf(f).EPSSPercentile)
+	return g
+}
+
+func (g *Group) addIDs(f *candorv1alpha1.Finding, now time.Time) {
+	for _, group := range f.Spec.History.Open {
+		switch {
+		case group.Suppressed:
+		case len(evidenceOf(f).Exploited) == 0: // only exploits tell the IDs of a group apart
+			g.add(OfItem(f, history.Item{EntryDates: group.EntryDates}, now), strings.Count(group.IDs, " ")+1)
+		default:
+			for _, id := range history.SplitIDs(group.IDs) {
+				g.Add(OfItem(f, history.Item{ID: id, EntryDates: group.EntryDates}, now))
+			}
+		}
+	}
+}
+
+func (g *Group) addSummaries(f *candorv1alpha1.Finding, now time.Time) {
+	g.add(Entry{IsExploited: true}, len(evidenceOf(f).Exploited))
+	for _, s := range f.Spec.History.BySeverity {
+		oldest := candorv1alpha1.EntryDates{Severity: s.Severity, FirstSeenTime: s.DeadlineStartTime, NoFix: true}
+		if !s.FixDeadlineStartTime.IsZero() {
+			oldest = candorv1alpha1.EntryDates{Severity: s.Severity, FirstSeenTime: s.FixDeadlineStartTime}
+		}
+		g.add(OfItem(f, history.Item{EntryDates: oldest}, now), int(s.Open))
+	}
+}
+
+// ofWhole treats a Finding that has no history yet as one entry.
+func ofWhole(f *candorv1alpha1.Finding, now time.Time) Entry {
+	return Entry{
+		IsExploited: len(evidenceOf(f).Exploited) > 0,
+		IsFixable:   evidenceOf(f).Fixable > 0,
+		IsOverdue:   hasPassed(f.Status.DueTime.Time, now),
+		Rank:        findings.RankOf(string(f.Status.Severity)),
+	}
+}
+
+var noEvidence candorv1alpha1.Evidence
+
+func evidenceOf(f *candorv1alpha1.Finding) *candorv1alpha1.Evidence {
+	if f.Spec.Evidence == nil {
+		return &noEvidence
+	}
+	return f.Spec.Evidence
+}
+
+func hasPassed(due, now time.Time) bool { return !due.IsZero() && due.Before(now) }
