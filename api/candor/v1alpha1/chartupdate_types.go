@@ -53,7 +53,7 @@ type ChartUpdate struct {
 	EntriesHash string `json:"entriesHash,omitempty"`
 }
 
-// ImageChange is an image that another version of a chart replaces.
+// ImageChange is an image that a candidate replaces.
 type ImageChange struct {
 	// from is the image that the deployed version sets.
 	// +required

@@ -161,6 +161,13 @@ type Candidate struct {
 	// +optional
 	Chart *ChartUpdate `json:"chart,omitempty"`
 
+	// companions lists the other images that get the tag from the same value in Git. The verdict covers them too. An image that the
+	// registry does not have is listed without a digest.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=15
+	Companions []ImageChange `json:"companions,omitempty"`
+
 	// verdict is Better, Rejected or Unknown. This field is unset while the candidate is being scanned.
 	// +optional
 	Verdict Verdict `json:"verdict,omitempty"`
@@ -348,11 +355,13 @@ const (
 	AdviceApproveInstallPlan AdviceAction = "ApproveInstallPlan"
 	// AdviceUpdateOperator means that OLM manages the workload, and that no update awaits approval.
 	AdviceUpdateOperator AdviceAction = "UpdateOperator"
+	// AdviceUpdateInstallation means that a better image is a minor version of a controller, which must be updated together with its CRDs.
+	AdviceUpdateInstallation AdviceAction = "UpdateInstallation"
 )
 
 // Advice is the next step for an image that has no proposal, or whose workload is managed by an operator.
 type Advice struct {
-	// action is Rebuild, AwaitFix, ChangeRelease, ChangeResource, ApproveInstallPlan or UpdateOperator.
+	// action is Rebuild, AwaitFix, ChangeRelease, ChangeResource, ApproveInstallPlan, UpdateOperator or UpdateInstallation.
 	// +required
 	Action AdviceAction `json:"action,omitempty"`
 
@@ -376,7 +385,8 @@ type ImageUpdateStatus struct {
 	// +optional
 	Proposal *Candidate `json:"proposal,omitempty"`
 
-	// advice is the next step if there is no better image, or if an operator or OLM manages the workload.
+	// advice is the next step if there is no better image, if an operator or OLM manages the workload, or if a better image
+	// needs newer CRDs.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Advice"
 	// +optional
 	Advice *Advice `json:"advice,omitempty"`
@@ -393,6 +403,10 @@ type ImageUpdateStatus struct {
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Origin"
 	// +optional
 	Origin *Origin `json:"origin,omitempty"`
+
+	// coupling describes the images and CRDs that Git deploys together with the image. Candor finds them when it prepares a pull request.
+	// +optional
+	Coupling *Coupling `json:"coupling,omitempty"`
 
 	// registryCheck is the most recent search for candidates.
 	// +optional

@@ -50,3 +50,21 @@ type Origin struct {
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message,omitempty"`
 }
+
+// MaxCompanions is the maximum number of other images that can get their tag from the same value in Git as the running image.
+const MaxCompanions = 15
+
+// Coupling describes the images and CRDs that Git deploys together with the running image.
+type Coupling struct {
+	// companions lists the other images that get their tag from the same value in Git.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=15
+	Companions []Artifact `json:"companions,omitempty"`
+
+	// crds is set if the image or one of its companions is a controller whose CRDs the origin also applies. The value is the API group of
+	// the CRDs, or their URL. Candor then opens pull requests only for patch versions.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	CRDs string `json:"crds,omitempty"`
+}

@@ -155,12 +155,13 @@ spec:
               request.
             properties:
               advice:
-                description: advice is the next step if there is no better image,
-                  or if an operator or OLM manages the workload.
+                description: |-
+                  advice is the next step if there is no better image, if an operator or OLM manages the workload, or if a better image
+                  needs newer CRDs.
                 properties:
                   action:
                     description: action is Rebuild, AwaitFix, ChangeRelease, ChangeResource,
-                      ApproveInstallPlan or UpdateOperator.
+                      ApproveInstallPlan, UpdateOperator or UpdateInstallation.
                     maxLength: 64
                     minLength: 1
                     type: string
@@ -298,8 +299,8 @@ spec:
                             images lists the images of the release that the version changes. This field is unset if Candor scans none of them, for example
                             because the version rejects the release's values.
                           items:
-                            description: ImageChange is an image that another version
-                              of a chart replaces.
+                            description: ImageChange is an image that a candidate
+                              replaces.
                             properties:
                               from:
                                 description: from is the image that the deployed version
@@ -389,6 +390,68 @@ spec:
                       - name
                       - version
                       type: object
+                    companions:
+                      description: |-
+                        companions lists the other images that get the tag from the same value in Git. The verdict covers them too. An image that the
+                        registry does not have is listed without a digest.
+                      items:
+                        description: ImageChange is an image that a candidate replaces.
+                        properties:
+                          from:
+                            description: from is the image that the deployed version
+                              sets.
+                            properties:
+                              digest:
+                                description: digest is the image digest, if the scanner
+                                  reported it.
+                                maxLength: 160
+                                type: string
+                              registry:
+                                description: registry is the host name of the registry.
+                                maxLength: 256
+                                type: string
+                              repository:
+                                description: repository is the name of the image without
+                                  the registry or tag.
+                                maxLength: 256
+                                type: string
+                              tag:
+                                description: tag is the image tag. This field is unset
+                                  for images that are referenced by digest.
+                                maxLength: 128
+                                type: string
+                            type: object
+                          to:
+                            description: to is the image that the candidate's version
+                              sets.
+                            properties:
+                              digest:
+                                description: digest is the image digest, if the scanner
+                                  reported it.
+                                maxLength: 160
+                                type: string
+                              registry:
+                                description: registry is the host name of the registry.
+                                maxLength: 256
+                                type: string
+                              repository:
+                                description: repository is the name of the image without
+                                  the registry or tag.
+                                maxLength: 256
+                                type: string
+                              tag:
+                                description: tag is the image tag. This field is unset
+                                  for images that are referenced by digest.
+                                maxLength: 128
+                                type: string
+                            type: object
+                        required:
+                        - from
+                        - to
+                        type: object
+                      maxItems: 15
+                      type: array
+                      x-kubernetes-list-type: atomic
                     digest:
                       description: digest is the digest that the tag referred to when
                         Candor checked it.
@@ -696,6 +759,47 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              coupling:
+                description: coupling describes the images and CRDs that Git deploys
+                  together with the image. Candor finds them when it prepares a pull
+                  request.
+                properties:
+                  companions:
+                    description: companions lists the other images that get their
+                      tag from the same value in Git.
+                    items:
+                      description: Artifact is a scanned container image.
+                      properties:
+                        digest:
+                          description: digest is the image digest, if the scanner
+                            reported it.
+                          maxLength: 160
+                          type: string
+                        registry:
+                          description: registry is the host name of the registry.
+                          maxLength: 256
+                          type: string
+                        repository:
+                          description: repository is the name of the image without
+                            the registry or tag.
+                          maxLength: 256
+                          type: string
+                        tag:
+                          description: tag is the image tag. This field is unset for
+                            images that are referenced by digest.
+                          maxLength: 128
+                          type: string
+                      type: object
+                    maxItems: 15
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  crds:
+                    description: |-
+                      crds is set if the image or one of its companions is a controller whose CRDs the origin also applies. The value is the API group of
+                      the CRDs, or their URL. Candor then opens pull requests only for patch versions.
+                    maxLength: 253
+                    type: string
+                type: object
               notifiedDigests:
                 additionalProperties:
                   type: string
@@ -871,8 +975,7 @@ spec:
                           images lists the images of the release that the version changes. This field is unset if Candor scans none of them, for example
                           because the version rejects the release's values.
                         items:
-                          description: ImageChange is an image that another version
-                            of a chart replaces.
+                          description: ImageChange is an image that a candidate replaces.
                           properties:
                             from:
                               description: from is the image that the deployed version
@@ -960,6 +1063,68 @@ spec:
                     - name
                     - version
                     type: object
+                  companions:
+                    description: |-
+                      companions lists the other images that get the tag from the same value in Git. The verdict covers them too. An image that the
+                      registry does not have is listed without a digest.
+                    items:
+                      description: ImageChange is an image that a candidate replaces.
+                      properties:
+                        from:
+                          description: from is the image that the deployed version
+                            sets.
+                          properties:
+                            digest:
+                              description: digest is the image digest, if the scanner
+                                reported it.
+                              maxLength: 160
+                              type: string
+                            registry:
+                              description: registry is the host name of the registry.
+                              maxLength: 256
+                              type: string
+                            repository:
+                              description: repository is the name of the image without
+                                the registry or tag.
+                              maxLength: 256
+                              type: string
+                            tag:
+                              description: tag is the image tag. This field is unset
+                                for images that are referenced by digest.
+                              maxLength: 128
+                              type: string
+                          type: object
+                        to:
+                          description: to is the image that the candidate's version
+                            sets.
+                          properties:
+                            digest:
+                              description: digest is the image digest, if the scanner
+                                reported it.
+                              maxLength: 160
+                              type: string
+                            registry:
+                              description: registry is the host name of the registry.
+                              maxLength: 256
+                              type: string
+                            repository:
+                              description: repository is the name of the image without
+                                the registry or tag.
+                              maxLength: 256
+                              type: string
+                            tag:
+                              description: tag is the image tag. This field is unset
+                                for images that are referenced by digest.
+                              maxLength: 128
+                              type: string
+                          type: object
+                      required:
+                      - from
+                      - to
+                      type: object
+                    maxItems: 15
+                    type: array
+                    x-kubernetes-list-type: atomic
                   digest:
                     description: digest is the digest that the tag referred to when
                       Candor checked it.
