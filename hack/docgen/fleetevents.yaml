@@ -31,7 +31,7 @@ DuplicateCollectorID: Warning, Collector
 AttributeConflict: Warning, Collector
 Applied: none
 Applying: none
-CollectorsFailed: Warning, Pipeline
+CollectorsFailed: Warning, Pipeline, RemoteAttributePolicy or ExternalAttributeSync
 ErrorsUnattributed: none
 StateNotReported: none
 RemoteModified: Warning, Pipeline

@@ -108,6 +108,12 @@ type AttributeOwner struct {
 	// +kubebuilder:validation:MaxLength=1024
 	Value string `json:"value,omitempty"`
 
+	// pendingValue is set while Candor changes the attribute. Until the result is known, the attribute can have either value or
+	// pendingValue, and Candor treats both as its own.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	PendingValue *string `json:"pendingValue,omitempty"`
+
 	// previousValue is the value that the attribute had before Candor replaced it. Candor can restore this value later.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024

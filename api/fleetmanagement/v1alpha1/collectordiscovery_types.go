@@ -54,7 +54,8 @@ type CollectorDiscoveryPolicy struct {
 
 // CollectorDiscoverySpec defines which collectors Candor imports from Fleet Management.
 type CollectorDiscoverySpec struct {
-	// pollInterval is the interval between checks for new and removed collectors, for example 5m. The minimum is 1m. Defaults to 5m.
+	// pollInterval is the maximum interval between checks for new and removed collectors, for example 5m. Candor also checks whenever
+	// it has listed the collectors (--collector-poll-interval). The minimum is 1m. Defaults to 5m.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Poll interval",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +optional
 	// +kubebuilder:default="5m"
@@ -88,7 +89,7 @@ type CollectorDiscoverySpec struct {
 
 	// maxShrinkPercent is the maximum percentage of imported Collectors that Candor can delete or mark as stale in a single sync without
 	// approval. Candor can remove up to five Collectors without approval, unless this field is 0 or Fleet Management returns no collectors.
-	// If this field is 100, approval is never required. Defaults to 20.
+	// Inactive collectors count only if this field is 0. If this field is 100, approval is never required. Defaults to 20.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Max shrink percent",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:default=20

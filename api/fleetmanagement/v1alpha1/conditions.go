@@ -12,7 +12,7 @@ const (
 	// ConditionSynced is True when the last synchronization with Fleet Management succeeded. Used on all resources except TenantPolicy.
 	ConditionSynced = "Synced"
 	// ConditionApplied is True when at least 99% of the collectors that receive the pipeline are running it and no collector has rejected
-	// it. The condition is absent while the pipeline is disabled. Used on Pipeline.
+	// it. Silent collectors do not count. The condition is absent while the pipeline is disabled. Used on Pipeline.
 	ConditionApplied = "Applied"
 	// ConditionPaused is True while spec.paused is blocking changes. The condition is absent otherwise. Used on Pipeline.
 	ConditionPaused = "Paused"
@@ -99,14 +99,16 @@ const (
 	ReasonContended = "Contended"
 )
 
-// Reasons for the Applied condition of a Pipeline, in addition to NoMatch.
+// Reasons for the Applied condition of a Pipeline, in addition to NoMatch. Applying and CollectorsFailed are also reasons for the Ready and
+// Synced conditions of a RemoteAttributePolicy or ExternalAttributeSync.
 const (
 	// ReasonApplied means that the collectors that receive the pipeline are running it.
 	ReasonApplied = "Applied"
-	// ReasonApplying means that some collectors have not loaded the pipeline yet. By default, collectors poll for a new configuration every
-	// minute.
+	// ReasonApplying means that some collectors have not loaded the pipeline or received the attributes yet. By default, collectors poll
+	// for a new configuration every minute.
 	ReasonApplying = "Applying"
-	// ReasonCollectorsFailed means that one or more collectors are rejecting the pipeline. See status.collectors.errors for details.
+	// ReasonCollectorsFailed means that one or more collectors are rejecting the pipeline, or that Candor cannot set their attributes. See
+	// the message for details.
 	ReasonCollectorsFailed = "CollectorsFailed"
 	// ReasonErrorsUnattributed means that collectors are rejecting their configuration, but Candor cannot attribute the errors to this
 	// pipeline. See status.collectors.unattributedErrors for details.
@@ -122,7 +124,7 @@ const (
 	ReasonValid = "Valid"
 	// ReasonAttributesRefused means that some attributes use a reserved key, exceed a length limit or were rejected by Fleet Management.
 	ReasonAttributesRefused = "AttributesRefused"
-	// ReasonMatched means that the selector matches at least one collector.
+	// ReasonMatched means that the selector matches at least one collector, and Candor has set the attributes.
 	ReasonMatched = "Matched"
 	// ReasonNoMatch means that the resource does not select any collectors. On an ExternalAttributeSync, this reason can also mean that
 	// none of the records match a selected collector.
@@ -214,7 +216,7 @@ const (
 	// EventOrphaned reports that the Pipeline resource was deleted, but Candor kept the pipeline in Fleet Management because of
 	// spec.deletionPolicy or the skip-remote-delete annotation.
 	EventOrphaned = "Orphaned"
-	// EventAttributesUpdated reports the number of attributes that Candor changed on the collector.
+	// EventAttributesUpdated reports the number of attributes that Candor changed because of the Collector's own spec.
 	EventAttributesUpdated = "AttributesUpdated"
 	// EventAttributeOverwritten reports that Candor overwrote an attribute value set by another client.
 	EventAttributeOverwritten = "AttributeOverwritten"

@@ -305,13 +305,13 @@ type ExternalAttributeSyncStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	RecordsSeen int32 `json:"recordsSeen"`
 
-	// recordsApplied is the number of collectors that receive attributes.
+	// recordsApplied is the number of collectors that have at least one of the attributes from their record.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Records applied"
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	RecordsApplied int32 `json:"recordsApplied"`
 
-	// attributesApplied is the total number of attributes that the ExternalAttributeSync sets.
+	// attributesApplied is the total number of attributes from the records that the collectors have.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	AttributesApplied int32 `json:"attributesApplied,omitempty"`

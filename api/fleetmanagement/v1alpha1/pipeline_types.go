@@ -94,8 +94,8 @@ type PipelineSpec struct {
 	Contents string `json:"contents,omitempty"`
 
 	// matchers select the collectors that receive the configuration, based on their attributes. Each matcher consists of a key, an
-	// operator (=, !=, =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is sent to
-	// all collectors whose type matches configType.
+	// operator (=, !=, =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, Candor counts all collectors
+	// whose type matches configType, but Fleet Management might select none. To select all collectors, use collector.os=~".*".
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Matchers"
 	// +optional
 	// +listType=atomic
@@ -217,6 +217,18 @@ type PipelineCollectors struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Unattributed *int32 `json:"unattributed,omitempty"`
+
+	// unhealthy is the number of applied collectors whose health is "error". The cause can be any of their pipelines, so these collectors
+	// do not change the status of the Applied condition.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Unhealthy *int32 `json:"unhealthy,omitempty"`
+
+	// silent is the number of matched collectors that have not contacted Fleet Management for 15 minutes. The Applied condition does not
+	// wait for them. A collector that stopped while loading or rejecting the pipeline keeps that state instead.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Silent int32 `json:"silent,omitempty"`
 
 	// errors lists up to three errors that Candor attributes to this pipeline, most frequent first.
 	// +optional

@@ -53,6 +53,12 @@ type RemoteAttributePolicyStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	MatchedCount int32 `json:"matchedCount"`
 
+	// appliedCount is the number of selected collectors that have all of the policy's attributes.
+	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Applied"
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	AppliedCount int32 `json:"appliedCount"`
+
 	// conditions contains the Ready, Synced and Truncated conditions.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
@@ -68,6 +74,7 @@ type RemoteAttributePolicyStatus struct {
 // +kubebuilder:resource:shortName=fmrap,categories={candor,fleet-management}
 // +kubebuilder:printcolumn:name="Priority",type=integer,JSONPath=`.spec.priority`
 // +kubebuilder:printcolumn:name="Matched",type=integer,JSONPath=`.status.matchedCount`
+// +kubebuilder:printcolumn:name="Applied",type=integer,JSONPath=`.status.appliedCount`
 // +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`
 // +kubebuilder:printcolumn:name="Reason",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].reason`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
