@@ -37,6 +37,53 @@ type ImageUpdateSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	EntriesHash string `json:"entriesHash,omitempty"`
+
+	// fixableHash is like entriesHash, but ignores a vulnerability that has neither a fix nor a known exploit. The format is internal to
+	// Candor.
+	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Fixable entries hash",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:hidden"}
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	FixableHash string `json:"fixableHash,omitempty"`
+
+	// urgency describes the most urgent unsuppressed vulnerabilities that have a fix. It decides the order of scans. This field is unset if
+	// there are none.
+	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Urgency"
+	// +optional
+	Urgency Urgency `json:"urgency,omitzero"`
+
+	// urgencyHash lets Candor detect that the urgency is outdated. The format is internal to Candor.
+	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Urgency hash",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:hidden"}
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	UrgencyHash string `json:"urgencyHash,omitempty"`
+}
+
+// Urgency describes the most urgent vulnerabilities among those that an update can remove.
+type Urgency struct {
+	// count is the number of these vulnerabilities.
+	// +required
+	// +kubebuilder:validation:Minimum=1
+	Count int32 `json:"count,omitempty"`
+
+	// severity is their severity: LOW, MEDIUM, HIGH, CRITICAL or UNKNOWN.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=16
+	Severity string `json:"severity,omitempty"`
+
+	// exploited is true if they have known exploits.
+	// +optional
+	Exploited bool `json:"exploited,omitempty"`
+
+	// overdue is true if their deadline has passed.
+	// +optional
+	Overdue bool `json:"overdue,omitempty"`
+
+	// epssPercentile is their highest EPSS percentile.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=100
+	EPSSPercentile int32 `json:"epssPercentile,omitempty"`
 }
 
 // AffectedContainer is a container that has a Finding.
@@ -73,10 +120,12 @@ type Verdict string
 const (
 	// VerdictBetter means that the candidate removes vulnerabilities, and adds none that is exploited or as severe as those it removes.
 	VerdictBetter Verdict = "Better"
-	// VerdictRejected means that the candidate removes no vulnerabilities, adds a serious one, or lacks a platform of the running image.
+	// VerdictRejected means that the candidate removes no vulnerabilities, adds a serious one, or lacks a required platform.
 	VerdictRejected Verdict = "Rejected"
 	// VerdictUnknown means that the scanner did not scan or could not read one of the two images.
 	VerdictUnknown Verdict = "Unknown"
+	// VerdictSkipped means that the candidate was not scanned, because a preferred one removes all vulnerabilities that have a fix.
+	VerdictSkipped Verdict = "Skipped"
 )
 
 // VerdictReason is the cause of the verdict Unknown. Clients must accept unknown values.
@@ -168,7 +217,7 @@ type Candidate struct {
 	// +kubebuilder:validation:MaxItems=15
 	Companions []ImageChange `json:"companions,omitempty"`
 
-	// verdict is Better, Rejected or Unknown. This field is unset while the candidate is being scanned.
+	// verdict is Better, Rejected, Unknown or Skipped. This field is unset while the candidate awaits a scan.
 	// +optional
 	Verdict Verdict `json:"verdict,omitempty"`
 
@@ -181,11 +230,16 @@ type Candidate struct {
 	// +kubebuilder:validation:MaxLength=512
 	Message string `json:"message,omitempty"`
 
-	// missingPlatforms lists the platforms of the running image that the candidate lacks, such as "linux/arm64". Candor does not scan such
-	// a candidate.
+	// missingPlatforms lists the required platforms that only the running image has, such as "linux/arm64". Candor does not scan such a
+	// candidate.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	MissingPlatforms string `json:"missingPlatforms,omitempty"`
+
+	// platformsHash identifies the manager's --required-platforms once they have been checked. The format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	PlatformsHash string `json:"platformsHash,omitempty"`
 
 	// unreadImages lists the images of a chart that the verdict does not cover, because the scanner found no operating system and no
 	// vulnerabilities in either version.
@@ -212,6 +266,18 @@ type Candidate struct {
 	// added contains the vulnerabilities of any severity that only the candidate has, or that are more severe in the candidate.
 	// +optional
 	Added *VulnerabilitySet `json:"added,omitempty"`
+
+	// removesAllFixable is true if the verdict is Better, and none of the remaining vulnerabilities has a fix.
+	// +optional
+	RemovesAllFixable bool `json:"removesAllFixable,omitempty"`
+
+	// urgency describes the most urgent vulnerabilities that the candidate removes. It decides the order of pull requests.
+	// +optional
+	Urgency Urgency `json:"urgency,omitzero"`
+
+	// scanTime is the start of the earliest scan on which the verdict is based.
+	// +optional
+	ScanTime metav1.Time `json:"scanTime,omitzero"`
 }
 
 // SearchKind is the source of an ImageUpdate's candidates. Clients must accept unknown values.
@@ -228,11 +294,29 @@ const (
 	SearchNone SearchKind = "None"
 )
 
+// ChartState is the evidence that a chart sets an image. Clients must accept unknown values.
+// +kubebuilder:validation:MaxLength=64
+type ChartState string
+
+// States of the search for a chart.
+const (
+	// ChartReproduced means that a rendering of the chart has yielded the running image.
+	ChartReproduced ChartState = "Reproduced"
+	// ChartUnconfirmed means that the workload belongs to a release, whose chart Candor has not rendered yet.
+	ChartUnconfirmed ChartState = "Unconfirmed"
+	// ChartAwaitingGit means that Git may name a chart, but could not be read.
+	ChartAwaitingGit ChartState = "AwaitingGit"
+)
+
 // RegistryCheck is the most recent search for candidates.
 type RegistryCheck struct {
 	// kind is Tags, Chart or None.
 	// +optional
 	Kind SearchKind `json:"kind,omitempty"`
+
+	// chartState is Reproduced, Unconfirmed or AwaitingGit. This field is unset if no chart sets the image.
+	// +optional
+	ChartState ChartState `json:"chartState,omitempty"`
 
 	// nextTime is the time of the next search. To search earlier, set the candor.dev/retry annotation to a new value.
 	// +required
@@ -310,6 +394,11 @@ type CandidateScan struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	InputsHash string `json:"inputsHash,omitempty"`
+
+	// fixableHash lets Candor detect that only vulnerabilities without a fix have changed. The format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	FixableHash string `json:"fixableHash,omitempty"`
 }
 
 // ImageUpdateState is a one-word summary of an ImageUpdate. Clients must accept unknown values.
@@ -379,8 +468,8 @@ type ImageUpdateStatus struct {
 	// +optional
 	State ImageUpdateState `json:"state,omitempty"`
 
-	// proposal is the best candidate whose verdict is Better. While a pull request is open, the proposal changes only if a scan rejects it.
-	// This field is unset if the ImageUpdate is obsolete.
+	// proposal is the best candidate whose verdict is Better. While a pull request is open, the proposal changes only if a scan rejects it,
+	// or if another candidate removes more exploited or CRITICAL vulnerabilities. This field is unset if the ImageUpdate is obsolete.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Proposal"
 	// +optional
 	Proposal *Candidate `json:"proposal,omitempty"`
@@ -415,6 +504,11 @@ type ImageUpdateStatus struct {
 	// rendering is set while the search for candidates renders a release, and after a restart has interrupted the rendering.
 	// +optional
 	Rendering *RenderAttempt `json:"rendering,omitempty"`
+
+	// scanRequestTime is the time since which the candidates have been waiting for a scan or being scanned. This field is unset once they
+	// have verdicts, and while their scan is blocked.
+	// +optional
+	ScanRequestTime metav1.Time `json:"scanRequestTime,omitzero"`
 
 	// scan is the most recent scan of the candidates.
 	// +optional

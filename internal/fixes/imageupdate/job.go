@@ -63,20 +63,6 @@ func ContainerForImage(image candorv1alpha1.Artifact) string {
 // ContainerFor returns the name of the container for a candidate.
 func ContainerFor(c candorv1alpha1.Candidate) string { return "candidate-" + Hash(c.Digest)[:8] }
 
-// ScanHash changes when all of u's verdicts become outdated. A new candidate does not change it.
-func ScanHash(u *candorv1alpha1.ImageUpdate) string {
-	entries := u.Spec.EntriesHash
-	if chart := ReleaseOf(u); chart != nil {
-		entries += chart.EntriesHash
-	}
-	return Hash(u.Name, entries, u.Annotations[candorv1alpha1.AnnotationRetry])
-}
-
-// IsScanCurrent reports whether the inputs of u's most recent scan are unchanged.
-func IsScanCurrent(u *candorv1alpha1.ImageUpdate) bool {
-	return u.Status.Scan != nil && u.Status.Scan.InputsHash == ScanHash(u)
-}
-
 // JobName returns the name of the Job for one container in the scan that has the given ID.
 func JobName(scanID, container string) string { return JobPrefix + scanID + "-" + container }
 

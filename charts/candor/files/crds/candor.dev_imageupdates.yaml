@@ -119,6 +119,12 @@ spec:
                   or known exploits change. The format is internal to Candor.
                 maxLength: 64
                 type: string
+              fixableHash:
+                description: |-
+                  fixableHash is like entriesHash, but ignores a vulnerability that has neither a fix nor a known exploit. The format is internal to
+                  Candor.
+                maxLength: 64
+                type: string
               image:
                 description: image is the running image, as the scanner reported it.
                 properties:
@@ -146,6 +152,44 @@ spec:
                 description: policy is the name of the SignalPolicy whose spec.fixes
                   applies, or last applied.
                 maxLength: 253
+                type: string
+              urgency:
+                description: |-
+                  urgency describes the most urgent unsuppressed vulnerabilities that have a fix. It decides the order of scans. This field is unset if
+                  there are none.
+                properties:
+                  count:
+                    description: count is the number of these vulnerabilities.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
+                  epssPercentile:
+                    description: epssPercentile is their highest EPSS percentile.
+                    format: int32
+                    maximum: 100
+                    minimum: 1
+                    type: integer
+                  exploited:
+                    description: exploited is true if they have known exploits.
+                    type: boolean
+                  overdue:
+                    description: overdue is true if their deadline has passed.
+                    type: boolean
+                  severity:
+                    description: 'severity is their severity: LOW, MEDIUM, HIGH, CRITICAL
+                      or UNKNOWN.'
+                    maxLength: 16
+                    minLength: 1
+                    type: string
+                required:
+                - count
+                - severity
+                type: object
+              urgencyHash:
+                description: urgencyHash lets Candor detect that the urgency is outdated.
+                  The format is internal to Candor.
+                maxLength: 64
                 type: string
             required:
             - image
@@ -292,6 +336,12 @@ spec:
                           description: entriesHash changes when the Findings about
                             another image of the release change. The format is internal
                             to Candor.
+                          maxLength: 64
+                          type: string
+                        fixableHash:
+                          description: |-
+                            fixableHash is like entriesHash, but ignores a vulnerability that has neither a fix nor a known exploit. The format is internal to
+                            Candor.
                           maxLength: 64
                           type: string
                         images:
@@ -464,9 +514,14 @@ spec:
                       type: string
                     missingPlatforms:
                       description: |-
-                        missingPlatforms lists the platforms of the running image that the candidate lacks, such as "linux/arm64". Candor does not scan such
-                        a candidate.
+                        missingPlatforms lists the required platforms that only the running image has, such as "linux/arm64". Candor does not scan such a
+                        candidate.
                       maxLength: 256
+                      type: string
+                    platformsHash:
+                      description: platformsHash identifies the manager's --required-platforms
+                        once they have been checked. The format is internal to Candor.
+                      maxLength: 64
                       type: string
                     reason:
                       description: reason is set if the verdict is Unknown. It is
@@ -661,11 +716,21 @@ spec:
                       required:
                       - total
                       type: object
+                    removesAllFixable:
+                      description: removesAllFixable is true if the verdict is Better,
+                        and none of the remaining vulnerabilities has a fix.
+                      type: boolean
                     runningIn:
                       description: |-
                         runningIn is set if the verdict is based on the report about a workload that already runs the candidate. The two images may then
                         have been scanned with different databases, so Candor opens no pull request.
                       maxLength: 320
+                      type: string
+                    scanTime:
+                      description: scanTime is the start of the earliest scan on which
+                        the verdict is based.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     tag:
                       description: tag is the candidate's tag. It equals spec.image.tag
@@ -683,9 +748,41 @@ spec:
                       maxItems: 16
                       type: array
                       x-kubernetes-list-type: atomic
+                    urgency:
+                      description: urgency describes the most urgent vulnerabilities
+                        that the candidate removes. It decides the order of pull requests.
+                      properties:
+                        count:
+                          description: count is the number of these vulnerabilities.
+                          format: int32
+                          maximum: 2147483647
+                          minimum: 1
+                          type: integer
+                        epssPercentile:
+                          description: epssPercentile is their highest EPSS percentile.
+                          format: int32
+                          maximum: 100
+                          minimum: 1
+                          type: integer
+                        exploited:
+                          description: exploited is true if they have known exploits.
+                          type: boolean
+                        overdue:
+                          description: overdue is true if their deadline has passed.
+                          type: boolean
+                        severity:
+                          description: 'severity is their severity: LOW, MEDIUM, HIGH,
+                            CRITICAL or UNKNOWN.'
+                          maxLength: 16
+                          minLength: 1
+                          type: string
+                      required:
+                      - count
+                      - severity
+                      type: object
                     verdict:
-                      description: verdict is Better, Rejected or Unknown. This field
-                        is unset while the candidate is being scanned.
+                      description: verdict is Better, Rejected, Unknown or Skipped.
+                        This field is unset while the candidate awaits a scan.
                       maxLength: 64
                       type: string
                   required:
@@ -856,8 +953,8 @@ spec:
                 type: object
               proposal:
                 description: |-
-                  proposal is the best candidate whose verdict is Better. While a pull request is open, the proposal changes only if a scan rejects it.
-                  This field is unset if the ImageUpdate is obsolete.
+                  proposal is the best candidate whose verdict is Better. While a pull request is open, the proposal changes only if a scan rejects it,
+                  or if another candidate removes more exploited or CRITICAL vulnerabilities. This field is unset if the ImageUpdate is obsolete.
                 properties:
                   added:
                     description: added contains the vulnerabilities of any severity
@@ -968,6 +1065,12 @@ spec:
                       entriesHash:
                         description: entriesHash changes when the Findings about another
                           image of the release change. The format is internal to Candor.
+                        maxLength: 64
+                        type: string
+                      fixableHash:
+                        description: |-
+                          fixableHash is like entriesHash, but ignores a vulnerability that has neither a fix nor a known exploit. The format is internal to
+                          Candor.
                         maxLength: 64
                         type: string
                       images:
@@ -1137,9 +1240,14 @@ spec:
                     type: string
                   missingPlatforms:
                     description: |-
-                      missingPlatforms lists the platforms of the running image that the candidate lacks, such as "linux/arm64". Candor does not scan such
-                      a candidate.
+                      missingPlatforms lists the required platforms that only the running image has, such as "linux/arm64". Candor does not scan such a
+                      candidate.
                     maxLength: 256
+                    type: string
+                  platformsHash:
+                    description: platformsHash identifies the manager's --required-platforms
+                      once they have been checked. The format is internal to Candor.
+                    maxLength: 64
                     type: string
                   reason:
                     description: reason is set if the verdict is Unknown. It is ScanFailed,
@@ -1334,11 +1442,21 @@ spec:
                     required:
                     - total
                     type: object
+                  removesAllFixable:
+                    description: removesAllFixable is true if the verdict is Better,
+                      and none of the remaining vulnerabilities has a fix.
+                    type: boolean
                   runningIn:
                     description: |-
                       runningIn is set if the verdict is based on the report about a workload that already runs the candidate. The two images may then
                       have been scanned with different databases, so Candor opens no pull request.
                     maxLength: 320
+                    type: string
+                  scanTime:
+                    description: scanTime is the start of the earliest scan on which
+                      the verdict is based.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   tag:
                     description: tag is the candidate's tag. It equals spec.image.tag
@@ -1356,9 +1474,41 @@ spec:
                     maxItems: 16
                     type: array
                     x-kubernetes-list-type: atomic
+                  urgency:
+                    description: urgency describes the most urgent vulnerabilities
+                      that the candidate removes. It decides the order of pull requests.
+                    properties:
+                      count:
+                        description: count is the number of these vulnerabilities.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 1
+                        type: integer
+                      epssPercentile:
+                        description: epssPercentile is their highest EPSS percentile.
+                        format: int32
+                        maximum: 100
+                        minimum: 1
+                        type: integer
+                      exploited:
+                        description: exploited is true if they have known exploits.
+                        type: boolean
+                      overdue:
+                        description: overdue is true if their deadline has passed.
+                        type: boolean
+                      severity:
+                        description: 'severity is their severity: LOW, MEDIUM, HIGH,
+                          CRITICAL or UNKNOWN.'
+                        maxLength: 16
+                        minLength: 1
+                        type: string
+                    required:
+                    - count
+                    - severity
+                    type: object
                   verdict:
-                    description: verdict is Better, Rejected or Unknown. This field
-                      is unset while the candidate is being scanned.
+                    description: verdict is Better, Rejected, Unknown or Skipped.
+                      This field is unset while the candidate awaits a scan.
                     maxLength: 64
                     type: string
                 required:
@@ -1507,6 +1657,11 @@ spec:
               registryCheck:
                 description: registryCheck is the most recent search for candidates.
                 properties:
+                  chartState:
+                    description: chartState is Reproduced, Unconfirmed or AwaitingGit.
+                      This field is unset if no chart sets the image.
+                    maxLength: 64
+                    type: string
                   inputsHash:
                     description: inputsHash lets Candor detect that the settings have
                       changed. The format is internal to Candor.
@@ -1576,6 +1731,11 @@ spec:
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
+                  fixableHash:
+                    description: fixableHash lets Candor detect that only vulnerabilities
+                      without a fix have changed. The format is internal to Candor.
+                    maxLength: 64
+                    type: string
                   inputsHash:
                     description: inputsHash lets Candor detect that the verdicts are
                       outdated. The format is internal to Candor.
@@ -1609,6 +1769,13 @@ spec:
                 required:
                 - startTime
                 type: object
+              scanRequestTime:
+                description: |-
+                  scanRequestTime is the time since which the candidates have been waiting for a scan or being scanned. This field is unset once they
+                  have verdicts, and while their scan is blocked.
+                format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                type: string
               state:
                 description: state is Scanning, Proposed, PullRequestOpen, NoBetterImage,
                   NoCandidates, Ignored, Unknown or Obsolete.

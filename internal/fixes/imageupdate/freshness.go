@@ -1,0 +1,72 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// ProofLifetime is how long a scan supports a new pull request.
+const ProofLifetime = 24 * time.Hour
+
+// ScanHash changes when all of u's verdicts become outdated. A new candidate does not change it.
+func ScanHash(u *candorv1alpha1.ImageUpdate) string {
+	entries := u.Spec.EntriesHash
+	if chart := ReleaseOf(u); chart != nil {
+		entries += chart.EntriesHash
+	}
+	return Hash(u.Name, entries, u.Annotations[candorv1alpha1.AnnotationRetry])
+}
+
+// IsScanCurrent reports whether the inputs of u's most recent scan are unchanged.
+func IsScanCurrent(u *candorv1alpha1.ImageUpdate) bool {
+	return u.Status.Scan != nil && u.Status.Scan.InputsHash == ScanHash(u)
+}
+
+// FixableHash is like ScanHash, but ignores the vulnerabilities that have neither a fix nor a known exploit.
+func FixableHash(u *candorv1alpha1.ImageUpdate) string {
+	entries := cmp.Or(u.Spec.FixableHash, u.Spec.EntriesHash)
+	if chart := ReleaseOf(u); chart != nil {
+		entries += cmp.Or(chart.FixableHash, chart.EntriesHash)
+	}
+	return Hash(u.Name, entries, u.Annotations[candorv1alpha1.AnnotationRetry])
+}
+
+func hasSameFixes(u *candorv1alpha1.ImageUpdate) bool {
+	return u.Status.Scan != nil && u.Status.Scan.FixableHash == FixableHash(u)
+}
+
+// IsBeingScanned reports whether u awaits its first search, waits for a scan or is being scanned. It is false if the scan is blocked.
+func IsBeingScanned(u *candorv1alpha1.ImageUpdate) bool { return !ScanningSince(u).IsZero() }
+
+// ScanningSince returns the time since which IsBeingScanned has been true, or zero.
+func ScanningSince(u *candorv1alpha1.ImageUpdate) time.Time {
+	if u.Status.State == "" && u.Status.Proposal == nil {
+		return u.CreationTimestamp.Time
+	}
+	return u.Status.ScanRequestTime.Time
+}
+
+// NeedsRecheck reports whether a scan must confirm u's proposal before a pull request opens. That scan starts once
+// status.pullRequest.wait has the reason Scan.
+func NeedsRecheck(u *candorv1alpha1.ImageUpdate, now time.Time) bool {
+	if u.Status.Proposal == nil || u.Status.Scan == nil {
+		return false
+	}
+	// The proposal keeps its old verdict until all candidates have new ones.
+	isUnfinished := slices.ContainsFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Verdict == "" })
+	return isUnfinished || !IsScanCurrent(u) || ageOf(u, *u.Status.Proposal, now) >= ProofLifetime
+}
+
+// ageOf returns the age of a candidate's verdict. status.scan must be set.
+func ageOf(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate, now time.Time) time.Duration {
+	if c.ScanTime.IsZero() { // earlier versions stored no time
+		return now.Sub(u.Status.Scan.StartTime.Time)
+	}
+	return now.Sub(c.ScanTime.Time)
+}
