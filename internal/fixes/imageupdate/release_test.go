@@ -35,7 +35,7 @@ func TestAFailedScanKeepsThePullRequestsVersionForAllImagesOfARelease(t *testing
 	}
 	u, manager := &candorv1alpha1.ImageUpdate{Spec: candorv1alpha1.ImageUpdateSpec{Image: worker}}, &candorv1alpha1.ImageUpdate{}
 	manager.Status.Proposal = candidate("1.0.1", "front", candorv1alpha1.VerdictBetter)
-	manager.Status.PullRequest = &candorv1alpha1.PullRequestStatus{State: candorv1alpha1.PullRequestOpen}
+	manager.Status.PullRequest = &candorv1alpha1.PullRequestStatus{State: candorv1alpha1.PullRequestOpen, Tag: "1.0.1"}
 	u.Status.Proposal = candidate("1.0.1", "worker", candorv1alpha1.VerdictBetter)
 	u.Status.Candidates = []candorv1alpha1.Candidate{
 		*candidate("1.0.2", "newer", candorv1alpha1.VerdictBetter), *candidate("1.0.1", "worker", candorv1alpha1.VerdictUnknown),

@@ -83,7 +83,7 @@ func TestAnOpenPullRequestKeepsItsProposalUntilAScanRejectsIt(t *testing.T) {
 	g.Expect(Choose(status).Tag).To(Equal("best"))
 	status.PullRequest = &candorv1alpha1.PullRequestStatus{DeclinedTags: []string{"best"}}
 	g.Expect(Choose(status).Tag).To(Equal("good"))
-	status.PullRequest = &candorv1alpha1.PullRequestStatus{State: candorv1alpha1.PullRequestOpen}
+	status.PullRequest = &candorv1alpha1.PullRequestStatus{State: candorv1alpha1.PullRequestOpen, Tag: "good"}
 	g.Expect(Choose(status).Tag).To(Equal("good"))
 	status.Candidates[0] = judge("good", nil)
 	g.Expect(Choose(status)).To(Equal(&good))
@@ -122,7 +122,7 @@ func TestAnOpenPullRequestSurvivesAFailedScanButNotAnEndOfLife(t *testing.T) {
 	chooseAfter := func(report *findings.Report) *candorv1alpha1.Candidate {
 		return Choose(&candorv1alpha1.ImageUpdateStatus{
 			Proposal: &proposal, Candidates: []candorv1alpha1.Candidate{baseline.Judge(proposal, report)},
-			PullRequest: &candorv1alpha1.PullRequestStatus{State: candorv1alpha1.PullRequestOpen},
+			PullRequest: &candorv1alpha1.PullRequestStatus{State: candorv1alpha1.PullRequestOpen, Tag: "2.1"},
 		})
 	}
 	g.Expect(chooseAfter(nil)).To(Equal(&proposal))
