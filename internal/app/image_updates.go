@@ -13,6 +13,7 @@ import (
 
 	"github.com/candor-dev/candor/internal/controller/candor/update"
 	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/fixes/chartupdate"
 	"github.com/candor-dev/candor/internal/fixes/registry"
 	"github.com/candor-dev/candor/internal/fixes/registry/cloud"
 	"github.com/candor-dev/candor/internal/netguard"
@@ -74,34 +75,16 @@ func (o *FixesOptions) validate() error {
 	return err
 }
 
-// registryClient returns the one client for images and charts, so that its rate limit, its pauses and its metric cover all requests.
-func (b *builder) registryClient() (*registry.Client, error) {
-	if b.registries != nil {
-		return b.registries, nil
-	}
-	b.updateMetrics = update.NewMetrics()
-	if err := registerMetrics(b.deps.Registry, b.updateMetrics.Collectors()); err != nil {
-		return nil, err
-	}
-	var err error
-	b.registries, err = b.options.Fixes.newRegistry(b.deps.Clock, b.updateMetrics.CountRequest, b.caFiles...)
-	return b.registries, err
-}
-
 func addImageUpdates(b *builder, workers int) error {
 	c, clk := b.mgr.GetClient(), b.deps.Clock
-	registries, err := b.registryClient()
-	if err != nil {
-		return err
-	}
-	charts, err := b.newChartSearch()
-	if err != nil {
-		return err
+	charts := update.Charts{
+		Finder: chartupdate.NewFinder(b.fixes.charts.Charts, b.deps.Renderer), Opener: b.fixes.charts,
+		Capabilities: b.fixes.discovery.Capabilities, Git: b.fixes.git,
 	}
 	r := &update.Reconciler{
-		Client: c, Cluster: b.cluster, Registry: registries, Origins: b.originReader(), Charts: charts,
-		Secrets: charts.Opener.Secrets, Exploits: b.exploits, Recorder: b.mgr.GetEventRecorder("candor"),
-		Clock: clk, Metrics: b.updateMetrics, ClusterNamespace: b.providers.ClusterNamespace, Process: b.process,
+		Client: c, Cluster: b.cluster, Registry: b.fixes.registries, Origins: b.fixes.origins, Charts: charts,
+		Secrets: b.secrets, Exploits: b.exploits, Recorder: b.mgr.GetEventRecorder("candor"),
+		Clock: clk, Metrics: b.fixes.updateMetrics, ClusterNamespace: b.providers.ClusterNamespace, Process: b.process,
 	}
 	orphans := &update.OrphanReconciler{Client: c, APIReader: b.mgr.GetAPIReader(), ClusterNamespace: r.ClusterNamespace}
 	return errors.Join(r.SetupWithManager(b.mgr, b.controllerOptions(workers)),

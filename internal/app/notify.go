@@ -12,7 +12,6 @@ import (
 
 	"k8s.io/client-go/util/workqueue"
 
-	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/controller/candor/notification"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/findings/pageurl"
@@ -98,7 +97,7 @@ func addNotifications(b *builder, workers int) error {
 	if err != nil {
 		return err
 	}
-	sinks.Secrets, sinks.Clock = secrets.NewSecrets(b.mgr.GetAPIReader(), b.deps.Clock), b.deps.Clock
+	sinks.Secrets, sinks.Clock = b.secrets, b.deps.Clock
 	sinks.Timeout = cmp.Or(b.deps.SinkTimeout, notification.DefaultSinkTimeout)
 	r := &notification.Reconciler{
 		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Sinks: sinks, Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock,

@@ -12,7 +12,6 @@ import (
 
 	"k8s.io/utils/clock"
 
-	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
 	"github.com/candor-dev/candor/internal/findings/receiver"
 	"github.com/candor-dev/candor/internal/webhookcert"
@@ -90,7 +89,7 @@ func (b *builder) addReceiver(certificate *webhookcert.Certificate) error {
 		}
 	}
 	b.receiver = &report.SignalReceiver{
-		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Secrets: secrets.NewSecrets(b.mgr.GetAPIReader(), b.deps.Clock),
+		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Secrets: b.secrets,
 		Cluster: b.cluster, Clock: b.deps.Clock, Metrics: b.metrics,
 	}
 	server := newReceiverServer(port)

@@ -18,10 +18,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
-	"github.com/candor-dev/candor/internal/cluster/chartsource"
-	"github.com/candor-dev/candor/internal/cluster/deployers"
 	"github.com/candor-dev/candor/internal/cluster/fixsetup"
-	"github.com/candor-dev/candor/internal/cluster/gitaccess"
 	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/cluster/metrics"
 	"github.com/candor-dev/candor/internal/cluster/reportstore"
@@ -32,14 +29,12 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/publish"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
 	"github.com/candor-dev/candor/internal/controller/candor/status"
-	"github.com/candor-dev/candor/internal/controller/candor/update"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/pool"
 	"github.com/candor-dev/candor/internal/findings/provider"
-	"github.com/candor-dev/candor/internal/fixes/registry"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/migrate"
 	candorwebhook "github.com/candor-dev/candor/internal/webhook/candor/v1alpha1"
@@ -84,6 +79,11 @@ func (o *Options) disablingFlag(s setup) string {
 	return ""
 }
 
+// isEnabled reports whether the named controller runs.
+func (o *Options) isEnabled(name string) bool {
+	return slices.ContainsFunc(setups(), func(s setup) bool { return s.name == name && o.disablingFlag(s) == "" })
+}
+
 func setups() []setup {
 	findings, fleet := candorv1alpha1.GroupVersion.Group, fleetmanagementv1alpha1.GroupVersion.Group
 	return []setup{
@@ -94,11 +94,11 @@ func setups() []setup {
 		{name: "operatingpolicy", group: findings, description: "report the status of the OperatingPolicy and read exploit data", workers: 1, add: addOperatingPolicies, webhook: serveOperatingPolicy},
 		{name: "suppression", group: findings, description: "report the status of Suppressions and ClusterSuppressions, and read VEXSources", workers: 1, add: addSuppressions, webhook: serveSuppressions},
 		{name: "notification", group: findings, description: "notify sinks of changes to Findings", workers: 8, add: addNotifications},
-		{name: "pullrequest", group: findings, description: "open and close the pull requests for ImageUpdates", workers: 4, add: addPullRequests},
 		{
 			name: "imageupdate", group: findings, dependency: "report", workers: 4, add: addImageUpdates,
 			description: "find and scan images that remove vulnerabilities",
 		},
+		{name: "pullrequest", group: findings, description: "open and close the pull requests for ImageUpdates", workers: 4, add: addPullRequests},
 		{name: "openreports", group: findings, description: "publish each namespace's open Findings as an openreports.io Report", isOptional: true, workers: 1, add: addOpenReports},
 		{name: "pipeline", group: fleet, description: "apply Pipelines to Fleet Management", workers: 1, add: addPipelines, webhook: servePipelines},
 		{name: "collector", group: fleet, description: "set remote attributes on collectors", workers: 4, add: addCollectors, webhook: serveCollectors},
@@ -130,6 +130,8 @@ type builder struct {
 	models    *llmsettings.Models
 	ledger    *migrate.Ledger
 	exploits  *exploits.Store
+	secrets   *secrets.Secrets
+	fixes     fixClients
 	fleet     *fleet
 	// process identifies this run of the manager.
 	process string
@@ -141,13 +143,6 @@ type builder struct {
 	receiver *report.SignalReceiver
 	// coverage is nil if the report controller is disabled.
 	coverage *coveragecheck.Reconciler
-	// registries and updateMetrics are nil until a controller needs them.
-	registries    *registry.Client
-	updateMetrics *update.Metrics
-	// charts is nil until a controller needs it, and git is nil if the pullrequest controller is disabled.
-	charts    *chartsource.Opener
-	discovery *deployers.Discovery
-	git       *gitaccess.Client
 	// webhooks is true if a certificate is configured for the admission webhooks.
 	webhooks bool
 }
@@ -170,12 +165,17 @@ func newBuilder(mgr manager.Manager, options Options, deps Dependencies) (*build
 		mgr: mgr, options: options, deps: deps, fleet: fleet, caFiles: caFiles, process: string(uuid.NewUUID()),
 		providers: &reportstore.Providers{ReportTypes: reportTypes, ClusterNamespace: clusterNamespace, Pool: list},
 		metrics:   metrics.NewMetrics(mgr.GetCache()).WithPool(list),
+		secrets:   secrets.NewSecrets(mgr.GetAPIReader(), deps.Clock),
 		exploits:  &exploits.Store{},
 		ledger:    &migrate.Ledger{APIReader: mgr.GetAPIReader()},
 	}
 	b.cluster = reportstore.NewCluster(b.providers, mgr.GetCache(), mgr.GetAPIReader(), deps.Clock)
 	// Start with empty exploit data. The operatingpolicy controller loads the data, but that controller might be disabled.
 	b.exploits.Set(exploits.Data{KEV: &exploits.Dataset{}, EPSS: &exploits.Dataset{}, ReadAttempted: true})
+	b.fixes, err = b.newFixClients()
+	if err != nil {
+		return nil, err
+	}
 	return b, b.setUpModels(caFiles)
 }
 
@@ -288,7 +288,7 @@ func addSignalPolicies(b *builder, workers int) error {
 	r := &status.SignalPolicyReconciler{
 		Client: b.mgr.GetClient(), Providers: b.providers, Models: b.models, Recorder: b.mgr.GetEventRecorder("candor"),
 		Clock: b.deps.Clock, Receiver: b.receiver, Coverage: b.coverage, Exploits: b.exploits, Ledger: b.ledger, Installation: installation,
-		FixSetup: fixsetup.NewChecker(b.mgr.GetClient(), secrets.NewSecrets(b.mgr.GetAPIReader(), b.deps.Clock), b.deps.Clock),
+		FixSetup: fixsetup.NewChecker(b.mgr.GetClient(), b.secrets, b.deps.Clock),
 	}
 	return errors.Join(r.SetupWithManager(b.mgr, b.controllerOptions(workers)),
 		status.ClusterSignalPolicyReconciler{SignalPolicyReconciler: r, Cache: b.mgr.GetCache()}.SetupWithManager(b.mgr, b.controllerOptions(workers)))
