@@ -164,7 +164,7 @@ linters:
       - name: unused-parameter
       - name: var-naming
     staticcheck:
-      dot-import-whitelist: [github.com/onsi/ginkgo/v2, github.com/onsi/gomega]
+      dot-import-whitelist: [github.com/onsi/ginkgo/v2, github.com/onsi/gomega, github.com/candor-dev/candor/test/findingsuite]
   exclusions:
     generated: strict
     presets: [std-error-handling]

@@ -126,6 +126,9 @@ func (c *Cluster) Stop() error {
 	return errors.Join(append(errs, c.env.Stop())...)
 }
 
+// Root returns the root directory of the repository.
+func (c *Cluster) Root() string { return c.root }
+
 // EtcdURL returns the address of the API server's etcd.
 func (c *Cluster) EtcdURL() string { return c.env.ControlPlane.Etcd.URL.String() }
 

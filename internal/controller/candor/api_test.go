@@ -15,36 +15,29 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/discovery"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/yaml"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/builder"
+	. "github.com/candor-dev/candor/test/findingsuite"
 )
 
 var strict = client.FieldValidation(metav1.FieldValidationStrict)
 
-func parseManifest(manifest string) *unstructured.Unstructured {
-	GinkgoHelper()
-	u := &unstructured.Unstructured{}
-	Expect(yaml.Unmarshal([]byte(manifest), &u.Object)).To(Succeed())
-	return u
-}
-
 var _ = Describe("The API", func() {
 	It("accepts the samples", func(ctx SpecContext) {
-		t := newTeam(ctx)
+		t := NewTeam(ctx)
 		files, err := filepath.Glob("../../../config/samples/candor_*.yaml")
 		Expect(err).NotTo(HaveOccurred())
 		Expect(files).NotTo(BeEmpty())
 		for _, file := range files {
 			content, err := os.ReadFile(file)
 			Expect(err).NotTo(HaveOccurred())
-			sample := parseManifest(string(content))
+			sample := ParseManifest(string(content))
 			if sample.GetKind() != "OperatingPolicy" {
-				sample.SetNamespace(t.name)
+				sample.SetNamespace(t.Name)
 				sample.SetName("sample")
 			}
-			Expect(cluster.Client.Create(ctx, sample, client.DryRunAll, strict)).To(Succeed(), file)
+			Expect(Cluster.Client.Create(ctx, sample, client.DryRunAll, strict)).To(Succeed(), file)
 		}
 	})
 
@@ -52,36 +45,36 @@ var _ = Describe("The API", func() {
 		csv, err := os.ReadFile("../../../bundle/manifests/candor.clusterserviceversion.yaml")
 		Expect(err).NotTo(HaveOccurred())
 		var examples []unstructured.Unstructured
-		Expect(json.Unmarshal([]byte(parseManifest(string(csv)).GetAnnotations()["alm-examples"]), &examples)).To(Succeed())
+		Expect(json.Unmarshal([]byte(ParseManifest(string(csv)).GetAnnotations()["alm-examples"]), &examples)).To(Succeed())
 		Expect(filepath.Glob("../../../config/crd/bases/*.yaml")).To(HaveLen(len(examples)))
-		t := newTeam(ctx)
-		manager.Stop() // otherwise, the manager would update the status
-		DeferCleanup(startManager)
+		t := NewTeam(ctx)
+		Manager.Stop() // otherwise, the manager would update the status
+		DeferCleanup(StartManager)
 		for _, example := range examples {
-			example.SetNamespace(t.name)
+			example.SetNamespace(t.Name)
 			example.SetName("example-" + example.GetName())
 			if example.GetKind() == "OperatingPolicy" {
 				example.SetName(candorv1alpha1.OperatingPolicyName)
 			}
 			stored := example.DeepCopy()
-			Expect(cluster.Client.Create(ctx, stored, strict)).To(Succeed())
-			DeferCleanup(func(ctx SpecContext) { t.delete(ctx, stored) })
+			Expect(Cluster.Client.Create(ctx, stored, strict)).To(Succeed())
+			DeferCleanup(func(ctx SpecContext) { t.Delete(ctx, stored) })
 			stored.Object["status"] = example.DeepCopy().Object["status"]
-			Expect(cluster.Client.Status().Update(ctx, stored, strict)).To(Succeed())
-			Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(stored), stored)).To(Succeed())
+			Expect(Cluster.Client.Status().Update(ctx, stored, strict)).To(Succeed())
+			Expect(Cluster.Client.Get(ctx, client.ObjectKeyFromObject(stored), stored)).To(Succeed())
 			Expect(stored.Object["status"]).To(Equal(example.Object["status"]))
 		}
 	})
 
 	DescribeTable("accepts manifests from Candor 0.1", func(ctx SpecContext, manifest string) {
-		u := parseManifest(manifest)
+		u := ParseManifest(manifest)
 		u.SetAPIVersion(candorv1alpha1.GroupVersion.String())
-		u.SetNamespace(newTeam(ctx).name)
+		u.SetNamespace(NewTeam(ctx).Name)
 		u.SetName("old")
 		if u.GetKind() == "OperatingPolicy" {
 			u.SetName(candorv1alpha1.OperatingPolicyName)
 		}
-		Expect(cluster.Client.Create(ctx, u, client.DryRunAll, strict)).To(Succeed())
+		Expect(Cluster.Client.Create(ctx, u, client.DryRunAll, strict)).To(Succeed())
 	},
 		Entry("SignalPolicy", `{kind: SignalPolicy, spec: {providers: [trivy], minSeverity: HIGH, budget: {maxCalls: 100},
 			webhook: {url: "https://hooks.example.com/candor"}, webhookReceiver: {secretRef: {name: receiver}},
@@ -96,9 +89,9 @@ var _ = Describe("The API", func() {
 	)
 
 	DescribeTable("rejects an invalid SignalPolicy", func(ctx SpecContext, spec, message string) {
-		u := parseManifest("{apiVersion: candor.dev/v1alpha1, kind: SignalPolicy, metadata: {name: invalid}, spec: " + spec + "}")
-		u.SetNamespace(newTeam(ctx).name)
-		Expect(cluster.Client.Create(ctx, u, client.DryRunAll, strict)).To(MatchError(ContainSubstring(message)))
+		u := ParseManifest("{apiVersion: candor.dev/v1alpha1, kind: SignalPolicy, metadata: {name: invalid}, spec: " + spec + "}")
+		u.SetNamespace(NewTeam(ctx).Name)
+		Expect(Cluster.Client.Create(ctx, u, client.DryRunAll, strict)).To(MatchError(ContainSubstring(message)))
 	},
 		Entry("without providers", "{}", "spec.providers: Required value"),
 		Entry("with an empty list of providers", "{providers: []}", "spec.providers in body should have at least 1 items"),
@@ -108,8 +101,8 @@ var _ = Describe("The API", func() {
 	)
 
 	DescribeTable("rejects an invalid OperatingPolicy", func(ctx SpecContext, name, spec, message string) {
-		u := parseManifest("{apiVersion: candor.dev/v1alpha1, kind: OperatingPolicy, metadata: {name: " + name + "}, spec: " + spec + "}")
-		Expect(cluster.Client.Create(ctx, u, client.DryRunAll, strict)).To(MatchError(ContainSubstring(message)))
+		u := ParseManifest("{apiVersion: candor.dev/v1alpha1, kind: OperatingPolicy, metadata: {name: " + name + "}, spec: " + spec + "}")
+		Expect(Cluster.Client.Create(ctx, u, client.DryRunAll, strict)).To(MatchError(ContainSubstring(message)))
 	},
 		Entry("with a name other than default", "other", "{}", "default"),
 		Entry("without a provider", "default", "{model: {name: m}}", "spec.model.provider: Required value"),
@@ -123,12 +116,12 @@ var _ = Describe("The API", func() {
 	)
 
 	It("prints tables that fit in 100 columns", func(ctx SpecContext) {
-		t := newTeam(ctx)
-		t.scan(ctx, "storefront", builder.Vulnerabilities(3, "HIGH"))
-		t.scan(ctx, "prometheus-kube-prometheus-stack-prometheus-shard-1", builder.Vulnerabilities(3, "CRITICAL"))
-		settle(ctx)
-		t.apply(ctx, builder.Suppression(t.name, "accepted-risk", t.finding(ctx, "storefront")().Status.Fingerprint))
-		settle(ctx)
+		t := NewTeam(ctx)
+		t.Scan(ctx, "storefront", builder.Vulnerabilities(3, "HIGH"))
+		t.Scan(ctx, "prometheus-kube-prometheus-stack-prometheus-shard-1", builder.Vulnerabilities(3, "CRITICAL"))
+		Settle(ctx)
+		t.Apply(ctx, builder.Suppression(t.Name, "accepted-risk", t.Finding(ctx, "storefront")().Status.Fingerprint))
+		Settle(ctx)
 		for resource, columns := range map[string]string{
 			"findings":          "Name Severity Outcome Suppressed Age",
 			"signalpolicies":    "",
@@ -136,7 +129,7 @@ var _ = Describe("The API", func() {
 			"explanations":      "Name Subject Findings Tokens Cost Status Age",
 			"operatingpolicies": "",
 		} {
-			header, rows := printTable(ctx, resource, t.name)
+			header, rows := printTable(ctx, resource, t.Name)
 			if columns != "" {
 				Expect(header[0]).To(Equal(strings.Fields(columns)))
 			}
@@ -153,7 +146,7 @@ var _ = Describe("The API", func() {
 	})
 
 	It("includes every kind except Explanation in the candor category", func() {
-		clients, err := discovery.NewDiscoveryClientForConfig(cluster.Config)
+		clients, err := discovery.NewDiscoveryClientForConfig(Cluster.Config)
 		Expect(err).NotTo(HaveOccurred())
 		list, err := clients.ServerResourcesForGroupVersion(candorv1alpha1.GroupVersion.String())
 		Expect(err).NotTo(HaveOccurred())
@@ -177,7 +170,7 @@ var _ = Describe("The API", func() {
 // printTable returns the header and rows that kubectl get would print for the given resource. Every age is replaced with "365d".
 func printTable(ctx SpecContext, resource, namespace string) (header, rows [][]string) {
 	GinkgoHelper()
-	clients, err := discovery.NewDiscoveryClientForConfig(cluster.Config)
+	clients, err := discovery.NewDiscoveryClientForConfig(Cluster.Config)
 	Expect(err).NotTo(HaveOccurred())
 	path := []string{"apis", candorv1alpha1.GroupVersion.String(), "namespaces", namespace, resource}
 	if resource == "explanations" || resource == "operatingpolicies" {

@@ -10,11 +10,8 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/pem"
-	"fmt"
-	"io"
 	"math/big"
 	"net"
-	"net/http"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -27,10 +24,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/yaml"
 
 	"github.com/candor-dev/candor/internal/app"
 	"github.com/candor-dev/candor/test/builder"
+	. "github.com/candor-dev/candor/test/findingsuite"
 	"github.com/candor-dev/candor/test/match"
 )
 
@@ -45,14 +42,14 @@ const (
 
 var _ = Describe("The webhook certificate", func() {
 	It("is created by the manager, which reports any missing permissions or resources", func(ctx SpecContext) {
-		t, port := newTeam(ctx), freePort()
+		t, port := NewTeam(ctx), FreePort()
 		installWebhookService(ctx, port)
-		probe := useManager(ctx, func(o *app.Options) {
+		probe := UseManager(ctx, func(o *app.Options) {
 			o.WebhookCertSecret, o.WebhookService, o.WebhookConfiguration = certificateSecret, webhookService, webhookConfiguration
 			o.WebhookPort, o.PodNamespace, o.PodName, o.PodUID = port, managerNamespace, "candor-pod", "1-2-3"
 		})
 		Eventually(probe).Should(And(HavePrefix("500 "), ContainSubstring("is forbidden")))
-		Eventually(cluster.Events).WithContext(ctx).WithArguments(managerNamespace).Should(ContainElement(And(
+		Eventually(Cluster.Events).WithContext(ctx).WithArguments(managerNamespace).Should(ContainElement(And(
 			HaveField("Type", corev1.EventTypeWarning), HaveField("Reason", "WebhooksNotServed"), HaveField("Regarding.Name", "candor-pod"))))
 
 		installOwnCertificate(ctx, "role", "role_binding", "cluster_role", "cluster_role_binding")
@@ -60,22 +57,22 @@ var _ = Describe("The webhook certificate", func() {
 
 		installOwnCertificate(ctx, "secret", "admission_policy", "admission_policy_binding")
 		Eventually(probe).Should(Equal("200 ok"))
-		expectWarning(ctx, t.name)
-		writes := func() int { return requests.Writes()["update secrets"] }
+		expectWarning(ctx, t.Name)
+		writes := func() int { return Requests.Writes()["update secrets"] }
 		Expect(writes()).To(Equal(1))
 
-		restartManager(ctx)
+		RestartManager(ctx)
 		Eventually(probe).Should(Equal("200 ok"))
-		expectWarning(ctx, t.name)
+		expectWarning(ctx, t.Name)
 		Expect(writes()).To(Equal(1))
 	})
 
 	It("is the only part of the webhook configuration that the manager can update", func(ctx SpecContext) {
-		installWebhookService(ctx, freePort())
+		installWebhookService(ctx, FreePort())
 		installOwnCertificate(ctx, "cluster_role", "cluster_role_binding", "admission_policy", "admission_policy_binding")
-		config, err := cluster.ManagerConfig(ctx)
+		config, err := Cluster.ManagerConfig(ctx)
 		Expect(err).NotTo(HaveOccurred())
-		manager, err := client.New(config, client.Options{Scheme: cluster.Client.Scheme()})
+		manager, err := client.New(config, client.Options{Scheme: Cluster.Client.Scheme()})
 		Expect(err).NotTo(HaveOccurred())
 		update := func(change func(*admissionregistrationv1.ValidatingWebhook)) func() error {
 			return func() error {
@@ -107,8 +104,8 @@ var _ = Describe("The webhook certificate", func() {
 	})
 
 	It("is read from a directory and can be replaced without a restart", func(ctx SpecContext) {
-		port, directory := freePort(), GinkgoT().TempDir()
-		probe := useManager(ctx, func(o *app.Options) { o.WebhookPort, o.WebhookCertPath = port, directory })
+		port, directory := FreePort(), GinkgoT().TempDir()
+		probe := UseManager(ctx, func(o *app.Options) { o.WebhookPort, o.WebhookCertPath = port, directory })
 		Eventually(probe).Should(And(HavePrefix("500 "), ContainSubstring("no such file")))
 		writeCertificate(directory, "first")
 		Expect(os.WriteFile(filepath.Join(directory, "tls.crt"), []byte("incomplete"), 0o600)).To(Succeed())
@@ -122,42 +119,18 @@ var _ = Describe("The webhook certificate", func() {
 	})
 })
 
-// useManager replaces the shared manager until the end of the spec. It returns a function that reads /readyz/webhooks.
-func useManager(ctx context.Context, change func(*app.Options)) func() string {
-	GinkgoHelper()
-	shared := options
-	address := net.JoinHostPort("127.0.0.1", strconv.Itoa(freePort()))
-	options.HealthProbeBindAddress = address
-	change(&options)
-	DeferCleanup(func(ctx SpecContext) {
-		options = shared
-		restartManager(ctx)
-	})
-	restartManager(ctx)
-	return func() string {
-		response, err := http.Get("http://" + address + "/readyz/webhooks")
-		if err != nil {
-			return err.Error()
-		}
-		defer response.Body.Close()
-		body, err := io.ReadAll(response.Body)
-		Expect(err).NotTo(HaveOccurred())
-		return fmt.Sprintf("%d %s", response.StatusCode, body)
-	}
-}
-
 // installWebhookService installs the webhook configuration from config/webhook. It also creates a Service that routes the webhook requests
 // to the given port on localhost.
 func installWebhookService(ctx context.Context, port int) {
 	GinkgoHelper()
 	var webhooks admissionregistrationv1.ValidatingWebhookConfiguration
-	readManifest("webhook/manifests.yaml", &webhooks)
+	ReadManifest("webhook/manifests.yaml", &webhooks)
 	for i := range webhooks.Webhooks {
 		s := webhooks.Webhooks[i].ClientConfig.Service
 		s.Namespace, s.Port = managerNamespace, new(int32(port))
 	}
-	create(ctx, &webhooks)
-	create(ctx, &corev1.Service{
+	Create(ctx, &webhooks)
+	Create(ctx, &corev1.Service{
 		ObjectMeta: metav1.ObjectMeta{Namespace: managerNamespace, Name: webhookService},
 		Spec:       corev1.ServiceSpec{Type: corev1.ServiceTypeExternalName, ExternalName: "localhost"},
 	})
@@ -169,47 +142,25 @@ func installOwnCertificate(ctx context.Context, files ...string) {
 	GinkgoHelper()
 	for _, file := range files {
 		var object unstructured.Unstructured
-		readManifest("own-certificate/"+file+".yaml", &object.Object)
+		ReadManifest("own-certificate/"+file+".yaml", &object.Object)
 		if object.GetNamespace() != "" {
 			object.SetNamespace(managerNamespace)
 		}
 		if _, isBinding := object.Object["subjects"]; isBinding {
 			object.Object["subjects"] = []any{map[string]any{"kind": "ServiceAccount", "namespace": managerNamespace, "name": managerAccount}}
 		}
-		create(ctx, &object)
+		Create(ctx, &object)
 	}
-}
-
-func readManifest(path string, into any) {
-	GinkgoHelper()
-	content, err := os.ReadFile(filepath.Join("..", "..", "..", "config", path))
-	Expect(err).NotTo(HaveOccurred())
-	Expect(yaml.Unmarshal(content, into)).To(Succeed())
-}
-
-// create creates a resource and deletes it at the end of the spec.
-func create(ctx context.Context, o client.Object) {
-	GinkgoHelper()
-	Expect(cluster.Client.Create(ctx, o)).To(Succeed())
-	DeferCleanup(func(ctx SpecContext) { Expect(cluster.Client.Delete(ctx, o)).To(Succeed()) })
 }
 
 // expectWarning waits until the SignalPolicy webhook returns a warning.
 func expectWarning(ctx context.Context, namespace string) {
 	GinkgoHelper()
-	client := cluster.NewWarningClient()
+	client := Cluster.NewWarningClient()
 	Eventually(func() []string {
 		Expect(client.Create(ctx, builder.Policy(namespace, "probe", []string{"falco"}), dryRun)).To(Succeed())
 		return client.NewWarnings()
 	}).Should(ConsistOf(match.Substrings("spec.providers[", `"falco"`)))
-}
-
-func freePort() int {
-	GinkgoHelper()
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	Expect(err).NotTo(HaveOccurred())
-	defer listener.Close()
-	return listener.Addr().(*net.TCPAddr).Port
 }
 
 // commonName returns a function that reads the common name from a server's certificate.

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package candor holds the integration tests for the candor.dev controllers. Each controller is in a subpackage.
+// Package candor holds the specs that span several candor.dev controllers. Each controller is in a subpackage, with its own specs.
 //
 // The list gives each controller's name, its package if that differs, what it reconciles, and what it writes:
 //

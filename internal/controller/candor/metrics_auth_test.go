@@ -19,39 +19,40 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/candor-dev/candor/internal/metricsauth"
+	. "github.com/candor-dev/candor/test/findingsuite"
 	"github.com/candor-dev/candor/test/kube"
 )
 
 // newToken creates a ServiceAccount in t's namespace, and returns a token for it.
-func (t *team) newToken(ctx context.Context, account string) string {
+func newToken(ctx context.Context, t *Team, account string) string {
 	GinkgoHelper()
-	object := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: t.name, Name: account}}
-	t.apply(ctx, object)
+	object := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: t.Name, Name: account}}
+	t.Apply(ctx, object)
 	request := &authenticationv1.TokenRequest{}
-	Expect(cluster.Client.SubResource("token").Create(ctx, object, request)).To(Succeed())
+	Expect(Cluster.Client.SubResource("token").Create(ctx, object, request)).To(Succeed())
 	return request.Status.Token
 }
 
 var _ = Describe("The filter of the metrics endpoint", func() {
 	It("admits only users with permission for /metrics, and reuses its decisions", func(ctx SpecContext) {
-		t := useTeam(ctx, "monitoring")
-		permitted, other := t.newToken(ctx, "prometheus"), t.newToken(ctx, "other")
-		createClusterScoped(ctx, &rbacv1.ClusterRoleBinding{
+		t := UseTeam(ctx, "monitoring")
+		permitted, other := newToken(ctx, t, "prometheus"), newToken(ctx, t, "other")
+		CreateClusterScoped(ctx, &rbacv1.ClusterRoleBinding{
 			ObjectMeta: metav1.ObjectMeta{Name: "prometheus"},
 			RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: "candor-metrics-reader"},
-			Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: t.name, Name: "prometheus"}},
+			Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: t.Name, Name: "prometheus"}},
 		})
 		// The filter would remember a refusal, so wait until the API server applies the binding.
 		Eventually(func() (bool, error) {
 			review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
-				User:                  "system:serviceaccount:" + t.name + ":prometheus",
+				User:                  "system:serviceaccount:" + t.Name + ":prometheus",
 				NonResourceAttributes: &authorizationv1.NonResourceAttributes{Verb: "get", Path: "/metrics"},
 			}}
-			err := cluster.Client.Create(ctx, review)
+			err := Cluster.Client.Create(ctx, review)
 			return review.Status.Allowed, err
 		}).Should(BeTrue())
 
-		config, err := cluster.ManagerConfig(ctx)
+		config, err := Cluster.ManagerConfig(ctx)
 		Expect(err).NotTo(HaveOccurred())
 		reviews := kube.NewCounter()
 		config.Wrap(reviews.Wrap)

@@ -20,6 +20,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/test/builder"
+	. "github.com/candor-dev/candor/test/findingsuite"
 )
 
 // revisionModel is the true state of a revision. For a workload that controls its pods directly, a revision is a pod with an image of
@@ -38,7 +39,7 @@ type revisionModel struct {
 
 // workloadModel plays a random history of one workload.
 type workloadModel struct {
-	workload
+	Workload
 	// reusesTag is true if all images have the same tag.
 	reusesTag bool
 	// isLarge is true if each vulnerable image has so many entries that spec.evidence.top lists none of those in which the images differ.
@@ -53,7 +54,7 @@ type workloadModel struct {
 
 // hasReplicaSets reports whether the revisions are ReplicaSets or ReplicationControllers, rather than pods.
 func (m *workloadModel) hasReplicaSets() bool {
-	return m.kind == "Deployment" || m.kind == "DeploymentConfig"
+	return m.Kind == "Deployment" || m.Kind == "DeploymentConfig"
 }
 
 func (m *workloadModel) step(ctx context.Context) {
@@ -124,47 +125,47 @@ func (m *workloadModel) setReplicas(ctx context.Context, i int, replicas int32) 
 	r.replicas, r.wasReported = replicas, replicas > 0 && (r.wasReported || r.isReported)
 	switch {
 	case m.hasReplicaSets():
-		m.scale(ctx, i, r.number, replicas)
+		m.Scale(ctx, i, r.number, replicas)
 	case replicas > 0 && m.reusesTag:
-		m.runPod(ctx, i, fmt.Sprint(i))
+		m.RunPod(ctx, i, fmt.Sprint(i))
 	case replicas > 0:
-		m.runTag(ctx, i, fmt.Sprint(i), fmt.Sprint(i))
+		m.RunTag(ctx, i, fmt.Sprint(i), fmt.Sprint(i))
 	default:
-		m.delete(ctx, builder.Pod(m.name, fmt.Sprintf("%s-%d", m.workloadName, i), nil, ""))
-		if m.kind != "StatefulSet" { // the garbage collector deletes a pod's report
+		m.Delete(ctx, builder.Pod(m.Name, fmt.Sprintf("%s-%d", m.WorkloadName, i), nil, ""))
+		if m.Kind != "StatefulSet" { // the garbage collector deletes a pod's report
 			m.deleteReport(ctx, i)
 		}
 	}
 }
 
 func (m *workloadModel) deleteReport(ctx context.Context, i int) {
-	m.delete(ctx, m.report(i, ""))
+	m.Delete(ctx, m.Report(i, ""))
 	m.forgetReport(i)
 }
 
 // forgetReport records that a revision's report was deleted or overwritten. All revisions of a StatefulSet share one report.
 func (m *workloadModel) forgetReport(i int) {
 	for other, r := range m.revisions {
-		r.isReported = r.isReported && other != i && m.kind != "StatefulSet"
+		r.isReported = r.isReported && other != i && m.Kind != "StatefulSet"
 	}
 }
 
 func (m *workloadModel) scan(ctx context.Context, i int) {
 	r := m.revisions[i]
-	if m.kind == "StrimziPodSet" && r.replicas == 0 {
+	if m.Kind == "StrimziPodSet" && r.replicas == 0 {
 		return
 	}
 	entries := slices.Clone(r.ids)
 	if r.hasUnrated {
 		entries = append(entries, "CVE-9:UNKNOWN")
 	}
-	report := m.report(i, fmt.Sprint(i), entries...)
+	report := m.Report(i, fmt.Sprint(i), entries...)
 	if m.reusesTag {
-		asLatest(report)
+		AsLatest(report)
 	}
 	// Candor postpones some changes for a limited time after a scan. Other specs cover that delay.
-	builder.UpdatedAt(clock.Now().Add(-decide.RolloutTime))(report)
-	m.apply(ctx, report)
+	builder.UpdatedAt(Clock.Now().Add(-decide.RolloutTime))(report)
+	m.Apply(ctx, report)
 	m.forgetReport(i)
 	r.isReported, r.wasReported = true, r.replicas > 0
 }
@@ -172,7 +173,7 @@ func (m *workloadModel) scan(ctx context.Context, i int) {
 // openIDs returns the IDs in an open Finding.
 func (m *workloadModel) openIDs(f *candorv1alpha1.Finding) []string {
 	if !m.isLarge {
-		_, ids, _ := strings.Cut(formatState(f), " ")
+		_, ids, _ := strings.Cut(FormatState(f), " ")
 		return strings.Fields(ids)
 	}
 	if f == nil || !verify.IsOpen(f.Status.VerificationOutcome) {
@@ -193,7 +194,7 @@ func (m *workloadModel) check(ctx context.Context, isGraceOver bool) {
 	GinkgoHelper()
 	var f *candorv1alpha1.Finding
 	Eventually(func(g Gomega) {
-		f = m.read(ctx, "trivy", "app")
+		f = m.Read(ctx, "trivy", "app")
 		isResolved := f != nil && slices.Contains(
 			[]candorv1alpha1.Outcome{f.Status.VerificationOutcome, f.Spec.Observed}, candorv1alpha1.OutcomeResolved)
 		for i, r := range m.revisions {
@@ -225,17 +226,17 @@ func (m *workloadModel) check(ctx context.Context, isGraceOver bool) {
 
 func (m *workloadModel) describe(f *candorv1alpha1.Finding) string {
 	return fmt.Sprintf("%s %s (reusesTag: %t) is %q after\n%s\n",
-		m.kind, m.workloadName, m.reusesTag, formatState(f), strings.Join(m.history, "\n"))
+		m.Kind, m.WorkloadName, m.reusesTag, FormatState(f), strings.Join(m.history, "\n"))
 }
 
 var _ = Describe("In random histories of rollouts, canaries, rollbacks, rescans and restarts", func() {
 	It("a Finding has every entry that is running, and is resolved only with proof", func(ctx SpecContext) {
-		t := newTeam(ctx)
+		t := NewTeam(ctx)
 		var models []*workloadModel
 		for seed := range uint64(20) {
 			kind := []string{"Deployment", "DeploymentConfig", "StrimziPodSet", "StatefulSet", "StatefulSet"}[seed%5]
 			models = append(models, &workloadModel{
-				workload: t.workload(ctx, kind, fmt.Sprintf("seed%02d", seed)), random: rand.New(rand.NewPCG(seed, 0)),
+				Workload: t.Workload(ctx, kind, fmt.Sprintf("seed%02d", seed)), random: rand.New(rand.NewPCG(seed, 0)),
 				reusesTag: seed%5 == 4 || seed%10 == 2, isLarge: seed%20 >= 10,
 			})
 		}
@@ -244,31 +245,31 @@ var _ = Describe("In random histories of rollouts, canaries, rollbacks, rescans 
 			for _, m := range models {
 				previous := m.outcome
 				m.check(ctx, false)
-				seen[fmt.Sprintf("%s from %s to %s", m.kind, previous, m.outcome)] = true
+				seen[fmt.Sprintf("%s from %s to %s", m.Kind, previous, m.outcome)] = true
 			}
 		}
 		for step := range 30 {
 			isRestart := step%10 == 9 // a restart also begins a new grace period, so none ends in this loop
 			if isRestart {
-				manager.Stop()
+				Manager.Stop()
 			}
 			for _, m := range models {
 				m.step(ctx)
 			}
 			if isRestart {
-				startManager(ctx)
+				StartManager(ctx)
 			}
-			settle(ctx)
+			Settle(ctx)
 			checkAll()
-			stepClock(ctx, decide.RolloutTime)
-			settle(ctx)
+			StepClock(ctx, decide.RolloutTime)
+			Settle(ctx)
 			checkAll()
 		}
 		Expect(slices.Collect(maps.Keys(seen))).To(ContainElements(
 			"Deployment from Resolved to Stale", "StatefulSet from Resolved to Recurred", "StrimziPodSet from Resolved to Recurred"))
 
 		By("resolving nothing that has no report for the grace period")
-		advance(ctx, options.EvidenceGrace)
+		Advance(ctx, Options.EvidenceGrace)
 		for _, m := range models {
 			m.check(ctx, true)
 		}
@@ -276,7 +277,7 @@ var _ = Describe("In random histories of rollouts, canaries, rollbacks, rescans 
 		By("listing exactly the running entries, and counting the unrated ones, once every revision has a report")
 		unrated := int32(0)
 		for _, m := range models {
-			if m.kind == "StatefulSet" {
+			if m.Kind == "StatefulSet" {
 				m.rollOut(ctx, len(m.revisions)-1)
 			} else {
 				m.setReplicas(ctx, len(m.revisions)-1, 1)
@@ -290,7 +291,7 @@ var _ = Describe("In random histories of rollouts, canaries, rollbacks, rescans 
 				}
 			}
 		}
-		advance(ctx, time.Hour)
+		Advance(ctx, time.Hour)
 		for _, m := range models {
 			var running []string
 			for _, r := range m.revisions {
@@ -298,12 +299,12 @@ var _ = Describe("In random histories of rollouts, canaries, rollbacks, rescans 
 					running = append(running, r.ids...)
 				}
 			}
-			read := func() *candorv1alpha1.Finding { return m.read(ctx, "trivy", "app") }
+			read := func() *candorv1alpha1.Finding { return m.Read(ctx, "trivy", "app") }
 			Eventually(read).Should(WithTransform(m.openIDs, ConsistOf(slices.Compact(slices.Sorted(slices.Values(running))))), m.describe(read()))
 		}
 		Eventually(func() []candorv1alpha1.Omission {
-			advance(ctx, decide.RolloutTime)
-			return t.omitted(ctx)
+			Advance(ctx, decide.RolloutTime)
+			return t.Omitted(ctx)
 		}).Should(ConsistOf(HaveField("Count", unrated)))
 	})
 })

@@ -16,94 +16,95 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/test/builder"
+	. "github.com/candor-dev/candor/test/findingsuite"
 	"github.com/candor-dev/candor/test/kube"
 )
 
 // countRequests returns the number of the shared manager's requests that have the given key, such as "get deployments".
 func countRequests(key string) int {
-	return len(slices.DeleteFunc(requests.Requests(), func(r kube.Request) bool { return r.Key() != key }))
+	return len(slices.DeleteFunc(Requests.Requests(), func(r kube.Request) bool { return r.Key() != key }))
 }
 
 var _ = Describe("Large clusters", func() {
 	It("watches a type of report only while a policy selects it", func(ctx SpecContext) {
-		t, before := newTeam(ctx), countRequests("watch infraassessmentreports")
-		restartManager(ctx)
-		settle(ctx)
+		t, before := NewTeam(ctx), countRequests("watch infraassessmentreports")
+		RestartManager(ctx)
+		Settle(ctx)
 		Expect(countRequests("watch infraassessmentreports")).To(Equal(before))
 
-		p := builder.Policy(t.name, "infra", []string{"trivy/infra"})
-		t.apply(ctx, p)
-		Eventually(condition(ctx, p, candorv1alpha1.ConditionProviderAvailable)).Should(Equal("True/Available"))
-		Expect(manager.IsWatching("trivy/infra")).To(BeTrue())
-		t.delete(ctx, p)
-		Eventually(manager.IsWatching).WithArguments("trivy/infra").Should(BeFalse())
+		p := builder.Policy(t.Name, "infra", []string{"trivy/infra"})
+		t.Apply(ctx, p)
+		Eventually(Condition(ctx, p, candorv1alpha1.ConditionProviderAvailable)).Should(Equal("True/Available"))
+		Expect(Manager.IsWatching("trivy/infra")).To(BeTrue())
+		t.Delete(ctx, p)
+		Eventually(Manager.IsWatching).WithArguments("trivy/infra").Should(BeFalse())
 	})
 
 	It("reads no Deployment from the API server during a rescan", func(ctx SpecContext) {
-		t := newTeam(ctx)
-		deployment := builder.Deployment(t.name, "web")
-		t.apply(ctx, deployment)
-		report := builder.VulnerabilityReport(t.name, "ReplicaSet", "web-1", "nginx", builder.Vulnerabilities(3, "HIGH"))
-		t.apply(ctx, builder.ReplicaSet(deployment, t.name, "web-1", 1), report.DeepCopy())
-		settle(ctx)
-		Expect(t.findingFor(ctx, findings.Identity{Provider: "trivy", Kind: "Deployment", Name: "web", Container: "nginx"})()).NotTo(BeNil())
-		before := len(requests.Requests())
-		t.delete(ctx, report)
-		settle(ctx)
-		t.apply(ctx, report)
-		settle(ctx)
-		Expect(requests.Requests()[before:]).NotTo(ContainElement(And(HaveField("Namespace", t.name), HaveField("Verb", "get"))))
+		t := NewTeam(ctx)
+		deployment := builder.Deployment(t.Name, "web")
+		t.Apply(ctx, deployment)
+		report := builder.VulnerabilityReport(t.Name, "ReplicaSet", "web-1", "nginx", builder.Vulnerabilities(3, "HIGH"))
+		t.Apply(ctx, builder.ReplicaSet(deployment, t.Name, "web-1", 1), report.DeepCopy())
+		Settle(ctx)
+		Expect(t.FindingFor(ctx, findings.Identity{Provider: "trivy", Kind: "Deployment", Name: "web", Container: "nginx"})()).NotTo(BeNil())
+		before := len(Requests.Requests())
+		t.Delete(ctx, report)
+		Settle(ctx)
+		t.Apply(ctx, report)
+		Settle(ctx)
+		Expect(Requests.Requests()[before:]).NotTo(ContainElement(And(HaveField("Namespace", t.Name), HaveField("Verb", "get"))))
 	})
 
 	It("omits the least severe entries of a namespace that is over its memory limit, and recovers", func(ctx SpecContext) {
-		DeferCleanup(func(ctx context.Context) { reportMemory = 0; restartManager(ctx) })
-		reportMemory = 768 << 10
-		restartManager(ctx)
-		t := useTeam(ctx, "over-the-limit")
-		p := builder.Policy(t.name, "default", []string{"trivy"}, func(p *candorv1alpha1.SignalPolicy) { p.Spec.MinSeverity = "MEDIUM" })
-		t.apply(ctx, p)
+		DeferCleanup(func(ctx context.Context) { ReportMemory = 0; RestartManager(ctx) })
+		ReportMemory = 768 << 10
+		RestartManager(ctx)
+		t := UseTeam(ctx, "over-the-limit")
+		p := builder.Policy(t.Name, "default", []string{"trivy"}, func(p *candorv1alpha1.SignalPolicy) { p.Spec.MinSeverity = "MEDIUM" })
+		t.Apply(ctx, p)
 		mixed := []any{builder.Vulnerability("CVE-2026-1", "zlib", "CRITICAL"), builder.Vulnerability("CVE-2026-2", "zlib", "MEDIUM")}
-		t.scan(ctx, "mixed", mixed)
-		t.scan(ctx, "medium", mixed[1:])
-		settle(ctx)
+		t.Scan(ctx, "mixed", mixed)
+		t.Scan(ctx, "medium", mixed[1:])
+		Settle(ctx)
 
 		var large []client.Object
 		for i := range 12 {
 			entries := builder.Vulnerabilities(200, "MEDIUM")
 			entries[0].(map[string]any)["resource"] = fmt.Sprint("only-in-", i)
-			large = append(large, builder.VulnerabilityReport(t.name, "StatefulSet", fmt.Sprint("large-", i), "app", entries))
+			large = append(large, builder.VulnerabilityReport(t.Name, "StatefulSet", fmt.Sprint("large-", i), "app", entries))
 		}
-		t.apply(ctx, large...)
+		t.Apply(ctx, large...)
 		critical := builder.Vulnerabilities(200, "MEDIUM")
-		t.scan(ctx, "critical", append(critical, mixed[0]))
-		settle(ctx)
-		Expect(t.finding(ctx, "critical")()).To(HaveField("Spec.Severity", BeEquivalentTo("CRITICAL")))
+		t.Scan(ctx, "critical", append(critical, mixed[0]))
+		Settle(ctx)
+		Expect(t.Finding(ctx, "critical")()).To(HaveField("Spec.Severity", BeEquivalentTo("CRITICAL")))
 		later := func(read func() string) func() string {
-			return func() string { clock.Step(time.Minute); return read() }
+			return func() string { Clock.Step(time.Minute); return read() }
 		}
-		limit := later(condition(ctx, p, candorv1alpha1.ConditionMemoryLimitReached))
+		limit := later(Condition(ctx, p, candorv1alpha1.ConditionMemoryLimitReached))
 		Eventually(limit).Should(Equal("True/NamespaceLimit"))
-		Expect(formatCondition(p, candorv1alpha1.ConditionReady)).To(Equal("False/NamespaceLimit"))
+		Expect(FormatCondition(p, candorv1alpha1.ConditionReady)).To(Equal("False/NamespaceLimit"))
 		Expect(p.Status.Omitted).To(ContainElement(HaveField("Reason", "NamespaceLimit")))
-		Expect(metric("candor_reports_incomplete", "reason", "namespace_limit")()).To(BeEquivalentTo(15))
+		Expect(Metric("candor_reports_incomplete", "reason", "namespace_limit")()).To(BeEquivalentTo(15))
 
 		By("not treating the omitted entries as fixed")
-		t.scan(ctx, "mixed", mixed)
-		t.scan(ctx, "medium", mixed[1:])
+		t.Scan(ctx, "mixed", mixed)
+		t.Scan(ctx, "medium", mixed[1:])
 		for range 2 {
-			stepClock(ctx, options.EvidenceGrace)
+			StepClock(ctx, Options.EvidenceGrace)
 		}
-		Eventually(outcome(t.finding(ctx, "medium"))).Should(Equal(candorv1alpha1.OutcomeStale))
-		settle(ctx)
-		Expect(metric("candor_entries_fixed_total", "severity", "MEDIUM")()).To(BeZero())
-		Expect(t.finding(ctx, "mixed")().Spec.History.Closed).To(ConsistOf(HaveField("Outcome", candorv1alpha1.OutcomeStale)))
+		Eventually(Outcome(t.Finding(ctx, "medium"))).Should(Equal(candorv1alpha1.OutcomeStale))
+		Settle(ctx)
+		Expect(Metric("candor_entries_fixed_total", "severity", "MEDIUM")()).To(BeZero())
+		Expect(t.Finding(ctx, "mixed")().Spec.History.Closed).To(ConsistOf(HaveField("Outcome", candorv1alpha1.OutcomeStale)))
 
 		By("reading the omitted entries again")
-		t.delete(ctx, large...)
+		t.Delete(ctx, large...)
 		Eventually(limit).Should(BeEmpty())
-		Expect(formatCondition(p, candorv1alpha1.ConditionReady)).To(Equal("True/Active"))
-		Eventually(outcome(t.finding(ctx, "medium"))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
-		Eventually(t.finding(ctx, "mixed")).Should(HaveField("Spec.Evidence.Total", BeEquivalentTo(2)))
-		Eventually(t.finding(ctx, "critical")).Should(HaveField("Spec.Evidence.Total", BeEquivalentTo(201)))
+		Expect(FormatCondition(p, candorv1alpha1.ConditionReady)).To(Equal("True/Active"))
+		Eventually(Outcome(t.Finding(ctx, "medium"))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
+		Eventually(t.Finding(ctx, "mixed")).Should(HaveField("Spec.Evidence.Total", BeEquivalentTo(2)))
+		Eventually(t.Finding(ctx, "critical")).Should(HaveField("Spec.Evidence.Total", BeEquivalentTo(201)))
 	})
 })

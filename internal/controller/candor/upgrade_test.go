@@ -4,12 +4,9 @@
 package candor_test
 
 import (
-	"context"
 	"encoding/json"
 	"fmt"
 	"net/http"
-	"os"
-	"regexp"
 	"strings"
 	"time"
 
@@ -18,7 +15,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -29,106 +25,71 @@ import (
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/llmserver"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
+	. "github.com/candor-dev/candor/test/findingsuite"
 )
-
-var timestamp = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ`)
-
-// readReleased returns the resources in a file in testdata/released. If the file starts with the time of its capture, all timestamps are
-// moved so that the capture happened a minute ago.
-func readReleased(name string) []*unstructured.Unstructured {
-	GinkgoHelper()
-	content, err := os.ReadFile("testdata/released/" + name)
-	Expect(err).NotTo(HaveOccurred())
-	header, text, _ := strings.Cut(string(content), "\n")
-	if captured, err := time.Parse(time.RFC3339, timestamp.FindString(header)); err == nil {
-		shift := clock.Now().Add(-time.Minute).Sub(captured)
-		text = timestamp.ReplaceAllStringFunc(text, func(match string) string {
-			at, _ := time.Parse(time.RFC3339, match)
-			return at.Add(shift).Format(time.RFC3339)
-		})
-	}
-	var objects []*unstructured.Unstructured
-	for document := range strings.SplitSeq(text, "\n---\n") {
-		objects = append(objects, parseManifest(document))
-	}
-	return objects
-}
-
-// createWithStatus creates a resource together with its status, and returns its UID. The API server prunes unknown fields, as it does when
-// it reads a stored resource. The fixture is not modified, so comparing with it reveals pruned fields.
-func createWithStatus(ctx context.Context, fixture *unstructured.Unstructured) types.UID {
-	GinkgoHelper()
-	o := fixture.DeepCopy()
-	cluster.Create(ctx, o)
-	if status, hasStatus := fixture.Object["status"]; hasStatus {
-		o.Object["status"] = status
-		Expect(cluster.Client.Status().Update(ctx, o)).To(Succeed())
-	}
-	return o.GetUID()
-}
 
 var _ = Describe("An upgrade", func() {
 	DescribeTable("accepts the manifests of a released commit", func(ctx SpecContext, commit string) {
-		t := newTeam(ctx)
-		manifests := readReleased(commit + "-manifests.yaml")
+		t := NewTeam(ctx)
+		manifests := ReadReleased(commit + "-manifests.yaml")
 		Expect(len(manifests)).To(BeNumerically(">=", 6))
 		for _, manifest := range manifests {
 			if manifest.GetKind() != "OperatingPolicy" {
-				manifest.SetNamespace(t.name)
+				manifest.SetNamespace(t.Name)
 				manifest.SetName("sample")
 			}
-			Expect(cluster.Client.Create(ctx, manifest, client.DryRunAll, strict)).To(Succeed())
+			Expect(Cluster.Client.Create(ctx, manifest, client.DryRunAll, strict)).To(Succeed())
 		}
 	}, Entry(nil, "fa67a2f"), Entry(nil, "068a5459"), Entry(nil, "43a85af1"), Entry(nil, "f43b309b"))
 
 	// In each file, the namespace shop has a sink whose URL is in a Secret, and the sink has not yet received the Finding for the workload
 	// "waiting". The namespace private opts out of explanations, and the namespace capped has the default budget of zero requests.
 	DescribeTable("keeps what a released commit stored", func(ctx SpecContext, commit string) {
-		manager.Stop()
+		Manager.Stop()
 		llm := llmserver.Start(llmserver.Options{})
 		DeferCleanup(llm.Close)
-		shop := useTeam(ctx, "shop-"+commit)
-		useTeam(ctx, "private-"+commit)
-		useTeam(ctx, "capped-"+commit)
+		shop := UseTeam(ctx, "shop-"+commit)
+		UseTeam(ctx, "private-"+commit)
+		UseTeam(ctx, "capped-"+commit)
 		DeferCleanup(func(ctx SpecContext) {
-			cluster.DeleteAll(ctx, "", candorv1alpha1.GroupVersion.WithKind("OperatingPolicy"), candorv1alpha1.GroupVersion.WithKind("Explanation"))
+			Cluster.DeleteAll(ctx, "", candorv1alpha1.GroupVersion.WithKind("OperatingPolicy"), candorv1alpha1.GroupVersion.WithKind("Explanation"))
 		})
-		shop.apply(ctx, &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Namespace: shop.name, Name: "hook"},
-			StringData: map[string]string{"url": sinks.URL(sinkserver.Webhook, shop.name), "secret": sinkSigningKey},
+		shop.Apply(ctx, &corev1.Secret{
+			ObjectMeta: metav1.ObjectMeta{Namespace: shop.Name, Name: "hook"},
+			StringData: map[string]string{"url": Sinks.URL(sinkserver.Webhook, shop.Name), "secret": SinkSigningKey},
 		})
-		shop.allowSecrets(ctx, "hook")
+		shop.AllowSecrets(ctx, "hook")
 		stored := map[string]*unstructured.Unstructured{}
-		for _, o := range readReleased(commit + "-stored.yaml") {
+		for _, o := range ReadReleased(commit + "-stored.yaml") {
 			switch o.GetKind() {
 			case "OperatingPolicy":
 				Expect(unstructured.SetNestedField(o.Object, llm.OpenAIURL(), "spec", "model", "baseURL")).To(Succeed())
 			case "VulnerabilityReport":
-				cluster.Create(ctx, builder.StatefulSet(o.GetNamespace(), o.GetName()))
+				Cluster.Create(ctx, builder.StatefulSet(o.GetNamespace(), o.GetName()))
 			case "Finding":
 				stored[o.GetNamespace()+"/"+o.GetName()] = o
 			}
-			o.SetUID(createWithStatus(ctx, o))
+			o.SetUID(CreateWithStatus(ctx, o))
 		}
 		Expect(stored).To(HaveLen(10))
 
-		startManager(ctx)
-		settleExplanations(ctx)
-		Eventually(shop.notificationKinds(sinkserver.Webhook)).Should(Equal([]string{"FindingCreated"}))
-		settleExplanations(ctx)
-		Expect(shop.notifications(sinkserver.Webhook)()).To(ConsistOf(HaveField("Body", And(ContainSubstring(`"name":"waiting"`), ContainSubstring(`"brief":"1 critical"`)))))
+		StartManager(ctx)
+		SettleExplanations(ctx)
+		Eventually(shop.NotificationKinds(sinkserver.Webhook)).Should(Equal([]string{"FindingCreated"}))
+		SettleExplanations(ctx)
+		Expect(shop.Notifications(sinkserver.Webhook)()).To(ConsistOf(HaveField("Body", And(ContainSubstring(`"name":"waiting"`), ContainSubstring(`"brief":"1 critical"`)))))
 		Expect(llm.Stats().Calls).To(BeZero())
 
 		outcomes := map[string]string{}
-		for _, namespace := range []string{shop.name, "private-" + commit, "capped-" + commit} {
-			Expect(cluster.Events(ctx, namespace)).NotTo(ContainElement(HaveField("Regarding.Kind", "Finding")))
-			Expect(cluster.Events(ctx, namespace)).NotTo(ContainElement(HaveField("Reason", candorv1alpha1.ConditionBudgetExhausted)))
-			for _, f := range (&team{name: namespace}).findings(ctx) {
+		for _, namespace := range []string{shop.Name, "private-" + commit, "capped-" + commit} {
+			Expect(Cluster.Events(ctx, namespace)).NotTo(ContainElement(HaveField("Regarding.Kind", "Finding")))
+			Expect(Cluster.Events(ctx, namespace)).NotTo(ContainElement(HaveField("Reason", candorv1alpha1.ConditionBudgetExhausted)))
+			for _, f := range (&Team{Name: namespace}).Findings(ctx) {
 				Expect(stored).To(HaveKey(f.Namespace + "/" + f.Name))
 				expectUnchanged(stored[f.Namespace+"/"+f.Name], &f)
 				outcomes[f.Spec.Source.Name] = strings.Join([]string{
-					f.Labels[candorv1alpha1.LabelState], string(f.Status.Severity), formatCondition(&f, candorv1alpha1.ConditionSuppressed),
-					formatCondition(&f, candorv1alpha1.ConditionExplained),
+					f.Labels[candorv1alpha1.LabelState], string(f.Status.Severity), FormatCondition(&f, candorv1alpha1.ConditionSuppressed),
+					FormatCondition(&f, candorv1alpha1.ConditionExplained),
 				}, " ")
 			}
 		}
@@ -144,34 +105,34 @@ var _ = Describe("An upgrade", func() {
 			"confidential": "open CRITICAL False/NotSuppressed False/Disabled",
 			"capped":       "open HIGH False/NotSuppressed False/Pending",
 		}))
-		Expect(shop.writesDuring(ctx, func() { restartManager(ctx) })).To(BeEmpty())
+		Expect(shop.WritesDuring(ctx, func() { RestartManager(ctx) })).To(BeEmpty())
 
-		shop.delete(ctx, parseManifest(`{apiVersion: aquasecurity.github.io/v1alpha1, kind: VulnerabilityReport, metadata: {name: announced, namespace: `+shop.name+`}}`))
-		shop.fix(ctx, "announced", []any{})
-		Eventually(shop.notificationKinds(sinkserver.Webhook)).Should(Equal([]string{"FindingCreated", "FindingResolved"}))
-		Expect(shop.findings(ctx)).To(HaveLen(8))
+		shop.Delete(ctx, ParseManifest(`{apiVersion: aquasecurity.github.io/v1alpha1, kind: VulnerabilityReport, metadata: {name: announced, namespace: `+shop.Name+`}}`))
+		shop.Fix(ctx, "announced", []any{})
+		Eventually(shop.NotificationKinds(sinkserver.Webhook)).Should(Equal([]string{"FindingCreated", "FindingResolved"}))
+		Expect(shop.Findings(ctx)).To(HaveLen(8))
 	}, Entry(nil, "fa67a2f"), Entry(nil, "068a5459"), Entry(nil, "43a85af1"), Entry(nil, "f43b309b"))
 
 	It("applies signals to Findings of fa67a2f that the leader has not migrated yet", func(ctx SpecContext) {
-		t := newTeam(ctx, "webhook")
-		manager.Stop()
-		policy := builder.Policy(t.name, "default", []string{"webhook"}, func(p *candorv1alpha1.SignalPolicy) {
+		t := NewTeam(ctx, "webhook")
+		Manager.Stop()
+		policy := builder.Policy(t.Name, "default", []string{"webhook"}, func(p *candorv1alpha1.SignalPolicy) {
 			p.Spec.WebhookReceiver = &candorv1alpha1.WebhookReceiver{SecretRef: candorv1alpha1.SecretReference{Name: "signals"}}
 		})
-		t.apply(ctx, policy)
-		signaledAt, digest := clock.Now().UTC().Truncate(time.Second).Add(-time.Minute), strings.Repeat("a", 64)
+		t.Apply(ctx, policy)
+		signaledAt, digest := Clock.Now().UTC().Truncate(time.Second).Add(-time.Minute), strings.Repeat("a", 64)
 		identity := func(id string) findings.Identity {
-			return findings.WebhookIdentity(t.name, "default", id, "Database", "orders", "")
+			return findings.WebhookIdentity(t.Name, "default", id, "Database", "orders", "")
 		}
 		for id, observed := range map[string]string{"cleared": "Cleared", "present": "Present"} {
-			createWithStatus(ctx, parseManifest(fmt.Sprintf(`{apiVersion: candor.dev/v1alpha1, kind: Finding,
+			CreateWithStatus(ctx, ParseManifest(fmt.Sprintf(`{apiVersion: candor.dev/v1alpha1, kind: Finding,
 				metadata: {name: %s, namespace: %s, annotations: {candor.dev/signalled-at: %q}},
 				spec: {observed: %s, severity: HIGH, summary: The disk is full.,
 				evidence: {digest: %q, total: 1, muted: 1, mutedBy: [known]},
 				source: {provider: webhook, kind: Database, name: orders, refKind: WebhookEvent/default, refName: %s}}}`,
-				identity(id).LegacyFindingName(), t.name, signaledAt.Format(time.RFC3339), observed, digest, id)))
+				identity(id).LegacyFindingName(), t.Name, signaledAt.Format(time.RFC3339), observed, digest, id)))
 		}
-		r := &report.SignalReceiver{Client: cluster.Client, APIReader: cluster.Client, Clock: clock}
+		r := &report.SignalReceiver{Client: Cluster.Client, APIReader: Cluster.Client, Clock: Clock}
 		send := func(id string, delay time.Duration, isResolved bool) (receiver.Result, error) {
 			return r.WriteSignal(ctx, client.ObjectKeyFromObject(policy), receiver.Signal{
 				Kind: "Database", Name: "orders", ID: id, Severity: "HIGH", Time: signaledAt.Add(delay), Resolved: isResolved,
@@ -181,44 +142,44 @@ var _ = Describe("An upgrade", func() {
 		Expect(send("cleared", time.Second, true)).To(Equal(receiver.Unchanged))
 		Expect(send("present", time.Second, true)).To(Equal(receiver.Resolved))
 		var f candorv1alpha1.Finding
-		Expect(cluster.Client.Get(ctx, client.ObjectKey{Namespace: t.name, Name: identity("present").LegacyFindingName()}, &f)).To(Succeed())
+		Expect(Cluster.Client.Get(ctx, client.ObjectKey{Namespace: t.Name, Name: identity("present").LegacyFindingName()}, &f)).To(Succeed())
 		Expect(f.Annotations).To(Equal(map[string]string{
 			candorv1alpha1.AnnotationSignalTime: signaledAt.Add(time.Second).Format(time.RFC3339),
 		}))
 		Expect(f.Spec.Evidence).To(Equal(&candorv1alpha1.Evidence{Digest: digest, Total: 1, Suppressed: 1, SuppressedBy: []string{"known"}}))
 
-		startManager(ctx)
+		StartManager(ctx)
 		for _, id := range []string{"cleared", "present"} {
-			Eventually(func() []candorv1alpha1.Finding { return t.findings(ctx) }).Should(ContainElement(And(
+			Eventually(func() []candorv1alpha1.Finding { return t.Findings(ctx) }).Should(ContainElement(And(
 				HaveField("Name", identity(id).LegacyFindingName()), HaveField("Status.VerificationOutcome", candorv1alpha1.OutcomeResolved))))
 		}
 	})
 
 	It("migrates a Finding while its reports cannot be listed", func(ctx SpecContext) {
-		t := newTeam(ctx)
-		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
-		settle(ctx)
-		manager.Stop()
-		legacy := t.finding(ctx, "web")()
-		t.delete(ctx, legacy)
-		legacy.ObjectMeta = metav1.ObjectMeta{Namespace: t.name, Name: findings.IdentityOf(legacy).LegacyFindingName()}
+		t := NewTeam(ctx)
+		t.Scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
+		Settle(ctx)
+		Manager.Stop()
+		legacy := t.Finding(ctx, "web")()
+		t.Delete(ctx, legacy)
+		legacy.ObjectMeta = metav1.ObjectMeta{Namespace: t.Name, Name: findings.IdentityOf(legacy).LegacyFindingName()}
 		legacy.Spec.Observed = "Present"
-		t.apply(ctx, legacy)
+		t.Apply(ctx, legacy)
 
-		startManagerWithoutReports(ctx, func(*http.Request) {})
-		Eventually(condition(ctx, legacy, candorv1alpha1.ConditionVerified)).Should(Equal("True/StillPresent"))
+		StartManagerWithoutReports(ctx, func(*http.Request) {})
+		Eventually(Condition(ctx, legacy, candorv1alpha1.ConditionVerified)).Should(Equal("True/StillPresent"))
 	})
 
 	It("ends a Finding with the legacy name if the same problem has a Finding with the current name", func(ctx SpecContext) {
-		t := newTeam(ctx)
-		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
-		settle(ctx)
-		current := t.finding(ctx, "web")()
-		legacy := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: t.name, Name: findings.IdentityOf(current).LegacyFindingName()}, Spec: current.Spec}
+		t := NewTeam(ctx)
+		t.Scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
+		Settle(ctx)
+		current := t.Finding(ctx, "web")()
+		legacy := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: t.Name, Name: findings.IdentityOf(current).LegacyFindingName()}, Spec: current.Spec}
 		legacy.Spec.Observed = "Present"
-		t.apply(ctx, legacy)
-		Eventually(condition(ctx, legacy, candorv1alpha1.ConditionVerified)).Should(Equal("False/Replaced"))
-		Expect(t.finding(ctx, "web")().ResourceVersion).To(Equal(current.ResourceVersion))
+		t.Apply(ctx, legacy)
+		Eventually(Condition(ctx, legacy, candorv1alpha1.ConditionVerified)).Should(Equal("False/Replaced"))
+		Expect(t.Finding(ctx, "web")().ResourceVersion).To(Equal(current.ResourceVersion))
 	})
 })
 

@@ -1,0 +1,12 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notification_test
+
+import (
+	"testing"
+
+	"github.com/candor-dev/candor/test/findingsuite"
+)
+
+func TestControllers(t *testing.T) { findingsuite.Run(t, "notification controllers") }
