@@ -73,9 +73,32 @@ load_oauth2_proxy() {
   cluster image localhost/oauth2-proxy:e2e /oauth2-proxy "$program=/oauth2-proxy" "$loader=$loader"
 }
 
+# The cluster installs Trivy Operator without Helm. Add the settings for scans that the chart derives from the documented values.
+install_trivy_operator() (
+  cluster trivy
+  KUBECONFIG=$(cluster kubeconfig)
+  export KUBECONFIG
+  helm=$(make -s tool-helm)
+  chart=$(go env GOMODCACHE)/github.com/aquasecurity/trivy-operator@$(cluster_version TRIVY)/deploy/helm
+  offline=$(kubectl -n trivy-system get configmap trivy-operator-trivy-config -o 'jsonpath={.data.trivy\.configFile}')
+  # copy_setting TEMPLATE CONFIGMAP KEY
+  copy_setting() {
+    value=$("$helm" template trivy-operator "$chart" --show-only "templates/configmaps/$1.yaml" \
+      --values config/trivy-operator/values.yaml --values <(echo "trivy: {configFile: $offline}") |
+      kubectl create --dry-run=client -f - -o go-template="{{index .data \"$3\" | printf \"%q\"}}")
+    kubectl -n trivy-system patch configmap "$2" --patch "{\"data\": {\"$3\": $value}}"
+  }
+  copy_setting trivy trivy-operator-trivy-config trivy.configFile
+  copy_setting operator trivy-operator scanJob.customVolumes
+  copy_setting operator trivy-operator scanJob.customVolumesMount
+  copy_setting trivy-operator-config trivy-operator-config OPERATOR_PRIVATE_REGISTRY_SCAN_SECRETS_NAMES
+  kubectl -n trivy-system rollout restart deployment/trivy-operator
+  kubectl -n trivy-system rollout status deployment/trivy-operator --timeout=5m
+)
+
 start_cluster_for_scan() {
   start_cluster
-  cluster trivy
+  install_trivy_operator
   load_oauth2_proxy
 }
 
@@ -87,7 +110,7 @@ start_cluster_for_upgrade() {
 start_cluster_for_guide() {
   start_cluster
   cluster olm
-  cluster trivy
+  install_trivy_operator
 }
 
 start_cluster_for_e2e() { start_cluster_for_upgrade; }

@@ -61,10 +61,11 @@ install_trivy_operator() {
   # write. A * does not match a slash.
   local other_images='[^0-9]*,[^0-9]*/*,[^0-9]*/*/*,[^0-9]*/*/*/*'
   go mod download "$module"
-  "$HELM" install trivy-operator "$(go env GOMODCACHE)/$module/deploy/helm" --namespace trivy-system --create-namespace --values - <<END
+  "$HELM" install trivy-operator "$(go env GOMODCACHE)/$module/deploy/helm" --namespace trivy-system --create-namespace \
+    --values config/trivy-operator/values.yaml --values - <<END
 excludeNamespaces: kube-system,local-path-storage,trivy-system,flux-system
 trivyOperator: {excludeImages: "$other_images"}
-operator: {sbomGenerationEnabled: false, infraAssessmentScannerEnabled: false, clusterComplianceEnabled: false}
+operator: {sbomGenerationEnabled: false}
 trivy:
   image: {tag: "$trivy"}
   dbRegistry: "$images_for_pods"

@@ -77,10 +77,14 @@ var _ = Describe("The guide for OLM", Label("guide"), func() {
 		cleanup(func(ctx SpecContext) {
 			runShell(ctx, inOperators.Replace(documentedScripts("uninstall", "Uninstall with OLM")[0]))
 			runShell(ctx, inOperators.Replace(withoutCommands(documentedScripts("uninstall", "Uninstall with OLM")[1], []string{"delete namespace"})))
-			kubectl(ctx, "-n", operators, "delete", "--ignore-not-found", "secret/candor-git", "secret/candor-sinks")
+			kubectl(ctx, "-n", operators, "delete", "--ignore-not-found", "secret/candor-git", "secret/candor-sinks", "configmap/candor-exploit-data")
 			kubectl(ctx, "-n", "olm", "delete", "catalogsource", "candor-e2e")
 			Expect(kubectl(ctx, "-n", operators, "get", "clusterserviceversions", "-o", "name")).To(BeEmpty())
 		})
+		today := time.Now().UTC().Format(time.RFC3339)
+		kubectl(ctx, "-n", operators, "create", "configmap", "candor-exploit-data",
+			`--from-literal=kev.json={"dateReleased": "`+today+`", "vulnerabilities": [{"cveID": "CVE-2098-1001", "dateAdded": "2024-01-01"}]}`,
+			"--from-literal=epss.csv=#model_version:v1,score_date:"+today+"\ncve,epss,percentile\nCVE-2098-1001,0.9,0.99\n")
 		runWithInput(ctx, guideSubscription, kubectlName(), "apply", "-f", "-")
 		Eventually(kubectl).WithContext(ctx).WithTimeout(5*time.Minute).WithArguments("-n", operators, "get", "clusterserviceversion",
 			"candor.v"+version, "--ignore-not-found", "-o", "jsonpath={.status.phase}").Should(Equal("Succeeded"))
@@ -98,11 +102,14 @@ var _ = Describe("The guide for OLM", Label("guide"), func() {
 			Expect(os.WriteFile(filepath.Join(directory, file), []byte(content+"\n"), 0o600)).To(Succeed())
 		}
 		toCluster := strings.NewReplacer(system, operators, "[github.com]", "["+gitHost+"]",
-			"[github.com/YOU/deploy]", "["+gitHost+"/"+gitea.Owner+"/deploy], provider: gitea")
+			"[github.com/YOU/deploy]", "["+gitHost+"/"+gitea.Owner+"/deploy], provider: gitea",
+			"url: https://www.cisa.gov/sites/default/files/feeds/known_exploited_vulnerabilities.json", "file: kev.json",
+			"url: https://epss.empiricalsecurity.com/epss_scores-current.csv.gz", "file: epss.csv")
 		runShell(ctx, "cd "+directory+"\n"+withLocalReleaseFiles(toCluster.Replace(script)))
 
 		update := waitForUpdate(ctx, team, HaveField("Status.State", candorv1alpha1.UpdatePullRequestOpen))
 		Expect(repository.PullRequests()).To(HaveExactElements(HaveField("Title", "Update guide to 1.0.1")))
+		Expect(repository.PullRequests()[0].Body).To(ContainSubstring("**exploited**"))
 		Eventually(func() string { return string(slack.get(ctx, "notifications")) }).WithTimeout(scanTimeout).WithPolling(2 * time.Second).Should(
 			And(ContainSubstring("1.0.1 removes 2 vulnerabilities"), ContainSubstring(update.Name)))
 		Eventually(installationProblem).WithContext(ctx).WithArguments(operators, policy).WithPolling(2 * time.Second).Should(BeEmpty())

@@ -8,6 +8,7 @@ package e2e
 import (
 	"context"
 	"os"
+	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -97,6 +98,24 @@ var _ = Describe("Candor with images that Trivy scans", Ordered, Label("trivy", 
 		waitForManager(ctx, namespace)
 		Eventually(received).WithContext(ctx).Should(HaveExactElements(
 			announcement, HaveField("Events", HaveExactElements(HaveField("Resource.Name", HavePrefix("fence-"))))))
+	})
+
+	It("creates a Finding for each container of a Pod with three large images", func(ctx SpecContext) {
+		needs.Variables(GinkgoTB(), "E2E_PUSH_LARGE")
+		team := newNamespace(ctx)
+		Expect(cluster.Create(ctx, builder.Policy(team, "default", []string{"trivy"}))).To(Succeed())
+		d := builder.Deployment(team, "shop")
+		pod := &d.Spec.Template.Spec
+		container := pod.Containers[0]
+		pod.Containers = nil
+		for _, name := range []string{"app", "proxy", "logs"} {
+			container.Name = name
+			container.Image = pushLargeImage(ctx, name+":1", "openssl=3.5.3-r0")
+			pod.Containers = append(pod.Containers, container)
+		}
+		Expect(cluster.Create(ctx, d)).To(Succeed())
+		Eventually(listFindings).WithContext(ctx).WithArguments(team).WithTimeout(scanTimeout).WithPolling(2 * time.Second).Should(
+			And(HaveLen(3), HaveEach(haveOutcome(candorv1alpha1.OutcomeStillPresent))))
 	})
 
 	Describe("when the revisions of a workload change", revisionSpecs)

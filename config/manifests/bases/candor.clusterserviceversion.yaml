@@ -1958,14 +1958,16 @@ spec:
        kubectl apply -n operators -f https://github.com/candor-dev/candor/releases/download/v0.5.0/admission.yaml
        ```
 
-    2. Create the example ClusterSignalPolicy, which selects the HIGH and CRITICAL problems in all namespaces.
+    2. Create the example ClusterSignalPolicy, which selects the HIGH and CRITICAL problems in all namespaces, and the example
+       OperatingPolicy, which downloads the lists of exploited vulnerabilities.
     3. Open the *Finding* tab, or run `kubectl get findings -A`.
     4. [Get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/main/docs/operations/olm.md#get-a-message-and-a-pull-request).
 
     ## Trivy Operator
 
     You can install Trivy Operator before or after Candor. Install
-    [Trivy Operator by Aqua Security](https://github.com/aquasecurity/trivy-operator) with its Helm chart. The *Community Trivy
+    [Trivy Operator by Aqua Security](https://github.com/aquasecurity/trivy-operator) with its Helm chart and
+    [Candor's values](https://github.com/candor-dev/candor/blob/main/docs/guides/findings/trivy.md#install). The *Community Trivy
     Operator* in OpenShift's catalog is a different product, and Candor does not read its VulnerabilityReports.
 
     ## Permissions

@@ -5,6 +5,11 @@ metadata:
 spec:
   mode: Active
   allowedGitHosts: [github.com]
+  exploitData:
+    kev:
+      url: https://www.cisa.gov/sites/default/files/feeds/known_exploited_vulnerabilities.json
+    epss:
+      url: https://epss.empiricalsecurity.com/epss_scores-current.csv.gz
 status:
   observedGeneration: 1
   observedMode: Active

@@ -113,6 +113,9 @@ cleanup: |
 #   after    commands that check the result or prepare for the next page
 pages:
 - files: README.md
+  replace:
+    -f config/samples/candor_v1alpha1_operatingpolicy_exploits.yaml: >-
+      -f <(sed 's|https://[^/]*|https://exploits.invalid|' config/samples/candor_v1alpha1_operatingpolicy_exploits.yaml)
   after: |
     kubectl create deployment web -n team-a --image=nginx:1.25.1
     scan checkout; eventually kubectl get finding $FINDING -n team-a
@@ -125,6 +128,8 @@ pages:
   replace:
     --timeout=1h: --timeout=1m
   after: scan checkout
+
+- files: docs/guides/findings/trivy.md
 
 - files: docs/guides/findings/openreports.md
 

@@ -1,0 +1,41 @@
+# Values for version 0.34.0 of Trivy Operator's Helm chart, on Kubernetes or OpenShift. Only a proxy requires changes.
+
+# The components of OpenShift itself, which only a cluster upgrade can fix. A plain openshift-* would also exclude the operators that you
+# install, such as those in openshift-operators and openshift-gitops. To scan a namespace, remove its pattern.
+# Do not add Candor's namespace: the newer images that Candor proposes are scanned there.
+excludeNamespaces: >-
+  openshift-apiserver*, openshift-authentication*, openshift-catalogd, openshift-cloud-*, openshift-cluster-*, openshift-config*,
+  openshift-console*, openshift-controller-manager*, openshift-dns*, openshift-etcd*, openshift-image-registry, openshift-*-infra,
+  openshift-ingress*, openshift-insights, openshift-kube-*, openshift-machine-*, openshift-marketplace, openshift-monitoring,
+  openshift-multus, openshift-network-*, openshift-oauth-apiserver, openshift-operator-controller, openshift-operator-lifecycle-manager,
+  openshift-ovn-kubernetes, openshift-route-controller-manager, openshift-service-ca*, openshift-user-workload-monitoring
+
+operator:
+  # OpenShift's global pull secret, without which images from registry.redhat.io are not scanned. A missing Secret is ignored.
+  privateRegistryScanSecretsNames: {openshift-config: pull-secret}
+  # Node scans need privileged Pods. Enable them for Candor's providers trivy/infra and trivy/cluster-infra.
+  infraAssessmentScannerEnabled: false
+  clusterComplianceEnabled: false
+  # The proxy for downloading the configuration checks. noProxy must include the API server's address.
+  # On OpenShift, copy both values from the status of proxy/cluster.
+  # httpsProxy: http://proxy.example.com:3128
+  # noProxy: .cluster.local,.svc,172.30.0.0/16
+
+trivy:
+  # The containers of a Pod are scanned in parallel. With the default cache on disk, one scan holds its lock and the others fail.
+  configFile:
+    cache: {backend: memory}
+  # The proxy for the scan Jobs, which download the vulnerability database and the images.
+  # httpsProxy: http://proxy.example.com:3128
+  # noProxy: .cluster.local,.svc,172.30.0.0/16
+
+# OpenShift's service CA, which signs the certificate of the internal registry. Trivy trusts all certificates in this directory in addition
+# to the public CAs. For another private CA, create a ConfigMap in Trivy Operator's namespace, and add it to the sources.
+trivyOperator:
+  scanJobCustomVolumes:
+  - name: private-cas
+    projected:
+      sources:
+      - configMap: {name: openshift-service-ca.crt, optional: true}
+  scanJobCustomVolumesMount:
+  - {name: private-cas, mountPath: /etc/pki/tls/certs, readOnly: true}
