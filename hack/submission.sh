@@ -46,7 +46,13 @@ fi
   [ -z "$PREVIOUS_VERSION" ] || printf '  replaces: candor.v%s\n' "$PREVIOUS_VERSION"
 } > "$operator/$VERSION/release-config.yaml"
 
-[ -e "$operator/ci.yaml" ] || cat > "$operator/ci.yaml" <<END
+[ ! -e "$operator/ci.yaml" ] || exit 0
+
+# The clone has a catalog for each OpenShift version. Candor joins all from the bundle's minimum on.
+minimum=$(sed -n 's/^  com.redhat.openshift.versions: //p' "$operator/$VERSION/metadata/annotations.yaml")
+[ -d "$1/catalogs/$minimum" ] || { echo "$1 lacks catalogs/$minimum. Set SUBMISSION to a clone of $REPOSITORY" >&2; exit 1; }
+catalogs=$(ls "$1/catalogs" | grep -E '^v[0-9]+\.[0-9]+$' | sort -V | sed -n "/^$minimum\$/,\$s/.*/\"&\"/p" | paste -s -d , | sed 's/,/, /g')
+cat > "$operator/ci.yaml" <<END
 ---
 reviewers: [$REVIEWERS]
 fbc:
@@ -54,6 +60,6 @@ fbc:
   version_promotion_strategy: review-needed
   catalog_mapping:
   - template_name: basic.yaml
-    catalog_names: ["v4.17", "v4.18", "v4.19", "v4.20", "v4.21", "v4.22"]
+    catalog_names: [$catalogs]
     type: olm.template.basic
 END

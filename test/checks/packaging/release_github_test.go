@@ -65,6 +65,14 @@ func (h gitHub) addOtherCommit(catalog string) {
 	h.t.Helper()
 	clone := h.t.TempDir()
 	h.git("clone", catalog, clone)
+	if catalog == openShift {
+		for _, version := range []string{"v4.9", "v4.16", "v4.17", "v4.22", "v5.0"} {
+			dir := filepath.Join(clone, "catalogs", version, "other")
+			NewWithT(h.t).Expect(os.MkdirAll(dir, 0o755)).To(Succeed())
+			NewWithT(h.t).Expect(os.WriteFile(filepath.Join(dir, "catalog.yaml"), nil, 0o600)).To(Succeed())
+		}
+		h.git("-C", clone, "add", "catalogs")
+	}
 	h.git("-C", clone, "commit", "--allow-empty", "--message", "Add another operator")
 	h.git("-C", clone, "push", "origin", "HEAD:main")
 }

@@ -215,6 +215,7 @@ func TestReleaseCanBeInstalledFromTheRegistry(t *testing.T) {
 		g.Expect(readFile(t, operator, version, "manifests/candor-cli-download.yaml")).To(
 			ContainSubstring(repository + "/releases/download/v" + version + "/kubectl-candor-linux-s390x.tar.gz"))
 		g.Expect(readFile(t, operator, "ci.yaml")).To(And(ContainSubstring("reviewers: [ada]\nfbc:\n  enabled: true"), Not(ContainSubstring("updateGraph"))))
+		g.Expect(readFile(t, operator, "ci.yaml")).To(ContainSubstring(`catalog_names: ["v4.17", "v4.22", "v5.0"]`))
 		g.Expect(readFile(t, operator, version, "release-config.yaml")).To(match.Substrings("template_name: basic.yaml", "replaces: candor.v"+firstVersion))
 	})
 
