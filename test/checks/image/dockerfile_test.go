@@ -81,7 +81,7 @@ func TestBaseImagesAreArgumentsPinnedByDigest(t *testing.T) {
 	arguments, stages := parseDockerfile(t)
 	const digest = `@sha256:[0-9a-f]{64}$`
 	g.Expect(arguments.all("ARG")).To(ConsistOf(
-		MatchRegexp(`^BUILDER=golang:`+regexp.QuoteMeta(findSubmatch(t, "go.mod", `(?m)^go (\d+\.\d+)`))+`[.0-9]*`+digest),
+		MatchRegexp(`^BUILDER=docker\.io/library/golang:`+regexp.QuoteMeta(findSubmatch(t, "go.mod", `(?m)^go (\d+\.\d+)`))+`[.0-9]*`+digest),
 		MatchRegexp(`^BASE=gcr\.io/distroless/static.*:nonroot`+digest)))
 	g.Expect(stages[0].last("FROM")).To(Equal("--platform=$BUILDPLATFORM ${BUILDER} AS builder"), "the builder compiles for other architectures")
 	g.Expect(stages[1].last("FROM")).To(Equal("${BASE}"))

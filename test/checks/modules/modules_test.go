@@ -55,7 +55,7 @@ func TestNoModuleNeedsANewerToolchain(t *testing.T) {
 func TestTheImageAndTheChecksUseTheSameToolchain(t *testing.T) {
 	g := NewWithT(t)
 	toolchain := readToolchain(g)
-	g.Expect(string(readFile(g, "Dockerfile"))).To(ContainSubstring("BUILDER=golang:%s@", strings.TrimPrefix(toolchain, "go")))
+	g.Expect(string(readFile(g, "Dockerfile"))).To(ContainSubstring("BUILDER=docker.io/library/golang:%s@", strings.TrimPrefix(toolchain, "go")))
 	g.Expect(string(readFile(g, "test/checks/go.work"))).To(ContainSubstring("\ntoolchain %s\n", toolchain))
 }
 
