@@ -48,10 +48,11 @@ KUBECTL ?= kubectl
 VARIANT ?= default
 # The demo that "make demo" runs: findings or fleet.
 TOUR ?= findings
+# The packages for "make test", as paths or by the end of their path, such as PKG=report. FOCUS selects a Go test or specs by name.
+PKG ?=
+FOCUS ?=
 # Tests skip "go vet" because "make vet" runs it.
 TESTFLAGS ?= -timeout 30m -vet=off
-# "make test" starts these packages first, so that the others fill the time in which they wait.
-SLOW_PACKAGES := ./internal/controller/candor ./internal/controller/fleetmanagement ./internal/controller/candor/update
 CONTROLLER_SUITES := '^(TestControllers|TestFleetManagement)$$'
 # The Go modules with Candor's code, and those that only pin the version of a tool.
 MODULES = $(dir $(shell git ls-files '*go.mod' ':!hack/tools'))
@@ -118,7 +119,8 @@ OPTIMIZED_TOOLS := golangci-lint controller-gen govulncheck
 render = $(KUSTOMIZE) build config/$1 | sed 's|image: $(IMAGE):.*|image: $(IMG)|'
 control_plane = KUBEBUILDER_ASSETS=$${KUBEBUILDER_ASSETS:-$$(go run -C test/controlplane . | tail -n 1)}; export KUBEBUILDER_ASSETS
 demo = $(control_plane); hack/compile.sh bin/demo ./test/demo; exec bin/demo
-list_tested_packages = go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' ./...
+focus = $(if $(filter Test%,$(FOCUS)),-run="$$FOCUS",-run='^(TestControllers|TestInAManager|TestFleetManagement)$$' \
+	-ginkgo.focus="$$FOCUS" -ginkgo.fail-on-empty)
 # Go would reuse a result after a change to a file outside the module, such as the chart.
 test_checks = go test -C test/checks -count=1 $(TESTFLAGS)
 require_released_commit = git cat-file -e "$1^{commit}" || { echo "this clone lacks the commit $1: run git fetch --unshallow"; exit 1; }
@@ -135,9 +137,14 @@ pin = $(if $(PINNER),$$(printf '%s\n' $1 | xargs -n 1 $(PINNER) digest --full-re
 e2e = E2E_IMG=$${E2E_IMG:-$(IMG)} E2E_SCORECARD_IMG=$${E2E_SCORECARD_IMG:-$(SCORECARD_IMG)} KUBECTL=$(KUBECTL) \
 	go test -tags e2e -count=1 -v $(TESTFLAGS) -timeout 1h ./test/e2e -ginkgo.v
 
+FIRST_TARGETS := demo test fmt vet lint generate manifests docs bundle verify
+
 .PHONY: help
-help: ## Show this list
-	@awk -F ':.*## ' '/^##@ / { printf "\n%s\n", substr($$0, 5) } /^[a-z0-9%-]+:.*## / { printf "  %-18s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+help:
+	@echo 'Start here'
+	@for target in $(FIRST_TARGETS); do sed -n "s/^$$target:.*## /$$(printf '  %-18s ' $$target)/p" $(MAKEFILE_LIST); done
+	@awk -F ':.*## ' '/^##@ / { printf "\n%s\n", substr($$0, 5) } \
+		/^[a-z0-9%-]+:.*## / && !index(" $(FIRST_TARGETS) ", " " $$1 " ") { printf "  %-18s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 ##@ Develop
 
@@ -224,10 +231,10 @@ allow-user-namespaces: ## Allow user namespaces on Ubuntu so that bundle-validat
 	sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
 
 .PHONY: test
-test: ## Run the unit and integration tests against a real etcd and API server
+test: ## Run the unit and integration tests against a real API server; PKG=report FOCUS=text selects some
 	@$(control_plane); log=$$(mktemp); trap 'rm -f "$$log"' EXIT; \
-	packages=$$($(list_tested_packages) | grep -v /test/demo); \
-	go test -short -p 4 $(TESTFLAGS) $(SLOW_PACKAGES) $$packages 2>&1 | tee "$$log" || \
+	packages=$$(hack/test-packages.sh $(PKG)); \
+	go test -short -p 4 $(TESTFLAGS) $$packages $(if $(FOCUS),$(focus)) 2>&1 | tee "$$log" || \
 		{ printf '\nmake test: FAILED\n'; grep -E '^(FAIL\s|panic:|\s*--- FAIL|\s*\[FAIL\])' "$$log"; exit 1; }
 
 .PHONY: test-checks
@@ -249,7 +256,8 @@ golden: ## Recreate the testdata/messages.golden files
 .PHONY: test-long
 test-long: ## Run the load, crash and shutdown tests
 	@$(control_plane); go test $(TESTFLAGS) -skip=$(CONTROLLER_SUITES) ./internal/app ./internal/controller/candor/... ./test/integration/... ./test/bench
-	@$(control_plane); go test $(TESTFLAGS) -run=$(CONTROLLER_SUITES) ./internal/controller/candor ./internal/controller/fleetmanagement -ginkgo.label-filter=long
+	@$(control_plane); go test $(TESTFLAGS) -run=$(CONTROLLER_SUITES) \
+		$$(git grep -l 'Label("long")' internal/controller | xargs -n 1 dirname | sort -u | sed 's|^|./|') -ginkgo.label-filter=long
 
 .PHONY: test-race
 test-race: ## Run the unit and integration tests with the race detector; needs a C compiler
@@ -299,12 +307,10 @@ e2e-guide: build fakefleet-build ## Follow the guide for OLM to a pull request; 
 	$(e2e) -ginkgo.label-filter=guide
 
 .PHONY: e2e-kind
-e2e-kind: $(KIND) $(OPERATOR_SDK) ## Run the end-to-end tests on a new kind cluster with OLM; needs docker and kubectl
-	KIND=$(KIND) OPERATOR_SDK=$(OPERATOR_SDK) hack/e2e-kind.sh
+e2e-kind: e2e-kind-e2e ## Run the end-to-end tests on a new kind cluster with OLM; needs docker and kubectl
 
-.PHONY: e2e-kind-trivy
-e2e-kind-trivy: $(KIND) $(HELM) ## Run e2e-trivy on a new kind cluster with Trivy Operator and Flux; needs Linux, docker, kubectl, and micromamba or conda
-	KIND=$(KIND) HELM=$(HELM) hack/e2e-kind.sh trivy
+e2e-kind-%: $(KIND) $(OPERATOR_SDK) $(HELM) ## Run e2e-% on a new kind cluster; trivy, scan and guide also need Linux, and micromamba or conda
+	KIND=$(KIND) OPERATOR_SDK=$(OPERATOR_SDK) HELM=$(HELM) hack/e2e-kind.sh $*
 
 .PHONY: controlplane
 controlplane: ## Start an API server with the CRDs but without the manager

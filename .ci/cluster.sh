@@ -1,10 +1,16 @@
-# Functions for .ci/run that run the end-to-end tests on the cluster in ../shared/cluster.
+# Functions for .ci/run that run the end-to-end tests on a machine without Docker. They need the script in cluster_dir, which runs
+# Kubernetes as local processes, and root, kubectl and micromamba. Set E2E_KEEP to keep the last cluster.
 
 cluster_dir=$(cd .. && pwd)/shared/cluster
 cluster_cache=${CLUSTER_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/candor-cluster}
 cluster_started=
 
-has_cluster() { [ -e "$cluster_dir/cluster" ]; }
+# The cluster installs the Debian packages that it lacks, which only CI may do unasked.
+can_start_cluster() {
+  [ -e "$cluster_dir/cluster" ] || return 1
+  [ -n "${CI:-}" ] || type containerd runc iptables conntrack openssl ip socat busybox /usr/lib/cni/bridge >/dev/null 2>&1
+}
+
 cluster() { bash "$cluster_dir/cluster" "$@"; }
 
 # cluster_version NAME: prints the version of a component, such as KUBERNETES. The cluster's cache has a directory for each version.
@@ -132,7 +138,7 @@ expose_to_pods() (
 run_on_cluster() {
   local target=e2e-$1
   [ "$1" != e2e ] || target=e2e
-  KUBECONFIG=$(cluster kubeconfig) CLUSTER=$cluster_dir/cluster \
+  CI=true KUBECONFIG=$(cluster kubeconfig) CLUSTER=$cluster_dir/cluster \
     E2E_IMG=localhost/candor:e2e E2E_RELEASED_IMG=localhost/candor:released E2E_FLEET_IMG=localhost/candor-fakefleet:e2e \
     E2E_SCORECARD_IMG=localhost/candor-scorecard:e2e E2E_SCORECARD="-u localhost/untar:1" \
     E2E_LOAD='bash "$CLUSTER" image "$1" "/${2##*/}" "$2=/${2##*/}" ${3:+"$3=/${3##*/}"} ${4:+"$4=/${4##*/}"}' \

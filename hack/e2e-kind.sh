@@ -2,8 +2,10 @@
 # Runs the end-to-end tests on a new kind cluster, then deletes the cluster. Requires docker and kubectl. The tests with Trivy also require
 # Linux, curl, and micromamba or conda. KIND, OPERATOR_SDK and HELM are the paths to kind, operator-sdk and helm.
 #
-#   hack/e2e-kind.sh                     installs OLM, builds the images and runs "make e2e"
-#   hack/e2e-kind.sh trivy               installs Trivy Operator, Flux and Gitea, builds the images and runs "make e2e-trivy"
+#   hack/e2e-kind.sh [e2e]               installs OLM, builds the images and runs "make e2e"
+#   hack/e2e-kind.sh olm|upgrade         the same for "make e2e-olm" or "make e2e-upgrade"
+#   hack/e2e-kind.sh trivy|scan          installs Trivy Operator, Flux and Gitea instead of OLM
+#   hack/e2e-kind.sh guide               installs all of them
 #   hack/e2e-kind.sh catalog NAME DIR    creates the CatalogSource NAME for the file-based catalog DIR; used by the tests
 #   hack/e2e-kind.sh rescan NAMESPACE    makes Trivy Operator scan NAMESPACE again; used by the tests
 set -euo pipefail
@@ -63,7 +65,7 @@ install_trivy_operator() {
   go mod download "$module"
   "$HELM" install trivy-operator "$(go env GOMODCACHE)/$module/deploy/helm" --namespace trivy-system --create-namespace \
     --values config/trivy-operator/values.yaml --values - <<END
-excludeNamespaces: kube-system,local-path-storage,trivy-system,flux-system
+excludeNamespaces: kube-system,local-path-storage,trivy-system,flux-system,olm
 trivyOperator: {excludeImages: "$other_images"}
 operator: {sbomGenerationEnabled: false}
 trivy:
@@ -116,11 +118,13 @@ rescan() {
   done
 }
 
-case ${1:-} in
+stage=${1:-e2e}
+case $stage in
   catalog) serve_catalog "$2" "$3"; exit ;;
   rescan) rescan "$2"; exit ;;
-  trivy | '') ;;
-  *) echo "Unknown command $1. Use trivy, catalog or rescan." >&2; exit 2 ;;
+  e2e) target=e2e ;;
+  olm | upgrade | trivy | scan | guide) target=e2e-$stage ;;
+  *) echo "Unknown command $1. Use e2e, olm, upgrade, trivy, scan, guide, catalog or rescan." >&2; exit 2 ;;
 esac
 
 work=$(mktemp -d)
@@ -137,18 +141,21 @@ for image in "$E2E_IMG" "$E2E_SCORECARD_IMG" "$E2E_FLEET_IMG"; do
 done
 
 # The OLM tests require that Trivy Operator's CRDs are absent, so the two sets of tests cannot share a cluster.
-if [ "${1:-}" = trivy ]; then
+if [[ $stage =~ trivy|scan|guide ]]; then
   install_trivy_operator
   install_flux
   hack/install-gitea.sh
   prepare_scan_tests
   kubectl --namespace trivy-system rollout status deployment/trivy-operator --timeout=5m
-  make e2e-trivy
-else
+fi
+if [[ $stage =~ e2e|upgrade ]]; then
   export E2E_RELEASED_IMG=$images/candor:released
   make released-build
   make -C bin/released docker-build IMG="$E2E_RELEASED_IMG"
   docker push --quiet "$E2E_RELEASED_IMG"
-  "$OPERATOR_SDK" olm install --version "$olm" --timeout 5m
-  E2E_CATALOG='hack/e2e-kind.sh catalog "$1" "$2"' E2E_SCORECARD='--service-account default' make e2e
 fi
+if [[ $stage =~ e2e|olm|upgrade|guide ]]; then
+  "$OPERATOR_SDK" olm install --version "$olm" --timeout 5m
+  export E2E_CATALOG='hack/e2e-kind.sh catalog "$1" "$2"' E2E_SCORECARD='--service-account default'
+fi
+make "$target"
