@@ -4,6 +4,7 @@
 package main
 
 import (
+	"errors"
 	"go/ast"
 	"go/parser"
 	"go/token"
@@ -40,7 +41,7 @@ var (
 // messagesPage lists the messages in the source code so that Vale can check all wording in one place.
 func messagesPage() (string, error) {
 	messages := map[string][]string{}
-	err := filepath.WalkDir("internal", func(path string, _ fs.DirEntry, err error) error {
+	collect := func(path string, _ fs.DirEntry, err error) error {
 		// Skip the LLM prompt and the metrics. Golden files cover the prompt, and the metrics have their own page.
 		if err != nil || filepath.Ext(path) != ".go" || containsAny(path, "_test.go", "llm/prompt.go", "llm/schema.go", "metrics.go") {
 			return err
@@ -66,7 +67,8 @@ func messagesPage() (string, error) {
 			return section == "" // a concatenation can contain a call with a message
 		})
 		return nil
-	})
+	}
+	err := errors.Join(filepath.WalkDir("internal", collect), filepath.WalkDir("cmd/candor-render/internal", collect))
 	page := "This page lists the messages that Candor produces. An ellipsis (…) represents a name, a number or another message.\n" +
 		"Errors can appear in conditions, events and logs, often after the name of a field or flag.\n"
 	for _, section := range []string{conditionMessages, admissionMessages, notificationMessages, pluginMessages, logMessages, otherMessages} {
