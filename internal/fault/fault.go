@@ -6,6 +6,7 @@ package fault
 
 import (
 	"errors"
+	"fmt"
 	"time"
 )
 
@@ -34,6 +35,11 @@ type Fault struct {
 	Unclear bool
 	// Err is the cause. It must not contain secrets, because it appears in the status.
 	Err error
+}
+
+// Waitf returns a Wait fault with a formatted message.
+func Waitf(reason string, after time.Duration, format string, values ...any) *Fault {
+	return &Fault{Kind: Wait, Reason: reason, After: after, Err: fmt.Errorf(format, values...)}
 }
 
 // Error implements error.

@@ -314,11 +314,12 @@ const (
 	ReasonPullRequestLeftAlone = "PullRequestLeftAlone"
 	// ReasonPullRequestMerged means that the pull request was merged.
 	ReasonPullRequestMerged = "PullRequestMerged"
-	// ReasonPullRequestDeclined means that a user closed the pull request. Candor does not propose its tag again.
+	// ReasonPullRequestDeclined means that a user closed or reverted the pull request. Candor does not propose its tag again.
 	ReasonPullRequestDeclined = "PullRequestDeclined"
 	// ReasonPullRequestClosed means that Candor closed the pull request because it was obsolete.
 	ReasonPullRequestClosed = "PullRequestClosed"
-	// ReasonPullRequestLimitReached means that a pull request budget is exhausted, or that too many pull requests are open.
+	// ReasonPullRequestLimitReached means that a pull request budget is exhausted or held for more urgent images, or that too many pull
+	// requests are open.
 	ReasonPullRequestLimitReached = "PullRequestLimitReached"
 	// ReasonPullRequestConflict means that another pull request changes the same value, or that the branch has other commits.
 	ReasonPullRequestConflict = "PullRequestConflict"

@@ -81,6 +81,13 @@ type FixRules struct {
 	// +kubebuilder:validation:XValidation:rule="!self.matches('[[:cntrl:]]')",message="write the prefix on one line"
 	TitlePrefix string `json:"titlePrefix,omitempty"`
 
+	// branchPrefix starts the names of new branches, such as "deps/" or "OPS-12-". Defaults to "candor/". Clusters that share a
+	// repository must use the same prefix.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	// +kubebuilder:validation:XValidation:rule="self.matches('^([A-Za-z0-9_][A-Za-z0-9_-]*/?)*$')",message="write letters, digits, hyphens and underscores, separated by single slashes, such as deps/"
+	BranchPrefix string `json:"branchPrefix,omitempty"`
+
 	// signOff is the identity in the Signed-off-by line of new commits, such as "Candor <candor@example.com>". It is also their author,
 	// unless a GitHub App makes them.
 	// +optional

@@ -116,11 +116,64 @@ const (
 	PullRequestDeclined PullRequestState = "Declined"
 	// PullRequestClosed means that Candor closed the pull request because it was obsolete.
 	PullRequestClosed PullRequestState = "Closed"
+	// PullRequestReverted means that the pull request was merged, and that the base branch has the running version again.
+	PullRequestReverted PullRequestState = "Reverted"
+	// PullRequestPaused means that the pull request was open when Candor had to stop checking it.
+	PullRequestPaused PullRequestState = "Paused"
+)
+
+// WaitReason is the cause of a proposal's wait for its pull request. Clients must accept unknown values.
+// +kubebuilder:validation:MinLength=1
+// +kubebuilder:validation:MaxLength=64
+type WaitReason string
+
+// Causes of a wait.
+const (
+	// WaitBudget means that a pull request budget is exhausted.
+	WaitBudget WaitReason = "Budget"
+	// WaitOpenLimit means that the namespace has reached its limit of open pull requests.
+	WaitOpenLimit WaitReason = "OpenLimit"
+	// WaitMoreUrgent means that the remaining budget is held for more urgent images.
+	WaitMoreUrgent WaitReason = "MoreUrgent"
+	// WaitScan means that the proposal is next, but needs a more recent scan.
+	WaitScan WaitReason = "Scan"
+)
+
+// PullRequestWait describes a proposal that has a valid edit, and waits for its turn.
+type PullRequestWait struct {
+	// reason is Budget, OpenLimit, MoreUrgent or Scan.
+	// +required
+	Reason WaitReason `json:"reason,omitempty"`
+
+	// startTime is the time when the reason last changed.
+	// +required
+	StartTime metav1.Time `json:"startTime,omitzero"`
+
+	// resetTime is the time when the budgets have room again, if the reason is Budget. More urgent proposals can use that room first.
+	// +optional
+	ResetTime metav1.Time `json:"resetTime,omitzero"`
+}
+
+// Caveat is a reason not to merge an open pull request as it is. Clients must accept unknown values.
+// +kubebuilder:validation:MaxLength=64
+type Caveat string
+
+// Caveats.
+const (
+	// CaveatRejected means that a later scan has rejected the version.
+	CaveatRejected Caveat = "Rejected"
+	// CaveatSuperseded means that another version removes more vulnerabilities that are exploited or CRITICAL.
+	CaveatSuperseded Caveat = "Superseded"
+	// CaveatOutdated means that the version is still better, but that the description no longer matches its scan.
+	CaveatOutdated Caveat = "Outdated"
+	// CaveatConflicting means that the branch conflicts with the base branch.
+	CaveatConflicting Caveat = "Conflicting"
 )
 
 // PullRequestStatus is the state of an ImageUpdate's change in Git.
 type PullRequestStatus struct {
-	// state is Reserved, Open, Merged, Declined or Closed. This field is unset if Candor has not tried to open a pull request.
+	// state is Reserved, Open, Merged, Reverted, Declined, Closed or Paused. This field is unset if Candor has not tried to open a pull
+	// request.
 	// +optional
 	State PullRequestState `json:"state,omitempty"`
 
@@ -128,6 +181,18 @@ type PullRequestStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=2048
 	URL string `json:"url,omitempty"`
+
+	// wait is set while the proposal waits for its turn. If a pull request is open, its replacement waits.
+	// +optional
+	Wait *PullRequestWait `json:"wait,omitempty"`
+
+	// caveat is Rejected, Superseded, Outdated or Conflicting. It is set if Candor cannot close, correct or yet replace the open pull request.
+	// +optional
+	Caveat Caveat `json:"caveat,omitempty"`
+
+	// commentedCaveat is the caveat that Candor last reported in a comment.
+	// +optional
+	CommentedCaveat Caveat `json:"commentedCaveat,omitempty"`
 
 	// digest is the digest of the image that the pull request proposes.
 	// +optional
@@ -139,7 +204,7 @@ type PullRequestStatus struct {
 	// +kubebuilder:validation:MaxLength=4096
 	Diff string `json:"diff,omitempty"`
 
-	// declinedTags lists the tags whose pull requests a user closed. Candor does not propose these tags again.
+	// declinedTags lists the tags whose pull requests a user closed or reverted. Candor does not propose these tags again.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
@@ -171,8 +236,8 @@ type PullRequestStatus struct {
 	// +kubebuilder:validation:MaxLength=253
 	BaseBranch string `json:"baseBranch,omitempty"`
 
-	// leftAlone is true if a user has changed the pull request, or if it was opened for another namespace or cluster. Candor never closes
-	// such a pull request.
+	// leftAlone is true if a user has changed or reopened the pull request, or if it was opened for another namespace or cluster. Candor
+	// never closes such a pull request.
 	// +optional
 	LeftAlone bool `json:"leftAlone,omitempty"`
 
@@ -218,6 +283,11 @@ type PullRequestStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	TextHash string `json:"textHash,omitempty"`
+
+	// scanHash lets Candor detect that the description no longer matches the scan. The format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	ScanHash string `json:"scanHash,omitempty"`
 
 	// inputsHash lets Candor detect that the proposal or the settings have changed. The format is internal to Candor.
 	// +optional

@@ -1532,6 +1532,17 @@ spec:
                     description: branch is the branch that contains the change.
                     maxLength: 253
                     type: string
+                  caveat:
+                    description: caveat is Rejected, Superseded, Outdated or Conflicting.
+                      It is set if Candor cannot close, correct or yet replace the
+                      open pull request.
+                    maxLength: 64
+                    type: string
+                  commentedCaveat:
+                    description: commentedCaveat is the caveat that Candor last reported
+                      in a comment.
+                    maxLength: 64
+                    type: string
                   commit:
                     description: commit is the latest commit of the branch when Candor
                       first saw the pull request.
@@ -1539,7 +1550,8 @@ spec:
                     type: string
                   declinedTags:
                     description: declinedTags lists the tags whose pull requests a
-                      user closed. Candor does not propose these tags again.
+                      user closed or reverted. Candor does not propose these tags
+                      again.
                     items:
                       maxLength: 128
                       type: string
@@ -1562,8 +1574,8 @@ spec:
                     type: string
                   leftAlone:
                     description: |-
-                      leftAlone is true if a user has changed the pull request, or if it was opened for another namespace or cluster. Candor never closes
-                      such a pull request.
+                      leftAlone is true if a user has changed or reopened the pull request, or if it was opened for another namespace or cluster. Candor
+                      never closes such a pull request.
                     type: boolean
                   needsLabels:
                     description: needsLabels is true until Candor has added the labels
@@ -1634,9 +1646,15 @@ spec:
                       base branch. The format is internal to Candor.
                     maxLength: 64
                     type: string
+                  scanHash:
+                    description: scanHash lets Candor detect that the description
+                      no longer matches the scan. The format is internal to Candor.
+                    maxLength: 64
+                    type: string
                   state:
-                    description: state is Reserved, Open, Merged, Declined or Closed.
-                      This field is unset if Candor has not tried to open a pull request.
+                    description: |-
+                      state is Reserved, Open, Merged, Reverted, Declined, Closed or Paused. This field is unset if Candor has not tried to open a pull
+                      request.
                     maxLength: 64
                     type: string
                   tag:
@@ -1653,6 +1671,31 @@ spec:
                     description: url is the address of the pull request.
                     maxLength: 2048
                     type: string
+                  wait:
+                    description: wait is set while the proposal waits for its turn.
+                      If a pull request is open, its replacement waits.
+                    properties:
+                      reason:
+                        description: reason is Budget, OpenLimit, MoreUrgent or Scan.
+                        maxLength: 64
+                        minLength: 1
+                        type: string
+                      resetTime:
+                        description: resetTime is the time when the budgets have room
+                          again, if the reason is Budget. More urgent proposals can
+                          use that room first.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                      startTime:
+                        description: startTime is the time when the reason last changed.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                    required:
+                    - reason
+                    - startTime
+                    type: object
                 type: object
               registryCheck:
                 description: registryCheck is the most recent search for candidates.

@@ -258,6 +258,16 @@ spec:
                     description: rules lists the images and charts that Candor ignores,
                       and the conventions that its pull requests follow.
                     properties:
+                      branchPrefix:
+                        description: |-
+                          branchPrefix starts the names of new branches, such as "deps/" or "OPS-12-". Defaults to "candor/". Clusters that share a
+                          repository must use the same prefix.
+                        maxLength: 64
+                        type: string
+                        x-kubernetes-validations:
+                        - message: write letters, digits, hyphens and underscores,
+                            separated by single slashes, such as deps/
+                          rule: self.matches('^([A-Za-z0-9_][A-Za-z0-9_-]*/?)*$')
                       ignore:
                         description: |-
                           ignore lists the images and charts that get no proposal, such as "postgres", "ghcr.io/shop/*" or "cert-manager". Each item is the name
