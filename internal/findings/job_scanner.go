@@ -11,4 +11,6 @@ type JobScanner struct {
 	Annotations []string
 	// LogCommand prints the scanner's log in a default installation.
 	LogCommand string
+	// IsOwnJob reports whether the scanner itself runs the Job with the given name.
+	IsOwnJob func(name string) bool
 }

@@ -131,6 +131,8 @@ type Report struct {
 	Name string
 	// Updated is the time of the scan, or zero if unknown.
 	Updated time.Time
+	// Lifetime is the age at which a running scanner deletes the report, or zero if it keeps the report.
+	Lifetime time.Duration
 	// Summary is optional. If it is empty, Candor generates a summary from the entries.
 	Summary string
 	// Artifact is the image that was scanned.
@@ -149,6 +151,14 @@ type Report struct {
 	Passed []string
 	// IsPartial is true if the report has an invalid item that may be a problem. A partial report cannot prove that a problem is gone.
 	IsPartial bool
+}
+
+// Expiry returns the end of the report's Lifetime, or the zero time. A report that exists after that time shows a stopped scanner.
+func (r Report) Expiry() time.Time {
+	if r.Lifetime == 0 || r.Updated.IsZero() {
+		return time.Time{}
+	}
+	return r.Updated.Add(r.Lifetime)
 }
 
 // Content is a hash of all fields in a list of entries. It is never stored.
@@ -180,6 +190,8 @@ type Entry struct {
 	IsEvent bool
 	// IsError is true if the rule could not be evaluated. Rank is then Unknown.
 	IsError bool
+	// IsScored is true if Rank comes from a score, because the scanner gave no severity. It is in no digest.
+	IsScored bool
 	// Ecosystem determines how the package's versions are compared. It is excluded from the digest of the evidence.
 	Ecosystem Ecosystem
 	Part      Part

@@ -52,3 +52,8 @@ func (types ReportTypes) Watched() ReportTypes {
 func (types ReportTypes) Polled() ReportTypes {
 	return slices.DeleteFunc(slices.Clone(types), func(t ReportType) bool { return t.Fetch == nil })
 }
+
+// IsScannerJob reports whether a resource is a Job that one of the scanners runs. No report describes such a Job.
+func (types ReportTypes) IsScannerJob(kind, name string) bool {
+	return kind == "Job" && slices.ContainsFunc(types, func(t ReportType) bool { return t.JobScanner != nil && t.JobScanner.IsOwnJob(name) })
+}

@@ -206,7 +206,6 @@ func Report(reportKind, namespace, kind, name string, body map[string]any) *unst
 		"trivy-operator.resource.kind": kind, "trivy-operator.resource.name": name, "trivy-operator.resource.namespace": namespace,
 		"app.kubernetes.io/managed-by": "trivy-operator",
 	})
-	report.SetAnnotations(map[string]string{"trivy-operator.aquasecurity.github.io/report-ttl": "24h0m0s"})
 	yes := true
 	report.SetOwnerReferences([]metav1.OwnerReference{{
 		APIVersion: apiVersions[kind], Kind: kind, Name: name, UID: types.UID("00000000-0000-4000-8000-000000000000"), Controller: &yes,
@@ -241,12 +240,11 @@ func Superseded(report *unstructured.Unstructured) {
 // HashNamed replaces the label that holds the scanned resource's name with a hash label. Trivy Operator does this when a name is not a
 // valid label value.
 func HashNamed(report *unstructured.Unstructured) {
-	labels, annotations := report.GetLabels(), report.GetAnnotations()
-	annotations["trivy-operator.resource.name"] = labels["trivy-operator.resource.name"]
+	labels := report.GetLabels()
+	setField(report, labels["trivy-operator.resource.name"], "metadata", "annotations", "trivy-operator.resource.name")
 	delete(labels, "trivy-operator.resource.name")
 	labels["trivy-operator.resource.name-hash"] = "7d9f8c6b5"
 	report.SetLabels(labels)
-	report.SetAnnotations(annotations)
 	report.SetName("replicaset-7d9f8c6b5")
 }
 
@@ -262,6 +260,13 @@ func Tag(tag string) func(*unstructured.Unstructured) {
 func UpdatedAt(at time.Time) func(*unstructured.Unstructured) {
 	return func(report *unstructured.Unstructured) {
 		setField(report, at.UTC().Format(time.RFC3339), "report", "updateTimestamp")
+	}
+}
+
+// Lifetime returns a change function that sets the age at which Trivy Operator would delete a report. By default, a report has none.
+func Lifetime(age time.Duration) func(*unstructured.Unstructured) {
+	return func(report *unstructured.Unstructured) {
+		setField(report, age.String(), "metadata", "annotations", "trivy-operator.aquasecurity.github.io/report-ttl")
 	}
 }
 

@@ -173,6 +173,19 @@ type Tracking struct {
 	// +kubebuilder:validation:items:MaxLength=160
 	Digests []string `json:"digests,omitempty"`
 
+	// imageIDs lists the digests by which the nodes knew evidence.artifact when it was first reported. They can differ from the scanner's
+	// digest, as on CRI-O. This field is unset if no pod ran the image at that time.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=10
+	// +kubebuilder:validation:items:MaxLength=160
+	ImageIDs []string `json:"imageIDs,omitempty"`
+
+	// scoredRatings holds the highest rating of each vulnerability that has a score but no severity. The format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=8192
+	ScoredRatings string `json:"scoredRatings,omitempty"`
+
 	// packageHashes holds a hash of the packages and versions of each vulnerability that has no CVE ID. The format is internal to Candor.
 	// +optional
 	// +kubebuilder:validation:MaxLength=8192

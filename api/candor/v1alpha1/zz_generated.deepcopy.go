@@ -2339,6 +2339,11 @@ func (in *Tracking) DeepCopyInto(out *Tracking) {
 		*out = make([]string, len(*in))
 		copy(*out, *in)
 	}
+	if in.ImageIDs != nil {
+		in, out := &in.ImageIDs, &out.ImageIDs
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.RenamedIDs != nil {
 		in, out := &in.RenamedIDs, &out.RenamedIDs
 		*out = make([]RenamedID, len(*in))

@@ -26,9 +26,6 @@ import (
 // Provider is the provider of the Findings about containers that are not covered.
 const Provider = "coverage"
 
-// MaxAge is the age up to which a report covers a container.
-const MaxAge = 7 * 24 * time.Hour
-
 // Cause is the reason why a container is not covered. Findings store it as the ID of their entry.
 type Cause string
 

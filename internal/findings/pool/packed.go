@@ -19,6 +19,7 @@ const (
 	separator   = "\x00"
 	eventFlag   = 1
 	errorFlag   = 2
+	scoredFlag  = 4
 )
 
 func (e packedEntry) rank() findings.Rank { return findings.Rank(e.rest[0]) }
@@ -40,6 +41,9 @@ func packEntries(entries []findings.Entry) []packedEntry {
 		if e.IsError {
 			flags |= errorFlag
 		}
+		if e.IsScored {
+			flags |= scoredFlag
+		}
 		b.Write([]byte{byte(e.Rank), flags, byte(e.Ecosystem), byte(e.Part)}) //nolint:gosec // there are five ranks
 		for _, text := range [...]string{e.Package, e.Installed, e.Fixed, e.Source, e.Message, e.File} {
 			b.WriteString(text)
@@ -56,6 +60,7 @@ func unpackEntries(entries []entry) []findings.Entry {
 		e, header, texts := &list[i], stored.rest.value[:headerBytes], stored.rest.value[headerBytes:]
 		e.ID, e.Rank, e.Ecosystem, e.Part = stored.id.value, findings.Rank(header[0]), findings.Ecosystem(header[2]), findings.Part(header[3])
 		e.IsEvent, e.IsError = header[1]&eventFlag != 0, header[1]&errorFlag != 0
+		e.IsScored = header[1]&scoredFlag != 0
 		for _, text := range [...]*string{&e.Package, &e.Installed, &e.Fixed, &e.Source, &e.Message, &e.File} {
 			*text, texts, _ = strings.Cut(texts, separator)
 		}

@@ -92,6 +92,16 @@ func (r *Report) Updated() (latest time.Time) {
 	return latest
 }
 
+// Lifetime returns the report's findings.Report.Lifetime. It is zero if the Pool has omitted the whole report.
+func (r *Report) Lifetime() time.Duration {
+	r.namespace.pool.mu.RLock()
+	defer r.namespace.pool.mu.RUnlock()
+	if len(r.parts) == 0 || r.parts[0].content == nil {
+		return 0
+	}
+	return r.parts[0].content.details.Lifetime
+}
+
 // IsAbout reports whether a resource is one of the Subjects.
 func (r *Report) IsAbout(namespace, kind, name string) bool {
 	r.namespace.pool.mu.RLock()

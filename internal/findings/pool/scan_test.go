@@ -112,7 +112,7 @@ func TestAllFieldsOfAnEntryAreStored(t *testing.T) {
 			Rank: findings.Critical, ID: "id", Package: "package", Installed: "1", Fixed: "2", Source: "source", Message: "message", File: "file",
 			IsEvent: true, Ecosystem: findings.EcosystemSwift, Part: findings.PartApplication,
 		},
-		{ID: "unrated", IsError: true},
+		{ID: "unrated", IsError: true, IsScored: true},
 	}
 	reportType := openreports.Reports()
 	reportType.Read = func(*unstructured.Unstructured) ([]findings.Report, *findings.Drop) {

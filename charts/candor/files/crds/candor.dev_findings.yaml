@@ -1088,6 +1088,16 @@ spec:
                     maxItems: 10
                     type: array
                     x-kubernetes-list-type: atomic
+                  imageIDs:
+                    description: |-
+                      imageIDs lists the digests by which the nodes knew evidence.artifact when it was first reported. They can differ from the scanner's
+                      digest, as on CRI-O. This field is unset if no pod ran the image at that time.
+                    items:
+                      maxLength: 160
+                      type: string
+                    maxItems: 10
+                    type: array
+                    x-kubernetes-list-type: atomic
                   inheritedFrom:
                     description: |-
                       inheritedFrom is the name of a Finding for the same image repository. It is set if all entries were already known from such Findings
@@ -1136,6 +1146,12 @@ spec:
                       repository is the last image repository that the evidence named, with its registry. This field is set only while the evidence names
                       none, because the entries come from several repositories.
                     maxLength: 1024
+                    type: string
+                  scoredRatings:
+                    description: scoredRatings holds the highest rating of each vulnerability
+                      that has a score but no severity. The format is internal to
+                      Candor.
+                    maxLength: 8192
                     type: string
                 type: object
               upgradePlan:

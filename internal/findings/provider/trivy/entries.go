@@ -24,8 +24,10 @@ var vulnerability = entryReader{
 		"severity", "score", "vulnerabilityID", "resource", "installedVersion", "fixedVersion", "packagePURL", "class", "packagePath", "target",
 	},
 	read: func(item untrusted.Item) (findings.Entry, bool) {
+		rank, isScored := rateVulnerability(item)
 		entry := findings.Entry{
-			Rank: rateVulnerability(item), ID: item.Required("vulnerabilityID"), Package: item.Text("resource"),
+			Rank: rank, IsScored: isScored,
+			ID: item.Required("vulnerabilityID"), Package: item.Text("resource"),
 			Installed: item.Text("installedVersion"), Fixed: item.Text("fixedVersion"), Ecosystem: findings.EcosystemOf(item.Hint("packagePURL")),
 		}
 		entry.Part, entry.File = locatePackage(item, entry.Ecosystem)
@@ -34,11 +36,16 @@ var vulnerability = entryReader{
 }
 
 // rateVulnerability returns a vulnerability's severity. If there is none, it returns the CVSS v3 rating of the score.
-func rateVulnerability(item untrusted.Item) findings.Rank {
+func rateVulnerability(item untrusted.Item) (rank findings.Rank, isScored bool) {
 	if severity := item.Text("severity"); severity != "" && severity != findings.Unknown.String() {
-		return findings.RankOf(severity)
+		return findings.RankOf(severity), false
 	}
-	switch score := item.Number("score"); {
+	rank = rateScore(item.Number("score"))
+	return rank, rank != findings.Unknown
+}
+
+func rateScore(score float64) findings.Rank {
+	switch {
 	case score <= 0 || score > 10:
 		return findings.Unknown
 	case score < 4:

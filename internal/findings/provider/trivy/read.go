@@ -14,8 +14,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider/untrusted"
+	"github.com/candor-dev/candor/internal/imagename"
 	"github.com/candor-dev/candor/internal/sparse"
 )
 
@@ -24,6 +26,7 @@ const (
 	labelName      = "trivy-operator.resource.name"
 	labelContainer = "trivy-operator.container.name"
 	annotationName = labelName
+	annotationTTL  = "trivy-operator.aquasecurity.github.io/report-ttl"
 	// maxOSBytes is the maximum length of an operating system's name in a Finding.
 	maxOSBytes = 64
 )
@@ -59,10 +62,11 @@ func (r entryReader) readReport(object *unstructured.Unstructured) ([]findings.R
 	}
 	text := func(path ...string) string { value, _, _ := unstructured.NestedString(body, path...); return value }
 	entries, skipped := r.readAll(items)
+	image := candorv1alpha1.Artifact{Registry: text("registry", "server"), Repository: text("artifact", "repository"), Tag: text("artifact", "tag")}
 	report := findings.Report{
 		Subject: subject, Name: object.GetName(), Entries: findings.SortEntries(entries), IsPartial: skipped != nil,
-		Artifact: untrusted.Artifact(text("registry", "server"), text("artifact", "repository"), text("artifact", "tag"), text("artifact", "digest")),
-		OSFamily: findings.Clean(text("os", "family"), maxOSBytes),
+		Artifact: untrusted.Artifact(image.Registry, image.Repository, TagOf(image), text("artifact", "digest")),
+		OSFamily: findings.Clean(text("os", "family"), maxOSBytes), Lifetime: readLifetime(object),
 	}
 	report.IsOSUnsupported = slices.Contains(unsupportedFamilies, report.OSFamily)
 	if isEndOfLife, _, _ := unstructured.NestedBool(body, "os", "eosl"); isEndOfLife {
@@ -73,6 +77,29 @@ func (r entryReader) readReport(object *unstructured.Unstructured) ([]findings.R
 		report.Updated = object.GetCreationTimestamp().UTC()
 	}
 	return []findings.Report{report}, skipped
+}
+
+// TagOf returns the tag of an image as Trivy Operator has reported it. For a pinned image on Docker Hub, the scanner writes the name into
+// the tag: "nginx:1.27" for nginx:1.27@sha256:..., and "nginx" for nginx@sha256:.... Reports are read with TagOf, so only the images that
+// earlier versions have stored need it.
+func TagOf(image candorv1alpha1.Artifact) string {
+	name, tag, _ := imagename.Split(image.Tag)
+	isOfficialName := imagename.IsDockerHub(image.Registry) && image.Repository == "library/"+name
+	if tag != "" || isOfficialName || strings.Contains(name, "/") {
+		return tag
+	}
+	return image.Tag
+}
+
+// readLifetime returns the age at which Trivy Operator deletes a report. Other kinds of reports have the annotation too, but stay until
+// their resource or the checks change.
+func readLifetime(report *unstructured.Unstructured) time.Duration {
+	if kind := report.GetKind(); kind != "VulnerabilityReport" && kind != "ExposedSecretReport" {
+		return 0
+	}
+	text, _, _ := unstructured.NestedString(report.Object, "metadata", "annotations", annotationTTL)
+	lifetime, _ := time.ParseDuration(text) // the scanner keeps a report with an invalid value
+	return max(lifetime, 0)
 }
 
 // readSubject reads a report's subject from the report's labels. Trivy Operator omits the name label if the name is too long, so

@@ -5,6 +5,7 @@ package trivy_test
 
 import (
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -97,5 +98,39 @@ func TestTheScoreRatesAVulnerabilityWithoutASeverity(t *testing.T) {
 		object := newWebReport(newVulnerabilities(map[string]any{"severity": test.severity, "score": test.score})[1:])
 		NewWithT(t).Expect(readReport(trivy.Vulnerabilities(), reports.Decode(t, trivy.Vulnerabilities(), object))).To(
 			HaveField("Entries", ConsistOf(HaveField("Rank", test.want))), "%v", test)
+	}
+}
+
+func TestTagsLackTheImagesName(t *testing.T) {
+	for reported, want := range map[string]string{
+		"7.4": "7.4", "": "", "redis-7": "redis-7", "redis:7.4": "7.4", "docker.io/library/redis:7.4": "7.4",
+		"redis": "", "library/redis": "", "docker.io:443/library/redis": "",
+	} {
+		object := newWebReport([]any{})
+		body := object.Object["report"].(map[string]any)
+		body["registry"] = map[string]any{"server": "index.docker.io"}
+		body["artifact"] = map[string]any{"repository": "library/redis", "tag": reported, "digest": "sha256:1"}
+		NewWithT(t).Expect(readReport(trivy.Vulnerabilities(), object)).To(HaveField("Artifact.Tag", want), reported)
+	}
+}
+
+func TestOnlyReportsThatTheScannerDeletesHaveALifetime(t *testing.T) {
+	g := NewWithT(t)
+	for annotated, want := range map[time.Duration]time.Duration{6 * time.Hour: 6 * time.Hour, 0: 0, -time.Hour: 0} {
+		object := reports.Decode(t, trivy.Vulnerabilities(), newWebReport([]any{}, builder.Lifetime(annotated)))
+		g.Expect(readReport(trivy.Vulnerabilities(), object)).To(HaveField("Lifetime", want))
+	}
+	ofCluster := newWebReport([]any{}, builder.Lifetime(time.Hour), builder.ClusterScoped)
+	g.Expect(readReport(trivy.ClusterVulnerabilities(), ofCluster)).To(HaveField("Lifetime", BeZero()))
+	audit := builder.Report("ConfigAuditReport", "team-a", "Service", "web", map[string]any{"checks": []any{}})
+	builder.Lifetime(time.Hour)(audit)
+	g.Expect(readReport(trivy.ConfigAudits(), audit)).To(HaveField("Lifetime", BeZero()))
+}
+
+func TestARatingFromAScoreIsMarked(t *testing.T) {
+	for severity, want := range map[string]bool{"UNKNOWN": true, "HIGH": false} {
+		object := newWebReport([]any{map[string]any{"vulnerabilityID": "CVE-2026-1", "severity": severity, "score": 8.1}})
+		NewWithT(t).Expect(readReport(trivy.Vulnerabilities(), object)).
+			To(HaveField("Entries", ConsistOf(findings.Entry{ID: "CVE-2026-1", Rank: findings.High, IsScored: want})))
 	}
 }

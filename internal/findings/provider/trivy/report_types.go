@@ -31,7 +31,7 @@ func Vulnerabilities() findings.ReportType {
 	reportType := newReportType("trivy", findings.ClassVulnerability, "VulnerabilityReport", "vulnerabilityreports", sourceVulnerability,
 		"vulnerability", "vulnerabilities", vulnerability)
 	reportType.JobScanner = &findings.JobScanner{
-		Name: "Trivy Operator", LogCommand: "kubectl -n trivy-system logs deployment/trivy-operator",
+		Name: "Trivy Operator", LogCommand: "kubectl -n trivy-system logs deployment/trivy-operator", IsOwnJob: scanJob.MatchString,
 		Annotations: []string{"trivy-operator.aquasecurity.github.io/skip-dirs", "trivy-operator.aquasecurity.github.io/skip-files"},
 	}
 	return reportType
