@@ -174,6 +174,33 @@ type AlertOptions struct {
 	LifetimeHours int32 `json:"lifetimeHours,omitempty"`
 }
 
+// Announcement records that a sink has received the same change for some vulnerabilities or failed checks.
+type Announcement struct {
+	// ids lists the vulnerabilities or checks. The format is internal to Candor.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=32768
+	IDs string `json:"ids,omitempty"`
+
+	// change is the type of change, such as New or Fixed.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=64
+	Change string `json:"change,omitempty"`
+
+	// severity is the severity in the message.
+	// +optional
+	Severity Severity `json:"severity,omitempty"`
+
+	// fixable is true if the message reported that a fix is available.
+	// +optional
+	Fixable bool `json:"fixable,omitempty"`
+
+	// time is the time of the message.
+	// +required
+	Time metav1.Time `json:"time,omitzero"`
+}
+
 // SinkStatus is the current state of a notification sink.
 type SinkStatus struct {
 	// name is the name of the sink. The sink defined by spec.webhook is named "webhook".
@@ -187,6 +214,11 @@ type SinkStatus struct {
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
+
+	// startTime is the creation time of the policy, if the sink was created together with it. The initial summary does not replace the
+	// later changes to the entries of older Findings, so recreating a policy loses none of them.
+	// +optional
+	StartTime metav1.Time `json:"startTime,omitzero"`
 
 	// summaryTime is the time when Candor sent the initial summary of existing Findings to the sink. Candor sends individual notifications
 	// only for Findings that have changed since then.
@@ -204,6 +236,17 @@ type SinkStatus struct {
 	// fixesStartTime is the time from which a Slack or Teams sink that receives Resolved is notified of each fixed vulnerability.
 	// +optional
 	FixesStartTime metav1.Time `json:"fixesStartTime,omitzero"`
+
+	// checksStartTime is the time from which a Slack or Teams sink is notified of the fix and the deadline of each failed check.
+	// +optional
+	ChecksStartTime metav1.Time `json:"checksStartTime,omitzero"`
+
+	// announcements lists the changes that a Slack or Teams sink has received at once in the last 7 days, oldest first. The list outlasts
+	// deleted Findings. If it is full, Candor drops the oldest items, and can repeat their changes.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=256
+	Announcements []Announcement `json:"announcements,omitempty"`
 
 	// budgetExhaustedTime is the time when the LLM budget was exhausted. The value comes from the latest BudgetExhausted notification for
 	// this sink.
