@@ -141,7 +141,9 @@ func (r *read) addPolicies(ctx context.Context, s *Snapshot) {
 		s.addGaps(TopicPolicies, fmt.Sprintf(lacksLabels, "ClusterSignalPolicies"))
 	}
 	hasVulnerabilities := slices.ContainsFunc(s.Findings, func(f candorv1alpha1.Finding) bool { return triage.CanHaveCVEs(&f) })
-	if reason := triage.DescribeMissingExploitData(s.OperatingPolicy); reason != "" && hasVulnerabilities && !r.lacks(OperatingPolicies) {
+	reason := triage.DescribeMissingExploitData(s.OperatingPolicy)
+	s.KnowsExploits = reason == "" || slices.ContainsFunc(s.Findings, func(f candorv1alpha1.Finding) bool { return triage.HasExploits(&f) })
+	if reason != "" && hasVulnerabilities && !r.lacks(OperatingPolicies) {
 		s.addGaps(TopicExploits, "Exploit information may be incomplete. "+reason)
 	}
 }

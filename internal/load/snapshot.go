@@ -35,6 +35,8 @@ type Snapshot struct {
 	Pipelines        []fleetmanagementv1alpha1.Pipeline
 	Ownership        triage.Ownership
 	IsManagerStopped bool
+	// KnowsExploits is true if the OperatingPolicy or a Finding shows that the cluster has exploit data.
+	KnowsExploits bool
 
 	Gaps []Gap
 	// Listings has an element for each kind that was read.

@@ -189,6 +189,29 @@ func TestEveryAnswerStatesWhatIsWrongAndNothingElse(t *testing.T) {
 	}
 }
 
+func TestNoAnswerCountsZeroExploitsWithoutExploitData(t *testing.T) {
+	zeros := map[string]string{
+		"images -n=team-a": `(?m)^\S+ +1 +1 +0 `, "fix": `CRITICAL +0 `, "/": `Exploited<strong>0<`, "/report.html": `"Exploited"[^>]*>0<`,
+	}
+	for operating, hasData := range map[string]bool{
+		`{spec: {exploitData: {kev: {}}}, status: {conditions: [{type: ExploitDataAvailable, status: "True"}]}}`:                    true,
+		`{spec: {exploitData: {kev: {}}}, status: {conditions: [{type: ExploitDataAvailable, status: "False", message: Failed.}]}}`: false,
+		`{spec: {}}`: false,
+	} {
+		g, s := NewWithT(t), &storedResources{}
+		p := &candorv1alpha1.OperatingPolicy{ObjectMeta: metav1.ObjectMeta{Name: candorv1alpha1.OperatingPolicyName}}
+		g.Expect(yaml.Unmarshal([]byte(operating), p)).To(Succeed())
+		s.put(t, load.OperatingPolicies, p)
+		s.put(t, load.Policies, builder.Policy("team-a", "default", []string{"trivy"}))
+		s.addWorkload(t, "app", []findings.Entry{{ID: latestID, Rank: findings.Critical}}, healthy)
+		answers := listAnswers(t, s)
+		answers["fix"], _ = s.run(t, "fix", "statefulset/app", "-n=team-a")
+		for name, zero := range zeros {
+			g.Expect(regexp.MustCompile(zero).MatchString(answers[name])).To(Equal(hasData), "%s with %s:\n%s", name, operating, answers[name])
+		}
+	}
+}
+
 func TestAWordNextToAnIDDoesNotNarrowTheCVECommand(t *testing.T) {
 	s := newRandomNamespace(t, 1, managerStopped)
 	for text, isFound := range map[string]bool{

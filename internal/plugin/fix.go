@@ -29,7 +29,7 @@ vulnerabilities. If that is a new major version, the command also shows the best
 upgrade within the installed major version. A newer version can have other
 vulnerabilities, so scan the rebuilt image.
 
-Upgrades are sorted by known exploits, severity and number of vulnerabilities. A
+Upgrades are sorted by their most urgent vulnerability, without deadlines. A
 base image that is past its end of life comes first, and vulnerabilities without
 a fix come last. If a policy enables fixes, the output starts with the proposed
 image and the Flux or Argo CD resource that deploys the workload.
@@ -107,7 +107,7 @@ func printPlan(w io.Writer, plan triage.FindingPlan) error {
 	if len(plan.Steps) > 0 {
 		rows := [][]string{{"PACKAGE", "INSTALLED", "REMOVES", "SEVERITY", "EXPLOITED", "UPGRADE TO", "PART OF"}}
 		for _, step := range plan.Steps {
-			rows = append(rows, append(groupCells(step.Group), describeTarget(step), describePart(step.Group)))
+			rows = append(rows, append(groupCells(step.Group, plan.KnowsExploits), describeTarget(step), describePart(step.Group)))
 		}
 		if err := printTable(w, rows, optional...); err != nil {
 			return err
@@ -119,7 +119,7 @@ func printPlan(w io.Writer, plan triage.FindingPlan) error {
 		fmt.Fprintln(w, "\nNo fix is available:")
 		rows := [][]string{{"PACKAGE", "INSTALLED", "REMAINS", "SEVERITY", "EXPLOITED", "IDS", "PART OF"}}
 		for _, group := range plan.Unfixed {
-			rows = append(rows, append(groupCells(group), abbreviate(group.IDs, ", "), describePart(group)))
+			rows = append(rows, append(groupCells(group, plan.KnowsExploits), abbreviate(group.IDs, ", "), describePart(group)))
 		}
 		if err := printTable(w, rows, optional...); err != nil {
 			return err
@@ -166,8 +166,9 @@ func describeOrigin(o *candorv1alpha1.Origin) string {
 	return text
 }
 
-func groupCells(g upgrade.Group) []string {
-	return []string{abbreviate(g.Packages, ", "), g.InstalledVersion, strconv.Itoa(len(g.IDs)), g.Severity, strconv.Itoa(len(g.Exploited))}
+func groupCells(g upgrade.Group, knowsExploits bool) []string {
+	exploited := formatExploited(len(g.Exploited), knowsExploits)
+	return []string{abbreviate(g.Packages, ", "), g.InstalledVersion, strconv.Itoa(len(g.IDs)), g.Severity, exploited}
 }
 
 // describePart tells a package of the base image from a dependency of the application.

@@ -29,8 +29,7 @@ func (o *options) newImagesCommand() *cobra.Command {
 with all available fixes would remove. A vulnerability remains if one of its
 packages has no fix.
 
-Images are sorted by the number of known exploits that a rebuild removes, and
-then by the number of critical, high and all vulnerabilities.`,
+An image's most urgent vulnerability decides its position, as in top.`,
 		Example: "  kubectl candor images -A\n  kubectl candor images -n team-a -o json\n  kubectl candor images -A --context=production --context=staging",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return o.newImagesQuestion(cmd, limit).run(cmd, o, contexts)
@@ -48,6 +47,8 @@ then by the number of critical, high and all vulnerabilities.`,
 type clusterImage struct {
 	Cluster string `json:"cluster,omitempty"`
 	*triage.Image
+
+	knowsExploits bool
 }
 
 func (o *options) newImagesQuestion(cmd *cobra.Command, limit int) question[[]clusterImage] {
@@ -77,9 +78,9 @@ func rankImages(ctx context.Context, c *cluster) ([]clusterImage, error) {
 	})
 	c.warnings = append(c.warnings, triage.DescribeHistoryGaps(c.Findings...)...)
 	var rows []clusterImage
-	for _, image := range triage.ListImages(slices.Concat(details...)) {
+	for _, image := range triage.ListImages(slices.Concat(details...), c.Time) {
 		image.Containers = nil // would keep the reports in memory
-		rows = append(rows, clusterImage{c.name, image})
+		rows = append(rows, clusterImage{c.name, image, c.KnowsExploits})
 	}
 	return rows, err
 }
@@ -91,8 +92,12 @@ func printImages(w io.Writer, images []clusterImage, now time.Time) error {
 		if isNarrow(w) {
 			name = path.Base(name)
 		}
+		notes := image.Notes()
 		if image.EndOfLifeOS != "" {
-			name += " (end of life)"
+			notes = append(notes, "end of life")
+		}
+		if len(notes) > 0 {
+			name += " (" + strings.Join(notes, ", ") + ")"
 		}
 		scanned := unknown
 		if image.IsLastKnown {
@@ -100,11 +105,12 @@ func printImages(w io.Writer, images []clusterImage, now time.Time) error {
 		} else if !image.ScanTime.IsZero() {
 			scanned = triage.FormatAge(image.ScanTime, now)
 		}
-		row, removed := []string{image.Cluster, name}, image.Distinct.Removed
-		for _, n := range []int{len(image.Workloads), removed.Total, removed.Exploited, removed.Critical, removed.High, image.Distinct.Remaining} {
-			row = append(row, strconv.Itoa(n))
-		}
-		rows = append(rows, append(row, scanned, strings.Join(image.Owners, ","), image.Findings[0]))
+		removed := image.Distinct.Removed
+		rows = append(rows, []string{
+			image.Cluster, name, strconv.Itoa(len(image.Workloads)), strconv.Itoa(removed.Total),
+			formatExploited(removed.Exploited, image.knowsExploits), strconv.Itoa(removed.Critical), strconv.Itoa(removed.High),
+			strconv.Itoa(image.Distinct.Remaining), scanned, strings.Join(image.Owners, ","), image.Findings[0],
+		})
 	}
 	rows = withoutEmpty(rows, "CLUSTER", "OWNERS")
 	if isNarrow(w) {

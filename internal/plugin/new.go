@@ -25,8 +25,8 @@ func (o *options) newNewCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "new", Short: "Show new vulnerabilities and other recent changes", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
 		Long: `Show the open, unsuppressed entries, such as vulnerabilities, that are new, have
-returned, have become more severe or can now be fixed. Entries with known
-exploits come first, followed by the most severe.
+returned, have become more severe or can now be fixed. The order is that of top,
+without deadlines.
 
 Each row is one change to one entry: New, Returned, Escalated or FixAvailable.
 WHEN is the earliest time of that change in any workload. An entry that both

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"strconv"
 	"unicode"
 	"unicode/utf16"
 	"unicode/utf8"
@@ -40,6 +41,14 @@ func printJSON(out io.Writer, value any) error {
 func printLine(out io.Writer, format string, args ...any) {
 	text := fmt.Sprintf(format, args...)
 	fmt.Fprintln(out, findings.Clean(text, len(text)))
+}
+
+// formatExploited returns the cell for a number of exploited vulnerabilities. Without exploit data, a zero would be a false all-clear.
+func formatExploited(n int, knowsExploits bool) string {
+	if n == 0 && !knowsExploits {
+		return "-"
+	}
+	return strconv.Itoa(n)
 }
 
 // incompleteList introduces a warning about a list or an export.

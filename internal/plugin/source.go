@@ -95,6 +95,7 @@ func (s *source) readPlanner(ctx context.Context) (*triage.Planner, []string, er
 		return nil, nil, err
 	}
 	planner := triage.NewPlanner(snapshot.Policies, snapshot.Rules, snapshot.Time)
+	planner.KnowsExploits = snapshot.KnowsExploits
 	warnings := l.reader().ReadReports(ctx, planner.Search)
 	return planner, append(warnings, load.SelectGaps(snapshot.Gaps, load.TopicPolicies, load.TopicExceptions)...), cmp.Or(l.workloadErr, ctx.Err())
 }

@@ -25,10 +25,10 @@ func (o *options) newTopCommand() *cobra.Command {
 cluster that have the same provider and the same entries share a row. A
 vulnerability in several packages is counted once.
 
-A Finding's most urgent entry decides its position: a known exploit comes first,
-then a missed deadline, and then the severity. Ties are broken by EPSS
-percentile, an available fix, the number of workloads, the earliest deadline and
-the earliest detection. The web page uses the same order.`,
+A Finding's most urgent entry decides its position. A known exploit comes first,
+then an entry that is at least HIGH and can be fixed, then a missed deadline,
+and then the severity. Ties go to the higher EPSS percentile, more such entries,
+more containers and the earlier detection.`,
 		Example: "  kubectl candor top -A\n  kubectl candor top -n team-a -o json\n  kubectl candor top -A --context=production --context=staging",
 		RunE:    func(cmd *cobra.Command, _ []string) error { return o.newTopQuestion(cmd, limit).run(cmd, o, contexts) },
 	}

@@ -16,11 +16,12 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
+	"github.com/candor-dev/candor/internal/findings/urgency"
 )
 
-// Action is the upgrade of a package in all images that have the same version of it.
+// Action is the upgrade of a package in all images that need the same version of it.
 type Action struct {
-	// Step has no version to upgrade to if the Action is about exploited vulnerabilities without a fix.
+	// Step has only the packages and their versions, and can list several installed versions.
 	Step candorv1alpha1.UpgradeStep
 	// Vulnerabilities starts with the most urgent.
 	Vulnerabilities []*Vulnerability
@@ -28,7 +29,11 @@ type Action struct {
 	Images          []string
 	// Details holds what Tally counts.
 	Details []*Detail
+	Urgency urgency.Group
 }
+
+// HasFix is false if the Action is about exploited vulnerabilities without a fix.
+func (a Action) HasFix() bool { return a.Step.TargetVersion != "" || a.Step.ReportedVersions != "" }
 
 // Name returns a text that tells the Action apart from the others, such as "deb libssl3 3.0.9-1 to 3.0.11-1".
 func (a Action) Name() string {
@@ -59,34 +64,75 @@ func ListActions(details []*Detail, now time.Time) []Action {
 	for _, group := range plan.Unfixed {
 		plan.Steps = append(plan.Steps, upgrade.Step{Group: group})
 	}
-	actions := make([]Action, 0, len(plan.Steps))
-	for _, step := range plan.Steps {
+	var actions []Action
+	for _, steps := range groupByTarget(plan.Steps) {
 		var affected []int
-		for _, name := range step.Packages {
-			affected = append(affected, positions[installed{step.Ecosystem, name, step.InstalledVersion}]...)
+		for _, step := range steps {
+			ids := sets.New[string]()
+			for _, id := range step.IDs {
+				ids.Insert(history.Key(id))
+			}
+			for _, name := range step.Packages {
+				for _, i := range positions[installed{step.Ecosystem, name, step.InstalledVersion}] {
+					if ids.Has(history.Key(details[i].ID)) {
+						affected = append(affected, i)
+					}
+				}
+			}
 		}
 		slices.Sort(affected)
-		a, ids := Action{Step: step.Truncate()}, sets.New[string]()
-		for _, id := range step.IDs {
-			ids.Insert(history.Key(id))
-		}
 		var cleared []*Detail
 		for _, i := range slices.Compact(affected) {
-			d := details[i]
-			if !ids.Has(history.Key(d.ID)) {
-				continue
-			}
-			if len(cleared) == 0 || cleared[len(cleared)-1].Image != d.Image {
-				a.Images = AddName(a.Images, d.Image.Name)
-			}
-			cleared = append(cleared, d)
+			cleared = append(cleared, details[i])
 		}
-		a.Details = cleared
-		a.Vulnerabilities, a.Tally = ListVulnerabilities(cleared, now)
-		actions = append(actions, a)
+		actions = append(actions, newAction(steps, cleared, now))
 	}
-	slices.SortStableFunc(actions, func(a, b Action) int {
-		return cmp.Or(a.Vulnerabilities[0].urgency(now).compare(b.Vulnerabilities[0].urgency(now)), cmp.Compare(b.Tally.Containers, a.Tally.Containers))
-	})
+	slices.SortStableFunc(actions, func(a, b Action) int { return a.Urgency.Compare(b.Urgency) })
 	return actions
+}
+
+// groupByTarget groups the steps that take a package to the same version.
+func groupByTarget(steps []upgrade.Step) [][]upgrade.Step {
+	type target struct{ ecosystem, name, version string }
+	var groups [][]upgrade.Step
+	positions := map[target]int{}
+	for _, step := range steps {
+		version := cmp.Or(step.TargetVersion, strings.Join(step.ReportedVersions, "; "))
+		position := len(groups)
+		for _, name := range step.Packages {
+			if known, isKnown := positions[target{step.Ecosystem, name, version}]; isKnown {
+				position = known
+			}
+		}
+		if position == len(groups) {
+			groups = append(groups, nil)
+		}
+		groups[position] = append(groups[position], step)
+		for _, name := range step.Packages {
+			positions[target{step.Ecosystem, name, version}] = position
+		}
+	}
+	return groups
+}
+
+func newAction(steps []upgrade.Step, cleared []*Detail, now time.Time) Action {
+	merged := upgrade.Step{TargetVersion: steps[0].TargetVersion, ReportedVersions: steps[0].ReportedVersions}
+	var versions []string
+	for _, step := range steps {
+		versions = AddName(versions, step.InstalledVersion)
+		for _, name := range step.Packages {
+			merged.Packages = AddName(merged.Packages, name)
+		}
+	}
+	merged.Ecosystem, merged.InstalledVersion = steps[0].Ecosystem, FormatNames(versions)
+	a := Action{Step: merged.Truncate(), Details: cleared}
+	for ofFinding := range SplitByFinding(cleared) {
+		a.Images = AddName(a.Images, ofFinding[0].Image.Name)
+	}
+	a.Vulnerabilities, a.Tally = ListVulnerabilities(cleared, now)
+	a.Urgency = urgency.Group{Containers: a.Tally.Containers, Since: a.Vulnerabilities[0].FirstSeenTime}
+	for _, v := range a.Vulnerabilities {
+		a.Urgency.Add(v.urgency)
+	}
+	return a
 }

@@ -9,31 +9,27 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/urgency"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
 // RankFindings returns a Problem for every Finding, in the order of CompareUrgency. Unlike RankProblems, it neither groups nor omits any.
-func RankFindings(findings []candorv1alpha1.Finding, now time.Time, recordsOf func(*candorv1alpha1.Finding) []*Record) []*Problem {
+func RankFindings(findings []candorv1alpha1.Finding, now time.Time) []*Problem {
 	problems, groups := make([]*Problem, len(findings)), map[string][]*Problem{}
 	for i := range findings {
 		f := &findings[i]
 		p := new(newProblem(f, now))
 		if p.State() == candorv1alpha1.FindingOpen {
-			p.urgency = findUrgency(p, recordsOf(f), now)
+			p.urgency = urgency.OfFinding(f, now)
 			groups[contentKey(f)] = append(groups[contentKey(f)], p)
 		}
 		problems[i] = p
 	}
 	for _, group := range groups {
-		workloads := sets.New[[2]string]()
 		for _, p := range group {
-			workloads.Insert([2]string{p.Namespace, p.Workload})
-		}
-		for _, p := range group {
-			p.workloads = len(workloads)
+			p.urgency.Containers = len(group)
 		}
 	}
 	slices.SortFunc(problems, CompareUrgency)
@@ -44,7 +40,7 @@ func RankFindings(findings []candorv1alpha1.Finding, now time.Time, recordsOf fu
 func CompareUrgency(a, b *Problem) int {
 	isOpenA, isOpenB := a.State() == candorv1alpha1.FindingOpen, b.State() == candorv1alpha1.FindingOpen
 	if isOpenA && isOpenB {
-		return compareProblems(a, b)
+		return cmp.Or(a.urgency.Compare(b.urgency), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Finding, b.Finding))
 	}
 	return cmp.Or(
 		trueFirst(isOpenA, isOpenB), b.finding.Status.LastChangeTime.Compare(a.finding.Status.LastChangeTime.Time),

@@ -11,6 +11,7 @@ import (
 
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/urgency"
 )
 
 // Image is a scanned image, with the effect of rebuilding it with all available fixes.
@@ -31,6 +32,20 @@ type Image struct {
 	IsLastKnown bool `json:"lastKnown,omitempty"`
 	// Containers has one Detail of each Finding.
 	Containers []*Detail `json:"-"`
+
+	urgency urgency.Group
+}
+
+// Notes returns the reasons for the image's position that its counts do not show.
+func (i *Image) Notes() []string {
+	var notes []string
+	if i.urgency.Worst.IsExploited && !i.urgency.Worst.IsFixable {
+		notes = append(notes, "exploited without a fix")
+	}
+	if i.urgency.Worst.IsOverdue {
+		notes = append(notes, "overdue")
+	}
+	return notes
 }
 
 // Rebuild is the effect of rebuilding an image.
@@ -48,26 +63,16 @@ type Removed struct {
 	Total     int `json:"total"`
 }
 
-// vulnerabilityState combines the entries with one ID in one workload's image.
-type vulnerabilityState struct {
-	rank                   findings.Rank
-	isExploited, isUnfixed bool
-}
-
-func (v vulnerabilityState) merge(other vulnerabilityState) vulnerabilityState {
-	return vulnerabilityState{max(v.rank, other.rank), v.isExploited || other.isExploited, v.isUnfixed || other.isUnfixed}
-}
-
-func (r *Rebuild) add(v vulnerabilityState) {
-	if v.isUnfixed {
+func (r *Rebuild) add(v urgency.Entry) {
+	if !v.IsFixable {
 		r.Remaining++
 		return
 	}
 	r.Removed.Total++
-	if v.isExploited {
+	if v.IsExploited {
 		r.Removed.Exploited++
 	}
-	switch v.rank {
+	switch v.Rank {
 	case findings.Critical:
 		r.Removed.Critical++
 	case findings.High:
@@ -82,7 +87,7 @@ type imageUse struct {
 }
 
 // ListImages groups open vulnerabilities by image, in the order of CompareImages. The details must be sorted by container.
-func ListImages(details []*Detail) []*Image {
+func ListImages(details []*Detail, now time.Time) []*Image {
 	byKey := map[string][]imageUse{}
 	for ofFinding := range SplitByFinding(details) {
 		for _, use := range splitByImage(ofFinding) {
@@ -92,18 +97,15 @@ func ListImages(details []*Detail) []*Image {
 	}
 	images := make([]*Image, 0, len(byKey))
 	for _, uses := range byKey {
-		images = append(images, summarizeImage(uses))
+		images = append(images, summarizeImage(uses, now))
 	}
 	slices.SortFunc(images, CompareImages)
 	return images
 }
 
-// CompareImages sorts by what a rebuild removes: known exploits, then critical, high and all vulnerabilities.
+// CompareImages puts the most urgent image first.
 func CompareImages(a, b *Image) int {
-	x, y := a.Distinct.Removed, b.Distinct.Removed
-	return cmp.Or(
-		y.Exploited-x.Exploited, y.Critical-x.Critical, y.High-x.High, y.Total-x.Total,
-		len(b.Workloads)-len(a.Workloads), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Digest, b.Digest))
+	return cmp.Or(a.urgency.Compare(b.urgency), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Digest, b.Digest))
 }
 
 // SplitByFinding returns the runs of details that have the same Finding.
@@ -139,10 +141,10 @@ func splitByImage(details []*Detail) []imageUse {
 	return uses
 }
 
-func summarizeImage(uses []imageUse) *Image {
+func summarizeImage(uses []imageUse, now time.Time) *Image {
 	image := &Image{Name: uses[0].image.Name, Digest: uses[0].image.Digest, IsLastKnown: true}
 	type counted struct {
-		vulnerabilityState
+		urgency.Entry
 		// workloads is the number of workloads up to the last one that has the ID.
 		workloads int
 	}
@@ -153,15 +155,17 @@ func summarizeImage(uses []imageUse) *Image {
 			workloads++
 		}
 		for _, d := range use.details {
-			state, known := vulnerabilityState{d.Rank, d.IsExploited, d.lacksAnyFix()}, byID[d.ID]
+			state, known := d.urgencyAt(now), byID[d.ID]
+			state.IsFixable = !d.lacksAnyFix()
 			if known.workloads != workloads {
 				image.add(state)
 			}
-			byID[d.ID] = counted{known.merge(state), workloads}
+			byID[d.ID] = counted{urgency.Most(state, known.Entry), workloads}
 		}
 	}
 	for _, v := range byID {
-		image.Distinct.add(v.vulnerabilityState)
+		image.Distinct.add(v.Entry)
+		image.urgency.Add(v.Entry)
 	}
 	return image
 }
@@ -170,6 +174,7 @@ func (i *Image) addContainer(use imageUse) {
 	d, f := use.details[0], use.details[0].Finding
 	if n := len(i.Containers); n == 0 || i.Containers[n-1] != d {
 		i.Containers = append(i.Containers, d)
+		i.urgency.Merge(urgency.Group{Containers: 1, Since: f.Status.FirstSeenTime.Time})
 	}
 	i.Name = min(i.Name, use.image.Name)
 	i.EndOfLifeOS = cmp.Or(i.EndOfLifeOS, use.image.EndOfLifeOS)

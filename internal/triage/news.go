@@ -16,6 +16,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/urgency"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
@@ -28,6 +29,8 @@ type News struct {
 	Time        metav1.Time             `json:"time"`
 	IsExploited bool                    `json:"exploited"`
 	Findings    []ChangedFinding        `json:"findings"`
+
+	urgency urgency.Entry
 }
 
 // ChangedFinding is a Finding in which an ID has changed.
@@ -49,7 +52,7 @@ var newsOrder = []candorv1alpha1.Change{
 
 func isNews(c candorv1alpha1.Change) bool { return slices.Contains(newsOrder, c) }
 
-// ListNews returns the changes to open, unsuppressed IDs at or after since. Exploited IDs come first, then the most severe. The warnings
+// ListNews returns the changes to open, unsuppressed IDs at or after since, by urgency without deadlines. The warnings
 // explain why the result may be incomplete.
 func ListNews(list []candorv1alpha1.Finding, since time.Time) (news []News, warnings []string) {
 	list = slices.DeleteFunc(slices.Clone(list), func(f candorv1alpha1.Finding) bool {
@@ -80,6 +83,7 @@ func ListNews(list []candorv1alpha1.Finding, since time.Time) (news []News, warn
 			}
 			n := &news[index[key]]
 			n.Severity = max(findings.RankOf(string(n.Severity)), item.Rank()).Severity()
+			n.urgency = urgency.Most(n.urgency, urgency.OfItem(f, item, time.Time{}))
 			if changed.Before(n.Time.Time) {
 				n.Time.Time = changed
 			}
@@ -88,6 +92,7 @@ func ListNews(list []candorv1alpha1.Finding, since time.Time) (news []News, warn
 	}
 	for i := range news {
 		news[i].IsExploited = exploited.Has(history.Key(news[i].ID))
+		news[i].urgency.IsExploited = news[i].IsExploited
 	}
 	slices.SortFunc(news, compareNews)
 	warnings = DescribeHistoryGaps(list...)
@@ -112,6 +117,7 @@ func MergeNews(parts [][]News) []News {
 		m := &merged[i]
 		m.Severity = max(findings.RankOf(string(m.Severity)), findings.RankOf(string(n.Severity))).Severity()
 		m.IsExploited = m.IsExploited || n.IsExploited
+		m.urgency = urgency.Most(m.urgency, n.urgency)
 		m.Findings = append(m.Findings, n.Findings...)
 		if n.Time.Before(&m.Time) {
 			m.Time = n.Time
@@ -123,8 +129,7 @@ func MergeNews(parts [][]News) []News {
 
 func compareNews(a, b News) int {
 	return cmp.Or(
-		trueFirst(a.IsExploited, b.IsExploited),
-		cmp.Compare(findings.RankOf(string(b.Severity)), findings.RankOf(string(a.Severity))),
+		a.urgency.Compare(b.urgency),
 		cmp.Compare(slices.Index(newsOrder, a.Change), slices.Index(newsOrder, b.Change)),
 		b.Time.Compare(a.Time.Time), cmp.Compare(b.ID, a.ID),
 	)

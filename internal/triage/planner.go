@@ -27,6 +27,8 @@ import (
 type Planner struct {
 	// Search holds the workloads and the reports. Fill it before calling the Planner's methods.
 	Search *Search
+	// KnowsExploits is true if the cluster is known to have exploit data.
+	KnowsExploits bool
 
 	policies policy.Set
 	rules    RuleSet
@@ -54,6 +56,11 @@ func HasPackages(f *candorv1alpha1.Finding) bool {
 // CanHaveCVEs reports whether a Finding's provider can report vulnerabilities.
 func CanHaveCVEs(f *candorv1alpha1.Finding) bool { return reportTypeOf(f).CanContainCVEs() }
 
+// HasExploits reports whether a Finding is open and has known exploits, which shows that the cluster has exploit data.
+func HasExploits(f *candorv1alpha1.Finding) bool {
+	return f.Spec.Evidence != nil && len(f.Spec.Evidence.Exploited) > 0 && verify.IsOpen(outcomeOf(f))
+}
+
 // IsUnscanned reports whether a Finding says that its container is not scanned now.
 func IsUnscanned(f *candorv1alpha1.Finding) bool {
 	return f.Spec.Source.Provider == coverage.Provider && verify.IsOpen(outcomeOf(f))
@@ -80,6 +87,8 @@ type FindingPlan struct {
 	Suppressed int `json:"suppressed"`
 	// Warnings lists the reasons why the plan may be incomplete.
 	Warnings []string `json:"warnings"`
+	// KnowsExploits is false if the absence of exploits proves nothing.
+	KnowsExploits bool `json:"-"`
 }
 
 // Plan returns the plan for an open or stale Finding with vulnerabilities in packages. It returns an error for other Findings.
@@ -99,6 +108,7 @@ func (p *Planner) Plan(ctx context.Context, f *candorv1alpha1.Finding) (FindingP
 	plan := FindingPlan{
 		Namespace: f.Namespace, Finding: f.Name, Workload: f.Spec.Source.Kind + "/" + f.Spec.Source.Name,
 		Image: formatImage(f.Spec.Evidence.Artifact), Plan: upgrade.Compute(nil), Warnings: []string{},
+		KnowsExploits: p.KnowsExploits || HasExploits(f),
 	}
 	if p.isSuppressed(f) {
 		plan.Suppressed = int(f.Spec.Evidence.Total)

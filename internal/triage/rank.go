@@ -18,6 +18,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/internal/findings/urgency"
 )
 
 // Problem is a group of open Findings with the same provider and entries. The most urgent Finding represents the group. A single fix
@@ -45,14 +46,12 @@ type Problem struct {
 	Update *Update `json:"update,omitempty"`
 
 	finding *candorv1alpha1.Finding
-	urgency urgency
-	// workloads is the number of workloads in the group.
-	workloads int
+	urgency urgency.Group
 }
 
 // RankProblems groups the open, unsuppressed Findings by content. It returns one Problem per group, most urgent first.
 func RankProblems(findings []candorv1alpha1.Finding, now time.Time) []Problem {
-	return GroupProblems(RankFindings(findings, now, func(f *candorv1alpha1.Finding) []*Record { return ListRecords(f, nil) }), now)
+	return GroupProblems(RankFindings(findings, now), now)
 }
 
 // GroupProblems is like RankProblems for a result of RankFindings.
@@ -110,24 +109,6 @@ func trueFirst(a, b bool) int {
 	}
 }
 
-func compareProblems(a, b *Problem) int {
-	deadline := func(p *Problem) int64 {
-		if p.DueTime.IsZero() {
-			return 1<<63 - 1
-		}
-		return p.DueTime.Unix()
-	}
-	return cmp.Or(
-		a.urgency.compare(b.urgency),
-		cmp.Compare(b.EPSSPercentile, a.EPSSPercentile),
-		trueFirst(a.Fixable > 0, b.Fixable > 0),
-		cmp.Compare(b.workloads, a.workloads),
-		cmp.Compare(deadline(a), deadline(b)),
-		a.finding.Status.FirstSeenTime.Compare(b.finding.Status.FirstSeenTime.Time),
-		cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Finding, b.Finding),
-	)
-}
-
 // Describe explains the Problem's position in the ranking, such as "overdue by 5d; 1 high; 1 fixable".
 func (p *Problem) Describe(now time.Time) string {
 	if f := p.finding; isStale(f) && HasPackages(f) && f.Spec.History != nil && len(f.Spec.History.Open) > 0 {
@@ -177,13 +158,13 @@ func DescribeEntries(f *candorv1alpha1.Finding) []string {
 	if f.Spec.Source.Provider == coverage.Provider && len(evidence.Top) > 0 {
 		return []string{"not scanned: " + NameCause(coverage.Cause(evidence.Top[0].ID))}
 	}
-	counts, fixable := findings.Brief(evidence), int(evidence.Fixable)
+	counts, fixable := findings.Brief(evidence), describeFixable(int(evidence.Fixable))
 	if h := f.Spec.History; h != nil && h.Omitted == 0 && HasPackages(f) {
-		counts, fixable = countOpenIDs(h)
+		counts, fixable = describeOpenIDs(h)
 	}
 	parts := []string{cmp.Or(counts, findings.Clean(f.Spec.Summary, maxBytes))}
-	if fixable > 0 {
-		parts = append(parts, fmt.Sprintf("%d fixable", fixable))
+	if fixable != "" {
+		parts = append(parts, fixable)
 	}
 	if len(evidence.Top) > 0 && !isVulnerability(findings.StoredEntries(evidence.Top[:1])[0]) && evidence.Top[0].Message != "" {
 		parts = append(parts, findings.Clean(evidence.Top[0].Message, maxBytes))
@@ -191,15 +172,20 @@ func DescribeEntries(f *candorv1alpha1.Finding) []string {
 	return parts
 }
 
-// countOpenIDs returns a text such as "2 critical, 3 high", and the number of those IDs that have a fix.
-func countOpenIDs(h *candorv1alpha1.History) (text string, fixable int) {
-	var counts Counts
+// describeOpenIDs returns texts such as "2 critical, 3 high" and "4 fixable (1 critical)".
+func describeOpenIDs(h *candorv1alpha1.History) (severities, fixes string) {
+	var counts, withFix Counts
+	total, fixable, highest := 0, 0, findings.Unknown
 	for _, group := range h.Open {
 		if group.Suppressed {
 			continue
 		}
-		n := strings.Count(group.IDs, " ") + 1
-		if counts[findings.RankOf(string(group.Severity))] += n; !group.NoFix {
+		rank, n := findings.RankOf(string(group.Severity)), strings.Count(group.IDs, " ")+1
+		highest = max(highest, rank)
+		counts[rank] += n
+		total += n
+		if !group.NoFix {
+			withFix[rank] += n
 			fixable += n
 		}
 	}
@@ -209,5 +195,16 @@ func countOpenIDs(h *candorv1alpha1.History) (text string, fixable int) {
 			parts = append(parts, fmt.Sprintf("%d %s", n, strings.ToLower(findings.Rank(rank).String())))
 		}
 	}
-	return strings.Join(parts, ", "), fixable
+	fixes = describeFixable(fixable)
+	if isAmbiguous := len(parts) > 1 && fixable > 0 && fixable < total; isAmbiguous {
+		fixes += fmt.Sprintf(" (%d %s)", withFix[highest], strings.ToLower(highest.String()))
+	}
+	return strings.Join(parts, ", "), fixes
+}
+
+func describeFixable(n int) string {
+	if n == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%d fixable", n)
 }

@@ -4,6 +4,7 @@
 package triage
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 	"time"
@@ -72,9 +73,9 @@ func markResolved(f *candorv1alpha1.Finding) {
 func TestTheMostUrgentProblemIsFirst(t *testing.T) {
 	older := func(f *candorv1alpha1.Finding) { f.Status.FirstSeenTime = daysFromNoon(-9) }
 	findings := []candorv1alpha1.Finding{
-		newFinding("j-new", "HIGH"), newFinding("i-old", "HIGH", older), newFinding("h-due", "HIGH", withDeadlineInDays(5)),
+		newFinding("j-new", "HIGH"), newFinding("i-old", "HIGH", older), newFinding("k-due", "HIGH", withDeadlineInDays(5)),
 		newFinding("g-shared", "HIGH", withDigest("same")), newFinding("g-shared-2", "HIGH", withDigest("same")),
-		newFinding("f-fixable", "HIGH", markFixable), newFinding("e-likely", "HIGH", withEPSS(95)), newFinding("d-critical", "CRITICAL"),
+		newFinding("c-fixable", "HIGH", markFixable), newFinding("e-likely", "HIGH", withEPSS(95)), newFinding("d-critical", "CRITICAL"),
 		newFinding("c-overdue", "LOW", withDeadlineInDays(-2)), newFinding("b-exploited", "LOW", withExploits("CVE-1"), withEPSS(99)),
 		newFinding("a-exploited-and-overdue", "LOW", withExploits("CVE-1", "CVE-2"), withDeadlineInDays(-2)),
 		newFinding("resolved", "CRITICAL", markResolved), newFinding("suppressed", "CRITICAL", markSuppressed),
@@ -85,9 +86,42 @@ func TestTheMostUrgentProblemIsFirst(t *testing.T) {
 	}
 	g := NewWithT(t)
 	g.Expect(order).To(Equal([]string{
-		"a-exploited-and-overdue", "b-exploited", "c-overdue", "d-critical", "e-likely", "f-fixable", "g-shared", "h-due", "i-old", "j-new",
+		"a-exploited-and-overdue", "b-exploited", "c-fixable", "c-overdue", "d-critical", "e-likely", "g-shared", "i-old", "j-new", "k-due",
 	}))
 	g.Expect(strings.Join(reasons, "\n")).To(golden.Message(t))
+}
+
+func TestTheFixOfOneEntryDoesNotCountForAnother(t *testing.T) {
+	withIDs := func(ids string, severity candorv1alpha1.Severity, noFix bool) findingOption {
+		return func(f *candorv1alpha1.Finding) {
+			f.Spec.History = cmp.Or(f.Spec.History, &candorv1alpha1.History{})
+			dates := candorv1alpha1.EntryDates{Severity: severity, NoFix: noFix}
+			f.Spec.History.Open = append(f.Spec.History.Open, candorv1alpha1.EntryGroup{IDs: ids, EntryDates: dates})
+			f.Spec.Evidence.Artifact.Repository = f.Name
+		}
+	}
+	list := []candorv1alpha1.Finding{
+		newFinding("a", "CRITICAL", withIDs("V W X", "CRITICAL", true)),
+		newFinding("b", "CRITICAL", withIDs("V W X", "CRITICAL", true), withIDs("H I J", "HIGH", false)),
+		newFinding("c", "CRITICAL", withIDs("C", "CRITICAL", false)),
+		newFinding("d", "CRITICAL", withIDs("C D", "CRITICAL", false)),
+	}
+	var rows, images, ids []string
+	for _, p := range RankProblems(list, noon) {
+		rows = append(rows, p.Finding+": "+p.Reason)
+	}
+	for _, image := range ListImages(detailsOf(t, "", list...), noon) {
+		images = append(images, image.Name)
+	}
+	vulnerabilities, _ := ListVulnerabilities(detailsOf(t, "", list...), noon)
+	for _, v := range vulnerabilities {
+		ids = append(ids, v.ID)
+	}
+	g := NewWithT(t)
+	g.Expect(rows).To(HaveExactElements(
+		"d: 2 critical; 2 fixable", "c: 1 critical; 1 fixable", "b: 3 critical, 3 high; 3 fixable (0 critical)", "a: 3 critical"))
+	g.Expect(images).To(HaveExactElements("d", "c", "b", "a"))
+	g.Expect(ids).To(HaveExactElements("C", "D", "J", "I", "H", "X", "W", "V"))
 }
 
 func TestExploitsThatAFindingOmitsAreCounted(t *testing.T) {

@@ -16,6 +16,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/deadline"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/urgency"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
@@ -309,13 +310,18 @@ func (r *Record) IsFixedDuring(start, end time.Time) bool {
 
 func isWithin(t, start, end time.Time) bool { return !t.Before(start) && !t.After(end) }
 
-// CompareRecords sorts open IDs first, then suppressed and closed ones. Within each, it sorts by known exploits, severity and age.
+// urgencyAt returns the urgency of each of the IDs. At the zero time, none is overdue.
+func (r *Record) urgencyAt(t time.Time) urgency.Entry {
+	return urgency.Entry{IsExploited: r.IsExploited, IsFixable: !r.NoFix, IsOverdue: r.IsOverdueAt(t), Rank: r.Rank}
+}
+
+// CompareRecords sorts open IDs first, then suppressed and closed ones. Within each, it sorts by urgency without deadlines, and by age.
 func CompareRecords(a, b *Record) int {
 	if a == b {
 		return 0
 	}
 	return cmp.Or(
 		trueFirst(a.IsCurrent(), b.IsCurrent()), b.ClosedTime.Compare(a.ClosedTime.Time), trueFirst(!a.Suppressed, !b.Suppressed),
-		trueFirst(a.IsExploited, b.IsExploited), cmp.Compare(b.Rank, a.Rank), a.FirstSeenTime.Compare(b.FirstSeenTime.Time),
+		a.urgencyAt(time.Time{}).Compare(b.urgencyAt(time.Time{})), a.FirstSeenTime.Compare(b.FirstSeenTime.Time),
 	)
 }

@@ -10,6 +10,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/urgency"
 )
 
 // Vulnerability combines the Records that have one ID.
@@ -23,6 +24,8 @@ type Vulnerability struct {
 	Containers, LastKnown int
 	Packages              []string
 
+	// urgency is that of the container in which the ID is most urgent.
+	urgency urgency.Entry
 	// last is the number of the last container that was counted.
 	last int
 }
@@ -41,9 +44,10 @@ func ListVulnerabilities(details []*Detail, now time.Time) ([]*Vulnerability, Ta
 			byID[d.ID], all = v, append(all, v)
 		}
 		v.add(d, containers)
+		v.urgency = urgency.Most(v.urgency, d.urgencyAt(now))
 	}
 	slices.SortFunc(all, func(a, b *Vulnerability) int {
-		return cmp.Or(a.urgency(now).compare(b.urgency(now)), cmp.Compare(b.Containers, a.Containers), cmp.Compare(b.ID, a.ID))
+		return cmp.Or(a.urgency.Compare(b.urgency), cmp.Compare(b.Containers, a.Containers), cmp.Compare(b.ID, a.ID))
 	})
 	tally := Tally{Vulnerabilities: len(all), Containers: containers}
 	for _, v := range all {

@@ -58,7 +58,7 @@ type update struct {
 }
 
 func buildImages(ctx context.Context, v *view) (any, error) {
-	images := triage.ListImages(v.listOpen())
+	images := triage.ListImages(v.listOpen(), v.Now)
 	if v.Search != "" {
 		matching := v.findMatchingFindings(func(d *triage.Detail) bool { return d.IsOpenVulnerability() })
 		images = slices.DeleteFunc(images, func(i *triage.Image) bool {

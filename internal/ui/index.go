@@ -71,7 +71,7 @@ func indexFindings(name string, s *load.Snapshot) *index {
 	}
 	x.unreadPolicies = sets.List(unreadPolicies)
 	x.lacksDeadlines = x.lacksDeadlines || len(unreadPolicies) > 0
-	x.ranked = triage.RankFindings(s.Findings, s.Time, x.recordsOf)
+	x.ranked = triage.RankFindings(s.Findings, s.Time)
 	for _, p := range x.ranked {
 		x.findings[keyOf(p.Resource())] = p
 	}

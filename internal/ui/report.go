@@ -75,7 +75,7 @@ func (e *Export) WriteHTML(w io.Writer) error {
 		"Unscanned":       paginate(v, unscanned, maxReportRows, atEnd.newDetailRow),
 		"Others":          otherIDs,
 		"Vulnerabilities": with(atEnd, list),
-		"Images":          paginate(v, triage.ListImages(v.listOpen()), maxReportRows, func(i *triage.Image) *triage.Image { return i }),
+		"Images":          paginate(v, triage.ListImages(v.listOpen(), v.Now), maxReportRows, func(i *triage.Image) *triage.Image { return i }),
 	})
 	if err == nil {
 		_, err = w.Write(content)

@@ -30,6 +30,7 @@ type totalsRow struct {
 	HasFixes bool
 	// LacksDeadlines is true if Overdue may be too low.
 	LacksDeadlines bool
+	KnowsExploits  bool
 }
 
 // subject names a row. URL shows only its containers.
@@ -97,7 +98,7 @@ func (v *view) listTotals(records []*triage.Record, w triage.Window, subjectOf f
 	}
 	var rows []totalsRow
 	for g, records := range bySubject {
-		row := totalsRow{subject: g, Totals: w.OccurrenceTotals(records), Unscanned: unscanned[g]}
+		row := totalsRow{subject: g, Totals: w.OccurrenceTotals(records), Unscanned: unscanned[g], KnowsExploits: v.KnowsExploits()}
 		row.FixTime, row.HasFixes = triage.MedianFixTime(records, w)
 		row.LacksDeadlines = v.LacksDeadlines() && slices.ContainsFunc(records, func(r *triage.Record) bool { return v.indexOf(r).lacksDeadlines })
 		rows = append(rows, row)

@@ -479,6 +479,16 @@ func (v *view) LacksDeadlines() bool {
 	return slices.ContainsFunc(v.indexes, func(x *index) bool { return x.lacksDeadlines })
 }
 
+// KnowsExploits reports whether all selected clusters are known to have exploit data. Otherwise, a zero would be a false all-clear.
+func (v *view) KnowsExploits() bool {
+	return !slices.ContainsFunc(v.indexes, func(x *index) bool { return !x.KnowsExploits })
+}
+
+// LacksOperatingPolicy reports whether the user cannot see the state of the exploit data.
+func (v *view) LacksOperatingPolicy() bool {
+	return slices.ContainsFunc(v.indexes, func(x *index) bool { return x.Lacks.Has(load.OperatingPolicies) })
+}
+
 // IsBehind reports whether the cluster has changed since the shared page read it.
 func (v *view) IsBehind() bool { return v.IsShared() && v.states[0].isBehind }
 

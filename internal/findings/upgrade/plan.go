@@ -11,9 +11,11 @@ import (
 	"strings"
 
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/urgency"
 )
 
-// Plan holds every entry in one of its lists. Both lists are sorted by known exploits, severity and number of vulnerabilities.
+// Plan holds every entry in one of its lists. Both lists are sorted by urgency. EPSS does not count, because it would change
+// stored plans every day.
 type Plan struct {
 	// Steps has one step for each installed package. It has a second one if only some of the package's fixed versions can be compared.
 	Steps []Step `json:"steps"`
@@ -34,6 +36,8 @@ type Group struct {
 	// IDs is sorted and has no duplicates. Exploited holds those IDs that have known exploits.
 	IDs       []string `json:"ids"`
 	Exploited []string `json:"exploited,omitempty"`
+
+	urgency urgency.Group
 }
 
 // Step is an upgrade that removes a Group. It has either TargetVersion or ReportedVersions.
@@ -131,7 +135,22 @@ func newGroup(entries []findings.Entry) Group {
 	return Group{
 		Ecosystem: entries[0].Ecosystem.String(), InstalledVersion: entries[0].Installed, Severity: rank.String(),
 		IDs: distinct(entries, id), Exploited: distinct(exploited, id), Part: part.String(), Files: slices.Compact(files),
+		urgency: urgencyOf(entries),
 	}
+}
+
+// urgencyOf counts an ID once, even if it is in several packages.
+func urgencyOf(entries []findings.Entry) urgency.Group {
+	byID := map[string]urgency.Entry{}
+	for _, e := range entries {
+		e.EPSSPercentile = 0
+		byID[e.ID] = urgency.Most(urgency.OfVulnerability(e), byID[e.ID])
+	}
+	var group urgency.Group
+	for _, e := range byID {
+		group.Add(e)
+	}
+	return group
 }
 
 // distinct returns the sorted values of one field, without duplicates.
@@ -146,8 +165,7 @@ func distinct(entries []findings.Entry, field func(findings.Entry) string) []str
 
 func compareGroups(a, b Group) int {
 	return cmp.Or(
-		cmp.Compare(len(b.Exploited), len(a.Exploited)), cmp.Compare(findings.RankOf(b.Severity), findings.RankOf(a.Severity)),
-		cmp.Compare(len(b.IDs), len(a.IDs)),
+		a.urgency.Compare(b.urgency), cmp.Compare(len(b.IDs), len(a.IDs)),
 		slices.Compare(a.Packages, b.Packages), cmp.Compare(a.InstalledVersion, b.InstalledVersion), cmp.Compare(a.Ecosystem, b.Ecosystem),
 	)
 }

@@ -126,6 +126,13 @@ func TestOnlyOSPackagesWithTheSameVersionsAndIDsShareAStep(t *testing.T) {
 	g.Expect(plan.Unfixed).To(ConsistOf(And(HaveField("Packages", []string{"libcrypto3", "libssl3"}), HaveField("IDs", []string{"B"}))))
 }
 
+func TestLessUrgentEntriesAndEPSSDoNotPromoteAStep(t *testing.T) {
+	many, worse := newEntries("npm", "a", "1.0.0", "1.0.1", "1.0.1", "1.0.1"), newEntries("npm", "b", "1.0.0", "1.0.1", "1.0.1")
+	many[0].Rank, many[0].EPSSPercentile = findings.Critical, 99
+	worse[0].Rank, worse[1].Rank = findings.Critical, findings.Critical
+	NewWithT(t).Expect(Compute(slices.Concat(many, worse)).Steps[0].Packages).To(ConsistOf("b"))
+}
+
 func TestStepsAreSortedByExploitsSeverityAndCount(t *testing.T) {
 	exploited, critical := newEntries("npm", "d", "1.0.0", "1.0.1"), newEntries("npm", "c", "1.0.0", "1.0.1")
 	exploited[0].Rank, exploited[0].Exploit, critical[0].Rank = findings.Low, &candorv1alpha1.ExploitedVulnerability{ID: "A"}, findings.Critical

@@ -21,7 +21,7 @@ const (
 	// maxStepsBytes is the maximum JSON-encoded size of the steps in a Finding.
 	maxStepsBytes = 1536
 	// rulesVersion is part of the hash. Increase it if the same inputs lead to another plan, so that stored plans are recomputed.
-	rulesVersion = "1"
+	rulesVersion = "2"
 	// provisionalMark follows the hash of the inputs if the KEV catalog was unavailable and some known exploits could not be identified.
 	provisionalMark = "?"
 	// checksumSeparator separates the hash of the inputs from the checksum of the content in UpgradePlan.Hash.

@@ -36,6 +36,14 @@ func (e Entry) Compare(other Entry) int {
 	return cmp.Or(e.compareWithoutEPSS(other), cmp.Compare(other.EPSSPercentile, e.EPSSPercentile))
 }
 
+// Most returns the more urgent of two entries.
+func Most(a, b Entry) Entry {
+	if b.Compare(a) < 0 {
+		return b
+	}
+	return a
+}
+
 func (e Entry) compareWithoutEPSS(other Entry) int {
 	return cmp.Or(
 		trueFirst(e.IsExploited, other.IsExploited),
