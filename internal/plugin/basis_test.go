@@ -149,7 +149,7 @@ func listAnswers(t *testing.T, s *storedResources) map[string]string {
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	for _, path := range []string{
 		"", "findings", "findings?q=zlib", "vulnerabilities", "vulnerabilities?state=new", "images", "coverage", "exceptions", "search?q=zlib",
-		"search?q=" + latestID, "vulnerability?id=" + latestID, "finding?name=team-a/app-0", "vulnerabilities.csv", "report.html",
+		"search?q=" + latestID, "vulnerability?id=" + latestID, "finding?name=team-a/app-0", "vulnerabilities.csv", "report.html", "updates",
 	} {
 		w, r := httptest.NewRecorder(), httptest.NewRequest("GET", "/"+path, nil)
 		pages.Serve(w, r, r.URL.Path[1:], ui.Visit{Time: noon, MaxRows: 1000})

@@ -15,7 +15,7 @@ import (
 )
 
 // ownerCommands lists the commands that accept --owner.
-var ownerCommands = []string{"top", "new", "images", "cve", "coverage", "export", "ui"}
+var ownerCommands = []string{"top", "new", "updates", "images", "cve", "coverage", "export", "ui"}
 
 // addOwnerFlags adds --owner, which is short for a --selector with the label candor.dev/owner.
 func (o *options) addOwnerFlags(root *cobra.Command) {

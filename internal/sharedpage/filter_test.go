@@ -42,7 +42,7 @@ var paths = []string{
 	"vulnerability?id=CVE-2026-90000", "vulnerability?id=CVE-2026-90005", "finding?name=mine/app-0", "finding?name=other-0/app-0",
 	"?namespace=other-0", "?owner=owner-other-0", "coverage?namespace=other-1", "search?q=other", "missing", "?cluster=x",
 	"vulnerabilities.csv", "report.html", "vulnerabilities.csv?namespace=other-0", "report.html?namespace=other-0",
-	"pipelines?namespace=other-0", "vulnerabilities.csv?since=2026-01-01", "finding?name=app-0",
+	"pipelines?namespace=other-0", "vulnerabilities.csv?since=2026-01-01", "finding?name=app-0", "updates", "updates?namespace=other-0",
 }
 
 func kindNamed(name string) *load.Kind {

@@ -23,7 +23,7 @@ type Update struct {
 	Proposal    *candorv1alpha1.Candidate `json:"proposal,omitempty"`
 	PullRequest string                    `json:"pullRequest,omitempty"`
 	Origin      *candorv1alpha1.Origin    `json:"origin,omitempty"`
-	// PullRequestMessage is the message of the PullRequest condition, if there is a proposal but no pull request to link to.
+	// PullRequestMessage is the message of the PullRequest condition, unless a pull request is ready to merge or none is due.
 	PullRequestMessage string `json:"pullRequestMessage,omitempty"`
 }
 
@@ -43,7 +43,8 @@ func IndexUpdates(updates []candorv1alpha1.ImageUpdate) Updates {
 		}
 		update.PullRequest = imageupdate.PullRequestURL(u)
 		condition := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)
-		if condition != nil && update.Proposal != nil && update.PullRequest == "" {
+		concernsGit := update.Proposal != nil || update.PullRequest != ""
+		if condition != nil && concernsGit && findNextStep(u).State != UpdateReady {
 			update.PullRequestMessage = condition.Message
 		}
 		for _, container := range u.Spec.Containers {

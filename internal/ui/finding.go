@@ -77,7 +77,7 @@ func (v *view) describeFinding(ctx context.Context, x *index, problem *triage.Pr
 	v.Title = problem.Workload
 	p := findingPage{
 		problemRow: v.newProblemRow(inCluster[*triage.Problem]{x, problem}), Finding: f,
-		Plan: newPlan(ctx, x, f), Update: newUpdate(x.updates[keyOf(f)]),
+		Plan: newPlan(ctx, x, f), Update: v.findUpdate(x, f),
 		IsExplanationOutdated: f.Status.EnrichedFingerprint != f.Status.Fingerprint,
 	}
 	unexplained := *f // the page shows the LLM's text only where it is marked as such

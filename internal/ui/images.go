@@ -7,12 +7,8 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
-
-	"k8s.io/apimachinery/pkg/api/meta"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/triage"
 )
 
@@ -47,16 +43,6 @@ type step struct {
 	Files []string
 }
 
-// update is the state of an ImageUpdate.
-type update struct {
-	State    candorv1alpha1.ImageUpdateState
-	Proposal *candorv1alpha1.Candidate
-	Advice   *candorv1alpha1.Advice
-	Message  string
-	// PullRequest has a URL only if the address uses HTTPS.
-	PullRequest link
-}
-
 func buildImages(ctx context.Context, v *view) (any, error) {
 	images := triage.ListImages(v.listOpen(), v.Now)
 	if v.Search != "" {
@@ -79,8 +65,8 @@ func (v *view) newImageRow(ctx context.Context, i *triage.Image) imageRow {
 		if len(row.Locations) < maxImageFindings {
 			row.Locations = append(row.Locations, v.locate(x, d.Finding))
 		}
-		if u := newUpdate(x.updates[keyOf(d.Finding)]); row.Update == nil || row.Update.Proposal == nil && u != nil && u.Proposal != nil {
-			row.Update = u
+		if row.Update == nil || row.Update.Version == "" {
+			row.Update = cmp.Or(v.findUpdate(x, d.Finding), row.Update)
 		}
 	}
 	row.Others = len(i.Containers) - len(row.Locations)
@@ -104,20 +90,4 @@ func newPlan(ctx context.Context, x *index, f *candorv1alpha1.Finding) plan {
 		p.Steps = append(p.Steps, step{s.Truncate(), s.Part, s.Files})
 	}
 	return p
-}
-
-// newUpdate returns nil if u is nil or obsolete.
-func newUpdate(u *candorv1alpha1.ImageUpdate) *update {
-	if u == nil || u.Status.State == candorv1alpha1.UpdateObsolete {
-		return nil
-	}
-	result := &update{State: cmp.Or(u.Status.State, candorv1alpha1.UpdateUnknown), Proposal: u.Status.Proposal, Advice: u.Status.Advice}
-	if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); ready != nil {
-		result.Message = ready.Message
-	}
-	result.PullRequest.Text = imageupdate.PullRequestURL(u)
-	if strings.HasPrefix(result.PullRequest.Text, "https://") {
-		result.PullRequest.URL = result.PullRequest.Text
-	}
-	return result
 }

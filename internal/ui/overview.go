@@ -14,13 +14,7 @@ import (
 	"github.com/candor-dev/candor/internal/triage"
 )
 
-const (
-	week = 7 * day
-	// maxActions and maxProblems are the numbers of actions and of other Findings in the overview.
-	maxActions, maxProblems = 5, 3
-	// maxNamed is the number of vulnerabilities that an action names.
-	maxNamed = 2
-)
+const week = 7 * day
 
 type overview struct {
 	triage.Summary
@@ -37,22 +31,6 @@ type overviewPage struct {
 	overview
 	todoSection
 	Tables []totalsTable
-}
-
-// todoSection is the body of the template "todo".
-type todoSection struct{ Todo todo }
-
-// todo lists what to do now.
-type todo struct {
-	Actions []actionRow
-	// Problems holds the Findings that no upgrade resolves.
-	Problems []problemRow
-}
-
-type actionRow struct {
-	triage.Action
-	Named     []*triage.Vulnerability
-	Proposals []string
 }
 
 type problemRow struct {
@@ -129,28 +107,6 @@ func recordsOf(details []*triage.Detail) []*triage.Record {
 		}
 	}
 	return records
-}
-
-func (v *view) listTodo() todo {
-	var t todo
-	actions := triage.ListActions(v.listOpen(), v.Now)
-	for _, a := range actions[:min(len(actions), maxActions)] {
-		t.Actions = append(t.Actions, actionRow{a, a.Vulnerabilities[:min(len(a.Vulnerabilities), maxNamed)], v.listProposals(a)})
-	}
-	var problems []inCluster[*triage.Problem]
-	for _, x := range v.indexes {
-		ranked := triage.GroupProblems(slices.DeleteFunc(slices.Clone(x.ranked), func(p *triage.Problem) bool {
-			return !v.includes(p.Resource()) || len(actions) > 0 && triage.HasPackages(p.Resource())
-		}), x.Time)
-		for i := range ranked {
-			problems = append(problems, inCluster[*triage.Problem]{x, &ranked[i]})
-		}
-	}
-	slices.SortStableFunc(problems, compareUrgency)
-	for _, p := range problems[:min(len(problems), maxProblems)] {
-		t.Problems = append(t.Problems, v.newProblemRow(p))
-	}
-	return t
 }
 
 func summarize(records []*triage.Record, w triage.Window, recently string) overview {

@@ -48,7 +48,7 @@ func TestTheOverviewHasATableOfOwners(t *testing.T) {
 	table, _, _ = strings.Cut(table, "</table>")
 	text := strings.Join(strings.Fields(regexp.MustCompile(`<[^>]*>`).ReplaceAllString(table, " ")), " ")
 	NewWithT(t).Expect(text).To(HaveSuffix("Open Exploited Overdue Suppressed New Fixed Median time to fix " +
-		"payments 2 in 1 container 0 1 0 0 0 6 days No owner 1 in 1 container 0 0 0 0 0 – web 1 in 1 container 0 0 0 0 0 – " +
+		"payments 2 in 1 container – 1 0 0 0 6 days No owner 1 in 1 container – 0 0 0 0 – web 1 in 1 container – 0 0 0 0 – " +
 		"finance 1 container not scanned Unknown"))
 	NewWithT(t).Expect(renderStored(t, "", newRecordedFinding("shop", "trivy", group("CVE-1", 5, nil)))).NotTo(ContainSubstring("wner"))
 }

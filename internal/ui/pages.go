@@ -36,13 +36,18 @@ type option struct{ Value, Label string }
 var (
 	reportTopics  = []load.Topic{load.TopicAccess, load.TopicFindings, load.TopicReports}
 	findingTopics = slices.Concat(reportTopics, []load.Topic{load.TopicPolicies, load.TopicOmissions, load.TopicExploits})
+	updateTopics  = slices.Concat(findingTopics, []load.Topic{load.TopicUpdates})
 	detailTopics  = slices.Concat(findingTopics, []load.Topic{load.TopicExceptions})
 )
 
 const filterHint = "ID, package, version, image or workload"
 
 var pages = []page{
-	{path: "", template: "overview", title: "Overview", topics: findingTopics, build: buildOverview},
+	{path: "", template: "overview", title: "Overview", topics: updateTopics, build: buildOverview},
+	{
+		path: "updates", section: "updates", template: "updates", title: "Updates", topics: updateTopics, build: buildUpdates,
+		states: updateStates, searchHint: "ID, package, image, chart or workload",
+	},
 	{
 		path: "findings", section: "findings", template: "findings", title: "Findings", topics: findingTopics, build: buildFindings,
 		states: findingStates, hasSeverity: true, searchHint: filterHint,

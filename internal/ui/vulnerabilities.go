@@ -41,7 +41,8 @@ func buildVulnerabilities(_ context.Context, v *view) (any, error) {
 	})
 	if v.Action() != "" {
 		cleared := sets.New[*triage.Detail]()
-		for _, a := range triage.ListActions(v.listOpen(), v.Now) {
+		_, toRebuild := v.splitByUpdate()
+		for _, a := range triage.ListActions(toRebuild, v.Now) {
 			if a.Name() == v.Action() {
 				cleared.Insert(a.Details...)
 			}

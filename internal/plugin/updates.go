@@ -1,0 +1,126 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package plugin
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/load"
+	"github.com/candor-dev/candor/internal/triage"
+)
+
+func (o *options) newUpdatesCommand() *cobra.Command {
+	var limit int
+	var contexts []string
+	cmd := &cobra.Command{
+		Use: "updates", Short: "Show the pull requests to merge, and the other updates", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
+		Long: `Show each image or chart for which a policy enables fixes, starting with the
+most urgent. Namespaces share an image's row if they have the same next step.
+Each row has one of these states:
+
+- ReadyToMerge: a pull request is open, and a scan supports it.
+- Waiting: the update continues after a scan, a limit or a rollout.
+- Blocked: Candor continues once you have removed the cause.
+- NeedsPerson: you have to make the change, such as a rebuild.
+- Declined: a user closed or reverted the pull request, or the policy ignores
+  the image. These rows come last.`,
+		Example: "  kubectl candor updates -A\n  kubectl candor updates -n team-a -o json",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return o.newUpdatesQuestion(cmd, limit).run(cmd, o, contexts)
+		},
+	}
+	o.addContextsFlag(cmd, &contexts, "Name of the kubeconfig context to use. Repeat the flag to rank several clusters together.")
+	cmd.Flags().IntVar(&limit, "limit", 20, "Maximum number of rows in the table. Set to 0 to show all rows.")
+	o.addAllNamespacesFlag(cmd)
+	o.addSelectorFlag(cmd)
+	o.addOutputFlag(cmd, "json", "wide")
+	return cmd
+}
+
+// clusterUpdate is a row of the updates command. Cluster is empty if there is only one.
+type clusterUpdate struct {
+	Cluster string `json:"cluster,omitempty"`
+	*triage.UpdateRow
+}
+
+func (o *options) newUpdatesQuestion(cmd *cobra.Command, limit int) question[[]clusterUpdate] {
+	return question[[]clusterUpdate]{
+		topics:   []load.Topic{load.TopicPolicies, load.TopicOmissions, load.TopicExploits, load.TopicUpdates},
+		requires: []*load.Kind{load.Findings, load.Updates}, keep: keepForBasis, ask: rankUpdates,
+		print: func(parts [][]clusterUpdate, g *grounds) error {
+			updates := append([]clusterUpdate{}, slices.Concat(parts...)...)
+			slices.SortStableFunc(updates, func(a, b clusterUpdate) int { return triage.CompareUpdates(a.UpdateRow, b.UpdateRow) })
+			switch {
+			case o.output != "":
+				return g.printJSON(cmd.OutOrStdout(), map[string]any{"items": updates})
+			case len(updates) == 0:
+				g.printEmpty(cmd, "No updates in %s. Candor searches for them only if a policy sets spec.fixes.mode.",
+					"To list the vulnerable images, run: kubectl candor images -A")
+				return nil
+			}
+			updates, printOmitted := limitRows(cmd, updates, limit)
+			defer printOmitted()
+			return printUpdates(cmd.OutOrStdout(), updates, o.clock.Now())
+		},
+	}
+}
+
+func rankUpdates(_ context.Context, c *cluster) ([]clusterUpdate, error) {
+	selected := make([]*candorv1alpha1.Finding, len(c.Findings))
+	for i := range c.Findings {
+		selected[i] = &c.Findings[i]
+	}
+	var rows []clusterUpdate
+	for _, row := range triage.ListUpdates(c.Updates, selected, c.Time) {
+		rows = append(rows, clusterUpdate{c.name, row})
+	}
+	return rows, nil
+}
+
+func printUpdates(w io.Writer, updates []clusterUpdate, now time.Time) error {
+	rows := [][]string{{"CLUSTER", "SEVERITY", "NAMESPACE", "UPDATE", "OWNERS", "REMOVES", "STATE", "NEXT STEP"}}
+	for _, u := range updates {
+		severity := u.Severity
+		if u.IsExploited {
+			severity += ", exploited"
+		} else if u.IsOverdue {
+			severity += ", overdue"
+		}
+		rows = append(rows, []string{
+			u.Cluster, severity, triage.FormatNames(u.Namespaces), u.Title(), strings.Join(u.Owners, ","), cmp.Or(u.DescribeRemoved(), "-"),
+			string(u.State), describeNextStep(u.UpdateRow, now),
+		})
+	}
+	rows = withoutEmpty(rows, "CLUSTER", "OWNERS")
+	if isNarrow(w) {
+		return printTable(w, rows, "OWNERS", "REMOVES")
+	}
+	return printTable(w, rows)
+}
+
+func describeNextStep(u *triage.UpdateRow, now time.Time) string {
+	var parts []string
+	if u.WaitUntil.After(now) {
+		parts = append(parts, "Not before "+u.WaitUntil.Format("2006-01-02 15:04 UTC")+".")
+	}
+	if u.Message != "" {
+		parts = append(parts, u.Message)
+	}
+	if n := u.CountExploitsLeft(); n > 0 {
+		parts = append(parts, fmt.Sprintf("Leaves %d exploited.", n))
+	}
+	if !strings.Contains(u.Message, u.PullRequest) {
+		parts = append(parts, u.PullRequest)
+	}
+	return strings.Join(parts, " ")
+}

@@ -1,0 +1,213 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/urgency"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+)
+
+// UpdateRow is an image or a chart in the list of updates.
+type UpdateRow struct {
+	// Either Image or Chart is set. Neither includes the version.
+	Image          string `json:"image,omitempty"`
+	Chart          string `json:"chart,omitempty"`
+	CurrentVersion string `json:"currentVersion,omitempty"`
+	// Version and the three sets describe the proposal, if there is one. For a tag that was pushed again, Version ends with the digest.
+	Version   string                           `json:"version,omitempty"`
+	Removed   *candorv1alpha1.VulnerabilitySet `json:"removed,omitempty"`
+	Added     *candorv1alpha1.VulnerabilitySet `json:"added,omitempty"`
+	Remaining *candorv1alpha1.VulnerabilitySet `json:"remaining,omitempty"`
+	// Severity, IsExploited and IsOverdue describe the vulnerability that decides the row's position.
+	Severity    string `json:"severity"`
+	IsExploited bool   `json:"exploited,omitempty"`
+	IsOverdue   bool   `json:"overdue,omitempty"`
+	NextStep
+	// ImageUpdates holds NAMESPACE/NAME, and Workloads holds NAMESPACE/KIND/NAME. All four lists are sorted.
+	Namespaces   []string `json:"namespaces"`
+	ImageUpdates []string `json:"imageUpdates"`
+	Workloads    []string `json:"workloads"`
+	Owners       []string `json:"owners,omitempty"`
+
+	Advice   *candorv1alpha1.Advice    `json:"-"`
+	Findings []*candorv1alpha1.Finding `json:"-"`
+	Urgency  urgency.Group             `json:"-"`
+}
+
+// NewUpdateRow describes one ImageUpdate, without its Findings and its urgency.
+func NewUpdateRow(u *candorv1alpha1.ImageUpdate) *UpdateRow {
+	image, proposal := u.Spec.Image, u.Status.Proposal
+	row := &UpdateRow{NextStep: findNextStep(u), Advice: u.Status.Advice}
+	if chart := chartOf(u); chart != nil {
+		row.Chart, row.CurrentVersion = chart.Name, chart.CurrentVersion
+	} else {
+		row.Image = formatImage(candorv1alpha1.Artifact{Registry: image.Registry, Repository: image.Repository})
+		row.CurrentVersion = cmp.Or(image.Tag, image.Digest)
+	}
+	if proposal == nil {
+		return row
+	}
+	row.Version, row.Removed, row.Added, row.Remaining = proposal.Version(), proposal.Removed, proposal.Added, proposal.Remaining
+	if row.Version == row.CurrentVersion {
+		row.Version += "@" + proposal.Digest
+	}
+	return row
+}
+
+func chartOf(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ChartUpdate {
+	if u.Status.Proposal != nil {
+		return u.Status.Proposal.Chart
+	}
+	return imageupdate.ReleaseOf(u)
+}
+
+// ListUpdates returns the rows for the ImageUpdates that name one of the selected Findings, most urgent first. The images of a chart's
+// release share a row. So do the namespaces that run an image, unless their next steps differ.
+func ListUpdates(updates []candorv1alpha1.ImageUpdate, selected []*candorv1alpha1.Finding, now time.Time) []*UpdateRow {
+	byName := make(map[types.NamespacedName]*candorv1alpha1.Finding, len(selected))
+	for _, f := range selected {
+		byName[types.NamespacedName{Namespace: f.Namespace, Name: f.Name}] = f
+	}
+	var rows []*UpdateRow
+	byKey := map[updateKey]*UpdateRow{}
+	for _, u := range sortManagingFirst(updates) {
+		var own []*candorv1alpha1.Finding
+		for _, c := range u.Spec.Containers {
+			if f := byName[types.NamespacedName{Namespace: u.Namespace, Name: c.Finding}]; f != nil {
+				own = append(own, f)
+			}
+		}
+		if len(own) == 0 || u.Status.State == candorv1alpha1.UpdateObsolete {
+			continue
+		}
+		row := NewUpdateRow(u)
+		key := row.key(u)
+		if byKey[key] == nil {
+			byKey[key] = row
+			rows = append(rows, row)
+		}
+		byKey[key].add(u, own, now)
+	}
+	slices.SortFunc(rows, CompareUpdates)
+	return rows
+}
+
+// sortManagingFirst lets the ImageUpdate that manages a release's pull request represent the release.
+func sortManagingFirst(updates []candorv1alpha1.ImageUpdate) []*candorv1alpha1.ImageUpdate {
+	sorted := make([]*candorv1alpha1.ImageUpdate, len(updates))
+	for i := range updates {
+		sorted[i] = &updates[i]
+	}
+	slices.SortFunc(sorted, func(a, b *candorv1alpha1.ImageUpdate) int {
+		return cmp.Or(
+			trueFirst(a.Status.PullRequest.IsOpen(), b.Status.PullRequest.IsOpen()), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
+	})
+	return sorted
+}
+
+// updateKey is equal for the ImageUpdates that share a row.
+type updateKey struct {
+	subject, from, to    string
+	state                UpdateState
+	message, pullRequest string
+	// removed differs if the namespaces have other policies or Suppressions.
+	removed candorv1alpha1.SeverityCounts
+}
+
+func (r *UpdateRow) key(u *candorv1alpha1.ImageUpdate) updateKey {
+	if chart := chartOf(u); chart != nil {
+		return updateKey{subject: u.Namespace + " " + chart.Release, to: r.Version}
+	}
+	key := updateKey{subject: r.Image, from: r.CurrentVersion, to: r.Version, state: r.State, message: r.Message, pullRequest: r.PullRequest}
+	if r.Removed != nil {
+		key.removed = r.Removed.BySeverity
+	}
+	return key
+}
+
+func (r *UpdateRow) add(u *candorv1alpha1.ImageUpdate, own []*candorv1alpha1.Finding, now time.Time) {
+	r.Namespaces = AddName(r.Namespaces, u.Namespace)
+	r.ImageUpdates = AddName(r.ImageUpdates, u.Namespace+"/"+u.Name)
+	r.Findings = append(r.Findings, own...)
+	for _, f := range own {
+		r.Workloads = AddName(r.Workloads, f.Namespace+"/"+f.Spec.Source.Kind+"/"+f.Spec.Source.Name)
+		r.Owners = AddName(r.Owners, f.Owner())
+	}
+	if fixable := imageupdate.UrgencyOf(u); fixable.Entries > 0 {
+		r.Urgency.Merge(fixable)
+	} else {
+		for _, f := range own {
+			r.Urgency.Merge(urgency.OfFinding(f, now))
+		}
+	}
+	worst := r.Urgency.Worst
+	r.Severity, r.IsExploited, r.IsOverdue = worst.Rank.String(), worst.IsExploited, worst.IsOverdue
+}
+
+// CompareUpdates puts the most urgent row first, and those that users have declined last.
+func CompareUpdates(a, b *UpdateRow) int {
+	return cmp.Or(
+		trueFirst(a.State != UpdateDeclined, b.State != UpdateDeclined), a.Urgency.Compare(b.Urgency), slices.Compare(a.ImageUpdates, b.ImageUpdates))
+}
+
+// Title returns a text such as "nginx 1.27.1 → 1.27.5" or "chart store 1.0.0".
+func (r *UpdateRow) Title() string {
+	name := path.Base(r.Image)
+	if r.Chart != "" {
+		name = "chart " + r.Chart
+	}
+	title := name + " " + shortenDigest(r.CurrentVersion)
+	if r.Version != "" {
+		title += " → " + shortenDigest(r.Version)
+	}
+	return title
+}
+
+func shortenDigest(version string) string {
+	if tag, hash, hasDigest := strings.Cut(version, "sha256:"); hasDigest {
+		return fmt.Sprintf("%ssha256:%.12s", tag, hash)
+	}
+	return version
+}
+
+// DescribeRemoved returns a text such as "2 critical, 3 high", or an empty string if there is no proposal.
+func (r *UpdateRow) DescribeRemoved() string {
+	if r.Removed == nil {
+		return ""
+	}
+	return findings.Brief(&candorv1alpha1.Evidence{BySeverity: r.Removed.BySeverity})
+}
+
+// CountExploitsLeft returns the number of exploited vulnerabilities that the proposal does not remove.
+func (r *UpdateRow) CountExploitsLeft() int32 {
+	if r.Remaining == nil {
+		return 0
+	}
+	return r.Remaining.Exploited
+}
+
+// ReplacesRebuild reports whether the way to a fix is a new image, chart or operator, so that upgrades of single packages are no use.
+func (r *UpdateRow) ReplacesRebuild() bool {
+	switch {
+	case r.State == UpdateDeclined:
+		return false
+	case r.Version != "" || r.PullRequest != "":
+		return true
+	case r.Advice == nil || r.State != UpdateNeedsPerson:
+		return false
+	default:
+		return r.Advice.Action != candorv1alpha1.AdviceRebuild && r.Advice.Action != candorv1alpha1.AdviceAwaitFix
+	}
+}

@@ -1,0 +1,113 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"sigs.k8s.io/yaml"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// newUpdate returns the ImageUpdate of an image whose Finding has the same name. status holds fields in YAML's flow style.
+func newUpdate(t *testing.T, namespace, name, status string) candorv1alpha1.ImageUpdate {
+	var u candorv1alpha1.ImageUpdate
+	u.Namespace, u.Name, u.Spec.Image = namespace, name, candorv1alpha1.Artifact{Repository: name, Tag: "v1"}
+	u.Spec.Containers = []candorv1alpha1.AffectedContainer{{Finding: name}}
+	NewWithT(t).Expect(yaml.UnmarshalStrict([]byte("{"+status+"}"), &u.Status)).To(Succeed())
+	return u
+}
+
+func TestEachUpdateHasOneNextStep(t *testing.T) {
+	const (
+		proposal = "proposal: {tag: v2}, "
+		open     = "pullRequest: {state: Open, url: URL, tag: v2}, "
+		atNoon   = "'2026-12-01T12:00:00Z'"
+		olm      = "advice: {action: ApproveInstallPlan, message: Approve.}, "
+	)
+	git := func(reason string) string {
+		return "conditions: [{type: PullRequest, status: 'False', message: Remedy., reason: " + reason + "}]"
+	}
+	search := func(reason string) string {
+		return "conditions: [{type: Ready, message: Remedy., reason: " + reason + "}]"
+	}
+	for _, test := range []struct {
+		status  string
+		state   UpdateState
+		message string
+		hasTime bool
+	}{
+		{proposal + open, UpdateReady, "", false},
+		{open, UpdateWaiting, "has changed", false},
+		{"proposal: {tag: v3}, " + open, UpdateWaiting, "has changed", false},
+		{proposal + open + git("GitUnauthorized"), UpdateBlocked, "Remedy.", false},
+		{"pullRequest: {state: Open, url: URL, caveat: Rejected}, " + git("PullRequestLeftAlone"), UpdateNeedsPerson, "Remedy.", false},
+		{proposal + "pullRequest: {wait: {reason: Budget, resetTime: " + atNoon + "}}", UpdateWaiting, "", true},
+		{proposal + "pullRequest: {wait: {reason: OpenLimit}, nextCheckTime: " + atNoon + "}", UpdateWaiting, "", false},
+		{proposal + "pullRequest: {nextCheckTime: " + atNoon + "}, " + git("GitRateLimited"), UpdateWaiting, "Remedy.", true},
+		{proposal + git("PullRequestMerged"), UpdateWaiting, "not deployed", false},
+		{proposal + git("NoProposal"), UpdateWaiting, "Git", false},
+		{proposal + git("PullRequestDeclined"), UpdateDeclined, "Remedy.", false},
+		{proposal + git("AuditOnly"), UpdateNeedsPerson, "Remedy.", false},
+		{proposal + git("GitHostNotAllowed"), UpdateBlocked, "Remedy.", false},
+		{proposal + git("ReasonOfALaterVersion"), UpdateBlocked, "Remedy.", false},
+		{proposal + olm + git("OriginNotSupported"), UpdateNeedsPerson, "Approve.", false},
+		{proposal, UpdateNeedsPerson, "fixes.mode", false},
+		{"", UpdateWaiting, "not checked", false},
+		{search("Scanning"), UpdateWaiting, "Remedy.", false},
+		{"registryCheck: {nextTime: " + atNoon + "}, " + search("RegistryRateLimited"), UpdateWaiting, "Remedy.", true},
+		{search("ScanForbidden"), UpdateBlocked, "Remedy.", false},
+		{search("NoCandidates"), UpdateNeedsPerson, "Remedy.", false},
+		{olm + search("RegistryUnauthorized"), UpdateNeedsPerson, "Approve.", false},
+		{search("ImageIgnored"), UpdateDeclined, "Remedy.", false},
+	} {
+		g, step := NewWithT(t), findNextStep(new(newUpdate(t, "shop", "web", test.status)))
+		g.Expect(step).To(And(HaveField("State", test.state), HaveField("Message", ContainSubstring(test.message))), test.status)
+		g.Expect(step.WaitUntil.Equal(noon)).To(Equal(test.hasTime), test.status)
+	}
+}
+
+func TestEachImageOrChartHasOneRowForAnyOrder(t *testing.T) {
+	const (
+		high      = "proposal: {tag: v2, urgency: {count: 9, severity: HIGH}}, "
+		exploited = "proposal: {tag: v2, urgency: {count: 1, severity: HIGH, exploited: true}}, "
+		chart     = "proposal: {chart: {name: store, release: r, currentVersion: v4, version: v5}, urgency: {count: 1, severity: CRITICAL}}, "
+	)
+	updates := []candorv1alpha1.ImageUpdate{
+		newUpdate(t, "a", "web", high),
+		newUpdate(t, "b", "web", high),
+		newUpdate(t, "c", "web", high+"pullRequest: {state: Open, url: URL}"),
+		newUpdate(t, "a", "api", chart+"pullRequest: {url: URL}, conditions: [{type: PullRequest, reason: PullRequestOpen}]"),
+		newUpdate(t, "a", "worker", chart+"pullRequest: {state: Open, url: URL, caveat: Conflicting}"),
+		newUpdate(t, "a", "search", exploited),
+		newUpdate(t, "a", "closed", exploited+"conditions: [{type: PullRequest, reason: PullRequestDeclined}]"),
+		newUpdate(t, "a", "unfixed", ""),
+		newUpdate(t, "a", "gone", "state: Obsolete"),
+	}
+	var selected []*candorv1alpha1.Finding
+	for _, u := range updates {
+		selected = append(selected, new(newFinding(u.Name, "CRITICAL", func(f *candorv1alpha1.Finding) { f.Namespace = u.Namespace })))
+	}
+	updates = append(updates, newUpdate(t, "unselected", "web", high))
+	random := rand.New(rand.NewPCG(1, 1))
+	for range 20 {
+		random.Shuffle(len(updates), func(i, j int) { updates[i], updates[j] = updates[j], updates[i] })
+		var rows []string
+		for _, r := range ListUpdates(updates, selected, noon) {
+			rows = append(rows, fmt.Sprintf("%s %s %s %s", r.Severity, r.Title(), r.State, r.ImageUpdates))
+		}
+		NewWithT(t).Expect(rows).To(HaveExactElements(
+			"HIGH search v1 → v2 NeedsPerson [a/search]",
+			"CRITICAL chart store v4 → v5 NeedsPerson [a/api a/worker]",
+			"HIGH web v1 → v2 NeedsPerson [a/web b/web]",
+			"HIGH web v1 → v2 ReadyToMerge [c/web]",
+			"CRITICAL unfixed v1 Waiting [a/unfixed]",
+			"HIGH closed v1 → v2 Declined [a/closed]",
+		))
+	}
+}

@@ -1,0 +1,101 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package ui
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/yaml"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/load"
+)
+
+const (
+	proposal    = "proposal: {tag: v2, removed: {total: 1, top: [{id: CVE-stdlib, severity: CRITICAL}]}, remaining: {total: 1}}, "
+	pullRequest = proposal + "pullRequest: {state: Open, url: 'https://git.test/pull/7'}"
+)
+
+// backlog is a cluster in which each namespace runs an image of the same name.
+type backlog struct {
+	load.Snapshot
+	t *testing.T
+}
+
+// add adds an image whose packages each have a HIGH vulnerability. If status is set, the image has an ImageUpdate with those fields.
+func (b *backlog) add(name, installed, status string, packages ...string) *candorv1alpha1.Evidence {
+	f := newRecordedFinding(name, "trivy")
+	f.Spec.Evidence.Artifact = candorv1alpha1.Artifact{Repository: name, Tag: "v1"}
+	f.Spec.UpgradePlan = &candorv1alpha1.UpgradePlan{Steps: []candorv1alpha1.UpgradeStep{{Packages: packages, Ecosystem: "golang"}}}
+	for _, p := range packages {
+		f.Spec.History.Open = append(f.Spec.History.Open, group("CVE-"+p, 8, nil))
+		f.Spec.Evidence.Top = append(f.Spec.Evidence.Top,
+			candorv1alpha1.Entry{ID: "CVE-" + p, Severity: "HIGH", Package: p, InstalledVersion: installed, FixedVersion: "1.0.9"})
+	}
+	b.Findings = append(b.Findings, f)
+	if status != "" {
+		u := candorv1alpha1.ImageUpdate{ObjectMeta: f.ObjectMeta}
+		u.Spec.Image, u.Spec.Containers = f.Spec.Evidence.Artifact, []candorv1alpha1.AffectedContainer{{Finding: f.Name}}
+		NewWithT(b.t).Expect(yaml.UnmarshalStrict([]byte("{"+status+"}"), &u.Status)).To(Succeed())
+		b.Updates = append(b.Updates, u)
+	}
+	return f.Spec.Evidence
+}
+
+func (b *backlog) render(address string) string {
+	b.Time = march(9).Time
+	pages, err := ReadPages(b.t.Context(), &storedSource{snapshot: b.Snapshot})
+	NewWithT(b.t).Expect(err).NotTo(HaveOccurred())
+	return serve(pages, address, b.Time)
+}
+
+func (b *backlog) listTasks() (tasks []string) {
+	for _, match := range regexp.MustCompile(`>((Merge|Update|Rebuild|Mitigate) [^<]+)</b>`).FindAllStringSubmatch(b.render(""), -1) {
+		tasks = append(tasks, match[1])
+	}
+	return tasks
+}
+
+func TestFixFirstListsWhatTheReaderCanDoOnce(t *testing.T) {
+	g, b := NewWithT(t), &backlog{t: t}
+	b.add("queued", "1.0.0", proposal+"pullRequest: {wait: {reason: Budget}}", "stdlib")
+	b.add("proxy", "1.0.0", pullRequest, "stdlib", "grpc")
+	b.add("blog", "1.0.1", "", "yaml", "zip")
+	b.add("shop", "1.0.2", proposal+"conditions: [{type: PullRequest, reason: PullRequestDeclined}]", "yaml")
+	b.add("operator", "1.0.0", "advice: {action: UpdateOperator}, conditions: [{type: Ready, reason: TagNotVersioned}]", "stdlib")
+	g.Expect(b.listTasks()).To(HaveExactElements("Merge proxy v1 → v2", "Rebuild blog:v1, shop:v1", "Update operator v1", "Update queued v1 → v2"))
+	overview := b.render("")
+	g.Expect(overview).To(And(ContainSubstring(`href="https://git.test/pull/7"`), ContainSubstring("Upgrade yaml to 1.0.9")))
+	g.Expect(strings.Count(overview, "Upgrade ")).To(Equal(1))
+}
+
+func TestAnUpdateHidesNoExploitThatItLeaves(t *testing.T) {
+	g, b := NewWithT(t), &backlog{t: t}
+	b.add("blog", "1.0.0", pullRequest, "stdlib")
+	evidence := b.add("proxy", "1.0.0", pullRequest, "grpc", "stdlib")
+	evidence.Exploited, b.Updates[1].Status.Proposal.Remaining.Exploited = []candorv1alpha1.ExploitedVulnerability{{ID: "CVE-grpc"}}, 1
+	g.Expect(b.listTasks()).To(HaveExactElements("Merge proxy v1 → v2", "Merge blog v1 → v2"))
+	g.Expect(b.render("")).To(MatchRegexp(`(?s)Leaves 1, <b class="bad">1 exploited.*CVE-grpc`))
+
+	evidence.Top[0].FixedVersion, b.Findings[1].Spec.History.Open[0].NoFix = "", true
+	g.Expect(b.listTasks()[0]).To(HavePrefix("Mitigate grpc"))
+}
+
+func TestEveryPageOfAnUpdateShowsWhyItIsBlocked(t *testing.T) {
+	g, b := NewWithT(t), &backlog{t: t}
+	b.add("blog", "1.0.0", pullRequest, "zip")
+	b.add("shop", "1.0.0", proposal+"conditions: [{type: PullRequest, reason: GitHostNotAllowed, message: Allow <git>.}]", "stdlib")
+	for _, address := range []string{"", "updates", "updates?state=Blocked", "updates?q=stdlib", "images", "finding?name=shop/web", "report.html"} {
+		g.Expect(b.render(address)).To(ContainSubstring("Allow &lt;git&gt;."), address)
+	}
+	for _, address := range []string{"updates?state=ReadyToMerge", "updates?q=zip", "updates?namespace=blog"} {
+		g.Expect(b.render(address)).To(And(ContainSubstring("Pull request #7"), Not(ContainSubstring("Allow"))), address)
+	}
+	b.Updates, b.Lacks = nil, sets.New(load.Updates)
+	g.Expect(b.render("updates")).To(And(ContainSubstring("could be read"), Not(ContainSubstring("No updates"))))
+}

@@ -1,0 +1,125 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package ui
+
+import (
+	"context"
+	"path"
+	"slices"
+	"strings"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/load"
+	"github.com/candor-dev/candor/internal/triage"
+)
+
+// maxUpdateFindings is the number of Findings that an update links to.
+const maxUpdateFindings = 2
+
+var updateStates = []option{
+	{"all", "All"},
+	{string(triage.UpdateReady), "Ready to merge"},
+	{string(triage.UpdateWaiting), "Waiting"},
+	{string(triage.UpdateBlocked), "Blocked"},
+	{string(triage.UpdateNeedsPerson), "Needs a person"},
+	{string(triage.UpdateDeclined), "Declined"},
+}
+
+type updatesPage struct {
+	paged[*update]
+	// Tiles counts the rows of each state, regardless of the state filter.
+	Tiles []stateTile
+	// IsIncomplete is true if the user cannot list all ImageUpdates.
+	IsIncomplete bool
+}
+
+type stateTile struct {
+	option
+	Count int
+}
+
+// update is an UpdateRow with its links.
+type update struct {
+	*triage.UpdateRow
+	Label string
+	// Link leads to the pull request. It has a URL only if the address is that of a web page.
+	Link link
+	// HasWaitTime is true if WaitUntil is in the future.
+	HasWaitTime bool
+	Locations   []location
+	// Others is the number of Findings that Locations omits.
+	Others int
+}
+
+// IsReady reports whether the pull request can be merged.
+func (u *update) IsReady() bool { return u.State == triage.UpdateReady }
+
+// Class returns the style of the state.
+func (u *update) Class() string {
+	return map[triage.UpdateState]string{triage.UpdateReady: "good", triage.UpdateBlocked: "bad", triage.UpdateNeedsPerson: "warning"}[u.State]
+}
+
+func buildUpdates(_ context.Context, v *view) (any, error) {
+	rows := v.listUpdates()
+	if v.Search != "" {
+		matching := v.findMatchingFindings(func(d *triage.Detail) bool { return d.IsOpenVulnerability() })
+		rows = slices.DeleteFunc(rows, func(r inCluster[*triage.UpdateRow]) bool {
+			return !v.matches(r.item.Title()) && !slices.ContainsFunc(r.item.Findings, func(f *candorv1alpha1.Finding) bool { return matching[f] })
+		})
+	}
+	byState := map[string][]inCluster[*triage.UpdateRow]{"all": rows}
+	for _, r := range rows {
+		byState[string(r.item.State)] = append(byState[string(r.item.State)], r)
+	}
+	p := updatesPage{
+		paged:        paginate(v, byState[v.State], pageSize, v.newUpdate),
+		IsIncomplete: slices.ContainsFunc(v.indexes, func(x *index) bool { return x.Lacks.Has(load.Updates) }),
+	}
+	for _, state := range updateStates[1:] {
+		if n := len(byState[state.Value]); n > 0 {
+			p.Tiles = append(p.Tiles, stateTile{state, n})
+		}
+	}
+	return p, nil
+}
+
+// listUpdates returns the updates of the selected clusters, namespace and owner, most urgent first.
+func (v *view) listUpdates() []inCluster[*triage.UpdateRow] {
+	var rows []inCluster[*triage.UpdateRow]
+	for _, x := range v.indexes {
+		var selected []*candorv1alpha1.Finding
+		for i := range x.Findings {
+			if f := &x.Findings[i]; v.includes(f) {
+				selected = append(selected, f)
+			}
+		}
+		for _, row := range triage.ListUpdates(x.Updates, selected, v.Now) {
+			rows = append(rows, inCluster[*triage.UpdateRow]{x, row})
+		}
+	}
+	slices.SortStableFunc(rows, func(a, b inCluster[*triage.UpdateRow]) int { return triage.CompareUpdates(a.item, b.item) })
+	return rows
+}
+
+func (v *view) newUpdate(r inCluster[*triage.UpdateRow]) *update {
+	u := &update{UpdateRow: r.item, Link: link{Text: r.item.PullRequest}, HasWaitTime: r.item.WaitUntil.After(v.Now)}
+	u.Label = updateStates[slices.IndexFunc(updateStates, func(o option) bool { return o.Value == string(u.State) })].Label
+	if strings.HasPrefix(u.PullRequest, "https://") || strings.HasPrefix(u.PullRequest, "http://") {
+		u.Link = link{"Pull request #" + path.Base(u.PullRequest), u.PullRequest}
+	}
+	for _, f := range u.Findings[:min(len(u.Findings), maxUpdateFindings)] {
+		u.Locations = append(u.Locations, v.locate(r.index, f))
+	}
+	u.Others = len(u.Findings) - len(u.Locations)
+	return u
+}
+
+// findUpdate returns the update of a Finding's image, or nil.
+func (v *view) findUpdate(x *index, f *candorv1alpha1.Finding) *update {
+	u := x.updates[keyOf(f)]
+	if u == nil || u.Status.State == candorv1alpha1.UpdateObsolete {
+		return nil
+	}
+	return v.newUpdate(inCluster[*triage.UpdateRow]{x, triage.NewUpdateRow(u)})
+}
