@@ -5,6 +5,7 @@
 package pullrequest
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -41,8 +42,12 @@ import (
 // +kubebuilder:rbac:groups=candor.dev,resources=imageupdates,verbs=get;list;watch
 // +kubebuilder:rbac:groups=candor.dev,resources=imageupdates/status;operatingpolicies/status,verbs=update
 
-// checkTimeout is the maximum duration of all requests to a Git server in one reconciliation.
-const checkTimeout = 5 * time.Minute
+const (
+	// defaultCheckTimeout is the maximum duration of all requests and renderings in one check.
+	defaultCheckTimeout = 5 * time.Minute
+	// storeTimeout is the time that remains for storing the result of a check that has timed out.
+	storeTimeout = time.Minute
+)
 
 // Reconciler manages status.pullRequest and the PullRequest condition of ImageUpdates, and the OperatingPolicy's
 // status.pullRequestAttempts.
@@ -65,11 +70,15 @@ type Reconciler struct {
 	// Page is the address of the shared page that pull requests link to. It can be empty.
 	Page pageurl.Base
 
+	// checkTimeout defaults to defaultCheckTimeout.
+	checkTimeout time.Duration
 	// reserving ensures that only one reconciliation at a time checks the limits and reserves a place in Git.
 	reserving sync.Mutex
 	editsOnce sync.Once
 	edits     *sizedcache.Cache[string, edit]
 }
+
+func (r *Reconciler) timeout() time.Duration { return cmp.Or(r.checkTimeout, defaultCheckTimeout) }
 
 // inputs holds the resources that determine a pull request.
 type inputs struct {
@@ -146,7 +155,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	c.isPeriodic = c.record.InputsHash == in.hash()
 	c.record.InputsHash = "" // until the result is stored
 
-	checkCtx, cancel := context.WithTimeout(ctx, checkTimeout)
+	checkCtx, cancel := context.WithTimeout(ctx, r.timeout())
 	defer cancel()
 	result, err := c.run(checkCtx)
 	if err == nil {
@@ -249,6 +258,7 @@ func (c *check) updateAttempts(ctx context.Context, change func(*candorv1alpha1.
 
 // SetupWithManager registers the pull request controller.
 func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
+	options.ReconciliationTimeout = r.timeout() + storeTimeout // the manager's default is shorter than a check
 	// A policy that has no namespace selects all ImageUpdates.
 	enqueueUpdates := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, policy client.Object) []reconcile.Request {
 		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, client.InNamespace(policy.GetNamespace()))

@@ -189,6 +189,9 @@ func (f *fixture) reconcile(u *candorv1alpha1.ImageUpdate, after time.Duration) 
 func (f *fixture) newReconciler() *Reconciler {
 	c := interceptor.NewClient(f.Client.(client.WithWatch), interceptor.Funcs{
 		SubResourceUpdate: func(ctx context.Context, c client.Client, _ string, o client.Object, _ ...client.SubResourceUpdateOption) error {
+			if err := ctx.Err(); err != nil { // the fake client ignores the context
+				return err
+			}
 			return f.step(func() error { return c.Status().Update(ctx, o) })
 		},
 	})
