@@ -27,64 +27,57 @@ import (
 // minRetryDelay is the delay after the first failed request.
 const minRetryDelay = time.Minute
 
-// Problem is a failure that the PullRequest condition can report.
-type Problem struct {
-	Reason, Message string
-	// Recheck is the time until the next attempt. If it is zero, only a change to the policies can help.
-	Recheck time.Duration
+func misconfigured(recheck time.Duration, format string, values ...any) *fault.Fault {
+	return fault.Waitf(candorv1alpha1.ReasonGitMisconfigured, recheck, format, values...)
 }
 
-// Error implements error.
-func (p *Problem) Error() string { return p.Message }
-
-func misconfigured(recheck time.Duration, format string, values ...any) *Problem {
-	return &Problem{candorv1alpha1.ReasonGitMisconfigured, fmt.Sprintf(format, values...), recheck}
+// terminal returns a fault that only a change to the policies can end.
+func terminal(reason, format string, values ...any) *fault.Fault {
+	return &fault.Fault{Kind: fault.Terminal, Reason: reason, Err: fmt.Errorf(format, values...)}
 }
 
-// Explain converts the error of a request to a Problem. The delay grows with the time for which the PullRequest condition has been False.
-func (s *Session) Explain(action string, err error) *Problem {
-	o, remedy := &Problem{Reason: candorv1alpha1.ReasonGitUnavailable, Recheck: minRetryDelay}, "Candor will retry."
+// Explain converts the error of a request to a fault. The delay grows with the time for which the PullRequest condition has been False.
+func (s *Session) Explain(action string, err error) *fault.Fault {
+	reason, after, remedy := candorv1alpha1.ReasonGitUnavailable, minRetryDelay, "Candor will retry."
 	last := meta.FindStatusCondition(s.Update.Status.Conditions, candorv1alpha1.ConditionPullRequest)
 	if last != nil && strings.HasPrefix(last.Reason, "Git") {
-		o.Recheck = max(min(s.Clock.Since(last.LastTransitionTime.Time), s.PollInterval), minRetryDelay)
+		after = max(min(s.Clock.Since(last.LastTransitionTime.Time), s.PollInterval), minRetryDelay)
 	}
 	if wrapped := (*url.Error)(nil); errors.As(err, &wrapped) {
 		err = wrapped.Err
 	}
 	response, certificate := &forge.Error{}, (*tls.CertificateVerificationError)(nil)
 	errors.As(err, &response)
-	o.Recheck = max(o.Recheck, response.RetryAfter)
+	after = max(after, response.RetryAfter)
 	switch {
 	case response.IsRateLimit:
-		o.Reason = candorv1alpha1.ReasonGitRateLimited
-		o.Message = fmt.Sprintf("Candor could not %s: %v. Candor sends no request with these credentials until the limit resets.", action, response)
-		return o
+		return fault.Waitf(candorv1alpha1.ReasonGitRateLimited, after,
+			"Candor could not %s: %v. Candor sends no request with these credentials until the limit resets.", action, response)
 	case response.Status == http.StatusUnauthorized:
-		o.Reason, remedy = candorv1alpha1.ReasonGitUnauthorized, "Store valid credentials in Secret "+s.Target.Repo.SecretRef.Name+"."
+		reason, remedy = candorv1alpha1.ReasonGitUnauthorized, "Store valid credentials in Secret "+s.Target.Repo.SecretRef.Name+"."
 	case response.Status == http.StatusNotFound:
-		o.Reason = candorv1alpha1.ReasonGitNotFound
+		reason = candorv1alpha1.ReasonGitNotFound
 		remedy = fmt.Sprintf("Check %s, that the branch exists, and that the credentials give access to the repository.", s.repositoryFields())
 	case response.Status == http.StatusBadRequest && strings.HasPrefix(s.Target.Repo.Host, "http://"):
-		o.Reason, remedy = candorv1alpha1.ReasonGitRefused, "If the server requires HTTPS, use https:// in "+s.Settings.Describe()+"."
+		reason, remedy = candorv1alpha1.ReasonGitRefused, "If the server requires HTTPS, use https:// in "+s.Settings.Describe()+"."
 	case forge.IsRefusal(err):
-		o.Reason = candorv1alpha1.ReasonGitRefused
+		reason = candorv1alpha1.ReasonGitRefused
 		remedy = "Check that the credentials can write contents and pull requests, and that no rule protects branches named candor/*."
 	case errors.Is(err, http.ErrSchemeMismatch):
-		o.Reason = candorv1alpha1.ReasonGitMisconfigured
+		reason = candorv1alpha1.ReasonGitMisconfigured
 		remedy = fmt.Sprintf("If the server has no TLS, start its address with http:// in %s.", s.Settings.Describe())
 	case errors.As(err, &certificate):
 		remedy = "An administrator can add the issuing CA to the file that --ca-bundle refers to."
 	case errors.Is(err, egress.ErrBodyTooLarge), errors.Is(err, forge.ErrTooManyFiles):
-		o.Reason, o.Recheck = candorv1alpha1.ReasonGitMisconfigured, s.PollInterval
+		reason, after = candorv1alpha1.ReasonGitMisconfigured, s.PollInterval
 		remedy = "Deploy the workload from a smaller directory, or set gitOpsRepo.paths in a SignalPolicy so that fewer files are searched."
 	case errors.Is(err, egress.ErrRedirect):
-		o.Reason, remedy = candorv1alpha1.ReasonGitMisconfigured, "If the repository was renamed or moved, update its URL in Flux or Argo CD, and "+s.repositoryFields()+"."
+		reason, remedy = candorv1alpha1.ReasonGitMisconfigured, "If the repository was renamed or moved, update its URL in Flux or Argo CD, and "+s.repositoryFields()+"."
 	case errors.Is(err, netguard.ErrDisallowed), errors.Is(err, forge.ErrUnexpectedResponse):
-		o.Reason, remedy = candorv1alpha1.ReasonGitMisconfigured, "Check "+s.repositoryFields()+"."
+		reason, remedy = candorv1alpha1.ReasonGitMisconfigured, "Check "+s.repositoryFields()+"."
 	}
-	o.Message = fmt.Sprintf("Candor could not %s: %s. %s To check again now, set the %s annotation to a new value.",
+	return fault.Waitf(reason, after, "Candor could not %s: %s. %s To check again now, set the %s annotation to a new value.",
 		action, fault.OneLine(err.Error(), 400), remedy, candorv1alpha1.AnnotationRetry)
-	return o
 }
 
 // repositoryFields names the settings that select the repository.
@@ -95,22 +88,22 @@ func (s *Session) repositoryFields() string {
 	return "provider, host, owner and repo in gitOpsRepo"
 }
 
-// ExplainRendering returns a Problem if an experiment failed for a cause outside the repository, so that the next check repeats it.
+// ExplainRendering returns a fault if an experiment failed for a cause outside the repository, so that the next check repeats it.
 func (s *Session) ExplainRendering(result manifest.Result, err error) error {
 	if unread, isUnread := errors.AsType[*forge.ReadError](err); isUnread {
 		return s.Explain("read /"+fault.OneLine(unread.Path, 200), unread.Err)
 	}
 	if errors.Is(err, context.DeadlineExceeded) {
-		return &Problem{candorv1alpha1.ReasonRenderFailed, "The renderings did not finish in time. Candor will retry. " +
-			"If this recurs, give the manager more CPU, or deploy the workload from a smaller directory.", max(s.PollInterval, time.Hour)}
+		return fault.Waitf(candorv1alpha1.ReasonRenderFailed, max(s.PollInterval, time.Hour), "The renderings did not finish in time. Candor will retry. "+
+			"If this recurs, give the manager more CPU, or deploy the workload from a smaller directory.")
 	}
 	if err != nil {
-		return &Problem{candorv1alpha1.ReasonRenderFailed, fmt.Sprintf("Candor could not run the renderer: %s. "+
-			"Check that the manager runs from Candor's image. Candor will retry.", fault.OneLine(err.Error(), 400)), s.PollInterval}
+		return fault.Waitf(candorv1alpha1.ReasonRenderFailed, s.PollInterval, "Candor could not run the renderer: %s. "+
+			"Check that the manager runs from Candor's image. Candor will retry.", fault.OneLine(err.Error(), 400))
 	}
 	if result.Err != nil && result.Err.Err != nil { // a chart could not be downloaded
 		cause := fault.Of(result.Err.Err, candorv1alpha1.ReasonRenderFailed)
-		return &Problem{cause.Reason, result.Message, cmp.Or(cause.After, s.PollInterval)}
+		return fault.Waitf(cause.Reason, cmp.Or(cause.After, s.PollInterval), "%s", result.Message)
 	}
 	return nil
 }

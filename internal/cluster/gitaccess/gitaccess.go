@@ -100,7 +100,7 @@ type Session struct {
 	isHeadShared bool
 }
 
-// Open finds the repository, connects to it, and reads the head of the base branch. An error is either a *Problem or a failure of the
+// Open finds the repository, connects to it, and reads the head of the base branch. An error is either a *fault.Fault or a failure of the
 // Kubernetes API. Even then, the Session has the Target if it is known.
 func (c *Client) Open(ctx context.Context, request Request) (*Session, error) {
 	s := &Session{Client: c, Request: request}

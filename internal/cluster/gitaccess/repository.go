@@ -12,6 +12,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
@@ -31,7 +32,7 @@ func (s *Session) connect(ctx context.Context) error {
 		return problem
 	}
 	if s.Settings.Namespace == "" {
-		return misconfigured(0, "The manager has no namespace for the Secret of %s. Set --cluster-resource-namespace.", place)
+		return terminal(candorv1alpha1.ReasonGitMisconfigured, "The manager has no namespace for the Secret of %s. Set --cluster-resource-namespace.", place)
 	}
 	err := readCredentials(ctx, s.Secrets, client.ObjectKey{Namespace: s.Settings.Namespace, Name: repo.SecretRef.Name}, &options)
 	if err != nil {

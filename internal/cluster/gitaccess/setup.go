@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"net/url"
 	"strings"
 
@@ -15,6 +14,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/secrets"
+	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
@@ -31,11 +31,11 @@ func ListMissing(ctx context.Context, store *secrets.Secrets, settings *imageupd
 	}
 	var missing []string
 	if _, problem := checkHost(server, describePlace(settings), allowedHosts); problem != nil {
-		missing = append(missing, problem.Message)
+		missing = append(missing, problem.Error())
 	}
 	err := readCredentials(ctx, store, client.ObjectKey{Namespace: settings.Namespace, Name: server.SecretRef.Name}, &forge.Options{})
-	if problem, isProblem := errors.AsType[*Problem](err); isProblem {
-		return append(missing, problem.Message), nil
+	if problem, isProblem := errors.AsType[*fault.Fault](err); isProblem {
+		return append(missing, problem.Error()), nil
 	}
 	return missing, err
 }
@@ -49,20 +49,20 @@ func describePlace(settings *imageupdate.Settings) string {
 }
 
 // checkHost returns the URL of the server's API if the server is allowed.
-func checkHost(repo *candorv1alpha1.GitOpsRepo, place string, allowedHosts []string) (*url.URL, *Problem) {
+func checkHost(repo *candorv1alpha1.GitOpsRepo, place string, allowedHosts []string) (*url.URL, *fault.Fault) {
 	api, err := forge.APIURL(cmp.Or(forge.Provider(repo.Provider), forge.GitHub), repo.Host)
 	if err != nil {
-		return nil, misconfigured(0, "In %s, %v.", place, err)
+		return nil, terminal(candorv1alpha1.ReasonGitMisconfigured, "In %s, %v.", place, err)
 	}
 	if !gitops.IsAllowed(api, allowedHosts) {
 		host := strings.TrimPrefix(api.Scheme+"://"+strings.Replace(api.Host, "api.github.com", "github.com", 1), "https://")
-		return nil, &Problem{Reason: candorv1alpha1.ReasonGitHostNotAllowed, Message: fmt.Sprintf(
-			"The Git server is not allowed. An administrator can add %q to spec.allowedGitHosts in the OperatingPolicy.", host)}
+		return nil, terminal(candorv1alpha1.ReasonGitHostNotAllowed,
+			"The Git server is not allowed. An administrator can add %q to spec.allowedGitHosts in the OperatingPolicy.", host)
 	}
 	return api, nil
 }
 
-// readCredentials sets the token or the App in options. An error is a *Problem or a failure of the Kubernetes API.
+// readCredentials sets the token or the App in options. An error is a *fault.Fault or a failure of the Kubernetes API.
 func readCredentials(ctx context.Context, store *secrets.Secrets, name client.ObjectKey, options *forge.Options) error {
 	secret, err := store.Read(ctx, name, keyToken, keyAppID, keyAppKey)
 	if unusable, isUnusable := errors.AsType[*secrets.SecretError](err); isUnusable {

@@ -6,8 +6,6 @@ package gitaccess
 import (
 	"cmp"
 	"context"
-	"errors"
-	"fmt"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/deployers"
@@ -29,25 +27,22 @@ type Target struct {
 	// URL is set if the branch comes from an origin. It is the origin's repository.
 	URL string
 	// Refusal, if set, forbids a new pull request. The other fields then only serve the pull request that is open.
-	Refusal *Problem
+	Refusal *fault.Fault
 }
 
 // Hash changes whenever the same commit can have another rendering.
 func (t Target) Hash() string { return gitops.Hash(t.Deployment) }
 
-func (s *Session) refuse(problem *origin.Problem) *Problem {
-	return &Problem{problem.Reason, problem.Message, s.PollInterval}
+func (s *Session) refuse(problem *origin.Problem) *fault.Fault {
+	return fault.Waitf(problem.Reason, s.PollInterval, "%s", problem.Message)
 }
 
 // locate sets the target from the policy and the workloads' origin. It does not contact the Git server.
 func (s *Session) locate(ctx context.Context) error {
 	if !s.Settings.IsCluster() && s.Settings.GitOpsRepo == nil {
-		return misconfigured(0, "%s has no gitOpsRepo. Add it, or set fixes.mode to Suggest.", s.Settings.Describe())
+		return terminal(candorv1alpha1.ReasonGitMisconfigured, "%s has no gitOpsRepo. Add it, or set fixes.mode to Suggest.", s.Settings.Describe())
 	}
 	deployment, err := s.Origins.Find(ctx, s.Update)
-	if f, isFault := errors.AsType[*fault.Fault](err); isFault {
-		return &Problem{f.Reason, f.Error(), f.After}
-	}
 	if err != nil {
 		return err
 	}
@@ -72,11 +67,9 @@ func (s *Session) IsRefused() bool {
 func (s *Session) listedTarget(d deployers.Deployment) Target {
 	recorded := Target{Repo: s.Settings.ListedRepository(s.Record.Repository), branch: s.Record.BaseBranch, URL: s.Record.Repository}
 	if d.Origin == nil {
-		recorded.Refusal = &Problem{
-			candorv1alpha1.ReasonOriginNotFound,
-			"No Flux or Argo CD resource in this cluster deploys the workload. If Argo CD does, set the manager's --argocd-namespaces or " +
-				"--argocd-hub-secret flag. " + origin.RemedyGitOpsRepo, s.PollInterval,
-		}
+		recorded.Refusal = fault.Waitf(candorv1alpha1.ReasonOriginNotFound, s.PollInterval,
+			"No Flux or Argo CD resource in this cluster deploys the workload. If Argo CD does, set the manager's --argocd-namespaces or "+
+				"--argocd-hub-secret flag. %s", origin.RemedyGitOpsRepo)
 		return recorded
 	}
 	if d.Origin.Problem != nil {
@@ -86,9 +79,9 @@ func (s *Session) listedTarget(d deployers.Deployment) Target {
 	git := d.Origin.Git
 	repo := s.Settings.ListedRepository(git.Repository.URL())
 	if repo == nil {
-		recorded.Refusal = &Problem{candorv1alpha1.ReasonRepositoryNotAllowed, fmt.Sprintf(
+		recorded.Refusal = fault.Waitf(candorv1alpha1.ReasonRepositoryNotAllowed, s.PollInterval,
 			"%s deploys from %.300s, which %s does not list. An administrator can add it to spec.fixes.repositories.",
-			d.Origin.Ref, git.Repository, s.Settings.Describe()), s.PollInterval}
+			d.Origin.Ref, git.Repository, s.Settings.Describe())
 		return recorded
 	}
 	return Target{Deployment: d, Repo: repo, branch: git.Branch, URL: repo.Host + "/" + git.Repository.Path}

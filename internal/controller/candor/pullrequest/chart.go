@@ -5,13 +5,12 @@ package pullrequest
 
 import (
 	"context"
-	"fmt"
 	"path"
 	"strings"
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/fixes/origin"
 	"github.com/candor-dev/candor/internal/fixes/render"
@@ -60,7 +59,7 @@ func (c *check) describeSharedVersion(ctx context.Context) (string, error) {
 	}
 	message, err := c.Git.Origins.DescribeSharedVersion(ctx, c.git.Target.Origin)
 	if problem := origin.AsProblem(err); problem != nil {
-		return "", &outcome{problem.Reason, problem.Message, c.Git.PollInterval}
+		return "", fault.Waitf(problem.Reason, c.Git.PollInterval, "%s", problem.Message)
 	}
 	return message, err
 }
@@ -74,24 +73,17 @@ func (c *check) resolveChart(ctx context.Context, chart render.Chart) (string, e
 	return version.Digest, err
 }
 
-// refusalReason returns the reason of the condition for an experiment that found no edit.
-func (c *check) refusalReason(found manifest.Result) string {
-	if c.update.Status.Proposal.Chart != nil && found.Outcome == manifest.NotEditable {
-		return candorv1alpha1.ReasonChartVersionNotEditable
-	}
-	return gitops.Reason(found.Outcome)
-}
-
-// share returns an outcome if the open pull request of another ImageUpdate updates the same release. Otherwise, it returns nil.
-func (c *check) share(other *candorv1alpha1.ImageUpdate) *outcome {
+// share returns a fault if the open pull request of another ImageUpdate updates the same release. Otherwise, it returns nil.
+func (c *check) share(other *candorv1alpha1.ImageUpdate) *fault.Fault {
 	pr := other.Status.PullRequest
 	switch {
 	case c.update.Status.Proposal.Chart == nil || other.Namespace != c.update.Namespace || pr.Branch != c.record.Branch:
 		return nil
 	case pr.URL == "":
-		return &outcome{candorv1alpha1.ReasonPullRequestOpen, fmt.Sprintf("ImageUpdate %s is opening the pull request for the release.", other.Name), reservedRecheck}
+		return fault.Waitf(candorv1alpha1.ReasonPullRequestOpen, reservedRecheck,
+			"ImageUpdate %s is opening the pull request for the release.", other.Name)
 	}
 	c.record.URL = pr.URL
-	return &outcome{candorv1alpha1.ReasonPullRequestOpen, fmt.Sprintf(
-		"Pull request %s is open. ImageUpdate %s manages it for the release.", pr.URL, other.Name), c.Git.PollInterval}
+	return fault.Waitf(candorv1alpha1.ReasonPullRequestOpen, c.Git.PollInterval,
+		"Pull request %s is open. ImageUpdate %s manages it for the release.", pr.URL, other.Name)
 }

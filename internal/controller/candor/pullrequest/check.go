@@ -5,94 +5,79 @@ package pullrequest
 
 import (
 	"context"
-	"fmt"
-	"slices"
 
-	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/gitaccess"
+	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
-	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
+
+// maxSteps ends a check on a server that accepts a write without carrying it out.
+const maxSteps = 12
 
 // check is one comparison of an ImageUpdate with the Git server.
 type check struct {
 	*Reconciler
 	inputs
-	// record is the ImageUpdate's status.pullRequest.
-	record candorv1alpha1.PullRequestStatus
-
+	record gitops.Record
 	// isPeriodic is true if only the time has made the check due.
 	isPeriodic bool
 
-	git *gitaccess.Session
-	// isUnchanged is true if the previous check had the same inputs, origin and commit.
-	isUnchanged bool
-	// pull is the recorded pull request, as the server last returned it.
-	pull *forge.PullRequest
+	// The actions set the remaining fields. See gitops.Facts.
+	git        *gitaccess.Session
+	base       *gitops.Base
+	pull       *forge.PullRequest
+	edit       *edit
+	isProposed bool
 }
 
-// run brings the pull request up to date. An error is an *outcome, a *gitaccess.Problem or a failure of the Kubernetes API.
-func (c *check) run(ctx context.Context) (*outcome, error) {
-	proposal := gitops.Proposal(c.update)
-	closingCause := "the image has no open Findings or a scan no longer supports the update"
-	if c.isIgnored() { // the imageupdate controller may not have withdrawn the proposal yet
-		proposal = nil
-		closingCause = "the policy's fixes.rules.ignore excludes the update"
-	}
-	if proposal == nil && !c.record.IsOpen() {
-		return c.describeRecord(), nil
-	}
-	if c.isOnlyFromOLM() && !c.record.IsOpen() {
-		return &outcome{
-			candorv1alpha1.ReasonOriginNotSupported, "OLM takes the image from a catalog instead of Git. Follow status.advice.", c.Git.PollInterval,
-		}, nil
-	}
-	if err := c.connect(ctx); err != nil {
-		return nil, err
-	}
-	if c.record.RepositoryHash != c.git.RepositoryHash {
-		c.forget()
-	}
-	c.isUnchanged = proposal != nil && c.record.BaseCommit == c.git.Head && c.record.OriginHash == c.git.Target.Hash()
-	if c.record.IsOpen() || c.isPaused() {
-		if err := c.refresh(ctx); err != nil {
+// run performs the steps that gitops.Next chooses. An error is a *fault.Fault, or a failure that the queue must retry.
+func (c *check) run(ctx context.Context) (*gitops.Result, error) {
+	ctx, cancel := context.WithTimeout(ctx, c.timeout())
+	defer cancel()
+	for range maxSteps {
+		step := gitops.Next(c.facts())
+		if err := c.perform(ctx, step); err != nil {
 			return nil, err
 		}
-		isLeftAlone := c.record.LeftAlone && c.record.IsOpen()
-		if isLeftAlone || c.record.State == candorv1alpha1.PullRequestMerged {
-			return c.describeRecord(), nil
+		if step.Result != nil {
+			return step.Result, c.addLabels(ctx, step.Result)
 		}
 	}
-	if proposal == nil {
-		return c.close(ctx, closingCause)
-	}
-	version := proposal.Version()
-	if c.record.IsOpen() && c.record.Tag != version {
-		if result, err := c.close(ctx, "a scan supports another image"); err != nil || c.record.IsOpen() {
-			return result, err
-		}
-	}
-	switch last := c.lastCondition(); {
-	case !c.record.IsOpen() && slices.Contains(c.record.DeclinedTags, version):
-		return &outcome{reason: candorv1alpha1.ReasonPullRequestDeclined, message: fmt.Sprintf(
-			"A user closed the pull request for %s. Candor does not propose this version again.", version)}, nil
-	case c.git.Target.Refusal != nil:
-		return nil, c.git.Target.Refusal
-	case !c.isUnchanged, c.record.BaseCommit == "": // a pull request that has just ended clears the commit
-		return c.propose(ctx)
-	case c.record.IsOpen():
-		return c.describeRecord(), nil
-	default:
-		return &outcome{last.Reason, last.Message, c.Git.PollInterval}, nil
-	}
+	return nil, c.git.Explain("change the pull request", forge.ErrUnexpectedResponse)
 }
 
-// isOnlyFromOLM also checks the origin, because the advice concerns only the first workload. Another one can get the same image from Git.
-func (c *check) isOnlyFromOLM() bool {
-	origin := c.update.Status.Origin
-	isConfirmed := origin != nil && origin.Kind != ""
-	return imageupdate.IsManagedByOLM(c.update) && !isConfirmed
+func (c *check) facts() gitops.Facts {
+	f := gitops.Facts{
+		Update: c.update, Settings: c.settings, Record: c.record, IsAudit: llmsettings.IsAuditMode(c.operating),
+		Now: c.Clock.Now(), PollInterval: c.Git.PollInterval, Base: c.base, Pull: c.pull, IsProposed: c.isProposed,
+	}
+	if c.edit != nil {
+		f.Edit = &c.edit.Result
+	}
+	return f
+}
+
+func (c *check) perform(ctx context.Context, step gitops.Step) error {
+	switch step.Action {
+	case gitops.Connect:
+		return c.connect(ctx)
+	case gitops.Refresh:
+		return c.refresh(ctx)
+	case gitops.FindEdit:
+		return c.search(ctx)
+	case gitops.Propose:
+		return c.propose(ctx)
+	case gitops.Revise:
+		return c.revise(ctx)
+	case gitops.Close:
+		return c.close(ctx, step.Cause)
+	case gitops.Preview:
+		c.recordEdit()
+	case gitops.Pause:
+		c.record = gitops.Paused(c.record)
+	}
+	return nil
 }
 
 // connect opens the session with the Git server. If the target forbids that, Candor stops checking the recorded pull request.
@@ -101,7 +86,28 @@ func (c *check) connect(ctx context.Context) (err error) {
 		Update: c.update, Settings: c.settings, AllowedHosts: c.operating.Spec.AllowedGitHosts, Record: c.record, MayShareHead: c.isPeriodic,
 	})
 	if c.git.IsRefused() {
-		c.pause()
+		c.record = gitops.Paused(c.record)
 	}
-	return err
+	if err != nil {
+		return err
+	}
+	if c.record.RepositoryHash != c.git.RepositoryHash {
+		c.record = gitops.Forget(c.record)
+	}
+	c.base = &gitops.Base{
+		Name: c.git.Base, Refusal: c.git.Target.Refusal,
+		IsUnchanged: c.record.BaseCommit == c.git.Head && c.record.OriginHash == c.git.Target.Hash(),
+	}
+	return nil
+}
+
+// search finds the edit in the head of the base branch.
+func (c *check) search(ctx context.Context) error {
+	found, err := c.findEdit(ctx, c.git.InTarget(gitops.NewQuery(c.update, c.git.Target.Repo)))
+	if err != nil {
+		return err
+	}
+	c.edit = &found
+	c.recordBase()
+	return nil
 }

@@ -14,7 +14,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/client-go/util/retry"
@@ -31,6 +30,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/cluster/gitaccess"
+	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
@@ -138,10 +138,11 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	c := &check{Reconciler: r, inputs: in}
 	if stored := in.update.Status.PullRequest; stored != nil {
 		c.record = *stored.DeepCopy()
+		migrate.PullRequestStatus(&c.record)
 	}
 	if in.settings == nil {
 		// Candor must not contact the server, so an open pull request stays open.
-		c.pause()
+		c.record = gitops.Paused(c.record)
 		return ctrl.Result{}, c.save(ctx, func(u *candorv1alpha1.ImageUpdate) { lifecycle.RemoveCondition(u, candorv1alpha1.ConditionPullRequest) })
 	}
 	next, now := c.record.NextCheckTime.Time, r.Clock.Now()
@@ -155,49 +156,27 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	c.isPeriodic = c.record.InputsHash == in.hash()
 	c.record.InputsHash = "" // until the result is stored
 
-	checkCtx, cancel := context.WithTimeout(ctx, r.timeout())
-	defer cancel()
-	result, err := c.run(checkCtx)
-	if err == nil {
-		err = c.addLabels(checkCtx, result)
-	}
-	if problem, isProblem := errors.AsType[*gitaccess.Problem](err); isProblem {
-		err = &outcome{problem.Reason, problem.Message, problem.Recheck}
-	}
-	if failure := (*outcome)(nil); errors.As(err, &failure) {
-		result, c.record.BaseCommit = failure, ""
+	result, err := c.run(ctx)
+	if failure, isFault := errors.AsType[*fault.Fault](err); isFault {
+		result = gitops.ResultOf(failure)
 	} else if err != nil {
 		return ctrl.Result{}, err
 	}
-	return ctrl.Result{RequeueAfter: result.recheck}, c.finish(ctx, result)
+	return ctrl.Result{RequeueAfter: result.Recheck}, c.finish(ctx, result)
 }
 
-// outcome is the result of a check. As an error, it ends the check early.
-type outcome struct {
-	reason, message string
-	// recheck is the time until the next check. If it is zero, only a change to the inputs causes a check.
-	recheck time.Duration
-}
-
-// Error implements error.
-func (o *outcome) Error() string { return o.message }
-
-func (c *check) lastCondition() metav1.Condition {
-	if last := meta.FindStatusCondition(c.update.Status.Conditions, candorv1alpha1.ConditionPullRequest); last != nil {
-		return *last
-	}
-	return metav1.Condition{}
-}
-
-// finish stores the outcome of a check.
-func (c *check) finish(ctx context.Context, result *outcome) error {
+// finish stores the result of a check.
+func (c *check) finish(ctx context.Context, result *gitops.Result) error {
 	now := c.Clock.Now()
 	c.record.InputsHash, c.record.NextCheckTime = c.hash(), metav1.Time{}
-	if result.recheck > 0 {
-		c.record.NextCheckTime = metav1.NewTime(now.Add(result.recheck))
+	if result.Recheck > 0 {
+		c.record.NextCheckTime = metav1.NewTime(now.Add(result.Recheck))
+	}
+	if result.IsProvisional {
+		c.record.BaseCommit = ""
 	}
 	status, kind := metav1.ConditionFalse, corev1.EventTypeWarning
-	switch result.reason {
+	switch result.Reason {
 	case candorv1alpha1.ReasonPullRequestOpen, candorv1alpha1.ReasonPullRequestLeftAlone, candorv1alpha1.ReasonPullRequestMerged:
 		status, kind = metav1.ConditionTrue, corev1.EventTypeNormal
 	case candorv1alpha1.ReasonPullRequestClosed, candorv1alpha1.ReasonPullRequestDeclined, candorv1alpha1.ReasonAuditOnly,
@@ -207,12 +186,12 @@ func (c *check) finish(ctx context.Context, result *outcome) error {
 	var isChanged bool
 	err := c.save(ctx, func(u *candorv1alpha1.ImageUpdate) {
 		isChanged = lifecycle.SetCondition(u, now, metav1.Condition{
-			Type: candorv1alpha1.ConditionPullRequest, Status: status, Reason: result.reason, Message: result.message,
+			Type: candorv1alpha1.ConditionPullRequest, Status: status, Reason: result.Reason, Message: result.Message,
 		})
 	})
-	if err == nil && isChanged && result.reason != candorv1alpha1.ReasonNoProposal {
-		c.Metrics.countTransition(result.reason)
-		lifecycle.RecordEvent(c.Recorder, c.update, kind, result.reason, result.message)
+	if err == nil && isChanged && result.Reason != candorv1alpha1.ReasonNoProposal {
+		c.Metrics.countTransition(result.Reason)
+		lifecycle.RecordEvent(c.Recorder, c.update, kind, result.Reason, result.Message)
 	}
 	return client.IgnoreNotFound(err)
 }

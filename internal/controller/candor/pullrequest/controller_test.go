@@ -34,6 +34,7 @@ import (
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/internal/sizedcache"
@@ -183,7 +184,7 @@ func (f *fixture) reconcile(u *candorv1alpha1.ImageUpdate, after time.Duration) 
 		f.Expect(err).NotTo(HaveOccurred())
 	}
 	f.Expect(f.Get(f.ctx, client.ObjectKeyFromObject(u), u)).To(Succeed())
-	return (&check{inputs: inputs{update: u}}).lastCondition()
+	return gitops.Condition(u)
 }
 
 func (f *fixture) newReconciler() *Reconciler {
@@ -343,6 +344,7 @@ func TestAPullRequestIsRememberedWhileFixesAreDisabled(t *testing.T) {
 			f.expect(u, 0, "")
 			f.expect(u, poll, "")
 			f.Expect(u.Status.PullRequest.IsOpen()).To(BeFalse(), "an obsolete ImageUpdate can be deleted")
+			f.editStatus(u, func() { u.Status.PullRequest.State = "" }) // as versions before 0.6.0 stored it
 			f.git.Edit(1, func(p *gitserver.PullRequest) { p.Title = title })
 			f.edit(f.policy, func() { f.policy.Spec.Fixes.Mode = "PullRequest" })
 			f.expect(u, 24*time.Hour, "NoProposal")
@@ -450,7 +452,7 @@ func TestAPullRequestIsNotClosedDuringItsMerge(t *testing.T) {
 	f.git.Commit("main", map[string]string{"web.yaml": deployment("web", "web:1.0.5")})
 	f.expect(u, poll, "RolloutPending")
 	f.Expect(f.git.Writes()).To(Equal(writes))
-	f.expect(u, mergeDelay, "RolloutPending")
+	f.expect(u, gitops.MergeDelay, "RolloutPending")
 	f.Expect(f.git.PullRequests()).To(ConsistOf(HaveField("State", "closed")), "another commit made the change")
 }
 

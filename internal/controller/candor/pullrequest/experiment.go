@@ -77,9 +77,8 @@ func (c *check) beginRendering(ctx context.Context) error {
 	now := c.Clock.Now()
 	next, err := imageupdate.NextAttempt(c.record.Rendering, c.update, c.Process, now)
 	if interrupted, mustWait := errors.AsType[*imageupdate.InterruptedError](err); mustWait {
-		return &outcome{candorv1alpha1.ReasonRenderFailed, fmt.Sprintf(
-			"Candor cannot search for the change: %v. To check again now, set the %s annotation to a new value.", err, candorv1alpha1.AnnotationRetry,
-		), min(interrupted.RetryTime.Sub(now), c.Git.PollInterval)}
+		return fault.Waitf(candorv1alpha1.ReasonRenderFailed, min(interrupted.RetryTime.Sub(now), c.Git.PollInterval),
+			"Candor cannot search for the change: %v. To check again now, set the %s annotation to a new value.", err, candorv1alpha1.AnnotationRetry)
 	}
 	c.record.Rendering = next
 	return c.save(ctx, nil)

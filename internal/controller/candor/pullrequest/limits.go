@@ -6,17 +6,17 @@ package pullrequest
 import (
 	"cmp"
 	"context"
-	"fmt"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
-// checkBranches returns an outcome if one of the branches has an open pull request. No ImageUpdate records such a pull request if it
+// checkBranches returns a fault if one of the branches has an open pull request. No ImageUpdate records such a pull request if it
 // belongs to another cluster, or if the status was lost in a restore.
 func (c *check) checkBranches(ctx context.Context, branches []string) error {
 	for _, branch := range branches {
@@ -31,14 +31,12 @@ func (c *check) checkBranches(ctx context.Context, branches []string) error {
 	return nil
 }
 
-func (c *check) conflict(branch string) *outcome {
-	return &outcome{
-		candorv1alpha1.ReasonPullRequestConflict,
-		fmt.Sprintf("The pull request for branch %s already changes this value. Merge or close it.", branch), c.Git.PollInterval,
-	}
+func (c *check) conflict(branch string) *fault.Fault {
+	return fault.Waitf(candorv1alpha1.ReasonPullRequestConflict, c.Git.PollInterval,
+		"The pull request for branch %s already changes this value. Merge or close it.", branch)
 }
 
-// checkOthers returns an outcome if the open pull requests of other ImageUpdates prevent this one.
+// checkOthers returns a fault if the open pull requests of other ImageUpdates prevent this one.
 func (c *check) checkOthers(ctx context.Context, isNew bool) error {
 	var all candorv1alpha1.ImageUpdateList
 	if err := c.Client.List(ctx, &all, client.UnsafeDisableDeepCopy); err != nil {
@@ -63,10 +61,8 @@ func (c *check) checkOthers(ctx context.Context, isNew bool) error {
 	if c.settings.IsCluster() {
 		remedy = "Merge or close one."
 	}
-	return &outcome{
-		candorv1alpha1.ReasonPullRequestLimitReached,
-		fmt.Sprintf("The namespace has reached its limit of open pull requests (%d). %s", open, remedy), c.Git.PollInterval,
-	}
+	return fault.Waitf(candorv1alpha1.ReasonPullRequestLimitReached, c.Git.PollInterval,
+		"The namespace has reached its limit of open pull requests (%d). %s", open, remedy)
 }
 
 // reserve charges both budgets and stores the intent, so that a restarted manager looks for the pull request.
@@ -84,10 +80,8 @@ func (c *check) reserve(ctx context.Context, attempt string) error {
 		return err
 	}
 	if exhausted != nil {
-		return &outcome{
-			candorv1alpha1.ReasonPullRequestLimitReached, exhausted.Error() + ". Wait, or raise maxPullRequests.",
-			min(lifecycle.UntilTime(exhausted.ResetTime, c.Clock.Now()), gitops.MaxWindow),
-		}
+		return fault.Waitf(candorv1alpha1.ReasonPullRequestLimitReached, min(lifecycle.UntilTime(exhausted.ResetTime, c.Clock.Now()), gitops.MaxWindow),
+			"%v. Wait, or raise maxPullRequests.", exhausted)
 	}
 	c.record.State = candorv1alpha1.PullRequestReserved
 	return c.save(ctx, nil)

@@ -4,37 +4,11 @@
 package pullrequest
 
 import (
-	"cmp"
 	"context"
-	"slices"
-	"strings"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
-	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 )
-
-// These are the limits of the fields in status.pullRequest.
-const maxDeclinedTags, maxDiff, maxURL = 32, 4096, 2048
-
-func (c *check) forget() {
-	c.record = candorv1alpha1.PullRequestStatus{DeclinedTags: c.record.DeclinedTags, Rendering: c.record.Rendering}
-}
-
-// pause is for a record that Candor stops checking. It keeps the record of an open pull request, but without a state. Otherwise, Candor
-// could later open a second pull request for the same place, or close one that a user has edited.
-func (c *check) pause() {
-	if c.record.State == candorv1alpha1.PullRequestOpen || c.isPaused() {
-		c.record.State, c.record.InputsHash, c.record.NextCheckTime = "", "", metav1.Time{}
-	} else {
-		c.forget()
-	}
-}
-
-func (c *check) isPaused() bool { return c.record.State == "" && c.record.TextHash != "" }
 
 // owner identifies the cluster and the namespace.
 func (c *check) owner() string { return gitops.Hash(c.operating.UID, c.update.Namespace) }
@@ -59,7 +33,7 @@ func (c *check) find(ctx context.Context) error {
 	if err != nil {
 		return c.git.Explain("search for pull requests", err)
 	} else if pull == nil {
-		c.pull, c.record.State, c.record.BaseCommit = nil, "", ""
+		c.pull, c.record.State = nil, ""
 		return nil
 	}
 	return c.observe(ctx, pull)
@@ -74,60 +48,41 @@ func (c *check) readBranch(ctx context.Context) (forge.Commit, error) {
 	return head, nil
 }
 
-func textHash(pull *forge.PullRequest) string {
-	return gitops.Hash(pull.Title, strings.TrimSpace(pull.Body))
-}
-
-// observe records the state of a pull request, and whether a user has changed it.
+// observe records a pull request that the server has returned.
 func (c *check) observe(ctx context.Context, pull *forge.PullRequest) error {
-	r := &c.record
 	switch {
-	case pull.State == forge.Merged:
-		r.State = candorv1alpha1.PullRequestMerged
-	case pull.State == forge.Closed && gitops.IsClosedBody(pull.Body):
-		r.State = candorv1alpha1.PullRequestClosed
-	case pull.State == forge.Closed:
-		if r.State = candorv1alpha1.PullRequestDeclined; !slices.Contains(r.DeclinedTags, r.Tag) {
-			r.DeclinedTags = append(r.DeclinedTags[max(len(r.DeclinedTags)+1-maxDeclinedTags, 0):], r.Tag)
-		}
-	case c.isUnchanged && r.State == candorv1alpha1.PullRequestOpen && r.Commit == pull.Commit && r.TextHash == textHash(pull):
-		// This check writes nothing, so it does not matter that the server updates pull.Commit late.
+	case pull.State != forge.Open:
+		c.record = gitops.ObserveEnded(c.record, pull)
+	case c.base.IsUnchanged && gitops.IsAsRecorded(c.record, pull):
 	default:
 		head, err := c.readBranch(ctx)
 		if err != nil {
 			return err
 		}
-		// The owner is checked only once, because it changes if the OperatingPolicy is created again.
-		isForeign := r.TextHash == "" && !gitops.IsOwnBody(pull.Body, c.owner())
-		text := textHash(pull)
-		r.State, r.Commit, r.TextHash = candorv1alpha1.PullRequestOpen, cmp.Or(r.Commit, head.ID), cmp.Or(r.TextHash, text)
-		r.LeftAlone = r.LeftAlone || r.Commit != head.ID || r.TextHash != text || !gitops.IsOwnCommit(head.Message, r.Branch) ||
-			isForeign || gitops.IsClosedBody(pull.Body)
+		c.record = gitops.ObserveOpen(c.record, pull, head, c.owner())
 	}
-	if c.pull, r.Number, r.URL = pull, pull.Number, fault.OneLine(pull.URL, maxURL); !r.IsOpen() {
-		r.BaseCommit = ""
-	}
+	c.pull = pull
+	c.record.Number, c.record.URL = pull.Number, gitops.URL(pull)
 	return nil
 }
 
-// describeRecord returns the outcome for the state of the recorded pull request.
-func (c *check) describeRecord() *outcome {
-	subject := "Pull request " + c.record.URL
-	switch c.record.State {
-	case candorv1alpha1.PullRequestOpen:
-		if c.record.LeftAlone {
-			return &outcome{candorv1alpha1.ReasonPullRequestLeftAlone, subject + " is open. " +
-				"Candor will not close it, because a user changed it, or it was opened for another namespace or cluster or before a restore.", c.Git.PollInterval}
-		}
-		return &outcome{candorv1alpha1.ReasonPullRequestOpen, subject + " is open.", c.Git.PollInterval}
-	case candorv1alpha1.PullRequestMerged:
-		return &outcome{reason: candorv1alpha1.ReasonPullRequestMerged, message: subject + " was merged."}
-	case candorv1alpha1.PullRequestDeclined:
-		return &outcome{reason: candorv1alpha1.ReasonPullRequestDeclined, message: subject + " was closed by a user."}
-	case candorv1alpha1.PullRequestClosed:
-		return &outcome{reason: candorv1alpha1.ReasonPullRequestClosed, message: subject + " was obsolete, so Candor closed it."}
-	default:
-		c.pause()
-		return &outcome{reason: candorv1alpha1.ReasonNoProposal, message: "Candor proposes no image. The Ready condition has the cause."}
+// recordEdit starts the record of a pull request for the edit.
+func (c *check) recordEdit() {
+	proposal, place := c.update.Status.Proposal, c.edit.Places[0]
+	c.record = gitops.Forget(c.record)
+	c.record.Tag, c.record.Digest = proposal.Version(), proposal.Digest
+	c.record.Branch = gitops.Branch(c.git.Base, place, c.edit.Image)
+	c.record.PlaceHash = gitops.PlaceHash(c.git.RepositoryHash, place)
+	c.record.Diff = gitops.Diff(c.edit.Result)
+	c.recordBase()
+}
+
+// recordBase records where Candor has searched.
+func (c *check) recordBase() {
+	r := &c.record
+	r.RepositoryHash, r.BaseCommit, r.OriginHash = c.git.RepositoryHash, c.git.Head, c.git.Target.Hash()
+	r.Repository, r.BaseBranch = c.git.Target.URL, ""
+	if c.git.Target.URL != "" {
+		r.BaseBranch = c.git.Base
 	}
 }

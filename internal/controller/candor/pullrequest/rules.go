@@ -19,10 +19,6 @@ import (
 // maxCompared is the maximum number of other pull requests whose files are read in one check.
 const maxCompared = 3
 
-func (c *check) isIgnored() bool {
-	return c.settings.IgnoresImage(c.update.Spec.Image) || c.settings.IgnoredInRelease(c.update) != ""
-}
-
 func (c *check) labels() []string {
 	if c.settings.Rules == nil {
 		return nil
@@ -31,8 +27,8 @@ func (c *check) labels() []string {
 }
 
 // addLabels adds the labels to a pull request that Candor has opened. The pull request works without them, so a failure only adds to the
-// outcome, and the next check repeats the request.
-func (c *check) addLabels(ctx context.Context, result *outcome) error {
+// result, and the next check repeats the request.
+func (c *check) addLabels(ctx context.Context, result *gitops.Result) error {
 	isDue := c.record.NeedsLabels && c.record.State == candorv1alpha1.PullRequestOpen
 	if !isDue || len(c.labels()) == 0 || llmsettings.IsAuditMode(c.operating) {
 		return nil
@@ -46,14 +42,14 @@ func (c *check) addLabels(ctx context.Context, result *outcome) error {
 	case err == nil:
 		c.record.NeedsLabels = false
 	case isMissing:
-		result.message += fmt.Sprintf(" Candor could not add a label: %v. Create the label in the repository.", err)
+		result.Message += fmt.Sprintf(" Candor could not add a label: %v. Create the label in the repository.", err)
 	default:
-		result.message += fmt.Sprintf(" Candor could not add the labels, and will retry: %s.", fault.OneLine(err.Error(), 400))
+		result.Message += fmt.Sprintf(" Candor could not add the labels, and will retry: %s.", fault.OneLine(err.Error(), 400))
 	}
 	return nil
 }
 
-// checkProposedElsewhere returns an outcome if a pull request from a user or another tool, such as Renovate, already has the edit's version.
+// checkProposedElsewhere returns a fault if a pull request from a user or another tool, such as Renovate, already has the edit's version.
 // Its text alone is not enough, because it can concern another environment. Anyone can open one from a fork, so forks do not count.
 func (c *check) checkProposedElsewhere(ctx context.Context, file forge.ChangedFile) error {
 	proposal := c.update.Status.Proposal
@@ -79,9 +75,8 @@ func (c *check) checkProposedElsewhere(ctx context.Context, file forge.ChangedFi
 		content, err := c.git.TreeAt(pull.Commit).Find(ctx, file.Path)
 		// An unreadable branch must not hold up a fix.
 		if err == nil && gitops.HasVersion(content, file.Content, running, proposal.Version()) {
-			return &outcome{candorv1alpha1.ReasonPullRequestConflict, fmt.Sprintf(
-				"Pull request %s already proposes %s, so Candor opens none. Merge or close it.", fault.OneLine(pull.URL, maxURL), proposal.Version(),
-			), c.Git.PollInterval}
+			return fault.Waitf(candorv1alpha1.ReasonPullRequestConflict, c.Git.PollInterval,
+				"Pull request %s already proposes %s, so Candor opens none. Merge or close it.", gitops.URL(pull), proposal.Version())
 		}
 	}
 	return nil

@@ -1,0 +1,219 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package gitops
+
+import (
+	"slices"
+	"time"
+
+	"k8s.io/utils/ptr"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/manifest"
+)
+
+// MergeDelay is how long a pull request stays open once the base branch has its change. During a merge, a server updates the base branch
+// before it marks the pull request as merged.
+const MergeDelay = time.Minute
+
+// Facts is everything that one check has read so far.
+type Facts struct {
+	// Update has the status that the previous check stored.
+	Update   *candorv1alpha1.ImageUpdate
+	Settings *imageupdate.Settings
+	// Record includes the results of this check's actions.
+	Record       Record
+	IsAudit      bool
+	Now          time.Time
+	PollInterval time.Duration
+
+	// Base is nil before Connect.
+	Base *Base
+	// Pull is the recorded pull request, if the server has returned it in this check.
+	Pull *forge.PullRequest
+	// Edit is nil before FindEdit.
+	Edit *manifest.Result
+	// IsProposed is true after Propose.
+	IsProposed bool
+}
+
+// Base describes the base branch.
+type Base struct {
+	Name string
+	// IsUnchanged is true if the previous check reached a final result for the same inputs, origin and commit.
+	IsUnchanged bool
+	// Refusal, if set, forbids a new pull request.
+	Refusal *fault.Fault
+}
+
+// Action is what a check does next.
+type Action string
+
+// These actions add to the Facts.
+const (
+	// Connect reads the head of the base branch.
+	Connect Action = "Connect"
+	// Refresh reads the recorded pull request.
+	Refresh Action = "Refresh"
+	// FindEdit renders the base branch to find the edit for the proposal.
+	FindEdit Action = "FindEdit"
+	// Propose adopts or opens the pull request for the edit, within the limits.
+	Propose Action = "Propose"
+	// Revise replaces the description.
+	Revise Action = "Revise"
+	// Close closes the pull request.
+	Close Action = "Close"
+)
+
+// These actions end a check.
+const (
+	// Report stores the Result.
+	Report Action = "Report"
+	// Preview also records the edit.
+	Preview Action = "Preview"
+	// Pause also stops tracking the pull request.
+	Pause Action = "Pause"
+)
+
+// Step is an action with its arguments.
+type Step struct {
+	Action Action
+	// Cause completes the sentence "Candor closed this pull request, because".
+	Cause string
+	// Result is set if the action ends the check.
+	Result *Result
+}
+
+// Next returns the next step of a check. The caller performs it, and calls Next with the new facts until a step has a Result. A failed
+// action ends the check, so a failure to read never closes a pull request.
+func Next(f Facts) Step {
+	isOpen := f.Record.IsOpen()
+	switch {
+	case f.IsProposed:
+		return f.reportRecord()
+	case !isOpen && f.proposal() == nil:
+		return f.reportRecord()
+	case !isOpen && f.isOnlyFromOLM():
+		return f.report(candorv1alpha1.ReasonOriginNotSupported, "OLM takes the image from a catalog instead of Git. Follow status.advice.")
+	case f.Base == nil:
+		return Step{Action: Connect}
+	case f.mayBeOpen() && f.Pull == nil:
+		return Step{Action: Refresh}
+	case isOpen:
+		return f.nextForOpen()
+	case f.Pull != nil && f.Pull.State == forge.Merged: // the base branch may have been read before the merge
+		return f.reportRecord()
+	default:
+		return f.nextForProposal()
+	}
+}
+
+// nextForOpen compares the open pull request with the proposal.
+func (f Facts) nextForOpen() Step {
+	switch {
+	case f.Record.LeftAlone:
+		return f.reportRecord()
+	case f.isIgnored():
+		return f.write(Close, "the policy's fixes.rules.ignore excludes the update")
+	case f.proposal() == nil:
+		return f.write(Close, "the image has no open Findings or a scan no longer supports the update")
+	case f.Record.Tag != f.proposal().Version():
+		return f.write(Close, "a scan supports another image")
+	case f.Base.Refusal != nil:
+		return postpone(f.Base.Refusal)
+	case f.Base.IsUnchanged:
+		return f.reportRecord()
+	case f.Edit == nil:
+		return Step{Action: FindEdit}
+	default:
+		return f.reviewEdit()
+	}
+}
+
+// reviewEdit compares the open pull request with the edit that the base branch needs now.
+func (f Facts) reviewEdit() Step {
+	isSameEdit := f.Edit.Outcome == manifest.Found && Branch(f.Base.Name, f.Edit.Places[0], f.Edit.Image) == f.Record.Branch
+	isSameImage := f.Record.Digest == f.proposal().Digest
+	isUndecided := f.Edit.Outcome == manifest.Ambiguous || f.Edit.Outcome == manifest.NotRendered
+	switch {
+	case isSameEdit && !isSameImage: // the tag was pushed again
+		return f.write(Revise, "")
+	case isSameEdit:
+		return f.reportRecord()
+	case isUndecided && isSameImage: // the change was right, and nothing shows that it is not
+		return f.reportRecord()
+	case f.Edit.Outcome == manifest.AlreadyUpdated && !f.hasWaitedForMerge():
+		return postpone(fault.Waitf(candorv1alpha1.ReasonRolloutPending, min(f.PollInterval, MergeDelay), "%s", f.Edit.Message))
+	default:
+		return f.write(Close, "the change no longer applies to the base branch, or can no longer be verified")
+	}
+}
+
+// nextForProposal is for a proposal without an open pull request.
+func (f Facts) nextForProposal() Step {
+	version := f.proposal().Version()
+	switch {
+	case slices.Contains(f.Record.DeclinedTags, version):
+		return f.reportDeclined(version)
+	case f.Base.Refusal != nil:
+		return postpone(f.Base.Refusal)
+	case f.Base.IsUnchanged && !f.hasNewState():
+		last := Condition(f.Update)
+		return f.report(last.Reason, last.Message)
+	case f.Edit == nil:
+		return Step{Action: FindEdit}
+	case f.Edit.Outcome != manifest.Found:
+		return f.reportRefusedEdit()
+	case IsOutdated(f.Update):
+		return postpone(fault.Waitf(candorv1alpha1.ReasonNoProposal, f.PollInterval,
+			"The registry has changed since %s was scanned. Candor is waiting for another scan.", version))
+	case f.IsAudit:
+		return f.preview()
+	default:
+		return Step{Action: Propose}
+	}
+}
+
+// write returns a step that changes the open pull request, except in Audit mode.
+func (f Facts) write(action Action, cause string) Step {
+	if f.IsAudit {
+		return f.reportRecord()
+	}
+	return Step{Action: action, Cause: cause}
+}
+
+// proposal returns nil for an ignored image, even if the imageupdate controller has not withdrawn the proposal yet.
+func (f Facts) proposal() *candorv1alpha1.Candidate {
+	if f.isIgnored() {
+		return nil
+	}
+	return Proposal(f.Update)
+}
+
+func (f Facts) isIgnored() bool {
+	return f.Settings.IgnoresImage(f.Update.Spec.Image) || f.Settings.IgnoredInRelease(f.Update) != ""
+}
+
+// isOnlyFromOLM also checks the origin, because the advice concerns only the first workload. Another one can get the same image from Git.
+func (f Facts) isOnlyFromOLM() bool {
+	origin := f.Update.Status.Origin
+	isConfirmed := origin != nil && origin.Kind != ""
+	return imageupdate.IsManagedByOLM(f.Update) && !isConfirmed
+}
+
+func (f Facts) mayBeOpen() bool {
+	return f.Record.IsOpen() || f.Record.State == candorv1alpha1.PullRequestPaused
+}
+
+func (f Facts) hasNewState() bool {
+	return f.Record.State != ptr.Deref(f.Update.Status.PullRequest, Record{}).State
+}
+
+func (f Facts) hasWaitedForMerge() bool {
+	last := Condition(f.Update)
+	return last.Reason == candorv1alpha1.ReasonRolloutPending && f.Now.Sub(last.LastTransitionTime.Time) >= MergeDelay
+}

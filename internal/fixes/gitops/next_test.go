@@ -1,0 +1,153 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package gitops
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/manifest"
+)
+
+type change func(*Facts)
+
+var testEdit = manifest.Result{
+	Outcome: manifest.Found, Image: manifest.ParseImage("web:1.0.5"),
+	Places: []manifest.Place{{File: "a.yaml", YAMLPath: "image", Image: manifest.ParseImage("web:1.0.0")}},
+}
+
+// newFacts returns the facts after Connect, for a proposal and a record that both have the tag 1.0.5.
+func newFacts(state candorv1alpha1.PullRequestState) Facts {
+	record := Record{
+		State: state, Tag: "1.0.5", Digest: "b", Branch: "candor/web-1.0.5-fe568ce32f", PlaceHash: PlaceHash("", testEdit.Places[0]),
+	}
+	u := &candorv1alpha1.ImageUpdate{}
+	u.Spec.Image.Repository, u.Spec.Containers = "web", make([]candorv1alpha1.AffectedContainer, 1)
+	u.Status.Proposal = &candorv1alpha1.Candidate{Tag: "1.0.5", Digest: "b", Verdict: candorv1alpha1.VerdictBetter}
+	u.Status.PullRequest = &record
+	return Facts{
+		Update: u, Settings: &imageupdate.Settings{}, Record: record, Base: &Base{Name: "main"}, Now: time.Unix(1e9, 0), PollInterval: time.Hour,
+	}
+}
+
+func unconnected(f *Facts) { f.Base = nil }
+func unchanged(f *Facts)   { f.Base.IsUnchanged = true }
+func refused(f *Facts)     { f.Base.Refusal = fault.Waitf("SourcePinned", time.Hour, "pinned") }
+func withdrawn(f *Facts)   { f.Update.Status.Proposal = nil }
+func otherTag(f *Facts)    { f.Update.Status.Proposal.Tag = "1.0.6" }
+func pushedAgain(f *Facts) { f.Update.Status.Proposal.Digest = "c" }
+func unlisted(f *Facts)    { f.Update.Status.Candidates = []candorv1alpha1.Candidate{{Tag: "1.0.9"}} }
+func ignored(f *Facts)     { f.Settings.Rules = &candorv1alpha1.FixRules{Ignore: []string{"web"}} }
+func fromOLM(f *Facts) {
+	f.Update.Status.Advice = &candorv1alpha1.Advice{Action: candorv1alpha1.AdviceUpdateOperator}
+}
+func audit(f *Facts)   { f.IsAudit = true }
+func touched(f *Facts) { f.Record.LeftAlone = true }
+func open(f *Facts)    { f.Pull = &forge.PullRequest{State: forge.Open} }
+func found(f *Facts)   { f.Edit = new(testEdit) }
+func moved(f *Facts)   { f.Edit.Places = []manifest.Place{{File: "b.yaml"}} }
+
+func yields(outcome manifest.Outcome) change {
+	return func(f *Facts) { f.Edit = &manifest.Result{Outcome: outcome} }
+}
+
+func ends(state forge.State) change {
+	return func(f *Facts) {
+		f.Pull = &forge.PullRequest{State: state}
+		f.Record = ObserveEnded(f.Record, f.Pull)
+	}
+}
+
+func after(reason string) change {
+	return func(f *Facts) {
+		f.Update.Status.Conditions = []metav1.Condition{{Type: candorv1alpha1.ConditionPullRequest, Reason: reason}}
+	}
+}
+
+func TestTheNextStepInEachState(t *testing.T) {
+	type row struct {
+		name, want string
+		changes    []change
+	}
+	when := func(name, want string, changes ...change) row { return row{name, want, changes} }
+	for state, rows := range map[candorv1alpha1.PullRequestState][]row{
+		"": {
+			when("no proposal", "Pause NoProposal", unconnected, withdrawn),
+			when("an ignored image", "Pause NoProposal", unconnected, ignored),
+			when("an operator", "Report OriginNotSupported", unconnected, fromOLM),
+			when("a proposal", "Connect", unconnected),
+			when("a refused origin", "Report SourcePinned", refused),
+			when("a new commit", "FindEdit"),
+			when("the same commit", "Report ImageNotInGit", unchanged, after("ImageNotInGit")),
+			when("no edit", "Report ImageNotEditable", yields(manifest.NotEditable)),
+			when("a deleted tag", "Report NoProposal", found, unlisted),
+			when("Audit mode", "Preview AuditOnly", found, audit),
+			when("an edit", "Propose", found),
+		},
+		"Reserved": {
+			when("a proposal", "Refresh"),
+			when("no proposal", "Refresh", withdrawn),
+		},
+		"Paused": {
+			when("a proposal", "Refresh"),
+			when("no proposal", "Pause NoProposal", unconnected, withdrawn),
+		},
+		"Open": {
+			when("a due check", "Refresh", unchanged),
+			when("the same commit", "Report PullRequestOpen", open, unchanged),
+			when("a new commit", "FindEdit", open),
+			when("the same edit", "Report PullRequestOpen", open, found),
+			when("another edit", "Close", open, found, moved),
+			when("another digest", "Revise", open, found, pushedAgain),
+			when("another tag", "Close", open, otherTag),
+			when("no proposal", "Close", open, withdrawn),
+			when("no proposal in Audit mode", "Report PullRequestOpen", open, withdrawn, audit),
+			when("no proposal after a user's commit", "Report PullRequestLeftAlone", open, withdrawn, touched),
+			when("an ignored image", "Close", open, ignored),
+			when("a refused origin", "Report SourcePinned", open, refused),
+			when("no rendering", "Report PullRequestOpen", open, yields(manifest.NotRendered)),
+			when("no rendering and another digest", "Close", open, yields(manifest.NotRendered), pushedAgain),
+			when("another version in Git", "Close", open, yields(manifest.NotFound)),
+			when("a running merge", "Report RolloutPending", open, yields(manifest.AlreadyUpdated)),
+			when("the same change by a user", "Close", open, yields(manifest.AlreadyUpdated), after("RolloutPending")),
+			when("a merge", "Report PullRequestMerged", ends(forge.Merged)),
+			when("a closing", "Report PullRequestDeclined", unchanged, ends(forge.Closed)),
+		},
+		"Merged": {
+			when("no proposal", "Report PullRequestMerged", unconnected, withdrawn),
+			when("another origin", "Propose", found, moved),
+		},
+		"Declined": {
+			when("the same tag", "Report PullRequestDeclined", ends(forge.Closed)),
+			when("another tag", "FindEdit", ends(forge.Closed), otherTag),
+		},
+		"Closed": {
+			when("no proposal", "Report PullRequestClosed", unconnected, withdrawn),
+			when("the same edit", "Propose", found),
+		},
+	} {
+		for _, r := range rows {
+			t.Run(fmt.Sprint(state, " with ", r.name), func(t *testing.T) {
+				f := newFacts(state)
+				for _, apply := range r.changes {
+					apply(&f)
+				}
+				step := Next(f)
+				got := string(step.Action)
+				if step.Result != nil {
+					got += " " + step.Result.Reason
+				}
+				NewWithT(t).Expect(got).To(Equal(r.want))
+			})
+		}
+	}
+}
