@@ -186,8 +186,11 @@ func (d Description) writeVulnerabilities(b *strings.Builder) {
 			continue
 		}
 		s := set.BySeverity
-		fmt.Fprintf(b, "\n%d critical, %d high, %d medium, %d low, %d unknown. With known exploits: %d.\n\n",
-			s.Critical, s.High, s.Medium, s.Low, s.Unknown, set.Exploited)
+		fmt.Fprintf(b, "\n%d critical, %d high, %d medium, %d low, %d unknown.", s.Critical, s.High, s.Medium, s.Low, s.Unknown)
+		if set.Exploited > 0 { // zero can also mean that there was no exploit data
+			fmt.Fprintf(b, " With known exploits: %d.", set.Exploited)
+		}
+		b.WriteString("\n\n")
 		for _, v := range set.Top {
 			id := code(v.ID)
 			if d.Page != "" && set != p.Added { // the page has only the vulnerabilities in the cluster
