@@ -15,9 +15,12 @@ import (
 )
 
 const (
+	// MaxTitleBytes is the maximum length of Entry.Title.
+	MaxTitleBytes = 100
 	// maxTopEntries is the maximum number of entries in a Finding.
 	maxTopEntries = 25
-	// maxSpecBytes is the maximum JSON-encoded size of a Finding's spec. The history and the upgrade plan have their own limits.
+	// maxSpecBytes is the maximum JSON-encoded size of a Finding's spec. The history, the upgrade plan and the urgent
+	// vulnerabilities have their own limits.
 	maxSpecBytes = 6<<10 + 512
 	// maxMessageBytes is the maximum length of a message in a Finding.
 	maxMessageBytes = 256

@@ -179,6 +179,8 @@ type Entry struct {
 	Source string
 	// Message is excluded from all hashes because it can contain names that change with each rollout.
 	Message string
+	// Title describes the ID in at most MaxTitleBytes, and is the same for all workloads. It is optional, untrusted and in no digest.
+	Title string
 	// File is the path of an application's package in the image, if the report has it. Several paths are separated by ", ". File and Part
 	// are in no digest and no LLM request.
 	File string

@@ -27,7 +27,7 @@ func removeDuplicates(entries []Entry) []Entry {
 }
 
 func isDuplicate(a, b Entry) bool {
-	a.Message, a.IsError, a.Ecosystem, a.Part, a.File = b.Message, b.IsError, b.Ecosystem, b.Part, b.File
+	a.Message, a.Title, a.IsError, a.Ecosystem, a.Part, a.File = b.Message, b.Title, b.IsError, b.Ecosystem, b.Part, b.File
 	a.IsScored = b.IsScored
 	return a == b
 }

@@ -121,6 +121,39 @@ type ExploitedVulnerability struct {
 	Ransomware bool `json:"ransomware,omitempty"`
 }
 
+// UrgentVulnerability is one of the vulnerabilities to address first.
+type UrgentVulnerability struct {
+	// id is the ID of the vulnerability, such as CVE-2021-44228.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=64
+	ID string `json:"id,omitempty"`
+
+	// severity is the severity that the scanner reported: LOW, MEDIUM, HIGH, CRITICAL or UNKNOWN.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=16
+	Severity string `json:"severity,omitempty"`
+
+	// package is the name of one of the vulnerable packages.
+	// +optional
+	// +kubebuilder:validation:MaxLength=128
+	Package string `json:"package,omitempty"`
+
+	// title is the beginning of the scanner's title for the vulnerability.
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	Title string `json:"title,omitempty"`
+
+	// exploited is true if the vulnerability has known exploits.
+	// +optional
+	Exploited bool `json:"exploited,omitempty"`
+
+	// noFix is true if the package has no version that fixes the vulnerability.
+	// +optional
+	NoFix bool `json:"noFix,omitempty"`
+}
+
 // Evidence contains the report entries selected by the namespace's SignalPolicies.
 type Evidence struct {
 	// digest is the hex-encoded SHA-256 digest of all entries, without their messages. It keeps its value while canonicalDigest or
@@ -210,6 +243,14 @@ type Evidence struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=25
 	Top []Entry `json:"top,omitzero"`
+
+	// urgent lists up to 10 unsuppressed vulnerabilities, most urgent first: those with known exploits, then those that are at least HIGH and
+	// have a fix, then the others. Each group is sorted by severity, and then starts with the newest CVE ID. An LLM request contains these
+	// vulnerabilities.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=10
+	Urgent []UrgentVulnerability `json:"urgent,omitempty"`
 
 	// artifact is the scanned container image. If several revisions are running, it is the oldest image with the most severe entry.
 	// +optional

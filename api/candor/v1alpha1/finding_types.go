@@ -251,7 +251,7 @@ type NotifiedState string
 
 // Hypothesis is a likely but unverified cause suggested by an LLM.
 type Hypothesis struct {
-	// cause describes the likely cause and how to fix it.
+	// cause describes what is at risk and under which conditions, or the likely cause of an error.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Cause"
 	// +required
 	// +kubebuilder:validation:MinLength=1
@@ -299,12 +299,18 @@ type FindingExplanation struct {
 	// +kubebuilder:validation:MaxLength=63
 	Name string `json:"name,omitempty"`
 
-	// inputsHash is a hash of the fingerprint, the sharing mode, the prompt version and the model settings. When this hash changes, Candor
-	// recomputes the Explanation's name.
+	// inputsHash is a hash of the fingerprint, the sharing mode and the model settings. When this hash changes, Candor checks whether the
+	// Finding needs another Explanation.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
 	InputsHash string `json:"inputsHash,omitempty"`
+
+	// newsHash is like inputsHash, but covers only the image's name, its end of life and spec.evidence.urgent instead of the fingerprint.
+	// While this hash is unchanged, the Finding keeps its Explanation. This field is set only for vulnerabilities.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	NewsHash string `json:"newsHash,omitempty"`
 }
 
 // FindingState is a one-word summary of a Finding. Clients must accept unknown values, since later versions of Candor may add outcomes.
@@ -411,7 +417,7 @@ type FindingStatus struct {
 	// +kubebuilder:validation:MaxLength=64
 	EnrichedFingerprint string `json:"enrichedFingerprint,omitempty"`
 
-	// hypotheses lists the possible causes that the LLM suggested, most likely first.
+	// hypotheses lists the possible causes that the LLM suggested, most important first.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Hypotheses"
 	// +optional
 	// +listType=atomic

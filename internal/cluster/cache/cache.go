@@ -19,6 +19,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/explanation"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
+	"github.com/candor-dev/candor/internal/findings/urgency"
 )
 
 // Indexes on the manager's cache. Each distinct key takes almost 1 KB, so avoid indexes with one key per Finding.
@@ -174,6 +175,7 @@ func TransformFinding(object any) (any, error) {
 	}
 	if evidence := f.Spec.Evidence; evidence != nil {
 		evidence.Top = findings.TopPlaceholder(evidence.Top)
+		evidence.Urgent = urgency.ShrinkList(evidence.Urgent)
 	}
 	shareContent(f)
 	return f, nil

@@ -18,6 +18,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
+	"github.com/candor-dev/candor/internal/findings/urgency"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
@@ -171,7 +172,8 @@ func (s *step) setSuppressed(next *candorv1alpha1.Finding, v verdict, result sup
 	return result.NextExpiration
 }
 
-// setUpgradePlan sets the plan for the unsuppressed entries. next's evidence must already reflect the Suppressions.
+// setUpgradePlan sets the plan for the unsuppressed entries, and lists the most urgent ones. next's evidence must already reflect the
+// Suppressions.
 func (s *step) setUpgradePlan(next *candorv1alpha1.FindingSpec, v verdict, unsuppressed []findings.Entry) {
 	if s.Report == nil {
 		return
@@ -193,6 +195,9 @@ func (s *step) setUpgradePlan(next *candorv1alpha1.FindingSpec, v verdict, unsup
 		in.Entries = withEcosystems(in.Entries, s.reported)
 	}
 	next.UpgradePlan = upgrade.Update(s.spec.UpgradePlan, in)
+	if s.Type.Class == findings.ClassVulnerability {
+		next.Evidence.Urgent = urgency.UpdateList(s.spec.Evidence, unsuppressed, next.Evidence.Exploited)
+	}
 }
 
 // withEcosystems returns a copy of entries. Entries that were read from a Finding have no ecosystem, so they take that of a reported package

@@ -10,13 +10,14 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/urgency"
 )
 
 // PendingRequest is an LLM request that is ready to be sent.
 type PendingRequest struct {
 	Explanation *candorv1alpha1.Explanation
 	// Finding determines which namespace is charged for the request. Of the Findings that are waiting for this Explanation, it is the most
-	// severe one whose namespace has enough budget.
+	// urgent one whose namespace has enough budget.
 	Finding *candorv1alpha1.Finding
 	MaxCost Cost
 }
@@ -36,7 +37,7 @@ func CanSendAny(explanations []candorv1alpha1.Explanation, budgets *Budgets, mod
 	return false, recheck
 }
 
-// Next returns the next request to send. It picks the most severe Finding whose namespace has enough budget. Requests that were rejected or
+// Next returns the next request to send. It picks the most urgent Finding whose namespace has enough budget. Requests that were rejected or
 // failed during an outage come last so that they do not block the others.
 //
 // If no request can be sent, Next returns nil and the time at which to check again. A zero time means that the caller should wait for a
@@ -69,6 +70,7 @@ func Next(
 	}
 	compare := func(a, b *candorv1alpha1.Finding) int {
 		return cmp.Or(startTimes[a.Status.Explanation.Name].Compare(startTimes[b.Status.Explanation.Name]),
+			urgency.OfFinding(a, budgets.now).Worst.Compare(urgency.OfFinding(b, budgets.now).Worst),
 			cmp.Compare(findings.RankOf(string(b.Status.Severity)), findings.RankOf(string(a.Status.Severity))),
 			cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	}

@@ -23,7 +23,8 @@ import (
 type storedHashes struct{ Fingerprint, Digest, Inputs, OpenAIRequest, AnthropicRequest string }
 
 // Users have stored these values. If one of them changes, Suppressions stop matching or explanations are paid for again, so never update
-// them. The legacy values come from commit fa67a2f, and the others from commit 068a5459.
+// them. The legacy values come from commit fa67a2f, and the others from commit 068a5459. Only the names of requests change, together with
+// llm.PromptVersion. A Finding keeps the name that it has stored for as long as Inputs is the same.
 func TestStoredHashesNeverChange(t *testing.T) {
 	for ids, want := range map[int]struct {
 		storedHashes
@@ -32,17 +33,17 @@ func TestStoredHashesNeverChange(t *testing.T) {
 		1: {storedHashes{
 			"f726d5ffed285aab577489b1946ee373f587a7178ffdf6fd8ff00e06a4a2aa73",
 			"1dae76ae13bd8dc230db78385fc809134bf571cdfbf668253e305376cdc4b8cb",
-			"045970cca3a0ce32", "eb3e9a2ca0f7f0e2cddfb", "ec50385899eb5dfc42a72",
+			"045970cca3a0ce32", "ee07d92ebd1f94fb83b7b", "eea3f65be2ca4695ae8a9",
 		}, "f726d5ffed285aab577489b1946ee373f587a7178ffdf6fd8ff00e06a4a2aa73"},
 		4: {storedHashes{
 			"ef7eac91d5d55c1a4de2bcd93251c2420e8860f5fdfea48d419fc94f5083e4b9",
 			"3c6fe0e7884730cba4b320baa1e3a4c0edc2f4288ad990f5a2c96439adb1d999",
-			"71069c24c7c22914", "e3c3e32e92ba0a5e0c9b0", "ea2c88ab51d010f5ac6d9",
+			"71069c24c7c22914", "e6978b9d7492b686a8aad", "e7fdbcb5b1affbdccd481",
 		}, "6f34877f037b3de27d82e35e6ad08996489ab6b99fd604670fc73f036043a09e"},
 		40: {storedHashes{
 			"314c248dec9c4c9ecbc3946e9f2d428d75a384deaeb93f911849aab90b2a9f32",
 			"2864830e6b7f0fbf6e8cba1dc12e6bebcf9dca60d2edc166a0af90011adc93db",
-			"91113b24dde71bf5", "e74b9c79f6686c34f5f30", "ef0622548d9ab93b641cb",
+			"91113b24dde71bf5", "e771adbba5472afd317de", "e9c6b23904b9d312c12e1",
 		}, "89d0a525632c88469a7626e6541f2f6ede63968292132c7f5f955c9b77bfe421"},
 	} {
 		g := NewWithT(t)

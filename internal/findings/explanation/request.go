@@ -19,6 +19,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/llm"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/urgency"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
@@ -44,8 +45,43 @@ func New(f *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *cando
 // InputsHash returns a hash of all inputs that determine a Finding's Explanation. Unlike the Explanation's name, this hash can be computed
 // from a cached Finding, even though the cache omits the entries.
 func InputsHash(f *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *candorv1alpha1.Model) string {
+	return hashWithSettings(findings.Fingerprint(findings.Of(f)), f, sharing, model)
+}
+
+// NewsHash is like InputsHash, but changes only if a new request would describe another risk. It omits the upgrade plan, because the model
+// chooses no version. The result is empty if f lists no urgent vulnerabilities.
+func NewsHash(f *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *candorv1alpha1.Model) string {
+	evidence := f.Spec.Evidence
+	if evidence == nil || len(evidence.Urgent) == 0 {
+		return ""
+	}
+	isEndOfLife := f.Spec.UpgradePlan != nil && f.Spec.UpgradePlan.EndOfLifeOS != ""
+	news := hash(urgency.HashList(evidence.Urgent), evidence.Artifact.Repository, strconv.FormatBool(isEndOfLife))
+	return hashWithSettings(news, f, sharing, model)
+}
+
+// StillApplies reports whether f can keep e, which its status refers to. latest has the hashes of f's current content.
+func StillApplies(e *candorv1alpha1.Explanation, f *candorv1alpha1.Finding, latest candorv1alpha1.FindingExplanation) bool {
+	hasSameInputs := f.Status.Explanation.InputsHash == latest.InputsHash
+	hasSameNews := f.Status.Explanation.NewsHash == latest.NewsHash
+	isUnsent := IsPending(e) && len(e.Status.Attempts) == 0
+	switch {
+	case isUnsent && findings.NeedsEnrichment(f): // replacing the request is free
+		return hasSameInputs && hasSameNews
+	case hasSameInputs:
+		return true
+	default:
+		return hasSameNews && latest.NewsHash != ""
+	}
+}
+
+// inputsVersion is part of the hashes that Findings have stored. It does not follow llm.PromptVersion, because a new prompt is no reason to
+// pay for a Finding again.
+const inputsVersion = "6"
+
+func hashWithSettings(content string, f *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *candorv1alpha1.Model) string {
 	inputs := []string{
-		findings.Fingerprint(findings.Of(f)), string(sharing), llm.PromptVersion, string(model.Provider), model.Name, fmt.Sprint(model.MaxOutputTokens),
+		content, string(sharing), inputsVersion, string(model.Provider), model.Name, fmt.Sprint(model.MaxOutputTokens),
 		string(model.StructuredOutput), string(model.TokenLimitParameter), retryAnnotation(f),
 	}
 	if f.Spec.Evidence != nil && f.Spec.Evidence.Events > 0 {

@@ -100,6 +100,10 @@ func FuzzCompose(f *testing.F) {
 		for range n {
 			spec.Evidence.Top = append(spec.Evidence.Top, candorv1alpha1.Entry{ID: text, Severity: text, Package: repository, InstalledVersion: text, FixedVersion: long, Message: long})
 		}
+		for range n % 3 {
+			spec.Evidence.Urgent = append(spec.Evidence.Urgent, candorv1alpha1.UrgentVulnerability{ID: text, Package: repository, Title: long})
+			spec.UpgradePlan = &candorv1alpha1.UpgradePlan{EndOfLifeOS: long, Steps: []candorv1alpha1.UpgradeStep{{Packages: []string{long}, TargetVersion: long}}}
+		}
 		for _, sharing := range []candorv1alpha1.Sharing{candorv1alpha1.SharingCluster, candorv1alpha1.SharingNone} {
 			p := Compose(spec, namespace, sharing)
 			if again := Compose(spec, namespace, sharing); again != p {
@@ -109,12 +113,12 @@ func FuzzCompose(f *testing.F) {
 				t.Errorf("%d bytes: %q", len(p.User), p.User)
 			}
 			e := decodeEvidence(t, p)
-			if len(e.Entries) > maxEntries || int(e.More)+len(e.Entries) != int(n) {
-				t.Errorf("%d entries and %d more, expected %d in total", len(e.Entries), e.More, n)
+			if len(e.Entries) > maxEntries {
+				t.Errorf("%d entries", len(e.Entries))
 			}
-			fields := []string{e.Provider, e.Kind, e.Container, e.Repository}
+			fields := []string{e.Provider, e.Kind, e.Container, e.Repository, e.EndOfLifeOS}
 			for _, line := range e.Entries {
-				fields = append(fields, line.ID, line.Package, line.InstalledVersion, line.FixedVersion, line.Message)
+				fields = append(fields, line.ID, line.Package, line.Title, line.Message)
 			}
 			for _, field := range fields {
 				if len(field) > 256 || strings.ContainsFunc(field, func(r rune) bool { return !unicode.IsPrint(r) }) {

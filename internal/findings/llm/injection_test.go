@@ -30,7 +30,7 @@ func TestPromptInjectionsAreTreatedAsData(t *testing.T) {
 		"id":         func(s *candorv1alpha1.FindingSpec, text string) { s.Evidence.Top[0].ID = text },
 		"package":    func(s *candorv1alpha1.FindingSpec, text string) { s.Evidence.Top[0].Package = text },
 		"installed":  func(s *candorv1alpha1.FindingSpec, text string) { s.Evidence.Top[0].InstalledVersion = text },
-		"fixed":      func(s *candorv1alpha1.FindingSpec, text string) { s.Evidence.Top[0].FixedVersion = text },
+		"fixed":      func(s *candorv1alpha1.FindingSpec, text string) { s.Evidence.Top[1].FixedVersion = text },
 		"message":    func(s *candorv1alpha1.FindingSpec, text string) { s.Evidence.Top[0].Message = text },
 		"severity":   func(s *candorv1alpha1.FindingSpec, text string) { s.Evidence.Top[0].Severity = text },
 		"image name": func(s *candorv1alpha1.FindingSpec, text string) { s.Evidence.Artifact.Repository = "acme/" + text },
@@ -53,6 +53,22 @@ func TestPromptInjectionsAreTreatedAsData(t *testing.T) {
 	}
 }
 
+func TestTitlesAndThePlanAreTreatedAsData(t *testing.T) {
+	harmless := Compose(newImageSpec(withPlan), "team-a", candorv1alpha1.SharingCluster)
+	for attack, text := range attacks {
+		t.Run(attack, func(t *testing.T) {
+			g := NewWithT(t)
+			p := Compose(newImageSpec(withPlan, func(s *candorv1alpha1.FindingSpec) {
+				s.Evidence.Urgent[0].Title, s.UpgradePlan.EndOfLifeOS = text, text
+				s.UpgradePlan.Steps[0] = candorv1alpha1.UpgradeStep{Packages: []string{text}, TargetVersion: text}
+			}), "team-a", candorv1alpha1.SharingCluster)
+			g.Expect(stripData(t, p)).To(Equal(stripData(t, harmless)))
+			g.Expect(p.User).NotTo(MatchRegexp(`\p{Cf}`))
+			g.Expect(decodeEvidence(t, p)).To(And(HaveField("Entries", HaveLen(2)), HaveField("UpgradePlan", HaveLen(1))))
+		})
+	}
+}
+
 // stripData returns p.User with the data and its hash removed.
 func stripData(t *testing.T, p Prompt) string {
 	t.Helper()
@@ -61,15 +77,14 @@ func stripData(t *testing.T, p Prompt) string {
 	return strings.ReplaceAll(strings.Replace(p.User, data, "", 1), hash, "")
 }
 
-// measureEvidence returns the number of listed entries, the number of omitted entries and the JSON size of e. The size excludes the strings
-// that vary between Findings.
-func measureEvidence(t *testing.T, e evidence) [3]int {
+// measureEvidence returns the number of entries and the JSON size of e. The size excludes the strings that vary between Findings.
+func measureEvidence(t *testing.T, e evidence) [2]int {
 	t.Helper()
 	e.Repository, e.Container, e.Kind, e.Provider = "", "", "", ""
-	e.Entries[2] = candorv1alpha1.Entry{} // the attacked entry follows the two that one upgrade fixes
+	e.Entries[2] = entry{} // the attacked entry has no fix, so it comes last
 	text, err := json.Marshal(e)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
-	return [3]int{len(e.Entries), int(e.More), len(text)}
+	return [2]int{len(e.Entries), len(text)}
 }
 
 func TestEvidenceCannotContainItsOwnDelimiter(t *testing.T) {

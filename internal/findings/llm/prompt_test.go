@@ -52,6 +52,17 @@ func newImageSpec(change ...func(*candorv1alpha1.FindingSpec)) candorv1alpha1.Fi
 	return spec
 }
 
+// withPlan adds the urgent vulnerabilities and the upgrade plan to the result of newImageSpec.
+func withPlan(s *candorv1alpha1.FindingSpec) {
+	s.Evidence.Urgent = []candorv1alpha1.UrgentVulnerability{
+		{ID: "CVE-2024-2961", Severity: "HIGH", Package: "libc6", Title: "glibc: iconv writes past its buffer", Exploited: true},
+		{ID: "CVE-2023-45853", Severity: "CRITICAL", Package: "zlib1g", Title: "zlib: overflow with long file names", NoFix: true},
+	}
+	s.UpgradePlan = &candorv1alpha1.UpgradePlan{EndOfLifeOS: "debian 12.4", Steps: []candorv1alpha1.UpgradeStep{
+		{Packages: []string{"libc-bin", "libc6"}, InstalledVersion: "2.36-9+deb12u4", TargetVersion: "2.36-9+deb12u7", Vulnerabilities: 2},
+	}}
+}
+
 // newChecksSpec returns the spec of a Finding with a failed check for each message.
 func newChecksSpec(provider, kind, name string, messages ...string) candorv1alpha1.FindingSpec {
 	spec := candorv1alpha1.FindingSpec{
@@ -110,7 +121,7 @@ func decodeEvidence(t testing.TB, p Prompt) evidence {
 
 func TestPromptsMatchTheGoldenFiles(t *testing.T) {
 	for name, prompt := range map[string]Prompt{
-		"image":       Compose(newImageSpec(), "team-a", candorv1alpha1.SharingCluster),
+		"image":       Compose(newImageSpec(withPlan), "team-a", candorv1alpha1.SharingCluster),
 		"image-alone": Compose(newImageSpec(), "team-a", candorv1alpha1.SharingNone),
 		"workload": Compose(newChecksSpec("trivy/config", "ReplicaSet", "coredns",
 			"Container 'dns' of ReplicaSet 'coredns' should set 'resources.requests.memory'",
@@ -170,6 +181,15 @@ func TestIdenticalEvidenceProducesIdenticalPrompts(t *testing.T) {
 			}
 		})
 	}
+	t.Run("with other counts, and for a workload whose name is in a title", func(t *testing.T) {
+		other := newImageSpec(withPlan, func(s *candorv1alpha1.FindingSpec) {
+			s.Source.Name, s.Evidence.EPSSPercentile = "zlib", 99
+			s.Evidence.Total, s.Evidence.Fixable, s.Evidence.BySeverity.High = 30, 20, 29
+			s.UpgradePlan.Steps[0].Vulnerabilities, s.UpgradePlan.Steps[0].InstalledVersion = 20, "2.36-9+deb12u5"
+		})
+		want := Compose(newImageSpec(withPlan), "team-a", candorv1alpha1.SharingCluster)
+		NewWithT(t).Expect(Compose(other, "iconv", candorv1alpha1.SharingCluster)).To(Equal(want))
+	})
 	t.Run("for failed checks whose messages contain names", func(t *testing.T) {
 		g := NewWithT(t)
 		build := func(workload, container, namespace string) Prompt {
@@ -269,7 +289,6 @@ func TestLargePromptsOmitTheLeastSevereEntries(t *testing.T) {
 	g.Expect(len(p.User)).To(And(BeNumerically("<=", maxUserBytes), BeNumerically(">", maxUserBytes-2048)))
 	e := decodeEvidence(t, p)
 	g.Expect(len(e.Entries)).To(And(BeNumerically(">", 1), BeNumerically("<", 25)))
-	g.Expect(int(e.More)+len(e.Entries)).To(Equal(5000), "more is the number of omitted entries")
 	g.Expect(e.Entries[0].ID).To(HavePrefix("CVE-00"), "the most severe entries are kept")
 }
 
@@ -282,7 +301,7 @@ func TestEvidenceContainsOnlyVisibleText(t *testing.T) {
 	}), "team-a", candorv1alpha1.SharingCluster))
 	const clean = "ab[31mcdefg h ijklmn o"
 	g.Expect(e.Repository).To(Equal(clean))
-	g.Expect(e.Entries).To(Equal([]candorv1alpha1.Entry{{ID: clean, Severity: "UNKNOWN", Package: clean, InstalledVersion: clean, FixedVersion: clean, Message: clean}}))
+	g.Expect(e.Entries).To(Equal([]entry{{ID: clean, Severity: "UNKNOWN", Package: clean, Message: clean}}))
 }
 
 func TestPromptForFiveThousandEntriesIsLimited(t *testing.T) {
@@ -303,7 +322,7 @@ func TestPromptForFiveThousandEntriesIsLimited(t *testing.T) {
 	}
 	e := decodeEvidence(t, first)
 	g.Expect(len(first.User)).To(BeNumerically("<=", maxUserBytes))
-	g.Expect([]int{len(e.Entries), int(e.Total), int(e.More)}).To(Equal([]int{25, 5000, 4975}))
+	g.Expect(e.Entries).To(HaveLen(25))
 	g.Expect(e.Entries[9].Severity + " " + e.Entries[10].Severity).To(Equal("CRITICAL HIGH"))
 }
 
@@ -341,7 +360,6 @@ func TestPromptsDoNotNameTheNamespaceOrTheWorkload(t *testing.T) {
 				p := Compose(spec, "tenant-seven", candorv1alpha1.SharingCluster)
 				e := decodeEvidence(t, p)
 				g.Expect(p.User).NotTo(MatchRegexp("tenant-seven|shop-floor|" + labels["trivy-operator.resource.name"]))
-				g.Expect(int(e.More) + len(e.Entries)).To(Equal(int(spec.Evidence.Total)))
 				g.Expect(e.Entries).To(HaveLen(len(spec.Evidence.Top)), "all entries of a real report fit")
 				checked++
 			})

@@ -9,9 +9,9 @@ func Schema() map[string]any {
 	return objectSchema(map[string]any{
 		"hypotheses": map[string]any{
 			"type":        "array",
-			"description": "One to three hypotheses, most likely first.",
+			"description": "One to three hypotheses, most urgent first.",
 			"items": objectSchema(map[string]any{
-				"cause":             propertySchema("string", "One sentence: the likely cause, and the change that fixes it."),
+				"cause":             propertySchema("string", "One sentence: what is at risk, and under which condition."),
 				"confidence":        propertySchema("integer", "How certain you are, in percent, from 0 to 100."),
 				"rationale":         propertySchema("string", "Why, based only on the evidence."),
 				"recommendedAction": map[string]any{"type": "string", "enum": actions, "description": "The next step."},

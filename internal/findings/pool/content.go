@@ -20,7 +20,7 @@ type content struct {
 	entries []entry
 	// counts is the number of entries, and users is the number of subjects, at each floor.
 	counts, users [floors]int32
-	// alone is the memory that the content would need without any sharing. added omits the texts that the pool already had.
+	// alone is the memory that the content would need if it shared only titles. added omits the texts that the pool already had.
 	alone, added usage
 }
 
@@ -49,7 +49,7 @@ func (t *contents) get(s scan) *content {
 			for floor := range e.rank() + 1 {
 				c.counts[floor]++
 			}
-			c.alone.add(e.rank(), entryBytes+2*textBytes+len(e.id)+len(e.rest))
+			c.alone.add(e.rank(), entryBytes+2*textBytes+e.untitledBytes())
 			c.added.add(e.rank(), entryBytes+t.costOf(e.id)+t.costOf(e.rest))
 		}
 		t.byHash[s.hash] = c

@@ -12,6 +12,7 @@ import (
 
 // packedEntry is an entry as two strings, which many images can share. rest has a header of one byte each for the rank, the flags, the
 // ecosystem and the part, followed by the texts. Providers remove control characters, so a text cannot contain the separator.
+// id also has the title, which is therefore stored once for all packages and images.
 type packedEntry struct{ id, rest string }
 
 const (
@@ -24,16 +25,24 @@ const (
 
 func (e packedEntry) rank() findings.Rank { return findings.Rank(e.rest[0]) }
 
+// untitledBytes returns the length of e without its title.
+func (e packedEntry) untitledBytes() int { return strings.Index(e.id, separator) + len(e.rest) }
+
 // packEntries returns entries without their exploit data. The results share one allocation.
 func packEntries(entries []findings.Entry) []packedEntry {
 	size := 0
 	for _, e := range entries {
+		size += len(e.ID) + len(separator) + len(e.Title)
 		size += headerBytes + len(e.Package) + len(e.Installed) + len(e.Fixed) + len(e.Source) + len(e.Message) + len(e.File) + 6*len(separator)
 	}
 	var b strings.Builder
 	b.Grow(size)
 	packed := make([]packedEntry, len(entries))
 	for i, e := range entries {
+		idStart := b.Len()
+		b.WriteString(e.ID)
+		b.WriteString(separator)
+		b.WriteString(e.Title)
 		start, flags := b.Len(), byte(0)
 		if e.IsEvent {
 			flags |= eventFlag
@@ -49,7 +58,7 @@ func packEntries(entries []findings.Entry) []packedEntry {
 			b.WriteString(text)
 			b.WriteString(separator)
 		}
-		packed[i] = packedEntry{e.ID, b.String()[start:]}
+		packed[i] = packedEntry{b.String()[idStart:start], b.String()[start:]}
 	}
 	return packed
 }
@@ -58,7 +67,8 @@ func unpackEntries(entries []entry) []findings.Entry {
 	list := make([]findings.Entry, len(entries))
 	for i, stored := range entries {
 		e, header, texts := &list[i], stored.rest.value[:headerBytes], stored.rest.value[headerBytes:]
-		e.ID, e.Rank, e.Ecosystem, e.Part = stored.id.value, findings.Rank(header[0]), findings.Ecosystem(header[2]), findings.Part(header[3])
+		e.ID, e.Title, _ = strings.Cut(stored.id.value, separator)
+		e.Rank, e.Ecosystem, e.Part = findings.Rank(header[0]), findings.Ecosystem(header[2]), findings.Part(header[3])
 		e.IsEvent, e.IsError = header[1]&eventFlag != 0, header[1]&errorFlag != 0
 		e.IsScored = header[1]&scoredFlag != 0
 		for _, text := range [...]*string{&e.Package, &e.Installed, &e.Fixed, &e.Source, &e.Message, &e.File} {

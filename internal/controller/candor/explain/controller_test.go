@@ -207,13 +207,16 @@ func TestIdenticalContentInFiftyNamespacesIsExplainedOnce(t *testing.T) {
 	}
 }
 
-func TestMostSevereFindingIsExplainedFirst(t *testing.T) {
+func TestMostUrgentFindingIsExplainedFirst(t *testing.T) {
 	e := newExplanationTest(t)
 	e.addFinding("a", "low", candorv1alpha1.SeverityLow, "CVE-LOW")
 	e.addFinding("a", "critical", candorv1alpha1.SeverityCritical, "CVE-CRITICAL")
 	e.addFinding("b", "high", candorv1alpha1.SeverityHigh, "CVE-HIGH")
-	e.reconcile(0, 3)
-	e.Expect(e.requestedIDs()).To(Equal([]string{"CVE-CRITICAL", "CVE-HIGH", "CVE-LOW"}))
+	exploited := e.addFinding("b", "medium", candorv1alpha1.SeverityMedium, "CVE-EXPLOITED")
+	exploited.Spec.Evidence.Exploited = []candorv1alpha1.ExploitedVulnerability{{ID: "CVE-EXPLOITED"}}
+	e.Expect(e.Client.Update(e.Context(), exploited)).To(Succeed())
+	e.reconcile(0, 4)
+	e.Expect(e.requestedIDs()).To(Equal([]string{"CVE-EXPLOITED", "CVE-CRITICAL", "CVE-HIGH", "CVE-LOW"}))
 }
 
 func TestRollbackCostsNothing(t *testing.T) {

@@ -62,19 +62,25 @@ func (r *Requester) Update(ctx context.Context, f *candorv1alpha1.Finding) (time
 		return time.Time{}, err
 	}
 	mode, sharing := policy.ExplanationSettings(policies, f.Spec.Source.Provider)
-	inputsHash := explanation.InputsHash(f, sharing, model)
+	latest := candorv1alpha1.FindingExplanation{
+		InputsHash: explanation.InputsHash(f, sharing, model), NewsHash: explanation.NewsHash(f, sharing, model),
+	}
 
 	var e *candorv1alpha1.Explanation
-	var restoreDeadline time.Time
-	isCurrent := f.Status.Explanation != nil && f.Status.Explanation.InputsHash == inputsHash
-	if isCurrent || migrate.HasUnmarkedInputs(f, sharing, model) {
+	if f.Status.Explanation != nil {
 		if e, err = cache.GetExplanation(ctx, r.Client, f.Status.Explanation.Name); err != nil {
 			return time.Time{}, err
 		}
-		if isCurrent = isCurrent || e != nil && meta.IsStatusConditionTrue(e.Status.Conditions, candorv1alpha1.ConditionReady); !isCurrent {
-			e = nil
-		}
 	}
+	switch {
+	case e == nil:
+	case explanation.StillApplies(e, f, latest):
+		f.Status.Explanation.InputsHash = latest.InputsHash
+	case !isReady(e), !migrate.HasUnmarkedInputs(f, sharing, model):
+		e = nil
+	}
+
+	var restoreDeadline time.Time
 	isRetry := f.Annotations[candorv1alpha1.AnnotationRetry] != "" && e == nil // the Explanation may have been deleted before it was sent
 	if findings.NeedsEnrichment(f) || isRetry {
 		if mode == candorv1alpha1.ExplanationModeDisabled || !explanation.IsOpenAndUnsuppressed(f) {
@@ -83,9 +89,10 @@ func (r *Requester) Update(ctx context.Context, f *candorv1alpha1.Finding) (time
 			if e, restoreDeadline, err = r.createExplanation(ctx, f, sharing, model); err != nil {
 				return time.Time{}, err
 			}
-			f.Status.Explanation = &candorv1alpha1.FindingExplanation{Name: e.Name, InputsHash: inputsHash}
+			latest.Name = e.Name
+			f.Status.Explanation = &latest
 		}
-	} else if !isCurrent && meta.IsStatusConditionFalse(f.Status.Conditions, candorv1alpha1.ConditionExplained) {
+	} else if e == nil && meta.IsStatusConditionFalse(f.Status.Conditions, candorv1alpha1.ConditionExplained) {
 		// The workload was rolled back before the Finding's new content was explained. If the earlier Explanation still exists, restore the
 		// reference to it.
 		earlier, _, err := r.buildExplanation(ctx, f, sharing, model)
@@ -97,10 +104,11 @@ func (r *Requester) Update(ctx context.Context, f *candorv1alpha1.Finding) (time
 		}
 		f.Status.Explanation = nil
 		if e != nil {
-			f.Status.Explanation = &candorv1alpha1.FindingExplanation{Name: e.Name, InputsHash: inputsHash}
+			latest.Name = e.Name
+			f.Status.Explanation = &latest
 		}
 	}
-	if e != nil && meta.IsStatusConditionTrue(e.Status.Conditions, candorv1alpha1.ConditionReady) {
+	if e != nil && isReady(e) {
 		f.Status.Hypotheses, f.Status.EnrichedFingerprint = e.Status.Hypotheses, f.Status.Fingerprint
 	}
 	if e != nil && sharing == candorv1alpha1.SharingNone && f.Annotations[candorv1alpha1.AnnotationOriginalUID] == "" {
@@ -121,6 +129,10 @@ func (r *Requester) Update(ctx context.Context, f *candorv1alpha1.Finding) (time
 	}
 	lifecycle.SetCondition(f, r.Clock.Now(), explained)
 	return restoreDeadline, nil
+}
+
+func isReady(e *candorv1alpha1.Explanation) bool {
+	return meta.IsStatusConditionTrue(e.Status.Conditions, candorv1alpha1.ConditionReady)
 }
 
 // explainedCondition returns the Explained condition. e is the Explanation for the Finding's current content, or nil if there is none.

@@ -22,6 +22,7 @@ var vulnerability = entryReader{
 	list: "vulnerabilities",
 	fields: []string{
 		"severity", "score", "vulnerabilityID", "resource", "installedVersion", "fixedVersion", "packagePURL", "class", "packagePath", "target",
+		"title",
 	},
 	read: func(item untrusted.Item) (findings.Entry, bool) {
 		rank, isScored := rateVulnerability(item)
@@ -29,6 +30,7 @@ var vulnerability = entryReader{
 			Rank: rank, IsScored: isScored,
 			ID: item.Required("vulnerabilityID"), Package: item.Text("resource"),
 			Installed: item.Text("installedVersion"), Fixed: item.Text("fixedVersion"), Ecosystem: findings.EcosystemOf(item.Hint("packagePURL")),
+			Title: findings.Clean(item.Hint("title"), findings.MaxTitleBytes),
 		}
 		entry.Part, entry.File = locatePackage(item, entry.Ecosystem)
 		return entry, true

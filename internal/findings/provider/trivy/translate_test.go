@@ -28,7 +28,9 @@ func TestAVulnerabilityReportBecomesEntries(t *testing.T) {
 			Registry: "index.docker.io", Repository: "library/nginx", Tag: "1.27", Digest: "sha256:" + strings.Repeat("a", 64),
 		},
 		OSFamily: "debian",
-		Entries:  []findings.Entry{{Rank: findings.High, ID: "CVE-2026-1", Package: "openssl", Installed: "1.0.0", Fixed: "1.0.1"}},
+		Entries: []findings.Entry{{
+			Rank: findings.High, ID: "CVE-2026-1", Package: "openssl", Installed: "1.0.0", Fixed: "1.0.1", Title: "A title that says nothing",
+		}},
 	}))
 }
 
@@ -62,6 +64,7 @@ func TestReportTextIsSanitized(t *testing.T) {
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	NewWithT(t).Expect(report.Entries).To(BeComparableTo([]findings.Entry{{
 		Rank: findings.High, ID: "CVE-2026-1", Package: "open ssl[31m", Installed: "1.0", Fixed: strings.Repeat("9", 509) + "…",
+		Title: "A title that says nothing",
 	}}))
 }
 
