@@ -16,6 +16,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/explanation/passage"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
 	"github.com/candor-dev/candor/internal/triage"
 )
@@ -69,6 +70,7 @@ func planFinding(ctx context.Context, s *source, f *candorv1alpha1.Finding) (tri
 	}
 	plan, err := planner.Plan(ctx, f)
 	plan.Warnings = append(plan.Warnings, warnings...)
+	plan.Explanation = passage.Of(f)
 	return plan, err
 }
 
@@ -95,6 +97,9 @@ func printPlan(w io.Writer, plan triage.FindingPlan) error {
 			origin := "Origin: " + describeOrigin(u.Origin)
 			fmt.Fprintln(w, findings.Clean(origin, len(origin)))
 		}
+	}
+	if plan.Explanation != "" {
+		fmt.Fprintf(w, "\n%s: %s\n", passage.Label, plan.Explanation)
 	}
 	var optional []string
 	if isNarrow(w) {

@@ -111,6 +111,16 @@ Suppressed entries not shown: 1
 	n.Expect(n.plan(f)).To(And(HaveField("Steps", BeEmpty()), HaveField("Unfixed", BeEmpty()), HaveField("Suppressed", 30)))
 }
 
+func TestFixShowsACurrentExplanation(t *testing.T) {
+	n := newScannedNamespace(t)
+	f := n.scan("web", "web", []any{debianVulnerability("CVE-1", "HIGH", "webp", "1.0-2")})
+	f.Status.Hypotheses = []candorv1alpha1.Hypothesis{{Cause: "A crafted image can run code."}}
+	f.Status.EnrichedFingerprint = f.Status.Fingerprint
+	n.Expect(n.printPlan(f)).To(ContainSubstring("\n\nWritten by an LLM, not verified: A crafted image can run code.\n\n"))
+	f.Status.Fingerprint = "changed"
+	n.Expect(n.printPlan(f)).NotTo(ContainSubstring("LLM"))
+}
+
 func TestFixUsesAllEntriesOfALargeReport(t *testing.T) {
 	n, entries := newScannedNamespace(t), make([]any, 3000)
 	for i := range entries {

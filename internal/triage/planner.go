@@ -85,6 +85,8 @@ type FindingPlan struct {
 	StoredSteps []candorv1alpha1.UpgradeStep `json:"storedSteps,omitempty"`
 	// Suppressed is the number of entries that the plan omits because they are suppressed.
 	Suppressed int `json:"suppressed"`
+	// Explanation is an LLM's unverified sentence about the risk.
+	Explanation string `json:"explanation,omitempty"`
 	// Warnings lists the reasons why the plan may be incomplete.
 	Warnings []string `json:"warnings"`
 	// KnowsExploits is false if the absence of exploits proves nothing.

@@ -44,6 +44,7 @@ func chartBody(d Description) string {
 	}
 	d.writeWarnings(&b)
 	d.writeVulnerabilities(&b)
+	d.writeExplanation(&b)
 	d.writeFooter(&b, "version")
 	return b.String()
 }

@@ -70,6 +70,8 @@ type Description struct {
 	Base, Cluster, Owner string
 	// Page is the address of the shared page. It can be empty. A repository that omits vulnerabilities gets no links.
 	Page pageurl.Base
+	// Explanation is an LLM's passage about the running image. It can be empty.
+	Explanation string
 }
 
 // Body returns the description of a pull request in Markdown.
@@ -85,6 +87,7 @@ func Body(d Description) string {
 	d.writeProof(&b)
 	d.writeWarnings(&b)
 	d.writeVulnerabilities(&b)
+	d.writeExplanation(&b)
 	d.writeFooter(&b, "tag")
 	return b.String()
 }

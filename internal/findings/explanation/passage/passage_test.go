@@ -1,0 +1,42 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package passage
+
+import (
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+func explained(cause string) *candorv1alpha1.Finding {
+	return &candorv1alpha1.Finding{Status: candorv1alpha1.FindingStatus{
+		Fingerprint: "a", EnrichedFingerprint: "a", Hypotheses: []candorv1alpha1.Hypothesis{{Cause: cause}, {Cause: "Another cause."}},
+	}}
+}
+
+func TestPassageIsOneShortLine(t *testing.T) {
+	g := NewWithT(t)
+	g.Expect(Of(explained("A crafted\nimage\x1b\u202e can run code."))).To(Equal("A crafted image can run code."))
+	g.Expect(len(Of(explained(strings.Repeat("世", 300))))).To(BeNumerically("<=", maxBytes))
+}
+
+func TestOnlyACurrentExplanationHasAPassage(t *testing.T) {
+	g, changed := NewWithT(t), explained("A crafted image can run code.")
+	changed.Status.Fingerprint = "b"
+	g.Expect(Of(changed)).To(BeEmpty())
+	g.Expect(Of(&candorv1alpha1.Finding{})).To(BeEmpty())
+}
+
+func TestPassageNamesNoVersion(t *testing.T) {
+	g := NewWithT(t)
+	for _, cause := range []string{"Use 0.6.1-2+deb10u1.", "1.0-4 fixes it.", "Use 1.3-r2.", "Upgrade zlib to 1.3.", "Use v2.4.", "Version 2.4 is fixed."} {
+		g.Expect(Of(explained(cause))).To(BeEmpty(), cause)
+	}
+	for _, cause := range []string{"CVE-2030-4863 affects TLS 1.3 and HTTP/1.1.", "Debian 10.9 gets no fixes.", "libssl1.1 parses X.509."} {
+		g.Expect(Of(explained(cause))).To(Equal(cause))
+	}
+}
