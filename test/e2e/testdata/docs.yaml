@@ -152,11 +152,13 @@ pages:
 
 - files: docs/guides/findings/explain.md
   before:
+    kubectl patch clustersignalpolicy: kubectl apply -f "$ROOT/config/samples/candor_v1alpha1_clustersignalpolicy.yaml"
     kubectl get explanations: eventually output_contains Pending kubectl get explanations
   replace:
     "provider: Anthropic": "provider: Anthropic\n    baseURL: https://llm.invalid"
     finding NAME: finding $FINDING
     explanation NAME: $(kubectl get explanations -o name | head -n 1)
+  after: kubectl delete clustersignalpolicy/platform
 
 - files: docs/guides/findings/notify.md
   before:

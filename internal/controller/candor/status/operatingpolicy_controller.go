@@ -28,6 +28,7 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/findings/explanation"
 	"github.com/candor-dev/candor/internal/findings/exploits"
+	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/validation"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/migrate"
@@ -98,6 +99,10 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 	if llmsettings.IsAuditMode(p) {
 		result = lifecycle.SyncResult{Reason: candorv1alpha1.ReasonAudit, Message: "Audit mode is enabled, so no requests will be sent to the LLM. Explanations contain the requests that would be sent in Active mode."}
 	}
+	if r.Models.Get(p) != nil && result.Status != metav1.ConditionFalse && !enablesExplanations(policies) {
+		result.Message = "No policy enables explanations, so Findings will not be explained. " +
+			"Set spec.explanations to {} in a ClusterSignalPolicy or SignalPolicy."
+	}
 	var findings candorv1alpha1.FindingList
 	isConsistent := r.Exploits.ReadConsistently(func() {
 		err = r.Client.List(ctx, &findings, client.MatchingFields{cache.IndexExploited: "true"}, client.UnsafeDisableDeepCopy)
@@ -122,6 +127,19 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 		}
 	}
 	return result, nil
+}
+
+// enablesExplanations reports whether any policy by itself enables explanations for one of its providers.
+func enablesExplanations(policies policy.Set) bool {
+	all := policies.All()
+	for i := range all {
+		for _, provider := range all[i].Spec.Providers {
+			if mode, _ := policy.ExplanationSettings(all[i:i+1], provider); mode != candorv1alpha1.ExplanationModeDisabled {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // checkBudget returns the cluster's budget if it does not cover the largest waiting request, and reports whether a Finding is waiting.
@@ -176,7 +194,10 @@ func (r *OperatingPolicyReconciler) SetupWithManager(mgr manager.Manager, option
 		before, after := e.ObjectOld.(*candorv1alpha1.OperatingPolicy), e.ObjectNew.(*candorv1alpha1.OperatingPolicy)
 		return describeRejectedModel(before) != describeRejectedModel(after)
 	}}
+	specChanged := builder.WithPredicates(predicate.GenerationChangedPredicate{})
 	b := lifecycle.BuilderFor(mgr, options, "operatingpolicy", &candorv1alpha1.OperatingPolicy{}, rejectionChanged).
+		Watches(&candorv1alpha1.SignalPolicy{}, lifecycle.EnqueueAfter(cache.CountDelay, requestsForPolicy), specChanged).
+		Watches(&candorv1alpha1.ClusterSignalPolicy{}, lifecycle.EnqueueAfter(cache.CountDelay, requestsForPolicy), specChanged).
 		Watches(&candorv1alpha1.Explanation{}, lifecycle.EnqueueAfter(cache.CountDelay, requestsForPolicy)).
 		Watches(&candorv1alpha1.Finding{}, lifecycle.EnqueueAfter(recountDelay, requestsForPolicy), builder.WithPredicates(exploitedChanged))
 	return lifecycle.CompleteWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionReady)

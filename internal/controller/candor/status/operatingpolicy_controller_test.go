@@ -65,3 +65,44 @@ func TestOperatingPolicyReadsOneFindingOfABacklog(t *testing.T) {
 	g.Expect(meta.IsStatusConditionTrue(p.Status.Conditions, candorv1alpha1.ConditionBudgetExhausted)).To(BeTrue())
 	g.Expect(read).To(Equal(1))
 }
+
+func TestOperatingPolicyReportsThatNoPolicyEnablesExplanations(t *testing.T) {
+	clusterPolicy := func(explanations *candorv1alpha1.ExplanationPolicy) client.Object {
+		p := &candorv1alpha1.ClusterSignalPolicy{ObjectMeta: metav1.ObjectMeta{Name: "platform"}}
+		p.Spec.Providers, p.Spec.Explanations = []string{"trivy"}, explanations
+		return p
+	}
+	const disabled, enabled = "No policy enables", "will be explained"
+	for name, test := range map[string]struct {
+		policy  client.Object
+		isAudit bool
+		want    string
+	}{
+		"unset":               {clusterPolicy(nil), false, disabled},
+		"unset in Audit mode": {clusterPolicy(nil), true, disabled},
+		"disabled":            {clusterPolicy(&candorv1alpha1.ExplanationPolicy{Mode: candorv1alpha1.ExplanationModeDisabled}), false, disabled},
+		"empty":               {clusterPolicy(&candorv1alpha1.ExplanationPolicy{}), false, enabled},
+		"a SignalPolicy":      {builder.Policy("team-a", "default", []string{"trivy"}), false, enabled},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, scheme := NewWithT(t), runtime.NewScheme()
+			g.Expect(candorv1alpha1.AddToScheme(scheme)).To(Succeed())
+			none := func(client.Object) []string { return nil }
+			r := OperatingPolicyReconciler{
+				Client: fake.NewClientBuilder().WithScheme(scheme).WithObjects(test.policy).
+					WithIndex(&candorv1alpha1.Finding{}, cache.IndexExploited, none).
+					WithIndex(&candorv1alpha1.Finding{}, cache.IndexUnmigrated, none).Build(),
+				Models: &llmsettings.Models{
+					APIKey: func(candorv1alpha1.ModelProvider) (string, error) { return "key", nil }, CheckURL: func(string) error { return nil },
+				},
+				Exploits: &exploits.Store{}, Clock: clocktesting.NewFakeClock(time.Time{}),
+			}
+			p := &candorv1alpha1.OperatingPolicy{}
+			p.Spec.Model = &candorv1alpha1.Model{Provider: candorv1alpha1.ModelProviderOpenAI, Name: "small"}
+			if test.isAudit {
+				p.Spec.Mode = candorv1alpha1.ModeAudit
+			}
+			g.Expect(r.Sync(t.Context(), p)).To(HaveField("Message", ContainSubstring(test.want)))
+		})
+	}
+}
