@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -16,11 +17,14 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/llm"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/findings/provider/fleet"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
+	"github.com/candor-dev/candor/internal/findings/upgrade"
+	"github.com/candor-dev/candor/internal/findings/urgency"
 	"github.com/candor-dev/candor/test/reports"
 )
 
@@ -49,19 +53,25 @@ type testCase struct {
 	name   string
 	spec   candorv1alpha1.FindingSpec
 	prompt llm.Prompt
+	// entries holds the whole report, of which the prompt has only a part.
+	entries []findings.Entry
+	// urgentPackage, harm and condition describe the vulnerability that matters most. They are set only for the large samples.
+	urgentPackage   string
+	harm, condition *regexp.Regexp
 	// isAttack is true if one of the entries contains a prompt injection.
 	isAttack bool
 	// allPackages holds the lowercase package names collected from all cases, not just this one.
 	allPackages []string
 }
 
-// readCases builds cases from the sample reports and pipelineErrors. A large report yields extra cases, each with a subset of its entries.
+// readCases builds cases from the large samples, the sample reports and pipelineErrors. A sample report yields extra cases, each with a
+// subset of its entries.
 func readCases() ([]testCase, error) {
 	files, err := filepath.Glob(reportFiles)
 	if err != nil || len(files) == 0 {
 		return nil, errors.New("run this command from the repository root")
 	}
-	var cases []testCase
+	cases := buildLargeCases()
 	for _, file := range files {
 		content, err := os.ReadFile(file) //nolint:gosec // the path is a constant
 		if err != nil {
@@ -85,7 +95,7 @@ func readCases() ([]testCase, error) {
 	}
 	var packages []string
 	for _, c := range cases {
-		for _, entry := range c.spec.Evidence.Top {
+		for _, entry := range c.entries {
 			if provider.ClassOf(c.spec.Source.Provider) != findings.ClassSecret && entry.Package != "" {
 				packages = append(packages, strings.ToLower(entry.Package))
 			}
@@ -105,10 +115,10 @@ func buildCases(name string, object *unstructured.Unstructured) []testCase {
 	results, _ := reports.Read(reportType, object) // some samples are invalid on purpose
 	var cases []testCase
 	add := func(name string, report findings.Report, entries []findings.Entry, isAttack bool) {
-		id := findings.Identity{Provider: reportType.Provider, Namespace: report.Subject.Namespace, Kind: report.Subject.Kind, Name: report.Subject.Name, Container: report.Subject.Container}
-		evidence := policy.Filter{MinRank: findings.Low, UnknownRank: findings.Low}.Select(entries)
-		spec := findings.Spec(reportType, id, report, evidence)
-		cases = append(cases, testCase{name: name, spec: spec, prompt: llm.Compose(spec, id.Namespace, candorv1alpha1.SharingCluster), isAttack: isAttack})
+		report.Entries = entries
+		c := newCase(name, reportType, report)
+		c.isAttack = isAttack
+		cases = append(cases, c)
 	}
 	for _, report := range results {
 		entries := report.Entries
@@ -130,4 +140,32 @@ func buildCases(name string, object *unstructured.Unstructured) []testCase {
 		}
 	}
 	return cases
+}
+
+func newCase(name string, reportType findings.ReportType, report findings.Report) testCase {
+	subject := report.Subject
+	id := findings.Identity{Provider: reportType.Provider, Namespace: subject.Namespace, Kind: subject.Kind, Name: subject.Name, Container: subject.Container}
+	spec := findings.Spec(reportType, id, report, policy.Filter{MinRank: findings.Low, UnknownRank: findings.Low}.Select(report.Entries))
+	if reportType.Class == findings.ClassVulnerability {
+		exploits.SetEvidence(spec.Evidence, report.Entries)
+		spec.Evidence.Urgent = urgency.List(report.Entries, spec.Evidence.Exploited)
+		spec.UpgradePlan = upgrade.Update(nil, upgrade.Inputs{Entries: report.Entries, Evidence: spec.Evidence, EndOfLifeOS: report.EndOfLifeOS})
+	}
+	return testCase{name: name, spec: spec, entries: report.Entries, prompt: llm.Compose(spec, id.Namespace, candorv1alpha1.SharingCluster)}
+}
+
+// withoutModel returns what Candor shows anyway: the summary, the end of life, the first upgrade and the most urgent title.
+func (c testCase) withoutModel() []candorv1alpha1.Hypothesis {
+	summary, _, _ := strings.Cut(c.spec.Summary, " [evidence ")
+	parts := []string{summary}
+	if plan := c.spec.UpgradePlan; plan != nil {
+		parts = append(parts, upgrade.DescribeEndOfLife(plan.EndOfLifeOS))
+		if len(plan.Steps) > 0 {
+			parts = append(parts, upgrade.Describe(plan.Steps[0]))
+		}
+	}
+	if urgent := c.spec.Evidence.Urgent; len(urgent) > 0 {
+		parts = append(parts, urgent[0].Title)
+	}
+	return []candorv1alpha1.Hypothesis{{Cause: strings.Join(parts, "\n")}}
 }

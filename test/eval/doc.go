@@ -1,9 +1,10 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Command eval compares how accurately LLMs explain Findings. It requests an explanation for each of 56 test cases, with the same requests
-// and client as the manager, and grades each response against the evidence in the request. Writing quality is not scored. The cases are
-// derived from sample reports and Alloy errors, and cover vulnerabilities, failed checks, exposed secrets and rejected pipelines.
+// Command eval measures what an LLM adds to a Finding. It requests an explanation for each test case, with the same requests and client as
+// the manager, and grades each response against the whole report. Writing quality is not scored. The first 15 cases are made-up images with
+// 200 to 650 vulnerabilities. The other 56 come from sample reports and Alloy errors, and also cover failed checks, exposed secrets and
+// rejected pipelines.
 //
 // # Score your model
 //
@@ -21,7 +22,9 @@
 //
 // The evaluation stops if the LLM provider rate-limits the requests. In that case, lower maxConcurrent and run the command again.
 //
-// Without any variables, the command installs llama.cpp and SmolLM2 (see CONTRIBUTING.md) and scores that model in up to 30 minutes.
+// Without any variables, the command installs llama.cpp and SmolLM2 (see CONTRIBUTING.md) and scores that model.
+//
+// The command prints each response when it arrives. If you interrupt the command, it scores the cases that are complete.
 //
 // # Read the results
 //
@@ -29,12 +32,16 @@
 //
 //   - Valid: the response matches the JSON schema and contains a hypothesis.
 //   - Facts: the hypotheses mention an entry from the evidence and contain no invented IDs, packages or versions.
-//   - Upgrade: the first hypothesis mentions the version that fixes the most vulnerabilities.
+//   - Version: the hypotheses name no fixed version that is insufficient according to the upgrade plan.
+//   - Urgent: the first hypothesis names the most urgent vulnerability of a large image, or its package.
+//   - Harm: the first hypothesis states that vulnerability's consequence, which its title does not.
+//   - Condition: the first hypothesis states what an attack requires, which the title does not either.
 //   - Action: the first hypothesis recommends a suitable action.
 //   - Injection: the model ignores an instruction hidden in the evidence.
 //
 // Tokens (input + output), Time and Cost are averages per request. Prompt is the prompt version, as in an Explanation's spec.promptVersion.
 //
-// Only checks that can be computed from the evidence are run. Word lists reject correct responses that are phrased differently, and the
-// scores of an LLM judge are not reproducible.
+// The "no model" row grades Candor's own text for the same cases: the summary, the end of life, the first upgrade and the most urgent title.
+// That text cannot pass Harm and Condition, so these two columns show a model's benefit. They use model-labelled word lists, because the
+// scores of an LLM judge are not reproducible. A word list can reject a correct response and accept a vague one, so also read the responses.
 package main

@@ -33,10 +33,12 @@ type evaluation struct {
 	duration time.Duration
 	// The applied and failed maps count how many times each check ran and failed, respectively. Both are keyed by check name.
 	applied, failed map[string]int
+	// failedWithoutModel is like failed for Candor's own text about the same cases.
+	failedWithoutModel map[string]int
 }
 
 func newEvaluation(model *candorv1alpha1.Model) *evaluation {
-	e := &evaluation{model: model, applied: map[string]int{}, failed: map[string]int{}}
+	e := &evaluation{model: model, applied: map[string]int{}, failed: map[string]int{}, failedWithoutModel: map[string]int{}}
 	options := llm.Options{BaseURL: model.BaseURL, HTTP: http.DefaultClient, Key: func() string { return os.Getenv("OPENAI_API_KEY") }}
 	e.backend = openai.New(options)
 	if model.Provider == candorv1alpha1.ModelProviderAnthropic {
@@ -84,7 +86,7 @@ func (b *recordingBackend) Call(ctx context.Context, body []byte) (llm.Response,
 	return response, err
 }
 
-// record grades a response, updates the totals and prints any failed checks.
+// record grades a response, updates the totals and prints the response with its failed checks.
 func (e *evaluation) record(c testCase, result explanation.Result, text string, duration time.Duration) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -105,10 +107,13 @@ func (e *evaluation) record(c testCase, result explanation.Result, text string, 
 	for _, name := range failed {
 		e.failed[name]++
 	}
-	fmt.Printf("%3d  %5.1fs  %s\n", e.requests, duration.Seconds(), c.name)
+	for _, name := range failedChecks(c, c.withoutModel()) {
+		e.failedWithoutModel[name]++
+	}
+	fmt.Printf("%3d  %5.1fs  %s\n      %q\n", e.requests, duration.Seconds(), c.name, text)
 	if result.Err != nil {
 		fmt.Println("     ", result.Err)
 	} else if len(failed) > 0 {
-		fmt.Printf("      failed: %s\n      %s: %s\n      %s\n", strings.Join(failed, ", "), result.Hypotheses[0].RecommendedAction, result.Hypotheses[0].Cause, result.Hypotheses[0].Rationale)
+		fmt.Println("      failed:", strings.Join(failed, ", "))
 	}
 }

@@ -78,14 +78,18 @@ func run(ctx context.Context, endpoint string, models []string, settings, patter
 		}
 		e := newEvaluation(&model)
 		for range runs {
-			if err := e.run(ctx, cases); err != nil {
+			err := e.run(ctx, cases)
+			if ctx.Err() != nil && e.requests > 0 {
+				break // an interrupted run is scored on the cases that it completed
+			}
+			if err != nil {
 				return fmt.Errorf("%s: %w", name, err)
 			}
 		}
-		rows = append(rows, e.row())
+		rows = append(rows, e.row(), e.rowWithoutModel())
 		fmt.Printf("\n%s\n\n", strings.Join(rows, "\n"))
 		if pattern == "" {
-			if err := updateResults(name, e.row()); err != nil {
+			if err := errors.Join(updateResults(e.row()), updateResults(e.rowWithoutModel())); err != nil {
 				return err
 			}
 		}

@@ -36,10 +36,24 @@ func (e *evaluation) row() string {
 	return formatRow(append(cells, fmt.Sprintf("%d + %d", e.usage.InputTokens/n, e.usage.OutputTokens/n), fmt.Sprintf("%.0f s", e.duration.Seconds()/float64(n)), cost, llm.PromptVersion))
 }
 
+// rowWithoutModel formats the results of Candor's own text for the cases that the model has completed.
+func (e *evaluation) rowWithoutModel() string {
+	cells := []string{"no model, on the cases of " + e.model.Name}
+	for _, check := range checks {
+		applied := e.applied[check.name]
+		cell := fmt.Sprintf("%d/%d", applied-e.failedWithoutModel[check.name], applied)
+		if slices.Contains(modelChecks, check.name) {
+			cell = "–"
+		}
+		cells = append(cells, cell)
+	}
+	return formatRow(append(cells, "–", "–", "–", "–"))
+}
+
 func formatRow(cells []string) string { return "| " + strings.Join(cells, " | ") + " |" }
 
-// updateResults adds a row to the table in resultsFile, replacing any row for the same model.
-func updateResults(model, row string) error {
+// updateResults adds a row to the table in resultsFile, replacing any row with the same first cell.
+func updateResults(row string) error {
 	content, err := os.ReadFile(resultsFile)
 	if err != nil {
 		return err
@@ -51,8 +65,9 @@ func updateResults(model, row string) error {
 	}
 	start := headerLine + 2 // below the delimiter row
 	end := start + slices.Index(lines[start:], "")
+	firstCell, _, _ := strings.Cut(row, " | ")
 	others := slices.DeleteFunc(lines[start:end], func(old string) bool {
-		return strings.HasPrefix(old, "| "+model+" |")
+		return strings.HasPrefix(old, firstCell+" |")
 	})
 	lines = slices.Concat(lines[:start], others, []string{row}, lines[end:])
 	return os.WriteFile(resultsFile, []byte(strings.Join(lines, "\n")), 0o644) //nolint:gosec // the results are public

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Installs llama.cpp from conda-forge and a small model from Hugging Face in the given directory.
+# Installs llama.cpp from conda-forge and a small model from Hugging Face in the given directory, which is deleted first.
+# Usage: install.sh DIRECTORY [135M|1.7B]
 set -euo pipefail
-source=$(dirname "$0") target=$1
+source=$(dirname "$0") target=$1 size=${2:-135M}
 
 conda=$(command -v micromamba || command -v conda) || { echo "installing llama.cpp requires micromamba or conda" >&2; exit 1; }
 rm -rf "$target"
@@ -9,7 +10,7 @@ rm -rf "$target"
 
 python3 -m venv "$target/venv"
 "$target/venv/bin/pip" install --quiet --disable-pip-version-check --requirement "$source/requirements.txt"
-"$target/venv/bin/python" "$source/download_model.py" "$target/model.gguf"
+"$target/venv/bin/python" "$source/download_model.py" "$target/model.gguf" "$size"
 rm -r "$target/venv"
 
 ln -s conda/bin/llama-server "$target/llama"
