@@ -40,7 +40,7 @@ var _ = Describe("An upgrade", func() {
 			}
 			Expect(Cluster.Client.Create(ctx, manifest, client.DryRunAll, strict)).To(Succeed())
 		}
-	}, Entry(nil, "fa67a2f"), Entry(nil, "068a5459"), Entry(nil, "43a85af1"), Entry(nil, "f43b309b"))
+	}, Entry(nil, "fa67a2f"), Entry(nil, "068a5459"), Entry(nil, "43a85af1"), Entry(nil, "f43b309b"), Entry(nil, "d8d4165d"))
 
 	// In each file, the namespace shop has a sink whose URL is in a Secret, and the sink has not yet received the Finding for the workload
 	// "waiting". The namespace private opts out of explanations, and the namespace capped has the default budget of zero requests.
@@ -111,7 +111,7 @@ var _ = Describe("An upgrade", func() {
 		shop.Fix(ctx, "announced", []any{})
 		Eventually(shop.NotificationKinds(sinkserver.Webhook)).Should(Equal([]string{"FindingCreated", "FindingResolved"}))
 		Expect(shop.Findings(ctx)).To(HaveLen(8))
-	}, Entry(nil, "fa67a2f"), Entry(nil, "068a5459"), Entry(nil, "43a85af1"), Entry(nil, "f43b309b"))
+	}, Entry(nil, "fa67a2f"), Entry(nil, "068a5459"), Entry(nil, "43a85af1"), Entry(nil, "f43b309b"), Entry(nil, "d8d4165d"))
 
 	It("applies signals to Findings of fa67a2f that the leader has not migrated yet", func(ctx SpecContext) {
 		t := NewTeam(ctx, "webhook")
@@ -207,7 +207,7 @@ func expectUnchanged(stored *unstructured.Unstructured, f *candorv1alpha1.Findin
 	if before.Spec.History == nil { // commits before 43a85af1 stored no history
 		return
 	}
-	if f.Spec.Source.Name == "unrated" {
+	if f.Spec.Source.Name == "unrated" && !before.Spec.History.Open[0].Unrated {
 		expectMarkedAsUnrated(before.Spec.History, f.Spec.History)
 	} else {
 		Expect(f.Spec.History).To(BeComparableTo(before.Spec.History))
