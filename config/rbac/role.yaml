@@ -267,6 +267,12 @@ rules:
   verbs:
   - list
 - apiGroups:
+  - packages.operators.coreos.com
+  resources:
+  - packagemanifests
+  verbs:
+  - list
+- apiGroups:
   - source.toolkit.fluxcd.io
   resources:
   - gitrepositories

@@ -18,6 +18,7 @@ argoproj.io/applicationsets get: Find the template that generates an Application
 apps.openshift.io/deploymentconfigs get: Read the labels and annotations that name a DeploymentConfig's origin.
 argoproj.io/rollouts get: Read the labels and annotations that name a Rollout's origin.
 operators.coreos.com/subscriptions list: Name the Subscription and channel of a vulnerable operator, if fixes are enabled.
+packages.operators.coreos.com/packagemanifests list: Name the channel that has a newer version of a vulnerable operator.
 operators.coreos.com/installplans get: Name the InstallPlan that awaits approval for a vulnerable operator.
 events.k8s.io/events create,patch: Record events on custom resources and on the manager's pod.
 openreports.io/reports create,delete,get,list,update,watch: Read reports for the openreports provider. Publish Findings if --enable-openreports-controller is set.

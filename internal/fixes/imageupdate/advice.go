@@ -33,49 +33,17 @@ type Owner struct {
 	Subscription *Subscription
 }
 
-// Subscription is the state of an OLM Subscription.
-type Subscription struct {
-	Name string
-	// Channel is empty for the package's default channel.
-	Channel string
-	// IsLatest is true if OLM has found no newer version in the channel.
-	IsLatest bool
-	// InstallPlan is set if that plan awaits approval. Installs lists the ClusterServiceVersions in it.
-	InstallPlan string
-	Installs    []string
-}
-
 func newAdvice(action candorv1alpha1.AdviceAction, format string, values ...any) *candorv1alpha1.Advice {
 	return &candorv1alpha1.Advice{Action: action, Message: findings.Clean(fmt.Sprintf(format, values...), maxAdvice)}
 }
 
 // AdviseOwner returns the advice for an image whose workload has an owner, which would undo a change to the workload.
 func AdviseOwner(o Owner) *candorv1alpha1.Advice {
-	if !o.IsOLM {
-		return newAdvice(candorv1alpha1.AdviceChangeResource, "An operator runs the image for %s %s, so change the image or version in that resource. "+
-			"If the resource sets neither, the image is the operator's default, so update the operator.", o.Kind, o.Name)
+	if o.IsOLM {
+		return adviseOLM(o)
 	}
-	s := o.Subscription
-	if s == nil {
-		return newAdvice(candorv1alpha1.AdviceUpdateOperator,
-			"OLM runs the image for ClusterServiceVersion %s. Update that operator with its Subscription, or install a newer bundle.", o.Name)
-	}
-	channel := "the default channel"
-	if s.Channel != "" {
-		channel = "channel " + s.Channel
-	}
-	source := fmt.Sprintf("OLM installs the image with Subscription %s from %s", s.Name, channel)
-	switch {
-	case s.InstallPlan != "":
-		return newAdvice(candorv1alpha1.AdviceApproveInstallPlan, "%s. InstallPlan %s awaits approval and installs %s, which Candor has not scanned. "+
-			`To approve the plan, run: kubectl -n %s patch installplan %[2]s --type=merge -p '{"spec":{"approved":true}}'`,
-			source, s.InstallPlan, nameFirst(s.Installs), o.Namespace)
-	case s.IsLatest:
-		return newAdvice(candorv1alpha1.AdviceUpdateOperator,
-			"%s, which has no newer version. Choose a newer channel, or ask the operator's publisher for a fix.", source)
-	default:
-		return newAdvice(candorv1alpha1.AdviceUpdateOperator, "%s. No InstallPlan awaits approval, so check the Subscription's status for an update.", source)
-	}
+	return newAdvice(candorv1alpha1.AdviceChangeResource, "An operator runs the image for %s %s, so change the image or version in that resource. "+
+		"If the resource sets neither, the image is the operator's default, so update the operator.", o.Kind, o.Name)
 }
 
 // IsManagedByOLM reports whether u's advice concerns an operator that OLM has installed.

@@ -1,0 +1,133 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+
+	"github.com/Masterminds/semver/v3"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+var (
+	// channelVersion matches the part in which the channels of one series differ, as stable, stable-v2 and stable-2.1.x do.
+	channelVersion = regexp.MustCompile(`[-_.]?v?\d[\d.x]*`)
+	previewChannel = regexp.MustCompile(`(?i)\b(alpha|beta|candidate|dev|development|edge|nightly|preview|rc|unstable)\b`)
+	// csvVersion matches the version with which the name of a ClusterServiceVersion usually ends.
+	csvVersion = regexp.MustCompile(`\d+\.\d+\.\d+(-.*)?$`)
+)
+
+// Subscription is the state of an OLM Subscription.
+type Subscription struct {
+	Name string
+	// Channel is empty for the package's default channel.
+	Channel string
+	// IsLatest is true if OLM has found no newer version in the channel.
+	IsLatest bool
+	// InstallPlan is set if that plan awaits approval. Installs lists the ClusterServiceVersions in it.
+	InstallPlan string
+	Installs    []string
+	// Channels has the channels of the package in the Subscription's catalog. It is empty if they are not known.
+	Channels []Channel
+}
+
+// Channel is a channel of an operator's package.
+type Channel struct {
+	// Head is the name of the channel's latest ClusterServiceVersion, and Version is its version.
+	Name, Head, Version     string
+	IsDefault, IsDeprecated bool
+}
+
+func adviseOLM(o Owner) *candorv1alpha1.Advice {
+	s := o.Subscription
+	if s == nil {
+		return newAdvice(candorv1alpha1.AdviceUpdateOperator,
+			"OLM runs the image for ClusterServiceVersion %s. Update that operator with its Subscription, or install a newer bundle.", o.Name)
+	}
+	own := s.findOwnChannel()
+	source := fmt.Sprintf("OLM installs the image with Subscription %s from the default channel", s.Name)
+	if own.Name != "" {
+		source = fmt.Sprintf("OLM installs the image with Subscription %s from channel %s", s.Name, own.Name)
+	}
+	if s.InstallPlan != "" {
+		return newAdvice(candorv1alpha1.AdviceApproveInstallPlan, "%s. %s "+
+			`To approve the plan, run: kubectl -n %s patch installplan %s --type=merge -p '{"spec":{"approved":true}}'`,
+			source, s.describePlan(own), o.Namespace, s.InstallPlan)
+	}
+	installed := csvVersion.FindString(o.Name)
+	if own.Head == o.Name {
+		installed = own.Version
+	}
+	isRemoved := len(s.Channels) > 0 && own.Head == ""
+	switch {
+	case isRemoved:
+		return newAdvice(candorv1alpha1.AdviceUpdateOperator, "%s, which the catalog no longer has. %s", source, s.describeNextChannel(own, installed))
+	case compareVersions(own.Version, installed) > 0:
+		return newAdvice(candorv1alpha1.AdviceUpdateOperator,
+			"%s, which has the newer %s. No InstallPlan awaits approval, so check the Subscription's status for the cause.", source, own.Head)
+	case s.IsLatest || own.Head == o.Name:
+		return newAdvice(candorv1alpha1.AdviceUpdateOperator, "%s, which has no newer version. %s", source, s.describeNextChannel(own, installed))
+	default:
+		return newAdvice(candorv1alpha1.AdviceUpdateOperator, "%s. No InstallPlan awaits approval, so check the Subscription's status for an update.", source)
+	}
+}
+
+// findOwnChannel returns the channel that s follows. It has no Head unless the catalog lists it.
+func (s *Subscription) findOwnChannel() Channel {
+	for _, c := range s.Channels {
+		isImplied := s.Channel == "" && c.IsDefault
+		if isImplied || c.Name == s.Channel {
+			return c
+		}
+	}
+	return Channel{Name: s.Channel}
+}
+
+// describePlan compares the waiting plan with its channel, because OLM does not renew a plan when the channel gets a newer version.
+func (s *Subscription) describePlan(own Channel) string {
+	text := fmt.Sprintf("InstallPlan %s awaits approval and installs %s, which Candor has not scanned.", s.InstallPlan, nameFirst(s.Installs))
+	if own.Head != "" && !slices.Contains(s.Installs, own.Head) {
+		text += fmt.Sprintf(" The plan is behind the channel, which has %s, so expect another plan after this one.", own.Head)
+	}
+	return text
+}
+
+// describeNextChannel names the nearest newer channel, because many operators cannot skip a minor version. It prefers the series of the
+// Subscription's own channel, and then the default channel.
+func (s *Subscription) describeNextChannel(own Channel, installed string) string {
+	if len(s.Channels) == 0 || installed == "" {
+		return "Choose a newer channel, or ask the operator's publisher for a fix."
+	}
+	newer := slices.DeleteFunc(slices.Clone(s.Channels), func(c Channel) bool { return compareVersions(c.Version, installed) <= 0 })
+	slices.SortFunc(newer, func(a, b Channel) int {
+		// Of stable-2.1 and stable, the longer name stays with its version.
+		return cmp.Or(compareVersions(a.Version, b.Version), len(b.Name)-len(a.Name), cmp.Compare(a.Name, b.Name))
+	})
+	series := channelVersion.ReplaceAllString(own.Name, "")
+	for _, isSuitable := range []func(Channel) bool{
+		func(c Channel) bool { return channelVersion.ReplaceAllString(c.Name, "") == series },
+		func(c Channel) bool { return c.IsDefault },
+		func(c Channel) bool { return !c.IsDeprecated && !previewChannel.MatchString(c.Name) },
+	} {
+		if i := slices.IndexFunc(newer, isSuitable); i >= 0 {
+			return fmt.Sprintf("Channel %[1]s has %[2]s, which Candor has not scanned. "+
+				"Read the operator's upgrade notes, and set the Subscription's spec.channel to %[1]s.", newer[i].Name, newer[i].Head)
+		}
+	}
+	return "The catalog has no stable channel with a newer version, so ask the operator's publisher for a fix."
+}
+
+// compareVersions orders two semantic versions. It returns 0 if either is not valid.
+func compareVersions(a, b string) int {
+	first, firstErr := semver.NewVersion(a)
+	second, secondErr := semver.NewVersion(b)
+	if firstErr != nil || secondErr != nil {
+		return 0
+	}
+	return first.Compare(second)
+}
