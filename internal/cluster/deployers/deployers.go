@@ -92,6 +92,10 @@ func (r *Reader) Find(ctx context.Context, u *candorv1alpha1.ImageUpdate) (Deplo
 		if err != nil && origin.AsProblem(err) == nil {
 			return d, err
 		}
+		if problem := origin.AsProblem(err); problem != nil && d.Origin == nil {
+			d.Origin = &origin.Origin{Problem: problem}
+			byWorkload[key] = d.Origin
+		}
 		if workload == nil {
 			continue
 		}
@@ -174,7 +178,8 @@ func withoutLog(ctx context.Context) context.Context { return logr.NewContext(ct
 
 func notAllowed(action string) *origin.Problem {
 	return &origin.Problem{
-		Reason:  candorv1alpha1.ReasonOriginNotFound,
-		Message: "Candor is not allowed to " + action + ". Apply the ClusterRole of this version of Candor.",
+		Reason:   candorv1alpha1.ReasonOriginNotFound,
+		Message:  "Candor is not allowed to " + action + ". Apply the ClusterRole of this version of Candor.",
+		IsDenied: true,
 	}
 }

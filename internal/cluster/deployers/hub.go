@@ -149,7 +149,7 @@ func (r hubReader) get(ctx context.Context, kind schema.GroupVersionKind, namesp
 		return nil, nil
 	case status == http.StatusForbidden && namespace != r.namespace:
 		// A chart's label can look like the name of an Application in any namespace, so this must not stop the search.
-		return nil, &origin.Problem{Reason: candorv1alpha1.ReasonOriginNotFound, Message: r.describeForbidden(resource, namespace)}
+		return nil, &origin.Problem{Reason: candorv1alpha1.ReasonOriginNotFound, Message: r.describeForbidden(resource, namespace), IsDenied: true}
 	case status == http.StatusForbidden:
 		return nil, hubFault("%s", r.describeForbidden(resource, namespace))
 	case status == http.StatusUnauthorized:

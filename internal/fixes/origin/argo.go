@@ -116,6 +116,12 @@ func (f Finder) findApplication(ctx context.Context, o *unstructured.Unstructure
 	if application == nil {
 		return nil, err
 	}
+	// Another destination can be this cluster's external address, but also a cluster whose workload has the same name.
+	if !isForThisCluster(deployer.Read[deployer.Application](application.Object)) {
+		if found, err := f.findInHub(ctx, o); found != nil || err != nil {
+			return found, err
+		}
+	}
 	return f.followApplication(ctx, application)
 }
 

@@ -116,7 +116,7 @@ type Chart struct {
 	// Git, or if its source is unknown.
 	Repository string
 	Name       string
-	// Path is the chart's directory, if the chart is in the origin's Git repository.
+	// Path is the chart's directory, if the chart is in Git.
 	Path string
 	// Version is the version or range as it is written, and Deployed is the version that runs, if it is known. Digest is set if an
 	// OCIRepository pins one.
@@ -139,7 +139,11 @@ func (c *Chart) locate(remote deployer.Chart, versionIn Ref, versionField string
 }
 
 // Problem is the reason and the message of a condition.
-type Problem struct{ Reason, Message string }
+type Problem struct {
+	Reason, Message string
+	// IsDenied is true if Candor was not allowed to read a resource, so the origin may still exist. Stored hashes omit it.
+	IsDenied bool `json:"-"`
+}
 
 // Error implements error.
 func (p *Problem) Error() string { return p.Message }
@@ -151,7 +155,7 @@ func AsProblem(err error) *Problem {
 }
 
 func problemf(reason, format string, values ...any) *Problem {
-	return &Problem{reason, fault.OneLine(fmt.Sprintf(format, values...), 1024)}
+	return &Problem{Reason: reason, Message: fault.OneLine(fmt.Sprintf(format, values...), 1024)}
 }
 
 // Finder finds origins.
@@ -160,7 +164,8 @@ type Finder struct {
 	Get func(ctx context.Context, kind schema.GroupVersionKind, namespace, name string) (*unstructured.Unstructured, error)
 	// ArgoNamespaces lists the namespaces in which Argo CD may run.
 	ArgoNamespaces []string
-	// OpenHub is nil unless an Argo CD in another cluster deploys to this one. It is called only if this cluster has no origin.
+	// OpenHub is nil unless an Argo CD in another cluster deploys to this one. It is called only if no origin in this cluster is known to
+	// deploy to it.
 	OpenHub func() (*Hub, error)
 }
 
@@ -206,8 +211,10 @@ func (f Finder) getOwner(ctx context.Context, o *unstructured.Unstructured) (*un
 	owner, err := f.Get(ctx, kind, o.GetNamespace(), reference.Name)
 	switch {
 	case AsProblem(err) != nil:
-		return nil, problemf(candorv1alpha1.ReasonOriginNotFound, "%s names no origin, and Candor is not allowed to read its owner, %s %s. "+
+		problem := problemf(candorv1alpha1.ReasonOriginNotFound, "%s names no origin, and Candor is not allowed to read its owner, %s %s. "+
 			"If that resource is in Git, give Candor the permission to get %s.", refOf(o), kind.Kind, reference.Name, kind.GroupKind())
+		problem.IsDenied = true
+		return nil, problem
 	case owner == nil || owner.GetNamespace() != o.GetNamespace():
 		return nil, err
 	}
