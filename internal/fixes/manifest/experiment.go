@@ -28,7 +28,9 @@ type experiment struct {
 	files *render.Files
 	// versions may differ between two renderings.
 	versions []string
-	archives map[render.Chart]archive
+	// imageRepository is the repository of the running image, or "".
+	imageRepository string
+	archives        map[render.Chart]archive
 	// mayDownload, if set, limits the downloads. A trial can change the version of an unrelated chart.
 	mayDownload func(render.Chart) bool
 	cpuTime     time.Duration
@@ -75,6 +77,7 @@ func (e *experiment) render(ctx context.Context, source render.Source, edited ma
 	rendering, err := e.Renderer.Render(ctx, request)
 	if rendering != nil {
 		e.cpuTime += rendering.CPUTime
+		completeValues(rendering.Objects, e.imageRepository)
 	}
 	return root{source, rendering}, err
 }
@@ -178,6 +181,7 @@ func verified(roots, edited []root, places []Place, before, after Image) (Result
 	result := Result{Outcome: Found, Image: after, IsVerified: true, Omitted: listOmitted(roots)}
 	for i, r := range roots {
 		result.Roots = append(result.Roots, r.String())
+		result.IsVerified = result.IsVerified && !r.source.IsChartElsewhere
 		result.ChangesTemplate = result.ChangesTemplate || changesTemplate(r, edited[i])
 		if input := findOutranking(r, edited[i]); input != "" {
 			return Result{}, refuse(NotEditable, "An edit of %s may have no effect, because Candor does not follow %s, which can override it. "+

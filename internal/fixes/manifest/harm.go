@@ -85,6 +85,20 @@ func isCompanion(from, to Image, q Query) bool {
 	return hasSameTags && !isOfficial && isSameRepository(sibling, from.Repository)
 }
 
+// findCRDs returns the CRDs of a controller whose image an edit changes, or "". The edit must have no side effects.
+func findCRDs(before, after []root) string {
+	for i, r := range before {
+		for k, o := range r.Objects {
+			for n, image := range o.Images {
+				if crds := o.Controllers[image.Container]; crds != "" && image != (use{i, k, n}).in(after) {
+					return crds
+				}
+			}
+		}
+	}
+	return ""
+}
+
 // findOtherRelease describes what the edit of a chart's version changes outside its release, or returns "".
 func findOtherRelease(before, after root) string {
 	if len(before.Parents) != len(after.Parents) {

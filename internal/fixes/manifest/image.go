@@ -26,6 +26,7 @@ func Propose(ctx context.Context, repository Repository, q Query) (Result, error
 		return conclude(Result{}, refuse(NotEditable, "The proposed tag or digest is not valid. Check the registry."))
 	}
 	e := newExperiment(repository, q.Current.Tag, q.Current.Digest, q.Proposed.Tag, q.Proposed.Digest)
+	e.imageRepository = q.Current.Repository
 	roots, err := e.findRoots(ctx, q, false)
 	if err == nil {
 		return conclude(e.proposeImage(ctx, roots, q))
@@ -64,15 +65,26 @@ func (e *experiment) findRoots(ctx context.Context, q Query, isForChart bool) ([
 	}
 	for _, c := range q.Containers {
 		if len(findUses(roots, q, c)) == 0 {
-			err := refuseOtherResult(roots, fmt.Sprintf("no container %s of %s %s", c.Name, c.Kind, c.Workload),
-				"Check that the branch is deployed, and that Git names the image.")
-			if files := roots[0].LooseValues; len(files) > 0 {
-				return nil, &onlyValues{error: err, files: files, isOfRelease: true}
-			}
-			return nil, err
+			return nil, explainNoUse(roots, c, q)
 		}
 	}
 	return roots, nil
+}
+
+// explainNoUse returns the error for a container that none of the roots yields.
+func explainNoUse(roots []root, c Container, q Query) error {
+	err := refuseOtherResult(roots, fmt.Sprintf("no container %s of %s %s", c.Name, c.Kind, c.Workload),
+		"Check that the branch is deployed, and that Git names the image.")
+	switch r := roots[0]; {
+	case len(r.LooseValues) > 0:
+		return &onlyValues{error: err, files: r.LooseValues, isOfRelease: true}
+	case r.source.IsChartElsewhere:
+		return refuse(NotFound, "The chart of %s is in another Git repository or revision, and the values do not name %s. "+
+			"Set the image's repository and tag in the values, or change the chart yourself.", r, q.Current)
+	case len(r.Remote) > 0:
+		return render.NeedsRemote(r.String())
+	}
+	return err
 }
 
 // InCluster returns a Source with the Query's KubeVersion and APIVersions.
@@ -93,7 +105,8 @@ func (u use) in(roots []root) render.Image {
 	return render.Image{}
 }
 
-// findUses returns the image of a container. If its workload is not rendered, it returns the uses of the image in the workload's owners.
+// findUses returns the image of a container. If its workload is not rendered, it returns the uses of the image in the workload's owners,
+// or in the values of its release.
 func findUses(roots []root, q Query, c Container) []use {
 	var direct, owned []use
 	for i, r := range roots {
@@ -101,7 +114,8 @@ func findUses(roots []root, q Query, c Container) []use {
 			if o.Namespace != "" && q.Namespace != "" && o.Namespace != q.Namespace {
 				continue
 			}
-			isWorkload, isOwner := o.Kind == c.Kind && o.Name == c.Workload, slices.Contains(c.Owners, Owner{o.Kind, o.Name})
+			isWorkload := o.Kind == c.Kind && o.Name == c.Workload
+			isOwner := o.Kind == render.KindValues || slices.Contains(c.Owners, Owner{o.Kind, o.Name})
 			for n, image := range o.Images {
 				reference := ParseImage(image.Reference)
 				switch {
@@ -166,9 +180,13 @@ func (e *experiment) proposeImage(ctx context.Context, roots []root, q Query) (R
 		companions = append(companions, moved...)
 	}
 	result, err := verified(roots, after, kept, before, before.replacedBy(q.Proposed))
+	if err != nil {
+		return Result{}, err
+	}
 	slices.SortFunc(companions, func(a, b Image) int { return strings.Compare(a.String(), b.String()) })
-	result.Companions = slices.Compact(companions)
-	return result, err
+	result.Companions = slices.CompactFunc(companions, Image.Selects)
+	result.CRDs = findCRDs(roots, after)
+	return result, nil
 }
 
 // findNumbers returns the values from which a template can compose the tag, as in "patch: 4". The tags must differ in only that number.

@@ -143,8 +143,10 @@ type Result struct {
 	Roots []string
 	// Omitted describes the inputs that the renderings lacked. None of them outranks the Places.
 	Omitted []string
-	// Companions are other images that get the same tag, as they are after the edit. They were not scanned.
+	// Companions are other images that get the same tag, as they are after the edit.
 	Companions []Image
+	// CRDs is the API group or the URL of the CRDs that the roots apply for a controller whose image changes, or "".
+	CRDs string
 	// IsVerified is true if a rendering has shown the effect of the Edits. IsShared is true if other environments can use an edited file.
 	IsVerified, IsShared bool
 	// ChangesTemplate is true if the Edits change an ApplicationSet.

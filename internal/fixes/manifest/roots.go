@@ -21,7 +21,7 @@ const maxRoots = 100
 var (
 	// deployerMarks are in the files that can deploy other directories, and chartMarks are in those that can deploy a chart.
 	deployerMarks = []string{"kustomize.toolkit.fluxcd.io/v", "argoproj.io/v1alpha1", "GitRepository"}
-	chartMarks    = []string{"helm.toolkit.fluxcd.io/v", "helmCharts", "dependencies"}
+	chartMarks    = []string{"helm.toolkit.fluxcd.io/v", "helmCharts", "HelmChartInflationGenerator", "dependencies"}
 )
 
 // base is a kustomization, a chart or a manifest that no kustomization includes.
@@ -154,7 +154,7 @@ func (s *search) findBases(ctx context.Context) ([]*base, error) {
 		case b.hasDeployer && b.source.ReleaseName == "":
 			first = append(first, b)
 		case s.isForOtherNamespace(b.file) && !s.containsAny(set, chartMarks[0]):
-		case b.hasImage || s.containsAny(set, "file://", "helmCharts") || s.isForChart && s.containsAny(set, chartMarks...):
+		case b.hasImage || s.containsAny(set, "file://", "helmCharts", "HelmChartInflationGenerator") || s.isForChart && s.containsAny(set, chartMarks...):
 			rest = append(rest, b)
 		}
 	}
@@ -244,6 +244,9 @@ func (s *search) explore(ctx context.Context, b *base, source render.Source, has
 	if err != nil && (!errors.As(err, &broken) || broken.Cause == render.TimeLimit) {
 		return err
 	}
+	if err == nil && hasImage && s.mayBeRemote(r) {
+		err = render.NeedsRemote(b.file)
+	}
 	if err == nil || hasImage {
 		s.candidates = append(s.candidates, candidate{root: r, base: b, err: err})
 	}
@@ -280,6 +283,13 @@ func (s *search) explore(ctx context.Context, b *base, source render.Source, has
 		}
 	}
 	return nil
+}
+
+// mayBeRemote reports whether a root that yields none of the containers can get them from a URL.
+func (s *search) mayBeRemote(r root) bool {
+	deploysOthers := slices.ContainsFunc(r.Objects, func(o render.Object) bool { return o.Deploys != nil })
+	hasContainer := slices.ContainsFunc(s.query.Containers, func(c Container) bool { return s.yields(r, c) })
+	return len(r.Remote) > 0 && !hasContainer && !deploysOthers
 }
 
 // renderRelease renders a Source. Nothing names the release of a chart that is a base, so it tries the prefixes of a workload's name.

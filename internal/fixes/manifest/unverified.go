@@ -12,6 +12,8 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
 var imageTagPath = regexp.MustCompile(`(?i)image\.?tag$`)
@@ -30,13 +32,34 @@ func (o *onlyValues) Unwrap() error { return o.error }
 func (e *experiment) editYAMLPath(ctx context.Context, q Query) (Result, error) {
 	notFound := refuse(NotFound, "The value at %s in %s does not set %s. Correct gitOpsRepo.path and yamlPath.", q.YAMLPath, q.File, q.Current)
 	return e.editUnverified(ctx, []string{q.File}, q, notFound, func(p Place, written Image) bool {
-		return q.isYAMLPath(p) && mayBeRepository(cmp.Or(written.Repository, namedRepository(p)), q)
+		return q.isYAMLPath(p) && mayBeRepository(cmp.Or(written.Repository, namedRepository(p)), q.Current.Repository)
 	})
 }
 
 // mayBeRepository reports whether a name in the values, which can be empty, fits the running image. A chart can add the registry.
-func mayBeRepository(name string, q Query) bool {
-	return name == "" || isSameRepository(name, q.Current.Repository) || strings.HasSuffix(q.Current.Repository, "/"+name)
+func mayBeRepository(name, repository string) bool {
+	return name == "" || isSameRepository(name, repository) || strings.HasSuffix(repository, "/"+name)
+}
+
+// completeValues adds what a chart would add to the name of the running image in a release's values. A tag without a name counts only if
+// nothing else can be that image.
+func completeValues(objects []render.Object, repository string) {
+	for _, o := range objects {
+		if o.Kind != render.KindValues {
+			continue
+		}
+		var fitting []*render.Image
+		for i, image := range o.Images {
+			if mayBeRepository(ParseImage(image.Reference).Repository, repository) {
+				fitting = append(fitting, &o.Images[i])
+			}
+		}
+		for _, image := range fitting {
+			if name := ParseImage(image.Reference).Repository; name != "" || len(fitting) == 1 {
+				image.Reference = repository + strings.TrimPrefix(image.Reference, name)
+			}
+		}
+	}
 }
 
 // namedRepository returns the repository that the values next to a tag name, or "".
@@ -59,7 +82,7 @@ func (e *experiment) editValues(ctx context.Context, bare *onlyValues, q Query) 
 		if written.Repository != "" {
 			return isSameRepository(written.Repository, q.Current.Repository)
 		}
-		if bare.isOfRelease && imageTagPath.MatchString(p.YAMLPath) && mayBeRepository(namedRepository(p), q) {
+		if bare.isOfRelease && imageTagPath.MatchString(p.YAMLPath) && mayBeRepository(namedRepository(p), q.Current.Repository) {
 			return true
 		}
 		return slices.ContainsFunc(p.parent.Content, func(sibling *yaml.Node) bool {

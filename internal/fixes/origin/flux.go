@@ -21,6 +21,9 @@ import (
 // sourceFailures lists the reasons with which a Kustomization or HelmRelease reports that it cannot use its source.
 var sourceFailures = []string{"AccessDenied", "ArtifactFailed"}
 
+// uneditableSources lists the reasons of the problems with a GitRepository that Flux can use, but Candor cannot edit.
+var uneditableSources = []string{candorv1alpha1.ReasonSourcePinned, candorv1alpha1.ReasonOriginNotSupported}
+
 // getLabeled returns the Kustomization or HelmRelease that the labels of o name, or nil.
 func (f Finder) getLabeled(ctx context.Context, kind string, o *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	labels, group := o.GetLabels(), apis[kind].group
@@ -185,10 +188,8 @@ func (f Finder) findHelmRelease(ctx context.Context, o *unstructured.Unstructure
 		return found, err
 	case parent == nil:
 		return found, problemf(candorv1alpha1.ReasonOriginNotFound, "No Kustomization applies %s from Git. %s", found.Ref, RemedyGitOpsRepo)
-	case chartGit != nil && !chartGit.isOnBranchOf(found.Git):
-		return found, problemf(candorv1alpha1.ReasonOriginNotSupported,
-			"The chart of %s is in another Git repository or branch than the HelmRelease. Change the image yourself.", found.Ref)
 	}
+	found.Source.IsChartElsewhere = chartGit != nil && !chartGit.isOnBranchOf(found.Git)
 	return found, f.findChartApplier(ctx, found)
 }
 
@@ -215,7 +216,7 @@ func (f Finder) findChartApplier(ctx context.Context, o *Origin) error {
 	return nil
 }
 
-// readChart sets the chart of a HelmRelease. If the chart is in Git, it returns that place.
+// readChart sets the chart of a HelmRelease. If the chart is in Git, it returns that place, which is zero unless Candor can edit it.
 func (f Finder) readChart(ctx context.Context, o *Origin, release deployer.HelmRelease) (*Git, error) {
 	chart := &o.Release.Chart
 	template := release.Spec.Chart.Spec
@@ -226,6 +227,9 @@ func (f Finder) readChart(ctx context.Context, o *Origin, release deployer.HelmR
 		chart.Name = path.Base(template.Chart)
 		chart.Path = cmp.Or(cleanPath(template.Chart), ".")
 		git, err := f.readGitRepository(ctx, o, ref)
+		if problem := AsProblem(err); problem != nil && slices.Contains(uneditableSources, problem.Reason) {
+			return &Git{}, nil // the release's values can still be edited
+		}
 		return &git, err
 	}
 	if ref.Kind != deployer.KindHelmRepository && ref.Kind != deployer.KindOCIRepository {

@@ -152,6 +152,39 @@ func TestAHubsApplicationMustDeployToThisClusterAndConfirmTheWorkload(t *testing
 	g.Expect(find("name: east", "db").Problem).To(HaveField("Reason", "OriginNotConfirmed"))
 }
 
+func TestAHubsApplicationOutranksALocalOneForAnotherDestination(t *testing.T) {
+	find := func(local, inHub string) string {
+		deploying := func(destination, repository string) origin.Finder {
+			c := newArgo().with(webApplication, "destination: {", "destination: {name: "+destination+", ")
+			c.with("Application argocd/root", "shop/deploy", repository)
+			return origin.Finder{Get: c.get, ArgoNamespaces: []string{"argocd"}}
+		}
+		finder := deploying(local, "shop/local")
+		finder.OpenHub = func() (*origin.Hub, error) {
+			return &origin.Hub{Finder: deploying(inHub, "shop/hub"), Destinations: []string{"east"}}, nil
+		}
+		return findWith(t, finder, tracked).Git.Repository.Path
+	}
+	g := NewWithT(t)
+	g.Expect(find("west", "east")).To(Equal("shop/hub"))
+	g.Expect(find("in-cluster", "east")).To(Equal("shop/local"))
+	g.Expect(find("west", "north")).To(Equal("shop/local"))
+}
+
+func TestAChartInAnotherRevisionLeavesTheValuesEditable(t *testing.T) {
+	for source, isElsewhere := range map[string]bool{
+		"url: 'https://github.com/shop/deploy', ref: {branch: live}": false,
+		"url: 'https://github.com/shop/deploy', ref: {tag: v1}":      true,
+		"url: 'https://github.com/shop/charts', ref: {branch: live}": true,
+		"url: 'https://bitbucket.org/shop/charts'":                   true,
+	} {
+		c := newFlux().with("HelmRelease flux/web", "HelmRepository", "GitRepository")
+		c["GitRepository charts/public"] = "spec: {" + source + "}"
+		NewWithT(t).Expect(c.find(t, helmMetadata)).To(And(
+			HaveField("Problem", BeNil()), HaveField("Git.Branch", "live"), HaveField("Source.IsChartElsewhere", isElsewhere)), source)
+	}
+}
+
 func TestBitbucketAndAzureDevOpsAreNotSupported(t *testing.T) {
 	for address, server := range map[string]string{
 		"git@bitbucket.org:shop/deploy.git":                  "Bitbucket",

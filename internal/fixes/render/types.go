@@ -17,6 +17,10 @@ import (
 // OmittedLookups is the entry of Rendering.Omitted for a chart that calls lookup.
 const OmittedLookups = "cluster lookups"
 
+// KindValues is the kind of the Object that stands for a release whose chart is not available. Its Images are those that the release's
+// values name. They can lack the registry or the whole repository, which the chart adds.
+const KindValues = "HelmValues"
+
 // Resource is a Kubernetes resource in the form of unstructured.Unstructured.Object.
 type Resource = map[string]any
 
@@ -33,6 +37,8 @@ type Source struct {
 	Related []Resource
 	// RepoURL, if set, is the repoURL by which an Application refers to the Tree. Its sources in other Git repositories are omitted.
 	RepoURL string
+	// IsChartElsewhere is true if the HelmRelease in Chain takes its chart from another Git repository or revision than the Tree.
+	IsChartElsewhere bool `json:",omitempty"`
 
 	// Path is a kustomization's directory, a chart's directory, a directory of manifests or one manifest. The root is ".".
 	Path string
@@ -93,6 +99,8 @@ type Rendering struct {
 	Omitted []string
 	// Outranked maps inputs, such as those in Omitted, to a hash of the values that they can override. An edit that changes a hash may have no effect.
 	Outranked map[string]string
+	// Remote has the URLs that kustomizations list as resources, without credentials. Omitted describes them too.
+	Remote []string
 	// LooseValues are the values files of a chart in another Git repository, which cannot be rendered.
 	LooseValues []string
 	// Automated has the image lists of Argo CD Image Updater.
@@ -113,6 +121,8 @@ type Object struct {
 	Operands []Image
 	// ImageHints has the other values that can select an image.
 	ImageHints []ImageHint
+	// Controllers maps a container to the API group or the URL of its CRDs, if the Source also applies them.
+	Controllers map[string]string `json:",omitempty"`
 	// Hash covers the whole resource, except for the request's versions and for checksums.
 	Hash string
 	// Immutable is a hash of the fields that the API server refuses to change. It is empty if there are none, or if the resource is recreated.
@@ -161,7 +171,7 @@ type Cause string
 const (
 	// Invalid means that Kustomize or Helm rejected the files.
 	Invalid Cause = "Invalid"
-	// RemoteBase means that a kustomization refers to a URL.
+	// RemoteBase means that a kustomization needs the content of a URL.
 	RemoteBase Cause = "RemoteBase"
 	// Plugin means that the Source needs a plugin of Kustomize or Argo CD.
 	Plugin Cause = "Plugin"
@@ -188,6 +198,12 @@ type Error struct {
 	Message string
 	// Err is the error of FetchChart, if any.
 	Err error `json:"-"`
+}
+
+// NeedsRemote returns the Error for a kustomization that needs the content of a URL.
+func NeedsRemote(kustomization string) error {
+	return &Error{Cause: RemoteBase, Message: kustomization + " refers to a remote base or file, which Candor does not download. " +
+		"Copy it into the repository, or set gitOpsRepo.path and yamlPath."}
 }
 
 func (e *Error) Error() string { return e.Message }

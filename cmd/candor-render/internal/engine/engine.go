@@ -29,6 +29,8 @@ type job struct {
 	output *json.Encoder
 	// rendered has the resources of all steps so far.
 	rendered []resource
+	// packagedGroups has the API groups of the CRDs in the charts' crds directories, which no template yields.
+	packagedGroups []string
 	// unfollowed names the omitted inputs that can override any value.
 	unfollowed []string
 	// generator is the ApplicationSet that generates the next link, or nil.
@@ -59,6 +61,10 @@ func Serve(input io.Reader, output io.Writer, confine func(time.Duration) error)
 	j.outrankEverything()
 	s := newSummarizer(task.Versions)
 	j.result.Parents, j.result.Objects = s.summarize(j.rendered[:len(j.rendered)-len(last)]), s.summarize(last)
+	crds := j.listCRDs()
+	for i, r := range last {
+		j.result.Objects[i].Controllers = crds.findControllers(r)
+	}
 	return j.output.Encode(render.Message{Rendering: &j.result})
 }
 

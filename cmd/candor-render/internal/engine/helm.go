@@ -88,6 +88,7 @@ func (j *job) renderChart(r *release) ([]resource, error) {
 	if chartutil.ProcessDependencies(r.chart, r.values) != nil {
 		return nil, valuesDoNotFit(r.chart)
 	}
+	j.packagedGroups = append(j.packagedGroups, listPackagedGroups(r.chart)...)
 	all, err := j.renderRevision(r, 1)
 	if err != nil || !slices.ContainsFunc(all, isFixedJob) {
 		return all, err

@@ -20,6 +20,9 @@ func (j *job) renderHelmRelease(manifest resource, namespace string) ([]resource
 	}
 	hr := deployer.HelmRelease{Metadata: deployer.Metadata{Namespace: cmp.Or(manifest.namespace(), namespace), Name: manifest.name()}, Spec: spec}
 	r := &release{name: hr.ReleaseName(), namespace: hr.ReleaseNamespace()}
+	if j.IsChartElsewhere {
+		return j.renderValues(r, hr)
+	}
 	if err := j.loadFluxChart(r, hr); err != nil {
 		return nil, err
 	}

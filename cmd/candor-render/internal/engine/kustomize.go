@@ -29,7 +29,12 @@ const (
 	chartAnnotation = "render.candor.dev/chart"
 )
 
-var remotePath = regexp.MustCompile(`(?i)://|^git::|^[\w-]+@|^github\.com[/:]`)
+var (
+	remotePath = regexp.MustCompile(`(?i)://|^git::|^[\w-]+@|^github\.com[/:]`)
+	// userInfo and urlQuery match the parts of a URL that can have a token.
+	userInfo = regexp.MustCompile(`(^|://)[^/]*@`)
+	urlQuery = regexp.MustCompile(`[?#].*`)
+)
 
 // fileSystem gives Kustomize the repository. The embedded FileSystem is empty, and serves the methods that a build does not use.
 type fileSystem struct {
@@ -44,6 +49,8 @@ type fileSystem struct {
 	// refusal is kept here, because Kustomize replaces the errors of a FileSystem. lastMissing is the latest path that was not found.
 	refusal     error
 	lastMissing string
+	// incomplete is a kustomization whose remote resources were omitted, or "".
+	incomplete string
 }
 
 func (j *job) newFileSystem(root string, change func(*types.Kustomization)) *fileSystem {
@@ -84,11 +91,13 @@ func (f *fileSystem) build(description string) ([]resource, error) {
 	case f.refusal != nil:
 		return nil, f.refusal
 	case f.job.usedNetwork:
-		return nil, remoteBase(description)
+		return nil, render.NeedsRemote(description)
 	case err != nil && strings.Contains(err.Error(), "plugin"):
 		return nil, refuse(render.Plugin, "The kustomization in %s needs a plugin, which Candor does not run. Change the image yourself.", description)
 	case err != nil && strings.Contains(err.Error(), fs.ErrNotExist.Error()) && f.lastMissing != "":
 		return nil, missing(f.lastMissing)
+	case f.incomplete != "" && (err != nil || built.Size() == 0): // a patch can need a remote resource
+		return nil, render.NeedsRemote(f.incomplete)
 	case err != nil:
 		return nil, refuse(render.Invalid, "Kustomize cannot build %[1]s. Run kustomize build %[1]s to see the error.", description)
 	}
@@ -172,34 +181,38 @@ func isKustomization(name string) bool {
 	return slices.Contains(konfig.RecognizedKustomizationFileNames(), path.Base(name))
 }
 
-// prepare refuses remote bases, renders the charts for which Kustomize would start Helm, and applies the change.
+// prepare omits remote resources, renders the charts for which Kustomize would start Helm, and applies the change.
 func (f *fileSystem) prepare(file string, content []byte) ([]byte, error) {
 	var k types.Kustomization
 	if k.Unmarshal(content) != nil {
 		return nil, refuse(render.Invalid, "The file %s is not a valid kustomization. Run kustomize build to see the error.", file)
 	}
 	k.FixKustomization()
-	if slices.ContainsFunc(slices.Concat(k.Resources, k.Components, k.Generators, k.Transformers, k.Validators), func(entry string) bool {
-		return !strings.Contains(entry, "\n") && remotePath.MatchString(entry)
-	}) {
-		return nil, remoteBase(file)
+	// Unlike a remote resource, these can change the local resources.
+	if slices.ContainsFunc(slices.Concat(k.Components, k.Generators, k.Transformers, k.Validators), isRemote) {
+		return nil, render.NeedsRemote(file)
 	}
 	directory := path.Dir(file)
+	charts, err := f.job.takeCharts(directory, &k)
+	if err != nil {
+		return nil, err
+	}
 	var inflated []resource
-	for _, chart := range k.HelmCharts {
-		found, err := f.job.inflate(directory, &k, chart)
+	for _, chart := range charts {
+		found, err := f.job.inflate(directory, chart)
 		if err != nil {
 			return nil, err
 		}
 		inflated = append(inflated, found...)
 	}
+	isReplaced := len(charts) > 0 || slices.ContainsFunc(k.Resources, isRemote)
 	isChanged := directory == f.root && f.change != nil
-	if len(k.HelmCharts) == 0 && !isChanged {
+	if !isReplaced && !isChanged {
 		return content, nil
 	}
-	if len(k.HelmCharts) > 0 {
+	if isReplaced {
 		f.generate(directory, inflated)
-		k.HelmCharts, k.Resources = nil, append(k.Resources, generatedFile)
+		k.Resources = append(f.omitRemote(file, k.Resources), generatedFile)
 	}
 	if isChanged {
 		f.change(&k)
@@ -207,43 +220,22 @@ func (f *fileSystem) prepare(file string, content []byte) ([]byte, error) {
 	return yaml.Marshal(k)
 }
 
-// inflate renders an item of helmCharts.
-func (j *job) inflate(directory string, k *types.Kustomization, chart types.HelmChart) ([]resource, error) {
-	home := types.HelmDefaultHome
-	if k.HelmGlobals != nil {
-		home = cmp.Or(k.HelmGlobals.ChartHome, home)
-	}
-	r := &release{name: chart.ReleaseName, namespace: cmp.Or(chart.Namespace, k.Namespace), apiVersions: chart.ApiVersions}
-	r.directory = path.Join(directory, home, chart.Name)
-	if chart.Repo != "" && chart.Version != "" {
-		r.directory = path.Join(directory, home, chart.Name+"-"+chart.Version, chart.Name)
-	}
-	if chart.Repo != "" && !j.isChart(r.directory) {
-		r.remote = &render.Chart{Repository: chart.Repo, Name: chart.Name, Version: chart.Version}
-	}
-	if err := j.load(r); err != nil {
-		return nil, err
-	}
-	if chart.ValuesMerge == "merge" {
-		r.merge(chart.ValuesInline)
-	}
-	if chart.ValuesFile != "" && (chart.ValuesMerge != "replace" || len(chart.ValuesInline) == 0) {
-		if err := j.addValuesFile(r, path.Join(directory, chart.ValuesFile)); err != nil {
-			return nil, err
-		}
-	}
-	if chart.ValuesMerge != "merge" {
-		r.merge(chart.ValuesInline)
-	}
-	for _, file := range chart.AdditionalValuesFiles {
-		if err := j.addValuesFile(r, path.Join(directory, file)); err != nil {
-			return nil, err
-		}
-	}
-	return j.renderChart(r)
+func isRemote(entry string) bool {
+	return !strings.Contains(entry, "\n") && remotePath.MatchString(entry)
 }
 
-func remoteBase(name string) error {
-	return refuse(render.RemoteBase, "%s refers to a remote base or file, which Candor does not download. "+
-		"Copy it into the repository, or set gitOpsRepo.path and yamlPath.", name)
+// omitRemote returns the local resources of a kustomization, and records the others.
+func (f *fileSystem) omitRemote(file string, resources []string) []string {
+	var local []string
+	for _, entry := range resources {
+		if !isRemote(entry) {
+			local = append(local, entry)
+			continue
+		}
+		url := userInfo.ReplaceAllString(urlQuery.ReplaceAllString(entry, ""), "$1")
+		f.job.omit("the resources from %s", url)
+		f.job.result.Remote = append(f.job.result.Remote, url)
+		f.incomplete = file
+	}
+	return local
 }

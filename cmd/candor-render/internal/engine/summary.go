@@ -73,6 +73,9 @@ func (s *summarizer) summarize(all []resource) []render.Object {
 		if r.kind() == "Secret" || s.object.Deploys != nil {
 			s.object.Images = nil
 		}
+		if r.kind() == render.KindValues {
+			s.setValueImages(r)
+		}
 		if s.object.Deploys != nil {
 			s.object.Deploys.Hash = hashWithInputs(r, all)
 		}
@@ -155,6 +158,15 @@ func (s *summarizer) collectImages(scalar string, parent map[string]any, parentK
 			if _, version, _ := strings.Cut(path.Base(found), ":"); s.hasVersion(version) || strings.Contains(found, "@") && s.hasVersion(found) {
 				s.addImage(image)
 			}
+		}
+	}
+}
+
+func (s *summarizer) setValueImages(r resource) {
+	s.object.Images = nil
+	for _, image := range listValueImages("", r.fields["values"]) {
+		if s.hasVersion(image) {
+			s.addImage(render.Image{Reference: image})
 		}
 	}
 }
