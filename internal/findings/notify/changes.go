@@ -196,23 +196,3 @@ func countAwaitedRescans(lines []sinkformat.NewsLine, list []*candorv1alpha1.Fin
 		}
 	}
 }
-
-// splitNews divides the lines between two halves of a message. The second half gets the workloads of its events.
-func splitNews(lines []sinkformat.NewsLine, secondEvents []sinkformat.Event) (first, second []sinkformat.NewsLine) {
-	uids := sets.New[types.UID]()
-	for _, e := range secondEvents {
-		uids.Insert(e.UID)
-	}
-	limited := func(lines []sinkformat.NewsLine, line sinkformat.NewsLine, isSecond bool) []sinkformat.NewsLine {
-		line.Workloads = slices.DeleteFunc(slices.Clone(line.Workloads), func(w *sinkformat.Workload) bool { return uids.Has(w.UID) != isSecond })
-		if len(line.Workloads) == 0 {
-			return lines
-		}
-		return append(lines, line)
-	}
-	for _, line := range lines {
-		first = limited(first, line, false)
-		second = limited(second, line, true)
-	}
-	return first, second
-}

@@ -7,7 +7,6 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -41,6 +40,8 @@ type Message struct {
 	startsSuppressedEvents bool
 	// coversDeadlines is true if the sink knows all deadlines up to the message's time once it has received the message.
 	coversDeadlines bool
+	// division is set if the message is a part of another one.
+	division *division
 }
 
 // pendingEvent is a change to a Finding that a sink has not received.
@@ -174,36 +175,11 @@ func (m Message) withEvents(events []pendingEvent) Message {
 	return m
 }
 
-// Split divides m's events evenly between two messages. With fewer than two events, it divides the news. It returns nil if m
-// cannot be divided.
-func (m Message) Split() []Message {
-	if len(m.Events) < 2 {
-		return m.splitLines()
-	}
-	middle := len(m.Events) / 2
-	first, second := m.withEvents(m.pending[:middle]), m.withEvents(m.pending[middle:])
-	first.News, second.News = splitNews(m.News, second.Events)
-	second.coversDeadlines = false
-	return []Message{first, second}
-}
-
-// splitLines divides m's news between two messages. The first also has the rest of m's content.
-func (m Message) splitLines() []Message {
-	if len(m.News) < 2 {
-		return nil
-	}
-	middle := len(m.News) / 2
-	rest := Message{Message: m.Message}
-	rest.Events = nil
-	rest.Digest = nil
-	rest.Key = hash(m.Key, strconv.Itoa(len(m.News)))
-	rest.News = m.News[middle:]
-	m.News = m.News[:middle]
-	return []Message{m, rest}
-}
-
 // Record marks m as delivered in the sink's status.
 func (m Message) Record(status *candorv1alpha1.SinkStatus) {
+	if m.division != nil {
+		return
+	}
 	now := metav1.NewTime(m.Time)
 	if m.replacesDigest {
 		status.LastDigestTime = now

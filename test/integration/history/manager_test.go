@@ -172,7 +172,7 @@ func (s *simulation) reconcile(ctx context.Context, key any) {
 	case client.ObjectKey:
 		result, err = s.manager.findings.Reconcile(ctx, reconcile.Request{NamespacedName: key})
 	case *sink:
-		key.lastKeys, key.lastBeliefs = nil, nil
+		key.lastKeys, key.lastBeliefs, key.hasRejected = nil, nil, false
 		result, err = s.manager.notifications.Reconcile(ctx, notification.SinkKey{Namespace: key.namespace, Policy: "default", Sink: key.name})
 		if s.manager.hasCrashed {
 			key.allowRepeats()

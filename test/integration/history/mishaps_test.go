@@ -182,3 +182,15 @@ func (s *simulation) changeOwner() {
 		s.runFor(5 * time.Second)
 	}
 }
+
+// refuseParts publishes several vulnerabilities while the sinks that are up refuse parts of their messages.
+func (s *simulation) refuseParts() {
+	for _, to := range s.sinks {
+		if to.downUntil.Before(s.clock.Now()) {
+			to.downUntil, to.isFlaky = s.clock.Now().Add(2*time.Minute), true
+		}
+	}
+	s.addAdvisory()
+	s.addAdvisory()
+	s.updateDatabase()
+}

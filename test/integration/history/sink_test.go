@@ -29,11 +29,14 @@ type sink struct {
 	exists bool
 	// downUntil is the end of the latest outage.
 	downUntil time.Time
-	beliefs   map[beliefKey]*belief
-	// received maps each key to its announcement. lastKeys and lastBeliefs are those of the current reconciliation.
+	// isFlaky is true if the sink rejects some messages during that outage, and accepts some.
+	isFlaky bool
+	beliefs map[beliefKey]*belief
+	// received maps each key to its announcement. lastKeys, lastBeliefs and hasRejected are those of the current reconciliation.
 	received    map[string]*announcement
 	lastKeys    []string
 	lastBeliefs []*belief
+	hasRejected bool
 	// posts holds the messages to a chat sink.
 	posts []post
 }
@@ -123,11 +126,16 @@ func (s *simulation) RoundTrip(request *http.Request) (*http.Response, error) {
 		return nil, err
 	}
 	to := s.sinks[slices.IndexFunc(s.sinks, func(to *sink) bool { return to.path() == request.URL.Path })]
+	body := must(io.ReadAll(request.Body))
 	if s.clock.Now().Before(to.downUntil) {
 		s.counts["request during an outage"]++
-		return &http.Response{StatusCode: http.StatusServiceUnavailable, Body: http.NoBody}, nil
+		if status := s.statusDuringOutage(to); status != http.StatusOK {
+			return &http.Response{StatusCode: status, Body: http.NoBody}, nil
+		}
+		if to.isChat() { // another part can have the same ID, or can fail
+			defer to.allowRepeats()
+		}
 	}
-	body := must(io.ReadAll(request.Body))
 	must(s.transcript.Write(body))
 	if to.isChat() {
 		s.receivePost(to, body)
@@ -136,10 +144,24 @@ func (s *simulation) RoundTrip(request *http.Request) (*http.Response, error) {
 	}
 	if s.hasFailures && s.random.IntN(100) == 0 {
 		to.allowRepeats()
-		to.downUntil = s.clock.Now().Add(pick(s, time.Second, day))
+		to.downUntil, to.isFlaky = s.clock.Now().Add(pick(s, time.Second, day)), false
 		return nil, errors.New("the response was lost")
 	}
 	return &http.Response{StatusCode: http.StatusOK, Body: http.NoBody}, nil
+}
+
+// statusDuringOutage lets a flaky sink reject the first message of each attempt, so that it receives parts.
+func (s *simulation) statusDuringOutage(to *sink) int {
+	switch {
+	case !to.isFlaky || s.awaitsSummary(to):
+		return http.StatusServiceUnavailable
+	case !to.hasRejected:
+		to.hasRejected = true
+		return http.StatusBadRequest
+	default:
+		s.counts["request after a rejection"]++
+		return pick(s, http.StatusOK, http.StatusOK, http.StatusBadRequest, http.StatusServiceUnavailable)
+	}
 }
 
 func (s *simulation) receiveMessage(to *sink, body []byte) {

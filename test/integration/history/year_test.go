@@ -59,6 +59,7 @@ func TestAYearOfChangesIsAnnouncedAndDatedDespiteFailures(t *testing.T) {
 		"crash", "request during an outage", "repeated key", "fixed", "return with the same dates", "return after 7 days",
 		"end of a suppression", "overdue", "vanished from the same image", "returned fix", "renamed ID", "inherited ID", "gap in the policy",
 		"policy of a team", "reassigned Finding", "summary", "daily line", "fixed everywhere", "Slack exploited",
+		"request after a rejection",
 	}
 	for _, f := range []fact{present, severe, fixable} {
 		expected = append(expected, "quiet return of "+string(f), "Slack "+string(f))
@@ -160,7 +161,9 @@ func simulate(t *testing.T, seed uint64, days int) *simulation {
 		sometimes(2, func() {
 			to := pick(s, s.sinks...)
 			to.downUntil = later(to.downUntil, s.clock.Now().Add(pick(s, time.Minute, day, 4*day)))
+			to.isFlaky = false
 		})
+		sometimes(8, s.refuseParts)
 		sometimes(30, func() { s.stopManager(pick(s, time.Minute, day, 3*day)) })
 		s.random.Shuffle(len(steps), func(i, j int) { steps[i], steps[j] = steps[j], steps[i] })
 		for _, step := range steps {

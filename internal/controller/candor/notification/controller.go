@@ -198,6 +198,7 @@ func (r *Reconciler) notifySink(
 	m.delivery = nil
 	if err == nil {
 		m.alerts.DeliveredTime = d.startTime
+		m.acceptedParts.Clear()
 	}
 	failure, isSinkError := errors.AsType[*SinkError](err)
 	if err != nil && !isSinkError {

@@ -5,6 +5,7 @@ package notification
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"maps"
 	"math/rand/v2"
@@ -12,6 +13,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/notify"
@@ -46,6 +48,9 @@ type sinkMemory struct {
 	status  *candorv1alpha1.SinkStatus
 	alerts  notify.AlertMemory
 	news    notify.NewsMemory
+	// acceptedParts holds the hashes of the parts that the sink has accepted since its last complete delivery. Without them, one line that
+	// the sink always rejects would repeat the others with each retry.
+	acceptedParts sets.Set[[sha256.Size]byte]
 }
 
 // stateID identifies a value in a Finding's status.notifiedStates.
@@ -70,7 +75,7 @@ type delivery struct {
 
 // memoryOf returns the memory of a sink, without the parts that a change to the policy has invalidated.
 func (r *Reconciler) memoryOf(key SinkKey, p *storedPolicy) *sinkMemory {
-	value, _ := r.memories.LoadOrStore(key, &sinkMemory{})
+	value, _ := r.memories.LoadOrStore(key, &sinkMemory{acceptedParts: sets.New[[sha256.Size]byte]()})
 	m := value.(*sinkMemory)
 	if m.policyUID != p.UID {
 		m.status = nil
@@ -78,6 +83,7 @@ func (r *Reconciler) memoryOf(key SinkKey, p *storedPolicy) *sinkMemory {
 	if m.policyUID != p.UID || m.generation != p.Generation {
 		m.policyUID, m.generation, m.retryTime, m.delivery = p.UID, p.Generation, time.Time{}, nil
 		m.news = notify.NewsMemory{}
+		m.acceptedParts.Clear()
 	}
 	if m.delivery != nil && r.Clock.Since(m.delivery.startTime) > maxDeliveryAge {
 		m.delivery = nil
@@ -110,6 +116,7 @@ func (r *Reconciler) deliver(
 	ctx context.Context, target notify.Target, to Destination, m *sinkMemory, status *candorv1alpha1.SinkStatus,
 ) error {
 	d := m.delivery
+	random := rand.New(rand.NewPCG(uint64(r.Clock.Now().UnixNano()), 0))
 	for start := r.Clock.Now(); len(d.remaining) > 0; {
 		if ctx.Err() != nil {
 			return ctx.Err()
@@ -128,15 +135,17 @@ func (r *Reconciler) deliver(
 			return err
 		}
 		halves := message.Split()
-		if halves == nil && len(message.Events) == 0 {
-			message.Record(status) // a summary or digest that the sink never accepts must not delay later notifications
+		if halves == nil && message.IsDispensable() { // a summary or digest that the sink never accepts must not delay later notifications
+			for _, finished := range message.Finish() {
+				finished.Record(status)
+			}
 		}
 		if halves == nil {
 			d.rejection = err
 		}
 		// Shuffle the messages. In a fixed order, every retry would fail on the same events, and the remaining events would never be sent.
 		d.remaining = slices.Concat(d.remaining, halves)
-		rand.Shuffle(len(d.remaining), func(i, j int) { d.remaining[i], d.remaining[j] = d.remaining[j], d.remaining[i] })
+		random.Shuffle(len(d.remaining), func(i, j int) { d.remaining[i], d.remaining[j] = d.remaining[j], d.remaining[i] })
 	}
 	return d.rejection
 }
@@ -151,15 +160,38 @@ func (r *Reconciler) deliverMessage(
 		return err
 	}
 	if !message.IsEmpty() {
-		err := r.Sinks.Send(ctx, to, message.Message)
-		r.Metrics.CountNotification(message.Message, err)
-		if err != nil {
+		if err := r.send(ctx, to, message, m); err != nil {
 			return err
 		}
 	}
-	message.Record(status)
+	var states []notify.FindingState
+	for _, finished := range message.Finish() {
+		finished.Record(status)
+		states = append(states, finished.StatesAfterDelivery()...)
+	}
 	m.status = status
-	return errors.Join(r.recordDelivery(ctx, m, message.StatesAfterDelivery()), r.recordUpdates(ctx, target, m, message.Updates))
+	return errors.Join(r.recordDelivery(ctx, m, states), r.recordUpdates(ctx, target, m, message.Updates))
+}
+
+// send sends a message, unless an earlier attempt has delivered the same part.
+func (r *Reconciler) send(ctx context.Context, to Destination, message notify.Message, m *sinkMemory) error {
+	var content [sha256.Size]byte
+	if message.IsPartOfNews() {
+		request, err := message.Request()
+		if err != nil {
+			return err
+		}
+		content = sha256.Sum256(append(request.Body, request.Key...))
+	}
+	if m.acceptedParts.Has(content) {
+		return nil
+	}
+	err := r.Sinks.Send(ctx, to, message.Message)
+	r.Metrics.CountNotification(message.Message, err)
+	if err == nil && message.IsPartOfNews() {
+		m.acceptedParts.Insert(content)
+	}
+	return err
 }
 
 // recordDelivery stores delivered states in the Findings, and remembers those that it cannot store.
