@@ -52,15 +52,27 @@ func (t Target) entriesNotifiedUntil(f *candorv1alpha1.Finding, summarized time.
 	if _, until, _ := t.storedState(f); !until.IsZero() {
 		return until
 	}
-	// A summary stands for the first scans, but names no ID. After a restore, the changes during the downtime are recorded just before it.
-	if waitStart := summarized.Add(-maxSummaryDelay); f.Spec.History != nil && f.Spec.History.StartTime.Time.Before(waitStart) {
-		summarized = waitStart
-	}
+	summarized = entriesSummarizedUntil(f, StatusOf(t.Policy, t.Sink.Name).StartTime.Time, summarized)
 	hasOwnAlert := sinkformat.FormatOf(t.Sink).IsStateless && t.subscribesTo(candorv1alpha1.EventCreated)
 	if start := firstScanTime(f); hasOwnAlert && start.After(summarized) {
 		return start // the Finding's own alert announces its first entries
 	}
 	return sinceFirstScan(f, summarized)
+}
+
+// entriesSummarizedUntil returns the time up to which a summary stands for f's entries. It stands for the first scans, but not for the
+// latest changes to an older Finding: a restored or recreated policy records the changes that it has missed just before its summary.
+func entriesSummarizedUntil(f *candorv1alpha1.Finding, policyCreated, summarized time.Time) time.Time {
+	switch h := f.Spec.History; {
+	case h == nil:
+		return summarized
+	case h.StartTime.Time.Before(policyCreated) && h.StartTime.Time.Before(summarized):
+		return later(h.StartTime.Time, earlier(policyCreated, summarized).Add(-maxSummaryDelay))
+	case h.StartTime.Time.Before(summarized.Add(-maxSummaryDelay)):
+		return summarized.Add(-maxSummaryDelay)
+	default:
+		return summarized
+	}
 }
 
 // pendingEntryEvent returns the most important type of change to f's entries after since, and its time. The result is empty if there is no

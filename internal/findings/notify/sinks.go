@@ -37,7 +37,11 @@ func StatusOf(p *candorv1alpha1.SignalPolicy, sink string) candorv1alpha1.SinkSt
 			return *status
 		}
 	}
-	return candorv1alpha1.SinkStatus{Name: sink}
+	status := candorv1alpha1.SinkStatus{Name: sink}
+	if isUnedited := p.Generation == 1; isUnedited {
+		status.StartTime = p.CreationTimestamp
+	}
+	return status
 }
 
 // StateKey returns the key under which a sink's state is stored in a Finding's status.notifiedStates field. Tenants can read that field, so

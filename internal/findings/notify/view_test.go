@@ -247,3 +247,23 @@ func TestARejectedDailyMessageIsSplitByItsLines(t *testing.T) {
 	g.Expect(halves[0].Key).NotTo(Equal(halves[1].Key))
 	g.Expect(halves[0].Split()).To(BeEmpty())
 }
+
+func TestARecreatedPolicyAnnouncesAnIDThatAppearedWithoutIt(t *testing.T) {
+	for name, test := range map[string]struct{ findingAge, summaryDelay time.Duration }{
+		"a young Finding": {findingAge: time.Minute},
+		"a late summary":  {findingAge: day, summaryDelay: time.Hour},
+	} {
+		t.Run(name, func(t *testing.T) {
+			forChatAndPrograms(t, func(s *scanner) {
+				s.now = noon.Add(-test.findingAge)
+				s.scan("web", backlog).Status.NotifiedStates = nil
+				s.now = noon
+				p := s.target.Policy
+				p.Generation, p.CreationTimestamp, p.Status.Sinks = 1, s.time(), nil
+				p.Status.Sinks = []candorv1alpha1.SinkStatus{StatusOf(p, "hook")}
+				s.scan("web", backlog, "CVE-1 CRITICAL")
+				s.Expect(s.deliverAfter(test.summaryDelay)).To(Equal([]string{"CVE-1 New"}))
+			})
+		})
+	}
+}

@@ -275,14 +275,9 @@ func (s *simulation) deleteOldestSuppression() {
 // restore recreates the policies and Findings from a backup that has no status.
 func (s *simulation) restore() {
 	s.stopManager(2 * day)
-	for _, p := range list[*candorv1alpha1.SignalPolicy](s.api.stored) {
-		s.api.create(p)
-	}
-	s.api.create(s.clusterPolicy())
+	s.createPolicies(s.policies())
 	for _, to := range s.sinks {
-		for _, b := range to.beliefs {
-			b.isRecorded = false
-		}
+		to.allowAllRepeats()
 	}
 	for _, f := range list[*candorv1alpha1.Finding](s.api.stored) {
 		s.api.create(f)

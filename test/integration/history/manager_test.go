@@ -69,6 +69,11 @@ func (s *simulation) startManager() {
 			Sinks: &notification.SinkClient{HTTP: &http.Client{Transport: s}, Guard: &netguard.Guard{}, Clock: s.clock, Timeout: time.Hour},
 		},
 	}
+	s.markProvidersAvailable()
+}
+
+// markProvidersAvailable stands in for the controller that writes the status of policies.
+func (s *simulation) markProvidersAvailable() {
 	available := metav1.Condition{
 		Type: candorv1alpha1.ConditionProviderAvailable, Status: metav1.ConditionTrue, LastTransitionTime: metav1.NewTime(s.clock.Now()),
 	}
@@ -77,11 +82,12 @@ func (s *simulation) startManager() {
 			s.api.updateStatus(p)
 		}
 	}
-	p := s.clusterPolicy()
-	if meta.SetStatusCondition(&p.Status.Conditions, available) {
-		s.api.updateStatus(p)
+	for _, p := range list[*candorv1alpha1.ClusterSignalPolicy](s.api.stored) {
+		if meta.SetStatusCondition(&p.Status.Conditions, available) {
+			s.api.updateStatus(p)
+		}
 	}
-	s.enqueueAffected(p, false)
+	s.enqueueAffected(&candorv1alpha1.ClusterSignalPolicy{}, false)
 }
 
 func (s *simulation) stopManager(downtime time.Duration) {
@@ -135,6 +141,9 @@ func (s *simulation) runFor(d time.Duration) {
 	end := s.clock.Now().Add(d)
 	defer s.clock.SetTime(end)
 	for atSameTime := 0; ; atSameTime++ {
+		if s.manager != nil && len(s.manager.queue) == 0 {
+			return
+		}
 		next := s.restartTime
 		if s.manager != nil {
 			next = slices.MinFunc(s.manager.queue, func(a, b task) int { return a.due.Compare(b.due) }).due

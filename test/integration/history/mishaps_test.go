@@ -9,6 +9,9 @@ import (
 	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/builder"
 )
@@ -126,6 +129,50 @@ func (s *simulation) pausePolicies() {
 	s.counts["gap in the policy"]++
 }
 
+// recreatePolicies deletes all policies while a vulnerability is published. One sink is down when they return.
+func (s *simulation) recreatePolicies() {
+	policies := s.policies()
+	for _, p := range policies {
+		s.api.remove(p)
+	}
+	s.isPaused = true
+	s.runFor(5 * time.Second)
+	s.addAdvisory()
+	s.updateDatabase()
+	s.runFor(5 * time.Second)
+	s.isPaused = false
+	s.createPolicies(policies)
+	if s.manager != nil {
+		s.markProvidersAvailable()
+	}
+	to := pick(s, s.sinks...)
+	to.downUntil, to.isFlaky = later(to.downUntil, s.clock.Now().Add(time.Hour)), false
+	s.counts["recreated policy"]++
+}
+
+func (s *simulation) policies() []client.Object {
+	all := []client.Object{s.clusterPolicy()}
+	for _, p := range list[*candorv1alpha1.SignalPolicy](s.api.stored) {
+		all = append(all, p)
+	}
+	return all
+}
+
+func (s *simulation) createPolicies(policies []client.Object) {
+	for _, p := range policies {
+		p.SetCreationTimestamp(metav1.NewTime(s.clock.Now()))
+		s.api.create(p)
+	}
+	for _, to := range s.sinks {
+		if to.exists {
+			to.recreated = s.clock.Now()
+		}
+		if to.isChat() { // after a summary, the return of a fixed ID is news
+			to.forgetAbsentIDs()
+		}
+	}
+}
+
 func (s *simulation) awaitsSummary(to *sink) bool {
 	statuses := s.clusterPolicy().Status.Sinks
 	for _, p := range list[*candorv1alpha1.SignalPolicy](s.api.stored) {
@@ -142,6 +189,12 @@ func (s *simulation) clusterPolicy() *candorv1alpha1.ClusterSignalPolicy {
 
 func (s *simulation) changeClusterPolicy(change func(*candorv1alpha1.ClusterSignalPolicySpec)) {
 	p := s.clusterPolicy()
+	for _, to := range s.sinks {
+		hasStatus := slices.ContainsFunc(p.Status.Sinks, func(status candorv1alpha1.SinkStatus) bool { return status.Name == to.name })
+		if to.namespace == "" && !hasStatus { // Candor cannot tell the sink from one that this change adds
+			to.recreated = time.Time{}
+		}
+	}
 	change(&p.Spec)
 	p.Generation++
 	s.api.save(p, false)

@@ -27,6 +27,8 @@ type sink struct {
 	owner string
 	// exists is false until the sink is added to its policy.
 	exists bool
+	// recreated is the time when the sink was last recreated with its policy.
+	recreated time.Time
 	// downUntil is the end of the latest outage.
 	downUntil time.Time
 	// isFlaky is true if the sink rejects some messages during that outage, and accepts some.
@@ -93,6 +95,12 @@ func (to *sink) allowRepeats() {
 		to.received[key].mayRepeat = true
 	}
 	for _, b := range to.lastBeliefs {
+		b.isRecorded = false
+	}
+}
+
+func (to *sink) allowAllRepeats() {
+	for _, b := range to.beliefs {
 		b.isRecorded = false
 	}
 }

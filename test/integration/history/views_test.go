@@ -192,6 +192,13 @@ func (s *simulation) updateViews(w *workload, fixed sets.Set[string]) {
 	}
 }
 
+// forgetAbsentIDs allows a message about each fact that the latest reports lack.
+func (to *sink) forgetAbsentIDs() {
+	for _, b := range to.beliefs {
+		b.isRecorded = b.isRecorded && b.isTrue
+	}
+}
+
 // forgetLapsed makes the facts that have left a view news again.
 func (s *simulation) forgetLapsed(w *workload, id string) {
 	for _, to := range s.sinks {
@@ -284,9 +291,10 @@ func (s *simulation) waiveWorkload(to *sink, w *workload) {
 	}
 }
 
-// receiveSummary notes a summary. It replaces the earlier changes and the first scans, but not the last 10 minutes.
+// receiveSummary notes a summary. It replaces the earlier changes and the first scans, but not the last 10 minutes, or the time
+// since a policy was recreated.
 func (s *simulation) receiveSummary(to *sink) {
-	recent := s.clock.Now().Add(-10 * time.Minute)
+	recent := cmp.Or(to.recreated, s.clock.Now()).Add(-10 * time.Minute)
 	for key, b := range to.beliefs {
 		isCovered := !b.appeared.After(recent) || !key.workload.started.Before(recent)
 		r := key.workload.records[key.id]

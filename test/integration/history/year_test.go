@@ -59,7 +59,7 @@ func TestAYearOfChangesIsAnnouncedAndDatedDespiteFailures(t *testing.T) {
 		"crash", "request during an outage", "repeated key", "fixed", "return with the same dates", "return after 7 days",
 		"end of a suppression", "overdue", "vanished from the same image", "returned fix", "renamed ID", "inherited ID", "gap in the policy",
 		"policy of a team", "reassigned Finding", "summary", "daily line", "fixed everywhere", "Slack exploited",
-		"request after a rejection",
+		"request after a rejection", "recreated policy",
 	}
 	for _, f := range []fact{present, severe, fixable} {
 		expected = append(expected, "quiet return of "+string(f), "Slack "+string(f))
@@ -156,6 +156,7 @@ func simulate(t *testing.T, seed uint64, days int) *simulation {
 		sometimes(6, s.changeOwner)
 		sometimes(40, s.assignCVE)
 		sometimes(25, s.pausePolicies)
+		sometimes(25, s.recreatePolicies)
 		sometimes(4, s.addSuppression)
 		sometimes(3, s.deleteOldestSuppression)
 		sometimes(2, func() {
