@@ -22,6 +22,8 @@ func (t Target) DescribeDelivery(f *candorv1alpha1.Finding) (isNotified bool, re
 	stateKey, _ := findStateKey(f, t.Policy, t.Sink.Name)
 	isFailing := ready != nil && ready.Status == metav1.ConditionFalse
 	switch {
+	case !t.selectsOwner(f.Owner()):
+		return false, "The sink does not select the Finding's owner. Check the sink's \"owners\", \"unowned\" and \"otherOwners\" fields."
 	case !t.selects(f):
 		return false, fmt.Sprintf("%s %s does not select the %s provider.", cmp.Or(t.Policy.Kind, "SignalPolicy"), t.Policy.Name,
 			f.Spec.Source.Provider)
@@ -34,7 +36,7 @@ func (t Target) DescribeDelivery(f *candorv1alpha1.Finding) (isNotified bool, re
 			return false, t.describeSkipReason(f)
 		}
 		if f.Status.VerificationOutcome == candorv1alpha1.OutcomeStale {
-			end := f.Status.LastChangeTime.Add(staleAlertPeriod)
+			end := f.Status.LastChangeTime.Add(max(staleAlertPeriod, t.findingLifetime()))
 			return true, fmt.Sprintf("The Finding is stale, so its alert ends at %s.", formatTime(end))
 		}
 		return true, "Candor sends the alert to Alertmanager every 5 minutes."

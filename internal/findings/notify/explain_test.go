@@ -43,6 +43,14 @@ func TestDescribeDeliveryReportsWhetherASinkWasNotified(t *testing.T) {
 		"another provider": {
 			finding: newFinding("a", "HIGH"), policy: func(p *candorv1alpha1.SignalPolicy) { p.Spec.Providers = []string{"webhook"} },
 		},
+		"another owner": {finding: newFinding("a", "HIGH", ownedBy("red")), policy: forOwners("blue")},
+		"a stale alert with a long lifetime": {
+			finding: newFinding("a", "HIGH", withOutcome(candorv1alpha1.OutcomeStale), withLastChange(48*time.Hour)), isNotified: true,
+			policy: func(p *candorv1alpha1.SignalPolicy) {
+				alertmanager(p)
+				p.Spec.Sinks[0].Alerts = &candorv1alpha1.AlertOptions{LifetimeHours: 72}
+			},
+		},
 		"other events": {
 			finding: newFinding("a", "HIGH"), policy: func(p *candorv1alpha1.SignalPolicy) {
 				p.Spec.Sinks[0].Events = []candorv1alpha1.EventType{candorv1alpha1.EventResolved}
