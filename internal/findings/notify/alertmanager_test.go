@@ -20,6 +20,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/bodies"
 	"github.com/candor-dev/candor/test/needs"
 )
 
@@ -200,9 +201,9 @@ func TestNotificationsCountTheExploitsThatAFindingOmits(t *testing.T) {
 
 	allNew := alertmanagerTarget().newEvent(f, candorv1alpha1.EventExploited, "HIGH/0", "HIGH/0//2026-02-27")
 	g.Expect(allNew.ExploitedTotal).To(BeEquivalentTo(18))
-	g.Expect(chatText(messageWith(allNew.Event))).To(ContainSubstring("has 18 vulnerabilities"))
+	g.Expect(bodies.ChatText(messageWith(allNew.Event).Message)).To(ContainSubstring("has 18 vulnerabilities"))
 
 	oneNew := alertmanagerTarget().newEvent(f, candorv1alpha1.EventExploited, "HIGH/0//2021-12-10", "HIGH/0//2026-02-27")
 	g.Expect(oneNew.ExploitedTotal).To(BeZero())
-	g.Expect(teamsLines(messageWith(oneNew.Event))).To(HaveLen(2), "the title and one ID")
+	g.Expect(bodies.TeamsLines(messageWith(oneNew.Event).Message)).To(HaveLen(2), "the title and one ID")
 }

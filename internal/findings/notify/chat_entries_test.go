@@ -11,6 +11,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/test/bodies"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 )
 
@@ -23,9 +24,9 @@ func TestOnlyAMissingScanComesWithItsRemedy(t *testing.T) {
 			f.Spec.Source.Provider = provider
 			f.Status.Fingerprint = findings.Fingerprint(findings.Of(f))
 		}
-		messages := w.deliver(formats[sinkserver.Webhook], func(p *candorv1alpha1.SignalPolicy) { p.Spec.Providers = []string{provider} })
+		messages := w.deliver(bodies.Sinks[sinkserver.Webhook], func(p *candorv1alpha1.SignalPolicy) { p.Spec.Providers = []string{provider} })
 		g.Expect(messages).To(HaveLen(1))
-		return chatText(messages[0])
+		return bodies.ChatText(messages[0].Message)
 	}
 	g.Expect(describe(coverage.Provider)).To(HaveSuffix("is new in 2 workloads: Deployment/web-0, Deployment/web-1\n" + remedy))
 	g.Expect(describe("trivy")).To(HaveSuffix("is new in 2 workloads: Deployment/web-0, Deployment/web-1"))

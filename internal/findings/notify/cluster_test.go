@@ -16,6 +16,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/sinkformat"
+	"github.com/candor-dev/candor/test/bodies"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/match"
@@ -30,7 +31,7 @@ func asClusterPolicy(p *candorv1alpha1.SignalPolicy) {
 func TestOneCVEIn200NamespacesIsOneMessageInEveryFormat(t *testing.T) {
 	server := sinkserver.Start(sinkserver.Options{})
 	defer server.Close()
-	for format, sink := range formats {
+	for format, sink := range bodies.Sinks {
 		t.Run(string(format), func(t *testing.T) {
 			g, w := NewWithT(t), rescan(200, knownEntries()[:1], append(knownEntries()[:1], zlibCVE))
 			for i := range w.findings {
@@ -40,7 +41,7 @@ func TestOneCVEIn200NamespacesIsOneMessageInEveryFormat(t *testing.T) {
 			}
 			messages := w.deliver(sink, asClusterPolicy)
 			g.Expect(messages).To(HaveLen(1))
-			g.Expect(postMessages(t, server, format, messages)).To(BeEmpty())
+			g.Expect(bodies.Post(t, server, format, messages)).To(BeEmpty())
 			request, err := messages[0].Request()
 			g.Expect(err).NotTo(HaveOccurred())
 			want := []string{"CVE-2026-9999 new in the cluster", "200 workloads in 200 namespaces", "team-0/Deployment/web-0"}
@@ -95,11 +96,11 @@ func TestClusterMessagesNameEachNamespace(t *testing.T) {
 	})}
 	messages, _ := target.DueMessages(findings, noon)
 	g.Expect(messages).To(HaveLen(1))
-	g.Expect(chatText(messages[0])).To(match.Substrings(
+	g.Expect(bodies.ChatText(messages[0].Message)).To(match.Substrings(
 		"\nteam-a/Deployment/storefront", "Finding web in namespace team-a", "\nCluster/kubernetes", "in namespace candor-system"))
 	tooMany := messageWith(slices.Repeat(messages[0].Events, 11)...)
-	g.Expect(chatText(tooMany)).To(HaveSuffix("kubectl get findings -A"))
-	g.Expect(decodeAs[struct{ Source, Subject string }](candorv1alpha1.SinkCloudEvents, messages[0])).To(And(
+	g.Expect(bodies.ChatText(tooMany.Message)).To(HaveSuffix("kubectl get findings -A"))
+	g.Expect(bodies.DecodeAs[struct{ Source, Subject string }](candorv1alpha1.SinkCloudEvents, messages[0].Message)).To(And(
 		HaveField("Source", "/clusters/prod/clustersignalpolicies/default"), HaveField("Subject", "team-a/web")))
 	g.Expect(target.alertMessages(findings, noon)[0].Alerts).To(HaveExactElements(
 		HaveField("Labels", HaveKeyWithValue("namespace", "team-a")), HaveField("Labels", HaveKeyWithValue("namespace", "candor-system"))))

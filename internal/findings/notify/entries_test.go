@@ -19,6 +19,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/sinkformat"
+	"github.com/candor-dev/candor/test/bodies"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/match"
 	"github.com/candor-dev/candor/test/scans"
@@ -88,12 +89,12 @@ func (w *scannedWorkloads) deliver(sink candorv1alpha1.Sink, change ...func(*can
 func TestOneCVEIn300WorkloadsIsOneMessageInEveryFormat(t *testing.T) {
 	server := sinkserver.Start(sinkserver.Options{})
 	defer server.Close()
-	for format, sink := range formats {
+	for format, sink := range bodies.Sinks {
 		t.Run(string(format), func(t *testing.T) {
 			g, w := NewWithT(t), rescan(300, knownEntries()[:3], append(knownEntries()[:3], zlibCVE))
 			messages := w.deliver(sink)
 			g.Expect(messages).To(HaveLen(1))
-			g.Expect(postMessages(t, server, format, messages)).To(BeEmpty())
+			g.Expect(bodies.Post(t, server, format, messages)).To(BeEmpty())
 			request, err := messages[0].Request()
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(string(request.Body)).To(And(match.Substrings("CVE-2026-9999", "zlib", "1.3.1"), Not(ContainSubstring("CVE-2024"))))
@@ -106,13 +107,13 @@ func TestOneCVEIn300WorkloadsIsOneMessageInEveryFormat(t *testing.T) {
 func TestSummaryAfterARestoreDoesNotReplaceTheChangesDuringTheDowntime(t *testing.T) {
 	justSummarized := func(p *candorv1alpha1.SignalPolicy) { p.Status.Sinks[0].SummaryTime = timeAgo(10 * time.Second) }
 	g, w := NewWithT(t), rescan(1, knownEntries(), append(knownEntries(), zlibCVE))
-	messages := w.deliver(formats[sinkserver.Webhook], justSummarized)
+	messages := w.deliver(bodies.Sinks[sinkserver.Webhook], justSummarized)
 	g.Expect(messages).To(HaveLen(1))
 	g.Expect(sinkformat.GroupEntries(messages[0].Events).Entries).To(HaveExactElements(HaveField("ID", zlibCVE.ID)))
 
 	w = rescan(1, knownEntries(), append(knownEntries(), zlibCVE))
 	w.findings[0].Spec.History.StartTime = timeAgo(2 * time.Minute)
-	g.Expect(w.deliver(formats[sinkserver.Webhook], justSummarized)).To(BeEmpty(), "the summary covers the first scans")
+	g.Expect(w.deliver(bodies.Sinks[sinkserver.Webhook], justSummarized)).To(BeEmpty(), "the summary covers the first scans")
 }
 
 func TestRecreatedPolicyDeliversTheEntriesThatAFailingSinkMissed(t *testing.T) {
@@ -138,7 +139,7 @@ func TestTheWordingForEachFindingIsOrganizedByIDAndLeadsWithExploits(t *testing.
 	after[0].Fixed, after[40].Rank = "2.37", findings.Critical
 	w := rescan(7, before, slices.Delete(after, 1, 2))
 	w.findings[6].Status.PreviousState, w.findings[6].Status.LastChangeTime = "HIGH/0", timeAgo(time.Minute)
-	lines := teamsLines(w.deliver(formats[sinkserver.Webhook])[0])
+	lines := bodies.TeamsLines(w.deliver(bodies.Sinks[sinkserver.Webhook])[0].Message)
 	const workloads = " 7 workloads: Deployment/web-0, Deployment/web-1, Deployment/web-2, Deployment/web-3, Deployment/web-4 and 2 more"
 	NewWithT(t).Expect(lines[0]).To(Equal("prod: 3 IDs new, CVE-2025-0001 more severe, CVE-2024-0000 now fixable in team-a"))
 	NewWithT(t).Expect(lines[1:]).To(Equal([]string{
@@ -166,8 +167,8 @@ func TestTheWordingForEachFindingSuggestsOnlyAnUpgradeForItsIDs(t *testing.T) {
 			plan.EndOfLifeOS = test.endOfLifeOS
 			plan.Steps = slices.Insert(plan.Steps, 0,
 				candorv1alpha1.UpgradeStep{Packages: []string{"openssl"}, InstalledVersion: "3.0", TargetVersion: "3.1", Vulnerabilities: 9})
-			message := w.deliver(formats[sinkserver.Webhook])[0]
-			_, step, hasStep := strings.Cut(chatText(message), "First step")
+			message := w.deliver(bodies.Sinks[sinkserver.Webhook])[0]
+			_, step, hasStep := strings.Cut(bodies.ChatText(message.Message), "First step")
 			g.Expect(hasStep).To(Equal(test.want != ""))
 			g.Expect(step).To(And(ContainSubstring(test.want), Not(ContainSubstring("openssl"))))
 			g.Expect(message.Events[0].Upgrade).To(ContainSubstring("openssl"), "the upgrade field is about the whole Finding")
@@ -207,12 +208,12 @@ func TestLargeChangesFitEveryFormat(t *testing.T) {
 		long := strings.Repeat("<@&", 10) + strings.Repeat("x", 300)
 		entries = append(entries, findings.Entry{ID: fmt.Sprint(i, long), Rank: findings.High, Package: long, Installed: long, Fixed: long})
 	}
-	for format, sink := range formats {
+	for format, sink := range bodies.Sinks {
 		g, listed, omitted := NewWithT(t), 0, 0
 		messages := rescan(30, knownEntries(), entries).deliver(sink)
-		g.Expect(postMessages(t, server, format, messages)).To(BeEmpty(), string(format))
+		g.Expect(bodies.Post(t, server, format, messages)).To(BeEmpty(), string(format))
 		if sinkformat.FormatOf(sink).IsChat {
-			g.Expect(chatText(messages[0])).To(ContainSubstring(" and 117 more are new in 30 workloads"), string(format))
+			g.Expect(bodies.ChatText(messages[0].Message)).To(ContainSubstring(" and 117 more are new in 30 workloads"), string(format))
 			continue
 		}
 		for _, m := range messages {
@@ -226,7 +227,7 @@ func TestLargeChangesFitEveryFormat(t *testing.T) {
 func TestDigestCountsNewFixedAndOverdueIDs(t *testing.T) {
 	w := rescan(2, knownEntries(), append(knownEntries()[30:], zlibCVE))
 	w.findings[0].Status.Conditions = []metav1.Condition{{Type: candorv1alpha1.ConditionOverdue, Status: metav1.ConditionTrue}}
-	messages := w.deliver(formats[sinkserver.Webhook], func(p *candorv1alpha1.SignalPolicy) {
+	messages := w.deliver(bodies.Sinks[sinkserver.Webhook], func(p *candorv1alpha1.SignalPolicy) {
 		p.Spec.Deadlines, p.Status.Sinks[0].LastDigestTime = &candorv1alpha1.Deadlines{CriticalDays: 1}, timeAgo(24*time.Hour)
 	})
 	NewWithT(t).Expect(messages[1].Digest.Entries).To(Equal(sinkformat.EntryCounts{New: 2, Fixed: 60, Overdue: 10}))

@@ -13,7 +13,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/sinkformat"
+	"github.com/candor-dev/candor/test/bodies"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/match"
 )
@@ -280,20 +280,16 @@ func TestSplitGivesEachHalfTheLinesAboutItsWorkloads(t *testing.T) {
 	messages, _ := s.target.DueMessages(s.findings, s.now.Add(time.Minute))
 	halves := messages[0].Split()
 	s.Expect(halves).To(HaveLen(2))
-	s.Expect(chatText(halves[0])).To(And(match.Substrings("CVE-1", "CVE-2", "Deployment/api"), Not(ContainSubstring("Deployment/web"))))
-	s.Expect(chatText(halves[1])).To(And(match.Substrings("CVE-1", "Deployment/web"), Not(MatchRegexp("CVE-2|Deployment/api"))))
+	s.Expect(bodies.ChatText(halves[0].Message)).To(And(match.Substrings("CVE-1", "CVE-2", "Deployment/api"), Not(ContainSubstring("Deployment/web"))))
+	s.Expect(bodies.ChatText(halves[1].Message)).To(And(match.Substrings("CVE-1", "Deployment/web"), Not(MatchRegexp("CVE-2|Deployment/api"))))
 	s.Expect(halves[1].StatesAfterDelivery()).To(HaveExactElements(HaveField("Name", "web")))
-}
-
-func TestEventsBeyondTheFirstMessageAreOnlyRecorded(t *testing.T) {
-	NewWithT(t).Expect(messageWith(sinkformat.Event{Type: candorv1alpha1.EventCreated, IsInNews: true}).IsEmpty()).To(BeTrue())
 }
 
 func TestChatAcceptsTheLongestLinesAndInterpretsNoThirdPartyText(t *testing.T) {
 	server := sinkserver.Start(sinkserver.Options{})
 	defer server.Close()
 	for _, format := range []sinkserver.Format{sinkserver.Slack, sinkserver.Teams} {
-		for _, hostile := range []string{strings.Join(hostileTexts, ""), "&", `"`, "😀"} {
+		for _, hostile := range []string{strings.Join(bodies.HostileTexts, ""), "&", `"`, "😀"} {
 			s := newScanner(t, format, withDeadlines)
 			s.target.Page = page
 			long := func(prefix ...any) string { return fmt.Sprint(prefix...) + strings.Repeat(hostile, 1+300/len(hostile)) }
@@ -310,9 +306,9 @@ func TestChatAcceptsTheLongestLinesAndInterpretsNoThirdPartyText(t *testing.T) {
 				s.apply(f.Name, candorv1alpha1.OutcomeStale, entries)
 			}
 			messages, _ := s.target.DueMessages(s.findings, s.now.Add(time.Minute))
-			s.Expect(postMessages(t, server, format, messages)).To(BeEmpty())
-			s.Expect(chatText(messages[0])).To(MatchRegexp(`(?s)are new in 4 workloads.*\d+ more changes in \d+ workloads`))
-			text := strings.ReplaceAll(slackBody(messages[0]).Text, "<"+page, "")
+			s.Expect(bodies.Post(t, server, format, messages)).To(BeEmpty())
+			s.Expect(bodies.ChatText(messages[0].Message)).To(MatchRegexp(`(?s)are new in 4 workloads.*\d+ more changes in \d+ workloads`))
+			text := strings.ReplaceAll(bodies.Slack(messages[0].Message).Text, "<"+page, "")
 			s.Expect(text).NotTo(Or(ContainSubstring("<"), MatchRegexp(`(^|[^\pL\pN])@`)))
 		}
 	}

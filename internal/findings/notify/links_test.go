@@ -11,6 +11,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/test/bodies"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 )
 
@@ -25,14 +26,14 @@ func bodyOf(g Gomega, m Message) string {
 func TestANewVulnerabilityLinksToThePageAndKeepsItsKey(t *testing.T) {
 	server := sinkserver.Start(sinkserver.Options{})
 	defer server.Close()
-	for format, sink := range formats {
+	for format, sink := range bodies.Sinks {
 		t.Run(string(format), func(t *testing.T) {
 			g, after := NewWithT(t), append(knownEntries(), zlibCVE)
 			without, with := rescan(2, knownEntries(), after), rescan(2, knownEntries(), after)
 			with.page = page
 			unlinked, linked := without.deliver(sink), with.deliver(sink)
 			g.Expect(linked).To(HaveExactElements(HaveField("Key", unlinked[0].Key)))
-			g.Expect(postMessages(t, server, format, linked)).To(BeEmpty())
+			g.Expect(bodies.Post(t, server, format, linked)).To(BeEmpty())
 			g.Expect(bodyOf(g, linked[0])).To(ContainSubstring(page + "/?namespace=" + linked[0].Namespace))
 			if format != sinkserver.Alertmanager {
 				g.Expect(bodyOf(g, linked[0])).To(ContainSubstring(page + "/vulnerability?id=CVE-2026-9999"))
@@ -49,13 +50,13 @@ func TestAFailedCheckHasNoPageOfItsOwn(t *testing.T) {
 	f := w.findings[0]
 	w.page, f.Spec.Source.Provider = page, "trivy-config"
 	f.Status.Fingerprint = findings.Fingerprint(findings.Of(f))
-	messages := w.deliver(formats[sinkserver.Webhook], func(p *candorv1alpha1.SignalPolicy) { p.Spec.Providers = []string{"trivy-config"} })
+	messages := w.deliver(bodies.Sinks[sinkserver.Webhook], func(p *candorv1alpha1.SignalPolicy) { p.Spec.Providers = []string{"trivy-config"} })
 	g.Expect(messages).To(HaveLen(1))
 	g.Expect(bodyOf(g, messages[0])).To(And(ContainSubstring("KSV017"), Not(ContainSubstring("/vulnerability"))))
 }
 
 func TestAFindingLinksToThePageAndKeepsItsKey(t *testing.T) {
-	for format, sink := range formats {
+	for format, sink := range bodies.Sinks {
 		t.Run(string(format), func(t *testing.T) {
 			g, list := NewWithT(t), []*candorv1alpha1.Finding{newFinding("web", "CRITICAL")}
 			target := newTarget(func(p *candorv1alpha1.SignalPolicy) {

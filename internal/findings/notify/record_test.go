@@ -19,6 +19,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/findings/verify"
+	"github.com/candor-dev/candor/test/bodies"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/match"
 )
@@ -37,7 +38,7 @@ type timeline struct {
 
 func newTimeline(t *testing.T, format sinkserver.Format, change ...func(*candorv1alpha1.SignalPolicy)) *timeline {
 	t.Helper()
-	useSink := func(p *candorv1alpha1.SignalPolicy) { p.Spec.Sinks[0] = formats[format] }
+	useSink := func(p *candorv1alpha1.SignalPolicy) { p.Spec.Sinks[0] = bodies.Sinks[format] }
 	l := &timeline{WithT: NewWithT(t), now: noon, target: newTarget(slices.Insert(change, 0, useSink)...)}
 	l.target.DigestInterval = 0
 	l.target.Read = func(f *candorv1alpha1.Finding) (Details, bool) {

@@ -20,6 +20,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/verify"
+	"github.com/candor-dev/candor/test/bodies"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/scans"
 )
@@ -178,7 +179,7 @@ func (s *scanner) deliverAfter(d time.Duration) []string {
 
 // lastText returns the latest Slack message without its markup.
 func (s *scanner) lastText() string {
-	return strings.NewReplacer("*", "", "`", "").Replace(parseBody[slackMessage]([]byte(s.bodies[len(s.bodies)-1])).Text)
+	return strings.NewReplacer("*", "", "`", "").Replace(bodies.Parse[bodies.SlackMessage]([]byte(s.bodies[len(s.bodies)-1])).Text)
 }
 
 // expect delivers the messages, and compares them with the changes that a chat sink or a program should receive.

@@ -11,6 +11,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/bodies"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 )
 
@@ -19,7 +20,7 @@ func TestOneCVEInManyWorkloadsIsOneMessageInEveryFormat(t *testing.T) {
 	if testing.Short() {
 		workloads = maxEvents + 1
 	}
-	for format, sink := range formats {
+	for format, sink := range bodies.Sinks {
 		t.Run(string(format), func(t *testing.T) {
 			messages := rescan(workloads, knownEntries()[:1], append(knownEntries()[:1], zlibCVE)).deliver(sink)
 			NewWithT(t).Expect(messages).To(HaveLen(1))
@@ -55,9 +56,9 @@ func TestStormIsNotSplitByAFindingWhoseStatusIsBehind(t *testing.T) {
 	g, w := NewWithT(t), rescan(100, knownEntries(), append(knownEntries(), zlibCVE))
 	fingerprint := w.findings[99].Status.Fingerprint
 	w.findings[99].Status.Fingerprint = "outdated"
-	g.Expect(w.deliver(formats[sinkserver.Webhook])).To(BeEmpty())
+	g.Expect(w.deliver(bodies.Sinks[sinkserver.Webhook])).To(BeEmpty())
 	w.findings[99].Status.Fingerprint = fingerprint
-	g.Expect(w.deliver(formats[sinkserver.Webhook])).To(HaveLen(1))
+	g.Expect(w.deliver(bodies.Sinks[sinkserver.Webhook])).To(HaveLen(1))
 }
 
 func TestOwnersSinkWaitsForTheEndOfAStormAmongAllOwners(t *testing.T) {

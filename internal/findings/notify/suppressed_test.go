@@ -4,7 +4,6 @@
 package notify
 
 import (
-	"strings"
 	"testing"
 	"time"
 
@@ -14,8 +13,8 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
-	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/test/bodies"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/match"
 )
@@ -65,7 +64,7 @@ func TestEveryFormatAnnouncesASuppression(t *testing.T) {
 			l.deliver()
 			l.create("web", partlySuppressed, l.withIDs(l.newID("CVE-2026-9", "HIGH"), l.suppressed(l.newID("CVE-2026-1", "CRITICAL"))))
 			messages, _ := l.target.DueMessages(l.findings, l.now.Add(time.Minute))
-			l.Expect(postMessages(t, server, format, messages)).To(BeEmpty())
+			l.Expect(bodies.Post(t, server, format, messages)).To(BeEmpty())
 			l.Expect(l.deliver()).To(Equal([]string{"web Suppressed"}))
 			l.Expect(l.bodies).To(HaveExactElements(match.Substrings(want...)))
 			reads, writes := l.reads, l.writes
@@ -154,17 +153,6 @@ func TestATimeInTheFutureMutesNoSuppression(t *testing.T) {
 	l.Expect(l.deliver()).To(Equal([]string{"migrate Suppressed"}))
 }
 
-func TestTheLongestSuppressedEventFitsASlackSection(t *testing.T) {
-	long, hidden := strings.Repeat("<", 4096), &sinkformat.SuppressedEntries{}
-	for i := range 50 {
-		hidden.Add(long, []*suppression.Rule{{Name: long[i:], Expiration: noon, Spec: &candorv1alpha1.SuppressionSpec{Reason: long}}})
-	}
-	e := sinkformat.Event{Type: candorv1alpha1.EventSuppressed, Severity: "CRITICAL", Namespace: long[:63], Finding: long, Resource: sinkformat.Resource{Namespace: long, Kind: long, Name: long, Container: long}, Suppressed: hidden}
-	for _, block := range slackBody(messageWith(e)).Blocks {
-		NewWithT(t).Expect(len(block.Text.Text)).To(BeNumerically("<=", 3000))
-	}
-}
-
 func TestASuppressionOfAnIDThatIsAlreadyHiddenIsAnnounced(t *testing.T) {
 	for name, spec := range map[string]*candorv1alpha1.SuppressionSpec{
 		"an entry":    {VulnerabilityIDs: []string{"CVE-2026-3"}},
@@ -196,11 +184,4 @@ func TestASuppressionOfAnIDThatIsAlreadyHiddenIsAnnounced(t *testing.T) {
 			l.Expect([]int{l.reads, l.writes}).To(Equal([]int{reads, writes}), "the second run costs nothing")
 		})
 	}
-}
-
-func TestAReasonIsNoMarkupInAnAlert(t *testing.T) {
-	hidden := &sinkformat.SuppressedEntries{}
-	hidden.Add("CVE-2026-1", []*suppression.Rule{{Name: "zlib", Spec: &candorv1alpha1.SuppressionSpec{Reason: "`*Safe* <!channel> @here"}}})
-	alerts := decodeAs[[]sinkformat.Alert](candorv1alpha1.SinkAlertmanager, messageWith(sinkformat.Event{Type: candorv1alpha1.EventSuppressed, Suppressed: hidden}))
-	NewWithT(t).Expect(alerts[0].Annotations["description"]).To(ContainSubstring("`'*Safe* &lt;!channel&gt; ＠here`"))
 }

@@ -326,3 +326,7 @@ func TestSplitDividesTheEvents(t *testing.T) {
 	g.Expect(halves[0].Key).To(Equal(halves[0].Events[0].Key))
 	g.Expect(halves[0].Split()).To(BeEmpty())
 }
+
+func messageWith(events ...sinkformat.Event) Message {
+	return Message{Message: sinkformat.Message{Kind: sinkformat.KindEvents, Events: events}}
+}
