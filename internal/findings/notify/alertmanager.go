@@ -74,7 +74,7 @@ func (t Target) findingAlerts(f *candorv1alpha1.Finding, now time.Time) []sinkfo
 	}
 	var severity candorv1alpha1.Severity
 	if outcome := f.Status.VerificationOutcome; t.isRelevant(f) && (verify.IsOpen(outcome) || outcome == candorv1alpha1.OutcomeStale) {
-		severity = parseSeverity(StateOf(&f.Status))
+		severity = stateOf(&f.Status).severity()
 	}
 	changed, lifetime := f.Status.LastChangeTime.Time, t.findingLifetime()
 	switch end := changed.Add(max(staleAlertPeriod, lifetime)); {
@@ -87,7 +87,7 @@ func (t Target) findingAlerts(f *candorv1alpha1.Finding, now time.Time) []sinkfo
 		alerts = append(alerts, resolvedAlert(t.findingLabels(f, severity), findingAnnotations(f), end, now))
 	}
 	// The severity is a label, so a change in severity creates a new alert. The alert with the previous severity must be resolved.
-	previous := parseSeverity(f.Status.PreviousState)
+	previous := previousStateOf(f).severity()
 	if previous != "" && previous != severity && timeRemaining(changed, lifetime, now) > 0 {
 		alerts = append(alerts, resolvedAlert(t.findingLabels(f, previous), findingAnnotations(f), changed, now))
 	}

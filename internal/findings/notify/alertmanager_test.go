@@ -199,11 +199,11 @@ func TestNotificationsCountTheExploitsThatAFindingOmits(t *testing.T) {
 	}}
 	g.Expect(findingAnnotations(f)).To(HaveKeyWithValue("exploited_total", "18"))
 
-	allNew := alertmanagerTarget().newEvent(f, candorv1alpha1.EventExploited, "HIGH/0", "HIGH/0//2026-02-27")
+	allNew := alertmanagerTarget().newEvent(f, candorv1alpha1.EventExploited, parseState("HIGH/0"), parseState("HIGH/0//2026-02-27"))
 	g.Expect(allNew.ExploitedTotal).To(BeEquivalentTo(18))
 	g.Expect(bodies.ChatText(messageWith(allNew.Event).Message)).To(ContainSubstring("has 18 vulnerabilities"))
 
-	oneNew := alertmanagerTarget().newEvent(f, candorv1alpha1.EventExploited, "HIGH/0//2021-12-10", "HIGH/0//2026-02-27")
+	oneNew := alertmanagerTarget().newEvent(f, candorv1alpha1.EventExploited, parseState("HIGH/0//2021-12-10"), parseState("HIGH/0//2026-02-27"))
 	g.Expect(oneNew.ExploitedTotal).To(BeZero())
 	g.Expect(bodies.TeamsLines(messageWith(oneNew.Event).Message)).To(HaveLen(2), "the title and one ID")
 }

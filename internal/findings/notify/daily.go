@@ -5,7 +5,6 @@ package notify
 
 import (
 	"cmp"
-	"strings"
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -18,54 +17,12 @@ import (
 // dailyInterval is the time between the daily messages to a chat sink that receives no digests.
 const dailyInterval = 24 * time.Hour
 
-// deferralPrefix introduces the optional last part of a value in status.notifiedStates.
-const deferralPrefix = ";deferred="
-
-// deferral records that a Finding has changes for a chat sink's next daily message. It ends with that message, which therefore writes no
-// Finding.
-type deferral struct {
-	// told is the sink's position before these changes.
-	told position
-	// time is when the first of them was deferred.
-	time time.Time
-}
-
-func (d deferral) isSet() bool { return !d.time.IsZero() }
-
-// suffix returns the stored form, such as ";deferred=2026-03-01T12:00:00Z/2026-02-27T08:00:00Z". A new Finding has no second time.
-func (d deferral) suffix() candorv1alpha1.NotifiedState {
-	if !d.isSet() {
-		return ""
-	}
-	text := deferralPrefix + formatTime(d.time)
-	if !d.told.isNew {
-		text += "/" + formatTime(d.told.time)
-	}
-	return candorv1alpha1.NotifiedState(text)
-}
-
-// deferralOf returns the deferral that f stores for the sink, unless a daily message has ended it.
-func (t Target) deferralOf(f *candorv1alpha1.Finding) deferral {
-	key, _ := findStateKey(f, t.Policy, t.Sink.Name)
-	_, text, isDeferred := strings.Cut(string(f.Status.NotifiedStates[key]), deferralPrefix)
-	if !isDeferred {
-		return deferral{}
-	}
-	deferredText, toldText, wasTold := strings.Cut(text, "/")
-	deferred, _ := time.Parse(time.RFC3339, deferredText)
-	told, _ := time.Parse(time.RFC3339, toldText)
-	if deferred.Before(StatusOf(t.Policy, t.Sink.Name).LastDigestTime.Truncate(time.Second)) {
-		return deferral{}
-	}
-	return deferral{told: position{isNew: !wasTold, time: told}, time: deferred}
-}
-
 // dailyDelay returns the time until the daily message is due. That is always at the same time of day, and only if changes were deferred.
 func (t Target) dailyDelay(list []*candorv1alpha1.Finding, last, now time.Time) time.Duration {
 	var oldest time.Time
 	for _, f := range list {
 		if t.receivesNews(f) && t.selects(f) {
-			oldest = earlier(oldest, t.deferralOf(f).time)
+			oldest = earlier(oldest, t.track(f).record.deferral.time)
 		}
 	}
 	if oldest.IsZero() {
@@ -80,7 +37,7 @@ func (t Target) dailyMessage(list []*candorv1alpha1.Finding, since, now time.Tim
 	m := t.newMessage(sinkformat.KindDigest, now, formatTime(since))
 	changes := newChangeSet(t, now)
 	for _, f := range list {
-		d := t.deferralOf(f)
+		d := t.track(f).record.deferral
 		if !d.isSet() || !t.receivesNews(f) || !t.selects(f) {
 			continue
 		}

@@ -37,7 +37,7 @@ func urgencyAt(p deadline.Period, at time.Time) urgency {
 
 func (s state) urgency() urgency {
 	switch {
-	case s.deadline == "":
+	case s.deadline.date == "":
 		return onTime
 	case s.isOverdue():
 		return overdue
@@ -58,7 +58,7 @@ func (s *survey) toldUrgency(f *candorv1alpha1.Finding, ids standing) urgency {
 		return told
 	}
 	beforeAbsence := urgencyAt(ids.period, ids.absenceStart) // the state of a Finding that has ended has no deadline
-	return min(told, max(parseState(known).urgency(), beforeAbsence))
+	return min(told, max(known.urgency(), beforeAbsence))
 }
 
 // dueDeadlines holds the IDs whose urgency has risen in some Finding.
@@ -84,7 +84,7 @@ func (s *survey) findDeadlines() *dueDeadlines {
 		return d
 	}
 	for _, f := range s.findings {
-		limit := parseState(StateOf(&f.Status)).urgency()
+		limit := stateOf(&f.Status).urgency()
 		if limit == onTime {
 			continue
 		}

@@ -18,10 +18,10 @@ func MigrateFindingStatus(f *candorv1alpha1.Finding) {
 	if !isMigrated {
 		return
 	}
-	current := StateOf(&f.Status)
-	f.Status.PreviousState = current
+	current := stateOf(&f.Status)
+	f.Status.PreviousState = current.format()
 	for key, undelivered := range sinks {
-		known := parseState(current)
+		known := current
 		switch undelivered.Type {
 		case candorv1alpha1.EventCreated:
 			known = state{}
@@ -30,14 +30,14 @@ func MigrateFindingStatus(f *candorv1alpha1.Finding) {
 		case candorv1alpha1.EventResolved:
 			known.status = string(f.Status.Severity)
 		case candorv1alpha1.EventRecurred:
-			known = state{status: statusResolved}
+			known = unconfirmedRecurrence
 		case candorv1alpha1.EventSuppressionEnded:
-			known = state{status: statusSuppressed}
+			known = suppressedState
 		}
 		if f.Status.NotifiedStates == nil {
 			f.Status.NotifiedStates = map[string]candorv1alpha1.NotifiedState{}
 		}
-		f.Status.NotifiedStates[key] = candorv1alpha1.NotifiedState(known.String())
+		f.Status.NotifiedStates[key] = known.format()
 	}
 }
 

@@ -36,7 +36,7 @@ func TestOnlyUndeliveredEventsAreDueAfterMigration(t *testing.T) {
 			MigrateFindingStatus(&f)
 			due := func(sink string) candorv1alpha1.EventType {
 				g.Expect(f.Status.NotifiedStates).To(HaveKey(sink))
-				return eventBetween(f.Status.NotifiedStates[sink], StateOf(&f.Status), func(candorv1alpha1.EventType) bool { return true })
+				return eventBetween(parseState(f.Status.NotifiedStates[sink]), stateOf(&f.Status), allEvents)
 			}
 			g.Expect(due("default/failing")).To(Equal(test.want))
 			g.Expect(due("default/working")).To(BeEmpty())

@@ -62,8 +62,8 @@ func (t Target) buildDigest(findings []*candorv1alpha1.Finding, since, now time.
 		if f.Status.FirstSeenTime.After(since) && !isInherited(f) {
 			d.Changes[candorv1alpha1.EventCreated]++
 		}
-		event := eventSince(f.Status.PreviousState, f, func(candorv1alpha1.EventType) bool { return true })
-		isCreation := event == candorv1alpha1.EventCreated && f.Status.PreviousState == ""
+		event := eventSince(previousStateOf(f), f, allEvents)
+		isCreation := event == candorv1alpha1.EventCreated && previousStateOf(f).isNew()
 		if event != "" && f.Status.LastChangeTime.After(since) && !isCreation && !isInheritedAndGone(f) {
 			d.Changes[event]++
 		}

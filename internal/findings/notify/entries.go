@@ -49,7 +49,7 @@ func (e pendingEvent) isSilent() bool { return e.IsAboutEntries() && e.entriesSi
 
 // entriesNotifiedUntil returns the time up to which the sink is assumed to know the changes to f's entries.
 func (t Target) entriesNotifiedUntil(f *candorv1alpha1.Finding, summarized time.Time) time.Time {
-	if _, until, _ := t.storedState(f); !until.IsZero() {
+	if until := t.track(f).record.entriesTime; !until.IsZero() {
 		return until
 	}
 	summarized = entriesSummarizedUntil(f, StatusOf(t.Policy, t.Sink.Name).StartTime.Time, summarized)

@@ -32,7 +32,7 @@ func (t Target) DescribeDelivery(f *candorv1alpha1.Finding) (isNotified bool, re
 	case sinkformat.FormatOf(t.Sink).IsStateless && isFailing:
 		return false, ready.Message
 	case sinkformat.FormatOf(t.Sink).IsStateless:
-		if parseSeverity(StateOf(&f.Status)) == "" || !t.isRelevant(f) || !t.subscribesTo(candorv1alpha1.EventCreated) {
+		if stateOf(&f.Status).severity() == "" || !t.isRelevant(f) || !t.subscribesTo(candorv1alpha1.EventCreated) {
 			return false, t.describeSkipReason(f)
 		}
 		if f.Status.VerificationOutcome == candorv1alpha1.OutcomeStale {
@@ -58,7 +58,7 @@ func (t Target) DescribeDelivery(f *candorv1alpha1.Finding) (isNotified bool, re
 		return false, fmt.Sprintf("The %s event will be sent with the next message.", pending[0].Type)
 	}
 	switch {
-	case t.deferralOf(f).isSet():
+	case t.track(f).record.deferral.isSet():
 		return false, "The sink already knows the vulnerabilities from other workloads. The next daily message will include this Finding."
 	case f.Status.NotifiedStates[stateKey] != "":
 		return true, "The sink has been notified of all relevant changes."
@@ -74,7 +74,7 @@ func (t Target) describeSkipReason(f *candorv1alpha1.Finding) string {
 	switch {
 	case isSuppressed(f):
 		return "Candor does not send notifications for suppressed Findings."
-	case parseSeverity(StateOf(&f.Status)) == "":
+	case stateOf(&f.Status).severity() == "":
 		return "The problem is no longer present."
 	case !t.isRelevant(f):
 		return fmt.Sprintf("Severity %s is below the sink's minimum severity.", f.Status.Severity)

@@ -22,7 +22,7 @@ const maxHistoryLead = 5 * time.Second
 // keepHeld returns the state to store for a sink that knows an earlier state and has received the current one.
 func keepHeld(known, current state, f *candorv1alpha1.Finding, now time.Time) state {
 	held := history.HeldRank(f.Spec.History, now)
-	isStillOpen := known.severity() != "" && current.severity() != "" && known.recurrences == current.recurrences
+	isStillOpen := known.isOpen() && current.isOpen() && known.recurrences == current.recurrences
 	if held == findings.Unknown || !isStillOpen {
 		return current
 	}
@@ -34,35 +34,35 @@ func keepHeld(known, current state, f *candorv1alpha1.Finding, now time.Time) st
 
 // withoutHeldRank returns what a sink knows if another ID than the held one has just raised f's severity again, which is an escalation.
 // told is the time up to which the sink knows f's IDs.
-func withoutHeldRank(known candorv1alpha1.NotifiedState, f *candorv1alpha1.Finding, told time.Time) candorv1alpha1.NotifiedState {
-	stored, previous := parseState(known), parseState(f.Status.PreviousState)
+func withoutHeldRank(known state, f *candorv1alpha1.Finding, told time.Time) state {
+	previous := previousStateOf(f)
 	rank := findings.RankOf(string(f.Status.Severity))
-	hasRisen := previous.severity() != "" && previous.rank() < rank
-	if !hasRisen || stored.rank() < rank || f.Spec.History == nil {
+	hasRisen := previous.isOpen() && previous.rank() < rank
+	if !hasRisen || known.rank() < rank || f.Spec.History == nil {
 		return known
 	}
 	for _, s := range f.Spec.History.BySeverity {
 		isCause := s.Severity == f.Status.Severity && !s.ChangeTime.After(f.Status.LastChangeTime.Add(maxHistoryLead))
 		if isCause && s.ChangeTime.After(told) {
-			stored.status = previous.status
+			known.status = previous.status
 		}
 	}
-	return candorv1alpha1.NotifiedState(stored.String())
+	return known
 }
 
 // wouldRepeatOnReturn reports whether f has just lost something that can return, and the sink has no stored state that remembers it.
 func (t Target) wouldRepeatOnReturn(f *candorv1alpha1.Finding) bool {
-	_, _, isRecorded := t.storedState(f)
+	isRecorded := t.track(f).isRecorded
 	hasSummary := !StatusOf(t.Policy, t.Sink.Name).SummaryTime.Time.IsZero()
 	if isRecorded || !hasSummary || sinkformat.FormatOf(t.Sink).IsStateless || !t.selects(f) {
 		return false
 	}
-	previous, current := parseState(f.Status.PreviousState), parseState(StateOf(&f.Status))
+	previous, current := previousStateOf(f), stateOf(&f.Status)
 	hasLostSeverity := min(previous.rank(), history.HeldRank(f.Spec.History, f.Status.LastChangeTime.Time)) > current.rank()
-	hasLostDeadline := previous.deadline != "" && previous.deadline != current.deadline
+	hasLostDeadline := previous.deadline.date != "" && previous.deadline != current.deadline
 	hasLostExploit := previous.exploited > current.exploited
 	hasLost := hasLostSeverity || hasLostDeadline || hasLostExploit
-	return hasLost && current.severity() != "" && previous.rank() >= t.minRank(f)
+	return hasLost && current.isOpen() && previous.rank() >= t.minRank(f)
 }
 
 // withHeldIDs returns f as a summary counts it: open at the highest severity of the IDs that can return without an event.
@@ -71,7 +71,7 @@ func withHeldIDs(f *candorv1alpha1.Finding, now time.Time) *candorv1alpha1.Findi
 	if hasOpenIDs := f.Spec.History != nil && f.Spec.History.Digest != ""; hasOpenIDs {
 		rank = max(rank, findings.RankOf(string(f.Status.Severity)))
 	}
-	if rank == findings.Unknown || parseState(StateOf(&f.Status)).status == statusResolved {
+	if rank == findings.Unknown || stateOf(&f.Status).status == statusResolved {
 		return f
 	}
 	held := *f

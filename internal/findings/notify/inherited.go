@@ -32,19 +32,19 @@ func (t Target) withoutInherited(e pendingEvent, list []*candorv1alpha1.Finding)
 	if !isInherited(e.source) || e.IsAboutEntries() || e.Reassigned {
 		return e
 	}
-	isChat, known, current := sinkformat.FormatOf(t.Sink).IsChat, parseState(e.NotifiedState), parseState(e.State)
+	isChat, known, current := sinkformat.FormatOf(t.Sink).IsChat, e.known, e.current
 	switch {
 	case e.Type == candorv1alpha1.EventResolved:
 		e.Inherited = isInheritedAndGone(e.source)
 	case known.status == "" && e.Type == candorv1alpha1.EventCreated && !isChat:
 		current.deadline = t.inheritedState(e.source, list).deadline // a deadline that has passed since the last run gets its own event
-		e.State = candorv1alpha1.NotifiedState(current.String())
+		e.current = current
 		e = t.withKnownState(e, known)
 		e.Inherited = true
 	case known.status == "":
 		e = t.withKnownState(e, t.inheritedState(e.source, list))
 		e.omitsReturned = true
-	case isChat && known.severity() != "" && known.recurrences != current.recurrences: // the sink was not notified of the deletion
+	case isChat && known.isOpen() && known.recurrences != current.recurrences: // the sink was not notified of the deletion
 		known.recurrences = current.recurrences
 		e = t.withKnownState(e, known)
 		e.omitsReturned = true
@@ -54,9 +54,8 @@ func (t Target) withoutInherited(e pendingEvent, list []*candorv1alpha1.Finding)
 
 // withKnownState returns the event that remains of e for a sink that knows the given state. The result is silent if nothing remains.
 func (t Target) withKnownState(e pendingEvent, known state) pendingEvent {
-	text := candorv1alpha1.NotifiedState(known.String())
-	event := cmp.Or(eventBetween(text, e.State, t.subscribesTo), candorv1alpha1.EventNewEntries)
-	remaining := t.newEvent(e.source, event, text, e.State)
+	event := cmp.Or(eventBetween(known, e.current, t.subscribesTo), candorv1alpha1.EventNewEntries)
+	remaining := t.newEvent(e.source, event, known, e.current)
 	remaining.entriesSince = e.entriesSince
 	return remaining
 }
@@ -64,7 +63,7 @@ func (t Target) withKnownState(e pendingEvent, known state) pendingEvent {
 // inheritedState returns the part of f's state that the sink knows from earlier Findings for the same image repository. If none of them is
 // left, that is all of it.
 func (t Target) inheritedState(f *candorv1alpha1.Finding, list []*candorv1alpha1.Finding) state {
-	current := parseState(StateOf(&f.Status))
+	current := stateOf(&f.Status)
 	known := state{recurrences: current.recurrences, suppressionEnd: current.suppressionEnd}
 	var latestTime time.Time
 	isLatestSuppressed, isFirstRunUnannounced := false, false
@@ -85,7 +84,7 @@ func (t Target) inheritedState(f *candorv1alpha1.Finding, list []*candorv1alpha1
 			known.status = other.status
 		}
 		known.exploited = max(known.exploited, min(other.exploited, current.exploited))
-		isLaterAndOverdue := other.isOverdue() && other.deadline > current.deadline
+		isLaterAndOverdue := other.isOverdue() && other.deadline.isAfter(current.deadline)
 		if other.deadline == current.deadline || isLaterAndOverdue {
 			known.deadline = current.deadline
 		}
@@ -111,11 +110,11 @@ func isEarlierRun(earlier, f *candorv1alpha1.Finding) bool {
 
 // knownOpenState returns the last state that the sink knows of f from before its end.
 func (t Target) knownOpenState(f *candorv1alpha1.Finding) state {
-	stored, _, isRecorded := t.storedState(f)
-	switch known := parseState(stored); {
-	case known.severity() != "" && known.recurrences == "": // lastNotifiedState's guess for a Finding that ended before any delivery
+	stored := t.track(f)
+	switch known := stored.record.state; {
+	case known.isOpen() && known.recurrences == "": // lastNotifiedState's guess for a Finding that ended before any delivery
 		return state{}
-	case isRecorded && known.status != statusResolved:
+	case stored.isRecorded && known.status != statusResolved:
 		return known
 	default:
 		return lastOpenState(f)
@@ -124,7 +123,7 @@ func (t Target) knownOpenState(f *candorv1alpha1.Finding) state {
 
 func lastOpenState(f *candorv1alpha1.Finding) state {
 	if verify.IsOpen(f.Status.VerificationOutcome) {
-		return parseState(StateOf(&f.Status))
+		return stateOf(&f.Status)
 	}
-	return parseState(f.Status.PreviousState)
+	return previousStateOf(f)
 }

@@ -26,25 +26,26 @@ func (t Target) StatesBeforeDelivery(findings []*candorv1alpha1.Finding) []Findi
 	isFailing, stateKey := meta.IsStatusConditionFalse(status.Conditions, candorv1alpha1.ConditionReady), StateKey(t.Policy, t.Sink.Name)
 	var states []FindingState
 	for _, e := range t.pendingEvents(findings, status) {
-		stored, until, isRecorded := t.storedState(e.source)
-		state, since := e.NotifiedState, until
+		f := t.track(e.source)
+		stored, until, isRecorded := f.record.state, f.record.entriesTime, f.isRecorded
+		known, since := e.known, until
 		if isFailing && until.IsZero() { // otherwise, the time would be lost with the sink's status if the policy is recreated
 			since = e.entriesSince
 		}
 		switch {
 		case t.receivesNews(e.source) && t.positionOf(e.source, summarizedUntil(status)).isNew:
-			state, since = "", time.Time{}
+			known, since = state{}, time.Time{}
 		case e.IsAboutEntries() && since.Equal(until): // the history itself keeps the times of these changes
 			continue
 		case e.IsAboutEntries() && isRecorded:
-			state = stored
+			known = stored
 		case e.IsAboutEntries():
-			state = e.State
-		case parseState(state).status == statusResolved && e.Type != candorv1alpha1.EventResolved:
-			state = statusResolved // omit the recurrence count to record that the sink may have been notified of the recurrence
+			known = e.current
+		case known.isResolved() && e.Type != candorv1alpha1.EventResolved:
+			known = unconfirmedRecurrence
 		}
-		if _, hasCurrentKey := e.source.Status.NotifiedStates[stateKey]; !hasCurrentKey || state != stored || !since.Equal(until) {
-			states = append(states, e.stateToStore(withEntriesTime(state, since)+e.deferral.suffix()))
+		if _, hasCurrentKey := e.source.Status.NotifiedStates[stateKey]; !hasCurrentKey || known != stored || !since.Equal(until) {
+			states = append(states, newFindingState(e.source, stateKey, record{known, since, e.deferral}.format()))
 		}
 	}
 	return states
@@ -96,12 +97,12 @@ func (t Target) SeverityDecreases(list []*candorv1alpha1.Finding, delivered []Me
 		if !t.selectsOwner(f.Owner()) {
 			continue
 		}
-		stored, until, _ := t.storedState(f)
-		known := parseState(stored)
+		stored := t.track(f).record
+		known := &stored.state
 		rank := max(findings.RankOf(string(f.Status.Severity)), history.HeldRank(f.Spec.History, now))
-		if rank < known.rank() && parseSeverity(StateOf(&f.Status)) != "" {
+		if rank < known.rank() && stateOf(&f.Status).isOpen() {
 			known.status, known.lastDecrease = rank.String(), formatTime(f.Status.LastChangeTime.Time)
-			state := withEntriesTime(candorv1alpha1.NotifiedState(known.String()), until) + t.deferralOf(f).suffix()
+			state := stored.format()
 			states = append(states, FindingState{f.Namespace, f.Name, f.UID, StateKey(t.Policy, t.Sink.Name), state})
 		}
 	}

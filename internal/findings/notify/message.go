@@ -47,8 +47,8 @@ type Message struct {
 // pendingEvent is a change to a Finding that a sink has not received.
 type pendingEvent struct {
 	sinkformat.Event
-	// NotifiedState is the last state that the sink was notified about. State is the current state of the Finding.
-	NotifiedState, State candorv1alpha1.NotifiedState
+	// known is the last state that the sink was notified about. current is the current state of the Finding.
+	known, current state
 	// source is the cached Finding.
 	source *candorv1alpha1.Finding
 	// entriesSince is set if entries have changed after this time.
@@ -63,22 +63,22 @@ type pendingEvent struct {
 	suppressedSince, suppressedUntil suppressedPosition
 }
 
-func (t Target) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.EventType, known, state candorv1alpha1.NotifiedState) pendingEvent {
+func (t Target) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.EventType, known, current state) pendingEvent {
 	source := f.Spec.Source
-	e := pendingEvent{NotifiedState: known, State: state, source: f, stateKey: StateKey(t.Policy, t.Sink.Name)}
-	e.deferral = t.deferralOf(f)
+	e := pendingEvent{known: known, current: current, source: f, stateKey: StateKey(t.Policy, t.Sink.Name)}
+	e.deferral = t.track(f).record.deferral
 	e.Event = sinkformat.Event{
 		Kind: "Finding" + string(event), Cluster: t.Cluster, Namespace: f.Namespace, Finding: f.Name, UID: f.UID,
-		Severity: f.Status.Severity, PreviousSeverity: parseSeverity(known), Outcome: f.Status.VerificationOutcome, TimesRecurred: f.Status.TimesRecurred,
+		Severity: f.Status.Severity, PreviousSeverity: known.severity(), Outcome: f.Status.VerificationOutcome, TimesRecurred: f.Status.TimesRecurred,
 		Provider: findings.Clean(source.Provider, findings.MaxKind),
 		Resource: t.resourceOf(f),
 		Summary:  findings.Clean(f.Spec.Summary, maxSummary), Fingerprint: f.Status.Fingerprint,
-		Key:  hash(string(f.UID), t.policyID(), t.Sink.Name, string(withEntriesTime(state, EntriesTime(f)))),
+		Key:  hash(string(f.UID), t.policyID(), t.Sink.Name, string(record{state: current, entriesTime: EntriesTime(f)}.format())),
 		Time: f.Status.LastChangeTime.UTC(), Type: event, Counts: findings.Brief(f.Spec.Evidence),
 		Owner: f.Owner(), URL: t.Page.Finding(f.Namespace, f.Name),
 	}
 	if event == candorv1alpha1.EventEscalated { // a Finding can reach the same severity more than once
-		e.Key = hash(e.Key, parseState(known).lastDecrease)
+		e.Key = hash(e.Key, known.lastDecrease)
 	}
 	if event == candorv1alpha1.EventResolved {
 		return e
@@ -89,8 +89,7 @@ func (t Target) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.EventTy
 	}
 	if f.Spec.Evidence != nil {
 		for _, v := range f.Spec.Evidence.Exploited {
-			last := parseState(known)
-			if event != candorv1alpha1.EventExploited || v.DateAdded > last.exploited || parseState(state).recurrences != last.recurrences {
+			if event != candorv1alpha1.EventExploited || v.DateAdded > known.exploited || current.recurrences != known.recurrences {
 				e.Exploited = append(e.Exploited, v.ID)
 			}
 		}
@@ -212,30 +211,35 @@ type FindingState struct {
 	State     candorv1alpha1.NotifiedState
 }
 
-func (e pendingEvent) stateToStore(state candorv1alpha1.NotifiedState) FindingState {
-	return FindingState{e.Namespace, e.Finding, e.UID, e.stateKey, state}
-}
-
 // StatesAfterDelivery returns the notified state to store for each Finding once m has been delivered.
 func (m Message) StatesAfterDelivery() []FindingState {
 	var states []FindingState
 	for _, e := range m.pending {
-		if !e.suppressedUntil.entries.IsZero() {
-			states = append(states, e.stateToStore(candorv1alpha1.NotifiedState(e.suppressedUntil.String())))
-			continue
-		}
-		known := parseState(e.NotifiedState)
-		current := keepHeld(known, parseState(e.State), e.source, m.Time)
-		if current.severity() != "" {
-			current.lastDecrease = known.lastDecrease
-			if findings.RankOf(current.status) < findings.RankOf(known.status) {
-				current.lastDecrease = formatTime(e.Time)
-			}
-		}
-		state := withEntriesTime(candorv1alpha1.NotifiedState(current.String()), EntriesTime(e.source))
-		states = append(states, e.stateToStore(state+e.deferral.suffix()))
+		states = append(states, e.stateAfter(m.Time))
 	}
 	return states
+}
+
+// stateAfter returns the value to store once the sink has received e.
+func (e pendingEvent) stateAfter(now time.Time) FindingState {
+	if e.isAboutSuppressions() {
+		return newFindingState(e.source, e.stateKey, e.suppressedUntil.format())
+	}
+	current := keepHeld(e.known, e.current, e.source, now)
+	switch {
+	case !current.isOpen():
+	case current.rank() < e.known.rank():
+		current.lastDecrease = formatTime(e.Time)
+	default:
+		current.lastDecrease = e.known.lastDecrease
+	}
+	return newFindingState(e.source, e.stateKey, record{current, EntriesTime(e.source), e.deferral}.format())
+}
+
+func (e pendingEvent) isAboutSuppressions() bool { return !e.suppressedUntil.entries.IsZero() }
+
+func newFindingState(f *candorv1alpha1.Finding, key string, value candorv1alpha1.NotifiedState) FindingState {
+	return FindingState{f.Namespace, f.Name, f.UID, key, value}
 }
 
 func hash(parts ...string) string {

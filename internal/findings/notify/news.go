@@ -47,7 +47,7 @@ func (t Target) bringsOlderIDs(f *candorv1alpha1.Finding, summarized time.Time) 
 	if !t.receivesNews(f) || !t.subscribesTo(candorv1alpha1.EventNewEntries) {
 		return false
 	}
-	return parseSeverity(StateOf(&f.Status)) != "" && t.isRelevant(f) && t.positionOf(f, summarized).isNew
+	return stateOf(&f.Status).isOpen() && t.isRelevant(f) && t.positionOf(f, summarized).isNew
 }
 
 // news is what a chat sink receives now about vulnerabilities.

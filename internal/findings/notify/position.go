@@ -24,9 +24,9 @@ type position struct {
 }
 
 func (t Target) positionOf(f *candorv1alpha1.Finding, summarized time.Time) position {
-	known, _, isRecorded := t.storedState(f)
-	isNew := known == ""
-	if !isRecorded {
+	stored := t.track(f)
+	isNew := stored.record.state.isNew()
+	if !stored.isRecorded {
 		isNew = f.Status.FirstSeenTime.After(summarized) || t.isReassigned(f, summarized)
 	}
 	p := position{isNew: isNew, start: summarized}

@@ -97,11 +97,9 @@ func TestEventBetween(t *testing.T) {
 		{"Resolved/0", "Resolved/0", ""},
 		{"Resolved/0", "Resolved/1", candorv1alpha1.EventResolved},
 	} {
-		NewWithT(t).Expect(eventBetween(test.known, test.current, allEvents)).To(Equal(test.want), "%s to %s", test.known, test.current)
+		NewWithT(t).Expect(eventBetween(parseState(test.known), parseState(test.current), allEvents)).To(Equal(test.want), "%s to %s", test.known, test.current)
 	}
 }
-
-func allEvents(candorv1alpha1.EventType) bool { return true }
 
 func TestUnsubscribedEventsDoNotHideSubscribedOnes(t *testing.T) {
 	urgent := func(e candorv1alpha1.EventType) bool {
@@ -118,6 +116,6 @@ func TestUnsubscribedEventsDoNotHideSubscribedOnes(t *testing.T) {
 		{"HIGH/0//2026-02-27", "HIGH/1//2026-02-27", candorv1alpha1.EventExploited},
 		{"HIGH/0", "Resolved/0", ""},
 	} {
-		NewWithT(t).Expect(eventBetween(test.known, test.current, urgent)).To(Equal(test.want), "%s to %s", test.known, test.current)
+		NewWithT(t).Expect(eventBetween(parseState(test.known), parseState(test.current), urgent)).To(Equal(test.want), "%s to %s", test.known, test.current)
 	}
 }

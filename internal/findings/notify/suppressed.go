@@ -6,7 +6,6 @@ package notify
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -16,6 +15,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/findings/verify"
+	"github.com/candor-dev/candor/test/match"
 )
 
 // suppressedKey returns the key in status.notifiedStates for a sink's suppressedPosition. The key differs from StateKey so that a
@@ -50,16 +50,6 @@ func (t Target) dueSuppressedMessages(list []*candorv1alpha1.Finding, status can
 	slices.SortStableFunc(events, compareSeverity)
 	return t.eventMessages(events, now), wait
 }
-
-// suppressedPosition tells how much a sink knows of what is hidden in a Finding.
-type suppressedPosition struct {
-	// entries is a time in the Finding's history.
-	entries time.Time
-	// rules is the creation time of a Suppression. One that matches only IDs that are already hidden leaves no trace in the history.
-	rules time.Time
-}
-
-func (p suppressedPosition) String() string { return formatTime(p.entries) + "/" + formatTime(p.rules) }
 
 // pendingSuppressedEvents returns a silent event for each open Finding that a team has suppressed in whole or in part, and whose history
 // or Suppressions have changed since the sink was notified. It also returns the time until the next check.
@@ -96,7 +86,7 @@ func (t Target) pendingSuppressedEvents(list []*candorv1alpha1.Finding, start, n
 			known.entries = now
 		}
 		if isJustAdded || current.entries.After(known.entries) || current.rules.After(known.rules) {
-			e := t.newEvent(f, candorv1alpha1.EventNewEntries, "", "")
+			e := t.newEvent(f, candorv1alpha1.EventNewEntries, state{}, state{})
 			e.stateKey, e.Time = key, later(current.entries, current.rules).UTC()
 			e.suppressedSince = known
 			e.suppressedUntil = suppressedPosition{later(known.entries, current.entries), later(known.rules, current.rules)}
@@ -106,19 +96,16 @@ func (t Target) pendingSuppressedEvents(list []*candorv1alpha1.Finding, start, n
 	return events, wait
 }
 
-func later(a, b time.Time) time.Time { return slices.MaxFunc([]time.Time{a, b}, time.Time.Compare) }
-
 // knownSuppressedPosition returns the position up to which the sink is assumed to know f's suppressed IDs.
 func (t Target) knownSuppressedPosition(f *candorv1alpha1.Finding, current suppressedPosition, start, now time.Time) suppressedPosition {
-	parse := func(text string, latest time.Time) time.Time {
-		until, err := time.Parse(time.RFC3339, text)
-		if isInFuture := until.After(now) && until.After(latest); err != nil || isInFuture {
+	repair := func(until, latest time.Time) time.Time {
+		if isInFuture := until.After(now) && until.After(latest); until.IsZero() || isInFuture {
 			return sinceFirstScan(f, start)
 		}
 		return until
 	}
-	entries, rules, _ := strings.Cut(string(f.Status.NotifiedStates[suppressedKey(t.Policy, t.Sink.Name)]), "/")
-	return suppressedPosition{parse(entries, current.entries), parse(rules, current.rules)}
+	stored := parseSuppressedPosition(f.Status.NotifiedStates[suppressedKey(t.Policy, t.Sink.Name)])
+	return suppressedPosition{repair(stored.entries, current.entries), repair(stored.rules, current.rules)}
 }
 
 // addSuppressedEntries turns e into a Suppressed event if a team's Suppressions hide IDs that the sink does not know about. It returns false

@@ -5,7 +5,6 @@ package notify
 
 import (
 	"iter"
-	"slices"
 	"strings"
 	"time"
 	"unique"
@@ -164,14 +163,6 @@ func (s *survey) recollect(f *candorv1alpha1.Finding, told position) recollectio
 		r.groups = append(r.groups, idGroup{unique.Make(strings.Join(list, idSeparator)), key})
 	}
 	return r
-}
-
-// earlier ignores a zero time.
-func earlier(a, b time.Time) time.Time {
-	if a.IsZero() || b.IsZero() {
-		return later(a, b)
-	}
-	return slices.MinFunc([]time.Time{a, b}, time.Time.Compare)
 }
 
 // lookUp returns what the sink knows about the IDs, by history.Key.

@@ -240,14 +240,14 @@ func (t Target) pendingEvents(list []*candorv1alpha1.Finding, status candorv1alp
 		if event == "" && entryEvent == "" {
 			continue
 		}
-		e := t.newEvent(f, cmp.Or(event, entryEvent), known, StateOf(&f.Status))
+		e := t.newEvent(f, cmp.Or(event, entryEvent), known, stateOf(&f.Status))
 		if entryEvent != "" {
 			e.entriesSince = since
 		}
 		if event == "" {
 			e.Time = changed.UTC()
 		}
-		if event == candorv1alpha1.EventCreated && known == "" && t.isNewOnlyToOwner(f, summarized) {
+		if event == candorv1alpha1.EventCreated && known.isNew() && t.isNewOnlyToOwner(f, summarized) {
 			e = e.asReassigned()
 		}
 		events = append(events, e)
@@ -269,28 +269,28 @@ func compareSeverity(a, b pendingEvent) int {
 
 // pendingFindingEvent returns the event about f as a whole that the sink has not been notified about yet, if any. It also returns the last
 // state that the sink was notified about.
-func (t Target) pendingFindingEvent(f *candorv1alpha1.Finding, summarized time.Time) (candorv1alpha1.EventType, candorv1alpha1.NotifiedState) {
+func (t Target) pendingFindingEvent(f *candorv1alpha1.Finding, summarized time.Time) (candorv1alpha1.EventType, state) {
 	// A stored state can be older than the summary if the policy was recreated. The summary does not replace the events since that state.
 	known, isRecorded := t.lastNotifiedState(f, summarized)
 	isInSummary := !isRecorded && t.isInSummary(f, summarized)
 	if isInSummary || sinkformat.FormatOf(t.Sink).IsStateless {
-		return "", ""
+		return "", state{}
 	}
 	known = withoutHeldRank(known, f, t.entriesNotifiedUntil(f, summarized))
 	event, severity := eventSince(known, f, t.subscribesTo), f.Status.Severity
 	if event == "" && !isRecorded { // the sink does not subscribe to Created events
-		known = f.Status.PreviousState
+		known = previousStateOf(f)
 		event = eventSince(known, f, t.subscribesTo)
 	}
 	if t.omitsInherited(f) && isInheritedAndGone(f) {
 		return "", known
 	}
 	if event == candorv1alpha1.EventResolved {
-		severity = cmp.Or(parseSeverity(known), severity)
+		severity = cmp.Or(known.severity(), severity)
 	}
 	// A sink that was notified about a problem must also be notified when the problem is resolved, even if the severity has since
 	// decreased.
-	mayKnowProblem := parseSeverity(known) != "" || known == statusResolved
+	mayKnowProblem := known.isOpen() || known == unconfirmedRecurrence
 	isFollowUp := event == candorv1alpha1.EventResolved && isRecorded && mayKnowProblem
 	if !isFollowUp && findings.RankOf(string(severity)) < t.minRank(f) {
 		return "", known
@@ -305,19 +305,20 @@ func (t Target) isInSummary(f *candorv1alpha1.Finding, summarized time.Time) boo
 
 // lastNotifiedState returns the last state of f that the sink is assumed to have received. The boolean reports whether f's status has an
 // entry for the sink. The sink's summary is assumed to include all changes up to the time given by the summarized parameter.
-func (t Target) lastNotifiedState(f *candorv1alpha1.Finding, summarized time.Time) (candorv1alpha1.NotifiedState, bool) {
-	known, _, isRecorded := t.storedState(f)
-	isUnconfirmed := known == "" || known == statusSuppressed
+func (t Target) lastNotifiedState(f *candorv1alpha1.Finding, summarized time.Time) (state, bool) {
+	stored := t.track(f)
+	known, isRecorded := stored.record.state, stored.isRecorded
+	isUnconfirmed := known.isNew() || known == suppressedState
 	switch {
 	case isRecorded && isUnconfirmed && verify.HasEnded(f.Status.VerificationOutcome):
 		// The sink may have received the Created or SuppressionEnded event even though the delivery was never confirmed.
-		return candorv1alpha1.NotifiedState(f.Status.Severity), true
+		return state{status: string(f.Status.Severity)}, true
 	case isRecorded:
 		return known, true
-	case (f.Status.FirstSeenTime.After(summarized) || t.isReassigned(f, summarized)) && parseSeverity(StateOf(&f.Status)) != "":
-		return "", false // the Finding is new to the sink
+	case (f.Status.FirstSeenTime.After(summarized) || t.isReassigned(f, summarized)) && stateOf(&f.Status).isOpen():
+		return state{}, false // the Finding is new to the sink
 	default:
-		return f.Status.PreviousState, false // no notification was sent, but the summary may have included the Finding
+		return previousStateOf(f), false // no notification was sent, but the summary may have included the Finding
 	}
 }
 
@@ -371,16 +372,4 @@ func (t Target) subscribesToAny(events ...candorv1alpha1.EventType) bool {
 // applies.
 func (t Target) minRank(f *candorv1alpha1.Finding) findings.Rank {
 	return cmp.Or(findings.RankOf(string(t.Sink.MinSeverity)), policy.MinRankFor(t.Policy, f))
-}
-
-// isPast is false for the zero time, and for a time that a wrong clock has stored.
-func isPast(t metav1.Time, now time.Time) bool { return !t.IsZero() && !t.After(now) }
-
-// timeRemaining returns the time left in a period that began at start. If start is in the future, the clock must have been wrong, so the
-// period is treated as elapsed.
-func timeRemaining(start time.Time, period time.Duration, now time.Time) time.Duration {
-	if start.After(now) {
-		return 0
-	}
-	return max(start.Add(period).Sub(now), 0)
 }

@@ -1,0 +1,67 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// EntriesTime returns the time of the latest change to f's history, or the zero time.
+func EntriesTime(f *candorv1alpha1.Finding) time.Time {
+	if f.Spec.History == nil {
+		return time.Time{}
+	}
+	return f.Spec.History.ChangeTime.Time
+}
+
+// firstScanTime returns the time when f's history began. Earlier times in the history were inherited. The result is the zero time if the
+// stored time cannot be right.
+func firstScanTime(f *candorv1alpha1.Finding) time.Time {
+	if h := f.Spec.History; h != nil && !h.StartTime.After(h.ChangeTime.Time) {
+		return h.StartTime.Time
+	}
+	return time.Time{}
+}
+
+// sinceFirstScan returns since, or the moment before f's first scan if that is later.
+func sinceFirstScan(f *candorv1alpha1.Finding, since time.Time) time.Time {
+	if start := firstScanTime(f); start.After(since) {
+		return start.Add(-time.Second)
+	}
+	return since
+}
+
+func formatTime(t time.Time) string { return t.UTC().Format(time.RFC3339) }
+
+// isPast is false for the zero time, and for a time that a wrong clock has stored.
+func isPast(t metav1.Time, now time.Time) bool { return !t.IsZero() && !t.After(now) }
+
+// timeRemaining returns the time left in a period that began at start. If start is in the future, the clock must have been wrong, so the
+// period is treated as elapsed.
+func timeRemaining(start time.Time, period time.Duration, now time.Time) time.Duration {
+	if start.After(now) {
+		return 0
+	}
+	return max(start.Add(period).Sub(now), 0)
+}
+
+func later(a, b time.Time) time.Time {
+	if b.After(a) {
+		return b
+	}
+	return a
+}
+
+// earlier ignores a zero time.
+func earlier(a, b time.Time) time.Time {
+	if a.IsZero() || b.IsZero() {
+		return later(a, b)
+	}
+	return slices.MinFunc([]time.Time{a, b}, time.Time.Compare)
+}
