@@ -62,7 +62,7 @@ func (h *History) Steps(now time.Time) []Step {
 		return append([]Step{h.seenStep(now), h.replacedStep()}, h.eventSteps(now)...)
 	}
 	return slices.Concat(
-		[]Step{h.seenStep(now), h.exploitedStep()}, h.notifiedSteps(), []Step{h.explainedStep(), h.suppressedStep(now), h.dueStep(now)}, h.eventSteps(now),
+		[]Step{h.seenStep(now), h.exploitedStep()}, h.notifiedSteps(now), []Step{h.explainedStep(), h.suppressedStep(now), h.dueStep(now)}, h.eventSteps(now),
 	)
 }
 
@@ -155,11 +155,11 @@ func DescribeMissingExploitData(operatingPolicy *candorv1alpha1.OperatingPolicy)
 	}
 }
 
-func (h *History) notifiedSteps() []Step {
+func (h *History) notifiedSteps(now time.Time) []Step {
 	var steps []Step
 	for i := range h.Policies {
 		for _, sink := range notify.SinksOf(&h.Policies[i]) {
-			isNotified, reason := notify.Target{Policy: &h.Policies[i], Sink: sink}.DescribeDelivery(h.Finding)
+			isNotified, reason := notify.Target{Policy: &h.Policies[i], Sink: sink}.DescribeDelivery(h.Finding, now)
 			result := no
 			if isNotified {
 				result = yes

@@ -46,7 +46,7 @@ func TestNewsHasTheAdviceForImagesWithoutAProposal(t *testing.T) {
 			if test.change != nil {
 				test.change(&u)
 			}
-			messages, _ := s.target.DueMessages(s.findings, s.now.Add(time.Hour))
+			messages := s.target.Plan(s.findings, s.now.Add(time.Hour)).Messages
 			AddAdvice(messages, []candorv1alpha1.ImageUpdate{u}, s.findings)
 			s.Expect(messages).To(HaveLen(1))
 			request, err := messages[0].Request()

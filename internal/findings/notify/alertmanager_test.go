@@ -73,7 +73,7 @@ func TestAnAlertFiresWhileTheFindingIsOpen(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			messages, wait := alertmanagerTarget(withoutSummary).DueMessages([]*candorv1alpha1.Finding{test.finding}, noon)
+			messages, wait := messagesAndWait(alertmanagerTarget(withoutSummary).Plan([]*candorv1alpha1.Finding{test.finding}, noon))
 			NewWithT(t).Expect(describeAlerts(messages)).To(Equal(test.want))
 			NewWithT(t).Expect(wait).To(Equal(alertInterval))
 		})
@@ -87,19 +87,19 @@ func TestAnExhaustedBudgetFiresAnAlert(t *testing.T) {
 			Type: candorv1alpha1.ConditionBudgetExhausted, Status: metav1.ConditionTrue, LastTransitionTime: timeAgo(time.Minute),
 		})
 	})
-	messages, _ := target.DueMessages(nil, noon)
+	messages := target.Plan(nil, noon).Messages
 	g.Expect(describeAlerts(messages)).To(Equal([]string{" warning firing"}))
 	target.Policy.Status.Conditions[1].Status = metav1.ConditionFalse
-	messages, _ = target.DueMessages(nil, noon)
+	messages = target.Plan(nil, noon).Messages
 	g.Expect(describeAlerts(messages)).To(Equal([]string{" warning resolved"}))
 	target.Sink.Events = []candorv1alpha1.EventType{candorv1alpha1.EventCreated}
-	messages, _ = target.DueMessages(nil, noon)
+	messages = target.Plan(nil, noon).Messages
 	g.Expect(messages).To(BeEmpty())
 }
 
 func TestNoAlertHasATimeInTheFuture(t *testing.T) {
 	g := NewWithT(t)
-	messages, _ := alertmanagerTarget().DueMessages([]*candorv1alpha1.Finding{newFinding("f", "CRITICAL", withPreviousState("HIGH/0"), withLastChange(-time.Hour))}, noon)
+	messages := alertmanagerTarget().Plan([]*candorv1alpha1.Finding{newFinding("f", "CRITICAL", withPreviousState("HIGH/0"), withLastChange(-time.Hour))}, noon).Messages
 	g.Expect(describeAlerts(messages)).To(Equal([]string{"f critical firing"}))
 	g.Expect(*messages[0].Alerts[0].StartsAt).To(BeTemporally("<=", noon), "Alertmanager would reject the request")
 }
@@ -145,7 +145,7 @@ func TestAlertmanagerFiresForOpenFindings(t *testing.T) {
 		for i := range findings {
 			findings[i].Status.LastChangeTime = metav1.NewTime(now.Add(-30 * time.Second))
 		}
-		messages, _ := alertmanagerTarget().DueMessages(findings, now)
+		messages := alertmanagerTarget().Plan(findings, now).Messages
 		for _, m := range messages {
 			content, err := m.Request()
 			g.Expect(err).NotTo(HaveOccurred())
@@ -186,7 +186,7 @@ func TestAlertsShowExploitsAndTheDeadline(t *testing.T) {
 	f := newFinding("f", "HIGH")
 	f.Spec.Evidence = &candorv1alpha1.Evidence{Exploited: []candorv1alpha1.ExploitedVulnerability{{ID: "CVE-2024-3094"}, {ID: "CVE-2021-44228"}}}
 	f.Status.DueTime = metav1.NewTime(noon)
-	messages, _ := alertmanagerTarget().DueMessages([]*candorv1alpha1.Finding{f}, noon)
+	messages := alertmanagerTarget().Plan([]*candorv1alpha1.Finding{f}, noon).Messages
 	NewWithT(t).Expect(messages[0].Alerts[0].Annotations).To(And(
 		HaveKeyWithValue("exploited", "CVE-2024-3094, CVE-2021-44228"), HaveKeyWithValue("due", noon.Format(time.RFC3339))))
 }
@@ -199,11 +199,13 @@ func TestNotificationsCountTheExploitsThatAFindingOmits(t *testing.T) {
 	}}
 	g.Expect(findingAnnotations(f)).To(HaveKeyWithValue("exploited_total", "18"))
 
-	allNew := alertmanagerTarget().newEvent(f, candorv1alpha1.EventExploited, parseState("HIGH/0"), parseState("HIGH/0//2026-02-27"))
+	allNew := alertmanagerTarget().recipientAt(noon).newEvent(f, candorv1alpha1.EventExploited, parseState("HIGH/0"), parseState("HIGH/0//2026-02-27"))
 	g.Expect(allNew.ExploitedTotal).To(BeEquivalentTo(18))
 	g.Expect(bodies.ChatText(messageWith(allNew.Event).Message)).To(ContainSubstring("has 18 vulnerabilities"))
 
-	oneNew := alertmanagerTarget().newEvent(f, candorv1alpha1.EventExploited, parseState("HIGH/0//2021-12-10"), parseState("HIGH/0//2026-02-27"))
+	oneNew := alertmanagerTarget().recipientAt(noon).newEvent(f, candorv1alpha1.EventExploited, parseState("HIGH/0//2021-12-10"), parseState("HIGH/0//2026-02-27"))
 	g.Expect(oneNew.ExploitedTotal).To(BeZero())
 	g.Expect(bodies.TeamsLines(messageWith(oneNew.Event).Message)).To(HaveLen(2), "the title and one ID")
 }
+
+func alertsAt(t Target, now time.Time) alertPlanner { return alertPlanner{t.recipientAt(now)} }

@@ -22,9 +22,8 @@ import (
 
 // changeSet combines the changes to the same ID in several Findings, so that a large update needs little memory.
 type changeSet struct {
-	target Target
-	now    time.Time
-	byKey  map[changeKey]*sharedChange
+	planner chatPlanner
+	byKey   map[changeKey]*sharedChange
 }
 
 type changeKey struct {
@@ -48,24 +47,24 @@ func (c *sharedChange) merge(other *sharedChange) {
 	c.dueTime = earlier(c.dueTime, other.dueTime)
 }
 
-func newChangeSet(t Target, now time.Time) *changeSet {
-	return &changeSet{target: t, now: now, byKey: map[changeKey]*sharedChange{}}
+func newChangeSet(c chatPlanner) *changeSet {
+	return &changeSet{planner: c, byKey: map[changeKey]*sharedChange{}}
 }
 
 // readForLine is like Read, but does without the entries if the reports cannot be read. The line then names no package.
-func (t Target) readForLine(f *candorv1alpha1.Finding) (Details, bool) {
-	if details, isRead := t.Read(f); isRead {
+func (c chatPlanner) readForLine(f *candorv1alpha1.Finding) (Details, bool) {
+	if details, isRead := c.Read(f); isRead {
 		return details, true
 	}
-	whole, isRead := t.ReadFinding(f)
+	whole, isRead := c.ReadFinding(f)
 	return Details{Finding: whole}, isRead
 }
 
 // add adds each ID of a Finding for which changeOf returns a change.
 func (s *changeSet) add(details Details, told position, changeOf func(history.Item) sinkformat.NewsChange) {
-	t, f := s.target, details.Finding
-	workload, v := t.workloadOf(f, told), t.viewerOf(f, s.now)
-	reported, policies := details.entriesByKey(), t.Policies.For(findings.IdentityOf(f))
+	c, f := s.planner, details.Finding
+	workload, v := c.workloadOf(f, told), c.viewerOf(f)
+	reported, policies := details.entriesByKey(), c.Policies.For(findings.IdentityOf(f))
 	for _, item := range latestItems(f.Spec.History) {
 		change := changeOf(item)
 		if change == "" {
@@ -73,7 +72,7 @@ func (s *changeSet) add(details Details, told position, changeOf func(history.It
 		}
 		key := changeKey{id: history.Key(item.ID), change: change, view: v.current(item)}
 		if s.byKey[key] == nil {
-			s.byKey[key] = &sharedChange{id: t.newsID(item, key.view), packages: sets.New[string]()}
+			s.byKey[key] = &sharedChange{id: c.newsID(item, key.view), packages: sets.New[string]()}
 		}
 		shared := s.byKey[key]
 		shared.workloads = append(shared.workloads, workload)
@@ -89,14 +88,14 @@ func (s *changeSet) add(details Details, told position, changeOf func(history.It
 	}
 }
 
-func (t Target) newsID(item history.Item, seen view) sinkformat.NewsID {
+func (c chatPlanner) newsID(item history.Item, seen view) sinkformat.NewsID {
 	id := findings.Clean(item.ID, findings.MaxName)
-	return sinkformat.NewsID{ID: id, URL: t.Page.Vulnerability(id), Rank: seen.rank, IsExploited: seen.isExploited, HasFix: seen.hasFix}
+	return sinkformat.NewsID{ID: id, URL: c.Page.Vulnerability(id), Rank: seen.rank, IsExploited: seen.isExploited, HasFix: seen.hasFix}
 }
 
-func (t Target) workloadOf(f *candorv1alpha1.Finding, told position) *sinkformat.Workload {
+func (c chatPlanner) workloadOf(f *candorv1alpha1.Finding, told position) *sinkformat.Workload {
 	w := &sinkformat.Workload{
-		UID: f.UID, Resource: t.resourceOf(f), URL: t.Page.Finding(f.Namespace, f.Name),
+		UID: f.UID, Resource: c.resourceOf(f), URL: c.Page.Finding(f.Namespace, f.Name),
 		IsDeleted: f.Spec.Observed == candorv1alpha1.OutcomeWorkloadGone,
 	}
 	if f.Spec.Evidence != nil && f.Spec.Observed != candorv1alpha1.OutcomeResolved { // a resolved Finding names the image that was replaced

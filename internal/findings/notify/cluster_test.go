@@ -65,7 +65,7 @@ func TestRecreatedClusterPolicyDeliversTheWaitingEvents(t *testing.T) {
 	KeepNotifiedStates(f, []candorv1alpha1.SignalPolicy{*target.Policy}, true)
 
 	target.Policy.UID, target.Policy.Status.Sinks[0].SummaryTime = "recreated", metav1.NewTime(noon.Add(-time.Minute))
-	messages, _ := target.DueMessages([]*candorv1alpha1.Finding{f}, noon)
+	messages := target.Plan([]*candorv1alpha1.Finding{f}, noon).Messages
 	g.Expect(listEvents(messages)).To(ConsistOf("web Escalated"))
 }
 
@@ -76,15 +76,15 @@ func TestStateKeyWithAUIDIsReadUntilItIsReplaced(t *testing.T) {
 	const released, current = "fb4fe3fee0aaa1a8", "34a674f57e499d1b"
 	policies, f := []candorv1alpha1.SignalPolicy{*target.Policy}, newFinding("web", "CRITICAL")
 	f.Status.NotifiedStates = map[string]candorv1alpha1.NotifiedState{released: StateOf(&f.Status)}
-	messages, _ := target.DueMessages([]*candorv1alpha1.Finding{f}, noon)
+	messages := target.Plan([]*candorv1alpha1.Finding{f}, noon).Messages
 	g.Expect(messages).To(BeEmpty())
-	_, reason := target.DescribeDelivery(f)
+	_, reason := target.DescribeDelivery(f, noon)
 	g.Expect(reason).To(ContainSubstring("has been notified"))
 	g.Expect(StateKeysToRemove(policies, f, "default/other")).To(BeEmpty())
 	g.Expect(StateKeysToRemove(policies, f, current)).To(ConsistOf(released))
 
 	f.Status.NotifiedStates[current] = "HIGH/0"
-	messages, _ = target.DueMessages([]*candorv1alpha1.Finding{f}, noon)
+	messages = target.Plan([]*candorv1alpha1.Finding{f}, noon).Messages
 	g.Expect(messages).To(HaveLen(1))
 	g.Expect(StateKeysToRemove(policies, f, "default/other")).To(ConsistOf(released))
 }
@@ -94,7 +94,7 @@ func TestClusterMessagesNameEachNamespace(t *testing.T) {
 	findings := []*candorv1alpha1.Finding{newFinding("web", "CRITICAL"), newFinding("kubernetes", "HIGH", func(f *candorv1alpha1.Finding) {
 		f.Namespace, f.Spec.Source = "candor-system", candorv1alpha1.Source{Provider: "trivy/cluster", Kind: "Cluster", Name: "kubernetes"}
 	})}
-	messages, _ := target.DueMessages(findings, noon)
+	messages := target.Plan(findings, noon).Messages
 	g.Expect(messages).To(HaveLen(1))
 	g.Expect(bodies.ChatText(messages[0].Message)).To(match.Substrings(
 		"\nteam-a/Deployment/storefront", "Finding web in namespace team-a", "\nCluster/kubernetes", "in namespace candor-system"))
@@ -102,9 +102,9 @@ func TestClusterMessagesNameEachNamespace(t *testing.T) {
 	g.Expect(bodies.ChatText(tooMany.Message)).To(HaveSuffix("kubectl get findings -A"))
 	g.Expect(bodies.DecodeAs[struct{ Source, Subject string }](candorv1alpha1.SinkCloudEvents, messages[0].Message)).To(And(
 		HaveField("Source", "/clusters/prod/clustersignalpolicies/default"), HaveField("Subject", "team-a/web")))
-	g.Expect(target.alertMessages(findings, noon)[0].Alerts).To(HaveExactElements(
+	g.Expect(alertsAt(target, noon).alertMessages(findings)[0].Alerts).To(HaveExactElements(
 		HaveField("Labels", HaveKeyWithValue("namespace", "team-a")), HaveField("Labels", HaveKeyWithValue("namespace", "candor-system"))))
 
-	fromTeam, _ := newTarget().DueMessages(findings[:1], noon)
+	fromTeam := newTarget().Plan(findings[:1], noon).Messages
 	g.Expect(fromTeam[0].Events[0].Key).NotTo(Equal(messages[0].Events[0].Key), "the policies and their sinks have the same names")
 }

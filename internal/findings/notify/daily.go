@@ -17,39 +17,44 @@ import (
 // dailyInterval is the time between the daily messages to a chat sink that receives no digests.
 const dailyInterval = 24 * time.Hour
 
-// dailyDelay returns the time until the daily message is due. That is always at the same time of day, and only if changes were deferred.
-func (t Target) dailyDelay(list []*candorv1alpha1.Finding, last, now time.Time) time.Duration {
+// dailyDelay returns the time until the daily message is due. Without digests, that is always at the same time of day, and only if
+// changes were deferred.
+func (c chatPlanner) dailyDelay(list []*candorv1alpha1.Finding) time.Duration {
+	if c.receivesDigests() {
+		return c.digestDelay()
+	}
+	last := c.status.LastDigestTime.Time
 	var oldest time.Time
 	for _, f := range list {
-		if t.receivesNews(f) && t.selects(f) {
-			oldest = earlier(oldest, t.track(f).record.deferral.time)
+		if isSentByID(f) && c.selects(f) {
+			oldest = earlier(oldest, c.track(f).record.deferral.time)
 		}
 	}
 	if oldest.IsZero() {
 		return maxWait
 	}
-	idleTime := earlier(oldest, now).Sub(last).Truncate(dailyInterval)
-	return timeRemaining(last.Add(idleTime), dailyInterval, now)
+	idleTime := earlier(oldest, c.now).Sub(last).Truncate(dailyInterval)
+	return timeRemaining(last.Add(idleTime), dailyInterval, c.now)
 }
 
 // dailyMessage returns a message with the deferred changes. The boolean is false if a Finding could not be read.
-func (t Target) dailyMessage(list []*candorv1alpha1.Finding, since, now time.Time) (Message, bool) {
-	m := t.newMessage(sinkformat.KindDigest, now, formatTime(since))
-	changes := newChangeSet(t, now)
+func (c chatPlanner) dailyMessage(list []*candorv1alpha1.Finding) (Message, bool) {
+	m := c.newDigestMessage()
+	changes := newChangeSet(c)
 	for _, f := range list {
-		d := t.track(f).record.deferral
-		if !d.isSet() || !t.receivesNews(f) || !t.selects(f) {
+		d := c.track(f).record.deferral
+		if !d.isSet() || !isSentByID(f) || !c.selects(f) {
 			continue
 		}
-		details, isRead := t.readForLine(f)
+		details, isRead := c.readForLine(f)
 		if !isRead {
 			return m, false
 		}
 		f = details.Finding
-		c := comparison{Target: t, viewer: t.viewerOf(f, now), finding: f, told: d.told, wantsNewIDs: true}
-		dayStart := later(since, d.time.Add(-dailyInterval))
+		compared := comparison{chatPlanner: c, viewer: c.viewerOf(f), finding: f, told: d.told, wantsNewIDs: true}
+		dayStart := later(c.status.LastDigestTime.Time, d.time.Add(-dailyInterval))
 		changes.add(details, d.told, func(item history.Item) sinkformat.NewsChange {
-			return cmp.Or(c.dailyChangeOf(item), c.deadlineSince(item, dayStart))
+			return cmp.Or(compared.dailyChangeOf(item), compared.deadlineSince(item, dayStart))
 		})
 	}
 	m.News = changes.lines()

@@ -53,12 +53,12 @@ func (s *survey) toldUrgency(f *candorv1alpha1.Finding, ids standing) urgency {
 	if told == onTime || !ids.closedTime.IsZero() {
 		return told
 	}
-	known, isRecorded := s.lastNotifiedState(f, s.summarized)
-	if !isRecorded && s.isInSummary(f, s.summarized) {
+	stored := s.track(f)
+	if s.isInSummary(stored) {
 		return told
 	}
 	beforeAbsence := urgencyAt(ids.period, ids.absenceStart) // the state of a Finding that has ended has no deadline
-	return min(told, max(known.urgency(), beforeAbsence))
+	return min(told, max(s.lastNotifiedState(stored).urgency(), beforeAbsence))
 }
 
 // dueDeadlines holds the IDs whose urgency has risen in some Finding.

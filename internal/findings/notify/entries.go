@@ -47,79 +47,21 @@ func eventFor(change candorv1alpha1.Change) candorv1alpha1.EventType {
 // isSilent reports whether e announces nothing. Its delivery only records the Finding's state.
 func (e pendingEvent) isSilent() bool { return e.IsAboutEntries() && e.entriesSince.IsZero() }
 
-// entriesNotifiedUntil returns the time up to which the sink is assumed to know the changes to f's entries.
-func (t Target) entriesNotifiedUntil(f *candorv1alpha1.Finding, summarized time.Time) time.Time {
-	if until := t.track(f).record.entriesTime; !until.IsZero() {
-		return until
-	}
-	summarized = entriesSummarizedUntil(f, StatusOf(t.Policy, t.Sink.Name).StartTime.Time, summarized)
-	hasOwnAlert := sinkformat.FormatOf(t.Sink).IsStateless && t.subscribesTo(candorv1alpha1.EventCreated)
-	if start := firstScanTime(f); hasOwnAlert && start.After(summarized) {
-		return start // the Finding's own alert announces its first entries
-	}
-	return sinceFirstScan(f, summarized)
-}
-
-// entriesSummarizedUntil returns the time up to which a summary stands for f's entries. It stands for the first scans, but not for the
-// latest changes to an older Finding: a restored or recreated policy records the changes that it has missed just before its summary.
-func entriesSummarizedUntil(f *candorv1alpha1.Finding, policyCreated, summarized time.Time) time.Time {
-	switch h := f.Spec.History; {
-	case h == nil:
-		return summarized
-	case h.StartTime.Time.Before(policyCreated) && h.StartTime.Time.Before(summarized):
-		return later(h.StartTime.Time, earlier(policyCreated, summarized).Add(-maxSummaryDelay))
-	case h.StartTime.Time.Before(summarized.Add(-maxSummaryDelay)):
-		return summarized.Add(-maxSummaryDelay)
-	default:
-		return summarized
-	}
-}
-
-// pendingEntryEvent returns the most important type of change to f's entries after since, and its time. The result is empty if there is no
-// change for the sink. It does not need the IDs in f's history, so the views of those IDs can still turn out to be equal.
-func (t Target) pendingEntryEvent(f *candorv1alpha1.Finding, since time.Time) (candorv1alpha1.EventType, time.Time) {
-	h := f.Spec.History
-	if h == nil || !h.ChangeTime.After(since) || isSuppressed(f) {
-		return "", time.Time{}
-	}
-	var gained, fixPublished, fixed time.Time
-	for _, s := range h.BySeverity {
-		if findings.RankOf(string(s.Severity)) >= t.minRank(f) {
-			gained = later(gained, s.ChangeTime.Time)
-			fixPublished = later(fixPublished, s.FixAvailableTime.Time)
-			fixed = later(fixed, s.FixedTime.Time)
-		}
-	}
-	if t.Policy.Spec.IgnoreUnfixed { // the fix brings the ID into the view
-		gained = later(gained, fixPublished)
-	}
-	switch {
-	case gained.After(since) && t.receivesGains(f):
-		return candorv1alpha1.EventNewEntries, gained
-	case fixPublished.After(since) && t.subscribesTo(candorv1alpha1.EventFixAvailable):
-		return candorv1alpha1.EventFixAvailable, fixPublished
-	case fixed.After(since) && t.receivesFixAt(f, fixed):
-		return candorv1alpha1.EventEntriesFixed, fixed
-	default:
-		return "", time.Time{}
-	}
-}
-
 // read returns the details of a cached Finding. The boolean is false if the Finding is changing or cannot be read.
-func (t Target) read(f *candorv1alpha1.Finding) (Details, bool) {
+func (r *recipient) read(f *candorv1alpha1.Finding) (Details, bool) {
 	if isStatusBehind(f) {
 		return Details{}, false
 	}
-	details, isRead := t.Read(f)
+	details, isRead := r.Read(f)
 	return details, isRead && EntriesTime(details.Finding).Equal(EntriesTime(f))
 }
 
 // addDetails completes e with the changed entries and the best upgrade. It returns false if e has to wait.
-func (t Target) addDetails(e *pendingEvent, now time.Time) bool {
+func (r *recipient) addDetails(e *pendingEvent) bool {
 	if !e.needsDetails() {
 		return true
 	}
-	details, isRead := t.read(e.source)
+	details, isRead := r.read(e.source)
 	if !isRead {
 		return false
 	}
@@ -130,7 +72,7 @@ func (t Target) addDetails(e *pendingEvent, now time.Time) bool {
 	if e.entriesSince.IsZero() {
 		return true
 	}
-	changes, limit := t.changedEntries(details, e, now), maxEventEntries
+	changes, limit := r.changedEntries(details, e), maxEventEntries
 	if isInitial := e.Type == candorv1alpha1.EventCreated || e.Type == candorv1alpha1.EventRecurred; isInitial && len(changes) > maxInitialEntries {
 		limit = 0
 	}
@@ -202,13 +144,13 @@ func (v viewer) changeSince(item history.Item, since time.Time, isWanted func(ca
 }
 
 // changedEntries returns the changes that the sink has not been notified about, most important first.
-func (t Target) changedEntries(details Details, e *pendingEvent, now time.Time) []sinkformat.EntryChange {
+func (r *recipient) changedEntries(details Details, e *pendingEvent) []sinkformat.EntryChange {
 	f, reported := details.Finding, details.entriesByKey()
 	isWanted := func(c candorv1alpha1.Change) bool {
 		isKnown := e.omitsReturned && c == candorv1alpha1.ChangeReturned
-		return !isKnown && t.subscribesTo(eventFor(c))
+		return !isKnown && r.subscribesTo(eventFor(c))
 	}
-	viewer := t.viewerOf(f, now)
+	viewer := r.viewerOf(f)
 	var changes []sinkformat.EntryChange
 	for _, item := range latestItems(f.Spec.History) {
 		change, changed := viewer.changeSince(item, e.entriesSince, isWanted)
@@ -219,11 +161,11 @@ func (t Target) changedEntries(details Details, e *pendingEvent, now time.Time) 
 			ID: findings.Clean(item.ID, findings.MaxName), Change: change, Severity: viewer.current(item).rank.Severity(),
 			Findings: []sinkformat.EntryFinding{{
 				Namespace: e.Namespace, Finding: e.Finding, Resource: e.Resource, Owner: e.Owner,
-				Key: hash(string(f.UID), t.policyID(), t.Sink.Name, item.ID, formatTime(changed)),
+				Key: hash(string(f.UID), r.policyID(), r.Sink.Name, item.ID, formatTime(changed)),
 			}},
 		}
 		if isVulnerability(f) || strings.HasPrefix(item.ID, "CVE-") {
-			c.URL = t.Page.Vulnerability(c.ID)
+			c.URL = r.Page.Vulnerability(c.ID)
 		}
 		c.Exploited = item.Outcome != "" && !item.IsFixed() && item.Exploited // a held ID is in no report
 		for _, entry := range reported[history.Key(item.ID)] {

@@ -76,14 +76,14 @@ func (w *scannedWorkloads) deliver(sink candorv1alpha1.Sink, change ...func(*can
 	}
 	target.ReadFinding = func(f *candorv1alpha1.Finding) (*candorv1alpha1.Finding, bool) { return f, true }
 	target.Policies.Namespaced = []candorv1alpha1.SignalPolicy{*target.Policy}
-	messages, _ := target.DueMessages(w.findings, noon)
+	messages := target.Plan(w.findings, noon).Messages
 	for _, m := range messages {
 		for _, s := range m.StatesAfterDelivery() {
 			i := slices.IndexFunc(w.findings, func(f *candorv1alpha1.Finding) bool { return f.Name == s.Name })
 			w.findings[i].Status.NotifiedStates = map[string]candorv1alpha1.NotifiedState{StateKey(target.Policy, sink.Name): s.State}
 		}
 	}
-	return slices.DeleteFunc(messages, func(m Message) bool { return m.Kind == sinkformat.KindAlerts || m.IsEmpty() })
+	return slices.DeleteFunc(messages, func(m Message) bool { return m.Kind == sinkformat.KindAlerts })
 }
 
 func TestOneCVEIn300WorkloadsIsOneMessageInEveryFormat(t *testing.T) {
@@ -127,7 +127,7 @@ func TestRecreatedPolicyDeliversTheEntriesThatAFailingSinkMissed(t *testing.T) {
 
 	recreated := newTarget(func(p *candorv1alpha1.SignalPolicy) { p.Status.Sinks[0].SummaryTime = timeAgo(-time.Hour) })
 	recreated.Read = func(f *candorv1alpha1.Finding) (Details, bool) { return Details{f, w.entries}, true }
-	messages, _ := recreated.DueMessages(w.findings, noon.Add(2*time.Hour))
+	messages := recreated.Plan(w.findings, noon.Add(2*time.Hour)).Messages
 	g.Expect(messages).To(HaveLen(1))
 	g.Expect(sinkformat.GroupEntries(messages[0].Events).Entries).To(HaveExactElements(HaveField("ID", zlibCVE.ID)))
 }

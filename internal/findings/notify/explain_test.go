@@ -67,7 +67,7 @@ func TestDescribeDeliveryReportsWhetherASinkWasNotified(t *testing.T) {
 			if test.policy != nil {
 				target = newTarget(test.policy)
 			}
-			isNotified, reason := target.DescribeDelivery(test.finding)
+			isNotified, reason := target.DescribeDelivery(test.finding, noon)
 			g := NewWithT(t)
 			g.Expect(reason).To(golden.Message(t))
 			g.Expect(isNotified).To(Equal(test.isNotified))

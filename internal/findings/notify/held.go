@@ -10,7 +10,6 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
-	"github.com/candor-dev/candor/internal/findings/sinkformat"
 )
 
 // While a history holds an ID that the scanner has lowered or missed, the Finding's status lacks that ID's severity, exploits and deadline.
@@ -51,18 +50,16 @@ func withoutHeldRank(known state, f *candorv1alpha1.Finding, told time.Time) sta
 }
 
 // wouldRepeatOnReturn reports whether f has just lost something that can return, and the sink has no stored state that remembers it.
-func (t Target) wouldRepeatOnReturn(f *candorv1alpha1.Finding) bool {
-	isRecorded := t.track(f).isRecorded
-	hasSummary := !StatusOf(t.Policy, t.Sink.Name).SummaryTime.Time.IsZero()
-	if isRecorded || !hasSummary || sinkformat.FormatOf(t.Sink).IsStateless || !t.selects(f) {
+func (r *recipient) wouldRepeatOnReturn(f tracked) bool {
+	if f.isRecorded || r.status.SummaryTime.IsZero() || !r.selects(f.Finding) {
 		return false
 	}
-	previous, current := previousStateOf(f), stateOf(&f.Status)
+	previous, current := previousStateOf(f.Finding), f.current
 	hasLostSeverity := min(previous.rank(), history.HeldRank(f.Spec.History, f.Status.LastChangeTime.Time)) > current.rank()
 	hasLostDeadline := previous.deadline.date != "" && previous.deadline != current.deadline
 	hasLostExploit := previous.exploited > current.exploited
 	hasLost := hasLostSeverity || hasLostDeadline || hasLostExploit
-	return hasLost && current.isOpen() && previous.rank() >= t.minRank(f)
+	return hasLost && current.isOpen() && previous.rank() >= r.minRank(f.Finding)
 }
 
 // withHeldIDs returns f as a summary counts it: open at the highest severity of the IDs that can return without an event.

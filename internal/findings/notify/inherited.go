@@ -9,7 +9,6 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
@@ -20,49 +19,21 @@ func isInheritedAndGone(f *candorv1alpha1.Finding) bool {
 	return isInherited(f) && f.Status.VerificationOutcome == candorv1alpha1.OutcomeWorkloadGone
 }
 
-// omitsInherited reports whether the sink is spared the creation and deletion of f if f is inherited. Vulnerabilities need no such rule,
-// because a chat sink receives each of them only once.
-func (t Target) omitsInherited(f *candorv1alpha1.Finding) bool {
-	return sinkformat.FormatOf(t.Sink).IsChat && !t.receivesNews(f)
-}
-
-// withoutInherited reduces an event about an inherited Finding to the changes that the sink does not know from the earlier Findings in
-// list. A program tracks each Finding, so it still receives Created and Resolved, with a mark.
-func (t Target) withoutInherited(e pendingEvent, list []*candorv1alpha1.Finding) pendingEvent {
-	if !isInherited(e.source) || e.IsAboutEntries() || e.Reassigned {
-		return e
-	}
-	isChat, known, current := sinkformat.FormatOf(t.Sink).IsChat, e.known, e.current
-	switch {
-	case e.Type == candorv1alpha1.EventResolved:
-		e.Inherited = isInheritedAndGone(e.source)
-	case known.status == "" && e.Type == candorv1alpha1.EventCreated && !isChat:
-		current.deadline = t.inheritedState(e.source, list).deadline // a deadline that has passed since the last run gets its own event
-		e.current = current
-		e = t.withKnownState(e, known)
-		e.Inherited = true
-	case known.status == "":
-		e = t.withKnownState(e, t.inheritedState(e.source, list))
-		e.omitsReturned = true
-	case isChat && known.isOpen() && known.recurrences != current.recurrences: // the sink was not notified of the deletion
-		known.recurrences = current.recurrences
-		e = t.withKnownState(e, known)
-		e.omitsReturned = true
-	}
-	return e
+func (e pendingEvent) isAboutInheritedState() bool {
+	return isInherited(e.source) && !e.IsAboutEntries() && !e.Reassigned
 }
 
 // withKnownState returns the event that remains of e for a sink that knows the given state. The result is silent if nothing remains.
-func (t Target) withKnownState(e pendingEvent, known state) pendingEvent {
-	event := cmp.Or(eventBetween(known, e.current, t.subscribesTo), candorv1alpha1.EventNewEntries)
-	remaining := t.newEvent(e.source, event, known, e.current)
-	remaining.entriesSince = e.entriesSince
+func (r *recipient) withKnownState(e pendingEvent, known state) pendingEvent {
+	event := cmp.Or(eventBetween(known, e.current, r.subscribesTo), candorv1alpha1.EventNewEntries)
+	remaining := r.newEvent(e.source, event, known, e.current)
+	remaining.entriesSince, remaining.deferral = e.entriesSince, e.deferral
 	return remaining
 }
 
 // inheritedState returns the part of f's state that the sink knows from earlier Findings for the same image repository. If none of them is
 // left, that is all of it.
-func (t Target) inheritedState(f *candorv1alpha1.Finding, list []*candorv1alpha1.Finding) state {
+func (r *recipient) inheritedState(f *candorv1alpha1.Finding, list []*candorv1alpha1.Finding) state {
 	current := stateOf(&f.Status)
 	known := state{recurrences: current.recurrences, suppressionEnd: current.suppressionEnd}
 	var latestTime time.Time
@@ -71,14 +42,14 @@ func (t Target) inheritedState(f *candorv1alpha1.Finding, list []*candorv1alpha1
 		if !isEarlierRun(earlier, f) {
 			continue
 		}
-		if !t.selectsOwner(earlier.Owner()) {
+		if !r.selectsOwner(earlier.Owner()) {
 			isFirstRunUnannounced = true
 			continue
 		}
 		if earlier.Status.FirstSeenTime.After(latestTime) {
 			latestTime, isLatestSuppressed = earlier.Status.FirstSeenTime.Time, lastOpenState(earlier).status == statusSuppressed
 		}
-		other := t.knownOpenState(earlier)
+		other := r.knownOpenState(earlier)
 		isFirstRunUnannounced = isFirstRunUnannounced || !isInherited(earlier) && other.status == ""
 		if findings.RankOf(other.status) > findings.RankOf(known.status) {
 			known.status = other.status
@@ -109,8 +80,8 @@ func isEarlierRun(earlier, f *candorv1alpha1.Finding) bool {
 }
 
 // knownOpenState returns the last state that the sink knows of f from before its end.
-func (t Target) knownOpenState(f *candorv1alpha1.Finding) state {
-	stored := t.track(f)
+func (r *recipient) knownOpenState(f *candorv1alpha1.Finding) state {
+	stored := r.track(f)
 	switch known := stored.record.state; {
 	case known.isOpen() && known.recurrences == "": // lastNotifiedState's guess for a Finding that ended before any delivery
 		return state{}

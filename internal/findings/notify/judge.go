@@ -12,11 +12,11 @@ import (
 )
 
 // A scanner reaches the workloads of a cluster one by one, but a person wants to read about a vulnerability once. A chat sink is therefore
-// notified in two steps: changeOf finds the change to an ID in one Finding, and judge compares it with what the sink knows from all Findings.
+// notified in two steps: changeOf finds the change to an ID in one Finding, and judgeChange compares it with what the sink knows from all Findings.
 
 // comparison compares one Finding with a chat sink's position in it.
 type comparison struct {
-	Target
+	chatPlanner
 	viewer  viewer
 	finding *candorv1alpha1.Finding
 	told    position
@@ -47,31 +47,31 @@ func (c comparison) changeOf(item history.Item) sinkformat.NewsChange {
 	}
 }
 
-// judge returns the change to announce now for a change in some workloads, or "" if the daily message is enough. known is what the sink
+// judgeChange returns the change to announce now for a change in some workloads, or "" if the daily message is enough. known is what the sink
 // knows about the ID from all of its Findings.
-func (t Target) judge(c changeKey, known knowledge) sinkformat.NewsChange {
+func (c chatPlanner) judgeChange(key changeKey, known knowledge) sinkformat.NewsChange {
 	switch {
-	case c.change == sinkformat.NewsDeleted:
+	case key.change == sinkformat.NewsDeleted:
 		return ""
-	case c.change == sinkformat.NewsFixed && known.isPresent: // other workloads still have the ID
+	case key.change == sinkformat.NewsFixed && known.isPresent: // other workloads still have the ID
 		return ""
-	case c.change == sinkformat.NewsFixed:
+	case key.change == sinkformat.NewsFixed:
 		return sinkformat.NewsFixed
 	case !known.isSelected: // the first sighting, or a return after the ID was gone everywhere for 7 days
-		return c.change
+		return key.change
 	default:
-		return t.gainBetween(known.view, c.view)
+		return c.gainBetween(known.view, key.view)
 	}
 }
 
 // gainBetween returns the most important difference between two views of an ID that the sink subscribes to, or "".
-func (t Target) gainBetween(before, after view) sinkformat.NewsChange {
+func (c chatPlanner) gainBetween(before, after view) sinkformat.NewsChange {
 	switch {
-	case after.isExploited && !before.isExploited && t.subscribesTo(candorv1alpha1.EventExploited):
+	case after.isExploited && !before.isExploited && c.subscribesTo(candorv1alpha1.EventExploited):
 		return sinkformat.NewsExploited
-	case after.rank > before.rank && t.subscribesToAny(candorv1alpha1.EventNewEntries, candorv1alpha1.EventEscalated):
+	case after.rank > before.rank && c.subscribesToAny(candorv1alpha1.EventNewEntries, candorv1alpha1.EventEscalated):
 		return sinkformat.NewsEscalated
-	case after.hasFix && !before.hasFix && t.subscribesTo(candorv1alpha1.EventFixAvailable):
+	case after.hasFix && !before.hasFix && c.subscribesTo(candorv1alpha1.EventFixAvailable):
 		return sinkformat.NewsFixAvailable
 	default:
 		return ""

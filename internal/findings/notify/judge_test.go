@@ -161,7 +161,7 @@ func TestASecondIDInAnOverdueFindingHasItsOwnDeadline(t *testing.T) {
 	s.Expect(s.deliverAfter(6 * day)).To(Equal([]string{"CVE-1 Overdue"}))
 	s.Expect(s.lastText()).To(ContainSubstring("Was due 2026-03-06."))
 	s.now = noon.Add(27*day + time.Hour)
-	_, wait := s.target.DueMessages(s.findings, s.now)
+	_, wait := messagesAndWait(s.target.Plan(s.findings, s.now))
 	s.Expect(wait).To(Equal(23*time.Hour + s.target.GroupingDelay))
 	s.restart()
 	s.Expect(s.deliverAfter(wait)).To(Equal([]string{"CVE-2 Overdue"}))
@@ -194,7 +194,7 @@ func TestTheDigestHasTheDailyChanges(t *testing.T) {
 	s.scan("shop", "CVE-1 HIGH")
 	s.remove("api")
 	s.Expect(s.deliver()).To(BeEmpty())
-	isNotified, _ := s.target.DescribeDelivery(s.finding("shop"))
+	isNotified, _ := s.target.DescribeDelivery(s.finding("shop"), noon)
 	s.Expect(isNotified).To(BeFalse())
 	writes := s.writes
 	s.Expect(s.deliverAfter(day)).To(Equal([]string{"CVE-1 Reached", "CVE-1 Deleted"}))
@@ -277,7 +277,7 @@ func TestSplitGivesEachHalfTheLinesAboutItsWorkloads(t *testing.T) {
 	s := newChannel(t, []string{backlog})
 	s.scan("api", backlog, "CVE-1 HIGH", "CVE-2 HIGH xz")
 	s.scan("web", backlog, "CVE-1 HIGH")
-	messages, _ := s.target.DueMessages(s.findings, s.now.Add(time.Minute))
+	messages := s.target.Plan(s.findings, s.now.Add(time.Minute)).Messages
 	halves := messages[0].Split()
 	s.Expect(halves).To(HaveLen(2))
 	s.Expect(bodies.ChatText(halves[0].Message)).To(And(match.Substrings("CVE-1", "CVE-2", "Deployment/api"), Not(ContainSubstring("Deployment/web"))))
@@ -305,7 +305,7 @@ func TestChatAcceptsTheLongestLinesAndInterpretsNoThirdPartyText(t *testing.T) {
 				reassign(f, "blue", s.now)
 				s.apply(f.Name, candorv1alpha1.OutcomeStale, entries)
 			}
-			messages, _ := s.target.DueMessages(s.findings, s.now.Add(time.Minute))
+			messages := s.target.Plan(s.findings, s.now.Add(time.Minute)).Messages
 			s.Expect(bodies.Post(t, server, format, messages)).To(BeEmpty())
 			s.Expect(bodies.ChatText(messages[0].Message)).To(MatchRegexp(`(?s)are new in 4 workloads.*\d+ more changes in \d+ workloads`))
 			text := strings.ReplaceAll(bodies.Slack(messages[0].Message).Text, "<"+page, "")

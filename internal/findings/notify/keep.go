@@ -4,48 +4,24 @@
 package notify
 
 import (
-	"slices"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
-	"github.com/candor-dev/candor/internal/findings/sinkformat"
 )
 
 // StatesBeforeDelivery returns the last delivered state of each Finding that has a pending event, unless that state is already stored.
-func (t Target) StatesBeforeDelivery(findings []*candorv1alpha1.Finding) []FindingState {
-	status := StatusOf(t.Policy, t.Sink.Name)
-	if sinkformat.FormatOf(t.Sink).IsStateless || status.SummaryTime.IsZero() {
-		return nil
-	}
-	isFailing, stateKey := meta.IsStatusConditionFalse(status.Conditions, candorv1alpha1.ConditionReady), StateKey(t.Policy, t.Sink.Name)
+func (t Target) StatesBeforeDelivery(list []*candorv1alpha1.Finding) []FindingState {
+	rules, r := t.plannerAt(time.Time{})
 	var states []FindingState
-	for _, e := range t.pendingEvents(findings, status) {
-		f := t.track(e.source)
-		stored, until, isRecorded := f.record.state, f.record.entriesTime, f.isRecorded
-		known, since := e.known, until
-		if isFailing && until.IsZero() { // otherwise, the time would be lost with the sink's status if the policy is recreated
-			since = e.entriesSince
-		}
-		switch {
-		case t.receivesNews(e.source) && t.positionOf(e.source, summarizedUntil(status)).isNew:
-			known, since = state{}, time.Time{}
-		case e.IsAboutEntries() && since.Equal(until): // the history itself keeps the times of these changes
+	for _, f := range list {
+		if !r.selects(f) {
 			continue
-		case e.IsAboutEntries() && isRecorded:
-			known = stored
-		case e.IsAboutEntries():
-			known = e.current
-		case known.isResolved() && e.Type != candorv1alpha1.EventResolved:
-			known = unconfirmedRecurrence
 		}
-		if _, hasCurrentKey := e.source.Status.NotifiedStates[stateKey]; !hasCurrentKey || known != stored || !since.Equal(until) {
-			states = append(states, newFindingState(e.source, stateKey, record{known, since, e.deferral}.format()))
+		if ahead, isNeeded := rules.recordAhead(r.track(f)); isNeeded {
+			states = append(states, newFindingState(f, r.key, ahead.format()))
 		}
 	}
 	return states
@@ -57,62 +33,76 @@ func (t Target) StatesBeforeDelivery(findings []*candorv1alpha1.Finding) []Findi
 func KeepNotifiedStates(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPolicy, isStateChanged bool) {
 	for i := range policies {
 		for _, sink := range SinksOf(&policies[i]) {
-			if !SelectsOwner(&policies[i], &sink, f.Owner()) {
+			if !SelectsOwner(&policies[i], &sink, f.Owner()) || len(f.Status.NotifiedStates) >= maxNotifiedStates {
 				continue
 			}
-			t, status := Target{Policy: &policies[i], Sink: sink}, StatusOf(&policies[i], sink.Name)
-			isFailing := meta.IsStatusConditionFalse(status.Conditions, candorv1alpha1.ConditionReady)
-			if !isStateChanged && !isFailing && !t.isReassigned(f, summarizedUntil(status)) {
-				continue
+			rules, r := Target{Policy: &policies[i], Sink: sink}.plannerAt(time.Time{})
+			if isStateChanged || r.isFailing() || r.isReassigned(f) {
+				r.keep(rules, r.track(f))
 			}
-			state, isNeeded := t.stateToKeep(f)
-			if !isNeeded || len(f.Status.NotifiedStates) >= maxNotifiedStates {
-				continue
-			}
-			if f.Status.NotifiedStates == nil {
-				f.Status.NotifiedStates = map[string]candorv1alpha1.NotifiedState{}
-			}
-			f.Status.NotifiedStates[StateKey(&policies[i], sink.Name)] = state
 		}
 	}
 }
 
-// stateToKeep returns the state that KeepNotifiedStates stores for the sink, if any.
-func (t Target) stateToKeep(f *candorv1alpha1.Finding) (candorv1alpha1.NotifiedState, bool) {
-	if states := t.StatesBeforeDelivery([]*candorv1alpha1.Finding{f}); len(states) > 0 {
-		return states[0].State, true
+func (r *recipient) keep(rules planner, f tracked) {
+	ahead, isNeeded := rules.recordAhead(f)
+	switch {
+	case isNeeded:
+	case rules.keepsStates() && r.wouldRepeatOnReturn(f):
+		ahead = record{state: previousStateOf(f.Finding)}
+	default:
+		return
 	}
-	return f.Status.PreviousState, t.wouldRepeatOnReturn(f)
+	if f.Status.NotifiedStates == nil {
+		f.Status.NotifiedStates = map[string]candorv1alpha1.NotifiedState{}
+	}
+	f.Status.NotifiedStates[r.key] = ahead.format()
 }
 
-// SeverityDecreases returns the state of each Finding that has become less severe since the sink was last notified. It skips Findings that
-// appear in the delivered messages. Sinks are never notified of a decrease, but the caller stores the returned states so that a later
-// increase counts as an escalation.
-func (t Target) SeverityDecreases(list []*candorv1alpha1.Finding, delivered []Message, now time.Time) []FindingState {
-	if sinkformat.FormatOf(t.Sink).IsStateless {
-		return nil
+// recordBefore implements planner.recordAhead for f's pending event, which can be nil.
+func (r *recipient) recordBefore(f tracked, e *pendingEvent) (record, bool) {
+	if e == nil {
+		return record{}, false
 	}
-	var states []FindingState
-	for _, f := range list {
-		if !t.selectsOwner(f.Owner()) {
+	since := f.record.entriesTime
+	if r.isFailing() && since.IsZero() { // otherwise, the time would be lost with the sink's status if the policy is recreated
+		since = e.entriesSince
+	}
+	switch {
+	case e.IsAboutEntries() && since.Equal(f.record.entriesTime): // the history itself keeps the times of these changes
+		return record{}, false
+	case e.IsAboutEntries() && f.isRecorded:
+		return r.ifChanged(f, f.record.state, since)
+	case e.IsAboutEntries():
+		return r.ifChanged(f, f.current, since)
+	case e.known.isResolved() && e.Type != candorv1alpha1.EventResolved:
+		return r.ifChanged(f, unconfirmedRecurrence, since)
+	default:
+		return r.ifChanged(f, e.known, since)
+	}
+}
+
+// ifChanged returns f's record with the given values, and whether f lacks it under the sink's current key.
+func (r *recipient) ifChanged(f tracked, known state, entriesTime time.Time) (record, bool) {
+	_, hasCurrentKey := f.Status.NotifiedStates[r.key]
+	isStored := hasCurrentKey && known == f.record.state && entriesTime.Equal(f.record.entriesTime)
+	return record{known, entriesTime, f.record.deferral}, !isStored
+}
+
+// addDecreases records each Finding that has become less severe since the sink was last notified. Sinks are never notified of a decrease,
+// but a later increase must count as an escalation.
+func (r *recipient) addDecreases(p *Plan, list []*candorv1alpha1.Finding) {
+	judged := sets.New(p.judged...)
+	for _, cached := range list {
+		if !r.selectsOwner(cached.Owner()) || judged.Has(cached.UID) {
 			continue
 		}
-		stored := t.track(f).record
-		known := &stored.state
-		rank := max(findings.RankOf(string(f.Status.Severity)), history.HeldRank(f.Spec.History, now))
-		if rank < known.rank() && stateOf(&f.Status).isOpen() {
-			known.status, known.lastDecrease = rank.String(), formatTime(f.Status.LastChangeTime.Time)
-			state := stored.format()
-			states = append(states, FindingState{f.Namespace, f.Name, f.UID, StateKey(t.Policy, t.Sink.Name), state})
+		f := r.track(cached)
+		rank := max(f.current.rank(), history.HeldRank(f.Spec.History, r.now))
+		if f.current.isOpen() && rank < f.record.state.rank() {
+			f.record.state.status = rank.String()
+			f.record.state.lastDecrease = formatTime(f.Status.LastChangeTime.Time)
+			p.States = append(p.States, newFindingState(cached, r.key, f.record.format()))
 		}
 	}
-	sent := sets.New[types.UID]()
-	for _, message := range delivered {
-		for _, e := range message.pending {
-			if e.suppressedUntil.entries.IsZero() {
-				sent.Insert(e.UID)
-			}
-		}
-	}
-	return slices.DeleteFunc(states, func(s FindingState) bool { return sent.Has(s.UID) })
 }

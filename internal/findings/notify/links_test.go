@@ -62,9 +62,9 @@ func TestAFindingLinksToThePageAndKeepsItsKey(t *testing.T) {
 			target := newTarget(func(p *candorv1alpha1.SignalPolicy) {
 				p.Spec.Sinks, p.Status.Sinks[0].Name = []candorv1alpha1.Sink{sink}, sink.Name
 			})
-			unlinked, _ := target.DueMessages(list, noon)
+			unlinked := target.Plan(list, noon).Messages
 			target.Page = page
-			linked, _ := target.DueMessages(list, noon)
+			linked := target.Plan(list, noon).Messages
 			g.Expect(linked).To(HaveExactElements(HaveField("Key", unlinked[0].Key)))
 			g.Expect(bodyOf(g, linked[0])).To(ContainSubstring(page + "/finding?name=" + list[0].Namespace + "%2Fweb"))
 		})
@@ -75,7 +75,7 @@ func TestTheLinkChangesNoLabelOfATicket(t *testing.T) {
 	g, list := NewWithT(t), []*candorv1alpha1.Finding{newFinding("web", "CRITICAL", withLastChange(time.Minute))}
 	without, with := newTicketTarget(), newTicketTarget()
 	with.Page = page
-	unlinked, linked := without.alertMessages(list, noon)[0].Alerts, with.alertMessages(list, noon)[0].Alerts
+	unlinked, linked := alertsAt(without, noon).alertMessages(list)[0].Alerts, alertsAt(with, noon).alertMessages(list)[0].Alerts
 	g.Expect(linked).To(HaveExactElements(HaveField("Labels", unlinked[0].Labels), HaveField("Labels", unlinked[1].Labels)))
 	g.Expect(linked[0].Annotations).To(HaveKeyWithValue("url", HavePrefix(page+"/finding?")))
 }

@@ -4,13 +4,13 @@
 package notify
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"slices"
 	"strings"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
@@ -34,12 +34,8 @@ type Message struct {
 	sinkformat.Message
 	// pending holds the events whose delivery is recorded in the Findings.
 	pending []pendingEvent
-	// replacesDigest is true if this message is sent instead of a scheduled digest.
-	replacesDigest bool
-	// startsSuppressedEvents is true if the sink receives Suppressed events from this message on.
-	startsSuppressedEvents bool
-	// coversDeadlines is true if the sink knows all deadlines up to the message's time once it has received the message.
-	coversDeadlines bool
+	// receipt holds the times that the delivery sets in the sink's status.
+	receipt candorv1alpha1.SinkStatus
 	// division is set if the message is a part of another one.
 	division *division
 }
@@ -63,19 +59,18 @@ type pendingEvent struct {
 	suppressedSince, suppressedUntil suppressedPosition
 }
 
-func (t Target) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.EventType, known, current state) pendingEvent {
+func (r *recipient) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.EventType, known, current state) pendingEvent {
 	source := f.Spec.Source
-	e := pendingEvent{known: known, current: current, source: f, stateKey: StateKey(t.Policy, t.Sink.Name)}
-	e.deferral = t.track(f).record.deferral
+	e := pendingEvent{known: known, current: current, source: f, stateKey: r.key}
 	e.Event = sinkformat.Event{
-		Kind: "Finding" + string(event), Cluster: t.Cluster, Namespace: f.Namespace, Finding: f.Name, UID: f.UID,
+		Kind: "Finding" + string(event), Cluster: r.Cluster, Namespace: f.Namespace, Finding: f.Name, UID: f.UID,
 		Severity: f.Status.Severity, PreviousSeverity: known.severity(), Outcome: f.Status.VerificationOutcome, TimesRecurred: f.Status.TimesRecurred,
 		Provider: findings.Clean(source.Provider, findings.MaxKind),
-		Resource: t.resourceOf(f),
+		Resource: r.resourceOf(f),
 		Summary:  findings.Clean(f.Spec.Summary, maxSummary), Fingerprint: f.Status.Fingerprint,
-		Key:  hash(string(f.UID), t.policyID(), t.Sink.Name, string(record{state: current, entriesTime: EntriesTime(f)}.format())),
+		Key:  hash(string(f.UID), r.policyID(), r.Sink.Name, string(record{state: current, entriesTime: EntriesTime(f)}.format())),
 		Time: f.Status.LastChangeTime.UTC(), Type: event, Counts: findings.Brief(f.Spec.Evidence),
-		Owner: f.Owner(), URL: t.Page.Finding(f.Namespace, f.Name),
+		Owner: f.Owner(), URL: r.Page.Finding(f.Namespace, f.Name),
 	}
 	if event == candorv1alpha1.EventEscalated { // a Finding can reach the same severity more than once
 		e.Key = hash(e.Key, known.lastDecrease)
@@ -100,35 +95,41 @@ func (t Target) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.EventTy
 	return e
 }
 
-func (t Target) resourceOf(f *candorv1alpha1.Finding) sinkformat.Resource {
+func (r *recipient) resourceOf(f *candorv1alpha1.Finding) sinkformat.Resource {
 	source := f.Spec.Source
 	return sinkformat.Resource{
-		Namespace: t.resourceNamespace(f), Kind: findings.Clean(source.Kind, findings.MaxKind),
+		Namespace: r.resourceNamespace(f), Kind: findings.Clean(source.Kind, findings.MaxKind),
 		Name: findings.Clean(source.Name, findings.MaxName), Container: findings.Clean(source.Container, findings.MaxName),
 	}
 }
 
 // newMessage returns an empty message. The idempotency key is derived from the values in key, so those values must uniquely identify the
 // content that the caller adds to the message.
-func (t Target) newMessage(kind sinkformat.Kind, now time.Time, key ...string) Message {
+func (r *recipient) newMessage(kind sinkformat.Kind, key ...string) Message {
 	return Message{Message: sinkformat.Message{
-		Kind: kind, Cluster: t.Cluster, Namespace: t.Policy.Namespace, Policy: t.Policy.Name, Sink: t.Sink, Time: now.UTC(),
-		Key: hash(append(key, string(t.Policy.UID), t.Sink.Name, string(kind))...), Page: t.Page,
+		Kind: kind, Cluster: r.Cluster, Namespace: r.Policy.Namespace, Policy: r.Policy.Name, Sink: r.Sink, Time: r.now.UTC(),
+		Key: hash(append(key, string(r.Policy.UID), r.Sink.Name, string(kind))...), Page: r.Page,
 	}}
 }
 
-// eventMessages puts events into as few messages as the sink's format allows. Silent events come last, in a message that is empty.
-func (t Target) eventMessages(events []pendingEvent, now time.Time) []Message {
-	format := sinkformat.FormatOf(t.Sink)
-	isSingle := format.IsSingle || t.Sink.Name == candorv1alpha1.WebhookSinkName
-	var batches [][]pendingEvent
-	var batch, silent []pendingEvent
-	listed, changes, ids := 0, 0, sets.New[string]()
+// storeSilent records the events that announce nothing, and returns the others.
+func (r *recipient) storeSilent(p *Plan, events []pendingEvent) []pendingEvent {
 	for _, e := range events {
 		if e.isSilent() {
-			silent = append(silent, e)
-			continue
+			p.store(r.now, e)
 		}
+	}
+	return slices.DeleteFunc(events, pendingEvent.isSilent)
+}
+
+// addEvents puts events into as few messages as the sink's format allows.
+func (r *recipient) addEvents(p *Plan, events []pendingEvent) {
+	format := sinkformat.FormatOf(r.Sink)
+	isSingle := format.IsSingle || r.Sink.Name == candorv1alpha1.WebhookSinkName
+	var batches [][]pendingEvent
+	var batch []pendingEvent
+	listed, changes, ids := 0, 0, sets.New[string]()
+	for _, e := range r.storeSilent(p, events) {
 		if isSingle && !e.IsAboutEntries() {
 			batches = append(batches, []pendingEvent{e})
 			continue
@@ -146,13 +147,11 @@ func (t Target) eventMessages(events []pendingEvent, now time.Time) []Message {
 			listed++
 		}
 	}
-	var messages []Message
-	for _, batch := range append(batches, batch, silent) {
+	for _, batch := range append(batches, batch) {
 		if len(batch) > 0 {
-			messages = append(messages, t.newMessage(sinkformat.KindEvents, now).withEvents(batch))
+			p.add(r.newMessage(sinkformat.KindEvents).withEvents(batch))
 		}
 	}
-	return messages
 }
 
 func (m Message) withEvents(events []pendingEvent) Message {
@@ -176,30 +175,12 @@ func (m Message) withEvents(events []pendingEvent) Message {
 
 // Record marks m as delivered in the sink's status.
 func (m Message) Record(status *candorv1alpha1.SinkStatus) {
-	if m.division != nil {
-		return
-	}
-	now := metav1.NewTime(m.Time)
-	if m.replacesDigest {
-		status.LastDigestTime = now
-	}
-	if m.startsSuppressedEvents {
-		status.SuppressedEventsStartTime = now
-	}
-	if sinkformat.FormatOf(m.Sink).IsChat && !isPast(status.FixesStartTime, m.Time) {
-		status.FixesStartTime = now
-	}
-	if m.coversDeadlines {
-		status.DeadlinesTime = now
-	}
-	switch m.Kind {
-	case sinkformat.KindSummary:
-		status.SummaryTime, status.LastDigestTime = now, now
-	case sinkformat.KindDigest:
-		status.LastDigestTime = now
-	case sinkformat.KindBudgetExhausted:
-		status.BudgetExhaustedTime = metav1.NewTime(m.Budget.ExhaustedTime)
-	}
+	status.SummaryTime = cmp.Or(m.receipt.SummaryTime, status.SummaryTime)
+	status.LastDigestTime = cmp.Or(m.receipt.LastDigestTime, status.LastDigestTime)
+	status.DeadlinesTime = cmp.Or(m.receipt.DeadlinesTime, status.DeadlinesTime)
+	status.FixesStartTime = cmp.Or(m.receipt.FixesStartTime, status.FixesStartTime)
+	status.BudgetExhaustedTime = cmp.Or(m.receipt.BudgetExhaustedTime, status.BudgetExhaustedTime)
+	status.SuppressedEventsStartTime = cmp.Or(m.receipt.SuppressedEventsStartTime, status.SuppressedEventsStartTime)
 }
 
 // FindingState identifies a Finding and the state to store in its status.notifiedStates field.

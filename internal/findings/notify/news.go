@@ -7,48 +7,13 @@ import (
 	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/sinkformat"
 )
-
-// receivesNews reports whether the sink is notified about f's vulnerabilities instead of about f.
-func (t Target) receivesNews(f *candorv1alpha1.Finding) bool {
-	return sinkformat.FormatOf(t.Sink).IsChat && f.Spec.History != nil && isVulnerability(f)
-}
-
-// receivesFixAt reports whether the sink is notified that some of f's IDs were fixed at a time.
-func (t Target) receivesFixAt(f *candorv1alpha1.Finding, fixed time.Time) bool {
-	switch {
-	case t.subscribesTo(candorv1alpha1.EventEntriesFixed):
-		return true
-	case !t.receivesNews(f) || !t.subscribesTo(candorv1alpha1.EventResolved):
-		return false
-	case f.Spec.Observed == candorv1alpha1.OutcomeResolved && fixed.Equal(EntriesTime(f)):
-		return true
-	default: // earlier versions announced no other fixes, so the sink's position can be months before them
-		start := StatusOf(t.Policy, t.Sink.Name).FixesStartTime.Time
-		return !start.IsZero() && !fixed.Before(start)
-	}
-}
-
-// receivesGains reports whether the sink is notified when one of f's IDs appears, becomes more severe or becomes exploited.
-func (t Target) receivesGains(f *candorv1alpha1.Finding) bool {
-	if t.subscribesTo(candorv1alpha1.EventNewEntries) {
-		return true
-	}
-	return t.receivesNews(f) && t.subscribesToAny(candorv1alpha1.EventEscalated, candorv1alpha1.EventExploited)
-}
-
-// bringsOlderIDs reports whether f is new to a chat sink. Its IDs can then be news although its history shows no change.
-func (t Target) bringsOlderIDs(f *candorv1alpha1.Finding, summarized time.Time) bool {
-	if !t.receivesNews(f) || !t.subscribesTo(candorv1alpha1.EventNewEntries) {
-		return false
-	}
-	return stateOf(&f.Status).isOpen() && t.isRelevant(f) && t.positionOf(f, summarized).isNew
-}
 
 // news is what a chat sink receives now about vulnerabilities.
 type news struct {
@@ -61,25 +26,25 @@ type news struct {
 }
 
 // dueNews compares the changes in the pending events with what the sink knows from all of its Findings.
-func (t Target) dueNews(pending []pendingEvent, list []*candorv1alpha1.Finding, status candorv1alpha1.SinkStatus, now time.Time) news {
-	all := t.newSurvey(list, status, now)
-	changes := newChangeSet(t, now)
+func (c chatPlanner) dueNews(pending []pendingEvent, list []*candorv1alpha1.Finding) news {
+	all := c.newSurvey(list)
+	changes := newChangeSet(c)
 	result := news{wait: maxWait}
 	for _, e := range pending {
-		details, isRead := t.read(e.source)
+		details, isRead := c.read(e.source)
 		if !isRead {
 			result.wait = changingRecheck
 			continue
 		}
-		f, told := details.Finding, t.positionOfEvent(e, all.summarized)
-		c := comparison{Target: t, viewer: t.viewerOf(f, now), finding: f, told: told, wantsNewIDs: t.wantsNewIDs(e, told)}
-		changes.add(details, told, c.changeOf)
+		f, told := details.Finding, c.positionOfEvent(e)
+		compared := comparison{chatPlanner: c, viewer: c.viewerOf(f), finding: f, told: told, wantsNewIDs: c.wantsNewIDs(e, told)}
+		changes.add(details, told, compared.changeOf)
 		all.addPending(f, told)
 		result.events = append(result.events, e)
 	}
 	deadlines := all.findDeadlines()
 	known := all.lookUp(slices.Concat(changes.ids(), deadlines.ids()))
-	deferred := changes.keep(func(c changeKey) sinkformat.NewsChange { return t.judge(c, known[c.id]) })
+	deferred := changes.keep(func(key changeKey) sinkformat.NewsChange { return c.judgeChange(key, known[key.id]) })
 	deferred = deferred.Union(deadlines.addTo(changes, known))
 	if all.isIncomplete {
 		return news{wait: changingRecheck}
@@ -89,7 +54,7 @@ func (t Target) dueNews(pending []pendingEvent, list []*candorv1alpha1.Finding, 
 	for i := range result.events {
 		e := &result.events[i]
 		if deferred.Has(e.UID) && !e.deferral.isSet() {
-			e.deferral = deferral{told: t.positionOf(e.source, all.summarized), time: now}
+			e.deferral = deferral{told: c.positionOf(c.track(e.source)), time: c.now}
 		}
 	}
 	result.coversDeadlines = deadlines.hasMoved
@@ -98,18 +63,18 @@ func (t Target) dueNews(pending []pendingEvent, list []*candorv1alpha1.Finding, 
 }
 
 // wantsNewIDs reports whether the sink subscribes to NewEntries, or e stands for its Finding's new IDs.
-func (t Target) wantsNewIDs(e pendingEvent, told position) bool {
+func (c chatPlanner) wantsNewIDs(e pendingEvent, told position) bool {
 	switch e.Type {
 	case candorv1alpha1.EventCreated, candorv1alpha1.EventRecurred, candorv1alpha1.EventEscalated, candorv1alpha1.EventSuppressionEnded:
 		return true
 	default:
-		hasMissedCreation := told.isNew && t.subscribesTo(candorv1alpha1.EventCreated)
-		return hasMissedCreation || t.subscribesTo(candorv1alpha1.EventNewEntries)
+		hasMissedCreation := told.isNew && c.subscribesTo(candorv1alpha1.EventCreated)
+		return hasMissedCreation || c.subscribesTo(candorv1alpha1.EventNewEntries)
 	}
 }
 
-// newsMessages is like eventMessages for a chat sink. The first message has the news.
-func (t Target) newsMessages(n news, events []pendingEvent, now time.Time) []Message {
+// addNews adds one message with the lines and the events about single Findings. The Findings that no line names are only recorded.
+func (c chatPlanner) addNews(p *Plan, n news, single []pendingEvent) {
 	isNamed := sets.New[types.UID]()
 	var key []string
 	for _, line := range n.lines {
@@ -118,30 +83,23 @@ func (t Target) newsMessages(n news, events []pendingEvent, now time.Time) []Mes
 			isNamed.Insert(w.UID)
 		}
 	}
-	var named, silent []pendingEvent
+	var events []pendingEvent
 	for _, e := range n.events {
-		if isNamed.Has(e.UID) {
-			e.IsInNews = true
-			named = append(named, e)
+		if e.IsInNews = isNamed.Has(e.UID); e.IsInNews {
+			events = append(events, e)
 		} else {
-			silent = append(silent, e.silenced())
+			p.store(c.now, e)
 		}
 	}
-	messages := t.eventMessages(slices.Concat(named, events, silent), now)
-	if len(n.lines) == 0 && !n.coversDeadlines {
-		return messages
+	events = append(events, c.storeSilent(p, single)...)
+	m := c.newMessage(sinkformat.KindEntries, key...)
+	if len(events) > 0 {
+		m = m.withEvents(events)
 	}
-	if len(messages) == 0 {
-		messages = []Message{t.newMessage(sinkformat.KindEntries, now, key...)}
+	m.News = n.lines
+	if n.coversDeadlines {
+		m.receipt.DeadlinesTime = metav1.NewTime(c.now)
 	}
-	messages[0].News = n.lines
-	messages[0].coversDeadlines = n.coversDeadlines
-	return messages
-}
-
-// silenced returns an event whose delivery only records the Finding's state.
-func (e pendingEvent) silenced() pendingEvent {
-	e.Type = candorv1alpha1.EventNewEntries
-	e.entriesSince = time.Time{}
-	return e
+	p.add(m)
+	p.checkWithin(n.wait)
 }

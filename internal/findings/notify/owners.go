@@ -37,8 +37,6 @@ func SelectsOwner(p *candorv1alpha1.SignalPolicy, sink *candorv1alpha1.Sink, own
 	return true
 }
 
-func (t Target) selectsOwner(owner string) bool { return SelectsOwner(t.Policy, &t.Sink, owner) }
-
 // UnmatchedOwners returns the owners that the sink lists and that none of the Findings has.
 func (t Target) UnmatchedOwners(list []*candorv1alpha1.Finding) []string {
 	if len(t.Sink.Owners) == 0 {
@@ -62,16 +60,16 @@ func ownerChange(f *candorv1alpha1.Finding) (string, time.Time) {
 }
 
 // isReassigned reports whether a change of owner has brought the open Finding f to the sink since its summary.
-func (t Target) isReassigned(f *candorv1alpha1.Finding, summarized time.Time) bool {
+func (r *recipient) isReassigned(f *candorv1alpha1.Finding) bool {
 	previous, changed := ownerChange(f)
-	return changed.After(summarized) && !t.selectsOwner(previous) && verify.IsOpen(f.Status.VerificationOutcome)
+	return changed.After(r.summarized) && !r.selectsOwner(previous) && verify.IsOpen(f.Status.VerificationOutcome)
 }
 
 // isNewOnlyToOwner is like isReassigned for a Finding that the sink has not received. Its owner may have changed twice.
-func (t Target) isNewOnlyToOwner(f *candorv1alpha1.Finding, summarized time.Time) bool {
+func (r *recipient) isNewOnlyToOwner(f *candorv1alpha1.Finding) bool {
 	_, changed := ownerChange(f)
-	isOlderThanSummary := changed.After(summarized) && !f.Status.FirstSeenTime.After(summarized)
-	return isOlderThanSummary || t.isReassigned(f, summarized)
+	isOlderThanSummary := changed.After(r.summarized) && !f.Status.FirstSeenTime.After(r.summarized)
+	return isOlderThanSummary || r.isReassigned(f)
 }
 
 // asReassigned returns a Created event that announces its Finding as a whole, because none of the IDs is new in the workload.
@@ -83,9 +81,9 @@ func (e pendingEvent) asReassigned() pendingEvent {
 }
 
 // awaitsOwner reports whether f's owner is not known yet, because spec.ownerLabel was set only just now.
-func (t Target) awaitsOwner(f *candorv1alpha1.Finding) bool {
+func (r *recipient) awaitsOwner(f *candorv1alpha1.Finding) bool {
 	isLabeled := f.Labels[candorv1alpha1.LabelSeverity] != ""
-	return t.HasOwners && !isLabeled && verify.IsOpen(f.Status.VerificationOutcome) && t.selectsProvider(f)
+	return r.HasOwners && !isLabeled && verify.IsOpen(f.Status.VerificationOutcome) && r.selectsProvider(f)
 }
 
 // OwnUpdates returns the ImageUpdates that concern the sink's owners, with only their containers. It does not modify its arguments.
@@ -95,7 +93,7 @@ func (t Target) OwnUpdates(updates []candorv1alpha1.ImageUpdate, list []*candorv
 	}
 	isOwn := map[[2]string]bool{}
 	for _, f := range list {
-		isOwn[[2]string{f.Namespace, f.Name}] = t.selectsOwner(f.Owner())
+		isOwn[[2]string{f.Namespace, f.Name}] = SelectsOwner(t.Policy, &t.Sink, f.Owner())
 	}
 	var own []candorv1alpha1.ImageUpdate
 	for _, u := range updates {

@@ -82,13 +82,13 @@ func TestASummaryWaitsUntilAllFindingsHaveTheirOwner(t *testing.T) {
 	target.HasOwners = true
 	target.Policy.Status.Sinks = []candorv1alpha1.SinkStatus{sinkStatus("hook", "False", candorv1alpha1.ReasonSinkMisconfigured, "Since long ago.")}
 	list := []*candorv1alpha1.Finding{newFinding("a", "HIGH", ownedBy("blue")), newFinding("b", "HIGH")}
-	messages, _ := target.DueMessages(list, noon)
+	messages := target.Plan(list, noon).Messages
 	g.Expect(messages).To(BeEmpty())
 	reassign(list[1], "blue", noon.Add(-time.Second))
-	messages, _ = target.DueMessages(list, noon)
+	messages = target.Plan(list, noon).Messages
 	g.Expect(messages).To(BeEmpty(), "the Finding would be both counted and announced")
 	ownedBy("red")(list[1])
-	messages, _ = target.DueMessages(list, noon)
+	messages = target.Plan(list, noon).Messages
 	g.Expect(messages).To(HaveExactElements(HaveField("Summary.Open", 1)))
 }
 
@@ -112,10 +112,10 @@ func TestOwnersThatNoFindingHasAreListed(t *testing.T) {
 func TestATicketKeepsItsImageWhileTheFindingNamesNone(t *testing.T) {
 	g, target, f := NewWithT(t), newTicketTarget(), newFinding("f", "HIGH")
 	f.Spec.Evidence = &candorv1alpha1.Evidence{Artifact: candorv1alpha1.Artifact{Registry: "example.com", Repository: "shop/web"}}
-	before := target.findingLabels(f, "HIGH")
+	before := alertsAt(target, noon).findingLabels(f, "HIGH")
 	g.Expect(before).To(HaveKeyWithValue("image", "example.com/shop/web"))
 	f.Spec.Evidence, f.Spec.Tracking.Repository = &candorv1alpha1.Evidence{}, "example.com/shop/web"
-	g.Expect(target.findingLabels(f, "HIGH")).To(Equal(before))
+	g.Expect(alertsAt(target, noon).findingLabels(f, "HIGH")).To(Equal(before))
 }
 
 func TestTheNotifyingConditionNamesOnlySomeSinks(t *testing.T) {
@@ -131,7 +131,7 @@ func newTicketTarget() Target {
 
 // listTicketAlerts returns a description of each CandorFinding alert, such as "red high true" for one that is firing.
 func listTicketAlerts(target Target, now time.Time, list ...*candorv1alpha1.Finding) (alerts []string) {
-	for _, m := range target.alertMessages(list, now) {
+	for _, m := range alertsAt(target, now).alertMessages(list) {
 		for _, a := range m.Alerts {
 			if a.Labels["alertname"] == "CandorFinding" {
 				alerts = append(alerts, fmt.Sprint(a.Labels["owner"], " ", a.Labels["severity"], " ", a.IsFiring()))
@@ -143,10 +143,10 @@ func listTicketAlerts(target Target, now time.Time, list ...*candorv1alpha1.Find
 
 func TestAnOwnerChangesNoLabelUnlessTheSinkKeepsTickets(t *testing.T) {
 	g, target := NewWithT(t), alertmanagerTarget()
-	before := target.findingAlerts(newFinding("f", "HIGH"), noon)
+	before := alertsAt(target, noon).findingAlerts(newFinding("f", "HIGH"))
 	f := newFinding("f", "HIGH", ownedBy("red"))
 	reassign(f, "blue", noon)
-	g.Expect(target.findingAlerts(f, noon)).To(HaveExactElements(
+	g.Expect(alertsAt(target, noon).findingAlerts(f)).To(HaveExactElements(
 		And(HaveField("Labels", before[0].Labels), HaveField("Annotations", HaveKeyWithValue("owner", "blue")))))
 	g.Expect(listTicketAlerts(newTicketTarget(), noon, f)).To(Equal([]string{"blue high true", "red high false"}), "also after a restart")
 }
@@ -179,7 +179,7 @@ func TestAnUpgradePlanIsReadOnceForAllAlerts(t *testing.T) {
 		return Details{Finding: whole}, true
 	}
 	for range 3 {
-		alerts := target.alertMessages([]*candorv1alpha1.Finding{newFinding("a", "HIGH", withPlan), newFinding("b", "HIGH", withPlan)}, noon)[0].Alerts
+		alerts := alertsAt(target, noon).alertMessages([]*candorv1alpha1.Finding{newFinding("a", "HIGH", withPlan), newFinding("b", "HIGH", withPlan)})[0].Alerts
 		g.Expect(alerts[:2]).To(HaveEach(HaveField("Annotations", HaveKeyWithValue("upgrade", match.Substrings("xz to 5.6.2", "2 more")))))
 	}
 	g.Expect(reads).To(Equal(1))
@@ -203,9 +203,9 @@ func TestASinkDoesNotResolveTheAlertOfAnotherOwnersSink(t *testing.T) {
 func TestATicketWaitsForItsOwnerAndIsNotRewrittenWithoutItsPlan(t *testing.T) {
 	g, target, f := NewWithT(t), newTicketTarget(), newFinding("f", "HIGH")
 	target.HasOwners, target.Read = true, func(*candorv1alpha1.Finding) (Details, bool) { return Details{}, false }
-	g.Expect(target.findingAlerts(f, noon)).To(BeEmpty())
+	g.Expect(alertsAt(target, noon).findingAlerts(f)).To(BeEmpty())
 	ownedBy("red")(f)
 	f.Spec.UpgradePlan = &candorv1alpha1.UpgradePlan{Hash: "abc"}
-	g.Expect(target.findingAlerts(f, noon)).To(HaveExactElements(
+	g.Expect(alertsAt(target, noon).findingAlerts(f)).To(HaveExactElements(
 		HaveField("Annotations", HaveKeyWithValue("upgrade", HaveSuffix("kubectl candor fix f -n team-a")))))
 }

@@ -23,24 +23,19 @@ type position struct {
 	untoldExploits []string
 }
 
-func (t Target) positionOf(f *candorv1alpha1.Finding, summarized time.Time) position {
-	stored := t.track(f)
-	isNew := stored.record.state.isNew()
-	if !stored.isRecorded {
-		isNew = f.Status.FirstSeenTime.After(summarized) || t.isReassigned(f, summarized)
-	}
-	p := position{isNew: isNew, start: summarized}
-	if _, reassigned := ownerChange(f); SelectsByOwner(&t.Sink) {
+func (c chatPlanner) positionOf(f tracked) position {
+	p := position{isNew: c.isNewToSink(f), start: c.summarized}
+	if _, reassigned := ownerChange(f.Finding); SelectsByOwner(&c.Sink) {
 		p.start = later(p.start, reassigned)
 	}
-	if !isNew {
-		p.time = t.entriesNotifiedUntil(f, summarized)
+	if !p.isNew {
+		p.time = c.entriesNotifiedUntil(f)
 	}
 	return p
 }
 
-func (t Target) positionOfEvent(e pendingEvent, summarized time.Time) position {
-	told := t.positionOf(e.source, summarized)
+func (c chatPlanner) positionOfEvent(e pendingEvent) position {
+	told := c.positionOf(c.track(e.source))
 	if e.Type == candorv1alpha1.EventExploited {
 		told.untoldExploits = e.Exploited
 	}

@@ -53,13 +53,20 @@ func StateKey(p *candorv1alpha1.SignalPolicy, sink string) string {
 	return p.Name + "/" + sink
 }
 
-// findStateKey returns the key that holds a sink's state in f, and reports whether there is one. Earlier versions of Candor included the
-// UID in the key of a ClusterSignalPolicy's sink.
+// formerStateKey is the StateKey of earlier versions, which included the UID of a ClusterSignalPolicy.
+func formerStateKey(p *candorv1alpha1.SignalPolicy, sink string) string {
+	if policy.IsCluster(p) {
+		return hash(string(p.UID), p.Name, sink)[:16]
+	}
+	return StateKey(p, sink)
+}
+
+// findStateKey returns the key that holds a sink's state in f, and reports whether there is one.
 func findStateKey(f *candorv1alpha1.Finding, p *candorv1alpha1.SignalPolicy, sink string) (string, bool) {
 	key := StateKey(p, sink)
 	_, exists := f.Status.NotifiedStates[key]
-	if !exists && len(f.Status.NotifiedStates) > 0 && policy.IsCluster(p) {
-		key = hash(string(p.UID), p.Name, sink)[:16]
+	if !exists && len(f.Status.NotifiedStates) > 0 {
+		key = formerStateKey(p, sink)
 		_, exists = f.Status.NotifiedStates[key]
 	}
 	return key, exists

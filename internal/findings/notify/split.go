@@ -40,7 +40,8 @@ func (m Message) Split() []Message {
 
 func (m Message) splitEvents() (first, second Message) {
 	middle := len(m.Events) / 2
-	first, second = m.withEvents(m.pending[:middle]), m.withEvents(m.pending[middle:])
+	part := Message{Message: m.Message}
+	first, second = part.withEvents(m.pending[:middle]), part.withEvents(m.pending[middle:])
 	first.News, second.News = splitNews(m.News, second.Events)
 	return first, second
 }

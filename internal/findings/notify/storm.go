@@ -20,36 +20,36 @@ const (
 )
 
 // windowDelay returns how much longer the oldest event waits for others.
-func (t Target) windowDelay(events []pendingEvent, now time.Time) time.Duration {
+func (r *recipient) windowDelay(events []pendingEvent) time.Duration {
 	if len(events) == 0 {
 		return 0
 	}
 	oldest := slices.MinFunc(timesOf(events), time.Time.Compare)
-	if ahead := oldest.Sub(now); ahead > 0 && ahead < quietPeriod { // the times in a history can be a few seconds ahead
-		return t.GroupingDelay
+	if ahead := oldest.Sub(r.now); ahead > 0 && ahead < quietPeriod { // the times in a history can be a few seconds ahead
+		return r.GroupingDelay
 	}
-	return timeRemaining(oldest, t.GroupingDelay, now)
+	return timeRemaining(oldest, r.GroupingDelay, r.now)
 }
 
 // stormDelay returns how much longer the events wait after their window, because many Findings are changing.
-func (t Target) stormDelay(events []pendingEvent, findings []*candorv1alpha1.Finding, now time.Time) time.Duration {
-	if len(events) == 0 || t.GroupingDelay == 0 {
+func (r *recipient) stormDelay(events []pendingEvent, findings []*candorv1alpha1.Finding) time.Duration {
+	if len(events) == 0 || r.GroupingDelay == 0 {
 		return 0
 	}
 	changes := timesOf(events)
 	oldest := slices.MinFunc(changes, time.Time.Compare)
-	changes = append(changes, t.changesOfOtherOwners(findings, oldest, now)...)
+	changes = append(changes, r.changesOfOtherOwners(findings, oldest)...)
 	if len(changes) < stormSize {
 		return 0
 	}
 	newest := slices.MaxFunc(changes, time.Time.Compare)
-	delay := timeRemaining(newest, max(t.GroupingDelay, minStormPause), now)
+	delay := timeRemaining(newest, max(r.GroupingDelay, minStormPause), r.now)
 	isChanging := func(e pendingEvent) bool { return e.needsDetails() && isStatusBehind(e.source) }
-	expectsChange := newest.After(now) || slices.ContainsFunc(events, isChanging)
+	expectsChange := newest.After(r.now) || slices.ContainsFunc(events, isChanging)
 	if delay == 0 && expectsChange {
 		delay = changingRecheck
 	}
-	return min(delay, timeRemaining(oldest, maxStormDelay, now))
+	return min(delay, timeRemaining(oldest, maxStormDelay, r.now))
 }
 
 func timesOf(events []pendingEvent) []time.Time {
@@ -62,14 +62,14 @@ func timesOf(events []pendingEvent) []time.Time {
 
 // changesOfOtherOwners returns the times in a period at which the Findings that belong to other sinks last changed. One owner's share of a
 // storm can be too small to be recognized as a storm.
-func (t Target) changesOfOtherOwners(findings []*candorv1alpha1.Finding, since, now time.Time) []time.Time {
+func (r *recipient) changesOfOtherOwners(findings []*candorv1alpha1.Finding, since time.Time) []time.Time {
 	var changes []time.Time
 	for _, f := range findings {
-		if t.selectsOwner(f.Owner()) || !t.selectsProvider(f) {
+		if r.selectsOwner(f.Owner()) || !r.selectsProvider(f) {
 			continue
 		}
 		changed := slices.MaxFunc([]time.Time{f.Status.LastChangeTime.Time, EntriesTime(f)}, time.Time.Compare)
-		if !changed.Before(since) && changed.Sub(now) < quietPeriod {
+		if !changed.Before(since) && changed.Sub(r.now) < quietPeriod {
 			changes = append(changes, changed)
 		}
 	}

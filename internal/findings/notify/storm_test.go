@@ -45,7 +45,7 @@ func TestMessageWaitsForTheEndOfAStorm(t *testing.T) {
 			for i := range test.findings {
 				findings = append(findings, newFinding(fmt.Sprint("f", i), "HIGH", withLastChange(test.newest)))
 			}
-			messages, wait := newTarget().DueMessages(findings, noon)
+			messages, wait := messagesAndWait(newTarget().Plan(findings, noon))
 			NewWithT(t).Expect(messages).To(HaveLen(test.wantMessages))
 			NewWithT(t).Expect(wait).To(BeNumerically("<=", 30*time.Second))
 		})
@@ -77,7 +77,7 @@ func TestOwnersSinkWaitsForTheEndOfAStormAmongAllOwners(t *testing.T) {
 			for i := range test.others {
 				findings = append(findings, newFinding(fmt.Sprint("f", i), "HIGH", withLastChange(test.theirs), ownedBy("red")))
 			}
-			messages, wait := newTarget(forOwners("blue")).DueMessages(findings, noon)
+			messages, wait := messagesAndWait(newTarget(forOwners("blue")).Plan(findings, noon))
 			NewWithT(t).Expect(messages).To(HaveLen(test.wantMessages))
 			NewWithT(t).Expect(wait).To(BeNumerically("<=", 30*time.Second))
 		})

@@ -9,13 +9,13 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/findings/verify"
-	"github.com/candor-dev/candor/test/match"
 )
 
 // suppressedKey returns the key in status.notifiedStates for a sink's suppressedPosition. The key differs from StateKey so that a
@@ -24,69 +24,68 @@ func suppressedKey(p *candorv1alpha1.SignalPolicy, sink string) string {
 	return hash("cluster", p.Name, sink, "suppressed")[:16]
 }
 
-// dueSuppressedMessages is like DueMessages for Suppressed events.
-func (t Target) dueSuppressedMessages(list []*candorv1alpha1.Finding, status candorv1alpha1.SinkStatus, now time.Time) ([]Message, time.Duration) {
-	if !t.subscribesTo(candorv1alpha1.EventSuppressed) {
-		return nil, maxWait
+// addSuppressions adds the Suppressed events that are due.
+func (r *recipient) addSuppressions(p *Plan, list []*candorv1alpha1.Finding) {
+	if !r.subscribesTo(candorv1alpha1.EventSuppressed) {
+		return
 	}
-	start := status.SuppressedEventsStartTime.Time
-	if start.IsZero() || start.After(now) {
-		m := t.newMessage(sinkformat.KindEntries, now) // an empty message is not sent, but it sets the time after which Suppressions are new
-		m.startsSuppressedEvents = true
-		return []Message{m}, maxWait
+	if !isPast(r.status.SuppressedEventsStartTime, r.now) {
+		p.Status.SuppressedEventsStartTime = metav1.NewTime(r.now)
+		return
 	}
-	pending, wait := t.pendingSuppressedEvents(list, start, now)
-	if delay := cmp.Or(t.windowDelay(pending, now), t.stormDelay(pending, list, now)); delay > 0 {
-		return nil, min(wait, delay)
+	pending, wait := r.pendingSuppressedEvents(list, r.status.SuppressedEventsStartTime.Time)
+	p.checkWithin(wait)
+	if p.waits(r.windowDelay(pending)) || p.waits(r.stormDelay(pending, list)) {
+		return
 	}
 	var events []pendingEvent
 	for _, e := range pending {
-		if t.addSuppressedEntries(&e, now) {
+		if r.addSuppressedEntries(&e) {
 			events = append(events, e)
 		} else {
-			wait = changingRecheck
+			p.checkWithin(changingRecheck)
 		}
 	}
 	slices.SortStableFunc(events, compareSeverity)
-	return t.eventMessages(events, now), wait
+	r.addEvents(p, events)
 }
 
 // pendingSuppressedEvents returns a silent event for each open Finding that a team has suppressed in whole or in part, and whose history
 // or Suppressions have changed since the sink was notified. It also returns the time until the next check.
-func (t Target) pendingSuppressedEvents(list []*candorv1alpha1.Finding, start, now time.Time) ([]pendingEvent, time.Duration) {
+func (r *recipient) pendingSuppressedEvents(list []*candorv1alpha1.Finding, start time.Time) ([]pendingEvent, time.Duration) {
 	var events []pendingEvent
-	wait, key := maxWait, suppressedKey(t.Policy, t.Sink.Name)
+	wait, key := maxWait, suppressedKey(r.Policy, r.Sink.Name)
 	for _, f := range list {
 		mayBeHidden := slices.ContainsFunc(suppressedBy(f), isTeamReference) || isSuppressed(f)
-		if !mayBeHidden || !t.selects(f) || !verify.IsOpen(f.Status.VerificationOutcome) || f.Spec.History == nil {
+		if !mayBeHidden || !r.selects(f) || !verify.IsOpen(f.Status.VerificationOutcome) || f.Spec.History == nil {
 			continue
 		}
-		rules, isRead := t.teamRules(f.Namespace)
+		rules, isRead := r.teamRules(f.Namespace)
 		if !isRead {
 			wait = changingRecheck
 			continue
 		}
 		applied := namedRules(rules, f)
-		if whole := suppression.ForFinding(rules, f, now); whole != nil && isSuppressed(f) {
+		if whole := suppression.ForFinding(rules, f, r.now); whole != nil && isSuppressed(f) {
 			applied = append(applied, whole)
 		}
 		if len(applied) == 0 {
 			continue
 		}
 		current := suppressedPosition{entries: EntriesTime(f)}
-		for _, r := range applied {
-			if r.Added.Before(now.Add(maxClockSkew)) { // a later time shows that the API server's clock cannot be compared with ours
-				current.rules = later(current.rules, r.Added)
+		for _, rule := range applied {
+			if rule.Added.Before(r.now.Add(maxClockSkew)) { // a later time shows that the API server's clock cannot be compared with ours
+				current.rules = later(current.rules, rule.Added)
 			}
 		}
-		known := t.knownSuppressedPosition(f, current, start, now)
+		known := r.knownSuppressedPosition(f, current, start)
 		// A history that was added during an upgrade has no changes, and dates the existing Suppressions to the upgrade.
 		isJustAdded := current.entries.IsZero() && f.Status.NotifiedStates[key] == ""
 		if isJustAdded {
-			known.entries = now
+			known.entries = r.now
 		}
 		if isJustAdded || current.entries.After(known.entries) || current.rules.After(known.rules) {
-			e := t.newEvent(f, candorv1alpha1.EventNewEntries, state{}, state{})
+			e := r.newEvent(f, candorv1alpha1.EventNewEntries, state{}, state{})
 			e.stateKey, e.Time = key, later(current.entries, current.rules).UTC()
 			e.suppressedSince = known
 			e.suppressedUntil = suppressedPosition{later(known.entries, current.entries), later(known.rules, current.rules)}
@@ -97,30 +96,30 @@ func (t Target) pendingSuppressedEvents(list []*candorv1alpha1.Finding, start, n
 }
 
 // knownSuppressedPosition returns the position up to which the sink is assumed to know f's suppressed IDs.
-func (t Target) knownSuppressedPosition(f *candorv1alpha1.Finding, current suppressedPosition, start, now time.Time) suppressedPosition {
+func (r *recipient) knownSuppressedPosition(f *candorv1alpha1.Finding, current suppressedPosition, start time.Time) suppressedPosition {
 	repair := func(until, latest time.Time) time.Time {
-		if isInFuture := until.After(now) && until.After(latest); until.IsZero() || isInFuture {
+		if isInFuture := until.After(r.now) && until.After(latest); until.IsZero() || isInFuture {
 			return sinceFirstScan(f, start)
 		}
 		return until
 	}
-	stored := parseSuppressedPosition(f.Status.NotifiedStates[suppressedKey(t.Policy, t.Sink.Name)])
+	stored := parseSuppressedPosition(f.Status.NotifiedStates[suppressedKey(r.Policy, r.Sink.Name)])
 	return suppressedPosition{repair(stored.entries, current.entries), repair(stored.rules, current.rules)}
 }
 
 // addSuppressedEntries turns e into a Suppressed event if a team's Suppressions hide IDs that the sink does not know about. It returns false
 // if e has to wait, because the Finding is changing or cannot be read.
-func (t Target) addSuppressedEntries(e *pendingEvent, now time.Time) bool {
+func (r *recipient) addSuppressedEntries(e *pendingEvent) bool {
 	since, until := e.suppressedSince, e.suppressedUntil
 	if since == until {
 		return true
 	}
-	rules, areRulesRead := t.teamRules(e.Namespace)
-	details, isRead := t.Read(e.source)
+	rules, areRulesRead := r.teamRules(e.Namespace)
+	details, isRead := r.Read(e.source)
 	if !areRulesRead || !isRead || !EntriesTime(details.Finding).Equal(EntriesTime(e.source)) {
 		return false
 	}
-	whole, rulesOf := suppression.ForFinding(rules, details.Finding, now), rulesByID(rules, details, now)
+	whole, rulesOf := suppression.ForFinding(rules, details.Finding, r.now), rulesByID(rules, details, r.now)
 	matching := func(id string) []*suppression.Rule {
 		if whole != nil {
 			return []*suppression.Rule{whole}
@@ -128,10 +127,12 @@ func (t Target) addSuppressedEntries(e *pendingEvent, now time.Time) bool {
 		return rulesOf(id)
 	}
 	hasNewRule := func(id string) bool {
-		return slices.ContainsFunc(matching(id), func(r *suppression.Rule) bool { return r.Added.After(since.rules) && !r.Added.After(until.rules) })
+		return slices.ContainsFunc(matching(id), func(rule *suppression.Rule) bool {
+			return rule.Added.After(since.rules) && !rule.Added.After(until.rules)
+		})
 	}
 	hidden := &sinkformat.SuppressedEntries{WholeFinding: whole != nil, Suppressions: []sinkformat.Suppression{}}
-	for _, item := range t.newlySuppressed(details, since.entries, hasNewRule, now) {
+	for _, item := range r.newlySuppressed(details, since.entries, hasNewRule) {
 		if len(matching(item.ID)) == 0 {
 			continue // a ClusterSuppression or a VEXSource hides the ID
 		}
@@ -180,7 +181,7 @@ func rulesByID(rules suppression.Rules, details Details, now time.Time) func(id 
 
 // newlySuppressed returns the open IDs that were suppressed after since, became more severe while suppressed, or have a new rule, most
 // severe first. It omits those that the sink would not have been notified about.
-func (t Target) newlySuppressed(details Details, since time.Time, hasNewRule func(id string) bool, now time.Time) []history.Item {
+func (r *recipient) newlySuppressed(details Details, since time.Time, hasNewRule func(id string) bool) []history.Item {
 	h, wasSuppressed, isExploited := details.Finding.Spec.History, map[string]bool{}, map[string]bool{}
 	for _, item := range slices.Backward(history.ClosedEntries(h)) {
 		wasSuppressed[item.ID] = item.Suppressed && item.SuppressionTime.Time.Before(since.Add(time.Second))
@@ -188,7 +189,7 @@ func (t Target) newlySuppressed(details Details, since time.Time, hasNewRule fun
 	for _, entry := range details.Entries {
 		isExploited[history.Key(entry.ID)] = isExploited[history.Key(entry.ID)] || entry.Exploit != nil
 	}
-	viewer := t.viewerOf(details.Finding, now)
+	viewer := r.viewerOf(details.Finding)
 	var items []history.Item
 	for _, item := range history.OpenEntries(h) {
 		hasReturnedSuppressed := wasSuppressed[item.ID] && item.SuppressionTime.Equal(&item.FirstSeenTime)
@@ -199,9 +200,9 @@ func (t Target) newlySuppressed(details Details, since time.Time, hasNewRule fun
 		}
 		item.Suppressed = false
 		if isExploited[history.Key(item.ID)] { // the history does not record this while the ID is suppressed
-			item.ExploitedTime.Time = now
+			item.ExploitedTime.Time = r.now
 		}
-		hasOwnMinimum := t.Sink.MinSeverity != "" || t.Policy.Spec.ExploitedMinSeverity != ""
+		hasOwnMinimum := r.Sink.MinSeverity != "" || r.Policy.Spec.ExploitedMinSeverity != ""
 		seen := viewer.current(item)
 		isUrgent := seen.isExploited && hasOwnMinimum && seen.rank >= viewer.minExploitedRank // even without a fix
 		if isUrgent || seen.isSelected {
@@ -213,9 +214,9 @@ func (t Target) newlySuppressed(details Details, since time.Time, hasNewRule fun
 }
 
 // teamRules returns the rules that the Suppressions in a namespace define.
-func (t Target) teamRules(namespace string) (suppression.Rules, bool) {
-	rules, isRead := t.Rules(namespace)
-	return slices.DeleteFunc(slices.Clone(rules), func(r suppression.Rule) bool { return r.Kind != suppression.KindSuppression }), isRead
+func (r *recipient) teamRules(namespace string) (suppression.Rules, bool) {
+	rules, isRead := r.Rules(namespace)
+	return slices.DeleteFunc(slices.Clone(rules), func(rule suppression.Rule) bool { return rule.Kind != suppression.KindSuppression }), isRead
 }
 
 // HaveSameSuppressions reports whether two versions of a Finding name the same Suppressions. Only a condition's message names the one that

@@ -63,7 +63,7 @@ func TestEveryFormatAnnouncesASuppression(t *testing.T) {
 			l := newClusterTimeline(t, format, candorv1alpha1.EventSuppressed)
 			l.deliver()
 			l.create("web", partlySuppressed, l.withIDs(l.newID("CVE-2026-9", "HIGH"), l.suppressed(l.newID("CVE-2026-1", "CRITICAL"))))
-			messages, _ := l.target.DueMessages(l.findings, l.now.Add(time.Minute))
+			messages := l.target.Plan(l.findings, l.now.Add(time.Minute)).Messages
 			l.Expect(bodies.Post(t, server, format, messages)).To(BeEmpty())
 			l.Expect(l.deliver()).To(Equal([]string{"web Suppressed"}))
 			l.Expect(l.bodies).To(HaveExactElements(match.Substrings(want...)))

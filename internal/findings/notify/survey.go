@@ -76,36 +76,36 @@ type knowledge struct {
 
 // survey looks IDs up in all Findings of a chat sink.
 type survey struct {
-	Target
+	chatPlanner
 	findings []*candorv1alpha1.Finding
 	// pending holds the groups of the Findings that have an event in this delivery.
-	pending                        map[types.UID][]idGroup
-	summarized, deadlinesTime, now time.Time
-	hasDeadlinesTime               bool
+	pending          map[types.UID][]idGroup
+	deadlinesTime    time.Time
+	hasDeadlinesTime bool
 	// isIncomplete is true if a Finding could not be read.
 	isIncomplete bool
 }
 
-func (t Target) newSurvey(list []*candorv1alpha1.Finding, status candorv1alpha1.SinkStatus, now time.Time) *survey {
-	if t.News == nil {
-		t.News = &NewsMemory{}
+func (c chatPlanner) newSurvey(list []*candorv1alpha1.Finding) *survey {
+	if c.News == nil {
+		c.News = &NewsMemory{}
 	}
-	s := &survey{Target: t, pending: map[types.UID][]idGroup{}, summarized: summarizedUntil(status), deadlinesTime: now, now: now}
-	if told := status.DeadlinesTime.Time; !told.IsZero() && !told.After(now) {
+	s := &survey{chatPlanner: c, pending: map[types.UID][]idGroup{}, deadlinesTime: c.now}
+	if told := c.status.DeadlinesTime.Time; !told.IsZero() && !told.After(c.now) {
 		s.deadlinesTime = told
 		s.hasDeadlinesTime = true
 	}
-	remembered := make(map[types.UID]recollection, len(t.News.byFinding))
+	remembered := make(map[types.UID]recollection, len(c.News.byFinding))
 	for _, f := range list {
-		if !t.receivesNews(f) || !t.selects(f) || hasNoRecentIDs(f, now) {
+		if !isSentByID(f) || !c.selects(f) || hasNoRecentIDs(f, c.now) {
 			continue
 		}
 		s.findings = append(s.findings, f)
-		if r, isRemembered := t.News.byFinding[f.UID]; isRemembered {
+		if r, isRemembered := c.News.byFinding[f.UID]; isRemembered {
 			remembered[f.UID] = r
 		}
 	}
-	t.News.byFinding = remembered
+	c.News.byFinding = remembered
 	return s
 }
 
@@ -127,7 +127,7 @@ func (s *survey) groupsOf(f *candorv1alpha1.Finding) []idGroup {
 	if groups, isPending := s.pending[f.UID]; isPending {
 		return groups
 	}
-	told := s.positionOf(f, s.summarized)
+	told := s.positionOf(s.track(f))
 	r, isRemembered := s.News.byFinding[f.UID]
 	hasExpired := !r.expiry.IsZero() && s.now.After(r.expiry)
 	if isRemembered && !hasExpired && r.version == versionOf(f, told) {
@@ -145,7 +145,7 @@ func (s *survey) groupsOf(f *candorv1alpha1.Finding) []idGroup {
 
 func (s *survey) recollect(f *candorv1alpha1.Finding, told position) recollection {
 	r := recollection{version: versionOf(f, told)}
-	v, policies := s.viewerOf(f, s.now), s.Policies.For(findings.IdentityOf(f))
+	v, policies := s.viewerOf(f), s.Policies.For(findings.IdentityOf(f))
 	ids := map[standing][]string{}
 	for _, item := range latestItems(f.Spec.History) {
 		if !v.isRecent(item) || !v.current(item).isSelected {

@@ -100,14 +100,14 @@ func TestASinkFirstReceivesASummary(t *testing.T) {
 		newFinding("f", "HIGH", func(f *candorv1alpha1.Finding) { f.Spec.Source.Provider = "trivy/config" }),
 	}
 	target := newTarget(withoutSummary)
-	messages, _ := target.DueMessages(findings, noon)
+	messages := target.Plan(findings, noon).Messages
 	g.Expect(messages).To(HaveLen(1))
 	g.Expect(messages[0].Summary).To(Equal(&sinkformat.Summary{Open: 2, Suppressed: 1, BySeverity: map[candorv1alpha1.Severity]int{"HIGH": 1, "CRITICAL": 1}}))
 
 	status := StatusOf(target.Policy, "hook")
 	messages[0].Record(&status)
 	target.Policy.Status.Sinks = []candorv1alpha1.SinkStatus{status}
-	messages, _ = target.DueMessages(findings, noon.Add(time.Hour))
+	messages = target.Plan(findings, noon.Add(time.Hour)).Messages
 	g.Expect(messages).To(BeEmpty())
 }
 
@@ -136,13 +136,17 @@ func TestASummaryWaitsForTheFirstScan(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			messages, wait := newTarget(withoutSummary, test.policy).DueMessages(test.findings, noon)
-			if test.want > 0 {
-				g.Expect(messages).To(BeEmpty())
-				g.Expect(wait).To(Equal(test.want))
-				return
+			plan := newTarget(withoutSummary, test.policy).Plan(test.findings, noon)
+			switch {
+			case test.want > 0:
+				g.Expect(plan.Messages).To(BeEmpty())
+				g.Expect(plan.Status.SummaryTime).To(BeZero())
+				g.Expect(plan.Wait).To(Equal(test.want))
+			case len(test.findings) == 0:
+				g.Expect(plan.Status.SummaryTime.Time).To(Equal(noon))
+			default:
+				g.Expect(plan.Messages).To(HaveExactElements(HaveField("Kind", sinkformat.KindSummary)))
 			}
-			g.Expect(messages).To(HaveExactElements(HaveField("Kind", sinkformat.KindSummary)))
 		})
 	}
 }
@@ -172,7 +176,7 @@ func TestASinkIsNotifiedOfChanges(t *testing.T) {
 		"a change that was reverted":                    {newFinding("f", "HIGH", withPreviousState("CRITICAL/0"), withNotifiedState("HIGH/0")), ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			messages, _ := newTarget().DueMessages([]*candorv1alpha1.Finding{test.finding}, noon)
+			messages := newTarget().Plan([]*candorv1alpha1.Finding{test.finding}, noon).Messages
 			if test.want == "" {
 				NewWithT(t).Expect(listEvents(messages)).To(BeEmpty())
 				return
@@ -185,10 +189,10 @@ func TestASinkIsNotifiedOfChanges(t *testing.T) {
 func TestChangesAreSentTogether(t *testing.T) {
 	g := NewWithT(t)
 	findings := []*candorv1alpha1.Finding{newFinding("a", "HIGH", withLastChange(20*time.Second)), newFinding("b", "CRITICAL", withLastChange(5*time.Second))}
-	messages, wait := newTarget().DueMessages(findings, noon)
+	messages, wait := messagesAndWait(newTarget().Plan(findings, noon))
 	g.Expect(messages).To(BeEmpty())
 	g.Expect(wait).To(Equal(10 * time.Second))
-	messages, _ = newTarget().DueMessages(findings, noon.Add(wait))
+	messages = newTarget().Plan(findings, noon.Add(wait)).Messages
 	g.Expect(messages).To(HaveLen(1))
 	g.Expect(listEvents(messages)).To(Equal([]string{"b Created", "a Created"}), "the most severe first")
 }
@@ -198,9 +202,9 @@ func TestASinkFiltersByEventTypeAndSeverity(t *testing.T) {
 	target := newTarget(func(p *candorv1alpha1.SignalPolicy) {
 		p.Spec.Sinks[0].MinSeverity, p.Spec.Sinks[0].Events = "CRITICAL", []candorv1alpha1.EventType{candorv1alpha1.EventCreated}
 	})
-	messages, _ := target.DueMessages([]*candorv1alpha1.Finding{
+	messages := target.Plan([]*candorv1alpha1.Finding{
 		newFinding("a", "CRITICAL"), newFinding("b", "HIGH"), newFinding("c", "CRITICAL", withPreviousState("HIGH/0")),
-	}, noon.Add(48*time.Hour))
+	}, noon.Add(48*time.Hour)).Messages
 	g.Expect(messages).To(HaveLen(1), "no digest")
 	g.Expect(listEvents(messages)).To(Equal([]string{"a Created"}))
 }
@@ -219,7 +223,7 @@ func TestSingleEventFormatsUseOneMessagePerEvent(t *testing.T) {
 		}, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
-			messages, _ := newTarget(test.policy).DueMessages(findings, noon)
+			messages := newTarget(test.policy).Plan(findings, noon).Messages
 			NewWithT(t).Expect(messages).To(HaveLen(test.want))
 		})
 	}
@@ -236,18 +240,18 @@ func TestAnExhaustedBudgetIsReportedOnceADay(t *testing.T) {
 		}
 	}
 	target := newTarget(exhausted(time.Minute))
-	messages, _ := target.DueMessages(nil, noon)
+	messages := target.Plan(nil, noon).Messages
 	g.Expect(messages).To(HaveExactElements(HaveField("Budget", &sinkformat.ExhaustedBudget{ExhaustedTime: noon.Add(-time.Minute), BudgetStatus: candorv1alpha1.BudgetStatus{Calls: 50}})))
 	messages[0].Record(&target.Policy.Status.Sinks[0])
-	messages, _ = target.DueMessages(nil, noon)
+	messages = target.Plan(nil, noon).Messages
 	g.Expect(messages).To(BeEmpty())
 
 	target.Policy.Status.Conditions[1].LastTransitionTime = timeAgo(-time.Hour)
-	messages, _ = target.DueMessages(nil, noon.Add(time.Hour))
+	messages = target.Plan(nil, noon.Add(time.Hour)).Messages
 	g.Expect(messages).To(BeEmpty())
 	target.Policy.Status.Conditions[1].LastTransitionTime = timeAgo(-24 * time.Hour)
 	target.DigestInterval = 0
-	messages, _ = target.DueMessages(nil, noon.Add(24*time.Hour))
+	messages = target.Plan(nil, noon.Add(24*time.Hour)).Messages
 	g.Expect(messages).To(HaveExactElements(HaveField("Kind", sinkformat.KindBudgetExhausted)))
 }
 
@@ -269,10 +273,10 @@ func TestADigestContainsTheChangesSinceThePreviousOne(t *testing.T) {
 		p.Status.Budget = &candorv1alpha1.BudgetStatus{Calls: 3}
 		p.Spec.Sinks[0].Events = []candorv1alpha1.EventType{candorv1alpha1.EventDigest}
 	})
-	messages, wait := target.DueMessages(findings, noon)
+	messages, wait := messagesAndWait(target.Plan(findings, noon))
 	g.Expect(messages).To(BeEmpty())
 	g.Expect(wait).To(Equal(23 * time.Hour))
-	messages, _ = target.DueMessages(findings, noon.Add(wait))
+	messages = target.Plan(findings, noon.Add(wait)).Messages
 	g.Expect(messages).To(HaveLen(1))
 	g.Expect(messages[0].Digest).To(Equal(&sinkformat.Digest{
 		Summary:       sinkformat.Summary{Open: 2, Suppressed: 1, BySeverity: map[candorv1alpha1.Severity]int{"HIGH": 1, "CRITICAL": 1}},
@@ -285,19 +289,19 @@ func TestADigestContainsTheChangesSinceThePreviousOne(t *testing.T) {
 
 func TestEmptySummariesAndDigestsAreNotSent(t *testing.T) {
 	g := NewWithT(t)
-	messages, _ := newTarget(withoutSummary).DueMessages(nil, noon)
-	g.Expect(messages).To(HaveLen(1))
-	g.Expect(messages[0].IsEmpty()).To(BeTrue())
-	messages, _ = newTarget().DueMessages(nil, noon.Add(24*time.Hour))
-	g.Expect(messages).To(HaveLen(1))
-	g.Expect(messages[0].IsEmpty()).To(BeTrue())
+	plan := newTarget(withoutSummary).Plan(nil, noon)
+	g.Expect(plan.Messages).To(BeEmpty())
+	g.Expect(plan.Status.SummaryTime.Time).To(Equal(noon))
+	plan = newTarget().Plan(nil, noon.Add(day))
+	g.Expect(plan.Messages).To(BeEmpty())
+	g.Expect(plan.Status.LastDigestTime.Time).To(Equal(noon.Add(day)))
 }
 
 func TestKeysIdentifyTheContent(t *testing.T) {
 	g := NewWithT(t)
 	keys := map[string]bool{}
 	add := func(target Target, now time.Time, findings ...*candorv1alpha1.Finding) string {
-		messages, _ := target.DueMessages(findings, now)
+		messages := target.Plan(findings, now).Messages
 		g.Expect(messages).NotTo(BeEmpty())
 		keys[messages[0].Key] = true
 		return messages[0].Key
@@ -319,7 +323,7 @@ func TestKeysIdentifyTheContent(t *testing.T) {
 
 func TestSplitDividesTheEvents(t *testing.T) {
 	g := NewWithT(t)
-	messages, _ := newTarget().DueMessages([]*candorv1alpha1.Finding{newFinding("a", "HIGH"), newFinding("b", "HIGH"), newFinding("c", "HIGH")}, noon)
+	messages := newTarget().Plan([]*candorv1alpha1.Finding{newFinding("a", "HIGH"), newFinding("b", "HIGH"), newFinding("c", "HIGH")}, noon).Messages
 	halves := messages[0].Split()
 	g.Expect(halves).To(HaveLen(2))
 	g.Expect(listEvents(halves)).To(Equal(listEvents(messages)))
@@ -330,3 +334,5 @@ func TestSplitDividesTheEvents(t *testing.T) {
 func messageWith(events ...sinkformat.Event) Message {
 	return Message{Message: sinkformat.Message{Kind: sinkformat.KindEvents, Events: events}}
 }
+
+func messagesAndWait(p Plan) ([]Message, time.Duration) { return p.Messages, p.Wait }

@@ -74,11 +74,11 @@ func (m *AlertMemory) hasDelivered(end time.Time) bool {
 
 // hasOwnerLabel reports whether the sink's alerts have the label owner. Two sinks for different owners can share an Alertmanager, so
 // without the label, a sink must not resolve the alert of a Finding that it has lost.
-func (t Target) hasOwnerLabel() bool {
-	return t.hasTickets() || t.Sink.Alerts != nil && SelectsByOwner(&t.Sink)
+func (a alertPlanner) hasOwnerLabel() bool {
+	return a.hasTickets() || a.Sink.Alerts != nil && SelectsByOwner(&a.Sink)
 }
 
-func (t Target) hasTickets() bool { return t.Sink.Alerts != nil && t.Sink.Alerts.Tickets }
+func (a alertPlanner) hasTickets() bool { return a.Sink.Alerts != nil && a.Sink.Alerts.Tickets }
 
 // imageRepository omits the tag, so that a ticket continues with the next version if that is still vulnerable. While the Finding names no
 // image, the ticket continues with the last one.
@@ -87,31 +87,31 @@ func imageRepository(f *candorv1alpha1.Finding) string {
 }
 
 // previousOwnerAlerts resolves the alert that f had before its owner changed.
-func (t Target) previousOwnerAlerts(f *candorv1alpha1.Finding, now time.Time) []sinkformat.Alert {
+func (a alertPlanner) previousOwnerAlerts(f *candorv1alpha1.Finding) []sinkformat.Alert {
 	previous, changed := ownerChange(f)
-	isRecent := !changed.IsZero() && timeRemaining(changed, t.findingLifetime(), now) > 0
-	hadOwnAlert := t.hasOwnerLabel() && previous != f.Owner() && t.selectsOwner(previous)
-	if !isRecent || !hadOwnAlert || findings.RankOf(string(f.Status.Severity)) < t.minRank(f) {
+	isRecent := !changed.IsZero() && timeRemaining(changed, a.findingLifetime(), a.now) > 0
+	hadOwnAlert := a.hasOwnerLabel() && previous != f.Owner() && a.selectsOwner(previous)
+	if !isRecent || !hadOwnAlert || findings.RankOf(string(f.Status.Severity)) < a.minRank(f) {
 		return nil
 	}
-	labels := t.findingLabels(f, f.Status.Severity)
+	labels := a.findingLabels(f, f.Status.Severity)
 	if delete(labels, "owner"); previous != "" {
 		labels["owner"] = previous
 	}
-	return []sinkformat.Alert{resolvedAlert(labels, findingAnnotations(f), changed, now)}
+	return []sinkformat.Alert{resolvedAlert(labels, findingAnnotations(f), changed, a.now)}
 }
 
 // withTicketDetails adds the annotations for a ticket to f's firing alert. Alertmanager ignores a changed annotation until the route's
 // repeat_interval ends, but it notifies the receiver of each newly resolved alert. After a change, the result therefore has a second alert,
 // which is already resolved so that it cannot keep the ticket open.
-func (t Target) withTicketDetails(alert sinkformat.Alert, f *candorv1alpha1.Finding, now time.Time) []sinkformat.Alert {
-	if !t.hasTickets() {
+func (a alertPlanner) withTicketDetails(alert sinkformat.Alert, f *candorv1alpha1.Finding) []sinkformat.Alert {
+	if !a.hasTickets() {
 		return []sinkformat.Alert{alert}
 	}
-	if _, hasFired := t.Alerts.sent[identityOf(alert)]; t.awaitsOwner(f) && !hasFired {
+	if _, hasFired := a.Alerts.sent[identityOf(alert)]; a.awaitsOwner(f) && !hasFired {
 		return nil // a ticket without an owner would close at once
 	}
-	plan, isRead := t.describePlan(f)
+	plan, isRead := a.describePlan(f)
 	if plan != "" {
 		alert.Annotations["upgrade"] = plan
 	}
@@ -119,26 +119,26 @@ func (t Target) withTicketDetails(alert sinkformat.Alert, f *candorv1alpha1.Find
 		alert.Annotations["tag"] = e.Artifact.Tag
 	}
 	changed := later(f.Status.LastChangeTime.Time, EntriesTime(f))
-	if now.Sub(changed) > sinkformat.AlertLifetime || !isRead {
+	if a.now.Sub(changed) > sinkformat.AlertLifetime || !isRead {
 		return []sinkformat.Alert{alert}
 	}
 	labels := maps.Clone(alert.Labels)
 	labels["alertname"], labels["key"] = "CandorFindingChanged", hash(fmt.Sprintf("%q", alert.Annotations))
-	return []sinkformat.Alert{alert, resolvedAlert(labels, nil, changed, now)}
+	return []sinkformat.Alert{alert, resolvedAlert(labels, nil, changed, a.now)}
 }
 
 // describePlan returns f's upgrade plan with one step per line. If the plan cannot be read now, it returns the command that shows it.
-func (t Target) describePlan(f *candorv1alpha1.Finding) (text string, isRead bool) {
+func (a alertPlanner) describePlan(f *candorv1alpha1.Finding) (text string, isRead bool) {
 	if f.Spec.UpgradePlan == nil {
 		return "", true
 	}
-	m, key := t.Alerts, f.Spec.UpgradePlan.Hash
+	m, key := a.Alerts, f.Spec.UpgradePlan.Hash
 	text, isKnown := m.usedPlans[key]
 	if !isKnown {
 		text, isKnown = m.plans[key]
 	}
 	if !isKnown {
-		details, isRead := t.Read(f)
+		details, isRead := a.Read(f)
 		if !isRead || details.Finding.Spec.UpgradePlan == nil {
 			return fmt.Sprintf("To list the upgrades, run: kubectl candor fix %s -n %s", f.Name, f.Namespace), false
 		}

@@ -156,12 +156,13 @@ func (l *timeline) deliver() []string {
 	var announced []string
 	for range 2 {
 		l.now = l.now.Add(time.Minute)
-		messages, _ := l.target.DueMessages(l.findings, l.now)
-		states := l.target.SeverityDecreases(l.findings, messages, l.now)
-		for _, m := range messages {
+		plan := l.target.Plan(l.findings, l.now)
+		states := plan.States
+		l.target.Policy.Status.Sinks[0] = plan.Status
+		for _, m := range plan.Messages {
 			states = append(states, m.StatesAfterDelivery()...)
 			m.Record(&l.target.Policy.Status.Sinks[0])
-			if m.IsEmpty() || m.Kind == sinkformat.KindAlerts {
+			if m.Kind == sinkformat.KindAlerts {
 				continue
 			}
 			request, err := m.Request()
@@ -293,7 +294,7 @@ func TestOnlyTheNewIDsOfAPartlyInheritedFindingAreNamed(t *testing.T) {
 func TestADigestDoesNotCountInheritedRuns(t *testing.T) {
 	l := newTimeline(t, sinkserver.Slack, aboutSecrets)
 	l.runHourly(3)
-	l.Expect(l.target.buildDigest(l.findings, noon.Add(-time.Hour), l.now).Changes).To(BeEmpty())
+	l.Expect(l.target.recipientAt(l.now).buildDigest(l.findings, noon.Add(-time.Hour)).Changes).To(BeEmpty())
 }
 
 func TestIDsThatBlinkAreNotAnnounced(t *testing.T) {
@@ -342,7 +343,7 @@ func TestATerminatingFindingIsStillAnnounced(t *testing.T) {
 	f := l.create("web", l.withIDs(l.newID("CVE-2026-1", "HIGH")))
 	f.DeletionTimestamp = new(l.time())
 	l.Expect(l.deliver()).To(Equal([]string{"CVE-2026-1 New"}))
-	l.Expect(l.target.alertMessages(l.findings, l.now)).To(HaveLen(1))
+	l.Expect(alertsAt(l.target, l.now).alertMessages(l.findings)).To(HaveLen(1))
 }
 
 func TestStoredTimesInTheFutureMuteNothing(t *testing.T) {

@@ -20,21 +20,24 @@ type tracked struct {
 
 // track reads f's record. It drops a deferral that a daily message has ended, and times in the future, which would hide all changes until
 // then.
-func (t Target) track(f *candorv1alpha1.Finding) tracked {
-	key, isRecorded := findStateKey(f, t.Policy, t.Sink.Name)
+func (r *recipient) track(f *candorv1alpha1.Finding) tracked {
+	text, isRecorded := f.Status.NotifiedStates[r.key]
+	if !isRecorded {
+		text, isRecorded = f.Status.NotifiedStates[r.formerKey]
+	}
 	if !isRecorded {
 		return tracked{Finding: f, current: stateOf(&f.Status)}
 	}
-	r := parseRecord(f.Status.NotifiedStates[key])
-	if r.entriesTime.After(EntriesTime(f)) {
-		r.entriesTime = time.Time{}
+	stored := parseRecord(text)
+	if stored.entriesTime.After(EntriesTime(f)) {
+		stored.entriesTime = time.Time{}
 	}
 	latest := f.Status.LastChangeTime.UTC().AddDate(0, 0, 1)
-	if r.state.exploited > f.Status.ExploitedDate && r.state.exploited > latest.Format(time.DateOnly) {
-		r.state.exploited = ""
+	if stored.state.exploited > f.Status.ExploitedDate && stored.state.exploited > latest.Format(time.DateOnly) {
+		stored.state.exploited = ""
 	}
-	if r.deferral.time.Before(StatusOf(t.Policy, t.Sink.Name).LastDigestTime.Truncate(time.Second)) {
-		r.deferral = deferral{}
+	if stored.deferral.time.Before(r.status.LastDigestTime.Truncate(time.Second)) {
+		stored.deferral = deferral{}
 	}
-	return tracked{Finding: f, current: stateOf(&f.Status), record: r, isRecorded: true}
+	return tracked{Finding: f, current: stateOf(&f.Status), record: stored, isRecorded: true}
 }

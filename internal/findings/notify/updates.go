@@ -27,7 +27,8 @@ const (
 func (t Target) UpdateMessages(
 	updates []candorv1alpha1.ImageUpdate, describe func(*candorv1alpha1.ImageUpdate) string, now time.Time,
 ) ([]Message, time.Duration) {
-	if status := StatusOf(t.Policy, t.Sink.Name); !t.subscribesTo(candorv1alpha1.EventUpdateProposed) || status.SummaryTime.IsZero() {
+	r := t.recipientAt(now)
+	if !r.subscribesTo(candorv1alpha1.EventUpdateProposed) || r.status.SummaryTime.IsZero() {
 		return nil, maxWait
 	}
 	var pending []sinkformat.Update
@@ -37,7 +38,7 @@ func (t Target) UpdateMessages(
 		if u.Status.State == candorv1alpha1.UpdateScanning {
 			delay = maxScanDelay
 		}
-		if p := u.Status.Proposal; p == nil || isNotified(u, updates, stateKey) || !t.selectsProposal(p) {
+		if p := u.Status.Proposal; p == nil || isNotified(u, updates, stateKey) || !r.selectsProposal(p) {
 			continue
 		}
 		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); ready != nil && ready.LastTransitionTime.Time.Before(oldest) {
@@ -60,15 +61,15 @@ func (t Target) UpdateMessages(
 		for _, u := range batch {
 			key = append(key, string(u.UID), ProposalKey(u.Proposal))
 		}
-		m := t.newMessage(sinkformat.KindUpdates, now, key...)
+		m := r.newMessage(sinkformat.KindUpdates, key...)
 		m.Updates = batch
 		messages = append(messages, m)
 	}
 	return messages, maxWait
 }
 
-func (t Target) selectsProposal(p *candorv1alpha1.Candidate) bool {
-	return p.Removed != nil && (t.Sink.MinSeverity == "" || highestRank(p.Removed.BySeverity) >= findings.RankOf(string(t.Sink.MinSeverity)))
+func (r *recipient) selectsProposal(p *candorv1alpha1.Candidate) bool {
+	return p.Removed != nil && (r.Sink.MinSeverity == "" || highestRank(p.Removed.BySeverity) >= findings.RankOf(string(r.Sink.MinSeverity)))
 }
 
 func highestRank(counts candorv1alpha1.SeverityCounts) findings.Rank {

@@ -31,10 +31,10 @@ type viewer struct {
 	now                       time.Time
 }
 
-func (t Target) viewerOf(f *candorv1alpha1.Finding, now time.Time) viewer {
-	filter, _ := policy.FilterFor([]candorv1alpha1.SignalPolicy{*t.Policy}, f.Spec.Source.Provider)
-	own := findings.RankOf(string(t.Sink.MinSeverity))
-	v := viewer{filter: filter, now: later(now, EntriesTime(f))}
+func (r *recipient) viewerOf(f *candorv1alpha1.Finding) viewer {
+	filter, _ := policy.FilterFor([]candorv1alpha1.SignalPolicy{*r.Policy}, f.Spec.Source.Provider)
+	own := findings.RankOf(string(r.Sink.MinSeverity))
+	v := viewer{filter: filter, now: later(r.now, EntriesTime(f))}
 	v.minRank = cmp.Or(own, filter.MinRank)
 	v.minExploitedRank = min(cmp.Or(own, filter.MinExploitedRank, filter.MinRank), v.minRank)
 	if f.Spec.Evidence != nil {

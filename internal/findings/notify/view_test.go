@@ -240,7 +240,7 @@ func TestChatReceivesAnIDThatARecreatedJobInheritsFromAnotherOwner(t *testing.T)
 }
 
 func TestARejectedDailyMessageIsSplitByItsLines(t *testing.T) {
-	g, daily := NewWithT(t), newTarget().newMessage(sinkformat.KindDigest, noon)
+	g, daily := NewWithT(t), newTarget().recipientAt(noon).newDigestMessage()
 	daily.News = []sinkformat.NewsLine{{Change: sinkformat.NewsAdded}, {Change: sinkformat.NewsDeleted}}
 	halves := daily.Split()
 	g.Expect(halves).To(HaveExactElements(HaveField("News", daily.News[:1]), HaveField("News", daily.News[1:])))

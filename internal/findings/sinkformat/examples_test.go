@@ -118,8 +118,8 @@ func exampleMessages(sink candorv1alpha1.Sink, change ...func(*candorv1alpha1.Fi
 			Type: candorv1alpha1.ConditionBudgetExhausted, Status: metav1.ConditionTrue, LastTransitionTime: timeAgo(time.Minute),
 		})
 	}
-	summary, _ := newTarget(policy, withoutSummary).DueMessages(findings, noon)
-	others, _ := newTarget(policy).DueMessages(findings, noon)
+	summary := newTarget(policy, withoutSummary).Plan(findings, noon).Messages
+	others := newTarget(policy).Plan(findings, noon).Messages
 	if sink.Type == candorv1alpha1.SinkAlertmanager {
 		return others
 	}

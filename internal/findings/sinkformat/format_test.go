@@ -80,7 +80,7 @@ func TestReceiversAcceptManyLongEvents(t *testing.T) {
 			for i := range 250 {
 				findings = append(findings, newFinding(fmt.Sprint("f", i), "HIGH", long))
 			}
-			messages, _ := target.DueMessages(findings, noon)
+			messages := target.Plan(findings, noon).Messages
 			NewWithT(t).Expect(bodies.Post(t, server, format, messages)).To(BeEmpty())
 			for _, r := range server.Requests() {
 				NewWithT(t).Expect(len(r.Body)).To(BeNumerically("<", 1<<20))

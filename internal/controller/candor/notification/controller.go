@@ -189,7 +189,8 @@ func (r *Reconciler) notifySink(
 	destination, err := r.Sinks.Resolve(ctx, cmp.Or(p.Namespace, r.ClusterNamespace), target.Sink)
 	err = cmp.Or(checkOptions(target), err)
 	if err == nil {
-		err = r.deliver(ctx, target, destination, m, &status)
+		err = r.deliver(ctx, target, destination, m, &d.status)
+		status = d.status
 	}
 	if errors.Is(err, errTurnEnded) {
 		d.wait = min(d.wait, resumedRecheck)
@@ -223,7 +224,7 @@ func (r *Reconciler) notifySink(
 	if failure != nil && !failure.IsRejection {
 		return wait, nil
 	}
-	return wait, r.recordDelivery(ctx, m, d.decreases)
+	return wait, r.recordDelivery(ctx, m, d.states)
 }
 
 // checkOptions returns a SinkError if one of the sink's fields would have no effect.
@@ -247,9 +248,9 @@ func (r *Reconciler) newDelivery(ctx context.Context, target notify.Target, find
 	defer cancel()
 	target.Read = func(f *candorv1alpha1.Finding) (notify.Details, bool) { return r.readDetails(ctx, f) }
 	target.Rules = r.ruleReader(ctx)
-	messages, wait := target.DueMessages(findings, now)
+	plan := target.Plan(findings, now)
 	return &delivery{
-		startTime: now, remaining: messages, decreases: target.SeverityDecreases(findings, messages, now), wait: wait,
+		startTime: now, remaining: plan.Messages, status: plan.Status, states: plan.States, wait: plan.Wait,
 		unmatchedOwners: target.UnmatchedOwners(findings),
 	}
 }

@@ -63,9 +63,11 @@ type stateID struct {
 type delivery struct {
 	startTime time.Time
 	remaining []notify.Message
-	// decreases are stored when the delivery is complete, and wait is the time until the next check.
-	decreases []notify.FindingState
-	wait      time.Duration
+	// status is the sink's status with the messages that were delivered so far.
+	status candorv1alpha1.SinkStatus
+	// states are stored when the delivery is complete, and wait is the time until the next check.
+	states []notify.FindingState
+	wait   time.Duration
 	// unmatchedOwners lists the sink's owners that no Finding has.
 	unmatchedOwners []string
 	// rejections counts consecutive rejections. rejection is the error for the last message that could not be split.
@@ -159,10 +161,8 @@ func (r *Reconciler) deliverMessage(
 	if err := r.Watchdog.Check(); err != nil {
 		return err
 	}
-	if !message.IsEmpty() {
-		if err := r.send(ctx, to, message, m); err != nil {
-			return err
-		}
+	if err := r.send(ctx, to, message, m); err != nil {
+		return err
 	}
 	var states []notify.FindingState
 	for _, finished := range message.Finish() {
@@ -173,7 +173,7 @@ func (r *Reconciler) deliverMessage(
 	return errors.Join(r.recordDelivery(ctx, m, states), r.recordUpdates(ctx, target, m, message.Updates))
 }
 
-// send sends a message, unless an earlier attempt has delivered the same part.
+// send sends a message, unless it is a part that has no content or that an earlier attempt has delivered.
 func (r *Reconciler) send(ctx context.Context, to Destination, message notify.Message, m *sinkMemory) error {
 	var content [sha256.Size]byte
 	if message.IsPartOfNews() {
@@ -183,7 +183,7 @@ func (r *Reconciler) send(ctx context.Context, to Destination, message notify.Me
 		}
 		content = sha256.Sum256(append(request.Body, request.Key...))
 	}
-	if m.acceptedParts.Has(content) {
+	if message.IsEmpty() || m.acceptedParts.Has(content) {
 		return nil
 	}
 	err := r.Sinks.Send(ctx, to, message.Message)

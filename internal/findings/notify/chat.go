@@ -1,0 +1,184 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// chatPlanner serves Slack and Teams. People want to read about a problem once, so a vulnerability is compared with all of the sink's
+// Findings. Other Findings are sent one by one.
+type chatPlanner struct{ *recipient }
+
+func (c chatPlanner) plan(p *Plan, list []*candorv1alpha1.Finding) {
+	if c.needsSummary() {
+		c.addSummary(p, list)
+		return
+	}
+	c.setStartTimes(&p.Status)
+	c.addChanges(p, list)
+	c.addBudget(p)
+	c.addDigest(p, list)
+	c.addSuppressions(p, list)
+	p.checkAfterDelivery()
+}
+
+func (c chatPlanner) judge(f tracked) verdict {
+	switch excluded := c.whyNoEvents(f.Finding); {
+	case excluded != noReason:
+		return verdict{reason: excluded}
+	case isSentByID(f.Finding):
+		return c.judgeByID(f)
+	default:
+		return c.judgeByFinding(f)
+	}
+}
+
+// isSentByID reports whether a chat sink is notified about f's IDs instead of about f.
+func isSentByID(f *candorv1alpha1.Finding) bool { return f.Spec.History != nil && isVulnerability(f) }
+
+// judgeByID decides whether f's IDs must be compared with the sink's other Findings.
+func (c chatPlanner) judgeByID(f tracked) verdict {
+	v := c.combine(f, c.judgeState(f), c.judgeHistory(f))
+	switch {
+	case v.event != nil:
+		v.reason = comparisonPending
+	case f.record.deferral.isSet():
+		v.reason = dailyPending
+	}
+	return v
+}
+
+// judgeHistory is like judgeEntries, but the events about a Finding also stand for those changes to its IDs.
+func (c chatPlanner) judgeHistory(f tracked) entryChange {
+	since := c.entriesNotifiedUntil(f)
+	receivesGains := c.subscribesToAny(candorv1alpha1.EventNewEntries, candorv1alpha1.EventEscalated, candorv1alpha1.EventExploited)
+	bringsOlderIDs := c.isNewToSink(f) && c.whyUncounted(f) == noReason
+	switch latest := c.entryTimesSince(f.Finding, since); {
+	case latest.gained.After(since) && receivesGains:
+		return entryChange{candorv1alpha1.EventNewEntries, since, latest.gained}
+	case latest.fixPublished.After(since) && c.subscribesTo(candorv1alpha1.EventFixAvailable):
+		return entryChange{candorv1alpha1.EventFixAvailable, since, latest.fixPublished}
+	case latest.fixed.After(since) && c.receivesFixAt(f.Finding, latest.fixed):
+		return entryChange{candorv1alpha1.EventEntriesFixed, since, latest.fixed}
+	case bringsOlderIDs && c.subscribesTo(candorv1alpha1.EventNewEntries):
+		return entryChange{candorv1alpha1.EventNewEntries, since, f.Status.LastChangeTime.Time}
+	default:
+		return entryChange{}
+	}
+}
+
+// receivesFixAt reports whether the sink is notified that some of f's IDs were fixed at a time.
+func (c chatPlanner) receivesFixAt(f *candorv1alpha1.Finding, fixed time.Time) bool {
+	switch {
+	case c.subscribesTo(candorv1alpha1.EventEntriesFixed):
+		return true
+	case !c.subscribesTo(candorv1alpha1.EventResolved):
+		return false
+	case f.Spec.Observed == candorv1alpha1.OutcomeResolved && fixed.Equal(EntriesTime(f)):
+		return true
+	default: // earlier versions announced no other fixes, so the sink's position can be months before them
+		start := c.status.FixesStartTime.Time
+		return !start.IsZero() && !fixed.Before(start)
+	}
+}
+
+func (c chatPlanner) judgeByFinding(f tracked) verdict {
+	whole := c.judgeState(f)
+	if isInheritedAndGone(f.Finding) {
+		whole = stateChange{known: whole.known, reason: inheritedRun}
+	}
+	v := c.combine(f, whole, c.judgeEntries(f, c.entriesNotifiedUntil(f)))
+	if v.event != nil && v.event.isAboutInheritedState() {
+		v.reason = comparisonPending
+	}
+	return v
+}
+
+func (c chatPlanner) recordAhead(f tracked) (record, bool) {
+	e := c.judge(f).event
+	if e != nil && isSentByID(f.Finding) && c.isNewToSink(f) {
+		return c.ifChanged(f, state{}, time.Time{})
+	}
+	return c.recordBefore(f, e)
+}
+
+func (chatPlanner) keepsStates() bool { return true }
+
+// setStartTimes sets the times from which the rules apply that earlier versions lacked.
+func (c chatPlanner) setStartTimes(status *candorv1alpha1.SinkStatus) {
+	if !isPast(c.status.FixesStartTime, c.now) {
+		status.FixesStartTime = metav1.NewTime(c.now)
+	}
+}
+
+func (c chatPlanner) addSummary(p *Plan, list []*candorv1alpha1.Finding) {
+	if p.waits(c.summaryDelay(list)) {
+		return
+	}
+	m := c.summaryMessage(list)
+	c.setStartTimes(&m.receipt)
+	p.add(m)
+	p.checkWithin(quietPeriod)
+}
+
+func (c chatPlanner) addChanges(p *Plan, list []*candorv1alpha1.Finding) {
+	pending := c.pendingEvents(list, c.judge)
+	if p.waits(c.windowDelay(pending)) {
+		return
+	}
+	var byID, byFinding []pendingEvent
+	for _, e := range pending {
+		if isSentByID(e.source) {
+			byID = append(byID, e)
+		} else {
+			byFinding = append(byFinding, e)
+		}
+	}
+	if p.waits(c.stormDelay(byFinding, list)) {
+		byFinding = nil
+	}
+	for i := range byFinding {
+		byFinding[i] = c.withoutInherited(byFinding[i], list)
+	}
+	c.addNews(p, c.dueNews(byID, list), c.withDetails(p, byFinding))
+}
+
+// withoutInherited reduces an event about an inherited Finding to the changes that the sink does not know from the earlier Findings in
+// list.
+func (c chatPlanner) withoutInherited(e pendingEvent, list []*candorv1alpha1.Finding) pendingEvent {
+	known := e.known
+	switch {
+	case !e.isAboutInheritedState(), e.Type == candorv1alpha1.EventResolved:
+		return e
+	case known.isNew():
+		known = c.inheritedState(e.source, list)
+	case known.isOpen() && known.recurrences != e.current.recurrences: // the sink was not notified of the deletion
+		known.recurrences = e.current.recurrences
+	default:
+		return e
+	}
+	e = c.withKnownState(e, known)
+	e.omitsReturned = true
+	return e
+}
+
+// addDigest adds the digest, or the daily message for a sink that receives no digests.
+func (c chatPlanner) addDigest(p *Plan, list []*candorv1alpha1.Finding) {
+	if p.waits(c.dailyDelay(list)) {
+		return
+	}
+	m, isComplete := c.dailyMessage(list)
+	if isComplete && c.receivesDigests() {
+		isComplete = c.setDigest(&m, list)
+	}
+	if isComplete {
+		p.add(m)
+	}
+	p.checkWithin(quietPeriod)
+}

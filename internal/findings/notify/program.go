@@ -1,0 +1,90 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// programPlanner serves Webhook and CloudEvents sinks. A program tracks each Finding, so it receives one event for each changed Finding.
+type programPlanner struct{ *recipient }
+
+func (g programPlanner) plan(p *Plan, list []*candorv1alpha1.Finding) {
+	if g.needsSummary() {
+		g.addSummary(p, list)
+		return
+	}
+	g.addChanges(p, list)
+	g.addBudget(p)
+	g.addDigest(p, list)
+	g.addSuppressions(p, list)
+	p.checkAfterDelivery()
+}
+
+func (g programPlanner) judge(f tracked) verdict {
+	if excluded := g.whyNoEvents(f.Finding); excluded != noReason {
+		return verdict{reason: excluded}
+	}
+	return g.combine(f, g.judgeState(f), g.judgeEntries(f, g.entriesNotifiedUntil(f)))
+}
+
+func (g programPlanner) recordAhead(f tracked) (record, bool) {
+	return g.recordBefore(f, g.judge(f).event)
+}
+
+func (programPlanner) keepsStates() bool { return true }
+
+func (g programPlanner) addSummary(p *Plan, list []*candorv1alpha1.Finding) {
+	if p.waits(g.summaryDelay(list)) {
+		return
+	}
+	p.add(g.summaryMessage(list))
+	p.checkWithin(quietPeriod)
+}
+
+func (g programPlanner) addChanges(p *Plan, list []*candorv1alpha1.Finding) {
+	pending := g.pendingEvents(list, g.judge)
+	if p.waits(g.windowDelay(pending)) || p.waits(g.stormDelay(pending, list)) {
+		return
+	}
+	for i := range pending {
+		pending[i] = g.withoutInherited(pending[i], list)
+	}
+	g.addEvents(p, g.withDetails(p, pending))
+}
+
+// withoutInherited reduces an event about an inherited Finding to the changes that the sink does not know from the earlier Findings in
+// list. Created and Resolved remain, with a mark.
+func (g programPlanner) withoutInherited(e pendingEvent, list []*candorv1alpha1.Finding) pendingEvent {
+	switch {
+	case !e.isAboutInheritedState():
+	case e.Type == candorv1alpha1.EventResolved:
+		e.Inherited = isInheritedAndGone(e.source)
+	case e.known.isNew() && e.Type == candorv1alpha1.EventCreated:
+		e.current.deadline = g.inheritedState(e.source, list).deadline // a deadline that has passed since the last run gets its own event
+		e = g.withKnownState(e, e.known)
+		e.Inherited = true
+	case e.known.isNew():
+		e = g.withKnownState(e, g.inheritedState(e.source, list))
+		e.omitsReturned = true
+	}
+	return e
+}
+
+func (g programPlanner) addDigest(p *Plan, list []*candorv1alpha1.Finding) {
+	if !g.receivesDigests() || p.waits(g.digestDelay()) {
+		return
+	}
+	if g.isFailing() && len(p.Messages) > 0 { // the message after an outage has all changes
+		p.Messages[0].receipt.LastDigestTime = metav1.NewTime(g.now)
+		return
+	}
+	m := g.newDigestMessage()
+	if g.setDigest(&m, list) {
+		p.add(m)
+	}
+	p.checkWithin(quietPeriod)
+}

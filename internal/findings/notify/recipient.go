@@ -1,0 +1,102 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/provider"
+)
+
+// recipient is what all planners share: a sink's selection and its status, at one time.
+type recipient struct {
+	Target
+	status candorv1alpha1.SinkStatus
+	// key and formerKey are the sink's keys in status.notifiedStates.
+	key, formerKey string
+	// summarized is the time up to which the sink's summary stands for all changes. The summary is sent after a quiet period, and might not
+	// include the changes since that period began.
+	summarized time.Time
+	now        time.Time
+	// acceptsNewEvents is false for a program, which may reject an event that it does not list.
+	acceptsNewEvents bool
+}
+
+func (t Target) recipientAt(now time.Time) *recipient {
+	status := StatusOf(t.Policy, t.Sink.Name)
+	return &recipient{
+		Target: t, status: status, summarized: status.SummaryTime.Add(-quietPeriod), now: now,
+		key: StateKey(t.Policy, t.Sink.Name), formerKey: formerStateKey(t.Policy, t.Sink.Name),
+	}
+}
+
+func (r *recipient) isFailing() bool {
+	return meta.IsStatusConditionFalse(r.status.Conditions, candorv1alpha1.ConditionReady)
+}
+
+// selects reports whether the sink selects f's owner, and its SignalPolicy f's provider.
+func (r *recipient) selects(f *candorv1alpha1.Finding) bool {
+	return r.selectsOwner(f.Owner()) && r.selectsProvider(f)
+}
+
+// selectsProvider reports whether the SignalPolicy selects f's provider. It returns false if f is not managed.
+func (r *recipient) selectsProvider(f *candorv1alpha1.Finding) bool {
+	verified := meta.FindStatusCondition(f.Status.Conditions, candorv1alpha1.ConditionVerified)
+	isManaged := verified == nil || verified.Reason != candorv1alpha1.ReasonNotManaged
+	return isManaged && slices.Contains(r.Policy.Spec.Providers, f.Spec.Source.Provider)
+}
+
+func (r *recipient) selectsOwner(owner string) bool { return SelectsOwner(r.Policy, &r.Sink, owner) }
+
+// isRelevant reports whether f is selected by the SignalPolicy and meets the sink's minimum severity.
+func (r *recipient) isRelevant(f *candorv1alpha1.Finding) bool {
+	return r.selects(f) && findings.RankOf(string(f.Status.Severity)) >= r.minRank(f)
+}
+
+// minRank returns the minimum severity at which the sink is notified about f. If the sink sets no minimum, the SignalPolicy's minimum
+// applies.
+func (r *recipient) minRank(f *candorv1alpha1.Finding) findings.Rank {
+	return cmp.Or(findings.RankOf(string(r.Sink.MinSeverity)), policy.MinRankFor(r.Policy, f))
+}
+
+func (r *recipient) subscribesTo(event candorv1alpha1.EventType) bool {
+	switch {
+	case event == candorv1alpha1.EventSuppressed && !policy.IsCluster(r.Policy):
+		return false
+	case len(r.Sink.Events) > 0:
+		return slices.Contains(r.Sink.Events, event)
+	case event == candorv1alpha1.EventSuppressed:
+		return r.acceptsNewEvents
+	default:
+		return event != candorv1alpha1.EventEntriesFixed
+	}
+}
+
+func (r *recipient) subscribesToAny(events ...candorv1alpha1.EventType) bool {
+	return slices.ContainsFunc(events, r.subscribesTo)
+}
+
+// policyID distinguishes a ClusterSignalPolicy from a SignalPolicy of the same name in idempotency keys.
+func (r *recipient) policyID() string {
+	if policy.IsCluster(r.Policy) {
+		return "cluster/" + r.Policy.Name
+	}
+	return r.Policy.Name
+}
+
+// resourceNamespace returns the namespace to show with f's resource. It is empty if the message as a whole is about that namespace, or if
+// the resource has none.
+func (r *recipient) resourceNamespace(f *candorv1alpha1.Finding) string {
+	if !policy.IsCluster(r.Policy) || provider.IsClusterScoped(f.Spec.Source.Provider) {
+		return ""
+	}
+	return f.Namespace
+}
