@@ -64,7 +64,7 @@ func TestTitlesAndThePlanAreTreatedAsData(t *testing.T) {
 			}), "team-a", candorv1alpha1.SharingCluster)
 			g.Expect(stripData(t, p)).To(Equal(stripData(t, harmless)))
 			g.Expect(p.User).NotTo(MatchRegexp(`\p{Cf}`))
-			g.Expect(decodeEvidence(t, p)).To(And(HaveField("Entries", HaveLen(2)), HaveField("UpgradePlan", HaveLen(1))))
+			g.Expect(decodeEvidence(t, p)).To(And(HaveField("Entries", HaveLen(2)), HaveField("UpgradePlan", HaveLen(2))))
 		})
 	}
 }

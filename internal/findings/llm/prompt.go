@@ -81,6 +81,8 @@ type entry struct {
 type step struct {
 	Upgrade string `json:"upgrade"`
 	To      string `json:"to,omitempty"`
+	// ReportedFixes is set instead of To if the versions cannot be compared.
+	ReportedFixes string `json:"reportedFixes,omitempty"`
 }
 
 // Compose returns the prompt for a Finding. It replaces workload, container and namespace names in messages with placeholders, so Findings
@@ -138,7 +140,10 @@ func Subject(spec candorv1alpha1.FindingSpec) string {
 func listSteps(plan *candorv1alpha1.UpgradePlan) []step {
 	steps := make([]step, len(plan.Steps))
 	for i, s := range plan.Steps {
-		steps[i] = step{Upgrade: sanitizeText(upgrade.DescribePackages(s), 256), To: sanitizeText(s.TargetVersion, 64)}
+		steps[i] = step{
+			Upgrade: sanitizeText(upgrade.DescribePackages(s), 256), To: sanitizeText(s.TargetVersion, 64),
+			ReportedFixes: sanitizeText(s.ReportedVersions, 128),
+		}
 	}
 	return steps
 }

@@ -60,6 +60,7 @@ func withPlan(s *candorv1alpha1.FindingSpec) {
 	}
 	s.UpgradePlan = &candorv1alpha1.UpgradePlan{EndOfLifeOS: "debian 12.4", Steps: []candorv1alpha1.UpgradeStep{
 		{Packages: []string{"libc-bin", "libc6"}, InstalledVersion: "2.36-9+deb12u4", TargetVersion: "2.36-9+deb12u7", Vulnerabilities: 2},
+		{Packages: []string{"rack"}, InstalledVersion: "2.0.7", ReportedVersions: "2.1.3; 2.2.0", Vulnerabilities: 2},
 	}}
 }
 
