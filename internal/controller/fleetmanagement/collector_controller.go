@@ -108,6 +108,9 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 	if s.Cache.Listed().IsZero() {
 		return lifecycle.SyncResult{}, cmp.Or(s.API.Available(), lifecycle.ErrPending) // all Collectors are enqueued after the first list
 	}
+	if err := s.awaitLastChange(ctx, c.Spec.ID); err != nil {
+		return lifecycle.SyncResult{}, err
+	}
 	live, registered := s.Cache.Get(c.Spec.ID)
 	isNew := len(c.Status.Conditions) == 0
 	if isNew && !registered { // the collector may have registered since the last list
@@ -124,12 +127,6 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 			Message: "No collector with the ID in spec.id is registered in Fleet Management. Start the collector, or recreate this Collector with the correct ID.",
 		}, nil
 	}
-	if s.Writer.Pending(c.Spec.ID) {
-		return lifecycle.SyncResult{}, lifecycle.ErrPending
-	}
-	if err := s.Writer.TakeFailure(c.Spec.ID); err != nil {
-		return lifecycle.SyncResult{}, err
-	}
 	rules, err := s.Tenancy.Rules(ctx, c.Namespace)
 	if err == nil {
 		err = wrapForbidden(rules.InvalidPolicies()) // an invalid TenantPolicy must not remove attributes
@@ -137,7 +134,7 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 	if err != nil {
 		return lifecycle.SyncResult{}, err
 	}
-	s.updateOwnedValues(c)
+	attributes.Recognize(c.Status.AttributeOwners, live.RemoteAttributes)
 	plan, desired, notAllowed, err := s.planAttributes(ctx, c, live, rules)
 	if err != nil {
 		return lifecycle.SyncResult{}, err
@@ -172,7 +169,6 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 	// have changed, because the AttributesUpdated event already reports the change.
 	result.Silent = isNew || changed > 0
 	result.AfterStatusUpdate = func() {
-		s.Writer.ClearWritten(c.Spec.ID)
 		if changed > 0 {
 			lifecycle.RecordEvent(s.Recorder, c, normal, fleetmanagementv1alpha1.EventAttributesUpdated, fmt.Sprintf("Changed %s.", formatCount(changed, "remote attribute")))
 		}
@@ -205,7 +201,7 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 }
 
 // submit passes the operations in plan to the Writer. It first updates c's status with the new attributes and the values they replace, so
-// that Candor can still restore the previous values after a restart.
+// that Candor recognizes its own values after a restart or a lost response.
 func (s *CollectorSyncer) submit(ctx context.Context, c *fleetmanagementv1alpha1.Collector, plan attributes.Plan, desired attributes.Merged) error {
 	if err := s.API.Available(); err != nil {
 		return err
@@ -232,15 +228,16 @@ func (s *CollectorSyncer) submit(ctx context.Context, c *fleetmanagementv1alpha1
 	return lifecycle.ErrPending
 }
 
-// updateOwnedValues updates status.attributeOwners with the values that the Writer has set since the last status update.
-func (s *CollectorSyncer) updateOwnedValues(c *fleetmanagementv1alpha1.Collector) {
-	written := s.Writer.Written(c.Spec.ID)
-	for i := range c.Status.AttributeOwners {
-		owner := &c.Status.AttributeOwners[i]
-		if value, exists := written[owner.Key]; exists {
-			owner.Value = value
-		}
+// awaitLastChange returns nil if the cache shows the result of the last change to a collector. Read the cache only afterwards: a plan for
+// outdated attributes would drop the record of a value that has arrived.
+func (s *CollectorSyncer) awaitLastChange(ctx context.Context, id string) error {
+	if s.Writer.Pending(id) {
+		return lifecycle.ErrPending
 	}
+	if err := s.Writer.TakeFailure(id); err != nil {
+		return err
+	}
+	return s.Cache.Confirm(ctx, id)
 }
 
 // Delete implements lifecycle.Deleter. It removes the attributes that Candor set on the collector, or restores their previous values.
@@ -265,10 +262,10 @@ func (s *CollectorSyncer) release(ctx context.Context, c *fleetmanagementv1alpha
 	if err := s.API.Available(); err != nil {
 		return err
 	}
-	if s.Cache.Listed().IsZero() || s.Writer.Pending(c.Spec.ID) {
+	if s.Cache.Listed().IsZero() {
 		return lifecycle.ErrPending
 	}
-	if err := s.Writer.TakeFailure(c.Spec.ID); err != nil {
+	if err := s.awaitLastChange(ctx, c.Spec.ID); err != nil {
 		return err
 	}
 	live, registered := s.Cache.Get(c.Spec.ID)
@@ -279,7 +276,7 @@ func (s *CollectorSyncer) release(ctx context.Context, c *fleetmanagementv1alpha
 		}
 		s.Cache.Set(live)
 	}
-	s.updateOwnedValues(c)
+	attributes.Recognize(c.Status.AttributeOwners, live.RemoteAttributes)
 	plan := attributes.Diff(attributes.Merged{}, live.RemoteAttributes, c.Status.AttributeOwners, attributes.Policies{Release: c.Spec.ReleasePolicy})
 	rejected := slices.Sorted(maps.Keys(s.Writer.Rejections(c.Spec.ID)))
 	if plan = plan.Without(rejected...); len(plan.Ops) > 0 {

@@ -409,7 +409,7 @@ var _ = Describe("A Collector", func() {
 		eventually(env, env.countRemoteCollectors("team", "b")).Should(Equal(many))
 		Expect(env.fleet.Count(bulkUpdate)).To(BeNumerically("<=", 4))
 		Expect(env.fleetRequests()).To(HaveLen(env.fleet.Count(bulkUpdate)))
-		eventually(env, func() int { return env.writes().Since(writes)["update collectors/status"] }).Should(Equal(many))
+		eventually(env, func() int { return env.writes().Since(writes)["update collectors/status"] }).Should(Equal(2*many), "the pending value and the result")
 		Expect(env.writes().Since(writes)["update remoteattributepolicies/status"]).To(BeNumerically("<=", 1))
 		env.fleet.Reset()
 		writes = env.writes()

@@ -283,6 +283,25 @@ var _ = Describe("A Collector after an interrupted update", func() {
 		Entry("after it was applied", true),
 	)
 
+	It("does not restore a reverted value whose response was lost in a restart", func(ctx SpecContext) {
+		env.addRemoteCollector("edge-1", nil, nil)
+		policy := env.newPolicy("log", []string{"env!=dev"}, map[string]string{"log": "info"})
+		env.create(ctx, policy, env.newCollector("edge", "edge-1"))
+		env.startManager(ctx)
+		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("True/Synced"))
+		release := make(chan struct{})
+		env.fleet.Fail(fleetserver.Rule{Procedure: bulkUpdate, Times: 1, AfterApplying: true, Respond: fleetserver.Hold(release)})
+		patch(ctx, policy, `{"spec": {"attributes": {"log": "trace"}}}`)
+		eventually(env, env.remoteAttributes("edge-1")).Should(HaveKeyWithValue("log", "trace"))
+		env.stopManager()
+		close(release)
+		patch(ctx, policy, `{"spec": {"attributes": {"log": "info"}}}`)
+		env.startManager(ctx)
+		eventually(env, env.remoteAttributes("edge-1")).Should(HaveKeyWithValue("log", "info"))
+		Expect(cluster.Client.Delete(ctx, policy)).To(Succeed())
+		eventually(env, env.remoteAttributes("edge-1")).Should(BeEmpty())
+	})
+
 	It("recognizes its own values when the spec changes during an update", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, nil)
 		edge := env.newCollector("edge", "edge-1", withRemoteAttributes(map[string]string{"team": "a"}))

@@ -42,13 +42,14 @@ type Plan struct {
 }
 
 // Diff plans the changes needed to bring a collector's live remote attributes in line with the desired attributes. The owned argument is
-// the previous plan's Owners. To release all attributes, pass an empty Merged.
+// the result of Recognize. To release all attributes, pass an empty Merged.
 //
 // Diff ignores attributes that are neither desired nor owned. If an owned attribute is no longer desired, Diff removes it or restores its
 // previous value, unless another client has changed it.
 func Diff(desired Merged, live map[string]string, owned []fleetmanagementv1alpha1.AttributeOwner, policies Policies) Plan {
 	plan := Plan{owned: owned, live: live}
 	records := make(map[string]fleetmanagementv1alpha1.AttributeOwner, len(owned))
+	owned = withoutPending(owned)
 	for _, record := range owned {
 		records[record.Key] = record
 	}
@@ -58,7 +59,7 @@ func Diff(desired Merged, live map[string]string, owned []fleetmanagementv1alpha
 		plan.set(key, desired.Attributes[key], liveValue{value, present}, record, recorded, policies)
 	}
 	if policies.Conflict == fleetmanagementv1alpha1.ConflictFail && len(plan.Conflicts) > 0 {
-		return Plan{Owners: owned, Conflicts: plan.Conflicts, owned: owned, live: live}
+		return Plan{Owners: owned, Conflicts: plan.Conflicts, owned: plan.owned, live: live}
 	}
 	for _, record := range owned {
 		if _, isDesired := desired.Attributes[record.Key]; !isDesired {
@@ -69,6 +70,29 @@ func Diff(desired Merged, live map[string]string, owned []fleetmanagementv1alpha
 		return cmp.Or(cmp.Compare(operationOrder(a), operationOrder(b)), cmp.Compare(a.Key, b.Key))
 	})
 	return plan
+}
+
+// Recognize updates stored owners in place. If an attribute has its pending value, the two values change places, so that a revert is
+// already recorded. The live attributes must reflect every request that was sent.
+func Recognize(owned []fleetmanagementv1alpha1.AttributeOwner, live map[string]string) {
+	for i, record := range owned {
+		if record.PendingValue != nil && hasValue(live, record.Key, *record.PendingValue) {
+			owned[i].Value, owned[i].PendingValue = *record.PendingValue, new(record.Value)
+		}
+	}
+}
+
+func hasValue(attributes map[string]string, key, value string) bool {
+	actual, exists := attributes[key]
+	return exists && actual == value
+}
+
+func withoutPending(owned []fleetmanagementv1alpha1.AttributeOwner) []fleetmanagementv1alpha1.AttributeOwner {
+	owned = slices.Clone(owned)
+	for i := range owned {
+		owned[i].PendingValue = nil
+	}
+	return owned
 }
 
 // liveValue is the value of an attribute in Fleet Management.
@@ -124,15 +148,22 @@ func (p *Plan) release(record fleetmanagementv1alpha1.AttributeOwner, live map[s
 }
 
 // OwnersAhead returns the owners to record before Ops is sent, and reports whether they differ from the recorded owners. The result
-// includes every attribute that Ops adds or overwrites, so Candor can still release those attributes after a crash.
+// is valid whether or not the operations arrive.
 func (p Plan) OwnersAhead() (owners []fleetmanagementv1alpha1.AttributeOwner, differ bool) {
 	owners = slices.Clone(p.owned)
 	for _, o := range p.Owners {
 		at := slices.IndexFunc(owners, func(before fleetmanagementv1alpha1.AttributeOwner) bool { return before.Key == o.Key })
-		switch {
-		case at < 0:
+		if at < 0 {
 			owners, differ = append(owners, o), true
-		case slices.Contains(p.Conflicts, o.Key) && !ptr.Equal(owners[at].PreviousValue, o.PreviousValue):
+			continue
+		}
+		record := owners[at]
+		if replacesOwnValue := o.Value != record.Value && hasValue(p.live, o.Key, record.Value); replacesOwnValue {
+			pending := o.Value
+			o = record
+			o.PendingValue = &pending
+		}
+		if o.Value != record.Value || !ptr.Equal(o.PendingValue, record.PendingValue) || !ptr.Equal(o.PreviousValue, record.PreviousValue) {
 			owners[at], differ = o, true
 		}
 	}
@@ -149,8 +180,8 @@ func (p Plan) Without(keys ...string) Plan {
 	p.Ops = slices.DeleteFunc(slices.Clone(p.Ops), func(op client.Op) bool { return slices.Contains(keys, op.Key) })
 	excluded := func(o fleetmanagementv1alpha1.AttributeOwner) bool { return slices.Contains(keys, o.Key) }
 	p.Owners = slices.DeleteFunc(slices.Clone(p.Owners), excluded)
-	for _, record := range p.owned {
-		if value, exists := p.live[record.Key]; exists && value == record.Value && excluded(record) {
+	for _, record := range withoutPending(p.owned) {
+		if hasValue(p.live, record.Key, record.Value) && excluded(record) {
 			p.Owners = append(p.Owners, record)
 		}
 	}

@@ -155,17 +155,21 @@ func TestWithoutKeepsTheOwnersOfExcludedKeys(t *testing.T) {
 }
 
 func TestOwnersAheadCoversAnInterruptedUpdate(t *testing.T) {
+	changing := newOwner("a", "1", "0")
+	changing.PendingValue = new("2")
 	for name, test := range map[string]struct {
 		want, live attrs
 		owned      []owner
 		ahead      []owner
 		differ     bool
 	}{
-		"a new attribute":                   {attrs{"a": "1"}, nil, nil, []owner{newOwner("a", "1")}, true},
-		"another client's value":            {attrs{"a": "1"}, attrs{"a": "0"}, nil, []owner{newOwner("a", "1", "0")}, true},
-		"a value changed by another client": {attrs{"a": "1"}, attrs{"a": "9"}, []owner{newOwner("a", "1", "0")}, []owner{newOwner("a", "1", "9")}, true},
-		"a change keeps the old value":      {attrs{"a": "2"}, attrs{"a": "1"}, []owner{newOwner("a", "1", "0")}, []owner{newOwner("a", "1", "0")}, false},
-		"a removal keeps the old owner":     {nil, attrs{"a": "1"}, []owner{newOwner("a", "1")}, []owner{newOwner("a", "1")}, false},
+		"a new attribute":                        {attrs{"a": "1"}, nil, nil, []owner{newOwner("a", "1")}, true},
+		"another client's value":                 {attrs{"a": "1"}, attrs{"a": "0"}, nil, []owner{newOwner("a", "1", "0")}, true},
+		"a value changed by another client":      {attrs{"a": "1"}, attrs{"a": "9"}, []owner{newOwner("a", "1", "0")}, []owner{newOwner("a", "1", "9")}, true},
+		"a change records both values":           {attrs{"a": "2"}, attrs{"a": "1"}, []owner{newOwner("a", "1", "0")}, []owner{changing}, true},
+		"a retry is already recorded":            {attrs{"a": "2"}, attrs{"a": "1"}, []owner{changing}, []owner{changing}, false},
+		"a change of a value that never arrived": {attrs{"a": "2"}, nil, []owner{newOwner("a", "1")}, []owner{newOwner("a", "2")}, true},
+		"a removal keeps the old owner":          {nil, attrs{"a": "1"}, []owner{newOwner("a", "1")}, []owner{newOwner("a", "1")}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			ahead, differ := Diff(mergeDesired(test.want), test.live, test.owned, Policies{}).OwnersAhead()
@@ -194,4 +198,16 @@ func TestFitsReportsWhetherAnOperationWouldSucceed(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(Fits(live, []client.Op{test.op})).To(Equal(test.want)) })
 	}
+}
+
+func TestAValueWhoseResponseWasLostIsRevertedAsCandorsOwn(t *testing.T) {
+	g, live := NewWithT(t), attrs{"a": "bad"}
+	stored, _ := Diff(mergeDesired(live), attrs{"a": "good"}, []owner{newOwner("a", "good")}, Policies{}).OwnersAhead()
+	Recognize(stored, live)
+	g.Expect(Diff(Merged{}, live, stored, Policies{}).Ops).To(ConsistOf(removeOp("a", "bad")))
+	revert := Diff(mergeDesired(attrs{"a": "good"}), live, stored, Policies{})
+	g.Expect(revert.Conflicts).To(BeEmpty())
+	g.Expect(revert.Owners).To(ConsistOf(newOwner("a", "good")))
+	_, differ := revert.OwnersAhead()
+	g.Expect(differ).To(BeFalse(), "the revert does not wait for the API server")
 }

@@ -4,8 +4,8 @@
 // Package attributes merges a collector's remote attributes from multiple resources and plans the operations needed to apply the result in
 // Fleet Management.
 //
-// The manager might stop after changing a value but before recording the change. If the spec also changes before the restart, Candor treats
-// that value as another client's, and restores it on release.
+// Fleet Management does not record which client has set an attribute, and any response can be lost. Candor therefore stores each value
+// before it sends that value (Plan.OwnersAhead), and later checks whether the value has arrived (Recognize).
 package attributes
 
 import (

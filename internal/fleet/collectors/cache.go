@@ -28,7 +28,8 @@ type Cache struct {
 	List  func(ctx context.Context, visit func(client.Collector)) error
 	Clock clock.PassiveClock
 	// Changed is an optional callback that runs after each successful list request. It receives the IDs of the collectors that were added,
-	// removed or changed. Changes to CreatedAt, UpdatedAt, State.LastSeen and State.Config are ignored. The callback must not block.
+	// removed, changed or confirmed. Changes to CreatedAt, UpdatedAt, State.LastSeen and State.Config are ignored. The callback must not
+	// block.
 	Changed func(ids map[string]bool)
 
 	listing sync.Mutex // held during a list request, so that concurrent callers share one request
@@ -43,6 +44,8 @@ type Cache struct {
 	// written contains the IDs of collectors that this process changed during the current list request. The response might not reflect
 	// those changes.
 	written map[string]bool
+	// unconfirmed holds the last request for each collector whose cached attributes may lack the result of that request.
+	unconfirmed map[string]*lostResponse
 }
 
 // Listed returns the time of the last successful list request, or the zero time if there has been none.
@@ -95,6 +98,7 @@ func (c *Cache) Refresh(ctx context.Context, maxAge time.Duration) error {
 	c.mu.Lock()
 	c.written = map[string]bool{}
 	c.mu.Unlock()
+	started := c.Clock.Now()
 	next, keys := make(map[string]*client.Collector, c.Len()), map[string]string{}
 	err := c.List(ctx, func(collector client.Collector) {
 		known, _ := c.Get(collector.ID)
@@ -122,6 +126,7 @@ func (c *Cache) Refresh(ctx context.Context, maxAge time.Duration) error {
 		}
 	}
 	changed := findChangedIDs(c.byID, next)
+	c.confirmListed(started, changed)
 	c.byID, c.listed = next, c.Clock.Now()
 	c.mu.Unlock()
 	if c.Changed != nil {

@@ -17,6 +17,7 @@ import (
 
 	"k8s.io/utils/clock"
 
+	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fleet/attributes"
 	"github.com/candor-dev/candor/internal/fleet/client"
@@ -100,8 +101,6 @@ type Writer struct {
 	rejections map[string]map[string]Rejection
 	// retries maps each collector ID to the value last passed to AllowRetry.
 	retries map[string]string
-	// written maps each collector ID to the attributes that have been set since the last call to ClearWritten.
-	written map[string]map[string]string
 }
 
 type group struct {
@@ -121,7 +120,6 @@ func NewWriter(api API, cache *Cache, clock clock.WithTicker) *Writer {
 		API: api, Cache: cache, Clock: clock, Done: func(string) {}, HasBacklog: func() bool { return false },
 		groups: map[string]*group{}, groupOf: map[string]*group{}, settings: map[string]Settings{}, writing: map[string]bool{},
 		failures: map[string]error{}, rejections: map[string]map[string]Rejection{}, retries: map[string]string{},
-		written: map[string]map[string]string{},
 	}
 }
 
@@ -211,29 +209,13 @@ func (w *Writer) RejectedSettings(id string, settings Settings) (reason string, 
 	return r.Reason, exists && r.Concerns(settingsOp(settings))
 }
 
-// Written returns the attributes that have been set on a collector since the last call to ClearWritten. Candor owns these attributes even
-// if the Collector's status does not list them yet.
-func (w *Writer) Written(id string) map[string]string {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	return maps.Clone(w.written[id])
-}
-
-// ClearWritten clears the attributes that Written returns. Call it after those attributes are recorded in the Collector's status.
-func (w *Writer) ClearWritten(id string) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	delete(w.written, id)
-}
-
-// Forget clears a collector's errors, rejections and written values. Call it after the Collector has been deleted.
+// Forget clears a collector's errors and rejections. Call it after the Collector has been deleted.
 func (w *Writer) Forget(id string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	delete(w.failures, id)
 	delete(w.rejections, id)
 	delete(w.retries, id)
-	delete(w.written, id)
 }
 
 // NeedLeaderElection implements manager.LeaderElectionRunnable.
@@ -339,6 +321,9 @@ func (w *Writer) write(ctx context.Context, ids []string, ops []client.Op) {
 	case err == nil:
 		return
 	case ctx.Err() != nil || kind != fault.Terminal && kind != fault.NotFound && !errors.Is(err, client.ErrMismatch):
+		if mayHaveArrived := fault.Of(err, fleetmanagementv1alpha1.ReasonSyncFailed).Reason == fleetmanagementv1alpha1.ReasonSyncFailed; mayHaveArrived {
+			w.Cache.markUnconfirmed(ids, err)
+		}
 		w.fail(ids, err)
 		return
 	case kind != fault.Terminal && len(ids) == 1:
@@ -393,18 +378,6 @@ func (w *Writer) send(ctx context.Context, ids []string, ops []client.Op) error 
 	}
 	for _, id := range ids {
 		w.Cache.apply(id, ops)
-	}
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	for _, id := range ids {
-		if w.written[id] == nil {
-			w.written[id] = make(map[string]string, len(ops))
-		}
-		for _, op := range ops {
-			if op.Kind != client.OpRemove {
-				w.written[id][op.Key] = op.Value
-			}
-		}
 	}
 	return nil
 }

@@ -368,3 +368,27 @@ func TestSettingsAreWrittenWithTheCurrentAttributes(t *testing.T) {
 		g.Expect(rejected).To(BeFalse())
 	})
 }
+
+func TestOneListConfirmsAllCollectorsAfterALostResponse(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g, ids := NewWithT(t), numberedIDs(500)
+		f := newFakeFleet(ids...)
+		f.err = errOutage
+		w, _ := startWriter(t, f)
+		for _, id := range ids {
+			w.Submit(id, []client.Op{addOp("team", "a")})
+		}
+		advanceTime(3 * time.Second)
+		g.Expect(w.Cache.Refresh(t.Context(), 0)).To(Succeed())
+		g.Expect(w.Cache.Confirm(t.Context(), ids[0])).To(MatchError(errOutage), "the request can still arrive")
+		f.setAttributes(ids[0], map[string]string{"team": "a"})
+		advanceTime(settleTime)
+		lists := f.lists
+		for _, id := range ids {
+			g.Expect(w.Cache.Confirm(t.Context(), id)).To(Succeed())
+		}
+		g.Expect(f.lists).To(Equal(lists + 1))
+		cached, _ := w.Cache.Get(ids[0])
+		g.Expect(cached.RemoteAttributes).To(HaveKey("team"))
+	})
+}
