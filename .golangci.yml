@@ -34,7 +34,7 @@ linters:
           files: ["${base-path}/api/**", "!$test"]
           allow: [$gostd, k8s.io/api/, k8s.io/apimachinery]
         kit:
-          files: ["${base-path}/internal/{lifecycle,fault,crdgate,listwatch,sparse,netguard,egress,secrettext,imagename,webhookcert}/**"]
+          files: ["${base-path}/internal/{lifecycle,fault,crdgate,listwatch,sparse,netguard,egress,secrettext,errortext,imagename,webhookcert}/**"]
           deny:
           - {pkg: github.com/candor-dev/candor/api, desc: the shared packages must not depend on the API types}
           - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}

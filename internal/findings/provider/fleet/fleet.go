@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/candor-dev/candor/internal/errortext"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider/untrusted"
 )
@@ -22,6 +23,10 @@ var kind = schema.GroupVersionKind{Group: "fleetmanagement.grafana.com", Version
 
 // maxSummaryBytes is the maximum length, in bytes, of the error message quoted in a summary.
 const maxSummaryBytes = 256
+
+// maxHashedBytes excludes the end of a long error from its ID. A Pipeline's status has the first 512 bytes, so the end depends on the number
+// of digits in the positions.
+const maxHashedBytes = 400
 
 // Pipelines returns the report type for the "fleet" provider. Each entry is an error from a collector that rejects the Pipeline.
 func Pipelines() findings.ReportType {
@@ -52,8 +57,8 @@ func read(pipeline *unstructured.Unstructured) ([]findings.Report, *findings.Dro
 	for _, item := range errors {
 		object, _ := item.(map[string]any)
 		message, _ := object["message"].(string)
-		message = untrusted.Clean(message)
-		hash := sha256.Sum256([]byte(message))
+		message = errortext.WithoutPositions(untrusted.Clean(message))
+		hash := sha256.Sum256([]byte(findings.Truncate(message, maxHashedBytes)))
 		entries = append(entries, findings.Entry{Rank: findings.High, ID: "error-" + hex.EncodeToString(hash[:6]), Message: message})
 	}
 	report := findings.Report{Subject: subject, Name: subject.Name, Entries: findings.SortEntries(entries)}

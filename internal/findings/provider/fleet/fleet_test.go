@@ -4,6 +4,7 @@
 package fleet
 
 import (
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -13,7 +14,7 @@ import (
 	"github.com/candor-dev/candor/test/reports"
 )
 
-const noComponent = `2:1: cannot find the definition of component name "prometheus.scrap"`
+const noComponent = `cannot find the definition of component name "prometheus.scrap"`
 
 func newPipeline(status map[string]any) *unstructured.Unstructured {
 	return &unstructured.Unstructured{Object: map[string]any{
@@ -43,7 +44,7 @@ func readCached(t *testing.T, status map[string]any) ([]findings.Report, error) 
 
 func TestCollectorErrorsBecomeEntries(t *testing.T) {
 	g := NewWithT(t)
-	reports, err := readCached(t, withErrors(noComponent))
+	reports, err := readCached(t, withErrors("2:1: "+noComponent))
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(reports).To(HaveLen(1))
 	g.Expect(reports[0].Subject).To(Equal(findings.Subject{Namespace: "team-a", Kind: "Pipeline", Name: "web"}))
@@ -93,4 +94,22 @@ func TestErrorsAreResolvedWhenTheCollectorsRunThePipeline(t *testing.T) {
 func TestAnInvalidStatusIsDropped(t *testing.T) {
 	_, err := readCached(t, map[string]any{"collectors": map[string]any{"errors": "none"}})
 	NewWithT(t).Expect(err).To(BeAssignableToTypeOf(&findings.Drop{}))
+}
+
+func TestAnErrorKeepsItsIDAndSummaryWhenItsLineMoves(t *testing.T) {
+	g := NewWithT(t)
+	before, err := readCached(t, withErrors("9:1: "+noComponent))
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(readCached(t, withErrors("10:1: "+noComponent, "77:1: "+noComponent))).To(Equal(before))
+
+	long := strings.Repeat(noComponent, 10)
+	before, _ = readCached(t, withErrors(("9:1: " + long)[:512]))
+	after, _ := readCached(t, withErrors(("10:1: " + long)[:512]))
+	g.Expect(after[0].Entries[0].ID).To(Equal(before[0].Entries[0].ID))
+}
+
+func TestTheCauseQuotesNothing(t *testing.T) {
+	g := NewWithT(t)
+	g.Expect(Cause(`Failed to build component: open /hunter2: permission denied`)).To(Equal("Collectors reject the pipeline because they lack a permission."))
+	g.Expect(Cause(`"hunter2" should be a number`)).To(Equal("Collectors reject the pipeline."))
 }
