@@ -12,10 +12,11 @@ spec:
 status:
   observedGeneration: 1
   matchedCount: 1
+  appliedCount: 1
   matchedCollectorIDs: [edge-42.example.com]
   conditions:
   - type: Ready
     status: "True"
     reason: Matched
-    message: Selects 1 collector.
+    message: The attributes are set on 1 of 1 collector.
     lastTransitionTime: "2026-11-30T09:00:00Z"

@@ -55,10 +55,7 @@ func (s *CollectorSyncer) buildLayers(ctx context.Context, c *fleetmanagementv1a
 	}
 	for i := range policies.Items {
 		p := &policies.Items[i]
-		layer := attributes.Layer{
-			Kind: fleetmanagementv1alpha1.OwnerRemoteAttributePolicy, Name: client.ObjectKeyFromObject(p).String(),
-			Priority: p.Spec.Priority, Attributes: p.Spec.Attributes,
-		}
+		layer := newPolicyLayer(p)
 		switch selector, err := s.Selectors.get(p); {
 		case !p.DeletionTimestamp.IsZero():
 		case err != nil: // an invalid selector must not remove attributes

@@ -145,7 +145,7 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 	plan = plan.Without(slices.Collect(maps.Keys(rejected))...)
 
 	if len(plan.Ops) > 0 {
-		return lifecycle.SyncResult{}, s.submit(ctx, c, plan, desired)
+		return lifecycle.SyncResult{}, s.submit(ctx, c, live, plan, desired)
 	}
 	conflict := len(plan.Conflicts) > 0 && c.Spec.ConflictPolicy == fleetmanagementv1alpha1.ConflictFail
 	settings := collectors.Settings{Name: c.Spec.Name, Enabled: c.Spec.Enabled}
@@ -160,17 +160,18 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 			return lifecycle.SyncResult{}, err
 		}
 	}
-	changed := len(changedKeys(c.Status.EffectiveRemoteAttributes, desired.Desired()))
+	changed := changedKeys(c.Status.EffectiveRemoteAttributes, desired.Desired())
+	changedBySpec := countOwnKeys(changed, slices.Concat(c.Status.AttributeOwners, plan.Owners))
 	s.updateStatus(c, live, plan, desired, rejected)
 	invalid := invalidAttributes(desired, rejected)
 	newlyInvalid := s.setAttributesInvalid(c, invalid)
 	result := lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonSynced, PollAfter: lastPingAccuracy}
 	// Skip the Synced event for new Collectors, because a discovery can create thousands of Collectors. Also skip the event when attributes
-	// have changed, because the AttributesUpdated event already reports the change.
-	result.Silent = isNew || changed > 0
+	// have changed, because the resource that defines them reports the change.
+	result.Silent = isNew || len(changed) > 0
 	result.AfterStatusUpdate = func() {
-		if changed > 0 {
-			lifecycle.RecordEvent(s.Recorder, c, normal, fleetmanagementv1alpha1.EventAttributesUpdated, fmt.Sprintf("Changed %s.", formatCount(changed, "remote attribute")))
+		if changedBySpec > 0 {
+			lifecycle.RecordEvent(s.Recorder, c, normal, fleetmanagementv1alpha1.EventAttributesUpdated, fmt.Sprintf("Changed %s.", formatCount(changedBySpec, "remote attribute")))
 		}
 		if newlyInvalid {
 			lifecycle.RecordEvent(s.Recorder, c, warning, fleetmanagementv1alpha1.ReasonAttributesRefused, joinItems(invalid))
@@ -202,7 +203,9 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 
 // submit passes the operations in plan to the Writer. It first updates c's status with the new attributes and the values they replace, so
 // that Candor recognizes its own values after a restart or a lost response.
-func (s *CollectorSyncer) submit(ctx context.Context, c *fleetmanagementv1alpha1.Collector, plan attributes.Plan, desired attributes.Merged) error {
+func (s *CollectorSyncer) submit(ctx context.Context, c *fleetmanagementv1alpha1.Collector, live fleetclient.Collector, plan attributes.Plan,
+	desired attributes.Merged,
+) error {
 	if err := s.API.Available(); err != nil {
 		return err
 	}
@@ -211,7 +214,8 @@ func (s *CollectorSyncer) submit(ctx context.Context, c *fleetmanagementv1alpha1
 	}
 	ties := describeNewTies(c, desired)
 	if owners, differ := plan.OwnersAhead(); differ {
-		c.Status.AttributeOwners = owners
+		setFacts(c, live, owners)
+		maps.DeleteFunc(c.Status.EffectiveRemoteAttributes, func(key, value string) bool { return live.RemoteAttributes[key] != value })
 		if err := s.Client.Status().Update(ctx, c); err != nil { //nolint:forbidigo // store the owners before setting the attributes
 			return fmt.Errorf("recording the attribute owners: %w", err)
 		}
@@ -349,19 +353,16 @@ func (s *CollectorSyncer) updateStatus(c *fleetmanagementv1alpha1.Collector, liv
 	rejected map[string]collectors.Rejection,
 ) {
 	before, status := c.Status.DeepCopy(), &c.Status
-	status.Registered, status.Name, status.Enabled = true, truncate(live.Name, maxNameLength), live.Enabled
-	status.CollectorType, status.LocalAttributes = truncate(live.Type, maxTypeLength), truncateAttributes(live.LocalAttributes)
+	setFacts(c, live, plan.Owners)
+	status.Name, status.Enabled = truncate(live.Name, maxNameLength), live.Enabled
+	status.CollectorType = truncate(live.Type, maxTypeLength)
 	status.CreatedAt, status.MarkedInactiveAt = toStatusTime(live.CreatedAt), toStatusTime(live.MarkedInactiveAt)
 	status.Health, status.ConfigError = truncate(live.State.Health, maxTypeLength), live.State.ConfigError
-	status.AttributeOwners = plan.Owners
-	others, effective := maps.Clone(live.RemoteAttributes), desired.Desired()
-	for _, owner := range plan.Owners {
-		delete(others, owner.Key)
-	}
+	effective := desired.Desired()
 	for key := range rejected {
 		delete(effective, key)
 	}
-	status.OtherRemoteAttributes, status.EffectiveRemoteAttributes = truncateAttributes(others), truncateAttributes(effective)
+	status.EffectiveRemoteAttributes = truncateAttributes(effective)
 	lastPing := live.State.LastSeen
 	if lastPing.IsZero() {
 		lastPing = live.UpdatedAt
@@ -369,6 +370,17 @@ func (s *CollectorSyncer) updateStatus(c *fleetmanagementv1alpha1.Collector, liv
 	if !equality.Semantic.DeepEqual(before, status) || before.LastPing == nil || lastPing.Sub(before.LastPing.Time) >= lastPingAccuracy {
 		status.LastPing, status.UpdatedAt = toStatusTime(lastPing), toStatusTime(live.UpdatedAt)
 	}
+}
+
+// setFacts sets the owners and the other status fields that selectors are matched against.
+func setFacts(c *fleetmanagementv1alpha1.Collector, live fleetclient.Collector, owners []fleetmanagementv1alpha1.AttributeOwner) {
+	others := maps.Clone(live.RemoteAttributes)
+	for _, owner := range owners {
+		delete(others, owner.Key)
+	}
+	c.Status.Registered, c.Status.AttributeOwners = true, owners
+	c.Status.LocalAttributes = truncateAttributes(maps.Clone(live.LocalAttributes)) // the API server's response is decoded into this map
+	c.Status.OtherRemoteAttributes = truncateAttributes(others)
 }
 
 // truncateAttributes caps the map at maxAttributes entries, keeping the keys that sort first. It returns nil for an empty map.
@@ -400,6 +412,17 @@ func changedKeys(before, after map[string]string) []string {
 		}
 	}
 	return changed
+}
+
+// countOwnKeys returns how many of the keys have the Collector itself among their owners.
+func countOwnKeys(keys []string, owners []fleetmanagementv1alpha1.AttributeOwner) int {
+	own := map[string]bool{}
+	for _, owner := range owners {
+		if owner.OwnerKind == fleetmanagementv1alpha1.OwnerCollector && slices.Contains(keys, owner.Key) {
+			own[owner.Key] = true
+		}
+	}
+	return len(own)
 }
 
 // invalidAttributes returns a message for each attribute that cannot be set. The messages omit the attribute values.

@@ -145,10 +145,13 @@ func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha
 	}
 
 	var plan extsync.Plan // stays empty until the collectors are listed
+	var progress attributes.Progress
 	isUpdated, ownedKeysDelay := false, listRecheckDelay
 	if isListed {
 		plan = extsync.NewPlan(o, state, s.currentAttributes(o, existing, selected), selected, now)
-		isUpdated, ownedKeysDelay = updateOwnedKeys(o, state, plan, isFetched, now)
+		ownedKeysDelay = updateOwnedKeys(o, state, plan, isFetched, now)
+		progress = countProgress(o, plan, existing, selected)
+		isUpdated = updateAppliedCounts(o, progress, ownedKeysDelay > 0)
 	}
 	updateStalled(o, state, plan, selected, now)
 	next := state.NextFetch(o, schedule, maps.Keys(existing))
@@ -175,7 +178,7 @@ func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha
 			Err: errors.New("the first fetch is delayed because requests to the source are rate limited (see --controller-sync-target-rate)"),
 		}
 	}
-	result := describeResult(o, state, plan, selected, isUpdated)
+	result := describeResult(o, state, plan, progress, selected, isUpdated)
 	result.PollAfter = recheck
 	result.Message = strings.TrimSuffix(result.Message, shortScheduleNote) // a reused message may still end with the note
 	if schedule.IsTooShort && result.Reason == fleetmanagementv1alpha1.ReasonSynced {
@@ -239,6 +242,9 @@ func (s *ExternalSyncSyncer) listCollectors(ctx context.Context, o *fleetmanagem
 	for i := range list.Items {
 		c := &list.Items[i]
 		if !c.DeletionTimestamp.IsZero() {
+			continue
+		}
+		if existing[c.Spec.ID] != nil && syncedReason(c) == fleetmanagementv1alpha1.ReasonDuplicateCollectorID {
 			continue
 		}
 		existing[c.Spec.ID] = c
@@ -359,11 +365,35 @@ func (s *ExternalSyncSyncer) currentAttributes(o *fleetmanagementv1alpha1.Extern
 	return current
 }
 
-// updateOwnedKeys updates status.ownedKeys, status.recordsApplied and status.attributesApplied. If the fields were updated too recently, it
-// leaves them unchanged and returns the time to wait.
+// countProgress counts the assigned attributes that the collectors have.
+func countProgress(o *fleetmanagementv1alpha1.ExternalAttributeSync, plan extsync.Plan,
+	existing map[string]*fleetmanagementv1alpha1.Collector, selected map[string]bool,
+) (progress attributes.Progress) {
+	layer := newSyncLayer(o)
+	for id := range selected {
+		layer.Attributes = plan.Assigned[id]
+		progress.Add(layer, existing[id])
+	}
+	return progress
+}
+
+// updateAppliedCounts updates status.recordsApplied and status.attributesApplied, and reports whether the Synced condition is outdated. While the
+// sync stays done, the counts wait for a delayed update of status.ownedKeys.
+func updateAppliedCounts(o *fleetmanagementv1alpha1.ExternalAttributeSync, progress attributes.Progress, isDelayed bool) bool {
+	status, staysDone := &o.Status, progress.IsDone() && !extsync.IsUnfinished(o)
+	isUnchanged := int(status.RecordsApplied) == progress.Collectors && int(status.AttributesApplied) == progress.Attributes
+	if canWait := isUnchanged || isDelayed; staysDone && canWait {
+		return false
+	}
+	status.RecordsApplied, status.AttributesApplied = int32(progress.Collectors), int32(progress.Attributes) //nolint:gosec // at most 100 per Collector
+	return true
+}
+
+// updateOwnedKeys updates status.ownedKeys. If the field was updated too recently, it leaves the field unchanged and returns the time to
+// wait.
 func updateOwnedKeys(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *extsync.State, plan extsync.Plan, isFetched bool, now time.Time,
-) (isUpdated bool, delay time.Duration) {
-	collectors, attributes := plan.Assigned.Count()
+) (delay time.Duration) {
+	collectors, _ := plan.Assigned.Count()
 	owned, isTruncated := extsync.OwnedKeys(plan.Assigned)
 	truncated := metav1.Condition{
 		Type: fleetmanagementv1alpha1.ConditionTruncated, Status: metav1.ConditionFalse, Reason: fleetmanagementv1alpha1.ReasonNotTruncated,
@@ -375,21 +405,19 @@ func updateOwnedKeys(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *ex
 			formatCount(collectors, "collector"))
 	}
 	status, last := &o.Status, meta.FindStatusCondition(o.Status.Conditions, fleetmanagementv1alpha1.ConditionTruncated)
-	isUnchanged := last != nil && last.Reason == truncated.Reason && int(status.RecordsApplied) == collectors &&
-		int(status.AttributesApplied) == attributes && equality.Semantic.DeepEqual(status.OwnedKeys, owned)
+	isUnchanged := last != nil && last.Message == truncated.Message && equality.Semantic.DeepEqual(status.OwnedKeys, owned)
 	if isUnchanged {
-		return false, 0
+		return 0
 	}
 	isApproved := plan.Removal.IsLarge && len(plan.Changed) > 0
 	delay = state.OwnedKeysTime.Add(ownedKeysInterval).Sub(now)
 	if last != nil && !isFetched && !plan.AppliesRecords && !isApproved && delay > 0 {
-		return false, delay
+		return delay
 	}
 	state.OwnedKeysTime = now
-	status.RecordsApplied, status.AttributesApplied = int32(collectors), int32(attributes) //nolint:gosec // at most 100 per Collector
 	status.OwnedKeys = owned
 	lifecycle.SetCondition(o, now, truncated)
-	return true, 0
+	return 0
 }
 
 // updateStalled sets or removes the Stalled condition. An existing condition is kept while the sync is paused. After a restart, the
@@ -440,11 +468,15 @@ func updateFetchStatus(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *
 const shortScheduleNote = " The interval in spec.schedule is shorter than 30s, so Candor will fetch the records every 30s."
 
 // describeResult builds the SyncResult for o. Call it only if o is paused or its last fetch succeeded.
-func describeResult(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *extsync.State, plan extsync.Plan, selected map[string]bool, isUpdated bool,
+func describeResult(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *extsync.State, plan extsync.Plan, progress attributes.Progress,
+	selected map[string]bool, isUpdated bool,
 ) lifecycle.SyncResult {
 	status, records, isDryRun := &o.Status, state.Records, extsync.DryRunMode(o) != ""
 	last, stalled := meta.FindStatusCondition(status.Conditions, fleetmanagementv1alpha1.ConditionSynced), extsync.StalledCondition(o)
-	reusable := []string{fleetmanagementv1alpha1.ReasonSynced, fleetmanagementv1alpha1.ReasonNoMatch}
+	reusable := []string{
+		fleetmanagementv1alpha1.ReasonSynced, fleetmanagementv1alpha1.ReasonNoMatch,
+		fleetmanagementv1alpha1.ReasonApplying, fleetmanagementv1alpha1.ReasonCollectorsFailed,
+	}
 	if isDryRun {
 		reusable = []string{fleetmanagementv1alpha1.ReasonDryRun}
 	}
@@ -458,6 +490,8 @@ func describeResult(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *ext
 		}
 	case !isDryRun && stalled != nil:
 		return lifecycle.SyncResult{Reason: stalled.Reason, Message: stalled.Message, Status: metav1.ConditionFalse}
+	case !isDryRun && !progress.IsDone():
+		return describeUnfinished(progress)
 	case records == nil && !isUpdated && last != nil && slices.Contains(reusable, last.Reason): // no records in memory after a restart
 		return lifecycle.SyncResult{Reason: last.Reason, Message: last.Message, Status: last.Status}
 	case isDryRun:
@@ -474,14 +508,14 @@ func describeResult(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *ext
 	case status.RecordsApplied == 0 && len(selected) == 0: // this is not an error, because the collectors may register later
 		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonNoMatch, Message: joinSentences(fmt.Sprintf(
 			"Fetched %s. This namespace has no registered Collectors yet.", formatCount(int(status.RecordsSeen), "record")), records.DescribeSkipped())}
-	case status.RecordsApplied == 0:
+	case status.RecordsApplied == 0 && progress.Overridden == 0:
 		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonNoMatch, Status: metav1.ConditionFalse, Message: joinSentences(
 			fmt.Sprintf("Fetched %s, but no attributes were set.", formatCount(int(status.RecordsSeen), "record")),
 			records.ExplainNoMatch(maps.Keys(selected)), records.DescribeSkipped())}
 	default:
 		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonSynced, Message: joinSentences(
 			fmt.Sprintf("Synced %s for %s from %s.", formatCount(int(status.AttributesApplied), "attribute"), formatCount(int(status.RecordsApplied), "collector"),
-				formatCount(int(status.RecordsSeen), "record")), records.DescribeSkipped())}
+				formatCount(int(status.RecordsSeen), "record")), describeOverridden(progress), records.DescribeSkipped())}
 	}
 }
 

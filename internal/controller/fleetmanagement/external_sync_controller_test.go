@@ -85,6 +85,9 @@ type externalSyncTest struct {
 	onStatusWrite func() error
 	// enqueued holds the IDs of the collectors whose attributes changed.
 	enqueued []string
+	// arrived holds the attributes that the Collectors report. While isFleetDown is true, no further ones arrive.
+	arrived     extsync.Attributes
+	isFleetDown bool
 }
 
 // newSync returns an ExternalAttributeSync that sets the team attribute.
@@ -114,6 +117,17 @@ func newExternalSyncTest(t *testing.T, n int, objects ...client.Object) *externa
 	e.Expect(fleetmanagementv1alpha1.AddToScheme(scheme)).To(Succeed())
 	e.Expect(corev1.AddToScheme(scheme)).To(Succeed())
 	e.client = fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).WithStatusSubresource(newSync()).WithInterceptorFuncs(interceptor.Funcs{
+		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+			err := c.List(ctx, list, options...)
+			if all, ok := list.(*fleetmanagementv1alpha1.CollectorList); ok && e.arrived != nil {
+				layer := newSyncLayer(newSync())
+				for i := range all.Items {
+					layer.Attributes = e.arrived[all.Items[i].Spec.ID]
+					setArrived(&all.Items[i], layer)
+				}
+			}
+			return err
+		},
 		SubResourceUpdate: func(ctx context.Context, c client.Client, name string, o client.Object, options ...client.SubResourceUpdateOption) error {
 			e.statusWrites++
 			if e.onStatusWrite != nil {
@@ -174,10 +188,15 @@ func (e *externalSyncTest) get() *fleetmanagementv1alpha1.ExternalAttributeSync 
 	return o
 }
 
-// reconcile runs one reconciliation and returns the updated ExternalAttributeSync along with the result.
+// reconcile runs one reconciliation and returns the updated ExternalAttributeSync along with the result. If the sync then waits
+// for the collectors, their attributes arrive, which causes a second reconciliation.
 func (e *externalSyncTest) reconcile() (*fleetmanagementv1alpha1.ExternalAttributeSync, ctrl.Result) {
 	e.Helper()
 	result, err := e.reconciler.Reconcile(e.Context(), e.get())
+	if err == nil && extsync.IsUnfinished(e.get()) && !e.isFleetDown {
+		e.arrived = e.config.Attributes.Assigned(newSync().UID)
+		result, err = e.reconciler.Reconcile(e.Context(), e.get())
+	}
 	e.Expect(err).NotTo(HaveOccurred())
 	return e.get(), result
 }
@@ -588,6 +607,7 @@ func TestDryRunsChangeNothing(t *testing.T) {
 
 func TestAttributesAreSetOnlyAfterTheStatusUpdate(t *testing.T) {
 	e := newExternalSyncTest(t, 10, newSync())
+	e.isFleetDown = true
 	e.onStatusWrite = func() error { // every other update succeeds
 		if e.statusWrites%2 == 1 {
 			return apierrors.NewConflict(schema.GroupResource{Resource: "externalattributesyncs"}, "cmdb", errors.New("it was changed"))
@@ -634,4 +654,23 @@ func TestASyncIsReadyBeforeCollectorsAreRegistered(t *testing.T) {
 	o, _ = e.reconcile()
 	e.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
 	e.Expect(e.enqueued).To(Equal([]string{"edge-0000"}))
+}
+
+func TestASyncIsReadyOnlyAfterItsAttributesHaveArrived(t *testing.T) {
+	for n, fetches := range map[int]int{3: 1, 1001: 2} {
+		e := newExternalSyncTest(t, n, newSync())
+		e.records, e.isFleetDown = hostRecords(n, "x"), true
+		e.arrived = extsync.Attributes{"edge-0000": {"team": "x"}, "edge-0001": {"team": "old"}}
+		for range 2 {
+			e.restart()
+			o, _ := e.reconcile()
+			e.Expect(conditionState(o, fleetmanagementv1alpha1.ConditionReady)).To(Equal("False/Applying"))
+			e.Expect([]int32{o.Status.RecordsApplied, o.Status.AttributesApplied}).To(Equal([]int32{1, 1}))
+		}
+		e.Expect(e.fetches).To(Equal(fetches), "a restart fetches again only if the attributes do not fit in the status")
+		e.isFleetDown = false
+		o, _ := e.reconcile()
+		e.Expect(conditionState(o, fleetmanagementv1alpha1.ConditionReady)).To(Equal(syncedTrue))
+		e.Expect(o.Status.RecordsApplied).To(BeEquivalentTo(n))
+	}
 }

@@ -275,6 +275,7 @@ var _ = Describe("An ExternalAttributeSync", func() {
 		Expect(env.attributeOwners(ctx, "edge")()).To(Equal([]string{
 			"long=9007199254740993" + by, "number=1000000" + by, "on=true" + by, "price=1.50" + by, "team=from the server" + by + ", before: of another client",
 		}))
+		eventually(env, env.syncStatus(ctx, "cmdb")).Should(Equal("True/Synced 1"))
 		Expect(env.syncMessage(ctx, "cmdb")).To(match.Substrings("5 attributes", "1 collector", "lists or objects: 1."))
 		eventually(env, env.eventNotes(ctx, "Synced")).Should(HaveLen(1))
 		Expect(cluster.Client.Delete(ctx, o)).To(Succeed())
@@ -340,8 +341,9 @@ var _ = Describe("An ExternalAttributeSync", func() {
 		env.inventory.respondWith(200, hostRecords(1, "y"))
 		env.advanceClock(untilNextFetch)
 		env.reconcileSync("cmdb")
-		Expect(env.syncStatus(ctx, "cmdb")()).To(Equal("True/Synced 1"))
-		eventually(env, env.remoteAttributes(collectorID(0))).Should(Equal(map[string]string{"team": "y"}))
+		Expect(env.syncStatus(ctx, "cmdb")()).To(Equal("False/Applying 0"))
+		eventually(env, env.syncStatus(ctx, "cmdb")).Should(Equal("True/Synced 1"))
+		Expect(env.remoteAttributes(collectorID(0))()).To(Equal(map[string]string{"team": "y"}))
 	})
 
 	It("requires approval to remove the attributes of 1,500 collectors, even after a restart", Label("long"), func(ctx SpecContext) {
@@ -446,7 +448,8 @@ var _ = Describe("An ExternalAttributeSync", func() {
 		}))
 		env.startManager(ctx)
 		eventually(env, env.syncStatus(ctx, "a")).Should(Equal("True/Synced 1"))
-		eventually(env, env.syncStatus(ctx, "b")).Should(Equal("True/Synced 1"))
+		eventually(env, env.syncStatus(ctx, "b")).Should(Equal("True/Synced 0"))
+		Expect(env.syncMessage(ctx, "b")).To(ContainSubstring("takes precedence"))
 		eventually(env, env.remoteAttributes(collectorID(0))).Should(Equal(map[string]string{"team": "x"}))
 		Expect(cluster.Client.Delete(ctx, first)).To(Succeed())
 		eventually(env, env.remoteAttributes(collectorID(0))).Should(Equal(map[string]string{"team": "y"}))

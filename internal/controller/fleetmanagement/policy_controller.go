@@ -20,6 +20,7 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/fleet/attributes"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
@@ -29,7 +30,8 @@ import (
 // maxMatchedIDs is the maximum number of IDs in status.matchedCollectorIDs.
 const maxMatchedIDs = 1000
 
-// PolicySyncer records the selected collectors in each RemoteAttributePolicy's status. The collector controller sets the attributes.
+// PolicySyncer records the selected collectors in each RemoteAttributePolicy's status, and whether they have its attributes. The collector
+// controller sets the attributes.
 type PolicySyncer struct {
 	// Client reads from a cache.
 	Client    client.Reader
@@ -57,11 +59,11 @@ func SetupPolicies(mgr manager.Manager, options controller.Options, s *PolicySyn
 
 // Sync implements lifecycle.Syncer.
 func (s *PolicySyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.RemoteAttributePolicy) (lifecycle.SyncResult, error) {
-	ids, err := s.match(ctx, p)
+	ids, progress, err := s.match(ctx, p)
 	if err != nil {
 		return lifecycle.SyncResult{}, err
 	}
-	p.Status.MatchedCount = int32(len(ids)) //nolint:gosec // a cluster has fewer than 2^31 objects
+	p.Status.MatchedCount, p.Status.AppliedCount = int32(len(ids)), int32(progress.Applied) //nolint:gosec // a cluster has fewer than 2^31 objects
 	s.setTruncated(p, len(ids))
 	p.Status.MatchedCollectorIDs = ids[:min(len(ids), maxMatchedIDs)]
 
@@ -76,8 +78,12 @@ func (s *PolicySyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.Remo
 		}
 		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonTenantForbidden, Status: metav1.ConditionFalse, Message: message + violation.Error()}, nil
 	}
+	if !progress.IsDone() {
+		return describeUnfinished(progress), nil
+	}
 	if len(ids) > 0 {
-		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonMatched, Message: fmt.Sprintf("Selects %s.", formatCount(len(ids), "collector"))}, nil
+		message := fmt.Sprintf("The attributes are set on %d of %s.", progress.Applied, formatCount(len(ids), "collector"))
+		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonMatched, Message: joinSentences(message, describeOverridden(progress))}, nil
 	}
 	last := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionReady)
 	wasNoMatch := last != nil && last.Reason == fleetmanagementv1alpha1.ReasonNoMatch && last.ObservedGeneration == p.Generation
@@ -92,28 +98,57 @@ func (s *PolicySyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.Remo
 	return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonNoMatch, Message: "The selector matches no registered Collector in this namespace."}, nil
 }
 
-// match returns the sorted IDs of the selected collectors.
-func (s *PolicySyncer) match(ctx context.Context, p *fleetmanagementv1alpha1.RemoteAttributePolicy) ([]string, error) {
+// match returns the sorted IDs of the selected collectors, and counts those that have the attributes.
+func (s *PolicySyncer) match(ctx context.Context, p *fleetmanagementv1alpha1.RemoteAttributePolicy) (ids []string, progress attributes.Progress, err error) {
 	compiled, err := s.Selectors.get(p)
 	if err != nil {
-		return nil, &fault.Fault{
+		return nil, progress, &fault.Fault{
 			Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonValidationError, Err: fmt.Errorf("spec.selector is invalid: %w", err),
 		}
 	}
 	var list fleetmanagementv1alpha1.CollectorList
 	if err := s.Client.List(ctx, &list, client.InNamespace(p.Namespace), client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
-		return nil, &fault.Fault{
+		return nil, progress, &fault.Fault{
 			Kind: fault.Retry, Reason: fleetmanagementv1alpha1.ReasonListFailed, Err: fmt.Errorf("listing the Collectors in namespace %s: %w", p.Namespace, err),
 		}
 	}
-	var ids []string
+	if progress.Priorities, err = s.listPriorities(ctx, p.Namespace); err != nil {
+		return nil, progress, err
+	}
+	selected, unselected := newPolicyLayer(p), newPolicyLayer(p)
+	unselected.Attributes = nil
 	for i := range list.Items {
-		if c := &list.Items[i]; compiled.matches(factsFromStatus(c)) {
+		switch c := &list.Items[i]; {
+		case !c.Status.Registered, syncedReason(c) == fleetmanagementv1alpha1.ReasonDuplicateCollectorID:
+		case compiled.matches(factsFromStatus(c)):
 			ids = append(ids, c.Spec.ID)
+			progress.Add(selected, c)
+		default:
+			progress.Add(unselected, c)
 		}
 	}
 	slices.Sort(ids)
-	return slices.Compact(ids), nil
+	return slices.Compact(ids), progress, nil
+}
+
+func (s *PolicySyncer) listPriorities(ctx context.Context, namespace string) (map[string]int32, error) {
+	var list fleetmanagementv1alpha1.RemoteAttributePolicyList
+	if err := s.Client.List(ctx, &list, client.InNamespace(namespace), client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
+		return nil, fmt.Errorf("listing the RemoteAttributePolicies in namespace %s: %w", namespace, err)
+	}
+	priorities := make(map[string]int32, len(list.Items))
+	for i := range list.Items {
+		layer := newPolicyLayer(&list.Items[i])
+		priorities[layer.Name] = layer.Priority
+	}
+	return priorities, nil
+}
+
+func newPolicyLayer(p *fleetmanagementv1alpha1.RemoteAttributePolicy) attributes.Layer {
+	return attributes.Layer{
+		Kind: fleetmanagementv1alpha1.OwnerRemoteAttributePolicy, Name: client.ObjectKeyFromObject(p).String(),
+		Priority: p.Spec.Priority, Attributes: p.Spec.Attributes,
+	}
 }
 
 func (s *PolicySyncer) setTruncated(p *fleetmanagementv1alpha1.RemoteAttributePolicy, matched int) {

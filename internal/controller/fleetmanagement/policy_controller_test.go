@@ -22,6 +22,7 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/fleet/attributes"
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/test/match"
@@ -48,6 +49,7 @@ func newPolicyFixture(t *testing.T, p *fleetmanagementv1alpha1.RemoteAttributePo
 	for i := range collectors {
 		c := &fleetmanagementv1alpha1.Collector{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: fmt.Sprintf("c-%d", i)}}
 		c.Spec.ID, c.Status.Registered = fmt.Sprintf("edge-%04d", i), true
+		setArrived(c, newPolicyLayer(p))
 		objects = append(objects, c)
 	}
 	f := &policyFixture{recorder: events.NewFakeRecorder(10)}
@@ -70,6 +72,16 @@ func newPolicyFixture(t *testing.T, p *fleetmanagementv1alpha1.RemoteAttributePo
 		Syncer: &PolicySyncer{Client: f.client, Selectors: &Selectors{}, Clock: clock, Metrics: NewMetrics()},
 	}
 	return f
+}
+
+// setArrived gives c the status that the collector controller writes after it has set the layer's attributes.
+func setArrived(c *fleetmanagementv1alpha1.Collector, layer attributes.Layer) {
+	c.Status.EffectiveRemoteAttributes = layer.Attributes
+	c.Status.AttributeOwners = nil
+	for key, value := range layer.Attributes {
+		owner := fleetmanagementv1alpha1.AttributeOwner{Key: key, Value: value, OwnerKind: layer.Kind, OwnerName: layer.Name}
+		c.Status.AttributeOwners = append(c.Status.AttributeOwners, owner)
+	}
 }
 
 // reconcile reconciles a policy and returns the updated policy.

@@ -16,7 +16,10 @@ import (
 	"github.com/candor-dev/candor/test/kube"
 )
 
-const oneMatch, noMatch = "True/Matched True/Matched 1", "True/NoMatch True/NoMatch 0"
+const (
+	oneMatch, noMatch = "True/Matched True/Matched 1", "True/NoMatch True/NoMatch 0"
+	oneFailure        = "False/CollectorsFailed False/CollectorsFailed 1"
+)
 
 var _ = Describe("A RemoteAttributePolicy", func() {
 	var env *environment

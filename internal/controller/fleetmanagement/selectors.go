@@ -4,6 +4,7 @@
 package fleetmanagement
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"strings"
@@ -152,19 +153,13 @@ func withPreviousValues(others map[string]string, owned []fleetmanagementv1alpha
 // coalesces a burst of changes into one reconciliation.
 const matchDelay = time.Second
 
-// enqueueSelecting returns an event handler that enqueues each object whose selector starts or stops matching a Collector. list must be an
-// empty list of the kind to enqueue.
+// enqueueSelecting returns an event handler that enqueues each object whose selector starts or stops matching a Collector, or whose
+// attributes on a Collector may have changed. list must be an empty list of the kind to enqueue.
 func (s *Selectors) enqueueSelecting(reader client.Reader, list client.ObjectList) handler.Funcs {
 	enqueue := func(ctx context.Context, q requestQueue, before, after *fleetmanagementv1alpha1.Collector) {
-		var oldFacts, newFacts facts
-		namespace := ""
-		if before != nil {
-			oldFacts, namespace = factsFromStatus(before), before.Namespace
-		}
-		if after != nil {
-			newFacts, namespace = factsFromStatus(after), after.Namespace
-		}
-		if oldFacts.equal(newFacts) {
+		oldFacts, newFacts := factsFromStatus(before), factsFromStatus(after)
+		namespace, progressed := cmp.Or(before.Namespace, after.Namespace), hasProgressed(before, after)
+		if oldFacts.equal(newFacts) && !progressed {
 			return
 		}
 		objects := list.DeepCopyObject().(client.ObjectList)
@@ -172,8 +167,18 @@ func (s *Selectors) enqueueSelecting(reader client.Reader, list client.ObjectLis
 		if err == nil {
 			err = meta.EachListItem(objects, func(item runtime.Object) error {
 				o := item.(client.Object)
-				if selector, err := s.get(o); err == nil && selector.matches(oldFacts) != selector.matches(newFacts) {
-					q.AddAfter(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(o)}, matchDelay)
+				selector, err := s.get(o)
+				if err != nil {
+					return nil //nolint:nilerr // the object reports its invalid selector
+				}
+				matches := selector.matches(newFacts)
+				isAffected := matches != selector.matches(oldFacts)
+				if progressed && !isAffected {
+					// A Collector that has never been synced has no facts, but an ExternalAttributeSync can select it.
+					isAffected = matches || ownsAttribute(o, before) || !newFacts.registered
+				}
+				if isAffected {
+					q.AddAfter(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(o)}, matchDelay+countDelay(expectedCollectors(o)))
 				}
 				return nil
 			})
@@ -185,15 +190,16 @@ func (s *Selectors) enqueueSelecting(reader client.Reader, list client.ObjectLis
 	collector := func(o client.Object) *fleetmanagementv1alpha1.Collector {
 		return o.(*fleetmanagementv1alpha1.Collector)
 	}
+	absent := &fleetmanagementv1alpha1.Collector{}
 	return handler.Funcs{
 		CreateFunc: func(ctx context.Context, e event.CreateEvent, q requestQueue) {
-			enqueue(ctx, q, nil, collector(e.Object))
+			enqueue(ctx, q, absent, collector(e.Object))
 		},
 		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requestQueue) {
 			enqueue(ctx, q, collector(e.ObjectOld), collector(e.ObjectNew))
 		},
 		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q requestQueue) {
-			enqueue(ctx, q, collector(e.Object), nil)
+			enqueue(ctx, q, collector(e.Object), absent)
 		},
 	}
 }

@@ -332,8 +332,8 @@ var _ = Describe("A Collector in a namespace with a TenantPolicy", func() {
 			refusal("owner", "RemoteAttributePolicy", "values", "a.*"),
 			refusal("tier", "RemoteAttributePolicy", "values", "gold|silver"),
 		))
-		eventually(env, env.policyStatus(ctx, "keys")).Should(Equal(oneMatch))
-		eventually(env, env.policyStatus(ctx, "values")).Should(Equal(oneMatch))
+		eventually(env, env.policyStatus(ctx, "keys")).Should(Equal(oneFailure))
+		eventually(env, env.policyStatus(ctx, "values")).Should(Equal(oneFailure))
 		env.expectNoRequests(func() { env.reconcileCollectors("edge") })
 	})
 

@@ -135,6 +135,9 @@ func isUnblocked(sync *fleetmanagementv1alpha1.ExternalAttributeSync) bool {
 	if synced != nil && (synced.Reason == fleetmanagementv1alpha1.ReasonDryRun || synced.Reason == fleetmanagementv1alpha1.ReasonValidationError) {
 		return true
 	}
+	if IsUnfinished(sync) && meta.IsStatusConditionTrue(sync.Status.Conditions, fleetmanagementv1alpha1.ConditionTruncated) {
+		return true
+	}
 	stalled, wrongToken := StalledCondition(sync), DescribeWrongToken(sync)
 	return stalled != nil && (stalled.ObservedGeneration != sync.Generation || wrongToken != "" && !strings.Contains(stalled.Message, wrongToken))
 }
@@ -219,6 +222,15 @@ func DryRunMode(sync *fleetmanagementv1alpha1.ExternalAttributeSync) string {
 	default:
 		return fleetmanagementv1alpha1.DryRunRedacted
 	}
+}
+
+// IsUnfinished reports whether sync's status shows collectors that lack their attributes.
+func IsUnfinished(sync *fleetmanagementv1alpha1.ExternalAttributeSync) bool {
+	synced := meta.FindStatusCondition(sync.Status.Conditions, fleetmanagementv1alpha1.ConditionSynced)
+	if synced == nil {
+		return false
+	}
+	return synced.Reason == fleetmanagementv1alpha1.ReasonApplying || synced.Reason == fleetmanagementv1alpha1.ReasonCollectorsFailed
 }
 
 // StalledCondition returns the Stalled condition if a removal needs approval, and nil otherwise.
