@@ -89,11 +89,13 @@ type CollectorSyncer struct {
 	queue      queueRef
 	recovered  chan struct{}
 	listLogger listLogger
+	// listChanged is called after a list that has changed the cache.
+	listChanged func()
 }
 
 // NewCollectorSyncer returns a CollectorSyncer. Use SetupCollectors to add it to a manager.
 func NewCollectorSyncer(config CollectorConfig) *CollectorSyncer {
-	s := &CollectorSyncer{CollectorConfig: config, recovered: make(chan struct{}, 1)}
+	s := &CollectorSyncer{CollectorConfig: config, recovered: make(chan struct{}, 1), listChanged: func() {}}
 	s.Cache.Changed = s.enqueueChanged
 	s.Writer = collectors.NewWriter(config.API, s.Cache, config.Clock)
 	s.Writer.Done, s.Writer.HasBacklog = s.enqueueID, s.queue.hasBacklog
@@ -124,6 +126,7 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 		lifecycle.RemoveCondition(c, fleetmanagementv1alpha1.ConditionAttributesInvalid)
 		return lifecycle.SyncResult{
 			Reason: fleetmanagementv1alpha1.ReasonNotRegistered, Status: metav1.ConditionFalse,
+			Silent:  c.Status.MarkedInactiveAt != nil, // Fleet Management routinely deletes inactive collectors
 			Message: "No collector with the ID in spec.id is registered in Fleet Management. Start the collector, or recreate this Collector with the correct ID.",
 		}, nil
 	}
@@ -508,10 +511,11 @@ func (s *CollectorSyncer) enqueueID(id string) {
 	}
 }
 
-// enqueueChanged enqueues every Collector whose ID is in ids, regardless of namespace.
+// enqueueChanged enqueues every Collector whose ID is in ids, regardless of namespace, and the discoveries.
 func (s *CollectorSyncer) enqueueChanged(ids map[string]bool) {
 	if len(ids) > 0 {
 		s.enqueueMatching(context.Background(), "", func(c *fleetmanagementv1alpha1.Collector) bool { return ids[c.Spec.ID] })
+		s.listChanged()
 	}
 }
 

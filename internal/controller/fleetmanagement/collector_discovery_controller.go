@@ -52,7 +52,9 @@ type CollectorDiscoverySyncer struct {
 
 // NewCollectorDiscoverySyncer returns a CollectorDiscoverySyncer that shares the list of collectors with the collector controller.
 func NewCollectorDiscoverySyncer(config DiscoveryConfig, collectors *CollectorSyncer) *CollectorDiscoverySyncer {
-	return &CollectorDiscoverySyncer{newDiscoverer(config, discoveredCollector), collectors}
+	s := &CollectorDiscoverySyncer{newDiscoverer(config, discoveredCollector), collectors}
+	collectors.listChanged = func() { s.queue.addAll(s.Client, s.kind.newList()) }
+	return s
 }
 
 // SetupCollectorDiscoveries adds the collectordiscovery controller to the manager.
@@ -129,6 +131,7 @@ func (s *CollectorDiscoverySyncer) plan(ctx context.Context, d *fleetmanagementv
 		c := &list.Items[i]
 		r := run.addResource(c)
 		r.ID, r.Edited = cmp.Or(r.ID, c.Spec.ID), isEdited(c.Spec)
+		r.Inactive = c.Status.MarkedInactiveAt != nil
 		resources = append(resources, r)
 	}
 	return run.decide(remotes, resources, d.Spec.Policy.OnCollectorRemoved, d.Spec.MaxShrinkPercent), nil

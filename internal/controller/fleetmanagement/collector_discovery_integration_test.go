@@ -6,6 +6,7 @@ package fleetmanagement_test
 import (
 	"fmt"
 	"strings"
+	"time"
 
 	collectorv1 "github.com/grafana/fleet-management-api/api/gen/proto/go/collector/v1"
 	. "github.com/onsi/ginkgo/v2"
@@ -65,6 +66,25 @@ var _ = Describe("A CollectorDiscovery", func() {
 		eventually(env, env.resourceNames(ctx)).Should(ContainElement("edge-3"))
 		eventually(env, func() bool { return env.getCollector(ctx, "edge-3").Status.Registered }).Should(BeTrue())
 		Expect(env.fleetRequests()).To(HaveLen(2), "another list")
+	})
+
+	It("follows a rollout of collectors with each list, without approval", func(ctx SpecContext) {
+		env := newCollectorDiscoveryEnvironment(ctx)
+		env.options.Fleet.CollectorPollInterval = time.Minute
+		env.addRemoteCollectors(collectorNames(6)...)
+		env.createDiscovery(ctx, withCollectorRemoval)
+		env.startManager(ctx)
+		env.addRemoteCollectors("new")
+		for _, id := range collectorNames(6) {
+			env.markInactive(id)
+		}
+		env.advanceClock(time.Minute)
+		Expect(env.resourceNames(ctx)()).To(ContainElement("new"))
+		for _, id := range collectorNames(6) {
+			env.fleet.DeleteCollector(id)
+		}
+		env.advanceClock(time.Minute)
+		eventually(env, env.resourceNames(ctx)).Should(ConsistOf("new"))
 	})
 
 	It("selects collectors by attributes or IDs", func(ctx SpecContext) {

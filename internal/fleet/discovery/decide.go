@@ -55,6 +55,8 @@ type Resource struct {
 	Stale bool
 	// Edited is true if a user has edited the resource. A discovery never deletes edited resources.
 	Edited bool
+	// Inactive is true if Fleet Management had marked the collector as inactive.
+	Inactive bool
 	// Deleting is true if the resource has a deletion timestamp.
 	Deleting bool
 }
@@ -259,7 +261,7 @@ func (in Input) planRemovals(plan *Plan, removed []*Resource, total int, nothing
 	removed = slices.DeleteFunc(removed, func(r *Resource) bool { return r.ID == "" || r.Stale && !in.shouldDelete(r) })
 	var ids []string
 	for _, r := range removed {
-		if !in.IsApproved(r.ID) {
+		if !in.IsApproved(r.ID) && !in.isCleanup(r) {
 			ids = append(ids, r.ID)
 		}
 	}
@@ -275,7 +277,7 @@ func (in Input) planRemovals(plan *Plan, removed []*Resource, total int, nothing
 			plan.Approved = append(plan.Approved, r.ID)
 		}
 		switch {
-		case plan.Suspended != nil && !isApproved:
+		case plan.Suspended != nil && !isApproved && !in.isCleanup(r):
 		case !in.IsGone(r.ID):
 			plan.Unconfirmed = append(plan.Unconfirmed, r.ID)
 		case in.shouldDelete(r):
@@ -285,6 +287,9 @@ func (in Input) planRemovals(plan *Plan, removed []*Resource, total int, nothing
 		}
 	}
 }
+
+// isCleanup reports whether a removal needs no approval because Fleet Management routinely deletes inactive collectors.
+func (in Input) isCleanup(r *Resource) bool { return r.Inactive && in.MaxShrinkPercent > 0 }
 
 func (in Input) shouldDelete(r *Resource) bool { return in.DeleteRemoved && !r.Edited }
 

@@ -299,3 +299,16 @@ func TestDecideSuspendsMassRemovals(t *testing.T) {
 		})
 	}
 }
+
+func TestTheCleanupOfInactiveCollectorsNeedsNoApproval(t *testing.T) {
+	g, ids := NewWithT(t), numberedIDs(20)
+	in := Input{Remotes: []Remote{{ID: "new"}}, IsGone: isOneOf(ids...), MaxShrinkPercent: DefaultMaxShrinkPercent}
+	for i, id := range ids {
+		in.Resources = append(in.Resources, ownedResource(id, func(r *Resource) { r.Inactive = i < 10 }))
+	}
+	g.Expect(decideWithDefaults(in)).To(And(HaveField("Changes", HaveLen(10)), HaveField("Suspended.IDs", ids[10:])))
+	in.Resources = in.Resources[:10]
+	g.Expect(decideWithDefaults(in).Suspended).To(BeNil())
+	in.MaxShrinkPercent = 0
+	g.Expect(decideWithDefaults(in).Changes).To(BeEmpty(), "the user approves every removal")
+}
