@@ -17,8 +17,8 @@ import (
 // localBlocks lists the blocks that configure Alloy itself. Alloy rejects them in a module, and it loads remote configuration as a module.
 var localBlocks = []string{"http", "livedebugging", "logging", "remotecfg", "tracing"}
 
-// CheckModule returns a problem if contents has blocks that are valid only in a collector's local configuration. It returns nil if
-// contents cannot be parsed.
+// CheckModule returns a problem if contents has blocks that are valid only in a collector's local configuration, or defines a
+// component twice. It returns nil if contents cannot be parsed.
 func CheckModule(contents string) *lint.Problem {
 	src := []byte(contents)
 	if scan(src).tooComplex != nil {
@@ -39,7 +39,7 @@ func CheckModule(contents string) *lint.Problem {
 		}
 	}
 	if len(names) == 0 {
-		return nil
+		return findDuplicate(file.Body)
 	}
 	return &lint.Problem{Line: line, Message: fmt.Sprintf(
 		"Alloy rejects its entire remote configuration if a pipeline contains %s blocks: "+
@@ -60,4 +60,29 @@ func findLocalBlocks(body ast.Body) []*ast.BlockStmt {
 		}
 	}
 	return found
+}
+
+// findDuplicate returns the first block that has the name and the label of an earlier one in the same module.
+func findDuplicate(body ast.Body) *lint.Problem {
+	lines := map[string]int{}
+	for _, statement := range body {
+		block, isBlock := statement.(*ast.BlockStmt)
+		if !isBlock {
+			continue
+		}
+		id, line := strings.TrimSuffix(block.GetBlockName()+"."+block.Label, "."), block.NamePos.Position().Line
+		if first, exists := lines[id]; exists {
+			return &lint.Problem{Line: line, Message: fmt.Sprintf(
+				"Alloy rejects its entire remote configuration because %s is already defined on line %d: change one of the labels",
+				lint.Shorten(id, maxKeyLength), first)}
+		}
+		lines[id] = line
+		if block.GetBlockName() != "declare" {
+			continue
+		}
+		if problem := findDuplicate(block.Body); problem != nil {
+			return problem
+		}
+	}
+	return nil
 }

@@ -27,3 +27,13 @@ func TestBlocksThatConfigureAlloyItselfAreReportedInsideDeclare(t *testing.T) {
 	g.Expect(CheckModule("declare \"a\" {\ndeclare \"b\" {\ntracing { }\n}\n}")).To(HaveField("Line", 3))
 	g.Expect(CheckModule("declare \"a\" {\notelcol.receiver.otlp \"b\" {\nhttp { }\n}\n}")).To(BeNil())
 }
+
+func TestAComponentThatAModuleDefinesTwiceIsReported(t *testing.T) {
+	const echo = "loki.echo \"a\" { }\n"
+	g := NewWithT(t)
+	g.Expect(CheckModule(echo + echo)).To(And(HaveField("Line", 2), HaveField("Message", ContainSubstring("loki.echo.a"))))
+	g.Expect(CheckModule("declare \"d\" {\n" + echo + echo + "}")).To(HaveField("Line", 3))
+	for _, other := range []string{`loki.echo "b" { }`, "declare \"d\" {\n" + echo + "}", "loki.relabel \"a\" {\nrule { }\nrule { }\n}"} {
+		g.Expect(CheckModule(echo+other)).To(BeNil(), other)
+	}
+}

@@ -4,6 +4,7 @@
 package validation
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"strings"
@@ -41,7 +42,12 @@ func pipelineRules(o Options) []rule[pipeline] {
 				if old != nil && !pipelines.IsMirror(old) {
 					before = old.Spec.Matchers
 				}
-				if !pipelines.IsMirror(cur) {
+				switch {
+				case pipelines.IsMirror(cur):
+				case len(cur.Spec.Matchers) == 0:
+					f.warn(spec.Child("matchers"), `Fleet Management might send a pipeline without matchers to all collectors or to none: `+
+						`to select all collectors, add collector.os=~".*"`)
+				default:
 					checkMatchers(spec.Child("matchers"), before, cur.Spec.Matchers, f)
 				}
 			},
@@ -56,7 +62,10 @@ func pipelineRules(o Options) []rule[pipeline] {
 			inputs: func(p pipeline) any {
 				return []any{p.Spec.Name, p.Annotations[fleetmanagementv1alpha1.AnnotationNameScope], pipelines.IsMirror(p)}
 			},
-			check: func(_, cur pipeline, f *feedback) { checkNameScope(cur, o.NameScope, f) },
+			check: func(_, cur pipeline, f *feedback) {
+				checkNameScope(cur, o.NameScope, f)
+				warnAboutName(cur, o.NameScope, f)
+			},
 		},
 		annotationRule[pipeline](fleetmanagementv1alpha1.AnnotationImportMode, pipelines.ImportModes...),
 		annotationRule[pipeline](fleetmanagementv1alpha1.AnnotationDryRun, pipelines.Switches...),
@@ -74,6 +83,20 @@ func checkName(p pipeline, f *feedback) {
 		f.reject(path, name, "must not contain control characters: remove them")
 	case strings.ContainsFunc(name, unicode.IsSpace):
 		f.reject(path, name, "must not contain whitespace: use _ instead")
+	}
+}
+
+// warnAboutName warns about characters that Fleet Management might refuse, unless it has accepted them for this Pipeline.
+func warnAboutName(p pipeline, defaultScope string, f *feedback) {
+	const doubtful = "-."
+	isImported := pipelines.IsMirror(p) || p.Annotations[fleetmanagementv1alpha1.AnnotationPipelineID] != ""
+	switch {
+	case isImported, strings.ContainsAny(p.Status.SyncedName, doubtful), len(f.errs) > 0:
+	case strings.ContainsAny(cmp.Or(p.Spec.Name, p.Name), doubtful):
+		f.warn(spec.Child("name"), "Fleet Management might refuse a name with hyphens or dots: set a name with only letters, digits and _")
+	case strings.ContainsAny(pipelines.EffectiveName(p, defaultScope, ""), doubtful):
+		f.warn(annotationPath(fleetmanagementv1alpha1.AnnotationNameScope),
+			"Fleet Management might refuse the dot that the name scope adds: if the Pipeline reports ValidationError, set this annotation to none")
 	}
 }
 

@@ -118,7 +118,12 @@ func TestPipelineValidation(t *testing.T) {
 		"Alloy with configType OpenTelemetryCollector": {pipeline: newPipeline(withConfigType(otelType), withContents("loki.echo \"a\" {\n}\n")), errs: []string{
 			"spec.contents: Invalid value",
 		}},
-		"a name with non-ASCII letters":   {pipeline: newPipeline(withName("Team/Logs_v2.β"))},
+		"a name with non-ASCII letters":   {pipeline: newPipeline(withName("Team/Logs_v2β"))},
+		"a hyphen in a new name":          {pipeline: newPipeline(func(p *fleetmanagementv1alpha1.Pipeline) { p.Name = "my-logs" }), warnings: []string{"spec.name:"}},
+		"a hyphen that was accepted":      {pipeline: newPipeline(withName("my-logs"), func(p *fleetmanagementv1alpha1.Pipeline) { p.Status.SyncedName = "my-logs" })},
+		"a dot from the name scope":       {pipeline: newPipeline(), options: &inNamespaces, warnings: []string{"metadata.annotations["}},
+		"no matchers":                     {pipeline: newPipeline(withMatchers()), warnings: []string{"spec.matchers:"}},
+		"a duplicate component":           {pipeline: newPipeline(withContents(validAlloy + validAlloy)), warnings: []string{"spec.contents: line 2"}},
 		"whitespace in the existing name": {pipeline: newPipeline(withName("my logs"), func(p *fleetmanagementv1alpha1.Pipeline) { p.Status.SyncedName = "my logs" })},
 		"whitespace in a new name":        {pipeline: newPipeline(withName("my logs")), errs: []string{`spec.name: Invalid value: "my logs"`}},
 		"a line break in the name": {pipeline: newPipeline(withName("my\nlogs")), errs: []string{
@@ -169,8 +174,8 @@ func TestPipelineValidation(t *testing.T) {
 			pipeline: newPipeline(withAnnotation(scope, "none"), func(p pipeline) { p.Name, p.Spec.Name = "team-b.logs", "" }), options: &inNamespaces,
 			errs: []string{`metadata.name: Invalid value: "team-b.logs"`},
 		},
-		"a name with a dot, with namespace scope":             {pipeline: newPipeline(withName("team-b.logs")), options: &inNamespaces},
-		"a name with a dot, if names are unscoped by default": {pipeline: newPipeline(withAnnotation(scope, "none"), withName("team-b.logs"))},
+		"a name with a dot, with namespace scope":             {warnings: []string{"spec.name:"}, pipeline: newPipeline(withName("team-b.logs")), options: &inNamespaces},
+		"a name with a dot, if names are unscoped by default": {warnings: []string{"spec.name:"}, pipeline: newPipeline(withAnnotation(scope, "none"), withName("team-b.logs"))},
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := options

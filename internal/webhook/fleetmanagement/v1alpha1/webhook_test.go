@@ -33,7 +33,7 @@ type (
 func pipelineWithContents(contents string) *fleetmanagementv1alpha1.Pipeline {
 	return &fleetmanagementv1alpha1.Pipeline{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "logs"},
-		Spec:       fleetmanagementv1alpha1.PipelineSpec{Contents: contents},
+		Spec:       fleetmanagementv1alpha1.PipelineSpec{Contents: contents, Matchers: []string{"env=prod"}},
 	}
 }
 
