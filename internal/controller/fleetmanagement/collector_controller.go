@@ -163,7 +163,7 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 			return lifecycle.SyncResult{}, err
 		}
 	}
-	changed := changedKeys(c.Status.EffectiveRemoteAttributes, desired.Desired())
+	changed := attributes.ChangedKeys(c.Status.EffectiveRemoteAttributes, desired.Desired())
 	changedBySpec := countOwnKeys(changed, slices.Concat(c.Status.AttributeOwners, plan.Owners))
 	s.updateStatus(c, live, plan, desired, rejected)
 	invalid := invalidAttributes(desired, rejected)
@@ -399,22 +399,6 @@ func truncateAttributes(all map[string]string) map[string]string {
 		first[key] = all[key]
 	}
 	return first
-}
-
-// changedKeys returns the keys of the attributes that were added, changed or removed.
-func changedKeys(before, after map[string]string) []string {
-	var changed []string
-	for key, value := range after {
-		if old, exists := before[key]; !exists || old != value {
-			changed = append(changed, key)
-		}
-	}
-	for key := range before {
-		if _, exists := after[key]; !exists {
-			changed = append(changed, key)
-		}
-	}
-	return changed
 }
 
 // countOwnKeys returns how many of the keys have the Collector itself among their owners.

@@ -103,6 +103,7 @@ func NewPipelineSyncer(config PipelineConfig) *PipelineSyncer {
 
 // SetupPipelines adds the pipeline controller and its poller to the manager.
 func SetupPipelines(mgr manager.Manager, options controller.Options, s *PipelineSyncer) error {
+	s.Collectors.Applied = s.enqueueSelectingBy
 	for field, value := range map[string]func(*fleetmanagementv1alpha1.Pipeline) string{
 		indexPipelineName: s.effectiveName,
 		indexPipelineID: func(p *fleetmanagementv1alpha1.Pipeline) string {
@@ -374,7 +375,7 @@ func (s *PipelineSyncer) updateApplied(p *fleetmanagementv1alpha1.Pipeline, hasT
 	live, exists := s.Inventory.Get(p.Status.ID)
 	var counts *fleetmanagementv1alpha1.PipelineCollectors
 	if exists {
-		counts = rollout.Count(live, s.Collectors.All, s.tracker.Causes(listed, s.Inventory.All, s.Collectors.All))
+		counts = rollout.Count(live, s.Collectors.All, listed, s.tracker.Causes(listed, s.Inventory.All, s.Collectors.All))
 	}
 	if counts == nil {
 		p.Status.Collectors = nil

@@ -587,7 +587,7 @@ var _ = Describe("Collectors that run a Pipeline", func() {
 
 	It("are counted by state", func(ctx SpecContext) {
 		env := start(ctx)
-		env.fleet.SetCollectorState("edge-1", fleetserver.CollectorState{LastSeen: env.clock.Now().Add(-time.Hour)})
+		env.fleet.SetCollectorState("edge-1", fleetserver.CollectorState{LastSeen: env.clock.Now().Add(-time.Minute)})
 		pollCollectors(env)
 		eventually(env, applied(ctx, env)).Should(Equal("False/Applying"))
 		Expect(counts(ctx, env)()).To(Equal([]int32{3, 2, 1, 0, 0}))
@@ -596,6 +596,24 @@ var _ = Describe("Collectors that run a Pipeline", func() {
 		pollCollectors(env)
 		eventually(env, applied(ctx, env)).Should(Equal("True/Applied"))
 		Expect(counts(ctx, env)()).To(Equal([]int32{3, 3, 0, 0, 0}))
+	})
+
+	It("are applying from the moment that an attribute selects them until they poll", func(ctx SpecContext) {
+		env := start(ctx)
+		env.enableControllers("pipeline", "collector")
+		env.fleet.SetCollectorState("edge-3", fleetserver.CollectorState{LastSeen: env.clock.Now()})
+		env.restartManager(ctx)
+		pollCollectors(env)
+		Expect(applied(ctx, env)()).To(Equal("True/Applied"))
+		env.create(ctx, env.newCollector("canary", "edge-3", withRemoteAttributes(map[string]string{"env": "prod"})))
+		eventually(env, env.collectorReady(ctx, "canary")).Should(Equal("True/Synced"))
+		Expect(applied(ctx, env)()).To(Equal("False/Applying"))
+		env.restartManager(ctx)
+		pollCollectors(env)
+		Expect(counts(ctx, env)()).To(Equal([]int32{4, 3, 1, 0, 0}))
+		env.fleet.SetCollectorState("edge-3", fleetserver.CollectorState{})
+		pollCollectors(env)
+		eventually(env, applied(ctx, env)).Should(Equal("True/Applied"))
 	})
 
 	It("report Alloy's errors, which do not name the Pipeline", func(ctx SpecContext) {

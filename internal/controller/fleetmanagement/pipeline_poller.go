@@ -6,6 +6,8 @@ package fleetmanagement
 import (
 	"context"
 	"errors"
+	"slices"
+	"strings"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -153,6 +155,23 @@ func (s *PipelineSyncer) enqueueAll(ctx context.Context) []fleetmanagementv1alph
 		}
 	}
 	return list.Items
+}
+
+// enqueueSelectingBy enqueues the Pipelines whose matchers mention a changed attribute. Otherwise, Applied would ignore their new collectors
+// until the next list.
+func (s *PipelineSyncer) enqueueSelectingBy(ops []fleetclient.Op) {
+	var list fleetmanagementv1alpha1.PipelineList
+	if err := s.Client.List(context.Background(), &list, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
+		logf.Log.Error(err, "Failed to list Pipelines")
+	}
+	isAffected := func(matcher string) bool {
+		return slices.ContainsFunc(ops, func(op fleetclient.Op) bool { return strings.Contains(matcher, op.Key) })
+	}
+	for i := range list.Items {
+		if p := &list.Items[i]; p.Status.Collectors != nil && !isRejected(p) && slices.ContainsFunc(p.Spec.Matchers, isAffected) {
+			s.queue.add(client.ObjectKeyFromObject(p))
+		}
+	}
 }
 
 // deleteOrphans counts the pipelines that belong to this cluster but no longer have a Pipeline resource. It also deletes them if GCOrphans

@@ -207,6 +207,22 @@ func Apply(live map[string]string, ops []client.Op) map[string]string {
 	return after
 }
 
+// ChangedKeys returns the keys of the attributes that were added, changed or removed.
+func ChangedKeys(before, after map[string]string) []string {
+	var changed []string
+	for key, value := range after {
+		if old, exists := before[key]; !exists || old != value {
+			changed = append(changed, key)
+		}
+	}
+	for key := range before {
+		if _, exists := after[key]; !exists {
+			changed = append(changed, key)
+		}
+	}
+	return changed
+}
+
 // Fits reports whether ops can be applied to the live attributes. Keys being added must not exist yet, and keys being replaced or removed
 // must have the expected value.
 func Fits(live map[string]string, ops []client.Op) bool {

@@ -53,6 +53,15 @@ type CollectorState struct {
 	Config string
 	// ConfigError is the collector's error message, truncated to 512 bytes. It is set if Config is "FAILED".
 	ConfigError string
+	// Unpolled is set if the collector was changed after LastSeen, so that Config can refer to other pipelines. Only the cache sets it.
+	Unpolled *CollectorChange
+}
+
+// CollectorChange is a change that can affect which pipelines a collector receives.
+type CollectorChange struct {
+	Time time.Time
+	// Keys lists the remote attributes that have changed. It is nil if any pipeline can be affected.
+	Keys []string
 }
 
 // These are the possible states of a remote configuration.

@@ -31,6 +31,8 @@ type Cache struct {
 	// removed, changed or confirmed. Changes to CreatedAt, UpdatedAt, State.LastSeen and State.Config are ignored. The callback must not
 	// block.
 	Changed func(ids map[string]bool)
+	// Applied is an optional callback that runs after this process has changed attributes. The callback must not block.
+	Applied func(ops []client.Op)
 
 	listing sync.Mutex // held during a list request, so that concurrent callers share one request
 	// failure is the cached error from the last list request, and failedAt is when it occurred. Both fields are guarded by the `listing`
@@ -104,6 +106,7 @@ func (c *Cache) Refresh(ctx context.Context, maxAge time.Duration) error {
 		known, _ := c.Get(collector.ID)
 		collector.LocalAttributes = compact(collector.LocalAttributes, known.LocalAttributes, keys)
 		collector.RemoteAttributes = compact(collector.RemoteAttributes, known.RemoteAttributes, keys)
+		collector.State.Unpolled = findUnpolled(&known, &collector, collector.UpdatedAt)
 		next[collector.ID] = &collector
 	})
 	c.failure = nil
@@ -210,6 +213,9 @@ func (c *Cache) updateEntry(id string, change func(*client.Collector) *client.Co
 		c.byID = map[string]*client.Collector{}
 	}
 	if changed := change(c.byID[id]); changed != nil {
+		if known := c.byID[id]; known != nil {
+			changed.State.Unpolled = findUnpolled(known, changed, c.Clock.Now())
+		}
 		c.byID[id] = changed
 	} else {
 		delete(c.byID, id)

@@ -379,6 +379,9 @@ func (w *Writer) send(ctx context.Context, ids []string, ops []client.Op) error 
 	for _, id := range ids {
 		w.Cache.apply(id, ops)
 	}
+	if w.Cache.Applied != nil {
+		w.Cache.Applied(ops)
+	}
 	return nil
 }
 

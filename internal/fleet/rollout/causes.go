@@ -5,11 +5,11 @@ package rollout
 
 import (
 	"iter"
-	"regexp"
 	"slices"
 	"sync"
 	"time"
 
+	"github.com/candor-dev/candor/internal/errortext"
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/matcher"
 )
@@ -29,12 +29,8 @@ type cause struct {
 
 func (causes Causes) isCausedBy(c *fleetclient.Collector, pipelineID string) bool {
 	known := causes[c.ID]
-	return known.pipelineID == pipelineID && known.message == trimPosition(c.State.ConfigError)
+	return known.pipelineID == pipelineID && known.message == errortext.WithoutPositions(c.State.ConfigError)
 }
-
-var position = regexp.MustCompile(`^\d+:\d+: `)
-
-func trimPosition(message string) string { return message[len(position.FindString(message)):] }
 
 // Tracker attributes the errors of collectors to pipelines. A collector reports one error for all of its pipelines, and Alloy's errors
 // rarely name a pipeline. The zero value is ready to use. A Tracker is safe for concurrent use.
@@ -60,8 +56,12 @@ func (t *Tracker) Causes(listed time.Time, pipelines iter.Seq[fleetclient.Pipeli
 	}
 	causes := Causes{}
 	for c := range collectors {
-		if c.State.Config == fleetclient.ConfigFailed {
+		last, hadFailed := t.causes[c.ID]
+		switch {
+		case hasRejected(&c):
 			causes[c.ID] = t.findCause(&c, filter(enabled, func(s *suspect) bool { return receives(&c, s.ConfigType, s.matchers) }))
+		case hadFailed && c.State.Config == fleetclient.ConfigFailed: // a failed request hides the error for a while
+			causes[c.ID] = last
 		}
 	}
 	t.listed, t.causes = listed, causes
@@ -70,7 +70,7 @@ func (t *Tracker) Causes(listed time.Time, pipelines iter.Seq[fleetclient.Pipeli
 
 // findCause attributes c's error to one of the pipelines that c receives.
 func (t *Tracker) findCause(c *fleetclient.Collector, received []*suspect) cause {
-	message := trimPosition(c.State.ConfigError)
+	message := errortext.WithoutPositions(c.State.ConfigError)
 	suspects := narrowByMessage(received, message)
 	last, hadFailed := t.causes[c.ID]
 	if !hadFailed || last.message != message {

@@ -41,7 +41,7 @@ func observe(tracker *Tracker, after time.Duration, message string, pipelines ..
 	collectors := slices.Values([]fleetclient.Collector{collector})
 	causes := tracker.Causes(changedAt.Add(after), slices.Values(pipelines), collectors)
 	for _, p := range pipelines {
-		if counts := Count(p, collectors, causes); counts != nil && len(counts.Errors) > 0 {
+		if counts := Count(p, collectors, changedAt.Add(after), causes); counts != nil && len(counts.Errors) > 0 {
 			blamed = append(blamed, p.ID)
 		}
 	}

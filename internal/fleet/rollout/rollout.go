@@ -20,6 +20,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/internal/errortext"
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/matcher"
 )
@@ -35,58 +36,65 @@ const (
 )
 
 // Count returns the number of active collectors that receive a pipeline, broken down by the state they report. It returns nil if the
-// pipeline is disabled or its matchers are invalid.
-func Count(pipeline fleetclient.Pipeline, collectors iter.Seq[fleetclient.Collector], causes Causes,
+// pipeline is disabled or its matchers are invalid. listed is the time when the collectors were listed.
+func Count(pipeline fleetclient.Pipeline, collectors iter.Seq[fleetclient.Collector], listed time.Time, causes Causes,
 ) *fleetmanagementv1alpha1.PipelineCollectors {
 	matchers, err := matcher.ParseAll(pipeline.Matchers)
 	if err != nil || !pipeline.Enabled {
 		return nil
 	}
-	var matched, applied, applying, failed, unattributed int32
+	var matched, applied, applying, failed, unattributed, unhealthy, unheard int32
 	own, others := errorCounts{}, errorCounts{}
 	for c := range collectors {
 		if !receives(&c, pipeline.ConfigType, matchers) {
 			continue
 		}
 		matched++
-		age := c.State.LastSeen.Sub(pipeline.UpdatedAt)
-		hasFailed := c.State.Config == fleetclient.ConfigFailed && age >= failureDelay
-		switch {
-		case c.State.Config == fleetclient.ConfigApplied && age >= 0:
+		switch state := stateOf(&c, matchers, pipeline.UpdatedAt, listed); {
+		case state == running:
 			applied++
-		case hasFailed && causes.isCausedBy(&c, pipeline.ID):
+			if c.State.Health == "error" {
+				unhealthy++
+			}
+		case state == rejecting && causes.isCausedBy(&c, pipeline.ID):
 			failed++
 			own.add(&c)
-		case hasFailed:
+		case state == rejecting:
 			unattributed++
 			others.add(&c)
-		case c.State.Config != "":
+		case state == silent:
+			unheard++
+		case state == loading:
 			applying++
 		}
 	}
 	counts := &fleetmanagementv1alpha1.PipelineCollectors{
-		Matched: matched, Errors: own.mostFrequent(), UnattributedErrors: others.mostFrequent(),
+		Matched: matched, Silent: unheard, Errors: own.mostFrequent(), UnattributedErrors: others.mostFrequent(),
 	}
 	if applied+applying+failed+unattributed > 0 {
 		counts.Applied, counts.Applying, counts.Failed, counts.Unattributed = &applied, &applying, &failed, &unattributed
+		counts.Unhealthy = &unhealthy
 	}
 	return counts
 }
 
-// errorCounts groups the errors of collectors by message.
+// errorCounts groups the errors of collectors by their message without positions.
 type errorCounts map[string]fleetmanagementv1alpha1.PipelineError
 
 func (e errorCounts) add(c *fleetclient.Collector) {
-	known := e[c.State.ConfigError]
-	e[c.State.ConfigError] = fleetmanagementv1alpha1.PipelineError{
-		Message: c.State.ConfigError, Collectors: known.Collectors + 1,
-		ExampleCollectorID: min(cmp.Or(known.ExampleCollectorID, c.ID), c.ID),
+	key := errortext.WithoutPositions(c.State.ConfigError)
+	group := e[key]
+	if group.Collectors == 0 || c.ID < group.ExampleCollectorID {
+		group.Message, group.ExampleCollectorID = c.State.ConfigError, c.ID
 	}
+	group.Collectors++
+	e[key] = group
 }
 
 func (e errorCounts) mostFrequent() []fleetmanagementv1alpha1.PipelineError {
 	all := slices.SortedFunc(maps.Values(e), func(a, b fleetmanagementv1alpha1.PipelineError) int {
-		return cmp.Or(cmp.Compare(b.Collectors, a.Collectors), cmp.Compare(a.Message, b.Message))
+		return cmp.Or(cmp.Compare(b.Collectors, a.Collectors),
+			cmp.Compare(errortext.WithoutPositions(a.Message), errortext.WithoutPositions(b.Message)))
 	})
 	return all[:min(len(all), maxErrors)]
 }
@@ -125,6 +133,7 @@ const stateRequirements = "State reporting requires version 2 of the Fleet Manag
 func Condition(c *fleetmanagementv1alpha1.PipelineCollectors) metav1.Condition {
 	condition := metav1.Condition{Type: fleetmanagementv1alpha1.ConditionApplied, Status: metav1.ConditionFalse}
 	var waiting, reporting int32
+	polling := c.Matched - c.Silent
 	if c.Applied != nil {
 		waiting = *c.Applying + *c.Unattributed
 		reporting = waiting + *c.Applied + *c.Failed
@@ -132,19 +141,22 @@ func Condition(c *fleetmanagementv1alpha1.PipelineCollectors) metav1.Condition {
 	switch {
 	case c.Matched == 0:
 		condition.Reason, condition.Message = fleetmanagementv1alpha1.ReasonNoMatch, "No active collector matches the pipeline. Check spec.matchers and spec.configType."
+	case polling == 0:
+		condition.Status, condition.Reason = metav1.ConditionUnknown, fleetmanagementv1alpha1.ReasonStateNotReported
+		condition.Message = fmt.Sprintf("No matching collector has contacted Fleet Management for %.0f minutes. Check that the collectors are running.", silence.Minutes())
 	case c.Applied == nil:
 		condition.Status, condition.Reason = metav1.ConditionUnknown, fleetmanagementv1alpha1.ReasonStateNotReported
 		condition.Message = "No collector has reported whether it is running the pipeline. " + stateRequirements
 	case *c.Failed > 0:
 		condition.Reason = fleetmanagementv1alpha1.ReasonCollectorsFailed
 		condition.Message = fmt.Sprintf("%d of %d collectors rejected the pipeline. The most frequent error is: %s", *c.Failed, c.Matched, c.Errors[0].Message)
-	case isTolerated(c.Matched-*c.Applied, c.Matched):
+	case isTolerated(polling-*c.Applied, polling):
 		condition.Status, condition.Reason = metav1.ConditionTrue, fleetmanagementv1alpha1.ReasonApplied
-		condition.Message = fmt.Sprintf("%d of %d collectors are running the pipeline.", *c.Applied, c.Matched)
+		condition.Message = describeApplied(c)
 	case isTolerated(waiting, reporting):
 		condition.Status, condition.Reason = metav1.ConditionUnknown, fleetmanagementv1alpha1.ReasonStateNotReported
 		condition.Message = fmt.Sprintf("%d of %d collectors are running the pipeline, and %d do not report their state. %s",
-			*c.Applied, c.Matched, c.Matched-reporting, stateRequirements)
+			*c.Applied, c.Matched, polling-reporting, stateRequirements)
 	case *c.Unattributed > *c.Applying:
 		condition.Status, condition.Reason = metav1.ConditionUnknown, fleetmanagementv1alpha1.ReasonErrorsUnattributed
 		condition.Message = describeUnattributed(c)
@@ -153,6 +165,17 @@ func Condition(c *fleetmanagementv1alpha1.PipelineCollectors) metav1.Condition {
 		condition.Message = fmt.Sprintf("%d of %d collectors have not loaded the pipeline yet.", *c.Applying, c.Matched)
 	}
 	return condition
+}
+
+func describeApplied(c *fleetmanagementv1alpha1.PipelineCollectors) string {
+	message := fmt.Sprintf("%d of %d collectors are running the pipeline", *c.Applied, c.Matched)
+	if unhealthy := ptr.Deref(c.Unhealthy, 0); unhealthy > 0 {
+		message += fmt.Sprintf(`, but the health of %d is "error"`, unhealthy)
+	}
+	if c.Silent > 0 {
+		message += fmt.Sprintf(". Fleet Management has had no contact with %d for at least %.0f minutes", c.Silent, silence.Minutes())
+	}
+	return message + "."
 }
 
 func describeUnattributed(c *fleetmanagementv1alpha1.PipelineCollectors) string {
@@ -194,6 +217,8 @@ func Differ(before, after *fleetmanagementv1alpha1.PipelineCollectors) bool {
 		{before.Applying, after.Applying},
 		{before.Failed, after.Failed},
 		{before.Unattributed, after.Unattributed},
+		{before.Unhealthy, after.Unhealthy},
+		{&before.Silent, &after.Silent},
 	} {
 		if (count.before == nil) != (count.after == nil) {
 			return true

@@ -36,12 +36,13 @@ func newCollector(id, config, message string, after time.Duration) fleetclient.C
 func countCollectors(collectors ...fleetclient.Collector) *fleetmanagementv1alpha1.PipelineCollectors {
 	pipelines := []fleetclient.Pipeline{newPipeline(), newSuspect("2", `loki.echo "a" { }`)}
 	pipelines[0].Contents = `local.fiel "a" { }`
-	return Count(pipelines[0], slices.Values(collectors), new(Tracker).Causes(changedAt, slices.Values(pipelines), slices.Values(collectors)))
+	return Count(pipelines[0], slices.Values(collectors), changedAt, new(Tracker).Causes(changedAt, slices.Values(pipelines), slices.Values(collectors)))
 }
 
 func newCounts(applied, applying, failed, unattributed int32) fleetmanagementv1alpha1.PipelineCollectors {
 	return fleetmanagementv1alpha1.PipelineCollectors{
 		Matched: applied + applying + failed + unattributed, Applied: &applied, Applying: &applying, Failed: &failed, Unattributed: &unattributed,
+		Unhealthy: new(int32),
 	}
 }
 
@@ -71,7 +72,7 @@ func TestOnlyMatchesAreCountedIfNoStateIsReported(t *testing.T) {
 func TestAFailureBeforeTheLastChangeDoesNotCount(t *testing.T) {
 	g := NewWithT(t)
 	const message = unknownComponent
-	for _, after := range []time.Duration{-time.Hour, 0, failureDelay - 1} {
+	for _, after := range []time.Duration{-time.Minute, 0, failureDelay - 1} {
 		g.Expect(countCollectors(newCollector("a", "FAILED", message, after))).To(HaveValue(Equal(newCounts(0, 1, 0, 0))), after.String())
 	}
 	g.Expect(countCollectors(newCollector("a", "FAILED", message, failureDelay)).Failed).To(HaveValue(BeEquivalentTo(1)))
@@ -114,27 +115,27 @@ func TestOnlyCollectorsThatReceiveThePipelineCount(t *testing.T) {
 		"an unspecified type":     {fleetclient.Collector{Type: fleetclient.CollectorUnspecified}, nil, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
-			counts := Count(newPipeline(test.matchers...), slices.Values([]fleetclient.Collector{test.collector}), nil)
+			counts := Count(newPipeline(test.matchers...), slices.Values([]fleetclient.Collector{test.collector}), changedAt, nil)
 			NewWithT(t).Expect(counts.Matched).To(Equal(test.want))
 		})
 	}
 	pipeline := newPipeline()
 	pipeline.Enabled = false
-	NewWithT(t).Expect(Count(pipeline, slices.Values([]fleetclient.Collector{{}}), nil)).To(BeNil())
+	NewWithT(t).Expect(Count(pipeline, slices.Values([]fleetclient.Collector{{}}), changedAt, nil)).To(BeNil())
 }
 
 func TestErrorsAreOrderedByFrequency(t *testing.T) {
 	var collectors []fleetclient.Collector
 	for i, frequency := range []int{1, 3, 2, 4} {
 		for range frequency {
-			collectors = append(collectors, newCollector(fmt.Sprint(len(collectors)), "FAILED", fmt.Sprint(i, unknownComponent), time.Hour))
+			collectors = append(collectors, newCollector(fmt.Sprint(len(collectors)), "FAILED", fmt.Sprint(unknownComponent, i), time.Hour))
 		}
 	}
 	var messages []string
 	for _, e := range countCollectors(collectors...).Errors {
 		messages = append(messages, e.Message)
 	}
-	NewWithT(t).Expect(messages).To(Equal([]string{"3" + unknownComponent, "1" + unknownComponent, "2" + unknownComponent}))
+	NewWithT(t).Expect(messages).To(Equal([]string{unknownComponent + "3", unknownComponent + "1", unknownComponent + "2"}))
 }
 
 func TestTheAppliedConditionSummarizesTheCounts(t *testing.T) {
@@ -193,4 +194,42 @@ func TestDifferIgnoresSmallChanges(t *testing.T) {
 	unattributed.UnattributedErrors = anotherError.Errors
 	g.Expect(Differ(&all, &unattributed)).To(BeTrue())
 	g.Expect(Differ(&unattributed, &all)).To(BeTrue())
+}
+
+func TestAppliedIsAGateForARollout(t *testing.T) {
+	type all = []fleetclient.Collector
+	healthy, gone := newCollector("a", "APPLIED", "", time.Hour), newCollector("b", "APPLIED", "", -time.Hour)
+	unhealthy := healthy
+	unhealthy.State.Health = "error"
+	changed := func(keys ...string) all {
+		c := healthy
+		c.State.Unpolled = &fleetclient.CollectorChange{Keys: keys}
+		return all{c}
+	}
+	failed := func(message string) all { return all{newCollector("c", "FAILED", message, time.Hour)} }
+	for name, test := range map[string]struct {
+		collectors      all
+		reason, message string
+	}{
+		"selected after its last poll":       {changed("ring"), "Applying", ""},
+		"changed in an unknown way":          {changed(), "Applying", ""},
+		"an unrelated attribute has changed": {changed("team"), "Applied", ""},
+		"one is silent":                      {all{healthy, gone}, "Applied", "no contact with 1"},
+		"all are silent":                     {all{gone}, "StateNotReported", "15 minutes"},
+		"silent since it began to load":      {all{healthy, newCollector("b", "APPLYING", "", time.Minute)}, "Applying", ""},
+		"unhealthy":                          {all{healthy, unhealthy}, "Applied", "health of 1"},
+		"a gateway's error":                  {failed("unavailable: 502 Bad Gateway"), "Applying", ""},
+		"a bare HTTP status":                 {failed("502 Bad Gateway"), "Applying", ""},
+		"a component's request has failed":   {failed("502:1: Failed to build component: 502 Bad Gateway"), "CollectorsFailed", ""},
+	} {
+		pipeline, collectors, listed := newPipeline("ring!=0"), slices.Values(test.collectors), changedAt.Add(time.Hour)
+		causes := new(Tracker).Causes(listed, slices.Values([]fleetclient.Pipeline{pipeline}), collectors)
+		condition := Condition(Count(pipeline, collectors, listed, causes))
+		NewWithT(t).Expect(condition).To(And(HaveField("Reason", test.reason), HaveField("Message", ContainSubstring(test.message))), name)
+	}
+}
+
+func TestAnErrorOnDifferentLinesIsOneError(t *testing.T) {
+	counts := countCollectors(newCollector("b", "FAILED", "1"+unknownComponent, time.Hour), newCollector("a", "FAILED", unknownComponent, time.Hour))
+	NewWithT(t).Expect(counts.Errors).To(ConsistOf(fleetmanagementv1alpha1.PipelineError{Message: unknownComponent, Collectors: 2, ExampleCollectorID: "a"}))
 }
