@@ -6,6 +6,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -30,8 +31,9 @@ const (
 	// defaultRPS is the default rate limit of a Grafana Cloud stack, in requests per second.
 	defaultRPS = 3
 	// idlePolls is the number of times Candor polls the collectors during the idle step.
-	idlePolls    = 3
-	pollInterval = 20 * time.Second
+	idlePolls = 3
+	// shortPollInterval replaces the default if a step waits for a poll.
+	defaultPollInterval, shortPollInterval = 2 * time.Minute, 20 * time.Second
 )
 
 type fleetBench struct {
@@ -49,18 +51,23 @@ func (b *bench) runFleet(ctx context.Context) error {
 	defer f.server.Close()
 	fmt.Printf("%d collectors, %d requests per second\n", b.size.collectors, defaultRPS)
 	for _, step := range []struct {
-		name string
-		do   func(context.Context) error
+		isIncluded bool
+		name       string
+		do         func(context.Context) error
 	}{
-		{"load: collectors and a policy", f.load},
-		{"baseline: write Collectors without Candor", f.createCollectors},
-		{"first start: set attributes", f.firstStart},
-		{"policy: change an attribute", f.updatePolicy},
-		{"restart: no changes", f.restart},
-		{fmt.Sprintf("idle: %d polls", idlePolls), f.idle},
-		{"register: add the same number of collectors", f.register},
-		{"discovery: create the missing Collectors", f.discover},
+		{true, "load: collectors and a policy", f.load},
+		{b.size.writesToEtcd, "load: synced Collectors", f.storeSyncedCollectors},
+		{!b.size.writesToEtcd, "baseline: write Collectors without Candor", f.createCollectors},
+		{true, "first start: set missing attributes", f.firstStart},
+		{b.size.includes("policy"), "policy: change an attribute", f.updatePolicy},
+		{b.size.includes("restart"), "restart: no changes", f.restart},
+		{b.size.includes("idle"), fmt.Sprintf("idle: %d polls", idlePolls), f.idle},
+		{b.size.includes("discovery"), "register: add the same number of collectors", f.register},
+		{b.size.includes("discovery"), "discovery: create the missing Collectors", f.discover},
 	} {
+		if !step.isIncluded {
+			continue
+		}
 		f.server.Reset()
 		start, cpu := time.Now(), cpuTimes()
 		before, err := b.countRequests(ctx)
@@ -78,8 +85,17 @@ func (b *bench) runFleet(ctx context.Context) error {
 		f.printStep(step.name, duration)
 		fmt.Println("  requests to the API server:", after.since(before))
 		fmt.Println("  CPU time:", formatCPUTimes(cpu, cpuTimes()))
+		if f.manager != nil {
+			heap, err := f.manager.liveHeap(ctx)
+			if err != nil {
+				return err
+			}
+			fmt.Printf("  live heap: %.1f MiB\n", heap/(1<<20))
+		}
 	}
-	fmt.Printf("\ndiscovery: %.1f s = %.2f x baseline (%.1f s)\n", f.discovered.Seconds(), f.discovered.Seconds()/f.created.Seconds(), f.created.Seconds())
+	if f.discovered > 0 && f.created > 0 {
+		fmt.Printf("\ndiscovery: %.1f s = %.2f x baseline (%.1f s)\n", f.discovered.Seconds(), f.discovered.Seconds()/f.created.Seconds(), f.created.Seconds())
+	}
 	return f.manager.stop()
 }
 
@@ -141,6 +157,37 @@ func (f *fleetBench) createCollectors(ctx context.Context) error {
 	})
 }
 
+// storeSyncedCollectors creates the state after a first start, which saves five writes to the API server for each Collector.
+func (f *fleetBench) storeSyncedCollectors(ctx context.Context) error {
+	return f.runInParallel(f.size.collectors, func(i int) error {
+		id := collectorID(i)
+		f.server.EditCollector(id, func(c *collectorv1.Collector) { c.RemoteAttributes = maps.Clone(f.policy.Spec.Attributes) })
+		live := f.server.Collector(id)
+		created := new(metav1.NewTime(live.GetCreatedAt().AsTime()))
+		c := &fleetmanagementv1alpha1.Collector{
+			ObjectMeta: metav1.ObjectMeta{
+				Namespace: fleetNamespace, Name: id, Generation: 1, Finalizers: []string{fleetmanagementv1alpha1.CollectorFinalizer},
+			},
+			Spec: fleetmanagementv1alpha1.CollectorSpec{ID: id},
+			Status: fleetmanagementv1alpha1.CollectorStatus{
+				ObservedGeneration: 1, Registered: true, Enabled: new(true), Health: "healthy", CollectorType: "Alloy",
+				CreatedAt: created, UpdatedAt: created, LastPing: created,
+				LocalAttributes: live.GetLocalAttributes(), EffectiveRemoteAttributes: live.GetRemoteAttributes(),
+				AttributeOwners: []fleetmanagementv1alpha1.AttributeOwner{{
+					Key: "team", Value: f.policy.Spec.Attributes["team"],
+					OwnerKind: fleetmanagementv1alpha1.OwnerRemoteAttributePolicy, OwnerName: client.ObjectKeyFromObject(f.policy).String(),
+				}},
+			},
+		}
+		for _, condition := range []string{fleetmanagementv1alpha1.ConditionReady, fleetmanagementv1alpha1.ConditionSynced} {
+			lifecycle.SetCondition(c, time.Now(), metav1.Condition{
+				Type: condition, Status: metav1.ConditionTrue, Reason: fleetmanagementv1alpha1.ReasonSynced, Message: "1 remote attribute in sync.",
+			})
+		}
+		return f.putInEtcd(ctx, c)
+	})
+}
+
 func collectorID(i int) string { return fmt.Sprintf("edge-%05d", i) }
 
 func (f *fleetBench) firstStart(ctx context.Context) (err error) {
@@ -158,13 +205,23 @@ func (f *fleetBench) firstStart(ctx context.Context) (err error) {
 	if f.manager, err = f.startFleet(ctx); err != nil {
 		return err
 	}
-	return f.waitForTeamAttribute(ctx, "first")
+	if err := f.manager.waitForMetric(ctx, `fleet_stack_objects{kind="collectors"`, float64(f.size.collectors)); err != nil {
+		return err
+	}
+	if err := f.waitForTeamAttribute(ctx, "first"); err != nil {
+		return err
+	}
+	return f.manager.waitUntilIdle(ctx)
 }
 
 func (f *fleetBench) startFleet(ctx context.Context) (*process, error) {
 	dir := filepath.Join(f.dir, "fleet")
+	interval := defaultPollInterval
+	if f.size.includes("idle") || f.size.includes("discovery") {
+		interval = shortPollInterval
+	}
 	return f.startManager(ctx, "--fleet-credentials-dir="+dir, "--fleet-ca-file="+filepath.Join(dir, "ca.pem"),
-		"--collector-poll-interval="+pollInterval.String(), "--drift-interval=0")
+		"--collector-poll-interval="+interval.String(), "--drift-interval=0")
 }
 
 func (f *fleetBench) updatePolicy(ctx context.Context) error {
@@ -232,28 +289,25 @@ func (f *fleetBench) discover(ctx context.Context) error {
 	return nil
 }
 
-// waitForTeamAttribute waits until every Collector is ready and its "team" attribute has the given value. It checks the attribute both in
-// Fleet Management and in the Collector's status.
+// waitForTeamAttribute waits until the policy is applied to all collectors, and then checks their "team" attribute in Fleet Management.
 func (f *fleetBench) waitForTeamAttribute(ctx context.Context, value string) error {
-	return f.poll(ctx, func() (bool, error) {
-		for _, c := range f.server.Collectors() {
-			if c.GetRemoteAttributes()["team"] != value {
-				return false, nil
-			}
-		}
-		var list fleetmanagementv1alpha1.CollectorList
-		if err := f.cluster.Client.List(ctx, &list, client.InNamespace(fleetNamespace)); err != nil {
-			return false, fmt.Errorf("listing Collectors: %w", err)
-		}
-		return !slices.ContainsFunc(list.Items, func(c fleetmanagementv1alpha1.Collector) bool {
-			return c.Status.EffectiveRemoteAttributes["team"] != value || !meta.IsStatusConditionTrue(c.Status.Conditions, fleetmanagementv1alpha1.ConditionReady)
-		}), nil
+	err := f.poll(ctx, func() (bool, error) {
+		err := f.cluster.Client.Get(ctx, client.ObjectKeyFromObject(f.policy), f.policy)
+		return f.policy.Status.ObservedGeneration == f.policy.Generation && int(f.policy.Status.AppliedCount) == f.size.collectors, err
 	})
+	if err != nil {
+		return err
+	}
+	for _, c := range f.server.Collectors() {
+		if team := c.GetRemoteAttributes()["team"]; team != value {
+			return fmt.Errorf("the policy is applied, but collector %s has team=%q", c.GetId(), team)
+		}
+	}
+	return nil
 }
 
 func (f *fleetBench) poll(ctx context.Context, done func() (bool, error)) error {
-	// Listing Collectors is CPU-intensive, so poll less often for large fleets.
-	tick := time.NewTicker(2*time.Second + time.Duration(f.size.collectors)*time.Millisecond/3)
+	tick := time.NewTicker(time.Second)
 	defer tick.Stop()
 	for {
 		if isDone, err := done(); isDone || err != nil {
@@ -262,6 +316,8 @@ func (f *fleetBench) poll(ctx context.Context, done func() (bool, error)) error 
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
+		case err := <-f.manager.exited:
+			return errors.Join(errors.New("the manager exited unexpectedly"), err)
 		case <-tick.C:
 		}
 	}

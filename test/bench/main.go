@@ -49,13 +49,23 @@ var optionalSteps = map[string][]string{
 	policyReports: {"restart"},
 }
 
+// fleetSteps lists the values of --steps with --collectors.
+var fleetSteps = []string{"policy", "restart", "idle", "discovery"}
+
+func (s size) knownSteps() []string {
+	if s.collectors > 0 {
+		return fleetSteps
+	}
+	return optionalSteps[s.data]
+}
+
 func (s size) includes(step string) bool {
-	return s.steps == "all" && slices.Contains(optionalSteps[s.data], step) || slices.Contains(strings.Split(s.steps, ","), step)
+	return s.steps == "all" && slices.Contains(s.knownSteps(), step) || slices.Contains(strings.Split(s.steps, ","), step)
 }
 
 func (s size) validate() error {
-	known, isKnown := optionalSteps[s.data]
-	if !isKnown {
+	known := s.knownSteps()
+	if known == nil {
 		return fmt.Errorf("--data=%s: must be %s, %s, %s or %s", s.data, uniform, realistic, overload, policyReports)
 	}
 	if s.restarts != "" && (s.data != realistic && s.data != policyReports || s.collectors > 0) {
@@ -66,7 +76,7 @@ func (s size) validate() error {
 	}
 	for step := range strings.SplitSeq(s.steps, ",") {
 		if s.steps != "all" && s.steps != "" && !slices.Contains(known, step) {
-			return fmt.Errorf("--steps: unknown step %q; the steps for %s data are %s", step, s.data, strings.Join(known, ","))
+			return fmt.Errorf("--steps: unknown step %q; the steps for this data are %s", step, strings.Join(known, ","))
 		}
 	}
 	if s.data == overload && s.reports < minOverloadReports {
@@ -101,8 +111,9 @@ func main() {
 	flag.StringVar(&s.data, "data", uniform,
 		"uniform: each report is different; realistic: ten workloads share each image; overload: realistic, with too little memory; "+
 			"policyreports: a PolicyReport with 20 results for each workload")
-	flag.StringVar(&s.steps, "steps", "all", "steps after the first start: all, or some of "+strings.Join(optionalSteps[uniform], ","))
-	flag.BoolVar(&s.writesToEtcd, "etcd", false, "write workloads and reports directly to etcd, which is faster")
+	flag.StringVar(&s.steps, "steps", "all", "steps after the first start: all, or some of "+strings.Join(optionalSteps[uniform], ",")+
+		"; with --collectors, some of "+strings.Join(fleetSteps, ","))
+	flag.BoolVar(&s.writesToEtcd, "etcd", false, "write workloads, reports and already synced Collectors directly to etcd, which is faster")
 	flag.BoolVar(&s.hasCoverage, "coverage", false, "also select the coverage provider; all containers are covered")
 	flag.StringVar(&s.manager, "manager", "", "path of the manager's binary; by default, the benchmark builds it")
 	flag.StringVar(&s.restarts, "restarts", "", "paths of manager binaries, oldest first and separated by commas; measures only a restart of each")
