@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	// DefaultMaxOpen is the default maximum number of open pull requests for a namespace.
-	DefaultMaxOpen = 5
+	// defaultMaxOpen is the default maximum number of open pull requests for a namespace.
+	defaultMaxOpen = 5
 	// MaxWindow is the longest window of a namespace's budget.
 	MaxWindow = candorv1alpha1.MaxPullRequestWindowSeconds * time.Second
 
@@ -27,18 +27,6 @@ const (
 	maxAttempts          = 1000
 	maxNamespaceAttempts = maxAttempts / 2
 )
-
-// BudgetError means that a budget is exhausted.
-type BudgetError struct {
-	// Field is the setting that limits the number of pull requests.
-	Field     string
-	ResetTime time.Time
-}
-
-// Error implements error.
-func (e *BudgetError) Error() string {
-	return fmt.Sprintf("%s allows no pull request until %s", e.Field, e.ResetTime.UTC().Format(time.RFC3339))
-}
 
 // budget is a number of attempts within a rolling window.
 type budget struct {
@@ -64,7 +52,7 @@ func (b budget) resetTime(attempts []candorv1alpha1.PullRequestAttempt) time.Tim
 // Reserve records an attempt in the OperatingPolicy's status if all rolling budgets have room. An earlier attempt with the same ID is
 // replaced, so that a retry counts once, at the time of the retry. Store the status even if a budget is exhausted, because Reserve also
 // corrects the earlier attempts.
-func Reserve(operating *candorv1alpha1.OperatingPolicy, settings *imageupdate.Settings, namespaceName, id string, now time.Time) *BudgetError {
+func Reserve(operating *candorv1alpha1.OperatingPolicy, settings *imageupdate.Settings, namespaceName, id string, now time.Time) *Wait {
 	cluster := newBudget(operating.Spec.PullRequestRateLimit, defaultClusterBudget)
 	share := budget{(cluster.limit + 1) / 2, cluster.window}
 	namespace := newBudget(settings.PullRequestBudget, defaultNamespaceBudget)
@@ -77,16 +65,20 @@ func Reserve(operating *candorv1alpha1.OperatingPolicy, settings *imageupdate.Se
 	if settings.IsCluster() {
 		field = "The ClusterSignalPolicy's fixes.pullRequestBudget"
 	}
-	for _, e := range []BudgetError{
+	type limit struct {
+		field     string
+		resetTime time.Time
+	}
+	last := slices.MaxFunc([]limit{
 		{field, namespace.resetTime(own)},
 		{"The OperatingPolicy's pullRequestRateLimit", cluster.resetTime(all)},
 		{"The OperatingPolicy's pullRequestRateLimit, of which one namespace can use half,", share.resetTime(own)},
 		{"The limit of 1000 recorded attempts", firstExpiryIfFull(all, maxAttempts)},
 		{"The limit of 500 recorded attempts for one namespace", firstExpiryIfFull(own, maxNamespaceAttempts)},
-	} {
-		if now.Before(e.ResetTime) {
-			return &e
-		}
+	}, func(a, b limit) int { return a.resetTime.Compare(b.resetTime) })
+	if now.Before(last.resetTime) {
+		return &Wait{Reason: candorv1alpha1.WaitBudget, ResetTime: last.resetTime, Message: fmt.Sprintf(
+			"%s allows no pull request until %s. Wait, or raise maxPullRequests.", last.field, last.resetTime.UTC().Format(time.RFC3339))}
 	}
 	all = append(all, candorv1alpha1.PullRequestAttempt{
 		Namespace: namespaceName, ID: id, Time: metav1.NewTime(now), ExpiryTime: metav1.NewTime(now.Add(max(cluster.window, namespace.window))),

@@ -37,8 +37,8 @@ type Facts struct {
 	Pull *forge.PullRequest
 	// Edit is nil before FindEdit.
 	Edit *manifest.Result
-	// IsProposed is true after Propose.
-	IsProposed bool
+	// Wait is set if the Queue has no room for the proposal. For a proposal that already waits, it is known from the start.
+	Wait *Wait
 }
 
 // Base describes the base branch.
@@ -88,17 +88,32 @@ type Step struct {
 	Result *Result
 }
 
+// IsDue reports whether a check must run although its inputs are unchanged.
+func IsDue(f Facts) bool {
+	next := f.Record.NextCheckTime.Time
+	switch {
+	case f.Record.Wait != nil && f.Record.Wait.Reason != ptr.Deref(f.Wait, Wait{}).Reason:
+		return true
+	case next.IsZero():
+		return false
+	case next.Sub(f.Now) > max(MaxWindow, f.PollInterval): // stored by an earlier version, or under a fast clock
+		return true
+	default:
+		return !f.Now.Before(next)
+	}
+}
+
 // Next returns the next step of a check. The caller performs it, and calls Next with the new facts until a step has a Result. A failed
 // action ends the check, so a failure to read never closes a pull request.
 func Next(f Facts) Step {
 	isOpen := f.Record.IsOpen()
 	switch {
-	case f.IsProposed:
-		return f.reportRecord()
 	case !isOpen && f.proposal() == nil:
 		return f.reportRecord()
 	case !isOpen && f.isOnlyFromOLM():
 		return f.report(candorv1alpha1.ReasonOriginNotSupported, "OLM takes the image from a catalog instead of Git. Follow status.advice.")
+	case f.Wait != nil && !f.mayBeOpen():
+		return f.reportWait()
 	case f.Base == nil:
 		return Step{Action: Connect}
 	case f.mayBeOpen() && f.Pull == nil:
@@ -210,7 +225,7 @@ func (f Facts) mayBeOpen() bool {
 }
 
 func (f Facts) hasNewState() bool {
-	return f.Record.State != ptr.Deref(f.Update.Status.PullRequest, Record{}).State
+	return f.Record.State != recordOf(f.Update).State
 }
 
 func (f Facts) hasWaitedForMerge() bool {

@@ -53,6 +53,7 @@ func fromOLM(f *Facts) {
 func audit(f *Facts)   { f.IsAudit = true }
 func touched(f *Facts) { f.Record.LeftAlone = true }
 func open(f *Facts)    { f.Pull = &forge.PullRequest{State: forge.Open} }
+func waits(f *Facts)   { f.Wait = &Wait{Reason: candorv1alpha1.WaitBudget} }
 func found(f *Facts)   { f.Edit = new(testEdit) }
 func moved(f *Facts)   { f.Edit.Places = []manifest.Place{{File: "b.yaml"}} }
 
@@ -91,6 +92,7 @@ func TestTheNextStepInEachState(t *testing.T) {
 			when("no edit", "Report ImageNotEditable", yields(manifest.NotEditable)),
 			when("a deleted tag", "Report NoProposal", found, unlisted),
 			when("Audit mode", "Preview AuditOnly", found, audit),
+			when("no budget", "Report PullRequestLimitReached", unconnected, waits),
 			when("an edit", "Propose", found),
 		},
 		"Reserved": {

@@ -24,12 +24,13 @@ type Record = candorv1alpha1.PullRequestStatus
 
 // Forget keeps only the fields that outlast a pull request.
 func Forget(r Record) Record {
-	return Record{DeclinedTags: r.DeclinedTags, Rendering: r.Rendering}
+	return Record{DeclinedTags: r.DeclinedTags, Rendering: r.Rendering, Wait: r.Wait}
 }
 
 // Paused is for a record that Candor stops checking. It keeps an open pull request. Otherwise, Candor could later open a second one for the
 // same place, or close one that a user has edited.
 func Paused(r Record) Record {
+	r.Wait = nil
 	if r.State != candorv1alpha1.PullRequestOpen && r.State != candorv1alpha1.PullRequestPaused {
 		return Forget(r)
 	}

@@ -23,6 +23,8 @@ type Result struct {
 	Recheck time.Duration
 	// IsProvisional is true if the next check must look for the edit even if the base branch is unchanged.
 	IsProvisional bool
+	// Wait is set if the proposal keeps its position in the Queue.
+	Wait *Wait
 }
 
 // ResultOf returns the result of a check that a fault has ended.
@@ -70,6 +72,19 @@ func (f Facts) reportOpen() Step {
 			" Candor will not close it, because a user changed it, or it was opened for another namespace or cluster or before a restore.")
 	}
 	return f.report(candorv1alpha1.ReasonPullRequestOpen, message)
+}
+
+func (f Facts) reportWait() Step {
+	result := &Result{
+		Reason: candorv1alpha1.ReasonPullRequestLimitReached, Message: f.Wait.Message, Recheck: f.PollInterval, IsProvisional: true, Wait: f.Wait,
+	}
+	switch f.Wait.Reason {
+	case candorv1alpha1.WaitBudget:
+		result.Recheck = min(max(f.Wait.ResetTime.Sub(f.Now), time.Second), MaxWindow)
+	case candorv1alpha1.WaitScan:
+		result.Reason = candorv1alpha1.ReasonNoProposal
+	}
+	return Step{Action: Report, Result: result}
 }
 
 func (f Facts) reportDeclined(version string) Step {

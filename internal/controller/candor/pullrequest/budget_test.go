@@ -6,6 +6,7 @@ package pullrequest
 import (
 	"fmt"
 	"math"
+	"math/rand/v2"
 	"testing"
 	"time"
 
@@ -102,4 +103,37 @@ func TestACheckThatIsStoredFarInTheFutureIsDue(t *testing.T) {
 	f.expect(web, 0, "PullRequestLimitReached")
 	f.editStatus(web, func() { web.Status.PullRequest.NextCheckTime = metav1.NewTime(f.clock.Now().AddDate(60, 0, 0)) })
 	f.expect(web, day, "PullRequestOpen")
+}
+
+func TestTheMostUrgentProposalOpensFirstAcrossRestarts(t *testing.T) {
+	edits := newEdits()
+	for seed := range uint64(6) {
+		f, random := newCrashFixture(t, edits), rand.New(rand.NewPCG(seed, 0))
+		updates := []*candorv1alpha1.ImageUpdate{f.addImage("shop", "search"), f.addUpdate("shop", "web"), f.addUpdate("shop", "db")}
+		for i, u := range updates {
+			f.editStatus(u, func() { u.Status.Proposal.Urgency = candorv1alpha1.Urgency{Count: int32(9 - i), Severity: "HIGH"} })
+		}
+		for today, next := range updates {
+			for _, i := range random.Perm(len(updates)) {
+				f.reconcile(updates[i], 0)
+			}
+			f.Expect(f.git.PullRequests()).To(HaveLen(today + 1))
+			f.Expect(next.Status.PullRequest.IsOpen()).To(BeTrue(), "seed %d, day %d", seed, today)
+			f.clock.Step(day)
+		}
+	}
+}
+
+func TestWaitingCostsNoRequestAndNoWrite(t *testing.T) {
+	f := newFixture(t)
+	web, db := f.addUpdate("shop", "web"), f.addUpdate("shop", "db")
+	f.editStatus(db, func() { db.Status.Proposal.Removed.Top[0].Exploited = false })
+	f.Expect(f.expect(db, 0, "PullRequestLimitReached")).To(ContainSubstring("more urgent"))
+	version := db.ResourceVersion
+	f.expect(db, queueRecheck, "PullRequestLimitReached")
+	f.Expect(db.ResourceVersion).To(Equal(version))
+	f.expect(web, 0, "PullRequestOpen")
+	reset := f.clock.Now().Add(day)
+	f.Expect(f.countCheck(db, "PullRequestLimitReached")).To(BeZero())
+	f.Expect(db.Status.PullRequest.Wait.ResetTime.Time).To(BeTemporally("==", reset))
 }

@@ -24,11 +24,11 @@ type check struct {
 	isPeriodic bool
 
 	// The actions set the remaining fields. See gitops.Facts.
-	git        *gitaccess.Session
-	base       *gitops.Base
-	pull       *forge.PullRequest
-	edit       *edit
-	isProposed bool
+	git  *gitaccess.Session
+	base *gitops.Base
+	pull *forge.PullRequest
+	edit *edit
+	wait *gitops.Wait
 }
 
 // run performs the steps that gitops.Next chooses. An error is a *fault.Fault, or a failure that the queue must retry.
@@ -50,7 +50,7 @@ func (c *check) run(ctx context.Context) (*gitops.Result, error) {
 func (c *check) facts() gitops.Facts {
 	f := gitops.Facts{
 		Update: c.update, Settings: c.settings, Record: c.record, IsAudit: llmsettings.IsAuditMode(c.operating),
-		Now: c.Clock.Now(), PollInterval: c.Git.PollInterval, Base: c.base, Pull: c.pull, IsProposed: c.isProposed,
+		Now: c.Clock.Now(), PollInterval: c.Git.PollInterval, Base: c.base, Pull: c.pull, Wait: c.wait,
 	}
 	if c.edit != nil {
 		f.Edit = &c.edit.Result

@@ -18,6 +18,7 @@ import (
 	"k8s.io/client-go/tools/events"
 	"k8s.io/client-go/util/retry"
 	"k8s.io/utils/clock"
+	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -47,6 +48,8 @@ const (
 	defaultCheckTimeout = 5 * time.Minute
 	// storeTimeout is the time that remains for storing the result of a check that has timed out.
 	storeTimeout = time.Minute
+	// queueRecheck is the interval at which a proposal behind more urgent ones checks its position, which costs no request.
+	queueRecheck = 15 * time.Second
 )
 
 // Reconciler manages status.pullRequest and the PullRequest condition of ImageUpdates, and the OperatingPolicy's
@@ -145,15 +148,17 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 		c.record = gitops.Paused(c.record)
 		return ctrl.Result{}, c.save(ctx, func(u *candorv1alpha1.ImageUpdate) { lifecycle.RemoveCondition(u, candorv1alpha1.ConditionPullRequest) })
 	}
-	next, now := c.record.NextCheckTime.Time, r.Clock.Now()
-	switch {
-	case c.record.InputsHash != in.hash():
-		c.record.BaseCommit = ""
-	case next.Sub(now) > max(gitops.MaxWindow, r.Git.PollInterval): // stored by an earlier version, or under a fast clock
-	case next.IsZero() || now.Before(next):
-		return ctrl.Result{RequeueAfter: lifecycle.UntilTime(next, now)}, nil
-	}
 	c.isPeriodic = c.record.InputsHash == in.hash()
+	if c.isPeriodic && c.record.Wait != nil {
+		if err := c.readWait(ctx); err != nil {
+			return ctrl.Result{}, err
+		}
+	}
+	if !c.isPeriodic {
+		c.record.BaseCommit = ""
+	} else if !gitops.IsDue(c.facts()) {
+		return c.requeue(), nil
+	}
 	c.record.InputsHash = "" // until the result is stored
 
 	result, err := c.run(ctx)
@@ -162,12 +167,24 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	} else if err != nil {
 		return ctrl.Result{}, err
 	}
-	return ctrl.Result{RequeueAfter: result.Recheck}, c.finish(ctx, result)
+	if err := c.finish(ctx, result); err != nil {
+		return ctrl.Result{}, err
+	}
+	return c.requeue(), nil
+}
+
+func (c *check) requeue() ctrl.Result {
+	after := lifecycle.UntilTime(c.record.NextCheckTime.Time, c.Clock.Now())
+	if c.record.Wait != nil && c.record.Wait.Reason == candorv1alpha1.WaitMoreUrgent {
+		after = min(after, queueRecheck)
+	}
+	return ctrl.Result{RequeueAfter: after}
 }
 
 // finish stores the result of a check.
 func (c *check) finish(ctx context.Context, result *gitops.Result) error {
 	now := c.Clock.Now()
+	c.record.Wait = result.Wait.Status(ptr.Deref(c.update.Status.PullRequest, gitops.Record{}), now)
 	c.record.InputsHash, c.record.NextCheckTime = c.hash(), metav1.Time{}
 	if result.Recheck > 0 {
 		c.record.NextCheckTime = metav1.NewTime(now.Add(result.Recheck))

@@ -7,13 +7,15 @@ import (
 	"cmp"
 	"context"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
-	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
 // checkBranches returns a fault if one of the branches has an open pull request. No ImageUpdate records such a pull request if it
@@ -36,54 +38,79 @@ func (c *check) conflict(branch string) *fault.Fault {
 		"The pull request for branch %s already changes this value. Merge or close it.", branch)
 }
 
-// checkOthers returns a fault if the open pull requests of other ImageUpdates prevent this one.
-func (c *check) checkOthers(ctx context.Context, isNew bool) error {
+// readQueue reads the cache. The result must not be modified.
+func (c *check) readQueue(ctx context.Context) (gitops.Queue, error) {
 	var all candorv1alpha1.ImageUpdateList
 	if err := c.Client.List(ctx, &all, client.UnsafeDisableDeepCopy); err != nil {
-		return err
+		return gitops.Queue{}, err
 	}
-	var open int32
-	for i := range all.Items {
-		other := &all.Items[i]
-		if !other.Status.PullRequest.IsOpen() || client.ObjectKeyFromObject(other) == client.ObjectKeyFromObject(c.update) {
-			continue
-		}
-		if other.Status.PullRequest.PlaceHash == c.record.PlaceHash {
-			return cmp.Or(c.share(other), c.conflict(other.Status.PullRequest.Branch))
-		} else if other.Namespace == c.update.Namespace {
-			open++
-		}
+	policies, err := cache.LoadPolicies(ctx, c.Client, metav1.NamespaceAll)
+	settingsFor := func(namespace string) *imageupdate.Settings {
+		return imageupdate.SettingsFor(policies, namespace, c.ClusterNamespace)
 	}
-	if !isNew || open < cmp.Or(c.git.Target.Repo.MaxOpenPullRequests, gitops.DefaultMaxOpen) {
-		return nil
-	}
-	remedy := "Merge or close one, or raise gitOpsRepo.maxOpenPullRequests."
-	if c.settings.IsCluster() {
-		remedy = "Merge or close one."
-	}
-	return fault.Waitf(candorv1alpha1.ReasonPullRequestLimitReached, c.Git.PollInterval,
-		"The namespace has reached its limit of open pull requests (%d). %s", open, remedy)
+	return gitops.Queue{Operating: c.operating, Updates: all.Items, SettingsFor: settingsFor, Now: c.Clock.Now()}, err
 }
 
-// reserve charges both budgets and stores the intent, so that a restarted manager looks for the pull request.
+// findHolder returns another ImageUpdate whose open pull request changes the same value, or nil.
+func (c *check) findHolder(queue gitops.Queue) *candorv1alpha1.ImageUpdate {
+	for i := range queue.Updates {
+		other := &queue.Updates[i]
+		isOwn := client.ObjectKeyFromObject(other) == client.ObjectKeyFromObject(c.update)
+		if !isOwn && other.Status.PullRequest.IsOpen() && other.Status.PullRequest.PlaceHash == c.record.PlaceHash {
+			return other
+		}
+	}
+	return nil
+}
+
+// checkPlace returns a fault if the open pull request of another ImageUpdate changes the same value.
+func (c *check) checkPlace(ctx context.Context) error {
+	queue, err := c.readQueue(ctx)
+	if other := c.findHolder(queue); other != nil {
+		return cmp.Or(c.share(other), c.conflict(other.Status.PullRequest.Branch))
+	}
+	return err
+}
+
+// readWait sets c.wait from the cache, and charges nothing.
+func (c *check) readWait(ctx context.Context) error {
+	queue, err := c.readQueue(ctx)
+	if err == nil && c.findHolder(queue) == nil {
+		c.wait = queue.WaitFor(c.update, c.settings, c.record.PlaceHash)
+	}
+	return err
+}
+
+// reserve charges both budgets and stores the intent, so that a restarted manager looks for the pull request. If the proposal's turn has
+// not come, reserve sets c.wait instead.
 func (c *check) reserve(ctx context.Context, attempt string) error {
 	c.reserving.Lock()
 	defer c.reserving.Unlock()
-	if err := c.checkOthers(ctx, true); err != nil {
+	if err := c.checkPlace(ctx); err != nil {
 		return err
 	}
-	var exhausted *gitops.BudgetError
-	err := c.updateAttempts(ctx, func(operating *candorv1alpha1.OperatingPolicy) {
-		exhausted = gitops.Reserve(operating, c.settings, c.update.Namespace, attempt, c.Clock.Now())
-	})
+	queue, err := c.readQueue(ctx)
 	if err != nil {
 		return err
 	}
-	if exhausted != nil {
-		return fault.Waitf(candorv1alpha1.ReasonPullRequestLimitReached, min(lifecycle.UntilTime(exhausted.ResetTime, c.Clock.Now()), gitops.MaxWindow),
-			"%v. Wait, or raise maxPullRequests.", exhausted)
+	if c.record.Wait != nil && c.isPeriodic {
+		// After a crash, the wait must not be read from budgets that already count this attempt. The saved record has no inputsHash.
+		if err := c.save(ctx, nil); err != nil {
+			return err
+		}
 	}
-	c.record.State = candorv1alpha1.PullRequestReserved
+	err = c.updateAttempts(ctx, func(operating *candorv1alpha1.OperatingPolicy) {
+		queue.Operating = operating.DeepCopy()
+		gitops.Release(queue.Operating, attempt) // a retry counts once
+		c.wait = queue.WaitFor(c.update, c.settings, c.record.PlaceHash)
+		if c.wait == nil || c.wait.Reason == candorv1alpha1.WaitBudget { // Reserve also corrects the attempts that exhaust a budget
+			c.wait = gitops.Reserve(operating, c.settings, c.update.Namespace, attempt, queue.Now)
+		}
+	})
+	if err != nil || c.wait != nil {
+		return err
+	}
+	c.record.State, c.record.Wait = candorv1alpha1.PullRequestReserved, nil
 	return c.save(ctx, nil)
 }
 

@@ -19,9 +19,8 @@ import (
 
 // propose adopts the pull request for the edit, or opens it.
 func (c *check) propose(ctx context.Context) error {
-	c.isProposed = true
 	c.recordEdit()
-	if err := c.checkOthers(ctx, false); err != nil {
+	if err := c.checkPlace(ctx); err != nil {
 		return err
 	}
 	if err := c.checkBranches(ctx, gitops.OtherBranches(c.git.Base, c.update, c.edit.Result)); err != nil {

@@ -53,7 +53,7 @@ func (c *check) close(ctx context.Context, cause string) error {
 func (c *check) open(ctx context.Context, head string) (err error) {
 	c.record.NeedsLabels = len(c.labels()) > 0
 	attempt := gitops.Hash(c.git.RepositoryHash, c.record.Branch, c.pull) // each reopening is another attempt
-	if err := c.reserve(ctx, attempt); err != nil {
+	if err := c.reserve(ctx, attempt); err != nil || c.wait != nil {
 		return err
 	}
 	if err := c.confirm(ctx); err != nil {
