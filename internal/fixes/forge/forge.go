@@ -57,6 +57,10 @@ type Repository interface {
 	ListOpenPullRequests(ctx context.Context, base string) ([]*PullRequest, error)
 	// AddLabels adds labels to a pull request. GitHub and GitLab create a label that does not exist, and Gitea yields a *MissingLabelError.
 	AddLabels(ctx context.Context, number int64, labels []string) error
+	// ListComments returns the texts of the comments on a pull request, in one request. GitHub returns the oldest 100, and GitLab the newest.
+	ListComments(ctx context.Context, number int64) ([]string, error)
+	// AddComment comments on a pull request.
+	AddComment(ctx context.Context, number int64, text string) error
 	// UpdatePullRequest closes or reopens a pull request and replaces its body, in one request.
 	UpdatePullRequest(ctx context.Context, number int64, state State, body string) (*PullRequest, error)
 }

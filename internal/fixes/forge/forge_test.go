@@ -85,7 +85,7 @@ func TestContractWithGitea(t *testing.T) {
 	checkContract(t, options, u)
 	g.Expect(u.PullRequests()).To(HaveLen(2))
 	g.Expect(u.Diff(1)).To(ContainSubstring("\n-tag: 1.27.1\r\n+tag: 1.27.5\r\n"))
-	g.Expect(s.Writes()).To(Equal(10))
+	g.Expect(s.Writes()).To(Equal(11))
 }
 
 func TestContractWithGitHub(t *testing.T) {
@@ -190,6 +190,10 @@ func checkContract(t *testing.T, o forge.Options, u user) {
 	g.Expect(r.UpdatePullRequest(ctx, p.Number, forge.Closed, "Obsolete")).To(HaveField("State", forge.Closed))
 	g.Expect(r.FindPullRequest(ctx, base, change.Branch)).To(And(HaveField("State", forge.Closed), HaveField("Body", "Obsolete")))
 	g.Expect(r.UpdatePullRequest(ctx, p.Number, forge.Open, "Body")).To(Equal(open))
+
+	t.Log("adds and lists comments")
+	g.Expect(r.AddComment(ctx, p.Number, "Note\n\n<!-- marker -->")).To(Succeed())
+	g.Expect(r.ListComments(ctx, p.Number)).To(ContainElement("Note\n\n<!-- marker -->"))
 
 	t.Log("sees a user's commit, and a pull request that a user closed")
 	change.Branch = "candor/declined"

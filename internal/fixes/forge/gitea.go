@@ -160,6 +160,20 @@ func (g *gitea) AddLabels(ctx context.Context, number int64, labels []string) er
 	return nil
 }
 
+func (g *gitea) ListComments(ctx context.Context, number int64) ([]string, error) {
+	var comments []struct{ Body string }
+	err := g.send(ctx, http.MethodGet, fmt.Sprintf("/issues/%d/comments", number), nil, &comments)
+	var texts []string
+	for _, comment := range comments {
+		texts = append(texts, comment.Body)
+	}
+	return texts, err
+}
+
+func (g *gitea) AddComment(ctx context.Context, number int64, text string) error {
+	return g.send(ctx, http.MethodPost, fmt.Sprintf("/issues/%d/comments", number), map[string]string{"body": text}, &struct{}{})
+}
+
 type giteaPullRequest struct {
 	Number             int64
 	URL                string `json:"html_url"`

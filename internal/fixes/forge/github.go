@@ -229,6 +229,27 @@ func (g *gitHub) AddLabels(ctx context.Context, number int64, labels []string) e
 	return err
 }
 
+func (g *gitHub) ListComments(ctx context.Context, number int64) ([]string, error) {
+	if err := g.logIn(ctx); err != nil {
+		return nil, err
+	}
+	page := &github.IssueListCommentsOptions{ListOptions: github.ListOptions{PerPage: pageSize}}
+	comments, _, err := g.client.Issues.ListComments(ctx, g.Owner, g.Name, int(number), page)
+	var texts []string
+	for _, comment := range comments {
+		texts = append(texts, comment.GetBody())
+	}
+	return texts, err
+}
+
+func (g *gitHub) AddComment(ctx context.Context, number int64, text string) error {
+	if err := g.logIn(ctx); err != nil {
+		return err
+	}
+	_, _, err := g.client.Issues.CreateComment(ctx, g.Owner, g.Name, int(number), github.IssueCommentRequest{Body: text})
+	return err
+}
+
 func fromGitHub(p *github.PullRequest, _ *github.Response, err error) (*PullRequest, error) {
 	if err != nil {
 		return nil, err

@@ -143,6 +143,22 @@ func (g *gitLab) AddLabels(ctx context.Context, number int64, labels []string) e
 	return err
 }
 
+func (g *gitLab) ListComments(ctx context.Context, number int64) ([]string, error) {
+	page := &gitlab.ListMergeRequestNotesOptions{ListOptions: gitlab.ListOptions{PerPage: pageSize}}
+	comments, _, err := g.client.Notes.ListMergeRequestNotes(g.project, number, page, gitlab.WithContext(ctx))
+	var texts []string
+	for _, comment := range comments {
+		texts = append(texts, comment.Body)
+	}
+	return texts, err
+}
+
+func (g *gitLab) AddComment(ctx context.Context, number int64, text string) error {
+	note := &gitlab.CreateMergeRequestNoteOptions{Body: &text}
+	_, _, err := g.client.Notes.CreateMergeRequestNote(g.project, number, note, gitlab.WithContext(ctx))
+	return err
+}
+
 func fromGitLab(m *gitlab.MergeRequest, _ *gitlab.Response, err error) (*PullRequest, error) {
 	if err != nil {
 		return nil, err

@@ -24,7 +24,8 @@ func StartGitHub(t Cleaner, files map[string]string) *Server {
 			"GET ": g.getRepository, "GET /git/commits/{id}": g.getCommit, "POST /git/commits": g.createCommit,
 			"GET /git/trees/{id}": g.getTree, "POST /git/trees": g.createTree,
 			"GET /pulls": g.listPulls, "POST /pulls": g.createPull, "GET /pulls/{number}": g.editPull, "PATCH /pulls/{number}": g.editPull,
-			"POST /issues/{number}/labels": g.addLabels,
+			"POST /issues/{number}/labels": g.addLabels, "GET /issues/{number}/comments": g.listComments,
+			"POST /issues/{number}/comments": func(r *http.Request) (int, any) { return g.addComment(r, http.StatusUnprocessableEntity) },
 		} {
 			mux.Handle(strings.Replace(pattern, " ", repository, 1), route(func(r *http.Request, _ http.Header) (int, any) {
 				if r.Header.Get("Authorization") != "Bearer "+Token {
@@ -171,6 +172,18 @@ func (g gitHub) addLabels(r *http.Request) (int, any) {
 	}
 	p.Labels = append(p.Labels, decode[[]string](r)...)
 	return http.StatusOK, []object{}
+}
+
+// listComments starts with the oldest comment.
+func (g gitHub) listComments(r *http.Request) (int, any) {
+	p, list := g.pull(r), []object{}
+	if p == nil {
+		return http.StatusNotFound, "Not Found"
+	}
+	for _, text := range p.Comments {
+		list = append(list, object{"body": text})
+	}
+	return http.StatusOK, firstPage(r, list, 30)
 }
 
 func (g gitHub) format(p *PullRequest) object {

@@ -23,6 +23,8 @@ func StartGitLab(t Cleaner, files map[string]string) *Server {
 			"POST /repository/commits": g.createCommit, "GET /merge_requests": g.listMergeRequests, "POST /merge_requests": g.createMergeRequest,
 			"GET ":                         func(r *http.Request, _ http.Header) (int, any) { return g.getRepository(r) },
 			"GET /merge_requests/{number}": g.editMergeRequest, "PUT /merge_requests/{number}": g.editMergeRequest,
+			"GET /merge_requests/{number}/notes":  g.listNotes,
+			"POST /merge_requests/{number}/notes": func(r *http.Request, _ http.Header) (int, any) { return g.addComment(r, http.StatusBadRequest) },
 		} {
 			mux.Handle(strings.Replace(pattern, " ", " /api/v4/projects/{project}", 1), route(func(r *http.Request, h http.Header) (int, any) {
 				if r.Header.Get("Private-Token") != Token {
@@ -139,6 +141,18 @@ func (g gitLab) editMergeRequest(r *http.Request, _ http.Header) (int, any) {
 		p.Labels = append(p.Labels, strings.Split(labels, ",")...)
 	}
 	return http.StatusOK, g.format(p)
+}
+
+// listNotes starts with the newest note, and includes system notes.
+func (g gitLab) listNotes(r *http.Request, _ http.Header) (int, any) {
+	p, list := g.pull(r), []object{}
+	if p == nil {
+		return http.StatusNotFound, "404 Not found"
+	}
+	for _, text := range slices.Backward(p.Comments) {
+		list = append(list, object{"body": text})
+	}
+	return http.StatusOK, firstPage(r, append(list, object{"body": "added 1 commit", "system": true}), 20)
 }
 
 func (g gitLab) format(p *PullRequest) object {

@@ -6,6 +6,7 @@
 package gitserver
 
 import (
+	"cmp"
 	"crypto/rsa"
 	"crypto/sha1"
 	"encoding/json"
@@ -35,7 +36,7 @@ const LinkPrefix = "\x00link:"
 type PullRequest struct {
 	Number                                   int64
 	Title, Body, State, Base, Branch, Commit string
-	Labels                                   []string
+	Labels, Comments                         []string
 	// isFork is true if the branch is in another repository.
 	isFork bool
 }
@@ -197,6 +198,9 @@ func (s *Server) Edit(number int64, change func(*PullRequest)) {
 // Close closes a pull request.
 func (s *Server) Close(number int64) { s.Edit(number, func(p *PullRequest) { p.State = "closed" }) }
 
+// Reopen reopens a pull request.
+func (s *Server) Reopen(number int64) { s.Edit(number, func(p *PullRequest) { p.State = "open" }) }
+
 // Merge replaces the base branch with the pull request's branch, and deletes that branch.
 func (s *Server) Merge(number int64) {
 	s.Edit(number, func(p *PullRequest) {
@@ -285,6 +289,24 @@ func (s *Server) pull(r *http.Request) *PullRequest {
 		return s.pulls[number-1]
 	}
 	return nil
+}
+
+// addComment responds with the given status if the text is missing.
+func (s *Server) addComment(r *http.Request, invalid int) (int, any) {
+	p, text := s.pull(r), decode[struct{ Body string }](r).Body
+	switch {
+	case p == nil:
+		return http.StatusNotFound, "Not Found"
+	case text == "":
+		return invalid, "body is missing"
+	}
+	p.Comments = append(p.Comments, text)
+	return http.StatusCreated, object{"id": len(p.Comments), "body": text}
+}
+
+func firstPage(r *http.Request, items []object, defaultSize int) []object {
+	size, _ := strconv.Atoi(r.URL.Query().Get("per_page"))
+	return items[:min(cmp.Or(size, defaultSize), 100, len(items))]
 }
 
 type object = map[string]any
