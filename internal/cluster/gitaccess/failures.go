@@ -20,6 +20,7 @@ import (
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/netguard"
 )
@@ -62,7 +63,8 @@ func (s *Session) Explain(action string, err error) *fault.Fault {
 		reason, remedy = candorv1alpha1.ReasonGitRefused, "If the server requires HTTPS, use https:// in "+s.Settings.Describe()+"."
 	case forge.IsRefusal(err):
 		reason = candorv1alpha1.ReasonGitRefused
-		remedy = "Check that the credentials can write contents and pull requests, and that no rule protects branches named candor/*."
+		remedy = "Check that the credentials can write contents and pull requests, and that no rule protects branches named " +
+			gitops.BranchPrefix(s.Settings.Rules) + "*. If a rule requires other names, set fixes.rules.branchPrefix."
 	case errors.Is(err, http.ErrSchemeMismatch):
 		reason = candorv1alpha1.ReasonGitMisconfigured
 		remedy = fmt.Sprintf("If the server has no TLS, start its address with http:// in %s.", s.Settings.Describe())

@@ -123,31 +123,6 @@ func PlaceHash(repositoryHash string, p manifest.Place) string {
 	return Hash(repositoryHash, p.File, p.Resource, p.YAMLPath)
 }
 
-// Branch returns the branch for an edit. It depends only on the change, so that all clusters choose the same branch. Changing this
-// function would repeat all open and declined pull requests.
-func Branch(base string, p manifest.Place, to manifest.Image) string {
-	name := unsafeInBranch.ReplaceAllString(strings.Trim(path.Base(p.Image.Repository)+"-"+to.Tag, ".-"), "-")
-	return fmt.Sprintf("candor/%.80s-%.10s", name, Hash(base, p.File, p.Resource, p.YAMLPath, p.Image.Version(), to.Version()))
-}
-
-// OtherBranches returns the branches that the same edit would have for the ImageUpdate's other candidates.
-func OtherBranches(base string, u *candorv1alpha1.ImageUpdate, found manifest.Result) []string {
-	var branches []string
-	for _, candidate := range u.Status.Candidates {
-		to := found.Image
-		if to.Tag != "" {
-			to.Tag = candidate.Version()
-		}
-		if to.Digest != "" {
-			to.Digest = candidate.Digest
-		}
-		if candidate.Version() != u.Status.Proposal.Version() {
-			branches = append(branches, Branch(base, found.Places[0], to))
-		}
-	}
-	return branches
-}
-
 // Reason returns the reason of the condition for an experiment that found no edit.
 func Reason(outcome manifest.Outcome) string {
 	switch outcome {

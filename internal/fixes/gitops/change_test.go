@@ -42,7 +42,7 @@ func TestPathsAreNormalized(t *testing.T) {
 
 func TestTheBranchNameNeverChanges(t *testing.T) {
 	place := manifest.Place{File: "a.yaml", YAMLPath: "image", Image: manifest.ParseImage("web:1.0.0")}
-	NewWithT(t).Expect(Branch("main", place, manifest.ParseImage("web:1.0.5"))).To(Equal("candor/web-1.0.5-fe568ce32f"))
+	NewWithT(t).Expect(BranchPrefix(nil) + ChangeName("main", place, manifest.ParseImage("web:1.0.5"))).To(Equal("candor/web-1.0.5-fe568ce32f"))
 }
 
 func TestAnOriginIsComparedWithTheNamedRepository(t *testing.T) {

@@ -5,6 +5,7 @@ package gitops
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/utils/ptr"
@@ -37,6 +38,11 @@ type Facts struct {
 	Pull *forge.PullRequest
 	// Edit is nil before FindEdit.
 	Edit *manifest.Result
+	// Fit is the result of Compare.
+	Fit Fit
+	// HasSearchedReopened is true after FindReopened, and Reopened is its result, or nil.
+	HasSearchedReopened bool
+	Reopened            *Record
 	// Wait is set if the Queue has no room for the proposal. For a proposal that already waits, it is known from the start.
 	Wait *Wait
 }
@@ -44,7 +50,7 @@ type Facts struct {
 // Base describes the base branch.
 type Base struct {
 	Name string
-	// IsUnchanged is true if the previous check reached a final result for the same inputs, origin and commit.
+	// IsUnchanged is true if the previous check reached a final result for the same inputs, scan, origin and commit.
 	IsUnchanged bool
 	// Refusal, if set, forbids a new pull request.
 	Refusal *fault.Fault
@@ -61,18 +67,30 @@ const (
 	Refresh Action = "Refresh"
 	// FindEdit renders the base branch to find the edit for the proposal.
 	FindEdit Action = "FindEdit"
+	// Compare compares the pull request's branch with the edit.
+	Compare Action = "Compare"
+	// FindReopened reads the pull requests of the WatchedTags.
+	FindReopened Action = "FindReopened"
+	// Adopt records the reopened pull request instead of the current one.
+	Adopt Action = "Adopt"
+	// Decline records that the merged pull request was reverted.
+	Decline Action = "Decline"
 	// Propose adopts or opens the pull request for the edit, within the limits.
 	Propose Action = "Propose"
 	// Revise replaces the description.
 	Revise Action = "Revise"
 	// Close closes the pull request.
 	Close Action = "Close"
+	// Replace closes the pull request if the limits allow another one.
+	Replace Action = "Replace"
 )
 
 // These actions end a check.
 const (
 	// Report stores the Result.
 	Report Action = "Report"
+	// Keep also adds the labels and the comment that the open pull request lacks.
+	Keep Action = "Keep"
 	// Preview also records the edit.
 	Preview Action = "Preview"
 	// Pause also stops tracking the pull request.
@@ -84,6 +102,8 @@ type Step struct {
 	Action Action
 	// Cause completes the sentence "Candor closed this pull request, because".
 	Cause string
+	// Caveat is the argument of Keep. It can be empty.
+	Caveat candorv1alpha1.Caveat
 	// Result is set if the action ends the check.
 	Result *Result
 }
@@ -94,8 +114,10 @@ func IsDue(f Facts) bool {
 	switch {
 	case f.Record.Wait != nil && f.Record.Wait.Reason != ptr.Deref(f.Wait, Wait{}).Reason:
 		return true
-	case next.IsZero():
-		return false
+	case next.IsZero(): // versions before 0.6.0 stopped checking after a merge or a closing
+		reason := Condition(f.Update).Reason
+		hasEnded := reason == candorv1alpha1.ReasonPullRequestMerged || reason == candorv1alpha1.ReasonPullRequestDeclined
+		return hasEnded && f.proposal() != nil
 	case next.Sub(f.Now) > max(MaxWindow, f.PollInterval): // stored by an earlier version, or under a fast clock
 		return true
 	default:
@@ -112,7 +134,7 @@ func Next(f Facts) Step {
 		return f.reportRecord()
 	case !isOpen && f.isOnlyFromOLM():
 		return f.report(candorv1alpha1.ReasonOriginNotSupported, "OLM takes the image from a catalog instead of Git. Follow status.advice.")
-	case f.Wait != nil && !f.mayBeOpen():
+	case f.Base == nil && f.canOnlyWait():
 		return f.reportWait()
 	case f.Base == nil:
 		return Step{Action: Connect}
@@ -127,44 +149,81 @@ func Next(f Facts) Step {
 	}
 }
 
-// nextForOpen compares the open pull request with the proposal.
+const causeObsoleteEdit = "the change no longer applies to the base branch, or can no longer be verified"
+
+// nextForOpen compares the open pull request with the scans.
 func (f Facts) nextForOpen() Step {
 	switch {
 	case f.Record.LeftAlone:
-		return f.reportRecord()
+		return f.reportOpen()
 	case f.isIgnored():
 		return f.write(Close, "the policy's fixes.rules.ignore excludes the update")
-	case f.proposal() == nil:
-		return f.write(Close, "the image has no open Findings or a scan no longer supports the update")
-	case f.Record.Tag != f.proposal().Version():
-		return f.write(Close, "a scan supports another image")
+	case len(f.Update.Spec.Containers) == 0:
+		return f.write(Close, "the image has no open Findings")
+	case f.isUnjudged() && !f.isSuperseded():
+		return f.reportOpen()
+	case f.proposal() == nil, !f.isSupported():
+		return f.write(Close, "a scan no longer supports the update")
 	case f.Base.Refusal != nil:
 		return postpone(f.Base.Refusal)
+	case f.isSuperseded():
+		return f.nextForSuperseded()
+	case f.Record.Tag != f.proposal().Version(): // the imageupdate controller has not seen the pull request yet
+		return f.reportOpen()
 	case f.Base.IsUnchanged:
-		return f.reportRecord()
+		return f.reportOpen()
 	case f.Edit == nil:
 		return Step{Action: FindEdit}
-	default:
+	case f.Edit.Outcome == manifest.Found:
 		return f.reviewEdit()
+	default:
+		return f.reviewRefusedEdit()
+	}
+}
+
+// nextForSuperseded keeps the open pull request until the better version has an edit and its turn.
+func (f Facts) nextForSuperseded() Step {
+	switch {
+	case f.Edit == nil:
+		return Step{Action: FindEdit}
+	case f.Edit.Outcome == manifest.Found:
+		return f.replace(code(f.proposal().Version()) + " removes more urgent vulnerabilities")
+	case f.Edit.Outcome == manifest.NotFound, f.Edit.Outcome == manifest.AlreadyUpdated:
+		return f.closeUnlessMerged()
+	default:
+		return f.reportUnreplaced(f.Edit.Message)
 	}
 }
 
 // reviewEdit compares the open pull request with the edit that the base branch needs now.
 func (f Facts) reviewEdit() Step {
-	isSameEdit := f.Edit.Outcome == manifest.Found && Branch(f.Base.Name, f.Edit.Places[0], f.Edit.Image) == f.Record.Branch
-	isSameImage := f.Record.Digest == f.proposal().Digest
+	switch {
+	case !f.hasBranchFor(ChangeName(f.Base.Name, f.Edit.Places[0], f.Edit.Image)):
+		return f.write(Close, causeObsoleteEdit)
+	case f.mustSearchReopened():
+		return Step{Action: FindReopened}
+	case f.Reopened != nil:
+		return f.write(Close, "a user reopened the pull request for "+code(f.Reopened.Tag))
+	case HasOutdatedText(f.Update, f.Record):
+		return f.write(Revise, "")
+	case f.Fit == NotCompared:
+		return Step{Action: Compare}
+	case f.Fit == Conflicts:
+		return f.replace("it conflicts with the base branch")
+	default:
+		return f.reportOpen()
+	}
+}
+
+func (f Facts) reviewRefusedEdit() Step {
 	isUndecided := f.Edit.Outcome == manifest.Ambiguous || f.Edit.Outcome == manifest.NotRendered
 	switch {
-	case isSameEdit && !isSameImage: // the tag was pushed again
-		return f.write(Revise, "")
-	case isSameEdit:
-		return f.reportRecord()
-	case isUndecided && isSameImage: // the change was right, and nothing shows that it is not
-		return f.reportRecord()
-	case f.Edit.Outcome == manifest.AlreadyUpdated && !f.hasWaitedForMerge():
-		return postpone(fault.Waitf(candorv1alpha1.ReasonRolloutPending, min(f.PollInterval, MergeDelay), "%s", f.Edit.Message))
+	case isUndecided && f.Record.Digest == f.proposal().Digest: // the change was right, and nothing shows that it is not
+		return f.reportOpen()
+	case f.Edit.Outcome == manifest.AlreadyUpdated:
+		return f.closeUnlessMerged()
 	default:
-		return f.write(Close, "the change no longer applies to the base branch, or can no longer be verified")
+		return f.write(Close, causeObsoleteEdit)
 	}
 }
 
@@ -172,8 +231,6 @@ func (f Facts) reviewEdit() Step {
 func (f Facts) nextForProposal() Step {
 	version := f.proposal().Version()
 	switch {
-	case slices.Contains(f.Record.DeclinedTags, version):
-		return f.reportDeclined(version)
 	case f.Base.Refusal != nil:
 		return postpone(f.Base.Refusal)
 	case f.Base.IsUnchanged && !f.hasNewState():
@@ -181,8 +238,20 @@ func (f Facts) nextForProposal() Step {
 		return f.report(last.Reason, last.Message)
 	case f.Edit == nil:
 		return Step{Action: FindEdit}
+	case f.isReverted():
+		return Step{Action: Decline}
+	case f.awaitsRollout():
+		return f.report(candorv1alpha1.ReasonPullRequestMerged, "Pull request "+f.Record.URL+" was merged.")
 	case f.Edit.Outcome != manifest.Found:
 		return f.reportRefusedEdit()
+	case f.mustSearchReopened():
+		return Step{Action: FindReopened}
+	case f.Reopened != nil:
+		return Step{Action: Adopt}
+	case slices.Contains(f.Record.DeclinedTags, version):
+		return f.reportDeclined(version)
+	case f.Wait != nil:
+		return f.reportWait()
 	case IsOutdated(f.Update):
 		return postpone(fault.Waitf(candorv1alpha1.ReasonNoProposal, f.PollInterval,
 			"The registry has changed since %s was scanned. Candor is waiting for another scan.", version))
@@ -193,10 +262,29 @@ func (f Facts) nextForProposal() Step {
 	}
 }
 
+func (f Facts) replace(cause string) Step {
+	switch {
+	case f.Wait != nil:
+		return f.reportUnreplaced(f.Wait.Message)
+	case IsOutdated(f.Update):
+		return f.reportUnreplaced("The registry has changed since the last scan.")
+	default:
+		return f.write(Replace, cause+". Another pull request replaces it")
+	}
+}
+
+func (f Facts) closeUnlessMerged() Step {
+	last := Condition(f.Update)
+	if last.Reason == candorv1alpha1.ReasonRolloutPending && f.Now.Sub(last.LastTransitionTime.Time) >= MergeDelay {
+		return f.write(Close, causeObsoleteEdit)
+	}
+	return postpone(fault.Waitf(candorv1alpha1.ReasonRolloutPending, min(f.PollInterval, MergeDelay), "%s", f.Edit.Message))
+}
+
 // write returns a step that changes the open pull request, except in Audit mode.
 func (f Facts) write(action Action, cause string) Step {
 	if f.IsAudit {
-		return f.reportRecord()
+		return f.reportOpen()
 	}
 	return Step{Action: action, Cause: cause}
 }
@@ -221,14 +309,39 @@ func (f Facts) isOnlyFromOLM() bool {
 }
 
 func (f Facts) mayBeOpen() bool {
-	return f.Record.IsOpen() || f.Record.State == candorv1alpha1.PullRequestPaused
+	return f.Record.IsOpen() || f.Record.State == candorv1alpha1.PullRequestPaused || f.Record.State == candorv1alpha1.PullRequestDeclined
+}
+
+// canOnlyWait reports whether the Git server has nothing that could end the wait, such as a reopened pull request.
+func (f Facts) canOnlyWait() bool {
+	return f.Wait != nil && !f.mayBeOpen() && len(WatchedTags(f.Record)) == 0
 }
 
 func (f Facts) hasNewState() bool {
 	return f.Record.State != recordOf(f.Update).State
 }
 
-func (f Facts) hasWaitedForMerge() bool {
-	last := Condition(f.Update)
-	return last.Reason == candorv1alpha1.ReasonRolloutPending && f.Now.Sub(last.LastTransitionTime.Time) >= MergeDelay
+// hasBranchFor ignores the branch's prefix, which can have changed, and its number.
+func (f Facts) hasBranchFor(changeName string) bool {
+	return strings.Contains(f.Record.Branch, changeName)
+}
+
+// isReverted reports whether the base branch needs the merged change again.
+func (f Facts) isReverted() bool {
+	switch {
+	case f.Record.State != candorv1alpha1.PullRequestMerged || f.Edit.Outcome != manifest.Found:
+		return false
+	case f.hasBranchFor(ChangeName(f.Base.Name, f.Edit.Places[0], f.Edit.Image)):
+		return true
+	default:
+		return f.hasBranchFor(ChangeNameFor(f.Base.Name, *f.Edit, f.Record.Tag, f.Record.Digest))
+	}
+}
+
+func (f Facts) awaitsRollout() bool {
+	return f.Record.State == candorv1alpha1.PullRequestMerged && f.Edit.Outcome == manifest.AlreadyUpdated
+}
+
+func (f Facts) mustSearchReopened() bool {
+	return !f.HasSearchedReopened && len(WatchedTags(f.Record)) > 0
 }

@@ -5,6 +5,7 @@ package gitops
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -57,6 +58,27 @@ func waits(f *Facts)   { f.Wait = &Wait{Reason: candorv1alpha1.WaitBudget} }
 func found(f *Facts)   { f.Edit = new(testEdit) }
 func moved(f *Facts)   { f.Edit.Places = []manifest.Place{{File: "b.yaml"}} }
 
+func fits(f *Facts)      { f.Fit = Fits }
+func conflicts(f *Facts) { f.Fit = Conflicts }
+func reopened(f *Facts)  { f.Reopened = &Record{Tag: "1.0.7"} }
+
+func superseded(f *Facts) {
+	otherTag(f)
+	judged("Better")(f)
+	f.Update.Status.Proposal.Removed = &candorv1alpha1.VulnerabilitySet{Exploited: 1}
+	f.Update.Status.Candidates = append(f.Update.Status.Candidates, *f.Update.Status.Proposal)
+}
+
+func judged(verdict candorv1alpha1.Verdict) change {
+	return func(f *Facts) {
+		f.Update.Status.Candidates = []candorv1alpha1.Candidate{{Tag: "1.0.5", Digest: "b", Verdict: verdict}}
+	}
+}
+
+func declined(tag string) change {
+	return func(f *Facts) { f.Record.DeclinedTags = []string{tag} }
+}
+
 func yields(outcome manifest.Outcome) change {
 	return func(f *Facts) { f.Edit = &manifest.Result{Outcome: outcome} }
 }
@@ -105,36 +127,58 @@ func TestTheNextStepInEachState(t *testing.T) {
 		},
 		"Open": {
 			when("a due check", "Refresh", unchanged),
-			when("the same commit", "Report PullRequestOpen", open, unchanged),
+			when("the same commit", "Keep PullRequestOpen", open, unchanged),
 			when("a new commit", "FindEdit", open),
-			when("the same edit", "Report PullRequestOpen", open, found),
+			when("the same edit", "Compare", open, found),
+			when("a branch that fits", "Keep PullRequestOpen", open, found, fits),
+			when("a conflict", "Replace", open, found, conflicts),
+			when("a conflict and no budget", "Keep PullRequestOpen Conflicting", open, found, conflicts, waits),
+			when("an equally good tag", "Keep PullRequestOpen", open, otherTag, judged("Better")),
+			when("a better tag", "Replace", open, found, superseded),
+			when("a better tag and no budget", "Keep PullRequestOpen Superseded", open, found, superseded, waits),
+			when("a better tag without an edit", "Keep PullRequestOpen Superseded", open, superseded, yields(manifest.NotEditable)),
+			when("a better tag after a user's commit", "Keep PullRequestLeftAlone Superseded", open, superseded, touched),
+			when("a rejection", "Close", open, otherTag, judged("Rejected")),
+			when("a rejection after a user's commit", "Keep PullRequestLeftAlone Rejected", open, withdrawn, judged("Rejected"), touched),
+			when("another digest after a user's commit", "Keep PullRequestLeftAlone Outdated", open, pushedAgain, touched),
+			when("a missing scan", "Keep PullRequestOpen", open, withdrawn, judged("")),
+			when("a declined tag", "FindReopened", open, found, declined("1.0.7")),
+			when("a reopened tag", "Close", open, found, reopened),
 			when("another edit", "Close", open, found, moved),
 			when("another digest", "Revise", open, found, pushedAgain),
 			when("another tag", "Close", open, otherTag),
 			when("no proposal", "Close", open, withdrawn),
-			when("no proposal in Audit mode", "Report PullRequestOpen", open, withdrawn, audit),
-			when("no proposal after a user's commit", "Report PullRequestLeftAlone", open, withdrawn, touched),
+			when("no proposal in Audit mode", "Keep PullRequestOpen", open, withdrawn, audit),
+			when("no proposal after a user's commit", "Keep PullRequestLeftAlone", open, withdrawn, touched),
 			when("an ignored image", "Close", open, ignored),
 			when("a refused origin", "Report SourcePinned", open, refused),
-			when("no rendering", "Report PullRequestOpen", open, yields(manifest.NotRendered)),
+			when("no rendering", "Keep PullRequestOpen", open, yields(manifest.NotRendered)),
 			when("no rendering and another digest", "Close", open, yields(manifest.NotRendered), pushedAgain),
 			when("another version in Git", "Close", open, yields(manifest.NotFound)),
 			when("a running merge", "Report RolloutPending", open, yields(manifest.AlreadyUpdated)),
 			when("the same change by a user", "Close", open, yields(manifest.AlreadyUpdated), after("RolloutPending")),
 			when("a merge", "Report PullRequestMerged", ends(forge.Merged)),
-			when("a closing", "Report PullRequestDeclined", unchanged, ends(forge.Closed)),
+			when("a closing", "Report PullRequestDeclined", unchanged, ends(forge.Closed), found),
 		},
 		"Merged": {
 			when("no proposal", "Report PullRequestMerged", unconnected, withdrawn),
 			when("another origin", "Propose", found, moved),
+			when("a pending rollout", "Report PullRequestMerged", yields(manifest.AlreadyUpdated)),
+			when("a revert", "Decline", found),
+		},
+		"Reverted": {
+			when("the same tag", "Report PullRequestDeclined", found, declined("1.0.5")),
+			when("another tag", "Propose", found, declined("1.0.5"), otherTag),
 		},
 		"Declined": {
-			when("the same tag", "Report PullRequestDeclined", ends(forge.Closed)),
+			when("a due check", "Refresh"),
+			when("the same tag", "Report PullRequestDeclined", ends(forge.Closed), found),
 			when("another tag", "FindEdit", ends(forge.Closed), otherTag),
 		},
 		"Closed": {
 			when("no proposal", "Report PullRequestClosed", unconnected, withdrawn),
 			when("the same edit", "Propose", found),
+			when("a reopened tag", "Adopt", found, reopened),
 		},
 	} {
 		for _, r := range rows {
@@ -146,7 +190,7 @@ func TestTheNextStepInEachState(t *testing.T) {
 				step := Next(f)
 				got := string(step.Action)
 				if step.Result != nil {
-					got += " " + step.Result.Reason
+					got = strings.TrimSpace(fmt.Sprintf("%s %s %s", got, step.Result.Reason, step.Caveat))
 				}
 				NewWithT(t).Expect(got).To(Equal(r.want))
 			})

@@ -63,21 +63,24 @@ func IsAsRecorded(r Record, pull *forge.PullRequest) bool {
 func ObserveOpen(r Record, pull *forge.PullRequest, head forge.Commit, owner string) Record {
 	// The owner is checked only once, because it changes if the OperatingPolicy is created again.
 	isForeign := r.TextHash == "" && !IsOwnBody(pull.Body, owner)
-	isReopened := IsClosedBody(pull.Body)
+	isReopened := IsClosedBody(pull.Body) || slices.Contains(r.DeclinedTags, r.Tag)
 	r.Commit = cmp.Or(r.Commit, head.ID)
 	r.TextHash = cmp.Or(r.TextHash, textHash(pull))
 	hasOtherCommit := r.Commit != head.ID || !IsOwnCommit(head.Message, r.Branch)
 	isEdited := r.TextHash != textHash(pull)
 	r.LeftAlone = r.LeftAlone || isForeign || isReopened || hasOtherCommit || isEdited
 	r.State = candorv1alpha1.PullRequestOpen
+	r.DeclinedTags = withoutTag(r.DeclinedTags, r.Tag)
 	return r
 }
 
 // ObserveEnded records a pull request that is merged or closed.
 func ObserveEnded(r Record, pull *forge.PullRequest) Record {
+	r.Caveat = ""
 	switch {
 	case pull.State == forge.Merged:
 		r.State = candorv1alpha1.PullRequestMerged
+		r.DeclinedTags = withoutTag(r.DeclinedTags, r.Tag)
 	case IsClosedBody(pull.Body):
 		r.State = candorv1alpha1.PullRequestClosed
 	default:
@@ -85,6 +88,24 @@ func ObserveEnded(r Record, pull *forge.PullRequest) Record {
 		r.DeclinedTags = withTag(r.DeclinedTags, r.Tag)
 	}
 	return r
+}
+
+// Reverted records that the base branch has lost the change of a merged pull request.
+func Reverted(r Record) Record {
+	r.State = candorv1alpha1.PullRequestReverted
+	r.DeclinedTags = withTag(r.DeclinedTags, r.Tag)
+	return r
+}
+
+// WatchedTags returns the most recently declined tags, apart from the record's own. A user can reopen their pull requests.
+func WatchedTags(r Record) []string {
+	const maxWatched = 3
+	tags := withoutTag(r.DeclinedTags, r.Tag)
+	return tags[max(len(tags)-maxWatched, 0):]
+}
+
+func withoutTag(tags []string, tag string) []string {
+	return slices.DeleteFunc(slices.Clone(tags), func(other string) bool { return other == tag })
 }
 
 func withTag(tags []string, tag string) []string {

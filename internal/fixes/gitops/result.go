@@ -5,6 +5,7 @@ package gitops
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -43,17 +44,24 @@ func (f Facts) report(reason, message string) Step {
 	return Step{Action: Report, Result: &Result{Reason: reason, Message: message, Recheck: f.PollInterval}}
 }
 
+// reportEnded is for a pull request that has ended. Without a proposal, neither a revert nor a reopening matters.
 func (f Facts) reportEnded(reason, message string) Step {
-	return Step{Action: Report, Result: &Result{Reason: reason, Message: message, IsProvisional: true}}
+	step := f.report(reason, message)
+	step.Result.IsProvisional = true
+	if f.proposal() == nil {
+		step.Result.Recheck = 0
+	}
+	return step
 }
 
+// reportRecord is for a record without an open pull request.
 func (f Facts) reportRecord() Step {
 	subject := "Pull request " + f.Record.URL
 	switch f.Record.State {
-	case candorv1alpha1.PullRequestOpen:
-		return f.reportOpen()
 	case candorv1alpha1.PullRequestMerged:
 		return f.reportEnded(candorv1alpha1.ReasonPullRequestMerged, subject+" was merged.")
+	case candorv1alpha1.PullRequestReverted:
+		return f.reportEnded(candorv1alpha1.ReasonPullRequestDeclined, subject+" was reverted.")
 	case candorv1alpha1.PullRequestDeclined:
 		return f.reportEnded(candorv1alpha1.ReasonPullRequestDeclined, subject+" was closed by a user.")
 	case candorv1alpha1.PullRequestClosed:
@@ -66,12 +74,28 @@ func (f Facts) reportRecord() Step {
 }
 
 func (f Facts) reportOpen() Step {
-	message := "Pull request " + f.Record.URL + " is open."
-	if f.Record.LeftAlone {
-		return f.report(candorv1alpha1.ReasonPullRequestLeftAlone, message+
-			" Candor will not close it, because a user changed it, or it was opened for another namespace or cluster or before a restore.")
+	step := f.report(candorv1alpha1.ReasonPullRequestOpen, "Pull request "+f.Record.URL+" is open.")
+	step.Action, step.Caveat = Keep, f.caveat()
+	if step.Caveat != "" {
+		summary, verdict := f.describeCaveat(step.Caveat)
+		step.Result.Message += " " + strings.TrimSpace(summary+" "+verdict)
+		step.Result.IsProvisional = !f.Record.LeftAlone
 	}
-	return f.report(candorv1alpha1.ReasonPullRequestOpen, message)
+	if f.Record.LeftAlone {
+		step.Result.Reason = candorv1alpha1.ReasonPullRequestLeftAlone
+		step.Result.Message += " Candor will not close it, because a user changed or reopened it, " +
+			"or it was opened for another namespace or cluster or before a restore."
+	}
+	return step
+}
+
+func (f Facts) reportUnreplaced(obstacle string) Step {
+	step := f.reportOpen()
+	step.Result.Message += " Candor cannot replace it yet. " + obstacle
+	if f.Edit.Outcome == manifest.Found {
+		step.Result.Wait = f.Wait
+	}
+	return step
 }
 
 func (f Facts) reportWait() Step {
@@ -84,12 +108,21 @@ func (f Facts) reportWait() Step {
 	case candorv1alpha1.WaitScan:
 		result.Reason = candorv1alpha1.ReasonNoProposal
 	}
+	if len(WatchedTags(f.Record)) > 0 {
+		result.Recheck = min(result.Recheck, f.PollInterval)
+	}
 	return Step{Action: Report, Result: result}
 }
 
 func (f Facts) reportDeclined(version string) Step {
-	return f.reportEnded(candorv1alpha1.ReasonPullRequestDeclined,
-		fmt.Sprintf("A user closed the pull request for %s. Candor does not propose this version again.", version))
+	action := "closed or reverted"
+	if f.Record.Tag == version && f.Record.State == candorv1alpha1.PullRequestReverted {
+		action = "reverted"
+	} else if f.Record.Tag == version {
+		action = "closed"
+	}
+	return f.report(candorv1alpha1.ReasonPullRequestDeclined,
+		fmt.Sprintf("A user %s the pull request for %s. Candor does not propose this version again.", action, version))
 }
 
 func (f Facts) reportRefusedEdit() Step {

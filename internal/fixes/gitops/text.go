@@ -218,7 +218,7 @@ func (d Description) writeVulnerabilities(b *strings.Builder) {
 func (d Description) writeFooter(b *strings.Builder, subject string) {
 	b.WriteString("\n---\n\nThe lists contain only the vulnerabilities that the scanner reports. Its filters, such as `trivy.severity` and " +
 		"`trivy.ignoreUnfixed`, also hide added ones.\n\n")
-	b.WriteString("A scan does not show that the application works with the new image. If you close this pull request, Candor does " +
+	b.WriteString("A scan does not show that the application works with the new image. If you close or revert this pull request, Candor does " +
 		"not propose this " + subject + " again. If you commit to it or edit it, Candor leaves it alone.\n\n" + ownerMarker(d.Owner))
 }
 

@@ -11,6 +11,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/fixes/origin"
 	"github.com/candor-dev/candor/internal/fixes/render"
@@ -76,14 +77,15 @@ func (c *check) resolveChart(ctx context.Context, chart render.Chart) (string, e
 // share returns a fault if the open pull request of another ImageUpdate updates the same release. Otherwise, it returns nil.
 func (c *check) share(other *candorv1alpha1.ImageUpdate) *fault.Fault {
 	pr := other.Status.PullRequest
+	isSameChange := strings.Contains(pr.Branch, gitops.ChangeName(c.git.Base, c.edit.Places[0], c.edit.Image))
 	switch {
-	case c.update.Status.Proposal.Chart == nil || other.Namespace != c.update.Namespace || pr.Branch != c.record.Branch:
+	case c.update.Status.Proposal.Chart == nil || other.Namespace != c.update.Namespace || !isSameChange:
 		return nil
 	case pr.URL == "":
 		return fault.Waitf(candorv1alpha1.ReasonPullRequestOpen, reservedRecheck,
 			"ImageUpdate %s is opening the pull request for the release.", other.Name)
 	}
-	c.record.URL = pr.URL
+	c.record.URL, c.record.Caveat = pr.URL, pr.Caveat
 	return fault.Waitf(candorv1alpha1.ReasonPullRequestOpen, c.Git.PollInterval,
 		"Pull request %s is open. ImageUpdate %s manages it for the release.", pr.URL, other.Name)
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // maxSteps ends a check on a server that accepts a write without carrying it out.
-const maxSteps = 12
+const maxSteps = 16
 
 // check is one comparison of an ImageUpdate with the Git server.
 type check struct {
@@ -29,6 +29,10 @@ type check struct {
 	pull *forge.PullRequest
 	edit *edit
 	wait *gitops.Wait
+	fit  gitops.Fit
+
+	hasSearchedReopened bool
+	reopened            *gitops.Record
 }
 
 // run performs the steps that gitops.Next chooses. An error is a *fault.Fault, or a failure that the queue must retry.
@@ -41,7 +45,7 @@ func (c *check) run(ctx context.Context) (*gitops.Result, error) {
 			return nil, err
 		}
 		if step.Result != nil {
-			return step.Result, c.addLabels(ctx, step.Result)
+			return step.Result, nil
 		}
 	}
 	return nil, c.git.Explain("change the pull request", forge.ErrUnexpectedResponse)
@@ -51,6 +55,7 @@ func (c *check) facts() gitops.Facts {
 	f := gitops.Facts{
 		Update: c.update, Settings: c.settings, Record: c.record, IsAudit: llmsettings.IsAuditMode(c.operating),
 		Now: c.Clock.Now(), PollInterval: c.Git.PollInterval, Base: c.base, Pull: c.pull, Wait: c.wait,
+		Fit: c.fit, HasSearchedReopened: c.hasSearchedReopened, Reopened: c.reopened,
 	}
 	if c.edit != nil {
 		f.Edit = &c.edit.Result
@@ -66,12 +71,27 @@ func (c *check) perform(ctx context.Context, step gitops.Step) error {
 		return c.refresh(ctx)
 	case gitops.FindEdit:
 		return c.search(ctx)
+	case gitops.Compare:
+		return c.compare(ctx, c.record.Commit)
+	case gitops.FindReopened:
+		return c.findReopened(ctx)
+	case gitops.Adopt:
+		c.record, c.reopened = *c.reopened, nil
+		c.recordBase()
+		return c.refresh(ctx)
+	case gitops.Decline:
+		return c.decline(ctx)
 	case gitops.Propose:
 		return c.propose(ctx)
 	case gitops.Revise:
 		return c.revise(ctx)
 	case gitops.Close:
 		return c.close(ctx, step.Cause)
+	case gitops.Replace:
+		return c.replace(ctx, step.Cause)
+	case gitops.Keep:
+		c.record.Caveat = step.Caveat
+		return c.annotate(ctx, step.Result)
 	case gitops.Preview:
 		c.recordEdit()
 	case gitops.Pause:
@@ -94,9 +114,10 @@ func (c *check) connect(ctx context.Context) (err error) {
 	if c.record.RepositoryHash != c.git.RepositoryHash {
 		c.record = gitops.Forget(c.record)
 	}
+	isSameSource := c.record.BaseCommit == c.git.Head && c.record.OriginHash == c.git.Target.Hash()
 	c.base = &gitops.Base{
 		Name: c.git.Base, Refusal: c.git.Target.Refusal,
-		IsUnchanged: c.record.BaseCommit == c.git.Head && c.record.OriginHash == c.git.Target.Hash(),
+		IsUnchanged: isSameSource && !gitops.HasOutdatedText(c.update, c.record),
 	}
 	return nil
 }

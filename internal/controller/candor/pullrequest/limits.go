@@ -13,25 +13,9 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/fault"
-	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
-
-// checkBranches returns a fault if one of the branches has an open pull request. No ImageUpdate records such a pull request if it
-// belongs to another cluster, or if the status was lost in a restore.
-func (c *check) checkBranches(ctx context.Context, branches []string) error {
-	for _, branch := range branches {
-		pull, err := c.git.Repository.FindPullRequest(ctx, c.git.Base, branch)
-		if err != nil {
-			return c.git.Explain("search for pull requests", err)
-		}
-		if pull != nil && pull.State == forge.Open {
-			return c.conflict(branch)
-		}
-	}
-	return nil
-}
 
 func (c *check) conflict(branch string) *fault.Fault {
 	return fault.Waitf(candorv1alpha1.ReasonPullRequestConflict, c.Git.PollInterval,

@@ -118,8 +118,9 @@ var _ = It("opens a pull request with the manager's permissions once the host an
 	Expect(yaml.Unmarshal([]byte(`{apiVersion: v1, kind: Pod, spec: {containers: [{name: app, image: "web:1.0.0"}]}, metadata: {namespace: shop, name: web,
   labels: {kustomize.toolkit.fluxcd.io/namespace: shop, kustomize.toolkit.fluxcd.io/name: apps}}}`), &workload.Object)).To(Succeed())
 	create(workload)
+	patch := client.MergeFrom(u.DeepCopy())
 	u.Spec.Containers[0].Kind = "Pod"
-	Expect(cluster.Client.Update(ctx, u)).To(Succeed())
+	Expect(cluster.Client.Patch(ctx, u, patch)).To(Succeed())
 	waitFor(candorv1alpha1.ReasonImageNotInGit, 0)
 	for _, crd := range gitopscrds.For("Kustomization", "GitRepository") {
 		create(crd)

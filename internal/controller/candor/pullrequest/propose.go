@@ -11,7 +11,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
@@ -19,31 +18,33 @@ import (
 
 // propose adopts the pull request for the edit, or opens it.
 func (c *check) propose(ctx context.Context) error {
+	c.hasSearchedReopened = true // the previous pull request was just read
 	c.recordEdit()
 	if err := c.checkPlace(ctx); err != nil {
 		return err
 	}
-	if err := c.checkBranches(ctx, gitops.OtherBranches(c.git.Base, c.update, c.edit.Result)); err != nil {
+	if err := c.checkOtherBranches(ctx); err != nil {
 		return err
 	}
-	if err := c.find(ctx); err != nil {
-		return err
-	}
-	if c.pull != nil && c.record.State != candorv1alpha1.PullRequestClosed {
-		return nil
-	}
-	head, err := c.readBranch(ctx)
+	first := c.record.Branch
+	pull, n, err := c.findLatest(ctx, first)
 	if err != nil {
 		return err
 	}
-	if head.ID != "" && !gitops.IsOwnCommit(head.Message, c.record.Branch) {
-		return fault.Waitf(candorv1alpha1.ReasonPullRequestConflict, c.Git.PollInterval,
-			"Branch %s has commits that Candor did not make. Delete the branch, or open a pull request for it.", c.record.Branch)
+	if pull != nil {
+		c.record.Branch = gitops.NthBranch(first, n)
+		if err := c.observe(ctx, pull); err != nil || c.record.State != candorv1alpha1.PullRequestClosed {
+			return err
+		}
+	}
+	head, err := c.chooseBranch(ctx, gitops.NthBranch(first, n+1))
+	if err != nil {
+		return err
 	}
 	if err := c.checkProposedElsewhere(ctx, c.edit.files[0]); err != nil {
 		return err
 	}
-	return c.open(ctx, head.ID)
+	return c.open(ctx, head)
 }
 
 func (c *check) title() string { return gitops.WithPrefix(gitops.Title(c.update), c.settings.Rules) }

@@ -6,6 +6,7 @@ package pullrequest
 import (
 	"context"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 )
@@ -53,6 +54,7 @@ func (c *check) observe(ctx context.Context, pull *forge.PullRequest) error {
 	switch {
 	case pull.State != forge.Open:
 		c.record = gitops.ObserveEnded(c.record, pull)
+	case c.record.LeftAlone && c.record.State == candorv1alpha1.PullRequestOpen:
 	case c.base.IsUnchanged && gitops.IsAsRecorded(c.record, pull):
 	default:
 		head, err := c.readBranch(ctx)
@@ -63,15 +65,29 @@ func (c *check) observe(ctx context.Context, pull *forge.PullRequest) error {
 	}
 	c.pull = pull
 	c.record.Number, c.record.URL = pull.Number, gitops.URL(pull)
+	if p := gitops.Proposal(c.update); c.record.ScanHash == "" && p != nil && p.Digest == c.record.Digest {
+		c.record.ScanHash = gitops.ScanHash(p) // the description's scan is unknown, so only later changes count
+	}
+	return nil
+}
+
+// decline records a revert, unless the base branch was read before the merge.
+func (c *check) decline(ctx context.Context) error {
+	if err := c.git.ConfirmHead(ctx); err != nil {
+		return err
+	}
+	c.record = gitops.Reverted(c.record)
 	return nil
 }
 
 // recordEdit starts the record of a pull request for the edit.
 func (c *check) recordEdit() {
 	proposal, place := c.update.Status.Proposal, c.edit.Places[0]
+	c.pull, c.fit = nil, gitops.NotCompared
 	c.record = gitops.Forget(c.record)
 	c.record.Tag, c.record.Digest = proposal.Version(), proposal.Digest
-	c.record.Branch = gitops.Branch(c.git.Base, place, c.edit.Image)
+	c.record.ScanHash = gitops.ScanHash(proposal)
+	c.record.Branch = c.branchPrefix() + gitops.ChangeName(c.git.Base, place, c.edit.Image)
 	c.record.PlaceHash = gitops.PlaceHash(c.git.RepositoryHash, place)
 	c.record.Diff = gitops.Diff(c.edit.Result)
 	c.recordBase()

@@ -5,12 +5,9 @@ package pullrequest
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"path"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
@@ -18,36 +15,6 @@ import (
 
 // maxCompared is the maximum number of other pull requests whose files are read in one check.
 const maxCompared = 3
-
-func (c *check) labels() []string {
-	if c.settings.Rules == nil {
-		return nil
-	}
-	return c.settings.Rules.Labels
-}
-
-// addLabels adds the labels to a pull request that Candor has opened. The pull request works without them, so a failure only adds to the
-// result, and the next check repeats the request.
-func (c *check) addLabels(ctx context.Context, result *gitops.Result) error {
-	isDue := c.record.NeedsLabels && c.record.State == candorv1alpha1.PullRequestOpen
-	if !isDue || len(c.labels()) == 0 || llmsettings.IsAuditMode(c.operating) {
-		return nil
-	}
-	if err := c.Watchdog.Check(); err != nil {
-		return err
-	}
-	err := c.git.Repository.AddLabels(ctx, c.record.Number, c.labels())
-	_, isMissing := errors.AsType[*forge.MissingLabelError](err)
-	switch {
-	case err == nil:
-		c.record.NeedsLabels = false
-	case isMissing:
-		result.Message += fmt.Sprintf(" Candor could not add a label: %v. Create the label in the repository.", err)
-	default:
-		result.Message += fmt.Sprintf(" Candor could not add the labels, and will retry: %s.", fault.OneLine(err.Error(), 400))
-	}
-	return nil
-}
 
 // checkProposedElsewhere returns a fault if a pull request from a user or another tool, such as Renovate, already has the edit's version.
 // Its text alone is not enough, because it can concern another environment. Anyone can open one from a fork, so forks do not count.

@@ -34,6 +34,7 @@ func (c *check) revise(ctx context.Context) error {
 		return c.git.Explain("edit the pull request", err)
 	}
 	c.record.Digest = c.update.Status.Proposal.Digest
+	c.record.ScanHash = gitops.ScanHash(c.update.Status.Proposal)
 	return c.observe(ctx, pull)
 }
 
@@ -47,6 +48,14 @@ func (c *check) close(ctx context.Context, cause string) error {
 		return c.git.Explain("close the pull request", err)
 	}
 	return c.observe(ctx, pull)
+}
+
+// replace closes the open pull request if the proposal's turn has come. Otherwise, it sets c.wait.
+func (c *check) replace(ctx context.Context, cause string) error {
+	if err := c.readWait(ctx); err != nil || c.wait != nil {
+		return err
+	}
+	return c.close(ctx, cause)
 }
 
 // open charges the budgets and opens the pull request. head is the latest commit of its branch, or empty if there is no branch yet.
@@ -100,11 +109,13 @@ func (c *check) createBranch(ctx context.Context) (string, error) {
 		Message: gitops.CommitMessage(c.title(), branch, author), Author: author,
 	})
 	if err == nil {
+		c.fit = gitops.Fits
 		return commit, nil
 	}
 	failure := c.git.Explain("create branch "+branch, err)
 	if failure.Reason == candorv1alpha1.ReasonGitUnavailable && c.git.Target.Repo.Provider == candorv1alpha1.GitProviderGitea {
-		return "", fault.Waitf(failure.Reason, failure.After, "%w Gitea responds with status 500 if a rule protects branches named candor/*.", failure)
+		return "", fault.Waitf(failure.Reason, failure.After,
+			"%w Gitea responds with status 500 if a rule protects branches named %s*.", failure, c.branchPrefix())
 	}
 	return "", failure
 }

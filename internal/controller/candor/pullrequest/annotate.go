@@ -1,0 +1,73 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package pullrequest
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/candor-dev/candor/internal/cluster/llmsettings"
+	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/gitops"
+)
+
+// annotate adds the labels and the comment that the open pull request lacks. The pull request works without them, so a failure only adds
+// to the result, and the next check repeats the request.
+func (c *check) annotate(ctx context.Context, result *gitops.Result) error {
+	if llmsettings.IsAuditMode(c.operating) {
+		return nil
+	}
+	if err := c.Watchdog.Check(); err != nil {
+		return err
+	}
+	err := c.addLabels(ctx)
+	if _, isMissing := errors.AsType[*forge.MissingLabelError](err); isMissing {
+		result.Message += fmt.Sprintf(" Candor could not add a label: %v. Create the label in the repository.", err)
+	} else if err != nil {
+		result.Message += fmt.Sprintf(" Candor could not add the labels, and will retry: %s.", fault.OneLine(err.Error(), 400))
+	}
+	if err := c.addComment(ctx); err != nil {
+		result.Message += fmt.Sprintf(" Candor could not add a comment, and will retry: %s.", fault.OneLine(err.Error(), 400))
+	}
+	return nil
+}
+
+func (c *check) labels() []string {
+	if c.settings.Rules == nil {
+		return nil
+	}
+	return c.settings.Rules.Labels
+}
+
+func (c *check) addLabels(ctx context.Context) error {
+	if !c.record.NeedsLabels || len(c.labels()) == 0 {
+		return nil
+	}
+	err := c.git.Repository.AddLabels(ctx, c.record.Number, c.labels())
+	c.record.NeedsLabels = err != nil
+	return err
+}
+
+// addComment reads the comments first, because a crashed manager or another cluster may have added this one.
+func (c *check) addComment(ctx context.Context) error {
+	if !gitops.NeedsComment(c.record) {
+		return nil
+	}
+	comments, err := c.git.Repository.ListComments(ctx, c.record.Number)
+	if err != nil {
+		return err
+	}
+	text, marker := gitops.Comment(c.facts(), c.git.Target.Repo.OmitVulnerabilities)
+	if !slices.ContainsFunc(comments, func(comment string) bool { return strings.Contains(comment, marker) }) {
+		if err := c.git.Repository.AddComment(ctx, c.record.Number, text); err != nil {
+			return err
+		}
+	}
+	c.record.CommentedCaveat = c.record.Caveat
+	return nil
+}

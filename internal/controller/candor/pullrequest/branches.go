@@ -1,0 +1,125 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package pullrequest
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"k8s.io/utils/ptr"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/gitops"
+)
+
+func (c *check) branchPrefix() string { return gitops.BranchPrefix(c.settings.Rules) }
+
+// findLatest returns the pull request of the last branch of a change that has one, and the number of that branch. Without a pull request,
+// the results are nil and 1.
+func (c *check) findLatest(ctx context.Context, firstBranch string) (*forge.PullRequest, int, error) {
+	var latest *forge.PullRequest
+	for n := 1; ; n++ {
+		pull, err := c.git.Repository.FindPullRequest(ctx, c.git.Base, gitops.NthBranch(firstBranch, n))
+		switch {
+		case err != nil:
+			return nil, 0, c.git.Explain("search for pull requests", err)
+		case pull == nil:
+			return latest, max(n-1, 1), nil
+		case pull.State != forge.Closed || !gitops.IsClosedBody(pull.Body): // Candor closes a pull request before it replaces it
+			return pull, n, nil
+		}
+		latest = pull
+	}
+}
+
+// checkOtherBranches returns a fault if the value has an open pull request for another candidate, or with the default prefix. No
+// ImageUpdate records such a pull request if it belongs to another cluster, or if the status was lost in a restore.
+func (c *check) checkOtherBranches(ctx context.Context) error {
+	var branches []string
+	if c.branchPrefix() != gitops.DefaultBranchPrefix {
+		branches = append(branches, gitops.DefaultBranchPrefix+strings.TrimPrefix(c.record.Branch, c.branchPrefix()))
+	}
+	for _, other := range c.update.Status.Candidates {
+		isSearched := slices.Contains(gitops.WatchedTags(c.record), other.Version())
+		if other.Version() != c.record.Tag && !isSearched {
+			branches = append(branches, c.branchPrefix()+gitops.ChangeNameFor(c.git.Base, c.edit.Result, other.Version(), other.Digest))
+		}
+	}
+	for _, first := range branches {
+		pull, n, err := c.findLatest(ctx, first)
+		if err != nil {
+			return err
+		}
+		if pull != nil && pull.State == forge.Open {
+			return c.conflict(gitops.NthBranch(first, n))
+		}
+	}
+	return nil
+}
+
+// findReopened searches for an open pull request whose tag was declined.
+func (c *check) findReopened(ctx context.Context) error {
+	c.hasSearchedReopened = true
+	for _, tag := range gitops.WatchedTags(c.record) {
+		digest := ptr.Deref(gitops.FindCandidate(c.update, tag), candorv1alpha1.Candidate{}).Digest
+		first := c.branchPrefix() + gitops.ChangeNameFor(c.git.Base, c.edit.Result, tag, digest)
+		pull, n, err := c.findLatest(ctx, first)
+		if err != nil {
+			return err
+		}
+		if pull != nil && pull.State == forge.Open {
+			c.reopened = &gitops.Record{
+				State: candorv1alpha1.PullRequestDeclined, DeclinedTags: c.record.DeclinedTags, Tag: tag, Digest: digest, Number: pull.Number,
+				Branch: gitops.NthBranch(first, n), PlaceHash: gitops.PlaceHash(c.git.RepositoryHash, c.edit.Places[0]),
+			}
+			return nil
+		}
+	}
+	return nil
+}
+
+// compare sets c.fit for the latest commit of a branch.
+func (c *check) compare(ctx context.Context, commit string) error {
+	tree := c.git.TreeAt(commit)
+	for _, e := range c.edit.Edits {
+		content, err := tree.Find(ctx, e.File)
+		if err != nil {
+			return c.git.Explain("read branch "+c.record.Branch, err)
+		}
+		if !gitops.HasEdit(content, e, c.edit.Places) {
+			c.fit = gitops.Conflicts
+			return nil
+		}
+	}
+	c.fit = gitops.Fits
+	return nil
+}
+
+// chooseBranch returns the latest commit of the branch to open a pull request for, or "" if that branch must be created. It moves on to
+// the next branch if the pull request that Candor closed has a conflict.
+func (c *check) chooseBranch(ctx context.Context, next string) (string, error) {
+	head, err := c.readOwnBranch(ctx)
+	if err != nil || head == "" || c.pull == nil {
+		return head, err
+	}
+	if err := c.compare(ctx, head); err != nil || c.fit == gitops.Fits {
+		return head, err
+	}
+	c.recordEdit()
+	c.record.Branch = next
+	return c.readOwnBranch(ctx)
+}
+
+// readOwnBranch is like readBranch, but returns a fault if a user has committed to the branch.
+func (c *check) readOwnBranch(ctx context.Context) (string, error) {
+	head, err := c.readBranch(ctx)
+	if head.ID != "" && !gitops.IsOwnCommit(head.Message, c.record.Branch) {
+		return "", fault.Waitf(candorv1alpha1.ReasonPullRequestConflict, c.Git.PollInterval,
+			"Branch %s has commits that Candor did not make. Delete the branch, or open a pull request for it.", c.record.Branch)
+	}
+	return head.ID, err
+}

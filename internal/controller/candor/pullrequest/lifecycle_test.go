@@ -1,0 +1,181 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package pullrequest
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+)
+
+// better returns a candidate that removes the given number of exploited vulnerabilities, and one other.
+func better(tag string, exploited int32) candorv1alpha1.Candidate {
+	return candorv1alpha1.Candidate{
+		Tag: tag, Digest: fmt.Sprintf("sha256:%064x", tag), Verdict: candorv1alpha1.VerdictBetter,
+		Removed: &candorv1alpha1.VulnerabilitySet{Total: exploited + 1, Exploited: exploited}, Added: &candorv1alpha1.VulnerabilitySet{},
+	}
+}
+
+func rejected(tag string) candorv1alpha1.Candidate {
+	c := better(tag, 0)
+	c.Verdict, c.Message = candorv1alpha1.VerdictRejected, tag+" adds CVE-2026-9."
+	return c
+}
+
+// judge acts as the imageupdate controller does after a scan.
+func (f *fixture) judge(u *candorv1alpha1.ImageUpdate, candidates ...candorv1alpha1.Candidate) {
+	f.editStatus(u, func() {
+		u.Status.Candidates = slices.Clone(candidates)
+		u.Status.Proposal = imageupdate.ChooseFor(u, nil)
+	})
+}
+
+func (f *fixture) openFor(candidates ...candorv1alpha1.Candidate) *candorv1alpha1.ImageUpdate {
+	u := f.addUpdate("shop", "web")
+	f.judge(u, candidates...)
+	f.expect(u, 0, "PullRequestOpen")
+	return u
+}
+
+func (f *fixture) expectStates(want ...string) {
+	var states []string
+	for _, p := range f.git.PullRequests() {
+		states = append(states, p.State)
+	}
+	f.ExpectWithOffset(1, states).To(Equal(want))
+}
+
+func withNeighbor(name, tag string, version int) map[string]string {
+	return map[string]string{name + ".yaml": deployment(name, name+":"+tag) + fmt.Sprintf("        workingDir: /v%d\n", version)}
+}
+
+func TestAConflictingPullRequestIsReplacedOnceDespiteACrash(t *testing.T) {
+	edits := newEdits()
+	for steps, hasCrashed := 0, true; hasCrashed; steps++ {
+		f := newCrashFixture(t, edits)
+		u := f.openFor(better("1.0.5", 0))
+		f.git.Commit("main", withNeighbor("web", "1.0.0", 1))
+		f.Expect(f.expect(u, poll, "PullRequestOpen")).To(MatchRegexp("conflicts.*until 2026-03-02"))
+		f.steps = steps
+		f.reconcile(u, day)
+		hasCrashed, f.steps = f.steps == 0, -1
+		f.expect(u, poll, "PullRequestOpen")
+		f.expectStates("closed", "open")
+		f.Expect(f.git.File(u.Status.PullRequest.Branch, "web.yaml")).To(Equal(withNeighbor("web", "1.0.5", 1)["web.yaml"]))
+
+		f.git.DeleteBranch(f.git.PullRequests()[0].Branch)
+		f.editStatus(u, func() { u.Status.PullRequest = nil })
+		f.Expect(f.expect(u, day, "PullRequestOpen")).To(ContainSubstring("/pull/2 "), "after a restore")
+	}
+}
+
+func TestACommitDuringAReplacementIsKept(t *testing.T) {
+	edits := newEdits()
+	for at, isReached := int64(1), true; isReached; at++ {
+		f := newCrashFixture(t, edits)
+		u := f.openFor(better("1.0.5", 0))
+		branch := u.Status.PullRequest.Branch
+		f.git.Commit("main", withNeighbor("web", "1.0.0", 1))
+		var requests atomic.Int64
+		f.git.Intercept(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+			if requests.Add(1) == at {
+				f.git.Commit(branch, map[string]string{"web.yaml": "mine"})
+			}
+			next.ServeHTTP(w, r)
+		})
+		f.reconcile(u, day)
+		isReached = requests.Load() >= at
+		f.Expect(f.git.File(branch, "web.yaml") == "mine").To(Equal(isReached))
+	}
+}
+
+func TestARevertDeclinesTheTag(t *testing.T) {
+	f := newFixture(t)
+	u := f.openFor(better("1.0.5", 0))
+	f.git.Merge(1)
+	f.expect(u, poll, "PullRequestMerged")
+	f.expect(u, poll, "PullRequestMerged")
+	f.Expect(f.countCheck(u, "PullRequestMerged")).To(Equal(cost{requests: 1}))
+	f.editStatus(u, func() { u.Status.PullRequest.NextCheckTime = metav1.Time{} }) // as versions before 0.6.0 stored it
+	f.git.Commit("main", files)
+	f.Expect(f.expect(u, day, "PullRequestDeclined")).To(ContainSubstring("user reverted"))
+	f.judge(u, better("1.0.5", 0), better("1.0.6", 0))
+	f.expect(u, 0, "PullRequestOpen")
+	f.expectStates("merged", "open")
+}
+
+func TestAReopeningCountsEvenAfterTheNextPullRequest(t *testing.T) {
+	f := newFixture(t)
+	u := f.openFor(better("1.0.5", 0), better("1.0.4", 0))
+	f.git.Close(1)
+	f.expect(u, poll, "PullRequestDeclined")
+	f.Expect(f.countCheck(u, "PullRequestDeclined")).To(Equal(cost{requests: 2}))
+	f.git.Reopen(1)
+	f.expect(u, poll, "PullRequestLeftAlone")
+	f.Expect(u.Status.PullRequest.DeclinedTags).To(BeEmpty())
+
+	f.git.Close(1)
+	f.expect(u, day, "PullRequestDeclined")
+	f.judge(u, u.Status.Candidates...)
+	f.expect(u, 0, "PullRequestOpen")
+	f.Expect(f.countCheck(u, "PullRequestOpen")).To(Equal(cost{requests: 2}))
+	f.git.Reopen(1)
+	f.git.Commit("main", map[string]string{"a": "b"})
+	f.expect(u, poll, "PullRequestLeftAlone")
+	f.expectStates("open", "closed")
+}
+
+func TestASupersededPullRequestStaysUntilTheBudgetAllowsTheNext(t *testing.T) {
+	f := newFixture(t)
+	u := f.openFor(better("1.0.5", 0))
+	f.judge(u, better("1.0.6", 1), better("1.0.5", 0))
+	f.expect(u, 0, "PullRequestOpen")
+	f.Expect(f.git.PullRequests()).To(ConsistOf(HaveField("Comments", ConsistOf(ContainSubstring("1.0.6 removes more")))))
+	f.expect(u, day, "PullRequestOpen")
+	f.expectStates("closed", "open")
+	f.Expect(u.Status.PullRequest).To(And(HaveField("Tag", "1.0.6"), HaveField("Caveat", BeEmpty()), HaveField("Wait", BeNil())))
+}
+
+func TestATouchedPullRequestGetsOneCommentDespiteACrash(t *testing.T) {
+	edits := newEdits()
+	for steps, hasCrashed := 0, true; hasCrashed; steps++ {
+		f, isPublic := newCrashFixture(t, edits), steps%2 == 0
+		f.edit(f.policy, func() { f.policy.Spec.GitOpsRepo.OmitVulnerabilities = isPublic })
+		u := f.openFor(better("1.0.5", 0))
+		f.git.Commit(u.Status.PullRequest.Branch, map[string]string{"a": "b"})
+		f.judge(u, rejected("1.0.5"))
+		f.steps = steps
+		f.reconcile(u, 0)
+		hasCrashed, f.steps = f.steps == 0, -1
+		f.Expect(f.expect(u, poll, "PullRequestLeftAlone")).To(ContainSubstring("CVE-2026-9"))
+		f.Expect(f.countCheck(u, "PullRequestLeftAlone")).To(Equal(cost{requests: 2}))
+		comments := f.git.PullRequests()[0].Comments
+		f.Expect(comments).To(ConsistOf(ContainSubstring("rejected")))
+		f.Expect(strings.Contains(comments[0], "CVE")).To(Equal(!isPublic))
+	}
+}
+
+func TestABranchPrefixAppliesOnlyToNewPullRequests(t *testing.T) {
+	f := newFixture(t)
+	web := f.openFor(better("1.0.5", 0))
+	f.git.Protect("candor/*")
+	db := f.addUpdate("shop", "db")
+	f.Expect(f.expect(db, day, "GitRefused")).To(ContainSubstring("branchPrefix"))
+	f.edit(f.policy, func() { f.policy.Spec.Fixes.Rules = &candorv1alpha1.FixRules{BranchPrefix: "deps/"} })
+	f.expect(db, 0, "PullRequestOpen")
+	f.Expect(db.Status.PullRequest.Branch).To(HavePrefix("deps/db-1.0.5-"))
+	f.expect(web, day, "PullRequestOpen")
+	f.editStatus(web, func() { web.Status.PullRequest = nil })
+	f.expect(web, 0, "PullRequestConflict")
+	f.expectStates("open", "open")
+}

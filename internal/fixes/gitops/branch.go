@@ -1,0 +1,93 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package gitops
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"k8s.io/utils/ptr"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/manifest"
+)
+
+// DefaultBranchPrefix is the default of fixes.rules.branchPrefix.
+const DefaultBranchPrefix = "candor/"
+
+// BranchPrefix returns the start of the names of new branches. rules can be nil.
+func BranchPrefix(rules *candorv1alpha1.FixRules) string {
+	return cmp.Or(ptr.Deref(rules, candorv1alpha1.FixRules{}).BranchPrefix, DefaultBranchPrefix)
+}
+
+// ChangeName returns the part of a branch's name that follows the prefix. It depends only on the change, so that all clusters choose the
+// same branch. Changing this function would repeat all open and declined pull requests.
+func ChangeName(base string, p manifest.Place, to manifest.Image) string {
+	name := unsafeInBranch.ReplaceAllString(strings.Trim(path.Base(p.Image.Repository)+"-"+to.Tag, ".-"), "-")
+	return fmt.Sprintf("%.80s-%.10s", name, Hash(base, p.File, p.Resource, p.YAMLPath, p.Image.Version(), to.Version()))
+}
+
+// ChangeNameFor returns the name that an edit would have for another version and digest.
+func ChangeNameFor(base string, found manifest.Result, version, digest string) string {
+	to := found.Image
+	if to.Tag != "" {
+		to.Tag = version
+	}
+	if to.Digest != "" {
+		to.Digest = digest
+	}
+	return ChangeName(base, found.Places[0], to)
+}
+
+// NthBranch returns the name of a change's branch with the given number, which starts at 1. Candor replaces a conflicting branch with the
+// next one, because not all servers can rewrite a branch on the condition that no user has just committed to it.
+func NthBranch(first string, n int) string {
+	if n == 1 {
+		return first
+	}
+	return fmt.Sprint(first, "-", n)
+}
+
+// Fit is the result of comparing a branch with the edit that the base branch needs now.
+type Fit int
+
+// The results of the comparison.
+const (
+	NotCompared Fit = iota
+	Fits
+	Conflicts
+)
+
+// HasEdit reports whether a file in a branch has each changed line of an edit, between the same neighbors. Otherwise, Git cannot merge the
+// branch, or the merge would miss a value. The servers' own results come late, and Gitea's is the same for a conflict and a pending check.
+func HasEdit(inBranch []byte, e manifest.Edit, places []manifest.Place) bool {
+	have, want := splitLines(inBranch), splitLines(e.Content)
+	for _, p := range places {
+		if p.File != e.File {
+			continue
+		}
+		if passage := want[p.Line-1 : p.Line+2]; countPassage(have, passage) < countPassage(want, passage) {
+			return false
+		}
+	}
+	return true
+}
+
+// splitLines adds a line at each end, so that a line's number is its index and each line has two neighbors.
+func splitLines(content []byte) []string {
+	return strings.Split("\n"+string(content)+"\n", "\n")
+}
+
+func countPassage(lines, passage []string) int {
+	count := 0
+	for i := range len(lines) - len(passage) + 1 {
+		if slices.Equal(lines[i:i+len(passage)], passage) {
+			count++
+		}
+	}
+	return count
+}

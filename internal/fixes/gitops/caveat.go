@@ -1,0 +1,142 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package gitops
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+)
+
+// ScanHash changes with the images and vulnerabilities that a description states.
+func ScanHash(c *candorv1alpha1.Candidate) string {
+	values := []any{Identify(c)}
+	for _, set := range []*candorv1alpha1.VulnerabilitySet{c.Removed, c.Remaining, c.Added} {
+		stated, ids := ptr.Deref(set, candorv1alpha1.VulnerabilitySet{}), sets.New[string]()
+		for _, v := range stated.Top {
+			ids.Insert(v.ID)
+		}
+		values = append(values, stated.Total, stated.Exploited, stated.BySeverity, sets.List(ids))
+	}
+	return Hash(values...)
+}
+
+// FindCandidate returns u's proposal or candidate for a version, or nil.
+func FindCandidate(u *candorv1alpha1.ImageUpdate, version string) *candorv1alpha1.Candidate {
+	if p := Proposal(u); p != nil && p.Version() == version {
+		return p
+	}
+	for i := range u.Status.Candidates {
+		if c := &u.Status.Candidates[i]; c.Version() == version {
+			return c
+		}
+	}
+	return nil
+}
+
+// HasOutdatedText reports whether the latest scan of an open pull request's version differs from its description.
+func HasOutdatedText(u *candorv1alpha1.ImageUpdate, r Record) bool {
+	own := FindCandidate(u, r.Tag)
+	switch {
+	case !r.IsOpen() || own == nil || own.Verdict != candorv1alpha1.VerdictBetter:
+		return false
+	case r.ScanHash == "":
+		return r.Digest != own.Digest
+	default:
+		return r.ScanHash != ScanHash(own)
+	}
+}
+
+// own returns the candidate of the recorded pull request, or nil.
+func (f Facts) own() *candorv1alpha1.Candidate { return FindCandidate(f.Update, f.Record.Tag) }
+
+// isUnjudged reports whether the scan of the pull request's unchanged image is missing, which shows nothing about that image.
+func (f Facts) isUnjudged() bool {
+	own := f.own()
+	if own == nil || own.Digest != f.Record.Digest {
+		return false
+	}
+	return own.Verdict == "" || own.Verdict == candorv1alpha1.VerdictSkipped || imageupdate.HasFailedScan(*own)
+}
+
+// isSupported reports whether the last complete scan of the pull request's image has found it better.
+func (f Facts) isSupported() bool {
+	return f.isUnjudged() || ptr.Deref(f.own(), candorv1alpha1.Candidate{}).Verdict == candorv1alpha1.VerdictBetter
+}
+
+func (f Facts) isSuperseded() bool {
+	proposal := f.proposal()
+	switch {
+	case proposal == nil || !f.isSupported() || slices.Contains(f.Record.DeclinedTags, proposal.Version()):
+		return false
+	case f.isUnjudged():
+		return f.Record.Caveat == candorv1alpha1.CaveatSuperseded
+	default:
+		return imageupdate.Supersedes(proposal, f.own())
+	}
+}
+
+// caveat returns the most serious reason not to merge the open pull request, if there is one.
+func (f Facts) caveat() candorv1alpha1.Caveat {
+	own := f.own()
+	switch {
+	case own == nil:
+		return ""
+	case f.isUnjudged():
+		return f.Record.Caveat
+	case own.Verdict == candorv1alpha1.VerdictRejected, own.Reason == candorv1alpha1.UnknownEndOfLife:
+		return candorv1alpha1.CaveatRejected
+	case f.isSuperseded():
+		return candorv1alpha1.CaveatSuperseded
+	case f.Fit == Conflicts:
+		return candorv1alpha1.CaveatConflicting
+	case f.Record.Digest != "" && own.Digest != f.Record.Digest:
+		return candorv1alpha1.CaveatOutdated
+	case HasOutdatedText(f.Update, f.Record) && own.Added != nil && own.Added.Total > 0: // other changes do not speak against a merge
+		return candorv1alpha1.CaveatOutdated
+	default:
+		return ""
+	}
+}
+
+// describeCaveat returns a sentence that names no vulnerability, and the verdict that supports it. The verdict can be empty.
+func (f Facts) describeCaveat(caveat candorv1alpha1.Caveat) (summary, verdict string) {
+	own := ptr.Deref(f.own(), candorv1alpha1.Candidate{})
+	switch caveat {
+	case candorv1alpha1.CaveatRejected:
+		return "A later scan has rejected this version.", own.Message
+	case candorv1alpha1.CaveatSuperseded:
+		better := ptr.Deref(f.proposal(), candorv1alpha1.Candidate{})
+		return cmp.Or(plain(better.Version()), "Another version") + " removes more urgent vulnerabilities than this version.", better.Message
+	case candorv1alpha1.CaveatConflicting:
+		return "The branch conflicts with the base branch.", ""
+	default:
+		return "The description no longer matches the image or its scan.", own.Message
+	}
+}
+
+// NeedsComment reports whether a caveat is news to the pull request's readers. The server itself shows a conflict.
+func NeedsComment(r Record) bool {
+	return r.Caveat != "" && r.Caveat != candorv1alpha1.CaveatConflicting && r.Caveat != r.CommentedCaveat
+}
+
+// Comment returns the comment for the record's caveat. It ends with a marker that is the same in all clusters.
+func Comment(f Facts, omitVulnerabilities bool) (text, marker string) {
+	summary, verdict := f.describeCaveat(f.Record.Caveat)
+	text = "**" + summary + "**\n\n"
+	if verdict != "" && !omitVulnerabilities {
+		text += code(verdict) + "\n\n"
+	}
+	if f.Record.LeftAlone {
+		text += "Candor does not change or close this pull request. If you close it, Candor tries the other versions.\n\n"
+	}
+	marker = fmt.Sprintf("<!-- candor caveat %s -->", f.Record.Caveat)
+	return text + marker, marker
+}
