@@ -225,7 +225,7 @@ func expectPullRequest(ctx context.Context, repository *gitea.Repository, namesp
 	Expect(update.Status.Origin).To(And(HaveField("Kind", "Kustomization"), HaveField("Name", overlay), HaveField("Path", overlay)))
 	number := update.Status.PullRequest.Number
 	Expect(repository.PullRequests()).To(ContainElement(And(
-		HaveField("Number", number), HaveField("State", "open"), HaveField("Title", "Update shop to 1.0.1"),
+		HaveField("Number", number), HaveField("State", "open"), HaveField("Title", HavePrefix("Update shop to 1.0.1")),
 		HaveField("URL", update.Status.PullRequest.URL), HaveField("Body", And(ContainSubstring("CVE-2098-1001"), ContainSubstring("CVE-2098-1002"),
 			ContainSubstring(update.Status.Origin.Namespace+"/"+overlay))))))
 	Expect(regexp.MustCompile(`(?m)^[-+].*`).FindAllString(repository.Diff(number), -1)).To(Equal(lines))

@@ -4,11 +4,14 @@
 package gitops
 
 import (
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/manifest"
+	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
 func TestADescriptionCountsExploitsOnlyIfSomeAreKnown(t *testing.T) {
@@ -17,4 +20,24 @@ func TestADescriptionCountsExploitsOnlyIfSomeAreKnown(t *testing.T) {
 	g.Expect(Body(Description{Update: u})).NotTo(ContainSubstring("exploit"))
 	u.Status.Proposal.Removed.Exploited = 2
 	g.Expect(Body(Description{Update: u})).To(ContainSubstring("With known exploits: 2."))
+}
+
+func TestATitleNamesTheEnvironment(t *testing.T) {
+	for _, c := range []struct{ file, directories, cluster, want string }{
+		{"app/web.yaml", "app .github", "", ""},
+		{"app/web.yaml", "app", "east", " (east)"},
+		{"app/values-prod.yaml", "app", "", " in app/values-prod.yaml"},
+		{"prod/web.yaml", "dev prod", "", " in prod/web.yaml"},
+		{"apps/prod/kustomization.yaml", "apps", "prod", " in apps/prod"},
+		{"apps/stage/values.yaml", "apps", "east", " in apps/stage (east)"},
+		{"apps/base/kustomization.yaml", "apps", "east", " in apps/base"},
+		{"apps/@all #1/Chart.yaml", "apps", "", " in apps/-all-1"},
+	} {
+		var root []render.Entry
+		for name := range strings.FieldsSeq(c.directories) {
+			root = append(root, render.Entry{Name: name, IsDir: true})
+		}
+		edit := manifest.Result{Places: []manifest.Place{{File: c.file}}, IsShared: strings.Contains(c.file, "base")}
+		NewWithT(t).Expect(Environment(edit, root, c.cluster)).To(Equal(c.want))
+	}
 }

@@ -99,6 +99,7 @@ func TestEachOverlayGetsItsOwnPullRequestFromOnePolicy(t *testing.T) {
 		u := f.deploy(namespace, "./apps/"+namespace)
 		f.expect(u, 0, "PullRequestOpen")
 		f.expectChange(u, overlays, "apps/"+namespace+"/kustomization.yaml")
+		f.Expect(f.git.PullRequests()[i].Title).To(Equal("Update web to 1.0.5 in apps/" + namespace))
 		f.Expect(f.git.PullRequests()[i].Body).To(And(
 			ContainSubstring("- Origin: Flux Kustomization `flux-system/"+namespace+"`\n"), ContainSubstring("Candor rendered the manifests"),
 			Not(MatchRegexp("Other environments|Remaining vuln|Added vuln"))))

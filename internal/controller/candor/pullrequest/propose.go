@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
@@ -47,7 +48,15 @@ func (c *check) propose(ctx context.Context) error {
 	return c.open(ctx, head)
 }
 
-func (c *check) title() string { return gitops.WithPrefix(gitops.Title(c.update), c.settings.Rules) }
+func (c *check) title(ctx context.Context) (string, error) {
+	const maxTitle = 255 // the limit of GitLab and Gitea
+	root, err := c.git.Tree().List(ctx, "")
+	if err != nil {
+		return "", c.git.Explain("read branch "+c.git.Base, err)
+	}
+	title := gitops.Title(c.update) + gitops.Environment(c.edit.Result, root, c.Cluster)
+	return fault.OneLine(gitops.WithPrefix(title, c.settings.Rules), maxTitle), nil
+}
 
 func (c *check) body(ctx context.Context, found manifest.Result) string {
 	return gitops.Body(gitops.Description{

@@ -59,7 +59,11 @@ func (c *check) replace(ctx context.Context, cause string) error {
 }
 
 // open charges the budgets and opens the pull request. head is the latest commit of its branch, or empty if there is no branch yet.
-func (c *check) open(ctx context.Context, head string) (err error) {
+func (c *check) open(ctx context.Context, head string) error {
+	title, err := c.title(ctx)
+	if err != nil {
+		return err
+	}
 	c.record.NeedsLabels = len(c.labels()) > 0
 	attempt := gitops.Hash(c.git.RepositoryHash, c.record.Branch, c.pull) // each reopening is another attempt
 	if err := c.reserve(ctx, attempt); err != nil || c.wait != nil {
@@ -69,7 +73,7 @@ func (c *check) open(ctx context.Context, head string) (err error) {
 		return cmp.Or(c.release(ctx, attempt), err)
 	}
 	if head == "" {
-		head, err = c.createBranch(ctx)
+		head, err = c.createBranch(ctx, title)
 		if err != nil {
 			return cmp.Or(c.release(ctx, attempt), err)
 		}
@@ -87,7 +91,7 @@ func (c *check) open(ctx context.Context, head string) (err error) {
 		}
 	}
 	if c.pull == nil {
-		pull, err = c.git.Repository.CreatePullRequest(ctx, c.git.Base, c.record.Branch, c.title(), body)
+		pull, err = c.git.Repository.CreatePullRequest(ctx, c.git.Base, c.record.Branch, title, body)
 	}
 	if forge.IsRefusal(err) { // after other errors, the record stays Reserved, because the request may have succeeded
 		if err := c.release(ctx, attempt); err != nil {
@@ -102,11 +106,11 @@ func (c *check) open(ctx context.Context, head string) (err error) {
 }
 
 // createBranch commits the edit to the record's branch, and returns the commit.
-func (c *check) createBranch(ctx context.Context) (string, error) {
+func (c *check) createBranch(ctx context.Context, title string) (string, error) {
 	branch, author := c.record.Branch, gitops.SignOff(c.settings.Rules)
 	commit, err := c.git.Repository.CreateBranch(ctx, forge.Change{
 		Base: c.git.Base, BaseCommit: c.git.Head, Branch: branch, Files: c.edit.files,
-		Message: gitops.CommitMessage(c.title(), branch, author), Author: author,
+		Message: gitops.CommitMessage(title, branch, author), Author: author,
 	})
 	if err == nil {
 		c.fit = gitops.Fits

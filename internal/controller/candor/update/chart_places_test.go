@@ -120,7 +120,7 @@ var _ = DescribeTable("A release gets one pull request that changes only the ver
 	func(ctx SpecContext, layout func(context.Context, *store), file, line string) {
 		t := deploy(ctx, layout)
 		t.waitForPullRequest(ctx, candorv1alpha1.ReasonPullRequestOpen, "Pull request http")
-		Expect(t.git.PullRequests()).To(HaveExactElements(And(HaveField("Title", "Update chart store to 1.0.1"), HaveField("Body", And(
+		Expect(t.git.PullRequests()).To(HaveExactElements(And(HaveField("Title", HavePrefix("Update chart store to 1.0.1")), HaveField("Body", And(
 			ContainSubstring("front:3.0.1"), ContainSubstring("worker:7.0.1"), ContainSubstring("Other resources can change too"))))))
 		want := strings.Replace(t.git.File("main", file), line, strings.Replace(line, "1.0.0", "1.0.1", 1), 1)
 		want = strings.Replace(want, t.digests["1.0.0"], t.digests["1.0.1"], 1)
@@ -175,5 +175,5 @@ var _ = It("keeps a release's pull request if a newer version appears, and does 
 			haveCondition(candorv1alpha1.ConditionPullRequest, candorv1alpha1.ReasonPullRequestOpen, "Pull request http")))
 	}
 	Expect(t.git.PullRequests()).To(HaveExactElements(
-		HaveField("State", "closed"), And(HaveField("State", "open"), HaveField("Title", "Update chart store to 1.0.2"))))
+		HaveField("State", "closed"), And(HaveField("State", "open"), HaveField("Title", HavePrefix("Update chart store to 1.0.2")))))
 })
