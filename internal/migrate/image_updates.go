@@ -22,9 +22,30 @@ const (
 
 // ImageUpdateStatus sets the typed fields of a status that an earlier version has stored. It changes no other status.
 func ImageUpdateStatus(status *candorv1alpha1.ImageUpdateStatus) {
-	if status.RegistryCheck == nil || status.RegistryCheck.Kind != "" {
+	check := status.RegistryCheck
+	if check == nil {
 		return
 	}
+	if check.Kind == "" {
+		convertSearch(status)
+	}
+	if check.Kind == candorv1alpha1.SearchChart && check.ChartState == "" {
+		check.ChartState = chartStateOf(status)
+	}
+}
+
+func chartStateOf(status *candorv1alpha1.ImageUpdateStatus) candorv1alpha1.ChartState {
+	var reason string
+	if last := meta.FindStatusCondition(status.Conditions, "ChartAvailable"); last != nil {
+		reason = last.Reason
+	}
+	if len(status.Candidates) > 0 || reason == "VersionsListed" || reason == "ChartNotReproduced" {
+		return candorv1alpha1.ChartReproduced
+	}
+	return candorv1alpha1.ChartUnconfirmed
+}
+
+func convertSearch(status *candorv1alpha1.ImageUpdateStatus) {
 	convertCheck(status.RegistryCheck, status.Conditions)
 	for i := range status.Candidates {
 		convertCandidate(&status.Candidates[i])

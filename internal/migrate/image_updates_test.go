@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
@@ -55,5 +56,13 @@ func TestAStoredMessageNamesTheScanThatFailed(t *testing.T) {
 		status.Candidates[0].Message = message
 		ImageUpdateStatus(status)
 		g.Expect(status.Candidates[0].Reason).To(Equal(reason), message)
+	}
+}
+
+func TestAChartWithoutCandidatesCanStillSetTheImage(t *testing.T) {
+	for reason, want := range map[string]string{"VersionsListed": "Reproduced", "ChartNotReproduced": "Reproduced", "ChartUnauthorized": "Unconfirmed"} {
+		check := &candorv1alpha1.RegistryCheck{Kind: candorv1alpha1.SearchChart}
+		ImageUpdateStatus(&candorv1alpha1.ImageUpdateStatus{RegistryCheck: check, Conditions: []metav1.Condition{{Type: "ChartAvailable", Reason: reason}}})
+		NewWithT(t).Expect(check.ChartState).To(BeEquivalentTo(want), reason)
 	}
 }

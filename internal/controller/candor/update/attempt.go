@@ -17,6 +17,8 @@ type renderAttempt struct {
 	u *candorv1alpha1.ImageUpdate
 	// mustWait is true if an interrupted attempt has prevented a rendering.
 	mustWait bool
+	// isGitUnread is true if the search went without the files in Git.
+	isGitUnread bool
 	// storeErr is set if the attempt could not be stored. The search's result is then worthless.
 	storeErr error
 }

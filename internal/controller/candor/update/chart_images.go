@@ -34,11 +34,13 @@ type imageResolver struct {
 	digests  map[candorv1alpha1.Artifact]string
 }
 
-// setChartCandidates replaces u's candidates. A version that still sets the same images keeps its verdict. If an image cannot be found,
+// resolveVersions returns u's new candidates. A version that still sets the same images keeps its verdict. If an image cannot be found,
 // the version is declined in found.
-func (r *Reconciler) setChartCandidates(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, found *chartupdate.Result) error {
+func (r *Reconciler) resolveVersions(
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, found *chartupdate.Result,
+) ([]candorv1alpha1.Candidate, error) {
 	if err := r.declineUnrendered(ctx, u.Namespace, found); err != nil {
-		return err
+		return nil, err
 	}
 	resolver := imageResolver{r, u, settings, map[candorv1alpha1.Artifact]string{}}
 	var candidates []candorv1alpha1.Candidate
@@ -48,7 +50,7 @@ func (r *Reconciler) setChartCandidates(ctx context.Context, u *candorv1alpha1.I
 		if problem, isIncomparable := errors.AsType[incomparable](err); isIncomparable {
 			version.Decline(string(problem))
 		} else if err != nil {
-			return err
+			return nil, err
 		}
 		c := newChartCandidate(u.Spec.Image, found, *version, images)
 		known := slices.IndexFunc(u.Status.Candidates, func(old candorv1alpha1.Candidate) bool {
@@ -64,13 +66,12 @@ func (r *Reconciler) setChartCandidates(ctx context.Context, u *candorv1alpha1.I
 				version.Decline("sets an image to which the registry denies access")
 				c = newChartCandidate(u.Spec.Image, found, *version, nil)
 			case err != nil:
-				return err
+				return nil, err
 			}
 		}
 		candidates = append(candidates, c)
 	}
-	u.Status.Candidates = candidates
-	return nil
+	return candidates, nil
 }
 
 // declineUnrendered declines the versions that need a scan if the renderings lack both an input and a container that runs.

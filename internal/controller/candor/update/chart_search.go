@@ -11,7 +11,6 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -50,134 +49,88 @@ type Charts struct {
 	Git *gitaccess.Client
 }
 
-// hasGitRecovered reports whether the pullrequest controller has since read Git, and has found no file that sets the image.
-func (r *Reconciler) hasGitRecovered(u *candorv1alpha1.ImageUpdate) bool {
-	_, isUnread := r.unread.Get(u.UID)
-	return isUnread && isNotInGit(u) && !isSetByChart(u)
-}
-
-func isNotInGit(u *candorv1alpha1.ImageUpdate) bool {
-	condition := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)
-	return condition != nil && condition.Reason == candorv1alpha1.ReasonImageNotInGit
-}
-
-// searchChart updates the candidates if a chart sets the image and a search is due. If the search fails, the previous candidates are kept,
-// except as described for withdrawStale. If no chart sets the image, the search remains due.
-func (r *Reconciler) searchChart(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) error {
+// searchChart searches for the chart that sets the image, if that is due. If no chart sets the image, the search among tags remains due.
+func (r *Reconciler) searchChart(ctx context.Context, p *progress) error {
+	u, now := p.u, r.Clock.Now()
 	if isScanRunning(u) {
 		return nil
 	}
 	// A change to another image can be an upgrade of the release.
 	haveEntriesChanged, entriesErr := r.trackEntries(ctx, u)
 	hasReleaseChanged, releaseErr := r.hasReleaseChanged(ctx, u)
-	now := r.Clock.Now()
-	isDue := haveEntriesChanged || hasReleaseChanged || isSearchDue(u, settings, now) || r.hasGitRecovered(u)
+	isDue := haveEntriesChanged || hasReleaseChanged || isSearchDue(u, p.settings, now) || chartupdate.HasGitRecovered(&u.Status)
 	if err := errors.Join(entriesErr, releaseErr); err != nil || !isDue {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, chartSearchTimeout)
-	defer cancel()
-	deployment, err := r.Origins.Find(ctx, u)
+	s, err := r.runChartSearch(ctx, u, p.settings)
 	if err != nil {
 		return err
 	}
-	attempt := &renderAttempt{Reconciler: r, u: u}
-	found, err := r.findChart(ctx, u, settings, deployment, attempt)
-	if err := attempt.end(); err != nil {
-		return err
-	}
-	condition, delay := metav1.Condition{Type: candorv1alpha1.ConditionChartAvailable, Status: metav1.ConditionFalse}, searchInterval
-	if found != nil {
-		err = r.setChartCandidates(ctx, u, settings, found)
-	}
-	switch f, isFault := errors.AsType[*fault.Fault](err); {
-	case err != nil && (!isFault || errors.Is(ctx.Err(), context.Canceled)):
-		return err
-	case err != nil:
-		condition.Reason, condition.Message, delay = f.Reason, f.Error(), f.After
-	case found != nil:
-		condition.Status, condition.Reason, condition.Message = describeVersions(found, settings)
-	default:
-		r.forgetChart(u)
-		lifecycle.RemoveCondition(u, candorv1alpha1.ConditionChartAvailable)
-		return nil
-	}
-	if staysWithTags(u, condition.Reason) {
-		r.forgetChart(u)
-		lifecycle.SetCondition(u, now, condition)
-		return nil
-	}
-	release := stateOf(deployment.Origin)
-	withdrawStale(u, release, err)
-	lifecycle.SetCondition(u, now, condition)
-	lifecycle.RemoveCondition(u, candorv1alpha1.ConditionRegistryAvailable)
-	u.Status.RegistryCheck = newCheck(candorv1alpha1.SearchChart, u, settings, now.Add(delay))
-	u.Status.RegistryCheck.ReleaseHash = release.declared
-	u.Status.RegistryCheck.RevisionHash = release.revision
+	storeChartSearch(p, s, chartupdate.Next(&u.Status, s.Outcome), now)
 	_, err = r.trackEntries(ctx, u)
 	return err
 }
 
-// staysWithTags reports whether the image's tags are the candidates, although the search for a chart has ended with the given reason.
-func staysWithTags(u *candorv1alpha1.ImageUpdate, reason string) bool {
-	switch reason {
-	case candorv1alpha1.ReasonChartNotReproduced: // something else sets the tag
-		return !wasReproduced(u)
-	case candorv1alpha1.ReasonChartUnavailable: // an outage must not close the pull request for a tag
-		return imageupdate.KindOf(u) == candorv1alpha1.SearchTags && u.Status.Proposal != nil
-	default:
-		return false
-	}
+// chartSearch is a search that has ended.
+type chartSearch struct {
+	chartupdate.Outcome
+	// condition has no reason if no chart sets the image.
+	condition metav1.Condition
+	// delay is the time until the next search.
+	delay time.Duration
 }
 
-// wasReproduced reports whether an earlier search has shown that the chart sets the image. During an upgrade, the chart yields another one.
-func wasReproduced(u *candorv1alpha1.ImageUpdate) bool {
-	if imageupdate.ReleaseOf(u) != nil {
-		return true
+func (r *Reconciler) runChartSearch(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) (chartSearch, error) {
+	ctx, cancel := context.WithTimeout(ctx, chartSearchTimeout)
+	defer cancel()
+	s := chartSearch{condition: metav1.Condition{Type: candorv1alpha1.ConditionChartAvailable}, delay: searchInterval}
+	deployment, err := r.Origins.Find(ctx, u)
+	if err != nil {
+		return s, err
 	}
-	if !isSetByChart(u) {
-		return false
+	attempt := &renderAttempt{Reconciler: r, u: u}
+	found, err := r.findChart(ctx, u, settings, deployment, attempt)
+	if err := attempt.end(); err != nil {
+		return s, err
 	}
-	last := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionChartAvailable)
-	if last == nil {
-		return false
+	s.Release = stateOf(deployment.Origin)
+	s.IsGitUnread = attempt.isGitUnread
+	if found != nil {
+		s.Candidates, err = r.resolveVersions(ctx, u, settings, found)
 	}
-	return last.Reason == candorv1alpha1.ReasonVersionsListed || last.Reason == candorv1alpha1.ReasonChartNotReproduced
+	switch f, isFault := errors.AsType[*fault.Fault](err); {
+	case isFault && !errors.Is(ctx.Err(), context.Canceled):
+		s.Failure, s.delay = f.Reason, f.After
+		s.condition.Status, s.condition.Reason, s.condition.Message = metav1.ConditionFalse, f.Reason, f.Error()
+	case err != nil:
+		return s, err
+	case found != nil:
+		s.IsListed = true
+		s.condition.Status, s.condition.Reason, s.condition.Message = describeVersions(found, settings)
+	}
+	return s, nil
 }
 
-// withdrawStale removes the candidates and the proposal that a search has disproved. failure is the search's error, or nil. An outage
-// disproves nothing, even after an edit to the release.
-func withdrawStale(u *candorv1alpha1.ImageUpdate, release releaseState, failure error) {
-	var reason string
-	if f, isFault := errors.AsType[*fault.Fault](failure); isFault {
-		reason = f.Reason
+func storeChartSearch(p *progress, s chartSearch, next chartupdate.State, now time.Time) {
+	u := p.u
+	p.chartState = next.Chart
+	u.Status.Candidates = next.Candidates
+	u.Status.Proposal = next.Proposal
+	if s.condition.Reason == "" {
+		lifecycle.RemoveCondition(u, s.condition.Type)
+	} else {
+		lifecycle.SetCondition(u, now, s.condition)
 	}
-	searched := release
-	if isSetByChart(u) {
-		searched = searchedRelease(u.Status.RegistryCheck)
-	}
-	isEdited := release.declared != searched.declared
 	switch {
-	case imageupdate.ReleaseOf(u) == nil:
-		u.Status.Candidates = nil
-	case reason == candorv1alpha1.ReasonChartNotReproduced, reason == candorv1alpha1.ReasonChartNotFound && isEdited:
-		u.Status.Candidates, u.Status.Proposal = nil, nil
-	}
-	if release != searched {
-		withdrawOutdated(u)
-	}
-	if p := u.Status.Proposal; p != nil && p.Chart == nil {
-		u.Status.Proposal = nil
-	}
-}
-
-// forgetChart prepares an ImageUpdate for a search among the image's tags.
-func (r *Reconciler) forgetChart(u *candorv1alpha1.ImageUpdate) {
-	if isNotInGit(u) { // one more search is enough
-		r.unread.Remove(u.UID)
-	}
-	if isSetByChart(u) {
-		u.Status.Candidates, u.Status.Proposal, u.Status.RegistryCheck = nil, nil, nil
+	case next.IsSetByChart():
+		lifecycle.RemoveCondition(u, candorv1alpha1.ConditionRegistryAvailable)
+		u.Status.RegistryCheck = p.newCheck(candorv1alpha1.SearchChart, now.Add(s.delay))
+		u.Status.RegistryCheck.ReleaseHash = s.Release.Declared
+		u.Status.RegistryCheck.RevisionHash = s.Release.Revision
+	case isSetByChart(u):
+		u.Status.RegistryCheck = nil
+	case u.Status.RegistryCheck != nil:
+		u.Status.RegistryCheck.ChartState = next.Chart
 	}
 }
 
@@ -243,7 +196,7 @@ func (r *Reconciler) findChart(
 	case hasRemoteChart(deployment.Origin) || isSetByChart(u):
 		return nil, cannotRead(err)
 	default: // the PullRequest condition reports that Git cannot be read
-		r.unread.Add(u.UID, struct{}{}, 1)
+		attempt.isGitUnread = true
 		return nil, nil
 	}
 }
@@ -282,7 +235,7 @@ func (r *Reconciler) readRelease(
 		case err != nil && isSetByChart(u) && hasNoFallback: // an outage must not close the pull request
 			return nil, cannotRead(err)
 		case err != nil:
-			r.unread.Add(u.UID, struct{}{}, 1)
+			attempt.isGitUnread = true
 		}
 	}
 	if !hasRemoteChart(o) {

@@ -12,7 +12,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	lru "k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
@@ -67,12 +66,10 @@ type Reconciler struct {
 	results *sizedcache.Cache[resultKey, scanResult]
 	// images maps namespaces to the []reportedImage in their reports.
 	images *lru.LRUExpireCache
-	// origins maps originKeys to values for status.origin, and releaseKeys to the releaseStates that were recently confirmed.
+	// origins maps originKeys to values for status.origin, and releaseKeys to the ReleaseStates that were recently confirmed.
 	origins *lru.LRUExpireCache
 	// owners maps ownerKeys to the results of FindOwner.
 	owners *lru.LRUExpireCache
-	// unread has the ImageUpdates whose search for a chart could not read Git.
-	unread *sizedcache.Cache[types.UID, struct{}]
 }
 
 // progress is the state of one reconciliation.
@@ -80,6 +77,8 @@ type progress struct {
 	u        *candorv1alpha1.ImageUpdate
 	settings *imageupdate.Settings
 	result   lifecycle.SyncResult
+	// chartState is the value for status.registryCheck, which may not exist until the tags have been searched.
+	chartState candorv1alpha1.ChartState
 	// isJudged is true if all candidates have a current verdict.
 	isJudged bool
 	// isDone skips the remaining steps.
@@ -204,7 +203,6 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 	r.results = sizedcache.New[resultKey, scanResult](maxResultBytes)
 	r.origins = lru.NewLRUExpireCacheWithClock(maxCachedOrigins, r.Clock)
 	r.owners = lru.NewLRUExpireCacheWithClock(maxCachedOrigins, r.Clock)
-	r.unread = sizedcache.New[types.UID, struct{}](maxCachedOrigins)
 	r.retries = newRetries()
 	updatesIn := func(ctx context.Context, o client.Object) []reconcile.Request {
 		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, client.InNamespace(o.GetNamespace()))

@@ -27,7 +27,10 @@ func (r *Reconciler) listCandidates(ctx context.Context, p *progress) error {
 		p.isDone = true
 		return nil
 	}
-	if err := r.searchChart(ctx, u, settings); err != nil {
+	if check := u.Status.RegistryCheck; check != nil {
+		p.chartState = check.ChartState
+	}
+	if err := r.searchChart(ctx, p); err != nil {
 		return err
 	}
 	if isSetByChart(u) {
@@ -40,7 +43,7 @@ func (r *Reconciler) listCandidates(ctx context.Context, p *progress) error {
 	if !isComparable {
 		return r.skipUnversioned(ctx, p)
 	}
-	return r.searchRegistry(ctx, u, settings)
+	return r.searchRegistry(ctx, p)
 }
 
 // isSetByChart reports whether u's candidates are versions of a chart instead of tags.
@@ -61,15 +64,14 @@ func (r *Reconciler) hasComparableTag(ctx context.Context, u *candorv1alpha1.Ima
 func (r *Reconciler) skipUnversioned(ctx context.Context, p *progress) error {
 	u, now := p.u, r.Clock.Now()
 	next := now.Add(searchInterval)
-	switch _, isUnread := r.unread.Get(u.UID); {
+	switch {
 	case !isSearchDue(u, p.settings, now):
 		next = u.Status.RegistryCheck.NextTime.Time
-	case isUnread:
+	case p.chartState == candorv1alpha1.ChartAwaitingGit:
 		next = now.Add(gitRecheck)
 	}
-	r.unread.Remove(u.UID)
 	u.Status.Candidates = nil
-	u.Status.RegistryCheck = newCheck(candorv1alpha1.SearchNone, u, p.settings, next)
+	u.Status.RegistryCheck = p.newCheck(candorv1alpha1.SearchNone, next)
 	p.result = notReady(candorv1alpha1.ReasonTagNotVersioned, describeUnversioned(u.Spec.Image))
 	p.isDone = true
 	return r.withdraw(ctx, u)
@@ -97,8 +99,10 @@ func isSearchDue(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, 
 	return last == nil || last.InputsHash != searchInputs(u, settings) || !now.Before(last.NextTime.Time)
 }
 
-func newCheck(kind candorv1alpha1.SearchKind, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, next time.Time) *candorv1alpha1.RegistryCheck {
-	return &candorv1alpha1.RegistryCheck{Kind: kind, NextTime: metav1.NewTime(next).Rfc3339Copy(), InputsHash: searchInputs(u, settings)}
+func (p *progress) newCheck(kind candorv1alpha1.SearchKind, next time.Time) *candorv1alpha1.RegistryCheck {
+	return &candorv1alpha1.RegistryCheck{
+		Kind: kind, ChartState: p.chartState, NextTime: metav1.NewTime(next).Rfc3339Copy(), InputsHash: searchInputs(p.u, p.settings),
+	}
 }
 
 // timeUntilSearch returns the time until a search can be due, or zero if another event comes first.

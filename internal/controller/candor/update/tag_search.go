@@ -30,7 +30,8 @@ const (
 )
 
 // searchRegistry updates the candidates if a search is due. If the search fails, the previous candidates are kept.
-func (r *Reconciler) searchRegistry(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) error {
+func (r *Reconciler) searchRegistry(ctx context.Context, p *progress) error {
+	u, settings := p.u, p.settings
 	now, last := r.Clock.Now(), u.Status.RegistryCheck
 	hasChanged := last != nil && (last.Kind != candorv1alpha1.SearchTags || last.InputsHash != searchInputs(u, settings))
 	isDue := hasChanged || isSearchDue(u, settings, now)
@@ -63,7 +64,7 @@ func (r *Reconciler) searchRegistry(ctx context.Context, u *candorv1alpha1.Image
 		return err
 	}
 	lifecycle.SetCondition(u, now, condition)
-	u.Status.RegistryCheck = newCheck(candorv1alpha1.SearchTags, u, settings, next)
+	u.Status.RegistryCheck = p.newCheck(candorv1alpha1.SearchTags, next)
 	return nil
 }
 
