@@ -27,11 +27,11 @@ func HasFailedScan(c candorv1alpha1.Candidate) bool {
 	return c.Reason == candorv1alpha1.UnknownScanFailed || c.Reason == candorv1alpha1.UnknownRunningScanFailed
 }
 
-// ExplainFailedScan returns the likely cause of the candidates' failed scans, and where to find the actual one.
-func ExplainFailedScan(candidates []candorv1alpha1.Candidate) string {
+// ExplainFailedScan returns the likely cause of the candidates' failed scans, and where to find the actual one. namespace has the Jobs.
+func ExplainFailedScan(candidates []candorv1alpha1.Candidate, namespace string) string {
 	cause := "could not pull the image, or ran out of time or memory"
 	if slices.ContainsFunc(candidates, func(c candorv1alpha1.Candidate) bool { return c.Reason == candorv1alpha1.UnknownRunningScanFailed }) {
-		cause = "does not scan Jobs, is busy, or cannot reach the registry or its database"
+		cause = "excludes namespace " + namespace + ", does not scan Jobs, is busy, or cannot reach the registry or its database"
 	}
 	return fmt.Sprintf("%s probably %s. Candor retries within an hour, and then less often. For the cause, run: %s",
 		Scanner.Name, cause, Scanner.LogCommand)

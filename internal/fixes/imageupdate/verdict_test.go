@@ -109,10 +109,10 @@ func TestAnEndOfLifeSystemProvesNothing(t *testing.T) {
 }
 
 func TestAFailedScanHasALikelyCause(t *testing.T) {
-	for cause, baseline := range map[string]Baseline{"could not pull": newBaseline("alpine"), "does not scan Jobs": {}} {
+	for cause, baseline := range map[string]Baseline{"could not pull": newBaseline("alpine"), "excludes namespace ops, does not scan Jobs": {}} {
 		c := baseline.Judge(candorv1alpha1.Candidate{Tag: "2"}, nil)
 		NewWithT(t).Expect(HasFailedScan(c)).To(BeTrue())
-		NewWithT(t).Expect(ExplainFailedScan([]candorv1alpha1.Candidate{c})).To(And(ContainSubstring(cause), ContainSubstring("kubectl")))
+		NewWithT(t).Expect(ExplainFailedScan([]candorv1alpha1.Candidate{c}, "ops")).To(And(ContainSubstring(cause), ContainSubstring("kubectl")))
 	}
 }
 

@@ -66,7 +66,7 @@ func explainNoProposal(u *candorv1alpha1.ImageUpdate, searchCondition, noun stri
 	case search != nil && search.Status != metav1.ConditionTrue:
 		return notReady(search.Reason, search.Message)
 	case slices.ContainsFunc(u.Status.Candidates, imageupdate.HasFailedScan):
-		return notReady(candorv1alpha1.ReasonScanIncomplete, verdicts+" "+imageupdate.ExplainFailedScan(u.Status.Candidates))
+		return notReady(candorv1alpha1.ReasonScanIncomplete, verdicts+" "+imageupdate.ExplainFailedScan(u.Status.Candidates, jobNamespace(u)))
 	case hasVerdict(u, candorv1alpha1.VerdictUnknown):
 		return notReady(candorv1alpha1.ReasonScanIncomplete, verdicts+" Compare the images yourself, or wait for a newer "+noun+".")
 	case hasVerdict(u, candorv1alpha1.VerdictBetter):
