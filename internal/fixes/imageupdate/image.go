@@ -20,6 +20,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/findings/provider/trivy"
 )
 
 var (
@@ -65,11 +66,6 @@ func Reference(image candorv1alpha1.Artifact) string {
 	return repository + "@" + image.Digest
 }
 
-// TagOf returns image's tag. For a reference such as nginx:1.27@sha256:..., Trivy Operator reports the tag as "nginx:1.27".
-func TagOf(image candorv1alpha1.Artifact) string {
-	return image.Tag[strings.LastIndex(image.Tag, ":")+1:]
-}
-
 // Specs returns the specs of the ImageUpdates for a namespace's Findings, keyed by name.
 func Specs(settings *Settings, findings []*candorv1alpha1.Finding) map[string]candorv1alpha1.ImageUpdateSpec {
 	byImage := map[string][]*candorv1alpha1.Finding{}
@@ -86,7 +82,7 @@ func Specs(settings *Settings, findings []*candorv1alpha1.Finding) map[string]ca
 		for i, f := range group[:min(len(group), maxContainers)] {
 			source, evidence := f.Spec.Source, f.Spec.Evidence
 			// One digest can have the tags 1.27, 1.27.1 and latest. The most specific one has the most candidates.
-			if tag := TagOf(evidence.Artifact); i == 0 || countParts(tag) > countParts(spec.Image.Tag) {
+			if tag := trivy.TagOf(evidence.Artifact); i == 0 || countParts(tag) > countParts(spec.Image.Tag) {
 				spec.Image = evidence.Artifact
 				spec.Image.Tag = tag
 			}

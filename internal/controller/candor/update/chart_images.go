@@ -189,9 +189,8 @@ func (r imageResolver) findRunning(ctx context.Context, change chartupdate.Chang
 		}
 		reports := view.Reports()
 		for _, report := range reports {
-			image := report.Artifact
-			if image.Tag = imageupdate.TagOf(image); chartupdate.Yields(change.From, image) {
-				return image, nil
+			if chartupdate.Yields(change.From, report.Artifact) {
+				return report.Artifact, nil
 			}
 		}
 		if len(reports) > 0 && c.Kind != jobKind { // a finished Job keeps its image

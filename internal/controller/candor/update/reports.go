@@ -152,7 +152,7 @@ func (r *Reconciler) proposeRunningImage(ctx context.Context, u *candorv1alpha1.
 	byTag := map[string][]reportedImage{}
 	for _, other := range images {
 		if other.image.Registry == u.Spec.Image.Registry && other.image.Repository == u.Spec.Image.Repository && other.image.Digest != "" {
-			tag := imageupdate.TagOf(other.image)
+			tag := other.image.Tag
 			tags, byTag[tag] = append(tags, tag), append(byTag[tag], other)
 		}
 	}
