@@ -26,6 +26,8 @@ var (
 	// versionedTag matches tags such as 1.27.1, v2.4-alpine and openshift-v0.6.0. Tags with a single number are excluded, because they can
 	// be dates, build numbers or commit hashes.
 	versionedTag = regexp.MustCompile(`^([A-Za-z]*[-_]?|(?:[A-Za-z][A-Za-z\d]*[-_])+v?)(\d{1,9}(?:\.\d{1,9})+)((?:[-_+A-Za-z].*|\.dev\d+.*)?)$`)
+	// buildTag matches Red Hat's tags such as 1-74 and 1-120.1684740828, with the same groups. A longer first number can be a year.
+	buildTag = regexp.MustCompile(`^()(\d{1,2})(-(?:[1-9]\d{0,5}|1\d{9})(?:\.1\d{9})?)$`)
 	// preRelease matches a marker such as -rc.1, b2 or -SNAPSHOT. Without a number, -dev is a variant that has a shell.
 	preRelease = regexp.MustCompile(
 		`(?i)(?:^[ab]\d+|(?:^|[-_.+])(?:(?:alpha|beta|rc|pre|preview|snapshot|nightly|canary|ea)(?:[-_.]?\d+)*|(?:dev\.?|m)\d+))($|[-_.+])`)
@@ -59,6 +61,9 @@ type version struct {
 
 func parseVersion(tag string) (version, bool) {
 	match := versionedTag.FindStringSubmatch(tag)
+	if match == nil {
+		match = buildTag.FindStringSubmatch(tag)
+	}
 	if match == nil {
 		return version{}, false
 	}
@@ -135,7 +140,7 @@ func NewerTags(image candorv1alpha1.Artifact, tags []string, scope candorv1alpha
 	if !isVersioned {
 		return nil
 	}
-	patchParts := 2
+	patchParts := min(base.dotted, 2)
 	if since, isListed := patchesInSecondPart[path.Base(image.Repository)]; isListed && base.numbers[0] >= since {
 		patchParts = 1
 	}

@@ -128,3 +128,14 @@ func TestACommitOrATimeCanChangeWithTheVersion(t *testing.T) {
 		{"agent:ubi8-2.41-2", "Minor", "ubi9-2.42-1 ubi8-2.42-1", "ubi8-2.42-1"},
 	})
 }
+
+func TestASingleNumberWithABuildIsOrderedByTheBuild(t *testing.T) {
+	checkNewerTags(t, []tagsTest{
+		{"rhel9/db-15:1-74", "", "1 latest 1-9 1-102 1-74.1700000000 1-1770000000 1-103-source", "1-1770000000 1-102 1-74.1700000000"},
+		{"rhel8/runtime:1-120.1680000000", "Minor", "1-120 1-120.1690000000 2-130 1.1-130", "1-120.1690000000"},
+		{"tools:3-17", "", "3-21 4-17 4-21", ""},
+		{"gis:16-3.4", "", "16-3.5", ""},
+		{"dated:2025-10", "", "2025-11", ""},
+		{"built:12-4817263", "", "12-9917263", ""},
+	})
+}
