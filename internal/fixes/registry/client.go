@@ -5,6 +5,7 @@ package registry
 
 import (
 	"cmp"
+	"context"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -80,7 +81,7 @@ func (t accountTransport) RoundTrip(request *http.Request) (*http.Response, erro
 	if until, isPaused := t.pauses.Get(t.account); isPaused {
 		return nil, t.rateLimited(until.(time.Time).Sub(t.clock.Now()))
 	}
-	// ECR Public throttles long lists, and a later search would start at the first page again.
+	// ECR Public throttles long lists, but only for a moment.
 	isLaterPage := strings.HasSuffix(request.URL.Path, "/tags/list") && request.URL.Query().Has("last")
 	for retries := 0; ; retries++ {
 		response, err := t.send(request)
@@ -103,8 +104,8 @@ func (t accountTransport) RoundTrip(request *http.Request) (*http.Response, erro
 }
 
 func (c *Client) send(request *http.Request) (*http.Response, error) {
-	if err := c.limiter.Wait(request.Context()); err != nil {
-		return nil, err
+	if err := c.limiter.Wait(request.Context()); err != nil { // it fails as soon as the wait would pass the deadline
+		return nil, cmp.Or(request.Context().Err(), context.DeadlineExceeded)
 	}
 	response, err := c.transport.RoundTrip(request)
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -299,4 +300,35 @@ func TestAnInvalidTagOrDigestIsNotRequested(t *testing.T) {
 		g.Expect(err).To(MatchError(ContainSubstring("invalid digest")), "%q", value)
 	}
 	g.Expect(server.Requests()).To(BeZero())
+}
+
+// slowPages lets the time of a search run out at every third page.
+type slowPages struct{ requested int }
+
+func (s *slowPages) RoundTrip(r *http.Request) (*http.Response, error) {
+	if strings.HasSuffix(r.URL.Path, "/tags/list") {
+		s.requested++
+		if s.requested%3 == 0 {
+			return nil, context.DeadlineExceeded
+		}
+	}
+	return http.DefaultTransport.RoundTrip(r)
+}
+
+func TestASlowListIsResumed(t *testing.T) {
+	g := NewWithT(t)
+	server, c, clock := setUp(t)
+	c.transport = &slowPages{}
+	tags := make([]string, 4500)
+	for i := range tags {
+		tags[i] = fmt.Sprint("1.0.", i)
+	}
+	server.AddTags("web", tags...)
+	for _, count := range []string{"2000 tags", "4000 tags"} {
+		g.Expect(listTags(t, c, server, nil)).Error().To(And(HaveField("After", time.Minute), MatchError(ContainSubstring(count))))
+		clock.Step(time.Minute)
+	}
+	slices.Sort(tags)
+	g.Expect(listTags(t, c, server, nil)).To(Equal(tags))
+	g.Expect(server.Requests()).To(Equal(1+5), "one ping, and each page once")
 }

@@ -5,13 +5,16 @@ package registry
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
+	"github.com/google/go-containerregistry/pkg/v1/remote"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fault"
 )
 
 const (
@@ -19,7 +22,7 @@ const (
 	maxTags, maxPages = 100_000, 1_000
 	// tagsTTL is how long a tag list is shared, and maxCachedTagBytes limits all shared lists together.
 	tagsTTL           = time.Hour
-	maxCachedTagBytes = 4 << 20
+	maxCachedTagBytes = 8 << 20
 	// tagListOverhead is the approximate size of an empty list in the cache.
 	tagListOverhead = 512
 )
@@ -30,22 +33,25 @@ var validTag = regexp.MustCompile(`^\w[\w.-]{0,127}$`)
 type tagList struct {
 	tags   string
 	listed time.Time
+	// count and pages include the tags that were omitted.
+	count, pages int
+	// rest is nil if the list is complete. It must be copied before use, because an error ends a Lister.
+	rest *remote.Lister
 }
 
-// ListTags returns all tags, and the time when the registry listed them. Callers that have the same credentials share a list for an hour.
+// ListTags returns all tags except those of signatures, and the time when the registry listed them. Callers that have the same credentials
+// share a list for an hour. After an error, the next call continues with the page that failed.
 func (r *Repository) ListTags(ctx context.Context) ([]string, time.Time, error) {
 	c, key := r.client, r.tagsKey()
 	shared, err, _ := c.listings.Do(key, func() (any, error) {
-		now := c.clock.Now()
-		if list, isCached := c.tags.Get(key); isCached && now.Sub(list.listed) < tagsTTL {
+		list, isCached := c.tags.Get(key)
+		switch {
+		case !isCached || c.clock.Since(list.listed) >= tagsTTL:
+			list = tagList{}
+		case list.rest == nil:
 			return list, nil
 		}
-		tags, err := r.readTags(ctx)
-		list := tagList{strings.Join(tags, " "), now}
-		if err == nil {
-			c.tags.Add(key, list, tagListOverhead+len(list.tags))
-		}
-		return list, err
+		return r.continueList(ctx, list)
 	})
 	if err != nil {
 		return nil, time.Time{}, err
@@ -61,23 +67,57 @@ func (r *Repository) tagsKey() string {
 	return fmt.Sprintf("%x %s", r.account.credentials, r.name.Name())
 }
 
-func (r *Repository) readTags(ctx context.Context) ([]string, error) {
-	lister, err := r.puller.Lister(ctx, r.name)
-	if err != nil {
-		return nil, classify(r.name, err)
+// continueList reads the remaining pages, and caches as many as it gets.
+func (r *Repository) continueList(ctx context.Context, list tagList) (tagList, error) {
+	known := list.pages
+	err := r.readPages(ctx, &list)
+	size := tagListOverhead + len(list.tags)
+	isSlow := list.pages > known && errors.Is(err, context.DeadlineExceeded)
+	switch {
+	case list.isTooLong(), isSlow && size > maxCachedTagBytes:
+		r.ForgetTags()
+		f := newFault(candorv1alpha1.ReasonTooManyTags, "%s has more than %d tags, %d pages or %d MiB of tags. Delete unused tags.",
+			r.name, maxTags, maxPages, maxCachedTagBytes>>20)
+		f.After = 24 * time.Hour
+		return list, f
+	case list.pages > known:
+		list.listed = r.client.clock.Now()
+		r.client.tags.Add(r.tagsKey(), list, size)
+	case statusOf(err) != 0: // the link to the next page may have expired
+		r.ForgetTags()
 	}
-	var tags []string
-	for pages := 1; lister.HasNext(); pages++ {
+	if isSlow {
+		cause := fmt.Errorf("%s lists its tags slowly. Candor has read %d tags, and continues in a minute", r.name, list.count)
+		return list, &fault.Fault{Kind: fault.Wait, After: time.Minute, Reason: candorv1alpha1.ReasonRegistryUnavailable, Err: cause}
+	}
+	return list, classify(r.name, err)
+}
+
+func (l tagList) isTooLong() bool { return l.count > maxTags || l.pages > maxPages }
+
+func (r *Repository) readPages(ctx context.Context, list *tagList) (err error) {
+	if list.rest == nil {
+		if list.rest, err = r.puller.Lister(ctx, r.name); err != nil {
+			return err
+		}
+	}
+	var tags strings.Builder
+	tags.WriteString(list.tags)
+	for list.rest.HasNext() && !list.isTooLong() {
+		lister := *list.rest
 		page, err := lister.Next(ctx)
 		if err != nil {
-			return nil, classify(r.name, err)
+			return err
 		}
-		if tags = append(tags, page.Tags...); len(tags) > maxTags || pages > maxPages {
-			f := newFault(candorv1alpha1.ReasonTooManyTags,
-				"%s has more than %d tags or %d pages of tags. Delete unused tags.", r.name, maxTags, maxPages)
-			f.After = 24 * time.Hour
-			return nil, f
+		for _, tag := range page.Tags {
+			if validTag.MatchString(tag) && !strings.HasPrefix(tag, "sha256-") {
+				tags.WriteString(tag + " ")
+			}
 		}
+		list.tags, list.rest = tags.String(), &lister
+		list.count += len(page.Tags)
+		list.pages++
 	}
-	return slices.DeleteFunc(tags, func(tag string) bool { return !validTag.MatchString(tag) }), nil
+	list.rest = nil
+	return nil
 }
