@@ -81,13 +81,14 @@ func addImageUpdates(b *builder, workers int) error {
 		Finder: chartupdate.NewFinder(b.fixes.charts.Charts, b.deps.Renderer), Opener: b.fixes.charts,
 		Capabilities: b.fixes.discovery.Capabilities, Git: b.fixes.git,
 	}
+	sources := update.Sources{Client: c, APIReader: b.mgr.GetAPIReader(), Cluster: b.cluster, Exploits: b.exploits, Clock: clk}
 	r := &update.Reconciler{
-		Client: c, Cluster: b.cluster, Registry: b.fixes.registries, Origins: b.fixes.origins, Charts: charts,
-		Secrets: b.secrets, Exploits: b.exploits, Recorder: b.mgr.GetEventRecorder("candor"),
-		Clock: clk, Metrics: b.fixes.updateMetrics, ClusterNamespace: b.providers.ClusterNamespace, Process: b.process,
+		Sources: sources, Registry: b.fixes.registries, Origins: b.fixes.origins, Charts: charts,
+		Secrets: b.secrets, Recorder: b.mgr.GetEventRecorder("candor"),
+		Metrics: b.fixes.updateMetrics, ClusterNamespace: b.providers.ClusterNamespace, Process: b.process,
 	}
 	orphans := &update.OrphanReconciler{Client: c, APIReader: b.mgr.GetAPIReader(), ClusterNamespace: r.ClusterNamespace}
 	return errors.Join(r.SetupWithManager(b.mgr, b.controllerOptions(workers)),
-		(&update.InventoryReconciler{Client: c}).SetupWithManager(b.mgr, b.controllerOptions(1)),
+		(&update.InventoryReconciler{Sources: sources}).SetupWithManager(b.mgr, b.controllerOptions(1)),
 		orphans.SetupWithManager(b.mgr, b.controllerOptions(1)))
 }

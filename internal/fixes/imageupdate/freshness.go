@@ -23,6 +23,11 @@ func ScanHash(u *candorv1alpha1.ImageUpdate) string {
 	return Hash(u.Name, entries, u.Annotations[candorv1alpha1.AnnotationRetry])
 }
 
+// IsScanRunning reports whether u's most recent scan has not ended.
+func IsScanRunning(u *candorv1alpha1.ImageUpdate) bool {
+	return u.Status.Scan != nil && u.Status.Scan.EndTime.IsZero()
+}
+
 // IsScanCurrent reports whether the inputs of u's most recent scan are unchanged.
 func IsScanCurrent(u *candorv1alpha1.ImageUpdate) bool {
 	return u.Status.Scan != nil && u.Status.Scan.InputsHash == ScanHash(u)
@@ -61,6 +66,11 @@ func NeedsRecheck(u *candorv1alpha1.ImageUpdate, now time.Time) bool {
 	// The proposal keeps its old verdict until all candidates have new ones.
 	isUnfinished := slices.ContainsFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Verdict == "" })
 	return isUnfinished || !IsScanCurrent(u) || ageOf(u, *u.Status.Proposal, now) >= ProofLifetime
+}
+
+func isRecheckRequested(u *candorv1alpha1.ImageUpdate) bool {
+	pr := u.Status.PullRequest
+	return pr != nil && pr.Wait != nil && pr.Wait.Reason == candorv1alpha1.WaitScan
 }
 
 // ageOf returns the age of a candidate's verdict. status.scan must be set.

@@ -66,7 +66,7 @@ func Reference(image candorv1alpha1.Artifact) string {
 	return repository + "@" + image.Digest
 }
 
-// Specs returns the specs of the ImageUpdates for a namespace's Findings, keyed by name.
+// Specs returns the specs of the ImageUpdates for a namespace's Findings, keyed by name. They lack the values from Baseline.Assess.
 func Specs(settings *Settings, findings []*candorv1alpha1.Finding) map[string]candorv1alpha1.ImageUpdateSpec {
 	byImage := map[string][]*candorv1alpha1.Finding{}
 	for _, f := range findings {
@@ -79,6 +79,7 @@ func Specs(settings *Settings, findings []*candorv1alpha1.Finding) map[string]ca
 	for name, group := range byImage {
 		slices.SortFunc(group, func(a, b *candorv1alpha1.Finding) int { return cmp.Compare(a.Name, b.Name) })
 		spec, contents := candorv1alpha1.ImageUpdateSpec{Policy: settings.Policy, ClusterPolicy: settings.ClusterPolicy}, sets.New[string]()
+		priorities := sets.New[string]()
 		for i, f := range group[:min(len(group), maxContainers)] {
 			source, evidence := f.Spec.Source, f.Spec.Evidence
 			// One digest can have the tags 1.27, 1.27.1 and latest. The most specific one has the most candidates.
@@ -89,8 +90,10 @@ func Specs(settings *Settings, findings []*candorv1alpha1.Finding) map[string]ca
 			spec.Containers = append(spec.Containers,
 				candorv1alpha1.AffectedContainer{Kind: source.Kind, Name: source.Name, Container: source.Container, Finding: f.Name})
 			contents.Insert(fmt.Sprint(evidence.Digest, evidence.Suppressed, evidence.SuppressedBy, evidence.Exploited, evidence.ExploitedTotal))
+			priorities.Insert(fmt.Sprint(evidence.EPSSPercentile, meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionOverdue)))
 		}
 		spec.EntriesHash = Hash(sets.List(contents)...)
+		spec.UrgencyHash = Hash(append(sets.List(priorities), spec.EntriesHash)...)
 		specs[name] = spec
 	}
 	return specs

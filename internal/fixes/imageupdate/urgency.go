@@ -4,8 +4,14 @@
 package imageupdate
 
 import (
+	"fmt"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/urgency"
 )
 
@@ -30,6 +36,57 @@ func UrgencyOf(u *candorv1alpha1.ImageUpdate) urgency.Group {
 
 // ScanUrgency returns the urgency of the vulnerabilities in u's image that have a fix.
 func ScanUrgency(u *candorv1alpha1.ImageUpdate) urgency.Group { return groupOf(u, u.Spec.Urgency) }
+
+// storeUrgency returns the urgency of entries that an update removes, or that have a fix. Each ID counts once.
+func storeUrgency(entries []findings.Entry, overdue sets.Set[string]) candorv1alpha1.Urgency {
+	byID := map[string]urgency.Entry{}
+	for _, entry := range entries {
+		e := urgency.OfVulnerability(entry)
+		e.IsFixable = true
+		e.IsOverdue = overdue.Has(history.Key(entry.ID))
+		if known, isKnown := byID[entry.ID]; !isKnown || e.Compare(known) < 0 {
+			byID[entry.ID] = e
+		}
+	}
+	if len(byID) == 0 {
+		return candorv1alpha1.Urgency{}
+	}
+	var g urgency.Group
+	for _, e := range byID {
+		g.Add(e)
+	}
+	return candorv1alpha1.Urgency{
+		Count: int32(g.Entries), Severity: g.Worst.Rank.String(), Exploited: g.Worst.IsExploited, Overdue: g.Worst.IsOverdue,
+		EPSSPercentile: int32(g.Worst.EPSSPercentile),
+	}
+}
+
+// OverdueKeys returns the history.Key of each unsuppressed ID whose deadline has passed. f must not come from the cache.
+func OverdueKeys(f *candorv1alpha1.Finding, now time.Time) sets.Set[string] {
+	keys := sets.New[string]()
+	for _, item := range history.OpenEntries(f.Spec.History) {
+		if !item.Suppressed && urgency.OfItem(f, item, now).IsOverdue {
+			keys.Insert(history.Key(item.ID))
+		}
+	}
+	return keys
+}
+
+// Assess returns the values for spec.urgency and spec.fixableHash. The baseline must have a report.
+func (b Baseline) Assess() (candorv1alpha1.Urgency, string) {
+	var fixable []findings.Entry
+	contents := sets.New[string]()
+	for _, e := range b.Filter.Select(b.Report.Entries).Entries {
+		isWanted, hasFix, isExploited := b.Wanted.Has(e.ID), e.Fixed != "", e.Exploit != nil
+		if isWanted && hasFix {
+			fixable = append(fixable, e)
+		}
+		if hasFix || isExploited {
+			contents.Insert(fmt.Sprint(e.ID, " ", e.Package, " ", e.Rank, " ", e.Fixed, " ", isWanted, isExploited))
+		}
+	}
+	return storeUrgency(fixable, b.Overdue), Hash(sets.List(contents)...)
+}
 
 func groupOf(u *candorv1alpha1.ImageUpdate, stored candorv1alpha1.Urgency) urgency.Group {
 	return urgency.Group{

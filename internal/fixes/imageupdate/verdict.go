@@ -6,6 +6,7 @@ package imageupdate
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -14,6 +15,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/urgency"
 )
 
 // maxListed is the maximum length of a VulnerabilitySet's top field.
@@ -44,6 +46,8 @@ type Baseline struct {
 	// Wanted holds the IDs that are selected and not suppressed.
 	Wanted sets.Set[string]
 	Filter policy.Filter
+	// Overdue holds the result of OverdueKeys. It can be nil.
+	Overdue sets.Set[string]
 }
 
 // Comparison has the reports for one image that a candidate replaces.
@@ -64,6 +68,7 @@ func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.
 	c = WithoutVerdict(c)
 	var rejection string
 	var removed, remaining, added []findings.Entry
+	overdue := sets.New[string]()
 	hasReadImage := slices.ContainsFunc(comparisons, func(c Comparison) bool { return !c.isUnread() })
 	for i, comparison := range comparisons {
 		if hasReadImage && comparison.isUnread() {
@@ -80,10 +85,12 @@ func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.
 		removed = append(removed, gone...)
 		remaining = append(remaining, kept...)
 		added = append(added, gained...)
+		maps.Copy(overdue, comparison.Baseline.Overdue)
 		if serious != nil && rejection == "" {
 			rejection = describeAddition(&c, i, toVulnerability(*serious))
 		}
 	}
+	c.Urgency = storeUrgency(removed, overdue)
 	c.Removed = summarize(removed)
 	c.Remaining = summarize(remaining)
 	c.Added = summarize(added)
@@ -184,13 +191,11 @@ func (b Baseline) worstByID(entries []findings.Entry) map[string]findings.Entry 
 }
 
 func sortByUrgency(entries []findings.Entry) {
-	urgency := func(e findings.Entry) int {
-		if e.Exploit != nil {
-			return int(findings.Critical + 1 + e.Rank)
-		}
-		return int(e.Rank)
+	// EPSS would reorder the description of a pull request from day to day.
+	of := func(e findings.Entry) urgency.Entry {
+		return urgency.Entry{IsExploited: e.Exploit != nil, Rank: e.Rank}
 	}
-	slices.SortFunc(entries, func(a, b findings.Entry) int { return cmp.Or(urgency(b)-urgency(a), cmp.Compare(a.ID, b.ID)) })
+	slices.SortFunc(entries, func(a, b findings.Entry) int { return cmp.Or(of(a).Compare(of(b)), cmp.Compare(a.ID, b.ID)) })
 }
 
 // summarize counts an ID once, even if several images have it. It modifies entries.

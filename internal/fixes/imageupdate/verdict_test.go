@@ -15,12 +15,15 @@ import (
 	"github.com/candor-dev/candor/internal/findings/policy"
 )
 
-// newReport parses entries of the form ID/SEVERITY/PACKAGE. IDs that start with KEV are exploited.
+// newReport parses entries of the form ID/SEVERITY/PACKAGE. IDs that start with KEV are exploited. The package "unfixed" has no fix.
 func newReport(os, entries string) *findings.Report {
 	report := &findings.Report{OSFamily: os}
 	for entry := range strings.FieldsSeq(entries) {
 		fields := strings.Split(entry, "/")
 		e := findings.Entry{ID: fields[0], Rank: findings.RankOf(fields[1]), Package: fields[2]}
+		if e.Package != "unfixed" {
+			e.Fixed = "2"
+		}
 		if strings.HasPrefix(e.ID, "KEV") {
 			e.Exploit = &candorv1alpha1.ExploitedVulnerability{ID: e.ID}
 		}

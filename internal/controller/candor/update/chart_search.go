@@ -52,7 +52,7 @@ type Charts struct {
 // searchChart searches for the chart that sets the image, if that is due. If no chart sets the image, the search among tags remains due.
 func (r *Reconciler) searchChart(ctx context.Context, p *progress) error {
 	u, now := p.u, r.Clock.Now()
-	if isScanRunning(u) {
+	if imageupdate.IsScanRunning(u) {
 		return nil
 	}
 	// A change to another image can be an upgrade of the release.

@@ -14,7 +14,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	lru "k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -28,9 +27,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/cluster/deployers"
-	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/cluster/secrets"
-	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/registry"
 	"github.com/candor-dev/candor/internal/lifecycle"
@@ -45,16 +42,12 @@ const obsoleteRetention = 24 * time.Hour
 
 // Reconciler writes the status of ImageUpdates, except for the pull request and the notifications.
 type Reconciler struct {
-	// Client must read its own writes. Otherwise, the limits on scans could be exceeded.
-	Client   client.Client
-	Cluster  *reportstore.Cluster
+	Sources
 	Registry *registry.Client
 	Origins  *deployers.Reader
 	Charts   Charts
 	Secrets  *secrets.Secrets
-	Exploits *exploits.Store
 	Recorder events.EventRecorder
-	Clock    clock.PassiveClock
 	Metrics  *Metrics
 	// ClusterNamespace holds the Secrets and scan Jobs of ClusterSignalPolicies. It can be empty.
 	ClusterNamespace string
@@ -89,6 +82,9 @@ type progress struct {
 // same verdicts, from shared renderings and scans.
 func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (lifecycle.SyncResult, error) {
 	migrate.ImageUpdateStatus(&u.Status)
+	if err := r.slots.restore(ctx); err != nil {
+		return lifecycle.SyncResult{}, err
+	}
 	settings, err := cache.GetFixes(ctx, r.Client, u.Namespace, r.ClusterNamespace)
 	if err != nil {
 		return lifecycle.SyncResult{}, err
@@ -96,7 +92,7 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 	if settings == nil || len(u.Spec.Containers) == 0 {
 		return r.retire(ctx, u)
 	}
-	if r.Cluster.IsStarting(imageupdate.Provider) || !r.Exploits.Get().ReadAttempted {
+	if r.isStarting() {
 		return lifecycle.SyncResult{}, lifecycle.ErrPending
 	}
 	p := &progress{u: u, settings: settings}
@@ -119,6 +115,7 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 		return lifecycle.SyncResult{}, err
 	}
 	p.result.PollAfter = lifecycle.Earliest(p.result.PollAfter, r.timeUntilSearch(p))
+	p.result.AfterStatusUpdate = func() { r.slots.wakeNext(ctx) }
 	return conclude(u, p.result), nil
 }
 
@@ -179,12 +176,14 @@ func (r *Reconciler) retire(ctx context.Context, u *candorv1alpha1.ImageUpdate) 
 // withdraw removes the proposal and cancels a running scan.
 func (r *Reconciler) withdraw(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
 	u.Status.Proposal = nil
+	u.Status.ScanRequestTime = metav1.Time{}
+	r.slots.leave(u)
 	return r.cancelScan(ctx, u)
 }
 
 // cancelScan ends a running scan and deletes its Jobs, if that is allowed.
 func (r *Reconciler) cancelScan(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
-	if isScanRunning(u) {
+	if imageupdate.IsScanRunning(u) {
 		u.Status.Scan.EndTime, u.Status.Scan.InputsHash = metav1.NewTime(r.Clock.Now()), ""
 	}
 	if err := r.deleteJobs(ctx, u); !isRefused(err) { // the garbage collector deletes the Jobs with their owner
@@ -203,6 +202,7 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 	r.results = sizedcache.New[resultKey, scanResult](maxResultBytes)
 	r.origins = lru.NewLRUExpireCacheWithClock(maxCachedOrigins, r.Clock)
 	r.owners = lru.NewLRUExpireCacheWithClock(maxCachedOrigins, r.Clock)
+	r.slots.Sources = &r.Sources
 	r.retries = newRetries()
 	updatesIn := func(ctx context.Context, o client.Object) []reconcile.Request {
 		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, client.InNamespace(o.GetNamespace()))

@@ -35,13 +35,16 @@ import (
 const inventoryDelay = 2 * time.Second
 
 // InventoryReconciler writes the spec of a namespace's ImageUpdates.
-type InventoryReconciler struct{ Client client.Client }
+type InventoryReconciler struct{ Sources }
 
 // Reconcile creates an ImageUpdate for each vulnerable image in the request's namespace, and empties the spec of the others.
 func (r *InventoryReconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
 	desired, err := r.buildSpecs(ctx, request.Namespace)
 	if err != nil {
 		return ctrl.Result{}, err
+	}
+	if len(desired) > 0 && r.isStarting() {
+		return ctrl.Result{RequeueAfter: inventoryDelay}, nil
 	}
 	var existing candorv1alpha1.ImageUpdateList
 	if err := r.Client.List(ctx, &existing, client.InNamespace(request.Namespace), client.UnsafeDisableDeepCopy); err != nil {
@@ -51,7 +54,9 @@ func (r *InventoryReconciler) Reconcile(ctx context.Context, request ctrl.Reques
 	for i := range existing.Items {
 		current := &existing.Items[i]
 		spec, isNeeded := desired[current.Name]
-		if !isNeeded { // the policy stays, so that an open pull request can be closed
+		if isNeeded {
+			errs = append(errs, r.assess(ctx, request.Namespace, &spec, current.Spec))
+		} else { // the policy stays, so that an open pull request can be closed
 			spec = candorv1alpha1.ImageUpdateSpec{Image: current.Spec.Image, Policy: current.Spec.Policy, ClusterPolicy: current.Spec.ClusterPolicy}
 		}
 		delete(desired, current.Name)
@@ -62,6 +67,7 @@ func (r *InventoryReconciler) Reconcile(ctx context.Context, request ctrl.Reques
 		}
 	}
 	for name, spec := range desired {
+		errs = append(errs, r.assess(ctx, request.Namespace, &spec, candorv1alpha1.ImageUpdateSpec{}))
 		u := &candorv1alpha1.ImageUpdate{ObjectMeta: metav1.ObjectMeta{Namespace: request.Namespace, Name: name}, Spec: spec}
 		if err := r.Client.Create(ctx, u); !apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
 			errs = append(errs, err)
@@ -80,6 +86,32 @@ func (r *InventoryReconciler) buildSpecs(ctx context.Context, namespace string) 
 	}
 	findings, err := cache.ListFindings(ctx, r.Client, namespace)
 	return imageupdate.Specs(settings, findings), err
+}
+
+// assess sets the fields of spec that only a report can fill. Without a report, it leaves them for the next reconciliation.
+func (r *InventoryReconciler) assess(ctx context.Context, namespace string, spec *candorv1alpha1.ImageUpdateSpec, stored candorv1alpha1.ImageUpdateSpec) error {
+	spec.Urgency = stored.Urgency
+	if spec.EntriesHash == stored.EntriesHash {
+		spec.FixableHash = stored.FixableHash
+	}
+	if spec.UrgencyHash == stored.UrgencyHash {
+		return nil
+	}
+	u := &candorv1alpha1.ImageUpdate{ObjectMeta: metav1.ObjectMeta{Namespace: namespace}, Spec: *spec}
+	report, reportErr := r.readNewestRunningReport(ctx, u)
+	if report == nil {
+		spec.UrgencyHash = ""
+		return reportErr
+	}
+	baseline, baselineErr := r.newBaseline(ctx, u, report)
+	overdue, overdueErr := r.readOverdue(ctx, u)
+	if err := errors.Join(baselineErr, overdueErr); err != nil {
+		spec.UrgencyHash = ""
+		return err
+	}
+	baseline.Overdue = overdue
+	spec.Urgency, spec.FixableHash = baseline.Assess()
+	return nil
 }
 
 // allNamespaces returns a request for each namespace, if a ClusterSignalPolicy sets spec.fixes.

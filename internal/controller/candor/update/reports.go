@@ -6,25 +6,20 @@ package update
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"strings"
 	"time"
 
-	"k8s.io/apimachinery/pkg/util/sets"
 	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/pool"
 	"github.com/candor-dev/candor/internal/findings/reader"
-	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
@@ -40,11 +35,6 @@ const (
 type reportedImage struct {
 	subject findings.Subject
 	image   candorv1alpha1.Artifact
-}
-
-func (r *Reconciler) reportType() findings.ReportType {
-	reportType, _ := r.Cluster.ReportTypes.ByProvider(imageupdate.Provider)
-	return reportType
 }
 
 // readScanReports returns the reports about the scan's Jobs, keyed by container. It skips a report that names another digest, for example
@@ -64,82 +54,6 @@ func (r *Reconciler) readScanReports(ctx context.Context, u *candorv1alpha1.Imag
 		}
 	}
 	return byContainer, nil
-}
-
-// readFirstRunningReport returns the first report about a workload that runs u's image, or nil.
-func (r *Reconciler) readFirstRunningReport(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*findings.Report, error) {
-	for _, container := range u.Spec.Containers {
-		if report, err := r.readRunningReport(ctx, u.Namespace, container, u.Spec.Image); report != nil || err != nil {
-			return report, err
-		}
-	}
-	return nil, nil
-}
-
-// readNewestRunningReport returns the most recent report about a workload that runs u's image, or nil.
-func (r *Reconciler) readNewestRunningReport(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*findings.Report, error) {
-	var newest *findings.Report
-	for _, container := range u.Spec.Containers {
-		report, err := r.readRunningReport(ctx, u.Namespace, container, u.Spec.Image)
-		if err != nil {
-			return nil, err
-		}
-		if newest == nil || report != nil && report.Updated.After(newest.Updated) {
-			newest = report
-		}
-	}
-	return newest, nil
-}
-
-// readRunningReport returns the report about a workload's container if a revision that counts has the image. Otherwise, it returns nil.
-func (r *Reconciler) readRunningReport(
-	ctx context.Context, namespace string, container candorv1alpha1.AffectedContainer, image candorv1alpha1.Artifact,
-) (*findings.Report, error) {
-	view, err := reader.Reader{Cluster: r.Cluster}.Read(ctx, r.reportType(), findings.Identity{
-		Provider: imageupdate.Provider, Namespace: namespace, Kind: container.Kind, Name: container.Name, Container: container.Container,
-	})
-	for _, report := range view.Reports() {
-		if imageupdate.Name(report.Artifact) == imageupdate.Name(image) {
-			return r.annotate(&report), err
-		}
-	}
-	return nil, err
-}
-
-// annotate returns a copy of report that has exploit data, or nil if report is nil.
-func (r *Reconciler) annotate(report *findings.Report) *findings.Report {
-	if report == nil {
-		return nil
-	}
-	annotated := *report
-	annotated.Entries = slices.Clone(report.Entries)
-	r.Exploits.Get().AnnotateEntries(annotated.Entries, nil)
-	return &annotated
-}
-
-// newBaseline applies the policies and Suppressions to the report about the running image, which may be nil. An ID is wanted if any of the
-// image's Findings leaves it unsuppressed.
-func (r *Reconciler) newBaseline(ctx context.Context, u *candorv1alpha1.ImageUpdate, report *findings.Report) (imageupdate.Baseline, error) {
-	baseline := imageupdate.Baseline{Report: report, Wanted: sets.New[string]()}
-	policies, policiesErr := cache.ListPolicies(ctx, r.Client, findings.Identity{Provider: imageupdate.Provider, Namespace: u.Namespace})
-	rules, rulesErr := cache.ListRules(ctx, r.Client, u.Namespace)
-	if err := errors.Join(policiesErr, rulesErr); err != nil || report == nil {
-		return baseline, err
-	}
-	baseline.Filter, _ = policy.FilterFor(policies, imageupdate.Provider)
-	selected := baseline.Filter.Select(report.Entries).Entries
-	for _, container := range u.Spec.Containers {
-		f, err := cache.GetFindingByName(ctx, r.Client, u.Namespace, container.Finding)
-		if err != nil {
-			return baseline, err
-		} else if f == nil {
-			continue
-		}
-		for _, e := range suppression.ForEntries(rules, f, selected, r.Clock.Now()).Remaining {
-			baseline.Wanted.Insert(e.ID)
-		}
-	}
-	return baseline, nil
 }
 
 // proposeRunningImage proposes a newer tag that already runs in the namespace. It needs neither the registry nor a scan.
@@ -216,6 +130,7 @@ func (r *Reconciler) listImages(ctx context.Context, namespace string) ([]report
 
 // watchScanReports enqueues an ImageUpdate when a report about its Job arrives, and all of them once the reports have been listed.
 func (r *Reconciler) watchScanReports(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
+	r.slots.enqueue = queue.Add
 	enqueue := func(options ...client.ListOption) {
 		for _, request := range lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, options...) {
 			queue.Add(request)

@@ -229,6 +229,10 @@ func (r *Reconciler) judgeCandidate(
 		if err != nil {
 			return c, err
 		}
+		baseline.Overdue, err = r.readOverdue(ctx, owner)
+		if err != nil {
+			return c, err
+		}
 		comparisons = append(comparisons, imageupdate.Comparison{Baseline: baseline, Report: r.annotate(reports[pair.Candidate])})
 	}
 	return imageupdate.Judge(c, comparisons), nil

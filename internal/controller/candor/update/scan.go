@@ -29,10 +29,6 @@ const (
 	waitRecheck = 15 * time.Second
 )
 
-func isScanRunning(u *candorv1alpha1.ImageUpdate) bool {
-	return u.Status.Scan != nil && u.Status.Scan.EndTime.IsZero()
-}
-
 func hasVerdict(u *candorv1alpha1.ImageUpdate, verdict candorv1alpha1.Verdict) bool {
 	return slices.ContainsFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Verdict == verdict })
 }
@@ -40,6 +36,13 @@ func hasVerdict(u *candorv1alpha1.ImageUpdate, verdict candorv1alpha1.Verdict) b
 // scanCandidates requests the missing scans, and judges the candidates whose reports have arrived.
 func (r *Reconciler) scanCandidates(ctx context.Context, p *progress) (err error) {
 	p.result, p.isJudged, err = r.syncScan(ctx, p.u, p.settings)
+	switch {
+	case err != nil:
+	case p.result.Reason != candorv1alpha1.ReasonScanning:
+		p.u.Status.ScanRequestTime = metav1.Time{}
+	case p.u.Status.ScanRequestTime.IsZero():
+		p.u.Status.ScanRequestTime = metav1.NewTime(r.Clock.Now())
+	}
 	return err
 }
 
@@ -52,10 +55,11 @@ func (r *Reconciler) syncScan(ctx context.Context, u *candorv1alpha1.ImageUpdate
 		}
 		scan.Job, scan.Jobs, scan.Namespace = "", nil, sharedNamespace(settings)
 	}
-	if isScanRunning(u) {
+	if imageupdate.IsScanRunning(u) {
 		return r.continueScan(ctx, u, settings)
 	}
 	if err := r.deleteJobs(ctx, u); err != nil {
+		r.slots.leave(u)
 		result, err := describeRefusal(settings, err)
 		return result, false, err
 	}
@@ -70,6 +74,7 @@ func (r *Reconciler) syncScan(ctx context.Context, u *candorv1alpha1.ImageUpdate
 		}
 	}
 	if len(due) == 0 {
+		r.slots.leave(u)
 		return lifecycle.SyncResult{PollAfter: pollAfter}, true, nil
 	}
 	result, err := r.reserveScan(ctx, u, settings, due)
@@ -100,12 +105,12 @@ func (r *Reconciler) reserveScan(
 	if isKnown, err := r.hasSharedResults(ctx, u, settings, containers); err != nil {
 		return lifecycle.SyncResult{}, err
 	} else if !isKnown {
-		if isFree, err := r.slots.acquire(ctx, r.Client, u, settings.IsCluster(), now); !isFree || err != nil {
+		if isFree, err := r.slots.acquire(ctx, u); !isFree || err != nil {
 			return waitingForSlot(u), err
 		}
 		jobs, err = r.planJobs(ctx, u, settings, containers)
 		if err != nil {
-			r.slots.release(u)
+			r.slots.leave(u)
 			return describeRefusal(settings, err)
 		}
 	}
@@ -169,7 +174,7 @@ func (r *Reconciler) planJobs(
 
 // continueScan ends the scan once all reports have arrived or the time is up.
 func (r *Reconciler) continueScan(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) (lifecycle.SyncResult, bool, error) {
-	r.slots.release(u) // the cache now counts the scan
+	r.slots.leave(u) // the cache now counts the scan
 	scan, now := u.Status.Scan, r.Clock.Now()
 	if len(scan.Jobs) == 0 && scan.Job != "" { // earlier versions put all images in one Job
 		scan.EndTime = metav1.NewTime(now)
@@ -202,6 +207,7 @@ func (r *Reconciler) continueScan(ctx context.Context, u *candorv1alpha1.ImageUp
 		r.Metrics.countScan(len(waiting) == 0)
 	}
 	if hasVerdict(u, "") {
+		r.slots.join(u)
 		return scanning("Some images have no current report, so their scans are requested again.", time.Second), false, nil
 	}
 	return lifecycle.SyncResult{PollAfter: time.Second}, true, nil

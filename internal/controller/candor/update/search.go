@@ -25,6 +25,8 @@ func (r *Reconciler) listCandidates(ctx context.Context, p *progress) error {
 	if settings.Namespace == "" {
 		p.result = notReady(candorv1alpha1.ReasonScanForbidden, fixsetup.NoNamespace)
 		p.isDone = true
+		u.Status.ScanRequestTime = metav1.Time{}
+		r.slots.leave(u)
 		return nil
 	}
 	if check := u.Status.RegistryCheck; check != nil {
@@ -108,7 +110,7 @@ func (p *progress) newCheck(kind candorv1alpha1.SearchKind, next time.Time) *can
 // timeUntilSearch returns the time until a search can be due, or zero if another event comes first.
 func (r *Reconciler) timeUntilSearch(p *progress) time.Duration {
 	check := p.u.Status.RegistryCheck
-	if check == nil || isScanRunning(p.u) || p.settings.Namespace == "" {
+	if check == nil || imageupdate.IsScanRunning(p.u) || p.settings.Namespace == "" {
 		return 0
 	}
 	remaining := lifecycle.UntilTime(check.NextTime.Time, r.Clock.Now())

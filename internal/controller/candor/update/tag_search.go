@@ -35,7 +35,7 @@ func (r *Reconciler) searchRegistry(ctx context.Context, p *progress) error {
 	now, last := r.Clock.Now(), u.Status.RegistryCheck
 	hasChanged := last != nil && (last.Kind != candorv1alpha1.SearchTags || last.InputsHash != searchInputs(u, settings))
 	isDue := hasChanged || isSearchDue(u, settings, now)
-	if isScanRunning(u) || !isDue {
+	if imageupdate.IsScanRunning(u) || !isDue {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, searchTimeout)

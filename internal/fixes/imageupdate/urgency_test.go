@@ -1,0 +1,54 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/urgency"
+)
+
+func TestOnlyUnsuppressedEntriesWithAFixMakeAScanUrgent(t *testing.T) {
+	g, b := NewWithT(t), newBaseline("alpine")
+	assess := func(entries string) (candorv1alpha1.Urgency, string) {
+		b.Report = newReport("alpine", "B/HIGH/zlib "+entries)
+		return b.Assess()
+	}
+	high, hash := assess("")
+	for entries, want := range map[string]struct {
+		urgency   candorv1alpha1.Urgency
+		needsScan bool
+	}{
+		"A/CRITICAL/unfixed":            {high, false},
+		"C/LOW/bash":                    {high, false},
+		"KEV1/HIGH/unfixed":             {high, true},
+		"SUPPRESSED/CRITICAL/xml":       {high, true},
+		"A/HIGH/ssl A/HIGH/crypto":      {candorv1alpha1.Urgency{Count: 2, Severity: "HIGH"}, true},
+		"A/CRITICAL/ssl KEV1/HIGH/curl": {candorv1alpha1.Urgency{Count: 1, Severity: "HIGH", Exploited: true}, true},
+	} {
+		got, otherHash := assess(entries)
+		g.Expect(got).To(Equal(want.urgency), entries)
+		g.Expect(otherHash != hash).To(Equal(want.needsScan), entries)
+	}
+	b.Overdue = sets.New(history.Key("B"))
+	got, _ := assess("A/CRITICAL/ssl")
+	g.Expect(got).To(Equal(candorv1alpha1.Urgency{Count: 1, Severity: "HIGH", Overdue: true}))
+}
+
+func TestAProposalIsAsUrgentAsTheEntriesThatItRemoves(t *testing.T) {
+	g, b, u := NewWithT(t), newBaseline("alpine"), &candorv1alpha1.ImageUpdate{}
+	u.Spec.Urgency, _ = b.Assess()
+	g.Expect(UrgencyOf(u).Worst.IsExploited).To(BeTrue())
+	u.Status.Proposal = new(b.Judge(candorv1alpha1.Candidate{}, newReport("alpine", "KEV1/HIGH/curl")))
+	want := urgency.Group{Worst: urgency.Entry{IsFixable: true, Rank: findings.Critical}, Entries: 1}
+	g.Expect(UrgencyOf(u)).To(Equal(want))
+	u.Status.Proposal.Urgency = candorv1alpha1.Urgency{}
+	g.Expect(UrgencyOf(u)).To(Equal(want), "as earlier versions stored it")
+}
