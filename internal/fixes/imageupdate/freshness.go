@@ -11,8 +11,12 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// ProofLifetime is how long a scan supports a new pull request.
-const ProofLifetime = 24 * time.Hour
+const (
+	// ProofLifetime is how long a scan supports a new pull request.
+	ProofLifetime = 24 * time.Hour
+	// maxDeferral is the age at which a vulnerability without a fix outdates a scan too.
+	maxDeferral = 7 * 24 * time.Hour
+)
 
 // ScanHash changes when all of u's verdicts become outdated. A new candidate does not change it.
 func ScanHash(u *candorv1alpha1.ImageUpdate) string {
@@ -44,6 +48,14 @@ func FixableHash(u *candorv1alpha1.ImageUpdate) string {
 
 func hasSameFixes(u *candorv1alpha1.ImageUpdate) bool {
 	return u.Status.Scan != nil && u.Status.Scan.FixableHash == FixableHash(u)
+}
+
+// canDeferScan reports whether the verdicts can stay although the entries have changed. No pull request may depend on them.
+func canDeferScan(u *candorv1alpha1.ImageUpdate, now time.Time) bool {
+	if u.Status.PullRequest.IsOpen() || isRecheckRequested(u) {
+		return false
+	}
+	return hasSameFixes(u) && now.Sub(u.Status.Scan.StartTime.Time) < maxDeferral
 }
 
 // IsBeingScanned reports whether u awaits its first search, waits for a scan or is being scanned. It is false if the scan is blocked.

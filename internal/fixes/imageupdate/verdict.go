@@ -102,6 +102,7 @@ func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.
 		c.Message = rejection
 	default:
 		c.Verdict = candorv1alpha1.VerdictBetter
+		c.RemovesAllFixable = !slices.ContainsFunc(comparisons, Comparison.leavesFixable)
 		c.Message = describeBetter(&c)
 	}
 	return c
@@ -146,6 +147,11 @@ func (b Baseline) compare(report *findings.Report) (removed, remaining, added []
 		serious = new(added[i])
 	}
 	return removed, remaining, added, serious
+}
+
+// leavesFixable reports whether the new image still has a wanted vulnerability that has a fix.
+func (c Comparison) leavesFixable() bool {
+	return slices.ContainsFunc(c.Report.Entries, func(e findings.Entry) bool { return e.Fixed != "" && c.Baseline.Wanted.Has(e.ID) })
 }
 
 // isUnread reports whether the scanner has found nothing in either image, as for busybox. Such a pair shows neither a gain nor a loss.

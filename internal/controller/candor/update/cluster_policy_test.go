@@ -97,8 +97,9 @@ func withPullSecret(name string) func(*appsv1.StatefulSet) {
 var _ = Describe("A ClusterSignalPolicy with fixes", func() {
 	It("has each image scanned once for all namespaces, without their credentials", func(ctx SpecContext) {
 		p, created := newPlatform(ctx, candorv1alpha1.ClusterFixes{}), countJobs(ctx)
-		image, better := p.push("1.0.0", "CVE-2099-1", "CVE-2099-2"), p.push("1.0.1", "CVE-2099-2")
-		p.pushImage("1.0.2", registryserver.Image{IsBroken: true})
+		image := p.push("1.0.0", "CVE-2099-1", "CVE-2099-2")
+		p.push("1.0.1", "CVE-2099-2")
+		broken := p.pushImage("1.0.2", registryserver.Image{IsBroken: true})
 		members := []team{p.join(ctx), p.join(ctx), p.join(ctx), p.join(ctx), p.join(ctx)}
 		members[0].run(ctx, "web", image, withPullSecret("own"))
 		_, message := members[0].waitFor(ctx, image, candorv1alpha1.ReasonScanForbidden, 0)
@@ -108,7 +109,7 @@ var _ = Describe("A ClusterSignalPolicy with fixes", func() {
 		for _, t := range members[1:] {
 			t.run(ctx, "web", image, withPullSecret("own"))
 		}
-		p.awaitJobs(ctx).Should(And(HaveLen(3), ContainElements(scanOf(image.Digest), scanOf(better.Digest)), HaveEach(And(
+		p.awaitJobs(ctx).Should(And(ConsistOf(scanOf(image.Digest), scanOf(broken.Digest)), HaveEach(And(
 			HaveField("Spec.Template.Spec", And(HaveField("ServiceAccountName", ""), HaveField("ImagePullSecrets", BeEmpty()))),
 			HaveField("OwnerReferences", ConsistOf(HaveField("UID", p.policy.UID)))))))
 		for _, t := range members[1:] {

@@ -184,7 +184,8 @@ func (r *Reconciler) withdraw(ctx context.Context, u *candorv1alpha1.ImageUpdate
 // cancelScan ends a running scan and deletes its Jobs, if that is allowed.
 func (r *Reconciler) cancelScan(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
 	if imageupdate.IsScanRunning(u) {
-		u.Status.Scan.EndTime, u.Status.Scan.InputsHash = metav1.NewTime(r.Clock.Now()), ""
+		u.Status.Scan.EndTime = metav1.NewTime(r.Clock.Now())
+		u.Status.Scan.InputsHash, u.Status.Scan.FixableHash = "", ""
 	}
 	if err := r.deleteJobs(ctx, u); !isRefused(err) { // the garbage collector deletes the Jobs with their owner
 		return err

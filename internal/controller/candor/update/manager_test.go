@@ -265,7 +265,7 @@ var _ = Describe("An ImageUpdate", func() {
 		t.push("2.0.0")
 		t.run(ctx, "web", image)
 		t.run(ctx, "api", image)
-		t.awaitJobs(ctx).Should(And(HaveLen(3), HaveEach(HaveField("Spec.Template.Spec", And(
+		t.awaitJobs(ctx).Should(And(HaveLen(2), HaveEach(HaveField("Spec.Template.Spec", And(
 			HaveField("ServiceAccountName", "puller"), HaveField("Containers", HaveLen(1)))))))
 		const proposal = "web 1.0.0 → 1.0.1 removes 2 vulnerabilities and adds none."
 		u, message := t.waitFor(ctx, image, candorv1alpha1.ReasonProposed, 0)
@@ -350,7 +350,7 @@ var _ = Describe("An ImageUpdate", func() {
 		t.pushImage("1.0.1", registryserver.Image{})
 		t.pushImage("1.0.2", registryserver.Image{OS: "alpine", IsBroken: true})
 		t.run(ctx, "web", image)
-		t.awaitJobs(ctx).Should(HaveLen(3))
+		t.awaitJobs(ctx).Should(HaveLen(2))
 		t.waitFor(ctx, image, candorv1alpha1.ReasonScanning, 0)
 		fence(ctx)
 		u, message := t.waitFor(ctx, image, candorv1alpha1.ReasonScanIncomplete, 5*time.Minute)

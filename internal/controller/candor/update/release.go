@@ -4,6 +4,7 @@
 package update
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -92,13 +93,15 @@ func (r *Reconciler) trackEntries(ctx context.Context, u *candorv1alpha1.ImageUp
 	if err != nil || imageupdate.ReleaseOf(u) == nil {
 		return false, err
 	}
-	contents := sets.New[string]()
+	contents, fixable := sets.New[string](), sets.New[string]()
 	for _, other := range others {
 		contents.Insert(other.Name + " " + other.Spec.EntriesHash)
+		fixable.Insert(other.Name + " " + cmp.Or(other.Spec.FixableHash, other.Spec.EntriesHash))
 	}
 	hash := imageupdate.Hash(sets.List(contents)...)
 	for _, c := range u.Status.Candidates {
 		hasChanged, c.Chart.EntriesHash = hasChanged || c.Chart.EntriesHash != hash, hash
+		c.Chart.FixableHash = imageupdate.Hash(sets.List(fixable)...)
 	}
 	return hasChanged, nil
 }
@@ -139,7 +142,7 @@ var affectsRelease = predicate.Funcs{
 		summary := func(o client.Object) []any {
 			u := o.(*candorv1alpha1.ImageUpdate)
 			if pr := u.Status.PullRequest; pr != nil {
-				return []any{u.Generation, pr.State, pr.DeclinedTags}
+				return []any{u.Generation, pr.State, pr.Tag, pr.DeclinedTags}
 			}
 			return []any{u.Generation}
 		}

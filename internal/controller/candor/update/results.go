@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -20,7 +21,7 @@ import (
 
 const (
 	// resultTTL is how long the report from a finished scan is reused.
-	resultTTL = 24 * time.Hour
+	resultTTL = imageupdate.ProofLifetime
 	// maxResultBytes limits the reports that are kept for reuse. The other two values are approximate sizes in memory.
 	maxResultBytes, bytesPerResult, bytesPerEntry = 16 << 20, 1024, 256
 )
@@ -183,12 +184,21 @@ func (r *Reconciler) judge(
 		if err != nil {
 			return err
 		}
+		judged.ScanTime = earliestStart(available, imageupdate.Pairs(c))
 		u.Status.Candidates[i] = judged
 		if judged.Verdict == candorv1alpha1.VerdictUnknown {
 			r.retries.schedule(u, judged, stored.now)
 		}
 	}
 	return nil
+}
+
+func earliestStart(available map[string]scanResult, pairs []imageupdate.Pair) metav1.Time {
+	var starts []time.Time
+	for _, pair := range pairs {
+		starts = append(starts, available[pair.Current].started, available[pair.Candidate].started)
+	}
+	return metav1.NewTime(slices.MinFunc(starts, time.Time.Compare))
 }
 
 // selectReports returns the reports for the pairs, keyed by container. The boolean is false if a result is missing or outdated. An outdated

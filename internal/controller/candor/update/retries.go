@@ -10,6 +10,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/sizedcache"
 )
 
@@ -40,7 +41,7 @@ type retry struct {
 func newRetries() retries { return retries{sizedcache.New[retryKey, retry](maxRetries)} }
 
 func newRetryKey(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate) retryKey {
-	return retryKey{u.UID, imageupdate.ScanHash(u), c.Version(), c.Digest}
+	return retryKey{u.UID, imageupdate.FixableHash(u), c.Version(), c.Digest}
 }
 
 // schedule records that u's most recent scan gave c its verdict at the given time. It returns the time of the next scan.
@@ -65,4 +66,20 @@ func (r retries) due(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate) 
 		return next.due
 	}
 	return r.schedule(u, c, u.Status.Scan.EndTime.Time)
+}
+
+// expire removes the verdicts whose next scan is due, and returns the time until the next one is, or zero.
+func (r retries) expire(u *candorv1alpha1.ImageUpdate, now time.Time) time.Duration {
+	var next time.Duration
+	for i, c := range u.Status.Candidates {
+		if c.Verdict != candorv1alpha1.VerdictUnknown || len(imageupdate.Pairs(c)) == 0 || u.Status.Scan == nil {
+			continue
+		}
+		if remaining := r.due(u, c).Sub(now); remaining > 0 {
+			next = lifecycle.Earliest(next, remaining)
+		} else {
+			u.Status.Candidates[i] = imageupdate.WithoutVerdict(c)
+		}
+	}
+	return next
 }

@@ -26,14 +26,13 @@ func TestFailedScansBackOffWithoutDelayingOtherCandidates(t *testing.T) {
 		u.Status.Scan = &candorv1alpha1.CandidateScan{StartTime: metav1.NewTime(now), EndTime: metav1.NewTime(now), InputsHash: imageupdate.ScanHash(u)}
 		r.retries.schedule(u, failed, now)
 		r.retries.schedule(u, failed, now) // as after a conflict
-		remaining, _ := r.timeUntilScan(u, failed, now)
-		return remaining
+		u.Status.Candidates = []candorv1alpha1.Candidate{failed}
+		return r.retries.expire(u, now)
 	}
 	for _, hours := range []float64{0.5, 1, 2, 4, 8, 16, 24, 24} {
 		delay := fail()
 		g.Expect(delay.Hours()).To(Equal(hours))
-		remaining, _ := r.timeUntilScan(u, unreadable, now)
-		g.Expect(now.Add(remaining)).To(Equal(start.Add(24 * time.Hour)))
+		g.Expect(r.retries.due(u, unreadable)).To(Equal(start.Add(24 * time.Hour)))
 		now = now.Add(delay)
 	}
 	u.Annotations = map[string]string{candorv1alpha1.AnnotationRetry: "1"}

@@ -27,6 +27,8 @@ const (
 	blockedRecheck = 2 * time.Minute
 	// waitRecheck is the time until Candor checks again whether a scan can start.
 	waitRecheck = 15 * time.Second
+
+	waitingMessage = "The candidates are waiting for a scan. The most urgent images are scanned first."
 )
 
 func hasVerdict(u *candorv1alpha1.ImageUpdate, verdict candorv1alpha1.Verdict) bool {
@@ -63,15 +65,10 @@ func (r *Reconciler) syncScan(ctx context.Context, u *candorv1alpha1.ImageUpdate
 		result, err := describeRefusal(settings, err)
 		return result, false, err
 	}
-	var due []int
-	var pollAfter time.Duration
-	for i, c := range u.Status.Candidates {
-		switch remaining, isNeeded := r.timeUntilScan(u, c, r.Clock.Now()); {
-		case isNeeded && remaining > 0:
-			pollAfter = lifecycle.Earliest(pollAfter, remaining)
-		case isNeeded:
-			due = append(due, i)
-		}
+	pollAfter := r.retries.expire(u, r.Clock.Now())
+	due, err := r.planScan(ctx, u)
+	if err != nil {
+		return lifecycle.SyncResult{}, false, err
 	}
 	if len(due) == 0 {
 		r.slots.leave(u)
@@ -81,18 +78,15 @@ func (r *Reconciler) syncScan(ctx context.Context, u *candorv1alpha1.ImageUpdate
 	return result, false, err
 }
 
-// timeUntilScan returns the time until a candidate needs another verdict. The boolean is false if its verdict does not expire.
-func (r *Reconciler) timeUntilScan(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate, now time.Time) (time.Duration, bool) {
-	switch {
-	case len(imageupdate.Pairs(c)) == 0:
-		return 0, false
-	case c.Verdict == "" || !imageupdate.IsScanCurrent(u):
-		return 0, true
-	case c.Verdict == candorv1alpha1.VerdictUnknown:
-		return r.retries.due(u, c).Sub(now), true
-	default:
-		return 0, false
+// planScan updates the verdicts that need no scan, and returns the indexes of the candidates to scan next.
+func (r *Reconciler) planScan(ctx context.Context, u *candorv1alpha1.ImageUpdate) ([]int, error) {
+	others, err := r.listRelease(ctx, u)
+	if err != nil {
+		return nil, err
 	}
+	plan := imageupdate.PlanScan(u, others, r.Clock.Now())
+	u.Status.Candidates = plan.Candidates
+	return plan.Due, nil
 }
 
 // reserveScan records a scan for the candidates with the given indexes, if its Jobs can be created and deleted, and if the limits allow it.
@@ -114,11 +108,9 @@ func (r *Reconciler) reserveScan(
 			return describeRefusal(settings, err)
 		}
 	}
-	for _, i := range due {
-		u.Status.Candidates[i] = imageupdate.WithoutVerdict(u.Status.Candidates[i])
-	}
 	u.Status.Scan = &candorv1alpha1.CandidateScan{
-		Jobs: jobs, Namespace: sharedNamespace(settings), StartTime: metav1.NewTime(now), InputsHash: imageupdate.ScanHash(u),
+		Jobs: jobs, Namespace: sharedNamespace(settings), StartTime: metav1.NewTime(now),
+		InputsHash: imageupdate.ScanHash(u), FixableHash: imageupdate.FixableHash(u),
 	}
 	if len(jobs) == 0 {
 		return scanning("Candor is comparing the reports from earlier scans.", time.Second), nil
@@ -143,7 +135,7 @@ func waitingForSlot(u *candorv1alpha1.ImageUpdate) lifecycle.SyncResult {
 	if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); ready != nil && isRefusal(ready.Reason) {
 		return lifecycle.SyncResult{Status: ready.Status, Reason: ready.Reason, Message: ready.Message, PollAfter: waitRecheck}
 	}
-	return scanning("The candidates are waiting for other scans to end.", waitRecheck)
+	return scanning(waitingMessage, waitRecheck)
 }
 
 // planJobs returns the names of the Jobs for those containers that have no recent result, after a dry run of each.
@@ -206,9 +198,13 @@ func (r *Reconciler) continueScan(ctx context.Context, u *candorv1alpha1.ImageUp
 	if len(reports) > 0 {
 		r.Metrics.countScan(len(waiting) == 0)
 	}
-	if hasVerdict(u, "") {
+	due, err := r.planScan(ctx, u)
+	if err != nil {
+		return lifecycle.SyncResult{}, false, err
+	}
+	if len(due) > 0 {
 		r.slots.join(u)
-		return scanning("Some images have no current report, so their scans are requested again.", time.Second), false, nil
+		return scanning(waitingMessage, time.Second), false, nil
 	}
 	return lifecycle.SyncResult{PollAfter: time.Second}, true, nil
 }

@@ -116,7 +116,7 @@ var _ = Describe("A scan of candidates", func() {
 		patch := client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":{"candor.dev/retry":"1"}}}`))
 		newest := t.push("1.0.3")
 		Expect(cluster.Client.Patch(ctx, u, patch)).To(Succeed())
-		t.expectScans(ctx, image, other, best, newest)
+		t.expectScans(ctx, image, newest)
 	})
 
 	It("is repeated if it may predate a vulnerability of the running image", func(ctx SpecContext) {
@@ -132,7 +132,7 @@ var _ = Describe("A scan of candidates", func() {
 		cluster.Create(ctx, builder.StatefulSet(t.name, "api"), report)
 		t.expectScans(ctx, oldest)
 		Expect(t.registry.ScanJobs(ctx, cluster.Client, t.name)).To(Succeed())
-		t.expectScans(ctx, image, candidate)
+		t.expectScans(ctx, candidate)
 		t.finish(ctx, oldest, "1.0.2")
 
 		By("reporting a new vulnerability in the workload")
@@ -144,6 +144,41 @@ var _ = Describe("A scan of candidates", func() {
 		Expect(cluster.Client.Delete(ctx, report.DeepCopy())).To(Succeed())
 		cluster.Create(ctx, report)
 		t.expectScans(ctx, image, candidate)
+	})
+
+	It("covers only the newest tag of the most urgent image, and is not repeated for a vulnerability without a fix", func(ctx SpecContext) {
+		first, high, critical := t.push("1.0.0", "CVE-2099-1"), t.push("2.0.0", "CVE-2099-2"), t.push("3.0.0", "CVE-2099-9")
+		t.push("3.0.1")
+		fixes := []candorv1alpha1.Artifact{t.push("1.0.1"), t.push("2.0.1"), t.push("3.0.2")}
+		read := func(image candorv1alpha1.Artifact) (u candorv1alpha1.ImageUpdate) {
+			Expect(client.IgnoreNotFound(cluster.Client.Get(ctx, client.ObjectKey{Namespace: t.name, Name: imageupdate.Name(image)}, &u))).To(Succeed())
+			return u
+		}
+		for _, image := range []candorv1alpha1.Artifact{first, high, critical} {
+			t.run(ctx, "web-"+image.Tag[:1], image)
+			await(0, func() time.Time { return read(image).Status.ScanRequestTime.Time }).ShouldNot(BeZero())
+		}
+		t.expectScans(ctx, first, fixes[0])
+		writes := t.countWrites("imageupdates")
+		restart(ctx, nil)
+		fence(ctx)
+		Expect(t.countWrites("imageupdates")).To(Equal(writes))
+		Expect(t.registry.ScanJobs(ctx, cluster.Client, t.name)).To(Succeed())
+		t.expectScans(ctx, critical, fixes[2])
+		t.finish(ctx, high, "2.0.1")
+
+		By("reporting a vulnerability without a fix")
+		before, jobs := read(critical), t.countWrites("jobs")
+		Expect(before.Status.Candidates[1].Verdict).To(Equal(candorv1alpha1.VerdictSkipped))
+		unfixed := builder.Vulnerability("CVE-2099-4", "libc", "HIGH")
+		unfixed["fixedVersion"] = ""
+		t.registry.SetVulnerabilities(critical, append(imageWith("CVE-2099-9").Vulnerabilities, unfixed))
+		clock.Step(time.Minute)
+		t.run(ctx, "web-3", critical)
+		await(0, func() string { return read(critical).Spec.EntriesHash }).ShouldNot(Equal(before.Spec.EntriesHash))
+		fence(ctx)
+		Expect(t.countWrites("jobs")).To(Equal(jobs))
+		Expect(read(critical).Status.Proposal).To(Equal(before.Status.Proposal))
 	})
 
 	It("has the workload's skip annotations, and ends after Kueue has resumed its Jobs", func(ctx SpecContext) {
@@ -193,7 +228,7 @@ var _ = Describe("A scan of candidates", func() {
 
 		By("repeating a finished scan")
 		stop()
-		u.Status.Scan.InputsHash = earlierHash(u)
+		u.Status.Scan.InputsHash, u.Status.Scan.FixableHash = earlierHash(u), ""
 		Expect(cluster.Client.Status().Update(ctx, u)).To(Succeed())
 		restart(ctx, countWithdrawals)
 		t.expectScans(ctx, image, better)

@@ -1,0 +1,95 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// Plan is the next step in judging an ImageUpdate's candidates.
+type Plan struct {
+	// Candidates replaces status.candidates. Outdated verdicts are removed, and needless candidates are Skipped.
+	Candidates []candorv1alpha1.Candidate
+	// Due has the indexes of the candidates to scan next. If it is empty, all candidates have verdicts.
+	Due []int
+}
+
+// PlanScan decides which candidates are worth a scan. The most promising one is scanned alone, because it usually makes the others
+// needless. others is as for ChooseFor.
+func PlanScan(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.ImageUpdate, now time.Time) Plan {
+	u = withSharedPullRequest(u, others)
+	switch {
+	case IsScanCurrent(u):
+		return planWithout(u, func(c candorv1alpha1.Candidate) bool {
+			return isRecheckRequested(u) && ageOf(u, c, now) >= ProofLifetime
+		})
+	case canDeferScan(u, now):
+		// A new verdict could not be compared with the deferred ones.
+		if plan := planWithout(u, func(candorv1alpha1.Candidate) bool { return false }); len(plan.Due) == 0 {
+			return plan
+		}
+	}
+	return planWithout(u, func(candorv1alpha1.Candidate) bool { return true })
+}
+
+// planWithout returns the plan after the outdated verdicts have been removed.
+func planWithout(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.Candidate) bool) Plan {
+	plan := Plan{Candidates: slices.Clone(u.Status.Candidates)}
+	order := orderByPromise(&u.Status)
+	for place, i := range order {
+		c := &plan.Candidates[i]
+		if c.Verdict == candorv1alpha1.VerdictSkipped || isOutdated(*c) {
+			*c = WithoutVerdict(*c)
+		}
+		if c.Verdict != "" {
+			continue
+		}
+		sufficient := slices.IndexFunc(order[:place], func(j int) bool { return makesNeedless(plan.Candidates[j], *c) })
+		switch {
+		case sufficient >= 0:
+			c.Verdict = candorv1alpha1.VerdictSkipped
+			c.Message = fmt.Sprintf("%s was not scanned, because %s removes all vulnerabilities that have a fix.",
+				nameCandidate(c), plan.Candidates[order[sufficient]].Version())
+		case !slices.Contains(plan.Due, order[0]):
+			plan.Due = append(plan.Due, i)
+		}
+	}
+	return plan
+}
+
+// orderByPromise returns the indexes of the candidates whose verdicts need a scan: the pinned one first, and the declined ones last.
+func orderByPromise(status *candorv1alpha1.ImageUpdateStatus) []int {
+	var pinned, open, declined []int
+	for i := range status.Candidates {
+		switch c := &status.Candidates[i]; {
+		case len(Pairs(*c)) == 0:
+		case c.Version() == PinnedTag(status):
+			pinned = append(pinned, i)
+		case isDeclined(status, c):
+			declined = append(declined, i)
+		default:
+			open = append(open, i)
+		}
+	}
+	return slices.Concat(pinned, open, declined)
+}
+
+// makesNeedless reports whether c leaves nothing to gain in the images that other replaces. Another version may have dropped an exploited
+// package that has no fix.
+func makesNeedless(c, other candorv1alpha1.Candidate) bool {
+	if !c.RemovesAllFixable || c.Remaining.Exploited > 0 {
+		return false
+	}
+	fixed := sets.New[string]()
+	for _, pair := range Pairs(c) {
+		fixed.Insert(pair.Current)
+	}
+	return !slices.ContainsFunc(Pairs(other), func(pair Pair) bool { return !fixed.Has(pair.Current) })
+}

@@ -1,0 +1,108 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// trial is an image with the candidates 3, 2 and 1. remaining has their entries.
+type trial struct {
+	*candorv1alpha1.ImageUpdate
+	remaining [3]string
+	now       time.Time
+}
+
+func newTrial(remaining [3]string) *trial {
+	t := &trial{&candorv1alpha1.ImageUpdate{}, remaining, time.Unix(1e9, 0)}
+	t.Spec.EntriesHash, t.Spec.FixableHash = "entries", "fixable"
+	t.Status.Candidates = []candorv1alpha1.Candidate{{Tag: "3"}, {Tag: "2"}, {Tag: "1"}}
+	t.Status.PullRequest = &candorv1alpha1.PullRequestStatus{}
+	return t
+}
+
+// scan follows the plans, and returns the tags of each scan, such as "3 21".
+func (t *trial) scan() string {
+	var scans string
+	for range 5 {
+		plan := PlanScan(t.ImageUpdate, nil, t.now)
+		t.Status.Candidates = plan.Candidates
+		for _, i := range plan.Due {
+			c := newBaseline("alpine").Judge(plan.Candidates[i], newReport("alpine", t.remaining[i]))
+			c.ScanTime = metav1.NewTime(t.now)
+			t.Status.Candidates[i] = c
+			t.Status.Scan = &candorv1alpha1.CandidateScan{StartTime: c.ScanTime, InputsHash: ScanHash(t.ImageUpdate), FixableHash: FixableHash(t.ImageUpdate)}
+			scans += c.Tag
+		}
+		scans += " "
+	}
+	t.Status.Proposal = Choose(&t.Status)
+	return strings.TrimSpace(scans)
+}
+
+func TestScansStopAtACandidateThatRemovesAllThatHasAFix(t *testing.T) {
+	for newest, want := range map[string]string{
+		"": "3", "B/HIGH/unfixed": "3", "SUPPRESSED/HIGH/xml C/LOW/bash": "3",
+		"B/HIGH/zlib": "3 21", "N/CRITICAL/x": "3 21", "KEV1/HIGH/unfixed": "3 21",
+	} {
+		NewWithT(t).Expect(newTrial([3]string{newest}).scan()).To(Equal(want), newest)
+	}
+}
+
+func TestAVerdictIsRenewedOnlyIfItCanBeUsed(t *testing.T) {
+	changes := map[string]func(*trial){
+		"unfixed": func(t *trial) { t.Spec.EntriesHash = "other" },
+		"fixable": func(t *trial) { t.Spec.EntriesHash, t.Spec.FixableHash = "other", "other" },
+		"retry":   func(t *trial) { t.Annotations = map[string]string{candorv1alpha1.AnnotationRetry: "1"} },
+		"day":     func(t *trial) { t.now = t.now.Add(ProofLifetime) },
+		"week":    func(t *trial) { t.now = t.now.Add(maxDeferral) },
+		"turn": func(t *trial) {
+			t.Status.PullRequest.Wait = &candorv1alpha1.PullRequestWait{Reason: candorv1alpha1.WaitScan}
+		},
+		"open": func(t *trial) {
+			t.Status.PullRequest.State, t.Status.PullRequest.Tag = candorv1alpha1.PullRequestOpen, "3"
+		},
+		"reopened": func(t *trial) {
+			t.Status.PullRequest.State, t.Status.PullRequest.Tag = candorv1alpha1.PullRequestOpen, "1"
+		},
+		"declined": func(t *trial) { t.Status.PullRequest.DeclinedTags = []string{"3"} },
+	}
+	for events, want := range map[string]struct {
+		scans        string
+		needsRecheck bool
+	}{
+		"turn": {"", false}, "unfixed": {"", true}, "week": {"", true}, "open day": {"", true},
+		"fixable": {"3", false}, "retry": {"3", false}, "day turn": {"3", false},
+		"unfixed turn": {"3", false}, "unfixed open": {"3", false}, "unfixed week": {"3", false},
+		"declined": {"2", false}, "unfixed declined": {"2", false}, "reopened": {"1", false},
+	} {
+		g, image := NewWithT(t), newTrial([3]string{})
+		image.scan()
+		for event := range strings.FieldsSeq(events) {
+			changes[event](image)
+		}
+		g.Expect(image.scan()).To(Equal(want.scans), events)
+		g.Expect(image.Status.Proposal.Tag).To(Equal(cmp.Or(want.scans, "3")), events)
+		g.Expect(NeedsRecheck(image.ImageUpdate, image.now)).To(Equal(want.needsRecheck), events)
+	}
+}
+
+func TestAChartVersionThatChangesAnotherImageIsStillScanned(t *testing.T) {
+	front := candorv1alpha1.ImageChange{From: candorv1alpha1.Artifact{Repository: "front"}}
+	worker := candorv1alpha1.ImageChange{From: candorv1alpha1.Artifact{Repository: "worker"}}
+	image := newTrial([3]string{})
+	for i, images := range [][]candorv1alpha1.ImageChange{{front}, {front, worker}, {front}} {
+		image.Status.Candidates[i].Chart = &candorv1alpha1.ChartUpdate{Version: fmt.Sprint(i), Images: images}
+	}
+	NewWithT(t).Expect(image.scan()).To(Equal("3 2"))
+}
