@@ -8,12 +8,14 @@ import (
 	"flag"
 	"fmt"
 	"net/http"
+	"runtime"
 
 	"k8s.io/utils/clock"
 
 	"github.com/candor-dev/candor/internal/controller/candor/update"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fixes/chartupdate"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/registry"
 	"github.com/candor-dev/candor/internal/fixes/registry/cloud"
 	"github.com/candor-dev/candor/internal/netguard"
@@ -27,6 +29,8 @@ type FixesOptions struct {
 	RegistryMirrors string
 	// RegistryCloudIdentity is a comma-separated list of the repositories for which Candor uses the manager's cloud identity.
 	RegistryCloudIdentity string
+	// RequiredPlatforms is a comma-separated list of the platforms of the nodes.
+	RequiredPlatforms string
 }
 
 func (o *FixesOptions) addFlags(fs *flag.FlagSet) {
@@ -37,6 +41,16 @@ func (o *FixesOptions) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.RegistryCloudIdentity, "registry-cloud-identity", "",
 		"Comma-separated list of repositories in ECR, GAR or ACR that Candor accesses with the manager's cloud identity. "+
 			"An item such as example.azurecr.io/shop includes the repositories below it. Every namespace with fixes can learn their tags.")
+	fs.StringVar(&o.RequiredPlatforms, "required-platforms", "linux/amd64,linux/arm64,windows/amd64",
+		"Comma-separated list of the platforms that a proposed image must have if the running image has them. The manager's own is always included.")
+}
+
+func (o *FixesOptions) platforms() (imageupdate.Platforms, error) {
+	platforms, err := imageupdate.ParsePlatforms(o.RequiredPlatforms, "linux/"+runtime.GOARCH)
+	if err != nil {
+		return nil, fmt.Errorf("--required-platforms: %w", err)
+	}
+	return platforms, nil
 }
 
 // outbound uses the guard for tenants, because they choose the images of their workloads. Registries redirect to blob storage.
@@ -71,8 +85,9 @@ func (o *FixesOptions) newRegistry(c clock.PassiveClock, count func(code string)
 }
 
 func (o *FixesOptions) validate() error {
-	_, err := o.newRegistry(clock.RealClock{}, nil)
-	return err
+	_, registryErr := o.newRegistry(clock.RealClock{}, nil)
+	_, platformsErr := o.platforms()
+	return errors.Join(registryErr, platformsErr)
 }
 
 func addImageUpdates(b *builder, workers int) error {
@@ -81,10 +96,14 @@ func addImageUpdates(b *builder, workers int) error {
 		Finder: chartupdate.NewFinder(b.fixes.charts.Charts, b.deps.Renderer), Opener: b.fixes.charts,
 		Capabilities: b.fixes.discovery.Capabilities, Git: b.fixes.git,
 	}
+	platforms, err := b.options.Fixes.platforms()
+	if err != nil {
+		return err
+	}
 	sources := update.Sources{Client: c, APIReader: b.mgr.GetAPIReader(), Cluster: b.cluster, Exploits: b.exploits, Clock: clk}
 	r := &update.Reconciler{
 		Sources: sources, Registry: b.fixes.registries, Origins: b.fixes.origins, Charts: charts,
-		Secrets: b.secrets, Recorder: b.mgr.GetEventRecorder("candor"),
+		Platforms: platforms, Secrets: b.secrets, Recorder: b.mgr.GetEventRecorder("candor"),
 		Metrics: b.fixes.updateMetrics, ClusterNamespace: b.providers.ClusterNamespace, Process: b.process,
 	}
 	orphans := &update.OrphanReconciler{Client: c, APIReader: b.mgr.GetAPIReader(), ClusterNamespace: r.ClusterNamespace}

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
@@ -110,19 +109,9 @@ func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.
 
 // WithoutVerdict returns c as it was before its scan.
 func WithoutVerdict(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
-	return candorv1alpha1.Candidate{Tag: c.Tag, Digest: c.Digest, Chart: c.Chart, RunningIn: c.RunningIn}
-}
-
-// CheckPlatforms returns c, which is rejected if its image with the given index in Changes lacks a required platform.
-func CheckPlatforms(c candorv1alpha1.Candidate, image int, required, offered sets.Set[string]) candorv1alpha1.Candidate {
-	missing := sets.List(required.Difference(offered))
-	if len(missing) == 0 {
-		return c
+	return candorv1alpha1.Candidate{
+		Tag: c.Tag, Digest: c.Digest, Chart: c.Chart, Companions: c.Companions, RunningIn: c.RunningIn, PlatformsHash: c.PlatformsHash,
 	}
-	c.Verdict = candorv1alpha1.VerdictRejected
-	c.MissingPlatforms = findings.Clean(strings.Join(missing, ", "), 256)
-	c.Message = describeMissingPlatforms(&c, image)
-	return c
 }
 
 // compare returns the differences between the baseline and a report. serious is the most urgent added entry that is exploited or as

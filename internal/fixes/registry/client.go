@@ -12,6 +12,7 @@ import (
 	"net/http"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/google/go-containerregistry/pkg/name"
@@ -19,6 +20,7 @@ import (
 	"golang.org/x/sync/singleflight"
 	"golang.org/x/time/rate"
 	lru "k8s.io/apimachinery/pkg/util/cache"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/clock"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -35,6 +37,8 @@ const (
 	retryHint  = " To check again now, set the " + candorv1alpha1.AnnotationRetry + " annotation to a new value."
 	// maxPauses is the maximum number of accounts for which the Client remembers a rate limit.
 	maxPauses = 1024
+	// maxCachedImages is the maximum number of images whose platforms the Client remembers.
+	maxCachedImages = 1024
 	// maxPageRetries is how often the request for a later page of tags is repeated after HTTP 429.
 	maxPageRetries = 3
 )
@@ -54,7 +58,9 @@ type Client struct {
 	// pageRetryDelay is the time between two requests for a throttled page of tags.
 	pageRetryDelay time.Duration
 	tags           *sizedcache.Cache[string, tagList]
-	listings       singleflight.Group
+	// platforms holds the results of ListPlatforms, each of which costs a pull.
+	platforms *sizedcache.Cache[string, sets.Set[string]]
+	listings  singleflight.Group
 }
 
 type account struct {
@@ -67,13 +73,15 @@ func NewClient(transport http.RoundTripper, c clock.PassiveClock, count func(cod
 	return &Client{
 		transport: transport, clock: c, count: count, limiter: rate.NewLimiter(requestsPerSecond, requestBurst),
 		pauses: lru.NewLRUExpireCacheWithClock(maxPauses, c), pageRetryDelay: 2 * time.Second,
-		tags: sizedcache.New[string, tagList](maxCachedTagBytes),
+		tags: sizedcache.New[string, tagList](maxCachedTagBytes), platforms: sizedcache.New[string, sets.Set[string]](maxCachedImages),
 	}
 }
 
 type accountTransport struct {
 	*Client
 	account account
+	// pulls receives the limit from each response.
+	pulls *atomic.Pointer[pulls]
 }
 
 // RoundTrip implements http.RoundTripper.
@@ -85,6 +93,9 @@ func (t accountTransport) RoundTrip(request *http.Request) (*http.Response, erro
 	isLaterPage := strings.HasSuffix(request.URL.Path, "/tags/list") && request.URL.Query().Has("last")
 	for retries := 0; ; retries++ {
 		response, err := t.send(request)
+		if err == nil {
+			t.pulls.Store(parsePulls(response.Header))
+		}
 		if err != nil || response.StatusCode != http.StatusTooManyRequests {
 			return response, err
 		}

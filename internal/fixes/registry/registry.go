@@ -13,6 +13,7 @@ import (
 	"path"
 	"regexp"
 	"strings"
+	"sync/atomic"
 
 	"github.com/google/go-containerregistry/pkg/authn"
 	"github.com/google/go-containerregistry/pkg/name"
@@ -37,6 +38,7 @@ type Repository struct {
 	name    name.Repository
 	account account
 	puller  *remote.Puller
+	pulls   atomic.Pointer[pulls]
 }
 
 // Open returns a Repository for image, or for its mirror. Without a pull Secret, it uses the manager's identity if that applies. Open and
@@ -65,7 +67,7 @@ func (c *Client) Open(ctx context.Context, image candorv1alpha1.Artifact, secret
 	}
 	// Registries count requests for each account, so one team's limit must not pause the others.
 	r.account = account{repository.RegistryStr(), sha256.Sum256(fmt.Appendf(nil, "%q", credentials))}
-	r.puller, err = remote.NewPuller(remote.WithAuth(authenticator), remote.WithTransport(accountTransport{c, r.account}),
+	r.puller, err = remote.NewPuller(remote.WithAuth(authenticator), remote.WithTransport(accountTransport{c, r.account, &r.pulls}),
 		remote.WithUserAgent("candor"), remote.WithRetryStatusCodes(), remote.WithRetryPredicate(func(error) bool { return false }))
 	return r, classify(repository, err)
 }
@@ -107,11 +109,19 @@ func needsGet(err error) bool {
 	return err != nil && (statusOf(err) == http.StatusMethodNotAllowed || strings.Contains(err.Error(), "response did not include"))
 }
 
-// ListPlatforms returns an image's platforms, such as "linux/arm64". The result is empty if the image does not exist.
+// ListPlatforms returns an image's platforms, such as "linux/arm64". The result is empty if the image does not exist. Callers must not
+// modify it.
 func (r *Repository) ListPlatforms(ctx context.Context, digest string) (sets.Set[string], error) {
+	key := r.cacheKey() + "@" + digest
+	if names, isCached := r.client.platforms.Get(key); isCached {
+		return names, nil
+	}
 	platforms, err := r.readPlatforms(ctx, digest)
 	if statusOf(err) == http.StatusNotFound {
 		return nil, nil
+	}
+	if err != nil {
+		return nil, classify(r.name, err)
 	}
 	names := sets.New[string]()
 	for _, p := range platforms {
@@ -119,7 +129,8 @@ func (r *Repository) ListPlatforms(ctx context.Context, digest string) (sets.Set
 			names.Insert(p.OS + "/" + p.Architecture)
 		}
 	}
-	return names, classify(r.name, err)
+	r.client.platforms.Add(key, names, 1)
+	return names, nil
 }
 
 func (r *Repository) readPlatforms(ctx context.Context, digest string) ([]*v1.Platform, error) {

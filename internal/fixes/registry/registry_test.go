@@ -332,3 +332,21 @@ func TestASlowListIsResumed(t *testing.T) {
 	g.Expect(listTags(t, c, server, nil)).To(Equal(tags))
 	g.Expect(server.Requests()).To(Equal(1+5), "one ping, and each page once")
 }
+
+func TestTheReservedPullsAreLeftToTheNodes(t *testing.T) {
+	g := NewWithT(t)
+	server, c, _ := setUp(t)
+	image, err := server.Push("web", "1.0.1", registryserver.Image{})
+	g.Expect(err).NotTo(HaveOccurred())
+	repository, err := c.Open(t.Context(), image, PullSecret{})
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(repository.CheckPulls(t.Context(), image.Digest, 50)).To(Succeed(), "without a limit")
+	server.LimitPulls(51)
+	g.Expect(repository.CheckPulls(t.Context(), image.Digest, 50)).To(Succeed())
+	for range 2 {
+		g.Expect(repository.ListPlatforms(t.Context(), image.Digest)).To(HaveKey("linux/amd64"))
+	}
+	g.Expect(repository.CheckPulls(t.Context(), image.Digest, 50)).To(HaveField("Reason", candorv1alpha1.ReasonRegistryRateLimited))
+	g.Expect(repository.CheckPulls(t.Context(), image.Digest, 49)).To(Succeed(), "the manifest was pulled once")
+	g.Expect(*parsePulls(http.Header{"Ratelimit-Limit": {"600"}, "Ratelimit-Remaining": {"3"}})).To(BeZero())
+}

@@ -42,7 +42,7 @@ type tagList struct {
 // ListTags returns all tags except those of signatures, and the time when the registry listed them. Callers that have the same credentials
 // share a list for an hour. After an error, the next call continues with the page that failed.
 func (r *Repository) ListTags(ctx context.Context) ([]string, time.Time, error) {
-	c, key := r.client, r.tagsKey()
+	c, key := r.client, r.cacheKey()
 	shared, err, _ := c.listings.Do(key, func() (any, error) {
 		list, isCached := c.tags.Get(key)
 		switch {
@@ -61,9 +61,9 @@ func (r *Repository) ListTags(ctx context.Context) ([]string, time.Time, error) 
 }
 
 // ForgetTags makes the next call of ListTags read the registry.
-func (r *Repository) ForgetTags() { r.client.tags.Remove(r.tagsKey()) }
+func (r *Repository) ForgetTags() { r.client.tags.Remove(r.cacheKey()) }
 
-func (r *Repository) tagsKey() string {
+func (r *Repository) cacheKey() string {
 	return fmt.Sprintf("%x %s", r.account.credentials, r.name.Name())
 }
 
@@ -82,7 +82,7 @@ func (r *Repository) continueList(ctx context.Context, list tagList) (tagList, e
 		return list, f
 	case list.pages > known:
 		list.listed = r.client.clock.Now()
-		r.client.tags.Add(r.tagsKey(), list, size)
+		r.client.tags.Add(r.cacheKey(), list, size)
 	case statusOf(err) != 0: // the link to the next page may have expired
 		r.ForgetTags()
 	}

@@ -105,6 +105,24 @@ func (s *Server) Intercept(handle func(http.ResponseWriter, *http.Request) bool)
 	s.intercept = handle
 }
 
+// LimitPulls makes the registry report that the given number of 100 pulls remains. Like Docker Hub, it counts each GET of a manifest, and
+// no HEAD. It replaces the function from Intercept.
+func (s *Server) LimitPulls(remaining int64) {
+	var used atomic.Int64
+	s.Intercept(func(w http.ResponseWriter, r *http.Request) bool {
+		if !strings.Contains(r.URL.Path, "/manifests/") {
+			return false
+		}
+		if r.Method == http.MethodGet && used.Add(1) > remaining {
+			w.WriteHeader(http.StatusTooManyRequests)
+			return true
+		}
+		w.Header().Set("RateLimit-Limit", "100;w=21600")
+		w.Header().Set("RateLimit-Remaining", fmt.Sprintf("%d;w=21600", max(remaining-used.Load(), 0)))
+		return false
+	})
+}
+
 // AddTags adds tags to the list of a repository, without images.
 func (s *Server) AddTags(repository string, tags ...string) {
 	s.mu.Lock()

@@ -10,8 +10,6 @@ import (
 	"fmt"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/util/sets"
-
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/reader"
@@ -61,7 +59,7 @@ func (r *Reconciler) resolveVersions(
 		case known >= 0:
 			c = imageupdate.KeepVerdict(u.Status.Candidates[known], c.Chart)
 		default:
-			switch err := resolver.checkPlatforms(ctx, &c); {
+			switch err := resolver.checkAccess(ctx, version.Changes); {
 			case isDenied(err):
 				version.Decline("sets an image to which the registry denies access")
 				c = newChartCandidate(u.Spec.Image, found, *version, nil)
@@ -224,29 +222,16 @@ func (r imageResolver) resolve(ctx context.Context, image candorv1alpha1.Artifac
 	return image, nil
 }
 
-// checkPlatforms rejects c if a new image lacks a platform of the image that it replaces.
-func (r imageResolver) checkPlatforms(ctx context.Context, c *candorv1alpha1.Candidate) error {
-	for i, change := range c.Chart.Images {
-		required, requiredErr := r.listPlatforms(ctx, change.From)
-		offered, offeredErr := r.listPlatforms(ctx, change.To)
-		if err := cmp.Or(requiredErr, offeredErr); err != nil {
-			return err
+// checkAccess covers the new images that the chart sets by digest, for which resolve sends no request.
+func (r imageResolver) checkAccess(ctx context.Context, changes []chartupdate.Change) error {
+	for _, change := range changes {
+		if change.To.Digest == "" {
+			continue
 		}
-		*c = imageupdate.CheckPlatforms(*c, i, required, offered)
-		if c.MissingPlatforms != "" {
-			return nil
+		check := func(repository *registry.Repository) error { return repository.CheckAccess(ctx, change.To.Digest) }
+		if err := r.withRepository(ctx, r.u, change.To, r.settings, check); err != nil {
+			return err
 		}
 	}
 	return nil
-}
-
-func (r imageResolver) listPlatforms(ctx context.Context, image candorv1alpha1.Artifact) (platforms sets.Set[string], err error) {
-	if image.Digest == "" {
-		return nil, nil
-	}
-	err = r.withRepository(ctx, r.u, image, r.settings, func(repository *registry.Repository) (err error) {
-		platforms, err = repository.ListPlatforms(ctx, image.Digest)
-		return err
-	})
-	return platforms, err
 }

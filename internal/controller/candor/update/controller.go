@@ -51,6 +51,8 @@ type Reconciler struct {
 	Metrics  *Metrics
 	// ClusterNamespace holds the Secrets and scan Jobs of ClusterSignalPolicies. It can be empty.
 	ClusterNamespace string
+	// Platforms lists the platforms that a candidate must keep.
+	Platforms imageupdate.Platforms
 	// Process identifies this run of the manager.
 	Process string
 
@@ -63,6 +65,8 @@ type Reconciler struct {
 	origins *lru.LRUExpireCache
 	// owners maps ownerKeys to the results of FindOwner.
 	owners *lru.LRUExpireCache
+	// obstacles maps obstacleKeys to the results for scans that a registry has delayed.
+	obstacles *lru.LRUExpireCache
 }
 
 // progress is the state of one reconciliation.
@@ -203,6 +207,7 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 	r.results = sizedcache.New[resultKey, scanResult](maxResultBytes)
 	r.origins = lru.NewLRUExpireCacheWithClock(maxCachedOrigins, r.Clock)
 	r.owners = lru.NewLRUExpireCacheWithClock(maxCachedOrigins, r.Clock)
+	r.obstacles = lru.NewLRUExpireCacheWithClock(maxCachedOrigins, r.Clock)
 	r.slots.Sources = &r.Sources
 	r.retries = newRetries()
 	updatesIn := func(ctx context.Context, o client.Object) []reconcile.Request {

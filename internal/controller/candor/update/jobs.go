@@ -109,7 +109,8 @@ func isRefused(err error) bool {
 }
 
 func isRefusal(reason string) bool {
-	return reason == candorv1alpha1.ReasonScanForbidden || reason == candorv1alpha1.ReasonScanRefused
+	return reason == candorv1alpha1.ReasonScanForbidden || reason == candorv1alpha1.ReasonScanRefused ||
+		reason == candorv1alpha1.ReasonRegistryRateLimited
 }
 
 var (

@@ -173,7 +173,7 @@ func (r *Reconciler) judge(
 		}
 	}
 	for i, c := range u.Status.Candidates {
-		if c.Verdict != "" {
+		if c.Verdict != "" || !r.Platforms.IsChecked(c) {
 			continue
 		}
 		reports, isComparable := stored.selectReports(available, imageupdate.Pairs(c))

@@ -84,6 +84,7 @@ func (r *Reconciler) planScan(ctx context.Context, u *candorv1alpha1.ImageUpdate
 	if err != nil {
 		return nil, err
 	}
+	r.Platforms.Expire(u.Status.Candidates)
 	plan := imageupdate.PlanScan(u, others, r.Clock.Now())
 	u.Status.Candidates = plan.Candidates
 	return plan.Due, nil
@@ -94,6 +95,10 @@ func (r *Reconciler) planScan(ctx context.Context, u *candorv1alpha1.ImageUpdate
 func (r *Reconciler) reserveScan(
 	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, due []int,
 ) (lifecycle.SyncResult, error) {
+	if obstacle, isDelayed := r.obstacles.Get(newObstacleKey(u, settings)); isDelayed {
+		r.slots.leave(u)
+		return obstacle.(lifecycle.SyncResult), nil
+	}
 	containers, now := containersFor(u, due), r.Clock.Now()
 	var jobs []string
 	if isKnown, err := r.hasSharedResults(ctx, u, settings, containers); err != nil {
@@ -107,6 +112,14 @@ func (r *Reconciler) reserveScan(
 			r.slots.leave(u)
 			return describeRefusal(settings, err)
 		}
+	}
+	if err := r.inspectImages(ctx, u, settings, due, jobs); err != nil {
+		r.slots.leave(u)
+		return r.describeObstacle(u, settings, err)
+	}
+	if slices.ContainsFunc(due, func(i int) bool { return u.Status.Candidates[i].MissingPlatforms != "" }) { // the plan has changed
+		r.slots.join(u)
+		return scanning(waitingMessage, time.Second), nil
 	}
 	u.Status.Scan = &candorv1alpha1.CandidateScan{
 		Jobs: jobs, Namespace: sharedNamespace(settings), StartTime: metav1.NewTime(now),

@@ -181,6 +181,22 @@ var _ = Describe("A scan of candidates", func() {
 		Expect(read(critical).Status.Proposal).To(Equal(before.Status.Proposal))
 	})
 
+	It("waits until the registry has pulls to spare, and needs no platform that the nodes lack", func(ctx SpecContext) {
+		old, newer := imageWith("CVE-2099-1"), imageWith()
+		old.Architectures, newer.Architectures = []string{"amd64", "mips64le"}, []string{"amd64", "riscv64"}
+		image := t.pushImage("1.0.0", old)
+		t.pushImage("1.0.1", newer)
+		t.registry.LimitPulls(0)
+		t.run(ctx, "web", image)
+		u, message := t.waitFor(ctx, image, candorv1alpha1.ReasonRegistryRateLimited, 0)
+		Expect(message).To(ContainSubstring("leaves the last 50% to your nodes"))
+		Expect(imageupdate.IsBeingScanned(u)).To(BeFalse())
+		Expect(t.jobs(ctx)).To(BeEmpty())
+		t.registry.LimitPulls(100)
+		clock.Step(16 * time.Minute)
+		t.finish(ctx, image, "1.0.1")
+	})
+
 	It("has the workload's skip annotations, and ends after Kueue has resumed its Jobs", func(ctx SpecContext) {
 		image, better := t.push("1.0.0", "CVE-2099-1"), t.push("1.0.1")
 		annotations := map[string]string{"trivy-operator.aquasecurity.github.io/skip-dirs": "/opt/tools"}

@@ -9,7 +9,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"sync"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -110,18 +109,12 @@ func findRebuild(ctx context.Context, repository *registry.Repository, u *candor
 }
 
 // resolveCandidates returns a candidate for each of the first tags that have distinct digests. A digest that is already a candidate keeps
-// its verdict, and its manifest is not requested again.
+// its verdict.
 func resolveCandidates(
 	ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, tags []string,
 ) ([]candorv1alpha1.Candidate, error) {
 	var candidates []candorv1alpha1.Candidate
 	seen := sets.New("", u.Spec.Image.Digest)
-	currentPlatforms := sync.OnceValues(func() (sets.Set[string], error) {
-		if u.Spec.Image.Digest == "" {
-			return nil, nil
-		}
-		return repository.ListPlatforms(ctx, u.Spec.Image.Digest)
-	})
 	for _, tag := range tags {
 		if len(candidates) == imageupdate.MaxCandidates {
 			break
@@ -140,15 +133,7 @@ func resolveCandidates(
 			candidates = append(candidates, u.Status.Candidates[i])
 			continue
 		}
-		required, err := currentPlatforms()
-		if err != nil {
-			return nil, err
-		}
-		offered, err := repository.ListPlatforms(ctx, digest)
-		if err != nil {
-			return nil, err
-		}
-		candidates = append(candidates, imageupdate.CheckPlatforms(candorv1alpha1.Candidate{Tag: tag, Digest: digest}, 0, required, offered))
+		candidates = append(candidates, candorv1alpha1.Candidate{Tag: tag, Digest: digest})
 	}
 	return candidates, nil
 }
