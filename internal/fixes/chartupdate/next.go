@@ -28,6 +28,8 @@ type Outcome struct {
 	// IsListed is true if the chart sets the image, and Candidates has its newer versions.
 	IsListed   bool
 	Candidates []candorv1alpha1.Candidate
+	// Unread lists the versions whose chart or images could not be read.
+	Unread []string
 	// Failure is the reason of the fault that ended the search, if any.
 	Failure string
 	// IsGitUnread is true if the search had to do without Git.
@@ -61,7 +63,7 @@ func Next(status *candorv1alpha1.ImageUpdateStatus, o Outcome) State {
 		return State{Chart: last.Chart}
 	case isNotReproduced, o.Failure == "": // something else sets the tag
 		return last.withTags(o.IsGitUnread && !wasGitRead(status))
-	case hasProposedTag && o.Failure == candorv1alpha1.ReasonChartUnavailable:
+	case hasProposedTag:
 		return last
 	case !last.IsSetByChart():
 		return State{Chart: candorv1alpha1.ChartUnconfirmed}
@@ -72,11 +74,20 @@ func Next(status *candorv1alpha1.ImageUpdateStatus, o Outcome) State {
 	}
 }
 
-// withVersions keeps the proposal until the next verdicts, unless a changed release no longer gets the images that were scanned.
+// withVersions keeps the proposal until the next verdicts, unless a changed release no longer gets the images that were scanned. A version
+// that could not be read keeps the images that an earlier search has found.
 func (s State) withVersions(o Outcome, hasReleaseChanged bool) State {
-	next := State{Chart: candorv1alpha1.ChartReproduced, Candidates: o.Candidates}
+	next := State{Chart: candorv1alpha1.ChartReproduced, Candidates: slices.Clone(o.Candidates)}
 	if !s.IsSetByChart() {
 		return next
+	}
+	for i, c := range next.Candidates {
+		wasRead := func(old candorv1alpha1.Candidate) bool {
+			return old.Version() == c.Version() && len(old.Chart.Images) > 0
+		}
+		if old := slices.IndexFunc(s.Candidates, wasRead); old >= 0 && slices.Contains(o.Unread, c.Version()) {
+			next.Candidates[i] = s.Candidates[old]
+		}
 	}
 	isProposed := func(c candorv1alpha1.Candidate) bool { return imageupdate.IsSame(&c, s.Proposal) }
 	if !hasReleaseChanged || slices.ContainsFunc(next.Candidates, isProposed) {

@@ -26,6 +26,8 @@ func TestTheStateAfterASearch(t *testing.T) {
 	tag, chart := proposing("", candorv1alpha1.Candidate{Tag: "3.1"}), proposing(candorv1alpha1.ChartReproduced, version(1))
 	reproduced, unconfirmed := State{Chart: candorv1alpha1.ChartReproduced}, State{Chart: candorv1alpha1.ChartUnconfirmed}
 	unjudged := State{Chart: candorv1alpha1.ChartReproduced, Candidates: listed(same, 2).Candidates}
+	unread := listed(redeployed, 0)
+	unread.Unread = []string{"1.0.1"}
 	for name, test := range map[string]struct {
 		last    State
 		outcome Outcome
@@ -43,6 +45,10 @@ func TestTheStateAfterASearch(t *testing.T) {
 		"an outage after an edit":           {chart, failed(edited, candorv1alpha1.ReasonChartUnavailable), chart},
 		"a missing chart after an edit":     {chart, failed(edited, candorv1alpha1.ReasonChartNotFound), reproduced},
 		"a missing chart without an edit":   {chart, failed(same, candorv1alpha1.ReasonChartNotFound), chart},
+		"a denial":                          {chart, failed(same, candorv1alpha1.ReasonChartUnauthorized), chart},
+		"a denial with a proposed tag":      {tag, failed(same, candorv1alpha1.ReasonChartUnauthorized), tag},
+		"a denial of one version":           {chart, unread, chart},
+		"a denial of a new version":         {reproduced, unread, State{Chart: chart.Chart, Candidates: unread.Candidates}},
 		"an upgrade":                        {chart, failed(same, candorv1alpha1.ReasonChartNotReproduced), reproduced},
 		"an upgrade without candidates":     {reproduced, failed(same, candorv1alpha1.ReasonChartNotReproduced), reproduced},
 		"another image at first":            {State{}, failed(same, candorv1alpha1.ReasonChartNotReproduced), State{}},

@@ -69,6 +69,8 @@ type Query struct {
 	Scope      candorv1alpha1.UpdateScope
 	// Pinned, if set, is a version that remains a candidate even if newer ones exist.
 	Pinned string
+	// WasReproduced is true if an earlier search has shown that the chart sets the image, even if the values contain its tag.
+	WasReproduced bool
 	// Retry is the retry annotation. Refresh is true if the versions must be listed again.
 	Retry   string
 	Refresh bool
@@ -89,6 +91,17 @@ type Result struct {
 	Candidates []Candidate
 }
 
+// Unread returns the versions whose chart or images could not be read.
+func (r *Result) Unread() []string {
+	var versions []string
+	for _, c := range r.Candidates {
+		if c.IsUnread {
+			versions = append(versions, c.Version)
+		}
+	}
+	return versions
+}
+
 // Candidate is a newer version of the chart.
 type Candidate struct {
 	Version string
@@ -98,6 +111,8 @@ type Candidate struct {
 	// Verdict is set if the version needs no scan. Message explains it, and Reason is the condition's reason if it is Unknown.
 	Verdict         candorv1alpha1.Verdict
 	Reason, Message string
+	// IsUnread is true if the verdict is Unknown only because Candor could not read the chart or an image.
+	IsUnread bool
 }
 
 type search struct {
@@ -120,10 +135,12 @@ func (f *Finder) Find(ctx context.Context, q Query) (*Result, error) {
 		s.files = render.NewFiles(q.Tree)
 	}
 	result, err := s.run(ctx)
-	_, isFault := errors.AsType[*fault.Fault](err)
+	failure, isFault := errors.AsType[*fault.Fault](err)
 	switch {
 	case !s.isMentioned:
 		return result, err
+	case isFault && q.WasReproduced && failure.Reason != candorv1alpha1.ReasonChartNotReproduced:
+		return nil, err
 	case isFault: // a pinned tag does not need the chart
 		return nil, nil
 	case result != nil && !s.changesTag(result): // the values pin the tag
@@ -314,6 +331,7 @@ func (s *search) try(ctx context.Context, chart usedChart, version string) (*Can
 	r, err := s.render(ctx, s.inputs, variant{Chart: chart.requested, Selector: version})
 	if f, isFault := errors.AsType[*fault.Fault](err); isFault && isAboutOneVersion(f) {
 		c.Verdict, c.Reason, c.Message = candorv1alpha1.VerdictUnknown, f.Reason, f.Error()
+		c.IsUnread = f.Reason != candorv1alpha1.ReasonChartDigestMismatch
 		return c, nil
 	}
 	if err != nil {

@@ -77,9 +77,13 @@ var _ = Describe("A proposal", func() {
 		Expect(u.Status).To(And(HaveField("Proposal", BeNil()), HaveField("Candidates", HaveExactElements(HaveField("Verdict", candorv1alpha1.VerdictUnknown)))))
 	})
 
-	It("stays while Git, which has other values, cannot be read", func(ctx SpecContext) {
+	It("stays while the registry, or Git with its other values, cannot be read", func(ctx SpecContext) {
 		t := deploy(ctx, withFlux("HelmRepository", helmRepository, helmRelease+"  valuesFrom: [{kind: Secret, name: password}]\n"))
 		t.waitForPullRequest(ctx, candorv1alpha1.ReasonPullRequestOpen, "Pull request http")
+		t.requirePassword()
+		clock.Step(6 * time.Hour)
+		t.waitUntil(ctx, t.front, time.Second, And(beReady(candorv1alpha1.ReasonProposed, chartProposal),
+			haveCondition(candorv1alpha1.ConditionChartAvailable, candorv1alpha1.ReasonChartNotComparable, "denies access")))
 		t.git.Intercept(func(w http.ResponseWriter, _ *http.Request, _ http.Handler) { w.WriteHeader(http.StatusBadGateway) })
 		clock.Step(6 * time.Hour)
 		t.waitUntil(ctx, t.front, time.Second, And(beReady(candorv1alpha1.ReasonProposed, chartProposal),

@@ -18,11 +18,14 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/registry"
 )
 
-// incomparable is a phrase for chartupdate.Candidate.Decline.
-type incomparable string
+// incomparable has a phrase for chartupdate.Candidate.Decline.
+type incomparable struct {
+	phrase   string
+	isDenied bool
+}
 
 // Error implements error.
-func (e incomparable) Error() string { return string(e) }
+func (e incomparable) Error() string { return e.phrase }
 
 // imageResolver finds the digests of the images that the versions of one chart set. It requests each tag once.
 type imageResolver struct {
@@ -46,7 +49,8 @@ func (r *Reconciler) resolveVersions(
 		version := &found.Candidates[i]
 		images, err := resolver.resolveChanges(ctx, version.Changes)
 		if problem, isIncomparable := errors.AsType[incomparable](err); isIncomparable {
-			version.Decline(string(problem))
+			version.Decline(problem.phrase)
+			version.IsUnread = problem.isDenied
 		} else if err != nil {
 			return nil, err
 		}
@@ -192,7 +196,7 @@ func (r imageResolver) findRunning(ctx context.Context, change chartupdate.Chang
 			}
 		}
 		if len(reports) > 0 && c.Kind != jobKind { // a finished Job keeps its image
-			return change.From, incomparable(fmt.Sprintf("changes %s, which does not run the image that the deployed version yields", c))
+			return change.From, incomparable{phrase: fmt.Sprintf("changes %s, which does not run the image that the deployed version yields", c)}
 		}
 	}
 	return r.resolve(ctx, change.From)
@@ -209,14 +213,14 @@ func (r imageResolver) resolve(ctx context.Context, image candorv1alpha1.Artifac
 		})
 		if isDenied(err) { // another version may not need this repository
 			delete(r.digests, image)
-			return image, incomparable(fmt.Sprintf("needs a scan of %s, to which the registry denies access", imageupdate.DescribeImage(image)))
+			return image, incomparable{phrase: fmt.Sprintf("needs a scan of %s, to which the registry denies access", imageupdate.DescribeImage(image)), isDenied: true}
 		}
 		if err != nil {
 			return image, err
 		}
 	}
 	if r.digests[image] == "" {
-		return image, incomparable(fmt.Sprintf("needs a scan of %s, which the registry does not have", imageupdate.DescribeImage(image)))
+		return image, incomparable{phrase: fmt.Sprintf("needs a scan of %s, which the registry does not have", imageupdate.DescribeImage(image))}
 	}
 	image.Digest = r.digests[image]
 	return image, nil

@@ -106,6 +106,7 @@ func (r *Reconciler) runChartSearch(ctx context.Context, u *candorv1alpha1.Image
 		return s, err
 	case found != nil:
 		s.IsListed = true
+		s.Unread = found.Unread()
 		s.condition.Status, s.condition.Reason, s.condition.Message = describeVersions(found, settings)
 	}
 	return s, nil
@@ -154,7 +155,8 @@ func describeVersions(found *chartupdate.Result, settings *imageupdate.Settings)
 func (r *Reconciler) findChart(
 	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, deployment deployers.Deployment, attempt *renderAttempt,
 ) (*chartupdate.Result, error) {
-	if o := deployment.Origin; awaitsFlux(o) {
+	isHidden := isSetByChart(u) && isUnreadable(deployment.Origin)
+	if o := deployment.Origin; isHidden || awaitsFlux(o) {
 		return nil, &fault.Fault{Kind: fault.Wait, After: gitRecheck, Reason: candorv1alpha1.ReasonChartUnavailable, Err: o.Problem}
 	}
 	if o := deployment.Origin; lacksSource(o) && !chartupdate.MayPin(o.Release.Values, u.Spec.Image) {
@@ -184,6 +186,7 @@ func (r *Reconciler) findChart(
 	q.Retry = u.Annotations[candorv1alpha1.AnnotationRetry]
 	last := u.Status.RegistryCheck
 	q.Refresh = last != nil && last.InputsHash != searchInputs(u, settings) // a user expects the current versions
+	q.WasReproduced = last != nil && last.ChartState == candorv1alpha1.ChartReproduced
 	q.BeforeRender = attempt.begin
 	q.Open = func(ctx context.Context, chart render.Chart) (charts.Source, error) {
 		return r.Charts.Opener.Open(ctx, deployment.Origin, settings, chart)
@@ -199,6 +202,11 @@ func (r *Reconciler) findChart(
 		attempt.isGitUnread = true
 		return nil, nil
 	}
+}
+
+// isUnreadable reports whether Candor was not allowed to read the resources that name the chart.
+func isUnreadable(o *origin.Origin) bool {
+	return o != nil && o.Problem != nil && o.Problem.IsDenied && !hasRemoteChart(o)
 }
 
 // awaitsFlux reports whether Flux has not accepted the source in the current spec of a HelmRelease.
