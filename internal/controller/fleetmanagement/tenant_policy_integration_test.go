@@ -333,7 +333,7 @@ var _ = Describe("A Collector in a namespace with a TenantPolicy", func() {
 			refusal("tier", "RemoteAttributePolicy", "values", "gold|silver"),
 		))
 		eventually(env, env.policyStatus(ctx, "keys")).Should(Equal(oneFailure))
-		eventually(env, env.policyStatus(ctx, "values")).Should(Equal(oneFailure))
+		eventually(env, env.policyStatus(ctx, "values")).Should(Equal(oneMatch))
 		env.expectNoRequests(func() { env.reconcileCollectors("edge") })
 	})
 
