@@ -49,6 +49,10 @@ linters:
           files: ["${base-path}/internal/{findings,fixes}/**"]
           deny:
           - {pkg: github.com/candor-dev/candor/internal/triage, desc: lower layers must not import higher layers}
+        domains-below-migrate:
+          files: ["${base-path}/internal/{findings,fixes,fleet,triage}/**", "!$test"]
+          deny:
+          - {pkg: github.com/candor-dev/candor/internal/migrate, desc: "migrate accesses the cluster, so only controllers call it"}
         findings:
           files: ["${base-path}/internal/{findings,fixes,triage}/**", "${base-path}/cmd/candor-render/**"]
           deny:

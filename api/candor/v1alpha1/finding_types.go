@@ -173,13 +173,12 @@ type Tracking struct {
 	// +kubebuilder:validation:items:MaxLength=160
 	Digests []string `json:"digests,omitempty"`
 
-	// imageIDs lists the digests by which the nodes knew evidence.artifact when it was first reported. They can differ from the scanner's
-	// digest, as on CRI-O. This field is unset if no pod ran the image at that time.
+	// imageIDs lists the images that the pods ran under the tag of evidence.artifact when it was reported. This field is unset if no pod
+	// ran at that time.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=10
-	// +kubebuilder:validation:items:MaxLength=160
-	ImageIDs []string `json:"imageIDs,omitempty"`
+	ImageIDs []ImageID `json:"imageIDs,omitempty"`
 
 	// scoredRatings holds the highest rating of each vulnerability that has a score but no severity. The format is internal to Candor.
 	// +optional
@@ -214,6 +213,20 @@ type Tracking struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
 	RenamedIDs []RenamedID `json:"renamedIDs,omitempty"`
+}
+
+// ImageID connects the name by which a node knows an image with the scanner's. The two can differ, as on CRI-O.
+type ImageID struct {
+	// id is the digest in the imageID of a container's status.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=160
+	ID string `json:"id,omitempty"`
+
+	// scannedDigest is the digest in the report about that container, if the report had one.
+	// +optional
+	// +kubebuilder:validation:MaxLength=160
+	ScannedDigest string `json:"scannedDigest,omitempty"`
 }
 
 // RenamedID records that a scanner reports a flaw under another ID, such as a GHSA that was assigned a CVE.

@@ -1136,11 +1136,26 @@ spec:
                     x-kubernetes-list-type: atomic
                   imageIDs:
                     description: |-
-                      imageIDs lists the digests by which the nodes knew evidence.artifact when it was first reported. They can differ from the scanner's
-                      digest, as on CRI-O. This field is unset if no pod ran the image at that time.
+                      imageIDs lists the images that the pods ran under the tag of evidence.artifact when it was reported. This field is unset if no pod
+                      ran at that time.
                     items:
-                      maxLength: 160
-                      type: string
+                      description: ImageID connects the name by which a node knows
+                        an image with the scanner's. The two can differ, as on CRI-O.
+                      properties:
+                        id:
+                          description: id is the digest in the imageID of a container's
+                            status.
+                          maxLength: 160
+                          minLength: 1
+                          type: string
+                        scannedDigest:
+                          description: scannedDigest is the digest in the report about
+                            that container, if the report had one.
+                          maxLength: 160
+                          type: string
+                      required:
+                      - id
+                      type: object
                     maxItems: 10
                     type: array
                     x-kubernetes-list-type: atomic

@@ -6,6 +6,7 @@
 // Next handles both reports and signals, and decides for each entry from the history. These rules keep it from claiming a fix that has not
 // happened:
 //
+//   - An entry is fixed only when what ran with it no longer runs. spec.tracking.imageIDs names those images as the nodes know them.
 //   - An entry that disappears from the same image digest is not fixed. spec.tracking.digests names the images in which the entries were
 //     last reported, because a canary's entries are not in the image that the evidence names. Storing a digest for each entry would rewrite
 //     the history with every rebuild.

@@ -186,7 +186,7 @@ func (s *step) rolloutDelay(entries findings.Evidence) time.Duration {
 	if remaining <= 0 {
 		return 0
 	}
-	if latest := s.Filter.Select(s.Exploits.Annotated(s.Latest.Entries, s.spec.Evidence)); latest.Digest() == entries.Digest() {
+	if latest := s.Filter.Select(s.entriesOf(s.Latest)); latest.Digest() == entries.Digest() {
 		return 0
 	}
 	return remaining

@@ -11,7 +11,6 @@ import (
 	"github.com/candor-dev/candor/internal/findings/deadline"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
-	"github.com/candor-dev/candor/internal/migrate"
 )
 
 // newScan converts a verdict to the input for the history. next's evidence must already have its new value.
@@ -69,7 +68,7 @@ func (s *step) setHistory(next *candorv1alpha1.Finding, scan history.Scan) histo
 	switch stored := s.stored(); {
 	case stored == nil:
 	case stored.Spec.History == nil:
-		previous = migrate.History(stored, scan, s.Policies, s.Now)
+		previous = s.MigrateHistory(stored, scan, s.Policies, s.Now)
 	default:
 		previous = stored.Spec.History
 		scan.PreviousFilter, scan.EarlierFilter = policy.ParseSelection(stored.Spec.Selection), policy.EarlierSelection(stored.Spec.Selection, s.Now)

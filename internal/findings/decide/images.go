@@ -22,9 +22,15 @@ const (
 
 // areImagesUnchanged reports whether the reports still describe every image in which the Finding's vulnerabilities were last reported.
 func (s *step) areImagesUnchanged() bool {
+	if s.Type.Class != findings.ClassVulnerability {
+		return false
+	}
 	digests := s.lastReportedDigests()
+	if len(digests) == 0 || !s.HasDigests() {
+		return s.mayRunSameImage()
+	}
 	isReplaced := func(digest string) bool { return !s.HasScanned(digest) }
-	return s.Type.Class == findings.ClassVulnerability && len(digests) > 0 && !slices.ContainsFunc(digests, isReplaced)
+	return !slices.ContainsFunc(digests, isReplaced)
 }
 
 func (s *step) lastReportedDigests() []string {
@@ -40,7 +46,7 @@ func (s *step) lastReportedDigests() []string {
 
 // trackDigests sets next.Tracking.Digests. The evidence and the history must already have their new values. An ordinary rollout changes the
 // field only together with one of them, so it costs no write of its own.
-func (s *step) trackDigests(next *candorv1alpha1.FindingSpec) {
+func (s *step) trackDigests(next *candorv1alpha1.FindingSpec, v verdict) {
 	if s.Type.Class != findings.ClassVulnerability || !s.hasUsableReport() || !s.IsGoverned {
 		return
 	}
@@ -51,7 +57,7 @@ func (s *step) trackDigests(next *candorv1alpha1.FindingSpec) {
 	if len(digests) == 0 {
 		return
 	}
-	if s.gap != nil {
+	if s.gap != nil && v.closeAs == nil { // the IDs that the reports lack stay open
 		digests = sets.List(sets.New(digests...).Insert(s.lastReportedDigests()...))
 	}
 	next.Tracking.Digests = firstOrNil(digests, maxTrackedDigests)

@@ -38,6 +38,8 @@ type Input struct {
 	NewsWindow time.Duration
 	Now        time.Time
 	Lookup     Lookup
+	// MigrateHistory returns the history of a Finding that an earlier version has stored without one.
+	MigrateHistory func(*candorv1alpha1.Finding, history.Scan, []candorv1alpha1.SignalPolicy, time.Time) *candorv1alpha1.History
 }
 
 // Lookup reads what only the API server knows. Next calls a method only if the result depends on it. An open Finding that the reports
@@ -82,6 +84,8 @@ type step struct {
 	gap *reader.Gap
 	// podsByDigest maps each image that the container runs to one of its Pods. It is nil until the Pods are checked.
 	podsByDigest map[string]string
+	// running is nil until the Pods are read. Use runningImages.
+	running sets.Set[reader.RunningImage]
 
 	reportedIDs      sets.Set[string]
 	reportedPackages sets.Set[string]
@@ -102,10 +106,15 @@ func newStep(current *candorv1alpha1.Finding, in Input) *step {
 		s.spec = &current.Spec
 	}
 	if in.Report != nil {
-		s.reported = in.Exploits.Annotated(in.Report.Entries, s.spec.Evidence)
+		s.reported = s.entriesOf(in.Report)
 		s.selected = in.Filter.Select(s.reported)
 	}
 	return s
+}
+
+// entriesOf returns a report's entries with exploit data and held scores.
+func (s *step) entriesOf(report *findings.Report) []findings.Entry {
+	return HoldScores(s.Exploits.Annotated(report.Entries, s.spec.Evidence), s.Filter, s.spec)
 }
 
 // lookedUp records a call to the Lookup.

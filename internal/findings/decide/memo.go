@@ -41,14 +41,14 @@ func (m *Memo) Next(current *candorv1alpha1.Finding, in Input) (Result, error) {
 		return Next(current, in)
 	}
 	if nextCheck, isSettled := m.get(key, in); isSettled {
-		return Result{Finding: current, NextCheck: nextCheck}, nil
+		return Result{Finding: current, NextCheck: nextCheck}.checkedAtExpiry(&in), nil
 	}
 	s := newStep(current, in)
 	result, err := s.apply(s.judge())
 	if !s.hasLookedUp && !result.IsUnproven && IsUnchanged(current, result.Finding) {
 		m.put(key, in, result.NextCheck)
 	}
-	return result, err
+	return result.checkedAtExpiry(&in), err
 }
 
 // dependsOnlyOnImage reports whether an open Finding has a single report that accounts for everything that runs. It also checks the parts
@@ -59,7 +59,7 @@ func dependsOnlyOnImage(current *candorv1alpha1.Finding, in Input) bool {
 		return false
 	case !in.IsGoverned || in.Gap != nil || in.HasPodRevisions || len(in.Reports()) != 1:
 		return false
-	case in.Report.Content == findings.Content{}:
+	case in.Report.Content == findings.Content{} || in.isExpired():
 		return false
 	case current.Spec.History == nil || history.IsInFuture(current.Spec.History, in.Now):
 		return false

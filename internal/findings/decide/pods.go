@@ -8,6 +8,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/candor-dev/candor/internal/findings/reader"
 )
@@ -31,9 +32,16 @@ func (s *step) checkPods(isProofNeeded bool) {
 		return
 	}
 	s.podsByDigest = map[string]string{}
+	s.running = sets.New[reader.RunningImage]()
+	named, earlier := s.spec.Evidence.Artifact, s.EarlierImages(s.spec)
+	isOldImageUnknown := s.isRebuilt() && len(s.spec.Tracking.ImageIDs) == 0
 	s.lookedUp(s.Lookup.VisitPods(func(pods []corev1.Pod) {
 		s.AddRunningPods(s.podsByDigest, pods)
-		gap := s.CheckPods(s.Type, pods, s.spec.Evidence.Artifact, isProofNeeded, s.spec.EarlierDigests...)
+		s.running.Insert(s.RunningImages(pods)...)
+		gap := s.CheckPods(s.Type, pods, named, isProofNeeded, earlier...)
+		if gap == nil && isOldImageUnknown { // any digest that the scanner has not reported can be the old image
+			gap = s.CheckPods(s.Type, pods, named, needsProof, earlier...)
+		}
 		switch {
 		case s.gap == nil:
 			s.gap = gap

@@ -16,11 +16,11 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 )
 
-// The limits of spec.tracking.packageHashes and spec.tracking.renamedIDs.
+// The limits of spec.tracking.packageHashes, spec.tracking.scoredRatings and spec.tracking.renamedIDs.
 const (
-	maxPackageHashesBytes = 8192
-	maxRenamedIDs         = 100
-	maxRenamedIDBytes     = 256
+	maxEncodedBytes   = 8192
+	maxRenamedIDs     = 100
+	maxRenamedIDBytes = 256
 )
 
 func isCVE(id string) bool { return strings.HasPrefix(history.Key(id), "CVE-") }
@@ -42,7 +42,7 @@ func (s *step) trackRenamedIDs(next *candorv1alpha1.FindingSpec) {
 		}
 	}
 	next.Tracking.RenamedIDs = firstOrNil(all, maxRenamedIDs)
-	next.Tracking.PackageHashes = encodeHashes(hashPackages(s.selected.Entries, func(id string) bool { return !isCVE(id) }))
+	next.Tracking.PackageHashes = encodeByID(hashPackages(s.selected.Entries, func(id string) bool { return !isCVE(id) }))
 }
 
 // findRenamedIDs pairs each advisory that has disappeared with a new CVE that has the same packages and versions,
@@ -104,12 +104,12 @@ func hashPackages(entries []findings.Entry, includes func(id string) bool) map[s
 	return hashes
 }
 
-// encodeHashes returns as many hashes as fit in spec.tracking.packageHashes, in the form of a URL's query.
-func encodeHashes(hashes map[string]string) string {
+// encodeByID returns as many values as fit in a field of spec.tracking, in the form of a URL's query.
+func encodeByID(values map[string]string) string {
 	var text strings.Builder
-	for _, id := range slices.Sorted(maps.Keys(hashes)) {
-		pair := "&" + url.QueryEscape(id) + "=" + hashes[id]
-		if text.Len()+len(pair) > maxPackageHashesBytes {
+	for _, id := range slices.Sorted(maps.Keys(values)) {
+		pair := "&" + url.QueryEscape(id) + "=" + values[id]
+		if text.Len()+len(pair) > maxEncodedBytes {
 			break
 		}
 		text.WriteString(pair)

@@ -37,10 +37,12 @@ func (s *step) apply(v verdict) (Result, error) {
 
 	next := s.copyOrNewFinding()
 	if v.action == replaceEvidence {
-		s.setEvidence(next, v.entries)
+		s.setEvidence(next, v)
 		s.trackRenamedIDs(&next.Spec)
 		s.trackPackages(&next.Spec, v)
+		trackScores(&next.Spec, v)
 	}
+	s.trackImageIDs(&next.Spec, v)
 	verify.SetObserved(next, v.outcome)
 	next.Spec.ObservedReason = v.reason
 	if v.reason != "" && s.gap != nil {
@@ -59,7 +61,7 @@ func (s *step) apply(v verdict) (Result, error) {
 			result.checkAt(whole.Expiration)
 		}
 		result.Changes = s.setHistory(next, s.newScan(&next.Spec, v, suppressed.Remaining, whole != nil))
-		s.trackDigests(&next.Spec)
+		s.trackDigests(&next.Spec, v)
 	}
 	if s.err != nil {
 		return Result{}, s.err
@@ -92,14 +94,14 @@ func (s *step) copyOrNewFinding() *candorv1alpha1.Finding {
 }
 
 // setEvidence replaces the fields of next that describe the entries.
-func (s *step) setEvidence(next *candorv1alpha1.Finding, entries findings.Evidence) {
+func (s *step) setEvidence(next *candorv1alpha1.Finding, v verdict) {
 	if s.Signal != nil {
-		next.Spec = findings.WebhookSpec(s.ID, entries.MaxRank, s.Signal.Received.Summary)
+		next.Spec = findings.WebhookSpec(s.ID, v.entries.MaxRank, s.Signal.Received.Summary)
 		return
 	}
 	report := *s.Report
-	report.Artifact = s.chooseArtifact(entries)
-	next.Spec = findings.Spec(s.Type, s.ID, report, entries)
+	report.Artifact = s.chooseArtifact(v)
+	next.Spec = findings.Spec(s.Type, s.ID, report, v.entries)
 	next.Spec.Replaces, next.Spec.Tracking = s.spec.Replaces, s.spec.Tracking
 	next.Spec.Tracking.Repository = ""
 	if report.Artifact.Repository == "" {
@@ -119,14 +121,16 @@ func (s *step) setEvidence(next *candorv1alpha1.Finding, entries findings.Eviden
 	}
 }
 
-// chooseArtifact returns the image that the evidence names. That stays the previous one for as long as it is known to run.
-func (s *step) chooseArtifact(entries findings.Evidence) candorv1alpha1.Artifact {
+// chooseArtifact returns the image that the evidence names. That stays the previous one for as long as it is known to run, or a
+// rebuild has not proven its fixes.
+func (s *step) chooseArtifact(v verdict) candorv1alpha1.Artifact {
 	stored := s.spec.Evidence
 	isPreviousRunning := stored != nil && s.isPending() && s.gap != nil && s.gap.IsStillRunning
+	isRebuildUnproven := s.isRebuilt() && s.gap != nil && v.isUnproven
 	switch {
-	case !isPreviousRunning:
+	case !isPreviousRunning && !isRebuildUnproven:
 		return s.Report.Artifact
-	case s.Report.Artifact.Repository != stored.Artifact.Repository && !entries.Matches(stored):
+	case s.Report.Artifact.Repository != stored.Artifact.Repository && !v.entries.Matches(stored):
 		return candorv1alpha1.Artifact{} // the entries come from two repositories
 	default:
 		return stored.Artifact

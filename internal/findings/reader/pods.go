@@ -35,6 +35,7 @@ func (v View) CheckPods(
 		}
 		ref, status := Ref{PodKind, pod.Name}, containerStatus(pod, v.id.Container)
 		_, digest, _ := strings.Cut(status.ImageID, "@") // an ID without a repository is the digest of the image's configuration
+		id := imageID(status)
 		switch {
 		case v.IsContainerRemoved:
 			return &Gap{IsStillRunning: true, Message: fmt.Sprintf("%s still has the container. Complete the rollout.", ref)}
@@ -42,10 +43,10 @@ func (v View) CheckPods(
 		case isTagMoved && (isTerminating || status.ImageID == ""): // the next container can start from the node's copy of the tag
 			gap = cmp.Or(gap, &Gap{Message: fmt.Sprintf(
 				"%s is starting or terminating, and nodes can still have the tag's previous image. Check that the pods start.", ref)})
-		case digest != "" && (digest == previous.Digest || slices.Contains(earlier, digest)) && v.hasDigests():
+		case id != "" && (id == previous.Digest || slices.Contains(earlier, id)) && v.HasDigests():
 			return &Gap{IsStillRunning: true, Message: fmt.Sprintf(
 				"%s still runs the image %s, but the scanner reported on another image. Complete the rollout, or deploy the image by digest.",
-				ref, digest)}
+				ref, id)}
 		case v.HasPodRevisions && !slices.ContainsFunc(v.parts, func(r findings.Report) bool { return r.Subject.Name == pod.Name }):
 			gap = cmp.Or(gap, missingReport(reportType, ref))
 		case v.lacksTag(tagOf(image)): // a different tag is evidence even without digests, but an equal tag is not
@@ -55,7 +56,7 @@ func (v View) CheckPods(
 				return unscanned
 			}
 			gap = cmp.Or(gap, unscanned)
-		case needsProof && digest != "" && v.hasDigests() && !v.hasNewScannedTag(image, previous):
+		case needsProof && digest != "" && v.HasDigests() && !v.hasNewScannedTag(image, previous):
 			gap = cmp.Or(gap, &Gap{Message: fmt.Sprintf(
 				"%s runs the image %s, which the scanner has not reported on. Restart the pod, or deploy the image by digest.", ref, digest)})
 		}
@@ -117,7 +118,7 @@ func (v View) isTagMoved(previous candorv1alpha1.Artifact) bool {
 }
 
 // HasImages reports whether the reports identify the images that were scanned.
-func (v View) HasImages() bool { return v.hasDigests() || v.hasTags() }
+func (v View) HasImages() bool { return v.HasDigests() || v.hasTags() }
 
 func (v View) hasTags() bool {
 	return slices.ContainsFunc(v.parts, func(r findings.Report) bool { return r.Artifact.Tag != "" })
@@ -127,7 +128,8 @@ func (v View) lacksTag(tag string) bool {
 	return tag != "" && v.hasTags() && !slices.ContainsFunc(v.parts, func(r findings.Report) bool { return r.Artifact.Tag == tag })
 }
 
-func (v View) hasDigests() bool {
+// HasDigests reports whether one of the reports names the digest of its image.
+func (v View) HasDigests() bool {
 	return slices.ContainsFunc(v.parts, func(r findings.Report) bool { return r.Artifact.Digest != "" })
 }
 
@@ -138,7 +140,7 @@ func (v View) HasScanned(digest string) bool {
 
 // Describes reports whether the reports can be about an image in a pod template. The result is true for an empty image.
 func (v View) Describes(image string) bool {
-	if digest := pinnedDigest(image); digest != "" && v.hasDigests() {
+	if digest := pinnedDigest(image); digest != "" && v.HasDigests() {
 		return v.HasScanned(digest)
 	}
 	return image == "" || !v.lacksTag(tagOf(image))

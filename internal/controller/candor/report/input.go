@@ -21,6 +21,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/decide"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/migrate"
 )
 
 // waitForReports reports whether id's reports are incomplete. If the delay is zero, a watch enqueues id again.
@@ -104,7 +105,7 @@ func readSettings(ctx context.Context, cached client.Reader, id findings.Identit
 		return decide.Input{}, fmt.Errorf("reading the policies for %s: %w", id, err)
 	}
 	rules, err := cache.ListRules(ctx, cached, id.Namespace)
-	return decide.Input{ID: id, Policies: policies, Rules: rules, Now: now}, err
+	return decide.Input{ID: id, Policies: policies, Rules: rules, Now: now, MigrateHistory: migrate.History}, err
 }
 
 // isWaitingForCatalog reports whether the Finding may have entries that are selected only because they are exploited. Without the KEV
