@@ -55,7 +55,7 @@ func (b *builder) addSources(r *report.Reconciler) error {
 func (b *builder) addCoverage(r *report.Reconciler) error {
 	reportType := unscanned.Containers()
 	b.coverage = &coveragecheck.Reconciler{
-		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Cluster: b.cluster, Clock: b.deps.Clock, Metrics: b.metrics, Grace: r.Grace,
+		Client: b.mgr.GetClient(), Cluster: b.cluster, Clock: b.deps.Clock, Metrics: b.metrics, Grace: r.Grace,
 		OnChange: func(ctx context.Context, change reportstore.ReportChange) {
 			r.HandleReportChange(ctx, reportType, change)
 		},

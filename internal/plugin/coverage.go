@@ -19,8 +19,9 @@ func (o *options) newCoverageCommand() *cobra.Command {
 	var contexts []string
 	cmd := &cobra.Command{
 		Use: "coverage", Short: "Show which running containers are not scanned", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
-		Long: `Show the running containers whose image has no usable vulnerability report from
-the last 7 days, each with a cause and a remedy.
+		Long: `Show the running containers whose image has no usable vulnerability report, each
+with a cause and a remedy. A report is outdated once the scanner should have
+replaced it, or after 7 days. The scanner's own Jobs are not counted.
 
 A report covers every container that runs the same image digest. The command
 uses only the reports that you can read in the selected namespaces, so -A can

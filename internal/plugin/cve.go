@@ -61,6 +61,8 @@ may be missing from the result. The causes are:
 
 - A container is not scanned, except in a platform namespace that the coverage
   command skips.
+- A report is older than a searched ID that another workload has had, and that
+  workload ran the same image.
 - A report is invalid, or a workload without pods has no report.
 - A Finding is stale, or lists only some of its entries.
 - You do not have permission to list a kind of resource.

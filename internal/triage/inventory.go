@@ -120,6 +120,15 @@ func (c *inventory) listRunning() []key {
 	return running
 }
 
+// belongsToScanner reports whether a resource is one of a scanner's own Jobs, or a pod of one.
+func (c *inventory) belongsToScanner(resource key) bool {
+	job := resource.Ref
+	if pod := c.pods[resource]; pod != nil {
+		job = reader.ControllerOf(pod)
+	}
+	return reportTypes.IsScannerJob(job.Kind, job.Name)
+}
+
 // listIdle returns the containers of the workloads that can start pods and have none, as identities without a provider.
 func (c *inventory) listIdle(ctx context.Context, running sets.Set[findings.Identity]) (sets.Set[findings.Identity], error) {
 	active, idle := sets.New[key](), sets.New[findings.Identity]()

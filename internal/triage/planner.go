@@ -14,6 +14,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/internal/findings/decide"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/provider"
@@ -191,7 +192,7 @@ func (p *Planner) applyPolicies(f *candorv1alpha1.Finding, report findings.Repor
 	scanned := *f // during a rollout, the Finding can name another image
 	scanned.Spec.Evidence = new(*f.Spec.Evidence)
 	scanned.Spec.Evidence.Artifact = report.Artifact
-	return &scanned, filter.Select(entries).Entries
+	return &scanned, filter.Select(decide.HoldScores(entries, filter, &f.Spec)).Entries
 }
 
 // formatImage returns an image's name with its tag, or with its digest if it has no tag.

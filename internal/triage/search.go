@@ -92,19 +92,25 @@ type run struct {
 	gaps map[findings.Identity]string
 	// inconclusive names the Findings that may hide a match.
 	inconclusive []string
+	// departed holds the result of findDeparted for each image.
+	departed map[imageKey][]history.Item
 }
 
 // Run searches the reports, and those Findings that may have entries that the reports lack. It searches only the workloads that includes
 // accepts. Call Prepare first.
 func (s *Search) Run(q Query, includes func(namespace, workload string) bool) Result {
-	r := &run{query: q, occurrences: []Occurrence{}, gaps: map[findings.Identity]string{}}
+	r := &run{query: q, occurrences: []Occurrence{}, gaps: map[findings.Identity]string{}, departed: map[imageKey][]history.Item{}}
 	for i := range s.targets.reported {
 		t := &s.targets.reported[i]
 		if !includes(t.id.Namespace, t.workload) {
 			continue
 		}
+		before := len(r.occurrences)
 		for _, image := range t.images {
 			r.add(t.id, image.name, q.In(t.id, image.artifact).filter(image.entries), false)
+		}
+		if len(r.occurrences) == before {
+			r.checkRescans(t, s.targets.former)
 		}
 		if t.gap != "" {
 			r.gaps[t.id] = t.gap

@@ -16,8 +16,10 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/internal/findings/decide"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
@@ -69,7 +71,7 @@ func (s *Search) findUnrecordedID(ctx context.Context, f *candorv1alpha1.Finding
 	if !HasPackages(f) || !verify.IsOpen(outcomeOf(f)) || h == nil || h.Omitted > 0 || filter == nil {
 		return "", nil
 	}
-	entries, err := s.readSettled(ctx, reportTypeOf(f), findings.IdentityOf(f), now)
+	entries, err := s.readSettled(ctx, reportTypeOf(f), findings.IdentityOf(f), f, now)
 	if err != nil || len(entries) == 0 {
 		return "", err
 	}
@@ -105,7 +107,7 @@ func (s *Search) findMissingFinding(ctx context.Context, in Scope, containers []
 			if reportType.Class != findings.ClassVulnerability || c.Cause != "" || tracked.Has(id) {
 				continue
 			}
-			entries, err := s.readSettled(ctx, reportType, id, in.Now)
+			entries, err := s.readSettled(ctx, reportType, id, nil, in.Now)
 			if err != nil {
 				return nil, err
 			}
@@ -132,11 +134,27 @@ func (in Scope) chooseFilter(id findings.Identity, recorded string) (filter poli
 	return policy.Filter{MinRank: findings.Critical, IgnoreUnfixed: true}, true // even the narrowest policy selects these
 }
 
-// readSettled returns the entries of an identity's reports, unless the manager may still be processing them.
-func (s *Search) readSettled(ctx context.Context, reportType findings.ReportType, id findings.Identity, now time.Time) ([]findings.Entry, error) {
+// readSettled returns the entries of an identity's reports, unless the manager may still be processing them. f is the identity's open
+// Finding, or nil.
+func (s *Search) readSettled(
+	ctx context.Context, reportType findings.ReportType, id findings.Identity, f *candorv1alpha1.Finding, now time.Time,
+) ([]findings.Entry, error) {
 	view, err := s.inventory.read(ctx, reportType, id)
-	if err != nil || view.Latest == nil || now.Sub(view.Latest.Updated) < settleTime {
+	if err != nil || view.Latest == nil {
 		return nil, err
 	}
+	wait := settleTime
+	if f != nil && mayAwaitRollout(f, view) {
+		wait += decide.RolloutTime
+	}
+	if now.Sub(view.Latest.Updated) < wait {
+		return nil, nil
+	}
 	return view.Report.Entries, nil
+}
+
+// mayAwaitRollout reports whether f may combine several images. The manager then postpones new entries, so that f changes only once.
+func mayAwaitRollout(f *candorv1alpha1.Finding, view *reader.View) bool {
+	hasGap := view.Gap != nil || f.Spec.ObservedReason != ""
+	return hasGap || len(view.Reports()) > 1 || view.Latest.Artifact != f.Spec.Evidence.Artifact
 }

@@ -28,6 +28,8 @@ type targets struct {
 	findings []*candorv1alpha1.Finding
 	// withdrawn holds those of the Findings whose IDs have all left complete reports without a fix. They hide no other match.
 	withdrawn sets.Set[*candorv1alpha1.Finding]
+	// former is the result of indexFormerImages.
+	former map[imageKey][]*candorv1alpha1.Finding
 }
 
 // target is a container that has a report or should have one.
@@ -35,7 +37,9 @@ type target struct {
 	id findings.Identity
 	// workload is KIND/NAME.
 	workload string
-	images   []reportedImage
+	// reports holds the container's own reports. images also holds what other reports show about the same digests.
+	reports []findings.Report
+	images  []reportedImage
 	// gap is the reason why the images may lack entries.
 	gap string
 }
@@ -55,6 +59,9 @@ type preparation struct {
 	idle sets.Set[findings.Identity]
 	// covered holds the identities whose reports describe everything that is running.
 	covered sets.Set[findings.Identity]
+	// newest holds the results of findNewestScan.
+	newest map[imageKey]findings.Report
+	now    time.Time
 }
 
 // Prepare finds the reports and the Findings that Run must search. It must follow the last Add, and must not be concurrent with other calls.
@@ -63,7 +70,11 @@ func (s *Search) Prepare(ctx context.Context, list []candorv1alpha1.Finding, now
 	if err != nil {
 		return err
 	}
-	p := &preparation{inventory: s.inventory, containers: map[findings.Identity]*coverage.Container{}, covered: sets.New[findings.Identity]()}
+	p := &preparation{
+		inventory: s.inventory, containers: map[findings.Identity]*coverage.Container{}, covered: sets.New[findings.Identity](),
+		newest: map[imageKey]findings.Report{}, now: now,
+	}
+	p.former = indexFormerImages(list)
 	for i := range containers {
 		p.containers[containers[i].Identity("")] = &containers[i]
 	}
@@ -105,6 +116,9 @@ func (s *Search) Prepare(ctx context.Context, list []candorv1alpha1.Finding, now
 func (s *preparation) resolveRunning(ctx context.Context) (sets.Set[findings.Identity], error) {
 	running := sets.New[findings.Identity]()
 	for _, resource := range s.inventory.listRunning() {
+		if s.inventory.belongsToScanner(resource) {
+			continue
+		}
 		workload, exists, err := reader.Reader{Cluster: s.inventory}.Resolve(ctx, resource.namespace, resource.Ref)
 		if err != nil {
 			return nil, err
@@ -147,13 +161,14 @@ func (s *preparation) addReports(
 		if err != nil {
 			return err
 		}
-		t := target{id: id, workload: id.Kind + "/" + id.Name}
+		t := target{id: id, workload: id.Kind + "/" + id.Name, reports: view.Reports()}
 		for _, report := range view.Reports() {
 			t.images = append(t.images, reportedImage{formatImage(report.Artifact), report.Artifact, report.Entries})
 		}
 		isUnscanned := false
 		if isExpected {
 			t.images = append(t.images, s.listSharedImages(reportType, id, view)...)
+			s.addLaterScans(&t, reportType)
 			t.gap, isUnscanned = s.findGap(reportType, id, view)
 		}
 		hasGap := t.gap != "" || isUnscanned || view.Gap != nil
@@ -228,6 +243,8 @@ func (s *preparation) findGap(reportType findings.ReportType, id findings.Identi
 		return "", false
 	case s.idle.Has(id) && slices.ContainsFunc(view.Reports(), func(r findings.Report) bool { return r.IsOSUnsupported }):
 		return coverage.UnsupportedOS.Describe(), false
+	case s.idle.Has(id) && view.Latest != nil && coverage.IsOutdated(view.Latest.Updated, view.Latest.Lifetime, s.now):
+		return coverage.ReportOutdated.Describe(), false
 	case s.idle.Has(id) && view.Report != nil && !view.Describes(s.inventory.templateImage(id)):
 		return "The workload is idle, and its report is about another image. Check its image before it starts.", false
 	case view.Report != nil || view.IsContainerRemoved:

@@ -36,6 +36,9 @@ func (p *Providers) CountScans(provider string, includes func(namespace string) 
 		} else {
 			scans.Current++
 		}
+		if scans.Earliest.IsZero() || scanned.Before(scans.Earliest) {
+			scans.Earliest = scanned
+		}
 		if scanned.After(scans.Latest) {
 			scans.Latest = scanned
 		}

@@ -24,6 +24,6 @@ func IsOutdated(scanned time.Time, lifetime time.Duration, now time.Time) bool {
 // Scans counts a scanner's reports.
 type Scans struct {
 	Current, Outdated int
-	// Latest is the time of the latest scan, or zero if it is unknown.
-	Latest time.Time
+	// Earliest and Latest are the times of the oldest and the newest report, or zero if they are unknown.
+	Earliest, Latest time.Time
 }

@@ -48,7 +48,7 @@ var descriptions = map[Cause]string{
 		"Scan its image separately, or add the container to the template.",
 	ReportInvalid:  "The vulnerability report is invalid or was omitted. See status.omitted in the policy.",
 	OtherImage:     "A pod runs another image than the scanned one. Restart the pod, or deploy the image by digest.",
-	ReportOutdated: "The vulnerability report is more than 7 days old. Check that the scanner is running.",
+	ReportOutdated: "The vulnerability report is outdated. Check that the scanner is running.",
 	UnsupportedOS:  "The scanner cannot check the packages of the image's operating system. Use a base image that it supports.",
 }
 
@@ -101,7 +101,7 @@ type Checker struct {
 	containers map[findings.Identity]Container
 }
 
-// Add checks the containers and init containers of the pods that have neither finished nor been deleted.
+// Add checks the containers and init containers of the pods that have neither finished nor been deleted. It skips the scanners' Jobs.
 func (c *Checker) Add(ctx context.Context, pods []corev1.Pod) error {
 	if c.containers == nil {
 		c.containers = map[findings.Identity]Container{}
@@ -110,6 +110,9 @@ func (c *Checker) Add(ctx context.Context, pods []corev1.Pod) error {
 	for i := range pods {
 		pod := &pods[i]
 		if pod.DeletionTimestamp != nil || pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed {
+			continue
+		}
+		if controller := reader.ControllerOf(pod); c.Types.IsScannerJob(controller.Kind, controller.Name) {
 			continue
 		}
 		workload, err := c.findWorkload(ctx, pod)
@@ -221,7 +224,7 @@ func (c *Checker) compare(reportType findings.ReportType, view reader.View, pod 
 	if isRevisionUnreported && digest != "" && !slices.ContainsFunc(reader.Digests(pod, id.Container), view.HasScanned) {
 		return NeverScanned // another revision's tag says nothing about this one
 	}
-	if gap := view.CheckPods(reportType, []corev1.Pod{*pod}, candorv1alpha1.Artifact{}, true, scannedDigests(c.Findings[id])...); gap != nil {
+	if gap := view.CheckPods(reportType, []corev1.Pod{*pod}, candorv1alpha1.Artifact{}, true, scannedDigests(view, c.Findings[id])...); gap != nil {
 		if gap.IsUnscanned || isRevisionUnreported || isPlanned(pod) {
 			return NeverScanned
 		}
@@ -231,11 +234,11 @@ func (c *Checker) compare(reportType findings.ReportType, view reader.View, pod 
 }
 
 // scannedDigests returns the images that f, which may be nil, has had entries for.
-func scannedDigests(f *candorv1alpha1.Finding) []string {
+func scannedDigests(view reader.View, f *candorv1alpha1.Finding) []string {
 	if f == nil || f.Spec.Evidence == nil {
 		return nil
 	}
-	return slices.Concat([]string{f.Spec.Evidence.Artifact.Digest}, f.Spec.EarlierDigests, f.Spec.Tracking.Digests)
+	return slices.Concat([]string{f.Spec.Evidence.Artifact.Digest}, view.EarlierImages(&f.Spec), f.Spec.Tracking.Digests)
 }
 
 // rate judges the latest of the reports that describe the image of one of pod's containers.
@@ -244,7 +247,7 @@ func (c *Checker) rate(reports []findings.Report, pod *corev1.Pod) Cause {
 	switch latest := slices.MaxFunc(reports, func(a, b findings.Report) int { return a.Updated.Compare(b.Updated) }); {
 	case latest.IsPartial:
 		return ReportInvalid
-	case !latest.Updated.IsZero() && c.Now.Sub(latest.Updated) > MaxAge:
+	case IsOutdated(latest.Updated, latest.Lifetime, c.Now):
 		return ReportOutdated
 	case latest.IsOSUnsupported || RunsOnWindows(pod):
 		return UnsupportedOS

@@ -35,10 +35,10 @@ import (
 // Reconciler checks the namespaces in which a policy selects the coverage provider. It implements reportstore.Source. A request without a
 // namespace stands for all namespaces.
 type Reconciler struct {
-	Client, APIReader client.Reader
-	Cluster           *reportstore.Cluster
-	Clock             clock.PassiveClock
-	Metrics           *metrics.Metrics
+	Client  client.Reader
+	Cluster *reportstore.Cluster
+	Clock   clock.PassiveClock
+	Metrics *metrics.Metrics
 	// Grace is how long a container can be uncovered before it gets a Finding.
 	Grace time.Duration
 	// OnChange is called for each report that has changed.

@@ -5,12 +5,9 @@ package coveragecheck
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
-	batchv1 "k8s.io/api/batch/v1"
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -22,9 +19,6 @@ import (
 	"github.com/candor-dev/candor/internal/findings/policy"
 )
 
-// podPageSize is the maximum number of Pods in memory.
-const podPageSize = 100
-
 // readSnapshot compares a namespace's Pods with the scanners' reports. Without a scanner, it makes no request and the result is empty.
 func (r *Reconciler) readSnapshot(
 	ctx context.Context, namespace string, policies []candorv1alpha1.SignalPolicy, scanners findings.ReportTypes, now time.Time,
@@ -34,8 +28,7 @@ func (r *Reconciler) readSnapshot(
 	if err != nil || len(scanners) == 0 {
 		return s, err
 	}
-	cluster := newCheckCache(r.Cluster)
-	checker := coverage.Checker{Cluster: cluster, Types: scanners, Findings: map[findings.Identity]*candorv1alpha1.Finding{}, Now: now}
+	checker := coverage.Checker{Types: scanners, Findings: map[findings.Identity]*candorv1alpha1.Finding{}, Now: now}
 	for _, f := range all {
 		id := findings.IdentityOf(f)
 		switch {
@@ -48,23 +41,24 @@ func (r *Reconciler) readSnapshot(
 			s.scannedBefore.Insert(id)
 		}
 	}
-	scanTimes, err := r.listScanTimes(ctx, namespace, scanners)
-	s.isSkipped = len(scanTimes) == 0 && isSkippable(namespace, policies) && !r.expectsRescan(namespace, now)
+	ends, err := r.listCoverageEnds(ctx, namespace, scanners)
+	s.isSkipped = len(ends) == 0 && isSkippable(namespace, policies) && !r.expectsRescan(namespace, now)
 	if err != nil || s.isSkipped {
 		return s, err
 	}
-	err = r.visitPods(ctx, namespace, func(pods []corev1.Pod) error {
-		for i := range pods {
-			s.newestPod = later(s.newestPod, pods[i].CreationTimestamp.Time)
-		}
-		return checker.Add(ctx, pods)
-	})
+	checked, err := r.Cluster.CheckCoverage(ctx, namespace, checker)
 	if err != nil {
 		return s, err
 	}
-	s.containers = checker.Containers()
-	s.wantedDigests = cluster.wantedDigests()
-	s.nextExpiry = findNextExpiry(append(scanTimes, cluster.scanTimes()...), now)
+	s.containers = checked.Containers
+	s.newestPod = checked.NewestPod
+	s.wantedDigests = sets.KeySet(checked.Shared)
+	for _, reports := range checked.Shared {
+		for _, report := range reports {
+			ends = append(ends, coverage.CoversUntil(report.Updated, report.Lifetime))
+		}
+	}
+	s.nextExpiry = findNextExpiry(ends, now)
 	return s, nil
 }
 
@@ -83,33 +77,8 @@ func isSkippable(namespace string, policies []candorv1alpha1.SignalPolicy) bool 
 	return coverage.IsPlatformNamespace(namespace) && !slices.ContainsFunc(policies, asksForCoverage)
 }
 
-// visitPods passes a namespace's Pods to visit, page by page, and then those that its CronJobs are going to start.
-func (r *Reconciler) visitPods(ctx context.Context, namespace string, visit func([]corev1.Pod) error) error {
-	for page, isLast := "", false; !isLast; {
-		var pods corev1.PodList
-		if err := r.APIReader.List(ctx, &pods, client.InNamespace(namespace), client.Limit(podPageSize), client.Continue(page)); err != nil {
-			return fmt.Errorf("listing the pods in namespace %s: %w", namespace, err)
-		}
-		if err := visit(pods.Items); err != nil {
-			return err
-		}
-		page, isLast = pods.Continue, pods.Continue == ""
-	}
-	for page, isLast := "", false; !isLast; {
-		var cronJobs batchv1.CronJobList
-		if err := r.APIReader.List(ctx, &cronJobs, client.InNamespace(namespace), client.Limit(podPageSize), client.Continue(page)); err != nil {
-			return fmt.Errorf("listing the CronJobs in namespace %s: %w", namespace, err)
-		}
-		if err := visit(coverage.PlannedPods(cronJobs.Items...)); err != nil {
-			return err
-		}
-		page, isLast = cronJobs.Continue, cronJobs.Continue == ""
-	}
-	return nil
-}
-
-// listScanTimes returns one time for each of the scanners' reports in a namespace.
-func (r *Reconciler) listScanTimes(ctx context.Context, namespace string, scanners findings.ReportTypes) ([]time.Time, error) {
+// listCoverageEnds returns coverage.CoversUntil for each of the scanners' reports in a namespace.
+func (r *Reconciler) listCoverageEnds(ctx context.Context, namespace string, scanners findings.ReportTypes) ([]time.Time, error) {
 	var times []time.Time
 	for _, scanner := range scanners {
 		reports, err := r.Cluster.List(ctx, scanner, toolscache.NamespaceIndex, namespace)
@@ -117,17 +86,17 @@ func (r *Reconciler) listScanTimes(ctx context.Context, namespace string, scanne
 			return nil, err
 		}
 		for _, report := range reports {
-			times = append(times, report.Updated())
+			times = append(times, coverage.CoversUntil(report.Updated(), report.Lifetime()))
 		}
 	}
 	return times, nil
 }
 
 // findNextExpiry returns the time at which the next of the scans is outdated, or zero.
-func findNextExpiry(scanTimes []time.Time, now time.Time) time.Time {
+func findNextExpiry(ends []time.Time, now time.Time) time.Time {
 	var next time.Time
-	for _, scanned := range scanTimes {
-		if expiry := scanned.Add(coverage.MaxAge + time.Second); expiry.After(now) {
+	for _, end := range ends {
+		if expiry := end.Add(time.Second); expiry.After(now) {
 			next = earliest(next, expiry)
 		}
 	}

@@ -1,0 +1,94 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/verify"
+)
+
+// The scanner rescans each workload on its own schedule. What it has found in an image since is true for all containers that run the image.
+
+// addLaterScans adds the newest report about each of t's images, if that is about another container. It contributes only further IDs.
+func (s *preparation) addLaterScans(t *target, reportType findings.ReportType) {
+	for _, own := range t.reports {
+		newest := s.findNewestScan(reportType, own.Artifact.Digest)
+		if !newest.Updated.After(own.Updated) || slices.EqualFunc(newest.Entries, own.Entries, haveSameID) {
+			continue
+		}
+		known := history.Keys(own.Entries)
+		image := reportedImage{name: formatImage(own.Artifact), artifact: own.Artifact}
+		for _, e := range newest.Entries {
+			if !known.Has(history.Key(e.ID)) {
+				image.entries = append(image.entries, e)
+			}
+		}
+		t.images = append(t.images, image)
+	}
+}
+
+func haveSameID(a, b findings.Entry) bool { return a.ID == b.ID }
+
+// findNewestScan returns the zero Report if there is none.
+func (s *preparation) findNewestScan(reportType findings.ReportType, digest string) findings.Report {
+	image := imageKey{reportType.Provider, digest}
+	if _, isKnown := s.newest[image]; !isKnown {
+		for _, report := range s.inventory.ImageReports(reportType, digest) {
+			if report.Updated.After(s.newest[image].Updated) {
+				s.newest[image] = report
+			}
+		}
+	}
+	return s.newest[image]
+}
+
+// indexFormerImages maps each image to the Findings whose workloads have left it.
+func indexFormerImages(list []candorv1alpha1.Finding) map[imageKey][]*candorv1alpha1.Finding {
+	former := map[imageKey][]*candorv1alpha1.Finding{}
+	for i := range list {
+		for _, digest := range history.FormerDigests(&list[i]) {
+			image := imageKey{list[i].Spec.Source.Provider, digest}
+			former[image] = append(former[image], &list[i])
+		}
+	}
+	return former
+}
+
+// checkRescans records a gap if a searched ID has left another workload together with an image that t still runs.
+func (s *run) checkRescans(t *target, former map[imageKey][]*candorv1alpha1.Finding) {
+	for _, report := range t.reports {
+		image := imageKey{t.id.Provider, report.Artifact.Digest}
+		if _, isKnown := s.departed[image]; !isKnown {
+			s.departed[image] = s.query.findDeparted(former[image])
+		}
+		for _, item := range s.departed[image] {
+			if history.AwaitsRescan(report, item) {
+				s.gaps[t.id] = fmt.Sprintf("The report predates %s, which a workload that ran the same image has had. "+
+					"Wait for the rescan, or delete the report %s to start one.", item.ID, report.Name)
+			}
+		}
+	}
+}
+
+// findDeparted returns the searched IDs that were fixed in the Findings or deleted with their workloads, each with its first sighting.
+func (q Query) findDeparted(list []*candorv1alpha1.Finding) []history.Item {
+	var items []history.Item
+	for _, f := range list {
+		for _, item := range history.ClosedEntries(f.Spec.History) {
+			if verify.HasEnded(item.Outcome) && q.matchesID(item.ID) {
+				items = append(items, item)
+			}
+		}
+	}
+	slices.SortFunc(items, func(a, b history.Item) int {
+		return cmp.Or(cmp.Compare(a.ID, b.ID), a.FirstSeenTime.Compare(b.FirstSeenTime.Time))
+	})
+	return slices.CompactFunc(items, func(a, b history.Item) bool { return a.ID == b.ID })
+}
