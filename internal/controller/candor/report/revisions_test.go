@@ -51,15 +51,28 @@ var _ = Describe("A Finding", func() {
 
 	It("becomes stale instead of resolved if a pod runs an image that was never scanned", func(ctx SpecContext) {
 		w := NewTeam(ctx).Workload(ctx, "StatefulSet", "db")
-		w.RunPod(ctx, 0, "other")
+		w.RunPod(ctx, 0, "old")
 		w.Apply(ctx, AsLatest(w.Report(1, "old", "CVE-1")))
 		Settle(ctx)
+		w.RunPod(ctx, 0, "other")
 		w.Apply(ctx, AsLatest(w.Report(1, "fixed")))
 		Expect(w.State(ctx)).To(Equal("StillPresent CVE-1"))
 		Advance(ctx, Options.EvidenceGrace+time.Minute)
 		Eventually(w.State).WithContext(ctx).Should(Equal("Stale"))
 		Expect(verifiedMessage(w.Read(ctx, "trivy", "app"))).To(ContainSubstring("sha256:other"))
 		Expect(w.WritesDuring(ctx, func() { RestartManager(ctx) })).To(BeEmpty())
+	})
+
+	It("stays open while a pod runs the old image under the node's own digest", func(ctx SpecContext) {
+		w := NewTeam(ctx).Workload(ctx, "StatefulSet", "db")
+		w.RunPod(ctx, 0, "old-amd64")
+		w.Apply(ctx, AsLatest(w.Report(1, "old", "CVE-1")))
+		Settle(ctx)
+		w.Apply(ctx, AsLatest(w.Report(1, "fixed")))
+		Settle(ctx)
+		Advance(ctx, Options.EvidenceGrace+time.Minute)
+		Expect(w.State(ctx)).To(Equal("StillPresent CVE-1"))
+		Expect(verifiedMessage(w.Read(ctx, "trivy", "app"))).To(ContainSubstring("still runs the image sha256:old-amd64"))
 	})
 
 	It("recurs if a pod starts from a node's old copy of the tag", func(ctx SpecContext) {
