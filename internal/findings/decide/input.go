@@ -106,7 +106,8 @@ func newStep(current *candorv1alpha1.Finding, in Input) *step {
 		s.spec = &current.Spec
 	}
 	if in.Report != nil {
-		s.reported = s.entriesOf(in.Report)
+		s.keepStoredIDs()
+		s.reported = s.entriesOf(s.Report)
 		s.selected = in.Filter.Select(s.reported)
 	}
 	return s
