@@ -110,6 +110,7 @@ nav:
   - Operator Lifecycle Manager: operations/olm.md
   - Webhooks and certificates: operations/webhooks.md
   - Upgrade: operations/upgrade.md
+  - Upgrade from before 0.3.0: operations/upgrade-before-0.3.md
   - Back up and restore: operations/backup.md
   - Migrate from another operator: operations/migrate.md
   - Uninstall: operations/uninstall.md
