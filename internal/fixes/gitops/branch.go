@@ -64,20 +64,20 @@ const (
 
 // HasEdit reports whether a file in a branch has each changed line of an edit, between the same neighbors. Otherwise, Git cannot merge the
 // branch, or the merge would miss a value. The servers' own results come late, and Gitea's is the same for a conflict and a pending check.
-func HasEdit(inBranch []byte, e manifest.Edit, places []manifest.Place) bool {
-	have, want := splitLines(inBranch), splitLines(e.Content)
-	for _, p := range places {
-		if p.File != e.File {
+func HasEdit(inBranch, inBase, edited []byte) bool {
+	have, base, want := splitLines(inBranch), splitLines(inBase), splitLines(edited)
+	for line := range min(len(base), len(want)) - 1 {
+		if base[line] == want[line] {
 			continue
 		}
-		if passage := want[p.Line-1 : p.Line+2]; countPassage(have, passage) < countPassage(want, passage) {
+		if passage := want[line-1 : line+2]; countPassage(have, passage) < countPassage(want, passage) {
 			return false
 		}
 	}
 	return true
 }
 
-// splitLines adds a line at each end, so that a line's number is its index and each line has two neighbors.
+// splitLines adds a line at each end, so that each line has two neighbors.
 func splitLines(content []byte) []string {
 	return strings.Split("\n"+string(content)+"\n", "\n")
 }

@@ -11,14 +11,12 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
-
-	"github.com/candor-dev/candor/internal/fixes/manifest"
 )
 
 func TestConflictsAreThoseThatGitFinds(t *testing.T) {
 	g, dir := NewWithT(t), t.TempDir()
 	edited := func(text string) string { return strings.Replace(text, "1.0.0", "1.0.5", 1) }
-	for _, old := range []string{"tag: 1.0.0\na\nb\n", "a\nb\ntag: 1.0.0\nc\nd\n", "a\nb\ntag: 1.0.0\n"} {
+	for _, old := range []string{"tag: 1.0.0\na\nb\n", "a\nb\ntag: 1.0.0\nc\nd\n", "a\u2028a\ra\nb\r\ntag: 1.0.0\r\n"} {
 		var bases []string
 		for line := range strings.Lines(old) {
 			for _, changed := range []string{"", "x" + line, "x\n" + line, line + "x\n"} {
@@ -26,16 +24,14 @@ func TestConflictsAreThoseThatGitFinds(t *testing.T) {
 			}
 		}
 		for _, base := range bases {
-			before, _, hasTag := strings.Cut(base, "1.0.0")
-			if !hasTag {
+			if !strings.Contains(base, "1.0.0") {
 				continue
 			}
 			for name, content := range map[string]string{"old": old, "base": base, "branch": edited(old)} {
 				g.Expect(os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600)).To(Succeed())
 			}
 			canMerge := exec.Command("git", "-C", dir, "merge-file", "base", "old", "branch").Run() == nil
-			places := []manifest.Place{{Line: strings.Count(before, "\n") + 1}}
-			g.Expect(HasEdit([]byte(edited(old)), manifest.Edit{Content: []byte(edited(base))}, places)).To(Equal(canMerge), "%q", base)
+			g.Expect(HasEdit([]byte(edited(old)), []byte(base), []byte(edited(base)))).To(Equal(canMerge), "%q", base)
 		}
 	}
 }

@@ -84,13 +84,17 @@ func (c *check) findReopened(ctx context.Context) error {
 
 // compare sets c.fit for the latest commit of a branch.
 func (c *check) compare(ctx context.Context, commit string) error {
-	tree := c.git.TreeAt(commit)
+	base, branch := c.git.Tree(), c.git.TreeAt(commit)
 	for _, e := range c.edit.Edits {
-		content, err := tree.Find(ctx, e.File)
+		inBase, err := base.Find(ctx, e.File)
+		if err != nil {
+			return c.git.Explain("read branch "+c.git.Base, err)
+		}
+		inBranch, err := branch.Find(ctx, e.File)
 		if err != nil {
 			return c.git.Explain("read branch "+c.record.Branch, err)
 		}
-		if !gitops.HasEdit(content, e, c.edit.Places) {
+		if !gitops.HasEdit(inBranch, inBase, e.Content) {
 			c.fit = gitops.Conflicts
 			return nil
 		}
