@@ -95,11 +95,14 @@ func (s *Session) namedTarget(d deployers.Deployment) Target {
 		Deployment: deployers.Deployment{Containers: s.Update.Spec.Containers, Owners: d.Owners},
 		Repo:       repo, branch: cmp.Or(repo.BaseBranch, defaultBaseBranch),
 	}
+	reliesOnOrigin := s.Record.IsOpen() && s.Record.OriginHash != t.Hash()
 	isInRepository := o != nil && gitops.IsRepository(repo, o.Git.Repository)
 	switch {
 	case o == nil:
 	case isInRepository && o.Problem == nil:
 		t.Deployment = d
+	case o.Problem != nil && o.Problem.IsDenied && reliesOnOrigin:
+		t.Refusal = s.refuse(o.Problem) // a search without the origin could close the pull request
 	case o.Problem == nil, repo.Path != "" && repo.YAMLPath != "":
 	case o.Problem.Reason == candorv1alpha1.ReasonOriginNotConfirmed, isInRepository && o.Problem.Reason == candorv1alpha1.ReasonSourcePinned:
 		t.Refusal = s.refuse(o.Problem)

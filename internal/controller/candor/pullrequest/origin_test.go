@@ -4,6 +4,8 @@
 package pullrequest
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"net/http"
@@ -13,8 +15,12 @@ import (
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/fakes/gitopscrds"
@@ -239,6 +245,23 @@ func TestAPullRequestIsTrackedAfterItsOriginIsGone(t *testing.T) {
 	f.propose(u, "")
 	f.expect(u, 0, "PullRequestClosed")
 	f.Expect(f.git.PullRequests()).To(ConsistOf(HaveField("State", "closed")))
+}
+
+func TestAForbiddenOriginClosesNothingUnderASignalPolicy(t *testing.T) {
+	f := newClusterFixture(t)
+	f.addNamespace("east")
+	u := f.deploy("east", "apps/east")
+	f.expect(u, 0, "PullRequestOpen")
+	f.Client = interceptor.NewClient(f.Client.(client.WithWatch), interceptor.Funcs{
+		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, _ ...client.GetOption) error {
+			if key.Namespace == "flux-system" {
+				return apierrors.NewForbidden(schema.GroupResource{}, key.Name, errors.New("no role"))
+			}
+			return c.Get(ctx, key, o)
+		},
+	})
+	f.Expect(f.expect(u, poll, "OriginNotFound")).To(ContainSubstring("not allowed"))
+	f.expectStates("open")
 }
 
 func TestASignalPolicyUsesTheOriginInItsRepository(t *testing.T) {
