@@ -100,12 +100,14 @@ func imageOf(a candorv1alpha1.Artifact) manifest.Image {
 }
 
 func (c *testCase) describe(o *origin.Origin, proposal *candorv1alpha1.Candidate, found manifest.Result) result {
-	if found.Outcome != manifest.Found {
-		return refusal(string(found.Outcome), found.Message)
-	}
 	u := &candorv1alpha1.ImageUpdate{}
 	u.Spec.Image = c.image
 	u.Status.Proposal = proposal
+	u.Status.Coupling = gitops.Coupling(u, found)
+	found = gitops.CheckCoupling(u, found)
+	if found.Outcome != manifest.Found {
+		return refusal(string(found.Outcome), found.Message)
+	}
 	lines := changedLines(c.files, found.Edits)
 	r := result{names: []string{string(found.Outcome), lines}, summary: lines, description: gitops.Body(gitops.Description{Update: u, Origin: o, Edit: found})}
 	if !found.IsVerified {

@@ -210,7 +210,7 @@ type Candidate struct {
 	// +optional
 	Chart *ChartUpdate `json:"chart,omitempty"`
 
-	// companions lists the other images that get the tag from the same value in Git. The verdict covers them too. An image that the
+	// companions lists the other images that get the tag from the same value in Git. The verdict covers them too. A new image that the
 	// registry does not have is listed without a digest.
 	// +optional
 	// +listType=atomic
@@ -331,6 +331,11 @@ type RegistryCheck struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	ReleaseHash string `json:"releaseHash,omitempty"`
+
+	// companionsHash changes when the fixable vulnerabilities of the candidates' companions change. The format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	CompanionsHash string `json:"companionsHash,omitempty"`
 
 	// revisionHash lets Candor detect that a chart's release has been deployed again. The format is internal to Candor.
 	// +optional

@@ -38,7 +38,7 @@ func (s *Session) QueryForEdit(ctx context.Context, q manifest.Query) (manifest.
 		return q, err
 	}
 	source := q.Sources[0]
-	if chart := s.Update.Status.Proposal.Chart; chart != nil {
+	if chart := gitops.Subject(s.Update).Chart; chart != nil {
 		source = o.SourceForChart(chart.CurrentVersion)
 	}
 	if o.AssumedDefault != "" && source.Optional > 0 {

@@ -19,7 +19,8 @@
 //   - imageupdate (update): an ImageUpdate. Writes the rest of its status, creates and deletes scan Jobs, and deletes obsolete
 //     ImageUpdates.
 //   - imageupdate-orphans (update): Candor's namespace. Deletes the scan Jobs that no ImageUpdate lists.
-//   - pullrequest: an ImageUpdate. Writes status.pullRequest, the PullRequest condition and OperatingPolicy.status.pullRequestAttempts.
+//   - pullrequest: an ImageUpdate. Writes status.pullRequest, status.coupling, the PullRequest condition and
+//     OperatingPolicy.status.pullRequestAttempts.
 //   - openreports (publish): a namespace. Writes the openreports.io Report named candor.
 //   - exporter: all Findings at once, with its own watch, because the cache drops their IDs. Exports the leader's candor_vulnerability_*
 //     series.

@@ -43,6 +43,11 @@ func ChangeNameFor(base string, found manifest.Result, version, digest string) s
 	return ChangeName(base, found.Places[0], to)
 }
 
+// IsBranchFor compares only the hash in a result of ChangeName. A branch can have another prefix, a number, and the name of a companion.
+func IsBranchFor(branch, changeName string) bool {
+	return strings.Contains(branch, changeName[strings.LastIndex(changeName, "-"):])
+}
+
 // NthBranch returns the name of a change's branch with the given number, which starts at 1. Candor replaces a conflicting branch with the
 // next one, because not all servers can rewrite a branch on the condition that no user has just committed to it.
 func NthBranch(first string, n int) string {

@@ -104,7 +104,7 @@ func IsOutdated(u *candorv1alpha1.ImageUpdate) bool {
 	})
 }
 
-// NewQuery returns the experiment for an ImageUpdate that has a proposal, without its containers and sources.
+// NewQuery returns the experiment for an ImageUpdate that has a Subject, without its containers and sources.
 func NewQuery(u *candorv1alpha1.ImageUpdate, repo *candorv1alpha1.GitOpsRepo) manifest.Query {
 	current, proposed := images(u)
 	return manifest.Query{
@@ -115,7 +115,7 @@ func NewQuery(u *candorv1alpha1.ImageUpdate, repo *candorv1alpha1.GitOpsRepo) ma
 func images(u *candorv1alpha1.ImageUpdate) (current, proposed manifest.Image) {
 	name := path.Join(u.Spec.Image.Registry, u.Spec.Image.Repository)
 	return manifest.Image{Repository: name, Tag: u.Spec.Image.Tag, Digest: u.Spec.Image.Digest},
-		manifest.Image{Repository: name, Tag: u.Status.Proposal.Tag, Digest: u.Status.Proposal.Digest}
+		manifest.Image{Repository: name, Tag: Subject(u).Tag, Digest: Subject(u).Digest}
 }
 
 // PlaceHash identifies a place in a repository, even if its line number changes.

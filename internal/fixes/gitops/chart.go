@@ -16,6 +16,9 @@ func Identify(c *candorv1alpha1.Candidate) string {
 	if c.Chart != nil {
 		return c.Chart.Version + "@" + Hash(c.Chart.CurrentVersion, c.Chart.Images)
 	}
+	if len(c.Companions) > 0 {
+		return c.Tag + "@" + Hash(c.Digest, c.Companions)
+	}
 	return c.Tag + "@" + c.Digest
 }
 
@@ -39,12 +42,16 @@ func chartBody(d Description) string {
 		fmt.Fprintf(&b, "- %s → %s\n", code(from), code(to))
 	}
 	b.WriteString("\n**Other resources can change too**, including CRDs and the images that an operator starts. Read the chart's release notes.\n")
-	if limit := imageupdate.NotCompared(d.Update.Status.Proposal); limit != "" {
-		fmt.Fprintf(&b, "\n**Not compared:** %s\n", code(limit))
-	}
+	d.writeNotCompared(&b)
 	d.writeWarnings(&b)
 	d.writeVulnerabilities(&b)
 	d.writeExplanation(&b)
 	d.writeFooter(&b, "version")
 	return b.String()
+}
+
+func (d Description) writeNotCompared(b *strings.Builder) {
+	if limit := imageupdate.NotCompared(d.Update.Status.Proposal); limit != "" {
+		fmt.Fprintf(b, "\n**Not compared:** %s\n", code(limit))
+	}
 }

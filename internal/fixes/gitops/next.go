@@ -5,7 +5,6 @@ package gitops
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"k8s.io/utils/ptr"
@@ -65,7 +64,7 @@ const (
 	Connect Action = "Connect"
 	// Refresh reads the recorded pull request.
 	Refresh Action = "Refresh"
-	// FindEdit renders the base branch to find the edit for the proposal.
+	// FindEdit renders the base branch to find the edit for the Subject.
 	FindEdit Action = "FindEdit"
 	// Compare compares the pull request's branch with the edit.
 	Compare Action = "Compare"
@@ -131,7 +130,7 @@ func Next(f Facts) Step {
 	isOpen := f.Record.IsOpen()
 	switch {
 	case !isOpen && f.proposal() == nil:
-		return f.reportRecord()
+		return f.nextWithoutProposal()
 	case !isOpen && f.isOnlyFromOLM():
 		return f.report(candorv1alpha1.ReasonOriginNotSupported, "OLM takes the image from a catalog instead of Git. Follow status.advice.")
 	case f.Base == nil && f.canOnlyWait():
@@ -140,6 +139,8 @@ func Next(f Facts) Step {
 		return Step{Action: Connect}
 	case f.mayBeOpen() && f.Pull == nil:
 		return Step{Action: Refresh}
+	case f.movesOtherImages():
+		return f.awaitCompanions()
 	case isOpen:
 		return f.nextForOpen()
 	case f.Pull != nil && f.Pull.State == forge.Merged: // the base branch may have been read before the merge
@@ -198,7 +199,7 @@ func (f Facts) nextForSuperseded() Step {
 // reviewEdit compares the open pull request with the edit that the base branch needs now.
 func (f Facts) reviewEdit() Step {
 	switch {
-	case !f.hasBranchFor(ChangeName(f.Base.Name, f.Edit.Places[0], f.Edit.Image)):
+	case !IsBranchFor(f.Record.Branch, ChangeName(f.Base.Name, f.Edit.Places[0], f.Edit.Image)):
 		return f.write(Close, causeObsoleteEdit)
 	case f.mustSearchReopened():
 		return Step{Action: FindReopened}
@@ -321,20 +322,15 @@ func (f Facts) hasNewState() bool {
 	return f.Record.State != recordOf(f.Update).State
 }
 
-// hasBranchFor ignores the branch's prefix, which can have changed, and its number.
-func (f Facts) hasBranchFor(changeName string) bool {
-	return strings.Contains(f.Record.Branch, changeName)
-}
-
 // isReverted reports whether the base branch needs the merged change again.
 func (f Facts) isReverted() bool {
 	switch {
 	case f.Record.State != candorv1alpha1.PullRequestMerged || f.Edit.Outcome != manifest.Found:
 		return false
-	case f.hasBranchFor(ChangeName(f.Base.Name, f.Edit.Places[0], f.Edit.Image)):
+	case IsBranchFor(f.Record.Branch, ChangeName(f.Base.Name, f.Edit.Places[0], f.Edit.Image)):
 		return true
 	default:
-		return f.hasBranchFor(ChangeNameFor(f.Base.Name, *f.Edit, f.Record.Tag, f.Record.Digest))
+		return IsBranchFor(f.Record.Branch, ChangeNameFor(f.Base.Name, *f.Edit, f.Record.Tag, f.Record.Digest))
 	}
 }
 

@@ -94,16 +94,18 @@ func Body(d Description) string {
 
 // writeProof states what the renderings have shown about an image.
 func (d Description) writeProof(b *strings.Builder) {
-	if !d.Edit.IsVerified {
-		b.WriteString("\n**This change was not verified by a rendering.** Check that the workload uses the changed value.\n")
-		return
+	if d.Edit.IsVerified {
+		b.WriteString("\nCandor rendered the manifests before and after this change. The affected containers get the proposed image, " +
+			"and nothing else changes but other uses of the image and its version.\n")
+	} else {
+		b.WriteString("\n**This change was not verified by a rendering.** Check that the workload uses the changed value, " +
+			"and which other images use it.\n")
 	}
-	b.WriteString("\nCandor rendered the manifests before and after this change. The affected containers get the proposed image, " +
-		"and nothing else changes but other uses of the image and its version.\n")
 	if len(d.Edit.Companions) > 0 {
-		b.WriteString("\n**These images get the same tag.** Candor has not scanned them, and has not checked that they exist:\n\n")
+		b.WriteString("\n**These images get the same tag.** The comparison includes them:\n\n")
 		writeList(b, d.Edit.Companions)
 	}
+	d.writeNotCompared(b)
 	if len(d.Edit.Omitted) > 0 {
 		b.WriteString("\nThe renderings lacked these inputs:\n\n")
 		writeList(b, d.Edit.Omitted)

@@ -52,6 +52,30 @@ func IsManagedByOLM(u *candorv1alpha1.ImageUpdate) bool {
 	return advice != nil && (advice.Action == candorv1alpha1.AdviceApproveInstallPlan || advice.Action == candorv1alpha1.AdviceUpdateOperator)
 }
 
+// AdviseInstallation returns the advice for a controller whose best version needs new CRDs, or else nil.
+func AdviseInstallation(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Advice {
+	best := Choose(&candorv1alpha1.ImageUpdateStatus{Candidates: u.Status.Candidates})
+	switch proposal := u.Status.Proposal; {
+	case proposal != nil && NeedsNewCRDs(u, proposal.Tag):
+		return newAdvice(candorv1alpha1.AdviceUpdateInstallation, "%s", ExplainCRDs(u, proposal.Tag))
+	case best != nil && NeedsNewCRDs(u, best.Tag):
+		return newAdvice(candorv1alpha1.AdviceUpdateInstallation, "%s %s", best.Message, ExplainCRDs(u, best.Tag))
+	default:
+		return nil
+	}
+}
+
+// ExplainCRDs returns the cause and the remedy for a tag that needs new CRDs.
+func ExplainCRDs(u *candorv1alpha1.ImageUpdate, tag string) string {
+	crds := CouplingOf(u).CRDs
+	means := "with the publisher's manifests or chart for that version"
+	if strings.HasSuffix(crds, ".toolkit.fluxcd.io") {
+		means = "with flux bootstrap or flux install --export from a newer Flux CLI"
+	}
+	return fmt.Sprintf("%s is a minor version of a controller, and can fail with the CRDs that Git deploys (%s). Update the whole installation %s.",
+		tag, crds, means)
+}
+
 // AdviseRelease returns the advice for an image whose chart has no better version in scope.
 func AdviseRelease() *candorv1alpha1.Advice {
 	return newAdvice(candorv1alpha1.AdviceChangeRelease, "Check the chart's later versions, or set a newer image in the release's values.")

@@ -12,7 +12,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// ChooseFor returns u's proposal. others holds the other ImageUpdates of a chart's release, which share their pull request with u. The
+// ChooseFor returns u's proposal. others holds the other ImageUpdates of the release, which share their pull request with u. The
 // result is nil if the best version for the release does not change u's image.
 func ChooseFor(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
 	best := Choose(&withSharedPullRequest(u, others).Status)
@@ -23,7 +23,8 @@ func ChooseFor(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.ImageUpda
 	return best
 }
 
-// withSharedPullRequest returns a shallow copy of u that has the pinned and the declined versions of the whole release.
+// withSharedPullRequest returns a shallow copy of u that has the pinned and the declined versions of the whole release. A tag that
+// needs new CRDs counts as declined.
 func withSharedPullRequest(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.ImageUpdate) *candorv1alpha1.ImageUpdate {
 	shared, pr := *u, ptr.Deref(u.Status.PullRequest, candorv1alpha1.PullRequestStatus{})
 	shared.Status.PullRequest = &pr
@@ -36,6 +37,14 @@ func withSharedPullRequest(u *candorv1alpha1.ImageUpdate, others []*candorv1alph
 		if PinnedTag(&shared.Status) == "" && PinnedTag(&other.Status) != "" {
 			pr.State, pr.Tag = theirs.State, theirs.Tag
 		}
+	}
+	for _, c := range u.Status.Candidates {
+		if NeedsNewCRDs(u, c.Tag) {
+			pr.DeclinedTags = slices.Concat(pr.DeclinedTags, []string{c.Tag})
+		}
+	}
+	if pr.State == candorv1alpha1.PullRequestMerged && NeedsNewCRDs(u, pr.Tag) { // such a tag has no edit, which would show a revert
+		pr.State = ""
 	}
 	return &shared
 }

@@ -28,6 +28,9 @@ func Describe(u *candorv1alpha1.ImageUpdate) string {
 		return fmt.Sprintf("%s was pushed again. The new image, %s, %s.", name, proposal.Digest, DescribeEffect(proposal))
 	}
 	text := fmt.Sprintf("%s → %s %s.", name, proposal.Tag, DescribeEffect(proposal))
+	if len(proposal.Companions) > 0 && IsInRelease(u) {
+		text += " The numbers include " + NameCompanions(u) + ", whose tag changes too."
+	}
 	if proposal.RunningIn != "" {
 		text += fmt.Sprintf(" %s already runs it, but the two images were scanned separately.", proposal.RunningIn)
 	}
@@ -108,14 +111,14 @@ func describeBetter(c *candorv1alpha1.Candidate) string {
 
 func describeAddition(c *candorv1alpha1.Candidate, image int, v candorv1alpha1.Vulnerability) string {
 	if c.Chart == nil {
-		return fmt.Sprintf("%s adds %s.", c.Tag, describeVulnerability(v))
+		return fmt.Sprintf("%s adds %s.", nameImage(c, image), describeVulnerability(v))
 	}
 	return fmt.Sprintf("%s adds %s to %s.", nameCandidate(c), describeVulnerability(v), abbreviate(c.Chart.Images[image].To))
 }
 
 func describeMissingPlatforms(c *candorv1alpha1.Candidate, image int) string {
 	if c.Chart == nil {
-		return fmt.Sprintf("%s is not available for %s.", c.Tag, c.MissingPlatforms)
+		return fmt.Sprintf("%s is not available for %s.", nameImage(c, image), c.MissingPlatforms)
 	}
 	return findings.Clean(fmt.Sprintf("%s sets %s, which is not available for %s.",
 		nameCandidate(c), DescribeImage(c.Chart.Images[image].To), c.MissingPlatforms), maxMessage)
@@ -132,9 +135,17 @@ func nameCandidate(c *candorv1alpha1.Candidate) string {
 // nameImage returns a phrase for the new image that has the given index in Changes.
 func nameImage(c *candorv1alpha1.Candidate, image int) string {
 	if c.Chart == nil {
+		return abbreviateChange(c, image)
+	}
+	return abbreviateChange(c, image) + " of chart version " + c.Chart.Version
+}
+
+// abbreviateChange is like nameImage, but omits the chart.
+func abbreviateChange(c *candorv1alpha1.Candidate, image int) string {
+	if c.Chart == nil && image == 0 {
 		return c.Tag
 	}
-	return abbreviate(c.Chart.Images[image].To) + " of chart version " + c.Chart.Version
+	return abbreviate(Changes(candorv1alpha1.Artifact{}, *c)[image].To)
 }
 
 // abbreviate returns a phrase such as "busybox 1.37".

@@ -24,7 +24,7 @@ func ScanHash(u *candorv1alpha1.ImageUpdate) string {
 	if chart := ReleaseOf(u); chart != nil {
 		entries += chart.EntriesHash
 	}
-	return Hash(u.Name, entries, u.Annotations[candorv1alpha1.AnnotationRetry])
+	return Hash(u.Name, entries+companionsHash(u), u.Annotations[candorv1alpha1.AnnotationRetry])
 }
 
 // IsScanRunning reports whether u's most recent scan has not ended.
@@ -43,7 +43,14 @@ func FixableHash(u *candorv1alpha1.ImageUpdate) string {
 	if chart := ReleaseOf(u); chart != nil {
 		entries += cmp.Or(chart.FixableHash, chart.EntriesHash)
 	}
-	return Hash(u.Name, entries, u.Annotations[candorv1alpha1.AnnotationRetry])
+	return Hash(u.Name, entries+companionsHash(u), u.Annotations[candorv1alpha1.AnnotationRetry])
+}
+
+func companionsHash(u *candorv1alpha1.ImageUpdate) string {
+	if u.Status.RegistryCheck == nil {
+		return ""
+	}
+	return u.Status.RegistryCheck.CompanionsHash
 }
 
 func hasSameFixes(u *candorv1alpha1.ImageUpdate) bool {

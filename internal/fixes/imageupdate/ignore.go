@@ -28,6 +28,11 @@ func (s *Settings) IgnoresImage(image candorv1alpha1.Artifact) bool {
 // IgnoredInRelease returns the chart or image that fixes.rules.ignore lists and that u's candidates would change, or an empty string.
 func (s *Settings) IgnoredInRelease(u *candorv1alpha1.ImageUpdate) string {
 	for _, c := range u.Status.Candidates {
+		for _, change := range c.Companions {
+			if s.IgnoresImage(change.From) {
+				return DescribeImage(change.From) + ", which gets its tag from the same value in Git"
+			}
+		}
 		if c.Chart == nil {
 			continue
 		}

@@ -26,17 +26,16 @@ const (
 // Pair names the containers for two images that a verdict compares.
 type Pair struct{ Current, Candidate string }
 
-// Pairs returns the images that c's verdict compares: one pair for a tag, and one for each image that a chart changes. The result is empty
-// if c is judged without a scan.
+// Pairs returns the images that c's verdict compares, in the order of Changes. The result is empty if c is judged without a scan.
 func Pairs(c candorv1alpha1.Candidate) []Pair {
-	if c.MissingPlatforms != "" {
+	if c.MissingPlatforms != "" || slices.ContainsFunc(c.Companions, isUnpublished) {
 		return nil
 	}
-	if c.Chart == nil {
-		return []Pair{{CurrentContainer, ContainerFor(c)}}
+	pairs, others := []Pair{{CurrentContainer, ContainerFor(c)}}, c.Companions
+	if c.Chart != nil {
+		pairs, others = nil, c.Chart.Images
 	}
-	var pairs []Pair
-	for _, change := range c.Chart.Images {
+	for _, change := range others {
 		pairs = append(pairs, Pair{ContainerForImage(change.From), ContainerForImage(change.To)})
 	}
 	return pairs
@@ -55,7 +54,7 @@ func Containers(u *candorv1alpha1.ImageUpdate) map[string]candorv1alpha1.Artifac
 	return images
 }
 
-// ContainerForImage returns the name of the container for an image of a chart.
+// ContainerForImage returns the name of the container for a companion or an image of a chart.
 func ContainerForImage(image candorv1alpha1.Artifact) string {
 	return "image-" + Hash(Reference(image))[:8]
 }

@@ -9,7 +9,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// Changes returns the images that a candidate replaces. A tag is a release with one image.
+// Changes returns the images that a candidate replaces. A tag is a release with the running image and its companions.
 func Changes(running candorv1alpha1.Artifact, c candorv1alpha1.Candidate) []candorv1alpha1.ImageChange {
 	if c.Chart != nil {
 		return c.Chart.Images
@@ -17,7 +17,7 @@ func Changes(running candorv1alpha1.Artifact, c candorv1alpha1.Candidate) []cand
 	proposed := running
 	proposed.Tag = c.Tag
 	proposed.Digest = c.Digest
-	return []candorv1alpha1.ImageChange{{From: running, To: proposed}}
+	return append([]candorv1alpha1.ImageChange{{From: running, To: proposed}}, c.Companions...)
 }
 
 // KindOf returns the kind of u's most recent search, or an empty string before the first one.
@@ -43,6 +43,20 @@ func ReleaseOf(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ChartUpdate {
 		return nil
 	}
 	return u.Status.Candidates[0].Chart
+}
+
+// IsInRelease reports whether u's candidates can replace other images too.
+func IsInRelease(u *candorv1alpha1.ImageUpdate) bool {
+	return ReleaseOf(u) != nil || len(CouplingOf(u).Companions) > 0
+}
+
+// SharesRelease reports whether one edit updates two ImageUpdates of a namespace from the same version.
+func SharesRelease(u, other *candorv1alpha1.ImageUpdate) bool {
+	own, theirs := ReleaseOf(u), ReleaseOf(other)
+	if own == nil || theirs == nil {
+		return isCompanion(u, other.Spec.Image) && isCompanion(other, u.Spec.Image)
+	}
+	return own.Release == theirs.Release && own.CurrentVersion == theirs.CurrentVersion
 }
 
 // PullRequestURL returns the URL of u's open pull request, which another ImageUpdate of the release can manage, or an empty string.

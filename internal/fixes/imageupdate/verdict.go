@@ -71,7 +71,7 @@ func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.
 	hasReadImage := slices.ContainsFunc(comparisons, func(c Comparison) bool { return !c.isUnread() })
 	for i, comparison := range comparisons {
 		if hasReadImage && comparison.isUnread() {
-			c.UnreadImages = append(c.UnreadImages, findings.Clean(abbreviate(c.Chart.Images[i].To), 128))
+			c.UnreadImages = append(c.UnreadImages, findings.Clean(abbreviateChange(&c, i), 128))
 			continue
 		}
 		if reason, message := comparison.explainUnknown(nameImage(&c, i)); reason != "" {

@@ -442,7 +442,7 @@ spec:
                       type: object
                     companions:
                       description: |-
-                        companions lists the other images that get the tag from the same value in Git. The verdict covers them too. An image that the
+                        companions lists the other images that get the tag from the same value in Git. The verdict covers them too. A new image that the
                         registry does not have is listed without a digest.
                       items:
                         description: ImageChange is an image that a candidate replaces.
@@ -1168,7 +1168,7 @@ spec:
                     type: object
                   companions:
                     description: |-
-                      companions lists the other images that get the tag from the same value in Git. The verdict covers them too. An image that the
+                      companions lists the other images that get the tag from the same value in Git. The verdict covers them too. A new image that the
                       registry does not have is listed without a digest.
                     items:
                       description: ImageChange is an image that a candidate replaces.
@@ -1703,6 +1703,12 @@ spec:
                   chartState:
                     description: chartState is Reproduced, Unconfirmed or AwaitingGit.
                       This field is unset if no chart sets the image.
+                    maxLength: 64
+                    type: string
+                  companionsHash:
+                    description: companionsHash changes when the fixable vulnerabilities
+                      of the candidates' companions change. The format is internal
+                      to Candor.
                     maxLength: 64
                     type: string
                   inputsHash:

@@ -36,6 +36,18 @@ func (c *check) findLatest(ctx context.Context, firstBranch string) (*forge.Pull
 	}
 }
 
+// findFirstBranch returns the first branch of the recorded change. A companion's ImageUpdate makes the same change under the name of its
+// own image, and its pull request counts for both.
+func (c *check) findFirstBranch(ctx context.Context) (string, error) {
+	for _, name := range gitops.CompanionNames(c.git.Base, c.edit.Result) {
+		branch := c.branchPrefix() + name
+		if pull, _, err := c.findLatest(ctx, branch); pull != nil || err != nil {
+			return branch, err
+		}
+	}
+	return c.record.Branch, nil
+}
+
 // checkOtherBranches returns a fault if the value has an open pull request for another candidate, or with the default prefix. No
 // ImageUpdate records such a pull request if it belongs to another cluster, or if the status was lost in a restore.
 func (c *check) checkOtherBranches(ctx context.Context) error {

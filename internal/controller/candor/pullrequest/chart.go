@@ -22,7 +22,7 @@ const reservedRecheck = 10 * time.Second
 
 // proposeEdit runs the experiment for the proposed image or chart.
 func (c *check) proposeEdit(ctx context.Context, repository manifest.Repository, q manifest.Query) (manifest.Result, error) {
-	chart := c.update.Status.Proposal.Chart
+	chart := gitops.Subject(c.update).Chart
 	if chart == nil {
 		return manifest.Propose(ctx, repository, q)
 	}
@@ -55,7 +55,7 @@ func (c *check) proposeEdit(ctx context.Context, repository manifest.Repository,
 
 // describeSharedVersion returns a message if the proposed version of a chart would reach another release too, or else "".
 func (c *check) describeSharedVersion(ctx context.Context) (string, error) {
-	if c.update.Status.Proposal.Chart == nil {
+	if gitops.Subject(c.update).Chart == nil {
 		return "", nil
 	}
 	message, err := c.Git.Origins.DescribeSharedVersion(ctx, c.git.Target.Origin)
@@ -77,9 +77,10 @@ func (c *check) resolveChart(ctx context.Context, chart render.Chart) (string, e
 // share returns a fault if the open pull request of another ImageUpdate updates the same release. Otherwise, it returns nil.
 func (c *check) share(other *candorv1alpha1.ImageUpdate) *fault.Fault {
 	pr := other.Status.PullRequest
-	isSameChange := strings.Contains(pr.Branch, gitops.ChangeName(c.git.Base, c.edit.Places[0], c.edit.Image))
+	isSameChange := gitops.IsBranchFor(pr.Branch, gitops.ChangeName(c.git.Base, c.edit.Places[0], c.edit.Image))
+	isRelease := c.update.Status.Proposal.Chart != nil || len(c.edit.Companions) > 0
 	switch {
-	case c.update.Status.Proposal.Chart == nil || other.Namespace != c.update.Namespace || !isSameChange:
+	case !isRelease || other.Namespace != c.update.Namespace || !isSameChange:
 		return nil
 	case pr.URL == "":
 		return fault.Waitf(candorv1alpha1.ReasonPullRequestOpen, reservedRecheck,

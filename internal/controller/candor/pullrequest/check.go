@@ -128,7 +128,14 @@ func (c *check) search(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if err := c.storeCoupling(ctx, found.Result); err != nil {
+		return err
+	}
+	found.Result = gitops.CheckCoupling(c.update, found.Result)
 	c.edit = &found
+	if c.record.State == "" && c.update.Status.Proposal == nil { // the diff and the URL belong to an earlier proposal
+		c.record = gitops.Forget(c.record)
+	}
 	c.recordBase()
 	return nil
 }

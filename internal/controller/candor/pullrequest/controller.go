@@ -52,7 +52,7 @@ const (
 	queueRecheck = 15 * time.Second
 )
 
-// Reconciler manages status.pullRequest and the PullRequest condition of ImageUpdates, and the OperatingPolicy's
+// Reconciler manages status.pullRequest, status.coupling and the PullRequest condition of ImageUpdates, and the OperatingPolicy's
 // status.pullRequestAttempts.
 type Reconciler struct {
 	// Client must read its own writes.

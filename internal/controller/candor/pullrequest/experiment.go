@@ -8,6 +8,8 @@ import (
 	"errors"
 	"fmt"
 
+	"k8s.io/apimachinery/pkg/api/equality"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
@@ -34,7 +36,7 @@ type edit struct {
 
 // findEdit runs the experiment in the head of the base branch.
 func (c *check) findEdit(ctx context.Context, q manifest.Query) (edit, error) {
-	key := gitops.Hash(c.git.RepositoryHash, c.git.Head, c.git.Target.Hash(), c.hash(), c.update.Namespace)
+	key := gitops.Hash(c.git.RepositoryHash, c.git.Head, c.git.Target.Hash(), c.hash(), c.update.Namespace, q.Proposed)
 	if cached, isCached := c.cachedEdits().Get(key); isCached {
 		c.record.Rendering = nil
 		return cached, nil
@@ -70,6 +72,16 @@ func (c *check) findEdit(ctx context.Context, q manifest.Query) (edit, error) {
 	}
 	c.cachedEdits().Add(key, found, size)
 	return found, nil
+}
+
+// storeCoupling writes status.coupling, from which the imageupdate controller takes the other images to scan.
+func (c *check) storeCoupling(ctx context.Context, found manifest.Result) error {
+	coupling := gitops.Coupling(c.update, found)
+	if equality.Semantic.DeepEqual(coupling, c.update.Status.Coupling) {
+		return nil
+	}
+	c.update.Status.Coupling = coupling
+	return c.save(ctx, func(u *candorv1alpha1.ImageUpdate) { u.Status.Coupling = coupling.DeepCopy() })
 }
 
 // beginRendering stores the time of the next attempt, in case the rendering exhausts the container's memory.

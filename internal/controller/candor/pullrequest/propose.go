@@ -27,7 +27,10 @@ func (c *check) propose(ctx context.Context) error {
 	if err := c.checkOtherBranches(ctx); err != nil {
 		return err
 	}
-	first := c.record.Branch
+	first, err := c.findFirstBranch(ctx)
+	if err != nil {
+		return err
+	}
 	pull, n, err := c.findLatest(ctx, first)
 	if err != nil {
 		return err
@@ -66,16 +69,14 @@ func (c *check) body(ctx context.Context, found manifest.Result) string {
 	})
 }
 
-// listWorkloads returns the origin's workloads that run the image. For a chart, it adds those of the other images that change.
+// listWorkloads returns the origin's workloads that run the image, and those of the other images that change.
 func (c *check) listWorkloads(ctx context.Context) []string {
 	containers := slices.Clone(c.git.Target.Containers)
-	if chart := c.update.Status.Proposal.Chart; chart != nil {
-		for _, change := range chart.Images {
-			var other candorv1alpha1.ImageUpdate
-			key := client.ObjectKey{Namespace: c.update.Namespace, Name: imageupdate.Name(change.From)}
-			if key.Name != c.update.Name && c.Client.Get(ctx, key, &other) == nil { // an image without Findings has no ImageUpdate
-				containers = append(containers, other.Spec.Containers...)
-			}
+	for _, change := range imageupdate.Changes(c.update.Spec.Image, *c.update.Status.Proposal) {
+		var other candorv1alpha1.ImageUpdate
+		key := client.ObjectKey{Namespace: c.update.Namespace, Name: imageupdate.Name(change.From)}
+		if key.Name != c.update.Name && c.Client.Get(ctx, key, &other) == nil { // an image without Findings has no ImageUpdate
+			containers = append(containers, other.Spec.Containers...)
 		}
 	}
 	workloads := sets.New[string]()

@@ -64,6 +64,9 @@ func (r *Reconciler) chooseAdvice(ctx context.Context, p *progress) (*candorv1al
 	case isSetByChart(u):
 		return nil, nil
 	}
+	if advice := imageupdate.AdviseInstallation(u); advice != nil {
+		return advice, nil
+	}
 	owner, err := r.findOwner(ctx, u)
 	switch {
 	case err != nil: // the verdicts must still be stored

@@ -133,7 +133,7 @@ func conclude(u *candorv1alpha1.ImageUpdate, result lifecycle.SyncResult) lifecy
 	switch {
 	case u.Status.PullRequest != nil && u.Status.PullRequest.State == candorv1alpha1.PullRequestOpen:
 		u.Status.State = candorv1alpha1.UpdatePullRequestOpen
-	case u.Status.Proposal != nil && imageupdate.ReleaseOf(u) != nil && imageupdate.PullRequestURL(u) != "":
+	case u.Status.Proposal != nil && imageupdate.IsInRelease(u) && imageupdate.PullRequestURL(u) != "":
 		u.Status.State = candorv1alpha1.UpdatePullRequestOpen
 	case u.Status.Proposal != nil:
 		u.Status.State = candorv1alpha1.UpdateProposed
@@ -224,7 +224,7 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 			Watches(&candorv1alpha1.SignalPolicy{}, handler.EnqueueRequestsFromMapFunc(updatesIn), specChanged).
 			Watches(&candorv1alpha1.ClusterSignalPolicy{}, handler.EnqueueRequestsFromMapFunc(updatesIn), specChanged).
 			Watches(cache.NamespaceType(), handler.EnqueueRequestsFromMapFunc(updatesOf), builder.WithPredicates(cache.NamespaceRelabeled)).
-			Watches(&candorv1alpha1.ImageUpdate{}, handler.EnqueueRequestsFromMapFunc(r.chartsNextTo), builder.WithPredicates(affectsRelease)).
+			Watches(&candorv1alpha1.ImageUpdate{}, handler.EnqueueRequestsFromMapFunc(r.releasesNextTo), builder.WithPredicates(affectsRelease)).
 			WatchesRawSource(source.Func(r.watchScanReports)).
 			Complete(reconcile.AsReconciler(r.Client, &lifecycle.Reconciler[*candorv1alpha1.ImageUpdate]{
 				Client: r.Client, Recorder: r.Recorder, Syncer: r, Condition: candorv1alpha1.ConditionReady, Now: r.Clock.Now,

@@ -24,15 +24,15 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
-// listCharts returns the ImageUpdates in a namespace whose candidates are versions of a chart. The caller must not modify them.
-func (r *Reconciler) listCharts(ctx context.Context, namespace string, options ...client.ListOption) ([]*candorv1alpha1.ImageUpdate, error) {
+// listInReleases returns the ImageUpdates in a namespace whose candidates replace other images too. The caller must not modify them.
+func (r *Reconciler) listInReleases(ctx context.Context, namespace string, options ...client.ListOption) ([]*candorv1alpha1.ImageUpdate, error) {
 	var list candorv1alpha1.ImageUpdateList
 	if err := r.Client.List(ctx, &list, append(options, client.InNamespace(namespace), client.UnsafeDisableDeepCopy)...); err != nil {
 		return nil, fmt.Errorf("listing ImageUpdates: %w", err)
 	}
 	var updates []*candorv1alpha1.ImageUpdate
 	for i := range list.Items {
-		if imageupdate.ReleaseOf(&list.Items[i]) != nil {
+		if imageupdate.IsInRelease(&list.Items[i]) {
 			updates = append(updates, &list.Items[i])
 		}
 	}
@@ -42,14 +42,12 @@ func (r *Reconciler) listCharts(ctx context.Context, namespace string, options .
 
 // listRelease returns the other ImageUpdates that update the same release from the same version.
 func (r *Reconciler) listRelease(ctx context.Context, u *candorv1alpha1.ImageUpdate) ([]*candorv1alpha1.ImageUpdate, error) {
-	own := imageupdate.ReleaseOf(u)
-	if own == nil {
+	if !imageupdate.IsInRelease(u) {
 		return nil, nil
 	}
-	updates, err := r.listCharts(ctx, u.Namespace)
+	updates, err := r.listInReleases(ctx, u.Namespace)
 	return slices.DeleteFunc(updates, func(other *candorv1alpha1.ImageUpdate) bool {
-		chart := imageupdate.ReleaseOf(other)
-		return other.Name == u.Name || chart.Release != own.Release || chart.CurrentVersion != own.CurrentVersion
+		return other.Name == u.Name || !imageupdate.SharesRelease(u, other)
 	}), err
 }
 
@@ -67,10 +65,7 @@ func (r *Reconciler) listReplaced(ctx context.Context, u *candorv1alpha1.ImageUp
 	var updates []*candorv1alpha1.ImageUpdate
 	seen := sets.New(u.Spec.Image)
 	for _, c := range u.Status.Candidates {
-		if c.Chart == nil {
-			continue
-		}
-		for _, change := range c.Chart.Images {
+		for _, change := range imageupdate.Changes(u.Spec.Image, c) {
 			if seen.Has(change.From) {
 				continue
 			}
@@ -125,9 +120,9 @@ func (r *Reconciler) readNewestReleaseReport(ctx context.Context, u *candorv1alp
 	return newest, nil
 }
 
-// chartsNextTo returns the ImageUpdates that may have o's image in their release.
-func (r *Reconciler) chartsNextTo(ctx context.Context, o client.Object) []reconcile.Request {
-	updates, _ := r.listCharts(ctx, o.GetNamespace(), client.DisableReadYourWritesConsistency) // reading the cache does not fail
+// releasesNextTo returns the ImageUpdates that may have o's image in their release.
+func (r *Reconciler) releasesNextTo(ctx context.Context, o client.Object) []reconcile.Request {
+	updates, _ := r.listInReleases(ctx, o.GetNamespace(), client.DisableReadYourWritesConsistency) // reading the cache does not fail
 	var requests []reconcile.Request
 	for _, u := range updates {
 		requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(u)})

@@ -45,7 +45,10 @@ func (r *Reconciler) listCandidates(ctx context.Context, p *progress) error {
 	if !isComparable {
 		return r.skipUnversioned(ctx, p)
 	}
-	return r.searchRegistry(ctx, p)
+	if err := r.searchRegistry(ctx, p); err != nil {
+		return err
+	}
+	return r.trackCompanions(ctx, u)
 }
 
 // isSetByChart reports whether u's candidates are versions of a chart instead of tags.
@@ -91,6 +94,12 @@ func searchInputs(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings)
 	fields := []string{u.Spec.Image.Tag, string(settings.Scope), settings.RegistrySecret, u.Annotations[candorv1alpha1.AnnotationRetry]}
 	if settings.IsCluster() {
 		fields = append(fields, settings.Namespace)
+	}
+	if coupling := u.Status.Coupling; coupling != nil {
+		fields = append(fields, coupling.CRDs)
+		for _, image := range coupling.Companions {
+			fields = append(fields, image.Repository)
+		}
 	}
 	return imageupdate.Hash(fields...)
 }

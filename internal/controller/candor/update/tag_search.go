@@ -51,6 +51,9 @@ func (r *Reconciler) searchRegistry(ctx context.Context, p *progress) error {
 		}
 		return err
 	})
+	if err == nil {
+		err = r.addCompanions(ctx, p, &found)
+	}
 	condition := metav1.Condition{Type: candorv1alpha1.ConditionRegistryAvailable}
 	var next time.Time
 	switch f, isFault := errors.AsType[*fault.Fault](err); {
@@ -84,7 +87,7 @@ func findNewerTags(
 		return search{}, err
 	}
 	image, scope := u.Spec.Image, settings.Scope
-	newer := imageupdate.NewerTags(image, tags, scope)
+	newer := imageupdate.PreferPatches(u, imageupdate.NewerTags(image, tags, scope))
 	message := fmt.Sprintf("The registry has %s with the same prefix and suffix within the scope %s.",
 		findings.FormatCount(len(newer), "newer tag"), cmp.Or(scope, candorv1alpha1.UpdateScopePatch))
 	if len(imageupdate.NewerTags(image, tags, candorv1alpha1.UpdateScopeMinor)) > len(newer) {

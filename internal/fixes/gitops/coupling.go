@@ -1,0 +1,113 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package gitops
+
+import (
+	"fmt"
+	"path"
+	"slices"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/manifest"
+)
+
+// maxCRDs is the maximum length of an ImageUpdate's status.coupling.crds.
+const maxCRDs = 253
+
+// Subject returns the candidate whose edit Candor looks for, or nil. Without a proposal, it is one that has companions, because they may
+// be what prevents a proposal, and only an edit shows whether Git still couples them.
+func Subject(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
+	if u.Status.Proposal != nil {
+		return u.Status.Proposal
+	}
+	for i := range u.Status.Candidates {
+		if c := &u.Status.Candidates[i]; len(c.Companions) > 0 {
+			return c
+		}
+	}
+	return nil
+}
+
+// Coupling returns u's status.coupling after the search for the edit of its Subject.
+func Coupling(u *candorv1alpha1.ImageUpdate, found manifest.Result) *candorv1alpha1.Coupling {
+	running, subject := u.Spec.Image, Subject(u)
+	changesOnlyDigest := subject.Chart == nil && subject.Tag == running.Tag
+	switch {
+	case found.Outcome != manifest.Found, changesOnlyDigest: // the result does not show what a new tag would move
+		return u.Status.Coupling
+	case len(found.Companions) == 0 && found.CRDs == "", len(found.Companions) > candorv1alpha1.MaxCompanions:
+		return nil
+	}
+	coupling := &candorv1alpha1.Coupling{CRDs: fault.OneLine(found.CRDs, maxCRDs)}
+	for _, image := range found.Companions {
+		// A companion has the publisher of the running image, but Git can spell it differently from the scanner.
+		repository := path.Join(path.Dir(running.Repository), path.Base(image.Repository))
+		coupling.Companions = append(coupling.Companions, candorv1alpha1.Artifact{Registry: running.Registry, Repository: repository, Tag: running.Tag})
+	}
+	return coupling
+}
+
+// CheckCoupling returns the edit, or a refusal if no scan can make it safe. u must have the result of Coupling.
+func CheckCoupling(u *candorv1alpha1.ImageUpdate, found manifest.Result) manifest.Result {
+	switch tag := Subject(u).Tag; {
+	case found.Outcome != manifest.Found:
+		return found
+	case len(found.Companions) > candorv1alpha1.MaxCompanions:
+		return manifest.Result{Outcome: manifest.NotEditable, Message: fmt.Sprintf(
+			"An edit of %s would also change %d other images, and Candor compares at most %d. Change the tag to %s yourself.",
+			fault.OneLine(found.Places[0].String(), 400), len(found.Companions), candorv1alpha1.MaxCompanions, tag)}
+	case imageupdate.NeedsNewCRDs(u, tag):
+		return manifest.Result{Outcome: manifest.NotEditable, Message: imageupdate.ExplainCRDs(u, tag)}
+	default:
+		return found
+	}
+}
+
+// CompanionNames returns the results of ChangeName for the same edit, if the ImageUpdate of a companion makes it.
+func CompanionNames(base string, found manifest.Result) []string {
+	var names []string
+	for _, image := range found.Companions {
+		place := found.Places[0]
+		place.Image.Repository = image.Repository
+		names = append(names, ChangeName(base, place, found.Image))
+	}
+	return names
+}
+
+// movesOtherImages reports whether the edit moves other images than those that the proposal's verdict covers.
+func (f Facts) movesOtherImages() bool {
+	if f.proposal() == nil || f.Edit == nil || f.Edit.Outcome != manifest.Found {
+		return false
+	}
+	return !slices.EqualFunc(f.Edit.Companions, f.proposal().Companions, func(moved manifest.Image, judged candorv1alpha1.ImageChange) bool {
+		return path.Base(moved.Repository) == path.Base(judged.To.Repository)
+	})
+}
+
+// awaitCompanions opens and closes nothing. The imageupdate controller takes the companions from status.coupling.
+func (f Facts) awaitCompanions() Step {
+	cause := "The edit no longer changes other images"
+	if len(f.Edit.Companions) > 0 {
+		cause = "The same value in Git sets the tag of " + imageupdate.NameCompanions(f.Update)
+	}
+	return postpone(fault.Waitf(candorv1alpha1.ReasonNoProposal, f.PollInterval,
+		"%s, so Candor is waiting for another scan. The Ready and RegistryAvailable conditions show its progress.", cause))
+}
+
+// nextWithoutProposal is for a record without an open pull request. It keeps status.coupling current while the candidates have companions.
+func (f Facts) nextWithoutProposal() Step {
+	step, subject := f.reportRecord(), Subject(f.Update)
+	switch {
+	case subject == nil || len(subject.Companions) == 0 || len(f.Update.Spec.Containers) == 0:
+		return step
+	case f.Base == nil:
+		return Step{Action: Connect}
+	case f.Edit == nil && !f.Base.IsUnchanged && f.Base.Refusal == nil:
+		return Step{Action: FindEdit}
+	default:
+		return f.report(step.Result.Reason, step.Result.Message)
+	}
+}

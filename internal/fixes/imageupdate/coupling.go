@@ -1,0 +1,78 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"fmt"
+	"path"
+	"slices"
+
+	"k8s.io/utils/ptr"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// CouplingOf returns u's status.coupling, which is empty until a rendering has shown any.
+func CouplingOf(u *candorv1alpha1.ImageUpdate) candorv1alpha1.Coupling {
+	return ptr.Deref(u.Status.Coupling, candorv1alpha1.Coupling{})
+}
+
+// HasSameTag reports whether two images have the same repository and tag.
+func HasSameTag(a, b candorv1alpha1.Artifact) bool {
+	return a.Registry == b.Registry && a.Repository == b.Repository && a.Tag == b.Tag
+}
+
+// isCompanion reports whether an image gets its tag from the same value in Git as u's.
+func isCompanion(u *candorv1alpha1.ImageUpdate, image candorv1alpha1.Artifact) bool {
+	return slices.ContainsFunc(CouplingOf(u).Companions, func(other candorv1alpha1.Artifact) bool { return HasSameTag(image, other) })
+}
+
+// NameCompanions returns a phrase such as "worker and scheduler". u must have companions.
+func NameCompanions(u *candorv1alpha1.ImageUpdate) string {
+	var names []string
+	for _, image := range CouplingOf(u).Companions {
+		names = append(names, path.Base(image.Repository))
+	}
+	return nameFirst(names)
+}
+
+// WithCompanions returns c with the given companions. It keeps the verdict only if they are unchanged.
+func WithCompanions(c candorv1alpha1.Candidate, companions []candorv1alpha1.ImageChange) candorv1alpha1.Candidate {
+	if slices.Equal(c.Companions, companions) {
+		return c
+	}
+	c = candorv1alpha1.Candidate{Tag: c.Tag, Digest: c.Digest, Companions: companions}
+	if i := slices.IndexFunc(companions, isUnpublished); i >= 0 {
+		c.Verdict = candorv1alpha1.VerdictRejected
+		c.Message = findings.Clean(fmt.Sprintf("%s needs %s, which the registry does not have.", c.Tag, DescribeImage(companions[i].To)), maxMessage)
+	}
+	return c
+}
+
+func isUnpublished(change candorv1alpha1.ImageChange) bool { return change.To.Digest == "" }
+
+// NeedsNewCRDs reports whether a tag is a minor version of a controller whose CRDs the origin also applies. Such a version can fail to
+// start with the old CRDs. If that happens to Flux, it cannot even fetch the revert.
+func NeedsNewCRDs(u *candorv1alpha1.ImageUpdate, tag string) bool {
+	if CouplingOf(u).CRDs == "" || ReleaseOf(u) != nil || tag == u.Spec.Image.Tag {
+		return false
+	}
+	return len(NewerTags(u.Spec.Image, []string{tag}, candorv1alpha1.UpdateScopePatch)) == 0
+}
+
+// PreferPatches reorders the result of NewerTags, so that the tags that need new CRDs take one place among the candidates at most while
+// there are others. That one shows whether an update of the whole installation would help.
+func PreferPatches(u *candorv1alpha1.ImageUpdate, tags []string) []string {
+	var patches, minors []string
+	for _, tag := range tags {
+		if NeedsNewCRDs(u, tag) {
+			minors = append(minors, tag)
+		} else {
+			patches = append(patches, tag)
+		}
+	}
+	first := min(len(patches), MaxCandidates-1)
+	return slices.Concat(patches[:first], minors, patches[first:])
+}
