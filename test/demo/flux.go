@@ -34,8 +34,8 @@ spec:
       labels: {app: %[2]s}
     spec:
       containers:
-      - name: %[2]s
-        image: %[3]s
+      - name: %[3]s
+        image: %[4]s
 `
 )
 
@@ -43,7 +43,7 @@ func fileOf(workload string) string { return "apps/" + workload + ".yaml" }
 
 // commit adds the manifest of a Deployment to the Git repository.
 func (d *demo) commit(workload, image string) {
-	d.git.Commit("main", map[string]string{fileOf(workload): fmt.Sprintf(manifest, team, workload, image)})
+	d.git.Commit("main", map[string]string{fileOf(workload): fmt.Sprintf(manifest, team, workload, workload, image)})
 }
 
 // installFlux creates the resources from which Candor learns where in Git the workloads are defined.

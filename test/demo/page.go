@@ -51,7 +51,7 @@ func (d *demo) writeScreenshot(ctx context.Context, address, path string) error 
 				return err
 			}
 			defer b.Close()
-			return errors.Join(b.Emulate(1240, "light"), b.Open(address), b.WaitFor(`document.querySelector(".chart")`), b.Screenshot(path))
+			return errors.Join(b.Emulate(1240, "light"), b.Open(address), b.WaitFor(`document.querySelector("main:not(:has(#progress)) .chart")`), b.Screenshot(path))
 		}
 	}
 	return fmt.Errorf("none of %s is installed: run make test-programs", strings.Join(browser.Programs, ", "))

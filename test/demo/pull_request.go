@@ -35,7 +35,7 @@ func (d *demo) showCandidates(ctx context.Context) error {
 	d.printStep("You enable pull requests. Candor finds newer tags in the registry, and has Trivy Operator scan them:")
 	_, betterErr := d.push("nginx", "1.27.5", betterScan)
 	_, worseErr := d.push("nginx", "1.27.6", worseScan)
-	if err := errors.Join(betterErr, worseErr, d.installFlux(ctx), d.enablePullRequests(ctx)); err != nil {
+	if err := errors.Join(betterErr, worseErr, d.installFlux(ctx), d.enablePullRequests(ctx, team)); err != nil {
 		return err
 	}
 	var u *candorv1alpha1.ImageUpdate
@@ -64,15 +64,15 @@ func (d *demo) getUpdate(ctx context.Context) (*candorv1alpha1.ImageUpdate, erro
 }
 
 // enablePullRequests gives the manager a token and its permissions, allows the Git server, and changes the SignalPolicy.
-func (d *demo) enablePullRequests(ctx context.Context) error {
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: "git"}, StringData: map[string]string{"token": gitserver.Token}}
-	role, binding := builder.ScanRole(team)
+func (d *demo) enablePullRequests(ctx context.Context, namespace string) error {
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "git"}, StringData: map[string]string{"token": gitserver.Token}}
+	role, binding := builder.ScanRole(namespace)
 	role.Rules = append(role.Rules, rbacv1.PolicyRule{
 		APIGroups: []string{""}, Resources: []string{"secrets"}, ResourceNames: []string{secret.Name}, Verbs: []string{"get"},
 	})
 	operating := &candorv1alpha1.OperatingPolicy{ObjectMeta: metav1.ObjectMeta{Name: candorv1alpha1.OperatingPolicyName}}
 	allowHost := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec":{"allowedGitHosts":[%q]}}`, d.git.URL))
-	policy := builder.Policy(team, "default", nil)
+	policy := builder.Policy(namespace, "default", nil)
 	enable := client.MergeFrom(policy.DeepCopy())
 	policy.Spec.Fixes = &candorv1alpha1.Fixes{Mode: candorv1alpha1.FixModePullRequest}
 	policy.Spec.GitOpsRepo = &candorv1alpha1.GitOpsRepo{

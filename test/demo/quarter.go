@@ -4,6 +4,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -116,6 +117,9 @@ func (d *demo) replayQuarter(ctx context.Context) error {
 			return err
 		}
 	}
+	if err := d.publishServices(); err != nil {
+		return err
+	}
 	for daysAgo := quarterDays; daysAgo >= 0; daysAgo -= scanDays {
 		d.clock.setLag(time.Duration(daysAgo) * day)
 		if err := d.scanServices(ctx, daysAgo); err != nil {
@@ -129,6 +133,9 @@ func (d *demo) replayQuarter(ctx context.Context) error {
 		}
 	}
 	if err := d.addExceptions(ctx); err != nil {
+		return err
+	}
+	if err := d.proposeUpdates(ctx, sets.List(namespaces)); err != nil {
 		return err
 	}
 	return d.waitUntilQuiet(ctx, 0) // the page must not show times in the future
@@ -146,12 +153,12 @@ func (d *demo) scanServices(ctx context.Context, daysAgo int) error {
 		report := builder.VulnerabilityReport(s.namespace, "ReplicaSet", s.name+"-1", "app", append([]any{}, entries...),
 			builder.UpdatedAt(d.clock.Now()))
 		body := report.Object["report"].(map[string]any)
-		body["registry"] = map[string]any{"server": "registry.example.com"}
-		body["artifact"] = map[string]any{
-			"repository": s.repository, "tag": tag, "digest": fmt.Sprintf("sha256:%x", sha256.Sum256([]byte(s.repository+tag))),
-		}
+		image := registryHost + "/" + s.repository + ":" + tag
+		digest := cmp.Or(d.images[image].Digest, fmt.Sprintf("sha256:%x", sha256.Sum256([]byte(image)))) // the registry lacks the earlier builds
+		body["registry"] = map[string]any{"server": registryHost}
+		body["artifact"] = map[string]any{"repository": s.repository, "tag": tag, "digest": digest}
 		if isLastScan := daysAgo < scanDays; isLastScan {
-			container := corev1.Container{Name: "app", Image: "registry.example.com/" + s.repository + ":" + tag}
+			container := corev1.Container{Name: "app", Image: image}
 			if err := d.createPod(ctx, s.namespace, s.name+"-1", container); err != nil {
 				return err
 			}
