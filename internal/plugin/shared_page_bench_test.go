@@ -136,6 +136,7 @@ func BenchmarkSharedUI(b *testing.B) {
 	started := time.Now()
 	page := startSharedPage(b, program)
 	metrics := map[string]float64{"s-to-ready": time.Since(started).Seconds(), "MiB-when-ready": page.peakMiB(b)}
+	metrics["cpu-ms-to-ready"] = page.cpuMilliseconds(b)
 	for _, user := range []struct {
 		name, token string
 		findings    int

@@ -95,12 +95,7 @@ func printTable(out io.Writer, rows [][]string, optional ...string) error {
 		for isDone := false; !isDone; isDone = strings.Join(row, "") == "" {
 			var line, part string
 			for i := range row {
-				isLink := i == len(row)-1 && strings.HasPrefix(row[i], "https://")
-				if isLink && utf8.RuneCountInString(row[i]) > widths[i] { // a terminal cannot open a link that is split
-					part, row[i], _ = strings.Cut(row[i], " ")
-				} else {
-					part, row[i] = cutLine(row[i], widths[i])
-				}
+				part, row[i] = cutLine(row[i], widths[i])
 				line += fmt.Sprintf("%-*s", widths[i]+columnGap, part)
 			}
 			fmt.Fprintln(w, strings.TrimRight(line, " "))

@@ -41,7 +41,8 @@ func startCluster(t testing.TB) *kube.Cluster {
 	g.Expect(errors.Join(
 		candorv1alpha1.AddToScheme(scheme), fleetmanagementv1alpha1.AddToScheme(scheme), clientgoscheme.AddToScheme(scheme),
 	)).To(Succeed())
-	cluster, err := kube.Start(kube.Options{Scheme: scheme})
+	_, isBenchmark := t.(*testing.B)
+	cluster, err := kube.Start(kube.Options{Scheme: scheme, IsBenchmark: isBenchmark})
 	g.Expect(err).NotTo(HaveOccurred())
 	t.Cleanup(func() { g.Expect(cluster.Stop()).To(Succeed()) })
 	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")

@@ -48,6 +48,8 @@ type Options struct {
 	FeatureGates string
 	// Flags maps the names of other flags for the API server to their values.
 	Flags map[string]string
+	// IsBenchmark keeps the watch cache and all threads, as in a real cluster, although the program is a test.
+	IsBenchmark bool
 }
 
 // Cluster is a running API server. Config and Client have administrator permissions. The code under test must use ManagerConfig.
@@ -85,7 +87,7 @@ func Start(opts Options) (*Cluster, error) {
 		UseExistingCluster:       new(false), // ignore the environment variable that selects an existing cluster
 	}
 	env.ControlPlane.GetAPIServer().Configure().Set("authorization-mode", "RBAC")
-	if testing.Testing() {
+	if testing.Testing() && !opts.IsBenchmark {
 		for name, value := range testFlags {
 			env.ControlPlane.GetAPIServer().Configure().Set(name, value)
 		}
