@@ -72,6 +72,23 @@ func isNarrow(out io.Writer) bool {
 // optional columns are omitted and cells are wrapped. Control characters are removed so that users who can edit a Finding cannot inject
 // terminal escape sequences.
 func printTable(out io.Writer, rows [][]string, optional ...string) error {
+	return printRows(out, rows, make([]string, len(rows)), optional)
+}
+
+// printTableWithNotes is like printTable, but a terminal gets the last column below each row. There, sentences have room, and links and
+// commands stay in one piece.
+func printTableWithNotes(out io.Writer, rows [][]string, optional ...string) error {
+	notes := make([]string, len(rows))
+	if _, isTerminal := out.(terminal); isTerminal {
+		for i, row := range rows {
+			rows[i], notes[i] = row[:len(row)-1], row[len(row)-1]
+		}
+		notes[0] = ""
+	}
+	return printRows(out, rows, notes, optional)
+}
+
+func printRows(out io.Writer, rows [][]string, notes, optional []string) error {
 	widths := make([]int, len(rows[0]))
 	for _, row := range rows {
 		for i, cell := range row {
@@ -91,7 +108,7 @@ func printTable(out io.Writer, rows [][]string, optional ...string) error {
 		shrink(widths, measureWords(rows), t.width)
 	}
 	w := bufio.NewWriter(out)
-	for _, row := range rows {
+	for r, row := range rows {
 		for isDone := false; !isDone; isDone = strings.Join(row, "") == "" {
 			var line, part string
 			for i := range row {
@@ -99,6 +116,9 @@ func printTable(out io.Writer, rows [][]string, optional ...string) error {
 				line += fmt.Sprintf("%-*s", widths[i]+columnGap, part)
 			}
 			fmt.Fprintln(w, strings.TrimRight(line, " "))
+		}
+		if note := notes[r]; note != "" {
+			fmt.Fprintf(w, "  %s\n\n", findings.Clean(note, len(note)))
 		}
 	}
 	return w.Flush()

@@ -193,7 +193,7 @@ func TestPagesInABrowser(t *testing.T) {
 
 	run("hostile text stays text", func(_ *testing.T, b tab) {
 		for path, fields := range map[string]string{
-			"": "id package installed fixed proposal", "updates": "proposal", "search?q=statefulset": "reportedPackage reportedTag", "findings": "kind name container id", "vulnerabilities": "id",
+			"": "id package tag proposal", "updates": "proposal", "search?q=statefulset": "reportedPackage reportedTag", "findings": "kind name container id", "vulnerabilities": "id",
 			"finding?name=team-a%2Fodd": "kind name container summary observedReason registry repository tag id package installed fixed " +
 				"message suppressedBy os step from to sameMajor cause rationale condition",
 			"finding?name=team-a%2Fweb":                          "reportedPackage reportedVersion reportedFix reason proposal",

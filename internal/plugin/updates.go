@@ -4,7 +4,6 @@
 package plugin
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -97,15 +96,22 @@ func printUpdates(w io.Writer, updates []clusterUpdate, now time.Time) error {
 			severity += ", overdue"
 		}
 		rows = append(rows, []string{
-			u.Cluster, severity, triage.FormatNames(u.Namespaces), u.Title(), strings.Join(u.Owners, ","), cmp.Or(u.DescribeRemoved(), "-"),
+			u.Cluster, severity, triage.FormatNames(u.Namespaces), u.Title(), strings.Join(u.Owners, ","), describeRemoved(u.UpdateRow),
 			string(u.State), describeNextStep(u.UpdateRow, now),
 		})
 	}
-	rows = withoutEmpty(rows, "CLUSTER", "OWNERS")
-	if isNarrow(w) {
-		return printTable(w, rows, "OWNERS", "REMOVES")
+	return printTableWithNotes(w, withoutEmpty(rows, "CLUSTER", "OWNERS"), "OWNERS")
+}
+
+func describeRemoved(u *triage.UpdateRow) string {
+	switch {
+	case u.Removed == nil:
+		return "-"
+	case u.DescribeSevere() == "":
+		return fmt.Sprint(u.Removed.Total)
+	default:
+		return fmt.Sprintf("%d (%s)", u.Removed.Total, u.DescribeSevere())
 	}
-	return printTable(w, rows)
 }
 
 func describeNextStep(u *triage.UpdateRow, now time.Time) string {
@@ -115,6 +121,9 @@ func describeNextStep(u *triage.UpdateRow, now time.Time) string {
 	}
 	if u.Message != "" {
 		parts = append(parts, u.Message)
+	}
+	if u.Cause != "" {
+		parts = append(parts, u.Cause)
 	}
 	if n := u.CountExploitsLeft(); n > 0 {
 		parts = append(parts, fmt.Sprintf("Leaves %d exploited.", n))

@@ -36,9 +36,9 @@ func TestUpdatesShowsTheNextStepOfEachImage(t *testing.T) {
 		s.put(t, load.Updates, u)
 	}
 	table, _ := s.run(t, "updates", "-A")
-	g.Expect(table).To(Equal(`SEVERITY          NAMESPACE   UPDATE          REMOVES   STATE          NEXT STEP
-HIGH, exploited   team-a      web 1.0 → 1.1   2 high    ReadyToMerge   ` + pullRequestURL + `
-HIGH              team-a      api 1.0 → 1.1   2 high    Waiting        Not before 2026-12-01 13:00 UTC.
+	g.Expect(table).To(Equal(`SEVERITY          NAMESPACE   UPDATE          REMOVES      STATE          NEXT STEP
+HIGH, exploited   team-a      web 1.0 → 1.1   2 (2 high)   ReadyToMerge   ` + pullRequestURL + `
+HIGH              team-a      api 1.0 → 1.1   2 (2 high)   Waiting        Not before 2026-12-01 13:00 UTC.
 `))
 
 	text, _ := s.run(t, "updates", "-A", "-o=json")
@@ -54,9 +54,9 @@ HIGH              team-a      api 1.0 → 1.1   2 high    Waiting        Not bef
 	g.Expect(messages).To(And(ContainSubstring("forbidden"), Not(ContainSubstring("No updates"))))
 }
 
-func TestATableDoesNotSplitALink(t *testing.T) {
+func TestATerminalGetsTheNextStepInOnePiece(t *testing.T) {
 	var out strings.Builder
 	g := NewWithT(t)
-	g.Expect(printTable(terminal{&out, 40}, [][]string{{"STATE", "NEXT STEP"}, {"Waiting", "Pull request " + pullRequestURL + " is open."}})).To(Succeed())
-	g.Expect(out.String()).To(And(ContainSubstring(pullRequestURL+"\n"), HaveSuffix("is open.\n")))
+	g.Expect(printTableWithNotes(terminal{&out, 30}, [][]string{{"STATE", "NEXT STEP"}, {"ReadyToMerge", pullRequestURL + "\x1b"}})).To(Succeed())
+	g.Expect(out.String()).To(Equal("STATE\nReadyToMerge\n  " + pullRequestURL + "\n\n"))
 }

@@ -5,134 +5,126 @@ package triage
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
 	"github.com/candor-dev/candor/internal/findings/urgency"
 )
 
-// Action is the upgrade of a package in all images that need the same version of it.
+// Action is the rebuild of the images that have the same most urgent vulnerability, or the mitigation of an exploited vulnerability that
+// has no fix. One rebuild makes all upgrades of an image, so an image is in one rebuild only.
 type Action struct {
-	// Step has only the packages and their versions, and can list several installed versions.
-	Step candorv1alpha1.UpgradeStep
-	// Vulnerabilities starts with the most urgent.
-	Vulnerabilities []*Vulnerability
-	Tally           Tally
-	Images          []string
-	// Details holds what Tally counts.
+	Trigger
+	Images []string
+	// Details holds the vulnerabilities that the Action is about. Those of a container are adjacent.
 	Details []*Detail
 	Urgency urgency.Group
 }
 
-// HasFix is false if the Action is about exploited vulnerabilities without a fix.
-func (a Action) HasFix() bool { return a.Step.TargetVersion != "" || a.Step.ReportedVersions != "" }
-
-// Name returns a text that tells the Action apart from the others, such as "deb libssl3 3.0.9-1 to 3.0.11-1".
-func (a Action) Name() string {
-	s := a.Step
-	return strings.TrimSpace(fmt.Sprintf(
-		"%s %s %s to %s", s.Ecosystem, s.Packages[0], s.InstalledVersion, cmp.Or(s.TargetVersion, s.ReportedVersions, "no fix")))
+// Trigger is the most urgent vulnerability of an Action. Package and Fixed are empty if neither a report nor the Finding lists the ID.
+type Trigger struct {
+	ID, Package, Fixed string
+	HasFix             bool
 }
 
-// ListActions returns the Actions that remove the open vulnerabilities in details, most urgent first. The details of a container must be
-// adjacent.
-func ListActions(details []*Detail, now time.Time) []Action {
-	type installed struct{ ecosystem, name, version string }
-	positions, isListed := map[installed][]int{}, map[[5]string]bool{}
-	var entries []findings.Entry
-	for i, d := range details {
-		for _, e := range d.Entries {
-			if e.Package == "" || e.Fixed == "" && !d.IsExploited {
-				continue
-			}
-			p := installed{e.Ecosystem.String(), e.Package, e.Installed}
-			positions[p] = append(positions[p], i)
-			if key := [5]string{p.ecosystem, p.name, p.version, e.ID, e.Fixed}; !isListed[key] {
-				isListed[key], entries = true, append(entries, e)
-			}
+// Name returns a text that identifies the Action, such as "rebuild for CVE-2024-3094 xz 5.6.2".
+func (t Trigger) Name() string {
+	prefix := "mitigate"
+	if t.HasFix {
+		prefix = "rebuild for"
+	}
+	return strings.TrimSpace(strings.Join([]string{prefix, t.ID, t.Package, t.Fixed}, " "))
+}
+
+func triggerOf(d *Detail) Trigger {
+	t := Trigger{ID: d.ID, HasFix: !d.NoFix}
+	for _, e := range d.Entries {
+		if d.NoFix || e.Fixed != "" {
+			t.Package, t.Fixed = e.Package, findings.SortVersions(e.Fixed)
+			break
 		}
 	}
-	plan := upgrade.Compute(entries)
-	for _, group := range plan.Unfixed {
-		plan.Steps = append(plan.Steps, upgrade.Step{Group: group})
+	return t
+}
+
+// ListActions returns the Actions for the open vulnerabilities in details, most urgent first. The details of a container must be adjacent.
+func ListActions(details []*Detail, now time.Time) []*Action {
+	var actions []*Action
+	byTrigger := map[Trigger]*Action{}
+	add := func(t Trigger, ofImage []*Detail) {
+		if byTrigger[t] == nil {
+			byTrigger[t] = &Action{Trigger: t}
+			actions = append(actions, byTrigger[t])
+		}
+		byTrigger[t].add(ofImage, now)
 	}
-	var actions []Action
-	for _, steps := range groupByTarget(plan.Steps) {
-		var affected []int
-		for _, step := range steps {
-			ids := sets.New[string]()
-			for _, id := range step.IDs {
-				ids.Insert(history.Key(id))
-			}
-			for _, name := range step.Packages {
-				for _, i := range positions[installed{step.Ecosystem, name, step.InstalledVersion}] {
-					if ids.Has(history.Key(details[i].ID)) {
-						affected = append(affected, i)
-					}
+	var images []string
+	fixable := map[string][]*Detail{}
+	for ofFinding := range SplitByFinding(details) {
+		f := ofFinding[0].Finding
+		image := cmp.Or(ofFinding[0].Image.Name, f.Namespace+"/"+f.Name)
+		for _, d := range ofFinding {
+			switch {
+			case d.HasFix():
+				if fixable[image] == nil {
+					images = append(images, image)
 				}
+				fixable[image] = append(fixable[image], d)
+			case d.NoFix && d.IsExploited:
+				add(triggerOf(d), []*Detail{d})
 			}
 		}
-		slices.Sort(affected)
-		var cleared []*Detail
-		for _, i := range slices.Compact(affected) {
-			cleared = append(cleared, details[i])
-		}
-		actions = append(actions, newAction(steps, cleared, now))
 	}
-	slices.SortStableFunc(actions, func(a, b Action) int { return a.Urgency.Compare(b.Urgency) })
+	for _, image := range images {
+		most := slices.MinFunc(fixable[image], func(a, b *Detail) int {
+			return cmp.Or(a.urgencyAt(now).Compare(b.urgencyAt(now)), trueFirst(len(a.Entries) > 0, len(b.Entries) > 0), cmp.Compare(b.ID, a.ID))
+		})
+		if t := triggerOf(most); t.Package != "" || most.Image.Name != "" { // otherwise, there is nothing to name
+			add(t, fixable[image])
+		}
+	}
+	slices.SortStableFunc(actions, func(a, b *Action) int { return a.Urgency.Compare(b.Urgency) })
 	return actions
 }
 
-// groupByTarget groups the steps that take a package to the same version.
-func groupByTarget(steps []upgrade.Step) [][]upgrade.Step {
-	type target struct{ ecosystem, name, version string }
-	var groups [][]upgrade.Step
-	positions := map[target]int{}
-	for _, step := range steps {
-		version := cmp.Or(step.TargetVersion, strings.Join(step.ReportedVersions, "; "))
-		position := len(groups)
-		for _, name := range step.Packages {
-			if known, isKnown := positions[target{step.Ecosystem, name, version}]; isKnown {
-				position = known
-			}
+func (a *Action) add(ofImage []*Detail, now time.Time) {
+	a.Images = AddName(a.Images, ofImage[0].Image.Name)
+	a.Details = append(a.Details, ofImage...)
+	for ofFinding := range SplitByFinding(ofImage) {
+		group := urgency.Group{Containers: 1, Since: ofFinding[0].Finding.Status.FirstSeenTime.Time}
+		for _, d := range ofFinding {
+			group.Add(d.urgencyAt(now))
 		}
-		if position == len(groups) {
-			groups = append(groups, nil)
-		}
-		groups[position] = append(groups[position], step)
-		for _, name := range step.Packages {
-			positions[target{step.Ecosystem, name, version}] = position
-		}
+		a.Urgency.Merge(group)
 	}
-	return groups
 }
 
-func newAction(steps []upgrade.Step, cleared []*Detail, now time.Time) Action {
-	merged := upgrade.Step{TargetVersion: steps[0].TargetVersion, ReportedVersions: steps[0].ReportedVersions}
-	var versions []string
-	for _, step := range steps {
-		versions = AddName(versions, step.InstalledVersion)
-		for _, name := range step.Packages {
-			merged.Packages = AddName(merged.Packages, name)
+// Upgrades returns the version to which a rebuild takes the Trigger's package, and the number of other packages that have fixes. The version
+// is empty if it differs between the images, or if versions cannot be compared.
+func (a *Action) Upgrades() (version string, otherPackages int) {
+	own, others := sets.New[findings.Entry](), sets.New[string]()
+	for _, d := range a.Details {
+		for _, e := range d.Entries {
+			switch {
+			case e.Fixed == "":
+			case e.Package == a.Package:
+				own.Insert(e)
+			default:
+				others.Insert(e.Package)
+			}
 		}
 	}
-	merged.Ecosystem, merged.InstalledVersion = steps[0].Ecosystem, FormatNames(versions)
-	a := Action{Step: merged.Truncate(), Details: cleared}
-	for ofFinding := range SplitByFinding(cleared) {
-		a.Images = AddName(a.Images, ofFinding[0].Image.Name)
+	targets := sets.New[string]()
+	for _, step := range upgrade.Compute(own.UnsortedList()).Steps {
+		targets.Insert(step.TargetVersion)
 	}
-	a.Vulnerabilities, a.Tally = ListVulnerabilities(cleared, now)
-	a.Urgency = urgency.Group{Containers: a.Tally.Containers, Since: a.Vulnerabilities[0].FirstSeenTime}
-	for _, v := range a.Vulnerabilities {
-		a.Urgency.Add(v.urgency)
+	if len(targets) == 1 {
+		version, _ = targets.PopAny()
 	}
-	return a
+	return version, len(others)
 }

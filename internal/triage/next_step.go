@@ -5,6 +5,7 @@ package triage
 
 import (
 	"cmp"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -39,6 +40,8 @@ type NextStep struct {
 	Reason string `json:"reason,omitempty"`
 	// Message has the remedy or the advice.
 	Message string `json:"message,omitempty"`
+	// Cause is the result of a search that has found no better image.
+	Cause string `json:"cause,omitempty"`
 	// PullRequest is the URL of the open pull request.
 	PullRequest string `json:"pullRequest,omitempty"`
 	// WaitUntil is the earliest end of a wait, if it is known.
@@ -155,10 +158,12 @@ func stepOfSearch(u *candorv1alpha1.ImageUpdate) NextStep {
 	case candorv1alpha1.ReasonRegistryRateLimited:
 		return stepOfCondition(UpdateWaiting, ready).until(cmp.Or(u.Status.RegistryCheck, &candorv1alpha1.RegistryCheck{}).NextTime)
 	case candorv1alpha1.ReasonNoBetterImage, candorv1alpha1.ReasonNoCandidates, candorv1alpha1.ReasonTagNotVersioned:
-		if u.Status.Advice != nil {
-			ready.Reason = string(u.Status.Advice.Action) // the message already ends with the advice
+		if u.Status.Advice == nil {
+			return stepOfCondition(UpdateNeedsPerson, ready)
 		}
-		return stepOfCondition(UpdateNeedsPerson, ready)
+		step := stepOfAdvice(u.Status.Advice)
+		step.Cause = strings.TrimSuffix(ready.Message, " "+step.Message) // the condition repeats the advice
+		return step
 	default:
 		return stepOfCondition(UpdateBlocked, ready)
 	}

@@ -102,11 +102,12 @@ func TestListVulnerabilities_CountsAContainerOnceInEachCluster(t *testing.T) {
 	))
 }
 
-func TestListActions_ListsAnUpgradeOnceForAllImages(t *testing.T) {
+func TestListActions_ListsAnImageOnceWithItsMostUrgentUpgrade(t *testing.T) {
 	var details []*Detail
 	for name, entries := range map[string][]findings.Entry{
-		"web": {{ID: "A", Package: "libtls", Fixed: "1.2-1"}, {ID: "X", Package: "shell", Fixed: "1.1-1"}},
-		"api": {{ID: "B", Package: "libtls", Fixed: "1.10-1"}, {ID: "U", Package: "unfixed"}},
+		"web":  {{ID: "A", Package: "libtls", Fixed: "1.2-1"}, {ID: "X", Package: "shell", Fixed: "1.1-1"}},
+		"blog": {{ID: "B", Package: "shell", Fixed: "1.10-1"}, {ID: "X", Package: "shell", Fixed: "1.1-1"}},
+		"api":  {{ID: "A", Package: "libtls", Fixed: "1.2-1"}, {ID: "B", Package: "shell", Fixed: "1.10-1"}},
 	} {
 		f := newFinding(name, "HIGH", withExploits("X"), scanned(-1, high(entries[0].ID), high(entries[1].ID)))
 		f.Spec.Evidence.Artifact.Repository = name
@@ -116,10 +117,14 @@ func TestListActions_ListsAnUpgradeOnceForAllImages(t *testing.T) {
 			d.Entries, details = []findings.Entry{e}, append(details, d)
 		}
 	}
-	NewWithT(t).Expect(ListActions(details, noon)).To(HaveExactElements(
-		And(HaveField("Step.Packages", []string{"shell"}), HaveField("Vulnerabilities", ConsistOf(HaveField("IsExploited", true)))),
-		And(HaveField("Step.TargetVersion", "1.10-1"), HaveField("Tally", Tally{2, 2, 2}), HaveField("Images", []string{"api", "web"})),
+	g, actions := NewWithT(t), ListActions(details, noon)
+	g.Expect(actions).To(HaveExactElements(
+		And(HaveField("Package", "shell"), HaveField("Images", []string{"blog", "web"}), HaveField("Urgency.Worst.IsExploited", true)),
+		And(HaveField("Images", []string{"api"}), HaveField("Urgency.Worst.IsExploited", false)),
 	))
+	version, others := actions[0].Upgrades()
+	g.Expect(version).To(Equal("1.10-1"))
+	g.Expect(others).To(Equal(1))
 }
 
 func TestRecordedDeadlinesNeedNoPolicyAndDescribeTheirOwnIDs(t *testing.T) {

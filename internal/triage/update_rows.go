@@ -182,12 +182,10 @@ func shortenDigest(version string) string {
 	return version
 }
 
-// DescribeRemoved returns a text such as "2 critical, 3 high", or an empty string if there is no proposal.
-func (r *UpdateRow) DescribeRemoved() string {
-	if r.Removed == nil {
-		return ""
-	}
-	return findings.Brief(&candorv1alpha1.Evidence{BySeverity: r.Removed.BySeverity})
+// DescribeSevere counts the most severe of the removed vulnerabilities, as in "2 critical, 3 high". Removed must be set.
+func (r *UpdateRow) DescribeSevere() string {
+	severe := candorv1alpha1.SeverityCounts{Critical: r.Removed.BySeverity.Critical, High: r.Removed.BySeverity.High}
+	return findings.Brief(&candorv1alpha1.Evidence{BySeverity: severe})
 }
 
 // CountExploitsLeft returns the number of exploited vulnerabilities that the proposal does not remove.

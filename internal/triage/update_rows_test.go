@@ -63,6 +63,7 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 		{"registryCheck: {nextTime: " + atNoon + "}, " + search("RegistryRateLimited"), UpdateWaiting, "Remedy.", true},
 		{search("ScanForbidden"), UpdateBlocked, "Remedy.", false},
 		{search("NoCandidates"), UpdateNeedsPerson, "Remedy.", false},
+		{"advice: {action: Rebuild, message: Rebuild.}, " + search("NoBetterImage"), UpdateNeedsPerson, "Rebuild.", false},
 		{olm + search("RegistryUnauthorized"), UpdateNeedsPerson, "Approve.", false},
 		{search("ImageIgnored"), UpdateDeclined, "Remedy.", false},
 	} {

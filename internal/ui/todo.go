@@ -36,13 +36,18 @@ type task struct {
 	Action  *triage.Action
 	Urgency urgency.Group
 	Named   []*triage.Vulnerability
+	Tally   triage.Tally
+	// Upgrades is set for a rebuild.
+	Upgrades string
 
 	details []*triage.Detail
 }
 
 func (v *view) listTodo() todo {
 	tasks, toRebuild := v.splitByUpdate()
-	tasks = append(tasks, listRebuilds(triage.ListActions(toRebuild, v.Now))...)
+	for _, a := range triage.ListActions(toRebuild, v.Now) {
+		tasks = append(tasks, &task{Action: a, Urgency: a.Urgency, details: a.Details})
+	}
 	slices.SortStableFunc(tasks, func(a, b *task) int { return a.Urgency.Compare(b.Urgency) })
 	var actionable, waiting []*task
 	for _, t := range tasks {
@@ -53,11 +58,35 @@ func (v *view) listTodo() todo {
 		}
 	}
 	tasks = slices.Concat(actionable, waiting)[:min(len(tasks), maxTasks)]
+	named := sets.New[string]()
 	for _, t := range tasks {
-		all, _ := triage.ListVulnerabilities(t.details, v.Now)
-		t.Named = all[:min(len(all), maxNamed)]
+		t.Named, t.Tally = triage.ListVulnerabilities(t.details, v.Now)
+		t.Named = t.Named[:min(len(t.Named), maxNamed)]
+		if t.Action != nil && t.Action.HasFix {
+			t.Upgrades = describeUpgrades(t.Action, named)
+		}
 	}
 	return todo{slices.Clone(tasks), v.listOtherProblems(len(tasks) > 0)} // the overview is cached, and must not keep the other tasks
+}
+
+// describeUpgrades returns a text such as "zlib to 1.3.1". It adds that upgrade to those that are named, and repeats none.
+func describeUpgrades(a *triage.Action, named sets.Set[string]) string {
+	version, others := a.Upgrades()
+	text := a.Package
+	if version != "" {
+		text += " to " + version
+	}
+	switch {
+	case a.Package == "":
+		return "the packages"
+	case named.Has(text):
+		return formatCount(others+1, "package")
+	}
+	named.Insert(text)
+	if others > 0 {
+		text += ", and " + formatCount(others, "more package") + ","
+	}
+	return text
 }
 
 // canWait is true for an update that needs no user, unless attackers exploit the image in the meantime.
@@ -100,24 +129,6 @@ func (u *update) removes(d *triage.Detail) bool {
 		return !d.NoFix
 	}
 	return slices.ContainsFunc(u.Removed.Top, func(removed candorv1alpha1.Vulnerability) bool { return removed.ID == d.ID })
-}
-
-// listRebuilds returns a task for each action that adds an image or is about an exploit. One rebuild makes all upgrades of an image, whose
-// packages would otherwise fill the list.
-func listRebuilds(actions []triage.Action) []*task {
-	var tasks []*task
-	listed := sets.New[string]()
-	for _, a := range actions {
-		isListed := len(a.Images) > 0 && listed.HasAll(a.Images...)
-		if isListed && !a.Urgency.Worst.IsExploited {
-			continue
-		}
-		tasks = append(tasks, &task{Action: &a, Urgency: a.Urgency, details: a.Details})
-		if a.HasFix() {
-			listed.Insert(a.Images...)
-		}
-	}
-	return tasks
 }
 
 func (v *view) listOtherProblems(omitsPackages bool) []problemRow {

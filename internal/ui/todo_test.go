@@ -65,12 +65,12 @@ func TestFixFirstListsWhatTheReaderCanDoOnce(t *testing.T) {
 	g, b := NewWithT(t), &backlog{t: t}
 	b.add("queued", "1.0.0", proposal+"pullRequest: {wait: {reason: Budget}}", "stdlib")
 	b.add("proxy", "1.0.0", pullRequest, "stdlib", "grpc")
-	b.add("blog", "1.0.1", "", "yaml", "zip")
+	b.add("blog", "1.0.1", "", "yaml", "crypto")
 	b.add("shop", "1.0.2", proposal+"conditions: [{type: PullRequest, reason: PullRequestDeclined}]", "yaml")
 	b.add("operator", "1.0.0", "advice: {action: UpdateOperator}, conditions: [{type: Ready, reason: TagNotVersioned}]", "stdlib")
 	g.Expect(b.listTasks()).To(HaveExactElements("Merge proxy v1 → v2", "Rebuild blog:v1, shop:v1", "Update operator v1", "Update queued v1 → v2"))
 	overview := b.render("")
-	g.Expect(overview).To(And(ContainSubstring(`href="https://git.test/pull/7"`), ContainSubstring("Upgrade yaml to 1.0.9")))
+	g.Expect(overview).To(And(ContainSubstring(`href="https://git.test/pull/7"`), ContainSubstring("Upgrade yaml to 1.0.9, and 1 more package")))
 	g.Expect(strings.Count(overview, "Upgrade ")).To(Equal(1))
 }
 

@@ -128,7 +128,8 @@ func renderStored(t *testing.T, address string, list ...candorv1alpha1.Finding) 
 }
 
 func TestAnActionOpensTheListThatItCounts(t *testing.T) {
-	g, shop, blog := NewWithT(t), newRecordedFinding("shop", "trivy", group("CVE-1 CVE-2", 5, nil)), newRecordedFinding("blog", "trivy", group("CVE-3", 5, nil))
+	g, shop, blog := NewWithT(t), newRecordedFinding("shop", "trivy", group("CVE-1", 5, nil)), newRecordedFinding("blog", "trivy", group("CVE-3", 5, nil))
+	shop.Spec.History.Open = append(shop.Spec.History.Open, group("CVE-2", 5, func(d *candorv1alpha1.EntryDates) { d.NoFix = true }))
 	shop.Spec.Evidence.Top = []candorv1alpha1.Entry{
 		{ID: "CVE-1", Severity: "HIGH", Package: "zlib", InstalledVersion: "1.2", FixedVersion: "1.3"},
 		{ID: "CVE-2", Severity: "HIGH", Package: "zlib", InstalledVersion: "1.2"},
