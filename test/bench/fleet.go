@@ -157,7 +157,7 @@ func (f *fleetBench) createCollectors(ctx context.Context) error {
 	})
 }
 
-// storeSyncedCollectors creates the state after a first start, which saves five writes to the API server for each Collector.
+// storeSyncedCollectors creates the state after a first start, which is far cheaper than reaching it through the API server.
 func (f *fleetBench) storeSyncedCollectors(ctx context.Context) error {
 	return f.runInParallel(f.size.collectors, func(i int) error {
 		id := collectorID(i)

@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -79,7 +80,9 @@ func (s *PolicySyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.Remo
 		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonTenantForbidden, Status: metav1.ConditionFalse, Message: message + violation.Error()}, nil
 	}
 	if !progress.IsDone() {
-		return describeUnfinished(progress), nil
+		result := describeUnfinished(progress)
+		result.PollAfter = time.Minute // a new priority of another policy can finish this one without changing a Collector
+		return result, nil
 	}
 	if len(ids) > 0 {
 		message := fmt.Sprintf("The attributes are set on %d of %s.", progress.Applied, formatCount(len(ids), "collector"))
