@@ -192,11 +192,15 @@ func expectUnchanged(stored *unstructured.Unstructured, f *candorv1alpha1.Findin
 	Expect(json.Unmarshal([]byte(storedNames.Replace(string(text))), &before)).To(Succeed())
 	Expect(f.UID).To(Equal(before.UID))
 	Expect(f.Spec.Summary).To(Equal(before.Spec.Summary))
-	if f.Spec.Observed == candorv1alpha1.OutcomeStillPresent && before.Spec.Evidence.VersionlessDigest == "" { // the only addition
+	if f.Spec.Observed == candorv1alpha1.OutcomeStillPresent && before.Spec.Evidence.VersionlessDigest == "" {
 		entries := findings.Evidence{Entries: findings.StoredEntries(before.Spec.Evidence.Top)}
 		rebuilt := findings.Spec(trivy.Vulnerabilities(), findings.IdentityOf(f), findings.Report{}, entries)
 		before.Spec.Evidence.VersionlessDigest = rebuilt.Evidence.VersionlessDigest
 	}
+	for _, v := range f.Spec.Evidence.Urgent { // versions before 0.6.0 stored no such list
+		Expect(before.Spec.Evidence.Top).To(ContainElement(And(HaveField("ID", v.ID), HaveField("Severity", v.Severity))))
+	}
+	before.Spec.Evidence.Urgent = f.Spec.Evidence.Urgent
 	Expect(f.Spec.Evidence).To(Equal(before.Spec.Evidence))
 	Expect(f.Status.Fingerprint).To(Equal(before.Status.Fingerprint))
 	Expect(f.Status.VerificationOutcome).To(Equal(before.Status.VerificationOutcome))
@@ -214,7 +218,11 @@ func expectUnchanged(stored *unstructured.Unstructured, f *candorv1alpha1.Findin
 	}
 	Expect(f.Status.DueTime).To(BeComparableTo(before.Status.DueTime))
 	Expect(f.Status.State).To(Equal(before.Status.State))
-	Expect(f.Status.Explanation).To(Equal(before.Status.Explanation))
+	if before.Status.Explanation != nil && findings.NeedsEnrichment(&before) { // an unsent request is replaced with the current prompt
+		Expect(f.Status.Explanation).To(HaveField("InputsHash", before.Status.Explanation.InputsHash))
+	} else {
+		Expect(f.Status.Explanation).To(Equal(before.Status.Explanation))
+	}
 }
 
 // expectMarkedAsUnrated checks that a history has only gained the fact that its ID has no rating from the scanner.
