@@ -61,8 +61,8 @@ may be missing from the result. The causes are:
 
 - A container is not scanned, except in a platform namespace that the coverage
   command skips.
-- A report is older than a searched ID that another workload has had, and that
-  workload ran the same image.
+- A searched ID was found in an image that awaits its rescan in another
+  workload, or has left a report without a fix in the last 7 days.
 - A report is invalid, or a workload without pods has no report.
 - A Finding is stale, or lists only some of its entries.
 - You do not have permission to list a kind of resource.

@@ -110,6 +110,7 @@ func (s *Search) Run(q Query, includes func(namespace, workload string) bool) Re
 			r.add(t.id, image.name, q.In(t.id, image.artifact).filter(image.entries), false)
 		}
 		if len(r.occurrences) == before {
+			r.checkDropped(t, s.targets.dropped[t.id])
 			r.checkRescans(t, s.targets.former)
 		}
 		if t.gap != "" {

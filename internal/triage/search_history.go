@@ -5,13 +5,16 @@ package triage
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
 // FixedOccurrence is a container in which a scan proved that a vulnerability is gone.
@@ -82,4 +85,30 @@ func (q Query) findItem(items []history.Item) (history.Item, bool) {
 		return history.Item{}, false
 	}
 	return slices.MaxFunc(items, func(a, b history.Item) int { return a.ClosedTime.Compare(b.ClosedTime.Time) }), true
+}
+
+// indexDroppedIDs returns the IDs that the reports for each open Finding have recently lost without a fix. Notifications hold them for as
+// long. A stale Finding is searched as a whole instead.
+func indexDroppedIDs(list []candorv1alpha1.Finding, now time.Time) map[findings.Identity][]string {
+	dropped := map[findings.Identity][]string{}
+	for i := range list {
+		f := &list[i]
+		if f.Spec.History == nil || !verify.IsOpen(outcomeOf(f)) {
+			continue
+		}
+		id := findings.IdentityOf(f)
+		for _, group := range f.Spec.History.Closed {
+			if group.Outcome == candorv1alpha1.OutcomeStale && now.Sub(group.ClosedTime.Time) <= history.ReturnWindow {
+				dropped[id] = append(dropped[id], history.SplitIDs(group.IDs)...)
+			}
+		}
+	}
+	return dropped
+}
+
+// checkDropped records a gap if a searched ID is among those that t's reports have lost without a fix.
+func (s *run) checkDropped(t *target, dropped []string) {
+	if i := slices.IndexFunc(dropped, s.query.matchesID); i >= 0 {
+		s.gaps[t.id] = fmt.Sprintf("The scanner no longer reports %s, but no fix is proven. Check whether the advisory was withdrawn.", dropped[i])
+	}
 }

@@ -70,7 +70,7 @@ func (s *run) checkRescans(t *target, former map[imageKey][]*candorv1alpha1.Find
 		}
 		for _, item := range s.departed[image] {
 			if history.AwaitsRescan(report, item) {
-				s.gaps[t.id] = fmt.Sprintf("The report predates %s, which a workload that ran the same image has had. "+
+				s.gaps[t.id] = fmt.Sprintf("%s was found in another workload that ran this image, and the report is older. "+
 					"Wait for the rescan, or delete the report %s to start one.", item.ID, report.Name)
 			}
 		}

@@ -90,3 +90,22 @@ func TestAManagerThatWaitsForARolloutIsNotSuspected(t *testing.T) {
 		NewWithT(t).Expect(len(basis.Stalled) > 0).To(Equal(test.isSuspected), name)
 	}
 }
+
+func TestAnIDThatLeftTheReportWithoutAFixIsNoAllClearForAWeek(t *testing.T) {
+	for name, test := range map[string]struct {
+		outcome      candorv1alpha1.Outcome
+		days         int
+		wantWarnings int
+	}{
+		"an omission":     {candorv1alpha1.OutcomeStale, 1, 1},
+		"an old omission": {candorv1alpha1.OutcomeStale, 8, 0},
+		"a fix":           {candorv1alpha1.OutcomeResolved, 1, 0},
+	} {
+		f := newFinding("worker", "HIGH")
+		f.Spec.Source.Kind = "StatefulSet"
+		dates := candorv1alpha1.EntryDates{ClosedTime: metav1.NewTime(scanTime.AddDate(0, 0, -test.days)), Outcome: test.outcome}
+		f.Spec.History = &candorv1alpha1.History{Closed: []candorv1alpha1.EntryGroup{{IDs: xz, EntryDates: dates}}}
+		_, warnings := search(t, xz, append(newWorker(time.Hour), f)...)
+		NewWithT(t).Expect(warnings).To(HaveLen(test.wantWarnings), name)
+	}
+}

@@ -28,6 +28,8 @@ type targets struct {
 	findings []*candorv1alpha1.Finding
 	// withdrawn holds those of the Findings whose IDs have all left complete reports without a fix. They hide no other match.
 	withdrawn sets.Set[*candorv1alpha1.Finding]
+	// dropped is the result of indexDroppedIDs.
+	dropped map[findings.Identity][]string
 	// former is the result of indexFormerImages.
 	former map[imageKey][]*candorv1alpha1.Finding
 }
@@ -74,6 +76,7 @@ func (s *Search) Prepare(ctx context.Context, list []candorv1alpha1.Finding, now
 		inventory: s.inventory, containers: map[findings.Identity]*coverage.Container{}, covered: sets.New[findings.Identity](),
 		newest: map[imageKey]findings.Report{}, now: now,
 	}
+	p.dropped = indexDroppedIDs(list, now)
 	p.former = indexFormerImages(list)
 	for i := range containers {
 		p.containers[containers[i].Identity("")] = &containers[i]
