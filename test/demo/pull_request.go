@@ -25,7 +25,7 @@ import (
 )
 
 // essentialLine matches the lines of a pull request's description that the demo shows.
-var essentialLine = regexp.MustCompile(`Candor rendered|The scan found|### |` + newCVE)
+var essentialLine = regexp.MustCompile(`Candor rendered|The scan found|### Removed|` + newCVE)
 
 // showCandidates shows the verdicts on the newer tags.
 func (d *demo) showCandidates(ctx context.Context) error {
