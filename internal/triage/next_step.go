@@ -82,11 +82,11 @@ func stepOfPullRequest(u *candorv1alpha1.ImageUpdate) NextStep {
 	pr, proposal, condition := u.Status.PullRequest, u.Status.Proposal, conditionOf(u, candorv1alpha1.ConditionPullRequest)
 	switch {
 	case pr.Wait != nil:
-		return stepOfWait(pr.Wait, condition)
+		return stepOfWait(u, condition)
 	case pr.Caveat != "":
 		return NextStep{State: UpdateNeedsPerson, Reason: string(pr.Caveat), Message: condition.Message}
 	case condition.Status == metav1.ConditionFalse: // Candor cannot confirm that the pull request is open and current
-		return stepOfFailure(pr, condition)
+		return stepOfObstacle(u, pr, condition)
 	case proposal == nil, pr.IsOpen() && pr.Tag != "" && pr.Tag != proposal.Version():
 		return NextStep{State: UpdateWaiting, Message: "The proposal has changed, and Candor has not checked the pull request yet."}
 	default:
@@ -99,9 +99,11 @@ func stepOfProposal(u *candorv1alpha1.ImageUpdate) NextStep {
 	opensNoPullRequests := condition.Reason == ""
 	switch {
 	case pr.Wait != nil:
-		return stepOfWait(pr.Wait, condition)
+		return stepOfWait(u, condition)
 	case imageupdate.IsManagedByOLM(u), opensNoPullRequests && u.Status.Advice != nil:
 		return stepOfAdvice(u.Status.Advice)
+	case u.Status.Proposal.RunningIn != "": // the images were scanned separately, so no pull request follows
+		return stepOfCondition(UpdateNeedsPerson, conditionOf(u, candorv1alpha1.ConditionReady))
 	case opensNoPullRequests:
 		return NextStep{
 			State: UpdateNeedsPerson, Reason: candorv1alpha1.ReasonProposed,
@@ -116,29 +118,38 @@ func stepOfProposal(u *candorv1alpha1.ImageUpdate) NextStep {
 		return stepOfCondition(UpdateWaiting, condition)
 	case candorv1alpha1.ReasonPullRequestDeclined:
 		return stepOfCondition(UpdateDeclined, condition)
-	case candorv1alpha1.ReasonAuditOnly:
-		return stepOfCondition(UpdateNeedsPerson, condition)
-	case candorv1alpha1.ReasonNoProposal:
-		if u.Status.Proposal.RunningIn != "" {
-			return stepOfCondition(UpdateNeedsPerson, condition)
-		}
-		return NextStep{State: UpdateWaiting, Message: "Candor has not searched Git for the image yet."}
 	default:
-		return stepOfFailure(pr, condition)
+		return stepOfObstacle(u, pr, condition)
 	}
 }
 
-func stepOfWait(wait *candorv1alpha1.PullRequestWait, condition metav1.Condition) NextStep {
+func stepOfWait(u *candorv1alpha1.ImageUpdate, condition metav1.Condition) NextStep {
+	wait := u.Status.PullRequest.Wait
+	if wait.Reason == candorv1alpha1.WaitScan && hasSearchFailed(u) {
+		return stepOfSearch(u)
+	}
 	return NextStep{State: UpdateWaiting, Reason: string(wait.Reason), Message: condition.Message}.until(wait.ResetTime)
 }
 
-func stepOfFailure(pr *candorv1alpha1.PullRequestStatus, condition metav1.Condition) NextStep {
+func stepOfObstacle(u *candorv1alpha1.ImageUpdate, pr *candorv1alpha1.PullRequestStatus, condition metav1.Condition) NextStep {
 	switch condition.Reason {
+	case candorv1alpha1.ReasonNoProposal: // the proposal needs another scan
+		if hasSearchFailed(u) {
+			return stepOfSearch(u)
+		}
+		return stepOfCondition(UpdateWaiting, condition)
 	case candorv1alpha1.ReasonGitRateLimited, candorv1alpha1.ReasonPullRequestLimitReached:
 		return stepOfCondition(UpdateWaiting, condition).until(pr.NextCheckTime)
+	case candorv1alpha1.ReasonAuditOnly, candorv1alpha1.ReasonImageNotEditable, candorv1alpha1.ReasonChartVersionNotEditable,
+		candorv1alpha1.ReasonOriginNotSupported:
+		return stepOfCondition(UpdateNeedsPerson, condition)
 	default:
 		return stepOfCondition(UpdateBlocked, condition)
 	}
+}
+
+func hasSearchFailed(u *candorv1alpha1.ImageUpdate) bool {
+	return meta.IsStatusConditionFalse(u.Status.Conditions, candorv1alpha1.ConditionReady)
 }
 
 func stepOfSearch(u *candorv1alpha1.ImageUpdate) NextStep {
@@ -156,7 +167,11 @@ func stepOfSearch(u *candorv1alpha1.ImageUpdate) NextStep {
 	case candorv1alpha1.ReasonScanning:
 		return stepOfCondition(UpdateWaiting, ready)
 	case candorv1alpha1.ReasonRegistryRateLimited:
-		return stepOfCondition(UpdateWaiting, ready).until(cmp.Or(u.Status.RegistryCheck, &candorv1alpha1.RegistryCheck{}).NextTime)
+		isScanPostponed := conditionOf(u, candorv1alpha1.ConditionRegistryAvailable).Reason != ready.Reason
+		if isScanPostponed || u.Status.RegistryCheck == nil {
+			return stepOfCondition(UpdateWaiting, ready)
+		}
+		return stepOfCondition(UpdateWaiting, ready).until(u.Status.RegistryCheck.NextTime)
 	case candorv1alpha1.ReasonNoBetterImage, candorv1alpha1.ReasonNoCandidates, candorv1alpha1.ReasonTagNotVersioned:
 		if u.Status.Advice == nil {
 			return stepOfCondition(UpdateNeedsPerson, ready)

@@ -28,13 +28,14 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 		proposal = "proposal: {tag: v2}, "
 		open     = "pullRequest: {state: Open, url: URL, tag: v2}, "
 		atNoon   = "'2026-12-01T12:00:00Z'"
+		limited  = "conditions: [{type: Ready, reason: RegistryRateLimited}, {type: RegistryAvailable, reason: RegistryRateLimited}]"
 		olm      = "advice: {action: ApproveInstallPlan, message: Approve.}, "
 	)
 	git := func(reason string) string {
 		return "conditions: [{type: PullRequest, status: 'False', message: Remedy., reason: " + reason + "}]"
 	}
 	search := func(reason string) string {
-		return "conditions: [{type: Ready, message: Remedy., reason: " + reason + "}]"
+		return "conditions: [{type: Ready, status: 'False', message: Remedy., reason: " + reason + "}]"
 	}
 	for _, test := range []struct {
 		status  string
@@ -51,7 +52,10 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 		{proposal + "pullRequest: {wait: {reason: OpenLimit}, nextCheckTime: " + atNoon + "}", UpdateWaiting, "", false},
 		{proposal + "pullRequest: {nextCheckTime: " + atNoon + "}, " + git("GitRateLimited"), UpdateWaiting, "Remedy.", true},
 		{proposal + git("PullRequestMerged"), UpdateWaiting, "not deployed", false},
-		{proposal + git("NoProposal"), UpdateWaiting, "Git", false},
+		{proposal + git("NoProposal"), UpdateWaiting, "Remedy.", false},
+		{proposal + "pullRequest: {wait: {reason: Scan}}, " + search("ScanForbidden"), UpdateBlocked, "Remedy.", false},
+		{"proposal: {tag: v2, runningIn: api}, " + search("Proposed"), UpdateNeedsPerson, "Remedy.", false},
+		{proposal + git("ImageNotEditable"), UpdateNeedsPerson, "Remedy.", false},
 		{proposal + git("PullRequestDeclined"), UpdateDeclined, "Remedy.", false},
 		{proposal + git("AuditOnly"), UpdateNeedsPerson, "Remedy.", false},
 		{proposal + git("GitHostNotAllowed"), UpdateBlocked, "Remedy.", false},
@@ -60,7 +64,8 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 		{proposal, UpdateNeedsPerson, "fixes.mode", false},
 		{"", UpdateWaiting, "not checked", false},
 		{search("Scanning"), UpdateWaiting, "Remedy.", false},
-		{"registryCheck: {nextTime: " + atNoon + "}, " + search("RegistryRateLimited"), UpdateWaiting, "Remedy.", true},
+		{"registryCheck: {nextTime: " + atNoon + "}, " + search("RegistryRateLimited"), UpdateWaiting, "Remedy.", false},
+		{"registryCheck: {nextTime: " + atNoon + "}, " + limited, UpdateWaiting, "", true},
 		{search("ScanForbidden"), UpdateBlocked, "Remedy.", false},
 		{search("NoCandidates"), UpdateNeedsPerson, "Remedy.", false},
 		{"advice: {action: Rebuild, message: Rebuild.}, " + search("NoBetterImage"), UpdateNeedsPerson, "Rebuild.", false},

@@ -28,13 +28,13 @@ var updateStates = []option{
 
 type updatesPage struct {
 	paged[*update]
-	// Tiles counts the rows of each state, regardless of the state filter.
-	Tiles []stateTile
+	// States counts the rows of each state, regardless of the state filter.
+	States []stateCount
 	// IsIncomplete is true if the user cannot list all ImageUpdates.
 	IsIncomplete bool
 }
 
-type stateTile struct {
+type stateCount struct {
 	option
 	Count int
 }
@@ -78,7 +78,7 @@ func buildUpdates(_ context.Context, v *view) (any, error) {
 	}
 	for _, state := range updateStates[1:] {
 		if n := len(byState[state.Value]); n > 0 {
-			p.Tiles = append(p.Tiles, stateTile{state, n})
+			p.States = append(p.States, stateCount{state, n})
 		}
 	}
 	return p, nil
