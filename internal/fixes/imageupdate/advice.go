@@ -65,6 +65,19 @@ func AdviseInstallation(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Advice {
 	}
 }
 
+// AdviseCompanions returns the advice if a tag that may fix vulnerabilities is rejected for one of the images that share it, or else nil.
+func AdviseCompanions(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Advice {
+	isHeldBack := slices.ContainsFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool {
+		removesNothing := c.Removed != nil && c.Removed.Total == 0
+		return len(c.Companions) > 0 && c.Verdict == candorv1alpha1.VerdictRejected && !removesNothing
+	})
+	if !isHeldBack || !IsInRelease(u) {
+		return nil
+	}
+	return newAdvice(candorv1alpha1.AdviceRebuild,
+		"Rebuild the image together with %s under one new tag. If you do not build the images, ask their publisher for a new release.", NameCompanions(u))
+}
+
 // ExplainCRDs returns the cause and the remedy for a tag that needs new CRDs.
 func ExplainCRDs(u *candorv1alpha1.ImageUpdate, tag string) string {
 	crds := CouplingOf(u).CRDs

@@ -41,6 +41,11 @@ func TestAVerdictCoversTheCompanions(t *testing.T) {
 	u.Status.Candidates = []candorv1alpha1.Candidate{better}
 	settings := &Settings{Rules: &candorv1alpha1.FixRules{Ignore: []string{"shop/worker"}}}
 	g.Expect(settings.IgnoredInRelease(u)).To(ContainSubstring("shop/worker"))
+
+	u.Status.Coupling = &candorv1alpha1.Coupling{Companions: []candorv1alpha1.Artifact{missing.Companions[0].From}}
+	g.Expect(AdviseCompanions(u)).To(BeNil())
+	u.Status.Candidates[0] = missing
+	g.Expect(AdviseCompanions(u).Message).To(ContainSubstring("together with worker"))
 }
 
 func TestAMinorVersionOfAControllerHidesNoPatch(t *testing.T) {

@@ -99,8 +99,11 @@ func (r *Reconciler) findOwner(ctx context.Context, u *candorv1alpha1.ImageUpdat
 	return owner, nil
 }
 
-// adviseRebuild names the packages of the selected, unsuppressed vulnerabilities.
+// adviseRebuild names the packages of the selected, unsuppressed vulnerabilities, or the images that must be rebuilt together.
 func (r *Reconciler) adviseRebuild(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*candorv1alpha1.Advice, error) {
+	if advice := imageupdate.AdviseCompanions(u); advice != nil {
+		return advice, nil
+	}
 	report, err := r.readFirstRunningReport(ctx, u)
 	if report == nil { // the advice stays during a rescan
 		return u.Status.Advice, err
