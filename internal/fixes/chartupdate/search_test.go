@@ -118,6 +118,18 @@ func TestTheChartIsProposedUnlessTheValuesPinTheTag(t *testing.T) {
 	f.Expect(f.Find(t.Context(), f.query)).Error().To(HaveField("Err", HaveField("Reason", candorv1alpha1.ReasonChartNotFound)))
 }
 
+func TestAnOutageDoesNotProveThatTheValuesPinTheTag(t *testing.T) {
+	f := setUp(t)
+	f.query.Source.Values = map[string]any{"theme": "1.0.0"}
+	f.server.Intercept(func(w http.ResponseWriter, _ *http.Request) bool {
+		w.WriteHeader(http.StatusBadGateway)
+		return true
+	})
+	f.Expect(f.Find(t.Context(), f.query)).To(BeNil())
+	f.query.WasReproduced = true
+	f.Expect(f.Find(t.Context(), f.query)).Error().To(HaveField("Reason", candorv1alpha1.ReasonChartUnavailable))
+}
+
 func TestAChartThatNeedsALookupIsNotReproduced(t *testing.T) {
 	f := setUp(t, newChart("1.0.0", "0.9.0", "templates/pod.yaml",
 		fmt.Sprintf(pod, "web", `nginx:{{ dig "data" "tag" .Values.tag (lookup "v1" "ConfigMap" "shop" "web") }}`)))

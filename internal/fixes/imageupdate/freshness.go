@@ -66,14 +66,9 @@ func canDeferScan(u *candorv1alpha1.ImageUpdate, now time.Time) bool {
 }
 
 // IsBeingScanned reports whether u awaits its first search, waits for a scan or is being scanned. It is false if the scan is blocked.
-func IsBeingScanned(u *candorv1alpha1.ImageUpdate) bool { return !ScanningSince(u).IsZero() }
-
-// ScanningSince returns the time since which IsBeingScanned has been true, or zero.
-func ScanningSince(u *candorv1alpha1.ImageUpdate) time.Time {
-	if u.Status.State == "" && u.Status.Proposal == nil {
-		return u.CreationTimestamp.Time
-	}
-	return u.Status.ScanRequestTime.Time
+func IsBeingScanned(u *candorv1alpha1.ImageUpdate) bool {
+	isNew := u.Status.State == "" && u.Status.Proposal == nil
+	return isNew || !u.Status.ScanRequestTime.IsZero()
 }
 
 // NeedsRecheck reports whether a scan must confirm u's proposal before a pull request opens. That scan starts once

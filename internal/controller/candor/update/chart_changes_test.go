@@ -90,6 +90,30 @@ var _ = Describe("A proposal", func() {
 			haveCondition(candorv1alpha1.ConditionChartAvailable, candorv1alpha1.ReasonChartUnavailable, "will retry")))
 	})
 
+	It("becomes overdue without a scan, and is scanned again before its pull request opens", func(ctx SpecContext) {
+		t := newStore(ctx)
+		t.publish("1.0.1", "front: 3.0.1, worker: 7.0.1")
+		withFlux("HelmRepository", helmRepository, helmRelease)(ctx, t)
+		t.enable(ctx, candorv1alpha1.FixModeSuggest)
+		editPolicy := func(spec string) {
+			patch := client.RawPatch(types.MergePatchType, []byte(`{"spec": `+spec+`}`))
+			Expect(cluster.Client.Patch(ctx, builder.Policy(t.name, "default", nil), patch)).To(Succeed())
+		}
+		editPolicy(`{"deadlines": {"highDays": 1}}`)
+		for _, image := range []candorv1alpha1.Artifact{t.front, t.worker} {
+			t.waitUntil(ctx, image, 3*time.Second, And(beReady(candorv1alpha1.ReasonProposed, chartProposal), HaveField("Status.Scan.Job", "")))
+		}
+		jobs := t.countWrites("jobs")
+		clock.Step(25 * time.Hour)
+		t.waitUntil(ctx, t.front, time.Second, HaveField("Spec.Urgency", candorv1alpha1.Urgency{Count: 2, Severity: "HIGH", Overdue: true}))
+		Expect(t.countWrites("jobs")).To(Equal(jobs))
+
+		editPolicy(`{"fixes": {"mode": "PullRequest"}}`)
+		t.awaitJobs(ctx).Should(HaveLen(4))
+		Expect(t.git.Writes()).To(BeZero())
+		t.waitForPullRequest(ctx, candorv1alpha1.ReasonPullRequestOpen, "Pull request http")
+	})
+
 	It("covers the image in a custom resource, also in its pull request", func(ctx SpecContext) {
 		t := newStore(ctx)
 		t.charts = chartserver.Start()
