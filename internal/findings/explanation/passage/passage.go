@@ -6,6 +6,7 @@ package passage
 
 import (
 	"regexp"
+	"strings"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -26,11 +27,11 @@ func Of(f *candorv1alpha1.Finding) string {
 		return ""
 	}
 	cause := f.Status.Hypotheses[0].Cause
-	if NamesVersion(cause) {
+	if !strings.Contains(cause, " ") { // small models name only the package, and describe the risk in the rationale
+		cause = f.Status.Hypotheses[0].Rationale
+	}
+	if version.MatchString(cause) {
 		return ""
 	}
 	return findings.Clean(cause, maxBytes)
 }
-
-// NamesVersion reports whether text appears to contain the version of a package or an image.
-func NamesVersion(text string) bool { return version.MatchString(text) }

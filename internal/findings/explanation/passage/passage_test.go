@@ -24,6 +24,12 @@ func TestPassageIsOneShortLine(t *testing.T) {
 	g.Expect(len(Of(explained(strings.Repeat("世", 300))))).To(BeNumerically("<=", maxBytes))
 }
 
+func TestRationaleReplacesACauseOfOneWord(t *testing.T) {
+	f := explained("libpicture")
+	f.Status.Hypotheses[0].Rationale = "libpicture lets attackers run code."
+	NewWithT(t).Expect(Of(f)).To(Equal("libpicture lets attackers run code."))
+}
+
 func TestOnlyACurrentExplanationHasAPassage(t *testing.T) {
 	g, changed := NewWithT(t), explained("A crafted image can run code.")
 	changed.Status.Fingerprint = "b"
