@@ -15,16 +15,12 @@ import (
 	"sync"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/client-go/util/retry"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -55,9 +51,6 @@ const (
 	// resumedRecheck is the longest time until the next check after a delivery that took several turns, during which no change was noticed.
 	resumedRecheck = time.Minute
 )
-
-// conflictBackoff allows for all sinks of a SignalPolicy updating its status at once.
-var conflictBackoff = wait.Backoff{Steps: 20, Duration: 10 * time.Millisecond, Jitter: 4}
 
 // SinkKey identifies one of a policy's sinks. Namespace is empty for a ClusterSignalPolicy. Each sink is queued separately so that a slow
 // sink does not delay the others.
@@ -91,6 +84,8 @@ type Reconciler struct {
 
 	// memories maps each SinkKey to its *sinkMemory.
 	memories sync.Map
+	// policyMemories maps a SinkKey without a sink to the *policyMemory.
+	policyMemories sync.Map
 }
 
 // Reconcile sends all notifications that are due for a sink.
@@ -98,6 +93,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, key SinkKey) (ctrl.Result, e
 	p, err := getPolicy(ctx, r.Client, key)
 	if apierrors.IsNotFound(err) {
 		r.memories.Delete(key)
+		r.policyMemories.Delete(SinkKey{Namespace: key.Namespace, Policy: key.Policy})
 		return ctrl.Result{}, nil
 	} else if err != nil {
 		return ctrl.Result{}, err
@@ -313,40 +309,4 @@ func (r *Reconciler) storeNotifiedState(
 	}
 	patched := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: f.Namespace, Name: f.Name}}
 	return client.IgnoreNotFound(r.Client.Status().Patch(ctx, patched, client.RawPatch(types.MergePatchType, patch)))
-}
-
-// updatePolicy stores a sink's status and summarizes all sinks in the Notifying condition. It removes the status of sinks that no longer
-// exist.
-func (r *Reconciler) updatePolicy(ctx context.Context, p *storedPolicy, status candorv1alpha1.SinkStatus) error {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), recordTimeout)
-	defer cancel()
-	err := retry.RetryOnConflict(conflictBackoff, func() error {
-		updated := p.DeepCopy()
-		notify.SetSinkStatus(updated, status)
-		notifying := notify.NotifyingCondition(updated.Status.Sinks)
-		reasonChanged := lifecycle.SetCondition(updated, r.Clock.Now(), notifying)
-		if len(updated.Status.Sinks) == 0 {
-			lifecycle.RemoveCondition(updated, candorv1alpha1.ConditionNotifying)
-		}
-		if equality.Semantic.DeepEqual(p.Status, updated.Status) {
-			return nil
-		}
-		err := r.Client.Status().Update(ctx, p.withStatus(updated.Status))
-		if apierrors.IsConflict(err) {
-			latest, err := getPolicy(ctx, r.APIReader, SinkKey{Namespace: p.Namespace, Policy: p.Name})
-			if err != nil {
-				return err
-			}
-			*p = *latest
-		}
-		// Events about cluster-scoped resources are stored in the default namespace, whose users must not learn about the sinks.
-		if err == nil && reasonChanged && notifying.Status == metav1.ConditionFalse && p.cluster == nil {
-			lifecycle.RecordEvent(r.Recorder, updated, corev1.EventTypeWarning, notifying.Reason, notifying.Message)
-		}
-		return err
-	})
-	if client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("updating the status of %s: %w", policy.Describe(&p.SignalPolicy), err)
-	}
-	return nil
 }

@@ -5,11 +5,23 @@ package notification
 
 import (
 	"context"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
 
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
 // storedPolicy is a policy of either kind.
@@ -41,4 +53,78 @@ func (p *storedPolicy) withStatus(status candorv1alpha1.SignalPolicyStatus) clie
 	updated := p.DeepCopy()
 	updated.Status = status
 	return updated
+}
+
+// policyMemory holds what the sinks of one policy share.
+type policyMemory struct {
+	// statusMu is held to write the status, so that the sinks do not conflict with each other.
+	statusMu sync.Mutex
+}
+
+func (r *Reconciler) policyMemoryOf(p *storedPolicy) *policyMemory {
+	value, _ := r.policyMemories.LoadOrStore(SinkKey{Namespace: p.Namespace, Policy: p.Name}, &policyMemory{})
+	return value.(*policyMemory)
+}
+
+// conflictBackoff allows for the other controllers that write a policy's status.
+var conflictBackoff = wait.Backoff{Steps: 20, Duration: 10 * time.Millisecond, Jitter: 4}
+
+// updatePolicy stores a sink's status. It does nothing if the policy was deleted or recreated.
+func (r *Reconciler) updatePolicy(ctx context.Context, p *storedPolicy, status candorv1alpha1.SinkStatus) error {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), recordTimeout)
+	defer cancel()
+	shared := r.policyMemoryOf(p)
+	shared.statusMu.Lock()
+	defer shared.statusMu.Unlock()
+	source := client.Reader(r.Client)
+	err := retry.RetryOnConflict(conflictBackoff, func() error {
+		latest, err := getPolicy(ctx, source, SinkKey{Namespace: p.Namespace, Policy: p.Name})
+		if err != nil || latest.UID != p.UID {
+			return err
+		}
+		source = r.APIReader
+		return r.writeSinkStatus(ctx, latest, status)
+	})
+	if client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("updating the status of %s: %w", policy.Describe(&p.SignalPolicy), err)
+	}
+	return nil
+}
+
+// writeSinkStatus summarizes all sinks in the Notifying condition, and removes the status of sinks that no longer exist. It also gives
+// each new sink its first status, which saves a write for each.
+func (r *Reconciler) writeSinkStatus(ctx context.Context, p *storedPolicy, status candorv1alpha1.SinkStatus) error {
+	updated := p.DeepCopy()
+	addPendingSinks(updated, r.Clock.Now())
+	notify.SetSinkStatus(updated, status)
+	notifying := notify.NotifyingCondition(updated.Status.Sinks)
+	reasonChanged := lifecycle.SetCondition(updated, r.Clock.Now(), notifying)
+	if len(updated.Status.Sinks) == 0 {
+		lifecycle.RemoveCondition(updated, candorv1alpha1.ConditionNotifying)
+	}
+	if equality.Semantic.DeepEqual(p.Status, updated.Status) {
+		return nil
+	}
+	err := r.Client.Status().Update(ctx, p.withStatus(updated.Status)) //nolint:forbidigo // the notification controller owns these fields
+	// Events about cluster-scoped resources are stored in the default namespace, whose users must not learn about the sinks.
+	if err == nil && reasonChanged && notifying.Status == metav1.ConditionFalse && p.cluster == nil {
+		lifecycle.RecordEvent(r.Recorder, updated, corev1.EventTypeWarning, notifying.Reason, notifying.Message)
+	}
+	return err
+}
+
+// addPendingSinks adds a status for each sink that has none and waits for its summary.
+func addPendingSinks(p *candorv1alpha1.SignalPolicy, now time.Time) {
+	for _, sink := range notify.SinksOf(p) {
+		if slices.ContainsFunc(p.Status.Sinks, func(s candorv1alpha1.SinkStatus) bool { return s.Name == sink.Name }) {
+			continue
+		}
+		status := notify.StatusOf(p, sink.Name)
+		ready := readyCondition(sink, status, nil, nil)
+		if ready.Reason == candorv1alpha1.ReasonSummaryPending {
+			ready.LastTransitionTime = metav1.NewTime(now)
+			status.Conditions = []metav1.Condition{ready}
+			p.Status.Sinks = append(p.Status.Sinks, status)
+		}
+	}
 }
