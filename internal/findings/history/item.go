@@ -139,11 +139,16 @@ var (
 	unescapeID = strings.NewReplacer("%25", "%", "%20", " ")
 )
 
+// NewItem returns the item for one ID of a stored group.
+func NewItem(id string, dates candorv1alpha1.EntryDates) Item {
+	return Item{id, dates}.withEscalationTimes()
+}
+
 func ungroup(groups []candorv1alpha1.EntryGroup) []Item {
 	var items []Item
 	for _, g := range groups {
 		for _, id := range SplitIDs(g.IDs) {
-			items = append(items, Item{id, g.EntryDates}.withEscalationTimes())
+			items = append(items, NewItem(id, g.EntryDates))
 		}
 	}
 	return items

@@ -9,13 +9,13 @@ import (
 	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/deadline"
-	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
@@ -27,10 +27,14 @@ type changeSet struct {
 }
 
 type changeKey struct {
-	// id is the history.Key of the ID.
+	// id is the newsKey of the ID.
 	id     string
 	change sinkformat.NewsChange
 	view
+	// namespace is set only for an exploited ID.
+	namespace string
+	// isNewWorkload is true if the Finding is new to the sink, and not because of its owner.
+	isNewWorkload bool
 }
 
 type sharedChange struct {
@@ -60,37 +64,51 @@ func (c chatPlanner) readForLine(f *candorv1alpha1.Finding) (Details, bool) {
 	return Details{Finding: whole}, isRead
 }
 
-// add adds each ID of a Finding for which changeOf returns a change.
-func (s *changeSet) add(details Details, told position, changeOf func(history.Item) sinkformat.NewsChange) {
+// add adds changes to the IDs of a Finding.
+func (s *changeSet) add(details Details, told position, changes []itemChange) {
 	c, f := s.planner, details.Finding
-	workload, v := c.workloadOf(f, told), c.viewerOf(f)
-	reported, policies := details.entriesByKey(), c.Policies.For(findings.IdentityOf(f))
-	for _, item := range latestItems(f.Spec.History) {
-		change := changeOf(item)
-		if change == "" {
-			continue
+	workload, v, keyOf := c.workloadOf(f, told), c.viewerOf(f), newsKey(f)
+	policies := c.Policies.For(findings.IdentityOf(f))
+	byID := make(map[string]*sharedChange, len(changes))
+	for _, changed := range changes {
+		item := changed.item
+		key := changeKey{id: keyOf(item.ID), change: changed.change, view: v.current(item), isNewWorkload: told.isNew && !workload.IsReassigned}
+		if key.isExploited {
+			key.namespace = f.Namespace
 		}
-		key := changeKey{id: history.Key(item.ID), change: change, view: v.current(item)}
 		if s.byKey[key] == nil {
-			s.byKey[key] = &sharedChange{id: c.newsID(item, key.view), packages: sets.New[string]()}
+			s.byKey[key] = &sharedChange{id: c.newsID(f, item.ID, key.view), packages: sets.New[string]()}
 		}
 		shared := s.byKey[key]
 		shared.workloads = append(shared.workloads, workload)
-		for _, entry := range reported[key.id] {
-			shared.id.AddEntry(entry)
-			if name := findings.TruncateEntry(entry).Package; name != "" {
-				shared.packages.Insert(name)
-			}
-		}
 		if item.Outcome == "" {
 			shared.dueTime = earlier(shared.dueTime, deadline.PeriodForItem(policies, f, item).Due)
+			shared.id.IsOverdue = isPast(metav1.NewTime(shared.dueTime), c.now)
+		}
+		byID[key.id] = shared
+	}
+	for _, entry := range details.Entries {
+		if shared := byID[keyOf(entry.ID)]; shared != nil {
+			shared.addEntry(f, entry)
 		}
 	}
 }
 
-func (c chatPlanner) newsID(item history.Item, seen view) sinkformat.NewsID {
-	id := findings.Clean(item.ID, findings.MaxName)
-	return sinkformat.NewsID{ID: id, URL: c.Page.Vulnerability(id), Rank: seen.rank, IsExploited: seen.isExploited, HasFix: seen.hasFix}
+func (c *sharedChange) addEntry(f *candorv1alpha1.Finding, entry findings.Entry) {
+	c.id.AddEntry(entry)
+	c.id.Title = cmp.Or(c.id.Title, titleOf(f, entry))
+	if name := findings.TruncateEntry(entry).Package; name != "" {
+		c.packages.Insert(name)
+	}
+}
+
+func (c chatPlanner) newsID(f *candorv1alpha1.Finding, id string, seen view) sinkformat.NewsID {
+	n := sinkformat.NewsID{ID: findings.Clean(id, findings.MaxName), Key: newsKey(f)(id), IsCheck: !isVulnerability(f)}
+	n.Rank, n.IsExploited, n.IsFixable = seen.rank, seen.isExploited, seen.hasFix
+	if !n.IsCheck {
+		n.URL = c.Page.Vulnerability(n.ID)
+	}
+	return n
 }
 
 func (c chatPlanner) workloadOf(f *candorv1alpha1.Finding, told position) *sinkformat.Workload {
@@ -116,12 +134,15 @@ func (s *changeSet) ids() []string {
 	return ids
 }
 
-// keep gives each change the name that judge returns, and removes it if that is empty. It then combines the views of an ID, and returns
-// the Findings that have lost a change.
+// keep gives each change the name that judge returns, and removes it if that is empty. It then combines the changes that one
+// statement is true for, and returns the Findings that have lost a change.
 func (s *changeSet) keep(judge func(changeKey) sinkformat.NewsChange) sets.Set[types.UID] {
 	kept, removed := map[changeKey]*sharedChange{}, sets.New[types.UID]()
 	for key, shared := range s.byKey {
 		judged := changeKey{id: key.id, change: judge(key)}
+		if judged.change.IsAboutOpenIDs() {
+			judged.rank, judged.hasFix = key.rank, key.hasFix
+		}
 		switch other := kept[judged]; {
 		case judged.change == "":
 			for _, w := range shared.workloads {
@@ -137,19 +158,35 @@ func (s *changeSet) keep(judge func(changeKey) sinkformat.NewsChange) sets.Set[t
 	return removed
 }
 
-// lines returns one line for each package and change, the most urgent first.
+// lineKey is what all IDs and workloads in a line have in common.
+type lineKey struct {
+	change sinkformat.NewsChange
+	// subject is a package, or a check.
+	subject         string
+	rank            findings.Rank
+	hasFix, isCheck bool
+}
+
+func lineOf(key changeKey, shared *sharedChange) lineKey {
+	line := lineKey{change: key.change, rank: shared.id.Rank, hasFix: key.hasFix, isCheck: shared.id.IsCheck}
+	switch {
+	case key.change.IsAboutWorkloads():
+		return lineKey{change: key.change}
+	case !key.change.IsAboutOpenIDs():
+	case shared.id.IsCheck:
+		line.subject = key.id
+	case len(shared.packages) > 0:
+		line.subject = slices.MinFunc(shared.packages.UnsortedList(), comparePackages)
+	}
+	return line
+}
+
+// lines returns one line for each lineKey, the most urgent first.
 func (s *changeSet) lines() []sinkformat.NewsLine {
 	s.keep(func(key changeKey) sinkformat.NewsChange { return key.change })
-	type lineKey struct {
-		change sinkformat.NewsChange
-		pkg    string
-	}
 	byLine := map[lineKey][]*sharedChange{}
 	for key, shared := range s.byKey {
-		line := lineKey{change: key.change}
-		if len(shared.packages) > 0 && !key.change.IsAboutWorkloads() {
-			line.pkg = slices.MinFunc(shared.packages.UnsortedList(), comparePackages)
-		}
+		line := lineOf(key, shared)
 		byLine[line] = append(byLine[line], shared)
 	}
 	var lines []sinkformat.NewsLine
@@ -179,7 +216,7 @@ func countAwaitedRescans(lines []sinkformat.NewsLine, list []*candorv1alpha1.Fin
 	}
 	running := map[string]int{}
 	for _, f := range list {
-		if f.Spec.Evidence != nil && verify.IsOpen(f.Status.VerificationOutcome) {
+		if f.Spec.Evidence != nil && isVulnerability(f) && verify.IsOpen(f.Status.VerificationOutcome) {
 			running[f.Spec.Evidence.Artifact.Digest]++
 		}
 	}

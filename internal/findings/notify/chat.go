@@ -4,15 +4,18 @@
 package notify
 
 import (
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/provider"
 )
 
-// chatPlanner serves Slack and Teams. People want to read about a problem once, so a vulnerability is compared with all of the sink's
-// Findings. Other Findings are sent one by one.
+// chatPlanner serves Slack and Teams. People want to read about a problem once, so a vulnerability or a failed check is compared
+// with all of the sink's Findings. Other Findings are sent one by one.
 type chatPlanner struct{ *recipient }
 
 func (c chatPlanner) plan(p *Plan, list []*candorv1alpha1.Finding) {
@@ -39,8 +42,16 @@ func (c chatPlanner) judge(f tracked) verdict {
 	}
 }
 
-// isSentByID reports whether a chat sink is notified about f's IDs instead of about f.
-func isSentByID(f *candorv1alpha1.Finding) bool { return f.Spec.History != nil && isVulnerability(f) }
+// isSentByID reports whether a chat sink is notified about f's IDs instead of about f. An exposed secret, an event or a configuration error
+// is a problem of its own in each place.
+func isSentByID(f *candorv1alpha1.Finding) bool {
+	class := provider.ClassOf(f.Spec.Source.Provider)
+	hasEvents := f.Spec.Evidence != nil && f.Spec.Evidence.Events > 0
+	if f.Spec.History == nil || hasEvents {
+		return false
+	}
+	return class == findings.ClassVulnerability || class == findings.ClassCheck
+}
 
 // judgeByID decides whether f's IDs must be compared with the sink's other Findings.
 func (c chatPlanner) judgeByID(f tracked) verdict {
@@ -84,6 +95,9 @@ func (c chatPlanner) receivesFixAt(f *candorv1alpha1.Finding, fixed time.Time) b
 		return true
 	default: // earlier versions announced no other fixes, so the sink's position can be months before them
 		start := c.status.FixesStartTime.Time
+		if !isVulnerability(f) {
+			start = c.status.ChecksStartTime.Time
+		}
 		return !start.IsZero() && !fixed.Before(start)
 	}
 }
@@ -114,6 +128,10 @@ func (chatPlanner) keepsStates() bool { return true }
 func (c chatPlanner) setStartTimes(status *candorv1alpha1.SinkStatus) {
 	if !isPast(c.status.FixesStartTime, c.now) {
 		status.FixesStartTime = metav1.NewTime(c.now)
+	}
+	isCheck := func(name string) bool { return provider.ClassOf(name) == findings.ClassCheck }
+	if !isPast(c.status.ChecksStartTime, c.now) && slices.ContainsFunc(c.Policy.Spec.Providers, isCheck) {
+		status.ChecksStartTime = metav1.NewTime(c.now)
 	}
 }
 
@@ -173,7 +191,7 @@ func (c chatPlanner) addDigest(p *Plan, list []*candorv1alpha1.Finding) {
 	if p.waits(c.dailyDelay(list)) {
 		return
 	}
-	m, isComplete := c.dailyMessage(list)
+	m, isComplete := c.dailyMessage(list, p.Messages)
 	if isComplete && c.receivesDigests() {
 		isComplete = c.setDigest(&m, list)
 	}

@@ -37,42 +37,89 @@ func (c chatPlanner) dailyDelay(list []*candorv1alpha1.Finding) time.Duration {
 	return timeRemaining(last.Add(idleTime), dailyInterval, c.now)
 }
 
-// dailyMessage returns a message with the deferred changes. The boolean is false if a Finding could not be read.
-func (c chatPlanner) dailyMessage(list []*candorv1alpha1.Finding) (Message, bool) {
+// dailyMessage returns a message with the deferred changes. It follows the planned messages. The boolean is false if a Finding could not
+// be read.
+func (c chatPlanner) dailyMessage(list []*candorv1alpha1.Finding, planned []Message) (Message, bool) {
 	m := c.newDigestMessage()
-	changes := newChangeSet(c)
+	changes, sent := newChangeSet(c), c.announcedByID(planned)
 	for _, f := range list {
 		d := c.track(f).record.deferral
-		if !d.isSet() || !isSentByID(f) || !c.selects(f) {
+		if !d.isSet() || !isSentByID(f) || !c.selects(f) || c.wasShortLived(f) {
 			continue
 		}
 		details, isRead := c.readForLine(f)
 		if !isRead {
 			return m, false
 		}
-		f = details.Finding
-		compared := comparison{chatPlanner: c, viewer: c.viewerOf(f), finding: f, told: d.told, wantsNewIDs: true}
-		dayStart := later(c.status.LastDigestTime.Time, d.time.Add(-dailyInterval))
-		changes.add(details, d.told, func(item history.Item) sinkformat.NewsChange {
-			return cmp.Or(compared.dailyChangeOf(item), compared.deadlineSince(item, dayStart))
-		})
+		changes.add(details, d.told, c.deferredChanges(details.Finding, d, sent))
 	}
 	m.News = changes.lines()
 	return m, true
 }
 
-// dailyChangeOf is like changeOf, with the names that changes have in the daily message.
-func (c comparison) dailyChangeOf(item history.Item) sinkformat.NewsChange {
-	change := c.changeOf(item)
-	isBacklog := c.told.isNew && c.finding.Spec.History.Total > maxInitialEntries
+// wasShortLived reports whether f is about a deleted Pod or Job, or about a workload that came and went since the last daily message.
+func (c chatPlanner) wasShortLived(f *candorv1alpha1.Finding) bool {
+	if f.Spec.Observed != candorv1alpha1.OutcomeWorkloadGone {
+		return false
+	}
+	dayStart := later(c.status.LastDigestTime.Time, f.Status.LastChangeTime.Add(-dailyInterval))
+	return f.Spec.Source.Kind == "Pod" || f.Spec.Source.Kind == "Job" || f.Status.FirstSeenTime.After(dayStart)
+}
+
+// deferredChanges returns the changes to a complete Finding that no message has named.
+func (c chatPlanner) deferredChanges(f *candorv1alpha1.Finding, d deferral, sent map[string]announced) []itemChange {
+	day := dailyComparison{
+		comparison: comparison{chatPlanner: c, viewer: c.viewerOf(f), finding: f, told: d.told, wantsNewIDs: true},
+		start:      later(c.status.LastDigestTime.Time, d.time.Add(-dailyInterval)),
+		deferred:   d.time,
+	}
+	keyOf := newsKey(f)
+	var changes []itemChange
+	for _, changed := range changesIn(f, day.changeOrDeadline) {
+		if change := day.withoutAnnounced(changed, sent[keyOf(changed.item.ID)]); change != "" {
+			changes = append(changes, itemChange{changed.item, day.dailyName(change)})
+		}
+	}
+	return changes
+}
+
+// dailyComparison compares a Finding with the sink's position before the deferred changes.
+type dailyComparison struct {
+	comparison
+	// start is the time after which a deadline is listed, and deferred is the time of the first deferral.
+	start, deferred time.Time
+}
+
+func (c dailyComparison) changeOrDeadline(item history.Item) sinkformat.NewsChange {
+	return cmp.Or(c.changeOf(item), c.deadlineSince(item, c.start))
+}
+
+// withoutAnnounced returns what remains of a change after the announcements of its ID. A scan often brings one change that is sent at once
+// together with another that is deferred.
+func (c dailyComparison) withoutAnnounced(changed itemChange, sent announced) sinkformat.NewsChange {
+	change := changed.change
+	for _, a := range sent {
+		named := sinkformat.NewsChange(a.Change)
+		if named == sinkformat.NewsReturned {
+			named = sinkformat.NewsNew
+		}
+		if named == change && !a.Time.Time.Before(c.deferred) {
+			c.told, c.start = position{time: a.Time.Add(-time.Second)}, a.Time.Time
+			change = c.changeOrDeadline(changed.item)
+		}
+	}
+	return change
+}
+
+// dailyName returns the name that a change has in the daily message.
+func (c dailyComparison) dailyName(change sinkformat.NewsChange) sinkformat.NewsChange {
+	isBacklog := c.finding.Spec.History.Total > maxInitialEntries || !isVulnerability(c.finding)
 	switch {
-	case change == "":
-		return ""
 	case change == sinkformat.NewsFixed:
 		return sinkformat.NewsFixedInSome
 	case c.finding.Spec.Observed == candorv1alpha1.OutcomeWorkloadGone:
 		return sinkformat.NewsDeleted
-	case change == sinkformat.NewsNew && isBacklog:
+	case change == sinkformat.NewsNew && c.told.isNew && isBacklog:
 		return sinkformat.NewsAdded
 	case change == sinkformat.NewsNew:
 		return sinkformat.NewsReached
@@ -87,9 +134,9 @@ func (c comparison) deadlineSince(item history.Item, since time.Time) sinkformat
 		return ""
 	}
 	period := deadline.PeriodForItem(c.Policies.For(findings.IdentityOf(c.finding)), c.finding, item)
-	current := urgencyAt(period, c.viewer.now)
-	if current <= urgencyAt(period, since) || !c.subscribesTo(urgencyEvents[current]) {
+	current := stageAt(period, c.viewer.now)
+	if current <= stageAt(period, since) || !c.subscribesTo(stageEvents[current]) {
 		return ""
 	}
-	return urgencyNews[current]
+	return stageNews[current]
 }

@@ -11,20 +11,19 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/deadline"
-	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/sinkformat"
 )
 
-// urgency is how near an ID is to its deadline.
-type urgency int
+// stage is how near an ID is to its deadline.
+type stage int
 
 const (
-	onTime urgency = iota
+	onTime stage = iota
 	dueSoon
 	overdue
 )
 
-func urgencyAt(p deadline.Period, at time.Time) urgency {
+func stageAt(p deadline.Period, at time.Time) stage {
 	switch {
 	case p.Due.IsZero() || at.Before(p.DueSoon()):
 		return onTime
@@ -35,7 +34,7 @@ func urgencyAt(p deadline.Period, at time.Time) urgency {
 	}
 }
 
-func (s state) urgency() urgency {
+func (s state) stage() stage {
 	switch {
 	case s.deadline.date == "":
 		return onTime
@@ -46,10 +45,10 @@ func (s state) urgency() urgency {
 	}
 }
 
-// toldUrgency returns the urgency that the sink knows for some IDs of f. Time alone changes it, so the sink's status records up to when the
+// notifiedStage returns the stage that the sink knows for some IDs of f. Time alone changes it, so the sink's status records up to when the
 // sink was told. A new policy or rating can also move a deadline into the past, so the sink must have been told about f as well.
-func (s *survey) toldUrgency(f *candorv1alpha1.Finding, ids standing) urgency {
-	told := urgencyAt(ids.period, earlier(s.deadlinesTime, ids.closedTime))
+func (s *survey) notifiedStage(f *candorv1alpha1.Finding, ids standing) stage {
+	told := stageAt(ids.period, earlier(s.deadlinesTimeOf(f), ids.closedTime))
 	if told == onTime || !ids.closedTime.IsZero() {
 		return told
 	}
@@ -57,11 +56,20 @@ func (s *survey) toldUrgency(f *candorv1alpha1.Finding, ids standing) urgency {
 	if s.isInSummary(stored) {
 		return told
 	}
-	beforeAbsence := urgencyAt(ids.period, ids.absenceStart) // the state of a Finding that has ended has no deadline
-	return min(told, max(s.lastNotifiedState(stored).urgency(), beforeAbsence))
+	beforeAbsence := stageAt(ids.period, ids.absenceStart) // the state of a Finding that has ended has no deadline
+	return min(told, max(s.lastNotifiedState(stored).stage(), beforeAbsence))
 }
 
-// dueDeadlines holds the IDs whose urgency has risen in some Finding.
+// deadlinesTimeOf returns the time up to which the sink was notified of f's deadlines. Earlier versions announced those of failed checks
+// for each Finding, without advancing deadlinesTime.
+func (s *survey) deadlinesTimeOf(f *candorv1alpha1.Finding) time.Time {
+	if isVulnerability(f) {
+		return s.deadlinesTime
+	}
+	return later(s.deadlinesTime, earlier(s.status.ChecksStartTime.Time, s.now))
+}
+
+// dueDeadlines holds the IDs whose stage has risen in some Finding.
 type dueDeadlines struct {
 	survey *survey
 	risen  []risenIDs
@@ -74,7 +82,7 @@ type dueDeadlines struct {
 type risenIDs struct {
 	finding *candorv1alpha1.Finding
 	group   idGroup
-	urgency urgency
+	stage   stage
 }
 
 // findDeadlines reads only the Findings that are due soon or overdue.
@@ -84,7 +92,7 @@ func (s *survey) findDeadlines() *dueDeadlines {
 		return d
 	}
 	for _, f := range s.findings {
-		limit := stateOf(&f.Status).urgency()
+		limit := stateOf(&f.Status).stage()
 		if limit == onTime {
 			continue
 		}
@@ -97,7 +105,7 @@ func (s *survey) findDeadlines() *dueDeadlines {
 }
 
 // add checks one group of IDs. They are at most as urgent as the Finding's status says, so that they wait for the Finding's event.
-func (d *dueDeadlines) add(f *candorv1alpha1.Finding, g idGroup, limit urgency) {
+func (d *dueDeadlines) add(f *candorv1alpha1.Finding, g idGroup, limit stage) {
 	s := d.survey
 	if !g.closedTime.IsZero() || g.period.Due.IsZero() {
 		return
@@ -107,21 +115,21 @@ func (d *dueDeadlines) add(f *candorv1alpha1.Finding, g idGroup, limit urgency) 
 			d.wait = min(d.wait, next.Sub(s.now)+s.GroupingDelay)
 		}
 	}
-	current := min(urgencyAt(g.period, s.now), limit)
-	hasTimePassed := current > urgencyAt(g.period, s.deadlinesTime)
+	current := min(stageAt(g.period, s.now), limit)
+	hasTimePassed := current > stageAt(g.period, s.deadlinesTimeOf(f))
 	_, isPending := s.pending[f.UID]
 	if !hasTimePassed && !isPending {
 		return
 	}
-	if current > s.toldUrgency(f, g.standing) && s.subscribesTo(urgencyEvents[current]) {
+	if current > s.notifiedStage(f, g.standing) && s.subscribesTo(stageEvents[current]) {
 		d.risen = append(d.risen, risenIDs{f, g, current})
 		d.hasMoved = d.hasMoved || hasTimePassed
 	}
 }
 
 var (
-	urgencyEvents = [...]candorv1alpha1.EventType{dueSoon: candorv1alpha1.EventDueSoon, overdue: candorv1alpha1.EventOverdue}
-	urgencyNews   = [...]sinkformat.NewsChange{dueSoon: sinkformat.NewsDueSoon, overdue: sinkformat.NewsOverdue}
+	stageEvents = [...]candorv1alpha1.EventType{dueSoon: candorv1alpha1.EventDueSoon, overdue: candorv1alpha1.EventOverdue}
+	stageNews   = [...]sinkformat.NewsChange{dueSoon: sinkformat.NewsDueSoon, overdue: sinkformat.NewsOverdue}
 )
 
 func (d *dueDeadlines) ids() []string {
@@ -138,17 +146,17 @@ func (d *dueDeadlines) ids() []string {
 // It returns the Findings in which an ID has only become as urgent as elsewhere.
 func (d *dueDeadlines) addTo(changes *changeSet, known map[string]knowledge) sets.Set[types.UID] {
 	inNews, deferred := sets.New(changes.ids()...), sets.New[types.UID]()
-	byFinding := map[*candorv1alpha1.Finding]map[string]urgency{}
+	byFinding := map[*candorv1alpha1.Finding]map[string]stage{}
 	for _, r := range d.risen {
 		for id := range r.group.all() {
 			switch {
 			case inNews.Has(id):
-			case r.urgency <= known[id].urgency:
+			case r.stage <= known[id].stage:
 				deferred.Insert(r.finding.UID)
 			case byFinding[r.finding] == nil:
-				byFinding[r.finding] = map[string]urgency{id: r.urgency}
+				byFinding[r.finding] = map[string]stage{id: r.stage}
 			default:
-				byFinding[r.finding][id] = r.urgency
+				byFinding[r.finding][id] = r.stage
 			}
 		}
 	}
@@ -158,7 +166,14 @@ func (d *dueDeadlines) addTo(changes *changeSet, known map[string]knowledge) set
 			d.survey.isIncomplete = true
 			break
 		}
-		changes.add(details, position{}, func(item history.Item) sinkformat.NewsChange { return urgencyNews[ids[history.Key(item.ID)]] })
+		var due []itemChange
+		keyOf := newsKey(f)
+		for _, item := range latestItems(details.Finding.Spec.History) {
+			if change := stageNews[ids[keyOf(item.ID)]]; change != "" {
+				due = append(due, itemChange{item, change})
+			}
+		}
+		changes.add(details, position{}, due)
 	}
 	return deferred
 }

@@ -170,6 +170,7 @@ func (r *recipient) changedEntries(details Details, e *pendingEvent) []sinkforma
 		c.Exploited = item.Outcome != "" && !item.IsFixed() && item.Exploited // a held ID is in no report
 		for _, entry := range reported[history.Key(item.ID)] {
 			c.Exploited, c.EPSSPercentile = c.Exploited || entry.Exploit != nil, max(c.EPSSPercentile, entry.EPSSPercentile)
+			c.Title = titleOf(f, entry)
 			if short := findings.TruncateEntry(entry); short.Package != "" {
 				c.AddPackages(sinkformat.Package{Name: short.Package, InstalledVersion: short.InstalledVersion, FixedVersion: short.FixedVersion})
 			}
@@ -190,8 +191,5 @@ func (d Details) entriesByKey() map[string][]findings.Entry {
 }
 
 func isVulnerability(f *candorv1alpha1.Finding) bool {
-	reportType, _ := reportTypes.ByProvider(f.Spec.Source.Provider)
-	return reportType.Class == findings.ClassVulnerability
+	return provider.ClassOf(f.Spec.Source.Provider) == findings.ClassVulnerability
 }
-
-var reportTypes = provider.ReportTypes()

@@ -47,20 +47,27 @@ func (c comparison) changeOf(item history.Item) sinkformat.NewsChange {
 	}
 }
 
-// judgeChange returns the change to announce now for a change in some workloads, or "" if the daily message is enough. known is what the sink
-// knows about the ID from all of its Findings.
-func (c chatPlanner) judgeChange(key changeKey, known knowledge) sinkformat.NewsChange {
+// judgeChange returns the change to announce now for a change in some workloads, or "" if the daily message is enough. known is what the
+// sink knows about the ID from all of its Findings, and sent is what it has recently received.
+func (c chatPlanner) judgeChange(key changeKey, known knowledge, sent announced) sinkformat.NewsChange {
+	gain := c.gainBetween(known.view, key.view)
 	switch {
 	case key.change == sinkformat.NewsDeleted:
 		return ""
-	case key.change == sinkformat.NewsFixed && known.isPresent: // other workloads still have the ID
+	case key.change == sinkformat.NewsFixed && known.isPresent: // other workloads have the ID, or run an image that had it
 		return ""
 	case key.change == sinkformat.NewsFixed:
 		return sinkformat.NewsFixed
+	case sent.isAllClear():
+		return sinkformat.NewsReturned
+	case !known.isSelected && len(sent) > 0 && key.isNewWorkload && !key.isExploited: // such as the next preview namespace
+		return c.gainBetween(sent.view(), key.view)
 	case !known.isSelected: // the first sighting, or a return after the ID was gone everywhere for 7 days
 		return key.change
+	case gain == "" && key.change == sinkformat.NewsNew && key.isExploited && !known.exploitedIn.Has(key.namespace):
+		return sinkformat.NewsSpread
 	default:
-		return c.gainBetween(known.view, key.view)
+		return gain
 	}
 }
 

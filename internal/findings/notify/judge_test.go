@@ -78,7 +78,7 @@ func TestAFixInAFindingWhoseStatusIsBehindIsAnnouncedOnce(t *testing.T) {
 }
 
 func TestAnIDThatWasGoneEverywhereIsNewAfterSevenDays(t *testing.T) {
-	for pause, want := range map[time.Duration][]string{6 * day: nil, 8 * day: {"CVE-1 New"}} {
+	for pause, want := range map[time.Duration][]string{6 * day: {"CVE-1 Returned"}, 8 * day: {"CVE-1 New"}} {
 		s := newChannel(t, []string{"CVE-1 HIGH"})
 		s.release("api")
 		s.remove("web")
@@ -129,7 +129,7 @@ func TestAHookJobIsAnnouncedOnce(t *testing.T) {
 		s.remove("migrate")
 		s.Expect(s.deliverAfter(time.Hour)).To(BeEmpty())
 	}
-	s.Expect(s.deliverAfter(day)).To(Equal([]string{"CVE-1 Deleted"}))
+	s.Expect(s.deliverAfter(day)).To(BeEmpty())
 }
 
 func withDeadlines(p *candorv1alpha1.SignalPolicy) {
@@ -198,7 +198,7 @@ func TestTheDigestHasTheDailyChanges(t *testing.T) {
 	s.Expect(isNotified).To(BeFalse())
 	writes := s.writes
 	s.Expect(s.deliverAfter(day)).To(Equal([]string{"CVE-1 Reached", "CVE-1 Deleted"}))
-	s.Expect(s.bodies).To(HaveExactElements(match.Substrings("Digest in team-a", "2 open", "was found in 1 workload", "Deployment/api")))
+	s.Expect(s.bodies).To(HaveExactElements(match.Substrings("Digest in team-a", "2 open", "was also found in 1 workload", "Deployment/api")))
 	s.Expect(s.writes).To(Equal(writes), "the daily message writes no Finding")
 	s.Expect(s.deliverAfter(day)).To(BeEmpty())
 	s.Expect(s.bodies).To(HaveLen(2))
@@ -267,10 +267,10 @@ Deployment/api (container app, image shop/api:1.0)
 HIGH libssl3 and 1 more package: CVE-2026-1 is new in 2 workloads. Fixed in 1.3.1. Due 2026-03-31. 1 more container with the same image awaits a rescan.
 Deployment/api (container app, image shop/api:1.0), Deployment/shop (image shop/shop:1.0)
 
-HIGH linux-libc-dev: CVE-2026-124, CVE-2026-123, CVE-2026-122 and 22 more are new in 1 workload. No fix yet. Due 2026-03-31. 1 more container with the same image awaits a rescan.
+HIGH curl: CVE-2025-1 can now be fixed in 1 workload. Fixed in 1.3.1. Due 2026-03-29.
 Deployment/api (container app, image shop/api:1.0)
 
-HIGH curl: CVE-2025-1 can now be fixed in the same workload. Fixed in 1.3.1. Due 2026-03-29.`))
+HIGH linux-libc-dev: CVE-2026-124, CVE-2026-123, CVE-2026-122 and 22 more are new in the same workload. No fix yet. Due 2026-03-31. 1 more container with the same image awaits a rescan.`))
 }
 
 func TestSplitGivesEachHalfTheLinesAboutItsWorkloads(t *testing.T) {

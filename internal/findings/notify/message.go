@@ -36,6 +36,8 @@ type Message struct {
 	pending []pendingEvent
 	// receipt holds the times that the delivery sets in the sink's status.
 	receipt candorv1alpha1.SinkStatus
+	// announcing is set if the sink's status records the lines in News.
+	announcing announcing
 	// division is set if the message is a part of another one.
 	division *division
 }
@@ -179,8 +181,15 @@ func (m Message) Record(status *candorv1alpha1.SinkStatus) {
 	status.LastDigestTime = cmp.Or(m.receipt.LastDigestTime, status.LastDigestTime)
 	status.DeadlinesTime = cmp.Or(m.receipt.DeadlinesTime, status.DeadlinesTime)
 	status.FixesStartTime = cmp.Or(m.receipt.FixesStartTime, status.FixesStartTime)
+	status.ChecksStartTime = cmp.Or(m.receipt.ChecksStartTime, status.ChecksStartTime)
 	status.BudgetExhaustedTime = cmp.Or(m.receipt.BudgetExhaustedTime, status.BudgetExhaustedTime)
 	status.SuppressedEventsStartTime = cmp.Or(m.receipt.SuppressedEventsStartTime, status.SuppressedEventsStartTime)
+	if m.IsAnnouncement() || !m.receipt.LastDigestTime.IsZero() { // expiry alone is no reason for a write
+		status.Announcements = withoutExpired(status.Announcements, m.Time)
+	}
+	if m.IsAnnouncement() {
+		status.Announcements = limitAnnouncements(append(status.Announcements, m.announcements()...), m.announcing.maxBytes)
+	}
 }
 
 // FindingState identifies a Finding and the state to store in its status.notifiedStates field.

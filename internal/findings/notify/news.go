@@ -15,12 +15,14 @@ import (
 	"github.com/candor-dev/candor/internal/findings/sinkformat"
 )
 
-// news is what a chat sink receives now about vulnerabilities.
+// news is what a chat sink receives now about vulnerabilities and failed checks.
 type news struct {
 	lines []sinkformat.NewsLine
 	// events holds the events that the lines or the next daily message cover.
 	events          []pendingEvent
 	coversDeadlines bool
+	// completeUntil is the time of the first change that the lines lack, because its Finding could not be read.
+	completeUntil time.Time
 	// wait is the time until the next check.
 	wait time.Duration
 }
@@ -29,22 +31,25 @@ type news struct {
 func (c chatPlanner) dueNews(pending []pendingEvent, list []*candorv1alpha1.Finding) news {
 	all := c.newSurvey(list)
 	changes := newChangeSet(c)
-	result := news{wait: maxWait}
+	result := news{wait: maxWait, completeUntil: c.now}
 	for _, e := range pending {
 		details, isRead := c.read(e.source)
 		if !isRead {
 			result.wait = changingRecheck
+			result.completeUntil = earlier(result.completeUntil, later(e.Time, c.now.Add(-maxStormDelay)))
 			continue
 		}
 		f, told := details.Finding, c.positionOfEvent(e)
 		compared := comparison{chatPlanner: c, viewer: c.viewerOf(f), finding: f, told: told, wantsNewIDs: c.wantsNewIDs(e, told)}
-		changes.add(details, told, compared.changeOf)
+		changes.add(details, told, changesIn(f, compared.changeOf))
 		all.addPending(f, told)
 		result.events = append(result.events, e)
 	}
 	deadlines := all.findDeadlines()
 	known := all.lookUp(slices.Concat(changes.ids(), deadlines.ids()))
-	deferred := changes.keep(func(key changeKey) sinkformat.NewsChange { return c.judgeChange(key, known[key.id]) })
+	all.addAwaitedRescans(known, changes.allClears(known), list)
+	sent := c.announcedByID(nil)
+	deferred := changes.keep(func(key changeKey) sinkformat.NewsChange { return c.judgeChange(key, known[key.id], sent[key.id]) })
 	deferred = deferred.Union(deadlines.addTo(changes, known))
 	if all.isIncomplete {
 		return news{wait: changingRecheck}
@@ -91,12 +96,14 @@ func (c chatPlanner) addNews(p *Plan, n news, single []pendingEvent) {
 			p.store(c.now, e)
 		}
 	}
-	events = append(events, c.storeSilent(p, single)...)
+	for _, e := range c.storeSilent(p, single) {
+		events = append(events, e.withCauses())
+	}
 	m := c.newMessage(sinkformat.KindEntries, key...)
 	if len(events) > 0 {
 		m = m.withEvents(events)
 	}
-	m.News = n.lines
+	m.News, m.announcing = n.lines, c.announcingUntil(n.completeUntil)
 	if n.coversDeadlines {
 		m.receipt.DeadlinesTime = metav1.NewTime(c.now)
 	}

@@ -65,7 +65,7 @@ func forChatAndPrograms(t *testing.T, test func(s *scanner), change ...func(*can
 
 func (s *scanner) restart() { s.target.News = &NewsMemory{} }
 
-// parseEntries reads entries of the form "ID SEVERITY [PACKAGE] [unfixed] [exploited]".
+// parseEntries reads entries of the form "ID SEVERITY [PACKAGE] [unfixed] [exploited] [check]".
 func parseEntries(texts []string) (entries []findings.Entry) {
 	for _, text := range texts {
 		words := strings.Fields(text)
@@ -74,6 +74,8 @@ func parseEntries(texts []string) (entries []findings.Entry) {
 			switch word {
 			case "unfixed":
 				entry.Fixed = ""
+			case "check":
+				entry = findings.Entry{ID: entry.ID, Rank: entry.Rank, Title: "Title of " + entry.ID, Message: "password=hunter2"}
 			case "exploited":
 				entry.Exploit = &candorv1alpha1.ExploitedVulnerability{ID: entry.ID, DateAdded: "2026-03-01"}
 			default:
@@ -102,6 +104,7 @@ func (s *scanner) finding(name string) *candorv1alpha1.Finding {
 		return s.findings[i]
 	}
 	f := newFinding(name, "")
+	f.Spec.Source.Provider = s.target.Policy.Spec.Providers[0]
 	f.Spec.Source.Name, f.Spec.Source.Container, f.Status = name, name, candorv1alpha1.FindingStatus{FirstSeenTime: s.time()}
 	f.Spec.Evidence = &candorv1alpha1.Evidence{Artifact: candorv1alpha1.Artifact{Repository: "shop/" + name, Tag: "1.0", Digest: "sha256:" + name}}
 	s.findings = append(s.findings, f)
@@ -112,7 +115,7 @@ func (s *scanner) finding(name string) *candorv1alpha1.Finding {
 // the others if its name begins with "run".
 func (s *scanner) apply(name string, missing candorv1alpha1.Outcome, entries []findings.Entry) *candorv1alpha1.Finding {
 	f := s.finding(name)
-	filter, _ := policy.FilterFor(append(slices.Clone(s.others), *s.target.Policy), "trivy")
+	filter, _ := policy.FilterFor(append(slices.Clone(s.others), *s.target.Policy), f.Spec.Source.Provider)
 	selected := filter.Select(entries)
 	scan := history.Scan{
 		Entries: selected.Entries, Unsuppressed: selected.Entries, Filter: filter, PreviousFilter: &filter, HasVersions: true,
@@ -158,7 +161,7 @@ func (s *scanner) withDeadline(f *candorv1alpha1.Finding) {
 	period := deadline.PeriodFor(s.target.Policies.Namespaced, f, s.now)
 	f.Status.DueTime = metav1.NewTime(period.Due)
 	c := metav1.Condition{Type: candorv1alpha1.ConditionOverdue, Status: metav1.ConditionFalse, Reason: candorv1alpha1.ReasonOnTime}
-	switch urgencyAt(period, s.now) {
+	switch stageAt(period, s.now) {
 	case dueSoon:
 		c.Reason = candorv1alpha1.ReasonDueSoon
 	case overdue:

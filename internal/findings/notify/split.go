@@ -33,6 +33,7 @@ func (m Message) Split() []Message {
 	default:
 		return nil
 	}
+	m.announcing = announcing{} // each part records its own lines
 	first.division = &division{whole: m, remaining: 2}
 	second.division = first.division
 	return []Message{first, second}
@@ -40,7 +41,7 @@ func (m Message) Split() []Message {
 
 func (m Message) splitEvents() (first, second Message) {
 	middle := len(m.Events) / 2
-	part := Message{Message: m.Message}
+	part := Message{Message: m.Message, announcing: m.announcing}
 	first, second = part.withEvents(m.pending[:middle]), part.withEvents(m.pending[middle:])
 	first.News, second.News = splitNews(m.News, second.Events)
 	return first, second
@@ -56,7 +57,7 @@ func (m Message) splitLines() (first, second Message) {
 }
 
 func (m Message) withLines(lines []sinkformat.NewsLine) Message {
-	part := Message{Message: m.Message}
+	part := Message{Message: m.Message, announcing: m.announcing}
 	part.News = lines
 	part.Key = hash(m.Key, string(lines[0].Change), fmt.Sprint(lines[0].IDs, len(lines)))
 	return part

@@ -65,13 +65,27 @@ type standing struct {
 	period       deadline.Period
 	// absenceStart is set for an ID that has returned within 7 days.
 	closedTime, absenceStart time.Time
+	// fixedFirstSeen is the time when a fixed ID had appeared. It is zero for other IDs.
+	fixedFirstSeen time.Time
 }
 
 // knowledge is what a sink knows about an ID from all of its Findings.
 type knowledge struct {
 	view
 	isPresent bool
-	urgency   urgency
+	stage     stage
+	// exploitedIn holds the namespaces in which the sink knows the ID as exploited.
+	exploitedIn sets.Set[string]
+}
+
+// knowledgeSource is what a sink knows about some IDs from one Finding. Most Findings for the same image have equal sources.
+type knowledgeSource struct {
+	ids unique.Handle[string]
+	view
+	isPresent bool
+	stage     stage
+	// namespace is set only for exploited IDs.
+	namespace string
 }
 
 // survey looks IDs up in all Findings of a chat sink.
@@ -147,7 +161,9 @@ func (s *survey) recollect(f *candorv1alpha1.Finding, told position) recollectio
 	r := recollection{version: versionOf(f, told)}
 	v, policies := s.viewerOf(f), s.Policies.For(findings.IdentityOf(f))
 	ids := map[standing][]string{}
-	for _, item := range latestItems(f.Spec.History) {
+	keyOf := newsKey(f)
+	for _, g := range latestGroups(f) {
+		item := g.Item
 		if !v.isRecent(item) || !v.current(item).isSelected {
 			continue
 		}
@@ -156,7 +172,12 @@ func (s *survey) recollect(f *candorv1alpha1.Finding, told position) recollectio
 			period: deadline.PeriodForItem(policies, f, item), closedTime: item.ClosedTime.Time,
 			hasUntoldFix: item.IsFixed() && told.isBeforeClosing(f, item),
 		}
-		ids[key] = append(ids[key], history.Key(item.ID))
+		if item.IsFixed() {
+			key.fixedFirstSeen = item.FirstSeenTime.Time
+		}
+		for _, id := range g.ids {
+			ids[key] = append(ids[key], keyOf(id))
+		}
 		r.expiry = earlier(r.expiry, item.HeldUntil(v.now))
 	}
 	for key, list := range ids {
@@ -165,41 +186,44 @@ func (s *survey) recollect(f *candorv1alpha1.Finding, told position) recollectio
 	return r
 }
 
-// lookUp returns what the sink knows about the IDs, by history.Key.
+// lookUp returns what the sink knows about the IDs, by newsKey.
 func (s *survey) lookUp(ids []string) map[string]knowledge {
 	known := make(map[string]knowledge, len(ids))
 	if len(ids) == 0 {
 		return known
 	}
 	for _, id := range ids {
-		known[id] = knowledge{}
+		known[id] = knowledge{exploitedIn: sets.New[string]()}
 	}
-	type source struct {
-		ids unique.Handle[string]
-		knowledge
-	}
-	sources := sets.New[source]()
+	sources := sets.New[knowledgeSource]()
 	for _, f := range s.findings {
 		for _, g := range s.groupsOf(f) {
-			sources.Insert(source{g.ids, knowledge{g.told, g.isPresent || g.hasUntoldFix, s.toldUrgency(f, g.standing)}})
+			source := knowledgeSource{ids: g.ids, view: g.told, isPresent: g.isPresent || g.hasUntoldFix, stage: s.notifiedStage(f, g.standing)}
+			if source.isExploited {
+				source.namespace = f.Namespace
+			}
+			sources.Insert(source)
 		}
 	}
 	for source := range sources {
 		for id := range strings.SplitSeq(source.ids.Value(), idSeparator) {
 			if k, isWanted := known[id]; isWanted {
-				known[id] = k.merge(source.knowledge)
+				known[id] = k.merge(source)
 			}
 		}
 	}
 	return known
 }
 
-func (k knowledge) merge(other knowledge) knowledge {
+func (k knowledge) merge(other knowledgeSource) knowledge {
 	k.rank = max(k.rank, other.rank)
 	k.isSelected = k.isSelected || other.isSelected
 	k.hasFix = k.hasFix || other.hasFix
 	k.isExploited = k.isExploited || other.isExploited
 	k.isPresent = k.isPresent || other.isPresent
-	k.urgency = max(k.urgency, other.urgency)
+	k.stage = max(k.stage, other.stage)
+	if other.isExploited {
+		k.exploitedIn.Insert(other.namespace)
+	}
 	return k
 }

@@ -9,6 +9,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/sinkformat"
@@ -54,6 +56,9 @@ type Target struct {
 	Read func(*candorv1alpha1.Finding) (Details, bool)
 	// ReadFinding is like Read, but omits the entries of the reports. It is called for the Findings that News lacks.
 	ReadFinding func(*candorv1alpha1.Finding) (*candorv1alpha1.Finding, bool)
+	// AwaitedRescans returns the policy's containers that run an image in which a Finding had a fixed ID, and that were last scanned before
+	// the ID appeared. It is called before an ID is announced as fixed everywhere. If it returns false, the ID is not.
+	AwaitedRescans func(*candorv1alpha1.Finding, history.Item) ([]findings.Identity, bool)
 	// Rules returns the rules that apply in a namespace. It is called only for Suppressed events. If it returns false, they are postponed.
 	Rules func(namespace string) (suppression.Rules, bool)
 }

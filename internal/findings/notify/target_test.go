@@ -12,6 +12,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/sinkformat"
 )
 
@@ -32,7 +34,10 @@ func newTarget(change ...func(*candorv1alpha1.SignalPolicy)) Target {
 	for _, c := range change {
 		c(p)
 	}
-	return Target{Cluster: "prod", Policy: p, Sink: SinksOf(p)[0], GroupingDelay: 30 * time.Second, DigestInterval: 24 * time.Hour}
+	return Target{
+		Cluster: "prod", Policy: p, Sink: SinksOf(p)[0], GroupingDelay: 30 * time.Second, DigestInterval: 24 * time.Hour,
+		AwaitedRescans: func(*candorv1alpha1.Finding, history.Item) ([]findings.Identity, bool) { return nil, true },
+	}
 }
 
 func timeAgo(d time.Duration) metav1.Time { return metav1.NewTime(noon.Add(-d)) }

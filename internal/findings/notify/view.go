@@ -5,12 +5,16 @@ package notify
 
 import (
 	"cmp"
+	"slices"
 	"time"
+
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/sinkformat"
 )
 
 // view is what one sink sees of an ID at one time. News is the difference between two views.
@@ -86,4 +90,60 @@ func latestItems(h *candorv1alpha1.History) []history.Item {
 		}
 	}
 	return items
+}
+
+// itemGroup lists IDs that have the same history and exploit data. Item stands for each of them.
+type itemGroup struct {
+	history.Item
+	ids []string
+}
+
+// latestGroups has the same IDs as latestItems. A Finding has hundreds of IDs but few groups, so judging the groups is much faster.
+func latestGroups(f *candorv1alpha1.Finding) []itemGroup {
+	h := f.Spec.History
+	if h == nil {
+		return nil
+	}
+	exploited := sets.New[string]()
+	if f.Spec.Evidence != nil {
+		for _, v := range f.Spec.Evidence.Exploited {
+			exploited.Insert(v.ID)
+		}
+	}
+	var groups []itemGroup
+	listed := make(sets.Set[string], h.Total)
+	for _, stored := range slices.Concat(h.Open, h.Closed) {
+		ids := slices.DeleteFunc(history.SplitIDs(stored.IDs), listed.Has)
+		listed.Insert(ids...)
+		for _, id := range ids {
+			if exploited.Has(id) {
+				groups = append(groups, itemGroup{history.NewItem(id, stored.EntryDates), []string{id}})
+			}
+		}
+		if ids = slices.DeleteFunc(ids, exploited.Has); len(ids) > 0 {
+			groups = append(groups, itemGroup{history.NewItem(ids[0], stored.EntryDates), ids})
+		}
+	}
+	return groups
+}
+
+// itemChange is a change to an ID in one Finding.
+type itemChange struct {
+	item   history.Item
+	change sinkformat.NewsChange
+}
+
+// changesIn returns each ID of a complete Finding for whose group changeOf returns a change.
+func changesIn(f *candorv1alpha1.Finding, changeOf func(history.Item) sinkformat.NewsChange) []itemChange {
+	var changes []itemChange
+	for _, g := range latestGroups(f) {
+		change := changeOf(g.Item)
+		if change == "" {
+			continue
+		}
+		for _, id := range g.ids {
+			changes = append(changes, itemChange{history.Item{ID: id, EntryDates: g.EntryDates}, change})
+		}
+	}
+	return changes
 }

@@ -129,7 +129,7 @@ func (m Message) describeChanges(maxItems int) (string, []section) {
 		}
 	}
 	sections := slices.Concat(m.describeNews(maxItems), describeExploited(others, maxItems, m.Page),
-		describeEntries(m.Events, maxItems, m.namespaceFlag()), describeUpgrades(covered, maxItems))
+		m.describeEntries(maxItems), describeUpgrades(covered, maxItems))
 	others = slices.DeleteFunc(others, func(e Event) bool { return e.Type == candorv1alpha1.EventExploited })
 	for _, event := range others[:min(len(others), maxItems)] {
 		sections = append(sections, event.describe(m.Namespace))

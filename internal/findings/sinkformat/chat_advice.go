@@ -13,8 +13,8 @@ func (m Message) describeAdvice(lines []NewsLine) []section {
 	var sections []section
 	isDescribed := map[[2]string]bool{}
 	for _, l := range lines {
-		hasFix := slices.ContainsFunc(l.IDs, func(id NewsID) bool { return id.HasFix })
-		if !l.Change.isAboutOpenIDs() || !hasFix {
+		hasFix := slices.ContainsFunc(l.IDs, func(id NewsID) bool { return id.IsFixable })
+		if !l.Change.IsAboutOpenIDs() || !hasFix {
 			continue
 		}
 		for _, w := range l.Workloads[:min(len(l.Workloads), maxNewsWorkloads)] {

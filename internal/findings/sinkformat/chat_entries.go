@@ -73,24 +73,26 @@ func (m MessageEntries) title() string {
 // simpleID matches the IDs that cannot contain markup or links.
 var simpleID = regexp.MustCompile(`^[A-Za-z0-9-]{1,32}$`)
 
-// describeEntries returns one section for each of the first maxItems changes in events, and one that counts the rest.
-func describeEntries(events []Event, maxItems int, namespaceFlag string) []section {
-	grouped := GroupEntries(slices.DeleteFunc(slices.Clone(events), func(e Event) bool { return len(e.Entries) == 0 }))
+// describeEntries returns one section for each of the first maxItems changes in m's events, and one that counts the rest.
+func (m Message) describeEntries(maxItems int) []section {
+	grouped := GroupEntries(slices.DeleteFunc(slices.Clone(m.Events), func(e Event) bool { return len(e.Entries) == 0 }))
 	var sections []section
 	more := grouped.OmittedEntries
-	remedies := listRemedies(events)
+	remedies := listRemedies(m.Events)
 	for i, c := range grouped.Entries {
 		switch remedy := remedies[c.ID]; {
 		case i >= maxItems:
 			more++
 		case remedy != "" && c.Change != candorv1alpha1.ChangeFixed:
 			sections = append(sections, section{c.describe(), {plain("%s", remedy)}})
+		case c.Title != "" && m.Sink.Type != candorv1alpha1.SinkAlertmanager: // programs read its annotations
+			sections = append(sections, section{c.describe(), {code(c.Title, maxNewsName)}})
 		default:
 			sections = append(sections, section{c.describe()})
 		}
 	}
 	if more > 0 {
-		sections = append(sections, section{{plain("%d more: ", more), code("kubectl candor new "+namespaceFlag, maxChatName)}})
+		sections = append(sections, section{{plain("%d more: ", more), code("kubectl candor new "+m.namespaceFlag(), maxChatName)}})
 	}
 	return sections
 }

@@ -4,8 +4,8 @@
 package sinkformat
 
 import (
-	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -28,6 +28,8 @@ const (
 // newsWording holds each change's wording in a title, and in a sentence about one or several IDs.
 var newsWording = map[NewsChange]struct{ title, one, many string }{
 	NewsNew:          {"new", "is new in", "are new in"},
+	NewsReturned:     {"back", "was reported as fixed, but is back in", "were reported as fixed, but are back in"},
+	NewsSpread:       {"spreading", "has reached another namespace, in", "have reached another namespace, in"},
 	NewsEscalated:    {"more severe", "became more severe in", "became more severe in"},
 	NewsExploited:    {"exploited", "now has known exploits, and affects", "now have known exploits, and affect"},
 	NewsOverdue:      {"overdue", "is overdue in", "are overdue in"},
@@ -35,7 +37,7 @@ var newsWording = map[NewsChange]struct{ title, one, many string }{
 	NewsFixAvailable: {"now fixable", "can now be fixed in", "can now be fixed in"},
 	NewsUnsuppressed: {"no longer suppressed", "is no longer suppressed in", "are no longer suppressed in"},
 	NewsFixed:        {"fixed", "is fixed everywhere, most recently in", "are fixed everywhere, most recently in"},
-	NewsReached:      {"", "was found in", "were found in"},
+	NewsReached:      {"", "was also found in", "were also found in"},
 	NewsFixedInSome:  {"", "was fixed in", "were fixed in"},
 }
 
@@ -43,31 +45,41 @@ var newsWording = map[NewsChange]struct{ title, one, many string }{
 func newsTitle(lines []NewsLine) string {
 	var parts []string
 	for _, change := range newsOrder {
-		ids := sets.New[string]()
+		ids := map[string]NewsID{}
 		for _, line := range lines {
 			if line.Change != change {
 				continue
 			}
 			for _, id := range line.IDs {
-				ids.Insert(id.ID)
+				ids[id.Key] = id
 			}
 		}
 		if len(ids) > 0 {
-			parts = append(parts, describeSubject(ids.UnsortedList())+" "+newsWording[change].title)
+			parts = append(parts, describeSubject(slices.Collect(maps.Values(ids)))+" "+newsWording[change].title)
 		}
 	}
 	return strings.Join(parts, ", ")
 }
 
-func describeSubject(ids []string) string {
+func describeSubject(ids []NewsID) string {
+	hasChecks := slices.ContainsFunc(ids, func(id NewsID) bool { return id.IsCheck })
+	hasVulnerabilities := slices.ContainsFunc(ids, func(id NewsID) bool { return !id.IsCheck })
 	switch {
-	case len(ids) > 1:
-		return fmt.Sprintf("%d vulnerabilities", len(ids))
-	case simpleID.MatchString(ids[0]):
-		return ids[0]
+	case hasChecks && hasVulnerabilities:
+		return findings.FormatCount(len(ids), "problem")
+	case hasChecks:
+		return countChecks(len(ids))
+	case len(ids) == 1 && simpleID.MatchString(ids[0].ID):
+		return ids[0].ID
 	default:
-		return "1 vulnerability"
+		return countVulnerabilities(len(ids))
 	}
+}
+
+func countChecks(n int) string { return findings.FormatCount(n, "failed check") }
+
+func countVulnerabilities(n int) string {
+	return fmt.Sprint(n, " ", choose(n, "vulnerability", "vulnerabilities"))
 }
 
 // describeNews returns one section for each of the first lines, one that counts the rest, and the advice for their images.
@@ -75,13 +87,13 @@ func (m Message) describeNews(maxItems int) []section {
 	listed := min(len(m.News), maxItems, maxNewsLines)
 	var sections []section
 	for i, l := range m.News[:listed] {
-		isRepeated := i > 0 && l.Change.isAboutOpenIDs() && slices.Equal(l.Workloads, m.News[i-1].Workloads)
+		isRepeated := i > 0 && !l.Change.IsAboutWorkloads() && slices.Equal(l.Workloads, m.News[i-1].Workloads)
 		if isRepeated {
 			sections = append(sections, section{l.describe("the same "+choose(countWorkloads(l.Workloads), "workload", "workloads"), m.Time)})
 			continue
 		}
 		count := findings.FormatCount(countWorkloads(l.Workloads), "workload")
-		sections = append(sections, section{l.describe(count, m.Time), describeWorkloads(l.Workloads, l.Change.isAboutOpenIDs())})
+		sections = append(sections, section{l.describe(count, m.Time), describeWorkloads(l.namedWorkloads(), l.Change.IsAboutOpenIDs())})
 	}
 	if rest := m.News[listed:]; len(rest) > 0 {
 		var workloads []*Workload
@@ -97,6 +109,19 @@ func (m Message) describeNews(maxItems int) []section {
 	return append(sections, m.describeAdvice(m.News[:listed])...)
 }
 
+// namedWorkloads names a workload once in a line about workloads, even if it has Findings for several containers and providers.
+func (l NewsLine) namedWorkloads() []*Workload {
+	if !l.Change.IsAboutWorkloads() {
+		return l.Workloads
+	}
+	whole := make([]*Workload, len(l.Workloads))
+	for i, w := range l.Workloads {
+		whole[i] = new(*w)
+		whole[i].Resource.Container = ""
+	}
+	return slices.CompactFunc(whole, func(a, b *Workload) bool { return a.Resource == b.Resource })
+}
+
 func choose(count int, one, many string) string {
 	if count == 1 {
 		return one
@@ -108,14 +133,15 @@ func choose(count int, one, many string) string {
 func (l NewsLine) describe(workloads string, now time.Time) line {
 	switch l.Change {
 	case NewsAdded:
-		return line{bold("Added"), plain(": %s with known vulnerabilities.", workloads)}
+		return slices.Concat(line{bold("Added"), plain(": %s with known problems: ", workloads)}, describeIDs(l.IDs, true), line{plain(".")})
 	case NewsDeleted:
-		return line{bold("Deleted"), plain(": %s with vulnerabilities.", workloads)}
+		return line{bold("Deleted"), plain(": %s with known problems.", workloads)}
 	}
 	wording := newsWording[l.Change]
 	verb := choose(len(l.IDs), wording.one, wording.many)
-	text := slices.Concat(l.describePackages(), l.describeIDs(), line{plain(" %s %s.", verb, workloads)})
-	if !l.Change.isAboutOpenIDs() {
+	showsRisk := l.Change.IsAboutOpenIDs() && l.Change != NewsExploited
+	text := slices.Concat(l.describePackages(), describeIDs(l.IDs, showsRisk), line{plain(" %s %s.", verb, workloads)})
+	if !l.Change.IsAboutOpenIDs() {
 		return text
 	}
 	return slices.Concat(text, l.describeFix(), l.describeDeadline(now), l.describeRescans())
@@ -130,8 +156,7 @@ func (l NewsLine) describeRescans() line {
 }
 
 func (l NewsLine) describePackages() line {
-	highest := slices.MaxFunc(l.IDs, func(a, b NewsID) int { return cmp.Compare(a.Rank, b.Rank) })
-	text := line{bold(highest.Rank.String())}
+	text := line{bold(l.IDs[0].Rank.String())}
 	if len(l.Packages) > 0 {
 		text = append(text, plain(" "), code(l.Packages[0], maxNewsName))
 	}
@@ -141,44 +166,47 @@ func (l NewsLine) describePackages() line {
 	return append(text, plain(": "))
 }
 
-func (l NewsLine) describeIDs() line {
+// describeIDs names the first IDs. With showsRisk, it adds their exploit data or titles.
+func describeIDs(ids []NewsID, showsRisk bool) line {
 	var text line
-	for i, id := range l.IDs[:min(len(l.IDs), maxNewsIDs)] {
+	for i, id := range ids[:min(len(ids), maxNewsIDs)] {
 		if i > 0 {
 			text = append(text, plain(", "))
 		}
 		name := code(id.ID, maxNewsLabel)
+		if len(ids) == 1 { // the ID of a rule is its only description
+			name.limit = maxNewsName
+		}
 		if simpleID.MatchString(id.ID) {
 			name = bold(id.ID)
 		}
 		text = append(text, name.linkTo(id.URL))
 		switch {
-		case l.Change == NewsExploited || !l.Change.isAboutOpenIDs():
+		case !showsRisk:
+		case id.Title != "":
+			text = append(text, plain(" ("), code(id.Title, maxNewsName), plain(")"))
 		case id.IsExploited:
 			text = append(text, plain(" ("), bold("known exploits"), plain(")"))
-		case id.epssPercentile > 0:
-			text = append(text, plain(" (EPSS top %d%%)", 100-id.epssPercentile))
+		case id.EPSSPercentile > 0:
+			text = append(text, plain(" (EPSS top %d%%)", 100-id.EPSSPercentile))
 		}
 	}
-	if more := len(l.IDs) - maxNewsIDs; more > 0 {
+	if more := len(ids) - maxNewsIDs; more > 0 {
 		text = append(text, plain(" and %d more", more))
 	}
 	return text
 }
 
 func (l NewsLine) describeFix() line {
-	fixable, versions := 0, sets.New[string]()
+	versions := sets.New[string]()
 	for _, id := range l.IDs {
-		if id.HasFix {
-			fixable++
-		}
 		versions.Insert(id.fixedVersions...)
 	}
 	switch {
-	case fixable == 0:
+	case l.IDs[0].IsCheck:
+		return nil
+	case !l.IDs[0].IsFixable:
 		return line{plain(" No fix yet.")}
-	case fixable < len(l.IDs):
-		return line{plain(" %d of %d can be fixed.", fixable, len(l.IDs))}
 	case len(versions) == 0 || len(versions) > maxNewsVersions:
 		return line{plain(" %s available.", choose(len(l.IDs), "A fix is", "Fixes are"))}
 	default:

@@ -27,6 +27,8 @@ type EntryChange struct {
 	Findings       []EntryFinding `json:"findings"`
 	// URL is the address of the vulnerability on the shared page, if there is one. Other IDs have no page.
 	URL string `json:"url,omitempty"`
+	// Title describes an ID that is no vulnerability. Only chat shows it.
+	Title string `json:"-"`
 }
 
 // Package is a package that has a vulnerability, or a file that has a secret.
@@ -103,6 +105,7 @@ func GroupEntries(events []Event) MessageEntries {
 			}
 			group := &result.Entries[index[k]]
 			group.Exploited, group.EPSSPercentile = group.Exploited || c.Exploited, max(group.EPSSPercentile, c.EPSSPercentile)
+			group.Title = cmp.Or(group.Title, c.Title)
 			group.URL = cmp.Or(group.URL, c.URL)
 			group.Findings = append(group.Findings, c.Findings...)
 			group.AddPackages(c.Packages...)

@@ -12,9 +12,10 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/urgency"
 )
 
-// NewsChange is a change to a vulnerability that a chat sink receives.
+// NewsChange is a change to a vulnerability or a failed check that a chat sink receives.
 type NewsChange string
 
 // Changes that are announced at once. The daily message has some of them too.
@@ -27,6 +28,10 @@ const (
 	NewsFixAvailable NewsChange = "FixAvailable"
 	NewsUnsuppressed NewsChange = "Unsuppressed"
 	NewsFixed        NewsChange = "Fixed"
+	// NewsReturned takes back a NewsFixed.
+	NewsReturned NewsChange = "Returned"
+	// NewsSpread means that an exploited vulnerability has reached another namespace.
+	NewsSpread NewsChange = "Spread"
 )
 
 // Changes that only the daily message has.
@@ -43,19 +48,20 @@ const (
 
 // newsOrder lists the changes by urgency.
 var newsOrder = []NewsChange{
-	NewsExploited, NewsNew, NewsEscalated, NewsOverdue, NewsDueSoon, NewsFixAvailable, NewsUnsuppressed, NewsReached,
-	NewsAdded, NewsFixed, NewsFixedInSome, NewsDeleted,
+	NewsExploited, NewsSpread, NewsReturned, NewsNew, NewsEscalated, NewsOverdue, NewsDueSoon, NewsFixAvailable, NewsUnsuppressed,
+	NewsReached, NewsAdded, NewsFixed, NewsFixedInSome, NewsDeleted,
 }
 
-// IsAboutWorkloads reports whether a line with this change names no packages and IDs.
+// IsAboutWorkloads reports whether a line with this change stands for all IDs of its workloads.
 func (c NewsChange) IsAboutWorkloads() bool { return c == NewsAdded || c == NewsDeleted }
 
-// isAboutOpenIDs reports whether a line with this change names IDs that need a fix.
-func (c NewsChange) isAboutOpenIDs() bool {
+// IsAboutOpenIDs reports whether a line with this change names IDs that need a fix.
+func (c NewsChange) IsAboutOpenIDs() bool {
 	return c != NewsFixed && c != NewsFixedInSome && !c.IsAboutWorkloads()
 }
 
-// NewsLine is one change to the vulnerabilities of one package.
+// NewsLine is one change to a check, or to vulnerabilities of one package. Unless it is about workloads, its IDs have the same severity.
+// If they are open, either all of them have a fix in all of the workloads, or none has.
 type NewsLine struct {
 	Change NewsChange
 	// Packages starts with the name that stands for all affected packages. It is empty if no current report has the IDs.
@@ -68,30 +74,35 @@ type NewsLine struct {
 	AwaitedRescans int
 }
 
-// NewsID is a vulnerability in a NewsLine.
+// NewsID is a vulnerability or a failed check in a NewsLine.
 type NewsID struct {
 	ID string
 	// URL is the address of the vulnerability on the shared page, if there is one.
-	URL                 string
-	Rank                findings.Rank
-	IsExploited, HasFix bool
+	URL string
+	// Key is the same for all spellings of the ID.
+	Key     string
+	IsCheck bool
+	// Title describes a check. It is third-party text, and can be empty.
+	Title string
+	urgency.Entry
 
-	epssPercentile uint8
-	fixedVersions  []string
+	fixedVersions []string
 }
 
 // AddEntry adds the details of one affected package.
 func (n *NewsID) AddEntry(entry findings.Entry) {
-	n.epssPercentile = max(n.epssPercentile, entry.EPSSPercentile)
+	n.EPSSPercentile = max(n.EPSSPercentile, entry.EPSSPercentile)
 	n.addFixedVersion(findings.TruncateEntry(entry).FixedVersion)
 }
 
 // Merge adds what other workloads show about the same ID.
 func (n *NewsID) Merge(other NewsID) {
+	n.Title = max(n.Title, other.Title)
+	n.IsOverdue = n.IsOverdue || other.IsOverdue
 	n.Rank = max(n.Rank, other.Rank)
 	n.IsExploited = n.IsExploited || other.IsExploited
-	n.HasFix = n.HasFix || other.HasFix
-	n.epssPercentile = max(n.epssPercentile, other.epssPercentile)
+	n.IsFixable = n.IsFixable || other.IsFixable
+	n.EPSSPercentile = max(n.EPSSPercentile, other.EPSSPercentile)
 	for _, version := range other.fixedVersions {
 		n.addFixedVersion(version)
 	}
@@ -119,34 +130,28 @@ type Workload struct {
 func SortNews(lines []NewsLine) []NewsLine {
 	for i := range lines {
 		line := &lines[i]
-		slices.SortFunc(line.IDs, func(a, b NewsID) int {
-			return cmp.Or(compareUrgency(a, b), cmp.Compare(b.epssPercentile, a.epssPercentile), cmp.Compare(b.ID, a.ID))
-		})
-		slices.SortFunc(line.Workloads, func(a, b *Workload) int {
-			x, y := a.Resource, b.Resource
-			return cmp.Or(cmp.Compare(x.Namespace, y.Namespace), cmp.Compare(x.Kind, y.Kind), cmp.Compare(x.Name, y.Name),
-				cmp.Compare(x.Container, y.Container), cmp.Compare(a.UID, b.UID))
-		})
+		slices.SortFunc(line.IDs, CompareIDs)
+		slices.SortFunc(line.Workloads, CompareWorkloads)
 	}
 	slices.SortFunc(lines, func(a, b NewsLine) int {
 		byChange := cmp.Compare(slices.Index(newsOrder, a.Change), slices.Index(newsOrder, b.Change))
-		if !a.Change.isAboutOpenIDs() || !b.Change.isAboutOpenIDs() {
-			return cmp.Or(byChange, slices.Compare(a.Packages, b.Packages))
+		if !a.Change.IsAboutOpenIDs() || !b.Change.IsAboutOpenIDs() {
+			return cmp.Or(byChange, cmp.Compare(b.IDs[0].Rank, a.IDs[0].Rank), cmp.Compare(a.IDs[0].Key, b.IDs[0].Key))
 		}
 		// A package with few IDs comes before one with many, such as the kernel's headers.
-		return cmp.Or(compareUrgency(a.IDs[0], b.IDs[0]), byChange, cmp.Compare(b.IDs[0].epssPercentile, a.IDs[0].epssPercentile),
-			cmp.Compare(len(a.IDs), len(b.IDs)), cmp.Compare(len(b.Workloads), len(a.Workloads)), slices.Compare(a.Packages, b.Packages))
+		return cmp.Or(a.IDs[0].Compare(b.IDs[0].Entry), byChange, cmp.Compare(len(a.IDs), len(b.IDs)),
+			cmp.Compare(len(b.Workloads), len(a.Workloads)), slices.Compare(a.Packages, b.Packages),
+			cmp.Compare(a.IDs[0].Key, b.IDs[0].Key), CompareWorkloads(a.Workloads[0], b.Workloads[0]))
 	})
 	return lines
 }
 
-func compareUrgency(a, b NewsID) int {
-	switch {
-	case a.IsExploited == b.IsExploited:
-		return cmp.Compare(b.Rank, a.Rank)
-	case a.IsExploited:
-		return -1
-	default:
-		return 1
-	}
+// CompareIDs puts the most urgent ID first, and then the one of the latest year.
+func CompareIDs(a, b NewsID) int { return cmp.Or(a.Compare(b.Entry), cmp.Compare(b.ID, a.ID)) }
+
+// CompareWorkloads orders by name.
+func CompareWorkloads(a, b *Workload) int {
+	x, y := a.Resource, b.Resource
+	return cmp.Or(cmp.Compare(x.Namespace, y.Namespace), cmp.Compare(x.Kind, y.Kind), cmp.Compare(x.Name, y.Name),
+		cmp.Compare(x.Container, y.Container), cmp.Compare(a.UID, b.UID))
 }

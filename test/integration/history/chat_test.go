@@ -36,7 +36,7 @@ type chatLine struct {
 }
 
 var (
-	linePattern = regexp.MustCompile("^\\*[A-Z]+\\*(?: `(.+?)`)?.*?: (.+?)( and \\d+ more)? ((?:is|are|became|now|can|was|were) .+?) (\\d+|the same) workloads?\\.")
+	linePattern = regexp.MustCompile("^\\*[A-Z]+\\*(?: `(.+?)`)?.*?: (.+?)( and \\d+ more)? ((?:is|are|became|now|can|was|were|has|have) .+?) (\\d+|the same) workloads?\\.")
 	idPattern   = regexp.MustCompile(`(CVE|GHSA)-\d+-\d+`)
 )
 
@@ -66,7 +66,7 @@ func parsePost(body []byte, now time.Time) post {
 // fact returns "" for a line about a deadline or a fixed ID.
 func (l chatLine) fact() fact {
 	switch has := func(words string) bool { return strings.Contains(l.verb, words) }; {
-	case has("new in"), has("found in"), has("no longer suppressed"):
+	case has("new in"), has("found in"), has("no longer suppressed"), l.isReturn(), l.isSpread():
 		return present
 	case has("more severe"):
 		return severe
@@ -78,6 +78,10 @@ func (l chatLine) fact() fact {
 		return ""
 	}
 }
+
+func (l chatLine) isReturn() bool { return strings.Contains(l.verb, "back in") }
+
+func (l chatLine) isSpread() bool { return strings.Contains(l.verb, "another namespace") }
 
 // receivePost counts only the messages that are sent at once. The daily message is too late for a first sighting.
 func (s *simulation) receivePost(to *sink, body []byte) {
@@ -98,10 +102,15 @@ func (s *simulation) receiveLines(to *sink, p post) {
 	for _, line := range p.lines {
 		for _, id := range line.ids {
 			s.logf(first, id, "%s received %q", to.name, line.verb)
-			if line.fact() != "" {
+			switch {
+			case line.isReturn():
+				s.checkReturn(to, id)
+			case line.isSpread() && s.kev[id].IsZero():
+				s.failAbout(first, id, "%s received another namespace for an ID without exploits", to.name)
+			case line.isSpread():
+			case line.fact() != "":
 				s.receiveFact(to, first, id, line.fact())
-			}
-			if strings.Contains(line.verb, "fixed everywhere") {
+			case strings.Contains(line.verb, "fixed everywhere"):
 				s.checkFixedEverywhere(to, id)
 			}
 		}
@@ -130,4 +139,16 @@ func (s *simulation) checkFixedEverywhere(to *sink, id string) {
 		}
 	}
 	s.counts["fixed everywhere"]++
+	for _, w := range s.workloads { // a return must be announced, unless Candor cannot know that the sink has this message
+		b := to.belief(w, id, present)
+		b.isAllClear = true
+		to.lastBeliefs = append(to.lastBeliefs, b)
+	}
+}
+
+func (s *simulation) checkReturn(to *sink, id string) {
+	if !slices.ContainsFunc(s.workloads, func(w *workload) bool { return s.canHold(to, w, id, present) }) {
+		s.failAbout(s.workloads[0], id, "%s received a return, but its policy selects no such ID", to.name)
+	}
+	s.counts["all-clear taken back"]++
 }

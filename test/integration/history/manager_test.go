@@ -50,6 +50,7 @@ type task struct {
 
 func (s *simulation) startManager() {
 	providers := &reportstore.Providers{ReportTypes: provider.ReportTypes(), Sources: map[string]reportstore.Source{"trivy": servingGate{s.informers}}}
+	providers.Pool = s.reports
 	cluster, recorder := reportstore.NewCluster(providers, s.informers, s.api.stored, s.clock), &events.FakeRecorder{}
 	s.manager = &manager{
 		started: s.clock.Now(),

@@ -95,7 +95,7 @@ func (to *sink) allowRepeats() {
 		to.received[key].mayRepeat = true
 	}
 	for _, b := range to.lastBeliefs {
-		b.isRecorded = false
+		b.isRecorded, b.isAllClear = false, false
 	}
 }
 

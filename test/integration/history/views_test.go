@@ -84,6 +84,8 @@ type belief struct {
 	certainUntil time.Time
 	// isTold is true if the sink has received the fact. isRecorded is true if Candor must also know that.
 	isTold, isRecorded bool
+	// isAllClear is true if a chat sink has last received that the ID is fixed everywhere.
+	isAllClear bool
 }
 
 type beliefKey struct {
@@ -234,7 +236,7 @@ func (s *simulation) updateBelief(to *sink, key beliefKey, previous *sighting, i
 		if previous.owner != "" && !to.selectsOwner(previous.owner) { // a summary also stands for a recent change of owner
 			b.appeared = w.started
 		}
-	case isFixed && to.isChat(): // a rollback is left to the daily message
+	case isFixed && to.isChat(): // a rollback is left to the daily message, unless isAllClear is set
 		b.certainUntil = held
 		b.isTold = b.isTold || to.exists && s.canHold(to, w, key.id, key.fact) && !previous.isSuppressed
 	case isFixed:
@@ -277,6 +279,7 @@ func (s *simulation) markTold(to *sink, w *workload, id string, named fact) {
 
 // waive notes a message that stands for all facts about an unsuppressed ID.
 func (s *simulation) waive(to *sink, w *workload, id string) {
+	to.belief(w, id, present).isAllClear = false
 	for _, f := range allFacts {
 		if s.canHold(to, w, id, f) && !w.sightings[id].isSuppressed {
 			to.belief(w, id, f).isTold = true
@@ -296,6 +299,7 @@ func (s *simulation) waiveWorkload(to *sink, w *workload) {
 func (s *simulation) receiveSummary(to *sink) {
 	recent := cmp.Or(to.recreated, s.clock.Now()).Add(-10 * time.Minute)
 	for key, b := range to.beliefs {
+		b.isAllClear = false
 		isCovered := !b.appeared.After(recent) || !key.workload.started.Before(recent)
 		r := key.workload.records[key.id]
 		isFixed := r != nil && !r.isOpen() && r.wasFixed
@@ -315,6 +319,8 @@ func (s *simulation) checkDelivery(to *sink) {
 		switch {
 		case !b.isTrue && !b.certainUntil.After(s.clock.Now()) && !s.canHold(to, w, key.id, key.fact):
 			delete(to.beliefs, key)
+		case b.isAllClear && b.isTrue && s.clock.Since(later(b.gained, ready)) > maxGroupingDelay:
+			s.failAbout(w, key.id, "%s still takes the ID for fixed everywhere", to.name)
 		case !to.exists || !b.isTrue || b.isRecorded || w.sightings[key.id].isSuppressed:
 		case key.fact == fixable && !to.receivesFixes():
 		case s.clock.Since(later(b.gained, ready)) <= maxGroupingDelay:

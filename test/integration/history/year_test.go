@@ -59,7 +59,7 @@ func TestAYearOfChangesIsAnnouncedAndDatedDespiteFailures(t *testing.T) {
 		"crash", "request during an outage", "repeated key", "fixed", "return with the same dates", "return after 7 days",
 		"end of a suppression", "overdue", "vanished from the same image", "returned fix", "renamed ID", "inherited ID", "gap in the policy",
 		"policy of a team", "reassigned Finding", "summary", "daily line", "fixed everywhere", "Slack exploited",
-		"request after a rejection", "recreated policy",
+		"request after a rejection", "recreated policy", "all-clear taken back",
 	}
 	for _, f := range []fact{present, severe, fixable} {
 		expected = append(expected, "quiet return of "+string(f), "Slack "+string(f))

@@ -29,7 +29,9 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/cluster/metrics"
 	"github.com/candor-dev/candor/internal/cluster/reportstore"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/exploits"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/findings/policy"
@@ -102,7 +104,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, key SinkKey) (ctrl.Result, e
 	index := slices.IndexFunc(sinks, func(s candorv1alpha1.Sink) bool { return s.Name == key.Sink })
 	if index < 0 {
 		r.memories.Delete(key)
-		return ctrl.Result{}, r.updatePolicy(ctx, p, candorv1alpha1.SinkStatus{})
+		return ctrl.Result{}, r.updatePolicy(ctx, &p.SignalPolicy, candorv1alpha1.SinkStatus{})
 	}
 	m := r.memoryOf(key, p)
 	target := notify.Target{
@@ -175,7 +177,7 @@ func (r *Reconciler) notifySink(
 	now, status := r.Clock.Now(), notify.StatusOf(target.Policy, target.Sink.Name)
 	m.retryTime = time.Time{}
 	if m.delivery == nil {
-		d := r.newDelivery(ctx, target, findings, now)
+		d := r.newDelivery(ctx, p, target, findings, now)
 		if err := r.addUpdateMessages(ctx, p, target, m, d, findings); err != nil {
 			return 0, err
 		}
@@ -235,7 +237,9 @@ func checkOptions(target notify.Target) error {
 	}
 }
 
-func (r *Reconciler) newDelivery(ctx context.Context, target notify.Target, findings []*candorv1alpha1.Finding, now time.Time) *delivery {
+func (r *Reconciler) newDelivery(
+	ctx context.Context, p *storedPolicy, target notify.Target, list []*candorv1alpha1.Finding, now time.Time,
+) *delivery {
 	// ReadFinding has more time, because a chat sink receives nothing until it has succeeded for all Findings.
 	surveyCtx, cancelSurvey := context.WithTimeout(ctx, 2*readTimeout)
 	defer cancelSurvey()
@@ -244,10 +248,14 @@ func (r *Reconciler) newDelivery(ctx context.Context, target notify.Target, find
 	defer cancel()
 	target.Read = func(f *candorv1alpha1.Finding) (notify.Details, bool) { return r.readDetails(ctx, f) }
 	target.Rules = r.ruleReader(ctx)
-	plan := target.Plan(findings, now)
+	governs := p.namespaceFilter(target.Policies)
+	target.AwaitedRescans = func(f *candorv1alpha1.Finding, item history.Item) ([]findings.Identity, bool) {
+		return r.awaitedRescans(surveyCtx, f, item, governs)
+	}
+	plan := target.Plan(list, now)
 	return &delivery{
 		startTime: now, remaining: plan.Messages, status: plan.Status, states: plan.States, wait: plan.Wait,
-		unmatchedOwners: target.UnmatchedOwners(findings),
+		unmatchedOwners: target.UnmatchedOwners(list),
 	}
 }
 
@@ -256,7 +264,7 @@ func (r *Reconciler) storeSinkStatus(ctx context.Context, p *storedPolicy, m *si
 	if m.status == nil {
 		return nil
 	}
-	err := r.updatePolicy(ctx, p, *m.status)
+	err := r.updatePolicy(ctx, &p.SignalPolicy, *m.status)
 	if err == nil {
 		m.status = nil
 	}

@@ -170,7 +170,11 @@ func (r *Reconciler) deliverMessage(
 		states = append(states, finished.StatesAfterDelivery()...)
 	}
 	m.status = status
-	return errors.Join(r.recordDelivery(ctx, m, states), r.recordUpdates(ctx, target, m, message.Updates))
+	var statusErr error
+	if message.IsAnnouncement() { // after a crash, a recorded all-clear must be in the status, or it would never be taken back
+		statusErr = r.updatePolicy(ctx, target.Policy, *status)
+	}
+	return errors.Join(statusErr, r.recordDelivery(ctx, m, states), r.recordUpdates(ctx, target, m, message.Updates))
 }
 
 // send sends a message, unless it is a part that has no content or that an earlier attempt has delivered.

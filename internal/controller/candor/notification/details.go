@@ -5,12 +5,14 @@ package notification
 
 import (
 	"context"
+	"slices"
 
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/findings/suppression"
@@ -49,7 +51,9 @@ func (r *Reconciler) readEntries(ctx context.Context, f *candorv1alpha1.Finding)
 	}
 	entries := findings.StoredEntries(f.Spec.Evidence.Top)
 	reportType, isKnown := r.Reports.ReportTypes.ByProvider(f.Spec.Source.Provider)
-	if isKnown && int(f.Spec.Evidence.Total) > len(entries) && !r.Reports.IsStarting(reportType.Provider) {
+	lacksTitles := reportType.Class != findings.ClassVulnerability
+	needsReport := lacksTitles || int(f.Spec.Evidence.Total) > len(entries)
+	if isKnown && needsReport && !r.Reports.IsStarting(reportType.Provider) {
 		view, err := reader.Reader{Cluster: r.Reports}.Read(ctx, reportType, findings.IdentityOf(f))
 		if err != nil {
 			return nil, err
@@ -78,4 +82,15 @@ func (r *Reconciler) ruleReader(ctx context.Context) func(namespace string) (sup
 		byNamespace[namespace] = rules
 		return rules, true
 	}
+}
+
+// awaitedRescans implements notify.Target.AwaitedRescans for the namespaces that a policy governs.
+func (r *Reconciler) awaitedRescans(
+	ctx context.Context, f *candorv1alpha1.Finding, item history.Item, governs func(namespace string) bool,
+) ([]findings.Identity, bool) {
+	awaited, err := r.Reports.AwaitedRescans(ctx, f, item)
+	if err != nil {
+		logf.FromContext(ctx).Error(err, "Failed to find the other containers with a Finding's previous image", "finding", f.Name)
+	}
+	return slices.DeleteFunc(awaited, func(id findings.Identity) bool { return !governs(id.Namespace) }), err == nil
 }

@@ -55,13 +55,21 @@ func (p *storedPolicy) withStatus(status candorv1alpha1.SignalPolicyStatus) clie
 	return updated
 }
 
+// namespaceFilter returns a function that reports whether p governs a namespace.
+func (p *storedPolicy) namespaceFilter(all policy.Set) func(namespace string) bool {
+	if p.cluster != nil {
+		return all.NamespaceFilter(p.cluster)
+	}
+	return func(namespace string) bool { return namespace == p.Namespace }
+}
+
 // policyMemory holds what the sinks of one policy share.
 type policyMemory struct {
 	// statusMu is held to write the status, so that the sinks do not conflict with each other.
 	statusMu sync.Mutex
 }
 
-func (r *Reconciler) policyMemoryOf(p *storedPolicy) *policyMemory {
+func (r *Reconciler) policyMemoryOf(p *candorv1alpha1.SignalPolicy) *policyMemory {
 	value, _ := r.policyMemories.LoadOrStore(SinkKey{Namespace: p.Namespace, Policy: p.Name}, &policyMemory{})
 	return value.(*policyMemory)
 }
@@ -70,7 +78,7 @@ func (r *Reconciler) policyMemoryOf(p *storedPolicy) *policyMemory {
 var conflictBackoff = wait.Backoff{Steps: 20, Duration: 10 * time.Millisecond, Jitter: 4}
 
 // updatePolicy stores a sink's status. It does nothing if the policy was deleted or recreated.
-func (r *Reconciler) updatePolicy(ctx context.Context, p *storedPolicy, status candorv1alpha1.SinkStatus) error {
+func (r *Reconciler) updatePolicy(ctx context.Context, p *candorv1alpha1.SignalPolicy, status candorv1alpha1.SinkStatus) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), recordTimeout)
 	defer cancel()
 	shared := r.policyMemoryOf(p)
@@ -86,7 +94,7 @@ func (r *Reconciler) updatePolicy(ctx context.Context, p *storedPolicy, status c
 		return r.writeSinkStatus(ctx, latest, status)
 	})
 	if client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("updating the status of %s: %w", policy.Describe(&p.SignalPolicy), err)
+		return fmt.Errorf("updating the status of %s: %w", policy.Describe(p), err)
 	}
 	return nil
 }

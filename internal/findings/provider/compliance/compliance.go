@@ -62,6 +62,7 @@ func read(result *unstructured.Unstructured) ([]findings.Report, *findings.Drop)
 	item := untrusted.NewItem(result.Object)
 	title, _, _ := strings.Cut(strings.TrimSpace(item.Hint("description")), "\n")
 	entry := findings.Entry{ID: ruleName(item.Required("id")), Rank: findings.RankOfCheck(item.Text("severity")), Message: untrusted.Clean(title)}
+	entry.Title = findings.Clean(title, findings.MaxTitleBytes)
 	status := item.Required("status")
 	if item.Problem() != "" {
 		return unusable, findings.NewDrop(findings.DropMalformed, item.Problem())

@@ -28,15 +28,15 @@ func TestStatusAndSeverityDetermineTheEntry(t *testing.T) {
 		status, severity string
 		want             []findings.Entry
 	}{
-		{"FAIL", "high", []findings.Entry{{Rank: findings.High, ID: id, Message: title}}},
-		{"FAIL", "High", []findings.Entry{{Rank: findings.High, ID: id, Message: title}}},
-		{"FAIL", "critical", []findings.Entry{{Rank: findings.Critical, ID: id, Message: title}}},
-		{"FAIL", "medium", []findings.Entry{{Rank: findings.Medium, ID: id, Message: title}}},
-		{"FAIL", "low", []findings.Entry{{Rank: findings.Low, ID: id, Message: title}}},
-		{"FAIL", "info", []findings.Entry{{Rank: findings.Low, ID: id, Message: title}}},
-		{"FAIL", "unknown", []findings.Entry{{ID: id, Message: title}}},
-		{"INCONSISTENT", "high", []findings.Entry{{Rank: findings.High, ID: id, Message: "The nodes have different results: " + title}}},
-		{"ERROR", "high", []findings.Entry{{ID: id, Message: title, IsError: true}}},
+		{"FAIL", "high", []findings.Entry{{Rank: findings.High, ID: id, Message: title, Title: title}}},
+		{"FAIL", "High", []findings.Entry{{Rank: findings.High, ID: id, Message: title, Title: title}}},
+		{"FAIL", "critical", []findings.Entry{{Rank: findings.Critical, ID: id, Message: title, Title: title}}},
+		{"FAIL", "medium", []findings.Entry{{Rank: findings.Medium, ID: id, Message: title, Title: title}}},
+		{"FAIL", "low", []findings.Entry{{Rank: findings.Low, ID: id, Message: title, Title: title}}},
+		{"FAIL", "info", []findings.Entry{{Rank: findings.Low, ID: id, Message: title, Title: title}}},
+		{"FAIL", "unknown", []findings.Entry{{ID: id, Message: title, Title: title}}},
+		{"INCONSISTENT", "high", []findings.Entry{{Rank: findings.High, ID: id, Message: "The nodes have different results: " + title, Title: title}}},
+		{"ERROR", "high", []findings.Entry{{ID: id, Message: title, Title: title, IsError: true}}},
 	} {
 		NewWithT(t).Expect(reports.Read(compliance.CheckResults(), newResult(test.status, test.severity))).To(
 			Equal([]findings.Report{{Subject: subject, Name: "workers-audit-enabled", Entries: test.want}}), "%s %s", test.status, test.severity)

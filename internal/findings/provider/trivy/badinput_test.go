@@ -115,7 +115,7 @@ func expectOneSkipped(t *testing.T, report *unstructured.Unstructured, field str
 func TestChecksWithoutAnIDDoNotHideOtherChecks(t *testing.T) {
 	g := NewWithT(t)
 	failed, passed := builder.Check("AVD-KSV-0017", "HIGH", false, "privileged"), builder.Check("", "HIGH", true, "")
-	want := []findings.Entry{{Rank: findings.High, ID: "AVD-KSV-0017", Message: "privileged"}}
+	want := []findings.Entry{{Rank: findings.High, ID: "AVD-KSV-0017", Message: "privileged", Title: "AVD-KSV-0017"}}
 
 	report, err := readReport(trivy.ConfigAudits(), newAuditReport([]any{
 		passed, builder.Check("", "MEDIUM", false, "one"), failed, builder.Check("", "LOW", false, "two"),

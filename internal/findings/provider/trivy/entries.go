@@ -86,6 +86,7 @@ var failedCheck = entryReader{
 	read: func(item untrusted.Item) (findings.Entry, bool) {
 		return findings.Entry{
 			Rank: findings.RankOf(item.Text("severity")), ID: item.Required("checkID"), Message: checkMessage(item),
+			Title: findings.Clean(item.Hint("title"), findings.MaxTitleBytes),
 		}, !item.Flag("success")
 	},
 }
@@ -98,6 +99,7 @@ var exposedSecret = entryReader{
 		return findings.Entry{
 			Rank: findings.RankOf(item.Text("severity")), ID: item.Required("ruleID"), Package: item.Text("target"),
 			Message: describeSecret(item.Text("category"), item.Text("title")),
+			Title:   findings.Clean(item.Hint("title"), findings.MaxTitleBytes),
 		}, true
 	},
 }

@@ -46,9 +46,9 @@ func TestExposedSecretReportsBecomeEntries(t *testing.T) {
 		Name:    "replicaset-web-7d9f8c6b5-nginx", Updated: time.Date(2026, 11, 1, 10, 0, 0, 0, time.UTC),
 		Artifact: candorv1alpha1.Artifact{Registry: "index.docker.io", Repository: "shop/web", Tag: "1.27"},
 		Entries: []findings.Entry{
-			{Rank: findings.Critical, ID: "aws-access-key-id", Package: "/root/.aws/credentials", Message: "AWS"},
-			{Rank: findings.High, ID: "stripe-access-token", Package: "/app/a.yaml", Message: kind},
-			{Rank: findings.High, ID: "stripe-access-token", Package: "/app/b.yaml", Message: kind},
+			{Rank: findings.Critical, ID: "aws-access-key-id", Package: "/root/.aws/credentials", Message: "AWS", Title: "AWS"},
+			{Rank: findings.High, ID: "stripe-access-token", Package: "/app/a.yaml", Message: kind, Title: "Stripe Secret Key"},
+			{Rank: findings.High, ID: "stripe-access-token", Package: "/app/b.yaml", Message: kind, Title: "Stripe Secret Key"},
 		},
 	}))
 }
@@ -122,7 +122,7 @@ func TestChecksThatQuoteAConfigMapHaveTheirTitleAsTheMessage(t *testing.T) {
 		check["title"] = "a title"
 		report, err := readReport(trivy.ConfigAudits(), newAuditReport([]any{check}))
 		NewWithT(t).Expect(err).NotTo(HaveOccurred())
-		NewWithT(t).Expect(report.Entries).To(Equal([]findings.Entry{{Rank: findings.High, ID: id, Message: "a title"}}))
+		NewWithT(t).Expect(report.Entries).To(Equal([]findings.Entry{{Rank: findings.High, ID: id, Message: "a title", Title: "a title"}}))
 	}
 }
 

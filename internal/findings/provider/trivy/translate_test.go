@@ -48,9 +48,9 @@ func TestFailedChecksBecomeEntriesAndPassedOnesDoNot(t *testing.T) {
 			Subject: findings.Subject{Namespace: "team-a", Kind: "Service", Name: "web"},
 			Name:    "service-web", Updated: time.Date(2026, 11, 1, 10, 0, 0, 0, time.UTC),
 			Entries: []findings.Entry{
-				{Rank: findings.High, ID: "KSV014", Message: "Service 'web' is open"},
-				{Rank: findings.Low, ID: "KSV020", Message: "Runs as root"},
-				{Rank: findings.Low, ID: "KSV021", Message: "a check without success"},
+				{Rank: findings.High, ID: "KSV014", Message: "Service 'web' is open", Title: "KSV014"},
+				{Rank: findings.Low, ID: "KSV020", Message: "Runs as root", Title: "Runs as root"},
+				{Rank: findings.Low, ID: "KSV021", Message: "a check without success", Title: "KSV021"},
 			},
 		}))
 	}

@@ -1,0 +1,51 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"cmp"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/findings/provider/fleet"
+)
+
+// titleOf describes an entry that is no vulnerability. It never quotes the entry's message, which can contain a secret.
+func titleOf(f *candorv1alpha1.Finding, entry findings.Entry) string {
+	switch class := provider.ClassOf(f.Spec.Source.Provider); {
+	case f.Spec.Source.Provider == coverage.Provider:
+		return coverage.Cause(entry.ID).Describe()
+	case class == findings.ClassConfigurationError:
+		return fleet.Cause(entry.Message)
+	case class == findings.ClassVulnerability:
+		return ""
+	default:
+		return entry.Title
+	}
+}
+
+// withCauses returns an event about configuration errors as people read it. The ID of such an error is a hash, and the Finding's summary
+// can quote the configuration.
+func (e pendingEvent) withCauses() pendingEvent {
+	if provider.ClassOf(e.Provider) != findings.ClassConfigurationError {
+		return e
+	}
+	causes := sets.New[string]()
+	for _, c := range e.Entries {
+		if c.Title != "" {
+			causes.Insert(c.Title)
+		}
+	}
+	if e.IsAboutEntries() && len(causes) > 0 {
+		e.Type = candorv1alpha1.EventCreated
+	}
+	e.Summary = cmp.Or(strings.Join(sets.List(causes), " "), fleet.Cause(e.Summary))
+	e.Entries, e.OmittedEntries = nil, 0
+	return e
+}
