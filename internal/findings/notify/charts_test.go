@@ -10,7 +10,6 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
 func TestAReleaseIsAnnouncedOnceForEachVersion(t *testing.T) {
@@ -22,7 +21,7 @@ func TestAReleaseIsAnnouncedOnceForEachVersion(t *testing.T) {
 		updates[i].Status.Proposal.Chart = &candorv1alpha1.ChartUpdate{Name: "store", Release: "a", Version: "1.0.1"}
 	}
 	pending := func() []Message {
-		messages, _ := target.UpdateMessages(updates, imageupdate.Describe, now.Add(time.Minute))
+		messages := updateMessages(target, updates, now.Add(time.Minute))
 		return messages
 	}
 	g.Expect(pending()).To(HaveExactElements(HaveField("Updates", HaveExactElements(And(HaveField("Name", "front"), HaveField("Containers", HaveLen(2)))))))

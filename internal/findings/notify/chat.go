@@ -136,12 +136,14 @@ func (c chatPlanner) setStartTimes(status *candorv1alpha1.SinkStatus) {
 }
 
 func (c chatPlanner) addSummary(p *Plan, list []*candorv1alpha1.Finding) {
-	if p.waits(c.summaryDelay(list)) {
+	if p.waits(c.summaryDelay(list)) || p.waits(c.firstScanDelay(list)) {
 		return
 	}
 	m := c.summaryMessage(list)
 	c.setStartTimes(&m.receipt)
-	p.add(m)
+	if c.setFirstSteps(&m, list) {
+		p.add(m)
+	}
 	p.checkWithin(quietPeriod)
 }
 
@@ -193,7 +195,7 @@ func (c chatPlanner) addDigest(p *Plan, list []*candorv1alpha1.Finding) {
 	}
 	m, isComplete := c.dailyMessage(list, p.Messages)
 	if isComplete && c.receivesDigests() {
-		isComplete = c.setDigest(&m, list)
+		isComplete = c.setProgress(&m, list)
 	}
 	if isComplete {
 		p.add(m)

@@ -97,13 +97,6 @@ func (r *recipient) newDigestMessage() Message {
 	return m
 }
 
-// setDigest gives m the counts for the time since the previous digest. It returns false if a Finding could not be read.
-func (r *recipient) setDigest(m *Message, list []*candorv1alpha1.Finding) (isComplete bool) {
-	m.Digest = r.buildDigest(list, r.status.LastDigestTime.Time)
-	m.Digest.Entries, isComplete = r.countEntries(list, r.status.LastDigestTime.Time)
-	return isComplete
-}
-
 func (r *recipient) digestDelay() time.Duration {
 	return timeRemaining(r.status.LastDigestTime.Time, r.DigestInterval, r.now)
 }

@@ -25,6 +25,9 @@
 //   - The 7 days of tolerance for unsteady scans are part of a sink's view, so no entry can leave and return unseen.
 //   - Trivy Operator rescans each workload when its report expires, so one CVE arrives over a day. No wait could merge those messages
 //     without delaying the first, which is why a chat sink compares all of its Findings.
+//   - A chat sink's status lists its recent announcements, because a deleted namespace takes its Findings with it.
+//   - Each Finding stores the sink's position, although that costs a write. One time for the whole sink would skip a change that reaches the
+//     cache late, and would be lost with the policy.
 //   - Events about Findings wait for the end of a storm, because an update of the scanner's database takes longer than the notification
 //     window.
 //   - A Finding without a stored state is treated as reported by the initial summary, so the first scan needs no additional writes. If the

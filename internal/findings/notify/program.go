@@ -82,8 +82,11 @@ func (g programPlanner) addDigest(p *Plan, list []*candorv1alpha1.Finding) {
 		p.Messages[0].receipt.LastDigestTime = metav1.NewTime(g.now)
 		return
 	}
-	m := g.newDigestMessage()
-	if g.setDigest(&m, list) {
+	since := g.status.LastDigestTime.Time
+	if entries, isComplete := g.countEntries(list, since); isComplete {
+		m := g.newDigestMessage()
+		m.Digest = g.buildDigest(list, since)
+		m.Digest.Entries = entries
 		p.add(m)
 	}
 	p.checkWithin(quietPeriod)

@@ -20,14 +20,16 @@ type division struct {
 	remaining int
 }
 
-// Split divides m's events evenly between two messages. With fewer than two events, it divides the news. It returns nil if m
-// cannot be divided.
+// Split divides m's events evenly between two messages. With fewer than two events, it separates the overview or divides the news.
+// It returns nil if m cannot be divided.
 func (m Message) Split() []Message {
 	var first, second Message
 	switch {
 	case len(m.Events) > 1:
 		first, second = m.splitEvents()
 		m.pending = nil // each part has all news about its Findings
+	case m.Overview != nil && len(m.Steps)+len(m.News) > 0:
+		first, second = m.splitOverview()
 	case len(m.News) > 1:
 		first, second = m.splitLines()
 	default:
@@ -47,12 +49,19 @@ func (m Message) splitEvents() (first, second Message) {
 	return first, second
 }
 
+func (m Message) splitOverview() (first, second Message) {
+	first, second = Message{Message: m.Message}, Message{Message: m.Message}
+	first.Steps, first.News = nil, nil
+	second.Overview, second.Key = nil, hash(m.Key, "rest")
+	return first, second
+}
+
 // splitLines leaves all other content in the first part.
 func (m Message) splitLines() (first, second Message) {
 	middle := len(m.News) / 2
 	first, second = m.withLines(m.News[:middle]), m.withLines(m.News[middle:])
 	second.Events = nil
-	second.Digest = nil
+	second.Steps = nil
 	return first, second
 }
 
@@ -76,8 +85,8 @@ func (m Message) Finish() []Message {
 	return append(m.division.whole.Finish(), m)
 }
 
-// IsPartOfNews reports whether m has some of the lines of a divided message. If another part fails, these lines are due again.
-func (m Message) IsPartOfNews() bool { return m.division != nil && len(m.News) > 0 }
+// IsChatPart reports whether m is a part of a chat message. If another part fails, its content can be due again.
+func (m Message) IsChatPart() bool { return m.division != nil && sinkformat.FormatOf(m.Sink).IsChat }
 
 // IsDispensable reports whether no Finding waits for m, as with a summary or a digest.
 func (m Message) IsDispensable() bool {

@@ -15,6 +15,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/findings/urgency"
 )
 
 const (
@@ -59,6 +60,15 @@ type Target struct {
 	// AwaitedRescans returns the policy's containers that run an image in which a Finding had a fixed ID, and that were last scanned before
 	// the ID appeared. It is called before an ID is announced as fixed everywhere. If it returns false, the ID is not.
 	AwaitedRescans func(*candorv1alpha1.Finding, history.Item) ([]findings.Identity, bool)
+	// Scanner is nil if the policy selects no vulnerability provider.
+	Scanner Scanner
+	// HasExploitData is true if a catalog of known exploits has been read.
+	HasExploitData bool
+	// Updates holds the ImageUpdates for the sink's owners. DescribeUpdate summarizes a proposal in one sentence, and RateUpdate
+	// returns its urgency.
+	Updates        []candorv1alpha1.ImageUpdate
+	DescribeUpdate func(*candorv1alpha1.ImageUpdate) string
+	RateUpdate     func(*candorv1alpha1.ImageUpdate) urgency.Group
 	// Rules returns the rules that apply in a namespace. It is called only for Suppressed events. If it returns false, they are postponed.
 	Rules func(namespace string) (suppression.Rules, bool)
 }
@@ -94,6 +104,7 @@ func (t Target) Plan(list []*candorv1alpha1.Finding, now time.Time) Plan {
 	rules, r := t.plannerAt(now)
 	p := Plan{Status: r.status, Wait: maxWait}
 	rules.plan(&p, list)
+	r.addUpdates(&p)
 	if rules.keepsStates() {
 		r.addDecreases(&p, list)
 	}

@@ -30,8 +30,15 @@ func titleOf(f *candorv1alpha1.Finding, entry findings.Entry) string {
 	}
 }
 
-// withCauses returns an event about configuration errors as people read it. The ID of such an error is a hash, and the Finding's summary
-// can quote the configuration.
+// chatSummaryOf returns f's summary, unless that can quote a configuration.
+func chatSummaryOf(f *candorv1alpha1.Finding) string {
+	if provider.ClassOf(f.Spec.Source.Provider) == findings.ClassConfigurationError {
+		return fleet.Cause(f.Spec.Summary)
+	}
+	return findings.Clean(f.Spec.Summary, maxSummary)
+}
+
+// withCauses returns an event about configuration errors as people read it. The ID of such an error is a hash.
 func (e pendingEvent) withCauses() pendingEvent {
 	if provider.ClassOf(e.Provider) != findings.ClassConfigurationError {
 		return e
@@ -45,7 +52,7 @@ func (e pendingEvent) withCauses() pendingEvent {
 	if e.IsAboutEntries() && len(causes) > 0 {
 		e.Type = candorv1alpha1.EventCreated
 	}
-	e.Summary = cmp.Or(strings.Join(sets.List(causes), " "), fleet.Cause(e.Summary))
+	e.Summary = cmp.Or(strings.Join(sets.List(causes), " "), chatSummaryOf(e.source))
 	e.Entries, e.OmittedEntries = nil, 0
 	return e
 }

@@ -22,40 +22,37 @@ const (
 	maxScanDelay = 10 * time.Minute
 )
 
-// UpdateMessages returns the messages about the proposals that the sink has not received, and the time until postponed ones are due. The
-// caller passes the ImageUpdates that the policy governs, and a function that summarizes a proposal in one sentence.
-func (t Target) UpdateMessages(
-	updates []candorv1alpha1.ImageUpdate, describe func(*candorv1alpha1.ImageUpdate) string, now time.Time,
-) ([]Message, time.Duration) {
-	r := t.recipientAt(now)
+// addUpdates adds the messages about the proposals that the sink has not received.
+func (r *recipient) addUpdates(plan *Plan) {
 	if !r.subscribesTo(candorv1alpha1.EventUpdateProposed) || r.status.SummaryTime.IsZero() {
-		return nil, maxWait
+		return
 	}
 	var pending []sinkformat.Update
-	oldest, delay, stateKey := now, t.GroupingDelay, StateKey(t.Policy, t.Sink.Name)
-	for i := range updates {
-		u := &updates[i]
+	oldest, delay := r.now, r.GroupingDelay
+	for i := range r.Updates {
+		u := &r.Updates[i]
 		if u.Status.State == candorv1alpha1.UpdateScanning {
 			delay = maxScanDelay
 		}
-		if p := u.Status.Proposal; p == nil || isNotified(u, updates, stateKey) || !r.selectsProposal(p) {
+		if p := u.Status.Proposal; p == nil || isNotified(u, r.Updates, r.key) || !r.selectsProposal(p) {
 			continue
 		}
 		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); ready != nil && ready.LastTransitionTime.Time.Before(oldest) {
 			oldest = ready.LastTransitionTime.Time
 		}
-		pending = addUpdate(pending, newUpdate(u, describe(u)))
+		pending = addUpdate(pending, newUpdate(u, r.DescribeUpdate(u)))
 	}
 	if len(pending) == 0 {
-		return nil, maxWait
-	} else if wait := timeRemaining(oldest, delay, now); wait > 0 {
-		return nil, min(wait, max(t.GroupingDelay, changingRecheck))
+		return
+	}
+	if wait := timeRemaining(oldest, delay, r.now); wait > 0 {
+		plan.checkWithin(min(wait, max(r.GroupingDelay, changingRecheck)))
+		return
 	}
 	slices.SortFunc(pending, func(a, b sinkformat.Update) int {
 		x, y := a.Proposal.Removed, b.Proposal.Removed
 		return cmp.Or(cmp.Compare(y.Exploited, x.Exploited), cmp.Compare(y.Total, x.Total), cmp.Compare(a.UID, b.UID))
 	})
-	var messages []Message
 	for batch := range slices.Chunk(pending, maxUpdates) {
 		var key []string
 		for _, u := range batch {
@@ -63,9 +60,8 @@ func (t Target) UpdateMessages(
 		}
 		m := r.newMessage(sinkformat.KindUpdates, key...)
 		m.Updates = batch
-		messages = append(messages, m)
+		plan.add(m)
 	}
-	return messages, maxWait
 }
 
 func (r *recipient) selectsProposal(p *candorv1alpha1.Candidate) bool {

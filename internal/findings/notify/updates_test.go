@@ -38,7 +38,7 @@ func TestEverySinkTypeReceivesTheProposal(t *testing.T) {
 	g, now := NewWithT(t), time.Unix(1_800_000_000, 0)
 	for _, sinkType := range []candorv1alpha1.SinkType{"Webhook", "Slack", "Teams", "Alertmanager", "CloudEvents"} {
 		updates := []candorv1alpha1.ImageUpdate{newProposal("nginx", now.Add(-time.Minute)), newProposal("<!channel>", now)}
-		messages, _ := newUpdateTarget(sinkType, now).UpdateMessages(updates, imageupdate.Describe, now)
+		messages := updateMessages(newUpdateTarget(sinkType, now), updates, now)
 		g.Expect(messages).To(HaveLen(1))
 		request, err := messages[0].Request()
 		g.Expect(err).NotTo(HaveOccurred())
@@ -54,7 +54,7 @@ func TestProposalsWaitForOtherScansAndAreSentOnce(t *testing.T) {
 	target := newUpdateTarget(candorv1alpha1.SinkSlack, now)
 	updates := []candorv1alpha1.ImageUpdate{newProposal("nginx", now), {Status: candorv1alpha1.ImageUpdateStatus{State: "Scanning"}}}
 	countAfter := func(delay time.Duration) int {
-		messages, _ := target.UpdateMessages(updates, imageupdate.Describe, now.Add(delay))
+		messages := updateMessages(target, updates, now.Add(delay))
 		return len(messages)
 	}
 	g.Expect(countAfter(time.Minute)).To(BeZero())
@@ -66,4 +66,13 @@ func TestProposalsWaitForOtherScansAndAreSentOnce(t *testing.T) {
 	g.Expect(countAfter(time.Minute)).To(BeZero())
 	target.Sink.MinSeverity, updates[0].Status.NotifiedDigests = "", map[string]string{"default/team": "sha256:5"}
 	g.Expect(countAfter(time.Minute)).To(BeZero())
+}
+
+func (t *Target) setUpdates(updates ...candorv1alpha1.ImageUpdate) {
+	t.Updates, t.DescribeUpdate, t.RateUpdate = updates, imageupdate.Describe, imageupdate.UrgencyOf
+}
+
+func updateMessages(t Target, updates []candorv1alpha1.ImageUpdate, now time.Time) []Message {
+	t.setUpdates(updates...)
+	return t.Plan(nil, now).Messages
 }

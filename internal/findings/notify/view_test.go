@@ -65,7 +65,7 @@ func TestTheSummaryCountsAnIDThatIsLowered(t *testing.T) {
 		s.target.Policy.Status.Sinks = []candorv1alpha1.SinkStatus{{Name: "hook"}}
 		s.scan("web", "CVE-1 HIGH")
 		s.expect("", "")
-		s.Expect(s.bodies).To(HaveExactElements(Or(ContainSubstring("1 open (1 critical)"), ContainSubstring(`"CRITICAL":1`))))
+		s.Expect(s.bodies).To(HaveExactElements(Or(ContainSubstring("1 open (1 critical,"), ContainSubstring(`"CRITICAL":1`))))
 	}, onlyCritical)
 }
 

@@ -83,13 +83,11 @@ func (m Message) describe(maxItems int) chatMessage {
 	var sections []section
 	switch m.Kind {
 	case KindSummary:
-		title = "Findings"
-		sections = []section{{{plain("%s. From now on, this channel will be notified of changes.", m.Summary.describe())}}}
-		sections = append(sections, describeOwners(&m.Sink)...)
+		title, sections = "Findings", m.describeSummary()
 	case KindDigest:
-		title, sections = "Daily changes", m.describeNews(maxItems)
+		title, sections = "Daily changes", m.describeDigest(maxItems)
 		if m.Digest != nil {
-			title, sections = "Digest", slices.Insert(sections, 0, m.Digest.describe())
+			title = "Digest"
 		}
 	case KindBudgetExhausted:
 		title, sections = "LLM budget exhausted", []section{m.Budget.describe()}
@@ -240,9 +238,12 @@ func listWorkloads(names []span) line {
 	return list
 }
 
-func (r Resource) describe() span {
-	return code(strings.TrimPrefix(r.Namespace+"/", "/")+r.Kind+"/"+r.Name, 2*maxChatName)
+// String returns a name such as "team-a/Deployment/web".
+func (r Resource) String() string {
+	return strings.TrimPrefix(r.Namespace+"/", "/") + r.Kind + "/" + r.Name
 }
+
+func (r Resource) describe() span { return code(r.String(), 2*maxChatName) }
 
 // describe returns the section for e in a message about the given namespace.
 func (e Event) describe(namespace string) section {

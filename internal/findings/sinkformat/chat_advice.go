@@ -18,7 +18,7 @@ func (m Message) describeAdvice(lines []NewsLine) []section {
 			continue
 		}
 		for _, w := range l.Workloads[:min(len(l.Workloads), maxNewsWorkloads)] {
-			image, advice := w.imageName(), m.Advice[w.UID]
+			image, advice := w.ImageName(), m.Advice[w.UID]
 			if advice == "" || isDescribed[[2]string{image, advice}] {
 				continue
 			}

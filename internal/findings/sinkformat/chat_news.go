@@ -269,7 +269,7 @@ func (w *Workload) describeDetails(isAffected bool) line {
 	if container := w.Resource.Container; container != "" && container != w.Resource.Name {
 		add(plain("container "), code(container, maxNewsLabel))
 	}
-	if image := w.imageName(); isAffected && image != "" {
+	if image := w.ImageName(); isAffected && image != "" {
 		add(plain("image "), code(image, maxNewsName))
 	}
 	switch {
@@ -286,8 +286,8 @@ func (w *Workload) describeDetails(isAffected bool) line {
 	return slices.Concat(line{plain(" (")}, text[1:], line{plain(")")})
 }
 
-// imageName omits the registry, which is long and seldom tells images apart.
-func (w *Workload) imageName() string {
+// ImageName omits the registry, which is long and seldom tells images apart.
+func (w *Workload) ImageName() string {
 	name := strings.TrimPrefix(w.Image.Repository, "library/")
 	if name == "" || w.Image.Tag == "" {
 		return findings.Clean(name, maxNewsName)

@@ -61,42 +61,6 @@ func (d *Digest) isEmpty() bool {
 	return d.Open == 0 && d.Stale == 0 && len(d.Changes) == 0 && d.Entries == EntryCounts{} && (d.LLMUsage == nil || d.LLMUsage.Calls == 0)
 }
 
-func (s Summary) describe() string {
-	text := fmt.Sprintf("%d open", s.Open)
-	var parts []string
-	for rank := findings.Critical; rank > findings.Unknown; rank-- {
-		if n := s.BySeverity[rank.Severity()]; n > 0 {
-			parts = append(parts, fmt.Sprintf("%d %s", n, strings.ToLower(rank.String())))
-		}
-	}
-	if len(parts) > 0 {
-		text += " (" + strings.Join(parts, ", ") + ")"
-	}
-	text += fmt.Sprintf(", %d suppressed", s.Suppressed)
-	if s.Exploited > 0 {
-		text += fmt.Sprintf(", %d with known exploits", s.Exploited)
-	}
-	if s.Overdue > 0 {
-		text += fmt.Sprintf(", %d overdue", s.Overdue)
-	}
-	return text
-}
-
-func (d *Digest) describe() section {
-	lines := section{{bold("Findings"), plain(": %s, %d stale", d.Summary.describe(), d.Stale)}}
-	if len(d.Changes) > 0 {
-		lines = append(lines, line{bold(fmt.Sprintf("Last %d hours", (d.WindowSeconds+1800)/3600)), plain(": %s", describeEvents(d.Changes))})
-	}
-	if e := d.Entries; e != (EntryCounts{}) {
-		counts := fmt.Sprintf("%d new, %d fixed, %d overdue (counted for each container)", e.New, e.Fixed, e.Overdue)
-		lines = append(lines, line{bold("Vulnerabilities and checks"), plain(": %s", counts)})
-	}
-	if d.LLMUsage != nil {
-		lines = append(lines, line{bold("LLM usage"), plain(": %s", describeUsage(*d.LLMUsage))})
-	}
-	return lines
-}
-
 func (b *ExhaustedBudget) describe() section {
 	text := "Findings will not be explained until the budget resets"
 	if b.ResetTime != nil {

@@ -58,13 +58,17 @@ type Message struct {
 
 	// News is set only for chat sinks, in addition to Events or Digest. A message of KindDigest without a Digest is the daily message.
 	News []NewsLine
+	// Overview and Steps are set only for chat sinks, in addition to Summary or Digest.
+	Overview *Overview
+	Steps    []Step
 	// Advice has the next step for the Findings in News whose image has no proposal, by the Finding's UID.
 	Advice map[types.UID]string
 }
 
 // IsEmpty reports whether m has no content. Empty messages do not need to be sent.
 func (m Message) IsEmpty() bool {
-	if len(m.News) > 0 {
+	hasOverview := m.Overview != nil && !m.Overview.isEmpty()
+	if hasOverview || len(m.News) > 0 || len(m.Steps) > 0 {
 		return false
 	}
 	switch m.Kind {

@@ -261,3 +261,5 @@ func (i indexer) GetByKey(key string) (any, bool, error) {
 func (i indexer) ByIndex(_, _ string) ([]any, error) {
 	return slices.Collect(maps.Values(i.items)), nil
 }
+
+func (i indexer) List() []any { return slices.Collect(maps.Values(i.items)) }

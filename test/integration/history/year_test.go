@@ -164,7 +164,7 @@ func simulate(t *testing.T, seed uint64, days int) *simulation {
 			to.downUntil = later(to.downUntil, s.clock.Now().Add(pick(s, time.Minute, day, 4*day)))
 			to.isFlaky = false
 		})
-		sometimes(8, s.refuseParts)
+		sometimes(15, s.refuseParts)
 		sometimes(30, func() { s.stopManager(pick(s, time.Minute, day, 3*day)) })
 		s.random.Shuffle(len(steps), func(i, j int) { steps[i], steps[j] = steps[j], steps[i] })
 		for _, step := range steps {

@@ -242,7 +242,7 @@ var _ = It("keeps one ticket for each image and owner", func(ctx SpecContext) {
 	Eventually(func() []string {
 		in.clock.Step(30 * time.Second)
 		return slices.Concat(in.channel("payments")(), in.channel("search")())
-	}).WithPolling(300 * time.Millisecond).Should(HaveExactElements(match.Substrings("2 open", "Limited to", "payments"), ContainSubstring("1 open")))
+	}).WithPolling(300 * time.Millisecond).Should(HaveExactElements(match.Substrings("in 2 containers", "Limited to", "payments"), ContainSubstring("in 1 container")))
 
 	By("opening two tickets for three workloads")
 	route, receivers, _ := strings.Cut(in.blocks["Open Jira tickets"][0].Text, "receivers:\n")

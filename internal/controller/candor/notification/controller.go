@@ -36,6 +36,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/sinkformat"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
@@ -109,7 +110,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, key SinkKey) (ctrl.Result, e
 	m := r.memoryOf(key, p)
 	target := notify.Target{
 		Cluster: r.Cluster, Policy: &p.SignalPolicy, Sink: sinks[index], GroupingDelay: r.GroupingDelay, DigestInterval: r.DigestInterval,
-		Alerts: &m.alerts, News: &m.news, Page: r.Page,
+		Alerts: &m.alerts, News: &m.news, Page: r.Page, HasExploitData: r.Exploits.Get().HasKEV(),
+		DescribeUpdate: imageupdate.DescribeWithAdvice, RateUpdate: imageupdate.UrgencyOf,
 	}
 	if notify.SelectsByOwner(&target.Sink) || target.Sink.Alerts != nil {
 		ownerLabel, err := cache.GetOwnerLabel(ctx, r.Client)
@@ -177,11 +179,13 @@ func (r *Reconciler) notifySink(
 	now, status := r.Clock.Now(), notify.StatusOf(target.Policy, target.Sink.Name)
 	m.retryTime = time.Time{}
 	if m.delivery == nil {
-		d := r.newDelivery(ctx, p, target, findings, now)
-		if err := r.addUpdateMessages(ctx, p, target, m, d, findings); err != nil {
+		updates, err := r.listUpdates(ctx, p, target.Policies, m)
+		if err != nil {
 			return 0, err
 		}
-		m.delivery = d
+		target.Updates = target.OwnUpdates(updates, findings)
+		m.delivery = r.newDelivery(ctx, p, target, findings, now)
+		notify.AddAdvice(m.delivery.remaining, updates, findings)
 	}
 	d := m.delivery
 	destination, err := r.Sinks.Resolve(ctx, cmp.Or(p.Namespace, r.ClusterNamespace), target.Sink)
@@ -252,6 +256,7 @@ func (r *Reconciler) newDelivery(
 	target.AwaitedRescans = func(f *candorv1alpha1.Finding, item history.Item) ([]findings.Identity, bool) {
 		return r.awaitedRescans(surveyCtx, f, item, governs)
 	}
+	target.Scanner = r.newScanner(surveyCtx, p, governs, list)
 	plan := target.Plan(list, now)
 	return &delivery{
 		startTime: now, remaining: plan.Messages, status: plan.Status, states: plan.States, wait: plan.Wait,

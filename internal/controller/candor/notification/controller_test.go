@@ -25,8 +25,10 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/metrics"
+	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/netguard"
@@ -86,6 +88,7 @@ func newNotificationTest(t *testing.T, findings int) *notificationTest {
 	n.Reconciler = &Reconciler{
 		Client: c, APIReader: c, Recorder: events.NewFakeRecorder(100), Clock: n.clock, Metrics: metrics.NewMetrics(nil), Cluster: "prod",
 		GroupingDelay: 30 * time.Second, DigestInterval: 24 * time.Hour,
+		Reports: &reportstore.Cluster{Providers: &reportstore.Providers{}}, Exploits: &exploits.Store{},
 		Sinks: &SinkClient{HTTP: http, Guard: guard, AllowSetting: "ALLOW", Secrets: secrets.NewSecrets(c, n.clock), Clock: n.clock, Timeout: 10 * time.Second},
 	}
 

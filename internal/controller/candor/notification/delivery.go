@@ -180,7 +180,7 @@ func (r *Reconciler) deliverMessage(
 // send sends a message, unless it is a part that has no content or that an earlier attempt has delivered.
 func (r *Reconciler) send(ctx context.Context, to Destination, message notify.Message, m *sinkMemory) error {
 	var content [sha256.Size]byte
-	if message.IsPartOfNews() {
+	if message.IsChatPart() {
 		request, err := message.Request()
 		if err != nil {
 			return err
@@ -192,7 +192,7 @@ func (r *Reconciler) send(ctx context.Context, to Destination, message notify.Me
 	}
 	err := r.Sinks.Send(ctx, to, message.Message)
 	r.Metrics.CountNotification(message.Message, err)
-	if err == nil && message.IsPartOfNews() {
+	if err == nil && message.IsChatPart() {
 		m.acceptedParts.Insert(content)
 	}
 	return err

@@ -18,9 +18,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/internal/findings/policy"
-	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
@@ -67,6 +67,11 @@ func (p *storedPolicy) namespaceFilter(all policy.Set) func(namespace string) bo
 type policyMemory struct {
 	// statusMu is held to write the status, so that the sinks do not conflict with each other.
 	statusMu sync.Mutex
+
+	// containers holds the running containers at containersTime.
+	containersMu   sync.Mutex
+	containers     []coverage.Container
+	containersTime time.Time
 }
 
 func (r *Reconciler) policyMemoryOf(p *candorv1alpha1.SignalPolicy) *policyMemory {

@@ -14,9 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
@@ -26,7 +24,6 @@ import (
 func newSplitTest(t *testing.T, respond func(ids []string) int) (n *notificationTest, accepted *[]string) {
 	t.Helper()
 	n = newNotificationTest(t, 1)
-	n.Reports, n.Exploits = &reportstore.Cluster{Providers: &reportstore.Providers{}}, &exploits.Store{}
 	p := n.policy()
 	p.Spec.Sinks[0].Type, p.Spec.Sinks[0].URL = candorv1alpha1.SinkSlack, n.server.URL(sinkserver.Slack)
 	n.Expect(n.Client.Update(n.Context(), p)).To(Succeed())

@@ -29,29 +29,20 @@ import (
 
 // +kubebuilder:rbac:groups=candor.dev,resources=imageupdates/status,verbs=patch
 
-// addUpdateMessages adds the messages about proposals to a delivery, and the advice for other images to its messages.
-func (r *Reconciler) addUpdateMessages(
-	ctx context.Context, p *storedPolicy, target notify.Target, m *sinkMemory, d *delivery, governed []*candorv1alpha1.Finding,
-) error {
+// listUpdates returns the ImageUpdates that p governs. It omits those whose delivery is not recorded yet.
+func (r *Reconciler) listUpdates(ctx context.Context, p *storedPolicy, all policy.Set, m *sinkMemory) ([]candorv1alpha1.ImageUpdate, error) {
 	if !slices.Contains(p.Spec.Providers, imageupdate.Provider) {
-		return nil
+		return nil, nil
 	}
 	var list candorv1alpha1.ImageUpdateList
 	if err := r.Client.List(ctx, &list, client.InNamespace(p.Namespace), client.UnsafeDisableDeepCopy); err != nil {
-		return fmt.Errorf("listing ImageUpdates: %w", err)
+		return nil, fmt.Errorf("listing ImageUpdates: %w", err)
 	}
-	isGoverned := func(string) bool { return true }
-	if p.cluster != nil {
-		isGoverned = target.Policies.NamespaceFilter(p.cluster)
-	}
-	updates := slices.DeleteFunc(list.Items, func(u candorv1alpha1.ImageUpdate) bool {
+	governs := p.namespaceFilter(all)
+	return slices.DeleteFunc(list.Items, func(u candorv1alpha1.ImageUpdate) bool {
 		_, isUnrecorded := m.updates[u.UID]
-		return isUnrecorded || !isGoverned(u.Namespace)
-	})
-	notify.AddAdvice(d.remaining, updates, governed)
-	messages, wait := target.UpdateMessages(target.OwnUpdates(updates, governed), imageupdate.DescribeWithAdvice, d.startTime)
-	d.remaining, d.wait = append(d.remaining, messages...), min(d.wait, wait)
-	return nil
+		return isUnrecorded || !governs(u.Namespace)
+	}), nil
 }
 
 // recordUpdates stores delivered proposals in the ImageUpdates. It remembers those that it cannot store, and retries them in later calls.

@@ -1,0 +1,186 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"cmp"
+	"fmt"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/test/bodies"
+	"github.com/candor-dev/candor/test/fakes/sinkserver"
+)
+
+// fakeScanner has containers in the namespace team-a.
+type fakeScanner struct {
+	own, all coverage.Scans
+	causes   []coverage.Cause
+	lists    int
+}
+
+func (*fakeScanner) IsStarting() bool { return false }
+
+func (f *fakeScanner) CountReports() (own, all coverage.Scans) { return f.own, cmp.Or(f.all, f.own) }
+
+func (f *fakeScanner) Containers() (containers []coverage.Container, isListed bool) {
+	f.lists++
+	for _, cause := range f.causes {
+		containers = append(containers, coverage.Container{Namespace: "team-a", Cause: cause})
+	}
+	return containers, f.causes != nil
+}
+
+func reportsBetween(oldest, newest time.Duration) coverage.Scans {
+	return coverage.Scans{Current: 1, Earliest: noon.Add(-oldest), Latest: noon.Add(-newest)}
+}
+
+func waitingFor(d time.Duration) func(*candorv1alpha1.SignalPolicy) {
+	return func(p *candorv1alpha1.SignalPolicy) {
+		p.Status.Sinks[0] = sinkStatus("hook", metav1.ConditionUnknown, candorv1alpha1.ReasonSummaryPending, "")
+		p.Status.Sinks[0].Conditions[0].LastTransitionTime = timeAgo(d)
+	}
+}
+
+// withPullRequest returns an announced proposal for f's image.
+func withPullRequest(f *candorv1alpha1.Finding, number int) candorv1alpha1.ImageUpdate {
+	u := newProposal(f.Name, noon)
+	u.Namespace, u.Spec.Image, u.Spec.Containers = f.Namespace, f.Spec.Evidence.Artifact, []candorv1alpha1.AffectedContainer{{Finding: f.Name}}
+	u.Status.NotifiedDigests = map[string]string{"default/hook": u.Status.Proposal.Digest}
+	u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{
+		State: candorv1alpha1.PullRequestOpen, Digest: u.Status.Proposal.Digest, URL: fmt.Sprint("https://git.example.com/pulls/", number),
+	}
+	return u
+}
+
+func TestTheFirstSummaryIsAPlan(t *testing.T) {
+	s := newScanner(t, sinkserver.Slack, waitingFor(0), func(p *candorv1alpha1.SignalPolicy) { p.Spec.Providers = []string{"trivy", "trivy/config"} })
+	s.target.Scanner = &fakeScanner{own: reportsBetween(day, time.Hour), causes: []coverage.Cause{"", "", coverage.NeverScanned}}
+	s.summarize("legacy", "CVE-1 CRITICAL unfixed")
+	s.summarize("cache", "CVE-2 HIGH")
+	s.target.setUpdates(withPullRequest(s.summarize("search", "CVE-3 HIGH exploited"), 7))
+	for _, name := range []string{"web", "api"} {
+		f := s.summarize(name, "CVE-2 HIGH", "CVE-4 CRITICAL", "CVE-5 CRITICAL")
+		f.Spec.Evidence.Artifact.Repository = "shop/base"
+		f.Spec.UpgradePlan = &candorv1alpha1.UpgradePlan{Steps: []candorv1alpha1.UpgradeStep{{Packages: []string{"zlib"}, TargetVersion: "1.3.1", Vulnerabilities: 3}}}
+		s.finding(name + "-config").Spec.Source.Provider = "trivy/config"
+		s.summarize(name+"-config", "KSV017 HIGH check")
+	}
+	parts := s.target.Plan(s.findings, s.now).Messages[0].Split()
+	s.Expect(bodies.ChatText(parts[0].Message)).To(And(ContainSubstring("5 open"), Not(ContainSubstring("Merge"))))
+	s.Expect(bodies.ChatText(parts[1].Message)).To(HavePrefix("Next steps"))
+	s.Expect(s.reads).To(Equal(5+maxSteps), "Findings with the same IDs need one request")
+
+	s.Expect(s.deliver()).To(BeEmpty())
+	s.Expect(s.lastText()).To(Equal(`prod: Findings in team-a
+
+Vulnerabilities: 5 open (1 exploited, 3 critical, 4 with a fix), with 9 occurrences in 5 containers.
+Failed checks: 1 open, with 2 occurrences in 2 resources.
+Exploited: CVE-3 in 1 workload: Deployment/search
+Scanned: 2 of 3 containers. Most common cause: ` + coverage.NeverScanned.Describe() + ` See kubectl candor coverage -n team-a.
+
+Next steps
+1. shop/search:1.0 in 1 container has HIGH CVE-3 (known exploits).
+search 1.0 → 1.27.5 removes 31 vulnerabilities, 2 of them exploited, and adds none.
+Merge https://git.example.com/pulls/7
+
+2. shop/base:1.0 in 2 containers has CRITICAL CVE-5, CVE-4.
+Upgrade zlib to 1.3.1 to remove 3 vulnerabilities.
+Details: kubectl candor fix api -n team-a
+
+3. KSV017 (Title of KSV017) is HIGH and fails in 2 resources.
+Details: kubectl describe finding api-config -n team-a
+
+For the rest, run kubectl candor top -n team-a.
+From now on, this channel will be notified of changes.`))
+}
+
+func TestASummaryReportsNoExploitsOnlyWithExploitData(t *testing.T) {
+	for hasData, want := range map[bool]string{true: "Exploited: none known.", false: "Exploited: unknown, because"} {
+		s := newChannel(t, []string{backlog}, waitingFor(0))
+		s.target.HasExploitData = hasData
+		s.deliver()
+		s.Expect(s.lastText()).To(And(ContainSubstring(want), Not(ContainSubstring("0 exploited"))))
+	}
+}
+
+func TestOnlyChatWaitsForASlowFirstScan(t *testing.T) {
+	const minute = time.Minute
+	unscanned, scanned := []coverage.Cause{"", coverage.NeverScanned}, []coverage.Cause{"", coverage.Injected}
+	for name, test := range map[string]struct {
+		scanner fakeScanner
+		waited  time.Duration
+		waits   bool
+	}{
+		"no report yet":               {fakeScanner{causes: unscanned}, 10 * minute, true},
+		"no report at all":            {fakeScanner{causes: unscanned}, maxFirstReport, false},
+		"no container":                {fakeScanner{causes: []coverage.Cause{}}, 0, false},
+		"a scan takes two minutes":    {fakeScanner{own: reportsBetween(time.Hour, 2*minute), causes: unscanned}, time.Hour, true},
+		"the last scan is just in":    {fakeScanner{own: reportsBetween(time.Hour, time.Second), causes: scanned}, time.Hour, true},
+		"all is scanned":              {fakeScanner{own: reportsBetween(time.Hour, minute), causes: scanned}, time.Hour, false},
+		"the rest is never scanned":   {fakeScanner{own: reportsBetween(time.Hour, maxScanPause), causes: unscanned}, time.Hour, false},
+		"the first pass never ends":   {fakeScanner{own: reportsBetween(time.Hour, minute), causes: unscanned}, maxFirstScan, false},
+		"ordinary rescans":            {fakeScanner{own: reportsBetween(day, minute), causes: unscanned}, 0, false},
+		"other namespaces come first": {fakeScanner{all: reportsBetween(time.Hour, minute), causes: unscanned}, time.Hour, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			forChatAndPrograms(t, func(s *scanner) {
+				s.summarize("web", backlog)
+				s.target.Scanner = &test.scanner
+				plan := s.target.Plan(s.findings, noon)
+				isWaiting := len(plan.Messages) == 0
+				s.Expect(isWaiting).To(Equal(test.waits && s.target.Sink.Type == candorv1alpha1.SinkSlack))
+				s.Expect(plan.Wait).To(BeNumerically("<=", minute))
+			}, waitingFor(test.waited))
+		})
+	}
+}
+
+func TestTheDigestShowsProgressAndPullRequests(t *testing.T) {
+	s := newChannel(t, []string{backlog, "CVE-1 HIGH", "CVE-2 HIGH"})
+	scans := &fakeScanner{own: reportsBetween(day, 0), causes: []coverage.Cause{"", ""}}
+	s.target.DigestInterval, s.target.Scanner = day, scans
+	outdated := withPullRequest(s.finding("web"), 8)
+	outdated.Status.PullRequest.Caveat = "Outdated"
+	s.target.setUpdates(outdated, withPullRequest(s.finding("api"), 7), withPullRequest(s.finding("web"), 7))
+	s.release("api", backlog)
+	s.release("web", backlog, "CVE-3 HIGH unfixed")
+	s.scan("build", backlog)
+	s.remove("build")
+	s.deliver()
+	s.Expect(scans.lists).To(BeZero())
+	s.deliverAfter(23 * time.Hour)
+	s.Expect(s.lastText()).To(Equal(`prod: Digest in team-a
+
+Last 24 hours: 4 occurrences of 2 vulnerabilities fixed, 1 occurrence of 1 vulnerability added, 1 short-lived workload ended.
+Vulnerabilities: 2 open (1 critical, 1 with a fix), with 3 occurrences in 2 containers.
+Scanned: 2 of 2 containers.
+Pull requests: 1 ready to merge. See kubectl candor updates -n team-a.
+
+Waiting for a merge
+1. api 1.0 → 1.27.5 removes 31 vulnerabilities, 2 of them exploited, and adds none.
+Merge https://git.example.com/pulls/7`))
+}
+
+func TestADigestWithoutFindingsIsSentOnlyIfScansAreMissing(t *testing.T) {
+	for want, scans := range map[string]*fakeScanner{
+		"Scans have stopped: the latest is from 2026-02-23": {own: coverage.Scans{Outdated: 2, Latest: noon.Add(-6 * day)}},
+		"Scanned: 0 of 1 container. Most common cause":      {causes: []coverage.Cause{coverage.NeverScanned}},
+		"": {own: reportsBetween(day, 0), causes: []coverage.Cause{""}},
+	} {
+		s := newScanner(t, sinkserver.Slack)
+		s.target.DigestInterval, s.target.Scanner = day, scans
+		s.deliverAfter(day)
+		if want == "" {
+			s.Expect(s.bodies).To(BeEmpty())
+			continue
+		}
+		s.Expect(s.lastText()).To(ContainSubstring(want))
+	}
+}

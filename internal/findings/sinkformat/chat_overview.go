@@ -1,0 +1,198 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package sinkformat
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// maxStepAction is a length in bytes. It keeps three steps within the 2,000 characters that Discord accepts.
+const maxStepAction = 240
+
+// describeSummary returns a plan. Each part of a divided summary has either the Overview or the Steps.
+func (m Message) describeSummary() []section {
+	o := m.Overview
+	if o == nil {
+		return m.describeSteps("Next steps")
+	}
+	lead := slices.Concat(o.describeOpen(*m.Summary, 0), o.describeExploited(), o.Scans.describe(m.namespaceFlag()))
+	rest := section{
+		{plain("For the rest, run "), code("kubectl candor top "+m.namespaceFlag(), maxChatName), plain(".")},
+		{plain("From now on, this channel will be notified of changes.")},
+	}
+	return slices.Concat([]section{lead}, describeOwners(&m.Sink), m.describeSteps("Next steps"), []section{rest})
+}
+
+// describeDigest returns the progress, the pull requests that wait, and the deferred changes.
+func (m Message) describeDigest(maxItems int) []section {
+	sections := slices.Concat(m.describeSteps("Waiting for a merge"), m.describeNews(maxItems))
+	o, d := m.Overview, m.Digest
+	if o == nil {
+		return sections
+	}
+	lead := slices.Concat(o.describeProgress(d.WindowSeconds), o.describeOpen(d.Summary, d.Stale), o.Scans.describe(m.namespaceFlag()))
+	if o.PullRequests > 0 {
+		command := code("kubectl candor updates "+m.namespaceFlag(), maxChatName)
+		lead = append(lead, line{bold("Pull requests"), plain(": %d ready to merge. See ", o.PullRequests), command, plain(".")})
+	}
+	if d.LLMUsage != nil {
+		lead = append(lead, line{bold("LLM usage"), plain(": %s", describeUsage(*d.LLMUsage))})
+	}
+	return slices.Insert(sections, 0, lead)
+}
+
+// counts is a list such as "2 critical, 1 overdue", without zeros.
+type counts []string
+
+func (c counts) with(n int, name string) counts {
+	if n == 0 {
+		return c
+	}
+	return append(c, fmt.Sprint(n, " ", name))
+}
+
+func (c counts) String() string { return strings.Join(c, ", ") }
+
+func (c counts) inParentheses() string {
+	if len(c) == 0 {
+		return ""
+	}
+	return " (" + c.String() + ")"
+}
+
+func (o *Overview) describeOpen(s Summary, stale int) section {
+	var lines section
+	if v := o.Vulnerabilities; v.Findings > 0 {
+		details := v.describeRisks().with(len(v.Fixable.ids), "with a fix")
+		lines = append(lines, line{bold("Vulnerabilities"), plain(": %s.", v.describeOpen(details, "container"))})
+	}
+	if c := o.Checks; c.Findings > 0 {
+		lines = append(lines, line{bold("Failed checks"), plain(": %s.", c.describeOpen(c.describeRisks(), "resource"))})
+	}
+	open := "open"
+	if len(lines) > 0 {
+		open = "open about other problems"
+	}
+	others := counts{}.with(o.Others, open).with(s.Suppressed, "suppressed").with(stale, "stale")
+	switch {
+	case len(others) > 0:
+		return append(lines, line{bold("Findings"), plain(": %s.", others)})
+	case len(lines) == 0:
+		return section{{bold("Findings"), plain(": none open.")}}
+	default:
+		return lines
+	}
+}
+
+func (p Progress) describeRisks() counts {
+	return counts{}.with(len(p.Exploited.ids), "exploited").with(len(p.Overdue.ids), "overdue").with(len(p.Critical.ids), "critical")
+}
+
+// describeOpen returns a text such as "12 open (2 critical), with 30 occurrences in 4 containers".
+func (p Progress) describeOpen(details counts, place string) string {
+	return fmt.Sprintf("%d open%s, with %s in %s", len(p.Open.ids), details.inParentheses(),
+		findings.FormatCount(p.Open.occurrences, "occurrence"), findings.FormatCount(p.Findings, place))
+}
+
+func (o *Overview) describeExploited() section {
+	switch e := o.Exploited; {
+	case len(e.IDs) > 0:
+		where := plain(" in %s: ", findings.FormatCount(countWorkloads(e.Workloads), "workload"))
+		return section{slices.Concat(line{bold("Exploited"), plain(": ")}, describeIDs(e.IDs, false), line{where}, describeWorkloads(e.Workloads, false))}
+	case o.Vulnerabilities.Findings == 0:
+		return nil
+	case o.HasExploitData:
+		return section{{bold("Exploited"), plain(": none known.")}}
+	default:
+		return section{{bold("Exploited"), plain(": unknown, because Candor has no exploit data. Check spec.exploitData in the OperatingPolicy.")}}
+	}
+}
+
+func (o *Overview) describeProgress(windowSeconds int64) section {
+	if o.Vulnerabilities.isEmpty() && o.Checks.isEmpty() && o.ShortLived == 0 {
+		return nil
+	}
+	var sentences []string
+	add := func(change string, t Tally, count func(int) string) {
+		if t.occurrences > 0 {
+			sentences = append(sentences, fmt.Sprintf("%s of %s %s", findings.FormatCount(t.occurrences, "occurrence"), count(len(t.ids)), change))
+		}
+	}
+	add("fixed", o.Vulnerabilities.Fixed, countVulnerabilities)
+	add("fixed", o.Checks.Fixed, countChecks)
+	add("added", o.Vulnerabilities.New, countVulnerabilities)
+	add("added", o.Checks.New, countChecks)
+	if o.ShortLived > 0 {
+		sentences = append(sentences, findings.FormatCount(o.ShortLived, "short-lived workload")+" ended")
+	}
+	period := "Since the last digest"
+	if hours := (windowSeconds + 1800) / 3600; hours > 1 {
+		period = fmt.Sprintf("Last %d hours", hours)
+	}
+	return section{{bold(period), plain(": %s.", cmp.Or(strings.Join(sentences, ", "), "nothing fixed or added"))}}
+}
+
+func (s Scans) describe(namespaceFlag string) section {
+	command := line{plain(" See "), code("kubectl candor coverage "+namespaceFlag, maxChatName), plain(".")}
+	accepted := counts{}.with(s.Accepted, "suppressed")
+	scanned := line{bold("Scanned"), plain(": %d of %s%s.", s.Scanned, findings.FormatCount(s.Containers, "container"), accepted.inParentheses())}
+	switch {
+	case !s.StoppedTime.IsZero():
+		latest := s.StoppedTime.UTC().Format(time.DateOnly)
+		return section{{bold("Scans have stopped"), plain(": the latest is from %s, so the counts are outdated. Check that the scanner is running.", latest)}}
+	case s.IsUnknown:
+		return section{append(line{bold("Scanned"), plain(": unknown, because Candor could not list the Pods.")}, command...)}
+	case s.Containers == 0:
+		return nil
+	case s.Cause == "":
+		return section{scanned}
+	default:
+		return section{slices.Concat(scanned, line{plain(" Most common cause: %s", s.Cause.Describe())}, command)}
+	}
+}
+
+func (m Message) describeSteps(heading string) []section {
+	var sections []section
+	for i, step := range m.Steps {
+		sections = append(sections, step.describe(i+1))
+	}
+	if len(sections) > 0 {
+		sections[0] = slices.Insert(sections[0], 0, line{bold(heading)})
+	}
+	return sections
+}
+
+func (s Step) describe(number int) section {
+	lines := section{append(line{plain("%d. ", number)}, s.describeProblem()...)}
+	if s.Action != "" {
+		lines = append(lines, line{code(s.Action, maxStepAction)})
+	}
+	switch {
+	case s.PullRequest != "":
+		return append(lines, line{plain("Merge "), code(s.PullRequest, 2*maxChatName)})
+	case s.Command != "":
+		return append(lines, line{plain("Details: "), code(s.Command, 2*maxChatName)})
+	default:
+		return lines
+	}
+}
+
+// describeProblem returns a line such as "nginx:1.27 in 3 containers has CRITICAL CVE-2026-1234".
+func (s Step) describeProblem() line {
+	switch {
+	case len(s.IDs) == 0:
+		return line{code(s.Subject, maxNewsName)}
+	case s.Subject == "":
+		return append(describeIDs(s.IDs, true), plain(" is %s and fails in %s.", s.IDs[0].Rank, findings.FormatCount(s.Findings, "resource")))
+	default:
+		subject := line{code(s.Subject, maxNewsName), plain(" in %s has %s ", findings.FormatCount(s.Findings, "container"), s.IDs[0].Rank)}
+		return slices.Concat(subject, describeIDs(s.IDs, true), line{plain(".")})
+	}
+}
