@@ -373,7 +373,7 @@ var _ = Describe("An ExternalAttributeSync", func() {
 
 		env.approveRemoval(ctx, "cmdb")
 		eventually(env, env.countCollectorsWithTeam).Should(Equal(1))
-		Expect(env.syncStatus(ctx, "cmdb")()).To(Equal("True/Synced 1"))
+		eventually(env, env.syncStatus(ctx, "cmdb")).Should(Equal("True/Synced 1"))
 	})
 
 	It("fetches the records again if a Collector was created after the last fetch", func(ctx SpecContext) {
