@@ -24,6 +24,9 @@ const (
 	announcementOverhead = 128
 )
 
+// announcementLifetime exceeds history.ReturnWindow, because an ID that returns at the end of that window is judged later.
+const announcementLifetime = history.ReturnWindow + 24*time.Hour
+
 // checkPrefix keeps a CVE that a policy report repeats, without its fix, apart from the scanner's CVE.
 const checkPrefix = "check:"
 
@@ -65,10 +68,10 @@ func (m Message) announcements() []candorv1alpha1.Announcement {
 	return list
 }
 
-// withoutExpired does not modify list.
-func withoutExpired(list []candorv1alpha1.Announcement, now time.Time) []candorv1alpha1.Announcement {
+// newerThan returns the announcements up to an age. It does not modify list.
+func newerThan(list []candorv1alpha1.Announcement, age time.Duration, now time.Time) []candorv1alpha1.Announcement {
 	return slices.DeleteFunc(slices.Clone(list), func(a candorv1alpha1.Announcement) bool {
-		return now.Sub(a.Time.Time) > history.ReturnWindow || a.Time.Sub(now) > maxClockSkew
+		return now.Sub(a.Time.Time) > age || a.Time.Sub(now) > maxClockSkew
 	})
 }
 
@@ -95,7 +98,7 @@ type announced []candorv1alpha1.Announcement
 
 // announcedByID returns the sink's announcements by newsKey, including those of the messages that are about to be sent.
 func (c chatPlanner) announcedByID(planned []Message) map[string]announced {
-	list := withoutExpired(c.status.Announcements, c.now)
+	list := slices.Clip(c.status.Announcements)
 	for _, m := range planned {
 		list = append(list, m.announcements()...)
 	}

@@ -120,6 +120,15 @@ func TestAnAllClearIsTakenBackOnce(t *testing.T) {
 	}
 }
 
+func TestAnAllClearIsTakenBackAfterALongOutage(t *testing.T) {
+	s := newScanner(t, sinkserver.Slack)
+	s.summarize("web", backlog, "CVE-1 HIGH")
+	s.release("web", backlog)
+	s.Expect(s.deliver()).To(Equal([]string{"CVE-1 Fixed"}))
+	s.release("web", backlog, "CVE-1 HIGH")
+	s.Expect(s.deliverAfter(10 * day)).To(Equal([]string{"CVE-1 Returned"}))
+}
+
 func TestAnExploitedIDIsNamedAtOnceInEachNewNamespace(t *testing.T) {
 	entries := []string{"CVE-1 HIGH exploited"}
 	for i := range maxInitialEntries {

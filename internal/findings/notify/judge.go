@@ -51,6 +51,7 @@ func (c comparison) changeOf(item history.Item) sinkformat.NewsChange {
 // sink knows about the ID from all of its Findings, and sent is what it has recently received.
 func (c chatPlanner) judgeChange(key changeKey, known knowledge, sent announced) sinkformat.NewsChange {
 	gain := c.gainBetween(known.view, key.view)
+	recent := announced(newerThan(sent, history.ReturnWindow, c.now))
 	switch {
 	case key.change == sinkformat.NewsDeleted:
 		return ""
@@ -60,8 +61,8 @@ func (c chatPlanner) judgeChange(key changeKey, known knowledge, sent announced)
 		return sinkformat.NewsFixed
 	case sent.isAllClear():
 		return sinkformat.NewsReturned
-	case !known.isSelected && len(sent) > 0 && key.isNewWorkload && !key.isExploited: // such as the next preview namespace
-		return c.gainBetween(sent.view(), key.view)
+	case !known.isSelected && len(recent) > 0 && key.isNewWorkload && !key.isExploited: // such as the next preview namespace
+		return c.gainBetween(recent.view(), key.view)
 	case !known.isSelected: // the first sighting, or a return after the ID was gone everywhere for 7 days
 		return key.change
 	case gain == "" && key.change == sinkformat.NewsNew && key.isExploited && !known.exploitedIn.Has(key.namespace):

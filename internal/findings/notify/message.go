@@ -184,8 +184,9 @@ func (m Message) Record(status *candorv1alpha1.SinkStatus) {
 	status.ChecksStartTime = cmp.Or(m.receipt.ChecksStartTime, status.ChecksStartTime)
 	status.BudgetExhaustedTime = cmp.Or(m.receipt.BudgetExhaustedTime, status.BudgetExhaustedTime)
 	status.SuppressedEventsStartTime = cmp.Or(m.receipt.SuppressedEventsStartTime, status.SuppressedEventsStartTime)
-	if m.IsAnnouncement() || !m.receipt.LastDigestTime.IsZero() { // expiry alone is no reason for a write
-		status.Announcements = withoutExpired(status.Announcements, m.Time)
+	isSentDigest := m.Kind == sinkformat.KindDigest && !m.IsEmpty()
+	if m.IsAnnouncement() || isSentDigest { // nothing expires during an outage, and expiry alone causes no write
+		status.Announcements = newerThan(status.Announcements, announcementLifetime, m.Time)
 	}
 	if m.IsAnnouncement() {
 		status.Announcements = limitAnnouncements(append(status.Announcements, m.announcements()...), m.announcing.maxBytes)
