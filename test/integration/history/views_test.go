@@ -221,6 +221,10 @@ func (s *simulation) updateBelief(to *sink, key beliefKey, previous *sighting, i
 	wasTrue := b.isTrue
 	b.isTrue = to.has(v, key.fact)
 	b.isTold = s.canHold(to, w, key.id, key.fact) && s.isTold(to, w, key.id, key.fact)
+	hidesHeldFact := v.isSuppressed && !previous.isSuppressed && !b.appeared.IsZero() && s.canHold(to, w, key.id, key.fact)
+	if hidesHeldFact && !to.exists && !to.isChat() { // the fact is older than both the Suppression and the program
+		b.isTold = true
+	}
 	held := earlier(b.certainUntil, now.Add(holdPeriod-holdMargin))
 	switch {
 	case b.isTrue && wasTrue && v.isSuppressed && !previous.isSuppressed: // the user has seen the ID, so a program need not receive it
