@@ -163,6 +163,9 @@ func countChanges(p *sinkformat.Progress, groups []ratedGroup, since time.Time) 
 		if g.AppearanceTime().After(since) {
 			p.New.Add(g.keys, 1)
 		}
+		if g.Outcome == candorv1alpha1.OutcomeStale && g.ClosedTime.After(since) {
+			p.Dropped.Add(g.keys, 1)
+		}
 		if g.IsFixed() && g.ClosedTime.After(since) {
 			p.Fixed.Add(g.keys, 1)
 		}

@@ -68,7 +68,7 @@ func TestTheFirstSummaryIsAPlan(t *testing.T) {
 	for _, name := range []string{"web", "api"} {
 		f := s.summarize(name, "CVE-2 HIGH", "CVE-4 CRITICAL", "CVE-5 CRITICAL")
 		f.Spec.Evidence.Artifact.Repository = "shop/base"
-		f.Spec.UpgradePlan = &candorv1alpha1.UpgradePlan{Steps: []candorv1alpha1.UpgradeStep{{Packages: []string{"zlib"}, TargetVersion: "1.3.1", Vulnerabilities: 3}}}
+		f.Spec.UpgradePlan = &candorv1alpha1.UpgradePlan{TotalSteps: 2, Steps: []candorv1alpha1.UpgradeStep{{Packages: []string{"zlib"}, TargetVersion: "1.3.1", Vulnerabilities: 3}}}
 		s.finding(name + "-config").Spec.Source.Provider = "trivy/config"
 		s.summarize(name+"-config", "KSV017 HIGH check")
 	}
@@ -91,7 +91,7 @@ search 1.0 → 1.27.5 removes 31 vulnerabilities, 2 of them exploited, and adds 
 Merge https://git.example.com/pulls/7
 
 2. shop/base:1.0 in 2 containers has CRITICAL CVE-5, CVE-4.
-Upgrade zlib to 1.3.1 to remove 3 vulnerabilities.
+First of 2 upgrades: Upgrade zlib to 1.3.1 to remove 3 vulnerabilities.
 Details: kubectl candor fix api -n team-a
 
 3. KSV017 (Title of KSV017) is HIGH and fails in 2 resources.
@@ -166,6 +166,14 @@ Pull requests: 1 ready to merge. See kubectl candor updates -n team-a.
 Waiting for a merge
 1. api 1.0 → 1.27.5 removes 31 vulnerabilities, 2 of them exploited, and adds none.
 Merge https://git.example.com/pulls/7`))
+}
+
+func TestTheDigestDoesNotCountADroppedIDAsFixed(t *testing.T) {
+	s := newChannel(t, []string{backlog, "CVE-1 HIGH"})
+	s.target.DigestInterval = day
+	s.scan("api", backlog)
+	s.deliverAfter(23 * time.Hour)
+	s.Expect(s.lastText()).To(ContainSubstring("Last 24 hours: 1 occurrence of 1 vulnerability no longer reported."))
 }
 
 func TestADigestWithoutFindingsIsSentOnlyIfScansAreMissing(t *testing.T) {

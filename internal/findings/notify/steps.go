@@ -170,9 +170,17 @@ func (l *todoList) stepFor(t *task) sinkformat.Step {
 	case u != nil && slices.ContainsFunc(advisedContainers(u), isContainerOf(f)):
 		step.Action = findings.Clean(u.Status.Advice.Message, maxSummary)
 	case isRead && details.Finding.Spec.UpgradePlan != nil && len(details.Finding.Spec.UpgradePlan.Steps) > 0:
-		step.Action = describeStep(details.Finding.Spec.UpgradePlan, 0)
+		step.Action = describeFirstUpgrade(details.Finding.Spec.UpgradePlan)
 	}
 	return step
+}
+
+// describeFirstUpgrade counts the upgrades, so that the reader does not take the first for the whole remedy.
+func describeFirstUpgrade(plan *candorv1alpha1.UpgradePlan) string {
+	if plan.TotalSteps < 2 {
+		return describeStep(plan, 0)
+	}
+	return fmt.Sprintf("First of %d upgrades: %s", plan.TotalSteps, describeStep(plan, 0))
 }
 
 func commandFor(command string, f *candorv1alpha1.Finding) string {

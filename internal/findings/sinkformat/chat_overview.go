@@ -129,6 +129,7 @@ func (o *Overview) describeProgress(windowSeconds int64) section {
 	add("fixed", o.Checks.Fixed, countChecks)
 	add("added", o.Vulnerabilities.New, countVulnerabilities)
 	add("added", o.Checks.New, countChecks)
+	add("no longer reported", o.Vulnerabilities.Dropped, countVulnerabilities)
 	if o.ShortLived > 0 {
 		sentences = append(sentences, findings.FormatCount(o.ShortLived, "short-lived workload")+" ended")
 	}

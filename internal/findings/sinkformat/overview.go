@@ -30,8 +30,8 @@ type Overview struct {
 // Progress counts the IDs of one class.
 type Progress struct {
 	Open, Critical, Fixable, Exploited, Overdue Tally
-	// New and Fixed cover the time since the previous digest.
-	New, Fixed Tally
+	// New, Fixed and Dropped cover the time since the previous digest. A dropped ID has left the reports without a fix.
+	New, Fixed, Dropped Tally
 	// Findings is the number of Findings with open IDs.
 	Findings int
 }
@@ -80,5 +80,5 @@ func (o *Overview) isEmpty() bool {
 }
 
 func (p Progress) isEmpty() bool {
-	return p.Open.occurrences+p.New.occurrences+p.Fixed.occurrences == 0
+	return p.Open.occurrences+p.New.occurrences+p.Fixed.occurrences+p.Dropped.occurrences == 0
 }
