@@ -47,6 +47,9 @@ func IndexUpdates(updates []candorv1alpha1.ImageUpdate) Updates {
 		if condition != nil && concernsGit && findNextStep(u).State != UpdateReady {
 			update.PullRequestMessage = condition.Message
 		}
+		if advice := u.Status.Advice; advice != nil && advice.Message == update.PullRequestMessage {
+			update.PullRequestMessage = "" // Message has the advice
+		}
 		for _, container := range u.Spec.Containers {
 			index[types.NamespacedName{Namespace: u.Namespace, Name: container.Finding}] = update
 		}
