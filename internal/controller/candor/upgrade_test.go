@@ -20,6 +20,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/explanation"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
 	"github.com/candor-dev/candor/internal/findings/receiver"
 	"github.com/candor-dev/candor/test/builder"
@@ -66,6 +67,10 @@ var _ = Describe("An upgrade", func() {
 				Expect(unstructured.SetNestedField(o.Object, llm.OpenAIURL(), "spec", "model", "baseURL")).To(Succeed())
 			case "VulnerabilityReport":
 				Cluster.Create(ctx, builder.StatefulSet(o.GetNamespace(), o.GetName()))
+			case "Explanation":
+				request, _, _ := unstructured.NestedString(o.Object, "spec", "request")
+				rebuilt := explanation.New(&candorv1alpha1.Finding{}, candorv1alpha1.SharingCluster, &candorv1alpha1.Model{}, []byte(request))
+				Expect(rebuilt.Name).To(Equal(o.GetName()), "neither a stored request nor the way to hash it may change")
 			case "Finding":
 				stored[o.GetNamespace()+"/"+o.GetName()] = o
 			}
@@ -197,10 +202,13 @@ func expectUnchanged(stored *unstructured.Unstructured, f *candorv1alpha1.Findin
 		rebuilt := findings.Spec(trivy.Vulnerabilities(), findings.IdentityOf(f), findings.Report{}, entries)
 		before.Spec.Evidence.VersionlessDigest = rebuilt.Evidence.VersionlessDigest
 	}
-	for _, v := range f.Spec.Evidence.Urgent { // versions before 0.6.0 stored no such list
-		Expect(before.Spec.Evidence.Top).To(ContainElement(And(HaveField("ID", v.ID), HaveField("Severity", v.Severity))))
+	if f.Spec.Observed == candorv1alpha1.OutcomeStillPresent && before.Spec.Evidence.Urgent == nil { // the list is new in 0.6.0
+		Expect(f.Spec.Evidence.Urgent).To(HaveLen(int(before.Spec.Evidence.Total - before.Spec.Evidence.Suppressed)))
+		for _, v := range f.Spec.Evidence.Urgent {
+			Expect(before.Spec.Evidence.Top).To(ContainElement(And(HaveField("ID", v.ID), HaveField("Severity", v.Severity))))
+		}
+		before.Spec.Evidence.Urgent = f.Spec.Evidence.Urgent
 	}
-	before.Spec.Evidence.Urgent = f.Spec.Evidence.Urgent
 	Expect(f.Spec.Evidence).To(Equal(before.Spec.Evidence))
 	Expect(f.Status.Fingerprint).To(Equal(before.Status.Fingerprint))
 	Expect(f.Status.VerificationOutcome).To(Equal(before.Status.VerificationOutcome))
@@ -218,7 +226,7 @@ func expectUnchanged(stored *unstructured.Unstructured, f *candorv1alpha1.Findin
 	}
 	Expect(f.Status.DueTime).To(BeComparableTo(before.Status.DueTime))
 	Expect(f.Status.State).To(Equal(before.Status.State))
-	if before.Status.Explanation != nil && findings.NeedsEnrichment(&before) { // an unsent request is replaced with the current prompt
+	if f.Spec.Source.Name == "capped" { // its request was never sent, and is replaced with the current prompt
 		Expect(f.Status.Explanation).To(HaveField("InputsHash", before.Status.Explanation.InputsHash))
 	} else {
 		Expect(f.Status.Explanation).To(Equal(before.Status.Explanation))

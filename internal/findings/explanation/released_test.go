@@ -24,7 +24,8 @@ type storedHashes struct{ Fingerprint, Digest, Inputs, OpenAIRequest, AnthropicR
 
 // Users have stored these values. If one of them changes, Suppressions stop matching or explanations are paid for again, so never update
 // them. The legacy values come from commit fa67a2f, and the others from commit 068a5459. Only the names of requests change, together with
-// llm.PromptVersion. A Finding keeps the name that it has stored for as long as Inputs is the same.
+// llm.PromptVersion. A Finding keeps the name that it has stored for as long as Inputs is the same, but pays again if it is restored
+// from an older backup without its status.
 func TestStoredHashesNeverChange(t *testing.T) {
 	for ids, want := range map[int]struct {
 		storedHashes
