@@ -12,16 +12,18 @@ import (
 	"github.com/candor-dev/candor/internal/findings/explanation/passage"
 )
 
-// readExplanation returns the first passage that the containers' Findings have now, or an empty string. A pull request never waits for one.
-func readExplanation(ctx context.Context, cached client.Reader, namespace string, containers []candorv1alpha1.AffectedContainer) string {
-	for _, container := range containers {
-		var f candorv1alpha1.Finding
-		if err := cached.Get(ctx, client.ObjectKey{Namespace: namespace, Name: container.Finding}, &f); err != nil {
+// readExplanation returns the passage of the first Finding that is explained now, or an empty string. A pull request never waits for one.
+func (c *check) readExplanation(ctx context.Context) string {
+	for _, container := range c.git.Target.Containers {
+		var cached, whole candorv1alpha1.Finding
+		key := client.ObjectKey{Namespace: c.update.Namespace, Name: container.Finding}
+		if err := c.Client.Get(ctx, key, &cached); err != nil || !passage.IsExplained(&cached) {
 			continue
 		}
-		if text := passage.Of(&f); text != "" {
-			return text
+		if err := c.APIReader.Get(ctx, key, &whole); err != nil {
+			return ""
 		}
+		return passage.Of(&whole)
 	}
 	return ""
 }

@@ -31,6 +31,17 @@ func TestInAManager(t *testing.T) { suite.Run(t, "pull request controller") }
 
 const web = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec:\n  template:\n    spec:\n      containers:\n      - name: app\n        image: web:"
 
+func newFinding(name string) *candorv1alpha1.Finding {
+	return &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: name}, Spec: candorv1alpha1.FindingSpec{
+		Source:   candorv1alpha1.Source{Provider: "trivy", Kind: "Deployment", Name: name, RefKind: "VulnerabilityReport", RefName: name},
+		Severity: candorv1alpha1.SeverityHigh, Summary: "2 high",
+		Evidence: &candorv1alpha1.Evidence{
+			Digest: strings.Repeat("a", 64), Total: 2,
+			Urgent: []candorv1alpha1.UrgentVulnerability{{ID: "CVE-2030-1", Severity: "HIGH"}, {ID: "CVE-2030-2", Severity: "HIGH"}},
+		},
+	}}
+}
+
 var _ = It("opens a pull request with the manager's permissions once the host and the Secret are granted", func(ctx SpecContext) {
 	cluster, git := suite.Start(ctx), gitserver.StartGitLab(GinkgoTB(), map[string]string{"web.yaml": web + "1.0.0\n"})
 	cluster.CreateNamespace(ctx, "shop")
@@ -47,7 +58,19 @@ var _ = It("opens a pull request with the manager's permissions once the host an
 		Policy: "git", Image: candorv1alpha1.Artifact{Repository: "web", Tag: "1.0.0"},
 		Containers: []candorv1alpha1.AffectedContainer{{Kind: "Deployment", Name: "web", Container: "app", Finding: "web"}},
 	}}
+	for _, name := range []string{"unexplained", "explained"} {
+		u.Spec.Containers = append(u.Spec.Containers, candorv1alpha1.AffectedContainer{Kind: "Deployment", Name: "web", Container: "app", Finding: name})
+	}
 	create(u)
+	create(newFinding("unexplained"))
+	explained := newFinding("explained")
+	create(explained)
+	explained.Status.Fingerprint, explained.Status.EnrichedFingerprint = strings.Repeat("a", 64), strings.Repeat("a", 64)
+	explained.Status.Hypotheses = []candorv1alpha1.Hypothesis{
+		{Cause: "zlib can crash.", Rationale: "CVE-2030-2", Confidence: 90, RecommendedAction: candorv1alpha1.ActionNotify},
+		{Cause: "libwebp can run code.", Rationale: "CVE-2030-1", Confidence: 70, RecommendedAction: candorv1alpha1.ActionNotify},
+	}
+	Expect(cluster.Client.Status().Update(ctx, explained)).To(Succeed())
 	u.Status.Proposal = &candorv1alpha1.Candidate{Tag: "1.0.5", Digest: digest, Verdict: candorv1alpha1.VerdictBetter}
 	Expect(cluster.Client.Status().Update(ctx, u)).To(Succeed())
 
@@ -84,6 +107,7 @@ var _ = It("opens a pull request with the manager's permissions once the host an
 	})
 	waitFor(candorv1alpha1.ReasonPullRequestOpen, time.Minute)
 	Expect(git.File(u.Status.PullRequest.Branch, "web.yaml")).To(Equal(web + "1.0.5\n"))
+	Expect(git.PullRequests()).To(ConsistOf(HaveField("Body", ContainSubstring("Written by an LLM, not verified: `libwebp can run code.`"))))
 	Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(operating), operating)).To(Succeed())
 	Expect(operating.Status.PullRequestAttempts).To(HaveLen(1))
 
@@ -119,6 +143,7 @@ var _ = It("opens a pull request with the manager's permissions once the host an
   labels: {kustomize.toolkit.fluxcd.io/namespace: shop, kustomize.toolkit.fluxcd.io/name: apps}}}`), &workload.Object)).To(Succeed())
 	create(workload)
 	patch := client.MergeFrom(u.DeepCopy())
+	u.Spec.Containers = u.Spec.Containers[:1]
 	u.Spec.Containers[0].Kind = "Pod"
 	Expect(cluster.Client.Patch(ctx, u, patch)).To(Succeed())
 	waitFor(candorv1alpha1.ReasonImageNotInGit, 0)

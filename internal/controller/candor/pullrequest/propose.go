@@ -65,7 +65,7 @@ func (c *check) body(ctx context.Context, found manifest.Result) string {
 	return gitops.Body(gitops.Description{
 		Update: c.update, Origin: c.git.Target.Origin, Edit: found, OmitVulnerabilities: c.git.Target.Repo.OmitVulnerabilities,
 		Base: c.git.Base, Cluster: c.Cluster, Owner: c.owner(), Page: c.Page, Workloads: c.listWorkloads(ctx),
-		Explanation: readExplanation(ctx, c.Client, c.update.Namespace, c.git.Target.Containers),
+		Explanation: c.readExplanation(ctx),
 	})
 }
 

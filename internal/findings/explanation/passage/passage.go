@@ -6,6 +6,7 @@ package passage
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -20,18 +21,46 @@ const maxBytes = 300
 // version matches 3.0.8, 1.0-4, v1.2 and "to 2.4", but not "TLS 1.3" or "Debian 10.9".
 var version = regexp.MustCompile(`(?i)\d\.\d+[a-z]?[.+~-][a-z]*\d|\b(v|to |version )\d+\.\d`)
 
-// Of returns the cause of f's first hypothesis as one line of untrusted text. The result is empty if f has no current explanation, or if
-// the cause names a version, which could contradict the upgrade.
+// IsExplained reports whether f has a current explanation.
+func IsExplained(f *candorv1alpha1.Finding) bool {
+	return len(f.Status.Hypotheses) > 0 && !findings.NeedsEnrichment(f)
+}
+
+// Of returns the cause of f's most urgent hypothesis as one line of untrusted text. The result is empty if f has no current explanation, or
+// if the cause names a version, which could contradict the upgrade. f must not come from the cache, which omits the vulnerabilities.
 func Of(f *candorv1alpha1.Finding) string {
-	if len(f.Status.Hypotheses) == 0 || findings.NeedsEnrichment(f) {
+	if !IsExplained(f) {
 		return ""
 	}
-	cause := f.Status.Hypotheses[0].Cause
-	if !strings.Contains(cause, " ") { // small models name only the package, and describe the risk in the rationale
-		cause = f.Status.Hypotheses[0].Rationale
+	h := mostUrgent(f)
+	text := h.Cause
+	if !strings.Contains(text, " ") { // small models name only the package, and describe the risk in the rationale
+		text = h.Rationale
 	}
-	if version.MatchString(cause) {
+	if version.MatchString(text) {
 		return ""
 	}
-	return findings.Clean(cause, maxBytes)
+	return findings.Clean(text, maxBytes)
+}
+
+// mostUrgent returns the hypothesis that names the most urgent vulnerability or its package, or else the first one. Hypotheses are stored
+// in the order of the model's confidence.
+func mostUrgent(f *candorv1alpha1.Finding) candorv1alpha1.Hypothesis {
+	hypotheses := f.Status.Hypotheses
+	if f.Spec.Evidence == nil {
+		return hypotheses[0]
+	}
+	for _, v := range f.Spec.Evidence.Urgent {
+		for _, name := range []string{v.ID, v.Package} {
+			if i := slices.IndexFunc(hypotheses, func(h candorv1alpha1.Hypothesis) bool { return mentions(h, name) }); i >= 0 {
+				return hypotheses[i]
+			}
+		}
+	}
+	return hypotheses[0]
+}
+
+func mentions(h candorv1alpha1.Hypothesis, name string) bool {
+	isName := func(word string) bool { return strings.EqualFold(strings.Trim(word, ".,:;()[]'\"`"), name) }
+	return name != "" && slices.ContainsFunc(strings.Fields(h.Cause+" "+h.Rationale), isName)
 }

@@ -30,6 +30,23 @@ func TestRationaleReplacesACauseOfOneWord(t *testing.T) {
 	NewWithT(t).Expect(Of(f)).To(Equal("libpicture lets attackers run code."))
 }
 
+func TestUrgencyOutranksConfidence(t *testing.T) {
+	g, f := NewWithT(t), explained("")
+	f.Status.Hypotheses = []candorv1alpha1.Hypothesis{
+		{Cause: "libwebp can crash.", Rationale: "See CVE-2030-10.", Confidence: 90},
+		{Cause: "libwebp can run code.", Rationale: "It is exploited (CVE-2030-1).", Confidence: 70},
+		{Cause: "OpenSSL can leak keys.", Confidence: 50},
+	}
+	for want, urgent := range map[string][]candorv1alpha1.UrgentVulnerability{
+		"libwebp can run code.":  {{ID: "CVE-2030-1", Package: "libwebp"}, {ID: "CVE-2030-10", Package: "libwebp"}},
+		"OpenSSL can leak keys.": {{ID: "CVE-2030-3"}, {ID: "CVE-2030-2", Package: "openssl"}, {ID: "CVE-2030-1"}},
+		"libwebp can crash.":     {{ID: "CVE-2030-3", Package: "ssl"}},
+	} {
+		f.Spec.Evidence = &candorv1alpha1.Evidence{Urgent: urgent}
+		g.Expect(Of(f)).To(Equal(want))
+	}
+}
+
 func TestOnlyACurrentExplanationHasAPassage(t *testing.T) {
 	g, changed := NewWithT(t), explained("A crafted image can run code.")
 	changed.Status.Fingerprint = "b"
