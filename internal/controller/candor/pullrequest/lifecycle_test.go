@@ -16,6 +16,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/test/fakes/gitserver"
 )
 
 // better returns a candidate that removes the given number of exploited vulnerabilities, and one other.
@@ -96,6 +97,26 @@ func TestACommitDuringAReplacementIsKept(t *testing.T) {
 		f.reconcile(u, day)
 		isReached = requests.Load() >= at
 		f.Expect(f.git.File(branch, "web.yaml") == "mine").To(Equal(isReached))
+	}
+}
+
+func TestAUsersActionDuringARenderingCounts(t *testing.T) {
+	for reason, change := range map[string]func(*gitserver.PullRequest){
+		"PullRequestDeclined":  func(p *gitserver.PullRequest) { p.State = "closed" },
+		"PullRequestLeftAlone": func(p *gitserver.PullRequest) { p.Body = "Mine" },
+	} {
+		f := newFixture(t)
+		u := f.openFor(better("1.0.5", 0))
+		writes := f.git.Writes()
+		f.git.Commit("main", withNeighbor("web", "1.0.0", 1))
+		f.git.Intercept(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+			if strings.Contains(r.URL.Path, "/blobs/") {
+				f.git.Edit(1, change)
+			}
+			next.ServeHTTP(w, r)
+		})
+		f.expect(u, day, reason)
+		f.Expect(f.git.Writes()).To(Equal(writes))
 	}
 }
 

@@ -18,7 +18,7 @@ import (
 
 // revise replaces the description of the open pull request.
 func (c *check) revise(ctx context.Context) error {
-	if err := c.confirm(ctx); err != nil {
+	if isOwn, err := c.confirmOwn(ctx); !isOwn {
 		return err
 	}
 	previous := c.record.TextHash
@@ -40,7 +40,7 @@ func (c *check) revise(ctx context.Context) error {
 
 // close closes the open pull request.
 func (c *check) close(ctx context.Context, cause string) error {
-	if err := c.confirm(ctx); err != nil {
+	if isOwn, err := c.confirmOwn(ctx); !isOwn {
 		return err
 	}
 	pull, err := c.git.Repository.UpdatePullRequest(ctx, c.record.Number, forge.Closed, gitops.ClosedBody(c.pull.Body, cause, c.Clock.Now()))
@@ -122,6 +122,20 @@ func (c *check) createBranch(ctx context.Context, title string) (string, error) 
 			"%w Gitea responds with status 500 if a rule protects branches named %s*.", failure, c.branchPrefix())
 	}
 	return "", failure
+}
+
+// confirmOwn is like confirm, and also checks that the pull request is still open and untouched. A rendering can take minutes, in which a
+// user can act.
+func (c *check) confirmOwn(ctx context.Context) (bool, error) {
+	if err := c.confirm(ctx); err != nil {
+		return false, err
+	}
+	if c.edit != nil {
+		if err := c.refresh(ctx); err != nil {
+			return false, err
+		}
+	}
+	return c.record.IsOpen() && !c.record.LeftAlone, nil
 }
 
 // confirm checks that a write is still needed and allowed. It bypasses the cache, which may be stale.
