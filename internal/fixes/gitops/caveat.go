@@ -89,6 +89,8 @@ func (f Facts) caveat() candorv1alpha1.Caveat {
 	switch {
 	case own == nil:
 		return ""
+	case f.needsNewCRDs():
+		return candorv1alpha1.CaveatRejected
 	case f.isUnjudged():
 		return f.Record.Caveat
 	case own.Verdict == candorv1alpha1.VerdictRejected, own.Reason == candorv1alpha1.UnknownEndOfLife:
@@ -111,6 +113,9 @@ func (f Facts) describeCaveat(caveat candorv1alpha1.Caveat) (summary, verdict st
 	own := ptr.Deref(f.own(), candorv1alpha1.Candidate{})
 	switch caveat {
 	case candorv1alpha1.CaveatRejected:
+		if f.needsNewCRDs() {
+			return "This version must be deployed together with its CRDs.", imageupdate.ExplainCRDs(f.Update, own.Tag)
+		}
 		return "A later scan has rejected this version.", own.Message
 	case candorv1alpha1.CaveatSuperseded:
 		better := ptr.Deref(f.proposal(), candorv1alpha1.Candidate{})

@@ -55,3 +55,12 @@ func TestRejectedCompanionsAreRenderedOnceForEachCommit(t *testing.T) {
 	f.Base.IsUnchanged = true
 	g.Expect(Next(f)).To(And(HaveField("Action", Report), HaveField("Result.Recheck", f.PollInterval), HaveField("Result.IsProvisional", false)))
 }
+
+func TestATouchedPullRequestIsRenderedOnlyForNewInputs(t *testing.T) {
+	g, f := NewWithT(t), newFacts(candorv1alpha1.PullRequestOpen)
+	open(&f)
+	touched(&f)
+	g.Expect(Next(f).Action).To(Equal(FindEdit))
+	f.Record.BaseCommit = "earlier"
+	g.Expect(Next(f)).To(And(HaveField("Action", Keep), HaveField("Result.IsProvisional", false)))
+}

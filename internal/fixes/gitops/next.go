@@ -155,8 +155,12 @@ const causeObsoleteEdit = "the change no longer applies to the base branch, or c
 // nextForOpen compares the open pull request with the scans.
 func (f Facts) nextForOpen() Step {
 	switch {
+	case f.Record.LeftAlone && f.mayMissCoupling():
+		return Step{Action: FindEdit}
 	case f.Record.LeftAlone:
 		return f.reportOpen()
+	case f.needsNewCRDs():
+		return f.write(Close, causeOldCRDs)
 	case f.isIgnored():
 		return f.write(Close, "the policy's fixes.rules.ignore excludes the update")
 	case len(f.Update.Spec.Containers) == 0:

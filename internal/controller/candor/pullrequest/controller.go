@@ -122,14 +122,10 @@ func (in inputs) hash() string {
 		proposed = gitops.Identify(p)
 	}
 	u, o := in.update, in.operating.Spec
-	values := []any{
-		proposed, u.Spec.Image, u.Spec.Containers, u.Annotations[candorv1alpha1.AnnotationRetry],
+	return gitops.Hash(
+		editVersion, proposed, u.Spec.Image, u.Spec.Containers, u.Annotations[candorv1alpha1.AnnotationRetry], in.settings.Rules,
 		in.settings.GitOpsRepo, in.settings.Cluster, in.settings.PullRequestBudget, o.Mode, o.AllowedGitHosts, o.PullRequestRateLimit,
-	}
-	if in.settings.Rules != nil { // the hashes that earlier versions have stored stay valid
-		values = append(values, in.settings.Rules)
-	}
-	return gitops.Hash(values...)
+	)
 }
 
 // Reconcile checks the Git server if the inputs have changed or the next check is due.
