@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"runtime/debug"
 
 	"github.com/go-logr/logr"
 	_ "k8s.io/client-go/plugin/pkg/client/auth" // authentication plugins for kubeconfig files
@@ -19,13 +20,14 @@ import (
 )
 
 // version is set at build time for releases.
-var version = "development"
+var version string
 
 func main() {
 	log.SetLogger(logr.Discard()) // otherwise, controller-runtime prints a warning
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
-	cmd := plugin.NewCommand(version)
+	info, _ := debug.ReadBuildInfo()
+	cmd := plugin.NewCommand(plugin.ChooseVersion(version, info))
 	cmd.SetOut(os.Stdout)
 	err := cmd.ExecuteContext(ctx)
 	if code, isCode := errors.AsType[plugin.ExitCode](err); isCode {
