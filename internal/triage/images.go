@@ -160,7 +160,10 @@ func summarizeImage(uses []imageUse, now time.Time) *Image {
 			if known.workloads != workloads {
 				image.add(state)
 			}
-			byID[d.ID] = counted{urgency.Most(state, known.Entry), workloads}
+			if known.workloads > 0 {
+				state = combineStates(state, known.Entry)
+			}
+			byID[d.ID] = counted{state, workloads}
 		}
 	}
 	for _, v := range byID {
@@ -168,6 +171,14 @@ func summarizeImage(uses []imageUse, now time.Time) *Image {
 		image.urgency.Add(v.Entry)
 	}
 	return image
+}
+
+// combineStates describes an ID on which two Findings of an image disagree. A rebuild removes it only if both report a fix.
+func combineStates(a, b urgency.Entry) urgency.Entry {
+	return urgency.Entry{
+		IsExploited: a.IsExploited || b.IsExploited, IsFixable: a.IsFixable && b.IsFixable, IsOverdue: a.IsOverdue || b.IsOverdue,
+		Rank: max(a.Rank, b.Rank),
+	}
 }
 
 func (i *Image) addContainer(use imageUse) {

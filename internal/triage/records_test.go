@@ -102,6 +102,18 @@ func TestListVulnerabilities_CountsAContainerOnceInEachCluster(t *testing.T) {
 	))
 }
 
+func TestListImages_CountsAnIDAsRemainingIfOneFindingHasNoFix(t *testing.T) {
+	for unfixed := range 2 {
+		list := []candorv1alpha1.Finding{newFinding("a", "HIGH", scanned(-1, high("A"))), newFinding("b", "HIGH", scanned(-1, high("A")))}
+		for i := range list {
+			list[i].Spec.Evidence.Artifact = candorv1alpha1.Artifact{Repository: "web"}
+			list[i].Spec.History.Open[0].NoFix = i == unfixed
+		}
+		NewWithT(t).Expect(ListImages(detailsOf(t, "", list...), noon)).To(HaveExactElements(
+			And(HaveField("Removed.Total", 1), HaveField("Distinct", Rebuild{Remaining: 1}))))
+	}
+}
+
 func TestListActions_ListsAnImageOnceWithItsMostUrgentUpgrade(t *testing.T) {
 	var details []*Detail
 	for name, entries := range map[string][]findings.Entry{
