@@ -97,12 +97,19 @@ func (t *task) canWait() bool {
 // splitByUpdate returns a task for each update that takes the place of a rebuild, and the open vulnerabilities that are left to packages.
 func (v *view) splitByUpdate() (tasks []*task, toRebuild []*triage.Detail) {
 	byFinding := map[*candorv1alpha1.Finding]*task{}
+	byPullRequest := map[string]*task{}
 	for _, row := range v.listUpdates() {
 		if !row.item.ReplacesRebuild() {
 			continue
 		}
-		t := &task{Update: v.newUpdate(row), Urgency: row.item.Urgency}
-		tasks = append(tasks, t)
+		t := byPullRequest[row.item.PullRequest]
+		if t == nil || row.item.PullRequest == "" {
+			t = &task{Update: v.newUpdate(row), Urgency: row.item.Urgency}
+			tasks = append(tasks, t)
+			byPullRequest[row.item.PullRequest] = t
+		} else { // the images share a tag in Git
+			t.Update.Findings = append(t.Update.Findings, row.item.Findings...)
+		}
 		for _, f := range row.item.Findings {
 			byFinding[f] = t
 		}

@@ -74,9 +74,33 @@ func TestFixFirstListsWhatTheReaderCanDoOnce(t *testing.T) {
 	g.Expect(strings.Count(overview, "Upgrade ")).To(Equal(1))
 }
 
+func TestFixFirstListsAPullRequestForTwoImagesOnce(t *testing.T) {
+	g, b := NewWithT(t), &backlog{t: t}
+	b.add("api", "1.0.0", pullRequest, "stdlib")
+	b.add("worker", "1.0.0", pullRequest, "stdlib")
+	g.Expect(b.listTasks()).To(HaveExactElements("Merge api v1 → v2"))
+	g.Expect(b.render("")).To(ContainSubstring("Runs in 2 containers"))
+}
+
+func TestASavedLinkToAnUpgradeListsItsVulnerabilities(t *testing.T) {
+	g, b := NewWithT(t), &backlog{t: t}
+	b.add("blog", "1.0.0", "", "yaml", "crypto")
+	b.add("proxy", "1.0.0", pullRequest, "yaml")
+	b.add("shop", "1.0.1", "", "yaml")
+	unfixed := b.add("search", "1.0.0", "", "zip")
+	unfixed.Top[0].FixedVersion, unfixed.Exploited = "", []candorv1alpha1.ExploitedVulnerability{{ID: "CVE-zip"}}
+	for action, want := range map[string]string{
+		"golang+yaml+1.0.0+to+1.0.9": "1 vulnerability in 2 containers",
+		"golang+zip+1.0.0+to+no+fix": "CVE-zip",
+		"golang+yaml+1.0.0+to+1.0.5": "can still be open",
+	} {
+		g.Expect(b.render("vulnerabilities?action="+action)).To(And(ContainSubstring(want), Not(ContainSubstring("CVE-crypto"))), action)
+	}
+}
+
 func TestAnUpdateHidesNoExploitThatItLeaves(t *testing.T) {
 	g, b := NewWithT(t), &backlog{t: t}
-	b.add("blog", "1.0.0", pullRequest, "stdlib")
+	b.add("blog", "1.0.0", strings.Replace(pullRequest, "pull/7", "pull/8", 1), "stdlib")
 	evidence := b.add("proxy", "1.0.0", pullRequest, "grpc", "stdlib")
 	evidence.Exploited, b.Updates[1].Status.Proposal.Remaining.Exploited = []candorv1alpha1.ExploitedVulnerability{{ID: "CVE-grpc"}}, 1
 	g.Expect(b.listTasks()).To(HaveExactElements("Merge proxy v1 → v2", "Merge blog v1 → v2"))

@@ -40,13 +40,7 @@ func buildVulnerabilities(_ context.Context, v *view) (any, error) {
 			(v.Fix == "" || v.includesFix(d.HasFix())) && (exception == "" || isHiddenBy(d, exception)) && matches(d)
 	})
 	if v.Action() != "" {
-		cleared := sets.New[*triage.Detail]()
-		_, toRebuild := v.splitByUpdate()
-		for _, a := range triage.ListActions(toRebuild, v.Now) {
-			if a.Name() == v.Action() {
-				cleared.Insert(a.Details...)
-			}
-		}
+		cleared := sets.New(v.selectAction()...)
 		details = slices.DeleteFunc(details, func(d *triage.Detail) bool { return !cleared.Has(d) })
 	}
 	p, err := v.listVulnerabilities(details, pageSize)
@@ -55,6 +49,17 @@ func buildVulnerabilities(_ context.Context, v *view) (any, error) {
 		p.Containers = paginate(v, slices.Collect(triage.SplitByFinding(details)), pageSize, v.newFindingRow)
 	}
 	return p, err
+}
+
+// selectAction returns the open vulnerabilities that the action in the address is about.
+func (v *view) selectAction() []*triage.Detail {
+	_, toRebuild := v.splitByUpdate()
+	for _, a := range triage.ListActions(toRebuild, v.Now) {
+		if a.Name() == v.Action() {
+			return a.Details
+		}
+	}
+	return triage.SelectUpgraded(v.listOpen(), v.Action())
 }
 
 // newFindingRow describes the details of one Finding.

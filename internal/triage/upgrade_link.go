@@ -1,0 +1,60 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/upgrade"
+)
+
+// SelectUpgraded returns the details that a package's upgrade removes. name is a text such as "deb libssl3 3.0.9-1 to 3.0.11-1". Versions
+// before 0.6.0 put such names into links, which users have saved.
+func SelectUpgraded(details []*Detail, name string) []*Detail {
+	entries := sets.New[findings.Entry]()
+	for _, d := range details {
+		for _, e := range d.Entries {
+			if isActionable(d, e) {
+				entries.Insert(findings.Entry{ID: e.ID, Ecosystem: e.Ecosystem, Package: e.Package, Installed: e.Installed, Fixed: e.Fixed})
+			}
+		}
+	}
+	plan := upgrade.Compute(entries.UnsortedList())
+	for _, group := range plan.Unfixed {
+		plan.Steps = append(plan.Steps, upgrade.Step{Group: group})
+	}
+	var selected []*Detail
+	for _, step := range plan.Steps {
+		if nameUpgrade(step) != name {
+			continue
+		}
+		for _, d := range details {
+			if slices.ContainsFunc(d.Entries, func(e findings.Entry) bool { return isActionable(d, e) && isInStep(e, step) }) {
+				selected = append(selected, d)
+			}
+		}
+	}
+	return selected
+}
+
+func isActionable(d *Detail, e findings.Entry) bool {
+	return e.Package != "" && (e.Fixed != "" || d.IsExploited)
+}
+
+func isInStep(e findings.Entry, step upgrade.Step) bool {
+	isSameVersion := e.Installed == step.InstalledVersion && e.Ecosystem.String() == step.Ecosystem
+	return isSameVersion && slices.Contains(step.Packages, e.Package) && slices.Contains(step.IDs, e.ID)
+}
+
+func nameUpgrade(step upgrade.Step) string {
+	s := step.Truncate()
+	target := cmp.Or(s.TargetVersion, s.ReportedVersions, "no fix")
+	return strings.TrimSpace(fmt.Sprintf("%s %s %s to %s", s.Ecosystem, s.Packages[0], s.InstalledVersion, target))
+}
