@@ -72,7 +72,7 @@ func (m *Manager) WaitUntilIdle() {
 // isIdle checks the requests and workers both before and after the goroutines, because work can move between them at any time.
 func (m *Manager) isIdle() bool {
 	before, finished := m.cluster.activity.Requests()
-	if before != finished || hasBusyWorkers() || canOtherGoroutinesRun() || hasBusyWorkers() {
+	if before != finished || HasBusyWorkers() || canOtherGoroutinesRun() || HasBusyWorkers() {
 		return false
 	}
 	after, _ := m.cluster.activity.Requests()
@@ -87,7 +87,8 @@ func canOtherGoroutinesRun() bool {
 	return samples[0].Value.Uint64()+samples[1].Value.Uint64() > 1
 }
 
-func hasBusyWorkers() bool { return Sum(activeWorkers(), activeWorkersMetric) != 0 }
+// HasBusyWorkers reports whether a controller in this process is reconciling.
+func HasBusyWorkers() bool { return Sum(activeWorkers(), activeWorkersMetric) != 0 }
 
 // activeWorkers returns a registry with only one of controller-runtime's metrics, which is much cheaper to gather than all of them.
 // Registering a duplicate is the only way to get the collector.

@@ -18,7 +18,6 @@ import (
 	. "github.com/onsi/gomega"
 	"go.opentelemetry.io/otel/trace"
 	"go.opentelemetry.io/otel/trace/noop"
-	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	"github.com/candor-dev/candor/test/suite"
 )
@@ -42,7 +41,7 @@ func (env *environment) findWork() string {
 	if work := env.findPendingInput(); work != "" {
 		return work
 	}
-	if suite.Sum(metrics.Registry, "controller_runtime_active_workers") != 0 {
+	if suite.HasBusyWorkers() {
 		return "a reconciliation is in progress"
 	}
 	work := env.findPendingInput() // other goroutines can run while the metrics are gathered
