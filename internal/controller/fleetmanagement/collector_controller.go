@@ -163,9 +163,10 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 			return lifecycle.SyncResult{}, err
 		}
 	}
-	changed := attributes.ChangedKeys(c.Status.EffectiveRemoteAttributes, desired.Desired())
+	effective := effectiveAttributes(live, plan, desired, rejected)
+	changed := attributes.ChangedKeys(c.Status.EffectiveRemoteAttributes, effective)
 	changedBySpec := countOwnKeys(changed, slices.Concat(c.Status.AttributeOwners, plan.Owners))
-	s.updateStatus(c, live, plan, desired, rejected)
+	s.updateStatus(c, live, plan, effective)
 	invalid := invalidAttributes(desired, rejected)
 	newlyInvalid := s.setAttributesInvalid(c, invalid)
 	result := lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonSynced, PollAfter: lastPingAccuracy}
@@ -173,7 +174,7 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 	// have changed, because the resource that defines them reports the change.
 	result.Silent = isNew || len(changed) > 0
 	result.AfterStatusUpdate = func() {
-		if changedBySpec > 0 {
+		if changedBySpec > 0 && !conflict {
 			lifecycle.RecordEvent(s.Recorder, c, normal, fleetmanagementv1alpha1.EventAttributesUpdated, fmt.Sprintf("Changed %s.", formatCount(changedBySpec, "remote attribute")))
 		}
 		if newlyInvalid {
@@ -351,20 +352,29 @@ const (
 	maxNameLength, maxTypeLength = 1024, 64
 )
 
+// effectiveAttributes returns the desired attributes, without those that were rejected or have an owner but not its value.
+func effectiveAttributes(live fleetclient.Collector, plan attributes.Plan, desired attributes.Merged, rejected map[string]collectors.Rejection,
+) map[string]string {
+	effective := desired.Desired()
+	for key := range rejected {
+		delete(effective, key)
+	}
+	for _, owner := range plan.Owners {
+		if value, exists := live.RemoteAttributes[owner.Key]; !exists || value != owner.Value {
+			delete(effective, owner.Key)
+		}
+	}
+	return effective
+}
+
 // updateStatus copies the state of the live collector into c's status.
-func (s *CollectorSyncer) updateStatus(c *fleetmanagementv1alpha1.Collector, live fleetclient.Collector, plan attributes.Plan, desired attributes.Merged,
-	rejected map[string]collectors.Rejection,
-) {
+func (s *CollectorSyncer) updateStatus(c *fleetmanagementv1alpha1.Collector, live fleetclient.Collector, plan attributes.Plan, effective map[string]string) {
 	before, status := c.Status.DeepCopy(), &c.Status
 	setFacts(c, live, plan.Owners)
 	status.Name, status.Enabled = truncate(live.Name, maxNameLength), live.Enabled
 	status.CollectorType = truncate(live.Type, maxTypeLength)
 	status.CreatedAt, status.MarkedInactiveAt = toStatusTime(live.CreatedAt), toStatusTime(live.MarkedInactiveAt)
 	status.Health, status.ConfigError = truncate(live.State.Health, maxTypeLength), live.State.ConfigError
-	effective := desired.Desired()
-	for key := range rejected {
-		delete(effective, key)
-	}
 	status.EffectiveRemoteAttributes = truncateAttributes(effective)
 	lastPing := live.State.LastSeen
 	if lastPing.IsZero() {

@@ -120,6 +120,11 @@ var _ = Describe("The attributes of a Collector", func() {
 		env.pollCollectors()
 		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("True/Synced"))
 		Expect(env.remoteAttributes("edge-1")()).To(Equal(map[string]string{"team": "team-a", "tier": "gold"}))
+
+		env.editRemoteAttributes("edge-1", func(remote map[string]string) { remote["team"] = "team-b" })
+		env.pollCollectors()
+		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("False/AttributeConflict"))
+		Expect(env.getCollector(ctx, "edge").Status.EffectiveRemoteAttributes).To(Equal(map[string]string{"tier": "gold"}))
 	})
 
 	It("can depend on attributes set by other clients if includeRemoteAttributes is set", func(ctx SpecContext) {

@@ -20,6 +20,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -186,7 +187,10 @@ func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha
 	}
 	result.AfterStatusUpdate = func() {
 		if plan.AppliesRecords { // apply them only after the status is stored, so that the next leader cannot restore the old attributes
-			s.Attributes.SetFetched(o.UID, state.Records.Attributes)
+			if isFirst := s.Attributes.SetFetched(o.UID, state.Records.Attributes); isFirst {
+				// Without the records, a Collector may have held back a value that it had recorded before a restart.
+				plan.Changed = sets.List(sets.KeySet(plan.Assigned).Insert(plan.Changed...))
+			}
 			state.Applied = true
 			assign()
 		}

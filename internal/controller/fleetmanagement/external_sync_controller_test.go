@@ -657,7 +657,7 @@ func TestASyncIsReadyBeforeCollectorsAreRegistered(t *testing.T) {
 }
 
 func TestASyncIsReadyOnlyAfterItsAttributesHaveArrived(t *testing.T) {
-	for n, fetches := range map[int]int{3: 1, 1001: 2} {
+	for _, n := range []int{3, 1001} {
 		e := newExternalSyncTest(t, n, newSync())
 		e.records, e.isFleetDown = hostRecords(n, "x"), true
 		e.arrived = extsync.Attributes{"edge-0000": {"team": "x"}, "edge-0001": {"team": "old"}}
@@ -667,7 +667,7 @@ func TestASyncIsReadyOnlyAfterItsAttributesHaveArrived(t *testing.T) {
 			e.Expect(conditionState(o, fleetmanagementv1alpha1.ConditionReady)).To(Equal("False/Applying"))
 			e.Expect([]int32{o.Status.RecordsApplied, o.Status.AttributesApplied}).To(Equal([]int32{1, 1}))
 		}
-		e.Expect(e.fetches).To(Equal(fetches), "a restart fetches again only if the attributes do not fit in the status")
+		e.Expect(e.fetches).To(Equal(2), "an unfinished sync fetches again after a restart")
 		e.isFleetDown = false
 		o, _ := e.reconcile()
 		e.Expect(conditionState(o, fleetmanagementv1alpha1.ConditionReady)).To(Equal(syncedTrue))

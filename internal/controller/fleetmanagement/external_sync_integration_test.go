@@ -25,6 +25,7 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fleet/extsync"
+	"github.com/candor-dev/candor/test/fakes/fleetserver"
 	"github.com/candor-dev/candor/test/kube"
 	"github.com/candor-dev/candor/test/match"
 )
@@ -373,7 +374,30 @@ var _ = Describe("An ExternalAttributeSync", func() {
 
 		env.approveRemoval(ctx, "cmdb")
 		eventually(env, env.countCollectorsWithTeam).Should(Equal(1))
+		env.advanceClock(2 * time.Second) // the sync collects the changes to Collectors before it counts them
+		Expect(env.syncStatus(ctx, "cmdb")()).To(Equal("True/Synced 1"))
+	})
+
+	It("sends a value that a Collector had only recorded before a restart", func(ctx SpecContext) {
+		env.inventory.respondWith(200, hostRecords(1, "x"))
+		env.createCollectors(ctx, 1)
+		env.create(ctx, env.newSync("cmdb"))
+		env.fleet.Fail(fleetserver.Rule{Procedure: bulkUpdate, Respond: fleetserver.PlainText(http.StatusBadGateway, "bad gateway", nil)})
+		env.startManager(ctx)
+		eventually(env, env.syncStatus(ctx, "cmdb")).Should(Equal("False/CollectorsFailed 0"))
+		env.stopManager()
+		env.fleet.ClearFaults()
+		o := env.getSync(ctx, "cmdb")
+		o.Status.OwnedKeys = nil // as with more than 1,000 collectors
+		Expect(cluster.Client.Status().Update(ctx, o)).To(Succeed())
+
+		env.inventory.respondWith(500, "the Collector is reconciled before the records arrive")
+		env.startManager(ctx)
+		eventually(env, env.collectorReady(ctx, "c-0")).Should(Equal("True/Synced"))
+		Expect(env.getCollector(ctx, "c-0").Status.EffectiveRemoteAttributes).To(HaveLen(env.countCollectorsWithTeam()))
+		env.inventory.respondWith(200, hostRecords(1, "x"))
 		eventually(env, env.syncStatus(ctx, "cmdb")).Should(Equal("True/Synced 1"))
+		Expect(env.countCollectorsWithTeam()).To(Equal(1))
 	})
 
 	It("fetches the records again if a Collector was created after the last fetch", func(ctx SpecContext) {
@@ -496,6 +520,7 @@ var _ = Describe("An ExternalAttributeSync's source", func() {
 		patch(ctx, o, annotation(fleetmanagementv1alpha1.AnnotationFetchNow, "1"))
 		eventually(env, env.remoteAttributes(collectorID(0))).Should(Equal(map[string]string{"team": "y"}))
 		eventually(env, func() string { return env.getSync(ctx, "cmdb").Status.HandledFetchNow }).Should(Equal("1"))
+		eventually(env, env.syncStatus(ctx, "cmdb")).Should(Equal("True/Synced 1")) // an unfinished sync fetches again after a restart
 		env.restartManager(ctx)
 		env.reconcileSync("cmdb")
 		Expect(env.countFetches()).To(Equal(2))

@@ -83,7 +83,18 @@ func TestLargeRemovalsNeedApproval(t *testing.T) {
 	e.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
 	e.Expect(conditionState(o, "Stalled")).To(BeEmpty())
 	e.Expect(o.Status.OwnedKeys).To(HaveLen(1))
-	e.Expect(e.enqueued).To(HaveLen(499))
+	e.Expect(e.enqueued).To(HaveLen(500), "the first records of a process also reach the unchanged collector")
+}
+
+func TestARemovalContinuesAfterARestart(t *testing.T) {
+	e := newExternalSyncTest(t, 10, newSync())
+	e.fetch(10)
+	e.isFleetDown = true
+	e.Expect(conditionState(e.fetch(9), "Ready")).To(Equal("False/Applying"))
+	e.restart()
+	o, _ := e.reconcile()
+	e.Expect(conditionState(o, "Ready")).To(Equal("False/Applying"))
+	e.Expect(o.Status.OwnedKeys).To(HaveLen(9))
 }
 
 func TestATokenApprovesOneRemoval(t *testing.T) {
@@ -209,16 +220,18 @@ func TestNoApprovalIsNeededAfterTheSelectorIsCorrected(t *testing.T) {
 			e := newExternalSyncTest(t, 10, newSync())
 			e.fetch(10)
 			e.updateSpec(setMatchers("os=linux"))
+			rechecked := 0
 			if restarts {
 				e.restart()
 				e.reconcile()
+				rechecked = 10
 			}
 			e.enqueued = nil
 			o := e.updateSpec(setMatchers("env!=prod"))
 			e.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
 			e.Expect(conditionState(o, "Stalled")).To(BeEmpty())
 			e.Expect(o.Status.OwnedKeys).To(HaveLen(10))
-			e.Expect(e.enqueued).To(BeEmpty())
+			e.Expect(e.enqueued).To(HaveLen(rechecked))
 		})
 	}
 }

@@ -135,7 +135,7 @@ func isUnblocked(sync *fleetmanagementv1alpha1.ExternalAttributeSync) bool {
 	if synced != nil && (synced.Reason == fleetmanagementv1alpha1.ReasonDryRun || synced.Reason == fleetmanagementv1alpha1.ReasonValidationError) {
 		return true
 	}
-	if IsUnfinished(sync) && meta.IsStatusConditionTrue(sync.Status.Conditions, fleetmanagementv1alpha1.ConditionTruncated) {
+	if IsUnfinished(sync) { // even a complete status.ownedKeys does not show which collectors are losing their attributes
 		return true
 	}
 	stalled, wrongToken := StalledCondition(sync), DescribeWrongToken(sync)

@@ -46,14 +46,16 @@ func (s *Store) Reserve(uid types.UID, size int64) bool {
 	return true
 }
 
-// SetFetched stores the attributes for all Collectors in a sync's namespace.
-func (s *Store) SetFetched(uid types.UID, attributes Attributes) {
+// SetFetched stores the attributes for all Collectors in a sync's namespace, and reports whether the Store had none for that sync.
+func (s *Store) SetFetched(uid types.UID, attributes Attributes) (isFirst bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.fetched == nil {
 		s.fetched = map[types.UID]Attributes{}
 	}
+	isFirst = s.fetched[uid] == nil
 	s.fetched[uid] = attributes
+	return isFirst
 }
 
 // SetAssigned stores the attributes that a sync assigns to collectors.
