@@ -232,11 +232,11 @@ spec:
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorFleetRateLimited.md
 
     # The expression excludes intentional states (NoCredentials, Paused, DryRun), states that clear on their own (NotRegistered, NoMatch,
-    # RateLimited), and reasons that have their own alerts.
+    # RateLimited, Applying), reasons that have their own alerts, and CollectorsFailed, which repeats the state of Collectors.
     - alert: CandorFleetNotReady
       expr: |
         max by (namespace, kind, reason) (
-          fleet_resources{job="candor", ready="False", reason!~"NoCredentials|Paused|DryRun|NotRegistered|NoMatch|RateLimited|AuthFailed|Contended|DeleteFailed|RemovalSuspended|Stalled|SourceFailed|SecretUnreadable"}
+          fleet_resources{job="candor", ready="False", reason!~"NoCredentials|Paused|DryRun|NotRegistered|NoMatch|RateLimited|Applying|CollectorsFailed|AuthFailed|Contended|DeleteFailed|RemovalSuspended|Stalled|SourceFailed|SecretUnreadable"}
         ) > 0
       for: 1h
       labels:

@@ -45,7 +45,7 @@ var knownValues = map[string][]string{
 		fleetmanagementv1alpha1.ReasonNotRegistered, fleetmanagementv1alpha1.ReasonNoMatch, fleetmanagementv1alpha1.ReasonRateLimited,
 		fleetmanagementv1alpha1.ReasonAuthFailed, fleetmanagementv1alpha1.ReasonContended, fleetmanagementv1alpha1.ReasonDeleteFailed,
 		fleetmanagementv1alpha1.ReasonRemovalSuspended, fleetmanagementv1alpha1.ReasonStalled, fleetmanagementv1alpha1.ReasonSourceFailed,
-		fleetmanagementv1alpha1.ReasonSecretUnreadable,
+		fleetmanagementv1alpha1.ReasonSecretUnreadable, fleetmanagementv1alpha1.ReasonApplying, fleetmanagementv1alpha1.ReasonCollectorsFailed,
 	},
 }
 

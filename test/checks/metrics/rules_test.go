@@ -97,6 +97,8 @@ func fleetScenarios() map[string]scenario {
 			healthySeries(
 				`fleet_resources{kind="Pipeline", ready="False", reason="Paused"} 1x400`, `fleet_resources{kind="Pipeline", ready="False", reason="DryRun"} 1x400`,
 				`fleet_resources{kind="Collector", ready="False", reason="NotRegistered"} 1x400`, `fleet_resources{kind="Collector", ready="Unknown", reason="RateLimited"} 1x400`,
+				`fleet_resources{kind="ExternalAttributeSync", ready="False", reason="Applying"} 1x400`,
+				`fleet_resources{kind="RemoteAttributePolicy", ready="False", reason="CollectorsFailed"} 1x400`,
 				`fleet_resources{kind="RemoteAttributePolicy", ready="False", reason="NoMatch"} 1x400`), 3 * time.Hour, nil,
 		},
 		"removals need approval": {
