@@ -266,6 +266,14 @@ metadata:
             "allowedGitHosts": [
               "github.com"
             ],
+            "exploitData": {
+              "epss": {
+                "url": "https://epss.empiricalsecurity.com/epss_scores-current.csv.gz"
+              },
+              "kev": {
+                "url": "https://www.cisa.gov/sites/default/files/feeds/known_exploited_vulnerabilities.json"
+              }
+            },
             "mode": "Active"
           },
           "status": {
@@ -452,10 +460,11 @@ metadata:
             }
           },
           "status": {
+            "appliedCount": 1,
             "conditions": [
               {
                 "lastTransitionTime": "2026-11-30T09:00:00Z",
-                "message": "Selects 1 collector.",
+                "message": "The attributes are set on 1 of 1 collector.",
                 "reason": "Matched",
                 "status": "True",
                 "type": "Ready"
@@ -669,7 +678,7 @@ metadata:
     capabilities: Basic Install
     categories: Security, Monitoring, Logging & Tracing
     certified: "false"
-    containerImage: ghcr.io/candor-dev/candor:v0.5.0
+    containerImage: ghcr.io/candor-dev/candor:v0.6.0
     createdAt: "2026-11-30T00:00:00Z"
     description: Follows a new CVE from your scanner's report to its fix, and manages
       Grafana Fleet Management with custom resources
@@ -683,7 +692,7 @@ metadata:
     features.operators.openshift.io/token-auth-aws: "false"
     features.operators.openshift.io/token-auth-azure: "false"
     features.operators.openshift.io/token-auth-gcp: "false"
-    olm.skipRange: '>=0.0.0 <0.5.0'
+    olm.skipRange: '>=0.0.0 <0.6.0'
     operator.openshift.io/uninstall-message: Before you uninstall Candor, delete all
       Pipelines and Collectors. Only Candor can remove their finalizers. If you delete
       a Subscription, the CRDs and the other custom resources stay in the cluster.
@@ -703,7 +712,7 @@ metadata:
     operatorframework.io/arch.ppc64le: supported
     operatorframework.io/arch.s390x: supported
     operatorframework.io/os.linux: supported
-  name: candor.v0.5.0
+  name: candor.v0.6.0
   namespace: placeholder
 spec:
   apiservicedefinitions: {}
@@ -920,10 +929,11 @@ spec:
         displayName: Fingerprint
         path: fingerprint
       - description: hypotheses lists the possible causes that the LLM suggested,
-          most likely first.
+          most important first.
         displayName: Hypotheses
         path: hypotheses
-      - description: cause describes the likely cause and how to fix it.
+      - description: cause describes what is at risk and under which conditions, or
+          the likely cause of an error.
         displayName: Cause
         path: hypotheses[0].cause
       - description: confidence is the LLM's confidence in the hypothesis, as a percentage.
@@ -1958,7 +1968,8 @@ spec:
           most likely first.
         displayName: Hypotheses
         path: hypotheses
-      - description: cause describes the likely cause and how to fix it.
+      - description: cause describes what is at risk and under which conditions, or
+          the likely cause of an error.
         displayName: Cause
         path: hypotheses[0].cause
       - description: confidence is the LLM's confidence in the hypothesis, as a percentage.
@@ -2001,6 +2012,13 @@ spec:
         path: entriesHash
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:hidden
+      - description: |-
+          fixableHash is like entriesHash, but ignores a vulnerability that has neither a fix nor a known exploit. The format is internal to
+          Candor.
+        displayName: Fixable entries hash
+        path: fixableHash
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:hidden
       - description: image is the running image, as the scanner reported it.
         displayName: Image
         path: image
@@ -2015,9 +2033,21 @@ spec:
           or last applied.
         displayName: Signal policy
         path: policy
+      - description: |-
+          urgency describes the most urgent unsuppressed vulnerabilities that have a fix. It decides the order of scans. This field is unset if
+          there are none.
+        displayName: Urgency
+        path: urgency
+      - description: urgencyHash lets Candor detect that the urgency is outdated.
+          The format is internal to Candor.
+        displayName: Urgency hash
+        path: urgencyHash
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:hidden
       statusDescriptors:
-      - description: advice is the next step if there is no better image, or if an
-          operator or OLM manages the workload.
+      - description: |-
+          advice is the next step if there is no better image, if an operator or OLM manages the workload, or if a better image
+          needs newer CRDs.
         displayName: Advice
         path: advice
       - description: candidates lists the images that Candor compares with the running
@@ -2037,8 +2067,8 @@ spec:
         displayName: Origin
         path: origin
       - description: |-
-          proposal is the best candidate whose verdict is Better. While a pull request is open, the proposal changes only if a scan rejects it.
-          This field is unset if the ImageUpdate is obsolete.
+          proposal is the best candidate whose verdict is Better. While a pull request is open, the proposal changes only if a scan rejects it,
+          or if another candidate removes more exploited or CRITICAL vulnerabilities. This field is unset if the ImageUpdate is obsolete.
         displayName: Proposal
         path: proposal
       - description: pullRequest is the state of the change in Git.
@@ -2106,8 +2136,8 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: |-
           matchers select the collectors that receive the configuration, based on their attributes. Each matcher consists of a key, an
-          operator (=, !=, =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is sent to
-          all collectors whose type matches configType.
+          operator (=, !=, =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, Candor counts all collectors
+          whose type matches configType, but Fleet Management might select none. To select all collectors, use collector.os=~".*".
         displayName: Matchers
         path: matchers
       - description: |-
@@ -2227,6 +2257,10 @@ spec:
         displayName: Selector
         path: selector
       statusDescriptors:
+      - description: appliedCount is the number of selected collectors that have all
+          of the policy's attributes.
+        displayName: Applied
+        path: appliedCount
       - description: conditions contains the Ready, Synced and Truncated conditions.
         displayName: Conditions
         path: conditions
@@ -2342,7 +2376,7 @@ spec:
       - description: |-
           maxShrinkPercent is the maximum percentage of imported Collectors that Candor can delete or mark as stale in a single sync without
           approval. Candor can remove up to five Collectors without approval, unless this field is 0 or Fleet Management returns no collectors.
-          If this field is 100, approval is never required. Defaults to 20.
+          Inactive collectors count only if this field is 0. If this field is 100, approval is never required. Defaults to 20.
         displayName: Max shrink percent
         path: maxShrinkPercent
         x-descriptors:
@@ -2366,8 +2400,9 @@ spec:
         path: policy.onConflict
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:select:Skip
-      - description: pollInterval is the interval between checks for new and removed
-          collectors, for example 5m. The minimum is 1m. Defaults to 5m.
+      - description: |-
+          pollInterval is the maximum interval between checks for new and removed collectors, for example 5m. Candor also checks whenever
+          it has listed the collectors (--collector-poll-interval). The minimum is 1m. Defaults to 5m.
         displayName: Poll interval
         path: pollInterval
         x-descriptors:
@@ -2537,7 +2572,8 @@ spec:
         path: conditions
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes.conditions
-      - description: recordsApplied is the number of collectors that receive attributes.
+      - description: recordsApplied is the number of collectors that have at least
+          one of the attributes from their record.
         displayName: Records applied
         path: recordsApplied
       - description: recordsSeen is the number of records returned by the last successful
@@ -2618,27 +2654,29 @@ spec:
        `operators` with the operator's namespace:
 
        ```
-       kubectl apply -n operators -f https://github.com/candor-dev/candor/releases/download/v0.5.0/admission.yaml
+       kubectl apply -n operators -f https://github.com/candor-dev/candor/releases/download/v0.6.0/admission.yaml
        ```
 
-    2. Create the example ClusterSignalPolicy, which selects the HIGH and CRITICAL problems in all namespaces.
+    2. Create the example ClusterSignalPolicy, which selects the HIGH and CRITICAL problems in all namespaces, and the example
+       OperatingPolicy, which downloads the lists of exploited vulnerabilities.
     3. Open the *Finding* tab, or run `kubectl get findings -A`.
-    4. [Get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/v0.5.0/docs/operations/olm.md#get-a-message-and-a-pull-request).
+    4. [Get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/v0.6.0/docs/operations/olm.md#get-a-message-and-a-pull-request).
 
     ## Trivy Operator
 
     You can install Trivy Operator before or after Candor. Install
-    [Trivy Operator by Aqua Security](https://github.com/aquasecurity/trivy-operator) with its Helm chart. The *Community Trivy
+    [Trivy Operator by Aqua Security](https://github.com/aquasecurity/trivy-operator) with its Helm chart and
+    [Candor's values](https://github.com/candor-dev/candor/blob/v0.6.0/docs/guides/findings/trivy.md#install). The *Community Trivy
     Operator* in OpenShift's catalog is a different product, and Candor does not read its VulnerabilityReports.
 
     ## Permissions
 
     Candor does not change workloads. It can read only the Secrets `candor-git`, `candor-registry` and `candor-sinks` in its own
     namespace, unless you create a Role for another.
-    The [permissions reference](https://github.com/candor-dev/candor/blob/v0.5.0/docs/reference/rbac.md) explains each permission.
+    The [permissions reference](https://github.com/candor-dev/candor/blob/v0.6.0/docs/reference/rbac.md) explains each permission.
 
     Grafana Fleet Management is off by default because OLM gives users with the `edit` role permission to create resources that
-    affect a whole stack. [Enable it](https://github.com/candor-dev/candor/blob/v0.5.0/docs/operations/olm.md#enable-fleet-management) in the
+    affect a whole stack. [Enable it](https://github.com/candor-dev/candor/blob/v0.6.0/docs/operations/olm.md#enable-fleet-management) in the
     Subscription or in the settings ConfigMap.
   displayName: Candor
   icon:
@@ -2911,6 +2949,12 @@ spec:
           verbs:
           - list
         - apiGroups:
+          - packages.operators.coreos.com
+          resources:
+          - packagemanifests
+          verbs:
+          - list
+        - apiGroups:
           - source.toolkit.fluxcd.io
           resources:
           - gitrepositories
@@ -2989,7 +3033,7 @@ spec:
                   valueFrom:
                     fieldRef:
                       fieldPath: metadata.uid
-                image: ghcr.io/candor-dev/candor:v0.5.0
+                image: ghcr.io/candor-dev/candor:v0.6.0
                 livenessProbe:
                   httpGet:
                     path: /healthz
@@ -3141,7 +3185,7 @@ spec:
   - fleet management
   links:
   - name: Documentation
-    url: https://github.com/candor-dev/candor/tree/v0.5.0/docs
+    url: https://github.com/candor-dev/candor/tree/v0.6.0/docs
   - name: Source
     url: https://github.com/candor-dev/candor
   - name: Trivy Operator (optional)
@@ -3155,11 +3199,11 @@ spec:
     name: The Candor Authors
     url: https://github.com/candor-dev/candor
   relatedImages:
-  - image: ghcr.io/candor-dev/candor:v0.5.0
+  - image: ghcr.io/candor-dev/candor:v0.6.0
     name: manager
   - image: registry.redhat.io/openshift4/ose-oauth-proxy-rhel9:v4.20
     name: shared-page-proxy
-  version: 0.5.0
+  version: 0.6.0
   webhookdefinitions:
   - admissionReviewVersions:
     - v1

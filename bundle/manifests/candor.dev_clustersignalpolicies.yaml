@@ -283,6 +283,16 @@ spec:
                     description: rules lists the images and charts that Candor ignores,
                       and the conventions that its pull requests follow.
                     properties:
+                      branchPrefix:
+                        description: |-
+                          branchPrefix starts the names of new branches, such as "deps/" or "OPS-12-". Defaults to "candor/". Clusters that share a
+                          repository must use the same prefix.
+                        maxLength: 64
+                        type: string
+                        x-kubernetes-validations:
+                        - message: write letters, digits, hyphens and underscores,
+                            separated by single slashes, such as deps/
+                          rule: self.matches('^([A-Za-z0-9_][A-Za-z0-9_-]*/?)*$')
                       ignore:
                         description: |-
                           ignore lists the images and charts that get no proposal, such as "postgres", "ghcr.io/shop/*" or "cert-manager". Each item is the name
@@ -914,10 +924,62 @@ spec:
                 items:
                   description: SinkStatus is the current state of a notification sink.
                   properties:
+                    announcements:
+                      description: |-
+                        announcements lists the changes that a Slack or Teams sink has received at once in the last 7 days, oldest first. The list outlasts
+                        deleted Findings. If it is full, Candor drops the oldest items, and can repeat their changes.
+                      items:
+                        description: Announcement records that a sink has received
+                          the same change for some vulnerabilities or failed checks.
+                        properties:
+                          change:
+                            description: change is the type of change, such as New
+                              or Fixed.
+                            maxLength: 64
+                            minLength: 1
+                            type: string
+                          fixable:
+                            description: fixable is true if the message reported that
+                              a fix is available.
+                            type: boolean
+                          ids:
+                            description: ids lists the vulnerabilities or checks.
+                              The format is internal to Candor.
+                            maxLength: 32768
+                            minLength: 1
+                            type: string
+                          severity:
+                            description: severity is the severity in the message.
+                            enum:
+                            - LOW
+                            - MEDIUM
+                            - HIGH
+                            - CRITICAL
+                            type: string
+                          time:
+                            description: time is the time of the message.
+                            format: date-time
+                            pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                            type: string
+                        required:
+                        - change
+                        - ids
+                        - time
+                        type: object
+                      maxItems: 256
+                      type: array
+                      x-kubernetes-list-type: atomic
                     budgetExhaustedTime:
                       description: |-
                         budgetExhaustedTime is the time when the LLM budget was exhausted. The value comes from the latest BudgetExhausted notification for
                         this sink.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    checksStartTime:
+                      description: checksStartTime is the time from which a Slack
+                        or Teams sink is notified of the fix and the deadline of each
+                        failed check.
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
@@ -1014,6 +1076,13 @@ spec:
                       description: name is the name of the sink. The sink defined
                         by spec.webhook is named "webhook".
                       maxLength: 63
+                      type: string
+                    startTime:
+                      description: |-
+                        startTime is the creation time of the policy, if the sink was created together with it. The initial summary does not replace the
+                        later changes to the entries of older Findings, so recreating a policy loses none of them.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     summarisedAt:
                       description: summarisedAt is deprecated. Candor moves the value

@@ -277,8 +277,8 @@ spec:
                     by an LLM.
                   properties:
                     cause:
-                      description: cause describes the likely cause and how to fix
-                        it.
+                      description: cause describes what is at risk and under which
+                        conditions, or the likely cause of an error.
                       maxLength: 300
                       minLength: 1
                       type: string

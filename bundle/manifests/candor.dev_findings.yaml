@@ -364,6 +364,52 @@ spec:
                     - HIGH
                     - CRITICAL
                     type: string
+                  urgent:
+                    description: |-
+                      urgent lists up to 10 unsuppressed vulnerabilities, most urgent first: those with known exploits, then those that are at least HIGH and
+                      have a fix, then the others. Each group is sorted by severity, and then starts with the newest CVE ID. An LLM request contains these
+                      vulnerabilities.
+                    items:
+                      description: UrgentVulnerability is one of the vulnerabilities
+                        to address first.
+                      properties:
+                        exploited:
+                          description: exploited is true if the vulnerability has
+                            known exploits.
+                          type: boolean
+                        id:
+                          description: id is the ID of the vulnerability, such as
+                            CVE-2021-44228.
+                          maxLength: 64
+                          minLength: 1
+                          type: string
+                        noFix:
+                          description: noFix is true if the package has no version
+                            that fixes the vulnerability.
+                          type: boolean
+                        package:
+                          description: package is the name of one of the vulnerable
+                            packages.
+                          maxLength: 128
+                          type: string
+                        severity:
+                          description: 'severity is the severity that the scanner
+                            reported: LOW, MEDIUM, HIGH, CRITICAL or UNKNOWN.'
+                          maxLength: 16
+                          minLength: 1
+                          type: string
+                        title:
+                          description: title is the beginning of the scanner's title
+                            for the vulnerability.
+                          maxLength: 256
+                          type: string
+                      required:
+                      - id
+                      - severity
+                      type: object
+                    maxItems: 10
+                    type: array
+                    x-kubernetes-list-type: atomic
                   versionlessDigest:
                     description: |-
                       versionlessDigest is the digest of the entries without their installed versions. It lets the fingerprint stay the same when a new
@@ -1089,6 +1135,31 @@ spec:
                     maxItems: 10
                     type: array
                     x-kubernetes-list-type: atomic
+                  imageIDs:
+                    description: |-
+                      imageIDs lists the images that the pods ran under the tag of evidence.artifact when it was reported. This field is unset if no pod
+                      ran at that time.
+                    items:
+                      description: ImageID connects the name by which a node knows
+                        an image with the scanner's. The two can differ, as on CRI-O.
+                      properties:
+                        id:
+                          description: id is the digest in the imageID of a container's
+                            status.
+                          maxLength: 160
+                          minLength: 1
+                          type: string
+                        scannedDigest:
+                          description: scannedDigest is the digest in the report about
+                            that container, if the report had one.
+                          maxLength: 160
+                          type: string
+                      required:
+                      - id
+                      type: object
+                    maxItems: 10
+                    type: array
+                    x-kubernetes-list-type: atomic
                   inheritedFrom:
                     description: |-
                       inheritedFrom is the name of a Finding for the same image repository. It is set if all entries were already known from such Findings
@@ -1137,6 +1208,12 @@ spec:
                       repository is the last image repository that the evidence named, with its registry. This field is set only while the evidence names
                       none, because the entries come from several repositories.
                     maxLength: 1024
+                    type: string
+                  scoredRatings:
+                    description: scoredRatings holds the highest rating of each vulnerability
+                      that has a score but no severity. The format is internal to
+                      Candor.
+                    maxLength: 8192
                     type: string
                 type: object
               upgradePlan:
@@ -1431,8 +1508,8 @@ spec:
                 properties:
                   inputsHash:
                     description: |-
-                      inputsHash is a hash of the fingerprint, the sharing mode, the prompt version and the model settings. When this hash changes, Candor
-                      recomputes the Explanation's name.
+                      inputsHash is a hash of the fingerprint, the sharing mode and the model settings. When this hash changes, Candor checks whether the
+                      Finding needs another Explanation.
                     maxLength: 64
                     minLength: 1
                     type: string
@@ -1440,6 +1517,12 @@ spec:
                     description: name is the name of the Explanation.
                     maxLength: 63
                     minLength: 1
+                    type: string
+                  newsHash:
+                    description: |-
+                      newsHash is like inputsHash, but covers only the image's name, its end of life and spec.evidence.urgent instead of the fingerprint.
+                      While this hash is unchanged, the Finding keeps its Explanation. This field is set only for vulnerabilities.
+                    maxLength: 64
                     type: string
                 required:
                 - inputsHash
@@ -1475,14 +1558,14 @@ spec:
                 type: string
               hypotheses:
                 description: hypotheses lists the possible causes that the LLM suggested,
-                  most likely first.
+                  most important first.
                 items:
                   description: Hypothesis is a likely but unverified cause suggested
                     by an LLM.
                   properties:
                     cause:
-                      description: cause describes the likely cause and how to fix
-                        it.
+                      description: cause describes what is at risk and under which
+                        conditions, or the likely cause of an error.
                       maxLength: 300
                       minLength: 1
                       type: string

@@ -120,6 +120,12 @@ spec:
                   or known exploits change. The format is internal to Candor.
                 maxLength: 64
                 type: string
+              fixableHash:
+                description: |-
+                  fixableHash is like entriesHash, but ignores a vulnerability that has neither a fix nor a known exploit. The format is internal to
+                  Candor.
+                maxLength: 64
+                type: string
               image:
                 description: image is the running image, as the scanner reported it.
                 properties:
@@ -148,6 +154,44 @@ spec:
                   applies, or last applied.
                 maxLength: 253
                 type: string
+              urgency:
+                description: |-
+                  urgency describes the most urgent unsuppressed vulnerabilities that have a fix. It decides the order of scans. This field is unset if
+                  there are none.
+                properties:
+                  count:
+                    description: count is the number of these vulnerabilities.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
+                  epssPercentile:
+                    description: epssPercentile is their highest EPSS percentile.
+                    format: int32
+                    maximum: 100
+                    minimum: 1
+                    type: integer
+                  exploited:
+                    description: exploited is true if they have known exploits.
+                    type: boolean
+                  overdue:
+                    description: overdue is true if their deadline has passed.
+                    type: boolean
+                  severity:
+                    description: 'severity is their severity: LOW, MEDIUM, HIGH, CRITICAL
+                      or UNKNOWN.'
+                    maxLength: 16
+                    minLength: 1
+                    type: string
+                required:
+                - count
+                - severity
+                type: object
+              urgencyHash:
+                description: urgencyHash lets Candor detect that the urgency is outdated.
+                  The format is internal to Candor.
+                maxLength: 64
+                type: string
             required:
             - image
             type: object
@@ -156,12 +200,13 @@ spec:
               request.
             properties:
               advice:
-                description: advice is the next step if there is no better image,
-                  or if an operator or OLM manages the workload.
+                description: |-
+                  advice is the next step if there is no better image, if an operator or OLM manages the workload, or if a better image
+                  needs newer CRDs.
                 properties:
                   action:
                     description: action is Rebuild, AwaitFix, ChangeRelease, ChangeResource,
-                      ApproveInstallPlan or UpdateOperator.
+                      ApproveInstallPlan, UpdateOperator or UpdateInstallation.
                     maxLength: 64
                     minLength: 1
                     type: string
@@ -294,13 +339,19 @@ spec:
                             to Candor.
                           maxLength: 64
                           type: string
+                        fixableHash:
+                          description: |-
+                            fixableHash is like entriesHash, but ignores a vulnerability that has neither a fix nor a known exploit. The format is internal to
+                            Candor.
+                          maxLength: 64
+                          type: string
                         images:
                           description: |-
                             images lists the images of the release that the version changes. This field is unset if Candor scans none of them, for example
                             because the version rejects the release's values.
                           items:
-                            description: ImageChange is an image that another version
-                              of a chart replaces.
+                            description: ImageChange is an image that a candidate
+                              replaces.
                             properties:
                               from:
                                 description: from is the image that the deployed version
@@ -390,6 +441,68 @@ spec:
                       - name
                       - version
                       type: object
+                    companions:
+                      description: |-
+                        companions lists the other images that get the tag from the same value in Git. The verdict covers them too. A new image that the
+                        registry does not have is listed without a digest.
+                      items:
+                        description: ImageChange is an image that a candidate replaces.
+                        properties:
+                          from:
+                            description: from is the image that the deployed version
+                              sets.
+                            properties:
+                              digest:
+                                description: digest is the image digest, if the scanner
+                                  reported it.
+                                maxLength: 160
+                                type: string
+                              registry:
+                                description: registry is the host name of the registry.
+                                maxLength: 256
+                                type: string
+                              repository:
+                                description: repository is the name of the image without
+                                  the registry or tag.
+                                maxLength: 256
+                                type: string
+                              tag:
+                                description: tag is the image tag. This field is unset
+                                  for images that are referenced by digest.
+                                maxLength: 128
+                                type: string
+                            type: object
+                          to:
+                            description: to is the image that the candidate's version
+                              sets.
+                            properties:
+                              digest:
+                                description: digest is the image digest, if the scanner
+                                  reported it.
+                                maxLength: 160
+                                type: string
+                              registry:
+                                description: registry is the host name of the registry.
+                                maxLength: 256
+                                type: string
+                              repository:
+                                description: repository is the name of the image without
+                                  the registry or tag.
+                                maxLength: 256
+                                type: string
+                              tag:
+                                description: tag is the image tag. This field is unset
+                                  for images that are referenced by digest.
+                                maxLength: 128
+                                type: string
+                            type: object
+                        required:
+                        - from
+                        - to
+                        type: object
+                      maxItems: 15
+                      type: array
+                      x-kubernetes-list-type: atomic
                     digest:
                       description: digest is the digest that the tag referred to when
                         Candor checked it.
@@ -402,9 +515,14 @@ spec:
                       type: string
                     missingPlatforms:
                       description: |-
-                        missingPlatforms lists the platforms of the running image that the candidate lacks, such as "linux/arm64". Candor does not scan such
-                        a candidate.
+                        missingPlatforms lists the required platforms that only the running image has, such as "linux/arm64". Candor does not scan such a
+                        candidate.
                       maxLength: 256
+                      type: string
+                    platformsHash:
+                      description: platformsHash identifies the manager's --required-platforms
+                        once they have been checked. The format is internal to Candor.
+                      maxLength: 64
                       type: string
                     reason:
                       description: reason is set if the verdict is Unknown. It is
@@ -599,11 +717,21 @@ spec:
                       required:
                       - total
                       type: object
+                    removesAllFixable:
+                      description: removesAllFixable is true if the verdict is Better,
+                        and none of the remaining vulnerabilities has a fix.
+                      type: boolean
                     runningIn:
                       description: |-
                         runningIn is set if the verdict is based on the report about a workload that already runs the candidate. The two images may then
                         have been scanned with different databases, so Candor opens no pull request.
                       maxLength: 320
+                      type: string
+                    scanTime:
+                      description: scanTime is the start of the earliest scan on which
+                        the verdict is based.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     tag:
                       description: tag is the candidate's tag. It equals spec.image.tag
@@ -621,9 +749,41 @@ spec:
                       maxItems: 16
                       type: array
                       x-kubernetes-list-type: atomic
+                    urgency:
+                      description: urgency describes the most urgent vulnerabilities
+                        that the candidate removes. It decides the order of pull requests.
+                      properties:
+                        count:
+                          description: count is the number of these vulnerabilities.
+                          format: int32
+                          maximum: 2147483647
+                          minimum: 1
+                          type: integer
+                        epssPercentile:
+                          description: epssPercentile is their highest EPSS percentile.
+                          format: int32
+                          maximum: 100
+                          minimum: 1
+                          type: integer
+                        exploited:
+                          description: exploited is true if they have known exploits.
+                          type: boolean
+                        overdue:
+                          description: overdue is true if their deadline has passed.
+                          type: boolean
+                        severity:
+                          description: 'severity is their severity: LOW, MEDIUM, HIGH,
+                            CRITICAL or UNKNOWN.'
+                          maxLength: 16
+                          minLength: 1
+                          type: string
+                      required:
+                      - count
+                      - severity
+                      type: object
                     verdict:
-                      description: verdict is Better, Rejected or Unknown. This field
-                        is unset while the candidate is being scanned.
+                      description: verdict is Better, Rejected, Unknown or Skipped.
+                        This field is unset while the candidate awaits a scan.
                       maxLength: 64
                       type: string
                   required:
@@ -697,6 +857,47 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              coupling:
+                description: coupling describes the images and CRDs that Git deploys
+                  together with the image. Candor finds them when it prepares a pull
+                  request.
+                properties:
+                  companions:
+                    description: companions lists the other images that get their
+                      tag from the same value in Git.
+                    items:
+                      description: Artifact is a scanned container image.
+                      properties:
+                        digest:
+                          description: digest is the image digest, if the scanner
+                            reported it.
+                          maxLength: 160
+                          type: string
+                        registry:
+                          description: registry is the host name of the registry.
+                          maxLength: 256
+                          type: string
+                        repository:
+                          description: repository is the name of the image without
+                            the registry or tag.
+                          maxLength: 256
+                          type: string
+                        tag:
+                          description: tag is the image tag. This field is unset for
+                            images that are referenced by digest.
+                          maxLength: 128
+                          type: string
+                      type: object
+                    maxItems: 15
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  crds:
+                    description: |-
+                      crds is set if the image or one of its companions is a controller whose CRDs the origin also applies. The value is the API group of
+                      the CRDs, or their URL. Candor then opens pull requests only for patch versions.
+                    maxLength: 253
+                    type: string
+                type: object
               notifiedDigests:
                 additionalProperties:
                   type: string
@@ -753,8 +954,8 @@ spec:
                 type: object
               proposal:
                 description: |-
-                  proposal is the best candidate whose verdict is Better. While a pull request is open, the proposal changes only if a scan rejects it.
-                  This field is unset if the ImageUpdate is obsolete.
+                  proposal is the best candidate whose verdict is Better. While a pull request is open, the proposal changes only if a scan rejects it,
+                  or if another candidate removes more exploited or CRITICAL vulnerabilities. This field is unset if the ImageUpdate is obsolete.
                 properties:
                   added:
                     description: added contains the vulnerabilities of any severity
@@ -867,13 +1068,18 @@ spec:
                           image of the release change. The format is internal to Candor.
                         maxLength: 64
                         type: string
+                      fixableHash:
+                        description: |-
+                          fixableHash is like entriesHash, but ignores a vulnerability that has neither a fix nor a known exploit. The format is internal to
+                          Candor.
+                        maxLength: 64
+                        type: string
                       images:
                         description: |-
                           images lists the images of the release that the version changes. This field is unset if Candor scans none of them, for example
                           because the version rejects the release's values.
                         items:
-                          description: ImageChange is an image that another version
-                            of a chart replaces.
+                          description: ImageChange is an image that a candidate replaces.
                           properties:
                             from:
                               description: from is the image that the deployed version
@@ -961,6 +1167,68 @@ spec:
                     - name
                     - version
                     type: object
+                  companions:
+                    description: |-
+                      companions lists the other images that get the tag from the same value in Git. The verdict covers them too. A new image that the
+                      registry does not have is listed without a digest.
+                    items:
+                      description: ImageChange is an image that a candidate replaces.
+                      properties:
+                        from:
+                          description: from is the image that the deployed version
+                            sets.
+                          properties:
+                            digest:
+                              description: digest is the image digest, if the scanner
+                                reported it.
+                              maxLength: 160
+                              type: string
+                            registry:
+                              description: registry is the host name of the registry.
+                              maxLength: 256
+                              type: string
+                            repository:
+                              description: repository is the name of the image without
+                                the registry or tag.
+                              maxLength: 256
+                              type: string
+                            tag:
+                              description: tag is the image tag. This field is unset
+                                for images that are referenced by digest.
+                              maxLength: 128
+                              type: string
+                          type: object
+                        to:
+                          description: to is the image that the candidate's version
+                            sets.
+                          properties:
+                            digest:
+                              description: digest is the image digest, if the scanner
+                                reported it.
+                              maxLength: 160
+                              type: string
+                            registry:
+                              description: registry is the host name of the registry.
+                              maxLength: 256
+                              type: string
+                            repository:
+                              description: repository is the name of the image without
+                                the registry or tag.
+                              maxLength: 256
+                              type: string
+                            tag:
+                              description: tag is the image tag. This field is unset
+                                for images that are referenced by digest.
+                              maxLength: 128
+                              type: string
+                          type: object
+                      required:
+                      - from
+                      - to
+                      type: object
+                    maxItems: 15
+                    type: array
+                    x-kubernetes-list-type: atomic
                   digest:
                     description: digest is the digest that the tag referred to when
                       Candor checked it.
@@ -973,9 +1241,14 @@ spec:
                     type: string
                   missingPlatforms:
                     description: |-
-                      missingPlatforms lists the platforms of the running image that the candidate lacks, such as "linux/arm64". Candor does not scan such
-                      a candidate.
+                      missingPlatforms lists the required platforms that only the running image has, such as "linux/arm64". Candor does not scan such a
+                      candidate.
                     maxLength: 256
+                    type: string
+                  platformsHash:
+                    description: platformsHash identifies the manager's --required-platforms
+                      once they have been checked. The format is internal to Candor.
+                    maxLength: 64
                     type: string
                   reason:
                     description: reason is set if the verdict is Unknown. It is ScanFailed,
@@ -1170,11 +1443,21 @@ spec:
                     required:
                     - total
                     type: object
+                  removesAllFixable:
+                    description: removesAllFixable is true if the verdict is Better,
+                      and none of the remaining vulnerabilities has a fix.
+                    type: boolean
                   runningIn:
                     description: |-
                       runningIn is set if the verdict is based on the report about a workload that already runs the candidate. The two images may then
                       have been scanned with different databases, so Candor opens no pull request.
                     maxLength: 320
+                    type: string
+                  scanTime:
+                    description: scanTime is the start of the earliest scan on which
+                      the verdict is based.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   tag:
                     description: tag is the candidate's tag. It equals spec.image.tag
@@ -1192,9 +1475,41 @@ spec:
                     maxItems: 16
                     type: array
                     x-kubernetes-list-type: atomic
+                  urgency:
+                    description: urgency describes the most urgent vulnerabilities
+                      that the candidate removes. It decides the order of pull requests.
+                    properties:
+                      count:
+                        description: count is the number of these vulnerabilities.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 1
+                        type: integer
+                      epssPercentile:
+                        description: epssPercentile is their highest EPSS percentile.
+                        format: int32
+                        maximum: 100
+                        minimum: 1
+                        type: integer
+                      exploited:
+                        description: exploited is true if they have known exploits.
+                        type: boolean
+                      overdue:
+                        description: overdue is true if their deadline has passed.
+                        type: boolean
+                      severity:
+                        description: 'severity is their severity: LOW, MEDIUM, HIGH,
+                          CRITICAL or UNKNOWN.'
+                        maxLength: 16
+                        minLength: 1
+                        type: string
+                    required:
+                    - count
+                    - severity
+                    type: object
                   verdict:
-                    description: verdict is Better, Rejected or Unknown. This field
-                      is unset while the candidate is being scanned.
+                    description: verdict is Better, Rejected, Unknown or Skipped.
+                      This field is unset while the candidate awaits a scan.
                     maxLength: 64
                     type: string
                 required:
@@ -1218,6 +1533,17 @@ spec:
                     description: branch is the branch that contains the change.
                     maxLength: 253
                     type: string
+                  caveat:
+                    description: caveat is Rejected, Superseded, Outdated or Conflicting.
+                      It is set if Candor cannot close, correct or yet replace the
+                      open pull request.
+                    maxLength: 64
+                    type: string
+                  commentedCaveat:
+                    description: commentedCaveat is the caveat that Candor last reported
+                      in a comment.
+                    maxLength: 64
+                    type: string
                   commit:
                     description: commit is the latest commit of the branch when Candor
                       first saw the pull request.
@@ -1225,7 +1551,8 @@ spec:
                     type: string
                   declinedTags:
                     description: declinedTags lists the tags whose pull requests a
-                      user closed. Candor does not propose these tags again.
+                      user closed or reverted. Candor does not propose these tags
+                      again.
                     items:
                       maxLength: 128
                       type: string
@@ -1248,8 +1575,8 @@ spec:
                     type: string
                   leftAlone:
                     description: |-
-                      leftAlone is true if a user has changed the pull request, or if it was opened for another namespace or cluster. Candor never closes
-                      such a pull request.
+                      leftAlone is true if a user has changed or reopened the pull request, or if it was opened for another namespace or cluster. Candor
+                      never closes such a pull request.
                     type: boolean
                   needsLabels:
                     description: needsLabels is true until Candor has added the labels
@@ -1320,9 +1647,15 @@ spec:
                       base branch. The format is internal to Candor.
                     maxLength: 64
                     type: string
+                  scanHash:
+                    description: scanHash lets Candor detect that the description
+                      no longer matches the scan. The format is internal to Candor.
+                    maxLength: 64
+                    type: string
                   state:
-                    description: state is Reserved, Open, Merged, Declined or Closed.
-                      This field is unset if Candor has not tried to open a pull request.
+                    description: |-
+                      state is Reserved, Open, Merged, Reverted, Declined, Closed or Paused. This field is unset if Candor has not tried to open a pull
+                      request.
                     maxLength: 64
                     type: string
                   tag:
@@ -1339,10 +1672,46 @@ spec:
                     description: url is the address of the pull request.
                     maxLength: 2048
                     type: string
+                  wait:
+                    description: wait is set while the proposal waits for its turn.
+                      If a pull request is open, its replacement waits.
+                    properties:
+                      reason:
+                        description: reason is Budget, OpenLimit, MoreUrgent or Scan.
+                        maxLength: 64
+                        minLength: 1
+                        type: string
+                      resetTime:
+                        description: resetTime is the time when the budgets have room
+                          again, if the reason is Budget. More urgent proposals can
+                          use that room first.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                      startTime:
+                        description: startTime is the time when the reason last changed.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                    required:
+                    - reason
+                    - startTime
+                    type: object
                 type: object
               registryCheck:
                 description: registryCheck is the most recent search for candidates.
                 properties:
+                  chartState:
+                    description: chartState is Reproduced, Unconfirmed or AwaitingGit.
+                      This field is unset if no chart sets the image.
+                    maxLength: 64
+                    type: string
+                  companionsHash:
+                    description: companionsHash changes when the fixable vulnerabilities
+                      of the candidates' companions change. The format is internal
+                      to Candor.
+                    maxLength: 64
+                    type: string
                   inputsHash:
                     description: inputsHash lets Candor detect that the settings have
                       changed. The format is internal to Candor.
@@ -1412,6 +1781,11 @@ spec:
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
+                  fixableHash:
+                    description: fixableHash lets Candor detect that only vulnerabilities
+                      without a fix have changed. The format is internal to Candor.
+                    maxLength: 64
+                    type: string
                   inputsHash:
                     description: inputsHash lets Candor detect that the verdicts are
                       outdated. The format is internal to Candor.
@@ -1445,6 +1819,13 @@ spec:
                 required:
                 - startTime
                 type: object
+              scanRequestTime:
+                description: |-
+                  scanRequestTime is the time since which the candidates have been waiting for a scan or being scanned. This field is unset once they
+                  have verdicts, and while their scan is blocked.
+                format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                type: string
               state:
                 description: state is Scanning, Proposed, PullRequestOpen, NoBetterImage,
                   NoCandidates, Ignored, Unknown or Obsolete.

@@ -81,7 +81,7 @@ spec:
                 description: |-
                   maxShrinkPercent is the maximum percentage of imported Collectors that Candor can delete or mark as stale in a single sync without
                   approval. Candor can remove up to five Collectors without approval, unless this field is 0 or Fleet Management returns no collectors.
-                  If this field is 100, approval is never required. Defaults to 20.
+                  Inactive collectors count only if this field is 0. If this field is 100, approval is never required. Defaults to 20.
                 format: int32
                 maximum: 100
                 minimum: 0
@@ -112,9 +112,9 @@ spec:
                 type: object
               pollInterval:
                 default: 5m
-                description: pollInterval is the interval between checks for new and
-                  removed collectors, for example 5m. The minimum is 1m. Defaults
-                  to 5m.
+                description: |-
+                  pollInterval is the maximum interval between checks for new and removed collectors, for example 5m. Candor also checks whenever
+                  it has listed the collectors (--collector-poll-interval). The minimum is 1m. Defaults to 5m.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:

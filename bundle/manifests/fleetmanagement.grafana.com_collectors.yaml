@@ -157,6 +157,12 @@ spec:
                         that sets the attribute.
                       maxLength: 512
                       type: string
+                    pendingValue:
+                      description: |-
+                        pendingValue is set while Candor changes the attribute. Until the result is known, the attribute can have either value or
+                        pendingValue, and Candor treats both as its own.
+                      maxLength: 1024
+                      type: string
                     previousValue:
                       description: previousValue is the value that the attribute had
                         before Candor replaced it. Candor can restore this value later.

@@ -355,8 +355,8 @@ spec:
               who can update the status can set attributes on collectors.
             properties:
               attributesApplied:
-                description: attributesApplied is the total number of attributes that
-                  the ExternalAttributeSync sets.
+                description: attributesApplied is the total number of attributes from
+                  the records that the collectors have.
                 format: int32
                 maximum: 2147483647
                 minimum: 0
@@ -494,8 +494,8 @@ spec:
                 - collectorID
                 x-kubernetes-list-type: map
               recordsApplied:
-                description: recordsApplied is the number of collectors that receive
-                  attributes.
+                description: recordsApplied is the number of collectors that have
+                  at least one of the attributes from their record.
                 format: int32
                 maximum: 2147483647
                 minimum: 0

@@ -146,8 +146,8 @@ spec:
               matchers:
                 description: |-
                   matchers select the collectors that receive the configuration, based on their attributes. Each matcher consists of a key, an
-                  operator (=, !=, =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is sent to
-                  all collectors whose type matches configType.
+                  operator (=, !=, =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, Candor counts all collectors
+                  whose type matches configType, but Fleet Management might select none. To select all collectors, use collector.os=~".*".
                 items:
                   maxLength: 200
                   minLength: 1
@@ -286,6 +286,14 @@ spec:
                     maximum: 2147483647
                     minimum: 0
                     type: integer
+                  silent:
+                    description: |-
+                      silent is the number of matched collectors that have not contacted Fleet Management for 15 minutes. The Applied condition does not
+                      wait for them. A collector that stopped while loading or rejecting the pipeline keeps that state instead.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 0
+                    type: integer
                   unattributed:
                     description: |-
                       unattributed is the number of matched collectors whose configuration failed to load with an error that Candor attributes to
@@ -327,6 +335,14 @@ spec:
                     maxItems: 3
                     type: array
                     x-kubernetes-list-type: atomic
+                  unhealthy:
+                    description: |-
+                      unhealthy is the number of applied collectors whose health is "error". The cause can be any of their pipelines, so these collectors
+                      do not change the status of the Applied condition.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 0
+                    type: integer
                 required:
                 - matched
                 type: object

@@ -27,6 +27,9 @@ spec:
     - jsonPath: .status.matchedCount
       name: Matched
       type: integer
+    - jsonPath: .status.appliedCount
+      name: Applied
+      type: integer
     - jsonPath: .status.conditions[?(@.type=="Ready")].status
       name: Ready
       type: string
@@ -143,6 +146,13 @@ spec:
           status:
             description: status lists the selected collectors.
             properties:
+              appliedCount:
+                description: appliedCount is the number of selected collectors that
+                  have all of the policy's attributes.
+                format: int32
+                maximum: 2147483647
+                minimum: 0
+                type: integer
               conditions:
                 description: conditions contains the Ready, Synced and Truncated conditions.
                 items:

@@ -378,7 +378,7 @@ spec:
       - description: |-
           maxShrinkPercent is the maximum percentage of imported Collectors that Candor can delete or mark as stale in a single sync without
           approval. Candor can remove up to five Collectors without approval, unless this field is 0 or Fleet Management returns no collectors.
-          If this field is 100, approval is never required. Defaults to 20.
+          Inactive collectors count only if this field is 0. If this field is 100, approval is never required. Defaults to 20.
         displayName: Max shrink percent
         path: maxShrinkPercent
         x-descriptors:
@@ -402,8 +402,9 @@ spec:
         path: policy.onConflict
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:select:Skip
-      - description: pollInterval is the interval between checks for new and removed
-          collectors, for example 5m. The minimum is 1m. Defaults to 5m.
+      - description: |-
+          pollInterval is the maximum interval between checks for new and removed collectors, for example 5m. Candor also checks whenever
+          it has listed the collectors (--collector-poll-interval). The minimum is 1m. Defaults to 5m.
         displayName: Poll interval
         path: pollInterval
         x-descriptors:
@@ -552,7 +553,8 @@ spec:
           most likely first.
         displayName: Hypotheses
         path: hypotheses
-      - description: cause describes the likely cause and how to fix it.
+      - description: cause describes what is at risk and under which conditions, or
+          the likely cause of an error.
         displayName: Cause
         path: hypotheses[0].cause
       - description: confidence is the LLM's confidence in the hypothesis, as a percentage.
@@ -705,7 +707,8 @@ spec:
         path: conditions
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes.conditions
-      - description: recordsApplied is the number of collectors that receive attributes.
+      - description: recordsApplied is the number of collectors that have at least
+          one of the attributes from their record.
         displayName: Records applied
         path: recordsApplied
       - description: recordsSeen is the number of records returned by the last successful
@@ -924,10 +927,11 @@ spec:
         displayName: Fingerprint
         path: fingerprint
       - description: hypotheses lists the possible causes that the LLM suggested,
-          most likely first.
+          most important first.
         displayName: Hypotheses
         path: hypotheses
-      - description: cause describes the likely cause and how to fix it.
+      - description: cause describes what is at risk and under which conditions, or
+          the likely cause of an error.
         displayName: Cause
         path: hypotheses[0].cause
       - description: confidence is the LLM's confidence in the hypothesis, as a percentage.
@@ -974,6 +978,13 @@ spec:
         path: entriesHash
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:hidden
+      - description: |-
+          fixableHash is like entriesHash, but ignores a vulnerability that has neither a fix nor a known exploit. The format is internal to
+          Candor.
+        displayName: Fixable entries hash
+        path: fixableHash
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:hidden
       - description: image is the running image, as the scanner reported it.
         displayName: Image
         path: image
@@ -988,9 +999,21 @@ spec:
           or last applied.
         displayName: Signal policy
         path: policy
+      - description: |-
+          urgency describes the most urgent unsuppressed vulnerabilities that have a fix. It decides the order of scans. This field is unset if
+          there are none.
+        displayName: Urgency
+        path: urgency
+      - description: urgencyHash lets Candor detect that the urgency is outdated.
+          The format is internal to Candor.
+        displayName: Urgency hash
+        path: urgencyHash
+        x-descriptors:
+        - urn:alm:descriptor:com.tectonic.ui:hidden
       statusDescriptors:
-      - description: advice is the next step if there is no better image, or if an
-          operator or OLM manages the workload.
+      - description: |-
+          advice is the next step if there is no better image, if an operator or OLM manages the workload, or if a better image
+          needs newer CRDs.
         displayName: Advice
         path: advice
       - description: candidates lists the images that Candor compares with the running
@@ -1010,8 +1033,8 @@ spec:
         displayName: Origin
         path: origin
       - description: |-
-          proposal is the best candidate whose verdict is Better. While a pull request is open, the proposal changes only if a scan rejects it.
-          This field is unset if the ImageUpdate is obsolete.
+          proposal is the best candidate whose verdict is Better. While a pull request is open, the proposal changes only if a scan rejects it,
+          or if another candidate removes more exploited or CRITICAL vulnerabilities. This field is unset if the ImageUpdate is obsolete.
         displayName: Proposal
         path: proposal
       - description: pullRequest is the state of the change in Git.
@@ -1420,8 +1443,8 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: |-
           matchers select the collectors that receive the configuration, based on their attributes. Each matcher consists of a key, an
-          operator (=, !=, =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is sent to
-          all collectors whose type matches configType.
+          operator (=, !=, =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, Candor counts all collectors
+          whose type matches configType, but Fleet Management might select none. To select all collectors, use collector.os=~".*".
         displayName: Matchers
         path: matchers
       - description: |-
@@ -1479,6 +1502,10 @@ spec:
         displayName: Selector
         path: selector
       statusDescriptors:
+      - description: appliedCount is the number of selected collectors that have all
+          of the policy's attributes.
+        displayName: Applied
+        path: appliedCount
       - description: conditions contains the Ready, Synced and Truncated conditions.
         displayName: Conditions
         path: conditions
