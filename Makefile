@@ -507,4 +507,4 @@ $(TOOLS)/%:
 	@echo "building $(@F) (once per version)" >&2
 	@cd hack/tools/$(@F) && CGO_CFLAGS=-O0 CGO_CXXFLAGS=-O0 $(if $(filter $(@F),$(OPTIMIZED_TOOLS)),GOFLAGS='$(OPTIMIZED)') $(GO_BUILD) \
 		-tags '$(TAGS_$(@F))' -ldflags '-s -w $(LDFLAGS_$(@F))' \
-		-o $@.new $$(awk '$$1 == "tool" { print $$2 }' go.mod) && mv $@.new $@
+		-o $@.$$$$ $$(awk '$$1 == "tool" { print $$2 }' go.mod) && mv $@.$$$$ $@

@@ -1,14 +1,17 @@
-# Values for version 0.34.0 of Trivy Operator's Helm chart, on Kubernetes or OpenShift. Only a proxy requires changes.
+# Values for version 0.34.0 of Trivy Operator's Helm chart, on Kubernetes or OpenShift. Edit them if you have a proxy or your own CA.
 
 # The components of OpenShift itself, which only a cluster upgrade can fix. A plain openshift-* would also exclude the operators that you
 # install, such as those in openshift-operators and openshift-gitops. To scan a namespace, remove its pattern.
 # Do not add Candor's namespace: the newer images that Candor proposes are scanned there.
 excludeNamespaces: >-
-  openshift-apiserver*, openshift-authentication*, openshift-catalogd, openshift-cloud-*, openshift-cluster-*, openshift-config*,
-  openshift-console*, openshift-controller-manager*, openshift-dns*, openshift-etcd*, openshift-image-registry, openshift-*-infra,
-  openshift-ingress*, openshift-insights, openshift-kube-*, openshift-machine-*, openshift-marketplace, openshift-monitoring,
-  openshift-multus, openshift-network-*, openshift-oauth-apiserver, openshift-operator-controller, openshift-operator-lifecycle-manager,
-  openshift-ovn-kubernetes, openshift-route-controller-manager, openshift-service-ca*, openshift-user-workload-monitoring
+  openshift-apiserver*, openshift-authentication*, openshift-catalogd, openshift-cloud-*, openshift-cluster-api,
+  openshift-cluster-csi-drivers, openshift-cluster-machine-approver, openshift-cluster-node-tuning-operator,
+  openshift-cluster-olm-operator, openshift-cluster-samples-operator, openshift-cluster-storage-operator, openshift-cluster-version,
+  openshift-config*, openshift-console*, openshift-controller-manager*, openshift-dns*, openshift-etcd*, openshift-image-registry,
+  openshift-*-infra, openshift-ingress*, openshift-insights, openshift-kube-*, openshift-machine-*, openshift-marketplace,
+  openshift-monitoring, openshift-multus, openshift-network-*, openshift-oauth-apiserver, openshift-operator-controller,
+  openshift-operator-lifecycle-manager, openshift-ovn-kubernetes, openshift-route-controller-manager, openshift-service-ca*,
+  openshift-user-workload-monitoring
 
 operator:
   # OpenShift's global pull secret, without which images from registry.redhat.io are not scanned. A missing Secret is ignored.

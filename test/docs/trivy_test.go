@@ -39,7 +39,7 @@ func TestTrivyOperatorScansOperatorsButNotOpenShiftItself(t *testing.T) {
 	var excluded []string
 	for _, namespace := range []string{
 		"candor-system", "kube-system", "openshift-operators", "openshift-operators-redhat", "openshift-gitops", "openshift-logging",
-		"openshift-etcd", "openshift-kube-apiserver",
+		"openshift-cluster-observability-operator", "openshift-etcd", "openshift-kube-apiserver",
 	} {
 		for pattern := range strings.SplitSeq(values.ExcludeNamespaces, ",") {
 			matches, err := filepath.Match(strings.TrimSpace(pattern), namespace)

@@ -110,7 +110,8 @@ var _ = Describe("The guide for OLM", Label("guide"), func() {
 		update := waitForUpdate(ctx, team, HaveField("Status.State", candorv1alpha1.UpdatePullRequestOpen))
 		Expect(repository.PullRequests()).To(HaveExactElements(HaveField("Title", HavePrefix("Update guide to 1.0.1"))))
 		Expect(repository.PullRequests()[0].Body).To(ContainSubstring("**exploited**"))
-		Eventually(func() string { return string(slack.get(ctx, "notifications")) }).WithTimeout(scanTimeout).WithPolling(2 * time.Second).Should(
+		// The test cluster has containers that Trivy cannot scan, so the summary waits until no more reports arrive.
+		Eventually(func() string { return string(slack.get(ctx, "notifications")) }).WithTimeout(2 * scanTimeout).WithPolling(2 * time.Second).Should(
 			And(ContainSubstring("1.0.1 removes 2 vulnerabilities"), ContainSubstring(update.Name)))
 		Eventually(installationProblem).WithContext(ctx).WithArguments(operators, policy).WithPolling(2 * time.Second).Should(BeEmpty())
 

@@ -48,6 +48,7 @@ func Run(t *testing.T, description string) {
 	// The specs and the manager take turns, so a second thread would only add scheduler overhead.
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	SetDefaultEventuallyPollingInterval(50 * time.Millisecond) // most polls send a request
+	EnforceDefaultTimeoutsWhenUsingContexts()
 	suite.Run(t, description)
 }
 

@@ -102,7 +102,7 @@ func (t *Team) Scan(ctx context.Context, workload string, entries []any) {
 	t.scanImage(ctx, workload, entries)
 }
 
-// Fix is like scan for a new image.
+// Fix is like Scan for a new image.
 func (t *Team) Fix(ctx context.Context, workload string, entries []any) {
 	GinkgoHelper()
 	t.scans++
