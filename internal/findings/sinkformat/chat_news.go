@@ -87,7 +87,7 @@ func (m Message) describeNews(maxItems int) []section {
 	listed := min(len(m.News), maxItems, maxNewsLines)
 	var sections []section
 	for i, l := range m.News[:listed] {
-		isRepeated := i > 0 && !l.Change.IsAboutWorkloads() && slices.Equal(l.Workloads, m.News[i-1].Workloads)
+		isRepeated := i > 0 && l.continues(m.News[i-1])
 		if isRepeated {
 			sections = append(sections, section{l.describe("the same "+choose(countWorkloads(l.Workloads), "workload", "workloads"), m.Time)})
 			continue
@@ -107,6 +107,11 @@ func (m Message) describeNews(maxItems int) []section {
 		}})
 	}
 	return append(sections, m.describeAdvice(m.News[:listed])...)
+}
+
+// continues reports whether the previous line has already named l's containers.
+func (l NewsLine) continues(previous NewsLine) bool {
+	return !l.Change.IsAboutWorkloads() && !previous.Change.IsAboutWorkloads() && slices.Equal(l.Workloads, previous.Workloads)
 }
 
 // namedWorkloads names a workload once in a line about workloads, even if it has Findings for several containers and providers.
