@@ -311,6 +311,9 @@ func (s *simulation) receiveSummary(to *sink) {
 			b.isTold = true
 		}
 	}
+	if to.isChat() { // an ID can also leave between the recreation of a policy and its summary
+		to.forgetAbsentIDs()
+	}
 	s.counts["summary"]++
 }
 
