@@ -137,7 +137,7 @@ pin = $(if $(PINNER),$$(printf '%s\n' $1 | xargs -n 1 $(PINNER) digest --full-re
 e2e = E2E_IMG=$${E2E_IMG:-$(IMG)} E2E_SCORECARD_IMG=$${E2E_SCORECARD_IMG:-$(SCORECARD_IMG)} KUBECTL=$(KUBECTL) \
 	go test -tags e2e -count=1 -v $(TESTFLAGS) -timeout 1h ./test/e2e -ginkgo.v
 
-FIRST_TARGETS := demo test fmt vet lint generate manifests docs bundle verify
+FIRST_TARGETS := demo test test-checks fmt vet lint generate manifests site verify
 
 .PHONY: help
 help:
@@ -222,7 +222,7 @@ verify-tools: ## Fail if a go.mod in hack/tools is not tidy; downloads the depen
 ##@ Test
 
 .PHONY: test-programs
-test-programs: ## Install PostgreSQL, MariaDB, promtool, Alertmanager, Chromium and oauth2-proxy, which some tests need (Debian or Ubuntu)
+test-programs: ## Install PostgreSQL, MariaDB, promtool, Alertmanager, Chromium, Gitea and oauth2-proxy, which some tests need (Debian or Ubuntu)
 	hack/test-programs.sh
 	hack/install-gitea.sh
 
