@@ -63,7 +63,7 @@ func (o *options) newUpdatesQuestion(cmd *cobra.Command, limit int) question[[]c
 			case o.output != "":
 				return g.printJSON(cmd.OutOrStdout(), map[string]any{"items": updates})
 			case len(updates) == 0:
-				g.printEmpty(cmd, "No updates in %s. Candor searches for them only if a policy sets spec.fixes.mode.",
+				g.printEmpty(cmd, "No updates in %s. Either no image needs one, or no policy sets spec.fixes.mode.",
 					"To list the vulnerable images, run: kubectl candor images -A")
 				return nil
 			}

@@ -137,6 +137,7 @@ func stepOfObstacle(u *candorv1alpha1.ImageUpdate, pr *candorv1alpha1.PullReques
 		if hasSearchFailed(u) {
 			return stepOfSearch(u)
 		}
+		condition.Message = "Candor is checking the proposal again."
 		return stepOfCondition(UpdateWaiting, condition)
 	case candorv1alpha1.ReasonGitRateLimited, candorv1alpha1.ReasonPullRequestLimitReached:
 		return stepOfCondition(UpdateWaiting, condition).until(pr.NextCheckTime)
