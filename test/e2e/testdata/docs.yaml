@@ -114,6 +114,7 @@ cleanup: |
 pages:
 - files: README.md
   replace:
+    go install: GOBIN=$WORK/path go install -C "$ROOT"
     -f config/samples/candor_v1alpha1_operatingpolicy_exploits.yaml: >-
       -f <(sed 's|https://[^/]*|https://exploits.invalid|' config/samples/candor_v1alpha1_operatingpolicy_exploits.yaml)
   after: |
