@@ -64,7 +64,7 @@ func Next(status *candorv1alpha1.ImageUpdateStatus, o Outcome) State {
 	case isNotReproduced, o.Failure == "": // something else sets the tag
 		return last.withTags(o.IsGitUnread && !wasGitRead(status))
 	case hasProposedTag:
-		return last
+		return last.withTags(last.Chart == candorv1alpha1.ChartAwaitingGit && !wasGitRead(status))
 	case !last.IsSetByChart():
 		return State{Chart: candorv1alpha1.ChartUnconfirmed}
 	case o.Failure == candorv1alpha1.ReasonChartNotFound && isEdited: // the release names another chart now

@@ -69,6 +69,10 @@ func TestASearchWithoutGitIsRepeatedOnceWhenGitRecovers(t *testing.T) {
 	g.Expect(HasGitRecovered(status)).To(BeFalse())
 	status.PullRequest = &candorv1alpha1.PullRequestStatus{BaseCommit: "0a1b"}
 	g.Expect(HasGitRecovered(status)).To(BeTrue())
-	status.RegistryCheck.ChartState = Next(status, Outcome{IsGitUnread: true}).Chart
-	g.Expect(HasGitRecovered(status)).To(BeFalse())
+	status.Proposal = &candorv1alpha1.Candidate{Tag: "3.1"}
+	for _, outcome := range []Outcome{{}, {IsGitUnread: true}, {IsListed: true}, {Failure: candorv1alpha1.ReasonChartUnavailable}} {
+		after := status.DeepCopy()
+		after.RegistryCheck.ChartState = Next(status, outcome).Chart
+		g.Expect(HasGitRecovered(after)).To(BeFalse(), "%+v", outcome)
+	}
 }
