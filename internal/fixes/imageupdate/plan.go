@@ -52,11 +52,15 @@ func planWithout(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.C
 			continue
 		}
 		sufficient := slices.IndexFunc(order[:place], func(j int) bool { return makesNeedless(plan.Candidates[j], *c) })
+		failed := slices.IndexFunc(order[:place], func(j int) bool { return makesFutile(plan.Candidates[j], *c) })
 		switch {
 		case sufficient >= 0:
 			c.Verdict = candorv1alpha1.VerdictSkipped
 			c.Message = fmt.Sprintf("%s was not scanned, because %s removes all vulnerabilities that have a fix.",
 				nameCandidate(c), plan.Candidates[order[sufficient]].Version())
+		case failed >= 0:
+			tried := plan.Candidates[order[failed]]
+			c.Verdict, c.Reason, c.Message = tried.Verdict, tried.Reason, tried.Message
 		case !slices.Contains(plan.Due, order[0]):
 			plan.Due = append(plan.Due, i)
 		}
@@ -84,12 +88,19 @@ func orderByPromise(status *candorv1alpha1.ImageUpdateStatus) []int {
 // makesNeedless reports whether c leaves nothing to gain in the images that other replaces. Another version may have dropped an exploited
 // package that has no fix.
 func makesNeedless(c, other candorv1alpha1.Candidate) bool {
-	if !c.RemovesAllFixable || c.Remaining.Exploited > 0 {
-		return false
-	}
-	fixed := sets.New[string]()
+	return c.RemovesAllFixable && c.Remaining.Exploited == 0 && replacedBy(c).IsSuperset(replacedBy(other))
+}
+
+// makesFutile reports whether c's scan has failed on a running image that other must be compared with too.
+func makesFutile(c, other candorv1alpha1.Candidate) bool {
+	return c.Reason == candorv1alpha1.UnknownRunningScanFailed && replacedBy(other).IsSuperset(replacedBy(c))
+}
+
+// replacedBy returns the containers for the running images that c replaces.
+func replacedBy(c candorv1alpha1.Candidate) sets.Set[string] {
+	containers := sets.New[string]()
 	for _, pair := range Pairs(c) {
-		fixed.Insert(pair.Current)
+		containers.Insert(pair.Current)
 	}
-	return !slices.ContainsFunc(Pairs(other), func(pair Pair) bool { return !fixed.Has(pair.Current) })
+	return containers
 }

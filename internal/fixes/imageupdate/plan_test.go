@@ -106,3 +106,15 @@ func TestAChartVersionThatChangesAnotherImageIsStillScanned(t *testing.T) {
 	}
 	NewWithT(t).Expect(image.scan()).To(Equal("3 2"))
 }
+
+func TestNoOtherCandidateIsScannedUntilTheRunningImageCanBe(t *testing.T) {
+	g, image := NewWithT(t), newTrial([3]string{})
+	image.scan()
+	image.Status.Candidates[0] = Baseline{}.Judge(image.Status.Candidates[0], nil)
+	g.Expect(image.scan()).To(BeEmpty())
+	g.Expect(image.Status.Candidates).To(HaveEach(HaveField("Reason", candorv1alpha1.UnknownRunningScanFailed)))
+
+	image.Status.Candidates[0] = newBaseline("alpine").Judge(image.Status.Candidates[0], nil)
+	image.Status.Candidates[1] = WithoutVerdict(image.Status.Candidates[1])
+	g.Expect(image.scan()).To(Equal("2"), "only the scan of a candidate has failed")
+}

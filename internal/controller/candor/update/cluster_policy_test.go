@@ -127,6 +127,32 @@ var _ = Describe("A ClusterSignalPolicy with fixes", func() {
 		Expect(created()).To(BeEquivalentTo(3))
 	})
 
+	It("names the namespace after one scan if the scanner ignores its Jobs, and recovers", func(ctx SpecContext) {
+		p, created := newPlatform(ctx, candorv1alpha1.ClusterFixes{}), countJobs(ctx)
+		p.allowScans(ctx)
+		t, image := p.join(ctx), p.push("1.0.0", "CVE-2099-1")
+		p.push("1.0.1")
+		p.push("1.0.2", "CVE-2099-1")
+		t.run(ctx, "web", image)
+		p.awaitJobs(ctx).Should(HaveLen(2))
+		clock.Step(16 * time.Minute)
+		_, message := t.waitFor(ctx, image, candorv1alpha1.ReasonScanIncomplete, time.Minute)
+		Expect(message).To(ContainSubstring("excludes namespace platform"))
+		Expect(created()).To(BeEquivalentTo(2))
+
+		By("scanning another image, during which the shared failure of its candidate expires")
+		other, older := p.join(ctx), p.push("1.0.1", "CVE-2099-2")
+		cluster.Create(ctx, builder.StatefulSet(other.name, "web"), p.registry.Report(other.name, "StatefulSet", "web", "app", older))
+		p.awaitJobs(ctx).Should(ConsistOf(scanOf(older.Digest)))
+		clock.Step(16 * time.Minute)
+		other.waitFor(ctx, older, candorv1alpha1.ReasonScanIncomplete, time.Minute)
+		Expect(created()).To(BeEquivalentTo(3))
+
+		By("starting the scanner")
+		clock.Step(31 * time.Minute)
+		Expect(p.waitIn(ctx, t, image, candorv1alpha1.ReasonProposed).Status.Proposal.Tag).To(Equal("1.0.1"))
+	})
+
 	It("keeps the pull Secrets and the scans of a namespace's own SignalPolicy in that namespace", func(ctx SpecContext) {
 		p := newPlatform(ctx, candorv1alpha1.ClusterFixes{})
 		p.allowScans(ctx)

@@ -164,6 +164,7 @@ func (r *Reconciler) judge(
 	if err != nil {
 		return err
 	}
+	stored.now = u.Status.Scan.StartTime.Time // the scan has no Jobs for the results that were valid then
 	available := map[string]scanResult{}
 	for container := range imageupdate.Containers(u) {
 		if report, isScanned := scanned[container]; isScanned {
@@ -187,7 +188,7 @@ func (r *Reconciler) judge(
 		judged.ScanTime = earliestStart(available, imageupdate.Pairs(c))
 		u.Status.Candidates[i] = judged
 		if judged.Verdict == candorv1alpha1.VerdictUnknown {
-			r.retries.schedule(u, judged, stored.now)
+			r.retries.schedule(u, judged, r.Clock.Now())
 		}
 	}
 	return nil
