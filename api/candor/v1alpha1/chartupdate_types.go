@@ -51,12 +51,6 @@ type ChartUpdate struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	EntriesHash string `json:"entriesHash,omitempty"`
-
-	// fixableHash is like entriesHash, but ignores a vulnerability that has neither a fix nor a known exploit. The format is internal to
-	// Candor.
-	// +optional
-	// +kubebuilder:validation:MaxLength=64
-	FixableHash string `json:"fixableHash,omitempty"`
 }
 
 // ImageChange is an image that a candidate replaces.

@@ -332,7 +332,8 @@ type RegistryCheck struct {
 	// +kubebuilder:validation:MaxLength=64
 	ReleaseHash string `json:"releaseHash,omitempty"`
 
-	// companionsHash changes when the fixable vulnerabilities of the candidates' companions change. The format is internal to Candor.
+	// companionsHash changes with the fixable vulnerabilities of the other images that a tag or chart version replaces. The format is
+	// internal to Candor.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	CompanionsHash string `json:"companionsHash,omitempty"`

@@ -20,11 +20,11 @@ const (
 
 // ScanHash changes when all of u's verdicts become outdated. A new candidate does not change it.
 func ScanHash(u *candorv1alpha1.ImageUpdate) string {
-	entries := u.Spec.EntriesHash
+	others := companionsHash(u)
 	if chart := ReleaseOf(u); chart != nil {
-		entries += chart.EntriesHash
+		others = chart.EntriesHash
 	}
-	return Hash(u.Name, entries+companionsHash(u), u.Annotations[candorv1alpha1.AnnotationRetry])
+	return Hash(u.Name, u.Spec.EntriesHash+others, u.Annotations[candorv1alpha1.AnnotationRetry])
 }
 
 // IsScanRunning reports whether u's most recent scan has not ended.
@@ -40,9 +40,6 @@ func IsScanCurrent(u *candorv1alpha1.ImageUpdate) bool {
 // FixableHash is like ScanHash, but ignores the vulnerabilities that have neither a fix nor a known exploit.
 func FixableHash(u *candorv1alpha1.ImageUpdate) string {
 	entries := cmp.Or(u.Spec.FixableHash, u.Spec.EntriesHash)
-	if chart := ReleaseOf(u); chart != nil {
-		entries += cmp.Or(chart.FixableHash, chart.EntriesHash)
-	}
 	return Hash(u.Name, entries+companionsHash(u), u.Annotations[candorv1alpha1.AnnotationRetry])
 }
 

@@ -338,12 +338,6 @@ spec:
                             to Candor.
                           maxLength: 64
                           type: string
-                        fixableHash:
-                          description: |-
-                            fixableHash is like entriesHash, but ignores a vulnerability that has neither a fix nor a known exploit. The format is internal to
-                            Candor.
-                          maxLength: 64
-                          type: string
                         images:
                           description: |-
                             images lists the images of the release that the version changes. This field is unset if Candor scans none of them, for example
@@ -1067,12 +1061,6 @@ spec:
                           image of the release change. The format is internal to Candor.
                         maxLength: 64
                         type: string
-                      fixableHash:
-                        description: |-
-                          fixableHash is like entriesHash, but ignores a vulnerability that has neither a fix nor a known exploit. The format is internal to
-                          Candor.
-                        maxLength: 64
-                        type: string
                       images:
                         description: |-
                           images lists the images of the release that the version changes. This field is unset if Candor scans none of them, for example
@@ -1706,9 +1694,9 @@ spec:
                     maxLength: 64
                     type: string
                   companionsHash:
-                    description: companionsHash changes when the fixable vulnerabilities
-                      of the candidates' companions change. The format is internal
-                      to Candor.
+                    description: |-
+                      companionsHash changes with the fixable vulnerabilities of the other images that a tag or chart version replaces. The format is
+                      internal to Candor.
                     maxLength: 64
                     type: string
                   inputsHash:

@@ -89,7 +89,7 @@ func (r *Reconciler) findReported(ctx context.Context, namespace string, image c
 	return slices.MinFunc(reported, func(a, b candorv1alpha1.Artifact) int { return cmp.Compare(a.Digest, b.Digest) }), true, nil
 }
 
-// trackCompanions records the Findings about the companions, which outdates the verdicts if they have changed.
+// trackCompanions records the Findings about the other images that the candidates replace. A change outdates the verdicts.
 func (r *Reconciler) trackCompanions(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
 	if imageupdate.IsScanRunning(u) {
 		return nil
@@ -98,6 +98,7 @@ func (r *Reconciler) trackCompanions(ctx context.Context, u *candorv1alpha1.Imag
 	if err != nil {
 		return err
 	}
+	slices.SortFunc(others, func(a, b *candorv1alpha1.ImageUpdate) int { return cmp.Compare(a.Name, b.Name) })
 	hash := ""
 	for _, other := range others {
 		hash = imageupdate.Hash(hash, other.Name, cmp.Or(other.Spec.FixableHash, other.Spec.EntriesHash))

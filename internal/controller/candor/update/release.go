@@ -4,7 +4,6 @@
 package update
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -88,15 +87,13 @@ func (r *Reconciler) trackEntries(ctx context.Context, u *candorv1alpha1.ImageUp
 	if err != nil || imageupdate.ReleaseOf(u) == nil {
 		return false, err
 	}
-	contents, fixable := sets.New[string](), sets.New[string]()
+	contents := sets.New[string]()
 	for _, other := range others {
 		contents.Insert(other.Name + " " + other.Spec.EntriesHash)
-		fixable.Insert(other.Name + " " + cmp.Or(other.Spec.FixableHash, other.Spec.EntriesHash))
 	}
 	hash := imageupdate.Hash(sets.List(contents)...)
 	for _, c := range u.Status.Candidates {
 		hasChanged, c.Chart.EntriesHash = hasChanged || c.Chart.EntriesHash != hash, hash
-		c.Chart.FixableHash = imageupdate.Hash(sets.List(fixable)...)
 	}
 	return hasChanged, nil
 }

@@ -36,7 +36,7 @@ func (r *Reconciler) listCandidates(ctx context.Context, p *progress) error {
 		return err
 	}
 	if isSetByChart(u) {
-		return nil
+		return r.trackCompanions(ctx, u)
 	}
 	isComparable, err := r.hasComparableTag(ctx, u)
 	if err != nil {
