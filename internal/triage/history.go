@@ -17,6 +17,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/explanation/passage"
 	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/suppression"
@@ -192,12 +193,15 @@ func (h *History) explainedStep() Step {
 	if explained.Status == metav1.ConditionTrue {
 		reason := explained.Message
 		if len(h.Finding.Status.Hypotheses) > 0 {
-			reason += " " + findings.Clean(h.Finding.Status.Hypotheses[0].Cause, maxTextBytes)
+			reason += " " + passage.Label + ": " + findings.Clean(h.Finding.Status.Hypotheses[0].Cause, maxTextBytes)
 		}
 		return Step{"Explained", yes, reason}
 	}
 	reason := explained.Message
 	if explained.Reason == candorv1alpha1.ReasonPending {
+		if h.OperatingPolicy != nil && h.OperatingPolicy.Spec.Mode == candorv1alpha1.ModeAudit {
+			reason += " The OperatingPolicy is in Audit mode. To send requests, set its spec.mode to Active."
+		}
 		for _, c := range h.delayConditions() {
 			reason += " " + c.Message
 		}

@@ -118,3 +118,14 @@ func TestAReplacedFindingRefersToItsSuccessor(t *testing.T) {
 	h.Others = nil
 	g.Expect(h.Steps(noon)[1].Reason).To(HaveSuffix("kubectl get findings -n team-a"))
 }
+
+func TestExplainedStepNamesAuditModeAndLabelsTheResponse(t *testing.T) {
+	g, h := NewWithT(t), History{Finding: &candorv1alpha1.Finding{}, OperatingPolicy: &candorv1alpha1.OperatingPolicy{}}
+	h.Finding.Status.Conditions = []metav1.Condition{{Type: candorv1alpha1.ConditionExplained, Reason: candorv1alpha1.ReasonPending}}
+	g.Expect(h.explainedStep().Reason).NotTo(ContainSubstring("Audit"))
+	h.OperatingPolicy.Spec.Mode = candorv1alpha1.ModeAudit
+	g.Expect(h.explainedStep().Reason).To(ContainSubstring("Audit mode"))
+	h.Finding.Status.Conditions[0].Status = metav1.ConditionTrue
+	h.Finding.Status.Hypotheses = []candorv1alpha1.Hypothesis{{Cause: "Upgrade to 9.9.9."}}
+	g.Expect(h.explainedStep().Reason).To(HaveSuffix("not verified: Upgrade to 9.9.9."))
+}
