@@ -114,7 +114,7 @@ Suppressed entries not shown: 1
 func TestFixShowsACurrentExplanation(t *testing.T) {
 	n := newScannedNamespace(t)
 	f := n.scan("web", "web", []any{debianVulnerability("CVE-1", "HIGH", "webp", "1.0-2")})
-	f.Status.Hypotheses = []candorv1alpha1.Hypothesis{{Cause: "A crafted image can run code."}}
+	f.Status.Hypotheses = []candorv1alpha1.Hypothesis{{Cause: "A crafted image can run code.", Rationale: "CVE-1"}}
 	f.Status.EnrichedFingerprint = f.Status.Fingerprint
 	n.Expect(n.printPlan(f)).To(ContainSubstring("\n\nWritten by an LLM, not verified: A crafted image can run code.\n\n"))
 	f.Status.Fingerprint = "changed"

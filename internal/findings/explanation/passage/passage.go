@@ -43,11 +43,11 @@ func Of(f *candorv1alpha1.Finding) string {
 	return findings.Clean(text, maxBytes)
 }
 
-// mostUrgent returns the hypothesis that names the most urgent vulnerability or its package, or else the first one. Hypotheses are stored
-// in the order of the model's confidence.
+// mostUrgent returns the hypothesis that names the most urgent vulnerability or its package. Hypotheses are stored in the order of the
+// model's confidence. If f lists vulnerabilities and the model names none of them, the result is empty.
 func mostUrgent(f *candorv1alpha1.Finding) candorv1alpha1.Hypothesis {
 	hypotheses := f.Status.Hypotheses
-	if f.Spec.Evidence == nil {
+	if f.Spec.Evidence == nil || len(f.Spec.Evidence.Urgent) == 0 {
 		return hypotheses[0]
 	}
 	for _, v := range f.Spec.Evidence.Urgent {
@@ -57,7 +57,7 @@ func mostUrgent(f *candorv1alpha1.Finding) candorv1alpha1.Hypothesis {
 			}
 		}
 	}
-	return hypotheses[0]
+	return candorv1alpha1.Hypothesis{}
 }
 
 func mentions(h candorv1alpha1.Hypothesis, name string) bool {

@@ -40,7 +40,7 @@ func TestUrgencyOutranksConfidence(t *testing.T) {
 	for want, urgent := range map[string][]candorv1alpha1.UrgentVulnerability{
 		"libwebp can run code.":  {{ID: "CVE-2030-1", Package: "libwebp"}, {ID: "CVE-2030-10", Package: "libwebp"}},
 		"OpenSSL can leak keys.": {{ID: "CVE-2030-3"}, {ID: "CVE-2030-2", Package: "openssl"}, {ID: "CVE-2030-1"}},
-		"libwebp can crash.":     {{ID: "CVE-2030-3", Package: "ssl"}},
+		"":                       {{ID: "CVE-2030-3", Package: "ssl"}},
 	} {
 		f.Spec.Evidence = &candorv1alpha1.Evidence{Urgent: urgent}
 		g.Expect(Of(f)).To(Equal(want))
