@@ -87,7 +87,8 @@ func TestAManagerThatWaitsForARolloutIsNotSuspected(t *testing.T) {
 		f.Spec.Selection, f.Spec.Evidence.Artifact = "min=HIGH", read[0].Artifact
 		f.Spec.Evidence.Artifact.Digest = "sha256:" + strings.Repeat(test.named, 64)
 		basis := readBasis(t, f, report, newRevision("ReplicaSet", "web-1", "Deployment/web", 1))
-		NewWithT(t).Expect(len(basis.Stalled) > 0).To(Equal(test.isSuspected), name)
+		isSuspected := len(basis.Stalled) > 0
+		NewWithT(t).Expect(isSuspected).To(Equal(test.isSuspected), name)
 	}
 }
 

@@ -130,7 +130,7 @@ func StepClock(ctx context.Context, d time.Duration) {
 	Clock.Step(d)
 }
 
-// ReleaseFilesDir, if set, makes the next manager behave as if OLM had installed it.
+// ReleaseFilesDir makes the next manager behave as if OLM had installed it, unless it is empty.
 var ReleaseFilesDir string
 
 // UseManager replaces the shared manager until the end of the spec. It returns a function that reads /readyz/webhooks.

@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
@@ -28,8 +29,8 @@ import (
 // minRetryDelay is the delay after the first failed request.
 const minRetryDelay = time.Minute
 
-func misconfigured(recheck time.Duration, format string, values ...any) *fault.Fault {
-	return fault.Waitf(candorv1alpha1.ReasonGitMisconfigured, recheck, format, values...)
+func misconfigured(format string, values ...any) *fault.Fault {
+	return fault.Waitf(candorv1alpha1.ReasonGitMisconfigured, secrets.SecretRecheck, format, values...)
 }
 
 // terminal returns a fault that only a change to the policies can end.

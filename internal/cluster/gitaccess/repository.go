@@ -13,7 +13,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/origin"
@@ -39,7 +38,7 @@ func (s *Session) connect(ctx context.Context) error {
 		return err
 	}
 	if s.Repository, err = forge.New(options); err != nil {
-		return misconfigured(secrets.SecretRecheck, "In %s, %v.", place, err)
+		return misconfigured("In %s, %v.", place, err)
 	}
 	if s.Base, err = s.resolveBase(ctx); err != nil {
 		return err

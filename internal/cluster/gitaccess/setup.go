@@ -66,7 +66,7 @@ func checkHost(repo *candorv1alpha1.GitOpsRepo, place string, allowedHosts []str
 func readCredentials(ctx context.Context, store *secrets.Secrets, name client.ObjectKey, options *forge.Options) error {
 	secret, err := store.Read(ctx, name, keyToken, keyAppID, keyAppKey)
 	if unusable, isUnusable := errors.AsType[*secrets.SecretError](err); isUnusable {
-		return misconfigured(secrets.SecretRecheck, "%s", unusable.Message)
+		return misconfigured("%s", unusable.Message)
 	}
 	if err != nil {
 		return err
@@ -76,12 +76,12 @@ func readCredentials(ctx context.Context, store *secrets.Secrets, name client.Ob
 	if options.Token == "" && value(keyAppID) != "" {
 		options.App, err = forge.NewApp(value(keyAppID), value(keyAppKey))
 		if err != nil {
-			return misconfigured(secrets.SecretRecheck, "In key %s of Secret %s, %v.", keyAppKey, name.Name, err)
+			return misconfigured("In key %s of Secret %s, %v.", keyAppKey, name.Name, err)
 		}
 		return nil
 	}
 	if options.Token == "" || strings.ContainsFunc(options.Token, func(r rune) bool { return r <= ' ' || r > '~' }) {
-		return misconfigured(secrets.SecretRecheck, "Secret %s has no valid token. Store only the token in the key %s, or, for a GitHub App, set the keys %s and %s.",
+		return misconfigured("Secret %s has no valid token. Store only the token in the key %s, or, for a GitHub App, set the keys %s and %s.",
 			name, keyToken, keyAppID, keyAppKey)
 	}
 	return nil

@@ -27,7 +27,8 @@ func TestOnlyThePlatformsOfTheNodesAreRequired(t *testing.T) {
 		image := ImagePlatforms{sets.New(strings.Fields(test.running)...), sets.New(strings.Fields(test.offered)...)}
 		c := nodes.Check(candorv1alpha1.Candidate{}, []ImagePlatforms{image})
 		g.Expect(c.MissingPlatforms).To(Equal(test.missing))
-		g.Expect(c.Verdict == candorv1alpha1.VerdictRejected).To(Equal(test.missing != ""))
+		isRejected := c.Verdict == candorv1alpha1.VerdictRejected
+		g.Expect(isRejected).To(Equal(test.missing != ""))
 	}
 	for _, invalid := range []string{"amd64", "linux/x86_64", "linux/arm/v7"} {
 		g.Expect(ParsePlatforms(invalid, "linux/amd64")).Error().To(MatchError(ContainSubstring("such as linux/arm64")))

@@ -35,7 +35,8 @@ func TestOnlyUnsuppressedEntriesWithAFixMakeAScanUrgent(t *testing.T) {
 	} {
 		got, otherHash := assess(entries)
 		g.Expect(got).To(Equal(want.urgency), entries)
-		g.Expect(otherHash != hash).To(Equal(want.needsScan), entries)
+		hasChanged := otherHash != hash
+		g.Expect(hasChanged).To(Equal(want.needsScan), entries)
 	}
 	b.Overdue = sets.New(history.Key("B"))
 	got, _ := assess("A/CRITICAL/ssl")

@@ -96,7 +96,8 @@ func TestACommitDuringAReplacementIsKept(t *testing.T) {
 		})
 		f.reconcile(u, day)
 		isReached = requests.Load() >= at
-		f.Expect(f.git.File(branch, "web.yaml") == "mine").To(Equal(isReached))
+		hasCommit := f.git.File(branch, "web.yaml") == "mine"
+		f.Expect(hasCommit).To(Equal(isReached))
 	}
 }
 

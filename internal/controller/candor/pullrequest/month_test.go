@@ -116,7 +116,8 @@ func (m *month) run() {
 
 func (m *month) verify() {
 	for _, p := range m.git.PullRequests() {
-		m.Expect(m.git.File(p.Branch, "notes.txt") == "mine").To(Equal(m.committed.Has(p.Number)))
+		hasCommit := m.git.File(p.Branch, "notes.txt") == "mine"
+		m.Expect(hasCommit).To(Equal(m.committed.Has(p.Number)))
 		m.Expect(m.touched.Has(p.Number) && gitops.IsClosedBody(p.Body)).To(BeFalse(), "Candor closed a user's pull request")
 		m.Expect(sets.New(p.Comments...)).To(HaveLen(len(p.Comments)))
 	}
