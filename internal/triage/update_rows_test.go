@@ -52,7 +52,7 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 		{proposal + "pullRequest: {wait: {reason: OpenLimit}, nextCheckTime: " + atNoon + "}", UpdateWaiting, "", false},
 		{proposal + "pullRequest: {nextCheckTime: " + atNoon + "}, " + git("GitRateLimited"), UpdateWaiting, "Remedy.", true},
 		{proposal + git("PullRequestMerged"), UpdateWaiting, "not deployed", false},
-		{proposal + git("NoProposal"), UpdateWaiting, "Remedy.", false},
+		{proposal + git("NoProposal"), UpdateWaiting, "checking the proposal", false},
 		{proposal + "pullRequest: {wait: {reason: Scan}}, " + search("ScanForbidden"), UpdateBlocked, "Remedy.", false},
 		{"proposal: {tag: v2, runningIn: api}, " + search("Proposed"), UpdateNeedsPerson, "Remedy.", false},
 		{proposal + git("ImageNotEditable"), UpdateNeedsPerson, "Remedy.", false},
