@@ -108,7 +108,7 @@ var _ = Describe("The guide for OLM", Label("guide"), func() {
 		runShell(ctx, "cd "+directory+"\n"+withLocalReleaseFiles(toCluster.Replace(script)))
 
 		update := waitForUpdate(ctx, team, HaveField("Status.State", candorv1alpha1.UpdatePullRequestOpen))
-		Expect(repository.PullRequests()).To(HaveExactElements(HaveField("Title", HavePrefix("Update guide to 1.0.1"))))
+		Expect(repository.PullRequests()).To(HaveExactElements(HaveField("Title", "Update guide to 1.0.1 in "+basePath)))
 		Expect(repository.PullRequests()[0].Body).To(ContainSubstring("**exploited**"))
 		// The test cluster has containers that Trivy cannot scan, so the summary waits until no more reports arrive.
 		Eventually(func() string { return string(slack.get(ctx, "notifications")) }).WithTimeout(2 * scanTimeout).WithPolling(2 * time.Second).Should(

@@ -131,7 +131,7 @@ var _ = Describe("A Helm release whose chart sets the images", Label("trivy", "s
 		Expect(update.Status.Conditions).To(ContainElement(
 			HaveField("Message", "store 1.0.0 → 1.0.1 changes 1 image, removes 2 vulnerabilities and adds none.")))
 		Expect(repository.PullRequests()).To(HaveExactElements(And(
-			HaveField("Title", HavePrefix("Update chart store to 1.0.1")), HaveField("Body", And(ContainSubstring(fixedFront), ContainSubstring("CVE-2098-1001"))))))
+			HaveField("Title", "Update chart store to 1.0.1"), HaveField("Body", And(ContainSubstring(fixedFront), ContainSubstring("CVE-2098-1001"))))))
 		number := update.Status.PullRequest.Number
 		Expect(regexp.MustCompile(`(?m)^[-+].*`).FindAllString(repository.Diff(number), -1)).To(HaveExactElements(
 			"--- a/"+releasePath, "+++ b/"+releasePath, "-      version: 1.0.0 # the storefront", "+      version: 1.0.1 # the storefront"))

@@ -141,9 +141,9 @@ var _ = Describe("A ClusterSignalPolicy that enables pull requests", Label("triv
 		checkScanPermission(ctx, update, fixed)
 
 		By("waiting for the pull requests")
-		expectPullRequest(ctx, repository, staging, "staging", "--- a/"+stagingPath, "+++ b/"+stagingPath,
+		expectPullRequest(ctx, repository, staging, "staging", "Update shop to 1.0.1 in staging", "--- a/"+stagingPath, "+++ b/"+stagingPath,
 			"-  newTag: 1.0.0", "-  digest: "+vulnerableDigest, "+  newTag: 1.0.1", "+  digest: "+fixedDigest)
-		expectPullRequest(ctx, repository, production, "production", "--- a/"+basePath, "+++ b/"+basePath,
+		expectPullRequest(ctx, repository, production, "production", "Update shop to 1.0.1 in "+basePath, "--- a/"+basePath, "+++ b/"+basePath,
 			"-        image: "+vulnerable+" # the storefront", "+        image: "+fixed+" # the storefront")
 		Eventually(kubectl).WithContext(ctx).WithArguments("-n", system, "get", "jobs", "-o", "name").Should(BeEmpty())
 		pulls, writes := repository.PullRequests(), server.Writes()
@@ -212,8 +212,8 @@ func checkScanPermission(ctx context.Context, update *candorv1alpha1.ImageUpdate
 	kubectl(ctx, "-n", update.Namespace, "delete", "role,rolebinding", "candor-scan")
 }
 
-// expectPullRequest waits for a namespace's pull request, and checks its verdicts, its origin and the changed lines.
-func expectPullRequest(ctx context.Context, repository *gitea.Repository, namespace, overlay string, lines ...string) {
+// expectPullRequest waits for a namespace's pull request, and checks its verdicts, its origin, its title and the changed lines.
+func expectPullRequest(ctx context.Context, repository *gitea.Repository, namespace, overlay, title string, lines ...string) {
 	GinkgoHelper()
 	update := waitForUpdate(ctx, namespace, HaveField("Status.State", candorv1alpha1.UpdatePullRequestOpen))
 	Expect(update.Status.Candidates).To(ConsistOf(
@@ -225,7 +225,7 @@ func expectPullRequest(ctx context.Context, repository *gitea.Repository, namesp
 	Expect(update.Status.Origin).To(And(HaveField("Kind", "Kustomization"), HaveField("Name", overlay), HaveField("Path", overlay)))
 	number := update.Status.PullRequest.Number
 	Expect(repository.PullRequests()).To(ContainElement(And(
-		HaveField("Number", number), HaveField("State", "open"), HaveField("Title", HavePrefix("Update shop to 1.0.1")),
+		HaveField("Number", number), HaveField("State", "open"), HaveField("Title", title),
 		HaveField("URL", update.Status.PullRequest.URL), HaveField("Body", And(ContainSubstring("CVE-2098-1001"), ContainSubstring("CVE-2098-1002"),
 			ContainSubstring(update.Status.Origin.Namespace+"/"+overlay))))))
 	Expect(regexp.MustCompile(`(?m)^[-+].*`).FindAllString(repository.Diff(number), -1)).To(Equal(lines))

@@ -13,11 +13,11 @@ import (
 )
 
 // Environment returns the end of a title, such as " in apps/prod (east)". Different files mean different pull requests, so the edited
-// file tells environments apart. root lists the repository's root, and cluster can be empty.
-func Environment(found manifest.Result, root []render.Entry, cluster string) string {
+// file tells environments apart. root and siblings list the repository's root and the file's directory. cluster can be empty.
+func Environment(found manifest.Result, root, siblings []render.Entry, cluster string) string {
 	var text string
 	file := found.Places[0].File
-	if location := locate(file); location != "." && !isOnlyEnvironment(file, root) {
+	if location := locate(file); location != "." && !isOnlyEnvironment(found.Places[0], root, siblings) {
 		segments := strings.Split(location, "/")
 		for i := range segments {
 			segments[i] = plain(segments[i])
@@ -33,7 +33,7 @@ func Environment(found manifest.Result, root []render.Entry, cluster string) str
 
 // locate omits a file's name if Kustomize or Helm prescribes it.
 func locate(file string) string {
-	switch strings.TrimSuffix(path.Base(file), path.Ext(file)) {
+	switch stem(file) {
 	case "kustomization", "values", "Chart":
 		return path.Dir(file)
 	default:
@@ -41,14 +41,17 @@ func locate(file string) string {
 	}
 }
 
-// isOnlyEnvironment reports whether the repository is too flat to have a file for each environment.
-func isOnlyEnvironment(file string, root []render.Entry) bool {
+// isOnlyEnvironment reports whether neither the directory nor the name of a file can stand for an environment.
+func isOnlyEnvironment(p manifest.Place, root, siblings []render.Entry) bool {
 	directories := 0
 	for _, e := range root {
 		if e.IsDir && !strings.HasPrefix(e.Name, ".") {
 			directories++
 		}
 	}
-	isValuesVariant := strings.Contains(path.Base(locate(file)), "values")
-	return directories <= 1 && strings.Count(file, "/") <= 1 && !isValuesVariant
+	isFlat := directories <= 1 && strings.Count(p.File, "/") <= 1
+	hasTellingName := len(siblings) > 1 && locate(p.File) == p.File && stem(p.File) != path.Base(p.Image.Repository)
+	return isFlat && !hasTellingName
 }
+
+func stem(file string) string { return strings.TrimSuffix(path.Base(file), path.Ext(file)) }

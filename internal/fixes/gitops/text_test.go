@@ -27,6 +27,9 @@ func TestATitleNamesTheEnvironment(t *testing.T) {
 		{"app/web.yaml", "app .github", "", ""},
 		{"app/web.yaml", "app", "east", " (east)"},
 		{"app/values-prod.yaml", "app", "", " in app/values-prod.yaml"},
+		{"app/values.yaml", "app", "", ""},
+		{"app/web-prod.yaml", "app", "", " in app/web-prod.yaml"},
+		{"staging.yaml", "", "", " in staging.yaml"},
 		{"prod/web.yaml", "dev prod", "", " in prod/web.yaml"},
 		{"apps/prod/kustomization.yaml", "apps", "prod", " in apps/prod"},
 		{"apps/stage/values.yaml", "apps", "east", " in apps/stage (east)"},
@@ -37,7 +40,9 @@ func TestATitleNamesTheEnvironment(t *testing.T) {
 		for name := range strings.FieldsSeq(c.directories) {
 			root = append(root, render.Entry{Name: name, IsDir: true})
 		}
-		edit := manifest.Result{Places: []manifest.Place{{File: c.file}}, IsShared: strings.Contains(c.file, "base")}
-		NewWithT(t).Expect(Environment(edit, root, c.cluster)).To(Equal(c.want))
+		edit := manifest.Result{Places: []manifest.Place{{File: c.file, Image: testEdit.Image}}, IsShared: strings.Contains(c.file, "base")}
+		NewWithT(t).Expect(Environment(edit, root, make([]render.Entry, 2), c.cluster)).To(Equal(c.want))
 	}
+	only := []render.Entry{{Name: testEdit.Places[0].File}}
+	NewWithT(t).Expect(Environment(testEdit, only, only, "")).To(BeEmpty())
 }

@@ -4,8 +4,11 @@
 package pullrequest
 
 import (
+	"cmp"
 	"context"
+	"path"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -53,11 +56,17 @@ func (c *check) propose(ctx context.Context) error {
 
 func (c *check) title(ctx context.Context) (string, error) {
 	const maxTitle = 255 // the limit of GitLab and Gitea
-	root, err := c.git.Tree().List(ctx, "")
-	if err != nil {
+	tree, file := c.git.Tree(), c.edit.Places[0].File
+	directory, _ := path.Split(file)
+	if _, err := tree.Find(ctx, file); err != nil { // a tree can list only the directories that it has seen
 		return "", c.git.Explain("read branch "+c.git.Base, err)
 	}
-	title := gitops.Title(c.update) + gitops.Environment(c.edit.Result, root, c.Cluster)
+	root, rootErr := tree.List(ctx, "")
+	siblings, err := tree.List(ctx, strings.TrimSuffix(directory, "/"))
+	if err := cmp.Or(rootErr, err); err != nil {
+		return "", c.git.Explain("read branch "+c.git.Base, err)
+	}
+	title := gitops.Title(c.update) + gitops.Environment(c.edit.Result, root, siblings, c.Cluster)
 	return fault.OneLine(gitops.WithPrefix(title, c.settings.Rules), maxTitle), nil
 }
 

@@ -117,22 +117,23 @@ func deploy(ctx context.Context, layout func(context.Context, *store)) *store {
 }
 
 var _ = DescribeTable("A release gets one pull request that changes only the version",
-	func(ctx SpecContext, layout func(context.Context, *store), file, line string) {
+	func(ctx SpecContext, layout func(context.Context, *store), file, line, titleEnd string) {
 		t := deploy(ctx, layout)
 		t.waitForPullRequest(ctx, candorv1alpha1.ReasonPullRequestOpen, "Pull request http")
-		Expect(t.git.PullRequests()).To(HaveExactElements(And(HaveField("Title", HavePrefix("Update chart store to 1.0.1")), HaveField("Body", And(
+		Expect(t.git.PullRequests()).To(HaveExactElements(And(HaveField("Title", "Update chart store to 1.0.1"+titleEnd), HaveField("Body", And(
 			ContainSubstring("front:3.0.1"), ContainSubstring("worker:7.0.1"), ContainSubstring("Other resources can change too"))))))
 		want := strings.Replace(t.git.File("main", file), line, strings.Replace(line, "1.0.0", "1.0.1", 1), 1)
 		want = strings.Replace(want, t.digests["1.0.0"], t.digests["1.0.1"], 1)
 		Expect(t.git.File(t.git.PullRequests()[0].Branch, file)).To(And(ContainSubstring("1.0.1"), Equal(want)))
 	},
-	Entry("in a HelmRelease", withFlux("HelmRepository", helmRepository, helmRelease), "apps/release.yaml", `version: "1.0.0"`),
-	Entry("in an OCIRepository", withFlux("OCIRepository", ociRepository, ociRelease), "apps/source.yaml", "tag: 1.0.0"),
-	Entry("in an OCIRepository with a digest", withFlux("OCIRepository", ociRepository+"    digest: $DIGEST\n", ociRelease), "apps/source.yaml", "tag: 1.0.0"),
-	Entry("in an Application", withAppOfApps, "apps/store.yaml", "targetRevision: 1.0.0"),
-	Entry("in a dependency in Chart.yaml", withArgoCD(map[string]string{"shop/Chart.yaml": umbrella}), "shop/Chart.yaml", "  version: 1.0.0"),
-	Entry("in helmCharts", withArgoCD(map[string]string{"shop/kustomization.yaml": kustomization}), "shop/kustomization.yaml", "version: 1.0.0"),
-	Entry("in helmCharts that no origin names", withoutOrigin, "shop/kustomization.yaml", "version: 1.0.0"),
+	Entry("in a HelmRelease", withFlux("HelmRepository", helmRepository, helmRelease), "apps/release.yaml", `version: "1.0.0"`, " in apps/release.yaml"),
+	Entry("in an OCIRepository", withFlux("OCIRepository", ociRepository, ociRelease), "apps/source.yaml", "tag: 1.0.0", " in apps/source.yaml"),
+	Entry("in an OCIRepository with a digest", withFlux("OCIRepository", ociRepository+"    digest: $DIGEST\n", ociRelease),
+		"apps/source.yaml", "tag: 1.0.0", " in apps/source.yaml"),
+	Entry("in an Application", withAppOfApps, "apps/store.yaml", "targetRevision: 1.0.0", ""),
+	Entry("in a dependency in Chart.yaml", withArgoCD(map[string]string{"shop/Chart.yaml": umbrella}), "shop/Chart.yaml", "  version: 1.0.0", ""),
+	Entry("in helmCharts", withArgoCD(map[string]string{"shop/kustomization.yaml": kustomization}), "shop/kustomization.yaml", "version: 1.0.0", ""),
+	Entry("in helmCharts that no origin names", withoutOrigin, "shop/kustomization.yaml", "version: 1.0.0", ""),
 )
 
 var _ = DescribeTable("A release keeps its proposal but gets no pull request",
@@ -175,5 +176,5 @@ var _ = It("keeps a release's pull request if a newer version appears, and does 
 			haveCondition(candorv1alpha1.ConditionPullRequest, candorv1alpha1.ReasonPullRequestOpen, "Pull request http")))
 	}
 	Expect(t.git.PullRequests()).To(HaveExactElements(
-		HaveField("State", "closed"), And(HaveField("State", "open"), HaveField("Title", HavePrefix("Update chart store to 1.0.2")))))
+		HaveField("State", "closed"), And(HaveField("State", "open"), HaveField("Title", "Update chart store to 1.0.2 in apps/release.yaml"))))
 })
