@@ -64,6 +64,7 @@ type Server struct {
 	// direct is Gitea's own address, which the methods of Repository use.
 	direct           string
 	requests, writes atomic.Int64
+	newCommand       func(args ...string) *exec.Cmd
 }
 
 // Start starts Gitea on an address such as "127.0.0.1:0", and stops it when the test ends. If Gitea is not installed, the test fails in
@@ -83,28 +84,17 @@ func Start(t testing.TB, address string) *Server {
 	dir := t.TempDir()
 	file := filepath.Join(dir, "app.ini")
 	check(t, os.WriteFile(file, fmt.Appendf(nil, configuration, private.Addr().(*net.TCPAddr).Port, s.URL), 0o600))
-	newCommand := func(args ...string) *exec.Cmd {
+	s.newCommand = func(args ...string) *exec.Cmd {
 		command := exec.Command(program, append([]string{"--config", file, "--work-path", dir, "--custom-path", dir}, args...)...)
 		command.Env = append(os.Environ(), "HOME="+dir, "PATH="+filepath.Dir(program)+":"+os.Getenv("PATH"))
 		command.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 		killWithParent(command.SysProcAttr)
 		return command
 	}
-	var output []byte
-	for _, args := range []string{
-		"migrate",
-		"admin user create --username " + Owner + " --email shop@example.com --random-password --must-change-password=false",
-		"admin user generate-access-token --username " + Owner + " --scopes write:repository,write:issue,write:user --raw",
-	} {
-		output, err = newCommand(strings.Fields(args)...).CombinedOutput()
-		if err != nil {
-			t.Fatalf("gitea %s: %v: %s", args, err, output)
-		}
-	}
-	if s.Token = string(tokenPattern.Find(output)); s.Token == "" {
-		t.Fatalf("Gitea printed no token: %s", output)
-	}
-	s.run(t, newCommand("web"))
+	s.administer(t, "migrate")
+	s.administer(t, "admin user create --username "+Owner+" --email shop@example.com --random-password --must-change-password=false")
+	s.Token = s.CreateToken(t, "write:repository,write:issue,write:user")
+	s.run(t, s.newCommand("web"))
 
 	proxy := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: private.Addr().String()})
 	server := &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -117,6 +107,27 @@ func Start(t testing.TB, address string) *Server {
 	go func() { _ = server.Serve(public) }()
 	t.Cleanup(func() { _ = server.Close() })
 	return s
+}
+
+// CreateToken returns a token with the given comma-separated scopes.
+func (s *Server) CreateToken(t testing.TB, scopes string) string {
+	t.Helper()
+	output := s.administer(t, "admin user generate-access-token --raw --username "+Owner+" --token-name "+scopes+" --scopes "+scopes)
+	token := tokenPattern.Find(output)
+	if token == nil {
+		t.Fatalf("Gitea printed no token: %s", output)
+	}
+	return string(token)
+}
+
+// administer runs a Gitea command and returns its output.
+func (s *Server) administer(t testing.TB, args string) []byte {
+	t.Helper()
+	output, err := s.newCommand(strings.Fields(args)...).CombinedOutput()
+	if err != nil {
+		t.Fatalf("gitea %s: %v: %s", args, err, output)
+	}
+	return output
 }
 
 // run starts the command and waits until Gitea responds.

@@ -7,9 +7,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
@@ -29,12 +31,23 @@ func (c *check) annotate(ctx context.Context, result *gitops.Result) error {
 	if _, isMissing := errors.AsType[*forge.MissingLabelError](err); isMissing {
 		result.Message += fmt.Sprintf(" Candor could not add a label: %v. Create the label in the repository.", err)
 	} else if err != nil {
-		result.Message += fmt.Sprintf(" Candor could not add the labels, and will retry: %s.", fault.OneLine(err.Error(), 400))
+		result.Message += c.explainMissing("the labels", err)
 	}
 	if err := c.addComment(ctx); err != nil {
-		result.Message += fmt.Sprintf(" Candor could not add a comment, and will retry: %s.", fault.OneLine(err.Error(), 400))
+		result.Message += c.explainMissing("a comment", err)
 	}
 	return nil
+}
+
+// explainMissing returns the sentences to append to a message if the labels or a comment could not be added.
+func (c *check) explainMissing(what string, err error) string {
+	text := fmt.Sprintf(" Candor could not add %s, and will retry: %s.", what, fault.OneLine(err.Error(), 400))
+	response, isResponse := errors.AsType[*forge.Error](err)
+	isForbidden := isResponse && response.Status == http.StatusForbidden && !response.IsRateLimit
+	if repo := c.git.Target.Repo; isForbidden && repo.Provider == candorv1alpha1.GitProviderGitea {
+		text += fmt.Sprintf(" Store a token with the scopes write:repository and write:issue in Secret %s/%s.", c.settings.Namespace, repo.SecretRef.Name)
+	}
+	return text
 }
 
 func (c *check) labels() []string {

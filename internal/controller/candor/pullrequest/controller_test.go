@@ -225,7 +225,7 @@ func (f *fixture) attempts() []candorv1alpha1.PullRequestAttempt {
 func TestLifecycleWithGitea(t *testing.T) {
 	s, f := gitea.Start(t, "127.0.0.1:0"), newFixture(t)
 	repository, secret := s.CreateRepository(t, "deploy", files), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "git"}}
-	f.edit(secret, func() { secret.Data["token"] = []byte(s.Token) })
+	f.edit(secret, func() { secret.Data["token"] = []byte(s.CreateToken(t, "write:repository")) })
 	f.edit(f.policy, func() { f.policy.Spec.GitOpsRepo.Provider, f.policy.Spec.GitOpsRepo.Host = "gitea", s.URL })
 	f.edit(f.operating, func() { f.operating.Spec.AllowedGitHosts = []string{strings.TrimPrefix(s.URL, "http://")} })
 	u := f.addUpdate("shop", "web")
@@ -246,6 +246,19 @@ func TestLifecycleWithGitea(t *testing.T) {
 	f.propose(u, "1.0.5")
 	f.expect(u, 0, "PullRequestLimitReached")
 	f.expect(u, 24*time.Hour, "PullRequestOpen")
+
+	t.Log("needs the scope write:issue only for a comment")
+	repository.Commit(u.Status.PullRequest.Branch, map[string]string{"notes.txt": "mine"})
+	f.judge(u, rejected("1.0.5"))
+	f.Expect(f.expect(u, 0, "PullRequestLeftAlone")).To(MatchRegexp(`adds CVE-2026-9.*403.*write:issue in Secret shop/git\.$`))
+	requests = s.Requests()
+	f.expect(u, poll-time.Second, "PullRequestLeftAlone")
+	f.expect(u, time.Second, "PullRequestLeftAlone")
+	f.Expect(s.Requests()).To(Equal(requests+3), "the branch, the pull request and the comments")
+	f.edit(secret, func() { secret.Data["token"] = []byte(s.Token) })
+	f.Expect(f.expect(u, poll, "PullRequestLeftAlone")).NotTo(ContainSubstring("comment"))
+	f.Expect(u.Status.PullRequest.CommentedCaveat).To(Equal(candorv1alpha1.CaveatRejected))
+
 	repository.Merge(1)
 	f.expect(u, poll, "PullRequestMerged")
 	f.Expect(repository.PullRequests()).To(HaveLen(1))
