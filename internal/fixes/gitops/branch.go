@@ -24,6 +24,15 @@ func BranchPrefix(rules *candorv1alpha1.FixRules) string {
 	return cmp.Or(ptr.Deref(rules, candorv1alpha1.FixRules{}).BranchPrefix, DefaultBranchPrefix)
 }
 
+func (f Facts) hasUnusablePrefix() bool {
+	return strings.HasPrefix(BranchPrefix(f.Settings.Rules), f.Base.Name+"/")
+}
+
+func (f Facts) explainPrefix() string {
+	return fmt.Sprintf("Git cannot create branches named %s* while branch %s exists. Change fixes.rules.branchPrefix.",
+		BranchPrefix(f.Settings.Rules), f.Base.Name)
+}
+
 // ChangeName returns the part of a branch's name that follows the prefix. It depends only on the change, so that all clusters choose the
 // same branch. Changing this function would repeat all open and declined pull requests.
 func ChangeName(base string, p manifest.Place, to manifest.Image) string {

@@ -255,6 +255,8 @@ func (f Facts) nextForProposal() Step {
 		return Step{Action: Adopt}
 	case slices.Contains(f.Record.DeclinedTags, version):
 		return f.reportDeclined(version)
+	case f.hasUnusablePrefix():
+		return f.report(candorv1alpha1.ReasonGitMisconfigured, f.explainPrefix())
 	case f.Wait != nil:
 		return f.reportWait()
 	case IsOutdated(f.Update):
@@ -269,6 +271,8 @@ func (f Facts) nextForProposal() Step {
 
 func (f Facts) replace(cause string) Step {
 	switch {
+	case f.hasUnusablePrefix():
+		return f.reportUnreplaced(f.explainPrefix())
 	case f.Wait != nil:
 		return f.reportUnreplaced(f.Wait.Message)
 	case IsOutdated(f.Update):

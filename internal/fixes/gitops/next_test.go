@@ -79,6 +79,10 @@ func declined(tag string) change {
 	return func(f *Facts) { f.Record.DeclinedTags = []string{tag} }
 }
 
+func prefixed(prefix string) change {
+	return func(f *Facts) { f.Settings.Rules = &candorv1alpha1.FixRules{BranchPrefix: prefix} }
+}
+
 func yields(outcome manifest.Outcome) change {
 	return func(f *Facts) { f.Edit = &manifest.Result{Outcome: outcome} }
 }
@@ -116,6 +120,8 @@ func TestTheNextStepInEachState(t *testing.T) {
 			when("Audit mode", "Preview AuditOnly", found, audit),
 			when("no budget", "Report PullRequestLimitReached", unconnected, waits),
 			when("an edit", "Propose", found),
+			when("a prefix below the base branch", "Report GitMisconfigured", found, prefixed("main/")),
+			when("a prefix that starts like the base branch", "Propose", found, prefixed("maintenance/")),
 		},
 		"Reserved": {
 			when("a proposal", "Refresh"),
@@ -132,6 +138,7 @@ func TestTheNextStepInEachState(t *testing.T) {
 			when("the same edit", "Compare", open, found),
 			when("a branch that fits", "Keep PullRequestOpen", open, found, fits),
 			when("a conflict", "Replace", open, found, conflicts),
+			when("a conflict and an unusable prefix", "Keep PullRequestOpen Conflicting", open, found, conflicts, prefixed("main/")),
 			when("a conflict and no budget", "Keep PullRequestOpen Conflicting", open, found, conflicts, waits),
 			when("an equally good tag", "Keep PullRequestOpen", open, otherTag, judged("Better")),
 			when("a better tag", "Replace", open, found, superseded),

@@ -119,7 +119,8 @@ func (c *check) createBranch(ctx context.Context, title string) (string, error) 
 	failure := c.git.Explain("create branch "+branch, err)
 	if failure.Reason == candorv1alpha1.ReasonGitUnavailable && c.git.Target.Repo.Provider == candorv1alpha1.GitProviderGitea {
 		return "", fault.Waitf(failure.Reason, failure.After,
-			"%w Gitea responds with status 500 if a rule protects branches named %s*.", failure, c.branchPrefix())
+			"%w Gitea responds with status 500 if a rule protects branches named %s*, or if another branch has the name of that directory. "+
+				"To use other names, set fixes.rules.branchPrefix.", failure, c.branchPrefix())
 	}
 	return "", failure
 }
