@@ -77,11 +77,12 @@ func ObserveOpen(r Record, pull *forge.PullRequest, head forge.Commit, owner str
 // ObserveEnded records a pull request that is merged or closed.
 func ObserveEnded(r Record, pull *forge.PullRequest) Record {
 	r.Caveat = ""
+	wasOpenWithThisText := r.TextHash == textHash(pull) // Candor's closing note stays when a user reopens the pull request
 	switch {
 	case pull.State == forge.Merged:
 		r.State = candorv1alpha1.PullRequestMerged
 		r.DeclinedTags = withoutTag(r.DeclinedTags, r.Tag)
-	case IsClosedBody(pull.Body):
+	case IsClosedBody(pull.Body) && !wasOpenWithThisText:
 		r.State = candorv1alpha1.PullRequestClosed
 	default:
 		r.State = candorv1alpha1.PullRequestDeclined

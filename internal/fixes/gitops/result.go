@@ -41,7 +41,19 @@ func Condition(u *candorv1alpha1.ImageUpdate) metav1.Condition {
 func postpone(f *fault.Fault) Step { return Step{Action: Report, Result: ResultOf(f)} }
 
 func (f Facts) report(reason, message string) Step {
-	return Step{Action: Report, Result: &Result{Reason: reason, Message: message, Recheck: f.PollInterval}}
+	return Step{Action: Report, Result: &Result{Reason: reason, Message: message, Recheck: f.interval(reason)}}
+}
+
+// interval returns the time until the next check. Declined proposals accumulate, and a late reopening is rare, so they get one check a day
+// after a week. Another proposal still causes a check at once.
+func (f Facts) interval(reason string) time.Duration {
+	const day, week = 24 * time.Hour, 7 * 24 * time.Hour
+	last := Condition(f.Update)
+	staysDeclined := reason == candorv1alpha1.ReasonPullRequestDeclined && last.Reason == reason
+	if staysDeclined && f.Now.Sub(last.LastTransitionTime.Time) >= week {
+		return max(f.PollInterval, day)
+	}
+	return f.PollInterval
 }
 
 // reportEnded is for a pull request that has ended. Without a proposal, neither a revert nor a reopening matters.

@@ -157,6 +157,43 @@ func TestAReopeningCountsEvenAfterTheNextPullRequest(t *testing.T) {
 	f.expectStates("open", "closed")
 }
 
+func TestAUserCanDeclineAPullRequestThatCandorOnceClosed(t *testing.T) {
+	f := newFixture(t)
+	u := f.openFor(better("1.0.5", 0))
+	f.judge(u)
+	f.expect(u, 0, "PullRequestClosed")
+	f.git.Reopen(1)
+	f.judge(u, better("1.0.5", 0))
+	f.expect(u, 0, "PullRequestLeftAlone")
+	f.git.Close(1)
+	f.expect(u, day, "PullRequestDeclined")
+	f.expect(u, day, "PullRequestDeclined")
+	f.expectStates("closed")
+}
+
+func TestTheChecksOfAnEndedPullRequestSlowDownAndEnd(t *testing.T) {
+	f := newFixture(t)
+	u := f.openFor(better("1.0.5", 0))
+	f.git.Close(1)
+	f.expect(u, poll, "PullRequestDeclined")
+	f.expect(u, 7*day, "PullRequestDeclined")
+	requests := f.git.Requests()
+	for range 24 {
+		f.expect(u, day/24, "PullRequestDeclined")
+	}
+	f.Expect(f.git.Requests()).To(Equal(requests + 2))
+
+	f.judge(u, better("1.0.6", 0), better("1.0.5", 0))
+	f.expect(u, 0, "PullRequestOpen")
+	f.git.Merge(2)
+	f.expect(u, poll, "PullRequestMerged")
+	requests = f.git.Requests()
+	f.edit(u, func() { u.Spec.Containers = nil }) // the rollout
+	f.expect(u, 0, "PullRequestMerged")
+	f.expect(u, 40*day, "PullRequestMerged")
+	f.Expect(f.git.Requests()).To(Equal(requests))
+}
+
 func TestASupersededPullRequestStaysUntilTheBudgetAllowsTheNext(t *testing.T) {
 	f := newFixture(t)
 	u := f.openFor(better("1.0.5", 0))
