@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"golang.org/x/sync/singleflight"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -50,8 +51,9 @@ type Cluster struct {
 	cache ctrlcache.Cache
 	// live reads pods and workloads directly from the API server, because caching all pods would use too much memory.
 	live client.Reader
-	// lookups holds the results of PodController and Exists, which rarely change.
-	lookups *lru.LRUExpireCache
+	// lookups holds the results of PodController and Exists, which rarely change, and the shared lists of StartedContainers.
+	lookups     *lru.LRUExpireCache
+	sharedLists singleflight.Group
 	// podIndexes maps each podIndexKey to a *podIndex. podIndexesMu is held to add one.
 	podIndexes   *lru.LRUExpireCache
 	podIndexesMu sync.Mutex
@@ -162,11 +164,15 @@ func (c *Cluster) VisitPods(ctx context.Context, namespace string, workload read
 		return err
 	}
 	labels, _, _ := unstructured.NestedStringMap(object.Object, "spec", "selector", "matchLabels")
+	return c.listPods(ctx, namespace, labels, visit)
+}
+
+func (c *Cluster) listPods(ctx context.Context, namespace string, labels map[string]string, visit func([]corev1.Pod)) error {
 	for page := ""; ; {
 		var pods corev1.PodList
 		err := c.live.List(ctx, &pods, client.InNamespace(namespace), client.MatchingLabels(labels), client.Limit(podPageSize), client.Continue(page))
 		if err != nil {
-			return fmt.Errorf("listing the pods of %s in namespace %s: %w", workload, namespace, err)
+			return fmt.Errorf("listing the pods in namespace %s: %w", namespace, err)
 		}
 		if visit(pods.Items); pods.Continue == "" {
 			return nil

@@ -58,6 +58,8 @@ type fakeCluster struct {
 	last    Result
 	lookups int
 	writes  int
+	// podReads has the accepted age for each read of the Pods.
+	podReads []time.Duration
 }
 
 func newCluster(t *testing.T) *fakeCluster {
@@ -189,10 +191,17 @@ func (c *fakeCluster) Relatives(pick func([]*candorv1alpha1.Finding) []*candorv1
 
 func (c *fakeCluster) VisitPods(visit func([]corev1.Pod)) error {
 	c.lookups++
+	c.podReads = append(c.podReads, 0)
 	for _, name := range slices.Sorted(maps.Keys(c.pods)) {
 		visit([]corev1.Pod{c.pods[name]})
 	}
 	return nil
+}
+
+func (c *fakeCluster) StartedContainers(maxAge time.Duration) ([]reader.StartedContainer, error) {
+	c.lookups++
+	c.podReads = append(c.podReads, maxAge)
+	return reader.StartedContainers(slices.Collect(maps.Values(c.pods))), nil
 }
 
 func (c *fakeCluster) WorkloadState() (reader.WorkloadState, error) { return c.state, nil }

@@ -54,6 +54,8 @@ type Lookup interface {
 	Relatives(pick func([]*candorv1alpha1.Finding) []*candorv1alpha1.Finding) ([]*candorv1alpha1.Finding, error)
 	// VisitPods passes the Pods that may belong to the workload to visit, page by page.
 	VisitPods(visit func([]corev1.Pod)) error
+	// StartedContainers returns the containers that may belong to the workload, as they were at some time within maxAge.
+	StartedContainers(maxAge time.Duration) ([]reader.StartedContainer, error)
 	// WorkloadState returns whether the workload exists.
 	WorkloadState() (reader.WorkloadState, error)
 }

@@ -37,7 +37,7 @@ func (s *step) checkPods(isProofNeeded bool) {
 	isOldImageUnknown := s.isRebuilt() && len(s.spec.Tracking.ImageIDs) == 0
 	s.lookedUp(s.Lookup.VisitPods(func(pods []corev1.Pod) {
 		s.AddRunningPods(s.podsByDigest, pods)
-		s.running.Insert(s.RunningImages(pods)...)
+		s.running.Insert(s.RunningImages(reader.StartedContainers(pods))...)
 		gap := s.CheckPods(s.Type, pods, named, isProofNeeded, earlier...)
 		if gap == nil && isOldImageUnknown { // any digest that the scanner has not reported can be the old image
 			gap = s.CheckPods(s.Type, pods, named, needsProof, earlier...)

@@ -7,8 +7,8 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -25,12 +25,22 @@ const maxImageIDs = 10
 // runningImages returns the images that the Pods run, sorted by ID. It reads the Pods unless checkPods has.
 func (s *step) runningImages() []reader.RunningImage {
 	if s.running == nil && s.ID.Container != "" {
-		s.running = sets.New[reader.RunningImage]()
-		s.lookedUp(s.Lookup.VisitPods(func(pods []corev1.Pod) { s.running.Insert(s.RunningImages(pods)...) }))
+		containers, err := s.Lookup.StartedContainers(s.maxPodAge())
+		s.lookedUp(err)
+		s.running = sets.New(s.RunningImages(containers)...)
 	}
 	return slices.SortedFunc(maps.Keys(s.running), func(a, b reader.RunningImage) int {
 		return cmp.Or(cmp.Compare(a.ID, b.ID), cmp.Compare(a.Scanned.Digest, b.Scanned.Digest))
 	})
+}
+
+// maxPodAge returns how old a list of Pods may be. A new Finding has no fix to prove, so any list from after its scan will do. That saves
+// the first start two requests for each report.
+func (s *step) maxPodAge() time.Duration {
+	if s.spec.Evidence != nil || s.Latest == nil || s.Latest.Updated.IsZero() {
+		return 0
+	}
+	return s.Now.Sub(s.Latest.Updated)
 }
 
 // isRebuilt reports whether the tag that the evidence names now stands for another image.
@@ -55,7 +65,7 @@ func (s *step) mayRunSameImage() bool {
 }
 
 // trackImageIDs sets next.Tracking.ImageIDs. The evidence must already have its new value. The Pods are read once for each image, so a
-// rescan or a new vulnerability costs no request.
+// rescan or a new vulnerability costs no request. Without digests, any change of the entries can be a new image.
 func (s *step) trackImageIDs(next *candorv1alpha1.FindingSpec, v verdict) {
 	if s.Type.Class != findings.ClassVulnerability || next.Evidence == nil {
 		return

@@ -133,3 +133,38 @@ func TestNoIDIsFixedWhileAPodRunsABuildWithIt(t *testing.T) {
 		}
 	}
 }
+
+func TestARestartAndANewVulnerabilityReadNoPods(t *testing.T) {
+	g := NewWithT(t)
+	c := newWorkload(t, "StatefulSet")
+	c.runPod(0, "old-amd64")
+	c.report(0, latest("old", "CVE-1"))
+	g.Expect(c.podReads).To(HaveLen(1))
+	c.restart()
+	c.report(0, latest("old", "CVE-1", "CVE-2"))
+	c.restart()
+	g.Expect(c.outcome()).To(Equal("StillPresent CVE-1 CVE-2"))
+	g.Expect(c.podReads).To(HaveLen(1))
+}
+
+func TestARestartReadsNoPodsWithoutDigests(t *testing.T) {
+	c := newWorkload(t, "StatefulSet")
+	c.runPod(0, "old")
+	c.report(0, withoutDigest("CVE-1"))
+	c.restart()
+	NewWithT(t).Expect(c.podReads).To(HaveLen(1))
+}
+
+func TestOnlyANewFindingAcceptsPodsThatAreAsOldAsItsScan(t *testing.T) {
+	g := NewWithT(t)
+	c := newCluster(t)
+	first, second := image("1", "CVE-1"), image("2", "CVE-1")
+	first.Updated, second.Updated = start, start
+	c.scan(time.Hour, first)
+	c.scan(time.Hour, second)
+	g.Expect(c.podReads).To(Equal([]time.Duration{time.Hour, 0}))
+
+	undated := newCluster(t)
+	undated.scan(time.Hour, image("1", "CVE-1"))
+	g.Expect(undated.podReads).To(Equal([]time.Duration{0}))
+}

@@ -24,20 +24,43 @@ type RunningImage struct {
 	Scanned candorv1alpha1.Artifact
 }
 
-// RunningImages returns the images of those pods that have started and have a report. Terminating pods are ignored.
-func (v View) RunningImages(pods []corev1.Pod) []RunningImage {
-	var images []RunningImage
+// StartedContainer is a container whose image a node has pulled.
+type StartedContainer struct {
+	Pod, Name string
+	// Controller controls the pod.
+	Controller   Ref
+	Tag, ImageID string
+}
+
+// StartedContainers omits the pods that have finished or are terminating.
+func StartedContainers(pods []corev1.Pod) []StartedContainer {
+	var started []StartedContainer
 	for i := range pods {
 		pod := &pods[i]
-		id := imageID(containerStatus(pod, v.id.Container))
-		if id == "" || !v.isActive(pod) || pod.DeletionTimestamp != nil {
+		if hasFinished(pod) || pod.DeletionTimestamp != nil {
 			continue
 		}
-		image, _ := containerImage(pod, v.id.Container)
-		subjects := []Ref{{PodKind, pod.Name}, ControllerOf(pod), {v.id.Kind, v.id.Name}}
+		for _, status := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
+			if id := imageID(status); id != "" {
+				image, _ := containerImage(pod, status.Name)
+				started = append(started, StartedContainer{pod.Name, status.Name, ControllerOf(pod), tagOf(image), id})
+			}
+		}
+	}
+	return started
+}
+
+// RunningImages returns the images of those containers that belong to the view and have a report.
+func (v View) RunningImages(containers []StartedContainer) []RunningImage {
+	var images []RunningImage
+	for _, c := range containers {
+		if c.Name != v.id.Container || !v.hasPod(c.Pod, c.Controller) {
+			continue
+		}
+		subjects := []Ref{{PodKind, c.Pod}, c.Controller, {v.id.Kind, v.id.Name}}
 		for _, report := range v.parts {
-			if report.Artifact.Tag == tagOf(image) && slices.Contains(subjects, Ref{report.Subject.Kind, report.Subject.Name}) {
-				images = append(images, RunningImage{id, report.Artifact})
+			if report.Artifact.Tag == c.Tag && slices.Contains(subjects, Ref{report.Subject.Kind, report.Subject.Name}) {
+				images = append(images, RunningImage{c.ImageID, report.Artifact})
 			}
 		}
 	}

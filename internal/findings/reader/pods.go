@@ -105,9 +105,12 @@ func hasFinished(pod *corev1.Pod) bool {
 
 // isActive reports whether pod belongs to the workload and has not finished.
 func (v View) isActive(pod *corev1.Pod) bool {
-	_, belongs := v.controllers[ControllerOf(pod)]
-	belongs = belongs || v.id.Kind == PodKind && v.id.Name == pod.Name
-	return belongs && !hasFinished(pod)
+	return v.hasPod(pod.Name, ControllerOf(pod)) && !hasFinished(pod)
+}
+
+func (v View) hasPod(name string, controller Ref) bool {
+	_, isControlled := v.controllers[controller]
+	return isControlled || v.id.Kind == PodKind && v.id.Name == name
 }
 
 // isTagMoved reports whether the scanner found another digest under the tag of the previous image.

@@ -5,6 +5,7 @@ package report
 
 import (
 	"context"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -76,6 +77,10 @@ func (l *lookup) Relatives(pick func([]*candorv1alpha1.Finding) []*candorv1alpha
 
 func (l *lookup) VisitPods(visit func([]corev1.Pod)) error {
 	return l.r.Cluster.VisitPods(l.ctx, l.id.Namespace, reader.Ref{Kind: l.id.Kind, Name: l.id.Name}, visit)
+}
+
+func (l *lookup) StartedContainers(maxAge time.Duration) ([]reader.StartedContainer, error) {
+	return l.r.Cluster.StartedContainers(l.ctx, l.id.Namespace, reader.Ref{Kind: l.id.Kind, Name: l.id.Name}, maxAge)
 }
 
 func (l *lookup) WorkloadState() (reader.WorkloadState, error) {
