@@ -118,7 +118,9 @@ pages:
     -f config/samples/candor_v1alpha1_operatingpolicy_exploits.yaml: >-
       -f <(sed 's|https://[^/]*|https://exploits.invalid|' config/samples/candor_v1alpha1_operatingpolicy_exploits.yaml)
   after: |
-    kubectl create deployment web -n team-a --image=nginx:1.25.1
+    # The Pod must not start, because a clean scan of an image that still runs resolves nothing.
+    kubectl create deployment web -n team-a --image=nginx:1.25.1 --dry-run=client -o json |
+      jq '.spec.template.spec.containers[0].imagePullPolicy = "Never"' | kubectl create -n team-a -f -
     scan checkout; eventually kubectl get finding $FINDING -n team-a
     kubectl apply -n team-a -f "$ROOT/config/samples/candor_v1alpha1_signalpolicy.yaml"
     kubectl delete clustersignalpolicy/platform
