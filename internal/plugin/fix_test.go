@@ -217,3 +217,16 @@ func TestFixSaysThatAContainerIsNotScanned(t *testing.T) {
 	f.Spec.Observed = candorv1alpha1.OutcomeResolved
 	n.Expect(n.plan(f)).Error().To(MatchError(ContainSubstring("no package versions")))
 }
+
+func TestFixPrefersAStalePlanToAMissingScan(t *testing.T) {
+	g := NewWithT(t)
+	scanned, unscanned := newFinding("scanned", "HIGH"), newFinding("unscanned", "HIGH")
+	unscanned.Spec.Source.Provider, unscanned.Spec.Evidence = coverage.Provider, nil
+	unscanned.Labels, scanned.Labels = map[string]string{candorv1alpha1.LabelState: "open"}, nil
+	for outcome, want := range map[candorv1alpha1.Outcome]string{
+		candorv1alpha1.OutcomeStale: scanned.Name, candorv1alpha1.OutcomeResolved: unscanned.Name,
+	} {
+		scanned.Status.VerificationOutcome = outcome
+		g.Expect(preferPlans([]candorv1alpha1.Finding{scanned, unscanned})).To(HaveExactElements(HaveField("Name", want)))
+	}
+}

@@ -151,6 +151,7 @@ func (in *suppressOptions) prepare(
 	if list, err = listWorkloadFindings(ctx, from, source.Kind, source.Name); err != nil {
 		return nil, nil, withHint(err)
 	}
+	list = prefer(list, hasOpenLabel)
 	for _, id := range in.ids {
 		matches := listHidden(list, func(open string) bool { return findings.SameID(open, id) })
 		if len(matches) > 0 {

@@ -32,6 +32,16 @@ func requireTarget(_ *cobra.Command, args []string) error {
 // findTargets returns the Findings that an argument names: [NAMESPACE/]FINDING or [NAMESPACE/]KIND/NAME. For a workload, it returns the
 // open Findings if there are any. It sets s's namespace to that of the result.
 func findTargets(ctx context.Context, s *source, argument string) ([]candorv1alpha1.Finding, error) {
+	list, err := findAllTargets(ctx, s, argument)
+	return prefer(list, hasOpenLabel), err
+}
+
+func hasOpenLabel(f *candorv1alpha1.Finding) bool {
+	return f.Labels[candorv1alpha1.LabelState] == "open"
+}
+
+// findAllTargets is like findTargets, but returns a workload's Findings in all states.
+func findAllTargets(ctx context.Context, s *source, argument string) ([]candorv1alpha1.Finding, error) {
 	parts := strings.Split(argument, "/")
 	if len(parts) > 3 || slices.Contains(parts, "") {
 		return nil, fmt.Errorf("%q must have the form [NAMESPACE/]FINDING or [NAMESPACE/]KIND/NAME", argument)
@@ -86,7 +96,7 @@ func listWorkloadFindings(ctx context.Context, s *source, kind, name string) ([]
 	all = slices.DeleteFunc(all, func(f candorv1alpha1.Finding) bool {
 		return !strings.EqualFold(f.Spec.Source.Kind, kind) || f.Spec.Source.Name != name
 	})
-	return prefer(all, func(f *candorv1alpha1.Finding) bool { return f.Labels[candorv1alpha1.LabelState] == "open" }), err
+	return all, err
 }
 
 // prefer returns the matching Findings, or all of them if none matches.
@@ -95,6 +105,17 @@ func prefer(all []candorv1alpha1.Finding, matches func(*candorv1alpha1.Finding) 
 		return matching
 	}
 	return all
+}
+
+// preferPlans returns the Findings that have an upgrade plan, or else those that best explain why there is none.
+func preferPlans(list []candorv1alpha1.Finding) []candorv1alpha1.Finding {
+	list = prefer(list, func(f *candorv1alpha1.Finding) bool {
+		isStale := f.Status.VerificationOutcome == candorv1alpha1.OutcomeStale
+		return triage.HasPackages(f) && (hasOpenLabel(f) || isStale)
+	})
+	list = prefer(list, hasOpenLabel)
+	list = prefer(list, triage.HasPackages)
+	return prefer(list, triage.IsUnscanned)
 }
 
 // describeAmbiguity returns an error unless there is one Finding.
@@ -118,13 +139,14 @@ func (o *options) forEachTarget(
 	if err != nil {
 		return err
 	}
-	list, err := findTargets(cmd.Context(), s, argument)
+	list, err := findAllTargets(cmd.Context(), s, argument)
 	if err != nil {
 		return err
 	}
 	if needsPackages {
-		list = prefer(prefer(list, triage.HasPackages), triage.IsUnscanned)
+		list = preferPlans(list)
 	}
+	list = prefer(list, hasOpenLabel)
 	if err := describeAmbiguity(argument, list); err != nil && o.output != "" {
 		return err
 	}
