@@ -240,7 +240,7 @@ func (b Basis) Warnings() []string {
 	warnings := append([]string{}, b.Stalled...)
 	if len(b.Unselected) > 0 {
 		warnings = append(warnings, fmt.Sprintf(
-			"No policy selects namespace %s for a vulnerability scanner, so its reports become no Findings. "+
+			"No policy selects namespace %s for a vulnerability scanner, so the reports there become no Findings. "+
 				"Name the scanner's provider in a SignalPolicy or a ClusterSignalPolicy.", FormatNames(b.Unselected)))
 	}
 	if len(b.Stale) > 0 {

@@ -141,7 +141,7 @@ func (h *History) exploitedStep() Step {
 // DescribeMissingExploitData explains why Findings may lack exploit data. It returns an empty string if the data is up to date.
 func DescribeMissingExploitData(operatingPolicy *candorv1alpha1.OperatingPolicy) string {
 	if operatingPolicy == nil {
-		return "The OperatingPolicy does not exist or could not be read."
+		return "The OperatingPolicy does not exist or could not be read. Its field spec.exploitData.kev turns on exploit data."
 	}
 	available := meta.FindStatusCondition(operatingPolicy.Status.Conditions, candorv1alpha1.ConditionExploitDataAvailable)
 	switch {

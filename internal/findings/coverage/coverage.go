@@ -43,7 +43,7 @@ const (
 var causes = []Cause{NeverScanned, Injected, ReportInvalid, OtherImage, ReportOutdated, UnsupportedOS, ""}
 
 var descriptions = map[Cause]string{
-	NeverScanned: "The container has no vulnerability report. Check that the scanner covers the namespace and can pull the image.",
+	NeverScanned: "The container has no vulnerability report. Check that the scanner runs, covers the namespace and can pull the image.",
 	Injected: "The container is not in the pod template, so the scanner does not report on it. " +
 		"Scan its image separately, or add the container to the template.",
 	ReportInvalid:  "The vulnerability report is invalid or was omitted. See status.omitted in the policy.",
