@@ -60,7 +60,7 @@ type Coupling struct {
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=15
-	Companions []Artifact `json:"companions,omitempty"`
+	Companions []Artifact `json:"companions,omitempty"` //nolint:kubeapilinter // Artifact was released without a required field
 
 	// crds is set if the image or one of its companions is a controller whose CRDs the origin also applies. The value is the API group of
 	// the CRDs, or their URL. Candor then opens pull requests only for patch versions.
