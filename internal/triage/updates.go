@@ -5,6 +5,7 @@ package triage
 
 import (
 	"fmt"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
@@ -40,6 +41,9 @@ func IndexUpdates(updates []candorv1alpha1.ImageUpdate) Updates {
 			update.Message = imageupdate.DescribeWithAdvice(u)
 		} else if ready != nil {
 			update.Message = ready.Message
+		}
+		if pr := u.Status.PullRequest; update.Proposal != nil && pr != nil && len(pr.DeclinedTags) > 0 {
+			update.Message += " Closed or reverted, and not proposed again: " + strings.Join(pr.DeclinedTags, ", ") + "."
 		}
 		update.PullRequest = imageupdate.PullRequestURL(u)
 		condition := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)

@@ -30,3 +30,12 @@ func TestUpdateExplainsAMissingPullRequestOnlyForAProposal(t *testing.T) {
 	u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{State: candorv1alpha1.PullRequestOpen, URL: "https://git.test/1"}
 	g.Expect(message()).To(BeEmpty())
 }
+
+func TestUpdateNamesTheDeclinedTagsBesideALesserProposal(t *testing.T) {
+	var u candorv1alpha1.ImageUpdate
+	u.Spec.Containers = []candorv1alpha1.AffectedContainer{{Finding: "web"}}
+	u.Status.Proposal = &candorv1alpha1.Candidate{Tag: "1.0.1", Removed: &candorv1alpha1.VulnerabilitySet{}, Added: &candorv1alpha1.VulnerabilitySet{}}
+	u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{DeclinedTags: []string{"1.0.2"}}
+	update := IndexUpdates([]candorv1alpha1.ImageUpdate{u})[types.NamespacedName{Name: "web"}]
+	NewWithT(t).Expect(update.Message).To(HaveSuffix("not proposed again: 1.0.2."))
+}
