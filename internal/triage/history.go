@@ -113,13 +113,17 @@ func (h *History) exploitedStep() Step {
 	if len(known) > 0 {
 		return Step{"Exploited", yes, strings.Join(known, "; ") + "."}
 	}
+	reportType := reportTypeOf(h.Finding)
+	if reportType.Class == findings.ClassCheck && !reportType.CanContainCVEs() {
+		return Step{"Exploited", no, "The Finding lists no vulnerabilities, so exploit data does not apply."}
+	}
 	if reason := DescribeMissingExploitData(h.OperatingPolicy); reason != "" {
 		return Step{"Exploited", unknown, reason}
 	}
 	if !verify.IsOpen(h.Finding.Status.VerificationOutcome) {
 		return Step{"Exploited", unknown, "Only open Findings are checked against each new KEV catalog."}
 	}
-	if reportType := reportTypeOf(h.Finding); !reportType.CanContainCVEs() {
+	if !reportType.CanContainCVEs() {
 		return Step{"Exploited", unknown, fmt.Sprintf(
 			"Findings from the %s provider are not checked against each new KEV catalog.", h.Finding.Spec.Source.Provider)}
 	}

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -44,11 +45,17 @@ func Timeline(f *candorv1alpha1.Finding) []TimelineEntry {
 		change candorv1alpha1.Change
 	}
 	changed := map[moment][]history.Item{}
+	add := func(item history.Item, change candorv1alpha1.Change, t metav1.Time) {
+		if !t.IsZero() {
+			changed[moment{t.Unix(), change}] = append(changed[moment{t.Unix(), change}], item)
+		}
+	}
 	for _, item := range slices.Concat(history.OpenEntries(f.Spec.History), history.ClosedEntries(f.Spec.History)) {
 		for change, t := range changesOf(item) {
-			if !t.IsZero() {
-				changed[moment{t.Unix(), change}] = append(changed[moment{t.Unix(), change}], item)
-			}
+			add(item, change, t)
+		}
+		if before, isKnown := beforeReturn(item); isKnown {
+			add(item, closingOf(before), before.ClosedTime)
 		}
 	}
 	timeline := make([]TimelineEntry, 0, len(changed))
@@ -75,12 +82,24 @@ func changesOf(item history.Item) map[candorv1alpha1.Change]metav1.Time {
 	} else {
 		changes[changeSuppressionEnded] = item.SuppressionTime
 	}
-	if item.IsFixed() {
-		changes[candorv1alpha1.ChangeFixed] = item.ClosedTime
-	} else {
-		changes[candorv1alpha1.Change(item.Outcome)] = item.ClosedTime
-	}
+	changes[closingOf(item)] = item.ClosedTime
 	return changes
+}
+
+func closingOf(item history.Item) candorv1alpha1.Change {
+	if item.IsFixed() {
+		return candorv1alpha1.ChangeFixed
+	}
+	return candorv1alpha1.Change(item.Outcome)
+}
+
+// beforeReturn returns the closed state of an item that has returned within 7 days. After a later return, that state is an item of its own.
+func beforeReturn(item history.Item) (history.Item, bool) {
+	if !item.ReturnedSoon {
+		return history.Item{}, false
+	}
+	dates, isKnown := history.StateAt(item.EntryDates, item.AppearanceTime().Add(-time.Second))
+	return history.Item{ID: item.ID, EntryDates: dates}, isKnown
 }
 
 // sortIDs returns the IDs of f's items: exploited first, then by severity, and then the CVEs of recent years.

@@ -65,6 +65,15 @@ func TestTheTimelineShowsEachChangeOnce(t *testing.T) {
 		"10 Returned [D]", "5 Stale [D B C]", "5 Suppressed [A]", "1 WorkloadGone [A]"))
 }
 
+func TestTheTimelineShowsTheFixBeforeARollback(t *testing.T) {
+	f := newFinding("web", "HIGH", scanned(-4, high("A"), high("B")), scanned(-3, high("A")), scanned(-2, high("A"), high("B")), scanned(-1, high("A")))
+	var rows []string
+	for _, e := range Timeline(&f) {
+		rows = append(rows, fmt.Sprintf("%d %s %s", daysAgo(e.Time), e.Change, e.IDs))
+	}
+	NewWithT(t).Expect(rows).To(HaveExactElements("4 Detected [B A]", "3 Fixed [B]", "2 Returned [B]", "1 Fixed [B]"))
+}
+
 func TestTheIDThatIsDueFirstIsNamed(t *testing.T) {
 	g := NewWithT(t)
 	f := newFinding("web", "CRITICAL", withDeadlineInDays(5),
