@@ -168,7 +168,7 @@ func (s *simulation) createPolicies(policies []client.Object) {
 			to.recreated = s.clock.Now()
 		}
 		if to.isChat() { // after a summary, the return of a fixed ID is news
-			to.forgetAbsentIDs()
+			to.forgetFixedIDs()
 		}
 	}
 }

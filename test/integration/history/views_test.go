@@ -194,11 +194,18 @@ func (s *simulation) updateViews(w *workload, fixed sets.Set[string]) {
 	}
 }
 
-// forgetAbsentIDs allows a message about each fact that the latest reports lack.
-func (to *sink) forgetAbsentIDs() {
-	for _, b := range to.beliefs {
-		b.isRecorded = b.isRecorded && b.isTrue
+// forgetFixedIDs allows a message about the return of each fixed ID. An ID that a scan has only omitted stays known.
+func (to *sink) forgetFixedIDs() {
+	for key, b := range to.beliefs {
+		if key.isFixed() || b.isAllClear { // the sink may not have received the return yet
+			b.isRecorded = false
+		}
 	}
+}
+
+func (about subject) isFixed() bool {
+	r := about.workload.records[about.id]
+	return r != nil && !r.isOpen() && r.wasFixed
 }
 
 // forgetLapsed makes the facts that have left a view news again.
@@ -305,14 +312,12 @@ func (s *simulation) receiveSummary(to *sink) {
 	for key, b := range to.beliefs {
 		b.isAllClear = false
 		isCovered := !b.appeared.After(recent) || !key.workload.started.Before(recent)
-		r := key.workload.records[key.id]
-		isFixed := r != nil && !r.isOpen() && r.wasFixed
-		if isCovered && !isFixed && s.canHold(to, key.workload, key.id, key.fact) && !key.workload.sightings[key.id].isSuppressed {
+		if isCovered && !key.isFixed() && s.canHold(to, key.workload, key.id, key.fact) && !key.workload.sightings[key.id].isSuppressed {
 			b.isTold = true
 		}
 	}
 	if to.isChat() { // an ID can also leave between the recreation of a policy and its summary
-		to.forgetAbsentIDs()
+		to.forgetFixedIDs()
 	}
 	s.counts["summary"]++
 }
