@@ -68,6 +68,25 @@ func (m Message) announcements() []candorv1alpha1.Announcement {
 	return list
 }
 
+// exploitInSummary is the change in the announcement of one ID that a summary has named as exploited.
+const exploitInSummary = "ExploitedInSummary"
+
+func (c chatPlanner) summaryAnnouncements(o *sinkformat.Overview) []candorv1alpha1.Announcement {
+	var list []candorv1alpha1.Announcement
+	for _, id := range o.NamedExploits() {
+		list = append(list, candorv1alpha1.Announcement{IDs: id.Key, Change: exploitInSummary, Time: metav1.NewTime(c.now.Truncate(time.Second))})
+	}
+	return list
+}
+
+// isExploitInSummary reports whether the sink's summary has named the item's exploit. Other changes just before a summary are announced
+// after it, because it only counts them.
+func (c comparison) isExploitInSummary(item history.Item) bool {
+	return slices.ContainsFunc(c.status.Announcements, func(a candorv1alpha1.Announcement) bool {
+		return a.Change == exploitInSummary && a.IDs == newsKey(c.finding)(item.ID) && !item.ExploitedTime.After(a.Time.Time)
+	})
+}
+
 // newerThan returns the announcements up to an age. It does not modify list.
 func newerThan(list []candorv1alpha1.Announcement, age time.Duration, now time.Time) []candorv1alpha1.Announcement {
 	return slices.DeleteFunc(slices.Clone(list), func(a candorv1alpha1.Announcement) bool {

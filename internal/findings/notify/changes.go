@@ -105,6 +105,7 @@ func (c *sharedChange) addEntry(f *candorv1alpha1.Finding, entry findings.Entry)
 func (c chatPlanner) newsID(f *candorv1alpha1.Finding, id string, seen view) sinkformat.NewsID {
 	n := sinkformat.NewsID{ID: findings.Clean(id, findings.MaxName), Key: newsKey(f)(id), IsCheck: !isVulnerability(f)}
 	n.Rank, n.IsExploited, n.IsFixable = seen.rank, seen.isExploited, seen.hasFix
+	n.IsMissingScan = isMissingScan(f)
 	if !n.IsCheck {
 		n.URL = c.Page.Vulnerability(n.ID)
 	}
@@ -172,6 +173,8 @@ func lineOf(key changeKey, shared *sharedChange) lineKey {
 	switch {
 	case key.change.IsAboutWorkloads():
 		return lineKey{change: key.change}
+	case shared.id.IsMissingScan:
+		line.subject = key.id
 	case !key.change.IsAboutOpenIDs():
 	case shared.id.IsCheck:
 		line.subject = key.id

@@ -83,6 +83,23 @@ func (c chatPlanner) deferredChanges(f *candorv1alpha1.Finding, d deferral, sent
 	return changes
 }
 
+// describeDeferral returns the reason why the changes to a complete Finding wait for the daily message.
+func (c chatPlanner) describeDeferral(f *candorv1alpha1.Finding) string {
+	reason := "The next daily message covers the latest change."
+	for _, changed := range c.deferredChanges(f, c.track(f).record.deferral, c.announcedByID(nil)) {
+		id := findings.Clean(changed.item.ID, findings.MaxName)
+		switch changed.change {
+		case sinkformat.NewsDeleted:
+			return "A deleted workload is left to the next daily message."
+		case sinkformat.NewsFixedInSome:
+			reason = "Other workloads could still have " + id + " when it was fixed here, so the next daily message reports the fix."
+		default:
+			return "The sink already knows " + id + ", so the next daily message reports it for this workload."
+		}
+	}
+	return reason
+}
+
 // dailyComparison compares a Finding with the sink's position before the deferred changes.
 type dailyComparison struct {
 	comparison
@@ -119,7 +136,7 @@ func (c dailyComparison) dailyName(change sinkformat.NewsChange) sinkformat.News
 		return sinkformat.NewsFixedInSome
 	case c.finding.Spec.Observed == candorv1alpha1.OutcomeWorkloadGone:
 		return sinkformat.NewsDeleted
-	case change == sinkformat.NewsNew && c.told.isNew && isBacklog:
+	case change == sinkformat.NewsNew && c.told.isNew && isBacklog && !isMissingScan(c.finding):
 		return sinkformat.NewsAdded
 	case change == sinkformat.NewsNew:
 		return sinkformat.NewsReached

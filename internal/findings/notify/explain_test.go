@@ -74,3 +74,16 @@ func TestDescribeDeliveryReportsWhetherASinkWasNotified(t *testing.T) {
 		})
 	}
 }
+
+func TestDescribeDeliveryNamesTheChangeThatWaitsForTheDailyMessage(t *testing.T) {
+	s := newChannel(t, []string{backlog, "CVE-1 HIGH"})
+	s.scan("shop", "CVE-1 HIGH")
+	s.release("web", backlog)
+	s.remove("api")
+	s.Expect(s.deliver()).To(BeEmpty())
+	for name, want := range map[string]string{"shop": "already knows CVE-1", "web": "CVE-1 when it was fixed", "api": "A deleted workload"} {
+		whole, _ := s.target.ReadFinding(s.finding(name))
+		_, reason := s.target.DescribeDelivery(whole, s.now)
+		s.Expect(reason).To(ContainSubstring(want))
+	}
+}

@@ -32,6 +32,8 @@ func (c comparison) changeOf(item history.Item) sinkformat.NewsChange {
 		return ""
 	case !item.IsPresent(c.viewer.now) && !c.told.isBeforeClosing(c.finding, item): // the sink knows that the ID has left
 		return ""
+	case item.IsFixed() && isMissingScan(c.finding) && c.finding.Spec.Observed != candorv1alpha1.OutcomeResolved: // only the cause has changed
+		return ""
 	case item.IsFixed() && c.receivesFixAt(c.finding, item.ClosedTime.Time):
 		return sinkformat.NewsFixed
 	case item.IsFixed():
@@ -43,7 +45,9 @@ func (c comparison) changeOf(item history.Item) sinkformat.NewsChange {
 	case c.wantsNewIDs && c.hasAppeared(item): // also in a Job that has ended in the meantime
 		return sinkformat.NewsNew
 	default:
-		return cmp.Or(c.gainBetween(c.viewer.atPosition(item, c.told), current), c.deletionOf(item))
+		before := c.viewer.atPosition(item, c.told)
+		before.isExploited = before.isExploited || current.isExploited && c.isExploitInSummary(item)
+		return cmp.Or(c.gainBetween(before, current), c.deletionOf(item))
 	}
 }
 

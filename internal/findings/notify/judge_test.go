@@ -198,7 +198,7 @@ func TestTheDigestHasTheDailyChanges(t *testing.T) {
 	s.Expect(isNotified).To(BeFalse())
 	writes := s.writes
 	s.Expect(s.deliverAfter(day)).To(Equal([]string{"CVE-1 Reached", "CVE-1 Deleted"}))
-	s.Expect(s.bodies).To(HaveExactElements(match.Substrings("Digest in team-a", "2 occurrences in 2 containers", "was also found in 1 workload", "Deployment/api")))
+	s.Expect(s.bodies).To(HaveExactElements(match.Substrings("Digest for team-a", "2 occurrences in 2 containers", "was also found in 1 workload", "Deployment/api")))
 	s.Expect(s.writes).To(Equal(writes), "the daily message writes no Finding")
 	s.Expect(s.deliverAfter(day)).To(BeEmpty())
 	s.Expect(s.bodies).To(HaveLen(2))

@@ -34,7 +34,7 @@ type Message struct {
 	sinkformat.Message
 	// pending holds the events whose delivery is recorded in the Findings.
 	pending []pendingEvent
-	// receipt holds the times that the delivery sets in the sink's status.
+	// receipt holds what the delivery sets in the sink's status.
 	receipt candorv1alpha1.SinkStatus
 	// announcing is set if the sink's status records the lines in News.
 	announcing announcing
@@ -184,6 +184,7 @@ func (m Message) Record(status *candorv1alpha1.SinkStatus) {
 	status.ChecksStartTime = cmp.Or(m.receipt.ChecksStartTime, status.ChecksStartTime)
 	status.BudgetExhaustedTime = cmp.Or(m.receipt.BudgetExhaustedTime, status.BudgetExhaustedTime)
 	status.SuppressedEventsStartTime = cmp.Or(m.receipt.SuppressedEventsStartTime, status.SuppressedEventsStartTime)
+	status.Announcements = slices.Concat(status.Announcements, m.receipt.Announcements)
 	isSentDigest := m.Kind == sinkformat.KindDigest && !m.IsEmpty()
 	if m.IsAnnouncement() || isSentDigest { // nothing expires during an outage, and expiry alone causes no write
 		status.Announcements = newerThan(status.Announcements, announcementLifetime, m.Time)

@@ -27,16 +27,19 @@ func (c chatPlanner) setFirstSteps(m *Message, list []*candorv1alpha1.Finding) b
 		}
 		// The summary also stands for the IDs that the latest scan lacks, because their return is not announced.
 		groups := slices.DeleteFunc(c.selectedGroups(whole), func(g ratedGroup) bool { return !g.IsPresent(c.now) })
-		countOpen(progressOf(o, whole), groups, len(alike))
+		if !isMissingScan(whole) {
+			countOpen(progressOf(o, whole), groups, len(alike))
+		}
 		todo.addIDs(alike, groups)
 	}
 	for _, f := range list {
-		if c.isOtherOpenFinding(f) {
+		if c.isOpenForSink(f) && !isSentByID(f) {
 			todo.addFinding(f)
 		}
 	}
 	o.Exploited, o.Scans = todo.exploitedLine(), c.countScans(list)
 	m.Overview, m.Steps = o, todo.firstSteps()
+	m.receipt.Announcements = c.summaryAnnouncements(o)
 	return true
 }
 
@@ -47,6 +50,9 @@ func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) boo
 	}
 	o, since := c.newOverview(list), c.status.LastDigestTime.Time
 	for _, alike := range c.groupAlike(list, since) {
+		if isMissingScan(alike[0]) { // Scans counts the containers
+			continue
+		}
 		whole, isRead := c.ReadFinding(alike[0])
 		if !isRead {
 			return false
@@ -65,15 +71,16 @@ func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) boo
 func (c chatPlanner) newOverview(list []*candorv1alpha1.Finding) *sinkformat.Overview {
 	o := &sinkformat.Overview{HasExploitData: c.HasExploitData}
 	for _, f := range list {
-		if c.isOtherOpenFinding(f) {
+		isCountedByID := isSentByID(f) && !isMissingScan(f)
+		if c.isOpenForSink(f) && !isCountedByID {
 			o.Others++
 		}
 	}
 	return o
 }
 
-func (c chatPlanner) isOtherOpenFinding(f *candorv1alpha1.Finding) bool {
-	return c.isRelevant(f) && !isSentByID(f) && verify.IsOpen(f.Status.VerificationOutcome) && !isSuppressed(f)
+func (c chatPlanner) isOpenForSink(f *candorv1alpha1.Finding) bool {
+	return c.isRelevant(f) && verify.IsOpen(f.Status.VerificationOutcome) && !isSuppressed(f)
 }
 
 func progressOf(o *sinkformat.Overview, f *candorv1alpha1.Finding) *sinkformat.Progress {

@@ -91,7 +91,7 @@ search 1.0 → 1.27.5 removes 31 vulnerabilities, 2 of them exploited, and adds 
 Merge https://git.example.com/pulls/7
 
 2. shop/base:1.0 in 2 containers has CRITICAL CVE-5, CVE-4.
-First of 2 upgrades: Upgrade zlib to 1.3.1 to remove 3 vulnerabilities.
+Update or rebuild the image. That can remove 3 of its vulnerabilities.
 Details: kubectl candor fix api -n team-a
 
 3. KSV017 (Title of KSV017) is HIGH and fails in 2 resources.
@@ -156,7 +156,7 @@ func TestTheDigestShowsProgressAndPullRequests(t *testing.T) {
 	s.deliver()
 	s.Expect(scans.lists).To(BeZero())
 	s.deliverAfter(23 * time.Hour)
-	s.Expect(s.lastText()).To(Equal(`prod: Digest in team-a
+	s.Expect(s.lastText()).To(Equal(`prod: Digest for team-a
 
 Last 24 hours: 4 occurrences of 2 vulnerabilities fixed, 1 occurrence of 1 vulnerability added, 1 short-lived workload ended.
 Vulnerabilities: 2 open (1 critical, 1 with a fix), with 3 occurrences in 2 containers.
@@ -191,4 +191,39 @@ func TestADigestWithoutFindingsIsSentOnlyIfScansAreMissing(t *testing.T) {
 		}
 		s.Expect(s.lastText()).To(ContainSubstring(want))
 	}
+}
+
+func TestAFailedSummaryDoesNotWaitForTheFirstScanAgain(t *testing.T) {
+	s := newChannel(t, []string{backlog}, waitingFor(time.Minute))
+	s.target.Scanner = &fakeScanner{causes: []coverage.Cause{coverage.NeverScanned}}
+	ready := &s.target.Policy.Status.Sinks[0].Conditions[0]
+	for reason, messages := range map[string]int{candorv1alpha1.ReasonSinkMisconfigured: 0, candorv1alpha1.ReasonDeliveryFailed: 1} {
+		ready.Status, ready.Reason = metav1.ConditionFalse, reason
+		s.Expect(s.target.Plan(s.findings, noon).Messages).To(HaveLen(messages), reason)
+	}
+}
+
+func TestARecentExploitFollowsTheSummaryOnlyIfThatDidNotNameIt(t *testing.T) {
+	s := newChannel(t, []string{"CVE-1 HIGH", "CVE-2 HIGH", "CVE-3 HIGH", "CVE-4 HIGH"}, waitingFor(0))
+	s.scan("web", "CVE-1 HIGH exploited", "CVE-2 HIGH exploited", "CVE-3 HIGH exploited", "CVE-4 HIGH exploited")
+	s.Expect(s.deliver()).To(Equal([]string{"CVE-1 Exploited"}))
+	s.Expect(s.bodies[0]).To(ContainSubstring("*Exploited*: *CVE-4*, *CVE-3*, *CVE-2* and 1 more"))
+	s.Expect(s.deliverAfter(day)).To(BeEmpty())
+}
+
+func TestAMissingScanIsNoFailedCheck(t *testing.T) {
+	s := newScanner(t, sinkserver.Slack, aboutChecks, func(p *candorv1alpha1.SignalPolicy) { p.Spec.Providers = []string{coverage.Provider} })
+	s.target.DigestInterval = day
+	notScanned := "Not scanned: 1 workload. " + coverage.NeverScanned.Describe()
+	s.scan("api", "NeverScanned HIGH check")
+	s.deliver()
+	s.Expect(s.lastText()).To(HavePrefix("prod: Scans missing in team-a\n\n" + notScanned))
+	s.scan("web", "NeverScanned HIGH check")
+	s.Expect(s.deliver()).To(BeEmpty())
+	s.deliverAfter(day)
+	s.Expect(s.lastText()).To(HavePrefix("prod: Digest for team-a\n\nFindings: 2 open.\n\n" + notScanned + "\nDeployment/web"))
+	s.release("api")
+	s.release("web", "UnsupportedOS HIGH check")
+	s.deliver()
+	s.Expect(s.lastText()).To(HaveSuffix("Now scanned: 1 workload.\nDeployment/api"))
 }

@@ -38,7 +38,7 @@ type Scanner interface {
 
 // firstScanDelay returns the time to wait for a scanner's first pass. Otherwise, the backlog would be announced as new, image by image.
 func (c chatPlanner) firstScanDelay(list []*candorv1alpha1.Finding) time.Duration {
-	if c.Scanner == nil {
+	if c.Scanner == nil || c.hasFailedDelivery() {
 		return 0
 	}
 	if c.Scanner.IsStarting() {
@@ -66,6 +66,12 @@ func (c chatPlanner) firstScanDelay(list []*candorv1alpha1.Finding) time.Duratio
 	default:
 		return 0
 	}
+}
+
+// hasFailedDelivery reports whether the summary was already due. The failure has moved waitStart, and another wait would hide it.
+func (c chatPlanner) hasFailedDelivery() bool {
+	ready := meta.FindStatusCondition(c.status.Conditions, candorv1alpha1.ConditionReady)
+	return ready != nil && ready.Reason == candorv1alpha1.ReasonDeliveryFailed
 }
 
 // waitStart returns the time since which both the sink and the providers have been there.
@@ -122,4 +128,8 @@ func (c chatPlanner) countScans(list []*candorv1alpha1.Finding) sinkformat.Scans
 		}
 	}
 	return scans
+}
+
+func isMissingScan(f *candorv1alpha1.Finding) bool {
+	return f.Spec.Source.Provider == coverage.Provider
 }

@@ -30,6 +30,7 @@ func (m Message) Split() []Message {
 		m.pending = nil // each part has all news about its Findings
 	case m.Overview != nil && len(m.Steps)+len(m.News) > 0:
 		first, second = m.splitOverview()
+		m.receipt.Announcements = nil // a summary is recorded even if the sink rejects its parts
 	case len(m.News) > 1:
 		first, second = m.splitLines()
 	default:

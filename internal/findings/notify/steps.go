@@ -15,6 +15,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/sinkformat"
+	"github.com/candor-dev/candor/internal/findings/upgrade"
 	"github.com/candor-dev/candor/internal/findings/urgency"
 )
 
@@ -169,18 +170,25 @@ func (l *todoList) stepFor(t *task) sinkformat.Step {
 		step.Action, step.PullRequest = findings.Clean(l.DescribeUpdate(u), maxSummary), readyPullRequest(u)
 	case u != nil && slices.ContainsFunc(advisedContainers(u), isContainerOf(f)):
 		step.Action = findings.Clean(u.Status.Advice.Message, maxSummary)
-	case isRead && details.Finding.Spec.UpgradePlan != nil && len(details.Finding.Spec.UpgradePlan.Steps) > 0:
-		step.Action = describeFirstUpgrade(details.Finding.Spec.UpgradePlan)
+	case isRead:
+		step.Action = l.describeRebuild(details.Finding)
 	}
 	return step
 }
 
-// describeFirstUpgrade counts the upgrades, so that the reader does not take the first for the whole remedy.
-func describeFirstUpgrade(plan *candorv1alpha1.UpgradePlan) string {
-	if plan.TotalSteps < 2 {
-		return describeStep(plan, 0)
+// describeRebuild names no package, because one upgrade seldom removes all of a step's IDs, and a vendor's image allows none.
+func (c chatPlanner) describeRebuild(f *candorv1alpha1.Finding) string {
+	fixable := 0
+	for _, g := range c.selectedGroups(f) {
+		if g.Outcome == "" && g.urgency.IsFixable {
+			fixable += len(g.ids)
+		}
 	}
-	return fmt.Sprintf("First of %d upgrades: %s", plan.TotalSteps, describeStep(plan, 0))
+	action := fmt.Sprintf("Update or rebuild the image. That can remove %d of its vulnerabilities.", fixable)
+	if plan := f.Spec.UpgradePlan; plan != nil {
+		action += " " + upgrade.DescribeEndOfLife(plan.EndOfLifeOS)
+	}
+	return findings.Clean(action, maxSummary)
 }
 
 func commandFor(command string, f *candorv1alpha1.Finding) string {

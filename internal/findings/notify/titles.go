@@ -19,7 +19,7 @@ import (
 // titleOf describes an entry that is no vulnerability. It never quotes the entry's message, which can contain a secret.
 func titleOf(f *candorv1alpha1.Finding, entry findings.Entry) string {
 	switch class := provider.ClassOf(f.Spec.Source.Provider); {
-	case f.Spec.Source.Provider == coverage.Provider:
+	case isMissingScan(f):
 		return coverage.Cause(entry.ID).Describe()
 	case class == findings.ClassConfigurationError:
 		return fleet.Cause(entry.Message)

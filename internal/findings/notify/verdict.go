@@ -86,7 +86,7 @@ func (r *recipient) describe(v verdict, f *candorv1alpha1.Finding) string {
 	case comparisonPending:
 		return "The change will be sent with the next message, unless the sink has already received it for another workload."
 	case dailyPending:
-		return "The latest change is not urgent, or is known from other workloads. The next daily message covers it."
+		return chatPlanner{r}.describeDeferral(f)
 	case inSummary:
 		return fmt.Sprintf("The Finding was included in the summary sent at %s.", formatTime(r.status.SummaryTime.Time))
 	case alertFires:

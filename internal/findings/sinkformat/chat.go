@@ -81,13 +81,14 @@ func renderChat[Body interface{ fits() bool }](m Message, render func(chatMessag
 func (m Message) describe(maxItems int) chatMessage {
 	var title string
 	var sections []section
+	preposition := " in "
 	switch m.Kind {
 	case KindSummary:
 		title, sections = "Findings", m.describeSummary()
 	case KindDigest:
 		title, sections = "Daily changes", m.describeDigest(maxItems)
 		if m.Digest != nil {
-			title = "Digest"
+			title, preposition = "Digest", " for "
 		}
 	case KindBudgetExhausted:
 		title, sections = "LLM budget exhausted", []section{m.Budget.describe()}
@@ -96,7 +97,7 @@ func (m Message) describe(maxItems int) chatMessage {
 	default:
 		title, sections = m.describeChanges(maxItems)
 	}
-	title += " in " + cmp.Or(m.Namespace, "the cluster")
+	title += preposition + cmp.Or(m.Namespace, "the cluster")
 	if m.Cluster != "" {
 		title = m.Cluster + ": " + title // the cluster comes first because long titles are truncated
 	}

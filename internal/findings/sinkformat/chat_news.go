@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/coverage"
 )
 
 // These values keep a message short, and every line within Slack's limit for a section. The lengths are in bytes.
@@ -45,9 +46,13 @@ var newsWording = map[NewsChange]struct{ title, one, many string }{
 func newsTitle(lines []NewsLine) string {
 	var parts []string
 	for _, change := range newsOrder {
-		ids := map[string]NewsID{}
+		ids, hasScans := map[string]NewsID{}, false
 		for _, line := range lines {
 			if line.Change != change {
+				continue
+			}
+			if line.IDs[0].IsMissingScan {
+				hasScans = true
 				continue
 			}
 			for _, id := range line.IDs {
@@ -57,8 +62,18 @@ func newsTitle(lines []NewsLine) string {
 		if len(ids) > 0 {
 			parts = append(parts, describeSubject(slices.Collect(maps.Values(ids)))+" "+newsWording[change].title)
 		}
+		if hasScans && !slices.Contains(parts, scansTitle(change)) {
+			parts = append(parts, scansTitle(change))
+		}
 	}
 	return strings.Join(parts, ", ")
+}
+
+func scansTitle(change NewsChange) string {
+	if change.IsAboutOpenIDs() {
+		return "Scans missing"
+	}
+	return "Missing scans completed"
 }
 
 func describeSubject(ids []NewsID) string {
@@ -142,6 +157,9 @@ func (l NewsLine) describe(workloads string, now time.Time) line {
 	case NewsDeleted:
 		return line{bold("Deleted"), plain(": %s with known problems.", workloads)}
 	}
+	if l.IDs[0].IsMissingScan {
+		return l.describeScans(workloads, now)
+	}
 	wording := newsWording[l.Change]
 	verb := choose(len(l.IDs), wording.one, wording.many)
 	showsRisk := l.Change.IsAboutOpenIDs() && l.Change != NewsExploited
@@ -150,6 +168,17 @@ func (l NewsLine) describe(workloads string, now time.Time) line {
 		return text
 	}
 	return slices.Concat(text, l.describeFix(), l.describeDeadline(now), l.describeRescans())
+}
+
+func (l NewsLine) describeScans(workloads string, now time.Time) line {
+	if !l.Change.IsAboutOpenIDs() {
+		return line{bold("Now scanned"), plain(": %s.", workloads)}
+	}
+	return append(describeMissingScan(l.IDs[0], workloads), l.describeDeadline(now)...)
+}
+
+func describeMissingScan(id NewsID, places string) line {
+	return line{bold("Not scanned"), plain(": %s. %s", places, coverage.Cause(id.ID).Describe())}
 }
 
 func (l NewsLine) describeRescans() line {

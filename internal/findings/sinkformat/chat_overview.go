@@ -190,6 +190,8 @@ func (s Step) describeProblem() line {
 	switch {
 	case len(s.IDs) == 0:
 		return line{code(s.Subject, maxNewsName)}
+	case s.IDs[0].IsMissingScan:
+		return describeMissingScan(s.IDs[0], findings.FormatCount(s.Findings, "container"))
 	case s.Subject == "":
 		return append(describeIDs(s.IDs, true), plain(" is %s and fails in %s.", s.IDs[0].Rank, findings.FormatCount(s.Findings, "resource")))
 	default:

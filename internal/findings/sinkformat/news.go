@@ -82,6 +82,8 @@ type NewsID struct {
 	// Key is the same for all spellings of the ID.
 	Key     string
 	IsCheck bool
+	// IsMissingScan is true for a check whose ID is a coverage.Cause.
+	IsMissingScan bool
 	// Title describes a check. It is third-party text, and can be empty.
 	Title string
 	urgency.Entry

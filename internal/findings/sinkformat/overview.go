@@ -74,6 +74,11 @@ type Step struct {
 	Action, PullRequest, Command string
 }
 
+// NamedExploits returns the exploited IDs that a summary names. It only counts the others.
+func (o *Overview) NamedExploits() []NewsID {
+	return o.Exploited.IDs[:min(len(o.Exploited.IDs), maxNewsIDs)]
+}
+
 func (o *Overview) isEmpty() bool {
 	hasGaps := o.Scans.Cause != "" || !o.Scans.StoppedTime.IsZero()
 	return o.Vulnerabilities.isEmpty() && o.Checks.isEmpty() && o.PullRequests == 0 && !hasGaps

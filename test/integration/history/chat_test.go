@@ -90,10 +90,24 @@ func (s *simulation) receivePost(to *sink, body []byte) {
 	switch {
 	case p.isSummary():
 		s.receiveSummary(to)
+		s.receiveNamedExploits(to, p)
 	case p.isDaily():
 		s.counts["daily line"] += len(p.lines)
 	default:
 		s.receiveLines(to, p)
+	}
+}
+
+// receiveNamedExploits notes the IDs that a summary names as exploited, however recent that fact is.
+func (s *simulation) receiveNamedExploits(to *sink, summary post) {
+	_, rest, _ := strings.Cut(summary.text, "*Exploited*: ")
+	line, _, _ := strings.Cut(rest, "\n")
+	for _, id := range idPattern.FindAllString(line, -1) {
+		for _, w := range s.workloads {
+			if s.canHold(to, w, id, exploited) && !w.sightings[id].isSuppressed {
+				to.belief(w, id, exploited).isTold = true
+			}
+		}
 	}
 }
 
