@@ -230,3 +230,13 @@ func TestFixPrefersAStalePlanToAMissingScan(t *testing.T) {
 		g.Expect(preferPlans([]candorv1alpha1.Finding{scanned, unscanned})).To(HaveExactElements(HaveField("Name", want)))
 	}
 }
+
+func TestAWorkloadAlsoStandsForItsStaleFindings(t *testing.T) {
+	g := NewWithT(t)
+	list := make([]candorv1alpha1.Finding, 3)
+	list[0].Labels = map[string]string{candorv1alpha1.LabelState: "open"}
+	list[1].Status.VerificationOutcome = candorv1alpha1.OutcomeStale
+	list[2].Status.VerificationOutcome = candorv1alpha1.OutcomeResolved
+	g.Expect((&options{}).preferUnresolved(list)).To(Equal(list[:2]))
+	g.Expect((&options{output: "json"}).preferUnresolved(list)).To(Equal(list[:1]))
+}

@@ -107,12 +107,21 @@ func prefer(all []candorv1alpha1.Finding, matches func(*candorv1alpha1.Finding) 
 	return all
 }
 
+func isOpenOrStale(f *candorv1alpha1.Finding) bool {
+	return hasOpenLabel(f) || f.Status.VerificationOutcome == candorv1alpha1.OutcomeStale
+}
+
+// preferUnresolved keeps the stale Findings beside the open ones, unless the output has room for only one.
+func (o *options) preferUnresolved(list []candorv1alpha1.Finding) []candorv1alpha1.Finding {
+	if o.output != "" {
+		return prefer(list, hasOpenLabel)
+	}
+	return prefer(list, isOpenOrStale)
+}
+
 // preferPlans returns the Findings that have an upgrade plan, or else those that best explain why there is none.
 func preferPlans(list []candorv1alpha1.Finding) []candorv1alpha1.Finding {
-	list = prefer(list, func(f *candorv1alpha1.Finding) bool {
-		isStale := f.Status.VerificationOutcome == candorv1alpha1.OutcomeStale
-		return triage.HasPackages(f) && (hasOpenLabel(f) || isStale)
-	})
+	list = prefer(list, func(f *candorv1alpha1.Finding) bool { return triage.HasPackages(f) && isOpenOrStale(f) })
 	list = prefer(list, hasOpenLabel)
 	list = prefer(list, triage.HasPackages)
 	return prefer(list, triage.IsUnscanned)
@@ -146,7 +155,7 @@ func (o *options) forEachTarget(
 	if needsPackages {
 		list = preferPlans(list)
 	}
-	list = prefer(list, hasOpenLabel)
+	list = o.preferUnresolved(list)
 	if err := describeAmbiguity(argument, list); err != nil && o.output != "" {
 		return err
 	}
