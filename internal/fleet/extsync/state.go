@@ -47,6 +47,8 @@ type State struct {
 	handledRetry string
 	// sourceHash is the result of hashSource for the last fetch.
 	sourceHash string
+	// wasInterrupted is true if the previous manager stopped before all collectors had their attributes.
+	wasInterrupted bool
 	// Records holds the result of the last successful fetch, or nil if no fetch has succeeded since startup. Applied is true after the
 	// attributes in Records have been assigned to collectors.
 	Records *Records
@@ -70,6 +72,7 @@ func NewState(sync *fleetmanagementv1alpha1.ExternalAttributeSync) *State {
 		handledRetry: sync.Annotations[fleetmanagementv1alpha1.AnnotationRetry],
 	}
 	synced := meta.FindStatusCondition(status.Conditions, fleetmanagementv1alpha1.ConditionSynced)
+	s.wasInterrupted = IsUnfinished(sync)
 	if s.Failures > 0 {
 		reason, message := fleetmanagementv1alpha1.ReasonSourceFailed, "The last fetch failed. Candor will retry."
 		failures := []string{reason, fleetmanagementv1alpha1.ReasonSecretUnreadable, fleetmanagementv1alpha1.ReasonDuplicateRecords}
@@ -109,7 +112,7 @@ func (s *State) IsDue(sync *fleetmanagementv1alpha1.ExternalAttributeSync, now, 
 		return false
 	case !s.HasFetched(sync), requested != "" && requested != s.HandledFetchNow, retry != "" && retry != s.handledRetry:
 		return true
-	case s.Records == nil && s.Failures == 0 && isUnblocked(sync):
+	case s.Records == nil && s.Failures == 0 && s.isUnblocked(sync):
 		return true
 	default:
 		return !now.Before(next)
@@ -127,7 +130,7 @@ func (s *State) hasNewRecords(sync *fleetmanagementv1alpha1.ExternalAttributeSyn
 
 // isUnblocked reports whether records that were not applied before a restart might now be ready to apply. The status does not store the
 // records, so they must be fetched again.
-func isUnblocked(sync *fleetmanagementv1alpha1.ExternalAttributeSync) bool {
+func (s *State) isUnblocked(sync *fleetmanagementv1alpha1.ExternalAttributeSync) bool {
 	if DryRunMode(sync) != "" {
 		return false
 	}
@@ -135,7 +138,7 @@ func isUnblocked(sync *fleetmanagementv1alpha1.ExternalAttributeSync) bool {
 	if synced != nil && (synced.Reason == fleetmanagementv1alpha1.ReasonDryRun || synced.Reason == fleetmanagementv1alpha1.ReasonValidationError) {
 		return true
 	}
-	if IsUnfinished(sync) { // even a complete status.ownedKeys does not show which collectors are losing their attributes
+	if s.wasInterrupted && IsUnfinished(sync) { // even a complete status.ownedKeys does not show which collectors are losing their attributes
 		return true
 	}
 	stalled, wrongToken := StalledCondition(sync), DescribeWrongToken(sync)
