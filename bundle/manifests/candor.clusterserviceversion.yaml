@@ -929,7 +929,7 @@ spec:
         displayName: Fingerprint
         path: fingerprint
       - description: hypotheses lists the possible causes that the LLM suggested,
-          most important first.
+          most likely first.
         displayName: Hypotheses
         path: hypotheses
       - description: cause describes what is at risk and under which conditions, or

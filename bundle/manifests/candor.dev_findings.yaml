@@ -1558,7 +1558,7 @@ spec:
                 type: string
               hypotheses:
                 description: hypotheses lists the possible causes that the LLM suggested,
-                  most important first.
+                  most likely first.
                 items:
                   description: Hypothesis is a likely but unverified cause suggested
                     by an LLM.
