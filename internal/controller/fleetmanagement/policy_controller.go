@@ -115,7 +115,8 @@ func (s *PolicySyncer) match(ctx context.Context, p *fleetmanagementv1alpha1.Rem
 			Kind: fault.Retry, Reason: fleetmanagementv1alpha1.ReasonListFailed, Err: fmt.Errorf("listing the Collectors in namespace %s: %w", p.Namespace, err),
 		}
 	}
-	if progress.Priorities, err = s.listPriorities(ctx, p.Namespace); err != nil {
+	progress.Priorities, err = s.listPriorities(ctx, p.Namespace)
+	if err != nil {
 		return nil, progress, err
 	}
 	selected, unselected := newPolicyLayer(p), newPolicyLayer(p)

@@ -36,6 +36,7 @@ func (v View) CheckPods(
 		ref, status := Ref{PodKind, pod.Name}, containerStatus(pod, v.id.Container)
 		_, digest, _ := strings.Cut(status.ImageID, "@") // an ID without a repository is the digest of the image's configuration
 		id := imageID(status)
+		isFormerImage := id == previous.Digest || slices.Contains(earlier, id)
 		switch {
 		case v.IsContainerRemoved:
 			return &Gap{IsStillRunning: true, Message: fmt.Sprintf("%s still has the container. Complete the rollout.", ref)}
@@ -43,7 +44,7 @@ func (v View) CheckPods(
 		case isTagMoved && (isTerminating || status.ImageID == ""): // the next container can start from the node's copy of the tag
 			gap = cmp.Or(gap, &Gap{Message: fmt.Sprintf(
 				"%s is starting or terminating, and nodes can still have the tag's previous image. Check that the pods start.", ref)})
-		case id != "" && (id == previous.Digest || slices.Contains(earlier, id)) && v.HasDigests():
+		case id != "" && isFormerImage && v.HasDigests():
 			return &Gap{IsStillRunning: true, Message: fmt.Sprintf(
 				"%s still runs the image %s, but the scanner reported on another image. Complete the rollout, or deploy the image by digest.",
 				ref, id)}

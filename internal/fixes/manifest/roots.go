@@ -22,6 +22,8 @@ var (
 	// deployerMarks are in the files that can deploy other directories, and chartMarks are in those that can deploy a chart.
 	deployerMarks = []string{"kustomize.toolkit.fluxcd.io/v", "argoproj.io/v1alpha1", "GitRepository"}
 	chartMarks    = []string{"helm.toolkit.fluxcd.io/v", "helmCharts", "HelmChartInflationGenerator", "dependencies"}
+	// inclusionMarks are in the files that include a chart, which can set the image although the files do not mention it.
+	inclusionMarks = []string{"file://", "helmCharts", "HelmChartInflationGenerator"}
 )
 
 // base is a kustomization, a chart or a manifest that no kustomization includes.
@@ -154,7 +156,7 @@ func (s *search) findBases(ctx context.Context) ([]*base, error) {
 		case b.hasDeployer && b.source.ReleaseName == "":
 			first = append(first, b)
 		case s.isForOtherNamespace(b.file) && !s.containsAny(set, chartMarks[0]):
-		case b.hasImage || s.containsAny(set, "file://", "helmCharts", "HelmChartInflationGenerator") || s.isForChart && s.containsAny(set, chartMarks...):
+		case b.hasImage, s.containsAny(set, inclusionMarks...), s.isForChart && s.containsAny(set, chartMarks...):
 			rest = append(rest, b)
 		}
 	}

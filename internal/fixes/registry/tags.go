@@ -97,7 +97,8 @@ func (l tagList) isTooLong() bool { return l.count > maxTags || l.pages > maxPag
 
 func (r *Repository) readPages(ctx context.Context, list *tagList) (err error) {
 	if list.rest == nil {
-		if list.rest, err = r.puller.Lister(ctx, r.name); err != nil {
+		list.rest, err = r.puller.Lister(ctx, r.name)
+		if err != nil {
 			return err
 		}
 	}

@@ -49,7 +49,8 @@ func (r *Reconciler) resolveCompanion(
 	err = r.withRepository(ctx, p.u, companion, p.settings, func(repository *registry.Repository) (err error) {
 		changes = nil // from an attempt with other credentials
 		if !isReported {
-			if from.Digest, err = repository.Resolve(ctx, from.Tag); err != nil {
+			from.Digest, err = repository.Resolve(ctx, from.Tag)
+			if err != nil {
 				return err
 			}
 		}
@@ -59,7 +60,8 @@ func (r *Reconciler) resolveCompanion(
 			}
 			to := companion
 			to.Tag = c.Tag
-			if to.Digest, err = repository.Resolve(ctx, c.Tag); err != nil {
+			to.Digest, err = repository.Resolve(ctx, c.Tag)
+			if err != nil {
 				return err
 			}
 			changes = append(changes, candorv1alpha1.ImageChange{From: from, To: to})
