@@ -44,7 +44,10 @@ var _ = Describe("Notifications", func() {
 			candorv1alpha1.SinkAlertmanager)
 		policy := builder.Policy(t.Name, "default", nil)
 		Eventually(Condition(ctx, policy, candorv1alpha1.ConditionNotifying)).Should(Equal("False/SinkMisconfigured"))
-		Expect(policy.Status.Sinks[0].Conditions[0].Message).To(ContainSubstring("kubectl -n " + t.Name + " create role"))
+		Eventually(func() ([]candorv1alpha1.SinkStatus, error) {
+			err := Cluster.Client.Get(ctx, client.ObjectKeyFromObject(policy), policy)
+			return policy.Status.Sinks, err
+		}).Should(HaveEach(HaveField("Conditions", ConsistOf(HaveField("Message", ContainSubstring("kubectl -n "+t.Name+" create role"))))))
 		t.AllowSecrets(ctx, "webhook-sink", "slack-sink", "teams-sink", "cloudevents-sink", "alertmanager-sink")
 		t.Scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
 		t.Scan(ctx, "db", builder.Vulnerabilities(2, "CRITICAL"))
