@@ -115,9 +115,9 @@ func ratingTime(times *candorv1alpha1.RatingTimes, rank findings.Rank) *metav1.T
 }
 
 // gainTimes returns pointers to the times at which the item gained a fact other than its fix.
-func gainTimes(d *candorv1alpha1.EntryDates) []*metav1.Time {
+func gainTimes(d *candorv1alpha1.EntryDates) [8]*metav1.Time {
 	rated := &d.RatingTimes
-	return []*metav1.Time{&d.ChangeTime, &d.OpenedTime, &d.ExploitedTime, &rated.Unrated, &rated.Low, &rated.Medium, &rated.High, &rated.Critical}
+	return [...]*metav1.Time{&d.ChangeTime, &d.OpenedTime, &d.ExploitedTime, &rated.Unrated, &rated.Low, &rated.Medium, &rated.High, &rated.Critical}
 }
 
 // rating returns the scanner's rating in the latest scan that had the item.

@@ -30,11 +30,14 @@ func withoutFutureTimes(h *candorv1alpha1.History, exploited []candorv1alpha1.Ex
 	if h == nil {
 		return nil
 	}
-	open, closed := OpenEntries(h), ClosedEntries(h)
-	isWrong := func(item Item) bool { return limitTimes(item, now.Add(maxClockError)) != item }
-	if !IsInFuture(h, now) && !slices.ContainsFunc(open, isWrong) {
+	isWrong := func(g candorv1alpha1.EntryGroup) bool {
+		item := NewItem("", g.EntryDates)
+		return limitTimes(item, now.Add(maxClockError)) != item
+	}
+	if !IsInFuture(h, now) && !slices.ContainsFunc(h.Open, isWrong) {
 		return h
 	}
+	open, closed := OpenEntries(h), ClosedEntries(h)
 	now = now.Add(-time.Second) // the next change must be later
 	for _, items := range [][]Item{open, closed} {
 		for i := range items {

@@ -127,11 +127,14 @@ func closedLast(closed []Item) []Item {
 	return closed
 }
 
-// times returns pointers to the times in d that cannot be in the future.
-func times(d *candorv1alpha1.EntryDates) []*metav1.Time {
-	return append(gainTimes(d),
+// times returns pointers to the times in d that cannot be in the future. Unlike a slice, an array does not move d to the heap.
+func times(d *candorv1alpha1.EntryDates) [16]*metav1.Time {
+	rated := &d.RatingTimes
+	return [...]*metav1.Time{
+		&d.ChangeTime, &d.OpenedTime, &d.ExploitedTime, &rated.Unrated, &rated.Low, &rated.Medium, &rated.High, &rated.Critical,
 		&d.FirstSeenTime, &d.DeadlineStartTime, &d.NoFixTime, &d.FixAvailableTime, &d.FixDeadlineStartTime, &d.SuppressionTime,
-		&d.LoweredTime, &d.ClosedTime)
+		&d.LoweredTime, &d.ClosedTime,
+	}
 }
 
 var (
@@ -147,8 +150,12 @@ func NewItem(id string, dates candorv1alpha1.EntryDates) Item {
 func ungroup(groups []candorv1alpha1.EntryGroup) []Item {
 	var items []Item
 	for _, g := range groups {
-		for _, id := range SplitIDs(g.IDs) {
-			items = append(items, NewItem(id, g.EntryDates))
+		ids := SplitIDs(g.IDs)
+		items = slices.Grow(items, len(ids))
+		item := NewItem("", g.EntryDates)
+		for _, id := range ids {
+			item.ID = id
+			items = append(items, item)
 		}
 	}
 	return items

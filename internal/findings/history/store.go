@@ -48,7 +48,7 @@ func store(h *candorv1alpha1.History, open, closed []Item, s Scan) {
 		store(h, open, closed, s)
 		return
 	}
-	summarize(h, slices.Concat(open, closed[:listed]), s)
+	summarize(h, append(open, closed[:listed]...), s)
 }
 
 // compareImportance orders items by descending severity and then by descending ID, so that the CVEs of recent years come first.
@@ -59,32 +59,40 @@ func compareImportance(a, b Item) int {
 // group combines items that have the same dates, until it has used up the remaining bytes. It returns the number of grouped items.
 func group(items []Item, remaining *int) ([]candorv1alpha1.EntryGroup, int) {
 	var groups []candorv1alpha1.EntryGroup
-	ids, listed := map[candorv1alpha1.EntryDates][]string{}, 0
+	var ids [][]string
+	indexes, listed := map[candorv1alpha1.EntryDates]int{}, 0
 	for _, item := range items {
 		id, dates := escapeID.Replace(item.ID), inUTC(item.EntryDates)
-		if *remaining -= jsonBytes(id) - len(`"`); ids[dates] == nil {
+		i, hasGroup := indexes[dates]
+		*remaining -= jsonBytes(id) - len(`"`)
+		if !hasGroup {
 			*remaining -= jsonBytes(dates) + len(`"ids":"",`)
 		}
 		if *remaining < 0 {
 			break
 		}
-		if ids[dates] == nil {
+		if !hasGroup {
+			i = len(groups)
+			indexes[dates] = i
 			groups = append(groups, candorv1alpha1.EntryGroup{EntryDates: dates})
+			ids = append(ids, nil)
 		}
-		ids[dates] = append(ids[dates], id)
+		ids[i] = append(ids[i], id)
 		listed++
 	}
 	for i := range groups {
-		groups[i].IDs = strings.Join(slices.Sorted(slices.Values(ids[groups[i].EntryDates])), " ")
+		slices.Sort(ids[i])
+		groups[i].IDs = strings.Join(ids[i], " ")
 	}
 	return groups, listed
 }
 
 // inUTC makes dates comparable with ==.
 func inUTC(d candorv1alpha1.EntryDates) candorv1alpha1.EntryDates {
-	for _, t := range append(times(&d), &d.DueTime) {
+	for _, t := range times(&d) {
 		t.Time = t.UTC()
 	}
+	d.DueTime.Time = d.DueTime.UTC()
 	return d
 }
 

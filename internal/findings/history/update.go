@@ -14,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings/policy"
 )
 
 const (
@@ -40,7 +39,7 @@ type Result struct {
 func Update(previous *candorv1alpha1.History, s Scan, now time.Time) Result {
 	previous = withoutFutureTimes(previous, s.Exploited, now)
 	u := newUpdate(previous, s, now)
-	current, recorded := s.Items(), map[string]Item{}
+	current, recorded := s.Items(), make(map[string]Item, len(s.Entries))
 	for _, item := range OpenEntries(previous) {
 		recorded[Key(item.ID)] = item
 	}
@@ -88,7 +87,8 @@ func Update(previous *candorv1alpha1.History, s Scan, now time.Time) Result {
 		}
 	}
 	closed := slices.DeleteFunc(u.closed, func(i Item) bool { return i.Outcome == "" || now.Sub(i.ClosedTime.Time) > Retention })
-	store(h, slices.Collect(maps.Values(u.open)), closed, s)
+	open := slices.AppendSeq(make([]Item, 0, len(u.open)), maps.Values(u.open))
+	store(h, open, closed, s)
 	if previous != nil && s.Close == nil && previous.Omitted > 0 { // the omitted IDs may still be running
 		h.Omitted = max(h.Omitted, previous.Omitted)
 		if equality.Semantic.DeepEqual(h.Open, previous.Open) {
@@ -123,7 +123,8 @@ type update struct {
 
 func newUpdate(previous *candorv1alpha1.History, s Scan, now time.Time) *update {
 	u := &update{
-		scan: s, previous: previous, open: map[string]Item{}, closed: ClosedEntries(previous), lastClosed: map[string]int{},
+		scan: s, previous: previous, open: make(map[string]Item, len(s.Entries)),
+		closed: ClosedEntries(previous), lastClosed: map[string]int{},
 		inherited: chooseInherited(s.Inherited, now), previouslySelected: map[string]Item{}, reopened: map[string]Item{},
 	}
 	u.exploited = sets.New[string]()
@@ -135,15 +136,16 @@ func newUpdate(previous *candorv1alpha1.History, s Scan, now time.Time) *update 
 	now = now.Truncate(time.Second)
 	if previous != nil {
 		now = latest(now, previous.ChangeTime.Add(time.Second))
-		if open := OpenEntries(previous); previous.Omitted > 0 && len(open) > 0 {
-			u.lastListed = new(slices.MaxFunc(open, compareImportance))
+		if previous.Omitted > 0 && len(previous.Open) > 0 {
+			u.lastListed = new(slices.MaxFunc(OpenEntries(previous), compareImportance))
 		}
 	}
 	u.now = metav1.NewTime(now)
-	for _, filter := range []*policy.Filter{s.PreviousFilter, s.EarlierFilter} {
-		if filter != nil {
-			maps.Copy(u.previouslySelected, s.merge(s.Entries, *filter))
-		}
+	if s.PreviousFilter != nil {
+		u.previouslySelected = s.merge(s.Entries, *s.PreviousFilter)
+	}
+	if s.EarlierFilter != nil {
+		maps.Copy(u.previouslySelected, s.merge(s.Entries, *s.EarlierFilter))
 	}
 	for i, item := range slices.Backward(u.closed) {
 		u.lastClosed[Key(item.ID)] = i
