@@ -3013,8 +3013,6 @@ spec:
                 env:
                 - name: CANDOR_FLEET_OPT_IN
                   value: "true"
-                - name: GOGC
-                  value: "35"
                 - name: GOMAXPROCS
                   valueFrom:
                     resourceFieldRef:

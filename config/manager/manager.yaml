@@ -41,9 +41,6 @@ spec:
         - --health-probe-bind-address=:8081
         - --metrics-bind-address=:8443
         env:
-        # More frequent garbage collection lowers peak memory usage at the cost of more CPU time during startup.
-        - name: GOGC
-          value: "35"
         # By default, Go uses at least two threads, even if the CPU limit is less than one core. A single thread uses less CPU time.
         - name: GOMAXPROCS
           valueFrom:

@@ -67,7 +67,7 @@ func (b *bench) startManager(ctx context.Context, arguments ...string) (*process
 		return nil, fmt.Errorf("creating the log file: %w", err)
 	}
 	command.Stdout, command.Stderr = log, log
-	command.Env = append(os.Environ(), "GOGC=35", "GOMAXPROCS=1", fmt.Sprintf("GOMEMLIMIT=%dMiB", b.size.memoryMiB())) // as in config/manager
+	command.Env = append(os.Environ(), "GOGC=100", "GOMAXPROCS=1", fmt.Sprintf("GOMEMLIMIT=%dMiB", b.size.memoryMiB())) // as in config/manager
 	if err := command.Start(); err != nil {
 		return nil, fmt.Errorf("starting Candor: %w", err)
 	}

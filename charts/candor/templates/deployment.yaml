@@ -89,8 +89,6 @@ spec:
         {{- toYaml . | nindent 8 }}
         {{- end }}
         env:
-        - name: GOGC
-          value: "35"
         - name: GOMAXPROCS
           valueFrom:
             resourceFieldRef:
