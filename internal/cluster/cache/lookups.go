@@ -29,9 +29,11 @@ func GetFinding(ctx context.Context, reader client.Reader, id findings.Identity)
 }
 
 // GetFindingByName returns a Finding, or nil if it does not exist.
-func GetFindingByName(ctx context.Context, reader client.Reader, namespace, name string) (*candorv1alpha1.Finding, error) {
+func GetFindingByName(
+	ctx context.Context, reader client.Reader, namespace, name string, options ...client.GetOption,
+) (*candorv1alpha1.Finding, error) {
 	var finding candorv1alpha1.Finding
-	err := reader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, &finding)
+	err := reader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, &finding, options...)
 	if apierrors.IsNotFound(err) {
 		return nil, nil
 	} else if err != nil {

@@ -16,12 +16,12 @@ import (
 	"github.com/candor-dev/candor/internal/findings/policy"
 )
 
-// SinksOf returns a SignalPolicy's sinks, including the sink defined by spec.webhook.
+// SinksOf returns a SignalPolicy's sinks, including the sink defined by spec.webhook. The caller must not modify them.
 func SinksOf(p *candorv1alpha1.SignalPolicy) []candorv1alpha1.Sink {
 	if !p.DeletionTimestamp.IsZero() {
 		return nil
 	}
-	sinks := slices.Clone(p.Spec.Sinks)
+	sinks := slices.Clip(p.Spec.Sinks)
 	if p.Spec.Webhook != nil {
 		sinks = append(sinks, candorv1alpha1.Sink{Name: candorv1alpha1.WebhookSinkName, Type: candorv1alpha1.SinkWebhook, URL: p.Spec.Webhook.URL})
 	}

@@ -7,6 +7,8 @@ import (
 	"context"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -24,7 +26,9 @@ func (r *Reconciler) readFinding(ctx context.Context, cached *candorv1alpha1.Fin
 	if ctx.Err() != nil {
 		return nil, false
 	}
-	f, err := cache.GetFindingByName(ctx, r.APIReader, cached.Namespace, cached.Name)
+	// The API server answers this from its watch cache instead of etcd. A later change to the Finding causes another delivery.
+	notOlder := &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: cached.ResourceVersion}}
+	f, err := cache.GetFindingByName(ctx, r.APIReader, cached.Namespace, cached.Name, notOlder)
 	if err != nil {
 		logf.FromContext(ctx).Error(err, "Failed to read a Finding for a notification", "finding", cached.Name)
 	}
