@@ -116,6 +116,9 @@ func (s *Snapshot) NewReports(ctx context.Context, fill func(*triage.Search) []s
 		Policies: s.Policies, LacksPolicies: s.Lacks.HasAny(Policies, ClusterPolicies),
 		IsManagerStopped: s.IsManagerStopped, Now: s.Time, Ownership: s.Ownership,
 	})
+	if s.Listings[Policies].State == NotInstalled { // there is no kind of policy to create
+		r.Basis.Unselected = nil
+	}
 	if text := s.checkOwner(r.Basis); text != "" {
 		r.Gaps = append(r.Gaps, Gap{TopicFindings, text})
 	}

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/load"
@@ -128,7 +129,7 @@ func newSearchQuestion(q triage.Query, printResults func([]searchResult, *ground
 
 func search(ctx context.Context, c *cluster, q triage.Query) (searchResult, error) {
 	s, owners := c.reports.Planner.Search, c.reports.Owners
-	if err := checkRequired(c.Snapshot, load.Findings); err != nil && !s.HasReports() {
+	if err := checkRequired(c.Snapshot, load.Findings); err != nil && !canSearchReports(c) {
 		return searchResult{}, err
 	}
 	if err := s.Prepare(ctx, c.Findings, c.Time); err != nil {
@@ -147,6 +148,13 @@ func search(ctx context.Context, c *cluster, q triage.Query) (searchResult, erro
 		r.fixed[i].Cluster = c.name
 	}
 	return r, nil
+}
+
+// canSearchReports reports whether a search has a result without Findings. A scanner that has no reports yet counts.
+func canSearchReports(c *cluster) bool {
+	s := c.reports.Planner.Search
+	hasScanner := func(namespace string) bool { return s.IsListedIn("VulnerabilityReport", namespace) }
+	return s.HasReports() || hasScanner(metav1.NamespaceAll) || slices.ContainsFunc(c.Namespaces, hasScanner)
 }
 
 func mergeSearches(parts []searchResult) searchResult {

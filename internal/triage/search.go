@@ -71,6 +71,11 @@ func NewSearch() *Search { return &Search{inventory: newInventory()} }
 // HasReports reports whether any report was added.
 func (s *Search) HasReports() bool { return len(s.inventory.reports) > 0 }
 
+// IsListedIn reports whether the workloads or reports of a kind could be listed in a namespace.
+func (s *Search) IsListedIn(kind, namespace string) bool {
+	return !s.inventory.isUnlisted(namespace, kind)
+}
+
 // MarkListedIn records where the workloads or reports of a kind could be listed. The caller must warn about the others, because Run does not.
 func (s *Search) MarkListedIn(kind string, isListed func(namespace string) bool) {
 	s.inventory.listedIn[kind] = isListed
