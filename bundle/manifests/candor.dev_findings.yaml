@@ -1219,7 +1219,7 @@ spec:
               upgradePlan:
                 description: |-
                   upgradePlan lists the most effective package upgrades. This field is unset if no unsuppressed vulnerability has a fix and the base
-                  image is still supported. The plan is not part of the fingerprint or of LLM requests.
+                  image is still supported. The plan is not part of the fingerprint.
                 properties:
                   endOfLifeOS:
                     description: |-

@@ -141,7 +141,7 @@ type FindingSpec struct {
 	Evidence *Evidence `json:"evidence,omitempty"`
 
 	// upgradePlan lists the most effective package upgrades. This field is unset if no unsuppressed vulnerability has a fix and the base
-	// image is still supported. The plan is not part of the fingerprint or of LLM requests.
+	// image is still supported. The plan is not part of the fingerprint.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Upgrade plan",order=5
 	// +optional
 	UpgradePlan *UpgradePlan `json:"upgradePlan,omitempty"`
