@@ -282,7 +282,8 @@ bench-ui: ## Measure the pages of kubectl candor ui with 10,000 Findings; needs 
 
 .PHONY: e2e
 e2e: build fakefleet-build released-build ## Run the end-to-end tests on the cluster in $KUBECONFIG; see test/e2e for the variables
-	$(e2e) -ginkgo.label-filter='!trivy && !guide'
+	$(e2e) -ginkgo.label-filter=docs
+	$(e2e) -ginkgo.label-filter='!trivy && !guide && !docs'
 	E2E_IMG=$${E2E_IMG:-$(IMG)} $(test_checks) -run RealCluster ./packaging
 
 .PHONY: e2e-olm
