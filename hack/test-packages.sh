@@ -8,7 +8,7 @@ list_tested() { go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{
 
 if [ $# = 0 ]; then
   # The slow packages start first, so that the others fill the time in which they wait.
-  printf '%s\n' ./internal/controller/{fleetmanagement,candor/update,candor,candor/report}
+  printf '%s\n' ./internal/controller/{fleetmanagement,candor/update,candor,candor/report,candor/pullrequest} ./test/integration/{tickets,clusters}
   list_tested ./... | grep -v /test/demo
 fi
 for package; do

@@ -42,7 +42,6 @@ var (
 	startup startupLog
 )
 
-// `make test` runs this suite in several processes.
 func TestFleetManagement(t *testing.T) { suite.Run(t, "Controllers for fleetmanagement.grafana.com") }
 
 var _ = BeforeSuite(func(ctx SpecContext) {

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	. "github.com/candor-dev/candor/test/findingsuite"
@@ -65,7 +66,11 @@ func selectProviders(ctx context.Context, t *Team, providers ...string) {
 	Eventually(Condition(ctx, builder.Policy(t.Name, "default", nil), "Ready")).ShouldNot(BeElementOf("", "Unknown/ProviderStarting"))
 }
 
+// coverageStatus skips the delays of one check and of the status, and returns a function that reads the status.
 func coverageStatus(ctx context.Context, t *Team) func() *candorv1alpha1.Coverage {
+	GinkgoHelper()
+	Advance(ctx, cache.CountDelay)
+	Advance(ctx, cache.CountDelay)
 	return func() *candorv1alpha1.Coverage {
 		p := builder.Policy(t.Name, "default", nil)
 		Expect(Cluster.Client.Get(ctx, client.ObjectKeyFromObject(p), p)).To(Succeed())

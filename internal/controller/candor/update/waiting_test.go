@@ -11,7 +11,6 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/suite"
@@ -75,7 +74,7 @@ func newPace(step time.Duration) func() {
 func waitUntilIdle() {
 	time.Sleep(idlePoll)
 	Eventually(func() bool {
-		return requests.Active() == 0 && suite.Sum(metrics.Registry, "controller_runtime_active_workers") == 0
+		return requests.Active() == 0 && !suite.HasBusyWorkers()
 	}).WithPolling(2*idlePoll).Should(BeTrue(), "the manager is idle")
 }
 

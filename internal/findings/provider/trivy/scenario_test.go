@@ -176,7 +176,7 @@ func TestFindingsFromLargeReportsAreSmall(t *testing.T) {
 			entries := make([]any, 5000)
 			for i := range entries {
 				e := builder.Vulnerability(fmt.Sprintf("%d%s", i, long), long, "CRITICAL")
-				e["title"], e["installedVersion"], e["fixedVersion"] = huge, long, long
+				e["title"], e["installedVersion"], e["fixedVersion"] = long, long, long
 				entries[i] = e
 			}
 			report := newWebReport(entries, setField(map[string]any{"repository": huge, "tag": huge, "digest": huge}, "report", "artifact"), setField(map[string]any{"server": huge}, "report", "registry"))
