@@ -111,7 +111,8 @@ func (r *read) addFindings(ctx context.Context, s *Snapshot) error {
 	case listing.State == Failed:
 		return listing.Err
 	case listing.State == NotInstalled:
-		s.addGaps(TopicAccess, "The Finding CRD is not installed in this cluster. Select another cluster, or install Candor.")
+		s.addGaps(TopicAccess, "The Finding CRD is not installed in this cluster, so only current reports can be searched. "+
+			"For Findings and their history, install Candor.")
 	case r.Scope.IsEmpty():
 		s.addGaps(TopicAccess, "You cannot list Findings in any namespace. Ask an administrator for access.")
 	case listing.Grant.IsEmpty():

@@ -129,7 +129,7 @@ func newSearchQuestion(q triage.Query, printResults func([]searchResult, *ground
 
 func search(ctx context.Context, c *cluster, q triage.Query) (searchResult, error) {
 	s, owners := c.reports.Planner.Search, c.reports.Owners
-	if err := checkRequired(c.Snapshot, load.Findings); err != nil && !canSearchReports(c) {
+	if err := checkSearchable(c); err != nil {
 		return searchResult{}, err
 	}
 	if err := s.Prepare(ctx, c.Findings, c.Time); err != nil {
@@ -150,11 +150,21 @@ func search(ctx context.Context, c *cluster, q triage.Query) (searchResult, erro
 	return r, nil
 }
 
-// canSearchReports reports whether a search has a result without Findings. A scanner that has no reports yet counts.
-func canSearchReports(c *cluster) bool {
+// checkSearchable returns an error if neither Findings nor reports can be searched.
+func checkSearchable(c *cluster) error {
 	s := c.reports.Planner.Search
 	hasScanner := func(namespace string) bool { return s.IsListedIn("VulnerabilityReport", namespace) }
-	return s.HasReports() || hasScanner(metav1.NamespaceAll) || slices.ContainsFunc(c.Namespaces, hasScanner)
+	switch {
+	case s.HasReports():
+		return nil
+	case c.Listings[load.Findings].State != load.NotInstalled:
+		return checkRequired(c.Snapshot, load.Findings)
+	case hasScanner(metav1.NamespaceAll), slices.ContainsFunc(c.Namespaces, hasScanner): // its first scans are pending
+		return nil
+	default:
+		return errors.New("the VulnerabilityReports could not be listed, and Candor is not installed in this cluster; " +
+			"use -n to select the namespaces that you have access to, or --context to select a cluster with Trivy Operator")
+	}
 }
 
 func mergeSearches(parts []searchResult) searchResult {

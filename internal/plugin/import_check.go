@@ -28,7 +28,7 @@ func (o *options) checkImportedRules(ctx context.Context, in *importOptions, rul
 	ctx, cancel := context.WithTimeout(ctx, importCheckTimeout)
 	defer cancel()
 	notCompared := func(err error) []string {
-		return []string{fmt.Sprintf("The rules were not compared with the Findings: %v", err)}
+		return []string{fmt.Sprintf("The rules were not compared with the Findings: %v", withHint(err))}
 	}
 	c, namespace, err := o.connect()
 	if err != nil {

@@ -39,7 +39,7 @@ func TestSearchAndCoverageNeedOnlyTrivyOperator(t *testing.T) {
 		err := cmd.ExecuteContext(ctx)
 		return out.String(), err
 	}
-	g.Expect(run("cve", xz, "-A")).Error().To(MatchError(ContainSubstring("not installed")))
+	g.Expect(run("cve", xz, "-A")).Error().To(MatchError(ContainSubstring("a cluster with Trivy Operator")))
 
 	g.Expect(cluster.InstallTrivyCRDs(ctx, "vulnerabilityreports")).To(Succeed())
 	g.Expect(cluster.Client.Create(ctx, &corev1.Pod{
@@ -56,4 +56,5 @@ func TestSearchAndCoverageNeedOnlyTrivyOperator(t *testing.T) {
 	report := builder.VulnerabilityReport("default", "Deployment", "web", "app", []any{builder.Vulnerability(xz, "xz", "CRITICAL")})
 	g.Expect(cluster.Client.Create(ctx, report)).To(Succeed())
 	g.Expect(run("cve", xz, "-A")).To(ContainSubstring("Deployment/web"))
+	g.Expect(run("cve", xz, "-A", "--as=dev")).Error().To(MatchError(ContainSubstring("use -n")))
 }
