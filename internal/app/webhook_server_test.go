@@ -87,7 +87,7 @@ func TestUnauthenticatedRequestsCannotExhaustMemory(t *testing.T) {
 		t.Skip("make test-long runs this load test")
 	}
 	const budget = 160 << 20
-	defer debug.SetGCPercent(debug.SetGCPercent(30)) // as in config/manager
+	defer debug.SetGCPercent(debug.SetGCPercent(30)) // as when the caches have almost reached the memory target
 	handler := newPipelineWebhook(t)
 	for name, object := range map[string][]byte{
 		"Alloy within the token limit": pipelineJSON(t, fleetmanagementv1alpha1.ConfigTypeAlloy, "a {\n b = ["+strings.Repeat("a,", 99_000)+"]\n}"),

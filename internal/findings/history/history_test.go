@@ -6,6 +6,7 @@ package history
 import (
 	"fmt"
 	"maps"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -171,6 +172,22 @@ func TestChangeTimeIncreasesEvenIfTheClockDoesNot(t *testing.T) {
 	first := Update(nil, scanOf("A:HIGH"), start).History
 	second := Update(first, scanOf("A:HIGH", "B:HIGH"), start.Add(-time.Hour)).History
 	NewWithT(t).Expect(second.ChangeTime.Time).To(Equal(start.Add(time.Second)))
+}
+
+func TestAllTimesAreConvertedToUTC(t *testing.T) {
+	g := NewWithT(t)
+	var dates candorv1alpha1.EntryDates
+	var all []*metav1.Time
+	for _, parent := range []any{&dates, &dates.RatingTimes} {
+		for _, field := range reflect.ValueOf(parent).Elem().Fields() {
+			if value, isTime := field.Addr().Interface().(*metav1.Time); isTime {
+				value.Time = start.In(time.FixedZone("CET", 3600))
+				all = append(all, value)
+			}
+		}
+	}
+	dates = inUTC(dates)
+	g.Expect(all).To(HaveEach(HaveField("Location()", time.UTC)))
 }
 
 func manyEntries(n int, rank findings.Rank, format string) []findings.Entry {

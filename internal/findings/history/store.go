@@ -48,7 +48,7 @@ func store(h *candorv1alpha1.History, open, closed []Item, s Scan) {
 		store(h, open, closed, s)
 		return
 	}
-	summarize(h, append(open, closed[:listed]...), s)
+	summarize(h, append(slices.Clip(open), closed[:listed]...), s)
 }
 
 // compareImportance orders items by descending severity and then by descending ID, so that the CVEs of recent years come first.

@@ -177,6 +177,9 @@ func TestFindingsFromLargeReportsAreSmall(t *testing.T) {
 			for i := range entries {
 				e := builder.Vulnerability(fmt.Sprintf("%d%s", i, long), long, "CRITICAL")
 				e["title"], e["installedVersion"], e["fixedVersion"] = long, long, long
+				if i%9 == 0 { // includes the first and the last ID in sorted order
+					e["title"] = huge
+				}
 				entries[i] = e
 			}
 			report := newWebReport(entries, setField(map[string]any{"repository": huge, "tag": huge, "digest": huge}, "report", "artifact"), setField(map[string]any{"server": huge}, "report", "registry"))
