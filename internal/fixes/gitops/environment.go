@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/fixes/render"
 )
@@ -23,6 +24,9 @@ func Environment(found manifest.Result, root, siblings []render.Entry, cluster s
 			segments[i] = plain(segments[i])
 		}
 		text = " in " + strings.Join(segments, "/")
+		if others := len(found.Edits) - 1; others > 0 {
+			text += " and " + findings.FormatCount(others, "other file")
+		}
 	}
 	isNamed := slices.Contains(strings.Split(file, "/"), cluster)
 	if cluster != "" && !isNamed && !found.IsShared {

@@ -22,6 +22,11 @@ func TestADescriptionCountsExploitsOnlyIfSomeAreKnown(t *testing.T) {
 	g.Expect(Body(Description{Update: u})).To(ContainSubstring("With known exploits: 2."))
 }
 
+func TestATitleCountsTheFilesThatItDoesNotName(t *testing.T) {
+	edit := manifest.Result{Places: []manifest.Place{{File: "apps/prod/api.yaml"}}, Edits: make([]manifest.Edit, 3)}
+	NewWithT(t).Expect(Environment(edit, nil, nil, "east")).To(Equal(" in apps/prod/api.yaml and 2 other files (east)"))
+}
+
 func TestATitleNamesTheEnvironment(t *testing.T) {
 	for _, c := range []struct{ file, directories, cluster, want string }{
 		{"app/web.yaml", "app .github", "", ""},
