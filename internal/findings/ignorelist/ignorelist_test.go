@@ -170,3 +170,19 @@ func TestParse_RejectsOtherFiles(t *testing.T) {
 		NewWithT(t).Expect(err).To(MatchError(ContainSubstring(cause)), content)
 	}
 }
+
+func TestWrongIndentationIsReportedWithItsLine(t *testing.T) {
+	for _, indentation := range []string{"\t", "\u00a0\u00a0", "\u00a0 ", " \u00a0"} {
+		_, err := Parse("", []byte("ignore:\n- vulnerability: CVE-2024-3094\n"+indentation+"package: {name: xz}\n"))
+		NewWithT(t).Expect(err).To(MatchError(ContainSubstring("line 3 is indented with")), "%q", indentation)
+	}
+}
+
+func TestTabsAndNonBreakingSpacesAreAcceptedWhereTheyAreValid(t *testing.T) {
+	for _, content := range []string{
+		"{\n\t\"ignore\": [{\"vulnerability\": \"CVE-2024-3094\"}]\n}",
+		"ignore:\n- vulnerability: CVE-2024-3094\n  reason: |\n    Not\n    \u00a0reachable\n",
+	} {
+		NewWithT(t).Expect(Parse("", []byte(content))).To(HaveField("Rules", ConsistOf(HaveField("ID", "CVE-2024-3094"))), content)
+	}
+}

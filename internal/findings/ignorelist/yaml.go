@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -22,13 +23,33 @@ import (
 
 var trivySections = []string{"vulnerabilities", "misconfigurations", "secrets", "licenses"}
 
+var (
+	// startsWithNonBreakingSpace matches a line that YAML reads as a top-level key, although it looks like a restriction of a rule.
+	startsWithNonBreakingSpace = regexp.MustCompile(`(?m)^\x{A0}[ \x{A0}]*[\w"'-]`)
+	// oddIndentation matches the likely cause of a syntax error. Such a line is valid in JSON, and in a text of several lines.
+	oddIndentation = regexp.MustCompile(`(?m)^ *[\t\x{A0}]`)
+)
+
+// checkIndentation returns an error for the first line that the pattern matches.
+func checkIndentation(text []byte, pattern *regexp.Regexp) error {
+	match := pattern.FindIndex(text)
+	if match == nil {
+		return nil
+	}
+	line := bytes.Count(text[:match[0]], []byte("\n")) + 1
+	return fmt.Errorf("line %d is indented with a tab or a non-breaking space; use ordinary spaces", line)
+}
+
 func parseYAML(text []byte) (List, error) {
+	if err := checkIndentation(text, startsWithNonBreakingSpace); err != nil {
+		return List{}, err
+	}
 	var root yaml.Node
 	decoder := yaml.NewDecoder(bytes.NewReader(text))
 	if err := decoder.Decode(&root); errors.Is(err, io.EOF) {
 		return List{}, errors.New("the file contains only comments")
 	} else if err != nil {
-		return List{}, err
+		return List{}, errors.Join(err, checkIndentation(text, oddIndentation))
 	}
 	for {
 		var extra any
