@@ -116,7 +116,8 @@ func describeRemoved(u *triage.UpdateRow) string {
 
 func describeNextStep(u *triage.UpdateRow, now time.Time) string {
 	var parts []string
-	if u.WaitUntil.After(now) {
+	messageHasTime := strings.Contains(u.Message, u.WaitUntil.Format(time.RFC3339))
+	if u.WaitUntil.After(now) && !messageHasTime {
 		parts = append(parts, "Not before "+u.WaitUntil.Format("2006-01-02 15:04 UTC")+".")
 	}
 	if u.Message != "" {

@@ -14,6 +14,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/load"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 const pullRequestURL = "https://git.example.com/shop/deployments/pull/7"
@@ -59,4 +60,9 @@ func TestATerminalGetsTheNextStepInOnePiece(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(printTableWithNotes(terminal{&out, 30}, [][]string{{"STATE", "NEXT STEP"}, {"ReadyToMerge", pullRequestURL + "\x1b"}})).To(Succeed())
 	g.Expect(out.String()).To(Equal("STATE\nReadyToMerge\n  " + pullRequestURL + "\n\n"))
+}
+
+func TestTheEndOfAWaitIsShownOnce(t *testing.T) {
+	step := triage.NextStep{Message: "pullRequestBudget allows no pull request until 2026-12-01T13:00:00Z.", WaitUntil: noon.Add(time.Hour)}
+	NewWithT(t).Expect(describeNextStep(&triage.UpdateRow{NextStep: step}, noon)).To(Equal(step.Message))
 }
