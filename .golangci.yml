@@ -25,8 +25,7 @@ linters:
   - unparam
   - unused
   settings:
-    # A layer must not import the layers above it. From top to bottom, the layers are app, controllers and webhooks, findings and fleet, and
-    # the shared packages.
+    # A layer must not import the layers above it. docs/architecture.md lists the layers.
     depguard:
       rules:
         api:
@@ -43,18 +42,27 @@ linters:
           - {pkg: github.com/candor-dev/candor/internal/webhook, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/findings, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/fixes, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/notify, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/triage, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/fleet, desc: lower layers must not import higher layers}
-        findings-below-triage:
+        findings-below-fixes:
+          files: ["${base-path}/internal/findings/**"]
+          deny:
+          - {pkg: github.com/candor-dev/candor/internal/fixes, desc: lower layers must not import higher layers}
+        fixes-below-notify:
           files: ["${base-path}/internal/{findings,fixes}/**"]
+          deny:
+          - {pkg: github.com/candor-dev/candor/internal/notify, desc: lower layers must not import higher layers}
+        notify-below-triage:
+          files: ["${base-path}/internal/{findings,fixes,notify}/**"]
           deny:
           - {pkg: github.com/candor-dev/candor/internal/triage, desc: lower layers must not import higher layers}
         domains-below-migrate:
-          files: ["${base-path}/internal/{findings,fixes,fleet,triage}/**", "!$test"]
+          files: ["${base-path}/internal/{findings,fixes,notify,fleet,triage}/**", "!$test"]
           deny:
           - {pkg: github.com/candor-dev/candor/internal/migrate, desc: "migrate accesses the cluster, so only controllers call it"}
         findings:
-          files: ["${base-path}/internal/{findings,fixes,triage}/**", "${base-path}/cmd/candor-render/**"]
+          files: ["${base-path}/internal/{findings,fixes,notify,triage}/**", "${base-path}/cmd/candor-render/**"]
           deny:
           - {pkg: github.com/candor-dev/candor/internal/load, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/api/fleetmanagement, desc: the domains are independent of each other}
@@ -70,6 +78,7 @@ linters:
           - {pkg: github.com/candor-dev/candor/api/candor, desc: the domains are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/findings, desc: the domains are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/fixes, desc: the domains are independent of each other}
+          - {pkg: github.com/candor-dev/candor/internal/notify, desc: the domains are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/triage, desc: the domains are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/controller, desc: lower layers must not import higher layers}
@@ -106,6 +115,7 @@ linters:
           - {pkg: github.com/candor-dev/candor/api/candor, desc: the API groups are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/findings, desc: the API groups are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/fixes, desc: the API groups are independent of each other}
+          - {pkg: github.com/candor-dev/candor/internal/notify, desc: the API groups are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/triage, desc: the API groups are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/controller/candor, desc: the API groups are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/cluster, desc: the API groups are independent of each other}

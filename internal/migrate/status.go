@@ -11,7 +11,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/internal/notify"
 )
 
 // FindingStatus converts f's status in place. A new Finding continues the status of those that it replaces, so that the problem is not

@@ -18,7 +18,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/app"
-	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/internal/notify"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 )

@@ -27,7 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings/sinkformat"
+	"github.com/candor-dev/candor/internal/notify/sinkformat"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/match"
 	"github.com/candor-dev/candor/test/needs"

@@ -19,12 +19,12 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
-	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/pool"
 	"github.com/candor-dev/candor/internal/findings/provider"
-	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/findings/verify"
+	"github.com/candor-dev/candor/internal/notify"
+	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
 // Values of the "result" label of candor_reports_ingested_total.

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/candor-dev/candor/internal/findings/sinkformat"
+	"github.com/candor-dev/candor/internal/findings/signing"
 )
 
 // MaxClockSkew is the maximum allowed difference between a signature's timestamp and the current time.
@@ -30,7 +30,7 @@ type Credentials struct {
 // authenticate verifies a request's signature. For an unsigned request, it verifies the bearer token instead. On success, it returns the
 // signature's timestamp, if any, and an empty Reason. On failure, it returns the reason for rejecting the request.
 func authenticate(h http.Header, body []byte, credentials Credentials, now time.Time) (time.Time, Reason) {
-	signature, timestamp := strings.ToLower(h.Get(sinkformat.HeaderSignature)), h.Get(sinkformat.HeaderTimestamp)
+	signature, timestamp := strings.ToLower(h.Get(signing.HeaderSignature)), h.Get(signing.HeaderTimestamp)
 	if signature == "" {
 		return time.Time{}, checkToken(h.Get("Authorization"), credentials.Token)
 	}
@@ -45,7 +45,7 @@ func authenticate(h http.Header, body []byte, credentials Credentials, now time.
 	}
 	seconds, err := strconv.ParseInt(timestamp, 10, 64)
 	signedAt := time.Unix(seconds, 0)
-	if err != nil || !hmac.Equal([]byte(signature), []byte(sinkformat.Signature(credentials.SigningKey, signedAt, body))) {
+	if err != nil || !hmac.Equal([]byte(signature), []byte(signing.Signature(credentials.SigningKey, signedAt, body))) {
 		return time.Time{}, ReasonSignature
 	}
 	if now.Sub(signedAt).Abs() > MaxClockSkew {

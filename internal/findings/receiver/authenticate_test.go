@@ -11,7 +11,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/candor-dev/candor/internal/findings/sinkformat"
+	"github.com/candor-dev/candor/internal/findings/signing"
 )
 
 func TestAuthentication(t *testing.T) {
@@ -19,7 +19,7 @@ func TestAuthentication(t *testing.T) {
 	// The first signature is the output of: printf '1700000000.{…}' | openssl dgst -sha256 -hmac s3cret-s3cret-s3cret
 	const withTime = "sha256=b4c42e1e4d7b56b089496dc2e5b3ed5aacf4ed09426211726439a4e19f809a63"
 	const withoutTime = "sha256=e3571780c2d0374763b8f012ad7894ba8dd7b6d89ac1baa90596cdd9c32a72d3"
-	signature, timestamp := sinkformat.HeaderSignature, sinkformat.HeaderTimestamp
+	signature, timestamp := signing.HeaderSignature, signing.HeaderTimestamp
 
 	for name, test := range map[string]struct {
 		header      []string

@@ -15,7 +15,7 @@ import (
 	"github.com/cloudevents/sdk-go/v2/binding"
 	cehttp "github.com/cloudevents/sdk-go/v2/protocol/http"
 
-	"github.com/candor-dev/candor/internal/findings/sinkformat"
+	"github.com/candor-dev/candor/internal/findings/signing"
 )
 
 func isCloudEvent(h http.Header) bool {
@@ -37,7 +37,7 @@ func parseCloudEvent(h http.Header, body []byte) (Signal, error) {
 		return Signal{}, fmt.Errorf("data: %w", err)
 	}
 	isStructured := message.ReadEncoding() == binding.EncodingStructured
-	if s.ID == "" && (isStructured || h.Get(sinkformat.HeaderSignature) == "") { // in binary mode, the signature does not cover the headers
+	if s.ID == "" && (isStructured || h.Get(signing.HeaderSignature) == "") { // in binary mode, the signature does not cover the headers
 		s.ID = event.Subject()
 	}
 	s.Format = FormatCloudEvents

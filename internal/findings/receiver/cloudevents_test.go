@@ -14,7 +14,7 @@ import (
 	cehttp "github.com/cloudevents/sdk-go/v2/protocol/http"
 	. "github.com/onsi/gomega"
 
-	"github.com/candor-dev/candor/internal/findings/sinkformat"
+	"github.com/candor-dev/candor/internal/findings/signing"
 	"github.com/candor-dev/candor/test/golden"
 )
 
@@ -28,7 +28,7 @@ func cloudEvent(data string) string {
 var (
 	structuredMode = []string{"Content-Type", "application/cloudevents+json; charset=utf-8"}
 	binaryMode     = []string{"Ce-Specversion", "1.0", "Ce-Id", "1", "Ce-Source", "/scanner", "Ce-Type", "problem", "Ce-Subject", "CVE-1", "Content-Type", "application/json"}
-	signed         = []string{sinkformat.HeaderSignature, "sha256=0"}
+	signed         = []string{signing.HeaderSignature, "sha256=0"}
 )
 
 func TestCloudEvents(t *testing.T) {

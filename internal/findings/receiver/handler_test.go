@@ -20,7 +20,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	clocktesting "k8s.io/utils/clock/testing"
 
-	"github.com/candor-dev/candor/internal/findings/sinkformat"
+	"github.com/candor-dev/candor/internal/findings/signing"
 	"github.com/candor-dev/candor/test/match"
 )
 
@@ -90,7 +90,7 @@ func newHeader(pairs ...string) http.Header {
 }
 
 func signatureHeaders(t time.Time, body string) []string {
-	return []string{sinkformat.HeaderTimestamp, fmt.Sprint(t.Unix()), sinkformat.HeaderSignature, sinkformat.Signature([]byte(signingKey), t, []byte(body))}
+	return []string{signing.HeaderTimestamp, fmt.Sprint(t.Unix()), signing.HeaderSignature, signing.Signature([]byte(signingKey), t, []byte(body))}
 }
 
 func withToken(token string) []string { return []string{"Authorization", "Bearer " + token} }
@@ -111,7 +111,7 @@ func TestAnAuthenticatedSignalIsWritten(t *testing.T) {
 		time   time.Time
 	}{
 		"signature":                     {signatureHeaders(start, diskFull), start},
-		"signature without a timestamp": {[]string{sinkformat.HeaderSignature, signBody([]byte(signingKey), []byte(diskFull))}, time.Time{}},
+		"signature without a timestamp": {[]string{signing.HeaderSignature, signBody([]byte(signingKey), []byte(diskFull))}, time.Time{}},
 		"token":                         {withToken(token), time.Time{}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -43,13 +43,13 @@ import (
 	"github.com/candor-dev/candor/internal/findings/deadline"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/history"
-	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/migrate"
+	"github.com/candor-dev/candor/internal/notify"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=findings/status,verbs=update;patch

@@ -18,14 +18,15 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/secrets"
-	"github.com/candor-dev/candor/internal/findings/sinkformat"
+	"github.com/candor-dev/candor/internal/findings/signing"
+	"github.com/candor-dev/candor/internal/notify/sinkformat"
 	"github.com/candor-dev/candor/internal/secrettext"
 )
 
 // reservedHeaders lists the headers that a sink's Secret cannot set, because they describe the message or control the connection.
 var reservedHeaders = []string{
 	"Connection", "Content-Encoding", "Content-Length", "Content-Type", "Expect", "Host", "Keep-Alive", "Proxy-Authorization",
-	"Proxy-Connection", "Te", "Trailer", "Transfer-Encoding", "Upgrade", sinkformat.HeaderKey, sinkformat.HeaderSignature, sinkformat.HeaderTimestamp,
+	"Proxy-Connection", "Te", "Trailer", "Transfer-Encoding", "Upgrade", sinkformat.HeaderKey, signing.HeaderSignature, signing.HeaderTimestamp,
 }
 
 // Destination holds a sink's URL and credentials. It must never appear in logs, conditions or metrics.

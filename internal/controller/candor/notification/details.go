@@ -15,10 +15,10 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
-	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/findings/verify"
+	"github.com/candor-dev/candor/internal/notify"
 )
 
 // readFinding returns a cached Finding with its IDs. It logs errors, because they must not fail the sink's other messages.

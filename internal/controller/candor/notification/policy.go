@@ -19,9 +19,9 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/coverage"
-	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/notify"
 )
 
 // storedPolicy is a policy of either kind.

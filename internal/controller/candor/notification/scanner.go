@@ -15,7 +15,7 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
-	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/internal/notify"
 )
 
 // containersLifetime is how long the sinks of a policy share one list of containers. Their summaries and digests are due together.

@@ -25,8 +25,8 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fault"
-	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
 const (

@@ -29,8 +29,8 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/egress"
-	"github.com/candor-dev/candor/internal/findings/sinkformat"
 	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/internal/notify/sinkformat"
 	"github.com/candor-dev/candor/test/golden"
 )
 

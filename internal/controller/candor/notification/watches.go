@@ -24,9 +24,9 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/internal/findings/policy"
-	"github.com/candor-dev/candor/internal/findings/sinkformat"
+	"github.com/candor-dev/candor/internal/notify"
+	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
 type sinkQueue = workqueue.TypedRateLimitingInterface[SinkKey]

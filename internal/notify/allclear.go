@@ -1,0 +1,84 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"unique"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/notify/sinkformat"
+)
+
+// allClears returns the IDs that were fixed, and that none of the sink's Findings has.
+func (s *changeSet) allClears(known map[string]knowledge) sets.Set[string] {
+	ids := sets.New[string]()
+	for key := range s.byKey {
+		if key.change == sinkformat.NewsFixed && !known[key.id].isPresent {
+			ids.Insert(key.id)
+		}
+	}
+	return ids
+}
+
+// addAwaitedRescans marks each of the fixed IDs as present while another container runs an image that had it. That container's Finding
+// gets the ID only with its next scan. list has the Findings of all owners.
+func (s *survey) addAwaitedRescans(known map[string]knowledge, fixed sets.Set[string], list []*candorv1alpha1.Finding) {
+	if len(fixed) == 0 {
+		return
+	}
+	foreign := sets.New[findings.Identity]()
+	for _, f := range list {
+		if !s.selectsOwner(f.Owner()) {
+			foreign.Insert(findings.IdentityOf(f))
+		}
+	}
+	for _, fix := range s.distinctFixes() {
+		ids := slices.DeleteFunc(slices.Collect(fix.group.all()), func(id string) bool { return !fixed.Has(id) })
+		if len(ids) == 0 {
+			continue
+		}
+		item := history.Item{ID: ids[0]} // the IDs of a group have appeared together
+		item.FirstSeenTime = metav1.NewTime(fix.group.fixedFirstSeen)
+		if awaited, isKnown := s.AwaitedRescans(fix.finding, item); isKnown && foreign.HasAll(awaited...) {
+			continue
+		}
+		for _, id := range ids {
+			k := known[id]
+			k.isPresent = true
+			known[id] = k
+		}
+	}
+}
+
+// fixedIDs are IDs that a Finding has lost with an image.
+type fixedIDs struct {
+	finding *candorv1alpha1.Finding
+	group   idGroup
+}
+
+// distinctFixes returns the recent fixes. Of the Findings that have left the same images, the one that saw the IDs last stands for all.
+func (s *survey) distinctFixes() []fixedIDs {
+	type key struct {
+		images string
+		ids    unique.Handle[string]
+	}
+	distinct := map[key]fixedIDs{}
+	for _, f := range s.findings {
+		images := strings.Join(history.FormerDigests(f), " ")
+		for _, g := range s.groupsOf(f) {
+			if k := (key{images, g.ids}); images != "" && g.fixedFirstSeen.After(distinct[k].group.fixedFirstSeen) {
+				distinct[k] = fixedIDs{f, g}
+			}
+		}
+	}
+	return slices.Collect(maps.Values(distinct))
+}

@@ -1,0 +1,159 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"cmp"
+	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/deadline"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/notify/sinkformat"
+)
+
+// dailyInterval is the time between the daily messages to a chat sink that receives no digests.
+const dailyInterval = 24 * time.Hour
+
+// dailyDelay returns the time until the daily message is due. Without digests, that is always at the same time of day, and only if
+// changes were deferred.
+func (c chatPlanner) dailyDelay(list []*candorv1alpha1.Finding) time.Duration {
+	if c.receivesDigests() {
+		return c.digestDelay()
+	}
+	last := c.status.LastDigestTime.Time
+	var oldest time.Time
+	for _, f := range list {
+		if isSentByID(f) && c.selects(f) {
+			oldest = earlier(oldest, c.track(f).record.deferral.time)
+		}
+	}
+	if oldest.IsZero() {
+		return maxWait
+	}
+	idleTime := earlier(oldest, c.now).Sub(last).Truncate(dailyInterval)
+	return timeRemaining(last.Add(idleTime), dailyInterval, c.now)
+}
+
+// dailyMessage returns a message with the deferred changes. It follows the planned messages. The boolean is false if a Finding could not
+// be read.
+func (c chatPlanner) dailyMessage(list []*candorv1alpha1.Finding, planned []Message) (Message, bool) {
+	m := c.newDigestMessage()
+	changes, sent := newChangeSet(c), c.announcedByID(planned)
+	for _, f := range list {
+		d := c.track(f).record.deferral
+		if !d.isSet() || !isSentByID(f) || !c.selects(f) || c.wasShortLived(f) {
+			continue
+		}
+		details, isRead := c.readForLine(f)
+		if !isRead {
+			return m, false
+		}
+		changes.add(details, d.told, c.deferredChanges(details.Finding, d, sent))
+	}
+	m.News = changes.lines()
+	return m, true
+}
+
+// wasShortLived reports whether f is about a deleted Pod or Job, or about a workload that came and went since the last daily message.
+func (c chatPlanner) wasShortLived(f *candorv1alpha1.Finding) bool {
+	if f.Spec.Observed != candorv1alpha1.OutcomeWorkloadGone {
+		return false
+	}
+	dayStart := later(c.status.LastDigestTime.Time, f.Status.LastChangeTime.Add(-dailyInterval))
+	return f.Spec.Source.Kind == "Pod" || f.Spec.Source.Kind == "Job" || f.Status.FirstSeenTime.After(dayStart)
+}
+
+// deferredChanges returns the changes to a complete Finding that no message has named.
+func (c chatPlanner) deferredChanges(f *candorv1alpha1.Finding, d deferral, sent map[string]announced) []itemChange {
+	day := dailyComparison{
+		comparison: comparison{chatPlanner: c, viewer: c.viewerOf(f), finding: f, told: d.told, wantsNewIDs: true},
+		start:      later(c.status.LastDigestTime.Time, d.time.Add(-dailyInterval)),
+		deferred:   d.time,
+	}
+	keyOf := newsKey(f)
+	var changes []itemChange
+	for _, changed := range changesIn(f, day.changeOrDeadline) {
+		if change := day.withoutAnnounced(changed, sent[keyOf(changed.item.ID)]); change != "" {
+			changes = append(changes, itemChange{changed.item, day.dailyName(change)})
+		}
+	}
+	return changes
+}
+
+// describeDeferral returns the reason why the changes to a complete Finding wait for the daily message.
+func (c chatPlanner) describeDeferral(f *candorv1alpha1.Finding) string {
+	reason := "The next daily message covers the latest change."
+	for _, changed := range c.deferredChanges(f, c.track(f).record.deferral, c.announcedByID(nil)) {
+		id := findings.Clean(changed.item.ID, findings.MaxName)
+		switch changed.change {
+		case sinkformat.NewsDeleted:
+			return "A deleted workload is left to the next daily message."
+		case sinkformat.NewsFixedInSome:
+			reason = "Other workloads could still have " + id + " when it was fixed here, so the next daily message reports the fix."
+		default:
+			return "The sink already knows " + id + ", so the next daily message reports it for this workload."
+		}
+	}
+	return reason
+}
+
+// dailyComparison compares a Finding with the sink's position before the deferred changes.
+type dailyComparison struct {
+	comparison
+	// start is the time after which a deadline is listed, and deferred is the time of the first deferral.
+	start, deferred time.Time
+}
+
+func (c dailyComparison) changeOrDeadline(item history.Item) sinkformat.NewsChange {
+	return cmp.Or(c.changeOf(item), c.deadlineSince(item, c.start))
+}
+
+// withoutAnnounced returns what remains of a change after the announcements of its ID. A scan often brings one change that is sent at once
+// together with another that is deferred.
+func (c dailyComparison) withoutAnnounced(changed itemChange, sent announced) sinkformat.NewsChange {
+	change := changed.change
+	for _, a := range sent {
+		named := sinkformat.NewsChange(a.Change)
+		if named == sinkformat.NewsReturned {
+			named = sinkformat.NewsNew
+		}
+		if named == change && !a.Time.Time.Before(c.deferred) {
+			c.told, c.start = position{time: a.Time.Add(-time.Second)}, a.Time.Time
+			change = c.changeOrDeadline(changed.item)
+		}
+	}
+	return change
+}
+
+// dailyName returns the name that a change has in the daily message.
+func (c dailyComparison) dailyName(change sinkformat.NewsChange) sinkformat.NewsChange {
+	isBacklog := c.finding.Spec.History.Total > maxInitialEntries || !isVulnerability(c.finding)
+	switch {
+	case change == sinkformat.NewsFixed:
+		return sinkformat.NewsFixedInSome
+	case c.finding.Spec.Observed == candorv1alpha1.OutcomeWorkloadGone:
+		return sinkformat.NewsDeleted
+	case change == sinkformat.NewsNew && c.told.isNew && isBacklog && !isMissingScan(c.finding):
+		return sinkformat.NewsAdded
+	case change == sinkformat.NewsNew:
+		return sinkformat.NewsReached
+	default:
+		return change
+	}
+}
+
+// deadlineSince returns the change for an open ID that has become due soon or overdue after a time, or "".
+func (c comparison) deadlineSince(item history.Item, since time.Time) sinkformat.NewsChange {
+	if item.Outcome != "" || !c.viewer.current(item).isSelected {
+		return ""
+	}
+	period := deadline.PeriodForItem(c.Policies.For(findings.IdentityOf(c.finding)), c.finding, item)
+	current := stageAt(period, c.viewer.now)
+	if current <= stageAt(period, since) || !c.subscribesTo(stageEvents[current]) {
+		return ""
+	}
+	return stageNews[current]
+}

@@ -1,0 +1,179 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/deadline"
+	"github.com/candor-dev/candor/internal/notify/sinkformat"
+)
+
+// stage is how near an ID is to its deadline.
+type stage int
+
+const (
+	onTime stage = iota
+	dueSoon
+	overdue
+)
+
+func stageAt(p deadline.Period, at time.Time) stage {
+	switch {
+	case p.Due.IsZero() || at.Before(p.DueSoon()):
+		return onTime
+	case at.Before(p.Due):
+		return dueSoon
+	default:
+		return overdue
+	}
+}
+
+func (s state) stage() stage {
+	switch {
+	case s.deadline.date == "":
+		return onTime
+	case s.isOverdue():
+		return overdue
+	default:
+		return dueSoon
+	}
+}
+
+// notifiedStage returns the stage that the sink knows for some IDs of f. Time alone changes it, so the sink's status records up to when the
+// sink was told. A new policy or rating can also move a deadline into the past, so the sink must have been told about f as well.
+func (s *survey) notifiedStage(f *candorv1alpha1.Finding, ids standing) stage {
+	told := stageAt(ids.period, earlier(s.deadlinesTimeOf(f), ids.closedTime))
+	if told == onTime || !ids.closedTime.IsZero() {
+		return told
+	}
+	stored := s.track(f)
+	if s.isInSummary(stored) {
+		return told
+	}
+	beforeAbsence := stageAt(ids.period, ids.absenceStart) // the state of a Finding that has ended has no deadline
+	return min(told, max(s.lastNotifiedState(stored).stage(), beforeAbsence))
+}
+
+// deadlinesTimeOf returns the time up to which the sink was notified of f's deadlines. Earlier versions announced those of failed checks
+// for each Finding, without advancing deadlinesTime.
+func (s *survey) deadlinesTimeOf(f *candorv1alpha1.Finding) time.Time {
+	if isVulnerability(f) {
+		return s.deadlinesTime
+	}
+	return later(s.deadlinesTime, earlier(s.status.ChecksStartTime.Time, s.now))
+}
+
+// dueDeadlines holds the IDs whose stage has risen in some Finding.
+type dueDeadlines struct {
+	survey *survey
+	risen  []risenIDs
+	// hasMoved is true if the sink's deadlinesTime must advance.
+	hasMoved bool
+	// wait is the time until the next deadline.
+	wait time.Duration
+}
+
+type risenIDs struct {
+	finding *candorv1alpha1.Finding
+	group   idGroup
+	stage   stage
+}
+
+// findDeadlines reads only the Findings that are due soon or overdue.
+func (s *survey) findDeadlines() *dueDeadlines {
+	d := &dueDeadlines{survey: s, wait: maxWait}
+	if !s.subscribesToAny(candorv1alpha1.EventDueSoon, candorv1alpha1.EventOverdue) {
+		return d
+	}
+	for _, f := range s.findings {
+		limit := stateOf(&f.Status).stage()
+		if limit == onTime {
+			continue
+		}
+		d.hasMoved = d.hasMoved || !s.hasDeadlinesTime
+		for _, g := range s.groupsOf(f) {
+			d.add(f, g, limit)
+		}
+	}
+	return d
+}
+
+// add checks one group of IDs. They are at most as urgent as the Finding's status says, so that they wait for the Finding's event.
+func (d *dueDeadlines) add(f *candorv1alpha1.Finding, g idGroup, limit stage) {
+	s := d.survey
+	if !g.closedTime.IsZero() || g.period.Due.IsZero() {
+		return
+	}
+	for _, next := range []time.Time{g.period.DueSoon(), g.period.Due} {
+		if next.After(s.now) {
+			d.wait = min(d.wait, next.Sub(s.now)+s.GroupingDelay)
+		}
+	}
+	current := min(stageAt(g.period, s.now), limit)
+	hasTimePassed := current > stageAt(g.period, s.deadlinesTimeOf(f))
+	_, isPending := s.pending[f.UID]
+	if !hasTimePassed && !isPending {
+		return
+	}
+	if current > s.notifiedStage(f, g.standing) && s.subscribesTo(stageEvents[current]) {
+		d.risen = append(d.risen, risenIDs{f, g, current})
+		d.hasMoved = d.hasMoved || hasTimePassed
+	}
+}
+
+var (
+	stageEvents = [...]candorv1alpha1.EventType{dueSoon: candorv1alpha1.EventDueSoon, overdue: candorv1alpha1.EventOverdue}
+	stageNews   = [...]sinkformat.NewsChange{dueSoon: sinkformat.NewsDueSoon, overdue: sinkformat.NewsOverdue}
+)
+
+func (d *dueDeadlines) ids() []string {
+	ids := sets.New[string]()
+	for _, r := range d.risen {
+		for id := range r.group.all() {
+			ids.Insert(id)
+		}
+	}
+	return ids.UnsortedList()
+}
+
+// addTo adds the IDs that are more urgent than the sink knows from any Finding. An ID that is in the news anyway shows its deadline there.
+// It returns the Findings in which an ID has only become as urgent as elsewhere.
+func (d *dueDeadlines) addTo(changes *changeSet, known map[string]knowledge) sets.Set[types.UID] {
+	inNews, deferred := sets.New(changes.ids()...), sets.New[types.UID]()
+	byFinding := map[*candorv1alpha1.Finding]map[string]stage{}
+	for _, r := range d.risen {
+		for id := range r.group.all() {
+			switch {
+			case inNews.Has(id):
+			case r.stage <= known[id].stage:
+				deferred.Insert(r.finding.UID)
+			case byFinding[r.finding] == nil:
+				byFinding[r.finding] = map[string]stage{id: r.stage}
+			default:
+				byFinding[r.finding][id] = r.stage
+			}
+		}
+	}
+	for f, ids := range byFinding {
+		details, isRead := d.survey.readForLine(f)
+		if !isRead {
+			d.survey.isIncomplete = true
+			break
+		}
+		var due []itemChange
+		keyOf := newsKey(f)
+		for _, item := range latestItems(details.Finding.Spec.History) {
+			if change := stageNews[ids[keyOf(item.ID)]]; change != "" {
+				due = append(due, itemChange{item, change})
+			}
+		}
+		changes.add(details, position{}, due)
+	}
+	return deferred
+}

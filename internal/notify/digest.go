@@ -1,0 +1,106 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/deadline"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/notify/sinkformat"
+)
+
+func (r *recipient) buildDigest(findings []*candorv1alpha1.Finding, since time.Time) *sinkformat.Digest {
+	d := &sinkformat.Digest{
+		Summary: r.summarize(findings), WindowSeconds: int64(r.now.Sub(since) / time.Second),
+		Changes: map[candorv1alpha1.EventType]int{}, LLMUsage: r.Policy.Status.Budget,
+	}
+	for _, f := range findings {
+		if !r.isRelevant(f) || isSuppressed(f) {
+			continue
+		}
+		switch f.Status.VerificationOutcome {
+		case candorv1alpha1.OutcomeStillPresent:
+			d.StillPresent++
+		case candorv1alpha1.OutcomeRecurred:
+			d.Recurred++
+		case candorv1alpha1.OutcomeResolved, candorv1alpha1.OutcomeWorkloadGone:
+			d.Resolved++
+		case candorv1alpha1.OutcomeStale:
+			d.Stale++
+		}
+		// A Finding that has been both created and resolved since the last digest counts as two changes.
+		if f.Status.FirstSeenTime.After(since) && !isInherited(f) {
+			d.Changes[candorv1alpha1.EventCreated]++
+		}
+		event := eventSince(previousStateOf(f), f, allEvents)
+		isCreation := event == candorv1alpha1.EventCreated && previousStateOf(f).isNew()
+		if event != "" && f.Status.LastChangeTime.After(since) && !isCreation && !isInheritedAndGone(f) {
+			d.Changes[event]++
+		}
+	}
+	return d
+}
+
+// countEntries returns the EntryCounts for a digest. The boolean is false if a Finding could not be read.
+func (r *recipient) countEntries(list []*candorv1alpha1.Finding, since time.Time) (sinkformat.EntryCounts, bool) {
+	var counts sinkformat.EntryCounts
+	isNew := func(c candorv1alpha1.Change) bool {
+		return c == candorv1alpha1.ChangeNew || c == candorv1alpha1.ChangeReturned
+	}
+	for _, f := range list {
+		isOverdue := meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionOverdue)
+		hasCounts := isOverdue || EntriesTime(f).After(since)
+		if !hasCounts || !r.selects(f) || f.Spec.History == nil {
+			continue
+		}
+		whole, isRead := r.ReadFinding(f)
+		if !isRead {
+			return counts, false
+		}
+		h, policies := whole.Spec.History, r.Policies.For(findings.IdentityOf(f))
+		viewer := r.viewerOf(f)
+		for _, item := range slices.Concat(history.OpenEntries(h), history.ClosedEntries(h)) {
+			if !viewer.current(item).isSelected {
+				continue
+			}
+			hasOpened := isNew(item.Change) && item.ChangeTime.After(since)
+			hasOpenedAndChanged := item.Change != "" && item.FirstSeenTime.After(since)
+			if hasOpened || hasOpenedAndChanged {
+				counts.New++
+			}
+			if item.IsFixed() && item.ClosedTime.After(since) {
+				counts.Fixed++
+			}
+			if due := deadline.PeriodForItem(policies, f, item).Due; isOverdue && item.Outcome == "" && !due.IsZero() && !r.now.Before(due) {
+				counts.Overdue++
+			}
+		}
+	}
+	return counts, true
+}
+
+func isSuppressed(f *candorv1alpha1.Finding) bool {
+	return meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionSuppressed)
+}
+
+func (r *recipient) newDigestMessage() Message {
+	m := r.newMessage(sinkformat.KindDigest, formatTime(r.status.LastDigestTime.Time))
+	m.receipt.LastDigestTime = metav1.NewTime(r.now)
+	return m
+}
+
+func (r *recipient) digestDelay() time.Duration {
+	return timeRemaining(r.status.LastDigestTime.Time, r.DigestInterval, r.now)
+}
+
+func (r *recipient) receivesDigests() bool {
+	return r.DigestInterval > 0 && r.subscribesTo(candorv1alpha1.EventDigest)
+}

@@ -1,0 +1,112 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/notify/sinkformat"
+)
+
+// news is what a chat sink receives now about vulnerabilities and failed checks.
+type news struct {
+	lines []sinkformat.NewsLine
+	// events holds the events that the lines or the next daily message cover.
+	events          []pendingEvent
+	coversDeadlines bool
+	// completeUntil is the time of the first change that the lines lack, because its Finding could not be read.
+	completeUntil time.Time
+	// wait is the time until the next check.
+	wait time.Duration
+}
+
+// dueNews compares the changes in the pending events with what the sink knows from all of its Findings.
+func (c chatPlanner) dueNews(pending []pendingEvent, list []*candorv1alpha1.Finding) news {
+	all := c.newSurvey(list)
+	changes := newChangeSet(c)
+	result := news{wait: maxWait, completeUntil: c.now}
+	for _, e := range pending {
+		details, isRead := c.read(e.source)
+		if !isRead {
+			result.wait = changingRecheck
+			result.completeUntil = earlier(result.completeUntil, later(e.Time, c.now.Add(-maxStormDelay)))
+			continue
+		}
+		f, told := details.Finding, c.positionOfEvent(e)
+		compared := comparison{chatPlanner: c, viewer: c.viewerOf(f), finding: f, told: told, wantsNewIDs: c.wantsNewIDs(e, told)}
+		changes.add(details, told, changesIn(f, compared.changeOf))
+		all.addPending(f, told)
+		result.events = append(result.events, e)
+	}
+	deadlines := all.findDeadlines()
+	known := all.lookUp(slices.Concat(changes.ids(), deadlines.ids()))
+	all.addAwaitedRescans(known, changes.allClears(known), list)
+	sent := c.announcedByID(nil)
+	deferred := changes.keep(func(key changeKey) sinkformat.NewsChange { return c.judgeChange(key, known[key.id], sent[key.id]) })
+	deferred = deferred.Union(deadlines.addTo(changes, known))
+	if all.isIncomplete {
+		return news{wait: changingRecheck}
+	}
+	result.lines = changes.lines()
+	countAwaitedRescans(result.lines, all.findings)
+	for i := range result.events {
+		e := &result.events[i]
+		if deferred.Has(e.UID) && !e.deferral.isSet() {
+			e.deferral = deferral{told: c.positionOf(c.track(e.source)), time: c.now}
+		}
+	}
+	result.coversDeadlines = deadlines.hasMoved
+	result.wait = min(result.wait, deadlines.wait)
+	return result
+}
+
+// wantsNewIDs reports whether the sink subscribes to NewEntries, or e stands for its Finding's new IDs.
+func (c chatPlanner) wantsNewIDs(e pendingEvent, told position) bool {
+	switch e.Type {
+	case candorv1alpha1.EventCreated, candorv1alpha1.EventRecurred, candorv1alpha1.EventEscalated, candorv1alpha1.EventSuppressionEnded:
+		return true
+	default:
+		hasMissedCreation := told.isNew && c.subscribesTo(candorv1alpha1.EventCreated)
+		return hasMissedCreation || c.subscribesTo(candorv1alpha1.EventNewEntries)
+	}
+}
+
+// addNews adds one message with the lines and the events about single Findings. The Findings that no line names are only recorded.
+func (c chatPlanner) addNews(p *Plan, n news, single []pendingEvent) {
+	isNamed := sets.New[types.UID]()
+	var key []string
+	for _, line := range n.lines {
+		key = append(key, string(line.Change), line.IDs[0].ID, formatTime(line.DueTime))
+		for _, w := range line.Workloads {
+			isNamed.Insert(w.UID)
+		}
+	}
+	var events []pendingEvent
+	for _, e := range n.events {
+		if e.IsInNews = isNamed.Has(e.UID); e.IsInNews {
+			events = append(events, e)
+		} else {
+			p.store(c.now, e)
+		}
+	}
+	for _, e := range c.storeSilent(p, single) {
+		events = append(events, e.withCauses())
+	}
+	m := c.newMessage(sinkformat.KindEntries, key...)
+	if len(events) > 0 {
+		m = m.withEvents(events)
+	}
+	m.News, m.announcing = n.lines, c.announcingUntil(n.completeUntil)
+	if n.coversDeadlines {
+		m.receipt.DeadlinesTime = metav1.NewTime(c.now)
+	}
+	p.add(m)
+	p.checkWithin(n.wait)
+}

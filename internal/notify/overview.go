@@ -1,0 +1,190 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/urgency"
+	"github.com/candor-dev/candor/internal/findings/verify"
+	"github.com/candor-dev/candor/internal/notify/sinkformat"
+)
+
+// setFirstSteps turns a summary into a plan. It returns false if a Finding could not be read.
+func (c chatPlanner) setFirstSteps(m *Message, list []*candorv1alpha1.Finding) bool {
+	o, todo := c.newOverview(list), newTodoList(c)
+	for _, alike := range c.groupAlike(list, c.now) {
+		whole, isRead := c.ReadFinding(alike[0])
+		if !isRead {
+			return false
+		}
+		// The summary also stands for the IDs that the latest scan lacks, because their return is not announced.
+		groups := slices.DeleteFunc(c.selectedGroups(whole), func(g ratedGroup) bool { return !g.IsPresent(c.now) })
+		if !isMissingScan(whole) {
+			countOpen(progressOf(o, whole), groups, len(alike))
+		}
+		todo.addIDs(alike, groups)
+	}
+	for _, f := range list {
+		if c.isOpenForSink(f) && !isSentByID(f) {
+			todo.addFinding(f)
+		}
+	}
+	o.Exploited, o.Scans = todo.exploitedLine(), c.countScans(list)
+	m.Overview, m.Steps = o, todo.firstSteps()
+	m.receipt.Announcements = c.summaryAnnouncements(o)
+	return true
+}
+
+// setProgress turns a daily message into a digest. It returns false if a Finding or the reports could not be read.
+func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) bool {
+	if c.Scanner != nil && c.Scanner.IsStarting() {
+		return false
+	}
+	o, since := c.newOverview(list), c.status.LastDigestTime.Time
+	for _, alike := range c.groupAlike(list, since) {
+		if isMissingScan(alike[0]) { // Scans counts the containers
+			continue
+		}
+		whole, isRead := c.ReadFinding(alike[0])
+		if !isRead {
+			return false
+		}
+		groups := c.selectedGroups(whole)
+		countChanges(progressOf(o, whole), groups, since)
+		open := slices.DeleteFunc(groups, func(g ratedGroup) bool { return g.Outcome != "" })
+		countOpen(progressOf(o, whole), open, len(alike))
+	}
+	waiting := c.waitingPullRequests()
+	o.PullRequests, o.ShortLived, o.Scans = len(waiting), c.countShortLived(list, since), c.countScans(list)
+	m.Digest, m.Overview, m.Steps = c.buildDigest(list, since), o, waiting[:min(len(waiting), maxSteps)]
+	return true
+}
+
+func (c chatPlanner) newOverview(list []*candorv1alpha1.Finding) *sinkformat.Overview {
+	o := &sinkformat.Overview{HasExploitData: c.HasExploitData}
+	for _, f := range list {
+		isCountedByID := isSentByID(f) && !isMissingScan(f)
+		if c.isOpenForSink(f) && !isCountedByID {
+			o.Others++
+		}
+	}
+	return o
+}
+
+func (c chatPlanner) isOpenForSink(f *candorv1alpha1.Finding) bool {
+	return c.isRelevant(f) && verify.IsOpen(f.Status.VerificationOutcome) && !isSuppressed(f)
+}
+
+func progressOf(o *sinkformat.Overview, f *candorv1alpha1.Finding) *sinkformat.Progress {
+	if isVulnerability(f) {
+		return &o.Vulnerabilities
+	}
+	return &o.Checks
+}
+
+// groupAlike groups the sink's Findings that have the same open IDs, so that one request is enough for all workloads of an image. A
+// Finding stays alone if its own dates matter.
+func (c chatPlanner) groupAlike(list []*candorv1alpha1.Finding, since time.Time) [][]*candorv1alpha1.Finding {
+	var groups [][]*candorv1alpha1.Finding
+	indexes := map[[2]string]int{}
+	for _, f := range list {
+		isGone := f.Spec.Observed == candorv1alpha1.OutcomeWorkloadGone || f.Spec.Observed == candorv1alpha1.OutcomeReplaced
+		if isGone || !c.selects(f) || !isSentByID(f) {
+			continue
+		}
+		h := f.Spec.History
+		key := [2]string{f.Spec.Source.Provider, h.Digest}
+		switch i, isKnown := indexes[key]; {
+		case h.ChangeTime.After(since), isPast(f.Status.DueTime, c.now), history.HeldRank(h, c.now) != findings.Unknown:
+			groups = append(groups, []*candorv1alpha1.Finding{f})
+		case h.Digest == "":
+		case isKnown:
+			groups[i] = append(groups[i], f)
+		default:
+			indexes[key] = len(groups)
+			groups = append(groups, []*candorv1alpha1.Finding{f})
+		}
+	}
+	return groups
+}
+
+// ratedGroup is a group of IDs with its urgency under the sink's own policy.
+type ratedGroup struct {
+	itemGroup
+	keys    []string
+	urgency urgency.Entry
+}
+
+// selectedGroups returns the open and closed IDs of a complete Finding that are in the sink's view.
+func (c chatPlanner) selectedGroups(f *candorv1alpha1.Finding) []ratedGroup {
+	v := c.viewerOf(f)
+	var groups []ratedGroup
+	for _, g := range latestGroups(f) {
+		seen := v.current(g.Item)
+		if !seen.isSelected {
+			continue
+		}
+		rated := ratedGroup{itemGroup: g, urgency: urgency.OfItem(f, g.Item, c.now)}
+		rated.urgency.Rank, rated.urgency.IsExploited = seen.rank, seen.isExploited
+		for _, id := range g.ids {
+			rated.keys = append(rated.keys, history.Key(id))
+		}
+		groups = append(groups, rated)
+	}
+	return groups
+}
+
+// countOpen counts IDs that are open in each of n Findings.
+func countOpen(p *sinkformat.Progress, groups []ratedGroup, n int) {
+	if len(groups) > 0 {
+		p.Findings += n
+	}
+	for _, g := range groups {
+		p.Open.Add(g.keys, n)
+		if g.urgency.Rank == findings.Critical {
+			p.Critical.Add(g.keys, n)
+		}
+		if g.urgency.IsFixable {
+			p.Fixable.Add(g.keys, n)
+		}
+		if g.urgency.IsExploited {
+			p.Exploited.Add(g.keys, n)
+		}
+		if g.urgency.IsOverdue {
+			p.Overdue.Add(g.keys, n)
+		}
+	}
+}
+
+// countChanges counts the IDs that one Finding has gained and lost.
+func countChanges(p *sinkformat.Progress, groups []ratedGroup, since time.Time) {
+	for _, g := range groups {
+		if g.AppearanceTime().After(since) {
+			p.New.Add(g.keys, 1)
+		}
+		if g.Outcome == candorv1alpha1.OutcomeStale && g.ClosedTime.After(since) {
+			p.Dropped.Add(g.keys, 1)
+		}
+		if g.IsFixed() && g.ClosedTime.After(since) {
+			p.Fixed.Add(g.keys, 1)
+		}
+	}
+}
+
+func (c chatPlanner) countShortLived(list []*candorv1alpha1.Finding, since time.Time) int {
+	workloads := sets.New[[3]string]()
+	for _, f := range list {
+		if c.wasShortLived(f) && c.isRelevant(f) && f.Status.LastChangeTime.After(since) {
+			workloads.Insert([3]string{f.Namespace, f.Spec.Source.Kind, f.Spec.Source.Name})
+		}
+	}
+	return len(workloads)
+}

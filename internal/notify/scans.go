@@ -1,0 +1,135 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/internal/notify/sinkformat"
+)
+
+const (
+	// maxFirstScan is the longest time for which a scanner's first pass delays a summary.
+	maxFirstScan = 2 * time.Hour
+	// maxFirstReport is the time that a scanner gets for its first report, for which it downloads its database.
+	maxFirstReport = 15 * time.Minute
+	// maxScanPause is the time without a report after which the remaining containers are taken to be unscannable.
+	maxScanPause = 3 * time.Minute
+)
+
+// Scanner describes the work of a policy's vulnerability providers. Only the summaries and digests for chat use it.
+type Scanner interface {
+	// IsStarting reports whether the manager is still reading the reports after its start.
+	IsStarting() bool
+	// CountReports counts the reports in the policy's namespaces, and in all namespaces. It makes no request.
+	CountReports() (own, all coverage.Scans)
+	// Containers lists the running containers in the policy's namespaces. The boolean is false if that fails.
+	Containers() ([]coverage.Container, bool)
+}
+
+// firstScanDelay returns the time to wait for a scanner's first pass. Otherwise, the backlog would be announced as new, image by image.
+func (c chatPlanner) firstScanDelay(list []*candorv1alpha1.Finding) time.Duration {
+	if c.Scanner == nil || c.hasFailedDelivery() {
+		return 0
+	}
+	if c.Scanner.IsStarting() {
+		return changingRecheck
+	}
+	own, all := c.Scanner.CountReports()
+	start := c.waitStart()
+	isOld := func(s coverage.Scans) bool {
+		return s.Current+s.Outdated > 0 && timeRemaining(s.Earliest, maxFirstScan, c.now) == 0
+	}
+	patience := timeRemaining(own.Latest, maxScanPause, c.now)
+	if own.Current == 0 {
+		patience = timeRemaining(start, maxFirstReport, c.now)
+	}
+	if !isOld(all) { // the scanner may be busy with other namespaces
+		patience = max(patience, timeRemaining(all.Latest, maxScanPause, c.now))
+	}
+	switch unsettled := max(timeRemaining(own.Latest, quietPeriod, c.now), c.quietDelay(list, metav1.Time{})); {
+	case isOld(own), patience == 0, timeRemaining(start, maxFirstScan, c.now) == 0:
+		return 0
+	case unsettled > 0:
+		return unsettled
+	case c.awaitsFirstReports():
+		return min(patience, time.Minute)
+	default:
+		return 0
+	}
+}
+
+// hasFailedDelivery reports whether the summary was already due. The failure has moved waitStart, and another wait would hide it.
+func (c chatPlanner) hasFailedDelivery() bool {
+	ready := meta.FindStatusCondition(c.status.Conditions, candorv1alpha1.ConditionReady)
+	return ready != nil && ready.Reason == candorv1alpha1.ReasonDeliveryFailed
+}
+
+// waitStart returns the time since which both the sink and the providers have been there.
+func (c chatPlanner) waitStart() time.Time {
+	ready := meta.FindStatusCondition(c.status.Conditions, candorv1alpha1.ConditionReady)
+	available := meta.FindStatusCondition(c.Policy.Status.Conditions, candorv1alpha1.ConditionProviderAvailable)
+	if ready == nil || available == nil {
+		return c.now
+	}
+	return later(ready.LastTransitionTime.Time, available.LastTransitionTime.Time)
+}
+
+func (c chatPlanner) awaitsFirstReports() bool {
+	containers, isListed := c.Scanner.Containers()
+	return !isListed || slices.ContainsFunc(containers, func(container coverage.Container) bool {
+		return container.Cause == coverage.NeverScanned || container.Cause == coverage.ReportOutdated // as another workload's report can be
+	})
+}
+
+// countScans counts the sink's containers. A container without a Finding has no known owner, so a sink for some owners counts the
+// namespaces in which it has Findings.
+func (c chatPlanner) countScans(list []*candorv1alpha1.Finding) sinkformat.Scans {
+	if c.Scanner == nil {
+		return sinkformat.Scans{}
+	}
+	if own, _ := c.Scanner.CountReports(); own.Current == 0 && own.Outdated > 0 {
+		return sinkformat.Scans{StoppedTime: own.Latest}
+	}
+	namespaces, accepted := sets.New[string](), sets.New[findings.Identity]()
+	for _, f := range list {
+		if c.selects(f) {
+			namespaces.Insert(f.Namespace)
+		}
+		if isSuppressed(f) {
+			accepted.Insert(findings.IdentityOf(f))
+		}
+	}
+	containers, isListed := c.Scanner.Containers()
+	scans, causes := sinkformat.Scans{IsUnknown: !isListed}, map[coverage.Cause]int{}
+	for _, container := range containers {
+		switch {
+		case SelectsByOwner(&c.Sink) && !namespaces.Has(container.Namespace):
+			continue
+		case container.Cause == "":
+			scans.Scanned++
+		case accepted.Has(container.Identity(coverage.Provider)):
+			scans.Accepted++
+		default:
+			causes[container.Cause]++
+		}
+		scans.Containers++
+		if causes[container.Cause] > causes[scans.Cause] {
+			scans.Cause = container.Cause
+		}
+	}
+	return scans
+}
+
+func isMissingScan(f *candorv1alpha1.Finding) bool {
+	return f.Spec.Source.Provider == coverage.Provider
+}

@@ -1,0 +1,149 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/notify/sinkformat"
+)
+
+// view is what one sink sees of an ID at one time. News is the difference between two views.
+type view struct {
+	// rank is the severity that the sink's own policy assigns.
+	rank findings.Rank
+	// isSelected is true if the ID meets that policy and the sink's minimum severity.
+	isSelected          bool
+	hasFix, isExploited bool
+}
+
+// viewer computes the views of one Finding's IDs for one sink. The other policies that govern the Finding have no influence.
+type viewer struct {
+	filter policy.Filter
+	// minRank and minExploitedRank are the lowest ranks that the sink receives.
+	minRank, minExploitedRank findings.Rank
+	exploited                 []candorv1alpha1.ExploitedVulnerability
+	now                       time.Time
+}
+
+func (r *recipient) viewerOf(f *candorv1alpha1.Finding) viewer {
+	filter, _ := policy.FilterFor([]candorv1alpha1.SignalPolicy{*r.Policy}, f.Spec.Source.Provider)
+	own := findings.RankOf(string(r.Sink.MinSeverity))
+	v := viewer{filter: filter, now: later(r.now, EntriesTime(f))}
+	v.minRank = cmp.Or(own, filter.MinRank)
+	v.minExploitedRank = min(cmp.Or(own, filter.MinExploitedRank, filter.MinRank), v.minRank)
+	if f.Spec.Evidence != nil {
+		v.exploited = f.Spec.Evidence.Exploited
+	}
+	return v
+}
+
+// current returns the view of the item's current facts, whether or not the item is still present.
+func (v viewer) current(item history.Item) view {
+	return v.judge(item, item.Facts(v.exploited, v.now))
+}
+
+// at returns the view of the facts that the item had at an earlier time, whether or not the item was present then.
+func (v viewer) at(item history.Item, at time.Time) view {
+	return v.judge(item, item.FactsAt(item.Facts(v.exploited, v.now), at))
+}
+
+func (v viewer) judge(item history.Item, facts history.Facts) view {
+	result := view{rank: facts.Rating, hasFix: facts.HasFix, isExploited: facts.IsExploited}
+	for _, entry := range facts.Entries() {
+		result.rank = max(result.rank, min(v.filter.Rank(entry), item.Rank()))
+	}
+	minRank := v.minRank
+	if facts.IsExploited {
+		minRank = v.minExploitedRank
+	}
+	isIgnored := v.filter.IgnoreUnfixed && !facts.HasFix
+	result.isSelected = result.rank >= minRank && !isIgnored && !item.Suppressed
+	return result
+}
+
+// isRecent reports whether the item is open, or was closed within 7 days.
+func (v viewer) isRecent(item history.Item) bool {
+	return item.Outcome == "" || item.ClosedRecently(v.now)
+}
+
+// latestItems returns one item for each ID in a history: the open one, or else the one that was closed last.
+func latestItems(h *candorv1alpha1.History) []history.Item {
+	items := history.OpenEntries(h)
+	isListed := make(map[string]bool, len(items))
+	for _, item := range items {
+		isListed[item.ID] = true
+	}
+	for _, item := range history.ClosedEntries(h) {
+		if !isListed[item.ID] {
+			isListed[item.ID] = true
+			items = append(items, item)
+		}
+	}
+	return items
+}
+
+// itemGroup lists IDs that have the same history and exploit data. Item stands for each of them.
+type itemGroup struct {
+	history.Item
+	ids []string
+}
+
+// latestGroups has the same IDs as latestItems. A Finding has hundreds of IDs but few groups, so judging the groups is much faster.
+func latestGroups(f *candorv1alpha1.Finding) []itemGroup {
+	h := f.Spec.History
+	if h == nil {
+		return nil
+	}
+	exploited := sets.New[string]()
+	if f.Spec.Evidence != nil {
+		for _, v := range f.Spec.Evidence.Exploited {
+			exploited.Insert(v.ID)
+		}
+	}
+	var groups []itemGroup
+	listed := make(sets.Set[string], h.Total)
+	for _, stored := range slices.Concat(h.Open, h.Closed) {
+		ids := slices.DeleteFunc(history.SplitIDs(stored.IDs), listed.Has)
+		listed.Insert(ids...)
+		for _, id := range ids {
+			if exploited.Has(id) {
+				groups = append(groups, itemGroup{history.NewItem(id, stored.EntryDates), []string{id}})
+			}
+		}
+		if ids = slices.DeleteFunc(ids, exploited.Has); len(ids) > 0 {
+			groups = append(groups, itemGroup{history.NewItem(ids[0], stored.EntryDates), ids})
+		}
+	}
+	return groups
+}
+
+// itemChange is a change to an ID in one Finding.
+type itemChange struct {
+	item   history.Item
+	change sinkformat.NewsChange
+}
+
+// changesIn returns each ID of a complete Finding for whose group changeOf returns a change.
+func changesIn(f *candorv1alpha1.Finding, changeOf func(history.Item) sinkformat.NewsChange) []itemChange {
+	var changes []itemChange
+	for _, g := range latestGroups(f) {
+		change := changeOf(g.Item)
+		if change == "" {
+			continue
+		}
+		for _, id := range g.ids {
+			changes = append(changes, itemChange{history.Item{ID: id, EntryDates: g.EntryDates}, change})
+		}
+	}
+	return changes
+}
