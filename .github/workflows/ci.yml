@@ -21,7 +21,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [lint, vet, site, verify, verify-tools, bundle-validate, test, test-checks, test-race, test-long, test-release, e2e-kind, e2e-kind-trivy, e2e-kind-guide]
+        target: [lint, vet, vulncheck, site, verify, verify-tools, bundle-validate, test, test-checks, test-race, test-long, test-release, e2e-kind, e2e-kind-trivy, e2e-kind-guide]
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       with:
@@ -29,7 +29,8 @@ jobs:
         fetch-depth: 0 # verify and e2e-kind need an earlier commit
     - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
       with:
-        go-version-file: go.mod
+        go-version: "1.26"
+        check-latest: true
         cache: false
     - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       with:

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -36,7 +37,7 @@ func readToolchain(g Gomega) string {
 	return toolchain.Name
 }
 
-// The GitHub workflows install the toolchain of the main module, and do not let Go download another one.
+// The toolchain of the main module must be enough for a machine that cannot download another one.
 func TestNoModuleNeedsANewerToolchain(t *testing.T) {
 	g := NewWithT(t)
 	toolchain := readToolchain(g)
@@ -52,10 +53,29 @@ func TestNoModuleNeedsANewerToolchain(t *testing.T) {
 	}
 }
 
-func TestTheImageAndTheChecksUseTheSameToolchain(t *testing.T) {
+func TestTheWorkflowsInstallTheNewestPatchOfTheToolchain(t *testing.T) {
+	g := NewWithT(t)
+	minor := strings.TrimPrefix(version.Lang(readToolchain(g)), "go")
+	setup := regexp.MustCompile(`actions/setup-go@.*\n(?: {6}.*\n)+`)
+	for _, workflow := range []string{"ci.yml", "release.yml"} {
+		steps := setup.FindAllString(string(readFile(g, ".github/workflows/"+workflow)), -1)
+		g.Expect(steps).To(HaveEach(And(ContainSubstring("go-version: %q", minor), ContainSubstring("check-latest: true"))), workflow)
+	}
+}
+
+func TestTheImageIsBuiltWithTheToolchainOrANewerPatch(t *testing.T) {
 	g := NewWithT(t)
 	toolchain := readToolchain(g)
-	g.Expect(string(readFile(g, "Dockerfile"))).To(ContainSubstring("BUILDER=docker.io/library/golang:%s@", strings.TrimPrefix(toolchain, "go")))
+	found := regexp.MustCompile(`BUILDER=docker\.io/library/golang:([.0-9]+)@`).FindSubmatch(readFile(g, "Dockerfile"))
+	g.Expect(found).To(HaveLen(2))
+	builder := "go" + string(found[1])
+	g.Expect(version.Lang(builder)).To(Equal(version.Lang(toolchain)))
+	g.Expect(version.Compare(builder, toolchain)).To(BeNumerically(">=", 0))
+}
+
+func TestTheChecksUseTheSameToolchain(t *testing.T) {
+	g := NewWithT(t)
+	toolchain := readToolchain(g)
 	g.Expect(string(readFile(g, "test/checks/go.work"))).To(ContainSubstring("\ntoolchain %s\n", toolchain))
 }
 
