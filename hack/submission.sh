@@ -46,6 +46,22 @@ fi
   [ -z "$PREVIOUS_VERSION" ] || printf '  replaces: candor.v%s\n' "$PREVIOUS_VERSION"
 } > "$operator/$VERSION/release-config.yaml"
 
+# The console shows the icon of the package. The catalog's pipeline would create a package without one, but adds the channel and the bundle
+# to an existing template.
+template=$operator/catalog-templates/basic.yaml
+mkdir -p "$(dirname "$template")"
+[ -e "$template" ] || cat > "$template" <<END
+---
+schema: olm.template.basic
+entries:
+- schema: olm.package
+  name: candor
+  defaultChannel: $DEFAULT_CHANNEL
+  icon:
+    mediatype: image/svg+xml
+    base64data: $(base64 --wrap=0 docs/icon.svg)
+END
+
 [ ! -e "$operator/ci.yaml" ] || exit 0
 
 # The clone has a catalog for each OpenShift version. Candor joins all from the bundle's minimum on.

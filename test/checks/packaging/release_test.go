@@ -5,6 +5,7 @@ package packaging
 
 import (
 	"crypto/sha256"
+	"encoding/base64"
 	"io"
 	"log"
 	"net/http/httptest"
@@ -217,6 +218,8 @@ func TestReleaseCanBeInstalledFromTheRegistry(t *testing.T) {
 		g.Expect(readFile(t, operator, "ci.yaml")).To(And(ContainSubstring("reviewers: [ada]\nfbc:\n  enabled: true"), Not(ContainSubstring("updateGraph"))))
 		g.Expect(readFile(t, operator, "ci.yaml")).To(ContainSubstring(`catalog_names: ["v4.17", "v4.22", "v5.0"]`))
 		g.Expect(readFile(t, operator, version, "release-config.yaml")).To(match.Substrings("template_name: basic.yaml", "replaces: candor.v"+firstVersion))
+		icon := base64.StdEncoding.EncodeToString([]byte(readFile(t, root, "docs/icon.svg")))
+		g.Expect(readFile(t, operator, "catalog-templates/basic.yaml")).To(match.Substrings("schema: olm.package", "base64data: "+icon+"\n"))
 	})
 
 	t.Run("submission by hand", func(t *testing.T) {
