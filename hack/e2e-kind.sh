@@ -13,7 +13,6 @@ cd "$(dirname "$0")/.."
 
 olm=v0.46.0
 trivy_operator=v0.32.0 # the version in the chart that config/trivy-operator/values.yaml names
-trivy=0.70.0
 flux=v2.9.6
 flux_sha256=9c1fda7e401429531ed1478f67ba06b3edff6513b75da7ee47bde9f1c4d4251c
 cluster=candor-e2e
@@ -69,7 +68,6 @@ excludeNamespaces: kube-system,local-path-storage,trivy-system,flux-system,olm
 trivyOperator: {excludeImages: "$other_images"}
 operator: {sbomGenerationEnabled: false}
 trivy:
-  image: {tag: "$trivy"}
   dbRegistry: "$images_for_pods"
   dbRepository: trivy-db
   dbRepositoryInsecure: "true"

@@ -15,7 +15,12 @@ excludeNamespaces: >-
 
 operator:
   # OpenShift's global pull secret, without which images from registry.redhat.io are not scanned. A missing Secret is ignored.
+  # Trivy also offers an image's credentials to the registry of its Java database. Name a Secret with a dedicated account instead, or set
+  # trivy.javaDbRegistry to your own mirror.
   privateRegistryScanSecretsNames: {openshift-config: pull-secret}
+  # Large images and the Java database need more than the default of 5 minutes. Candor waits 15 minutes for the scan of a candidate.
+  scanJobTimeout: 14m
+  scanJobsConcurrentLimit: 5
   # Node scans need privileged Pods. Enable them for Candor's providers trivy/infra and trivy/cluster-infra.
   infraAssessmentScannerEnabled: false
   clusterComplianceEnabled: false
@@ -25,9 +30,19 @@ operator:
   # noProxy: .cluster.local,.svc,172.30.0.0/16
 
 trivy:
+  timeout: 12m0s
+  resources:
+    requests: {cpu: 100m, memory: 256Mi}
+    limits: {cpu: "1", memory: 2Gi}
   # The containers of a Pod are scanned in parallel. With the default cache on disk, one scan holds its lock and the others fail.
   configFile:
     cache: {backend: memory}
+    # Trivy scans one platform of each image, by default linux/amd64.
+    # image: {platform: linux/arm64}
+  # Trivy ignores OpenShift's mirror sets. Repeat each source and its mirror here. Docker Hub is index.docker.io, and no key may be a
+  # prefix of another.
+  # registry:
+  #   mirror: {index.docker.io: mirror.example.com/hub}
   # The proxy for the scan Jobs, which download the vulnerability database and the images.
   # httpsProxy: http://proxy.example.com:3128
   # noProxy: .cluster.local,.svc,172.30.0.0/16
