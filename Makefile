@@ -195,11 +195,13 @@ vulncheck: $(GOVULNCHECK) ## Check for known vulnerabilities that affect the cod
 	$(GOVULNCHECK) ./...
 
 .PHONY: verify
-verify: generate manifests docs bundle verify-compat ## Fail if a change is incompatible, a generated file or a go.mod is outdated, or the Helm chart differs from config/default
+verify: ## Fail if a change is incompatible, a generated file or a go.mod is outdated, or the Helm chart differs from config/default
+	hack/verify-unchanged.sh $(MAKE) --no-print-directory generate manifests docs bundle verify-compat tidy
 	$(test_checks) -run TestChartInstallsWhatKustomizeInstalls ./packaging
+
+.PHONY: tidy
+tidy:
 	for module in $(MODULES); do go mod tidy -C $$module; done
-	@changed=$$(git status --porcelain --untracked-files=all); \
-	if [ -n "$$changed" ]; then git --no-pager diff; printf 'make verify: review and commit the changes in these files:\n%s\n' "$$changed"; exit 1; fi
 
 .PHONY: verify-compat
 verify-compat: manifests docs verify-crd-upgrade ## Fail if a CRD, a flag or a metric has changed incompatibly since a release
