@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/triage"
 )
@@ -63,6 +64,6 @@ func TestATerminalGetsTheNextStepInOnePiece(t *testing.T) {
 }
 
 func TestTheEndOfAWaitIsShownOnce(t *testing.T) {
-	step := triage.NextStep{Message: "pullRequestBudget allows no pull request until 2026-12-01T13:00:00Z.", WaitUntil: noon.Add(time.Hour)}
-	NewWithT(t).Expect(describeNextStep(&triage.UpdateRow{NextStep: step}, noon)).To(Equal(step.Message))
+	step := nextstep.Step{Message: "pullRequestBudget allows no pull request until 2026-12-01T13:00:00Z.", WaitUntil: noon.Add(time.Hour)}
+	NewWithT(t).Expect(describeNextStep(&triage.UpdateRow{Step: step}, noon)).To(Equal(step.Message))
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/urgency"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 )
 
 // UpdateRow is an image or a chart in the list of updates.
@@ -34,7 +35,7 @@ type UpdateRow struct {
 	Severity    string `json:"severity"`
 	IsExploited bool   `json:"exploited,omitempty"`
 	IsOverdue   bool   `json:"overdue,omitempty"`
-	NextStep
+	nextstep.Step
 	// ImageUpdates holds NAMESPACE/NAME, and Workloads holds NAMESPACE/KIND/NAME. All four lists are sorted.
 	Namespaces   []string `json:"namespaces"`
 	ImageUpdates []string `json:"imageUpdates"`
@@ -49,7 +50,7 @@ type UpdateRow struct {
 // NewUpdateRow describes one ImageUpdate, without its Findings and its urgency.
 func NewUpdateRow(u *candorv1alpha1.ImageUpdate) *UpdateRow {
 	image, proposal := u.Spec.Image, u.Status.Proposal
-	row := &UpdateRow{NextStep: findNextStep(u), Advice: u.Status.Advice}
+	row := &UpdateRow{Step: nextstep.Of(u), Advice: u.Status.Advice}
 	if chart := chartOf(u); chart != nil {
 		row.Chart, row.CurrentVersion = chart.Name, chart.CurrentVersion
 	} else {
@@ -120,7 +121,7 @@ func sortManagingFirst(updates []candorv1alpha1.ImageUpdate) []*candorv1alpha1.I
 // updateKey is equal for the ImageUpdates that share a row.
 type updateKey struct {
 	subject, from, to    string
-	state                UpdateState
+	state                nextstep.State
 	message, pullRequest string
 	// removed differs if the namespaces have other policies or Suppressions.
 	removed candorv1alpha1.SeverityCounts
@@ -159,7 +160,7 @@ func (r *UpdateRow) add(u *candorv1alpha1.ImageUpdate, own []*candorv1alpha1.Fin
 // CompareUpdates puts the most urgent row first, and those that users have declined last.
 func CompareUpdates(a, b *UpdateRow) int {
 	return cmp.Or(
-		trueFirst(a.State != UpdateDeclined, b.State != UpdateDeclined), a.Urgency.Compare(b.Urgency), slices.Compare(a.ImageUpdates, b.ImageUpdates))
+		trueFirst(a.State != nextstep.Declined, b.State != nextstep.Declined), a.Urgency.Compare(b.Urgency), slices.Compare(a.ImageUpdates, b.ImageUpdates))
 }
 
 // Title returns a text such as "nginx 1.27.1 → 1.27.5" or "chart store 1.0.0".
@@ -199,11 +200,11 @@ func (r *UpdateRow) CountExploitsLeft() int32 {
 // ReplacesRebuild reports whether the way to a fix is a new image, chart or operator, so that upgrades of single packages are no use.
 func (r *UpdateRow) ReplacesRebuild() bool {
 	switch {
-	case r.State == UpdateDeclined:
+	case r.State == nextstep.Declined:
 		return false
 	case r.Version != "" || r.PullRequest != "":
 		return true
-	case r.Advice == nil || r.State != UpdateNeedsPerson:
+	case r.Advice == nil || r.State != nextstep.NeedsPerson:
 		return false
 	default:
 		return r.Advice.Action != candorv1alpha1.AdviceRebuild && r.Advice.Action != candorv1alpha1.AdviceAwaitFix

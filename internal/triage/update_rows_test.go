@@ -23,61 +23,6 @@ func newUpdate(t *testing.T, namespace, name, status string) candorv1alpha1.Imag
 	return u
 }
 
-func TestEachUpdateHasOneNextStep(t *testing.T) {
-	const (
-		proposal = "proposal: {tag: v2}, "
-		open     = "pullRequest: {state: Open, url: URL, tag: v2}, "
-		atNoon   = "'2026-12-01T12:00:00Z'"
-		limited  = "conditions: [{type: Ready, reason: RegistryRateLimited}, {type: RegistryAvailable, reason: RegistryRateLimited}]"
-		olm      = "advice: {action: ApproveInstallPlan, message: Approve.}, "
-	)
-	git := func(reason string) string {
-		return "conditions: [{type: PullRequest, status: 'False', message: Remedy., reason: " + reason + "}]"
-	}
-	search := func(reason string) string {
-		return "conditions: [{type: Ready, status: 'False', message: Remedy., reason: " + reason + "}]"
-	}
-	for _, test := range []struct {
-		status  string
-		state   UpdateState
-		message string
-		hasTime bool
-	}{
-		{proposal + open, UpdateReady, "", false},
-		{open, UpdateWaiting, "has changed", false},
-		{"proposal: {tag: v3}, " + open, UpdateWaiting, "has changed", false},
-		{proposal + open + git("GitUnauthorized"), UpdateBlocked, "Remedy.", false},
-		{"pullRequest: {state: Open, url: URL, caveat: Rejected}, " + git("PullRequestLeftAlone"), UpdateNeedsPerson, "Remedy.", false},
-		{proposal + "pullRequest: {wait: {reason: Budget, resetTime: " + atNoon + "}}", UpdateWaiting, "", true},
-		{proposal + "pullRequest: {wait: {reason: OpenLimit}, nextCheckTime: " + atNoon + "}", UpdateWaiting, "", false},
-		{proposal + "pullRequest: {nextCheckTime: " + atNoon + "}, " + git("GitRateLimited"), UpdateWaiting, "Remedy.", true},
-		{proposal + git("PullRequestMerged"), UpdateWaiting, "not deployed", false},
-		{proposal + git("NoProposal"), UpdateWaiting, "checking the proposal", false},
-		{proposal + "pullRequest: {wait: {reason: Scan}}, " + search("ScanForbidden"), UpdateBlocked, "Remedy.", false},
-		{"proposal: {tag: v2, runningIn: api}, " + search("Proposed"), UpdateNeedsPerson, "Remedy.", false},
-		{proposal + git("ImageNotEditable"), UpdateNeedsPerson, "Remedy.", false},
-		{proposal + git("PullRequestDeclined"), UpdateDeclined, "Remedy.", false},
-		{proposal + git("AuditOnly"), UpdateNeedsPerson, "Remedy.", false},
-		{proposal + git("GitHostNotAllowed"), UpdateBlocked, "Remedy.", false},
-		{proposal + git("ReasonOfALaterVersion"), UpdateBlocked, "Remedy.", false},
-		{proposal + olm + git("OriginNotSupported"), UpdateNeedsPerson, "Approve.", false},
-		{proposal, UpdateNeedsPerson, "fixes.mode", false},
-		{"", UpdateWaiting, "not checked", false},
-		{search("Scanning"), UpdateWaiting, "Remedy.", false},
-		{"registryCheck: {nextTime: " + atNoon + "}, " + search("RegistryRateLimited"), UpdateWaiting, "Remedy.", false},
-		{"registryCheck: {nextTime: " + atNoon + "}, " + limited, UpdateWaiting, "", true},
-		{search("ScanForbidden"), UpdateBlocked, "Remedy.", false},
-		{search("NoCandidates"), UpdateNeedsPerson, "Remedy.", false},
-		{"advice: {action: Rebuild, message: Rebuild.}, " + search("NoBetterImage"), UpdateNeedsPerson, "Rebuild.", false},
-		{olm + search("RegistryUnauthorized"), UpdateNeedsPerson, "Approve.", false},
-		{search("ImageIgnored"), UpdateDeclined, "Remedy.", false},
-	} {
-		g, step := NewWithT(t), findNextStep(new(newUpdate(t, "shop", "web", test.status)))
-		g.Expect(step).To(And(HaveField("State", test.state), HaveField("Message", ContainSubstring(test.message))), test.status)
-		g.Expect(step.WaitUntil.Equal(noon)).To(Equal(test.hasTime), test.status)
-	}
-}
-
 func TestEachImageOrChartHasOneRowForAnyOrder(t *testing.T) {
 	const (
 		high      = "proposal: {tag: v2, urgency: {count: 9, severity: HIGH}}, "

@@ -12,6 +12,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 )
 
 // Update is the state of the search for a better version of a Finding's image.
@@ -48,7 +49,7 @@ func IndexUpdates(updates []candorv1alpha1.ImageUpdate) Updates {
 		update.PullRequest = imageupdate.PullRequestURL(u)
 		condition := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)
 		concernsGit := update.Proposal != nil || update.PullRequest != ""
-		if condition != nil && concernsGit && findNextStep(u).State != UpdateReady {
+		if condition != nil && concernsGit && nextstep.Of(u).State != nextstep.Ready {
 			update.PullRequestMessage = condition.Message
 		}
 		if advice := u.Status.Advice; advice != nil && advice.Message == update.PullRequestMessage {

@@ -10,6 +10,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/urgency"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/triage"
 )
 
@@ -91,7 +92,7 @@ func describeUpgrades(a *triage.Action, named sets.Set[string]) string {
 
 // canWait is true for an update that needs no user, unless attackers exploit the image in the meantime.
 func (t *task) canWait() bool {
-	return t.Update != nil && t.Update.State == triage.UpdateWaiting && !t.Urgency.Worst.IsExploited
+	return t.Update != nil && t.Update.State == nextstep.Waiting && !t.Urgency.Worst.IsExploited
 }
 
 // splitByUpdate returns a task for each update that takes the place of a rebuild, and the open vulnerabilities that are left to packages.

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/triage"
 )
@@ -19,11 +20,11 @@ const maxUpdateFindings = 2
 
 var updateStates = []option{
 	{"all", "All"},
-	{string(triage.UpdateReady), "Ready to merge"},
-	{string(triage.UpdateWaiting), "Waiting"},
-	{string(triage.UpdateBlocked), "Blocked"},
-	{string(triage.UpdateNeedsPerson), "Needs a person"},
-	{string(triage.UpdateDeclined), "Declined"},
+	{string(nextstep.Ready), "Ready to merge"},
+	{string(nextstep.Waiting), "Waiting"},
+	{string(nextstep.Blocked), "Blocked"},
+	{string(nextstep.NeedsPerson), "Needs a person"},
+	{string(nextstep.Declined), "Declined"},
 }
 
 type updatesPage struct {
@@ -53,11 +54,11 @@ type update struct {
 }
 
 // IsReady reports whether the pull request can be merged.
-func (u *update) IsReady() bool { return u.State == triage.UpdateReady }
+func (u *update) IsReady() bool { return u.State == nextstep.Ready }
 
 // Class returns the style of the state.
 func (u *update) Class() string {
-	return map[triage.UpdateState]string{triage.UpdateReady: "good", triage.UpdateBlocked: "bad", triage.UpdateNeedsPerson: "warning"}[u.State]
+	return map[nextstep.State]string{nextstep.Ready: "good", nextstep.Blocked: "bad", nextstep.NeedsPerson: "warning"}[u.State]
 }
 
 func buildUpdates(_ context.Context, v *view) (any, error) {

@@ -1,7 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package triage
+// Package nextstep decides what happens next to a vulnerable image.
+package nextstep
 
 import (
 	"cmp"
@@ -16,26 +17,26 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
-// UpdateState says who has to act on an update.
-type UpdateState string
+// State says who has to act on an update.
+type State string
 
 // States of an update.
 const (
-	// UpdateReady means that a pull request can be merged.
-	UpdateReady UpdateState = "ReadyToMerge"
-	// UpdateWaiting means that the update continues by itself.
-	UpdateWaiting UpdateState = "Waiting"
-	// UpdateBlocked means that Candor continues once a user has removed the cause.
-	UpdateBlocked UpdateState = "Blocked"
-	// UpdateNeedsPerson means that a user has to make the change.
-	UpdateNeedsPerson UpdateState = "NeedsPerson"
-	// UpdateDeclined means that a user has closed or reverted the pull request, or that the policy ignores the image.
-	UpdateDeclined UpdateState = "Declined"
+	// Ready means that a pull request can be merged.
+	Ready State = "ReadyToMerge"
+	// Waiting means that the update continues by itself.
+	Waiting State = "Waiting"
+	// Blocked means that Candor continues once a user has removed the cause.
+	Blocked State = "Blocked"
+	// NeedsPerson means that a user has to make the change.
+	NeedsPerson State = "NeedsPerson"
+	// Declined means that a user has closed or reverted the pull request, or that the policy ignores the image.
+	Declined State = "Declined"
 )
 
-// NextStep is what happens next to an ImageUpdate.
-type NextStep struct {
-	State UpdateState `json:"state"`
+// Step is what happens next to an ImageUpdate.
+type Step struct {
+	State State `json:"state"`
 	// Reason is that of the deciding condition, the cause of a wait, a pull request's caveat, or the action of the advice.
 	Reason string `json:"reason,omitempty"`
 	// Message has the remedy or the advice.
@@ -52,20 +53,21 @@ func conditionOf(u *candorv1alpha1.ImageUpdate, conditionType string) metav1.Con
 	return ptr.Deref(meta.FindStatusCondition(u.Status.Conditions, conditionType), metav1.Condition{})
 }
 
-func stepOfCondition(state UpdateState, c metav1.Condition) NextStep {
-	return NextStep{State: state, Reason: c.Reason, Message: c.Message}
+func stepOfCondition(state State, c metav1.Condition) Step {
+	return Step{State: state, Reason: c.Reason, Message: c.Message}
 }
 
-func stepOfAdvice(advice *candorv1alpha1.Advice) NextStep {
-	return NextStep{State: UpdateNeedsPerson, Reason: string(advice.Action), Message: advice.Message}
+func stepOfAdvice(advice *candorv1alpha1.Advice) Step {
+	return Step{State: NeedsPerson, Reason: string(advice.Action), Message: advice.Message}
 }
 
-func (s NextStep) until(t metav1.Time) NextStep {
+func (s Step) until(t metav1.Time) Step {
 	s.WaitUntil = t.UTC()
 	return s
 }
 
-func findNextStep(u *candorv1alpha1.ImageUpdate) NextStep {
+// Of returns the next step for an ImageUpdate.
+func Of(u *candorv1alpha1.ImageUpdate) Step {
 	switch url := imageupdate.PullRequestURL(u); {
 	case url != "":
 		step := stepOfPullRequest(u)
@@ -78,23 +80,23 @@ func findNextStep(u *candorv1alpha1.ImageUpdate) NextStep {
 	}
 }
 
-func stepOfPullRequest(u *candorv1alpha1.ImageUpdate) NextStep {
+func stepOfPullRequest(u *candorv1alpha1.ImageUpdate) Step {
 	pr, proposal, condition := u.Status.PullRequest, u.Status.Proposal, conditionOf(u, candorv1alpha1.ConditionPullRequest)
 	switch {
 	case pr.Wait != nil:
 		return stepOfWait(u, condition)
 	case pr.Caveat != "":
-		return NextStep{State: UpdateNeedsPerson, Reason: string(pr.Caveat), Message: condition.Message}
+		return Step{State: NeedsPerson, Reason: string(pr.Caveat), Message: condition.Message}
 	case condition.Status == metav1.ConditionFalse: // Candor cannot confirm that the pull request is open and current
 		return stepOfObstacle(u, pr, condition)
 	case proposal == nil, pr.IsOpen() && pr.Tag != "" && pr.Tag != proposal.Version():
-		return NextStep{State: UpdateWaiting, Message: "The proposal has changed, and Candor has not checked the pull request yet."}
+		return Step{State: Waiting, Message: "The proposal has changed, and Candor has not checked the pull request yet."}
 	default:
-		return NextStep{State: UpdateReady, Reason: condition.Reason}
+		return Step{State: Ready, Reason: condition.Reason}
 	}
 }
 
-func stepOfProposal(u *candorv1alpha1.ImageUpdate) NextStep {
+func stepOfProposal(u *candorv1alpha1.ImageUpdate) Step {
 	pr, condition := cmp.Or(u.Status.PullRequest, &candorv1alpha1.PullRequestStatus{}), conditionOf(u, candorv1alpha1.ConditionPullRequest)
 	opensNoPullRequests := condition.Reason == ""
 	switch {
@@ -103,49 +105,49 @@ func stepOfProposal(u *candorv1alpha1.ImageUpdate) NextStep {
 	case imageupdate.IsManagedByOLM(u), opensNoPullRequests && u.Status.Advice != nil:
 		return stepOfAdvice(u.Status.Advice)
 	case u.Status.Proposal.RunningIn != "": // the images were scanned separately, so no pull request follows
-		return stepOfCondition(UpdateNeedsPerson, conditionOf(u, candorv1alpha1.ConditionReady))
+		return stepOfCondition(NeedsPerson, conditionOf(u, candorv1alpha1.ConditionReady))
 	case opensNoPullRequests:
-		return NextStep{
-			State: UpdateNeedsPerson, Reason: candorv1alpha1.ReasonProposed,
+		return Step{
+			State: NeedsPerson, Reason: candorv1alpha1.ReasonProposed,
 			Message: "Deploy the new version. To get pull requests, set fixes.mode to PullRequest in the policy.",
 		}
 	}
 	switch condition.Reason {
 	case candorv1alpha1.ReasonPullRequestMerged:
 		condition.Message += " The new version is not deployed and scanned yet."
-		return stepOfCondition(UpdateWaiting, condition)
+		return stepOfCondition(Waiting, condition)
 	case candorv1alpha1.ReasonRolloutPending, candorv1alpha1.ReasonPullRequestOpen, candorv1alpha1.ReasonPullRequestClosed:
-		return stepOfCondition(UpdateWaiting, condition)
+		return stepOfCondition(Waiting, condition)
 	case candorv1alpha1.ReasonPullRequestDeclined:
-		return stepOfCondition(UpdateDeclined, condition)
+		return stepOfCondition(Declined, condition)
 	default:
 		return stepOfObstacle(u, pr, condition)
 	}
 }
 
-func stepOfWait(u *candorv1alpha1.ImageUpdate, condition metav1.Condition) NextStep {
+func stepOfWait(u *candorv1alpha1.ImageUpdate, condition metav1.Condition) Step {
 	wait := u.Status.PullRequest.Wait
 	if wait.Reason == candorv1alpha1.WaitScan && hasSearchFailed(u) {
 		return stepOfSearch(u)
 	}
-	return NextStep{State: UpdateWaiting, Reason: string(wait.Reason), Message: condition.Message}.until(wait.ResetTime)
+	return Step{State: Waiting, Reason: string(wait.Reason), Message: condition.Message}.until(wait.ResetTime)
 }
 
-func stepOfObstacle(u *candorv1alpha1.ImageUpdate, pr *candorv1alpha1.PullRequestStatus, condition metav1.Condition) NextStep {
+func stepOfObstacle(u *candorv1alpha1.ImageUpdate, pr *candorv1alpha1.PullRequestStatus, condition metav1.Condition) Step {
 	switch condition.Reason {
 	case candorv1alpha1.ReasonNoProposal: // the proposal needs another scan
 		if hasSearchFailed(u) {
 			return stepOfSearch(u)
 		}
 		condition.Message = "Candor is checking the proposal again."
-		return stepOfCondition(UpdateWaiting, condition)
+		return stepOfCondition(Waiting, condition)
 	case candorv1alpha1.ReasonGitRateLimited, candorv1alpha1.ReasonPullRequestLimitReached:
-		return stepOfCondition(UpdateWaiting, condition).until(pr.NextCheckTime)
+		return stepOfCondition(Waiting, condition).until(pr.NextCheckTime)
 	case candorv1alpha1.ReasonAuditOnly, candorv1alpha1.ReasonImageNotEditable, candorv1alpha1.ReasonChartVersionNotEditable,
 		candorv1alpha1.ReasonOriginNotSupported:
-		return stepOfCondition(UpdateNeedsPerson, condition)
+		return stepOfCondition(NeedsPerson, condition)
 	default:
-		return stepOfCondition(UpdateBlocked, condition)
+		return stepOfCondition(Blocked, condition)
 	}
 }
 
@@ -153,34 +155,34 @@ func hasSearchFailed(u *candorv1alpha1.ImageUpdate) bool {
 	return meta.IsStatusConditionFalse(u.Status.Conditions, candorv1alpha1.ConditionReady)
 }
 
-func stepOfSearch(u *candorv1alpha1.ImageUpdate) NextStep {
+func stepOfSearch(u *candorv1alpha1.ImageUpdate) Step {
 	ready := conditionOf(u, candorv1alpha1.ConditionReady)
 	switch ready.Reason {
 	case "":
-		return NextStep{State: UpdateWaiting, Message: "Candor has not checked the image yet."}
+		return Step{State: Waiting, Message: "Candor has not checked the image yet."}
 	case candorv1alpha1.ReasonImageIgnored:
-		return stepOfCondition(UpdateDeclined, ready)
+		return stepOfCondition(Declined, ready)
 	}
 	if imageupdate.IsManagedByOLM(u) { // no result of the search would change the advice
 		return stepOfAdvice(u.Status.Advice)
 	}
 	switch ready.Reason {
 	case candorv1alpha1.ReasonScanning:
-		return stepOfCondition(UpdateWaiting, ready)
+		return stepOfCondition(Waiting, ready)
 	case candorv1alpha1.ReasonRegistryRateLimited:
 		isScanPostponed := conditionOf(u, candorv1alpha1.ConditionRegistryAvailable).Reason != ready.Reason
 		if isScanPostponed || u.Status.RegistryCheck == nil {
-			return stepOfCondition(UpdateWaiting, ready)
+			return stepOfCondition(Waiting, ready)
 		}
-		return stepOfCondition(UpdateWaiting, ready).until(u.Status.RegistryCheck.NextTime)
+		return stepOfCondition(Waiting, ready).until(u.Status.RegistryCheck.NextTime)
 	case candorv1alpha1.ReasonNoBetterImage, candorv1alpha1.ReasonNoCandidates, candorv1alpha1.ReasonTagNotVersioned:
 		if u.Status.Advice == nil {
-			return stepOfCondition(UpdateNeedsPerson, ready)
+			return stepOfCondition(NeedsPerson, ready)
 		}
 		step := stepOfAdvice(u.Status.Advice)
 		step.Cause = strings.TrimSuffix(ready.Message, " "+step.Message) // the condition repeats the advice
 		return step
 	default:
-		return stepOfCondition(UpdateBlocked, ready)
+		return stepOfCondition(Blocked, ready)
 	}
 }

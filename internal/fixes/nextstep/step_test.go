@@ -1,0 +1,78 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package nextstep
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	"sigs.k8s.io/yaml"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
+
+// newUpdate returns an ImageUpdate whose status has the given fields, in YAML's flow style.
+func newUpdate(t *testing.T, status string) *candorv1alpha1.ImageUpdate {
+	var u candorv1alpha1.ImageUpdate
+	NewWithT(t).Expect(yaml.UnmarshalStrict([]byte("{"+status+"}"), &u.Status)).To(Succeed())
+	return &u
+}
+
+func TestEachUpdateHasOneNextStep(t *testing.T) {
+	const (
+		proposal = "proposal: {tag: v2}, "
+		open     = "pullRequest: {state: Open, url: URL, tag: v2}, "
+		atNoon   = "'2026-12-01T12:00:00Z'"
+		limited  = "conditions: [{type: Ready, reason: RegistryRateLimited}, {type: RegistryAvailable, reason: RegistryRateLimited}]"
+		olm      = "advice: {action: ApproveInstallPlan, message: Approve.}, "
+	)
+	git := func(reason string) string {
+		return "conditions: [{type: PullRequest, status: 'False', message: Remedy., reason: " + reason + "}]"
+	}
+	search := func(reason string) string {
+		return "conditions: [{type: Ready, status: 'False', message: Remedy., reason: " + reason + "}]"
+	}
+	for _, test := range []struct {
+		status  string
+		state   State
+		message string
+		hasTime bool
+	}{
+		{proposal + open, Ready, "", false},
+		{open, Waiting, "has changed", false},
+		{"proposal: {tag: v3}, " + open, Waiting, "has changed", false},
+		{proposal + open + git("GitUnauthorized"), Blocked, "Remedy.", false},
+		{"pullRequest: {state: Open, url: URL, caveat: Rejected}, " + git("PullRequestLeftAlone"), NeedsPerson, "Remedy.", false},
+		{proposal + "pullRequest: {wait: {reason: Budget, resetTime: " + atNoon + "}}", Waiting, "", true},
+		{proposal + "pullRequest: {wait: {reason: OpenLimit}, nextCheckTime: " + atNoon + "}", Waiting, "", false},
+		{proposal + "pullRequest: {nextCheckTime: " + atNoon + "}, " + git("GitRateLimited"), Waiting, "Remedy.", true},
+		{proposal + git("PullRequestMerged"), Waiting, "not deployed", false},
+		{proposal + git("NoProposal"), Waiting, "checking the proposal", false},
+		{proposal + "pullRequest: {wait: {reason: Scan}}, " + search("ScanForbidden"), Blocked, "Remedy.", false},
+		{"proposal: {tag: v2, runningIn: api}, " + search("Proposed"), NeedsPerson, "Remedy.", false},
+		{proposal + git("ImageNotEditable"), NeedsPerson, "Remedy.", false},
+		{proposal + git("PullRequestDeclined"), Declined, "Remedy.", false},
+		{proposal + git("AuditOnly"), NeedsPerson, "Remedy.", false},
+		{proposal + git("GitHostNotAllowed"), Blocked, "Remedy.", false},
+		{proposal + git("ReasonOfALaterVersion"), Blocked, "Remedy.", false},
+		{proposal + olm + git("OriginNotSupported"), NeedsPerson, "Approve.", false},
+		{proposal, NeedsPerson, "fixes.mode", false},
+		{"", Waiting, "not checked", false},
+		{search("Scanning"), Waiting, "Remedy.", false},
+		{"registryCheck: {nextTime: " + atNoon + "}, " + search("RegistryRateLimited"), Waiting, "Remedy.", false},
+		{"registryCheck: {nextTime: " + atNoon + "}, " + limited, Waiting, "", true},
+		{search("ScanForbidden"), Blocked, "Remedy.", false},
+		{search("NoCandidates"), NeedsPerson, "Remedy.", false},
+		{"advice: {action: Rebuild, message: Rebuild.}, " + search("NoBetterImage"), NeedsPerson, "Rebuild.", false},
+		{olm + search("RegistryUnauthorized"), NeedsPerson, "Approve.", false},
+		{search("ImageIgnored"), Declined, "Remedy.", false},
+	} {
+		g, step := NewWithT(t), Of(newUpdate(t, test.status))
+		g.Expect(step).To(And(HaveField("State", test.state), HaveField("Message", ContainSubstring(test.message))), test.status)
+		g.Expect(step.WaitUntil.Equal(noon)).To(Equal(test.hasTime), test.status)
+	}
+}
