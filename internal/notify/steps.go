@@ -16,6 +16,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
 	"github.com/candor-dev/candor/internal/findings/urgency"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
@@ -167,7 +168,7 @@ func (l *todoList) stepFor(t *task) sinkformat.Step {
 	case !t.urgency.Worst.IsFixable:
 		step.Action = "There is no fix yet, so mitigate the vulnerability."
 	case u != nil && u.Status.Proposal != nil:
-		step.Action, step.PullRequest = findings.Clean(l.DescribeUpdate(u), maxSummary), readyPullRequest(u)
+		step.Action, step.PullRequest = findings.Clean(imageupdate.DescribeWithAdvice(u), maxSummary), readyPullRequest(u)
 	case u != nil && slices.ContainsFunc(advisedContainers(u), isContainerOf(f)):
 		step.Action = findings.Clean(u.Status.Advice.Message, maxSummary)
 	case isRead:
@@ -229,14 +230,14 @@ func (c chatPlanner) waitingPullRequests() []sinkformat.Step {
 		}
 	}
 	slices.SortFunc(open, func(a, b *candorv1alpha1.ImageUpdate) int {
-		return cmp.Or(c.RateUpdate(a).Compare(c.RateUpdate(b)), cmp.Compare(a.UID, b.UID))
+		return cmp.Or(imageupdate.UrgencyOf(a).Compare(imageupdate.UrgencyOf(b)), cmp.Compare(a.UID, b.UID))
 	})
 	var steps []sinkformat.Step
 	listed := sets.New[string]()
 	for _, u := range open {
 		if address := readyPullRequest(u); !listed.Has(address) {
 			listed.Insert(address)
-			steps = append(steps, sinkformat.Step{Subject: findings.Clean(c.DescribeUpdate(u), maxSummary), PullRequest: address})
+			steps = append(steps, sinkformat.Step{Subject: findings.Clean(imageupdate.DescribeWithAdvice(u), maxSummary), PullRequest: address})
 		}
 	}
 	return steps

@@ -14,7 +14,6 @@ import (
 	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/suppression"
-	"github.com/candor-dev/candor/internal/findings/urgency"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
@@ -64,11 +63,8 @@ type Target struct {
 	Scanner Scanner
 	// HasExploitData is true if a catalog of known exploits has been read.
 	HasExploitData bool
-	// Updates holds the ImageUpdates for the sink's owners. DescribeUpdate summarizes a proposal in one sentence, and RateUpdate
-	// returns its urgency.
-	Updates        []candorv1alpha1.ImageUpdate
-	DescribeUpdate func(*candorv1alpha1.ImageUpdate) string
-	RateUpdate     func(*candorv1alpha1.ImageUpdate) urgency.Group
+	// Updates holds the ImageUpdates for the sink's owners.
+	Updates []candorv1alpha1.ImageUpdate
 	// Rules returns the rules that apply in a namespace. It is called only for Suppressed events. If it returns false, they are postponed.
 	Rules func(namespace string) (suppression.Rules, bool)
 }

@@ -12,6 +12,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
@@ -40,7 +41,7 @@ func (r *recipient) addUpdates(plan *Plan) {
 		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); ready != nil && ready.LastTransitionTime.Time.Before(oldest) {
 			oldest = ready.LastTransitionTime.Time
 		}
-		pending = addUpdate(pending, newUpdate(u, r.DescribeUpdate(u)))
+		pending = addUpdate(pending, newUpdate(u, imageupdate.DescribeWithAdvice(u)))
 	}
 	if len(pending) == 0 {
 		return

@@ -12,7 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
 func newProposal(name string, at time.Time) candorv1alpha1.ImageUpdate {
@@ -69,7 +68,7 @@ func TestProposalsWaitForOtherScansAndAreSentOnce(t *testing.T) {
 }
 
 func (t *Target) setUpdates(updates ...candorv1alpha1.ImageUpdate) {
-	t.Updates, t.DescribeUpdate, t.RateUpdate = updates, imageupdate.Describe, imageupdate.UrgencyOf
+	t.Updates = updates
 }
 
 func updateMessages(t Target, updates []candorv1alpha1.ImageUpdate, now time.Time) []Message {

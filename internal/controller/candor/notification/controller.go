@@ -34,7 +34,6 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/findings/policy"
-	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/notify"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
@@ -111,7 +110,6 @@ func (r *Reconciler) Reconcile(ctx context.Context, key SinkKey) (ctrl.Result, e
 	target := notify.Target{
 		Cluster: r.Cluster, Policy: &p.SignalPolicy, Sink: sinks[index], GroupingDelay: r.GroupingDelay, DigestInterval: r.DigestInterval,
 		Alerts: &m.alerts, News: &m.news, Page: r.Page, HasExploitData: r.Exploits.Get().HasKEV(),
-		DescribeUpdate: imageupdate.DescribeWithAdvice, RateUpdate: imageupdate.UrgencyOf,
 	}
 	if notify.SelectsByOwner(&target.Sink) || target.Sink.Alerts != nil {
 		ownerLabel, err := cache.GetOwnerLabel(ctx, r.Client)
