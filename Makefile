@@ -224,7 +224,7 @@ verify-tools: ## Fail if a go.mod in hack/tools is not tidy; downloads the depen
 ##@ Test
 
 .PHONY: test-programs
-test-programs: ## Install PostgreSQL, MariaDB, promtool, Alertmanager, Chromium, Gitea and oauth2-proxy, which some tests need (Debian or Ubuntu)
+test-programs: ## Install PostgreSQL, MariaDB, promtool, Alertmanager, Chromium, Gitea, Mailpit and oauth2-proxy, which some tests need (Debian or Ubuntu)
 	hack/test-programs.sh
 	hack/install-gitea.sh
 

@@ -5,6 +5,7 @@ condition ProviderAvailable: none
 condition FieldsWithoutEffect: none
 condition InstallationIncomplete: none
 condition FixesBlocked: none
+condition GitAvailable: none
 condition Verified: by reason
 condition Suppressed: by reason
 condition Explained: by reason
@@ -70,8 +71,8 @@ WithinBudget: none
 Delivering: none
 OwnerNotFound: none
 SummaryPending: none
-DeliveryFailed: Warning, SignalPolicy
-SinkMisconfigured: Warning, SignalPolicy
+DeliveryFailed: Warning, SignalPolicy and ClusterSignalPolicy
+SinkMisconfigured: Warning, SignalPolicy and ClusterSignalPolicy
 Listening: none
 NotConfigured: none
 ProviderNotNamed: none
@@ -97,6 +98,8 @@ ImageNotInGit: Warning, ImageUpdate
 ImageAmbiguous: Warning, ImageUpdate
 ImageNotEditable: Warning, ImageUpdate
 RolloutPending: Normal, ImageUpdate
+RestartRequired: Warning, ImageUpdate
+DraftNotSupported: Warning, ImageUpdate
 GitMisconfigured: Warning, ImageUpdate
 GitHostNotAllowed: Warning, ImageUpdate
 GitUnauthorized: Warning, ImageUpdate
@@ -122,6 +125,7 @@ condition ChartAvailable: none
 VersionsListed: none
 condition RegistryAvailable: none
 Proposed: Normal, ImageUpdate
+TradeOff: Normal, ImageUpdate
 NoBetterImage: Normal, ImageUpdate
 NoCandidates: none
 ImageIgnored: none

@@ -89,8 +89,8 @@ type ClusterSignalPolicySpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(s, !has(s.urlFrom) && !has(s.signingKeyFrom))",message="use urlSecretRef and signingKeySecretRef instead of urlFrom and signingKeyFrom"
 	Sinks []Sink `json:"sinks,omitempty"`
 
-	// fixes configures the search for images that remove vulnerabilities. It requires the trivy provider, and does not apply to a namespace
-	// in which a SignalPolicy sets spec.fixes.
+	// fixes configures the search for images that remove vulnerabilities. It requires the trivy or rhacs provider, and does not apply to a
+	// namespace in which a SignalPolicy sets spec.fixes.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Fixes"
 	// +optional
 	Fixes *ClusterFixes `json:"fixes,omitempty"`
@@ -130,6 +130,7 @@ type ClusterSignalPolicyStatus struct {
 // +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`
 // +kubebuilder:printcolumn:name="Reason",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].reason`
 // +kubebuilder:printcolumn:name="Notifying",type=string,JSONPath=`.status.conditions[?(@.type=="Notifying")].status`
+// +kubebuilder:printcolumn:name="Git",type=string,JSONPath=`.status.conditions[?(@.type=="GitAvailable")].status`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:printcolumn:name="Providers",type=string,priority=1,JSONPath=`.spec.providers`
 // +kubebuilder:printcolumn:name="Min severity",type=string,priority=1,JSONPath=`.spec.minSeverity`

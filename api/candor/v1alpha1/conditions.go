@@ -29,9 +29,12 @@ const (
 	// ConditionInstallationIncomplete is True when an installation with OLM lacks the admission policies, or has a release file from
 	// another version. The condition is absent otherwise. Used on SignalPolicy and ClusterSignalPolicy.
 	ConditionInstallationIncomplete = "InstallationIncomplete"
-	// ConditionFixesBlocked is True when spec.fixes lacks the permission for scan Jobs, an allowed Git host or a token. The condition is
+	// ConditionFixesBlocked is True when spec.fixes lacks the permission for scans, an allowed Git host or a token. The condition is
 	// absent otherwise. Used on SignalPolicy and ClusterSignalPolicy.
 	ConditionFixesBlocked = "FixesBlocked"
+	// ConditionGitAvailable is True when the Git server has accepted the policy's credentials for a read. A failure has one of the reasons
+	// that start with Git. The condition is absent unless fixes.mode is PullRequest. Used on SignalPolicy and ClusterSignalPolicy.
+	ConditionGitAvailable = "GitAvailable"
 	// ConditionBudgetExhausted is True when explanations are delayed because a budget is exhausted. Used on SignalPolicy and
 	// OperatingPolicy.
 	ConditionBudgetExhausted = "BudgetExhausted"
@@ -96,13 +99,15 @@ const (
 	ReasonProviderUnreachable = "ProviderUnreachable"
 	// ReasonProviderStarting means that Candor is still loading the initial list of a provider's reports.
 	ReasonProviderStarting = "ProviderStarting"
-	// ReasonAvailable means that Candor is watching reports from all selected providers.
+	// ReasonAvailable means that Candor is watching reports from all selected providers. In the GitAvailable condition, it means that the
+	// read succeeded.
 	ReasonAvailable = "Available"
 )
 
 // Reasons for the Ready condition of a Suppression, ClusterSuppression or VEXSource, in addition to Active.
 const (
-	// ReasonNoMatch means that the resource does not match any Findings. The condition is still True.
+	// ReasonNoMatch means that the resource does not match any Findings, or that a ClusterSignalPolicy selects no namespace. The
+	// condition is still True.
 	ReasonNoMatch = "NoMatch"
 	// ReasonIgnored means that a ClusterSignalPolicy ignores the Suppression for some providers. No other Findings match, and the condition
 	// is still True.
@@ -125,9 +130,9 @@ const (
 	ReasonDelivering = "Delivering"
 	// ReasonOwnerNotFound means that no Finding has an owner that a sink lists. The sink works, but the owner may be misspelled.
 	ReasonOwnerNotFound = "OwnerNotFound"
-	// ReasonSummaryPending means that Candor will send a summary once the initial scan of the namespace is complete.
+	// ReasonSummaryPending means that a new sink has not received its first message yet.
 	ReasonSummaryPending = "SummaryPending"
-	// ReasonDeliveryFailed means that a notification could not be delivered. Candor retries the delivery.
+	// ReasonDeliveryFailed means that a notification could not be delivered, and Candor retries it, or that a mail server refused a recipient.
 	ReasonDeliveryFailed = "DeliveryFailed"
 	// ReasonSinkMisconfigured means that Candor cannot send notifications until you fix an error in the SignalPolicy, a Secret or a Role.
 	ReasonSinkMisconfigured = "SinkMisconfigured"
@@ -268,6 +273,9 @@ const (
 const (
 	// ReasonProposed means that a scan has shown that another image removes vulnerabilities.
 	ReasonProposed = "Proposed"
+	// ReasonTradeOff means that another image clearly removes more vulnerabilities than it adds, but adds a serious one. A person must
+	// decide.
+	ReasonTradeOff = "TradeOff"
 	// ReasonNoBetterImage means that Candor compared candidates, and rejected all of them.
 	ReasonNoBetterImage = "NoBetterImage"
 	// ReasonNoCandidates means that the search found no tag or chart version to compare.
@@ -281,7 +289,8 @@ const (
 	ReasonObsolete = "Obsolete"
 	// ReasonTagNotVersioned means that the running image has no tag, or a tag such as "latest" that is not a version.
 	ReasonTagNotVersioned = "TagNotVersioned"
-	// ReasonScanForbidden means that no Role allows Candor to create and delete Jobs in the namespace.
+	// ReasonScanForbidden means that no Role allows Candor to create and delete Jobs in the namespace, or that the scanToken for RHACS
+	// is missing or was rejected.
 	ReasonScanForbidden = "ScanForbidden"
 	// ReasonScanRefused means that a quota or an admission policy refused the Job that requests the scan.
 	ReasonScanRefused = "ScanRefused"
@@ -336,6 +345,10 @@ const (
 	ReasonImageNotEditable = "ImageNotEditable"
 	// ReasonRolloutPending means that Git already selects the proposed image.
 	ReasonRolloutPending = "RolloutPending"
+	// ReasonRestartRequired means that the running tag was pushed again and that Git sets no digest, so only a restart deploys the image.
+	ReasonRestartRequired = "RestartRequired"
+	// ReasonDraftNotSupported means that a trade-off gets no pull request, because the repository has no drafts.
+	ReasonDraftNotSupported = "DraftNotSupported"
 	// ReasonGitMisconfigured means that the policy's gitOpsRepo is missing or not valid, or that Candor cannot use its Secret.
 	ReasonGitMisconfigured = "GitMisconfigured"
 	// ReasonGitHostNotAllowed means that the OperatingPolicy's allowedGitHosts does not include the Git server.

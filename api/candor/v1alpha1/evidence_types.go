@@ -3,6 +3,8 @@
 
 package v1alpha1
 
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 // Artifact is a scanned container image.
 type Artifact struct {
 	// registry is the host name of the registry.
@@ -121,6 +123,22 @@ type ExploitedVulnerability struct {
 	Ransomware bool `json:"ransomware,omitempty"`
 }
 
+// SuppressedExploit is a suppressed vulnerability that has known exploits.
+type SuppressedExploit struct {
+	ExploitedVulnerability `json:",inline"`
+
+	// suppressedBy names a Suppression that matches the vulnerability. Other kinds have the form ClusterSuppression/NAME or VEXSource/NAME.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=272
+	SuppressedBy string `json:"suppressedBy,omitempty"`
+
+	// exploitedTime is the time when Candor learned that the Suppression hides an exploited vulnerability in this Finding. This field is
+	// unset if the exploit was known before the vulnerability was suppressed.
+	// +optional
+	ExploitedTime metav1.Time `json:"exploitedTime,omitzero"`
+}
+
 // UrgentVulnerability is one of the vulnerabilities to address first.
 type UrgentVulnerability struct {
 	// id is the ID of the vulnerability, such as CVE-2021-44228.
@@ -229,6 +247,19 @@ type Evidence struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ExploitedTotal int32 `json:"exploitedTotal,omitempty"`
+
+	// suppressedExploited lists up to 25 vulnerabilities that have known exploits and are suppressed, either in every package or with the
+	// whole Finding. The most recent additions to the KEV catalog come first.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=25
+	SuppressedExploited []SuppressedExploit `json:"suppressedExploited,omitempty"`
+
+	// suppressedExploitedTotal is the number of suppressed vulnerabilities that have known exploits. This field is unset if no entry is
+	// suppressed, or if Candor has not compared the suppressed entries with the KEV catalog.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	SuppressedExploitedTotal *int32 `json:"suppressedExploitedTotal,omitempty"`
 
 	// epssPercentile is the highest EPSS percentile of the unsuppressed vulnerabilities, rounded down to 90, 95 or 99. For example, 95
 	// means that a vulnerability is among the 5% most likely to be exploited in the next 30 days. This field is unset if the percentile is

@@ -31,7 +31,7 @@ const (
 
 // Fixes configures the search for images that remove vulnerabilities.
 type Fixes struct {
-	// mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has Trivy Operator scan newer
+	// mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has the scanner scan newer
 	// ones, and records the results in ImageUpdates. With PullRequest, Candor also opens pull requests in spec.gitOpsRepo. Defaults to
 	// Disabled.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Mode",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Disabled","urn:alm:descriptor:com.tectonic.ui:select:Suggest","urn:alm:descriptor:com.tectonic.ui:select:PullRequest"}
@@ -104,7 +104,7 @@ const DefaultGitSecret = "candor-git" //nolint:gosec // the name of a Secret
 // +kubebuilder:validation:XValidation:rule="!has(self.mode) || self.mode != 'PullRequest' || has(self.repositories)",fieldPath=".repositories",reason="FieldValueRequired",message="list the repositories that Candor may change, such as github.com/shop/*, or set mode to Suggest"
 // +kubebuilder:validation:XValidation:rule="has(self.provider) || !has(self.repositories) || self.repositories.all(r, r.matches('^(https://)?(github[.]com|gitlab[.]com|codeberg[.]org)/'))",fieldPath=".provider",reason="FieldValueRequired",message="set it to github, gitlab or gitea for a self-hosted server"
 type ClusterFixes struct {
-	// mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has Trivy Operator scan newer
+	// mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has the scanner scan newer
 	// ones, and records the results in ImageUpdates. With PullRequest, Candor also opens pull requests in the repository from which Flux or
 	// Argo CD deploys the workload. Defaults to Disabled.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Mode",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Disabled","urn:alm:descriptor:com.tectonic.ui:select:Suggest","urn:alm:descriptor:com.tectonic.ui:select:PullRequest"}

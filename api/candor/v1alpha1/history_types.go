@@ -73,6 +73,11 @@ type EntryDates struct {
 	// +optional
 	ExploitedTime metav1.Time `json:"exploitedTime,omitzero"`
 
+	// deployedTime is the time of the deployment or rollback that brought an exploited entry into the workload. This field is unset if a
+	// rescan added the entry to an existing Finding.
+	// +optional
+	DeployedTime metav1.Time `json:"deployedTime,omitzero"`
+
 	// loweredFrom is the rating that a scan of an unchanged image has lowered at loweredTime. If that rating returns within 7 days, the
 	// entry has not escalated.
 	// +optional

@@ -12,6 +12,12 @@ type ImageUpdateSpec struct {
 	// +required
 	Image Artifact `json:"image,omitzero"`
 
+	// provider is the provider that reported the image and scans its candidates, such as "rhacs". This field is unset for "trivy".
+	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Provider"
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	Provider string `json:"provider,omitempty"`
+
 	// policy is the name of the SignalPolicy whose spec.fixes applies, or last applied.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Signal policy"
 	// +optional
@@ -120,13 +126,19 @@ type Verdict string
 const (
 	// VerdictBetter means that the candidate removes vulnerabilities, and adds none that is exploited or as severe as those it removes.
 	VerdictBetter Verdict = "Better"
-	// VerdictRejected means that the candidate removes no vulnerabilities, adds a serious one, or lacks a required platform.
+	// VerdictTradeOff means that the candidate adds a serious vulnerability, but none that is exploited, and clearly removes more than it
+	// adds. A person must decide.
+	VerdictTradeOff Verdict = "TradeOff"
+	// VerdictRejected means that the candidate removes no vulnerabilities, adds too many or an exploited one, or lacks a required platform.
 	VerdictRejected Verdict = "Rejected"
 	// VerdictUnknown means that the scanner did not scan or could not read one of the two images.
 	VerdictUnknown Verdict = "Unknown"
 	// VerdictSkipped means that the candidate was not scanned, because a preferred one removes all vulnerabilities that have a fix.
 	VerdictSkipped Verdict = "Skipped"
 )
+
+// IsGain reports whether v is Better or TradeOff.
+func (v Verdict) IsGain() bool { return v == VerdictBetter || v == VerdictTradeOff }
 
 // VerdictReason is the cause of the verdict Unknown. Clients must accept unknown values.
 // +kubebuilder:validation:MaxLength=64
@@ -217,7 +229,7 @@ type Candidate struct {
 	// +kubebuilder:validation:MaxItems=15
 	Companions []ImageChange `json:"companions,omitempty"`
 
-	// verdict is Better, Rejected, Unknown or Skipped. This field is unset while the candidate awaits a scan.
+	// verdict is Better, TradeOff, Rejected, Unknown or Skipped. This field is unset while the candidate awaits a scan.
 	// +optional
 	Verdict Verdict `json:"verdict,omitempty"`
 
@@ -263,11 +275,21 @@ type Candidate struct {
 	// +optional
 	Remaining *VulnerabilitySet `json:"remaining,omitempty"`
 
-	// added contains the vulnerabilities of any severity that only the candidate has, or that are more severe in the candidate.
+	// added contains the unsuppressed vulnerabilities of any severity that only the candidate has, or that are more severe in the candidate.
 	// +optional
 	Added *VulnerabilitySet `json:"added,omitempty"`
 
-	// removesAllFixable is true if the verdict is Better, and none of the remaining vulnerabilities has a fix.
+	// addedSuppressed is like added, but contains the vulnerabilities that are suppressed for all containers. The verdict ignores them. A
+	// vulnerability that has known exploits counts as added even if it is suppressed.
+	// +optional
+	AddedSuppressed *VulnerabilitySet `json:"addedSuppressed,omitempty"`
+
+	// additionsHash lets Candor detect that an added vulnerability has other Suppressions or exploits now. The format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	AdditionsHash string `json:"additionsHash,omitempty"`
+
+	// removesAllFixable is true if the verdict is Better or TradeOff, and none of the remaining vulnerabilities has a fix.
 	// +optional
 	RemovesAllFixable bool `json:"removesAllFixable,omitempty"`
 
@@ -290,7 +312,7 @@ const (
 	SearchTags SearchKind = "Tags"
 	// SearchChart means that the candidates are versions of the Helm chart that sets the image.
 	SearchChart SearchKind = "Chart"
-	// SearchNone means that no chart sets the image, and that its tag is not a version.
+	// SearchNone means that no chart sets the image, and that it has no tag that can be ordered or can move.
 	SearchNone SearchKind = "None"
 )
 
@@ -317,6 +339,12 @@ type RegistryCheck struct {
 	// chartState is Reproduced, Unconfirmed or AwaitingGit. This field is unset if no chart sets the image.
 	// +optional
 	ChartState ChartState `json:"chartState,omitempty"`
+
+	// variantTag is the newest tag whose suffix differs from the running one only in numbers, such as 3.4.6-alpine3.21 for
+	// 3.4.1-alpine3.19. The numbers can select another runtime, so the tag is not a candidate.
+	// +optional
+	// +kubebuilder:validation:MaxLength=128
+	VariantTag string `json:"variantTag,omitempty"`
 
 	// nextTime is the time of the next search. To search earlier, set the candor.dev/retry annotation to a new value.
 	// +required
@@ -370,6 +398,18 @@ type RenderAttempt struct {
 
 // CandidateScan is the most recent scan of the running image and its candidates.
 type CandidateScan struct {
+	// provider is the value of spec.provider when the scan started.
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	Provider string `json:"provider,omitempty"`
+
+	// requests identifies the images in a running scan that needs no Jobs. The format is internal to Candor.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=96
+	// +kubebuilder:validation:items:MaxLength=63
+	Requests []string `json:"requests,omitempty"`
+
 	// job is the name of the first Job that requests the scan. This field is unset once the Jobs have been deleted.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
@@ -417,7 +457,9 @@ const (
 	UpdateScanning ImageUpdateState = "Scanning"
 	// UpdateProposed means that status.proposal is set and no pull request is open.
 	UpdateProposed ImageUpdateState = "Proposed"
-	// UpdatePullRequestOpen means that a pull request is open.
+	// UpdateTradeOff means that status.tradeOff is set. Its pull request can be open.
+	UpdateTradeOff ImageUpdateState = "TradeOff"
+	// UpdatePullRequestOpen means that a pull request is open, and that status.tradeOff is unset.
 	UpdatePullRequestOpen ImageUpdateState = "PullRequestOpen"
 	// UpdateNoBetterImage means that Candor compared candidates, and rejected all of them.
 	UpdateNoBetterImage ImageUpdateState = "NoBetterImage"
@@ -440,6 +482,10 @@ type AdviceAction string
 const (
 	// AdviceRebuild means that packages in the image have fixes, which a new build can include.
 	AdviceRebuild AdviceAction = "Rebuild"
+	// AdviceChangeTag means that no candidate is better, but that another variant has a newer tag, which Candor has not scanned.
+	AdviceChangeTag AdviceAction = "ChangeTag"
+	// AdviceRestart means that the running tag refers to the offered image now, and that no workload pins a digest.
+	AdviceRestart AdviceAction = "Restart"
 	// AdviceAwaitFix means that no vulnerable package in the image has a fix.
 	AdviceAwaitFix AdviceAction = "AwaitFix"
 	// AdviceChangeRelease means that a chart sets the image, and that none of the versions in scope is better.
@@ -454,9 +500,9 @@ const (
 	AdviceUpdateInstallation AdviceAction = "UpdateInstallation"
 )
 
-// Advice is the next step for an image that has no proposal, or whose workload is managed by an operator.
+// Advice is the next step for an image that has no proposal, needs only a restart, or is managed by an operator.
 type Advice struct {
-	// action is Rebuild, AwaitFix, ChangeRelease, ChangeResource, ApproveInstallPlan, UpdateOperator or UpdateInstallation.
+	// action is Rebuild, ChangeTag, Restart, AwaitFix, ChangeRelease, ChangeResource, ApproveInstallPlan, UpdateOperator or UpdateInstallation.
 	// +required
 	Action AdviceAction `json:"action,omitempty"`
 
@@ -469,19 +515,26 @@ type Advice struct {
 
 // ImageUpdateStatus is the current state of an ImageUpdate.
 type ImageUpdateStatus struct {
-	// state is Scanning, Proposed, PullRequestOpen, NoBetterImage, NoCandidates, Ignored, Unknown or Obsolete.
+	// state is Scanning, Proposed, TradeOff, PullRequestOpen, NoBetterImage, NoCandidates, Ignored, Unknown or Obsolete.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="State"
 	// +optional
 	State ImageUpdateState `json:"state,omitempty"`
 
 	// proposal is the best candidate whose verdict is Better. While a pull request is open, the proposal changes only if a scan rejects it,
-	// or if another candidate removes more exploited or CRITICAL vulnerabilities. This field is unset if the ImageUpdate is obsolete.
+	// or if another candidate removes more exploited or CRITICAL vulnerabilities. This field is unset if the ImageUpdate is obsolete,
+	// or if tradeOff is set.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Proposal"
 	// +optional
 	Proposal *Candidate `json:"proposal,omitempty"`
 
+	// tradeOff is the best candidate whose verdict is TradeOff. It is set instead of proposal if no candidate is Better, or if it removes
+	// more exploited vulnerabilities. A person must decide, so its pull request is a draft.
+	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Trade-off"
+	// +optional
+	TradeOff *Candidate `json:"tradeOff,omitempty"`
+
 	// advice is the next step if there is no better image, if an operator or OLM manages the workload, or if a better image
-	// needs newer CRDs.
+	// needs newer CRDs or only a restart.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Advice"
 	// +optional
 	Advice *Advice `json:"advice,omitempty"`
@@ -540,8 +593,25 @@ type ImageUpdateStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// ImageUpdate records the search for a better version of one running image in a namespace. Candor creates ImageUpdates if a SignalPolicy
-// or ClusterSignalPolicy sets spec.fixes.mode, and proposes only images that the cluster's scanner has scanned.
+// Offer returns the proposal or the trade-off, or nil if neither is set.
+func (s *ImageUpdateStatus) Offer() *Candidate {
+	if s.Proposal != nil {
+		return s.Proposal
+	}
+	return s.TradeOff
+}
+
+// SetOffer stores c, which can be nil, in the field for its verdict, and clears the other field.
+func (s *ImageUpdateStatus) SetOffer(c *Candidate) {
+	if c != nil && c.Verdict == VerdictTradeOff {
+		s.Proposal, s.TradeOff = nil, c
+		return
+	}
+	s.Proposal, s.TradeOff = c, nil
+}
+
+// ImageUpdate records the search for a better version of one running image, for one origin in a namespace. Candor creates ImageUpdates if
+// a SignalPolicy or ClusterSignalPolicy sets spec.fixes.mode, and proposes only images that the cluster's scanner has scanned.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:categories=candor

@@ -6,7 +6,7 @@ package v1alpha1
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // SinkType is the protocol of a notification sink.
-// +kubebuilder:validation:Enum=Webhook;Slack;Teams;Alertmanager;CloudEvents
+// +kubebuilder:validation:Enum=Webhook;Slack;Teams;Alertmanager;CloudEvents;Email
 type SinkType string
 
 // Sink types.
@@ -21,6 +21,8 @@ const (
 	SinkAlertmanager SinkType = "Alertmanager"
 	// SinkCloudEvents sends CloudEvents 1.0 in structured mode.
 	SinkCloudEvents SinkType = "CloudEvents"
+	// SinkEmail sends the same messages as SinkSlack to a mail server.
+	SinkEmail SinkType = "Email"
 )
 
 // EventType is a type of event that Candor sends notifications about.
@@ -77,17 +79,19 @@ type Sink struct {
 	// +kubebuilder:validation:XValidation:rule="self != 'webhook'",message="the name webhook is reserved for spec.webhook"
 	Name string `json:"name,omitempty"`
 
-	// type is the protocol of the sink: Webhook, Slack, Teams, Alertmanager or CloudEvents.
+	// type is the protocol of the sink: Webhook, Slack, Teams, Email, Alertmanager or CloudEvents.
 	// +required
 	Type SinkType `json:"type,omitempty"`
 
-	// url is the URL of the sink. If the URL contains credentials, use urlSecretRef instead.
+	// url is the URL of the sink. If the URL contains credentials, use urlSecretRef instead. The URL of an Email sink starts with
+	// smtp:// or smtps://.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
 	URL string `json:"url,omitempty"`
 
-	// urlSecretRef refers to the Secret that contains the URL. By default, Candor reads the key "url".
+	// urlSecretRef refers to the Secret that contains the URL. By default, Candor reads the key "url". An Email sink logs in with
+	// the keys "username" and "password", if the Secret has them.
 	// +optional
 	URLSecretRef *SecretKeyReference `json:"urlSecretRef,omitempty"`
 
@@ -117,7 +121,7 @@ type Sink struct {
 	// +optional
 	MinSeverity Severity `json:"minSeverity,omitempty"`
 
-	// events lists the types of events to send. If empty, all events except EntriesFixed and Suppressed are sent. The Slack and Teams
+	// events lists the types of events to send. If empty, all events except EntriesFixed and Suppressed are sent. The chat and Email
 	// sinks of a ClusterSignalPolicy then also receive Suppressed.
 	// +optional
 	// +listType=set
@@ -147,6 +151,10 @@ type Sink struct {
 	// +optional
 	Alerts *AlertOptions `json:"alerts,omitempty"`
 
+	// email sets the sender and the recipients. It is required if type is Email.
+	// +optional
+	Email EmailOptions `json:"email,omitzero"`
+
 	// urlFrom is deprecated. Use urlSecretRef instead.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="urlFrom (deprecated)",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:hidden"}
 	// +optional
@@ -156,6 +164,56 @@ type Sink struct {
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="signingKeyFrom (deprecated)",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:hidden"}
 	// +optional
 	SigningKeyFrom *SecretKeyReference `json:"signingKeyFrom,omitempty"`
+}
+
+// EmailAddress is an address without a display name, such as team@example.com.
+// +kubebuilder:validation:MinLength=3
+// +kubebuilder:validation:MaxLength=254
+// +kubebuilder:validation:Pattern=`^[-\w#$&'*+/=?^{|}~]+(\.[-\w#$&'*+/=?^{|}~]+)*@[A-Za-z0-9]+((\.|-+)[A-Za-z0-9]+)*$`
+type EmailAddress string
+
+// EmailTLS determines whether the connection to a mail server is encrypted.
+// +kubebuilder:validation:Enum=Required;Disabled
+type EmailTLS string
+
+// Values of EmailTLS.
+const (
+	// EmailTLSRequired sends no mail without TLS.
+	EmailTLSRequired EmailTLS = "Required"
+	// EmailTLSDisabled sends mail unencrypted.
+	EmailTLSDisabled EmailTLS = "Disabled"
+)
+
+// EmailOptions configures a sink whose type is Email.
+type EmailOptions struct {
+	// from is the address of the sender, such as candor@example.com.
+	// +required
+	From EmailAddress `json:"from,omitempty"`
+
+	// to lists the addresses of the recipients, without display names.
+	// +required
+	// +listType=set
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=20
+	To []EmailAddress `json:"to,omitempty"`
+
+	// tls is Required or Disabled. Defaults to Required, so that an smtp:// server must offer STARTTLS. Disabled cannot be combined with a
+	// password or with smtps://.
+	// +optional
+	TLS EmailTLS `json:"tls,omitempty"`
+}
+
+// RefusedRecipient is a recipient for whom the mail server did not accept a mail.
+type RefusedRecipient struct {
+	// address is an entry of the sink's email.to.
+	// +required
+	Address EmailAddress `json:"address,omitempty"`
+
+	// code is the SMTP reply code. A code below 500 is a temporary failure.
+	// +required
+	// +kubebuilder:validation:Minimum=100
+	// +kubebuilder:validation:Maximum=999
+	Code int32 `json:"code,omitempty"`
 }
 
 // AlertOptions configures the alerts that stand for Findings in Alertmanager.
@@ -220,6 +278,11 @@ type SinkStatus struct {
 	// +optional
 	StartTime metav1.Time `json:"startTime,omitzero"`
 
+	// greetingTime is the time when a new chat or email sink accepted the message "Candor is connected". This field is unset if the
+	// sink's first message was its summary.
+	// +optional
+	GreetingTime metav1.Time `json:"greetingTime,omitzero"`
+
 	// summaryTime is the time when Candor sent the initial summary of existing Findings to the sink. Candor sends individual notifications
 	// only for Findings that have changed since then.
 	// +optional
@@ -229,19 +292,19 @@ type SinkStatus struct {
 	// +optional
 	LastDigestTime metav1.Time `json:"lastDigestTime,omitzero"`
 
-	// deadlinesTime is the time up to which a Slack or Teams sink has been notified of the deadlines of vulnerabilities.
+	// deadlinesTime is the time up to which a chat or Email sink has been notified of the deadlines of vulnerabilities.
 	// +optional
 	DeadlinesTime metav1.Time `json:"deadlinesTime,omitzero"`
 
-	// fixesStartTime is the time from which a Slack or Teams sink that receives Resolved is notified of each fixed vulnerability.
+	// fixesStartTime is the time from which a chat or Email sink that receives Resolved is notified of each fixed vulnerability.
 	// +optional
 	FixesStartTime metav1.Time `json:"fixesStartTime,omitzero"`
 
-	// checksStartTime is the time from which a Slack or Teams sink is notified of the fix and the deadline of each failed check.
+	// checksStartTime is the time from which a chat or Email sink is notified of the fix and the deadline of each failed check.
 	// +optional
 	ChecksStartTime metav1.Time `json:"checksStartTime,omitzero"`
 
-	// announcements lists the changes that a Slack or Teams sink has received at once in the last 7 days, oldest first. The list outlasts
+	// announcements lists the changes that a chat or Email sink has received at once in the last 7 days, oldest first. The list outlasts
 	// deleted Findings. If it is full, Candor drops the oldest items, and can repeat their changes.
 	// +optional
 	// +listType=atomic
@@ -257,6 +320,12 @@ type SinkStatus struct {
 	// announced.
 	// +optional
 	SuppressedEventsStartTime metav1.Time `json:"suppressedEventsStartTime,omitzero"`
+
+	// refusedRecipients lists the recipients of an Email sink who did not get the last mail, although the others did.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=20
+	RefusedRecipients []RefusedRecipient `json:"refusedRecipients,omitempty"`
 
 	DeprecatedSinkStatus `json:",inline"`
 }

@@ -330,6 +330,13 @@ type OperatingPolicyStatus struct {
 	// +kubebuilder:validation:MaxItems=1000
 	PullRequestAttempts []PullRequestAttempt `json:"pullRequestAttempts,omitempty"`
 
+	// declinedVersions lists the versions whose pull requests a user closed or reverted, so that a decline outlasts its ImageUpdate. If the
+	// list is full, the namespace with the most items loses its oldest one.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=1000
+	DeclinedVersions []DeclinedVersion `json:"declinedVersions,omitempty"`
+
 	// exploitedVulnerabilities lists up to 100 vulnerabilities that have known exploits and appear in open, unsuppressed Findings. The most
 	// recent additions to the KEV catalog come first.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Exploited vulnerabilities"
@@ -368,6 +375,7 @@ type OperatingPolicyStatus struct {
 // +kubebuilder:printcolumn:name="Calls left",type=integer,JSONPath=`.status.budget.callsLeft`
 // +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`
 // +kubebuilder:printcolumn:name="Reason",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].reason`
+// +kubebuilder:printcolumn:name="Exploit data",type=string,JSONPath=`.status.conditions[?(@.type=="ExploitDataAvailable")].status`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:printcolumn:name="Message",type=string,priority=1,JSONPath=`.status.conditions[?(@.type=="Ready")].message`
 // +operator-sdk:csv:customresourcedefinitions:displayName="Operating Policy",resources={{Explanation,v1alpha1,""},{SignalPolicy,v1alpha1,""},{Event,v1,""}}

@@ -3,7 +3,11 @@
 
 package v1alpha1
 
-import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+import (
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
 
 // GitProvider is the API of a Git server.
 // +kubebuilder:validation:Enum=github;gitlab;gitea
@@ -149,7 +153,8 @@ type PullRequestWait struct {
 	// +required
 	StartTime metav1.Time `json:"startTime,omitzero"`
 
-	// resetTime is the time when the budgets have room again, if the reason is Budget. More urgent proposals can use that room first.
+	// resetTime is the time when the budgets have room again, if the reason is Budget. This field is unset if more urgent proposals will
+	// use that room.
 	// +optional
 	ResetTime metav1.Time `json:"resetTime,omitzero"`
 }
@@ -168,6 +173,8 @@ const (
 	CaveatOutdated Caveat = "Outdated"
 	// CaveatConflicting means that the branch conflicts with the base branch.
 	CaveatConflicting Caveat = "Conflicting"
+	// CaveatWithdrawn means that the version is no longer a candidate, for example because its tag was deleted.
+	CaveatWithdrawn Caveat = "Withdrawn"
 )
 
 // PullRequestStatus is the state of an ImageUpdate's change in Git.
@@ -186,7 +193,8 @@ type PullRequestStatus struct {
 	// +optional
 	Wait *PullRequestWait `json:"wait,omitempty"`
 
-	// caveat is Rejected, Superseded, Outdated or Conflicting. It is set if Candor cannot close, correct or yet replace the open pull request.
+	// caveat is Rejected, Superseded, Outdated, Conflicting or Withdrawn. It is set if Candor cannot close, correct or yet replace the open
+	// pull request.
 	// +optional
 	Caveat Caveat `json:"caveat,omitempty"`
 
@@ -204,7 +212,8 @@ type PullRequestStatus struct {
 	// +kubebuilder:validation:MaxLength=4096
 	Diff string `json:"diff,omitempty"`
 
-	// declinedTags lists the tags whose pull requests a user closed or reverted. Candor does not propose these tags again.
+	// declinedTags lists the tags whose pull requests a user closed or reverted. Candor does not propose these tags again. If a pull
+	// request changed only the digest, the list has that digest instead of the tag.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
@@ -240,6 +249,26 @@ type PullRequestStatus struct {
 	// never closes such a pull request.
 	// +optional
 	LeftAlone bool `json:"leftAlone,omitempty"`
+
+	// shared is true if another ImageUpdate in the cluster manages the pull request.
+	// +optional
+	Shared bool `json:"shared,omitempty"`
+
+	// external is true if a user or another tool opened the pull request. Candor has checked only that it sets the scanned version.
+	// +optional
+	External bool `json:"external,omitempty"`
+
+	// draft is true while the pull request is a draft.
+	// +optional
+	Draft bool `json:"draft,omitempty"`
+
+	// draftsUnsupported is true if the repository has refused a draft. A trade-off then gets no pull request.
+	// +optional
+	DraftsUnsupported bool `json:"draftsUnsupported,omitempty"`
+
+	// needsComment is true until Candor has added the result of the scan to an external pull request.
+	// +optional
+	NeedsComment bool `json:"needsComment,omitempty"`
 
 	// needsLabels is true until Candor has added the labels from fixes.rules to a pull request that it opened.
 	// +optional
@@ -317,6 +346,35 @@ type PullRequestAttempt struct {
 	// +required
 	ExpiryTime metav1.Time `json:"expiryTime,omitzero"`
 }
+
+// DeclinedVersion is a version that a user has declined for a value in Git.
+type DeclinedVersion struct {
+	// namespace is the namespace of the ImageUpdate that recorded the decline.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=63
+	Namespace string `json:"namespace,omitempty"`
+
+	// placeHash identifies the value in Git. The format is internal to Candor.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=64
+	PlaceHash string `json:"placeHash,omitempty"`
+
+	// version is a tag, a digest or the version of a chart.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=128
+	Version string `json:"version,omitempty"`
+}
+
+// Declines reports whether a user has declined a candidate's version or digest. s may be nil.
+func (s *PullRequestStatus) Declines(c *Candidate) bool {
+	return s != nil && (slices.Contains(s.DeclinedTags, c.Version()) || slices.Contains(s.DeclinedTags, DeclinedDigest(c.Digest)))
+}
+
+// DeclinedDigest returns a digest as declinedTags stores it. A SHA-512 digest is too long for that list.
+func DeclinedDigest(digest string) string { return digest[:min(len(digest), 128)] }
 
 // IsOpen reports whether a pull request is open or may be open. s may be nil.
 func (s *PullRequestStatus) IsOpen() bool {

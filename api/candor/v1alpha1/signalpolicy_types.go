@@ -89,7 +89,7 @@ type SignalPolicySpec struct {
 	// +optional
 	WebhookReceiver *WebhookReceiver `json:"webhookReceiver,omitempty"`
 
-	// fixes configures the search for images that remove vulnerabilities. It requires the trivy provider.
+	// fixes configures the search for images that remove vulnerabilities. It requires the trivy or rhacs provider.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Fixes"
 	// +optional
 	Fixes *Fixes `json:"fixes,omitempty"`
@@ -430,7 +430,7 @@ type SignalPolicyStatus struct {
 	Sinks []SinkStatus `json:"sinks,omitempty"`
 
 	// conditions contains the Ready and ProviderAvailable conditions, and may also contain Notifying, Receiving, ReceiverFull,
-	// BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect, FixesBlocked and InstallationIncomplete.
+	// BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect, FixesBlocked, GitAvailable and InstallationIncomplete.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
 	// +listType=map
@@ -448,6 +448,7 @@ type SignalPolicyStatus struct {
 // +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`
 // +kubebuilder:printcolumn:name="Reason",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].reason`
 // +kubebuilder:printcolumn:name="Notifying",type=string,JSONPath=`.status.conditions[?(@.type=="Notifying")].status`
+// +kubebuilder:printcolumn:name="Git",type=string,JSONPath=`.status.conditions[?(@.type=="GitAvailable")].status`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:printcolumn:name="Providers",type=string,priority=1,JSONPath=`.spec.providers`
 // +kubebuilder:printcolumn:name="Min severity",type=string,priority=1,JSONPath=`.spec.minSeverity`

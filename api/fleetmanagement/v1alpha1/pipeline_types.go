@@ -224,11 +224,17 @@ type PipelineCollectors struct {
 	// +kubebuilder:validation:Minimum=0
 	Unhealthy *int32 `json:"unhealthy,omitempty"`
 
-	// silent is the number of matched collectors that have not contacted Fleet Management for 15 minutes. The Applied condition does not
-	// wait for them. A collector that stopped while loading or rejecting the pipeline keeps that state instead.
+	// silent is the number of matched collectors that have not contacted Fleet Management for 15 minutes. A collector that stopped
+	// while loading or rejecting the pipeline keeps that state instead.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Silent int32 `json:"silent,omitempty"`
+
+	// lost is the number of silent collectors that stopped after the pipeline's last change, less the new collectors that run the pipeline
+	// in their place. If more than 10% of the collectors are lost, the Applied condition is not True.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	Lost int32 `json:"lost,omitempty"`
 
 	// errors lists up to three errors that Candor attributes to this pipeline, most frequent first.
 	// +optional

@@ -37,6 +37,9 @@ spec:
     - jsonPath: .status.conditions[?(@.type=="Ready")].reason
       name: Reason
       type: string
+    - jsonPath: .status.conditions[?(@.type=="ExploitDataAvailable")].status
+      name: Exploit data
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
@@ -89,7 +92,6 @@ spec:
                     description: maxCalls is the maximum number of requests to the
                       LLM.
                     format: int32
-                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   maxCost:
@@ -116,7 +118,6 @@ spec:
                       defaultNamespaceBudget.windowSeconds. If no window is configured, Candor uses 86400 (24 hours). The maximum is 2678400 (31 days).
                       If you specify a larger value, Candor uses the maximum.
                     format: int32
-                    maximum: 2147483647
                     minimum: 60
                     type: integer
                 type: object
@@ -130,7 +131,6 @@ spec:
                     description: maxCalls is the maximum number of requests to the
                       LLM.
                     format: int32
-                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   maxCost:
@@ -157,7 +157,6 @@ spec:
                       defaultNamespaceBudget.windowSeconds. If no window is configured, Candor uses 86400 (24 hours). The maximum is 2678400 (31 days).
                       If you specify a larger value, Candor uses the maximum.
                     format: int32
-                    maximum: 2147483647
                     minimum: 60
                     type: integer
                 type: object
@@ -356,7 +355,6 @@ spec:
                     description: maxCalls is the maximum number of requests to the
                       LLM.
                     format: int32
-                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   maxCost:
@@ -383,7 +381,6 @@ spec:
                       defaultNamespaceBudget.windowSeconds. If no window is configured, Candor uses 86400 (24 hours). The maximum is 2678400 (31 days).
                       If you specify a larger value, Candor uses the maximum.
                     format: int32
-                    maximum: 2147483647
                     minimum: 60
                     type: integer
                 type: object
@@ -408,7 +405,6 @@ spec:
                       per window. One namespace can use half of the cluster's limit,
                       rounded up.
                     format: int32
-                    maximum: 2147483647
                     minimum: 1
                     type: integer
                   windowSeconds:
@@ -417,7 +413,6 @@ spec:
                       in seconds. Defaults to 86400. In a SignalPolicy, at most 31
                       days apply.
                     format: int32
-                    maximum: 2147483647
                     minimum: 60
                     type: integer
                 required:
@@ -476,7 +471,6 @@ spec:
                     description: resetTime is the time when the oldest request in
                       the budget window stops counting against the budget.
                     format: date-time
-                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   tokens:
                     description: tokens is the number of input and output tokens used
@@ -504,7 +498,6 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
-                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     message:
                       description: |-
@@ -555,6 +548,40 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              declinedVersions:
+                description: |-
+                  declinedVersions lists the versions whose pull requests a user closed or reverted, so that a decline outlasts its ImageUpdate. If the
+                  list is full, the namespace with the most items loses its oldest one.
+                items:
+                  description: DeclinedVersion is a version that a user has declined
+                    for a value in Git.
+                  properties:
+                    namespace:
+                      description: namespace is the namespace of the ImageUpdate that
+                        recorded the decline.
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                    placeHash:
+                      description: placeHash identifies the value in Git. The format
+                        is internal to Candor.
+                      maxLength: 64
+                      minLength: 1
+                      type: string
+                    version:
+                      description: version is a tag, a digest or the version of a
+                        chart.
+                      maxLength: 128
+                      minLength: 1
+                      type: string
+                  required:
+                  - namespace
+                  - placeHash
+                  - version
+                  type: object
+                maxItems: 1000
+                type: array
+                x-kubernetes-list-type: atomic
               exploitedVulnerabilities:
                 description: |-
                   exploitedVulnerabilities lists up to 100 vulnerabilities that have known exploits and appear in open, unsuppressed Findings. The most
@@ -572,7 +599,6 @@ spec:
                       description: workloads is the number of workloads with open
                         Findings that contain the vulnerability.
                       format: int32
-                      maximum: 2147483647
                       minimum: 0
                       type: integer
                   required:
@@ -611,7 +637,6 @@ spec:
                       description: expiryTime is the time when the attempt no longer
                         counts against either budget.
                       format: date-time
-                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     id:
                       description: id identifies the pull request. The format is internal
@@ -627,7 +652,6 @@ spec:
                     time:
                       description: time is the time of the attempt.
                       format: date-time
-                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                   required:
                   - expiryTime
