@@ -44,8 +44,10 @@ type ReportType struct {
 	IsCombined bool
 	// Scan is set if the tool writes a separate report for each check in a scan, including the checks that pass. It requires IsCombined.
 	Scan *ScanType
-	// JobScanner is set if the tool can scan the candidates of an ImageUpdate.
-	JobScanner *JobScanner
+	// Scanner is set if the tool can scan the candidates of an ImageUpdate.
+	Scanner *Scanner
+	// OmitsInitContainers is true if the tool, by default, does not report on init containers.
+	OmitsInitContainers bool
 	// CopySource is the value of Entry.Source in copies of these reports, which an adapter writes in a format shared by several tools. It
 	// is empty if there are no such copies.
 	CopySource string
@@ -137,6 +139,12 @@ type Report struct {
 	Summary string
 	// Artifact is the image that was scanned.
 	Artifact candorv1alpha1.Artifact
+	// DataSource is set if the tool has several sources of vulnerabilities. Reports from different ones cannot be compared.
+	DataSource string `json:",omitzero"`
+	// IsClusterLocal is true if a scanner that serves several clusters has pulled the image from within this one.
+	IsClusterLocal bool `json:",omitzero"`
+	// HasPackages is true if the report shows that the scanner has read packages, whether or not they are vulnerable.
+	HasPackages bool `json:",omitzero"`
 	// OSFamily is the operating system that the scanner detected in the image, such as "debian".
 	OSFamily string
 	// IsOSUnsupported is true if the scanner skips the packages of that operating system. The report then proves nothing about them.

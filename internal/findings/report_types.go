@@ -55,5 +55,7 @@ func (types ReportTypes) Polled() ReportTypes {
 
 // IsScannerJob reports whether a resource is a Job that one of the scanners runs. No report describes such a Job.
 func (types ReportTypes) IsScannerJob(kind, name string) bool {
-	return kind == "Job" && slices.ContainsFunc(types, func(t ReportType) bool { return t.JobScanner != nil && t.JobScanner.IsOwnJob(name) })
+	return kind == "Job" && slices.ContainsFunc(types, func(t ReportType) bool {
+		return t.Scanner != nil && t.Scanner.IsOwnJob != nil && t.Scanner.IsOwnJob(name)
+	})
 }

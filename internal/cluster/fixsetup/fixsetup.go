@@ -96,17 +96,18 @@ func (c *Checker) checkScans(ctx context.Context, settings *imageupdate.Settings
 		if err := c.client.Create(ctx, &self, client.DisableReadYourWritesConsistency); err != nil {
 			return "", fmt.Errorf("reading the manager's username: %w", err)
 		}
-		return DescribeForbiddenScans(settings, self.Status.UserInfo.Username), nil
+		return DescribeForbiddenScans(settings.Namespace, settings.IsCluster(), self.Status.UserInfo.Username), nil
 	}
 	return "", nil
 }
 
-// DescribeForbiddenScans returns the message for a manager that may not manage Jobs. user is a text that contains its username.
-func DescribeForbiddenScans(settings *imageupdate.Settings, user string) string {
-	command := secrets.GrantCommand(settings.Namespace, "candor-scan", "--verb=create,delete --resource=jobs.batch", user)
-	if settings.IsCluster() {
+// DescribeForbiddenScans returns the message for a manager that may not manage Jobs. isShared is true for a ClusterSignalPolicy.
+// user is a text that contains its username.
+func DescribeForbiddenScans(namespace string, isShared bool, user string) string {
+	command := secrets.GrantCommand(namespace, "candor-scan", "--verb=create,delete --resource=jobs.batch", user)
+	if isShared {
 		return fmt.Sprintf("Candor is not allowed to request scans in namespace %s. An administrator can set the Helm value "+
-			"fixes.enabled or, with OLM, apply the release file admission.yaml. If the manager runs in another namespace, also run: %s", settings.Namespace, command)
+			"fixes.enabled or, with OLM, apply the release file admission.yaml. If the manager runs in another namespace, also run: %s", namespace, command)
 	}
 	return "Candor is not allowed to request scans. With OLM, an administrator must first apply the release file " +
 		"admission.yaml. To grant access, run: " + command

@@ -27,6 +27,8 @@ var reportTypes = findings.ReportTypes{
 	openreports.ClusterReports(), openreports.ClusterPolicyReports(),
 }
 
+var scanners = slices.DeleteFunc(ReportTypes(), func(t findings.ReportType) bool { return t.Scanner == nil }).Providers()
+
 // ReportTypes returns the types of reports that Candor reads.
 func ReportTypes() findings.ReportTypes { return slices.Clone(reportTypes) }
 
@@ -49,4 +51,25 @@ func IsClusterScoped(name string) bool {
 func SelectedBy(name string) string {
 	reportType, _ := reportTypes.ByProvider(name)
 	return cmp.Or(reportType.Parent, name)
+}
+
+// Scanners returns the providers that can scan an image that is not running, in the order of preference.
+func Scanners() []string { return slices.Clone(scanners) }
+
+// ScannerAmong returns the provider that scans the candidates of a policy with the given spec.providers, or an empty string.
+func ScannerAmong(selected []string) string {
+	for _, name := range scanners {
+		if slices.Contains(selected, name) {
+			return name
+		}
+	}
+	return ""
+}
+
+// ScannerOf returns a provider's scanner. The result is zero unless the provider is one of the Scanners.
+func ScannerOf(name string) findings.Scanner {
+	if reportType, _ := reportTypes.ByProvider(name); reportType.Scanner != nil {
+		return *reportType.Scanner
+	}
+	return findings.Scanner{}
 }

@@ -5,9 +5,10 @@ package validation
 
 import (
 	"slices"
+	"strings"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings/provider/trivy"
+	"github.com/candor-dev/candor/internal/findings/provider"
 )
 
 // ClusterFixes returns admission warnings for a ClusterSignalPolicy's spec.fixes.
@@ -17,12 +18,12 @@ func ClusterFixes(p *candorv1alpha1.ClusterSignalPolicy) []string {
 
 // ClusterFixesWithoutEffect returns the fields of a ClusterSignalPolicy's spec.fixes that are set but ignored.
 func ClusterFixesWithoutEffect(p *candorv1alpha1.ClusterSignalPolicy) []string {
-	fixes, scanner := p.Spec.Fixes, trivy.Vulnerabilities().Provider
+	fixes := p.Spec.Fixes
 	switch {
 	case fixes == nil:
 		return nil
-	case !slices.Contains(p.Spec.Providers, scanner):
-		return []string{"spec.fixes (requires " + scanner + " in spec.providers)"}
+	case provider.ScannerAmong(p.Spec.Providers) == "":
+		return []string{"spec.fixes (requires " + strings.Join(provider.Scanners(), " or ") + " in spec.providers)"}
 	case fixes.Mode == candorv1alpha1.FixModePullRequest:
 		return nil
 	}

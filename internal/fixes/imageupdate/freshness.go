@@ -24,7 +24,7 @@ func ScanHash(u *candorv1alpha1.ImageUpdate) string {
 	if chart := ReleaseOf(u); chart != nil {
 		others = chart.EntriesHash
 	}
-	return Hash(u.Name, u.Spec.EntriesHash+others, u.Annotations[candorv1alpha1.AnnotationRetry])
+	return Hash(u.Name+u.Spec.Provider, u.Spec.EntriesHash+others, u.Annotations[candorv1alpha1.AnnotationRetry])
 }
 
 // IsScanRunning reports whether u's most recent scan has not ended.
@@ -40,7 +40,7 @@ func IsScanCurrent(u *candorv1alpha1.ImageUpdate) bool {
 // FixableHash is like ScanHash, but ignores the vulnerabilities that have neither a fix nor a known exploit.
 func FixableHash(u *candorv1alpha1.ImageUpdate) string {
 	entries := cmp.Or(u.Spec.FixableHash, u.Spec.EntriesHash)
-	return Hash(u.Name, entries+companionsHash(u), u.Annotations[candorv1alpha1.AnnotationRetry])
+	return Hash(u.Name+u.Spec.Provider, entries+companionsHash(u), u.Annotations[candorv1alpha1.AnnotationRetry])
 }
 
 func companionsHash(u *candorv1alpha1.ImageUpdate) string {

@@ -19,22 +19,8 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
 )
-
-var (
-	scanningType = findScanningType()
-	// Provider is the provider that can scan an image that is not running.
-	Provider = scanningType.Provider
-	// Scanner describes the Provider's scanner.
-	Scanner = *scanningType.JobScanner
-)
-
-func findScanningType() findings.ReportType {
-	types := provider.ReportTypes()
-	return types[slices.IndexFunc(types, func(t findings.ReportType) bool { return t.JobScanner != nil })]
-}
 
 // maxContainers is the maximum length of an ImageUpdate's spec.containers.
 const maxContainers = 100
@@ -70,7 +56,7 @@ func Reference(image candorv1alpha1.Artifact) string {
 func Specs(settings *Settings, findings []*candorv1alpha1.Finding) map[string]candorv1alpha1.ImageUpdateSpec {
 	byImage := map[string][]*candorv1alpha1.Finding{}
 	for _, f := range findings {
-		if needsUpdate(f) {
+		if f.Spec.Source.Provider == settings.Provider && needsUpdate(f) {
 			name := Name(f.Spec.Evidence.Artifact)
 			byImage[name] = append(byImage[name], f)
 		}
@@ -79,6 +65,7 @@ func Specs(settings *Settings, findings []*candorv1alpha1.Finding) map[string]ca
 	for name, group := range byImage {
 		slices.SortFunc(group, func(a, b *candorv1alpha1.Finding) int { return cmp.Compare(a.Name, b.Name) })
 		spec, contents := candorv1alpha1.ImageUpdateSpec{Policy: settings.Policy, ClusterPolicy: settings.ClusterPolicy}, sets.New[string]()
+		spec.Provider = storeProvider(settings.Provider)
 		priorities := sets.New[string]()
 		for i, f := range group[:min(len(group), maxContainers)] {
 			source, evidence := f.Spec.Source, f.Spec.Evidence
@@ -102,6 +89,6 @@ func Specs(settings *Settings, findings []*candorv1alpha1.Finding) map[string]ca
 // needsUpdate includes stale Findings, so that a scanner outage does not close pull requests.
 func needsUpdate(f *candorv1alpha1.Finding) bool {
 	isPresent := f.Spec.Observed == candorv1alpha1.OutcomeStillPresent || f.Spec.Observed == candorv1alpha1.OutcomeStale && !f.Spec.WasResolved
-	return isPresent && f.Spec.Source.Provider == Provider && f.Spec.Evidence != nil && f.Spec.Evidence.Artifact.Repository != "" &&
+	return isPresent && f.Spec.Evidence != nil && f.Spec.Evidence.Artifact.Repository != "" &&
 		findings.IsManaged(f) && !meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionSuppressed)
 }

@@ -16,20 +16,20 @@ import (
 func TestFindingsShareTheImageUpdateForTheirDigest(t *testing.T) {
 	g := NewWithT(t)
 	finding := func(name, tag, digest string, observed candorv1alpha1.Outcome) *candorv1alpha1.Finding {
-		id := findings.Identity{Provider: Provider, Kind: "Deployment", Name: name, Container: "app"}
+		id := findings.Identity{Provider: "trivy", Kind: "Deployment", Name: name, Container: "app"}
 		return &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Name: id.FindingName()}, Spec: candorv1alpha1.FindingSpec{
-			Source: candorv1alpha1.Source{Provider: Provider, Kind: id.Kind, Name: name, Container: id.Container}, Observed: observed,
+			Source: candorv1alpha1.Source{Provider: "trivy", Kind: id.Kind, Name: name, Container: id.Container}, Observed: observed,
 			Evidence: &candorv1alpha1.Evidence{Artifact: candorv1alpha1.Artifact{Repository: "library/My_App.x", Tag: tag, Digest: digest}},
 		}}
 	}
 	first, suppressed := finding("a", "latest", "sha256:1", "StillPresent"), finding("d", "1.0.0", "sha256:2", "StillPresent")
 	suppressed.Status.Conditions = []metav1.Condition{{Type: candorv1alpha1.ConditionSuppressed, Status: metav1.ConditionTrue}}
-	specs := Specs(&Settings{Policy: "default"}, []*candorv1alpha1.Finding{
+	specs := Specs(&Settings{Policy: "default", Provider: "trivy"}, []*candorv1alpha1.Finding{
 		first, finding("b", "app:1.27.1", "sha256:1", "Stale"), finding("c", "1.27", "sha256:1", "StillPresent"),
 		suppressed, finding("e", "1.0.1", "sha256:3", "Resolved"),
 	})
 	name := Name(first.Spec.Evidence.Artifact)
 	g.Expect(name).To(MatchRegexp(`^my-app-x-[0-9a-f]{8}$`))
 	g.Expect(specs).To(And(HaveLen(1), HaveKeyWithValue(name, And(HaveField("Image.Tag", "1.27.1"), HaveField("Containers", HaveLen(3))))))
-	g.Expect(Specs(&Settings{Policy: "default"}, []*candorv1alpha1.Finding{first})[name].EntriesHash).To(Equal(specs[name].EntriesHash))
+	g.Expect(Specs(&Settings{Policy: "default", Provider: "trivy"}, []*candorv1alpha1.Finding{first})[name].EntriesHash).To(Equal(specs[name].EntriesHash))
 }

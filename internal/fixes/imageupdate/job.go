@@ -4,6 +4,7 @@
 package imageupdate
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -72,9 +73,9 @@ func ContainerOf(job string) string {
 }
 
 // ScanAnnotations returns those annotations of a workload that change the result of a scan.
-func ScanAnnotations(workload corev1.PodTemplateSpec) map[string]string {
+func ScanAnnotations(u *candorv1alpha1.ImageUpdate, workload corev1.PodTemplateSpec) map[string]string {
 	annotations := maps.Clone(workload.Annotations)
-	maps.DeleteFunc(annotations, func(key, _ string) bool { return !slices.Contains(Scanner.Annotations, key) })
+	maps.DeleteFunc(annotations, func(key, _ string) bool { return !slices.Contains(ScannerOf(u).Annotations, key) })
 	return annotations
 }
 
@@ -102,7 +103,7 @@ func NewJob(u *candorv1alpha1.ImageUpdate, name string, workload corev1.PodTempl
 	return &batchv1.Job{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: u.Namespace, Name: name, Labels: map[string]string{"app.kubernetes.io/managed-by": "candor"},
-			Annotations: ScanAnnotations(workload),
+			Annotations: ScanAnnotations(u, workload),
 			// BlockOwnerDeletion is unset, because OpenShift would require permission to update the owner's finalizers.
 			OwnerReferences: []metav1.OwnerReference{
 				{APIVersion: candorv1alpha1.GroupVersion.String(), Kind: "ImageUpdate", Name: u.Name, UID: u.UID, Controller: new(true)},
@@ -123,4 +124,15 @@ func NewSharedJob(u *candorv1alpha1.ImageUpdate, name string, workload corev1.Po
 	owner := &job.OwnerReferences[0]
 	job.Namespace, owner.Kind, owner.Name, owner.UID = settings.Namespace, "ClusterSignalPolicy", settings.ClusterPolicy, settings.UID
 	return job
+}
+
+// ExplainFailedScan returns the likely cause of the candidates' failed scans, and where to find the actual one. namespace has the Jobs.
+func ExplainFailedScan(u *candorv1alpha1.ImageUpdate, namespace string) string {
+	cause := "could not pull the image, or ran out of time or memory"
+	if slices.ContainsFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Reason == candorv1alpha1.UnknownRunningScanFailed }) {
+		cause = "excludes namespace " + namespace + ", does not scan Jobs, is busy, or cannot reach the registry or its database"
+	}
+	scanner := ScannerOf(u)
+	return fmt.Sprintf("%s probably %s. Candor retries within an hour, and then less often. For the cause, run: %s",
+		scanner.Name, cause, scanner.LogCommand)
 }

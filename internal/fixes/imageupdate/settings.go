@@ -12,6 +12,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/provider"
 )
 
 // Settings are the settings for fixes that are in force in a namespace. They share memory with the policy.
@@ -22,6 +23,8 @@ type Settings struct {
 	UID types.UID
 	// Namespace holds the policy's Secrets and scan Jobs. It is empty if the manager has no cluster resource namespace.
 	Namespace string
+	// Provider reports the images and scans the candidates. It is empty if the policy selects no provider that can.
+	Provider string
 	// Mode is Suggest or PullRequest.
 	Mode  candorv1alpha1.FixMode
 	Scope candorv1alpha1.UpdateScope
@@ -38,6 +41,9 @@ type Settings struct {
 
 // IsCluster reports whether the settings are those of a ClusterSignalPolicy.
 func (s *Settings) IsCluster() bool { return s.Cluster != nil }
+
+// ScansWithAPI reports whether the scanner takes requests, so that scans need no Jobs.
+func (s *Settings) ScansWithAPI() bool { return provider.ScannerOf(s.Provider).API != nil }
 
 // Describe returns the kind and name of the policy, such as "ClusterSignalPolicy platform".
 func (s *Settings) Describe() string {
@@ -58,7 +64,7 @@ func SettingsFor(policies policy.Set, namespace, clusterNamespace string) *Setti
 			continue
 		}
 		settings := SettingsOf(p)
-		if !slices.Contains(p.Spec.Providers, Provider) {
+		if settings.Provider == "" {
 			settings.Mode = candorv1alpha1.FixModeDisabled
 		}
 		own = append(own, *settings)
@@ -70,7 +76,7 @@ func SettingsFor(policies policy.Set, namespace, clusterNamespace string) *Setti
 	for i := range policies.Cluster {
 		p := &policies.Cluster[i]
 		fixes := p.Spec.Fixes
-		if fixes == nil || !p.DeletionTimestamp.IsZero() || !slices.Contains(p.Spec.Providers, Provider) || !policies.NamespaceFilter(p)(namespace) {
+		if fixes == nil || !p.DeletionTimestamp.IsZero() || provider.ScannerAmong(p.Spec.Providers) == "" || !policies.NamespaceFilter(p)(namespace) {
 			continue
 		}
 		shared = append(shared, *ClusterSettingsOf(p, clusterNamespace))
@@ -84,6 +90,7 @@ func SettingsOf(p *candorv1alpha1.SignalPolicy) *Settings {
 	return &Settings{
 		Policy: p.Name, UID: p.UID, Namespace: p.Namespace, Mode: fixes.Mode, Scope: fixes.Scope, Rules: fixes.Rules,
 		RegistrySecret: secretName(fixes.RegistrySecretRef), PullRequestBudget: p.Spec.PullRequestBudget, GitOpsRepo: p.Spec.GitOpsRepo,
+		Provider: provider.ScannerAmong(p.Spec.Providers),
 	}
 }
 
@@ -93,6 +100,7 @@ func ClusterSettingsOf(p *candorv1alpha1.ClusterSignalPolicy, clusterNamespace s
 	return &Settings{
 		ClusterPolicy: p.Name, UID: p.UID, Namespace: clusterNamespace, Mode: fixes.Mode, Scope: fixes.Scope, Rules: fixes.Rules,
 		RegistrySecret: secretName(fixes.RegistrySecretRef), PullRequestBudget: fixes.PullRequestBudget, Cluster: fixes,
+		Provider: provider.ScannerAmong(p.Spec.Providers),
 	}
 }
 

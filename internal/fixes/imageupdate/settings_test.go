@@ -18,7 +18,7 @@ func TestANamespacesOwnSettingsWin(t *testing.T) {
 	own := func(namespace, name string, fixes *candorv1alpha1.Fixes) candorv1alpha1.SignalPolicy {
 		return candorv1alpha1.SignalPolicy{
 			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
-			Spec:       candorv1alpha1.SignalPolicySpec{Providers: []string{Provider}, Fixes: fixes},
+			Spec:       candorv1alpha1.SignalPolicySpec{Providers: []string{"trivy"}, Fixes: fixes},
 		}
 	}
 	shared := func(name, provider string, mode candorv1alpha1.FixMode, selector map[string]string) candorv1alpha1.ClusterSignalPolicy {
@@ -33,8 +33,8 @@ func TestANamespacesOwnSettingsWin(t *testing.T) {
 			own("declines", "a", &candorv1alpha1.Fixes{Mode: "Disabled"}), own("filters", "a", nil),
 		},
 		Cluster: []candorv1alpha1.ClusterSignalPolicy{
-			shared("second", Provider, "Suggest", nil), shared("first", Provider, "Suggest", nil),
-			shared("with-git", Provider, "PullRequest", gitOps), shared("checks", "trivy/config", "PullRequest", nil),
+			shared("second", "trivy", "Suggest", nil), shared("first", "trivy", "Suggest", nil),
+			shared("with-git", "trivy", "PullRequest", gitOps), shared("checks", "trivy/config", "PullRequest", nil),
 		},
 		Labels: map[string]labels.Set{"suggests": gitOps, "declines": gitOps, "filters": gitOps, "other": nil},
 	}

@@ -28,16 +28,6 @@ func HasFailedScan(c candorv1alpha1.Candidate) bool {
 	return c.Reason == candorv1alpha1.UnknownScanFailed || c.Reason == candorv1alpha1.UnknownRunningScanFailed
 }
 
-// ExplainFailedScan returns the likely cause of the candidates' failed scans, and where to find the actual one. namespace has the Jobs.
-func ExplainFailedScan(candidates []candorv1alpha1.Candidate, namespace string) string {
-	cause := "could not pull the image, or ran out of time or memory"
-	if slices.ContainsFunc(candidates, func(c candorv1alpha1.Candidate) bool { return c.Reason == candorv1alpha1.UnknownRunningScanFailed }) {
-		cause = "excludes namespace " + namespace + ", does not scan Jobs, is busy, or cannot reach the registry or its database"
-	}
-	return fmt.Sprintf("%s probably %s. Candor retries within an hour, and then less often. For the cause, run: %s",
-		Scanner.Name, cause, Scanner.LogCommand)
-}
-
 // Baseline is the running image, as the scanner reported it.
 type Baseline struct {
 	// Report is nil if the image was not scanned. Its entries must have exploit data.
@@ -149,7 +139,7 @@ func (c Comparison) isUnread() bool {
 }
 
 func isEmpty(report *findings.Report) bool {
-	return report != nil && !report.IsPartial && report.OSFamily == "" && len(report.Entries) == 0
+	return report != nil && !report.IsPartial && !report.HasPackages && report.OSFamily == "" && len(report.Entries) == 0
 }
 
 // explainUnknown returns an empty reason if the two reports can be compared. An image that the scanner cannot read looks clean.
@@ -160,6 +150,8 @@ func (c Comparison) explainUnknown(image string) (reason candorv1alpha1.VerdictR
 		return candorv1alpha1.UnknownRunningScanFailed, "The scanner wrote no complete report about the running image."
 	case after == nil || after.IsPartial:
 		return candorv1alpha1.UnknownScanFailed, "The scanner wrote no complete report about " + image + "."
+	case after.DataSource != before.DataSource:
+		return candorv1alpha1.UnknownNotComparable, "The scanner used different data sources for " + image + " and the running image."
 	case after.OSFamily != before.OSFamily:
 		return candorv1alpha1.UnknownNotComparable, fmt.Sprintf("The scanner detected %s in %s, but %s in the running image.",
 			cmp.Or(after.OSFamily, "no operating system"), image, cmp.Or(before.OSFamily, "none"))

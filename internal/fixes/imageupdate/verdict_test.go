@@ -115,7 +115,8 @@ func TestAFailedScanHasALikelyCause(t *testing.T) {
 	for cause, baseline := range map[string]Baseline{"could not pull": newBaseline("alpine"), "excludes namespace ops, does not scan Jobs": {}} {
 		c := baseline.Judge(candorv1alpha1.Candidate{Tag: "2"}, nil)
 		NewWithT(t).Expect(HasFailedScan(c)).To(BeTrue())
-		NewWithT(t).Expect(ExplainFailedScan([]candorv1alpha1.Candidate{c}, "ops")).To(And(ContainSubstring(cause), ContainSubstring("kubectl")))
+		u := &candorv1alpha1.ImageUpdate{Status: candorv1alpha1.ImageUpdateStatus{Candidates: []candorv1alpha1.Candidate{c}}}
+		NewWithT(t).Expect(ExplainFailedScan(u, "ops")).To(And(ContainSubstring(cause), ContainSubstring("kubectl")))
 	}
 }
 

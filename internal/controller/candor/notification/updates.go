@@ -22,6 +22,7 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/notify"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
@@ -31,7 +32,7 @@ import (
 
 // listUpdates returns the ImageUpdates that p governs. It omits those whose delivery is not recorded yet.
 func (r *Reconciler) listUpdates(ctx context.Context, p *storedPolicy, all policy.Set, m *sinkMemory) ([]candorv1alpha1.ImageUpdate, error) {
-	if !slices.Contains(p.Spec.Providers, imageupdate.Provider) {
+	if provider.ScannerAmong(p.Spec.Providers) == "" {
 		return nil, nil
 	}
 	var list candorv1alpha1.ImageUpdateList
@@ -41,7 +42,7 @@ func (r *Reconciler) listUpdates(ctx context.Context, p *storedPolicy, all polic
 	governs := p.namespaceFilter(all)
 	return slices.DeleteFunc(list.Items, func(u candorv1alpha1.ImageUpdate) bool {
 		_, isUnrecorded := m.updates[u.UID]
-		return isUnrecorded || !governs(u.Namespace)
+		return isUnrecorded || !governs(u.Namespace) || !slices.Contains(p.Spec.Providers, imageupdate.ProviderOf(&u))
 	}), nil
 }
 
@@ -76,7 +77,7 @@ func (r *Reconciler) watchUpdates(mgr manager.Manager, isCluster bool) source.Ty
 			if after == nil || equality.Semantic.DeepEqual(before, after) {
 				return
 			}
-			id := findings.Identity{Provider: imageupdate.Provider, Namespace: e.ObjectNew.Namespace}
+			id := findings.Identity{Provider: imageupdate.ProviderOf(e.ObjectNew), Namespace: e.ObjectNew.Namespace}
 			for _, p := range cache.LoadCachedPolicies(ctx, r.Client, id.Namespace).For(id) {
 				for _, sink := range notify.SinksOf(&p) {
 					if policy.IsCluster(&p) == isCluster {

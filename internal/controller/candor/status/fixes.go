@@ -5,7 +5,6 @@ package status
 
 import (
 	"context"
-	"slices"
 	"strings"
 	"time"
 
@@ -25,7 +24,7 @@ func (r *SignalPolicyReconciler) updateFixesBlocked(
 	if operating != nil {
 		allowedHosts = operating.Spec.AllowedGitHosts
 	}
-	if r.FixSetup != nil && slices.Contains(p.Spec.Providers, imageupdate.Provider) {
+	if r.FixSetup != nil && settings.Provider != "" {
 		var err error
 		missing, err = r.FixSetup.ListMissing(ctx, settings, allowedHosts)
 		if err != nil {

@@ -183,8 +183,8 @@ func (r imageResolver) findRunning(ctx context.Context, change chartupdate.Chang
 		if c.IsField() || c.Namespace != r.u.Namespace { // a field has no report, and those in other namespaces are not for this tenant
 			continue
 		}
-		view, err := reader.Reader{Cluster: r.Cluster}.Read(ctx, r.reportType(), findings.Identity{
-			Provider: imageupdate.Provider, Namespace: c.Namespace, Kind: c.Kind, Name: c.Workload, Container: c.Name,
+		view, err := reader.Reader{Cluster: r.Cluster}.Read(ctx, r.reportType(r.u), findings.Identity{
+			Provider: imageupdate.ProviderOf(r.u), Namespace: c.Namespace, Kind: c.Kind, Name: c.Workload, Container: c.Name,
 		})
 		if err != nil {
 			return change.From, err

@@ -96,7 +96,7 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 	if settings == nil || len(u.Spec.Containers) == 0 {
 		return r.retire(ctx, u)
 	}
-	if r.isStarting() {
+	if settings.Provider != imageupdate.ProviderOf(u) || r.isStarting(settings.Provider) { // the spec follows the settings
 		return lifecycle.SyncResult{}, lifecycle.ErrPending
 	}
 	p := &progress{u: u, settings: settings}
@@ -191,7 +191,7 @@ func (r *Reconciler) cancelScan(ctx context.Context, u *candorv1alpha1.ImageUpda
 		u.Status.Scan.EndTime = metav1.NewTime(r.Clock.Now())
 		u.Status.Scan.InputsHash, u.Status.Scan.FixableHash = "", ""
 	}
-	if err := r.deleteJobs(ctx, u); !isRefused(err) { // the garbage collector deletes the Jobs with their owner
+	if err := r.releaseScan(ctx, u); !isRefused(err) { // the garbage collector deletes the Jobs with their owner
 		return err
 	}
 	return nil

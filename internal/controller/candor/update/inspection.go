@@ -38,13 +38,13 @@ func newObstacleKey(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Setting
 	return obstacleKey{u.UID, searchInputs(u, settings), u.Spec.Urgency.Exploited}
 }
 
-// inspectImages checks that the registries have pulls to spare for the Jobs, and checks the platforms of the due candidates. Reading the
-// platforms costs pulls too, so it waits for the scan instead of being part of the search.
-func (r *Reconciler) inspectImages(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, due []int, jobs []string) error {
+// inspectImages checks that the registries have pulls to spare for the containers' images, and checks the platforms of the due candidates.
+// Reading the platforms costs pulls too, so it waits for the scan instead of being part of the search.
+func (r *Reconciler) inspectImages(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, due []int, containers []string) error {
 	ctx, cancel := context.WithTimeout(ctx, inspectionTimeout)
 	defer cancel()
 	platforms := map[candorv1alpha1.Artifact]sets.Set[string]{}
-	for _, i := range r.planInspections(u, due, jobs) {
+	for _, i := range r.planInspections(u, due, containers) {
 		run := func(repository *registry.Repository) error { return i.run(ctx, repository, platforms) }
 		err := r.withRepository(ctx, u, i.repository, settings, run)
 		if isDeleted := i.hasMissed && isDenied(err); err != nil && !isDeleted {
@@ -77,7 +77,7 @@ type inspection struct {
 	hasMissed bool
 }
 
-func (r *Reconciler) planInspections(u *candorv1alpha1.ImageUpdate, due []int, jobs []string) []*inspection {
+func (r *Reconciler) planInspections(u *candorv1alpha1.ImageUpdate, due []int, containers []string) []*inspection {
 	reserved := reservedPulls
 	if u.Spec.Urgency.Exploited {
 		reserved = reservedPullsIfExploited
@@ -92,8 +92,8 @@ func (r *Reconciler) planInspections(u *candorv1alpha1.ImageUpdate, due []int, j
 		return inspections[len(inspections)-1]
 	}
 	images := imageupdate.Containers(u)
-	for _, job := range jobs {
-		if image := images[imageupdate.ContainerOf(job)]; image.Digest != "" {
+	for _, container := range containers {
+		if image := images[container]; image.Digest != "" {
 			inspectionOf(image).scanned = image.Digest
 		}
 	}

@@ -43,8 +43,10 @@ func (r *InventoryReconciler) Reconcile(ctx context.Context, request ctrl.Reques
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	if len(desired) > 0 && r.isStarting() {
-		return ctrl.Result{RequeueAfter: inventoryDelay}, nil
+	for _, spec := range desired {
+		if r.isStarting(imageupdate.ProviderOf(&candorv1alpha1.ImageUpdate{Spec: spec})) {
+			return ctrl.Result{RequeueAfter: inventoryDelay}, nil
+		}
 	}
 	var existing candorv1alpha1.ImageUpdateList
 	if err := r.Client.List(ctx, &existing, client.InNamespace(request.Namespace), client.UnsafeDisableDeepCopy); err != nil {
@@ -58,6 +60,7 @@ func (r *InventoryReconciler) Reconcile(ctx context.Context, request ctrl.Reques
 			errs = append(errs, r.assess(ctx, request.Namespace, &spec, current.Spec))
 		} else { // the policy stays, so that an open pull request can be closed
 			spec = candorv1alpha1.ImageUpdateSpec{Image: current.Spec.Image, Policy: current.Spec.Policy, ClusterPolicy: current.Spec.ClusterPolicy}
+			spec.Provider = current.Spec.Provider
 		}
 		delete(desired, current.Name)
 		if !equality.Semantic.DeepEqual(current.Spec, spec) {

@@ -4,10 +4,11 @@
 package update
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"regexp"
-	"sync"
+	"slices"
 
 	batchv1 "k8s.io/api/batch/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -17,9 +18,9 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/fixsetup"
 	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
-	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
 // uncached is required for each write of a Job. Without it, the client starts an informer for all Jobs in the cluster, and rejects the
@@ -64,53 +65,98 @@ func newJob(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, name 
 	return imageupdate.NewJob(u, name, w.pod)
 }
 
-func (r *Reconciler) hasJob(ctx context.Context, u *candorv1alpha1.ImageUpdate, name string) (bool, error) {
-	_, exists, err := r.Cluster.Object(ctx, jobNamespace(u), reader.Ref{Kind: jobKind, Name: name})
-	return exists, err
+// jobScanner requests each scan with a suspended Job, and reads the report that the scanner writes about that Job.
+type jobScanner struct{ *Reconciler }
+
+// plan makes a dry run of each Job.
+func (s jobScanner) plan(
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, w workload, containers []string,
+) (candorv1alpha1.CandidateScan, error) {
+	var scan candorv1alpha1.CandidateScan
+	scanID := imageupdate.Hash(u.Namespace, u.Name, s.Clock.Now().String())
+	for _, container := range containers {
+		job := newJob(u, settings, imageupdate.JobName(scanID, container), w)
+		scan.Job = cmp.Or(scan.Job, job.Name)
+		scan.Jobs = append(scan.Jobs, job.Name)
+		if err := s.Client.Create(ctx, job, client.DryRunAll, uncached); err != nil {
+			return scan, classifyJobError(err, settings.Namespace, settings.IsCluster())
+		}
+		if err := s.Client.Delete(ctx, job, withDependents, client.DryRunAll, uncached); client.IgnoreNotFound(err) != nil {
+			return scan, classifyJobError(err, settings.Namespace, settings.IsCluster())
+		}
+	}
+	return scan, nil
 }
 
-// ensureJobs creates those of the named Jobs that do not exist.
-func (r *Reconciler) ensureJobs(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, names []string) error {
-	readWorkload := sync.OnceValues(func() (workload, error) { return r.readFirstWorkload(ctx, u) })
-	for _, name := range names {
-		if exists, err := r.hasJob(ctx, u, name); err != nil {
-			return err
-		} else if exists {
+func (s jobScanner) read(ctx context.Context, u *candorv1alpha1.ImageUpdate) (scanState, error) {
+	state := scanState{finished: map[string]scanResult{}}
+	for _, job := range u.Status.Scan.Jobs {
+		container := imageupdate.ContainerOf(job)
+		report, err := s.readReport(ctx, u, job)
+		if err != nil {
+			return state, err
+		}
+		if report != nil {
+			state.finished[container] = scanResult{report: report}
 			continue
 		}
-		w, err := readWorkload()
-		if err != nil {
-			return err
+		switch _, exists, err := s.Cluster.Object(ctx, jobNamespace(u), reader.Ref{Kind: jobKind, Name: job}); {
+		case err != nil:
+			return state, err
+		case exists:
+			state.running = append(state.running, container)
+		default:
+			state.unrequested = append(state.unrequested, container)
 		}
-		if err := r.Client.Create(ctx, newJob(u, settings, name, w), uncached); client.IgnoreAlreadyExists(err) != nil {
-			return err
+	}
+	return state, nil
+}
+
+// readReport returns the report about a Job, or nil. It skips a report that names another digest, for example because an admission webhook
+// replaced the image.
+func (s jobScanner) readReport(ctx context.Context, u *candorv1alpha1.ImageUpdate, job string) (*findings.Report, error) {
+	container := imageupdate.ContainerOf(job)
+	image, isRequested := imageupdate.Containers(u)[container]
+	reports, err := s.Cluster.Reports(ctx, s.reportType(u), jobNamespace(u), reader.Ref{Kind: jobKind, Name: job})
+	for _, report := range reports {
+		isAboutImage := report.IsPartial || image.Digest == "" || image.Digest == report.Artifact.Digest
+		if isRequested && isAboutImage && report.Subject.Container == container {
+			return &report, err
+		}
+	}
+	return nil, err
+}
+
+func (s jobScanner) start(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, containers []string) error {
+	w, err := s.readFirstWorkload(ctx, u)
+	if err != nil {
+		return err
+	}
+	for _, name := range u.Status.Scan.Jobs {
+		if !slices.Contains(containers, imageupdate.ContainerOf(name)) {
+			continue
+		}
+		if err := s.Client.Create(ctx, newJob(u, settings, name, w), uncached); client.IgnoreAlreadyExists(err) != nil {
+			return classifyJobError(err, settings.Namespace, settings.IsCluster())
 		}
 	}
 	return nil
 }
 
-// deleteJobs deletes the Jobs of a scan that has ended. The scanner's reports are deleted with them.
-func (r *Reconciler) deleteJobs(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
+// release deletes the Jobs. The scanner's reports are deleted with them.
+func (s jobScanner) release(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
 	for _, name := range jobsOf(u) {
 		job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: jobNamespace(u), Name: name}}
-		if err := r.Client.Delete(ctx, job, withDependents, uncached); client.IgnoreNotFound(err) != nil {
-			return err
+		if err := s.Client.Delete(ctx, job, withDependents, uncached); client.IgnoreNotFound(err) != nil {
+			return classifyJobError(err, jobNamespace(u), u.Status.Scan.Namespace != "")
 		}
 	}
-	if u.Status.Scan != nil {
-		u.Status.Scan.Job, u.Status.Scan.Jobs = "", nil
-	}
+	u.Status.Scan.Job, u.Status.Scan.Jobs = "", nil
 	return nil
 }
 
-// isRefused reports whether RBAC, a quota or an admission policy rejected a request.
-func isRefused(err error) bool {
-	return apierrors.IsForbidden(err) || apierrors.IsInvalid(err) || apierrors.IsBadRequest(err)
-}
-
-func isRefusal(reason string) bool {
-	return reason == candorv1alpha1.ReasonScanForbidden || reason == candorv1alpha1.ReasonScanRefused ||
-		reason == candorv1alpha1.ReasonRegistryRateLimited
+func (jobScanner) explainFailure(u *candorv1alpha1.ImageUpdate) string {
+	return imageupdate.ExplainFailedScan(u, jobNamespace(u))
 }
 
 var (
@@ -119,20 +165,17 @@ var (
 	jobName           = regexp.MustCompile(imageupdate.JobPrefix + `[0-9a-f]+`)
 )
 
-// describeRefusal converts an error that a user must fix to a result. It returns other errors unchanged.
-func describeRefusal(settings *imageupdate.Settings, err error) (lifecycle.SyncResult, error) {
-	if !isRefused(err) {
-		return lifecycle.SyncResult{}, fmt.Errorf("managing the Job for a scan: %w", err)
+// classifyJobError returns a fault if RBAC, a quota or an admission policy rejected a request. isShared is true for the Job of a
+// ClusterSignalPolicy.
+func classifyJobError(err error, namespace string, isShared bool) error {
+	if !apierrors.IsForbidden(err) && !apierrors.IsInvalid(err) && !apierrors.IsBadRequest(err) {
+		return fmt.Errorf("managing the Job for a scan: %w", err)
 	}
 	// Each attempt has another name, which would cause a status update.
 	cause := fault.OneLine(jobName.ReplaceAllString(err.Error(), imageupdate.JobPrefix+"*"), 600)
-	result := lifecycle.SyncResult{
-		Status: metav1.ConditionFalse, Reason: candorv1alpha1.ReasonScanRefused, PollAfter: blockedRecheck,
-		Message: fmt.Sprintf("The API server refused the Job that requests the scan: %s. Raise the quota, or exempt the Job from the policy.", cause),
-	}
 	if user := missingPermission.FindString(cause); user != "" {
-		result.Reason = candorv1alpha1.ReasonScanForbidden
-		result.Message = fixsetup.DescribeForbiddenScans(settings, user)
+		return fault.Waitf(candorv1alpha1.ReasonScanForbidden, blockedRecheck, "%s", fixsetup.DescribeForbiddenScans(namespace, isShared, user))
 	}
-	return result, nil
+	return fault.Waitf(candorv1alpha1.ReasonScanRefused, blockedRecheck,
+		"The API server refused the Job that requests the scan: %s. Raise the quota, or exempt the Job from the policy.", cause)
 }

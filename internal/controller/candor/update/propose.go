@@ -25,7 +25,7 @@ func (r *Reconciler) propose(ctx context.Context, p *progress) error {
 			return err
 		}
 		u.Status.Proposal = imageupdate.ChooseFor(u, others)
-		result := describeVerdicts(u)
+		result := r.describeVerdicts(u)
 		result.PollAfter = p.result.PollAfter
 		p.result = result
 	}
@@ -40,14 +40,14 @@ func (r *Reconciler) propose(ctx context.Context, p *progress) error {
 }
 
 // describeVerdicts returns the result for an ImageUpdate whose candidates all have verdicts.
-func describeVerdicts(u *candorv1alpha1.ImageUpdate) lifecycle.SyncResult {
+func (r *Reconciler) describeVerdicts(u *candorv1alpha1.ImageUpdate) lifecycle.SyncResult {
 	if u.Status.Proposal != nil {
 		return lifecycle.SyncResult{Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonProposed, Message: imageupdate.Describe(u)}
 	}
 	if !isSetByChart(u) {
-		return explainNoProposal(u, candorv1alpha1.ConditionRegistryAvailable, "tag")
+		return r.explainNoProposal(u, candorv1alpha1.ConditionRegistryAvailable, "tag")
 	}
-	result := explainNoProposal(u, candorv1alpha1.ConditionChartAvailable, "version")
+	result := r.explainNoProposal(u, candorv1alpha1.ConditionChartAvailable, "version")
 	if !strings.Contains(result.Message, candorv1alpha1.AnnotationRetry) {
 		result.Message += " To check again now, set the " + candorv1alpha1.AnnotationRetry + " annotation to a new value."
 	}
@@ -55,7 +55,7 @@ func describeVerdicts(u *candorv1alpha1.ImageUpdate) lifecycle.SyncResult {
 }
 
 // explainNoProposal takes the type of the condition that reports the search, and the noun for a candidate.
-func explainNoProposal(u *candorv1alpha1.ImageUpdate, searchCondition, noun string) lifecycle.SyncResult {
+func (r *Reconciler) explainNoProposal(u *candorv1alpha1.ImageUpdate, searchCondition, noun string) lifecycle.SyncResult {
 	var messages []string
 	for _, c := range u.Status.Candidates {
 		messages = append(messages, c.Message)
@@ -66,7 +66,7 @@ func explainNoProposal(u *candorv1alpha1.ImageUpdate, searchCondition, noun stri
 	case search != nil && search.Status != metav1.ConditionTrue:
 		return notReady(search.Reason, search.Message)
 	case slices.ContainsFunc(u.Status.Candidates, imageupdate.HasFailedScan):
-		return notReady(candorv1alpha1.ReasonScanIncomplete, verdicts+" "+imageupdate.ExplainFailedScan(u.Status.Candidates, jobNamespace(u)))
+		return notReady(candorv1alpha1.ReasonScanIncomplete, verdicts+" "+r.scannerFor(u.Spec.Provider).explainFailure(u))
 	case hasVerdict(u, candorv1alpha1.VerdictUnknown):
 		return notReady(candorv1alpha1.ReasonScanIncomplete, verdicts+" Compare the images yourself, or wait for a newer "+noun+".")
 	case hasVerdict(u, candorv1alpha1.VerdictBetter):

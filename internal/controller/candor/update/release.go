@@ -56,6 +56,7 @@ func (r *Reconciler) getUpdateFor(ctx context.Context, u *candorv1alpha1.ImageUp
 		return u, nil
 	}
 	other := &candorv1alpha1.ImageUpdate{ObjectMeta: metav1.ObjectMeta{Namespace: u.Namespace, Name: imageupdate.Name(image)}}
+	other.Spec.Provider = u.Spec.Provider
 	return other, client.IgnoreNotFound(r.Client.Get(ctx, client.ObjectKeyFromObject(other), other))
 }
 

@@ -37,28 +37,9 @@ type reportedImage struct {
 	image   candorv1alpha1.Artifact
 }
 
-// readScanReports returns the reports about the scan's Jobs, keyed by container. It skips a report that names another digest, for example
-// because an admission webhook replaced the image.
-func (r *Reconciler) readScanReports(ctx context.Context, u *candorv1alpha1.ImageUpdate) (map[string]*findings.Report, error) {
-	images, byContainer := imageupdate.Containers(u), map[string]*findings.Report{}
-	for _, job := range u.Status.Scan.Jobs {
-		reports, err := r.Cluster.Reports(ctx, r.reportType(), jobNamespace(u), reader.Ref{Kind: jobKind, Name: job})
-		if err != nil {
-			return nil, err
-		}
-		for _, report := range reports {
-			image, isRequested := images[report.Subject.Container]
-			if isRequested && (report.IsPartial || image.Digest == "" || image.Digest == report.Artifact.Digest) {
-				byContainer[report.Subject.Container] = &report
-			}
-		}
-	}
-	return byContainer, nil
-}
-
 // proposeRunningImage proposes a newer tag that already runs in the namespace. It needs neither the registry nor a scan.
 func (r *Reconciler) proposeRunningImage(ctx context.Context, u *candorv1alpha1.ImageUpdate, scope candorv1alpha1.UpdateScope) error {
-	images, err := r.listImages(ctx, u.Namespace)
+	images, err := r.listImages(ctx, u)
 	if err != nil {
 		return err
 	}
@@ -81,7 +62,7 @@ func (r *Reconciler) proposeRunningImage(ctx context.Context, u *candorv1alpha1.
 	var running candorv1alpha1.ImageUpdateStatus
 	for _, tag := range imageupdate.NewerTags(u.Spec.Image, tags, scope) {
 		for _, other := range byTag[tag] {
-			workload, report, err := r.readWorkloadReport(ctx, other)
+			workload, report, err := r.readWorkloadReport(ctx, u, other)
 			if err != nil {
 				return err
 			} else if report != nil {
@@ -96,22 +77,23 @@ func (r *Reconciler) proposeRunningImage(ctx context.Context, u *candorv1alpha1.
 }
 
 // readWorkloadReport returns the workload that runs an image, and the image's report. The report is nil if the image no longer runs.
-func (r *Reconciler) readWorkloadReport(ctx context.Context, other reportedImage) (reader.Ref, *findings.Report, error) {
+func (r *Reconciler) readWorkloadReport(ctx context.Context, u *candorv1alpha1.ImageUpdate, other reportedImage) (reader.Ref, *findings.Report, error) {
 	subject := other.subject
 	workload, exists, err := reader.Reader{Cluster: r.Cluster}.Resolve(ctx, subject.Namespace, reader.Ref{Kind: subject.Kind, Name: subject.Name})
 	if !exists {
 		return workload, nil, err
 	}
 	container := candorv1alpha1.AffectedContainer{Kind: workload.Kind, Name: workload.Name, Container: subject.Container}
-	report, err := r.readRunningReport(ctx, subject.Namespace, container, other.image)
+	report, err := r.readRunningReport(ctx, u, container, other.image)
 	return workload, report, err
 }
 
-func (r *Reconciler) listImages(ctx context.Context, namespace string) ([]reportedImage, error) {
-	if cached, isCached := r.images.Get(namespace); isCached {
+func (r *Reconciler) listImages(ctx context.Context, u *candorv1alpha1.ImageUpdate) ([]reportedImage, error) {
+	key := findings.Identity{Provider: imageupdate.ProviderOf(u), Namespace: u.Namespace}
+	if cached, isCached := r.images.Get(key); isCached {
 		return cached.([]reportedImage), nil
 	}
-	objects, err := r.Cluster.List(ctx, r.reportType(), toolscache.NamespaceIndex, namespace)
+	objects, err := r.Cluster.List(ctx, r.reportType(u), toolscache.NamespaceIndex, u.Namespace)
 	if err != nil {
 		return nil, err
 	}
@@ -124,7 +106,7 @@ func (r *Reconciler) listImages(ctx context.Context, namespace string) ([]report
 		}
 	}
 	slices.SortFunc(images, func(a, b reportedImage) int { return cmp.Compare(a.subject.Name, b.subject.Name) })
-	r.images.Add(namespace, images, imagesTTL)
+	r.images.Add(key, images, imagesTTL)
 	return images, nil
 }
 
@@ -137,7 +119,7 @@ func (r *Reconciler) watchScanReports(ctx context.Context, queue workqueue.Typed
 		}
 	}
 	r.Cluster.AddReportHandler(func(reportType findings.ReportType, report *pool.Report) {
-		if reportType.Provider != imageupdate.Provider {
+		if reportType.Scanner == nil {
 			return
 		}
 		if subjects := report.Subjects(); len(subjects) > 0 && strings.HasPrefix(subjects[0].Name, imageupdate.JobPrefix) {
@@ -145,7 +127,7 @@ func (r *Reconciler) watchScanReports(ctx context.Context, queue workqueue.Typed
 		}
 	})
 	r.Cluster.AddStateHandler(func(provider string, _ crdgate.State) {
-		if provider == imageupdate.Provider {
+		if reportType, _ := r.Cluster.ReportTypes.ByProvider(provider); reportType.Scanner != nil {
 			enqueue()
 		}
 	})

@@ -28,8 +28,9 @@ const (
 
 // scanResult is the outcome of scanning one image.
 type scanResult struct {
-	// report is nil if the scan failed.
+	// report is nil if the scan failed. failure then has the cause, if it is known.
 	report  *findings.Report
+	failure string
 	started time.Time
 	// inputs is the ScanHash of the ImageUpdate that requested the scan, and retry is its retry annotation.
 	inputs, retry string
@@ -39,8 +40,8 @@ func (r scanResult) hasFailed() bool { return r.report == nil || r.report.IsPart
 
 // resultKey has the namespace of the Job, because tenants can write reports, and the scanner's ignore policies differ between namespaces.
 type resultKey struct {
-	namespace, image, annotations string
-	isShared                      bool
+	provider, namespace, image, annotations string
+	isShared                                bool
 	// sharedSecret is the Secret of a shared scan, because another ClusterSignalPolicy may have no access to the image.
 	sharedSecret string
 }
@@ -79,16 +80,18 @@ func (r *Reconciler) hasSharedResults(
 }
 
 func (s results) hasAll(containers []string) bool {
-	return !slices.ContainsFunc(containers, func(container string) bool {
-		_, isReusable := s.get(container)
-		return !isReusable
-	})
+	return !slices.ContainsFunc(containers, func(container string) bool { return !s.has(container) })
+}
+
+func (s results) has(container string) bool {
+	_, isReusable := s.get(container)
+	return isReusable
 }
 
 func (s results) key(container string) resultKey {
 	key := resultKey{
-		namespace: s.settings.Namespace, image: imageupdate.Reference(imageupdate.Containers(s.u)[container]),
-		annotations: imageupdate.Hash(fmt.Sprintf("%q", imageupdate.ScanAnnotations(s.workload.pod))),
+		provider: s.settings.Provider, namespace: s.settings.Namespace, image: imageupdate.Reference(imageupdate.Containers(s.u)[container]),
+		annotations: imageupdate.Hash(fmt.Sprintf("%q", imageupdate.ScanAnnotations(s.u, s.workload.pod))),
 	}
 	if s.settings.IsCluster() {
 		key.isShared, key.sharedSecret = true, s.settings.RegistrySecret
@@ -96,15 +99,17 @@ func (s results) key(container string) resultKey {
 	return key
 }
 
-// add stores a report from the running scan, and returns its result.
-func (s results) add(container string, report *findings.Report) scanResult {
-	result := scanResult{report, s.u.Status.Scan.StartTime.Time, imageupdate.ScanHash(s.u), s.u.Annotations[candorv1alpha1.AnnotationRetry]}
+// add completes a result from the running scan, and stores it.
+func (s results) add(container string, result scanResult) scanResult {
+	result.started = s.u.Status.Scan.StartTime.Time
+	result.inputs = imageupdate.ScanHash(s.u)
+	result.retry = s.u.Annotations[candorv1alpha1.AnnotationRetry]
 	switch {
 	case !imageupdate.IsScanCurrent(s.u):
 	case !result.hasFailed():
-		s.cache.Add(s.key(container), result, bytesPerResult+bytesPerEntry*len(report.Entries))
+		s.cache.Add(s.key(container), result, bytesPerResult+bytesPerEntry*len(result.report.Entries))
 	case s.settings.IsCluster(): // otherwise, each namespace would wait for the same failure in turn
-		s.cache.Add(s.key(container), scanResult{nil, result.started, result.inputs, result.retry}, bytesPerResult)
+		s.cache.Add(s.key(container), scanResult{nil, result.failure, result.started, result.inputs, result.retry}, bytesPerResult)
 	}
 	return result
 }
@@ -155,20 +160,20 @@ func hasOtherIDs(report *findings.Report, others ...*findings.Report) bool {
 	return slices.ContainsFunc(report.Entries, func(e findings.Entry) bool { return !known.Has(e.ID) })
 }
 
-// judge sets the missing verdicts. scanned has the reports from the running scan, keyed by container, and nil for each failed scan. A
-// candidate stays without a verdict if it needs another scan.
+// judge sets the missing verdicts. scanned has the results of the running scan, keyed by container. A candidate stays without a verdict
+// if it needs another scan.
 func (r *Reconciler) judge(
-	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, scanned map[string]*findings.Report,
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, scanned map[string]scanResult,
 ) error {
 	stored, err := r.openResults(ctx, u, settings)
 	if err != nil {
 		return err
 	}
-	stored.now = u.Status.Scan.StartTime.Time // the scan has no Jobs for the results that were valid then
+	stored.now = u.Status.Scan.StartTime.Time // the scan omits the images whose results were valid then
 	available := map[string]scanResult{}
 	for container := range imageupdate.Containers(u) {
-		if report, isScanned := scanned[container]; isScanned {
-			available[container] = stored.add(container, report)
+		if result, isScanned := scanned[container]; isScanned {
+			available[container] = stored.add(container, result)
 		} else if result, isReusable := stored.get(container); isReusable {
 			available[container] = result
 		}

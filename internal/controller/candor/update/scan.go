@@ -13,15 +13,15 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
 const (
-	// scanTimeout is how long Candor waits for reports. The scanner writes neither a report nor an error if a scan fails.
+	// scanTimeout is how long Candor waits for reports. If the scan of a Job fails, there is neither a report nor an error.
 	scanTimeout = 15 * time.Minute
 	// blockedRecheck is the time until Candor checks again whether a Role, quota or Secret has been fixed.
 	blockedRecheck = 2 * time.Minute
@@ -49,20 +49,21 @@ func (r *Reconciler) scanCandidates(ctx context.Context, p *progress) (err error
 }
 
 // syncScan advances the scan by one step, and reports whether all candidates have a current verdict. Each step is stored before the next
-// one starts: the Jobs' names before the Jobs are created, and the verdicts before they are deleted. A restart therefore repeats no scan.
+// one starts: the requests before they are sent, and the verdicts before the results are released. A restart repeats no comparison.
 func (r *Reconciler) syncScan(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) (lifecycle.SyncResult, bool, error) {
-	if scan := u.Status.Scan; scan != nil && scan.Namespace != sharedNamespace(settings) { // the other kind of policy applies now
+	if scan := u.Status.Scan; scan != nil && isForOtherPolicy(u, settings) {
 		if err := r.cancelScan(ctx, u); err != nil {
 			return lifecycle.SyncResult{}, false, err
 		}
 		scan.Job, scan.Jobs, scan.Namespace = "", nil, sharedNamespace(settings)
+		scan.Provider = u.Spec.Provider
 	}
 	if imageupdate.IsScanRunning(u) {
 		return r.continueScan(ctx, u, settings)
 	}
-	if err := r.deleteJobs(ctx, u); err != nil {
+	if err := r.releaseScan(ctx, u); err != nil {
 		r.slots.leave(u)
-		result, err := describeRefusal(settings, err)
+		result, err := describeRefusal(err)
 		return result, false, err
 	}
 	pollAfter := r.retries.expire(u, r.Clock.Now())
@@ -78,6 +79,11 @@ func (r *Reconciler) syncScan(ctx context.Context, u *candorv1alpha1.ImageUpdate
 	return result, false, err
 }
 
+// isForOtherPolicy reports whether the most recent scan was for another scanner, or for the other kind of policy.
+func isForOtherPolicy(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) bool {
+	return u.Status.Scan.Provider != u.Spec.Provider || u.Status.Scan.Namespace != sharedNamespace(settings)
+}
+
 // planScan updates the verdicts that need no scan, and returns the indexes of the candidates to scan next.
 func (r *Reconciler) planScan(ctx context.Context, u *candorv1alpha1.ImageUpdate) ([]int, error) {
 	others, err := r.listRelease(ctx, u)
@@ -90,8 +96,8 @@ func (r *Reconciler) planScan(ctx context.Context, u *candorv1alpha1.ImageUpdate
 	return plan.Due, nil
 }
 
-// reserveScan records a scan for the candidates with the given indexes, if its Jobs can be created and deleted, and if the limits allow it.
-// An image that has a recent result gets no Job.
+// reserveScan records a scan for the candidates with the given indexes, if the scanner and the limits allow it.
+// An image that has a recent result is not scanned.
 func (r *Reconciler) reserveScan(
 	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, due []int,
 ) (lifecycle.SyncResult, error) {
@@ -100,20 +106,25 @@ func (r *Reconciler) reserveScan(
 		return obstacle.(lifecycle.SyncResult), nil
 	}
 	containers, now := containersFor(u, due), r.Clock.Now()
-	var jobs []string
+	var scan candorv1alpha1.CandidateScan
+	var unscanned []string
 	if isKnown, err := r.hasSharedResults(ctx, u, settings, containers); err != nil {
 		return lifecycle.SyncResult{}, err
 	} else if !isKnown {
 		if isFree, err := r.slots.acquire(ctx, u); !isFree || err != nil {
 			return waitingForSlot(u), err
 		}
-		jobs, err = r.planJobs(ctx, u, settings, containers)
+		stored, err := r.openResults(ctx, u, settings)
+		if err == nil {
+			unscanned = slices.DeleteFunc(containers, stored.has)
+			scan, err = r.scannerFor(u.Spec.Provider).plan(ctx, u, settings, stored.workload, unscanned)
+		}
 		if err != nil {
 			r.slots.leave(u)
-			return describeRefusal(settings, err)
+			return describeRefusal(err)
 		}
 	}
-	if err := r.inspectImages(ctx, u, settings, due, jobs); err != nil {
+	if err := r.inspectImages(ctx, u, settings, due, unscanned); err != nil {
 		r.slots.leave(u)
 		return r.describeObstacle(u, settings, err)
 	}
@@ -121,15 +132,14 @@ func (r *Reconciler) reserveScan(
 		r.slots.join(u)
 		return scanning(waitingMessage, time.Second), nil
 	}
-	u.Status.Scan = &candorv1alpha1.CandidateScan{
-		Jobs: jobs, Namespace: sharedNamespace(settings), StartTime: metav1.NewTime(now),
-		InputsHash: imageupdate.ScanHash(u), FixableHash: imageupdate.FixableHash(u),
-	}
-	if len(jobs) == 0 {
+	scan.Provider, scan.Namespace = u.Spec.Provider, sharedNamespace(settings)
+	scan.InputsHash, scan.FixableHash = imageupdate.ScanHash(u), imageupdate.FixableHash(u)
+	scan.StartTime = metav1.NewTime(now)
+	u.Status.Scan = &scan
+	if len(unscanned) == 0 {
 		return scanning("Candor is comparing the reports from earlier scans.", time.Second), nil
 	}
-	u.Status.Scan.Job = jobs[0]
-	return scanningJobs(u, time.Second), nil
+	return awaitingReports(u, time.Second), nil
 }
 
 // containersFor returns the distinct containers that the candidates with the given indexes need.
@@ -151,32 +161,6 @@ func waitingForSlot(u *candorv1alpha1.ImageUpdate) lifecycle.SyncResult {
 	return scanning(waitingMessage, waitRecheck)
 }
 
-// planJobs returns the names of the Jobs for those containers that have no recent result, after a dry run of each.
-func (r *Reconciler) planJobs(
-	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, containers []string,
-) ([]string, error) {
-	stored, err := r.openResults(ctx, u, settings)
-	if err != nil {
-		return nil, err
-	}
-	scanID := imageupdate.Hash(u.Namespace, u.Name, stored.now.String())
-	var names []string
-	for _, container := range containers {
-		if _, isReusable := stored.get(container); isReusable {
-			continue
-		}
-		job := newJob(u, settings, imageupdate.JobName(scanID, container), stored.workload)
-		names = append(names, job.Name)
-		if err := r.Client.Create(ctx, job, client.DryRunAll, uncached); err != nil {
-			return nil, err
-		}
-		if err := r.Client.Delete(ctx, job, withDependents, client.DryRunAll, uncached); client.IgnoreNotFound(err) != nil {
-			return nil, err
-		}
-	}
-	return names, nil
-}
-
 // continueScan ends the scan once all reports have arrived or the time is up.
 func (r *Reconciler) continueScan(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) (lifecycle.SyncResult, bool, error) {
 	r.slots.leave(u) // the cache now counts the scan
@@ -185,31 +169,31 @@ func (r *Reconciler) continueScan(ctx context.Context, u *candorv1alpha1.ImageUp
 		scan.EndTime = metav1.NewTime(now)
 		return scanning("Candor is replacing a scan that an earlier version started.", time.Second), false, nil
 	}
-	reports, err := r.readScanReports(ctx, u)
+	s := r.scannerFor(scan.Provider)
+	state, err := s.read(ctx, u)
 	if err != nil {
 		return lifecycle.SyncResult{}, false, err
 	}
-	waiting := slices.DeleteFunc(slices.Clone(scan.Jobs), func(job string) bool { return reports[imageupdate.ContainerOf(job)] != nil })
-	if remaining := scan.StartTime.Add(scanTimeout).Sub(now); len(waiting) > 0 && remaining > 0 {
-		if err := r.ensureJobs(ctx, u, settings, waiting); err != nil {
-			result, err := describeRefusal(settings, err) // the scan stays, because an earlier request may have created a Job
+	remaining := scan.StartTime.Add(scanTimeout).Sub(now)
+	if len(state.unrequested) > 0 && remaining > 0 {
+		if err := s.start(ctx, u, settings, state.unrequested); err != nil {
+			result, err := describeRefusal(err) // the scan stays, because an earlier request may have succeeded
 			return result, false, err
 		}
-		return scanningJobs(u, remaining), false, nil
 	}
-	for _, job := range waiting {
-		if exists, err := r.hasJob(ctx, u, job); err != nil {
-			return lifecycle.SyncResult{}, false, err
-		} else if exists { // otherwise, the scanner was never asked
-			reports[imageupdate.ContainerOf(job)] = nil
-		}
+	isComplete := len(state.unrequested) == 0 && len(state.running) == 0
+	if !isComplete && remaining > 0 {
+		return awaitingReports(u, remaining), false, nil
 	}
-	if err := r.judge(ctx, u, settings, reports); err != nil {
+	for _, container := range state.running { // an image that was never requested has not failed
+		state.finished[container] = scanResult{}
+	}
+	if err := r.judge(ctx, u, settings, state.finished); err != nil {
 		return lifecycle.SyncResult{}, false, err
 	}
 	scan.EndTime = metav1.NewTime(now)
-	if len(reports) > 0 {
-		r.Metrics.countScan(len(waiting) == 0)
+	if len(state.finished) > 0 {
+		r.Metrics.countScan(isComplete)
 	}
 	due, err := r.planScan(ctx, u)
 	if err != nil {
@@ -226,10 +210,14 @@ func scanning(message string, pollAfter time.Duration) lifecycle.SyncResult {
 	return lifecycle.SyncResult{Status: metav1.ConditionUnknown, Reason: candorv1alpha1.ReasonScanning, Message: message, PollAfter: pollAfter}
 }
 
-func scanningJobs(u *candorv1alpha1.ImageUpdate, pollAfter time.Duration) lifecycle.SyncResult {
+func awaitingReports(u *candorv1alpha1.ImageUpdate, pollAfter time.Duration) lifecycle.SyncResult {
+	name := imageupdate.ScannerOf(u).Name
+	if len(u.Status.Scan.Jobs) == 0 {
+		return scanning(fmt.Sprintf("Candor is waiting for %s to scan %s.", name, findings.FormatCount(len(u.Status.Scan.Requests), "image")), pollAfter)
+	}
 	jobs, where := strings.Join(u.Status.Scan.Jobs, ", "), ""
 	if namespace := u.Status.Scan.Namespace; namespace != "" {
 		where = " in namespace " + namespace
 	}
-	return scanning(fmt.Sprintf("Candor is waiting for %s's reports about these Jobs%s: %s.", imageupdate.Scanner.Name, where, jobs), pollAfter)
+	return scanning(fmt.Sprintf("Candor is waiting for %s's reports about these Jobs%s: %s.", name, where, jobs), pollAfter)
 }

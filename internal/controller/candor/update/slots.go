@@ -19,7 +19,7 @@ import (
 const indexScanning, anyNamespace = "scanning", "*"
 
 func scanningKeys(o client.Object) []string {
-	if u := o.(*candorv1alpha1.ImageUpdate); imageupdate.IsScanRunning(u) && len(jobsOf(u)) > 0 {
+	if u := o.(*candorv1alpha1.ImageUpdate); imageupdate.IsScanRunning(u) && len(jobsOf(u))+len(u.Status.Scan.Requests) > 0 {
 		return []string{anyNamespace, jobNamespace(u)}
 	}
 	return nil

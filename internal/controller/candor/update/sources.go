@@ -34,19 +34,19 @@ type Sources struct {
 	Clock     clock.PassiveClock
 }
 
-func (r *Sources) isStarting() bool {
-	return r.Cluster.IsStarting(imageupdate.Provider) || !r.Exploits.Get().ReadAttempted
+func (r *Sources) isStarting(provider string) bool {
+	return r.Cluster.IsStarting(provider) || !r.Exploits.Get().ReadAttempted
 }
 
-func (r *Sources) reportType() findings.ReportType {
-	reportType, _ := r.Cluster.ReportTypes.ByProvider(imageupdate.Provider)
+func (r *Sources) reportType(u *candorv1alpha1.ImageUpdate) findings.ReportType {
+	reportType, _ := r.Cluster.ReportTypes.ByProvider(imageupdate.ProviderOf(u))
 	return reportType
 }
 
 // readFirstRunningReport returns the first report about a workload that runs u's image, or nil.
 func (r *Sources) readFirstRunningReport(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*findings.Report, error) {
 	for _, container := range u.Spec.Containers {
-		if report, err := r.readRunningReport(ctx, u.Namespace, container, u.Spec.Image); report != nil || err != nil {
+		if report, err := r.readRunningReport(ctx, u, container, u.Spec.Image); report != nil || err != nil {
 			return report, err
 		}
 	}
@@ -57,7 +57,7 @@ func (r *Sources) readFirstRunningReport(ctx context.Context, u *candorv1alpha1.
 func (r *Sources) readNewestRunningReport(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*findings.Report, error) {
 	var newest *findings.Report
 	for _, container := range u.Spec.Containers {
-		report, err := r.readRunningReport(ctx, u.Namespace, container, u.Spec.Image)
+		report, err := r.readRunningReport(ctx, u, container, u.Spec.Image)
 		if err != nil {
 			return nil, err
 		}
@@ -70,10 +70,10 @@ func (r *Sources) readNewestRunningReport(ctx context.Context, u *candorv1alpha1
 
 // readRunningReport returns the report about a workload's container if a revision that counts has the image. Otherwise, it returns nil.
 func (r *Sources) readRunningReport(
-	ctx context.Context, namespace string, container candorv1alpha1.AffectedContainer, image candorv1alpha1.Artifact,
+	ctx context.Context, u *candorv1alpha1.ImageUpdate, container candorv1alpha1.AffectedContainer, image candorv1alpha1.Artifact,
 ) (*findings.Report, error) {
-	view, err := reader.Reader{Cluster: r.Cluster}.Read(ctx, r.reportType(), findings.Identity{
-		Provider: imageupdate.Provider, Namespace: namespace, Kind: container.Kind, Name: container.Name, Container: container.Container,
+	view, err := reader.Reader{Cluster: r.Cluster}.Read(ctx, r.reportType(u), findings.Identity{
+		Provider: imageupdate.ProviderOf(u), Namespace: u.Namespace, Kind: container.Kind, Name: container.Name, Container: container.Container,
 	})
 	for _, report := range view.Reports() {
 		if imageupdate.Name(report.Artifact) == imageupdate.Name(image) {
@@ -98,12 +98,12 @@ func (r *Sources) annotate(report *findings.Report) *findings.Report {
 // image's Findings leaves it unsuppressed.
 func (r *Sources) newBaseline(ctx context.Context, u *candorv1alpha1.ImageUpdate, report *findings.Report) (imageupdate.Baseline, error) {
 	baseline := imageupdate.Baseline{Report: report, Wanted: sets.New[string]()}
-	policies, policiesErr := cache.ListPolicies(ctx, r.Client, findings.Identity{Provider: imageupdate.Provider, Namespace: u.Namespace})
+	policies, policiesErr := cache.ListPolicies(ctx, r.Client, findings.Identity{Provider: imageupdate.ProviderOf(u), Namespace: u.Namespace})
 	rules, rulesErr := cache.ListRules(ctx, r.Client, u.Namespace)
 	if err := errors.Join(policiesErr, rulesErr); err != nil || report == nil {
 		return baseline, err
 	}
-	baseline.Filter, _ = policy.FilterFor(policies, imageupdate.Provider)
+	baseline.Filter, _ = policy.FilterFor(policies, imageupdate.ProviderOf(u))
 	selected := baseline.Filter.Select(report.Entries).Entries
 	for _, container := range u.Spec.Containers {
 		f, err := cache.GetFindingByName(ctx, r.Client, u.Namespace, container.Finding)

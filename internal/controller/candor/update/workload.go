@@ -29,7 +29,7 @@ type workload struct {
 func (r *Reconciler) readWorkload(ctx context.Context, u *candorv1alpha1.ImageUpdate, container candorv1alpha1.AffectedContainer) (workload, error) {
 	resource := reader.Ref{Kind: container.Kind, Name: container.Name}
 	if _, hasTemplate := findings.WorkloadKinds[resource.Kind]; !hasTemplate {
-		report, err := r.readRunningReport(ctx, u.Namespace, container, u.Spec.Image)
+		report, err := r.readRunningReport(ctx, u, container, u.Spec.Image)
 		if err != nil || report == nil {
 			return workload{}, err
 		}

@@ -30,8 +30,9 @@ const (
 func Vulnerabilities() findings.ReportType {
 	reportType := newReportType("trivy", findings.ClassVulnerability, "VulnerabilityReport", "vulnerabilityreports", sourceVulnerability,
 		"vulnerability", "vulnerabilities", vulnerability)
-	reportType.JobScanner = &findings.JobScanner{
+	reportType.Scanner = &findings.Scanner{
 		Name: "Trivy Operator", LogCommand: "kubectl -n trivy-system logs deployment/trivy-operator", IsOwnJob: scanJob.MatchString,
+		Filters:     []string{"trivy.severity", "trivy.ignoreUnfixed"},
 		Annotations: []string{"trivy-operator.aquasecurity.github.io/skip-dirs", "trivy-operator.aquasecurity.github.io/skip-files"},
 	}
 	return reportType
