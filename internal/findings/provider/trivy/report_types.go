@@ -96,7 +96,7 @@ func newReportType(provider string, class findings.Class, kind, plural, copySour
 	reportType := findings.ReportType{
 		Provider: provider, Class: class, Kind: gvk, CRD: plural + "." + gvk.Group, Install: installHint, One: one, Many: many,
 		CopySource: copySource, Fields: entry.paths(), Read: entry.readReport,
-		OLMPackage: "trivy-operator", OLMVersions: ">=0.20.0 <1.0.0", // 2.x is a different product with the same name
+		OLMPackage: "trivy-operator", OLMVersions: ">=0.32.0 <1.0.0", // 2.x is a different product with the same name
 	}
 	if class == findings.ClassVulnerability { // checks name their workload, and the list of secrets must not be copied
 		reportType.List = "report." + entry.list
