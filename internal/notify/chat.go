@@ -12,15 +12,16 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
-// chatPlanner serves Slack and Teams. People want to read about a problem once, so a vulnerability or a failed check is compared
+// chatPlanner serves Slack, Teams and email. People want to read about a problem once, so a vulnerability or a failed check is compared
 // with all of the sink's Findings. Other Findings are sent one by one.
 type chatPlanner struct{ *recipient }
 
 func (c chatPlanner) plan(p *Plan, list []*candorv1alpha1.Finding) {
 	if c.needsSummary() {
-		c.addSummary(p, list)
+		c.addFirstMessage(p, list)
 		return
 	}
 	c.setStartTimes(&p.Status)
@@ -135,16 +136,38 @@ func (c chatPlanner) setStartTimes(status *candorv1alpha1.SinkStatus) {
 	}
 }
 
-func (c chatPlanner) addSummary(p *Plan, list []*candorv1alpha1.Finding) {
-	if p.waits(c.summaryDelay(list)) || p.waits(c.firstScanDelay(list)) {
-		return
+// addFirstMessage adds the summary. If that must wait or is empty, a new sink receives a greeting, so that a wrong URL shows at once.
+func (c chatPlanner) addFirstMessage(p *Plan, list []*candorv1alpha1.Finding) {
+	summary, isDue := c.dueSummary(p, list)
+	isUntried := c.status.GreetingTime.IsZero() && c.status.SummaryTime.IsZero()
+	hasContent := isDue && !summary.IsEmpty()
+	needsGreeting := !hasContent || c.isFailing() // a sink that rejects its summary may accept other messages
+	switch {
+	case isUntried && needsGreeting:
+		greeting := c.newMessage(sinkformat.KindGreeting)
+		if !hasContent { // an empty summary is recorded only if the sink works
+			greeting.receipt = summary.receipt
+		}
+		greeting.receipt.GreetingTime = metav1.NewTime(c.now)
+		greeting.isFirst = true
+		p.add(greeting)
+	case isDue:
+		summary.isFirst = isUntried
+		p.add(summary)
 	}
-	m := c.summaryMessage(list)
-	c.setStartTimes(&m.receipt)
-	if c.setFirstSteps(&m, list) {
-		p.add(m)
+}
+
+func (c chatPlanner) dueSummary(p *Plan, list []*candorv1alpha1.Finding) (Message, bool) {
+	if p.waits(c.summaryDelay(list)) || p.waits(c.firstScanDelay(list)) {
+		return Message{}, false
 	}
 	p.checkWithin(quietPeriod)
+	m := c.summaryMessage(list)
+	c.setStartTimes(&m.receipt)
+	if !c.setFirstSteps(&m, list) {
+		return Message{}, false
+	}
+	return m, true
 }
 
 func (c chatPlanner) addChanges(p *Plan, list []*candorv1alpha1.Finding) {

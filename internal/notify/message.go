@@ -40,6 +40,8 @@ type Message struct {
 	announcing announcing
 	// division is set if the message is a part of another one.
 	division *division
+	// isFirst is true if a chat sink has accepted no message yet.
+	isFirst bool
 }
 
 // pendingEvent is a change to a Finding that a sink has not received.
@@ -177,6 +179,7 @@ func (m Message) withEvents(events []pendingEvent) Message {
 
 // Record marks m as delivered in the sink's status.
 func (m Message) Record(status *candorv1alpha1.SinkStatus) {
+	status.GreetingTime = cmp.Or(m.receipt.GreetingTime, status.GreetingTime)
 	status.SummaryTime = cmp.Or(m.receipt.SummaryTime, status.SummaryTime)
 	status.LastDigestTime = cmp.Or(m.receipt.LastDigestTime, status.LastDigestTime)
 	status.DeadlinesTime = cmp.Or(m.receipt.DeadlinesTime, status.DeadlinesTime)

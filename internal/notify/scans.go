@@ -38,7 +38,7 @@ type Scanner interface {
 
 // firstScanDelay returns the time to wait for a scanner's first pass. Otherwise, the backlog would be announced as new, image by image.
 func (c chatPlanner) firstScanDelay(list []*candorv1alpha1.Finding) time.Duration {
-	if c.Scanner == nil || c.hasFailedDelivery() {
+	if c.Scanner == nil {
 		return 0
 	}
 	if c.Scanner.IsStarting() {
@@ -68,20 +68,13 @@ func (c chatPlanner) firstScanDelay(list []*candorv1alpha1.Finding) time.Duratio
 	}
 }
 
-// hasFailedDelivery reports whether the summary was already due. The failure has moved waitStart, and another wait would hide it.
-func (c chatPlanner) hasFailedDelivery() bool {
-	ready := meta.FindStatusCondition(c.status.Conditions, candorv1alpha1.ConditionReady)
-	return ready != nil && ready.Reason == candorv1alpha1.ReasonDeliveryFailed
-}
-
 // waitStart returns the time since which both the sink and the providers have been there.
 func (c chatPlanner) waitStart() time.Time {
-	ready := meta.FindStatusCondition(c.status.Conditions, candorv1alpha1.ConditionReady)
 	available := meta.FindStatusCondition(c.Policy.Status.Conditions, candorv1alpha1.ConditionProviderAvailable)
-	if ready == nil || available == nil {
+	if c.status.GreetingTime.IsZero() || available == nil {
 		return c.now
 	}
-	return later(ready.LastTransitionTime.Time, available.LastTransitionTime.Time)
+	return later(c.status.GreetingTime.Time, available.LastTransitionTime.Time)
 }
 
 func (c chatPlanner) awaitsFirstReports() bool {

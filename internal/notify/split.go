@@ -89,9 +89,9 @@ func (m Message) Finish() []Message {
 // IsChatPart reports whether m is a part of a chat message. If another part fails, its content can be due again.
 func (m Message) IsChatPart() bool { return m.division != nil && sinkformat.FormatOf(m.Sink).IsChat }
 
-// IsDispensable reports whether no Finding waits for m, as with a summary or a digest.
+// IsDispensable reports whether no Finding waits for m, as with a summary or a digest. A sink must accept its first message.
 func (m Message) IsDispensable() bool {
-	if len(m.pending) > 0 || len(m.Updates) > 0 {
+	if len(m.pending) > 0 || len(m.Updates) > 0 || m.isFirst {
 		return false
 	}
 	return m.division == nil || m.division.whole.IsDispensable()

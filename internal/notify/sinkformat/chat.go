@@ -83,6 +83,9 @@ func (m Message) describe(maxItems int) chatMessage {
 	var sections []section
 	preposition := " in "
 	switch m.Kind {
+	case KindGreeting:
+		title, preposition = "Candor is connected", " to "
+		sections = []section{{{plain("Findings of the policy "), code(m.Policy, maxChatName), plain(" will be sent here.")}}}
 	case KindSummary:
 		title, sections = "Findings", m.describeSummary()
 	case KindDigest:

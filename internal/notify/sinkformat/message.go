@@ -28,6 +28,8 @@ const (
 	KindBudgetExhausted Kind = "BudgetExhausted"
 	// KindEntries is like KindEvents if only the entries of the Findings have changed.
 	KindEntries Kind = "Entries"
+	// KindGreeting is the first message to a chat sink whose summary must wait or is empty.
+	KindGreeting Kind = "Greeting"
 	// KindUpdates has proposed image updates.
 	KindUpdates Kind = "Updates"
 	// KindAlerts has the alerts that stand for Findings and budgets in Alertmanager.

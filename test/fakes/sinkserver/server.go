@@ -94,9 +94,10 @@ type Server struct {
 	options Options
 	http    *httptest.Server
 
-	mutex    sync.Mutex
-	requests []*Request
-	respond  func(*Request) Response
+	mutex     sync.Mutex
+	requests  []*Request
+	greetings []*Request
+	respond   func(*Request) Response
 }
 
 // Start starts a server on the loopback interface.
@@ -142,11 +143,18 @@ func (s *Server) RespondTo(respond func(*Request) Response) {
 	s.respond = respond
 }
 
-// Requests returns the received requests. If formats are given, it returns only the requests in those formats.
+// Requests returns the received requests, except for the Greetings. If formats are given, it returns only the requests in those formats.
 func (s *Server) Requests(formats ...Format) []*Request {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
 	return slices.DeleteFunc(slices.Clone(s.requests), func(r *Request) bool { return len(formats) > 0 && !slices.Contains(formats, r.Format) })
+}
+
+// Greetings returns the valid "Candor is connected" messages, whatever the response was. Whether a new sink gets one depends on timing.
+func (s *Server) Greetings() []*Request {
+	s.mutex.Lock()
+	defer s.mutex.Unlock()
+	return slices.Clone(s.greetings)
 }
 
 func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
@@ -157,7 +165,11 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
 	}
 	request := parse(r, body, s.options)
 	s.mutex.Lock()
-	s.requests = append(s.requests, request)
+	if strings.Contains(request.Kind, "Candor is connected") && len(request.Problems) == 0 {
+		s.greetings = append(s.greetings, request)
+	} else {
+		s.requests = append(s.requests, request)
+	}
 	respond := s.respond
 	s.mutex.Unlock()
 
