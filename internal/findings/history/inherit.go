@@ -43,6 +43,7 @@ func inherit(known, current Item) (Item, candorv1alpha1.Change) {
 	item := asOpen(known)
 	item.ID, item.Change, item.ChangeTime, item.EarlierStates = current.ID, "", metav1.Time{}, ""
 	item.OpenedTime = metav1.Time{}
+	item.DeployedTime = metav1.Time{}
 	item.ReturnedSoon = false
 	switch {
 	case known.Suppressed && !current.Suppressed: // no sink may have heard of the ID

@@ -128,12 +128,12 @@ func closedLast(closed []Item) []Item {
 }
 
 // times returns pointers to the times in d that cannot be in the future. Unlike a slice, an array does not move d to the heap.
-func times(d *candorv1alpha1.EntryDates) [16]*metav1.Time {
+func times(d *candorv1alpha1.EntryDates) [17]*metav1.Time {
 	rated := &d.RatingTimes
 	return [...]*metav1.Time{
 		&d.ChangeTime, &d.OpenedTime, &d.ExploitedTime, &rated.Unrated, &rated.Low, &rated.Medium, &rated.High, &rated.Critical,
 		&d.FirstSeenTime, &d.DeadlineStartTime, &d.NoFixTime, &d.FixAvailableTime, &d.FixDeadlineStartTime, &d.SuppressionTime,
-		&d.LoweredTime, &d.ClosedTime,
+		&d.LoweredTime, &d.ClosedTime, &d.DeployedTime,
 	}
 }
 

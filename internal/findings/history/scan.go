@@ -38,6 +38,9 @@ type Scan struct {
 	Close func(Item) Item
 	// IsUnchanged, if set, reports whether the packages in which an ID was last reported still have the same versions.
 	IsUnchanged func(id string) bool
+	// DeployedTime, if set, returns the time of the deployment that has caused the scan, or the zero time for a rescan. It is called at most
+	// once, and only if an exploited ID appears.
+	DeployedTime func() time.Time
 	// Renamed lists pairs of IDs that name the same flaw.
 	Renamed []candorv1alpha1.RenamedID
 	// Inherited holds the records of other Findings, from which the IDs that are not open take their dates.

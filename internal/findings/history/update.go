@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"sync"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -127,6 +128,9 @@ func newUpdate(previous *candorv1alpha1.History, s Scan, now time.Time) *update 
 		closed: ClosedEntries(previous), lastClosed: map[string]int{},
 		inherited: chooseInherited(s.Inherited, now), previouslySelected: map[string]Item{}, reopened: map[string]Item{},
 	}
+	if s.DeployedTime != nil {
+		u.scan.DeployedTime = sync.OnceValue(s.DeployedTime)
+	}
 	u.exploited = sets.New[string]()
 	for _, e := range s.Unsuppressed {
 		if e.Exploit != nil {
@@ -206,9 +210,17 @@ func (u *update) add(key string, current Item) Item {
 	if change != "" && u.wasSelected(key, current) {
 		item.Change, item.ChangeTime = change, u.now
 		item.OpenedTime = metav1.Time{}
+		item.DeployedTime = u.deployedTime(key)
 		u.Opened = append(u.Opened, item)
 	}
 	return item
+}
+
+func (u *update) deployedTime(key string) metav1.Time {
+	if u.scan.DeployedTime == nil || !u.exploited.Has(key) {
+		return metav1.Time{}
+	}
+	return metav1.NewTime(u.scan.DeployedTime().Truncate(time.Second))
 }
 
 // wasSelected reports whether an ID would be recorded without a policy that has just been widened. An ID can also have its rating in one
