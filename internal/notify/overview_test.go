@@ -45,6 +45,7 @@ func waitingFor(d time.Duration) func(*candorv1alpha1.SignalPolicy) {
 	return func(p *candorv1alpha1.SignalPolicy) {
 		p.Status.Sinks[0] = sinkStatus("hook", metav1.ConditionUnknown, candorv1alpha1.ReasonSummaryPending, "")
 		p.Status.Sinks[0].Conditions[0].LastTransitionTime = timeAgo(d)
+		p.Status.Sinks[0].GreetingTime = timeAgo(d)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -59,6 +60,9 @@ type Target struct {
 	// AwaitedRescans returns the policy's containers that run an image in which a Finding had a fixed ID, and that were last scanned before
 	// the ID appeared. It is called before an ID is announced as fixed everywhere. If it returns false, the ID is not.
 	AwaitedRescans func(*candorv1alpha1.Finding, history.Item) ([]findings.Identity, bool)
+	// FindVulnerabilities returns the policy's containers whose reports have one of the IDs, by history.Key and before any filter. It is
+	// called together with AwaitedRescans.
+	FindVulnerabilities func(keys sets.Set[string]) (map[string][]findings.Identity, bool)
 	// Scanner is nil if the policy selects no vulnerability provider.
 	Scanner Scanner
 	// HasExploitData is true if a catalog of known exploits has been read.

@@ -105,7 +105,7 @@ func isWholeID(text string) bool {
 	if strings.HasPrefix(id, "CVE-") {
 		return !startOfCVE.MatchString(id)
 	}
-	return AdvisoryURL(id) != ""
+	return findings.AdvisoryURL(id) != ""
 }
 
 // IsEmpty reports whether the Query has no terms.

@@ -300,7 +300,7 @@ func TestOnlyWellKnownIDsHaveAnAdvisoryURL(t *testing.T) {
 		"cve-2024-3094": "https://nvd.nist.gov/vuln/detail/" + xz, "GHSA-rxwq-x6h5-x525": "https://github.com/advisories/GHSA-rxwq-x6h5-x525",
 		"GO-2025-3420": "https://osv.dev/vulnerability/GO-2025-3420", xz + "/../x": "", xz + "\n": "", "KSV014": "",
 	} {
-		NewWithT(t).Expect(AdvisoryURL(id)).To(Equal(want), id)
+		NewWithT(t).Expect(findings.AdvisoryURL(id)).To(Equal(want), id)
 	}
 }
 
@@ -335,12 +335,12 @@ func TestSearchAcceptsTheSpellingsOfOtherTools(t *testing.T) {
 			"pkg:maven/org.yaml/snakeyaml", "snakeyaml@1.33", "CVE\u20112024\u20113094", "2024\u20133094", "CVE 2024 3094", "cve,2024,3094",
 			"GHSA\u2212rxwq\u2212x6h5\u2212x525",
 			xz + ".", "(" + xz + ")", "( " + xz + " )", "“" + xz + "”:", "CVE-2020-0001/" + xz, "`snakeyaml`.",
-			AdvisoryURL(xz), AdvisoryURL("GHSA-rxwq-x6h5-x525"), "https://example.com/cve?id=" + xz + "#top",
+			findings.AdvisoryURL(xz), findings.AdvisoryURL("GHSA-rxwq-x6h5-x525"), "https://example.com/cve?id=" + xz + "#top",
 			"snakeyaml-1.33.jar", "BOOT-INF/lib/snakeyaml-1.33.jar", "aws-sdk-2.0.0.tgz", "Flask_Cors-4.0.0-py3-none-any.whl",
 		},
 		0: {
 			"docker.io/nginx:1.26", "quay.io/nginx", "sts/web", "team-b/deploy/web", "curl@7.88.2", "ws@8.2", "pkg:pypi/ws",
-			"pkg:maven/org.other/snakeyaml", "CVE 2024 30940", "snakeyaml-1.3.jar", AdvisoryURL(xz + "0"), "(...)",
+			"pkg:maven/org.other/snakeyaml", "CVE 2024 30940", "snakeyaml-1.3.jar", findings.AdvisoryURL(xz + "0"), "(...)",
 		},
 	} {
 		for _, query := range queries {
@@ -354,7 +354,7 @@ func TestSearchAcceptsTheSpellingsOfOtherTools(t *testing.T) {
 func TestAnEmptyAnswerNamesTheSearchedFieldsUnlessTheQueryIsAnID(t *testing.T) {
 	NewWithT(t).Expect(ParseQuery("Log4Shell").DescribeNoMatch()).To(ContainSubstring("but not titles"))
 	for _, id := range []string{xz, "RHSA-2024:1234", "SUSE-SU-2024:1234-1", "GO-2025-3420"} {
-		q := ParseQuery(AdvisoryURL(id))
+		q := ParseQuery(findings.AdvisoryURL(id))
 		NewWithT(t).Expect(q.matchesID(id)).To(BeTrue(), id)
 		NewWithT(t).Expect(q.DescribeNoMatch()).To(BeEmpty(), id)
 	}

@@ -254,6 +254,13 @@ func (r *Reconciler) newDelivery(
 	target.AwaitedRescans = func(f *candorv1alpha1.Finding, item history.Item) ([]findings.Identity, bool) {
 		return r.awaitedRescans(surveyCtx, f, item, governs)
 	}
+	target.FindVulnerabilities = func(keys sets.Set[string]) (map[string][]findings.Identity, bool) {
+		containers, err := r.Reports.FindVulnerabilities(surveyCtx, p.Spec.Providers, governs, keys)
+		if err != nil {
+			ctrl.LoggerFrom(ctx).Error(err, "Failed to search the reports for a fixed vulnerability")
+		}
+		return containers, err == nil
+	}
 	target.Scanner = r.newScanner(surveyCtx, p, governs, list)
 	plan := target.Plan(list, now)
 	return &delivery{
