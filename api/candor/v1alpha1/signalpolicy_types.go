@@ -341,6 +341,13 @@ type Omission struct {
 	// +kubebuilder:validation:MaxLength=1024
 	Example string `json:"example,omitempty"`
 
+	// packages lists up to 10 packages whose entries in an image are all unrated, so that no Finding shows them as vulnerable.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=10
+	// +kubebuilder:validation:items:MaxLength=128
+	Packages []string `json:"packages,omitempty"`
+
 	// remedy describes how to include the omitted entries.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256

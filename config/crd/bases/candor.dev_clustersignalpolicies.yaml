@@ -908,6 +908,16 @@ spec:
                         reports.
                       maxLength: 1024
                       type: string
+                    packages:
+                      description: packages lists up to 10 packages whose entries
+                        in an image are all unrated, so that no Finding shows them
+                        as vulnerable.
+                      items:
+                        maxLength: 128
+                        type: string
+                      maxItems: 10
+                      type: array
+                      x-kubernetes-list-type: atomic
                     reason:
                       description: |-
                         reason is Unrated, NotEvaluated, NotScanned, Malformed, NoResourceName, OtherNamespace, TooManyResources, NamespaceLimit,
