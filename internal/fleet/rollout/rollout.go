@@ -32,7 +32,9 @@ const (
 	// toleranceDivisor sets the tolerance for Condition and Differ to 1% of the collectors. The tolerance is needed because a few
 	// collectors in a large fleet are restarting at any given time.
 	toleranceDivisor = 100
-	maxErrors        = 3
+	// lossDivisor lets 10% of the collectors stop after a change, as they do when nodes are removed.
+	lossDivisor = 10
+	maxErrors   = 3
 )
 
 // Count returns the number of active collectors that receive a pipeline, broken down by the state they report. It returns nil if the
@@ -44,6 +46,7 @@ func Count(pipeline fleetclient.Pipeline, collectors iter.Seq[fleetclient.Collec
 		return nil
 	}
 	var matched, applied, applying, failed, unattributed, unhealthy, unheard int32
+	var stopped, started int32 // since the pipeline changed
 	own, others := errorCounts{}, errorCounts{}
 	for c := range collectors {
 		if !receives(&c, pipeline.ConfigType, matchers) {
@@ -53,6 +56,9 @@ func Count(pipeline fleetclient.Pipeline, collectors iter.Seq[fleetclient.Collec
 		switch state := stateOf(&c, matchers, pipeline.UpdatedAt, listed); {
 		case state == running:
 			applied++
+			if c.CreatedAt.After(pipeline.UpdatedAt) {
+				started++
+			}
 			if c.State.Health == "error" {
 				unhealthy++
 			}
@@ -64,12 +70,16 @@ func Count(pipeline fleetclient.Pipeline, collectors iter.Seq[fleetclient.Collec
 			others.add(&c)
 		case state == silent:
 			unheard++
+			if !c.State.LastSeen.Before(pipeline.UpdatedAt) {
+				stopped++
+			}
 		case state == loading:
 			applying++
 		}
 	}
 	counts := &fleetmanagementv1alpha1.PipelineCollectors{
-		Matched: matched, Silent: unheard, Errors: own.mostFrequent(), UnattributedErrors: others.mostFrequent(),
+		Matched: matched, Silent: unheard, Lost: max(stopped-started, 0),
+		Errors: own.mostFrequent(), UnattributedErrors: others.mostFrequent(),
 	}
 	if applied+applying+failed+unattributed > 0 {
 		counts.Applied, counts.Applying, counts.Failed, counts.Unattributed = &applied, &applying, &failed, &unattributed
@@ -150,6 +160,10 @@ func Condition(c *fleetmanagementv1alpha1.PipelineCollectors) metav1.Condition {
 	case *c.Failed > 0:
 		condition.Reason = fleetmanagementv1alpha1.ReasonCollectorsFailed
 		condition.Message = fmt.Sprintf("%d of %d collectors rejected the pipeline. The most frequent error is: %s", *c.Failed, c.Matched, c.Errors[0].Message)
+	case c.Lost > (polling+c.Lost)/lossDivisor:
+		condition.Status, condition.Reason = metav1.ConditionUnknown, fleetmanagementv1alpha1.ReasonStateNotReported
+		condition.Message = fmt.Sprintf("%d of %d collectors have stopped contacting Fleet Management since the pipeline changed. "+
+			"Check whether the pipeline has stopped them, for example by exhausting their memory.", c.Lost, c.Matched)
 	case isTolerated(polling-*c.Applied, polling):
 		condition.Status, condition.Reason = metav1.ConditionTrue, fleetmanagementv1alpha1.ReasonApplied
 		condition.Message = describeApplied(c)
@@ -219,6 +233,7 @@ func Differ(before, after *fleetmanagementv1alpha1.PipelineCollectors) bool {
 		{before.Unattributed, after.Unattributed},
 		{before.Unhealthy, after.Unhealthy},
 		{&before.Silent, &after.Silent},
+		{&before.Lost, &after.Lost},
 	} {
 		if (count.before == nil) != (count.after == nil) {
 			return true

@@ -233,3 +233,33 @@ func TestAnErrorOnDifferentLinesIsOneError(t *testing.T) {
 	counts := countCollectors(newCollector("b", "FAILED", "1"+unknownComponent, time.Hour), newCollector("a", "FAILED", unknownComponent, time.Hour))
 	NewWithT(t).Expect(counts.Errors).To(ConsistOf(fleetmanagementv1alpha1.PipelineError{Message: unknownComponent, Collectors: 2, ExampleCollectorID: "a"}))
 }
+
+func TestAPipelineIsNotAppliedIfManyCollectorsStopAfterItsChange(t *testing.T) {
+	for name, test := range map[string]struct {
+		running, stoppedBefore, stoppedAfter, started int
+		want                                          metav1.ConditionStatus
+	}{
+		"one survives":                     {running: 1, stoppedAfter: 99, want: metav1.ConditionUnknown},
+		"more than a tenth stop":           {running: 89, stoppedAfter: 11, want: metav1.ConditionUnknown},
+		"a tenth stop":                     {running: 90, stoppedAfter: 10, want: metav1.ConditionTrue},
+		"they stopped before the change":   {running: 1, stoppedBefore: 99, want: metav1.ConditionTrue},
+		"earlier stops hide no later ones": {running: 1, stoppedBefore: 99, stoppedAfter: 5, want: metav1.ConditionUnknown},
+		"a rollout replaces all Pods":      {stoppedAfter: 100, started: 100, want: metav1.ConditionTrue},
+		"few of the replacements survive":  {stoppedAfter: 100, started: 5, want: metav1.ConditionUnknown},
+	} {
+		var collectors []fleetclient.Collector
+		add := func(count int, created, lastSeen time.Duration) {
+			for range count {
+				c := newCollector(fmt.Sprint(len(collectors)), "APPLIED", "", lastSeen)
+				c.CreatedAt = changedAt.Add(created)
+				collectors = append(collectors, c)
+			}
+		}
+		add(test.running, -time.Hour, time.Hour)
+		add(test.stoppedBefore, -time.Hour, -time.Minute)
+		add(test.stoppedAfter, -time.Hour, time.Minute)
+		add(test.started, time.Minute, time.Hour)
+		condition := Condition(Count(newPipeline(), slices.Values(collectors), changedAt.Add(time.Hour), nil))
+		NewWithT(t).Expect(condition.Status).To(Equal(test.want), name)
+	}
+}
