@@ -143,8 +143,7 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 		return lifecycle.SyncResult{}, err
 	}
 	s.Writer.AllowRetry(c.Spec.ID, c.Annotations[fleetmanagementv1alpha1.AnnotationRetry])
-	rejected := s.Writer.Rejections(c.Spec.ID)
-	maps.DeleteFunc(rejected, func(_ string, r collectors.Rejection) bool { return !slices.ContainsFunc(plan.Ops, r.Concerns) })
+	rejected := s.findRejections(c, plan)
 	plan = plan.Without(slices.Collect(maps.Keys(rejected))...)
 
 	if len(plan.Ops) > 0 {
@@ -203,6 +202,14 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 		result.Message += fmt.Sprintf(" Attributes set by another client were left unchanged: %s.", joinItems(plan.Conflicts))
 	}
 	return result, nil
+}
+
+// findRejections returns those operations of a plan that Fleet Management has rejected, by key. A rejected value does not rule out another
+// value or the removal of its key.
+func (s *CollectorSyncer) findRejections(c *fleetmanagementv1alpha1.Collector, plan attributes.Plan) map[string]collectors.Rejection {
+	rejected := s.Writer.Rejections(c.Spec.ID)
+	maps.DeleteFunc(rejected, func(_ string, r collectors.Rejection) bool { return !slices.ContainsFunc(plan.Ops, r.Concerns) })
+	return rejected
 }
 
 // submit passes the operations in plan to the Writer. It first updates c's status with the new attributes and the values they replace, so
@@ -286,7 +293,7 @@ func (s *CollectorSyncer) release(ctx context.Context, c *fleetmanagementv1alpha
 	}
 	attributes.Recognize(c.Status.AttributeOwners, live.RemoteAttributes)
 	plan := attributes.Diff(attributes.Merged{}, live.RemoteAttributes, c.Status.AttributeOwners, attributes.Policies{Release: c.Spec.ReleasePolicy})
-	rejected := slices.Sorted(maps.Keys(s.Writer.Rejections(c.Spec.ID)))
+	rejected := slices.Sorted(maps.Keys(s.findRejections(c, plan)))
 	if plan = plan.Without(rejected...); len(plan.Ops) > 0 {
 		s.Writer.Submit(c.Spec.ID, plan.Ops)
 		return lifecycle.ErrPending

@@ -315,6 +315,29 @@ var _ = Describe("A Collector", func() {
 		env.expectNoRequests(func() { env.reconcileCollectors("edge") })
 	})
 
+	It("removes its attribute when it is deleted after a rejected value", func(ctx SpecContext) {
+		env.addRemoteCollector("edge-1", nil, nil)
+		env.fleet.Fail(fleetserver.Rule{
+			Procedure: bulkUpdate, Respond: fleetserver.ConnectError(connect.CodeInvalidArgument, "invalid value"),
+			Match: func(m proto.Message) bool {
+				return m.(*collectorv1.BulkUpdateCollectorsRequest).GetOps()[0].GetValue() == "bad"
+			},
+		})
+		edge := env.newCollector("edge", "edge-1", withRemoteAttributes(map[string]string{"team": "a"}))
+		env.create(ctx, edge)
+		env.startManager(ctx)
+		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("True/Synced"))
+		patch := client.MergeFrom(edge.DeepCopy())
+		edge.Spec.RemoteAttributes["team"] = "bad"
+		Expect(cluster.Client.Patch(ctx, edge, patch)).To(Succeed())
+		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("False/ValidationError"))
+		Expect(env.remoteAttributes("edge-1")()).To(Equal(map[string]string{"team": "a"}))
+
+		Expect(cluster.Client.Delete(ctx, edge)).To(Succeed())
+		eventually(env, env.isCollectorDeleted(ctx, "edge")).Should(BeTrue())
+		Expect(env.remoteAttributes("edge-1")()).To(BeEmpty())
+	})
+
 	It("sends one extra list request, and then waits for its collector to register", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, nil)
 		env.create(ctx, env.newCollector("edge", "edge-1"))
