@@ -5,12 +5,14 @@ package fleetmanagement
 
 import (
 	"context"
+	"errors"
 	"sync"
 
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
+	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 )
 
 // listLogger logs the results of list requests. It logs a failure only if the reason has changed, and a success only if it follows a
@@ -22,6 +24,9 @@ type listLogger struct {
 
 // logResult logs the result of a list request. resource is either "pipelines" or "collectors".
 func (l *listLogger) logResult(ctx context.Context, resource string, err error) {
+	if errors.Is(err, fleetclient.ErrNotConfigured) { // Fleet Management is optional, and each resource that needs it reports this error
+		return
+	}
 	reason := ""
 	if err != nil {
 		reason = fault.Of(err, fleetmanagementv1alpha1.ReasonSyncFailed).Reason

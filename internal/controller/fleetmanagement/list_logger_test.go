@@ -12,6 +12,7 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/candor-dev/candor/internal/fault"
+	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 )
 
 func TestListErrorsAreLoggedOncePerReason(t *testing.T) {
@@ -28,4 +29,14 @@ func TestListErrorsAreLoggedOncePerReason(t *testing.T) {
 		ContainSubstring(`"reason"="AuthFailed"`),
 		ContainSubstring("responding again"),
 	))
+}
+
+func TestIncompleteCredentialsAreLoggedAndAbsentOnesAreNot(t *testing.T) {
+	for username, want := range map[string]int{"": 0, "12345": 1} {
+		lines := 0
+		ctx := logf.IntoContext(t.Context(), funcr.New(func(_, _ string) { lines++ }, funcr.Options{}))
+		_, err := fleetclient.DirectoryCredentials(t.TempDir(), fleetclient.Credentials{Username: username})()
+		new(listLogger).logResult(ctx, "pipelines", &fault.Fault{Kind: fault.Wait, Reason: "NoCredentials", Err: err})
+		NewWithT(t).Expect(lines).To(Equal(want), "with the username %q", username)
+	}
 }

@@ -23,6 +23,10 @@ import (
 // ErrNoCredentials means that the credentials are missing, incomplete or unreadable.
 var ErrNoCredentials = errors.New("no credentials for Fleet Management")
 
+// ErrNotConfigured is the ErrNoCredentials of an installation that has no part of the credentials.
+var ErrNotConfigured = fmt.Errorf(
+	"%w: create the candor-fleet Secret in the manager's namespace with the keys base-url, username and password", ErrNoCredentials)
+
 // These are the keys in the credentials Secret. In a mounted Secret, each key is a file.
 const (
 	fileBaseURL  = "base-url"
@@ -111,7 +115,7 @@ func (c Credentials) checkComplete(where, baseURL, username, password string) er
 	case 0:
 		return nil
 	case 3:
-		return fmt.Errorf("%w: create the candor-fleet Secret in the manager's namespace with the keys base-url, username and password", ErrNoCredentials)
+		return ErrNotConfigured
 	}
 	return fmt.Errorf("%w: %s is missing %s", ErrNoCredentials, where, strings.Join(missing, " and "))
 }
