@@ -20,6 +20,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/reader"
@@ -44,11 +45,13 @@ type fakeCluster struct {
 	reports     map[reader.Ref]findings.Report
 	pods        map[string]corev1.Pod
 	deployments int
+	pullPolicy  corev1.PullPolicy
 	// results holds the reports of a scan that has one for each check.
 	results []findings.Report
 
 	policies     []candorv1alpha1.SignalPolicy
 	suppressions []candorv1alpha1.Suppression
+	exploits     exploits.Data
 	state        reader.WorkloadState
 	unprovenFor  time.Duration
 	memo         *Memo
@@ -67,7 +70,7 @@ func newCluster(t *testing.T) *fakeCluster {
 		Providers: []string{"trivy"}, Deadlines: &candorv1alpha1.Deadlines{CriticalDays: 7, HighDays: 30},
 	}}
 	return &fakeCluster{
-		t: t, kind: reader.DeploymentKind, name: "web", container: "app", now: start, state: reader.WorkloadExists,
+		t: t, kind: reader.DeploymentKind, name: "web", container: "app", now: start, state: reader.WorkloadExists, pullPolicy: corev1.PullAlways,
 		reportType: findings.ReportType{Provider: "trivy", Class: findings.ClassVulnerability, One: "vulnerability", Many: "vulnerabilities"},
 		policies:   []candorv1alpha1.SignalPolicy{p},
 		memo:       &Memo{}, revisions: map[reader.Ref]reader.Object{}, reports: map[reader.Ref]findings.Report{}, pods: map[string]corev1.Pod{},
@@ -94,7 +97,7 @@ func (c *fakeCluster) input() Input {
 		ID:       findings.Identity{Provider: "trivy", Kind: c.kind, Name: c.name, Container: c.container},
 		Type:     c.reportType,
 		Policies: c.policies, Rules: suppression.NewRules(suppression.Resources{Suppressions: c.suppressions}, 0),
-		Grace: grace, UnprovenFor: c.unprovenFor, NewsWindow: 30 * time.Second, Now: c.now, Lookup: c,
+		Grace: grace, UnprovenFor: c.unprovenFor, NewsWindow: 30 * time.Second, Now: c.now, Lookup: c, Exploits: c.exploits,
 	}
 	in.Filter, in.IsGoverned = policy.FilterFor(c.policies, "trivy")
 	view, err := reader.Reader{Cluster: c}.Read(c.t.Context(), in.Type, in.ID)

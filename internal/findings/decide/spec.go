@@ -62,6 +62,7 @@ func (s *step) apply(v verdict) (Result, error) {
 		}
 		result.Changes = s.setHistory(next, s.newScan(&next.Spec, v, suppressed.Remaining, whole != nil))
 		s.trackDigests(&next.Spec, v)
+		s.setSuppressedExploits(next, v, suppressed, whole)
 	}
 	if s.err != nil {
 		return Result{}, s.err

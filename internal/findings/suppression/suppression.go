@@ -81,6 +81,8 @@ type EntryResult struct {
 	// Suppressed is the number of suppressed entries. Remaining contains the entries that are not suppressed.
 	Suppressed int
 	Remaining  []findings.Entry
+	// Matches connects the suppressed entries to their rules.
+	Matches []Match
 	// Names holds the references of as many matching rules as fit in a Finding.
 	Names []string
 	// NextExpiration is the earliest expiration time among the matching rules. It is zero if none of them expires.
@@ -102,7 +104,7 @@ func ForStoredEntries(rules Rules, f *candorv1alpha1.Finding, entries []findings
 	if len(matches) == 0 {
 		return EntryResult{Remaining: entries}
 	}
-	result, isSuppressed, nameBytes := EntryResult{Remaining: []findings.Entry{}}, make([]bool, len(entries)), 0
+	result, isSuppressed, nameBytes := EntryResult{Remaining: []findings.Entry{}, Matches: matches}, make([]bool, len(entries)), 0
 	for i, m := range matches {
 		isSuppressed[m.Entry] = true
 		if i > 0 && m.Rule == matches[i-1].Rule {
