@@ -34,14 +34,10 @@ func (s *step) checkPods(isProofNeeded bool) {
 	s.podsByDigest = map[string]string{}
 	s.running = sets.New[reader.RunningImage]()
 	named, earlier := s.spec.Evidence.Artifact, s.EarlierImages(s.spec)
-	isOldImageUnknown := s.isRebuilt() && len(s.spec.Tracking.ImageIDs) == 0
 	s.lookedUp(s.Lookup.VisitPods(func(pods []corev1.Pod) {
 		s.AddRunningPods(s.podsByDigest, pods)
 		s.running.Insert(s.RunningImages(reader.StartedContainers(pods))...)
 		gap := s.CheckPods(s.Type, pods, named, isProofNeeded, earlier...)
-		if gap == nil && isOldImageUnknown { // any digest that the scanner has not reported can be the old image
-			gap = s.CheckPods(s.Type, pods, named, needsProof, earlier...)
-		}
 		switch {
 		case s.gap == nil:
 			s.gap = gap
@@ -49,6 +45,9 @@ func (s *step) checkPods(isProofNeeded bool) {
 			s.gap = gap
 		}
 	}))
+	if s.gap == nil && s.isRebuilt() {
+		s.gap = s.findUnknownBuild()
+	}
 }
 
 // checkPodsIfImagesDiffer checks the Pods if the Finding could lose IDs, or name an image that does not run yet.

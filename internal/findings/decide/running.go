@@ -5,6 +5,7 @@ package decide
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"time"
@@ -54,14 +55,47 @@ func (s *step) mayRunSameImage() bool {
 		return false
 	}
 	recorded, running := s.spec.Tracking.ImageIDs, s.runningImages()
+	scanned, named := s.Report.Artifact, s.spec.Evidence.Artifact
+	isSameTag := scanned.Repository == named.Repository && scanned.Tag == named.Tag
 	switch {
-	case len(recorded) == 0 && len(running) == 0: // nothing is known to have run
-		return false
 	case len(recorded) == 0 || len(running) == 0: // only the tags can be compared
-		return s.Report.Artifact.Tag == s.spec.Evidence.Artifact.Tag
+		return isSameTag
+	case isSameTag && running[0].ID != running[len(running)-1].ID: // the report describes only one of the images
+		return true
 	default:
 		return slices.ContainsFunc(running, func(image reader.RunningImage) bool { return hasImageID(recorded, image.ID) })
 	}
+}
+
+// findUnknownBuild returns a gap if a Pod runs a rebuilt tag, and nothing shows that it has the scanned build.
+func (s *step) findUnknownBuild() *reader.Gap {
+	scanned := s.findScannedBuilds()
+	for _, image := range s.runningImages() {
+		if image.Scanned.Tag == s.spec.Evidence.Artifact.Tag && !hasRunningID(scanned, image.ID) {
+			return &reader.Gap{IsUnscanned: s.areDigestsComparable(), Message: fmt.Sprintf(
+				"A Pod runs the image %s, which the scanner has not reported on. Restart the pod, or deploy the image by digest.", image.ID)}
+		}
+	}
+	return nil
+}
+
+// findScannedBuilds returns the running images that the reports are known to describe.
+func (s *step) findScannedBuilds() []reader.RunningImage {
+	var scanned []reader.RunningImage
+	for _, image := range s.runningImages() {
+		isRecorded := slices.Contains(s.spec.Tracking.ImageIDs, candorv1alpha1.ImageID{ID: image.ID, ScannedDigest: image.Scanned.Digest})
+		isProvenByTime := image.IsPulledWithScan && !s.areDigestsComparable()
+		if image.IsScanned || isRecorded || isProvenByTime {
+			scanned = append(scanned, image)
+		}
+	}
+	return scanned
+}
+
+// areDigestsComparable reports whether the nodes have known the Finding's images by the scanner's digests.
+func (s *step) areDigestsComparable() bool {
+	recorded := s.spec.Tracking.ImageIDs
+	return len(recorded) > 0 && !slices.ContainsFunc(recorded, func(image candorv1alpha1.ImageID) bool { return image.ID != image.ScannedDigest })
 }
 
 // trackImageIDs sets next.Tracking.ImageIDs. The evidence must already have its new value. The Pods are read once for each image, so a
@@ -78,28 +112,33 @@ func (s *step) trackImageIDs(next *candorv1alpha1.FindingSpec, v verdict) {
 	case named.Tag == "": // only a tag can come to stand for another image
 		next.Tracking.ImageIDs = nil
 	case isNewImage || mayBeNewImage:
-		next.Tracking.ImageIDs = s.addImageIDs(nil, named)
+		next.Tracking.ImageIDs = s.addImageIDs(nil, s.runningImages(), named)
 	case isPartlyReplaced && len(next.Tracking.ImageIDs) > 0: // the newer Pods can outlive the next rebuild too
-		next.Tracking.ImageIDs = s.addImageIDs(next.Tracking.ImageIDs, s.Latest.Artifact)
+		next.Tracking.ImageIDs = s.addImageIDs(next.Tracking.ImageIDs, s.findScannedBuilds(), s.Latest.Artifact)
 	}
 }
 
 // addImageIDs adds the IDs under which the Pods run a scanned image. At the limit, it forgets the IDs that no longer run.
-func (s *step) addImageIDs(recorded []candorv1alpha1.ImageID, scanned candorv1alpha1.Artifact) []candorv1alpha1.ImageID {
+func (s *step) addImageIDs(
+	recorded []candorv1alpha1.ImageID, images []reader.RunningImage, scanned candorv1alpha1.Artifact,
+) []candorv1alpha1.ImageID {
 	recorded = slices.Clone(recorded)
-	running := sets.New[string]()
-	for _, image := range s.runningImages() {
-		running.Insert(image.ID)
+	for _, image := range images {
 		if image.Scanned == scanned && !hasImageID(recorded, image.ID) {
 			recorded = append(recorded, candorv1alpha1.ImageID{ID: image.ID, ScannedDigest: scanned.Digest})
 		}
 	}
 	if len(recorded) > maxImageIDs {
-		recorded = slices.DeleteFunc(recorded, func(image candorv1alpha1.ImageID) bool { return !running.Has(image.ID) })
+		running := s.runningImages()
+		recorded = slices.DeleteFunc(recorded, func(image candorv1alpha1.ImageID) bool { return !hasRunningID(running, image.ID) })
 	}
 	return firstOrNil(recorded, maxImageIDs)
 }
 
 func hasImageID(recorded []candorv1alpha1.ImageID, id string) bool {
 	return slices.ContainsFunc(recorded, func(image candorv1alpha1.ImageID) bool { return image.ID == id })
+}
+
+func hasRunningID(images []reader.RunningImage, id string) bool {
+	return slices.ContainsFunc(images, func(image reader.RunningImage) bool { return image.ID == id })
 }

@@ -74,8 +74,10 @@ func (c *fakeCluster) runPod(ordinal int, build string) {
 	controller := metav1.OwnerReference{Kind: owner.Kind, Name: owner.Name, Controller: new(true)}
 	c.pods[name] = corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{Name: name, OwnerReferences: []metav1.OwnerReference{controller}},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "app", Image: "shop/web:latest"}}},
-		Status:     corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{{Name: "app", ImageID: "shop/web@sha256:" + build}}},
+		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "app", Image: "shop/web:latest", ImagePullPolicy: c.pullPolicy}}},
+		Status: corev1.PodStatus{
+			StartTime: new(metav1.NewTime(c.now)), ContainerStatuses: []corev1.ContainerStatus{{Name: "app", ImageID: "shop/web@sha256:" + build}},
+		},
 	}
 	c.reconcile()
 }
@@ -96,6 +98,11 @@ func latest(build string, entries ...string) findings.Report {
 // report creates or replaces the report about a revision.
 func (c *fakeCluster) report(revision int, report findings.Report) {
 	c.t.Helper()
+	for _, pod := range c.pods {
+		if started := pod.Status.StartTime; started != nil && started.Time.Equal(c.now) { // the clock stands still, but the Pod came first
+			started.Time = c.now.Add(-time.Second)
+		}
+	}
 	report.Updated = c.now
 	c.reports[c.subject(revision)] = report
 	c.reconcile()

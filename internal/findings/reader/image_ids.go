@@ -6,6 +6,7 @@ package reader
 import (
 	"slices"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -16,20 +17,30 @@ import (
 // maxImageIDBytes is the maximum length of an image ID in a Finding.
 const maxImageIDBytes = 160
 
+// revisionScanTime is how long the report about a new revision can follow the start of its pods, which the same rollout causes.
+const revisionScanTime = 10 * time.Minute
+
 // RunningImage is an image that a pod runs.
 type RunningImage struct {
 	// ID is the digest by which the node knows the image.
 	ID string
 	// Scanned is the image in the report about the pod's revision and tag.
 	Scanned candorv1alpha1.Artifact
+	// IsScanned is true if the pod's status or spec has a digest that a report has too.
+	IsScanned bool
+	// IsPulledWithScan is true if the time of the pull shows that the pod has the scanned build of its tag, or a later one.
+	IsPulledWithScan bool
 }
 
 // StartedContainer is a container whose image a node has pulled.
 type StartedContainer struct {
-	Pod, Name string
+	Pod, Name  string
+	PodCreated time.Time
 	// Controller controls the pod.
-	Controller   Ref
-	Tag, ImageID string
+	Controller                 Ref
+	Tag, PinnedDigest, ImageID string
+	// Pulled is a time after which the node asked the registry for the tag. It is zero if the node may have used its own copy.
+	Pulled time.Time
 }
 
 // StartedContainers omits the pods that have finished or are terminating.
@@ -43,11 +54,33 @@ func StartedContainers(pods []corev1.Pod) []StartedContainer {
 		for _, status := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 			if id := imageID(status); id != "" {
 				image, _ := containerImage(pod, status.Name)
-				started = append(started, StartedContainer{pod.Name, status.Name, ControllerOf(pod), tagOf(image), id})
+				started = append(started, StartedContainer{
+					Pod: pod.Name, Name: status.Name, PodCreated: pod.CreationTimestamp.Time, Controller: ControllerOf(pod),
+					Tag: tagOf(image), PinnedDigest: pinnedDigest(image), ImageID: id, Pulled: pullTime(pod, status.Name),
+				})
 			}
 		}
 	}
 	return started
+}
+
+func pullTime(pod *corev1.Pod, container string) time.Time {
+	alwaysPulls := func(c corev1.Container) bool { return c.Name == container && c.ImagePullPolicy == corev1.PullAlways }
+	if pod.Status.StartTime == nil || !slices.ContainsFunc(slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers), alwaysPulls) {
+		return time.Time{}
+	}
+	return pod.Status.StartTime.Time
+}
+
+func (v View) isPulledWithScan(c StartedContainer, report findings.Report) bool {
+	if c.Pulled.IsZero() || report.Updated.IsZero() {
+		return false
+	}
+	earliest := report.Updated
+	if isAboutRevision := report.Subject.Kind != v.id.Kind; isAboutRevision {
+		earliest = earliest.Add(-revisionScanTime)
+	}
+	return !c.Pulled.Before(earliest)
 }
 
 // RunningImages returns the images of those containers that belong to the view and have a report.
@@ -60,7 +93,10 @@ func (v View) RunningImages(containers []StartedContainer) []RunningImage {
 		subjects := []Ref{{PodKind, c.Pod}, c.Controller, {v.id.Kind, v.id.Name}}
 		for _, report := range v.parts {
 			if report.Artifact.Tag == c.Tag && slices.Contains(subjects, Ref{report.Subject.Kind, report.Subject.Name}) {
-				images = append(images, RunningImage{c.ImageID, report.Artifact})
+				images = append(images, RunningImage{
+					ID: c.ImageID, Scanned: report.Artifact,
+					IsScanned: v.HasScanned(c.ImageID) || v.HasScanned(c.PinnedDigest), IsPulledWithScan: v.isPulledWithScan(c, report),
+				})
 			}
 		}
 	}

@@ -19,8 +19,8 @@ import (
 // CheckPods returns a Gap if one of the workload's pods runs an image that the reports do not describe. Pods of other workloads are
 // ignored. previous is the image in the existing Finding, and earlier lists the digests of its other images.
 //
-// A pod with a scanned tag and an unknown digest is a Gap only if needsProof is true and the tag is the previous one. Otherwise, a runtime
-// that reports other digests than the scanner would keep fixed entries in the Finding forever.
+// A pod with a scanned tag and an unknown digest is a Gap only if needsProof is true and the tag is the previous one, because a runtime can
+// report other digests than the scanner. RunningImages has the remaining evidence about such a pod.
 func (v View) CheckPods(
 	reportType findings.ReportType, pods []corev1.Pod, previous candorv1alpha1.Artifact, needsProof bool, earlier ...string,
 ) *Gap {
