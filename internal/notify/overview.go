@@ -4,6 +4,8 @@
 package notify
 
 import (
+	"cmp"
+	"iter"
 	"slices"
 	"time"
 
@@ -14,12 +16,20 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/urgency"
 	"github.com/candor-dev/candor/internal/findings/verify"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
+// overview is a summary or a digest in the making.
+type overview struct {
+	*sinkformat.Overview
+	updates nextstep.Index
+	todo    nextstep.List
+}
+
 // setFirstSteps turns a summary into a plan. It returns false if a Finding could not be read.
 func (c chatPlanner) setFirstSteps(m *Message, list []*candorv1alpha1.Finding) bool {
-	o, todo := c.newOverview(list), newTodoList(c)
+	o := c.newOverview(list)
 	for _, alike := range c.groupAlike(list, c.now) {
 		whole, isRead := c.ReadFinding(alike[0])
 		if !isRead {
@@ -28,18 +38,13 @@ func (c chatPlanner) setFirstSteps(m *Message, list []*candorv1alpha1.Finding) b
 		// The summary also stands for the IDs that the latest scan lacks, because their return is not announced.
 		groups := slices.DeleteFunc(c.selectedGroups(whole), func(g ratedGroup) bool { return !g.IsPresent(c.now) })
 		if !isMissingScan(whole) {
-			countOpen(progressOf(o, whole), groups, len(alike))
+			countOpen(o.progressOf(whole), groups, len(alike))
 		}
-		todo.addIDs(alike, groups)
+		c.addOpen(o, alike, groups)
 	}
-	for _, f := range list {
-		if c.isOpenForSink(f) && !isSentByID(f) {
-			todo.addFinding(f)
-		}
-	}
-	o.Exploited, o.Scans = todo.exploitedLine(), c.countScans(list)
-	m.Overview, m.Steps = o, todo.firstSteps()
-	m.receipt.Announcements = c.summaryAnnouncements(o)
+	o.Scans = c.countScans(list)
+	m.Overview, m.Steps = o.Overview, c.describeTasks(o.todo.First(maxSteps))
+	m.receipt.Announcements = c.summaryAnnouncements(m.Overview)
 	return true
 }
 
@@ -58,32 +63,78 @@ func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) boo
 			return false
 		}
 		groups := c.selectedGroups(whole)
-		countChanges(progressOf(o, whole), groups, since)
+		countChanges(o.progressOf(whole), groups, since)
 		open := slices.DeleteFunc(groups, func(g ratedGroup) bool { return g.Outcome != "" })
-		countOpen(progressOf(o, whole), open, len(alike))
+		countOpen(o.progressOf(whole), open, len(alike))
+		c.addOpen(o, alike, open)
 	}
-	waiting := c.waitingPullRequests()
-	o.PullRequests, o.ShortLived, o.Scans = len(waiting), c.countShortLived(list, since), c.countScans(list)
-	m.Digest, m.Overview, m.Steps = c.buildDigest(list, since), o, waiting[:min(len(waiting), maxSteps)]
+	ready := o.updates.ListReady(c.selectsProposal)
+	o.PullRequests, o.ShortLived, o.Scans = len(ready), c.countShortLived(list, since), c.countScans(list)
+	m.Digest, m.Overview, m.Steps = c.buildDigest(list, since), o.Overview, c.describeTasks(o.todo.First(1))
+	for _, u := range ready {
+		isListed := func(s sinkformat.Step) bool { return s.Update != nil && s.Update.PullRequest == u.PullRequest }
+		if len(m.Steps) < maxSteps && !slices.ContainsFunc(m.Steps, isListed) {
+			m.Steps = append(m.Steps, sinkformat.Step{Update: &u.Step})
+		}
+	}
 	return true
 }
 
-func (c chatPlanner) newOverview(list []*candorv1alpha1.Finding) *sinkformat.Overview {
-	o := &sinkformat.Overview{HasExploitData: c.HasExploitData}
+func (c chatPlanner) newOverview(list []*candorv1alpha1.Finding) *overview {
+	o := &overview{Overview: &sinkformat.Overview{HasExploitData: c.HasExploitData}, updates: nextstep.NewIndex(c.Updates)}
 	for _, f := range list {
 		isCountedByID := isSentByID(f) && !isMissingScan(f)
 		if c.isOpenForSink(f) && !isCountedByID {
 			o.Others++
 		}
+		if c.isOpenForSink(f) && !isSentByID(f) {
+			o.todo.AddFinding(f, c.now)
+		}
+		if c.selects(f) && f.Spec.Evidence != nil {
+			o.Omitted.AddExploits(f)
+		}
 	}
 	return o
+}
+
+// addOpen adds the tasks and the exploits of Findings that have the same IDs.
+func (c chatPlanner) addOpen(o *overview, alike []*candorv1alpha1.Finding, groups []ratedGroup) {
+	if isVulnerability(alike[0]) {
+		v := c.viewerOf(alike[0])
+		stored := min(v.filter.MinRank, cmp.Or(v.filter.MinExploitedRank, v.filter.MinRank)) // a sink's own minimum can be lower
+		o.Omitted.Unfixed, o.Omitted.Below = v.filter.IgnoreUnfixed, max(v.minExploitedRank, stored)
+	}
+	for _, f := range alike {
+		if isVulnerability(f) {
+			o.todo.AddVulnerabilities(f, o.updates.For(f), openIDs(groups))
+		} else {
+			o.todo.AddChecks(f, openIDs(groups))
+		}
+		for id, rated := range openIDs(groups) {
+			if rated.IsExploited {
+				o.AddExploited(c.ratedID(f, id, rated), c.workloadOf(f, position{}))
+			}
+		}
+	}
+}
+
+func openIDs(groups []ratedGroup) iter.Seq2[string, urgency.Entry] {
+	return func(yield func(string, urgency.Entry) bool) {
+		for _, g := range groups {
+			for _, id := range g.ids {
+				if g.Outcome == "" && !yield(id, g.urgency) {
+					return
+				}
+			}
+		}
+	}
 }
 
 func (c chatPlanner) isOpenForSink(f *candorv1alpha1.Finding) bool {
 	return c.isRelevant(f) && verify.IsOpen(f.Status.VerificationOutcome) && !isSuppressed(f)
 }
 
-func progressOf(o *sinkformat.Overview, f *candorv1alpha1.Finding) *sinkformat.Progress {
+func (o *overview) progressOf(f *candorv1alpha1.Finding) *sinkformat.Progress {
 	if isVulnerability(f) {
 		return &o.Vulnerabilities
 	}
@@ -167,7 +218,10 @@ func countOpen(p *sinkformat.Progress, groups []ratedGroup, n int) {
 // countChanges counts the IDs that one Finding has gained and lost.
 func countChanges(p *sinkformat.Progress, groups []ratedGroup, since time.Time) {
 	for _, g := range groups {
-		if g.AppearanceTime().After(since) {
+		switch {
+		case g.SuppressionTime.After(since):
+			p.Unsuppressed.Add(g.keys, 1)
+		case g.AppearanceTime().After(since):
 			p.New.Add(g.keys, 1)
 		}
 		if g.Outcome == candorv1alpha1.OutcomeStale && g.ClosedTime.After(since) {

@@ -6,6 +6,7 @@ package notify
 import (
 	"cmp"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -54,6 +55,7 @@ func withPullRequest(f *candorv1alpha1.Finding, number int) candorv1alpha1.Image
 	u := newProposal(f.Name, noon)
 	u.Namespace, u.Spec.Image, u.Spec.Containers = f.Namespace, f.Spec.Evidence.Artifact, []candorv1alpha1.AffectedContainer{{Finding: f.Name}}
 	u.Status.NotifiedDigests = map[string]string{"default/hook": u.Status.Proposal.Digest}
+	u.Status.Proposal.Removed.Top = []candorv1alpha1.Vulnerability{{ID: "CVE-3"}}
 	u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{
 		State: candorv1alpha1.PullRequestOpen, Digest: u.Status.Proposal.Digest, URL: fmt.Sprint("https://git.example.com/pulls/", number),
 	}
@@ -103,7 +105,7 @@ From now on, this channel will be notified of changes.`))
 }
 
 func TestASummaryReportsNoExploitsOnlyWithExploitData(t *testing.T) {
-	for hasData, want := range map[bool]string{true: "Exploited: none known.", false: "Exploited: unknown, because"} {
+	for hasData, want := range map[bool]string{true: "Exploited: none of these.", false: "Exploited: unknown, because"} {
 		s := newChannel(t, []string{backlog}, waitingFor(0))
 		s.target.HasExploitData = hasData
 		s.deliver()
@@ -164,8 +166,13 @@ Vulnerabilities: 2 open (1 critical, 1 with a fix), with 3 occurrences in 2 cont
 Scanned: 2 of 2 containers.
 Pull requests: 1 ready to merge. See kubectl candor updates -n team-a.
 
-Waiting for a merge
-1. api 1.0 → 1.27.5 removes 31 vulnerabilities, 2 of them exploited, and adds none.
+Next steps
+1. shop/api:1.0 in 1 container has CRITICAL CVE-0.
+No scan shows that the update to 1.27.5 removes CVE-0.
+Update or rebuild the image. That can remove 1 of its vulnerabilities.
+Details: kubectl candor fix api -n team-a
+
+2. api 1.0 → 1.27.5 removes 31 vulnerabilities, 2 of them exploited, and adds none.
 Merge https://git.example.com/pulls/7`))
 }
 
@@ -227,4 +234,37 @@ func TestAMissingScanIsNoFailedCheck(t *testing.T) {
 	s.release("web", "UnsupportedOS HIGH check")
 	s.deliver()
 	s.Expect(s.lastText()).To(HaveSuffix("Now scanned: 1 workload.\nDeployment/api"))
+}
+
+func TestASummaryNamesTheFiltersThatCanHideAnExploit(t *testing.T) {
+	for want, change := range map[string]func(*scanner){
+		"none known":                         func(*scanner) {},
+		"Vulnerabilities without a fix are":  func(s *scanner) { s.target.Policy.Spec.IgnoreUnfixed = true },
+		"Vulnerabilities below CRITICAL are": func(s *scanner) { s.target.Sink.MinSeverity = "CRITICAL" },
+		"Vulnerabilities below HIGH are":     func(s *scanner) { s.target.Sink.MinSeverity, s.target.Policy.Spec.ExploitedMinSeverity = "LOW", "" },
+		"Exploited, but suppressed: CVE-9": func(s *scanner) {
+			hidden := candorv1alpha1.SuppressedExploit{ExploitedVulnerability: candorv1alpha1.ExploitedVulnerability{ID: "CVE-9"}}
+			s.finding("web").Spec.Evidence.SuppressedExploited = []candorv1alpha1.SuppressedExploit{hidden}
+		},
+		"Exploited, in stale Findings: CVE-9": func(s *scanner) {
+			f := s.summarize("old")
+			f.Status.VerificationOutcome, f.Spec.Evidence.Exploited = "Stale", []candorv1alpha1.ExploitedVulnerability{{ID: "CVE-9"}}
+		},
+	} {
+		s := newChannel(t, []string{backlog}, waitingFor(0))
+		s.target.HasExploitData, s.target.Policy.Spec.MinSeverity, s.target.Policy.Spec.ExploitedMinSeverity = true, "HIGH", "LOW"
+		change(s)
+		text := bodies.ChatText(s.target.Plan(s.findings, s.now).Messages[0].Message)
+		s.Expect(text).To(ContainSubstring(want))
+		s.Expect(strings.Contains(text, "none known")).To(Equal(want == "none known"), text)
+	}
+}
+
+func TestTheDigestNamesWhatIsStillExploitedAndItsStepOnce(t *testing.T) {
+	s := newChannel(t, []string{backlog})
+	s.target.DigestInterval = day
+	s.target.setUpdates(withPullRequest(s.summarize("search", "CVE-3 HIGH exploited"), 7))
+	s.deliverAfter(day)
+	s.Expect(s.lastText()).To(And(ContainSubstring("Exploited: CVE-3 in 1 workload"), ContainSubstring("1. shop/search:1.0 in 1 container")))
+	s.Expect(strings.Count(s.lastText(), "Merge https://git.example.com/pulls/7")).To(Equal(1))
 }

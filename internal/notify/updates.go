@@ -13,6 +13,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
@@ -35,13 +36,18 @@ func (r *recipient) addUpdates(plan *Plan) {
 		if u.Status.State == candorv1alpha1.UpdateScanning {
 			delay = maxScanDelay
 		}
-		if p := u.Status.Proposal; p == nil || isNotified(u, r.Updates, r.key) || !r.selectsProposal(p) {
+		if p := u.Status.Offer(); p == nil || !r.selectsProposal(p) || isNotified(u, r.Updates, r.key) {
+			continue
+		}
+		step := nextstep.Of(u)
+		isUnsafe := step.IsTradeOff && !sinkformat.FormatOf(r.Sink).IsChat // a program may deploy whatever it receives
+		if isUnsafe || step.State == nextstep.Declined {
 			continue
 		}
 		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); ready != nil && ready.LastTransitionTime.Time.Before(oldest) {
 			oldest = ready.LastTransitionTime.Time
 		}
-		pending = addUpdate(pending, newUpdate(u, imageupdate.DescribeWithAdvice(u)))
+		pending = addUpdate(pending, newUpdate(u, step))
 	}
 	if len(pending) == 0 {
 		return
@@ -79,13 +85,54 @@ func highestRank(counts candorv1alpha1.SeverityCounts) findings.Rank {
 	return highest
 }
 
-func newUpdate(u *candorv1alpha1.ImageUpdate, summary string) sinkformat.Update {
-	update := sinkformat.Update{
-		Namespace: u.Namespace, Name: u.Name, UID: u.UID, Summary: findings.Clean(summary, maxSummary),
-		Image: u.Spec.Image, Proposal: u.Status.Proposal, Containers: u.Spec.Containers,
+func newUpdate(u *candorv1alpha1.ImageUpdate, step nextstep.Step) sinkformat.Update {
+	return sinkformat.Update{
+		Namespace: u.Namespace, Name: u.Name, UID: u.UID, Summary: findings.Clean(imageupdate.DescribeWithAdvice(u), maxSummary),
+		Image: u.Spec.Image, Proposal: step.Candidate, Containers: u.Spec.Containers, PullRequest: nextstep.OwnPullRequest(u), Step: step,
 	}
-	if pr := u.Status.PullRequest; pr.IsOpen() && pr.Digest == u.Status.Proposal.Digest {
-		update.PullRequest = pr.URL
+}
+
+// ProposalKey returns the value that status.notifiedDigests stores for a proposal. It is the same for all images of a Helm release.
+func ProposalKey(p *candorv1alpha1.Candidate) string {
+	if p.Chart != nil {
+		return "chart:" + p.Chart.Release + ":" + p.Chart.Version
 	}
-	return update
+	return p.Digest
+}
+
+// isNotified reports whether a sink has received u's offer. Another ImageUpdate of the release or of the image can have the record.
+func isNotified(u *candorv1alpha1.ImageUpdate, all []candorv1alpha1.ImageUpdate, stateKey string) bool {
+	offer := u.Status.Offer()
+	key := ProposalKey(offer)
+	if u.Status.NotifiedDigests[stateKey] == key {
+		return true
+	}
+	for i := range all {
+		isSameImage := all[i].Namespace == u.Namespace && all[i].Spec.Image == u.Spec.Image
+		if sharesOffer := offer.Chart != nil || isSameImage; sharesOffer && all[i].Status.NotifiedDigests[stateKey] == key {
+			return true
+		}
+	}
+	return false
+}
+
+// addUpdate adds an update to a list. If the list has the same release, that item gets the containers and the pull request instead.
+func addUpdate(updates []sinkformat.Update, next sinkformat.Update) []sinkformat.Update {
+	if next.Proposal.Chart == nil {
+		return append(updates, next)
+	}
+	i := slices.IndexFunc(updates, func(u sinkformat.Update) bool { return ProposalKey(u.Proposal) == ProposalKey(next.Proposal) })
+	if i < 0 {
+		return append(updates, next)
+	}
+	first, second := updates[i], next
+	if second.Name < first.Name { // the cache lists in any order, but the message's ID must not change
+		first, second = second, first
+	}
+	first.Containers = slices.Concat(first.Containers, second.Containers)
+	if first.PullRequest == "" && second.PullRequest != "" {
+		first.PullRequest, first.Step = second.PullRequest, second.Step
+	}
+	updates[i] = first
+	return updates
 }

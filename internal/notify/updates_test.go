@@ -4,6 +4,7 @@
 package notify
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -74,4 +75,31 @@ func (t *Target) setUpdates(updates ...candorv1alpha1.ImageUpdate) {
 func updateMessages(t Target, updates []candorv1alpha1.ImageUpdate, now time.Time) []Message {
 	t.setUpdates(updates...)
 	return t.Plan(nil, now).Messages
+}
+
+func TestProgramsReceiveOnlyWhatTheyMayDeploy(t *testing.T) {
+	g, now := NewWithT(t), time.Unix(1_800_000_000, 0)
+	u := newProposal("nginx", now.Add(-time.Minute))
+	sent := func(to candorv1alpha1.SinkType) []Message {
+		return updateMessages(newUpdateTarget(to, now), []candorv1alpha1.ImageUpdate{u}, now)
+	}
+	u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{State: "Open", URL: "https://git.test/1"}
+	g.Expect(sent("Webhook")[0].Updates[0].PullRequest).To(Equal("https://git.test/1"))
+	u.Status.PullRequest.External = true
+	g.Expect(sent("Webhook")[0].Updates[0].PullRequest).To(BeEmpty())
+
+	u.Status.Proposal, u.Status.TradeOff = nil, u.Status.Proposal
+	g.Expect(slices.Concat(sent("Webhook"), sent("CloudEvents"), sent("Alertmanager"))).To(BeEmpty())
+	request, err := sent("Slack")[0].Request()
+	g.Expect(string(request.Body), err).To(And(ContainSubstring("Needs a person"), ContainSubstring("https://git.test/1")))
+
+	u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{DeclinedTags: []string{"1.27.5"}}
+	g.Expect(sent("Slack")).To(BeEmpty())
+}
+
+func TestASecondOriginDoesNotRepeatAProposal(t *testing.T) {
+	now := time.Unix(1_800_000_000, 0)
+	updates := []candorv1alpha1.ImageUpdate{newProposal("nginx", now), newProposal("nginx", now)}
+	updates[0].Status.NotifiedDigests = map[string]string{"default/team": "sha256:5"}
+	NewWithT(t).Expect(updateMessages(newUpdateTarget("Slack", now), updates, now.Add(time.Hour))).To(BeEmpty())
 }

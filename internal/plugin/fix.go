@@ -10,6 +10,7 @@ import (
 	"io"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/types"
@@ -18,6 +19,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/explanation/passage"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/triage"
 )
 
@@ -32,17 +34,17 @@ vulnerabilities, so scan the rebuilt image.
 
 Upgrades are sorted by their most urgent vulnerability, without deadlines. A
 base image that is past its end of life comes first, and vulnerabilities without
-a fix come last. If a policy enables fixes, the output starts with the proposed
-image and the Flux or Argo CD resource that deploys the workload.
+a fix come last. If a policy enables fixes, the output starts with the next
+step and the Flux or Argo CD resource that deploys the workload.
 
 Candor compares versions for these package URL types: apk, deb, rpm, bitnami,
 cargo, composer, gem, golang, hex, maven, npm, nuget, pub, pypi and swift. For
-other types, version ranges, and reports from Trivy Operator before v0.23.0, the
-command prints "not compared" and the scanner's text.
+other types, version ranges, and reports without package URLs, the command
+prints "not compared" and the scanner's text.
 
-If the scanner is RHACS, or if you cannot list VulnerabilityReports, the command
-shows only the first five upgrades, which the Finding stores in
-spec.upgradePlan.`,
+If you cannot read the scanner's reports, the command shows only the first five
+upgrades, which the Finding stores in spec.upgradePlan. For RHACS, set
+ROX_ENDPOINT and ROX_API_TOKEN.`,
 		Example: "  kubectl candor fix deployment/web -n team-a",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return o.forEachTarget(cmd, args[0], true, func(s *source, f *candorv1alpha1.Finding) error {
@@ -55,7 +57,7 @@ spec.upgradePlan.`,
 				if o.output != "" {
 					return printJSON(cmd.OutOrStdout(), plan)
 				}
-				return printPlan(cmd.OutOrStdout(), plan)
+				return printPlan(cmd.OutOrStdout(), plan, o.clock.Now())
 			})
 		},
 	}
@@ -74,29 +76,14 @@ func planFinding(ctx context.Context, s *source, f *candorv1alpha1.Finding) (tri
 	return plan, err
 }
 
-func printPlan(w io.Writer, plan triage.FindingPlan) error {
+func printPlan(w io.Writer, plan triage.FindingPlan, now time.Time) error {
 	heading := fmt.Sprintf("%s (%s in namespace %s)", plan.Image, plan.Workload, plan.Namespace)
 	fmt.Fprintln(w, findings.Clean(heading, len(heading)))
 	if text := upgrade.DescribeEndOfLife(plan.EndOfLifeOS); text != "" {
 		fmt.Fprintln(w, text)
 	}
-	if u := plan.Update; u != nil {
-		text := fmt.Sprintf("ImageUpdate %s: %s", u.Name, cmp.Or(u.Message, "Candor has not checked the image yet."))
-		if u.PullRequest != "" {
-			text += " Pull request: " + u.PullRequest
-		}
-		if u.PullRequestMessage != "" {
-			text += " " + u.PullRequestMessage
-		}
-		fmt.Fprintln(w, findings.Clean(text, len(text)))
-		if u.Proposal != nil && u.Proposal.Chart != nil {
-			change := fmt.Sprintf("To update the chart, set %s to %s.", describeVersionField(u.Origin, u.Proposal.Chart), u.Proposal.Chart.Version)
-			fmt.Fprintln(w, findings.Clean(change, len(change)))
-		}
-		if u.Origin != nil {
-			origin := "Origin: " + describeOrigin(u.Origin)
-			fmt.Fprintln(w, findings.Clean(origin, len(origin)))
-		}
+	if plan.Update != nil {
+		printUpdate(w, plan.Update, now)
 	}
 	if plan.Explanation != "" {
 		fmt.Fprintf(w, "\n%s: %s\n", passage.Label, plan.Explanation)
@@ -118,7 +105,7 @@ func printPlan(w io.Writer, plan triage.FindingPlan) error {
 			return err
 		}
 	} else if len(plan.StoredSteps) == 0 {
-		fmt.Fprintln(w, "No upgrades to show.")
+		fmt.Fprintln(w, "No upgrades to show for the selected, unsuppressed vulnerabilities.")
 	}
 	if len(plan.Unfixed) > 0 {
 		fmt.Fprintln(w, "\nNo fix is available:")
@@ -134,6 +121,25 @@ func printPlan(w io.Writer, plan triage.FindingPlan) error {
 		fmt.Fprintf(w, "\nSuppressed entries not shown: %d\n", plan.Suppressed)
 	}
 	return nil
+}
+
+func printUpdate(w io.Writer, u *triage.Update, now time.Time) {
+	step := u.NextStep
+	heading := "ImageUpdate " + u.Name
+	if step.Candidate != nil {
+		heading += ": " + step.Summary + " " + u.Declined
+	}
+	lines := []string{heading, step.State.Label() + ": " + step.Describe(now)}
+	needsUser := step.State == nextstep.NeedsPerson || step.State == nextstep.Blocked
+	if c := step.Candidate; needsUser && step.PullRequest == "" && c != nil && c.Chart != nil {
+		lines = append(lines, fmt.Sprintf("To update the chart, set %s to %s.", describeVersionField(u.Origin, c.Chart), c.Chart.Version))
+	}
+	if u.Origin != nil {
+		lines = append(lines, "Origin: "+describeOrigin(u.Origin))
+	}
+	for _, line := range lines {
+		fmt.Fprintln(w, findings.Clean(line, len(line)))
+	}
 }
 
 // describeVersionField names the place that has a chart's version. o can be nil.

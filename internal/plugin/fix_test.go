@@ -67,7 +67,7 @@ func (n *scannedNamespace) printPlan(f *candorv1alpha1.Finding) string {
 	plan, err := n.plan(f)
 	n.Expect(err).NotTo(HaveOccurred())
 	var out bytes.Buffer
-	n.Expect(printPlan(&out, plan)).To(Succeed())
+	n.Expect(printPlan(&out, plan, noon)).To(Succeed())
 	return out.String()
 }
 

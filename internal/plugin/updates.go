@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/triage"
 )
@@ -28,9 +29,9 @@ most urgent. Namespaces share an image's row if they have the same next step.
 Each row has one of these states:
 
 - ReadyToMerge: a pull request is open, and a scan supports it.
-- Waiting: the update continues after a scan, a limit or a rollout.
+- Waiting: the update continues without you, for example after a scan.
 - Blocked: Candor continues once you have removed the cause.
-- NeedsPerson: you have to make the change, such as a rebuild.
+- NeedsPerson: you have to rebuild, restart, edit Git or weigh a trade-off.
 - Declined: a user closed or reverted the pull request, or the policy ignores
   the image. These rows come last.`,
 		Example: "  kubectl candor updates -A\n  kubectl candor updates -n team-a -o json",
@@ -88,6 +89,7 @@ func rankUpdates(_ context.Context, c *cluster) ([]clusterUpdate, error) {
 
 func printUpdates(w io.Writer, updates []clusterUpdate, now time.Time) error {
 	rows := [][]string{{"CLUSTER", "SEVERITY", "NAMESPACE", "UPDATE", "OWNERS", "REMOVES", "STATE", "NEXT STEP"}}
+	causes := nextstep.Causes{}
 	for _, u := range updates {
 		severity := u.Severity
 		if u.IsExploited {
@@ -97,40 +99,22 @@ func printUpdates(w io.Writer, updates []clusterUpdate, now time.Time) error {
 		}
 		rows = append(rows, []string{
 			u.Cluster, severity, triage.FormatNames(u.Namespaces), u.Title(), strings.Join(u.Owners, ","), describeRemoved(u.UpdateRow),
-			string(u.State), describeNextStep(u.UpdateRow, now),
+			string(u.State), causes.Shorten(u.Step, u.Title()).Describe(now),
 		})
 	}
 	return printTableWithNotes(w, withoutEmpty(rows, "CLUSTER", "OWNERS"), "OWNERS")
 }
 
 func describeRemoved(u *triage.UpdateRow) string {
-	switch {
-	case u.Removed == nil:
+	if u.Removed == nil {
 		return "-"
-	case u.DescribeSevere() == "":
-		return fmt.Sprint(u.Removed.Total)
-	default:
-		return fmt.Sprintf("%d (%s)", u.Removed.Total, u.DescribeSevere())
 	}
-}
-
-func describeNextStep(u *triage.UpdateRow, now time.Time) string {
-	var parts []string
-	messageHasTime := strings.Contains(u.Message, u.WaitUntil.Format(time.RFC3339))
-	if u.WaitUntil.After(now) && !messageHasTime {
-		parts = append(parts, "Not before "+u.WaitUntil.Format("2006-01-02 15:04 UTC")+".")
+	text := fmt.Sprint(u.Removed.Total)
+	if severe := u.DescribeSevere(); severe != "" {
+		text += " (" + severe + ")"
 	}
-	if u.Message != "" {
-		parts = append(parts, u.Message)
+	if u.IsTradeOff && u.Added != nil {
+		text += fmt.Sprint(", adds ", u.Added.Total)
 	}
-	if u.Cause != "" {
-		parts = append(parts, u.Cause)
-	}
-	if n := u.CountExploitsLeft(); n > 0 {
-		parts = append(parts, fmt.Sprintf("Leaves %d exploited.", n))
-	}
-	if !strings.Contains(u.Message, u.PullRequest) {
-		parts = append(parts, u.PullRequest)
-	}
-	return strings.Join(parts, " ")
+	return text
 }

@@ -15,7 +15,6 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/load"
-	"github.com/candor-dev/candor/internal/triage"
 )
 
 const pullRequestURL = "https://git.example.com/shop/deployments/pull/7"
@@ -65,5 +64,5 @@ func TestATerminalGetsTheNextStepInOnePiece(t *testing.T) {
 
 func TestTheEndOfAWaitIsShownOnce(t *testing.T) {
 	step := nextstep.Step{Message: "pullRequestBudget allows no pull request until 2026-12-01T13:00:00Z.", WaitUntil: noon.Add(time.Hour)}
-	NewWithT(t).Expect(describeNextStep(&triage.UpdateRow{Step: step}, noon)).To(Equal(step.Message))
+	NewWithT(t).Expect(step.Describe(noon)).To(Equal(step.Message))
 }

@@ -14,16 +14,19 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
 	"github.com/candor-dev/candor/internal/findings/urgency"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 )
 
-// Action is the rebuild of the images that have the same most urgent vulnerability, or the mitigation of an exploited vulnerability that
-// has no fix. One rebuild makes all upgrades of an image, so an image is in one rebuild only.
+// Action is a step of an update, the rebuild of the images that have the same most urgent vulnerability, or the mitigation of an exploited
+// vulnerability that has no fix. One rebuild makes all upgrades of an image, so an image is in one rebuild only.
 type Action struct {
+	// Trigger is zero for the step of an update.
 	Trigger
+	// Tasks starts with the most urgent one, which decides the Action's position.
+	Tasks  []*nextstep.Task
 	Images []string
 	// Details holds the vulnerabilities that the Action is about. Those of a container are adjacent.
 	Details []*Detail
-	Urgency urgency.Group
 }
 
 // Trigger is the most urgent vulnerability of an Action. Package and Fixed are empty if neither a report nor the Finding lists the ID.
@@ -52,56 +55,66 @@ func triggerOf(d *Detail) Trigger {
 	return t
 }
 
-// ListActions returns the Actions for the open vulnerabilities in details, most urgent first. The details of a container must be adjacent.
-func ListActions(details []*Detail, now time.Time) []*Action {
+// ListActions groups the Tasks for the open vulnerabilities in details, and keeps their order. The details of a container must be adjacent.
+// updateOf returns nil if the image has no ImageUpdate.
+func ListActions(details []*Detail, updateOf func(*Detail) *nextstep.Update, now time.Time) []*Action {
 	var actions []*Action
 	byTrigger := map[Trigger]*Action{}
-	add := func(t Trigger, ofImage []*Detail) {
+	add := func(t Trigger, task *nextstep.Task, own []*Detail) {
 		if byTrigger[t] == nil {
 			byTrigger[t] = &Action{Trigger: t}
 			actions = append(actions, byTrigger[t])
 		}
-		byTrigger[t].add(ofImage, now)
+		a := byTrigger[t]
+		if !slices.Contains(a.Tasks, task) {
+			a.Tasks = append(a.Tasks, task)
+		}
+		a.Images = AddName(a.Images, own[0].Image.Name)
+		a.Details = append(a.Details, own...)
 	}
-	var images []string
-	fixable := map[string][]*Detail{}
-	for ofFinding := range SplitByFinding(details) {
-		f := ofFinding[0].Finding
-		image := cmp.Or(ofFinding[0].Image.Name, f.Namespace+"/"+f.Name)
-		for _, d := range ofFinding {
-			switch {
-			case d.HasFix():
-				if fixable[image] == nil {
-					images = append(images, image)
-				}
-				fixable[image] = append(fixable[image], d)
-			case d.NoFix && d.IsExploited:
-				add(triggerOf(d), []*Detail{d})
+	tasks, byTask := listTasks(details, updateOf, now)
+	for _, task := range tasks {
+		switch own := byTask[task]; task.Kind {
+		case nextstep.TakeStep:
+			actions = append(actions, &Action{Tasks: []*nextstep.Task{task}, Details: own})
+		case nextstep.Mitigate:
+			for i, d := range own {
+				add(triggerOf(d), task, own[i:i+1])
+			}
+		default:
+			most := slices.MinFunc(own, func(a, b *Detail) int {
+				return cmp.Or(a.urgencyAt(now).Compare(b.urgencyAt(now)), trueFirst(len(a.Entries) > 0, len(b.Entries) > 0), cmp.Compare(b.ID, a.ID))
+			})
+			if t := triggerOf(most); t.Package != "" || most.Image.Name != "" { // otherwise, there is nothing to name
+				add(t, task, own)
 			}
 		}
 	}
-	for _, image := range images {
-		most := slices.MinFunc(fixable[image], func(a, b *Detail) int {
-			return cmp.Or(a.urgencyAt(now).Compare(b.urgencyAt(now)), trueFirst(len(a.Entries) > 0, len(b.Entries) > 0), cmp.Compare(b.ID, a.ID))
-		})
-		if t := triggerOf(most); t.Package != "" || most.Image.Name != "" { // otherwise, there is nothing to name
-			add(t, fixable[image])
-		}
-	}
-	slices.SortStableFunc(actions, func(a, b *Action) int { return a.Urgency.Compare(b.Urgency) })
 	return actions
 }
 
-func (a *Action) add(ofImage []*Detail, now time.Time) {
-	a.Images = AddName(a.Images, ofImage[0].Image.Name)
-	a.Details = append(a.Details, ofImage...)
-	for ofFinding := range SplitByFinding(ofImage) {
-		group := urgency.Group{Containers: 1, Since: ofFinding[0].Finding.Status.FirstSeenTime.Time}
-		for _, d := range ofFinding {
-			group.Add(d.urgencyAt(now))
+// listTasks returns the Tasks in order, and the details that each is about.
+func listTasks(details []*Detail, updateOf func(*Detail) *nextstep.Update, now time.Time) ([]*nextstep.Task, map[*nextstep.Task][]*Detail) {
+	var list nextstep.List
+	byTask := map[*nextstep.Task][]*Detail{}
+	for all := range SplitByFinding(details) {
+		update := updateOf(all[0])
+		known := slices.DeleteFunc(slices.Clone(all), func(d *Detail) bool { return !d.NoFix && !d.HasFix() }) // some tools report no versions
+		tasks := list.AddVulnerabilities(all[0].Finding, update, func(yield func(string, urgency.Entry) bool) {
+			for _, d := range known {
+				if !yield(d.ID, d.urgencyAt(now)) {
+					return
+				}
+			}
+		})
+		for _, d := range known {
+			if kind, hasWork := update.KindFor(d.ID, d.urgencyAt(now)); hasWork {
+				task := tasks[kind]
+				byTask[task] = append(byTask[task], d)
+			}
 		}
-		a.Urgency.Merge(group)
 	}
+	return list.All(), byTask
 }
 
 // Upgrades returns the version to which a rebuild takes the Trigger's package, and the number of other packages that have fixes. The version

@@ -14,6 +14,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/scans"
 )
@@ -129,10 +130,10 @@ func TestListActions_ListsAnImageOnceWithItsMostUrgentUpgrade(t *testing.T) {
 			d.Entries, details = []findings.Entry{e}, append(details, d)
 		}
 	}
-	g, actions := NewWithT(t), ListActions(details, noon)
+	g, actions := NewWithT(t), ListActions(details, func(*Detail) *nextstep.Update { return nil }, noon)
 	g.Expect(actions).To(HaveExactElements(
-		And(HaveField("Package", "shell"), HaveField("Images", []string{"blog", "web"}), HaveField("Urgency.Worst.IsExploited", true)),
-		And(HaveField("Images", []string{"api"}), HaveField("Urgency.Worst.IsExploited", false)),
+		And(HaveField("Package", "shell"), HaveField("Images", []string{"blog", "web"}), HaveField("Tasks", HaveEach(HaveField("Urgency.Worst.IsExploited", true)))),
+		And(HaveField("Images", []string{"api"}), HaveField("Tasks", HaveEach(HaveField("Urgency.Worst.IsExploited", false)))),
 	))
 	version, others := actions[0].Upgrades()
 	g.Expect(version).To(Equal("1.10-1"))

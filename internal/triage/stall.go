@@ -139,6 +139,9 @@ func (in Scope) chooseFilter(id findings.Identity, recorded string) (filter poli
 func (s *Search) readSettled(
 	ctx context.Context, reportType findings.ReportType, id findings.Identity, f *candorv1alpha1.Finding, now time.Time,
 ) ([]findings.Entry, error) {
+	if reportType.Fetch != nil { // the manager polls, so the plugin can have newer reports
+		return nil, nil
+	}
 	view, err := s.inventory.read(ctx, reportType, id)
 	if err != nil || view.Latest == nil {
 		return nil, err

@@ -26,7 +26,7 @@ type UpdateRow struct {
 	Image          string `json:"image,omitempty"`
 	Chart          string `json:"chart,omitempty"`
 	CurrentVersion string `json:"currentVersion,omitempty"`
-	// Version and the three sets describe the proposal, if there is one. For a tag that was pushed again, Version ends with the digest.
+	// Version and the three sets describe the Candidate, if there is one. For a tag that was pushed again, Version ends with the digest.
 	Version   string                           `json:"version,omitempty"`
 	Removed   *candorv1alpha1.VulnerabilitySet `json:"removed,omitempty"`
 	Added     *candorv1alpha1.VulnerabilitySet `json:"added,omitempty"`
@@ -42,15 +42,14 @@ type UpdateRow struct {
 	Workloads    []string `json:"workloads"`
 	Owners       []string `json:"owners,omitempty"`
 
-	Advice   *candorv1alpha1.Advice    `json:"-"`
 	Findings []*candorv1alpha1.Finding `json:"-"`
 	Urgency  urgency.Group             `json:"-"`
 }
 
 // NewUpdateRow describes one ImageUpdate, without its Findings and its urgency.
 func NewUpdateRow(u *candorv1alpha1.ImageUpdate) *UpdateRow {
-	image, proposal := u.Spec.Image, u.Status.Proposal
-	row := &UpdateRow{Step: nextstep.Of(u), Advice: u.Status.Advice}
+	image, proposal := u.Spec.Image, u.Status.Offer()
+	row := &UpdateRow{Step: nextstep.Of(u)}
 	if chart := chartOf(u); chart != nil {
 		row.Chart, row.CurrentVersion = chart.Name, chart.CurrentVersion
 	} else {
@@ -68,8 +67,8 @@ func NewUpdateRow(u *candorv1alpha1.ImageUpdate) *UpdateRow {
 }
 
 func chartOf(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ChartUpdate {
-	if u.Status.Proposal != nil {
-		return u.Status.Proposal.Chart
+	if u.Status.Offer() != nil {
+		return u.Status.Offer().Chart
 	}
 	return imageupdate.ReleaseOf(u)
 }
@@ -123,6 +122,7 @@ type updateKey struct {
 	subject, from, to    string
 	state                nextstep.State
 	message, pullRequest string
+	waitUntil            time.Time
 	// removed differs if the namespaces have other policies or Suppressions.
 	removed candorv1alpha1.SeverityCounts
 }
@@ -131,10 +131,11 @@ func (r *UpdateRow) key(u *candorv1alpha1.ImageUpdate) updateKey {
 	if chart := chartOf(u); chart != nil {
 		return updateKey{subject: u.Namespace + " " + chart.Release, to: r.Version}
 	}
-	key := updateKey{subject: r.Image, from: r.CurrentVersion, to: r.Version, state: r.State, message: r.Message, pullRequest: r.PullRequest}
+	key := updateKey{subject: r.Image, from: r.CurrentVersion, to: r.Version, state: r.State, message: r.Message + r.DescribeLeft(), pullRequest: r.PullRequest}
 	if r.Removed != nil {
 		key.removed = r.Removed.BySeverity
 	}
+	key.waitUntil = r.WaitUntil
 	return key
 }
 
@@ -195,18 +196,4 @@ func (r *UpdateRow) CountExploitsLeft() int32 {
 		return 0
 	}
 	return r.Remaining.Exploited
-}
-
-// ReplacesRebuild reports whether the way to a fix is a new image, chart or operator, so that upgrades of single packages are no use.
-func (r *UpdateRow) ReplacesRebuild() bool {
-	switch {
-	case r.State == nextstep.Declined:
-		return false
-	case r.Version != "" || r.PullRequest != "":
-		return true
-	case r.Advice == nil || r.State != nextstep.NeedsPerson:
-		return false
-	default:
-		return r.Advice.Action != candorv1alpha1.AdviceRebuild && r.Advice.Action != candorv1alpha1.AdviceAwaitFix
-	}
 }

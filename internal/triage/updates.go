@@ -27,6 +27,11 @@ type Update struct {
 	Origin      *candorv1alpha1.Origin    `json:"origin,omitempty"`
 	// PullRequestMessage is the message of the PullRequest condition, unless a pull request is ready to merge or none is due.
 	PullRequestMessage string `json:"pullRequestMessage,omitempty"`
+	// TradeOff is set instead of Proposal if a user has to decide.
+	TradeOff *candorv1alpha1.Candidate `json:"tradeOff,omitempty"`
+	NextStep nextstep.Step             `json:"nextStep"`
+	// Declined is the sentence of the Message that names the declined versions. It can be empty.
+	Declined string `json:"-"`
 }
 
 // Updates maps the namespace and name of each Finding to the Update for its image.
@@ -37,19 +42,26 @@ func IndexUpdates(updates []candorv1alpha1.ImageUpdate) Updates {
 	index := Updates{}
 	for i := range updates {
 		u := &updates[i]
-		update := &Update{Name: u.Name, State: u.Status.State, Proposal: u.Status.Proposal, Origin: u.Status.Origin}
-		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); u.Status.Proposal != nil {
+		if u.Status.State == candorv1alpha1.UpdateObsolete {
+			continue
+		}
+		step := nextstep.Of(u)
+		update := &Update{
+			Name: u.Name, State: u.Status.State, Proposal: u.Status.Proposal, TradeOff: u.Status.TradeOff, Origin: u.Status.Origin,
+			NextStep: step, PullRequest: step.PullRequest,
+		}
+		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); step.Candidate != nil {
 			update.Message = imageupdate.DescribeWithAdvice(u)
 		} else if ready != nil {
 			update.Message = ready.Message
 		}
-		if pr := u.Status.PullRequest; update.Proposal != nil && pr != nil && len(pr.DeclinedTags) > 0 {
-			update.Message += " Closed or reverted, and not proposed again: " + strings.Join(pr.DeclinedTags, ", ") + "."
+		if pr := u.Status.PullRequest; step.Candidate != nil && pr != nil && len(pr.DeclinedTags) > 0 {
+			update.Declined = "Closed or reverted, and not proposed again: " + strings.Join(pr.DeclinedTags, ", ") + "."
+			update.Message += " " + update.Declined
 		}
-		update.PullRequest = imageupdate.PullRequestURL(u)
 		condition := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)
-		concernsGit := update.Proposal != nil || update.PullRequest != ""
-		if condition != nil && concernsGit && nextstep.Of(u).State != nextstep.Ready {
+		concernsGit := step.Candidate != nil || update.PullRequest != ""
+		if condition != nil && concernsGit && step.State != nextstep.Ready {
 			update.PullRequestMessage = condition.Message
 		}
 		if advice := u.Status.Advice; advice != nil && advice.Message == update.PullRequestMessage {
@@ -62,13 +74,17 @@ func IndexUpdates(updates []candorv1alpha1.ImageUpdate) Updates {
 	return index
 }
 
-// AddTo sets the Update of each Problem whose image has a proposal, and mentions it in the reason.
+// AddTo sets the Update of each Problem whose image has a proposal or a trade-off. The reason mentions it, unless it was declined.
 func (u Updates) AddTo(problems []Problem) {
 	for i := range problems {
 		p := &problems[i]
-		if update := u[types.NamespacedName{Namespace: p.Namespace, Name: p.Finding}]; update != nil && update.Proposal != nil {
-			p.Update = update
-			p.Reason += fmt.Sprintf("; %s %s", imageupdate.DescribeTarget(update.Proposal), imageupdate.DescribeEffect(update.Proposal))
+		update := u[types.NamespacedName{Namespace: p.Namespace, Name: p.Finding}]
+		if update == nil || update.NextStep.Candidate == nil {
+			continue
+		}
+		p.Update = update
+		if step := update.NextStep; step.State != nextstep.Declined {
+			p.Reason += fmt.Sprintf("; %s %s", imageupdate.DescribeTarget(step.Candidate), imageupdate.DescribeEffect(step.Candidate))
 		}
 	}
 }

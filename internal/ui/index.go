@@ -15,6 +15,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/triage"
 )
@@ -24,9 +25,9 @@ import (
 type index struct {
 	*load.Snapshot
 	context string
-	// findings maps NAMESPACE/NAME to a Finding, and updates maps it to the ImageUpdate for the Finding's image.
+	// findings maps NAMESPACE/NAME to a Finding.
 	findings map[string]*triage.Problem
-	updates  map[string]*candorv1alpha1.ImageUpdate
+	updates  nextstep.Index
 	// ranked has all Findings, most urgent first.
 	ranked     []*triage.Problem
 	records    map[*candorv1alpha1.Finding][]*triage.Record
@@ -54,7 +55,7 @@ func keyOf(f *candorv1alpha1.Finding) string { return f.Namespace + "/" + f.Name
 // indexFindings returns an index that is usable only after withReports or withoutReports.
 func indexFindings(name string, s *load.Snapshot) *index {
 	x := &index{
-		Snapshot: s, context: name, findings: make(map[string]*triage.Problem, len(s.Findings)), updates: map[string]*candorv1alpha1.ImageUpdate{},
+		Snapshot: s, context: name, findings: make(map[string]*triage.Problem, len(s.Findings)), updates: nextstep.NewIndex(s.Updates),
 		records: make(map[*candorv1alpha1.Finding][]*triage.Record, len(s.Findings)), hasOwners: s.Ownership.Label != "" || triage.HasOwners(s.Findings),
 	}
 	unreadPolicies := sets.New[string]()
@@ -74,11 +75,6 @@ func indexFindings(name string, s *load.Snapshot) *index {
 	x.ranked = triage.RankFindings(s.Findings, s.Time)
 	for _, p := range x.ranked {
 		x.findings[keyOf(p.Resource())] = p
-	}
-	for i := range s.Updates {
-		for _, c := range s.Updates[i].Spec.Containers {
-			x.updates[s.Updates[i].Namespace+"/"+c.Finding] = &s.Updates[i]
-		}
 	}
 	x.exceptions = s.Rules.ListExceptions(x.selectedNamespaces(), s.Findings, s.Time)
 	return x

@@ -4,12 +4,11 @@
 package ui
 
 import (
+	"path"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings/urgency"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/triage"
 )
@@ -17,7 +16,7 @@ import (
 const (
 	// maxTasks and maxProblems are the numbers of tasks and of other Findings in the overview.
 	maxTasks, maxProblems = 5, 3
-	// maxNamed is the number of vulnerabilities that a task names.
+	// maxNamed is the number of vulnerabilities that a task names, and of its notes.
 	maxNamed = 2
 )
 
@@ -33,41 +32,76 @@ type todo struct {
 
 // task has either an Update or an Action.
 type task struct {
-	Update  *update
-	Action  *triage.Action
-	Urgency urgency.Group
-	Named   []*triage.Vulnerability
-	Tally   triage.Tally
+	Update *update
+	Action *triage.Action
+	Named  []*triage.Vulnerability
+	Tally  triage.Tally
 	// Upgrades is set for a rebuild.
 	Upgrades string
+	// Notes explains why no update takes the place of the Action.
+	Notes []note
+}
 
-	details []*triage.Detail
+// note has either an Update or a Text.
+type note struct {
+	// Image is set if the Action has several.
+	Image  string
+	Update *update
+	Text   string
+}
+
+func (v *view) listActions() []*triage.Action {
+	return triage.ListActions(v.listOpen(), func(d *triage.Detail) *nextstep.Update { return v.indexOf(d.Record).updates.For(d.Finding) }, v.Now)
 }
 
 func (v *view) listTodo() todo {
-	tasks, toRebuild := v.splitByUpdate()
-	for _, a := range triage.ListActions(toRebuild, v.Now) {
-		tasks = append(tasks, &task{Action: a, Urgency: a.Urgency, details: a.Details})
-	}
-	slices.SortStableFunc(tasks, func(a, b *task) int { return a.Urgency.Compare(b.Urgency) })
-	var actionable, waiting []*task
-	for _, t := range tasks {
-		if t.canWait() {
-			waiting = append(waiting, t)
-		} else {
-			actionable = append(actionable, t)
-		}
-	}
-	tasks = slices.Concat(actionable, waiting)[:min(len(tasks), maxTasks)]
-	named := sets.New[string]()
-	for _, t := range tasks {
-		t.Named, t.Tally = triage.ListVulnerabilities(t.details, v.Now)
+	var tasks []*task
+	actions, named, causes := v.listActions(), sets.New[string](), nextstep.Causes{}
+	for _, a := range actions[:min(len(actions), maxTasks)] {
+		t := &task{}
+		t.Named, t.Tally = triage.ListVulnerabilities(a.Details, v.Now)
 		t.Named = t.Named[:min(len(t.Named), maxNamed)]
-		if t.Action != nil && t.Action.HasFix {
-			t.Upgrades = describeUpgrades(t.Action, named)
+		if first := a.Tasks[0]; first.Kind == nextstep.TakeStep {
+			t.Update = v.newTaskUpdate(first, causes)
+		} else {
+			t.Action, t.Notes = a, v.listNotes(a, causes)
 		}
+		if a.HasFix {
+			t.Upgrades = describeUpgrades(a, named)
+		}
+		tasks = append(tasks, t)
 	}
-	return todo{slices.Clone(tasks), v.listOtherProblems(len(tasks) > 0)} // the overview is cached, and must not keep the other tasks
+	return todo{tasks, v.listOtherProblems(len(tasks) > 0)}
+}
+
+func (v *view) newTaskUpdate(t *nextstep.Task, causes nextstep.Causes) *update {
+	row := triage.NewUpdateRow(t.Update.Resource)
+	row.Step, row.Findings = causes.Shorten(row.Step, row.Title()), t.Findings
+	for _, f := range t.Findings {
+		row.Namespaces = triage.AddName(row.Namespaces, f.Namespace)
+	}
+	return v.linkUpdate(row)
+}
+
+func (v *view) listNotes(a *triage.Action, causes nextstep.Causes) []note {
+	var notes []note
+	for _, t := range a.Tasks {
+		if len(notes) == maxNamed {
+			break
+		}
+		n := note{Text: t.DescribeLeftOver()}
+		if t.Step() != nil {
+			n.Update = v.newTaskUpdate(t, causes)
+		}
+		if n == (note{}) {
+			continue
+		}
+		if len(a.Images) > 1 {
+			n.Image = path.Base(t.Update.Resource.Spec.Image.Repository)
+		}
+		notes = append(notes, n)
+	}
+	return notes
 }
 
 // describeUpgrades returns a text such as "zlib to 1.3.1". It adds that upgrade to those that are named, and repeats none.
@@ -88,55 +122,6 @@ func describeUpgrades(a *triage.Action, named sets.Set[string]) string {
 		text += ", and " + formatCount(others, "more package") + ","
 	}
 	return text
-}
-
-// canWait is true for an update that needs no user, unless attackers exploit the image in the meantime.
-func (t *task) canWait() bool {
-	return t.Update != nil && t.Update.State == nextstep.Waiting && !t.Urgency.Worst.IsExploited
-}
-
-// splitByUpdate returns a task for each update that takes the place of a rebuild, and the open vulnerabilities that are left to packages.
-func (v *view) splitByUpdate() (tasks []*task, toRebuild []*triage.Detail) {
-	byFinding := map[*candorv1alpha1.Finding]*task{}
-	byPullRequest := map[string]*task{}
-	for _, row := range v.listUpdates() {
-		if !row.item.ReplacesRebuild() {
-			continue
-		}
-		t := byPullRequest[row.item.PullRequest]
-		if t == nil || row.item.PullRequest == "" {
-			t = &task{Update: v.newUpdate(row), Urgency: row.item.Urgency}
-			tasks = append(tasks, t)
-			byPullRequest[row.item.PullRequest] = t
-		} else { // the images share a tag in Git
-			t.Update.Findings = append(t.Update.Findings, row.item.Findings...)
-		}
-		for _, f := range row.item.Findings {
-			byFinding[f] = t
-		}
-	}
-	for _, d := range v.listOpen() {
-		switch t := byFinding[d.Finding]; {
-		case t == nil:
-			toRebuild = append(toRebuild, d)
-		case t.Update.removes(d):
-			t.details = append(t.details, d)
-		case d.NoFix:
-			toRebuild = append(toRebuild, d)
-		case d.IsExploited: // the task is the only place where the overview can show it
-			t.Urgency.Add(urgency.Entry{IsExploited: true, IsFixable: true, Rank: d.Rank})
-			t.details = append(t.details, d)
-		}
-	}
-	return tasks, toRebuild
-}
-
-// removes reports whether the proposal is known to remove an ID. Without a proposal, it reports whether an update could.
-func (u *update) removes(d *triage.Detail) bool {
-	if u.Removed == nil {
-		return !d.NoFix
-	}
-	return slices.ContainsFunc(u.Removed.Top, func(removed candorv1alpha1.Vulnerability) bool { return removed.ID == d.ID })
 }
 
 func (v *view) listOtherProblems(omitsPackages bool) []problemRow {

@@ -20,11 +20,11 @@ const maxUpdateFindings = 2
 
 var updateStates = []option{
 	{"all", "All"},
-	{string(nextstep.Ready), "Ready to merge"},
-	{string(nextstep.Waiting), "Waiting"},
-	{string(nextstep.Blocked), "Blocked"},
-	{string(nextstep.NeedsPerson), "Needs a person"},
-	{string(nextstep.Declined), "Declined"},
+	{string(nextstep.Ready), nextstep.Ready.Label()},
+	{string(nextstep.Waiting), nextstep.Waiting.Label()},
+	{string(nextstep.Blocked), nextstep.Blocked.Label()},
+	{string(nextstep.NeedsPerson), nextstep.NeedsPerson.Label()},
+	{string(nextstep.Declined), nextstep.Declined.Label()},
 }
 
 type updatesPage struct {
@@ -43,7 +43,6 @@ type stateCount struct {
 // update is an UpdateRow with its links.
 type update struct {
 	*triage.UpdateRow
-	Label string
 	// Link leads to the pull request. It has a URL only if the address is that of a web page.
 	Link link
 	// HasWaitTime is true if WaitUntil is in the future.
@@ -77,6 +76,10 @@ func buildUpdates(_ context.Context, v *view) (any, error) {
 		paged:        paginate(v, byState[v.State], pageSize, v.newUpdate),
 		IsIncomplete: slices.ContainsFunc(v.indexes, func(x *index) bool { return x.Lacks.Has(load.Updates) }),
 	}
+	causes := nextstep.Causes{}
+	for _, u := range p.Rows {
+		u.Step = causes.Shorten(u.Step, u.Title())
+	}
 	for _, state := range updateStates[1:] {
 		if n := len(byState[state.Value]); n > 0 {
 			p.States = append(p.States, stateCount{state, n})
@@ -103,12 +106,16 @@ func (v *view) listUpdates() []inCluster[*triage.UpdateRow] {
 	return rows
 }
 
-func (v *view) newUpdate(r inCluster[*triage.UpdateRow]) *update {
-	u := &update{UpdateRow: r.item, Link: link{Text: r.item.PullRequest}, HasWaitTime: r.item.WaitUntil.After(v.Now)}
-	u.Label = updateStates[slices.IndexFunc(updateStates, func(o option) bool { return o.Value == string(u.State) })].Label
+func (v *view) linkUpdate(row *triage.UpdateRow) *update {
+	u := &update{UpdateRow: row, Link: link{Text: row.PullRequest}, HasWaitTime: row.WaitUntil.After(v.Now)}
 	if strings.HasPrefix(u.PullRequest, "https://") || strings.HasPrefix(u.PullRequest, "http://") {
 		u.Link = link{"Pull request #" + path.Base(u.PullRequest), u.PullRequest}
 	}
+	return u
+}
+
+func (v *view) newUpdate(r inCluster[*triage.UpdateRow]) *update {
+	u := v.linkUpdate(r.item)
 	for _, f := range u.Findings[:min(len(u.Findings), maxUpdateFindings)] {
 		u.Locations = append(u.Locations, v.locate(r.index, f))
 	}
@@ -118,9 +125,9 @@ func (v *view) newUpdate(r inCluster[*triage.UpdateRow]) *update {
 
 // findUpdate returns the update of a Finding's image, or nil.
 func (v *view) findUpdate(x *index, f *candorv1alpha1.Finding) *update {
-	u := x.updates[keyOf(f)]
-	if u == nil || u.Status.State == candorv1alpha1.UpdateObsolete {
+	u := x.updates.For(f)
+	if u == nil {
 		return nil
 	}
-	return v.newUpdate(inCluster[*triage.UpdateRow]{x, triage.NewUpdateRow(u)})
+	return v.linkUpdate(triage.NewUpdateRow(u.Resource))
 }

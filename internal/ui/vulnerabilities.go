@@ -53,9 +53,8 @@ func buildVulnerabilities(_ context.Context, v *view) (any, error) {
 
 // selectAction returns the open vulnerabilities that the action in the address is about.
 func (v *view) selectAction() []*triage.Detail {
-	_, toRebuild := v.splitByUpdate()
-	for _, a := range triage.ListActions(toRebuild, v.Now) {
-		if a.Name() == v.Action() {
+	for _, a := range v.listActions() {
+		if a.ID != "" && a.Name() == v.Action() {
 			return a.Details
 		}
 	}

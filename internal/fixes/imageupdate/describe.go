@@ -18,7 +18,7 @@ import (
 // Describe returns a sentence about u's proposal, such as "nginx 1.27.1 → 1.27.5 removes 31 vulnerabilities, 2 of them exploited, and adds
 // none." The proposal must be set.
 func Describe(u *candorv1alpha1.ImageUpdate) string {
-	image, proposal := u.Spec.Image, u.Status.Proposal
+	image, proposal := u.Spec.Image, u.Status.Offer()
 	if proposal.Chart != nil {
 		chart := proposal.Chart
 		return fmt.Sprintf("%s %s → %s %s", chart.Name, chart.CurrentVersion, chart.Version, describeChartEffect(proposal))

@@ -4,8 +4,6 @@
 package imageupdate
 
 import (
-	"k8s.io/apimachinery/pkg/api/meta"
-
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
@@ -57,14 +55,4 @@ func SharesRelease(u, other *candorv1alpha1.ImageUpdate) bool {
 		return isCompanion(u, other.Spec.Image) && isCompanion(other, u.Spec.Image)
 	}
 	return own.Release == theirs.Release && own.CurrentVersion == theirs.CurrentVersion
-}
-
-// PullRequestURL returns the URL of u's open pull request, which another ImageUpdate of the release can manage, or an empty string.
-func PullRequestURL(u *candorv1alpha1.ImageUpdate) string {
-	pr, condition := u.Status.PullRequest, meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)
-	isShared := pr != nil && pr.State == "" && condition != nil && condition.Reason == candorv1alpha1.ReasonPullRequestOpen
-	if pr.IsOpen() || isShared {
-		return pr.URL
-	}
-	return ""
 }

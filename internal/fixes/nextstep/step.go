@@ -1,11 +1,17 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package nextstep decides what happens next to a vulnerable image.
+// Package nextstep decides what to do about a vulnerable image. Chat, the plugin and the pages only print its results, so they agree.
+//
+//	Of    the Step of one ImageUpdate: who has to act, the link, and what the step removes and leaves
+//	List  the Tasks for many Findings, most urgent first
+//
+// Each vulnerability belongs to the one Task that removes it, so an update gets no credit for a vulnerability that it leaves.
 package nextstep
 
 import (
 	"cmp"
+	"fmt"
 	"strings"
 	"time"
 
@@ -24,15 +30,27 @@ type State string
 const (
 	// Ready means that a pull request can be merged.
 	Ready State = "ReadyToMerge"
-	// Waiting means that the update continues by itself.
+	// Waiting means that the update continues without a user.
 	Waiting State = "Waiting"
 	// Blocked means that Candor continues once a user has removed the cause.
 	Blocked State = "Blocked"
-	// NeedsPerson means that a user has to make the change.
+	// NeedsPerson means that a user has to make the change, or to decide about it.
 	NeedsPerson State = "NeedsPerson"
 	// Declined means that a user has closed or reverted the pull request, or that the policy ignores the image.
 	Declined State = "Declined"
 )
+
+// Label returns the state in words.
+func (s State) Label() string {
+	switch s {
+	case Ready:
+		return "Ready to merge"
+	case NeedsPerson:
+		return "Needs a person"
+	default:
+		return string(s)
+	}
+}
 
 // Step is what happens next to an ImageUpdate.
 type Step struct {
@@ -41,13 +59,27 @@ type Step struct {
 	Reason string `json:"reason,omitempty"`
 	// Message has the remedy or the advice.
 	Message string `json:"message,omitempty"`
-	// Cause is the result of a search that has found no better image.
+	// Cause is the result of a search that has found no better image. If the search is blocked, it has the advice for the meantime.
 	Cause string `json:"cause,omitempty"`
 	// PullRequest is the URL of the open pull request.
 	PullRequest string `json:"pullRequest,omitempty"`
 	// WaitUntil is the earliest end of a wait, if it is known.
 	WaitUntil time.Time `json:"waitUntil,omitzero"`
+	// IsTradeOff is true if the Candidate adds a serious vulnerability.
+	IsTradeOff bool `json:"tradeOff,omitempty"`
+	// IsExternal is true if a user or another tool opened the pull request.
+	IsExternal bool `json:"external,omitempty"`
+
+	// Candidate is the proposal or the trade-off, and Summary describes it. Both are unset if there is neither.
+	Candidate *candorv1alpha1.Candidate `json:"-"`
+	Summary   string                    `json:"-"`
+
+	// advice is set if the step is to follow the ImageUpdate's advice.
+	advice candorv1alpha1.AdviceAction
 }
+
+// IsAdvice reports whether the Message is the ImageUpdate's advice.
+func (s Step) IsAdvice() bool { return s.advice != "" }
 
 func conditionOf(u *candorv1alpha1.ImageUpdate, conditionType string) metav1.Condition {
 	return ptr.Deref(meta.FindStatusCondition(u.Status.Conditions, conditionType), metav1.Condition{})
@@ -58,7 +90,7 @@ func stepOfCondition(state State, c metav1.Condition) Step {
 }
 
 func stepOfAdvice(advice *candorv1alpha1.Advice) Step {
-	return Step{State: NeedsPerson, Reason: string(advice.Action), Message: advice.Message}
+	return Step{State: NeedsPerson, Reason: string(advice.Action), Message: advice.Message, advice: advice.Action}
 }
 
 func (s Step) until(t metav1.Time) Step {
@@ -68,72 +100,148 @@ func (s Step) until(t metav1.Time) Step {
 
 // Of returns the next step for an ImageUpdate.
 func Of(u *candorv1alpha1.ImageUpdate) Step {
-	switch url := imageupdate.PullRequestURL(u); {
-	case url != "":
-		step := stepOfPullRequest(u)
-		step.PullRequest = url
-		return step
-	case u.Status.Proposal != nil:
-		return stepOfProposal(u)
+	var step Step
+	offer := u.Status.Offer()
+	switch {
+	case HasPullRequest(u):
+		step = stepOfPullRequest(u)
+		step.PullRequest, step.IsExternal = u.Status.PullRequest.URL, u.Status.PullRequest.External
+	case offer != nil:
+		step = stepOfOffer(u)
 	default:
-		return stepOfSearch(u)
+		step = stepOfSearch(u)
+	}
+	if step.IsExternal && !strings.Contains(step.Message, uncheckedChanges) {
+		step.Message = join(step.Message, "A user or another tool opened the pull request.", uncheckedChanges)
+	}
+	if offer == nil {
+		return step
+	}
+	step.Candidate, step.IsTradeOff = offer, u.Status.TradeOff != nil
+	step.Summary = imageupdate.Describe(u)
+	if advice := u.Status.Advice; advice != nil && advice.Message != step.Message {
+		step.Summary = join(step.Summary, advice.Message)
+	}
+	return step
+}
+
+// HasPullRequest reports whether a pull request is open for u. Another ImageUpdate or another tool can manage it.
+func HasPullRequest(u *candorv1alpha1.ImageUpdate) bool {
+	switch pr := u.Status.PullRequest; {
+	case pr == nil || pr.URL == "":
+		return false
+	case pr.State == "": // another image of the release has the pull request
+		return u.Status.Offer() != nil && conditionOf(u, candorv1alpha1.ConditionPullRequest).Reason == candorv1alpha1.ReasonPullRequestOpen
+	default:
+		return pr.IsOpen()
 	}
 }
 
+// OwnPullRequest returns the URL of the pull request that Candor has opened for u's current offer, or an empty string.
+func OwnPullRequest(u *candorv1alpha1.ImageUpdate) string {
+	if pr := u.Status.PullRequest; pr.IsOpen() && !pr.External && isForOffer(u) {
+		return pr.URL
+	}
+	return ""
+}
+
+// isForOffer compares only the fields that the pull request's record has.
+func isForOffer(u *candorv1alpha1.ImageUpdate) bool {
+	pr, offer := u.Status.PullRequest, u.Status.Offer()
+	if offer == nil {
+		return false
+	}
+	hasOtherTag := pr.Tag != "" && pr.Tag != offer.Version()
+	hasOtherDigest := pr.Digest != "" && pr.Digest != offer.Digest
+	return !hasOtherTag && !hasOtherDigest
+}
+
 func stepOfPullRequest(u *candorv1alpha1.ImageUpdate) Step {
-	pr, proposal, condition := u.Status.PullRequest, u.Status.Proposal, conditionOf(u, candorv1alpha1.ConditionPullRequest)
+	pr, condition := u.Status.PullRequest, conditionOf(u, candorv1alpha1.ConditionPullRequest)
 	switch {
 	case pr.Wait != nil:
 		return stepOfWait(u, condition)
 	case pr.Caveat != "":
 		return Step{State: NeedsPerson, Reason: string(pr.Caveat), Message: condition.Message}
 	case condition.Status == metav1.ConditionFalse: // Candor cannot confirm that the pull request is open and current
-		return stepOfObstacle(u, pr, condition)
-	case proposal == nil, pr.IsOpen() && pr.Tag != "" && pr.Tag != proposal.Version():
-		return Step{State: Waiting, Message: "The proposal has changed, and Candor has not checked the pull request yet."}
+		return stepOfGit(u, pr, condition)
+	case !isForOffer(u):
+		return stepOfUnproven(u)
+	case u.Status.TradeOff != nil && pr.Draft:
+		return stepOfTradeOff(u, "mark the draft as ready and merge it")
+	case u.Status.TradeOff != nil: // programs may merge whatever is Ready
+		return stepOfTradeOff(u, "merge the pull request")
+	case pr.Draft:
+		return Step{State: NeedsPerson, Reason: condition.Reason, Message: "The pull request is a draft. Mark it as ready, and merge it."}
 	default:
 		return Step{State: Ready, Reason: condition.Reason}
 	}
 }
 
-func stepOfProposal(u *candorv1alpha1.ImageUpdate) Step {
-	pr, condition := cmp.Or(u.Status.PullRequest, &candorv1alpha1.PullRequestStatus{}), conditionOf(u, candorv1alpha1.ConditionPullRequest)
-	opensNoPullRequests := condition.Reason == ""
+// stepOfUnproven is for an open pull request whose image is not the one on offer.
+func stepOfUnproven(u *candorv1alpha1.ImageUpdate) Step {
 	switch {
+	case hasSearchFailed(u):
+		return stepOfSearch(u)
+	case u.Status.PullRequest.LeftAlone && u.Status.ScanRequestTime.IsZero():
+		return Step{
+			State: NeedsPerson, Reason: candorv1alpha1.ReasonPullRequestLeftAlone,
+			Message: "No current scan supports the pull request, and Candor will not close it. Check its version, or close it.",
+		}
+	default:
+		return Step{State: Waiting, Message: "The proposal has changed, and Candor has not checked the pull request yet."}
+	}
+}
+
+func stepOfTradeOff(u *candorv1alpha1.ImageUpdate, action string) Step {
+	return Step{
+		State: NeedsPerson, Reason: candorv1alpha1.ReasonTradeOff,
+		Message: fmt.Sprintf("The update adds %s. If you accept that, %s.", nameWorst(u.Status.TradeOff.Added), action),
+	}
+}
+
+// stepOfOffer is for a proposal or a trade-off without an open pull request.
+func stepOfOffer(u *candorv1alpha1.ImageUpdate) Step {
+	pr, condition := cmp.Or(u.Status.PullRequest, &candorv1alpha1.PullRequestStatus{}), conditionOf(u, candorv1alpha1.ConditionPullRequest)
+	offer, advice := u.Status.Offer(), u.Status.Advice
+	opensNoPullRequests := condition.Reason == ""
+	isInGit := condition.Reason == candorv1alpha1.ReasonRolloutPending
+	needsRestart := advice != nil && advice.Action == candorv1alpha1.AdviceRestart
+	switch {
+	case condition.Reason == candorv1alpha1.ReasonPullRequestDeclined:
+		return stepOfCondition(Declined, condition)
+	case pr.Declines(offer) && !isInGit:
+		return Step{State: Declined, Reason: candorv1alpha1.ReasonPullRequestDeclined, Message: "A user closed or reverted the pull request."}
 	case pr.Wait != nil:
 		return stepOfWait(u, condition)
-	case imageupdate.IsManagedByOLM(u), opensNoPullRequests && u.Status.Advice != nil:
-		return stepOfAdvice(u.Status.Advice)
-	case u.Status.Proposal.RunningIn != "": // the images were scanned separately, so no pull request follows
+	case needsRestart, imageupdate.IsManagedByOLM(u), opensNoPullRequests && advice != nil:
+		return stepOfAdvice(advice)
+	case offer.RunningIn != "": // the images were scanned separately, so no pull request follows
 		return stepOfCondition(NeedsPerson, conditionOf(u, candorv1alpha1.ConditionReady))
+	case opensNoPullRequests && u.Status.TradeOff != nil:
+		return stepOfTradeOff(u, "deploy the new version")
 	case opensNoPullRequests:
 		return Step{
 			State: NeedsPerson, Reason: candorv1alpha1.ReasonProposed,
 			Message: "Deploy the new version. To get pull requests, set fixes.mode to PullRequest in the policy.",
 		}
-	}
-	switch condition.Reason {
-	case candorv1alpha1.ReasonPullRequestMerged:
-		condition.Message += " The new version is not deployed and scanned yet."
-		return stepOfCondition(Waiting, condition)
-	case candorv1alpha1.ReasonRolloutPending, candorv1alpha1.ReasonPullRequestOpen, candorv1alpha1.ReasonPullRequestClosed:
-		return stepOfCondition(Waiting, condition)
-	case candorv1alpha1.ReasonPullRequestDeclined:
-		return stepOfCondition(Declined, condition)
 	default:
-		return stepOfObstacle(u, pr, condition)
+		return stepOfGit(u, pr, condition)
 	}
 }
 
 func stepOfWait(u *candorv1alpha1.ImageUpdate, condition metav1.Condition) Step {
-	wait := u.Status.PullRequest.Wait
-	if wait.Reason == candorv1alpha1.WaitScan && hasSearchFailed(u) {
+	switch wait := u.Status.PullRequest.Wait; {
+	case wait.Reason == candorv1alpha1.WaitScan && hasSearchFailed(u):
 		return stepOfSearch(u)
+	case wait.Reason == candorv1alpha1.WaitOpenLimit: // only a merge or a closing makes room
+		return Step{State: Blocked, Reason: string(wait.Reason), Message: condition.Message}
+	default:
+		return Step{State: Waiting, Reason: string(wait.Reason), Message: condition.Message}.until(wait.ResetTime)
 	}
-	return Step{State: Waiting, Reason: string(wait.Reason), Message: condition.Message}.until(wait.ResetTime)
 }
 
-func stepOfObstacle(u *candorv1alpha1.ImageUpdate, pr *candorv1alpha1.PullRequestStatus, condition metav1.Condition) Step {
+func stepOfGit(u *candorv1alpha1.ImageUpdate, pr *candorv1alpha1.PullRequestStatus, condition metav1.Condition) Step {
 	switch condition.Reason {
 	case candorv1alpha1.ReasonNoProposal: // the proposal needs another scan
 		if hasSearchFailed(u) {
@@ -141,10 +249,16 @@ func stepOfObstacle(u *candorv1alpha1.ImageUpdate, pr *candorv1alpha1.PullReques
 		}
 		condition.Message = "Candor is checking the proposal again."
 		return stepOfCondition(Waiting, condition)
-	case candorv1alpha1.ReasonGitRateLimited, candorv1alpha1.ReasonPullRequestLimitReached:
+	case candorv1alpha1.ReasonPullRequestMerged:
+		condition.Message += " The new version is not deployed and scanned yet."
+		return stepOfCondition(Waiting, condition)
+	case candorv1alpha1.ReasonRolloutPending, candorv1alpha1.ReasonPullRequestOpen, candorv1alpha1.ReasonPullRequestClosed,
+		candorv1alpha1.ReasonPullRequestLimitReached:
+		return stepOfCondition(Waiting, condition)
+	case candorv1alpha1.ReasonGitRateLimited:
 		return stepOfCondition(Waiting, condition).until(pr.NextCheckTime)
 	case candorv1alpha1.ReasonAuditOnly, candorv1alpha1.ReasonImageNotEditable, candorv1alpha1.ReasonChartVersionNotEditable,
-		candorv1alpha1.ReasonOriginNotSupported:
+		candorv1alpha1.ReasonOriginNotSupported, candorv1alpha1.ReasonRestartRequired, candorv1alpha1.ReasonDraftNotSupported:
 		return stepOfCondition(NeedsPerson, condition)
 	default:
 		return stepOfCondition(Blocked, condition)
@@ -183,6 +297,10 @@ func stepOfSearch(u *candorv1alpha1.ImageUpdate) Step {
 		step.Cause = strings.TrimSuffix(ready.Message, " "+step.Message) // the condition repeats the advice
 		return step
 	default:
-		return stepOfCondition(Blocked, ready)
+		step := stepOfCondition(Blocked, ready)
+		if advice := u.Status.Advice; advice != nil {
+			step.Message, step.Cause = strings.TrimSuffix(ready.Message, " "+advice.Message), advice.Message
+		}
+		return step
 	}
 }

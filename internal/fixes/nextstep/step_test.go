@@ -15,8 +15,8 @@ import (
 
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
-// newUpdate returns an ImageUpdate whose status has the given fields, in YAML's flow style.
-func newUpdate(t *testing.T, status string) *candorv1alpha1.ImageUpdate {
+// parseUpdate returns an ImageUpdate whose status has the given fields, in YAML's flow style.
+func parseUpdate(t *testing.T, status string) *candorv1alpha1.ImageUpdate {
 	var u candorv1alpha1.ImageUpdate
 	NewWithT(t).Expect(yaml.UnmarshalStrict([]byte("{"+status+"}"), &u.Status)).To(Succeed())
 	return &u
@@ -48,7 +48,7 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 		{proposal + open + git("GitUnauthorized"), Blocked, "Remedy.", false},
 		{"pullRequest: {state: Open, url: URL, caveat: Rejected}, " + git("PullRequestLeftAlone"), NeedsPerson, "Remedy.", false},
 		{proposal + "pullRequest: {wait: {reason: Budget, resetTime: " + atNoon + "}}", Waiting, "", true},
-		{proposal + "pullRequest: {wait: {reason: OpenLimit}, nextCheckTime: " + atNoon + "}", Waiting, "", false},
+		{proposal + "pullRequest: {wait: {reason: OpenLimit}, nextCheckTime: " + atNoon + "}", Blocked, "", false},
 		{proposal + "pullRequest: {nextCheckTime: " + atNoon + "}, " + git("GitRateLimited"), Waiting, "Remedy.", true},
 		{proposal + git("PullRequestMerged"), Waiting, "not deployed", false},
 		{proposal + git("NoProposal"), Waiting, "checking the proposal", false},
@@ -71,7 +71,7 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 		{olm + search("RegistryUnauthorized"), NeedsPerson, "Approve.", false},
 		{search("ImageIgnored"), Declined, "Remedy.", false},
 	} {
-		g, step := NewWithT(t), Of(newUpdate(t, test.status))
+		g, step := NewWithT(t), Of(parseUpdate(t, test.status))
 		g.Expect(step).To(And(HaveField("State", test.state), HaveField("Message", ContainSubstring(test.message))), test.status)
 		g.Expect(step.WaitUntil.Equal(noon)).To(Equal(test.hasTime), test.status)
 	}

@@ -10,34 +10,34 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	"github.com/candor-dev/candor/internal/findings"
 )
-
-// maxStepAction is a length in bytes. It keeps three steps within the 2,000 characters that Discord accepts.
-const maxStepAction = 240
 
 // describeSummary returns a plan. Each part of a divided summary has either the Overview or the Steps.
 func (m Message) describeSummary() []section {
 	o := m.Overview
 	if o == nil {
-		return m.describeSteps("Next steps")
+		return m.describeSteps()
 	}
-	lead := slices.Concat(o.describeOpen(*m.Summary, 0), o.describeExploited(), o.Scans.describe(m.namespaceFlag()))
+	lead := slices.Concat(m.describeOpen(*m.Summary, 0), o.describeNoExploits(), o.describeExploited(), o.Scans.describe(m.namespaceFlag()))
 	rest := section{
 		{plain("For the rest, run "), code("kubectl candor top "+m.namespaceFlag(), maxChatName), plain(".")},
 		{plain("From now on, this channel will be notified of changes.")},
 	}
-	return slices.Concat([]section{lead}, describeOwners(&m.Sink), m.describeSteps("Next steps"), []section{rest})
+	return slices.Concat([]section{lead}, describeOwners(&m.Sink), m.describeSteps(), []section{rest})
 }
 
-// describeDigest returns the progress, the pull requests that wait, and the deferred changes.
+// describeDigest returns the progress, the next steps, and the deferred changes.
 func (m Message) describeDigest(maxItems int) []section {
-	sections := slices.Concat(m.describeSteps("Waiting for a merge"), m.describeNews(maxItems))
+	sections := slices.Concat(m.describeSteps(), m.describeNews(maxItems))
 	o, d := m.Overview, m.Digest
 	if o == nil {
 		return sections
 	}
-	lead := slices.Concat(o.describeProgress(d.WindowSeconds), o.describeOpen(d.Summary, d.Stale), o.Scans.describe(m.namespaceFlag()))
+	lead := slices.Concat(o.describeProgress(d.WindowSeconds), m.describeOpen(d.Summary, d.Stale), o.describeExploited(),
+		o.Scans.describe(m.namespaceFlag()))
 	if o.PullRequests > 0 {
 		command := code("kubectl candor updates "+m.namespaceFlag(), maxChatName)
 		lead = append(lead, line{bold("Pull requests"), plain(": %d ready to merge. See ", o.PullRequests), command, plain(".")})
@@ -67,7 +67,8 @@ func (c counts) inParentheses() string {
 	return " (" + c.String() + ")"
 }
 
-func (o *Overview) describeOpen(s Summary, stale int) section {
+func (m Message) describeOpen(s Summary, stale int) section {
+	o := m.Overview
 	var lines section
 	if v := o.Vulnerabilities; v.Findings > 0 {
 		details := v.describeRisks().with(len(v.Fixable.ids), "with a fix")
@@ -84,6 +85,8 @@ func (o *Overview) describeOpen(s Summary, stale int) section {
 	switch {
 	case len(others) > 0:
 		return append(lines, line{bold("Findings"), plain(": %s.", others)})
+	case len(lines) == 0 && m.Sink.MinSeverity != "":
+		return section{{bold("Findings"), plain(": none open at %s or above.", m.Sink.MinSeverity)}}
 	case len(lines) == 0:
 		return section{{bold("Findings"), plain(": none open.")}}
 	default:
@@ -102,16 +105,45 @@ func (p Progress) describeOpen(details counts, place string) string {
 }
 
 func (o *Overview) describeExploited() section {
-	switch e := o.Exploited; {
-	case len(e.IDs) > 0:
-		where := plain(" in %s: ", findings.FormatCount(countWorkloads(e.Workloads), "workload"))
-		return section{slices.Concat(line{bold("Exploited"), plain(": ")}, describeIDs(e.IDs, false), line{where}, describeWorkloads(e.Workloads, false))}
-	case o.Vulnerabilities.Findings == 0:
+	hidden := slices.Concat(o.Omitted.suppressed.describe("Exploited, but suppressed"), o.Omitted.stale.describe("Exploited, in stale Findings"))
+	e := o.Exploited
+	if len(e.IDs) == 0 {
+		return hidden
+	}
+	where := plain(" in %s: ", findings.FormatCount(countWorkloads(e.Workloads), "workload"))
+	open := slices.Concat(line{bold("Exploited"), plain(": ")}, describeIDs(e.IDs, false), line{where}, describeWorkloads(e.Workloads, false))
+	return append(section{open}, hidden...)
+}
+
+func (t Tally) describe(label string) section {
+	var ids []NewsID
+	for _, id := range slices.Backward(sets.List(t.ids)) {
+		ids = append(ids, NewsID{ID: findings.Clean(id, findings.MaxName)})
+	}
+	if len(ids) == 0 {
 		return nil
-	case o.HasExploitData:
-		return section{{bold("Exploited"), plain(": none known.")}}
-	default:
+	}
+	return section{append(line{bold(label), plain(": ")}, describeIDs(ids, false)...)}
+}
+
+// describeNoExploits returns a line if describeExploited has none. It names the filters that could hide an exploited vulnerability.
+func (o *Overview) describeNoExploits() section {
+	var omitted []string
+	if o.Omitted.Below > findings.Low {
+		omitted = append(omitted, "below "+o.Omitted.Below.String())
+	}
+	if o.Omitted.Unfixed {
+		omitted = append(omitted, "without a fix")
+	}
+	switch {
+	case o.Vulnerabilities.Findings == 0 || len(o.describeExploited()) > 0:
+		return nil
+	case !o.HasExploitData:
 		return section{{bold("Exploited"), plain(": unknown, because Candor has no exploit data. Check spec.exploitData in the OperatingPolicy.")}}
+	case len(omitted) > 0:
+		return section{{bold("Exploited"), plain(": none of these. Vulnerabilities %s are omitted, even if exploited.", strings.Join(omitted, " or "))}}
+	default:
+		return section{{bold("Exploited"), plain(": none known.")}}
 	}
 }
 
@@ -129,6 +161,8 @@ func (o *Overview) describeProgress(windowSeconds int64) section {
 	add("fixed", o.Checks.Fixed, countChecks)
 	add("added", o.Vulnerabilities.New, countVulnerabilities)
 	add("added", o.Checks.New, countChecks)
+	add("no longer suppressed", o.Vulnerabilities.Unsuppressed, countVulnerabilities)
+	add("no longer suppressed", o.Checks.Unsuppressed, countChecks)
 	add("no longer reported", o.Vulnerabilities.Dropped, countVulnerabilities)
 	if o.ShortLived > 0 {
 		sentences = append(sentences, findings.FormatCount(o.ShortLived, "short-lived workload")+" ended")
@@ -156,46 +190,5 @@ func (s Scans) describe(namespaceFlag string) section {
 		return section{scanned}
 	default:
 		return section{slices.Concat(scanned, line{plain(" Most common cause: %s", s.Cause.Describe())}, command)}
-	}
-}
-
-func (m Message) describeSteps(heading string) []section {
-	var sections []section
-	for i, step := range m.Steps {
-		sections = append(sections, step.describe(i+1))
-	}
-	if len(sections) > 0 {
-		sections[0] = slices.Insert(sections[0], 0, line{bold(heading)})
-	}
-	return sections
-}
-
-func (s Step) describe(number int) section {
-	lines := section{append(line{plain("%d. ", number)}, s.describeProblem()...)}
-	if s.Action != "" {
-		lines = append(lines, line{code(s.Action, maxStepAction)})
-	}
-	switch {
-	case s.PullRequest != "":
-		return append(lines, line{plain("Merge "), code(s.PullRequest, 2*maxChatName)})
-	case s.Command != "":
-		return append(lines, line{plain("Details: "), code(s.Command, 2*maxChatName)})
-	default:
-		return lines
-	}
-}
-
-// describeProblem returns a line such as "nginx:1.27 in 3 containers has CRITICAL CVE-2026-1234".
-func (s Step) describeProblem() line {
-	switch {
-	case len(s.IDs) == 0:
-		return line{code(s.Subject, maxNewsName)}
-	case s.IDs[0].IsMissingScan:
-		return describeMissingScan(s.IDs[0], findings.FormatCount(s.Findings, "container"))
-	case s.Subject == "":
-		return append(describeIDs(s.IDs, true), plain(" is %s and fails in %s.", s.IDs[0].Rank, findings.FormatCount(s.Findings, "resource")))
-	default:
-		subject := line{code(s.Subject, maxNewsName), plain(" in %s has %s ", findings.FormatCount(s.Findings, "container"), s.IDs[0].Rank)}
-		return slices.Concat(subject, describeIDs(s.IDs, true), line{plain(".")})
 	}
 }

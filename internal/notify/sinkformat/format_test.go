@@ -130,11 +130,11 @@ func TestSlackDoesNotInterpretThirdPartyText(t *testing.T) {
 		}
 		return strings.Join(append(texts, bodies.Slack(m.Message).Text), "\n")
 	}
-	want := exampleMessages(bodies.Sinks[sinkserver.Slack])
+	want := exampleMessages(bodies.Sinks[sinkserver.Slack], func(f *candorv1alpha1.Finding) { f.Spec.Source.Name = f.Name })
 	for seed := range uint64(200) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		hostile := func(f *candorv1alpha1.Finding) {
-			f.Spec.Source.Kind, f.Spec.Source.Name, f.Spec.Source.Container, f.Spec.Summary = hostileText(r), hostileText(r), hostileText(r), hostileText(r)
+			f.Spec.Source.Kind, f.Spec.Source.Name, f.Spec.Source.Container, f.Spec.Summary = hostileText(r), f.Name+hostileText(r), hostileText(r), hostileText(r)
 		}
 		for i, m := range exampleMessages(bodies.Sinks[sinkserver.Slack], hostile) {
 			g := NewWithT(t)

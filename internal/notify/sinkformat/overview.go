@@ -4,11 +4,16 @@
 package sinkformat
 
 import (
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/internal/findings/verify"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 )
 
 // Overview is the content of a summary or a digest for chat. It counts IDs and their occurrences, as the pages do.
@@ -20,18 +25,56 @@ type Overview struct {
 	ShortLived int
 	// HasExploitData is false if a count of zero exploited vulnerabilities would prove nothing.
 	HasExploitData bool
-	// Exploited names the exploited vulnerabilities in a summary.
+	// Exploited names the exploited vulnerabilities.
 	Exploited NewsLine
+	Omitted   Omissions
 	Scans     Scans
 	// PullRequests is the number of pull requests that are ready to merge.
 	PullRequests int
 }
 
+// AddExploited adds an occurrence of an exploited vulnerability, and keeps the line sorted.
+func (o *Overview) AddExploited(id NewsID, w *Workload) {
+	e := &o.Exploited
+	if i := slices.IndexFunc(e.IDs, func(known NewsID) bool { return known.Key == id.Key }); i >= 0 {
+		e.IDs[i].Merge(id)
+	} else {
+		e.IDs = append(e.IDs, id)
+	}
+	slices.SortFunc(e.IDs, CompareIDs)
+	if i, isListed := slices.BinarySearchFunc(e.Workloads, w, CompareWorkloads); !isListed {
+		e.Workloads = slices.Insert(e.Workloads, i, w)
+	}
+}
+
+// Omissions describes the exploited vulnerabilities that an Overview does not count.
+type Omissions struct {
+	// Unfixed is true if those without a fix are not selected, and Below is the lowest selected severity.
+	Unfixed bool
+	Below   findings.Rank
+
+	suppressed, stale Tally
+}
+
+// AddExploits adds the exploited vulnerabilities that f hides. f must have evidence.
+func (o *Omissions) AddExploits(f *candorv1alpha1.Finding) {
+	switch outcome := f.Status.VerificationOutcome; {
+	case outcome == candorv1alpha1.OutcomeStale:
+		for _, v := range f.Spec.Evidence.Exploited {
+			o.stale.Add([]string{v.ID}, 1)
+		}
+	case verify.IsOpen(outcome):
+		for _, v := range f.Spec.Evidence.SuppressedExploited {
+			o.suppressed.Add([]string{v.ID}, 1)
+		}
+	}
+}
+
 // Progress counts the IDs of one class.
 type Progress struct {
 	Open, Critical, Fixable, Exploited, Overdue Tally
-	// New, Fixed and Dropped cover the time since the previous digest. A dropped ID has left the reports without a fix.
-	New, Fixed, Dropped Tally
+	// These cover the time since the previous digest. A dropped ID has left the reports without a fix.
+	New, Unsuppressed, Fixed, Dropped Tally
 	// Findings is the number of Findings with open IDs.
 	Findings int
 }
@@ -65,13 +108,15 @@ type Scans struct {
 
 // Step is something that the reader of a summary or a digest can do.
 type Step struct {
-	// Subject names an image, an update or a resource. It is empty if the step is about a check.
-	Subject string
-	// IDs holds the most urgent IDs, and Findings the number of containers or resources. Both are unset for a waiting pull request.
-	IDs      []NewsID
-	Findings int
-	// Action is a sentence that can contain third-party text. PullRequest is an address. All three fields are optional.
-	Action, PullRequest, Command string
+	// Task and Workload are nil for a further pull request in a digest. Workload is that of the Task's Finding.
+	Task     *nextstep.Task
+	Workload *Workload
+	// Update is nil if no ImageUpdate has a part in the step.
+	Update *nextstep.Step
+	// IDs holds the most urgent IDs that the step removes.
+	IDs []NewsID
+	// Note is the summary of a Finding without IDs, or a remark about a rebuild. It can contain third-party text.
+	Note string
 }
 
 // NamedExploits returns the exploited IDs that a summary names. It only counts the others.

@@ -5,11 +5,14 @@ package sinkformat
 
 import (
 	"fmt"
+	"path"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/types"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 )
 
 // Update is a proposed image update. Its JSON encoding is part of the Webhook and CloudEvents formats.
@@ -23,23 +26,27 @@ type Update struct {
 	Proposal    *candorv1alpha1.Candidate          `json:"proposal"`
 	Containers  []candorv1alpha1.AffectedContainer `json:"containers"`
 	PullRequest string                             `json:"pullRequest,omitempty"`
+	// Step is only for chat.
+	Step nextstep.Step `json:"-"`
 }
 
 // describeUpdates returns the title and the sections for m's image updates.
 func (m Message) describeUpdates(maxItems int) (string, []section) {
 	var sections []section
+	causes := nextstep.Causes{}
 	for _, u := range m.Updates[:min(len(m.Updates), maxItems)] {
 		s := section{
-			{code(u.Summary, maxChatSummary)},
+			{code(cleanText(u.Step.Summary), maxChatSummary)},
 			{
 				plain("Runs in %s. Details: ", findings.FormatCount(len(u.Containers), "container")),
 				code(fmt.Sprintf("kubectl -n %s describe imageupdate %s", u.Namespace, u.Name), maxChatSummary),
 			},
 		}
-		if u.PullRequest != "" {
-			s = append(s, line{plain("Pull request: "), code(u.PullRequest, maxChatSummary)})
+		step := causes.Shorten(u.Step, path.Base(u.Image.Repository))
+		if step.Reason == candorv1alpha1.ReasonProposed { // the first check in Git may be only seconds away
+			step.Message = ""
 		}
-		sections = append(sections, s)
+		sections = append(sections, slices.Concat(s, describeText(step.DescribeLeft()), describeUpdateStep(step, m.Time)))
 	}
 	if omitted := len(m.Updates) - maxItems; omitted > 0 {
 		sections = append(sections, section{{plain("And %d more.", omitted)}})

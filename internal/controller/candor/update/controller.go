@@ -29,6 +29,7 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/deployers"
 	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/fixes/registry"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/migrate"
@@ -131,9 +132,7 @@ var silentReasons = []string{
 // conclude sets status.state to match the result.
 func conclude(u *candorv1alpha1.ImageUpdate, result lifecycle.SyncResult) lifecycle.SyncResult {
 	switch {
-	case u.Status.PullRequest != nil && u.Status.PullRequest.State == candorv1alpha1.PullRequestOpen:
-		u.Status.State = candorv1alpha1.UpdatePullRequestOpen
-	case u.Status.Proposal != nil && imageupdate.IsInRelease(u) && imageupdate.PullRequestURL(u) != "":
+	case nextstep.HasPullRequest(u):
 		u.Status.State = candorv1alpha1.UpdatePullRequestOpen
 	case u.Status.Proposal != nil:
 		u.Status.State = candorv1alpha1.UpdateProposed

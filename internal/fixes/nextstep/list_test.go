@@ -1,0 +1,98 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package nextstep
+
+import (
+	"fmt"
+	"iter"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/urgency"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+)
+
+func newFinding(name string) *candorv1alpha1.Finding {
+	f := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Name: name}}
+	f.Spec.Source.Name, f.Spec.Evidence = name, &candorv1alpha1.Evidence{Artifact: candorv1alpha1.Artifact{Repository: name}}
+	return f
+}
+
+func fixable(rank findings.Rank, ids ...string) iter.Seq2[string, urgency.Entry] {
+	entries := map[string]urgency.Entry{}
+	for _, id := range ids {
+		entries[id] = urgency.Entry{IsFixable: true, Rank: rank}
+	}
+	return maps.All(entries)
+}
+
+func TestAPlanHasOneStepForEachResourceAndRoomForAnImage(t *testing.T) {
+	g, l := NewWithT(t), List{}
+	plan := func() (names []string) {
+		for _, task := range l.First(3) {
+			names = append(names, task.Finding.Name)
+		}
+		return names
+	}
+	l.AddChecks(newFinding("admin"), fixable(findings.Critical, "A", "B", "C"))
+	g.Expect(plan()).To(HaveExactElements("admin"))
+	l.AddChecks(newFinding("backup"), fixable(findings.Critical, "D"))
+	l.AddChecks(newFinding("certs"), fixable(findings.Critical, "E"))
+	g.Expect(plan()).To(HaveExactElements("admin", "backup", "certs"))
+	l.AddVulnerabilities(newFinding("web"), nil, fixable(findings.High, "CVE-1"))
+	g.Expect(plan()).To(HaveExactElements("admin", "backup", "web"))
+}
+
+func TestAnUpdateComesBeforeTheRebuildForWhatItLeaves(t *testing.T) {
+	g, l := NewWithT(t), List{}
+	u := newUpdate(parseUpdate(t, "proposal: {tag: v2, removed: {total: 1, top: [{id: CVE-1}]}}"))
+	l.AddVulnerabilities(newFinding("web"), u, fixable(findings.High, "CVE-1", "CVE-2", "CVE-3"))
+	g.Expect(l.All()).To(HaveExactElements(HaveField("IDs", ConsistOf("CVE-1")), HaveField("IDs", ConsistOf("CVE-2", "CVE-3"))))
+	g.Expect(l.First(3)).To(HaveExactElements(HaveField("Kind", TakeStep)))
+}
+
+func TestAnUpdateIsNeverTheRemedyForAVulnerabilityThatItsImageHas(t *testing.T) {
+	g, unlisted := NewWithT(t), 0
+	for seed := range uint64(200) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		before, after := &findings.Report{OSFamily: "debian"}, &findings.Report{OSFamily: "debian"}
+		baseline := imageupdate.Baseline{Report: before, Wanted: sets.New[string](), Filter: policy.Filter{UnknownRank: findings.Critical}}
+		share, ranks := random.Float64(), 2+random.IntN(4)
+		for i := range random.IntN(150) {
+			e := findings.Entry{ID: fmt.Sprint("CVE-2026-", i), Rank: findings.Critical - findings.Rank(random.IntN(ranks))}
+			if random.IntN(4) > 0 {
+				e.Fixed = "2"
+			}
+			before.Entries = append(before.Entries, e)
+			baseline.Wanted.Insert(e.ID)
+			if random.Float64() < share {
+				after.Entries = append(after.Entries, e)
+			}
+		}
+		resource := parseUpdate(t, "scan: {}")
+		resource.Status.Proposal = new(baseline.Judge(candorv1alpha1.Candidate{Tag: "v2"}, after))
+		resource.Status.Scan.FixableHash = imageupdate.FixableHash(resource)
+		u := newUpdate(resource)
+		for _, e := range before.Entries {
+			if u.isRemedyFor(e.ID, urgency.Entry{IsFixable: e.Fixed != "", Rank: baseline.Filter.Rank(e)}) {
+				g.Expect(slices.Contains(after.Entries, e)).To(BeFalse(), "seed %d: %s", seed, e.ID)
+				unlisted++
+			}
+		}
+		unlisted -= len(u.removed)
+
+		resource.Spec.FixableHash = "after a new CVE"
+		g.Expect(newUpdate(resource).isRemedyFor("CVE-2027-1", urgency.Entry{IsFixable: true, Rank: findings.Low})).To(BeFalse(), "seed %d", seed)
+	}
+	g.Expect(unlisted).To(BeNumerically(">", 0), "an update also gets credit beyond the IDs that it lists")
+}

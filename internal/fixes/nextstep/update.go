@@ -1,0 +1,150 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package nextstep
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/urgency"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+)
+
+// Update is an ImageUpdate with its Step.
+type Update struct {
+	Step
+	Resource *candorv1alpha1.ImageUpdate
+
+	// removed and remaining hold the history.Key of each ID that the Candidate lists.
+	removed, remaining sets.Set[string]
+	isCurrent          bool
+}
+
+func newUpdate(resource *candorv1alpha1.ImageUpdate) *Update {
+	u := &Update{Step: Of(resource), Resource: resource}
+	if c := u.Candidate; c != nil {
+		u.removed, u.remaining = listedKeys(c.Removed), listedKeys(c.Remaining)
+		u.isCurrent = imageupdate.HasCurrentVerdicts(resource)
+	}
+	return u
+}
+
+func listedKeys(set *candorv1alpha1.VulnerabilitySet) sets.Set[string] {
+	keys := sets.New[string]()
+	for _, v := range ptr.Deref(set, candorv1alpha1.VulnerabilitySet{}).Top {
+		keys.Insert(history.Key(v.ID))
+	}
+	return keys
+}
+
+// isRemedyFor reports whether the step is the way to remove a vulnerability. u can be nil.
+func (u *Update) isRemedyFor(id string, e urgency.Entry) bool {
+	switch {
+	case u == nil || u.State == Declined:
+		return false
+	case u.Candidate != nil:
+		return u.removes(history.Key(id), e)
+	case u.advice == "", u.advice == candorv1alpha1.AdviceRebuild, u.advice == candorv1alpha1.AdviceAwaitFix:
+		return false
+	default: // the fix comes with another tag, chart or operator
+		return e.IsFixable
+	}
+}
+
+// removes reports whether a scan has shown that the Candidate lacks a vulnerability. A Candidate lists only its most severe IDs, so another
+// ID counts as removed only if the scan covered it, and if it cannot be among the remaining ones.
+func (u *Update) removes(key string, e urgency.Entry) bool {
+	switch c := u.Candidate; {
+	case u.remaining.Has(key): // one image of a release can keep what another loses
+		return false
+	case u.removed.Has(key):
+		return true
+	case !u.isCurrent || !e.IsFixable || wouldList(c.Removed, e):
+		return false
+	default:
+		return c.RemovesAllFixable || wouldList(c.Remaining, e)
+	}
+}
+
+// wouldList reports whether a set would list a vulnerability if it had it.
+func wouldList(set *candorv1alpha1.VulnerabilitySet, e urgency.Entry) bool {
+	switch {
+	case set == nil || len(set.Top) >= int(set.Total):
+		return true
+	case len(set.Top) == 0 || set.BySeverity.Unknown > 0: // a policy can give any severity to an unrated vulnerability
+		return false
+	}
+	last := set.Top[len(set.Top)-1]
+	own := urgency.Entry{IsExploited: e.IsExploited, Rank: e.Rank}
+	return own.Compare(urgency.Entry{IsExploited: last.Exploited, Rank: findings.RankOf(last.Severity)}) < 0
+}
+
+// AdviceFor returns the advice for a fixable vulnerability in f's container, unless there is a Candidate. u can be nil.
+func (u *Update) AdviceFor(f *candorv1alpha1.Finding) string {
+	if u == nil || u.Candidate != nil || u.Resource.Status.Advice == nil {
+		return ""
+	}
+	advice := u.Resource.Status.Advice
+	namesFirstWorkload := advice.Action == candorv1alpha1.AdviceChangeResource || imageupdate.IsManagedByOLM(u.Resource)
+	isForOther := namesFirstWorkload && u.Resource.Spec.Containers[0].Finding != f.Name
+	if isForOther || advice.Action == candorv1alpha1.AdviceAwaitFix {
+		return ""
+	}
+	return advice.Message
+}
+
+// Index finds the Update for a Finding of one cluster.
+type Index map[indexKey]*Update
+
+// indexKey has the digest, because right after a rollout, the previous image's ImageUpdate still lists the Finding.
+type indexKey struct{ namespace, finding, digest string }
+
+// NewIndex keeps pointers into updates.
+func NewIndex(updates []candorv1alpha1.ImageUpdate) Index {
+	index := Index{}
+	for i := range updates {
+		resource := &updates[i]
+		if resource.Status.State == candorv1alpha1.UpdateObsolete {
+			continue
+		}
+		u := newUpdate(resource)
+		for _, c := range resource.Spec.Containers {
+			index[indexKey{resource.Namespace, c.Finding, resource.Spec.Image.Digest}] = u
+		}
+	}
+	return index
+}
+
+// For returns the Update for f's current image, or nil.
+func (x Index) For(f *candorv1alpha1.Finding) *Update {
+	return cmp.Or(x[indexKey{f.Namespace, f.Name, evidenceOf(f).Artifact.Digest}], x[indexKey{f.Namespace, f.Name, ""}])
+}
+
+// ListReady returns an Update for each pull request that is ready to merge and has a selected Candidate, most urgent first.
+func (x Index) ListReady(selects func(*candorv1alpha1.Candidate) bool) []*Update {
+	ready := slices.DeleteFunc(slices.Collect(maps.Values(x)), func(u *Update) bool { return u.State != Ready || !selects(u.Candidate) })
+	slices.SortFunc(ready, func(a, b *Update) int {
+		return cmp.Or(imageupdate.UrgencyOf(a.Resource).Compare(imageupdate.UrgencyOf(b.Resource)), cmp.Compare(a.Resource.UID, b.Resource.UID))
+	})
+	listed := sets.New[string]()
+	return slices.DeleteFunc(ready, func(u *Update) bool {
+		isRepeated := listed.Has(u.PullRequest)
+		listed.Insert(u.PullRequest)
+		return isRepeated
+	})
+}
+
+func evidenceOf(f *candorv1alpha1.Finding) *candorv1alpha1.Evidence {
+	if f.Spec.Evidence == nil {
+		return &candorv1alpha1.Evidence{}
+	}
+	return f.Spec.Evidence
+}
