@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # Installs the programs that some tests need (PostgreSQL, MariaDB, promtool, Alertmanager and Chromium) from Debian or Ubuntu packages,
-# without starting their services. oauth2-proxy comes from conda-forge.
+# without starting their services. oauth2-proxy and Mailpit come from conda-forge.
 set -euo pipefail
 
 # The test for tickets needs a newer Alertmanager than the packages have.
 make -s -C "$(dirname "$0")/.." tool-alertmanager >/dev/null
 "$(dirname "$0")/install-oauth2-proxy.sh"
+"$(dirname "$0")/install-mailpit.sh"
 
 # GitHub's runners have Google Chrome. Without a font, Chromium cannot lay out text.
 browser=
