@@ -89,7 +89,7 @@ func (s *Secrets) Read(ctx context.Context, name types.NamespacedName, keys ...s
 	var secret corev1.Secret
 	quietCtx := logr.NewContext(ctx, logr.Discard()) // at high verbosity, the client logs responses
 	if err := s.reader.Get(quietCtx, name, &secret); err != nil {
-		secretErr := &SecretError{fmt.Sprintf("Secret %s does not exist. Create it with the key %s.", name.Name, keys[0])}
+		secretErr := &SecretError{fmt.Sprintf("Secret %s does not exist in namespace %s. Create it with the key %s.", name.Name, name.Namespace, keys[0])}
 		if apierrors.IsForbidden(err) {
 			secretErr.Message = DescribeForbidden("Secret", name, err)
 		} else if !apierrors.IsNotFound(err) {

@@ -12,9 +12,11 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/util/retry"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -110,20 +112,38 @@ func (r *Reconciler) writeSinkStatus(ctx context.Context, p *storedPolicy, statu
 	updated := p.DeepCopy()
 	addPendingSinks(updated, r.Clock.Now())
 	notify.SetSinkStatus(updated, status)
-	notifying := notify.NotifyingCondition(updated.Status.Sinks)
-	reasonChanged := lifecycle.SetCondition(updated, r.Clock.Now(), notifying)
+	lifecycle.SetCondition(updated, r.Clock.Now(), notify.NotifyingCondition(updated.Status.Sinks))
 	if len(updated.Status.Sinks) == 0 {
 		lifecycle.RemoveCondition(updated, candorv1alpha1.ConditionNotifying)
 	}
 	if equality.Semantic.DeepEqual(p.Status, updated.Status) {
 		return nil
 	}
-	err := r.Client.Status().Update(ctx, p.withStatus(updated.Status)) //nolint:forbidigo // the notification controller owns these fields
-	// Events about cluster-scoped resources are stored in the default namespace, whose users must not learn about the sinks.
-	if err == nil && reasonChanged && notifying.Status == metav1.ConditionFalse && p.cluster == nil {
-		lifecycle.RecordEvent(r.Recorder, updated, corev1.EventTypeWarning, notifying.Reason, notifying.Message)
+	stored := p.withStatus(updated.Status)
+	if err := r.Client.Status().Update(ctx, stored); err != nil { //nolint:forbidigo // the notification controller owns these fields
+		return err
 	}
-	return err
+	r.reportNewFailure(ctx, stored, notify.StatusOf(&p.SignalPolicy, status.Name), notify.StatusOf(updated, status.Name))
+	return nil
+}
+
+// reportNewFailure logs a sink's failure and records an event, unless the previous attempt has failed in the same way.
+func (r *Reconciler) reportNewFailure(ctx context.Context, p client.Object, before, after candorv1alpha1.SinkStatus) {
+	ready := meta.FindStatusCondition(after.Conditions, candorv1alpha1.ConditionReady)
+	if ready == nil || ready.Status != metav1.ConditionFalse {
+		return
+	}
+	previous := meta.FindStatusCondition(before.Conditions, candorv1alpha1.ConditionReady)
+	if previous != nil && previous.Message == ready.Message {
+		return
+	}
+	ctrl.LoggerFrom(ctx).Info("A sink is failing", "reason", ready.Reason, "message", ready.Message)
+	note := fmt.Sprintf("Sink %s: %s", after.Name, ready.Message)
+	if p.GetNamespace() == "" {
+		// Events about cluster-scoped resources are stored in the default namespace, whose users must not learn about the sinks.
+		note = "A sink is failing. For the cause, run: kubectl candor check"
+	}
+	lifecycle.RecordEvent(r.Recorder, p, corev1.EventTypeWarning, ready.Reason, note)
 }
 
 // addPendingSinks adds a status for each sink that has none and waits for its summary.

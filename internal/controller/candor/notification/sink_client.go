@@ -160,5 +160,6 @@ func (c *SinkClient) convertConnectionError(err error) error {
 }
 
 func (c *SinkClient) newBlockedError() error {
-	return newMisconfiguredError("Notifications to the sink's network are blocked. An administrator can allow the network with %s.", c.AllowSetting)
+	return newMisconfiguredError("Notifications to the sink's network are blocked, as they are to all private addresses by default. "+
+		"An administrator can allow the sink by setting %s=ADDRESS/32 on the manager.", c.AllowSetting)
 }
