@@ -75,12 +75,16 @@ func (o *NotifyOptions) validate() error {
 
 // newSinkClient returns a client for sinks. The caller must set its Secrets, Clock and Timeout fields.
 func (o *NotifyOptions) newSinkClient(shared ...*egress.CAFile) (*notification.SinkClient, error) {
-	out := outbound{prefix: "notification", profile: netguard.Tenant, allow: o.AllowCIDRs, deny: o.DenyCIDRs, bundle: o.CABundle}
+	out := outbound{prefix: "notification", profile: netguard.Tenant, allow: o.AllowCIDRs, deny: o.DenyCIDRs}
 	guard, err := out.newGuard()
 	if err != nil {
 		return nil, err
 	}
-	client, err := out.newHTTPClient(guard, notification.MaxSinkResponse, shared...)
+	caFiles, err := addCAFile(shared, "notification-ca-bundle", o.CABundle)
+	if err != nil {
+		return nil, err
+	}
+	client, err := out.newHTTPClient(guard, notification.MaxSinkResponse, caFiles...)
 	if err != nil {
 		return nil, err
 	}
@@ -88,7 +92,7 @@ func (o *NotifyOptions) newSinkClient(shared ...*egress.CAFile) (*notification.S
 	if err != nil {
 		return nil, fmt.Errorf("--alertmanager-replicas: %w", err)
 	}
-	return &notification.SinkClient{HTTP: client, Guard: guard, AllowSetting: EnvName(flagNotificationAllow), Replicas: replicas}, nil
+	return &notification.SinkClient{HTTP: client, Guard: guard, CAFiles: caFiles, AllowSetting: EnvName(flagNotificationAllow), Replicas: replicas}, nil
 }
 
 func addNotifications(b *builder, workers int) error {

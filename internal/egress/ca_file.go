@@ -5,6 +5,7 @@ package egress
 
 import (
 	"bytes"
+	"crypto/x509"
 	"errors"
 	"io/fs"
 	"os"
@@ -84,4 +85,13 @@ func (f *CAFile) read() error {
 		f.log.Info("Loaded a CA bundle", "certificates", len(bundle.certificates))
 	}
 	return nil
+}
+
+// CurrentRoots is like Roots for the current content of the files. It serves protocols other than HTTP.
+func CurrentRoots(files []*CAFile) (*x509.CertPool, error) {
+	bundles := make([]Bundle, len(files))
+	for i, file := range files {
+		bundles[i] = *file.load()
+	}
+	return Roots(bundles...)
 }

@@ -189,6 +189,7 @@ func (r *Reconciler) notifySink(
 	destination, err := r.Sinks.Resolve(ctx, cmp.Or(p.Namespace, r.ClusterNamespace), target.Sink)
 	err = cmp.Or(checkOptions(target), err)
 	if err == nil {
+		r.retryRecipients(ctx, destination, &m.deferred, &d.status)
 		err = r.deliver(ctx, target, destination, m, &d.status)
 		status = d.status
 	}
@@ -208,11 +209,17 @@ func (r *Reconciler) notifySink(
 	wait, ready := d.wait, readyCondition(target.Sink, status, failure, d.unmatchedOwners)
 	ready.LastTransitionTime = metav1.NewTime(now)
 	meta.SetStatusCondition(&status.Conditions, ready)
+	if len(m.deferred.byRecipient) > 0 {
+		wait = min(wait, max(m.deferred.retryTime.Sub(now), time.Second))
+	}
 	if failure != nil {
 		wait = failure.retryDelay(now.Sub(status.Conditions[0].LastTransitionTime.Time))
 		if failure.IsRejection || failure.NeedsUserAction || sinkformat.FormatOf(target.Sink).IsStateless {
 			// Retry soon. A rejected message must not hold up other notifications, a corrected Secret or CA bundle triggers no
 			// reconciliation, and Alertmanager alerts expire unless they are resent.
+			wait = min(wait, maxShortRetryDelay)
+		}
+		if len(status.RefusedRecipients) > 0 { // the condition can have been False since long before this failure
 			wait = min(wait, maxShortRetryDelay)
 		}
 		m.retryTime = now.Add(wait)
@@ -227,9 +234,18 @@ func (r *Reconciler) notifySink(
 	return wait, r.recordDelivery(ctx, m, d.states)
 }
 
-// checkOptions returns a SinkError if one of the sink's fields would have no effect.
+// checkOptions returns a SinkError if one of the sink's fields is missing or would have no effect.
 func checkOptions(target notify.Target) error {
-	switch sink := &target.Sink; {
+	sink := &target.Sink
+	isEmail := sink.Type == candorv1alpha1.SinkEmail
+	hasHTTPOptions := sink.TokenKey != "" || sink.HeadersKey != "" || sink.SigningKeySecretRef != nil
+	switch {
+	case isEmail && len(sink.Email.To) == 0:
+		return newMisconfiguredError("email: The type Email requires the field. Set email.from and email.to.")
+	case !isEmail && len(sink.Email.To) > 0:
+		return newMisconfiguredError("email: The field applies only to the type Email. Change the type, or remove the field.")
+	case isEmail && hasHTTPOptions:
+		return newMisconfiguredError("The fields tokenKey, headersKey and signingKeySecretRef do not apply to the type Email. Remove them.")
 	case sink.Alerts != nil && sink.Type != candorv1alpha1.SinkAlertmanager:
 		return newMisconfiguredError("alerts: The field applies only to the type Alertmanager. Remove the field.")
 	case notify.SelectsByOwner(sink) && !sink.Unowned && !target.HasOwners:

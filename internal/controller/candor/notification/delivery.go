@@ -51,6 +51,7 @@ type sinkMemory struct {
 	// acceptedParts holds the hashes of the parts that the sink has accepted since its last complete delivery. Without them, one line that
 	// the sink always rejects would repeat the others with each retry.
 	acceptedParts sets.Set[[sha256.Size]byte]
+	deferred      deferredMails
 }
 
 // stateID identifies a value in a Finding's status.notifiedStates.
@@ -190,7 +191,12 @@ func (r *Reconciler) send(ctx context.Context, to Destination, message notify.Me
 	if message.IsEmpty() || m.acceptedParts.Has(content) {
 		return nil
 	}
-	err := r.Sinks.Send(ctx, to, message.Message)
+	var err error
+	if message.Sink.Type == candorv1alpha1.SinkEmail {
+		err = r.sendEmail(ctx, to, message.Message, m)
+	} else {
+		err = r.Sinks.Send(ctx, to, message.Message)
+	}
 	r.Metrics.CountNotification(message.Message, err)
 	if err == nil && message.IsChatPart() {
 		m.acceptedParts.Insert(content)

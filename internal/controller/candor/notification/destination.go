@@ -34,6 +34,7 @@ type Destination struct {
 	url        *url.URL
 	header     http.Header
 	signingKey []byte
+	email      candorv1alpha1.EmailOptions
 }
 
 // Resolve reads a sink's URL and credentials. It returns a SinkError if the sink is misconfigured.
@@ -41,6 +42,9 @@ func (c *SinkClient) Resolve(ctx context.Context, namespace string, sink candorv
 	if namespace == "" && (sink.URLSecretRef != nil || sink.SigningKeySecretRef != nil) {
 		return Destination{}, newMisconfiguredError("The namespace of the sink's Secret is unknown. " +
 			"Set the manager's --cluster-resource-namespace flag.")
+	}
+	if sink.Type == candorv1alpha1.SinkEmail {
+		return c.resolveMailServer(ctx, namespace, sink)
 	}
 	text, field := sink.URL, "url"
 	var token, headers string
@@ -83,14 +87,62 @@ func (c *SinkClient) Resolve(ctx context.Context, namespace string, sink candorv
 	return to, nil
 }
 
+// resolveMailServer is Resolve for an Email sink. It returns the credentials as part of the URL.
+func (c *SinkClient) resolveMailServer(ctx context.Context, namespace string, sink candorv1alpha1.Sink) (Destination, error) {
+	text, field := sink.URL, "url"
+	var username, password string
+	if ref := sink.URLSecretRef; ref != nil {
+		urlKey := cmp.Or(ref.Key, "url")
+		values, err := c.Secrets.Read(ctx, types.NamespacedName{Namespace: namespace, Name: ref.Name}, urlKey, "username", "password")
+		if err != nil {
+			return Destination{}, convertSecretError("urlSecretRef", err)
+		}
+		text, field = secrettext.Decode(values[urlKey]), "urlSecretRef, key "+urlKey
+		username = strings.TrimSpace(secrettext.Decode(values["username"]))
+		password = strings.TrimRight(secrettext.Decode(values["password"]), "\r\n")
+	}
+	address, err := url.Parse(strings.TrimSpace(text))
+	if err != nil || !isMailServerURL(address) {
+		return Destination{}, newMisconfiguredError("%s: The value is missing or not valid. Use the form smtp://HOST:PORT or smtps://HOST:PORT.", field)
+	}
+	if username != "" || password != "" {
+		address.User = url.UserPassword(cmp.Or(username, address.User.Username()), password)
+	}
+	password, _ = address.User.Password()
+	hasLogin, isIncomplete := address.User != nil, address.User.Username() == "" || password == ""
+	switch isUnencrypted := sink.Email.TLS == candorv1alpha1.EmailTLSDisabled; {
+	case hasLogin && sink.URLSecretRef == nil:
+		err = newMisconfiguredError("url: The URL contains credentials. Store url, username and password in a Secret, and set urlSecretRef.")
+	case hasLogin && isIncomplete:
+		err = newMisconfiguredError("urlSecretRef: The login is incomplete. Set both username and password in the Secret, or neither.")
+	case hasLogin && isUnencrypted:
+		err = newMisconfiguredError("email.tls: Candor sends no password without TLS. Remove the field or the credentials.")
+	case address.Scheme == "smtps" && isUnencrypted:
+		err = newMisconfiguredError("email.tls: An smtps:// URL always uses TLS. Remove the field, or use smtp://.")
+	case c.Guard.CheckHost(address.Hostname()) != nil:
+		err = c.newBlockedError()
+	}
+	return Destination{url: address, email: sink.Email}, err
+}
+
+// isMailServerURL allows nothing after the port. Such text is an option of another program, or the rest of an unescaped password.
+func isMailServerURL(address *url.URL) bool {
+	rest := strings.TrimPrefix(address.Path, "/") + address.RawQuery + address.Fragment
+	return smtpPorts[address.Scheme] != "" && address.Hostname() != "" && rest == ""
+}
+
 // readSecret returns the values of the keys that are not empty. Errors name the given field of the sink.
 func (c *SinkClient) readSecret(ctx context.Context, namespace, field, name string, keys ...string) (map[string][]byte, error) {
 	keys = slices.DeleteFunc(keys, func(key string) bool { return key == "" })
 	values, err := c.Secrets.Get(ctx, types.NamespacedName{Namespace: namespace, Name: name}, keys...)
+	return values, convertSecretError(field, err)
+}
+
+func convertSecretError(field string, err error) error {
 	if unusable, ok := errors.AsType[*secrets.SecretError](err); ok {
-		return nil, newMisconfiguredError("%s: %s", field, unusable.Message)
+		return newMisconfiguredError("%s: %s", field, unusable.Message)
 	}
-	return values, err
+	return err
 }
 
 // parseCredentials returns the headers for a bearer token and a list of headers, either of which can be empty. Errors identify a header by

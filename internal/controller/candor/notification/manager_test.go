@@ -130,6 +130,18 @@ var _ = Describe("Notifications", func() {
 		}
 	})
 
+	It("report a ClusterSignalPolicy's failing sink in the log, and in an event without details", func(ctx SpecContext) {
+		log := gbytes.NewBuffer()
+		GinkgoWriter.TeeTo(log)
+		DeferCleanup(GinkgoWriter.ClearTeeWriters)
+		NewPlatform(ctx, []string{"trivy"}).Update(ctx, func(spec *ClusterPolicySpec) {
+			spec.Sinks = []candorv1alpha1.Sink{emailSink("security-team", "team@example.com")}
+		})
+		Eventually(log).Should(gbytes.Say("A sink is failing.*Secret security-team"))
+		Eventually(func() []string { return Cluster.EventNotes(ctx, "default", candorv1alpha1.ReasonSinkMisconfigured) }).
+			Should(HaveEach(And(ContainSubstring("kubectl candor check"), Not(ContainSubstring("security-team")))))
+	})
+
 	It("deliver the latest state even if the manager is killed 100 times", Label("long"), func(ctx SpecContext) {
 		t := NewTeam(ctx)
 		t.AddSinks(ctx, candorv1alpha1.SinkWebhook)

@@ -14,20 +14,31 @@ import (
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
-// maxOwnersBytes limits the owners that a condition names.
-const maxOwnersBytes = 256
+// maxNamesBytes limits the owners or recipients that a condition names.
+const maxNamesBytes = 256
 
 func readyCondition(sink candorv1alpha1.Sink, status candorv1alpha1.SinkStatus, failure *SinkError, unmatchedOwners []string) metav1.Condition {
 	c := metav1.Condition{Type: candorv1alpha1.ConditionReady}
+	format := sinkformat.FormatOf(sink)
+	awaitsSummary := status.SummaryTime.IsZero() && !format.IsStateless
 	switch {
 	case failure != nil:
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, failure.Reason, failure.Message
-	case status.SummaryTime.IsZero() && !sinkformat.FormatOf(sink).IsStateless:
+	case len(status.RefusedRecipients) > 0:
+		c.Status, c.Reason = metav1.ConditionFalse, candorv1alpha1.ReasonDeliveryFailed
+		c.Message = fmt.Sprintf("The mail server refused %s, but accepted the other recipients. Check email.to and the mailbox.",
+			describeRefused(status.RefusedRecipients))
+	case awaitsSummary && !status.GreetingTime.IsZero():
+		c.Status, c.Reason = metav1.ConditionTrue, candorv1alpha1.ReasonDelivering
+		c.Message = "The sink has accepted its first message. The summary follows when the first scan has finished."
+	case awaitsSummary && format.IsChat:
+		c.Status, c.Reason, c.Message = metav1.ConditionUnknown, candorv1alpha1.ReasonSummaryPending, "Candor has not sent the first message yet."
+	case awaitsSummary:
 		c.Status, c.Reason, c.Message = metav1.ConditionUnknown, candorv1alpha1.ReasonSummaryPending, "Waiting for the first scan to finish."
 	case len(unmatchedOwners) > 0:
 		c.Status, c.Reason = metav1.ConditionTrue, candorv1alpha1.ReasonOwnerNotFound
 		c.Message = fmt.Sprintf("No Finding has the owner %s. If that owner has workloads with problems, check the spelling and their labels.",
-			findings.Truncate(strings.Join(unmatchedOwners, " or "), maxOwnersBytes))
+			findings.Truncate(strings.Join(unmatchedOwners, " or "), maxNamesBytes))
 	default:
 		c.Status, c.Reason, c.Message = metav1.ConditionTrue, candorv1alpha1.ReasonDelivering, "All notifications have been delivered."
 	}

@@ -43,6 +43,8 @@ type SinkClient struct {
 	HTTP *http.Client
 	// Guard checks a sink's URL before a request is sent. The HTTP client is responsible for checking the IP address of each connection.
 	Guard *netguard.Guard
+	// CAFiles holds the additional CAs for mail servers. They must be those of the HTTP client.
+	CAFiles []*egress.CAFile
 	// AllowSetting is the name of the environment variable that lists additional allowed networks. Error messages include this name.
 	AllowSetting string
 	Secrets      *secrets.Secrets
@@ -89,7 +91,7 @@ func newDeliveryError(format string, values ...any) *SinkError {
 	return &SinkError{Reason: candorv1alpha1.ReasonDeliveryFailed, Message: fmt.Sprintf(format, values...)}
 }
 
-// Send posts a message to a sink. It returns a SinkError if delivery fails.
+// Send posts a message to an HTTP sink. It returns a SinkError if delivery fails.
 func (c *SinkClient) Send(ctx context.Context, to Destination, message sinkformat.Message) error {
 	content, err := message.Request()
 	if err != nil {

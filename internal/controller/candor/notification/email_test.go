@@ -1,0 +1,205 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notification
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/go-logr/logr"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/test/golden"
+	"github.com/candor-dev/candor/test/mailpit"
+	"github.com/candor-dev/candor/test/match"
+)
+
+const dev, ops = "dev@example.com", "ops@example.com"
+
+// newEmailTest returns a sink without TLS whose summary is due.
+func newEmailTest(t *testing.T, url string) *notificationTest {
+	n := newNotificationTest(t, 1)
+	n.updateSink(func(s *candorv1alpha1.Sink) {
+		s.Type, s.URL = candorv1alpha1.SinkEmail, url
+		s.Email = candorv1alpha1.EmailOptions{From: "candor@example.com", To: []candorv1alpha1.EmailAddress{dev, ops}, TLS: "Disabled"}
+	})
+	n.clock.Step(time.Hour)
+	return n
+}
+
+func (n *notificationTest) updateSink(change func(*candorv1alpha1.Sink)) {
+	p := n.policy()
+	change(&p.Spec.Sinks[0])
+	n.Expect(n.Client.Update(n.Context(), p)).To(Succeed())
+}
+
+func (n *notificationTest) useLogin(url, username, password string) {
+	n.Expect(n.Client.Create(n.Context(), &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "smtp"},
+		Data:       map[string][]byte{"url": []byte(url), "username": []byte(username), "password": []byte(password)},
+	})).To(Succeed())
+	n.updateSink(func(s *candorv1alpha1.Sink) {
+		s.URL, s.URLSecretRef = "", &candorv1alpha1.SecretKeyReference{Name: "smtp"}
+	})
+}
+
+func TestMailIsRetriedAfterAFailureInAnyStep(t *testing.T) {
+	for _, command := range []string{"", "MAIL FROM:<candor@example.com>", "RCPT TO:<" + dev + ">", "DATA", "."} {
+		for _, reply := range []string{"451 internal", "550 internal", stall, hangUp, flood} {
+			t.Run(command+" "+reply, func(t *testing.T) {
+				relay := startRelay(t)
+				n := newEmailTest(t, relay.url)
+				n.updateSink(func(s *candorv1alpha1.Sink) { s.Email.To = s.Email.To[:1] })
+				n.reconcileAfter(0)
+				n.createFinding("new")
+				relay.reply(command, reply)
+				n.Sinks.Timeout = time.Hour
+				if reply == stall {
+					n.Sinks.Timeout = 20 * time.Millisecond
+				}
+				wait := n.reconcileAfter(time.Minute)
+				n.Expect(n.notifyingCondition()).To(And(HavePrefix("DeliveryFailed"), Not(ContainSubstring("internal"))))
+
+				relay.reply(command, "")
+				n.Sinks.Timeout = time.Hour
+				n.restart()
+				n.reconcileAfter(wait)
+				n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering"))
+				ids := relay.idsOf(dev)
+				n.Expect(ids[1:]).To(HaveEach(And(Equal(ids[len(ids)-1]), Not(Equal(ids[0])))), "a resent mail keeps its own ID")
+			})
+		}
+	}
+}
+
+func TestAcceptedMailIsNotRepeatedIfTheServerHangsUp(t *testing.T) {
+	relay := startRelay(t)
+	relay.reply("QUIT", hangUp)
+	n := newEmailTest(t, relay.url)
+	for range 3 {
+		n.reconcileAfter(time.Hour)
+		n.restart()
+	}
+	n.Expect(relay.idsOf(dev)).To(HaveExactElements(MatchRegexp(`^<[0-9a-f]{32}@example\.com>$`)))
+	n.Expect(relay.countConnections()).To(Equal(1))
+}
+
+func TestRefusedRecipientIsNamedUntilItIsRemoved(t *testing.T) {
+	server := mailpit.Start(t, mailpit.Relay)
+	n := newEmailTest(t, server.URL)
+	n.updateSink(func(s *candorv1alpha1.Sink) { s.Email.To[0] = "dev@example.org" })
+	n.reconcileAfter(0)
+	n.createFinding("new")
+	for range 3 {
+		n.reconcileAfter(time.Minute)
+		n.Expect(server.Mails()).To(HaveLen(2))
+		n.Expect(n.notifyingCondition()).To(match.Substrings("DeliveryFailed", "dev@example.org", "550"))
+		n.restart()
+	}
+	n.updateSink(func(s *candorv1alpha1.Sink) { s.Email.To[0] = dev })
+	n.reconcileAfter(0)
+	n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering"))
+}
+
+func TestDeferredRecipientCatchesUpWithoutDelayingTheOthers(t *testing.T) {
+	for _, mails := range []int{3, maxDeferredMails + 2} {
+		relay := startRelay(t)
+		relay.reply("RCPT TO:<"+dev+">", "452 mailbox full")
+		n := newEmailTest(t, relay.url)
+		for i := range mails {
+			n.createFinding(fmt.Sprint("new-", i))
+			n.reconcileAfter(10 * time.Minute)
+			n.Expect(relay.idsOf(ops)).To(HaveLen(i + 1))
+		}
+		n.Expect(n.notifyingCondition()).To(match.Substrings("DeliveryFailed", dev, "452"))
+		relay.reply("RCPT TO:<"+dev+">", "")
+		wait := n.reconcileAfter(time.Minute)
+		n.Expect(wait).To(BeNumerically("<", maxShortRetryDelay))
+		n.reconcileAfter(maxShortRetryDelay)
+		n.Expect(relay.idsOf(ops)).To(HaveLen(mails))
+		n.Expect(relay.idsOf(dev)).To(Equal(relay.idsOf(ops)[max(mails-maxDeferredMails, 0):]))
+		n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering"))
+	}
+}
+
+func TestMisconfiguredEmailSinkDoesNotConnect(t *testing.T) {
+	relay := startRelay(t)
+	sink := func(change func(*candorv1alpha1.Sink)) func(*notificationTest) {
+		return func(n *notificationTest) { n.updateSink(change) }
+	}
+	prefix := func(text string) func(*notificationTest) {
+		return sink(func(s *candorv1alpha1.Sink) { s.URL = strings.Replace(s.URL, "smtp://", text, 1) })
+	}
+	for name, change := range map[string]func(*notificationTest){
+		"no addresses":           sink(func(s *candorv1alpha1.Sink) { s.Email = candorv1alpha1.EmailOptions{} }),
+		"another type":           sink(func(s *candorv1alpha1.Sink) { s.Type = candorv1alpha1.SinkSlack }),
+		"a token":                sink(func(s *candorv1alpha1.Sink) { s.TokenKey = "token" }),
+		"a query":                sink(func(s *candorv1alpha1.Sink) { s.URL += "?tls=off" }),
+		"another scheme":         prefix("https://"),
+		"a password in the spec": prefix("smtp://user:password@"),
+		"smtps without TLS":      prefix("smtps://"),
+		"a password without TLS": func(n *notificationTest) { n.useLogin(relay.url, "user", "password") },
+		"no password":            func(n *notificationTest) { n.useLogin(relay.url, "user", "") },
+		"no URL":                 func(n *notificationTest) { n.useLogin("", "user", "password") },
+		"a blocked network":      func(n *notificationTest) { n.Sinks.Guard = &netguard.Guard{} },
+	} {
+		t.Run(name, func(t *testing.T) {
+			n := newEmailTest(t, relay.url)
+			change(n)
+			n.reconcileAfter(0)
+			n.Expect(n.notifyingCondition()).To(And(HavePrefix("SinkMisconfigured"), golden.Message(t)))
+			n.Expect(relay.countConnections()).To(BeZero())
+		})
+	}
+}
+
+func TestGuardChecksTheConnectionToAMailServer(t *testing.T) {
+	relay := startRelay(t)
+	n := newEmailTest(t, relay.url)
+	to, err := n.Sinks.Resolve(t.Context(), "team-a", n.policy().Spec.Sinks[0])
+	n.Expect(err).NotTo(HaveOccurred())
+	n.Sinks.Guard = &netguard.Guard{}
+	n.Expect(n.Sinks.sendMail(t.Context(), to, nil, dev)).Error().To(MatchError(ContainSubstring("blocked")))
+	n.Expect(relay.countConnections()).To(BeZero())
+}
+
+func TestFailuresOfTLSAndOfTheLoginNameTheRemedy(t *testing.T) {
+	relay, starttls, implicit := mailpit.Start(t, mailpit.Relay), mailpit.Start(t, mailpit.StartTLS), mailpit.Start(t, mailpit.TLS)
+	for name, test := range map[string]struct {
+		url, username, password string
+		lacksCA                 bool
+		timeout                 time.Duration
+	}{
+		"no STARTTLS":              {url: relay.URL},
+		"no login":                 {url: starttls.URL},
+		"a wrong password":         {url: starttls.URL, username: mailpit.Username, password: "wrong"},
+		"unknown CA with STARTTLS": {url: starttls.URL, lacksCA: true},
+		"unknown CA with smtps":    {url: implicit.URL, lacksCA: true},
+		"smtps instead of smtp":    {url: strings.Replace(starttls.URL, "smtp", "smtps", 1)},
+		"smtp instead of smtps":    {url: strings.Replace(implicit.URL, "smtps", "smtp", 1), timeout: 20 * time.Millisecond},
+	} {
+		t.Run(name, func(t *testing.T) {
+			n := newEmailTest(t, "")
+			n.useLogin(test.url, test.username, test.password)
+			n.updateSink(func(s *candorv1alpha1.Sink) { s.Email.TLS = "" })
+			n.Sinks.Timeout = cmp.Or(test.timeout, time.Hour)
+			if !test.lacksCA {
+				ca, err := egress.OpenCAFile(relay.CAFile, logr.Discard())
+				n.Expect(err).NotTo(HaveOccurred())
+				n.Sinks.CAFiles = []*egress.CAFile{ca}
+			}
+			n.reconcileAfter(0)
+			n.Expect(n.notifyingCondition()).To(golden.Message(t))
+			n.Expect([][]mailpit.Mail{relay.Mails(), starttls.Mails(), implicit.Mails()}).To(HaveEach(BeEmpty()))
+		})
+	}
+}

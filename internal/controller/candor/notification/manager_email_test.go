@@ -1,0 +1,92 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notification_test
+
+import (
+	"fmt"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/builder"
+	. "github.com/candor-dev/candor/test/findingsuite"
+	"github.com/candor-dev/candor/test/mailpit"
+	"github.com/candor-dev/candor/test/match"
+)
+
+func emailSink(name string, to ...candorv1alpha1.EmailAddress) candorv1alpha1.Sink {
+	return candorv1alpha1.Sink{
+		Name: name, Type: candorv1alpha1.SinkEmail, URLSecretRef: &candorv1alpha1.SecretKeyReference{Name: name},
+		Email: candorv1alpha1.EmailOptions{From: "candor@example.com", To: to},
+	}
+}
+
+var _ = Describe("Email sinks", func() {
+	It("are rejected with a bad address or too many recipients", func(ctx SpecContext) {
+		t := NewTeam(ctx)
+		create := func(to ...candorv1alpha1.EmailAddress) error {
+			policy := builder.Policy(t.Name, "mail", []string{"trivy"})
+			policy.Spec.Sinks = []candorv1alpha1.Sink{emailSink("mail", to...)}
+			return Cluster.Client.Create(ctx, policy, client.DryRunAll)
+		}
+		Expect(create("o'neil+cve@mail.example.com", "Team_A.ops@xn--bcher-kva.example", "root@relay")).To(Succeed())
+		for _, bad := range []candorv1alpha1.EmailAddress{
+			"team", "team@", "a..b@example.com", "a@example..com", "a@example.com\n", "Team <a@example.com>", "a@example.com,b@example.com",
+		} {
+			Expect(create(bad)).To(MatchError(ContainSubstring("email.to[0]")), string(bad))
+		}
+		var many []candorv1alpha1.EmailAddress
+		for i := range 21 {
+			many = append(many, candorv1alpha1.EmailAddress(fmt.Sprint(i, "@example.com")))
+		}
+		Expect(create(many...)).To(MatchError(ContainSubstring("at most 20")))
+		Expect(create()).To(MatchError(ContainSubstring("email.to")))
+	})
+
+	It("receive the greeting, the plan, a new vulnerability and a digest over each connection", func(ctx SpecContext) {
+		t := NewTeam(ctx)
+		policy := builder.Policy(t.Name, "default", []string{"trivy"}, WithoutExplanations)
+		var servers []*mailpit.Server
+		for _, connection := range []mailpit.Connection{mailpit.Relay, mailpit.StartTLS, mailpit.TLS} {
+			server, sink := mailpit.Start(GinkgoTB(), connection), emailSink(string(connection), "team@example.com")
+			data := map[string]string{"url": server.URL, "username": mailpit.Username, "password": mailpit.Password + "\n"}
+			if connection == mailpit.Relay {
+				data, sink.Email.TLS = map[string]string{"url": server.URL}, candorv1alpha1.EmailTLSDisabled
+				sink.Email.To = append(sink.Email.To, "typo@example.org")
+			}
+			t.Apply(ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: t.Name, Name: sink.Name}, StringData: data})
+			servers, policy.Spec.Sinks = append(servers, server), append(policy.Spec.Sinks, sink)
+		}
+		expectMail := func(number int, subject, text string) {
+			GinkgoHelper()
+			for _, server := range servers {
+				Eventually(server.Mails).Should(HaveLen(number))
+				Expect(server.Mails()[number-1]).To(And(
+					HaveField("Subject", ContainSubstring(subject)), HaveField("Text", ContainSubstring(text)), HaveField("HTML", ContainSubstring(text))))
+			}
+		}
+		t.AllowSecrets(ctx, "relay", "starttls", "tls")
+		t.Apply(ctx, policy)
+		expectMail(1, "Candor is connected", t.Name)
+
+		t.Scan(ctx, "web", NewVulnerabilities("HIGH", "CVE-2026-1001"))
+		Advance(ctx, 20*time.Minute)
+		expectMail(2, "1 open vulnerability", "CVE-2026-1001")
+
+		t.Scan(ctx, "web", NewVulnerabilities("HIGH", "CVE-2026-1001", "CVE-2026-1002"))
+		Advance(ctx, time.Minute)
+		expectMail(3, "CVE-2026-1002 new", "Deployment/web")
+		Settle(ctx)
+		output, _ := RunPlugin(ctx, "why", t.Finding(ctx, "web")().Name, "-n", t.Name)
+		Expect(output).To(match.Substrings("default/relay", "typo@example.org", "default/starttls", "default/tls"))
+
+		Advance(ctx, 24*time.Hour)
+		expectMail(4, "Digest", "2 open")
+	})
+})

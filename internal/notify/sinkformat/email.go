@@ -1,0 +1,126 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package sinkformat
+
+import (
+	"fmt"
+	"html"
+	"slices"
+	"strings"
+
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// maxEmailBytes is the maximum size of the HTML. Gmail hides what follows the first 102 KB of the encoded form.
+const maxEmailBytes = 80000
+
+// emailPage has inline styles, because some mail clients remove style sheets. It leaves the text color to the client's dark mode.
+const emailPage = `<!DOCTYPE html>
+<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"></head>
+<body><div style="max-width:720px;padding:8px;font:15px/1.5 'Segoe UI',Helvetica,Arial,sans-serif;word-break:break-word">
+<h1 style="font-size:19px;line-height:1.3;margin:0">%s</h1>
+%s<p style="font-size:13px;color:#767676;border-top:1px solid #ccc;padding-top:8px">%s</p>
+</div></body></html>
+`
+
+// Email is the content of a mail.
+type Email struct{ Subject, Text, HTML string }
+
+func (e Email) fits() bool { return len(e.HTML) <= maxEmailBytes }
+
+// Email returns m as a mail, in the wording of a chat message.
+func (m Message) Email() Email { return renderChat(m, m.newEmail) }
+
+func (m Message) newEmail(chat chatMessage) Email {
+	var text, paragraphs strings.Builder
+	for _, section := range chat.linkedSections() {
+		text.WriteString(formatTextSection(section))
+		paragraphs.WriteString(formatHTMLSection(section))
+	}
+	title := findings.Clean(chat.title, maxChatName)
+	footer := fmt.Sprintf("Sent by Candor for the sink %s of SignalPolicy %s/%s.", m.Sink.Name, m.Namespace, m.Policy)
+	if m.Namespace == "" {
+		footer = fmt.Sprintf("Sent by Candor for the sink %s of ClusterSignalPolicy %s.", m.Sink.Name, m.Policy)
+	}
+	return Email{
+		Subject: m.subject(title),
+		Text:    title + "\n\n" + text.String() + "-- \n" + footer + "\n",
+		HTML:    fmt.Sprintf(emailPage, html.EscapeString(title), paragraphs.String(), html.EscapeString(footer)),
+	}
+}
+
+// subject adds the main fact to the titles that are always the same, because an inbox shows nothing else.
+func (m Message) subject(title string) string {
+	switch {
+	case m.Kind == KindDigest && len(m.News) > 0:
+		title += ": " + newsTitle(m.News)
+	case m.Overview != nil && m.Overview.Vulnerabilities.Open.occurrences > 0:
+		title += ": " + m.Overview.Vulnerabilities.headline()
+	}
+	// Mail clients decode what follows "=?" in a header.
+	return strings.ReplaceAll(findings.Clean(title, maxChatName), "=?", "= ?")
+}
+
+func (p Progress) headline() string {
+	text := fmt.Sprintf("%d open vulnerabilities", len(p.Open.ids))
+	if len(p.Open.ids) == 1 {
+		text = "1 open vulnerability"
+	}
+	if len(p.Exploited.ids) > 0 {
+		text += fmt.Sprintf(", %d exploited", len(p.Exploited.ids))
+	}
+	return text
+}
+
+// formatTextSection lists the links below the paragraph, where they interrupt no sentence.
+func formatTextSection(s section) string {
+	var text, links strings.Builder
+	for _, line := range s {
+		for _, span := range line {
+			text.WriteString(span.cleanText())
+		}
+		text.WriteString("\n")
+	}
+	for _, span := range slices.Concat(s...) {
+		if span.hasWebLink() && span.url != span.cleanText() {
+			links.WriteString("  " + span.url + "\n")
+		}
+	}
+	return text.String() + links.String() + "\n"
+}
+
+func formatHTMLSection(s section) string {
+	lines := make([]string, len(s))
+	for i, line := range s {
+		for _, span := range line {
+			lines[i] += formatHTMLSpan(span)
+		}
+	}
+	return "<p>" + strings.Join(lines, "<br>\n") + "</p>\n"
+}
+
+func formatHTMLSpan(s span) string {
+	text := html.EscapeString(s.cleanText())
+	switch s.style {
+	case styleBold:
+		text = "<b>" + text + "</b>"
+	case styleCode:
+		text = `<code style="font:13px Consolas,Menlo,monospace;background:rgba(128,128,128,.15)">` + text + "</code>"
+	}
+	if s.hasWebLink() {
+		return `<a href="` + html.EscapeString(s.url) + `">` + text + "</a>"
+	}
+	return text
+}
+
+func (s span) cleanText() string {
+	if s.style == stylePlain {
+		return s.text
+	}
+	return findings.Clean(s.text, s.limit)
+}
+
+func (s span) hasWebLink() bool {
+	return strings.HasPrefix(s.url, "https://") || strings.HasPrefix(s.url, "http://")
+}
