@@ -81,7 +81,7 @@ var _ = Describe("Email sinks", func() {
 
 		t.Scan(ctx, "web", NewVulnerabilities("HIGH", "CVE-2026-1001", "CVE-2026-1002"))
 		Advance(ctx, time.Minute)
-		expectMail(3, "CVE-2026-1002 new", "Deployment/web")
+		expectMail(3, "CVE-2026-1002 new", "StatefulSet/web")
 		Settle(ctx)
 		output, _ := RunPlugin(ctx, "why", t.Finding(ctx, "web")().Name, "-n", t.Name)
 		Expect(output).To(match.Substrings("default/relay", "typo@example.org", "default/starttls", "default/tls"))
