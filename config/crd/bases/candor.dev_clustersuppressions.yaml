@@ -84,8 +84,12 @@ spec:
                 description: |-
                   expiresAt is the time when the Suppression expires. If unset, the Suppression does not expire unless the OperatingPolicy sets a
                   maximum age.
-                format: date-time
                 type: string
+                x-kubernetes-validations:
+                - message: must be a date and time with a time zone, for example 2027-03-31T00:00:00Z
+                  rule: self.matches(r'^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$')
+                    && timestamp(self.substring(0, 19).replace('0000', '2000') + 'Z').getFullYear()
+                    > 0
               fingerprint:
                 description: |-
                   fingerprint selects the Finding whose status.fingerprint matches this value. If the Finding's content changes, the Suppression no
@@ -247,6 +251,7 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     message:
                       description: |-
@@ -307,11 +312,13 @@ spec:
                   expirationTime is the time when the Suppression expires. This is either spec.expiresAt or the time when the Suppression reaches the
                   maximum age set in the OperatingPolicy, whichever comes first.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
               findings:
                 description: findings is the number of Findings that are fully or
                   partially suppressed.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               ignoredProviders:

@@ -152,6 +152,7 @@ spec:
                         deadlineTime is the time after which the attempt no longer counts as in progress. This deadline ensures that the attempt ends even if
                         Candor stops before the response arrives.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     message:
                       description: message describes the error if the attempt failed.
@@ -173,6 +174,7 @@ spec:
                       description: startTime is the time when Candor recorded the
                         attempt, immediately before sending the request.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     tokens:
                       description: |-
@@ -202,6 +204,7 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     message:
                       description: |-
@@ -262,6 +265,7 @@ spec:
                 description: findings is the approximate number of Findings that use
                   this explanation.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               hypotheses:
@@ -312,6 +316,7 @@ spec:
                   lastUsedTime is the time when the last Finding stopped using this explanation. This field is unset while the explanation is in use.
                   Candor deletes the Explanation no later than 31 days after this time.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
               model:
                 description: model is the name of the model that generated the response,

@@ -145,27 +145,32 @@ spec:
                         description: critical is the number of entries with severity
                           CRITICAL.
                         format: int32
+                        maximum: 2147483647
                         minimum: 0
                         type: integer
                       high:
                         description: high is the number of entries with severity HIGH.
                         format: int32
+                        maximum: 2147483647
                         minimum: 0
                         type: integer
                       low:
                         description: low is the number of entries with severity LOW.
                         format: int32
+                        maximum: 2147483647
                         minimum: 0
                         type: integer
                       medium:
                         description: medium is the number of entries with severity
                           MEDIUM.
                         format: int32
+                        maximum: 2147483647
                         minimum: 0
                         type: integer
                       unknown:
                         description: unknown is the number of entries without a severity.
                         format: int32
+                        maximum: 2147483647
                         minimum: 0
                         type: integer
                     type: object
@@ -193,6 +198,7 @@ spec:
                   events:
                     description: events is the number of entries that are events.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   exploited:
@@ -237,17 +243,20 @@ spec:
                       exploitedTotal is the number of unsuppressed vulnerabilities that have known exploits. This field is set only if the exploited field
                       does not list all of them.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   fixable:
                     description: fixable is the number of entries for which a fixed
                       version is available.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   muted:
                     description: muted is deprecated. Candor moves the value to suppressed.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   mutedBy:
@@ -263,6 +272,7 @@ spec:
                     description: suppressed is the number of entries matched by Suppressions.
                       These entries are still included in the total and digest fields.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   suppressedBy:
@@ -298,6 +308,7 @@ spec:
                             exploitedTime is the time when Candor learned that the Suppression hides an exploited vulnerability in this Finding. This field is
                             unset if the exploit was known before the vulnerability was suppressed.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         id:
                           description: id is the ID of the vulnerability, such as
@@ -328,6 +339,7 @@ spec:
                       suppressedExploitedTotal is the number of suppressed vulnerabilities that have known exploits. This field is unset if no entry is
                       suppressed, or if Candor has not compared the suppressed entries with the KEV catalog.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   top:
@@ -395,6 +407,7 @@ spec:
                   total:
                     description: total is the number of entries.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   unsuppressedSeverity:
@@ -488,36 +501,43 @@ spec:
                             or held entry appeared, got a higher rating, became exploited
                             or stopped being suppressed.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         deadlineStartTime:
                           description: deadlineStartTime is the earliest time from
                             which the deadline of an open entry is calculated.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         fixAvailableTime:
                           description: fixAvailableTime is the latest fixAvailableTime
                             of an open or held entry.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         fixDeadlineStartTime:
                           description: fixDeadlineStartTime is like deadlineStartTime,
                             for deadlines that start when a fix is available.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         fixedTime:
                           description: fixedTime is the latest time when an entry
                             was fixed.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         heldUntilTime:
                           description: |-
                             heldUntilTime is the time until which notifications count an entry with this severity, although the latest scan of an unchanged image
                             has lowered its rating or lacks it.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         open:
                           description: open is the number of open entries.
                           format: int32
+                          maximum: 2147483647
                           minimum: 0
                           type: integer
                         severity:
@@ -538,6 +558,7 @@ spec:
                     description: changeTime is the time of the latest change to the
                       history. It increases by at least one second with each change.
                     format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   closed:
                     description: closed lists the entries that were closed in the
@@ -557,28 +578,33 @@ spec:
                             A change to a suppressed entry takes effect when the suppression
                             ends.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         closedTime:
                           description: closedTime is the time when the entry was closed.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         deadlineStartTime:
                           description: |-
                             deadlineStartTime is the time from which the deadline is calculated, if it differs from firstSeenTime. When a suppression ends, this
                             time moves forward by the duration of the suppression.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         deployedTime:
                           description: |-
                             deployedTime is the time of the deployment or rollback that brought an exploited entry into the workload. This field is unset if a
                             rescan added the entry to an existing Finding.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         dueTime:
                           description: dueTime is the deadline that the entry had
                             when it was closed. This field is set only for closed
                             entries that had a deadline.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         earlierStates:
                           description: |-
@@ -602,23 +628,27 @@ spec:
                             exploitedTime is the time when Candor learned that the entry has known exploits. This field can be unset if that was before the entry
                             appeared.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         firstSeenTime:
                           description: firstSeenTime is the time when Candor first
                             saw the entry. An entry that returns within 7 days keeps
                             this time.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         fixAvailableTime:
                           description: |-
                             fixAvailableTime is the time when a fixed version was first reported, or the end of the suppression during which it was reported.
                             This field is unset if a fix was available from the start.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         fixDeadlineStartTime:
                           description: fixDeadlineStartTime is like deadlineStartTime
                             for a deadline that starts at fixAvailableTime.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         ids:
                           description: ids is a space-separated list of IDs. Within
@@ -641,6 +671,7 @@ spec:
                           description: loweredTime is the time when the severity was
                             lowered from loweredFrom.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         noFix:
                           description: noFix is true for a vulnerability that has
@@ -651,12 +682,14 @@ spec:
                             noFixTime is the time when a scan of an unchanged image stopped listing the fixed version. If the version is listed again within 7
                             days, the dates of the fix stay the same.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         openedTime:
                           description: |-
                             openedTime is the time when the entry appeared or returned. This field is set only if changeTime does not hold this time: if change
                             is Escalated, or if a recreated workload has inherited the entry.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         outcome:
                           description: |-
@@ -683,26 +716,31 @@ spec:
                               description: critical is the time when the rating reached
                                 CRITICAL.
                               format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                               type: string
                             high:
                               description: high is the time when the rating reached
                                 HIGH.
                               format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                               type: string
                             low:
                               description: low is the time when an unrated entry was
                                 rated.
                               format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                               type: string
                             medium:
                               description: medium is the time when the rating reached
                                 MEDIUM.
                               format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                               type: string
                             unrated:
                               description: unrated is the time when the entry lost
                                 its rating in some package.
                               format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                               type: string
                           type: object
                         returnedSoon:
@@ -726,6 +764,7 @@ spec:
                           description: suppressionTime is the time when the suppressed
                             field last changed.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         unrated:
                           description: unrated is true if the severity comes from
@@ -748,11 +787,13 @@ spec:
                     description: exploitedStartTime is the earliest time from which
                       the deadline of an entry in evidence.exploited is calculated.
                     format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   omitted:
                     description: omitted is the number of open entries that exceed
                       the size limit. The least severe entries are omitted first.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   open:
@@ -772,28 +813,33 @@ spec:
                             A change to a suppressed entry takes effect when the suppression
                             ends.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         closedTime:
                           description: closedTime is the time when the entry was closed.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         deadlineStartTime:
                           description: |-
                             deadlineStartTime is the time from which the deadline is calculated, if it differs from firstSeenTime. When a suppression ends, this
                             time moves forward by the duration of the suppression.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         deployedTime:
                           description: |-
                             deployedTime is the time of the deployment or rollback that brought an exploited entry into the workload. This field is unset if a
                             rescan added the entry to an existing Finding.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         dueTime:
                           description: dueTime is the deadline that the entry had
                             when it was closed. This field is set only for closed
                             entries that had a deadline.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         earlierStates:
                           description: |-
@@ -817,23 +863,27 @@ spec:
                             exploitedTime is the time when Candor learned that the entry has known exploits. This field can be unset if that was before the entry
                             appeared.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         firstSeenTime:
                           description: firstSeenTime is the time when Candor first
                             saw the entry. An entry that returns within 7 days keeps
                             this time.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         fixAvailableTime:
                           description: |-
                             fixAvailableTime is the time when a fixed version was first reported, or the end of the suppression during which it was reported.
                             This field is unset if a fix was available from the start.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         fixDeadlineStartTime:
                           description: fixDeadlineStartTime is like deadlineStartTime
                             for a deadline that starts at fixAvailableTime.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         ids:
                           description: ids is a space-separated list of IDs. Within
@@ -856,6 +906,7 @@ spec:
                           description: loweredTime is the time when the severity was
                             lowered from loweredFrom.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         noFix:
                           description: noFix is true for a vulnerability that has
@@ -866,12 +917,14 @@ spec:
                             noFixTime is the time when a scan of an unchanged image stopped listing the fixed version. If the version is listed again within 7
                             days, the dates of the fix stay the same.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         openedTime:
                           description: |-
                             openedTime is the time when the entry appeared or returned. This field is set only if changeTime does not hold this time: if change
                             is Escalated, or if a recreated workload has inherited the entry.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         outcome:
                           description: |-
@@ -898,26 +951,31 @@ spec:
                               description: critical is the time when the rating reached
                                 CRITICAL.
                               format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                               type: string
                             high:
                               description: high is the time when the rating reached
                                 HIGH.
                               format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                               type: string
                             low:
                               description: low is the time when an unrated entry was
                                 rated.
                               format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                               type: string
                             medium:
                               description: medium is the time when the rating reached
                                 MEDIUM.
                               format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                               type: string
                             unrated:
                               description: unrated is the time when the entry lost
                                 its rating in some package.
                               format: date-time
+                              pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                               type: string
                           type: object
                         returnedSoon:
@@ -941,6 +999,7 @@ spec:
                           description: suppressionTime is the time when the suppressed
                             field last changed.
                           format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         unrated:
                           description: unrated is true if the severity comes from
@@ -964,11 +1023,13 @@ spec:
                     description: startTime is the time when Candor first detected
                       the problem.
                     format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   total:
                     description: total is the number of open entries, including those
                       that are suppressed or omitted.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                 required:
@@ -1260,6 +1321,7 @@ spec:
                           description: exploited is the number of the step's vulnerabilities
                             that have known exploits.
                           format: int32
+                          maximum: 2147483647
                           minimum: 0
                           type: integer
                         installedVersion:
@@ -1271,6 +1333,7 @@ spec:
                           description: omittedPackages is the number of packages that
                             the packages field omits.
                           format: int32
+                          maximum: 2147483647
                           minimum: 0
                           type: integer
                         packages:
@@ -1298,6 +1361,7 @@ spec:
                           description: sameMajorVulnerabilities is the number of vulnerabilities
                             that an upgrade to sameMajorVersion removes.
                           format: int32
+                          maximum: 2147483647
                           minimum: 0
                           type: integer
                         severity:
@@ -1316,6 +1380,7 @@ spec:
                             that the upgrade removes from the packages. Each ID counts
                             once.
                           format: int32
+                          maximum: 2147483647
                           minimum: 0
                           type: integer
                       required:
@@ -1330,6 +1395,7 @@ spec:
                     description: totalSteps is the number of upgrades, including those
                       that the steps field omits.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                 type: object
@@ -1366,6 +1432,7 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     message:
                       description: |-
@@ -1421,6 +1488,7 @@ spec:
                   deadlineStartTime is the time since which the Finding has been open, if it differs from firstSeenTime. When a suppression ends, this
                   time moves forward by the duration of the suppression. Each entry has its own deadline, which starts as recorded in spec.history.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
               deadlines:
                 description: |-
@@ -1441,6 +1509,7 @@ spec:
                       description: endTime is the time when the deadlines ceased to
                         apply. This field is unset for current deadlines.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     exploitedDays:
                       description: |-
@@ -1476,6 +1545,7 @@ spec:
                       description: startTime is the time when the deadlines began
                         to apply. This field is unset if they applied from the start.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     startWhen:
                       description: |-
@@ -1494,6 +1564,7 @@ spec:
                   dueTime is the earliest deadline of the unsuppressed entries, according to spec.deadlines in the SignalPolicies. This field is unset
                   if there is no deadline, or if the Finding is suppressed or no longer open.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
               enrichedFingerprint:
                 description: |-
@@ -1542,11 +1613,13 @@ spec:
               firstSeen:
                 description: firstSeen is deprecated. Candor moves the value to firstSeenTime.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
               firstSeenTime:
                 description: firstSeenTime is the time when Candor first detected
                   the problem.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
               formerOutcome:
                 description: formerOutcome is deprecated. Candor moves the value to
@@ -1596,6 +1669,7 @@ spec:
                   severity, suppression state, known exploits or deadline state last
                   changed.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
               notified:
                 description: notified is deprecated. Candor moves the value to notifiedStates.
@@ -1606,6 +1680,7 @@ spec:
                     at:
                       description: at is the time of the event.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     before:
                       description: before is the Finding's severity before an escalation.
@@ -1692,6 +1767,7 @@ spec:
               since:
                 description: since is deprecated. Candor moves the value to lastChangeTime.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
               state:
                 description: |-
@@ -1703,6 +1779,7 @@ spec:
                 description: timesRecurred is the number of times the problem has
                   reappeared after it was resolved or its workload was deleted.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               verificationOutcome:

@@ -166,6 +166,7 @@ spec:
                   count:
                     description: count is the number of these vulnerabilities.
                     format: int32
+                    maximum: 2147483647
                     minimum: 1
                     type: integer
                   epssPercentile:
@@ -244,30 +245,35 @@ spec:
                               description: critical is the number of entries with
                                 severity CRITICAL.
                               format: int32
+                              maximum: 2147483647
                               minimum: 0
                               type: integer
                             high:
                               description: high is the number of entries with severity
                                 HIGH.
                               format: int32
+                              maximum: 2147483647
                               minimum: 0
                               type: integer
                             low:
                               description: low is the number of entries with severity
                                 LOW.
                               format: int32
+                              maximum: 2147483647
                               minimum: 0
                               type: integer
                             medium:
                               description: medium is the number of entries with severity
                                 MEDIUM.
                               format: int32
+                              maximum: 2147483647
                               minimum: 0
                               type: integer
                             unknown:
                               description: unknown is the number of entries without
                                 a severity.
                               format: int32
+                              maximum: 2147483647
                               minimum: 0
                               type: integer
                           type: object
@@ -275,6 +281,7 @@ spec:
                           description: exploited is the number of vulnerabilities
                             that have known exploits.
                           format: int32
+                          maximum: 2147483647
                           minimum: 0
                           type: integer
                         top:
@@ -314,6 +321,7 @@ spec:
                         total:
                           description: total is the number of vulnerabilities.
                           format: int32
+                          maximum: 2147483647
                           minimum: 0
                           type: integer
                       required:
@@ -332,30 +340,35 @@ spec:
                               description: critical is the number of entries with
                                 severity CRITICAL.
                               format: int32
+                              maximum: 2147483647
                               minimum: 0
                               type: integer
                             high:
                               description: high is the number of entries with severity
                                 HIGH.
                               format: int32
+                              maximum: 2147483647
                               minimum: 0
                               type: integer
                             low:
                               description: low is the number of entries with severity
                                 LOW.
                               format: int32
+                              maximum: 2147483647
                               minimum: 0
                               type: integer
                             medium:
                               description: medium is the number of entries with severity
                                 MEDIUM.
                               format: int32
+                              maximum: 2147483647
                               minimum: 0
                               type: integer
                             unknown:
                               description: unknown is the number of entries without
                                 a severity.
                               format: int32
+                              maximum: 2147483647
                               minimum: 0
                               type: integer
                           type: object
@@ -363,6 +376,7 @@ spec:
                           description: exploited is the number of vulnerabilities
                             that have known exploits.
                           format: int32
+                          maximum: 2147483647
                           minimum: 0
                           type: integer
                         top:
@@ -402,6 +416,7 @@ spec:
                         total:
                           description: total is the number of vulnerabilities.
                           format: int32
+                          maximum: 2147483647
                           minimum: 0
                           type: integer
                       required:
@@ -626,30 +641,35 @@ spec:
                               description: critical is the number of entries with
                                 severity CRITICAL.
                               format: int32
+                              maximum: 2147483647
                               minimum: 0
                               type: integer
                             high:
                               description: high is the number of entries with severity
                                 HIGH.
                               format: int32
+                              maximum: 2147483647
                               minimum: 0
                               type: integer
                             low:
                               description: low is the number of entries with severity
                                 LOW.
                               format: int32
+                              maximum: 2147483647
                               minimum: 0
                               type: integer
                             medium:
                               description: medium is the number of entries with severity
                                 MEDIUM.
                               format: int32
+                              maximum: 2147483647
                               minimum: 0
                               type: integer
                             unknown:
                               description: unknown is the number of entries without
                                 a severity.
                               format: int32
+                              maximum: 2147483647
                               minimum: 0
                               type: integer
                           type: object
@@ -657,6 +677,7 @@ spec:
                           description: exploited is the number of vulnerabilities
                             that have known exploits.
                           format: int32
+                          maximum: 2147483647
                           minimum: 0
                           type: integer
                         top:
@@ -696,6 +717,7 @@ spec:
                         total:
                           description: total is the number of vulnerabilities.
                           format: int32
+                          maximum: 2147483647
                           minimum: 0
                           type: integer
                       required:
@@ -713,30 +735,35 @@ spec:
                               description: critical is the number of entries with
                                 severity CRITICAL.
                               format: int32
+                              maximum: 2147483647
                               minimum: 0
                               type: integer
                             high:
                               description: high is the number of entries with severity
                                 HIGH.
                               format: int32
+                              maximum: 2147483647
                               minimum: 0
                               type: integer
                             low:
                               description: low is the number of entries with severity
                                 LOW.
                               format: int32
+                              maximum: 2147483647
                               minimum: 0
                               type: integer
                             medium:
                               description: medium is the number of entries with severity
                                 MEDIUM.
                               format: int32
+                              maximum: 2147483647
                               minimum: 0
                               type: integer
                             unknown:
                               description: unknown is the number of entries without
                                 a severity.
                               format: int32
+                              maximum: 2147483647
                               minimum: 0
                               type: integer
                           type: object
@@ -744,6 +771,7 @@ spec:
                           description: exploited is the number of vulnerabilities
                             that have known exploits.
                           format: int32
+                          maximum: 2147483647
                           minimum: 0
                           type: integer
                         top:
@@ -783,6 +811,7 @@ spec:
                         total:
                           description: total is the number of vulnerabilities.
                           format: int32
+                          maximum: 2147483647
                           minimum: 0
                           type: integer
                       required:
@@ -803,6 +832,7 @@ spec:
                       description: scanTime is the start of the earliest scan on which
                         the verdict is based.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     tag:
                       description: tag is the candidate's tag. It equals spec.image.tag
@@ -827,6 +857,7 @@ spec:
                         count:
                           description: count is the number of these vulnerabilities.
                           format: int32
+                          maximum: 2147483647
                           minimum: 1
                           type: integer
                         epssPercentile:
@@ -877,6 +908,7 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     message:
                       description: |-
@@ -1041,30 +1073,35 @@ spec:
                             description: critical is the number of entries with severity
                               CRITICAL.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           high:
                             description: high is the number of entries with severity
                               HIGH.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           low:
                             description: low is the number of entries with severity
                               LOW.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           medium:
                             description: medium is the number of entries with severity
                               MEDIUM.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           unknown:
                             description: unknown is the number of entries without
                               a severity.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                         type: object
@@ -1072,6 +1109,7 @@ spec:
                         description: exploited is the number of vulnerabilities that
                           have known exploits.
                         format: int32
+                        maximum: 2147483647
                         minimum: 0
                         type: integer
                       top:
@@ -1111,6 +1149,7 @@ spec:
                       total:
                         description: total is the number of vulnerabilities.
                         format: int32
+                        maximum: 2147483647
                         minimum: 0
                         type: integer
                     required:
@@ -1129,30 +1168,35 @@ spec:
                             description: critical is the number of entries with severity
                               CRITICAL.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           high:
                             description: high is the number of entries with severity
                               HIGH.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           low:
                             description: low is the number of entries with severity
                               LOW.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           medium:
                             description: medium is the number of entries with severity
                               MEDIUM.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           unknown:
                             description: unknown is the number of entries without
                               a severity.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                         type: object
@@ -1160,6 +1204,7 @@ spec:
                         description: exploited is the number of vulnerabilities that
                           have known exploits.
                         format: int32
+                        maximum: 2147483647
                         minimum: 0
                         type: integer
                       top:
@@ -1199,6 +1244,7 @@ spec:
                       total:
                         description: total is the number of vulnerabilities.
                         format: int32
+                        maximum: 2147483647
                         minimum: 0
                         type: integer
                     required:
@@ -1419,30 +1465,35 @@ spec:
                             description: critical is the number of entries with severity
                               CRITICAL.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           high:
                             description: high is the number of entries with severity
                               HIGH.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           low:
                             description: low is the number of entries with severity
                               LOW.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           medium:
                             description: medium is the number of entries with severity
                               MEDIUM.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           unknown:
                             description: unknown is the number of entries without
                               a severity.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                         type: object
@@ -1450,6 +1501,7 @@ spec:
                         description: exploited is the number of vulnerabilities that
                           have known exploits.
                         format: int32
+                        maximum: 2147483647
                         minimum: 0
                         type: integer
                       top:
@@ -1489,6 +1541,7 @@ spec:
                       total:
                         description: total is the number of vulnerabilities.
                         format: int32
+                        maximum: 2147483647
                         minimum: 0
                         type: integer
                     required:
@@ -1506,30 +1559,35 @@ spec:
                             description: critical is the number of entries with severity
                               CRITICAL.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           high:
                             description: high is the number of entries with severity
                               HIGH.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           low:
                             description: low is the number of entries with severity
                               LOW.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           medium:
                             description: medium is the number of entries with severity
                               MEDIUM.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           unknown:
                             description: unknown is the number of entries without
                               a severity.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                         type: object
@@ -1537,6 +1595,7 @@ spec:
                         description: exploited is the number of vulnerabilities that
                           have known exploits.
                         format: int32
+                        maximum: 2147483647
                         minimum: 0
                         type: integer
                       top:
@@ -1576,6 +1635,7 @@ spec:
                       total:
                         description: total is the number of vulnerabilities.
                         format: int32
+                        maximum: 2147483647
                         minimum: 0
                         type: integer
                     required:
@@ -1596,6 +1656,7 @@ spec:
                     description: scanTime is the start of the earliest scan on which
                       the verdict is based.
                     format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   tag:
                     description: tag is the candidate's tag. It equals spec.image.tag
@@ -1620,6 +1681,7 @@ spec:
                       count:
                         description: count is the number of these vulnerabilities.
                         format: int32
+                        maximum: 2147483647
                         minimum: 1
                         type: integer
                       epssPercentile:
@@ -1740,6 +1802,7 @@ spec:
                       nextCheckTime is the time when Candor next contacts the Git server. To check earlier, set the candor.dev/retry annotation to a new
                       value.
                     format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   number:
                     description: number is the number of the pull request.
@@ -1766,6 +1829,7 @@ spec:
                         description: interruptions is the number of consecutive earlier
                           attempts that did not end. Each one doubles the delay.
                         format: int32
+                        maximum: 2147483647
                         minimum: 0
                         type: integer
                       process:
@@ -1783,6 +1847,7 @@ spec:
                           retryTime is the earliest time when a restarted manager repeats the rendering. To repeat it earlier, set the candor.dev/retry
                           annotation to a new value.
                         format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                         type: string
                     required:
                     - retryTime
@@ -1840,10 +1905,12 @@ spec:
                           resetTime is the time when the budgets have room again, if the reason is Budget. This field is unset if more urgent proposals will
                           use that room.
                         format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                         type: string
                       startTime:
                         description: startTime is the time when the reason last changed.
                         format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                         type: string
                     required:
                     - reason
@@ -1877,6 +1944,7 @@ spec:
                     description: nextTime is the time of the next search. To search
                       earlier, set the candor.dev/retry annotation to a new value.
                     format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   releaseHash:
                     description: releaseHash lets Candor detect that the spec of a
@@ -1906,6 +1974,7 @@ spec:
                     description: interruptions is the number of consecutive earlier
                       attempts that did not end. Each one doubles the delay.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   process:
@@ -1923,6 +1992,7 @@ spec:
                       retryTime is the earliest time when a restarted manager repeats the rendering. To repeat it earlier, set the candor.dev/retry
                       annotation to a new value.
                     format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                 required:
                 - retryTime
@@ -1934,6 +2004,7 @@ spec:
                     description: endTime is the time when the scan completed or timed
                       out.
                     format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   fixableHash:
                     description: fixableHash lets Candor detect that only vulnerabilities
@@ -1982,6 +2053,7 @@ spec:
                   startTime:
                     description: startTime is the time when the scan started.
                     format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                 required:
                 - startTime
@@ -1991,6 +2063,7 @@ spec:
                   scanRequestTime is the time since which the candidates have been waiting for a scan or being scanned. This field is unset once they
                   have verdicts, and while their scan is blocked.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
               state:
                 description: state is Scanning, Proposed, TradeOff, PullRequestOpen,
@@ -2015,30 +2088,35 @@ spec:
                             description: critical is the number of entries with severity
                               CRITICAL.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           high:
                             description: high is the number of entries with severity
                               HIGH.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           low:
                             description: low is the number of entries with severity
                               LOW.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           medium:
                             description: medium is the number of entries with severity
                               MEDIUM.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           unknown:
                             description: unknown is the number of entries without
                               a severity.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                         type: object
@@ -2046,6 +2124,7 @@ spec:
                         description: exploited is the number of vulnerabilities that
                           have known exploits.
                         format: int32
+                        maximum: 2147483647
                         minimum: 0
                         type: integer
                       top:
@@ -2085,6 +2164,7 @@ spec:
                       total:
                         description: total is the number of vulnerabilities.
                         format: int32
+                        maximum: 2147483647
                         minimum: 0
                         type: integer
                     required:
@@ -2103,30 +2183,35 @@ spec:
                             description: critical is the number of entries with severity
                               CRITICAL.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           high:
                             description: high is the number of entries with severity
                               HIGH.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           low:
                             description: low is the number of entries with severity
                               LOW.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           medium:
                             description: medium is the number of entries with severity
                               MEDIUM.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           unknown:
                             description: unknown is the number of entries without
                               a severity.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                         type: object
@@ -2134,6 +2219,7 @@ spec:
                         description: exploited is the number of vulnerabilities that
                           have known exploits.
                         format: int32
+                        maximum: 2147483647
                         minimum: 0
                         type: integer
                       top:
@@ -2173,6 +2259,7 @@ spec:
                       total:
                         description: total is the number of vulnerabilities.
                         format: int32
+                        maximum: 2147483647
                         minimum: 0
                         type: integer
                     required:
@@ -2393,30 +2480,35 @@ spec:
                             description: critical is the number of entries with severity
                               CRITICAL.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           high:
                             description: high is the number of entries with severity
                               HIGH.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           low:
                             description: low is the number of entries with severity
                               LOW.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           medium:
                             description: medium is the number of entries with severity
                               MEDIUM.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           unknown:
                             description: unknown is the number of entries without
                               a severity.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                         type: object
@@ -2424,6 +2516,7 @@ spec:
                         description: exploited is the number of vulnerabilities that
                           have known exploits.
                         format: int32
+                        maximum: 2147483647
                         minimum: 0
                         type: integer
                       top:
@@ -2463,6 +2556,7 @@ spec:
                       total:
                         description: total is the number of vulnerabilities.
                         format: int32
+                        maximum: 2147483647
                         minimum: 0
                         type: integer
                     required:
@@ -2480,30 +2574,35 @@ spec:
                             description: critical is the number of entries with severity
                               CRITICAL.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           high:
                             description: high is the number of entries with severity
                               HIGH.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           low:
                             description: low is the number of entries with severity
                               LOW.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           medium:
                             description: medium is the number of entries with severity
                               MEDIUM.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                           unknown:
                             description: unknown is the number of entries without
                               a severity.
                             format: int32
+                            maximum: 2147483647
                             minimum: 0
                             type: integer
                         type: object
@@ -2511,6 +2610,7 @@ spec:
                         description: exploited is the number of vulnerabilities that
                           have known exploits.
                         format: int32
+                        maximum: 2147483647
                         minimum: 0
                         type: integer
                       top:
@@ -2550,6 +2650,7 @@ spec:
                       total:
                         description: total is the number of vulnerabilities.
                         format: int32
+                        maximum: 2147483647
                         minimum: 0
                         type: integer
                     required:
@@ -2570,6 +2671,7 @@ spec:
                     description: scanTime is the start of the earliest scan on which
                       the verdict is based.
                     format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   tag:
                     description: tag is the candidate's tag. It equals spec.image.tag
@@ -2594,6 +2696,7 @@ spec:
                       count:
                         description: count is the number of these vulnerabilities.
                         format: int32
+                        maximum: 2147483647
                         minimum: 1
                         type: integer
                       epssPercentile:

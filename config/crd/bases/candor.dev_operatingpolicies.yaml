@@ -92,6 +92,7 @@ spec:
                     description: maxCalls is the maximum number of requests to the
                       LLM.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   maxCost:
@@ -118,6 +119,7 @@ spec:
                       defaultNamespaceBudget.windowSeconds. If no window is configured, Candor uses 86400 (24 hours). The maximum is 2678400 (31 days).
                       If you specify a larger value, Candor uses the maximum.
                     format: int32
+                    maximum: 2147483647
                     minimum: 60
                     type: integer
                 type: object
@@ -131,6 +133,7 @@ spec:
                     description: maxCalls is the maximum number of requests to the
                       LLM.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   maxCost:
@@ -157,6 +160,7 @@ spec:
                       defaultNamespaceBudget.windowSeconds. If no window is configured, Candor uses 86400 (24 hours). The maximum is 2678400 (31 days).
                       If you specify a larger value, Candor uses the maximum.
                     format: int32
+                    maximum: 2147483647
                     minimum: 60
                     type: integer
                 type: object
@@ -355,6 +359,7 @@ spec:
                     description: maxCalls is the maximum number of requests to the
                       LLM.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   maxCost:
@@ -381,6 +386,7 @@ spec:
                       defaultNamespaceBudget.windowSeconds. If no window is configured, Candor uses 86400 (24 hours). The maximum is 2678400 (31 days).
                       If you specify a larger value, Candor uses the maximum.
                     format: int32
+                    maximum: 2147483647
                     minimum: 60
                     type: integer
                 type: object
@@ -405,6 +411,7 @@ spec:
                       per window. One namespace can use half of the cluster's limit,
                       rounded up.
                     format: int32
+                    maximum: 2147483647
                     minimum: 1
                     type: integer
                   windowSeconds:
@@ -413,6 +420,7 @@ spec:
                       in seconds. Defaults to 86400. In a SignalPolicy, at most 31
                       days apply.
                     format: int32
+                    maximum: 2147483647
                     minimum: 60
                     type: integer
                 required:
@@ -471,6 +479,7 @@ spec:
                     description: resetTime is the time when the oldest request in
                       the budget window stops counting against the budget.
                     format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   tokens:
                     description: tokens is the number of input and output tokens used
@@ -498,6 +507,7 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     message:
                       description: |-
@@ -599,6 +609,7 @@ spec:
                       description: workloads is the number of workloads with open
                         Findings that contain the vulnerability.
                       format: int32
+                      maximum: 2147483647
                       minimum: 0
                       type: integer
                   required:
@@ -637,6 +648,7 @@ spec:
                       description: expiryTime is the time when the attempt no longer
                         counts against either budget.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     id:
                       description: id identifies the pull request. The format is internal
@@ -652,6 +664,7 @@ spec:
                     time:
                       description: time is the time of the attempt.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                   required:
                   - expiryTime

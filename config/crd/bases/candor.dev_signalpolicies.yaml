@@ -98,6 +98,7 @@ spec:
                     description: maxCalls is the maximum number of requests to the
                       LLM.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   maxCost:
@@ -124,6 +125,7 @@ spec:
                       defaultNamespaceBudget.windowSeconds. If no window is configured, Candor uses 86400 (24 hours). The maximum is 2678400 (31 days).
                       If you specify a larger value, Candor uses the maximum.
                     format: int32
+                    maximum: 2147483647
                     minimum: 60
                     type: integer
                 type: object
@@ -446,6 +448,7 @@ spec:
                       per window. One namespace can use half of the cluster's limit,
                       rounded up.
                     format: int32
+                    maximum: 2147483647
                     minimum: 1
                     type: integer
                   windowSeconds:
@@ -454,6 +457,7 @@ spec:
                       in seconds. Defaults to 86400. In a SignalPolicy, at most 31
                       days apply.
                     format: int32
+                    maximum: 2147483647
                     minimum: 60
                     type: integer
                 required:
@@ -810,6 +814,7 @@ spec:
                     description: resetTime is the time when the oldest request in
                       the budget window stops counting against the budget.
                     format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   tokens:
                     description: tokens is the number of input and output tokens used
@@ -837,6 +842,7 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     message:
                       description: |-
@@ -896,6 +902,7 @@ spec:
                     description: containers is the number of running containers, including
                       init containers and those of CronJobs that are not suspended.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   coveredContainers:
@@ -903,6 +910,7 @@ spec:
                       image has a usable vulnerability report that is at most 7 days
                       old.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   skippedNamespaces:
@@ -910,12 +918,14 @@ spec:
                       skippedNamespaces is the number of namespaces that are not counted, because their name starts with kube- or openshift- and they have
                       no vulnerability report.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   suppressedContainers:
                     description: suppressedContainers is the number of containers
                       that are not covered, and whose Finding is suppressed.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                 type: object
@@ -923,6 +933,7 @@ spec:
                 description: findings is the number of Findings that the SignalPolicy
                   selects, including those that are no longer open.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               observedGeneration:
@@ -943,6 +954,7 @@ spec:
                       description: count is the number of omitted entries. A report
                         that cannot be read at all counts as one.
                       format: int32
+                      maximum: 2147483647
                       minimum: 1
                       type: integer
                     example:
@@ -984,18 +996,21 @@ spec:
                 description: openFindings is the number of selected Findings that
                   are open and not suppressed.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               overdueFindings:
                 description: overdueFindings is the number of open Findings whose
                   status.dueTime has passed.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               pendingExplanations:
                 description: pendingExplanations is the number of pending Explanations
                   for this SignalPolicy's open Findings.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               sinks:
@@ -1038,6 +1053,7 @@ spec:
                           time:
                             description: time is the time of the message.
                             format: date-time
+                            pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                             type: string
                         required:
                         - change
@@ -1052,12 +1068,14 @@ spec:
                         budgetExhaustedTime is the time when the LLM budget was exhausted. The value comes from the latest BudgetExhausted notification for
                         this sink.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     checksStartTime:
                       description: checksStartTime is the time from which a chat or
                         Email sink is notified of the fix and the deadline of each
                         failed check.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     conditions:
                       description: conditions contains the Ready condition of the
@@ -1071,6 +1089,7 @@ spec:
                               lastTransitionTime is the last time the condition transitioned from one status to another.
                               This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                             format: date-time
+                            pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                             type: string
                           message:
                             description: |-
@@ -1126,28 +1145,33 @@ spec:
                       description: deadlinesTime is the time up to which a chat or
                         Email sink has been notified of the deadlines of vulnerabilities.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     fixesStartTime:
                       description: fixesStartTime is the time from which a chat or
                         Email sink that receives Resolved is notified of each fixed
                         vulnerability.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     greetingTime:
                       description: |-
                         greetingTime is the time when a new chat or email sink accepted the message "Candor is connected". This field is unset if the
                         sink's first message was its summary.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     lastDigest:
                       description: lastDigest is deprecated. Candor moves the value
                         to lastDigestTime.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     lastDigestTime:
                       description: lastDigestTime is the time when the most recent
                         digest or daily message was sent to the sink.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     name:
                       description: name is the name of the sink. The sink defined
@@ -1186,23 +1210,27 @@ spec:
                         startTime is the creation time of the policy, if the sink was created together with it. The initial summary does not replace the
                         later changes to the entries of older Findings, so recreating a policy loses none of them.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     summarisedAt:
                       description: summarisedAt is deprecated. Candor moves the value
                         to summaryTime.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     summaryTime:
                       description: |-
                         summaryTime is the time when Candor sent the initial summary of existing Findings to the sink. Candor sends individual notifications
                         only for Findings that have changed since then.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     suppressedEventsStartTime:
                       description: |-
                         suppressedEventsStartTime is the time from which the sink receives Suppressed events. Entries that were suppressed earlier are not
                         announced.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                   required:
                   - name

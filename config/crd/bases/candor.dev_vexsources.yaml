@@ -172,6 +172,7 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     message:
                       description: |-
@@ -230,18 +231,21 @@ spec:
                     description: matched is the number of statements that suppress
                       at least one entry in a Finding.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   unmatched:
                     description: unmatched is the number of supported statements that
                       suppress nothing.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   unsupported:
                     description: unsupported is the number of statements that Candor
                       cannot compare with a report. The Ready condition gives an example.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                 type: object
@@ -250,11 +254,13 @@ spec:
                   expirationTime is set while the document is missing or invalid. The last valid document applies until this time, which is 30 days
                   after the first failure.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
               findings:
                 description: findings is the number of Findings that are fully or
                   partially suppressed.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               observedGeneration:
@@ -348,6 +354,7 @@ spec:
                       description: time is the time when the statement was made. The
                         newest statement about an entry applies.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     vulnerabilityIDs:
                       description: vulnerabilityIDs contains the name of the vulnerability,

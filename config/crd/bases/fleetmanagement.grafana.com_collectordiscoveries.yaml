@@ -171,11 +171,13 @@ spec:
                 description: collectorsManaged is the number of selected collectors
                   that have a Collector resource managed by this CollectorDiscovery.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               collectorsObserved:
                 description: collectorsObserved is the number of selected collectors.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               conditions:
@@ -190,6 +192,7 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     message:
                       description: |-
@@ -277,6 +280,7 @@ spec:
                 description: conflictsTotal is the number of collectors that Candor
                   cannot import.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               lastSuccessTime:
@@ -284,12 +288,14 @@ spec:
                   lastSuccessTime is the time when Candor last polled Fleet Management successfully. To avoid unnecessary writes, this field can lag by
                   up to 30 minutes.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
               lastSyncTime:
                 description: |-
                   lastSyncTime is the time when Candor last polled Fleet Management. To avoid unnecessary writes, this field can lag by up to 30
                   minutes.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
               observedGeneration:
                 description: observedGeneration is the most recent generation observed
@@ -301,6 +307,7 @@ spec:
                 description: outOfScope is the number of imported collectors that
                   are now inactive or no longer match the selector.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               staleCollectors:
@@ -317,6 +324,7 @@ spec:
                 description: staleTotal is the number of removed collectors whose
                   Collector resource is marked as stale.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
             type: object

@@ -199,6 +199,7 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     message:
                       description: |-
@@ -258,6 +259,7 @@ spec:
                 description: createdAt is the time when the collector was created
                   in Fleet Management.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
               effectiveRemoteAttributes:
                 additionalProperties:
@@ -281,6 +283,7 @@ spec:
                   lastPing is the time when the collector last contacted Fleet Management. To avoid unnecessary writes, this field can lag
                   by up to two days.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
               localAttributes:
                 additionalProperties:
@@ -293,6 +296,7 @@ spec:
                 description: markedInactiveAt is the time when Fleet Management marked
                   the collector as inactive.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
               name:
                 description: name is the name of the collector in Grafana.
@@ -320,6 +324,7 @@ spec:
                   updatedAt is the time when the collector was last updated in Fleet Management. Candor refreshes this field whenever it refreshes
                   lastPing.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
             type: object
         required:

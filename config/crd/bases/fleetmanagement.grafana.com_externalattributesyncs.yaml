@@ -357,6 +357,7 @@ spec:
                 description: attributesApplied is the total number of attributes from
                   the records that the collectors have.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               conditions:
@@ -372,6 +373,7 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     message:
                       description: |-
@@ -426,11 +428,13 @@ spec:
                 description: duplicates is the number of records in the last successful
                   fetch that have the same collector ID as an earlier record.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               failures:
                 description: failures is the number of consecutive failed fetches.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               handledFetchNow:
@@ -441,14 +445,17 @@ spec:
               lastSuccessTime:
                 description: lastSuccessTime is the time of the last successful fetch.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
               lastSyncTime:
                 description: lastSyncTime is the time of the last fetch.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
               nextSyncTime:
                 description: nextSyncTime is the time of the next fetch.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
               observedGeneration:
                 description: observedGeneration is the most recent generation observed
@@ -489,12 +496,14 @@ spec:
                 description: recordsApplied is the number of collectors that have
                   at least one of the attributes from their record.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               recordsSeen:
                 description: recordsSeen is the number of records returned by the
                   last successful fetch.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               sample:

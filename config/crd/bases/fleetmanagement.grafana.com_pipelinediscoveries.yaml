@@ -167,6 +167,7 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     message:
                       description: |-
@@ -253,6 +254,7 @@ spec:
                 description: conflictsTotal is the number of pipelines that Candor
                   cannot import.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               lastSuccessTime:
@@ -260,12 +262,14 @@ spec:
                   lastSuccessTime is the time when Candor last polled Fleet Management successfully. To avoid unnecessary writes, this field can lag by
                   up to 30 minutes.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
               lastSyncTime:
                 description: |-
                   lastSyncTime is the time when Candor last polled Fleet Management. To avoid unnecessary writes, this field can lag by up to 30
                   minutes.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
               observedGeneration:
                 description: observedGeneration is the most recent generation observed
@@ -277,17 +281,20 @@ spec:
                 description: outOfScope is the number of imported pipelines that no
                   longer match the selector.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               pipelinesManaged:
                 description: pipelinesManaged is the number of selected pipelines
                   whose Pipeline resource is managed by this PipelineDiscovery.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               pipelinesObserved:
                 description: pipelinesObserved is the number of selected pipelines.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               stalePipelines:
@@ -304,6 +311,7 @@ spec:
                 description: staleTotal is the number of removed pipelines whose Pipeline
                   resource is marked as stale.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
             type: object

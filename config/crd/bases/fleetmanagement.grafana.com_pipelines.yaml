@@ -228,12 +228,14 @@ spec:
                       applied is the number of matched collectors that are running their current configuration. This field is unset if no matched collector
                       reports a state. State reporting requires version 2 of the Fleet Management API and Alloy 1.12 or later.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   applying:
                     description: applying is the number of matched collectors that
                       have not loaded their current configuration yet.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   errors:
@@ -247,6 +249,7 @@ spec:
                           description: collectors is the number of collectors that
                             report the error.
                           format: int32
+                          maximum: 2147483647
                           minimum: 1
                           type: integer
                         exampleCollectorID:
@@ -272,6 +275,7 @@ spec:
                       failed is the number of matched collectors whose configuration failed to load with an error that Candor attributes to this
                       pipeline.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   lost:
@@ -279,12 +283,14 @@ spec:
                       lost is the number of silent collectors that stopped after the pipeline's last change, less the new collectors that run the pipeline
                       in their place. If more than 10% of the collectors are lost, the Applied condition is not True.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   matched:
                     description: matched is the number of collectors that receive
                       the pipeline.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   silent:
@@ -292,6 +298,7 @@ spec:
                       silent is the number of matched collectors that have not contacted Fleet Management for 15 minutes. A collector that stopped
                       while loading or rejecting the pipeline keeps that state instead.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   unattributed:
@@ -299,6 +306,7 @@ spec:
                       unattributed is the number of matched collectors whose configuration failed to load with an error that Candor attributes to
                       another pipeline or to none.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                   unattributedErrors:
@@ -313,6 +321,7 @@ spec:
                           description: collectors is the number of collectors that
                             report the error.
                           format: int32
+                          maximum: 2147483647
                           minimum: 1
                           type: integer
                         exampleCollectorID:
@@ -338,6 +347,7 @@ spec:
                       unhealthy is the number of applied collectors whose health is "error". The cause can be any of their pipelines, so these collectors
                       do not change the status of the Applied condition.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                 required:
@@ -355,6 +365,7 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     message:
                       description: |-
@@ -409,6 +420,7 @@ spec:
                 description: createdAt is the time when the pipeline was created in
                   Fleet Management.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
               drift:
                 description: drift describes the most recent change by another client
@@ -418,6 +430,7 @@ spec:
                     description: detectedTime is the time when Candor detected the
                       change.
                     format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   fields:
                     description: fields lists the pipeline fields that the other client
@@ -434,11 +447,13 @@ spec:
                       retryTime is the time when Candor will next try to correct the drift. This field is set only while Candor is backing off because
                       another client keeps reverting the corrections.
                     format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   undoneCorrections:
                     description: undoneCorrections is the number of consecutive corrections
                       that another client has reverted.
                     format: int32
+                    maximum: 2147483647
                     minimum: 0
                     type: integer
                 type: object
@@ -486,6 +501,7 @@ spec:
                 description: updatedAt is the time when the pipeline was last changed
                   in Fleet Management.
                 format: date-time
+                pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
             type: object
         required:

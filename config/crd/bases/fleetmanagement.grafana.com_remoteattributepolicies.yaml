@@ -91,6 +91,8 @@ spec:
                   priority determines which policy applies if several policies set the same attribute. The highest priority wins. If priorities are
                   equal, the policy whose name comes first in alphabetical order wins. Defaults to 0.
                 format: int32
+                maximum: 2147483647
+                minimum: -2147483648
                 type: integer
               selector:
                 description: selector specifies which Collectors in the policy's namespace
@@ -147,6 +149,7 @@ spec:
                 description: appliedCount is the number of selected collectors that
                   have all of the policy's attributes.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               conditions:
@@ -160,6 +163,7 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     message:
                       description: |-
@@ -222,6 +226,7 @@ spec:
               matchedCount:
                 description: matchedCount is the number of selected collectors.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               observedGeneration:

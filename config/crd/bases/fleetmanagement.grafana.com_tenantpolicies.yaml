@@ -238,6 +238,7 @@ spec:
               boundSubjectCount:
                 description: boundSubjectCount is the number of subjects in the policy.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               conditions:
@@ -251,6 +252,7 @@ spec:
                         lastTransitionTime is the last time the condition transitioned from one status to another.
                         This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
                       format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     message:
                       description: |-
@@ -305,6 +307,7 @@ spec:
                 description: matchedNamespaces is the number of namespaces that the
                   policy applies to.
                 format: int32
+                maximum: 2147483647
                 minimum: 0
                 type: integer
               observedGeneration:
