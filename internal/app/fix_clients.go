@@ -16,6 +16,7 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/pullrequest"
 	"github.com/candor-dev/candor/internal/controller/candor/update"
 	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/fixes/apiscan"
 	"github.com/candor-dev/candor/internal/fixes/charts"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/registry"
@@ -29,6 +30,7 @@ type fixClients struct {
 	charts     *chartsource.Opener
 	origins    *deployers.Reader
 	discovery  *deployers.Discovery
+	scanAPIs   map[string]*apiscan.Runner
 	// git is nil if the pullrequest controller is disabled.
 	git *gitaccess.Client
 
@@ -36,16 +38,17 @@ type fixClients struct {
 	pullRequestMetrics *pullrequest.Metrics
 }
 
-// newFixClients returns no clients if both controllers are disabled.
+// newFixClients returns only the scanAPIs, which a policy's status needs, if both controllers are disabled.
 func (b *builder) newFixClients() (fixClients, error) {
 	if !b.options.isEnabled("imageupdate") && !b.options.isEnabled("pullrequest") {
-		return fixClients{}, nil
+		return fixClients{scanAPIs: b.newScanAPIs()}, nil
 	}
 	apis, err := discovery.NewDiscoveryClientForConfigAndClient(b.mgr.GetConfig(), b.mgr.GetHTTPClient())
 	if err != nil {
 		return fixClients{}, fmt.Errorf("creating the discovery client: %w", err)
 	}
 	c := fixClients{
+		scanAPIs:           b.newScanAPIs(),
 		origins:            b.newOriginReader(),
 		discovery:          &deployers.Discovery{Client: apis, Clock: b.deps.Clock},
 		updateMetrics:      update.NewMetrics(),

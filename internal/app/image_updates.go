@@ -102,7 +102,7 @@ func addImageUpdates(b *builder, workers int) error {
 	}
 	sources := update.Sources{Client: c, APIReader: b.mgr.GetAPIReader(), Cluster: b.cluster, Exploits: b.exploits, Clock: clk}
 	r := &update.Reconciler{
-		Sources: sources, Registry: b.fixes.registries, Origins: b.fixes.origins, Charts: charts,
+		Sources: sources, Registry: b.fixes.registries, Origins: b.fixes.origins, Charts: charts, ScanAPIs: b.fixes.scanAPIs,
 		Platforms: platforms, Secrets: b.secrets, Recorder: b.mgr.GetEventRecorder("candor"),
 		Metrics: b.fixes.updateMetrics, ClusterNamespace: b.providers.ClusterNamespace, Process: b.process,
 	}

@@ -20,6 +20,7 @@ import (
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/fixes/apiscan"
 	"github.com/candor-dev/candor/internal/netguard"
 )
 
@@ -101,4 +102,22 @@ func (b *builder) addPollers(r *report.Reconciler) error {
 		}
 	}
 	return nil
+}
+
+// newScanAPIs returns a Runner for each provider whose scanner takes requests.
+func (b *builder) newScanAPIs() map[string]*apiscan.Runner {
+	runners := map[string]*apiscan.Runner{}
+	for name, options := range b.options.Pollers {
+		connect := func() (findings.Connection, error) {
+			connection, isConfigured, err := options.connect(b.caFiles)
+			if !isConfigured {
+				return connection, fmt.Errorf("the candor-%s Secret does not exist", name)
+			}
+			return connection, err
+		}
+		if api := provider.ScannerOf(name).API; api != nil {
+			runners[name] = apiscan.NewRunner(api, os.DirFS(options.CredentialsDir), connect, b.deps.Clock)
+		}
+	}
+	return runners
 }

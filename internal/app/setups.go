@@ -288,7 +288,7 @@ func addSignalPolicies(b *builder, workers int) error {
 	r := &status.SignalPolicyReconciler{
 		Client: b.mgr.GetClient(), Providers: b.providers, Models: b.models, Recorder: b.mgr.GetEventRecorder("candor"),
 		Clock: b.deps.Clock, Receiver: b.receiver, Coverage: b.coverage, Exploits: b.exploits, Ledger: b.ledger, Installation: installation,
-		FixSetup: fixsetup.NewChecker(b.mgr.GetClient(), b.secrets, b.deps.Clock),
+		FixSetup: fixsetup.NewChecker(b.mgr.GetClient(), b.secrets, b.fixes.scanAPIs, b.deps.Clock),
 	}
 	return errors.Join(r.SetupWithManager(b.mgr, b.controllerOptions(workers)),
 		status.ClusterSignalPolicyReconciler{SignalPolicyReconciler: r, Cache: b.mgr.GetCache()}.SetupWithManager(b.mgr, b.controllerOptions(workers)))

@@ -153,6 +153,8 @@ type Report struct {
 	EndOfLifeOS string
 	// Entries are deduplicated and sorted by descending severity. Cached reports share them, so clone them before any change.
 	Entries []Entry
+	// MergedRows holds the rows that repeat one of the Entries with another severity or fix. Only KeepUnmergedFingerprint needs them.
+	MergedRows []Entry `json:",omitzero"`
 	// Content identifies the Entries of a cached report, and is zero for other reports. If you replace Entries, reset Content.
 	Content Content
 	// Passed lists the IDs of the checks that passed or do not apply. It is set only if the ReportType has a Scan.

@@ -23,6 +23,12 @@ func DescribeOmissions(policies []candorv1alpha1.SignalPolicy) []string {
 	for _, omission := range first.Status.Omitted {
 		counts = append(counts, fmt.Sprintf("%s: %d", omission.Reason, omission.Count))
 	}
-	return []string{fmt.Sprintf("Some reported problems are not in any Finding. See status.omitted in %s (%s)%s.",
-		policy.Describe(first), strings.Join(counts, ", "), formatOmitted(len(affected)-1))}
+	warning := fmt.Sprintf("Some reported problems are not in any Finding. See status.omitted in %s (%s)%s.",
+		policy.Describe(first), strings.Join(counts, ", "), formatOmitted(len(affected)-1))
+	for _, omission := range first.Status.Omitted {
+		if len(omission.Packages) > 0 {
+			warning += " These packages have only unrated vulnerabilities: " + strings.Join(omission.Packages, ", ") + "."
+		}
+	}
+	return []string{warning}
 }

@@ -18,6 +18,8 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/gitaccess"
 	"github.com/candor-dev/candor/internal/cluster/secrets"
+	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/fixes/apiscan"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
@@ -34,12 +36,13 @@ const (
 type Checker struct {
 	client  client.Writer
 	secrets *secrets.Secrets
+	apis    map[string]*apiscan.Runner
 	results *lru.LRUExpireCache
 }
 
 // NewChecker returns a Checker that reviews the permissions of c's user.
-func NewChecker(c client.Writer, s *secrets.Secrets, clk clock.PassiveClock) *Checker {
-	return &Checker{client: c, secrets: s, results: lru.NewLRUExpireCacheWithClock(maxResults, clk)}
+func NewChecker(c client.Writer, s *secrets.Secrets, apis map[string]*apiscan.Runner, clk clock.PassiveClock) *Checker {
+	return &Checker{client: c, secrets: s, apis: apis, results: lru.NewLRUExpireCacheWithClock(maxResults, clk)}
 }
 
 // ListMissing returns a message with a remedy for each missing step. The caller must not modify the result.
@@ -50,6 +53,12 @@ func (c *Checker) ListMissing(ctx context.Context, settings *imageupdate.Setting
 	}
 	if settings.Namespace == "" {
 		return []string{NoNamespace}, nil
+	}
+	if runner := c.apis[settings.Provider]; runner != nil {
+		if _, err := runner.Check(); err != nil {
+			return []string{DescribeDeniedScans(settings, err)}, nil
+		}
+		return nil, nil
 	}
 	key := gitops.Hash(settings, allowedHosts)
 	if cached, isCached := c.results.Get(key); isCached {
@@ -111,4 +120,9 @@ func DescribeForbiddenScans(namespace string, isShared bool, user string) string
 	}
 	return "Candor is not allowed to request scans. With OLM, an administrator must first apply the release file " +
 		"admission.yaml. To grant access, run: " + command
+}
+
+// DescribeDeniedScans returns the message for an error from apiscan.Runner.Check.
+func DescribeDeniedScans(settings *imageupdate.Settings, err error) string {
+	return fmt.Sprintf("Candor is not allowed to request scans from %s: %v.", provider.ScannerOf(settings.Provider).Name, err)
 }

@@ -33,6 +33,7 @@ type Cause string
 const (
 	NeverScanned   Cause = "NeverScanned"
 	Injected       Cause = "InjectedContainer"
+	InitContainer  Cause = "InitContainer"
 	ReportInvalid  Cause = "ReportInvalid"
 	OtherImage     Cause = "OtherImageRunning"
 	ReportOutdated Cause = "ReportOutdated"
@@ -40,12 +41,14 @@ const (
 )
 
 // causes is sorted by the distance from being covered, farthest first.
-var causes = []Cause{NeverScanned, Injected, ReportInvalid, OtherImage, ReportOutdated, UnsupportedOS, ""}
+var causes = []Cause{NeverScanned, Injected, InitContainer, ReportInvalid, OtherImage, ReportOutdated, UnsupportedOS, ""}
 
 var descriptions = map[Cause]string{
 	NeverScanned: "The container has no vulnerability report. Check that the scanner runs, covers the namespace and can pull the image.",
 	Injected: "The container is not in the pod template, so the scanner does not report on it. " +
 		"Scan its image separately, or add the container to the template.",
+	InitContainer: "By default, RHACS does not report on init containers. " +
+		"Enable ROX_INIT_CONTAINER_SUPPORT if your version has it, or scan the image separately and suppress this Finding.",
 	ReportInvalid:  "The vulnerability report is invalid or was omitted. See status.omitted in the policy.",
 	OtherImage:     "A pod runs another image than the scanned one. Restart the pod, or deploy the image by digest.",
 	ReportOutdated: "The vulnerability report is outdated. Check that the scanner is running.",
@@ -277,6 +280,7 @@ func (c *Checker) explainMissingReport(
 ) (Cause, error) {
 	workload := reader.Ref{Kind: id.Kind, Name: id.Name}
 	controller := cmp.Or(reader.ControllerOf(pod), workload)
+	cause := NeverScanned
 	for _, resource := range []reader.Ref{controller, workload, {Kind: reader.PodKind, Name: pod.Name}} {
 		reports, err := c.Cluster.Reports(ctx, reportType, id.Namespace, resource)
 		if err != nil {
@@ -285,13 +289,22 @@ func (c *Checker) explainMissingReport(
 		if slices.ContainsFunc(reports, func(r findings.Report) bool { return r.IsPartial && r.Subject.Container == id.Container }) {
 			return ReportInvalid, nil
 		}
+		if len(reports) > 0 && c.isOmittedInitContainer(pod, id.Container) {
+			cause = InitContainer
+		}
 	}
 	if workload.Kind == reader.PodKind {
-		return NeverScanned, nil
+		return cause, nil
 	}
 	isInjected, err := c.Cluster.LacksContainer(ctx, id.Namespace, controller, id.Container)
 	if isInjected {
 		return Injected, err
 	}
-	return NeverScanned, err
+	return cause, err
+}
+
+// isOmittedInitContainer reports whether a container is an init container, and none of the scanners reports on those.
+func (c *Checker) isOmittedInitContainer(pod *corev1.Pod, name string) bool {
+	isInit := slices.ContainsFunc(pod.Spec.InitContainers, func(spec corev1.Container) bool { return spec.Name == name })
+	return isInit && !slices.ContainsFunc(c.Types, func(t findings.ReportType) bool { return !t.OmitsInitContainers })
 }

@@ -66,7 +66,43 @@ func (o Omissions) AddReport(reportType findings.ReportType, object *pool.Report
 				o.add(cause, len(omitted), fmt.Sprintf("%s in %s %s", omitted[0].ID, reportType.Kind.Kind, object.GetName()))
 			}
 		}
+		if reportType.Class == findings.ClassVulnerability && len(entries) > 0 {
+			omission := o[omissionKinds[unrated].Reason]
+			omission.Packages = mergePackages(omission.Packages, listHiddenPackages(object, entries))
+			o[omission.Reason] = omission
+		}
 	}
+}
+
+// listHiddenPackages returns the packages that have no entries in a report besides the omitted ones.
+func listHiddenPackages(object *pool.Report, omitted []findings.Entry) []string {
+	counts := map[string]int{}
+	for _, e := range omitted {
+		counts[e.Package]++
+	}
+	for _, subject := range object.Subjects() {
+		for _, report := range object.Read(subject.Kind, subject.Name) {
+			for _, e := range report.Entries {
+				counts[e.Package]--
+			}
+		}
+	}
+	var names []string
+	for name, count := range counts {
+		if name != "" && count == 0 {
+			names = append(names, findings.Truncate(name, 128))
+		}
+	}
+	return names
+}
+
+// mergePackages prefers short names, so that the paths of Go modules do not displace stdlib.
+func mergePackages(a, b []string) []string {
+	const maxPackages = 10
+	names := slices.Concat(a, b)
+	slices.SortFunc(names, func(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) })
+	names = slices.Compact(names)
+	return names[:min(len(names), maxPackages)]
 }
 
 // Rejection describes a Finding that the API server refused to create or update.
@@ -111,6 +147,7 @@ func (o Omissions) merge(kind candorv1alpha1.Omission, example string) {
 	if example = findings.Clean(example, 1024); omission.Example == "" || example < omission.Example {
 		omission.Example = example
 	}
+	omission.Packages = mergePackages(omission.Packages, kind.Packages)
 	o[kind.Reason] = omission
 }
 

@@ -26,6 +26,8 @@ type Container struct {
 	Image, Digest string
 	// IsImageMissing omits the image from the export, as Central does if it cannot load the image.
 	IsImageMissing bool
+	// IsClusterLocal is true if only the cluster can pull the image.
+	IsClusterLocal bool
 	// Scan is nil if the image has not been scanned.
 	Scan *Scan
 }
@@ -36,6 +38,10 @@ type Scan struct {
 	OperatingSystem string
 	Notes           []string
 	Vulnerabilities []Vulnerability
+	// CleanPackages lists the packages without vulnerabilities.
+	CleanPackages []string
+	// DataSource is the ID of the scanner.
+	DataSource string
 }
 
 // Vulnerability is a vulnerability in a package.
@@ -56,7 +62,7 @@ func (w Workload) Result(scanTime time.Time) map[string]any {
 	for _, c := range w.Containers {
 		containers = append(containers, message{
 			"id": w.Name + ":" + c.Name, "name": c.Name, "type": "REGULAR", "securityContext": nil, "volumes": []any{},
-			"image": message{"id": c.Digest, "idV2": "", "name": imageName(c.Image), "notPullable": false, "isClusterLocal": false},
+			"image": message{"id": c.Digest, "idV2": "", "name": imageName(c.Image), "notPullable": false, "isClusterLocal": c.IsClusterLocal},
 			"config": message{
 				"env": []any{message{"key": "PASSWORD", "value": w.Sensitive}}, "command": []any{w.Sensitive}, "args": []any{w.Sensitive},
 			},
@@ -74,13 +80,14 @@ func (w Workload) Result(scanTime time.Time) map[string]any {
 
 func imageName(image string) message {
 	registry, rest, _ := strings.Cut(image, "/")
+	rest, _, _ = strings.Cut(rest, "@")
 	remote, tag, _ := strings.Cut(rest, ":")
 	return message{"registry": registry, "remote": remote, "tag": tag, "fullName": image}
 }
 
 func (c Container) image(sensitive string, scanTime time.Time) message {
 	image := message{
-		"id": c.Digest, "name": imageName(c.Image), "names": []any{imageName(c.Image)}, "priority": "1",
+		"id": c.Digest, "name": imageName(c.Image), "names": []any{imageName(c.Image)}, "priority": "1", "isClusterLocal": c.IsClusterLocal,
 		"metadata": message{"v1": message{"layers": []any{message{"instruction": "ENV", "value": sensitive}}}},
 		"scan":     nil, "notes": []any{"MISSING_SCAN_DATA", "MISSING_SIGNATURE"},
 	}
@@ -90,6 +97,9 @@ func (c Container) image(sensitive string, scanTime time.Time) message {
 	components, notes := []any{}, []any{}
 	for _, note := range c.Scan.Notes {
 		notes = append(notes, note)
+	}
+	for _, name := range c.Scan.CleanPackages {
+		components = append(components, message{"name": name, "version": "1", "source": "OS", "vulns": []any{}})
 	}
 	for _, v := range c.Scan.Vulnerabilities {
 		i := slices.IndexFunc(components, func(c any) bool { return c.(message)["name"] == v.Package && c.(message)["version"] == v.Version })
@@ -110,6 +120,7 @@ func (c Container) image(sensitive string, scanTime time.Time) message {
 	}
 	image["notes"], image["scan"] = []any{"MISSING_SIGNATURE"}, message{
 		"scanTime": scanTime.UTC().Format(time.RFC3339Nano), "operatingSystem": c.Scan.OperatingSystem, "components": components, "notes": notes,
+		"dataSource": message{"id": c.Scan.DataSource, "name": "Scanner V4", "mirror": ""},
 	}
 	return image
 }

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package rhacsserver is a fake of the workload export in RHACS Central. Its messages follow StackRox's protobuf definitions
+// Package rhacsserver is a fake of the export and the scans in RHACS Central. Its messages follow StackRox's protobuf definitions
 // (api/v1/vuln_mgmt_service.proto, and deployment.proto, image.proto and vulnerability.proto in storage), and its errors follow
 // gRPC-Gateway. It has not been compared with a running Central.
 package rhacsserver
@@ -53,12 +53,17 @@ type Server struct {
 	workloads []Workload
 	fault     Fault
 	requests  int
+	scanner   Scanner
+	scans     []ScanRequest
+	// stored holds the latest scan of each digest.
+	stored map[string]storedScan
 }
 
 // Start starts a Server. The caller must close it.
 func Start() *Server {
-	s, mux := &Server{}, http.NewServeMux()
+	s, mux := &Server{stored: map[string]storedScan{}}, http.NewServeMux()
 	mux.HandleFunc("GET /v1/export/vuln-mgmt/workloads", s.export)
+	mux.HandleFunc("POST /v1/images/scan", s.scan)
 	s.Server = httptest.NewTLSServer(mux)
 	return s
 }

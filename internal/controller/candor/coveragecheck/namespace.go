@@ -115,7 +115,7 @@ func (n *namespace) trackGaps(s snapshot, now time.Time, grace time.Duration) {
 
 // predatesRestart reports whether the manager has restarted, and nothing suggests that a container was covered at any time.
 func (s snapshot) predatesRestart(c coverage.Container) bool {
-	isFromTheStart := c.Cause == coverage.NeverScanned || c.Cause == coverage.Injected || c.Cause == coverage.UnsupportedOS
+	isFromTheStart := slices.Contains([]coverage.Cause{coverage.NeverScanned, coverage.Injected, coverage.InitContainer, coverage.UnsupportedOS}, c.Cause)
 	return !s.selectedSince.IsZero() && isFromTheStart && !s.scannedBefore.Has(c.Identity(""))
 }
 

@@ -28,6 +28,7 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/cluster/deployers"
 	"github.com/candor-dev/candor/internal/cluster/secrets"
+	"github.com/candor-dev/candor/internal/fixes/apiscan"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/fixes/registry"
@@ -50,6 +51,8 @@ type Reconciler struct {
 	Secrets  *secrets.Secrets
 	Recorder events.EventRecorder
 	Metrics  *Metrics
+	// ScanAPIs has a Runner for each provider whose scanner takes requests.
+	ScanAPIs map[string]*apiscan.Runner
 	// ClusterNamespace holds the Secrets and scan Jobs of ClusterSignalPolicies. It can be empty.
 	ClusterNamespace string
 	// Platforms lists the platforms that a candidate must keep.
@@ -57,9 +60,12 @@ type Reconciler struct {
 	// Process identifies this run of the manager.
 	Process string
 
-	slots   scanSlots
-	retries retries
-	results *sizedcache.Cache[resultKey, scanResult]
+	// lifetime ends when the controller stops. It is set before the first reconciliation.
+	lifetime context.Context
+	changes  reportChanges
+	slots    scanSlots
+	retries  retries
+	results  *sizedcache.Cache[resultKey, scanResult]
 	// images maps namespaces to the []reportedImage in their reports.
 	images *lru.LRUExpireCache
 	// origins maps originKeys to values for status.origin, and releaseKeys to the ReleaseStates that were recently confirmed.
@@ -184,7 +190,7 @@ func (r *Reconciler) withdraw(ctx context.Context, u *candorv1alpha1.ImageUpdate
 	return r.cancelScan(ctx, u)
 }
 
-// cancelScan ends a running scan and deletes its Jobs, if that is allowed.
+// cancelScan ends a running scan and releases its requests, if that is allowed.
 func (r *Reconciler) cancelScan(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
 	if imageupdate.IsScanRunning(u) {
 		u.Status.Scan.EndTime = metav1.NewTime(r.Clock.Now())

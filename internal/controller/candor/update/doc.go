@@ -6,9 +6,11 @@
 // Tags and charts take the same steps: find the origin, list the candidates, scan and judge their images, propose, and advise. A tag is
 // treated as a release with one image.
 //
-// A package's fixed version says nothing about image tags, so only a scan of a digest is proof. The scans use suspended Jobs, because Trivy
-// Operator skips all other workloads without Pods. The permission to create Jobs would allow code to run as any ServiceAccount, so each
-// namespace grants it separately.
+// A package's fixed version says nothing about image tags, so only a scan of a digest is proof. The scanner interface has two
+// implementations: requests to an API, as for RHACS, and suspended Jobs.
+//
+// Trivy Operator skips all other workloads without Pods. The permission to create Jobs would allow code to run as any ServiceAccount,
+// so each namespace grants it separately.
 //
 //   - The running image is scanned along with the candidates, because reports from different days can differ for reasons other than the
 //     image. If a candidate has a vulnerability that an earlier scan of the running image lacks, the running image is scanned again before

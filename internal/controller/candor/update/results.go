@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -64,6 +65,9 @@ type results struct {
 func (r *Reconciler) openResults(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) (results, error) {
 	w, workloadErr := r.readFirstWorkload(ctx, u)
 	running, reportErr := r.readNewestReleaseReport(ctx, u)
+	if running != nil && r.reportType(u).Fetch != nil {
+		running.Updated = r.changes.latest(u.Namespace)
+	}
 	return results{r.results, u, settings, w, running, r.Clock.Now()}, errors.Join(workloadErr, reportErr)
 }
 
@@ -191,12 +195,27 @@ func (r *Reconciler) judge(
 			return err
 		}
 		judged.ScanTime = earliestStart(available, imageupdate.Pairs(c))
+		if cause := findFailure(available, imageupdate.Pairs(c)); cause != "" && imageupdate.HasFailedScan(judged) {
+			judged.Message = findings.Clean(fmt.Sprintf("%s: %s.", strings.TrimSuffix(judged.Message, "."), strings.TrimSuffix(cause, ".")), 512)
+		}
 		u.Status.Candidates[i] = judged
 		if judged.Verdict == candorv1alpha1.VerdictUnknown {
 			r.retries.schedule(u, judged, r.Clock.Now())
 		}
 	}
 	return nil
+}
+
+// findFailure returns the cause of the first failed scan, or an empty string.
+func findFailure(available map[string]scanResult, pairs []imageupdate.Pair) string {
+	for _, pair := range pairs {
+		for _, container := range []string{pair.Current, pair.Candidate} {
+			if result := available[container]; result.hasFailed() {
+				return result.failure
+			}
+		}
+	}
+	return ""
 }
 
 func earliestStart(available map[string]scanResult, pairs []imageupdate.Pair) metav1.Time {

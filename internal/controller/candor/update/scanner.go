@@ -35,7 +35,10 @@ type scanState struct {
 }
 
 // scannerFor takes the value of spec.provider.
-func (r *Reconciler) scannerFor(string) scanner {
+func (r *Reconciler) scannerFor(provider string) scanner {
+	if runner := r.ScanAPIs[provider]; runner != nil {
+		return apiScanner{r, runner}
+	}
 	return jobScanner{r}
 }
 

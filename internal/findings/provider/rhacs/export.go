@@ -4,11 +4,11 @@
 package rhacs
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"net/http"
 	"net/url"
 	"slices"
@@ -20,7 +20,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/secrettext"
 	"github.com/candor-dev/candor/internal/sparse"
 )
 
@@ -36,58 +35,42 @@ const (
 var exportFields = sparse.Of(slices.Concat(
 	[]string{"error.code"},
 	sparse.Under("result.deployment", "name", "type", "namespace", "clusterName", "containers.name", "containers.image.id", "containers.image.name"),
-	sparse.Under("result.images", "id", "name.fullName", "notes", "scan.notes", "scan.operatingSystem"),
-	sparse.Under("result.images.scan.components", "name", "version", "source", "vulns.cve", "vulns.severity", "vulns.fixedBy"),
+	sparse.Under("result.images", imagePaths...),
 )...)
-
-// settings holds the values in the provider's Secret.
-type settings struct {
-	central        *url.URL
-	token, cluster string
-}
-
-func readSettings(secret fs.FS) (settings, error) {
-	values := map[string]string{}
-	for _, key := range []string{"url", "token", "cluster"} {
-		content, err := fs.ReadFile(secret, key)
-		if err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return settings{}, fmt.Errorf("reading the candor-rhacs Secret: %w", err)
-		}
-		if values[key] = strings.TrimSpace(secrettext.Decode(content)); values[key] == "" {
-			return settings{}, fmt.Errorf("the candor-rhacs Secret has no value for the key %s: add the value", key)
-		}
-	}
-	central, err := url.Parse(values["url"]) // the error is not returned, because it quotes the URL
-	switch {
-	case err != nil || central.Scheme != "https" || central.Host == "" || central.User != nil || central.RawQuery != "":
-		return settings{}, errors.New("the key url in the candor-rhacs Secret must be an https URL without credentials or a query, " +
-			"such as https://central.stackrox.svc")
-	case strings.ContainsFunc(values["token"], func(r rune) bool { return r <= ' ' || r > '~' }):
-		return settings{}, errors.New("the key token in the candor-rhacs Secret must be an API token on one line, without spaces")
-	case strings.ContainsAny(values["cluster"], `",+`):
-		return settings{}, errors.New("the key cluster in the candor-rhacs Secret must be one name without quotes, commas or plus signs")
-	}
-	return settings{central: central, token: values["token"], cluster: values["cluster"]}, nil
-}
 
 // fetch implements findings.FetchFunc.
 func fetch(ctx context.Context, connection findings.Connection, visit func(*unstructured.Unstructured)) error {
-	s, err := readSettings(connection.Secret)
+	s, err := readSettings(connection.Secret, "token")
 	if err != nil {
 		return err
 	}
-	if err = s.export(ctx, connection.Client, visit); err != nil && strings.Contains(err.Error(), s.token) {
-		return errors.New(strings.ReplaceAll(err.Error(), s.token, "REDACTED")) // an error can quote a redirect or an invalid header
-	}
-	return err
+	return s.redact(s.export(ctx, connection.Client, visit))
 }
+
+// Export is like the report type's Fetch, but uses a user's own credentials.
+func Export(ctx context.Context, client *http.Client, login Login, visit func(*unstructured.Unstructured)) error {
+	if !strings.Contains(login.Endpoint, "://") {
+		login.Endpoint = "https://" + login.Endpoint
+	}
+	s, err := login.parse(variables)
+	if err != nil {
+		return err
+	}
+	return s.redact(s.export(ctx, client, visit))
+}
+
+// ErrSeveralClusters means that a Login must name its cluster.
+var ErrSeveralClusters = errors.New("the token has access to several clusters")
 
 func (s settings) export(ctx context.Context, client *http.Client, visit func(*unstructured.Unstructured)) error {
 	ctx, cancel := context.WithTimeout(ctx, exportTimeout)
 	defer cancel()
 	address := s.central.JoinPath(exportPath)
-	// One Central serves many clusters. Without quotes, the query would match every cluster whose name has this prefix.
-	address.RawQuery = url.Values{"query": {`Cluster:"` + s.cluster + `"`}, "timeout": {strconv.Itoa(int(exportTimeout.Seconds()))}}.Encode()
+	query := url.Values{"timeout": {strconv.Itoa(int(exportTimeout.Seconds()))}}
+	if s.cluster != "" { // without quotes, the query would match every cluster whose name has this prefix
+		query.Set("query", `Cluster:"`+s.cluster+`"`)
+	}
+	address.RawQuery = query.Encode()
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address.String(), nil)
 	if err != nil {
 		return fmt.Errorf("creating the request: %w", err)
@@ -95,18 +78,18 @@ func (s settings) export(ctx context.Context, client *http.Client, visit func(*u
 	request.Header.Set("Authorization", "Bearer "+s.token)
 	response, err := client.Do(request)
 	if err != nil {
-		return fmt.Errorf("connecting to Central: %w: check the keys url and ca.crt in the candor-rhacs Secret", errors.Unwrap(err))
+		return fmt.Errorf("connecting to Central: %w: check %s", errors.Unwrap(err), s.names.connection)
 	}
 	defer response.Body.Close()
 	switch status := response.StatusCode; status {
 	case http.StatusOK:
 		return s.readExport(response.Body, visit)
 	case http.StatusUnauthorized:
-		return errors.New("the token was rejected (HTTP 401): store a valid API token in the candor-rhacs Secret")
+		return fmt.Errorf("the token was rejected (HTTP 401): store a valid API token in %s", s.names.token)
 	case http.StatusForbidden:
 		return errors.New("the token lacks a permission (HTTP 403): grant its role read access to Deployment and Image")
 	case http.StatusNotFound, http.StatusNotImplemented:
-		return fmt.Errorf("the server has no export API (HTTP %d): check that the key url names Central 4.5 or newer", status)
+		return fmt.Errorf("the server has no export API (HTTP %d): check that %s names Central 4.5 or newer", status, s.names.url)
 	default:
 		return fmt.Errorf("the export failed with HTTP %d: check Central's log", status)
 	}
@@ -115,7 +98,7 @@ func (s settings) export(ctx context.Context, client *http.Client, visit func(*u
 // readExport reads a stream of messages. If Central fails after the first result, the status is still 200 and the last message is an error.
 func (s settings) readExport(body io.Reader, visit func(*unstructured.Unstructured)) error {
 	limited := &io.LimitedReader{R: body}
-	decoder, workloads := sparse.NewDecoder(limited), 0
+	decoder, cluster, workloads := sparse.NewDecoder(limited), s.cluster, 0
 	for {
 		limited.N = maxMessageBytes
 		start := decoder.InputOffset()
@@ -129,7 +112,9 @@ func (s settings) readExport(body io.Reader, visit func(*unstructured.Unstructur
 		_, isInvalid := errors.AsType[*jsontext.SyntacticError](err)
 		message, _ := value.(map[string]any)
 		result := object(message, "result")
-		switch deployment := object(result, "deployment"); {
+		deployment := object(result, "deployment")
+		cluster = cmp.Or(cluster, text(deployment, "clusterName"))
+		switch {
 		case errors.Is(err, context.DeadlineExceeded):
 			return fmt.Errorf("the export took longer than %s: check Central's load", exportTimeout)
 		case err != nil && (!isInvalid || errors.Is(err, io.ErrUnexpectedEOF)):
@@ -138,16 +123,18 @@ func (s settings) readExport(body io.Reader, visit func(*unstructured.Unstructur
 			code, _ := object(message, "error")["code"].(int64)
 			return fmt.Errorf("the export ended with gRPC status %d: check Central's log", code)
 		case err != nil || text(deployment, "namespace") == "":
-			return errors.New("the response is not an RHACS export: check the key url in the candor-rhacs Secret")
-		case text(deployment, "clusterName") == s.cluster:
+			return fmt.Errorf("the response is not an RHACS export: check %s", s.names.url)
+		case text(deployment, "clusterName") == cluster:
 			workloads++
 			for _, report := range NewReports(result) {
 				visit(report)
 			}
+		case s.cluster == "":
+			return fmt.Errorf("%w, such as %.64q and %.64q", ErrSeveralClusters, cluster, text(deployment, "clusterName"))
 		}
 	}
 	if workloads == 0 { // Candor itself is a workload
-		return errors.New("the export has no workloads: check the key cluster in the candor-rhacs Secret, and the token's access scope")
+		return fmt.Errorf("the export has no workloads: check %s, and the token's access scope", s.names.cluster)
 	}
 	return nil
 }

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package rhacs reads image vulnerabilities from the export API of Red Hat Advanced Cluster Security for Kubernetes (RHACS, or StackRox).
+// Package rhacs reads and requests image scans in Red Hat Advanced Cluster Security for Kubernetes (RHACS, or StackRox).
 // It decodes only the fields that Candor uses. The export also has environment variables and annotations, which can contain secrets.
 package rhacs
 
@@ -11,14 +11,22 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/google/osv-scalibr/semantic"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider/untrusted"
+	"github.com/candor-dev/candor/internal/sparse"
 )
 
 var kind = schema.GroupVersionKind{Version: "v1", Kind: "ImageScan"}
+
+// imagePaths lists the fields of a storage.Image that Candor reads.
+var imagePaths = slices.Concat(
+	[]string{"id", "name.fullName", "notes", "isClusterLocal", "scan.notes", "scan.operatingSystem", "scan.dataSource.id"},
+	sparse.Under("scan.components", "name", "version", "source", "vulns.cve", "vulns.severity", "vulns.fixedBy"),
+)
 
 // Vulnerabilities returns the report type for the "rhacs" provider. Each entry is a vulnerability in a package. Each container in a
 // workload has its own report.
@@ -27,7 +35,8 @@ func Vulnerabilities() findings.ReportType {
 		Provider: "rhacs", Class: findings.ClassVulnerability, Kind: kind, Fetch: fetch, One: "vulnerability", Many: "vulnerabilities",
 		Install:    "create the candor-rhacs Secret in the manager's namespace with the keys url, token and cluster",
 		OLMPackage: "rhacs-operator", OLMVersions: ">=4.5.0", // the first version with the export API
-		Read: read,
+		Read: read, OmitsInitContainers: true,
+		Scanner: &findings.Scanner{Name: "RHACS", LogCommand: "kubectl -n stackrox logs deployment/central", API: scanAPI{}},
 	}
 }
 
@@ -69,27 +78,80 @@ func read(report *unstructured.Unstructured) ([]findings.Report, *findings.Drop)
 	if !findings.ValidObject(subject.Kind, subject.Name) || !findings.ValidObject("Container", subject.Container) {
 		return nil, findings.NewDrop(findings.DropNoResourceName, "the workload's type or name, or the container's name, is invalid")
 	}
+	result, drop := readImage(image)
+	name := object(object(container, "image"), "name")
+	result.Subject, result.Name = subject, findings.Truncate(report.GetName(), findings.MaxName)
+	result.Artifact = untrusted.Artifact(text(name, "registry"), text(name, "remote"), text(name, "tag"), text(image, "id"))
+	return []findings.Report{result}, drop
+}
+
+// readImage returns the parts of a report that do not depend on the workload.
+func readImage(image map[string]any) (findings.Report, *findings.Drop) {
+	const maxBytes = 64
+	scan := object(image, "scan")
 	var drop *findings.Drop
-	entries, problem := readEntries(object(image, "scan"))
+	rows, problem := readEntries(scan)
 	if gap := describeMissingScanData(image); gap != "" {
 		drop = findings.NewDrop(findings.DropNotScanned, gap)
 	} else if problem != "" {
 		drop = findings.NewDrop(findings.DropMalformed, problem)
 	}
-	name := object(object(container, "image"), "name")
-	return []findings.Report{{
-		Subject: subject, Name: findings.Truncate(report.GetName(), findings.MaxName), Entries: findings.SortEntries(entries), IsPartial: drop != nil,
-		Artifact: untrusted.Artifact(text(name, "registry"), text(name, "remote"), text(name, "tag"), text(image, "id")),
-	}}, drop
+	report := findings.Report{
+		IsPartial: drop != nil, HasPackages: len(objects(scan, "components")) > 0,
+		DataSource: findings.Clean(text(object(scan, "dataSource"), "id"), maxBytes),
+	}
+	report.IsClusterLocal, _ = image["isClusterLocal"].(bool)
+	report.Entries, report.MergedRows = mergeRows(rows)
+	family, version, _ := strings.Cut(text(scan, "operatingSystem"), ":")
+	if report.HasPackages && family != "unknown" { // an operating system without packages was not read
+		report.OSFamily = findings.Clean(family, maxBytes)
+	}
+	if hasNote(scan, "OS_CVES_STALE") {
+		report.EndOfLifeOS = cmp.Or(findings.Clean(family+" "+version, maxBytes), "unknown")
+	}
+	return report, drop
+}
+
+// mergeRows keeps one row for each ID in a package: the most severe one, and among those the one with the highest fix. RHACS has a row for
+// each advisory, and a later advisory can complete a fix.
+func mergeRows(rows []findings.Entry) (entries, merged []findings.Entry) {
+	type key struct{ id, name, version string }
+	positions := make(map[key]int, len(rows))
+	entries = rows[:0]
+	for _, row := range findings.SortEntries(rows) {
+		k := key{row.ID, row.Package, row.Installed}
+		i, isRepeated := positions[k]
+		if !isRepeated {
+			positions[k] = len(entries)
+			entries = append(entries, row)
+			continue
+		}
+		kept := &entries[i]
+		if row.Rank == kept.Rank && isHigher(row.Fixed, kept.Fixed) {
+			*kept, row = row, *kept
+		}
+		merged = append(merged, row)
+	}
+	return entries, merged
+}
+
+// isHigher compares two fixes of one package. RPM's rules accept the versions of any ecosystem, and order their numbers correctly.
+func isHigher(a, b string) bool {
+	if a == "" || b == "" {
+		return a != ""
+	}
+	order, err := semantic.MustParse(a, "Red Hat").CompareStr(b)
+	return err == nil && order > 0
+}
+
+func hasNote(o map[string]any, note string) bool {
+	notes, _ := o["notes"].([]any)
+	return slices.Contains(notes, any(note))
 }
 
 // describeMissingScanData returns the reason why an image's scan cannot prove that a vulnerability is gone, or an empty string.
 func describeMissingScanData(image map[string]any) string {
 	scan := object(image, "scan")
-	hasNote := func(o map[string]any, note string) bool {
-		notes, _ := o["notes"].([]any)
-		return slices.Contains(notes, any(note))
-	}
 	if len(scan) == 0 || hasNote(image, "MISSING_SCAN_DATA") {
 		return "RHACS has not scanned the image"
 	}

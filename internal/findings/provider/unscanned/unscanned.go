@@ -19,7 +19,7 @@ import (
 func Containers() findings.ReportType {
 	return findings.ReportType{
 		Provider: coverage.Provider, Kind: schema.GroupVersionKind{Kind: "CoverageCheck"}, IsInternal: true, Class: findings.ClassCheck,
-		Install: "also select a vulnerability provider, such as trivy", One: "missing scan", Many: "missing scans",
+		Install: "also select a vulnerability provider, such as trivy or rhacs", One: "missing scan", Many: "missing scans",
 		Read: func(object *unstructured.Unstructured) ([]findings.Report, *findings.Drop) {
 			report, _ := object.Object["report"].(findings.Report)
 			return []findings.Report{report}, nil

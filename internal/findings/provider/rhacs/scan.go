@@ -1,0 +1,132 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package rhacs
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/sparse"
+)
+
+const (
+	scanPath = "/v1/images/scan"
+	// scanKey holds a token of its own, because the write access that a scan needs can also delete images from RHACS.
+	scanKey = "scanToken"
+	// scanTimeout is Central's own limit.
+	scanTimeout = 10 * time.Minute
+	// maxClockSkew is how long before its request a scan may be dated.
+	maxClockSkew = 10 * time.Minute
+)
+
+var scanFields = sparse.Of(slices.Concat(imagePaths, []string{"scan.scanTime"})...)
+
+// scanRequest is a v1.ScanImageRequest.
+type scanRequest struct {
+	ImageName string `json:"imageName"`
+	// Without Force, Central returns a stored scan of any age.
+	Force bool `json:"force"`
+	// Without IncludeSnoozed, deferred vulnerabilities look fixed.
+	IncludeSnoozed bool   `json:"includeSnoozed"`
+	Cluster        string `json:"cluster,omitempty"`
+	Namespace      string `json:"namespace,omitempty"`
+}
+
+type scanAPI struct{}
+
+// Identify implements findings.ScanAPI.
+func (scanAPI) Identify(secret fs.FS) (string, error) {
+	s, err := readSettings(secret, scanKey)
+	if errors.Is(err, missingKeyError(scanKey)) {
+		return "", errors.New("an administrator must add the key scanToken to the candor-rhacs Secret, with an API token that has write access to Image")
+	}
+	if err != nil {
+		return "", err
+	}
+	return fmt.Sprintf("%x", sha256.Sum256([]byte(s.central.String()+" "+s.token))), nil
+}
+
+// Scan implements findings.ScanAPI.
+func (scanAPI) Scan(ctx context.Context, connection findings.Connection, r findings.ScanRequest) (*findings.Report, error) {
+	s, err := readSettings(connection.Secret, scanKey)
+	if err != nil {
+		return nil, err
+	}
+	body := scanRequest{ImageName: r.Image, Force: true, IncludeSnoozed: true}
+	if r.Namespace != "" {
+		body.Cluster, body.Namespace = s.cluster, r.Namespace
+	}
+	ctx, cancel := context.WithTimeout(ctx, scanTimeout)
+	defer cancel()
+	image, err := s.scan(ctx, connection.Client, body)
+	switch {
+	case err == nil:
+		return readScan(image, r)
+	case errors.Is(ctx.Err(), context.DeadlineExceeded):
+		return nil, errors.New("the scan timed out")
+	default:
+		return nil, err
+	}
+}
+
+// scan returns a storage.Image. It never reads the text of an error, which names the registries and clusters of other tenants.
+func (s settings) scan(ctx context.Context, client *http.Client, body scanRequest) (map[string]any, error) {
+	encoded, _ := json.Marshal(body) // strings and booleans cannot fail
+	request, err := http.NewRequestWithContext(ctx, http.MethodPost, s.central.JoinPath(scanPath).String(), bytes.NewReader(encoded))
+	if err != nil {
+		return nil, fmt.Errorf("creating the request: %w", err)
+	}
+	request.Header.Set("Authorization", "Bearer "+s.token)
+	request.Header.Set("Content-Type", "application/json")
+	response, err := client.Do(request)
+	if err != nil {
+		return nil, errors.New("the connection to Central failed")
+	}
+	defer response.Body.Close()
+	switch status := response.StatusCode; {
+	case status == http.StatusUnauthorized:
+		return nil, findings.ScanDeniedError("the token was rejected (HTTP 401), so an administrator must replace " + s.names.token)
+	case status == http.StatusForbidden:
+		return nil, findings.ScanDeniedError("the scanToken lacks a permission (HTTP 403), so an administrator must grant its role write access to Image")
+	case status == http.StatusNotFound && body.Namespace != "":
+		return nil, fmt.Errorf("the access scope of the scanToken probably excludes namespace %s (HTTP 404)", body.Namespace)
+	case status == http.StatusGatewayTimeout:
+		return nil, errors.New("the scan timed out in Central or a proxy (HTTP 504)")
+	case status != http.StatusOK:
+		return nil, fmt.Errorf("the scan failed in Central (HTTP %d)", status)
+	}
+	value, err := scanFields.Decode(sparse.NewDecoder(io.LimitReader(response.Body, maxMessageBytes)))
+	image, isObject := value.(map[string]any)
+	if err != nil || !isObject {
+		return nil, errors.New("the response broke off, or is not an RHACS scan")
+	}
+	return image, nil
+}
+
+// readScan returns an error unless image has a complete scan that Central made for the request.
+func readScan(image map[string]any, r findings.ScanRequest) (*findings.Report, error) {
+	_, digest, _ := strings.Cut(r.Image, "@")
+	report, drop := readImage(image)
+	scanned, err := time.Parse(time.RFC3339, text(object(image, "scan"), "scanTime"))
+	switch {
+	case text(image, "id") != digest:
+		return nil, errors.New("the response is about another digest")
+	case drop != nil:
+		return nil, errors.New(drop.Detail)
+	case err != nil || scanned.Before(r.Time.Add(-maxClockSkew)):
+		return nil, errors.New("the response has an earlier scan, or Central's clock is behind")
+	}
+	return &report, nil
+}

@@ -1,0 +1,84 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package rhacs
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"net/url"
+	"strings"
+
+	"github.com/candor-dev/candor/internal/secrettext"
+)
+
+// Login gives access to Central.
+type Login struct {
+	// Endpoint is an https URL, or has the form HOST:PORT.
+	Endpoint string
+	Token    string
+	// Cluster can be empty if the token has access to one cluster.
+	Cluster string
+}
+
+// names holds the names under which the user has set the values of a Login.
+type names struct{ url, token, cluster, connection string }
+
+var variables = names{url: "ROX_ENDPOINT", token: "ROX_API_TOKEN", cluster: "ROX_CLUSTER", connection: "ROX_ENDPOINT and ROX_CA_CERT_FILE"}
+
+// settings is a valid Login.
+type settings struct {
+	central        *url.URL
+	token, cluster string
+	names          names
+}
+
+// missingKeyError is the name of a key that the Secret lacks.
+type missingKeyError string
+
+func (e missingKeyError) Error() string {
+	return "the candor-rhacs Secret has no value for the key " + string(e) + ": add the value"
+}
+
+// readSettings reads the provider's Secret, with the token in the given key.
+func readSettings(secret fs.FS, tokenKey string) (settings, error) {
+	values := map[string]string{}
+	for _, key := range []string{"url", tokenKey, "cluster"} {
+		content, err := fs.ReadFile(secret, key)
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return settings{}, fmt.Errorf("reading the candor-rhacs Secret: %w", err)
+		}
+		values[key] = strings.TrimSpace(secrettext.Decode(content))
+		if values[key] == "" {
+			return settings{}, missingKeyError(key)
+		}
+	}
+	const where = " in the candor-rhacs Secret"
+	login := Login{Endpoint: values["url"], Token: values[tokenKey], Cluster: values["cluster"]}
+	return login.parse(names{
+		url: "the key url" + where, token: "the key " + tokenKey + where, cluster: "the key cluster" + where,
+		connection: "the keys url and ca.crt" + where,
+	})
+}
+
+func (l Login) parse(n names) (settings, error) {
+	central, err := url.Parse(l.Endpoint) // the error is not returned, because it quotes the URL
+	switch {
+	case err != nil || central.Scheme != "https" || central.Host == "" || central.User != nil || central.RawQuery != "":
+		return settings{}, fmt.Errorf("%s must be an https URL without credentials or a query, such as https://central.stackrox.svc", n.url)
+	case l.Token == "" || strings.ContainsFunc(l.Token, func(r rune) bool { return r <= ' ' || r > '~' }):
+		return settings{}, fmt.Errorf("%s must be an API token on one line, without spaces", n.token)
+	case strings.ContainsAny(l.Cluster, `",+`):
+		return settings{}, fmt.Errorf("%s must be one name without quotes, commas or plus signs", n.cluster)
+	}
+	return settings{central: central, token: l.Token, cluster: l.Cluster, names: n}, nil
+}
+
+// redact removes the token from err, which can quote a redirect or an invalid header.
+func (s settings) redact(err error) error {
+	if err != nil && strings.Contains(err.Error(), s.token) {
+		return errors.New(strings.ReplaceAll(err.Error(), s.token, "REDACTED"))
+	}
+	return err
+}
