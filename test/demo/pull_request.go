@@ -27,6 +27,9 @@ import (
 // essentialLine matches the lines of a pull request's description that the demo shows.
 var essentialLine = regexp.MustCompile(`Candor rendered|The scan found|### Removed|` + newCVE)
 
+// markup matches the parts of those lines that the Git server renders.
+var markup = regexp.MustCompile("### |[*`[]|]\\(.*?\\)")
+
 // showCandidates shows the verdicts on the newer tags.
 func (d *demo) showCandidates(ctx context.Context) error {
 	if err := d.waitForRenderer(); err != nil {
@@ -96,7 +99,7 @@ func (d *demo) showPullRequest(ctx context.Context) error {
 	d.printIndented(fmt.Sprintf("#%d %s", pull.Number, pull.Title))
 	for line := range strings.Lines(pull.Body) {
 		if essentialLine.MatchString(line) {
-			d.printIndented(strings.NewReplacer("### ", "", "*", "", "`", "").Replace(line)) // the Git server renders this markup
+			d.printIndented(markup.ReplaceAllString(line, ""))
 		}
 	}
 	for _, name := range workloads {

@@ -29,7 +29,7 @@ type Repository struct {
 type PullRequest struct {
 	Number             int64
 	Title, Body, State string
-	Merged             bool
+	Merged, Draft      bool
 	Labels             []struct{ Name string }
 	URL                string `json:"html_url"`
 }
@@ -134,6 +134,12 @@ func (r *Repository) Diff(number int64) string {
 func (r *Repository) Close(number int64) {
 	r.t.Helper()
 	r.send(http.MethodPatch, fmt.Sprint("/pulls/", number), map[string]string{"state": "closed"})
+}
+
+// Edit replaces the title and the description of a pull request.
+func (r *Repository) Edit(number int64, title, body string) {
+	r.t.Helper()
+	r.send(http.MethodPatch, fmt.Sprint("/pulls/", number), map[string]string{"title": title, "body": body})
 }
 
 // Merge merges a pull request and deletes its branch.

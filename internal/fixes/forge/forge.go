@@ -51,8 +51,8 @@ type Repository interface {
 	FindPullRequest(ctx context.Context, base, branch string) (*PullRequest, error)
 	// GetPullRequest returns the pull request with the given number.
 	GetPullRequest(ctx context.Context, number int64) (*PullRequest, error)
-	// CreatePullRequest opens a pull request.
-	CreatePullRequest(ctx context.Context, base, branch, title, body string) (*PullRequest, error)
+	// CreatePullRequest opens a pull request. A server without drafts returns ErrNoDrafts, or a result for which IgnoresDraftPrefix is true.
+	CreatePullRequest(ctx context.Context, p NewPullRequest) (*PullRequest, error)
 	// ListOpenPullRequests returns the newest open pull requests from this repository's other branches to base, in one request.
 	ListOpenPullRequests(ctx context.Context, base string) ([]*PullRequest, error)
 	// AddLabels adds labels to a pull request. GitHub and GitLab create a label that does not exist, and Gitea yields a *MissingLabelError.
@@ -125,8 +125,19 @@ type PullRequest struct {
 	Number           int64
 	URL, Title, Body string
 	State            State
+
+	// The remaining fields are not part of the hash that identifies an attempt.
+
 	// Commit is the latest commit of the pull request's branch. A server can update it some time after a push.
-	Commit string `json:"-"` // not part of the hash that identifies an attempt
+	Commit  string `json:"-"`
+	Branch  string `json:"-"`
+	IsDraft bool   `json:"-"`
+}
+
+// NewPullRequest describes a pull request to open.
+type NewPullRequest struct {
+	Base, Branch, Title, Body string
+	IsDraft                   bool
 }
 
 // Options identifies a repository and the credentials for it.

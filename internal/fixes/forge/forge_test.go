@@ -180,12 +180,12 @@ func checkContract(t *testing.T, o forge.Options, u user) {
 	t.Log("opens, closes and reopens a pull request")
 	g.Expect(r.FindPullRequest(ctx, "main", change.Branch)).To(BeNil())
 	g.Expect(r.FindPullRequest(ctx, base, change.Branch)).To(BeNil())
-	p, err := r.CreatePullRequest(ctx, base, change.Branch, "Title", "Body")
+	p, err := r.CreatePullRequest(ctx, forge.NewPullRequest{Base: base, Branch: change.Branch, Title: "Title", Body: "Body"})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(p.URL).To(HaveSuffix(fmt.Sprint("/", p.Number)))
-	open := &forge.PullRequest{Number: p.Number, URL: p.URL, Title: "Title", Body: "Body", State: forge.Open, Commit: commit}
+	open := &forge.PullRequest{Number: p.Number, URL: p.URL, Title: "Title", Body: "Body", State: forge.Open, Branch: change.Branch, Commit: commit}
 	g.Expect(r.FindPullRequest(ctx, base, change.Branch)).To(Equal(open))
-	_, err = r.CreatePullRequest(ctx, base, change.Branch, "Title", "Body")
+	_, err = r.CreatePullRequest(ctx, forge.NewPullRequest{Base: base, Branch: change.Branch, Title: "Title", Body: "Body"})
 	g.Expect(statusOf(err)).To(BeElementOf(409, 422))
 	g.Expect(r.UpdatePullRequest(ctx, p.Number, forge.Closed, "Obsolete")).To(HaveField("State", forge.Closed))
 	g.Expect(r.FindPullRequest(ctx, base, change.Branch)).To(And(HaveField("State", forge.Closed), HaveField("Body", "Obsolete")))
@@ -199,7 +199,7 @@ func checkContract(t *testing.T, o forge.Options, u user) {
 	change.Branch = "candor/declined"
 	commit, err = r.CreateBranch(ctx, change)
 	g.Expect(err).NotTo(HaveOccurred())
-	declined, err := r.CreatePullRequest(ctx, base, change.Branch, "Title", "Body")
+	declined, err := r.CreatePullRequest(ctx, forge.NewPullRequest{Base: base, Branch: change.Branch, Title: "Title", Body: "Body"})
 	g.Expect(err).NotTo(HaveOccurred())
 	u.Commit(change.Branch, map[string]string{"notes.txt": "tested"})
 	g.Expect(r.GetBranch(ctx, change.Branch)).NotTo(HaveField("ID", commit))
@@ -267,7 +267,7 @@ func TestErrorsAreReportedAfterOneRequest(t *testing.T) {
 				_, err := connect(t, forge.Options{
 					Provider: provider, Host: s.URL, Token: "s3cret", Clock: clocktesting.NewFakePassiveClock(now),
 					Observe: func(_ string, status int) { statuses = append(statuses, status) },
-				}).CreatePullRequest(t.Context(), "main", "new", "Title", "Body")
+				}).CreatePullRequest(t.Context(), forge.NewPullRequest{Base: "main", Branch: "new", Title: "Title", Body: "Body"})
 				g, got := NewWithT(t), (*forge.Error)(nil)
 				g.Expect(errors.As(err, &got)).To(BeTrue(), "%v", err)
 				g.Expect(*got).To(Equal(c.want))

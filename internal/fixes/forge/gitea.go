@@ -124,8 +124,9 @@ func (g *gitea) GetPullRequest(ctx context.Context, number int64) (*PullRequest,
 	return g.sendPullRequest(ctx, http.MethodGet, fmt.Sprint("/pulls/", number), nil)
 }
 
-func (g *gitea) CreatePullRequest(ctx context.Context, base, branch, title, body string) (*PullRequest, error) {
-	return g.sendPullRequest(ctx, http.MethodPost, "/pulls", map[string]string{"base": base, "head": branch, "title": title, "body": body})
+func (g *gitea) CreatePullRequest(ctx context.Context, p NewPullRequest) (*PullRequest, error) {
+	request := map[string]string{"base": p.Base, "head": p.Branch, "title": p.titleWith(giteaDraft), "body": p.Body}
+	return g.sendPullRequest(ctx, http.MethodPost, "/pulls", request)
 }
 
 func (g *gitea) UpdatePullRequest(ctx context.Context, number int64, state State, body string) (*PullRequest, error) {
@@ -178,7 +179,7 @@ type giteaPullRequest struct {
 	Number             int64
 	URL                string `json:"html_url"`
 	Title, Body, State string
-	Merged             bool
+	Merged, Draft      bool
 	Head, Base         struct {
 		SHA, Ref   string
 		Repository int64 `json:"repo_id"`
@@ -186,7 +187,10 @@ type giteaPullRequest struct {
 }
 
 func (p giteaPullRequest) convert() *PullRequest {
-	return &PullRequest{Number: p.Number, URL: p.URL, Title: p.Title, Body: p.Body, State: stateOf(p.State == "closed", p.Merged), Commit: p.Head.SHA}
+	return &PullRequest{
+		Number: p.Number, URL: p.URL, Title: p.Title, Body: p.Body, State: stateOf(p.State == "closed", p.Merged),
+		Commit: p.Head.SHA, Branch: p.Head.Ref, IsDraft: p.Draft,
+	}
 }
 
 func (g *gitea) sendPullRequest(ctx context.Context, method, resource string, in any) (*PullRequest, error) {

@@ -189,12 +189,17 @@ func (g *gitHub) GetPullRequest(ctx context.Context, number int64) (*PullRequest
 	return fromGitHub(g.client.PullRequests.Get(ctx, g.Owner, g.Name, int(number)))
 }
 
-func (g *gitHub) CreatePullRequest(ctx context.Context, base, branch, title, body string) (*PullRequest, error) {
+func (g *gitHub) CreatePullRequest(ctx context.Context, p NewPullRequest) (*PullRequest, error) {
 	if err := g.logIn(ctx); err != nil {
 		return nil, err
 	}
-	return fromGitHub(g.client.PullRequests.Create(ctx, g.Owner, g.Name,
-		github.CreatePullRequest{Base: base, Head: branch, Title: &title, Body: &body}))
+	pull, err := fromGitHub(g.client.PullRequests.Create(ctx, g.Owner, g.Name,
+		github.CreatePullRequest{Base: p.Base, Head: p.Branch, Title: &p.Title, Body: &p.Body, Draft: &p.IsDraft}))
+	// Drafts depend on the owner's plan, and this response has no error code.
+	if IsUnprocessable(err) && strings.Contains(err.Error(), "Draft pull requests are not supported") {
+		return nil, fmt.Errorf("%w: %w", ErrNoDrafts, err)
+	}
+	return pull, err
 }
 
 func (g *gitHub) UpdatePullRequest(ctx context.Context, number int64, state State, body string) (*PullRequest, error) {
@@ -256,6 +261,7 @@ func fromGitHub(p *github.PullRequest, _ *github.Response, err error) (*PullRequ
 	}
 	return &PullRequest{
 		Number: int64(p.GetNumber()), URL: p.GetHTMLURL(), Title: p.GetTitle(), Body: p.GetBody(), Commit: p.GetHead().GetSHA(),
+		Branch: p.GetHead().GetRef(), IsDraft: p.GetDraft(),
 		State: stateOf(p.GetState() == "closed", p.MergedAt != nil), // lists omit the "merged" field
 	}, nil
 }

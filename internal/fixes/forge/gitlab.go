@@ -112,9 +112,9 @@ func (g *gitLab) GetPullRequest(ctx context.Context, number int64) (*PullRequest
 	return fromGitLab(g.client.MergeRequests.GetMergeRequest(g.project, number, nil, gitlab.WithContext(ctx)))
 }
 
-func (g *gitLab) CreatePullRequest(ctx context.Context, base, branch, title, body string) (*PullRequest, error) {
+func (g *gitLab) CreatePullRequest(ctx context.Context, p NewPullRequest) (*PullRequest, error) {
 	return fromGitLab(g.client.MergeRequests.CreateMergeRequest(g.project, &gitlab.CreateMergeRequestOptions{
-		TargetBranch: &base, SourceBranch: &branch, Title: &title, Description: &body, RemoveSourceBranch: new(true),
+		TargetBranch: &p.Base, SourceBranch: &p.Branch, Title: new(p.titleWith(gitLabDraft)), Description: &p.Body, RemoveSourceBranch: new(true),
 	}, gitlab.WithContext(ctx)))
 }
 
@@ -164,6 +164,7 @@ func fromGitLab(m *gitlab.MergeRequest, _ *gitlab.Response, err error) (*PullReq
 		return nil, err
 	}
 	return &PullRequest{
-		Number: m.IID, URL: m.WebURL, Title: m.Title, Body: m.Description, State: stateOf(m.State == "closed", m.State == "merged"), Commit: m.SHA,
+		Number: m.IID, URL: m.WebURL, Title: m.Title, Body: m.Description, State: stateOf(m.State == "closed", m.State == "merged"),
+		Commit: m.SHA, Branch: m.SourceBranch, IsDraft: m.Draft,
 	}, nil
 }

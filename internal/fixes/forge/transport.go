@@ -54,6 +54,15 @@ func IsUnprocessable(err error) bool {
 	return errors.As(err, &e) && e.Status == http.StatusUnprocessableEntity
 }
 
+// IsTemporary reports whether a request has failed because of the network, a rate limit or a server that is down.
+func IsTemporary(err error) bool {
+	if e, isResponse := errors.AsType[*Error](err); isResponse {
+		return e.IsRateLimit || e.Status > http.StatusInternalServerError
+	}
+	_, isUnreachable := errors.AsType[*url.Error](err)
+	return isUnreachable
+}
+
 // transport converts error responses to an *Error, so that all providers report failures in the same way.
 type transport struct {
 	options Options

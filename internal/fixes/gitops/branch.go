@@ -42,6 +42,11 @@ func ChangeName(base string, p manifest.Place, to manifest.Image) string {
 
 // ChangeNameFor returns the name that an edit would have for another version and digest.
 func ChangeNameFor(base string, found manifest.Result, version, digest string) string {
+	return ChangeName(base, found.Places[0], imageFor(found, version, digest))
+}
+
+// imageFor returns the image that an edit would set for another version and digest.
+func imageFor(found manifest.Result, version, digest string) manifest.Image {
 	to := found.Image
 	if to.Tag != "" {
 		to.Tag = version
@@ -49,7 +54,7 @@ func ChangeNameFor(base string, found manifest.Result, version, digest string) s
 	if to.Digest != "" {
 		to.Digest = digest
 	}
-	return ChangeName(base, found.Places[0], to)
+	return to
 }
 
 // IsBranchFor compares only the hash in a result of ChangeName. A branch can have another prefix, a number, and the name of a companion.
@@ -74,6 +79,8 @@ const (
 	NotCompared Fit = iota
 	Fits
 	Conflicts
+	// Differs means that the branch does not set the scanned version.
+	Differs
 )
 
 // HasEdit reports whether a file in a branch has each changed line of an edit, between the same neighbors. Otherwise, Git cannot merge the

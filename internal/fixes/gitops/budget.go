@@ -77,7 +77,7 @@ func Reserve(operating *candorv1alpha1.OperatingPolicy, settings *imageupdate.Se
 		{"The limit of 500 recorded attempts for one namespace", firstExpiryIfFull(own, maxNamespaceAttempts)},
 	}, func(a, b limit) int { return a.resetTime.Compare(b.resetTime) })
 	if now.Before(last.resetTime) {
-		return &Wait{Reason: candorv1alpha1.WaitBudget, ResetTime: last.resetTime, Message: fmt.Sprintf(
+		return &Wait{Reason: candorv1alpha1.WaitBudget, ResetTime: last.resetTime, limit: last.field, Message: fmt.Sprintf(
 			"%s allows no pull request until %s. Wait, or raise maxPullRequests.", last.field, last.resetTime.UTC().Format(time.RFC3339))}
 	}
 	all = append(all, candorv1alpha1.PullRequestAttempt{
@@ -119,4 +119,29 @@ func firstExpiryIfFull(attempts []candorv1alpha1.PullRequestAttempt, limit int) 
 func Release(operating *candorv1alpha1.OperatingPolicy, id string) {
 	operating.Status.PullRequestAttempts = slices.DeleteFunc(operating.Status.PullRequestAttempts,
 		func(a candorv1alpha1.PullRequestAttempt) bool { return a.ID == id })
+}
+
+// ReservationID identifies the attempt that keeps the budget for u's next pull request while Candor closes the previous one.
+func ReservationID(u *candorv1alpha1.ImageUpdate) string {
+	return Hash(u.Namespace + "/" + u.Name)
+}
+
+// FindReservation returns a copy of the attempt that has u's ReservationID, or nil.
+func FindReservation(operating *candorv1alpha1.OperatingPolicy, u *candorv1alpha1.ImageUpdate, now time.Time) *candorv1alpha1.PullRequestAttempt {
+	id := ReservationID(u)
+	for _, a := range operating.Status.PullRequestAttempts {
+		if a.ID == id && now.Before(a.ExpiryTime.Time) {
+			return &a
+		}
+	}
+	return nil
+}
+
+// KeepTurn makes an interrupted attempt u's reservation, so that its retry counts once, and does not queue again.
+func KeepTurn(operating *candorv1alpha1.OperatingPolicy, u *candorv1alpha1.ImageUpdate, id string) {
+	for i := range operating.Status.PullRequestAttempts {
+		if a := &operating.Status.PullRequestAttempts[i]; a.ID == id {
+			a.ID = ReservationID(u)
+		}
+	}
 }

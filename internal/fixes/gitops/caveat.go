@@ -6,13 +6,13 @@ package gitops
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/manifest"
 )
 
 // ScanHash changes with the images and vulnerabilities that a description states.
@@ -24,6 +24,9 @@ func ScanHash(c *candorv1alpha1.Candidate) string {
 			ids.Insert(v.ID)
 		}
 		values = append(values, stated.Total, stated.Exploited, stated.BySeverity, sets.List(ids))
+	}
+	if NeedsDraft(c) || c.AddedSuppressed != nil { // all other hashes stay as version 0.6.0 stored them
+		values = append(values, c.Verdict, ptr.Deref(c.AddedSuppressed, candorv1alpha1.VulnerabilitySet{}).Total)
 	}
 	return Hash(values...)
 }
@@ -41,11 +44,25 @@ func FindCandidate(u *candorv1alpha1.ImageUpdate, version string) *candorv1alpha
 	return nil
 }
 
+// listCandidates returns the result of FindCandidate for each version, the proposal first.
+func listCandidates(u *candorv1alpha1.ImageUpdate) []*candorv1alpha1.Candidate {
+	var list []*candorv1alpha1.Candidate
+	if p := Proposal(u); p != nil {
+		list = append(list, p)
+	}
+	for i := range u.Status.Candidates {
+		if c := &u.Status.Candidates[i]; FindCandidate(u, c.Version()) == c {
+			list = append(list, c)
+		}
+	}
+	return list
+}
+
 // HasOutdatedText reports whether the latest scan of an open pull request's version differs from its description.
 func HasOutdatedText(u *candorv1alpha1.ImageUpdate, r Record) bool {
 	own := FindCandidate(u, r.Tag)
 	switch {
-	case !r.IsOpen() || own == nil || own.Verdict != candorv1alpha1.VerdictBetter:
+	case !r.IsOpen() || own == nil || !own.Verdict.IsGain():
 		return false
 	case r.ScanHash == "":
 		return r.Digest != own.Digest
@@ -68,13 +85,13 @@ func (f Facts) isUnjudged() bool {
 
 // isSupported reports whether the last complete scan of the pull request's image has found it better.
 func (f Facts) isSupported() bool {
-	return f.isUnjudged() || ptr.Deref(f.own(), candorv1alpha1.Candidate{}).Verdict == candorv1alpha1.VerdictBetter
+	return f.isUnjudged() || ptr.Deref(f.own(), candorv1alpha1.Candidate{}).Verdict.IsGain()
 }
 
 func (f Facts) isSuperseded() bool {
 	proposal := f.proposal()
 	switch {
-	case proposal == nil || !f.isSupported() || slices.Contains(f.Record.DeclinedTags, proposal.Version()):
+	case proposal == nil || !f.isSupported() || f.Record.Declines(proposal):
 		return false
 	case f.isUnjudged():
 		return f.Record.Caveat == candorv1alpha1.CaveatSuperseded
@@ -84,9 +101,14 @@ func (f Facts) isSuperseded() bool {
 }
 
 // caveat returns the most serious reason not to merge the open pull request, if there is one.
-func (f Facts) caveat() candorv1alpha1.Caveat {
+func (f Facts) caveat() candorv1alpha1.Caveat { return cmp.Or(f.scanCaveat(), f.branchCaveat()) }
+
+func (f Facts) scanCaveat() candorv1alpha1.Caveat {
 	own := f.own()
+	isSearched := len(f.Update.Spec.Containers) > 0 && !f.isIgnored()
 	switch {
+	case own == nil && isSearched:
+		return candorv1alpha1.CaveatWithdrawn
 	case own == nil:
 		return ""
 	case f.needsNewCRDs():
@@ -97,8 +119,10 @@ func (f Facts) caveat() candorv1alpha1.Caveat {
 		return candorv1alpha1.CaveatRejected
 	case f.isSuperseded():
 		return candorv1alpha1.CaveatSuperseded
-	case f.Fit == Conflicts:
-		return candorv1alpha1.CaveatConflicting
+	case !own.Verdict.IsGain():
+		return candorv1alpha1.CaveatOutdated
+	case f.Record.Shared, f.Record.External: // the description is not based on this ImageUpdate's scans
+		return ""
 	case f.Record.Digest != "" && own.Digest != f.Record.Digest:
 		return candorv1alpha1.CaveatOutdated
 	case HasOutdatedText(f.Update, f.Record) && own.Added != nil && own.Added.Total > 0: // other changes do not speak against a merge
@@ -106,6 +130,33 @@ func (f Facts) caveat() candorv1alpha1.Caveat {
 	default:
 		return ""
 	}
+}
+
+func (f Facts) branchCaveat() candorv1alpha1.Caveat {
+	isUnchecked := f.Fit == NotCompared && f.Record.LeftAlone
+	switch {
+	case f.Fit == Conflicts, f.hasBaseMoved():
+		return candorv1alpha1.CaveatConflicting
+	case f.Fit == Differs:
+		return candorv1alpha1.CaveatOutdated
+	case isUnchecked && f.Record.Caveat == candorv1alpha1.CaveatConflicting:
+		return candorv1alpha1.CaveatConflicting
+	default:
+		return ""
+	}
+}
+
+// hasBaseMoved reports whether the base branch no longer has the version that the pull request replaces.
+func (f Facts) hasBaseMoved() bool {
+	return f.Edit != nil && (f.Edit.Outcome == manifest.NotFound || f.Edit.Outcome == manifest.AlreadyUpdated)
+}
+
+// describeAdvantage returns a phrase for the reason why the proposal supersedes the open pull request.
+func (f Facts) describeAdvantage() string {
+	if NeedsDraft(f.own()) && !NeedsDraft(f.proposal()) {
+		return "adds fewer serious vulnerabilities"
+	}
+	return "removes more urgent vulnerabilities"
 }
 
 // describeCaveat returns a sentence that names no vulnerability, and the verdict that supports it. The verdict can be empty.
@@ -119,17 +170,25 @@ func (f Facts) describeCaveat(caveat candorv1alpha1.Caveat) (summary, verdict st
 		return "A later scan has rejected this version.", own.Message
 	case candorv1alpha1.CaveatSuperseded:
 		better := ptr.Deref(f.proposal(), candorv1alpha1.Candidate{})
-		return cmp.Or(plain(better.Version()), "Another version") + " removes more urgent vulnerabilities than this version.", better.Message
+		return cmp.Or(plain(better.Version()), "Another version") + " " + f.describeAdvantage() + " than this version.", better.Message
 	case candorv1alpha1.CaveatConflicting:
+		if f.hasBaseMoved() {
+			return "The base branch no longer has the version that it replaces. Close it.", ""
+		}
 		return "The branch conflicts with the base branch.", ""
+	case candorv1alpha1.CaveatWithdrawn:
+		return "This version is no longer a candidate. Check that the registry still has it.", ""
 	default:
+		if f.Fit == Differs {
+			return "The branch no longer sets the scanned version.", ""
+		}
 		return "The description no longer matches the image or its scan.", own.Message
 	}
 }
 
 // NeedsComment reports whether a caveat is news to the pull request's readers. The server itself shows a conflict.
 func NeedsComment(r Record) bool {
-	return r.Caveat != "" && r.Caveat != candorv1alpha1.CaveatConflicting && r.Caveat != r.CommentedCaveat
+	return !r.Shared && r.Caveat != "" && r.Caveat != candorv1alpha1.CaveatConflicting && r.Caveat != r.CommentedCaveat
 }
 
 // Comment returns the comment for the record's caveat. It ends with a marker that is the same in all clusters.
@@ -139,7 +198,7 @@ func Comment(f Facts, omitVulnerabilities bool) (text, marker string) {
 	if verdict != "" && !omitVulnerabilities {
 		text += code(verdict) + "\n\n"
 	}
-	if f.Record.LeftAlone {
+	if f.Record.LeftAlone && !f.Record.External {
 		text += "Candor does not change or close this pull request. If you close it, Candor tries the other versions.\n\n"
 	}
 	marker = fmt.Sprintf("<!-- candor caveat %s -->", f.Record.Caveat)

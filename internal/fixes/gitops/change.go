@@ -88,9 +88,9 @@ func IsRepository(repo *candorv1alpha1.GitOpsRepo, other origin.Repository) bool
 	return isValid && named.Is(other)
 }
 
-// Proposal returns the proposal of an ImageUpdate, or nil if it has none that a common scan of both images has proven.
+// Proposal returns the proposal or trade-off of an ImageUpdate, or nil if it has none that a common scan of both images has proven.
 func Proposal(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
-	if p := u.Status.Proposal; p != nil && p.Verdict == candorv1alpha1.VerdictBetter && p.RunningIn == "" && len(u.Spec.Containers) > 0 {
+	if p := u.Status.Offer(); p != nil && p.Verdict.IsGain() && p.RunningIn == "" && len(u.Spec.Containers) > 0 {
 		return p
 	}
 	return nil
@@ -100,7 +100,7 @@ func Proposal(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
 // ends, but its tag may have been deleted or may refer to an image that was never scanned.
 func IsOutdated(u *candorv1alpha1.ImageUpdate) bool {
 	return len(u.Status.Candidates) > 0 && !slices.ContainsFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool {
-		return Identify(&c) == Identify(u.Status.Proposal)
+		return Identify(&c) == Identify(u.Status.Offer())
 	})
 }
 
@@ -130,7 +130,9 @@ func Reason(outcome manifest.Outcome) string {
 		return candorv1alpha1.ReasonImageAmbiguous
 	case manifest.NotEditable:
 		return candorv1alpha1.ReasonImageNotEditable
-	case manifest.AlreadyUpdated, manifest.NotPinned:
+	case manifest.NotPinned:
+		return candorv1alpha1.ReasonRestartRequired
+	case manifest.AlreadyUpdated:
 		return candorv1alpha1.ReasonRolloutPending
 	case manifest.InvalidPaths:
 		return candorv1alpha1.ReasonGitMisconfigured

@@ -29,7 +29,8 @@ func chartTitle(chart *candorv1alpha1.ChartUpdate) string {
 // chartBody is Body for a proposed chart. It does not depend on which ImageUpdate of the release opens the pull request.
 func chartBody(d Description) string {
 	var b strings.Builder
-	chart := d.Update.Status.Proposal.Chart
+	d.writeSummary(&b)
+	chart := d.Update.Status.Offer().Chart
 	fmt.Fprintf(&b, "The cluster's scanner compared the images of two versions of the chart %s.\n\n- Running: %s\n- Proposed: %s\n- Repository: %s\n",
 		code(chart.Name), code(chart.CurrentVersion), code(chart.Version), code(chart.Repository))
 	d.writePlace(&b)
@@ -46,12 +47,12 @@ func chartBody(d Description) string {
 	d.writeWarnings(&b)
 	d.writeVulnerabilities(&b)
 	d.writeExplanation(&b)
-	d.writeFooter(&b, "version")
+	d.writeFooter(&b)
 	return b.String()
 }
 
 func (d Description) writeNotCompared(b *strings.Builder) {
-	if limit := imageupdate.NotCompared(d.Update.Status.Proposal); limit != "" {
+	if limit := imageupdate.NotCompared(d.Update.Status.Offer()); limit != "" {
 		fmt.Fprintf(b, "\n**Not compared:** %s\n", code(limit))
 	}
 }

@@ -22,8 +22,8 @@ const causeOldCRDs = "a minor version of a controller can fail with the CRDs tha
 // Subject returns the candidate whose edit Candor looks for, or nil. Without a proposal, it is one that has companions, because they may
 // be what prevents a proposal, and only an edit shows whether Git still couples them.
 func Subject(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
-	if u.Status.Proposal != nil {
-		return u.Status.Proposal
+	if u.Status.Offer() != nil {
+		return u.Status.Offer()
 	}
 	for i := range u.Status.Candidates {
 		if c := &u.Status.Candidates[i]; len(c.Companions) > 0 {
@@ -82,14 +82,6 @@ func CompanionNames(base string, found manifest.Result) []string {
 // needsNewCRDs reports whether the recorded pull request moves a controller away from its CRDs.
 func (f Facts) needsNewCRDs() bool {
 	return f.own() != nil && imageupdate.NeedsNewCRDs(f.Update, f.Record.Tag)
-}
-
-// mayMissCoupling reports whether a pull request that Candor leaves alone needs a rendering, which could show a reason to warn its readers.
-// New inputs cause one, but a new commit does not.
-func (f Facts) mayMissCoupling() bool {
-	isForTag := f.proposal() != nil && f.proposal().Chart == nil
-	isRendered := f.Edit != nil || f.Record.BaseCommit != ""
-	return isForTag && !isRendered && f.Base.Refusal == nil && f.caveat() == ""
 }
 
 // movesOtherImages reports whether the edit moves other images than those that the proposal's verdict covers.

@@ -56,11 +56,11 @@ func TestRejectedCompanionsAreRenderedOnceForEachCommit(t *testing.T) {
 	g.Expect(Next(f)).To(And(HaveField("Action", Report), HaveField("Result.Recheck", f.PollInterval), HaveField("Result.IsProvisional", false)))
 }
 
-func TestATouchedPullRequestIsRenderedOnlyForNewInputs(t *testing.T) {
+func TestATouchedPullRequestIsRenderedOnlyAfterAChange(t *testing.T) {
 	g, f := NewWithT(t), newFacts(candorv1alpha1.PullRequestOpen)
 	open(&f)
 	touched(&f)
 	g.Expect(Next(f).Action).To(Equal(FindEdit))
-	f.Record.BaseCommit = "earlier"
+	unchanged(&f)
 	g.Expect(Next(f)).To(And(HaveField("Action", Keep), HaveField("Result.IsProvisional", false)))
 }

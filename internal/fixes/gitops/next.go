@@ -4,10 +4,7 @@
 package gitops
 
 import (
-	"slices"
 	"time"
-
-	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
@@ -42,6 +39,8 @@ type Facts struct {
 	// HasSearchedReopened is true after FindReopened, and Reopened is its result, or nil.
 	HasSearchedReopened bool
 	Reopened            *Record
+	// HasSearchedExternal is true after FindExternal.
+	HasSearchedExternal bool
 	// Wait is set if the Queue has no room for the proposal. For a proposal that already waits, it is known from the start.
 	Wait *Wait
 }
@@ -72,6 +71,10 @@ const (
 	FindReopened Action = "FindReopened"
 	// Adopt records the reopened pull request instead of the current one.
 	Adopt Action = "Adopt"
+	// FindExternal records the pull request of a user or another tool, if there is one for the ExternalCandidates.
+	FindExternal Action = "FindExternal"
+	// Drop forgets an external pull request.
+	Drop Action = "Drop"
 	// Decline records that the merged pull request was reverted.
 	Decline Action = "Decline"
 	// Propose adopts or opens the pull request for the edit, within the limits.
@@ -80,7 +83,7 @@ const (
 	Revise Action = "Revise"
 	// Close closes the pull request.
 	Close Action = "Close"
-	// Replace closes the pull request if the limits allow another one.
+	// Replace reserves the budget for another pull request, and then closes the open one.
 	Replace Action = "Replace"
 )
 
@@ -101,7 +104,7 @@ type Step struct {
 	Action Action
 	// Cause completes the sentence "Candor closed this pull request, because".
 	Cause string
-	// Caveat is the argument of Keep. It can be empty.
+	// Caveat is the argument of Keep and Drop. It can be empty.
 	Caveat candorv1alpha1.Caveat
 	// Result is set if the action ends the check.
 	Result *Result
@@ -111,7 +114,7 @@ type Step struct {
 func IsDue(f Facts) bool {
 	next := f.Record.NextCheckTime.Time
 	switch {
-	case f.Record.Wait != nil && f.Record.Wait.Reason != ptr.Deref(f.Wait, Wait{}).Reason:
+	case f.Record.Wait != nil && !f.Wait.matches(f.Record.Wait):
 		return true
 	case next.IsZero(): // versions before 0.6.0 stopped checking after a merge or a closing
 		reason := Condition(f.Update).Reason
@@ -141,6 +144,10 @@ func Next(f Facts) Step {
 		return Step{Action: Refresh}
 	case f.movesOtherImages():
 		return f.awaitCompanions()
+	case isOpen && f.Record.External:
+		return f.nextForExternal()
+	case isOpen && f.Record.LeftAlone:
+		return f.nextForLeftAlone()
 	case isOpen:
 		return f.nextForOpen()
 	case f.Pull != nil && f.Pull.State == forge.Merged: // the base branch may have been read before the merge
@@ -155,16 +162,14 @@ const causeObsoleteEdit = "the change no longer applies to the base branch, or c
 // nextForOpen compares the open pull request with the scans.
 func (f Facts) nextForOpen() Step {
 	switch {
-	case f.Record.LeftAlone && f.mayMissCoupling():
-		return Step{Action: FindEdit}
-	case f.Record.LeftAlone:
-		return f.reportOpen()
 	case f.needsNewCRDs():
 		return f.write(Close, causeOldCRDs)
 	case f.isIgnored():
 		return f.write(Close, "the policy's fixes.rules.ignore excludes the update")
 	case len(f.Update.Spec.Containers) == 0:
 		return f.write(Close, "the image has no open Findings")
+	case f.isUnguardedTradeOff():
+		return f.write(Close, "the update adds serious vulnerabilities, so its pull request must be a draft")
 	case f.isUnjudged() && !f.isSuperseded():
 		return f.reportOpen()
 	case f.proposal() == nil, !f.isSupported():
@@ -186,13 +191,27 @@ func (f Facts) nextForOpen() Step {
 	}
 }
 
+// nextForLeftAlone looks for a reason to warn the readers of a pull request that Candor must not change.
+func (f Facts) nextForLeftAlone() Step {
+	switch {
+	case f.proposal() == nil, f.Base.Refusal != nil, f.Base.IsUnchanged, f.scanCaveat() != "":
+		return f.reportOpen()
+	case f.Edit == nil:
+		return Step{Action: FindEdit}
+	case f.Edit.Outcome == manifest.Found && f.Fit == NotCompared && f.Record.Tag == f.proposal().Version():
+		return Step{Action: Compare}
+	default:
+		return f.reportOpen()
+	}
+}
+
 // nextForSuperseded keeps the open pull request until the better version has an edit and its turn.
 func (f Facts) nextForSuperseded() Step {
 	switch {
 	case f.Edit == nil:
 		return Step{Action: FindEdit}
 	case f.Edit.Outcome == manifest.Found:
-		return f.replace(code(f.proposal().Version()) + " removes more urgent vulnerabilities")
+		return f.replace(code(f.proposal().Version()) + " " + f.describeAdvantage())
 	case f.Edit.Outcome == manifest.NotFound, f.Edit.Outcome == manifest.AlreadyUpdated:
 		return f.closeUnlessMerged()
 	default:
@@ -202,8 +221,11 @@ func (f Facts) nextForSuperseded() Step {
 
 // reviewEdit compares the open pull request with the edit that the base branch needs now.
 func (f Facts) reviewEdit() Step {
+	isSameEdit := IsBranchFor(f.Record.Branch, ChangeName(f.Base.Name, f.Edit.Places[0], f.Edit.Image))
 	switch {
-	case !IsBranchFor(f.Record.Branch, ChangeName(f.Base.Name, f.Edit.Places[0], f.Edit.Image)):
+	case !isSameEdit && f.needsRecordedChange():
+		return f.replace("the tag refers to a newer image")
+	case !isSameEdit:
 		return f.write(Close, causeObsoleteEdit)
 	case f.mustSearchReopened():
 		return Step{Action: FindReopened}
@@ -253,8 +275,14 @@ func (f Facts) nextForProposal() Step {
 		return Step{Action: FindReopened}
 	case f.Reopened != nil:
 		return Step{Action: Adopt}
-	case slices.Contains(f.Record.DeclinedTags, version):
-		return f.reportDeclined(version)
+	case f.mayBeDuplicate() && !f.HasSearchedExternal:
+		return Step{Action: FindExternal}
+	case f.Record.Declines(f.proposal()):
+		return f.reportDeclined()
+	case f.opensNothing() && !f.HasSearchedExternal: // otherwise, Propose searches
+		return Step{Action: FindExternal}
+	case f.lacksDrafts():
+		return f.report(candorv1alpha1.ReasonDraftNotSupported, f.explainDrafts())
 	case f.hasUnusablePrefix():
 		return f.report(candorv1alpha1.ReasonGitMisconfigured, f.explainPrefix())
 	case f.Wait != nil:
@@ -269,8 +297,12 @@ func (f Facts) nextForProposal() Step {
 	}
 }
 
+func (f Facts) opensNothing() bool { return f.IsAudit || f.lacksDrafts() }
+
 func (f Facts) replace(cause string) Step {
 	switch {
+	case f.lacksDrafts():
+		return f.reportUnreplaced(f.explainDrafts())
 	case f.hasUnusablePrefix():
 		return f.reportUnreplaced(f.explainPrefix())
 	case f.Wait != nil:
@@ -282,10 +314,13 @@ func (f Facts) replace(cause string) Step {
 	}
 }
 
-func (f Facts) closeUnlessMerged() Step {
+func (f Facts) closeUnlessMerged() Step { return f.unlessMerged(f.write(Close, causeObsoleteEdit)) }
+
+// unlessMerged returns a step once the MergeDelay has passed.
+func (f Facts) unlessMerged(step Step) Step {
 	last := Condition(f.Update)
 	if last.Reason == candorv1alpha1.ReasonRolloutPending && f.Now.Sub(last.LastTransitionTime.Time) >= MergeDelay {
-		return f.write(Close, causeObsoleteEdit)
+		return step
 	}
 	return postpone(fault.Waitf(candorv1alpha1.ReasonRolloutPending, min(f.PollInterval, MergeDelay), "%s", f.Edit.Message))
 }
@@ -335,11 +370,18 @@ func (f Facts) isReverted() bool {
 	switch {
 	case f.Record.State != candorv1alpha1.PullRequestMerged || f.Edit.Outcome != manifest.Found:
 		return false
+	case f.Record.External:
+		return f.Record.PlaceHash == PlaceHash(f.Record.RepositoryHash, f.Edit.Places[0])
 	case IsBranchFor(f.Record.Branch, ChangeName(f.Base.Name, f.Edit.Places[0], f.Edit.Image)):
 		return true
 	default:
-		return IsBranchFor(f.Record.Branch, ChangeNameFor(f.Base.Name, *f.Edit, f.Record.Tag, f.Record.Digest))
+		return f.needsRecordedChange()
 	}
+}
+
+// needsRecordedChange reports whether the edit starts from the same value as the recorded pull request.
+func (f Facts) needsRecordedChange() bool {
+	return IsBranchFor(f.Record.Branch, ChangeNameFor(f.Base.Name, *f.Edit, f.Record.Tag, f.Record.Digest))
 }
 
 func (f Facts) awaitsRollout() bool {

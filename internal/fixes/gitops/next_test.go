@@ -62,6 +62,18 @@ func fits(f *Facts)      { f.Fit = Fits }
 func conflicts(f *Facts) { f.Fit = Conflicts }
 func reopened(f *Facts)  { f.Reopened = &Record{Tag: "1.0.7"} }
 
+func searched(f *Facts)    { f.HasSearchedExternal = true }
+func external(f *Facts)    { f.Record.External, f.Record.LeftAlone = true, true }
+func differs(f *Facts)     { f.Fit = Differs }
+func draft(f *Facts)       { f.Pull.IsDraft = true }
+func markedReady(f *Facts) { f.Pull.Body = Body(Description{Update: f.Update}) }
+func noDrafts(f *Facts)    { f.Record.DraftsUnsupported = true }
+
+func tradeOff(f *Facts) {
+	f.Update.Status.Proposal.Verdict = candorv1alpha1.VerdictTradeOff
+	f.Update.Status.SetOffer(f.Update.Status.Proposal)
+}
+
 func superseded(f *Facts) {
 	otherTag(f)
 	judged("Better")(f)
@@ -90,7 +102,7 @@ func yields(outcome manifest.Outcome) change {
 func ends(state forge.State) change {
 	return func(f *Facts) {
 		f.Pull = &forge.PullRequest{State: state}
-		f.Record = ObserveEnded(f.Record, f.Pull)
+		f.Record = ObserveEnded(f.Update, f.Record, f.Pull)
 	}
 }
 
@@ -117,7 +129,11 @@ func TestTheNextStepInEachState(t *testing.T) {
 			when("the same commit", "Report ImageNotInGit", unchanged, after("ImageNotInGit")),
 			when("no edit", "Report ImageNotEditable", yields(manifest.NotEditable)),
 			when("a deleted tag", "Report NoProposal", found, unlisted),
-			when("Audit mode", "Preview AuditOnly", found, audit),
+			when("Audit mode", "Preview AuditOnly", found, audit, searched),
+			when("Audit mode before a search", "FindExternal", found, audit),
+			when("a tag that was pushed again", "Report RestartRequired", yields(manifest.NotPinned)),
+			when("a trade-off", "Propose", found, tradeOff),
+			when("a trade-off without drafts", "Report DraftNotSupported", found, tradeOff, noDrafts, searched),
 			when("no budget", "Report PullRequestLimitReached", unconnected, waits),
 			when("an edit", "Propose", found),
 			when("a prefix below the base branch", "Report GitMisconfigured", found, prefixed("main/")),
@@ -155,8 +171,19 @@ func TestTheNextStepInEachState(t *testing.T) {
 			when("another digest", "Revise", open, found, pushedAgain),
 			when("another tag", "Close", open, otherTag),
 			when("no proposal", "Close", open, withdrawn),
-			when("no proposal in Audit mode", "Keep PullRequestOpen", open, withdrawn, audit),
-			when("no proposal after a user's commit", "Keep PullRequestLeftAlone", open, withdrawn, touched),
+			when("no proposal in Audit mode", "Keep PullRequestOpen Withdrawn", open, withdrawn, audit),
+			when("no proposal after a user's commit", "Keep PullRequestLeftAlone Withdrawn", open, withdrawn, touched),
+			when("another version in Git after a user's commit", "Keep PullRequestLeftAlone Conflicting", open, touched, yields(manifest.NotFound)),
+			when("a conflict after a user's commit", "Keep PullRequestLeftAlone Conflicting", open, touched, found, conflicts),
+			when("a user's own version", "Keep PullRequestLeftAlone Outdated", open, touched, found, differs),
+			when("a trade-off that is no draft", "Close", open, unchanged, tradeOff),
+			when("a draft", "Keep PullRequestOpen", open, unchanged, tradeOff, draft),
+			when("a draft that is marked as ready", "Keep PullRequestOpen", open, unchanged, tradeOff, markedReady),
+			when("a draft that the server ignored", "Close", open, tradeOff, markedReady, noDrafts),
+			when("another's pull request", "Keep PullRequestOpen", open, external, found, fits),
+			when("another's pull request for another version", "Drop", open, external, found, differs),
+			when("another's pull request and a better tag", "Drop", open, external, superseded),
+			when("another's pull request and another version in Git", "Drop", open, external, yields(manifest.NotFound)),
 			when("an ignored image", "Close", open, ignored),
 			when("a refused origin", "Report SourcePinned", open, refused),
 			when("no rendering", "Keep PullRequestOpen", open, yields(manifest.NotRendered)),
@@ -165,7 +192,8 @@ func TestTheNextStepInEachState(t *testing.T) {
 			when("a running merge", "Report RolloutPending", open, yields(manifest.AlreadyUpdated)),
 			when("the same change by a user", "Close", open, yields(manifest.AlreadyUpdated), after("RolloutPending")),
 			when("a merge", "Report PullRequestMerged", ends(forge.Merged)),
-			when("a closing", "Report PullRequestDeclined", unchanged, ends(forge.Closed), found),
+			when("a closing", "Report PullRequestDeclined", unchanged, ends(forge.Closed), found, searched),
+			when("a possible duplicate", "FindExternal", ends(forge.Closed), found),
 		},
 		"Merged": {
 			when("no proposal", "Report PullRequestMerged", unconnected, withdrawn),
@@ -179,7 +207,7 @@ func TestTheNextStepInEachState(t *testing.T) {
 		},
 		"Declined": {
 			when("a due check", "Refresh"),
-			when("the same tag", "Report PullRequestDeclined", ends(forge.Closed), found),
+			when("the same tag", "Report PullRequestDeclined", ends(forge.Closed), found, after("PullRequestDeclined")),
 			when("another tag", "FindEdit", ends(forge.Closed), otherTag),
 		},
 		"Closed": {

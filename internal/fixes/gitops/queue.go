@@ -42,6 +42,24 @@ type Wait struct {
 	Reason    candorv1alpha1.WaitReason
 	ResetTime time.Time
 	Message   string
+
+	// limit names the exhausted budget.
+	limit string
+	// isBehind is true if more urgent proposals get the room at the ResetTime.
+	isBehind bool
+}
+
+// turn returns the time when the budgets have room for this proposal, or zero if that is unknown.
+func (w *Wait) turn() time.Time {
+	if w.isBehind {
+		return time.Time{}
+	}
+	return w.ResetTime
+}
+
+// matches reports whether a stored wait is still true. w can be nil.
+func (w *Wait) matches(stored *candorv1alpha1.PullRequestWait) bool {
+	return w != nil && w.Reason == stored.Reason && w.turn().Unix() == stored.ResetTime.Unix()
 }
 
 // Status returns the value for status.pullRequest.wait that follows the stored record. w can be nil.
@@ -49,7 +67,7 @@ func (w *Wait) Status(last Record, now time.Time) *candorv1alpha1.PullRequestWai
 	if w == nil {
 		return nil
 	}
-	status := &candorv1alpha1.PullRequestWait{Reason: w.Reason, StartTime: metav1.NewTime(now), ResetTime: metav1.NewTime(w.ResetTime)}
+	status := &candorv1alpha1.PullRequestWait{Reason: w.Reason, StartTime: metav1.NewTime(now), ResetTime: metav1.NewTime(w.turn())}
 	if last.Wait != nil && last.Wait.Reason == w.Reason && !isOverdue(last, now) {
 		status.StartTime = last.Wait.StartTime
 	}
@@ -60,25 +78,21 @@ func (w *Wait) Status(last Record, now time.Time) *candorv1alpha1.PullRequestWai
 // image has taken what its own limits allow.
 func (q Queue) WaitFor(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, placeHash string) *Wait {
 	room := q.newRoom(u)
-	if wait := room.clone().take(u, settings); wait != nil {
+	wait := room.clone().take(u, settings)
+	switch {
+	case wait != nil && wait.Reason == candorv1alpha1.WaitBudget:
+		room.now = wait.ResetTime
+		if q.isCrowdedOut(room, u, settings, placeHash) {
+			wait.isBehind = true
+			wait.Message = wait.limit + " is exhausted, and more urgent images are next. Wait, or raise maxPullRequests."
+		}
 		return wait
-	}
-	served := sets.New(placeHash) // ImageUpdates with the same place share one pull request
-	for _, other := range q.listAhead(u) {
-		place := recordOf(other.update).PlaceHash
-		if place != "" && served.Has(place) {
-			continue
-		}
-		theirs := q.SettingsFor(other.update.Namespace)
-		if theirs == nil || theirs.Mode != candorv1alpha1.FixModePullRequest || room.take(other.update, theirs) != nil {
-			continue
-		}
-		served.Insert(place)
-		if room.clone().take(u, settings) != nil {
-			return &Wait{
-				Reason:  candorv1alpha1.WaitMoreUrgent,
-				Message: "The remaining pull requests are held for more urgent images. Candor waits up to an hour for their scans.",
-			}
+	case wait != nil:
+		return wait
+	case FindReservation(q.Operating, u, q.Now) == nil && q.isCrowdedOut(room, u, settings, placeHash):
+		return &Wait{
+			Reason:  candorv1alpha1.WaitMoreUrgent,
+			Message: "The remaining pull requests are held for more urgent images. Candor waits up to an hour for their scans.",
 		}
 	}
 	if imageupdate.NeedsRecheck(u, q.Now) {
@@ -88,6 +102,27 @@ func (q Queue) WaitFor(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Sett
 		}
 	}
 	return nil
+}
+
+// isCrowdedOut reports whether more urgent images leave u nothing of the given room.
+func (q Queue) isCrowdedOut(available *room, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, placeHash string) bool {
+	left := available.clone()
+	served := sets.New(placeHash) // ImageUpdates with the same place share one pull request
+	for _, other := range q.listAhead(u) {
+		place := recordOf(other.update).PlaceHash
+		if place != "" && served.Has(place) {
+			continue
+		}
+		theirs := q.SettingsFor(other.update.Namespace)
+		if theirs == nil || theirs.Mode != candorv1alpha1.FixModePullRequest || left.take(other.update, theirs) != nil {
+			continue
+		}
+		served.Insert(place)
+		if left.clone().take(u, settings) != nil {
+			return true
+		}
+	}
+	return false
 }
 
 // claim is an ImageUpdate's position in the queue.
@@ -194,7 +229,7 @@ func mayNeedBudget(u *candorv1alpha1.ImageUpdate) bool {
 
 func awaitsEdit(u *candorv1alpha1.ImageUpdate) bool {
 	proposal, record := Proposal(u), recordOf(u)
-	return proposal != nil && record.Wait == nil && !slices.Contains(record.DeclinedTags, proposal.Version())
+	return proposal != nil && record.Wait == nil && !record.Declines(proposal)
 }
 
 func isSame(a, b *candorv1alpha1.ImageUpdate) bool {
@@ -218,7 +253,7 @@ func (q Queue) newRoom(own *candorv1alpha1.ImageUpdate) *room {
 		if isSame(u, own) { // the list can have a later version
 			u = own
 		}
-		if u.Status.PullRequest.IsOpen() {
+		if HoldsPlace(u.Status.PullRequest) {
 			r.open[u.Namespace]++
 		}
 	}
@@ -230,7 +265,7 @@ func (r *room) clone() *room { return &room{r.operating, maps.Clone(r.open), r.n
 // take counts a pull request for u, unless a limit forbids it.
 func (r *room) take(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) *Wait {
 	others := r.open[u.Namespace]
-	if u.Status.PullRequest.IsOpen() { // the new one replaces it
+	if HoldsPlace(u.Status.PullRequest) { // the new one replaces it
 		others--
 	}
 	if limit, remedy := maxOpen(settings); others >= limit {
@@ -239,7 +274,7 @@ func (r *room) take(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Setting
 			Message: fmt.Sprintf("The namespace has reached its limit of open pull requests (%d). %s", limit, remedy),
 		}
 	}
-	if wait := Reserve(&r.operating, settings, u.Namespace, u.Namespace+"/"+u.Name, r.now); wait != nil {
+	if wait := Reserve(&r.operating, settings, u.Namespace, ReservationID(u), r.now); wait != nil {
 		return wait
 	}
 	r.open[u.Namespace] = others + 1

@@ -120,3 +120,30 @@ func TestNamespacesTakeTurnsIfTheClustersLimitIsOne(t *testing.T) {
 	g.Expect(q.check(g, 1)).To(Equal(candorv1alpha1.WaitMoreUrgent))
 	g.Expect(q.check(g, 2)).To(BeEmpty())
 }
+
+func TestOnlyAProposalThatOpensThenHasAResetTime(t *testing.T) {
+	for seed := range uint64(20) {
+		g, random, q := NewWithT(t), rand.New(rand.NewPCG(seed, 0)), newQueue()
+		for i := range 20 {
+			q.Updates = append(q.Updates, withProposal(newUnscanned(fmt.Sprint("team", random.IntN(8)), int32(90-i))))
+		}
+		var promised sets.Set[int]
+		for range 4 {
+			opened, next := sets.New[int](), sets.New[int]()
+			for _, i := range append(random.Perm(20), random.Perm(20)...) {
+				if !q.Updates[i].Status.PullRequest.IsOpen() && q.check(g, i) == "" {
+					opened.Insert(i)
+				}
+			}
+			for i, u := range q.Updates {
+				if wait := u.Status.PullRequest.Wait; wait != nil && !wait.ResetTime.IsZero() {
+					next.Insert(i)
+				}
+			}
+			if promised != nil {
+				g.Expect(opened).To(Equal(promised), "seed %d", seed)
+			}
+			promised, q.Now = next, q.Now.Add(24*time.Hour)
+		}
+	}
+}

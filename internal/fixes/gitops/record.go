@@ -5,7 +5,6 @@ package gitops
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -24,8 +23,27 @@ type Record = candorv1alpha1.PullRequestStatus
 
 // Forget keeps only the fields that outlast a pull request.
 func Forget(r Record) Record {
-	return Record{DeclinedTags: r.DeclinedTags, Rendering: r.Rendering, Wait: r.Wait}
+	kept := Record{DeclinedTags: r.DeclinedTags, DraftsUnsupported: r.DraftsUnsupported, Rendering: r.Rendering, Wait: r.Wait}
+	if len(r.DeclinedTags) > 0 || r.DraftsUnsupported {
+		kept.RepositoryHash, kept.PlaceHash = r.RepositoryHash, r.PlaceHash
+	}
+	return kept
 }
+
+// InRepository returns the part of a record that applies to a repository and its base branch.
+func InRepository(r Record, repositoryHash string) Record {
+	switch r.RepositoryHash {
+	case repositoryHash:
+		return r
+	case "":
+		return Forget(r)
+	default:
+		return Record{Rendering: r.Rendering, Wait: r.Wait}
+	}
+}
+
+// HoldsPlace reports whether a record has an open pull request of its own. Only that counts against the limits. r can be nil.
+func HoldsPlace(r *Record) bool { return r.IsOpen() && !r.Shared && !r.External }
 
 // Paused is for a record that Candor stops checking. It keeps an open pull request. Otherwise, Candor could later open a second one for the
 // same place, or close one that a user has edited.
@@ -52,66 +70,53 @@ func Diff(found manifest.Result) string {
 // URL returns the address of a pull request for a record or a message.
 func URL(pull *forge.PullRequest) string { return fault.OneLine(pull.URL, maxURL) }
 
-func textHash(pull *forge.PullRequest) string { return Hash(pull.Title, strings.TrimSpace(pull.Body)) }
+// textHash changes neither if a bot appends text, nor if a user marks a draft as ready.
+func textHash(pull *forge.PullRequest) string {
+	own, _ := splitBody(pull.Body)
+	return Hash(pull.ReadyTitle(), strings.TrimSpace(strings.ReplaceAll(own, "\r\n", "\n")))
+}
+
+// hasRecordedText also accepts the hash of the whole text, which version 0.6.0 stored.
+func hasRecordedText(r Record, pull *forge.PullRequest) bool {
+	return r.TextHash == textHash(pull) || r.TextHash == Hash(pull.Title, strings.TrimSpace(pull.Body))
+}
 
 // IsAsRecorded reports whether an open pull request seems unchanged. A server can report a new commit late, so read the branch before a write.
 func IsAsRecorded(r Record, pull *forge.PullRequest) bool {
-	return r.State == candorv1alpha1.PullRequestOpen && r.Commit == pull.Commit && r.TextHash == textHash(pull)
+	return r.State == candorv1alpha1.PullRequestOpen && r.Commit == pull.Commit && hasRecordedText(r, pull)
 }
 
 // ObserveOpen records an open pull request, and whether a user has changed it. head is the latest commit of its branch.
 func ObserveOpen(r Record, pull *forge.PullRequest, head forge.Commit, owner string) Record {
 	// The owner is checked only once, because it changes if the OperatingPolicy is created again.
 	isForeign := r.TextHash == "" && !IsOwnBody(pull.Body, owner)
-	isReopened := IsClosedBody(pull.Body) || slices.Contains(r.DeclinedTags, r.Tag)
+	isReopened := IsClosedBody(pull.Body) || len(otherDeclines(r)) < len(r.DeclinedTags)
 	r.Commit = cmp.Or(r.Commit, head.ID)
 	r.TextHash = cmp.Or(r.TextHash, textHash(pull))
 	hasOtherCommit := r.Commit != head.ID || !IsOwnCommit(head.Message, r.Branch)
-	isEdited := r.TextHash != textHash(pull)
+	isEdited := !hasRecordedText(r, pull)
 	r.LeftAlone = r.LeftAlone || isForeign || isReopened || hasOtherCommit || isEdited
 	r.State = candorv1alpha1.PullRequestOpen
-	r.DeclinedTags = withoutTag(r.DeclinedTags, r.Tag)
+	r.DeclinedTags = otherDeclines(r)
+	if isTradeOffBody(pull.Body) && pull.IgnoresDraftPrefix() {
+		r.DraftsUnsupported = true
+	}
 	return r
 }
 
 // ObserveEnded records a pull request that is merged or closed.
-func ObserveEnded(r Record, pull *forge.PullRequest) Record {
+func ObserveEnded(u *candorv1alpha1.ImageUpdate, r Record, pull *forge.PullRequest) Record {
 	r.Caveat = ""
-	wasOpenWithThisText := r.TextHash == textHash(pull) // Candor's closing note stays when a user reopens the pull request
+	wasOpenWithThisText := hasRecordedText(r, pull) // Candor's closing note stays when a user reopens the pull request
 	switch {
 	case pull.State == forge.Merged:
 		r.State = candorv1alpha1.PullRequestMerged
-		r.DeclinedTags = withoutTag(r.DeclinedTags, r.Tag)
+		r.DeclinedTags = otherDeclines(r)
 	case IsClosedBody(pull.Body) && !wasOpenWithThisText:
 		r.State = candorv1alpha1.PullRequestClosed
 	default:
 		r.State = candorv1alpha1.PullRequestDeclined
-		r.DeclinedTags = withTag(r.DeclinedTags, r.Tag)
+		r.DeclinedTags = withTag(r.DeclinedTags, declineOf(u, r.Tag, r.Digest))
 	}
 	return r
-}
-
-// Reverted records that the base branch has lost the change of a merged pull request.
-func Reverted(r Record) Record {
-	r.State = candorv1alpha1.PullRequestReverted
-	r.DeclinedTags = withTag(r.DeclinedTags, r.Tag)
-	return r
-}
-
-// WatchedTags returns the most recently declined tags, apart from the record's own. A user can reopen their pull requests.
-func WatchedTags(r Record) []string {
-	const maxWatched = 3
-	tags := withoutTag(r.DeclinedTags, r.Tag)
-	return tags[max(len(tags)-maxWatched, 0):]
-}
-
-func withoutTag(tags []string, tag string) []string {
-	return slices.DeleteFunc(slices.Clone(tags), func(other string) bool { return other == tag })
-}
-
-func withTag(tags []string, tag string) []string {
-	if slices.Contains(tags, tag) {
-		return tags
-	}
-	return slices.Concat(tags[max(len(tags)+1-maxDeclinedTags, 0):], []string{tag})
 }

@@ -87,13 +87,21 @@ func (f Facts) reportRecord() Step {
 
 func (f Facts) reportOpen() Step {
 	step := f.report(candorv1alpha1.ReasonPullRequestOpen, "Pull request "+f.Record.URL+" is open.")
+	if f.Record.Draft {
+		step.Result.Message = "Pull request " + f.Record.URL + " is a draft."
+	}
 	step.Action, step.Caveat = Keep, f.caveat()
 	if step.Caveat != "" {
 		summary, verdict := f.describeCaveat(step.Caveat)
 		step.Result.Message += " " + strings.TrimSpace(summary+" "+verdict)
-		step.Result.IsProvisional = !f.Record.LeftAlone
+		step.Result.IsProvisional = !f.Record.LeftAlone || f.branchCaveat() != ""
 	}
-	if f.Record.LeftAlone {
+	switch {
+	case f.Record.External:
+		step.Result.Message += " A user or another tool opened it, and it sets the scanned version. " + notChecked
+	case f.Record.Shared:
+		step.Result.Message += " Candor opened it for other workloads that use the same value in Git."
+	case f.Record.LeftAlone:
 		step.Result.Reason = candorv1alpha1.ReasonPullRequestLeftAlone
 		step.Result.Message += " Candor will not close it, because a user changed or reopened it, " +
 			"or it was opened for another namespace or cluster or before a restore."
@@ -126,11 +134,14 @@ func (f Facts) reportWait() Step {
 	return Step{Action: Report, Result: result}
 }
 
-func (f Facts) reportDeclined(version string) Step {
+func (f Facts) reportDeclined() Step {
+	version := declineOf(f.Update, f.proposal().Version(), f.proposal().Digest)
+	isRecorded := version == declineOf(f.Update, f.Record.Tag, f.Record.Digest)
 	action := "closed or reverted"
-	if f.Record.Tag == version && f.Record.State == candorv1alpha1.PullRequestReverted {
+	switch {
+	case isRecorded && f.Record.State == candorv1alpha1.PullRequestReverted:
 		action = "reverted"
-	} else if f.Record.Tag == version {
+	case isRecorded && f.Record.State == candorv1alpha1.PullRequestDeclined:
 		action = "closed"
 	}
 	return f.report(candorv1alpha1.ReasonPullRequestDeclined,

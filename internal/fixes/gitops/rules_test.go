@@ -18,22 +18,12 @@ func TestOnlyAPrefixWithAColonChangesTheCaseOfATitle(t *testing.T) {
 	}
 }
 
-func TestAnotherPullRequestMustHaveTheSameVersionInTheSamePlaces(t *testing.T) {
-	g := NewWithT(t)
-	g.Expect(MayPropose(&forge.PullRequest{Title: "Update all", Body: "| web | `1.0.0` -> `1.0.5` |"}, "web", "1.0.5")).To(BeTrue())
-	g.Expect(MayPropose(&forge.PullRequest{Title: "Update web to v1.0.50"}, "web", "1.0.5")).To(BeFalse())
-	g.Expect(MayPropose(&forge.PullRequest{Title: "Update web to 1.0.5", Body: ownerMarker("x")}, "web", "1.0.5")).To(BeFalse())
-	for other, want := range map[string]bool{
-		"web:1.0.5 db:2": true, "web:1.0.5@sha256:ab db:2": true, "web:1.0.0 db:1.0.5": false, "web:1.0.5-rc1 db:2": false, "web:1.1.0 db:2": false,
-	} {
-		g.Expect(HasVersion([]byte(other), []byte("web:1.0.5 db:2"), "1.0.0", "1.0.5")).To(Equal(want), other)
-	}
-}
-
-func TestAnEditOfAnotherImageWithTheSameVersionDoesNotCount(t *testing.T) {
-	for other, want := range map[string]bool{
-		"web:1.0.0 web-worker:1.0.5": false, "web:1.0.5 web-worker:1.0.0": true, "web:1.0.5 web-worker:1.0.5": true, "web:1.0.5 web-worker:2": true,
-	} {
-		NewWithT(t).Expect(HasVersion([]byte(other), []byte("web:1.0.5 web-worker:1.0.0"), "1.0.0", "1.0.5")).To(Equal(want), other)
-	}
+func TestAnotherPullRequestMustMentionTheVersion(t *testing.T) {
+	g, running := NewWithT(t), candorv1alpha1.Artifact{Repository: "shop/web", Tag: "1.0.0"}
+	newer, rebuilt := &candorv1alpha1.Candidate{Tag: "1.0.5"}, &candorv1alpha1.Candidate{Tag: "1.0.0", Digest: "sha256:abcdef012345"}
+	g.Expect(MayPropose(&forge.PullRequest{Title: "Update all", Body: "| web | `1.0.0` -> `1.0.5` |"}, running, newer)).To(BeTrue())
+	g.Expect(MayPropose(&forge.PullRequest{Title: "Update web to v1.0.50"}, running, newer)).To(BeFalse())
+	g.Expect(MayPropose(&forge.PullRequest{Title: "Update web to 1.0.5", Body: ownerMarker("x")}, running, newer)).To(BeFalse())
+	g.Expect(MayPropose(&forge.PullRequest{Title: "Update web:1.0.0 digest to abcdef0"}, running, rebuilt)).To(BeTrue())
+	g.Expect(MayPropose(&forge.PullRequest{Title: "Update web:1.0.0 digest to 1234567"}, running, rebuilt)).To(BeFalse())
 }

@@ -6,6 +6,7 @@ package gitops
 import (
 	"fmt"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -26,7 +27,7 @@ const maxListed = 20
 
 // Title returns the title of a pull request, which is also the subject of its commit.
 func Title(u *candorv1alpha1.ImageUpdate) string {
-	if chart := u.Status.Proposal.Chart; chart != nil {
+	if chart := u.Status.Offer().Chart; chart != nil {
 		return chartTitle(chart)
 	}
 	current, proposed := images(u)
@@ -76,10 +77,11 @@ type Description struct {
 
 // Body returns the description of a pull request in Markdown.
 func Body(d Description) string {
-	if d.Update.Status.Proposal.Chart != nil {
+	if d.Update.Status.Offer().Chart != nil {
 		return chartBody(d)
 	}
 	var b strings.Builder
+	d.writeSummary(&b)
 	current, proposed := images(d.Update)
 	fmt.Fprintf(&b, "The cluster's scanner compared two images of %s.\n\n- Running: %s\n- Proposed: %s\n",
 		code(current.Repository), code(current.Version()), code(proposed.Version()))
@@ -88,7 +90,7 @@ func Body(d Description) string {
 	d.writeWarnings(&b)
 	d.writeVulnerabilities(&b)
 	d.writeExplanation(&b)
-	d.writeFooter(&b, "tag")
+	d.writeFooter(&b)
 	return b.String()
 }
 
@@ -176,52 +178,18 @@ func (d Description) editsSharedTemplate() bool {
 	return d.Origin != nil && d.Origin.SharedTemplate != "" && d.Edit.ChangesTemplate
 }
 
-// writeVulnerabilities writes a section for each set that is not empty.
-func (d Description) writeVulnerabilities(b *strings.Builder) {
-	p := d.Update.Status.Proposal
-	if p.Added == nil || p.Added.Total == 0 {
-		b.WriteString("\nThe scan found no added vulnerabilities.\n")
+// writeFooter ends a body.
+func (d Description) writeFooter(b *strings.Builder) {
+	d.writeLimits(b)
+	subject := "version"
+	if p := d.Update.Status.Offer(); declineOf(d.Update, p.Version(), p.Digest) != p.Version() {
+		subject = "digest"
 	}
-	for i, set := range []*candorv1alpha1.VulnerabilitySet{p.Removed, p.Remaining, p.Added} {
-		if set == nil || set.Total == 0 {
-			continue
-		}
-		fmt.Fprintf(b, "\n### %s vulnerabilities: %d\n", []string{"Removed", "Remaining", "Added"}[i], set.Total)
-		if d.OmitVulnerabilities {
-			continue
-		}
-		s := set.BySeverity
-		fmt.Fprintf(b, "\n%d critical, %d high, %d medium, %d low, %d unknown.", s.Critical, s.High, s.Medium, s.Low, s.Unknown)
-		if set.Exploited > 0 { // zero can also mean that there was no exploit data
-			fmt.Fprintf(b, " With known exploits: %d.", set.Exploited)
-		}
-		b.WriteString("\n\n")
-		for _, v := range set.Top {
-			id := code(v.ID)
-			if d.Page != "" && set != p.Added { // the page has only the vulnerabilities in the cluster
-				id = "[" + id + "](" + d.Page.Vulnerability(v.ID) + ")"
-			}
-			line := "- " + code(v.Severity) + " " + id
-			if v.Package != "" {
-				line += " in " + code(v.Package)
-			}
-			if v.Exploited {
-				line += ", **exploited**"
-			}
-			b.WriteString(line + "\n")
-		}
-		if more := int(set.Total) - len(set.Top); more > 0 {
-			fmt.Fprintf(b, "- %d more\n", more)
-		}
+	if NeedsDraft(d.Update.Status.Offer()) {
+		b.WriteString("Candor opened this pull request as a draft. To accept the trade-off, mark it as ready.\n\n" + tradeOffMarker + "\n\n")
 	}
-}
-
-// writeFooter ends a body. The subject is what the pull request proposes, such as "tag".
-func (d Description) writeFooter(b *strings.Builder, subject string) {
-	b.WriteString("\n---\n\nThe lists contain only the vulnerabilities that the scanner reports. Its filters, such as `trivy.severity` and " +
-		"`trivy.ignoreUnfixed`, also hide added ones.\n\n")
-	b.WriteString("A scan does not show that the application works with the new image. If you close or revert this pull request, Candor does " +
-		"not propose this " + subject + " again. If you commit to it or edit it, Candor leaves it alone.\n\n" + ownerMarker(d.Owner))
+	b.WriteString("If you close or revert this pull request, Candor does not propose this " + subject + " again. " +
+		"If you commit to it or edit the text above, Candor leaves it alone.\n\n" + ownerMarker(d.Owner))
 }
 
 const ownerPrefix = "<!-- candor owner "
@@ -230,7 +198,26 @@ func ownerMarker(owner string) string { return ownerPrefix + owner + " -->" }
 
 // IsOwnBody reports whether a body was written for the given owner.
 func IsOwnBody(body, owner string) bool {
-	return strings.HasSuffix(strings.TrimSpace(body), ownerMarker(owner))
+	own, _ := splitBody(body)
+	return strings.HasSuffix(own, ownerMarker(owner))
+}
+
+// ownerLine cannot match text from a report, which never starts a line.
+var ownerLine = regexp.MustCompile(`(?m)^` + ownerPrefix + `\S* -->`)
+
+// splitBody returns a body up to the end of its owner marker, and the text that a bot or a user has appended.
+func splitBody(body string) (own, appended string) {
+	at := ownerLine.FindStringIndex(body)
+	if at == nil {
+		return body, ""
+	}
+	return body[:at[1]], body[at[1]:]
+}
+
+// KeepAppended returns a new body with the text that was appended to the previous one.
+func KeepAppended(body, previous string) string {
+	_, appended := splitBody(previous)
+	return body + appended
 }
 
 // ClosedBody returns the body with a note about why Candor closed the pull request.

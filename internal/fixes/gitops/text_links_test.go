@@ -16,10 +16,10 @@ func TestAPullRequestLinksToThePageUnlessItOmitsVulnerabilities(t *testing.T) {
 	u.Namespace, u.Status.Proposal = "shop", &candorv1alpha1.Candidate{Tag: "2", Removed: &candorv1alpha1.VulnerabilitySet{
 		Total: 1, Top: []candorv1alpha1.Vulnerability{{ID: "CVE-2026-7", Severity: "HIGH"}},
 	}}
-	g.Expect(Body(Description{Update: u})).NotTo(ContainSubstring("]("))
+	g.Expect(Body(Description{Update: u})).NotTo(ContainSubstring("example.com"))
 	d := Description{Update: u, Page: "https://candor.example.com"}
 	g.Expect(Body(d)).To(And(ContainSubstring("](https://candor.example.com/images?namespace=shop)"),
-		ContainSubstring("[`CVE-2026-7`](https://candor.example.com/vulnerability?id=CVE-2026-7)")))
+		ContainSubstring("[workloads](https://candor.example.com/vulnerability?id=CVE-2026-7)")))
 	d.OmitVulnerabilities = true
 	g.Expect(Body(d)).NotTo(ContainSubstring("example.com"))
 }

@@ -10,6 +10,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/fixes/render"
 )
@@ -50,4 +51,42 @@ func TestATitleNamesTheEnvironment(t *testing.T) {
 	}
 	only := []render.Entry{{Name: testEdit.Places[0].File}}
 	NewWithT(t).Expect(Environment(testEdit, only, only, "")).To(BeEmpty())
+}
+
+func TestADescriptionLeadsWithTheGainOrWithTheCostOfATradeOff(t *testing.T) {
+	g, u := NewWithT(t), newFacts("").Update
+	c := u.Status.Proposal
+	c.Removed = &candorv1alpha1.VulnerabilitySet{Total: 20, Exploited: 1, BySeverity: candorv1alpha1.SeverityCounts{High: 20}}
+	g.Expect(Body(Description{Update: u})).To(MatchRegexp(`^\*\*.web 1.0.5. removes 20 vulnerabilities.*1 with known exploits.*no added`))
+	c.AddedSuppressed = &candorv1alpha1.VulnerabilitySet{Total: 1}
+	g.Expect(Body(Description{Update: u})).To(And(ContainSubstring("suppressed vulnerabilities: 1"), Not(ContainSubstring("no added"))))
+
+	c.Verdict = candorv1alpha1.VerdictTradeOff
+	c.Added = &candorv1alpha1.VulnerabilitySet{Total: 1, Top: []candorv1alpha1.Vulnerability{{ID: "CVE-2026-1234", Severity: "HIGH"}}}
+	u.Status.SetOffer(c)
+	g.Expect(Body(Description{Update: u})).To(MatchRegexp(`^.*adds 1 vulnerability(?s).*nvd.nist.gov/vuln/detail/CVE-2026-1234.*Running.*Removed`))
+	comment, _ := ScanComment(Description{Update: u, OmitVulnerabilities: true})
+	g.Expect(comment + Body(Description{Update: u, OmitVulnerabilities: true})).NotTo(MatchRegexp("(?i)CVE|exploit|high"))
+}
+
+func TestADescriptionNamesNoOtherScanner(t *testing.T) {
+	u := newFacts("").Update
+	u.Spec.Provider = "rhacs"
+	NewWithT(t).Expect(Body(Description{Update: u})).NotTo(MatchRegexp("(?i)trivy"))
+}
+
+func TestOnlyAChangeToCandorsOwnTextIsAnEdit(t *testing.T) {
+	body := Body(Description{Update: newFacts("").Update, Owner: "me", Workloads: []string{ownerMarker("me")}})
+	head := forge.Commit{ID: "1", Message: CommitMessage("Update", "b", nil)}
+	opened := ObserveOpen(Record{Branch: "b"}, &forge.PullRequest{Title: "Draft: Update", Body: body + "\nA quick bot"}, head, "me")
+	for pull, want := range map[forge.PullRequest]bool{
+		{Title: "Update", Body: body}:                                       false,
+		{Title: "[WIP] Update", Body: body + "\n\nSummary"}:                 false,
+		{Title: "Update", Body: strings.ReplaceAll(body, "\n", "\r\n")}:     false,
+		{Title: "Update it", Body: body}:                                    true,
+		{Title: "Update", Body: "Mine\n" + body}:                            true,
+		{Title: "Update", Body: strings.Replace(body, "revert", "undo", 1)}: true,
+	} {
+		NewWithT(t).Expect(ObserveOpen(opened, &pull, head, "me").LeftAlone).To(Equal(want), "%+v", pull)
+	}
 }

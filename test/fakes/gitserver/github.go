@@ -141,8 +141,15 @@ func (g gitHub) listPulls(r *http.Request) (int, any) {
 }
 
 func (g gitHub) createPull(r *http.Request) (int, any) {
-	in := decode[struct{ Base, Head, Title, Body string }](r)
+	in := decode[struct {
+		Base, Head, Title, Body string
+		Draft                   bool
+	}](r)
+	if in.Draft && g.RefusesDrafts {
+		return http.StatusUnprocessableEntity, "Draft pull requests are not supported in this repository."
+	}
 	if p := g.open(in.Base, in.Head, in.Title, in.Body); p != nil {
+		p.IsDraft = in.Draft
 		return http.StatusCreated, g.format(p)
 	}
 	return http.StatusUnprocessableEntity, "Validation Failed"
@@ -192,8 +199,8 @@ func (g gitHub) format(p *PullRequest) object {
 		repository = 2
 	}
 	out := object{
-		"number": p.Number, "title": p.Title, "body": p.Body, "state": p.State,
-		"head": object{"sha": p.Commit, "repo": object{"id": repository}}, "base": object{"repo": object{"id": 1}},
+		"number": p.Number, "title": p.Title, "body": p.Body, "state": p.State, "draft": p.IsDraft,
+		"head": object{"sha": p.Commit, "ref": p.Branch, "repo": object{"id": repository}}, "base": object{"repo": object{"id": 1}},
 		"html_url": fmt.Sprintf("%s/%s/%s/pull/%d", g.URL, Owner, Name, p.Number),
 	}
 	if p.State == "merged" {

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"net/http"
 	"path"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -38,6 +39,9 @@ func StartGitLab(t Cleaner, files map[string]string) *Server {
 		return mux
 	})
 }
+
+// gitLabDraft matches the title of a draft. GitLab has no parameter for drafts, and does not accept "WIP:".
+var gitLabDraft = regexp.MustCompile(`(?i)^(draft:|\[draft\]|\(draft\))`)
 
 type gitLab struct{ *Server }
 
@@ -159,6 +163,7 @@ func (g gitLab) format(p *PullRequest) object {
 	out := object{
 		"id": 9000 + p.Number, "iid": p.Number, "title": p.Title, "description": strings.TrimSpace(p.Body), "sha": p.Commit,
 		"state": strings.Replace(p.State, "open", "opened", 1), "source_project_id": 1, "target_project_id": 1,
+		"source_branch": p.Branch, "draft": gitLabDraft.MatchString(p.Title),
 		"web_url": fmt.Sprintf("%s/%s/%s/-/merge_requests/%d", g.URL, Owner, Name, p.Number),
 	}
 	if p.isFork {

@@ -37,6 +37,8 @@ type PullRequest struct {
 	Number                                   int64
 	Title, Body, State, Base, Branch, Commit string
 	Labels, Comments                         []string
+	// IsDraft is used only by GitHub. On GitLab, the title decides.
+	IsDraft bool
 	// isFork is true if the branch is in another repository.
 	isFork bool
 }
@@ -48,6 +50,8 @@ type Server struct {
 	URL string
 	// AppKey is the public key of the GitHub App. Set it before the first request.
 	AppKey *rsa.PublicKey
+	// RefusesDrafts is true for a GitHub plan without drafts. Set it before the first request.
+	RefusesDrafts bool
 
 	mu       sync.Mutex
 	blobs    map[string]string

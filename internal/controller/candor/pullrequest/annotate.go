@@ -4,12 +4,14 @@
 package pullrequest
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"net/http"
 	"slices"
 	"strings"
+	"sync"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/llmsettings"
@@ -33,7 +35,7 @@ func (c *check) annotate(ctx context.Context, result *gitops.Result) error {
 	} else if err != nil {
 		result.Message += c.explainMissing("the labels", err)
 	}
-	if err := c.addComment(ctx); err != nil {
+	if err := cmp.Or(c.commentOnScan(ctx), c.commentOnCaveat(ctx)); err != nil {
 		result.Message += c.explainMissing("a comment", err)
 	}
 	return nil
@@ -66,21 +68,39 @@ func (c *check) addLabels(ctx context.Context) error {
 	return err
 }
 
-// addComment reads the comments first, because a crashed manager or another cluster may have added this one.
-func (c *check) addComment(ctx context.Context) error {
+// commentOnScan adds the result of the scan to an external pull request, once its version is the proposal.
+func (c *check) commentOnScan(ctx context.Context) error {
+	proposal := gitops.Proposal(c.update)
+	if !c.record.NeedsComment || proposal == nil || proposal.Version() != c.record.Tag {
+		return nil
+	}
+	text, marker := gitops.ScanComment(gitops.Description{Update: c.update, OmitVulnerabilities: c.git.Target.Repo.OmitVulnerabilities, Page: c.Page})
+	err := c.addComment(ctx, text, marker)
+	c.record.NeedsComment = err != nil
+	return err
+}
+
+func (c *check) commentOnCaveat(ctx context.Context) error {
 	if !gitops.NeedsComment(c.record) {
 		return nil
 	}
-	comments, err := c.git.Repository.ListComments(ctx, c.record.Number)
-	if err != nil {
-		return err
-	}
 	text, marker := gitops.Comment(c.facts(), c.git.Target.Repo.OmitVulnerabilities)
-	if !slices.ContainsFunc(comments, func(comment string) bool { return strings.Contains(comment, marker) }) {
-		if err := c.git.Repository.AddComment(ctx, c.record.Number, text); err != nil {
-			return err
-		}
+	if err := c.addComment(ctx, text, marker); err != nil {
+		return err
 	}
 	c.record.CommentedCaveat = c.record.Caveat
 	return nil
+}
+
+// addComment reads the comments first, because a crashed manager or another cluster may have added this one.
+func (c *check) addComment(ctx context.Context, text, marker string) error {
+	stored, _ := c.commenting.LoadOrStore(c.git.RepositoryHash, &sync.Mutex{})
+	lock := stored.(*sync.Mutex)
+	lock.Lock()
+	defer lock.Unlock()
+	comments, err := c.git.Repository.ListComments(ctx, c.record.Number)
+	if err != nil || slices.ContainsFunc(comments, func(comment string) bool { return strings.Contains(comment, marker) }) {
+		return err
+	}
+	return c.git.Repository.AddComment(ctx, c.record.Number, text)
 }

@@ -4,11 +4,10 @@
 package pullrequest
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
-
-	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
@@ -76,8 +75,8 @@ func (c *check) checkOtherBranches(ctx context.Context) error {
 // findReopened searches for an open pull request whose tag was declined.
 func (c *check) findReopened(ctx context.Context) error {
 	c.hasSearchedReopened = true
-	for _, tag := range gitops.WatchedTags(c.record) {
-		digest := ptr.Deref(gitops.FindCandidate(c.update, tag), candorv1alpha1.Candidate{}).Digest
+	for _, declined := range gitops.WatchedTags(c.record) {
+		tag, digest := gitops.ResolveDecline(c.update, declined)
 		first := c.branchPrefix() + gitops.ChangeNameFor(c.git.Base, c.edit.Result, tag, digest)
 		pull, n, err := c.findLatest(ctx, first)
 		if err != nil {
@@ -90,6 +89,33 @@ func (c *check) findReopened(ctx context.Context) error {
 			}
 			return nil
 		}
+	}
+	return nil
+}
+
+// compareOpen sets c.fit for the open pull request.
+func (c *check) compareOpen(ctx context.Context) error {
+	switch {
+	case c.record.External:
+		return c.compareExternal(ctx)
+	case !c.record.LeftAlone:
+		return c.compare(ctx, c.record.Commit)
+	case c.record.Shared: // its holder revises it if the tag is pushed again
+		c.record.Digest = c.update.Status.Offer().Digest
+	}
+	if err := c.compare(ctx, c.pull.Commit); err != nil || c.fit == gitops.Fits {
+		return err
+	}
+	switch isSet, err := c.setsVersion(ctx, c.pull.Commit, c.update.Status.Offer()); {
+	case err != nil:
+		return c.git.Explain("read branch "+c.record.Branch, err)
+	case !isSet:
+		c.fit = gitops.Differs
+		return nil
+	}
+	// If the first commit still fits, a user has changed the neighboring lines in the branch, which is no conflict.
+	if err := c.compare(ctx, cmp.Or(c.record.Commit, c.pull.Commit)); !hasReason(err, candorv1alpha1.ReasonGitNotFound) {
+		return err
 	}
 	return nil
 }
@@ -116,14 +142,19 @@ func (c *check) compare(ctx context.Context, commit string) error {
 }
 
 // chooseBranch returns the latest commit of the branch to open a pull request for, or "" if that branch must be created. It moves on to
-// the next branch if the pull request that Candor closed has a conflict.
+// the next branch if the pull request that Candor closed has a conflict, or cannot be reopened.
 func (c *check) chooseBranch(ctx context.Context, next string) (string, error) {
 	head, err := c.readOwnBranch(ctx)
-	if err != nil || head == "" || c.pull == nil {
+	if err != nil || c.pull == nil {
 		return head, err
 	}
-	if err := c.compare(ctx, head); err != nil || c.fit == gitops.Fits {
-		return head, err
+	if gitops.CanReopen(c.pull, c.update.Status.Offer()) {
+		if head == "" {
+			return "", nil
+		}
+		if err := c.compare(ctx, head); err != nil || c.fit == gitops.Fits {
+			return head, err
+		}
 	}
 	c.recordEdit()
 	c.record.Branch = next

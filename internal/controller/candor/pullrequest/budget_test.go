@@ -137,3 +137,19 @@ func TestWaitingCostsNoRequestAndNoWrite(t *testing.T) {
 	f.Expect(f.countCheck(db, "PullRequestLimitReached")).To(BeZero())
 	f.Expect(db.Status.PullRequest.Wait.ResetTime.Time).To(BeTemporally("==", reset))
 }
+
+func TestAReplacementHasItsBudgetBeforeThePreviousPullRequestCloses(t *testing.T) {
+	edits := newEdits()
+	for steps, hasCrashed := 0, true; hasCrashed; steps++ {
+		f := newCrashFixture(t, edits)
+		web := f.openFor(better("1.0.5", 0))
+		f.git.Commit("main", withNeighbor("web", "1.0.0", 1))
+		f.steps = steps
+		f.reconcile(web, day)
+		hasCrashed, f.steps = f.steps == 0, -1
+		f.reconcile(f.addUpdate("shop", "db"), 0) // a more urgent image competes for the only pull request of the day
+		f.expect(web, poll, "PullRequestOpen")
+		f.Expect(f.git.PullRequests()[web.Status.PullRequest.Number-1].State).To(Equal("open"))
+		f.Expect(len(f.attempts())).To(BeNumerically("<=", 1))
+	}
+}

@@ -7,7 +7,6 @@ import (
 	"context"
 	"path"
 	"strings"
-	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
@@ -16,9 +15,6 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/origin"
 	"github.com/candor-dev/candor/internal/fixes/render"
 )
-
-// reservedRecheck is the time until an ImageUpdate looks again for the pull request that another one is opening.
-const reservedRecheck = 10 * time.Second
 
 // proposeEdit runs the experiment for the proposed image or chart.
 func (c *check) proposeEdit(ctx context.Context, repository manifest.Repository, q manifest.Query) (manifest.Result, error) {
@@ -72,21 +68,4 @@ func (c *check) resolveChart(ctx context.Context, chart render.Chart) (string, e
 	}
 	version, err := c.Git.Charts.Charts.Resolve(ctx, source, chart.Version)
 	return version.Digest, err
-}
-
-// share returns a fault if the open pull request of another ImageUpdate updates the same release. Otherwise, it returns nil.
-func (c *check) share(other *candorv1alpha1.ImageUpdate) *fault.Fault {
-	pr := other.Status.PullRequest
-	isSameChange := gitops.IsBranchFor(pr.Branch, gitops.ChangeName(c.git.Base, c.edit.Places[0], c.edit.Image))
-	isRelease := c.update.Status.Proposal.Chart != nil || len(c.edit.Companions) > 0
-	switch {
-	case !isRelease || other.Namespace != c.update.Namespace || !isSameChange:
-		return nil
-	case pr.URL == "":
-		return fault.Waitf(candorv1alpha1.ReasonPullRequestOpen, reservedRecheck,
-			"ImageUpdate %s is opening the pull request for the release.", other.Name)
-	}
-	c.record.URL, c.record.Caveat = pr.URL, pr.Caveat
-	return fault.Waitf(candorv1alpha1.ReasonPullRequestOpen, c.Git.PollInterval,
-		"Pull request %s is open. ImageUpdate %s manages it for the release.", pr.URL, other.Name)
 }

@@ -5,15 +5,19 @@ package pullrequest
 
 import (
 	"context"
+	"errors"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/gitaccess"
 	"github.com/candor-dev/candor/internal/cluster/llmsettings"
+	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/manifest"
 )
 
 // maxSteps ends a check on a server that accepts a write without carrying it out.
-const maxSteps = 16
+const maxSteps = 20
 
 // check is one comparison of an ImageUpdate with the Git server.
 type check struct {
@@ -31,8 +35,11 @@ type check struct {
 	wait *gitops.Wait
 	fit  gitops.Fit
 
+	hasSearchedExternal bool
 	hasSearchedReopened bool
 	reopened            *gitops.Record
+	// reservation is the attempt that the new pull request has taken the place of, or nil.
+	reservation *candorv1alpha1.PullRequestAttempt
 }
 
 // run performs the steps that gitops.Next chooses. An error is a *fault.Fault, or a failure that the queue must retry.
@@ -44,7 +51,11 @@ func (c *check) run(ctx context.Context) (*gitops.Result, error) {
 		if err := c.perform(ctx, step); err != nil {
 			return nil, err
 		}
-		if step.Result != nil {
+		switch {
+		case step.Result == nil:
+		case step.Result.Wait == nil:
+			return step.Result, c.cancelReservation(ctx)
+		default:
 			return step.Result, nil
 		}
 	}
@@ -55,7 +66,7 @@ func (c *check) facts() gitops.Facts {
 	f := gitops.Facts{
 		Update: c.update, Settings: c.settings, Record: c.record, IsAudit: llmsettings.IsAuditMode(c.operating),
 		Now: c.Clock.Now(), PollInterval: c.Git.PollInterval, Base: c.base, Pull: c.pull, Wait: c.wait,
-		Fit: c.fit, HasSearchedReopened: c.hasSearchedReopened, Reopened: c.reopened,
+		Fit: c.fit, HasSearchedReopened: c.hasSearchedReopened, Reopened: c.reopened, HasSearchedExternal: c.hasSearchedExternal,
 	}
 	if c.edit != nil {
 		f.Edit = &c.edit.Result
@@ -72,7 +83,11 @@ func (c *check) perform(ctx context.Context, step gitops.Step) error {
 	case gitops.FindEdit:
 		return c.search(ctx)
 	case gitops.Compare:
-		return c.compare(ctx, c.record.Commit)
+		return c.compareOpen(ctx)
+	case gitops.FindExternal:
+		return c.findExternal(ctx)
+	case gitops.Drop:
+		return c.drop(ctx, step.Caveat)
 	case gitops.FindReopened:
 		return c.findReopened(ctx)
 	case gitops.Adopt:
@@ -111,13 +126,13 @@ func (c *check) connect(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	if c.record.RepositoryHash != c.git.RepositoryHash {
-		c.record = gitops.Forget(c.record)
-	}
+	c.record = gitops.InRepository(c.record, c.git.RepositoryHash)
+	c.inheritDeclines()
+	needsRevision := !c.record.LeftAlone && gitops.HasOutdatedText(c.update, c.record)
 	isSameSource := c.record.BaseCommit == c.git.Head && c.record.OriginHash == c.git.Target.Hash()
 	c.base = &gitops.Base{
 		Name: c.git.Base, Refusal: c.git.Target.Refusal,
-		IsUnchanged: isSameSource && !gitops.HasOutdatedText(c.update, c.record),
+		IsUnchanged: isSameSource && !needsRevision,
 	}
 	return nil
 }
@@ -133,9 +148,19 @@ func (c *check) search(ctx context.Context) error {
 	}
 	found.Result = gitops.CheckCoupling(c.update, found.Result)
 	c.edit = &found
-	if c.record.State == "" && c.update.Status.Proposal == nil { // the diff and the URL belong to an earlier proposal
+	isStale := c.update.Status.Offer() == nil || c.record.Shared // the diff and the URL belong to an earlier proposal or check
+	if c.record.State == "" && isStale {
 		c.record = gitops.Forget(c.record)
+	}
+	if c.record.State == "" && found.Outcome == manifest.Found {
+		c.record.PlaceHash = gitops.PlaceHash(c.git.RepositoryHash, found.Places[0])
+		c.inheritDeclines()
 	}
 	c.recordBase()
 	return nil
+}
+
+func hasReason(err error, reason string) bool {
+	failure, isFault := errors.AsType[*fault.Fault](err)
+	return isFault && failure.Reason == reason
 }

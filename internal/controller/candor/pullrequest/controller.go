@@ -48,12 +48,12 @@ const (
 	defaultCheckTimeout = 5 * time.Minute
 	// storeTimeout is the time that remains for storing the result of a check that has timed out.
 	storeTimeout = time.Minute
-	// queueRecheck is the interval at which a proposal behind more urgent ones checks its position, which costs no request.
+	// queueRecheck is the interval at which a proposal that is held back, or is next, checks its position, which costs no request.
 	queueRecheck = 15 * time.Second
 )
 
 // Reconciler manages status.pullRequest, status.coupling and the PullRequest condition of ImageUpdates, and the OperatingPolicy's
-// status.pullRequestAttempts.
+// status.pullRequestAttempts and status.declinedVersions.
 type Reconciler struct {
 	// Client must read its own writes.
 	Client client.Client
@@ -77,8 +77,10 @@ type Reconciler struct {
 	checkTimeout time.Duration
 	// reserving ensures that only one reconciliation at a time checks the limits and reserves a place in Git.
 	reserving sync.Mutex
-	editsOnce sync.Once
-	edits     *sizedcache.Cache[string, edit]
+	// commenting has a *sync.Mutex for each repository, so that ImageUpdates with the same pull request add a comment only once.
+	commenting sync.Map
+	editsOnce  sync.Once
+	edits      *sizedcache.Cache[string, edit]
 }
 
 func (r *Reconciler) timeout() time.Duration { return cmp.Or(r.checkTimeout, defaultCheckTimeout) }
@@ -107,7 +109,7 @@ func (r *Reconciler) readInputs(ctx context.Context, reader client.Reader, key c
 	}
 	operating, err := cache.GetOperatingPolicy(ctx, reader)
 	if operating != nil {
-		in.operating = operating
+		*in.operating = *operating
 	}
 	return in, err
 }
@@ -119,7 +121,7 @@ func (in inputs) hash() string {
 	}
 	var proposed string
 	if p := gitops.Proposal(in.update); p != nil {
-		proposed = gitops.Identify(p)
+		proposed = gitops.Identify(p) + string(p.Verdict)
 	}
 	u, o := in.update, in.operating.Spec
 	return gitops.Hash(
@@ -138,6 +140,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	if stored := in.update.Status.PullRequest; stored != nil {
 		c.record = *stored.DeepCopy()
 		migrate.PullRequestStatus(&c.record)
+		migrate.DeclinedDigest(&c.record, in.update)
+	}
+	if err := c.storeDeclines(ctx); err != nil { // the write that records a decline causes another reconciliation
+		return ctrl.Result{}, err
 	}
 	if in.settings == nil {
 		// Candor must not contact the server, so an open pull request stays open.
@@ -171,8 +177,12 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 
 func (c *check) requeue() ctrl.Result {
 	after := lifecycle.UntilTime(c.record.NextCheckTime.Time, c.Clock.Now())
-	if c.record.Wait != nil && c.record.Wait.Reason == candorv1alpha1.WaitMoreUrgent {
+	switch wait := c.record.Wait; {
+	case wait == nil:
+	case wait.Reason == candorv1alpha1.WaitMoreUrgent, !wait.ResetTime.IsZero():
 		after = min(after, queueRecheck)
+	default: // another namespace can open the pull request
+		after = min(after, c.Git.PollInterval)
 	}
 	return ctrl.Result{RequeueAfter: after}
 }
@@ -232,8 +242,8 @@ func (c *check) save(ctx context.Context, change func(*candorv1alpha1.ImageUpdat
 	})
 }
 
-// updateAttempts applies change to the latest OperatingPolicy and writes its status if that has changed.
-func (c *check) updateAttempts(ctx context.Context, change func(*candorv1alpha1.OperatingPolicy)) error {
+// updateOperating applies change to the latest OperatingPolicy and writes its status if that has changed.
+func (c *check) updateOperating(ctx context.Context, change func(*candorv1alpha1.OperatingPolicy)) error {
 	return retry.RetryOnConflict(retry.DefaultRetry, func() error {
 		var operating candorv1alpha1.OperatingPolicy
 		if err := c.APIReader.Get(ctx, client.ObjectKeyFromObject(c.operating), &operating); err != nil {
@@ -241,6 +251,7 @@ func (c *check) updateAttempts(ctx context.Context, change func(*candorv1alpha1.
 		}
 		before := operating.Status.DeepCopy()
 		change(&operating)
+		c.operating.Status = operating.Status
 		if equality.Semantic.DeepEqual(before, &operating.Status) {
 			return nil
 		}

@@ -317,6 +317,7 @@ func TestAUsersChangesAreRespected(t *testing.T) {
 			f.expect(u, 0, "PullRequestOpen")
 			writes := f.git.Writes()
 			c.change(f.git, u.Status.PullRequest.Branch)
+			f.edit(u, func() { u.Spec.Containers = nil })
 			f.propose(u, "")
 			f.expect(u, 0, c.reason)
 			f.Expect(f.Delete(f.ctx, u)).To(Succeed())
@@ -477,7 +478,7 @@ func TestLimits(t *testing.T) {
 	})
 	web, db, otherDB := f.addUpdate("shop", "web"), f.addUpdate("shop", "db"), f.addUpdate("other", "db")
 	f.expect(web, 0, "PullRequestOpen")
-	f.expect(f.addUpdate("other", "web"), 0, "PullRequestConflict")
+	f.expect(f.addUpdate("other", "web"), 0, "PullRequestOpen") // shared, so it needs no budget
 	f.Expect(f.expect(otherDB, 0, "PullRequestLimitReached")).To(ContainSubstring("pullRequestRateLimit"))
 	f.edit(f.policy, func() { f.policy.Spec.GitOpsRepo.MaxOpenPullRequests = 1 })
 	f.Expect(f.expect(db, 0, "PullRequestLimitReached")).To(ContainSubstring("maxOpenPullRequests"))

@@ -9,6 +9,7 @@ import (
 	"fmt"
 
 	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
@@ -20,7 +21,7 @@ import (
 )
 
 // editVersion makes an upgraded manager repeat each experiment once. Raise it if a release allows or refuses other edits than before.
-const editVersion = 1
+const editVersion = 2
 
 // maxCachedEdits is the size of the cache of edits, and editOverhead that of an edit without its files, in bytes.
 const maxCachedEdits, editOverhead = 4 << 20, 4 << 10
@@ -96,5 +97,11 @@ func (c *check) beginRendering(ctx context.Context) error {
 			"Candor cannot search for the change: %v. To check again now, set the %s annotation to a new value.", err, candorv1alpha1.AnnotationRetry)
 	}
 	c.record.Rendering = next
-	return c.save(ctx, nil)
+	// A new decline waits for the end of the check. The imageupdate controller would propose a weaker version even for a duplicate.
+	declined := ptr.Deref(c.update.Status.PullRequest, gitops.Record{}).DeclinedTags
+	return c.save(ctx, func(u *candorv1alpha1.ImageUpdate) {
+		if c.record.State == candorv1alpha1.PullRequestDeclined {
+			u.Status.PullRequest.DeclinedTags = declined
+		}
+	})
 }

@@ -37,7 +37,7 @@ func rejected(tag string) candorv1alpha1.Candidate {
 func (f *fixture) judge(u *candorv1alpha1.ImageUpdate, candidates ...candorv1alpha1.Candidate) {
 	f.editStatus(u, func() {
 		u.Status.Candidates = slices.Clone(candidates)
-		u.Status.Proposal = imageupdate.ChooseFor(u, nil)
+		u.Status.SetOffer(imageupdate.ChooseFor(u, nil))
 	})
 }
 
@@ -237,4 +237,32 @@ func TestABranchPrefixAppliesOnlyToNewPullRequests(t *testing.T) {
 	f.editStatus(web, func() { web.Status.PullRequest = nil })
 	f.expect(web, 0, "PullRequestConflict")
 	f.expectStates("open", "open")
+}
+
+// rollOut replaces an ImageUpdate with the one for the next running image.
+func (f *fixture) rollOut(previous *candorv1alpha1.ImageUpdate, running candorv1alpha1.Candidate) *candorv1alpha1.ImageUpdate {
+	f.edit(previous, func() { previous.Spec.Containers = nil })
+	f.judge(previous)
+	f.reconcile(previous, 0)
+	f.Expect(f.Delete(f.ctx, previous)).To(Succeed())
+	u := f.addUpdate("shop", "web")
+	f.edit(u, func() { u.Spec.Image.Tag, u.Spec.Image.Digest = running.Tag, running.Digest })
+	return u
+}
+
+func TestAUsersCommitNextToTheEditIsNoConflict(t *testing.T) {
+	f := newFixture(t)
+	f.git.Commit("main", withNeighbor("web", "1.0.0", 0))
+	u := f.openFor(better("1.0.5", 0))
+	branch := u.Status.PullRequest.Branch
+	expectAfter := func(branch, tag string, neighbor int, caveat candorv1alpha1.Caveat) {
+		f.git.Commit(branch, withNeighbor("web", tag, neighbor))
+		f.expect(u, poll, "PullRequestLeftAlone")
+		f.ExpectWithOffset(1, u.Status.PullRequest.Caveat).To(Equal(caveat))
+	}
+	expectAfter(branch, "1.0.5", 1, "")
+	expectAfter("main", "1.0.0", 2, candorv1alpha1.CaveatConflicting)
+	expectAfter(branch, "1.0.9", 2, candorv1alpha1.CaveatOutdated)
+	expectAfter(branch, "1.0.5", 2, "")
+	expectAfter("main", "1.2.0", 2, candorv1alpha1.CaveatConflicting)
 }

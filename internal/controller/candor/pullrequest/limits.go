@@ -12,15 +12,9 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
-
-func (c *check) conflict(branch string) *fault.Fault {
-	return fault.Waitf(candorv1alpha1.ReasonPullRequestConflict, c.Git.PollInterval,
-		"The pull request for branch %s already changes this value. Merge or close it.", branch)
-}
 
 // readQueue reads the cache. The result must not be modified.
 func (c *check) readQueue(ctx context.Context) (gitops.Queue, error) {
@@ -33,27 +27,6 @@ func (c *check) readQueue(ctx context.Context) (gitops.Queue, error) {
 		return imageupdate.SettingsFor(policies, namespace, c.ClusterNamespace)
 	}
 	return gitops.Queue{Operating: c.operating, Updates: all.Items, SettingsFor: settingsFor, Now: c.Clock.Now()}, err
-}
-
-// findHolder returns another ImageUpdate whose open pull request changes the same value, or nil.
-func (c *check) findHolder(queue gitops.Queue) *candorv1alpha1.ImageUpdate {
-	for i := range queue.Updates {
-		other := &queue.Updates[i]
-		isOwn := client.ObjectKeyFromObject(other) == client.ObjectKeyFromObject(c.update)
-		if !isOwn && other.Status.PullRequest.IsOpen() && other.Status.PullRequest.PlaceHash == c.record.PlaceHash {
-			return other
-		}
-	}
-	return nil
-}
-
-// checkPlace returns a fault if the open pull request of another ImageUpdate changes the same value.
-func (c *check) checkPlace(ctx context.Context) error {
-	queue, err := c.readQueue(ctx)
-	if other := c.findHolder(queue); other != nil {
-		return cmp.Or(c.share(other), c.conflict(other.Status.PullRequest.Branch))
-	}
-	return err
 }
 
 // readWait sets c.wait from the cache, and charges nothing.
@@ -70,12 +43,12 @@ func (c *check) readWait(ctx context.Context) error {
 func (c *check) reserve(ctx context.Context, attempt string) error {
 	c.reserving.Lock()
 	defer c.reserving.Unlock()
-	if err := c.checkPlace(ctx); err != nil {
-		return err
-	}
 	queue, err := c.readQueue(ctx)
 	if err != nil {
 		return err
+	}
+	if c.findHolder(queue) != nil {
+		return awaitHolder()
 	}
 	if c.record.Wait != nil && c.isPeriodic {
 		// After a crash, the wait must not be read from budgets that already count this attempt. The saved record has no inputsHash.
@@ -83,22 +56,55 @@ func (c *check) reserve(ctx context.Context, attempt string) error {
 			return err
 		}
 	}
-	err = c.updateAttempts(ctx, func(operating *candorv1alpha1.OperatingPolicy) {
-		queue.Operating = operating.DeepCopy()
-		gitops.Release(queue.Operating, attempt) // a retry counts once
-		c.wait = queue.WaitFor(c.update, c.settings, c.record.PlaceHash)
-		if c.wait == nil || c.wait.Reason == candorv1alpha1.WaitBudget { // Reserve also corrects the attempts that exhaust a budget
-			c.wait = gitops.Reserve(operating, c.settings, c.update.Namespace, attempt, queue.Now)
-		}
-	})
-	if err != nil || c.wait != nil {
+	if err := c.charge(ctx, queue, attempt); err != nil || c.wait != nil {
 		return err
 	}
 	c.record.State, c.record.Wait = candorv1alpha1.PullRequestReserved, nil
 	return c.save(ctx, nil)
 }
 
+// reserveReplacement charges both budgets while the previous pull request is still open, or sets c.wait.
+func (c *check) reserveReplacement(ctx context.Context) error {
+	c.reserving.Lock()
+	defer c.reserving.Unlock()
+	queue, err := c.readQueue(ctx)
+	if err != nil {
+		return err
+	}
+	return c.charge(ctx, queue, gitops.ReservationID(c.update))
+}
+
+// charge records an attempt, which takes the place of a replacement's reservation. If the proposal must wait, it sets c.wait instead.
+func (c *check) charge(ctx context.Context, queue gitops.Queue, attempt string) error {
+	return c.updateOperating(ctx, func(operating *candorv1alpha1.OperatingPolicy) {
+		c.reservation = gitops.FindReservation(operating, c.update, queue.Now)
+		queue.Operating = operating.DeepCopy()
+		gitops.KeepTurn(queue.Operating, c.update, attempt)
+		c.wait = queue.WaitFor(c.update, c.settings, c.record.PlaceHash)
+		if c.wait == nil || c.wait.Reason == candorv1alpha1.WaitBudget { // Reserve also corrects the attempts that exhaust a budget
+			gitops.Release(operating, gitops.ReservationID(c.update))
+			c.wait = cmp.Or(c.wait, gitops.Reserve(operating, c.settings, c.update.Namespace, attempt, queue.Now))
+		}
+	})
+}
+
+// release undoes reserve. A replacement keeps its reservation for the retry.
 func (c *check) release(ctx context.Context, attempt string) error {
 	c.record.State = ""
-	return c.updateAttempts(ctx, func(operating *candorv1alpha1.OperatingPolicy) { gitops.Release(operating, attempt) })
+	return c.updateOperating(ctx, func(operating *candorv1alpha1.OperatingPolicy) {
+		gitops.Release(operating, attempt)
+		if c.reservation != nil {
+			operating.Status.PullRequestAttempts = append(operating.Status.PullRequestAttempts, *c.reservation)
+		}
+	})
+}
+
+// cancelReservation returns the budget of a replacement that Candor does not open.
+func (c *check) cancelReservation(ctx context.Context) error {
+	if gitops.FindReservation(c.operating, c.update, c.Clock.Now()) == nil {
+		return nil
+	}
+	return c.updateOperating(ctx, func(operating *candorv1alpha1.OperatingPolicy) {
+		gitops.Release(operating, gitops.ReservationID(c.update))
+	})
 }

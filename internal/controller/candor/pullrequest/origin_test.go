@@ -215,6 +215,7 @@ func TestAWaitingPullRequestIsNotRenderedAgain(t *testing.T) {
 	f.addNamespace("other")
 	f.expect(f.addUpdate("shop", "web"), 0, "PullRequestOpen")
 	waiting := f.addUpdate("other", "web")
+	f.propose(waiting, "1.0.6")
 	f.expect(waiting, 0, "PullRequestConflict")
 	f.Expect(f.countCheck(waiting, "PullRequestConflict")).To(Equal(cost{requests: 1}))
 }
@@ -228,11 +229,15 @@ func TestOnlyTheOriginsFilesOfALargeRepositoryAreRead(t *testing.T) {
 	f.edit(f.operating, func() { f.operating.Spec.Mode = candorv1alpha1.ModeAudit })
 	counts := map[string]int{}
 	f.git.Intercept(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-		counts[strings.Split(r.URL.Path, "/")[7]+r.URL.RawQuery]++
+		if resource := strings.Split(r.URL.Path, "/")[6:]; resource[0] == "git" {
+			counts[resource[1]+r.URL.RawQuery]++
+		} else {
+			counts[resource[0]]++
+		}
 		next.ServeHTTP(w, r)
 	})
 	f.expect(f.deploy("east", "apps/east"), 0, "AuditOnly")
-	f.Expect(counts).To(Equal(map[string]int{"ref": 1, "trees": 4, "blobs": 3}))
+	f.Expect(counts).To(Equal(map[string]int{"ref": 1, "trees": 4, "blobs": 3, "pulls": 1}))
 }
 
 func TestAPullRequestIsTrackedAfterItsOriginIsGone(t *testing.T) {

@@ -15,6 +15,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
@@ -24,8 +25,12 @@ import (
 func (c *check) propose(ctx context.Context) error {
 	c.hasSearchedReopened = true // the previous pull request was just read
 	c.recordEdit()
-	if err := c.checkPlace(ctx); err != nil {
+	queue, err := c.readQueue(ctx)
+	if err != nil {
 		return err
+	}
+	if holder := c.findHolder(queue); holder != nil {
+		return c.share(ctx, holder)
 	}
 	if err := c.checkOtherBranches(ctx); err != nil {
 		return err
@@ -48,14 +53,13 @@ func (c *check) propose(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := c.checkProposedElsewhere(ctx, c.edit.files[0]); err != nil {
+	if err := c.findExternal(ctx); err != nil || c.record.External {
 		return err
 	}
 	return c.open(ctx, head)
 }
 
 func (c *check) title(ctx context.Context) (string, error) {
-	const maxTitle = 255 // the limit of GitLab and Gitea
 	tree, file := c.git.Tree(), c.edit.Places[0].File
 	directory, _ := path.Split(file)
 	if _, err := tree.Find(ctx, file); err != nil { // a tree can list only the directories that it has seen
@@ -67,7 +71,7 @@ func (c *check) title(ctx context.Context) (string, error) {
 		return "", c.git.Explain("read branch "+c.git.Base, err)
 	}
 	title := gitops.Title(c.update) + gitops.Environment(c.edit.Result, root, siblings, c.Cluster)
-	return fault.OneLine(gitops.WithPrefix(title, c.settings.Rules), maxTitle), nil
+	return fault.OneLine(gitops.WithPrefix(title, c.settings.Rules), forge.MaxTitle), nil
 }
 
 func (c *check) body(ctx context.Context, found manifest.Result) string {
@@ -81,7 +85,7 @@ func (c *check) body(ctx context.Context, found manifest.Result) string {
 // listWorkloads returns the origin's workloads that run the image, and those of the other images that change.
 func (c *check) listWorkloads(ctx context.Context) []string {
 	containers := slices.Clone(c.git.Target.Containers)
-	for _, change := range imageupdate.Changes(c.update.Spec.Image, *c.update.Status.Proposal) {
+	for _, change := range imageupdate.Changes(c.update.Spec.Image, *c.update.Status.Offer()) {
 		var other candorv1alpha1.ImageUpdate
 		key := client.ObjectKey{Namespace: c.update.Namespace, Name: imageupdate.Name(change.From)}
 		if key.Name != c.update.Name && c.Client.Get(ctx, key, &other) == nil { // an image without Findings has no ImageUpdate

@@ -5,8 +5,10 @@ package pullrequest
 
 import (
 	"context"
+	"slices"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 )
@@ -52,8 +54,13 @@ func (c *check) readBranch(ctx context.Context) (forge.Commit, error) {
 // observe records a pull request that the server has returned.
 func (c *check) observe(ctx context.Context, pull *forge.PullRequest) error {
 	switch {
+	case c.record.External:
+		c.record = gitops.ObserveExternal(c.record, pull)
+		if c.record.State == "" {
+			return c.drop(ctx, "")
+		}
 	case pull.State != forge.Open:
-		c.record = gitops.ObserveEnded(c.record, pull)
+		c.record = gitops.ObserveEnded(c.update, c.record, pull)
 	case c.record.LeftAlone && c.record.State == candorv1alpha1.PullRequestOpen:
 	case c.base.IsUnchanged && gitops.IsAsRecorded(c.record, pull):
 	default:
@@ -62,9 +69,13 @@ func (c *check) observe(ctx context.Context, pull *forge.PullRequest) error {
 			return err
 		}
 		c.record = gitops.ObserveOpen(c.record, pull, head, c.owner())
+		if c.record.LeftAlone { // a user may have changed the version
+			c.base.IsUnchanged = false
+		}
 	}
 	c.pull = pull
 	c.record.Number, c.record.URL = pull.Number, gitops.URL(pull)
+	c.record.Draft = pull.IsDraft && pull.State == forge.Open
 	if p := gitops.Proposal(c.update); c.record.ScanHash == "" && p != nil && p.Digest == c.record.Digest {
 		c.record.ScanHash = gitops.ScanHash(p) // the description's scan is unknown, so only later changes count
 	}
@@ -76,13 +87,38 @@ func (c *check) decline(ctx context.Context) error {
 	if err := c.git.ConfirmHead(ctx); err != nil {
 		return err
 	}
-	c.record = gitops.Reverted(c.record)
+	c.record = gitops.Reverted(c.update, c.record)
 	return nil
+}
+
+func (c *check) inheritDeclines() {
+	c.record = gitops.InheritDeclines(c.update, c.record, c.operating.Status.DeclinedVersions)
+}
+
+// storeDeclines copies the record's declines to the OperatingPolicy, because the ImageUpdate ends with its image.
+func (c *check) storeDeclines(ctx context.Context) error {
+	stored := c.operating.Status.DeclinedVersions
+	if c.operating.Name == "" || slices.Equal(stored, gitops.StoreDeclines(stored, c.update.Namespace, c.record)) {
+		return nil
+	}
+	return c.updateOperating(ctx, func(operating *candorv1alpha1.OperatingPolicy) {
+		operating.Status.DeclinedVersions = gitops.StoreDeclines(operating.Status.DeclinedVersions, c.update.Namespace, c.record)
+	})
+}
+
+// recordOther starts the record of a pull request that this ImageUpdate does not manage.
+func (c *check) recordOther(candidate *candorv1alpha1.Candidate, branch string) {
+	const maxBranch = 253
+	c.recordEdit()
+	c.record.Tag, c.record.Digest = candidate.Version(), candidate.Digest
+	c.record.Branch = fault.OneLine(branch, maxBranch)
+	c.record.Diff = ""
+	c.record.LeftAlone = true
 }
 
 // recordEdit starts the record of a pull request for the edit.
 func (c *check) recordEdit() {
-	proposal, place := c.update.Status.Proposal, c.edit.Places[0]
+	proposal, place := c.update.Status.Offer(), c.edit.Places[0]
 	c.pull, c.fit = nil, gitops.NotCompared
 	c.record = gitops.Forget(c.record)
 	c.record.Tag, c.record.Digest = proposal.Version(), proposal.Digest

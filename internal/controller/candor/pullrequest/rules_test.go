@@ -56,8 +56,10 @@ func TestRulesAndOtherPullRequestsOnGitHubAndGitLab(t *testing.T) {
 		commit := f.git.PullRequests()[0].Commit
 		f.git.Edit(3, func(p *gitserver.PullRequest) { p.Commit = commit })
 		u := f.addUpdate("shop", "web")
-		f.Expect(f.expect(u, 0, "PullRequestConflict")).To(ContainSubstring("/1 already proposes 1.0.5"))
-		f.Expect(f.git.Writes()).To(BeZero())
+		f.Expect(f.expect(u, 0, "PullRequestOpen")).To(MatchRegexp("/1 is open.*not checked its other changes"))
+		f.Expect(f.git.Writes()).To(Equal(1))
+		f.Expect(f.git.PullRequests()[0].Comments).To(ConsistOf(ContainSubstring("CVE-2026-1")))
+		f.Expect(f.countCheck(u, "PullRequestOpen")).To(Equal(cost{requests: 2}))
 		f.Expect(f.attempts()).To(BeEmpty())
 
 		f.git.Close(1)
@@ -81,7 +83,7 @@ func TestRulesAndOtherPullRequestsOnGitea(t *testing.T) {
 	repository.CreateLabel("security")
 	repository.Open("renovate", "Bump web from 1.0.0 to 1.0.5", map[string]string{"web.yaml": deployment("web", "web:1.0.5")})
 	u := f.addUpdate("shop", "web")
-	f.Expect(f.expect(u, 0, "PullRequestConflict")).To(ContainSubstring("/pulls/1 already proposes"))
+	f.Expect(f.expect(u, 0, "PullRequestOpen")).To(MatchRegexp(`/pulls/1 is open.*other changes\.$`))
 
 	repository.Close(1)
 	f.Expect(f.expect(u, poll, "PullRequestOpen")).To(ContainSubstring(`"area/web shop" does not exist`))

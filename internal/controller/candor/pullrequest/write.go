@@ -26,15 +26,16 @@ func (c *check) revise(ctx context.Context) error {
 	if err := c.save(ctx, nil); err != nil {
 		return err
 	}
-	pull, err := c.git.Repository.UpdatePullRequest(ctx, c.record.Number, forge.Open, c.body(ctx, c.edit.Result))
+	body := gitops.KeepAppended(c.body(ctx, c.edit.Result), c.pull.Body)
+	pull, err := c.git.Repository.UpdatePullRequest(ctx, c.record.Number, forge.Open, body)
 	if forge.IsRefusal(err) {
 		c.record.TextHash = previous
 	}
 	if err != nil {
 		return c.git.Explain("edit the pull request", err)
 	}
-	c.record.Digest = c.update.Status.Proposal.Digest
-	c.record.ScanHash = gitops.ScanHash(c.update.Status.Proposal)
+	c.record.Digest = c.update.Status.Offer().Digest
+	c.record.ScanHash = gitops.ScanHash(c.update.Status.Offer())
 	return c.observe(ctx, pull)
 }
 
@@ -50,12 +51,16 @@ func (c *check) close(ctx context.Context, cause string) error {
 	return c.observe(ctx, pull)
 }
 
-// replace closes the open pull request if the proposal's turn has come. Otherwise, it sets c.wait.
+// replace closes the open pull request once the next one has its budget. Otherwise, it sets c.wait.
 func (c *check) replace(ctx context.Context, cause string) error {
-	if err := c.readWait(ctx); err != nil || c.wait != nil {
+	if err := c.reserveReplacement(ctx); err != nil || c.wait != nil {
 		return err
 	}
-	return c.close(ctx, cause)
+	err := c.close(ctx, cause)
+	if hasReason(err, candorv1alpha1.ReasonGitRefused) {
+		return cmp.Or(c.cancelReservation(ctx), err)
+	}
+	return err
 }
 
 // open charges the budgets and opens the pull request. head is the latest commit of its branch, or empty if there is no branch yet.
@@ -81,7 +86,7 @@ func (c *check) open(ctx context.Context, head string) error {
 	body := c.body(ctx, c.edit.Result)
 	var pull *forge.PullRequest
 	if c.pull != nil { // Candor has closed it earlier
-		pull, err = c.git.Repository.UpdatePullRequest(ctx, c.pull.Number, forge.Open, body)
+		pull, err = c.git.Repository.UpdatePullRequest(ctx, c.pull.Number, forge.Open, gitops.KeepAppended(body, c.pull.Body))
 	}
 	if forge.IsUnprocessable(err) { // GitHub cannot reopen a pull request whose branch was created again
 		// Without a number, a restarted manager searches for the branch's latest pull request.
@@ -91,12 +96,18 @@ func (c *check) open(ctx context.Context, head string) error {
 		}
 	}
 	if c.pull == nil {
-		pull, err = c.git.Repository.CreatePullRequest(ctx, c.git.Base, c.record.Branch, title, body)
+		pull, err = c.git.Repository.CreatePullRequest(ctx, forge.NewPullRequest{
+			Base: c.git.Base, Branch: c.record.Branch, Title: title, Body: body, IsDraft: gitops.NeedsDraft(c.update.Status.Offer()),
+		})
 	}
 	if forge.IsRefusal(err) { // after other errors, the record stays Reserved, because the request may have succeeded
 		if err := c.release(ctx, attempt); err != nil {
 			return err
 		}
+	}
+	if errors.Is(err, forge.ErrNoDrafts) {
+		c.record.DraftsUnsupported = true
+		return nil
 	}
 	if err != nil {
 		return c.git.Explain("open the pull request", err)

@@ -1,0 +1,82 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package pullrequest
+
+import (
+	"context"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/fixes/gitops"
+)
+
+// reservedRecheck is the time until an ImageUpdate looks again for the pull request that another one is opening.
+const reservedRecheck = 10 * time.Second
+
+// findHolder returns another ImageUpdate whose open pull request changes the same value, or nil.
+func (c *check) findHolder(queue gitops.Queue) *candorv1alpha1.ImageUpdate {
+	for i := range queue.Updates {
+		other := &queue.Updates[i]
+		isOwn := client.ObjectKeyFromObject(other) == client.ObjectKeyFromObject(c.update)
+		if !isOwn && gitops.HoldsPlace(other.Status.PullRequest) && other.Status.PullRequest.PlaceHash == c.record.PlaceHash {
+			return other
+		}
+	}
+	return nil
+}
+
+// share records the holder's pull request, if it has the edit for one of the candidates. Otherwise, it returns a fault.
+func (c *check) share(ctx context.Context, holder *candorv1alpha1.ImageUpdate) error {
+	pr := holder.Status.PullRequest
+	candidate := c.findSharedCandidate(pr)
+	isRelease := c.update.Status.Offer().Chart != nil || len(c.edit.Companions) > 0
+	switch {
+	case candidate == nil:
+		return c.conflict(pr.Branch)
+	case pr.State == candorv1alpha1.PullRequestReserved:
+		return awaitHolder()
+	case isRelease && holder.Namespace == c.update.Namespace: // the images of a release follow the holder's record
+		c.record.Tag, c.record.Digest = candidate.Version(), candidate.Digest
+		c.record.URL, c.record.Caveat, c.record.Draft = pr.URL, pr.Caveat, pr.Draft
+		c.record.Shared = true
+		return fault.Waitf(candorv1alpha1.ReasonPullRequestOpen, c.Git.PollInterval,
+			"Pull request %s is open. ImageUpdate %s manages it for the release.", pr.URL, holder.Name)
+	}
+	c.recordOther(candidate, pr.Branch)
+	c.record.Shared, c.record.Number = true, pr.Number
+	if err := c.refresh(ctx); err != nil {
+		return err
+	}
+	if c.record.State == candorv1alpha1.PullRequestClosed { // the holder is replacing it
+		return awaitHolder()
+	}
+	return nil
+}
+
+// findSharedCandidate returns the candidate that another ImageUpdate's pull request deploys, or nil.
+func (c *check) findSharedCandidate(pr *gitops.Record) *candorv1alpha1.Candidate {
+	if gitops.IsBranchFor(pr.Branch, gitops.ChangeName(c.git.Base, c.edit.Places[0], c.edit.Image)) {
+		return c.update.Status.Offer()
+	}
+	other := gitops.FindCandidate(c.update, pr.Tag)
+	if other == nil || c.record.Declines(other) {
+		return nil
+	}
+	if !gitops.IsBranchFor(pr.Branch, gitops.ChangeNameFor(c.git.Base, c.edit.Result, pr.Tag, other.Digest)) {
+		return nil
+	}
+	return other
+}
+
+func awaitHolder() *fault.Fault {
+	return fault.Waitf(candorv1alpha1.ReasonPullRequestOpen, reservedRecheck, "Another ImageUpdate is opening the pull request for this value.")
+}
+
+func (c *check) conflict(branch string) *fault.Fault {
+	return fault.Waitf(candorv1alpha1.ReasonPullRequestConflict, c.Git.PollInterval,
+		"The pull request for branch %s already changes this value. Merge or close it.", branch)
+}

@@ -1,0 +1,104 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package gitops
+
+import (
+	"slices"
+	"strings"
+
+	"k8s.io/utils/ptr"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+)
+
+// maxDeclinedVersions is the number of declines that an OperatingPolicy can store.
+const maxDeclinedVersions = 1000
+
+// declineOf returns the item of declinedTags for a version. If the tag stays, a user declines only one of its builds.
+func declineOf(u *candorv1alpha1.ImageUpdate, version, digest string) string {
+	if version == u.Spec.Image.Tag && imageupdate.KindOf(u) != candorv1alpha1.SearchChart {
+		return candorv1alpha1.DeclinedDigest(digest)
+	}
+	return version
+}
+
+// ResolveDecline returns the version and the digest for an item of declinedTags. The digest is empty if it is unknown.
+func ResolveDecline(u *candorv1alpha1.ImageUpdate, declined string) (version, digest string) {
+	if strings.Contains(declined, ":") {
+		return u.Spec.Image.Tag, declined
+	}
+	return declined, ptr.Deref(FindCandidate(u, declined), candorv1alpha1.Candidate{}).Digest
+}
+
+// Reverted records that the base branch has lost the change of a merged pull request.
+func Reverted(u *candorv1alpha1.ImageUpdate, r Record) Record {
+	r.State = candorv1alpha1.PullRequestReverted
+	r.DeclinedTags = withTag(r.DeclinedTags, declineOf(u, r.Tag, r.Digest))
+	return r
+}
+
+// WatchedTags returns the most recent declines, apart from that of the record's own pull request. A user can reopen their pull requests.
+func WatchedTags(r Record) []string {
+	const maxWatched = 3
+	tags := otherDeclines(r)
+	return tags[max(len(tags)-maxWatched, 0):]
+}
+
+// InheritDeclines adds the candidates that a user has declined for the record's value in Git, with any running image or namespace.
+func InheritDeclines(u *candorv1alpha1.ImageUpdate, r Record, stored []candorv1alpha1.DeclinedVersion) Record {
+	for _, c := range listCandidates(u) {
+		if version := declineOf(u, c.Version(), c.Digest); hasDecline(stored, r.PlaceHash, version) {
+			r.DeclinedTags = withTag(r.DeclinedTags, version)
+		}
+	}
+	if r.IsOpen() || r.State == candorv1alpha1.PullRequestPaused || r.State == candorv1alpha1.PullRequestMerged { // a user has reopened it
+		r.DeclinedTags = otherDeclines(r)
+	}
+	return r
+}
+
+// StoreDeclines returns the OperatingPolicy's status.declinedVersions with a record's declines. A reopening removes none: that pull request
+// is either closed again or merged, and a merged version is needed again only after a revert.
+func StoreDeclines(stored []candorv1alpha1.DeclinedVersion, namespace string, r Record) []candorv1alpha1.DeclinedVersion {
+	for _, version := range r.DeclinedTags {
+		if r.PlaceHash == "" || hasDecline(stored, r.PlaceHash, version) {
+			continue
+		}
+		stored = append(slices.Clip(stored), candorv1alpha1.DeclinedVersion{Namespace: namespace, PlaceHash: r.PlaceHash, Version: version})
+		if len(stored) > maxDeclinedVersions {
+			stored = evictDecline(stored)
+		}
+	}
+	return stored
+}
+
+// evictDecline removes the oldest item of the namespace that has the most, so that one team cannot displace the others' decisions.
+func evictDecline(stored []candorv1alpha1.DeclinedVersion) []candorv1alpha1.DeclinedVersion {
+	counts, most := map[string]int{}, 0
+	for _, d := range stored {
+		counts[d.Namespace]++
+		most = max(most, counts[d.Namespace])
+	}
+	i := slices.IndexFunc(stored, func(d candorv1alpha1.DeclinedVersion) bool { return counts[d.Namespace] == most })
+	return slices.Delete(stored, i, i+1)
+}
+
+func hasDecline(stored []candorv1alpha1.DeclinedVersion, placeHash, version string) bool {
+	return slices.ContainsFunc(stored, func(d candorv1alpha1.DeclinedVersion) bool { return d.PlaceHash == placeHash && d.Version == version })
+}
+
+// otherDeclines returns the declines that do not concern the record's own pull request.
+func otherDeclines(r Record) []string {
+	return slices.DeleteFunc(slices.Clone(r.DeclinedTags), func(declined string) bool {
+		return declined == r.Tag || declined == candorv1alpha1.DeclinedDigest(r.Digest)
+	})
+}
+
+func withTag(tags []string, tag string) []string {
+	if slices.Contains(tags, tag) {
+		return tags
+	}
+	return slices.Concat(tags[max(len(tags)+1-maxDeclinedTags, 0):], []string{tag})
+}

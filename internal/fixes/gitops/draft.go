@@ -1,0 +1,44 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package gitops
+
+import (
+	"fmt"
+	"strings"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/fixes/forge"
+)
+
+// tradeOffMarker is a line in the description of a trade-off. Such a pull request began as a draft, so only a user can have made it ready.
+const tradeOffMarker = "<!-- candor trade-off -->"
+
+func isTradeOffBody(body string) bool { return strings.Contains(body, "\n"+tradeOffMarker) }
+
+// NeedsDraft reports whether a person must decide about a candidate, so that nothing may merge it automatically. c can be nil.
+func NeedsDraft(c *candorv1alpha1.Candidate) bool {
+	return c != nil && c.Verdict == candorv1alpha1.VerdictTradeOff
+}
+
+// CanReopen reports whether a pull request that Candor closed suits a candidate. GitHub's REST API cannot convert to or from a draft.
+func CanReopen(pull *forge.PullRequest, c *candorv1alpha1.Candidate) bool {
+	if NeedsDraft(c) {
+		return pull.IsDraft
+	}
+	return !isTradeOffBody(pull.Body)
+}
+
+// isUnguardedTradeOff reports whether the open pull request could be merged although no user has accepted its trade-off.
+func (f Facts) isUnguardedTradeOff() bool {
+	isMarkedReady := isTradeOffBody(f.Pull.Body) && !f.Record.DraftsUnsupported
+	return NeedsDraft(f.own()) && !f.Pull.IsDraft && !isMarkedReady
+}
+
+func (f Facts) lacksDrafts() bool { return NeedsDraft(f.proposal()) && f.Record.DraftsUnsupported }
+
+func (f Facts) explainDrafts() string {
+	return fmt.Sprintf("%s is a trade-off, and the repository does not support draft pull requests. "+
+		"If you accept the added vulnerabilities, change %s yourself.", f.proposal().Version(), fault.OneLine(f.Edit.Places[0].String(), 400))
+}
