@@ -29,9 +29,9 @@ func (s *changeSet) allClears(known map[string]knowledge) sets.Set[string] {
 	return ids
 }
 
-// addAwaitedRescans marks each of the fixed IDs as present while another container runs an image that had it. That container's Finding
-// gets the ID only with its next scan. list has the Findings of all owners.
-func (s *survey) addAwaitedRescans(known map[string]knowledge, fixed sets.Set[string], list []*candorv1alpha1.Finding) {
+// addUnrecorded marks each of the fixed IDs as present if a container can have it although no Finding does: a policy has filtered the ID
+// out of its report, or it runs an affected image and awaits its next scan. list has the Findings of all owners.
+func (s *survey) addUnrecorded(known map[string]knowledge, fixed sets.Set[string], list []*candorv1alpha1.Finding) {
 	if len(fixed) == 0 {
 		return
 	}
@@ -39,6 +39,12 @@ func (s *survey) addAwaitedRescans(known map[string]knowledge, fixed sets.Set[st
 	for _, f := range list {
 		if !s.selectsOwner(f.Owner()) {
 			foreign.Insert(findings.IdentityOf(f))
+		}
+	}
+	reported, isSearched := s.FindVulnerabilities(fixed)
+	for id := range fixed {
+		if !isSearched || !foreign.HasAll(reported[id]...) {
+			known[id] = known[id].merge(knowledgeSource{isPresent: true})
 		}
 	}
 	for _, fix := range s.distinctFixes() {
@@ -52,9 +58,7 @@ func (s *survey) addAwaitedRescans(known map[string]knowledge, fixed sets.Set[st
 			continue
 		}
 		for _, id := range ids {
-			k := known[id]
-			k.isPresent = true
-			known[id] = k
+			known[id] = known[id].merge(knowledgeSource{isPresent: true})
 		}
 	}
 }

@@ -31,8 +31,8 @@ type changeKey struct {
 	id     string
 	change sinkformat.NewsChange
 	view
-	// namespace is set only for an exploited ID.
-	namespace string
+	// deployedTime is set if a deployment or a rollback has brought an exploited ID.
+	deployedTime time.Time
 	// isNewWorkload is true if the Finding is new to the sink, and not because of its owner.
 	isNewWorkload bool
 }
@@ -73,8 +73,9 @@ func (s *changeSet) add(details Details, told position, changes []itemChange) {
 	for _, changed := range changes {
 		item := changed.item
 		key := changeKey{id: keyOf(item.ID), change: changed.change, view: v.current(item), isNewWorkload: told.isNew && !workload.IsReassigned}
-		if key.isExploited {
-			key.namespace = f.Namespace
+		key.exploitHiddenBy = v.exploitHiddenBy(item, v.now)
+		if changed.change == sinkformat.NewsNew && item.AppearanceTime().After(told.time) && !workload.IsReassigned {
+			key.deployedTime = item.DeployedTime.Time
 		}
 		if s.byKey[key] == nil {
 			s.byKey[key] = &sharedChange{id: c.newsID(f, item.ID, key.view), packages: sets.New[string]()}
@@ -104,10 +105,10 @@ func (c *sharedChange) addEntry(f *candorv1alpha1.Finding, entry findings.Entry)
 
 func (c chatPlanner) newsID(f *candorv1alpha1.Finding, id string, seen view) sinkformat.NewsID {
 	n := sinkformat.NewsID{ID: findings.Clean(id, findings.MaxName), Key: newsKey(f)(id), IsCheck: !isVulnerability(f)}
-	n.Rank, n.IsExploited, n.IsFixable = seen.rank, seen.isExploited, seen.hasFix
+	n.Rank, n.IsExploited, n.IsFixable = seen.rank, seen.isExploited || seen.exploitHiddenBy != "", seen.hasFix
 	n.IsMissingScan = isMissingScan(f)
 	if !n.IsCheck {
-		n.URL = c.Page.Vulnerability(n.ID)
+		n.URL = cmp.Or(c.Page.Vulnerability(n.ID), findings.AdvisoryURL(n.ID))
 	}
 	return n
 }
@@ -142,7 +143,7 @@ func (s *changeSet) keep(judge func(changeKey) sinkformat.NewsChange) sets.Set[t
 	for key, shared := range s.byKey {
 		judged := changeKey{id: key.id, change: judge(key)}
 		if judged.change.IsAboutOpenIDs() {
-			judged.rank, judged.hasFix = key.rank, key.hasFix
+			judged.view = view{rank: key.rank, hasFix: key.hasFix, exploitHiddenBy: key.exploitHiddenBy}
 		}
 		switch other := kept[judged]; {
 		case judged.change == "":
@@ -163,13 +164,13 @@ func (s *changeSet) keep(judge func(changeKey) sinkformat.NewsChange) sets.Set[t
 type lineKey struct {
 	change sinkformat.NewsChange
 	// subject is a package, or a check.
-	subject         string
-	rank            findings.Rank
-	hasFix, isCheck bool
+	subject, suppression string
+	rank                 findings.Rank
+	hasFix, isCheck      bool
 }
 
 func lineOf(key changeKey, shared *sharedChange) lineKey {
-	line := lineKey{change: key.change, rank: shared.id.Rank, hasFix: key.hasFix, isCheck: shared.id.IsCheck}
+	line := lineKey{change: key.change, suppression: key.exploitHiddenBy, rank: shared.id.Rank, hasFix: key.hasFix, isCheck: shared.id.IsCheck}
 	switch {
 	case key.change.IsAboutWorkloads():
 		return lineKey{change: key.change}
@@ -194,10 +195,10 @@ func (s *changeSet) lines() []sinkformat.NewsLine {
 	}
 	var lines []sinkformat.NewsLine
 	for key, changes := range byLine {
-		line := sinkformat.NewsLine{Change: key.change}
+		line := sinkformat.NewsLine{Change: key.change, Suppression: key.suppression}
 		packages, workloads := sets.New[string](), sets.New[*sinkformat.Workload]()
 		for _, shared := range changes {
-			line.IDs = append(line.IDs, shared.id)
+			line.AddID(shared.id, shared.workloads)
 			line.DueTime = earlier(line.DueTime, shared.dueTime)
 			maps.Copy(packages, shared.packages)
 			workloads.Insert(shared.workloads...)

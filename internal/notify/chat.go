@@ -71,6 +71,7 @@ func (c chatPlanner) judgeHistory(f tracked) entryChange {
 	since := c.entriesNotifiedUntil(f)
 	receivesGains := c.subscribesToAny(candorv1alpha1.EventNewEntries, candorv1alpha1.EventEscalated, candorv1alpha1.EventExploited)
 	bringsOlderIDs := c.isNewToSink(f) && c.whyUncounted(f) == noReason
+	hidden := hiddenExploitTime(f.Finding)
 	switch latest := c.entryTimesSince(f.Finding, since); {
 	case latest.gained.After(since) && receivesGains:
 		return entryChange{candorv1alpha1.EventNewEntries, since, latest.gained}
@@ -78,6 +79,8 @@ func (c chatPlanner) judgeHistory(f tracked) entryChange {
 		return entryChange{candorv1alpha1.EventFixAvailable, since, latest.fixPublished}
 	case latest.fixed.After(since) && c.receivesFixAt(f.Finding, latest.fixed):
 		return entryChange{candorv1alpha1.EventEntriesFixed, since, latest.fixed}
+	case hidden.After(since) && c.subscribesTo(candorv1alpha1.EventExploited):
+		return entryChange{candorv1alpha1.EventNewEntries, since, hidden}
 	case bringsOlderIDs && c.subscribesTo(candorv1alpha1.EventNewEntries):
 		return entryChange{candorv1alpha1.EventNewEntries, since, f.Status.LastChangeTime.Time}
 	default:

@@ -12,6 +12,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -105,6 +106,32 @@ func TestAnIDIsNotFixedEverywhereWhileItsImageAwaitsARescan(t *testing.T) {
 	}
 }
 
+func TestAnIDIsNotFixedEverywhereWhileItIsOnlyOutOfView(t *testing.T) {
+	search := func(isSearched bool, containers ...findings.Identity) func(*scanner) {
+		return func(s *scanner) {
+			s.target.FindVulnerabilities = func(sets.Set[string]) (map[string][]findings.Identity, bool) {
+				return map[string][]findings.Identity{"CVE-1": containers}, isSearched
+			}
+		}
+	}
+	for name, hide := range map[string]func(*scanner){
+		"below the sink's minimum":   func(s *scanner) { s.summarize("web", "CVE-1 HIGH") },
+		"below the policy's minimum": search(true, findings.Identity{Name: "web"}),
+		"a failed search":            search(false),
+		"suppressed": func(s *scanner) {
+			s.summarize("web", "CVE-1 CRITICAL")
+			s.histories["web"].Open[0].Suppressed = true
+		},
+	} {
+		s := newScanner(t, sinkserver.Slack, onlyCritical)
+		s.summarize("api", backlog, "CVE-1 CRITICAL")
+		hide(s)
+		s.release("api", backlog)
+		s.Expect(s.deliver()).To(BeEmpty(), name)
+		s.Expect(s.deliverAfter(day)).To(Equal([]string{"CVE-1 FixedInSome"}), name)
+	}
+}
+
 func TestAnAllClearIsTakenBackOnce(t *testing.T) {
 	s := newChannel(t, []string{backlog, "CVE-1 HIGH"})
 	for range 2 {
@@ -129,7 +156,7 @@ func TestAnAllClearIsTakenBackAfterALongOutage(t *testing.T) {
 	s.Expect(s.deliverAfter(10 * day)).To(Equal([]string{"CVE-1 Returned"}))
 }
 
-func TestAnExploitedIDIsNamedAtOnceInEachNewNamespace(t *testing.T) {
+func TestAnExploitedIDIsNamedAtOnceForADeploymentButNotForItsNextRun(t *testing.T) {
 	entries := []string{"CVE-1 HIGH exploited"}
 	for i := range maxInitialEntries {
 		entries = append(entries, fmt.Sprint("CVE-2", i, " CRITICAL"))
@@ -137,8 +164,8 @@ func TestAnExploitedIDIsNamedAtOnceInEachNewNamespace(t *testing.T) {
 	s := newChannel(t, entries, asClusterPolicy)
 	s.deploy("billing", "ledger", entries...)
 	s.Expect(s.deliver()).To(Equal([]string{"CVE-1 Spread"}))
-	s.Expect(s.lastText()).To(match.Substrings("CVE-1 (known exploits) has reached another namespace", "billing/Deployment/ledger"))
-	s.deploy("billing", "export", entries...)
+	s.Expect(s.lastText()).To(match.Substrings("CVE-1 (known exploits) was deployed to 1 workload", "billing/Deployment/ledger"))
+	s.deploy("billing", "run-export", entries...)
 	s.Expect(s.deliver()).To(BeEmpty())
 	s.deliverAfter(day)
 	s.Expect(s.lastText()).To(ContainSubstring("Added: 2 workloads with known problems: CVE-1 (known exploits), CVE-29, CVE-28 and 8 more."))

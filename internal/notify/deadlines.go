@@ -4,12 +4,14 @@
 package notify
 
 import (
+	"cmp"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/deadline"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
@@ -69,12 +71,68 @@ func (s *survey) deadlinesTimeOf(f *candorv1alpha1.Finding) time.Time {
 	return later(s.deadlinesTime, earlier(s.status.ChecksStartTime.Time, s.now))
 }
 
+func (e pendingEvent) isOnlyAboutDeadline() bool {
+	return e.entriesSince.IsZero() && (e.Type == candorv1alpha1.EventDueSoon || e.Type == candorv1alpha1.EventOverdue)
+}
+
+// deadlineDelay returns how long the deadlines that have passed wait for those that follow. A backlog's deadlines are as far apart as its
+// first scans, and would otherwise be one message for each image.
+func (s *survey) deadlineDelay(pending []pendingEvent) time.Duration {
+	var first, last time.Time
+	for _, e := range pending {
+		if e.isOnlyAboutDeadline() {
+			first = earlier(first, e.Time)
+		}
+	}
+	times := s.untoldStageTimes()
+	for _, t := range times {
+		first = earlier(first, t)
+	}
+	for _, t := range times {
+		if t.After(first) && t.Sub(first) <= maxFirstScan {
+			last = later(last, t)
+		}
+	}
+	if first.After(s.now) || last.IsZero() {
+		return 0
+	}
+	return max(last.Sub(s.now)+max(s.GroupingDelay, changingRecheck), 0) // the last Finding's status must follow
+}
+
+// untoldStageTimes returns the past and future times at which open IDs reach a stage that the sink has yet to receive.
+func (s *survey) untoldStageTimes() []time.Time {
+	var times []time.Time
+	add := func(p deadline.Period, since time.Time) {
+		for reached, t := range [...]time.Time{dueSoon: p.DueSoon(), overdue: p.Due} {
+			if t.After(since) && s.subscribesTo(stageEvents[reached]) {
+				times = append(times, t)
+			}
+		}
+	}
+	for _, f := range s.findings {
+		switch {
+		case f.Status.DueTime.IsZero(), !s.subscribesToAny(candorv1alpha1.EventDueSoon, candorv1alpha1.EventOverdue):
+		case stateOf(&f.Status).stage() == onTime: // the cache is enough for the first deadline
+			add(deadline.PeriodFor(s.Policies.For(findings.IdentityOf(f)), f, s.now), s.now.Add(-quietPeriod))
+		default:
+			for _, g := range s.groupsOf(f) {
+				if g.closedTime.IsZero() {
+					add(g.period, s.deadlinesTimeOf(f))
+				}
+			}
+		}
+	}
+	return times
+}
+
 // dueDeadlines holds the IDs whose stage has risen in some Finding.
 type dueDeadlines struct {
 	survey *survey
 	risen  []risenIDs
 	// hasMoved is true if the sink's deadlinesTime must advance.
 	hasMoved bool
+	// isDelayed is true while the deadlineDelay lasts.
+	isDelayed bool
 	// wait is the time until the next deadline.
 	wait time.Duration
 }
@@ -86,8 +144,8 @@ type risenIDs struct {
 }
 
 // findDeadlines reads only the Findings that are due soon or overdue.
-func (s *survey) findDeadlines() *dueDeadlines {
-	d := &dueDeadlines{survey: s, wait: maxWait}
+func (s *survey) findDeadlines(delay time.Duration) *dueDeadlines {
+	d := &dueDeadlines{survey: s, isDelayed: delay > 0, wait: cmp.Or(delay, maxWait)}
 	if !s.subscribesToAny(candorv1alpha1.EventDueSoon, candorv1alpha1.EventOverdue) {
 		return d
 	}
@@ -118,10 +176,10 @@ func (d *dueDeadlines) add(f *candorv1alpha1.Finding, g idGroup, limit stage) {
 	current := min(stageAt(g.period, s.now), limit)
 	hasTimePassed := current > stageAt(g.period, s.deadlinesTimeOf(f))
 	_, isPending := s.pending[f.UID]
-	if !hasTimePassed && !isPending {
-		return
-	}
-	if current > s.notifiedStage(f, g.standing) && s.subscribesTo(stageEvents[current]) {
+	switch {
+	case hasTimePassed && d.isDelayed:
+	case !hasTimePassed && !isPending:
+	case current > s.notifiedStage(f, g.standing) && s.subscribesTo(stageEvents[current]):
 		d.risen = append(d.risen, risenIDs{f, g, current})
 		d.hasMoved = d.hasMoved || hasTimePassed
 	}

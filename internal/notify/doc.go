@@ -15,7 +15,7 @@
 // kubectl candor why prints:
 //
 //	programPlanner  Webhook and CloudEvents: one event for each changed Finding
-//	chatPlanner     Slack and Teams: one line for each changed ID, at once or in the daily message
+//	chatPlanner     Slack, Teams and email: one line for each changed ID, at once or in the daily message
 //	alertPlanner    Alertmanager: all open Findings, every five minutes
 //
 // # Design
@@ -25,6 +25,7 @@
 //   - The 7 days of tolerance for unsteady scans are part of a sink's view, so no entry can leave and return unseen.
 //   - Trivy Operator rescans each workload when its report expires, so one CVE arrives over a day. No wait could merge those messages
 //     without delaying the first, which is why a chat sink compares all of its Findings.
+//   - An all-clear is checked against all Findings and reports, not against the sink's view, because a filter makes nothing absent.
 //   - A chat sink's status lists its recent announcements, because a deleted namespace takes its Findings with it.
 //   - Each Finding stores the sink's position, although that costs a write. One time for the whole sink would skip a change that reaches the
 //     cache late, and would be lost with the policy.

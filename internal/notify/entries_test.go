@@ -70,6 +70,7 @@ func (w *scannedWorkloads) deliver(sink candorv1alpha1.Sink, change ...func(*can
 		p.Spec.Sinks, p.Status.Sinks[0].Name = []candorv1alpha1.Sink{sink}, sink.Name
 	})...)
 	target.Page = w.page
+	target.FindVulnerabilities = findNothing
 	target.Read = func(f *candorv1alpha1.Finding) (Details, bool) {
 		w.reads++
 		return Details{f, w.entries}, true

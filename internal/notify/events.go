@@ -79,6 +79,8 @@ func (r *recipient) whyUncounted(f tracked) reason {
 	switch {
 	case f.current == suppressedState:
 		return wholeSuppressed
+	case f.current.isNew():
+		return notVerified
 	case !f.current.isOpen():
 		return noLongerPresent
 	case !r.isRelevant(f.Finding):

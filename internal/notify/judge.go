@@ -5,6 +5,7 @@ package notify
 
 import (
 	"cmp"
+	"slices"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/history"
@@ -28,6 +29,8 @@ type comparison struct {
 func (c comparison) changeOf(item history.Item) sinkformat.NewsChange {
 	current := c.viewer.current(item)
 	switch {
+	case c.hasHiddenExploit(item):
+		return sinkformat.NewsHiddenExploit
 	case !current.isSelected:
 		return ""
 	case !item.IsPresent(c.viewer.now) && !c.told.isBeforeClosing(c.finding, item): // the sink knows that the ID has left
@@ -63,13 +66,17 @@ func (c chatPlanner) judgeChange(key changeKey, known knowledge, sent announced)
 		return ""
 	case key.change == sinkformat.NewsFixed:
 		return sinkformat.NewsFixed
+	case key.change == sinkformat.NewsHiddenExploit && slices.Contains(known.suppressions, key.exploitHiddenBy):
+		return ""
+	case key.change == sinkformat.NewsHiddenExploit:
+		return sinkformat.NewsHiddenExploit
 	case sent.isAllClear():
 		return sinkformat.NewsReturned
 	case !known.isSelected && len(recent) > 0 && key.isNewWorkload && !key.isExploited: // such as the next preview namespace
 		return c.gainBetween(recent.view(), key.view)
 	case !known.isSelected: // the first sighting, or a return after the ID was gone everywhere for 7 days
 		return key.change
-	case gain == "" && key.change == sinkformat.NewsNew && key.isExploited && !known.exploitedIn.Has(key.namespace):
+	case gain == "" && key.deployedTime.After(known.exploitFirstSeen): // older Pods have only been rescanned
 		return sinkformat.NewsSpread
 	default:
 		return gain
@@ -94,10 +101,16 @@ func (c comparison) hasAppeared(item history.Item) bool {
 	return !c.viewer.told(item, c.told).isSelected || item.AppearanceTime().After(c.told.time)
 }
 
-// isUnsuppressed reports whether the end of a suppression has brought back an ID that was open before the suppression began.
+// hasHiddenExploit reports whether an open ID has become exploited while suppressed, or has appeared that way.
+func (c comparison) hasHiddenExploit(item history.Item) bool {
+	isNew := c.viewer.exploitHiddenBy(item, c.viewer.now) != c.viewer.exploitHiddenBy(item, c.told.time)
+	return isNew && item.Outcome == "" && c.subscribesTo(candorv1alpha1.EventExploited)
+}
+
+// isUnsuppressed reports whether the end of a suppression has brought the ID into the sink's view.
 func (c comparison) isUnsuppressed(item history.Item) bool {
-	hasEnded := !c.told.isNew && item.SuppressionTime.After(c.told.time)
-	return hasEnded && item.AppearanceTime().Before(item.SuppressionTime.Time)
+	_, reassigned := ownerChange(c.finding)
+	return item.SuppressionTime.After(cmp.Or(c.told.time, reassigned, c.finding.Spec.History.StartTime.Time))
 }
 
 func (c comparison) deletionOf(item history.Item) sinkformat.NewsChange {

@@ -38,7 +38,12 @@ func TestANewVulnerabilityLinksToThePageAndKeepsItsKey(t *testing.T) {
 			if format != sinkserver.Alertmanager {
 				g.Expect(bodyOf(g, linked[0])).To(ContainSubstring(page + "/vulnerability?id=CVE-2026-9999"))
 			}
-			g.Expect(bodyOf(g, unlinked[0])).NotTo(Or(ContainSubstring(`"url"`), ContainSubstring("Open in")))
+			g.Expect(bodyOf(g, unlinked[0])).NotTo(ContainSubstring("Open in"))
+			if format == sinkserver.Slack || format == sinkserver.Teams {
+				g.Expect(bodyOf(g, unlinked[0])).To(ContainSubstring("https://nvd.nist.gov/vuln/detail/CVE-2026-9999"))
+			} else {
+				g.Expect(bodyOf(g, unlinked[0])).NotTo(ContainSubstring(`"url"`))
+			}
 			without.page = page
 			g.Expect(without.deliver(sink)).To(BeEmpty(), "a new address is no change")
 		})

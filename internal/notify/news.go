@@ -32,7 +32,11 @@ func (c chatPlanner) dueNews(pending []pendingEvent, list []*candorv1alpha1.Find
 	all := c.newSurvey(list)
 	changes := newChangeSet(c)
 	result := news{wait: maxWait, completeUntil: c.now}
+	delay := all.deadlineDelay(pending)
 	for _, e := range pending {
+		if delay > 0 && e.isOnlyAboutDeadline() {
+			continue
+		}
 		details, isRead := c.read(e.source)
 		if !isRead {
 			result.wait = changingRecheck
@@ -45,9 +49,9 @@ func (c chatPlanner) dueNews(pending []pendingEvent, list []*candorv1alpha1.Find
 		all.addPending(f, told)
 		result.events = append(result.events, e)
 	}
-	deadlines := all.findDeadlines()
+	deadlines := all.findDeadlines(delay)
 	known := all.lookUp(slices.Concat(changes.ids(), deadlines.ids()))
-	all.addAwaitedRescans(known, changes.allClears(known), list)
+	all.addUnrecorded(known, changes.allClears(known), list)
 	sent := c.announcedByID(nil)
 	deferred := changes.keep(func(key changeKey) sinkformat.NewsChange { return c.judgeChange(key, known[key.id], sent[key.id]) })
 	deferred = deferred.Union(deadlines.addTo(changes, known))

@@ -122,6 +122,9 @@ func (s *scanner) apply(name string, missing candorv1alpha1.Outcome, entries []f
 		IsUnchanged:       func(string) bool { return missing == candorv1alpha1.OutcomeStale },
 		PreviousExploited: f.Spec.Evidence.Exploited, Close: scans.CloseAs(missing),
 	}
+	if missing == candorv1alpha1.OutcomeResolved || s.histories[name] == nil {
+		scan.DeployedTime = func() time.Time { return s.now }
+	}
 	for _, e := range selected.Entries {
 		if e.Exploit != nil {
 			scan.Exploited = append(scan.Exploited, *e.Exploit)
@@ -182,7 +185,7 @@ func (s *scanner) deliverAfter(d time.Duration) []string {
 
 // lastText returns the latest Slack message without its markup.
 func (s *scanner) lastText() string {
-	return strings.NewReplacer("*", "", "`", "").Replace(bodies.Parse[bodies.SlackMessage]([]byte(s.bodies[len(s.bodies)-1])).Text)
+	return sinkserver.WithoutMarkup(bodies.Parse[bodies.SlackMessage]([]byte(s.bodies[len(s.bodies)-1])).Text)
 }
 
 // expect delivers the messages, and compares them with the changes that a chat sink or a program should receive.

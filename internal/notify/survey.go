@@ -55,7 +55,7 @@ const idSeparator = "\n"
 
 func (g idGroup) all() iter.Seq[string] { return strings.SplitSeq(g.ids.Value(), idSeparator) }
 
-// standing describes an ID that is in the sink's view of one Finding, or has left it within 7 days.
+// standing describes an ID that one Finding has, or has had within 7 days. It need not be in the sink's view.
 type standing struct {
 	told view
 	// isPresent is true if the ID is open or held.
@@ -67,25 +67,27 @@ type standing struct {
 	closedTime, absenceStart time.Time
 	// fixedFirstSeen is the time when a fixed ID had appeared. It is zero for other IDs.
 	fixedFirstSeen time.Time
+	// exploitFirstSeen is like fixedFirstSeen for an ID that the sink knows as exploited.
+	exploitFirstSeen time.Time
 }
 
 // knowledge is what a sink knows about an ID from all of its Findings.
 type knowledge struct {
 	view
-	isPresent bool
-	stage     stage
-	// exploitedIn holds the namespaces in which the sink knows the ID as exploited.
-	exploitedIn sets.Set[string]
+	isPresent        bool
+	stage            stage
+	exploitFirstSeen time.Time
+	// suppressions lists each view.exploitHiddenBy.
+	suppressions []string
 }
 
 // knowledgeSource is what a sink knows about some IDs from one Finding. Most Findings for the same image have equal sources.
 type knowledgeSource struct {
 	ids unique.Handle[string]
 	view
-	isPresent bool
-	stage     stage
-	// namespace is set only for exploited IDs.
-	namespace string
+	isPresent        bool
+	stage            stage
+	exploitFirstSeen time.Time
 }
 
 // survey looks IDs up in all Findings of a chat sink.
@@ -164,13 +166,18 @@ func (s *survey) recollect(f *candorv1alpha1.Finding, told position) recollectio
 	keyOf := newsKey(f)
 	for _, g := range latestGroups(f) {
 		item := g.Item
-		if !v.isRecent(item) || !v.current(item).isSelected {
+		if !v.isRecent(item) {
 			continue
 		}
-		key := standing{
-			told: v.told(item, told), isPresent: item.IsPresent(v.now), absenceStart: item.AbsenceStart(),
-			period: deadline.PeriodForItem(policies, f, item), closedTime: item.ClosedTime.Time,
-			hasUntoldFix: item.IsFixed() && told.isBeforeClosing(f, item),
+		key := standing{isPresent: item.IsPresent(v.now), absenceStart: item.AbsenceStart(), closedTime: item.ClosedTime.Time}
+		if v.current(item).isSelected {
+			key.told = v.told(item, told)
+			key.period = deadline.PeriodForItem(policies, f, item)
+			key.hasUntoldFix = item.IsFixed() && told.isBeforeClosing(f, item)
+		}
+		key.told.exploitHiddenBy = v.exploitHiddenBy(item, told.time)
+		if key.told.isExploited {
+			key.exploitFirstSeen = item.FirstSeenTime.Time
 		}
 		if item.IsFixed() {
 			key.fixedFirstSeen = item.FirstSeenTime.Time
@@ -193,16 +200,12 @@ func (s *survey) lookUp(ids []string) map[string]knowledge {
 		return known
 	}
 	for _, id := range ids {
-		known[id] = knowledge{exploitedIn: sets.New[string]()}
+		known[id] = knowledge{}
 	}
 	sources := sets.New[knowledgeSource]()
 	for _, f := range s.findings {
 		for _, g := range s.groupsOf(f) {
-			source := knowledgeSource{ids: g.ids, view: g.told, isPresent: g.isPresent || g.hasUntoldFix, stage: s.notifiedStage(f, g.standing)}
-			if source.isExploited {
-				source.namespace = f.Namespace
-			}
-			sources.Insert(source)
+			sources.Insert(knowledgeSource{g.ids, g.told, g.isPresent || g.hasUntoldFix, s.notifiedStage(f, g.standing), g.exploitFirstSeen})
 		}
 	}
 	for source := range sources {
@@ -222,8 +225,9 @@ func (k knowledge) merge(other knowledgeSource) knowledge {
 	k.isExploited = k.isExploited || other.isExploited
 	k.isPresent = k.isPresent || other.isPresent
 	k.stage = max(k.stage, other.stage)
-	if other.isExploited {
-		k.exploitedIn.Insert(other.namespace)
+	k.exploitFirstSeen = earlier(k.exploitFirstSeen, other.exploitFirstSeen)
+	if other.exploitHiddenBy != "" {
+		k.suppressions = append(k.suppressions, other.exploitHiddenBy)
 	}
 	return k
 }

@@ -13,6 +13,7 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -46,8 +47,11 @@ func newTimeline(t *testing.T, format sinkserver.Format, change ...func(*candorv
 		return Details{f, l.entries}, true
 	}
 	l.target.ReadFinding = func(f *candorv1alpha1.Finding) (*candorv1alpha1.Finding, bool) { return f, true }
+	l.target.FindVulnerabilities = findNothing
 	return l
 }
+
+func findNothing(sets.Set[string]) (map[string][]findings.Identity, bool) { return nil, true }
 
 // aboutSecrets selects Findings that a chat sink receives one by one.
 func aboutSecrets(p *candorv1alpha1.SignalPolicy) { p.Spec.Providers = []string{"trivy/secrets"} }

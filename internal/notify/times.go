@@ -20,6 +20,19 @@ func EntriesTime(f *candorv1alpha1.Finding) time.Time {
 	return f.Spec.History.ChangeTime.Time
 }
 
+// hiddenExploitTime returns the latest time when one of f's suppressed IDs became exploited, or the zero time.
+func hiddenExploitTime(f *candorv1alpha1.Finding) (latest time.Time) {
+	if f.Spec.Evidence == nil {
+		return latest
+	}
+	for _, hidden := range f.Spec.Evidence.SuppressedExploited {
+		if !hidden.ExploitedTime.After(EntriesTime(f)) { // no delivery could record a later time
+			latest = later(latest, hidden.ExploitedTime.Time)
+		}
+	}
+	return latest
+}
+
 // firstScanTime returns the time when f's history began. Earlier times in the history were inherited. The result is the zero time if the
 // stored time cannot be right.
 func firstScanTime(f *candorv1alpha1.Finding) time.Time {

@@ -24,6 +24,8 @@ type view struct {
 	// isSelected is true if the ID meets that policy and the sink's minimum severity.
 	isSelected          bool
 	hasFix, isExploited bool
+	// exploitHiddenBy refers to the Suppression of an exploited ID that meets the sink's minimum severity. Only chat sets it.
+	exploitHiddenBy string
 }
 
 // viewer computes the views of one Finding's IDs for one sink. The other policies that govern the Finding have no influence.
@@ -32,6 +34,7 @@ type viewer struct {
 	// minRank and minExploitedRank are the lowest ranks that the sink receives.
 	minRank, minExploitedRank findings.Rank
 	exploited                 []candorv1alpha1.ExploitedVulnerability
+	hidden                    []candorv1alpha1.SuppressedExploit
 	now                       time.Time
 }
 
@@ -42,7 +45,7 @@ func (r *recipient) viewerOf(f *candorv1alpha1.Finding) viewer {
 	v.minRank = cmp.Or(own, filter.MinRank)
 	v.minExploitedRank = min(cmp.Or(own, filter.MinExploitedRank, filter.MinRank), v.minRank)
 	if f.Spec.Evidence != nil {
-		v.exploited = f.Spec.Evidence.Exploited
+		v.exploited, v.hidden = f.Spec.Evidence.Exploited, f.Spec.Evidence.SuppressedExploited
 	}
 	return v
 }
@@ -69,6 +72,18 @@ func (v viewer) judge(item history.Item, facts history.Facts) view {
 	isIgnored := v.filter.IgnoreUnfixed && !facts.HasFix
 	result.isSelected = result.rank >= minRank && !isIgnored && !item.Suppressed
 	return result
+}
+
+// exploitHiddenBy returns view.exploitHiddenBy at a time. Whether there is a fix does not matter, because the risk was accepted without
+// the exploit.
+func (v viewer) exploitHiddenBy(item history.Item, at time.Time) string {
+	for _, hidden := range v.hidden {
+		isKnown := hidden.ID == item.ID && item.Suppressed && !hidden.ExploitedTime.After(at)
+		if isKnown && v.current(item).rank >= v.minExploitedRank {
+			return hidden.SuppressedBy
+		}
+	}
+	return ""
 }
 
 // isRecent reports whether the item is open, or was closed within 7 days.
@@ -107,6 +122,9 @@ func latestGroups(f *candorv1alpha1.Finding) []itemGroup {
 	exploited := sets.New[string]()
 	if f.Spec.Evidence != nil {
 		for _, v := range f.Spec.Evidence.Exploited {
+			exploited.Insert(v.ID)
+		}
+		for _, v := range f.Spec.Evidence.SuppressedExploited {
 			exploited.Insert(v.ID)
 		}
 	}

@@ -9,7 +9,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -99,7 +98,7 @@ func (d *demo) printSlack(ctx context.Context, count int) error {
 		if err := json.Unmarshal(request.Body, &message); err != nil {
 			return fmt.Errorf("parsing the Slack message: %w", err)
 		}
-		d.printIndented(strings.NewReplacer("*", "", "`", "").Replace(message.Text)) // Slack renders this markup
+		d.printIndented(sinkserver.WithoutMarkup(message.Text))
 	}
 	return nil
 }

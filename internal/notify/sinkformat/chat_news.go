@@ -14,6 +14,7 @@ import (
 
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/internal/findings/suppression"
 )
 
 // These values keep a message short, and every line within Slack's limit for a section. The lengths are in bytes.
@@ -28,18 +29,19 @@ const (
 
 // newsWording holds each change's wording in a title, and in a sentence about one or several IDs.
 var newsWording = map[NewsChange]struct{ title, one, many string }{
-	NewsNew:          {"new", "is new in", "are new in"},
-	NewsReturned:     {"back", "was reported as fixed, but is back in", "were reported as fixed, but are back in"},
-	NewsSpread:       {"spreading", "has reached another namespace, in", "have reached another namespace, in"},
-	NewsEscalated:    {"more severe", "became more severe in", "became more severe in"},
-	NewsExploited:    {"exploited", "now has known exploits, and affects", "now have known exploits, and affect"},
-	NewsOverdue:      {"overdue", "is overdue in", "are overdue in"},
-	NewsDueSoon:      {"due soon", "is due soon in", "are due soon in"},
-	NewsFixAvailable: {"now fixable", "can now be fixed in", "can now be fixed in"},
-	NewsUnsuppressed: {"no longer suppressed", "is no longer suppressed in", "are no longer suppressed in"},
-	NewsFixed:        {"fixed", "is fixed everywhere, most recently in", "are fixed everywhere, most recently in"},
-	NewsReached:      {"", "was also found in", "were also found in"},
-	NewsFixedInSome:  {"", "was fixed in", "were fixed in"},
+	NewsNew:           {"new", "is new in", "are new in"},
+	NewsReturned:      {"back", "was reported as fixed, but is back in", "were reported as fixed, but are back in"},
+	NewsSpread:        {"spreading", "was deployed to", "were deployed to"},
+	NewsHiddenExploit: {"exploited but suppressed", "has known exploits, but is suppressed in", "have known exploits, but are suppressed in"},
+	NewsEscalated:     {"more severe", "became more severe in", "became more severe in"},
+	NewsExploited:     {"exploited", "now has known exploits, and affects", "now have known exploits, and affect"},
+	NewsOverdue:       {"overdue", "is overdue in", "are overdue in"},
+	NewsDueSoon:       {"due soon", "is due soon in", "are due soon in"},
+	NewsFixAvailable:  {"now fixable", "can now be fixed in", "can now be fixed in"},
+	NewsUnsuppressed:  {"no longer suppressed", "is no longer suppressed in", "are no longer suppressed in"},
+	NewsFixed:         {"fixed", "is fixed everywhere in this channel's scans, most recently in", "are fixed everywhere in this channel's scans, most recently in"},
+	NewsReached:       {"", "was also found in", "were also found in"},
+	NewsFixedInSome:   {"", "was fixed in", "were fixed in"},
 }
 
 // newsTitle returns a text such as "CVE-2026-1234 new" or "3 vulnerabilities new, CVE-2026-1234 fixed".
@@ -97,8 +99,14 @@ func countVulnerabilities(n int) string {
 	return fmt.Sprint(n, " ", choose(n, "vulnerability", "vulnerabilities"))
 }
 
-// describeNews returns one section for each of the first lines, one that counts the rest, and the advice for their images.
+// describeNews returns one section for each of the first lines, one that counts the rest, the advice for their images, and the backlogs.
 func (m Message) describeNews(maxItems int) []section {
+	var backlogs []section
+	for _, change := range []NewsChange{NewsOverdue, NewsDueSoon} {
+		var backlog []NewsLine
+		backlog, m.News = splitBacklog(m.News, change)
+		backlogs = append(backlogs, m.describeBacklog(backlog, maxItems)...)
+	}
 	listed := min(len(m.News), maxItems, maxNewsLines)
 	var sections []section
 	for i, l := range m.News[:listed] {
@@ -118,10 +126,24 @@ func (m Message) describeNews(maxItems int) []section {
 		count := findings.FormatCount(countWorkloads(workloads), "workload")
 		sections = append(sections, section{{
 			plain("%d more %s in %s: ", len(rest), choose(len(rest), "change", "changes"), count),
-			code("kubectl candor new "+m.namespaceFlag(), maxChatName),
+			code(m.commandFor(rest[0].Change), maxChatName),
 		}})
 	}
-	return append(sections, m.describeAdvice(m.News[:listed])...)
+	return slices.Concat(sections, m.describeAdvice(m.News[:listed]), backlogs)
+}
+
+// commandFor returns the command that lists the IDs with a change.
+func (m Message) commandFor(change NewsChange) string {
+	command := "new"
+	switch change {
+	case NewsOverdue:
+		command = "top --overdue"
+	case NewsDueSoon, NewsExploited, NewsUnsuppressed:
+		command = "top"
+	case NewsHiddenExploit:
+		command = "suppressions"
+	}
+	return "kubectl candor " + command + " " + m.namespaceFlag()
 }
 
 // continues reports whether the previous line has already named l's containers.
@@ -162,12 +184,20 @@ func (l NewsLine) describe(workloads string, now time.Time) line {
 	}
 	wording := newsWording[l.Change]
 	verb := choose(len(l.IDs), wording.one, wording.many)
-	showsRisk := l.Change.IsAboutOpenIDs() && l.Change != NewsExploited
+	showsRisk := l.Change.IsAboutOpenIDs() && l.Change != NewsExploited && l.Change != NewsHiddenExploit
 	text := slices.Concat(l.describePackages(), describeIDs(l.IDs, showsRisk), line{plain(" %s %s.", verb, workloads)})
 	if !l.Change.IsAboutOpenIDs() {
 		return text
 	}
-	return slices.Concat(text, l.describeFix(), l.describeDeadline(now), l.describeRescans())
+	return slices.Concat(text, l.describeFix(), l.describeDeadline(now), l.describeRescans(), l.describeSuppression())
+}
+
+func (l NewsLine) describeSuppression() line {
+	if l.Suppression == "" {
+		return nil
+	}
+	kind, name := suppression.ParseReference(l.Suppression)
+	return line{plain(" Review "), code(kind+"/"+name, maxChatName), plain(", which stays in force.")}
 }
 
 func (l NewsLine) describeScans(workloads string, now time.Time) line {

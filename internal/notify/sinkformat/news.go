@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -30,8 +31,10 @@ const (
 	NewsFixed        NewsChange = "Fixed"
 	// NewsReturned takes back a NewsFixed.
 	NewsReturned NewsChange = "Returned"
-	// NewsSpread means that an exploited vulnerability has reached another namespace.
+	// NewsSpread means that a deployment or a rollback has brought an exploited vulnerability into a further workload.
 	NewsSpread NewsChange = "Spread"
+	// NewsHiddenExploit means that a suppressed vulnerability has known exploits.
+	NewsHiddenExploit NewsChange = "HiddenExploit"
 )
 
 // Changes that only the daily message has.
@@ -48,8 +51,8 @@ const (
 
 // newsOrder lists the changes by urgency.
 var newsOrder = []NewsChange{
-	NewsExploited, NewsSpread, NewsReturned, NewsNew, NewsEscalated, NewsOverdue, NewsDueSoon, NewsFixAvailable, NewsUnsuppressed,
-	NewsReached, NewsAdded, NewsFixed, NewsFixedInSome, NewsDeleted,
+	NewsExploited, NewsHiddenExploit, NewsSpread, NewsReturned, NewsNew, NewsEscalated, NewsOverdue, NewsDueSoon, NewsFixAvailable,
+	NewsUnsuppressed, NewsReached, NewsAdded, NewsFixed, NewsFixedInSome, NewsDeleted,
 }
 
 // IsAboutWorkloads reports whether a line with this change stands for all IDs of its workloads.
@@ -72,12 +75,25 @@ type NewsLine struct {
 	DueTime time.Time
 	// AwaitedRescans is the number of other containers that run the same images.
 	AwaitedRescans int
+	// Suppression refers to the rule that hides the IDs of a NewsHiddenExploit.
+	Suppression string
+}
+
+// AddID adds an ID that some of the line's workloads have.
+func (l *NewsLine) AddID(id NewsID, workloads []*Workload) {
+	if l.Change == NewsOverdue || l.Change == NewsDueSoon {
+		id.images = sets.New[string]()
+		for _, w := range workloads {
+			id.images.Insert(w.ImageName())
+		}
+	}
+	l.IDs = append(l.IDs, id)
 }
 
 // NewsID is a vulnerability or a failed check in a NewsLine.
 type NewsID struct {
 	ID string
-	// URL is the address of the vulnerability on the shared page, if there is one.
+	// URL is the address of the vulnerability on the shared page, or else of its advisory. It can be empty.
 	URL string
 	// Key is the same for all spellings of the ID.
 	Key     string
@@ -89,6 +105,8 @@ type NewsID struct {
 	urgency.Entry
 
 	fixedVersions []string
+	// images is set only in a line about a deadline.
+	images sets.Set[string]
 }
 
 // AddEntry adds the details of one affected package.

@@ -16,6 +16,7 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -77,6 +78,13 @@ type Request struct {
 
 // Key returns the idempotency key.
 func (r *Request) Key() string { return r.Header.Get("Idempotency-Key") }
+
+var slackLink = regexp.MustCompile(`<https?://[^|>]+\|([^>]+)>`)
+
+// WithoutMarkup returns the text of a Slack message as people see it.
+func WithoutMarkup(text string) string {
+	return strings.NewReplacer("*", "", "`", "").Replace(slackLink.ReplaceAllString(text, "$1"))
+}
 
 // Event is a change to a Finding, or an alert for a Finding.
 type Event struct {
