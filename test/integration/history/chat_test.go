@@ -37,6 +37,7 @@ type chatLine struct {
 
 var (
 	linePattern = regexp.MustCompile("^\\*[A-Z]+\\*(?: `(.+?)`)?.*?: (.+?)( and \\d+ more)? ((?:is|are|became|now|can|was|were|has|have) .+?) (\\d+|the same) workloads?\\.")
+	linkPattern = regexp.MustCompile(`<https://[^|]+\|([^>]+)>`)
 	idPattern   = regexp.MustCompile(`(CVE|GHSA)-\d+-\d+`)
 )
 
@@ -45,7 +46,7 @@ func parsePost(body []byte, now time.Time) post {
 		Text   string
 		Blocks []struct{ Text struct{ Text string } }
 	}
-	must(0, json.Unmarshal(body, &m))
+	must(0, json.Unmarshal(linkPattern.ReplaceAll(body, []byte("$1")), &m))
 	p := post{time: now, title: m.Blocks[0].Text.Text, text: m.Text}
 	for _, block := range m.Blocks[1:] {
 		parts := linePattern.FindStringSubmatch(block.Text.Text)
@@ -63,9 +64,11 @@ func parsePost(body []byte, now time.Time) post {
 	return p
 }
 
-// fact returns "" for a line about a deadline or a fixed ID.
+// fact returns "" for a line about a deadline, or about a fixed or suppressed ID.
 func (l chatLine) fact() fact {
 	switch has := func(words string) bool { return strings.Contains(l.verb, words) }; {
+	case l.isHiddenExploit():
+		return ""
 	case has("new in"), has("found in"), has("no longer suppressed"), l.isReturn(), l.isSpread():
 		return present
 	case has("more severe"):
@@ -81,11 +84,17 @@ func (l chatLine) fact() fact {
 
 func (l chatLine) isReturn() bool { return strings.Contains(l.verb, "back in") }
 
-func (l chatLine) isSpread() bool { return strings.Contains(l.verb, "another namespace") }
+func (l chatLine) isSpread() bool { return strings.Contains(l.verb, "deployed to") }
+
+func (l chatLine) isHiddenExploit() bool { return strings.Contains(l.verb, "exploits, but") }
 
 // receivePost counts only the messages that are sent at once. The daily message is too late for a first sighting.
 func (s *simulation) receivePost(to *sink, body []byte) {
 	p := parsePost(body, s.clock.Now())
+	if strings.HasPrefix(p.title, "Candor is connected") {
+		to.greetings++
+		return
+	}
 	to.posts = append(to.posts, p)
 	switch {
 	case p.isSummary():
@@ -120,8 +129,10 @@ func (s *simulation) receiveLines(to *sink, p post) {
 			case line.isReturn():
 				s.checkReturn(to, id)
 			case line.isSpread() && s.kev[id].IsZero():
-				s.failAbout(first, id, "%s received another namespace for an ID without exploits", to.name)
+				s.failAbout(first, id, "%s received a deployment of an ID without exploits", to.name)
 			case line.isSpread():
+			case line.isHiddenExploit():
+				s.checkHiddenExploit(to, id)
 			case line.fact() != "":
 				s.receiveFact(to, first, id, line.fact())
 			case strings.Contains(line.verb, "fixed everywhere"):
@@ -146,9 +157,21 @@ func (s *simulation) receiveLines(to *sink, p post) {
 	}
 }
 
+func (s *simulation) checkHiddenExploit(to *sink, id string) {
+	isHidden := func(w *workload) bool { return to.governs(w) && w.sightings[id] != nil && w.sightings[id].isSuppressed }
+	if s.kev[id].IsZero() || !slices.ContainsFunc(s.workloads, isHidden) {
+		s.failAbout(s.workloads[0], id, "%s was told that the ID is suppressed and exploited", to.name)
+	}
+	for _, w := range s.workloads {
+		to.belief(w, id, present).isAllClear = false
+	}
+}
+
+// checkFixedEverywhere reads the scanner's reports, because no severity, policy or Suppression makes an ID absent.
 func (s *simulation) checkFixedEverywhere(to *sink, id string) {
 	for _, w := range s.workloads {
-		if v := w.sightings[id]; v != nil && to.governs(w) && to.has(v, present) {
+		isReported := slices.ContainsFunc(w.report, func(e entry) bool { return e.id == id })
+		if isReported && to.governs(w) && to.selectsOwner(s.ownerOf(w)) {
 			s.failAbout(w, id, "%s was told that the ID is fixed everywhere", to.name)
 		}
 	}

@@ -162,7 +162,10 @@ func (s *simulation) scan(w *workload) {
 	}
 	if w.kind == "Deployment" {
 		revision = reader.Ref{Kind: "ReplicaSet", Name: fmt.Sprint(w.name, "-", len(w.images))}
-		s.informers.byKind["ReplicaSet"][reportstore.IndexKey(w.namespace, owner)] = reportstore.NewCachedObject(w.namespace, "",
+		for earlier := range w.images {
+			delete(s.informers.byKind["ReplicaSet"], fmt.Sprint(w.namespace, "/", w.name, "-", earlier))
+		}
+		s.informers.byKind["ReplicaSet"][w.namespace+"/"+revision.Name] = reportstore.NewCachedObject(w.namespace, "",
 			reader.Object{Ref: revision, Owner: owner, HasReplicas: true})
 	}
 	report := builder.VulnerabilityReport(w.namespace, revision.Kind, revision.Name, "app", vulnerabilities,
@@ -221,6 +224,10 @@ func (s *simulation) addToKEV() {
 	if s.kev[id].IsZero() && strings.HasPrefix(id, "CVE") && isRated {
 		s.kev[id] = s.clock.Now().Truncate(day)
 	}
+	s.publishKEV()
+}
+
+func (s *simulation) publishKEV() {
 	rows := []string{"cveID,dateAdded", "CVE-2020-0001,2020-01-01"}
 	for id, added := range s.kev {
 		rows = append(rows, id+","+added.Format(time.DateOnly))

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/go-logr/logr"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
@@ -167,7 +168,7 @@ func (s *simulation) runFor(d time.Duration) {
 		i := slices.IndexFunc(queue, func(t task) bool { return !t.due.After(next) })
 		key := queue[i].key
 		s.manager.queue = slices.Delete(queue, i, i+1)
-		s.reconcile(s.t.Context(), key)
+		s.reconcile(logr.NewContext(s.t.Context(), logr.Discard()), key)
 	}
 }
 

@@ -39,8 +39,9 @@ type sink struct {
 	lastKeys    []string
 	lastBeliefs []*belief
 	hasRejected bool
-	// posts holds the messages to a chat sink.
-	posts []post
+	// posts holds the messages to a chat sink, except for the greetings.
+	posts     []post
+	greetings int
 }
 
 // otherOwners stands for all owners except namedOwner.
