@@ -202,12 +202,12 @@ func TestADigestWithoutFindingsIsSentOnlyIfScansAreMissing(t *testing.T) {
 }
 
 func TestAFailedSummaryDoesNotWaitForTheFirstScanAgain(t *testing.T) {
-	s := newChannel(t, []string{backlog}, waitingFor(time.Minute))
-	s.target.Scanner = &fakeScanner{causes: []coverage.Cause{coverage.NeverScanned}}
-	ready := &s.target.Policy.Status.Sinks[0].Conditions[0]
-	for reason, messages := range map[string]int{candorv1alpha1.ReasonSinkMisconfigured: 0, candorv1alpha1.ReasonDeliveryFailed: 1} {
-		ready.Status, ready.Reason = metav1.ConditionFalse, reason
-		s.Expect(s.target.Plan(s.findings, noon).Messages).To(HaveLen(messages), reason)
+	for waited, messages := range map[time.Duration]int{time.Minute: 0, maxFirstReport: 1} {
+		s := newChannel(t, []string{backlog}, waitingFor(waited))
+		s.target.Scanner = &fakeScanner{causes: []coverage.Cause{coverage.NeverScanned}}
+		ready := &s.target.Policy.Status.Sinks[0].Conditions[0]
+		ready.Status, ready.Reason, ready.LastTransitionTime = metav1.ConditionFalse, candorv1alpha1.ReasonDeliveryFailed, timeAgo(time.Second)
+		s.Expect(s.target.Plan(s.findings, noon).Messages).To(HaveLen(messages), waited.String())
 	}
 }
 
@@ -267,4 +267,17 @@ func TestTheDigestNamesWhatIsStillExploitedAndItsStepOnce(t *testing.T) {
 	s.deliverAfter(day)
 	s.Expect(s.lastText()).To(And(ContainSubstring("Exploited: CVE-3 in 1 workload"), ContainSubstring("1. shop/search:1.0 in 1 container")))
 	s.Expect(strings.Count(s.lastText(), "Merge https://git.example.com/pulls/7")).To(Equal(1))
+}
+
+func TestTheDigestDoesNotCountAnEndedSuppressionAsAdded(t *testing.T) {
+	s := newChannel(t, []string{backlog})
+	s.target.DigestInterval = day
+	s.scan("api", backlog, "CVE-1 HIGH")
+	for i := range s.histories["api"].Open {
+		if group := &s.histories["api"].Open[i]; group.IDs == "CVE-1" {
+			group.SuppressionTime = s.time()
+		}
+	}
+	s.deliverAfter(day)
+	s.Expect(s.lastText()).To(ContainSubstring("hours: 1 occurrence of 1 vulnerability no longer suppressed."))
 }
