@@ -252,3 +252,36 @@ func TestOnlyChatShowsTheTitleOfAnExposedSecret(t *testing.T) {
 		s.Expect(strings.Contains(s.bodies[0], "Title of key")).To(Equal(hasTitle), string(format))
 	}
 }
+
+// hideExploit reports that a rule hides a workload's only ID, CVE-1, which has just become exploited.
+func (s *scanner) hideExploit(name, rule string) {
+	f, h := s.finding(name), s.histories[name]
+	h.Open[0].Suppressed, h.ChangeTime = true, s.time()
+	s.setHistory(f, h)
+	f.Spec.Evidence.SuppressedExploited = []candorv1alpha1.SuppressedExploit{{
+		ExploitedVulnerability: candorv1alpha1.ExploitedVulnerability{ID: "CVE-1"}, SuppressedBy: rule, ExploitedTime: s.time(),
+	}}
+}
+
+func TestASuppressedExploitIsAnnouncedOnceForEachSuppression(t *testing.T) {
+	s := newChannel(t, []string{"CVE-1 HIGH"})
+	s.summarize("shop", "CVE-1 HIGH")
+	s.hideExploit("api", "ClusterSuppression/zlib")
+	s.Expect(s.deliver()).To(Equal([]string{"CVE-1 HiddenExploit"}))
+	s.Expect(s.lastText()).To(ContainSubstring("Review ClusterSuppression/zlib"))
+	s.hideExploit("shop", "ours")
+	s.Expect(s.deliver()).To(Equal([]string{"CVE-1 HiddenExploit"}))
+	s.restart()
+	s.hideExploit("web", "ClusterSuppression/zlib")
+	s.Expect(s.deliver()).To(BeEmpty())
+	s.Expect(s.deliverAfter(day)).To(Equal([]string{"CVE-1 HiddenExploit"}))
+	s.Expect(s.lastText()).To(match.Substrings("Daily changes", "Deployment/web"))
+}
+
+func TestASuppressedExploitFollowsTheSinksMinimumAndEvents(t *testing.T) {
+	for _, change := range []func(*candorv1alpha1.SignalPolicy){onlyCritical, withEvents("NewEntries")} {
+		s := newChannel(t, []string{"CVE-1 HIGH"}, change)
+		s.hideExploit("api", "ours")
+		s.Expect(s.deliverAfter(day)).To(BeEmpty())
+	}
+}

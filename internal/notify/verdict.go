@@ -74,7 +74,7 @@ func (r *recipient) describe(v verdict, f *candorv1alpha1.Finding) string {
 	case notSubscribed:
 		return `The sink is not subscribed to this event type. Check the sink's "events" field.`
 	case wholeSuppressed:
-		return "Candor does not send notifications for suppressed Findings."
+		return "The Finding is suppressed. Only chat and email are notified if it becomes exploited."
 	case noLongerPresent:
 		return "The problem is no longer present."
 	case inheritedRun:
