@@ -19,6 +19,7 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/cluster/fixsetup"
+	"github.com/candor-dev/candor/internal/cluster/gitaccess"
 	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/cluster/metrics"
 	"github.com/candor-dev/candor/internal/cluster/reportstore"
@@ -286,9 +287,9 @@ func addSignalPolicies(b *builder, workers int) error {
 		return err
 	}
 	r := &status.SignalPolicyReconciler{
-		Client: b.mgr.GetClient(), Providers: b.providers, Models: b.models, Recorder: b.mgr.GetEventRecorder("candor"),
+		Client: b.mgr.GetClient(), Providers: b.providers, Models: b.models, Recorder: b.mgr.GetEventRecorder("candor"), Git: gitaccess.NewProber(b.fixes.git),
 		Clock: b.deps.Clock, Receiver: b.receiver, Coverage: b.coverage, Exploits: b.exploits, Ledger: b.ledger, Installation: installation,
-		FixSetup: fixsetup.NewChecker(b.mgr.GetClient(), b.secrets, b.fixes.scanAPIs, b.deps.Clock),
+		FixSetup: fixsetup.NewChecker(b.mgr.GetClient(), b.fixes.scanAPIs, b.deps.Clock),
 	}
 	return errors.Join(r.SetupWithManager(b.mgr, b.controllerOptions(workers)),
 		status.ClusterSignalPolicyReconciler{SignalPolicyReconciler: r, Cache: b.mgr.GetCache()}.SetupWithManager(b.mgr, b.controllerOptions(workers)))

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package fixsetup finds what a policy's scans and pull requests lack, without a scan or a request to a Git server.
+// Package fixsetup finds what a policy's scans lack, without a scan.
 package fixsetup
 
 import (
@@ -15,8 +15,6 @@ import (
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/cluster/gitaccess"
 	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/fixes/apiscan"
@@ -25,7 +23,7 @@ import (
 )
 
 const (
-	// Recheck is the time until an incomplete setup is checked again. Candor watches neither Roles nor Secrets.
+	// Recheck is the time until a setup is checked again. Candor watches neither Roles nor Secrets.
 	Recheck = secrets.SecretRecheck
 	// completeTTL is how long a complete setup is not checked again, because a policy is reconciled whenever its counts change.
 	completeTTL = time.Hour
@@ -35,22 +33,17 @@ const (
 // Checker checks the setup of policies. It is safe for concurrent use.
 type Checker struct {
 	client  client.Writer
-	secrets *secrets.Secrets
 	apis    map[string]*apiscan.Runner
 	results *lru.LRUExpireCache
 }
 
 // NewChecker returns a Checker that reviews the permissions of c's user.
-func NewChecker(c client.Writer, s *secrets.Secrets, apis map[string]*apiscan.Runner, clk clock.PassiveClock) *Checker {
-	return &Checker{client: c, secrets: s, apis: apis, results: lru.NewLRUExpireCacheWithClock(maxResults, clk)}
+func NewChecker(c client.Writer, apis map[string]*apiscan.Runner, clk clock.PassiveClock) *Checker {
+	return &Checker{client: c, apis: apis, results: lru.NewLRUExpireCacheWithClock(maxResults, clk)}
 }
 
 // ListMissing returns a message with a remedy for each missing step. The caller must not modify the result.
-func (c *Checker) ListMissing(ctx context.Context, settings *imageupdate.Settings, allowedHosts []string) ([]string, error) {
-	opensPullRequests := settings.Mode == candorv1alpha1.FixModePullRequest
-	if !opensPullRequests && settings.Mode != candorv1alpha1.FixModeSuggest {
-		return nil, nil
-	}
+func (c *Checker) ListMissing(ctx context.Context, settings *imageupdate.Settings) ([]string, error) {
 	if settings.Namespace == "" {
 		return []string{NoNamespace}, nil
 	}
@@ -60,18 +53,11 @@ func (c *Checker) ListMissing(ctx context.Context, settings *imageupdate.Setting
 		}
 		return nil, nil
 	}
-	key := gitops.Hash(settings, allowedHosts)
+	key := gitops.Hash(settings)
 	if cached, isCached := c.results.Get(key); isCached {
 		return cached.([]string), nil
 	}
 	var missing []string
-	if opensPullRequests {
-		var err error
-		missing, err = gitaccess.ListMissing(ctx, c.secrets, settings, allowedHosts)
-		if err != nil {
-			return nil, err
-		}
-	}
 	forbidden, err := c.checkScans(ctx, settings)
 	if err != nil {
 		return nil, err

@@ -40,11 +40,21 @@ func terminal(reason, format string, values ...any) *fault.Fault {
 
 // Explain converts the error of a request to a fault. The delay grows with the time for which the PullRequest condition has been False.
 func (s *Session) Explain(action string, err error) *fault.Fault {
-	reason, after, remedy := candorv1alpha1.ReasonGitUnavailable, minRetryDelay, "Candor will retry."
+	after := minRetryDelay
 	last := meta.FindStatusCondition(s.Update.Status.Conditions, candorv1alpha1.ConditionPullRequest)
 	if last != nil && strings.HasPrefix(last.Reason, "Git") {
 		after = max(min(s.Clock.Since(last.LastTransitionTime.Time), s.PollInterval), minRetryDelay)
 	}
+	problem := s.diagnose(action, err, after)
+	if problem.Reason == candorv1alpha1.ReasonGitRateLimited {
+		return problem
+	}
+	return fault.Waitf(problem.Reason, problem.After, "%v To check again now, set the %s annotation to a new value.", problem, candorv1alpha1.AnnotationRetry)
+}
+
+// diagnose returns the cause of a failed request and its remedy. after is the usual delay until the next attempt.
+func (s *Session) diagnose(action string, err error, after time.Duration) *fault.Fault {
+	reason, remedy := candorv1alpha1.ReasonGitUnavailable, "Candor will retry."
 	if wrapped := (*url.Error)(nil); errors.As(err, &wrapped) {
 		err = wrapped.Err
 	}
@@ -79,8 +89,7 @@ func (s *Session) Explain(action string, err error) *fault.Fault {
 	case errors.Is(err, netguard.ErrDisallowed), errors.Is(err, forge.ErrUnexpectedResponse):
 		reason, remedy = candorv1alpha1.ReasonGitMisconfigured, "Check "+s.repositoryFields()+"."
 	}
-	return fault.Waitf(reason, after, "Candor could not %s: %s. %s To check again now, set the %s annotation to a new value.",
-		action, fault.OneLine(err.Error(), 400), remedy, candorv1alpha1.AnnotationRetry)
+	return fault.Waitf(reason, after, "Candor could not %s: %s. %s", action, fault.OneLine(err.Error(), 400), remedy)
 }
 
 // repositoryFields names the settings that select the repository.

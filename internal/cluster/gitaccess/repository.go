@@ -18,13 +18,18 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/origin"
 )
 
+// newOptions returns options without credentials.
+func (c *Client) newOptions(repo *candorv1alpha1.GitOpsRepo) forge.Options {
+	return forge.Options{
+		Provider: cmp.Or(forge.Provider(repo.Provider), forge.GitHub), Host: repo.Host, Owner: repo.Owner, Name: repo.Repo,
+		HTTP: c.HTTP, Clock: c.Clock, Pauses: &c.pauses, AppTokens: c.caches().appTokens, Observe: c.CountRequest,
+	}
+}
+
 // connect creates the client for the repository. It reads the Secret only if the host is allowed.
 func (s *Session) connect(ctx context.Context) error {
 	repo := s.Target.Repo
-	options := forge.Options{
-		Provider: cmp.Or(forge.Provider(repo.Provider), forge.GitHub), Host: repo.Host, Owner: repo.Owner, Name: repo.Repo,
-		HTTP: s.HTTP, Clock: s.Clock, Pauses: &s.pauses, AppTokens: s.caches().appTokens, Observe: s.CountRequest,
-	}
+	options := s.newOptions(repo)
 	place := describePlace(s.Settings)
 	api, problem := checkHost(repo, place, s.AllowedHosts)
 	if problem != nil {
@@ -33,7 +38,7 @@ func (s *Session) connect(ctx context.Context) error {
 	if s.Settings.Namespace == "" {
 		return terminal(candorv1alpha1.ReasonGitMisconfigured, "The manager has no namespace for the Secret of %s. Set --cluster-resource-namespace.", place)
 	}
-	err := readCredentials(ctx, s.Secrets, client.ObjectKey{Namespace: s.Settings.Namespace, Name: repo.SecretRef.Name}, &options)
+	_, err := readCredentials(ctx, s.Secrets, client.ObjectKey{Namespace: s.Settings.Namespace, Name: repo.SecretRef.Name}, &options)
 	if err != nil {
 		return err
 	}

@@ -23,23 +23,6 @@ import (
 
 const keyToken, keyAppID, keyAppKey = "token", "githubAppID", "githubAppPrivateKey"
 
-// ListMissing returns the messages about a policy's host and Secret. It does not contact the Git server.
-func ListMissing(ctx context.Context, store *secrets.Secrets, settings *imageupdate.Settings, allowedHosts []string) ([]string, error) {
-	server := settings.GitServer()
-	if server == nil {
-		return []string{"The mode PullRequest requires spec.gitOpsRepo."}, nil
-	}
-	var missing []string
-	if _, problem := checkHost(server, describePlace(settings), allowedHosts); problem != nil {
-		missing = append(missing, problem.Error())
-	}
-	err := readCredentials(ctx, store, client.ObjectKey{Namespace: settings.Namespace, Name: server.SecretRef.Name}, &forge.Options{})
-	if problem, isProblem := errors.AsType[*fault.Fault](err); isProblem {
-		return append(missing, problem.Error()), nil
-	}
-	return missing, err
-}
-
 // describePlace names the settings that contain the server.
 func describePlace(settings *imageupdate.Settings) string {
 	if settings.IsCluster() {
@@ -62,27 +45,27 @@ func checkHost(repo *candorv1alpha1.GitOpsRepo, place string, allowedHosts []str
 	return api, nil
 }
 
-// readCredentials sets the token or the App in options. An error is a *fault.Fault or a failure of the Kubernetes API.
-func readCredentials(ctx context.Context, store *secrets.Secrets, name client.ObjectKey, options *forge.Options) error {
+// readCredentials sets the token or the App in options, and returns their hash. An error is a *fault.Fault or a failure of the Kubernetes API.
+func readCredentials(ctx context.Context, store *secrets.Secrets, name client.ObjectKey, options *forge.Options) (string, error) {
 	secret, err := store.Read(ctx, name, keyToken, keyAppID, keyAppKey)
 	if unusable, isUnusable := errors.AsType[*secrets.SecretError](err); isUnusable {
-		return misconfigured("%s", unusable.Message)
+		return "", misconfigured("%s", unusable.Message)
 	}
 	if err != nil {
-		return err
+		return "", err
 	}
 	value := func(key string) string { return strings.TrimSpace(secrettext.Decode(secret[key])) }
 	options.Token = value(keyToken)
 	if options.Token == "" && value(keyAppID) != "" {
 		options.App, err = forge.NewApp(value(keyAppID), value(keyAppKey))
 		if err != nil {
-			return misconfigured("In key %s of Secret %s, %v.", keyAppKey, name.Name, err)
+			return "", misconfigured("In key %s of Secret %s, %v.", keyAppKey, name.Name, err)
 		}
-		return nil
+		return gitops.Hash(secret), nil
 	}
 	if options.Token == "" || strings.ContainsFunc(options.Token, func(r rune) bool { return r <= ' ' || r > '~' }) {
-		return misconfigured("Secret %s has no valid token. Store only the token in the key %s, or, for a GitHub App, set the keys %s and %s.",
+		return "", misconfigured("Secret %s has no valid token. Store only the token in the key %s, or, for a GitHub App, set the keys %s and %s.",
 			name, keyToken, keyAppID, keyAppKey)
 	}
-	return nil
+	return gitops.Hash(secret), nil
 }

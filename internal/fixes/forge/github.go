@@ -35,6 +35,18 @@ func NewApp(id, privateKey string) (*App, error) {
 	return &App{id: id, key: key}, nil
 }
 
+// sign returns the token with which the App itself logs in.
+func (a *App) sign(now time.Time) (string, error) {
+	signed, err := jwt.NewWithClaims(jwt.SigningMethodRS256, jwt.RegisteredClaims{
+		// GitHub rejects times in the future and lifetimes over 10 minutes, so leave room for clock skew.
+		Issuer: a.id, IssuedAt: jwt.NewNumericDate(now.Add(-time.Minute)), ExpiresAt: jwt.NewNumericDate(now.Add(5 * time.Minute)),
+	}).SignedString(a.key)
+	if err != nil {
+		return "", fmt.Errorf("signing with the GitHub App's key: %w", err)
+	}
+	return signed, nil
+}
+
 type gitHub struct {
 	Options
 	client    *github.Client
@@ -63,13 +75,9 @@ func (g *gitHub) logIn(ctx context.Context) error {
 			return nil
 		}
 	}
-	now := g.Clock.Now()
-	signed, err := jwt.NewWithClaims(jwt.SigningMethodRS256, jwt.RegisteredClaims{
-		// GitHub rejects times in the future and lifetimes over 10 minutes, so leave room for clock skew.
-		Issuer: g.App.id, IssuedAt: jwt.NewNumericDate(now.Add(-time.Minute)), ExpiresAt: jwt.NewNumericDate(now.Add(5 * time.Minute)),
-	}).SignedString(g.App.key)
+	signed, err := g.App.sign(g.Clock.Now())
 	if err != nil {
-		return fmt.Errorf("signing with the GitHub App's key: %w", err)
+		return err
 	}
 	var token *github.InstallationToken
 	g.transport.token = signed

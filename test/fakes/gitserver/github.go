@@ -36,8 +36,18 @@ func StartGitHub(t Cleaner, files map[string]string) *Server {
 		}
 		mux.Handle("GET"+repository+"/installation", route(g.serveApp))
 		mux.Handle("POST /api/v3/app/installations/7/access_tokens", route(g.serveApp))
+		mux.Handle("GET /api/v3/app", route(g.serveApp))
+		mux.Handle("GET /api/v3/user", route(serveUser))
 		return mux
 	})
+}
+
+// serveUser is also for GitLab, which accepts bearer tokens too.
+func serveUser(r *http.Request, _ http.Header) (int, any) {
+	if r.Header.Get("Authorization") != "Bearer "+Token {
+		return http.StatusUnauthorized, "Bad credentials"
+	}
+	return http.StatusOK, object{"id": 1}
 }
 
 type gitHub struct{ *Server }

@@ -36,6 +36,7 @@ func StartGitLab(t Cleaner, files map[string]string) *Server {
 				return handle(r, h)
 			}))
 		}
+		mux.Handle("GET /api/v4/user", route(serveUser))
 		return mux
 	})
 }

@@ -94,6 +94,11 @@ func (r ClusterSignalPolicyReconciler) Sync(ctx context.Context, c *candorv1alph
 	result := applyMemoryLimit(p, r.updateProviders(p, clusterWebhookState, r.updateCoverage(p, namespaces...), clusterTypes))
 	c.Status.SignalPolicyStatus, c.Status.Namespaces = p.Status, int32(len(namespaces))
 	c.Status.ClusterResourceNamespace = r.Providers.ClusterNamespace
+	if len(namespaces) == 0 && result.Status == metav1.ConditionTrue { // Ready stays True, because Flux and Argo CD would wait for it
+		result.Reason = candorv1alpha1.ReasonNoMatch
+		result.Message = fmt.Sprintf("No namespace matches spec.namespaceSelector (%s). To see the labels, run: kubectl get namespaces --show-labels",
+			metav1.FormatLabelSelector(c.Spec.NamespaceSelector))
+	}
 	if problems := validation.NamespaceSelector(c.Spec.NamespaceSelector); len(problems) > 0 {
 		result.Status, result.Reason, result.Message = metav1.ConditionFalse, candorv1alpha1.ReasonInvalidSelector, problems[0].Error()
 	}

@@ -152,6 +152,7 @@ var _ = Describe("ClusterSignalPolicies", func() {
 		p.WaitForStatus(ctx, HaveCondition("Notifying", candorv1alpha1.ReasonSinkMisconfigured))
 		p.Update(ctx, func(s *ClusterPolicySpec) { s.Sinks = []candorv1alpha1.Sink{sink} })
 		p.WaitForStatus(ctx, HaveCondition("Notifying", candorv1alpha1.ReasonDelivering))
+		p.WaitForStatus(ctx, HaveField("Sinks", ConsistOf(HaveField("SummaryTime", Not(BeZero())))))
 		for _, t := range []*Team{a, b, c, unselected} {
 			t.Scan(ctx, "web", []any{critical})
 		}

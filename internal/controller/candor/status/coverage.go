@@ -47,7 +47,7 @@ func (r *SignalPolicyReconciler) updateCoverage(p *candorv1alpha1.SignalPolicy, 
 	if summary.WithoutScanner < len(namespaces) {
 		p.Status.Coverage, where = &summary.Coverage, fmt.Sprintf(" in %d of %d namespaces", summary.WithoutScanner, len(namespaces))
 	}
-	return unavailable("Coverage is unknown" + where + " because no vulnerability provider is selected and available. Select one, such as trivy.")
+	return unavailable("Coverage is unknown" + where + " because no vulnerability provider is selected and available. Select trivy or rhacs.")
 }
 
 // watchCoverage returns a source that enqueues the policies of a namespace whose coverage has changed. policiesFor receives an object in

@@ -31,6 +31,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/cluster/fixsetup"
+	"github.com/candor-dev/candor/internal/cluster/gitaccess"
 	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/controller/candor/coveragecheck"
@@ -74,6 +75,8 @@ type SignalPolicyReconciler struct {
 	Installation *Installation
 	// FixSetup can be nil.
 	FixSetup *fixsetup.Checker
+	// Git is nil if the pullrequest controller is disabled.
+	Git *gitaccess.Prober
 
 	// decreasedSince maps SignalPolicies to the time since which a count in status.omitted has been too high.
 	decreasedSince  sync.Map
