@@ -83,7 +83,7 @@ each row is one complete line.`,
 	flags.Lookup("context").Value = singleContext{flags.Lookup("context").Value, root}
 	flags.VisitAll(func(f *pflag.Flag) { f.Hidden = !slices.Contains(commonFlags, f.Name) })
 	root.AddCommand(o.newTopCommand(), o.newNewCommand(), o.newCVECommand(), o.newWhyCommand(), o.newSuppressCommand())
-	root.AddCommand(o.newFixCommand(), o.newUpdatesCommand(), o.newImagesCommand(), o.newCoverageCommand())
+	root.AddCommand(o.newCheckCommand(), o.newFixCommand(), o.newUpdatesCommand(), o.newImagesCommand(), o.newCoverageCommand())
 	root.AddCommand(o.newSuppressionsCommand(), o.newImportCommand(), o.newExportCommand(), o.newUICommand())
 	root.AddCommand(&cobra.Command{
 		Use: "version", Short: "Show the version of the plugin", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,

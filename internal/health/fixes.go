@@ -1,0 +1,127 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package health
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/triage"
+)
+
+// listPoliciesInMode returns the policies whose fixes have one of the modes.
+func (c *Cluster) listPoliciesInMode(modes ...candorv1alpha1.FixMode) []subject {
+	var selected []subject
+	for _, p := range c.ClusterPolicies.Items {
+		if p.Spec.Fixes != nil && slices.Contains(modes, p.Spec.Fixes.Mode) && provider.ScannerAmong(p.Spec.Providers) != "" {
+			selected = append(selected, subjectOf(new(policy.FromCluster(&p))))
+		}
+	}
+	for _, p := range c.Policies.Items {
+		if p.Spec.Fixes != nil && slices.Contains(modes, p.Spec.Fixes.Mode) && provider.ScannerAmong(p.Spec.Providers) != "" {
+			selected = append(selected, subjectOf(&p))
+		}
+	}
+	return selected
+}
+
+func subjectOfUpdate(u *candorv1alpha1.ImageUpdate) subject {
+	return subject{"ImageUpdate " + u.Namespace + "/" + u.Name, u.Generation, u.Status.Conditions}
+}
+
+// listUpdates omits the obsolete ImageUpdates, whose conditions no longer change.
+func (c *Cluster) listUpdates() []*candorv1alpha1.ImageUpdate {
+	var current []*candorv1alpha1.ImageUpdate
+	for i := range c.Updates.Items {
+		if u := &c.Updates.Items[i]; len(u.Spec.Containers) > 0 {
+			current = append(current, u)
+		}
+	}
+	return current
+}
+
+// addUpdates adds the ImageUpdates whose condition has one of the reasons.
+func (c *Check) addUpdates(status Status, updates []*candorv1alpha1.ImageUpdate, conditionType string, reasons ...string) {
+	for _, u := range updates {
+		s := subjectOfUpdate(u)
+		if found := s.find(conditionType); slices.Contains(reasons, found.Reason) {
+			c.add(status, s.name, found.Message)
+		}
+	}
+}
+
+func checkImageUpdates(c *Cluster, check *Check) {
+	check.addGap(c.Policies.Gap, c.ClusterPolicies.Gap, c.Updates.Gap)
+	policies := c.listPoliciesInMode(candorv1alpha1.FixModeSuggest, candorv1alpha1.FixModePullRequest)
+	if len(policies) == 0 {
+		check.otherwise(Unused, "No policy enables fixes for a scanner.")
+		return
+	}
+	for _, s := range policies {
+		if !s.hasCurrent(candorv1alpha1.ConditionReady) {
+			check.add(Pending, s.name, notProcessed)
+			continue
+		}
+		// FixesBlocked starts with the steps that checkGit reports.
+		steps := strings.TrimPrefix(s.find(candorv1alpha1.ConditionFixesBlocked).Message, s.find(candorv1alpha1.ConditionGitAvailable).Message)
+		if steps != "" {
+			check.add(Failed, s.name, strings.TrimSpace(steps))
+		}
+	}
+	check.addUpdates(Failed, c.listUpdates(), candorv1alpha1.ConditionReady, candorv1alpha1.ReasonScanForbidden, candorv1alpha1.ReasonScanRefused)
+	check.addUpdates(Warning, c.listUpdates(), candorv1alpha1.ConditionReady, candorv1alpha1.ReasonScanIncomplete)
+	check.otherwise(OK, "Scans are set up. For the results, run: kubectl candor updates -A")
+}
+
+func checkRegistries(c *Cluster, check *Check) {
+	check.addGap(c.Updates.Gap)
+	updates := c.listUpdates()
+	for _, conditionType := range []string{candorv1alpha1.ConditionRegistryAvailable, candorv1alpha1.ConditionChartAvailable} {
+		check.addUpdates(Failed, updates, conditionType, candorv1alpha1.ReasonRegistryUnauthorized, candorv1alpha1.ReasonRegistryUnavailable,
+			candorv1alpha1.ReasonChartUnauthorized, candorv1alpha1.ReasonChartUnavailable)
+		check.addUpdates(Warning, updates, conditionType, candorv1alpha1.ReasonRegistryRateLimited, candorv1alpha1.ReasonRepositoryNotFound,
+			candorv1alpha1.ReasonTooManyTags, candorv1alpha1.ReasonChartNotFound)
+	}
+	listed := sets.New[string]()
+	for _, u := range updates {
+		if subjectOfUpdate(u).find(candorv1alpha1.ConditionRegistryAvailable).Status == metav1.ConditionTrue {
+			listed.Insert(cmp.Or(u.Spec.Image.Registry, "docker.io"))
+		}
+	}
+	if len(listed) > 0 {
+		check.otherwise(OK, "Candor has listed tags in "+triage.FormatNames(sets.List(listed))+".")
+	}
+	check.otherwise(Unused, "Candor has not searched for newer images.")
+}
+
+func checkGit(c *Cluster, check *Check) {
+	check.addGap(c.Policies.Gap, c.ClusterPolicies.Gap, c.Updates.Gap)
+	policies := c.listPoliciesInMode(candorv1alpha1.FixModePullRequest)
+	if len(policies) == 0 {
+		check.otherwise(Unused, "No policy opens pull requests.")
+		return
+	}
+	allCanRead := true
+	for _, s := range policies {
+		if check.require(s, candorv1alpha1.ConditionGitAvailable) {
+			check.addIfTrue(OK, s, candorv1alpha1.ConditionGitAvailable)
+		} else {
+			allCanRead = false
+		}
+	}
+	if allCanRead { // only a pull request shows whether the token can write
+		check.addUpdates(Failed, c.listUpdates(), candorv1alpha1.ConditionPullRequest, candorv1alpha1.ReasonGitUnauthorized,
+			candorv1alpha1.ReasonGitRefused, candorv1alpha1.ReasonGitNotFound, candorv1alpha1.ReasonGitUnavailable, candorv1alpha1.ReasonGitMisconfigured)
+	}
+	if operating, s := c.operatingPolicy(); operating.Spec.Mode == candorv1alpha1.ModeAudit {
+		check.add(Warning, s.name, "The mode is Audit, so Candor opens no pull requests.")
+	}
+}

@@ -1,0 +1,187 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package health
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/apimachinery/pkg/util/version"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/notify"
+)
+
+// installTrivy is run in a clone.
+const installTrivy = "helm upgrade --install trivy-operator trivy-operator --repo https://aquasecurity.github.io/helm-charts " +
+	"--version 0.34.0 --namespace trivy-system --create-namespace --values config/trivy-operator/values.yaml"
+
+var (
+	// minTrivy is the version after that in OperatorHub's Trivy Operator, which lacks the settings in Candor's values.
+	minTrivy         = version.MajorMinor(0, 54)
+	recommendedTrivy = version.MajorMinor(0, 72)
+)
+
+// listPolicies returns the policies of both kinds.
+func (c *Cluster) listPolicies() []*candorv1alpha1.SignalPolicy {
+	var all []*candorv1alpha1.SignalPolicy
+	for i := range c.ClusterPolicies.Items {
+		all = append(all, new(policy.FromCluster(&c.ClusterPolicies.Items[i])))
+	}
+	for i := range c.Policies.Items {
+		all = append(all, &c.Policies.Items[i])
+	}
+	return all
+}
+
+// usesOnlyFleet reports whether the installation needs neither a policy nor a scanner.
+func (c *Cluster) usesOnlyFleet() bool {
+	if len(c.FindingCRDs.Installed) == 0 {
+		return len(c.FleetCRDs.Installed) > 0
+	}
+	return len(c.Fleet.Items) > 0 && len(c.listPolicies()) == 0
+}
+
+func checkScanner(c *Cluster, check *Check) {
+	check.addGap(c.Policies.Gap, c.ClusterPolicies.Gap)
+	selected := sets.New[string]()
+	for _, p := range c.listPolicies() {
+		check.require(subjectOf(p), candorv1alpha1.ConditionProviderAvailable)
+		for _, name := range p.Spec.Providers {
+			if provider.ClassOf(name) != "" && name != coverage.Provider {
+				selected.Insert(provider.SelectedBy(name))
+			}
+		}
+	}
+	reading := "Reading " + strings.Join(sets.List(selected), ", ") + "."
+	switch {
+	case selected.Has("trivy"):
+		checkTrivy(c, check, reading)
+	case len(selected) > 0:
+		check.otherwise(OK, reading)
+	case c.usesOnlyFleet():
+		check.otherwise(Unused, "No policy selects a provider.")
+	case c.TrivyVersions.IsUnserved:
+		check.otherwise(Unknown, "No policy selects a scanner. Use RHACS, or run this in a clone: "+installTrivy)
+	default:
+		checkTrivy(c, check, "Trivy Operator is installed.")
+	}
+}
+
+func checkTrivy(c *Cluster, check *Check, summary string) {
+	for _, d := range c.TrivyOperators.Items {
+		if d.Status.ReadyReplicas == 0 {
+			check.addStopped(d)
+		}
+	}
+	if c.TrivyVersions.IsUnserved {
+		check.add(Failed, "", "To install Trivy Operator, run this in a clone: "+installTrivy)
+		return
+	}
+	if len(c.TrivyVersions.Items) == 0 {
+		check.addGap(c.TrivyVersions.Gap)
+		check.otherwise(Pending, "There is no VulnerabilityReport yet. If this lasts, check that alternateReportStorage is disabled, "+
+			"and run: kubectl logs -n trivy-system deployment/trivy-operator")
+		return
+	}
+	reported, err := version.ParseGeneric(c.TrivyVersions.Items[0])
+	switch {
+	case err != nil:
+		check.otherwise(OK, summary+" Trivy's version is unknown.")
+	case reported.LessThan(minTrivy):
+		check.add(Failed, "", fmt.Sprintf("A report is from Trivy %s, which is too old. If OLM installed Trivy Operator, uninstall it. "+
+			"Then run this in a clone: %s", reported, installTrivy))
+	case reported.LessThan(recommendedTrivy):
+		check.add(Warning, "", fmt.Sprintf("A report is from Trivy %s, which can miss containers. Upgrade to Trivy %s or newer.", reported, recommendedTrivy))
+	default:
+		check.otherwise(OK, fmt.Sprintf("%s Trivy is version %s.", summary, reported))
+	}
+}
+
+func checkPolicies(c *Cluster, check *Check) {
+	check.addGap(c.Policies.Gap, c.ClusterPolicies.Gap)
+	all := c.listPolicies()
+	for _, p := range all {
+		s := subjectOf(p)
+		ready := s.find(candorv1alpha1.ConditionReady)
+		available := s.find(candorv1alpha1.ConditionProviderAvailable)
+		if available.Status == metav1.ConditionFalse && ready.Message == available.Message {
+			check.add(Failed, s.name, "A provider is not available. Fix the scanner first.")
+		} else if check.require(s, candorv1alpha1.ConditionReady) && ready.Reason == candorv1alpha1.ReasonNoMatch {
+			check.add(Failed, s.name, ready.Message)
+		}
+		if receiving := s.find(candorv1alpha1.ConditionReceiving); receiving.Status == metav1.ConditionFalse {
+			check.add(Failed, s.name, receiving.Message)
+		}
+		check.addIfTrue(Failed, s, candorv1alpha1.ConditionReceiverFull, candorv1alpha1.ConditionMemoryLimitReached)
+		check.addIfTrue(Warning, s, candorv1alpha1.ConditionFieldsWithoutEffect)
+		for _, omission := range p.Status.Omitted {
+			check.add(Warning, s.name, fmt.Sprintf("Entries are omitted (%s, see status.omitted). %s", omission.Reason, omission.Remedy))
+		}
+	}
+	switch {
+	case len(all) > 0:
+		check.otherwise(OK, fmt.Sprintf("%d of %[1]d ready.", len(all)))
+	case !c.isInstalled(), c.usesOnlyFleet():
+		check.otherwise(Unused, "There are no policies.")
+	default:
+		check.otherwise(Failed, "There are no policies. Take setup.yaml from the release or from config/samples, and run: kubectl apply -f setup.yaml")
+	}
+}
+
+func checkCoverage(c *Cluster, check *Check) {
+	const remedy = " For the causes, run: kubectl candor coverage -A"
+	check.addGap(c.Policies.Gap, c.ClusterPolicies.Gap)
+	for _, p := range c.listPolicies() {
+		if !slices.Contains(p.Spec.Providers, coverage.Provider) {
+			continue
+		}
+		name, counts := policy.Describe(p), p.Status.Coverage
+		if counts == nil {
+			check.add(Pending, name, "Waiting for the scanner.")
+			continue
+		}
+		scanned := fmt.Sprintf("%d of %s scanned, not counting new ones.", counts.CoveredContainers, findings.FormatCount(int(counts.Containers), "container"))
+		switch {
+		case counts.Containers == 0:
+			check.add(Warning, name, "No container is counted yet."+remedy)
+		case counts.CoveredContainers+counts.SuppressedContainers >= counts.Containers:
+			check.add(OK, name, scanned)
+		case counts.CoveredContainers == 0:
+			check.add(Failed, name, scanned+remedy)
+		default:
+			check.add(Warning, name, scanned+remedy)
+		}
+	}
+	check.otherwise(Unused, "No policy selects the coverage provider.")
+}
+
+func checkSinks(c *Cluster, check *Check) {
+	check.addGap(c.Policies.Gap, c.ClusterPolicies.Gap)
+	for _, p := range c.listPolicies() {
+		for _, sink := range notify.SinksOf(p) {
+			status := notify.StatusOf(p, sink.Name)
+			s := subject{name: policy.Describe(p) + ", sink " + sink.Name, conditions: status.Conditions}
+			if !check.require(s, candorv1alpha1.ConditionReady) {
+				continue
+			}
+			switch ready := s.find(candorv1alpha1.ConditionReady); {
+			case ready.Reason == candorv1alpha1.ReasonOwnerNotFound:
+				check.add(Warning, s.name, ready.Message)
+			case p.Status.Findings == 0 && status.GreetingTime.IsZero():
+				check.add(Warning, s.name, "The sink may be untried, because the policy has no Findings to send.")
+			default:
+				check.add(OK, s.name, ready.Message)
+			}
+		}
+	}
+	check.otherwise(Unused, "No policy has sinks.")
+}
