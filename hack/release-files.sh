@@ -34,3 +34,4 @@ write_file monitoring release/monitoring monitoring
 write_file openshift openshift monitoring candor-system # an alternative to monitoring.yaml
 write_file shared-page release/shared-page shared-page candor-system
 cp config/trivy-operator/values.yaml "$out/trivy-operator-values.yaml"
+cp config/samples/setup.yaml "$out/setup.yaml"

@@ -39,7 +39,7 @@ func writeVersion() error {
 	}
 	// The patterns name neither the owner nor the repository, which hack/relocate.sh changes in a fork's documentation.
 	old := regexp.MustCompile(`(?m)(ghcr\.io/[\w-]+/candor(?:-scorecard)?:v|newTag: v|>=0\.0\.0 <|^version: |^appVersion: v|release\.yml@refs/tags/v)\d[\w.+-]*\d`)
-	oldReleaseFile := regexp.MustCompile(`(/releases/download/v)[^/]+(/(?:admission|monitoring|openshift|shared-page|trivy-operator-values)\.yaml)`)
+	oldReleaseFile := regexp.MustCompile(`(/releases/download/v)[^/]+(/(?:admission|monitoring|openshift|setup|shared-page|trivy-operator-values)\.yaml)`)
 	for _, file := range []string{
 		"config/manager/kustomization.yaml", "config/ui/kustomization.yaml", "config/scorecard/patches/candor.config.yaml",
 		"config/manifests/bases/candor.clusterserviceversion.yaml", chart + "Chart.yaml",

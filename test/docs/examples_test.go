@@ -50,6 +50,8 @@ type example struct {
 	object *unstructured.Unstructured
 	// manager is the field manager that applies the resource.
 	manager string
+	// isSetup is true for the resources in setup.yaml, which come before all others.
+	isSetup bool
 }
 
 // TestExamplesKeepEarlierResources works through the documentation in order, applying each page's manifests and deletions. A page may add
@@ -71,7 +73,7 @@ func TestExamplesKeepEarlierResources(t *testing.T) {
 		g, blocks := NewWithT(t), readCodeBlocks(t, file)
 		for _, found := range findExamples(t, file, blocks) {
 			object := found.object
-			if object.GetKind() == "OperatingPolicy" {
+			if object.GetKind() == "OperatingPolicy" && !found.isSetup {
 				g.Expect(found.manager).NotTo(Equal(defaultManager), "%s must apply the OperatingPolicy with its own --field-manager", file)
 			}
 			if !ensureNamespace(t, cluster.Client, object) {
@@ -134,6 +136,7 @@ func pagesInOrder(t *testing.T) []string {
 func findExamples(t *testing.T, file string, blocks []string) []example {
 	t.Helper()
 	var objects []example
+	setup := readFile(t, setupFile)
 	add := func(options, manifests string) {
 		namespace := exampleNamespace
 		if match := option.FindStringSubmatch(options); match != nil {
@@ -149,7 +152,7 @@ func findExamples(t *testing.T, file string, blocks []string) []example {
 			if object.GetNamespace() == "" {
 				object.SetNamespace(namespace)
 			}
-			objects = append(objects, example{file, object, manager})
+			objects = append(objects, example{file, object, manager, manifests == setup})
 		}
 	}
 	for _, block := range blocks {
@@ -160,9 +163,7 @@ func findExamples(t *testing.T, file string, blocks []string) []example {
 			add(match[1], match[2])
 		}
 		for _, match := range sample.FindAllStringSubmatch(block, -1) {
-			manifest, err := os.ReadFile(filepath.Join(root, match[2]))
-			NewWithT(t).Expect(err).NotTo(HaveOccurred(), file)
-			add(match[1], string(manifest))
+			add(match[1], readFile(t, match[2]))
 		}
 	}
 	return objects

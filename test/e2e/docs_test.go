@@ -109,7 +109,7 @@ func readScript(files ...string) string {
 	return script.String()
 }
 
-var releaseFile = regexp.MustCompile(`https://github\.com/\S+/releases/download/v[^/]+/((admission|monitoring|openshift|shared-page)\.yaml)`)
+var releaseFile = regexp.MustCompile(`https://github\.com/\S+/releases/download/v[^/]+/((admission|monitoring|openshift|setup|shared-page)\.yaml)`)
 
 // withLocalReleaseFiles replaces the addresses of the release files with the paths to which "make release-files" writes them.
 func withLocalReleaseFiles(script string) string {

@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"time"
 
@@ -37,11 +36,8 @@ spec:
     - {name: CANDOR_NOTIFICATION_WINDOW, value: 1s}
 `
 
-// handWrittenObject matches a manifest in a script, or a command that creates a resource without one.
-var handWrittenObject = regexp.MustCompile(`(?m)^kind: |^kubectl .*create `)
-
 var _ = Describe("The guide for OLM", Label("guide"), func() {
-	const operators, policy = "operators", "clustersignalpolicy/gitops"
+	const operators, policy = "operators", "clustersignalpolicy/platform"
 
 	JustAfterEach(func(ctx SpecContext) {
 		if CurrentSpecReport().Failed() {
@@ -51,8 +47,9 @@ var _ = Describe("The guide for OLM", Label("guide"), func() {
 		}
 	})
 
-	It("leads from a Subscription in a shared namespace to a Slack message and a pull request", func(ctx SpecContext) {
+	It("leads from a Subscription in a shared namespace to a passing check, a Slack message and a pull request", func(ctx SpecContext) {
 		needs.Variables(GinkgoTB(), "E2E_CATALOG", "E2E_FLEET_IMG", "E2E_PUSH", "E2E_EXPOSE", "E2E_FLUX")
+		installPlugin(ctx)
 		By("deploying a vulnerable image with Flux")
 		publishAdvisories(ctx, opensslAdvisory, curlAdvisory)
 		vulnerable := pushImage(ctx, "guide:1.0.0", "openssl=3.5.3-r0", "curl=8.14.1-r0")
@@ -81,31 +78,31 @@ var _ = Describe("The guide for OLM", Label("guide"), func() {
 			kubectl(ctx, "-n", "olm", "delete", "catalogsource", "candor-e2e")
 			Expect(kubectl(ctx, "-n", operators, "get", "clusterserviceversions", "-o", "name")).To(BeEmpty())
 		})
-		today := time.Now().UTC().Format(time.RFC3339)
-		kubectl(ctx, "-n", operators, "create", "configmap", "candor-exploit-data",
-			`--from-literal=kev.json={"dateReleased": "`+today+`", "vulnerabilities": [{"cveID": "CVE-2098-1001", "dateAdded": "2024-01-01"}]}`,
-			"--from-literal=epss.csv=#model_version:v1,score_date:"+today+"\ncve,epss,percentile\nCVE-2098-1001,0.9,0.99\n")
+		createExploitData(ctx, operators, "CVE-2098-1001")
 		runWithInput(ctx, guideSubscription, kubectlName(), "apply", "-f", "-")
 		Eventually(kubectl).WithContext(ctx).WithTimeout(5*time.Minute).WithArguments("-n", operators, "get", "clusterserviceversion",
 			"candor.v"+version, "--ignore-not-found", "-o", "jsonpath={.status.phase}").Should(Equal("Succeeded"))
 		expectAccessToOwnSecrets(ctx, operators)
 
 		By("following the guide outside the checkout")
-		script := strings.Join(documentedScripts("olm", "Get a message and a pull request"), "")
-		commands, objects := len(shellCommand.FindAllString(script, -1)), len(handWrittenObject.FindAllString(script, -1))
-		AddReportEntry(fmt.Sprintf("%d commands and %d objects", commands, objects))
-		Expect(commands).To(BeNumerically("<=", 6))
-		Expect(objects).To(BeNumerically("<=", 5))
+		blocks := documentedScripts("olm", "Get a message and a pull request")
+		Expect(blocks).To(HaveLen(2), "the commands before and after the edit")
+		script := strings.Join(blocks, "")
+		Expect(shellCommand.FindAllString(script, -1)).To(HaveLen(5))
 		Expect(script).NotTo(MatchRegexp(`&&|;|\|`), "each line is one command")
 		directory := GinkgoT().TempDir()
 		for file, content := range map[string]string{"token.txt": server.Token, "url.txt": "http://" + slack.host() + ":8080/notifications"} {
 			Expect(os.WriteFile(filepath.Join(directory, file), []byte(content+"\n"), 0o600)).To(Succeed())
 		}
-		toCluster := strings.NewReplacer(system, operators, "[github.com]", "["+gitHost+"]",
-			"[github.com/YOU/deploy]", "["+gitHost+"/"+gitea.Owner+"/deploy], provider: gitea",
-			"url: https://www.cisa.gov/sites/default/files/feeds/known_exploited_vulnerabilities.json", "file: kev.json",
-			"url: https://epss.empiricalsecurity.com/epss_scores-current.csv.gz", "file: epss.csv")
-		runShell(ctx, "cd "+directory+"\n"+withLocalReleaseFiles(toCluster.Replace(script)))
+		inDirectory := "cd " + directory + "\n"
+		runShell(ctx, inDirectory+strings.Replace(withLocalReleaseFiles(blocks[0]), " /", " file:///", 1))
+		editSetup(filepath.Join(directory, "setup.yaml"), gitHost, "# sinks:", "sinks:", "# fixes:", "fixes:",
+			"[github.com/YOU/deploy]", "["+gitHost+"/"+gitea.Owner+"/deploy], provider: gitea")
+		output := run(ctx, "bash", "-euc", inDirectory+withLocalReleaseFiles(inOperators.Replace(blocks[1])))
+		AddReportEntry("output", output)
+		for _, part := range []string{"Manager", "Admission policy", "Exploit data", "Sinks", "Git"} {
+			Expect(output).To(MatchRegexp(`(?m)^%s +ok `, part))
+		}
 
 		update := waitForUpdate(ctx, team, HaveField("Status.State", candorv1alpha1.UpdatePullRequestOpen))
 		Expect(repository.PullRequests()).To(HaveExactElements(HaveField("Title", "Update guide to 1.0.1 in "+basePath)))

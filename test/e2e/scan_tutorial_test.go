@@ -28,6 +28,7 @@ var _ = Describe("The tutorial", Label("trivy"), func() {
 
 	It("leads from a vulnerable image to a merged fix, and shows what the commands print", func(ctx SpecContext) {
 		needs.Variables(GinkgoTB(), "E2E_FLEET_IMG", "E2E_EXPOSE", "E2E_FLUX")
+		installPlugin(ctx)
 		fakeImage := os.Getenv("E2E_FLEET_IMG")
 		publishAdvisories(ctx, opensslAdvisory, curlAdvisory)
 		name, _, _ := strings.Cut(pushImage(ctx, "nginx:1.25.1", "openssl=3.5.3-r0", "curl=8.14.1-r0"), ":1.25.1@")
@@ -40,6 +41,9 @@ var _ = Describe("The tutorial", Label("trivy"), func() {
 		runVariable(ctx, "E2E_FLUX")
 		install(ctx, "CANDOR_NOTIFICATION_WINDOW=1s",
 			"CANDOR_REGISTRY_ALLOW_CIDRS="+privateNetworks, "CANDOR_NOTIFICATION_ALLOW_CIDRS="+privateNetworks)
+		createExploitData(ctx, system, "CVE-2098-9999")
+		// The kubelet updates mounted ConfigMaps immediately when the pod changes.
+		kubectl(ctx, "-n", system, "annotate", "pods", "-l", "control-plane=controller-manager", "--overwrite", "refreshed=true")
 		cleanup(func(ctx SpecContext) {
 			kubectl(ctx, "delete", "namespace", "team-a", "--ignore-not-found", "--timeout=3m")
 		})
@@ -49,13 +53,16 @@ var _ = Describe("The tutorial", Label("trivy"), func() {
 			toCluster: strings.NewReplacer(
 				"git clone https://github.com/YOU/deploy", "git clone http://"+gitea.Owner+":"+server.Token+"@"+local+path,
 				"git -C deploy commit", "git -C deploy -c user.name=You -c user.email=you@example.com commit",
-				"https://github.com/YOU/deploy", gitHost+path, "[github.com]", "["+gitHost+"]",
+				"https://github.com/YOU/deploy", gitHost+path,
 				"[github.com/YOU/deploy]", "["+gitHost+path+"], provider: gitea", "--image=nginx", "--image="+name, "kind delete cluster", ""),
 			toPage: strings.NewReplacer(name, "nginx", server.URL+path+"/pulls/", "https://github.com/YOU/deploy/pull/"),
 		}
 		for file, content := range map[string]string{"token.txt": server.Token, "url.txt": "http://" + slack.host() + ":8080/notifications"} {
 			Expect(os.WriteFile(filepath.Join(page.directory, file), []byte(content+"\n"), 0o600)).To(Succeed())
 		}
+		samples := filepath.Join(page.directory, "config", "samples")
+		Expect(os.CopyFS(samples, os.DirFS("../../config/samples"))).To(Succeed())
+		editSetup(filepath.Join(samples, "setup.yaml"), gitHost)
 
 		page.follow(ctx, "4. Create a policy", slack)
 		page.follow(ctx, "5. Deploy an old image from Git", slack)

@@ -1968,8 +1968,9 @@ spec:
 
     * **One Finding per container or resource**, across rescans and rollouts. Candor reads reports from Trivy Operator, RHACS, the
       Compliance Operator and Kyverno, and reports containers that no scanner covers.
-    * **Messages for each vulnerability**, in Slack, Teams, Alertmanager or a webhook, routed to the owning team.
-    * **Pull requests** on GitHub, GitLab or Gitea for workloads that Flux or Argo CD deploys. They require Trivy Operator.
+    * **Messages for each vulnerability**, in Slack, Teams, email, Alertmanager or a webhook, routed to the owning team.
+    * **Pull requests** on GitHub, GitLab or Gitea for workloads that Flux or Argo CD deploys. Trivy Operator or RHACS scans
+      the fixes. RHACS support has not been tried with a real Central.
     * **Priorities and deadlines**, from severity, known exploits and EPSS scores.
     * **Suppressions and VEX** for the risks that you accept, each with a reason.
     * **A web page** that shows each user what Kubernetes RBAC allows, and reports for an audit.
@@ -1985,9 +1986,10 @@ spec:
        kubectl apply -n operators -f https://github.com/candor-dev/candor/releases/download/v0.7.0/admission.yaml
        ```
 
-    2. Create the example ClusterSignalPolicy, which selects the HIGH and CRITICAL problems in all namespaces, and the example
-       OperatingPolicy, which downloads the lists of exploited vulnerabilities.
-    3. Open the *Finding* tab, or run `kubectl get findings -A`.
+    2. Create the example OperatingPolicy, which downloads the lists of exploited vulnerabilities. Then create the example
+       ClusterSignalPolicy, which selects those and the HIGH and CRITICAL problems in all namespaces. With
+       [RHACS](https://github.com/candor-dev/candor/blob/main/docs/guides/findings/openshift-scanners.md), use the providers `rhacs` and `coverage`.
+    3. Read the policies' conditions, or run `kubectl candor check`. Then open the *Finding* tab.
     4. [Get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/main/docs/operations/olm.md#get-a-message-and-a-pull-request).
 
     ## Trivy Operator

@@ -34,7 +34,7 @@ spec:
     review:
       instructions: Does the list contain a Finding?
       failedTaskHelp: >-
-        Follow the [checklist](https://github.com/candor-dev/candor/blob/main/docs/operations/troubleshooting.md#why-did-nothing-appear).
+        See [Troubleshooting](https://github.com/candor-dev/candor/blob/main/docs/operations/troubleshooting.md#why-did-nothing-appear).
   - title: Suppress a Finding
     description: |-
       1. Copy the **Fingerprint** from the details of a Finding.

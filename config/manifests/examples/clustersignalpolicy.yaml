@@ -6,6 +6,7 @@ spec:
   providers: [trivy, trivy/config, trivy/rbac, coverage]
   clusterResources: true
   minSeverity: HIGH
+  exploitedMinSeverity: LOW
 status:
   observedGeneration: 1
   namespaces: 12

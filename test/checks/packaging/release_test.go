@@ -157,6 +157,7 @@ func TestReleaseCanBeInstalledFromTheRegistry(t *testing.T) {
 		g := NewWithT(t)
 		g.Expect(readFile(t, root, "dist/release/shared-page.yaml")).To(match.Substrings("image: "+images[0], "image: "+proxyImage))
 		g.Expect(readFile(t, root, "dist/release/monitoring.yaml")).To(ContainSubstring("https://github.com/" + repository + "/blob/"))
+		g.Expect(readFile(t, root, "dist/release/setup.yaml")).To(ContainSubstring("kind: ClusterSignalPolicy"))
 		g.Expect(readFile(t, root, "dist/release/trivy-operator-values.yaml")).To(ContainSubstring("backend: memory"))
 		csv := readFile(t, root, "dist/release/bundle/manifests/candor.clusterserviceversion.yaml")
 		g.Expect(csv).To(match.Substrings("- image: "+proxyImage, repository+"/releases/download/v"+version+"/admission.yaml"))

@@ -115,8 +115,10 @@ pages:
 - files: README.md
   replace:
     go install: GOBIN=$WORK/path go install -C "$ROOT"
-    -f config/samples/candor_v1alpha1_operatingpolicy_exploits.yaml: >-
-      -f <(sed 's|https://[^/]*|https://exploits.invalid|' config/samples/candor_v1alpha1_operatingpolicy_exploits.yaml)
+    -f config/samples/setup.yaml: >-
+      -f <(sed -e 's|https://[^/]*|https://exploits.invalid|' -e s/github.com/git.invalid/ config/samples/setup.yaml)
+    # There is no scanner here. scan_tutorial_test.go waits until all checks pass.
+    kubectl candor check --wait=10m: eventually output_contains "^Manager *ok" kubectl candor check
   after: |
     # The Pod must not start, because a clean scan of an image that still runs resolves nothing.
     kubectl create deployment web -n team-a --image=nginx:1.25.1 --dry-run=client -o json |
@@ -217,6 +219,8 @@ pages:
 - files: docs/guides/findings/pull-requests.md
   before:
     kubectl create secret: echo token > token.txt
+  replace:
+    "[github.com]": "[git.invalid]" # Candor would try the token
   after: kubectl delete clustersignalpolicy/pull-requests; kubectl delete secret candor-git -n candor-system
 
 - files: docs/operations/security.md
@@ -276,18 +280,19 @@ pages:
     openshift.yaml: kubectl create namespace openshift-monitoring
   after: |
     kubectl delete -f "$ROOT/dist/release-files/openshift.yaml" --ignore-not-found
-    kubectl delete -n candor-system -f "$ROOT/dist/release-files/admission.yaml"
     kubectl delete namespace openshift-monitoring
 
 - files: docs/operations/troubleshooting.md
   replace:
     NAMESPACE: team-a
+    kubectl candor check: eventually output_contains "^Manager *ok" kubectl candor check
 
 - files: docs/runbooks/*.md
   before:
     # The cluster is healthy, so the searches for problems find nothing.
     kubectl describe operatingpolicy: set -o pipefail; grep() { command grep "$@" || [ $? = 1 ]; }
   replace:
+    kubectl candor check: output_contains ^Sinks kubectl candor check
     fmp NAME -n NAMESPACE: fmp logs -n fleet
     fmeas NAME -n NAMESPACE: fmeas cmdb -n imported
     curl: curl --fail --retry 5 --retry-connrefused

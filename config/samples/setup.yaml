@@ -1,0 +1,40 @@
+# Candor's first set-up, for Helm and OLM. With Trivy Operator, it works unchanged. After each edit, run:
+#   kubectl apply -f setup.yaml
+#   kubectl candor check --wait=10m
+apiVersion: candor.dev/v1alpha1
+kind: OperatingPolicy
+metadata:
+  name: default
+spec:
+  # Candor downloads these lists daily, and puts exploited vulnerabilities first.
+  exploitData:
+    kev:
+      url: https://www.cisa.gov/sites/default/files/feeds/known_exploited_vulnerabilities.json
+    epss:
+      url: https://epss.empiricalsecurity.com/epss_scores-current.csv.gz
+  # Candor sends Git tokens only to these servers.
+  allowedGitHosts: [github.com]
+---
+apiVersion: candor.dev/v1alpha1
+kind: ClusterSignalPolicy
+metadata:
+  name: platform
+spec:
+  # Vulnerabilities, failed checks and unscanned containers, in all namespaces.
+  # With RHACS, create the Secret candor-rhacs, and use [rhacs, coverage].
+  providers: [trivy, trivy/config, trivy/rbac, coverage]
+  clusterResources: true
+  minSeverity: HIGH
+  # Vulnerabilities with known exploits count at every severity.
+  exploitedMinSeverity: LOW
+
+  # For messages, store the URL of a Slack webhook in Candor's namespace, and uncomment "sinks". Teams and Email are other types.
+  #   kubectl create secret generic candor-sinks -n candor-system --from-file=slack=url.txt
+  #
+  # sinks: [{name: chat, type: Slack, urlSecretRef: {name: candor-sinks, key: slack}}]
+
+  # For pull requests, store a token that can write contents and pull requests. Then uncomment "fixes", and name your repository.
+  # For a self-hosted server, add "provider" (github, gitlab or gitea), and change allowedGitHosts above.
+  #   kubectl create secret generic candor-git -n candor-system --from-file=token=token.txt
+  #
+  # fixes: {mode: PullRequest, scope: Minor, repositories: [github.com/YOU/deploy]}

@@ -1,0 +1,49 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package docs
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"sigs.k8s.io/yaml"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+const setupFile = "config/samples/setup.yaml"
+
+func readFile(t *testing.T, file string) string {
+	t.Helper()
+	content, err := os.ReadFile(filepath.Join(root, file))
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	return string(content)
+}
+
+func parse[T any](t *testing.T, manifest string) (object T) {
+	t.Helper()
+	NewWithT(t).Expect(yaml.UnmarshalStrict([]byte(manifest), &object)).To(Succeed())
+	return object
+}
+
+func TestTheConsolesExamplesFollowTheSetup(t *testing.T) {
+	g := NewWithT(t)
+	operating, platform, _ := strings.Cut(readFile(t, setupFile), "\n---\n")
+	example := parse[candorv1alpha1.ClusterSignalPolicy](t, readFile(t, "config/manifests/examples/clustersignalpolicy.yaml")).Spec
+	g.Expect(example).To(Equal(parse[candorv1alpha1.ClusterSignalPolicy](t, platform).Spec))
+	g.Expect(example.ExploitedMinSeverity).To(BeEquivalentTo("LOW"))
+
+	want := parse[candorv1alpha1.OperatingPolicy](t, operating).Spec
+	want.Mode = candorv1alpha1.ModeActive // the default
+	g.Expect(parse[candorv1alpha1.OperatingPolicy](t, readFile(t, "config/manifests/examples/operatingpolicy.yaml")).Spec).To(Equal(want))
+}
+
+func TestTheOptionalLinesOfTheSetupCanBeUncommented(t *testing.T) {
+	_, platform, _ := strings.Cut(readFile(t, setupFile), "\n---\n")
+	spec := parse[candorv1alpha1.ClusterSignalPolicy](t, strings.NewReplacer("# sinks:", "sinks:", "# fixes:", "fixes:").Replace(platform)).Spec
+	NewWithT(t).Expect(spec).To(And(HaveField("Sinks", HaveLen(1)), HaveField("Fixes.Mode", candorv1alpha1.FixModePullRequest)))
+}
