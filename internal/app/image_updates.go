@@ -108,6 +108,6 @@ func addImageUpdates(b *builder, workers int) error {
 	}
 	orphans := &update.OrphanReconciler{Client: c, APIReader: b.mgr.GetAPIReader(), ClusterNamespace: r.ClusterNamespace}
 	return errors.Join(r.SetupWithManager(b.mgr, b.controllerOptions(workers)),
-		(&update.InventoryReconciler{Sources: sources}).SetupWithManager(b.mgr, b.controllerOptions(1)),
+		(&update.InventoryReconciler{Sources: sources, Origins: r.Origins}).SetupWithManager(b.mgr, b.controllerOptions(1)),
 		orphans.SetupWithManager(b.mgr, b.controllerOptions(1)))
 }

@@ -4,12 +4,14 @@
 package migrate
 
 import (
+	"regexp"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
 // Earlier versions stored decisions only in these parts of a candidate's message. Never change them.
@@ -19,6 +21,9 @@ const (
 	storedEndOfLife       = "which has reached its end of life, so the scanner may have no advisories for it."
 	storedNotCompared     = "Not compared: "
 )
+
+// storedVeto matches the message of a candidate that was rejected for one addition, before there were trade-offs.
+var storedVeto = regexp.MustCompile(`^(?:\S+ ){1,3}adds \S+ \(`)
 
 // ImageUpdateStatus sets the typed fields of a status that an earlier version has stored. It changes no other status.
 func ImageUpdateStatus(status *candorv1alpha1.ImageUpdateStatus) {
@@ -31,6 +36,12 @@ func ImageUpdateStatus(status *candorv1alpha1.ImageUpdateStatus) {
 	}
 	if check.Kind == candorv1alpha1.SearchChart && check.ChartState == "" {
 		check.ChartState = chartStateOf(status)
+	}
+	for i, c := range status.Candidates {
+		hasCounts := c.Removed != nil && c.Added != nil
+		if c.Verdict == candorv1alpha1.VerdictRejected && hasCounts && storedVeto.MatchString(c.Message) {
+			status.Candidates[i] = imageupdate.Reweigh(c)
+		}
 	}
 }
 

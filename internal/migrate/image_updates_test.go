@@ -66,3 +66,22 @@ func TestAChartWithoutCandidatesCanStillSetTheImage(t *testing.T) {
 		NewWithT(t).Expect(check.ChartState).To(BeEquivalentTo(want), reason)
 	}
 }
+
+func TestAStoredRejectionIsWeighedOnceWithoutAScan(t *testing.T) {
+	high := func(n int32) *candorv1alpha1.VulnerabilitySet {
+		return &candorv1alpha1.VulnerabilitySet{
+			Total: n, BySeverity: candorv1alpha1.SeverityCounts{High: n}, Top: []candorv1alpha1.Vulnerability{{ID: "CVE-1", Severity: "HIGH"}},
+		}
+	}
+	for _, message := range []string{"2.1 adds CVE-1 (HIGH).", "worker 2.1 adds CVE-1 (HIGH).", "Chart version 2.1 adds CVE-1 (HIGH) to worker 7."} {
+		for removed, want := range map[int32]candorv1alpha1.Verdict{2: "Rejected", 3: "TradeOff"} {
+			g, status := NewWithT(t), &candorv1alpha1.ImageUpdateStatus{
+				RegistryCheck: &candorv1alpha1.RegistryCheck{Kind: "Tags"},
+				Candidates:    []candorv1alpha1.Candidate{{Tag: "2.1", Verdict: "Rejected", Message: message, Removed: high(removed), Added: high(1)}},
+			}
+			ImageUpdateStatus(status)
+			g.Expect(status.Candidates[0]).To(And(HaveField("Verdict", want), HaveField("Message", MatchRegexp("removes .*, but adds CVE-1"))))
+			g.Expect(storedVeto.MatchString(status.Candidates[0].Message)).To(BeFalse())
+		}
+	}
+}

@@ -48,7 +48,7 @@ func expectStory(g *WithT, output string) {
 	g.Expect(steps[1]).To(haveCost(2, 0, 1), "the first scan")
 	g.Expect(steps[2]).To(And(haveCost(2, 1, 1), ContainSubstring(newCVE)), "the new CVE")
 	g.Expect(steps[3]).To(haveCost(0, 0, 0), "the rescan")
-	g.Expect(steps[4]).To(And(MatchRegexp(`Rejected: 1\.27\.6 .*CVE-2026-90002`), MatchRegexp(`Better: .*1\.27\.5`)))
+	g.Expect(steps[4]).To(And(MatchRegexp(`TradeOff: 1\.27\.6 .*CVE-2026-90002`), MatchRegexp(`Better: .*1\.27\.5`)))
 	g.Expect(steps[5]).To(And(MatchRegexp(`#1 .*nginx.* 1\.27\.5`), ContainSubstring("Candor rendered"), ContainSubstring(newCVE)))
 	for _, name := range workloads {
 		g.Expect(steps[5]).To(MatchRegexp(`apps/%s.yaml\n  - +image: \S+/nginx:1\.27\.1\n  \+ +image: \S+/nginx:1\.27\.5\n`, name))

@@ -67,7 +67,7 @@ type Deployment struct {
 }
 
 // Find returns the origin of an ImageUpdate. If its workloads have several that can get a pull request, the result is the one in
-// status.origin, or else the first. The others follow once those workloads run another image. If the hub cannot be read, the error
+// status.origin, or else the first. The others are about to get ImageUpdates of their own. If the hub cannot be read, the error
 // is a *fault.Fault.
 func (r *Reader) Find(ctx context.Context, u *candorv1alpha1.ImageUpdate) (Deployment, error) {
 	finder := origin.Finder{Get: readOnce(r.get), ArgoNamespaces: r.ArgoNamespaces}

@@ -41,7 +41,8 @@ type Outcome struct {
 type State struct {
 	Chart      candorv1alpha1.ChartState
 	Candidates []candorv1alpha1.Candidate
-	Proposal   *candorv1alpha1.Candidate
+	// Proposal can also be a trade-off.
+	Proposal *candorv1alpha1.Candidate
 }
 
 // IsSetByChart reports whether the candidates are versions of a chart. Otherwise, a search among tags must follow.
@@ -52,7 +53,7 @@ func (s State) IsSetByChart() bool {
 // Next returns the state after a search. Only a search that disproves a proposal withdraws it, because that closes its pull request.
 func Next(status *candorv1alpha1.ImageUpdateStatus, o Outcome) State {
 	check := ptr.Deref(status.RegistryCheck, candorv1alpha1.RegistryCheck{})
-	last := State{check.ChartState, status.Candidates, status.Proposal}
+	last := State{check.ChartState, status.Candidates, status.Offer()}
 	isNotReproduced := o.Failure == candorv1alpha1.ReasonChartNotReproduced
 	isEdited := o.Release.Declared != check.ReleaseHash
 	hasProposedTag := !last.IsSetByChart() && last.Proposal != nil

@@ -55,7 +55,7 @@ func IsManagedByOLM(u *candorv1alpha1.ImageUpdate) bool {
 // AdviseInstallation returns the advice for a controller whose best version needs new CRDs, or else nil.
 func AdviseInstallation(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Advice {
 	best := Choose(&candorv1alpha1.ImageUpdateStatus{Candidates: u.Status.Candidates})
-	switch proposal := u.Status.Proposal; {
+	switch proposal := u.Status.Offer(); {
 	case proposal != nil && NeedsNewCRDs(u, proposal.Tag):
 		return newAdvice(candorv1alpha1.AdviceUpdateInstallation, "%s", ExplainCRDs(u, proposal.Tag))
 	case best != nil && NeedsNewCRDs(u, best.Tag):
@@ -92,6 +92,18 @@ func ExplainCRDs(u *candorv1alpha1.ImageUpdate, tag string) string {
 // AdviseRelease returns the advice for an image whose chart has no better version in scope.
 func AdviseRelease() *candorv1alpha1.Advice {
 	return newAdvice(candorv1alpha1.AdviceChangeRelease, "Check the chart's later versions, or set a newer image in the release's values.")
+}
+
+// AdviseRestart returns the advice for a tag that refers to a better image now, and that no workload pins to a digest.
+func AdviseRestart() *candorv1alpha1.Advice {
+	return newAdvice(candorv1alpha1.AdviceRestart,
+		"Restart the workloads with kubectl rollout restart. Unless their imagePullPolicy is Always, pin the new digest instead.")
+}
+
+// AdviseVariant returns the advice for an image that has no better tag, given the result of NewerVariant.
+func AdviseVariant(tag string) *candorv1alpha1.Advice {
+	return newAdvice(candorv1alpha1.AdviceChangeTag,
+		"Try the newer tag %s. Its suffix can select another base image or runtime, so Candor has not scanned it.", tag)
 }
 
 // AdviseRebuild returns the advice for an image that has the given vulnerabilities and no better tag. A report does not show who builds

@@ -12,7 +12,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// ChooseFor returns u's proposal. others holds the other ImageUpdates of the release, which share their pull request with u. The
+// ChooseFor returns u's offer. others holds the other ImageUpdates of the release, which share their pull request with u. The
 // result is nil if the best version for the release does not change u's image.
 func ChooseFor(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
 	best := Choose(&withSharedPullRequest(u, others).Status)
@@ -34,8 +34,9 @@ func withSharedPullRequest(u *candorv1alpha1.ImageUpdate, others []*candorv1alph
 			continue
 		}
 		pr.DeclinedTags = slices.Concat(pr.DeclinedTags, theirs.DeclinedTags)
+		pr.DraftsUnsupported = pr.DraftsUnsupported || theirs.DraftsUnsupported
 		if PinnedTag(&shared.Status) == "" && PinnedTag(&other.Status) != "" {
-			pr.State, pr.Tag = theirs.State, theirs.Tag
+			pr.State, pr.Tag, pr.External = theirs.State, theirs.Tag, theirs.External
 		}
 	}
 	for _, c := range u.Status.Candidates {
@@ -49,40 +50,40 @@ func withSharedPullRequest(u *candorv1alpha1.ImageUpdate, others []*candorv1alph
 	return &shared
 }
 
-// Choose returns the proposal for a status whose candidates all have verdicts. Among equally good candidates, the first one wins.
+// Choose returns the proposal or trade-off for a status whose candidates all have verdicts. Among equally good candidates, the first one wins.
 func Choose(status *candorv1alpha1.ImageUpdateStatus) *candorv1alpha1.Candidate {
-	better := listBetter(status)
-	if i := slices.IndexFunc(better, func(c *candorv1alpha1.Candidate) bool { return c.Version() == PinnedTag(status) }); i >= 0 {
-		pinned := better[i]
-		better = slices.DeleteFunc(better, func(c *candorv1alpha1.Candidate) bool { return isDeclined(status, c) || !Supersedes(c, pinned) })
-		if len(better) == 0 || !status.PullRequest.IsOpen() {
+	gains := listGains(status)
+	if i := slices.IndexFunc(gains, func(c *candorv1alpha1.Candidate) bool { return c.Version() == PinnedTag(status) }); i >= 0 {
+		pinned := gains[i]
+		gains = slices.DeleteFunc(gains, func(c *candorv1alpha1.Candidate) bool { return !canReplace(status.PullRequest, c, pinned) })
+		if len(gains) == 0 || !status.PullRequest.IsOpen() {
 			return pinned.DeepCopy()
 		}
 	}
-	if len(better) == 0 {
+	if len(gains) == 0 {
 		return nil
 	}
 	byBenefit := func(a, b *candorv1alpha1.Candidate) int {
 		return slices.Compare(benefit(status, a), benefit(status, b))
 	}
-	return slices.MaxFunc(better, byBenefit).DeepCopy()
+	return slices.MaxFunc(gains, byBenefit).DeepCopy()
 }
 
-// listBetter returns the candidates that a scan supports. A failed scan must not close a pull request, so the pinned candidate then keeps
+// listGains returns the candidates that a scan supports. A failed scan must not close a pull request, so the pinned candidate then keeps
 // its previous verdict.
-func listBetter(status *candorv1alpha1.ImageUpdateStatus) []*candorv1alpha1.Candidate {
-	var better []*candorv1alpha1.Candidate
+func listGains(status *candorv1alpha1.ImageUpdateStatus) []*candorv1alpha1.Candidate {
+	var gains []*candorv1alpha1.Candidate
 	for i := range status.Candidates {
 		c := &status.Candidates[i]
 		isInconclusive := c.Verdict == candorv1alpha1.VerdictUnknown && c.Reason != candorv1alpha1.UnknownEndOfLife
 		switch {
-		case c.Verdict == candorv1alpha1.VerdictBetter:
-			better = append(better, c)
-		case isInconclusive && c.Version() == PinnedTag(status) && IsSame(c, status.Proposal):
-			better = append(better, status.Proposal)
+		case c.Verdict.IsGain():
+			gains = append(gains, c)
+		case isInconclusive && c.Version() == PinnedTag(status) && IsSame(c, status.Offer()):
+			gains = append(gains, status.Offer())
 		}
 	}
-	return better
+	return gains
 }
 
 // IsSame reports whether other, which can be nil, has the same version and images as c.
@@ -91,12 +92,41 @@ func IsSame(c, other *candorv1alpha1.Candidate) bool {
 	return other != nil && c.Version() == other.Version() && slices.Equal(Changes(running, *c), Changes(running, *other))
 }
 
-// Supersedes reports whether c removes more exploited vulnerabilities than other, or as many and more CRITICAL ones. Only that is worth
-// another review.
+// canReplace reports whether c is worth giving up the pull request for the pinned candidate.
+func canReplace(pr *candorv1alpha1.PullRequestStatus, c, pinned *candorv1alpha1.Candidate) bool {
+	switch {
+	case pr.Declines(c), lacksDraft(pr, c):
+		return false
+	case pr.External: // it stays open, so a weaker pull request would compete with it
+		return Supersedes(c, pinned) && removesMoreUrgent(c, pinned)
+	default:
+		return Supersedes(c, pinned)
+	}
+}
+
+// Supersedes reports whether c is worth another review. That is so if it removes more exploited vulnerabilities than other. If it removes
+// as many, a better candidate supersedes a trade-off, and otherwise the CRITICAL ones decide.
 func Supersedes(c, other *candorv1alpha1.Candidate) bool {
-	var none candorv1alpha1.VulnerabilitySet
-	a, b := ptr.Deref(c.Removed, none), ptr.Deref(other.Removed, none)
+	if removedBy(c).Exploited == removedBy(other).Exploited && isTradeOff(c) != isTradeOff(other) {
+		return isTradeOff(other)
+	}
+	return removesMoreUrgent(c, other)
+}
+
+func removesMoreUrgent(c, other *candorv1alpha1.Candidate) bool {
+	a, b := removedBy(c), removedBy(other)
 	return cmp.Or(cmp.Compare(a.Exploited, b.Exploited), cmp.Compare(a.BySeverity.Critical, b.BySeverity.Critical)) > 0
+}
+
+func removedBy(c *candorv1alpha1.Candidate) candorv1alpha1.VulnerabilitySet {
+	return ptr.Deref(c.Removed, candorv1alpha1.VulnerabilitySet{})
+}
+
+func isTradeOff(c *candorv1alpha1.Candidate) bool { return c.Verdict == candorv1alpha1.VerdictTradeOff }
+
+// lacksDraft reports whether c needs a draft that the Git server cannot open. pr can be nil.
+func lacksDraft(pr *candorv1alpha1.PullRequestStatus, c *candorv1alpha1.Candidate) bool {
+	return isTradeOff(c) && pr != nil && pr.DraftsUnsupported
 }
 
 // PinnedTag returns the tag or chart version whose pull request is open or merged, or an empty string.
@@ -109,19 +139,24 @@ func PinnedTag(status *candorv1alpha1.ImageUpdateStatus) string {
 	return ""
 }
 
-// isDeclined reports whether c can get no pull request.
-func isDeclined(status *candorv1alpha1.ImageUpdateStatus, c *candorv1alpha1.Candidate) bool {
-	return status.PullRequest != nil && slices.Contains(status.PullRequest.DeclinedTags, c.Version())
-}
-
-// benefit returns a key for sorting. A declined candidate comes last.
+// benefit returns a key for sorting. The candidates that can get no pull request come last.
 func benefit(status *candorv1alpha1.ImageUpdateStatus, c *candorv1alpha1.Candidate) []int32 {
-	removed, added, penalty := c.Removed.BySeverity, c.Added.BySeverity, int32(0)
-	if isDeclined(status, c) {
-		penalty = -1
-	}
+	removed, added := c.Removed.BySeverity, c.Added.BySeverity
 	return []int32{
-		penalty, c.Removed.Exploited, removed.Critical - added.Critical, removed.High - added.High, removed.Medium - added.Medium,
+		penalty(status.PullRequest.Declines(c)),
+		penalty(lacksDraft(status.PullRequest, c)),
+		c.Removed.Exploited,
+		penalty(isTradeOff(c)),
+		removed.Critical - added.Critical,
+		removed.High - added.High,
+		removed.Medium - added.Medium,
 		c.Removed.Total - c.Added.Total,
 	}
+}
+
+func penalty(applies bool) int32 {
+	if applies {
+		return -1
+	}
+	return 0
 }

@@ -26,7 +26,7 @@ func TestAPullRequestYieldsOnlyToAnExploitedOrCriticalFix(t *testing.T) {
 		"a reverted merge":                {"Reverted", "", "B/HIGH/zlib", "old", "newer"},
 	} {
 		judge := func(tag, entries string) candorv1alpha1.Candidate {
-			return newBaseline("alpine").Judge(candorv1alpha1.Candidate{Tag: tag}, newReport("alpine", entries))
+			return newBaseline("alpine").Judge(candorv1alpha1.Candidate{Tag: tag, Digest: "sha256:" + tag}, newReport("alpine", entries))
 		}
 		status := &candorv1alpha1.ImageUpdateStatus{
 			Candidates:  []candorv1alpha1.Candidate{judge("newer", test.newer), judge("old", test.old)},
@@ -36,5 +36,34 @@ func TestAPullRequestYieldsOnlyToAnExploitedOrCriticalFix(t *testing.T) {
 			status.Proposal = Choose(status)
 			NewWithT(t).Expect(status.Proposal.Tag).To(Equal(test.want), name)
 		}
+	}
+}
+
+func TestABetterCandidateComesFirstUnlessATradeOffRemovesMoreExploits(t *testing.T) {
+	type record = candorv1alpha1.PullRequestStatus
+	const leavesExploited, leavesCritical = "KEV1/HIGH/curl", "A/CRITICAL/ssl"
+	for name, test := range map[string]struct {
+		better string
+		pr     record
+		want   string
+	}{
+		"as many exploits":            {leavesCritical, record{}, "better"},
+		"more exploits":               {leavesExploited, record{}, "trade-off"},
+		"a server without drafts":     {leavesExploited, record{DraftsUnsupported: true}, "better"},
+		"a declined trade-off":        {leavesExploited, record{DeclinedTags: []string{"trade-off"}}, "better"},
+		"a declined better one":       {leavesCritical, record{DeclinedTags: []string{"better"}}, "trade-off"},
+		"an open draft":               {leavesCritical, record{State: "Open", Tag: "trade-off"}, "better"},
+		"another tool's pull request": {leavesCritical, record{State: "Open", Tag: "trade-off", External: true}, "trade-off"},
+		"an open pull request":        {leavesCritical, record{State: "Open", Tag: "better"}, "better"},
+		"one that leaves an exploit":  {leavesExploited, record{State: "Open", Tag: "better"}, "trade-off"},
+		"the same without drafts":     {leavesExploited, record{State: "Open", Tag: "better", DraftsUnsupported: true}, "better"},
+	} {
+		status := &candorv1alpha1.ImageUpdateStatus{PullRequest: &test.pr, Candidates: []candorv1alpha1.Candidate{
+			newBaseline("alpine").Judge(candorv1alpha1.Candidate{Tag: "trade-off", Digest: "1"}, newReport("alpine", "N/CRITICAL/x")),
+			newBaseline("alpine").Judge(candorv1alpha1.Candidate{Tag: "better", Digest: "2"}, newReport("alpine", test.better)),
+		}}
+		status.SetOffer(Choose(status))
+		NewWithT(t).Expect(status.Offer().Tag).To(Equal(test.want), name)
+		NewWithT(t).Expect(status.Proposal != nil).To(Equal(test.want == "better"), name)
 	}
 }

@@ -29,8 +29,8 @@ func TestAVerdictCoversTheCompanions(t *testing.T) {
 	better := Judge(coupled, []Comparison{fixed, fixed})
 	g.Expect(withWorker(better, "new").Verdict).To(Equal(candorv1alpha1.VerdictBetter))
 	g.Expect(withWorker(better, "pushed again").Verdict).To(BeEmpty())
-	g.Expect(Judge(coupled, []Comparison{fixed, {newBaseline("alpine"), newReport("alpine", "N/CRITICAL/x")}})).To(And(
-		HaveField("Verdict", candorv1alpha1.VerdictRejected), HaveField("Message", HavePrefix("worker 1.0.1 adds N"))))
+	g.Expect(Judge(coupled, []Comparison{fixed, {newBaseline("alpine"), newReport("alpine", "KEV2/CRITICAL/x")}})).To(And(
+		HaveField("Verdict", candorv1alpha1.VerdictRejected), HaveField("Message", HaveSuffix("adds KEV2 (CRITICAL, exploited) in worker 1.0.1."))))
 	g.Expect(Judge(coupled, []Comparison{fixed, {Baseline: newBaseline("alpine")}}).Verdict).To(Equal(candorv1alpha1.VerdictUnknown))
 
 	missing := withWorker(alone, "")

@@ -16,7 +16,7 @@ import (
 )
 
 // Describe returns a sentence about u's proposal, such as "nginx 1.27.1 → 1.27.5 removes 31 vulnerabilities, 2 of them exploited, and adds
-// none." The proposal must be set.
+// none." The proposal or the trade-off must be set.
 func Describe(u *candorv1alpha1.ImageUpdate) string {
 	image, proposal := u.Spec.Image, u.Status.Offer()
 	if proposal.Chart != nil {
@@ -37,22 +37,58 @@ func Describe(u *candorv1alpha1.ImageUpdate) string {
 	return text
 }
 
-// DescribeEffect returns a phrase such as "removes 31 vulnerabilities, 2 of them exploited, and adds none".
+// DescribeEffect returns a phrase such as "removes 31 vulnerabilities, 2 of them exploited, and adds none". If c adds a serious
+// vulnerability, the phrase has the severities of both sides, and names the most urgent addition.
 func DescribeEffect(c *candorv1alpha1.Candidate) string {
-	removed, added := ptr.Deref(c.Removed, candorv1alpha1.VulnerabilitySet{}), ptr.Deref(c.Added, candorv1alpha1.VulnerabilitySet{})
-	text := fmt.Sprintf("removes %d vulnerabilities", removed.Total)
-	switch {
-	case removed.Total == 1 && removed.Exploited == 1:
-		text = "removes 1 exploited vulnerability"
-	case removed.Total == 1:
-		text = "removes 1 vulnerability"
-	case removed.Exploited > 0:
+	var none candorv1alpha1.VulnerabilitySet
+	removed, added := ptr.Deref(c.Removed, none), ptr.Deref(c.Added, none)
+	addsSerious := c.Verdict == candorv1alpha1.VerdictTradeOff || c.Verdict == candorv1alpha1.VerdictRejected
+	if addsSerious && len(added.Top) > 0 {
+		return describeBothSides(c, added.Top[0]) + describeAccepted(c)
+	}
+	text := "removes " + countVulnerabilities(removed)
+	if removed.Total > 1 && removed.Exploited > 0 {
 		text += fmt.Sprintf(", %d of them exploited,", removed.Exploited)
 	}
 	if added.Total == 0 {
-		return text + " and adds none"
+		return text + " and adds none" + describeAccepted(c)
 	}
-	return fmt.Sprintf("%s and adds %d (%s)", text, added.Total, findings.Brief(&candorv1alpha1.Evidence{BySeverity: added.BySeverity}))
+	return fmt.Sprintf("%s and adds %d (%s)%s", text, added.Total, listSeverities(added), describeAccepted(c))
+}
+
+// describeBothSides returns a phrase such as "removes 20 vulnerabilities (20 high), 1 of them exploited, but adds CVE-2026-1 (HIGH)".
+func describeBothSides(c *candorv1alpha1.Candidate, serious candorv1alpha1.Vulnerability) string {
+	removed := ptr.Deref(c.Removed, candorv1alpha1.VulnerabilitySet{})
+	text := fmt.Sprintf("removes %s (%s)", countVulnerabilities(removed), listSeverities(removed))
+	if removed.Total > 1 && removed.Exploited > 0 {
+		text += fmt.Sprintf(", %d of them exploited", removed.Exploited)
+	}
+	if c.Added.Total == 1 {
+		return text + ", but adds " + describeVulnerability(serious)
+	}
+	return fmt.Sprintf("%s, but adds %d (%s), including %s", text, c.Added.Total, listSeverities(*c.Added), describeVulnerability(serious))
+}
+
+func describeAccepted(c *candorv1alpha1.Candidate) string {
+	if c.AddedSuppressed == nil {
+		return ""
+	}
+	return fmt.Sprintf(", apart from %d suppressed (%s)", c.AddedSuppressed.Total, listSeverities(*c.AddedSuppressed))
+}
+
+func countVulnerabilities(set candorv1alpha1.VulnerabilitySet) string {
+	switch {
+	case set.Total != 1:
+		return fmt.Sprintf("%d vulnerabilities", set.Total)
+	case set.Exploited == 1:
+		return "1 exploited vulnerability"
+	default:
+		return "1 vulnerability"
+	}
+}
+
+func listSeverities(set candorv1alpha1.VulnerabilitySet) string {
+	return findings.Brief(&candorv1alpha1.Evidence{BySeverity: set.BySeverity})
 }
 
 func describeVulnerability(v candorv1alpha1.Vulnerability) string {
@@ -102,18 +138,27 @@ func describeChartEffect(c *candorv1alpha1.Candidate) string {
 	return text
 }
 
-func describeBetter(c *candorv1alpha1.Candidate) string {
+func describeGain(c *candorv1alpha1.Candidate) string {
 	if c.Chart == nil {
-		return c.Tag + " " + DescribeEffect(c) + "."
+		return findings.Clean(c.Tag+" "+DescribeEffect(c)+".", maxMessage)
 	}
 	return findings.Clean(nameCandidate(c)+" "+describeChartEffect(c), maxMessage)
 }
 
-func describeAddition(c *candorv1alpha1.Candidate, image int, v candorv1alpha1.Vulnerability) string {
-	if c.Chart == nil {
-		return fmt.Sprintf("%s adds %s.", nameImage(c, image), describeVulnerability(v))
+func describeNoGain(c *candorv1alpha1.Candidate) string {
+	if c.Added.Total == 0 {
+		return nameCandidate(c) + " removes no vulnerabilities."
 	}
-	return fmt.Sprintf("%s adds %s to %s.", nameCandidate(c), describeVulnerability(v), abbreviate(c.Chart.Images[image].To))
+	return fmt.Sprintf("%s removes no vulnerabilities, and adds %d (%s).", nameCandidate(c), c.Added.Total, listSeverities(*c.Added))
+}
+
+// describeRejection takes the index in Changes of the image that adds the serious vulnerability.
+func describeRejection(c *candorv1alpha1.Candidate, image int, serious candorv1alpha1.Vulnerability) string {
+	text := nameCandidate(c) + " " + describeBothSides(c, serious)
+	if c.Chart != nil || image > 0 {
+		text += " in " + abbreviateChange(c, image)
+	}
+	return findings.Clean(text+".", maxMessage)
 }
 
 func describeMissingPlatforms(c *candorv1alpha1.Candidate, image int) string {

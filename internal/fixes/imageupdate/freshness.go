@@ -64,19 +64,19 @@ func canDeferScan(u *candorv1alpha1.ImageUpdate, now time.Time) bool {
 
 // IsBeingScanned reports whether u awaits its first search, waits for a scan or is being scanned. It is false if the scan is blocked.
 func IsBeingScanned(u *candorv1alpha1.ImageUpdate) bool {
-	isNew := u.Status.State == "" && u.Status.Proposal == nil
+	isNew := u.Status.State == "" && u.Status.Offer() == nil
 	return isNew || !u.Status.ScanRequestTime.IsZero()
 }
 
 // NeedsRecheck reports whether a scan must confirm u's proposal before a pull request opens. That scan starts once
 // status.pullRequest.wait has the reason Scan.
 func NeedsRecheck(u *candorv1alpha1.ImageUpdate, now time.Time) bool {
-	if u.Status.Proposal == nil || u.Status.Scan == nil {
+	if u.Status.Offer() == nil || u.Status.Scan == nil {
 		return false
 	}
 	// The proposal keeps its old verdict until all candidates have new ones.
 	isUnfinished := slices.ContainsFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Verdict == "" })
-	return isUnfinished || !IsScanCurrent(u) || ageOf(u, *u.Status.Proposal, now) >= ProofLifetime
+	return isUnfinished || !IsScanCurrent(u) || ageOf(u, *u.Status.Offer(), now) >= ProofLifetime
 }
 
 func isRecheckRequested(u *candorv1alpha1.ImageUpdate) bool {

@@ -27,7 +27,7 @@ const maxContainers = 100
 
 var invalidNameCharacters = regexp.MustCompile(`[^a-z0-9]+`)
 
-// Name returns the name of the ImageUpdate for an image. The tag counts only if the scanner did not report a digest.
+// Name returns the name of the first ImageUpdate for an image. The tag counts only if the scanner did not report a digest.
 func Name(image candorv1alpha1.Artifact) string {
 	base := invalidNameCharacters.ReplaceAllString(strings.ToLower(path.Base(image.Repository)), "-")
 	base = cmp.Or(strings.Trim(base[:min(len(base), 40)], "-"), "image")
@@ -52,8 +52,8 @@ func Reference(image candorv1alpha1.Artifact) string {
 	return repository + "@" + image.Digest
 }
 
-// Specs returns the specs of the ImageUpdates for a namespace's Findings, keyed by name. They lack the values from Baseline.Assess.
-func Specs(settings *Settings, findings []*candorv1alpha1.Finding) map[string]candorv1alpha1.ImageUpdateSpec {
+// groupByImage returns the Findings that need an ImageUpdate, sorted by name and keyed by the Name of their image.
+func groupByImage(settings *Settings, findings []*candorv1alpha1.Finding) map[string][]*candorv1alpha1.Finding {
 	byImage := map[string][]*candorv1alpha1.Finding{}
 	for _, f := range findings {
 		if f.Spec.Source.Provider == settings.Provider && needsUpdate(f) {
@@ -61,29 +61,32 @@ func Specs(settings *Settings, findings []*candorv1alpha1.Finding) map[string]ca
 			byImage[name] = append(byImage[name], f)
 		}
 	}
-	specs := make(map[string]candorv1alpha1.ImageUpdateSpec, len(byImage))
-	for name, group := range byImage {
+	for _, group := range byImage {
 		slices.SortFunc(group, func(a, b *candorv1alpha1.Finding) int { return cmp.Compare(a.Name, b.Name) })
-		spec, contents := candorv1alpha1.ImageUpdateSpec{Policy: settings.Policy, ClusterPolicy: settings.ClusterPolicy}, sets.New[string]()
-		spec.Provider = storeProvider(settings.Provider)
-		priorities := sets.New[string]()
-		for i, f := range group[:min(len(group), maxContainers)] {
-			source, evidence := f.Spec.Source, f.Spec.Evidence
-			// One digest can have the tags 1.27, 1.27.1 and latest. The most specific one has the most candidates.
-			if tag := trivy.TagOf(evidence.Artifact); i == 0 || countParts(tag) > countParts(spec.Image.Tag) {
-				spec.Image = evidence.Artifact
-				spec.Image.Tag = tag
-			}
-			spec.Containers = append(spec.Containers,
-				candorv1alpha1.AffectedContainer{Kind: source.Kind, Name: source.Name, Container: source.Container, Finding: f.Name})
-			contents.Insert(fmt.Sprint(evidence.Digest, evidence.Suppressed, evidence.SuppressedBy, evidence.Exploited, evidence.ExploitedTotal))
-			priorities.Insert(fmt.Sprint(evidence.EPSSPercentile, meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionOverdue)))
-		}
-		spec.EntriesHash = Hash(sets.List(contents)...)
-		spec.UrgencyHash = Hash(append(sets.List(priorities), spec.EntriesHash)...)
-		specs[name] = spec
 	}
-	return specs
+	return byImage
+}
+
+// newSpec returns the spec for Findings about one image.
+func newSpec(settings *Settings, group []*candorv1alpha1.Finding) candorv1alpha1.ImageUpdateSpec {
+	spec, contents := candorv1alpha1.ImageUpdateSpec{Policy: settings.Policy, ClusterPolicy: settings.ClusterPolicy}, sets.New[string]()
+	spec.Provider = storeProvider(settings.Provider)
+	priorities := sets.New[string]()
+	for i, f := range group[:min(len(group), maxContainers)] {
+		source, evidence := f.Spec.Source, f.Spec.Evidence
+		// One digest can have the tags 1.27, 1.27.1 and latest. The most specific one has the most candidates.
+		if tag := trivy.TagOf(evidence.Artifact); i == 0 || countParts(tag) > countParts(spec.Image.Tag) {
+			spec.Image = evidence.Artifact
+			spec.Image.Tag = tag
+		}
+		spec.Containers = append(spec.Containers,
+			candorv1alpha1.AffectedContainer{Kind: source.Kind, Name: source.Name, Container: source.Container, Finding: f.Name})
+		contents.Insert(fmt.Sprint(evidence.Digest, evidence.Suppressed, evidence.SuppressedBy, evidence.Exploited, evidence.ExploitedTotal))
+		priorities.Insert(fmt.Sprint(evidence.EPSSPercentile, meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionOverdue)))
+	}
+	spec.EntriesHash = Hash(sets.List(contents)...)
+	spec.UrgencyHash = Hash(append(sets.List(priorities), spec.EntriesHash)...)
+	return spec
 }
 
 // needsUpdate includes stale Findings, so that a scanner outage does not close pull requests.

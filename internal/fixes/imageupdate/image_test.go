@@ -24,12 +24,16 @@ func TestFindingsShareTheImageUpdateForTheirDigest(t *testing.T) {
 	}
 	first, suppressed := finding("a", "latest", "sha256:1", "StillPresent"), finding("d", "1.0.0", "sha256:2", "StillPresent")
 	suppressed.Status.Conditions = []metav1.Condition{{Type: candorv1alpha1.ConditionSuppressed, Status: metav1.ConditionTrue}}
-	specs := Specs(&Settings{Policy: "default", Provider: "trivy"}, []*candorv1alpha1.Finding{
+	specs := specsWithoutOrigins(&Settings{Policy: "default", Provider: "trivy"}, []*candorv1alpha1.Finding{
 		first, finding("b", "app:1.27.1", "sha256:1", "Stale"), finding("c", "1.27", "sha256:1", "StillPresent"),
 		suppressed, finding("e", "1.0.1", "sha256:3", "Resolved"),
 	})
 	name := Name(first.Spec.Evidence.Artifact)
 	g.Expect(name).To(MatchRegexp(`^my-app-x-[0-9a-f]{8}$`))
 	g.Expect(specs).To(And(HaveLen(1), HaveKeyWithValue(name, And(HaveField("Image.Tag", "1.27.1"), HaveField("Containers", HaveLen(3))))))
-	g.Expect(Specs(&Settings{Policy: "default", Provider: "trivy"}, []*candorv1alpha1.Finding{first})[name].EntriesHash).To(Equal(specs[name].EntriesHash))
+	g.Expect(specsWithoutOrigins(&Settings{Policy: "default", Provider: "trivy"}, []*candorv1alpha1.Finding{first})[name].EntriesHash).To(Equal(specs[name].EntriesHash))
+}
+
+func specsWithoutOrigins(settings *Settings, all []*candorv1alpha1.Finding) map[string]candorv1alpha1.ImageUpdateSpec {
+	return Inventory{Settings: settings, Findings: all, OriginOf: func(candorv1alpha1.WorkloadReference) string { return "" }}.Specs()
 }

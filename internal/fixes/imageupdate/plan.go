@@ -76,7 +76,7 @@ func orderByPromise(status *candorv1alpha1.ImageUpdateStatus) []int {
 		case len(Pairs(*c)) == 0:
 		case c.Version() == PinnedTag(status):
 			pinned = append(pinned, i)
-		case isDeclined(status, c):
+		case status.PullRequest.Declines(c):
 			declined = append(declined, i)
 		default:
 			open = append(open, i)
@@ -88,7 +88,8 @@ func orderByPromise(status *candorv1alpha1.ImageUpdateStatus) []int {
 // makesNeedless reports whether c leaves nothing to gain in the images that other replaces. Another version may have dropped an exploited
 // package that has no fix.
 func makesNeedless(c, other candorv1alpha1.Candidate) bool {
-	return c.RemovesAllFixable && c.Remaining.Exploited == 0 && replacedBy(c).IsSuperset(replacedBy(other))
+	isBetter := c.Verdict == candorv1alpha1.VerdictBetter
+	return isBetter && c.RemovesAllFixable && c.Remaining.Exploited == 0 && replacedBy(c).IsSuperset(replacedBy(other))
 }
 
 // makesFutile reports whether c's scan has failed on a running image that other must be compared with too.

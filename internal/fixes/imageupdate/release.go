@@ -29,8 +29,8 @@ func KindOf(u *candorv1alpha1.ImageUpdate) candorv1alpha1.SearchKind {
 // KeepVerdict returns the candidate from an earlier search with the chart from the latest one, which changes the same images.
 func KeepVerdict(earlier candorv1alpha1.Candidate, chart *candorv1alpha1.ChartUpdate) candorv1alpha1.Candidate {
 	earlier.Chart = chart
-	if earlier.Verdict == candorv1alpha1.VerdictBetter {
-		earlier.Message = describeBetter(&earlier)
+	if earlier.Verdict.IsGain() {
+		earlier.Message = describeGain(&earlier)
 	}
 	return earlier
 }
@@ -52,7 +52,7 @@ func IsInRelease(u *candorv1alpha1.ImageUpdate) bool {
 func SharesRelease(u, other *candorv1alpha1.ImageUpdate) bool {
 	own, theirs := ReleaseOf(u), ReleaseOf(other)
 	if own == nil || theirs == nil {
-		return isCompanion(u, other.Spec.Image) && isCompanion(other, u.Spec.Image)
+		return !hasOtherOrigin(u, other) && isCompanion(u, other.Spec.Image) && isCompanion(other, u.Spec.Image)
 	}
 	return own.Release == theirs.Release && own.CurrentVersion == theirs.CurrentVersion
 }

@@ -45,13 +45,13 @@ func TestAFailedScanKeepsThePullRequestsVersionForAllImagesOfARelease(t *testing
 
 func TestAChartMustBeBetterInSumAndNoImageMayAddASeriousVulnerability(t *testing.T) {
 	for want, c := range map[string][4]string{
-		"Better: Chart version 2.0.1 changes 2 images, removes 2 vulnerabilities and adds none.": {"HIGH-1 HIGH-2", "", "HIGH-1", ""},
-		"Better: Chart version 2.0.1 changes 2 images, removes 1 vulnerability and adds none.":   {"HIGH-1", "", "HIGH-1", "HIGH-1"},
-		"Better: Chart version 2.0.1 changes 2 images, removes 1 vulnerability and adds 1":       {"HIGH-1", "LOW-2", "", ""},
-		"Rejected: Chart version 2.0.1 adds HIGH-3 (HIGH) to worker 7.1.":                        {"CRITICAL-1", "", "HIGH-2", "HIGH-3"},
-		"Rejected: Chart version 2.0.1 adds HIGH-1 (HIGH) to worker 7.1.":                        {"HIGH-1 CRITICAL-2", "", "", "HIGH-1"},
-		"Rejected: Chart version 2.0.1 removes no vulnerabilities.":                              {"HIGH-1", "HIGH-1", "LOW-unselected", ""},
-		"Unknown: The scanner wrote no complete report about worker 7.1 of chart version 2.0.1.": {"CRITICAL-1", "", "", "failed"},
+		"Better: Chart version 2.0.1 changes 2 images, removes 2 vulnerabilities and adds none.":                  {"HIGH-1 HIGH-2", "", "HIGH-1", ""},
+		"Better: Chart version 2.0.1 changes 2 images, removes 1 vulnerability and adds none.":                    {"HIGH-1", "", "HIGH-1", "HIGH-1"},
+		"Better: Chart version 2.0.1 changes 2 images, removes 1 vulnerability and adds 1":                        {"HIGH-1", "LOW-2", "", ""},
+		"TradeOff: Chart version 2.0.1 changes 2 images, removes 2 vulnerabilities (1 critical,":                  {"CRITICAL-1", "", "HIGH-2", "HIGH-3"},
+		"Rejected: Chart version 2.0.1 removes 2 vulnerabilities (2 high), but adds HIGH-1 (HIGH) in worker 7.1.": {"HIGH-1 HIGH-2", "", "", "HIGH-1"},
+		"Rejected: Chart version 2.0.1 removes no vulnerabilities.":                                               {"HIGH-1", "HIGH-1", "LOW-unselected", ""},
+		"Unknown: The scanner wrote no complete report about worker 7.1 of chart version 2.0.1.":                  {"CRITICAL-1", "", "", "failed"},
 	} {
 		wanted := sets.New("HIGH-1", "HIGH-2", "CRITICAL-1", "CRITICAL-2")
 		judged := Judge(candorv1alpha1.Candidate{Chart: &candorv1alpha1.ChartUpdate{Version: "2.0.1", Images: []candorv1alpha1.ImageChange{

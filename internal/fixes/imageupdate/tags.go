@@ -13,6 +13,8 @@ import (
 	"strconv"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
@@ -34,12 +36,18 @@ var (
 	// buildNumber matches the start of a suffix such as _7-jre or -1227.1726694542. Other long numbers than dates and times can be
 	// commit hashes, and a dotted number is the version of another component.
 	buildNumber = regexp.MustCompile(`^([-_])(\d{1,6}|20\d{6}(?:\d{4}|\d{6})?|1\d{9})(?:\.(1\d{9}))?($|[-_].*)`)
+	// namedBuild matches a part of a suffix such as -build20260112, -build.7 or the date in -alpine-20260112.
+	namedBuild = regexp.MustCompile(`^(?:(.*[-_.]build[-_.]?)(\d{1,6})|(.*[-_.](?:build|v)?)(20\d\d[01]\d[0-3]\d(?:\d{4}|\d{6})?))($|[-_].*)`)
 	// timestamp matches a date and a time such as -20260105T0930Z, which then form one build number.
 	timestamp = regexp.MustCompile(`^([-_]20\d{6})[-_T](\d{4}|\d{6})Z?\b`)
 	// commitHash matches a part of a suffix such as -a1b2c3d, -ga1b2c3d or -sha-a1b2c3d.
 	commitHash = regexp.MustCompile(`([-_.]g?)[0-9a-f]{7,40}($|[-_.])`)
 	// rebuildNumber matches the end of a suffix such as -debian-12-r9 or -ls275.
 	rebuildNumber = regexp.MustCompile(`^(.*-(?:r|ls))(\d{1,9})$`)
+	// suffixNumber matches the version of a component, as in -alpine3.19. It also matches an architecture, whose digits are no version.
+	suffixNumber = regexp.MustCompile(`arm[\dv]+|\d{1,9}(?:\.\d{1,9})*`)
+	// buildID matches a commit hash, a date or a time.
+	buildID = regexp.MustCompile(`[0-9a-f]{7}|20\d\d-\d\d-\d\d`)
 )
 
 // patchesInSecondPart maps the names of images whose second number counts patch releases to the first major version for which it does.
@@ -50,6 +58,8 @@ var patchesInSecondPart = map[string]int{"postgres": 10, "postgresql": 10, "debi
 type version struct {
 	// variant holds everything that must stay the same: the prefix, the number of parts, and the suffix without its counters and commit.
 	variant string
+	// suffix is the end of variant.
+	suffix string
 	// numbers holds the dotted parts, followed by the numbers of the build and the rebuild if there are any.
 	numbers []int
 	// dotted is the number of dotted parts.
@@ -79,11 +89,15 @@ func parseVersion(tag string) (version, bool) {
 		parts, suffix = append(parts, build[2], build[3]), build[1]+"#"+build[4]
 		v.mayHaveVariantNumber = build[1] == "-" && len(build[2]) <= maxVariantDigits
 	}
+	if build := namedBuild.FindStringSubmatch(suffix); build != nil {
+		parts = append(parts, build[2]+build[4])
+		suffix = build[1] + build[3] + "#" + build[5]
+	}
 	if rebuild := rebuildNumber.FindStringSubmatch(suffix); rebuild != nil {
 		parts, suffix = append(parts, rebuild[2]), rebuild[1]+"#"
 	}
-	suffix = commitHash.ReplaceAllString(suffix, "$1@$2")
-	v.variant = fmt.Sprint(prefix, "/", v.dotted, "/", suffix)
+	v.suffix = commitHash.ReplaceAllString(suffix, "$1@$2")
+	v.variant = fmt.Sprint(prefix, "/", v.dotted, "/", v.suffix)
 	for _, part := range parts {
 		number, _ := strconv.Atoi(part)
 		v.numbers = append(v.numbers, number)
@@ -133,6 +147,21 @@ func countParts(tag string) int {
 // IsVersioned reports whether Candor can determine which tags are newer than tag.
 func IsVersioned(tag string) bool { return countParts(tag) > 0 }
 
+// IsFloating reports whether image has a tag such as "7-alpine" or "stable", and a digest that shows whether the tag has moved.
+func IsFloating(image candorv1alpha1.Artifact) bool {
+	return image.Tag != "" && image.Digest != "" && !IsVersioned(image.Tag) && !buildID.MatchString(image.Tag)
+}
+
+// countFixedParts returns the number of dotted parts that a scope keeps.
+func (v version) countFixedParts(repository string, scope candorv1alpha1.UpdateScope) int {
+	since, isListed := patchesInSecondPart[path.Base(repository)]
+	hasNoMinor := isListed && v.numbers[0] >= since
+	if hasNoMinor || scope == candorv1alpha1.UpdateScopeMinor {
+		return 1
+	}
+	return min(v.dotted, 2)
+}
+
 // NewerTags returns the releases that are newer than image's tag, have the same variant, and are within the scope. The newest patch version
 // comes first, followed by the other tags from newest to oldest.
 func NewerTags(image candorv1alpha1.Artifact, tags []string, scope candorv1alpha1.UpdateScope) []string {
@@ -140,14 +169,8 @@ func NewerTags(image candorv1alpha1.Artifact, tags []string, scope candorv1alpha
 	if !isVersioned {
 		return nil
 	}
-	patchParts := min(base.dotted, 2)
-	if since, isListed := patchesInSecondPart[path.Base(image.Repository)]; isListed && base.numbers[0] >= since {
-		patchParts = 1
-	}
-	fixedParts := patchParts
-	if scope == candorv1alpha1.UpdateScopeMinor {
-		fixedParts = 1
-	}
+	patchParts := base.countFixedParts(image.Repository, candorv1alpha1.UpdateScopePatch)
+	fixedParts := base.countFixedParts(image.Repository, scope)
 	related := map[string]version{}
 	for _, tag := range tags {
 		if v, _ := parseVersion(tag); v.variant == base.variant {
@@ -171,4 +194,48 @@ func NewerTags(image candorv1alpha1.Artifact, tags []string, scope candorv1alpha
 		newer = slices.Concat(newer[i:i+1], newer[:i], newer[i+1:])
 	}
 	return newer
+}
+
+// NewerVariant returns the newest release in scope whose suffix differs from that of image's tag only in higher numbers, or an empty
+// string. Such a number can be the version of the base image, but also that of a runtime, so the tag is not a candidate.
+func NewerVariant(image candorv1alpha1.Artifact, tags []string, scope candorv1alpha1.UpdateScope) string {
+	base, isVersioned := parseVersion(image.Tag)
+	family, components := base.splitVariant()
+	if !isVersioned || len(components) == 0 {
+		return ""
+	}
+	candidates := sets.New(NewerTags(image, tags, scope)...)
+	fixedParts := base.countFixedParts(image.Repository, scope)
+	newest, newestKey := "", base.numbers[:base.dotted]
+	for _, tag := range slices.Sorted(slices.Values(tags)) {
+		v, _ := parseVersion(tag)
+		otherFamily, otherComponents := v.splitVariant()
+		if otherFamily != family || v.isPreRelease || candidates.Has(tag) {
+			continue
+		}
+		key := slices.Concat(v.numbers[:v.dotted], otherComponents, v.numbers[v.dotted:])
+		isInScope := slices.Equal(v.numbers[:fixedParts], base.numbers[:fixedParts])
+		if isInScope && slices.Compare(otherComponents, components) > 0 && slices.Compare(key, newestKey) > 0 {
+			newest, newestKey = tag, key
+		}
+	}
+	return newest
+}
+
+// splitVariant returns v's variant without the numbers in its suffix, and those numbers.
+func (v version) splitVariant() (family string, components []int) {
+	masked := suffixNumber.ReplaceAllStringFunc(v.suffix, func(match string) string {
+		if strings.HasPrefix(match, "arm") {
+			return match
+		}
+		for part := range strings.SplitSeq(match, ".") {
+			number, _ := strconv.Atoi(part)
+			components = append(components, number)
+		}
+		return "*"
+	})
+	if v.mayHaveVariantNumber {
+		components = append(components, v.numbers[v.dotted])
+	}
+	return strings.TrimSuffix(v.variant, v.suffix) + masked, components
 }

@@ -139,3 +139,36 @@ func TestASingleNumberWithABuildIsOrderedByTheBuild(t *testing.T) {
 		{"built:12-4817263", "", "12-9917263", ""},
 	})
 }
+
+func TestBuildDatesAreOrdered(t *testing.T) {
+	checkNewerTags(t, []tagsTest{
+		{"app:v1.4.1-build20250310", "", "v1.4.1-build20250101 v1.4.1-build20250402 v1.4.2-build20250301 v1.4.3", "v1.4.2-build20250301 v1.4.1-build20250402"},
+		{"app:1.4.1-build.9-slim", "", "1.4.1-build.10-slim 1.4.1-build.11", "1.4.1-build.10-slim"},
+		{"app:1.4.1-alpine-20250310", "", "1.4.1-alpine-20250402 1.4.1-debian-20250402", "1.4.1-alpine-20250402"},
+	})
+}
+
+func TestANewerVariantDiffersOnlyInHigherNumbers(t *testing.T) {
+	for _, test := range []tagsTest{
+		{"2.1.0-alpine3.9", "", "2.1.0-alpine3.12 2.1.4-alpine3.10 2.1.4-alpine3.11 2.1.5-ubi9 2.1.6-rc1-alpine3.11 latest", "2.1.4-alpine3.11"},
+		{"2.1.0-alpine3.9", "", "2.2.0-alpine3.11 2.1.1-alpine3.9 2.1.1-alpine3.8", ""},
+		{"2.1.3-alpine3.9", "", "2.1.2-alpine3.11", ""},
+		{"2.1.0-alpine3.9", "Minor", "2.2.0-alpine3.11 3.0.0-alpine3.11", "2.2.0-alpine3.11"},
+		{"2.1.0-debian-11-r9", "", "2.1.1-debian-12-r2 2.1.1-debian-12-r10", "2.1.1-debian-12-r10"},
+		{"5.2.1-15", "", "5.2.0-15 5.2.2-16", "5.2.2-16"},
+		{"1.2.3-1", "", "1.2.3-2", ""},
+		{"2.1.0-arm32v7", "", "2.1.1-arm64v8", ""},
+		{"latest", "", "stable", ""},
+	} {
+		variant := NewerVariant(candorv1alpha1.Artifact{Tag: test.image}, strings.Fields(test.tags), candorv1alpha1.UpdateScope(test.scope))
+		NewWithT(t).Expect(variant).To(Equal(test.want), "%+v", test)
+	}
+}
+
+func TestATagFloatsUnlessItNamesAVersionOrABuild(t *testing.T) {
+	for tag, want := range map[string]bool{
+		"latest": true, "7-alpine": true, "2022-latest": true, "": false, "1.2.3": false, "main-0c4fe91": false, "20250310": false,
+	} {
+		NewWithT(t).Expect(IsFloating(candorv1alpha1.Artifact{Tag: tag, Digest: "sha256:1"})).To(Equal(want), tag)
+	}
+}

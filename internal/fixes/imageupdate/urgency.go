@@ -17,7 +17,7 @@ import (
 
 // UrgencyOf returns the urgency of u's proposal, or of its scan if it has no proposal.
 func UrgencyOf(u *candorv1alpha1.ImageUpdate) urgency.Group {
-	p := u.Status.Proposal
+	p := u.Status.Offer()
 	if p == nil {
 		return ScanUrgency(u)
 	}

@@ -20,6 +20,9 @@ import (
 // maxListed is the maximum length of a VulnerabilitySet's top field.
 const maxListed = 20
 
+// minGain is the number of vulnerabilities that a trade-off must remove for each one that it adds, at the highest severity that changes.
+const minGain = 3
+
 // maxMessage is the maximum length of a candidate's message.
 const maxMessage = 512
 
@@ -34,7 +37,9 @@ type Baseline struct {
 	Report *findings.Report
 	// Wanted holds the IDs that are selected and not suppressed.
 	Wanted sets.Set[string]
-	Filter policy.Filter
+	// Accepted holds the IDs that would be suppressed in the new image. It can be nil.
+	Accepted sets.Set[string]
+	Filter   policy.Filter
 	// Overdue holds the result of OverdueKeys. It can be nil.
 	Overdue sets.Set[string]
 }
@@ -51,12 +56,13 @@ func (b Baseline) Judge(c candorv1alpha1.Candidate, report *findings.Report) can
 	return Judge(c, []Comparison{{b, report}})
 }
 
-// Judge returns c with the verdict on all of its images. comparisons corresponds to Changes. One image must lose a vulnerability, and no
-// image may add a serious one.
+// Judge returns c with the verdict on all of its images. comparisons corresponds to Changes. One image must lose a vulnerability. If any
+// image adds a serious one, the sum over all images decides between a trade-off and a rejection.
 func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.Candidate {
 	c = WithoutVerdict(c)
-	var rejection string
-	var removed, remaining, added []findings.Entry
+	var sum difference
+	var seriousImage int
+	var filter policy.Filter
 	overdue := sets.New[string]()
 	hasReadImage := slices.ContainsFunc(comparisons, func(c Comparison) bool { return !c.isUnread() })
 	for i, comparison := range comparisons {
@@ -70,30 +76,71 @@ func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.
 			c.Message = findings.Clean(message, maxMessage)
 			return c
 		}
-		gone, kept, gained, serious := comparison.Baseline.compare(comparison.Report)
-		removed = append(removed, gone...)
-		remaining = append(remaining, kept...)
-		added = append(added, gained...)
-		maps.Copy(overdue, comparison.Baseline.Overdue)
-		if serious != nil && rejection == "" {
-			rejection = describeAddition(&c, i, toVulnerability(*serious))
+		d := comparison.Baseline.compare(comparison.Report)
+		sum.removed = append(sum.removed, d.removed...)
+		sum.remaining = append(sum.remaining, d.remaining...)
+		sum.added = append(sum.added, d.added...)
+		sum.accepted = append(sum.accepted, d.accepted...)
+		if d.isMoreSerious(sum) {
+			sum.serious, seriousImage = d.serious, i
 		}
+		maps.Copy(overdue, comparison.Baseline.Overdue)
+		filter = comparison.Baseline.Filter // the images share a namespace, and so their policies
 	}
-	c.Urgency = storeUrgency(removed, overdue)
-	c.Removed = summarize(removed)
-	c.Remaining = summarize(remaining)
-	c.Added = summarize(added)
-	c.Verdict = candorv1alpha1.VerdictRejected
+	c.Urgency = storeUrgency(sum.removed, overdue)
+	c.Removed = summarize(sum.removed)
+	c.Remaining = summarize(sum.remaining)
+	c.Added = summarize(sum.added)
+	if len(sum.accepted) > 0 {
+		c.AddedSuppressed = summarize(sum.accepted)
+	}
 	switch {
-	case len(removed) == 0:
-		c.Message = nameCandidate(&c) + " removes no vulnerabilities."
-	case rejection != "":
-		c.Message = rejection
-	default:
+	case len(sum.removed) == 0:
+		c.Verdict = candorv1alpha1.VerdictRejected
+		c.Message = describeNoGain(&c)
+	case sum.serious == nil:
 		c.Verdict = candorv1alpha1.VerdictBetter
-		c.RemovesAllFixable = !slices.ContainsFunc(comparisons, Comparison.leavesFixable)
-		c.Message = describeBetter(&c)
+	case isClearGain(summarizeAsRated(sum.removed, filter), summarizeAsRated(sum.added, filter)):
+		c.Verdict = candorv1alpha1.VerdictTradeOff
+	default:
+		c.Verdict = candorv1alpha1.VerdictRejected
+		c.Message = describeRejection(&c, seriousImage, toVulnerability(*sum.serious))
 	}
+	if c.Verdict.IsGain() {
+		c.RemovesAllFixable = !slices.ContainsFunc(comparisons, Comparison.leavesFixable)
+		c.Message = describeGain(&c)
+	}
+	return c
+}
+
+// isClearGain reports whether a candidate that adds a serious vulnerability is still worth a person's decision.
+func isClearGain(removed, added *candorv1alpha1.VulnerabilitySet) bool {
+	out, in := removed.BySeverity, added.BySeverity
+	switch {
+	case added.Exploited > 0:
+		return false
+	case removed.Exploited > 0:
+		return true
+	case out.Critical+in.Critical > 0:
+		return out.Critical >= minGain*in.Critical
+	case out.High+in.High > 0:
+		return out.High >= minGain*in.High
+	case out.Medium+in.Medium > 0:
+		return out.Medium >= minGain*in.Medium
+	default:
+		return out.Low >= minGain*in.Low
+	}
+}
+
+// Reweigh returns a candidate that was rejected for an addition, with the verdict that its stored counts support. They do not show how the
+// policy rates a vulnerability without a severity, so an added one counts as CRITICAL.
+func Reweigh(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
+	added := *c.Added
+	added.BySeverity.Critical += added.BySeverity.Unknown
+	if isClearGain(c.Removed, &added) {
+		c.Verdict = candorv1alpha1.VerdictTradeOff
+	}
+	c.Message = describeGain(&c)
 	return c
 }
 
@@ -104,28 +151,54 @@ func WithoutVerdict(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
 	}
 }
 
-// compare returns the differences between the baseline and a report. serious is the most urgent added entry that is exploited or as
-// severe as the worst removed one, or nil.
-func (b Baseline) compare(report *findings.Report) (removed, remaining, added []findings.Entry, serious *findings.Entry) {
+// difference is the result of comparing two reports.
+type difference struct {
+	removed, remaining, added, accepted []findings.Entry
+	// serious is the most urgent added entry that is exploited or as severe as the worst removed one, or nil.
+	serious *findings.Entry
+}
+
+func (d difference) isMoreSerious(other difference) bool {
+	if d.serious == nil {
+		return false
+	}
+	return other.serious == nil || compareUrgency(*d.serious, *other.serious) < 0
+}
+
+func (b Baseline) compare(report *findings.Report) difference {
+	var d difference
 	before, after := b.worstByID(b.Report.Entries), b.worstByID(report.Entries)
 	worstRemoved := findings.Low
 	for id, e := range before {
-		if _, remains := after[id]; b.Wanted.Has(id) && remains {
-			remaining = append(remaining, e)
-		} else if b.Wanted.Has(id) {
-			removed, worstRemoved = append(removed, e), max(worstRemoved, b.Filter.Rank(e))
+		switch _, remains := after[id]; {
+		case !b.Wanted.Has(id):
+		case remains:
+			d.remaining = append(d.remaining, e)
+		default:
+			d.removed = append(d.removed, e)
+			worstRemoved = max(worstRemoved, b.Filter.Rank(e))
 		}
 	}
 	for id, e := range after {
-		if known, isKnown := before[id]; !isKnown || b.Filter.Rank(e) > b.Filter.Rank(known) {
-			added = append(added, e)
+		switch known, isKnown := before[id]; {
+		case isKnown && !isRatedHigher(e, known):
+		case b.Accepted.Has(id) && e.Exploit == nil:
+			d.accepted = append(d.accepted, e)
+		default:
+			d.added = append(d.added, e)
 		}
 	}
-	sortByUrgency(added)
-	if i := slices.IndexFunc(added, func(e findings.Entry) bool { return e.Exploit != nil || b.Filter.Rank(e) >= worstRemoved }); i >= 0 {
-		serious = new(added[i])
+	slices.SortFunc(d.added, compareUrgency)
+	if i := slices.IndexFunc(d.added, func(e findings.Entry) bool { return e.Exploit != nil || b.Filter.Rank(e) >= worstRemoved }); i >= 0 {
+		d.serious = new(d.added[i])
 	}
-	return removed, remaining, added, serious
+	return d
+}
+
+// isRatedHigher compares only the scanner's own severities. Without one, the rank can come from another vendor's score in each scan.
+func isRatedHigher(e, other findings.Entry) bool {
+	isRated := func(e findings.Entry) bool { return !e.IsScored && e.Rank != findings.Unknown }
+	return isRated(e) && isRated(other) && e.Rank > other.Rank
 }
 
 // leavesFixable reports whether the new image still has a wanted vulnerability that has a fix.
@@ -177,17 +250,26 @@ func (b Baseline) worstByID(entries []findings.Entry) map[string]findings.Entry 
 	return worst
 }
 
-func sortByUrgency(entries []findings.Entry) {
+func compareUrgency(a, b findings.Entry) int {
 	// EPSS would reorder the description of a pull request from day to day.
 	of := func(e findings.Entry) urgency.Entry {
 		return urgency.Entry{IsExploited: e.Exploit != nil, Rank: e.Rank}
 	}
-	slices.SortFunc(entries, func(a, b findings.Entry) int { return cmp.Or(of(a).Compare(of(b)), cmp.Compare(a.ID, b.ID)) })
+	return cmp.Or(of(a).Compare(of(b)), cmp.Compare(a.ID, b.ID))
 }
 
-// summarize counts an ID once, even if several images have it. It modifies entries.
+// summarizeAsRated is like summarize, but with the severities that the policy assigns.
+func summarizeAsRated(entries []findings.Entry, filter policy.Filter) *candorv1alpha1.VulnerabilitySet {
+	rated := slices.Clone(entries)
+	for i, e := range rated {
+		rated[i].Rank = filter.Rank(e)
+	}
+	return summarize(rated)
+}
+
+// summarize counts an ID once, even if several images have it.
 func summarize(entries []findings.Entry) *candorv1alpha1.VulnerabilitySet {
-	sortByUrgency(entries)
+	entries = slices.SortedFunc(slices.Values(entries), compareUrgency)
 	seen := sets.New[string]()
 	entries = slices.DeleteFunc(entries, func(e findings.Entry) bool {
 		isRepeated := seen.Has(e.ID)

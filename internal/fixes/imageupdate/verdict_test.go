@@ -47,10 +47,10 @@ func TestVerdictsCompareIDs(t *testing.T) {
 		unchanged + "N/MEDIUM/x M/LOW/x":      "Better: 2 removes 1 vulnerability and adds 2 (1 medium, 1 low).",
 		"N/HIGH/x":                            "Better: 2 removes 3 vulnerabilities, 1 of them exploited, and adds 1 (1 high).",
 		unchanged + "B/HIGH/zlib":             "Rejected: 2 removes no vulnerabilities.",
-		unchanged + "N/HIGH/x":                "Rejected: 2 adds N (HIGH).",
-		"N/CRITICAL/x":                        "Rejected: 2 adds N (CRITICAL).",
-		"KEV2/LOW/x":                          "Rejected: 2 adds KEV2 (LOW, exploited).",
-		unchanged + "C/LOW/bash C/HIGH/other": "Rejected: 2 adds C (HIGH).",
+		unchanged + "N/HIGH/x":                "Rejected: 2 removes 1 vulnerability (1 high), but adds N (HIGH).",
+		"N/CRITICAL/x":                        "TradeOff: 2 removes 3 vulnerabilities (1 critical, 2 high), 1 of them exploited, but adds N (CRITICAL).",
+		"KEV2/LOW/x":                          "Rejected: 2 removes 3 vulnerabilities (1 critical, 2 high), 1 of them exploited, but adds KEV2 (LOW, exploited).",
+		unchanged + "C/LOW/bash C/HIGH/other": "Rejected: 2 removes 1 vulnerability (1 high), but adds C (HIGH).",
 	} {
 		c := newBaseline("alpine").Judge(candorv1alpha1.Candidate{Tag: "2"}, newReport("alpine", entries))
 		NewWithT(t).Expect(string(c.Verdict)+": "+c.Message).To(Equal(want), entries)
@@ -92,7 +92,7 @@ func TestAnOpenPullRequestKeepsItsProposalUntilAScanRejectsIt(t *testing.T) {
 	g.Expect(Choose(status)).To(Equal(&good))
 	status.Candidates[0].Digest = "sha256:pushed-again"
 	g.Expect(Choose(status).Tag).To(Equal("best"))
-	status.Candidates[0] = judge("good", newReport("alpine", "N/CRITICAL/x"))
+	status.Candidates[0] = judge("good", newReport("alpine", "KEV2/CRITICAL/x"))
 	g.Expect(Choose(status).Tag).To(Equal("best"))
 }
 
@@ -131,4 +131,53 @@ func TestAnOpenPullRequestSurvivesAFailedScanButNotAnEndOfLife(t *testing.T) {
 	}
 	g.Expect(chooseAfter(nil)).To(Equal(&proposal))
 	g.Expect(chooseAfter(&findings.Report{OSFamily: "debian", EndOfLifeOS: "debian 9"})).To(BeNil())
+}
+
+// judgeIDs compares two results of reportWith. All IDs of the running image are wanted.
+func judgeIDs(before, after *findings.Report, filter policy.Filter) candorv1alpha1.Candidate {
+	baseline := Baseline{Report: before, Wanted: sets.New[string](), Filter: filter}
+	for _, e := range before.Entries {
+		baseline.Wanted.Insert(e.ID)
+	}
+	return baseline.Judge(candorv1alpha1.Candidate{Tag: "2"}, after)
+}
+
+func TestATradeOffRemovesThreeTimesAsManyAtTheHighestSeverityThatChanges(t *testing.T) {
+	const three = "HIGH-1 HIGH-2 HIGH-3"
+	for _, test := range []struct{ before, after, unrated, want string }{
+		{three, "HIGH-9", "", "TradeOff"},
+		{three, "HIGH-9 MEDIUM-8 MEDIUM-9", "", "TradeOff"},
+		{three, "HIGH-1 HIGH-9", "", "Rejected"},
+		{three, "CRITICAL-9", "", "Rejected"},
+		{three + " CRITICAL-1", "CRITICAL-9", "", "Rejected"},
+		{three + " CRITICAL-1", "CRITICAL-1 HIGH-9", "", "TradeOff"},
+		{"HIGH-1 HIGH-1 HIGH-1", "HIGH-9", "", "Rejected"},
+		{three, "HIGH-9 UNKNOWN-9", "", "TradeOff"},
+		{three, "HIGH-9 UNKNOWN-9", "HIGH", "Rejected"},
+	} {
+		c := judgeIDs(reportWith(test.before), reportWith(test.after), policy.Filter{UnknownRank: findings.RankOf(test.unrated)})
+		NewWithT(t).Expect(c.Verdict).To(BeEquivalentTo(test.want), "%+v", test)
+	}
+}
+
+func TestAnotherVendorsScoreIsNoAddition(t *testing.T) {
+	for _, pair := range [][2]findings.Entry{
+		{{Rank: findings.Medium, IsScored: true}, {Rank: findings.High, IsScored: true}},
+		{{Rank: findings.Medium}, {Rank: findings.High, IsScored: true}},
+		{{Rank: findings.Medium, IsScored: true}, {Rank: findings.High}},
+		{{Rank: findings.Unknown}, {Rank: findings.High}},
+	} {
+		before, after := reportWith("HIGH-1"), reportWith("")
+		pair[0].ID, pair[1].ID = "shared", "shared"
+		before.Entries, after.Entries = append(before.Entries, pair[0]), pair[1:]
+		NewWithT(t).Expect(judgeIDs(before, after, policy.Filter{}).Message).To(Equal("2 removes 1 vulnerability and adds none."), "%+v", pair)
+	}
+}
+
+func TestASuppressedVulnerabilityIsNoAdditionUnlessItIsExploited(t *testing.T) {
+	g, baseline := NewWithT(t), newBaseline("alpine")
+	baseline.Accepted = sets.New("N", "KEV2")
+	g.Expect(baseline.Judge(candorv1alpha1.Candidate{}, newReport("alpine", "N/CRITICAL/x"))).To(And(
+		HaveField("Verdict", candorv1alpha1.VerdictBetter), HaveField("Message", HaveSuffix("adds none, apart from 1 suppressed (1 critical)."))))
+	g.Expect(baseline.Judge(candorv1alpha1.Candidate{}, newReport("alpine", "KEV2/LOW/x")).Verdict).To(Equal(candorv1alpha1.VerdictRejected))
 }

@@ -32,6 +32,29 @@ func TestARemoteResourceIsOmittedUnlessTheImageDependsOnIt(t *testing.T) {
 		To(ConsistOf("the resources from https://files.invalid/all.yaml"))
 }
 
+func TestAPatchIsOmittedWithItsRemoteResource(t *testing.T) {
+	const (
+		remote  = "resources: [web.yaml, 'https://files.invalid/all.yaml']\n"
+		agent   = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: agent}, spec: {replicas: 2}}"
+		account = "{apiVersion: v1, kind: ServiceAccount, metadata: {name: agent, namespace: ops}, $patch: delete}"
+	)
+	listing := func(image, kustomization string) files {
+		return files{"shop/kustomization.yaml": kustomization, "shop/web.yaml": web(image), "shop/agent.yaml": agent + "\n---\n" + account}
+	}
+	mixed := listing("nginx:0.1", remote+"patches: [{path: both.yaml}]")
+	mixed["shop/both.yaml"] = agent + "\n---\n" + web("nginx:OLD")
+	runSafetyCases(t, map[string]safetyCase{
+		"in a file":                 {listing("nginx:OLD", remote+"patches: [{path: agent.yaml}]"), inShop(""), ""},
+		"inline":                    {listing("nginx:OLD", remote+"patches: [{patch: '"+agent+"'}]"), inShop(""), ""},
+		"in the deprecated field":   {listing("nginx:OLD", remote+"patchesStrategicMerge: [agent.yaml, '"+agent+"']"), inShop(""), ""},
+		"beside the image's patch":  {mixed, inShop(""), ""},
+		"without a remote resource": {listing("nginx:OLD", "resources: [web.yaml]\npatches: [{path: agent.yaml}]"), inShop(""), "cannot build"},
+		"for the workload itself": {
+			listing("nginx:OLD", "resources: ['https://files.invalid/all.yaml']\npatches: [{path: web.yaml}]"), inShop(""), "remote base",
+		},
+	})
+}
+
 func TestTheBuiltInHelmGeneratorIsRendered(t *testing.T) {
 	const generator = "{apiVersion: builtin, kind: HelmChartInflationGenerator, metadata: {name: a}, "
 	const remote = generator + "name: proxy, repo: 'https://charts.example.com', version: 2.0.0, "

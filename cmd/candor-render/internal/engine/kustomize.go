@@ -51,12 +51,16 @@ type fileSystem struct {
 	lastMissing string
 	// incomplete is a kustomization whose remote resources were omitted, or "".
 	incomplete string
+	// prepared has the results of prepare, because a build can be repeated.
+	prepared map[string][]byte
+	// absent lists the IDs of the resources that a patch needs, and that may be among the omitted ones.
+	absent []string
 }
 
 func (j *job) newFileSystem(root string, change func(*types.Kustomization)) *fileSystem {
 	return &fileSystem{
 		FileSystem: filesys.MakeFsInMemory(), job: j, root: root, change: change,
-		generated: map[string][]byte{}, charts: map[string]*render.Chart{},
+		generated: map[string][]byte{}, charts: map[string]*render.Chart{}, prepared: map[string][]byte{},
 	}
 }
 
@@ -87,6 +91,9 @@ func (f *fileSystem) build(description string) ([]resource, error) {
 	options := krusty.MakeDefaultOptions()
 	options.LoadRestrictions = types.LoadRestrictionsNone // as in Flux
 	built, err := krusty.MakeKustomizer(options).Run(f, path.Join(mount, f.root))
+	for f.recordAbsent(err) {
+		built, err = krusty.MakeKustomizer(options).Run(f, path.Join(mount, f.root))
+	}
 	switch {
 	case f.refusal != nil:
 		return nil, f.refusal
@@ -96,7 +103,7 @@ func (f *fileSystem) build(description string) ([]resource, error) {
 		return nil, refuse(render.Plugin, "The kustomization in %s needs a plugin, which Candor does not run. Change the image yourself.", description)
 	case err != nil && strings.Contains(err.Error(), fs.ErrNotExist.Error()) && f.lastMissing != "":
 		return nil, missing(f.lastMissing)
-	case f.incomplete != "" && (err != nil || built.Size() == 0): // a patch can need a remote resource
+	case f.incomplete != "" && (err != nil || built.Size() == 0): // a replacement or a generator can need a remote resource
 		return nil, render.NeedsRemote(f.incomplete)
 	case err != nil:
 		return nil, refuse(render.Invalid, "Kustomize cannot build %[1]s. Run kustomize build %[1]s to see the error.", description)
@@ -172,9 +179,15 @@ func (f *fileSystem) ReadFile(name string) ([]byte, error) {
 	case !isKustomization(name):
 		return reply.Content, nil
 	}
-	content, err := f.prepare(path.Clean(strings.TrimPrefix(name, mount+"/")), reply.Content)
-	f.refusal = cmp.Or(f.refusal, err)
-	return content, err
+	file := path.Clean(strings.TrimPrefix(name, mount+"/"))
+	if f.prepared[file] == nil {
+		f.prepared[file], err = f.prepare(file, reply.Content)
+	}
+	if err != nil {
+		f.refusal = cmp.Or(f.refusal, err)
+		return nil, err
+	}
+	return f.relaxPatches(path.Dir(name), f.prepared[file])
 }
 
 func isKustomization(name string) bool {

@@ -42,7 +42,8 @@ func (r *Reconciler) advise(ctx context.Context, p *progress) error {
 	if p.result.Reason == candorv1alpha1.ReasonTagNotVersioned && !hasOwner {
 		p.result.Message += " Deploy the image with a version tag such as 1.2.3, optionally followed by a digest."
 	}
-	if advice != nil && (hasNoBetterImage(p) || p.result.Reason == candorv1alpha1.ReasonProposed) {
+	hasEnded := hasNoBetterImage(p) || p.result.Reason == candorv1alpha1.ReasonProposed || p.result.Reason == candorv1alpha1.ReasonTradeOff
+	if advice != nil && hasEnded {
 		p.result.Message += " " + advice.Message
 	}
 	return nil
@@ -51,7 +52,7 @@ func (r *Reconciler) advise(ctx context.Context, p *progress) error {
 // hasNoBetterImage reports whether the search has ended without a proposal, and without a failure.
 func hasNoBetterImage(p *progress) bool {
 	reasons := []string{candorv1alpha1.ReasonNoBetterImage, candorv1alpha1.ReasonNoCandidates, candorv1alpha1.ReasonTagNotVersioned}
-	return p.u.Status.Proposal == nil && slices.Contains(reasons, p.result.Reason)
+	return p.u.Status.Offer() == nil && slices.Contains(reasons, p.result.Reason)
 }
 
 func (r *Reconciler) chooseAdvice(ctx context.Context, p *progress) (*candorv1alpha1.Advice, error) {
@@ -78,8 +79,19 @@ func (r *Reconciler) chooseAdvice(ctx context.Context, p *progress) (*candorv1al
 	case hasNoBetterImage(p):
 		return r.adviseRebuild(ctx, u)
 	default:
+		return r.adviseRestart(ctx, u)
+	}
+}
+
+// adviseRestart returns nil unless the workloads already name the offered image.
+func (r *Reconciler) adviseRestart(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*candorv1alpha1.Advice, error) {
+	if offer := u.Status.Offer(); offer == nil || offer.Tag != u.Spec.Image.Tag {
 		return nil, nil
 	}
+	if isPinned, err := r.isPinned(ctx, u); isPinned || err != nil {
+		return nil, err
+	}
+	return imageupdate.AdviseRestart(), nil
 }
 
 func (r *Reconciler) findOwner(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*imageupdate.Owner, error) {
@@ -99,7 +111,8 @@ func (r *Reconciler) findOwner(ctx context.Context, u *candorv1alpha1.ImageUpdat
 	return owner, nil
 }
 
-// adviseRebuild names the packages of the selected, unsuppressed vulnerabilities, or the images that must be rebuilt together.
+// adviseRebuild names the packages of the selected, unsuppressed vulnerabilities, or the images that must be rebuilt together. If the
+// publisher has a newer variant, it names that instead.
 func (r *Reconciler) adviseRebuild(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*candorv1alpha1.Advice, error) {
 	if advice := imageupdate.AdviseCompanions(u); advice != nil {
 		return advice, nil
@@ -116,5 +129,9 @@ func (r *Reconciler) adviseRebuild(ctx context.Context, u *candorv1alpha1.ImageU
 	if len(wanted) == 0 { // the Findings are about to end
 		return nil, nil
 	}
-	return imageupdate.AdviseRebuild(wanted), nil
+	advice := imageupdate.AdviseRebuild(wanted)
+	if check := u.Status.RegistryCheck; advice.Action == candorv1alpha1.AdviceRebuild && check != nil && check.VariantTag != "" {
+		return imageupdate.AdviseVariant(check.VariantTag), nil
+	}
+	return advice, nil
 }

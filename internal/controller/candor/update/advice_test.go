@@ -57,6 +57,23 @@ var _ = Describe("Advice", func() {
 		Expect(message).To(And(MatchRegexp("OLM .*operator.v1.2.0.*Subscription"), Not(ContainSubstring("Deploy the image"))))
 	})
 
+	It("names a newer variant, and a restart once a floating tag has moved", func(ctx SpecContext) {
+		t := newTeam(ctx)
+		t.allowScans(ctx)
+		old, floating := t.push("1.0.0-alpine3.9", "CVE-2099-1"), t.push("7-alpine", "CVE-2099-2")
+		t.push("1.0.1-alpine3.10")
+		t.run(ctx, "web", old)
+		t.run(ctx, "cache", floating)
+		u, _ := t.waitFor(ctx, old, candorv1alpha1.ReasonNoCandidates, 0)
+		Expect(u.Status.Advice).To(And(HaveField("Action", candorv1alpha1.AdviceChangeTag), HaveField("Message", ContainSubstring("1.0.1-alpine3.10"))))
+		u, _ = t.waitFor(ctx, floating, candorv1alpha1.ReasonTagNotVersioned, 0)
+		Expect(u.Status.Advice.Action).To(Equal(candorv1alpha1.AdviceRebuild))
+		t.push("7-alpine")
+		waitUntilIdle()
+		clock.Step(6 * time.Hour)
+		Expect(t.finish(ctx, floating, "7-alpine").Status.Advice.Action).To(Equal(candorv1alpha1.AdviceRestart))
+	})
+
 	It("is in the message about a new vulnerability", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		image := t.push("1.0.0", "CVE-2099-1")

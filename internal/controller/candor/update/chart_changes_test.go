@@ -132,7 +132,7 @@ var _ = Describe("A proposal", func() {
 		t.enable(ctx, candorv1alpha1.FixModePullRequest)
 		u := t.waitUntil(ctx, t.front, 5*time.Second, haveCondition(candorv1alpha1.ConditionPullRequest, candorv1alpha1.ReasonPullRequestOpen, "Pull request http"))
 		Expect(u.Status.Candidates).To(HaveExactElements(
-			HaveField("Verdict", candorv1alpha1.VerdictBetter), HaveField("Message", ContainSubstring("adds CVE-2099-9 (CRITICAL) to metrics 2.0.1."))))
+			HaveField("Verdict", candorv1alpha1.VerdictBetter), HaveField("Message", ContainSubstring("adds CVE-2099-9 (CRITICAL) in metrics 2.0.1."))))
 		Expect(t.git.PullRequests()).To(HaveExactElements(HaveField("Body", And(ContainSubstring("metrics:2.0.2"), ContainSubstring("**Not compared:** `the image for spec.thanos.version of Prometheus main`")))))
 	})
 })

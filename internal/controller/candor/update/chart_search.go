@@ -116,7 +116,7 @@ func storeChartSearch(p *progress, s chartSearch, next chartupdate.State, now ti
 	u := p.u
 	p.chartState = next.Chart
 	u.Status.Candidates = next.Candidates
-	u.Status.Proposal = next.Proposal
+	u.Status.SetOffer(next.Proposal)
 	if s.condition.Reason == "" {
 		lifecycle.RemoveCondition(u, s.condition.Type)
 	} else {
@@ -236,7 +236,7 @@ func (r *Reconciler) readRelease(
 	}
 	if needsGit {
 		q, err := r.readGit(ctx, u, settings, attempt)
-		hasNoFallback := !hasRemoteChart(o) || u.Status.Proposal != nil // the cluster has only a part of the values
+		hasNoFallback := !hasRemoteChart(o) || u.Status.Offer() != nil // the cluster has only a part of the values
 		switch {
 		case q != nil:
 			return q, nil

@@ -43,7 +43,7 @@ var _ = Describe("In the mode Suggest, a release", func() {
 			u = t.waitUntil(ctx, image, 3*time.Second, beReady(candorv1alpha1.ReasonProposed, chartProposal))
 			Expect(u.Status.Proposal.Tag).To(Equal(tag))
 			Expect(u.Status.Candidates).To(HaveExactElements(
-				HaveField("Message", "Chart version 1.0.2 adds CVE-2099-9 (CRITICAL) to worker 7.0.2."), HaveField("Chart.Version", "1.0.1")))
+				HaveField("Message", MatchRegexp(`^Chart version 1.0.2 removes .*, but adds CVE-2099-9 \(CRITICAL\) in worker 7.0.2.$`)), HaveField("Chart.Version", "1.0.1")))
 		}
 		Expect(runPlugin(ctx, "fix", u.Spec.Containers[0].Finding, "-n", t.name)).To(And(ContainSubstring(chartProposal),
 			ContainSubstring("set spec.chart.spec.version of HelmRelease "+t.name+"/store to 1.0.1.")))

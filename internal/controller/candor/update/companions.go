@@ -100,10 +100,12 @@ func (r *Reconciler) trackCompanions(ctx context.Context, u *candorv1alpha1.Imag
 	if err != nil {
 		return err
 	}
-	slices.SortFunc(others, func(a, b *candorv1alpha1.ImageUpdate) int { return cmp.Compare(a.Name, b.Name) })
+	slices.SortFunc(others, func(a, b *candorv1alpha1.ImageUpdate) int {
+		return cmp.Compare(imageupdate.Name(a.Spec.Image), imageupdate.Name(b.Spec.Image))
+	})
 	hash := ""
 	for _, other := range others {
-		hash = imageupdate.Hash(hash, other.Name, cmp.Or(other.Spec.FixableHash, other.Spec.EntriesHash))
+		hash = imageupdate.Hash(hash, imageupdate.Name(other.Spec.Image), cmp.Or(other.Spec.FixableHash, other.Spec.EntriesHash))
 	}
 	u.Status.RegistryCheck.CompanionsHash = hash
 	return nil

@@ -112,6 +112,7 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 		r.skipIgnoredImage,
 		r.listCandidates,
 		r.skipIgnoredRelease,
+		r.trackAdditions,
 		r.scanCandidates,
 		r.propose,
 	} {
@@ -138,6 +139,8 @@ var silentReasons = []string{
 // conclude sets status.state to match the result.
 func conclude(u *candorv1alpha1.ImageUpdate, result lifecycle.SyncResult) lifecycle.SyncResult {
 	switch {
+	case u.Status.TradeOff != nil:
+		u.Status.State = candorv1alpha1.UpdateTradeOff
 	case nextstep.HasPullRequest(u):
 		u.Status.State = candorv1alpha1.UpdatePullRequestOpen
 	case u.Status.Proposal != nil:
@@ -184,7 +187,7 @@ func (r *Reconciler) retire(ctx context.Context, u *candorv1alpha1.ImageUpdate) 
 
 // withdraw removes the proposal and cancels a running scan.
 func (r *Reconciler) withdraw(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
-	u.Status.Proposal = nil
+	u.Status.SetOffer(nil)
 	u.Status.ScanRequestTime = metav1.Time{}
 	r.slots.leave(u)
 	return r.cancelScan(ctx, u)
@@ -228,6 +231,9 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 			For(&candorv1alpha1.ImageUpdate{}).
 			Watches(&candorv1alpha1.SignalPolicy{}, handler.EnqueueRequestsFromMapFunc(updatesIn), specChanged).
 			Watches(&candorv1alpha1.ClusterSignalPolicy{}, handler.EnqueueRequestsFromMapFunc(updatesIn), specChanged).
+			Watches(&candorv1alpha1.Suppression{}, handler.EnqueueRequestsFromMapFunc(r.updatesForRule)).
+			Watches(&candorv1alpha1.ClusterSuppression{}, handler.EnqueueRequestsFromMapFunc(r.updatesForRule)).
+			Watches(&candorv1alpha1.VEXSource{}, handler.EnqueueRequestsFromMapFunc(r.updatesForRule)).
 			Watches(cache.NamespaceType(), handler.EnqueueRequestsFromMapFunc(updatesOf), builder.WithPredicates(cache.NamespaceRelabeled)).
 			Watches(&candorv1alpha1.ImageUpdate{}, handler.EnqueueRequestsFromMapFunc(r.releasesNextTo), builder.WithPredicates(affectsRelease)).
 			WatchesRawSource(source.Func(r.watchScanReports)).

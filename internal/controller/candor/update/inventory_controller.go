@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	lru "k8s.io/apimachinery/pkg/util/cache"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -25,6 +26,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/deployers"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
@@ -35,11 +37,22 @@ import (
 const inventoryDelay = 2 * time.Second
 
 // InventoryReconciler writes the spec of a namespace's ImageUpdates.
-type InventoryReconciler struct{ Sources }
+type InventoryReconciler struct {
+	Sources
+	Origins *deployers.Reader
 
-// Reconcile creates an ImageUpdate for each vulnerable image in the request's namespace, and empties the spec of the others.
+	// origins maps workloadKeys to workloadOrigins.
+	origins *lru.LRUExpireCache
+}
+
+// Reconcile creates an ImageUpdate for each vulnerable image and origin in the request's namespace, and empties the spec of the others.
 func (r *InventoryReconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
-	desired, err := r.buildSpecs(ctx, request.Namespace)
+	var existing candorv1alpha1.ImageUpdateList
+	if err := r.Client.List(ctx, &existing, client.InNamespace(request.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+		return ctrl.Result{}, fmt.Errorf("listing ImageUpdates: %w", err)
+	}
+	origins := &originLookup{InventoryReconciler: r, namespace: request.Namespace}
+	desired, err := r.buildSpecs(ctx, request.Namespace, existing.Items, origins)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
@@ -47,10 +60,6 @@ func (r *InventoryReconciler) Reconcile(ctx context.Context, request ctrl.Reques
 		if r.isStarting(imageupdate.ProviderOf(&candorv1alpha1.ImageUpdate{Spec: spec})) {
 			return ctrl.Result{RequeueAfter: inventoryDelay}, nil
 		}
-	}
-	var existing candorv1alpha1.ImageUpdateList
-	if err := r.Client.List(ctx, &existing, client.InNamespace(request.Namespace), client.UnsafeDisableDeepCopy); err != nil {
-		return ctrl.Result{}, fmt.Errorf("listing ImageUpdates: %w", err)
 	}
 	var errs []error
 	for i := range existing.Items {
@@ -79,16 +88,19 @@ func (r *InventoryReconciler) Reconcile(ctx context.Context, request ctrl.Reques
 	if err := errors.Join(errs...); err != nil {
 		return ctrl.Result{}, fmt.Errorf("writing ImageUpdates: %w", err)
 	}
-	return ctrl.Result{}, nil
+	return ctrl.Result{RequeueAfter: origins.recheck}, nil
 }
 
-func (r *InventoryReconciler) buildSpecs(ctx context.Context, namespace string) (map[string]candorv1alpha1.ImageUpdateSpec, error) {
+func (r *InventoryReconciler) buildSpecs(
+	ctx context.Context, namespace string, existing []candorv1alpha1.ImageUpdate, origins *originLookup,
+) (map[string]candorv1alpha1.ImageUpdateSpec, error) {
 	settings, err := cache.GetFixes(ctx, r.Client, namespace, "")
 	if settings == nil {
 		return nil, client.IgnoreNotFound(err) // the namespace was deleted, or its creation will cause another reconciliation
 	}
 	findings, err := cache.ListFindings(ctx, r.Client, namespace)
-	return imageupdate.Specs(settings, findings), err
+	originOf := func(workload candorv1alpha1.WorkloadReference) string { return origins.find(ctx, workload) }
+	return imageupdate.Inventory{Settings: settings, Findings: findings, Existing: existing, OriginOf: originOf}.Specs(), err
 }
 
 // assess sets the fields of spec that only a report can fill. Without a report, it leaves them for the next reconciliation.
@@ -135,6 +147,7 @@ func (r *InventoryReconciler) allNamespaces(ctx context.Context, policy client.O
 
 // SetupWithManager registers the imageupdate-inventory controller.
 func (r *InventoryReconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
+	r.origins = lru.NewLRUExpireCacheWithClock(maxCachedOrigins, r.Clock)
 	namespaceOf := func(_ context.Context, o client.Object) []reconcile.Request {
 		return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: o.GetNamespace()}}}
 	}

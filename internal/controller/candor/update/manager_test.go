@@ -236,10 +236,10 @@ func (t team) proposals() (bodies []string) {
 // fence waits until the manager has handled a new image in another namespace, which takes longer than any work that is already due.
 func fence(ctx context.Context) {
 	other := newTeam(ctx)
-	image := other.push("latest", "CVE-2099-1")
+	image := other.push("0c4fe91", "CVE-2099-1")
 	other.run(ctx, "web", image)
 	_, message := other.waitFor(ctx, image, candorv1alpha1.ReasonTagNotVersioned, 0)
-	Expect(message).To(ContainSubstring(`The tag "latest" is not a version`))
+	Expect(message).To(ContainSubstring(`The tag "0c4fe91" is not a version`))
 	Expect(other.registry.Requests()).To(BeZero())
 }
 
@@ -271,7 +271,7 @@ var _ = Describe("An ImageUpdate", func() {
 		u, message := t.waitFor(ctx, image, candorv1alpha1.ReasonProposed, 0)
 		Expect(message).To(Equal(proposal))
 		Expect(u.Status.Candidates).To(HaveExactElements(HaveField("Message", "1.0.3 is not available for linux/amd64."),
-			HaveField("Message", "1.0.2 adds CVE-2099-9 (CRITICAL)."), HaveField("Remaining.Total", int32(1))))
+			HaveField("Message", "1.0.2 removes 3 vulnerabilities (3 high), but adds CVE-2099-9 (CRITICAL)."), HaveField("Remaining.Total", int32(1))))
 		t.awaitJobs(ctx).Should(BeEmpty())
 		awaitSuccess(10*time.Second, func(g Gomega) {
 			u, _ = t.waitFor(ctx, image, candorv1alpha1.ReasonProposed, 0)

@@ -11,6 +11,7 @@ import (
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -18,6 +19,38 @@ import (
 )
 
 var _ = Describe("The origin of an ImageUpdate", func() {
+	It("is the only one, and shares its scans with the others", func(ctx SpecContext) {
+		t := newTeam(ctx)
+		t.allowScans(ctx)
+		image := t.push("1.0.0", "CVE-2099-1")
+		t.push("1.0.1")
+		deploy := func(name string) {
+			kustomization := gitopscrds.New("Kustomization", t.name, name, fmt.Sprintf(
+				`{spec: {sourceRef: {kind: GitRepository, name: deploy}}, status: {inventory: {entries: [{id: %s_%s_apps_StatefulSet}]}}}`, t.name, name))
+			Eventually(func() error { return cluster.Client.Create(ctx, kustomization) }).Should(Succeed())
+			t.run(ctx, name, image, func(s *appsv1.StatefulSet) {
+				s.Labels = map[string]string{"kustomize.toolkit.fluxcd.io/name": name, "kustomize.toolkit.fluxcd.io/namespace": t.name}
+			})
+		}
+		proposeFor := func(name string) OmegaMatcher {
+			return And(HaveField("Status.State", candorv1alpha1.UpdateProposed), HaveField("Status.Origin.Name", name),
+				HaveField("Spec.Containers", ConsistOf(HaveField("Name", name))))
+		}
+		deploy("cart")
+		deploy("search")
+		scanned := sets.New[string]()
+		awaitSuccess(time.Second, func(g Gomega) {
+			var updates candorv1alpha1.ImageUpdateList
+			g.Expect(cluster.Client.List(ctx, &updates, client.InNamespace(t.name))).To(Succeed())
+			for _, job := range t.jobs(ctx) {
+				scanned.Insert(job.Name)
+			}
+			g.Expect(t.registry.ScanJobs(ctx, cluster.Client, t.name)).To(Succeed())
+			g.Expect(updates.Items).To(ConsistOf(proposeFor("cart"), proposeFor("search")))
+		})
+		Expect(len(scanned)).To(BeNumerically("<=", 2))
+	})
+
 	It("is shown in the mode Suggest, and not read again during a scan", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.allowScans(ctx)

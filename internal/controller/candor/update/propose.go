@@ -18,29 +18,52 @@ import (
 
 // propose chooses among the judged candidates. If the search or the scan of tags has failed, it falls back on an image that already runs.
 func (r *Reconciler) propose(ctx context.Context, p *progress) error {
-	u, previous := p.u, p.u.Status.Proposal
+	u, previous := p.u, p.u.Status.Offer()
 	if p.isJudged {
 		others, err := r.listRelease(ctx, u)
 		if err != nil {
 			return err
 		}
-		u.Status.Proposal = imageupdate.ChooseFor(u, others)
-		result := r.describeVerdicts(u)
+		u.Status.SetOffer(imageupdate.ChooseFor(u, others))
+		result, err := r.describeSearch(ctx, u)
+		if err != nil {
+			return err
+		}
 		result.PollAfter = p.result.PollAfter
 		p.result = result
 	}
-	isProven := u.Status.Proposal != nil && u.Status.Proposal.RunningIn == ""
-	if isProven || isSetByChart(u) || p.result.Status != metav1.ConditionFalse {
+	isProven := u.Status.Offer() != nil && u.Status.Offer().RunningIn == ""
+	hasOrderedTags := !isSetByChart(u) && imageupdate.IsVersioned(u.Spec.Image.Tag)
+	if isProven || !hasOrderedTags || p.result.Status != metav1.ConditionFalse {
 		return nil
 	}
 	if previous != nil && previous.RunningIn != "" {
-		u.Status.Proposal = previous
+		u.Status.SetOffer(previous)
 	}
 	return r.proposeRunningImage(ctx, u, p.settings.Scope)
 }
 
+// describeSearch is like describeVerdicts. A floating tag without a new image or a pinned digest needs a version first, even if the
+// registry has failed.
+func (r *Reconciler) describeSearch(ctx context.Context, u *candorv1alpha1.ImageUpdate) (lifecycle.SyncResult, error) {
+	if isSetByChart(u) || len(u.Status.Candidates) > 0 || !imageupdate.IsFloating(u.Spec.Image) {
+		return r.describeVerdicts(u), nil
+	}
+	if isPinned, err := r.isPinned(ctx, u); isPinned || err != nil {
+		return r.describeVerdicts(u), err
+	}
+	state := " It still refers to the running image."
+	if meta.IsStatusConditionFalse(u.Status.Conditions, candorv1alpha1.ConditionRegistryAvailable) {
+		state = " Candor could not check whether it has moved, as the RegistryAvailable condition explains."
+	}
+	return notReady(candorv1alpha1.ReasonTagNotVersioned, describeUnversioned(u.Spec.Image)+state), nil
+}
+
 // describeVerdicts returns the result for an ImageUpdate whose candidates all have verdicts.
 func (r *Reconciler) describeVerdicts(u *candorv1alpha1.ImageUpdate) lifecycle.SyncResult {
+	if u.Status.TradeOff != nil {
+		return lifecycle.SyncResult{Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonTradeOff, Message: imageupdate.Describe(u)}
+	}
 	if u.Status.Proposal != nil {
 		return lifecycle.SyncResult{Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonProposed, Message: imageupdate.Describe(u)}
 	}
@@ -69,7 +92,7 @@ func (r *Reconciler) explainNoProposal(u *candorv1alpha1.ImageUpdate, searchCond
 		return notReady(candorv1alpha1.ReasonScanIncomplete, verdicts+" "+r.scannerFor(u.Spec.Provider).explainFailure(u))
 	case hasVerdict(u, candorv1alpha1.VerdictUnknown):
 		return notReady(candorv1alpha1.ReasonScanIncomplete, verdicts+" Compare the images yourself, or wait for a newer "+noun+".")
-	case hasVerdict(u, candorv1alpha1.VerdictBetter):
+	case hasVerdict(u, candorv1alpha1.VerdictBetter), hasVerdict(u, candorv1alpha1.VerdictTradeOff):
 		verdicts = "The best version for the release does not change this image."
 	}
 	if search != nil {

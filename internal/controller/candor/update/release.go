@@ -55,9 +55,16 @@ func (r *Reconciler) getUpdateFor(ctx context.Context, u *candorv1alpha1.ImageUp
 	if image == u.Spec.Image {
 		return u, nil
 	}
-	other := &candorv1alpha1.ImageUpdate{ObjectMeta: metav1.ObjectMeta{Namespace: u.Namespace, Name: imageupdate.Name(image)}}
-	other.Spec.Provider = u.Spec.Provider
-	return other, client.IgnoreNotFound(r.Client.Get(ctx, client.ObjectKeyFromObject(other), other))
+	var list candorv1alpha1.ImageUpdateList
+	if err := r.Client.List(ctx, &list, client.InNamespace(u.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+		return nil, fmt.Errorf("listing ImageUpdates: %w", err)
+	}
+	if other := imageupdate.FindSibling(list.Items, u, image); other != nil {
+		return other.DeepCopy(), nil
+	}
+	return &candorv1alpha1.ImageUpdate{
+		ObjectMeta: metav1.ObjectMeta{Namespace: u.Namespace}, Spec: candorv1alpha1.ImageUpdateSpec{Provider: u.Spec.Provider},
+	}, nil
 }
 
 // listReplaced returns the ImageUpdates for the other images that u's candidates replace, if they have open Findings.
@@ -90,7 +97,7 @@ func (r *Reconciler) trackEntries(ctx context.Context, u *candorv1alpha1.ImageUp
 	}
 	contents := sets.New[string]()
 	for _, other := range others {
-		contents.Insert(other.Name + " " + other.Spec.EntriesHash)
+		contents.Insert(imageupdate.Name(other.Spec.Image) + " " + other.Spec.EntriesHash)
 	}
 	hash := imageupdate.Hash(sets.List(contents)...)
 	for _, c := range u.Status.Candidates {
@@ -135,7 +142,7 @@ var affectsRelease = predicate.Funcs{
 		summary := func(o client.Object) []any {
 			u := o.(*candorv1alpha1.ImageUpdate)
 			if pr := u.Status.PullRequest; pr != nil {
-				return []any{u.Generation, pr.State, pr.Tag, pr.DeclinedTags}
+				return []any{u.Generation, pr.State, pr.Tag, pr.DeclinedTags, pr.DraftsUnsupported}
 			}
 			return []any{u.Generation}
 		}

@@ -73,7 +73,7 @@ func (r *Reconciler) proposeRunningImage(ctx context.Context, u *candorv1alpha1.
 			}
 		}
 	}
-	u.Status.Proposal = imageupdate.Choose(&running)
+	u.Status.SetOffer(imageupdate.Choose(&running))
 	return nil
 }
 

@@ -270,5 +270,5 @@ func (r *Reconciler) judgeCandidate(
 		}
 		comparisons = append(comparisons, imageupdate.Comparison{Baseline: baseline, Report: r.annotate(reports[pair.Candidate])})
 	}
-	return imageupdate.Judge(c, comparisons), nil
+	return r.judgeWithSuppressions(ctx, u, c, comparisons)
 }

@@ -56,9 +56,9 @@ func isSetByChart(u *candorv1alpha1.ImageUpdate) bool {
 	return imageupdate.KindOf(u) == candorv1alpha1.SearchChart
 }
 
-// hasComparableTag reports whether the image's tag is a version, or is pinned to a digest that a new image can replace.
+// hasComparableTag reports whether the image's tag is a version, can move, or is pinned to a digest that a new image can replace.
 func (r *Reconciler) hasComparableTag(ctx context.Context, u *candorv1alpha1.ImageUpdate) (bool, error) {
-	if imageupdate.IsVersioned(u.Spec.Image.Tag) {
+	if imageupdate.IsVersioned(u.Spec.Image.Tag) || imageupdate.IsFloating(u.Spec.Image) {
 		return true, nil
 	}
 	return r.isPinned(ctx, u)

@@ -62,11 +62,19 @@ func (r *Reconciler) searchRegistry(ctx context.Context, p *progress) error {
 		u.Status.Candidates, next = found.candidates, found.listed.Add(searchInterval)
 	case isFault && !errors.Is(ctx.Err(), context.Canceled):
 		condition.Status, condition.Reason, condition.Message, next = metav1.ConditionFalse, f.Reason, f.Error(), now.Add(f.After)
+		if last != nil && !hasChanged {
+			found.variant = last.VariantTag
+		}
 	default:
 		return err
 	}
+	hasNotMoved := err == nil && len(found.candidates) == 0 && imageupdate.IsFloating(u.Spec.Image)
+	if hasNotMoved && p.chartState == candorv1alpha1.ChartAwaitingGit {
+		next = now.Add(gitRecheck) // no check for a pull request will show that Git has recovered
+	}
 	lifecycle.SetCondition(u, now, condition)
 	u.Status.RegistryCheck = p.newCheck(candorv1alpha1.SearchTags, next)
+	u.Status.RegistryCheck.VariantTag = found.variant
 	return nil
 }
 
@@ -77,6 +85,8 @@ type search struct {
 	message string
 	// listed is the time when the registry listed the tags, possibly for another ImageUpdate.
 	listed time.Time
+	// variant is the result of NewerVariant.
+	variant string
 }
 
 func findNewerTags(
@@ -101,14 +111,14 @@ func findNewerTags(
 		newer = append(newer, image.Tag)
 	}
 	candidates, err := resolveCandidates(ctx, repository, u, newer)
-	return search{candidates, message, listed}, err
+	return search{candidates: candidates, message: message, listed: listed, variant: imageupdate.NewerVariant(image, tags, scope)}, err
 }
 
 // findRebuild returns the image that a tag such as "16" or "stable" refers to now, unless it is the running image.
 func findRebuild(ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, now time.Time) (search, error) {
 	candidates, err := resolveCandidates(ctx, repository, u, []string{u.Spec.Image.Tag})
 	message := fmt.Sprintf("The tag %q is not a version, so the only candidate is a new image with that tag.", u.Spec.Image.Tag)
-	return search{candidates, message, now}, err
+	return search{candidates: candidates, message: message, listed: now}, err
 }
 
 // resolveCandidates returns a candidate for each of the first tags that have distinct digests. A digest that is already a candidate keeps

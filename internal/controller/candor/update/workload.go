@@ -67,7 +67,9 @@ func (r *Reconciler) isPinned(ctx context.Context, u *candorv1alpha1.ImageUpdate
 	if u.Spec.Image.Tag == "" || u.Spec.Image.Digest == "" {
 		return false, nil
 	}
-	wasPinned := imageupdate.KindOf(u) == candorv1alpha1.SearchTags // stands while no workload can be read, such as during a rescan
+	// The previous result stands while no workload can be read, such as during a rescan.
+	needsRestart := u.Status.Advice != nil && u.Status.Advice.Action == candorv1alpha1.AdviceRestart
+	wasPinned := imageupdate.KindOf(u) == candorv1alpha1.SearchTags && !needsRestart
 	for _, container := range u.Spec.Containers[:min(len(u.Spec.Containers), maxPinChecks)] {
 		w, err := r.readWorkload(ctx, u, container)
 		if err != nil {

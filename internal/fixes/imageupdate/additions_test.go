@@ -1,0 +1,52 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/exploits"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+)
+
+func TestOnlyARuleForAnAdditionAcceptsItOrOutdatesTheVerdict(t *testing.T) {
+	type spec = candorv1alpha1.SuppressionSpec
+	added, report := []string{"N"}, newReport("alpine", "N/CRITICAL/x N/CRITICAL/y")
+	c := newBaseline("alpine").Judge(candorv1alpha1.Candidate{}, report)
+	r := Replacement{candorv1alpha1.Artifact{Repository: "web"}, []candorv1alpha1.AffectedContainer{{Kind: "Pod", Name: "a"}, {Kind: "Pod", Name: "b"}}}
+	for name, test := range map[string]struct {
+		spec                   spec
+		isAccepted, isOutdated bool
+	}{
+		"its ID":               {spec{VulnerabilityIDs: added}, true, true},
+		"both packages":        {spec{Packages: []string{"x", "y"}}, true, true},
+		"one of two packages":  {spec{Packages: []string{"x"}}, false, true},
+		"one of two workloads": {spec{VulnerabilityIDs: added, Workload: &candorv1alpha1.WorkloadReference{Kind: "Pod", Name: "a"}}, false, true},
+		"another ID":           {spec{VulnerabilityIDs: []string{"M"}}, false, false},
+		"another image":        {spec{VulnerabilityIDs: added, ImageRepositories: []string{"db"}}, false, false},
+		"a fingerprint":        {spec{VulnerabilityIDs: added, Fingerprint: "0123"}, false, false},
+	} {
+		g, o := NewWithT(t), Outlook{Rules: suppression.Rules{{Spec: &test.spec, Expiration: time.Unix(2, 0)}}, Now: time.Unix(1, 0)}
+		g.Expect(o.Accepted(r, report.Entries).Has("N")).To(Equal(test.isAccepted), name)
+		g.Expect(o.AdditionsHash(c, []Replacement{r}) != "").To(Equal(test.isOutdated), name)
+		o.Now = time.Unix(3, 0)
+		g.Expect(o.Accepted(r, report.Entries)).To(BeEmpty(), name)
+		g.Expect(o.AdditionsHash(c, []Replacement{r})).To(BeEmpty(), name)
+	}
+}
+
+func TestANewExploitForAnAdditionOutdatesTheVerdict(t *testing.T) {
+	g := NewWithT(t)
+	kev, err := exploits.ReadKEV(strings.NewReader(`{"vulnerabilities": [{"cveID": "CVE-2025-1001", "dateAdded": "2025-01-01"}]}`))
+	g.Expect(err).NotTo(HaveOccurred())
+	o, report := Outlook{Exploits: exploits.Data{KEV: kev}}, newReport("alpine", "CVE-2025-1001/LOW/x")
+	g.Expect(o.AdditionsHash(newBaseline("alpine").Judge(candorv1alpha1.Candidate{}, report), nil)).NotTo(BeEmpty())
+	o.Exploits.AnnotateEntries(report.Entries, nil)
+	g.Expect(o.AdditionsHash(newBaseline("alpine").Judge(candorv1alpha1.Candidate{}, report), nil)).To(BeEmpty())
+}
