@@ -85,10 +85,11 @@ func (c *check) body(ctx context.Context, found manifest.Result) string {
 // listWorkloads returns the origin's workloads that run the image, and those of the other images that change.
 func (c *check) listWorkloads(ctx context.Context) []string {
 	containers := slices.Clone(c.git.Target.Containers)
+	var updates candorv1alpha1.ImageUpdateList
+	_ = c.Client.List(ctx, &updates, client.InNamespace(c.update.Namespace), client.UnsafeDisableDeepCopy) // a failure only shortens the list
 	for _, change := range imageupdate.Changes(c.update.Spec.Image, *c.update.Status.Offer()) {
-		var other candorv1alpha1.ImageUpdate
-		key := client.ObjectKey{Namespace: c.update.Namespace, Name: imageupdate.Name(change.From)}
-		if key.Name != c.update.Name && c.Client.Get(ctx, key, &other) == nil { // an image without Findings has no ImageUpdate
+		other := imageupdate.FindSibling(updates.Items, c.update, change.From)
+		if other != nil && other.Name != c.update.Name { // an image without Findings has no ImageUpdate
 			containers = append(containers, other.Spec.Containers...)
 		}
 	}
