@@ -39,8 +39,8 @@ type Kind struct {
 	// Convert, if set, turns the result of Decode into the value of an Item. It also accepts a whole resource.
 	Convert func(*unstructured.Unstructured) (any, error)
 
-	// isScanner is true for the reports that decide whether a container is scanned.
-	isScanner bool
+	// Scanner names the provider if the reports decide whether a container is scanned.
+	Scanner string
 }
 
 // Kinds.
@@ -115,7 +115,9 @@ func listReportKinds() []*Kind {
 	for _, t := range triage.SearchedReportTypes() {
 		k := sparseKind(t.Kind, triage.ReportPartFields(t), func(u *unstructured.Unstructured) (any, error) { return triage.NewReportPart(t, u), nil })
 		k.Resource.Resource, _, _ = strings.Cut(t.CRD, ".")
-		k.isScanner = t.Class == findings.ClassVulnerability
+		if t.Class == findings.ClassVulnerability {
+			k.Scanner = t.Provider
+		}
 		kinds = append(kinds, k)
 	}
 	return kinds

@@ -173,7 +173,10 @@ func (r Reader) ReadReports(ctx context.Context, search *triage.Search) []string
 			}
 		})
 		search.MarkListedIn(k.Kind, state.listings[k].has)
-		if k.isScanner && state.listings[k].State == NotInstalled {
+		if k.Scanner != "" && search.Scanners.UsesOnlyOthers(k.Scanner) && state.lacks(k) { // these reports are not missed
+			state.listings[k] = Listing{State: NotInstalled}
+		}
+		if search.Scanners.Uses(k.Scanner) && state.listings[k].State == NotInstalled {
 			warnings = append(warnings, fmt.Sprintf("The %s CRD is not installed, so only Findings and other reports were searched.", k))
 		}
 	}
@@ -194,7 +197,7 @@ func (r Reader) ReadReports(ctx context.Context, search *triage.Search) []string
 // hasScannerReports reports whether a pod without a report in a namespace is really not scanned.
 func hasScannerReports(listings map[*Kind]Listing, namespace string) bool {
 	return !slices.ContainsFunc(ReportKinds, func(k *Kind) bool {
-		return k.isScanner && listings[k].State != NotInstalled && !listings[k].has(namespace)
+		return k.Scanner != "" && listings[k].State != NotInstalled && !listings[k].has(namespace)
 	})
 }
 

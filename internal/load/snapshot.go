@@ -105,9 +105,17 @@ type Reports struct {
 	Gaps    []Gap
 }
 
+// NewPlanner returns a Planner whose Search is still empty.
+func (s *Snapshot) NewPlanner() *triage.Planner {
+	planner := triage.NewPlanner(s.Policies, s.Rules, s.Time)
+	planner.KnowsExploits = s.KnowsExploits
+	planner.Search.Scanners = triage.NewScanners(s.Policies, s.Findings)
+	return planner
+}
+
 // NewReports calls fill, which adds the workloads and the reports to a Search and describes those that are missing.
 func (s *Snapshot) NewReports(ctx context.Context, fill func(*triage.Search) []string) (*Reports, error) {
-	r := &Reports{Planner: triage.NewPlanner(s.Policies, s.Rules, s.Time)}
+	r := &Reports{Planner: s.NewPlanner()}
 	r.Gaps = NewGaps(TopicReports, fill(r.Planner.Search)...)
 	r.Owners = r.Planner.Search.Owners(s.Findings, s.Ownership)
 	var err error

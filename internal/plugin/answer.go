@@ -154,7 +154,10 @@ func (q question[T]) read(ctx context.Context, s *source, name string) (*cluster
 		if q.keep != nil {
 			search.Keep = q.keep(snapshot)
 		}
-		return l.reader().ReadReports(ctx, search)
+		if !slices.Contains(q.topics, load.TopicReports) { // the coverage alone does not justify an export of the whole cluster
+			return l.reader().ReadReports(ctx, search)
+		}
+		return s.readAllReports(ctx, l, search)
 	})
 	if err == nil && q.needsWorkloads {
 		err = l.workloadErr

@@ -245,7 +245,7 @@ func TestAStaleFindingIsNoAllClearAndBlamesOnlyAScannerWithoutAReport(t *testing
 func TestAnEmptyAnswerNamesItsFilter(t *testing.T) {
 	g, s := NewWithT(t), newRandomNamespace(t, 1, healthy)
 	_, messages := s.run(t, "cve", latestID, "-A", "--owner=payments")
-	g.Expect(messages).To(HavePrefix(latestID + " was not found in the cluster for the owner payments."))
+	g.Expect(messages).To(HavePrefix(latestID + " cannot be ruled out in the cluster for the owner payments:"))
 
 	s.put(t, load.Namespaces, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "idle"}})
 	f := newFinding("web", "HIGH")

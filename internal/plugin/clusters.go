@@ -65,6 +65,9 @@ func (o *options) newSources(contexts []string) ([]*source, error) {
 			sources = append(sources, s)
 		}
 	}
+	for _, s := range sources {
+		s.isOneOfSeveral = len(sources) > 1
+	}
 	return sources, nil
 }
 

@@ -28,8 +28,8 @@ uses only the reports that you can read in the selected namespaces, so -A can
 show more containers as scanned.
 
 - NoReport is the table's name for the cause NeverScanned.
-- Unknown means that the scanner is RHACS and the container has no Finding. The
-  plugin cannot read the reports of RHACS, so check the image there.
+- Unknown means that the scanner is RHACS and the container has no Finding. To
+  read its reports, set ROX_ENDPOINT and ROX_API_TOKEN.
 - MatchedByTag means that a report has the container's image tag, but no report
   has its digest. The container counts as scanned. In JSON, matchedByTag lists
   these containers.

@@ -36,10 +36,9 @@ func (o *options) newCVECommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "cve (ID | PACKAGE | IMAGE | WORKLOAD)...", Aliases: []string{"search"}, ValidArgsFunction: cobra.NoFileCompletions,
 		Short: "Search the reports for a vulnerability, a package, an image or a workload",
-		Long: `Search the VulnerabilityReports, PolicyReports and Reports of all running
-revisions, including vulnerabilities that are suppressed or that no policy
-selects. If the reports may not cover everything that a workload runs, the
-command also searches the workload's Finding.
+		Long: `Search the reports of all running revisions, including vulnerabilities that are
+suppressed or that no policy selects. If the reports may not cover everything
+that a workload runs, the command also searches the workload's Finding.
 
 - Each word of an argument must be part of an ID, a package, a version, an
   image, a workload, a container or a namespace. A part of an ID needs at least
@@ -51,15 +50,17 @@ command also searches the workload's Finding.
 - The search does not find titles such as Log4Shell, or packages that have no
   vulnerabilities.
 
-The STATE column marks vulnerabilities that are Suppressed, or LastKnown because
-their Finding is stale. FIRST SEEN and "Already fixed" come from the history of
-the Findings. A workload is listed as fixed only if a scan proved the fix. A
-match that is only in a PolicyReport or Report has no container, package or
-version.
+The STATE column marks vulnerabilities that are Exploited, Suppressed, or
+LastKnown because their Finding is stale. STATE, FIRST SEEN and "Already fixed"
+come from the Findings, so they need a policy that selects the vulnerability. A
+workload is listed as fixed only if a scan proved the fix. A match that is only
+in a PolicyReport or Report has no container, package or version.
 
 The command warns, and sets "complete" to false in JSON, if affected workloads
 may be missing from the result. The causes are:
 
+- There is nothing to search, or the ID may be reported under another name.
+- The scanner is RHACS, and ROX_ENDPOINT and ROX_API_TOKEN are not set.
 - A container is not scanned, except in a platform namespace that the coverage
   command skips.
 - A searched ID was found in an image that awaits its rescan in another
@@ -85,6 +86,9 @@ unless the cause is a missing permission.`,
 			var result searchResult
 			g, err := answer(cmd, sources, newSearchQuestion(query, func(parts []searchResult, g *grounds) error {
 				result = mergeSearches(parts)
+				if result.searched == 0 && len(g.listSearchGaps()) == 0 {
+					g.add([]string{"There is no report or Finding to search."})
+				}
 				return o.printSearch(cmd, result, text, query, g)
 			}))
 			switch {
@@ -114,6 +118,7 @@ type searchResult struct {
 	// historyGaps lists the reasons why first-seen times or fixes may be missing.
 	historyGaps []string
 	advisories  map[string]triage.Advisory
+	searched    int
 }
 
 // newSearchQuestion searches all reports and Findings that the user can read.
@@ -139,7 +144,7 @@ func search(ctx context.Context, c *cluster, q triage.Query) (searchResult, erro
 	c.warnings = append(c.warnings, found.Warnings...)
 	owners.AddTo(found.Occurrences)
 	fixed, historyGaps := q.AddHistory(found.Occurrences, c.Findings)
-	r := searchResult{found.Occurrences, fixed, triage.InCluster(c.name, historyGaps), map[string]triage.Advisory{}}
+	r := searchResult{found.Occurrences, fixed, triage.InCluster(c.name, historyGaps), map[string]triage.Advisory{}, found.Searched}
 	for i, o := range r.items {
 		r.items[i].Cluster = c.name
 		r.advisories[o.ID] = s.Advisory(o.ID)
@@ -153,7 +158,9 @@ func search(ctx context.Context, c *cluster, q triage.Query) (searchResult, erro
 // checkSearchable returns an error if neither Findings nor reports can be searched.
 func checkSearchable(c *cluster) error {
 	s := c.reports.Planner.Search
-	hasScanner := func(namespace string) bool { return s.IsListedIn("VulnerabilityReport", namespace) }
+	hasScanner := func(namespace string) bool {
+		return slices.ContainsFunc(load.ReportKinds, func(k *load.Kind) bool { return k.Scanner != "" && s.IsListedIn(k.Kind, namespace) })
+	}
 	switch {
 	case s.HasReports():
 		return nil
@@ -168,9 +175,10 @@ func checkSearchable(c *cluster) error {
 }
 
 func mergeSearches(parts []searchResult) searchResult {
-	r := searchResult{[]triage.Occurrence{}, []triage.FixedOccurrence{}, []string{}, map[string]triage.Advisory{}}
+	r := searchResult{[]triage.Occurrence{}, []triage.FixedOccurrence{}, []string{}, map[string]triage.Advisory{}, 0}
 	for _, part := range parts {
 		r.items = append(r.items, part.items...)
+		r.searched += part.searched
 		r.fixed = append(r.fixed, part.fixed...)
 		r.historyGaps = append(r.historyGaps, part.historyGaps...)
 		for id, advisory := range part.advisories {
@@ -207,7 +215,11 @@ func (o *options) printSearch(cmd *cobra.Command, r searchResult, text string, q
 		})
 	}
 	if len(r.items) == 0 {
-		printLine(cmd.ErrOrStderr(), "%s was not found in %s. %s %s", text, g.describePlace(),
+		verdict := "%s was not found in %s."
+		if len(g.listSearchGaps()) > 0 {
+			verdict = "%s cannot be ruled out in %s: the search has no match, but is incomplete."
+		}
+		printLine(cmd.ErrOrStderr(), verdict+" %s %s", text, g.describePlace(),
 			suggestNextStep(g.sources[0].namespace, "Only scanned images are searched."), q.DescribeNoMatch())
 		return printFixedOccurrences(w, r.fixed, o.clock.Now())
 	}
@@ -250,6 +262,9 @@ func describeOwners(owners []triage.Share) string {
 
 func printMatch(w io.Writer, m triage.Match) {
 	rating := m.Severity
+	if m.IsExploited {
+		rating += ", exploited"
+	}
 	if m.Score > 0 {
 		rating += fmt.Sprintf(", score %.1f", m.Score)
 	}
@@ -300,14 +315,17 @@ func printOccurrences(w io.Writer, occurrences []triage.Occurrence, now time.Tim
 }
 
 func describeState(o triage.Occurrence) string {
+	var marks []string
+	if o.IsExploited {
+		marks = append(marks, "Exploited")
+	}
 	switch {
 	case o.IsSuppressed:
-		return "Suppressed"
+		marks = append(marks, "Suppressed")
 	case o.IsLastKnown:
-		return "LastKnown"
-	default:
-		return ""
+		marks = append(marks, "LastKnown")
 	}
+	return strings.Join(marks, ",")
 }
 
 func printFixedOccurrences(w io.Writer, fixed []triage.FixedOccurrence, now time.Time) error {

@@ -66,8 +66,9 @@ func findMatchingRules(ctx context.Context, s *source, rules triage.RuleSet) (se
 		return nil, nil, err
 	}
 	open, now := snapshot.Findings, snapshot.Time
-	planner := triage.NewPlanner(snapshot.Policies, rules, now)
-	warnings := append(load.SelectGaps(snapshot.Gaps, load.TopicFindings), l.reader().ReadReports(ctx, planner.Search)...)
+	snapshot.Rules = rules
+	planner := snapshot.NewPlanner()
+	warnings := append(load.SelectGaps(snapshot.Gaps, load.TopicFindings), s.readAllReports(ctx, l, planner.Search)...)
 	matched := sets.New[string]()
 	for i := range open {
 		f := &open[i]

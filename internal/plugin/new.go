@@ -76,7 +76,8 @@ func (o *options) newNewsQuestion(cmd *cobra.Command, since time.Time, limit int
 			case o.output != "":
 				return g.printJSON(cmd.OutOrStdout(), map[string]any{"items": news, "since": metav1.NewTime(since)})
 			case len(news) == 0:
-				g.printEmpty(cmd, "Nothing is new in %s since "+since.UTC().Format(time.RFC3339)+".", "To show older changes, increase --since.")
+				g.printEmpty(cmd, "Nothing is new in %s since "+since.UTC().Format(time.RFC3339)+" among the selected, unsuppressed entries.",
+					"To show older changes, increase --since.")
 				return nil
 			}
 			news, printOmitted := limitRows(cmd, news, limit)

@@ -30,6 +30,8 @@ type source struct {
 	namespace, fallback string
 	// selector, if set, limits the Findings.
 	selector labels.Selector
+	// isOneOfSeveral is true if the command reads other clusters too.
+	isOneOfSeveral bool
 }
 
 // scope returns the namespaces that the user has selected.
@@ -63,7 +65,12 @@ func (s *source) Read(ctx context.Context, progress func(int)) (*load.Snapshot, 
 // ReadReports implements ui.Source.
 func (s *source) ReadReports(ctx context.Context, snapshot *load.Snapshot, search *triage.Search) []string {
 	l := &lister{client: s.client, scope: load.Grant{IsEverywhere: !snapshot.IsLimited, Namespaces: snapshot.Namespaces}}
-	return l.reader().ReadReports(ctx, search)
+	return s.readAllReports(ctx, l, search)
+}
+
+// readAllReports adds the workloads and the reports of all scanners to a Search, and describes those that are missing.
+func (s *source) readAllReports(ctx context.Context, l *lister, search *triage.Search) []string {
+	return append(s.fetchReports(ctx, l.scope, search), l.reader().ReadReports(ctx, search)...)
 }
 
 // listValid returns the resources of a kind that can be decoded.
@@ -87,15 +94,15 @@ func (s *source) readUpdates(ctx context.Context) triage.Updates {
 // returns warnings about the other resources that it cannot read.
 func (s *source) readPlanner(ctx context.Context) (*triage.Planner, []string, error) {
 	l := s.newLister()
-	snapshot, err := l.read(ctx, s.clock, load.TopicExceptions)
+	l.omitsEnded = true
+	snapshot, err := l.read(ctx, s.clock, load.TopicFindings, load.TopicExceptions) // the Findings name the scanners of unreadable policies
 	if err == nil {
 		err = checkRequired(snapshot, load.Policies, load.Suppressions)
 	}
 	if err != nil {
 		return nil, nil, err
 	}
-	planner := triage.NewPlanner(snapshot.Policies, snapshot.Rules, snapshot.Time)
-	planner.KnowsExploits = snapshot.KnowsExploits
-	warnings := l.reader().ReadReports(ctx, planner.Search)
+	planner := snapshot.NewPlanner()
+	warnings := s.readAllReports(ctx, l, planner.Search)
 	return planner, append(warnings, load.SelectGaps(snapshot.Gaps, load.TopicPolicies, load.TopicExceptions)...), cmp.Or(l.workloadErr, ctx.Err())
 }

@@ -210,7 +210,7 @@ func (in *suppressOptions) confirm(cmd *cobra.Command, hidden []*triage.Record, 
 				ids = append(ids, id)
 			}
 		}
-		// The evidence omits the exploits of IDs that are suppressed one by one.
+		// Earlier versions of the manager do not record the exploits of IDs that are suppressed one by one.
 		if before, _ := history.StateAt(*r.EntryDates, r.SuppressionTime.Add(-time.Second)); r.IsExploited || r.Suppressed && before.Exploited {
 			for _, id := range r.IDs {
 				exploited = triage.AddName(exploited, id)

@@ -29,7 +29,7 @@ func (o *options) newSuppressionsCommand() *cobra.Command {
 		Use: "suppressions [FINDING | KIND/NAME]", Short: "List the exceptions in force", Args: cobra.MaximumNArgs(1),
 		ValidArgsFunction: o.completeFinding,
 		Long: `List the Suppressions, ClusterSuppressions and VEXSources in force, with the
-number of open Findings that each one covers.
+number of open Findings that each one covers, and the exploited IDs it hides.
 
 If you name a Finding, the command lists its suppressed vulnerabilities instead,
 each with its source and reason.`,
@@ -83,7 +83,7 @@ func (o *options) newExceptionsQuestion(cmd *cobra.Command) question[[]triage.Ex
 
 func printExceptions(w io.Writer, exceptions []triage.Exception) error {
 	const unknown = "<unknown>"
-	rows := [][]string{{"NAMESPACE", "SOURCE", "FINDINGS", "EXPIRES", "COVERS", "REASON"}}
+	rows := [][]string{{"NAMESPACE", "SOURCE", "FINDINGS", "EXPLOITED", "EXPIRES", "COVERS", "REASON"}}
 	for _, e := range exceptions {
 		expires, covers := formatExpiration(e.ExpirationTime), make([]string, len(e.Covers))
 		if e.Reason == "" {
@@ -93,11 +93,11 @@ func printExceptions(w io.Writer, exceptions []triage.Exception) error {
 			covers[i] = findings.Truncate(selector, maxCellBytes/2)
 		}
 		rows = append(rows, []string{
-			cmp.Or(e.Namespace, "<cluster>"), e.Kind + "/" + e.Name, strconv.Itoa(e.Findings), expires,
+			cmp.Or(e.Namespace, "<cluster>"), e.Kind + "/" + e.Name, strconv.Itoa(e.Findings), triage.FormatNames(e.Exploited), expires,
 			cmp.Or(strings.Join(covers, "; "), unknown), findings.Truncate(cmp.Or(e.Reason, unknown), maxCellBytes),
 		})
 	}
-	return printTable(w, rows)
+	return printTable(w, withoutEmpty(rows, "EXPLOITED"))
 }
 
 func (o *options) showDecisions(cmd *cobra.Command, s *source, f *candorv1alpha1.Finding) error {
@@ -114,21 +114,29 @@ func (o *options) showDecisions(cmd *cobra.Command, s *source, f *candorv1alpha1
 	if o.output != "" {
 		return printJSON(cmd.OutOrStdout(), map[string]any{"items": decisions, "warnings": warnings})
 	}
+	if len(decisions) == 0 && len(gaps) > 0 {
+		cmd.PrintErrf("The suppressed vulnerabilities of Finding %s are unknown.\n", f.Name)
+		return nil
+	}
 	if len(decisions) == 0 {
 		cmd.PrintErrf("No suppressed vulnerabilities were found in Finding %s.\n", f.Name)
 		return nil
 	}
-	rows := [][]string{{"ID", "PACKAGE", "SOURCE", "EXPIRES", "JUSTIFICATION", "REASON"}}
+	rows := [][]string{{"ID", "PACKAGE", "EXPLOITED", "SOURCE", "EXPIRES", "JUSTIFICATION", "REASON"}}
 	for _, d := range decisions {
 		if d.Author != "" {
 			d.Source += " (" + d.Author + ")"
 		}
+		exploited := ""
+		if d.IsExploited {
+			exploited = "yes"
+		}
 		rows = append(rows, []string{
-			d.ID, d.Package, d.Source, formatExpiration(d.ExpirationTime), cmp.Or(d.Justification, "<none>"),
+			d.ID, d.Package, exploited, d.Source, formatExpiration(d.ExpirationTime), cmp.Or(d.Justification, "<none>"),
 			findings.Truncate(cmp.Or(d.Reason, "<none>"), maxCellBytes),
 		})
 	}
-	return printTable(cmd.OutOrStdout(), rows)
+	return printTable(cmd.OutOrStdout(), withoutEmpty(rows, "EXPLOITED"))
 }
 
 func formatExpiration(t time.Time) string {

@@ -179,7 +179,7 @@ func TestPagesInABrowser(t *testing.T) {
 	run("an empty cluster says what to do next", func(_ *testing.T, b tab) {
 		for path, next := range map[string]string{
 			"": "kind: ClusterSignalPolicy", "findings": "No Findings yet", "vulnerabilities": "No Findings yet", "images": "No Findings yet",
-			"exceptions": "choose Suppress", "pipelines": "apply a Pipeline", "vulnerability?id=" + xz: "No Finding or report",
+			"exceptions": "choose Suppress", "pipelines": "apply a Pipeline", "vulnerability?id=" + xz: "cannot be ruled out",
 			"coverage": "No containers are running", "search?q=xz": "only packages that have vulnerabilities",
 		} {
 			b.Expect(b.visit(address + path)).To(ContainSubstring(next))

@@ -46,13 +46,14 @@ func (c *inventory) addDescriptions(descriptions []findings.Description) {
 // Match combines the Occurrences of one ID.
 type Match struct {
 	Advisory
-	Severity   string   `json:"severity"`
-	Packages   []string `json:"packages"`
-	Images     []string `json:"images"`
-	Containers int      `json:"containers"`
+	Severity    string   `json:"severity"`
+	Packages    []string `json:"packages"`
+	Images      []string `json:"images"`
+	Containers  int      `json:"containers"`
+	IsExploited bool     `json:"exploited,omitempty"`
 }
 
-// ListMatches returns a Match for each ID in the sorted occurrences, most severe first, and their Tally.
+// ListMatches returns a Match for each ID in the sorted occurrences, exploited and most severe first, and their Tally.
 func ListMatches(occurrences []Occurrence, describe func(id string) Advisory) ([]Match, Tally) {
 	matches, positions, last := []Match{}, map[string]int{}, map[string]int{}
 	var tally Tally
@@ -65,6 +66,7 @@ func ListMatches(occurrences []Occurrence, describe func(id string) Advisory) ([
 		}
 		m := &matches[positions[o.ID]]
 		m.Severity = max(findings.RankOf(m.Severity), findings.RankOf(o.Severity)).String()
+		m.IsExploited = m.IsExploited || o.IsExploited
 		m.Packages, m.Images = AddName(m.Packages, o.Package), AddName(m.Images, o.Image)
 		if last[o.ID] != tally.Containers {
 			last[o.ID] = tally.Containers
@@ -73,7 +75,8 @@ func ListMatches(occurrences []Occurrence, describe func(id string) Advisory) ([
 		}
 	}
 	slices.SortFunc(matches, func(a, b Match) int {
-		return cmp.Or(cmp.Compare(findings.RankOf(b.Severity), findings.RankOf(a.Severity)), cmp.Compare(b.Score, a.Score), cmp.Compare(b.ID, a.ID))
+		return cmp.Or(trueFirst(a.IsExploited, b.IsExploited),
+			cmp.Compare(findings.RankOf(b.Severity), findings.RankOf(a.Severity)), cmp.Compare(b.Score, a.Score), cmp.Compare(b.ID, a.ID))
 	})
 	tally.Vulnerabilities = len(matches)
 	return matches, tally

@@ -107,7 +107,7 @@ func (s *Search) Basis(ctx context.Context, in Scope) (Basis, error) {
 				b.Unselected = append(b.Unselected, c.Namespace)
 			}
 		}
-		container := considerUnreadReports(c, providers[c.Namespace], open)
+		container := s.considerUnreadReports(c, providers[c.Namespace], open)
 		container.Owner = owners.Of(c.Namespace, container.Workload())
 		b.Containers = append(b.Containers, container)
 	}
@@ -128,22 +128,28 @@ func ListStale(list []candorv1alpha1.Finding) []*candorv1alpha1.Finding {
 
 func isScanner(name string) bool { return provider.ClassOf(name) == findings.ClassVulnerability }
 
-// considerUnreadReports lets the Findings stand in for the reports that only the manager can read.
-func considerUnreadReports(c coverage.Container, providers []string, open map[findings.Identity]*candorv1alpha1.Finding) ContainerCoverage {
+// considerUnreadReports lets the Findings stand in for the reports that only the manager has read.
+func (s *Search) considerUnreadReports(
+	c coverage.Container, providers []string, open map[findings.Identity]*candorv1alpha1.Finding,
+) ContainerCoverage {
 	result := ContainerCoverage{Container: c, Remedy: c.Cause.Describe()}
-	if c.Cause == "" || open[c.Identity(coverage.Provider)] != nil {
+	if c.Cause == "" {
 		return result
 	}
 	for _, name := range providers {
-		reportType, _ := reportTypes.ByProvider(name)
-		if reportType.Class != findings.ClassVulnerability || reportType.Fetch == nil {
+		if !isScanner(name) || s.inventory.reads(name) {
 			continue
+		}
+		if f := open[c.Identity(coverage.Provider)]; f != nil && f.Spec.Evidence != nil && len(f.Spec.Evidence.Top) > 0 {
+			result.Cause = coverage.Cause(f.Spec.Evidence.Top[0].ID)
+			result.Remedy = result.Cause.Describe()
+			return result
 		}
 		if f := open[c.Identity(name)]; f != nil && f.Spec.ObservedReason == "" {
 			result.Cause, result.Remedy = "", ""
 			return result
 		}
-		result.Cause, result.Remedy = CauseUnknown, fmt.Sprintf("The plugin cannot read the reports of the %s provider. Check the image there.", name)
+		result.Cause, result.Remedy = CauseUnknown, describeUnread(name)
 	}
 	return result
 }

@@ -29,6 +29,7 @@ type Decision struct {
 	ExpirationTime time.Time `json:"expirationTime,omitzero"`
 	Justification  string    `json:"justification,omitempty"`
 	Reason         string    `json:"reason,omitempty"`
+	IsExploited    bool      `json:"exploited,omitempty"`
 }
 
 // ListDecisions returns the rules that suppress each of a Finding's vulnerabilities, and the reasons why the result may be incomplete.
@@ -38,11 +39,11 @@ func (p *Planner) ListDecisions(ctx context.Context, f *candorv1alpha1.Finding) 
 			"the Finding %[1]s has no vulnerabilities in packages; to see its Suppressions, run: kubectl candor why %[1]s", f.Name)
 	}
 	view, warnings, err := p.read(ctx, f)
-	decisions := []Decision{}
-	if err != nil || view.Report == nil {
-		return decisions, warnings, err
+	if err != nil {
+		return nil, nil, err
 	}
-	entries, matches := p.matchRules(f, *view.Report)
+	decisions := []Decision{}
+	entries, matches := p.matchRules(f, *cmp.Or(view.Report, &findings.Report{Artifact: f.Spec.Evidence.Artifact, Entries: listStoredEntries(f)}))
 	for i, e := range entries {
 		for _, m := range matches[i] {
 			decisions = append(decisions, newDecision(e, m))
@@ -53,7 +54,7 @@ func (p *Planner) ListDecisions(ctx context.Context, f *candorv1alpha1.Finding) 
 
 func newDecision(e findings.Entry, m suppression.Match) Decision {
 	d := Decision{
-		ID: e.ID, Package: e.Package, Installed: e.Installed, Source: m.Rule.Kind + "/" + m.Rule.Name,
+		ID: e.ID, Package: e.Package, Installed: e.Installed, Source: m.Rule.Kind + "/" + m.Rule.Name, IsExploited: e.Exploit != nil,
 		ExpirationTime: m.Rule.Expiration.UTC(), Justification: string(m.Rule.Spec.Justification), Reason: m.Rule.Spec.Reason,
 	}
 	if m.Statement != nil {

@@ -45,7 +45,7 @@ func imageOfReport(r *findings.Report) *ScannedImage {
 
 // readEntries returns f's entries and image from its reports, or else from f itself.
 func (p *Planner) readEntries(ctx context.Context, f *candorv1alpha1.Finding) ([]findings.Entry, *ScannedImage, error) {
-	if reportType := reportTypeOf(f); verify.IsOpen(outcomeOf(f)) && HasPackages(f) && isSearched(reportType) {
+	if reportType := reportTypeOf(f); verify.IsOpen(outcomeOf(f)) && HasPackages(f) && p.Search.inventory.reads(reportType.Provider) {
 		view, err := p.Search.inventory.read(ctx, reportType, findings.IdentityOf(f))
 		if err != nil {
 			return nil, nil, err

@@ -80,6 +80,8 @@ type Exception struct {
 	Category       candorv1alpha1.SuppressionCategory `json:"category,omitempty"`
 	Justification  candorv1alpha1.Justification       `json:"justification,omitempty"`
 	Reason         string                             `json:"reason,omitempty"`
+	// Exploited lists the hidden IDs that have known exploits. An ID that several exceptions hide is listed for one of them.
+	Exploited []string `json:"exploited,omitempty"`
 }
 
 // suppressedMessage matches the message of the Suppressed condition if a ClusterSuppression covers the whole Finding.
@@ -145,8 +147,22 @@ func (s RuleSet) ListExceptions(namespaces []string, findings []candorv1alpha1.F
 		for _, e := range unreadable {
 			add(e, 1)
 		}
+		for _, v := range suppressedExploitsOf(f) {
+			if i, isListed := positions[keyOfReference(v.SuppressedBy, f.Namespace)]; isListed {
+				exceptions[i].Exploited = AddName(exceptions[i].Exploited, v.ID)
+			}
+		}
 	}
 	return exceptions
+}
+
+// keyOfReference returns the kind, namespace and name of the rule that a Finding in the given namespace refers to.
+func keyOfReference(reference, namespace string) [3]string {
+	kind, name := suppression.ParseReference(reference)
+	if kind != suppression.KindSuppression {
+		namespace = ""
+	}
+	return [3]string{kind, namespace, name}
 }
 
 func describeRule(r *suppression.Rule) Exception {

@@ -96,52 +96,6 @@ func (h *History) replacedStep() Step {
 		h.Finding.Namespace}
 }
 
-func (h *History) exploitedStep() Step {
-	var known []string
-	if evidence := h.Finding.Spec.Evidence; evidence != nil {
-		for _, v := range evidence.Exploited {
-			text := fmt.Sprintf("%s has been in the KEV catalog since %s", v.ID, v.DateAdded)
-			if v.Ransomware {
-				text += " and is used in ransomware attacks"
-			}
-			known = append(known, text)
-		}
-	}
-	if omitted := h.Finding.Spec.Evidence.CountOmittedExploits(); omitted > 0 {
-		known = append(known, fmt.Sprintf("and %d more", omitted))
-	}
-	if len(known) > 0 {
-		return Step{"Exploited", yes, strings.Join(known, "; ") + "."}
-	}
-	reportType := reportTypeOf(h.Finding)
-	if reportType.Class == findings.ClassCheck && !reportType.CanContainCVEs() {
-		return Step{"Exploited", no, "The Finding lists no vulnerabilities, so exploit data does not apply."}
-	}
-	if reason := DescribeMissingExploitData(h.OperatingPolicy); reason != "" {
-		return Step{"Exploited", unknown, reason}
-	}
-	if !verify.IsOpen(h.Finding.Status.VerificationOutcome) {
-		return Step{"Exploited", unknown, "Only open Findings are checked against each new KEV catalog."}
-	}
-	if !reportType.CanContainCVEs() {
-		return Step{"Exploited", unknown, fmt.Sprintf(
-			"Findings from the %s provider are not checked against each new KEV catalog.", h.Finding.Spec.Source.Provider)}
-	}
-	if evidence := h.Finding.Spec.Evidence; evidence != nil && evidence.Suppressed > 0 {
-		return Step{"Exploited", unknown, "None of the unsuppressed entries have known exploits."}
-	}
-	if evidence := h.Finding.Spec.Evidence; evidence != nil {
-		// Scanners report the vulnerabilities of some distributions, such as SUSE, by advisory ID.
-		for _, entry := range evidence.Top {
-			if !strings.HasPrefix(entry.ID, "CVE-") {
-				reason := fmt.Sprintf("The KEV catalog lists only CVE IDs, so it does not cover entries such as %s.", entry.ID)
-				return Step{"Exploited", unknown, reason}
-			}
-		}
-	}
-	return Step{"Exploited", no, "No known exploits."}
-}
-
 // DescribeMissingExploitData explains why Findings may lack exploit data. It returns an empty string if the data is up to date.
 func DescribeMissingExploitData(operatingPolicy *candorv1alpha1.OperatingPolicy) string {
 	if operatingPolicy == nil {
@@ -168,6 +122,9 @@ func (h *History) notifiedSteps(now time.Time) []Step {
 			result := no
 			if isNotified {
 				result = yes
+				for _, refused := range notify.StatusOf(&h.Policies[i], sink.Name).RefusedRecipients {
+					reason += fmt.Sprintf(" The last mail did not reach %s.", refused.Address)
+				}
 			}
 			name := h.Policies[i].Name
 			if policy.IsCluster(&h.Policies[i]) {

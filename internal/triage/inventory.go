@@ -37,6 +37,8 @@ type imageKey struct{ provider, digest string }
 
 // inventory implements coverage.Cluster with resources that were listed in advance.
 type inventory struct {
+	// types holds the SearchedReportTypes, and those that were fetched.
+	types   findings.ReportTypes
 	objects map[key]reader.Object
 	owned   map[key][]reader.Object
 	pods    map[key]*corev1.Pod
@@ -71,7 +73,7 @@ func newInventory() *inventory {
 		objects: map[key]reader.Object{}, owned: map[key][]reader.Object{}, pods: map[key]*corev1.Pod{}, containers: map[key][]string{},
 		reports: map[scope]map[reader.Ref][]findings.Report{}, images: map[imageKey][]key{}, listedIn: map[string]func(string) bool{},
 		packageURLs: map[installedPackage]string{}, advisories: map[string]Advisory{}, labels: map[key]labels.Set{},
-		templateImages: map[key][]string{},
+		templateImages: map[key][]string{}, types: SearchedReportTypes(),
 	}
 }
 
@@ -172,7 +174,7 @@ func (c *inventory) checkCoverage(ctx context.Context, list []candorv1alpha1.Fin
 	if c.checked != nil {
 		return c.checked, nil
 	}
-	checker := coverage.Checker{Cluster: c, Now: now, Types: slices.DeleteFunc(SearchedReportTypes(), func(t findings.ReportType) bool {
+	checker := coverage.Checker{Cluster: c, Now: now, Types: slices.DeleteFunc(slices.Clone(c.types), func(t findings.ReportType) bool {
 		return t.Class != findings.ClassVulnerability
 	})}
 	checker.Findings = map[findings.Identity]*candorv1alpha1.Finding{}

@@ -59,7 +59,8 @@ func CanHaveCVEs(f *candorv1alpha1.Finding) bool { return reportTypeOf(f).CanCon
 
 // HasExploits reports whether a Finding is open and has known exploits, which shows that the cluster has exploit data.
 func HasExploits(f *candorv1alpha1.Finding) bool {
-	return f.Spec.Evidence != nil && len(f.Spec.Evidence.Exploited) > 0 && verify.IsOpen(outcomeOf(f))
+	e := f.Spec.Evidence
+	return e != nil && len(e.Exploited)+len(e.SuppressedExploited) > 0 && verify.IsOpen(outcomeOf(f))
 }
 
 // IsUnscanned reports whether a Finding says that its container is not scanned now.
@@ -67,7 +68,7 @@ func IsUnscanned(f *candorv1alpha1.Finding) bool {
 	return f.Spec.Source.Provider == coverage.Provider && verify.IsOpen(outcomeOf(f))
 }
 
-// isSearched reports whether the plugin reads a type of report. Most users cannot read cluster-scoped reports or a tool's API.
+// isSearched reports whether the plugin always reads a type of report. Most users cannot read cluster-scoped reports or a tool's API.
 func isSearched(t findings.ReportType) bool {
 	return t.CanContainCVEs() && t.Fetch == nil && !t.IsClusterScoped()
 }
@@ -145,9 +146,8 @@ func (p *Planner) isSuppressed(f *candorv1alpha1.Finding) bool {
 // read returns the reports for f, and the reasons why they may lack some of its entries.
 func (p *Planner) read(ctx context.Context, f *candorv1alpha1.Finding) (view *reader.View, warnings []string, err error) {
 	reportType := reportTypeOf(f)
-	if !isSearched(reportType) {
-		return &reader.View{}, []string{fmt.Sprintf(
-			"The plugin cannot read the reports of the %s provider. For the stored entries, see spec.evidence.", reportType.Provider)}, nil
+	if !p.Search.inventory.reads(reportType.Provider) {
+		return &reader.View{}, []string{describeUnread(reportType.Provider)}, nil
 	}
 	if view, err = p.Search.inventory.read(ctx, reportType, findings.IdentityOf(f)); err != nil {
 		return view, nil, err

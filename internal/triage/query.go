@@ -219,7 +219,13 @@ func (q Query) Keep() func([]findings.Entry) []findings.Entry {
 	if !q.HasOnlyIDs() {
 		return nil
 	}
-	return q.filter
+	return func(entries []findings.Entry) []findings.Entry {
+		kept := q.filter(entries)
+		if i := slices.IndexFunc(entries, isBundle); i >= 0 && len(kept) == 0 { // it shows that the absence proves nothing
+			kept = append(kept, entries[i])
+		}
+		return kept
+	}
 }
 
 // filter returns the matching entries in a new slice, so that the other entries can be freed. Only its whole ID finds a failed check.

@@ -87,7 +87,7 @@ func contentKey(f *candorv1alpha1.Finding) string {
 func newProblem(f *candorv1alpha1.Finding, now time.Time) Problem {
 	p := Problem{
 		Namespace: f.Namespace, Finding: f.Name, Workload: f.Spec.Source.Kind + "/" + f.Spec.Source.Name, Severity: f.Status.Severity,
-		DueTime: f.Status.DueTime, IsOverdue: !f.Status.DueTime.IsZero() && f.Status.DueTime.Time.Before(now), finding: f, Owner: f.Owner(),
+		DueTime: f.Status.DueTime, IsOverdue: IsOverdue(f, now), finding: f, Owner: f.Owner(),
 	}
 	if e := f.Spec.Evidence; e != nil {
 		p.Fixable, p.EPSSPercentile, p.ExploitedTotal = e.Fixable, e.EPSSPercentile, e.ExploitedTotal
@@ -96,6 +96,11 @@ func newProblem(f *candorv1alpha1.Finding, now time.Time) Problem {
 		}
 	}
 	return p
+}
+
+// IsOverdue reports whether a Finding has missed a deadline.
+func IsOverdue(f *candorv1alpha1.Finding, now time.Time) bool {
+	return !f.Status.DueTime.IsZero() && f.Status.DueTime.Time.Before(now)
 }
 
 func trueFirst(a, b bool) int {

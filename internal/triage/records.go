@@ -70,6 +70,17 @@ func ListGovernedRecords(f *candorv1alpha1.Finding, policies policy.Set, at time
 	return ListRecordsAt(f, policies.For(findings.IdentityOf(f)), at)
 }
 
+// ListOverdueIDs returns those of a Finding's IDs that have missed their deadline, most urgent first.
+func ListOverdueIDs(f *candorv1alpha1.Finding, policies policy.Set, now time.Time) []string {
+	var ids []string
+	for _, r := range slices.SortedStableFunc(slices.Values(ListGovernedRecords(f, policies, time.Time{})), CompareRecords) {
+		if r.IsOverdueAt(now) {
+			ids = append(ids, r.IDs...)
+		}
+	}
+	return ids
+}
+
 // ListRecordsAt returns what ListRecords would have returned at an earlier time. The zero time means now.
 func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPolicy, at time.Time) []*Record {
 	outcome, h := outcomeOf(f), f.Spec.History
@@ -181,6 +192,9 @@ func findExploit(e *candorv1alpha1.Evidence, id string, d *candorv1alpha1.EntryD
 	} else if e != nil {
 		if i := slices.IndexFunc(e.Exploited, func(v candorv1alpha1.ExploitedVulnerability) bool { return v.ID == id }); i >= 0 {
 			exploit = &e.Exploited[i]
+		}
+		if i := slices.IndexFunc(e.SuppressedExploited, func(v candorv1alpha1.SuppressedExploit) bool { return v.ID == id }); i >= 0 {
+			exploit = &e.SuppressedExploited[i].ExploitedVulnerability
 		}
 	}
 	if exploit != nil && !at.IsZero() && exploit.DateAdded > at.UTC().Format(time.DateOnly) {

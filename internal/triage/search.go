@@ -37,6 +37,8 @@ type Occurrence struct {
 	FirstSeenTime metav1.Time `json:"firstSeenTime,omitzero"`
 	// IsSuppressed is true if a Finding records the vulnerability as suppressed.
 	IsSuppressed bool `json:"suppressed,omitempty"`
+	// IsExploited is true if a Finding knows the vulnerability to be exploited. False proves nothing.
+	IsExploited bool `json:"exploited,omitempty"`
 	// IsLastKnown is true if only a stale Finding lists the vulnerability.
 	IsLastKnown bool `json:"lastKnown,omitempty"`
 }
@@ -46,7 +48,7 @@ func (o Occurrence) IsInSameContainer(other Occurrence) bool {
 	return o.Cluster == other.Cluster && o.Namespace == other.Namespace && o.Workload == other.Workload && o.Container == other.Container
 }
 
-// SearchedReportTypes returns the types of reports that the plugin reads. For other providers, the Findings are searched instead.
+// SearchedReportTypes returns the types of reports that the plugin reads from the API server.
 func SearchedReportTypes() findings.ReportTypes {
 	return slices.DeleteFunc(provider.ReportTypes(), func(t findings.ReportType) bool { return !isSearched(t) })
 }
@@ -59,6 +61,8 @@ type Search struct {
 	UnknownCoverage string
 	// PartialCoverage is the reason why the pods of some namespaces are missing. The other namespaces are complete.
 	PartialCoverage string
+	// Scanners decides which reports are missed if they are absent.
+	Scanners Scanners
 
 	inventory *inventory
 	// targets is nil until Prepare has run.
@@ -87,6 +91,8 @@ type Result struct {
 	Occurrences []Occurrence
 	// Warnings lists the reasons why occurrences may be missing, except for the containers that the Basis counts as not scanned.
 	Warnings []string
+	// Searched is the number of reported images and Findings that were searched.
+	Searched int
 }
 
 // run is the state of one call of Search.Run.
@@ -97,6 +103,9 @@ type run struct {
 	gaps map[findings.Identity]string
 	// inconclusive names the Findings that may hide a match.
 	inconclusive []string
+	// bundles holds target.bundle for each container that has one, and no match.
+	bundles  []string
+	searched int
 	// departed holds the result of findDeparted for each image.
 	departed map[imageKey][]history.Item
 }
@@ -117,6 +126,9 @@ func (s *Search) Run(q Query, includes func(namespace, workload string) bool) Re
 		if len(r.occurrences) == before {
 			r.checkDropped(t, s.targets.dropped[t.id])
 			r.checkRescans(t, s.targets.former)
+			if t.bundle != "" {
+				r.bundles = append(r.bundles, t.bundle)
+			}
 		}
 		if t.gap != "" {
 			r.gaps[t.id] = t.gap
@@ -124,17 +136,21 @@ func (s *Search) Run(q Query, includes func(namespace, workload string) bool) Re
 	}
 	for _, f := range s.targets.findings {
 		if includes(f.Namespace, f.Spec.Source.Kind+"/"+f.Spec.Source.Name) {
-			r.searchFinding(f, s.targets.withdrawn.Has(f))
+			r.searchFinding(f, s.targets.withdrawn.Has(f), s.inventory.reads(f.Spec.Source.Provider))
 		}
 	}
-	return Result{sortOccurrences(r.occurrences), r.describeGaps(s.inventory.unreadable)}
+	for i, o := range r.occurrences {
+		r.occurrences[i].IsExploited = s.targets.exploited.Has(o.ID)
+	}
+	warnings := slices.Concat(r.describeUnread(s.targets.unread, includes), r.describeAliases(), r.describeGaps(s.inventory.unreadable))
+	return Result{sortOccurrences(r.occurrences), warnings, r.searched}
 }
 
 // searchFinding searches the entries and the history that f stores.
-func (s *run) searchFinding(f *candorv1alpha1.Finding, isWithdrawn bool) {
+func (s *run) searchFinding(f *candorv1alpha1.Finding, isWithdrawn, areReportsRead bool) {
 	id, evidence := findings.IdentityOf(f), f.Spec.Evidence
 	q, entries := s.query.In(id, evidence.Artifact), findings.StoredEntries(evidence.Top)
-	isSearched, isFromScanner := isSearched(reportTypeOf(f)), isScanner(id.Provider)
+	isFromScanner := isScanner(id.Provider)
 	hasVulnerabilities := isFromScanner || slices.ContainsFunc(entries, isVulnerability)
 	isTruncated := int(evidence.Total) > len(entries)
 
@@ -164,7 +180,10 @@ func (s *run) searchFinding(f *candorv1alpha1.Finding, isWithdrawn bool) {
 		s.gaps[id] = f.Spec.ObservedReason
 	}
 	isAnswered := len(found) > 0 && q.hasOneID()
-	if isTruncated && !isAnswered && (isSearched || hasVulnerabilities) {
+	if h := f.Spec.History; isFromScanner && !areReportsRead && h != nil && h.Omitted == 0 {
+		return // the history has all selected IDs, and describeUnread names the rest
+	}
+	if isTruncated && !isAnswered && (areReportsRead || hasVulnerabilities) {
 		s.inconclusive = append(s.inconclusive, f.Namespace+"/"+f.Name)
 	}
 }
@@ -194,6 +213,7 @@ func outcomeOf(f *candorv1alpha1.Finding) candorv1alpha1.Outcome {
 }
 
 func (s *run) add(id findings.Identity, image string, entries []findings.Entry, isLastKnown bool) {
+	s.searched++
 	for _, e := range entries {
 		s.occurrences = append(s.occurrences, Occurrence{
 			Namespace: id.Namespace, Workload: id.Kind + "/" + id.Name, Container: id.Container, Severity: e.Rank.String(),

@@ -63,7 +63,7 @@ func (q Query) AddHistory(occurrences []Occurrence, list []candorv1alpha1.Findin
 			fixed = append(fixed, FixedOccurrence{
 				"", last.ID, at.namespace, at.workload, at.container, f.Name, last.Severity, last.FirstSeenTime, last.ClosedTime, f.Owner(),
 			})
-		} else if isSearched(reportTypeOf(f)) && !isClosed {
+		} else if CanHaveCVEs(f) && !isClosed {
 			unlisted = append(unlisted, *f)
 		}
 	}

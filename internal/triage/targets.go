@@ -16,6 +16,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
@@ -32,6 +33,10 @@ type targets struct {
 	dropped map[findings.Identity][]string
 	// former is the result of indexFormerImages.
 	former map[imageKey][]*candorv1alpha1.Finding
+	// unread holds the workloads whose scanner's reports were not read.
+	unread []unreadWorkload
+	// exploited holds the IDs that any Finding knows to be exploited.
+	exploited sets.Set[string]
 }
 
 // target is a container that has a report or should have one.
@@ -44,6 +49,8 @@ type target struct {
 	images  []reportedImage
 	// gap is the reason why the images may lack entries.
 	gap string
+	// bundle is the ID of one of the images' advisories that stand for unnamed CVEs, or empty.
+	bundle string
 }
 
 type reportedImage struct {
@@ -62,8 +69,11 @@ type preparation struct {
 	// covered holds the identities whose reports describe everything that is running.
 	covered sets.Set[findings.Identity]
 	// newest holds the results of findNewestScan.
-	newest map[imageKey]findings.Report
-	now    time.Time
+	newest   map[imageKey]findings.Report
+	now      time.Time
+	scanners Scanners
+	// filters holds the results of filtersIn.
+	filters map[string]map[string]*policy.Filter
 }
 
 // Prepare finds the reports and the Findings that Run must search. It must follow the last Add, and must not be concurrent with other calls.
@@ -74,10 +84,11 @@ func (s *Search) Prepare(ctx context.Context, list []candorv1alpha1.Finding, now
 	}
 	p := &preparation{
 		inventory: s.inventory, containers: map[findings.Identity]*coverage.Container{}, covered: sets.New[findings.Identity](),
-		newest: map[imageKey]findings.Report{}, now: now,
+		newest: map[imageKey]findings.Report{}, now: now, scanners: s.Scanners, filters: map[string]map[string]*policy.Filter{},
 	}
 	p.dropped = indexDroppedIDs(list, now)
 	p.former = indexFormerImages(list)
+	p.exploited = collectExploitedIDs(list)
 	for i := range containers {
 		p.containers[containers[i].Identity("")] = &containers[i]
 	}
@@ -90,7 +101,7 @@ func (s *Search) Prepare(ctx context.Context, list []candorv1alpha1.Finding, now
 	}
 	expected := running.Union(p.idle)
 	maps.DeleteFunc(expected, func(id findings.Identity, _ sets.Empty) bool { return s.inventory.skipped.Has(id.Namespace) })
-	for _, reportType := range SearchedReportTypes() {
+	for _, reportType := range s.inventory.types {
 		if err := p.addReports(ctx, reportType, expected, list); err != nil {
 			return err
 		}
@@ -111,6 +122,7 @@ func (s *Search) Prepare(ctx context.Context, list []candorv1alpha1.Finding, now
 			p.withdrawn.Insert(f)
 		}
 	}
+	p.addUnread(expected)
 	s.targets = new(p.targets)
 	return nil
 }
@@ -148,7 +160,9 @@ func (s *preparation) addReports(
 	if isExpected {
 		for id := range expected {
 			id.Provider = reportType.Provider
-			ids.Insert(id)
+			if s.expects(reportType, id.Namespace) {
+				ids.Insert(id)
+			}
 		}
 		for i := range list {
 			if f := &list[i]; f.Spec.Source.Provider == reportType.Provider && verify.IsOpen(outcomeOf(f)) {
@@ -172,6 +186,7 @@ func (s *preparation) addReports(
 		if isExpected {
 			t.images = append(t.images, s.listSharedImages(reportType, id, view)...)
 			s.addLaterScans(&t, reportType)
+			t.bundle = findBundle(t.images)
 			t.gap, isUnscanned = s.findGap(reportType, id, view)
 		}
 		hasGap := t.gap != "" || isUnscanned || view.Gap != nil
@@ -181,6 +196,23 @@ func (s *preparation) addReports(
 		s.reported = append(s.reported, t)
 	}
 	return nil
+}
+
+func (s *preparation) filtersIn(namespace string) map[string]*policy.Filter {
+	if s.filters[namespace] == nil {
+		s.filters[namespace] = s.scanners.filtersIn(namespace)
+	}
+	return s.filters[namespace]
+}
+
+// expects reports whether a scanner should report on a namespace. Where no scanner is selected, all that are in use should.
+func (s *preparation) expects(reportType findings.ReportType, namespace string) bool {
+	filters := s.filtersIn(namespace)
+	if len(filters) == 0 {
+		return !s.scanners.UsesOnlyOthers(reportType.Provider)
+	}
+	_, isSelected := filters[reportType.Provider]
+	return isSelected
 }
 
 // containerOf returns the zero Container if id's container is not running.

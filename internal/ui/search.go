@@ -62,6 +62,11 @@ func (v *view) search(q triage.Query) []triage.Occurrence {
 	return all
 }
 
+// IsSearchComplete reports whether a search without a match proves anything.
+func (v *view) IsSearchComplete() bool {
+	return len(v.Basis.Containers) > 0 && v.Basis.IsComplete() && len(v.Gaps)+len(v.Failures)+len(v.Basis.Stale) == 0
+}
+
 // splitByContainer returns the runs of sorted occurrences that are in one container.
 func splitByContainer(occurrences []triage.Occurrence) [][]triage.Occurrence {
 	var runs [][]triage.Occurrence

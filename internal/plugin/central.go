@@ -1,0 +1,82 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package plugin
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"os"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/findings/provider/rhacs"
+	"github.com/candor-dev/candor/internal/load"
+	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/internal/triage"
+)
+
+// maxExportBytes is high because the export is decoded while it arrives.
+const maxExportBytes = 64 << 30
+
+// fetchReports adds the reports of RHACS in some namespaces to a Search, if a policy selects them and the user has set roxctl's variables.
+// After a failure it adds none, and returns the cause.
+func (s *source) fetchReports(ctx context.Context, scope load.Grant, search *triage.Search) []string {
+	reportType := rhacs.Vulnerabilities()
+	login := rhacs.Login{Endpoint: readVariable("ROX_ENDPOINT"), Token: readVariable("ROX_API_TOKEN"), Cluster: readVariable("ROX_CLUSTER")}
+	switch {
+	case !search.Scanners.Uses(reportType.Provider), login.Endpoint == "" && login.Token == "":
+		return nil
+	case s.isOneOfSeveral:
+		return []string{"Central was not read, because it has its own names for the clusters. Use one --context at a time."}
+	}
+	var reports []triage.Part
+	err := exportFromCentral(ctx, login, func(object *unstructured.Unstructured) {
+		if scope.Allows(object.GetNamespace()) {
+			report := triage.NewReportPart(reportType, object)
+			triage.ShareEntries(report)
+			reports = append(reports, report)
+		}
+	})
+	if err != nil {
+		return []string{fmt.Sprintf("Reading Central failed: %v.", err)}
+	}
+	search.AddFetched(reportType, reports)
+	return nil
+}
+
+func exportFromCentral(ctx context.Context, login rhacs.Login, visit func(*unstructured.Unstructured)) error {
+	client, err := newCentralClient(readVariable("ROX_CA_CERT_FILE"))
+	if err != nil {
+		return fmt.Errorf("ROX_CA_CERT_FILE: %w", err)
+	}
+	defer client.CloseIdleConnections()
+	err = rhacs.Export(ctx, client, login, visit)
+	if errors.Is(err, rhacs.ErrSeveralClusters) {
+		return fmt.Errorf("%w: set ROX_CLUSTER to this cluster's name in RHACS", err)
+	}
+	return err
+}
+
+// newCentralClient trusts the CAs in caFile, if it is set, in addition to the system's.
+func newCentralClient(caFile string) (*http.Client, error) {
+	guard, err := netguard.New(netguard.Administrator, netguard.Options{})
+	if err != nil {
+		return nil, err
+	}
+	options := egress.Options{Guard: guard, Proxy: http.ProxyFromEnvironment, MaxBody: maxExportBytes}
+	if caFile != "" {
+		if options.CABundle, err = os.ReadFile(caFile); err != nil {
+			return nil, err
+		}
+	}
+	return egress.NewClient(options)
+}
+
+func readVariable(name string) string {
+	return strings.TrimSpace(os.Getenv(name)) //nolint:forbidigo // the plugin shares these variables with roxctl
+}

@@ -1,0 +1,79 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"slices"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/verify"
+)
+
+// fetchRemedy is the step that lets the plugin read the reports that are not Kubernetes resources.
+const fetchRemedy = "For the full reports, run kubectl candor with ROX_ENDPOINT and ROX_API_TOKEN set."
+
+// Scanners says which vulnerability scanners the policies select. The zero value has none.
+type Scanners struct {
+	policies policy.Set
+	// recorded holds spec.selection of a current Finding, which stands in for the policies that the user cannot read.
+	recorded map[scope]string
+	used     []string
+}
+
+// NewScanners returns the scanners that the policies or the current Findings name.
+func NewScanners(policies policy.Set, list []candorv1alpha1.Finding) Scanners {
+	s := Scanners{policies: policies, recorded: map[scope]string{}}
+	for _, p := range policies.All() {
+		for _, name := range p.Spec.Providers {
+			s.used = AddName(s.used, name)
+		}
+	}
+	for i := range list {
+		if f := &list[i]; verify.IsOpen(outcomeOf(f)) || isStale(f) {
+			s.recorded[scope{f.Spec.Source.Provider, f.Namespace}] = f.Spec.Selection
+			s.used = AddName(s.used, f.Spec.Source.Provider)
+		}
+	}
+	s.used = slices.DeleteFunc(s.used, func(name string) bool { return !isScanner(name) })
+	return s
+}
+
+// Uses reports whether a scanner is selected in any namespace.
+func (s Scanners) Uses(provider string) bool { return slices.Contains(s.used, provider) }
+
+// UsesOnlyOthers reports whether scanners are selected, and the given one is not among them.
+func (s Scanners) UsesOnlyOthers(provider string) bool { return len(s.used) > 0 && !s.Uses(provider) }
+
+// filtersIn returns the filter of each scanner that is selected in a namespace. An unknown filter is nil.
+func (s Scanners) filtersIn(namespace string) map[string]*policy.Filter {
+	filters, policies := map[string]*policy.Filter{}, s.policies.For(findings.Identity{Namespace: namespace})
+	for _, name := range s.used {
+		if selection, isRecorded := s.recorded[scope{name, namespace}]; isRecorded {
+			filters[name] = policy.ParseSelection(selection)
+		} else if filter, isSelected := policy.FilterFor(policies, name); isSelected {
+			filters[name] = &filter
+		}
+	}
+	return filters
+}
+
+// AddFetched adds all reports that a scanner's API has returned. Without them, the scanner's Findings are searched instead.
+func (s *Search) AddFetched(reportType findings.ReportType, reports []Part) {
+	s.inventory.types = append(s.inventory.types, reportType)
+	for _, report := range reports {
+		s.Add(report)
+	}
+}
+
+// reads reports whether the inventory is meant to have a provider's reports.
+func (c *inventory) reads(provider string) bool {
+	_, isRead := c.types.ByProvider(provider)
+	return isRead
+}
+
+func describeUnread(provider string) string {
+	return "The reports of the " + provider + " provider were not read. " + fetchRemedy
+}

@@ -1,0 +1,103 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
+)
+
+// A search can miss a vulnerability in a container that is scanned: if only its Finding was read, or if the report uses another ID.
+
+// unreadWorkload is a workload of which a search knows only what the filter has let into its Findings. An unknown filter is nil.
+type unreadWorkload struct {
+	namespace, workload, provider string
+	filter                        *policy.Filter
+}
+
+// addUnread sets targets.unread. It must follow the choice of the Findings, which name the workloads if the user cannot list them.
+func (s *preparation) addUnread(expected sets.Set[findings.Identity]) {
+	ids := expected.UnsortedList()
+	for _, f := range s.findings {
+		ids = append(ids, findings.IdentityOf(f))
+	}
+	for _, id := range ids {
+		for provider, filter := range s.filtersIn(id.Namespace) {
+			if !s.inventory.reads(provider) {
+				s.unread = append(s.unread, unreadWorkload{id.Namespace, id.Kind + "/" + id.Name, provider, filter})
+			}
+		}
+	}
+}
+
+// describeUnread says what the Findings cover that were searched in place of reports.
+func (s *run) describeUnread(unread []unreadWorkload, includes func(namespace, workload string) bool) []string {
+	var providers, selections []string
+	for _, u := range unread {
+		if !includes(u.namespace, u.workload) {
+			continue
+		}
+		providers = AddName(providers, u.provider)
+		if u.filter != nil {
+			selections = AddName(selections, u.filter.DescribeSelection())
+		}
+	}
+	if len(providers) == 0 {
+		return nil
+	}
+	text := fmt.Sprintf("Only the Findings of the %s provider were searched. They have the IDs that a policy selects", FormatNames(providers))
+	if len(selections) > 0 {
+		text += " (" + strings.Join(selections, "; ") + ")"
+	}
+	if !s.query.HasOnlyIDs() {
+		text += ", and only some of the packages"
+	}
+	return []string{text + ". " + fetchRemedy}
+}
+
+// bundlePrefixes start the IDs of the distributions' advisories that scanners report in place of the CVEs in them.
+var bundlePrefixes = []string{"RHSA-", "RHBA-", "RHEA-", "SUSE-SU-", "openSUSE-SU-", "ALAS"}
+
+func isBundle(e findings.Entry) bool {
+	return slices.ContainsFunc(bundlePrefixes, func(prefix string) bool { return strings.HasPrefix(e.ID, prefix) })
+}
+
+func findBundle(images []reportedImage) string {
+	for _, image := range images {
+		if i := slices.IndexFunc(image.entries, isBundle); i >= 0 {
+			return image.entries[i].ID
+		}
+	}
+	return ""
+}
+
+// describeAliases returns the reasons why a searched ID may be reported under another name.
+func (s *run) describeAliases() []string {
+	var warnings []string
+	hasCVE := false
+	for _, t := range s.query.terms {
+		if slices.ContainsFunc(t.ids, isCVE) {
+			hasCVE = true
+			continue
+		}
+		i := slices.IndexFunc(t.ids, isWholeID)
+		if i >= 0 && !slices.ContainsFunc(s.occurrences, func(o Occurrence) bool { return t.hasID(o.ID) }) {
+			warnings = AddName(warnings, "Scanners usually report an advisory under its CVE ID. Search for the CVE that "+
+				findings.AdvisoryURL(t.ids[i])+" names.")
+		}
+	}
+	if hasCVE && len(s.bundles) > 0 {
+		warnings = append(warnings, fmt.Sprintf("The reports of %s have advisories such as %s in place of CVE IDs. "+
+			"Also search for the package, or for the vendor's advisory.", findings.FormatCount(len(s.bundles), "container"), s.bundles[0]))
+	}
+	return warnings
+}
+
+func isCVE(id string) bool { return strings.HasPrefix(id, "CVE-") }
