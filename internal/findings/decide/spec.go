@@ -109,6 +109,7 @@ func (s *step) setEvidence(next *candorv1alpha1.Finding, v verdict) {
 		next.Spec.Tracking.Repository = cmp.Or(findings.RepositoryOf(s.spec.Evidence), s.spec.Tracking.Repository)
 	}
 	findings.KeepFingerprint(s.current, &next.Spec)
+	findings.KeepUnmergedFingerprint(s.spec, &next.Spec, v.entries.Entries, report.MergedRows, s.Filter.Matches)
 	if s.current == nil {
 		replaces, err := s.Lookup.Replaces()
 		s.lookedUp(err)
