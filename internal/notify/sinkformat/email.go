@@ -6,7 +6,6 @@ package sinkformat
 import (
 	"fmt"
 	"html"
-	"slices"
 	"strings"
 
 	"github.com/candor-dev/candor/internal/findings"
@@ -73,21 +72,20 @@ func (p Progress) headline() string {
 	return text
 }
 
-// formatTextSection lists the links below the paragraph, where they interrupt no sentence.
+// formatTextSection lists the links below their line, where they interrupt no sentence.
 func formatTextSection(s section) string {
-	var text, links strings.Builder
+	var text strings.Builder
 	for _, line := range s {
+		links := ""
 		for _, span := range line {
 			text.WriteString(span.cleanText())
+			if span.hasWebLink() && span.url != span.cleanText() {
+				links += "  " + span.url + "\n"
+			}
 		}
-		text.WriteString("\n")
+		text.WriteString("\n" + links)
 	}
-	for _, span := range slices.Concat(s...) {
-		if span.hasWebLink() && span.url != span.cleanText() {
-			links.WriteString("  " + span.url + "\n")
-		}
-	}
-	return text.String() + links.String() + "\n"
+	return text.String() + "\n"
 }
 
 func formatHTMLSection(s section) string {
@@ -108,8 +106,8 @@ func formatHTMLSpan(s span) string {
 	case styleCode:
 		text = `<code style="font:13px Consolas,Menlo,monospace;background:rgba(128,128,128,.15)">` + text + "</code>"
 	}
-	if s.hasWebLink() {
-		return `<a href="` + html.EscapeString(s.url) + `">` + text + "</a>"
+	if s.hasWebLink() { // the style keeps an ID from breaking at its hyphens
+		return `<a style="display:inline-block" href="` + html.EscapeString(s.url) + `">` + text + "</a>"
 	}
 	return text
 }
