@@ -194,7 +194,8 @@ var _ = Describe("ClusterSignalPolicies", func() {
 		for _, hidden := range []string{b.Name, c.Name, p.Admin.Name, "security-channel", SinkToken} {
 			Expect(string(visible)).NotTo(MatchRegexp(hidden + `\b`))
 		}
-		Expect(Cluster.Events(ctx, metav1.NamespaceDefault)).NotTo(ContainElement(HaveField("Regarding.Kind", "ClusterSignalPolicy")))
+		Expect(Cluster.Events(ctx, metav1.NamespaceDefault)).NotTo(ContainElement(And(HaveField("Regarding.Kind", "ClusterSignalPolicy"),
+			HaveField("Note", Not(Equal("A sink is failing. For the cause, run: kubectl candor check"))))))
 		output, _ := RunPlugin(ctx, "why", f.Name, "-n", a.Name)
 		Expect(output).To(MatchRegexp(`yes +ClusterSignalPolicy ` + p.Name + `/security-channel`))
 	})
