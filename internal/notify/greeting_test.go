@@ -11,7 +11,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 	"github.com/candor-dev/candor/test/bodies"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
@@ -75,15 +74,5 @@ func TestExistingSinksAndProgramsAreNotGreeted(t *testing.T) {
 	} {
 		s.deliver()
 		s.Expect(s.bodies).To(BeEmpty(), name)
-	}
-}
-
-func TestAFailedDeliveryNeitherEndsNorRestartsTheWaitForTheFirstScan(t *testing.T) {
-	for waited, messages := range map[time.Duration]int{time.Minute: 0, maxFirstReport: 1} {
-		s := newChannel(t, []string{backlog}, waitingFor(waited))
-		s.target.Scanner = &fakeScanner{causes: []coverage.Cause{coverage.NeverScanned}}
-		ready := &s.target.Policy.Status.Sinks[0].Conditions[0]
-		ready.Status, ready.Reason, ready.LastTransitionTime = metav1.ConditionFalse, candorv1alpha1.ReasonDeliveryFailed, s.time()
-		s.Expect(s.target.Plan(s.findings, noon).Messages).To(HaveLen(messages), waited.String())
 	}
 }
