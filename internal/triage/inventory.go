@@ -175,7 +175,7 @@ func (c *inventory) checkCoverage(ctx context.Context, list []candorv1alpha1.Fin
 		return c.checked, nil
 	}
 	checker := coverage.Checker{Cluster: c, Now: now, Types: slices.DeleteFunc(slices.Clone(c.types), func(t findings.ReportType) bool {
-		return t.Class != findings.ClassVulnerability
+		return t.Class != findings.ClassVulnerability || !c.hasReportsOf(t.Provider)
 	})}
 	checker.Findings = map[findings.Identity]*candorv1alpha1.Finding{}
 	for i := range list {
@@ -193,6 +193,15 @@ func (c *inventory) checkCoverage(ctx context.Context, list []candorv1alpha1.Fin
 	}
 	c.checked = append([]coverage.Container{}, checker.Containers()...)
 	return c.checked, nil
+}
+
+func (c *inventory) hasReportsOf(provider string) bool {
+	for in := range c.reports {
+		if in.provider == provider {
+			return true
+		}
+	}
+	return false
 }
 
 // findSkipped returns the platform's namespaces that no scanner reports on. If there are no others, they are what the user has asked for.

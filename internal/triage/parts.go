@@ -129,6 +129,8 @@ func NewPodPart(pod *corev1.Pod) Part {
 		p.pod.Spec.Containers = append(p.pod.Spec.Containers, corev1.Container{Name: container.Name, Image: container.Image})
 		p.containers = append(p.containers, container.Name)
 	}
+	all, initCount := p.pod.Spec.Containers, len(pod.Spec.InitContainers)
+	p.pod.Spec.InitContainers, p.pod.Spec.Containers = all[:initCount:initCount], all[initCount:]
 	for _, s := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 		status := corev1.ContainerStatus{Name: s.Name, ImageID: s.ImageID}
 		p.pod.Status.ContainerStatuses = append(p.pod.Status.ContainerStatuses, status)
