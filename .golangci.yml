@@ -44,6 +44,7 @@ linters:
           - {pkg: github.com/candor-dev/candor/internal/fixes, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/notify, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/triage, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/health, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/fleet, desc: lower layers must not import higher layers}
         findings-below-fixes:
           files: ["${base-path}/internal/findings/**"]
@@ -57,12 +58,16 @@ linters:
           files: ["${base-path}/internal/{findings,fixes,notify}/**"]
           deny:
           - {pkg: github.com/candor-dev/candor/internal/triage, desc: lower layers must not import higher layers}
+        triage-below-health:
+          files: ["${base-path}/internal/{findings,fixes,notify,fleet,triage}/**"]
+          deny:
+          - {pkg: github.com/candor-dev/candor/internal/health, desc: lower layers must not import higher layers}
         domains-below-migrate:
-          files: ["${base-path}/internal/{findings,fixes,notify,fleet,triage}/**", "!$test"]
+          files: ["${base-path}/internal/{findings,fixes,notify,fleet,triage,health}/**", "!$test"]
           deny:
           - {pkg: github.com/candor-dev/candor/internal/migrate, desc: "migrate accesses the cluster, so only controllers call it"}
         findings:
-          files: ["${base-path}/internal/{findings,fixes,notify,triage}/**", "${base-path}/cmd/candor-render/**"]
+          files: ["${base-path}/internal/{findings,fixes,notify,triage,health}/**", "${base-path}/cmd/candor-render/**"]
           deny:
           - {pkg: github.com/candor-dev/candor/internal/load, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/api/fleetmanagement, desc: the domains are independent of each other}
