@@ -1,0 +1,196 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package rhacs_test
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"strings"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/fakes/chartserver"
+	"github.com/candor-dev/candor/test/fakes/gitopscrds"
+	"github.com/candor-dev/candor/test/fakes/rhacsserver"
+)
+
+const (
+	cve = "CVE-2099-0001"
+	// scanStep is short, so that no scan times out on a busy machine.
+	scanStep = 2 * time.Second
+)
+
+func critical(id string) rhacsserver.Vulnerability {
+	return rhacsserver.Vulnerability{CVE: id, Package: "openssl", Version: "3.0.1", FixedBy: "0:3.0.2", Severity: "CRITICAL"}
+}
+
+func (s *shop) manifest(apiVersion, kind, name, fields string) string {
+	return fmt.Sprintf("---\napiVersion: %s\nkind: %s\nmetadata: {namespace: %s, name: %s}\n%s\n", apiVersion, kind, s.name, name, fields)
+}
+
+func (s *shop) workload(name, tag string) string {
+	return s.manifest("apps/v1", "StatefulSet", name,
+		fmt.Sprintf("spec: {template: {spec: {containers: [{name: app, image: '%s/%s:%s'}]}}}", s.registry.Host, name, tag))
+}
+
+func withTag(_ context.Context, s *shop) map[string]string {
+	return map[string]string{"apps/shop.yaml": s.workload("web", "1.0.0")}
+}
+
+// withChart has Flux deploy a chart with two images.
+func withChart(ctx context.Context, s *shop) map[string]string {
+	charts := chartserver.Start()
+	DeferCleanup(charts.Close)
+	for _, version := range []string{"1.0.0", "1.0.1"} {
+		files := map[string]string{"templates/all.yaml": s.workload("web", version) + s.workload("worker", version)}
+		charts.Add(chartserver.Chart{Name: "store", Version: version, Files: files})
+	}
+	create := func(kind, fields string) {
+		Eventually(func() error { return cluster.Client.Create(ctx, gitopscrds.New(kind, s.name, "store", fields)) }).Should(Succeed())
+	}
+	source := fmt.Sprintf("spec: {url: %q}", charts.URL)
+	const release = "spec: {chart: {spec: {chart: store, version: '1.0.0', sourceRef: {kind: HelmRepository, name: store}}}}"
+	create("GitRepository", fmt.Sprintf("spec: {url: '%s/shop/%s.git', ref: {branch: main}}", git.URL, s.name))
+	create("Kustomization", "spec: {path: ./apps, sourceRef: {kind: GitRepository, name: store}}\n"+
+		"status: {inventory: {entries: [{id: "+s.name+"_store_helm.toolkit.fluxcd.io_HelmRelease}]}}")
+	create("HelmRepository", source)
+	create("HelmRelease", release+"\nstatus: {history: [{chartVersion: 1.0.0}]}\n"+
+		"metadata: {labels: {kustomize.toolkit.fluxcd.io/name: store, kustomize.toolkit.fluxcd.io/namespace: "+s.name+"}}")
+	s.annotations = map[string]string{"meta.helm.sh/release-name": "store"}
+	s.labels = map[string]string{"helm.toolkit.fluxcd.io/name": "store", "helm.toolkit.fluxcd.io/namespace": s.name}
+	return map[string]string{
+		"apps/source.yaml": s.manifest("source.toolkit.fluxcd.io/v1", "HelmRepository", "store", source),
+		"apps/shop.yaml":   s.manifest("helm.toolkit.fluxcd.io/v2", "HelmRelease", "store", release),
+	}
+}
+
+var havePullRequest = And(HaveField("Status.State", candorv1alpha1.UpdatePullRequestOpen), haveCondition(candorv1alpha1.ReasonProposed, ""))
+
+var _ = DescribeTable("A new CVE gives one message and one pull request, and is resolved after the merge",
+	func(ctx SpecContext, layout func(context.Context, *shop) map[string]string, old, fixed []string) {
+		s := newShop(ctx)
+		files := layout(ctx, s)
+		s.push(old...)
+		s.push(fixed...)
+		s.deploy(ctx, old...)
+		s.start(ctx, files)
+		s.awaitExports(ctx)
+		Expect(s.findings(ctx)).To(BeEmpty())
+
+		s.disclose(critical(cve), old...)
+		s.serve(rhacsserver.NoFault)
+		await(ctx, scanStep, s.updates).Should(And(HaveLen(len(old)), HaveEach(havePullRequest)))
+		await(ctx, time.Minute, func(context.Context) []string { return s.messages(cve) }).ShouldNot(BeEmpty())
+
+		By("restarting")
+		s.awaitExports(ctx)
+		s.restart(ctx)
+		s.awaitExports(ctx)
+		Expect(s.central.Scans()).To(HaveLen(len(old)+len(fixed)), "each image is scanned once")
+		Expect(s.messages(cve)).To(HaveLen(1))
+		Expect(s.repository.PullRequests()).To(ConsistOf(HaveField("Body", ContainSubstring(cve))))
+		shown := []any{s.repository.PullRequests(), s.messages(""), s.updates(ctx), s.policy(ctx)}
+		Expect(json.Marshal(shown)).NotTo(MatchRegexp("(?i)trivy"))
+
+		By("merging and deploying")
+		s.repository.Merge(1)
+		Expect(s.repository.File("main", "apps/shop.yaml")).To(Equal(strings.Replace(files["apps/shop.yaml"], "1.0.0", "1.0.1", 1)))
+		s.deploy(ctx, fixed...)
+		await(ctx, time.Minute, s.findings).Should(HaveEach(HaveField("Status.VerificationOutcome", BeEquivalentTo(candorv1alpha1.OutcomeResolved))))
+	},
+	Entry("for a tag", withTag, []string{"web:1.0.0"}, []string{"web:1.0.1"}),
+	Entry("for a chart", withChart, []string{"web:1.0.0", "worker:1.0.0"}, []string{"web:1.0.1", "worker:1.0.1"}),
+)
+
+var _ = Describe("With a vulnerable image, Candor", func() {
+	var s *shop
+	BeforeEach(func(ctx SpecContext) {
+		s = newShop(ctx)
+		s.push("web:1.0.0", "web:1.0.1", "own:1.0.0")
+		s.disclose(critical(cve), "web:1.0.0", "own:1.0.0")
+		s.deploy(ctx, "web:1.0.0")
+	})
+	haveAdvice := HaveField("Status.Advice", HaveValue(HaveField("Action", candorv1alpha1.AdviceRebuild)))
+	scans := func(context.Context) []rhacsserver.ScanRequest { return s.central.Scans() }
+
+	It("gives advice without a usable scanToken, and names the step", func(ctx SpecContext) {
+		s.setKey("scanToken", "")
+		s.deploy(ctx, "own:1.0.0")
+		s.start(ctx, withTag(ctx, s))
+		await(ctx, scanStep, s.updates).Should(ConsistOf(haveAdvice, haveCondition(candorv1alpha1.ReasonScanForbidden, "add the key scanToken")))
+		await(ctx, scanStep, s.policy).Should(haveCondition(candorv1alpha1.ReasonSetupIncomplete, "add the key scanToken"))
+		Expect(s.central.Scans()).To(BeEmpty())
+
+		s.setKey("scanToken", rhacsserver.Token)
+		await(ctx, scanStep, s.updates).Should(ContainElement(haveCondition(candorv1alpha1.ReasonScanForbidden, "HTTP 403")))
+		await(ctx, scanStep, s.policy).Should(haveCondition(candorv1alpha1.ReasonSetupIncomplete, "HTTP 403"))
+
+		s.setKey("scanToken", rhacsserver.ScanToken)
+		await(ctx, scanStep, s.updates).Should(ContainElement(havePullRequest))
+		await(ctx, scanStep, s.policy).ShouldNot(haveCondition(candorv1alpha1.ReasonSetupIncomplete, ""))
+	})
+
+	It("keeps working, and keeps the pull request, while Central stalls or fails", func(ctx SpecContext) {
+		s.start(ctx, withTag(ctx, s))
+		await(ctx, scanStep, s.updates).Should(ConsistOf(havePullRequest))
+		s.disclose(critical("CVE-2099-0002"), "web:1.0.0")
+		s.serve(rhacsserver.Stall)
+		await(ctx, scanStep, scans).Should(HaveLen(4))
+
+		By("repeating the unfinished requests after a restart")
+		s.restart(ctx)
+		await(ctx, scanStep, scans).Should(HaveLen(6))
+
+		By("timing out, which requires idle workers")
+		haveFailed := func(text string) OmegaMatcher {
+			return ConsistOf(And(havePullRequest, HaveField("Status.Candidates", ConsistOf(And(
+				HaveField("Verdict", candorv1alpha1.VerdictUnknown), HaveField("Message", ContainSubstring(text)))))))
+		}
+		await(ctx, time.Minute, s.updates).Should(haveFailed("no complete report"))
+		s.serve(rhacsserver.DatabaseDown)
+		await(ctx, time.Minute, s.updates).Should(haveFailed("HTTP 500"))
+		Expect(json.Marshal([]any{s.updates(ctx), cluster.Events(ctx, s.name)})).NotTo(ContainSubstring(rhacsserver.Integration))
+
+		By("losing the export for hours")
+		s.central.Set(rhacsserver.DatabaseDown)
+		await(ctx, 10*time.Minute, s.findings).Should(ContainElement(HaveField("Spec.Observed", candorv1alpha1.OutcomeStale)))
+		s.awaitExports(ctx)
+		Expect(s.repository.PullRequests()).To(ConsistOf(HaveField("State", "open")))
+
+		s.serve(rhacsserver.NoFault)
+		await(ctx, 2*time.Minute, s.updates).Should(ConsistOf(HaveField("Status.Proposal.Removed.Total", BeEquivalentTo(2))))
+		Expect(s.repository.PullRequests()).To(ConsistOf(HaveField("State", "open")))
+	})
+
+	It("requests no scan of a digest that the registry hides from the policy", func(ctx SpecContext) {
+		hidden := s.images["web:1.0.0"].Digest
+		s.registry.Intercept(func(w http.ResponseWriter, r *http.Request) bool {
+			isHidden := strings.HasSuffix(r.URL.Path, hidden)
+			if isHidden {
+				http.NotFound(w, r)
+			}
+			return isHidden
+		})
+		s.start(ctx, withTag(ctx, s))
+		await(ctx, scanStep, s.updates).Should(ConsistOf(haveCondition(candorv1alpha1.ReasonScanIncomplete, "the policy's credentials")))
+		Expect(s.central.Scans()).To(ConsistOf(HaveField("ImageName", HaveSuffix(s.images["web:1.0.1"].Digest))))
+	})
+
+	It("names an init container, and a package that has only unrated entries", func(ctx SpecContext) {
+		for _, name := range []string{"stdlib", "openssl"} {
+			s.disclose(rhacsserver.Vulnerability{CVE: "GO-2099-0001", Package: name, Version: "3.0.1", Severity: "UNKNOWN"}, "own:1.0.0")
+		}
+		s.initContainers = []corev1.Container{{Name: "wait", Image: s.registry.Host + "/wait:1"}}
+		s.deploy(ctx, "own:1.0.0")
+		s.start(ctx, withTag(ctx, s))
+		await(ctx, time.Minute, s.policy).Should(HaveField("Status.Omitted", ConsistOf(HaveField("Packages", ConsistOf("stdlib")))))
+		await(ctx, 10*time.Minute, s.findings).Should(ContainElement(HaveField("Spec.Summary", HavePrefix("InitContainer:"))))
+	})
+})
