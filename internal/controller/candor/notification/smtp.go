@@ -46,7 +46,8 @@ func (c *SinkClient) sendMail(
 	case err == nil, isSinkError:
 		return refused, err
 	case ctx.Err() != nil:
-		return nil, newDeliveryError("The mail server did not respond within %s. If it expects TLS at once, as on port 465, use smtps://.", timeout)
+		return nil, newDeliveryError("The mail server did not respond within %s. Check that no firewall or NetworkPolicy blocks its port. "+
+			"If it expects TLS at once, as on port 465, use smtps://.", timeout)
 	case errors.As(err, &tls.RecordHeaderError{}):
 		return nil, newMisconfiguredError("The mail server did not respond with TLS. For STARTTLS, as on ports 25 and 587, use smtp://.")
 	default:
