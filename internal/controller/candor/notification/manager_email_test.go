@@ -4,16 +4,23 @@
 package notification_test
 
 import (
+	"bytes"
+	"context"
+	"encoding/json"
 	"fmt"
+	"path/filepath"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/health"
+	"github.com/candor-dev/candor/internal/plugin"
 	"github.com/candor-dev/candor/test/builder"
 	. "github.com/candor-dev/candor/test/findingsuite"
 	"github.com/candor-dev/candor/test/mailpit"
@@ -25,6 +32,26 @@ func emailSink(name string, to ...candorv1alpha1.EmailAddress) candorv1alpha1.Si
 		Name: name, Type: candorv1alpha1.SinkEmail, URLSecretRef: &candorv1alpha1.SecretKeyReference{Name: name},
 		Email: candorv1alpha1.EmailOptions{From: "candor@example.com", To: to},
 	}
+}
+
+// runFailingCheck returns the details of all parts in the output of kubectl candor check.
+func runFailingCheck(ctx context.Context) (details []string) {
+	GinkgoHelper()
+	kubeconfig := filepath.Join(GinkgoT().TempDir(), "kubeconfig")
+	Expect(Cluster.Kubeconfig(kubeconfig)).To(Succeed())
+	var out bytes.Buffer
+	cmd := plugin.NewCommand("test")
+	cmd.SetOut(&out)
+	cmd.SetArgs([]string{"check", "-o=json", "--kubeconfig=" + kubeconfig})
+	Expect(cmd.ExecuteContext(ctx)).To(MatchError(plugin.ExitCode(2)))
+	var report health.Report
+	Expect(json.Unmarshal(out.Bytes(), &report)).To(Succeed())
+	for _, check := range report.Checks {
+		for _, d := range check.Details {
+			details = append(details, fmt.Sprintf("%s %s %s: %s", check.Name, d.Status, d.Resources, d.Message))
+		}
+	}
+	return details
 }
 
 var _ = Describe("Email sinks", func() {
@@ -88,5 +115,45 @@ var _ = Describe("Email sinks", func() {
 
 		Advance(ctx, 24*time.Hour)
 		expectMail(4, "Digest", "2 open")
+		Expect(runFailingCheck(ctx)).To(ContainElements(
+			MatchRegexp(`^Sinks failed .*sink relay.*typo@example.org \(code 550\)`), match.Substrings("Sinks ok", "sink starttls", "sink tls")))
+	})
+
+	It("give each owner one mail a day", func(ctx SpecContext) {
+		t, operating := NewTeam(ctx), NewOperatingPolicy()
+		operating.Spec.OwnerLabel = "team"
+		DeferCleanup(Settle)
+		CreateClusterScoped(ctx, operating)
+		policy := builder.Policy(t.Name, "default", []string{"trivy"}, WithoutExplanations)
+		servers := map[string]*mailpit.Server{}
+		ids := map[string][]string{"red": {"CVE-2026-1001", "CVE-2026-1002"}, "blue": {"CVE-2026-2001", "CVE-2026-2002", "CVE-2026-2003"}}
+		for owner := range ids {
+			t.Scan(ctx, owner, NewVulnerabilities("HIGH", ids[owner][0]))
+			label := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata": {"labels": {"team": %q}}}`, owner))
+			Expect(Cluster.Client.Patch(ctx, builder.StatefulSet(t.Name, owner), label)).To(Succeed())
+			Eventually(t.Finding(ctx, owner)).Should(And(Not(BeNil()), HaveField("Owner()", owner)))
+			servers[owner] = mailpit.Start(GinkgoTB(), mailpit.Relay)
+			sink := emailSink(owner, "team@example.com")
+			sink.URL, sink.URLSecretRef, sink.Email.TLS = servers[owner].URL, nil, candorv1alpha1.EmailTLSDisabled
+			sink.Owners, sink.Events = []string{owner}, []candorv1alpha1.EventType{candorv1alpha1.EventDigest}
+			policy.Spec.Sinks = append(policy.Spec.Sinks, sink)
+		}
+		t.Apply(ctx, policy)
+		Advance(ctx, 20*time.Minute)
+		for _, server := range servers {
+			Eventually(server.Mails).Should(ContainElement(HaveField("Subject", ContainSubstring("1 open vulnerability"))))
+		}
+		Advance(ctx, time.Minute)
+		earlier := map[string]int{}
+		for owner, server := range servers {
+			earlier[owner] = len(server.Mails())
+			t.Scan(ctx, owner, NewVulnerabilities("HIGH", ids[owner]...))
+		}
+		Advance(ctx, time.Minute)
+		Advance(ctx, 24*time.Hour)
+		for owner, server := range servers {
+			Eventually(func() []mailpit.Mail { return server.Mails()[earlier[owner]:] }).Should(ConsistOf(And(
+				HaveField("Subject", ContainSubstring("Digest")), HaveField("Text", ContainSubstring("Vulnerabilities: %d open", len(ids[owner]))))))
+		}
 	})
 })
