@@ -31,6 +31,18 @@ func (e Email) fits() bool { return len(e.HTML) <= maxEmailBytes }
 // Email returns m as a mail, in the wording of a chat message.
 func (m Message) Email() Email { return renderChat(m, m.newEmail) }
 
+// LossNotice returns the mail for a recipient whose deferred mails are lost.
+func (m Message) LossNotice() Email {
+	title := "You have missed mails from Candor"
+	if m.Cluster != "" {
+		title = m.Cluster + ": " + title
+	}
+	return m.newEmail(chatMessage{title: title, sections: []section{{
+		{plain("The mail server did not accept mail for you for a while, and Candor could not keep all of it.")},
+		{plain("To see what is open, run "), code("kubectl candor top "+m.namespaceFlag(), maxChatName), plain(".")},
+	}}})
+}
+
 func (m Message) newEmail(chat chatMessage) Email {
 	var text, paragraphs strings.Builder
 	for _, section := range chat.linkedSections() {

@@ -189,7 +189,7 @@ func (r *Reconciler) notifySink(
 	destination, err := r.Sinks.Resolve(ctx, cmp.Or(p.Namespace, r.ClusterNamespace), target.Sink)
 	err = cmp.Or(checkOptions(target), err)
 	if err == nil {
-		r.retryRecipients(ctx, destination, &m.deferred, &d.status)
+		r.retryRecipients(ctx, target, destination, m)
 		err = r.deliver(ctx, target, destination, m, &d.status)
 		status = d.status
 	}

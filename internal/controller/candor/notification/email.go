@@ -6,6 +6,7 @@ package notification
 import (
 	"bytes"
 	"context"
+	"crypto/rand"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -15,9 +16,11 @@ import (
 	"time"
 
 	"github.com/wneessen/go-mail"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/notify"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
@@ -27,6 +30,7 @@ const maxDeferredMails = 20
 // deferredMails holds the mails that the server has accepted for some recipients and deferred for others, as for a full mailbox. The
 // Findings record such a mail as delivered, because a retry of the whole sink would block the other recipients or repeat their mail.
 type deferredMails struct {
+	// byRecipient lists the oldest mail first. A nil mail stands for lost ones, and is sent as a notice.
 	byRecipient map[candorv1alpha1.EmailAddress][][]byte
 	retryTime   time.Time
 }
@@ -35,29 +39,29 @@ func (d *deferredMails) add(address candorv1alpha1.EmailAddress, content []byte,
 	if len(d.byRecipient) == 0 {
 		*d = deferredMails{map[candorv1alpha1.EmailAddress][][]byte{}, now.Add(minRetryDelay)}
 	}
-	if len(d.byRecipient[address]) == maxDeferredMails {
-		d.removeOldest(address)
+	mails := d.byRecipient[address]
+	if len(mails) == maxDeferredMails {
+		mails = slices.Replace(mails, 0, 2, []byte(nil))
 	}
-	d.byRecipient[address] = append(d.byRecipient[address], content)
-}
-
-func (d *deferredMails) removeOldest(address candorv1alpha1.EmailAddress) {
-	d.byRecipient[address] = slices.Delete(d.byRecipient[address], 0, 1)
-	if len(d.byRecipient[address]) == 0 {
-		delete(d.byRecipient, address)
-	}
+	d.byRecipient[address] = append(mails, content)
 }
 
 // sendEmail sends a message, and stores the refused recipients in the delivery's status. It fails only if no recipient got the mail.
 func (r *Reconciler) sendEmail(ctx context.Context, to Destination, message sinkformat.Message, m *sinkMemory) error {
-	content, err := composeMail(message)
+	content, err := composeMail(message, message.Email())
 	if err != nil {
 		return err
 	}
-	refused, err := r.Sinks.sendMail(ctx, to, content, to.email.To...)
+	// The mail must not overtake deferred ones, or a vulnerability could seem new after its fix.
+	waiting, recipients := onlyDeferred(m.delivery.status.RefusedRecipients), sets.New(to.email.To...)
+	for _, recipient := range waiting {
+		recipients.Delete(recipient.Address)
+	}
+	refused, err := r.Sinks.sendMail(ctx, to, content, sets.List(recipients)...)
 	if err != nil {
 		return err
 	}
+	refused = slices.Concat(waiting, refused)
 	if len(refused) == len(to.email.To) {
 		failure := newDeliveryError("The mail server refused all recipients: %s. "+
 			"Check email.to, and whether the server requires a login.", describeRefused(refused))
@@ -65,39 +69,68 @@ func (r *Reconciler) sendEmail(ctx context.Context, to Destination, message sink
 		return failure
 	}
 	m.delivery.status.RefusedRecipients = refused
-	for _, recipient := range refused {
-		if isTemporary(recipient.Code) {
-			m.deferred.add(recipient.Address, content, r.Clock.Now())
-		}
+	for _, recipient := range onlyDeferred(refused) {
+		m.deferred.add(recipient.Address, content, r.Clock.Now())
 	}
 	return nil
 }
 
-// retryRecipients sends the deferred mails if they are due. It forgets the recipients that were removed from the sink.
-func (r *Reconciler) retryRecipients(ctx context.Context, to Destination, d *deferredMails, status *candorv1alpha1.SinkStatus) {
+// retryRecipients sends the deferred mails if they are due. A recipient stays in the status until it has all of them, or leaves the sink.
+func (r *Reconciler) retryRecipients(ctx context.Context, target notify.Target, to Destination, m *sinkMemory) {
+	d, status, start := &m.deferred, &m.delivery.status, r.Clock.Now()
 	maps.DeleteFunc(d.byRecipient, func(address candorv1alpha1.EmailAddress, _ [][]byte) bool {
 		return !slices.Contains(to.email.To, address)
 	})
 	status.RefusedRecipients = slices.DeleteFunc(status.RefusedRecipients, func(old candorv1alpha1.RefusedRecipient) bool {
 		return !slices.Contains(to.email.To, old.Address)
 	})
-	start := r.Clock.Now()
+	for _, recipient := range onlyDeferred(status.RefusedRecipients) {
+		if d.byRecipient[recipient.Address] == nil { // the manager has restarted
+			d.add(recipient.Address, nil, start)
+		}
+	}
 	if start.Before(d.retryTime) {
 		return
 	}
 	d.retryTime = start.Add(maxShortRetryDelay)
-	for address := range d.byRecipient {
-		for len(d.byRecipient[address]) > 0 && r.Clock.Since(start) < maxTurn {
-			refused, err := r.Sinks.sendMail(ctx, to, d.byRecipient[address][0], address)
-			isDeferredAgain := len(refused) > 0 && isTemporary(refused[0].Code)
-			if err != nil || isDeferredAgain {
+	for address, mails := range d.byRecipient {
+		for r.Clock.Since(start) < maxTurn {
+			refused, err := r.resend(ctx, target, to, mails[0], address)
+			if isRejection(err) { // the mail would block the later ones
+				mails[0] = nil
+			}
+			if err != nil || len(onlyDeferred(refused)) > 0 {
 				break
 			}
-			d.removeOldest(address)
-			others := slices.DeleteFunc(status.RefusedRecipients, func(old candorv1alpha1.RefusedRecipient) bool { return old.Address == address })
-			status.RefusedRecipients = slices.Concat(others, refused)
+			if len(mails) == 1 || len(refused) > 0 {
+				delete(d.byRecipient, address)
+				others := slices.DeleteFunc(status.RefusedRecipients, func(old candorv1alpha1.RefusedRecipient) bool { return old.Address == address })
+				status.RefusedRecipients = slices.Concat(others, refused)
+				break
+			}
+			mails = mails[1:]
+			d.byRecipient[address] = mails
 		}
 	}
+}
+
+func (r *Reconciler) resend(
+	ctx context.Context, target notify.Target, to Destination, content []byte, address candorv1alpha1.EmailAddress,
+) (_ []candorv1alpha1.RefusedRecipient, err error) {
+	if content == nil {
+		notice := sinkformat.Message{
+			Cluster: r.Cluster, Namespace: target.Policy.Namespace, Policy: target.Policy.Name, Sink: target.Sink, Time: r.Clock.Now(), Key: rand.Text(),
+		}
+		notice.Sink.Email.To = []candorv1alpha1.EmailAddress{address}
+		if content, err = composeMail(notice, notice.LossNotice()); err != nil {
+			return nil, err
+		}
+	}
+	return r.Sinks.sendMail(ctx, to, content, address)
+}
+
+func onlyDeferred(refused []candorv1alpha1.RefusedRecipient) []candorv1alpha1.RefusedRecipient {
+	return slices.DeleteFunc(slices.Clone(refused), func(r candorv1alpha1.RefusedRecipient) bool { return !isTemporary(r.Code) })
 }
 
 func describeRefused(refused []candorv1alpha1.RefusedRecipient) string {
@@ -110,8 +143,8 @@ func describeRefused(refused []candorv1alpha1.RefusedRecipient) string {
 
 // composeMail encodes a message with its headers. Mailboxes drop a mail whose Message-ID they know, so a resent mail keeps its ID
 // unless its subject has other news.
-func composeMail(message sinkformat.Message) ([]byte, error) {
-	options, content := message.Sink.Email, message.Email()
+func composeMail(message sinkformat.Message, content sinkformat.Email) ([]byte, error) {
+	options := message.Sink.Email
 	m := mail.NewMsg(mail.WithNoDefaultUserAgent())
 	err := m.FromFormat("Candor", string(options.From))
 	for _, address := range options.To {

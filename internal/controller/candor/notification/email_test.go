@@ -110,25 +110,64 @@ func TestRefusedRecipientIsNamedUntilItIsRemoved(t *testing.T) {
 	n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering"))
 }
 
-func TestDeferredRecipientCatchesUpWithoutDelayingTheOthers(t *testing.T) {
-	for _, mails := range []int{3, maxDeferredMails + 2} {
-		relay := startRelay(t)
-		relay.reply("RCPT TO:<"+dev+">", "452 mailbox full")
-		n := newEmailTest(t, relay.url)
-		for i := range mails {
-			n.createFinding(fmt.Sprint("new-", i))
-			n.reconcileAfter(10 * time.Minute)
-			n.Expect(relay.idsOf(ops)).To(HaveLen(i + 1))
-		}
-		n.Expect(n.notifyingCondition()).To(match.Substrings("DeliveryFailed", dev, "452"))
-		relay.reply("RCPT TO:<"+dev+">", "")
-		wait := n.reconcileAfter(time.Minute)
-		n.Expect(wait).To(BeNumerically("<", maxShortRetryDelay))
-		n.reconcileAfter(maxShortRetryDelay)
-		n.Expect(relay.idsOf(ops)).To(HaveLen(mails))
-		n.Expect(relay.idsOf(dev)).To(Equal(relay.idsOf(ops)[max(mails-maxDeferredMails, 0):]))
-		n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering"))
+// deferMails sends mails that the server defers for dev. Afterwards, the server accepts dev again.
+func deferMails(t *testing.T, mails int) (*notificationTest, *scriptedRelay) {
+	relay := startRelay(t)
+	relay.reply("RCPT TO:<"+dev+">", "452 mailbox full")
+	n := newEmailTest(t, relay.url)
+	for i := range mails {
+		n.createFinding(fmt.Sprint("new-", i))
+		n.reconcileAfter(10 * time.Minute)
+		n.Expect(relay.idsOf(ops)).To(HaveLen(i + 1))
 	}
+	relay.reply("RCPT TO:<"+dev+">", "")
+	return n, relay
+}
+
+func TestDeferredRecipientCatchesUpInOrderWithoutDelayingTheOthers(t *testing.T) {
+	n, relay := deferMails(t, 3)
+	n.createFinding("before-the-retry")
+	n.Expect(n.reconcileAfter(time.Minute)).To(BeNumerically("<", maxShortRetryDelay))
+	n.Expect(relay.idsOf(ops)).To(HaveLen(4))
+	n.Expect(n.notifyingCondition()).To(match.Substrings("DeliveryFailed", dev, "452"))
+	n.reconcileAfter(maxShortRetryDelay)
+	n.Expect(relay.idsOf(dev)).To(And(HaveLen(4), Equal(relay.idsOf(ops))))
+	n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering"))
+}
+
+func TestDeferredRecipientLearnsOfLostMails(t *testing.T) {
+	for name, test := range map[string]struct {
+		mails, kept int
+		restarts    bool
+	}{
+		"too many mails": {mails: maxDeferredMails + 2, kept: maxDeferredMails - 1},
+		"a restart":      {mails: 3, restarts: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			n, relay := deferMails(t, test.mails)
+			for range 2 {
+				if test.restarts {
+					n.restart()
+				}
+				n.reconcileAfter(0)
+				n.reconcileAfter(maxShortRetryDelay)
+			}
+			n.Expect(relay.countLossNotices()).To(Equal(1))
+			n.Expect(relay.idsOf(dev)[1:]).To(Equal(relay.idsOf(ops)[test.mails-test.kept:]))
+			n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering"))
+		})
+	}
+}
+
+func TestRejectedMailDoesNotBlockADeferredRecipient(t *testing.T) {
+	n, relay := deferMails(t, 2)
+	relay.reply(".", "554 spam")
+	n.reconcileAfter(maxShortRetryDelay)
+	n.Expect(n.notifyingCondition()).To(match.Substrings("DeliveryFailed", dev))
+	relay.reply(".", "")
+	n.reconcileAfter(maxShortRetryDelay)
+	n.Expect(relay.countLossNotices()).To(Equal(1))
+	n.Expect(relay.idsOf(dev)).To(ContainElement(relay.idsOf(ops)[1]))
 }
 
 func TestMisconfiguredEmailSinkDoesNotConnect(t *testing.T) {

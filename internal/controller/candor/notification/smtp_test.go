@@ -45,6 +45,7 @@ type scriptedRelay struct {
 	replies map[string]string
 	// ids holds the Message-IDs that each recipient was sent.
 	ids         map[string][]string
+	subjects    []string
 	connections int
 }
 
@@ -81,6 +82,11 @@ func (s *scriptedRelay) idsOf(address string) (ids []string) {
 	return ids
 }
 
+func (s *scriptedRelay) countLossNotices() (n int) {
+	s.locked(func() { n = strings.Count(strings.Join(s.subjects, "\n"), "prod: You have missed mails") })
+	return n
+}
+
 func (s *scriptedRelay) countConnections() (n int) {
 	s.locked(func() { n = s.connections })
 	return n
@@ -111,6 +117,7 @@ func (s *scriptedRelay) serve(conn *textproto.Conn) {
 			return
 		}
 		_, _ = io.Copy(io.Discard, message.Body)
+		s.locked(func() { s.subjects = append(s.subjects, message.Header.Get("Subject")) })
 		for _, address := range recipients {
 			s.locked(func() { s.ids[address] = append(s.ids[address], message.Header.Get("Message-ID")) })
 		}
