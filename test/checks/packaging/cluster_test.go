@@ -6,7 +6,6 @@ package packaging
 import (
 	"context"
 	"os"
-	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -62,9 +61,9 @@ func TestTutorialCreatesAFindingOnARealCluster(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred(), "the pods become ready")
 
 	g.Expect((&kube.Cluster{Client: api}).InstallTrivyCRDs(t.Context(), "vulnerabilityreports")).To(Succeed())
-	tutorial := regexp.MustCompile(`(?s)<<'END'\n(.*?)\nEND\n`).FindStringSubmatch(readFile(t, root, "docs/get-started/findings.md"))
-	g.Expect(tutorial).To(HaveLen(2))
-	policy := &unstructured.Unstructured{Object: parseValues(t, tutorial[1])}
+	setup := strings.Split(readFile(t, root, "config/samples/setup.yaml"), "\n---\n")
+	g.Expect(setup).To(HaveLen(2), "the OperatingPolicy, which needs the internet, and the ClusterSignalPolicy")
+	policy := &unstructured.Unstructured{Object: parseValues(t, setup[1])}
 	team := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "team-"}}
 	for _, object := range []client.Object{policy, team} {
 		g.Expect(api.Create(t.Context(), object)).To(Succeed())
