@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -36,6 +37,11 @@ func TestTheConsolesExamplesFollowTheSetup(t *testing.T) {
 	example := parse[candorv1alpha1.ClusterSignalPolicy](t, readFile(t, "config/manifests/examples/clustersignalpolicy.yaml")).Spec
 	g.Expect(example).To(Equal(parse[candorv1alpha1.ClusterSignalPolicy](t, platform).Spec))
 	g.Expect(example.ExploitedMinSeverity).To(BeEquivalentTo("LOW"))
+
+	var csv metav1.PartialObjectMetadata
+	g.Expect(yaml.Unmarshal([]byte(readFile(t, "config/manifests/bases/candor.clusterserviceversion.yaml")), &csv)).To(Succeed())
+	offered := csv.Annotations["operatorframework.io/initialization-resource"]
+	g.Expect(parse[candorv1alpha1.ClusterSignalPolicy](t, offered).Spec).To(Equal(example))
 
 	want := parse[candorv1alpha1.OperatingPolicy](t, operating).Spec
 	want.Mode = candorv1alpha1.ModeActive // the default
