@@ -45,7 +45,11 @@ func (r *SignalPolicyReconciler) updateFixesBlocked(
 			Message: strings.Join(missing, "\n"), // a message can end with a command
 		})
 	}
-	return fixsetup.Recheck, nil // even a complete setup has tokens that can change
+	hasToken := settings.Mode == candorv1alpha1.FixModePullRequest || settings.ScansWithAPI()
+	if len(missing) == 0 && !hasToken {
+		return 0, nil
+	}
+	return fixsetup.Recheck, nil // a token can change at any time
 }
 
 // updateGitAvailable sets the GitAvailable condition. If that is False, it returns its message.
