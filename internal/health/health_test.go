@@ -197,3 +197,12 @@ func TestAnObsoleteUpdateIsNoFailure(t *testing.T) {
 	f.Updates.Items[0].Spec.Containers = nil
 	NewWithT(t).Expect(Run(f.Cluster).Status).To(Equal(OK))
 }
+
+func TestANewPolicyWaitsForItsFirstScan(t *testing.T) {
+	for age, want := range map[time.Duration]Status{time.Minute: Pending, time.Hour: Failed} {
+		f := newFixture()
+		f.platform.CreationTimestamp = metav1.NewTime(f.Now.Add(-age))
+		f.platform.Status.Coverage.CoveredContainers = 0
+		NewWithT(t).Expect(Run(f.Cluster).namesWith(want)).To(ConsistOf("Coverage"))
+	}
+}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -23,6 +24,9 @@ import (
 // installTrivy is run in a clone.
 const installTrivy = "helm upgrade --install trivy-operator trivy-operator --repo https://aquasecurity.github.io/helm-charts " +
 	"--version 0.34.0 --namespace trivy-system --create-namespace --values config/trivy-operator/values.yaml"
+
+// firstScanTime is how long a new policy may have no scanned container. A new scanner downloads its database first.
+const firstScanTime = 15 * time.Minute
 
 var (
 	// minTrivy is the version after that in OperatorHub's Trivy Operator, which lacks the settings in Candor's values.
@@ -155,6 +159,8 @@ func checkCoverage(c *Cluster, check *Check) {
 			check.add(Warning, name, "No container is counted yet."+remedy)
 		case counts.CoveredContainers+counts.SuppressedContainers >= counts.Containers:
 			check.add(OK, name, scanned)
+		case counts.CoveredContainers == 0 && c.Now.Sub(p.CreationTimestamp.Time) < firstScanTime:
+			check.add(Pending, name, "Waiting for the first scan. "+scanned+remedy)
 		case counts.CoveredContainers == 0:
 			check.add(Failed, name, scanned+remedy)
 		default:

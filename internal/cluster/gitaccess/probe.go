@@ -136,7 +136,10 @@ func (s *Session) describeAccess(action string, err error) Access {
 	}
 	problem := s.diagnose(action, err, 0)
 	access := Access{problem.Reason, problem.Error()}
-	if access.Reason == candorv1alpha1.ReasonGitUnauthorized {
+	switch access.Reason {
+	case candorv1alpha1.ReasonGitNotFound, candorv1alpha1.ReasonGitRefused:
+		access.Message += fmt.Sprintf(" Candor notices a change on the server within %.0f minutes.", maxProbeDelay.Minutes())
+	case candorv1alpha1.ReasonGitUnauthorized:
 		access.Message += fmt.Sprintf(" For a token in token.txt, run: kubectl create secret generic %[1]s --from-file=token=token.txt "+
 			"--dry-run=client -o yaml -n %[2]s | kubectl patch secret %[1]s -n %[2]s --patch-file=/dev/stdin", s.Target.Repo.SecretRef.Name, s.Settings.Namespace)
 	}
