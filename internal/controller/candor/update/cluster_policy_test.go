@@ -242,7 +242,7 @@ var _ = Describe("A ClusterSignalPolicy with fixes", func() {
 		}
 		expectIgnored("spec.fixes.repositories (requires spec.fixes.mode PullRequest)")
 		Expect(cluster.Client.Patch(ctx, p.policy, client.RawPatch(types.MergePatchType, []byte(`{"spec": {"providers": ["trivy/config"]}}`)))).To(Succeed())
-		expectIgnored("spec.fixes (requires trivy in spec.providers)")
+		expectIgnored("spec.fixes (requires trivy or rhacs in spec.providers)")
 	})
 
 	DescribeTable("is validated", func(ctx SpecContext, provider, repositories, want string) {
