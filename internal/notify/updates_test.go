@@ -5,6 +5,7 @@ package notify
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -102,4 +103,21 @@ func TestASecondOriginDoesNotRepeatAProposal(t *testing.T) {
 	updates := []candorv1alpha1.ImageUpdate{newProposal("nginx", now), newProposal("nginx", now)}
 	updates[0].Status.NotifiedDigests = map[string]string{"default/team": "sha256:5"}
 	NewWithT(t).Expect(updateMessages(newUpdateTarget("Slack", now), updates, now.Add(time.Hour))).To(BeEmpty())
+}
+
+func TestChatReceivesTheCommandAtTheEndOfLongAdvice(t *testing.T) {
+	const command = "kubectl patch installplan install-1"
+	s := newChannel(t, []string{backlog})
+	u := withPullRequest(s.finding("api"), 7)
+	u.Status.PullRequest, u.Status.NotifiedDigests = nil, nil
+	u.Status.Advice = &candorv1alpha1.Advice{Action: candorv1alpha1.AdviceApproveInstallPlan, Message: strings.Repeat("word ", 80) + command}
+	now := s.time().Add(time.Hour)
+	request, err := updateMessages(newUpdateTarget("Slack", now), []candorv1alpha1.ImageUpdate{u}, now)[0].Request()
+	s.Expect(string(request.Body), err).To(ContainSubstring(command))
+
+	u.Status.Proposal, s.target.DigestInterval = nil, day
+	u.Status.Conditions = []metav1.Condition{{Type: candorv1alpha1.ConditionReady, Reason: candorv1alpha1.ReasonTagNotVersioned}}
+	s.target.setUpdates(u)
+	s.deliverAfter(day)
+	s.Expect(s.lastText()).To(ContainSubstring(command))
 }

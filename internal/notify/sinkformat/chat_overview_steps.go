@@ -19,11 +19,15 @@ const maxStepText = 240
 func (m Message) describeSteps() []section {
 	var sections []section
 	causes := nextstep.Causes{}
+	maxInstruction := maxChatSummary
+	if m.Overview == nil { // the sink has rejected the whole message, and the steps cannot be divided further
+		maxInstruction = maxStepText
+	}
 	for i, step := range m.Steps {
 		if step.Update != nil {
 			step.Update = new(causes.Shorten(*step.Update, fmt.Sprint("step ", i+1)))
 		}
-		lines := step.describe(m.Time)
+		lines := step.describe(m.Time, maxInstruction)
 		lines[0] = slices.Insert(lines[0], 0, plain("%d. ", i+1))
 		sections = append(sections, lines)
 	}
@@ -33,10 +37,10 @@ func (m Message) describeSteps() []section {
 	return sections
 }
 
-func (s Step) describe(now time.Time) section {
+func (s Step) describe(now time.Time, maxInstruction int) section {
 	t, u := s.Task, s.Update
 	if t == nil {
-		return slices.Concat(describeText(u.Summary, u.DescribeLeft()), describeUpdateStep(*u, now))
+		return slices.Concat(describeText(u.Summary, u.DescribeLeft()), describeUpdateStep(*u, now, maxInstruction))
 	}
 	lines, command := section{s.describeProblem()}, "candor fix"
 	switch t.Kind {
@@ -56,7 +60,7 @@ func (s Step) describe(now time.Time) section {
 		lines, command = append(lines, describeText(s.Note)...), "candor why"
 	}
 	if u != nil {
-		lines = append(lines, describeUpdateStep(*u, now)...)
+		lines = append(lines, describeUpdateStep(*u, now, maxInstruction)...)
 	}
 	if u != nil && u.State == nextstep.Ready {
 		return lines
@@ -65,11 +69,11 @@ func (s Step) describe(now time.Time) section {
 	return append(lines, line{plain("Details: "), code(command, 2*maxChatName)})
 }
 
-// describeUpdateStep returns who has to act, and the link.
-func describeUpdateStep(s nextstep.Step, now time.Time) section {
+// describeUpdateStep returns who has to act, and the link. The instruction can end with a command.
+func describeUpdateStep(s nextstep.Step, now time.Time, maxInstruction int) section {
 	lines := describeText(s.Cause)
 	if text := s.Instruction(now); text != "" {
-		lines = append(lines, line{plain("%s: ", s.State.Label()), code(cleanText(text), maxStepText)})
+		lines = append(lines, line{plain("%s: ", s.State.Label()), code(cleanText(text), maxInstruction)})
 	}
 	switch address := code(cleanText(s.PullRequest), 2*maxChatName); {
 	case s.State == nextstep.Ready:

@@ -46,7 +46,7 @@ func (m Message) describeUpdates(maxItems int) (string, []section) {
 		if step.Reason == candorv1alpha1.ReasonProposed { // the first check in Git may be only seconds away
 			step.Message = ""
 		}
-		sections = append(sections, slices.Concat(s, describeText(step.DescribeLeft()), describeUpdateStep(step, m.Time)))
+		sections = append(sections, slices.Concat(s, describeText(step.DescribeLeft()), describeUpdateStep(step, m.Time, maxChatSummary)))
 	}
 	if omitted := len(m.Updates) - maxItems; omitted > 0 {
 		sections = append(sections, section{{plain("And %d more.", omitted)}})
