@@ -97,6 +97,16 @@ func (r *recipient) newDigestMessage() Message {
 	return m
 }
 
+// digestStart returns the time after which a digest counts changes. Stored times have whole seconds. A summary follows a quietPeriod, so
+// a change in the summary's second came after it.
+func (r *recipient) digestStart() time.Time {
+	last := r.status.LastDigestTime.Time
+	if last.Equal(r.status.SummaryTime.Time) {
+		return last.Add(-time.Second)
+	}
+	return last
+}
+
 func (r *recipient) digestDelay() time.Duration {
 	return timeRemaining(r.status.LastDigestTime.Time, r.DigestInterval, r.now)
 }

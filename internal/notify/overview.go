@@ -53,7 +53,7 @@ func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) boo
 	if c.Scanner != nil && c.Scanner.IsStarting() {
 		return false
 	}
-	o, since := c.newOverview(list), c.status.LastDigestTime.Time
+	o, since := c.newOverview(list), c.digestStart()
 	for _, alike := range c.groupAlike(list, since) {
 		if isMissingScan(alike[0]) { // Scans counts the containers
 			continue
@@ -70,7 +70,7 @@ func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) boo
 	}
 	ready := o.updates.ListReady(c.selectsProposal)
 	o.PullRequests, o.ShortLived, o.Scans = len(ready), c.countShortLived(list, since), c.countScans(list)
-	m.Digest, m.Overview, m.Steps = c.buildDigest(list, since), o.Overview, c.describeTasks(o.todo.First(1))
+	m.Digest, m.Overview, m.Steps = c.buildDigest(list, c.status.LastDigestTime.Time), o.Overview, c.describeTasks(o.todo.First(1))
 	for _, u := range ready {
 		isListed := func(s sinkformat.Step) bool { return s.Update != nil && s.Update.PullRequest == u.PullRequest }
 		if len(m.Steps) < maxSteps && !slices.ContainsFunc(m.Steps, isListed) {

@@ -281,3 +281,14 @@ func TestTheDigestDoesNotCountAnEndedSuppressionAsAdded(t *testing.T) {
 	s.deliverAfter(day)
 	s.Expect(s.lastText()).To(ContainSubstring("hours: 1 occurrence of 1 vulnerability no longer suppressed."))
 }
+
+func TestTheFirstDigestCountsAChangeInTheSecondOfTheSummary(t *testing.T) {
+	s := newChannel(t, []string{backlog})
+	s.target.DigestInterval = day
+	s.scan("api", backlog, "CVE-1 CRITICAL")
+	status := &s.target.Policy.Status.Sinks[0]
+	status.SummaryTime = s.finding("api").Spec.History.ChangeTime
+	status.LastDigestTime = status.SummaryTime
+	s.deliverAfter(day)
+	s.Expect(s.lastText()).To(ContainSubstring("1 occurrence of 1 vulnerability added"))
+}
