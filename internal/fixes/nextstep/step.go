@@ -162,7 +162,7 @@ func stepOfPullRequest(u *candorv1alpha1.ImageUpdate) Step {
 	case pr.Wait != nil:
 		return stepOfWait(u, condition)
 	case pr.Caveat != "":
-		return Step{State: NeedsPerson, Reason: string(pr.Caveat), Message: condition.Message}
+		return stepOfCaveat(pr, condition)
 	case condition.Status == metav1.ConditionFalse: // Candor cannot confirm that the pull request is open and current
 		return stepOfGit(u, pr, condition)
 	case !isForOffer(u):
@@ -176,6 +176,16 @@ func stepOfPullRequest(u *candorv1alpha1.ImageUpdate) Step {
 	default:
 		return Step{State: Ready, Reason: condition.Reason}
 	}
+}
+
+// stepOfCaveat names the caveat, unless the condition explains it.
+func stepOfCaveat(pr *candorv1alpha1.PullRequestStatus, condition metav1.Condition) Step {
+	step := Step{State: NeedsPerson, Reason: string(pr.Caveat), Message: condition.Message}
+	followsRelease, hasCheckFailed := pr.State == "", condition.Status == metav1.ConditionFalse
+	if followsRelease || hasCheckFailed {
+		step.Message = join(fmt.Sprintf("Do not merge the pull request as it is (%s).", pr.Caveat), step.Message)
+	}
+	return step
 }
 
 // stepOfUnproven is for an open pull request whose image is not the one on offer.
@@ -299,7 +309,7 @@ func stepOfSearch(u *candorv1alpha1.ImageUpdate) Step {
 	default:
 		step := stepOfCondition(Blocked, ready)
 		if advice := u.Status.Advice; advice != nil {
-			step.Message, step.Cause = strings.TrimSuffix(ready.Message, " "+advice.Message), advice.Message
+			step.Cause = advice.Message
 		}
 		return step
 	}

@@ -50,6 +50,11 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 		{proposal + "pullRequest: {wait: {reason: Budget, resetTime: " + atNoon + "}}", Waiting, "", true},
 		{proposal + "pullRequest: {wait: {reason: OpenLimit}, nextCheckTime: " + atNoon + "}", Blocked, "", false},
 		{proposal + "pullRequest: {nextCheckTime: " + atNoon + "}, " + git("GitRateLimited"), Waiting, "Remedy.", true},
+		{"pullRequest: {state: Open, url: URL, caveat: Rejected}, " + git("GitUnavailable"), NeedsPerson, "(Rejected). Remedy.", false},
+		{
+			proposal + "pullRequest: {url: URL, caveat: Conflicting}, conditions: [{type: PullRequest, status: 'True', reason: PullRequestOpen}]",
+			NeedsPerson, "(Conflicting)", false,
+		},
 		{proposal + git("PullRequestMerged"), Waiting, "not deployed", false},
 		{proposal + git("NoProposal"), Waiting, "checking the proposal", false},
 		{proposal + "pullRequest: {wait: {reason: Scan}}, " + search("ScanForbidden"), Blocked, "Remedy.", false},
