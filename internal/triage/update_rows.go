@@ -31,7 +31,7 @@ type UpdateRow struct {
 	Removed   *candorv1alpha1.VulnerabilitySet `json:"removed,omitempty"`
 	Added     *candorv1alpha1.VulnerabilitySet `json:"added,omitempty"`
 	Remaining *candorv1alpha1.VulnerabilitySet `json:"remaining,omitempty"`
-	// Severity, IsExploited and IsOverdue describe the vulnerability that decides the row's position.
+	// Severity, IsExploited and IsOverdue describe the most urgent vulnerability that the update is for.
 	Severity    string `json:"severity"`
 	IsExploited bool   `json:"exploited,omitempty"`
 	IsOverdue   bool   `json:"overdue,omitempty"`
@@ -44,6 +44,9 @@ type UpdateRow struct {
 
 	Findings []*candorv1alpha1.Finding `json:"-"`
 	Urgency  urgency.Group             `json:"-"`
+
+	// position also covers the vulnerabilities that the update leaves.
+	position urgency.Entry
 }
 
 // NewUpdateRow describes one ImageUpdate, without its Findings and its urgency.
@@ -155,13 +158,20 @@ func (r *UpdateRow) add(u *candorv1alpha1.ImageUpdate, own []*candorv1alpha1.Fin
 		}
 	}
 	worst := r.Urgency.Worst
+	r.position = urgency.Most(r.position, worst)
+	for _, f := range own {
+		if open := urgency.OfFinding(f, now).Worst; nextstep.NeedsWork(open) {
+			r.position = urgency.Most(r.position, open)
+		}
+	}
 	r.Severity, r.IsExploited, r.IsOverdue = worst.Rank.String(), worst.IsExploited, worst.IsOverdue
 }
 
 // CompareUpdates puts the most urgent row first, and those that users have declined last.
 func CompareUpdates(a, b *UpdateRow) int {
 	return cmp.Or(
-		trueFirst(a.State != nextstep.Declined, b.State != nextstep.Declined), a.Urgency.Compare(b.Urgency), slices.Compare(a.ImageUpdates, b.ImageUpdates))
+		trueFirst(a.State != nextstep.Declined, b.State != nextstep.Declined),
+		a.position.Compare(b.position), a.Urgency.Compare(b.Urgency), slices.Compare(a.ImageUpdates, b.ImageUpdates))
 }
 
 // Title returns a text such as "nginx 1.27.1 → 1.27.5" or "chart store 1.0.0".

@@ -62,3 +62,13 @@ func TestEachImageOrChartHasOneRowForAnyOrder(t *testing.T) {
 		))
 	}
 }
+
+func TestARowKeepsTheRankOfWhatItsUpdateLeaves(t *testing.T) {
+	g := NewWithT(t)
+	rows := ListUpdates([]candorv1alpha1.ImageUpdate{
+		newUpdate(t, "team-a", "api", "proposal: {tag: v2, urgency: {count: 1, severity: CRITICAL}}"),
+		newUpdate(t, "team-a", "web", "proposal: {tag: v2, urgency: {count: 1, severity: MEDIUM}}"),
+	}, []*candorv1alpha1.Finding{new(newFinding("api", "CRITICAL")), new(newFinding("web", "HIGH", withExploits("CVE-1")))}, noon)
+	g.Expect(rows).To(HaveExactElements(HaveField("Image", "web"), HaveField("Image", "api")))
+	g.Expect(rows[0]).To(And(HaveField("Severity", "MEDIUM"), HaveField("IsExploited", false)), "the update gets no credit for it")
+}

@@ -36,9 +36,12 @@ func (u *Update) KindFor(id string, e urgency.Entry) (Kind, bool) {
 	case e.IsFixable:
 		return Rebuild, true
 	default:
-		return Mitigate, e.IsExploited
+		return Mitigate, NeedsWork(e)
 	}
 }
+
+// NeedsWork reports whether a vulnerability gets a Task even if no update removes it.
+func NeedsWork(e urgency.Entry) bool { return e.IsFixable || e.IsExploited }
 
 // AddVulnerabilities adds the open vulnerabilities of a container, and returns its Tasks. u can be nil.
 func (l *List) AddVulnerabilities(f *candorv1alpha1.Finding, u *Update, open iter.Seq2[string, urgency.Entry]) map[Kind]*Task {
