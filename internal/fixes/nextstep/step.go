@@ -210,6 +210,9 @@ func stepOfTradeOff(u *candorv1alpha1.ImageUpdate, action string) Step {
 	}
 }
 
+// orAwaitPullRequest is true in each mode, because an ImageUpdate does not show its mode before the first check in Git.
+const orAwaitPullRequest = "or wait for its pull request if fixes.mode is PullRequest"
+
 // stepOfOffer is for a proposal or a trade-off without an open pull request.
 func stepOfOffer(u *candorv1alpha1.ImageUpdate) Step {
 	pr, condition := cmp.Or(u.Status.PullRequest, &candorv1alpha1.PullRequestStatus{}), conditionOf(u, candorv1alpha1.ConditionPullRequest)
@@ -229,11 +232,11 @@ func stepOfOffer(u *candorv1alpha1.ImageUpdate) Step {
 	case offer.RunningIn != "": // the images were scanned separately, so no pull request follows
 		return stepOfCondition(NeedsPerson, conditionOf(u, candorv1alpha1.ConditionReady))
 	case opensNoPullRequests && u.Status.TradeOff != nil:
-		return stepOfTradeOff(u, "deploy the new version")
+		return stepOfTradeOff(u, "deploy the new version, "+orAwaitPullRequest)
 	case opensNoPullRequests:
 		return Step{
 			State: NeedsPerson, Reason: candorv1alpha1.ReasonProposed,
-			Message: "Deploy the new version. To get pull requests, set fixes.mode to PullRequest in the policy.",
+			Message: "Deploy the new version, " + orAwaitPullRequest + ".",
 		}
 	default:
 		return stepOfGit(u, pr, condition)
