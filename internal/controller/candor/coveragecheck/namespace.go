@@ -192,9 +192,14 @@ func (g *gap) advance(t timing) time.Time {
 	}
 }
 
+// awaitsFirstScan reports whether the summary has no covered container, which looks like a broken scanner.
+func (n *namespace) awaitsFirstScan() bool {
+	return n.summary.Checked > 0 && n.summary.CoveredContainers == 0
+}
+
 // updateSummary takes over the counts of the last check. Rescans and short-lived Pods must cost no write, so it waits until the counts
-// have differed for the grace period, unless fewer containers are uncovered or more are suppressed. It returns the end of that wait,
-// or zero.
+// have differed for the grace period, unless fewer containers are uncovered, more are suppressed, or the first one is covered. It returns
+// the end of that wait, or zero.
 func (n *namespace) updateSummary(t timing) time.Time {
 	current := Summary{Coverage: candorv1alpha1.Coverage{Containers: n.covered + int32(len(n.gaps)), CoveredContainers: n.covered}, Checked: 1}
 	current.SuppressedContainers = n.suppressed
@@ -206,9 +211,11 @@ func (n *namespace) updateSummary(t timing) time.Time {
 	}
 	isBetter := int32(len(n.gaps)) < n.summary.Containers-n.summary.CoveredContainers || n.suppressed > n.summary.SuppressedContainers
 	isFirst := n.summary.Checked == 0 || n.summary.WithoutScanner != current.WithoutScanner
+	isFirstScan := n.awaitsFirstScan() && n.covered > 0
+	isUrgent := isBetter || isFirst || isFirstScan
 	n.differsSince, n.summary.Failed = earliest(n.differsSince, t.now), 0
 	end := n.differsSince.Add(t.grace)
-	if current != n.summary && !isBetter && !isFirst && end.After(t.now) {
+	if current != n.summary && !isUrgent && end.After(t.now) {
 		return end
 	}
 	n.summary, n.differsSince = current, time.Time{}

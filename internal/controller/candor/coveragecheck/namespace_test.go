@@ -93,6 +93,19 @@ func TestSuccessiveShortPodsAreNotReported(t *testing.T) {
 	}
 }
 
+func TestOnlyTheFirstScannedContainerIsCountedAtOnce(t *testing.T) {
+	g, n := NewWithT(t), &namespace{}
+	count := func(containers ...coverage.Container) int32 {
+		n.trackGaps(snapshot{containers: containers}, start, grace)
+		n.updateSummary(timing{now: start, grace: grace})
+		return n.summary.CoveredContainers
+	}
+	web, db := coverage.Container{Name: "web"}, coverage.Container{Name: "db"}
+	g.Expect(count()).To(BeZero())
+	g.Expect(count(web)).To(BeEquivalentTo(1))
+	g.Expect(count(web, db)).To(BeEquivalentTo(1))
+}
+
 func TestAcceptedGapsAreCountedAtOnce(t *testing.T) {
 	g, n := NewWithT(t), &namespace{}
 	c := coverage.Container{Name: "web", Cause: coverage.Injected}

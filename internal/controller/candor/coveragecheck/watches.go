@@ -34,7 +34,7 @@ import (
 
 const (
 	// longInterval is the minimum time between the checks that changes cause in one namespace. shortInterval applies instead to a report
-	// that can resolve a Finding.
+	// that can resolve a Finding, or be the namespace's first.
 	longInterval  = 5 * time.Minute
 	shortInterval = 5 * time.Second
 	// changeDelay combines changes that belong together into one check.
@@ -126,7 +126,7 @@ func (r *Reconciler) handleReport(t findings.ReportType, report *pool.Report) {
 	interval := r.interval()
 	if n := r.namespaces[name]; n != nil {
 		n.lastReportChange = r.Clock.Now()
-		if n.hasFindingFor(subjects) {
+		if n.hasFindingFor(subjects) || n.awaitsFirstScan() {
 			interval = shortInterval
 		}
 	}
