@@ -5,6 +5,7 @@ package notify
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -55,11 +56,12 @@ func (s *survey) notifiedStage(f *candorv1alpha1.Finding, ids standing) stage {
 		return told
 	}
 	stored := s.track(f)
+	known := s.lastNotifiedState(stored)
 	if s.isInSummary(stored) {
-		return told
+		known = stored.current
 	}
 	beforeAbsence := stageAt(ids.period, ids.absenceStart) // the state of a Finding that has ended has no deadline
-	return min(told, max(s.lastNotifiedState(stored).stage(), beforeAbsence))
+	return min(told, max(known.stage(), beforeAbsence))
 }
 
 // deadlinesTimeOf returns the time up to which the sink was notified of f's deadlines. Earlier versions announced those of failed checks
@@ -78,6 +80,9 @@ func (e pendingEvent) isOnlyAboutDeadline() bool {
 // deadlineDelay returns how long the deadlines that have passed wait for those that follow. A backlog's deadlines are as far apart as its
 // first scans, and would otherwise be one message for each image.
 func (s *survey) deadlineDelay(pending []pendingEvent) time.Duration {
+	if s.awaitsStatuses() {
+		return changingRecheck
+	}
 	var first, last time.Time
 	for _, e := range pending {
 		if e.isOnlyAboutDeadline() {
@@ -99,6 +104,25 @@ func (s *survey) deadlineDelay(pending []pendingEvent) time.Duration {
 	return max(last.Sub(s.now)+max(s.GroupingDelay, changingRecheck), 0) // the last Finding's status must follow
 }
 
+// awaitsStatuses reports whether the Findings are catching up with their deadlines, as after an outage. The wait is limited, because a
+// Finding may be impossible to write.
+func (s *survey) awaitsStatuses() bool {
+	isBehind := func(f *candorv1alpha1.Finding) bool {
+		return !f.Status.DueTime.IsZero() && stageAt(s.firstPeriodOf(f), s.now) > stateOf(&f.Status).stage()
+	}
+	if !slices.ContainsFunc(s.findings, isBehind) {
+		s.News.behindSince = time.Time{}
+		return false
+	}
+	s.News.behindSince = earlier(s.News.behindSince, s.now)
+	return timeRemaining(s.News.behindSince, maxStormDelay, s.now) > 0
+}
+
+// firstPeriodOf returns the period that ends first. Unlike the others, it needs only the cached Finding.
+func (s *survey) firstPeriodOf(f *candorv1alpha1.Finding) deadline.Period {
+	return deadline.PeriodFor(s.Policies.For(findings.IdentityOf(f)), f, s.now)
+}
+
 // untoldStageTimes returns the past and future times at which open IDs reach a stage that the sink has yet to receive.
 func (s *survey) untoldStageTimes() []time.Time {
 	var times []time.Time
@@ -112,8 +136,8 @@ func (s *survey) untoldStageTimes() []time.Time {
 	for _, f := range s.findings {
 		switch {
 		case f.Status.DueTime.IsZero(), !s.subscribesToAny(candorv1alpha1.EventDueSoon, candorv1alpha1.EventOverdue):
-		case stateOf(&f.Status).stage() == onTime: // the cache is enough for the first deadline
-			add(deadline.PeriodFor(s.Policies.For(findings.IdentityOf(f)), f, s.now), s.now.Add(-quietPeriod))
+		case stateOf(&f.Status).stage() == onTime:
+			add(s.firstPeriodOf(f), s.now.Add(-quietPeriod))
 		default:
 			for _, g := range s.groupsOf(f) {
 				if g.closedTime.IsZero() {

@@ -45,6 +45,32 @@ func TestEachDeadlineOfABacklogIsOneMessage(t *testing.T) {
 	}
 }
 
+func TestDeadlinesThatPassDuringAnOutageAreOneMessage(t *testing.T) {
+	s := newBacklog(t, 10*time.Minute)
+	for i, age := range []time.Duration{6 * day, 8 * day} {
+		s.now = firstScan.Add(age)
+		s.restart()
+		for _, f := range s.findings[:3] {
+			s.change(f, s.withDeadline)
+		}
+		s.Expect(s.deliver()).To(BeEmpty())
+		s.Expect(s.deliverAfter(0)).To(HaveLen(8))
+		s.Expect(s.bodies).To(HaveLen(i + 1))
+	}
+}
+
+func TestAFindingThatCannotBeWrittenDelaysOtherDeadlinesOnlyBriefly(t *testing.T) {
+	s := newBacklog(t, 10*time.Minute)
+	s.now = firstScan.Add(8 * day)
+	for _, f := range s.findings[1:] {
+		s.change(f, s.withDeadline)
+	}
+	s.Expect(s.deliver()).To(BeEmpty())
+	s.now = s.now.Add(maxStormDelay)
+	s.Expect(s.deliver()).To(HaveLen(7))
+	s.Expect(s.deliverAfter(time.Hour)).To(ConsistOf("CVE-10 Overdue"))
+}
+
 func TestAnOverdueBacklogIsListedByImage(t *testing.T) {
 	s := newBacklog(t, time.Minute, withEvents("Overdue"))
 	s.deliverFrom(firstScan.Add(7*day), time.Hour)

@@ -18,10 +18,12 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 )
 
-// NewsMemory holds what a chat sink knows from each Finding, because the manager's cache omits the IDs. It only saves requests: all of it
-// follows from the Findings. The zero value is ready to use.
+// NewsMemory holds what a chat sink knows from each Finding, because the manager's cache omits the IDs. Its loss costs only requests
+// and time. The zero value is ready to use.
 type NewsMemory struct {
 	byFinding map[types.UID]recollection
+	// behindSince is the time since which some Finding's status has lagged behind its deadline.
+	behindSince time.Time
 }
 
 // recollection is what a sink knows from one version of a Finding.
