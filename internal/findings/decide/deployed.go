@@ -46,6 +46,9 @@ func (s *step) recentStartTime() time.Time {
 	if s.ID.Kind == "CronJob" { // its Pods are always new
 		return time.Time{}
 	}
+	if isScaledToZero := s.HasRevisions() && !s.HasReplicas; isScaledToZero {
+		return time.Time{}
+	}
 	containers, err := s.Lookup.StartedContainers(s.maxPodAge())
 	s.lookedUp(err)
 	start := s.Now // a scan can be faster than the first Pod
