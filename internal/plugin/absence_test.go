@@ -7,11 +7,13 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -20,6 +22,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/load"
+	"github.com/candor-dev/candor/internal/triage"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/rhacsserver"
 )
@@ -105,6 +108,31 @@ func TestWithCentralTheFullReportsAreRead(t *testing.T) {
 	output, messages := s.run(t, "fix", "statefulset/app-0", "-n=team-a")
 	g.Expect(output).To(MatchRegexp(`zlib +1\.2 .* 1\.3`))
 	g.Expect(messages).To(BeEmpty())
+}
+
+func TestCoverageNamesAnInitContainerThatCentralOmits(t *testing.T) {
+	s := &storedResources{}
+	t.Setenv("ROX_CLUSTER", "production")
+	startCentral(t, rhacsserver.NoFault, "production")
+	workload := builder.StatefulSet("team-a", "app-0")
+	workload.Spec.Template.Spec.InitContainers = []corev1.Container{{Name: "migrate", Image: "migrate:1"}}
+	pod := builder.Pod("team-a", "app-0-0", workload, "StatefulSet")
+	pod.Spec = workload.Spec.Template.Spec
+	s.put(t, load.Findings, newRecordedFinding("app-0", "rhacs"))
+	s.put(t, load.WorkloadKinds[slices.Index(triage.WorkloadKinds, "StatefulSet")], workload)
+	s.put(t, load.Pods, pod)
+	output, _ := s.run(t, "coverage", "-n=team-a")
+	NewWithT(t).Expect(output).To(MatchRegexp(`migrate .*InitContainer`))
+}
+
+func TestCoverageSkipsTheJobsOfAScannerWithoutReports(t *testing.T) {
+	s := &storedResources{}
+	s.put(t, load.Policies, builder.Policy("team-a", "default", []string{"trivy"}))
+	s.addWorkload(t, "app-0", nil, reportsMissing)
+	job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Name: "scan-vulnerabilityreport-5d9f8c6b5"}}
+	s.put(t, load.Pods, builder.Pod("team-a", job.Name+"-x7k2p", job, "Job"))
+	output, _ := s.run(t, "coverage", "-n=team-a")
+	NewWithT(t).Expect(output).To(And(ContainSubstring("StatefulSet/app-0"), Not(ContainSubstring(job.Name))))
 }
 
 func TestAFailedExportIsNamedAndDiscarded(t *testing.T) {

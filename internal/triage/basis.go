@@ -74,7 +74,7 @@ type Scope struct {
 // Basis returns the basis of all answers from s and the Scope.
 func (s *Search) Basis(ctx context.Context, in Scope) (Basis, error) {
 	var b Basis
-	containers, err := s.inventory.checkCoverage(ctx, in.Findings, in.Now)
+	containers, err := s.inventory.checkCoverage(ctx, in.Findings, s.Scanners, in.Now)
 	if err != nil {
 		return b, err
 	}

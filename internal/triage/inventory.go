@@ -170,12 +170,15 @@ func (c *inventory) templateImage(id findings.Identity) string {
 
 // checkCoverage returns the containers that run or are planned. The first call must follow the last change, and must not be concurrent
 // with others.
-func (c *inventory) checkCoverage(ctx context.Context, list []candorv1alpha1.Finding, now time.Time) ([]coverage.Container, error) {
+func (c *inventory) checkCoverage(
+	ctx context.Context, list []candorv1alpha1.Finding, scanners Scanners, now time.Time,
+) ([]coverage.Container, error) {
 	if c.checked != nil {
 		return c.checked, nil
 	}
 	checker := coverage.Checker{Cluster: c, Now: now, Types: slices.DeleteFunc(slices.Clone(c.types), func(t findings.ReportType) bool {
-		return t.Class != findings.ClassVulnerability || !c.hasReportsOf(t.Provider)
+		isUnused := scanners.UsesOnlyOthers(t.Provider) && !c.hasReportsOf(t.Provider)
+		return t.Class != findings.ClassVulnerability || isUnused
 	})}
 	checker.Findings = map[findings.Identity]*candorv1alpha1.Finding{}
 	for i := range list {

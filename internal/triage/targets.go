@@ -78,7 +78,7 @@ type preparation struct {
 
 // Prepare finds the reports and the Findings that Run must search. It must follow the last Add, and must not be concurrent with other calls.
 func (s *Search) Prepare(ctx context.Context, list []candorv1alpha1.Finding, now time.Time) error {
-	containers, err := s.inventory.checkCoverage(ctx, list, now)
+	containers, err := s.inventory.checkCoverage(ctx, list, s.Scanners, now)
 	if err != nil {
 		return err
 	}
