@@ -154,6 +154,7 @@ metadata:
           },
           "spec": {
             "clusterResources": true,
+            "exploitedMinSeverity": "LOW",
             "minSeverity": "HIGH",
             "providers": [
               "trivy",
@@ -673,12 +674,12 @@ metadata:
           }
         }
       ]
-    candor.dev/optional-dependencies: '[{"gvks":[{"group":"aquasecurity.github.io","kind":"VulnerabilityReport","version":"v1alpha1"},{"group":"aquasecurity.github.io","kind":"ConfigAuditReport","version":"v1alpha1"},{"group":"aquasecurity.github.io","kind":"RbacAssessmentReport","version":"v1alpha1"},{"group":"aquasecurity.github.io","kind":"ExposedSecretReport","version":"v1alpha1"},{"group":"aquasecurity.github.io","kind":"InfraAssessmentReport","version":"v1alpha1"}],"packageName":"trivy-operator","versionRange":">=0.20.0
+    candor.dev/optional-dependencies: '[{"gvks":[{"group":"aquasecurity.github.io","kind":"VulnerabilityReport","version":"v1alpha1"},{"group":"aquasecurity.github.io","kind":"ConfigAuditReport","version":"v1alpha1"},{"group":"aquasecurity.github.io","kind":"RbacAssessmentReport","version":"v1alpha1"},{"group":"aquasecurity.github.io","kind":"ExposedSecretReport","version":"v1alpha1"},{"group":"aquasecurity.github.io","kind":"InfraAssessmentReport","version":"v1alpha1"}],"packageName":"trivy-operator","versionRange":">=0.32.0
       <1.0.0"},{"gvks":[{"group":"compliance.openshift.io","kind":"ComplianceCheckResult","version":"v1alpha1"},{"group":"compliance.openshift.io","kind":"ComplianceScan","version":"v1alpha1"}],"packageName":"compliance-operator","versionRange":">=1.0.0"},{"packageName":"rhacs-operator","versionRange":">=4.5.0"}]'
     capabilities: Basic Install
     categories: Security, Monitoring, Logging & Tracing
     certified: "false"
-    containerImage: ghcr.io/candor-dev/candor:v0.6.0
+    containerImage: ghcr.io/candor-dev/candor:v0.7.0
     createdAt: "2026-11-30T00:00:00Z"
     description: Follows a new CVE from your scanner's report to its fix, and manages
       Grafana Fleet Management with custom resources
@@ -692,13 +693,13 @@ metadata:
     features.operators.openshift.io/token-auth-aws: "false"
     features.operators.openshift.io/token-auth-azure: "false"
     features.operators.openshift.io/token-auth-gcp: "false"
-    olm.skipRange: '>=0.0.0 <0.6.0'
+    olm.skipRange: '>=0.0.0 <0.7.0'
     operator.openshift.io/uninstall-message: Before you uninstall Candor, delete all
       Pipelines and Collectors. Only Candor can remove their finalizers. If you delete
       a Subscription, the CRDs and the other custom resources stay in the cluster.
       If you delete a ClusterExtension, OLM v1 deletes all Findings, policies and
       Suppressions.
-    operatorframework.io/initialization-resource: '{"apiVersion":"candor.dev/v1alpha1","kind":"ClusterSignalPolicy","metadata":{"name":"platform"},"spec":{"providers":["trivy","trivy/config","trivy/rbac","coverage"],"clusterResources":true,"minSeverity":"HIGH"}}'
+    operatorframework.io/initialization-resource: '{"apiVersion":"candor.dev/v1alpha1","kind":"ClusterSignalPolicy","metadata":{"name":"platform"},"spec":{"providers":["trivy","trivy/config","trivy/rbac","coverage"],"clusterResources":true,"minSeverity":"HIGH","exploitedMinSeverity":"LOW"}}'
     operatorframework.io/suggested-namespace: candor-system
     operators.openshift.io/valid-subscription: '[]'
     operators.operatorframework.io/builder: operator-sdk-v1.42.3
@@ -712,7 +713,7 @@ metadata:
     operatorframework.io/arch.ppc64le: supported
     operatorframework.io/arch.s390x: supported
     operatorframework.io/os.linux: supported
-  name: candor.v0.6.0
+  name: candor.v0.7.0
   namespace: placeholder
 spec:
   apiservicedefinitions: {}
@@ -1044,11 +1045,11 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:HIGH
         - urn:alm:descriptor:com.tectonic.ui:select:CRITICAL
       - description: fixes configures the search for images that remove vulnerabilities.
-          It requires the trivy provider.
+          It requires the trivy or rhacs provider.
         displayName: Fixes
         path: fixes
       - description: |-
-          mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has Trivy Operator scan newer
+          mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has the scanner scan newer
           ones, and records the results in ImageUpdates. With PullRequest, Candor also opens pull requests in spec.gitOpsRepo. Defaults to
           Disabled.
         displayName: Mode
@@ -1145,7 +1146,7 @@ spec:
         path: budget
       - description: |-
           conditions contains the Ready and ProviderAvailable conditions, and may also contain Notifying, Receiving, ReceiverFull,
-          BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect, FixesBlocked and InstallationIncomplete.
+          BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect, FixesBlocked, GitAvailable and InstallationIncomplete.
         displayName: Conditions
         path: conditions
         x-descriptors:
@@ -1344,12 +1345,12 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:HIGH
         - urn:alm:descriptor:com.tectonic.ui:select:CRITICAL
       - description: |-
-          fixes configures the search for images that remove vulnerabilities. It requires the trivy provider, and does not apply to a namespace
-          in which a SignalPolicy sets spec.fixes.
+          fixes configures the search for images that remove vulnerabilities. It requires the trivy or rhacs provider, and does not apply to a
+          namespace in which a SignalPolicy sets spec.fixes.
         displayName: Fixes
         path: fixes
       - description: |-
-          mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has Trivy Operator scan newer
+          mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has the scanner scan newer
           ones, and records the results in ImageUpdates. With PullRequest, Candor also opens pull requests in the repository from which Flux or
           Argo CD deploys the workload. Defaults to Disabled.
         displayName: Mode
@@ -1444,7 +1445,7 @@ spec:
         path: clusterResourceNamespace
       - description: |-
           conditions contains the Ready and ProviderAvailable conditions, and may also contain Notifying, Receiving, ReceiverFull,
-          BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect, FixesBlocked and InstallationIncomplete.
+          BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect, FixesBlocked, GitAvailable and InstallationIncomplete.
         displayName: Conditions
         path: conditions
         x-descriptors:
@@ -1984,8 +1985,8 @@ spec:
         path: tokens
       version: v1alpha1
     - description: |-
-        ImageUpdate records the search for a better version of one running image in a namespace. Candor creates ImageUpdates if a SignalPolicy
-        or ClusterSignalPolicy sets spec.fixes.mode, and proposes only images that the cluster's scanner has scanned.
+        ImageUpdate records the search for a better version of one running image, for one origin in a namespace. Candor creates ImageUpdates if
+        a SignalPolicy or ClusterSignalPolicy sets spec.fixes.mode, and proposes only images that the cluster's scanner has scanned.
       displayName: Image Update
       kind: ImageUpdate
       name: imageupdates.candor.dev
@@ -2033,6 +2034,10 @@ spec:
           or last applied.
         displayName: Signal policy
         path: policy
+      - description: provider is the provider that reported the image and scans its
+          candidates, such as "rhacs". This field is unset for "trivy".
+        displayName: Provider
+        path: provider
       - description: |-
           urgency describes the most urgent unsuppressed vulnerabilities that have a fix. It decides the order of scans. This field is unset if
           there are none.
@@ -2047,7 +2052,7 @@ spec:
       statusDescriptors:
       - description: |-
           advice is the next step if there is no better image, if an operator or OLM manages the workload, or if a better image
-          needs newer CRDs.
+          needs newer CRDs or only a restart.
         displayName: Advice
         path: advice
       - description: candidates lists the images that Candor compares with the running
@@ -2068,16 +2073,22 @@ spec:
         path: origin
       - description: |-
           proposal is the best candidate whose verdict is Better. While a pull request is open, the proposal changes only if a scan rejects it,
-          or if another candidate removes more exploited or CRITICAL vulnerabilities. This field is unset if the ImageUpdate is obsolete.
+          or if another candidate removes more exploited or CRITICAL vulnerabilities. This field is unset if the ImageUpdate is obsolete,
+          or if tradeOff is set.
         displayName: Proposal
         path: proposal
       - description: pullRequest is the state of the change in Git.
         displayName: Pull request
         path: pullRequest
-      - description: state is Scanning, Proposed, PullRequestOpen, NoBetterImage,
+      - description: state is Scanning, Proposed, TradeOff, PullRequestOpen, NoBetterImage,
           NoCandidates, Ignored, Unknown or Obsolete.
         displayName: State
         path: state
+      - description: |-
+          tradeOff is the best candidate whose verdict is TradeOff. It is set instead of proposal if no candidate is Better, or if it removes
+          more exploited vulnerabilities. A person must decide, so its pull request is a draft.
+        displayName: Trade-off
+        path: tradeOff
       version: v1alpha1
     - description: Pipeline is a configuration pipeline in Grafana Fleet Management.
         It defines a configuration and selects the collectors that receive it.
@@ -2640,8 +2651,9 @@ spec:
 
     * **One Finding per container or resource**, across rescans and rollouts. Candor reads reports from Trivy Operator, RHACS, the
       Compliance Operator and Kyverno, and reports containers that no scanner covers.
-    * **Messages for each vulnerability**, in Slack, Teams, Alertmanager or a webhook, routed to the owning team.
-    * **Pull requests** on GitHub, GitLab or Gitea for workloads that Flux or Argo CD deploys. They require Trivy Operator.
+    * **Messages for each vulnerability**, in Slack, Teams, email, Alertmanager or a webhook, routed to the owning team.
+    * **Pull requests** on GitHub, GitLab or Gitea for workloads that Flux or Argo CD deploys. Trivy Operator or RHACS scans
+      the fixes. RHACS support has not been tried with a real Central.
     * **Priorities and deadlines**, from severity, known exploits and EPSS scores.
     * **Suppressions and VEX** for the risks that you accept, each with a reason.
     * **A web page** that shows each user what Kubernetes RBAC allows, and reports for an audit.
@@ -2654,29 +2666,30 @@ spec:
        `operators` with the operator's namespace:
 
        ```
-       kubectl apply -n operators -f https://github.com/candor-dev/candor/releases/download/v0.6.0/admission.yaml
+       kubectl apply -n operators -f https://github.com/candor-dev/candor/releases/download/v0.7.0/admission.yaml
        ```
 
-    2. Create the example ClusterSignalPolicy, which selects the HIGH and CRITICAL problems in all namespaces, and the example
-       OperatingPolicy, which downloads the lists of exploited vulnerabilities.
-    3. Open the *Finding* tab, or run `kubectl get findings -A`.
-    4. [Get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/v0.6.0/docs/operations/olm.md#get-a-message-and-a-pull-request).
+    2. Create the example OperatingPolicy, which downloads the lists of exploited vulnerabilities. Then create the example
+       ClusterSignalPolicy, which selects those and the HIGH and CRITICAL problems in all namespaces. With
+       [RHACS](https://github.com/candor-dev/candor/blob/v0.7.0/docs/guides/findings/openshift-scanners.md), use the providers `rhacs` and `coverage`.
+    3. Read the policies' conditions, or run `kubectl candor check`. Then open the *Finding* tab.
+    4. [Get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/v0.7.0/docs/operations/olm.md#get-a-message-and-a-pull-request).
 
     ## Trivy Operator
 
     You can install Trivy Operator before or after Candor. Install
     [Trivy Operator by Aqua Security](https://github.com/aquasecurity/trivy-operator) with its Helm chart and
-    [Candor's values](https://github.com/candor-dev/candor/blob/v0.6.0/docs/guides/findings/trivy.md#install). The *Community Trivy
+    [Candor's values](https://github.com/candor-dev/candor/blob/v0.7.0/docs/guides/findings/trivy.md#install). The *Community Trivy
     Operator* in OpenShift's catalog is a different product, and Candor does not read its VulnerabilityReports.
 
     ## Permissions
 
     Candor does not change workloads. It can read only the Secrets `candor-git`, `candor-registry` and `candor-sinks` in its own
     namespace, unless you create a Role for another.
-    The [permissions reference](https://github.com/candor-dev/candor/blob/v0.6.0/docs/reference/rbac.md) explains each permission.
+    The [permissions reference](https://github.com/candor-dev/candor/blob/v0.7.0/docs/reference/rbac.md) explains each permission.
 
     Grafana Fleet Management is off by default because OLM gives users with the `edit` role permission to create resources that
-    affect a whole stack. [Enable it](https://github.com/candor-dev/candor/blob/v0.6.0/docs/operations/olm.md#enable-fleet-management) in the
+    affect a whole stack. [Enable it](https://github.com/candor-dev/candor/blob/v0.7.0/docs/operations/olm.md#enable-fleet-management) in the
     Subscription or in the settings ConfigMap.
   displayName: Candor
   icon:
@@ -3031,7 +3044,7 @@ spec:
                   valueFrom:
                     fieldRef:
                       fieldPath: metadata.uid
-                image: ghcr.io/candor-dev/candor:v0.6.0
+                image: ghcr.io/candor-dev/candor:v0.7.0
                 livenessProbe:
                   httpGet:
                     path: /healthz
@@ -3183,7 +3196,7 @@ spec:
   - fleet management
   links:
   - name: Documentation
-    url: https://github.com/candor-dev/candor/tree/v0.6.0/docs
+    url: https://github.com/candor-dev/candor/tree/v0.7.0/docs
   - name: Source
     url: https://github.com/candor-dev/candor
   - name: Trivy Operator (optional)
@@ -3197,11 +3210,11 @@ spec:
     name: The Candor Authors
     url: https://github.com/candor-dev/candor
   relatedImages:
-  - image: ghcr.io/candor-dev/candor:v0.6.0
+  - image: ghcr.io/candor-dev/candor:v0.7.0
     name: manager
   - image: registry.redhat.io/openshift4/ose-oauth-proxy-rhel9:v4.20
     name: shared-page-proxy
-  version: 0.6.0
+  version: 0.7.0
   webhookdefinitions:
   - admissionReviewVersions:
     - v1

@@ -286,6 +286,63 @@ spec:
                     maxItems: 32
                     type: array
                     x-kubernetes-list-type: atomic
+                  suppressedExploited:
+                    description: |-
+                      suppressedExploited lists up to 25 vulnerabilities that have known exploits and are suppressed, either in every package or with the
+                      whole Finding. The most recent additions to the KEV catalog come first.
+                    items:
+                      description: SuppressedExploit is a suppressed vulnerability
+                        that has known exploits.
+                      properties:
+                        dateAdded:
+                          description: dateAdded is the date when the vulnerability
+                            was added to the KEV catalog, such as 2021-12-10.
+                          maxLength: 10
+                          type: string
+                        dueDate:
+                          description: dueDate is the date by which US federal agencies
+                            must fix the vulnerability.
+                          maxLength: 10
+                          type: string
+                        exploitedTime:
+                          description: |-
+                            exploitedTime is the time when Candor learned that the Suppression hides an exploited vulnerability in this Finding. This field is
+                            unset if the exploit was known before the vulnerability was suppressed.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        id:
+                          description: id is the ID of the vulnerability, such as
+                            CVE-2021-44228.
+                          maxLength: 64
+                          minLength: 1
+                          type: string
+                        ransomware:
+                          description: ransomware is true if the vulnerability is
+                            known to be used in ransomware attacks.
+                          type: boolean
+                        suppressedBy:
+                          description: suppressedBy names a Suppression that matches
+                            the vulnerability. Other kinds have the form ClusterSuppression/NAME
+                            or VEXSource/NAME.
+                          maxLength: 272
+                          minLength: 1
+                          type: string
+                      required:
+                      - id
+                      - suppressedBy
+                      type: object
+                    maxItems: 25
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  suppressedExploitedTotal:
+                    description: |-
+                      suppressedExploitedTotal is the number of suppressed vulnerabilities that have known exploits. This field is unset if no entry is
+                      suppressed, or if Candor has not compared the suppressed entries with the KEV catalog.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 0
+                    type: integer
                   top:
                     description: top lists up to 25 of the most severe entries. If
                       the entries are large, Candor lists fewer of them to limit the
@@ -536,6 +593,13 @@ spec:
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
+                        deployedTime:
+                          description: |-
+                            deployedTime is the time of the deployment or rollback that brought an exploited entry into the workload. This field is unset if a
+                            rescan added the entry to an existing Finding.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
                         dueTime:
                           description: dueTime is the deadline that the entry had
                             when it was closed. This field is set only for closed
@@ -761,6 +825,13 @@ spec:
                           description: |-
                             deadlineStartTime is the time from which the deadline is calculated, if it differs from firstSeenTime. When a suppression ends, this
                             time moves forward by the duration of the suppression.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        deployedTime:
+                          description: |-
+                            deployedTime is the time of the deployment or rollback that brought an exploited entry into the workload. This field is unset if a
+                            rescan added the entry to an existing Finding.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string

@@ -52,8 +52,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          ImageUpdate records the search for a better version of one running image in a namespace. Candor creates ImageUpdates if a SignalPolicy
-          or ClusterSignalPolicy sets spec.fixes.mode, and proposes only images that the cluster's scanner has scanned.
+          ImageUpdate records the search for a better version of one running image, for one origin in a namespace. Candor creates ImageUpdates if
+          a SignalPolicy or ClusterSignalPolicy sets spec.fixes.mode, and proposes only images that the cluster's scanner has scanned.
         properties:
           apiVersion:
             description: |-
@@ -154,6 +154,11 @@ spec:
                   applies, or last applied.
                 maxLength: 253
                 type: string
+              provider:
+                description: provider is the provider that reported the image and
+                  scans its candidates, such as "rhacs". This field is unset for "trivy".
+                maxLength: 63
+                type: string
               urgency:
                 description: |-
                   urgency describes the most urgent unsuppressed vulnerabilities that have a fix. It decides the order of scans. This field is unset if
@@ -202,11 +207,12 @@ spec:
               advice:
                 description: |-
                   advice is the next step if there is no better image, if an operator or OLM manages the workload, or if a better image
-                  needs newer CRDs.
+                  needs newer CRDs or only a restart.
                 properties:
                   action:
-                    description: action is Rebuild, AwaitFix, ChangeRelease, ChangeResource,
-                      ApproveInstallPlan, UpdateOperator or UpdateInstallation.
+                    description: action is Rebuild, ChangeTag, Restart, AwaitFix,
+                      ChangeRelease, ChangeResource, ApproveInstallPlan, UpdateOperator
+                      or UpdateInstallation.
                     maxLength: 64
                     minLength: 1
                     type: string
@@ -228,9 +234,9 @@ spec:
                     running image.
                   properties:
                     added:
-                      description: added contains the vulnerabilities of any severity
-                        that only the candidate has, or that are more severe in the
-                        candidate.
+                      description: added contains the unsuppressed vulnerabilities
+                        of any severity that only the candidate has, or that are more
+                        severe in the candidate.
                       properties:
                         bySeverity:
                           description: bySeverity contains the number of vulnerabilities
@@ -322,6 +328,107 @@ spec:
                       required:
                       - total
                       type: object
+                    addedSuppressed:
+                      description: |-
+                        addedSuppressed is like added, but contains the vulnerabilities that are suppressed for all containers. The verdict ignores them. A
+                        vulnerability that has known exploits counts as added even if it is suppressed.
+                      properties:
+                        bySeverity:
+                          description: bySeverity contains the number of vulnerabilities
+                            for each severity.
+                          properties:
+                            critical:
+                              description: critical is the number of entries with
+                                severity CRITICAL.
+                              format: int32
+                              maximum: 2147483647
+                              minimum: 0
+                              type: integer
+                            high:
+                              description: high is the number of entries with severity
+                                HIGH.
+                              format: int32
+                              maximum: 2147483647
+                              minimum: 0
+                              type: integer
+                            low:
+                              description: low is the number of entries with severity
+                                LOW.
+                              format: int32
+                              maximum: 2147483647
+                              minimum: 0
+                              type: integer
+                            medium:
+                              description: medium is the number of entries with severity
+                                MEDIUM.
+                              format: int32
+                              maximum: 2147483647
+                              minimum: 0
+                              type: integer
+                            unknown:
+                              description: unknown is the number of entries without
+                                a severity.
+                              format: int32
+                              maximum: 2147483647
+                              minimum: 0
+                              type: integer
+                          type: object
+                        exploited:
+                          description: exploited is the number of vulnerabilities
+                            that have known exploits.
+                          format: int32
+                          maximum: 2147483647
+                          minimum: 0
+                          type: integer
+                        top:
+                          description: top lists up to 20 vulnerabilities, sorted
+                            by known exploits and severity.
+                          items:
+                            description: Vulnerability is a vulnerability in an image.
+                            properties:
+                              exploited:
+                                description: exploited is true if the vulnerability
+                                  has known exploits.
+                                type: boolean
+                              id:
+                                description: id is the ID of the vulnerability, such
+                                  as CVE-2024-1234.
+                                maxLength: 64
+                                minLength: 1
+                                type: string
+                              package:
+                                description: package is the name of one of the vulnerable
+                                  packages.
+                                maxLength: 128
+                                type: string
+                              severity:
+                                description: 'severity is the severity that the scanner
+                                  reported: LOW, MEDIUM, HIGH, CRITICAL or UNKNOWN.'
+                                maxLength: 16
+                                minLength: 1
+                                type: string
+                            required:
+                            - id
+                            - severity
+                            type: object
+                          maxItems: 20
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        total:
+                          description: total is the number of vulnerabilities.
+                          format: int32
+                          maximum: 2147483647
+                          minimum: 0
+                          type: integer
+                      required:
+                      - total
+                      type: object
+                    additionsHash:
+                      description: additionsHash lets Candor detect that an added
+                        vulnerability has other Suppressions or exploits now. The
+                        format is internal to Candor.
+                      maxLength: 64
+                      type: string
                     chart:
                       description: |-
                         chart is set if a Helm chart sets the image. tag and digest then describe the image that this version of the chart sets, and the
@@ -712,8 +819,9 @@ spec:
                       - total
                       type: object
                     removesAllFixable:
-                      description: removesAllFixable is true if the verdict is Better,
-                        and none of the remaining vulnerabilities has a fix.
+                      description: removesAllFixable is true if the verdict is Better
+                        or TradeOff, and none of the remaining vulnerabilities has
+                        a fix.
                       type: boolean
                     runningIn:
                       description: |-
@@ -776,8 +884,9 @@ spec:
                       - severity
                       type: object
                     verdict:
-                      description: verdict is Better, Rejected, Unknown or Skipped.
-                        This field is unset while the candidate awaits a scan.
+                      description: verdict is Better, TradeOff, Rejected, Unknown
+                        or Skipped. This field is unset while the candidate awaits
+                        a scan.
                       maxLength: 64
                       type: string
                   required:
@@ -949,12 +1058,13 @@ spec:
               proposal:
                 description: |-
                   proposal is the best candidate whose verdict is Better. While a pull request is open, the proposal changes only if a scan rejects it,
-                  or if another candidate removes more exploited or CRITICAL vulnerabilities. This field is unset if the ImageUpdate is obsolete.
+                  or if another candidate removes more exploited or CRITICAL vulnerabilities. This field is unset if the ImageUpdate is obsolete,
+                  or if tradeOff is set.
                 properties:
                   added:
-                    description: added contains the vulnerabilities of any severity
-                      that only the candidate has, or that are more severe in the
-                      candidate.
+                    description: added contains the unsuppressed vulnerabilities of
+                      any severity that only the candidate has, or that are more severe
+                      in the candidate.
                     properties:
                       bySeverity:
                         description: bySeverity contains the number of vulnerabilities
@@ -1046,6 +1156,107 @@ spec:
                     required:
                     - total
                     type: object
+                  addedSuppressed:
+                    description: |-
+                      addedSuppressed is like added, but contains the vulnerabilities that are suppressed for all containers. The verdict ignores them. A
+                      vulnerability that has known exploits counts as added even if it is suppressed.
+                    properties:
+                      bySeverity:
+                        description: bySeverity contains the number of vulnerabilities
+                          for each severity.
+                        properties:
+                          critical:
+                            description: critical is the number of entries with severity
+                              CRITICAL.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          high:
+                            description: high is the number of entries with severity
+                              HIGH.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          low:
+                            description: low is the number of entries with severity
+                              LOW.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          medium:
+                            description: medium is the number of entries with severity
+                              MEDIUM.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          unknown:
+                            description: unknown is the number of entries without
+                              a severity.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                        type: object
+                      exploited:
+                        description: exploited is the number of vulnerabilities that
+                          have known exploits.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
+                      top:
+                        description: top lists up to 20 vulnerabilities, sorted by
+                          known exploits and severity.
+                        items:
+                          description: Vulnerability is a vulnerability in an image.
+                          properties:
+                            exploited:
+                              description: exploited is true if the vulnerability
+                                has known exploits.
+                              type: boolean
+                            id:
+                              description: id is the ID of the vulnerability, such
+                                as CVE-2024-1234.
+                              maxLength: 64
+                              minLength: 1
+                              type: string
+                            package:
+                              description: package is the name of one of the vulnerable
+                                packages.
+                              maxLength: 128
+                              type: string
+                            severity:
+                              description: 'severity is the severity that the scanner
+                                reported: LOW, MEDIUM, HIGH, CRITICAL or UNKNOWN.'
+                              maxLength: 16
+                              minLength: 1
+                              type: string
+                          required:
+                          - id
+                          - severity
+                          type: object
+                        maxItems: 20
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      total:
+                        description: total is the number of vulnerabilities.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
+                    required:
+                    - total
+                    type: object
+                  additionsHash:
+                    description: additionsHash lets Candor detect that an added vulnerability
+                      has other Suppressions or exploits now. The format is internal
+                      to Candor.
+                    maxLength: 64
+                    type: string
                   chart:
                     description: |-
                       chart is set if a Helm chart sets the image. tag and digest then describe the image that this version of the chart sets, and the
@@ -1432,8 +1643,9 @@ spec:
                     - total
                     type: object
                   removesAllFixable:
-                    description: removesAllFixable is true if the verdict is Better,
-                      and none of the remaining vulnerabilities has a fix.
+                    description: removesAllFixable is true if the verdict is Better
+                      or TradeOff, and none of the remaining vulnerabilities has a
+                      fix.
                     type: boolean
                   runningIn:
                     description: |-
@@ -1496,8 +1708,8 @@ spec:
                     - severity
                     type: object
                   verdict:
-                    description: verdict is Better, Rejected, Unknown or Skipped.
-                      This field is unset while the candidate awaits a scan.
+                    description: verdict is Better, TradeOff, Rejected, Unknown or
+                      Skipped. This field is unset while the candidate awaits a scan.
                     maxLength: 64
                     type: string
                 required:
@@ -1522,9 +1734,9 @@ spec:
                     maxLength: 253
                     type: string
                   caveat:
-                    description: caveat is Rejected, Superseded, Outdated or Conflicting.
-                      It is set if Candor cannot close, correct or yet replace the
-                      open pull request.
+                    description: |-
+                      caveat is Rejected, Superseded, Outdated, Conflicting or Withdrawn. It is set if Candor cannot close, correct or yet replace the open
+                      pull request.
                     maxLength: 64
                     type: string
                   commentedCaveat:
@@ -1538,9 +1750,9 @@ spec:
                     maxLength: 64
                     type: string
                   declinedTags:
-                    description: declinedTags lists the tags whose pull requests a
-                      user closed or reverted. Candor does not propose these tags
-                      again.
+                    description: |-
+                      declinedTags lists the tags whose pull requests a user closed or reverted. Candor does not propose these tags again. If a pull
+                      request changed only the digest, the list has that digest instead of the tag.
                     items:
                       maxLength: 128
                       type: string
@@ -1556,6 +1768,18 @@ spec:
                       proposes.
                     maxLength: 160
                     type: string
+                  draft:
+                    description: draft is true while the pull request is a draft.
+                    type: boolean
+                  draftsUnsupported:
+                    description: draftsUnsupported is true if the repository has refused
+                      a draft. A trade-off then gets no pull request.
+                    type: boolean
+                  external:
+                    description: external is true if a user or another tool opened
+                      the pull request. Candor has checked only that it sets the scanned
+                      version.
+                    type: boolean
                   inputsHash:
                     description: inputsHash lets Candor detect that the proposal or
                       the settings have changed. The format is internal to Candor.
@@ -1565,6 +1789,10 @@ spec:
                     description: |-
                       leftAlone is true if a user has changed or reopened the pull request, or if it was opened for another namespace or cluster. Candor
                       never closes such a pull request.
+                    type: boolean
+                  needsComment:
+                    description: needsComment is true until Candor has added the result
+                      of the scan to an external pull request.
                     type: boolean
                   needsLabels:
                     description: needsLabels is true until Candor has added the labels
@@ -1640,6 +1868,10 @@ spec:
                       no longer matches the scan. The format is internal to Candor.
                     maxLength: 64
                     type: string
+                  shared:
+                    description: shared is true if another ImageUpdate in the cluster
+                      manages the pull request.
+                    type: boolean
                   state:
                     description: |-
                       state is Reserved, Open, Merged, Reverted, Declined, Closed or Paused. This field is unset if Candor has not tried to open a pull
@@ -1670,9 +1902,9 @@ spec:
                         minLength: 1
                         type: string
                       resetTime:
-                        description: resetTime is the time when the budgets have room
-                          again, if the reason is Budget. More urgent proposals can
-                          use that room first.
+                        description: |-
+                          resetTime is the time when the budgets have room again, if the reason is Budget. This field is unset if more urgent proposals will
+                          use that room.
                         format: date-time
                         pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                         type: string
@@ -1725,6 +1957,12 @@ spec:
                     description: revisionHash lets Candor detect that a chart's release
                       has been deployed again. The format is internal to Candor.
                     maxLength: 64
+                    type: string
+                  variantTag:
+                    description: |-
+                      variantTag is the newest tag whose suffix differs from the running one only in numbers, such as 3.4.6-alpine3.21 for
+                      3.4.1-alpine3.19. The numbers can select another runtime, so the tag is not a candidate.
+                    maxLength: 128
                     type: string
                 required:
                 - nextTime
@@ -1799,6 +2037,20 @@ spec:
                       applies. Otherwise, they are in the ImageUpdate's namespace.
                     maxLength: 63
                     type: string
+                  provider:
+                    description: provider is the value of spec.provider when the scan
+                      started.
+                    maxLength: 63
+                    type: string
+                  requests:
+                    description: requests identifies the images in a running scan
+                      that needs no Jobs. The format is internal to Candor.
+                    items:
+                      maxLength: 63
+                      type: string
+                    maxItems: 96
+                    type: array
+                    x-kubernetes-list-type: atomic
                   startTime:
                     description: startTime is the time when the scan started.
                     format: date-time
@@ -1815,10 +2067,670 @@ spec:
                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
               state:
-                description: state is Scanning, Proposed, PullRequestOpen, NoBetterImage,
-                  NoCandidates, Ignored, Unknown or Obsolete.
+                description: state is Scanning, Proposed, TradeOff, PullRequestOpen,
+                  NoBetterImage, NoCandidates, Ignored, Unknown or Obsolete.
                 maxLength: 64
                 type: string
+              tradeOff:
+                description: |-
+                  tradeOff is the best candidate whose verdict is TradeOff. It is set instead of proposal if no candidate is Better, or if it removes
+                  more exploited vulnerabilities. A person must decide, so its pull request is a draft.
+                properties:
+                  added:
+                    description: added contains the unsuppressed vulnerabilities of
+                      any severity that only the candidate has, or that are more severe
+                      in the candidate.
+                    properties:
+                      bySeverity:
+                        description: bySeverity contains the number of vulnerabilities
+                          for each severity.
+                        properties:
+                          critical:
+                            description: critical is the number of entries with severity
+                              CRITICAL.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          high:
+                            description: high is the number of entries with severity
+                              HIGH.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          low:
+                            description: low is the number of entries with severity
+                              LOW.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          medium:
+                            description: medium is the number of entries with severity
+                              MEDIUM.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          unknown:
+                            description: unknown is the number of entries without
+                              a severity.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                        type: object
+                      exploited:
+                        description: exploited is the number of vulnerabilities that
+                          have known exploits.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
+                      top:
+                        description: top lists up to 20 vulnerabilities, sorted by
+                          known exploits and severity.
+                        items:
+                          description: Vulnerability is a vulnerability in an image.
+                          properties:
+                            exploited:
+                              description: exploited is true if the vulnerability
+                                has known exploits.
+                              type: boolean
+                            id:
+                              description: id is the ID of the vulnerability, such
+                                as CVE-2024-1234.
+                              maxLength: 64
+                              minLength: 1
+                              type: string
+                            package:
+                              description: package is the name of one of the vulnerable
+                                packages.
+                              maxLength: 128
+                              type: string
+                            severity:
+                              description: 'severity is the severity that the scanner
+                                reported: LOW, MEDIUM, HIGH, CRITICAL or UNKNOWN.'
+                              maxLength: 16
+                              minLength: 1
+                              type: string
+                          required:
+                          - id
+                          - severity
+                          type: object
+                        maxItems: 20
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      total:
+                        description: total is the number of vulnerabilities.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
+                    required:
+                    - total
+                    type: object
+                  addedSuppressed:
+                    description: |-
+                      addedSuppressed is like added, but contains the vulnerabilities that are suppressed for all containers. The verdict ignores them. A
+                      vulnerability that has known exploits counts as added even if it is suppressed.
+                    properties:
+                      bySeverity:
+                        description: bySeverity contains the number of vulnerabilities
+                          for each severity.
+                        properties:
+                          critical:
+                            description: critical is the number of entries with severity
+                              CRITICAL.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          high:
+                            description: high is the number of entries with severity
+                              HIGH.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          low:
+                            description: low is the number of entries with severity
+                              LOW.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          medium:
+                            description: medium is the number of entries with severity
+                              MEDIUM.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          unknown:
+                            description: unknown is the number of entries without
+                              a severity.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                        type: object
+                      exploited:
+                        description: exploited is the number of vulnerabilities that
+                          have known exploits.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
+                      top:
+                        description: top lists up to 20 vulnerabilities, sorted by
+                          known exploits and severity.
+                        items:
+                          description: Vulnerability is a vulnerability in an image.
+                          properties:
+                            exploited:
+                              description: exploited is true if the vulnerability
+                                has known exploits.
+                              type: boolean
+                            id:
+                              description: id is the ID of the vulnerability, such
+                                as CVE-2024-1234.
+                              maxLength: 64
+                              minLength: 1
+                              type: string
+                            package:
+                              description: package is the name of one of the vulnerable
+                                packages.
+                              maxLength: 128
+                              type: string
+                            severity:
+                              description: 'severity is the severity that the scanner
+                                reported: LOW, MEDIUM, HIGH, CRITICAL or UNKNOWN.'
+                              maxLength: 16
+                              minLength: 1
+                              type: string
+                          required:
+                          - id
+                          - severity
+                          type: object
+                        maxItems: 20
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      total:
+                        description: total is the number of vulnerabilities.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
+                    required:
+                    - total
+                    type: object
+                  additionsHash:
+                    description: additionsHash lets Candor detect that an added vulnerability
+                      has other Suppressions or exploits now. The format is internal
+                      to Candor.
+                    maxLength: 64
+                    type: string
+                  chart:
+                    description: |-
+                      chart is set if a Helm chart sets the image. tag and digest then describe the image that this version of the chart sets, and the
+                      verdict covers all images of the release.
+                    properties:
+                      currentVersion:
+                        description: currentVersion is the version of the chart that
+                          is deployed.
+                        maxLength: 128
+                        minLength: 1
+                        type: string
+                      entriesHash:
+                        description: entriesHash changes when the Findings about another
+                          image of the release change. The format is internal to Candor.
+                        maxLength: 64
+                        type: string
+                      images:
+                        description: |-
+                          images lists the images of the release that the version changes. This field is unset if Candor scans none of them, for example
+                          because the version rejects the release's values.
+                        items:
+                          description: ImageChange is an image that a candidate replaces.
+                          properties:
+                            from:
+                              description: from is the image that the deployed version
+                                sets.
+                              properties:
+                                digest:
+                                  description: digest is the image digest, if the
+                                    scanner reported it.
+                                  maxLength: 160
+                                  type: string
+                                registry:
+                                  description: registry is the host name of the registry.
+                                  maxLength: 256
+                                  type: string
+                                repository:
+                                  description: repository is the name of the image
+                                    without the registry or tag.
+                                  maxLength: 256
+                                  type: string
+                                tag:
+                                  description: tag is the image tag. This field is
+                                    unset for images that are referenced by digest.
+                                  maxLength: 128
+                                  type: string
+                              type: object
+                            to:
+                              description: to is the image that the candidate's version
+                                sets.
+                              properties:
+                                digest:
+                                  description: digest is the image digest, if the
+                                    scanner reported it.
+                                  maxLength: 160
+                                  type: string
+                                registry:
+                                  description: registry is the host name of the registry.
+                                  maxLength: 256
+                                  type: string
+                                repository:
+                                  description: repository is the name of the image
+                                    without the registry or tag.
+                                  maxLength: 256
+                                  type: string
+                                tag:
+                                  description: tag is the image tag. This field is
+                                    unset for images that are referenced by digest.
+                                  maxLength: 128
+                                  type: string
+                              type: object
+                          required:
+                          - from
+                          - to
+                          type: object
+                        maxItems: 16
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      name:
+                        description: name is the name of the chart.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      notCompared:
+                        description: |-
+                          notCompared describes other images that the version can change, and that Candor does not scan, such as an image in a container's
+                          arguments.
+                        maxLength: 512
+                        type: string
+                      release:
+                        description: |-
+                          release identifies the release. ImageUpdates that have the same value share one pull request and one notification. The format is
+                          internal to Candor.
+                        maxLength: 64
+                        type: string
+                      repository:
+                        description: repository is the URL of the chart repository.
+                        maxLength: 2048
+                        type: string
+                      version:
+                        description: version is the candidate's version of the chart.
+                        maxLength: 128
+                        minLength: 1
+                        type: string
+                    required:
+                    - currentVersion
+                    - name
+                    - version
+                    type: object
+                  companions:
+                    description: |-
+                      companions lists the other images that get the tag from the same value in Git. The verdict covers them too. A new image that the
+                      registry does not have is listed without a digest.
+                    items:
+                      description: ImageChange is an image that a candidate replaces.
+                      properties:
+                        from:
+                          description: from is the image that the deployed version
+                            sets.
+                          properties:
+                            digest:
+                              description: digest is the image digest, if the scanner
+                                reported it.
+                              maxLength: 160
+                              type: string
+                            registry:
+                              description: registry is the host name of the registry.
+                              maxLength: 256
+                              type: string
+                            repository:
+                              description: repository is the name of the image without
+                                the registry or tag.
+                              maxLength: 256
+                              type: string
+                            tag:
+                              description: tag is the image tag. This field is unset
+                                for images that are referenced by digest.
+                              maxLength: 128
+                              type: string
+                          type: object
+                        to:
+                          description: to is the image that the candidate's version
+                            sets.
+                          properties:
+                            digest:
+                              description: digest is the image digest, if the scanner
+                                reported it.
+                              maxLength: 160
+                              type: string
+                            registry:
+                              description: registry is the host name of the registry.
+                              maxLength: 256
+                              type: string
+                            repository:
+                              description: repository is the name of the image without
+                                the registry or tag.
+                              maxLength: 256
+                              type: string
+                            tag:
+                              description: tag is the image tag. This field is unset
+                                for images that are referenced by digest.
+                              maxLength: 128
+                              type: string
+                          type: object
+                      required:
+                      - from
+                      - to
+                      type: object
+                    maxItems: 15
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  digest:
+                    description: digest is the digest that the tag referred to when
+                      Candor checked it.
+                    maxLength: 160
+                    minLength: 1
+                    type: string
+                  message:
+                    description: message explains the verdict.
+                    maxLength: 512
+                    type: string
+                  missingPlatforms:
+                    description: |-
+                      missingPlatforms lists the required platforms that only the running image has, such as "linux/arm64". Candor does not scan such a
+                      candidate.
+                    maxLength: 256
+                    type: string
+                  platformsHash:
+                    description: platformsHash identifies the manager's --required-platforms
+                      once they have been checked. The format is internal to Candor.
+                    maxLength: 64
+                    type: string
+                  reason:
+                    description: reason is set if the verdict is Unknown. It is ScanFailed,
+                      RunningScanFailed, EndOfLife or NotComparable.
+                    maxLength: 64
+                    type: string
+                  remaining:
+                    description: remaining contains the selected, unsuppressed vulnerabilities
+                      that both images have.
+                    properties:
+                      bySeverity:
+                        description: bySeverity contains the number of vulnerabilities
+                          for each severity.
+                        properties:
+                          critical:
+                            description: critical is the number of entries with severity
+                              CRITICAL.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          high:
+                            description: high is the number of entries with severity
+                              HIGH.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          low:
+                            description: low is the number of entries with severity
+                              LOW.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          medium:
+                            description: medium is the number of entries with severity
+                              MEDIUM.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          unknown:
+                            description: unknown is the number of entries without
+                              a severity.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                        type: object
+                      exploited:
+                        description: exploited is the number of vulnerabilities that
+                          have known exploits.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
+                      top:
+                        description: top lists up to 20 vulnerabilities, sorted by
+                          known exploits and severity.
+                        items:
+                          description: Vulnerability is a vulnerability in an image.
+                          properties:
+                            exploited:
+                              description: exploited is true if the vulnerability
+                                has known exploits.
+                              type: boolean
+                            id:
+                              description: id is the ID of the vulnerability, such
+                                as CVE-2024-1234.
+                              maxLength: 64
+                              minLength: 1
+                              type: string
+                            package:
+                              description: package is the name of one of the vulnerable
+                                packages.
+                              maxLength: 128
+                              type: string
+                            severity:
+                              description: 'severity is the severity that the scanner
+                                reported: LOW, MEDIUM, HIGH, CRITICAL or UNKNOWN.'
+                              maxLength: 16
+                              minLength: 1
+                              type: string
+                          required:
+                          - id
+                          - severity
+                          type: object
+                        maxItems: 20
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      total:
+                        description: total is the number of vulnerabilities.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
+                    required:
+                    - total
+                    type: object
+                  removed:
+                    description: removed contains the selected, unsuppressed vulnerabilities
+                      that only the running image has.
+                    properties:
+                      bySeverity:
+                        description: bySeverity contains the number of vulnerabilities
+                          for each severity.
+                        properties:
+                          critical:
+                            description: critical is the number of entries with severity
+                              CRITICAL.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          high:
+                            description: high is the number of entries with severity
+                              HIGH.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          low:
+                            description: low is the number of entries with severity
+                              LOW.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          medium:
+                            description: medium is the number of entries with severity
+                              MEDIUM.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                          unknown:
+                            description: unknown is the number of entries without
+                              a severity.
+                            format: int32
+                            maximum: 2147483647
+                            minimum: 0
+                            type: integer
+                        type: object
+                      exploited:
+                        description: exploited is the number of vulnerabilities that
+                          have known exploits.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
+                      top:
+                        description: top lists up to 20 vulnerabilities, sorted by
+                          known exploits and severity.
+                        items:
+                          description: Vulnerability is a vulnerability in an image.
+                          properties:
+                            exploited:
+                              description: exploited is true if the vulnerability
+                                has known exploits.
+                              type: boolean
+                            id:
+                              description: id is the ID of the vulnerability, such
+                                as CVE-2024-1234.
+                              maxLength: 64
+                              minLength: 1
+                              type: string
+                            package:
+                              description: package is the name of one of the vulnerable
+                                packages.
+                              maxLength: 128
+                              type: string
+                            severity:
+                              description: 'severity is the severity that the scanner
+                                reported: LOW, MEDIUM, HIGH, CRITICAL or UNKNOWN.'
+                              maxLength: 16
+                              minLength: 1
+                              type: string
+                          required:
+                          - id
+                          - severity
+                          type: object
+                        maxItems: 20
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      total:
+                        description: total is the number of vulnerabilities.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 0
+                        type: integer
+                    required:
+                    - total
+                    type: object
+                  removesAllFixable:
+                    description: removesAllFixable is true if the verdict is Better
+                      or TradeOff, and none of the remaining vulnerabilities has a
+                      fix.
+                    type: boolean
+                  runningIn:
+                    description: |-
+                      runningIn is set if the verdict is based on the report about a workload that already runs the candidate. The two images may then
+                      have been scanned with different databases, so Candor opens no pull request.
+                    maxLength: 320
+                    type: string
+                  scanTime:
+                    description: scanTime is the start of the earliest scan on which
+                      the verdict is based.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                    type: string
+                  tag:
+                    description: tag is the candidate's tag. It equals spec.image.tag
+                      if that tag was pushed again.
+                    maxLength: 128
+                    minLength: 1
+                    type: string
+                  unreadImages:
+                    description: |-
+                      unreadImages lists the images of a chart that the verdict does not cover, because the scanner found no operating system and no
+                      vulnerabilities in either version.
+                    items:
+                      maxLength: 128
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  urgency:
+                    description: urgency describes the most urgent vulnerabilities
+                      that the candidate removes. It decides the order of pull requests.
+                    properties:
+                      count:
+                        description: count is the number of these vulnerabilities.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: 1
+                        type: integer
+                      epssPercentile:
+                        description: epssPercentile is their highest EPSS percentile.
+                        format: int32
+                        maximum: 100
+                        minimum: 1
+                        type: integer
+                      exploited:
+                        description: exploited is true if they have known exploits.
+                        type: boolean
+                      overdue:
+                        description: overdue is true if their deadline has passed.
+                        type: boolean
+                      severity:
+                        description: 'severity is their severity: LOW, MEDIUM, HIGH,
+                          CRITICAL or UNKNOWN.'
+                        maxLength: 16
+                        minLength: 1
+                        type: string
+                    required:
+                    - count
+                    - severity
+                    type: object
+                  verdict:
+                    description: verdict is Better, TradeOff, Rejected, Unknown or
+                      Skipped. This field is unset while the candidate awaits a scan.
+                    maxLength: 64
+                    type: string
+                required:
+                - digest
+                - tag
+                type: object
             type: object
         required:
         - spec

@@ -38,6 +38,9 @@ spec:
     - jsonPath: .status.conditions[?(@.type=="Ready")].reason
       name: Reason
       type: string
+    - jsonPath: .status.conditions[?(@.type=="ExploitDataAvailable")].status
+      name: Exploit data
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
@@ -556,6 +559,40 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              declinedVersions:
+                description: |-
+                  declinedVersions lists the versions whose pull requests a user closed or reverted, so that a decline outlasts its ImageUpdate. If the
+                  list is full, the namespace with the most items loses its oldest one.
+                items:
+                  description: DeclinedVersion is a version that a user has declined
+                    for a value in Git.
+                  properties:
+                    namespace:
+                      description: namespace is the namespace of the ImageUpdate that
+                        recorded the decline.
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                    placeHash:
+                      description: placeHash identifies the value in Git. The format
+                        is internal to Candor.
+                      maxLength: 64
+                      minLength: 1
+                      type: string
+                    version:
+                      description: version is a tag, a digest or the version of a
+                        chart.
+                      maxLength: 128
+                      minLength: 1
+                      type: string
+                  required:
+                  - namespace
+                  - placeHash
+                  - version
+                  type: object
+                maxItems: 1000
+                type: array
+                x-kubernetes-list-type: atomic
               exploitedVulnerabilities:
                 description: |-
                   exploitedVulnerabilities lists up to 100 vulnerabilities that have known exploits and appear in open, unsuppressed Findings. The most

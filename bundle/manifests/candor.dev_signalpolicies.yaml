@@ -32,6 +32,9 @@ spec:
     - jsonPath: .status.conditions[?(@.type=="Notifying")].status
       name: Notifying
       type: string
+    - jsonPath: .status.conditions[?(@.type=="GitAvailable")].status
+      name: Git
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
@@ -232,11 +235,11 @@ spec:
                 type: string
               fixes:
                 description: fixes configures the search for images that remove vulnerabilities.
-                  It requires the trivy provider.
+                  It requires the trivy or rhacs provider.
                 properties:
                   mode:
                     description: |-
-                      mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has Trivy Operator scan newer
+                      mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has the scanner scan newer
                       ones, and records the results in ImageUpdates. With PullRequest, Candor also opens pull requests in spec.gitOpsRepo. Defaults to
                       Disabled.
                     enum:
@@ -485,9 +488,46 @@ spec:
                             CandorFindingChanged, which makes Alertmanager update the ticket.
                           type: boolean
                       type: object
+                    email:
+                      description: email sets the sender and the recipients. It is
+                        required if type is Email.
+                      properties:
+                        from:
+                          description: from is the address of the sender, such as
+                            candor@example.com.
+                          maxLength: 254
+                          minLength: 3
+                          pattern: ^[-\w#$&'*+/=?^{|}~]+(\.[-\w#$&'*+/=?^{|}~]+)*@[A-Za-z0-9]+((\.|-+)[A-Za-z0-9]+)*$
+                          type: string
+                        tls:
+                          description: |-
+                            tls is Required or Disabled. Defaults to Required, so that an smtp:// server must offer STARTTLS. Disabled cannot be combined with a
+                            password or with smtps://.
+                          enum:
+                          - Required
+                          - Disabled
+                          type: string
+                        to:
+                          description: to lists the addresses of the recipients, without
+                            display names.
+                          items:
+                            description: EmailAddress is an address without a display
+                              name, such as team@example.com.
+                            maxLength: 254
+                            minLength: 3
+                            pattern: ^[-\w#$&'*+/=?^{|}~]+(\.[-\w#$&'*+/=?^{|}~]+)*@[A-Za-z0-9]+((\.|-+)[A-Za-z0-9]+)*$
+                            type: string
+                          maxItems: 20
+                          minItems: 1
+                          type: array
+                          x-kubernetes-list-type: set
+                      required:
+                      - from
+                      - to
+                      type: object
                     events:
                       description: |-
-                        events lists the types of events to send. If empty, all events except EntriesFixed and Suppressed are sent. The Slack and Teams
+                        events lists the types of events to send. If empty, all events except EntriesFixed and Suppressed are sent. The chat and Email
                         sinks of a ClusterSignalPolicy then also receive Suppressed.
                       items:
                         description: EventType is a type of event that Candor sends
@@ -601,13 +641,14 @@ spec:
                       type: string
                     type:
                       description: 'type is the protocol of the sink: Webhook, Slack,
-                        Teams, Alertmanager or CloudEvents.'
+                        Teams, Email, Alertmanager or CloudEvents.'
                       enum:
                       - Webhook
                       - Slack
                       - Teams
                       - Alertmanager
                       - CloudEvents
+                      - Email
                       type: string
                     unowned:
                       description: unowned limits the sink to the Findings that have
@@ -615,8 +656,9 @@ spec:
                         select.
                       type: boolean
                     url:
-                      description: url is the URL of the sink. If the URL contains
-                        credentials, use urlSecretRef instead.
+                      description: |-
+                        url is the URL of the sink. If the URL contains credentials, use urlSecretRef instead. The URL of an Email sink starts with
+                        smtp:// or smtps://.
                       maxLength: 2048
                       minLength: 1
                       type: string
@@ -637,8 +679,9 @@ spec:
                       - name
                       type: object
                     urlSecretRef:
-                      description: urlSecretRef refers to the Secret that contains
-                        the URL. By default, Candor reads the key "url".
+                      description: |-
+                        urlSecretRef refers to the Secret that contains the URL. By default, Candor reads the key "url". An Email sink logs in with
+                        the keys "username" and "password", if the Secret has them.
                       properties:
                         key:
                           description: key is the key to read from the Secret's data.
@@ -790,7 +833,7 @@ spec:
               conditions:
                 description: |-
                   conditions contains the Ready and ProviderAvailable conditions, and may also contain Notifying, Receiving, ReceiverFull,
-                  BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect, FixesBlocked and InstallationIncomplete.
+                  BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect, FixesBlocked, GitAvailable and InstallationIncomplete.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -920,6 +963,16 @@ spec:
                         reports.
                       maxLength: 1024
                       type: string
+                    packages:
+                      description: packages lists up to 10 packages whose entries
+                        in an image are all unrated, so that no Finding shows them
+                        as vulnerable.
+                      items:
+                        maxLength: 128
+                        type: string
+                      maxItems: 10
+                      type: array
+                      x-kubernetes-list-type: atomic
                     reason:
                       description: |-
                         reason is Unrated, NotEvaluated, NotScanned, Malformed, NoResourceName, OtherNamespace, TooManyResources, NamespaceLimit,
@@ -968,7 +1021,7 @@ spec:
                   properties:
                     announcements:
                       description: |-
-                        announcements lists the changes that a Slack or Teams sink has received at once in the last 7 days, oldest first. The list outlasts
+                        announcements lists the changes that a chat or Email sink has received at once in the last 7 days, oldest first. The list outlasts
                         deleted Findings. If it is full, Candor drops the oldest items, and can repeat their changes.
                       items:
                         description: Announcement records that a sink has received
@@ -1019,8 +1072,8 @@ spec:
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     checksStartTime:
-                      description: checksStartTime is the time from which a Slack
-                        or Teams sink is notified of the fix and the deadline of each
+                      description: checksStartTime is the time from which a chat or
+                        Email sink is notified of the fix and the deadline of each
                         failed check.
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
@@ -1090,15 +1143,22 @@ spec:
                       - type
                       x-kubernetes-list-type: map
                     deadlinesTime:
-                      description: deadlinesTime is the time up to which a Slack or
-                        Teams sink has been notified of the deadlines of vulnerabilities.
+                      description: deadlinesTime is the time up to which a chat or
+                        Email sink has been notified of the deadlines of vulnerabilities.
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     fixesStartTime:
-                      description: fixesStartTime is the time from which a Slack or
-                        Teams sink that receives Resolved is notified of each fixed
+                      description: fixesStartTime is the time from which a chat or
+                        Email sink that receives Resolved is notified of each fixed
                         vulnerability.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    greetingTime:
+                      description: |-
+                        greetingTime is the time when a new chat or email sink accepted the message "Candor is connected". This field is unset if the
+                        sink's first message was its summary.
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
@@ -1119,6 +1179,33 @@ spec:
                         by spec.webhook is named "webhook".
                       maxLength: 63
                       type: string
+                    refusedRecipients:
+                      description: refusedRecipients lists the recipients of an Email
+                        sink who did not get the last mail, although the others did.
+                      items:
+                        description: RefusedRecipient is a recipient for whom the
+                          mail server did not accept a mail.
+                        properties:
+                          address:
+                            description: address is an entry of the sink's email.to.
+                            maxLength: 254
+                            minLength: 3
+                            pattern: ^[-\w#$&'*+/=?^{|}~]+(\.[-\w#$&'*+/=?^{|}~]+)*@[A-Za-z0-9]+((\.|-+)[A-Za-z0-9]+)*$
+                            type: string
+                          code:
+                            description: code is the SMTP reply code. A code below
+                              500 is a temporary failure.
+                            format: int32
+                            maximum: 999
+                            minimum: 100
+                            type: integer
+                        required:
+                        - address
+                        - code
+                        type: object
+                      maxItems: 20
+                      type: array
+                      x-kubernetes-list-type: atomic
                     startTime:
                       description: |-
                         startTime is the creation time of the policy, if the sink was created together with it. The initial summary does not replace the

@@ -279,6 +279,14 @@ spec:
                     maximum: 2147483647
                     minimum: 0
                     type: integer
+                  lost:
+                    description: |-
+                      lost is the number of silent collectors that stopped after the pipeline's last change, less the new collectors that run the pipeline
+                      in their place. If more than 10% of the collectors are lost, the Applied condition is not True.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 0
+                    type: integer
                   matched:
                     description: matched is the number of collectors that receive
                       the pipeline.
@@ -288,8 +296,8 @@ spec:
                     type: integer
                   silent:
                     description: |-
-                      silent is the number of matched collectors that have not contacted Fleet Management for 15 minutes. The Applied condition does not
-                      wait for them. A collector that stopped while loading or rejecting the pipeline keeps that state instead.
+                      silent is the number of matched collectors that have not contacted Fleet Management for 15 minutes. A collector that stopped
+                      while loading or rejecting the pipeline keeps that state instead.
                     format: int32
                     maximum: 2147483647
                     minimum: 0

@@ -5,7 +5,7 @@ properties:
 - type: candor.dev/optional-dependency
   value:
     packageName: trivy-operator
-    versionRange: ">=0.20.0 <1.0.0"
+    versionRange: ">=0.32.0 <1.0.0"
     gvks:
     - {group: aquasecurity.github.io, version: v1alpha1, kind: VulnerabilityReport}
     - {group: aquasecurity.github.io, version: v1alpha1, kind: ConfigAuditReport}

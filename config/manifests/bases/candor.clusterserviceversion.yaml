@@ -3,7 +3,7 @@ kind: ClusterServiceVersion
 metadata:
   annotations:
     alm-examples: '[]'
-    candor.dev/optional-dependencies: '[{"gvks":[{"group":"aquasecurity.github.io","kind":"VulnerabilityReport","version":"v1alpha1"},{"group":"aquasecurity.github.io","kind":"ConfigAuditReport","version":"v1alpha1"},{"group":"aquasecurity.github.io","kind":"RbacAssessmentReport","version":"v1alpha1"},{"group":"aquasecurity.github.io","kind":"ExposedSecretReport","version":"v1alpha1"},{"group":"aquasecurity.github.io","kind":"InfraAssessmentReport","version":"v1alpha1"}],"packageName":"trivy-operator","versionRange":">=0.20.0
+    candor.dev/optional-dependencies: '[{"gvks":[{"group":"aquasecurity.github.io","kind":"VulnerabilityReport","version":"v1alpha1"},{"group":"aquasecurity.github.io","kind":"ConfigAuditReport","version":"v1alpha1"},{"group":"aquasecurity.github.io","kind":"RbacAssessmentReport","version":"v1alpha1"},{"group":"aquasecurity.github.io","kind":"ExposedSecretReport","version":"v1alpha1"},{"group":"aquasecurity.github.io","kind":"InfraAssessmentReport","version":"v1alpha1"}],"packageName":"trivy-operator","versionRange":">=0.32.0
       <1.0.0"},{"gvks":[{"group":"compliance.openshift.io","kind":"ComplianceCheckResult","version":"v1alpha1"},{"group":"compliance.openshift.io","kind":"ComplianceScan","version":"v1alpha1"}],"packageName":"compliance-operator","versionRange":">=1.0.0"},{"packageName":"rhacs-operator","versionRange":">=4.5.0"}]'
     capabilities: Basic Install
     categories: Security, Monitoring, Logging & Tracing
@@ -112,12 +112,12 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:HIGH
         - urn:alm:descriptor:com.tectonic.ui:select:CRITICAL
       - description: |-
-          fixes configures the search for images that remove vulnerabilities. It requires the trivy provider, and does not apply to a namespace
-          in which a SignalPolicy sets spec.fixes.
+          fixes configures the search for images that remove vulnerabilities. It requires the trivy or rhacs provider, and does not apply to a
+          namespace in which a SignalPolicy sets spec.fixes.
         displayName: Fixes
         path: fixes
       - description: |-
-          mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has Trivy Operator scan newer
+          mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has the scanner scan newer
           ones, and records the results in ImageUpdates. With PullRequest, Candor also opens pull requests in the repository from which Flux or
           Argo CD deploys the workload. Defaults to Disabled.
         displayName: Mode
@@ -212,7 +212,7 @@ spec:
         path: clusterResourceNamespace
       - description: |-
           conditions contains the Ready and ProviderAvailable conditions, and may also contain Notifying, Receiving, ReceiverFull,
-          BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect, FixesBlocked and InstallationIncomplete.
+          BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect, FixesBlocked, GitAvailable and InstallationIncomplete.
         displayName: Conditions
         path: conditions
         x-descriptors:
@@ -950,8 +950,8 @@ spec:
         path: timesRecurred
       version: v1alpha1
     - description: |-
-        ImageUpdate records the search for a better version of one running image in a namespace. Candor creates ImageUpdates if a SignalPolicy
-        or ClusterSignalPolicy sets spec.fixes.mode, and proposes only images that the cluster's scanner has scanned.
+        ImageUpdate records the search for a better version of one running image, for one origin in a namespace. Candor creates ImageUpdates if
+        a SignalPolicy or ClusterSignalPolicy sets spec.fixes.mode, and proposes only images that the cluster's scanner has scanned.
       displayName: Image Update
       kind: ImageUpdate
       name: imageupdates.candor.dev
@@ -999,6 +999,10 @@ spec:
           or last applied.
         displayName: Signal policy
         path: policy
+      - description: provider is the provider that reported the image and scans its
+          candidates, such as "rhacs". This field is unset for "trivy".
+        displayName: Provider
+        path: provider
       - description: |-
           urgency describes the most urgent unsuppressed vulnerabilities that have a fix. It decides the order of scans. This field is unset if
           there are none.
@@ -1013,7 +1017,7 @@ spec:
       statusDescriptors:
       - description: |-
           advice is the next step if there is no better image, if an operator or OLM manages the workload, or if a better image
-          needs newer CRDs.
+          needs newer CRDs or only a restart.
         displayName: Advice
         path: advice
       - description: candidates lists the images that Candor compares with the running
@@ -1034,16 +1038,22 @@ spec:
         path: origin
       - description: |-
           proposal is the best candidate whose verdict is Better. While a pull request is open, the proposal changes only if a scan rejects it,
-          or if another candidate removes more exploited or CRITICAL vulnerabilities. This field is unset if the ImageUpdate is obsolete.
+          or if another candidate removes more exploited or CRITICAL vulnerabilities. This field is unset if the ImageUpdate is obsolete,
+          or if tradeOff is set.
         displayName: Proposal
         path: proposal
       - description: pullRequest is the state of the change in Git.
         displayName: Pull request
         path: pullRequest
-      - description: state is Scanning, Proposed, PullRequestOpen, NoBetterImage,
+      - description: state is Scanning, Proposed, TradeOff, PullRequestOpen, NoBetterImage,
           NoCandidates, Ignored, Unknown or Obsolete.
         displayName: State
         path: state
+      - description: |-
+          tradeOff is the best candidate whose verdict is TradeOff. It is set instead of proposal if no candidate is Better, or if it removes
+          more exploited vulnerabilities. A person must decide, so its pull request is a draft.
+        displayName: Trade-off
+        path: tradeOff
       version: v1alpha1
     - description: |-
         OperatingPolicy contains the cluster-wide settings: the LLM configuration, LLM budgets, exploit data sources and Suppression limits. A
@@ -1608,11 +1618,11 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:HIGH
         - urn:alm:descriptor:com.tectonic.ui:select:CRITICAL
       - description: fixes configures the search for images that remove vulnerabilities.
-          It requires the trivy provider.
+          It requires the trivy or rhacs provider.
         displayName: Fixes
         path: fixes
       - description: |-
-          mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has Trivy Operator scan newer
+          mode is Disabled, Suggest or PullRequest. With Suggest, Candor lists the tags of vulnerable images, has the scanner scan newer
           ones, and records the results in ImageUpdates. With PullRequest, Candor also opens pull requests in spec.gitOpsRepo. Defaults to
           Disabled.
         displayName: Mode
@@ -1709,7 +1719,7 @@ spec:
         path: budget
       - description: |-
           conditions contains the Ready and ProviderAvailable conditions, and may also contain Notifying, Receiving, ReceiverFull,
-          BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect, FixesBlocked and InstallationIncomplete.
+          BudgetExhausted, MemoryLimitReached, FieldsWithoutEffect, FixesBlocked, GitAvailable and InstallationIncomplete.
         displayName: Conditions
         path: conditions
         x-descriptors:

@@ -20,7 +20,7 @@
 //     ImageUpdates.
 //   - imageupdate-orphans (update): Candor's namespace. Deletes the scan Jobs that no ImageUpdate lists.
 //   - pullrequest: an ImageUpdate. Writes status.pullRequest, status.coupling, the PullRequest condition and
-//     OperatingPolicy.status.pullRequestAttempts.
+//     the OperatingPolicy's status.pullRequestAttempts and status.declinedVersions.
 //   - openreports (publish): a namespace. Writes the openreports.io Report named candor.
 //   - exporter: all Findings at once, with its own watch, because the cache drops their IDs. Exports the leader's candor_vulnerability_*
 //     series.
