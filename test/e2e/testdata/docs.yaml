@@ -202,8 +202,6 @@ pages:
       kubectl patch operatingpolicy default --type=merge -p '{"spec": {"exploitData": {"kev": {"url": null, "file": "kev.json"}, "epss": null}}}'
     kubectl get findings: eventually output_contains CVE-2023-23914 kubectl candor top -A; kubectl delete configmap candor-exploit-data -n candor-system
   replace:
-    "url: https://www.cisa.gov": "url: https://kev.invalid"
-    https://epss.empiricalsecurity.com: https://epss.invalid
     curl -sf https://www.cisa.gov/sites/default/files/feeds/known_exploited_vulnerabilities.json: curl -sf file://$WORK/kev.json
 
 - files: docs/guides/findings/suppress.md
@@ -219,8 +217,6 @@ pages:
 - files: docs/guides/findings/pull-requests.md
   before:
     kubectl create secret: echo token > token.txt
-  replace:
-    "[github.com]": "[git.invalid]" # Candor would try the token
   after: kubectl delete clustersignalpolicy/pull-requests; kubectl delete secret candor-git -n candor-system
 
 - files: docs/operations/security.md
