@@ -5,10 +5,12 @@ package gitops
 
 import (
 	"fmt"
+	"hash/crc32"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
@@ -38,6 +40,39 @@ func ExternalCandidates(f Facts) []*candorv1alpha1.Candidate {
 func (f Facts) mayBeDuplicate() bool {
 	isReported := Condition(f.Update).Reason == candorv1alpha1.ReasonPullRequestDeclined
 	return f.Record.State == candorv1alpha1.PullRequestDeclined && !isReported && f.own() != nil
+}
+
+// searchInterval is the time between two searches for an external pull request while a proposal waits.
+const searchInterval = 24 * time.Hour
+
+// lastSearchTime returns the last scheduled search up to t. Each ImageUpdate has its own time of day, so a backlog causes no burst.
+func (f Facts) lastSearchTime(t time.Time) time.Time {
+	offset := time.Duration(crc32.ChecksumIEEE([]byte(f.Update.Namespace+"/"+f.Update.Name))) * time.Second % searchInterval
+	return t.Add(-offset).Truncate(searchInterval).Add(offset)
+}
+
+// isSearchDue reports whether a waiting proposal has reached the check that was scheduled for its daily search.
+func (f Facts) isSearchDue() bool {
+	scheduled := f.Record.NextCheckTime.Time
+	if f.Wait == nil || scheduled.IsZero() || f.Now.Before(scheduled) {
+		return false
+	}
+	return scheduled.Sub(f.lastSearchTime(scheduled)) < time.Minute
+}
+
+// nextForDailySearch renders nothing unless a pull request mentions a candidate.
+func (f Facts) nextForDailySearch() Step {
+	if f.HasSearchedExternal {
+		return f.reportWait()
+	}
+	return Step{Action: FindMention}
+}
+
+// MentionsGain reports whether a pull request that Candor did not open may propose a candidate that the scans support.
+func MentionsGain(pull *forge.PullRequest, u *candorv1alpha1.ImageUpdate) bool {
+	return slices.ContainsFunc(listCandidates(u), func(c *candorv1alpha1.Candidate) bool {
+		return c.Verdict.IsGain() && MayPropose(pull, u.Spec.Image, c)
+	})
 }
 
 var versionWord = regexp.MustCompile(`\w([\w.+-]*\w)?`)

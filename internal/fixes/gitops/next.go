@@ -73,6 +73,8 @@ const (
 	Adopt Action = "Adopt"
 	// FindExternal records the pull request of a user or another tool, if there is one for the ExternalCandidates.
 	FindExternal Action = "FindExternal"
+	// FindMention performs FindEdit if MentionsGain is true for an open pull request. Otherwise, it counts as FindExternal.
+	FindMention Action = "FindMention"
 	// Drop forgets an external pull request.
 	Drop Action = "Drop"
 	// Decline records that the merged pull request was reverted.
@@ -136,7 +138,7 @@ func Next(f Facts) Step {
 		return f.nextWithoutProposal()
 	case !isOpen && f.isOnlyFromOLM():
 		return f.report(candorv1alpha1.ReasonOriginNotSupported, "OLM takes the image from a catalog instead of Git. Follow status.advice.")
-	case f.Base == nil && f.canOnlyWait():
+	case f.Base == nil && f.canOnlyWait() && !f.isSearchDue():
 		return f.reportWait()
 	case f.Base == nil:
 		return Step{Action: Connect}
@@ -263,6 +265,8 @@ func (f Facts) nextForProposal() Step {
 	case f.Base.IsUnchanged && !f.hasNewState():
 		last := Condition(f.Update)
 		return f.report(last.Reason, last.Message)
+	case f.Edit == nil && f.canOnlyWait() && f.isSearchDue():
+		return f.nextForDailySearch()
 	case f.Edit == nil:
 		return Step{Action: FindEdit}
 	case f.isReverted():
@@ -297,7 +301,7 @@ func (f Facts) nextForProposal() Step {
 	}
 }
 
-func (f Facts) opensNothing() bool { return f.IsAudit || f.lacksDrafts() }
+func (f Facts) opensNothing() bool { return f.IsAudit || f.lacksDrafts() || f.isSearchDue() }
 
 func (f Facts) replace(cause string) Step {
 	switch {

@@ -232,3 +232,26 @@ func TestTheNextStepInEachState(t *testing.T) {
 		}
 	}
 }
+
+func TestAWaitingProposalSearchesForAnotherPullRequestOnceADay(t *testing.T) {
+	for _, reason := range []candorv1alpha1.WaitReason{candorv1alpha1.WaitBudget, candorv1alpha1.WaitOpenLimit} {
+		g, f, searches := NewWithT(t), newFacts(""), 0
+		end := f.Now.Add(7 * 24 * time.Hour)
+		f.Base, f.Wait = nil, &Wait{Reason: reason, ResetTime: end}
+		for f.Now.Before(end) {
+			check := f
+			if Next(check).Action == Connect {
+				searches++
+				check.Base = &Base{}
+				g.Expect(Next(check).Action).To(Equal(FindMention))
+				mentioned := check
+				found(&mentioned)
+				g.Expect(Next(mentioned).Action).To(Equal(FindExternal))
+				searched(&check)
+			}
+			f.Now = f.Now.Add(Next(check).Result.Recheck)
+			f.Record.NextCheckTime = metav1.NewTime(f.Now)
+		}
+		g.Expect(searches).To(Equal(7), string(reason))
+	}
+}

@@ -131,6 +131,8 @@ func (f Facts) reportWait() Step {
 	if len(WatchedTags(f.Record)) > 0 {
 		result.Recheck = min(result.Recheck, f.PollInterval)
 	}
+	nextSearch := f.lastSearchTime(f.Now).Add(searchInterval)
+	result.Recheck = min(result.Recheck, nextSearch.Sub(f.Now))
 	return Step{Action: Report, Result: result}
 }
 

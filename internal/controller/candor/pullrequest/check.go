@@ -86,6 +86,8 @@ func (c *check) perform(ctx context.Context, step gitops.Step) error {
 		return c.compareOpen(ctx)
 	case gitops.FindExternal:
 		return c.findExternal(ctx)
+	case gitops.FindMention:
+		return c.findMention(ctx)
 	case gitops.Drop:
 		return c.drop(ctx, step.Caveat)
 	case gitops.FindReopened:

@@ -43,6 +43,21 @@ func (c *check) findExternal(ctx context.Context) error {
 	return nil
 }
 
+// findMention finds the edit only if findExternal could have a result.
+func (c *check) findMention(ctx context.Context) error {
+	pulls, err := c.git.Repository.ListOpenPullRequests(ctx, c.git.Base)
+	if err != nil {
+		return c.git.Explain("list the open pull requests", err)
+	}
+	for _, pull := range pulls {
+		if gitops.MentionsGain(pull, c.update) {
+			return c.search(ctx)
+		}
+	}
+	c.hasSearchedExternal = true
+	return nil
+}
+
 // setsVersion reports whether a commit has a candidate's version in all places of the edit.
 func (c *check) setsVersion(ctx context.Context, commit string, candidate *candorv1alpha1.Candidate) (bool, error) {
 	tree, image := c.git.TreeAt(commit), gitops.ScannedImage(c.facts(), candidate)

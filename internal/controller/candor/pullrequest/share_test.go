@@ -95,3 +95,16 @@ func TestAnExternalPullRequestEndsWithItsProof(t *testing.T) {
 	f.Expect(f.expect(u, poll, "PullRequestOpen")).To(ContainSubstring("/pull/2 "))
 	f.expectStates("open", "open")
 }
+
+func TestAWaitingProposalFindsALaterExternalPullRequest(t *testing.T) {
+	f := newFixture(t)
+	f.setBudget(1, 7*86400)
+	f.storeAttempts(1, 0)
+	u := f.addUpdate("shop", "web")
+	f.expect(u, 0, "PullRequestLimitReached")
+	f.clock.Step(day)
+	f.Expect(f.countCheck(u, "PullRequestLimitReached")).To(Equal(cost{requests: 2}))
+	f.openExternal("1.0.5")
+	f.expect(u, day, "PullRequestOpen")
+	f.Expect(u.Status.PullRequest).To(And(HaveField("External", true), HaveField("Wait", BeNil())))
+}
