@@ -22,6 +22,14 @@ func NeedsDraft(c *candorv1alpha1.Candidate) bool {
 	return c != nil && c.Verdict == candorv1alpha1.VerdictTradeOff
 }
 
+// EventReason returns the reason under which Events and metrics report a new PullRequest condition. Programs may merge on PullRequestOpen.
+func EventReason(u *candorv1alpha1.ImageUpdate, reason string) string {
+	if reason == candorv1alpha1.ReasonPullRequestOpen && NeedsDraft(u.Status.Offer()) {
+		return candorv1alpha1.ReasonTradeOff
+	}
+	return reason
+}
+
 // CanReopen reports whether a pull request that Candor closed suits a candidate. GitHub's REST API cannot convert to or from a draft.
 func CanReopen(pull *forge.PullRequest, c *candorv1alpha1.Candidate) bool {
 	if NeedsDraft(c) {

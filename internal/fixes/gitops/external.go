@@ -159,6 +159,6 @@ func ScanComment(d Description) (text, marker string) {
 	d.writeNotCompared(&b)
 	d.writeVulnerabilities(&b)
 	d.writeLimits(&b)
-	marker = fmt.Sprintf("<!-- candor scan %s -->", Hash(sets.List(digests)))
+	marker = fmt.Sprintf("<!-- candor scan %s -->", Hash(sets.List(digests), d.Update.Status.Offer().Verdict))
 	return b.String() + marker, marker
 }

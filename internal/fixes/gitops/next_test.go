@@ -255,3 +255,11 @@ func TestAWaitingProposalSearchesForAnotherPullRequestOnceADay(t *testing.T) {
 		g.Expect(searches).To(Equal(7), string(reason))
 	}
 }
+
+func TestNoEventAnnouncesATradeOffAsPullRequestOpen(t *testing.T) {
+	g, f := NewWithT(t), newFacts("Open")
+	g.Expect(EventReason(f.Update, "PullRequestOpen")).To(Equal("PullRequestOpen"))
+	tradeOff(&f)
+	g.Expect(EventReason(f.Update, "PullRequestOpen")).To(Equal("TradeOff"))
+	g.Expect(EventReason(f.Update, "PullRequestMerged")).To(Equal("PullRequestMerged"))
+}

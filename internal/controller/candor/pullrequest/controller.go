@@ -213,8 +213,9 @@ func (c *check) finish(ctx context.Context, result *gitops.Result) error {
 		})
 	})
 	if err == nil && isChanged && result.Reason != candorv1alpha1.ReasonNoProposal {
-		c.Metrics.countTransition(result.Reason)
-		lifecycle.RecordEvent(c.Recorder, c.update, kind, result.Reason, result.Message)
+		reason := gitops.EventReason(c.update, result.Reason)
+		c.Metrics.countTransition(reason)
+		lifecycle.RecordEvent(c.Recorder, c.update, kind, reason, result.Message)
 	}
 	return client.IgnoreNotFound(err)
 }

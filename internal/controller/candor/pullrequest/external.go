@@ -81,7 +81,9 @@ func (c *check) compareExternal(ctx context.Context) error {
 		c.fit = gitops.Differs
 	default:
 		c.fit = gitops.Fits
-		c.record.NeedsComment = c.record.NeedsComment || c.record.Digest != own.Digest
+		mayBeNewTradeOff := gitops.NeedsDraft(own) && c.record.ScanHash != gitops.ScanHash(own)
+		c.record.NeedsComment = c.record.NeedsComment || c.record.Digest != own.Digest || mayBeNewTradeOff
+		c.record.ScanHash = gitops.ScanHash(own)
 		c.record.Commit, c.record.Digest = c.pull.Commit, own.Digest
 	}
 	return nil

@@ -108,3 +108,15 @@ func TestAWaitingProposalFindsALaterExternalPullRequest(t *testing.T) {
 	f.expect(u, day, "PullRequestOpen")
 	f.Expect(u.Status.PullRequest).To(And(HaveField("External", true), HaveField("Wait", BeNil())))
 }
+
+func TestAnExternalPullRequestThatBecomesATradeOffGetsOneCorrection(t *testing.T) {
+	f := newFixture(t)
+	f.openExternal("1.0.5")
+	u := f.openFor(better("1.0.5", 1))
+	for exploited := range int32(2) {
+		f.judge(u, tradeOff("1.0.5", exploited+1))
+		f.git.Commit("main", map[string]string{"a": strings.Repeat("b", int(exploited)+1)})
+		f.expect(u, poll, "PullRequestOpen")
+	}
+	f.Expect(f.git.PullRequests()[0].Comments).To(ConsistOf(ContainSubstring("no added"), ContainSubstring("is a trade-off")))
+}
