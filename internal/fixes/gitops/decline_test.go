@@ -30,6 +30,12 @@ func TestADeclinedTagThatRunsAfterAllGetsNewDigests(t *testing.T) {
 
 func TestADeclineDoesNotMoveToAnotherRepository(t *testing.T) {
 	g, r := NewWithT(t), Paused(Record{RepositoryHash: "mine", PlaceHash: "web", DeclinedTags: []string{"1.0.5"}})
-	g.Expect(InRepository(r, "mine").DeclinedTags).To(ConsistOf("1.0.5"))
-	g.Expect(InRepository(r, "theirs").DeclinedTags).To(BeEmpty())
+	g.Expect(InRepository(r, "mine", "").DeclinedTags).To(ConsistOf("1.0.5"))
+	g.Expect(InRepository(r, "theirs", "").DeclinedTags).To(BeEmpty())
+}
+
+func TestADeclineFollowsTheOriginToAnotherBranch(t *testing.T) {
+	g, r := NewWithT(t), Record{Repository: "example.com/a/b", RepositoryHash: "master", Number: 1, DeclinedTags: []string{"1.0.5"}}
+	g.Expect(InRepository(r, "main", "example.com/a/b")).To(Equal(Record{DeclinedTags: r.DeclinedTags}))
+	g.Expect(InRepository(r, "main", "example.com/a/c")).To(BeZero())
 }

@@ -30,13 +30,15 @@ func Forget(r Record) Record {
 	return kept
 }
 
-// InRepository returns the part of a record that applies to a repository and its base branch.
-func InRepository(r Record, repositoryHash string) Record {
-	switch r.RepositoryHash {
-	case repositoryHash:
+// InRepository returns the part of a record that applies to a repository and its base branch. url can be empty.
+func InRepository(r Record, repositoryHash, url string) Record {
+	switch {
+	case r.RepositoryHash == repositoryHash:
 		return r
-	case "":
+	case r.RepositoryHash == "":
 		return Forget(r)
+	case url != "" && r.Repository == url: // only the branch has changed
+		return Record{DeclinedTags: r.DeclinedTags, Rendering: r.Rendering, Wait: r.Wait}
 	default:
 		return Record{Rendering: r.Rendering, Wait: r.Wait}
 	}

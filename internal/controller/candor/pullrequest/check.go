@@ -128,7 +128,7 @@ func (c *check) connect(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	c.record = gitops.InRepository(c.record, c.git.RepositoryHash)
+	c.record = gitops.InRepository(c.record, c.git.RepositoryHash, c.git.Target.URL)
 	c.inheritDeclines()
 	needsRevision := !c.record.LeftAlone && gitops.HasOutdatedText(c.update, c.record)
 	isSameSource := c.record.BaseCommit == c.git.Head && c.record.OriginHash == c.git.Target.Hash()
