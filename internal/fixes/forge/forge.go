@@ -132,6 +132,8 @@ type PullRequest struct {
 	Commit  string `json:"-"`
 	Branch  string `json:"-"`
 	IsDraft bool   `json:"-"`
+	// MayConflict is true if the server has found a conflict. On Gitea, it is also true while that check runs. GitHub's lists omit it.
+	MayConflict bool `json:"-"`
 }
 
 // NewPullRequest describes a pull request to open.

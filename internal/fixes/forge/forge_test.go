@@ -184,12 +184,14 @@ func checkContract(t *testing.T, o forge.Options, u user) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(p.URL).To(HaveSuffix(fmt.Sprint("/", p.Number)))
 	open := &forge.PullRequest{Number: p.Number, URL: p.URL, Title: "Title", Body: "Body", State: forge.Open, Branch: change.Branch, Commit: commit}
-	g.Expect(r.FindPullRequest(ctx, base, change.Branch)).To(Equal(open))
+	pending := *open
+	pending.MayConflict = true // Gitea checks in the background
+	g.Expect(r.FindPullRequest(ctx, base, change.Branch)).To(BeElementOf(open, &pending))
 	_, err = r.CreatePullRequest(ctx, forge.NewPullRequest{Base: base, Branch: change.Branch, Title: "Title", Body: "Body"})
 	g.Expect(statusOf(err)).To(BeElementOf(409, 422))
 	g.Expect(r.UpdatePullRequest(ctx, p.Number, forge.Closed, "Obsolete")).To(HaveField("State", forge.Closed))
 	g.Expect(r.FindPullRequest(ctx, base, change.Branch)).To(And(HaveField("State", forge.Closed), HaveField("Body", "Obsolete")))
-	g.Expect(r.UpdatePullRequest(ctx, p.Number, forge.Open, "Body")).To(Equal(open))
+	g.Expect(r.UpdatePullRequest(ctx, p.Number, forge.Open, "Body")).To(BeElementOf(open, &pending))
 
 	t.Log("adds and lists comments")
 	g.Expect(r.AddComment(ctx, p.Number, "Note\n\n<!-- marker -->")).To(Succeed())

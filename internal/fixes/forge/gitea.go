@@ -180,6 +180,7 @@ type giteaPullRequest struct {
 	URL                string `json:"html_url"`
 	Title, Body, State string
 	Merged, Draft      bool
+	Mergeable          bool
 	Head, Base         struct {
 		SHA, Ref   string
 		Repository int64 `json:"repo_id"`
@@ -190,6 +191,7 @@ func (p giteaPullRequest) convert() *PullRequest {
 	return &PullRequest{
 		Number: p.Number, URL: p.URL, Title: p.Title, Body: p.Body, State: stateOf(p.State == "closed", p.Merged),
 		Commit: p.Head.SHA, Branch: p.Head.Ref, IsDraft: p.Draft,
+		MayConflict: p.State == "open" && !p.Draft && !p.Mergeable, // a draft is never mergeable
 	}
 }
 

@@ -269,7 +269,7 @@ func fromGitHub(p *github.PullRequest, _ *github.Response, err error) (*PullRequ
 	}
 	return &PullRequest{
 		Number: int64(p.GetNumber()), URL: p.GetHTMLURL(), Title: p.GetTitle(), Body: p.GetBody(), Commit: p.GetHead().GetSHA(),
-		Branch: p.GetHead().GetRef(), IsDraft: p.GetDraft(),
+		Branch: p.GetHead().GetRef(), IsDraft: p.GetDraft(), MayConflict: p.GetMergeableState() == "dirty",
 		State: stateOf(p.GetState() == "closed", p.MergedAt != nil), // lists omit the "merged" field
 	}, nil
 }

@@ -165,6 +165,6 @@ func fromGitLab(m *gitlab.MergeRequest, _ *gitlab.Response, err error) (*PullReq
 	}
 	return &PullRequest{
 		Number: m.IID, URL: m.WebURL, Title: m.Title, Body: m.Description, State: stateOf(m.State == "closed", m.State == "merged"),
-		Commit: m.SHA, Branch: m.SourceBranch, IsDraft: m.Draft,
+		Commit: m.SHA, Branch: m.SourceBranch, IsDraft: m.Draft, MayConflict: m.HasConflicts,
 	}, nil
 }

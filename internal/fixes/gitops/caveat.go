@@ -133,8 +133,10 @@ func (f Facts) scanCaveat() candorv1alpha1.Caveat {
 }
 
 func (f Facts) branchCaveat() candorv1alpha1.Caveat {
-	isUnchecked := f.Fit == NotCompared && f.Record.LeftAlone
+	isUnchecked := f.Fit == NotCompared && f.Record.LeftAlone && !f.Record.External
 	switch {
+	case f.Record.External && f.Pull.MayConflict: // it can change any line, so only the server knows
+		return candorv1alpha1.CaveatConflicting
 	case f.Fit == Conflicts, f.hasBaseMoved():
 		return candorv1alpha1.CaveatConflicting
 	case f.Fit == Differs:
@@ -172,6 +174,9 @@ func (f Facts) describeCaveat(caveat candorv1alpha1.Caveat) (summary, verdict st
 		better := ptr.Deref(f.proposal(), candorv1alpha1.Candidate{})
 		return cmp.Or(plain(better.Version()), "Another version") + " " + f.describeAdvantage() + " than this version.", better.Message
 	case candorv1alpha1.CaveatConflicting:
+		if f.Record.External {
+			return "The server cannot merge it now. Check it for conflicts.", ""
+		}
 		if f.hasBaseMoved() {
 			return "The base branch no longer has the version that it replaces. Close it.", ""
 		}

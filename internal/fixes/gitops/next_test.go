@@ -69,6 +69,9 @@ func draft(f *Facts)       { f.Pull.IsDraft = true }
 func markedReady(f *Facts) { f.Pull.Body = Body(Description{Update: f.Update}) }
 func noDrafts(f *Facts)    { f.Record.DraftsUnsupported = true }
 
+func unmergeable(f *Facts) { f.Pull.MayConflict = true }
+func hadConflict(f *Facts) { f.Record.Caveat = candorv1alpha1.CaveatConflicting }
+
 func tradeOff(f *Facts) {
 	f.Update.Status.Proposal.Verdict = candorv1alpha1.VerdictTradeOff
 	f.Update.Status.SetOffer(f.Update.Status.Proposal)
@@ -181,6 +184,8 @@ func TestTheNextStepInEachState(t *testing.T) {
 			when("a draft that is marked as ready", "Keep PullRequestOpen", open, unchanged, tradeOff, markedReady),
 			when("a draft that the server ignored", "Close", open, tradeOff, markedReady, noDrafts),
 			when("another's pull request", "Keep PullRequestOpen", open, external, found, fits),
+			when("another's conflict", "Keep PullRequestOpen Conflicting", open, external, unchanged, unmergeable),
+			when("another's resolved conflict", "Keep PullRequestOpen", open, external, unchanged, hadConflict),
 			when("another's pull request for another version", "Drop", open, external, found, differs),
 			when("another's pull request and a better tag", "Drop", open, external, superseded),
 			when("another's pull request and another version in Git", "Drop", open, external, yields(manifest.NotFound)),

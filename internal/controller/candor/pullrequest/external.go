@@ -36,7 +36,9 @@ func (c *check) findExternal(ctx context.Context) error {
 			if isSet {
 				c.recordOther(candidate, pull.Branch)
 				c.record.External, c.record.NeedsComment = true, true
-				return c.observe(ctx, pull)
+				c.record = gitops.ObserveExternal(c.record, pull)
+				c.record.Number, c.record.URL = pull.Number, gitops.URL(pull)
+				return nil // the next step reads the pull request, because a list can omit conflicts
 			}
 		}
 	}
