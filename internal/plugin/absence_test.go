@@ -135,6 +135,21 @@ func TestCoverageSkipsTheJobsOfAScannerWithoutReports(t *testing.T) {
 	NewWithT(t).Expect(output).To(And(ContainSubstring("StatefulSet/app-0"), Not(ContainSubstring(job.Name))))
 }
 
+func TestAFindingAboutKubernetesDoesNotAskForCentral(t *testing.T) {
+	g, s, f := NewWithT(t), &storedResources{}, newRecordedFinding("kubernetes", "trivy/cluster")
+	f.Spec.Evidence.Top = []candorv1alpha1.Entry{{ID: latestID, Severity: "HIGH", Package: "k8s.io/apiserver"}}
+	s.put(t, load.Findings, f)
+	s.put(t, load.Policies, builder.Policy("team-a", "default", []string{"trivy"}))
+	s.addWorkload(t, "app-0", nil, healthy)
+	g.Expect(s.runSearch(t, latestID)).To(HaveSuffix(exitFound.Error()))
+	g.Expect(s.runSearch(t, xz)).To(And(ContainSubstring("was not found"), Not(HaveSuffix(exitIncomplete.Error()))))
+
+	s.addWorkload(t, "app-1", nil, reportsMissing)
+	for name, answer := range listAnswers(t, s) {
+		g.Expect(answer).NotTo(ContainSubstring("ROX_"), name)
+	}
+}
+
 func TestAFailedExportIsNamedAndDiscarded(t *testing.T) {
 	for cause, prepare := range map[string]func(){
 		"401":                    func() { startCentral(t, rhacsserver.ExpiredToken, "a") },

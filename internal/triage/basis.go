@@ -137,7 +137,7 @@ func (s *Search) considerUnreadReports(
 		return result
 	}
 	for _, name := range providers {
-		if !isScanner(name) || s.inventory.reads(name) {
+		if !scansWorkloads(name) || s.inventory.reads(name) {
 			continue
 		}
 		if f := open[c.Identity(coverage.Provider)]; f != nil && f.Spec.Evidence != nil && len(f.Spec.Evidence.Top) > 0 {

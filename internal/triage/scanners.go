@@ -9,6 +9,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
@@ -37,15 +38,18 @@ func NewScanners(policies policy.Set, list []candorv1alpha1.Finding) Scanners {
 			s.used = AddName(s.used, f.Spec.Source.Provider)
 		}
 	}
-	s.used = slices.DeleteFunc(s.used, func(name string) bool { return !isScanner(name) })
+	s.used = slices.DeleteFunc(s.used, func(name string) bool { return !scansWorkloads(name) })
 	return s
 }
 
+// scansWorkloads is like isScanner, but false for the provider that scans Kubernetes itself.
+func scansWorkloads(name string) bool { return isScanner(name) && !provider.IsClusterScoped(name) }
+
 // Uses reports whether a scanner is selected in any namespace.
-func (s Scanners) Uses(provider string) bool { return slices.Contains(s.used, provider) }
+func (s Scanners) Uses(name string) bool { return slices.Contains(s.used, name) }
 
 // UsesOnlyOthers reports whether scanners are selected, and the given one is not among them.
-func (s Scanners) UsesOnlyOthers(provider string) bool { return len(s.used) > 0 && !s.Uses(provider) }
+func (s Scanners) UsesOnlyOthers(name string) bool { return len(s.used) > 0 && !s.Uses(name) }
 
 // filtersIn returns the filter of each scanner that is selected in a namespace. An unknown filter is nil.
 func (s Scanners) filtersIn(namespace string) map[string]*policy.Filter {
@@ -69,11 +73,14 @@ func (s *Search) AddFetched(reportType findings.ReportType, reports []Part) {
 }
 
 // reads reports whether the inventory is meant to have a provider's reports.
-func (c *inventory) reads(provider string) bool {
-	_, isRead := c.types.ByProvider(provider)
+func (c *inventory) reads(name string) bool {
+	_, isRead := c.types.ByProvider(name)
 	return isRead
 }
 
-func describeUnread(provider string) string {
-	return "The reports of the " + provider + " provider were not read. " + fetchRemedy
+func describeUnread(name string) string {
+	if provider.IsClusterScoped(name) {
+		return "The plugin cannot read the reports of the " + name + " provider. For the stored entries, see spec.evidence."
+	}
+	return "The reports of the " + name + " provider were not read. " + fetchRemedy
 }

@@ -180,7 +180,7 @@ func (s *run) searchFinding(f *candorv1alpha1.Finding, isWithdrawn, areReportsRe
 		s.gaps[id] = f.Spec.ObservedReason
 	}
 	isAnswered := len(found) > 0 && q.hasOneID()
-	if h := f.Spec.History; isFromScanner && !areReportsRead && h != nil && h.Omitted == 0 {
+	if h := f.Spec.History; scansWorkloads(id.Provider) && !areReportsRead && h != nil && h.Omitted == 0 {
 		return // the history has all selected IDs, and describeUnread names the rest
 	}
 	if isTruncated && !isAnswered && (areReportsRead || hasVulnerabilities) {
