@@ -121,6 +121,8 @@ func checkGit(c *Cluster, check *Check) {
 		check.addUpdates(Failed, c.listUpdates(), candorv1alpha1.ConditionPullRequest, candorv1alpha1.ReasonGitUnauthorized,
 			candorv1alpha1.ReasonGitRefused, candorv1alpha1.ReasonGitNotFound, candorv1alpha1.ReasonGitUnavailable, candorv1alpha1.ReasonGitMisconfigured)
 	}
+	// An unlisted repository can be a typo or a decision.
+	check.addUpdates(Warning, c.listUpdates(), candorv1alpha1.ConditionPullRequest, candorv1alpha1.ReasonRepositoryNotAllowed)
 	if operating, s := c.operatingPolicy(); operating.Spec.Mode == candorv1alpha1.ModeAudit {
 		check.add(Warning, s.name, "The mode is Audit, so Candor opens no pull requests.")
 	}

@@ -133,6 +133,7 @@ func TestEachSlipIsTheFirstProblem(t *testing.T) {
 		"no token":          {func(f fixture) { f.failGit("GitMisconfigured") }, "Git", Failed, "GitMisconfigured"},
 		"rejected token":    {func(f fixture) { f.failGit("GitUnauthorized") }, "Git", Failed, "GitUnauthorized"},
 		"read-only token":   {func(f fixture) { f.update.set("False", "GitRefused", "PullRequest") }, "Git", Failed, "GitRefused"},
+		"unlisted origin":   {func(f fixture) { f.update.set("False", "RepositoryNotAllowed", "PullRequest") }, "Git", Warning, "NotAllowed"},
 		"untried token":     {func(f fixture) { meta.RemoveStatusCondition(f.policy.list, "GitAvailable") }, "Git", Pending, "version"},
 		"Audit mode":        {func(f fixture) { f.operating.Spec.Mode = candorv1alpha1.ModeAudit }, "Git", Warning, "Audit"},
 		"no LLM key":        {func(f fixture) { f.settings.set("False", "NoKey", "Ready") }, "LLM", Failed, "NoKey"},

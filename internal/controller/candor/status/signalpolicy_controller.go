@@ -249,7 +249,7 @@ func (r *SignalPolicyReconciler) updateProviders(
 		add(r.checkOptionalProvider(reportType))
 	}
 	if len(unknown) > 0 {
-		messages = append(messages, fmt.Sprintf("Unknown providers: %s. Known providers: %s.", strings.Join(unknown, ", "), strings.Join(r.Providers.ReportTypes.AllProviders(), ", ")))
+		messages = slices.Insert(messages, 0, fmt.Sprintf("Unknown providers: %s. Known providers: %s.", strings.Join(unknown, ", "), strings.Join(r.Providers.ReportTypes.AllProviders(), ", ")))
 	}
 	message := strings.Join(messages, " ")
 
