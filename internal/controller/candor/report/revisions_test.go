@@ -575,7 +575,8 @@ var _ = Describe("A SignalPolicy", func() {
 		Eventually(omitted).Should(HaveExactElements(
 			And(HaveField("Reason", "Malformed"), HaveField("Count", int32(1)), HaveField("Example", ContainSubstring("checkID"))),
 			Equal(candorv1alpha1.Omission{
-				Reason: "Unrated", Count: 2, Example: "CVE-1 in VulnerabilityReport statefulset-db-app", Remedy: "Set spec.unknownSeverity to include entries without a severity.",
+				Reason: "Unrated", Count: 2, Example: "CVE-1 in VulnerabilityReport statefulset-db-app", Packages: []string{"openssl"},
+				Remedy: "Set spec.unknownSeverity to include entries without a severity.",
 			})))
 		Expect(FormatState(w.Read(ctx, "trivy/config", ""))).To(Equal("StillPresent KSV014"))
 

@@ -93,7 +93,7 @@ var _ = Describe("In the mode Suggest, a release", func() {
 			return true
 		})
 		t.suggest(ctx, "secretRef: {name: charts}", "")
-		t.waitUntil(ctx, t.front, time.Second, beReady(candorv1alpha1.ReasonChartUnauthorized, "Secret charts does not exist. Create it"))
+		t.waitUntil(ctx, t.front, time.Second, beReady(candorv1alpha1.ReasonChartUnauthorized, "Secret charts does not exist in namespace"))
 		cluster.Create(ctx, &corev1.Secret{
 			ObjectMeta: metav1.ObjectMeta{Namespace: t.name, Name: "charts"}, StringData: map[string]string{"username": "shop", "password": "hunter2"},
 		})
