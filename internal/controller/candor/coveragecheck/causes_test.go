@@ -1,0 +1,24 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package coveragecheck
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"github.com/candor-dev/candor/internal/findings/coverage"
+)
+
+func TestAnInitContainerKeepsTheCauseOfEarlierVersions(t *testing.T) {
+	for stored, want := range map[coverage.Cause]coverage.Cause{
+		"":                     coverage.InitContainer,
+		coverage.NeverScanned:  coverage.NeverScanned,
+		coverage.ReportInvalid: coverage.InitContainer,
+	} {
+		g := gap{Container: coverage.Container{Cause: coverage.InitContainer}, start: start, causeStart: start, reported: stored}
+		g.advance(timing{now: start.Add(grace), grace: grace})
+		NewWithT(t).Expect(g.reported).To(Equal(want), "after %q", stored)
+	}
+}
