@@ -54,8 +54,8 @@ func (s *Settings) Describe() string {
 }
 
 // SettingsFor returns the settings for a namespace, or nil if fixes are disabled there. If any SignalPolicy in the namespace sets
-// spec.fixes, no ClusterSignalPolicy applies. Among several policies, PullRequest takes precedence over Suggest, and the first name over
-// later ones.
+// spec.fixes, no ClusterSignalPolicy applies. Among several policies, the preferred scanner takes precedence, then PullRequest over
+// Suggest, and then the first name.
 func SettingsFor(policies policy.Set, namespace, clusterNamespace string) *Settings {
 	var own []Settings
 	for i := range policies.Namespaced {
@@ -63,11 +63,7 @@ func SettingsFor(policies policy.Set, namespace, clusterNamespace string) *Setti
 		if p.Namespace != namespace || p.Spec.Fixes == nil || !p.DeletionTimestamp.IsZero() {
 			continue
 		}
-		settings := SettingsOf(p)
-		if settings.Provider == "" {
-			settings.Mode = candorv1alpha1.FixModeDisabled
-		}
-		own = append(own, *settings)
+		own = append(own, *SettingsOf(p))
 	}
 	if len(own) > 0 {
 		return firstEnabled(own)
@@ -76,7 +72,7 @@ func SettingsFor(policies policy.Set, namespace, clusterNamespace string) *Setti
 	for i := range policies.Cluster {
 		p := &policies.Cluster[i]
 		fixes := p.Spec.Fixes
-		if fixes == nil || !p.DeletionTimestamp.IsZero() || provider.ScannerAmong(p.Spec.Providers) == "" || !policies.NamespaceFilter(p)(namespace) {
+		if fixes == nil || !p.DeletionTimestamp.IsZero() || !policies.NamespaceFilter(p)(namespace) {
 			continue
 		}
 		shared = append(shared, *ClusterSettingsOf(p, clusterNamespace))
@@ -110,9 +106,11 @@ func secretName(reference *candorv1alpha1.SecretReference) string {
 
 func firstEnabled(all []Settings) *Settings {
 	slices.SortFunc(all, func(a, b Settings) int { return cmp.Compare(a.Describe(), b.Describe()) })
-	for _, mode := range []candorv1alpha1.FixMode{candorv1alpha1.FixModePullRequest, candorv1alpha1.FixModeSuggest} {
-		if i := slices.IndexFunc(all, func(s Settings) bool { return s.Mode == mode }); i >= 0 {
-			return &all[i]
+	for _, scanner := range provider.Scanners() {
+		for _, mode := range []candorv1alpha1.FixMode{candorv1alpha1.FixModePullRequest, candorv1alpha1.FixModeSuggest} {
+			if i := slices.IndexFunc(all, func(s Settings) bool { return s.Provider == scanner && s.Mode == mode }); i >= 0 {
+				return &all[i]
+			}
 		}
 	}
 	return nil

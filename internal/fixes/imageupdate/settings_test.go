@@ -35,6 +35,7 @@ func TestANamespacesOwnSettingsWin(t *testing.T) {
 		Cluster: []candorv1alpha1.ClusterSignalPolicy{
 			shared("second", "trivy", "Suggest", nil), shared("first", "trivy", "Suggest", nil),
 			shared("with-git", "trivy", "PullRequest", gitOps), shared("checks", "trivy/config", "PullRequest", nil),
+			shared("central", "rhacs", "PullRequest", nil),
 		},
 		Labels: map[string]labels.Set{"suggests": gitOps, "declines": gitOps, "filters": gitOps, "other": nil},
 	}
