@@ -15,7 +15,8 @@ import (
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
-// unconfirmedTTL is how long an origin is cached that could not be read or confirmed. A new workload can precede its origin's inventory.
+// unconfirmedTTL is how long an origin is first cached that could not be read or confirmed. A new workload can precede its origin's
+// inventory. The time doubles with each attempt, because many origins are never confirmed.
 const unconfirmedTTL = 5 * time.Minute
 
 type workloadKey struct {
@@ -27,6 +28,8 @@ type workloadKey struct {
 type workloadOrigin struct {
 	key        string
 	expiration time.Time
+	// backoff is zero unless the origin is unconfirmed.
+	backoff time.Duration
 }
 
 // originLookup reads the origins of workloads for one reconciliation of a namespace.
@@ -42,20 +45,24 @@ type originLookup struct {
 // find returns the OriginKey of a workload, which is empty after a failure.
 func (l *originLookup) find(ctx context.Context, workload candorv1alpha1.WorkloadReference) string {
 	key, now := workloadKey{l.namespace, workload}, l.Clock.Now()
-	cached, isCached := l.origins.Get(key)
-	if !isCached {
-		origin, ttl := l.read(ctx, workload)
-		cached = workloadOrigin{origin, now.Add(ttl)}
-		l.origins.Add(key, cached, ttl)
+	cached, _ := l.origins.Get(key)
+	found, _ := cached.(workloadOrigin)
+	if !now.Before(found.expiration) {
+		if origin, isKnown := l.read(ctx, workload); isKnown {
+			found = workloadOrigin{key: origin, expiration: now.Add(searchInterval)}
+		} else {
+			backoff := min(max(2*found.backoff, unconfirmedTTL), searchInterval)
+			found = workloadOrigin{expiration: now.Add(backoff), backoff: backoff}
+		}
+		l.origins.Add(key, found, 2*searchInterval) // the backoff must outlast the result
 	}
-	found := cached.(workloadOrigin)
 	l.recheck = lifecycle.Earliest(l.recheck, found.expiration.Sub(now)+inventoryDelay)
 	return found.key
 }
 
-func (l *originLookup) read(ctx context.Context, workload candorv1alpha1.WorkloadReference) (key string, ttl time.Duration) {
+func (l *originLookup) read(ctx context.Context, workload candorv1alpha1.WorkloadReference) (key string, isKnown bool) {
 	if l.hasFailed {
-		return "", unconfirmedTTL
+		return "", false
 	}
 	origin, err := l.Origins.Status(ctx, &candorv1alpha1.ImageUpdate{
 		ObjectMeta: metav1.ObjectMeta{Namespace: l.namespace},
@@ -65,10 +72,10 @@ func (l *originLookup) read(ctx context.Context, workload candorv1alpha1.Workloa
 	case err != nil:
 		logf.FromContext(ctx).Error(err, "Failed to read the origin of a workload", "kind", workload.Kind, "workload", workload.Name)
 		l.hasFailed = true
-		return "", unconfirmedTTL
+		return "", false
 	case origin != nil && origin.Kind == "":
-		return "", unconfirmedTTL
+		return "", false
 	default:
-		return imageupdate.OriginKey(origin), searchInterval
+		return imageupdate.OriginKey(origin), true
 	}
 }
