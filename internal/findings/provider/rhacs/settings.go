@@ -67,7 +67,9 @@ func (l Login) parse(n names) (settings, error) {
 	switch {
 	case err != nil || central.Scheme != "https" || central.Host == "" || central.User != nil || central.RawQuery != "":
 		return settings{}, fmt.Errorf("%s must be an https URL without credentials or a query, such as https://central.stackrox.svc", n.url)
-	case l.Token == "" || strings.ContainsFunc(l.Token, func(r rune) bool { return r <= ' ' || r > '~' }):
+	case l.Token == "":
+		return settings{}, fmt.Errorf("%s is not set", n.token)
+	case strings.ContainsFunc(l.Token, func(r rune) bool { return r <= ' ' || r > '~' }):
 		return settings{}, fmt.Errorf("%s must be an API token on one line, without spaces", n.token)
 	case strings.ContainsAny(l.Cluster, `",+`):
 		return settings{}, fmt.Errorf("%s must be one name without quotes, commas or plus signs", n.cluster)
