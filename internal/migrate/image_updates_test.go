@@ -7,11 +7,13 @@ import (
 	"encoding/json"
 	"os"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
 // readStored returns parts of the statuses that a manager of version 0.4.0 has stored, by the name of the image.
@@ -84,4 +86,39 @@ func TestAStoredRejectionIsWeighedOnceWithoutAScan(t *testing.T) {
 			g.Expect(storedVeto.MatchString(status.Candidates[0].Message)).To(BeFalse())
 		}
 	}
+}
+
+// The imageupdate package of commit 452cc63e has computed the name, spec, verdicts and hashes in the file. Never update it.
+func TestAStoredImageUpdateIsNotScannedAgain(t *testing.T) {
+	g := NewWithT(t)
+	data, err := os.ReadFile("testdata/imageupdate-452cc63e.json")
+	g.Expect(err).NotTo(HaveOccurred())
+	var stored struct {
+		Findings []*candorv1alpha1.Finding   `json:"findings"`
+		Update   *candorv1alpha1.ImageUpdate `json:"update"`
+	}
+	g.Expect(json.Unmarshal(data, &stored)).To(Succeed())
+	u := stored.Update
+	inventory := imageupdate.Inventory{
+		Settings: &imageupdate.Settings{Policy: "default", Provider: "trivy"}, Findings: stored.Findings, Existing: []candorv1alpha1.ImageUpdate{*u},
+		OriginOf: func(candorv1alpha1.WorkloadReference) string { return imageupdate.OriginKey(u.Status.Origin) },
+	}
+	g.Expect(inventory.Specs()).To(Equal(map[string]candorv1alpha1.ImageUpdateSpec{u.Name: u.Spec}))
+
+	inventory.OriginOf = func(w candorv1alpha1.WorkloadReference) string {
+		return imageupdate.OriginKey(&candorv1alpha1.Origin{Kind: "Application", Name: w.Name})
+	}
+	u.Spec = inventory.Specs()[u.Name]
+	g.Expect(u.Spec.Containers).To(ConsistOf(HaveField("Name", u.Status.Origin.Name)))
+
+	ImageUpdateStatus(&u.Status)
+	g.Expect(imageupdate.IsScanCurrent(u)).To(BeTrue())
+	plan := imageupdate.PlanScan(u, nil, u.Status.Scan.EndTime.Add(time.Hour))
+	g.Expect(plan.Due).To(BeEmpty())
+	g.Expect(plan.Candidates).To(HaveExactElements(HaveField("Verdict", candorv1alpha1.VerdictTradeOff),
+		HaveField("Verdict", candorv1alpha1.VerdictRejected), HaveField("Verdict", candorv1alpha1.VerdictBetter)))
+	for _, c := range plan.Candidates {
+		g.Expect(imageupdate.Outlook{}.AdditionsHash(c, nil)).To(Equal(c.AdditionsHash))
+	}
+	g.Expect(imageupdate.ChooseFor(u, nil)).To(Equal(u.Status.Proposal))
 }

@@ -14,8 +14,10 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/chartserver"
 	"github.com/candor-dev/candor/test/fakes/gitopscrds"
 	"github.com/candor-dev/candor/test/fakes/rhacsserver"
@@ -135,6 +137,19 @@ var _ = Describe("With a vulnerable image, Candor", func() {
 		s.setKey("scanToken", rhacsserver.ScanToken)
 		await(ctx, scanStep, s.updates).Should(ContainElement(havePullRequest))
 		await(ctx, scanStep, s.policy).ShouldNot(haveCondition(candorv1alpha1.ReasonSetupIncomplete, ""))
+	})
+
+	It("scans for a ClusterSignalPolicy without the tenant's pull Secrets", func(ctx SpecContext) {
+		s.options.ClusterResourceNamespace = s.name + "-system"
+		cluster.CreateNamespace(ctx, s.options.ClusterResourceNamespace)
+		cluster.Create(ctx, builder.ClusterPolicy(s.name, []string{"rhacs"}, func(spec *candorv1alpha1.ClusterSignalPolicySpec) {
+			spec.NamespaceSelector = &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: s.name}}
+			spec.Fixes = &candorv1alpha1.ClusterFixes{Mode: candorv1alpha1.FixModeSuggest}
+		}))
+		s.restart(ctx)
+		await(ctx, scanStep, s.updates).Should(ConsistOf(And(
+			HaveField("Spec.ClusterPolicy", s.name), haveCondition(candorv1alpha1.ReasonProposed, "1.0.1"))))
+		Expect(s.central.Scans()).To(And(HaveLen(2), HaveEach(HaveField("Namespace", s.options.ClusterResourceNamespace))))
 	})
 
 	It("keeps working, and keeps the pull request, while Central stalls or fails", func(ctx SpecContext) {

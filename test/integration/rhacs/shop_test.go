@@ -117,6 +117,7 @@ func (s *shop) close(ctx SpecContext) {
 	for _, kind := range []string{"SignalPolicy", "ImageUpdate", "Finding"} {
 		cluster.DeleteAll(ctx, s.name, candorv1alpha1.GroupVersion.WithKind(kind))
 	}
+	cluster.DeleteAll(ctx, "", candorv1alpha1.GroupVersion.WithKind("ClusterSignalPolicy"))
 	s.central.Close()
 	s.registry.Close()
 	s.sinks.Close()
