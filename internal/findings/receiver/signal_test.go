@@ -89,7 +89,7 @@ func TestErrorsNameTheInvalidFieldAndItsValidValues(t *testing.T) {
 func TestNotificationsAreNotValidSignals(t *testing.T) {
 	for _, file := range []string{"alertmanager", "cloudevents", "single-event", "slack", "webhook"} {
 		g := NewWithT(t)
-		content, err := os.ReadFile("../sinkformat/testdata/" + file + ".json")
+		content, err := os.ReadFile("../../notify/sinkformat/testdata/" + file + ".json")
 		g.Expect(err).NotTo(HaveOccurred())
 		var notifications []json.RawMessage
 		g.Expect(json.Unmarshal(content, &notifications)).To(Succeed())
