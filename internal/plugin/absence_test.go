@@ -204,12 +204,13 @@ func TestListsAndExportsMarkASuppressedExploit(t *testing.T) {
 	answers["why"], _ = s.run(t, "why", "statefulset/app-0", "-n=team-a")
 	answers["decisions"], _ = s.run(t, "suppressions", "statefulset/app-0", "-n=team-a")
 	answers["JSON"], _ = s.run(t, "cve", latestID, "-n=team-a", "-o=json")
+	_, answers["fix"] = s.run(t, "fix", "statefulset/app-0", "-n=team-a")
 	const badge = `badge bad">Exploited`
 	for name, mark := range map[string]string{
 		"top -n=team-a": "Exploited, but suppressed: " + latestID, "suppressions -n=team-a": "EXPLOITED", "decisions": "EXPLOITED",
 		"cve -n=team-a " + latestID: "Exploited,Suppressed", "JSON": `"exploited": true`, "why": "(suppressed by accepted)",
 		"/vulnerabilities.csv": "yes,Suppressed", "/report.html": badge, "/exceptions": badge, "/search?q=" + latestID: badge,
-		"/finding?name=team-a/app-0": badge, "/vulnerability?id=" + latestID: badge,
+		"/finding?name=team-a/app-0": badge, "/vulnerability?id=" + latestID: badge, "fix": "Exploited, but suppressed: " + latestID,
 	} {
 		NewWithT(t).Expect(answers[name]).To(ContainSubstring(mark), name)
 	}

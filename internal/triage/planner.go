@@ -114,6 +114,9 @@ func (p *Planner) Plan(ctx context.Context, f *candorv1alpha1.Finding) (FindingP
 		Image: formatImage(f.Spec.Evidence.Artifact), Plan: upgrade.Compute(nil), Warnings: []string{},
 		KnowsExploits: p.KnowsExploits || HasExploits(f),
 	}
+	if hidden := ListSuppressedExploits([]candorv1alpha1.Finding{*f}); len(hidden) > 0 {
+		plan.Warnings = append(plan.Warnings, "Exploited, but suppressed: "+FormatNames(hidden)+".")
+	}
 	if p.isSuppressed(f) {
 		plan.Suppressed = int(f.Spec.Evidence.Total)
 		return plan, nil
