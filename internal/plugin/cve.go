@@ -47,8 +47,9 @@ that a workload runs, the command also searches the workload's Finding.
   a whole ID and the words next to it: "CVE-2024-3094 xz" finds either.
 - You can paste an advisory's URL, or names such as docker.io/nginx:1.25,
   deploy/web, pkg:npm/ws, curl@7.88.1 and log4j-core-2.14.1.jar.
-- The search does not find titles such as Log4Shell, or packages that have no
-  vulnerabilities.
+- The search does not find titles such as Log4Shell, packages that have no
+  vulnerabilities, or a CVE that is reported only under its GHSA ID. For
+  Kubernetes itself, it covers only Findings.
 
 The STATE column marks vulnerabilities that are Exploited, Suppressed, or
 LastKnown because their Finding is stale. STATE, FIRST SEEN and "Already fixed"
