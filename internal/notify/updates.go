@@ -44,6 +44,9 @@ func (r *recipient) addUpdates(plan *Plan) {
 		if isUnsafe || step.State == nextstep.Declined {
 			continue
 		}
+		if step.Reason == candorv1alpha1.ReasonNoProposal { // the pull request follows, and no later message would have its link
+			delay = maxScanDelay
+		}
 		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); ready != nil && ready.LastTransitionTime.Time.Before(oldest) {
 			oldest = ready.LastTransitionTime.Time
 		}

@@ -260,7 +260,7 @@ func stepOfGit(u *candorv1alpha1.ImageUpdate, pr *candorv1alpha1.PullRequestStat
 		if hasSearchFailed(u) {
 			return stepOfSearch(u)
 		}
-		condition.Message = "Candor is checking the proposal again."
+		condition.Message = "Candor is checking the proposal."
 		return stepOfCondition(Waiting, condition)
 	case candorv1alpha1.ReasonPullRequestMerged:
 		condition.Message += " The new version is not deployed and scanned yet."
