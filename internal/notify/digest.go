@@ -52,9 +52,6 @@ func (r *recipient) buildDigest(findings []*candorv1alpha1.Finding, since time.T
 // countEntries returns the EntryCounts for a digest. The boolean is false if a Finding could not be read.
 func (r *recipient) countEntries(list []*candorv1alpha1.Finding, since time.Time) (sinkformat.EntryCounts, bool) {
 	var counts sinkformat.EntryCounts
-	isNew := func(c candorv1alpha1.Change) bool {
-		return c == candorv1alpha1.ChangeNew || c == candorv1alpha1.ChangeReturned
-	}
 	for _, f := range list {
 		isOverdue := meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionOverdue)
 		hasCounts := isOverdue || EntriesTime(f).After(since)
@@ -71,7 +68,8 @@ func (r *recipient) countEntries(list []*candorv1alpha1.Finding, since time.Time
 			if !viewer.current(item).isSelected {
 				continue
 			}
-			hasOpened := isNew(item.Change) && item.ChangeTime.After(since)
+			isNew := item.Change == candorv1alpha1.ChangeNew || item.Change == candorv1alpha1.ChangeReturned
+			hasOpened := isNew && item.ChangeTime.After(since)
 			hasOpenedAndChanged := item.Change != "" && item.FirstSeenTime.After(since)
 			if hasOpened || hasOpenedAndChanged {
 				counts.New++

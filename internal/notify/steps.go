@@ -23,10 +23,9 @@ const maxSteps = 3
 func (c chatPlanner) describeTasks(tasks []*nextstep.Task) []sinkformat.Step {
 	var steps []sinkformat.Step
 	for _, t := range tasks {
-		f := t.Finding
-		step := sinkformat.Step{Task: t, Update: t.Step(), Workload: c.workloadOf(f, position{})}
+		step := sinkformat.Step{Task: t, Update: t.Step(), Workload: c.workloadOf(t.Finding, position{})}
 		if t.Kind == nextstep.Inspect {
-			step.Note = chatSummaryOf(f)
+			step.Note = chatSummaryOf(t.Finding)
 		} else {
 			c.addIDs(&step)
 		}

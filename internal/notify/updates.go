@@ -121,11 +121,8 @@ func isNotified(u *candorv1alpha1.ImageUpdate, all []candorv1alpha1.ImageUpdate,
 
 // addUpdate adds an update to a list. If the list has the same release, that item gets the containers and the pull request instead.
 func addUpdate(updates []sinkformat.Update, next sinkformat.Update) []sinkformat.Update {
-	if next.Proposal.Chart == nil {
-		return append(updates, next)
-	}
 	i := slices.IndexFunc(updates, func(u sinkformat.Update) bool { return ProposalKey(u.Proposal) == ProposalKey(next.Proposal) })
-	if i < 0 {
+	if i < 0 || next.Proposal.Chart == nil {
 		return append(updates, next)
 	}
 	first, second := updates[i], next
