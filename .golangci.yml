@@ -67,11 +67,20 @@ linters:
           deny:
           - {pkg: github.com/candor-dev/candor/internal/migrate, desc: "migrate accesses the cluster, so only controllers call it"}
         findings:
-          files: ["${base-path}/internal/{findings,fixes,notify,triage,health}/**", "${base-path}/cmd/candor-render/**"]
+          files: ["${base-path}/internal/{findings,fixes,notify,triage}/**", "${base-path}/cmd/candor-render/**"]
           deny:
           - {pkg: github.com/candor-dev/candor/internal/load, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/api/fleetmanagement, desc: the domains are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/fleet, desc: the domains are independent of each other}
+          - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/controller, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/cluster, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/webhook, desc: lower layers must not import higher layers}
+          - {pkg: sigs.k8s.io/controller-runtime, desc: domain packages must not access the cluster}
+        health:
+          files: ["${base-path}/internal/health/**"]
+          deny:
+          - {pkg: github.com/candor-dev/candor/internal/load, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/controller, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/cluster, desc: lower layers must not import higher layers}

@@ -34,7 +34,8 @@ func TestOnlyARuleForAnAdditionAcceptsItOrOutdatesTheVerdict(t *testing.T) {
 	} {
 		g, o := NewWithT(t), Outlook{Rules: suppression.Rules{{Spec: &test.spec, Expiration: time.Unix(2, 0)}}, Now: time.Unix(1, 0)}
 		g.Expect(o.Accepted(r, report.Entries).Has("N")).To(Equal(test.isAccepted), name)
-		g.Expect(o.AdditionsHash(c, []Replacement{r}) != "").To(Equal(test.isOutdated), name)
+		isOutdated := o.AdditionsHash(c, []Replacement{r}) != ""
+		g.Expect(isOutdated).To(Equal(test.isOutdated), name)
 		o.Now = time.Unix(3, 0)
 		g.Expect(o.Accepted(r, report.Entries)).To(BeEmpty(), name)
 		g.Expect(o.AdditionsHash(c, []Replacement{r})).To(BeEmpty(), name)
