@@ -47,13 +47,13 @@ func (s Step) describe(now time.Time, maxInstruction int) section {
 	case nextstep.TakeStep:
 		lines = append(lines, describeText(u.Summary, u.DescribeLeft())...)
 	case nextstep.Rebuild: // no package is named, because one upgrade seldom removes all IDs, and a vendor's image allows none
-		action := fmt.Sprintf("Update or rebuild the image. That can remove %d of its vulnerabilities. %s", t.Total, s.Note)
-		if u != nil && u.IsAdvice() {
-			action = s.Note
+		lines = append(lines, describeText(t.DescribeLeftOver())...)
+		if u == nil || !u.IsAdvice() {
+			lines = append(lines, line{plain("Update or rebuild the image. That can remove %d of its vulnerabilities.", t.Total)})
 		}
-		lines = append(lines, describeText(t.DescribeLeftOver(), action)...)
+		lines = append(lines, describeText(s.Note)...)
 	case nextstep.Mitigate:
-		lines = append(lines, describeText("There is no fix yet, so mitigate the vulnerability.")...)
+		lines = append(lines, line{plain("There is no fix yet, so mitigate the vulnerability.")})
 	case nextstep.PassCheck:
 		command = "describe finding"
 	case nextstep.Inspect:
