@@ -116,6 +116,11 @@ func listStepCases() []stepCase {
 
 // printEverywhere returns the four outputs for images whose ImageUpdates have the same status. fix is about the first image.
 func printEverywhere(t *testing.T, status string, images ...string) map[string]string {
+	return printStatuses(t, images, slices.Repeat([]string{status}, len(images)), "CVE-1")
+}
+
+// printStatuses is like printEverywhere, but takes a status for each image, and the exploited IDs.
+func printStatuses(t *testing.T, images, statuses []string, exploited ...string) map[string]string {
 	g, s := NewWithT(t), &storedResources{}
 	earlier := metav1.NewTime(noon.Add(-time.Hour))
 	target := notify.Target{Policy: &candorv1alpha1.SignalPolicy{}, Sink: candorv1alpha1.Sink{Name: "team", Type: candorv1alpha1.SinkSlack}}
@@ -125,7 +130,8 @@ func printEverywhere(t *testing.T, status string, images ...string) map[string]s
 	target.ReadFinding = func(f *candorv1alpha1.Finding) (*candorv1alpha1.Finding, bool) { return f, true }
 	target.Read = func(f *candorv1alpha1.Finding) (notify.Details, bool) { return notify.Details{Finding: f}, true }
 	var list []*candorv1alpha1.Finding
-	for _, name := range images {
+	for i, name := range images {
+		status := statuses[i]
 		f := new(newFinding(name, "CRITICAL"))
 		entries := []findings.Entry{{ID: "CVE-1", Rank: findings.Critical, Package: "xz"}, {ID: "CVE-2", Rank: findings.High, Package: "tar"}}
 		if !strings.Contains(status, "AwaitFix") {
@@ -134,7 +140,9 @@ func printEverywhere(t *testing.T, status string, images ...string) map[string]s
 		scan := history.Scan{Entries: entries, Unsuppressed: entries, Filter: policy.Filter{MinRank: findings.High}, HasVersions: true}
 		f.Spec.Source.Provider, f.Spec.History, f.Status.LastChangeTime = "rhacs", history.Update(nil, scan, earlier.Time).History, earlier
 		f.Spec.Evidence.Artifact = candorv1alpha1.Artifact{Repository: name, Tag: "v1", Digest: "running"}
-		f.Spec.Evidence.Exploited = []candorv1alpha1.ExploitedVulnerability{{ID: "CVE-1"}}
+		for _, id := range exploited {
+			f.Spec.Evidence.Exploited = append(f.Spec.Evidence.Exploited, candorv1alpha1.ExploitedVulnerability{ID: id})
+		}
 		u := candorv1alpha1.ImageUpdate{ObjectMeta: f.ObjectMeta}
 		u.Spec.Image, u.Spec.Containers = f.Spec.Evidence.Artifact, []candorv1alpha1.AffectedContainer{{Finding: name}}
 		g.Expect(yaml.UnmarshalStrict([]byte("{"+status+"}"), &u.Status)).To(Succeed())
@@ -217,5 +225,32 @@ func TestACommonCauseOfWaitingIsStatedOnceAndWithoutADate(t *testing.T) {
 	for _, output := range printEverywhere(t, status, "api", "web", "worker") {
 		g.Expect(strings.Count(output, storedRemedy)).To(Equal(1), output)
 		g.Expect(output).NotTo(ContainSubstring("2031"))
+	}
+}
+
+func TestChatUpdatesAndThePageAgreeOnTheOrder(t *testing.T) {
+	const (
+		waiting  = withProposal + "pullRequest: {wait: {reason: Budget}}"
+		declined = withProposal + "pullRequest: {declinedTags: [v2]}"
+		partial  = "proposal: {tag: v2, removed: " + lesserSet + ", remaining: " + exploitedSet + "}"
+	)
+	g, images := NewWithT(t), []string{"app-a", "app-b", "app-c"}
+	for _, c := range []struct{ statuses, exploited, order []string }{
+		{[]string{waiting, declined, withProposal}, nil, []string{"app-c", "app-b", "app-a"}},
+		{[]string{waiting, partial, withProposal}, nil, []string{"app-c", "app-b", "app-a"}},
+		{[]string{partial, waiting, withProposal}, []string{"CVE-1"}, []string{"app-b", "app-c", "app-a"}},
+	} {
+		outputs := printStatuses(t, images, c.statuses, c.exploited...)
+		_, outputs["chat"], _ = strings.Cut(outputs["chat"], "Next steps")
+		delete(outputs, "fix")
+		for name, output := range outputs {
+			var order []string
+			for _, image := range regexp.MustCompile(`app-[abc]`).FindAllString(output, -1) {
+				if !slices.Contains(order, image) {
+					order = append(order, image)
+				}
+			}
+			g.Expect(order).To(Equal(c.order), "%s:\n%s", name, output)
+		}
 	}
 }

@@ -6,6 +6,8 @@ package triage
 import (
 	"cmp"
 	"fmt"
+	"iter"
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -15,6 +17,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/urgency"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
@@ -45,8 +48,8 @@ type UpdateRow struct {
 	Findings []*candorv1alpha1.Finding `json:"-"`
 	Urgency  urgency.Group             `json:"-"`
 
-	// position also covers the vulnerabilities that the update leaves.
-	position urgency.Entry
+	// task is the first Task for the Findings, which can be for a vulnerability that the update leaves. It is nil if there is none.
+	task *nextstep.Task
 }
 
 // NewUpdateRow describes one ImageUpdate, without its Findings and its urgency.
@@ -103,6 +106,9 @@ func ListUpdates(updates []candorv1alpha1.ImageUpdate, selected []*candorv1alpha
 		}
 		byKey[key].add(u, own, now)
 	}
+	if len(rows) > 0 {
+		assignTasks(rows, nextstep.NewIndex(updates), selected, now)
+	}
 	slices.SortFunc(rows, CompareUpdates)
 	return rows
 }
@@ -158,20 +164,46 @@ func (r *UpdateRow) add(u *candorv1alpha1.ImageUpdate, own []*candorv1alpha1.Fin
 		}
 	}
 	worst := r.Urgency.Worst
-	r.position = urgency.Most(r.position, worst)
-	for _, f := range own {
-		if open := urgency.OfFinding(f, now).Worst; nextstep.NeedsWork(open) {
-			r.position = urgency.Most(r.position, open)
-		}
-	}
 	r.Severity, r.IsExploited, r.IsOverdue = worst.Rank.String(), worst.IsExploited, worst.IsOverdue
 }
 
-// CompareUpdates puts the most urgent row first, and those that users have declined last.
+// CompareUpdates follows the order of the rows' Tasks. Rows without a Task come last.
 func CompareUpdates(a, b *UpdateRow) int {
-	return cmp.Or(
-		trueFirst(a.State != nextstep.Declined, b.State != nextstep.Declined),
-		a.position.Compare(b.position), a.Urgency.Compare(b.Urgency), slices.Compare(a.ImageUpdates, b.ImageUpdates))
+	byTask := trueFirst(a.task != nil, b.task != nil)
+	if a.task != nil && b.task != nil {
+		byTask = nextstep.CompareTasks(a.task, b.task)
+	}
+	return cmp.Or(byTask, a.Urgency.Compare(b.Urgency), slices.Compare(a.ImageUpdates, b.ImageUpdates))
+}
+
+// assignTasks also lists the Findings that have no row, because each container of an image adds to the urgency of its rebuild.
+func assignTasks(rows []*UpdateRow, index nextstep.Index, selected []*candorv1alpha1.Finding, now time.Time) {
+	var list nextstep.List
+	byFinding := map[*candorv1alpha1.Finding]map[nextstep.Kind]*nextstep.Task{}
+	for _, f := range selected {
+		if HasPackages(f) {
+			byFinding[f] = list.AddVulnerabilities(f, index.For(f), rateOpenIDs(f, now))
+		}
+	}
+	for _, row := range rows {
+		var tasks []*nextstep.Task
+		for _, f := range row.Findings {
+			tasks = slices.AppendSeq(tasks, maps.Values(byFinding[f]))
+		}
+		if len(tasks) > 0 {
+			row.task = slices.MinFunc(tasks, nextstep.CompareTasks)
+		}
+	}
+}
+
+func rateOpenIDs(f *candorv1alpha1.Finding, now time.Time) iter.Seq2[string, urgency.Entry] {
+	return func(yield func(string, urgency.Entry) bool) {
+		for _, item := range history.OpenEntries(f.Spec.History) {
+			if !item.Suppressed && !yield(item.ID, urgency.OfItem(f, item, now)) {
+				return
+			}
+		}
+	}
 }
 
 // Title returns a text such as "nginx 1.27.1 → 1.27.5" or "chart store 1.0.0".

@@ -53,22 +53,12 @@ func TestEachImageOrChartHasOneRowForAnyOrder(t *testing.T) {
 			rows = append(rows, fmt.Sprintf("%s %s %s %s", r.Severity, r.Title(), r.State, r.ImageUpdates))
 		}
 		NewWithT(t).Expect(rows).To(HaveExactElements(
+			"HIGH closed v1 → v2 Declined [a/closed]",
 			"HIGH search v1 → v2 NeedsPerson [a/search]",
 			"CRITICAL chart store v4 → v5 NeedsPerson [a/api a/worker]",
 			"HIGH web v1 → v2 NeedsPerson [a/web b/web]",
 			"HIGH web v1 → v2 ReadyToMerge [c/web]",
 			"CRITICAL unfixed v1 Waiting [a/unfixed]",
-			"HIGH closed v1 → v2 Declined [a/closed]",
 		))
 	}
-}
-
-func TestARowKeepsTheRankOfWhatItsUpdateLeaves(t *testing.T) {
-	g := NewWithT(t)
-	rows := ListUpdates([]candorv1alpha1.ImageUpdate{
-		newUpdate(t, "team-a", "api", "proposal: {tag: v2, urgency: {count: 1, severity: CRITICAL}}"),
-		newUpdate(t, "team-a", "web", "proposal: {tag: v2, urgency: {count: 1, severity: MEDIUM}}"),
-	}, []*candorv1alpha1.Finding{new(newFinding("api", "CRITICAL")), new(newFinding("web", "HIGH", withExploits("CVE-1")))}, noon)
-	g.Expect(rows).To(HaveExactElements(HaveField("Image", "web"), HaveField("Image", "api")))
-	g.Expect(rows[0]).To(And(HaveField("Severity", "MEDIUM"), HaveField("IsExploited", false)), "the update gets no credit for it")
 }

@@ -36,12 +36,9 @@ func (u *Update) KindFor(id string, e urgency.Entry) (Kind, bool) {
 	case e.IsFixable:
 		return Rebuild, true
 	default:
-		return Mitigate, NeedsWork(e)
+		return Mitigate, e.IsExploited
 	}
 }
-
-// NeedsWork reports whether a vulnerability gets a Task even if no update removes it.
-func NeedsWork(e urgency.Entry) bool { return e.IsFixable || e.IsExploited }
 
 // AddVulnerabilities adds the open vulnerabilities of a container, and returns its Tasks. u can be nil.
 func (l *List) AddVulnerabilities(f *candorv1alpha1.Finding, u *Update, open iter.Seq2[string, urgency.Entry]) map[Kind]*Task {
@@ -129,7 +126,7 @@ func (l *List) add(key taskKey, part Lead) *Task {
 }
 
 // All returns the Tasks, most urgent first. Those that end without a user come last.
-func (l *List) All() []*Task { return slices.SortedFunc(maps.Values(l.tasks), (*Task).compare) }
+func (l *List) All() []*Task { return slices.SortedFunc(maps.Values(l.tasks), CompareTasks) }
 
 // First returns up to n Tasks for a short plan, which has one Task for each image or resource. Operators' roles fail many critical checks
 // by design, so checks get all places only if there is nothing else to do.

@@ -112,7 +112,8 @@ func (t *Task) canWait() bool {
 	return t.Kind == TakeStep && t.Update.State == Waiting && !t.Urgency.Worst.IsExploited
 }
 
-func (t *Task) compare(other *Task) int {
+// CompareTasks defines the order of all lists of steps.
+func CompareTasks(t, other *Task) int {
 	switch {
 	case t.canWait() == other.canWait():
 		return cmp.Or(t.Urgency.Compare(other.Urgency), cmp.Compare(t.Kind, other.Kind), cmp.Compare(t.name, other.name))
