@@ -147,7 +147,9 @@ var _ = Describe("Email sinks", func() {
 		earlier := map[string]int{}
 		for owner, server := range servers {
 			earlier[owner] = len(server.Mails())
-			t.Scan(ctx, owner, NewVulnerabilities("HIGH", ids[owner]...))
+			entries := NewVulnerabilities("HIGH", ids[owner]...)
+			// Scan would replace the StatefulSet, and so remove its owner.
+			t.Apply(ctx, builder.VulnerabilityReport(t.Name, "StatefulSet", owner, "app", entries, builder.UpdatedAt(Clock.Now())))
 		}
 		Advance(ctx, time.Minute)
 		Advance(ctx, 24*time.Hour)
