@@ -5,13 +5,10 @@ package gitops
 
 import (
 	"cmp"
-	"fmt"
-	"maps"
 	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -74,86 +71,40 @@ func (w *Wait) Status(last Record, now time.Time) *candorv1alpha1.PullRequestWai
 	return status
 }
 
-// WaitFor returns nil if u can open a pull request for a place now. That is the case if the limits still have room after each more urgent
-// image has taken what its own limits allow.
-func (q Queue) WaitFor(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, placeHash string) *Wait {
-	room := q.newRoom(u)
-	wait := room.clone().take(u, settings)
-	switch {
-	case wait != nil && wait.Reason == candorv1alpha1.WaitBudget:
-		room.now = wait.ResetTime
-		if q.isCrowdedOut(room, u, settings, placeHash) {
-			wait.isBehind = true
-			wait.Message = wait.limit + " is exhausted, and more urgent images are next. Wait, or raise maxPullRequests."
-		}
-		return wait
-	case wait != nil:
-		return wait
-	case FindReservation(q.Operating, u, q.Now) == nil && q.isCrowdedOut(room, u, settings, placeHash):
-		return &Wait{
-			Reason:  candorv1alpha1.WaitMoreUrgent,
-			Message: "The remaining pull requests are held for more urgent images. Candor waits up to an hour for their scans.",
-		}
-	}
-	if imageupdate.NeedsRecheck(u, q.Now) {
-		return &Wait{
-			Reason:  candorv1alpha1.WaitScan,
-			Message: "The pull request opens once another scan has confirmed the proposal. The Ready condition has the state of that scan.",
-		}
-	}
-	return nil
-}
-
-// isCrowdedOut reports whether more urgent images leave u nothing of the given room.
-func (q Queue) isCrowdedOut(available *room, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, placeHash string) bool {
-	left := available.clone()
-	served := sets.New(placeHash) // ImageUpdates with the same place share one pull request
-	for _, other := range q.listAhead(u) {
-		place := recordOf(other.update).PlaceHash
-		if place != "" && served.Has(place) {
-			continue
-		}
-		theirs := q.SettingsFor(other.update.Namespace)
-		if theirs == nil || theirs.Mode != candorv1alpha1.FixModePullRequest || left.take(other.update, theirs) != nil {
-			continue
-		}
-		served.Insert(place)
-		if left.clone().take(u, settings) != nil {
-			return true
-		}
-	}
-	return false
-}
-
 // claim is an ImageUpdate's position in the queue.
 type claim struct {
 	update  *candorv1alpha1.ImageUpdate
 	urgency urgency.Group
 }
 
-// listAhead returns the claims that come before u, in order.
-func (q Queue) listAhead(u *candorv1alpha1.ImageUpdate) []claim {
-	own, canHold := claim{u, imageupdate.UrgencyOf(u)}, q.canHold(u)
-	var ahead []claim
-	for i := range q.Updates {
-		other := &q.Updates[i]
-		if isSame(other, u) {
-			continue
-		}
-		proposed, scanned := claim{other, imageupdate.UrgencyOf(other)}, claim{other, imageupdate.ScanUrgency(other)}
-		switch {
-		case !canHold && isOverdue(recordOf(other), q.Now):
-		case q.isWaiting(other) && q.compare(proposed, own) < 0:
-			ahead = append(ahead, proposed)
-		case !canHold || !mayNeedBudget(other):
-		case imageupdate.IsBeingScanned(other) && q.isWorthHolding(scanned, own):
-			ahead = append(ahead, scanned)
-		case awaitsEdit(other) && q.isWorthHolding(proposed, own):
-			ahead = append(ahead, proposed)
-		}
+// findClaimAhead returns the claim with which other comes before own, if there is one.
+func (q Queue) findClaimAhead(other *candorv1alpha1.ImageUpdate, own claim) (claim, bool) {
+	proposed, scanned := claim{other, imageupdate.UrgencyOf(other)}, claim{other, imageupdate.ScanUrgency(other)}
+	switch canHold := q.canHold(own.update); {
+	case isSame(other, own.update):
+	case !canHold && isOverdue(recordOf(other), q.Now):
+	case q.isWaiting(other) && q.compare(proposed, own) < 0:
+		return proposed, true
+	case !canHold || !mayNeedBudget(other):
+	case imageupdate.IsBeingScanned(other) && q.isWorthHolding(scanned, own):
+		return scanned, true
+	case awaitsEdit(other) && q.isWorthHolding(proposed, own):
+		return proposed, true
 	}
-	slices.SortFunc(ahead, q.compare)
-	return ahead
+	return claim{}, false
+}
+
+// listClaims returns all claims that findClaimAhead can return for u.
+func (q Queue) listClaims(u *candorv1alpha1.ImageUpdate) []claim {
+	var claims []claim
+	expectsEdit := mayNeedBudget(u) && awaitsEdit(u)
+	if q.isWaiting(u) || expectsEdit {
+		claims = append(claims, claim{u, imageupdate.UrgencyOf(u)})
+	}
+	if mayNeedBudget(u) && imageupdate.IsBeingScanned(u) {
+		claims = append(claims, claim{u, imageupdate.ScanUrgency(u)})
+	}
+	return slices.Compact(claims)
 }
 
 func (q Queue) compare(a, b claim) int {
@@ -237,54 +188,3 @@ func isSame(a, b *candorv1alpha1.ImageUpdate) bool {
 }
 
 func recordOf(u *candorv1alpha1.ImageUpdate) Record { return ptr.Deref(u.Status.PullRequest, Record{}) }
-
-// room is what the limits still allow, on a copy of the counts.
-type room struct {
-	operating candorv1alpha1.OperatingPolicy
-	// open has the number of open pull requests in each namespace.
-	open map[string]int32
-	now  time.Time
-}
-
-func (q Queue) newRoom(own *candorv1alpha1.ImageUpdate) *room {
-	r := &room{operating: *q.Operating, open: map[string]int32{}, now: q.Now}
-	for i := range q.Updates {
-		u := &q.Updates[i]
-		if isSame(u, own) { // the list can have a later version
-			u = own
-		}
-		if HoldsPlace(u.Status.PullRequest) {
-			r.open[u.Namespace]++
-		}
-	}
-	return r
-}
-
-func (r *room) clone() *room { return &room{r.operating, maps.Clone(r.open), r.now} }
-
-// take counts a pull request for u, unless a limit forbids it.
-func (r *room) take(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) *Wait {
-	others := r.open[u.Namespace]
-	if HoldsPlace(u.Status.PullRequest) { // the new one replaces it
-		others--
-	}
-	if limit, remedy := maxOpen(settings); others >= limit {
-		return &Wait{
-			Reason:  candorv1alpha1.WaitOpenLimit,
-			Message: fmt.Sprintf("The namespace has reached its limit of open pull requests (%d). %s", limit, remedy),
-		}
-	}
-	if wait := Reserve(&r.operating, settings, u.Namespace, ReservationID(u), r.now); wait != nil {
-		return wait
-	}
-	r.open[u.Namespace] = others + 1
-	return nil
-}
-
-func maxOpen(settings *imageupdate.Settings) (limit int32, remedy string) {
-	if settings.IsCluster() {
-		return cmp.Or(settings.Cluster.MaxOpenPullRequests, defaultMaxOpen), "Merge or close one."
-	}
-	repo := ptr.Deref(settings.GitOpsRepo, candorv1alpha1.GitOpsRepo{})
-	return cmp.Or(repo.MaxOpenPullRequests, defaultMaxOpen), "Merge or close one, or raise gitOpsRepo.maxOpenPullRequests."
-}

@@ -47,7 +47,7 @@ func block(u *candorv1alpha1.ImageUpdate) {
 // check stores what the controller stores for the proposal with the given index. The result is empty if the pull request opens.
 func (q *Queue) check(g *WithT, i int) candorv1alpha1.WaitReason {
 	u := &q.Updates[i]
-	if wait := q.WaitFor(u, clusterSettings, u.Name); wait != nil {
+	if wait := q.Sort().WaitFor(u, clusterSettings, u.Name); wait != nil {
 		u.Status.PullRequest = &Record{PlaceHash: u.Name, Wait: wait.Status(recordOf(u), q.Now), NextCheckTime: metav1.NewTime(q.Now)}
 		return wait.Reason
 	}
@@ -145,5 +145,23 @@ func TestOnlyAProposalThatOpensThenHasAResetTime(t *testing.T) {
 			}
 			promised, q.Now = next, q.Now.Add(24*time.Hour)
 		}
+	}
+}
+
+func TestTheCostOfAProposalsTurnDoesNotGrowWithTheQueue(t *testing.T) {
+	countAllocations := func(proposals, namespaces int) float64 {
+		q := newQueue()
+		for i := range proposals {
+			u := withProposal(newUnscanned(fmt.Sprint("team", i*namespaces/proposals), 1))
+			u.Name, u.Status.Proposal.Urgency.Count = fmt.Sprint(i), int32(proposals-i)
+			q.Updates = append(q.Updates, u)
+		}
+		sorted, wait := q.Sort(), (*Wait)(nil)
+		allocations := testing.AllocsPerRun(10, func() { wait = sorted.WaitFor(&q.Updates[proposals-1], clusterSettings, "place") })
+		NewWithT(t).Expect(wait.Reason).To(Equal(candorv1alpha1.WaitMoreUrgent))
+		return allocations
+	}
+	for _, namespaces := range []int{1, 3, 50} {
+		NewWithT(t).Expect(countAllocations(1000, namespaces)).To(BeNumerically("<", 1.5*countAllocations(100, namespaces)))
 	}
 }

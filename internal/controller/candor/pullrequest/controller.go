@@ -10,6 +10,7 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -50,6 +51,8 @@ const (
 	storeTimeout = time.Minute
 	// queueRecheck is the interval at which a proposal that is held back, or is next, checks its position, which costs no request.
 	queueRecheck = 15 * time.Second
+	// maxQueueAge is how long one reading of the queue serves these checks.
+	maxQueueAge = 5 * time.Second
 )
 
 // Reconciler manages status.pullRequest, status.coupling and the PullRequest condition of ImageUpdates, and the OperatingPolicy's
@@ -77,6 +80,8 @@ type Reconciler struct {
 	checkTimeout time.Duration
 	// reserving ensures that only one reconciliation at a time checks the limits and reserves a place in Git.
 	reserving sync.Mutex
+	// lastQueue is the latest reading of the queue.
+	lastQueue atomic.Pointer[gitops.SortedQueue]
 	// commenting has a *sync.Mutex for each repository, so that ImageUpdates with the same pull request add a comment only once.
 	commenting sync.Map
 	editsOnce  sync.Once
@@ -152,6 +157,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	}
 	c.isPeriodic = c.record.InputsHash == in.hash()
 	if c.isPeriodic && c.record.Wait != nil {
+		if c.isStillWaiting() {
+			return c.requeue(), nil
+		}
 		if err := c.readWait(ctx); err != nil {
 			return ctrl.Result{}, err
 		}

@@ -111,7 +111,7 @@ func (f *fixture) RoundTrip(request *http.Request) (response *http.Response, err
 	return response, nil
 }
 
-func newFixture(t *testing.T) *fixture {
+func newFixture(t testing.TB) *fixture {
 	f := &fixture{WithT: NewWithT(t), ctx: t.Context(), git: gitserver.StartGitHub(t, files), steps: -1, renderer: rendertest.Renderer(t)}
 	f.clock = clocktesting.NewFakeClock(time.Date(2026, time.March, 1, 12, 0, 0, 0, time.UTC))
 	scheme := runtime.NewScheme()

@@ -17,25 +17,50 @@ import (
 )
 
 // readQueue reads the cache. The result must not be modified.
-func (c *check) readQueue(ctx context.Context) (gitops.Queue, error) {
+func (c *check) readQueue(ctx context.Context) (*gitops.SortedQueue, error) {
 	var all candorv1alpha1.ImageUpdateList
 	if err := c.Client.List(ctx, &all, client.UnsafeDisableDeepCopy); err != nil {
-		return gitops.Queue{}, err
+		return nil, err
 	}
 	policies, err := cache.LoadPolicies(ctx, c.Client, metav1.NamespaceAll)
+	if err != nil {
+		return nil, err
+	}
 	settingsFor := func(namespace string) *imageupdate.Settings {
 		return imageupdate.SettingsFor(policies, namespace, c.ClusterNamespace)
 	}
-	return gitops.Queue{Operating: c.operating, Updates: all.Items, SettingsFor: settingsFor, Now: c.Clock.Now()}, err
+	queue := gitops.Queue{Operating: c.operating.DeepCopy(), Updates: all.Items, SettingsFor: settingsFor, Now: c.Clock.Now()}.Sort()
+	c.lastQueue.Store(queue)
+	return queue, nil
+}
+
+// isStillWaiting reports whether a queue that was just read confirms the stored wait. Otherwise, each waiting proposal would read all
+// others. Nothing is written on the basis of that queue.
+func (c *check) isStillWaiting() bool {
+	queue := c.lastQueue.Load()
+	if queue == nil || c.Clock.Since(queue.Now) >= maxQueueAge || queue.Operating.ResourceVersion != c.operating.ResourceVersion {
+		return false
+	}
+	facts := c.facts()
+	facts.Wait = c.waitIn(queue)
+	return !gitops.IsDue(facts)
 }
 
 // readWait sets c.wait from the cache, and charges nothing.
 func (c *check) readWait(ctx context.Context) error {
 	queue, err := c.readQueue(ctx)
-	if err == nil && c.findHolder(queue) == nil {
-		c.wait = queue.WaitFor(c.update, c.settings, c.record.PlaceHash)
+	if err == nil {
+		c.wait = c.waitIn(queue)
 	}
 	return err
+}
+
+// waitIn returns nil if the proposal's turn has come, or if it can share a pull request.
+func (c *check) waitIn(queue *gitops.SortedQueue) *gitops.Wait {
+	if queue.FindHolder(c.update, c.record.PlaceHash) != nil {
+		return nil
+	}
+	return queue.WaitFor(c.update, c.settings, c.record.PlaceHash)
 }
 
 // reserve charges both budgets and stores the intent, so that a restarted manager looks for the pull request. If the proposal's turn has
@@ -47,7 +72,7 @@ func (c *check) reserve(ctx context.Context, attempt string) error {
 	if err != nil {
 		return err
 	}
-	if c.findHolder(queue) != nil {
+	if queue.FindHolder(c.update, c.record.PlaceHash) != nil {
 		return awaitHolder()
 	}
 	if c.record.Wait != nil && c.isPeriodic {
@@ -56,7 +81,7 @@ func (c *check) reserve(ctx context.Context, attempt string) error {
 			return err
 		}
 	}
-	if err := c.charge(ctx, queue, attempt); err != nil || c.wait != nil {
+	if err := c.charge(ctx, queue.Queue, attempt); err != nil || c.wait != nil {
 		return err
 	}
 	c.record.State, c.record.Wait = candorv1alpha1.PullRequestReserved, nil
@@ -71,7 +96,7 @@ func (c *check) reserveReplacement(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return c.charge(ctx, queue, gitops.ReservationID(c.update))
+	return c.charge(ctx, queue.Queue, gitops.ReservationID(c.update))
 }
 
 // charge records an attempt, which takes the place of a replacement's reservation. If the proposal must wait, it sets c.wait instead.
@@ -80,7 +105,7 @@ func (c *check) charge(ctx context.Context, queue gitops.Queue, attempt string) 
 		c.reservation = gitops.FindReservation(operating, c.update, queue.Now)
 		queue.Operating = operating.DeepCopy()
 		gitops.KeepTurn(queue.Operating, c.update, attempt)
-		c.wait = queue.WaitFor(c.update, c.settings, c.record.PlaceHash)
+		c.wait = queue.Sort().WaitFor(c.update, c.settings, c.record.PlaceHash)
 		if c.wait == nil || c.wait.Reason == candorv1alpha1.WaitBudget { // Reserve also corrects the attempts that exhaust a budget
 			gitops.Release(operating, gitops.ReservationID(c.update))
 			c.wait = cmp.Or(c.wait, gitops.Reserve(operating, c.settings, c.update.Namespace, attempt, queue.Now))

@@ -29,7 +29,7 @@ func (c *check) propose(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if holder := c.findHolder(queue); holder != nil {
+	if holder := queue.FindHolder(c.update, c.record.PlaceHash); holder != nil {
 		return c.share(ctx, holder)
 	}
 	if err := c.checkOtherBranches(ctx); err != nil {

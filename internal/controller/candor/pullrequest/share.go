@@ -7,8 +7,6 @@ import (
 	"context"
 	"time"
 
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
@@ -16,18 +14,6 @@ import (
 
 // reservedRecheck is the time until an ImageUpdate looks again for the pull request that another one is opening.
 const reservedRecheck = 10 * time.Second
-
-// findHolder returns another ImageUpdate whose open pull request changes the same value, or nil.
-func (c *check) findHolder(queue gitops.Queue) *candorv1alpha1.ImageUpdate {
-	for i := range queue.Updates {
-		other := &queue.Updates[i]
-		isOwn := client.ObjectKeyFromObject(other) == client.ObjectKeyFromObject(c.update)
-		if !isOwn && gitops.HoldsPlace(other.Status.PullRequest) && other.Status.PullRequest.PlaceHash == c.record.PlaceHash {
-			return other
-		}
-	}
-	return nil
-}
 
 // share records the holder's pull request, if it has the edit for one of the candidates. Otherwise, it returns a fault.
 func (c *check) share(ctx context.Context, holder *candorv1alpha1.ImageUpdate) error {
