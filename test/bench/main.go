@@ -46,7 +46,7 @@ var optionalSteps = map[string][]string{
 	uniform:       {"baseline", "restart", "rescan", "updates", "explanations", "exploits", "database"},
 	realistic:     {"baseline", "restart", "rescan", "updates", "database"},
 	overload:      {"restart"},
-	policyReports: {"restart"},
+	policyReports: {"restart", "times"},
 }
 
 // fleetSteps lists the values of --steps with --collectors.
@@ -112,7 +112,7 @@ func main() {
 		"uniform: each report is different; realistic: ten workloads share each image; overload: realistic, with too little memory; "+
 			"policyreports: a PolicyReport with 20 results for each workload")
 	flag.StringVar(&s.steps, "steps", "all", "steps after the first start: all, or some of "+strings.Join(optionalSteps[uniform], ",")+
-		"; with --collectors, some of "+strings.Join(fleetSteps, ","))
+		"; for policyreports, also times; with --collectors, some of "+strings.Join(fleetSteps, ","))
 	flag.BoolVar(&s.writesToEtcd, "etcd", false, "write workloads, reports and already synced Collectors directly to etcd, which is faster")
 	flag.BoolVar(&s.hasCoverage, "coverage", false, "also select the coverage provider; all containers are covered")
 	flag.StringVar(&s.manager, "manager", "", "path of the manager's binary; by default, the benchmark builds it")
@@ -219,6 +219,7 @@ func (b *bench) runFindings(ctx context.Context) error {
 	add(s.includes("restart"), "restart: process unchanged reports", b.restart)
 	add(s.data == overload, "overload: add a CRITICAL vulnerability", b.checkOverload)
 	add(s.includes("rescan"), "rescan: delete and recreate all reports", b.recreateReports)
+	add(s.includes("times"), "times: update only the times in all reports", b.updateTimes)
 	add(s.includes("updates"), "updates: change 50 reports per second", b.updateReports)
 	add(s.includes("explanations"), "explanations: create Explanations in Audit mode", b.createExplanations)
 	add(s.includes("exploits"), "exploit data: read EPSS scores", b.publishScores(1))

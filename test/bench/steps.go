@@ -6,6 +6,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -243,6 +244,23 @@ func (b *bench) recreateReports(ctx context.Context) error {
 	}
 	if err := b.runInParallel(b.size.reports, func(i int) error { return b.create(ctx, b.report(i)) }); err != nil {
 		return fmt.Errorf("recreating a report: %w", err)
+	}
+	return b.manager.waitForMetric(ctx, "candor_reports_ingested_total{", before+float64(b.size.reports))
+}
+
+// updateTimes rescans as Kyverno does, which updates a PolicyReport instead of replacing it.
+func (b *bench) updateTimes(ctx context.Context) error {
+	before, err := b.manager.metric(ctx, "candor_reports_ingested_total{")
+	if err != nil {
+		return err
+	}
+	operations := make([]string, resultsPerReport)
+	for n := range operations {
+		operations[n] = fmt.Sprintf(`{"op": "replace", "path": "/results/%d/timestamp/seconds", "value": %d}`, n, time.Now().Unix())
+	}
+	patch := client.RawPatch(types.JSONPatchType, []byte("["+strings.Join(operations, ",")+"]"))
+	if err := b.runInParallel(b.size.reports, func(i int) error { return b.cluster.Client.Patch(ctx, b.report(i), patch) }); err != nil {
+		return fmt.Errorf("updating a report: %w", err)
 	}
 	return b.manager.waitForMetric(ctx, "candor_reports_ingested_total{", before+float64(b.size.reports))
 }

@@ -24,6 +24,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/cluster/metrics"
 	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
@@ -127,6 +128,10 @@ func (r *Reconciler) HandleReportChange(ctx context.Context, reportType findings
 	if change.IsInitial { // watchProviders enqueues all identities once the list is complete
 		return
 	}
+	if r.isUnchangedRescan(reportType, change) {
+		r.Metrics.CountReport(reportType.Provider, metrics.ResultUnchanged)
+		return
+	}
 	for _, report := range []*pool.Report{change.Old, change.New} {
 		if report == nil {
 			continue
@@ -140,6 +145,20 @@ func (r *Reconciler) HandleReportChange(ctx context.Context, reportType findings
 			}
 		}
 		r.Cluster.CallReportHandlers(reportType, report)
+	}
+}
+
+// isUnchangedRescan reports whether a tool has rewritten only what Candor does not read, such as the times in a PolicyReport. If a provider
+// reads the time of the scan, a new time is a change, because it can make a stale Finding current.
+func (r *Reconciler) isUnchangedRescan(reportType findings.ReportType, change reportstore.ReportChange) bool {
+	isResync := change.Old == change.New
+	switch {
+	case change.New == nil, isResync, !change.New.Equal(change.Old):
+		return false
+	case reportType.Scan != nil: // each write shows that the scan is still running
+		return false
+	default: // a rescan retries the Findings that the API server has rejected
+		return len(r.Cluster.Rejections.List(cmp.Or(change.New.GetNamespace(), r.Cluster.ClusterNamespace))) == 0
 	}
 }
 
