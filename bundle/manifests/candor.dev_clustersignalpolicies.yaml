@@ -1106,6 +1106,41 @@ spec:
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
+                    deferredMails:
+                      description: |-
+                        deferredMails lists the mails that wait for recipients with a temporary failure, oldest first. If the list is full, or the mails of
+                        all sinks exceed 256 KiB, a notice replaces the oldest ones.
+                      items:
+                        description: DeferredMail is a mail that some recipients still
+                          have to get.
+                        properties:
+                          content:
+                            description: content is the mail with its headers, compressed
+                              with gzip. If it is unset, the recipients get a notice
+                              that they have missed mails.
+                            format: byte
+                            maxLength: 349528
+                            minLength: 1
+                            type: string
+                          to:
+                            description: to lists these recipients.
+                            items:
+                              description: EmailAddress is an address without a display
+                                name, such as team@example.com.
+                              maxLength: 254
+                              minLength: 3
+                              pattern: ^[-\w#$&'*+/=?^{|}~]+(\.[-\w#$&'*+/=?^{|}~]+)*@[A-Za-z0-9]+((\.|-+)[A-Za-z0-9]+)*$
+                              type: string
+                            maxItems: 20
+                            minItems: 1
+                            type: array
+                            x-kubernetes-list-type: atomic
+                        required:
+                        - to
+                        type: object
+                      maxItems: 20
+                      type: array
+                      x-kubernetes-list-type: atomic
                     fixesStartTime:
                       description: fixesStartTime is the time from which a chat or
                         Email sink that receives Resolved is notified of each fixed

@@ -216,6 +216,22 @@ type RefusedRecipient struct {
 	Code int32 `json:"code,omitempty"`
 }
 
+// DeferredMail is a mail that some recipients still have to get.
+type DeferredMail struct {
+	// to lists these recipients.
+	// +required
+	// +listType=atomic
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=20
+	To []EmailAddress `json:"to,omitempty"`
+
+	// content is the mail with its headers, compressed with gzip. If it is unset, the recipients get a notice that they have missed mails.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=349528
+	Content []byte `json:"content,omitempty"`
+}
+
 // AlertOptions configures the alerts that stand for Findings in Alertmanager.
 type AlertOptions struct {
 	// tickets prepares the alerts for a receiver that keeps tickets, such as Jira. It adds the labels owner and image, which changes the
@@ -326,6 +342,13 @@ type SinkStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=20
 	RefusedRecipients []RefusedRecipient `json:"refusedRecipients,omitempty"`
+
+	// deferredMails lists the mails that wait for recipients with a temporary failure, oldest first. If the list is full, or the mails of
+	// all sinks exceed 256 KiB, a notice replaces the oldest ones.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=20
+	DeferredMails []DeferredMail `json:"deferredMails,omitempty"`
 
 	DeprecatedSinkStatus `json:",inline"`
 }

@@ -122,8 +122,13 @@ func (r *Reconciler) Reconcile(ctx context.Context, key SinkKey) (ctrl.Result, e
 		target.Policy = p.DeepCopy()
 		notify.SetSinkStatus(target.Policy, *m.status)
 	}
+	if m.hasDeferredMails() {
+		if err := r.storeSinkStatus(ctx, p, m); err != nil {
+			return ctrl.Result{}, err
+		}
+	}
 	// A Finding that cannot be written must not hold up the others.
-	recordErr := errors.Join(r.recordDelivery(ctx, m, slices.Collect(maps.Values(m.states))), r.recordUpdates(ctx, target, m, nil))
+	recordErr := errors.Join(r.recordDelivery(ctx, m, slices.Collect(maps.Values(m.states))), r.recordUpdates(ctx, target, m))
 	if now := r.Clock.Now(); now.Before(m.retryTime) && len(notify.StatusOf(target.Policy, key.Sink).Conditions) > 0 {
 		// During a backoff, the finding controller stores the states that a change would overwrite.
 		if err := errors.Join(recordErr, r.storeSinkStatus(ctx, p, m)); err != nil {
@@ -189,7 +194,9 @@ func (r *Reconciler) notifySink(
 	destination, err := r.Sinks.Resolve(ctx, cmp.Or(p.Namespace, r.ClusterNamespace), target.Sink)
 	err = cmp.Or(checkOptions(target), err)
 	if err == nil {
-		r.retryRecipients(ctx, target, destination, m)
+		err = r.retryRecipients(ctx, target, destination, m)
+	}
+	if err == nil {
 		err = r.deliver(ctx, target, destination, m, &d.status)
 		status = d.status
 	}
@@ -209,8 +216,8 @@ func (r *Reconciler) notifySink(
 	wait, ready := d.wait, readyCondition(target.Sink, status, failure, d.unmatchedOwners)
 	ready.LastTransitionTime = metav1.NewTime(now)
 	meta.SetStatusCondition(&status.Conditions, ready)
-	if len(m.deferred.byRecipient) > 0 {
-		wait = min(wait, max(m.deferred.retryTime.Sub(now), time.Second))
+	if len(onlyDeferred(status.RefusedRecipients)) > 0 {
+		wait = min(wait, max(m.deferredRetryTime.Sub(now), time.Second))
 	}
 	if failure != nil {
 		wait = failure.retryDelay(now.Sub(status.Conditions[0].LastTransitionTime.Time))

@@ -51,7 +51,8 @@ type sinkMemory struct {
 	// acceptedParts holds the hashes of the parts that the sink has accepted since its last complete delivery. Without them, one line that
 	// the sink always rejects would repeat the others with each retry.
 	acceptedParts sets.Set[[sha256.Size]byte]
-	deferred      deferredMails
+	// deferredRetryTime is the time of the next attempt to send status.deferredMails.
+	deferredRetryTime time.Time
 }
 
 // stateID identifies a value in a Finding's status.notifiedStates.
@@ -92,6 +93,29 @@ func (r *Reconciler) memoryOf(key SinkKey, p *storedPolicy) *sinkMemory {
 		m.delivery = nil
 	}
 	return m
+}
+
+// hasDeferredMails reports whether m.status has mails. They must be stored before any Finding records them as delivered.
+func (m *sinkMemory) hasDeferredMails() bool {
+	return m.status != nil && len(m.status.DeferredMails) > 0
+}
+
+func (m *sinkMemory) rememberStates(states ...notify.FindingState) {
+	if m.states == nil {
+		m.states = map[stateID]notify.FindingState{}
+	}
+	for _, state := range states {
+		m.states[stateID{state.UID, state.Key}] = state
+	}
+}
+
+func (m *sinkMemory) rememberUpdates(updates []sinkformat.Update) {
+	if m.updates == nil {
+		m.updates = map[types.UID]sinkformat.Update{}
+	}
+	for _, update := range updates {
+		m.updates[update.UID] = update
+	}
 }
 
 // addUnrecordedStates replaces each Finding that has an unrecorded delivery with a copy that has the delivered state.
@@ -172,10 +196,16 @@ func (r *Reconciler) deliverMessage(
 	}
 	m.status = status
 	var statusErr error
-	if message.IsAnnouncement() { // after a crash, a recorded all-clear must be in the status, or it would never be taken back
+	// After a crash, the status must have what the Findings record. Otherwise, an all-clear would never be taken back, or a mail be lost.
+	if message.IsAnnouncement() || m.hasDeferredMails() {
 		statusErr = r.updatePolicy(ctx, target.Policy, *status)
 	}
-	return errors.Join(statusErr, r.recordDelivery(ctx, m, states), r.recordUpdates(ctx, target, m, message.Updates))
+	m.rememberUpdates(message.Updates)
+	if statusErr != nil && m.hasDeferredMails() {
+		m.rememberStates(states...)
+		return statusErr
+	}
+	return errors.Join(statusErr, r.recordDelivery(ctx, m, states), r.recordUpdates(ctx, target, m))
 }
 
 // send sends a message, unless it is a part that has no content or that an earlier attempt has delivered.
@@ -212,10 +242,7 @@ func (r *Reconciler) recordDelivery(ctx context.Context, m *sinkMemory, states [
 			delete(m.states, stateID{state.UID, state.Key})
 			continue
 		}
-		if m.states == nil {
-			m.states = map[stateID]notify.FindingState{}
-		}
-		m.states[stateID{state.UID, state.Key}] = state
+		m.rememberStates(state)
 	}
 	return err
 }

@@ -6,45 +6,19 @@ package notification
 import (
 	"bytes"
 	"context"
-	"crypto/rand"
 	"crypto/sha256"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/wneessen/go-mail"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/notify"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
-
-// maxDeferredMails is the number of mails that are kept for a recipient.
-const maxDeferredMails = 20
-
-// deferredMails holds the mails that the server has accepted for some recipients and deferred for others, as for a full mailbox. The
-// Findings record such a mail as delivered, because a retry of the whole sink would block the other recipients or repeat their mail.
-type deferredMails struct {
-	// byRecipient lists the oldest mail first. A nil mail stands for lost ones, and is sent as a notice.
-	byRecipient map[candorv1alpha1.EmailAddress][][]byte
-	retryTime   time.Time
-}
-
-func (d *deferredMails) add(address candorv1alpha1.EmailAddress, content []byte, now time.Time) {
-	if len(d.byRecipient) == 0 {
-		*d = deferredMails{map[candorv1alpha1.EmailAddress][][]byte{}, now.Add(minRetryDelay)}
-	}
-	mails := d.byRecipient[address]
-	if len(mails) == maxDeferredMails {
-		mails = slices.Replace(mails, 0, 2, []byte(nil))
-	}
-	d.byRecipient[address] = append(mails, content)
-}
 
 // sendEmail sends a message, and stores the refused recipients in the delivery's status. It fails only if no recipient got the mail.
 func (r *Reconciler) sendEmail(ctx context.Context, to Destination, message sinkformat.Message, m *sinkMemory) error {
@@ -69,64 +43,11 @@ func (r *Reconciler) sendEmail(ctx context.Context, to Destination, message sink
 		return failure
 	}
 	m.delivery.status.RefusedRecipients = refused
-	for _, recipient := range onlyDeferred(refused) {
-		m.deferred.add(recipient.Address, content, r.Clock.Now())
+	if len(waiting) == 0 {
+		m.deferredRetryTime = r.Clock.Now().Add(minRetryDelay)
 	}
+	deferMail(&m.delivery.status, content)
 	return nil
-}
-
-// retryRecipients sends the deferred mails if they are due. A recipient stays in the status until it has all of them, or leaves the sink.
-func (r *Reconciler) retryRecipients(ctx context.Context, target notify.Target, to Destination, m *sinkMemory) {
-	d, status, start := &m.deferred, &m.delivery.status, r.Clock.Now()
-	maps.DeleteFunc(d.byRecipient, func(address candorv1alpha1.EmailAddress, _ [][]byte) bool {
-		return !slices.Contains(to.email.To, address)
-	})
-	status.RefusedRecipients = slices.DeleteFunc(status.RefusedRecipients, func(old candorv1alpha1.RefusedRecipient) bool {
-		return !slices.Contains(to.email.To, old.Address)
-	})
-	for _, recipient := range onlyDeferred(status.RefusedRecipients) {
-		if d.byRecipient[recipient.Address] == nil { // the manager has restarted
-			d.add(recipient.Address, nil, start)
-		}
-	}
-	if start.Before(d.retryTime) {
-		return
-	}
-	d.retryTime = start.Add(maxShortRetryDelay)
-	for address, mails := range d.byRecipient {
-		for r.Clock.Since(start) < maxTurn {
-			refused, err := r.resend(ctx, target, to, mails[0], address)
-			if isRejection(err) { // the mail would block the later ones
-				mails[0] = nil
-			}
-			if err != nil || len(onlyDeferred(refused)) > 0 {
-				break
-			}
-			if len(mails) == 1 || len(refused) > 0 {
-				delete(d.byRecipient, address)
-				others := slices.DeleteFunc(status.RefusedRecipients, func(old candorv1alpha1.RefusedRecipient) bool { return old.Address == address })
-				status.RefusedRecipients = slices.Concat(others, refused)
-				break
-			}
-			mails = mails[1:]
-			d.byRecipient[address] = mails
-		}
-	}
-}
-
-func (r *Reconciler) resend(
-	ctx context.Context, target notify.Target, to Destination, content []byte, address candorv1alpha1.EmailAddress,
-) (_ []candorv1alpha1.RefusedRecipient, err error) {
-	if content == nil {
-		notice := sinkformat.Message{
-			Cluster: r.Cluster, Namespace: target.Policy.Namespace, Policy: target.Policy.Name, Sink: target.Sink, Time: r.Clock.Now(), Key: rand.Text(),
-		}
-		notice.Sink.Email.To = []candorv1alpha1.EmailAddress{address}
-		if content, err = composeMail(notice, notice.LossNotice()); err != nil {
-			return nil, err
-		}
-	}
-	return r.Sinks.sendMail(ctx, to, content, address)
 }
 
 func onlyDeferred(refused []candorv1alpha1.RefusedRecipient) []candorv1alpha1.RefusedRecipient {

@@ -135,28 +135,83 @@ func TestDeferredRecipientCatchesUpInOrderWithoutDelayingTheOthers(t *testing.T)
 	n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering"))
 }
 
-func TestDeferredRecipientLearnsOfLostMails(t *testing.T) {
-	for name, test := range map[string]struct {
-		mails, kept int
-		restarts    bool
-	}{
-		"too many mails": {mails: maxDeferredMails + 2, kept: maxDeferredMails - 1},
-		"a restart":      {mails: 3, restarts: true},
-	} {
-		t.Run(name, func(t *testing.T) {
-			n, relay := deferMails(t, test.mails)
-			for range 2 {
-				if test.restarts {
-					n.restart()
-				}
-				n.reconcileAfter(0)
-				n.reconcileAfter(maxShortRetryDelay)
-			}
-			n.Expect(relay.countLossNotices()).To(Equal(1))
-			n.Expect(relay.idsOf(dev)[1:]).To(Equal(relay.idsOf(ops)[test.mails-test.kept:]))
-			n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering"))
-		})
+func TestDeferredMailsOutlastRestarts(t *testing.T) {
+	n, relay := deferMails(t, 3)
+	for range 3 {
+		n.restart()
+		n.reconcileAfter(maxShortRetryDelay)
+		n.Expect(relay.idsOf(dev)).To(And(HaveLen(3), Equal(relay.idsOf(ops))))
 	}
+	n.Expect(n.policy().Status.Sinks[0].DeferredMails).To(BeEmpty())
+}
+
+func TestADeferredMailOutlastsAFailedWriteOfTheStatus(t *testing.T) {
+	for _, restarts := range []bool{false, true} {
+		n, relay := deferMails(t, 1)
+		relay.reply("RCPT TO:<"+dev+">", "452 mailbox full")
+		n.createFinding("unstored")
+		n.isPolicyReadOnly = true
+		for range 3 {
+			n.reconcileAfter(time.Minute)
+		}
+		sent := relay.idsOf(ops)
+		n.isPolicyReadOnly = false
+		relay.reply("RCPT TO:<"+dev+">", "")
+		if restarts {
+			n.restart()
+		}
+		n.reconcileAfter(maxShortRetryDelay)
+		n.Expect(relay.idsOf(dev)).To(And(HaveLen(2), Equal(sent)))
+	}
+}
+
+func TestAFailedRetryOfDeferredMailsWritesNothing(t *testing.T) {
+	n, relay := deferMails(t, 3)
+	relay.reply("RCPT TO:<"+dev+">", "452 mailbox full")
+	version, connections := n.policy().ResourceVersion, relay.countConnections()
+	n.reconcileAfter(maxShortRetryDelay)
+	n.reconcileAfter(time.Minute)
+	n.Expect(n.policy().ResourceVersion).To(Equal(version))
+	n.Expect(relay.countConnections()).To(Equal(connections + 1))
+}
+
+func TestDeferredMailsLeaveWithTheirRecipient(t *testing.T) {
+	n, relay := deferMails(t, 2)
+	n.updateSink(func(s *candorv1alpha1.Sink) { s.Email.To = s.Email.To[1:] })
+	n.reconcileAfter(maxShortRetryDelay)
+	n.Expect(relay.idsOf(dev)).To(BeEmpty())
+	n.Expect(n.policy().Status.Sinks[0].DeferredMails).To(BeEmpty())
+}
+
+func TestANoticeReplacesTheOldestDeferredMails(t *testing.T) {
+	n, relay := deferMails(t, maxDeferredMails+2)
+	n.reconcileAfter(maxShortRetryDelay)
+	n.Expect(relay.countLossNotices()).To(Equal(1))
+	n.Expect(relay.idsOf(dev)[1:]).To(Equal(relay.idsOf(ops)[3:]))
+	n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering"))
+}
+
+func TestANoticeReplacesTheMailsThatAnEarlierVersionDidNotStore(t *testing.T) {
+	n, relay := deferMails(t, 2)
+	p := n.policy()
+	p.Status.Sinks[0].DeferredMails = nil
+	n.Expect(n.Client.Status().Update(n.Context(), p)).To(Succeed())
+	n.restart()
+	n.reconcileAfter(0)
+	n.Expect(relay.countLossNotices()).To(Equal(1))
+	n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering"))
+}
+
+func TestSinksShareTheRoomForDeferredMails(t *testing.T) {
+	mail, p := []byte("mail"), &candorv1alpha1.SignalPolicy{}
+	others := []candorv1alpha1.DeferredMail{{Content: make([]byte, maxDeferredBytes-len(compress(mail)))}}
+	p.Status.Sinks = []candorv1alpha1.SinkStatus{{Name: "other", DeferredMails: others}}
+	status := &candorv1alpha1.SinkStatus{RefusedRecipients: []candorv1alpha1.RefusedRecipient{{Address: dev, Code: 452}, {Address: ops, Code: 550}}}
+	for range 3 {
+		deferMail(status, mail)
+	}
+	to := []candorv1alpha1.EmailAddress{dev}
+	NewWithT(t).Expect(fitDeferredMails(p, *status)).To(Equal([]candorv1alpha1.DeferredMail{{To: to}, {To: to, Content: compress(mail)}}))
 }
 
 func TestRejectedMailDoesNotBlockADeferredRecipient(t *testing.T) {
@@ -164,9 +219,12 @@ func TestRejectedMailDoesNotBlockADeferredRecipient(t *testing.T) {
 	relay.reply(".", "554 spam")
 	n.reconcileAfter(maxShortRetryDelay)
 	n.Expect(n.notifyingCondition()).To(match.Substrings("DeliveryFailed", dev))
+	n.Expect(n.policy().Status.Sinks[0].DeferredMails[0].Content).NotTo(BeEmpty(), "the server has rejected the notice too")
 	relay.reply(".", "")
+	relay.reply(relay.idsOf(ops)[0], "554 spam")
+	rejected := relay.countLossNotices()
 	n.reconcileAfter(maxShortRetryDelay)
-	n.Expect(relay.countLossNotices()).To(Equal(1))
+	n.Expect(relay.countLossNotices()).To(Equal(rejected + 1))
 	n.Expect(relay.idsOf(dev)).To(ContainElement(relay.idsOf(ops)[1]))
 }
 

@@ -111,7 +111,8 @@ func (r *Reconciler) updatePolicy(ctx context.Context, p *candorv1alpha1.SignalP
 func (r *Reconciler) writeSinkStatus(ctx context.Context, p *storedPolicy, status candorv1alpha1.SinkStatus) error {
 	updated := p.DeepCopy()
 	addPendingSinks(updated, r.Clock.Now())
-	notify.SetSinkStatus(updated, status)
+	status.DeferredMails = fitDeferredMails(updated, status)
+	notify.SetSinkStatus(updated, *status.DeepCopy())
 	lifecycle.SetCondition(updated, r.Clock.Now(), notify.NotifyingCondition(updated.Status.Sinks))
 	if len(updated.Status.Sinks) == 0 {
 		lifecycle.RemoveCondition(updated, candorv1alpha1.ConditionNotifying)

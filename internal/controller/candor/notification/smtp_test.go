@@ -41,7 +41,7 @@ func TestLoginWorksWithAServerThatLacksAuthPlain(t *testing.T) {
 type scriptedRelay struct {
 	url string
 	mu  sync.Mutex
-	// replies maps a command to its reply. The greeting is the reply to "", and the content's is that to ".".
+	// replies maps a command to its reply. The greeting is the reply to "", and the content's is that to "." or to its Message-ID.
 	replies map[string]string
 	// ids holds the Message-IDs that each recipient was sent.
 	ids         map[string][]string
@@ -52,7 +52,7 @@ type scriptedRelay struct {
 // These replies make the server misbehave instead.
 const stall, hangUp, flood = "stall", "hang up", "flood"
 
-func startRelay(t *testing.T) *scriptedRelay {
+func startRelay(t testing.TB) *scriptedRelay {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	t.Cleanup(func() { _ = listener.Close() })
@@ -121,7 +121,9 @@ func (s *scriptedRelay) serve(conn *textproto.Conn) {
 		for _, address := range recipients {
 			s.locked(func() { s.ids[address] = append(s.ids[address], message.Header.Get("Message-ID")) })
 		}
-		s.answer(conn, ".", "250 queued")
+		usual := "250 queued"
+		s.locked(func() { usual = cmp.Or(s.replies[message.Header.Get("Message-ID")], usual) })
+		s.answer(conn, ".", usual)
 	}
 }
 
@@ -141,4 +143,10 @@ func (s *scriptedRelay) answer(conn *textproto.Conn, command, usual string) (isA
 		_ = conn.PrintfLine("%s", reply)
 	}
 	return reply == usual
+}
+
+// StartRelay gives the specs a scriptedRelay.
+func StartRelay(t testing.TB) (address string, reply func(command, reply string), idsOf func(address string) []string) {
+	s := startRelay(t)
+	return s.url, s.reply, s.idsOf
 }

@@ -25,7 +25,6 @@ import (
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/notify"
-	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=imageupdates/status,verbs=patch
@@ -46,14 +45,8 @@ func (r *Reconciler) listUpdates(ctx context.Context, p *storedPolicy, all polic
 	}), nil
 }
 
-// recordUpdates stores delivered proposals in the ImageUpdates. It remembers those that it cannot store, and retries them in later calls.
-func (r *Reconciler) recordUpdates(ctx context.Context, target notify.Target, m *sinkMemory, delivered []sinkformat.Update) error {
-	for _, update := range delivered {
-		if m.updates == nil {
-			m.updates = map[types.UID]sinkformat.Update{}
-		}
-		m.updates[update.UID] = update
-	}
+// recordUpdates stores m's delivered proposals in the ImageUpdates. Later calls retry those that it cannot store.
+func (r *Reconciler) recordUpdates(ctx context.Context, target notify.Target, m *sinkMemory) error {
 	for uid, update := range m.updates {
 		digests := map[string]string{notify.StateKey(target.Policy, target.Sink.Name): notify.ProposalKey(update.Proposal)}
 		patch, err := json.Marshal(map[string]any{"status": map[string]any{"notifiedDigests": digests}})
