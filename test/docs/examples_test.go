@@ -30,7 +30,6 @@ const (
 	root = "../.."
 	// exampleNamespace is the namespace for manifests that do not specify one.
 	exampleNamespace = "team-a"
-	defaultManager   = "kubectl"
 )
 
 var (
@@ -38,8 +37,6 @@ var (
 	heredoc = regexp.MustCompile(`(?ms)^(?:kubectl|oc) apply([^\n]*) -f - <<'?END'?\n(.*?)^END$`)
 	sample  = regexp.MustCompile(`(?m)^(?:kubectl|oc) apply([^\n]*) -f (config/samples/\S+)$`)
 	option  = regexp.MustCompile(`(?:-n|--namespace)[ =](\S+)`)
-	// fieldManager matches the option with which a page changes only its own fields of a shared resource.
-	fieldManager = regexp.MustCompile(`--server-side .*--field-manager=(\S+)`)
 	// deletion matches commands that delete a namespace or a single resource.
 	deletion = regexp.MustCompile(`(?m)^(?:kubectl|oc) delete ([a-z]\S*) ([a-z]\S*)(?: -n (\S+))?$`)
 )
@@ -48,8 +45,6 @@ var (
 type example struct {
 	page   string
 	object *unstructured.Unstructured
-	// manager is the field manager that applies the resource.
-	manager string
 	// isSetup is true for the resources in setup.yaml, which come before all others.
 	isSetup bool
 }
@@ -73,18 +68,16 @@ func TestExamplesKeepEarlierResources(t *testing.T) {
 		g, blocks := NewWithT(t), readCodeBlocks(t, file)
 		for _, found := range findExamples(t, file, blocks) {
 			object := found.object
-			if object.GetKind() == "OperatingPolicy" && !found.isSetup {
-				g.Expect(found.manager).NotTo(Equal(defaultManager), "%s must apply the OperatingPolicy with its own --field-manager", file)
+			if object.GetKind() == "OperatingPolicy" {
+				// Even with its own field manager, "kubectl apply --server-side" removes the fields of an earlier "kubectl apply".
+				g.Expect(found.isSetup).To(BeTrue(), "%s must patch the OperatingPolicy instead of applying it", file)
 			}
 			if !ensureNamespace(t, cluster.Client, object) {
 				continue
 			}
-			err := cluster.Client.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(object.DeepCopy()), client.FieldOwner(found.manager))
+			err := cluster.Client.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(object.DeepCopy()), client.FieldOwner("kubectl"))
 			g.Expect(err).NotTo(HaveOccurred(), "%s: %s %s", file, object.GetKind(), object.GetName())
 			found.object = getStored(t, cluster.Client, object)
-			if object.GetKind() == "OperatingPolicy" { // its mode has a default, which one page may change
-				unstructured.RemoveNestedField(found.object.Object, "spec", "mode")
-			}
 			created = append(created, found)
 			applied[file]++
 		}
@@ -142,17 +135,13 @@ func findExamples(t *testing.T, file string, blocks []string) []example {
 		if match := option.FindStringSubmatch(options); match != nil {
 			namespace = match[1]
 		}
-		manager := defaultManager
-		if match := fieldManager.FindStringSubmatch(options); match != nil {
-			manager = match[1]
-		}
 		for manifest := range strings.SplitSeq(manifests, "\n---\n") {
 			object := &unstructured.Unstructured{}
 			NewWithT(t).Expect(yaml.Unmarshal([]byte(manifest), &object.Object)).To(Succeed(), "%s: %s", file, manifest)
 			if object.GetNamespace() == "" {
 				object.SetNamespace(namespace)
 			}
-			objects = append(objects, example{file, object, manager, manifests == setup})
+			objects = append(objects, example{file, object, manifests == setup})
 		}
 	}
 	for _, block := range blocks {

@@ -160,7 +160,7 @@ pages:
     kubectl patch clustersignalpolicy: kubectl apply -f "$ROOT/config/samples/candor_v1alpha1_clustersignalpolicy.yaml"
     kubectl get explanations: eventually output_contains Pending kubectl get explanations
   replace:
-    "provider: Anthropic": "provider: Anthropic\n    baseURL: https://llm.invalid"
+    '"provider": "Anthropic"': '"provider": "Anthropic", "baseURL": "https://llm.invalid"'
     finding NAME: finding $FINDING
     explanation NAME: $(kubectl get explanations -o name | head -n 1)
   after: kubectl delete clustersignalpolicy/platform
@@ -212,12 +212,14 @@ pages:
   after: kubectl delete clustersuppressions,vexsources --all
 
 - files: docs/guides/findings/image-updates.md
-  after: kubectl delete -n team-a clustersignalpolicy/fixes role/candor-scan rolebinding/candor-scan
+  before:
+    kubectl patch: kubectl apply -f "$ROOT/config/samples/candor_v1alpha1_clustersignalpolicy.yaml"
+  after: kubectl delete -n team-a role/candor-scan rolebinding/candor-scan
 
 - files: docs/guides/findings/pull-requests.md
   before:
     kubectl create secret: echo token > token.txt
-  after: kubectl delete clustersignalpolicy/pull-requests; kubectl delete secret candor-git -n candor-system
+  after: kubectl delete clustersignalpolicy/platform; kubectl delete secret candor-git -n candor-system
 
 - files: docs/operations/security.md
 

@@ -104,6 +104,9 @@ func install(ctx context.Context) *installation {
 	secretsRole, err := filepath.Abs("../../../config/manifests/secrets") // part of every installation
 	Expect(err).NotTo(HaveOccurred())
 	in.run(ctx, "kubectl apply -n candor-system -k '"+secretsRole+"'")
+	// setup.yaml itself would start downloads.
+	in.run(ctx, `echo '{"apiVersion": "candor.dev/v1alpha1", "kind": "OperatingPolicy", "metadata": {"name": "default"},
+		"spec": {"allowedGitHosts": ["github.com"]}}' | kubectl apply -f -`)
 
 	running, stop := context.WithCancel(context.Background())
 	DeferCleanup(stop)
@@ -236,6 +239,7 @@ var _ = It("keeps one ticket for each image and owner", func(ctx SpecContext) {
 
 	By("notifying each team")
 	in.follow(ctx, "Name the label")
+	Expect(in.run(ctx, "kubectl get operatingpolicy default -o jsonpath={.spec}")).To(ContainSubstring("allowedGitHosts"))
 	in.follow(ctx, "Notify each team")
 	Eventually(in.findings).WithContext(ctx).Should(And(HaveLen(3), HaveEach(HaveField("Status.DueTime", Not(BeZero())))))
 	Expect(in.follow(ctx, "List a team's Findings")).To(And(match.Substrings("checkout", "refunds"), Not(ContainSubstring("indexer"))))
