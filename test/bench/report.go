@@ -107,7 +107,12 @@ func (b *bench) printHeap(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	fmt.Printf("  live heap: %.1f MiB, %.2f KiB for each report\n", heap/(1<<20), (heap-b.idleHeap)/1024/float64(b.size.reports))
+	incomplete, err := b.manager.metric(ctx, "candor_reports_incomplete{")
+	if err != nil {
+		return err
+	}
+	fmt.Printf("  live heap: %.1f MiB, %.2f KiB for each report; %.0f reports have omitted entries\n", heap/(1<<20),
+		(heap-b.idleHeap)/1024/float64(b.size.reports), incomplete)
 	return nil
 }
 
