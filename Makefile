@@ -51,6 +51,8 @@ TOUR ?= findings
 # The packages for "make test", as paths or by the end of their path, such as PKG=report. FOCUS selects a Go test or specs by name.
 PKG ?=
 FOCUS ?=
+# If true, "make test" also runs the scenarios and the tests of the development tools.
+ALL ?= $(if $(CI)$(PKG),true)
 # Tests skip "go vet" because "make vet" runs it.
 TESTFLAGS ?= -timeout 30m -vet=off
 CONTROLLER_SUITES := '^(TestControllers|TestFleetManagement)$$'
@@ -233,11 +235,13 @@ allow-user-namespaces: ## Allow user namespaces on Ubuntu so that bundle-validat
 	sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
 
 .PHONY: test
-test: ## Run the unit and integration tests against a real API server; PKG=report FOCUS=text selects some
+test: export SKIP_SCENARIOS = $(if $(filter true,$(ALL)),,true)
+test: ## Run the unit and integration tests against a real API server; ALL=true adds the scenarios, PKG=report FOCUS=text selects some
 	@$(control_plane); log=$$(mktemp); trap 'rm -f "$$log"' EXIT; \
 	packages=$$(hack/test-packages.sh $(PKG)); \
 	go test -short -p 4 $(TESTFLAGS) $$packages $(if $(FOCUS),$(focus)) 2>&1 | tee "$$log" || \
 		{ printf '\nmake test: FAILED\n'; grep -E '^(FAIL\s|panic:|\s*--- FAIL|\s*\[FAIL\])' "$$log"; exit 1; }
+	@[ -z "$$SKIP_SCENARIOS" ] || echo 'To also run the scenarios and the tests of the development tools, run make test ALL=true.'
 
 .PHONY: test-checks
 test-checks: ## Test the chart, the image, the bundle, the CRDs, the alerts, the shared page, the demo and the development tools
@@ -263,7 +267,7 @@ test-long: ## Run the load, crash and shutdown tests
 
 .PHONY: test-race
 test-race: ## Run the unit and integration tests with the race detector; needs a C compiler
-	@$(MAKE) --no-print-directory test CGO_ENABLED=1 TESTFLAGS='$(TESTFLAGS) -race'
+	@$(MAKE) --no-print-directory test ALL=true CGO_ENABLED=1 TESTFLAGS='$(TESTFLAGS) -race'
 
 # gh and Grype are replaced with stand-ins.
 .PHONY: test-release

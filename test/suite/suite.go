@@ -15,6 +15,7 @@ package suite
 
 import (
 	"context"
+	"os"
 	"testing"
 	"time"
 
@@ -31,7 +32,8 @@ import (
 	"github.com/candor-dev/candor/test/kube"
 )
 
-// Run runs a package's specs. Unless a label filter is set, it skips specs labeled "long".
+// Run runs a package's specs. Unless a label filter is set, it skips those labeled "long". If SKIP_SCENARIOS is set, it also skips those
+// labeled "scenario".
 func Run(t *testing.T, description string) {
 	t.Helper()
 	RegisterFailHandler(Fail)
@@ -39,6 +41,9 @@ func Run(t *testing.T, description string) {
 	configuration, reporter := GinkgoConfiguration()
 	if configuration.LabelFilter == "" {
 		configuration.LabelFilter = "!long"
+		if os.Getenv("SKIP_SCENARIOS") != "" {
+			configuration.LabelFilter += " && !scenario"
+		}
 	}
 	RunSpecs(t, description, configuration, reporter)
 }

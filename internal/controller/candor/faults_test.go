@@ -24,7 +24,7 @@ import (
 	. "github.com/candor-dev/candor/test/findingsuite"
 )
 
-var _ = Describe("Under load", func() {
+var _ = Describe("Under load", Label("scenario"), func() {
 	It("slow sinks in one namespace leave half of the workers to the other namespaces", func(ctx SpecContext) {
 		var held atomic.Int32
 		release := make(chan struct{})

@@ -229,7 +229,7 @@ func (m *workloadModel) describe(f *candorv1alpha1.Finding) string {
 		m.Kind, m.WorkloadName, m.reusesTag, FormatState(f), strings.Join(m.history, "\n"))
 }
 
-var _ = Describe("In random histories of rollouts, canaries, rollbacks, rescans and restarts", func() {
+var _ = Describe("In random histories of rollouts, canaries, rollbacks, rescans and restarts", Label("scenario"), func() {
 	It("a Finding has every entry that is running, and is resolved only with proof", func(ctx SpecContext) {
 		t := NewTeam(ctx)
 		var models []*workloadModel

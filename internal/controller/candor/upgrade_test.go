@@ -29,7 +29,7 @@ import (
 	. "github.com/candor-dev/candor/test/findingsuite"
 )
 
-var _ = Describe("An upgrade", func() {
+var _ = Describe("An upgrade", Label("scenario"), func() {
 	DescribeTable("accepts the manifests of a released commit", func(ctx SpecContext, commit string) {
 		t := NewTeam(ctx)
 		manifests := ReadReleased(commit + "-manifests.yaml")

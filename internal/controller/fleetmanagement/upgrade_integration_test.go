@@ -92,7 +92,7 @@ func (env *environment) setReleasedOwner(name string) func(*pipelinev1.Pipeline)
 	}
 }
 
-var _ = Describe("An upgrade from fa67a2f", func() {
+var _ = Describe("An upgrade from fa67a2f", Label("scenario"), func() {
 	DescribeTable("accepts the manifests with strict validation, and warns about deprecated names",
 		func(ctx SpecContext, file string, want ...string) {
 			env := newEnvironment(ctx)

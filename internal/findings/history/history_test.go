@@ -40,12 +40,12 @@ func scanOf(reported ...string) Scan {
 }
 
 func scanWith(filter policy.Filter, reported []findings.Entry) Scan {
-	selected := filter.Select(reported).Entries
+	selected, reportedKeys := filter.Select(reported).Entries, Keys(reported)
 	return Scan{
 		Entries: selected, Unsuppressed: selected, Filter: filter, PreviousFilter: &filter, HasVersions: true,
 		Close: func(item Item) Item {
 			item.Outcome = candorv1alpha1.OutcomeResolved
-			if Keys(reported).Has(Key(item.ID)) {
+			if reportedKeys.Has(Key(item.ID)) {
 				item.Outcome = candorv1alpha1.OutcomeOutOfPolicy
 			}
 			return item

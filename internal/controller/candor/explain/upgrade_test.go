@@ -101,7 +101,7 @@ func storeLedger(ctx context.Context, scopes string) {
 	})
 }
 
-var _ = Describe("An upgrade with an LLM", func() {
+var _ = Describe("An upgrade with an LLM", Label("scenario"), func() {
 	DescribeTable("keeps the explanation of a Falco event, and removes the event's message", func(ctx SpecContext, commit, retry string) {
 		Manager.Stop()
 		server, t := StartLLM(ctx), NewTeam(ctx, "policyreport")

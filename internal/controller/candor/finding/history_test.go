@@ -67,7 +67,7 @@ var _ = Describe("The history", func() {
 		t.WaitForSinks(ctx, "True/Delivering")
 	}
 
-	It("announces a new ID among 3,000 once, with its package", func(ctx SpecContext) {
+	It("announces a new ID among 3,000 once, with its package", Label("scenario"), func(ctx SpecContext) {
 		known := builder.Vulnerabilities(3000, "CRITICAL")
 		startWith(ctx, known)
 		entries := append(known, builder.Vulnerability("CVE-2026-99999", "zlib", "HIGH"))

@@ -40,7 +40,7 @@ func hubRole() *rbacv1.Role {
 	return role
 }
 
-var _ = It("follows an Application in a hub with a read-only kubeconfig", func(ctx SpecContext) {
+var _ = It("follows an Application in a hub with a read-only kubeconfig", Label("scenario"), func(ctx SpecContext) {
 	// The chart renders only with the APIs of the workload's cluster, which the hub lacks.
 	git := gitserver.StartGitLab(GinkgoTB(), map[string]string{
 		"web/Chart.yaml": "apiVersion: v2\nname: web\nversion: 0.1.0\n", "web/values.yaml": "tag: 1.0.0\n", "live/web.yaml": "tag: 1.0.0\n",

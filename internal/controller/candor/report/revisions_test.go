@@ -29,7 +29,7 @@ func verifiedMessage(f *candorv1alpha1.Finding) string {
 	return meta.FindStatusCondition(f.Status.Conditions, candorv1alpha1.ConditionVerified).Message
 }
 
-var _ = Describe("A Finding", func() {
+var _ = Describe("A Finding", Label("scenario"), func() {
 	It("stays open during a clean canary and after it is aborted", func(ctx SpecContext) {
 		w := NewTeam(ctx).Workload(ctx, "Rollout", "pay")
 		w.Scale(ctx, 1, 1, 5)

@@ -13,7 +13,7 @@ import (
 	"github.com/candor-dev/candor/test/builder"
 )
 
-var _ = Describe("A trade-off", func() {
+var _ = Describe("A trade-off", Label("scenario"), func() {
 	It("is a proposal only while its addition is suppressed, without another scan", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.allowScans(ctx)

@@ -42,7 +42,7 @@ func (t team) messages() (bodies []string) {
 	return bodies
 }
 
-var _ = Describe("Advice", func() {
+var _ = Describe("Advice", Label("scenario"), func() {
 	It("is to rebuild an image without candidates, and names OLM even if its CRDs are missing", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		own, operator := t.push("1.0.0", "CVE-2099-1"), t.push("build", "CVE-2099-2")

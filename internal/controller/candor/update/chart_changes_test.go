@@ -33,7 +33,7 @@ func (t *store) waitForSearch(ctx context.Context) {
 	}
 }
 
-var _ = Describe("A proposal", func() {
+var _ = Describe("A proposal", Label("scenario"), func() {
 	It("is withdrawn before the next regular search if the release changes", func(ctx SpecContext) {
 		t := newStore(ctx)
 		t.publish("1.0.1", "front: 3.0.1, worker: 7.0.1", func(c *chartserver.Chart) {
@@ -137,7 +137,7 @@ var _ = Describe("A proposal", func() {
 	})
 })
 
-var _ = Describe("Without an origin, nothing is rendered or downloaded again", func() {
+var _ = Describe("Without an origin, nothing is rendered or downloaded again", Label("scenario"), func() {
 	It("in the next search", func(ctx SpecContext) {
 		t := deploy(ctx, withoutOrigin)
 		t.waitForPullRequest(ctx, candorv1alpha1.ReasonPullRequestOpen, "Pull request http")

@@ -116,7 +116,7 @@ func deploy(ctx context.Context, layout func(context.Context, *store)) *store {
 	return t
 }
 
-var _ = DescribeTable("A release gets one pull request that changes only the version",
+var _ = DescribeTable("A release gets one pull request that changes only the version", Label("scenario"),
 	func(ctx SpecContext, layout func(context.Context, *store), file, line, titleEnd string) {
 		t := deploy(ctx, layout)
 		t.waitForPullRequest(ctx, candorv1alpha1.ReasonPullRequestOpen, "Pull request http")
@@ -136,7 +136,7 @@ var _ = DescribeTable("A release gets one pull request that changes only the ver
 	Entry("in helmCharts that no origin names", withoutOrigin, "shop/kustomization.yaml", "version: 1.0.0", ""),
 )
 
-var _ = DescribeTable("A release keeps its proposal but gets no pull request",
+var _ = DescribeTable("A release keeps its proposal but gets no pull request", Label("scenario"),
 	func(ctx SpecContext, layout func(context.Context, *store), remedy string) {
 		t := deploy(ctx, layout)
 		t.waitForPullRequest(ctx, candorv1alpha1.ReasonChartVersionNotEditable, remedy)
@@ -146,7 +146,7 @@ var _ = DescribeTable("A release keeps its proposal but gets no pull request",
 	Entry("with a lock file", withArgoCD(map[string]string{"shop/Chart.yaml": umbrella, "shop/Chart.lock": lock}), "run helm dependency update"),
 )
 
-var _ = It("proposes a chart that only Git names as soon as Git can be read", func(ctx SpecContext) {
+var _ = It("proposes a chart that only Git names as soon as Git can be read", Label("scenario"), func(ctx SpecContext) {
 	t := deploy(ctx, func(ctx context.Context, t *store) {
 		withArgoCD(map[string]string{"shop/Chart.yaml": umbrella})(ctx, t)
 		t.git.Intercept(func(w http.ResponseWriter, _ *http.Request, _ http.Handler) { w.WriteHeader(http.StatusBadGateway) })
@@ -159,7 +159,7 @@ var _ = It("proposes a chart that only Git names as soon as Git can be read", fu
 	t.waitForPullRequest(ctx, candorv1alpha1.ReasonPullRequestOpen, "Pull request http")
 })
 
-var _ = It("keeps a release's pull request if a newer version appears, and does not repeat it once it is declined", func(ctx SpecContext) {
+var _ = It("keeps a release's pull request if a newer version appears, and does not repeat it once it is declined", Label("scenario"), func(ctx SpecContext) {
 	t := deploy(ctx, withFlux("HelmRepository", helmRepository, helmRelease))
 	t.waitForPullRequest(ctx, candorv1alpha1.ReasonPullRequestOpen, "Pull request http")
 	t.pushTo("worker", "7.0.2")

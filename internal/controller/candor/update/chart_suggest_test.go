@@ -84,7 +84,7 @@ var _ = Describe("In the mode Suggest, a release", func() {
 		Expect(u.Status.Conditions).NotTo(ContainElement(HaveField("Type", candorv1alpha1.ConditionChartAvailable)))
 	})
 
-	It("names each obstacle with its remedy, and recovers", func(ctx SpecContext) {
+	It("names each obstacle with its remedy, and recovers", Label("scenario"), func(ctx SpecContext) {
 		t := newStore(ctx)
 		t.publish("1.0.1", "front: 3.0.1, worker: 7.0.0")
 		t.charts.SetFile("store-1.0.1.tgz", []byte("truncated"))
@@ -130,7 +130,7 @@ var _ = Describe("In the mode Suggest, a release", func() {
 			And(HaveField("Chart.Version", "1.0.5"), HaveField("Verdict", candorv1alpha1.VerdictBetter))))))
 	})
 
-	It("is not rendered again at once if the manager stopped during the rendering", func(ctx SpecContext) {
+	It("is not rendered again at once if the manager stopped during the rendering", Label("scenario"), func(ctx SpecContext) {
 		t := newStore(ctx)
 		t.publish("1.0.1", "front: 3.0.1, worker: 7.0.1")
 		t.charts.Intercept(func(_ http.ResponseWriter, r *http.Request) bool {

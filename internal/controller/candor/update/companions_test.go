@@ -14,7 +14,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-var _ = Describe("Two images that share a tag", func() {
+var _ = Describe("Two images that share a tag", Label("scenario"), func() {
 	const shared = "{registry: '$REGISTRY', images: {front: &tag 3.0.0, worker: *tag }}"
 	deployBoth := func(ctx context.Context, t *store) {
 		t.worker = t.pushTo("worker", "3.0.0", "CVE-2099-3")

@@ -385,7 +385,7 @@ var _ = Describe("An ImageUpdate", func() {
 		Expect(t.jobs(ctx)).To(BeEmpty())
 	})
 
-	It("creates one Job for each image even if the manager stops after each write", func(ctx SpecContext) {
+	It("creates one Job for each image even if the manager stops after each write", Label("scenario"), func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.allowScans(ctx)
 		image := t.push("1.0.0", "CVE-2099-1")

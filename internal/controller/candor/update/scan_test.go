@@ -88,7 +88,7 @@ func earlierHash(u *candorv1alpha1.ImageUpdate) string {
 	return imageupdate.Hash("candidate-"+imageupdate.Hash(u.Status.Candidates[0].Digest)[:8], "current", u.Spec.EntriesHash, "")
 }
 
-var _ = Describe("A scan of candidates", func() {
+var _ = Describe("A scan of candidates", Label("scenario"), func() {
 	var t team
 	BeforeEach(func(ctx SpecContext) {
 		t = newTeam(ctx)

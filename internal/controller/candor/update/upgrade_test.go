@@ -29,7 +29,7 @@ func storeAsVersion04(ctx context.Context, u *candorv1alpha1.ImageUpdate) {
 	Expect(cluster.Client.Status().Update(ctx, u)).To(Succeed())
 }
 
-var _ = It("keeps the proposals and pull requests of version 0.4.0 without a scan, a message or a write to Git", func(ctx SpecContext) {
+var _ = It("keeps the proposals and pull requests of version 0.4.0 without a scan, a message or a write to Git", Label("scenario"), func(ctx SpecContext) {
 	t := deploy(ctx, withFlux("HelmRepository", helmRepository, helmRelease+"  valuesFrom: [{kind: Secret, name: password}]\n"))
 	tagged := t.push("1.0.0", "CVE-2099-1")
 	t.push("1.0.1")
