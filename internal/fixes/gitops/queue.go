@@ -59,6 +59,14 @@ func (w *Wait) matches(stored *candorv1alpha1.PullRequestWait) bool {
 	return w != nil && w.Reason == stored.Reason && w.turn().Unix() == stored.ResetTime.Unix()
 }
 
+// Confirms reports whether w, which was computed earlier, is the stored wait and has not reached its ResetTime. w can be nil.
+func (w *Wait) Confirms(stored *candorv1alpha1.PullRequestWait, now time.Time) bool {
+	if !w.matches(stored) {
+		return false
+	}
+	return w.ResetTime.IsZero() || now.Before(w.ResetTime)
+}
+
 // Status returns the value for status.pullRequest.wait that follows the stored record. w can be nil.
 func (w *Wait) Status(last Record, now time.Time) *candorv1alpha1.PullRequestWait {
 	if w == nil {

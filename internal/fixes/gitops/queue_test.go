@@ -148,7 +148,16 @@ func TestOnlyAProposalThatOpensThenHasAResetTime(t *testing.T) {
 	}
 }
 
-func TestTheCostOfAProposalsTurnDoesNotGrowWithTheQueue(t *testing.T) {
+func TestAnEarlierWaitConfirmsNothingAfterItsResetTime(t *testing.T) {
+	g, now := NewWithT(t), newQueue().Now
+	wait := &Wait{Reason: candorv1alpha1.WaitBudget, ResetTime: now.Add(time.Second)}
+	stored := wait.Status(Record{}, now)
+	g.Expect(wait.Confirms(stored, now)).To(BeTrue())
+	g.Expect(wait.Confirms(stored, wait.ResetTime)).To(BeFalse())
+	g.Expect((*Wait)(nil).Confirms(stored, now)).To(BeFalse())
+}
+
+func TestAProposalsTurnAllocatesNoMoreInALongerQueue(t *testing.T) {
 	countAllocations := func(proposals, namespaces int) float64 {
 		q := newQueue()
 		for i := range proposals {

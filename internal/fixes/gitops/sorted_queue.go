@@ -14,12 +14,12 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
-// SortedQueue finds a proposal's turn from the head of a Queue, without reading the rest. It is safe for concurrent use.
+// SortedQueue finds a proposal's turn from the head of a Queue, and stops when the budgets are used up. It is safe for concurrent use.
 type SortedQueue struct {
 	Queue
 
-	// positions lists the most urgent claim first.
-	positions []position
+	// positions lists the most urgent claim first. Many checks need only the holders, so it sorts on its first call.
+	positions func() []position
 	// open has the number of open pull requests in each namespace. holders and holdersByPlace have their ImageUpdates.
 	open           map[string]int32
 	holders        sets.Set[types.NamespacedName]
@@ -33,10 +33,11 @@ type position struct {
 	isCounted bool
 }
 
-// Sort reads each ImageUpdate once.
+// Sort prepares q for the checks of many proposals.
 func (q Queue) Sort() *SortedQueue {
 	s := &SortedQueue{
 		Queue: q, open: map[string]int32{}, holders: sets.New[types.NamespacedName](), holdersByPlace: map[string][]*candorv1alpha1.ImageUpdate{},
+		positions: sync.OnceValue(q.sortPositions),
 	}
 	for i := range q.Updates {
 		u := &q.Updates[i]
@@ -46,16 +47,24 @@ func (q Queue) Sort() *SortedQueue {
 			s.holders.Insert(keyOf(u))
 			s.holdersByPlace[record.PlaceHash] = append(s.holdersByPlace[record.PlaceHash], u)
 		}
+	}
+	return s
+}
+
+func (q Queue) sortPositions() []position {
+	var positions []position
+	for i := range q.Updates {
+		u := &q.Updates[i]
 		for _, c := range q.listClaims(u) {
-			s.positions = append(s.positions, position{
+			positions = append(positions, position{
 				claim:     c,
 				settings:  sync.OnceValue(func() *imageupdate.Settings { return q.SettingsFor(u.Namespace) }),
-				isCounted: HoldsPlace(record) || FindReservation(q.Operating, u, q.Now) != nil,
+				isCounted: HoldsPlace(u.Status.PullRequest) || FindReservation(q.Operating, u, q.Now) != nil,
 			})
 		}
 	}
-	slices.SortFunc(s.positions, func(a, b position) int { return q.compare(a.claim, b.claim) })
-	return s
+	slices.SortFunc(positions, func(a, b position) int { return q.compare(a.claim, b.claim) })
+	return positions
 }
 
 // FindHolder returns another ImageUpdate whose open pull request changes a place, or nil.
@@ -103,8 +112,8 @@ func (q *SortedQueue) isCrowdedOut(available *room, u *candorv1alpha1.ImageUpdat
 	own, left := claim{u, imageupdate.UrgencyOf(u)}, available.clone()
 	served := sets.New(placeHash) // ImageUpdates with the same place share one pull request
 	fullNamespaces := sets.New[string]()
-	end, _ := slices.BinarySearchFunc(q.positions, own, func(p position, c claim) int { return q.compare(p.claim, c) })
-	for _, other := range q.positions[:end] {
+	end, _ := slices.BinarySearchFunc(q.positions(), own, func(p position, c claim) int { return q.compare(p.claim, c) })
+	for _, other := range q.positions()[:end] {
 		if fullNamespaces.Has(other.update.Namespace) && !other.isCounted {
 			continue
 		}

@@ -157,9 +157,6 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	}
 	c.isPeriodic = c.record.InputsHash == in.hash()
 	if c.isPeriodic && c.record.Wait != nil {
-		if c.isStillWaiting() {
-			return c.requeue(), nil
-		}
 		if err := c.readWait(ctx); err != nil {
 			return ctrl.Result{}, err
 		}

@@ -26,28 +26,33 @@ func (c *check) readQueue(ctx context.Context) (*gitops.SortedQueue, error) {
 	if err != nil {
 		return nil, err
 	}
+	clusterNamespace := c.ClusterNamespace // the queue outlives c
 	settingsFor := func(namespace string) *imageupdate.Settings {
-		return imageupdate.SettingsFor(policies, namespace, c.ClusterNamespace)
+		return imageupdate.SettingsFor(policies, namespace, clusterNamespace)
 	}
 	queue := gitops.Queue{Operating: c.operating.DeepCopy(), Updates: all.Items, SettingsFor: settingsFor, Now: c.Clock.Now()}.Sort()
 	c.lastQueue.Store(queue)
 	return queue, nil
 }
 
-// isStillWaiting reports whether a queue that was just read confirms the stored wait. Otherwise, each waiting proposal would read all
-// others. Nothing is written on the basis of that queue.
-func (c *check) isStillWaiting() bool {
+// recentQueue returns the latest reading of the queue, or nil if that is outdated.
+func (c *check) recentQueue() *gitops.SortedQueue {
 	queue := c.lastQueue.Load()
 	if queue == nil || c.Clock.Since(queue.Now) >= maxQueueAge || queue.Operating.ResourceVersion != c.operating.ResourceVersion {
-		return false
+		return nil
 	}
-	facts := c.facts()
-	facts.Wait = c.waitIn(queue)
-	return !gitops.IsDue(facts)
+	return queue
 }
 
-// readWait sets c.wait from the cache, and charges nothing.
+// readWait sets c.wait from the cache, and charges nothing. A recent queue can confirm the stored wait, so that the waiting proposals do
+// not all read each other.
 func (c *check) readWait(ctx context.Context) error {
+	if queue := c.recentQueue(); queue != nil {
+		if wait := c.waitIn(queue); wait.Confirms(c.record.Wait, c.Clock.Now()) {
+			c.wait = wait
+			return nil
+		}
+	}
 	queue, err := c.readQueue(ctx)
 	if err == nil {
 		c.wait = c.waitIn(queue)

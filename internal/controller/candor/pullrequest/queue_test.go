@@ -69,6 +69,9 @@ func TestWaitingProposalsReadTheQueueOnce(t *testing.T) {
 		b.recheck()
 		b.fixture.Expect(b.lists).To(Equal(round + 1))
 	}
+	b.fixture.clock.Step(poll)
+	b.recheck()
+	b.fixture.Expect(b.lists).To(Equal(4), "also if their checks are due")
 }
 
 func TestAWaitingProposalNoticesThatTheQueueHasChanged(t *testing.T) {
