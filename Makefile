@@ -52,7 +52,7 @@ TOUR ?= findings
 PKG ?=
 FOCUS ?=
 # If true, "make test" also runs the scenarios and the tests of the development tools.
-ALL ?= $(if $(CI)$(PKG),true)
+ALL ?= $(if $(CI)$(PKG)$(FOCUS),true)
 # Tests skip "go vet" because "make vet" runs it.
 TESTFLAGS ?= -timeout 30m -vet=off
 CONTROLLER_SUITES := '^(TestControllers|TestFleetManagement)$$'
@@ -235,7 +235,7 @@ allow-user-namespaces: ## Allow user namespaces on Ubuntu so that bundle-validat
 	sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
 
 .PHONY: test
-test: export SKIP_SCENARIOS = $(if $(filter true,$(ALL)),,true)
+test: export SKIP_SCENARIOS = $(if $(filter-out false,$(ALL)),,true)
 test: ## Run the unit and integration tests against a real API server; ALL=true adds the scenarios, PKG=report FOCUS=text selects some
 	@$(control_plane); log=$$(mktemp); trap 'rm -f "$$log"' EXIT; \
 	packages=$$(hack/test-packages.sh $(PKG)); \

@@ -53,7 +53,7 @@ type example struct {
 // fields to a resource from an earlier page, but it must not remove fields or delete the resource.
 func TestExamplesKeepEarlierResources(t *testing.T) {
 	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
-		t.Skip("needs an API server: run make test")
+		t.Skip("needs an API server: run make test ALL=true")
 	}
 	cluster, err := kube.Start(kube.Options{})
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())

@@ -69,7 +69,7 @@ type cluster struct {
 func startCluster(t testing.TB) *cluster {
 	t.Helper()
 	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
-		t.Skip("KUBEBUILDER_ASSETS is not set; make test sets it")
+		t.Skip("KUBEBUILDER_ASSETS is not set; make test ALL=true sets it")
 	}
 	g := NewWithT(t)
 	server, err := kube.Start(kube.Options{Scheme: app.NewScheme()})
