@@ -290,7 +290,8 @@ pages:
     # The cluster is healthy, so the searches for problems find nothing.
     kubectl describe operatingpolicy: set -o pipefail; grep() { command grep "$@" || [ $? = 1 ]; }
   replace:
-    kubectl candor check: output_contains ^Sinks kubectl candor check
+    # Earlier pages have left problems, such as missing exploit data, so the check fails.
+    kubectl candor check: '{ kubectl candor check || [ $? = 2 ]; } | command grep ^Sinks'
     fmp NAME -n NAMESPACE: fmp logs -n fleet
     fmeas NAME -n NAMESPACE: fmeas cmdb -n imported
     curl: curl --fail --retry 5 --retry-connrefused
