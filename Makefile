@@ -235,12 +235,13 @@ allow-user-namespaces: ## Allow user namespaces on Ubuntu so that bundle-validat
 	sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
 
 .PHONY: test
-test: export SKIP_SCENARIOS = $(if $(filter-out false,$(ALL)),,true)
+test: export SKIP_SCENARIOS = $(if $(filter-out false no 0,$(ALL)),,true)
 test: ## Run the unit and integration tests against a real API server; ALL=true adds the scenarios, PKG=report FOCUS=text selects some
 	@$(control_plane); log=$$(mktemp); trap 'rm -f "$$log"' EXIT; \
 	packages=$$(hack/test-packages.sh $(PKG)); \
 	go test -short -p 4 $(TESTFLAGS) $$packages $(if $(FOCUS),$(focus)) 2>&1 | tee "$$log" || \
-		{ printf '\nmake test: FAILED\n'; grep -E '^(FAIL\s|panic:|\s*--- FAIL|\s*\[FAIL\])' "$$log"; exit 1; }
+		{ printf '\nmake test: FAILED\n'; grep -E '^(FAIL\s|panic:|\s*--- FAIL|\s*\[FAIL\])' "$$log"; exit 1; }; \
+	grep -qv 'no tests to run' "$$log" || { echo "FOCUS=$$FOCUS matches no test"; exit 1; }
 	@[ -z "$$SKIP_SCENARIOS" ] || echo 'To also run the scenarios and the tests of the development tools, run make test ALL=true.'
 
 .PHONY: test-checks
