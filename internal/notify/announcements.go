@@ -130,9 +130,15 @@ func (c chatPlanner) announcedByID(planned []Message) map[string]announced {
 	return byID
 }
 
-// isAllClear reports whether the sink has last received that the ID is fixed everywhere.
+// isAllClear reports whether the sink has last received that the ID is fixed everywhere. A deadline does not take that back, although it
+// can be sent before the return that has caused it.
 func (list announced) isAllClear() bool {
-	return len(list) > 0 && list[len(list)-1].Change == string(sinkformat.NewsFixed)
+	for _, a := range slices.Backward(list) {
+		if change := sinkformat.NewsChange(a.Change); change != sinkformat.NewsDueSoon && change != sinkformat.NewsOverdue {
+			return change == sinkformat.NewsFixed
+		}
+	}
+	return false
 }
 
 func (list announced) view() view {
