@@ -97,3 +97,11 @@ func (t *Team) WaitForSinks(ctx context.Context, want string) *candorv1alpha1.Si
 	}).WithPolling(500 * time.Millisecond).Should(Equal(want))
 	return policy
 }
+
+// WaitForSummaries advances the clock until each sink of the default SignalPolicy has its summary. A chat sink is ready before that, as
+// soon as it has accepted the greeting.
+func (t *Team) WaitForSummaries(ctx context.Context) {
+	GinkgoHelper()
+	Eventually(func() []candorv1alpha1.SinkStatus { return t.WaitForSinks(ctx, "True/Delivering").Status.Sinks }).
+		WithPolling(500 * time.Millisecond).Should(HaveEach(HaveField("SummaryTime", Not(BeZero()))))
+}

@@ -53,7 +53,7 @@ var _ = Describe("Notifications", func() {
 		t.Scan(ctx, "db", builder.Vulnerabilities(2, "CRITICAL"))
 		Eventually(Outcome(t.Finding(ctx, "db"))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 		Eventually(Outcome(t.Finding(ctx, "web"))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
-		t.WaitForSinks(ctx, "True/Delivering")
+		t.WaitForSummaries(ctx)
 		Expect(t.NotificationKinds(sinkserver.Webhook)()).To(Equal([]string{"Summary"}))
 		Expect(t.Writes()).NotTo(ContainElement("patch findings/status"), "the first scan does not update each Finding")
 
