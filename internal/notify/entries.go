@@ -167,7 +167,8 @@ func (r *recipient) changedEntries(details Details, e *pendingEvent) []sinkforma
 		if isVulnerability(f) || strings.HasPrefix(item.ID, "CVE-") {
 			c.URL = r.Page.Vulnerability(c.ID)
 		}
-		c.Exploited = item.Outcome != "" && !item.IsFixed() && item.Exploited // a held ID is in no report
+		// A held ID is in no report, and a report that is newer than f can lack an open ID.
+		c.Exploited = item.IsExploited(viewer.exploited) && !item.IsFixed()
 		for _, entry := range reported[history.Key(item.ID)] {
 			c.Exploited, c.EPSSPercentile = c.Exploited || entry.Exploit != nil, max(c.EPSSPercentile, entry.EPSSPercentile)
 			c.Title = titleOf(f, entry)

@@ -133,6 +133,16 @@ func TestRecreatedPolicyDeliversTheEntriesThatAFailingSinkMissed(t *testing.T) {
 	g.Expect(sinkformat.GroupEntries(messages[0].Events).Entries).To(HaveExactElements(HaveField("ID", zlibCVE.ID)))
 }
 
+func TestAnExploitIsNamedEvenIfTheNextReportLacksItsID(t *testing.T) {
+	w := rescan(1, knownEntries(), append(knownEntries(), zlibCVE))
+	f := w.findings[0]
+	f.Spec.Evidence = &candorv1alpha1.Evidence{Exploited: []candorv1alpha1.ExploitedVulnerability{{ID: zlibCVE.ID}}}
+	f.Status.Fingerprint = findings.Fingerprint(findings.Of(f))
+	w.entries = knownEntries()
+	events := w.deliver(bodies.Sinks[sinkserver.Webhook])[0].Events
+	NewWithT(t).Expect(sinkformat.GroupEntries(events).Entries).To(HaveExactElements(HaveField("Exploited", true)))
+}
+
 func TestTheWordingForEachFindingIsOrganizedByIDAndLeadsWithExploits(t *testing.T) {
 	before := append(knownEntries(), findings.Entry{ID: "CVE-2025-0001", Rank: findings.High, Package: "curl", Installed: "8.1"})
 	after := append(slices.Clone(before), zlibCVE, findings.Entry{ID: "Shell <!here>", Rank: findings.High}, findings.Entry{ID: "CVE-2026-0002", Rank: findings.Low},

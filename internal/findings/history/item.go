@@ -47,6 +47,11 @@ func (i Item) fixStart() time.Time {
 	return latest(i.DeadlineStart(), i.FixAvailableTime.Time, i.FixDeadlineStartTime.Time)
 }
 
+// IsExploited reports whether the item is among the exploited vulnerabilities, or was when it was closed.
+func (i Item) IsExploited(exploited []candorv1alpha1.ExploitedVulnerability) bool {
+	return i.Exploited || isListed(i.ID, exploited)
+}
+
 // ExploitedStart is like DeadlineStart for the deadline of a known exploit. The end of a suppression restarts that deadline. The result is
 // the zero time if the item is not among the exploited vulnerabilities.
 func (i Item) ExploitedStart(exploited []candorv1alpha1.ExploitedVulnerability) time.Time {
