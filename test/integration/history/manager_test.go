@@ -141,7 +141,7 @@ func (s *simulation) enqueueAffected(o client.Object, isStatus bool) {
 // runFor advances the clock. It runs the reconciliations that are due before the new time, and restarts the manager when its downtime ends.
 func (s *simulation) runFor(d time.Duration) {
 	end := s.clock.Now().Add(d)
-	defer s.clock.SetTime(end)
+	defer s.advanceTo(end)
 	for atSameTime := 0; ; atSameTime++ {
 		if s.manager != nil && len(s.manager.queue) == 0 {
 			return
@@ -154,7 +154,7 @@ func (s *simulation) runFor(d time.Duration) {
 			return
 		}
 		if next.After(s.clock.Now()) {
-			s.clock.SetTime(next)
+			s.advanceTo(next)
 			atSameTime = 0
 		} else if atSameTime > 10000 {
 			s.failf("the reconcilers do not settle")
@@ -170,6 +170,13 @@ func (s *simulation) runFor(d time.Duration) {
 		s.manager.queue = slices.Delete(queue, i, i+1)
 		s.reconcile(logr.NewContext(s.t.Context(), logr.Discard()), key)
 	}
+}
+
+func (s *simulation) advanceTo(t time.Time) {
+	if s.manager != nil {
+		s.uptime += t.Sub(s.clock.Now())
+	}
+	s.clock.SetTime(t)
 }
 
 func (s *simulation) reconcile(ctx context.Context, key any) {

@@ -86,6 +86,8 @@ type belief struct {
 	isTold, isRecorded bool
 	// isAllClear is true if a chat sink has last received that the ID is fixed everywhere.
 	isAllClear bool
+	// handedOver is the uptime at which a told fact has passed to the owner of another sink.
+	handedOver time.Duration
 }
 
 type beliefKey struct {
@@ -226,8 +228,13 @@ func (s *simulation) updateBelief(to *sink, key beliefKey, previous *sighting, i
 	w, now := key.workload, s.clock.Now()
 	b, v := to.belief(w, key.id, key.fact), w.sightings[key.id]
 	wasTrue := b.isTrue
+	if to.selectsOwner(previous.owner) && !to.selectsOwner(v.owner) && b.isTold {
+		b.handedOver = s.uptime
+	}
+	// An owner that has lasted only while the manager was down need not count, so the sink may keep what it was told.
+	isBackUnnoticed := b.handedOver != 0 && b.handedOver == s.uptime
 	b.isTrue = to.has(v, key.fact)
-	b.isTold = s.canHold(to, w, key.id, key.fact) && s.isTold(to, w, key.id, key.fact)
+	b.isTold = s.canHold(to, w, key.id, key.fact) && (isBackUnnoticed || s.isTold(to, w, key.id, key.fact))
 	hidesHeldFact := v.isSuppressed && !previous.isSuppressed && !b.appeared.IsZero() && s.canHold(to, w, key.id, key.fact)
 	if hidesHeldFact && !to.exists && !to.isChat() { // the fact is older than both the Suppression and the program
 		b.isTold = true

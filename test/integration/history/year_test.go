@@ -101,6 +101,8 @@ type simulation struct {
 	// manager is nil until restartTime.
 	manager     *manager
 	restartTime time.Time
+	// uptime is the total time for which a manager has been running.
+	uptime time.Duration
 
 	advisories    []*advisory
 	latestVersion int
