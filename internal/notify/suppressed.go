@@ -190,6 +190,9 @@ func (r *recipient) newlySuppressed(details Details, since time.Time, hasNewRule
 		isExploited[history.Key(entry.ID)] = isExploited[history.Key(entry.ID)] || entry.Exploit != nil
 	}
 	viewer := r.viewerOf(details.Finding)
+	for _, hidden := range viewer.hidden { // the report can be missing, or newer than the Finding
+		isExploited[history.Key(hidden.ID)] = true
+	}
 	var items []history.Item
 	for _, item := range history.OpenEntries(h) {
 		hasReturnedSuppressed := wasSuppressed[item.ID] && item.SuppressionTime.Equal(&item.FirstSeenTime)

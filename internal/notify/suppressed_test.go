@@ -110,6 +110,16 @@ func TestOnlyNewlyHiddenIDsAreAnnounced(t *testing.T) {
 	l.Expect(StateKeysToRemove(nil, f, "default/other")).To(HaveLen(2))
 }
 
+func TestAHiddenExploitIsAnnouncedWhileItsReportIsMissing(t *testing.T) {
+	l := newClusterTimeline(t, sinkserver.Webhook, candorv1alpha1.EventSuppressed)
+	l.target.Policy.Spec.ExploitedMinSeverity, l.entries = "LOW", nil
+	l.deliver()
+	l.create("web", partlySuppressed, l.withIDs(l.newID("CVE-2026-9", "HIGH"), l.suppressed(l.newID("CVE-2026-1", "LOW"))), func(f *candorv1alpha1.Finding) {
+		f.Spec.Evidence.SuppressedExploited = []candorv1alpha1.SuppressedExploit{{ExploitedVulnerability: candorv1alpha1.ExploitedVulnerability{ID: "CVE-2026-1"}}}
+	})
+	l.Expect(l.deliver()).To(Equal([]string{"web Suppressed"}))
+}
+
 func TestASuppressedJobIsAnnouncedOnce(t *testing.T) {
 	l := newClusterTimeline(t, sinkserver.Slack)
 	l.deliver()
