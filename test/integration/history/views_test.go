@@ -228,7 +228,7 @@ func (s *simulation) updateBelief(to *sink, key beliefKey, previous *sighting, i
 	w, now := key.workload, s.clock.Now()
 	b, v := to.belief(w, key.id, key.fact), w.sightings[key.id]
 	wasTrue := b.isTrue
-	if to.selectsOwner(previous.owner) && !to.selectsOwner(v.owner) && b.isTold {
+	if wasTrue && b.isTold && !to.selectsOwner(v.owner) {
 		b.handedOver = s.uptime
 	}
 	// An owner that has lasted only while the manager was down need not count, so the sink may keep what it was told.
