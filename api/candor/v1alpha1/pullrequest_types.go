@@ -380,3 +380,43 @@ func DeclinedDigest(digest string) string { return digest[:min(len(digest), 128)
 func (s *PullRequestStatus) IsOpen() bool {
 	return s != nil && (s.State == PullRequestOpen || s.State == PullRequestReserved)
 }
+
+// Ownership says whose pull request a PullRequestStatus describes.
+// +kubebuilder:object:generate=false
+type Ownership int
+
+// Kinds of ownership.
+const (
+	// OwnPullRequest means that Candor can change and close the pull request for this ImageUpdate, or that there is none yet.
+	OwnPullRequest Ownership = iota
+	// TouchedPullRequest means that Candor opened the pull request, but must not change it. A user has changed or reopened it, or it
+	// belongs to another cluster.
+	TouchedPullRequest
+	// SharedPullRequest means that another ImageUpdate manages the pull request, and that this one checks it too.
+	SharedPullRequest
+	// FollowedPullRequest means that another ImageUpdate of the release manages the pull request, and that this one only copies its state.
+	FollowedPullRequest
+	// ExternalPullRequest means that a user or another tool opened the pull request.
+	ExternalPullRequest
+)
+
+// Ownership returns whose pull request s describes. s may be nil.
+func (s *PullRequestStatus) Ownership() Ownership {
+	switch {
+	case s == nil:
+		return OwnPullRequest
+	case s.External:
+		return ExternalPullRequest
+	case s.State == "" && s.URL != "":
+		return FollowedPullRequest
+	case s.Shared:
+		return SharedPullRequest
+	case s.LeftAlone:
+		return TouchedPullRequest
+	default:
+		return OwnPullRequest
+	}
+}
+
+// IsAnyOf reports whether o is one of the given kinds.
+func (o Ownership) IsAnyOf(kinds ...Ownership) bool { return slices.Contains(kinds, o) }

@@ -121,7 +121,7 @@ func (f Facts) scanCaveat() candorv1alpha1.Caveat {
 		return candorv1alpha1.CaveatSuperseded
 	case !own.Verdict.IsGain():
 		return candorv1alpha1.CaveatOutdated
-	case f.Record.Shared, f.Record.External: // the description is not based on this ImageUpdate's scans
+	case !isOpenedFor(&f.Record): // the description is not based on this ImageUpdate's scans
 		return ""
 	case f.Record.Digest != "" && own.Digest != f.Record.Digest:
 		return candorv1alpha1.CaveatOutdated
@@ -133,9 +133,9 @@ func (f Facts) scanCaveat() candorv1alpha1.Caveat {
 }
 
 func (f Facts) branchCaveat() candorv1alpha1.Caveat {
-	isUnchecked := f.Fit == NotCompared && f.Record.LeftAlone && !f.Record.External
+	isUnchecked := f.Fit == NotCompared && !f.isOwn() && !f.isExternal()
 	switch {
-	case f.Record.External && f.Pull.MayConflict: // it can change any line, so only the server knows
+	case f.isExternal() && f.Pull.MayConflict: // it can change any line, so only the server knows
 		return candorv1alpha1.CaveatConflicting
 	case f.Fit == Conflicts, f.hasBaseMoved():
 		return candorv1alpha1.CaveatConflicting
@@ -174,7 +174,7 @@ func (f Facts) describeCaveat(caveat candorv1alpha1.Caveat) (summary, verdict st
 		better := ptr.Deref(f.proposal(), candorv1alpha1.Candidate{})
 		return cmp.Or(plain(better.Version()), "Another version") + " " + f.describeAdvantage() + " than this version.", better.Message
 	case candorv1alpha1.CaveatConflicting:
-		if f.Record.External {
+		if f.isExternal() {
 			return "The server cannot merge it now. Check it for conflicts.", ""
 		}
 		if f.hasBaseMoved() {
@@ -193,7 +193,8 @@ func (f Facts) describeCaveat(caveat candorv1alpha1.Caveat) (summary, verdict st
 
 // NeedsComment reports whether a caveat is news to the pull request's readers. The server itself shows a conflict.
 func NeedsComment(r Record) bool {
-	return !r.Shared && r.Caveat != "" && r.Caveat != candorv1alpha1.CaveatConflicting && r.Caveat != r.CommentedCaveat
+	isShared := r.Ownership() == candorv1alpha1.SharedPullRequest
+	return !isShared && r.Caveat != "" && r.Caveat != candorv1alpha1.CaveatConflicting && r.Caveat != r.CommentedCaveat
 }
 
 // Comment returns the comment for the record's caveat. It ends with a marker that is the same in all clusters.
@@ -203,7 +204,7 @@ func Comment(f Facts, omitVulnerabilities bool) (text, marker string) {
 	if verdict != "" && !omitVulnerabilities {
 		text += code(verdict) + "\n\n"
 	}
-	if f.Record.LeftAlone && !f.Record.External {
+	if f.Record.Ownership() == candorv1alpha1.TouchedPullRequest {
 		text += "Candor does not change or close this pull request. If you close it, Candor tries the other versions.\n\n"
 	}
 	marker = fmt.Sprintf("<!-- candor caveat %s -->", f.Record.Caveat)

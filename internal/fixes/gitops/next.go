@@ -146,9 +146,9 @@ func Next(f Facts) Step {
 		return Step{Action: Refresh}
 	case f.movesOtherImages():
 		return f.awaitCompanions()
-	case isOpen && f.Record.External:
+	case isOpen && f.isExternal():
 		return f.nextForExternal()
-	case isOpen && f.Record.LeftAlone:
+	case isOpen && !f.isOwn():
 		return f.nextForLeftAlone()
 	case isOpen:
 		return f.nextForOpen()
@@ -301,6 +301,10 @@ func (f Facts) nextForProposal() Step {
 	}
 }
 
+func (f Facts) isOwn() bool { return f.Record.Ownership() == candorv1alpha1.OwnPullRequest }
+
+func (f Facts) isExternal() bool { return f.Record.Ownership() == candorv1alpha1.ExternalPullRequest }
+
 func (f Facts) opensNothing() bool { return f.IsAudit || f.lacksDrafts() || f.isSearchDue() }
 
 func (f Facts) replace(cause string) Step {
@@ -374,7 +378,7 @@ func (f Facts) isReverted() bool {
 	switch {
 	case f.Record.State != candorv1alpha1.PullRequestMerged || f.Edit.Outcome != manifest.Found:
 		return false
-	case f.Record.External:
+	case f.isExternal():
 		return f.Record.PlaceHash == PlaceHash(f.Record.RepositoryHash, f.Edit.Places[0])
 	case IsBranchFor(f.Record.Branch, ChangeName(f.Base.Name, f.Edit.Places[0], f.Edit.Image)):
 		return true

@@ -45,7 +45,12 @@ func InRepository(r Record, repositoryHash, url string) Record {
 }
 
 // HoldsPlace reports whether a record has an open pull request of its own. Only that counts against the limits. r can be nil.
-func HoldsPlace(r *Record) bool { return r.IsOpen() && !r.Shared && !r.External }
+func HoldsPlace(r *Record) bool { return r.IsOpen() && isOpenedFor(r) }
+
+// isOpenedFor reports whether Candor opened the pull request for the record's own ImageUpdate.
+func isOpenedFor(r *Record) bool {
+	return r.Ownership().IsAnyOf(candorv1alpha1.OwnPullRequest, candorv1alpha1.TouchedPullRequest)
+}
 
 // Paused is for a record that Candor stops checking. It keeps an open pull request. Otherwise, Candor could later open a second one for the
 // same place, or close one that a user has edited.

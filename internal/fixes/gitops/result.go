@@ -94,14 +94,14 @@ func (f Facts) reportOpen() Step {
 	if step.Caveat != "" {
 		summary, verdict := f.describeCaveat(step.Caveat)
 		step.Result.Message += " " + strings.TrimSpace(summary+" "+verdict)
-		step.Result.IsProvisional = !f.Record.LeftAlone || f.branchCaveat() != ""
+		step.Result.IsProvisional = f.isOwn() || f.branchCaveat() != ""
 	}
-	switch {
-	case f.Record.External:
+	switch f.Record.Ownership() {
+	case candorv1alpha1.ExternalPullRequest:
 		step.Result.Message += " A user or another tool opened it, and it sets the scanned version. " + notChecked
-	case f.Record.Shared:
+	case candorv1alpha1.SharedPullRequest:
 		step.Result.Message += " Candor opened it for other workloads that use the same value in Git."
-	case f.Record.LeftAlone:
+	case candorv1alpha1.TouchedPullRequest:
 		step.Result.Reason = candorv1alpha1.ReasonPullRequestLeftAlone
 		step.Result.Message += " Candor will not close it, because a user changed or reopened it, " +
 			"or it was opened for another namespace or cluster or before a restore."

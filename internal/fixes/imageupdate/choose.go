@@ -97,7 +97,7 @@ func canReplace(pr *candorv1alpha1.PullRequestStatus, c, pinned *candorv1alpha1.
 	switch {
 	case pr.Declines(c), lacksDraft(pr, c):
 		return false
-	case pr.External: // it stays open, so a weaker pull request would compete with it
+	case pr.Ownership() == candorv1alpha1.ExternalPullRequest: // it stays open, so a weaker pull request would compete with it
 		return Supersedes(c, pinned) && removesMoreUrgent(c, pinned)
 	default:
 		return Supersedes(c, pinned)

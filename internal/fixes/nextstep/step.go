@@ -105,7 +105,8 @@ func Of(u *candorv1alpha1.ImageUpdate) Step {
 	switch {
 	case HasPullRequest(u):
 		step = stepOfPullRequest(u)
-		step.PullRequest, step.IsExternal = u.Status.PullRequest.URL, u.Status.PullRequest.External
+		step.PullRequest = u.Status.PullRequest.URL
+		step.IsExternal = u.Status.PullRequest.Ownership() == candorv1alpha1.ExternalPullRequest
 	case offer != nil:
 		step = stepOfOffer(u)
 	default:
@@ -130,7 +131,7 @@ func HasPullRequest(u *candorv1alpha1.ImageUpdate) bool {
 	switch pr := u.Status.PullRequest; {
 	case pr == nil || pr.URL == "":
 		return false
-	case pr.State == "": // another image of the release has the pull request
+	case pr.Ownership() == candorv1alpha1.FollowedPullRequest:
 		return u.Status.Offer() != nil && conditionOf(u, candorv1alpha1.ConditionPullRequest).Reason == candorv1alpha1.ReasonPullRequestOpen
 	default:
 		return pr.IsOpen()
@@ -139,7 +140,7 @@ func HasPullRequest(u *candorv1alpha1.ImageUpdate) bool {
 
 // OwnPullRequest returns the URL of the pull request that Candor has opened for u's current offer, or an empty string.
 func OwnPullRequest(u *candorv1alpha1.ImageUpdate) string {
-	if pr := u.Status.PullRequest; pr.IsOpen() && !pr.External && isForOffer(u) {
+	if pr := u.Status.PullRequest; pr.IsOpen() && pr.Ownership() != candorv1alpha1.ExternalPullRequest && isForOffer(u) {
 		return pr.URL
 	}
 	return ""
@@ -181,7 +182,8 @@ func stepOfPullRequest(u *candorv1alpha1.ImageUpdate) Step {
 // stepOfCaveat names the caveat, unless the condition explains it.
 func stepOfCaveat(pr *candorv1alpha1.PullRequestStatus, condition metav1.Condition) Step {
 	step := Step{State: NeedsPerson, Reason: string(pr.Caveat), Message: condition.Message}
-	followsRelease, hasCheckFailed := pr.State == "", condition.Status == metav1.ConditionFalse
+	followsRelease := pr.Ownership() == candorv1alpha1.FollowedPullRequest
+	hasCheckFailed := condition.Status == metav1.ConditionFalse
 	if followsRelease || hasCheckFailed {
 		step.Message = join(fmt.Sprintf("Do not merge the pull request as it is (%s).", pr.Caveat), step.Message)
 	}
@@ -190,10 +192,11 @@ func stepOfCaveat(pr *candorv1alpha1.PullRequestStatus, condition metav1.Conditi
 
 // stepOfUnproven is for an open pull request whose image is not the one on offer.
 func stepOfUnproven(u *candorv1alpha1.ImageUpdate) Step {
+	isLeftAlone := !u.Status.PullRequest.Ownership().IsAnyOf(candorv1alpha1.OwnPullRequest, candorv1alpha1.FollowedPullRequest)
 	switch {
 	case hasSearchFailed(u):
 		return stepOfSearch(u)
-	case u.Status.PullRequest.LeftAlone && u.Status.ScanRequestTime.IsZero():
+	case isLeftAlone && u.Status.ScanRequestTime.IsZero():
 		return Step{
 			State: NeedsPerson, Reason: candorv1alpha1.ReasonPullRequestLeftAlone,
 			Message: "No current scan supports the pull request, and Candor will not close it. Check its version, or close it.",

@@ -95,12 +95,12 @@ func (c *check) findReopened(ctx context.Context) error {
 
 // compareOpen sets c.fit for the open pull request.
 func (c *check) compareOpen(ctx context.Context) error {
-	switch {
-	case c.record.External:
+	switch c.record.Ownership() {
+	case candorv1alpha1.ExternalPullRequest:
 		return c.compareExternal(ctx)
-	case !c.record.LeftAlone:
+	case candorv1alpha1.OwnPullRequest:
 		return c.compare(ctx, c.record.Commit)
-	case c.record.Shared: // its holder revises it if the tag is pushed again
+	case candorv1alpha1.SharedPullRequest: // its holder revises it if the tag is pushed again
 		c.record.Digest = c.update.Status.Offer().Digest
 	}
 	if err := c.compare(ctx, c.pull.Commit); err != nil || c.fit == gitops.Fits {

@@ -130,7 +130,7 @@ func (c *check) connect(ctx context.Context) (err error) {
 	}
 	c.record = gitops.InRepository(c.record, c.git.RepositoryHash, c.git.Target.URL)
 	c.inheritDeclines()
-	needsRevision := !c.record.LeftAlone && gitops.HasOutdatedText(c.update, c.record)
+	needsRevision := c.isOwn() && gitops.HasOutdatedText(c.update, c.record)
 	isSameSource := c.record.BaseCommit == c.git.Head && c.record.OriginHash == c.git.Target.Hash()
 	c.base = &gitops.Base{
 		Name: c.git.Base, Refusal: c.git.Target.Refusal,
@@ -150,7 +150,7 @@ func (c *check) search(ctx context.Context) error {
 	}
 	found.Result = gitops.CheckCoupling(c.update, found.Result)
 	c.edit = &found
-	isStale := c.update.Status.Offer() == nil || c.record.Shared // the diff and the URL belong to an earlier proposal or check
+	isStale := c.update.Status.Offer() == nil || !c.isOwn() // the diff and the URL belong to an earlier proposal or check
 	if c.record.State == "" && isStale {
 		c.record = gitops.Forget(c.record)
 	}

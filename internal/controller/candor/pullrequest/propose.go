@@ -53,7 +53,7 @@ func (c *check) propose(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := c.findExternal(ctx); err != nil || c.record.External {
+	if err := c.findExternal(ctx); err != nil || c.isExternal() {
 		return err
 	}
 	return c.open(ctx, head)

@@ -16,6 +16,10 @@ import (
 // owner identifies the cluster and the namespace.
 func (c *check) owner() string { return gitops.Hash(c.operating.UID, c.update.Namespace) }
 
+func (c *check) isOwn() bool { return c.record.Ownership() == candorv1alpha1.OwnPullRequest }
+
+func (c *check) isExternal() bool { return c.record.Ownership() == candorv1alpha1.ExternalPullRequest }
+
 // refresh reads the state of the recorded pull request.
 func (c *check) refresh(ctx context.Context) error {
 	if c.record.Number == 0 {
@@ -54,14 +58,14 @@ func (c *check) readBranch(ctx context.Context) (forge.Commit, error) {
 // observe records a pull request that the server has returned.
 func (c *check) observe(ctx context.Context, pull *forge.PullRequest) error {
 	switch {
-	case c.record.External:
+	case c.isExternal():
 		c.record = gitops.ObserveExternal(c.record, pull)
 		if c.record.State == "" {
 			return c.drop(ctx, "")
 		}
 	case pull.State != forge.Open:
 		c.record = gitops.ObserveEnded(c.update, c.record, pull)
-	case c.record.LeftAlone && c.record.State == candorv1alpha1.PullRequestOpen:
+	case !c.isOwn() && c.record.State == candorv1alpha1.PullRequestOpen:
 	case c.base.IsUnchanged && gitops.IsAsRecorded(c.record, pull):
 	default:
 		head, err := c.readBranch(ctx)
@@ -69,7 +73,7 @@ func (c *check) observe(ctx context.Context, pull *forge.PullRequest) error {
 			return err
 		}
 		c.record = gitops.ObserveOpen(c.record, pull, head, c.owner())
-		if c.record.LeftAlone { // a user may have changed the version
+		if !c.isOwn() { // a user may have changed the version
 			c.base.IsUnchanged = false
 		}
 	}

@@ -147,7 +147,7 @@ func (c *check) confirmOwn(ctx context.Context) (bool, error) {
 			return false, err
 		}
 	}
-	return c.record.IsOpen() && !c.record.LeftAlone, nil
+	return c.record.IsOpen() && c.isOwn(), nil
 }
 
 // confirm checks that a write is still needed and allowed. It bypasses the cache, which may be stale.
