@@ -14,6 +14,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/triage"
 )
 
@@ -117,9 +118,13 @@ func checkGit(c *Cluster, check *Check) {
 			allCanRead = false
 		}
 	}
-	if allCanRead { // only a pull request shows whether the token can write
-		check.addUpdates(Failed, c.listUpdates(), candorv1alpha1.ConditionPullRequest, candorv1alpha1.ReasonGitUnauthorized,
-			candorv1alpha1.ReasonGitRefused, candorv1alpha1.ReasonGitNotFound, candorv1alpha1.ReasonGitUnavailable, candorv1alpha1.ReasonGitMisconfigured)
+	for _, u := range c.listUpdates() {
+		s := subjectOfUpdate(u)
+		found := s.find(candorv1alpha1.ConditionPullRequest)
+		class := imageupdate.ClassifyReason(found.Reason)
+		if allCanRead && class.IsGitFailure && class.Progress == imageupdate.Blocked { // only a pull request shows whether the token can write
+			check.add(Failed, s.name, found.Message)
+		}
 	}
 	// An unlisted repository can be a typo or a decision.
 	check.addUpdates(Warning, c.listUpdates(), candorv1alpha1.ConditionPullRequest, candorv1alpha1.ReasonRepositoryNotAllowed)

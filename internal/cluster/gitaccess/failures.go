@@ -22,6 +22,7 @@ import (
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/netguard"
 )
@@ -42,7 +43,7 @@ func terminal(reason, format string, values ...any) *fault.Fault {
 func (s *Session) Explain(action string, err error) *fault.Fault {
 	after := minRetryDelay
 	last := meta.FindStatusCondition(s.Update.Status.Conditions, candorv1alpha1.ConditionPullRequest)
-	if last != nil && strings.HasPrefix(last.Reason, "Git") {
+	if last != nil && imageupdate.ClassifyReason(last.Reason).IsGitFailure {
 		after = max(min(s.Clock.Since(last.LastTransitionTime.Time), s.PollInterval), minRetryDelay)
 	}
 	problem := s.diagnose(action, err, after)

@@ -177,13 +177,7 @@ func isOverdue(r Record, now time.Time) bool { return now.Sub(r.NextCheckTime.Ti
 
 // mayNeedBudget is false if u has its pull request, or if its last proposal was blocked.
 func mayNeedBudget(u *candorv1alpha1.ImageUpdate) bool {
-	switch Condition(u).Reason {
-	case "", candorv1alpha1.ReasonNoProposal, candorv1alpha1.ReasonAuditOnly, candorv1alpha1.ReasonPullRequestLimitReached,
-		candorv1alpha1.ReasonPullRequestClosed, candorv1alpha1.ReasonPullRequestDeclined:
-		return !u.Status.PullRequest.IsOpen()
-	default:
-		return false
-	}
+	return imageupdate.ClassifyReason(Condition(u).Reason).MayOpen && !u.Status.PullRequest.IsOpen()
 }
 
 func awaitsEdit(u *candorv1alpha1.ImageUpdate) bool {

@@ -257,28 +257,24 @@ func stepOfWait(u *candorv1alpha1.ImageUpdate, condition metav1.Condition) Step 
 	}
 }
 
+var statesByProgress = map[imageupdate.Progress]State{
+	imageupdate.Blocked: Blocked, imageupdate.Continues: Waiting, imageupdate.NeedsPerson: NeedsPerson, imageupdate.Declined: Declined,
+}
+
 func stepOfGit(u *candorv1alpha1.ImageUpdate, pr *candorv1alpha1.PullRequestStatus, condition metav1.Condition) Step {
+	step := stepOfCondition(statesByProgress[imageupdate.ClassifyReason(condition.Reason).Progress], condition)
 	switch condition.Reason {
 	case candorv1alpha1.ReasonNoProposal: // the proposal needs another scan
 		if hasSearchFailed(u) {
 			return stepOfSearch(u)
 		}
-		condition.Message = "Candor is checking the proposal."
-		return stepOfCondition(Waiting, condition)
+		step.Message = "Candor is checking the proposal."
 	case candorv1alpha1.ReasonPullRequestMerged:
-		condition.Message += " The new version is not deployed and scanned yet."
-		return stepOfCondition(Waiting, condition)
-	case candorv1alpha1.ReasonRolloutPending, candorv1alpha1.ReasonPullRequestOpen, candorv1alpha1.ReasonPullRequestClosed,
-		candorv1alpha1.ReasonPullRequestLimitReached:
-		return stepOfCondition(Waiting, condition)
+		step.Message += " The new version is not deployed and scanned yet."
 	case candorv1alpha1.ReasonGitRateLimited:
-		return stepOfCondition(Waiting, condition).until(pr.NextCheckTime)
-	case candorv1alpha1.ReasonAuditOnly, candorv1alpha1.ReasonImageNotEditable, candorv1alpha1.ReasonChartVersionNotEditable,
-		candorv1alpha1.ReasonOriginNotSupported, candorv1alpha1.ReasonRestartRequired, candorv1alpha1.ReasonDraftNotSupported:
-		return stepOfCondition(NeedsPerson, condition)
-	default:
-		return stepOfCondition(Blocked, condition)
+		return step.until(pr.NextCheckTime)
 	}
+	return step
 }
 
 func hasSearchFailed(u *candorv1alpha1.ImageUpdate) bool {

@@ -204,11 +204,11 @@ func (c *check) finish(ctx context.Context, result *gitops.Result) error {
 		c.record.BaseCommit = ""
 	}
 	status, kind := metav1.ConditionFalse, corev1.EventTypeWarning
-	switch result.Reason {
-	case candorv1alpha1.ReasonPullRequestOpen, candorv1alpha1.ReasonPullRequestLeftAlone, candorv1alpha1.ReasonPullRequestMerged:
-		status, kind = metav1.ConditionTrue, corev1.EventTypeNormal
-	case candorv1alpha1.ReasonPullRequestClosed, candorv1alpha1.ReasonPullRequestDeclined, candorv1alpha1.ReasonAuditOnly,
-		candorv1alpha1.ReasonRolloutPending:
+	class := imageupdate.ClassifyReason(result.Reason)
+	if class.HasPullRequest {
+		status = metav1.ConditionTrue
+	}
+	if class.IsNormal {
 		kind = corev1.EventTypeNormal
 	}
 	var isChanged bool
