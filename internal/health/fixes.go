@@ -59,6 +59,11 @@ func (c *Check) addUpdates(status Status, updates []*candorv1alpha1.ImageUpdate,
 	}
 }
 
+// listSteps returns the missing steps of a setup, of which a condition has one in each line.
+func (s subject) listSteps(conditionType string) []string {
+	return strings.FieldsFunc(s.find(conditionType).Message, func(r rune) bool { return r == '\n' })
+}
+
 func checkImageUpdates(c *Cluster, check *Check) {
 	check.addGap(c.Policies.Gap, c.ClusterPolicies.Gap, c.Updates.Gap)
 	policies := c.listPoliciesInMode(candorv1alpha1.FixModeSuggest, candorv1alpha1.FixModePullRequest)
@@ -71,10 +76,9 @@ func checkImageUpdates(c *Cluster, check *Check) {
 			check.add(Pending, s.name, notProcessed)
 			continue
 		}
-		// FixesBlocked starts with the steps that checkGit reports.
-		steps := strings.TrimPrefix(s.find(candorv1alpha1.ConditionFixesBlocked).Message, s.find(candorv1alpha1.ConditionGitAvailable).Message)
-		if steps != "" {
-			check.add(Failed, s.name, strings.TrimSpace(steps))
+		forGit := sets.New(s.listSteps(candorv1alpha1.ConditionGitAvailable)...) // checkGit reports these
+		if steps := slices.DeleteFunc(s.listSteps(candorv1alpha1.ConditionFixesBlocked), forGit.Has); len(steps) > 0 {
+			check.add(Failed, s.name, strings.Join(steps, "\n"))
 		}
 	}
 	check.addUpdates(Failed, c.listUpdates(), candorv1alpha1.ConditionReady, candorv1alpha1.ReasonScanForbidden, candorv1alpha1.ReasonScanRefused)

@@ -12,7 +12,6 @@ package nextstep
 import (
 	"cmp"
 	"fmt"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -76,6 +75,8 @@ type Step struct {
 
 	// advice is set if the step is to follow the ImageUpdate's advice.
 	advice candorv1alpha1.AdviceAction
+	// messageHasTime is true if the Message states WaitUntil.
+	messageHasTime bool
 }
 
 // IsAdvice reports whether the Message is the ImageUpdate's advice.
@@ -112,8 +113,8 @@ func Of(u *candorv1alpha1.ImageUpdate) Step {
 	default:
 		step = stepOfSearch(u)
 	}
-	if step.IsExternal && !strings.Contains(step.Message, uncheckedChanges) {
-		step.Message = join(step.Message, "A user or another tool opened the pull request.", uncheckedChanges)
+	if step.IsExternal && !quotesOpenPullRequest(u) {
+		step.Message = join(step.Message, "A user or another tool opened the pull request. Candor has not checked its other changes.")
 	}
 	if offer == nil {
 		return step
@@ -177,6 +178,11 @@ func stepOfPullRequest(u *candorv1alpha1.ImageUpdate) Step {
 	default:
 		return Step{State: Ready, Reason: condition.Reason}
 	}
+}
+
+// quotesOpenPullRequest reports whether the step's message is the condition's, which says who opened the pull request.
+func quotesOpenPullRequest(u *candorv1alpha1.ImageUpdate) bool {
+	return u.Status.PullRequest.Caveat != "" && meta.IsStatusConditionTrue(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)
 }
 
 // stepOfCaveat names the caveat, unless the condition explains it.
@@ -253,7 +259,7 @@ func stepOfWait(u *candorv1alpha1.ImageUpdate, condition metav1.Condition) Step 
 	case wait.Reason == candorv1alpha1.WaitOpenLimit: // only a merge or a closing makes room
 		return Step{State: Blocked, Reason: string(wait.Reason), Message: condition.Message}
 	default:
-		return Step{State: Waiting, Reason: string(wait.Reason), Message: condition.Message}.until(wait.ResetTime)
+		return Step{State: Waiting, Reason: string(wait.Reason), Message: condition.Message, messageHasTime: true}.until(wait.ResetTime)
 	}
 }
 
@@ -306,7 +312,7 @@ func stepOfSearch(u *candorv1alpha1.ImageUpdate) Step {
 			return stepOfCondition(NeedsPerson, ready)
 		}
 		step := stepOfAdvice(u.Status.Advice)
-		step.Cause = strings.TrimSuffix(ready.Message, " "+step.Message) // the condition repeats the advice
+		step.Cause = imageupdate.WithoutAdvice(ready.Message, u.Status.Advice)
 		return step
 	default:
 		step := stepOfCondition(Blocked, ready)

@@ -12,8 +12,6 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-const uncheckedChanges = "Candor has not checked its other changes."
-
 // Describe returns all that a user needs to know about the step, apart from its State and Summary. The link comes last.
 func (s Step) Describe(now time.Time) string {
 	text := join(s.Instruction(now), s.Cause, s.DescribeLeft())
@@ -25,8 +23,7 @@ func (s Step) Describe(now time.Time) string {
 
 // Instruction returns the Message, together with the end of a wait.
 func (s Step) Instruction(now time.Time) string {
-	messageHasTime := strings.Contains(s.Message, s.WaitUntil.Format(time.RFC3339))
-	if messageHasTime || !s.WaitUntil.After(now) {
+	if s.messageHasTime || !s.WaitUntil.After(now) {
 		return s.Message
 	}
 	return join("Not before "+s.WaitUntil.Format("2006-01-02 15:04 UTC")+".", s.Message)

@@ -44,7 +44,7 @@ func (r *Reconciler) advise(ctx context.Context, p *progress) error {
 	}
 	hasEnded := hasNoBetterImage(p) || p.result.Reason == candorv1alpha1.ReasonProposed || p.result.Reason == candorv1alpha1.ReasonTradeOff
 	if advice != nil && hasEnded {
-		p.result.Message += " " + advice.Message
+		p.result.Message = imageupdate.WithAdvice(p.result.Message, advice)
 	}
 	return nil
 }

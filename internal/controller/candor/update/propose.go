@@ -71,10 +71,16 @@ func (r *Reconciler) describeVerdicts(u *candorv1alpha1.ImageUpdate) lifecycle.S
 		return r.explainNoProposal(u, candorv1alpha1.ConditionRegistryAvailable, "tag")
 	}
 	result := r.explainNoProposal(u, candorv1alpha1.ConditionChartAvailable, "version")
-	if !strings.Contains(result.Message, candorv1alpha1.AnnotationRetry) {
+	if !slices.Contains(registryFailures, result.Reason) {
 		result.Message += " To check again now, set the " + candorv1alpha1.AnnotationRetry + " annotation to a new value."
 	}
 	return result
+}
+
+// registryFailures lists the reasons whose messages name the retry annotation themselves.
+var registryFailures = []string{
+	candorv1alpha1.ReasonRegistryUnauthorized, candorv1alpha1.ReasonRegistryUnavailable, candorv1alpha1.ReasonRegistryRateLimited,
+	candorv1alpha1.ReasonRepositoryNotFound, candorv1alpha1.ReasonTooManyTags,
 }
 
 // explainNoProposal takes the type of the condition that reports the search, and the noun for a candidate.
