@@ -161,7 +161,21 @@ type Report struct {
 	Passed []string
 	// IsPartial is true if the report has an invalid item that may be a problem. A partial report cannot prove that a problem is gone.
 	IsPartial bool
+	// ScanGap is set if the report is partial because of the scanner, although it is valid.
+	ScanGap ScanGap `json:",omitzero"`
 }
+
+// ScanGap is the part of an image that a scanner reports not to have checked.
+type ScanGap uint8
+
+// Values of ScanGap.
+const (
+	NoScanGap ScanGap = iota
+	// WholeImage means that the scanner has no scan of the image.
+	WholeImage
+	// SomePackages means that the scanner has no data for the operating system or for a language.
+	SomePackages
+)
 
 // Expiry returns the end of the report's Lifetime, or the zero time. A report that exists after that time shows a stopped scanner.
 func (r Report) Expiry() time.Time {

@@ -38,6 +38,10 @@ type ScanAPI interface {
 type ScanRequest struct {
 	// Image has the form REPOSITORY@DIGEST.
 	Image string
+	// Tag is the tag under which the image is deployed or proposed. It can be empty.
+	Tag string
+	// IsRunning is true for the image that a candidate would replace.
+	IsRunning bool
 	// Namespace is set if the image must be pulled from within the cluster. It holds the pull Secrets.
 	Namespace string
 	// Time is the time of the request.

@@ -53,6 +53,7 @@ func newRHACSNamespace(t *testing.T) *storedResources {
 func startCentral(t *testing.T, fault rhacsserver.Fault, clusters ...string) *rhacsserver.Server {
 	central, caFile := rhacsserver.Start(), filepath.Join(t.TempDir(), "ca.crt")
 	t.Cleanup(central.Close)
+	central.SetScanner(rhacsserver.Scanner{Now: func() time.Time { return noon }})
 	NewWithT(t).Expect(os.WriteFile(caFile, []byte(central.Secret("")["ca.crt"]), 0o600)).To(Succeed())
 	t.Setenv("ROX_ENDPOINT", strings.TrimPrefix(central.URL, "https://"))
 	t.Setenv("ROX_API_TOKEN", rhacsserver.Token)
@@ -108,6 +109,16 @@ func TestWithCentralTheFullReportsAreRead(t *testing.T) {
 	output, messages := s.run(t, "fix", "statefulset/app-0", "-n=team-a")
 	g.Expect(output).To(MatchRegexp(`zlib +1\.2 .* 1\.3`))
 	g.Expect(messages).To(BeEmpty())
+}
+
+func TestAnOldScanRulesNothingOut(t *testing.T) {
+	g, s := NewWithT(t), newRHACSNamespace(t)
+	central := startCentral(t, rhacsserver.NoFault, "production")
+	central.SetScanner(rhacsserver.Scanner{Now: func() time.Time { return noon.AddDate(0, 0, -8) }})
+	g.Expect(s.runSearch(t, "curl")).To(And(HavePrefix("curl cannot be ruled out"), ContainSubstring("utdated"), HaveSuffix(exitIncomplete.Error())))
+	g.Expect(s.runSearch(t, xz)).To(HaveSuffix(exitFound.Error()))
+	output, _ := s.run(t, "coverage", "-n=team-a")
+	g.Expect(output).To(And(ContainSubstring("ReportOutdated"), ContainSubstring("0 of 1")))
 }
 
 func TestCoverageNamesAnInitContainerThatCentralOmits(t *testing.T) {

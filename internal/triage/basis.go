@@ -150,6 +150,9 @@ func (s *Search) considerUnreadReports(
 			return result
 		}
 		result.Cause, result.Remedy = CauseUnknown, describeUnread(name)
+		if f := open[c.Identity(name)]; f != nil {
+			result.Remedy = f.Spec.ObservedReason + " " + fetchRemedy
+		}
 	}
 	return result
 }
@@ -228,6 +231,9 @@ func (b Basis) String() string {
 	}
 	if n := len(b.MatchedByTag()); n > 0 {
 		sentences = append(sentences, fmt.Sprintf("That includes %s matched by tag only.", findings.FormatCount(n, "container")))
+	}
+	if n := len(b.filter(func(c *ContainerCoverage) bool { return c.Cause == coverage.ReportOutdated })); n > 0 {
+		sentences = append(sentences, fmt.Sprintf("The scan is outdated for %s.", findings.FormatCount(n, "container")))
 	}
 	if n := len(slices.DeleteFunc(unscanned, func(c ContainerCoverage) bool { return c.Cause != CauseUnknown })); n > 0 {
 		sentences = append(sentences, fmt.Sprintf("Coverage is unknown for %s.", findings.FormatCount(n, "container")))

@@ -36,6 +36,9 @@ func (p *Providers) CountScans(provider string, includes func(namespace string) 
 		} else {
 			scans.Current++
 		}
+		if scanned.IsZero() { // RHACS has not scanned the image
+			continue
+		}
 		if scans.Earliest.IsZero() || scanned.Before(scans.Earliest) {
 			scans.Earliest = scanned
 		}

@@ -31,17 +31,21 @@ type Cause string
 
 // Causes.
 const (
-	NeverScanned   Cause = "NeverScanned"
-	Injected       Cause = "InjectedContainer"
-	InitContainer  Cause = "InitContainer"
-	ReportInvalid  Cause = "ReportInvalid"
-	OtherImage     Cause = "OtherImageRunning"
-	ReportOutdated Cause = "ReportOutdated"
-	UnsupportedOS  Cause = "UnsupportedOS"
+	NeverScanned    Cause = "NeverScanned"
+	Injected        Cause = "InjectedContainer"
+	InitContainer   Cause = "InitContainer"
+	ImageNotScanned Cause = "ImageNotScanned"
+	ScanIncomplete  Cause = "ScanIncomplete"
+	ReportInvalid   Cause = "ReportInvalid"
+	OtherImage      Cause = "OtherImageRunning"
+	ReportOutdated  Cause = "ReportOutdated"
+	UnsupportedOS   Cause = "UnsupportedOS"
 )
 
 // causes is sorted by the distance from being covered, farthest first.
-var causes = []Cause{NeverScanned, Injected, InitContainer, ReportInvalid, OtherImage, ReportOutdated, UnsupportedOS, ""}
+var causes = []Cause{
+	NeverScanned, Injected, InitContainer, ImageNotScanned, ScanIncomplete, ReportInvalid, OtherImage, ReportOutdated, UnsupportedOS, "",
+}
 
 var descriptions = map[Cause]string{
 	NeverScanned: "The container has no vulnerability report. Check that the scanner runs, covers the namespace and can pull the image.",
@@ -49,6 +53,9 @@ var descriptions = map[Cause]string{
 		"Scan its image separately, or add the container to the template.",
 	InitContainer: "By default, RHACS does not report on init containers. " +
 		"Enable ROX_INIT_CONTAINER_SUPPORT if your version has it, or scan the image separately and suppress this Finding.",
+	ImageNotScanned: "RHACS has not scanned the image. Check that it has an integration for the registry, and can pull the image.",
+	ScanIncomplete: "RHACS has no vulnerability data for the image's operating system, or for one of its languages. " +
+		"Use a base image that it supports.",
 	ReportInvalid:  "The vulnerability report is invalid or was omitted. See status.omitted in the policy.",
 	OtherImage:     "A pod runs another image than the scanned one. Restart the pod, or deploy the image by digest.",
 	ReportOutdated: "The vulnerability report is outdated. Check that the scanner is running.",
@@ -57,6 +64,30 @@ var descriptions = map[Cause]string{
 
 // Describe returns the cause and its remedy. The text names no pod, so a rollout does not change it.
 func (c Cause) Describe() string { return descriptions[c] }
+
+// Refines reports whether c is a more precise name for a cause that a Finding already has.
+func (c Cause) Refines(reported Cause) bool {
+	switch reported {
+	case NeverScanned:
+		return c == InitContainer
+	case ReportInvalid:
+		return c == ImageNotScanned || c == ScanIncomplete
+	default:
+		return false
+	}
+}
+
+// causeOfPartial returns the reason why a partial report covers no container.
+func causeOfPartial(report findings.Report) Cause {
+	switch report.ScanGap {
+	case findings.WholeImage:
+		return ImageNotScanned
+	case findings.SomePackages:
+		return ScanIncomplete
+	default:
+		return ReportInvalid
+	}
+}
 
 func (c Cause) isWorseThan(other Cause) bool {
 	return slices.Index(causes, c) < slices.Index(causes, other)
@@ -249,7 +280,7 @@ func (c *Checker) rate(reports []findings.Report, pod *corev1.Pod) Cause {
 	reports = prefer(reports, func(r findings.Report) bool { return !r.IsPartial })
 	switch latest := slices.MaxFunc(reports, func(a, b findings.Report) int { return a.Updated.Compare(b.Updated) }); {
 	case latest.IsPartial:
-		return ReportInvalid
+		return causeOfPartial(latest)
 	case IsOutdated(latest.Updated, latest.Lifetime, c.Now):
 		return ReportOutdated
 	case latest.IsOSUnsupported || RunsOnWindows(pod):
@@ -286,8 +317,8 @@ func (c *Checker) explainMissingReport(
 		if err != nil {
 			return "", err
 		}
-		if slices.ContainsFunc(reports, func(r findings.Report) bool { return r.IsPartial && r.Subject.Container == id.Container }) {
-			return ReportInvalid, nil
+		if i := slices.IndexFunc(reports, func(r findings.Report) bool { return r.IsPartial && r.Subject.Container == id.Container }); i >= 0 {
+			return causeOfPartial(reports[i]), nil
 		}
 		if len(reports) > 0 && c.isOmittedInitContainer(pod, id.Container) {
 			cause = InitContainer

@@ -4,10 +4,14 @@
 package decide
 
 import (
+	"context"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/candor-dev/candor/internal/findings"
 )
 
 func TestAReportThatOutlivesItsLifetimeConfirmsNothing(t *testing.T) {
@@ -47,4 +51,33 @@ func TestAStoppedScannerUndoesNoFix(t *testing.T) {
 	c.restart()
 	c.advance(day)
 	NewWithT(t).Expect(c.outcome()).To(Equal("Resolved"))
+}
+
+func TestAnOutdatedStoredScanIsNamedAndProvesNoFix(t *testing.T) {
+	g, c := NewWithT(t), newWorkload(t, "StatefulSet")
+	c.reportType.Fetch = func(context.Context, findings.Connection, func(*unstructured.Unstructured)) error { return nil }
+	scanned := c.now
+	c.report(0, image("1", "CVE-1"))
+	summary, record := c.finding.Spec.Summary, c.record()
+	g.Expect(c.writesDuring(func() { c.advance(7 * day) })).To(BeZero())
+	g.Expect(c.memo.Next(cached(c.finding), c.input())).To(HaveField("NextCheck", c.now.Add(time.Second)))
+
+	c.advance(day)
+	g.Expect(c.record()).To(Equal(record))
+	g.Expect(c.finding.Spec.Summary).To(Equal(summary))
+	g.Expect(c.finding.Spec.ObservedReason).To(ContainSubstring(scanned.Format(time.DateOnly) + " is outdated"))
+	g.Expect(c.writesDuring(c.restart)).To(BeZero())
+
+	c.report(0, image("1", "CVE-1"))
+	g.Expect(c.finding.Spec.ObservedReason).To(BeEmpty())
+
+	old := image("2")
+	old.Subject, old.Updated = c.reports[c.subject(0)].Subject, scanned
+	c.reports[c.subject(0)] = old
+	c.reconcile()
+	g.Expect(c.record()).To(Equal(record))
+	c.advance(grace)
+	g.Expect(c.record()).To(Equal([]string{"Stale", record[1]}), "the ID stays open")
+	c.report(0, image("2"))
+	g.Expect(c.outcome()).To(Equal("Resolved"))
 }

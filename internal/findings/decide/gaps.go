@@ -23,7 +23,7 @@ func (s *step) findGap() *reader.Gap {
 	if s.gap != nil {
 		return s.gap
 	}
-	return cmp.Or(s.findRotatedEvent(), s.findFailedRule(), s.findCheckWithoutVerdict())
+	return cmp.Or(s.findOutdatedScan(), s.findRotatedEvent(), s.findFailedRule(), s.findCheckWithoutVerdict())
 }
 
 // findRotatedEvent returns a gap if one of the Finding's events is no longer reported. A report holds a limited number of them.

@@ -59,7 +59,7 @@ func dependsOnlyOnImage(current *candorv1alpha1.Finding, in Input) bool {
 		return false
 	case !in.IsGoverned || in.Gap != nil || in.HasPodRevisions || len(in.Reports()) != 1:
 		return false
-	case in.Report.Content == findings.Content{} || in.isExpired():
+	case in.Report.Content == findings.Content{} || in.isExpired() || in.isScanOutdated():
 		return false
 	case current.Spec.History == nil || history.IsInFuture(current.Spec.History, in.Now):
 		return false

@@ -26,7 +26,7 @@ const RolloutTime = 10 * time.Minute
 // unchanged package. If an ended Finding becomes StillPresent here, its status says Recurred.
 func Next(current *candorv1alpha1.Finding, in Input) (Result, error) {
 	s := newStep(current, in)
-	result, err := s.apply(s.doubtExpired(s.judge()))
+	result, err := s.apply(s.noteOutdatedScan(s.doubtExpired(s.judge())))
 	return result.checkedAtExpiry(&in), err
 }
 

@@ -18,11 +18,12 @@ import (
 )
 
 const (
-	// maxRequests limits concurrent requests. RHACS runs five scans at once in a cluster, and needs one for the workloads.
-	maxRequests = 4
+	// maxRequests limits concurrent requests. A cluster runs five scans at once for all of RHACS's API clients, and fails the others after
+	// five seconds. Those clients include the image checks of CI pipelines.
+	maxRequests = 2
 	// denialPause is how long rejected credentials are not used.
 	denialPause = 30 * time.Minute
-	// retention limits the life of a scan that is never released, because its ImageUpdate was deleted.
+	// retention is how long a scan is kept after the last Get. The scan of a deleted ImageUpdate is never released.
 	retention = time.Hour
 )
 
@@ -48,7 +49,16 @@ type denial struct {
 
 type scan struct {
 	cancel context.CancelFunc
-	result *Result
+	expiry *time.Timer
+	Progress
+}
+
+// Progress is the state of a scan.
+type Progress struct {
+	// Sent is the time of the request. It is zero while the scan waits for a free slot.
+	Sent time.Time
+	// Result is nil until the scan has ended.
+	Result *Result
 }
 
 // Result is the outcome of a scan. Exactly one of the fields is set.
@@ -89,8 +99,8 @@ func (r *Runner) Check() (canTry bool, err error) {
 // Start starts a scan under a key that Get does not know. The scan ends with ctx. A denied scan is forgotten, because it shows nothing
 // about the image.
 func (r *Runner) Start(ctx context.Context, key string, task Task) {
-	ctx, cancel := context.WithTimeout(ctx, retention)
-	s := &scan{cancel: cancel}
+	ctx, cancel := context.WithCancel(ctx)
+	s := &scan{cancel: cancel, expiry: time.AfterFunc(retention, cancel)}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.scans[key] = s
@@ -101,7 +111,7 @@ func (r *Runner) Start(ctx context.Context, key string, task Task) {
 	})
 	go func() {
 		credentials, _ := r.api.Identify(r.secret) // the scan reports the error
-		report, err := r.run(ctx, task)
+		report, err := r.run(ctx, s, task)
 		if ctx.Err() == nil {
 			r.finish(key, s, credentials, Result{report, err})
 			task.OnDone()
@@ -109,7 +119,7 @@ func (r *Runner) Start(ctx context.Context, key string, task Task) {
 	}()
 }
 
-func (r *Runner) run(ctx context.Context, task Task) (*findings.Report, error) {
+func (r *Runner) run(ctx context.Context, s *scan, task Task) (*findings.Report, error) {
 	if err := task.Authorize(ctx); err != nil {
 		return nil, err
 	}
@@ -119,6 +129,9 @@ func (r *Runner) run(ctx context.Context, task Task) (*findings.Report, error) {
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
+	r.mu.Lock()
+	s.Sent = r.clock.Now()
+	r.mu.Unlock()
 	connection, err := r.connect()
 	if err != nil {
 		return nil, err
@@ -130,7 +143,7 @@ func (r *Runner) run(ctx context.Context, task Task) (*findings.Report, error) {
 func (r *Runner) finish(key string, s *scan, credentials string, result Result) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	s.result = &result
+	s.Result = &result
 	if _, isDenied := errors.AsType[findings.ScanDeniedError](result.Err); isDenied {
 		r.denial = denial{credentials, r.clock.Now(), result.Err}
 		r.forget(key, s)
@@ -139,14 +152,15 @@ func (r *Runner) finish(key string, s *scan, credentials string, result Result) 
 	}
 }
 
-// Get returns the result of a scan, which is nil while the scan runs.
-func (r *Runner) Get(key string) (result *Result, isStarted bool) {
+// Get returns the state of a scan, and keeps the scan for another hour.
+func (r *Runner) Get(key string) (progress Progress, isStarted bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if s := r.scans[key]; s != nil {
-		return s.result, true
+		s.expiry.Reset(retention)
+		return s.Progress, true
 	}
-	return nil, false
+	return Progress{}, false
 }
 
 // Release cancels a scan, or discards its result.
@@ -161,6 +175,7 @@ func (r *Runner) Release(key string) {
 // forget requires the lock.
 func (r *Runner) forget(key string, s *scan) {
 	s.cancel()
+	s.expiry.Stop()
 	if r.scans[key] == s {
 		delete(r.scans, key)
 	}

@@ -57,8 +57,8 @@ func TestScansAreAuthorizedLimitedAndForgotten(t *testing.T) {
 		g, api := NewWithT(t), &slowAPI{}
 		r := newRunner(api)
 		start(t, r, "private", fs.ErrPermission)
-		result, _ := r.Get("private")
-		g.Expect(result.Err).To(MatchError(fs.ErrPermission))
+		progress, _ := r.Get("private")
+		g.Expect(progress.Result.Err).To(MatchError(fs.ErrPermission))
 		g.Expect(api.requests.Load()).To(BeZero())
 
 		for i := range 10 {
@@ -68,11 +68,35 @@ func TestScansAreAuthorizedLimitedAndForgotten(t *testing.T) {
 		r.Release("0")
 		synctest.Wait()
 		g.Expect(api.requests.Load()).To(BeEquivalentTo(maxRequests + 1))
-		wait(3 * time.Minute)
-		result, _ = r.Get("9")
-		g.Expect(result.Report).NotTo(BeNil())
+		wait(5 * time.Minute)
+		progress, _ = r.Get("9")
+		g.Expect(progress.Result.Report).NotTo(BeNil())
 		wait(retention)
 		g.Expect(r.scans).To(BeEmpty())
+	})
+}
+
+func TestABacklogLeavesMostSlotsFreeAndLosesNoScan(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const slotsOfACluster, backlog = 5, 200
+		g, api := NewWithT(t), &slowAPI{}
+		r := newRunner(api)
+		for i := range backlog {
+			start(t, r, strconv.Itoa(i), nil)
+		}
+		g.Expect(2 * api.requests.Load()).To(BeNumerically("<", slotsOfACluster))
+		last, _ := r.Get(strconv.Itoa(backlog - 1))
+		g.Expect(last).To(BeZero(), "the request has not been sent")
+
+		for range 8 { // longer than the retention
+			wait(15 * time.Minute)
+			for i := range backlog {
+				_, isStarted := r.Get(strconv.Itoa(i))
+				g.Expect(isStarted).To(BeTrue())
+			}
+		}
+		g.Expect(r.scans).To(HaveEach(HaveField("Progress.Result.Report", Not(BeNil()))))
+		g.Expect(api.requests.Load()).To(BeEquivalentTo(backlog))
 	})
 }
 

@@ -55,6 +55,19 @@ func Containers(u *candorv1alpha1.ImageUpdate) map[string]candorv1alpha1.Artifac
 	return images
 }
 
+// CandidatesOf returns the containers that are compared with that of a running image. The result is empty for any other container.
+func CandidatesOf(u *candorv1alpha1.ImageUpdate, container string) []string {
+	var candidates []string
+	for _, c := range u.Status.Candidates {
+		for _, pair := range Pairs(c) {
+			if pair.Current == container {
+				candidates = append(candidates, pair.Candidate)
+			}
+		}
+	}
+	return candidates
+}
+
 // ContainerForImage returns the name of the container for a companion or an image of a chart.
 func ContainerForImage(image candorv1alpha1.Artifact) string {
 	return "image-" + Hash(Reference(image))[:8]

@@ -42,6 +42,8 @@ type Scan struct {
 	CleanPackages []string
 	// DataSource is the ID of the scanner.
 	DataSource string
+	// Time is the time of the scan in an export. If it is zero, every export looks like a rescan.
+	Time time.Time
 }
 
 // Vulnerability is a vulnerability in a package.
@@ -57,7 +59,7 @@ type message = map[string]any
 
 // Result returns the workload as a v1.VulnMgmtExportWorkloadsResponse. As in Central's protobuf JSON, an unset message is null, an empty
 // list is present, an unset member of a oneof is absent, and a 64-bit integer is a string.
-func (w Workload) Result(scanTime time.Time) map[string]any {
+func (w Workload) Result(now time.Time) map[string]any {
 	containers, images, sent := []any{}, []any{}, map[string]bool{}
 	for _, c := range w.Containers {
 		containers = append(containers, message{
@@ -68,7 +70,7 @@ func (w Workload) Result(scanTime time.Time) map[string]any {
 			},
 		})
 		if c.Digest != "" && !c.IsImageMissing && !sent[c.Digest] {
-			images, sent[c.Digest] = append(images, c.image(w.Sensitive, scanTime)), true
+			images, sent[c.Digest] = append(images, c.image(w.Sensitive, c.scanTime(now))), true
 		}
 	}
 	return message{"images": images, "livePods": int64(1), "deployment": message{
@@ -76,6 +78,13 @@ func (w Workload) Result(scanTime time.Time) map[string]any {
 		"clusterId": "id-of-" + w.Cluster, "clusterName": w.Cluster, "containers": containers, "riskScore": 1.5,
 		"labels": message{"copied": w.Sensitive}, "annotations": message{"example.com/manifest": w.Sensitive},
 	}}
+}
+
+func (c Container) scanTime(now time.Time) time.Time {
+	if c.Scan == nil || c.Scan.Time.IsZero() {
+		return now
+	}
+	return c.Scan.Time
 }
 
 func imageName(image string) message {

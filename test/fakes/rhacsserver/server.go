@@ -55,14 +55,15 @@ type Server struct {
 	requests  int
 	scanner   Scanner
 	scans     []ScanRequest
-	// stored holds the latest scan of each digest.
-	stored map[string]storedScan
+	// records holds the latest scan of each digest, as Central does before 4.11.
+	records map[string]record
 }
 
 // Start starts a Server. The caller must close it.
 func Start() *Server {
-	s, mux := &Server{stored: map[string]storedScan{}}, http.NewServeMux()
+	s, mux := &Server{records: map[string]record{}, scanner: Scanner{Now: time.Now}}, http.NewServeMux()
 	mux.HandleFunc("GET /v1/export/vuln-mgmt/workloads", s.export)
+	mux.HandleFunc("GET /v1/images/{id}", s.getImage)
 	mux.HandleFunc("POST /v1/images/scan", s.scan)
 	s.Server = httptest.NewTLSServer(mux)
 	return s
@@ -79,6 +80,11 @@ func (s *Server) Set(fault Fault, workloads ...Workload) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.fault, s.workloads = fault, workloads
+	for _, w := range workloads {
+		for _, c := range w.Containers {
+			s.addRecord(c)
+		}
+	}
 }
 
 // Requests returns the number of export requests.
@@ -101,7 +107,7 @@ const (
 func (s *Server) export(w http.ResponseWriter, r *http.Request) {
 	s.mu.Lock()
 	s.requests++
-	fault, workloads, scanTime := s.fault, s.workloads, time.Unix(int64(s.requests), 0) // every export looks like a rescan
+	fault, workloads, now := s.fault, s.workloads, s.scanner.Now()
 	s.mu.Unlock()
 	w.Header().Set("Content-Type", "application/json")
 	authorization, query := r.Header.Get("Authorization"), r.URL.Query().Get("query")
@@ -126,7 +132,7 @@ func (s *Server) export(w http.ResponseWriter, r *http.Request) {
 		var lines [][]byte
 		for _, workload := range workloads {
 			if cluster == `"`+workload.Cluster+`"` || strings.HasPrefix(workload.Cluster, cluster) {
-				lines = append(lines, encode(message{"result": workload.Result(scanTime)}))
+				lines = append(lines, encode(message{"result": workload.Result(now)}))
 			}
 		}
 		stream(w, lines, fault)

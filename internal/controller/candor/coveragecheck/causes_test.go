@@ -22,3 +22,13 @@ func TestAnInitContainerKeepsTheCauseOfEarlierVersions(t *testing.T) {
 		NewWithT(t).Expect(g.reported).To(Equal(want), "after %q", stored)
 	}
 }
+
+func TestAnUnscannedImageKeepsTheCauseOfEarlierVersions(t *testing.T) {
+	for _, cause := range []coverage.Cause{coverage.ImageNotScanned, coverage.ScanIncomplete} {
+		for stored, want := range map[coverage.Cause]coverage.Cause{"": cause, coverage.ReportInvalid: coverage.ReportInvalid} {
+			g := gap{Container: coverage.Container{Cause: cause}, start: start, causeStart: start, reported: stored}
+			g.advance(timing{now: start.Add(grace), grace: grace})
+			NewWithT(t).Expect(g.reported).To(Equal(want), "after %q", stored)
+		}
+	}
+}

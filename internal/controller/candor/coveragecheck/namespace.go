@@ -181,8 +181,8 @@ func (g *gap) advance(t timing) time.Time {
 	switch {
 	case g.reported == g.Cause:
 		return time.Time{}
-	case g.reported == coverage.NeverScanned && g.Cause == coverage.InitContainer:
-		return time.Time{} // it is still true, and another cause would end the Finding's Suppressions and announce it again
+	case g.Cause.Refines(g.reported):
+		return time.Time{} // another cause would end the Finding's Suppressions and announce it again
 	case due.After(t.now):
 		return due
 	case g.reported == "" && isScannerSilent && t.outageEnd.After(t.now):

@@ -69,6 +69,7 @@ var _ = Describe("The rhacs provider", func() {
 	BeforeEach(func(ctx SpecContext) {
 		central = rhacsserver.Start()
 		DeferCleanup(central.Close)
+		central.SetScanner(rhacsserver.Scanner{Now: Clock.Now})
 		poller, dir := Options.Pollers["rhacs"], GinkgoT().TempDir()
 		previous := *poller
 		Manager.Stop()

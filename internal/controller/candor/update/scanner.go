@@ -6,6 +6,7 @@ package update
 import (
 	"context"
 	"errors"
+	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
@@ -32,6 +33,16 @@ type scanner interface {
 type scanState struct {
 	unrequested, running []string
 	finished             map[string]scanResult
+	// lastRequest is set if the requests wait for each other. It is the current time while one of them has not been sent.
+	lastRequest time.Time
+}
+
+// deadline returns the time at which the running containers have failed.
+func (s scanState) deadline(scan *candorv1alpha1.CandidateScan) time.Time {
+	if s.lastRequest.After(scan.StartTime.Time) {
+		return s.lastRequest.Add(scanTimeout)
+	}
+	return scan.StartTime.Add(scanTimeout)
 }
 
 // scannerFor takes the value of spec.provider.

@@ -46,9 +46,16 @@ func (s apiScanner) plan(
 func (s apiScanner) read(_ context.Context, u *candorv1alpha1.ImageUpdate) (scanState, error) {
 	state := scanState{finished: map[string]scanResult{}}
 	for _, container := range u.Status.Scan.Requests {
-		switch result, isStarted := s.runner.Get(requestKey(u, container)); {
+		progress, isStarted := s.runner.Get(requestKey(u, container))
+		if progress.Sent.After(state.lastRequest) {
+			state.lastRequest = progress.Sent
+		}
+		switch result := progress.Result; {
 		case !isStarted:
 			state.unrequested = append(state.unrequested, container)
+		case result == nil && progress.Sent.IsZero():
+			state.running = append(state.running, container)
+			state.lastRequest = s.Clock.Now()
 		case result == nil:
 			state.running = append(state.running, container)
 		case result.Err != nil:
@@ -77,6 +84,8 @@ func (s apiScanner) start(ctx context.Context, u *candorv1alpha1.ImageUpdate, se
 	images := imageupdate.Containers(u)
 	for _, container := range containers {
 		request.Image = imageupdate.Reference(images[container])
+		request.Tag = images[container].Tag
+		request.IsRunning = len(imageupdate.CandidatesOf(u, container)) > 0
 		s.runner.Start(s.lifetime, requestKey(u, container), apiscan.Task{
 			ScanRequest: request,
 			Authorize:   func(ctx context.Context) error { return s.authorize(ctx, u, settings, images[container]) },

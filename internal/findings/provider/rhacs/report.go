@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/google/osv-scalibr/semantic"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -24,7 +25,7 @@ var kind = schema.GroupVersionKind{Version: "v1", Kind: "ImageScan"}
 
 // imagePaths lists the fields of a storage.Image that Candor reads.
 var imagePaths = slices.Concat(
-	[]string{"id", "name.fullName", "notes", "isClusterLocal", "scan.notes", "scan.operatingSystem", "scan.dataSource.id"},
+	[]string{"id", "name.fullName", "notes", "isClusterLocal", "scan.scanTime", "scan.notes", "scan.operatingSystem", "scan.dataSource.id"},
 	sparse.Under("scan.components", "name", "version", "source", "vulns.cve", "vulns.severity", "vulns.fixedBy"),
 )
 
@@ -69,7 +70,7 @@ func findImage(images []map[string]any, reference map[string]any) map[string]any
 	return nil
 }
 
-// read implements findings.ReportType.Read. The time of the scan is omitted, so that a rescan with the same result changes nothing.
+// read implements findings.ReportType.Read.
 func read(report *unstructured.Unstructured) ([]findings.Report, *findings.Drop) {
 	workload, container, image := object(report.Object, "workload"), object(report.Object, "container"), object(report.Object, "image")
 	subject := findings.Subject{
@@ -91,14 +92,18 @@ func readImage(image map[string]any) (findings.Report, *findings.Drop) {
 	scan := object(image, "scan")
 	var drop *findings.Drop
 	rows, problem := readEntries(scan)
-	if gap := describeMissingScanData(image); gap != "" {
-		drop = findings.NewDrop(findings.DropNotScanned, gap)
+	gap, detail := findScanGap(image)
+	if gap != findings.NoScanGap {
+		drop = findings.NewDrop(findings.DropNotScanned, detail)
 	} else if problem != "" {
 		drop = findings.NewDrop(findings.DropMalformed, problem)
 	}
 	report := findings.Report{
-		IsPartial: drop != nil, HasPackages: len(objects(scan, "components")) > 0,
+		IsPartial: drop != nil, ScanGap: gap, HasPackages: len(objects(scan, "components")) > 0,
 		DataSource: findings.Clean(text(object(scan, "dataSource"), "id"), maxBytes),
+	}
+	if scanned, err := time.Parse(time.RFC3339, text(scan, "scanTime")); err == nil {
+		report.Updated = scanned.UTC()
 	}
 	report.IsClusterLocal, _ = image["isClusterLocal"].(bool)
 	report.Entries, report.MergedRows = mergeRows(rows)
@@ -149,22 +154,22 @@ func hasNote(o map[string]any, note string) bool {
 	return slices.Contains(notes, any(note))
 }
 
-// describeMissingScanData returns the reason why an image's scan cannot prove that a vulnerability is gone, or an empty string.
-func describeMissingScanData(image map[string]any) string {
+// findScanGap returns the reason why an image's scan cannot prove that a vulnerability is gone, and its description.
+func findScanGap(image map[string]any) (findings.ScanGap, string) {
 	scan := object(image, "scan")
 	if len(scan) == 0 || hasNote(image, "MISSING_SCAN_DATA") {
-		return "RHACS has not scanned the image"
+		return findings.WholeImage, "RHACS has not scanned the image"
 	}
 	for _, note := range []string{"OS_CVES_UNAVAILABLE", "LANGUAGE_CVES_UNAVAILABLE"} {
 		if hasNote(scan, note) {
-			return "the scan is incomplete (" + note + ")"
+			return findings.SomePackages, "the scan is incomplete (" + note + ")"
 		}
 	}
 	// RHACS also calls a scan partial if the image has no operating system, or if Red Hat has not certified the scan.
 	if hasNote(scan, "PARTIAL_SCAN_DATA") && !hasNote(scan, "OS_UNAVAILABLE") && !hasNote(scan, "CERTIFIED_RHEL_SCAN_UNAVAILABLE") {
-		return "the scan is incomplete (PARTIAL_SCAN_DATA)"
+		return findings.SomePackages, "the scan is incomplete (PARTIAL_SCAN_DATA)"
 	}
-	return ""
+	return findings.NoScanGap, ""
 }
 
 var (

@@ -39,6 +39,7 @@ func export(
 ) ([]*unstructured.Unstructured, error) {
 	g, server := NewWithT(t), rhacsserver.Start()
 	defer server.Close()
+	server.SetScanner(rhacsserver.Scanner{Now: func() time.Time { return today }})
 	server.Set(fault, workloads...)
 	values, secret := server.Secret("prod"), fstest.MapFS{}
 	maps.Copy(values, overrides)
@@ -75,7 +76,7 @@ func TestExportHasAReportForEachContainerInTheCluster(t *testing.T) {
 	g.Expect(reports.Read(Vulnerabilities(), fetched[0])).To(Equal([]findings.Report{{
 		Subject: findings.Subject{Namespace: "shop", Kind: "Deployment", Name: "web", Container: "app"}, Name: "Deployment/web/app",
 		Artifact: candorv1alpha1.Artifact{Registry: "registry.example.com", Repository: "shop/web", Tag: "1.0", Digest: "sha256:1"},
-		OSFamily: "rhel", HasPackages: true,
+		OSFamily: "rhel", HasPackages: true, Updated: today,
 		Entries: []findings.Entry{
 			{Rank: findings.Critical, ID: "CVE-2030-0001", Package: "openssl", Installed: "3.0.1", Fixed: "3.0.2", Ecosystem: rpm, Part: findings.PartOS},
 			{Rank: findings.High, ID: "CVE-2030-0002", Package: "openssl", Installed: "3.0.1", Ecosystem: rpm, Part: findings.PartOS},
@@ -119,6 +120,7 @@ func TestIncompleteScanIsPartial(t *testing.T) {
 			g.Expect(err).NotTo(HaveOccurred())
 			results, err := reports.Read(Vulnerabilities(), fetched[0])
 			g.Expect(results).To(ConsistOf(HaveField("IsPartial", test.drop != "")))
+			g.Expect(results[0].ScanGap != findings.NoScanGap).To(Equal(test.drop == findings.DropNotScanned))
 			if test.drop != "" {
 				g.Expect(err).To(HaveField("Reason", test.drop))
 			}

@@ -13,6 +13,7 @@ import (
 	"io"
 	"io/fs"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -22,7 +23,7 @@ import (
 )
 
 const (
-	scanPath = "/v1/images/scan"
+	imagesPath = "/v1/images"
 	// scanKey holds a token of its own, because the write access that a scan needs can also delete images from RHACS.
 	scanKey = "scanToken"
 	// scanTimeout is Central's own limit.
@@ -31,7 +32,7 @@ const (
 	maxClockSkew = 10 * time.Minute
 )
 
-var scanFields = sparse.Of(slices.Concat(imagePaths, []string{"scan.scanTime"})...)
+var scanFields = sparse.Of(slices.Concat(imagePaths, []string{"name.registry", "name.remote", "name.tag"})...)
 
 // scanRequest is a v1.ScanImageRequest.
 type scanRequest struct {
@@ -64,13 +65,9 @@ func (scanAPI) Scan(ctx context.Context, connection findings.Connection, r findi
 	if err != nil {
 		return nil, err
 	}
-	body := scanRequest{ImageName: r.Image, Force: true, IncludeSnoozed: true}
-	if r.Namespace != "" {
-		body.Cluster, body.Namespace = s.cluster, r.Namespace
-	}
 	ctx, cancel := context.WithTimeout(ctx, scanTimeout)
 	defer cancel()
-	image, err := s.scan(ctx, connection.Client, body)
+	image, err := s.scan(ctx, connection.Client, r)
 	switch {
 	case err == nil:
 		return readScan(image, r)
@@ -81,10 +78,58 @@ func (scanAPI) Scan(ctx context.Context, connection findings.Connection, r findi
 	}
 }
 
-// scan returns a storage.Image. It never reads the text of an error, which names the registries and clusters of other tenants.
-func (s settings) scan(ctx context.Context, client *http.Client, body scanRequest) (map[string]any, error) {
+// scan returns a storage.Image. A scan replaces Central's record of the digest, so scan first reads what it must preserve.
+func (s settings) scan(ctx context.Context, client *http.Client, r findings.ScanRequest) (map[string]any, error) {
+	_, digest, _ := strings.Cut(r.Image, "@")
+	address := s.central.JoinPath(imagesPath, url.PathEscape(digest))
+	address.RawQuery = "stripDescription=true"
+	record, err := s.requestImage(ctx, client, http.MethodGet, address, nil)
+	if err != nil && !errors.Is(err, errNotFound) {
+		return nil, err
+	}
+	body := scanRequest{ImageName: chooseName(record, r), Force: true, IncludeSnoozed: true}
+	if r.Namespace != "" && !isScannedByCentral(record) {
+		body.Cluster, body.Namespace = s.cluster, r.Namespace
+	}
 	encoded, _ := json.Marshal(body) // strings and booleans cannot fail
-	request, err := http.NewRequestWithContext(ctx, http.MethodPost, s.central.JoinPath(scanPath).String(), bytes.NewReader(encoded))
+	image, err := s.requestImage(ctx, client, http.MethodPost, s.central.JoinPath(imagesPath, "scan"), encoded)
+	if errors.Is(err, errNotFound) && body.Namespace != "" {
+		return nil, fmt.Errorf("the access scope of the scanToken probably excludes namespace %s (HTTP 404)", body.Namespace)
+	}
+	return image, err
+}
+
+// chooseName returns the name for a scan, in the form REPOSITORY:TAG@DIGEST. record is nil if Central does not know the digest.
+//
+// Before 4.11, Central has one record for each digest, and a forced scan renames it. Deferrals and false positives are looked up by the
+// repository and tag in that name, so the record keeps both, even if another team has deployed the digest under another name.
+func chooseName(record map[string]any, r findings.ScanRequest) string {
+	repository, digest, _ := strings.Cut(r.Image, "@")
+	tag := r.Tag
+	if name := object(record, "name"); text(name, "remote") != "" {
+		recorded := text(name, "registry") + "/" + text(name, "remote")
+		hasLostTag := r.IsRunning && recorded == repository && text(name, "tag") == "" // Candor 0.7.0 sent no tag
+		if !hasLostTag {
+			repository, tag = recorded, text(name, "tag")
+		}
+	}
+	if tag == "" {
+		return repository + "@" + digest
+	}
+	return repository + ":" + tag + "@" + digest
+}
+
+// isScannedByCentral reports whether Central has pulled an image itself. A scan in a cluster would exclude it from Central's rescans.
+func isScannedByCentral(record map[string]any) bool {
+	isClusterLocal, _ := record["isClusterLocal"].(bool)
+	return !isClusterLocal && len(object(record, "scan")) > 0
+}
+
+var errNotFound = errors.New("the scan failed in Central (HTTP 404)")
+
+// requestImage returns a storage.Image. It never reads the text of an error, which names the registries and clusters of other tenants.
+func (s settings) requestImage(ctx context.Context, client *http.Client, method string, address *url.URL, body []byte) (map[string]any, error) {
+	request, err := http.NewRequestWithContext(ctx, method, address.String(), bytes.NewReader(body))
 	if err != nil {
 		return nil, fmt.Errorf("creating the request: %w", err)
 	}
@@ -95,16 +140,17 @@ func (s settings) scan(ctx context.Context, client *http.Client, body scanReques
 		return nil, errors.New("the connection to Central failed")
 	}
 	defer response.Body.Close()
-	switch status := response.StatusCode; {
-	case status == http.StatusUnauthorized:
+	switch status := response.StatusCode; status {
+	case http.StatusOK:
+	case http.StatusUnauthorized:
 		return nil, findings.ScanDeniedError("the token was rejected (HTTP 401), so an administrator must replace " + s.names.token)
-	case status == http.StatusForbidden:
+	case http.StatusForbidden:
 		return nil, findings.ScanDeniedError("the scanToken lacks a permission (HTTP 403), so an administrator must grant its role write access to Image")
-	case status == http.StatusNotFound && body.Namespace != "":
-		return nil, fmt.Errorf("the access scope of the scanToken probably excludes namespace %s (HTTP 404)", body.Namespace)
-	case status == http.StatusGatewayTimeout:
+	case http.StatusNotFound:
+		return nil, errNotFound
+	case http.StatusGatewayTimeout:
 		return nil, errors.New("the scan timed out in Central or a proxy (HTTP 504)")
-	case status != http.StatusOK:
+	default:
 		return nil, fmt.Errorf("the scan failed in Central (HTTP %d)", status)
 	}
 	value, err := scanFields.Decode(sparse.NewDecoder(io.LimitReader(response.Body, maxMessageBytes)))
@@ -119,13 +165,12 @@ func (s settings) scan(ctx context.Context, client *http.Client, body scanReques
 func readScan(image map[string]any, r findings.ScanRequest) (*findings.Report, error) {
 	_, digest, _ := strings.Cut(r.Image, "@")
 	report, drop := readImage(image)
-	scanned, err := time.Parse(time.RFC3339, text(object(image, "scan"), "scanTime"))
 	switch {
 	case text(image, "id") != digest:
 		return nil, errors.New("the response is about another digest")
 	case drop != nil:
 		return nil, errors.New(drop.Detail)
-	case err != nil || scanned.Before(r.Time.Add(-maxClockSkew)):
+	case report.Updated.Before(r.Time.Add(-maxClockSkew)):
 		return nil, errors.New("the response has an earlier scan, or Central's clock is behind")
 	}
 	return &report, nil

@@ -4,7 +4,9 @@
 package rhacs
 
 import (
+	"encoding/json"
 	"errors"
+	"net/http"
 	"testing"
 	"testing/fstest"
 	"time"
@@ -14,6 +16,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/test/fakes/rhacsserver"
 )
+
+var today = time.Date(2030, 1, 2, 0, 0, 0, 0, time.UTC)
 
 // scanCase is a request for an image that Central has scanned a day earlier.
 type scanCase struct {
@@ -40,11 +44,12 @@ func scanWith(t *testing.T, change func(*scanCase)) (*findings.Report, error) {
 		scan := &rhacsserver.Scan{OperatingSystem: "rhel:9", CleanPackages: []string{"bash"}, DataSource: "v4"}
 		return scanCase{image: rhacsserver.Container{Digest: "sha256:1", Scan: scan}, token: rhacsserver.ScanToken}
 	}
-	start := time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)
-	NewWithT(t).Expect(scanAt(start, newCase())).NotTo(BeNil())
 	c := newCase()
 	change(&c)
-	return scanAt(start.Add(24*time.Hour), c)
+	earlier := newCase()
+	earlier.namespace = c.namespace
+	NewWithT(t).Expect(scanAt(today.Add(-24*time.Hour), earlier)).NotTo(BeNil())
+	return scanAt(today, c)
 }
 
 func TestAScanHasTheFactsThatAVerdictNeeds(t *testing.T) {
@@ -53,9 +58,9 @@ func TestAScanHasTheFactsThatAVerdictNeeds(t *testing.T) {
 		change func(*scanCase)
 		want   OmegaMatcher
 	}{
-		"a clean image":        {func(*scanCase) {}, Equal(&findings.Report{OSFamily: "rhel", HasPackages: true, DataSource: "v4"})},
+		"a clean image":        {func(*scanCase) {}, Equal(&findings.Report{Updated: today, OSFamily: "rhel", HasPackages: true, DataSource: "v4"})},
 		"a new, deferred CVE":  {func(c *scanCase) { c.image.Scan.Vulnerabilities = deferred }, HaveField("Entries", HaveLen(1))},
-		"no packages":          {func(c *scanCase) { c.image.Scan.CleanPackages = nil }, Equal(&findings.Report{DataSource: "v4"})},
+		"no packages":          {func(c *scanCase) { c.image.Scan.CleanPackages = nil }, Equal(&findings.Report{Updated: today, DataSource: "v4"})},
 		"no operating system":  {func(c *scanCase) { c.image.Scan.OperatingSystem = "unknown" }, HaveField("OSFamily", "")},
 		"stale advisories":     {func(c *scanCase) { c.image.Scan.Notes = []string{"OS_CVES_STALE"} }, HaveField("EndOfLifeOS", "rhel 9")},
 		"an internal registry": {func(c *scanCase) { c.image.IsClusterLocal, c.namespace = true, "shop" }, HaveField("IsClusterLocal", true)},
@@ -69,6 +74,7 @@ func TestAFailedScanNamesTheCauseWithoutCentralsText(t *testing.T) {
 		"401":                     func(c *scanCase) { c.fault = rhacsserver.ExpiredToken },
 		"403":                     func(c *scanCase) { c.token = rhacsserver.Token },
 		"500":                     func(c *scanCase) { c.image.IsClusterLocal = true },
+		"HTTP 500":                func(c *scanCase) { c.fault = rhacsserver.UnreadableRecords },
 		"excludes namespace shop": func(c *scanCase) { c.fault, c.namespace = rhacsserver.OutOfScope, "shop" },
 		"key scanToken":           func(c *scanCase) { c.token = "Bearer " + rhacsserver.ScanToken },
 		"not an RHACS scan":       func(c *scanCase) { c.fault = rhacsserver.LoginPage },
@@ -84,5 +90,69 @@ func TestAFailedScanNamesTheCauseWithoutCentralsText(t *testing.T) {
 		g.Expect(err).To(MatchError(And(ContainSubstring(want), Not(MatchRegexp(rhacsserver.ScanToken+"|"+rhacsserver.Integration)))))
 		_, isDenied := errors.AsType[findings.ScanDeniedError](err)
 		g.Expect(isDenied).To(Equal(want == "401" || want == "403"), want)
+	}
+}
+
+// central has a record of the digest sha256:1 under a name, unless that is empty. A deferral applies to the tag 1.0.
+func central(t *testing.T, recorded string, isClusterLocal bool) (*rhacsserver.Server, findings.Connection) {
+	server, secret := rhacsserver.Start(), fstest.MapFS{scanKey: {Data: []byte(rhacsserver.ScanToken)}}
+	t.Cleanup(server.Close)
+	for key, value := range server.Secret("prod") {
+		secret[key] = &fstest.MapFile{Data: []byte(value)}
+	}
+	workload := newWorkload("prod", "web", rhacsserver.Vulnerability{CVE: "CVE-2030-1", Package: "zlib", Severity: "CRITICAL"})
+	image := &workload.Containers[0]
+	image.Image, image.IsClusterLocal = recorded, isClusterLocal
+	server.SetScanner(rhacsserver.Scanner{
+		Images: map[string]rhacsserver.Container{"sha256:1": *image}, Now: func() time.Time { return today },
+		Deferrals: []rhacsserver.Deferral{{CVE: "CVE-2030-1", Image: "example.com/web:1.0"}},
+	})
+	if recorded != "" {
+		server.Set(rhacsserver.NoFault, workload)
+	}
+	return server, findings.Connection{Secret: secret, Client: server.Client()}
+}
+
+var beDeferred = HaveField("Scan.Vulnerabilities", ConsistOf(HaveField("State", "DEFERRED")))
+
+func TestAScanKeepsTheNameThatADeferralNeeds(t *testing.T) {
+	const web = "example.com/web@sha256:1"
+	for name, test := range map[string]struct {
+		recorded string
+		request  findings.ScanRequest
+	}{
+		"the running image":            {"example.com/web:1.0", findings.ScanRequest{Image: web, Tag: "1.0", IsRunning: true}},
+		"a workload without a tag":     {"example.com/web:1.0", findings.ScanRequest{Image: web, IsRunning: true}},
+		"another tag of the digest":    {"example.com/web:1.0", findings.ScanRequest{Image: web, Tag: "1.0.7"}},
+		"a copy in another repository": {"example.com/web:1.0", findings.ScanRequest{Image: "example.org/copy@sha256:1", Tag: "1"}},
+		"a new candidate":              {"", findings.ScanRequest{Image: web, Tag: "1.0"}},
+		"a record that lost its tag":   {web, findings.ScanRequest{Image: web, Tag: "1.0", IsRunning: true}},
+	} {
+		g := NewWithT(t)
+		server, connection := central(t, test.recorded, false)
+		g.Expect(scanAPI{}.Scan(t.Context(), connection, test.request)).To(HaveField("Entries", HaveLen(1)), name)
+		g.Expect(server.Record("sha256:1")).To(And(HaveField("Image", "example.com/web:1.0@sha256:1"), beDeferred), name)
+	}
+}
+
+func TestARequestWithoutTheTagEndsADeferral(t *testing.T) {
+	g := NewWithT(t)
+	server, connection := central(t, "example.com/web:1.0", false)
+	g.Expect(server.Record("sha256:1")).To(beDeferred)
+	s, err := readSettings(connection.Secret, scanKey)
+	g.Expect(err).NotTo(HaveOccurred())
+	body, err := json.Marshal(scanRequest{ImageName: "example.com/web@sha256:1", Force: true, IncludeSnoozed: true})
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(s.requestImage(t.Context(), connection.Client, http.MethodPost, s.central.JoinPath(imagesPath, "scan"), body)).NotTo(BeEmpty())
+	g.Expect(server.Record("sha256:1")).NotTo(beDeferred)
+}
+
+func TestAScanDoesNotChangeWhoRescansAnImage(t *testing.T) {
+	for _, isClusterLocal := range []bool{false, true} {
+		g := NewWithT(t)
+		server, connection := central(t, "example.com/web:1.0", isClusterLocal)
+		request := findings.ScanRequest{Image: "example.com/web@sha256:1", Tag: "1.0", Namespace: "shop"}
+		g.Expect(scanAPI{}.Scan(t.Context(), connection, request)).NotTo(BeNil())
+		g.Expect(server.Record("sha256:1").IsClusterLocal).To(Equal(isClusterLocal))
 	}
 }
