@@ -88,10 +88,15 @@ func TestAStoredRejectionIsWeighedOnceWithoutAScan(t *testing.T) {
 	}
 }
 
-// The imageupdate package of commit 452cc63e has computed the name, spec, verdicts and hashes in the file. Never update it.
+// The imageupdate package of each commit has computed the name, spec, verdicts and hashes in its file. Never update the files.
 func TestAStoredImageUpdateIsNotScannedAgain(t *testing.T) {
-	g := NewWithT(t)
-	data, err := os.ReadFile("testdata/imageupdate-452cc63e.json")
+	for _, commit := range []string{"452cc63e", "efe0f71a"} {
+		t.Run(commit, func(t *testing.T) { expectNoScan(NewWithT(t), "testdata/imageupdate-"+commit+".json") })
+	}
+}
+
+func expectNoScan(g *WithT, file string) {
+	data, err := os.ReadFile(file)
 	g.Expect(err).NotTo(HaveOccurred())
 	var stored struct {
 		Findings []*candorv1alpha1.Finding   `json:"findings"`
@@ -103,7 +108,9 @@ func TestAStoredImageUpdateIsNotScannedAgain(t *testing.T) {
 		Settings: &imageupdate.Settings{Policy: "default", Provider: "trivy"}, Findings: stored.Findings, Existing: []candorv1alpha1.ImageUpdate{*u},
 		OriginOf: func(candorv1alpha1.WorkloadReference) string { return imageupdate.OriginKey(u.Status.Origin) },
 	}
-	g.Expect(inventory.Specs()).To(Equal(map[string]candorv1alpha1.ImageUpdateSpec{u.Name: u.Spec}))
+	unassessed := u.Spec
+	unassessed.Urgency, unassessed.FixableHash = candorv1alpha1.Urgency{}, "" // these come from the report
+	g.Expect(inventory.Specs()).To(Equal(map[string]candorv1alpha1.ImageUpdateSpec{u.Name: unassessed}))
 
 	inventory.OriginOf = func(w candorv1alpha1.WorkloadReference) string {
 		return imageupdate.OriginKey(&candorv1alpha1.Origin{Kind: "Application", Name: w.Name})

@@ -30,6 +30,11 @@ import (
 )
 
 var _ = Describe("An upgrade", Label("scenario"), func() {
+	var releases []TableEntry
+	for _, commit := range []string{"fa67a2f", "068a5459", "43a85af1", "f43b309b", "d8d4165d", "452cc63e", "efe0f71a"} {
+		releases = append(releases, Entry(nil, commit))
+	}
+
 	DescribeTable("accepts the manifests of a released commit", func(ctx SpecContext, commit string) {
 		t := NewTeam(ctx)
 		manifests := ReadReleased(commit + "-manifests.yaml")
@@ -41,7 +46,7 @@ var _ = Describe("An upgrade", Label("scenario"), func() {
 			}
 			Expect(Cluster.Client.Create(ctx, manifest, client.DryRunAll, strict)).To(Succeed())
 		}
-	}, Entry(nil, "fa67a2f"), Entry(nil, "068a5459"), Entry(nil, "43a85af1"), Entry(nil, "f43b309b"), Entry(nil, "d8d4165d"), Entry(nil, "452cc63e"))
+	}, releases)
 
 	// In each file, the namespace shop has a sink whose URL is in a Secret, and the sink has not yet received the Finding for the workload
 	// "waiting". The namespace private opts out of explanations, and the namespace capped has the default budget of zero requests.
@@ -116,7 +121,7 @@ var _ = Describe("An upgrade", Label("scenario"), func() {
 		shop.Fix(ctx, "announced", []any{})
 		Eventually(shop.NotificationKinds(sinkserver.Webhook)).Should(Equal([]string{"FindingCreated", "FindingResolved"}))
 		Expect(shop.Findings(ctx)).To(HaveLen(8))
-	}, Entry(nil, "fa67a2f"), Entry(nil, "068a5459"), Entry(nil, "43a85af1"), Entry(nil, "f43b309b"), Entry(nil, "d8d4165d"), Entry(nil, "452cc63e"))
+	}, releases)
 
 	It("applies signals to Findings of fa67a2f that the leader has not migrated yet", func(ctx SpecContext) {
 		t := NewTeam(ctx, "webhook")

@@ -15,7 +15,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-var recordRelease = flag.Bool("record-release", false, "write testdata/452cc63e.json; use it only with that commit's reconcilers")
+var recordRelease = flag.String("record-release", "", "write testdata/COMMIT.json; use it only in a checkout of that commit")
 
 // storedResources is what a release has left in the API server.
 type storedResources struct {
@@ -54,14 +54,19 @@ func (c *channel) playRelease() {
 }
 
 func TestAnUpgradeAnnouncesNothingAgain(t *testing.T) {
-	const file = "testdata/452cc63e.json"
-	c := newChannel(t, 0, high)
-	if *recordRelease {
+	if *recordRelease != "" {
+		c := newChannel(t, 0, high)
 		c.playRelease()
 		stored := storedResources{c.clusterPolicy(), list[*candorv1alpha1.Finding](c.api.stored)}
-		must(0, os.WriteFile(file, append(must(json.MarshalIndent(stored, "", " ")), '\n'), 0o600))
+		must(0, os.WriteFile("testdata/"+*recordRelease+".json", append(must(json.MarshalIndent(stored, "", " ")), '\n'), 0o600))
 		t.Skip("recorded after these messages:", c.news(0))
 	}
+	for _, commit := range []string{"452cc63e", "efe0f71a"} {
+		t.Run(commit, func(t *testing.T) { newChannel(t, 0, high).expectSilentUpgrade("testdata/" + commit + ".json") })
+	}
+}
+
+func (c *channel) expectSilentUpgrade(file string) {
 	c.restartTime = forever
 	c.playRelease()
 	var stored storedResources

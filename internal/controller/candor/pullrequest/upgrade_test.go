@@ -16,7 +16,7 @@ import (
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 )
 
-// restoreRelease repeats the requests with which version 0.6.0 opened a pull request, and returns the ImageUpdate that it stored last.
+// restoreRelease repeats the requests with which a release opened a pull request, and returns the ImageUpdate that it stored last.
 func restoreRelease(t *testing.T, name string) (*fixture, *candorv1alpha1.ImageUpdate) {
 	f := newCrashFixture(t, newEdits())
 	var stored struct {
@@ -27,7 +27,7 @@ func restoreRelease(t *testing.T, name string) (*fixture, *candorv1alpha1.ImageU
 		}
 		Update candorv1alpha1.ImageUpdate
 	}
-	content, err := os.ReadFile("testdata/0.6.0/" + name + ".json")
+	content, err := os.ReadFile("testdata/" + name + ".json")
 	f.Expect(err).NotTo(HaveOccurred())
 	f.Expect(json.Unmarshal(content, &stored)).To(Succeed())
 	f.git.Commit("main", map[string]string{"web.yaml": deployment("web", stored.Image)})
@@ -47,18 +47,22 @@ func restoreRelease(t *testing.T, name string) (*fixture, *candorv1alpha1.ImageU
 }
 
 func TestAnUpgradeNeitherRepeatsNorEditsAPullRequest(t *testing.T) {
-	f, u := restoreRelease(t, "open")
-	writes := f.git.Writes()
-	f.expect(u, 0, "PullRequestOpen")
-	f.git.Edit(1, func(p *gitserver.PullRequest) { p.Body += "\n\nSummary by a bot" })
-	f.expect(u, day, "PullRequestOpen")
-	f.editStatus(u, func() { u.Status.PullRequest = nil })
-	f.expect(u, day, "PullRequestOpen")
-	f.Expect(f.git.Writes()).To(Equal(writes))
+	for _, version := range []string{"0.6.0", "0.7.0"} {
+		t.Run(version, func(t *testing.T) {
+			f, u := restoreRelease(t, version+"/open")
+			writes := f.git.Writes()
+			f.expect(u, 0, "PullRequestOpen")
+			f.git.Edit(1, func(p *gitserver.PullRequest) { p.Body += "\n\nSummary by a bot" })
+			f.expect(u, day, "PullRequestOpen")
+			f.editStatus(u, func() { u.Status.PullRequest = nil })
+			f.expect(u, day, "PullRequestOpen")
+			f.Expect(f.git.Writes()).To(Equal(writes))
+		})
+	}
 }
 
 func TestAnUpgradeKeepsADeclinedTagBeyondTheRunningImage(t *testing.T) {
-	f, u := restoreRelease(t, "declined-tag")
+	f, u := restoreRelease(t, "0.6.0/declined-tag")
 	f.git.Close(1)
 	f.expect(u, day, "PullRequestDeclined")
 	f.git.Commit("main", map[string]string{"web.yaml": deployment("web", "web:1.0.1")})
@@ -67,7 +71,7 @@ func TestAnUpgradeKeepsADeclinedTagBeyondTheRunningImage(t *testing.T) {
 }
 
 func TestAnUpgradeNarrowsTheDeclineOfABuildToItsDigest(t *testing.T) {
-	f, u := restoreRelease(t, "declined-digest")
+	f, u := restoreRelease(t, "0.6.0/declined-digest")
 	f.git.Close(1)
 	f.expect(u, day, "PullRequestDeclined")
 	f.editStatus(u, func() { u.Status.Proposal.Digest = otherDigest })
