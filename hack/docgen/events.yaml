@@ -126,6 +126,7 @@ VersionsListed: none
 condition RegistryAvailable: none
 Proposed: Normal, ImageUpdate
 TradeOff: Normal, ImageUpdate
+TooNew: Normal, ImageUpdate
 NoBetterImage: Normal, ImageUpdate
 NoCandidates: none
 ImageIgnored: none

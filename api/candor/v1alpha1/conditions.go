@@ -276,6 +276,8 @@ const (
 	// ReasonTradeOff means that another image clearly removes more vulnerabilities than it adds, but adds a serious one. A person must
 	// decide.
 	ReasonTradeOff = "TradeOff"
+	// ReasonTooNew means that a scan has shown a better image, but that it is younger than the policy's fixes.rules.minimumAgeHours.
+	ReasonTooNew = "TooNew"
 	// ReasonNoBetterImage means that Candor compared candidates, and rejected all of them.
 	ReasonNoBetterImage = "NoBetterImage"
 	// ReasonNoCandidates means that the search found no tag or chart version to compare.
