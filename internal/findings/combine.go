@@ -78,6 +78,7 @@ func CombineReports(id Identity, reports []Report) Report {
 		}
 		combined.IsPartial = combined.IsPartial || report.IsPartial
 		combined.Passed = append(combined.Passed, report.Passed...)
+		combined.Excepted = append(combined.Excepted, report.Excepted...)
 		for _, entry := range report.Entries {
 			entry.Message = Truncate(strings.ReplaceAll(entry.Message, report.Subject.Name, id.Name), maxMessageBytes)
 			combined.Entries = append(combined.Entries, entry)

@@ -157,8 +157,11 @@ type Report struct {
 	MergedRows []Entry `json:",omitzero"`
 	// Content identifies the Entries of a cached report, and is zero for other reports. If you replace Entries, reset Content.
 	Content Content
-	// Passed lists the IDs of the checks that passed or do not apply. It is set only if the ReportType has a Scan.
+	// Passed lists the IDs of the checks that passed or do not apply. Unless the ReportType has a Scan, it lists only the rules of
+	// policies that also fail in another form, with or without rules.
 	Passed []string
+	// Excepted lists the IDs of the rules that the tool has skipped because of an exception.
+	Excepted []string `json:",omitzero"`
 	// IsPartial is true if the report has an invalid item that may be a problem. A partial report cannot prove that a problem is gone.
 	IsPartial bool
 	// ScanGap is set if the report is partial because of the scanner, although it is valid.

@@ -27,15 +27,12 @@ const (
 // announcementLifetime exceeds history.ReturnWindow, because an ID that returns at the end of that window is judged later.
 const announcementLifetime = history.ReturnWindow + 24*time.Hour
 
-// checkPrefix keeps a CVE that a policy report repeats, without its fix, apart from the scanner's CVE.
-const checkPrefix = "check:"
-
 // newsKey identifies one of f's IDs among all of a sink's Findings.
 func newsKey(f *candorv1alpha1.Finding) func(id string) string {
 	if isVulnerability(f) {
 		return history.Key
 	}
-	return func(id string) string { return checkPrefix + history.Key(id) }
+	return history.CheckKey
 }
 
 // announcing holds what a message needs to record its lines in the sink's status.

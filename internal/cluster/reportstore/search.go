@@ -14,16 +14,20 @@ import (
 )
 
 // FindVulnerabilities returns the containers whose current reports have one of the IDs, by its history.Key. No policy's filter and no
-// Suppression applies.
+// Suppression applies. It also finds the failed and excepted rules in policy reports, by their history.CheckKey.
 func (c *Cluster) FindVulnerabilities(
 	ctx context.Context, providers []string, includes func(namespace string) bool, keys sets.Set[string],
 ) (map[string][]findings.Identity, error) {
-	isWanted := func(id string) bool { return keys.Has(history.Key(id)) }
 	containers := map[string][]findings.Identity{}
 	for _, reportType := range c.ReportTypes {
-		if reportType.Class != findings.ClassVulnerability || !slices.Contains(providers, reportType.Provider) {
+		if !reportType.CanContainCVEs() || !slices.Contains(providers, reportType.Provider) {
 			continue
 		}
+		keyOf := history.Key
+		if reportType.Class == findings.ClassCheck {
+			keyOf = history.CheckKey
+		}
+		isWanted := func(id string) bool { return keys.Has(keyOf(id)) }
 		for _, subject := range c.Pool.FindSubjects(reportType.Provider, isWanted) {
 			if !includes(subject.Namespace) {
 				continue
@@ -35,7 +39,14 @@ func (c *Cluster) FindVulnerabilities(
 			if view.Report == nil {
 				continue
 			}
-			for key := range history.Keys(view.Report.Entries).Intersection(keys) {
+			reported := sets.New[string]()
+			for _, e := range view.Report.Entries {
+				reported.Insert(keyOf(e.ID))
+			}
+			for _, rule := range view.Report.Excepted {
+				reported.Insert(keyOf(rule))
+			}
+			for key := range reported.Intersection(keys) {
 				containers[key] = append(containers[key], id)
 			}
 		}

@@ -100,6 +100,8 @@ func (s *step) outcomeOfID(id string) candorv1alpha1.Outcome {
 	switch {
 	case s.isReported(id): // its rating was lowered, or the policy was narrowed
 		return candorv1alpha1.OutcomeOutOfPolicy
+	case s.isExcepted(id), s.successorOf(id) != "": // the risk was accepted, or the policy fails in another form
+		return candorv1alpha1.OutcomeOutOfPolicy
 	case s.keepsAnyPackage(id): // nothing was fixed, the scanner has changed its result
 		return candorv1alpha1.OutcomeStale
 	case !s.couldBeReported(id): // the scanner skips the packages of the new operating system
@@ -157,7 +159,7 @@ func (s *step) closeByID() verdict {
 	for _, item := range s.knownIDs() {
 		switch outcome := s.outcomeOfID(item.ID); outcome {
 		case candorv1alpha1.OutcomeOutOfPolicy:
-			v.outcome, v.reason = outcome, ""
+			v.outcome, v.reason = outcome, s.explainException(item.ID)
 			return v
 		case candorv1alpha1.OutcomeStale:
 			v.outcome, v.reason = outcome, s.explainStaleIDs()

@@ -54,6 +54,10 @@ type Scan struct {
 // Key returns the form of an ID under which a history finds it.
 func Key(id string) string { return findings.NormalizeID(recordedID(id)) }
 
+// CheckKey is like Key for a failed check among the IDs of several Findings. It keeps a CVE that a policy report repeats, without its fix,
+// apart from the scanner's CVE.
+func CheckKey(id string) string { return "check:" + Key(id) }
+
 // Keys returns the Key of each entry.
 func Keys(entries []findings.Entry) sets.Set[string] {
 	keys := make(sets.Set[string], len(entries))

@@ -10,8 +10,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 )
 
-// FindSubjects returns the subjects of a provider's reports that have a wanted ID, of any severity and in any order. It unpacks no entries,
-// and searches each list once.
+// FindSubjects returns the subjects of a provider's reports that have a wanted ID, as an entry of any severity or as an excepted rule.
+// The order is undefined. It unpacks no entries, and searches each list once.
 func (p *Pool) FindSubjects(provider string, isWanted func(id string) bool) []findings.Subject {
 	p.mu.RLock()
 	defer p.mu.RUnlock()
@@ -28,7 +28,8 @@ func (p *Pool) FindSubjects(provider string, isWanted func(id string) bool) []fi
 			}
 			for _, part := range r.parts {
 				if _, isSearched := matches[part.content]; !isSearched {
-					matches[part.content] = slices.ContainsFunc(part.content.entries, hasWantedID)
+					matches[part.content] = slices.ContainsFunc(part.content.entries, hasWantedID) ||
+						slices.ContainsFunc(part.content.details.Excepted, isWanted)
 				}
 				if matches[part.content] {
 					subjects = append(subjects, part.subject)

@@ -77,6 +77,34 @@ func TestFailedRulesInAScopedReportBecomeEntries(t *testing.T) {
 	}
 }
 
+func TestOnlyASkipWithAnExceptionIsExcepted(t *testing.T) {
+	withProperties := func(rule, outcome string, properties any) any {
+		result := newKyvernoResult(rule, outcome, "high")
+		result["properties"] = properties
+		return result
+	}
+	reports, err := readReport(t, newWebReport(
+		withProperties("autogen-cpu", "skip", map[string]any{"exceptions": "allow-web"}),
+		withProperties("disk", "skip", map[string]any{"process": "background scan"}),
+		withProperties("net", "pass", map[string]any{"exceptions": "allow-web"}),
+		builder.Result("kyverno", "require-labels", "team", "pass", "high"),
+	))
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	NewWithT(t).Expect(reports).To(BeComparableTo([]findings.Report{{
+		Subject: newSubject("Deployment", "web"), Name: "r-1",
+		Excepted: []string{"require-limits/cpu"},
+	}}))
+}
+
+func TestAPassedRuleIsKeptIfItsPolicyFailsWithoutARule(t *testing.T) {
+	reports, err := readReport(t, newWebReport(
+		newKyvernoResult("cpu", "pass", "high"), builder.Result("KyvernoValidatingPolicy", "require-limits", "", "fail", "high"),
+		builder.Result("kyverno", "require-labels", "team", "pass", "high"),
+	))
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	NewWithT(t).Expect(reports).To(HaveExactElements(HaveField("Passed", []string{"require-limits/cpu"})))
+}
+
 func TestFalcoResultsAreEventsWithoutAMessage(t *testing.T) {
 	reports, err := readReport(t, newWebReport(
 		builder.Result("Falco", "syscall", "Escape", "fail", "critical"), builder.Result("Falco", "syscall", "File read", "warn", "medium"),

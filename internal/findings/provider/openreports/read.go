@@ -26,6 +26,41 @@ type results struct {
 	entries []findings.Entry
 	// isPartial is true if a failure for the object cannot be read.
 	isPartial bool
+	excepted  []string
+	// passed and unmet hold IDs by policy. An unmet rule has failed or is excepted.
+	passed, unmet map[string][]string
+}
+
+func (r *results) add(next result) {
+	switch id := next.entry.ID; {
+	case next.problem != "":
+		r.isPartial = r.isPartial || next.failed
+	case next.failed:
+		r.entries = append(r.entries, next.entry)
+		r.unmet[next.policy] = append(r.unmet[next.policy], id)
+	case next.isExcepted:
+		r.excepted = append(r.excepted, id)
+		r.unmet[next.policy] = append(r.unmet[next.policy], id)
+	default:
+		r.passed[next.policy] = append(r.passed[next.policy], id)
+	}
+}
+
+// ambiguousPasses returns the passed IDs of each unmet policy that has a result without a rule. Without this list, their absence would look
+// like a policy that was rewritten as another kind.
+func (r *results) ambiguousPasses() []string {
+	var ids []string
+	for policy, unmet := range r.unmet {
+		if slices.Contains(unmet, policy) || slices.Contains(r.passed[policy], policy) {
+			ids = append(ids, r.passed[policy]...)
+		}
+	}
+	return sortedSet(ids)
+}
+
+func sortedSet(list []string) []string {
+	slices.Sort(list)
+	return slices.Compact(list)
 }
 
 // collector groups the results in a report by object.
@@ -68,6 +103,7 @@ func read(report *unstructured.Unstructured) ([]findings.Report, *findings.Drop)
 		reports = append(reports, findings.Report{
 			Subject: findings.Subject{Namespace: c.namespace, Kind: o.kind, Name: o.name}, Name: report.GetName(),
 			Entries: findings.SortEntries(c.objects[o].entries), IsPartial: c.isPartial || c.objects[o].isPartial,
+			Excepted: sortedSet(c.objects[o].excepted), Passed: c.objects[o].ambiguousPasses(),
 		})
 	}
 	return reports, c.drop
@@ -139,14 +175,10 @@ func (c *collector) add(references []reference, r result) (first *findings.Drop,
 		}
 		found := c.objects[ref.object]
 		if found == nil {
-			found = &results{}
+			found = &results{passed: map[string][]string{}, unmet: map[string][]string{}}
 			c.objects[ref.object] = found
 		}
-		if r.failed && r.problem != "" {
-			found.isPartial = true
-		} else if r.failed {
-			found.entries = append(found.entries, r.entry)
-		}
+		found.add(r)
 	}
 	return first, allValid
 }

@@ -24,9 +24,12 @@ const (
 // result is an item in a report's list of results.
 type result struct {
 	// failed is false if the rule passed or was skipped.
-	failed  bool
-	entry   findings.Entry
-	objects []any
+	failed bool
+	// isExcepted is true if a Kyverno PolicyException has skipped the rule.
+	isExcepted bool
+	policy     string
+	entry      findings.Entry
+	objects    []any
 	// problem describes the first invalid field, such as ".policy is empty". If it is set, the entry is incomplete.
 	problem string
 	// hasInvalidObjects is true if the resources that the result refers to are unknown.
@@ -44,6 +47,7 @@ func readResult(item any, source string) result {
 	r.hasInvalidObjects = f.Problem() != ""
 	source = cmp.Or(f.Text("source"), source)
 	policy, rule := f.Required("policy"), f.Text("rule")
+	r.policy = policy
 	r.entry = findings.Entry{ID: ruleID(source, policy, rule), Source: source, IsEvent: strings.EqualFold(source, falcoSource)}
 	if !canQuoteSecrets(source, rule) {
 		r.entry.Message = findings.Truncate(f.Text("message"), maxMessageBytes)
@@ -53,7 +57,9 @@ func readResult(item any, source string) result {
 	switch outcome := strings.ToLower(f.Text("result")); {
 	case outcome == "skip" && r.entry.IsEvent: // falcosidekick writes "skip" for the priorities up to Notice
 		r.entry.Rank = findings.Low
-	case outcome == "pass" || outcome == "skip":
+	case outcome == "skip":
+		r.failed, r.isExcepted = false, hasException(object)
+	case outcome == "pass":
 		r.failed = false
 	case outcome == "fail" || outcome == "warn":
 		r.entry.Rank = severity
@@ -64,6 +70,12 @@ func readResult(item any, source string) result {
 		r.problem = "." + problem
 	}
 	return r
+}
+
+func hasException(item map[string]any) bool {
+	properties, _ := item["properties"].(map[string]any)
+	names, _ := properties["exceptions"].(string)
+	return names != ""
 }
 
 // canQuoteSecrets reports whether the messages of a tool's rule can contain a secret or its location. Falco's messages contain command
