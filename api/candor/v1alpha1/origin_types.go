@@ -49,6 +49,58 @@ type Origin struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Message string `json:"message,omitempty"`
+
+	// obstacle is set if a commit that changes the image is not deployed without a person. This field is unset while a rollout is merely in
+	// progress.
+	// +optional
+	Obstacle *Obstacle `json:"obstacle,omitempty"`
+}
+
+// ObstacleCause is the reason why a commit is not deployed without a person. Clients must accept unknown values.
+// +kubebuilder:validation:MinLength=1
+// +kubebuilder:validation:MaxLength=64
+type ObstacleCause string
+
+// Causes of an Obstacle.
+const (
+	// ObstacleManualSync means that Argo CD does not sync the Application automatically.
+	ObstacleManualSync ObstacleCause = "ManualSync"
+	// ObstacleOnlyHooks means that only hooks run the image. Argo CD starts no sync for a change to a hook.
+	ObstacleOnlyHooks ObstacleCause = "OnlyHooks"
+	// ObstacleOutOfSync means that the Application differs from Git, and that only a person will sync it.
+	ObstacleOutOfSync ObstacleCause = "OutOfSync"
+	// ObstacleSuspended means that a user has suspended the resource's reconciliation.
+	ObstacleSuspended ObstacleCause = "Suspended"
+	// ObstacleFailed means that the last sync, reconciliation, upgrade or rollout has failed.
+	ObstacleFailed ObstacleCause = "Failed"
+	// ObstacleRolledBack means that Flux has rolled a failed upgrade back.
+	ObstacleRolledBack ObstacleCause = "RolledBack"
+)
+
+// Obstacle keeps Flux or Argo CD from deploying a commit.
+type Obstacle struct {
+	// cause is ManualSync, OnlyHooks, OutOfSync, Suspended, Failed or RolledBack.
+	// +required
+	Cause ObstacleCause `json:"cause,omitempty"`
+
+	// kind is the kind of the resource that needs a person. That resource is the origin, a resource that the origin depends on, or a
+	// Deployment whose rollout has failed.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=63
+	Kind string `json:"kind,omitempty"`
+
+	// namespace is the namespace of the resource.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=63
+	Namespace string `json:"namespace,omitempty"`
+
+	// name is the name of the resource.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=253
+	Name string `json:"name,omitempty"`
 }
 
 // MaxCompanions is the maximum number of other images that can get their tag from the same value in Git as the running image.

@@ -1044,6 +1044,40 @@ spec:
                     description: namespace is the namespace of the resource.
                     maxLength: 63
                     type: string
+                  obstacle:
+                    description: |-
+                      obstacle is set if a commit that changes the image is not deployed without a person. This field is unset while a rollout is merely in
+                      progress.
+                    properties:
+                      cause:
+                        description: cause is ManualSync, OnlyHooks, OutOfSync, Suspended,
+                          Failed or RolledBack.
+                        maxLength: 64
+                        minLength: 1
+                        type: string
+                      kind:
+                        description: |-
+                          kind is the kind of the resource that needs a person. That resource is the origin, a resource that the origin depends on, or a
+                          Deployment whose rollout has failed.
+                        maxLength: 63
+                        minLength: 1
+                        type: string
+                      name:
+                        description: name is the name of the resource.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      namespace:
+                        description: namespace is the namespace of the resource.
+                        maxLength: 63
+                        minLength: 1
+                        type: string
+                    required:
+                    - cause
+                    - kind
+                    - name
+                    - namespace
+                    type: object
                   path:
                     description: path is the directory in the repository.
                     maxLength: 1024

@@ -10,37 +10,84 @@ import (
 	"strings"
 )
 
+// AnnotationGeneratePaths lists the paths whose changes make Argo CD render an Application again.
+const AnnotationGeneratePaths = "argocd.argoproj.io/manifest-generate-paths"
+
 // Application is an Argo CD Application.
 type Application struct {
 	Metadata Metadata
 	Spec     ApplicationSpec
-	Status   struct {
-		Conditions []Condition
-		Resources  []struct {
-			Member
-			RequiresPruning bool
+	Status   ApplicationStatus
+}
+
+// ApplicationStatus is the status of an Application.
+type ApplicationStatus struct {
+	Conditions []Condition
+	Resources  []struct {
+		Member
+		// Status is Synced or OutOfSync. A hook has neither.
+		Status                string
+		RequiresPruning, Hook bool
+	}
+	Sync struct {
+		Revisioned
+		Status     string
+		ComparedTo *ApplicationSpec
+	}
+	// OperationState describes the running sync, or else the last one.
+	OperationState struct {
+		Phase      string
+		RetryCount int
+		SyncResult struct {
+			Revisioned
+			Resources []Member
 		}
-		Sync struct {
-			Revision   string
-			Revisions  []string
-			ComparedTo *ApplicationSpec
-		}
-		SourceHydrator struct {
-			LastSuccessfulOperation struct{ SourceHydrator SourceHydrator }
-		}
+	}
+	SourceHydrator struct {
+		LastSuccessfulOperation struct{ SourceHydrator SourceHydrator }
 	}
 }
 
-// Members returns the resources that the Application applies.
+// Revisioned has the commit or the chart version of an Application's only source, or those of all its sources.
+type Revisioned struct {
+	Revision  string
+	Revisions []string
+}
+
+// Members returns the resources that the Application applies, including its hooks.
 func (a Application) Members() []Member {
-	var members []Member
+	var members, hooks []Member
+	namespaces := []string{a.Spec.Destination.Namespace}
 	for _, r := range a.Status.Resources {
-		// Argo CD lists any resource that has its label, but marks those that are not in Git for pruning.
-		if !r.RequiresPruning {
+		// Argo CD lists any resource that has its label. It marks those that are not in Git for pruning, but also all hooks.
+		switch {
+		case r.Hook:
+			hooks = append(hooks, r.Member)
+		case !r.RequiresPruning:
 			members = append(members, r.Member)
+			namespaces = append(namespaces, r.Namespace)
 		}
 	}
-	return members
+	// Any team can annotate a resource as a hook, so a hook counts only where the Application deploys.
+	return append(members, slices.DeleteFunc(hooks, func(hook Member) bool { return !slices.Contains(namespaces, hook.Namespace) })...)
+}
+
+// Watches reports whether a commit that changes only the given file makes Argo CD render the Application again.
+func (a Application) Watches(file string) bool {
+	items := strings.FieldsFunc(a.Metadata.Annotations[AnnotationGeneratePaths], func(r rune) bool { return r == ';' })
+	for _, item := range items {
+		for _, source := range a.Spec.AllSources() {
+			pattern := path.Join("/", source.Path, item)
+			if path.IsAbs(item) {
+				pattern = path.Clean(item)
+			}
+			isMatch, _ := path.Match(pattern, "/"+file)
+			if isMatch || strings.HasPrefix("/"+file+"/", strings.TrimSuffix(pattern, "/")+"/") {
+				return true
+			}
+		}
+	}
+	return len(items) == 0
 }
 
 // ReleaseName returns the name with which Argo CD renders the chart of a source.
@@ -57,8 +104,15 @@ type ApplicationSpec struct {
 	Project        string
 	SyncPolicy     struct {
 		SyncOptions []string
+		// Automated is nil for manual sync.
+		Automated *struct {
+			Enabled  *bool
+			SelfHeal bool
 
-		_ struct{} `inert:"automated managedNamespaceMetadata retry"`
+			_ struct{} `inert:"allowEmpty prune"`
+		}
+
+		_ struct{} `inert:"managedNamespaceMetadata retry"`
 	}
 	IgnoreDifferences []struct {
 		// Kind can be a pattern.
@@ -204,9 +258,22 @@ type DirectoryOptions struct {
 type ApplicationSet struct {
 	Metadata Metadata
 	Spec     ApplicationSetSpec
-	// Status lists the generated Applications. Earlier versions of Argo CD list none.
-	Status struct{ Resources []Member }
 }
+
+// HasOneApplication reports whether the generators can yield only one Application. The status is no proof, because Argo CD writes it before
+// it creates an Application.
+func (s ApplicationSet) HasOneApplication() bool {
+	generators := Read[[]struct {
+		List struct {
+			Elements     []any
+			ElementsYaml string
+		}
+	}](s.Spec.Generators)
+	return len(generators) == 1 && len(generators[0].List.Elements) == 1 && generators[0].List.ElementsYaml == ""
+}
+
+// StartsSyncs reports whether the ApplicationSet syncs its Applications itself, in which case it disables their automated sync.
+func (s ApplicationSet) StartsSyncs() bool { return s.Spec.Strategy.Type == "RollingSync" }
 
 // ApplicationSetSpec is the spec of an ApplicationSet.
 type ApplicationSetSpec struct {
@@ -224,8 +291,13 @@ type ApplicationSetSpec struct {
 
 		_ struct{} `inert:"preserveResourcesOnDeletion"`
 	}
+	Strategy struct {
+		Type string
 
-	_ struct{} `inert:"applyNestedSelectors goTemplate goTemplateOptions preservedFields strategy"`
+		_ struct{} `inert:"deletionOrder rollingSync"`
+	}
+
+	_ struct{} `inert:"applyNestedSelectors goTemplate goTemplateOptions preservedFields"`
 }
 
 // KindImageUpdater is the kind that configures Argo CD Image Updater since version 1.0.

@@ -35,10 +35,28 @@ const (
 	GroupArgo      = "argoproj.io"
 )
 
+// The annotations that make a resource a hook.
+const (
+	AnnotationArgoHook = "argocd.argoproj.io/hook"
+	AnnotationHelmHook = "helm.sh/hook"
+)
+
+// IsHook reports whether a kind of deployer runs a resource with the given annotations as a hook.
+func IsHook(deployerKind string, annotations map[string]string) bool {
+	switch deployerKind {
+	case KindApplication:
+		return annotations[AnnotationArgoHook]+annotations[AnnotationHelmHook] != ""
+	case KindHelmRelease:
+		return annotations[AnnotationHelmHook] != ""
+	}
+	return false
+}
+
 // Metadata identifies a resource.
 type Metadata struct {
 	Namespace, Name string
 	Generation      int64
+	Annotations     map[string]string
 }
 
 // Decode returns a typed copy of an unstructured value. If a field has the wrong type, it returns an error and the other fields.

@@ -17,7 +17,7 @@ const maxReleaseName = 53
 type Reference struct {
 	Kind, Namespace, Name string
 
-	_ struct{} `inert:"apiVersion"`
+	_ struct{} `inert:"apiVersion readyExpr"`
 }
 
 // FluxStatus has the status fields of Kustomizations, HelmReleases and sources.
@@ -25,8 +25,11 @@ type FluxStatus struct {
 	ObservedGeneration, LastAttemptedGeneration *int64
 	Conditions                                  []Condition
 	Inventory                                   struct{ Entries []struct{ ID string } }
-	// History starts with the latest release of a HelmRelease.
-	History []struct{ ChartVersion, ConfigDigest string }
+	// History starts with the latest release of a HelmRelease, or with the latest finished reconciliation of a Kustomization.
+	History []struct{ ChartVersion, ConfigDigest, LastReconciledStatus string }
+	// HelmChart is the namespace and name of the chart that Flux has created for a HelmRelease, in the namespace of the chart's source.
+	HelmChart       string
+	UpgradeFailures int
 }
 
 // Condition is a condition of Flux or Argo CD.
@@ -36,9 +39,11 @@ type Condition struct {
 }
 
 // Ready returns the Ready condition, or the zero value.
-func (s FluxStatus) Ready() Condition {
+func (s FluxStatus) Ready() Condition { return s.condition("Ready") }
+
+func (s FluxStatus) condition(conditionType string) Condition {
 	for _, condition := range s.Conditions {
-		if condition.Type == "Ready" {
+		if condition.Type == conditionType {
 			return condition
 		}
 	}
@@ -95,8 +100,10 @@ type KustomizationSpec struct {
 	}
 	// KubeConfig is set if the resources are in another cluster.
 	KubeConfig any
+	DependsOn  []Reference
+	Suspend    bool
 
-	_ struct{} `inert:"buildMetadata commonMetadata decryption deletionPolicy dependsOn healthCheckExprs healthChecks interval prune retryInterval serviceAccountName suspend timeout validation wait"`
+	_ struct{} `inert:"buildMetadata commonMetadata decryption deletionPolicy healthCheckExprs healthChecks interval prune retryInterval serviceAccountName timeout validation wait"`
 }
 
 // PostBuild has the variables of a Kustomization. Later items of SubstituteFrom override earlier ones, and Substitute overrides all.
@@ -147,8 +154,10 @@ type HelmReleaseSpec struct {
 	}
 	// KubeConfig is set if the release is in another cluster.
 	KubeConfig any
+	DependsOn  []Reference
+	Suspend    bool
 
-	_ struct{} `inert:"commonMetadata dependsOn driftDetection healthCheckExprs install interval maxHistory persistentClient postRenderStrategy rollback serviceAccountName storageNamespace suspend test timeout uninstall waitStrategy"`
+	_ struct{} `inert:"commonMetadata driftDetection healthCheckExprs install interval maxHistory persistentClient postRenderStrategy rollback serviceAccountName storageNamespace test timeout uninstall waitStrategy"`
 }
 
 // ReleaseName returns the name under which Flux installs the release.

@@ -54,7 +54,7 @@ func (s State) Label() string {
 // Step is what happens next to an ImageUpdate.
 type Step struct {
 	State State `json:"state"`
-	// Reason is that of the deciding condition, the cause of a wait, a pull request's caveat, or the action of the advice.
+	// Reason is that of the deciding condition, the cause of a wait, a pull request's caveat or obstacle, or the action of the advice.
 	Reason string `json:"reason,omitempty"`
 	// Message has the remedy or the advice.
 	Message string `json:"message,omitempty"`
@@ -68,6 +68,10 @@ type Step struct {
 	IsTradeOff bool `json:"tradeOff,omitempty"`
 	// IsExternal is true if a user or another tool opened the pull request.
 	IsExternal bool `json:"external,omitempty"`
+	// AwaitsRollout is true if Git has the Candidate, but the vulnerable image still runs.
+	AwaitsRollout bool `json:"awaitsRollout,omitempty"`
+	// Obstacle is set if a merge is not deployed without a person. The Message describes it.
+	Obstacle *candorv1alpha1.Obstacle `json:"obstacle,omitempty"`
 
 	// Candidate is the proposal or the trade-off, and Summary describes it. Both are unset if there is neither.
 	Candidate *candorv1alpha1.Candidate `json:"-"`
@@ -169,6 +173,14 @@ func stepOfPullRequest(u *candorv1alpha1.ImageUpdate) Step {
 		return stepOfGit(u, pr, condition)
 	case !isForOffer(u):
 		return stepOfUnproven(u)
+	default:
+		return stepOfMerge(u, condition).withWarning(u)
+	}
+}
+
+// stepOfMerge is for an open pull request that sets the version on offer.
+func stepOfMerge(u *candorv1alpha1.ImageUpdate, condition metav1.Condition) Step {
+	switch pr := u.Status.PullRequest; {
 	case u.Status.TradeOff != nil && pr.Draft:
 		return stepOfTradeOff(u, "mark the draft as ready and merge it")
 	case u.Status.TradeOff != nil: // programs may merge whatever is Ready
@@ -247,6 +259,8 @@ func stepOfOffer(u *candorv1alpha1.ImageUpdate) Step {
 			State: NeedsPerson, Reason: candorv1alpha1.ReasonProposed,
 			Message: "Deploy the new version, " + orAwaitPullRequest + ".",
 		}
+	case AwaitsRollout(u):
+		return stepOfRollout(u)
 	default:
 		return stepOfGit(u, pr, condition)
 	}
@@ -275,8 +289,6 @@ func stepOfGit(u *candorv1alpha1.ImageUpdate, pr *candorv1alpha1.PullRequestStat
 			return stepOfSearch(u)
 		}
 		step.Message = "Candor is checking the proposal."
-	case candorv1alpha1.ReasonPullRequestMerged:
-		step.Message += " The new version is not deployed and scanned yet."
 	case candorv1alpha1.ReasonGitRateLimited:
 		return step.until(pr.NextCheckTime)
 	}

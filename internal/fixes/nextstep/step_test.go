@@ -36,6 +36,9 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 	search := func(reason string) string {
 		return "conditions: [{type: Ready, status: 'False', message: Remedy., reason: " + reason + "}]"
 	}
+	obstacle := func(cause string) string {
+		return "origin: {obstacle: {kind: Application, namespace: argocd, name: web, cause: " + cause + "}}, "
+	}
 	for _, test := range []struct {
 		status  string
 		state   State
@@ -56,6 +59,13 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 			NeedsPerson, "(Conflicting)", false,
 		},
 		{proposal + git("PullRequestMerged"), Waiting, "not deployed", false},
+		{proposal + git("RolloutPending"), Waiting, "Remedy.", false},
+		{proposal + obstacle("ManualSync") + git("PullRequestMerged"), NeedsPerson, `run "argocd app sync argocd/web"`, false},
+		{proposal + obstacle("OutOfSync") + git("RolloutPending"), NeedsPerson, `run "argocd app sync argocd/web"`, false},
+		{proposal + obstacle("CauseOfALaterVersion") + git("PullRequestMerged"), NeedsPerson, "argocd/web does not deploy", false},
+		{proposal + obstacle("Failed") + open, Ready, "sync of Application argocd/web failed", false},
+		{proposal + obstacle("OutOfSync") + open, Ready, "other differences", false},
+		{"tradeOff: {tag: v2}, " + obstacle("ManualSync") + open, NeedsPerson, "merge the pull request. Argo CD does not sync", false},
 		{proposal + git("NoProposal"), Waiting, "checking the proposal", false},
 		{proposal + "pullRequest: {wait: {reason: Scan}}, " + search("ScanForbidden"), Blocked, "Remedy.", false},
 		{"proposal: {tag: v2, runningIn: api}, " + search("Proposed"), NeedsPerson, "Remedy.", false},

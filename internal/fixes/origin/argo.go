@@ -62,6 +62,9 @@ func (f Finder) getConfirming(
 		}
 		switch application := deployer.Read[deployer.Application](resource.Object); {
 		case !isEligible(application):
+		case isMember(o, application.Members()) && isLeftOver(o, application):
+			unconfirmed = problemf(candorv1alpha1.ReasonOriginNotConfirmed, "%s is a hook from an earlier sync of %s, so no commit changes it. "+
+				"Delete it, and give the hook a deletion policy.", refOf(o), refOf(resource))
 		case isMember(o, application.Members()):
 			return resource, nil
 		case !isTrackedOnlyByChartLabel(o):
@@ -69,6 +72,13 @@ func (f Finder) getConfirming(
 		}
 	}
 	return nil, unconfirmed
+}
+
+// isLeftOver reports whether o is a hook with a generated name, and a later sync has not run it. Argo CD lists such hooks while they exist.
+func isLeftOver(o *unstructured.Unstructured, application deployer.Application) bool {
+	synced := application.Status.OperationState.SyncResult.Resources
+	isGeneratedHook := o.GetGenerateName() != "" && deployer.IsHook(KindApplication, o.GetAnnotations())
+	return isGeneratedHook && len(synced) > 0 && !slices.Contains(synced, memberOf(o))
 }
 
 // isTrackedOnlyByChartLabel reports whether the name came from app.kubernetes.io/instance, which charts set without Argo CD too.
@@ -122,7 +132,7 @@ func (f Finder) findApplication(ctx context.Context, o *unstructured.Unstructure
 			return found, err
 		}
 	}
-	return f.followApplication(ctx, application)
+	return f.followApplication(ctx, application, o)
 }
 
 // findInHub ignores the hub's Applications for other clusters, which can list workloads with the same name.
@@ -141,21 +151,25 @@ func (f Finder) findInHub(ctx context.Context, o *unstructured.Unstructured) (*O
 	if application == nil {
 		return nil, err
 	}
-	return h.followApplication(ctx, application)
+	return h.followApplication(ctx, application, o)
 }
 
-// followApplication returns the origin for an Application. Its own values and overrides are in the files of the resource that applies it.
-func (f Finder) followApplication(ctx context.Context, application *unstructured.Unstructured) (*Origin, error) {
+// followApplication returns the origin for a member of an Application. The Application's own values and overrides are in the files of the
+// resource that applies it.
+func (f Finder) followApplication(ctx context.Context, application, member *unstructured.Unstructured) (*Origin, error) {
 	found, err := readApplication(application)
 	if err != nil {
 		return found, err
 	}
 	applied, err := f.getDeclaring(ctx, application)
+	sync := deployer.Sync{Member: memberOf(member)}
 	var parent *Origin
 	if applied != nil {
+		sync.IsStartedBySet = deployer.Read[deployer.ApplicationSet](applied.Object).StartsSyncs()
 		found.readTemplate(applied, application)
 		parent, err = f.findApplier(ctx, applied)
 	}
+	found.stages = []stage{readArgoStage(application, sync)}
 	problem := AsProblem(err)
 	hasGit := found.Git != Git{}
 	switch {
@@ -192,6 +206,7 @@ func (f Finder) findApplier(ctx context.Context, resource *unstructured.Unstruct
 	switch {
 	case application != nil:
 		parent, err = readApplication(application)
+		parent.stages = []stage{readArgoStage(application, deployer.Sync{Member: memberOf(resource)})}
 	case err == nil:
 		parent, _, err = f.readKustomization(ctx, resource)
 	}
@@ -208,6 +223,7 @@ func (o *Origin) addApplier(parent *Origin, applied *unstructured.Unstructured) 
 	if hasGit && (!mayBeSameBranch || !o.Git.Repository.Is(parent.Git.Repository)) {
 		return
 	}
+	o.addStages(parent, applied.Object["spec"])
 	isGenerated := applied.GetKind() == deployer.KindApplicationSet
 	if isGenerated {
 		parent.Source.Chain = append(parent.Source.Chain, declared(applied))

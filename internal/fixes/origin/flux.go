@@ -41,11 +41,16 @@ func (f Finder) readKustomization(ctx context.Context, o *unstructured.Unstructu
 		return nil, nil, notConfirmed(o, resource, "its status.inventory does not list the "+o.GetKind()+" in this cluster")
 	}
 	found := newOrigin(resource)
-	if !hasAcceptedSource(k.Metadata, k.Status) {
+	own, err := f.readFluxStage(ctx, resource, 0)
+	if err != nil {
+		return nil, nil, err
+	}
+	found.stages = []stage{own}
+	source := Ref{k.Spec.SourceRef.Kind, cmp.Or(k.Spec.SourceRef.Namespace, found.Namespace), k.Spec.SourceRef.Name}
+	if !hasAcceptedSource(k.Metadata, k.Status, k.Spec.Suspend, source.Namespace) {
 		return found, resource, notFetched(found.Ref)
 	}
-	source := k.Spec.SourceRef
-	found.Git, err = f.readGitRepository(ctx, found, Ref{source.Kind, cmp.Or(source.Namespace, found.Namespace), source.Name})
+	found.Git, err = f.readGitRepository(ctx, found, source)
 	found.Git.Path = cleanPath(k.Spec.Path)
 	return found, resource, err
 }
@@ -63,6 +68,7 @@ func (f Finder) findKustomization(ctx context.Context, o *unstructured.Unstructu
 		return nil, err
 	case parent != nil && parent.Ref != found.Ref && parent.Git.isOnBranchOf(found.Git):
 		found.Applier = parent.Source.Chain
+		found.addStages(parent, resource.Object["spec"])
 	}
 	return found, nil
 }
@@ -74,9 +80,15 @@ func isOutdated(generation *int64, metadata deployer.Metadata) bool {
 
 // hasAcceptedSource reports whether Flux could use the source in the current spec of a Kustomization or HelmRelease. Flux can forbid a
 // reference to another namespace, and the rest of the status then still describes an earlier spec.
-func hasAcceptedSource(metadata deployer.Metadata, status deployer.FluxStatus) bool {
+func hasAcceptedSource(metadata deployer.Metadata, status deployer.FluxStatus, isSuspended bool, sourceNamespace string) bool {
 	ready := status.Ready()
-	if isOutdated(ready.ObservedGeneration, metadata) || slices.Contains(sourceFailures, ready.Reason) {
+	isAllowedNamespace := sourceNamespace == metadata.Namespace || strings.HasPrefix(status.HelmChart, sourceNamespace+"/")
+	switch {
+	case slices.Contains(sourceFailures, ready.Reason):
+		return false
+	case isSuspended && isAllowedNamespace: // a suspension changes the spec, and Flux does not update the conditions for it
+		return true
+	case isOutdated(ready.ObservedGeneration, metadata):
 		return false
 	}
 	// A HelmRelease reports progress before it checks the reference, but records an attempt only after it has loaded the chart.
@@ -147,8 +159,8 @@ func isInRelease(o *unstructured.Unstructured, release deployer.HelmRelease) boo
 	// The inventory omits hooks, and earlier versions of Flux have none.
 	case o.GetNamespace() != release.ReleaseNamespace():
 		return false
-	case installedAs == "": // Helm annotates the resources that it creates, but not those that an operator creates from them
-		return metav1.GetControllerOf(o) != nil
+	case installedAs == "": // Helm annotates neither hooks nor the resources that an operator creates from those of the release
+		return metav1.GetControllerOf(o) != nil || deployer.IsHook(KindHelmRelease, o.GetAnnotations())
 	}
 	return installedAs == release.ReleaseName()
 }
@@ -163,12 +175,17 @@ func (f Finder) findHelmRelease(ctx context.Context, o *unstructured.Unstructure
 		return nil, notConfirmed(o, resource, "the "+o.GetKind()+" is not part of its release in this cluster")
 	}
 	found := newOrigin(resource)
+	own, err := f.readFluxStage(ctx, resource, 0)
+	if err != nil {
+		return nil, err
+	}
+	found.stages = []stage{own}
 	deployed := ""
 	if history := release.Status.History; len(history) > 0 {
 		deployed = history[0].ChartVersion
 		found.Revision = deployed + " " + history[0].ConfigDigest
 	}
-	if !hasAcceptedSource(release.Metadata, release.Status) {
+	if !hasAcceptedSource(release.Metadata, release.Status, release.Spec.Suspend, release.ChartSource().Namespace) {
 		return found, notFetched(found.Ref)
 	}
 	found.Release = &Release{
@@ -182,6 +199,7 @@ func (f Finder) findHelmRelease(ctx context.Context, o *unstructured.Unstructure
 	parent, err := f.findKustomization(ctx, resource)
 	if parent != nil {
 		found.appliedBy(parent)
+		found.addStages(parent, nil)
 	}
 	switch {
 	case err != nil:
@@ -212,6 +230,7 @@ func (f Finder) findChartApplier(ctx context.Context, o *Origin) error {
 	}
 	if link := applier.Source.Chain[0]; applier.Git.isOnBranchOf(o.Git) && !reflect.DeepEqual(link, o.Source.Chain[0]) {
 		o.ChartApplier = link
+		o.addStages(applier, source.Object["spec"])
 	}
 	return nil
 }

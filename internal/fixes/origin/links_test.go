@@ -71,7 +71,7 @@ func TestOnlyAChartsEditRendersTheKustomizationOfItsSource(t *testing.T) {
 func TestAGeneratedApplicationLeadsToItsApplicationSet(t *testing.T) {
 	g, c := NewWithT(t), newArgo().with("Application argocd/root", "kind: Application,", "kind: ApplicationSet,")
 	c.with(webApplication, "labels: {app.kubernetes.io/instance: root}", "ownerReferences: [{kind: ApplicationSet, name: web}]")
-	c["ApplicationSet argocd/web"] = "{metadata: {labels: {app.kubernetes.io/instance: root}}, status: {resources: [{name: web}]}}"
+	c["ApplicationSet argocd/web"] = "{metadata: {labels: {app.kubernetes.io/instance: root}}, spec: {generators: [{list: {elements: [{name: web}]}}]}}"
 	found := c.find(t, tracked)
 	g.Expect(namesOf(found.SourceFor())).To(HaveExactElements("Application root", "ApplicationSet web", "Application web"))
 	g.Expect(found.SharedTemplate).To(BeEmpty())
@@ -103,6 +103,9 @@ func TestAnApplicationSetSharesTheFilesThatNoGeneratorSelects(t *testing.T) {
 		NewWithT(t).Expect(listShared()).To(ConsistOf(want), fields)
 
 		c.with("ApplicationSet argocd/web", "{spec:", "{status: {resources: [{name: web}]}, spec:")
+		NewWithT(t).Expect(listShared()).To(ConsistOf(want), "the status can lack an Application")
+
+		c.with("ApplicationSet argocd/web", "spec: {template:", "spec: {generators: [{list: {elements: [{name: east}]}}], template:")
 		NewWithT(t).Expect(listShared()).To(BeEmpty(), fields)
 	}
 }

@@ -81,7 +81,7 @@ type Origin struct {
 	ChartApplier render.Resource `json:",omitempty"`
 	// AssumedDefault is set if the optional links are on the same branch only if the repository's default branch has this name.
 	AssumedDefault string `json:",omitempty"`
-	// SharedTemplate is the name of the ApplicationSet that generates the origin, unless its status shows that it generates nothing else.
+	// SharedTemplate is the name of the ApplicationSet that generates the origin, unless its generators can yield nothing else.
 	SharedTemplate string `json:",omitempty"`
 	// GeneratedPaths has the files and directories that the generators of SharedTemplate select for this origin.
 	GeneratedPaths []string `json:",omitempty"`
@@ -89,6 +89,9 @@ type Origin struct {
 	Owner Ref `json:",omitzero"`
 	// Problem, if set, explains why the origin cannot get a pull request.
 	Problem *Problem
+
+	// stages ends with the origin's own. They follow the deployer's status, so hashes must not include them.
+	stages []stage
 }
 
 // Git is a directory on a branch.
@@ -264,7 +267,7 @@ func newOrigin(o *unstructured.Unstructured) *Origin {
 func declared(o *unstructured.Unstructured) render.Resource {
 	annotations := map[string]any{}
 	for key, value := range o.GetAnnotations() {
-		if strings.HasPrefix(key, "argocd-image-updater.argoproj.io/") {
+		if key == deployer.AnnotationGeneratePaths || strings.HasPrefix(key, "argocd-image-updater.argoproj.io/") {
 			annotations[key] = value
 		}
 	}
@@ -289,14 +292,15 @@ func (o *Origin) appliedBy(parent *Origin) {
 // SourceFor returns what to render for a change to one of the versions, which can be empty. It includes the Applier only if the spec that
 // the Applier applies has a version, because an Applier's directory is often the whole cluster.
 func (o *Origin) SourceFor(versions ...string) render.Source {
-	if o.Applier == nil {
-		return o.Source
-	}
-	spec := fmt.Sprint(o.Source.Chain[0]["spec"])
-	if slices.ContainsFunc(versions, func(version string) bool { return version != "" && strings.Contains(spec, version) }) {
+	if o.Applier != nil && hasVersion(o.Source.Chain[0]["spec"], versions) {
 		return withOptional(o.Applier, o.Source)
 	}
 	return o.Source
+}
+
+func hasVersion(spec any, versions []string) bool {
+	text := fmt.Sprint(spec)
+	return slices.ContainsFunc(versions, func(version string) bool { return version != "" && strings.Contains(text, version) })
 }
 
 // SourceForChart is like SourceFor, for a change to the given version of a chart.
@@ -315,9 +319,13 @@ func withOptional(links []render.Resource, source render.Source) render.Source {
 	return source
 }
 
+func memberOf(o *unstructured.Unstructured) deployer.Member {
+	return deployer.Member{Group: o.GroupVersionKind().Group, Kind: o.GetKind(), Namespace: o.GetNamespace(), Name: o.GetName()}
+}
+
 // isMember reports whether o or its controller is one of the members. Operators copy labels from their custom resources to workloads.
 func isMember(o *unstructured.Unstructured, members []deployer.Member) bool {
-	m := deployer.Member{Group: o.GroupVersionKind().Group, Kind: o.GetKind(), Namespace: o.GetNamespace(), Name: o.GetName()}
+	m := memberOf(o)
 	if slices.Contains(members, m) {
 		return true
 	}
@@ -344,7 +352,7 @@ func notFetched(ref Ref) *Problem {
 		"The status of %s does not show that its current source was fetched. Check its conditions, and that it is not suspended.", ref)
 }
 
-// Status returns the origin as an ImageUpdate shows it. o may be nil.
+// Status returns the origin as an ImageUpdate shows it, without the result of FindObstacle. o may be nil.
 func (o *Origin) Status() *candorv1alpha1.Origin {
 	if o == nil {
 		return nil

@@ -18,7 +18,7 @@ func (o *Origin) readTemplate(declaring, application *unstructured.Unstructured)
 		return
 	}
 	set := deployer.Read[deployer.ApplicationSet](declaring.Object)
-	if len(set.Status.Resources) == 1 {
+	if set.HasOneApplication() {
 		return
 	}
 	o.SharedTemplate = declaring.GetName()

@@ -4,6 +4,7 @@
 package update
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -13,12 +14,16 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 )
 
 const (
 	// originTTL is how long an origin is cached. It is shorter than searchInterval, so each search reads the origin again.
 	originTTL        = time.Hour
 	maxCachedOrigins = 8192
+	// openRecheck and rolloutRecheck are the times between two readings of an origin while a pull request is open, and while Git has a
+	// change that does not run yet. Candor has no permission to watch the deployers' resources.
+	openRecheck, rolloutRecheck = 15 * time.Minute, 2 * time.Minute
 )
 
 // originKey changes with the workloads and the retry annotation.
@@ -30,7 +35,9 @@ type originKey struct {
 // findOrigin sets status.origin. A proposal does not depend on that field, so an error only keeps the previous value.
 func (r *Reconciler) findOrigin(ctx context.Context, p *progress) error {
 	u := p.u
-	key := originKey{u.UID, imageupdate.Hash(fmt.Sprint(u.Spec.Containers), u.Annotations[candorv1alpha1.AnnotationRetry])}
+	recheck := originRecheck(u)
+	// The interval is in the key, so that the origin is read at once when a pull request opens or is merged.
+	key := originKey{u.UID, imageupdate.Hash(fmt.Sprint(u.Spec.Containers, recheck), u.Annotations[candorv1alpha1.AnnotationRetry])}
 	if cached, isCached := r.origins.Get(key); isCached {
 		u.Status.Origin = cached.(*candorv1alpha1.Origin).DeepCopy()
 		return nil
@@ -40,7 +47,21 @@ func (r *Reconciler) findOrigin(ctx context.Context, p *progress) error {
 		logf.FromContext(ctx).Error(err, "Failed to read the origin of the workloads")
 		return nil
 	}
-	r.origins.Add(key, origin, originTTL)
+	r.origins.Add(key, origin, cmp.Or(recheck, originTTL)-time.Second) // it must have expired at the next poll
 	u.Status.Origin = origin.DeepCopy()
 	return nil
+}
+
+// originRecheck returns the time until the origin's obstacle is read again, or zero if no rollout depends on it.
+func originRecheck(u *candorv1alpha1.ImageUpdate) time.Duration {
+	switch {
+	case u.Status.Origin == nil:
+		return 0
+	case nextstep.AwaitsRollout(u):
+		return rolloutRecheck
+	case nextstep.HasPullRequest(u):
+		return openRecheck
+	default:
+		return 0
+	}
 }

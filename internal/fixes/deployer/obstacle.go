@@ -1,0 +1,108 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package deployer
+
+import (
+	"slices"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// maxRetries is the number of failed retries after which an attempt counts as failed, even if the deployer continues. Argo CD itself stops
+// there by default.
+const maxRetries = 5
+
+const outOfSync = "OutOfSync"
+
+// transientReasons lists the reasons with which a Kustomization is not ready, although nothing has failed.
+var transientReasons = []string{reasonDependency, "HealthCheckCanceled", "Progressing"}
+
+const reasonDependency = "DependencyNotReady"
+
+// Sync has the facts about an Application that its own resource lacks.
+type Sync struct {
+	// Member is the workload, or the resource that leads to it.
+	Member Member
+	// IsStartedBySet is true if the Application's ApplicationSet starts its syncs.
+	IsStartedBySet bool
+}
+
+// IsSyncing reports whether Argo CD is applying the Application now.
+func (a Application) IsSyncing() bool { return a.Status.OperationState.Phase == "Running" }
+
+// Obstacle returns the reason why Argo CD does not deploy a commit without a person, or "".
+func (a Application) Obstacle(sync Sync) candorv1alpha1.ObstacleCause {
+	automated := a.Spec.SyncPolicy.Automated
+	isDisabled := automated == nil || automated.Enabled != nil && !*automated.Enabled
+	isManual := isDisabled && !sync.IsStartedBySet
+	switch {
+	case a.Metadata.Annotations["argocd.argoproj.io/skip-reconcile"] == "true":
+		return candorv1alpha1.ObstacleSuspended
+	case a.hasFailed():
+		return candorv1alpha1.ObstacleFailed
+	case a.IsSyncing():
+		return ""
+	case isManual && a.Status.Sync.Status == outOfSync:
+		return candorv1alpha1.ObstacleOutOfSync
+	case isManual:
+		return candorv1alpha1.ObstacleManualSync
+	case automated != nil && !automated.SelfHeal && a.hasDrifted(sync.Member):
+		return candorv1alpha1.ObstacleOutOfSync
+	}
+	return ""
+}
+
+// hasFailed ignores a failed sync if the cluster matches Git anyway, because Argo CD keeps that result until the next sync.
+func (a Application) hasFailed() bool {
+	last := a.Status.OperationState
+	if a.IsSyncing() {
+		return last.RetryCount > maxRetries
+	}
+	return a.Status.Sync.Status == outOfSync && (last.Phase == "Failed" || last.Phase == "Error")
+}
+
+// hasDrifted reports whether a member has changed in the cluster since the sync of the current revision, as after kubectl rollout undo.
+func (a Application) hasDrifted(member Member) bool {
+	synced, current := a.Status.OperationState.SyncResult, a.Status.Sync
+	if synced.Revision != current.Revision || !slices.Equal(synced.Revisions, current.Revisions) {
+		return false
+	}
+	for _, r := range a.Status.Resources {
+		if r.Member == member {
+			return r.Status == outOfSync
+		}
+	}
+	return false
+}
+
+// Obstacle returns the reason why Flux does not deploy a commit without a person, or "".
+func (k Kustomization) Obstacle() candorv1alpha1.ObstacleCause {
+	ready, history := k.Status.Ready(), k.Status.History
+	// Ready is Unknown during each retry, which a health check can prolong for minutes.
+	isRetrying := ready.Status == "Unknown" && len(history) > 0 && history[0].LastReconciledStatus != "ReconciliationSucceeded"
+	switch {
+	case k.Spec.Suspend:
+		return candorv1alpha1.ObstacleSuspended
+	case isRetrying, ready.Status == "False" && !slices.Contains(transientReasons, ready.Reason):
+		return candorv1alpha1.ObstacleFailed
+	}
+	return ""
+}
+
+// Obstacle returns the reason why Flux does not deploy a commit without a person, or "".
+func (r HelmRelease) Obstacle() candorv1alpha1.ObstacleCause {
+	hasGivenUp := r.Status.condition("Stalled").Status == "True" || r.Status.UpgradeFailures > maxRetries
+	switch {
+	case r.Spec.Suspend:
+		return candorv1alpha1.ObstacleSuspended
+	case !hasGivenUp || r.Status.Ready().Status == "True":
+		return ""
+	case r.Status.condition("Remediated").Reason == "RollbackSucceeded":
+		return candorv1alpha1.ObstacleRolledBack
+	}
+	return candorv1alpha1.ObstacleFailed
+}
+
+// AwaitsDependency reports whether a Kustomization or HelmRelease waits for a resource in its spec.dependsOn.
+func (s FluxStatus) AwaitsDependency() bool { return s.Ready().Reason == reasonDependency }

@@ -1,0 +1,183 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package origin
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/deployer"
+	"github.com/candor-dev/candor/internal/imagename"
+)
+
+// maxDependencyDepth limits a chain of Flux resources that wait for each other, which can be a cycle.
+const maxDependencyDepth = 4
+
+// byUrgency lists the causes in the order in which a person must remove them.
+var byUrgency = []candorv1alpha1.ObstacleCause{
+	candorv1alpha1.ObstacleSuspended, candorv1alpha1.ObstacleRolledBack, candorv1alpha1.ObstacleFailed,
+	candorv1alpha1.ObstacleOutOfSync, candorv1alpha1.ObstacleManualSync, candorv1alpha1.ObstacleOnlyHooks,
+}
+
+// stage is a resource that must act before a commit runs: the origin, or one of its parents.
+type stage struct {
+	// Ref is that resource, or a dependency that it waits for.
+	Ref
+	// cause is empty if the resource acts without a person.
+	cause     candorv1alpha1.ObstacleCause
+	isSyncing bool
+	// appliedSpec is set for a parent that matters only if the version is in this spec, which the parent applies.
+	appliedSpec any
+}
+
+func (s stage) hasFailed() bool {
+	return s.cause == candorv1alpha1.ObstacleFailed || s.cause == candorv1alpha1.ObstacleRolledBack
+}
+
+// addStages puts the stages of a parent before the origin's own. appliedSpec can be nil.
+func (o *Origin) addStages(parent *Origin, appliedSpec any) {
+	stages := slices.Clone(parent.stages)
+	for i := range stages {
+		if stages[i].appliedSpec == nil {
+			stages[i].appliedSpec = appliedSpec
+		}
+	}
+	o.stages = append(stages, o.stages...)
+}
+
+func readArgoStage(resource *unstructured.Unstructured, sync deployer.Sync) stage {
+	application := deployer.Read[deployer.Application](resource.Object)
+	return stage{Ref: refOf(resource), cause: application.Obstacle(sync), isSyncing: application.IsSyncing()}
+}
+
+// readFluxStage returns the stage of a Kustomization or HelmRelease. Waiting for a dependency is part of each rollout, so only the
+// dependency's own obstacle counts.
+func (f Finder) readFluxStage(ctx context.Context, resource *unstructured.Unstructured, depth int) (stage, error) {
+	own := stage{Ref: refOf(resource)}
+	var dependencies []deployer.Reference
+	if own.Kind == KindHelmRelease {
+		release := deployer.Read[deployer.HelmRelease](resource.Object)
+		own.cause, dependencies = release.Obstacle(), release.Spec.DependsOn
+	} else {
+		k := deployer.Read[deployer.Kustomization](resource.Object)
+		own.cause, dependencies = k.Obstacle(), k.Spec.DependsOn
+	}
+	isWaiting := deployer.Read[deployer.FluxStatus](resource.Object["status"]).AwaitsDependency()
+	if own.cause != "" || !isWaiting || depth == maxDependencyDepth {
+		return own, nil
+	}
+	for _, reference := range dependencies {
+		dependency, err := f.get(ctx, Ref{own.Kind, cmp.Or(reference.Namespace, own.Namespace), reference.Name})
+		switch {
+		case AsProblem(err) != nil:
+			continue
+		case err != nil:
+			return own, err
+		case dependency == nil: // the wait has no end
+			own.cause = candorv1alpha1.ObstacleFailed
+			return own, nil
+		}
+		if other, err := f.readFluxStage(ctx, dependency, depth+1); other.cause != "" || err != nil {
+			return other, err
+		}
+	}
+	return own, nil
+}
+
+// Container is a container that has a Finding.
+type Container struct {
+	Workload *unstructured.Unstructured
+	Name     string
+}
+
+// RunsAsHook reports whether the origin runs a workload as a hook. o can be nil.
+func (o *Origin) RunsAsHook(workload *unstructured.Unstructured) bool {
+	return o != nil && deployer.IsHook(o.Kind, workload.GetAnnotations())
+}
+
+// FindObstacle returns the reason why a commit that changes the image of the origin's containers needs a person, or nil.
+func (o *Origin) FindObstacle(u *candorv1alpha1.ImageUpdate, containers []Container) *candorv1alpha1.Obstacle {
+	if len(o.stages) == 0 {
+		return nil
+	}
+	isApplied := len(containers) > 0 && !slices.ContainsFunc(containers, func(c Container) bool { return c.mayHave(u.Spec.Image) })
+	var stages []stage
+	if isApplied {
+		stages = o.listFailures(containers)
+	} else {
+		stages = o.listPending(u, containers)
+	}
+	for _, cause := range byUrgency {
+		if i := slices.IndexFunc(stages, func(s stage) bool { return s.cause == cause }); i >= 0 {
+			return &candorv1alpha1.Obstacle{Cause: cause, Kind: stages[i].Kind, Namespace: stages[i].Namespace, Name: stages[i].Name}
+		}
+	}
+	return nil
+}
+
+// listFailures is for workloads that already have another image. Only a failure can keep their old Pods running.
+func (o *Origin) listFailures(containers []Container) []stage {
+	var failures []stage
+	if own := o.stages[len(o.stages)-1]; own.hasFailed() {
+		failures = append(failures, own)
+	}
+	for _, c := range containers {
+		conditions := deployer.Read[struct{ Conditions []deployer.Condition }](c.Workload.Object["status"]).Conditions
+		if slices.ContainsFunc(conditions, func(c deployer.Condition) bool { return c.Reason == "ProgressDeadlineExceeded" }) {
+			failures = append(failures, stage{Ref: refOf(c.Workload), cause: candorv1alpha1.ObstacleFailed})
+		}
+	}
+	return failures
+}
+
+// listPending returns the stages that a change to the image has yet to pass.
+func (o *Origin) listPending(u *candorv1alpha1.ImageUpdate, containers []Container) []stage {
+	offer := u.Status.Offer()
+	isChart := offer != nil && offer.Chart != nil
+	versions := []string{u.Spec.Image.Tag, u.Spec.Image.Digest}
+	if isChart {
+		versions = []string{strings.TrimPrefix(offer.Chart.CurrentVersion, "v")}
+	}
+	stages := slices.DeleteFunc(slices.Clone(o.stages), func(s stage) bool {
+		return s.appliedSpec != nil && !hasVersion(s.appliedSpec, versions)
+	})
+	hasOnlyHooks := len(containers) > 0 && !slices.ContainsFunc(containers, func(c Container) bool { return !o.RunsAsHook(c.Workload) })
+	// A new version of a chart changes other resources too, which starts a sync.
+	if hasOnlyHooks && !isChart && o.Kind == KindApplication && !o.stages[len(o.stages)-1].isSyncing {
+		stages = append(stages, stage{Ref: o.Ref, cause: candorv1alpha1.ObstacleOnlyHooks})
+	}
+	return stages
+}
+
+// mayHave reports whether the workload's spec still has an image, or does not show the container.
+func (c Container) mayHave(image candorv1alpha1.Artifact) bool {
+	_, tag, digest := imagename.Split(findImage(c.Workload.Object["spec"], c.Name))
+	if digest != "" && image.Digest != "" {
+		return digest == image.Digest
+	}
+	return tag == "" || tag == image.Tag
+}
+
+// findImage returns the image of a container in the spec of any kind of workload, or "".
+func findImage(spec any, container string) string {
+	fields, _ := spec.(map[string]any)
+	for _, key := range []string{"containers", "initContainers"} {
+		for _, c := range deployer.Read[[]struct{ Name, Image string }](fields[key]) {
+			if c.Name == container {
+				return c.Image
+			}
+		}
+	}
+	for _, key := range []string{"jobTemplate", "template", "spec"} {
+		if inner, exists := fields[key]; exists {
+			return findImage(inner, container)
+		}
+	}
+	return ""
+}
