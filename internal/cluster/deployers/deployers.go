@@ -22,6 +22,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/fixes/origin"
 )
 
@@ -64,6 +65,11 @@ type Deployment struct {
 	Containers []candorv1alpha1.AffectedContainer
 	// Owners maps the kind and name of a workload, such as "Deployment/web", to the custom resource that controls it.
 	Owners map[string]origin.Ref
+	// Hooks has the kinds and names of the workloads that the origin runs as hooks.
+	Hooks []string `json:",omitempty"`
+
+	// workloads maps kinds and names to the workloads that were read.
+	workloads map[string]*unstructured.Unstructured
 }
 
 // Find returns the origin of an ImageUpdate. If its workloads have several that can get a pull request, the result is the one in
@@ -77,7 +83,8 @@ func (r *Reader) Find(ctx context.Context, u *candorv1alpha1.ImageUpdate) (Deplo
 	if r.Hub != nil {
 		finder.OpenHub = sync.OnceValues(func() (*origin.Hub, error) { return r.Hub.open(ctx) })
 	}
-	d, byWorkload := Deployment{Owners: map[string]origin.Ref{}}, map[string]*origin.Origin{}
+	d := Deployment{Owners: map[string]origin.Ref{}, workloads: map[string]*unstructured.Unstructured{}}
+	byWorkload := map[string]*origin.Origin{}
 	for _, c := range u.Spec.Containers {
 		key := c.Kind + "/" + c.Name
 		kind, isReadable := findings.WorkloadKinds[c.Kind]
@@ -99,6 +106,7 @@ func (r *Reader) Find(ctx context.Context, u *candorv1alpha1.ImageUpdate) (Deplo
 		if workload == nil {
 			continue
 		}
+		d.workloads[key] = workload
 		if owner := metav1.GetControllerOf(workload); owner != nil {
 			d.Owners[key] = origin.Ref{Kind: owner.Kind, Namespace: u.Namespace, Name: owner.Name}
 		}
@@ -109,6 +117,9 @@ func (r *Reader) Find(ctx context.Context, u *candorv1alpha1.ImageUpdate) (Deplo
 		if found != nil && found.Owner.Kind != "" {
 			d.Owners[key] = found.Owner
 		}
+		if found.RunsAsHook(workload) {
+			d.Hooks = append(d.Hooks, key)
+		}
 		if byWorkload[key] = found; rank(found, u) > rank(d.Origin, u) {
 			d.Origin = found
 		}
@@ -118,6 +129,25 @@ func (r *Reader) Find(ctx context.Context, u *candorv1alpha1.ImageUpdate) (Deplo
 		return d.Origin != nil && (other == nil || other.Ref != d.Origin.Ref)
 	})
 	return d, nil
+}
+
+// Divide returns the containers that an edit must reach, and u's other containers. A hook is among the others unless only hooks run the
+// image, because Git can have removed or changed it without a sync.
+func (d Deployment) Divide(u *candorv1alpha1.ImageUpdate) (required, others []manifest.Container) {
+	isHook := func(c candorv1alpha1.AffectedContainer) bool { return slices.Contains(d.Hooks, c.Kind+"/"+c.Name) }
+	hasOnlyHooks := !slices.ContainsFunc(d.Containers, func(c candorv1alpha1.AffectedContainer) bool { return !isHook(c) })
+	for _, c := range u.Spec.Containers {
+		container := manifest.Container{Kind: c.Kind, Workload: c.Name, Name: c.Container, IsHook: isHook(c)}
+		if owner, hasOwner := d.Owners[c.Kind+"/"+c.Name]; hasOwner {
+			container.Owners = []manifest.Owner{{Kind: owner.Kind, Name: owner.Name}}
+		}
+		if slices.Contains(d.Containers, c) && (hasOnlyHooks || !isHook(c)) {
+			required = append(required, container)
+		} else {
+			others = append(others, container)
+		}
+	}
+	return required, others
 }
 
 func rank(o *origin.Origin, u *candorv1alpha1.ImageUpdate) int {
@@ -138,7 +168,18 @@ func rank(o *origin.Origin, u *candorv1alpha1.ImageUpdate) int {
 // Status returns the value for an ImageUpdate's status.origin, which is nil if no workload names a resource in this cluster.
 func (r *Reader) Status(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*candorv1alpha1.Origin, error) {
 	d, err := r.Find(ctx, u)
-	return d.Origin.Status(), err
+	status := d.Origin.Status()
+	if status == nil || err != nil {
+		return status, err
+	}
+	var containers []origin.Container
+	for _, c := range d.Containers {
+		if workload := d.workloads[c.Kind+"/"+c.Name]; workload != nil {
+			containers = append(containers, origin.Container{Workload: workload, Name: c.Container})
+		}
+	}
+	status.Obstacle = d.Origin.FindObstacle(u, containers)
+	return status, nil
 }
 
 // readOnce returns a getter that reads each resource only once, and none with an invalid name. Labels contain arbitrary text.

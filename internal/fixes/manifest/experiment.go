@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/render"
 )
 
@@ -197,15 +198,29 @@ func verified(roots, edited []root, places []Place, before, after Image) (Result
 		if !isOwn(roots, p.File) {
 			result.IsShared = true
 		}
-		if slices.ContainsFunc(roots, func(r root) bool { return isInAny(p.File, r.Frozen) }) {
-			return Result{}, refuse(NotEditable, "Flux deploys a change to %s only with a new chart version. "+
-				"Set reconcileStrategy to Revision in the HelmRelease, or raise the chart's version when you change the image to %s.", p, after.Version())
+		if err := checkDeployed(roots, p, after); err != nil {
+			return Result{}, err
 		}
 	}
 	slices.SortFunc(places, func(a, b Place) int { return cmp.Or(strings.Compare(a.File, b.File), a.offset-b.offset) })
 	places = slices.Concat(slices.DeleteFunc(slices.Clone(places), Place.isDigest), slices.DeleteFunc(places, func(p Place) bool { return !p.isDigest() }))
 	result.Places, result.Edits = places, newEdits(places)
 	return result, checkObstacles(places, after.Version())
+}
+
+// checkDeployed refuses a place whose change Flux or Argo CD would not notice.
+func checkDeployed(roots []root, p Place, after Image) error {
+	for _, r := range roots {
+		if isInAny(p.File, r.Frozen) {
+			return refuse(NotEditable, "Flux deploys a change to %s only with a new chart version. "+
+				"Set reconcileStrategy to Revision in the HelmRelease, or raise the chart's version when you change the image to %s.", p, after.Version())
+		}
+		if application, isUnwatched := r.Unwatched[p.File]; isUnwatched {
+			return refuse(NotEditable, "Argo CD would not deploy a change to %s, because that file is outside the annotation %s of Application %s. "+
+				"Add /%s to the annotation.", p, deployer.AnnotationGeneratePaths, application, p.File)
+		}
+	}
+	return nil
 }
 
 func isOwn(roots []root, file string) bool {

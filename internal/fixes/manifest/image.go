@@ -45,6 +45,7 @@ func Propose(ctx context.Context, repository Repository, q Query) (Result, error
 		return failure, nil
 	}
 	if err == nil {
+		result.Unreached = q.NameUnconfirmed()
 		err = checkOriginOverrides(q, result.Places[0])
 	}
 	return conclude(result, err)
@@ -87,6 +88,10 @@ func explainNoUse(roots []root, c Container, q Query) error {
 	return err
 }
 
+func (q Query) isElsewhere(o render.Object) bool {
+	return o.Namespace != "" && q.Namespace != "" && o.Namespace != q.Namespace
+}
+
 // InCluster returns a Source with the Query's KubeVersion and APIVersions.
 func (q Query) InCluster(source render.Source) render.Source {
 	source.KubeVersion = q.KubeVersion
@@ -106,22 +111,24 @@ func (u use) in(roots []root) render.Image {
 }
 
 // findUses returns the image of a container. If its workload is not rendered, it returns the uses of the image in the workload's owners,
-// or in the values of its release.
+// in the values of its release, or in the hooks that can have another name in the cluster.
 func findUses(roots []root, q Query, c Container) []use {
 	var direct, owned []use
 	for i, r := range roots {
 		for k, o := range r.Objects {
-			if o.Namespace != "" && q.Namespace != "" && o.Namespace != q.Namespace {
+			if q.isElsewhere(o) {
 				continue
 			}
 			isWorkload := o.Kind == c.Kind && o.Name == c.Workload
 			isOwner := o.Kind == render.KindValues || slices.Contains(c.Owners, Owner{o.Kind, o.Name})
+			isSimilarHook := c.IsHook && o.IsHook && o.Kind == c.Kind
 			for n, image := range o.Images {
 				reference := ParseImage(image.Reference)
 				switch {
 				case isWorkload && image.Container == c.Name:
 					direct = append(direct, use{i, k, n})
-				case isOwner && (reference.Selects(q.Current) || reference.Selects(q.Proposed)):
+				case !reference.Selects(q.Current) && !reference.Selects(q.Proposed):
+				case isOwner, isSimilarHook && image.Container == c.Name:
 					owned = append(owned, use{i, k, n})
 				}
 			}
@@ -162,7 +169,6 @@ func (e *experiment) proposeImage(ctx context.Context, roots []root, q Query) (R
 	if err != nil {
 		return Result{}, err
 	}
-	before := ParseImage(uses[0].in(roots).Reference)
 	isRead := slices.ContainsFunc(roots, func(r root) bool { return slices.Contains(r.Files, q.File) })
 	if kept == nil && len(q.Sources) > 0 && q.File != "" && q.YAMLPath != "" && !isRead {
 		// The file can define the origin itself, which was read from the cluster.
@@ -171,6 +177,16 @@ func (e *experiment) proposeImage(ctx context.Context, roots []root, q Query) (R
 	if kept == nil {
 		return Result{}, explainNoEdit(roots, uses[0], places, q)
 	}
+	result, err := verifyImage(roots, after, kept, uses[0], q)
+	if err != nil {
+		return Result{}, err
+	}
+	return e.extend(ctx, imageEdit{result, roots, after, uses}, places, q)
+}
+
+// verifyImage returns the result for places that yield the proposed image, unless they do harm. first is one of the changed uses.
+func verifyImage(roots, after []root, kept []Place, first use, q Query) (Result, error) {
+	before := ParseImage(first.in(roots).Reference)
 	var companions []Image
 	for i := range roots {
 		moved, changed := findSideEffects(roots, roots[i], after[i], q)
@@ -298,6 +314,9 @@ func explainNoEdit(roots []root, u use, tried []Place, q Query) error {
 	}
 	if q.File != "" && q.YAMLPath != "" {
 		return refuse(NotFound, "The value at %s in %s does not set %s%s. Correct or remove gitOpsRepo.yamlPath.", q.YAMLPath, q.File, q.Current, effect)
+	}
+	if len(r.LiveOverrides) > 0 {
+		return refuseLiveOverrides(r.LiveOverrides, q)
 	}
 	if link := findOverride(r.source, q.Current); link != nil {
 		return refuse(NotFound, "%s sets the version of %s in its spec, but no value in the files that %s reads changes that spec. %s",

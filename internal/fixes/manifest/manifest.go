@@ -82,6 +82,8 @@ type Container struct {
 	Kind, Workload, Name string
 	// Owners are the resources that own the workload, directly or not. If the workload is not in Git, one of them can set the image.
 	Owners []Owner
+	// IsHook is true if the workload is a hook, whose name can be generated.
+	IsHook bool `json:",omitempty"`
 }
 
 // Owner identifies a resource in the workload's namespace.
@@ -92,6 +94,8 @@ type Query struct {
 	Current, Proposed Image
 	Namespace         string
 	Containers        []Container
+	// Others also run the image, but the Sources need not yield them. The edit includes them if it can.
+	Others []Container `json:",omitempty"`
 	// Sources are the origins of the containers. If there are none, they are searched for in Paths, where the root is "".
 	Sources []render.Source
 	Paths   []string
@@ -145,6 +149,8 @@ type Result struct {
 	Omitted []string
 	// Companions are other images that get the same tag, as they are after the edit.
 	Companions []Image
+	// Unreached has the hooks and the Query's Others that can keep the running image, such as "Job/migrate".
+	Unreached []string
 	// CRDs is the API group or the URL of the CRDs that the roots apply for a controller whose image changes, or "".
 	CRDs string
 	// IsVerified is true if a rendering has shown the effect of the Edits. IsShared is true if other environments can use an edited file.

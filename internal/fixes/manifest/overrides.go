@@ -20,6 +20,19 @@ func overridden(input, edited string, q Query) error {
 	return refuse(NotEditable, "%s also has the running version, and can override %s. Change the image to %s yourself.", input, edited, q.Proposed)
 }
 
+// refuseLiveOverrides names the fields of the innermost resource, which have the highest precedence.
+func refuseLiveOverrides(overrides []render.Override, q Query) error {
+	resource := overrides[len(overrides)-1].Resource
+	var fields []string
+	for _, o := range overrides {
+		if o.Resource == resource {
+			fields = append(fields, o.Field)
+		}
+	}
+	return refuse(NotFound, "%s overrides the version of %s in %s, which only the cluster has, so a merge would have no effect. "+
+		"Remove the override, or move it to Git.", resource, q.Current, enumerate(fields))
+}
+
 // hasVersion reports whether a text contains the tag or the digest of an image.
 func hasVersion(text string, image Image) bool {
 	change := newSubstitution(image, image)

@@ -27,7 +27,7 @@ type Resource = map[string]any
 // Source describes what to render. Set Chain, Path or Chart. Path can be followed by a Chain.
 type Source struct {
 	// Chain has the Flux Kustomizations, HelmReleases, ApplicationSets and Applications that lead to a workload, outermost first. If the
-	// rendering of one contains the next, that version from Git replaces the given one.
+	// rendering of one contains the next, that version from Git replaces the given one, which keeps only the fields that Git lacks.
 	Chain []Resource
 	// Optional is the number of links at the start of Chain that the rest does not need. One that cannot be rendered is omitted.
 	Optional int `json:",omitempty"`
@@ -99,6 +99,10 @@ type Rendering struct {
 	Omitted []string
 	// Outranked maps inputs, such as those in Omitted, to a hash of the values that they can override. An edit that changes a hash may have no effect.
 	Outranked map[string]string
+	// LiveOverrides has the fields with one of the request's versions that a resource has in the cluster, but not in Git.
+	LiveOverrides []Override `json:",omitempty"`
+	// Unwatched maps the files that are outside the manifest-generate-paths of an Application to that Application's name.
+	Unwatched map[string]string `json:",omitempty"`
 	// Remote has the URLs that kustomizations list as resources, without credentials. Omitted describes them too.
 	Remote []string
 	// LooseValues are the values files of a chart in another Git repository, which cannot be rendered.
@@ -110,6 +114,9 @@ type Rendering struct {
 	// CPUTime is the time that the program has used.
 	CPUTime time.Duration
 }
+
+// Override names a field, such as spec.source.helm.parameters[image.tag] of "Application web".
+type Override struct{ Resource, Field string }
 
 // Object summarizes a rendered resource.
 type Object struct {
@@ -129,6 +136,8 @@ type Object struct {
 	Immutable string
 	// HasVersion is true if the resource contains one of the request's versions. IsEncrypted is true if it is encrypted with SOPS.
 	HasVersion, IsEncrypted bool
+	// IsHook is true if the deployer runs the resource as a hook.
+	IsHook bool `json:",omitempty"`
 	// Chart is the downloaded chart whose template yielded the resource, if any.
 	Chart *Chart
 	// Deploys is set for a Flux Kustomization, a HelmRelease, an Application and an ApplicationSet.

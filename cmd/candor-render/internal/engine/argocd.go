@@ -56,13 +56,17 @@ func (j *job) isInTree(source deployer.ApplicationSource) bool {
 	return isSameURL && j.stat(".").Path != ""
 }
 
-// renderApplication follows Argo CD's repository server.
-func (j *job) renderApplication(r resource) ([]resource, error) {
+// renderApplication follows Argo CD's repository server. live is the Application in the cluster.
+func (j *job) renderApplication(r, live resource) ([]resource, error) {
 	spec, err := follow[deployer.ApplicationSpec](j, r)
 	if err != nil {
 		return nil, err
 	}
 	a := application{deployer.Application{Metadata: deployer.Metadata{Namespace: r.namespace(), Name: r.name()}, Spec: spec}, r}
+	a.Metadata.Annotations = map[string]string{
+		deployer.AnnotationGeneratePaths: cmp.Or(live.annotation(deployer.AnnotationGeneratePaths), r.annotation(deployer.AnnotationGeneratePaths)),
+	}
+	firstFile := len(j.readFiles)
 	var all []resource
 	for _, source := range spec.AllSources() {
 		var found []resource
@@ -85,6 +89,7 @@ func (j *job) renderApplication(r resource) ([]resource, error) {
 	setDefaultNamespace(all, spec.Destination.Namespace)
 	markForcedByArgo(all, spec.SyncPolicy.SyncOptions)
 	j.recordIgnoredByArgo(a, all)
+	j.recordUnwatched(a.Application, j.readFiles[firstFile:])
 	j.recordAutomation(a, slices.Concat(j.rendered, all))
 	return all, nil
 }

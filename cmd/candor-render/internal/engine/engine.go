@@ -35,6 +35,9 @@ type job struct {
 	unfollowed []string
 	// generator is the ApplicationSet that generates the next link, or nil.
 	generator *generator
+	// readFiles has the files that have been read, in order and with repetitions.
+	readFiles  []string
+	summarizer *summarizer
 	// usedNetwork is true if Kustomize has tried to download a file.
 	usedNetwork bool
 }
@@ -50,6 +53,7 @@ func Serve(input io.Reader, output io.Writer, confine func(time.Duration) error)
 		return err
 	}
 	j.Source, http.DefaultTransport = task.Source, j
+	j.summarizer = newSummarizer(task.Versions)
 	last, err := j.renderSource()
 	var refusal *render.Error
 	if errors.As(err, &refusal) {
@@ -59,7 +63,7 @@ func Serve(input io.Reader, output io.Writer, confine func(time.Duration) error)
 		return err
 	}
 	j.outrankEverything()
-	s := newSummarizer(task.Versions)
+	s := j.summarizer
 	j.result.Parents, j.result.Objects = s.summarize(j.rendered[:len(j.rendered)-len(last)]), s.summarize(last)
 	crds := j.listCRDs()
 	for i, r := range last {
@@ -105,7 +109,7 @@ func (j *job) renderSource() ([]resource, error) {
 func (j *job) renderLink(given resource, previous []resource) ([]resource, error) {
 	link := given
 	if inGit := findResource(previous, given.kind(), given.namespace(), given.name(), given.group()); inGit != nil {
-		link = *inGit
+		link = j.withLiveFields(*inGit, given)
 	}
 	switch link.kind() {
 	case deployer.KindKustomization:
@@ -115,7 +119,7 @@ func (j *job) renderLink(given resource, previous []resource) ([]resource, error
 	case deployer.KindApplicationSet:
 		return nil, j.readApplicationSet(link, given)
 	case deployer.KindApplication:
-		return j.renderApplication(j.generator.regenerate(link))
+		return j.renderApplication(j.generator.regenerate(link), given)
 	}
 	return nil, refuse(render.Invalid, "Candor cannot render a %s.", link.kind())
 }
@@ -160,6 +164,9 @@ func (j *job) stat(name string) render.Reply { return j.ask(render.Message{Stat:
 func (j *job) read(name string) render.Reply {
 	reply := j.ask(render.Message{Read: path.Clean(name)})
 	reply.Content = trimByteOrderMark(reply.Content)
+	if reply.Path != "" && !reply.IsDir {
+		j.readFiles = append(j.readFiles, reply.Path)
+	}
 	return reply
 }
 
@@ -186,7 +193,11 @@ func (j *job) lookUp(kind, namespace, name string) *resource {
 	for _, fields := range j.Related {
 		related = append(related, resource{fields: fields})
 	}
-	return cmp.Or(findResource(j.rendered, kind, namespace, name, ""), findResource(related, kind, namespace, name, ""))
+	inGit, live := findResource(j.rendered, kind, namespace, name, ""), findResource(related, kind, namespace, name, "")
+	if inGit == nil || live == nil {
+		return cmp.Or(inGit, live)
+	}
+	return new(j.withLiveFields(*inGit, *live))
 }
 
 func refuse(cause render.Cause, format string, arguments ...any) error {

@@ -16,8 +16,8 @@ import (
 const recreatedAnnotation = "render.candor.dev/recreated"
 
 const (
-	helmHook  = "helm.sh/hook"
-	argoHook  = "argocd.argoproj.io/hook"
+	helmHook  = deployer.AnnotationHelmHook
+	argoHook  = deployer.AnnotationArgoHook
 	fluxForce = "kustomize.toolkit.fluxcd.io/force"
 	// maxJobTTLSeconds is the longest time that a finished Job may block a change before it is deleted.
 	maxJobTTLSeconds = 3600
@@ -53,10 +53,11 @@ func expiresSoon(job resource) bool {
 	return err == nil && seconds <= maxJobTTLSeconds
 }
 
+func (r resource) isHook() bool { return r.annotation(helmHook) != "" || r.annotation(argoHook) != "" }
+
 func isRecreated(r resource) bool {
-	isHook := r.annotation(helmHook) != "" || r.annotation(argoHook) != ""
 	isForcedByFlux := r.isMarked(fluxForce, "enabled")
-	return isHook || isForcedByFlux || r.annotation(recreatedAnnotation) != ""
+	return r.isHook() || isForcedByFlux || r.annotation(recreatedAnnotation) != ""
 }
 
 // markForcedByArgo marks the resources whose sync options, together with those of their Application, make Argo CD recreate them.

@@ -64,7 +64,7 @@ func (s *summarizer) summarize(all []resource) []render.Object {
 	for _, r := range all {
 		s.hash, s.object = sha256.New(), &render.Object{
 			APIVersion: text(r.fields, "apiVersion"), Kind: r.kind(), Namespace: r.namespace(), Name: r.name(),
-			IsEncrypted: r.fields["sops"] != nil, Chart: r.chart, Deploys: targetOf(r),
+			IsEncrypted: r.fields["sops"] != nil, IsHook: r.isHook(), Chart: r.chart, Deploys: targetOf(r),
 		}
 		if r.kind() == "Secret" {
 			decodeData(fieldsOf(r.fields, "data"))

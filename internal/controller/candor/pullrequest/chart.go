@@ -46,7 +46,9 @@ func (c *check) proposeEdit(ctx context.Context, repository manifest.Repository,
 		}
 		query.Proposed.Digest = digest
 	}
-	return manifest.ProposeChart(ctx, repository, query)
+	result, err := manifest.ProposeChart(ctx, repository, query)
+	result.Unreached = q.NameUnconfirmed()
+	return result, err
 }
 
 // describeSharedVersion returns a message if the proposed version of a chart would reach another release too, or else "".
