@@ -182,7 +182,7 @@ func (f Facts) nextForOpen() Step {
 		return f.nextForSuperseded()
 	case f.Record.Tag != f.proposal().Version(): // the imageupdate controller has not seen the pull request yet
 		return f.reportOpen()
-	case f.Base.IsUnchanged:
+	case f.Base.IsUnchanged && !f.mustReviseObstacle():
 		return f.reportOpen()
 	case f.Edit == nil:
 		return Step{Action: FindEdit}
@@ -233,7 +233,7 @@ func (f Facts) reviewEdit() Step {
 		return Step{Action: FindReopened}
 	case f.Reopened != nil:
 		return f.write(Close, "a user reopened the pull request for "+code(f.Reopened.Tag))
-	case HasOutdatedText(f.Update, f.Record):
+	case HasOutdatedText(f.Update, f.Record), f.mustReviseObstacle():
 		return f.write(Revise, "")
 	case f.Fit == NotCompared:
 		return Step{Action: Compare}

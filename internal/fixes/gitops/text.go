@@ -171,6 +171,7 @@ func (d Description) writeWarnings(b *strings.Builder) {
 	if o := d.Origin; o != nil && o.Git.Branch != "" && o.Git.Branch != d.Base {
 		fmt.Fprintf(b, "\nThe origin deploys the branch %s, so the change takes effect only when it reaches that branch.\n", code(o.Git.Branch))
 	}
+	d.writeRollout(b)
 }
 
 // editsSharedTemplate reports whether the edit changes an ApplicationSet that can generate other Applications too.
