@@ -5,6 +5,7 @@ package health
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -15,7 +16,22 @@ import (
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/triage"
+)
+
+// These reasons have a status or a check of their own. Any other reason that blocks an update is a warning.
+var (
+	scanFailures     = []string{candorv1alpha1.ReasonScanForbidden, candorv1alpha1.ReasonScanRefused}
+	scanLimits       = []string{candorv1alpha1.ReasonScanIncomplete}
+	registryFailures = []string{
+		candorv1alpha1.ReasonRegistryUnauthorized, candorv1alpha1.ReasonRegistryUnavailable,
+		candorv1alpha1.ReasonChartUnauthorized, candorv1alpha1.ReasonChartUnavailable,
+	}
+	registryLimits = []string{
+		candorv1alpha1.ReasonRegistryRateLimited, candorv1alpha1.ReasonRepositoryNotFound,
+		candorv1alpha1.ReasonTooManyTags, candorv1alpha1.ReasonChartNotFound,
+	}
 )
 
 // listPoliciesInMode returns the policies whose fixes have one of the modes.
@@ -42,7 +58,7 @@ func subjectOfUpdate(u *candorv1alpha1.ImageUpdate) subject {
 func (c *Cluster) listUpdates() []*candorv1alpha1.ImageUpdate {
 	var current []*candorv1alpha1.ImageUpdate
 	for i := range c.Updates.Items {
-		if u := &c.Updates.Items[i]; len(u.Spec.Containers) > 0 {
+		if u := &c.Updates.Items[i]; len(u.Spec.Containers) > 0 && u.Status.State != candorv1alpha1.UpdateObsolete {
 			current = append(current, u)
 		}
 	}
@@ -64,6 +80,28 @@ func (s subject) listSteps(conditionType string) []string {
 	return strings.FieldsFunc(s.find(conditionType).Message, func(r rune) bool { return r == '\n' })
 }
 
+// addSteps adds a warning for each reason of the selected steps. Messages name resources, so that of the first update stands for all.
+func (c *Check) addSteps(updates []*candorv1alpha1.ImageUpdate, selects func(*candorv1alpha1.ImageUpdate, nextstep.Step) bool) {
+	messages := map[string]string{}
+	for _, u := range updates {
+		step := nextstep.Of(u)
+		if !selects(u, step) {
+			continue
+		}
+		cause := step.Reason
+		if step.Obstacle != nil {
+			cause = fmt.Sprint(step.Obstacle.Cause, step.AwaitsRollout)
+		}
+		messages[cause] = cmp.Or(messages[cause], step.Message, step.Reason)
+		c.add(Warning, subjectOfUpdate(u).name, messages[cause])
+	}
+}
+
+// isHeldUpInGit reports whether a step comes from the check in Git, instead of the search for an image.
+func isHeldUpInGit(u *candorv1alpha1.ImageUpdate, step nextstep.Step) bool {
+	return step.Reason == string(candorv1alpha1.WaitOpenLimit) || step.Reason == subjectOfUpdate(u).find(candorv1alpha1.ConditionPullRequest).Reason
+}
+
 func checkImageUpdates(c *Cluster, check *Check) {
 	check.addGap(c.Policies.Gap, c.ClusterPolicies.Gap, c.Updates.Gap)
 	policies := c.listPoliciesInMode(candorv1alpha1.FixModeSuggest, candorv1alpha1.FixModePullRequest)
@@ -81,8 +119,12 @@ func checkImageUpdates(c *Cluster, check *Check) {
 			check.add(Failed, s.name, strings.Join(steps, "\n"))
 		}
 	}
-	check.addUpdates(Failed, c.listUpdates(), candorv1alpha1.ConditionReady, candorv1alpha1.ReasonScanForbidden, candorv1alpha1.ReasonScanRefused)
-	check.addUpdates(Warning, c.listUpdates(), candorv1alpha1.ConditionReady, candorv1alpha1.ReasonScanIncomplete)
+	check.addUpdates(Failed, c.listUpdates(), candorv1alpha1.ConditionReady, scanFailures...)
+	check.addUpdates(Warning, c.listUpdates(), candorv1alpha1.ConditionReady, scanLimits...)
+	check.addSteps(c.listUpdates(), func(u *candorv1alpha1.ImageUpdate, step nextstep.Step) bool {
+		isReported := slices.Contains(slices.Concat(scanFailures, scanLimits, registryFailures, registryLimits), step.Reason)
+		return step.State == nextstep.Blocked && !isReported && !isHeldUpInGit(u, step)
+	})
 	check.otherwise(OK, "Scans are set up. For the results, run: kubectl candor updates -A")
 }
 
@@ -90,10 +132,8 @@ func checkRegistries(c *Cluster, check *Check) {
 	check.addGap(c.Updates.Gap)
 	updates := c.listUpdates()
 	for _, conditionType := range []string{candorv1alpha1.ConditionRegistryAvailable, candorv1alpha1.ConditionChartAvailable} {
-		check.addUpdates(Failed, updates, conditionType, candorv1alpha1.ReasonRegistryUnauthorized, candorv1alpha1.ReasonRegistryUnavailable,
-			candorv1alpha1.ReasonChartUnauthorized, candorv1alpha1.ReasonChartUnavailable)
-		check.addUpdates(Warning, updates, conditionType, candorv1alpha1.ReasonRegistryRateLimited, candorv1alpha1.ReasonRepositoryNotFound,
-			candorv1alpha1.ReasonTooManyTags, candorv1alpha1.ReasonChartNotFound)
+		check.addUpdates(Failed, updates, conditionType, registryFailures...)
+		check.addUpdates(Warning, updates, conditionType, registryLimits...)
 	}
 	listed := sets.New[string]()
 	for _, u := range updates {
@@ -130,8 +170,13 @@ func checkGit(c *Cluster, check *Check) {
 			check.add(Failed, s.name, found.Message)
 		}
 	}
-	// An unlisted repository can be a typo or a decision.
-	check.addUpdates(Warning, c.listUpdates(), candorv1alpha1.ConditionPullRequest, candorv1alpha1.ReasonRepositoryNotAllowed)
+	// These are only warnings, because a cause such as an unlisted repository can be a decision.
+	check.addSteps(c.listUpdates(), func(u *candorv1alpha1.ImageUpdate, step nextstep.Step) bool {
+		isOfPolicy := !allCanRead && step.Reason == candorv1alpha1.ReasonGitHostNotAllowed
+		isReported := isOfPolicy || imageupdate.ClassifyReason(step.Reason).IsGitFailure
+		opensNothing := step.State == nextstep.Blocked || step.Reason == candorv1alpha1.ReasonOriginNotSupported
+		return opensNothing && !isReported && isHeldUpInGit(u, step)
+	})
 	if operating, s := c.operatingPolicy(); operating.Spec.Mode == candorv1alpha1.ModeAudit {
 		check.add(Warning, s.name, "The mode is Audit, so Candor opens no pull requests.")
 	}
