@@ -128,6 +128,7 @@ var rules = []struct {
 	{"Image updates", checkImageUpdates, true},
 	{"Registries", checkRegistries, true},
 	{"Git", checkGit, true},
+	{"Deployers", checkDeployers, true},
 	{"LLM", checkLLM, true},
 	{"Fleet Management", checkFleet, true},
 }

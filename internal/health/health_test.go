@@ -64,6 +64,8 @@ func newFixture() fixture {
 	o.Spec.Model = &candorv1alpha1.Model{}
 	o.Status.Budget = &candorv1alpha1.BudgetStatus{Calls: 1}
 	u.Spec.Containers = make([]candorv1alpha1.AffectedContainer, 1)
+	u.Status.Proposal = &candorv1alpha1.Candidate{}
+	u.Status.Origin = &candorv1alpha1.Origin{Kind: "Application", Namespace: "argocd", Name: "web"}
 
 	f := fixture{Cluster: c, platform: p, operating: o}
 	f.policy.list, f.settings.list, f.sink.list = &p.Status.Conditions, &o.Status.Conditions, &p.Status.Sinks[0].Conditions

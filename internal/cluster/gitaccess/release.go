@@ -17,13 +17,7 @@ import (
 
 // InTarget returns q with the target's containers and source.
 func (s *Session) InTarget(q manifest.Query) manifest.Query {
-	for _, affected := range s.Target.Containers {
-		container := manifest.Container{Kind: affected.Kind, Workload: affected.Name, Name: affected.Container}
-		if owner, hasOwner := s.Target.Owners[affected.Kind+"/"+affected.Name]; hasOwner {
-			container.Owners = []manifest.Owner{{Kind: owner.Kind, Name: owner.Name}}
-		}
-		q.Containers = append(q.Containers, container)
-	}
+	q.Containers, q.Others = s.Target.Divide(s.Update)
 	if o := s.Target.Origin; o != nil {
 		q.Sources = []render.Source{o.SourceFor(q.Current.Tag, q.Current.Digest, q.Proposed.Tag)}
 	}

@@ -127,6 +127,7 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 		return lifecycle.SyncResult{}, err
 	}
 	p.result.PollAfter = lifecycle.Earliest(p.result.PollAfter, r.timeUntilSearch(p))
+	p.result.PollAfter = lifecycle.Earliest(p.result.PollAfter, originRecheck(u))
 	p.result.AfterStatusUpdate = func() { r.slots.wakeNext(ctx) }
 	return conclude(u, p.result), nil
 }
