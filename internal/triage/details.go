@@ -77,9 +77,12 @@ func (p *Planner) ListAllDetails(
 	slices.SortFunc(sorted, func(a, b *candorv1alpha1.Finding) int {
 		return cmp.Or(CompareContainers(a, b), cmp.Compare(a.Name, b.Name))
 	})
-	byFinding := make([][]*Detail, len(sorted))
+	byFinding, byID := make([][]*Detail, len(sorted)), entryIndex{}
 	for n, f := range sorted {
-		details, err := p.ListDetails(ctx, f, recordsOf(f))
+		// There are fewer Records than IDs, and IDs that are almost in order need few comparisons.
+		records := slices.Clone(recordsOf(f))
+		slices.SortFunc(records, CompareRecords)
+		details, err := p.listDetails(ctx, f, records, byID)
 		if err != nil {
 			return nil, err
 		}
@@ -87,19 +90,28 @@ func (p *Planner) ListAllDetails(
 		for i := range details {
 			byFinding[n][i] = &details[i]
 		}
-		slices.SortFunc(byFinding[n], func(a, b *Detail) int { return cmp.Or(CompareRecords(a.Record, b.Record), cmp.Compare(a.ID, b.ID)) })
+		slices.SortStableFunc(byFinding[n], compareDetails)
 	}
 	return slices.DeleteFunc(byFinding, func(details []*Detail) bool { return len(details) == 0 }), nil
 }
 
+func compareDetails(a, b *Detail) int {
+	return cmp.Or(CompareRecords(a.Record, b.Record), cmp.Compare(a.ID, b.ID))
+}
+
 // ListDetails returns a Detail for each ID in records, which must belong to f. Without a report, it uses the entries that f stores.
 func (p *Planner) ListDetails(ctx context.Context, f *candorv1alpha1.Finding, records []*Record) ([]Detail, error) {
+	return p.listDetails(ctx, f, records, entryIndex{})
+}
+
+// listDetails overwrites byID, which many Findings can therefore use in turn.
+func (p *Planner) listDetails(ctx context.Context, f *candorv1alpha1.Finding, records []*Record, byID entryIndex) ([]Detail, error) {
 	entries, image, err := p.readEntries(ctx, f)
 	if err != nil {
 		return nil, err
 	}
 	isOpen := verify.IsOpen(outcomeOf(f))
-	byID := indexEntries(entries)
+	byID.reset(entries)
 	count := 0
 	for _, r := range records {
 		count += len(r.IDs)
@@ -147,9 +159,11 @@ func (p *Planner) ListDetails(ctx context.Context, f *candorv1alpha1.Finding, re
 	return details, nil
 }
 
-// indexEntries groups entries by the history.Key of their ID.
-func indexEntries(entries []findings.Entry) map[string][]findings.Entry {
-	byID := make(map[string][]findings.Entry, len(entries))
+// entryIndex groups entries by the history.Key of their ID.
+type entryIndex map[string][]findings.Entry
+
+func (byID entryIndex) reset(entries []findings.Entry) {
+	clear(byID)
 	for i := range entries {
 		if key := history.Key(entries[i].ID); byID[key] == nil {
 			byID[key] = entries[i : i+1 : i+1] // most IDs have one entry, which is then not copied
@@ -157,7 +171,6 @@ func indexEntries(entries []findings.Entry) map[string][]findings.Entry {
 			byID[key] = append(byID[key], entries[i])
 		}
 	}
-	return byID
 }
 
 // listStoredEntries returns the entries in f's evidence. Only its upgrade plan stores their ecosystems.

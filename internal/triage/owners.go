@@ -142,9 +142,11 @@ func (b Basis) OfOwner(owner string) Basis {
 
 // MedianFixTime returns the median time to fix an ID of any severity in a Window. The boolean is false if no ID was fixed.
 func MedianFixTime(records []*Record, w Window) (time.Duration, bool) {
-	if len(records) == 0 {
-		return 0, false
+	timer := newFixTimer(0)
+	for _, r := range records {
+		if r.IsFixed() {
+			timer.add(r, w)
+		}
 	}
-	t := measureFixTime(records, w)
-	return t.Median, t.Fixed > 0
+	return timer.result().Median, timer.Fixed > 0
 }

@@ -334,8 +334,10 @@ func CompareRecords(a, b *Record) int {
 	if a == b {
 		return 0
 	}
-	return cmp.Or(
-		trueFirst(a.IsCurrent(), b.IsCurrent()), b.ClosedTime.Compare(a.ClosedTime.Time), trueFirst(!a.Suppressed, !b.Suppressed),
-		a.urgencyAt(time.Time{}).Compare(b.urgencyAt(time.Time{})), a.FirstSeenTime.Compare(b.FirstSeenTime.Time),
-	)
+	byState := cmp.Or(
+		trueFirst(a.IsCurrent(), b.IsCurrent()), b.ClosedTime.Compare(a.ClosedTime.Time), trueFirst(!a.Suppressed, !b.Suppressed))
+	if byState != 0 {
+		return byState
+	}
+	return cmp.Or(a.urgencyAt(time.Time{}).Compare(b.urgencyAt(time.Time{})), a.FirstSeenTime.Compare(b.FirstSeenTime.Time))
 }

@@ -84,56 +84,73 @@ func (w Window) HasState(r *Record, state State) bool {
 	}
 }
 
+// counter computes a Tally. The Records of a container must be adjacent.
+type counter struct {
+	state State
+	tally Tally
+	// ids is nil if the distinct IDs are not needed.
+	ids  sets.Set[string]
+	last *Record
+}
+
+func (c *counter) add(r *Record) {
+	if !r.IsInSameContainer(c.last) {
+		c.tally.Containers++
+	}
+	c.last = r
+	c.tally.Occurrences += len(r.IDs)
+	if c.ids != nil {
+		c.tally.Vulnerabilities = c.ids.Insert(r.IDs...).Len()
+	}
+}
+
+// count returns a Tally for each state. It makes one pass, because reading the Records from memory takes longer than judging them.
+func (w Window) count(records []*Record, needsIDs bool, states ...State) map[State]Tally {
+	counters := make([]counter, len(states))
+	for i, state := range states {
+		counters[i].state = state
+		if needsIDs {
+			counters[i].ids = sets.New[string]()
+		}
+	}
+	for _, r := range records {
+		for i := range counters {
+			if w.HasState(r, counters[i].state) {
+				counters[i].add(r)
+			}
+		}
+	}
+	tallies := map[State]Tally{}
+	for _, c := range counters {
+		tallies[c.state] = c.tally
+	}
+	return tallies
+}
+
 // Count counts the Records that are in a state. The Records of a container must be adjacent.
 func (w Window) Count(records []*Record, state State) Tally {
-	ids := sets.New[string]()
-	tally := w.count(records, state, func(r *Record) { ids.Insert(r.IDs...) })
-	tally.Vulnerabilities = len(ids)
-	return tally
+	return w.count(records, true, state)[state]
 }
 
 // CountOccurrences is like Count without the distinct IDs, which take most of the time.
 func (w Window) CountOccurrences(records []*Record, state State) Tally {
-	return w.count(records, state, func(*Record) {})
-}
-
-func (w Window) count(records []*Record, state State, visit func(*Record)) Tally {
-	var tally Tally
-	var last *Record
-	for _, r := range records {
-		if !w.HasState(r, state) {
-			continue
-		}
-		if !r.IsInSameContainer(last) {
-			tally.Containers++
-		}
-		tally.Occurrences += len(r.IDs)
-		last = r
-		visit(r)
-	}
-	return tally
+	return w.count(records, false, state)[state]
 }
 
 // Totals has a Tally for each State. Open includes Exploited, Overdue and LastKnown.
 type Totals struct{ Open, Exploited, Overdue, LastKnown, Suppressed, New, Fixed Tally }
 
 // Totals counts Records. Those of a container must be adjacent.
-func (w Window) Totals(records []*Record) Totals { return newTotals(records, w.Count) }
+func (w Window) Totals(records []*Record) Totals { return w.totals(records, true) }
 
 // OccurrenceTotals is like Totals without the distinct IDs.
-func (w Window) OccurrenceTotals(records []*Record) Totals {
-	return newTotals(records, w.CountOccurrences)
-}
+func (w Window) OccurrenceTotals(records []*Record) Totals { return w.totals(records, false) }
 
-func newTotals(records []*Record, count func([]*Record, State) Tally) Totals {
+func (w Window) totals(records []*Record, needsIDs bool) Totals {
+	t := w.count(records, needsIDs, StateOpen, StateExploited, StateOverdue, StateLastKnown, StateSuppressed, StateNew, StateFixed)
 	return Totals{
-		Open:       count(records, StateOpen),
-		Exploited:  count(records, StateExploited),
-		Overdue:    count(records, StateOverdue),
-		LastKnown:  count(records, StateLastKnown),
-		Suppressed: count(records, StateSuppressed),
-		New:        count(records, StateNew),
-		Fixed:      count(records, StateFixed),
+		Open: t[StateOpen], Exploited: t[StateExploited], Overdue: t[StateOverdue], LastKnown: t[StateLastKnown],
+		Suppressed: t[StateSuppressed], New: t[StateNew], Fixed: t[StateFixed],
 	}
 }
 
@@ -177,22 +194,25 @@ func Summarize(records []*Record, w Window) Summary {
 		s.Days = append(s.Days, Day{Time: t})
 	}
 	slices.Reverse(s.Days)
-	var byRank [len(Counts{})][]*Record
+	var byRank [len(Counts{})]*fixTimer
 	var lastKnown []*Record
 	for _, r := range records {
 		if !r.IsPresentDuring(w.Start, w.End) {
 			continue
 		}
-		byRank[r.Rank] = append(byRank[r.Rank], r)
+		if byRank[r.Rank] == nil {
+			byRank[r.Rank] = newFixTimer(r.Rank)
+		}
+		byRank[r.Rank].add(r, w)
 		if r.IsLastKnown {
 			lastKnown = append(lastKnown, r)
 		}
 		addToDays(s.Days, r)
 	}
 	s.OfLastKnown = w.Totals(lastKnown)
-	for _, sameRank := range slices.Backward(byRank[:]) {
-		if len(sameRank) > 0 {
-			s.FixTimes = append(s.FixTimes, measureFixTime(sameRank, w))
+	for _, timer := range slices.Backward(byRank[:]) {
+		if timer != nil {
+			s.FixTimes = append(s.FixTimes, timer.result())
 		}
 	}
 	return s
@@ -211,34 +231,45 @@ func addToDays(days []Day, r *Record) {
 	}
 }
 
-// measureFixTime requires at least one Record, and Records of the same rank.
-func measureFixTime(records []*Record, w Window) FixTime {
-	result, fixed := FixTime{Rank: records[0].Rank}, map[time.Duration]int{}
-	for _, r := range records {
-		hasDeadline := !r.Deadline.Due.IsZero()
-		if allowed := r.Deadline.Due.Sub(r.Deadline.Start); hasDeadline && !r.IsExploited {
-			result.MinDeadline, result.MaxDeadline = min(cmp.Or(result.MinDeadline, allowed), allowed), max(result.MaxDeadline, allowed)
-		}
-		if !r.IsFixedDuring(w.Start, w.End) {
-			continue
-		}
-		result.Fixed += len(r.IDs)
-		fixed[r.TimeToFix()] += len(r.IDs)
-		if hasDeadline {
-			result.WithDeadline += len(r.IDs)
-			if !r.ClosedTime.After(r.Deadline.Due) {
-				result.OnTime += len(r.IDs)
-			}
+// fixTimer computes a FixTime.
+type fixTimer struct {
+	FixTime
+	// durations holds the number of IDs that took each time.
+	durations map[time.Duration]int
+}
+
+func newFixTimer(rank findings.Rank) *fixTimer {
+	return &fixTimer{FixTime{Rank: rank}, map[time.Duration]int{}}
+}
+
+func (t *fixTimer) add(r *Record, w Window) {
+	hasDeadline := !r.Deadline.Due.IsZero()
+	if hasDeadline && !r.IsExploited {
+		allowed := r.Deadline.Due.Sub(r.Deadline.Start)
+		t.MinDeadline, t.MaxDeadline = min(cmp.Or(t.MinDeadline, allowed), allowed), max(t.MaxDeadline, allowed)
+	}
+	if !r.IsFixedDuring(w.Start, w.End) {
+		return
+	}
+	t.Fixed += len(r.IDs)
+	t.durations[r.TimeToFix()] += len(r.IDs)
+	if hasDeadline {
+		t.WithDeadline += len(r.IDs)
+		if !r.ClosedTime.After(r.Deadline.Due) {
+			t.OnTime += len(r.IDs)
 		}
 	}
-	seen := 0
-	for _, duration := range slices.Sorted(maps.Keys(fixed)) {
-		for _, middle := range []int{(result.Fixed - 1) / 2, result.Fixed / 2} { // equal if the number is odd
-			if seen <= middle && middle < seen+fixed[duration] {
+}
+
+func (t *fixTimer) result() FixTime {
+	result, seen := t.FixTime, 0
+	for _, duration := range slices.Sorted(maps.Keys(t.durations)) {
+		for _, middle := range []int{(t.Fixed - 1) / 2, t.Fixed / 2} { // equal if the number is odd
+			if seen <= middle && middle < seen+t.durations[duration] {
 				result.Median += duration / 2
 			}
 		}
-		seen += fixed[duration]
+		seen += t.durations[duration]
 	}
 	return result
 }

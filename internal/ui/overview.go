@@ -72,6 +72,8 @@ func buildOverview(_ context.Context, v *view) (any, error) {
 }
 
 func (v *view) computeOverview() overviewPage {
+	todos := make(chan todo, 1)
+	go func() { todos <- v.listTodo() }() // takes as long as the rest
 	records, w := v.listRecords(), v.window()
 	first := w.Recent
 	for _, r := range records {
@@ -82,20 +84,21 @@ func (v *view) computeOverview() overviewPage {
 	if first.After(w.Start) { // Candor has no data about earlier days
 		w.Start = first
 	}
-	return overviewPage{summarize(records, w, "this week"), todoSection{v.listTodo()}, v.listTotalsTables(records, w)}
+	summary, tables := summarize(records, w, "this week"), v.listTotalsTables(records, w)
+	return overviewPage{summary, todoSection{<-todos}, tables}
 }
 
 // listRecords returns the Records of the selected vulnerabilities, sorted by container.
 func (v *view) listRecords() []*triage.Record {
-	var records []*triage.Record
+	var byFinding [][]*triage.Record
 	for _, x := range v.indexes {
 		for _, details := range x.details {
 			if f := details[0].Finding; v.includes(f) {
-				records = append(records, x.recordsOf(f)...)
+				byFinding = append(byFinding, x.recordsOf(f))
 			}
 		}
 	}
-	return slices.DeleteFunc(records, func(r *triage.Record) bool { return !r.IsVulnerability })
+	return slices.DeleteFunc(slices.Concat(byFinding...), func(r *triage.Record) bool { return !r.IsVulnerability })
 }
 
 // recordsOf returns the distinct Records of the details, in their order.

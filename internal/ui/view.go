@@ -194,10 +194,13 @@ func (v *view) selectDetails(includes func(*triage.Detail) bool) []*triage.Detai
 }
 
 func (v *view) appendSelected(to []*triage.Detail, byFinding [][]*triage.Detail, includes func(*triage.Detail) bool) []*triage.Detail {
-	for _, details := range byFinding {
-		if !v.includes(details[0].Finding) {
-			continue
-		}
+	selected := slices.DeleteFunc(slices.Clone(byFinding), func(details []*triage.Detail) bool { return !v.includes(details[0].Finding) })
+	size := 0
+	for _, details := range selected {
+		size += len(details)
+	}
+	to = slices.Grow(to, size) // growing in steps would allocate five times as much
+	for _, details := range selected {
 		for _, d := range details {
 			if includes(d) {
 				to = append(to, d)

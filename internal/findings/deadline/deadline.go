@@ -5,7 +5,6 @@
 package deadline
 
 import (
-	"iter"
 	"slices"
 	"time"
 
@@ -117,10 +116,12 @@ func SeedStart(policies []candorv1alpha1.SignalPolicy, f *candorv1alpha1.Finding
 // severityPeriod returns the earliest period for an entry that has the given severity. fixStart is zero if the entry has no fix.
 func severityPeriod(policies []candorv1alpha1.SignalPolicy, f *candorv1alpha1.Finding, severity candorv1alpha1.Severity, start, fixStart time.Time) Period {
 	var period Period
-	for d := range deadlinesFor(policies, f, severity) {
-		if d.StartWhen == candorv1alpha1.DeadlineStartFixAvailable {
+	for i := range policies {
+		switch d := deadlinesOf(&policies[i], f, severity); {
+		case d == nil:
+		case d.StartWhen == candorv1alpha1.DeadlineStartFixAvailable:
 			period = period.orEarlier(newPeriod(fixStart, daysFor(d, severity)))
-		} else {
+		default:
 			period = period.orEarlier(newPeriod(start, daysFor(d, severity)))
 		}
 	}
@@ -129,23 +130,21 @@ func severityPeriod(policies []candorv1alpha1.SignalPolicy, f *candorv1alpha1.Fi
 
 func exploitedPeriod(policies []candorv1alpha1.SignalPolicy, f *candorv1alpha1.Finding, start time.Time) Period {
 	var period Period
-	for d := range deadlinesFor(policies, f, f.Status.Severity) {
-		period = period.orEarlier(newPeriod(start, d.ExploitedDays))
+	for i := range policies {
+		if d := deadlinesOf(&policies[i], f, f.Status.Severity); d != nil {
+			period = period.orEarlier(newPeriod(start, d.ExploitedDays))
+		}
 	}
 	return period
 }
 
-// deadlinesFor yields the deadlines of the policies that select f's entries of the given severity.
-func deadlinesFor(policies []candorv1alpha1.SignalPolicy, f *candorv1alpha1.Finding, severity candorv1alpha1.Severity) iter.Seq[*candorv1alpha1.Deadlines] {
-	return func(yield func(*candorv1alpha1.Deadlines) bool) {
-		for i := range policies {
-			p := &policies[i]
-			isSelected := slices.Contains(p.Spec.Providers, f.Spec.Source.Provider) && findings.RankOf(string(severity)) >= policy.MinRankFor(p, f)
-			if p.Spec.Deadlines != nil && p.DeletionTimestamp.IsZero() && isSelected && !yield(p.Spec.Deadlines) {
-				return
-			}
-		}
+// deadlinesOf returns p's deadlines if p selects f's entries of the given severity, and otherwise nil.
+func deadlinesOf(p *candorv1alpha1.SignalPolicy, f *candorv1alpha1.Finding, severity candorv1alpha1.Severity) *candorv1alpha1.Deadlines {
+	isSelected := slices.Contains(p.Spec.Providers, f.Spec.Source.Provider) && findings.RankOf(string(severity)) >= policy.MinRankFor(p, f)
+	if !isSelected || !p.DeletionTimestamp.IsZero() {
+		return nil
 	}
+	return p.Spec.Deadlines
 }
 
 func newPeriod(start time.Time, days int32) Period {

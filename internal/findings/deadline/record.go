@@ -58,7 +58,7 @@ func Record(
 func listApplying(policies []candorv1alpha1.SignalPolicy, f *candorv1alpha1.Finding) []candorv1alpha1.Deadlines {
 	var applying []candorv1alpha1.Deadlines
 	for i := range policies {
-		for selected := range deadlinesFor(policies[i:i+1], f, f.Status.Severity) {
+		if selected := deadlinesOf(&policies[i], f, f.Status.Severity); selected != nil {
 			d := *selected
 			for rank, days := range map[findings.Rank]*int32{findings.Low: &d.LowDays, findings.Medium: &d.MediumDays, findings.High: &d.HighDays} {
 				if rank < policy.MinRankFor(&policies[i], f) {

@@ -174,18 +174,22 @@ func pinnedDigest(image string) string {
 }
 
 func containerImage(pod *corev1.Pod, name string) (string, bool) {
-	for _, c := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
-		if c.Name == name {
-			return c.Image, true
+	for _, containers := range [][]corev1.Container{pod.Spec.InitContainers, pod.Spec.Containers} {
+		for i := range containers {
+			if containers[i].Name == name {
+				return containers[i].Image, true
+			}
 		}
 	}
 	return "", false
 }
 
 func containerStatus(pod *corev1.Pod, name string) corev1.ContainerStatus {
-	for _, status := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
-		if status.Name == name {
-			return status
+	for _, statuses := range [][]corev1.ContainerStatus{pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses} {
+		for i := range statuses {
+			if statuses[i].Name == name {
+				return statuses[i]
+			}
 		}
 	}
 	return corev1.ContainerStatus{}
