@@ -20,7 +20,6 @@ import (
 	"golang.org/x/sync/singleflight"
 	"golang.org/x/time/rate"
 	lru "k8s.io/apimachinery/pkg/util/cache"
-	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/clock"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -37,7 +36,7 @@ const (
 	retryHint  = " To check again now, set the " + candorv1alpha1.AnnotationRetry + " annotation to a new value."
 	// maxPauses is the maximum number of accounts for which the Client remembers a rate limit.
 	maxPauses = 1024
-	// maxCachedImages is the maximum number of images whose platforms the Client remembers.
+	// maxCachedImages is the maximum number of images whose platforms and dates the Client remembers.
 	maxCachedImages = 1024
 	// maxPageRetries is how often the request for a later page of tags is repeated after HTTP 429.
 	maxPageRetries = 3
@@ -58,9 +57,9 @@ type Client struct {
 	// pageRetryDelay is the time between two requests for a throttled page of tags.
 	pageRetryDelay time.Duration
 	tags           *sizedcache.Cache[string, tagList]
-	// platforms holds the results of ListPlatforms, each of which costs a pull.
-	platforms *sizedcache.Cache[string, sets.Set[string]]
-	listings  singleflight.Group
+	// images holds the results of ReadImage, each of which costs a pull.
+	images   *sizedcache.Cache[string, Image]
+	listings singleflight.Group
 }
 
 type account struct {
@@ -73,7 +72,7 @@ func NewClient(transport http.RoundTripper, c clock.PassiveClock, count func(cod
 	return &Client{
 		transport: transport, clock: c, count: count, limiter: rate.NewLimiter(requestsPerSecond, requestBurst),
 		pauses: lru.NewLRUExpireCacheWithClock(maxPauses, c), pageRetryDelay: 2 * time.Second,
-		tags: sizedcache.New[string, tagList](maxCachedTagBytes), platforms: sizedcache.New[string, sets.Set[string]](maxCachedImages),
+		tags: sizedcache.New[string, tagList](maxCachedTagBytes), images: sizedcache.New[string, Image](maxCachedImages),
 	}
 }
 

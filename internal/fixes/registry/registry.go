@@ -14,6 +14,7 @@ import (
 	"regexp"
 	"strings"
 	"sync/atomic"
+	"time"
 
 	"github.com/google/go-containerregistry/pkg/authn"
 	"github.com/google/go-containerregistry/pkg/name"
@@ -109,56 +110,69 @@ func needsGet(err error) bool {
 	return err != nil && (statusOf(err) == http.StatusMethodNotAllowed || strings.Contains(err.Error(), "response did not include"))
 }
 
-// ListPlatforms returns an image's platforms, such as "linux/arm64". The result is empty if the image does not exist. Callers must not
-// modify it.
-func (r *Repository) ListPlatforms(ctx context.Context, digest string) (sets.Set[string], error) {
-	key := r.cacheKey() + "@" + digest
-	if names, isCached := r.client.platforms.Get(key); isCached {
-		return names, nil
-	}
-	platforms, err := r.readPlatforms(ctx, digest)
-	if statusOf(err) == http.StatusNotFound {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, classify(r.name, err)
-	}
-	names := sets.New[string]()
-	for _, p := range platforms {
-		if p != nil && p.OS != "" && p.OS != "unknown" { // attestations have the platform unknown/unknown
-			names.Insert(p.OS + "/" + p.Architecture)
-		}
-	}
-	r.client.platforms.Add(key, names, 1)
-	return names, nil
+// Image is what an image states about itself.
+type Image struct {
+	// Platforms holds names such as "linux/arm64". It is nil if the image does not exist. Callers must not modify it.
+	Platforms sets.Set[string]
+	// Created is zero if the image states no build date.
+	Created time.Time
 }
 
-func (r *Repository) readPlatforms(ctx context.Context, digest string) ([]*v1.Platform, error) {
+// ListPlatforms returns the Platforms of ReadImage.
+func (r *Repository) ListPlatforms(ctx context.Context, digest string) (sets.Set[string], error) {
+	image, err := r.ReadImage(ctx, digest)
+	return image.Platforms, err
+}
+
+// ReadImage returns an image's platforms and build date. It costs up to two pulls, unless the result is cached.
+func (r *Repository) ReadImage(ctx context.Context, digest string) (Image, error) {
+	key := r.cacheKey() + "@" + digest
+	if image, isCached := r.client.images.Get(key); isCached {
+		return image, nil
+	}
+	image, err := r.downloadImage(ctx, digest)
+	if statusOf(err) == http.StatusNotFound {
+		return Image{}, nil
+	}
+	if err != nil {
+		return Image{}, classify(r.name, err)
+	}
+	r.client.images.Add(key, image, 1)
+	return image, nil
+}
+
+func (r *Repository) downloadImage(ctx context.Context, digest string) (Image, error) {
 	if !validDigest.MatchString(digest) {
-		return nil, invalidReference("digest", digest)
+		return Image{}, invalidReference("digest", digest)
 	}
 	descriptor, err := r.puller.Get(ctx, r.name.Digest(digest))
 	if err != nil {
-		return nil, err
+		return Image{}, err
 	}
-	if descriptor.MediaType.IsIndex() {
-		index, err := v1.ParseIndexManifest(bytes.NewReader(descriptor.Manifest))
-		if err != nil {
-			return nil, err
-		}
-		var platforms []*v1.Platform
-		for _, manifest := range index.Manifests {
-			platforms = append(platforms, manifest.Platform)
-		}
-		return platforms, nil
+	if !descriptor.MediaType.IsIndex() {
+		return readSingle(descriptor)
 	}
-	image, err := descriptor.Image()
+	index, err := v1.ParseIndexManifest(bytes.NewReader(descriptor.Manifest))
 	if err != nil {
-		return nil, err
+		return Image{}, err
 	}
-	config, err := image.ConfigFile()
-	if err != nil {
-		return nil, err
+	var platforms []*v1.Platform
+	for _, manifest := range index.Manifests {
+		platforms = append(platforms, manifest.Platform)
 	}
-	return []*v1.Platform{config.Platform()}, nil
+	created, err := r.readBuildDate(ctx, index)
+	return Image{Platforms: namePlatforms(platforms...), Created: created}, err
 }
+
+func namePlatforms(platforms ...*v1.Platform) sets.Set[string] {
+	names := sets.New[string]()
+	for _, p := range platforms {
+		if isRunnable(p) {
+			names.Insert(p.OS + "/" + p.Architecture)
+		}
+	}
+	return names
+}
+
+// isRunnable is false for an attestation, which has the platform unknown/unknown.
+func isRunnable(p *v1.Platform) bool { return p != nil && p.OS != "" && p.OS != "unknown" }

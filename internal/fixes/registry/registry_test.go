@@ -350,3 +350,48 @@ func TestTheReservedPullsAreLeftToTheNodes(t *testing.T) {
 	g.Expect(repository.CheckPulls(t.Context(), image.Digest, 49)).To(Succeed(), "the manifest was pulled once")
 	g.Expect(*parsePulls(http.Header{"Ratelimit-Limit": {"600"}, "Ratelimit-Remaining": {"3"}})).To(BeZero())
 }
+
+func TestAnImageStatesItsBuildDate(t *testing.T) {
+	created := time.Date(2026, 10, 1, 9, 30, 0, 0, time.UTC)
+	for name, test := range map[string]struct {
+		architectures []string
+		blobStatus    int
+		want          time.Time
+		fails         bool
+	}{
+		"one platform":       {nil, 0, created, false},
+		"an index":           {[]string{"amd64", "arm64"}, 0, created, false},
+		"a blocked download": {[]string{"amd64", "arm64"}, http.StatusForbidden, time.Time{}, false},
+		"an outage":          {[]string{"amd64", "arm64"}, http.StatusBadGateway, time.Time{}, true},
+		"a rate limit":       {[]string{"amd64", "arm64"}, http.StatusTooManyRequests, time.Time{}, true},
+	} {
+		g := NewWithT(t)
+		server, c, _ := setUp(t)
+		pushed, err := server.Push("web", "1.0.1", registryserver.Image{Architectures: test.architectures, Created: created})
+		g.Expect(err).NotTo(HaveOccurred())
+		server.Intercept(func(w http.ResponseWriter, r *http.Request) bool {
+			isRefused := test.blobStatus != 0 && strings.Contains(r.URL.Path, "/blobs/")
+			if isRefused {
+				w.WriteHeader(test.blobStatus)
+			}
+			return isRefused
+		})
+		repository, err := c.Open(t.Context(), pushed, PullSecret{})
+		g.Expect(err).NotTo(HaveOccurred())
+		image, err := repository.ReadImage(t.Context(), pushed.Digest)
+		g.Expect(err != nil).To(Equal(test.fails), name)
+		g.Expect(image.Created).To(BeTemporally("==", test.want), name)
+		g.Expect(image.Platforms.Has("linux/amd64")).To(Equal(!test.fails), name)
+	}
+}
+
+func TestADeletedTagIsNeitherListedNorResolved(t *testing.T) {
+	g := NewWithT(t)
+	server, c, _ := setUp(t)
+	pushed, err := server.Push("web", "1.0.1", registryserver.Image{})
+	g.Expect(errors.Join(err, server.DeleteTag("web", "1.0.1"))).To(Succeed())
+	g.Expect(listTags(t, c, server, nil)).To(ConsistOf("1.0.0"))
+	repository, err := c.Open(t.Context(), pushed, PullSecret{})
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(repository.Resolve(t.Context(), "1.0.1")).To(BeEmpty())
+}

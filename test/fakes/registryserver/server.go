@@ -17,6 +17,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/google/go-containerregistry/pkg/name"
 	"github.com/google/go-containerregistry/pkg/registry"
@@ -36,6 +37,8 @@ type Image struct {
 	Vulnerabilities []any
 	// Architectures defaults to amd64. An image with several architectures is pushed as an index.
 	Architectures []string
+	// Created is the build date in the image's configuration. If it is zero, the image states no credible date.
+	Created time.Time
 	// IsBroken makes the scan fail, which leaves no report.
 	IsBroken bool
 }
@@ -130,6 +133,18 @@ func (s *Server) AddTags(repository string, tags ...string) {
 	s.tags[repository] = slices.Compact(slices.Sorted(slices.Values(slices.Concat(s.tags[repository], tags))))
 }
 
+// DeleteTag removes a tag, as a publisher does who withdraws a release. Its image remains available by digest.
+func (s *Server) DeleteTag(repository, tag string) error {
+	reference, err := name.NewTag(s.direct.Listener.Addr().String() + "/" + repository + ":" + tag)
+	if err != nil {
+		return err
+	}
+	s.mu.Lock()
+	s.tags[repository] = slices.DeleteFunc(slices.Clone(s.tags[repository]), func(listed string) bool { return listed == tag })
+	s.mu.Unlock()
+	return remote.Delete(reference)
+}
+
 // Push pushes an image with a new digest.
 func (s *Server) Push(repository, tag string, image Image) (candorv1alpha1.Artifact, error) {
 	artifact := candorv1alpha1.Artifact{Registry: s.Host, Repository: repository, Tag: tag}
@@ -150,6 +165,7 @@ func (s *Server) Push(repository, tag string, image Image) (candorv1alpha1.Artif
 	}
 	for _, architecture := range image.Architectures {
 		config := &v1.ConfigFile{OS: "linux", Architecture: architecture, Author: serial, RootFS: v1.RootFS{Type: "layers"}}
+		config.Created.Time = image.Created
 		single, err := mutate.ConfigFile(empty.Image, config)
 		if err != nil {
 			return artifact, err
