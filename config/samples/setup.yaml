@@ -35,6 +35,7 @@ spec:
 
   # For pull requests, store a token that can write contents and pull requests. Then uncomment "fixes", and name your repository.
   # For a self-hosted server, add "provider" (github, gitlab or gitea), and change allowedGitHosts above.
+  # A new image waits for 72 hours, unless it removes an exploited vulnerability.
   #   kubectl create secret generic candor-git -n candor-system --from-file=token=token.txt
   #
-  # fixes: {mode: PullRequest, scope: Minor, repositories: [github.com/YOU/deploy]}
+  # fixes: {mode: PullRequest, scope: Minor, repositories: [github.com/YOU/deploy], rules: {minimumAgeHours: 72}}

@@ -50,12 +50,13 @@ type Fixes struct {
 	// +optional
 	RegistrySecretRef *SecretReference `json:"registrySecretRef,omitempty"`
 
-	// rules lists the images and charts that Candor ignores, and the conventions that its pull requests follow.
+	// rules lists the images and charts that Candor ignores, the minimum age of new images, and the conventions for pull requests.
 	// +optional
 	Rules *FixRules `json:"rules,omitempty"`
 }
 
-// FixRules adapts proposals and pull requests to a team's conventions. Only ignore affects pull requests that are already open.
+// FixRules adapts proposals and pull requests to a team's conventions. Only ignore and minimumAgeHours affect pull requests that are
+// already open.
 type FixRules struct {
 	// ignore lists the images and charts that get no proposal, such as "postgres", "ghcr.io/shop/*" or "cert-manager". Each item is the name
 	// of a chart, or of an image without a tag. A name without a registry matches in every registry. "*" matches any characters but "/", and
@@ -66,6 +67,13 @@ type FixRules struct {
 	// +kubebuilder:validation:items:MaxLength=256
 	// +kubebuilder:validation:items:XValidation:rule="self.matches('^([a-z0-9*.-]+:[0-9]+/)?[a-z0-9_.*-]+(/[a-z0-9_.*-]+)*$')",message="write the lowercase name of a chart or an image, such as postgres or ghcr.io/shop/*, without a scheme, tag or digest"
 	Ignore []string `json:"ignore,omitempty"`
+
+	// minimumAgeHours is the age that an image must have before Candor proposes it, unless it removes an exploited vulnerability. The age
+	// counts from when Candor first saw the digest, or from the build date if the digest was there at the first search. Defaults to 0.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	// +kubebuilder:validation:Maximum=2160
+	MinimumAgeHours *int32 `json:"minimumAgeHours,omitempty"`
 
 	// labels lists the labels for new pull requests. On Gitea, the labels must exist, and the token needs the scope write:issue.
 	// +optional
@@ -160,7 +168,7 @@ type ClusterFixes struct {
 	// +optional
 	OmitVulnerabilities bool `json:"omitVulnerabilities,omitempty"`
 
-	// rules lists the images and charts that Candor ignores, and the conventions that its pull requests follow.
+	// rules lists the images and charts that Candor ignores, the minimum age of new images, and the conventions for pull requests.
 	// +optional
 	Rules *FixRules `json:"rules,omitempty"`
 }

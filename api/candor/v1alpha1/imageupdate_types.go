@@ -125,15 +125,17 @@ type Verdict string
 // Verdicts.
 const (
 	// VerdictBetter means that the candidate removes vulnerabilities, and adds none that is exploited or as severe as those it removes.
+	// It also adds no more HIGH or CRITICAL ones than it removes.
 	VerdictBetter Verdict = "Better"
 	// VerdictTradeOff means that the candidate adds a serious vulnerability, but none that is exploited, and clearly removes more than it
 	// adds. A person must decide.
 	VerdictTradeOff Verdict = "TradeOff"
-	// VerdictRejected means that the candidate removes no vulnerabilities, adds too many or an exploited one, or lacks a required platform.
+	// VerdictRejected means that the candidate removes no vulnerabilities, adds too many or an exploited one, lacks a required platform,
+	// or is a far older build than the running image.
 	VerdictRejected Verdict = "Rejected"
 	// VerdictUnknown means that the scanner did not scan or could not read one of the two images.
 	VerdictUnknown Verdict = "Unknown"
-	// VerdictSkipped means that the candidate was not scanned, because a preferred one removes all vulnerabilities that have a fix.
+	// VerdictSkipped means that the candidate was not scanned, because a preferred one is good enough.
 	VerdictSkipped Verdict = "Skipped"
 )
 
@@ -203,6 +205,17 @@ type VulnerabilitySet struct {
 	Top []Vulnerability `json:"top,omitempty"`
 }
 
+// BuildDates has the dates that the publisher states for two images. If a candidate replaces several images, they are the latest dates.
+type BuildDates struct {
+	// candidateTime is the build date of the candidate. This field is unset if the image has no credible date.
+	// +optional
+	CandidateTime metav1.Time `json:"candidateTime,omitzero"`
+
+	// runningTime is the build date of the running image. This field is unset if the image has no credible date.
+	// +optional
+	RunningTime metav1.Time `json:"runningTime,omitzero"`
+}
+
 // Candidate is another image in the repository of the running image.
 type Candidate struct {
 	// tag is the candidate's tag. It equals spec.image.tag if that tag was pushed again.
@@ -228,6 +241,19 @@ type Candidate struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=15
 	Companions []ImageChange `json:"companions,omitempty"`
+
+	// firstSeenTime is the time when Candor first saw the digest. This field is unset if the digest was there at the first search.
+	// +optional
+	FirstSeenTime metav1.Time `json:"firstSeenTime,omitzero"`
+
+	// buildDates is set once Candor has read the images from the registry, which it does before a scan.
+	// +optional
+	BuildDates *BuildDates `json:"buildDates,omitempty"`
+
+	// minimumAgeTime is the time when the candidate reaches the policy's fixes.rules.minimumAgeHours. Candor removes this field at that
+	// time. Until then, it proposes the candidate only if that removes an exploited vulnerability.
+	// +optional
+	MinimumAgeTime metav1.Time `json:"minimumAgeTime,omitzero"`
 
 	// verdict is Better, TradeOff, Rejected, Unknown or Skipped. This field is unset while the candidate awaits a scan.
 	// +optional
@@ -270,6 +296,12 @@ type Candidate struct {
 	// removed contains the selected, unsuppressed vulnerabilities that only the running image has.
 	// +optional
 	Removed *VulnerabilitySet `json:"removed,omitempty"`
+
+	// removedHashes identifies all vulnerabilities that a Better or TradeOff candidate removes from spec.image. The format is internal to
+	// Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=65536
+	RemovedHashes string `json:"removedHashes,omitempty"`
 
 	// remaining contains the selected, unsuppressed vulnerabilities that both images have.
 	// +optional
@@ -345,6 +377,10 @@ type RegistryCheck struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	VariantTag string `json:"variantTag,omitempty"`
+
+	// partialList is true if the registry does not list the running tag, or lists no other tag, as a pull-through cache does.
+	// +optional
+	PartialList bool `json:"partialList,omitempty"`
 
 	// nextTime is the time of the next search. To search earlier, set the candor.dev/retry annotation to a new value.
 	// +required
@@ -461,6 +497,8 @@ const (
 	UpdateTradeOff ImageUpdateState = "TradeOff"
 	// UpdatePullRequestOpen means that a pull request is open, and that status.tradeOff is unset.
 	UpdatePullRequestOpen ImageUpdateState = "PullRequestOpen"
+	// UpdateTooNew means that a better image is younger than the policy's fixes.rules.minimumAgeHours, and that no pull request is open.
+	UpdateTooNew ImageUpdateState = "TooNew"
 	// UpdateNoBetterImage means that Candor compared candidates, and rejected all of them.
 	UpdateNoBetterImage ImageUpdateState = "NoBetterImage"
 	// UpdateNoCandidates means that the search found nothing to compare.
@@ -515,7 +553,7 @@ type Advice struct {
 
 // ImageUpdateStatus is the current state of an ImageUpdate.
 type ImageUpdateStatus struct {
-	// state is Scanning, Proposed, TradeOff, PullRequestOpen, NoBetterImage, NoCandidates, Ignored, Unknown or Obsolete.
+	// state is Scanning, Proposed, TradeOff, PullRequestOpen, TooNew, NoBetterImage, NoCandidates, Ignored, Unknown or Obsolete.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="State"
 	// +optional
 	State ImageUpdateState `json:"state,omitempty"`
@@ -543,8 +581,14 @@ type ImageUpdateStatus struct {
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Candidates"
 	// +optional
 	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=3
+	// +kubebuilder:validation:MaxItems=8
 	Candidates []Candidate `json:"candidates,omitempty"`
+
+	// searchedScope is the widest scope in which a search has succeeded: Patch or Minor. A digest that a later search in this scope finds is
+	// new, whatever its build date.
+	// +optional
+	// +kubebuilder:validation:MaxLength=16
+	SearchedScope string `json:"searchedScope,omitempty"`
 
 	// origin is the Flux or Argo CD resource that deploys the workloads. Candor reads it again when the workloads change, and at least
 	// every 6 hours.

@@ -69,6 +69,8 @@ type Query struct {
 	Scope      candorv1alpha1.UpdateScope
 	// Pinned, if set, is a version that remains a candidate even if newer ones exist.
 	Pinned string
+	// Kept is like Pinned, but the version gets the last place.
+	Kept string
 	// WasReproduced is true if an earlier search has shown that the chart sets the image, even if the values contain its tag.
 	WasReproduced bool
 	// Retry is the retry annotation. Refresh is true if the versions must be listed again.
@@ -298,6 +300,7 @@ func (s *search) findCandidates(ctx context.Context, chart usedChart) (*Result, 
 	if i := slices.IndexFunc(newer, func(v charts.Version) bool { return v.Version == s.Pinned }); i > 0 {
 		newer = slices.Concat(newer[i:i+1], newer[:i], newer[i+1:])
 	}
+	newer = imageupdate.KeepWithin(newer, imageupdate.MaxCandidates, func(v charts.Version) bool { return v.Version == s.Kept })
 	for _, v := range newer[:min(len(newer), maxTriedVersions)] {
 		if len(result.Candidates) == imageupdate.MaxCandidates {
 			break

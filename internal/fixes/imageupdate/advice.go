@@ -106,6 +106,11 @@ func AdviseVariant(tag string) *candorv1alpha1.Advice {
 		"Try the newer tag %s. Its suffix can select another base image or runtime, so Candor has not scanned it.", tag)
 }
 
+// AdviseOriginalRegistry extends the advice to rebuild, for a registry that may not list all tags.
+func AdviseOriginalRegistry(rebuild *candorv1alpha1.Advice) *candorv1alpha1.Advice {
+	return newAdvice(rebuild.Action, "%s If the registry is a cache, first look for a newer tag in the original registry.", rebuild.Message)
+}
+
 // AdviseRebuild returns the advice for an image that has the given vulnerabilities and no better tag. A report does not show who builds
 // the image, so the advice covers both cases.
 func AdviseRebuild(entries []findings.Entry) *candorv1alpha1.Advice {

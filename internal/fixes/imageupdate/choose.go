@@ -51,8 +51,9 @@ func withSharedPullRequest(u *candorv1alpha1.ImageUpdate, others []*candorv1alph
 }
 
 // Choose returns the proposal or trade-off for a status whose candidates all have verdicts. Among equally good candidates, the first one wins.
+// A candidate that waits for the minimum age is never chosen.
 func Choose(status *candorv1alpha1.ImageUpdateStatus) *candorv1alpha1.Candidate {
-	gains := listGains(status)
+	gains := slices.DeleteFunc(listGains(status), func(c *candorv1alpha1.Candidate) bool { return mustWait(status, c) })
 	if i := slices.IndexFunc(gains, func(c *candorv1alpha1.Candidate) bool { return c.Version() == PinnedTag(status) }); i >= 0 {
 		pinned := gains[i]
 		gains = slices.DeleteFunc(gains, func(c *candorv1alpha1.Candidate) bool { return !canReplace(status.PullRequest, c, pinned) })
@@ -66,7 +67,11 @@ func Choose(status *candorv1alpha1.ImageUpdateStatus) *candorv1alpha1.Candidate 
 	byBenefit := func(a, b *candorv1alpha1.Candidate) int {
 		return slices.Compare(benefit(status, a), benefit(status, b))
 	}
-	return slices.MaxFunc(gains, byBenefit).DeepCopy()
+	best := slices.MaxFunc(gains, byBenefit)
+	if awaited := Awaited(status); awaited != nil && status.PullRequest.Declines(best) && !status.PullRequest.Declines(awaited) {
+		return nil // the wait is the next step
+	}
+	return best.DeepCopy()
 }
 
 // listGains returns the candidates that a scan supports. A failed scan must not close a pull request, so the pinned candidate then keeps
@@ -147,6 +152,7 @@ func benefit(status *candorv1alpha1.ImageUpdateStatus, c *candorv1alpha1.Candida
 		penalty(lacksDraft(status.PullRequest, c)),
 		c.Removed.Exploited,
 		penalty(isTradeOff(c)),
+		penalty(isYoung(c)),
 		removed.Critical - added.Critical,
 		removed.High - added.High,
 		removed.Medium - added.Medium,

@@ -17,8 +17,26 @@ import (
 
 // Describe returns a sentence about u's proposal, such as "nginx 1.27.1 → 1.27.5 removes 31 vulnerabilities, 2 of them exploited, and adds
 // none." The proposal or the trade-off must be set.
-func Describe(u *candorv1alpha1.ImageUpdate) string {
-	image, proposal := u.Spec.Image, u.Status.Offer()
+func Describe(u *candorv1alpha1.ImageUpdate) string { return DescribeCandidate(u, u.Status.Offer()) }
+
+// EarlyNote is the sentence that marks a candidate for which IsProposedEarly is true.
+const EarlyNote = "The image is new: it is younger than the minimum age, but a fix for an exploited vulnerability does not wait."
+
+// DescribeCandidate is like Describe for any of u's candidates that has been compared.
+func DescribeCandidate(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) string {
+	if IsProposedEarly(c) {
+		return describeChange(u, c) + " " + EarlyNote
+	}
+	return describeChange(u, c)
+}
+
+// DescribeWait returns a sentence about a candidate for which IsWaiting is true.
+func DescribeWait(c *candorv1alpha1.Candidate) string {
+	return fmt.Sprintf("%s is younger than fixes.rules.minimumAgeHours allows.", nameCandidate(c))
+}
+
+func describeChange(u *candorv1alpha1.ImageUpdate, proposal *candorv1alpha1.Candidate) string {
+	image := u.Spec.Image
 	if proposal.Chart != nil {
 		chart := proposal.Chart
 		return fmt.Sprintf("%s %s → %s %s", chart.Name, chart.CurrentVersion, chart.Version, describeChartEffect(proposal))

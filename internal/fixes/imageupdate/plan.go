@@ -22,7 +22,7 @@ type Plan struct {
 }
 
 // PlanScan decides which candidates are worth a scan. The most promising one is scanned alone, because it usually makes the others
-// needless. others is as for ChooseFor.
+// needless. Those after the first MaxCandidates are scanned only if none of the first is an update. others is as for ChooseFor.
 func PlanScan(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.ImageUpdate, now time.Time) Plan {
 	u = withSharedPullRequest(u, others)
 	switch {
@@ -42,7 +42,13 @@ func PlanScan(u *candorv1alpha1.ImageUpdate, others []*candorv1alpha1.ImageUpdat
 // planWithout returns the plan after the outdated verdicts have been removed.
 func planWithout(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.Candidate) bool) Plan {
 	plan := Plan{Candidates: slices.Clone(u.Status.Candidates)}
-	order := orderByPromise(&u.Status)
+	for i, c := range plan.Candidates {
+		if IsFarOlder(c) && len(Pairs(c)) > 0 {
+			plan.Candidates[i] = rejectFarOlder(c)
+		}
+	}
+	first, spare := orderByPromise(&u.Status)
+	order := slices.Concat(first, spare)
 	for place, i := range order {
 		c := &plan.Candidates[i]
 		if c.Verdict == candorv1alpha1.VerdictSkipped || isOutdated(*c) {
@@ -53,6 +59,8 @@ func planWithout(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.C
 		}
 		sufficient := slices.IndexFunc(order[:place], func(j int) bool { return makesNeedless(plan.Candidates[j], *c) })
 		failed := slices.IndexFunc(order[:place], func(j int) bool { return makesFutile(plan.Candidates[j], *c) })
+		preferred := slices.IndexFunc(first, func(j int) bool { return isPreferred(plan.Candidates[j], *c) })
+		isSpare := place >= len(first)
 		switch {
 		case sufficient >= 0:
 			c.Verdict = candorv1alpha1.VerdictSkipped
@@ -61,6 +69,10 @@ func planWithout(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.C
 		case failed >= 0:
 			tried := plan.Candidates[order[failed]]
 			c.Verdict, c.Reason, c.Message = tried.Verdict, tried.Reason, tried.Message
+		case isSpare && preferred >= 0:
+			c.Verdict = candorv1alpha1.VerdictSkipped
+			c.Message = fmt.Sprintf("%s was not scanned, because %s is preferred.", nameCandidate(c), plan.Candidates[first[preferred]].Version())
+		case isSpare && len(plan.Due) > 0 && slices.Contains(first, plan.Due[0]): // the pending verdicts come first
 		case !slices.Contains(plan.Due, order[0]):
 			plan.Due = append(plan.Due, i)
 		}
@@ -68,28 +80,37 @@ func planWithout(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.C
 	return plan
 }
 
-// orderByPromise returns the indexes of the candidates whose verdicts need a scan: the pinned one first, and the declined ones last.
-func orderByPromise(status *candorv1alpha1.ImageUpdateStatus) []int {
+// orderByPromise returns the indexes of the candidates whose verdicts need a scan: the pinned one first, and the declined ones last. Those
+// that do not fit in the first MaxCandidates are spare.
+func orderByPromise(status *candorv1alpha1.ImageUpdateStatus) (first, spare []int) {
 	var pinned, open, declined []int
 	for i := range status.Candidates {
 		switch c := &status.Candidates[i]; {
-		case len(Pairs(*c)) == 0:
+		case len(Pairs(*c)) == 0, IsFarOlder(*c):
 		case c.Version() == PinnedTag(status):
 			pinned = append(pinned, i)
+		case len(pinned)+len(open)+len(declined) >= MaxCandidates:
+			spare = append(spare, i)
 		case status.PullRequest.Declines(c):
 			declined = append(declined, i)
 		default:
 			open = append(open, i)
 		}
 	}
-	return slices.Concat(pinned, open, declined)
+	return slices.Concat(pinned, open, declined), spare
+}
+
+// isPreferred reports whether c is an update that is available no later than a spare candidate.
+func isPreferred(c, spare candorv1alpha1.Candidate) bool {
+	return c.Verdict.IsGain() && !isYounger(c, spare)
 }
 
 // makesNeedless reports whether c leaves nothing to gain in the images that other replaces. Another version may have dropped an exploited
 // package that has no fix.
 func makesNeedless(c, other candorv1alpha1.Candidate) bool {
 	isBetter := c.Verdict == candorv1alpha1.VerdictBetter
-	return isBetter && c.RemovesAllFixable && c.Remaining.Exploited == 0 && replacedBy(c).IsSuperset(replacedBy(other))
+	leavesNothing := isBetter && c.RemovesAllFixable && c.Remaining.Exploited == 0
+	return leavesNothing && !isYounger(c, other) && replacedBy(c).IsSuperset(replacedBy(other))
 }
 
 // makesFutile reports whether c's scan has failed on a running image that other must be compared with too.

@@ -18,8 +18,12 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// MaxCandidates is the maximum number of candidates for one image.
-const MaxCandidates = 3
+const (
+	// MaxCandidates is the maximum number of candidates that are scanned for an image if one of them is an update.
+	MaxCandidates = 3
+	// MaxTags is the maximum number of candidates that a search among tags finds.
+	MaxTags = 6
+)
 
 // maxVariantDigits tells the version of a runtime, such as 22 or 312, from a date.
 const maxVariantDigits = 3
@@ -40,6 +44,9 @@ var (
 	namedBuild = regexp.MustCompile(`^(?:(.*[-_.]build[-_.]?)(\d{1,6})|(.*[-_.](?:build|v)?)(20\d\d[01]\d[0-3]\d(?:\d{4}|\d{6})?))($|[-_].*)`)
 	// timestamp matches a date and a time such as -20260105T0930Z, which then form one build number.
 	timestamp = regexp.MustCompile(`^([-_]20\d{6})[-_T](\d{4}|\d{6})Z?\b`)
+	// openShiftBuild matches the start of a suffix such as -202406131906.p0.g3a1c9f2.assembly.stream.el9. The number after the build time
+	// describes the source, and changes between releases.
+	openShiftBuild = regexp.MustCompile(`^(-20\d{10})\.p\d\b`)
 	// commitHash matches a part of a suffix such as -a1b2c3d, -ga1b2c3d or -sha-a1b2c3d.
 	commitHash = regexp.MustCompile(`([-_.]g?)[0-9a-f]{7,40}($|[-_.])`)
 	// rebuildNumber matches the end of a suffix such as -debian-12-r9 or -ls275.
@@ -85,6 +92,7 @@ func parseVersion(tag string) (version, bool) {
 	}
 	suffix = preRelease.ReplaceAllString(suffix, "$1")
 	suffix = timestamp.ReplaceAllString(suffix, "$1$2")
+	suffix = openShiftBuild.ReplaceAllString(suffix, "$1-p")
 	if build := buildNumber.FindStringSubmatch(suffix); build != nil {
 		parts, suffix = append(parts, build[2], build[3]), build[1]+"#"+build[4]
 		v.mayHaveVariantNumber = build[1] == "-" && len(build[2]) <= maxVariantDigits
@@ -194,6 +202,18 @@ func NewerTags(image candorv1alpha1.Artifact, tags []string, scope candorv1alpha
 		newer = slices.Concat(newer[i:i+1], newer[:i], newer[i+1:])
 	}
 	return newer
+}
+
+// ExplainPartialList returns a sentence if a registry's tags look like those of a pull-through cache, and otherwise an empty string.
+func ExplainPartialList(running string, tags []string) string {
+	switch {
+	case !slices.Contains(tags, running):
+		return "The registry does not list the running tag, so it may be a cache that omits newer tags too."
+	case len(tags) == 1:
+		return "The registry lists only the running tag, as a pull-through cache does, so newer tags may exist."
+	default:
+		return ""
+	}
 }
 
 // NewerVariant returns the newest release in scope whose suffix differs from that of image's tag only in higher numbers, or an empty

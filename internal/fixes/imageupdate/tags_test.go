@@ -172,3 +172,25 @@ func TestATagFloatsUnlessItNamesAVersionOrABuild(t *testing.T) {
 		NewWithT(t).Expect(IsFloating(candorv1alpha1.Artifact{Tag: tag, Digest: "sha256:1"})).To(Equal(want), tag)
 	}
 }
+
+func TestOpenShiftTagsAreOrderedByTheirBuildTime(t *testing.T) {
+	const (
+		older   = "v4.16.0-202401011200.p0.g1111111.assembly.stream.el9"
+		running = "v4.16.0-202406131906.p0.g3a1c9f2.assembly.stream.el9"
+		newer   = "v4.16.0-202503121138.p0.gb07e6d4.assembly.stream.el9"
+		newest  = "v4.16.0-202511040921.p2.g0425618.assembly.stream.el9"
+		minor   = "v4.17.0-202410011200.p0.gc0ffee1.assembly.stream.el9"
+	)
+	others := " v4.16 " + newer + "-source v4.16.0-202512011200.p0.gb07e6d4.assembly.stream.el8"
+	tags := strings.Join([]string{older, running, newer, newest, minor}, " ") + others
+	checkNewerTags(t, []tagsTest{
+		{"ose-cli:" + running, "", tags, newest + " " + newer},
+		{"ose-cli:" + running, "Minor", tags, newest + " " + minor + " " + newer},
+	})
+}
+
+func TestAListWithoutOtherTagsOrTheRunningOneMayBePartial(t *testing.T) {
+	for tags, want := range map[string]string{"1.0": "lists only", "": "does not list", "0.9 1.1": "does not list", "0.9 1.0": "^$"} {
+		NewWithT(t).Expect(ExplainPartialList("1.0", strings.Fields(tags))).To(MatchRegexp(want), tags)
+	}
+}

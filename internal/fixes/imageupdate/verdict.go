@@ -57,10 +57,10 @@ func (b Baseline) Judge(c candorv1alpha1.Candidate, report *findings.Report) can
 }
 
 // Judge returns c with the verdict on all of its images. comparisons corresponds to Changes. One image must lose a vulnerability. If any
-// image adds a serious one, the sum over all images decides between a trade-off and a rejection.
+// image adds a serious one, or if all together add too many, the sum over all images decides between a trade-off and a rejection.
 func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.Candidate {
 	c = WithoutVerdict(c)
-	var sum difference
+	var sum, own difference
 	var seriousImage int
 	var filter policy.Filter
 	overdue := sets.New[string]()
@@ -81,6 +81,10 @@ func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.
 		sum.remaining = append(sum.remaining, d.remaining...)
 		sum.added = append(sum.added, d.added...)
 		sum.accepted = append(sum.accepted, d.accepted...)
+		if replacesOwnImage(&c, i) {
+			own.removed = append(own.removed, d.removed...)
+			own.remaining = append(own.remaining, d.remaining...)
+		}
 		if d.isMoreSerious(sum) {
 			sum.serious, seriousImage = d.serious, i
 		}
@@ -94,13 +98,14 @@ func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.
 	if len(sum.accepted) > 0 {
 		c.AddedSuppressed = summarize(sum.accepted)
 	}
+	removed, added := summarizeAsRated(sum.removed, filter), summarizeAsRated(sum.added, filter)
 	switch {
 	case len(sum.removed) == 0:
 		c.Verdict = candorv1alpha1.VerdictRejected
 		c.Message = describeNoGain(&c)
-	case sum.serious == nil:
+	case sum.serious == nil && countSevere(added) <= countSevere(removed):
 		c.Verdict = candorv1alpha1.VerdictBetter
-	case isClearGain(summarizeAsRated(sum.removed, filter), summarizeAsRated(sum.added, filter)):
+	case sum.serious == nil, isClearGain(removed, added):
 		c.Verdict = candorv1alpha1.VerdictTradeOff
 	default:
 		c.Verdict = candorv1alpha1.VerdictRejected
@@ -108,9 +113,39 @@ func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.
 	}
 	if c.Verdict.IsGain() {
 		c.RemovesAllFixable = !slices.ContainsFunc(comparisons, Comparison.leavesFixable)
+		c.RemovedHashes = encodeRemovals(own)
 		c.Message = describeGain(&c)
 	}
 	return c
+}
+
+// countSevere returns the number of HIGH and CRITICAL vulnerabilities.
+func countSevere(set *candorv1alpha1.VulnerabilitySet) int32 {
+	return set.BySeverity.Critical + set.BySeverity.High
+}
+
+// DemoteLopsided returns c as a trade-off if it is Better, although its stored counts show that it adds more HIGH or CRITICAL
+// vulnerabilities than it removes. The counts do not show how the policy rates a vulnerability without a severity, so c gets the benefit of
+// the doubt.
+func DemoteLopsided(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
+	if isCountedBetter(c) && countSevere(c.Added) > countSevere(c.Removed)+c.Removed.BySeverity.Unknown {
+		c.Verdict = candorv1alpha1.VerdictTradeOff
+		c.Message = describeGain(&c)
+	}
+	return c
+}
+
+// MayBeLopsided reports whether only another scan can decide the doubt that DemoteLopsided leaves.
+func MayBeLopsided(c candorv1alpha1.Candidate) bool {
+	if !isCountedBetter(c) {
+		return false
+	}
+	mayRemoveCritical := c.Removed.BySeverity.Critical+c.Removed.BySeverity.Unknown > 0 // otherwise, a severe addition was never Better
+	return mayRemoveCritical && countSevere(c.Added)+c.Added.BySeverity.Unknown > countSevere(c.Removed)
+}
+
+func isCountedBetter(c candorv1alpha1.Candidate) bool {
+	return c.Verdict == candorv1alpha1.VerdictBetter && c.Removed != nil && c.Added != nil
 }
 
 // isClearGain reports whether a candidate that adds a serious vulnerability is still worth a person's decision.
@@ -148,6 +183,7 @@ func Reweigh(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
 func WithoutVerdict(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
 	return candorv1alpha1.Candidate{
 		Tag: c.Tag, Digest: c.Digest, Chart: c.Chart, Companions: c.Companions, RunningIn: c.RunningIn, PlatformsHash: c.PlatformsHash,
+		FirstSeenTime: c.FirstSeenTime, BuildDates: c.BuildDates, MinimumAgeTime: c.MinimumAgeTime,
 	}
 }
 

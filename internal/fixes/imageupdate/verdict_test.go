@@ -181,3 +181,43 @@ func TestASuppressedVulnerabilityIsNoAdditionUnlessItIsExploited(t *testing.T) {
 		HaveField("Verdict", candorv1alpha1.VerdictBetter), HaveField("Message", HaveSuffix("adds none, apart from 1 suppressed (1 critical)."))))
 	g.Expect(baseline.Judge(candorv1alpha1.Candidate{}, newReport("alpine", "KEV2/LOW/x")).Verdict).To(Equal(candorv1alpha1.VerdictRejected))
 }
+
+func TestABetterCandidateAddsNoMoreSevereVulnerabilitiesThanItRemoves(t *testing.T) {
+	for _, test := range []struct{ before, after, unrated, want string }{
+		{"CRITICAL-1", "HIGH-8", "", "Better"},
+		{"CRITICAL-1", "HIGH-8 HIGH-9", "", "TradeOff"},
+		{"CRITICAL-1 HIGH-1", "HIGH-8 HIGH-9", "", "Better"},
+		{"CRITICAL-1 MEDIUM-1", "HIGH-8 HIGH-9", "", "TradeOff"},
+		{"CRITICAL-1", "MEDIUM-8 MEDIUM-9", "", "Better"},
+		{"CRITICAL-1", "UNKNOWN-8 UNKNOWN-9", "", "Better"},
+		{"CRITICAL-1", "UNKNOWN-8 UNKNOWN-9", "HIGH", "TradeOff"},
+		{"CRITICAL-1 UNKNOWN-1", "HIGH-8 HIGH-9", "", "TradeOff"},
+		{"CRITICAL-1 UNKNOWN-1", "HIGH-8 HIGH-9", "HIGH", "Better"},
+	} {
+		g := NewWithT(t)
+		c := judgeIDs(reportWith(test.before), reportWith(test.after), policy.Filter{UnknownRank: findings.RankOf(test.unrated)})
+		g.Expect(c.Verdict).To(BeEquivalentTo(test.want), "%+v", test)
+		g.Expect(DemoteLopsided(c)).To(Equal(c), "%+v", test)
+
+		c.Verdict = candorv1alpha1.VerdictBetter // as version 0.7.0 has judged it
+		stored := DemoteLopsided(c)
+		isDecided := !strings.Contains(test.before+test.after, "UNKNOWN")
+		g.Expect(MayBeLopsided(stored)).To(Equal(!isDecided), "%+v", test)
+		if isDecided {
+			g.Expect(stored.Verdict).To(BeEquivalentTo(test.want), "%+v", test)
+		}
+	}
+}
+
+func TestAReleaseGetsCreditOnlyForItsOwnImage(t *testing.T) {
+	g := NewWithT(t)
+	chart := &candorv1alpha1.ChartUpdate{Images: []candorv1alpha1.ImageChange{
+		{To: candorv1alpha1.Artifact{Digest: "front"}}, {To: candorv1alpha1.Artifact{Digest: "worker"}},
+	}}
+	comparisons := []Comparison{{newBaseline("alpine"), newReport("alpine", "B/HIGH/zlib")}, {newBaseline("alpine"), newReport("alpine", "")}}
+	for own, want := range map[string][]bool{"front": {true, false}, "worker": {true, true}, "unchanged": {false, false}} {
+		removals, isStored := RemovalsOf(new(Judge(candorv1alpha1.Candidate{Digest: own, Chart: chart}, comparisons)))
+		g.Expect(isStored).To(BeTrue())
+		g.Expect([]bool{removals.Has("A"), removals.Has("B")}).To(Equal(want), own)
+	}
+}

@@ -283,7 +283,8 @@ spec:
                       rule: self.all(r, r.find('^(https?://)?[^/]+') == self[0].find('^(https?://)?[^/]+'))
                   rules:
                     description: rules lists the images and charts that Candor ignores,
-                      and the conventions that its pull requests follow.
+                      the minimum age of new images, and the conventions for pull
+                      requests.
                     properties:
                       branchPrefix:
                         description: |-
@@ -325,6 +326,14 @@ spec:
                         maxItems: 16
                         type: array
                         x-kubernetes-list-type: atomic
+                      minimumAgeHours:
+                        description: |-
+                          minimumAgeHours is the age that an image must have before Candor proposes it, unless it removes an exploited vulnerability. The age
+                          counts from when Candor first saw the digest, or from the build date if the digest was there at the first search. Defaults to 0.
+                        format: int32
+                        maximum: 2160
+                        minimum: 0
+                        type: integer
                       signOff:
                         description: |-
                           signOff is the identity in the Signed-off-by line of new commits, such as "Candor <candor@example.com>". It is also their author,

@@ -428,6 +428,24 @@ spec:
                         format is internal to Candor.
                       maxLength: 64
                       type: string
+                    buildDates:
+                      description: buildDates is set once Candor has read the images
+                        from the registry, which it does before a scan.
+                      properties:
+                        candidateTime:
+                          description: candidateTime is the build date of the candidate.
+                            This field is unset if the image has no credible date.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        runningTime:
+                          description: runningTime is the build date of the running
+                            image. This field is unset if the image has no credible
+                            date.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                      type: object
                     chart:
                       description: |-
                         chart is set if a Helm chart sets the image. tag and digest then describe the image that this version of the chart sets, and the
@@ -609,9 +627,23 @@ spec:
                       maxLength: 160
                       minLength: 1
                       type: string
+                    firstSeenTime:
+                      description: firstSeenTime is the time when Candor first saw
+                        the digest. This field is unset if the digest was there at
+                        the first search.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
                     message:
                       description: message explains the verdict.
                       maxLength: 512
+                      type: string
+                    minimumAgeTime:
+                      description: |-
+                        minimumAgeTime is the time when the candidate reaches the policy's fixes.rules.minimumAgeHours. Candor removes this field at that
+                        time. Until then, it proposes the candidate only if that removes an exploited vulnerability.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     missingPlatforms:
                       description: |-
@@ -817,6 +849,12 @@ spec:
                       required:
                       - total
                       type: object
+                    removedHashes:
+                      description: |-
+                        removedHashes identifies all vulnerabilities that a Better or TradeOff candidate removes from spec.image. The format is internal to
+                        Candor.
+                      maxLength: 65536
+                      type: string
                     removesAllFixable:
                       description: removesAllFixable is true if the verdict is Better
                         or TradeOff, and none of the remaining vulnerabilities has
@@ -892,7 +930,7 @@ spec:
                   - digest
                   - tag
                   type: object
-                maxItems: 3
+                maxItems: 8
                 type: array
                 x-kubernetes-list-type: atomic
               conditions:
@@ -1290,6 +1328,24 @@ spec:
                       to Candor.
                     maxLength: 64
                     type: string
+                  buildDates:
+                    description: buildDates is set once Candor has read the images
+                      from the registry, which it does before a scan.
+                    properties:
+                      candidateTime:
+                        description: candidateTime is the build date of the candidate.
+                          This field is unset if the image has no credible date.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                      runningTime:
+                        description: runningTime is the build date of the running
+                          image. This field is unset if the image has no credible
+                          date.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                    type: object
                   chart:
                     description: |-
                       chart is set if a Helm chart sets the image. tag and digest then describe the image that this version of the chart sets, and the
@@ -1467,9 +1523,23 @@ spec:
                     maxLength: 160
                     minLength: 1
                     type: string
+                  firstSeenTime:
+                    description: firstSeenTime is the time when Candor first saw the
+                      digest. This field is unset if the digest was there at the first
+                      search.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                    type: string
                   message:
                     description: message explains the verdict.
                     maxLength: 512
+                    type: string
+                  minimumAgeTime:
+                    description: |-
+                      minimumAgeTime is the time when the candidate reaches the policy's fixes.rules.minimumAgeHours. Candor removes this field at that
+                      time. Until then, it proposes the candidate only if that removes an exploited vulnerability.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   missingPlatforms:
                     description: |-
@@ -1675,6 +1745,12 @@ spec:
                     required:
                     - total
                     type: object
+                  removedHashes:
+                    description: |-
+                      removedHashes identifies all vulnerabilities that a Better or TradeOff candidate removes from spec.image. The format is internal to
+                      Candor.
+                    maxLength: 65536
+                    type: string
                   removesAllFixable:
                     description: removesAllFixable is true if the verdict is Better
                       or TradeOff, and none of the remaining vulnerabilities has a
@@ -1980,6 +2056,11 @@ spec:
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
+                  partialList:
+                    description: partialList is true if the registry does not list
+                      the running tag, or lists no other tag, as a pull-through cache
+                      does.
+                    type: boolean
                   releaseHash:
                     description: releaseHash lets Candor detect that the spec of a
                       chart's release or source has changed. The format is internal
@@ -2099,9 +2180,15 @@ spec:
                 format: date-time
                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
+              searchedScope:
+                description: |-
+                  searchedScope is the widest scope in which a search has succeeded: Patch or Minor. A digest that a later search in this scope finds is
+                  new, whatever its build date.
+                maxLength: 16
+                type: string
               state:
                 description: state is Scanning, Proposed, TradeOff, PullRequestOpen,
-                  NoBetterImage, NoCandidates, Ignored, Unknown or Obsolete.
+                  TooNew, NoBetterImage, NoCandidates, Ignored, Unknown or Obsolete.
                 maxLength: 64
                 type: string
               tradeOff:
@@ -2305,6 +2392,24 @@ spec:
                       to Candor.
                     maxLength: 64
                     type: string
+                  buildDates:
+                    description: buildDates is set once Candor has read the images
+                      from the registry, which it does before a scan.
+                    properties:
+                      candidateTime:
+                        description: candidateTime is the build date of the candidate.
+                          This field is unset if the image has no credible date.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                      runningTime:
+                        description: runningTime is the build date of the running
+                          image. This field is unset if the image has no credible
+                          date.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                    type: object
                   chart:
                     description: |-
                       chart is set if a Helm chart sets the image. tag and digest then describe the image that this version of the chart sets, and the
@@ -2482,9 +2587,23 @@ spec:
                     maxLength: 160
                     minLength: 1
                     type: string
+                  firstSeenTime:
+                    description: firstSeenTime is the time when Candor first saw the
+                      digest. This field is unset if the digest was there at the first
+                      search.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                    type: string
                   message:
                     description: message explains the verdict.
                     maxLength: 512
+                    type: string
+                  minimumAgeTime:
+                    description: |-
+                      minimumAgeTime is the time when the candidate reaches the policy's fixes.rules.minimumAgeHours. Candor removes this field at that
+                      time. Until then, it proposes the candidate only if that removes an exploited vulnerability.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   missingPlatforms:
                     description: |-
@@ -2690,6 +2809,12 @@ spec:
                     required:
                     - total
                     type: object
+                  removedHashes:
+                    description: |-
+                      removedHashes identifies all vulnerabilities that a Better or TradeOff candidate removes from spec.image. The format is internal to
+                      Candor.
+                    maxLength: 65536
+                    type: string
                   removesAllFixable:
                     description: removesAllFixable is true if the verdict is Better
                       or TradeOff, and none of the remaining vulnerabilities has a

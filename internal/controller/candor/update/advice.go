@@ -130,8 +130,14 @@ func (r *Reconciler) adviseRebuild(ctx context.Context, u *candorv1alpha1.ImageU
 		return nil, nil
 	}
 	advice := imageupdate.AdviseRebuild(wanted)
-	if check := u.Status.RegistryCheck; advice.Action == candorv1alpha1.AdviceRebuild && check != nil && check.VariantTag != "" {
+	switch check := u.Status.RegistryCheck; {
+	case advice.Action != candorv1alpha1.AdviceRebuild || check == nil:
+		return advice, nil
+	case check.VariantTag != "":
 		return imageupdate.AdviseVariant(check.VariantTag), nil
+	case check.PartialList:
+		return imageupdate.AdviseOriginalRegistry(advice), nil
+	default:
+		return advice, nil
 	}
-	return advice, nil
 }

@@ -115,6 +115,7 @@ func (r *Reconciler) runChartSearch(ctx context.Context, u *candorv1alpha1.Image
 func storeChartSearch(p *progress, s chartSearch, next chartupdate.State, now time.Time) {
 	u := p.u
 	p.chartState = next.Chart
+	p.hasSearched = s.IsListed
 	u.Status.Candidates = next.Candidates
 	u.Status.SetOffer(next.Proposal)
 	if s.condition.Reason == "" {
@@ -183,6 +184,7 @@ func (r *Reconciler) findChart(
 		q.Deployed = render.Chart{Name: o.Release.Chart.Name, Version: cmp.Or(o.Release.Chart.Deployed, o.Release.Chart.Version)}
 	}
 	q.Namespace, q.Image, q.Containers, q.Scope = u.Namespace, u.Spec.Image, deployment.Containers, settings.Scope
+	q.Kept = settings.KeptVersion(&u.Status)
 	q.Retry = u.Annotations[candorv1alpha1.AnnotationRetry]
 	last := u.Status.RegistryCheck
 	q.Refresh = last != nil && last.InputsHash != searchInputs(u, settings) // a user expects the current versions

@@ -83,6 +83,10 @@ type progress struct {
 	result   lifecycle.SyncResult
 	// chartState is the value for status.registryCheck, which may not exist until the tags have been searched.
 	chartState candorv1alpha1.ChartState
+	// recheck is the time until a step that does not decide the result must run again, or zero.
+	recheck time.Duration
+	// hasSearched is true if a search for candidates has succeeded.
+	hasSearched bool
 	// isJudged is true if all candidates have a current verdict.
 	isJudged bool
 	// isDone skips the remaining steps.
@@ -113,6 +117,7 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 		r.listCandidates,
 		r.skipIgnoredRelease,
 		r.trackAdditions,
+		r.dateEarlierVerdicts,
 		r.scanCandidates,
 		r.propose,
 	} {
@@ -126,6 +131,7 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 	if err := r.advise(ctx, p); err != nil {
 		return lifecycle.SyncResult{}, err
 	}
+	p.result.PollAfter = lifecycle.Earliest(p.result.PollAfter, p.recheck)
 	p.result.PollAfter = lifecycle.Earliest(p.result.PollAfter, r.timeUntilSearch(p))
 	p.result.PollAfter = lifecycle.Earliest(p.result.PollAfter, originRecheck(u))
 	p.result.AfterStatusUpdate = func() { r.slots.wakeNext(ctx) }
@@ -150,6 +156,8 @@ func conclude(u *candorv1alpha1.ImageUpdate, result lifecycle.SyncResult) lifecy
 		u.Status.State = candorv1alpha1.UpdateObsolete
 	case result.Reason == candorv1alpha1.ReasonScanning:
 		u.Status.State = candorv1alpha1.UpdateScanning
+	case result.Reason == candorv1alpha1.ReasonTooNew:
+		u.Status.State = candorv1alpha1.UpdateTooNew
 	case result.Reason == candorv1alpha1.ReasonNoBetterImage:
 		u.Status.State = candorv1alpha1.UpdateNoBetterImage
 	case result.Reason == candorv1alpha1.ReasonNoCandidates:

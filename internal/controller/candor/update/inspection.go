@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
@@ -38,14 +37,14 @@ func newObstacleKey(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Setting
 	return obstacleKey{u.UID, searchInputs(u, settings), u.Spec.Urgency.Exploited}
 }
 
-// inspectImages checks that the registries have pulls to spare for the containers' images, and checks the platforms of the due candidates.
-// Reading the platforms costs pulls too, so it waits for the scan instead of being part of the search.
+// inspectImages checks that the registries have pulls to spare for the containers' images, and reads the platforms and the build dates of
+// the due candidates. That costs pulls too, so it waits for the scan instead of being part of the search.
 func (r *Reconciler) inspectImages(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, due []int, containers []string) error {
 	ctx, cancel := context.WithTimeout(ctx, inspectionTimeout)
 	defer cancel()
-	platforms := map[candorv1alpha1.Artifact]sets.Set[string]{}
+	read := map[candorv1alpha1.Artifact]registry.Image{}
 	for _, i := range r.planInspections(u, due, containers) {
-		run := func(repository *registry.Repository) error { return i.run(ctx, repository, platforms) }
+		run := func(repository *registry.Repository) error { return i.run(ctx, repository, read) }
 		err := r.withRepository(ctx, u, i.repository, settings, run)
 		if isDeleted := i.hasMissed && isDenied(err); err != nil && !isDeleted {
 			return err
@@ -53,16 +52,24 @@ func (r *Reconciler) inspectImages(ctx context.Context, u *candorv1alpha1.ImageU
 	}
 	for _, i := range due {
 		c := u.Status.Candidates[i]
-		if r.Platforms.IsChecked(c) {
+		if r.isInspected(c) {
 			continue
 		}
-		var images []imageupdate.ImagePlatforms
+		var platforms []imageupdate.ImagePlatforms
+		var dates []imageupdate.ImageDates
 		for _, change := range imageupdate.Changes(u.Spec.Image, c) {
-			images = append(images, imageupdate.ImagePlatforms{Running: platforms[change.From], Offered: platforms[change.To]})
+			from, to := read[change.From], read[change.To]
+			platforms = append(platforms, imageupdate.ImagePlatforms{Running: from.Platforms, Offered: to.Platforms})
+			dates = append(dates, imageupdate.ImageDates{Running: from.Created, Offered: to.Created})
 		}
-		u.Status.Candidates[i] = r.Platforms.Check(c, images)
+		c.BuildDates = imageupdate.NewBuildDates(dates, r.Clock.Now())
+		u.Status.Candidates[i] = r.Platforms.Check(c, platforms)
 	}
 	return nil
+}
+
+func (r *Reconciler) isInspected(c candorv1alpha1.Candidate) bool {
+	return r.Platforms.IsChecked(c) && c.BuildDates != nil
 }
 
 // inspection holds the requests to one repository, which share a token.
@@ -71,7 +78,7 @@ type inspection struct {
 	// scanned is the digest of an image that the scanner will pull, if any.
 	scanned       string
 	reservedPulls int
-	// unchecked lists the images whose platforms are needed.
+	// unchecked lists the images whose platforms and dates are needed.
 	unchecked []candorv1alpha1.Artifact
 	// hasMissed is true once the registry has not found one of them.
 	hasMissed bool
@@ -100,18 +107,19 @@ func (r *Reconciler) planInspections(u *candorv1alpha1.ImageUpdate, due []int, c
 	for _, index := range due {
 		c := u.Status.Candidates[index]
 		for _, change := range imageupdate.Changes(u.Spec.Image, c) {
-			if change.From.Digest != "" && !r.Platforms.IsChecked(c) {
-				from, to := inspectionOf(change.From), inspectionOf(change.To)
-				from.unchecked = append(from.unchecked, change.From)
-				to.unchecked = append(to.unchecked, change.To)
+			for _, image := range []candorv1alpha1.Artifact{change.From, change.To} {
+				if image.Digest != "" && !r.isInspected(c) {
+					i := inspectionOf(image)
+					i.unchecked = append(i.unchecked, image)
+				}
 			}
 		}
 	}
 	return inspections
 }
 
-// run adds to platforms. A missing image counts as a denial, because the registry may show it to the next pull Secret.
-func (i *inspection) run(ctx context.Context, repository *registry.Repository, platforms map[candorv1alpha1.Artifact]sets.Set[string]) error {
+// run adds to read. A missing image counts as a denial, because the registry may show it to the next pull Secret.
+func (i *inspection) run(ctx context.Context, repository *registry.Repository, read map[candorv1alpha1.Artifact]registry.Image) error {
 	if i.scanned != "" {
 		if err := repository.CheckPulls(ctx, i.scanned, i.reservedPulls); err != nil {
 			return err
@@ -119,13 +127,13 @@ func (i *inspection) run(ctx context.Context, repository *registry.Repository, p
 	}
 	var missing error
 	for _, image := range i.unchecked {
-		switch found, err := repository.ListPlatforms(ctx, image.Digest); {
+		switch found, err := repository.ReadImage(ctx, image.Digest); {
 		case err != nil:
 			return err
-		case found == nil:
+		case found.Platforms == nil:
 			missing = repository.MissingTag(image.Tag)
 		default:
-			platforms[image] = found
+			read[image] = found
 		}
 	}
 	i.hasMissed = i.hasMissed || missing != nil

@@ -5,8 +5,10 @@ package update
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -66,6 +68,11 @@ func (r *Reconciler) describeVerdicts(u *candorv1alpha1.ImageUpdate) lifecycle.S
 	}
 	if u.Status.Proposal != nil {
 		return lifecycle.SyncResult{Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonProposed, Message: imageupdate.Describe(u)}
+	}
+	if c := imageupdate.Awaited(&u.Status); c != nil {
+		message := fmt.Sprintf("%s %s The wait ends at %s.",
+			imageupdate.DescribeCandidate(u, c), imageupdate.DescribeWait(c), imageupdate.WaitsUntil(c).Format(time.RFC3339))
+		return lifecycle.SyncResult{Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonTooNew, Message: message}
 	}
 	if !isSetByChart(u) {
 		return r.explainNoProposal(u, candorv1alpha1.ConditionRegistryAvailable, "tag")

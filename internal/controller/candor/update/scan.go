@@ -67,7 +67,7 @@ func (r *Reconciler) syncScan(ctx context.Context, u *candorv1alpha1.ImageUpdate
 		return result, false, err
 	}
 	pollAfter := r.retries.expire(u, r.Clock.Now())
-	due, err := r.planScan(ctx, u)
+	due, err := r.planScan(ctx, u, settings)
 	if err != nil {
 		return lifecycle.SyncResult{}, false, err
 	}
@@ -85,12 +85,13 @@ func isForOtherPolicy(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Setti
 }
 
 // planScan updates the verdicts that need no scan, and returns the indexes of the candidates to scan next.
-func (r *Reconciler) planScan(ctx context.Context, u *candorv1alpha1.ImageUpdate) ([]int, error) {
+func (r *Reconciler) planScan(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) ([]int, error) {
 	others, err := r.listRelease(ctx, u)
 	if err != nil {
 		return nil, err
 	}
 	r.Platforms.Expire(u.Status.Candidates)
+	settings.ApplyMinimumAge(&u.Status, r.Clock.Now()) // the build dates and the verdicts can be new
 	plan := imageupdate.PlanScan(u, others, r.Clock.Now())
 	u.Status.Candidates = plan.Candidates
 	return plan.Due, nil
@@ -128,7 +129,10 @@ func (r *Reconciler) reserveScan(
 		r.slots.leave(u)
 		return r.describeObstacle(u, settings, err)
 	}
-	if slices.ContainsFunc(due, func(i int) bool { return u.Status.Candidates[i].MissingPlatforms != "" }) { // the plan has changed
+	needsNoScan := func(i int) bool {
+		return u.Status.Candidates[i].MissingPlatforms != "" || imageupdate.IsFarOlder(u.Status.Candidates[i])
+	}
+	if slices.ContainsFunc(due, needsNoScan) { // the plan has changed
 		r.slots.join(u)
 		return scanning(waitingMessage, time.Second), nil
 	}
@@ -195,7 +199,7 @@ func (r *Reconciler) continueScan(ctx context.Context, u *candorv1alpha1.ImageUp
 	if len(state.finished) > 0 {
 		r.Metrics.countScan(isComplete)
 	}
-	due, err := r.planScan(ctx, u)
+	due, err := r.planScan(ctx, u, settings)
 	if err != nil {
 		return lifecycle.SyncResult{}, false, err
 	}

@@ -19,8 +19,23 @@ import (
 // searchInterval is the time between two searches for candidates.
 const searchInterval = 6 * time.Hour
 
-// listCandidates searches for versions of the chart that sets the image, or else for tags. The candidates do not change during a scan.
+// listCandidates updates the candidates and their ages.
 func (r *Reconciler) listCandidates(ctx context.Context, p *progress) error {
+	earlier := p.u.Status.Candidates
+	if err := r.searchCandidates(ctx, p); err != nil {
+		return err
+	}
+	if p.hasSearched {
+		if err := r.recordSighting(ctx, p, earlier); err != nil {
+			return err
+		}
+	}
+	p.settings.ApplyMinimumAge(&p.u.Status, r.Clock.Now())
+	return nil
+}
+
+// searchCandidates searches for versions of the chart that sets the image, or else for tags. The candidates do not change during a scan.
+func (r *Reconciler) searchCandidates(ctx context.Context, p *progress) error {
 	u, settings := p.u, p.settings
 	if settings.Namespace == "" {
 		p.result = notReady(candorv1alpha1.ReasonScanForbidden, fixsetup.NoNamespace)

@@ -25,7 +25,7 @@ import (
 const (
 	searchTimeout = 90 * time.Second
 	// maxResolvedTags limits the requests for tags that turn out to be duplicates or deleted.
-	maxResolvedTags = 6
+	maxResolvedTags = imageupdate.MaxTags + 3
 )
 
 // searchRegistry updates the candidates if a search is due. If the search fails, the previous candidates are kept.
@@ -60,10 +60,11 @@ func (r *Reconciler) searchRegistry(ctx context.Context, p *progress) error {
 	case err == nil:
 		condition.Status, condition.Reason, condition.Message = metav1.ConditionTrue, candorv1alpha1.ReasonTagsListed, found.message
 		u.Status.Candidates, next = found.candidates, found.listed.Add(searchInterval)
+		p.hasSearched = true
 	case isFault && !errors.Is(ctx.Err(), context.Canceled):
 		condition.Status, condition.Reason, condition.Message, next = metav1.ConditionFalse, f.Reason, f.Error(), now.Add(f.After)
 		if last != nil && !hasChanged {
-			found.variant = last.VariantTag
+			found.variant, found.isPartial = last.VariantTag, last.PartialList
 		}
 	default:
 		return err
@@ -75,6 +76,7 @@ func (r *Reconciler) searchRegistry(ctx context.Context, p *progress) error {
 	lifecycle.SetCondition(u, now, condition)
 	u.Status.RegistryCheck = p.newCheck(candorv1alpha1.SearchTags, next)
 	u.Status.RegistryCheck.VariantTag = found.variant
+	u.Status.RegistryCheck.PartialList = found.isPartial
 	return nil
 }
 
@@ -87,6 +89,8 @@ type search struct {
 	listed time.Time
 	// variant is the result of NewerVariant.
 	variant string
+	// isPartial is true if the registry may not list all tags.
+	isPartial bool
 }
 
 func findNewerTags(
@@ -100,18 +104,28 @@ func findNewerTags(
 	newer := imageupdate.PreferPatches(u, imageupdate.NewerTags(image, tags, scope))
 	message := fmt.Sprintf("The registry has %s with the same prefix and suffix within the scope %s.",
 		findings.FormatCount(len(newer), "newer tag"), cmp.Or(scope, candorv1alpha1.UpdateScopePatch))
+	if len(newer) > imageupdate.MaxTags {
+		message += fmt.Sprintf(" Candor tries up to %d of them.", imageupdate.MaxTags)
+	}
+	partial := imageupdate.ExplainPartialList(image.Tag, tags)
+	if partial != "" {
+		message += " " + partial
+	}
 	if len(imageupdate.NewerTags(image, tags, candorv1alpha1.UpdateScopeMinor)) > len(newer) {
 		message += " To include newer minor versions, set spec.fixes.scope to Minor in " + settings.Describe() + "."
 	}
 	if i := slices.Index(newer, imageupdate.PinnedTag(&u.Status)); i > 0 {
 		newer = slices.Concat(newer[i:i+1], newer[:i], newer[i+1:])
 	}
+	kept := settings.KeptVersion(&u.Status)
+	newer = imageupdate.KeepWithin(newer, imageupdate.MaxTags, func(tag string) bool { return tag == kept })
 	newer = newer[:min(len(newer), maxResolvedTags)]
 	if image.Digest != "" && !imageupdate.IsPreRelease(image.Tag) { // the tag may have been pushed again
 		newer = append(newer, image.Tag)
 	}
 	candidates, err := resolveCandidates(ctx, repository, u, newer)
-	return search{candidates: candidates, message: message, listed: listed, variant: imageupdate.NewerVariant(image, tags, scope)}, err
+	variant := imageupdate.NewerVariant(image, tags, scope)
+	return search{candidates: candidates, message: message, listed: listed, variant: variant, isPartial: partial != ""}, err
 }
 
 // findRebuild returns the image that a tag such as "16" or "stable" refers to now, unless it is the running image.
@@ -129,7 +143,7 @@ func resolveCandidates(
 	var candidates []candorv1alpha1.Candidate
 	seen := sets.New("", u.Spec.Image.Digest)
 	for _, tag := range tags {
-		if len(candidates) == imageupdate.MaxCandidates {
+		if len(candidates) == imageupdate.MaxTags {
 			break
 		}
 		digest, err := repository.Resolve(ctx, tag)

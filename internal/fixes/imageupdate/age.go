@@ -1,0 +1,123 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// WaitsUntil returns the end of c's wait for the minimum age, or zero if c does not wait. c can be nil. The result can be in the past: only
+// the imageupdate controller ends a wait.
+func WaitsUntil(c *candorv1alpha1.Candidate) time.Time {
+	if c == nil || IsProposedEarly(c) {
+		return time.Time{}
+	}
+	return c.MinimumAgeTime.UTC()
+}
+
+// IsWaiting reports whether c must not be proposed or merged yet. c can be nil.
+func IsWaiting(c *candorv1alpha1.Candidate) bool { return !WaitsUntil(c).IsZero() }
+
+// IsProposedEarly reports whether c is younger than the minimum age, but does not wait because it removes an exploited vulnerability. c can
+// be nil.
+func IsProposedEarly(c *candorv1alpha1.Candidate) bool {
+	return c != nil && isYoung(c) && c.Verdict.IsGain() && removedBy(c).Exploited > 0
+}
+
+func isYoung(c *candorv1alpha1.Candidate) bool { return !c.MinimumAgeTime.IsZero() }
+
+// isYounger reports whether c reaches the minimum age after other.
+func isYounger(c, other candorv1alpha1.Candidate) bool {
+	return c.MinimumAgeTime.After(other.MinimumAgeTime.Time)
+}
+
+// Awaited returns the better candidate whose wait ends first, or nil if none waits. Declined ones come last.
+func Awaited(status *candorv1alpha1.ImageUpdateStatus) *candorv1alpha1.Candidate {
+	var waiting []*candorv1alpha1.Candidate
+	for i := range status.Candidates {
+		if c := &status.Candidates[i]; c.Verdict.IsGain() && IsWaiting(c) {
+			waiting = append(waiting, c)
+		}
+	}
+	if len(waiting) == 0 {
+		return nil
+	}
+	return slices.MinFunc(waiting, func(a, b *candorv1alpha1.Candidate) int {
+		byDecline := cmp.Compare(penalty(status.PullRequest.Declines(b)), penalty(status.PullRequest.Declines(a)))
+		return cmp.Or(byDecline, WaitsUntil(a).Compare(WaitsUntil(b)))
+	})
+}
+
+func (s *Settings) minimumAge() time.Duration {
+	rules := ptr.Deref(s.Rules, candorv1alpha1.FixRules{})
+	return time.Duration(ptr.Deref(rules.MinimumAgeHours, 0)) * time.Hour
+}
+
+// KeptVersion returns the version that a search must keep among the candidates, or an empty string. Otherwise, frequent releases would
+// displace each candidate before it is old enough.
+func (s *Settings) KeptVersion(status *candorv1alpha1.ImageUpdateStatus) string {
+	kept := cmp.Or(status.Offer(), Awaited(status))
+	if kept == nil || s.minimumAge() == 0 {
+		return ""
+	}
+	return kept.Version()
+}
+
+// KeepWithin returns items, in which the first one that isKept accepts is among the first n.
+func KeepWithin[T any](items []T, n int, isKept func(T) bool) []T {
+	i := slices.IndexFunc(items, isKept)
+	if i < n {
+		return items
+	}
+	return slices.Concat(items[:n-1], items[i:i+1], items[n-1:i], items[i+1:])
+}
+
+// ApplyMinimumAge sets minimumAgeTime in the candidates and the offer, and withdraws an offer that must wait. It moves the next search
+// forward to the end of a wait, because the publisher may delete the tag in the meantime.
+func (s *Settings) ApplyMinimumAge(status *candorv1alpha1.ImageUpdateStatus, now time.Time) {
+	offer, check := status.Offer(), status.RegistryCheck
+	if offer != nil {
+		offer.MinimumAgeTime = s.minimumAgeTime(offer, now)
+	}
+	for i := range status.Candidates {
+		c := &status.Candidates[i]
+		c.MinimumAgeTime = s.minimumAgeTime(c, now)
+		if check != nil && c.Verdict.IsGain() && IsWaiting(c) && c.MinimumAgeTime.Before(&check.NextTime) {
+			check.NextTime = c.MinimumAgeTime
+		}
+		if offer != nil && offer.Version() == c.Version() { // if the tag was pushed again, a merge deploys the new image
+			offer.MinimumAgeTime = c.MinimumAgeTime
+		}
+	}
+	if offer != nil && mustWait(status, offer) {
+		status.SetOffer(nil)
+	}
+}
+
+// mustWait exempts an image that a user has merged, because a revert can be noticed only while the image is on offer.
+func mustWait(status *candorv1alpha1.ImageUpdateStatus, c *candorv1alpha1.Candidate) bool {
+	pr := ptr.Deref(status.PullRequest, candorv1alpha1.PullRequestStatus{})
+	isMerged := pr.State == candorv1alpha1.PullRequestMerged && pr.Tag == c.Version() && pr.Digest == c.Digest
+	return IsWaiting(c) && !isMerged
+}
+
+// minimumAgeTime trusts the build date only if Candor knows nothing else, because the publisher can choose it.
+func (s *Settings) minimumAgeTime(c *candorv1alpha1.Candidate, now time.Time) metav1.Time {
+	since := c.FirstSeenTime
+	if since.IsZero() {
+		since = datesOf(c).CandidateTime
+	}
+	end := since.Add(s.minimumAge())
+	if since.IsZero() || s.minimumAge() == 0 || !end.After(now) {
+		return metav1.Time{}
+	}
+	return metav1.NewTime(end)
+}

@@ -1,0 +1,70 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"fmt"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+const (
+	// maxBuildLag is how much older than the running image a candidate can be. A patch for an old minor version can be months younger than
+	// the last build of the next one.
+	maxBuildLag = 180 * 24 * time.Hour
+	// firstImageYear is the year of Docker's first release.
+	firstImageYear = 2013
+	// maxClockError is how far a build date can be in the future.
+	maxClockError = 24 * time.Hour
+)
+
+// ImageDates has the dates that a running image and its replacement state. They are zero if the images state none.
+type ImageDates struct{ Running, Offered time.Time }
+
+// NewBuildDates returns the value for the buildDates of a candidate that replaces the given images.
+func NewBuildDates(images []ImageDates, now time.Time) *candorv1alpha1.BuildDates {
+	var dates candorv1alpha1.BuildDates
+	keepLatest := func(latest *metav1.Time, t time.Time) {
+		if isCredible(t, now) && t.After(latest.Time) {
+			*latest = metav1.NewTime(t).Rfc3339Copy()
+		}
+	}
+	for _, image := range images {
+		if !image.Running.Equal(image.Offered) { // a date that all builds share means nothing
+			keepLatest(&dates.RunningTime, image.Running)
+			keepLatest(&dates.CandidateTime, image.Offered)
+		}
+	}
+	return &dates
+}
+
+// isCredible rejects the fixed dates of reproducible builds, such as 1970, 1980 or the start of another year.
+func isCredible(t, now time.Time) bool {
+	t = t.UTC()
+	isStartOfYear := t.Sub(time.Date(t.Year(), time.January, 1, 0, 0, 0, 0, time.UTC)) <= time.Second
+	return t.Year() >= firstImageYear && !isStartOfYear && t.Before(now.Add(maxClockError))
+}
+
+func datesOf(c *candorv1alpha1.Candidate) candorv1alpha1.BuildDates {
+	return ptr.Deref(c.BuildDates, candorv1alpha1.BuildDates{})
+}
+
+// IsFarOlder reports whether c was built long before the running image, as a mistyped tag or one from an abandoned numbering scheme was.
+// Such an image can lack a vulnerability merely because it predates it.
+func IsFarOlder(c candorv1alpha1.Candidate) bool {
+	dates := datesOf(&c)
+	return !dates.CandidateTime.IsZero() && dates.RunningTime.Sub(dates.CandidateTime.Time) > maxBuildLag
+}
+
+func rejectFarOlder(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
+	c = WithoutVerdict(c)
+	c.Verdict = candorv1alpha1.VerdictRejected
+	c.Message = fmt.Sprintf("%s is no update: its build dates from %s, and the running one from %s.", nameCandidate(&c),
+		c.BuildDates.CandidateTime.UTC().Format(time.DateOnly), c.BuildDates.RunningTime.UTC().Format(time.DateOnly))
+	return c
+}

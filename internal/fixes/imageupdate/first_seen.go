@@ -1,0 +1,94 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// Sighting is a search that has succeeded.
+type Sighting struct {
+	Time  time.Time
+	Scope candorv1alpha1.UpdateScope
+	// Earlier holds the candidates from before the search.
+	Earlier []candorv1alpha1.Candidate
+	// Others holds the ImageUpdates of the cluster. A merge leads to a new ImageUpdate, which must not end the wait of a later version.
+	Others []candorv1alpha1.ImageUpdate
+}
+
+// HasNews reports whether Record needs the Others.
+func (s Sighting) HasNews(u *candorv1alpha1.ImageUpdate) bool {
+	return slices.ContainsFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return findSameBuild(s.Earlier, &c) == nil })
+}
+
+// Record sets the firstSeenTime of u's candidates, and status.searchedScope.
+func (s Sighting) Record(u *candorv1alpha1.ImageUpdate) {
+	scope := string(cmp.Or(s.Scope, candorv1alpha1.UpdateScopePatch))
+	isFirstSearch := u.Status.SearchedScope != scope && u.Status.SearchedScope != string(candorv1alpha1.UpdateScopeMinor)
+	if isFirstSearch {
+		u.Status.SearchedScope = scope
+	}
+	for i := range u.Status.Candidates {
+		c := &u.Status.Candidates[i]
+		if known := findSameBuild(s.Earlier, c); known != nil {
+			c.FirstSeenTime = known.FirstSeenTime
+			continue
+		}
+		c.FirstSeenTime = s.findInOthers(u, c)
+		if c.FirstSeenTime.IsZero() && !isFirstSearch {
+			c.FirstSeenTime = metav1.NewTime(s.Time).Rfc3339Copy()
+		}
+	}
+}
+
+// findInOthers returns the earliest time when another ImageUpdate saw c appear, or zero.
+func (s Sighting) findInOthers(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) metav1.Time {
+	var earliest metav1.Time
+	for i := range s.Others {
+		other := &s.Others[i]
+		isSameRepository := other.Spec.Image.Registry == u.Spec.Image.Registry && other.Spec.Image.Repository == u.Spec.Image.Repository
+		if c.Chart == nil && !isSameRepository {
+			continue
+		}
+		known := findSameBuild(other.Status.Candidates, c)
+		if known == nil || known.FirstSeenTime.IsZero() {
+			continue
+		}
+		if earliest.IsZero() || known.FirstSeenTime.Before(&earliest) {
+			earliest = known.FirstSeenTime
+		}
+	}
+	return earliest
+}
+
+func findSameBuild(candidates []candorv1alpha1.Candidate, c *candorv1alpha1.Candidate) *candorv1alpha1.Candidate {
+	for i := range candidates {
+		if other := &candidates[i]; isSameRelease(c, other) && !hasMovedTag(c, other) {
+			return other
+		}
+	}
+	return nil
+}
+
+func isSameRelease(c, other *candorv1alpha1.Candidate) bool {
+	if c.Chart == nil || other.Chart == nil {
+		return c.Chart == other.Chart && c.Digest == other.Digest
+	}
+	return c.Chart.Repository == other.Chart.Repository && c.Chart.Name == other.Chart.Name && c.Chart.Version == other.Chart.Version
+}
+
+// hasMovedTag reports whether two candidates have different images under one tag.
+func hasMovedTag(c, other *candorv1alpha1.Candidate) bool {
+	var running candorv1alpha1.Artifact
+	theirs := Changes(running, *other)
+	return slices.ContainsFunc(Changes(running, *c), func(a candorv1alpha1.ImageChange) bool {
+		return slices.ContainsFunc(theirs, func(b candorv1alpha1.ImageChange) bool { return HasSameTag(a.To, b.To) && a.To.Digest != b.To.Digest })
+	})
+}
