@@ -29,7 +29,8 @@ most urgent. Namespaces share an image's row if they have the same next step.
 Each row has one of these states:
 
 - ReadyToMerge: a pull request is open, and a scan supports it.
-- Waiting: the update continues without you, for example after a scan.
+- Waiting: the update continues without you, for example after a scan, or once
+  the image has reached the policy's minimum age.
 - Blocked: Candor continues once you have removed the cause.
 - NeedsPerson: you have to rebuild, restart, edit Git or weigh a trade-off.
 - Declined: a user closed or reverted the pull request, or the policy ignores
@@ -99,7 +100,7 @@ func printUpdates(w io.Writer, updates []clusterUpdate, now time.Time) error {
 		}
 		rows = append(rows, []string{
 			u.Cluster, severity, triage.FormatNames(u.Namespaces), u.Title(), strings.Join(u.Owners, ","), describeRemoved(u.UpdateRow),
-			string(u.State), causes.Shorten(u.Step, u.Title()).Describe(now),
+			string(u.State), strings.TrimSpace(u.DescribeAge() + " " + causes.Shorten(u.Step, u.Title()).Describe(now)),
 		})
 	}
 	return printTableWithNotes(w, withoutEmpty(rows, "CLUSTER", "OWNERS"), "OWNERS")
@@ -113,8 +114,12 @@ func describeRemoved(u *triage.UpdateRow) string {
 	if severe := u.DescribeSevere(); severe != "" {
 		text += " (" + severe + ")"
 	}
-	if u.IsTradeOff && u.Added != nil {
-		text += fmt.Sprint(", adds ", u.Added.Total)
+	if u.Added == nil || u.Added.Total == 0 {
+		return text
+	}
+	text += fmt.Sprint(", adds ", u.Added.Total)
+	if severe := u.DescribeSevereAdded(); severe != "" {
+		text += " (" + severe + ")"
 	}
 	return text
 }

@@ -33,6 +33,9 @@ const (
 	lesserSet    = "{total: 1, bySeverity: {high: 1}, top: [{id: CVE-2, severity: HIGH}]}"
 	withProposal = "proposal: {tag: v2, digest: new, removed: " + exploitedSet + ", remaining: " + lesserSet + "}, "
 	withTradeOff = "tradeOff: {tag: v2, verdict: TradeOff, removed: " + exploitedSet + ", added: {total: 1, top: [{id: CVE-9, severity: CRITICAL}]}}, "
+	young        = "tag: v2, verdict: Better, minimumAgeTime: '2026-12-04T12:00:00Z', "
+	withYoung    = "candidates: [{" + young + "removed: {total: 1, top: [{id: CVE-1}]}}], "
+	withEarly    = "proposal: {" + young + "removed: " + exploitedSet + "}, "
 	storedRemedy = "The stored remedy."
 )
 
@@ -104,6 +107,10 @@ func listStepCases() []stepCase {
 		{withOpen("leftAlone: true") + leftAlone, nextstep.NeedsPerson, "No current scan"},
 		{withProposal + "pullRequest: {state: Reverted, declinedTags: [v2]}", nextstep.Declined, "reverted"},
 		{withProposal + withCondition("Ready", "True", "Proposed"), nextstep.NeedsPerson, "Deploy the new version"},
+		{withYoung + withCondition("Ready", "True", "TooNew"), nextstep.Waiting, "12:00 UTC"},
+		{withYoung + withOpen("tag: v2, external: true") + open, nextstep.Waiting, "Do not merge"},
+		{withYoung + "pullRequest: {declinedTags: [v2]}, " + withCondition("Ready", "True", "TooNew"), nextstep.Declined, "closed"},
+		{withEarly + withOpen("") + open, nextstep.Ready, "The image is new"},
 		{withTradeOff + withCondition("Ready", "True", "TradeOff"), nextstep.NeedsPerson, "adds CVE-9"},
 		{withTradeOff + withOpen("draft: true") + open, nextstep.NeedsPerson, "mark the draft"},
 		{withTradeOff + withOpen("") + open, nextstep.NeedsPerson, "adds CVE-9"},
@@ -212,7 +219,7 @@ func TestNoOutputRecommendsAStepForAVulnerabilityThatItLeaves(t *testing.T) {
 	outputs := printEverywhere(t, "proposal: {tag: v2, removed: "+lesserSet+", remaining: "+exploitedSet+"}, "+withOpen(""), "web")
 	g.Expect(outputs).To(HaveEach(MatchRegexp("(?i)leaves CVE-1")))
 	g.Expect(outputs["chat"]).NotTo(ContainSubstring("Merge"))
-	g.Expect(outputs["page"]).To(MatchRegexp(`(?s)Rebuild web.*CVE-1.*Merge web.*CVE-2`))
+	g.Expect(outputs["page"]).To(MatchRegexp(`(?s)Update or rebuild web.*CVE-1.*Merge web.*CVE-2`))
 
 	outputs = printEverywhere(t, withProposal+"pullRequest: {declinedTags: [v2]}", "web")
 	g.Expect(outputs["chat"] + outputs["page"]).NotTo(ContainSubstring("v2"))
@@ -253,4 +260,9 @@ func TestChatUpdatesAndThePageAgreeOnTheOrder(t *testing.T) {
 			g.Expect(order).To(Equal(c.order), "%s:\n%s", name, output)
 		}
 	}
+}
+
+func TestEachOutputThatSaysWhatAnUpdateRemovesSaysWhatItAdds(t *testing.T) {
+	status := "proposal: {tag: v2, removed: " + exploitedSet + ", added: {total: 7, bySeverity: {high: 1, low: 6}}}, " + withOpen("")
+	NewWithT(t).Expect(printEverywhere(t, status, "web")).To(HaveEach(MatchRegexp(`(?i)adds 7 \(1 high`)))
 }

@@ -13,7 +13,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/load"
 )
 
@@ -33,13 +32,16 @@ func TestUpdatesShowsTheNextStepOfEachImage(t *testing.T) {
 			Tag: "1.1", Urgency: candorv1alpha1.Urgency{Count: 1, Severity: "HIGH", Exploited: name == "web"},
 			Removed: &candorv1alpha1.VulnerabilitySet{Total: 2, BySeverity: candorv1alpha1.SeverityCounts{High: 2}},
 		}
+		if pr.Wait != nil {
+			u.Status.Conditions = []metav1.Condition{{Type: candorv1alpha1.ConditionPullRequest, Message: "No budget until 2026-12-01T13:00:00Z."}}
+		}
 		s.put(t, load.Findings, &f)
 		s.put(t, load.Updates, u)
 	}
 	table, _ := s.run(t, "updates", "-A")
 	g.Expect(table).To(Equal(`SEVERITY          NAMESPACE   UPDATE          REMOVES      STATE          NEXT STEP
 HIGH, exploited   team-a      web 1.0 → 1.1   2 (2 high)   ReadyToMerge   ` + pullRequestURL + `
-HIGH              team-a      api 1.0 → 1.1   2 (2 high)   Waiting        Not before 2026-12-01 13:00 UTC.
+HIGH              team-a      api 1.0 → 1.1   2 (2 high)   Waiting        No budget until 2026-12-01T13:00:00Z.
 `))
 
 	text, _ := s.run(t, "updates", "-A", "-o=json")
@@ -47,7 +49,7 @@ HIGH              team-a      api 1.0 → 1.1   2 (2 high)   Waiting        Not 
 	g.Expect(json.Unmarshal([]byte(text), &result)).To(Succeed())
 	g.Expect(result.Items[1]).To(MatchJSON(`{
 		"image": "shop/api", "currentVersion": "1.0", "version": "1.1", "removed": {"total": 2, "bySeverity": {"high": 2}}, "severity": "HIGH",
-		"state": "Waiting", "reason": "Budget", "waitUntil": "2026-12-01T13:00:00Z",
+		"state": "Waiting", "reason": "Budget", "message": "No budget until 2026-12-01T13:00:00Z.", "waitUntil": "2026-12-01T13:00:00Z",
 		"namespaces": ["team-a"], "imageUpdates": ["team-a/api"], "workloads": ["team-a/Deployment/api"]}`))
 
 	s.forbidden = []string{"ImageUpdate"}
@@ -60,9 +62,4 @@ func TestATerminalGetsTheNextStepInOnePiece(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(printTableWithNotes(terminal{&out, 30}, [][]string{{"STATE", "NEXT STEP"}, {"ReadyToMerge", pullRequestURL + "\x1b"}})).To(Succeed())
 	g.Expect(out.String()).To(Equal("STATE\nReadyToMerge\n  " + pullRequestURL + "\n\n"))
-}
-
-func TestTheEndOfAWaitIsShownOnce(t *testing.T) {
-	step := nextstep.Step{Message: "pullRequestBudget allows no pull request until 2026-12-01T13:00:00Z.", WaitUntil: noon.Add(time.Hour)}
-	NewWithT(t).Expect(step.Describe(noon)).To(Equal(step.Message))
 }

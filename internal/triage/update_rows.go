@@ -34,6 +34,8 @@ type UpdateRow struct {
 	Removed   *candorv1alpha1.VulnerabilitySet `json:"removed,omitempty"`
 	Added     *candorv1alpha1.VulnerabilitySet `json:"added,omitempty"`
 	Remaining *candorv1alpha1.VulnerabilitySet `json:"remaining,omitempty"`
+	// IsNew is true if the Candidate is younger than the minimum age, and does not wait because it removes an exploited vulnerability.
+	IsNew bool `json:"new,omitempty"`
 	// Severity, IsExploited and IsOverdue describe the most urgent vulnerability that the update is for.
 	Severity    string `json:"severity"`
 	IsExploited bool   `json:"exploited,omitempty"`
@@ -54,8 +56,8 @@ type UpdateRow struct {
 
 // NewUpdateRow describes one ImageUpdate, without its Findings and its urgency.
 func NewUpdateRow(u *candorv1alpha1.ImageUpdate) *UpdateRow {
-	image, proposal := u.Spec.Image, u.Status.Offer()
 	row := &UpdateRow{Step: nextstep.Of(u)}
+	image, proposal := u.Spec.Image, row.Candidate
 	if chart := chartOf(u); chart != nil {
 		row.Chart, row.CurrentVersion = chart.Name, chart.CurrentVersion
 	} else {
@@ -66,6 +68,7 @@ func NewUpdateRow(u *candorv1alpha1.ImageUpdate) *UpdateRow {
 		return row
 	}
 	row.Version, row.Removed, row.Added, row.Remaining = proposal.Version(), proposal.Removed, proposal.Added, proposal.Remaining
+	row.IsNew = imageupdate.IsProposedEarly(proposal)
 	if row.Version == row.CurrentVersion {
 		row.Version += "@" + proposal.Digest
 	}
@@ -132,8 +135,9 @@ type updateKey struct {
 	state                nextstep.State
 	message, pullRequest string
 	waitUntil            time.Time
-	// removed differs if the namespaces have other policies or Suppressions.
-	removed candorv1alpha1.SeverityCounts
+	// The other fields differ if the namespaces have other policies or Suppressions.
+	removed, added candorv1alpha1.SeverityCounts
+	isNew          bool
 }
 
 func (r *UpdateRow) key(u *candorv1alpha1.ImageUpdate) updateKey {
@@ -144,7 +148,10 @@ func (r *UpdateRow) key(u *candorv1alpha1.ImageUpdate) updateKey {
 	if r.Removed != nil {
 		key.removed = r.Removed.BySeverity
 	}
-	key.waitUntil = r.WaitUntil
+	if r.Added != nil {
+		key.added = r.Added.BySeverity
+	}
+	key.waitUntil, key.isNew = r.WaitUntil, r.IsNew
 	return key
 }
 
@@ -227,8 +234,13 @@ func shortenDigest(version string) string {
 }
 
 // DescribeSevere counts the most severe of the removed vulnerabilities, as in "2 critical, 3 high". Removed must be set.
-func (r *UpdateRow) DescribeSevere() string {
-	severe := candorv1alpha1.SeverityCounts{Critical: r.Removed.BySeverity.Critical, High: r.Removed.BySeverity.High}
+func (r *UpdateRow) DescribeSevere() string { return describeSevere(r.Removed) }
+
+// DescribeSevereAdded is like DescribeSevere for the added vulnerabilities. Added must be set.
+func (r *UpdateRow) DescribeSevereAdded() string { return describeSevere(r.Added) }
+
+func describeSevere(set *candorv1alpha1.VulnerabilitySet) string {
+	severe := candorv1alpha1.SeverityCounts{Critical: set.BySeverity.Critical, High: set.BySeverity.High}
 	return findings.Brief(&candorv1alpha1.Evidence{BySeverity: severe})
 }
 
@@ -238,4 +250,9 @@ func (r *UpdateRow) CountExploitsLeft() int32 {
 		return 0
 	}
 	return r.Remaining.Exploited
+}
+
+// NeedsRebuild reports whether Candor has searched for an update of each of the Action's images, and found none.
+func (a *Action) NeedsRebuild() bool {
+	return !slices.ContainsFunc(a.Tasks, func(t *nextstep.Task) bool { return !t.NeedsRebuild() })
 }

@@ -50,7 +50,7 @@ func IndexUpdates(updates []candorv1alpha1.ImageUpdate) Updates {
 			Name: u.Name, State: u.Status.State, Proposal: u.Status.Proposal, TradeOff: u.Status.TradeOff, Origin: u.Status.Origin,
 			NextStep: step, PullRequest: step.PullRequest,
 		}
-		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); step.Candidate != nil {
+		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); u.Status.Offer() != nil {
 			update.Message = imageupdate.DescribeWithAdvice(u)
 		} else if ready != nil {
 			update.Message = ready.Message
@@ -60,7 +60,7 @@ func IndexUpdates(updates []candorv1alpha1.ImageUpdate) Updates {
 			update.Message += " " + update.Declined
 		}
 		condition := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)
-		concernsGit := step.Candidate != nil || update.PullRequest != ""
+		concernsGit := u.Status.Offer() != nil || update.PullRequest != ""
 		if condition != nil && concernsGit && step.State != nextstep.Ready {
 			update.PullRequestMessage = condition.Message
 		}

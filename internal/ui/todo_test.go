@@ -69,7 +69,7 @@ func TestFixFirstListsWhatTheReaderCanDoOnce(t *testing.T) {
 	b.add("shop", "1.0.2", proposal+"conditions: [{type: PullRequest, reason: PullRequestDeclined}]", "yaml")
 	b.add("operator", "1.0.0", "advice: {action: UpdateOperator}, conditions: [{type: Ready, reason: TagNotVersioned}]", "stdlib")
 	g.Expect(b.listTasks()).To(HaveExactElements(
-		"Merge proxy v1 → v2", "Rebuild blog:v1, shop:v1", "Update operator v1", "Rebuild proxy:v1", "Update queued v1 → v2"))
+		"Merge proxy v1 → v2", "Update or rebuild blog:v1, shop:v1", "Update operator v1", "Update or rebuild proxy:v1", "Update queued v1 → v2"))
 	overview := b.render("")
 	g.Expect(overview).To(And(ContainSubstring(`href="https://git.test/pull/7"`), ContainSubstring("Upgrade yaml to 1.0.9, and 1 more package")))
 	g.Expect(strings.Count(overview, "Upgrade yaml")).To(Equal(1))
@@ -104,7 +104,7 @@ func TestAnUpdateHidesNoExploitThatItLeaves(t *testing.T) {
 	b.add("blog", "1.0.0", strings.Replace(pullRequest, "pull/7", "pull/8", 1), "stdlib")
 	evidence := b.add("proxy", "1.0.0", pullRequest, "grpc", "stdlib")
 	evidence.Exploited, b.Updates[1].Status.Proposal.Remaining.Exploited = []candorv1alpha1.ExploitedVulnerability{{ID: "CVE-grpc"}}, 1
-	g.Expect(b.listTasks()).To(HaveExactElements("Rebuild proxy:v1", "Merge proxy v1 → v2", "Merge blog v1 → v2"))
+	g.Expect(b.listTasks()).To(HaveExactElements("Update or rebuild proxy:v1", "Merge proxy v1 → v2", "Merge blog v1 → v2"))
 	g.Expect(b.render("")).To(MatchRegexp(`(?s)CVE-grpc.*Leaves 1, <b class="bad">1 exploited`))
 
 	evidence.Top[0].FixedVersion, b.Findings[1].Spec.History.Open[0].NoFix = "", true

@@ -7,11 +7,17 @@ import (
 	"fmt"
 	"path"
 	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
+
+const minuteLayout = "2006-01-02 15:04 UTC"
 
 // writeSummary starts a text with the gain, or with the cost of a trade-off.
 func (d Description) writeSummary(b *strings.Builder) {
@@ -23,6 +29,7 @@ func (d Description) writeSummary(b *strings.Builder) {
 	case p.Tag == d.Update.Spec.Image.Tag:
 		subject = "The new build of " + subject
 	}
+	writeMinimumAge(b, p)
 	if NeedsDraft(p) {
 		fmt.Fprintf(b, "**%s is a trade-off: it adds %s.** It removes %s.\n", subject, d.count(p.Added), d.count(p.Removed))
 		d.writeSet(b, "Added", p.Added)
@@ -37,6 +44,17 @@ func (d Description) writeSummary(b *strings.Builder) {
 		b.WriteString("It adds only suppressed vulnerabilities.\n\n")
 	default:
 		b.WriteString("The scan found no added vulnerabilities.\n\n")
+	}
+}
+
+// writeMinimumAge warns of an image that is younger than the policy's minimum age. It names no exploit, because the repository can be public.
+func writeMinimumAge(b *strings.Builder, c *candorv1alpha1.Candidate) {
+	end := c.MinimumAgeTime.UTC().Format(minuteLayout)
+	switch {
+	case imageupdate.IsProposedEarly(c):
+		fmt.Fprintf(b, "**The image is new.** It reaches the policy's minimum age on %s, but the update is too urgent to wait.\n\n", end)
+	case c.Verdict.IsGain() && imageupdate.IsWaiting(c):
+		fmt.Fprintf(b, "**The image is new. Do not merge before %s**, when it reaches the policy's minimum age.\n\n", end)
 	}
 }
 
@@ -117,8 +135,46 @@ func describeVulnerability(v candorv1alpha1.Vulnerability) string {
 	return text
 }
 
-// writeLimits states what a scan does not show.
+// writeLimits states the image's age, and what a scan does not show.
 func (d Description) writeLimits(b *strings.Builder) {
 	lists := "The lists contain only the vulnerabilities that the scanner reports. " + imageupdate.DescribeFilters(d.Update)
-	fmt.Fprintf(b, "\n---\n\n%s A scan does not show that the application works with the new image.\n\n", strings.TrimSpace(lists))
+	fmt.Fprintf(b, "\n---\n\n%s\n\n", describeAge(d.Update.Status.Offer()))
+	fmt.Fprintf(b, "%s A scan does not show that the application works with the new image, or that the image is free of malicious code. "+
+		"A tag can move to another image after the scan.\n\n", strings.TrimSpace(lists))
+}
+
+// describeAge returns sentences that stay true, because a description is not revised as the image gets older.
+func describeAge(c *candorv1alpha1.Candidate) string {
+	subject := "The image"
+	if c.Chart != nil || len(c.Companions) > 0 {
+		subject = "The newest image"
+	}
+	built := ptr.Deref(c.BuildDates, candorv1alpha1.BuildDates{}).CandidateTime
+	var sentences []string
+	if !built.IsZero() {
+		sentences = append(sentences, fmt.Sprintf("%s states that it was built on %s.", subject, describeTime(built, c.ScanTime)))
+	}
+	if !c.FirstSeenTime.IsZero() {
+		sentences = append(sentences, fmt.Sprintf("Candor first saw this release on %s.", describeTime(c.FirstSeenTime, c.ScanTime)))
+	}
+	if len(sentences) == 0 {
+		return "The image's age is unknown, because Candor has read no credible build date."
+	}
+	return strings.Join(sentences, " ")
+}
+
+// describeTime returns a phrase such as "2026-11-01 09:30 UTC, 30 days before the scan".
+func describeTime(t, scan metav1.Time) string {
+	const day = 24 * time.Hour
+	text := t.UTC().Format(minuteLayout)
+	switch age := scan.Sub(t.Time); {
+	case scan.IsZero():
+		return text
+	case age < time.Hour:
+		return text + ", less than an hour before the scan"
+	case age < 2*day:
+		return text + ", " + findings.FormatCount(int(age/time.Hour), "hour") + " before the scan"
+	default:
+		return text + ", " + findings.FormatCount(int(age/day), "day") + " before the scan"
+	}
 }

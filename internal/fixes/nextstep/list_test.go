@@ -61,7 +61,7 @@ func TestAnUpdateComesBeforeTheRebuildForWhatItLeaves(t *testing.T) {
 	g.Expect(l.First(3)).To(HaveExactElements(HaveField("Kind", TakeStep)))
 }
 
-func TestAnUpdateIsNeverTheRemedyForAVulnerabilityThatItsImageHas(t *testing.T) {
+func TestAnUpdateIsTheRemedyForExactlyWhatItRemoves(t *testing.T) {
 	g, unlisted := NewWithT(t), 0
 	for seed := range uint64(200) {
 		random := rand.New(rand.NewPCG(seed, 0))
@@ -83,16 +83,45 @@ func TestAnUpdateIsNeverTheRemedyForAVulnerabilityThatItsImageHas(t *testing.T) 
 		resource.Status.Proposal = new(baseline.Judge(candorv1alpha1.Candidate{Tag: "v2"}, after))
 		resource.Status.Scan.FixableHash = imageupdate.FixableHash(resource)
 		u := newUpdate(resource)
+		resource.Status.Proposal.RemovedHashes = "" // as version 0.7.0 stored it
+		stored := newUpdate(resource)
 		for _, e := range before.Entries {
-			if u.isRemedyFor(e.ID, urgency.Entry{IsFixable: e.Fixed != "", Rank: baseline.Filter.Rank(e)}) {
-				g.Expect(slices.Contains(after.Entries, e)).To(BeFalse(), "seed %d: %s", seed, e.ID)
+			entry, isRemoved := urgency.Entry{IsFixable: e.Fixed != "", Rank: baseline.Filter.Rank(e)}, !slices.Contains(after.Entries, e)
+			g.Expect(u.isRemedyFor(e.ID, entry)).To(Equal(isRemoved), "seed %d: %s", seed, e.ID)
+			if stored.isRemedyFor(e.ID, entry) {
+				g.Expect(isRemoved).To(BeTrue(), "seed %d: %s", seed, e.ID)
 				unlisted++
 			}
 		}
-		unlisted -= len(u.removed)
+		unlisted -= len(stored.removed)
+		g.Expect(u.isRemedyFor("CVE-2027-1", urgency.Entry{IsFixable: true, Rank: findings.Low})).To(BeFalse(), "seed %d", seed)
 
 		resource.Spec.FixableHash = "after a new CVE"
 		g.Expect(newUpdate(resource).isRemedyFor("CVE-2027-1", urgency.Entry{IsFixable: true, Rank: findings.Low})).To(BeFalse(), "seed %d", seed)
 	}
-	g.Expect(unlisted).To(BeNumerically(">", 0), "an update also gets credit beyond the IDs that it lists")
+	g.Expect(unlisted).To(BeNumerically(">", 0), "a stored update also gets credit beyond the IDs that it lists")
+}
+
+func TestAPlanDeniesNoFixBecauseAListIsCutOff(t *testing.T) {
+	for fields, want := range map[string]string{
+		"removed: {total: 2, top: [{id: CVE-1}]}, remaining: {total: 1}":                      "may leave CVE-2",
+		"removed: {total: 2, top: [{id: CVE-1}]}, remaining: {total: 1}, removedHashes: '1:'": "No scan shows",
+		"removed: {total: 1, top: [{id: CVE-1}]}, remaining: {total: 1, top: [{id: CVE-2}]}":  "leaves CVE-2",
+	} {
+		var l List
+		u := newUpdate(parseUpdate(t, "proposal: {tag: v2, "+fields+"}"))
+		tasks := l.AddVulnerabilities(newFinding("web"), u, fixable(findings.High, "CVE-2"))
+		NewWithT(t).Expect(tasks[Rebuild].DescribeLeftOver()).To(ContainSubstring(want))
+	}
+}
+
+func TestOnlyACompleteSearchShowsThatARebuildIsNeeded(t *testing.T) {
+	const noCandidates = "advice: {action: Rebuild}, conditions: [{type: Ready, status: 'True', reason: NoCandidates}]"
+	for status, want := range map[string]bool{
+		noCandidates: true, noCandidates + ", registryCheck: {partialList: true}": false, "conditions: [{type: Ready, reason: Scanning}]": false,
+	} {
+		task := Task{Kind: Rebuild, Lead: Lead{Update: newUpdate(parseUpdate(t, status))}}
+		NewWithT(t).Expect(task.NeedsRebuild()).To(Equal(want), status)
+	}
+	NewWithT(t).Expect((&Task{Kind: Rebuild}).NeedsRebuild()).To(BeFalse())
 }

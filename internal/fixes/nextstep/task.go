@@ -89,6 +89,16 @@ func (t *Task) Step() *Step {
 	}
 }
 
+// NeedsRebuild reports whether a complete search has found no update for the Task's image. Otherwise, an update may do as well.
+func (t *Task) NeedsRebuild() bool {
+	u := t.Update
+	if u == nil || u.advice != candorv1alpha1.AdviceRebuild {
+		return false
+	}
+	check := u.Resource.Status.RegistryCheck
+	return check == nil || !check.PartialList
+}
+
 func (t *Task) isLeftOver() bool {
 	return t.Kind != TakeStep && t.Update != nil && t.Update.Candidate != nil && t.Update.State != Declined
 }
@@ -103,6 +113,9 @@ func (t *Task) DescribeLeftOver() string {
 		if t.Update.remaining.Has(history.Key(id)) {
 			return fmt.Sprintf("The update to %s leaves %s.", version, id)
 		}
+	}
+	if !t.Update.hasRemovals && !isComplete(t.Update.Candidate.Removed) {
+		return fmt.Sprintf("The update to %s may leave %s.", version, slices.Max(t.IDs))
 	}
 	return fmt.Sprintf("No scan shows that the update to %s removes %s.", version, slices.Max(t.IDs))
 }

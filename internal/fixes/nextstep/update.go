@@ -12,7 +12,6 @@ import (
 	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/urgency"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
@@ -23,6 +22,9 @@ type Update struct {
 	Step
 	Resource *candorv1alpha1.ImageUpdate
 
+	// removals has all IDs that the Candidate removes, if hasRemovals is true. Versions before 0.8.0 did not store them.
+	removals    imageupdate.Removals
+	hasRemovals bool
 	// removed and remaining hold the history.Key of each ID that the Candidate lists.
 	removed, remaining sets.Set[string]
 	isCurrent          bool
@@ -31,6 +33,7 @@ type Update struct {
 func newUpdate(resource *candorv1alpha1.ImageUpdate) *Update {
 	u := &Update{Step: Of(resource), Resource: resource}
 	if c := u.Candidate; c != nil {
+		u.removals, u.hasRemovals = imageupdate.RemovalsOf(c)
 		u.removed, u.remaining = listedKeys(c.Removed), listedKeys(c.Remaining)
 		u.isCurrent = imageupdate.HasCurrentVerdicts(resource)
 	}
@@ -51,7 +54,7 @@ func (u *Update) isRemedyFor(id string, e urgency.Entry) bool {
 	case u == nil || u.State == Declined:
 		return false
 	case u.Candidate != nil:
-		return u.removes(history.Key(id), e)
+		return u.removes(id, e)
 	case u.advice == "", u.advice == candorv1alpha1.AdviceRebuild, u.advice == candorv1alpha1.AdviceAwaitFix:
 		return false
 	default: // the fix comes with another tag, chart or operator
@@ -59,32 +62,27 @@ func (u *Update) isRemedyFor(id string, e urgency.Entry) bool {
 	}
 }
 
-// removes reports whether a scan has shown that the Candidate lacks a vulnerability. A Candidate lists only its most severe IDs, so another
-// ID counts as removed only if the scan covered it, and if it cannot be among the remaining ones.
-func (u *Update) removes(key string, e urgency.Entry) bool {
-	switch c := u.Candidate; {
+// removes reports whether a scan has shown that the Candidate lacks a vulnerability.
+func (u *Update) removes(id string, e urgency.Entry) bool {
+	if u.hasRemovals {
+		return u.removals.Has(id)
+	}
+	// The Candidate lists only its most severe IDs. Another one is removed if the scan covered it, and if it cannot be among those that remain.
+	switch c, key := u.Candidate, history.Key(id); {
 	case u.remaining.Has(key): // one image of a release can keep what another loses
 		return false
 	case u.removed.Has(key):
 		return true
-	case !u.isCurrent || !e.IsFixable || wouldList(c.Removed, e):
+	case !u.isCurrent || !e.IsFixable || isComplete(c.Removed):
 		return false
 	default:
-		return c.RemovesAllFixable || wouldList(c.Remaining, e)
+		return c.RemovesAllFixable || isComplete(c.Remaining)
 	}
 }
 
-// wouldList reports whether a set would list a vulnerability if it had it.
-func wouldList(set *candorv1alpha1.VulnerabilitySet, e urgency.Entry) bool {
-	switch {
-	case set == nil || len(set.Top) >= int(set.Total):
-		return true
-	case len(set.Top) == 0 || set.BySeverity.Unknown > 0: // a policy can give any severity to an unrated vulnerability
-		return false
-	}
-	last := set.Top[len(set.Top)-1]
-	own := urgency.Entry{IsExploited: e.IsExploited, Rank: e.Rank}
-	return own.Compare(urgency.Entry{IsExploited: last.Exploited, Rank: findings.RankOf(last.Severity)}) < 0
+// isComplete reports whether a set lists all of its vulnerabilities. set can be nil.
+func isComplete(set *candorv1alpha1.VulnerabilitySet) bool {
+	return set == nil || len(set.Top) >= int(set.Total)
 }
 
 // AdviceFor returns the advice for a fixable vulnerability in f's container, unless there is a Candidate. u can be nil.
