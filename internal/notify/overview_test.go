@@ -168,7 +168,7 @@ Pull requests: 1 ready to merge. See kubectl candor updates -n team-a.
 
 Next steps
 1. shop/api:1.0 in 1 container has CRITICAL CVE-0.
-No scan shows that the update to 1.27.5 removes CVE-0.
+The update to 1.27.5 may leave CVE-0.
 Update or rebuild the image. That can remove 1 of its vulnerabilities.
 Details: kubectl candor fix api -n team-a
 

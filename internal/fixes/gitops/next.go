@@ -170,6 +170,8 @@ func (f Facts) nextForOpen() Step {
 		return f.write(Close, "the policy's fixes.rules.ignore excludes the update")
 	case len(f.Update.Spec.Containers) == 0:
 		return f.write(Close, "the image has no open Findings")
+	case f.isTooNew(): // it could be merged automatically
+		return f.write(Close, "the image is younger than the policy's fixes.rules.minimumAgeHours allows")
 	case f.isUnguardedTradeOff():
 		return f.write(Close, "the update adds serious vulnerabilities, so its pull request must be a draft")
 	case f.isUnjudged() && !f.isSuperseded():

@@ -73,7 +73,7 @@ type Step struct {
 	// Obstacle is set if a merge is not deployed without a person. The Message describes it.
 	Obstacle *candorv1alpha1.Obstacle `json:"obstacle,omitempty"`
 
-	// Candidate is the proposal or the trade-off, and Summary describes it. Both are unset if there is neither.
+	// Candidate is the proposal, the trade-off or the image that is too new, and Summary describes it. Both can be unset.
 	Candidate *candorv1alpha1.Candidate `json:"-"`
 	Summary   string                    `json:"-"`
 
@@ -105,6 +105,9 @@ func (s Step) until(t metav1.Time) Step {
 
 // Of returns the next step for an ImageUpdate.
 func Of(u *candorv1alpha1.ImageUpdate) Step {
+	if step, isTooNew := stepOfMinimumAge(u); isTooNew {
+		return step
+	}
 	var step Step
 	offer := u.Status.Offer()
 	switch {
