@@ -62,7 +62,9 @@ type inventory struct {
 	unreadable []string
 	// checked caches the result of checkCoverage.
 	checked []coverage.Container
-	// views maps a findings.Identity to the *reader.View that read has returned for it.
+	// checkedViews holds the views that checkCoverage has read.
+	checkedViews map[findings.Identity]*reader.View
+	// views maps any other findings.Identity to the *reader.View that read has returned for it.
 	views sync.Map
 	// skipped holds the namespaces that checkCoverage has left out.
 	skipped sets.Set[string]
@@ -95,6 +97,9 @@ func (c *inventory) addReport(provider string, report findings.Report) {
 
 // read returns what the reports show about an identity. The first call must follow the last change.
 func (c *inventory) read(ctx context.Context, reportType findings.ReportType, id findings.Identity) (*reader.View, error) {
+	if view := c.checkedViews[id]; view != nil {
+		return view, nil
+	}
 	if view, isKnown := c.views.Load(id); isKnown {
 		return view.(*reader.View), nil
 	}
@@ -180,7 +185,9 @@ func (c *inventory) checkCoverage(
 		isUnused := scanners.UsesOnlyOthers(t.Provider) && !c.hasReportsOf(t.Provider)
 		return t.Class != findings.ClassVulnerability || isUnused
 	})}
-	checker.Findings = map[findings.Identity]*candorv1alpha1.Finding{}
+	c.checkedViews = make(map[findings.Identity]*reader.View, len(list))
+	checker.Views = c.checkedViews
+	checker.Findings = make(map[findings.Identity]*candorv1alpha1.Finding, len(list))
 	for i := range list {
 		checker.Findings[findings.IdentityOf(&list[i])] = &list[i]
 	}

@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -44,6 +45,8 @@ type index struct {
 	planner *triage.Planner
 	basis   triage.Basis
 	owners  triage.Owners
+	// prepareSearch must precede a search. Most pages need none.
+	prepareSearch func() error
 	// details holds the IDs of each Finding that has any, sorted by container.
 	details    [][]*triage.Detail
 	gaps       []load.Gap
@@ -122,9 +125,7 @@ func (x *index) withoutReports(ctx context.Context) (*index, error) {
 func (x *index) withReports(ctx context.Context, reports *load.Reports) (*index, error) {
 	full := *x
 	full.planner, full.basis, full.owners = reports.Planner, reports.Basis, reports.Owners
-	if err := full.planner.Search.Prepare(ctx, x.Findings, x.Time); err != nil {
-		return nil, err
-	}
+	full.prepareSearch = sync.OnceValue(func() error { return full.planner.Search.Prepare(ctx, full.Findings, full.Time) })
 	var err error
 	full.details, err = full.planner.ListAllDetails(ctx, x.Findings, x.recordsOf)
 	full.gaps = slices.Concat(x.Gaps, x.describeGaps(), reports.Gaps)

@@ -6,6 +6,7 @@ package ui
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -49,6 +50,10 @@ func buildSearch(_ context.Context, v *view) (any, error) {
 func (v *view) search(q triage.Query) []triage.Occurrence {
 	var all []triage.Occurrence
 	for _, x := range v.indexes {
+		if err := x.prepareSearch(); err != nil {
+			v.Failures = append(v.Failures, fmt.Sprintf("Cluster %s could not be searched: %v.", x.context, err))
+			continue
+		}
 		found := x.planner.Search.Run(q, func(namespace, workload string) bool {
 			return v.includesNamespace(namespace) && (v.Owner == "" || x.owners.Of(namespace, workload).MayBe(v.Owner))
 		})

@@ -131,6 +131,8 @@ type Checker struct {
 	// Findings holds the scanners' Findings, which name the images that were scanned before.
 	Findings map[findings.Identity]*candorv1alpha1.Finding
 	Now      time.Time
+	// Views, if set, keeps the views that Add reads.
+	Views map[findings.Identity]*reader.View
 
 	containers map[findings.Identity]Container
 }
@@ -140,7 +142,10 @@ func (c *Checker) Add(ctx context.Context, pods []corev1.Pod) error {
 	if c.containers == nil {
 		c.containers = map[findings.Identity]Container{}
 	}
-	views := map[findings.Identity]reader.View{}
+	views := c.Views
+	if views == nil {
+		views = map[findings.Identity]*reader.View{}
+	}
 	for i := range pods {
 		pod := &pods[i]
 		if pod.DeletionTimestamp != nil || pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed {
@@ -202,17 +207,19 @@ func (c *Checker) findWorkload(ctx context.Context, pod *corev1.Pod) (reader.Ref
 
 // checkOwnReports returns the best result of all report types for a container in one pod, and whether that rests on the tag alone.
 func (c *Checker) checkOwnReports(
-	ctx context.Context, pod *corev1.Pod, container Container, views map[findings.Identity]reader.View,
+	ctx context.Context, pod *corev1.Pod, container Container, views map[findings.Identity]*reader.View,
 ) (best Cause, isMatchedByTag bool, err error) {
 	best, isMatchedByDigest := NeverScanned, false
 	for _, reportType := range c.Types {
 		id := container.Identity(reportType.Provider)
-		if _, isRead := views[id]; !isRead {
-			if views[id], err = (reader.Reader{Cluster: c.Cluster}).Read(ctx, reportType, id); err != nil {
+		if views[id] == nil {
+			view, err := reader.Reader{Cluster: c.Cluster}.Read(ctx, reportType, id)
+			if err != nil {
 				return "", false, err
 			}
+			views[id] = &view
 		}
-		cause := c.compare(reportType, views[id], pod, id)
+		cause := c.compare(reportType, *views[id], pod, id)
 		if cause == NeverScanned {
 			if cause, err = c.explainMissingReport(ctx, reportType, pod, id); err != nil {
 				return "", false, err
