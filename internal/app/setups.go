@@ -260,8 +260,11 @@ func addReports(b *builder, workers int) error {
 	for _, name := range b.providers.ReportTypes.Providers() {
 		b.metrics.SetProviderUp(name, false)
 	}
-	b.providers.AddStateHandler(func(name string, state crdgate.State) {
-		b.metrics.SetProviderUp(name, state.Phase == crdgate.Serving && state.Err == nil || state.Phase == crdgate.Idle)
+	b.providers.AddStateHandler(func(name string, _ crdgate.State) {
+		b.metrics.SetProviderUp(name, b.providers.IsUp(name))
+		if other := provider.OtherFormat(name); other != "" {
+			b.metrics.SetProviderUp(other, b.providers.IsUp(other))
+		}
 	})
 	return nil
 }

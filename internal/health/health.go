@@ -71,7 +71,7 @@ type Cluster struct {
 	AdmissionPolicies      Listing[Resource]
 	AdmissionBindings      Listing[Resource]
 	TrivyOperators         Listing[appsv1.Deployment]
-	// TrivyVersions has the scanner's version in one VulnerabilityReport, if there is a report.
+	// TrivyVersions has the scanner's version in one VulnerabilityReport, if there is a report. An old version is that of the newest one.
 	TrivyVersions     Listing[string]
 	OperatingPolicies Listing[candorv1alpha1.OperatingPolicy]
 	ClusterPolicies   Listing[candorv1alpha1.ClusterSignalPolicy]

@@ -83,6 +83,12 @@ func (f fixture) failGit(reason string) {
 	f.policy.set("True", reason, "FixesBlocked")
 }
 
+func (f fixture) setReports(provider string, state candorv1alpha1.ReportsState) fixture {
+	f.platform.Spec.Providers = append(f.platform.Spec.Providers, provider)
+	f.platform.Status.Reports = append(f.platform.Status.Reports, candorv1alpha1.ProviderReports{Provider: provider, State: state})
+	return f
+}
+
 func (r Report) namesWith(status Status) (names []string) {
 	for _, check := range r.Checks {
 		if check.Status == status {
@@ -119,6 +125,12 @@ func TestEachSlipIsTheFirstProblem(t *testing.T) {
 		"no report":         {func(f fixture) { f.TrivyVersions.Items = nil }, "Scanner", Pending, "no VulnerabilityReport"},
 		"Trivy 0.53":        {func(f fixture) { f.TrivyVersions.Items[0] = "0.53.0" }, "Scanner", Failed, "too old"},
 		"Trivy 0.70":        {func(f fixture) { f.TrivyVersions.Items[0] = "0.70.0" }, "Scanner", Warning, "0.72"},
+		"outdated scans":    {func(f fixture) { f.setReports("rhacs", "Outdated") }, "Scanner", Failed, "All scans of the rhacs provider are outdated"},
+		"an outdated scan":  {func(f fixture) { f.setReports("trivy", "PartlyOutdated") }, "Scanner", Warning, "candor coverage"},
+		"a rare audit":      {func(f fixture) { f.setReports("compliance", "Outdated") }, "Scanner", Warning, "outdated"},
+		"wrong format":      {func(f fixture) { f.setReports("openreports", "None") }, "Scanner", Pending, "add policyreport"},
+		"a silent tool":     {func(f fixture) { f.setReports("trivy", "Current").setReports("compliance", "None") }, "Scanner", Warning, "no Compliance"},
+		"high minimum":      {func(f fixture) { f.setReports("policyreport", "BelowMinSeverity") }, "Scanner", Warning, "below HIGH"},
 		"edited policy":     {func(f fixture) { f.platform.Generation++ }, "Scanner", Pending, "current spec"},
 		"provider typo":     {func(f fixture) { f.policy.set("False", "UnknownProvider", "Ready") }, "Policies", Failed, "UnknownProvider"},
 		"empty selection":   {func(f fixture) { f.policy.set("True", "NoMatch", "Ready") }, "Policies", Failed, "NoMatch"},
@@ -186,6 +198,13 @@ func TestRHACSNeedsNoTrivy(t *testing.T) {
 	f.TrivyVersions = Listing[string]{IsUnserved: true}
 	g.Expect(Run(f.Cluster).Checks).To(HaveEach(HaveField("Status", OK)))
 	g.Expect(fmt.Sprint(Run(f.Cluster))).NotTo(MatchRegexp("(?i)trivy"))
+}
+
+func TestOneFormatOfPolicyReportsIsEnough(t *testing.T) {
+	for state, want := range map[candorv1alpha1.ReportsState]Status{"Current": OK, "None": Pending} {
+		f := newFixture().setReports("openreports", "None").setReports("policyreport", state)
+		NewWithT(t).Expect(Run(f.Cluster).Status).To(Equal(want))
+	}
 }
 
 func TestTheScannerIsCheckedBeforeTheInstallation(t *testing.T) {

@@ -57,8 +57,11 @@ func (c *Cluster) usesOnlyFleet() bool {
 func checkScanner(c *Cluster, check *Check) {
 	check.addGap(c.Policies.Gap, c.ClusterPolicies.Gap)
 	selected := sets.New[string]()
+	var available []*candorv1alpha1.SignalPolicy
 	for _, p := range c.listPolicies() {
-		check.require(subjectOf(p), candorv1alpha1.ConditionProviderAvailable)
+		if check.require(subjectOf(p), candorv1alpha1.ConditionProviderAvailable) {
+			available = append(available, p)
+		}
 		for _, name := range p.Spec.Providers {
 			if provider.ClassOf(name) != "" && name != coverage.Provider {
 				selected.Insert(provider.SelectedBy(name))
@@ -78,6 +81,7 @@ func checkScanner(c *Cluster, check *Check) {
 	default:
 		checkTrivy(c, check, "Trivy Operator is installed.")
 	}
+	checkReports(c, check, available)
 }
 
 func checkTrivy(c *Cluster, check *Check, summary string) {
@@ -101,13 +105,20 @@ func checkTrivy(c *Cluster, check *Check, summary string) {
 	case err != nil:
 		check.otherwise(OK, summary+" Trivy's version is unknown.")
 	case reported.LessThan(minTrivy):
-		check.add(Failed, "", fmt.Sprintf("A report is from Trivy %s, which is too old. If OLM installed Trivy Operator, uninstall it. "+
+		check.add(Failed, "", fmt.Sprintf("The newest report is from Trivy %s, which is too old. If OLM installed Trivy Operator, uninstall it. "+
 			"Then run this in a clone: %s", reported, installTrivy))
 	case reported.LessThan(recommendedTrivy):
-		check.add(Warning, "", fmt.Sprintf("A report is from Trivy %s, which can miss containers. Upgrade to Trivy %s or newer.", reported, recommendedTrivy))
+		check.add(Warning, "", fmt.Sprintf("The newest report is from Trivy %s, which can miss containers. Upgrade to Trivy %s or newer.",
+			reported, recommendedTrivy))
 	default:
 		check.otherwise(OK, fmt.Sprintf("%s Trivy is version %s.", summary, reported))
 	}
+}
+
+// IsOldTrivy reports whether the check would object to a version of Trivy.
+func IsOldTrivy(text string) bool {
+	reported, err := version.ParseGeneric(text)
+	return err == nil && reported.LessThan(recommendedTrivy)
 }
 
 func checkPolicies(c *Cluster, check *Check) {

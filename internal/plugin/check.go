@@ -17,11 +17,11 @@ import (
 	"github.com/candor-dev/candor/internal/health"
 )
 
-const (
-	checkInterval = 5 * time.Second
-	// maxCheckDetails is the number of problems that are printed for one part.
-	maxCheckDetails = 10
-)
+// maxCheckDetails is the number of problems that are printed for one part.
+const maxCheckDetails = 10
+
+// checkInterval is the time between two rounds of --wait. Tests shorten it.
+var checkInterval = 5 * time.Second
 
 func (o *options) newCheckCommand() *cobra.Command {
 	var patience time.Duration
@@ -75,25 +75,32 @@ func exitCodeOf(status health.Status) error {
 	}
 }
 
-// checkUntilPassing returns the last report. Meanwhile, it prints each problem once, so that the user can fix it.
+func isOpen(s health.Status) bool { return s == health.Failed || s == health.Pending }
+
+// checkUntilPassing returns the last report. Meanwhile, it prints each problem once, so that the user can fix it. An unusable API server is
+// an error only in the first and the last round.
 func (o *options) checkUntilPassing(cmd *cobra.Command, patience time.Duration) (health.Report, error) {
 	var report health.Report
 	deadline := o.clock.Now().Add(patience)
-	isPrinted := map[string]bool{}
-	err := wait.PollUntilContextCancel(cmd.Context(), checkInterval, true, func(ctx context.Context) (bool, error) {
-		cluster, err := o.readHealth(ctx)
-		if err != nil {
-			return false, err
+	isPrinted, hasConnected := map[string]bool{}, false
+	printOnce := func(part string, problem any) {
+		if line := fmt.Sprintf("Waiting (%s): %s", part, problem); !isPrinted[line] {
+			isPrinted[line] = true
+			printLine(cmd.ErrOrStderr(), "%s", line)
 		}
-		report = health.Run(cluster)
-		isOpen := func(s health.Status) bool { return s == health.Failed || s == health.Pending }
-		if !isOpen(report.Status) || !o.clock.Now().Before(deadline) {
-			return true, nil
+	}
+	err := wait.PollUntilContextCancel(cmd.Context(), checkInterval, true, func(ctx context.Context) (isSettled bool, err error) {
+		report, isSettled, err = o.runChecks(ctx)
+		switch {
+		case isSettled, !o.clock.Now().Before(deadline), err != nil && !hasConnected:
+			return true, err
+		case err != nil:
+			printOnce("API server", "It cannot be reached. The command will retry.")
 		}
+		hasConnected = true
 		for _, check := range report.Checks {
-			if line := fmt.Sprintf("Waiting (%s): %s", check.Name, check.Details[0]); isOpen(check.Status) && !isPrinted[line] {
-				isPrinted[line] = true
-				printLine(cmd.ErrOrStderr(), "%s", line)
+			if isOpen(check.Status) {
+				printOnce(check.Name, check.Details[0])
 			}
 		}
 		return false, nil

@@ -11,6 +11,7 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"time"
 
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	appsv1 "k8s.io/api/apps/v1"
@@ -34,16 +35,27 @@ import (
 type healthReader struct {
 	client    client.Client
 	namespace string
+	// hasFailedRequest is true if a gap may be gone in the next round.
+	hasFailedRequest bool
 }
 
-// readHealth returns an error only if the API server is unusable.
-func (o *options) readHealth(ctx context.Context) (*health.Cluster, error) {
+// runChecks returns an error only if the API server is unusable. isSettled is false if another round can have a better result.
+func (o *options) runChecks(ctx context.Context) (report health.Report, isSettled bool, err error) {
 	connection, namespace, err := o.connect()
 	if err != nil {
-		return nil, err
+		return report, false, err
 	}
-	r := healthReader{connection, namespace}
-	c := &health.Cluster{Now: o.clock.Now()}
+	r := &healthReader{client: connection, namespace: namespace}
+	cluster, err := r.read(ctx, o.clock.Now())
+	if err != nil {
+		return report, false, err
+	}
+	report = health.Run(cluster)
+	return report, !isOpen(report.Status) && !r.hasFailedRequest, nil
+}
+
+func (r *healthReader) read(ctx context.Context, now time.Time) (c *health.Cluster, err error) {
+	c = &health.Cluster{Now: now}
 	c.FindingCRDs, err = r.findCRDs(candorv1alpha1.GroupVersion, candorv1alpha1.AddToScheme)
 	if err != nil {
 		return nil, err
@@ -75,7 +87,7 @@ func (o *options) readHealth(ctx context.Context) (*health.Cluster, error) {
 }
 
 // findCRDs uses discovery, which needs no permission.
-func (r healthReader) findCRDs(version schema.GroupVersion, addToScheme func(*runtime.Scheme) error) (health.CRDs, error) {
+func (r *healthReader) findCRDs(version schema.GroupVersion, addToScheme func(*runtime.Scheme) error) (health.CRDs, error) {
 	var crds health.CRDs
 	scheme := runtime.NewScheme()
 	if err := addToScheme(scheme); err != nil {
@@ -98,18 +110,55 @@ func (r healthReader) findCRDs(version schema.GroupVersion, addToScheme func(*ru
 	return crds, nil
 }
 
-// readTrivyVersion reads only one report, because reports are large.
-func (r healthReader) readTrivyVersion(ctx context.Context) health.Listing[string] {
+// readTrivyVersion reads one report, because reports are large. If that is from an old Trivy, it may predate an upgrade, so the newest
+// report decides.
+func (r *healthReader) readTrivyVersion(ctx context.Context) health.Listing[string] {
 	return readWhereAllowed(r, trivy.Vulnerabilities().Kind, func(list *unstructured.UnstructuredList, in client.InNamespace) ([]string, error) {
 		if err := r.client.List(ctx, list, in, client.Limit(1)); err != nil || len(list.Items) == 0 {
 			return nil, err
 		}
-		version, _, _ := unstructured.NestedString(list.Items[0].Object, "report", "scanner", "version")
-		return []string{version}, nil
+		report := &list.Items[0]
+		if !health.IsOldTrivy(trivyVersionOf(report)) {
+			return []string{trivyVersionOf(report)}, nil
+		}
+		newest, err := r.readNewest(ctx, report, in)
+		if err != nil {
+			return nil, err
+		}
+		return []string{trivyVersionOf(newest)}, nil
 	})
 }
 
-func readListing[T any](ctx context.Context, r healthReader, kind schema.GroupVersionKind, options ...client.ListOption) health.Listing[T] {
+func trivyVersionOf(report *unstructured.Unstructured) string {
+	version, _, _ := unstructured.NestedString(report.Object, "report", "scanner", "version")
+	return version
+}
+
+// readNewest returns the most recently created resource of a known one's kind. It lists only their metadata.
+func (r *healthReader) readNewest(ctx context.Context, known *unstructured.Unstructured, in client.InNamespace) (*unstructured.Unstructured, error) {
+	empty := &metav1.PartialObjectMetadataList{}
+	empty.SetGroupVersionKind(listKind(known.GroupVersionKind()))
+	key, created := client.ObjectKeyFromObject(known), known.GetCreationTimestamp()
+	err := forEachItem(ctx, r.client, empty, func(m *metav1.PartialObjectMetadata) {
+		if created.Before(&m.CreationTimestamp) {
+			key, created = client.ObjectKeyFromObject(m), m.CreationTimestamp
+		}
+	}, in)
+	if err != nil {
+		return nil, err
+	}
+	list := &unstructured.UnstructuredList{}
+	list.SetGroupVersionKind(empty.GroupVersionKind())
+	err = r.client.List(ctx, list, client.InNamespace(key.Namespace), client.MatchingFields{metav1.ObjectNameField: key.Name})
+	if err != nil || len(list.Items) == 0 { // a rescan has deleted it
+		return known, err
+	}
+	return &list.Items[0], nil
+}
+
+var errUndecodable = errors.New("cannot decode")
+
+func readListing[T any](ctx context.Context, r *healthReader, kind schema.GroupVersionKind, options ...client.ListOption) health.Listing[T] {
 	return readWhereAllowed(r, kind, func(empty *unstructured.UnstructuredList, in client.InNamespace) ([]T, error) {
 		var items []T
 		var undecodable error
@@ -117,7 +166,7 @@ func readListing[T any](ctx context.Context, r healthReader, kind schema.GroupVe
 			var item T
 			u.SetManagedFields(nil)
 			if err := runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, &item); err != nil {
-				undecodable = fmt.Errorf("cannot decode %s: %w", client.ObjectKeyFromObject(u), err)
+				undecodable = fmt.Errorf("%w %s: %w", errUndecodable, client.ObjectKeyFromObject(u), err)
 				return
 			}
 			items = append(items, item)
@@ -127,7 +176,7 @@ func readListing[T any](ctx context.Context, r healthReader, kind schema.GroupVe
 }
 
 func readWhereAllowed[T any](
-	r healthReader, kind schema.GroupVersionKind, read func(*unstructured.UnstructuredList, client.InNamespace) ([]T, error),
+	r *healthReader, kind schema.GroupVersionKind, read func(*unstructured.UnstructuredList, client.InNamespace) ([]T, error),
 ) health.Listing[T] {
 	empty := &unstructured.UnstructuredList{}
 	empty.SetGroupVersionKind(listKind(kind))
@@ -144,6 +193,7 @@ func readWhereAllowed[T any](
 		}
 	case err != nil:
 		listing.Gap = fmt.Sprintf("Failed to list %s: %v.", resource.Resource, err)
+		r.hasFailedRequest = r.hasFailedRequest || !errors.Is(err, errUndecodable)
 	}
 	return listing
 }

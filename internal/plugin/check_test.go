@@ -9,20 +9,24 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
+	"time"
 
 	"github.com/go-logr/logr"
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/candor-dev/candor/internal/health"
+	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/kube"
 )
 
-func TestCheckOnlyReadsAndNeedsNoPermission(t *testing.T) {
+func TestCheckWithAnAPIServer(t *testing.T) {
 	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
 		t.Skip("KUBEBUILDER_ASSETS is not set; make test sets it")
 	}
@@ -33,33 +37,84 @@ func TestCheckOnlyReadsAndNeedsNoPermission(t *testing.T) {
 	t.Cleanup(func() { g.Expect(cluster.Stop()).To(Succeed()) })
 	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
 	g.Expect(cluster.Kubeconfig(kubeconfig)).To(Succeed())
-	var requests []string
-	newClient := func(config *rest.Config, options client.Options) (client.Client, error) {
-		config.Wrap(func(next http.RoundTripper) http.RoundTripper { return requestLog{next, &requests} })
-		return client.New(config, options)
-	}
-	check := func(want ExitCode, args ...string) string {
+	// check passes each request and the number of its round to intercept, which can fail the request.
+	check := func(intercept func(round int, r *http.Request) error, args ...string) (string, error) {
 		var out strings.Builder
-		cmd := newCommand("test", newClient, clock.RealClock{})
+		rounds := 0
+		cmd := newCommand("test", func(config *rest.Config, options client.Options) (client.Client, error) {
+			rounds++
+			config.Wrap(func(next http.RoundTripper) http.RoundTripper { return interceptor{next, rounds, intercept} })
+			return client.New(config, options)
+		}, clock.RealClock{})
 		cmd.SetOut(&out)
+		cmd.SetErr(&out)
 		cmd.SetArgs(append([]string{"check", "--kubeconfig=" + kubeconfig}, args...))
-		g.Expect(cmd.ExecuteContext(t.Context())).To(MatchError(want))
-		return out.String()
+		err := cmd.ExecuteContext(t.Context())
+		return out.String(), err
 	}
-	g.Expect(check(2)).To(And(MatchRegexp(`CRDs +ok`), MatchRegexp(`Policies +failed .*setup.yaml`), MatchRegexp(`Git +unused`)))
-	// Waiting cannot give a permission, so the command returns at once.
-	g.Expect(check(3, "--as=dev", "--wait=1h")).To(And(MatchRegexp(`Policies +unknown +You may not list`), Not(MatchRegexp(`failed|unused`))))
-	g.Expect(requests).To(HaveEach(And(HavePrefix("GET "), Not(ContainSubstring("secrets")))))
+
+	t.Run("only reads, and needs no permission", func(t *testing.T) {
+		g := NewWithT(t)
+		var requests []string
+		record := func(_ int, r *http.Request) error {
+			requests = append(requests, r.Method+" "+r.URL.Path)
+			return nil
+		}
+		output, err := check(record)
+		g.Expect(err).To(MatchError(exitFound))
+		g.Expect(output).To(And(MatchRegexp(`CRDs +ok`), MatchRegexp(`Policies +failed .*setup.yaml`), MatchRegexp(`Git +unused`)))
+		output, err = check(record, "--as=dev", "--wait=1h") // waiting cannot give a permission, so the command returns at once
+		g.Expect(err).To(MatchError(exitIncomplete))
+		g.Expect(output).To(And(MatchRegexp(`Policies +unknown +You may not list`), Not(MatchRegexp(`failed|unused`))))
+		g.Expect(requests).To(HaveEach(And(HavePrefix("GET "), Not(ContainSubstring("secrets")))))
+	})
+
+	t.Run("waits through an outage, but not for a wrong address", func(t *testing.T) {
+		g, interval := NewWithT(t), checkInterval
+		checkInterval = time.Millisecond
+		t.Cleanup(func() { checkInterval = interval })
+		lastRound := 0
+		output, err := check(func(round int, r *http.Request) error {
+			lastRound = round
+			isList := r.URL.Query().Has("limit")
+			if round == 2 || isList && round <= 3 {
+				return syscall.ECONNREFUSED
+			}
+			return nil
+		}, "--as=dev", "--wait=1h")
+		g.Expect(err).To(MatchError(exitIncomplete))
+		g.Expect(output).To(And(ContainSubstring("Waiting (API server)"), Not(ContainSubstring("Failed to list"))))
+		g.Expect(lastRound).To(Equal(4))
+
+		_, err = check(func(int, *http.Request) error { return syscall.ECONNREFUSED }, "--wait=1h")
+		g.Expect(err).To(MatchError(ContainSubstring("check your connection")))
+	})
+
+	t.Run("takes Trivy's version from the newest report", func(t *testing.T) {
+		g := NewWithT(t)
+		g.Expect(cluster.InstallTrivyCRDs(t.Context(), "vulnerabilityreports")).To(Succeed())
+		for _, step := range []struct{ workload, version, want string }{{"api", "0.52.0", "failed"}, {"web", "0.72.0", "ok"}} {
+			report := builder.VulnerabilityReport("default", "StatefulSet", step.workload, "app", []any{})
+			g.Expect(unstructured.SetNestedField(report.Object, step.version, "report", "scanner", "version")).To(Succeed())
+			g.Expect(cluster.Client.Create(t.Context(), report)).To(Succeed())
+			output, _ := check(func(int, *http.Request) error { return nil })
+			g.Expect(output).To(MatchRegexp(`Scanner +%s .*%s`, step.want, step.version))
+			time.Sleep(time.Until(report.GetCreationTimestamp().Add(time.Second))) // creation times have no fractions
+		}
+	})
 }
 
-type requestLog struct {
-	next  http.RoundTripper
-	lines *[]string
+type interceptor struct {
+	next      http.RoundTripper
+	round     int
+	intercept func(round int, r *http.Request) error
 }
 
-func (l requestLog) RoundTrip(r *http.Request) (*http.Response, error) {
-	*l.lines = append(*l.lines, r.Method+" "+r.URL.Path)
-	return l.next.RoundTrip(r)
+func (i interceptor) RoundTrip(r *http.Request) (*http.Response, error) {
+	if err := i.intercept(i.round, r); err != nil {
+		return nil, err
+	}
+	return i.next.RoundTrip(r)
 }
 
 func TestCheckLimitsTheProblemsAndRemovesControlCharacters(t *testing.T) {

@@ -378,6 +378,39 @@ type Coverage struct {
 	SkippedNamespaces int32 `json:"skippedNamespaces,omitempty"`
 }
 
+// ReportsState describes the reports of a provider.
+type ReportsState string
+
+// States of a provider's reports.
+const (
+	// ReportsCurrent means that there are reports, and that no other state applies.
+	ReportsCurrent ReportsState = "Current"
+	// ReportsBelowMinSeverity means that the reports have results, and that the policy's minSeverity excludes all of them.
+	ReportsBelowMinSeverity ReportsState = "BelowMinSeverity"
+	// ReportsPartlyOutdated means that some scans have expired or are older than 7 days.
+	ReportsPartlyOutdated ReportsState = "PartlyOutdated"
+	// ReportsOutdated means that all scans have expired or are older than 7 days.
+	ReportsOutdated ReportsState = "Outdated"
+	// ReportsNone means that there is no report.
+	ReportsNone ReportsState = "None"
+)
+
+// ProviderReports describes one provider's reports in the namespaces of a policy.
+type ProviderReports struct {
+	// provider is a value from spec.providers.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=63
+	Provider string `json:"provider,omitempty"`
+
+	// state is None if there is no report. It is Outdated or PartlyOutdated if all or some scans have expired or are older than 7 days,
+	// BelowMinSeverity if spec.minSeverity excludes all results, and otherwise Current.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=32
+	State ReportsState `json:"state,omitempty"`
+}
+
 // SignalPolicyStatus is the current state of a SignalPolicy.
 type SignalPolicyStatus struct {
 	// observedGeneration is the most recent generation observed by the controller.
@@ -411,6 +444,13 @@ type SignalPolicyStatus struct {
 	// +listMapKey=reason
 	// +kubebuilder:validation:MaxItems=16
 	Omitted []Omission `json:"omitted,omitempty"`
+
+	// reports has the state of each selected provider that reads reports. A change for the worse can take an hour to appear.
+	// +optional
+	// +listType=map
+	// +listMapKey=provider
+	// +kubebuilder:validation:MaxItems=32
+	Reports []ProviderReports `json:"reports,omitempty"`
 
 	// coverage counts the running containers and those with a current vulnerability report. This field is set only if the policy selects
 	// the coverage provider. New containers and missing reports are counted after the manager's --evidence-grace.

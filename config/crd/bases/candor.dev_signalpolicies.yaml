@@ -1022,6 +1022,34 @@ spec:
                 maximum: 2147483647
                 minimum: 0
                 type: integer
+              reports:
+                description: reports has the state of each selected provider that
+                  reads reports. A change for the worse can take an hour to appear.
+                items:
+                  description: ProviderReports describes one provider's reports in
+                    the namespaces of a policy.
+                  properties:
+                    provider:
+                      description: provider is a value from spec.providers.
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                    state:
+                      description: |-
+                        state is None if there is no report. It is Outdated or PartlyOutdated if all or some scans have expired or are older than 7 days,
+                        BelowMinSeverity if spec.minSeverity excludes all results, and otherwise Current.
+                      maxLength: 32
+                      minLength: 1
+                      type: string
+                  required:
+                  - provider
+                  - state
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-map-keys:
+                - provider
+                x-kubernetes-list-type: map
               sinks:
                 description: sinks contains the state of each notification sink.
                 items:

@@ -102,6 +102,18 @@ func (r *Report) Lifetime() time.Duration {
 	return r.parts[0].content.details.Lifetime
 }
 
+// MaxRank returns the highest severity of the report's entries, or findings.Unknown if none is rated.
+func (r *Report) MaxRank() findings.Rank {
+	r.namespace.pool.mu.RLock()
+	defer r.namespace.pool.mu.RUnlock()
+	for rank := findings.Critical; rank > findings.Unknown; rank-- {
+		if slices.ContainsFunc(r.parts, func(p part) bool { return p.content != nil && p.content.counts[rank] > 0 }) {
+			return rank
+		}
+	}
+	return findings.Unknown
+}
+
 // IsAbout reports whether a resource is one of the Subjects.
 func (r *Report) IsAbout(namespace, kind, name string) bool {
 	r.namespace.pool.mu.RLock()

@@ -29,6 +29,8 @@ var reportTypes = findings.ReportTypes{
 
 var scanners = slices.DeleteFunc(ReportTypes(), func(t findings.ReportType) bool { return t.Scanner == nil }).Providers()
 
+var otherFormats = map[string]string{"openreports": "policyreport", "policyreport": "openreports"}
+
 // ReportTypes returns the types of reports that Candor reads.
 func ReportTypes() findings.ReportTypes { return slices.Clone(reportTypes) }
 
@@ -52,6 +54,9 @@ func SelectedBy(name string) string {
 	reportType, _ := reportTypes.ByProvider(name)
 	return cmp.Or(reportType.Parent, name)
 }
+
+// OtherFormat returns the provider that reads the same tools' results in another format, or an empty string. A tool writes one of the two.
+func OtherFormat(name string) string { return otherFormats[name] }
 
 // Scanners returns the providers that can scan an image that is not running, in the order of preference.
 func Scanners() []string { return slices.Clone(scanners) }

@@ -20,7 +20,6 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
-	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/pool"
@@ -73,7 +72,13 @@ func (r ClusterSignalPolicyReconciler) Sync(ctx context.Context, c *candorv1alph
 	if err != nil {
 		return lifecycle.SyncResult{}, fmt.Errorf("listing Findings: %w", err)
 	}
-	r.updateFindingCounts(ctx, p, slices.DeleteFunc(findings, policies.Excludes(c)))
+	findings = slices.DeleteFunc(findings, policies.Excludes(c))
+	r.updateFindingCounts(ctx, p, findings)
+	reportsRecheck, err := r.updateReports(ctx, p, findings, namespaces...)
+	if err != nil {
+		return lifecycle.SyncResult{}, err
+	}
+	c.Status.Reports = p.Status.Reports // they decide which scanner the fixes use
 	ignored := append(validation.FieldsWithoutExploitData(p, operatingPolicy), validation.ClusterFixesWithoutEffect(c)...)
 	updateFieldsWithoutEffect(p, ignored, r.Clock.Now())
 	r.Installation.updateCondition(p)
@@ -104,7 +109,7 @@ func (r ClusterSignalPolicyReconciler) Sync(ctx context.Context, c *candorv1alph
 	}
 	// Events about cluster-scoped resources are stored in the default namespace, whose users must not learn about other namespaces.
 	result.Silent = true
-	result.PollAfter = lifecycle.Earliest(recheck, fixesRecheck)
+	result.PollAfter = lifecycle.Earliest(recheck, lifecycle.Earliest(fixesRecheck, reportsRecheck))
 	return result, nil
 }
 
@@ -170,9 +175,8 @@ func (r *SignalPolicyReconciler) checkOptionalProvider(reportType findings.Repor
 		return providerState{priorityUnavailable, metav1.ConditionFalse, candorv1alpha1.ReasonProviderUnavailable, fmt.Sprintf(
 			"%ss are not being read. Set the manager's --cluster-resource-namespace flag.", reportType.Kind.Kind)}
 	}
-	if state, isWatched := r.Providers.State(reportType.Provider); isWatched && state.Phase == crdgate.Absent {
-		return providerState{priorityAvailable, metav1.ConditionTrue, candorv1alpha1.ReasonAvailable, fmt.Sprintf(
-			"The optional %s CRD is not installed.", reportType.Kind.Kind)}
+	if r.isAbsent(reportType.Provider) {
+		return describeOptionalCRD(reportType)
 	}
 	return r.checkProvider(reportType)
 }
@@ -194,6 +198,7 @@ func (r ClusterSignalPolicyReconciler) SetupWithManager(mgr manager.Manager, opt
 		WatchesRawSource(r.watchProviders(all)).
 		WatchesRawSource(r.Installation.watch(all)).
 		WatchesRawSource(r.watchCoverage(cache.CountDelay, all)).
+		WatchesRawSource(r.watchAwaitedReports(recountDelay, true, all)).
 		WatchesRawSource(r.watchOmissions(recountDelay, func(ctx context.Context, _ string) []reconcile.Request { return all(ctx, nil) }))
 	return lifecycle.CompleteWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionReady)
 }

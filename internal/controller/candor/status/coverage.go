@@ -17,6 +17,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/internal/findings/provider"
 )
 
 // updateCoverage sets p's status.coverage, and returns the state of the coverage provider in p's namespaces.
@@ -46,6 +47,9 @@ func (r *SignalPolicyReconciler) updateCoverage(p *candorv1alpha1.SignalPolicy, 
 	p.Status.Coverage = nil
 	if summary.WithoutScanner < len(namespaces) {
 		p.Status.Coverage, where = &summary.Coverage, fmt.Sprintf(" in %d of %d namespaces", summary.WithoutScanner, len(namespaces))
+	}
+	if provider.ScannerAmong(p.Spec.Providers) != "" { // that provider's message has the remedy
+		return unavailable("Coverage is unknown" + where + " until the scanner's reports can be read.")
 	}
 	return unavailable("Coverage is unknown" + where + " because no vulnerability provider is selected and available. Select trivy or rhacs.")
 }

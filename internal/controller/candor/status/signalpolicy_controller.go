@@ -42,6 +42,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/explanation"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/findings/validation"
 	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
@@ -81,6 +82,7 @@ type SignalPolicyReconciler struct {
 	// decreasedSince maps SignalPolicies to the time since which a count in status.omitted has been too high.
 	decreasedSince  sync.Map
 	reportOmissions omissionCache
+	reports         reportsMemory
 }
 
 // Sync implements lifecycle.Syncer.
@@ -100,6 +102,10 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 	}
 	updateFieldsWithoutEffect(p, append(validation.FieldsWithoutEffect(p), validation.FieldsWithoutExploitData(p, operatingPolicy)...), r.Clock.Now())
 	r.Installation.updateCondition(p)
+	reportsRecheck, err := r.updateReports(ctx, p, findings, p.Namespace)
+	if err != nil {
+		return lifecycle.SyncResult{}, err
+	}
 	fixesRecheck, err := r.updateFixesBlocked(ctx, p, imageupdate.SettingsOf(p), operatingPolicy)
 	if err != nil {
 		return lifecycle.SyncResult{}, err
@@ -113,7 +119,7 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 
 	result := applyMemoryLimit(p, r.updateProviders(p, receiver.providerState(), r.updateCoverage(p, p.Namespace), nil))
 	result.PollAfter = lifecycle.Earliest(lifecycle.UntilTime(budgetReset, r.Clock.Now()), lifecycle.Earliest(receiver.recheckAfter, omittedRecheck))
-	result.PollAfter = lifecycle.Earliest(result.PollAfter, fixesRecheck)
+	result.PollAfter = lifecycle.Earliest(result.PollAfter, lifecycle.Earliest(fixesRecheck, reportsRecheck))
 	result.AfterStatusUpdate = func() {
 		if receiverFull {
 			lifecycle.RecordConditionEvent(r.Recorder, p, candorv1alpha1.ConditionReceiverFull)
@@ -241,6 +247,8 @@ func (r *SignalPolicyReconciler) updateProviders(
 			add(coverageState)
 		case !isKnown || reportType.IsClusterScoped():
 			unknown = append(unknown, provider)
+		case r.readsOtherFormat(p, provider):
+			add(describeOptionalCRD(reportType))
 		default:
 			add(r.checkProvider(reportType))
 		}
@@ -272,6 +280,22 @@ func (r *SignalPolicyReconciler) updateProviders(
 		result.Reason, result.Status = candorv1alpha1.ReasonUnknownProvider, metav1.ConditionFalse
 	}
 	return result
+}
+
+// readsOtherFormat reports whether p does not need a provider's missing CRD, because it also selects a format whose CRD is installed.
+func (r *SignalPolicyReconciler) readsOtherFormat(p *candorv1alpha1.SignalPolicy, name string) bool {
+	other := provider.OtherFormat(name)
+	return other != "" && slices.Contains(p.Spec.Providers, other) && r.isAbsent(name) && !r.isAbsent(other)
+}
+
+func (r *SignalPolicyReconciler) isAbsent(name string) bool {
+	state, isWatched := r.Providers.State(name)
+	return isWatched && state.Phase == crdgate.Absent
+}
+
+func describeOptionalCRD(reportType findings.ReportType) providerState {
+	message := fmt.Sprintf("The optional %s CRD is not installed.", reportType.Kind.Kind)
+	return providerState{priorityAvailable, metav1.ConditionTrue, candorv1alpha1.ReasonAvailable, message}
 }
 
 func (r *SignalPolicyReconciler) checkProvider(reportType findings.ReportType) providerState {
@@ -348,6 +372,7 @@ func (r *SignalPolicyReconciler) SetupWithManager(mgr manager.Manager, options c
 		WatchesRawSource(r.watchProviders(allPolicies)).
 		WatchesRawSource(r.Installation.watch(allPolicies)).
 		WatchesRawSource(r.watchCoverage(cache.CountDelay, policiesInNamespace)).
+		WatchesRawSource(r.watchAwaitedReports(cache.CountDelay, false, policiesInNamespace)).
 		WatchesRawSource(r.watchOmissions(cache.CountDelay, func(ctx context.Context, namespace string) []reconcile.Request {
 			if namespace == "" { // the report is cluster-scoped
 				return nil

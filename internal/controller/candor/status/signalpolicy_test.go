@@ -9,6 +9,8 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/builder"
@@ -42,6 +44,49 @@ var _ = Describe("SignalPolicy controller", func() {
 			}
 		}
 		Expect(updates).To(BeNumerically("<=", 1+int(Clock.Since(start)/(30*time.Second))))
+	})
+
+	It("describes the reports, and does not write while one is replaced", func(ctx SpecContext) {
+		t := NewTeam(ctx)
+		policy := builder.Policy(t.Name, "default", nil)
+		stateAfter := func(delay time.Duration) candorv1alpha1.ReportsState {
+			Settle(ctx)
+			StepClock(ctx, delay)
+			Settle(ctx)
+			_ = Condition(ctx, policy, candorv1alpha1.ConditionReady)()
+			Expect(policy.Status.Reports).To(ConsistOf(HaveField("Provider", "trivy")))
+			return policy.Status.Reports[0].State
+		}
+		newReport := func() *unstructured.Unstructured {
+			return builder.VulnerabilityReport(t.Name, "StatefulSet", "web", "app", builder.Vulnerabilities(1, "MEDIUM"), builder.UpdatedAt(Clock.Now()))
+		}
+		Eventually(Condition(ctx, policy, candorv1alpha1.ConditionReady)).Should(Equal("True/Active"))
+		Expect(stateAfter(0)).To(Equal(candorv1alpha1.ReportsNone))
+		t.Apply(ctx, newReport())
+		Expect(stateAfter(5 * time.Second)).To(Equal(candorv1alpha1.ReportsBelowMinSeverity))
+
+		Expect(t.WritesDuring(ctx, func() {
+			t.Delete(ctx, newReport())
+			stateAfter(time.Minute)
+			t.Apply(ctx, newReport())
+			stateAfter(time.Hour)
+			RestartManager(ctx)
+		})).To(BeEmpty())
+
+		stateAfter(8 * 24 * time.Hour)
+		Expect(stateAfter(5 * time.Minute)).To(Equal(candorv1alpha1.ReportsOutdated))
+	})
+
+	It("needs the CRD of only one format of policy reports", func(ctx SpecContext) {
+		t := NewTeam(ctx, "openreports", "policyreport")
+		policy := builder.Policy(t.Name, "default", nil)
+		Expect(Cluster.RemoveOpenReportsCRDs(ctx, "reports")).To(Succeed())
+		DeferCleanup(func(ctx SpecContext) { Expect(Cluster.InstallOpenReportsCRDs(ctx, "reports")).To(Succeed()) })
+		Eventually(func() []metav1.Condition {
+			_ = Condition(ctx, policy, candorv1alpha1.ConditionReady)()
+			return policy.Status.Conditions
+		}).Should(ContainElement(And(HaveField("Reason", "Active"), HaveField("Message", ContainSubstring("optional Report CRD")))))
+		Eventually(Metric("candor_provider_up", "provider", "openreports")).Should(BeEquivalentTo(1))
 	})
 
 	It("reports unknown providers and keeps watching the others", func(ctx SpecContext) {

@@ -8,6 +8,7 @@ import (
 	"cmp"
 	"fmt"
 	"strings"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -18,7 +19,8 @@ import (
 )
 
 const (
-	labelScan = "compliance.openshift.io/scan-name"
+	labelScan          = "compliance.openshift.io/scan-name"
+	annotationScanTime = "compliance.openshift.io/last-scanned-timestamp"
 	// rulePrefix starts the ID of each OpenSCAP rule. The operator omits it from the rule's name.
 	rulePrefix = "xccdf_org.ssgproject.content_rule_"
 )
@@ -58,6 +60,7 @@ func read(result *unstructured.Unstructured) ([]findings.Report, *findings.Drop)
 			"the result does not identify its scan: expected the "+labelScan+" label or a controller owner reference")
 	}
 	report := findings.Report{Subject: findings.Subject{Namespace: result.GetNamespace(), Kind: scanKind.Kind, Name: scan}, Name: result.GetName()}
+	report.Updated, _ = time.Parse(time.RFC3339, result.GetAnnotations()[annotationScanTime])
 	unusable := []findings.Report{findings.Unusable(report.Subject, report.Name)}
 	item := untrusted.NewItem(result.Object)
 	title, _, _ := strings.Cut(strings.TrimSpace(item.Hint("description")), "\n")
