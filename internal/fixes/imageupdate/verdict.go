@@ -80,6 +80,7 @@ func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.
 		sum.removed = append(sum.removed, d.removed...)
 		sum.remaining = append(sum.remaining, d.remaining...)
 		sum.added = append(sum.added, d.added...)
+		sum.unselected = append(sum.unselected, d.unselected...)
 		sum.accepted = append(sum.accepted, d.accepted...)
 		if replacesOwnImage(&c, i) {
 			own.removed = append(own.removed, d.removed...)
@@ -99,11 +100,12 @@ func Judge(c candorv1alpha1.Candidate, comparisons []Comparison) candorv1alpha1.
 		c.AddedSuppressed = summarize(sum.accepted)
 	}
 	removed, added := summarizeAsRated(sum.removed, filter), summarizeAsRated(sum.added, filter)
+	isBalanced := countSevere(added) <= countSevere(summarizeAsRated(slices.Concat(sum.removed, sum.unselected), filter))
 	switch {
 	case len(sum.removed) == 0:
 		c.Verdict = candorv1alpha1.VerdictRejected
 		c.Message = describeNoGain(&c)
-	case sum.serious == nil && countSevere(added) <= countSevere(removed):
+	case sum.serious == nil && isBalanced:
 		c.Verdict = candorv1alpha1.VerdictBetter
 	case sum.serious == nil, isClearGain(removed, added):
 		c.Verdict = candorv1alpha1.VerdictTradeOff
@@ -124,11 +126,11 @@ func countSevere(set *candorv1alpha1.VulnerabilitySet) int32 {
 	return set.BySeverity.Critical + set.BySeverity.High
 }
 
-// DemoteLopsided returns c as a trade-off if it is Better, although its stored counts show that it adds more HIGH or CRITICAL
-// vulnerabilities than it removes. The counts do not show how the policy rates a vulnerability without a severity, so c gets the benefit of
-// the doubt.
+// DemoteLopsided returns c as a trade-off if a version before 0.8.0 has found it Better, although its counts show that it adds more HIGH or
+// CRITICAL vulnerabilities than it removes. The counts do not show how the policy rates a vulnerability without a severity, so c gets the
+// benefit of that doubt.
 func DemoteLopsided(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
-	if isCountedBetter(c) && countSevere(c.Added) > countSevere(c.Removed)+c.Removed.BySeverity.Unknown {
+	if isStoredAsBetter(c) && countSevere(c.Added) > countSevere(c.Removed)+c.Removed.BySeverity.Unknown {
 		c.Verdict = candorv1alpha1.VerdictTradeOff
 		c.Message = describeGain(&c)
 	}
@@ -137,15 +139,16 @@ func DemoteLopsided(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
 
 // MayBeLopsided reports whether only another scan can decide the doubt that DemoteLopsided leaves.
 func MayBeLopsided(c candorv1alpha1.Candidate) bool {
-	if !isCountedBetter(c) {
+	if !isStoredAsBetter(c) {
 		return false
 	}
 	mayRemoveCritical := c.Removed.BySeverity.Critical+c.Removed.BySeverity.Unknown > 0 // otherwise, a severe addition was never Better
 	return mayRemoveCritical && countSevere(c.Added)+c.Added.BySeverity.Unknown > countSevere(c.Removed)
 }
 
-func isCountedBetter(c candorv1alpha1.Candidate) bool {
-	return c.Verdict == candorv1alpha1.VerdictBetter && c.Removed != nil && c.Added != nil
+func isStoredAsBetter(c candorv1alpha1.Candidate) bool {
+	hasOnlyCounts := c.RemovedHashes == "" && c.Removed != nil && c.Added != nil
+	return c.Verdict == candorv1alpha1.VerdictBetter && hasOnlyCounts
 }
 
 // isClearGain reports whether a candidate that adds a serious vulnerability is still worth a person's decision.
@@ -190,6 +193,8 @@ func WithoutVerdict(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
 // difference is the result of comparing two reports.
 type difference struct {
 	removed, remaining, added, accepted []findings.Entry
+	// unselected holds the removed entries that the policy does not select. Additions count whether or not it selects them.
+	unselected []findings.Entry
 	// serious is the most urgent added entry that is exploited or as severe as the worst removed one, or nil.
 	serious *findings.Entry
 }
@@ -208,6 +213,9 @@ func (b Baseline) compare(report *findings.Report) difference {
 	for id, e := range before {
 		switch _, remains := after[id]; {
 		case !b.Wanted.Has(id):
+			if !remains && !b.Filter.Matches(e) {
+				d.unselected = append(d.unselected, e)
+			}
 		case remains:
 			d.remaining = append(d.remaining, e)
 		default:

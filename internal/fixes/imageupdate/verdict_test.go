@@ -199,13 +199,22 @@ func TestABetterCandidateAddsNoMoreSevereVulnerabilitiesThanItRemoves(t *testing
 		g.Expect(c.Verdict).To(BeEquivalentTo(test.want), "%+v", test)
 		g.Expect(DemoteLopsided(c)).To(Equal(c), "%+v", test)
 
-		c.Verdict = candorv1alpha1.VerdictBetter // as version 0.7.0 has judged it
+		c.Verdict, c.RemovedHashes = candorv1alpha1.VerdictBetter, "" // as version 0.7.0 has judged it
 		stored := DemoteLopsided(c)
 		isDecided := !strings.Contains(test.before+test.after, "UNKNOWN")
 		g.Expect(MayBeLopsided(stored)).To(Equal(!isDecided), "%+v", test)
 		if isDecided {
 			g.Expect(stored.Verdict).To(BeEquivalentTo(test.want), "%+v", test)
 		}
+	}
+}
+
+func TestARemovalThatThePolicyDoesNotSelectStillOffsetsAnAddition(t *testing.T) {
+	for minimum, want := range map[findings.Rank]string{findings.Critical: "Better", findings.High: "TradeOff"} {
+		// With the minimum HIGH, HIGH-1 is unwanted because it is suppressed.
+		baseline := Baseline{Report: reportWith("CRITICAL-1 HIGH-1"), Wanted: sets.New("CRITICAL-1"), Filter: policy.Filter{MinRank: minimum}}
+		c := DemoteLopsided(baseline.Judge(candorv1alpha1.Candidate{}, reportWith("HIGH-8 HIGH-9")))
+		NewWithT(t).Expect(c.Verdict).To(BeEquivalentTo(want))
 	}
 }
 
