@@ -53,7 +53,7 @@ func TestOutputContainsNoControlCharacters(t *testing.T) {
 	cmd.SetErr(&out)
 	printWarnings(cmd, "", []string{f.Spec.Source.Name})
 	g.Expect(printSteps(&out, &f, history.Steps(noon))).To(Succeed())
-	g.Expect(printProblems(&out, []clusterProblem{{Cluster: "eu\x1b[2J", Problem: triage.RankProblems([]candorv1alpha1.Finding{f}, noon)[0]}})).To(Succeed())
+	g.Expect(printProblems(&out, []clusterProblem{{Cluster: "eu\x1b[2J", Problem: triage.RankProblems([]candorv1alpha1.Finding{f}, nil, noon)[0]}})).To(Succeed())
 	g.Expect(strings.FieldsFunc(out.String(), func(r rune) bool { return !unicode.IsControl(r) || r == '\n' })).To(BeEmpty())
 	g.Expect(out.String()).NotTo(ContainSubstring("\nCRITICAL"))
 }

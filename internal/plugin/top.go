@@ -29,7 +29,7 @@ vulnerability in several packages is counted once.
 A Finding's most urgent entry decides its position. A known exploit comes first,
 then an entry that is at least HIGH and can be fixed, then a missed deadline,
 and then the severity. Ties go to the higher EPSS percentile, more such entries,
-more containers and the earlier detection.`,
+more containers and the earlier detection. Workloads without Pods come last.`,
 		Example: "  kubectl candor top -A\n  kubectl candor top -n team-a --overdue\n  kubectl candor top -A --context=production --context=staging",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return o.newTopQuestion(cmd, limit, onlyOverdue).run(cmd, o, contexts)
@@ -90,7 +90,7 @@ func rankProblems(ctx context.Context, c *cluster, onlyOverdue bool) ranking {
 	if onlyOverdue { // before grouping, because Findings with the same entries can have different deadlines
 		list = slices.DeleteFunc(slices.Clone(list), func(f candorv1alpha1.Finding) bool { return !triage.IsOverdue(&f, c.Time) })
 	}
-	problems := triage.RankProblems(list, c.Time)
+	problems := triage.RankProblems(list, c.reports.Basis.Running(), c.Time)
 	c.source.readUpdates(ctx).AddTo(problems)
 	r := ranking{suppressedExploits: triage.ListSuppressedExploits(c.Findings)}
 	for _, p := range problems {

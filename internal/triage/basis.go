@@ -214,6 +214,18 @@ func (b Basis) filter(includes func(*ContainerCoverage) bool) []ContainerCoverag
 	return included
 }
 
+// Running returns the workloads that have Pods, or nil if some are unknown.
+func (b Basis) Running() coverage.Running {
+	if len(b.Unknown) > 0 {
+		return nil
+	}
+	running := coverage.Running{}
+	for i := range b.Containers {
+		running.Add(b.Containers[i].Container)
+	}
+	return running
+}
+
 // IsComplete reports whether all containers are known to be covered.
 func (b Basis) IsComplete() bool { return len(b.Unknown) == 0 && len(b.Unscanned()) == 0 }
 

@@ -11,18 +11,21 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/urgency"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
 // RankFindings returns a Problem for every Finding, in the order of CompareUrgency. Unlike RankProblems, it neither groups nor omits any.
-func RankFindings(findings []candorv1alpha1.Finding, now time.Time) []*Problem {
+func RankFindings(findings []candorv1alpha1.Finding, running coverage.Running, now time.Time) []*Problem {
 	problems, groups := make([]*Problem, len(findings)), map[string][]*Problem{}
 	for i := range findings {
 		f := &findings[i]
 		p := new(newProblem(f, now))
 		if p.State() == candorv1alpha1.FindingOpen {
 			p.urgency = urgency.OfFinding(f, now)
+			p.IsIdle = running.IsIdle(f)
+			p.urgency.IsIdle = p.IsIdle
 			groups[contentKey(f)] = append(groups[contentKey(f)], p)
 		}
 		problems[i] = p

@@ -42,6 +42,8 @@ type Problem struct {
 	Fixable int32 `json:"fixable"`
 	// OtherWorkloads lists the remaining workloads in the group as NAMESPACE/KIND/NAME.
 	OtherWorkloads []string `json:"otherWorkloads,omitempty"`
+	// IsIdle is true if the workload has no Pods. The other workloads then have none either.
+	IsIdle bool `json:"idle,omitempty"`
 	// Update is set if a better image is known.
 	Update *Update `json:"update,omitempty"`
 
@@ -49,9 +51,10 @@ type Problem struct {
 	urgency urgency.Group
 }
 
-// RankProblems groups the open, unsuppressed Findings by content. It returns one Problem per group, most urgent first.
-func RankProblems(findings []candorv1alpha1.Finding, now time.Time) []Problem {
-	return GroupProblems(RankFindings(findings, now), now)
+// RankProblems groups the open, unsuppressed Findings by content. It returns one Problem per group, most urgent first. running
+// can be nil.
+func RankProblems(findings []candorv1alpha1.Finding, running coverage.Running, now time.Time) []Problem {
+	return GroupProblems(RankFindings(findings, running, now), now)
 }
 
 // GroupProblems is like RankProblems for a result of RankFindings.
@@ -132,6 +135,9 @@ func (p *Problem) Describe(now time.Time) string {
 	}
 	if times := p.finding.Status.TimesRecurred; times > 0 {
 		parts = append(parts, "recurred "+findings.FormatCount(times, "time"))
+	}
+	if p.IsIdle {
+		parts = append(parts, "no Pods")
 	}
 	return strings.Join(parts, "; ")
 }

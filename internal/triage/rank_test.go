@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/test/golden"
 )
 
@@ -81,7 +82,7 @@ func TestTheMostUrgentProblemIsFirst(t *testing.T) {
 		newFinding("resolved", "CRITICAL", markResolved), newFinding("suppressed", "CRITICAL", markSuppressed),
 	}
 	var order, reasons []string
-	for _, p := range RankProblems(findings, noon) {
+	for _, p := range RankProblems(findings, nil, noon) {
 		order, reasons = append(order, p.Finding), append(reasons, p.Finding+": "+p.Reason)
 	}
 	g := NewWithT(t)
@@ -107,7 +108,7 @@ func TestTheFixOfOneEntryDoesNotCountForAnother(t *testing.T) {
 		newFinding("d", "CRITICAL", withIDs("C D", "CRITICAL", false)),
 	}
 	var rows, images, ids []string
-	for _, p := range RankProblems(list, noon) {
+	for _, p := range RankProblems(list, nil, noon) {
 		rows = append(rows, p.Finding+": "+p.Reason)
 	}
 	for _, image := range ListImages(detailsOf(t, "", list...), noon) {
@@ -127,7 +128,7 @@ func TestTheFixOfOneEntryDoesNotCountForAnother(t *testing.T) {
 func TestExploitsThatAFindingOmitsAreCounted(t *testing.T) {
 	g, f := NewWithT(t), newFinding("web", "HIGH", withExploits("CVE-1", "CVE-2"))
 	f.Spec.Evidence.ExploitedTotal = 18
-	g.Expect(RankProblems([]candorv1alpha1.Finding{f}, noon)).To(ConsistOf(And(
+	g.Expect(RankProblems([]candorv1alpha1.Finding{f}, nil, noon)).To(ConsistOf(And(
 		HaveField("Reason", ContainSubstring("CVE-1 and 17 more")), HaveField("ExploitedTotal", int32(18)))))
 	g.Expect((&History{Finding: &f}).exploitedStep().Reason).To(ContainSubstring("and 16 more"))
 }
@@ -135,7 +136,7 @@ func TestExploitsThatAFindingOmitsAreCounted(t *testing.T) {
 func TestContainersInTheSameWorkloadCountAsOneWorkload(t *testing.T) {
 	sidecar := newFinding("web", "HIGH", withDigest("same"))
 	sidecar.Name, sidecar.Spec.Source.Container = "web-sidecar", "sidecar"
-	problems := RankProblems([]candorv1alpha1.Finding{newFinding("web", "HIGH", withDigest("same")), sidecar}, noon)
+	problems := RankProblems([]candorv1alpha1.Finding{newFinding("web", "HIGH", withDigest("same")), sidecar}, nil, noon)
 	g := NewWithT(t)
 	g.Expect(problems).To(HaveLen(1))
 	g.Expect(problems[0].OtherWorkloads).To(BeEmpty())
@@ -144,5 +145,17 @@ func TestContainersInTheSameWorkloadCountAsOneWorkload(t *testing.T) {
 func TestAReceivedSignalIsDescribedByItsSummary(t *testing.T) {
 	signal := newFinding("shell", "HIGH")
 	signal.Spec.Evidence, signal.Spec.Summary = nil, "A shell was spawned in a container"
-	NewWithT(t).Expect(RankProblems([]candorv1alpha1.Finding{signal}, noon)).To(ConsistOf(HaveField("Reason", "A shell was spawned in a container")))
+	NewWithT(t).Expect(RankProblems([]candorv1alpha1.Finding{signal}, nil, noon)).To(ConsistOf(HaveField("Reason", "A shell was spawned in a container")))
+}
+
+func TestAWorkloadWithoutPodsComesLast(t *testing.T) {
+	g := NewWithT(t)
+	list := []candorv1alpha1.Finding{newFinding("legacy", "CRITICAL"), newFinding("web", "HIGH")}
+	basis := Basis{Containers: []ContainerCoverage{{Container: coverage.Container{Namespace: "team-a", Kind: "Deployment", Name: "web"}}}}
+	g.Expect(RankProblems(list, basis.Running(), noon)).To(HaveExactElements(
+		And(HaveField("Finding", "web"), HaveField("IsIdle", false)),
+		And(HaveField("Finding", "legacy"), HaveField("Reason", HaveSuffix("; no Pods")))))
+
+	basis.Unknown = []string{"The pods could not be listed."}
+	g.Expect(RankProblems(list, basis.Running(), noon)).To(HaveExactElements(HaveField("Finding", "legacy"), HaveField("Finding", "web")))
 }

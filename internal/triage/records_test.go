@@ -145,7 +145,7 @@ func TestRecordedDeadlinesNeedNoPolicyAndDescribeTheirOwnIDs(t *testing.T) {
 	f.Status.Deadlines = []candorv1alpha1.AppliedDeadlines{{Deadlines: candorv1alpha1.Deadlines{HighDays: 10}}}
 	f.Status.DueTime = daysFromNoon(-10)
 	g.Expect(Window{End: noon}.Count(ListRecords(&f, nil), "overdue")).To(Equal(Tally{1, 1, 1}))
-	g.Expect(RankProblems([]candorv1alpha1.Finding{f}, noon)[0].Reason).To(HavePrefix("exploited: B; others overdue by 10d; 2 high"))
+	g.Expect(RankProblems([]candorv1alpha1.Finding{f}, nil, noon)[0].Reason).To(HavePrefix("exploited: B; others overdue by 10d; 2 high"))
 }
 
 func TestListVulnerabilities_ClaimsNoFixWithoutVersions(t *testing.T) {
@@ -236,5 +236,5 @@ func TestFindingsAndVulnerabilitiesHaveTheSameOrder(t *testing.T) {
 	g := NewWithT(t)
 	vulnerabilities, _ := ListVulnerabilities(details, noon)
 	g.Expect(vulnerabilities).To(HaveExactElements(HaveField("ID", "Y"), HaveField("ID", "X"), HaveField("ID", "A")))
-	g.Expect(RankProblems(list, noon)).To(HaveExactElements(HaveField("Finding", "late-exploit"), HaveField("Finding", "fresh-exploit")))
+	g.Expect(RankProblems(list, nil, noon)).To(HaveExactElements(HaveField("Finding", "late-exploit"), HaveField("Finding", "fresh-exploit")))
 }

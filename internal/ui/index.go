@@ -15,6 +15,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/load"
@@ -45,6 +46,7 @@ type index struct {
 	planner *triage.Planner
 	basis   triage.Basis
 	owners  triage.Owners
+	running coverage.Running
 	// prepareSearch must precede a search. Most pages need none.
 	prepareSearch func() error
 	// details holds the IDs of each Finding that has any, sorted by container.
@@ -58,7 +60,7 @@ func keyOf(f *candorv1alpha1.Finding) string { return f.Namespace + "/" + f.Name
 // indexFindings returns an index that is usable only after withReports or withoutReports.
 func indexFindings(name string, s *load.Snapshot) *index {
 	x := &index{
-		Snapshot: s, context: name, findings: make(map[string]*triage.Problem, len(s.Findings)), updates: nextstep.NewIndex(s.Updates),
+		Snapshot: s, context: name, updates: nextstep.NewIndex(s.Updates),
 		records: make(map[*candorv1alpha1.Finding][]*triage.Record, len(s.Findings)), hasOwners: s.Ownership.Label != "" || triage.HasOwners(s.Findings),
 	}
 	unreadPolicies := sets.New[string]()
@@ -75,12 +77,17 @@ func indexFindings(name string, s *load.Snapshot) *index {
 	}
 	x.unreadPolicies = sets.List(unreadPolicies)
 	x.lacksDeadlines = x.lacksDeadlines || len(unreadPolicies) > 0
-	x.ranked = triage.RankFindings(s.Findings, s.Time)
+	x.rank()
+	x.exceptions = s.Rules.ListExceptions(x.selectedNamespaces(), s.Findings, s.Time)
+	return x
+}
+
+func (x *index) rank() {
+	x.ranked = triage.RankFindings(x.Findings, x.running, x.Time)
+	x.findings = make(map[string]*triage.Problem, len(x.ranked))
 	for _, p := range x.ranked {
 		x.findings[keyOf(p.Resource())] = p
 	}
-	x.exceptions = s.Rules.ListExceptions(x.selectedNamespaces(), s.Findings, s.Time)
-	return x
 }
 
 // selectedNamespaces returns the namespaces that were read, or nil for all. The shared page can have Suppressions of other namespaces.
@@ -125,6 +132,10 @@ func (x *index) withoutReports(ctx context.Context) (*index, error) {
 func (x *index) withReports(ctx context.Context, reports *load.Reports) (*index, error) {
 	full := *x
 	full.planner, full.basis, full.owners = reports.Planner, reports.Basis, reports.Owners
+	full.running = reports.Basis.Running()
+	if slices.ContainsFunc(x.ranked, func(p *triage.Problem) bool { return full.running.IsIdle(p.Resource()) }) {
+		full.rank()
+	}
 	full.prepareSearch = sync.OnceValue(func() error { return full.planner.Search.Prepare(ctx, full.Findings, full.Time) })
 	var err error
 	full.details, err = full.planner.ListAllDetails(ctx, x.Findings, x.recordsOf)

@@ -64,6 +64,8 @@ type Group struct {
 	Containers int
 	// Since is the time when the group appeared.
 	Since time.Time
+	// IsIdle is true if none of the containers has a Pod. Such a group comes after all others.
+	IsIdle bool
 }
 
 // Add includes one entry in the group.
@@ -90,12 +92,14 @@ func (g *Group) Merge(other Group) {
 	if g.Containers == 0 || other.Since.Before(g.Since) {
 		g.Since = other.Since
 	}
+	g.IsIdle = other.IsIdle && (g.IsIdle || g.Containers == 0)
 	g.Containers += other.Containers
 }
 
 // Compare returns a negative number if g is more urgent than other. Callers break the remaining ties by name.
 func (g Group) Compare(other Group) int {
 	return cmp.Or(
+		trueFirst(!g.IsIdle, !other.IsIdle),
 		g.Worst.Compare(other.Worst),
 		cmp.Compare(other.Entries, g.Entries),
 		cmp.Compare(other.Containers, g.Containers),
