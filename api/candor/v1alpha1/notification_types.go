@@ -122,7 +122,8 @@ type Sink struct {
 	MinSeverity Severity `json:"minSeverity,omitempty"`
 
 	// events lists the types of events to send. If empty, all events except EntriesFixed and Suppressed are sent. The chat and Email
-	// sinks of a ClusterSignalPolicy then also receive Suppressed.
+	// sinks of a ClusterSignalPolicy then also receive Suppressed. If a chat or Email sink lists Digest, its digest names the changes to
+	// Findings that the other listed events do not cover.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=32
@@ -186,11 +187,12 @@ const (
 
 // EmailOptions configures a sink whose type is Email.
 type EmailOptions struct {
-	// from is the address of the sender, such as candor@example.com.
+	// from is the address of the sender, without a name: write candor@example.com, not "Candor <candor@example.com>". Mails show the
+	// name Candor. The address's domain is also the name in the EHLO command.
 	// +required
 	From EmailAddress `json:"from,omitempty"`
 
-	// to lists the addresses of the recipients, without display names.
+	// to lists the recipients. Write one address in each item, without a name.
 	// +required
 	// +listType=set
 	// +kubebuilder:validation:MinItems=1
@@ -214,7 +216,47 @@ type RefusedRecipient struct {
 	// +kubebuilder:validation:Minimum=100
 	// +kubebuilder:validation:Maximum=999
 	Code int32 `json:"code,omitempty"`
+
+	// enhancedCode is the enhanced status code in the server's reply, such as 5.1.1, if the reply has one.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=16
+	EnhancedCode string `json:"enhancedCode,omitempty"`
+
+	// cause is what the server objects to: Client, Greeting, Sender, Login, Policy, Greylisting, Recipient, Mailbox, Size or Content.
+	// It is unset if the reply does not show a cause.
+	// +optional
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=64
+	Cause RefusalCause `json:"cause,omitempty"`
 }
+
+// RefusalCause is what a mail server objects to.
+type RefusalCause string
+
+// Causes of a refusal.
+const (
+	// RefusalClient means that the server does not accept or relay mail from the cluster's IP address.
+	RefusalClient RefusalCause = "Client"
+	// RefusalGreeting means that the server does not accept the name in the EHLO command.
+	RefusalGreeting RefusalCause = "Greeting"
+	// RefusalSender means that the server does not accept email.from.
+	RefusalSender RefusalCause = "Sender"
+	// RefusalLogin means that the server requires TLS or a login.
+	RefusalLogin RefusalCause = "Login"
+	// RefusalPolicy means that an unnamed rule of the server forbids the mail.
+	RefusalPolicy RefusalCause = "Policy"
+	// RefusalGreylisting means that the server delays the first mail of each sender.
+	RefusalGreylisting RefusalCause = "Greylisting"
+	// RefusalRecipient means that the recipient's address is unknown.
+	RefusalRecipient RefusalCause = "Recipient"
+	// RefusalMailbox means that the recipient's mailbox is full or disabled.
+	RefusalMailbox RefusalCause = "Mailbox"
+	// RefusalSize means that the mail is too large.
+	RefusalSize RefusalCause = "Size"
+	// RefusalContent means that a filter rejects the mail's content.
+	RefusalContent RefusalCause = "Content"
+)
 
 // DeferredMail is a mail that some recipients still have to get.
 type DeferredMail struct {

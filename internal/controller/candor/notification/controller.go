@@ -179,7 +179,8 @@ func (r *Reconciler) listFindings(ctx context.Context, p *storedPolicy) (policy.
 func (r *Reconciler) notifySink(
 	ctx context.Context, p *storedPolicy, target notify.Target, m *sinkMemory, findings []*candorv1alpha1.Finding,
 ) (time.Duration, error) {
-	now, status := r.Clock.Now(), notify.StatusOf(target.Policy, target.Sink.Name)
+	now, before := r.Clock.Now(), notify.StatusOf(target.Policy, target.Sink.Name)
+	status := before
 	m.retryTime = time.Time{}
 	if m.delivery == nil {
 		updates, err := r.listUpdates(ctx, p, target.Policies, m)
@@ -215,7 +216,9 @@ func (r *Reconciler) notifySink(
 	}
 	wait, ready := d.wait, readyCondition(target.Sink, status, failure, d.unmatchedOwners)
 	ready.LastTransitionTime = metav1.NewTime(now)
-	meta.SetStatusCondition(&status.Conditions, ready)
+	if failure != nil || !hasUndisprovedFailure(target.Sink, before, d) {
+		meta.SetStatusCondition(&status.Conditions, ready)
+	}
 	if len(onlyDeferred(status.RefusedRecipients)) > 0 {
 		wait = min(wait, max(m.deferredRetryTime.Sub(now), time.Second))
 	}

@@ -109,7 +109,7 @@ func (r *Reconciler) resendOldest(
 	if isRejection(err) { // the mail would block the later ones
 		refused, err = r.resend(ctx, target, to, nil, address)
 	}
-	if err != nil || len(onlyDeferred(refused)) > 0 {
+	if err != nil || slices.ContainsFunc(refused, mayAcceptLater) {
 		return false
 	}
 	oldest.To = without(oldest.To, address)
@@ -120,6 +120,11 @@ func (r *Reconciler) resendOldest(
 	forgetRecipient(status, address)
 	status.RefusedRecipients = append(status.RefusedRecipients, refused...)
 	return false
+}
+
+// mayAcceptLater reports whether a recipient keeps its deferred mails. A refusal of the sender or of the cluster is not about the recipient.
+func mayAcceptLater(recipient candorv1alpha1.RefusedRecipient) bool {
+	return isTemporary(recipient.Code) || refusalOf(recipient).appliesToEveryMail()
 }
 
 // resend sends the notice about missed mails if compressed holds no mail.

@@ -27,6 +27,8 @@ const (
 	maxDeliveryAge = 5 * time.Minute
 	// maxConsecutiveRejections is the number of consecutive rejections after which a sink is assumed to reject every message.
 	maxConsecutiveRejections = 32
+	// maxConsecutiveMailRejections is lower, because each mail needs a login, and servers lock accounts that fail often.
+	maxConsecutiveMailRejections = 3
 )
 
 // errTurnEnded means that a delivery has to continue in the next reconciliation.
@@ -75,6 +77,31 @@ type delivery struct {
 	// rejections counts consecutive rejections. rejection is the error for the last message that could not be split.
 	rejections int
 	rejection  error
+	// hasAccepted is true if the sink has accepted one of the messages.
+	hasAccepted bool
+	// dispensable holds the rejected summaries and digests, or their parts, that are not recorded yet.
+	dispensable []notify.Message
+}
+
+// dropDispensable records the rejected summaries and digests as sent, so that they do not delay later notifications. A mail server can
+// refuse a sender with the same reply as a content, so it must first have accepted another mail.
+func (d *delivery) dropDispensable(sink candorv1alpha1.Sink, status *candorv1alpha1.SinkStatus) {
+	if sink.Type == candorv1alpha1.SinkEmail && !d.hasAccepted {
+		return
+	}
+	for _, message := range d.dispensable {
+		for _, finished := range message.Finish() {
+			finished.Record(status)
+		}
+	}
+	d.dispensable = nil
+}
+
+func maxRejections(sink candorv1alpha1.Sink) int {
+	if sink.Type == candorv1alpha1.SinkEmail {
+		return maxConsecutiveMailRejections
+	}
+	return maxConsecutiveRejections
 }
 
 // memoryOf returns the memory of a sink, without the parts that a change to the policy has invalidated.
@@ -143,6 +170,7 @@ func (r *Reconciler) deliver(
 	ctx context.Context, target notify.Target, to Destination, m *sinkMemory, status *candorv1alpha1.SinkStatus,
 ) error {
 	d := m.delivery
+	defer d.dropDispensable(target.Sink, status)
 	random := rand.New(rand.NewPCG(uint64(r.Clock.Now().UnixNano()), 0))
 	for start := r.Clock.Now(); len(d.remaining) > 0; {
 		if ctx.Err() != nil {
@@ -158,14 +186,12 @@ func (r *Reconciler) deliver(
 			d.rejections = 0
 			continue
 		}
-		if d.rejections++; !isRejection(err) || d.rejections == maxConsecutiveRejections {
+		if d.rejections++; !isRejection(err) || d.rejections == maxRejections(target.Sink) {
 			return err
 		}
 		halves := message.Split()
-		if halves == nil && message.IsDispensable() { // a summary or digest that the sink never accepts must not delay later notifications
-			for _, finished := range message.Finish() {
-				finished.Record(status)
-			}
+		if halves == nil && message.IsDispensable() {
+			d.dispensable = append(d.dispensable, message)
 		}
 		if halves == nil {
 			d.rejection = err
@@ -228,6 +254,7 @@ func (r *Reconciler) send(ctx context.Context, to Destination, message notify.Me
 		err = r.Sinks.Send(ctx, to, message.Message)
 	}
 	r.Metrics.CountNotification(message.Message, err)
+	m.delivery.hasAccepted = m.delivery.hasAccepted || err == nil
 	if err == nil && message.IsChatPart() {
 		m.acceptedParts.Insert(content)
 	}

@@ -16,7 +16,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
@@ -37,8 +36,7 @@ func (r *Reconciler) sendEmail(ctx context.Context, to Destination, message sink
 	}
 	refused = slices.Concat(waiting, refused)
 	if len(refused) == len(to.email.To) {
-		failure := newDeliveryError("The mail server refused all recipients: %s. "+
-			"Check email.to, and whether the server requires a login.", describeRefused(refused))
+		failure := newDeliveryError("%s", describeRefused(refused))
 		failure.NeedsUserAction = true
 		return failure
 	}
@@ -52,14 +50,6 @@ func (r *Reconciler) sendEmail(ctx context.Context, to Destination, message sink
 
 func onlyDeferred(refused []candorv1alpha1.RefusedRecipient) []candorv1alpha1.RefusedRecipient {
 	return slices.DeleteFunc(slices.Clone(refused), func(r candorv1alpha1.RefusedRecipient) bool { return !isTemporary(r.Code) })
-}
-
-func describeRefused(refused []candorv1alpha1.RefusedRecipient) string {
-	names := make([]string, len(refused))
-	for i, recipient := range refused {
-		names[i] = fmt.Sprintf("%s (code %d)", recipient.Address, recipient.Code)
-	}
-	return findings.Truncate(strings.Join(names, ", "), maxNamesBytes)
 }
 
 // composeMail encodes a message with its headers. Mailboxes drop a mail whose Message-ID they know, so a resent mail keeps its ID

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -26,8 +27,7 @@ func readyCondition(sink candorv1alpha1.Sink, status candorv1alpha1.SinkStatus, 
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, failure.Reason, failure.Message
 	case len(status.RefusedRecipients) > 0:
 		c.Status, c.Reason = metav1.ConditionFalse, candorv1alpha1.ReasonDeliveryFailed
-		c.Message = fmt.Sprintf("The mail server refused %s, but accepted the other recipients. Check email.to and the mailbox.",
-			describeRefused(status.RefusedRecipients))
+		c.Message = describeRefused(status.RefusedRecipients) + " The other recipients got the mail."
 	case awaitsSummary && !status.GreetingTime.IsZero():
 		c.Status, c.Reason = metav1.ConditionTrue, candorv1alpha1.ReasonDelivering
 		c.Message = "The sink has accepted its first message. The summary follows when the first scan has finished."
@@ -43,4 +43,18 @@ func readyCondition(sink candorv1alpha1.Sink, status candorv1alpha1.SinkStatus, 
 		c.Status, c.Reason, c.Message = metav1.ConditionTrue, candorv1alpha1.ReasonDelivering, "All notifications have been delivered."
 	}
 	return c
+}
+
+// hasUndisprovedFailure reports whether a chat sink has failed, and has accepted no message since. A delivery without messages does not
+// show that the sink works again. before is the sink's status before the delivery.
+func hasUndisprovedFailure(sink candorv1alpha1.Sink, before candorv1alpha1.SinkStatus, d *delivery) bool {
+	ready := meta.FindStatusCondition(before.Conditions, candorv1alpha1.ConditionReady)
+	switch {
+	case ready == nil || ready.Reason != candorv1alpha1.ReasonDeliveryFailed:
+		return false
+	case len(before.RefusedRecipients) > 0: // that list shows whether the failure lasts
+		return false
+	default:
+		return sinkformat.FormatOf(sink).IsChat && !d.hasAccepted
+	}
 }

@@ -133,6 +133,7 @@ func (c *SinkClient) convertConnectionError(err error) error {
 	var (
 		certificate *tls.CertificateVerificationError
 		invalid     x509.CertificateInvalidError
+		hostname    x509.HostnameError
 		name        *net.DNSError
 		timeout     net.Error
 	)
@@ -141,13 +142,16 @@ func (c *SinkClient) convertConnectionError(err error) error {
 		return c.newBlockedError()
 	case errors.Is(err, egress.ErrRedirect):
 		return newDeliveryError("The sink responded with a redirect. Set the URL to the redirect target.")
-	case errors.As(err, &x509.HostnameError{}):
+	case errors.As(err, &hostname) && lacksNames(hostname.Certificate):
+		return newDeliveryError("The sink's certificate has no subject alternative name (SAN), and a common name is not enough. " +
+			"Issue a certificate that has the URL's host as a SAN.")
+	case errors.As(err, &hostname):
 		return newDeliveryError("The sink's certificate is not valid for the host name in the URL. Use a name that the certificate contains.")
 	case errors.As(err, &invalid) && invalid.Reason == x509.Expired:
 		return newDeliveryError("The sink's certificate has expired or is not yet valid. Renew the certificate.")
 	case errors.As(err, &certificate):
 		failure := newDeliveryError("The sink's certificate is not trusted. " +
-			"An administrator can add the issuing CA to the file that --notification-ca-bundle refers to.")
+			"An administrator can add the issuing CA to the file that CANDOR_CA_BUNDLE refers to.")
 		failure.NeedsUserAction = true
 		return failure
 	case errors.As(err, &name) && name.IsNotFound:
@@ -156,9 +160,32 @@ func (c *SinkClient) convertConnectionError(err error) error {
 		return newDeliveryError("The sink did not respond within %s. Candor will retry.", c.Timeout)
 	case errors.Is(err, syscall.ECONNREFUSED):
 		return newDeliveryError("The sink refused the connection. Check the port in the URL.")
+	case errors.Is(err, http.ErrSchemeMismatch), errors.As(err, &tls.RecordHeaderError{}):
+		return newDeliveryError("The sink did not respond with TLS. Check the scheme and the port in the URL.")
+	case isHandshakeFailure(err):
+		failure := newDeliveryError("The TLS handshake with the sink failed. " +
+			"Check that the sink supports TLS 1.2 or newer with an ECDHE cipher suite, and requires no client certificate.")
+		failure.NeedsUserAction = true
+		return failure
 	default:
 		return newDeliveryError("The connection to the sink failed. Candor will retry.")
 	}
+}
+
+func lacksNames(certificate *x509.Certificate) bool {
+	return certificate != nil && len(certificate.DNSNames) == 0 && len(certificate.IPAddresses) == 0
+}
+
+// errHandshake marks an error during a TLS handshake. Some servers only close the connection.
+var errHandshake = errors.New("the TLS handshake failed")
+
+// isHandshakeFailure also looks at the text of the cause, because crypto/tls exports no type for alerts or for an unsupported version.
+func isHandshakeFailure(err error) bool {
+	cause := err
+	for errors.Unwrap(cause) != nil {
+		cause = errors.Unwrap(cause)
+	}
+	return errors.Is(err, errHandshake) || strings.HasPrefix(cause.Error(), "tls: ")
 }
 
 func (c *SinkClient) newBlockedError() error {

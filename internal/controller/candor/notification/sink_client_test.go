@@ -112,9 +112,14 @@ func TestConnectionErrorsDoNotContainTheURL(t *testing.T) {
 			&tls.CertificateVerificationError{Err: x509.CertificateInvalidError{Reason: x509.Expired}}, candorv1alpha1.ReasonDeliveryFailed,
 		},
 		"certificate": {
+			&tls.CertificateVerificationError{Err: x509.HostnameError{Host: "secret.example", Certificate: &x509.Certificate{DNSNames: []string{"other"}}}},
+			candorv1alpha1.ReasonDeliveryFailed,
+		},
+		"certificate without a SAN": {
 			&tls.CertificateVerificationError{Err: x509.HostnameError{Host: "secret.example", Certificate: &x509.Certificate{}}},
 			candorv1alpha1.ReasonDeliveryFailed,
 		},
+		"no TLS":             {http.ErrSchemeMismatch, candorv1alpha1.ReasonDeliveryFailed},
 		"unknown host name":  {&net.DNSError{Name: "secret.example", IsNotFound: true}, candorv1alpha1.ReasonDeliveryFailed},
 		"timeout":            {context.DeadlineExceeded, candorv1alpha1.ReasonDeliveryFailed},
 		"refused connection": {&net.OpError{Op: "dial", Err: syscall.ECONNREFUSED}, candorv1alpha1.ReasonDeliveryFailed},

@@ -71,7 +71,11 @@ func (c *SinkClient) openSession(ctx context.Context, to Destination) (*smtp.Cli
 	var conn net.Conn = limitedConn{tcp, io.LimitReader(tcp, maxSMTPBytes)}
 	config := &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: roots, ServerName: host}
 	if to.url.Scheme == "smtps" {
-		conn = tls.Client(conn, config)
+		encrypted := tls.Client(conn, config)
+		if err := encrypted.HandshakeContext(ctx); err != nil {
+			return nil, errors.Join(errHandshake, err)
+		}
+		conn = encrypted
 	}
 	session, err := smtp.NewClient(conn, host)
 	if err == nil {
@@ -79,17 +83,17 @@ func (c *SinkClient) openSession(ctx context.Context, to Destination) (*smtp.Cli
 		err = session.Hello(domainOf(to.email.From)) // servers can require a qualified name, which a Pod does not have
 	}
 	if err != nil {
-		return nil, convertReply(err, "the connection", "Allow the cluster's addresses on the server.")
+		return nil, convertReply(err, stepConnection)
 	}
 	if to.url.Scheme == "smtp" && to.email.TLS != candorv1alpha1.EmailTLSDisabled {
 		if isOffered, _ := session.Extension("STARTTLS"); !isOffered {
 			return nil, newMisconfiguredError("The mail server does not offer STARTTLS. Use a port with TLS, or set email.tls to Disabled.")
 		}
 		if err := session.StartTLS(config); err != nil {
-			return nil, convertReply(err, "STARTTLS", "Check the server's TLS settings.")
+			return nil, convertReply(errors.Join(errHandshake, err), stepStartTLS)
 		}
 	}
-	return session, convertReply(logIn(session, to), "the login", "Check the username and the password in the sink's Secret.")
+	return session, convertReply(logIn(session, to), stepLogin)
 }
 
 func logIn(session *smtp.Client, to Destination) error {
@@ -112,12 +116,12 @@ func transmit(
 	session *smtp.Client, from candorv1alpha1.EmailAddress, recipients []candorv1alpha1.EmailAddress, content []byte,
 ) (refused []candorv1alpha1.RefusedRecipient, _ error) {
 	if err := session.Mail("<" + string(from) + ">"); err != nil {
-		return nil, convertReply(err, "the sender", "Check email.from, and whether the server requires TLS or a login.")
+		return nil, convertReply(err, stepSender)
 	}
 	for _, address := range recipients {
 		err := session.Rcpt("<" + string(address) + ">")
 		if reply, isReply := errors.AsType[*textproto.Error](err); isReply {
-			refused = append(refused, candorv1alpha1.RefusedRecipient{Address: address, Code: int32(reply.Code)})
+			refused = append(refused, readRefusal(reply).forRecipient(address))
 		} else if err != nil {
 			return nil, err
 		}
@@ -127,34 +131,27 @@ func transmit(
 	}
 	body, err := session.Data()
 	if err != nil {
-		return nil, convertReply(err, "the mail", "Check the server's log.")
+		return nil, convertReply(err, stepData)
 	}
 	if _, err := body.Write(content); err != nil {
 		return nil, err
 	}
-	err = convertReply(body.Close(), "the mail", "Check the server's filters, and whether it allows email.from.")
-	if failure, isReply := errors.AsType[*SinkError](err); isReply {
-		failure.IsRejection = failure.NeedsUserAction
-	}
-	return refused, err
+	return refused, convertReply(body.Close(), stepContent)
 }
 
-// convertReply converts a server's refusal to a SinkError, and returns other errors unchanged. It omits the server's text, which can
-// repeat the credentials, and would let tenants read the responses of internal services.
-func convertReply(err error, subject, remedy string) error {
+// convertReply converts a server's refusal to a SinkError, and returns other errors unchanged.
+func convertReply(err error, step smtpStep) error {
 	reply, isReply := errors.AsType[*textproto.Error](err)
 	if !isReply {
 		return err
 	}
-	if isTemporary(int32(reply.Code)) {
-		return newDeliveryError("The mail server deferred %s with code %d. Candor will retry.", subject, reply.Code)
-	}
-	failure := newDeliveryError("The mail server refused %s with code %d. %s", subject, reply.Code, remedy)
-	failure.NeedsUserAction = true
+	refused := readRefusal(reply)
+	isPermanent := !isTemporary(refused.code)
+	failure := newDeliveryError("%s", refused.describe(step))
+	failure.NeedsUserAction = isPermanent || refused.appliesToEveryMail()
+	failure.IsRejection = step == stepContent && isPermanent && !refused.appliesToEveryMail()
 	return failure
 }
-
-func isTemporary(code int32) bool { return code < 500 }
 
 // limitedConn keeps an endless reply from filling the memory.
 type limitedConn struct {

@@ -47,6 +47,8 @@ type scriptedRelay struct {
 	ids         map[string][]string
 	subjects    []string
 	connections int
+	// rejectedSubject is a text in the subject of the mails that a filter rejects. hangsUpAfter is the last command of each session.
+	rejectedSubject, hangsUpAfter string
 }
 
 // These replies make the server misbehave instead.
@@ -107,6 +109,11 @@ func (s *scriptedRelay) serve(conn *textproto.Conn) {
 			if s.answer(conn, command, "250 ok") && isRecipient {
 				recipients = append(recipients, strings.Trim(address, "<>"))
 			}
+			isLast := false
+			s.locked(func() { isLast = command == s.hangsUpAfter })
+			if isLast {
+				return
+			}
 			continue
 		}
 		if !s.answer(conn, command, "354 go on") {
@@ -123,6 +130,11 @@ func (s *scriptedRelay) serve(conn *textproto.Conn) {
 		}
 		usual := "250 queued"
 		s.locked(func() { usual = cmp.Or(s.replies[message.Header.Get("Message-ID")], usual) })
+		s.locked(func() {
+			if s.rejectedSubject != "" && strings.Contains(message.Header.Get("Subject"), s.rejectedSubject) {
+				usual = contentRejected
+			}
+		})
 		s.answer(conn, ".", usual)
 	}
 }
