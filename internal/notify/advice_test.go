@@ -55,7 +55,8 @@ func TestNewsHasTheAdviceForImagesWithoutAProposal(t *testing.T) {
 			s.Expect(json.Unmarshal(request.Body, &body)).To(Succeed())
 			s.Expect(body.Text).To(And(ContainSubstring("CVE-1"), Not(ContainSubstring("<!channel>"))))
 			s.Expect(strings.Count(body.Text, "Next step for `shop/api:1.0`: `Rebuild ")).To(Equal(test.want))
-			s.Expect(strings.Count(body.Text, "Next step")).To(Equal(test.want))
+			s.Expect(strings.Count(body.Text, "Next step")).To(Equal(1), "without advice, the command is the step")
+			s.Expect(body.Text).To(HaveSuffix("`kubectl candor fix api -n team-a`"))
 		})
 	}
 }

@@ -22,7 +22,7 @@ import (
 func (s *changeSet) allClears(known map[string]knowledge) sets.Set[string] {
 	ids := sets.New[string]()
 	for key := range s.byKey {
-		if key.change == sinkformat.NewsFixed && !known[key.id].isPresent {
+		if isFixed := key.change == sinkformat.NewsFixed || key.change == sinkformat.NewsFixedInSome; isFixed && !known[key.id].isPresent {
 			ids.Insert(key.id)
 		}
 	}

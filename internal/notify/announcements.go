@@ -53,6 +53,9 @@ func (m Message) IsAnnouncement() bool { return len(m.News) > 0 && m.announcing.
 func (m Message) announcements() []candorv1alpha1.Announcement {
 	var list []candorv1alpha1.Announcement
 	for _, line := range slices.Backward(m.News) {
+		if line.Change.IsOnlyDaily() {
+			continue
+		}
 		keys := make([]string, len(line.IDs))
 		for i, id := range line.IDs {
 			keys[i] = id.Key

@@ -116,7 +116,7 @@ func (c chatPlanner) newsID(f *candorv1alpha1.Finding, id string, seen view) sin
 func (c chatPlanner) workloadOf(f *candorv1alpha1.Finding, told position) *sinkformat.Workload {
 	w := &sinkformat.Workload{
 		UID: f.UID, Resource: c.resourceOf(f), URL: c.Page.Finding(f.Namespace, f.Name),
-		IsDeleted: f.Spec.Observed == candorv1alpha1.OutcomeWorkloadGone,
+		Finding: types.NamespacedName{Namespace: f.Namespace, Name: f.Name}, IsDeleted: f.Spec.Observed == candorv1alpha1.OutcomeWorkloadGone,
 	}
 	if f.Spec.Evidence != nil && f.Spec.Observed != candorv1alpha1.OutcomeResolved { // a resolved Finding names the image that was replaced
 		w.Image = f.Spec.Evidence.Artifact

@@ -57,6 +57,9 @@ func isSentByID(f *candorv1alpha1.Finding) bool {
 // judgeByID decides whether f's IDs must be compared with the sink's other Findings.
 func (c chatPlanner) judgeByID(f tracked) verdict {
 	v := c.combine(f, c.judgeState(f), c.judgeHistory(f))
+	if v.event == nil {
+		v.event = c.judgeForDigest(f)
+	}
 	switch {
 	case v.event != nil:
 		v.reason = comparisonPending
@@ -217,6 +220,10 @@ func (c chatPlanner) withoutInherited(e pendingEvent, list []*candorv1alpha1.Fin
 // addDigest adds the digest, or the daily message for a sink that receives no digests.
 func (c chatPlanner) addDigest(p *Plan, list []*candorv1alpha1.Finding) {
 	if p.waits(c.dailyDelay(list)) {
+		return
+	}
+	if c.leavesChangesToDigest() && len(p.judged) > 0 { // as after an outage: the digest needs the deferrals that p stores
+		p.checkWithin(changingRecheck)
 		return
 	}
 	m, isComplete := c.dailyMessage(list, p.Messages)

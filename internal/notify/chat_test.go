@@ -39,7 +39,7 @@ func TestAFailedCheckIsAnnouncedOnceWithItsTitle(t *testing.T) {
 	s := newChannel(t, []string{"KSV001 HIGH check"}, aboutChecks)
 	s.scan("api", "KSV001 HIGH check", "KSV017 HIGH check")
 	s.Expect(s.deliver()).To(Equal([]string{"KSV017 New"}))
-	s.Expect(s.lastText()).To(HavePrefix("prod: 1 failed check new in team-a\n\nHIGH: KSV017 (Title of KSV017) is new in 1 workload.\n"))
+	s.Expect(s.lastText()).To(HavePrefix("prod: 1 failed check (HIGH) new in team-a\n\nHIGH: KSV017 (Title of KSV017) is new in 1 workload.\n"))
 	s.scan("web", "KSV001 HIGH check", "KSV-0017 HIGH check")
 	s.Expect(s.deliver()).To(BeEmpty())
 	s.Expect(s.deliverAfter(day)).To(Equal([]string{"KSV-0017 Reached"}))
@@ -207,15 +207,17 @@ func TestALineIsTrueForAllOfItsIDsAndWorkloads(t *testing.T) {
 	s.scan("api", backlog, "CVE-1 HIGH", "CVE-2 CRITICAL")
 	s.scan("web", backlog, "CVE-1 HIGH unfixed")
 	s.deliver()
-	s.Expect(s.lastText()).To(Equal(`prod: 2 vulnerabilities new in team-a
+	s.Expect(s.lastText()).To(Equal(`prod: 2 vulnerabilities (1 CRITICAL) new in team-a
 
-CRITICAL zlib: CVE-2 is new in 1 workload. Fixed in 1.3.1.
+CRITICAL zlib: CVE-2 is new in 1 workload. Fix available: 1.3.1.
 Deployment/api (image shop/api:1.0)
 
-HIGH zlib: CVE-1 is new in the same workload. Fixed in 1.3.1.
+HIGH zlib: CVE-1 is new in the same workload. Fix available: 1.3.1.
 
 HIGH zlib: CVE-1 is new in 1 workload. No fix yet.
-Deployment/web (image shop/web:1.0)`))
+Deployment/web (image shop/web:1.0)
+
+Next step: To see how to remove CVE-2, run kubectl candor fix api -n team-a`))
 }
 
 func TestTheDailyMessageRepeatsAnIDOnlyWhereItHasSpread(t *testing.T) {
@@ -227,7 +229,7 @@ func TestTheDailyMessageRepeatsAnIDOnlyWhereItHasSpread(t *testing.T) {
 	s.scan("api", backlog, "CVE-1 HIGH", "CVE-3 HIGH xz")
 	s.Expect(s.deliver()).To(BeEmpty())
 	s.Expect(s.deliverAfter(day)).To(ConsistOf("CVE-1 Reached", "CVE-3 Reached"))
-	s.Expect(s.lastText()).To(ContainSubstring("CVE-3 was also found in 1 workload. Fixed in 1.3.1.\nDeployment/api"))
+	s.Expect(s.lastText()).To(ContainSubstring("CVE-3 was also found in 1 workload. Fix available: 1.3.1.\nDeployment/api"))
 }
 
 func TestARejectedPipelineIsAnnouncedWithItsCause(t *testing.T) {

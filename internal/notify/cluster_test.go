@@ -46,7 +46,7 @@ func TestOneCVEIn200NamespacesIsOneMessageInEveryFormat(t *testing.T) {
 			g.Expect(err).NotTo(HaveOccurred())
 			want := []string{"CVE-2026-9999 new in the cluster", "200 workloads in 200 namespaces", "team-0/Deployment/web-0"}
 			if sinkformat.FormatOf(sink).IsChat {
-				want[1] = "is new in 200 workloads"
+				want[0], want[1] = "CVE-2026-9999 (CRITICAL) new in the cluster", "is new in 200 workloads"
 			}
 			if sink.Type == candorv1alpha1.SinkWebhook || sink.Type == candorv1alpha1.SinkCloudEvents {
 				want = []string{`"id":"CVE-2026-9999"`, `{"namespace":"team-199","finding":"web-199"`}

@@ -41,10 +41,14 @@ func (c chatPlanner) dailyDelay(list []*candorv1alpha1.Finding) time.Duration {
 // be read.
 func (c chatPlanner) dailyMessage(list []*candorv1alpha1.Finding, planned []Message) (Message, bool) {
 	m := c.newDigestMessage()
-	changes, sent := newChangeSet(c), c.announcedByID(planned)
+	changes, sent, before := newChangeSet(c), c.announcedByID(planned), c.forDigest().newSurvey(list)
 	for _, f := range list {
-		d := c.track(f).record.deferral
-		if !d.isSet() || !isSentByID(f) || !c.selects(f) || c.wasShortLived(f) {
+		d := c.digestDeferral(f)
+		if !d.isSet() || !isSentByID(f) || !c.selects(f) {
+			continue
+		}
+		if c.wasShortLived(f) {
+			before.pending[f.UID] = nil // no message has named its IDs
 			continue
 		}
 		details, isRead := c.readForLine(f)
@@ -52,6 +56,17 @@ func (c chatPlanner) dailyMessage(list []*candorv1alpha1.Finding, planned []Mess
 			return m, false
 		}
 		changes.add(details, d.told, c.deferredChanges(details.Finding, d, sent))
+		if c.leavesChangesToDigest() {
+			d.told.start = c.positionOf(c.track(f)).start
+			before.addPending(details.Finding, d.told)
+		}
+	}
+	if c.leavesChangesToDigest() {
+		if !c.nameUntold(changes, before, list, sent) {
+			return m, false
+		}
+		c.addUntoldEvents(&m, list)
+		m.announcing = c.announcingUntil(c.now) // a later digest must take back an all-clear
 	}
 	m.News = changes.lines()
 	return m, true
@@ -69,9 +84,12 @@ func (c chatPlanner) wasShortLived(f *candorv1alpha1.Finding) bool {
 // deferredChanges returns the changes to a complete Finding that no message has named.
 func (c chatPlanner) deferredChanges(f *candorv1alpha1.Finding, d deferral, sent map[string]announced) []itemChange {
 	day := dailyComparison{
-		comparison: comparison{chatPlanner: c, viewer: c.viewerOf(f), finding: f, told: d.told, wantsNewIDs: true},
+		comparison: comparison{chatPlanner: c.forDigest(), viewer: c.viewerOf(f), finding: f, told: d.told, wantsNewIDs: true},
 		start:      later(c.status.LastDigestTime.Time, d.time.Add(-dailyInterval)),
 		deferred:   d.time,
+	}
+	if c.leavesChangesToDigest() {
+		day.start = c.status.LastDigestTime.Time
 	}
 	keyOf := newsKey(f)
 	var changes []itemChange
@@ -85,6 +103,9 @@ func (c chatPlanner) deferredChanges(f *candorv1alpha1.Finding, d deferral, sent
 
 // describeDeferral returns the reason why the changes to a complete Finding wait for the daily message.
 func (c chatPlanner) describeDeferral(f *candorv1alpha1.Finding) string {
+	if c.subscribesTo(candorv1alpha1.EventDigest) && c.omitsEvents() {
+		return "The next digest covers the latest change."
+	}
 	reason := "The next daily message covers the latest change."
 	for _, changed := range c.deferredChanges(f, c.track(f).record.deferral, c.announcedByID(nil)) {
 		id := findings.Clean(changed.item.ID, findings.MaxName)

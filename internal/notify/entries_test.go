@@ -152,7 +152,8 @@ func TestTheWordingForEachFindingIsOrganizedByIDAndLeadsWithExploits(t *testing.
 	w.findings[6].Status.PreviousState, w.findings[6].Status.LastChangeTime = "HIGH/0", timeAgo(time.Minute)
 	lines := bodies.TeamsLines(w.deliver(bodies.Sinks[sinkserver.Webhook])[0].Message)
 	const workloads = " 7 workloads: Deployment/web-0, Deployment/web-1, Deployment/web-2, Deployment/web-3, Deployment/web-4 and 2 more"
-	NewWithT(t).Expect(lines[0]).To(Equal("prod: 3 IDs new, CVE-2025-0001 more severe, CVE-2024-0000 now fixable in team-a"))
+	NewWithT(t).Expect(lines[0]).To(Equal("prod: 3 IDs (1 CRITICAL, 1 exploited) new; CVE-2025-0001 (CRITICAL) more severe; " +
+		"CVE-2024-0000 (CRITICAL) now fixable in team-a"))
 	NewWithT(t).Expect(lines[1:]).To(Equal([]string{
 		"CVE-2026-0001 (HIGH, known exploits, xz 5.6 without a fix) is new in" + workloads,
 		"CVE-2026-9999 (CRITICAL, zlib 1.3.0 fixed in 1.3.1) is new in" + workloads,

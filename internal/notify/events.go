@@ -98,10 +98,11 @@ func (r *recipient) isInSummary(f tracked) bool {
 
 // isNewToSink reports whether f was created or got its owner after the summary, and no delivery has been confirmed.
 func (r *recipient) isNewToSink(f tracked) bool {
-	if f.isRecorded {
+	if f.isRecorded && r.digested.IsZero() {
 		return f.record.state.isNew()
 	}
-	return f.Status.FirstSeenTime.After(r.summarized) || r.isReassigned(f.Finding)
+	hasRecordedDelivery := f.isRecorded && !f.record.state.isNew()
+	return !hasRecordedDelivery && (f.Status.FirstSeenTime.After(r.summarized) || r.isReassigned(f.Finding))
 }
 
 // lastNotifiedState returns the last state of f that the sink is assumed to have received.
@@ -123,9 +124,9 @@ func (r *recipient) lastNotifiedState(f tracked) state {
 // entriesNotifiedUntil returns the time up to which the sink is assumed to know the changes to f's entries.
 func (r *recipient) entriesNotifiedUntil(f tracked) time.Time {
 	if !f.record.entriesTime.IsZero() {
-		return f.record.entriesTime
+		return later(f.record.entriesTime, r.digested)
 	}
-	return sinceFirstScan(f.Finding, entriesSummarizedUntil(f.Finding, r.status.StartTime.Time, r.summarized))
+	return sinceFirstScan(f.Finding, later(entriesSummarizedUntil(f.Finding, r.status.StartTime.Time, r.summarized), r.digested))
 }
 
 // entriesSummarizedUntil returns the time up to which a summary stands for f's entries. It stands for the first scans, but not for the
@@ -153,9 +154,12 @@ func (r *recipient) entryTimesSince(f *candorv1alpha1.Finding, since time.Time) 
 		return latest
 	}
 	for _, s := range f.Spec.History.BySeverity {
-		if findings.RankOf(string(s.Severity)) >= r.minRank(f) {
+		rank := findings.RankOf(string(s.Severity))
+		if rank >= r.minRank(f) {
 			latest.gained = later(latest.gained, s.ChangeTime.Time)
 			latest.fixPublished = later(latest.fixPublished, s.FixAvailableTime.Time)
+		}
+		if rank >= r.minExploitedRank() { // after a fix, the Finding no longer shows that the ID was exploited
 			latest.fixed = later(latest.fixed, s.FixedTime.Time)
 		}
 	}

@@ -150,8 +150,10 @@ func TestADeadlineIsAnnouncedForTheFirstWorkloadAndDailyForTheOthers(t *testing.
 		}
 	}
 	s.Expect(announced).To(Equal([]string{
-		"prod: CVE-1 due soon in team-a[CVE-1 DueSoon] false", "prod: Daily changes in team-a[CVE-1 DueSoon] true",
-		"prod: CVE-1 overdue in team-a[CVE-1 Overdue] false", "prod: Daily changes in team-a[CVE-1 Overdue] true",
+		"prod: CVE-1 (CRITICAL) due soon in team-a[CVE-1 DueSoon] false",
+		"prod: Daily changes in team-a: CVE-1 (CRITICAL) due soon[CVE-1 DueSoon] true",
+		"prod: CVE-1 (CRITICAL) overdue in team-a[CVE-1 Overdue] false",
+		"prod: Daily changes in team-a: CVE-1 (CRITICAL) overdue[CVE-1 Overdue] true",
 	}))
 }
 
@@ -259,18 +261,20 @@ func TestAMessageHasOneLineForEachPackageAndTheMostUrgentFirst(t *testing.T) {
 	s.scan("api", entries...)
 	s.scan("shop", "CVE-2026-1 HIGH libssl3")
 	s.deliver()
-	s.Expect(s.lastText()).To(Equal(`prod: CVE-2025-2 exploited, 26 vulnerabilities new, CVE-2025-1 now fixable in team-a
+	s.Expect(s.lastText()).To(Equal(`prod: CVE-2025-2 (HIGH) now exploited; 26 vulnerabilities (HIGH) new; CVE-2025-1 (HIGH) now fixable in team-a
 
-HIGH xz: CVE-2025-2 now has known exploits, and affects 1 workload. Fixed in 1.3.1. Due 2026-03-29.
+HIGH xz: CVE-2025-2 now has known exploits, and affects 1 workload. Fix available: 1.3.1. Due 2026-03-29.
 Deployment/api (container app, image shop/api:1.0)
 
-HIGH libssl3 and 1 more package: CVE-2026-1 is new in 2 workloads. Fixed in 1.3.1. Due 2026-03-31. 1 more container with the same image awaits a rescan.
+HIGH libssl3 and 1 more package: CVE-2026-1 is new in 2 workloads. Fix available: 1.3.1. Due 2026-03-31. 1 more container with the same image awaits a rescan.
 Deployment/api (container app, image shop/api:1.0), Deployment/shop (image shop/shop:1.0)
 
-HIGH curl: CVE-2025-1 can now be fixed in 1 workload. Fixed in 1.3.1. Due 2026-03-29.
+HIGH curl: CVE-2025-1 can now be fixed in 1 workload. Fix available: 1.3.1. Due 2026-03-29.
 Deployment/api (container app, image shop/api:1.0)
 
-HIGH linux-libc-dev: CVE-2026-124, CVE-2026-123, CVE-2026-122 and 22 more are new in the same workload. No fix yet. Due 2026-03-31. 1 more container with the same image awaits a rescan.`))
+HIGH linux-libc-dev: CVE-2026-124, CVE-2026-123, CVE-2026-122 and 22 more are new in the same workload. No fix yet. Due 2026-03-31. 1 more container with the same image awaits a rescan.
+
+Next step: To see how to remove CVE-2025-2, run kubectl candor fix api -n team-a`))
 }
 
 func TestSplitGivesEachHalfTheLinesAboutItsWorkloads(t *testing.T) {

@@ -62,8 +62,8 @@ func (c chatPlanner) dueNews(pending []pendingEvent, list []*candorv1alpha1.Find
 	countAwaitedRescans(result.lines, all.findings)
 	for i := range result.events {
 		e := &result.events[i]
-		if deferred.Has(e.UID) && !e.deferral.isSet() {
-			e.deferral = deferral{told: c.positionOf(c.track(e.source)), time: c.now}
+		if hasDailyChanges := deferred.Has(e.UID) || c.leavesChangesToDigest(); hasDailyChanges && !e.deferral.isSet() {
+			e.deferral = deferral{told: c.forDigest().positionOf(c.track(e.source)), time: c.now}
 		}
 	}
 	result.coversDeadlines = deadlines.hasMoved

@@ -77,6 +77,7 @@ func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) boo
 			m.Steps = append(m.Steps, sinkformat.Step{Update: &u.Step})
 		}
 	}
+	c.addUndeployed(m)
 	return true
 }
 

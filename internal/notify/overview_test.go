@@ -81,7 +81,7 @@ func TestTheFirstSummaryIsAPlan(t *testing.T) {
 	s.Expect(s.reads).To(Equal(5+maxSteps), "Findings with the same IDs need one request")
 
 	s.Expect(s.deliver()).To(BeEmpty())
-	s.Expect(s.lastText()).To(Equal(`prod: Findings in team-a
+	s.Expect(s.lastText()).To(Equal(`prod: Findings in team-a: 5 open vulnerabilities (3 CRITICAL, 1 exploited)
 
 Vulnerabilities: 5 open (1 exploited, 3 critical, 4 with a fix), with 9 occurrences in 5 containers.
 Failed checks: 1 open, with 2 occurrences in 2 resources.
@@ -159,7 +159,7 @@ func TestTheDigestShowsProgressAndPullRequests(t *testing.T) {
 	s.deliver()
 	s.Expect(scans.lists).To(BeZero())
 	s.deliverAfter(23 * time.Hour)
-	s.Expect(s.lastText()).To(Equal(`prod: Digest for team-a
+	s.Expect(s.lastText()).To(Equal(`prod: Digest for team-a: 2 open vulnerabilities (1 CRITICAL)
 
 Last 24 hours: 4 occurrences of 2 vulnerabilities fixed, 1 occurrence of 1 vulnerability added, 1 short-lived workload ended.
 Vulnerabilities: 2 open (1 critical, 1 with a fix), with 3 occurrences in 2 containers.
@@ -225,11 +225,12 @@ func TestAMissingScanIsNoFailedCheck(t *testing.T) {
 	notScanned := "Not scanned: 1 workload. " + coverage.NeverScanned.Describe()
 	s.scan("api", "NeverScanned HIGH check")
 	s.deliver()
-	s.Expect(s.lastText()).To(HavePrefix("prod: Scans missing in team-a\n\n" + notScanned))
+	s.Expect(s.lastText()).To(HavePrefix("prod: 1 workload not scanned in team-a\n\n" + notScanned))
 	s.scan("web", "NeverScanned HIGH check")
 	s.Expect(s.deliver()).To(BeEmpty())
 	s.deliverAfter(day)
-	s.Expect(s.lastText()).To(HavePrefix("prod: Digest for team-a\n\nFindings: 2 open.\n\n" + notScanned + "\nDeployment/web"))
+	s.Expect(s.lastText()).To(HavePrefix("prod: Digest for team-a: 1 workload not scanned; 2 open Findings\n\nFindings: 2 open.\n\n" +
+		"Changes (see also kubectl candor new -n team-a)\n\n" + notScanned + "\nDeployment/web"))
 	s.release("api")
 	s.release("web", "UnsupportedOS HIGH check")
 	s.deliver()

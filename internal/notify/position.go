@@ -24,7 +24,7 @@ type position struct {
 }
 
 func (c chatPlanner) positionOf(f tracked) position {
-	p := position{isNew: c.isNewToSink(f), start: c.summarized}
+	p := position{isNew: c.isNewToSink(f), start: c.status.SummaryTime.Add(-quietPeriod)}
 	if _, reassigned := ownerChange(f.Finding); SelectsByOwner(&c.Sink) {
 		p.start = later(p.start, reassigned)
 	}

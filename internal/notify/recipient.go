@@ -25,7 +25,9 @@ type recipient struct {
 	// summarized is the time up to which the sink's summary stands for all changes. The summary is sent after a quiet period, and might not
 	// include the changes since that period began.
 	summarized time.Time
-	now        time.Time
+	// digested is set if the sink's last digest stands for all changes up to this time.
+	digested time.Time
+	now      time.Time
 	// acceptsNewEvents is false for a program, which may reject an event that it does not list.
 	acceptsNewEvents bool
 }
@@ -65,6 +67,13 @@ func (r *recipient) isRelevant(f *candorv1alpha1.Finding) bool {
 // applies.
 func (r *recipient) minRank(f *candorv1alpha1.Finding) findings.Rank {
 	return cmp.Or(findings.RankOf(string(r.Sink.MinSeverity)), policy.MinRankFor(r.Policy, f))
+}
+
+// minExploitedRank is like minRank for a Finding with known exploits.
+func (r *recipient) minExploitedRank() findings.Rank {
+	ordinary := policy.MinRank(r.Policy)
+	exploited := cmp.Or(findings.RankOf(string(r.Policy.Spec.ExploitedMinSeverity)), ordinary)
+	return cmp.Or(findings.RankOf(string(r.Sink.MinSeverity)), min(ordinary, exploited))
 }
 
 func (r *recipient) subscribesTo(event candorv1alpha1.EventType) bool {

@@ -20,17 +20,18 @@ type division struct {
 	remaining int
 }
 
-// Split divides m's events evenly between two messages. With fewer than two events, it separates the overview or divides the news.
+// Split separates m's overview from the rest. Without an overview, it divides the events evenly, or else the news.
 // It returns nil if m cannot be divided.
 func (m Message) Split() []Message {
 	var first, second Message
 	switch {
+	case m.Overview != nil && len(m.Steps)+len(m.News)+len(m.Events) > 0:
+		first, second = m.splitOverview()
+		m.pending = nil
+		m.receipt.Announcements = nil // a summary is recorded even if the sink rejects its parts
 	case len(m.Events) > 1:
 		first, second = m.splitEvents()
 		m.pending = nil // each part has all news about its Findings
-	case m.Overview != nil && len(m.Steps)+len(m.News) > 0:
-		first, second = m.splitOverview()
-		m.receipt.Announcements = nil // a summary is recorded even if the sink rejects its parts
 	case len(m.News) > 1:
 		first, second = m.splitLines()
 	default:
@@ -51,8 +52,8 @@ func (m Message) splitEvents() (first, second Message) {
 }
 
 func (m Message) splitOverview() (first, second Message) {
-	first, second = Message{Message: m.Message}, Message{Message: m.Message}
-	first.Steps, first.News = nil, nil
+	first, second = Message{Message: m.Message}, Message{Message: m.Message, pending: m.pending, announcing: m.announcing}
+	first.Steps, first.News, first.Events = nil, nil, nil
 	second.Overview, second.Key = nil, hash(m.Key, "rest")
 	return first, second
 }

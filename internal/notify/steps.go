@@ -4,6 +4,7 @@
 package notify
 
 import (
+	"cmp"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -68,5 +69,30 @@ func AddAdvice(messages []Message, updates []candorv1alpha1.ImageUpdate, list []
 	}
 	for i := range messages {
 		messages[i].Advice = advice
+	}
+}
+
+// addUndeployed adds the merged fixes to a digest that are not deployed without a person. A rollout that is in progress needs no one.
+func (c chatPlanner) addUndeployed(m *Message) {
+	var undeployed []nextstep.Step
+	for i := range c.Updates {
+		u := &c.Updates[i]
+		step := nextstep.Of(u)
+		needsPerson := step.AwaitsRollout && step.State == nextstep.NeedsPerson
+		if needsPerson && u.Status.State != candorv1alpha1.UpdateObsolete && c.selectsProposal(step.Candidate) {
+			undeployed = append(undeployed, step)
+		}
+	}
+	// The images of one pull request have the same message.
+	slices.SortFunc(undeployed, func(a, b nextstep.Step) int {
+		return cmp.Or(cmp.Compare(a.Message, b.Message), cmp.Compare(a.Summary, b.Summary))
+	})
+	undeployed = slices.CompactFunc(undeployed, func(a, b nextstep.Step) bool { return a.Message == b.Message })
+	m.Overview.Undeployed = len(undeployed)
+	for _, step := range undeployed[:min(len(undeployed), maxSteps)] {
+		isListed := func(s sinkformat.Step) bool { return s.Update != nil && s.Update.Message == step.Message }
+		if !slices.ContainsFunc(m.Steps, isListed) {
+			m.Steps = append(m.Steps, sinkformat.Step{Update: &step})
+		}
 	}
 }

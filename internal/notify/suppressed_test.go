@@ -50,14 +50,16 @@ func partlySuppressed(f *candorv1alpha1.Finding) {
 func TestEveryFormatAnnouncesASuppression(t *testing.T) {
 	server := sinkserver.Start(sinkserver.Options{})
 	defer server.Close()
-	chat := []string{"1 suppressed in the cluster", "team-a/Job/web", "CVE-2026-1", "zlib", "until 2026-04-01T12:00:00Z", "Not loaded"}
+	chat := []string{"team-a/Job/web", "CVE-2026-1", "zlib", "until 2026-04-01T12:00:00Z", "Not loaded"}
 	payload := []string{
 		`"kind":"FindingSuppressed"`, `"severity":"CRITICAL"`, `"suppressed":{"ids":["CVE-2026-1"],"total":1,"suppressions":[{"name":"zlib",` +
 			`"reason":"Not loaded <!channel>","category":"AcceptedRisk","expirationTime":"2026-04-01T12:00:00Z"}]}`,
 	}
+	const title = "1 Finding (CRITICAL) suppressed in the cluster"
 	for format, want := range map[sinkserver.Format][]string{
-		sinkserver.Slack: chat, sinkserver.Teams: chat, sinkserver.Alertmanager: append([]string{"CandorSuppressed"}, chat...),
-		sinkserver.Webhook: payload, sinkserver.CloudEvents: append([]string{"dev.candor.finding.suppressed.v1"}, payload...),
+		sinkserver.Slack: append([]string{title}, chat...), sinkserver.Teams: append([]string{title}, chat...),
+		sinkserver.Alertmanager: append([]string{"CandorSuppressed", "1 suppressed in the cluster"}, chat...),
+		sinkserver.Webhook:      payload, sinkserver.CloudEvents: append([]string{"dev.candor.finding.suppressed.v1"}, payload...),
 	} {
 		t.Run(string(format), func(t *testing.T) {
 			l := newClusterTimeline(t, format, candorv1alpha1.EventSuppressed)

@@ -40,8 +40,10 @@ func (r *recipient) addUpdates(plan *Plan) {
 			continue
 		}
 		step := nextstep.Of(u)
-		isUnsafe := step.IsTradeOff && !sinkformat.FormatOf(r.Sink).IsChat // a program may deploy whatever it receives
-		if isUnsafe || step.State == nextstep.Declined {
+		isChat := sinkformat.FormatOf(r.Sink).IsChat
+		isUnsafe := step.IsTradeOff && !isChat   // a program may deploy whatever it receives
+		isMerged := step.AwaitsRollout && isChat // the digest has it if the rollout needs a person
+		if isUnsafe || isMerged || step.State == nextstep.Declined {
 			continue
 		}
 		if step.Reason == candorv1alpha1.ReasonNoProposal { // the pull request follows, and no later message would have its link
@@ -75,17 +77,7 @@ func (r *recipient) addUpdates(plan *Plan) {
 }
 
 func (r *recipient) selectsProposal(p *candorv1alpha1.Candidate) bool {
-	return p.Removed != nil && (r.Sink.MinSeverity == "" || highestRank(p.Removed.BySeverity) >= findings.RankOf(string(r.Sink.MinSeverity)))
-}
-
-func highestRank(counts candorv1alpha1.SeverityCounts) findings.Rank {
-	highest := findings.Unknown
-	for rank, count := range []int32{counts.Unknown, counts.Low, counts.Medium, counts.High, counts.Critical} {
-		if count > 0 {
-			highest = findings.Rank(rank)
-		}
-	}
-	return highest
+	return p.Removed != nil && sinkformat.HighestRank(p.Removed.BySeverity) >= findings.RankOf(string(r.Sink.MinSeverity))
 }
 
 func newUpdate(u *candorv1alpha1.ImageUpdate, step nextstep.Step) sinkformat.Update {

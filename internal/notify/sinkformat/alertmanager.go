@@ -4,6 +4,7 @@
 package sinkformat
 
 import (
+	"fmt"
 	"maps"
 	"strings"
 	"time"
@@ -37,7 +38,7 @@ func (m Message) alertsBody() []Alert {
 	}
 	wording := m.describe(maxChatItems)
 	wording.quoteCode() // Alertmanager's templates for Slack escape nothing
-	annotations := map[string]string{"summary": wording.title, "description": wording.text()}
+	annotations := map[string]string{"summary": m.alertSummary(), "description": wording.text()}
 	name, severity := "CandorUpdateProposed", "info" // proposals and Suppressions page no one
 	switch m.Kind {
 	case KindEvents:
@@ -53,6 +54,26 @@ func (m Message) alertsBody() []Alert {
 	}
 	labels := AddCommonLabels(name, m.Cluster, map[string]string{"namespace": m.Namespace, "severity": severity, "key": m.Key})
 	return WithURL([]Alert{FiringAlert(labels, annotations, m.Time, m.Time)}, m.Page.Overview(m.Namespace))
+}
+
+// alertSummary returns a text such as "CVE-2026-1234 new in team-a". Unlike a chat title, it is read by programs, and the alert's label has
+// the severity.
+func (m Message) alertSummary() string {
+	var parts []string
+	switch m.Kind {
+	case KindUpdates:
+		parts = []string{findings.FormatCount(len(m.Updates), "image update")}
+	case KindEvents:
+		parts = []string{fmt.Sprint(len(m.Events), " suppressed")}
+	default:
+		entries := GroupEntries(m.Events)
+		for _, change := range changeOrder {
+			if ids := entries.idsWith(change); len(ids) > 0 {
+				parts = append(parts, describeEntryIDs(ids)+" "+changeNames[change].title)
+			}
+		}
+	}
+	return m.withCluster(strings.Join(parts, ", ") + " in " + m.scope())
 }
 
 // WithURL adds the annotation url to finished alerts, because the label of a ticket's change is a hash of the other annotations.

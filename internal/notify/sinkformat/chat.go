@@ -4,7 +4,6 @@
 package sinkformat
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -79,32 +78,22 @@ func renderChat[Body interface{ fits() bool }](m Message, render func(chatMessag
 
 // describe returns the wording of m, with at most maxItems items in each list.
 func (m Message) describe(maxItems int) chatMessage {
-	var title string
 	var sections []section
-	preposition := " in "
 	switch m.Kind {
 	case KindGreeting:
-		title, preposition = "Candor is connected", " to "
 		sections = []section{{{plain("Findings of the policy "), code(m.Policy, maxChatName), plain(" will be sent here.")}}}
 	case KindSummary:
-		title, sections = "Findings", m.describeSummary()
+		sections = m.describeSummary()
 	case KindDigest:
-		title, sections = "Daily changes", m.describeDigest(maxItems)
-		if m.Digest != nil {
-			title, preposition = "Digest", " for "
-		}
+		sections = m.describeDigest(maxItems)
 	case KindBudgetExhausted:
-		title, sections = "LLM budget exhausted", []section{m.Budget.describe()}
+		sections = []section{m.Budget.describe()}
 	case KindUpdates:
-		title, sections = m.describeUpdates(maxItems)
+		sections = m.describeUpdates(maxItems)
 	default:
-		title, sections = m.describeChanges(maxItems)
+		sections = slices.Concat(m.describeChanges(maxItems), m.describeNextStep(maxItems))
 	}
-	title += preposition + cmp.Or(m.Namespace, "the cluster")
-	if m.Cluster != "" {
-		title = m.Cluster + ": " + title // the cluster comes first because long titles are truncated
-	}
-	return chatMessage{title, sections, m.Page.Overview(m.Namespace)}
+	return chatMessage{m.title(), sections, m.Page.Overview(m.Namespace)}
 }
 
 // linkedSections returns the sections, followed by a link to the shared page if there is one.
@@ -115,11 +104,9 @@ func (c chatMessage) linkedSections() []section {
 	return append(slices.Clip(c.sections), section{{bold("Open in Candor").linkTo(c.url)}})
 }
 
-// describeChanges returns the title and the sections for m's events. The news comes first, then known exploits, the changes by ID, and
-// the Findings that need more than that.
-func (m Message) describeChanges(maxItems int) (string, []section) {
-	var covered, others []Event
-	counts := map[candorv1alpha1.EventType]int{}
+// partitionEvents returns the events that the lines about their entries cover, and those that need a section of their own. It omits the
+// events that the news covers.
+func (m Message) partitionEvents() (covered, others []Event) {
 	for _, event := range m.Events {
 		switch {
 		case event.IsInNews:
@@ -127,9 +114,15 @@ func (m Message) describeChanges(maxItems int) (string, []section) {
 			covered = append(covered, event)
 		default:
 			others = append(others, event)
-			counts[event.chatType()]++
 		}
 	}
+	return covered, others
+}
+
+// describeChanges returns the sections for m's news and events. The news comes first, then known exploits, the changes by ID, and the
+// Findings that need more than that.
+func (m Message) describeChanges(maxItems int) []section {
+	covered, others := m.partitionEvents()
 	sections := slices.Concat(m.describeNews(maxItems), describeExploited(others, maxItems, m.Page),
 		m.describeEntries(maxItems), describeUpgrades(covered, maxItems))
 	others = slices.DeleteFunc(others, func(e Event) bool { return e.Type == candorv1alpha1.EventExploited })
@@ -139,8 +132,7 @@ func (m Message) describeChanges(maxItems int) (string, []section) {
 	if more := len(others) - maxItems; more > 0 {
 		sections = append(sections, section{{plain("%d more: ", more), code("kubectl get findings "+m.namespaceFlag(), maxChatName)}})
 	}
-	titles := []string{newsTitle(m.News), GroupEntries(m.Events).title(), describeEvents(counts)}
-	return strings.Join(slices.DeleteFunc(titles, func(title string) bool { return title == "" }), "; "), sections
+	return sections
 }
 
 // namespaceFlag returns the kubectl flag that selects m's namespaces.
@@ -161,7 +153,7 @@ func (e Event) chatType() candorv1alpha1.EventType {
 	return e.Type
 }
 
-// eventNames holds the display name of each event type, in the order in which the types appear in a message title.
+// eventNames holds the display name of each event type, in the order in which equally urgent types appear in a title.
 var eventNames = []struct {
 	event candorv1alpha1.EventType
 	name  string
@@ -176,17 +168,6 @@ var eventNames = []struct {
 	{candorv1alpha1.EventOverdue, "overdue"},
 	{candorv1alpha1.EventDueSoon, "due soon"},
 	{candorv1alpha1.EventResolved, "resolved"},
-}
-
-// describeEvents returns the number of events of each type, such as "2 new, 1 resolved".
-func describeEvents(counts map[candorv1alpha1.EventType]int) string {
-	var parts []string
-	for _, e := range eventNames {
-		if n := counts[e.event]; n > 0 {
-			parts = append(parts, fmt.Sprintf("%d %s", n, e.name))
-		}
-	}
-	return strings.Join(parts, ", ")
 }
 
 // describeExploited returns one section per vulnerability in the Exploited events. Each section lists the affected workloads.

@@ -50,26 +50,6 @@ func (e Event) isCoveredByEntries() bool {
 	}
 }
 
-// title returns a text such as "CVE-2026-1234 new" or "3 IDs new, 1 ID now fixable".
-func (m MessageEntries) title() string {
-	var parts []string
-	for _, change := range changeOrder {
-		ids := sets.New[string]()
-		for _, c := range m.Entries {
-			if c.Change == change {
-				ids.Insert(c.ID)
-			}
-		}
-		if subject := findings.FormatCount(len(ids), "ID"); len(ids) > 0 {
-			if id := ids.UnsortedList()[0]; len(ids) == 1 && simpleID.MatchString(id) {
-				subject = id
-			}
-			parts = append(parts, subject+" "+changeNames[change].title)
-		}
-	}
-	return strings.Join(parts, ", ")
-}
-
 // simpleID matches the IDs that cannot contain markup or links.
 var simpleID = regexp.MustCompile(`^[A-Za-z0-9-]{1,32}$`)
 

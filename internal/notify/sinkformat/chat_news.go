@@ -5,7 +5,6 @@ package sinkformat
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -31,66 +30,19 @@ const (
 var newsWording = map[NewsChange]struct{ title, one, many string }{
 	NewsNew:           {"new", "is new in", "are new in"},
 	NewsReturned:      {"back", "was reported as fixed, but is back in", "were reported as fixed, but are back in"},
-	NewsSpread:        {"spreading", "was deployed to", "were deployed to"},
+	NewsSpread:        {"deployed to more workloads", "was deployed to", "were deployed to"},
 	NewsHiddenExploit: {"exploited but suppressed", "has known exploits, but is suppressed in", "have known exploits, but are suppressed in"},
 	NewsEscalated:     {"more severe", "became more severe in", "became more severe in"},
-	NewsExploited:     {"exploited", "now has known exploits, and affects", "now have known exploits, and affect"},
+	NewsExploited:     {"now exploited", "now has known exploits, and affects", "now have known exploits, and affect"},
 	NewsOverdue:       {"overdue", "is overdue in", "are overdue in"},
 	NewsDueSoon:       {"due soon", "is due soon in", "are due soon in"},
 	NewsFixAvailable:  {"now fixable", "can now be fixed in", "can now be fixed in"},
 	NewsUnsuppressed:  {"no longer suppressed", "is no longer suppressed in", "are no longer suppressed in"},
 	NewsFixed:         {"fixed", "is fixed everywhere in this channel's scans, most recently in", "are fixed everywhere in this channel's scans, most recently in"},
-	NewsReached:       {"", "was also found in", "were also found in"},
-	NewsFixedInSome:   {"", "was fixed in", "were fixed in"},
-}
-
-// newsTitle returns a text such as "CVE-2026-1234 new" or "3 vulnerabilities new, CVE-2026-1234 fixed".
-func newsTitle(lines []NewsLine) string {
-	var parts []string
-	for _, change := range newsOrder {
-		ids, hasScans := map[string]NewsID{}, false
-		for _, line := range lines {
-			if line.Change != change {
-				continue
-			}
-			if line.IDs[0].IsMissingScan {
-				hasScans = true
-				continue
-			}
-			for _, id := range line.IDs {
-				ids[id.Key] = id
-			}
-		}
-		if len(ids) > 0 {
-			parts = append(parts, describeSubject(slices.Collect(maps.Values(ids)))+" "+newsWording[change].title)
-		}
-		if hasScans && !slices.Contains(parts, scansTitle(change)) {
-			parts = append(parts, scansTitle(change))
-		}
-	}
-	return strings.Join(parts, ", ")
-}
-
-func scansTitle(change NewsChange) string {
-	if change.IsAboutOpenIDs() {
-		return "Scans missing"
-	}
-	return "Missing scans completed"
-}
-
-func describeSubject(ids []NewsID) string {
-	hasChecks := slices.ContainsFunc(ids, func(id NewsID) bool { return id.IsCheck })
-	hasVulnerabilities := slices.ContainsFunc(ids, func(id NewsID) bool { return !id.IsCheck })
-	switch {
-	case hasChecks && hasVulnerabilities:
-		return findings.FormatCount(len(ids), "problem")
-	case hasChecks:
-		return countChecks(len(ids))
-	case len(ids) == 1 && simpleID.MatchString(ids[0].ID):
-		return ids[0].ID
-	default:
-		return countVulnerabilities(len(ids))
-	}
+	NewsReached:       {"found in more workloads", "was also found in", "were also found in"},
+	NewsFixedInSome:   {"fixed in some workloads", "was fixed in", "were fixed in"},
+	NewsAdded:         {title: "with known problems added"},
+	NewsDeleted:       {title: "with known problems deleted"},
 }
 
 func countChecks(n int) string { return findings.FormatCount(n, "failed check") }
@@ -99,7 +51,7 @@ func countVulnerabilities(n int) string {
 	return fmt.Sprint(n, " ", choose(n, "vulnerability", "vulnerabilities"))
 }
 
-// describeNews returns one section for each of the first lines, one that counts the rest, the advice for their images, and the backlogs.
+// describeNews returns one section for each of the first lines, one that counts the rest, and the backlogs.
 func (m Message) describeNews(maxItems int) []section {
 	var backlogs []section
 	for _, change := range []NewsChange{NewsOverdue, NewsDueSoon} {
@@ -129,7 +81,7 @@ func (m Message) describeNews(maxItems int) []section {
 			code(m.commandFor(rest[0].Change), maxChatName),
 		}})
 	}
-	return slices.Concat(sections, m.describeAdvice(m.News[:listed]), backlogs)
+	return slices.Concat(sections, backlogs)
 }
 
 // commandFor returns the command that lists the IDs with a change.
@@ -171,7 +123,7 @@ func choose(count int, one, many string) string {
 	return many
 }
 
-// describe returns a line such as "CRITICAL zlib: CVE-2026-1234 is new in 2 workloads. Fixed in 1.3.1. Due 2026-03-08."
+// describe returns a line such as "CRITICAL zlib: CVE-2026-1234 is new in 2 workloads. Fix available: 1.3.1. Due 2026-03-08."
 func (l NewsLine) describe(workloads string, now time.Time) line {
 	switch l.Change {
 	case NewsAdded:
@@ -184,7 +136,7 @@ func (l NewsLine) describe(workloads string, now time.Time) line {
 	}
 	wording := newsWording[l.Change]
 	verb := choose(len(l.IDs), wording.one, wording.many)
-	showsRisk := l.Change.IsAboutOpenIDs() && l.Change != NewsExploited && l.Change != NewsHiddenExploit
+	showsRisk := l.Change.IsAboutOpenIDs() && !l.Change.isAboutExploit()
 	text := slices.Concat(l.describePackages(), describeIDs(l.IDs, showsRisk), line{plain(" %s %s.", verb, workloads)})
 	if !l.Change.IsAboutOpenIDs() {
 		return text
@@ -274,7 +226,7 @@ func (l NewsLine) describeFix() line {
 	case len(versions) == 0 || len(versions) > maxNewsVersions:
 		return line{plain(" %s available.", choose(len(l.IDs), "A fix is", "Fixes are"))}
 	default:
-		return line{plain(" Fixed in "), code(strings.Join(sets.List(versions), ", "), maxNewsName), plain(".")}
+		return line{plain(" Fix available: "), code(strings.Join(sets.List(versions), ", "), maxNewsName), plain(".")}
 	}
 }
 

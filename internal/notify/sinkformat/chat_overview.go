@@ -29,9 +29,17 @@ func (m Message) describeSummary() []section {
 	return slices.Concat([]section{lead}, describeOwners(&m.Sink), m.describeSteps(), []section{rest})
 }
 
-// describeDigest returns the progress, the next steps, and the deferred changes.
+// describeDigest returns the progress, the changes that the sink has not received, and the next steps.
 func (m Message) describeDigest(maxItems int) []section {
-	sections := slices.Concat(m.describeSteps(), m.describeNews(maxItems))
+	changes := m.describeChanges(maxItems)
+	if m.Digest == nil {
+		return slices.Concat(changes, m.describeNextStep(maxItems))
+	}
+	if len(changes) > 0 {
+		heading := line{bold("Changes"), plain(" (see also "), code(m.commandFor(NewsNew), maxChatName), plain(")")}
+		changes = slices.Insert(changes, 0, section{heading})
+	}
+	sections := slices.Concat(changes, m.describeSteps())
 	o, d := m.Overview, m.Digest
 	if o == nil {
 		return sections
@@ -42,11 +50,17 @@ func (m Message) describeDigest(maxItems int) []section {
 		command := code("kubectl candor updates "+m.namespaceFlag(), maxChatName)
 		lead = append(lead, line{bold("Pull requests"), plain(": %d ready to merge. See ", o.PullRequests), command, plain(".")})
 	}
+	if o.Undeployed > 0 {
+		command := code("kubectl candor updates "+m.namespaceFlag(), maxChatName)
+		lead = append(lead, line{bold("Merged, but not deployed"), plain(": %s. See ", countFixes(o.Undeployed)), command, plain(".")})
+	}
 	if d.LLMUsage != nil {
 		lead = append(lead, line{bold("LLM usage"), plain(": %s", describeUsage(*d.LLMUsage))})
 	}
 	return slices.Insert(sections, 0, lead)
 }
+
+func countFixes(n int) string { return fmt.Sprint(n, " ", choose(n, "fix", "fixes")) }
 
 // counts is a list such as "2 critical, 1 overdue", without zeros.
 type counts []string

@@ -33,11 +33,7 @@ func (m Message) Email() Email { return renderChat(m, m.newEmail) }
 
 // LossNotice returns the mail for a recipient whose deferred mails are lost.
 func (m Message) LossNotice() Email {
-	title := "You have missed mails from Candor"
-	if m.Cluster != "" {
-		title = m.Cluster + ": " + title
-	}
-	return m.newEmail(chatMessage{title: title, sections: []section{{
+	return m.newEmail(chatMessage{title: m.withCluster("You have missed mails from Candor"), sections: []section{{
 		{plain("The mail server did not accept mail for you for a while, and Candor could not keep all of it.")},
 		{plain("To see what is open, run "), code("kubectl candor top "+m.namespaceFlag(), maxChatName), plain(".")},
 	}}})
@@ -55,33 +51,10 @@ func (m Message) newEmail(chat chatMessage) Email {
 		footer = fmt.Sprintf("Sent by Candor for the sink %s of ClusterSignalPolicy %s.", m.Sink.Name, m.Policy)
 	}
 	return Email{
-		Subject: m.subject(title),
+		Subject: strings.ReplaceAll(title, "=?", "= ?"), // mail clients decode what follows "=?" in a header
 		Text:    title + "\n\n" + text.String() + "-- \n" + footer + "\n",
 		HTML:    fmt.Sprintf(emailPage, html.EscapeString(title), paragraphs.String(), html.EscapeString(footer)),
 	}
-}
-
-// subject adds the main fact to the titles that are always the same, because an inbox shows nothing else.
-func (m Message) subject(title string) string {
-	switch {
-	case m.Kind == KindDigest && len(m.News) > 0:
-		title += ": " + newsTitle(m.News)
-	case m.Overview != nil && m.Overview.Vulnerabilities.Open.occurrences > 0:
-		title += ": " + m.Overview.Vulnerabilities.headline()
-	}
-	// Mail clients decode what follows "=?" in a header.
-	return strings.ReplaceAll(findings.Clean(title, maxChatName), "=?", "= ?")
-}
-
-func (p Progress) headline() string {
-	text := fmt.Sprintf("%d open vulnerabilities", len(p.Open.ids))
-	if len(p.Open.ids) == 1 {
-		text = "1 open vulnerability"
-	}
-	if len(p.Exploited.ids) > 0 {
-		text += fmt.Sprintf(", %d exploited", len(p.Exploited.ids))
-	}
-	return text
 }
 
 // formatTextSection lists the links below their line, where they interrupt no sentence.

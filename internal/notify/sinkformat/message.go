@@ -50,7 +50,7 @@ type Message struct {
 	// Page is the address of the shared page, if there is one.
 	Page pageurl.Base
 
-	// Of the following fields, only the one that corresponds to Kind is set.
+	// Of the following fields, only the one that corresponds to Kind is set. The digest of a chat sink can also have Events.
 	Events  []Event
 	Summary *Summary
 	Digest  *Digest
@@ -77,7 +77,7 @@ func (m Message) IsEmpty() bool {
 	case KindSummary:
 		return m.Summary.Open == 0
 	case KindDigest:
-		return m.Digest == nil || m.Digest.isEmpty()
+		return len(m.Events) == 0 && (m.Digest == nil || m.Digest.isEmpty())
 	case KindEntries:
 		return !slices.ContainsFunc(m.Events, func(e Event) bool { return len(e.Entries) > 0 })
 	case KindEvents: // the first of several messages has the news about all events

@@ -63,6 +63,13 @@ func (c NewsChange) IsAboutOpenIDs() bool {
 	return c != NewsFixed && c != NewsFixedInSome && !c.IsAboutWorkloads()
 }
 
+// IsOnlyDaily reports whether the change is one that only the daily message has.
+func (c NewsChange) IsOnlyDaily() bool {
+	return c == NewsReached || c == NewsFixedInSome || c.IsAboutWorkloads()
+}
+
+func (c NewsChange) isAboutExploit() bool { return c == NewsExploited || c == NewsHiddenExploit }
+
 // NewsLine is one change to a check, or to vulnerabilities of one package. Unless it is about workloads, its IDs have the same severity.
 // If they are open, either all of them have a fix in all of the workloads, or none has.
 type NewsLine struct {
@@ -137,6 +144,7 @@ func (n *NewsID) addFixedVersion(version string) {
 // Workload is the container that a Finding is about.
 type Workload struct {
 	// UID and URL are those of the Finding.
+	Finding  types.NamespacedName
 	UID      types.UID
 	URL      string
 	Resource Resource

@@ -31,6 +31,8 @@ type Overview struct {
 	Scans     Scans
 	// PullRequests is the number of pull requests that are ready to merge.
 	PullRequests int
+	// Undeployed is the number of merged fixes that are not deployed without a person.
+	Undeployed int
 }
 
 // AddExploited adds an occurrence of an exploited vulnerability, and keeps the line sorted.

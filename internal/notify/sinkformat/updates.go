@@ -30,8 +30,19 @@ type Update struct {
 	Step nextstep.Step `json:"-"`
 }
 
-// describeUpdates returns the title and the sections for m's image updates.
-func (m Message) describeUpdates(maxItems int) (string, []section) {
+// HighestRank returns the highest severity that has a count.
+func HighestRank(counts candorv1alpha1.SeverityCounts) findings.Rank {
+	highest := findings.Unknown
+	for rank, count := range []int32{counts.Unknown, counts.Low, counts.Medium, counts.High, counts.Critical} {
+		if count > 0 {
+			highest = findings.Rank(rank)
+		}
+	}
+	return highest
+}
+
+// describeUpdates returns the sections for m's image updates.
+func (m Message) describeUpdates(maxItems int) []section {
 	var sections []section
 	causes := nextstep.Causes{}
 	for _, u := range m.Updates[:min(len(m.Updates), maxItems)] {
@@ -51,5 +62,5 @@ func (m Message) describeUpdates(maxItems int) (string, []section) {
 	if omitted := len(m.Updates) - maxItems; omitted > 0 {
 		sections = append(sections, section{{plain("And %d more.", omitted)}})
 	}
-	return findings.FormatCount(len(m.Updates), "image update"), sections
+	return sections
 }

@@ -493,8 +493,9 @@ spec:
                         required if type is Email.
                       properties:
                         from:
-                          description: from is the address of the sender, such as
-                            candor@example.com.
+                          description: |-
+                            from is the address of the sender, without a name: write candor@example.com, not "Candor <candor@example.com>". Mails show the
+                            name Candor. The address's domain is also the name in the EHLO command.
                           maxLength: 254
                           minLength: 3
                           pattern: ^[-\w#$&'*+/=?^{|}~]+(\.[-\w#$&'*+/=?^{|}~]+)*@[A-Za-z0-9]+((\.|-+)[A-Za-z0-9]+)*$
@@ -508,8 +509,8 @@ spec:
                           - Disabled
                           type: string
                         to:
-                          description: to lists the addresses of the recipients, without
-                            display names.
+                          description: to lists the recipients. Write one address
+                            in each item, without a name.
                           items:
                             description: EmailAddress is an address without a display
                               name, such as team@example.com.
@@ -528,7 +529,8 @@ spec:
                     events:
                       description: |-
                         events lists the types of events to send. If empty, all events except EntriesFixed and Suppressed are sent. The chat and Email
-                        sinks of a ClusterSignalPolicy then also receive Suppressed.
+                        sinks of a ClusterSignalPolicy then also receive Suppressed. If a chat or Email sink lists Digest, its digest names the changes to
+                        Findings that the other listed events do not cover.
                       items:
                         description: EventType is a type of event that Candor sends
                           notifications about.
@@ -1221,6 +1223,13 @@ spec:
                             minLength: 3
                             pattern: ^[-\w#$&'*+/=?^{|}~]+(\.[-\w#$&'*+/=?^{|}~]+)*@[A-Za-z0-9]+((\.|-+)[A-Za-z0-9]+)*$
                             type: string
+                          cause:
+                            description: |-
+                              cause is what the server objects to: Client, Greeting, Sender, Login, Policy, Greylisting, Recipient, Mailbox, Size or Content.
+                              It is unset if the reply does not show a cause.
+                            maxLength: 64
+                            minLength: 1
+                            type: string
                           code:
                             description: code is the SMTP reply code. A code below
                               500 is a temporary failure.
@@ -1228,6 +1237,13 @@ spec:
                             maximum: 999
                             minimum: 100
                             type: integer
+                          enhancedCode:
+                            description: enhancedCode is the enhanced status code
+                              in the server's reply, such as 5.1.1, if the reply has
+                              one.
+                            maxLength: 16
+                            minLength: 1
+                            type: string
                         required:
                         - address
                         - code

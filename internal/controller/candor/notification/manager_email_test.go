@@ -127,7 +127,7 @@ var _ = Describe("Email sinks", func() {
 
 		t.Scan(ctx, "web", NewVulnerabilities("HIGH", "CVE-2026-1001", "CVE-2026-1002"))
 		Advance(ctx, time.Minute)
-		expectMail(3, "CVE-2026-1002 new", "StatefulSet/web")
+		expectMail(3, "CVE-2026-1002 (HIGH) new", "StatefulSet/web")
 		Settle(ctx)
 		output, _ := RunPlugin(ctx, "why", t.Finding(ctx, "web")().Name, "-n", t.Name)
 		Expect(output).To(match.Substrings("default/relay", "typo@example.org", "default/starttls", "default/tls"))
@@ -135,7 +135,7 @@ var _ = Describe("Email sinks", func() {
 		Advance(ctx, 24*time.Hour)
 		expectMail(4, "Digest", "2 open")
 		Expect(runFailingCheck(ctx)).To(ContainElements(
-			MatchRegexp(`^Sinks failed .*sink relay.*typo@example.org \(code 550\)`), match.Substrings("Sinks ok", "sink starttls", "sink tls")))
+			MatchRegexp(`^Sinks failed .*sink relay.*typo@example.org with code 550`), match.Substrings("Sinks ok", "sink starttls", "sink tls")))
 	})
 
 	It("give each owner one mail a day", func(ctx SpecContext) {

@@ -1,0 +1,355 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package sinkformat
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/urgency"
+)
+
+// A title is also the subject of a mail, so it must be true without the rest of the message. Only open problems show their severity and
+// their exploits, so that a mail rule for "CRITICAL" or "exploited" matches no fix.
+
+// maxTitleBytes keeps a title within Slack's limit for a header.
+const maxTitleBytes = maxSlackHeader - len("…")
+
+// title returns a text such as "prod: CVE-2026-1234 (CRITICAL, exploited) new in team-a".
+func (m Message) title() string {
+	scope := m.scope() + m.describeOwnerScope()
+	switch {
+	case m.Kind == KindGreeting:
+		return m.withCluster("Candor is connected to " + m.scope())
+	case m.Kind == KindBudgetExhausted:
+		return m.withCluster("LLM budget exhausted in " + m.scope())
+	case m.Kind == KindUpdates:
+		return m.withCluster(m.describeProposals() + " in " + scope)
+	case m.Kind == KindSummary:
+		return m.titleWithState("Findings in " + scope)
+	case m.Kind == KindDigest && m.Digest != nil:
+		return m.titleWithState("Digest for " + scope)
+	case m.Kind == KindDigest:
+		return m.titleWithState("Daily changes in " + scope)
+	default:
+		return fitTopics(m.withCluster(""), m.topics(), " in "+scope)
+	}
+}
+
+func (m Message) scope() string { return cmp.Or(m.Namespace, "the cluster") }
+
+// describeOwnerScope keeps a fix or a count from reading like that of all owners.
+func (m Message) describeOwnerScope() string {
+	switch hasUnnamed := m.Sink.Unowned || m.Sink.OtherOwners; {
+	case len(m.Sink.Owners) == 1 && !hasUnnamed:
+		return " (owner " + m.Sink.Owners[0] + ")"
+	case len(m.Sink.Owners) > 0 || hasUnnamed:
+		return " (selected owners)"
+	default:
+		return ""
+	}
+}
+
+// withCluster puts the cluster first, because long titles are truncated.
+func (m Message) withCluster(title string) string {
+	if m.Cluster == "" {
+		return title
+	}
+	return m.Cluster + ": " + title
+}
+
+// titleWithState adds the changes and what is open. Each part of a divided message has only one of them, or only the steps.
+func (m Message) titleWithState(name string) string {
+	prefix, topics := m.withCluster(name)+": ", m.topics()
+	if m.Overview != nil && m.Overview.Undeployed > 0 {
+		undeployed := topic{text: countFixes(m.Overview.Undeployed) + " merged but not deployed"}
+		i := slices.IndexFunc(append(slices.Clip(topics), undeployed), func(t topic) bool { return t.risk.total == 0 })
+		topics = slices.Insert(topics, i, undeployed) // after the open problems
+	}
+	switch {
+	case m.Overview == nil && len(topics) == 0:
+		return prefix + "next steps"
+	case m.Overview == nil:
+		return fitTopics(prefix, topics, "")
+	case len(topics) == 0:
+		return prefix + m.Overview.headline()
+	default:
+		return fitTopics(prefix, topics, "; "+m.Overview.headline())
+	}
+}
+
+// headline returns a text such as "12 open vulnerabilities (2 CRITICAL, 1 exploited)".
+func (o *Overview) headline() string {
+	var state string
+	unscanned := o.Scans.Containers - o.Scans.Scanned - o.Scans.Accepted
+	switch vulnerabilities, checks := len(o.Vulnerabilities.Open.ids), len(o.Checks.Open.ids); {
+	case vulnerabilities > 0:
+		state = fmt.Sprint(vulnerabilities, " open ", choose(vulnerabilities, "vulnerability", "vulnerabilities"))
+		state += o.Vulnerabilities.describeUrgency()
+	case checks > 0:
+		state = countChecks(checks) + o.Checks.describeUrgency()
+	case unscanned > 0:
+		state = findings.FormatCount(unscanned, "container") + " not scanned"
+	case o.Others > 0:
+		state = findings.FormatCount(o.Others, "open Finding")
+	default:
+		state = "no open Findings"
+	}
+	if !o.Scans.StoppedTime.IsZero() {
+		return "scans have stopped; " + state
+	}
+	return state
+}
+
+func (p Progress) describeUrgency() string {
+	return counts{}.with(len(p.Critical.ids), findings.Critical.String()).with(len(p.Exploited.ids), "exploited").
+		with(len(p.Overdue.ids), "overdue").inParentheses()
+}
+
+// risk is how urgent some open problems are. The zero value stands for problems that have ended.
+type risk struct {
+	total, exploited int
+	// highest is the highest severity, which atHighest of the problems have.
+	highest   findings.Rank
+	atHighest int
+}
+
+func (r *risk) add(rank findings.Rank, isExploited bool) {
+	r.total++
+	if isExploited {
+		r.exploited++
+	}
+	if rank > r.highest {
+		r.highest, r.atHighest = rank, 0
+	}
+	if rank == r.highest {
+		r.atHighest++
+	}
+}
+
+// describe returns a text such as " (HIGH)" or " (2 CRITICAL, 1 exploited)". It omits a number that stands for all problems.
+func (r risk) describe(showsExploits bool) string {
+	var parts counts
+	add := func(n int, name string) {
+		if n > 0 && n == r.total {
+			parts = append(parts, name)
+		} else {
+			parts = parts.with(n, name)
+		}
+	}
+	add(r.atHighest, r.highest.String())
+	if showsExploits {
+		add(r.exploited, "exploited")
+	}
+	return parts.inParentheses()
+}
+
+// topic is one statement in a title, such as "3 vulnerabilities (HIGH) new".
+type topic struct {
+	text string
+	risk risk
+}
+
+func compareTopics(a, b topic) int {
+	return cmp.Or(cmp.Compare(min(b.risk.exploited, 1), min(a.risk.exploited, 1)), cmp.Compare(b.risk.highest, a.risk.highest))
+}
+
+// topics returns what has happened, the most urgent first.
+func (m Message) topics() []topic {
+	_, single := m.partitionEvents()
+	topics := slices.Concat(newsTopics(m.News), GroupEntries(m.Events).topics(), eventTopics(single))
+	slices.SortStableFunc(topics, compareTopics)
+	return topics
+}
+
+// fitTopics omits whole topics instead of truncating one, which could lose its verb. It always keeps the first.
+func fitTopics(prefix string, topics []topic, suffix string) string {
+	if len(topics) == 0 {
+		return prefix + "Changes" + suffix
+	}
+	var texts []string
+	for _, t := range topics {
+		texts = append(texts, t.text)
+	}
+	title := prefix + strings.Join(texts, "; ") + suffix
+	for kept := len(texts) - 1; kept > 0 && len(title) > maxTitleBytes; kept-- {
+		title = prefix + strings.Join(texts[:kept], "; ") + "; other changes" + suffix
+	}
+	return title
+}
+
+func newsTopics(lines []NewsLine) []topic {
+	var topics []topic
+	for _, change := range newsOrder {
+		ids := map[string]NewsID{}
+		var workloads, unscanned []*Workload
+		for _, l := range lines {
+			switch {
+			case l.Change != change:
+			case change.IsAboutWorkloads():
+				workloads = append(workloads, l.Workloads...)
+			case l.IDs[0].IsMissingScan:
+				unscanned = append(unscanned, l.Workloads...)
+			default:
+				addIDs(ids, l.IDs)
+			}
+		}
+		if len(ids) > 0 {
+			topics = append(topics, idTopic(change, slices.Collect(maps.Values(ids))))
+		}
+		if len(workloads) > 0 {
+			topics = append(topics, topic{text: findings.FormatCount(countWorkloads(workloads), "workload") + " " + newsWording[change].title})
+		}
+		if len(unscanned) > 0 {
+			topics = append(topics, scansTopic(change, countWorkloads(unscanned)))
+		}
+	}
+	return topics
+}
+
+// addIDs keeps the highest severity of an ID that several lines have.
+func addIDs(byKey map[string]NewsID, ids []NewsID) {
+	for _, id := range ids {
+		other := byKey[id.Key]
+		id.Rank, id.IsExploited = max(id.Rank, other.Rank), id.IsExploited || other.IsExploited
+		byKey[id.Key] = id
+	}
+}
+
+func idTopic(change NewsChange, ids []NewsID) topic {
+	var r risk
+	for _, id := range ids {
+		if change.IsAboutOpenIDs() {
+			r.add(id.Rank, id.IsExploited)
+		}
+	}
+	return topic{describeSubject(ids) + r.describe(!change.isAboutExploit()) + " " + newsWording[change].title, r}
+}
+
+func scansTopic(change NewsChange, workloads int) topic {
+	state := " now scanned"
+	switch {
+	case change == NewsOverdue, change == NewsDueSoon:
+		state = " not scanned and " + newsWording[change].title
+	case change.IsAboutOpenIDs():
+		state = " not scanned"
+	}
+	return topic{text: findings.FormatCount(workloads, "workload") + state}
+}
+
+func describeSubject(ids []NewsID) string {
+	hasChecks := slices.ContainsFunc(ids, func(id NewsID) bool { return id.IsCheck })
+	hasVulnerabilities := slices.ContainsFunc(ids, func(id NewsID) bool { return !id.IsCheck })
+	switch {
+	case hasChecks && hasVulnerabilities:
+		return findings.FormatCount(len(ids), "problem")
+	case hasChecks:
+		return countChecks(len(ids))
+	case len(ids) == 1 && simpleID.MatchString(ids[0].ID):
+		return ids[0].ID
+	default:
+		return countVulnerabilities(len(ids))
+	}
+}
+
+func (m MessageEntries) topics() []topic {
+	var topics []topic
+	for _, change := range changeOrder {
+		ids := m.idsWith(change)
+		var r risk
+		for _, id := range ids {
+			if change != candorv1alpha1.ChangeFixed {
+				r.add(id.Rank, id.IsExploited)
+			}
+		}
+		if len(ids) == 0 {
+			continue
+		}
+		text := describeEntryIDs(ids) + r.describe(true) + " " + changeNames[change].title
+		if change == candorv1alpha1.ChangeFixed { // other Findings can still have the ID
+			text += " in " + findings.FormatCount(m.countWorkloadsWith(change), "workload")
+		}
+		topics = append(topics, topic{text, r})
+	}
+	return topics
+}
+
+func (m MessageEntries) idsWith(change candorv1alpha1.Change) []NewsID {
+	ids := map[string]NewsID{}
+	for _, c := range m.Entries {
+		if c.Change == change {
+			addIDs(ids, []NewsID{{ID: c.ID, Key: c.ID, Entry: urgency.Entry{Rank: findings.RankOf(string(c.Severity)), IsExploited: c.Exploited}}})
+		}
+	}
+	return slices.Collect(maps.Values(ids))
+}
+
+func (m MessageEntries) countWorkloadsWith(change candorv1alpha1.Change) int {
+	var affected []EntryFinding
+	for _, c := range m.Entries {
+		if c.Change == change {
+			affected = append(affected, c.Findings...)
+		}
+	}
+	return len(workloadNames(affected))
+}
+
+func describeEntryIDs(ids []NewsID) string {
+	if len(ids) == 1 && simpleID.MatchString(ids[0].ID) {
+		return ids[0].ID
+	}
+	return findings.FormatCount(len(ids), "ID")
+}
+
+func eventTopics(events []Event) []topic {
+	var topics []topic
+	for _, named := range eventNames {
+		var r risk
+		for _, e := range events {
+			if e.chatType() == named.event {
+				r.add(findings.RankOf(string(e.Severity)), len(e.Exploited) > 0)
+			}
+		}
+		count := r.total
+		if named.event == candorv1alpha1.EventResolved {
+			r = risk{}
+		}
+		if count > 0 {
+			text := findings.FormatCount(count, "Finding") + r.describe(named.event != candorv1alpha1.EventExploited) + " " + named.name
+			topics = append(topics, topic{text, r})
+		}
+	}
+	return topics
+}
+
+// describeProposals returns a text such as "2 image updates (1 trade-off) proposed for CRITICAL vulnerabilities". It counts no
+// removed vulnerabilities, because a title has no room for the added ones.
+func (m Message) describeProposals() string {
+	var highest findings.Rank
+	isExploited, tradeOffs := false, 0
+	for _, u := range m.Updates {
+		if u.Step.IsTradeOff {
+			tradeOffs++
+		}
+		if u.Proposal != nil && u.Proposal.Removed != nil {
+			highest = max(highest, HighestRank(u.Proposal.Removed.BySeverity))
+			isExploited = isExploited || u.Proposal.Removed.Exploited > 0
+		}
+	}
+	text := findings.FormatCount(len(m.Updates), "image update") +
+		counts{}.with(tradeOffs, choose(tradeOffs, "trade-off", "trade-offs")).inParentheses() + " proposed"
+	switch {
+	case isExploited:
+		return text + " for exploited vulnerabilities"
+	case highest != findings.Unknown:
+		return text + " for " + highest.String() + " vulnerabilities"
+	default:
+		return text
+	}
+}

@@ -1,0 +1,57 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/match"
+)
+
+func withManualSync(u candorv1alpha1.ImageUpdate) candorv1alpha1.ImageUpdate {
+	obstacle := &candorv1alpha1.Obstacle{Cause: "ManualSync", Kind: "Application", Namespace: "argocd", Name: "web"}
+	u.Status.Origin = &candorv1alpha1.Origin{Obstacle: obstacle}
+	return u
+}
+
+func merged(u candorv1alpha1.ImageUpdate) candorv1alpha1.ImageUpdate {
+	u.Status.NotifiedDigests, u.Status.PullRequest.State = nil, candorv1alpha1.PullRequestMerged
+	u.Status.Conditions = append(u.Status.Conditions, metav1.Condition{
+		Type: candorv1alpha1.ConditionPullRequest, Reason: candorv1alpha1.ReasonPullRequestMerged,
+		Message: "Pull request " + u.Status.PullRequest.URL + " was merged.",
+	})
+	return u
+}
+
+func TestAProposalHasTheDeployersWarningAndTheLink(t *testing.T) {
+	s := newChannel(t, []string{backlog})
+	u := withManualSync(withPullRequest(s.finding("web"), 7))
+	u.Status.NotifiedDigests = nil
+	s.target.setUpdates(u)
+	s.deliver()
+	s.Expect(s.lastText()).To(match.Substrings("argocd app sync argocd/web", "Merge https://git.example.com/pulls/7"))
+}
+
+func TestOnlyAMergedFixThatNeedsAPersonIsInTheDigest(t *testing.T) {
+	s := newChannel(t, []string{backlog})
+	s.target.DigestInterval = day
+	s.target.setUpdates(
+		withManualSync(merged(withPullRequest(s.summarize("search", "CVE-3 HIGH"), 7))),
+		withManualSync(merged(withPullRequest(s.summarize("index", "CVE-3 HIGH"), 7))),
+		merged(withPullRequest(s.summarize("cache", "CVE-3 HIGH"), 8)),
+	)
+	s.deliver()
+	s.Expect(s.bodies).To(BeEmpty(), "a merged update is no proposal")
+	s.deliverAfter(day)
+	s.Expect(s.lastText()).To(And(
+		HavePrefix("prod: Digest for team-a: 1 fix merged but not deployed; "),
+		ContainSubstring("Needs a person: Pull request https://git.example.com/pulls/7 was merged."), Not(ContainSubstring("pulls/8")),
+	))
+	s.Expect(strings.Count(s.lastText(), "argocd app sync argocd/web")).To(Equal(1))
+}

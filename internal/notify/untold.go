@@ -1,0 +1,128 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"slices"
+	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/notify/sinkformat"
+)
+
+// A chat sink that lists only some events, or only Digest, receives the other changes with its digest. Each Finding with such a change gets
+// a deferral, and the digest judges it as if the sink subscribed to everything.
+
+// digestOverlap is how long before a digest a change can have happened without that digest seeing it.
+const digestOverlap = 10 * time.Minute
+
+// changeEvents lists the events about Findings that a sink receives by default.
+var changeEvents = []candorv1alpha1.EventType{
+	candorv1alpha1.EventCreated, candorv1alpha1.EventEscalated, candorv1alpha1.EventRecurred, candorv1alpha1.EventResolved,
+	candorv1alpha1.EventSuppressionEnded, candorv1alpha1.EventExploited, candorv1alpha1.EventDueSoon, candorv1alpha1.EventOverdue,
+	candorv1alpha1.EventNewEntries, candorv1alpha1.EventFixAvailable,
+}
+
+func (c chatPlanner) leavesChangesToDigest() bool { return c.receivesDigests() && c.omitsEvents() }
+
+func (c chatPlanner) omitsEvents() bool {
+	return slices.ContainsFunc(changeEvents, func(e candorv1alpha1.EventType) bool { return !c.subscribesTo(e) })
+}
+
+// forDigest returns the planner that decides what the daily message names. The last digest stands for all earlier changes, because earlier
+// versions recorded nothing about the events that a sink omitted.
+func (c chatPlanner) forDigest() chatPlanner {
+	if !c.leavesChangesToDigest() {
+		return c
+	}
+	all := *c.recipient
+	all.Sink.Events = append(slices.Clip(changeEvents), candorv1alpha1.EventEntriesFixed)
+	if c.status.LastDigestTime.After(c.status.SummaryTime.Time) {
+		all.digested = c.status.LastDigestTime.Add(-digestOverlap)
+		all.summarized = later(all.summarized, all.digested)
+	}
+	return chatPlanner{&all}
+}
+
+// judgeForDigest returns an event that only records a deferral, if f's IDs have changed in a way that the sink does not subscribe to.
+func (c chatPlanner) judgeForDigest(f tracked) *pendingEvent {
+	if !c.leavesChangesToDigest() {
+		return nil
+	}
+	all := c.forDigest()
+	e := all.judgeByID(f).event
+	if e == nil || e.isOnlyAboutDeadline() || !e.Time.After(all.digested) {
+		return nil
+	}
+	e.Type = candorv1alpha1.EventNewEntries // the other types would send the Finding's IDs at once
+	return e
+}
+
+// digestDeferral returns what the daily message must compare f with. A deadline passes without any change to the history, so it needs no
+// stored deferral.
+func (c chatPlanner) digestDeferral(f *candorv1alpha1.Finding) deferral {
+	stored := c.track(f)
+	receivesDeadlines := c.subscribesTo(candorv1alpha1.EventDueSoon) && c.subscribesTo(candorv1alpha1.EventOverdue)
+	if stored.record.deferral.isSet() || !c.leavesChangesToDigest() || receivesDeadlines || stored.current.stage() == onTime {
+		return stored.record.deferral
+	}
+	return deferral{told: position{time: EntriesTime(f)}, time: c.status.LastDigestTime.Time}
+}
+
+// nameUntold renames the daily changes that are news to the sink, such as a first sighting that would read "also found". It returns false
+// if a Finding could not be read. before must have the positions of the deferrals.
+func (c chatPlanner) nameUntold(changes *changeSet, before *survey, list []*candorv1alpha1.Finding, sent map[string]announced) bool {
+	known := before.lookUp(changes.ids())
+	before.addUnrecorded(known, changes.allClears(known), list)
+	changes.keep(func(key changeKey) sinkformat.NewsChange {
+		daily := key.change
+		key.change = c.untoldChange(daily, sent[key.id])
+		if key.change == "" {
+			return daily
+		}
+		if judged := before.judgeChange(key, known[key.id], sent[key.id]); judged != "" {
+			return judged
+		}
+		return daily
+	})
+	return !before.isIncomplete
+}
+
+// untoldChange returns the change that a daily one would be in an ID's first or last workload, or "" if the sink receives that at once.
+func (c chatPlanner) untoldChange(daily sinkformat.NewsChange, sent announced) sinkformat.NewsChange {
+	wasSentToday := slices.ContainsFunc(sent, func(a candorv1alpha1.Announcement) bool {
+		change := sinkformat.NewsChange(a.Change)
+		return a.Time.After(c.status.LastDigestTime.Time) && (change == sinkformat.NewsNew || change == sinkformat.NewsReturned)
+	})
+	hasAppeared := daily == sinkformat.NewsReached || daily == sinkformat.NewsAdded
+	switch {
+	case hasAppeared && !wasSentToday && !c.subscribesTo(candorv1alpha1.EventNewEntries):
+		return sinkformat.NewsNew
+	case daily == sinkformat.NewsFixedInSome && !c.subscribesToAny(candorv1alpha1.EventResolved, candorv1alpha1.EventEntriesFixed):
+		return sinkformat.NewsFixed
+	default:
+		return ""
+	}
+}
+
+// addUntoldEvents adds the changes to exposed secrets, signals and other Findings that a sink receives one by one.
+func (c chatPlanner) addUntoldEvents(m *Message, list []*candorv1alpha1.Finding) {
+	all := c.forDigest()
+	judge := func(f tracked) verdict {
+		if isSentByID(f.Finding) || c.judge(f).event != nil {
+			return verdict{}
+		}
+		return all.judge(f)
+	}
+	for _, e := range all.pendingEvents(list, judge) {
+		e = all.withoutInherited(e, list)
+		if !e.Time.After(all.digested) || e.isSilent() {
+			continue
+		}
+		if hasDetails := all.addDetails(&e); hasDetails || !e.IsAboutEntries() {
+			e = e.withCauses()
+			m.pending, m.Events = append(m.pending, e), append(m.Events, e.Event)
+		}
+	}
+}
