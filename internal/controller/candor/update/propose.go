@@ -42,7 +42,11 @@ func (r *Reconciler) propose(ctx context.Context, p *progress) error {
 	if previous != nil && previous.RunningIn != "" {
 		u.Status.SetOffer(previous)
 	}
-	return r.proposeRunningImage(ctx, u, p.settings.Scope)
+	if err := r.proposeRunningImage(ctx, u, p.settings.Scope); err != nil {
+		return err
+	}
+	p.settings.ApplyMinimumAge(&u.Status, r.Clock.Now()) // the search may know that the image is new
+	return nil
 }
 
 // describeSearch is like describeVerdicts. A floating tag without a new image or a pinned digest needs a version first, even if the
