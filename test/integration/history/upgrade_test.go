@@ -84,5 +84,5 @@ func (c *channel) expectSilentUpgrade(file string) {
 
 	c.disclose("CVE-2026-5003", "tar", high)
 	c.catchUp()
-	c.Expect(c.chat.posts).To(HaveExactElements(WithTransform(func(p post) string { return p.title }, Equal("CVE-2026-5003 new in the cluster"))))
+	c.Expect(c.chat.posts).To(HaveExactElements(WithTransform(func(p post) string { return p.title }, Equal("CVE-2026-5003 (HIGH) new in the cluster"))))
 }
