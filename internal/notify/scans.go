@@ -84,6 +84,22 @@ func (c chatPlanner) awaitsFirstReports() bool {
 	})
 }
 
+// listRunning returns the workloads that have Pods, or nil if they are unknown.
+func (c chatPlanner) listRunning() coverage.Running {
+	if c.Scanner == nil {
+		return nil
+	}
+	containers, isListed := c.Scanner.Containers()
+	if !isListed {
+		return nil
+	}
+	running := coverage.Running{}
+	for _, container := range containers {
+		running.Add(container)
+	}
+	return running
+}
+
 // countScans counts the sink's containers. A container without a Finding has no known owner, so a sink for some owners counts the
 // namespaces in which it has Findings.
 func (c chatPlanner) countScans(list []*candorv1alpha1.Finding) sinkformat.Scans {

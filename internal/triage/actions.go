@@ -11,6 +11,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
 	"github.com/candor-dev/candor/internal/findings/urgency"
@@ -56,8 +57,8 @@ func triggerOf(d *Detail) Trigger {
 }
 
 // ListActions groups the Tasks for the open vulnerabilities in details, and keeps their order. The details of a container must be adjacent.
-// updateOf returns nil if the image has no ImageUpdate.
-func ListActions(details []*Detail, updateOf func(*Detail) *nextstep.Update, now time.Time) []*Action {
+// updateOf returns nil if the image has no ImageUpdate. isIdle is the List's IsIdle.
+func ListActions(details []*Detail, updateOf func(*Detail) *nextstep.Update, isIdle func(*candorv1alpha1.Finding) bool, now time.Time) []*Action {
 	var actions []*Action
 	byTrigger := map[Trigger]*Action{}
 	add := func(t Trigger, task *nextstep.Task, own []*Detail) {
@@ -72,7 +73,7 @@ func ListActions(details []*Detail, updateOf func(*Detail) *nextstep.Update, now
 		a.Images = AddName(a.Images, own[0].Image.Name)
 		a.Details = append(a.Details, own...)
 	}
-	tasks, byTask := listTasks(details, updateOf, now)
+	tasks, byTask := listTasks(nextstep.List{IsIdle: isIdle}, details, updateOf, now)
 	for _, task := range tasks {
 		switch own := byTask[task]; task.Kind {
 		case nextstep.TakeStep:
@@ -94,8 +95,9 @@ func ListActions(details []*Detail, updateOf func(*Detail) *nextstep.Update, now
 }
 
 // listTasks returns the Tasks in order, and the details that each is about.
-func listTasks(details []*Detail, updateOf func(*Detail) *nextstep.Update, now time.Time) ([]*nextstep.Task, map[*nextstep.Task][]*Detail) {
-	var list nextstep.List
+func listTasks(
+	list nextstep.List, details []*Detail, updateOf func(*Detail) *nextstep.Update, now time.Time,
+) ([]*nextstep.Task, map[*nextstep.Task][]*Detail) {
 	byTask := map[*nextstep.Task][]*Detail{}
 	for all := range SplitByFinding(details) {
 		update := updateOf(all[0])

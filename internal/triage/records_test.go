@@ -130,7 +130,7 @@ func TestListActions_ListsAnImageOnceWithItsMostUrgentUpgrade(t *testing.T) {
 			d.Entries, details = []findings.Entry{e}, append(details, d)
 		}
 	}
-	g, actions := NewWithT(t), ListActions(details, func(*Detail) *nextstep.Update { return nil }, noon)
+	g, actions := NewWithT(t), ListActions(details, func(*Detail) *nextstep.Update { return nil }, nil, noon)
 	g.Expect(actions).To(HaveExactElements(
 		And(HaveField("Package", "shell"), HaveField("Images", []string{"blog", "web"}), HaveField("Tasks", HaveEach(HaveField("Urgency.Worst.IsExploited", true)))),
 		And(HaveField("Images", []string{"api"}), HaveField("Tasks", HaveEach(HaveField("Urgency.Worst.IsExploited", false)))),

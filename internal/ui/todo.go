@@ -9,6 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/triage"
 )
@@ -51,7 +52,11 @@ type note struct {
 }
 
 func (v *view) listActions() []*triage.Action {
-	return triage.ListActions(v.listOpen(), func(d *triage.Detail) *nextstep.Update { return v.indexOf(d.Record).updates.For(d.Finding) }, v.Now)
+	updateOf := func(d *triage.Detail) *nextstep.Update { return v.indexOf(d.Record).updates.For(d.Finding) }
+	isIdle := func(f *candorv1alpha1.Finding) bool {
+		return slices.ContainsFunc(v.indexes, func(x *index) bool { return x.running.IsIdle(f) && x.recordsOf(f) != nil })
+	}
+	return triage.ListActions(v.listOpen(), updateOf, isIdle, v.Now)
 }
 
 func (v *view) listTodo() todo {

@@ -20,6 +20,9 @@ import (
 
 // List collects Tasks. The zero value is an empty list.
 type List struct {
+	// IsIdle is optional, and reports whether a Finding's workload has no Pods.
+	IsIdle func(*candorv1alpha1.Finding) bool
+
 	tasks map[taskKey]*Task
 }
 
@@ -112,6 +115,7 @@ func (l *List) add(key taskKey, part Lead) *Task {
 		l.tasks = map[taskKey]*Task{}
 	}
 	part.urgency.Containers, part.urgency.Since = 1, part.Finding.Status.FirstSeenTime.Time
+	part.urgency.IsIdle = l.IsIdle != nil && l.IsIdle(part.Finding)
 	t := l.tasks[key]
 	if t == nil {
 		t = &Task{Kind: key.kind, Lead: part, Images: sets.New[string](), name: key.name}

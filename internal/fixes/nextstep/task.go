@@ -128,7 +128,7 @@ func (t *Task) canWait() bool {
 // CompareTasks defines the order of all lists of steps.
 func CompareTasks(t, other *Task) int {
 	switch {
-	case t.canWait() == other.canWait():
+	case t.canWait() == other.canWait(), t.Urgency.IsIdle != other.Urgency.IsIdle:
 		return cmp.Or(t.Urgency.Compare(other.Urgency), cmp.Compare(t.Kind, other.Kind), cmp.Compare(t.name, other.name))
 	case t.canWait():
 		return 1

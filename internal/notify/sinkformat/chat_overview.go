@@ -154,11 +154,34 @@ func (o *Overview) describeNoExploits() section {
 		return nil
 	case !o.HasExploitData:
 		return section{{bold("Exploited"), plain(": unknown, because Candor has no exploit data. Check spec.exploitData in the OperatingPolicy.")}}
-	case len(omitted) > 0:
-		return section{{bold("Exploited"), plain(": none of these. Vulnerabilities %s are omitted, even if exploited.", strings.Join(omitted, " or "))}}
-	default:
-		return section{{bold("Exploited"), plain(": none known.")}}
 	}
+	text := line{bold("Exploited"), plain(": none known.")}
+	if len(omitted) > 0 {
+		text[1] = plain(": none of these.")
+	}
+	if others := o.Vulnerabilities.Open.listWithoutCVE(); len(others) > 0 {
+		text = append(text[:1], describeUnlisted(others, len(o.Vulnerabilities.Open.ids))...)
+	}
+	if len(omitted) > 0 {
+		text = append(text, plain(" Vulnerabilities %s are omitted, even if exploited.", strings.Join(omitted, " or ")))
+	}
+	return section{text}
+}
+
+// listWithoutCVE returns the IDs that the KEV catalog cannot have, in sorted order.
+func (t Tally) listWithoutCVE() []string {
+	return slices.DeleteFunc(sets.List(t.ids), func(id string) bool { return strings.HasPrefix(id, "CVE-") })
+}
+
+func describeUnlisted(ids []string, total int) line {
+	text := line{
+		plain(": unknown for %d of %s, such as ", len(ids), countVulnerabilities(total)), code(cleanText(ids[0]), maxChatName),
+		plain(", because the KEV catalog lists only CVE IDs."),
+	}
+	if len(ids) < total {
+		text = append(text, plain(" The others have no known exploits."))
+	}
+	return text
 }
 
 func (o *Overview) describeProgress(windowSeconds int64) section {

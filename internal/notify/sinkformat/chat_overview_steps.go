@@ -29,6 +29,9 @@ func (m Message) describeSteps() []section {
 		}
 		lines := step.describe(m.Time, maxInstruction)
 		lines[0] = slices.Insert(lines[0], 0, plain("%d. ", i+1))
+		if step.isIdle() && !m.Steps[0].isIdle() {
+			lines[0] = append(lines[0], plain(" No Pod runs it, so it is less urgent."))
+		}
 		sections = append(sections, lines)
 	}
 	if len(sections) > 0 {
@@ -68,6 +71,8 @@ func (s Step) describe(now time.Time, maxInstruction int) section {
 	command = fmt.Sprintf("kubectl %s %s -n %s", command, t.Finding.Name, t.Finding.Namespace)
 	return append(lines, line{plain("Details: "), code(command, 2*maxChatName)})
 }
+
+func (s Step) isIdle() bool { return s.Task != nil && s.Task.Urgency.IsIdle }
 
 // describeUpdateStep returns who has to act, and the link. The instruction can end with a command.
 func describeUpdateStep(s nextstep.Step, now time.Time, maxInstruction int) section {
