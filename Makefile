@@ -139,7 +139,7 @@ pin = $(if $(PINNER),$$(printf '%s\n' $1 | xargs -n 1 $(PINNER) digest --full-re
 e2e = E2E_IMG=$${E2E_IMG:-$(IMG)} E2E_SCORECARD_IMG=$${E2E_SCORECARD_IMG:-$(SCORECARD_IMG)} KUBECTL=$(KUBECTL) \
 	go test -tags e2e -count=1 -v $(TESTFLAGS) -timeout 1h ./test/e2e -ginkgo.v
 
-FIRST_TARGETS := demo test test-checks fmt vet lint generate manifests site verify
+FIRST_TARGETS := demo test presubmit fmt lint generate manifests
 
 .PHONY: help
 help:
@@ -200,6 +200,11 @@ vulncheck: $(GOVULNCHECK) ## Check for known vulnerabilities that affect the cod
 verify: ## Fail if a change is incompatible, a generated file or a go.mod is outdated, or the Helm chart differs from config/default
 	hack/verify-unchanged.sh $(MAKE) --no-print-directory generate manifests docs bundle verify-compat tidy
 	$(test_checks) -run TestChartInstallsWhatKustomizeInstalls ./packaging
+
+# One target runs at a time, even with -j, because verify rewrites the files that the others read.
+.PHONY: presubmit
+presubmit: ## Run all checks that a pull request must pass and that need no cluster
+	@for target in vet lint site verify test test-checks; do $(MAKE) --no-print-directory $$target ALL=true; done
 
 .PHONY: tidy
 tidy:
