@@ -73,6 +73,7 @@ export GOFLAGS ?= -trimpath '-gcflags=all=-N -l -dwarf=false' $(BUSY_PACKAGES:%=
 RELEASE_GOFLAGS ?= $(OPTIMIZED)
 release kubectl-candor: export GOFLAGS = $(RELEASE_GOFLAGS)
 bench bench-ui: export GOFLAGS = $(OPTIMIZED)
+bench bench-ui: CONTROL_PLANE_FLAGS = -streaming-lists
 # Less frequent garbage collection speeds up both the compiler and the test API servers.
 test test-% vet demo controlplane recording screenshot: export GOGC ?= 400
 
@@ -119,7 +120,7 @@ CGO_vale = 1
 OPTIMIZED_TOOLS := golangci-lint controller-gen govulncheck
 
 render = $(KUSTOMIZE) build config/$1 | sed 's|image: $(IMAGE):.*|image: $(IMG)|'
-control_plane = KUBEBUILDER_ASSETS=$${KUBEBUILDER_ASSETS:-$$(go run -C test/controlplane . | tail -n 1)}; export KUBEBUILDER_ASSETS
+control_plane = KUBEBUILDER_ASSETS=$${KUBEBUILDER_ASSETS:-$$(go run -C test/controlplane . $(CONTROL_PLANE_FLAGS) | tail -n 1)}; export KUBEBUILDER_ASSETS
 demo = $(control_plane); hack/compile.sh bin/demo ./test/demo; exec bin/demo
 focus = $(if $(filter Test%,$(FOCUS)),-run="$$FOCUS",-run='^(TestControllers|TestInAManager|TestFleetManagement)$$' \
 	-ginkgo.focus="$$FOCUS" -ginkgo.fail-on-empty)

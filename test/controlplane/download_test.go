@@ -59,13 +59,11 @@ func newSources(t *testing.T) (s sources, log *strings.Builder, requests *int) {
 	}))
 	t.Cleanup(server.Close)
 	return sources{
-		cache:      newCache(t),
-		archive:    archive{name: "envtest-v1", url: server.URL + "/envtest.tar.gz", sha512: hex.EncodeToString(sum[:])},
-		condaEntry: "conda-v1",
-		conda:      func(string) error { return errUnavailable },
-		buildEntry: "built-v1",
-		build:      writeEtcd,
-		log:        log,
+		cache:   newCache(t),
+		archive: archive{name: "envtest-v1", url: server.URL + "/envtest.tar.gz", sha512: hex.EncodeToString(sum[:])},
+		conda:   []method{{"conda-v1", func(string) error { return errUnavailable }}},
+		build:   method{"built-v1", writeEtcd},
+		log:     log,
 	}, log, requests
 }
 
@@ -105,10 +103,26 @@ func TestCachedControlPlaneNeedsNoNetwork(t *testing.T) {
 	}
 }
 
+func methodWriting(etcd string) method {
+	return method{etcd, func(dir string) error { return os.WriteFile(filepath.Join(dir, "etcd"), []byte(etcd), 0o755) }}
+}
+
+func TestTheOldEtcdFromCondaIsUsedUntilANewerOneIsCached(t *testing.T) {
+	s, _, _ := newSources(t)
+	s.archive.url += ".missing"
+	s.conda = []method{methodWriting("old"), methodWriting("new")}
+	streaming := s
+	streaming.conda = s.conda[1:]
+	got := []string{findEtcd(t, s, ""), findEtcd(t, streaming, ""), findEtcd(t, s, ""), findEtcd(t, s, "conda")}
+	if want := "old new new old"; strings.Join(got, " ") != want {
+		t.Errorf("got %v, want %s", got, want)
+	}
+}
+
 func TestCondaIsTriedBeforeABuild(t *testing.T) {
 	s, _, requests := newSources(t)
 	s.archive.url += ".missing"
-	s.conda = func(dir string) error { return os.WriteFile(filepath.Join(dir, "etcd"), []byte("conda"), 0o755) }
+	s.conda = append(s.conda, methodWriting("conda")) // the first method is unavailable
 	for range 2 {
 		if got := findEtcd(t, s, ""); got != "conda" || *requests != 1 {
 			t.Errorf("got %q after %d requests", got, *requests)
@@ -142,7 +156,7 @@ func TestControlPlaneIsBuiltWhenTheDownloadIsNotAvailable(t *testing.T) {
 func TestWrongChecksumIsAnError(t *testing.T) {
 	s, _, _ := newSources(t)
 	s.archive.sha512 = strings.Repeat("0", 128)
-	s.build = mustNotBuild(t)
+	s.build.fill = mustNotBuild(t)
 	if dir, err := s.find(t.Context(), ""); err == nil || !strings.Contains(err.Error(), s.archive.sha512) {
 		t.Errorf("got %q, %v", dir, err)
 	}

@@ -6,7 +6,11 @@
 //	export KUBEBUILDER_ASSETS=$(go run -C test/controlplane .)
 //
 // The binaries are cached. On a cache miss, the command first tries to download the envtest release, then falls back to conda-forge, and
-// finally builds from source. To force a download or a source build, set CANDOR_CONTROLPLANE to "download" or "build".
+// finally builds from source. To force a method, set CANDOR_CONTROLPLANE to "download", "conda" or "build".
+//
+// With conda-forge's etcd, an API server that has a watch cache refuses streaming lists, and clients fall back to paginated lists. The
+// tests are not affected, because they turn that cache off. The benchmarks and the end-to-end tests need the behavior of a real cluster, so
+// they pass -streaming-lists, which builds etcd instead.
 //
 // The command imports only the standard library so that "go run" starts quickly. It writes the path to standard output and everything else
 // to standard error.
@@ -15,20 +19,24 @@ package main
 import (
 	"context"
 	"errors"
+	"flag"
 	"fmt"
 	"io"
 	"os"
 	"os/signal"
 	"runtime"
+	"slices"
 	"syscall"
 )
 
 const sourceVariable = "CANDOR_CONTROLPLANE"
 
 func main() {
+	needsStreaming := flag.Bool("streaming-lists", false, "never use conda-forge's etcd, which is too old for streaming lists from a watch cache")
+	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	dir, err := findControlPlane(ctx)
+	dir, err := findControlPlane(ctx, *needsStreaming)
 	if err != nil {
 		fmt.Fprintf(os.Stderr, "controlplane: %v\n", err)
 		os.Exit(1)
@@ -36,7 +44,7 @@ func main() {
 	fmt.Println(dir)
 }
 
-func findControlPlane(ctx context.Context) (string, error) {
+func findControlPlane(ctx context.Context, needsStreaming bool) (string, error) {
 	root, err := cacheRoot(os.Getenv)
 	if err != nil {
 		return "", err
@@ -46,54 +54,77 @@ func findControlPlane(ctx context.Context) (string, error) {
 		return "", err
 	}
 	meter := newMeter(os.Stderr, isTerminal(os.Stderr), pins.title())
+	platform := runtime.GOOS + "-" + runtime.GOARCH
+	condaEntry := func(etcd string) string { return "etcd-" + etcd + "-conda-" + condaVersion + "-" + platform }
 	s := sources{
-		cache:      cache{root: root, files: pins.names(), onWait: meter.printWaiting},
-		archive:    prebuiltArchive(runtime.GOOS + "-" + runtime.GOARCH),
-		condaEntry: "etcd-" + pins.binaries[0].version + "-conda-" + condaVersion + "-" + runtime.GOOS + "-" + runtime.GOARCH,
-		conda:      func(dir string) error { return installFromConda(ctx, pins, dir) },
-		buildEntry: pins.cacheEntry(),
-		build:      func(dir string) error { return build(ctx, pins, dir, meter) },
-		log:        os.Stderr,
+		cache:   cache{root: root, files: pins.names(), onWait: meter.printWaiting},
+		archive: prebuiltArchive(platform),
+		conda: []method{
+			{condaEntry("v" + condaEtcdVersion), func(dir string) error { return installFromConda(ctx, dir) }},
+			{condaEntry(pins.binaries[0].version), func(dir string) error { return installWithBuiltEtcd(ctx, pins, dir) }},
+		},
+		build: method{pins.cacheEntry(), func(dir string) error { return build(ctx, pins, dir, meter) }},
+		log:   os.Stderr,
+	}
+	if needsStreaming {
+		s.conda = s.conda[1:]
 	}
 	return s.find(ctx, os.Getenv(sourceVariable))
 }
 
-// sources provides a control plane from the cache, a download, conda-forge or a source build.
-type sources struct {
-	cache      cache
-	archive    archive
-	condaEntry string // name of the cache entry for conda-forge's binaries
-	conda      func(dir string) error
-	buildEntry string // name of the cache entry for a source build
-	build      func(dir string) error
-	log        io.Writer
+// method is a way to fill an entry of the cache.
+type method struct {
+	entry string
+	fill  func(dir string) error
 }
 
-// find returns the directory that contains the control plane binaries. The source argument is "download", "build" or an empty string. If
-// source is empty, find tries the cache, then a download, then conda-forge, then a build.
+// sources provides a control plane from the cache, a download, conda-forge or a source build.
+type sources struct {
+	cache   cache
+	archive archive
+	// conda holds the methods that use conda-forge, fastest first.
+	conda []method
+	build method
+	log   io.Writer
+}
+
+// find returns the directory that contains the control plane binaries. The source argument is "download", "conda", "build" or an empty
+// string. If source is empty, find tries the cache, then a download, then conda-forge, then a build.
 func (s sources) find(ctx context.Context, source string) (string, error) {
 	switch source {
 	case "download":
 		return s.download(ctx)
+	case "conda":
+		return s.installFromConda(ctx)
 	case "build":
-		return s.cache.ensure(ctx, s.buildEntry, s.build)
+		return s.cache.ensure(ctx, s.build.entry, s.build.fill)
 	case "":
 	default:
-		return "", fmt.Errorf("%s is %q, but must be download, build or empty", sourceVariable, source)
+		return "", fmt.Errorf("%s is %q, but must be download, conda, build or empty", sourceVariable, source)
 	}
-	for _, entry := range []string{s.buildEntry, s.condaEntry} {
-		if dir, found := s.cache.find(entry); found {
+	for _, m := range slices.Backward(append(slices.Clone(s.conda), s.build)) { // the slower methods give newer versions
+		if dir, found := s.cache.find(m.entry); found {
 			return dir, nil
 		}
 	}
 	dir, err := s.download(ctx)
 	if errors.Is(err, errUnavailable) {
 		fmt.Fprintf(s.log, "Trying conda-forge because the download failed: %v\n", err)
-		dir, err = s.cache.ensure(ctx, s.condaEntry, s.conda)
+		dir, err = s.installFromConda(ctx)
 	}
 	if errors.Is(err, errUnavailable) {
 		fmt.Fprintf(s.log, "Building the control plane from source because conda-forge is unavailable: %v\n", err)
-		return s.cache.ensure(ctx, s.buildEntry, s.build)
+		return s.cache.ensure(ctx, s.build.entry, s.build.fill)
+	}
+	return dir, err
+}
+
+// installFromConda uses the first method that is available. A platform can have one of the two packages and lack the other.
+func (s sources) installFromConda(ctx context.Context) (dir string, err error) {
+	for _, m := range s.conda {
+		if dir, err = s.cache.ensure(ctx, m.entry, m.fill); !errors.Is(err, errUnavailable) {
+			break
+		}
 	}
 	return dir, err
 }
