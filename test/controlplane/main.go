@@ -32,7 +32,7 @@ import (
 const sourceVariable = "CANDOR_CONTROLPLANE"
 
 func main() {
-	needsStreaming := flag.Bool("streaming-lists", false, "never use conda-forge's etcd, which is too old for streaming lists from a watch cache")
+	needsStreaming := flag.Bool("streaming-lists", false, "do not use conda-forge's etcd, which is too old for streaming lists")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
