@@ -19,7 +19,7 @@ cluster_version() { grep -oP "\\b$1=\\Kv\\S+" "$cluster_dir/cluster"; }
 # The cluster builds only the programs that are missing from its cache, so give it the etcd and opm that the other tests use.
 build_cluster() {
   local control_plane opm
-  control_plane=$(go run -C test/controlplane . | tail -n 1)
+  control_plane=$(go run -C test/controlplane . -streaming-lists | tail -n 1)
   opm=$(make -s tool-opm)
   install -C -D "$control_plane/etcd" "$cluster_cache/kubernetes-$(cluster_version KUBERNETES)/etcd"
   install -C -D "$opm" "$cluster_cache/$(basename "$(dirname "$opm")")/opm"
