@@ -11,6 +11,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
+	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/match"
 )
 
@@ -54,4 +56,24 @@ func TestOnlyAMergedFixThatNeedsAPersonIsInTheDigest(t *testing.T) {
 		ContainSubstring("Needs a person: Pull request https://git.example.com/pulls/7 was merged."), Not(ContainSubstring("pulls/8")),
 	))
 	s.Expect(strings.Count(s.lastText(), "argocd app sync argocd/web")).To(Equal(1))
+}
+
+func TestADigestDoesNotCutOffWhatAnUpdateAdds(t *testing.T) {
+	s := newChannel(t, []string{backlog})
+	s.target.DigestInterval = day
+	u := withPullRequest(s.finding("web"), 7)
+	u.Spec.Image.Repository = strings.Repeat("long-", 40) + "name"
+	u.Status.Proposal.Added = &candorv1alpha1.VulnerabilitySet{Total: 4, BySeverity: candorv1alpha1.SeverityCounts{High: 4}}
+	s.target.setUpdates(u)
+	s.deliverAfter(day)
+	s.Expect(s.lastText()).To(And(ContainSubstring("adds 4"), ContainSubstring(nextstep.Of(&u).Summary)))
+}
+
+func TestAProgramReceivesNoHashesOfRemovedIDs(t *testing.T) {
+	s := newScanner(t, sinkserver.Webhook)
+	u := withPullRequest(s.summarize("web", backlog), 7)
+	u.Status.NotifiedDigests, u.Status.Proposal.RemovedHashes = nil, "AAAAAAAA"
+	s.target.setUpdates(u)
+	s.deliver()
+	s.Expect(s.bodies).To(And(Not(BeEmpty()), HaveEach(And(ContainSubstring("1.27.5"), Not(ContainSubstring("AAAAAAAA"))))))
 }

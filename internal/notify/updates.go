@@ -81,9 +81,11 @@ func (r *recipient) selectsProposal(p *candorv1alpha1.Candidate) bool {
 }
 
 func newUpdate(u *candorv1alpha1.ImageUpdate, step nextstep.Step) sinkformat.Update {
+	proposal := *step.Candidate
+	proposal.RemovedHashes = "" // it is internal, and can be large
 	return sinkformat.Update{
 		Namespace: u.Namespace, Name: u.Name, UID: u.UID, Summary: findings.Clean(imageupdate.DescribeWithAdvice(u), maxSummary),
-		Image: u.Spec.Image, Proposal: step.Candidate, Containers: u.Spec.Containers, PullRequest: nextstep.OwnPullRequest(u), Step: step,
+		Image: u.Spec.Image, Proposal: &proposal, Containers: u.Spec.Containers, PullRequest: nextstep.OwnPullRequest(u), Step: step,
 	}
 }
 

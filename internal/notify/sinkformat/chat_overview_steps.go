@@ -43,12 +43,12 @@ func (m Message) describeSteps() []section {
 func (s Step) describe(now time.Time, maxInstruction int) section {
 	t, u := s.Task, s.Update
 	if t == nil {
-		return slices.Concat(describeText(u.Summary, u.DescribeLeft()), describeUpdateStep(*u, now, maxInstruction))
+		return slices.Concat(describeEffect(*u, maxInstruction), describeUpdateStep(*u, now, maxInstruction))
 	}
 	lines, command := section{s.describeProblem()}, "candor fix"
 	switch t.Kind {
 	case nextstep.TakeStep:
-		lines = append(lines, describeText(u.Summary, u.DescribeLeft())...)
+		lines = append(lines, describeEffect(*u, maxInstruction)...)
 	case nextstep.Rebuild: // no package is named, because one upgrade seldom removes all IDs, and a vendor's image allows none
 		lines = append(lines, describeText(t.DescribeLeftOver())...)
 		if u == nil || !u.IsAdvice() {
@@ -73,6 +73,14 @@ func (s Step) describe(now time.Time, maxInstruction int) section {
 }
 
 func (s Step) isIdle() bool { return s.Task != nil && s.Task.Urgency.IsIdle }
+
+// describeEffect returns what an update removes, adds and leaves. The additions come last in the summary, so it needs a generous limit.
+func describeEffect(s nextstep.Step, limit int) section {
+	if s.Summary == "" {
+		return nil
+	}
+	return append(section{{code(cleanText(s.Summary), limit)}}, describeText(s.DescribeLeft())...)
+}
 
 // describeUpdateStep returns who has to act, and the link. The instruction can end with a command.
 func describeUpdateStep(s nextstep.Step, now time.Time, maxInstruction int) section {
