@@ -5,6 +5,7 @@ package update_test
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -15,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/test/fakes/gitopscrds"
 )
 
@@ -49,6 +51,37 @@ var _ = Describe("The origin of an ImageUpdate", func() {
 			g.Expect(updates.Items).To(ConsistOf(proposeFor("cart"), proposeFor("search")))
 		})
 		Expect(len(scanned)).To(BeNumerically("<=", 2))
+	})
+
+	It("is read again after a merge, until the rollout needs no person", func(ctx SpecContext) {
+		t := newStore(ctx)
+		image := t.registry.Host + "/front:3.0.0"
+		t.git.Commit("main", map[string]string{"web/front.yaml": "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: front}\n" +
+			"spec:\n  template:\n    spec:\n      containers:\n      - name: app\n        image: " + image + "\n"})
+		t.create(ctx, "Application", "web", strings.NewReplacer("https://git.test/shop/deploy.git", "$GIT", "namespace: shop", "namespace: $NAMESPACE",
+			"kind: Deployment\n    name: web", "kind: StatefulSet\n    name: front", "automated: {}", "retry: {}",
+		).Replace(gitopscrds.Recorded("application-synced")))
+		t.run(ctx, "front", t.front, func(s *appsv1.StatefulSet) {
+			s.Labels = map[string]string{"argocd.argoproj.io/instance": "web"}
+			s.Spec.Template.Spec.Containers[0].Image = image
+		})
+		t.enable(ctx, candorv1alpha1.FixModePullRequest)
+		haveState := func(state nextstep.State) OmegaMatcher { return WithTransform(nextstep.Of, HaveField("State", state)) }
+		t.waitUntil(ctx, t.front, time.Second, haveState(nextstep.Ready))
+		command := "argocd app sync " + t.name + "/web"
+		Expect(t.git.PullRequests()).To(HaveExactElements(HaveField("Body", ContainSubstring(command))))
+
+		t.git.Merge(1)
+		t.waitUntil(ctx, t.front, time.Minute, haveState(nextstep.NeedsPerson))
+		fence(ctx)
+		Expect(runPlugin(ctx, "updates", "-n", t.name)).To(ContainSubstring(command))
+
+		By("starting a sync, which Candor notices before its next request to the Git server")
+		application, requests := gitopscrds.New("Application", t.name, "web", "{}"), t.git.Requests()
+		running := []byte(`{"status": {"operationState": {"phase": "Running"}}}`)
+		Expect(cluster.Client.Patch(ctx, application, client.RawPatch(types.MergePatchType, running))).To(Succeed())
+		t.waitUntil(ctx, t.front, time.Second, haveState(nextstep.Waiting))
+		Expect(t.git.Requests()).To(Equal(requests))
 	})
 
 	It("is shown in the mode Suggest, and not read again during a scan", func(ctx SpecContext) {

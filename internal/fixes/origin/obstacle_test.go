@@ -1,0 +1,190 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package origin_test
+
+import (
+	"cmp"
+	"fmt"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/origin"
+	"github.com/candor-dev/candor/test/fakes/gitopscrds"
+)
+
+const (
+	webKustomization, webRelease, rootApplication = "Kustomization flux-system/web", "HelmRelease shop/web", "Application argocd/root"
+
+	inKustomization = "labels: {kustomize.toolkit.fluxcd.io/namespace: flux-system, kustomize.toolkit.fluxcd.io/name: web}"
+	inRelease       = "labels: {helm.toolkit.fluxcd.io/namespace: shop, helm.toolkit.fluxcd.io/name: web}"
+	hookOfWeb       = "annotations: {argocd.argoproj.io/tracking-id: 'web:batch/Job:shop/migrate', argocd.argoproj.io/hook: PreSync}"
+)
+
+// workload returns a workload in the namespace shop, whose container "app" has the given tag.
+func workload(apiVersion, kind, metadata, tag string) *unstructured.Unstructured {
+	o := &unstructured.Unstructured{}
+	text := fmt.Sprintf("{apiVersion: %s, kind: %s, metadata: {namespace: shop, %s}, "+
+		"spec: {template: {spec: {containers: [{name: app, image: 'web:%s'}]}}}}", apiVersion, kind, metadata, tag)
+	if err := yaml.Unmarshal([]byte(text), &o.Object); err != nil {
+		panic(err)
+	}
+	return o
+}
+
+func deploymentWith(metadata, tag string) *unstructured.Unstructured {
+	return workload("apps/v1", "Deployment", "name: web, "+metadata, tag)
+}
+
+func (c cluster) originOf(t *testing.T, w *unstructured.Unstructured) *origin.Origin {
+	t.Helper()
+	found, err := origin.Finder{Get: c.get, ArgoNamespaces: []string{"argocd"}}.Find(t.Context(), w)
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	return found
+}
+
+// describeObstacle returns the cause and the resource for the tag 1.0.0, or "".
+func (c cluster) describeObstacle(t *testing.T, w *unstructured.Unstructured) string {
+	t.Helper()
+	found, u := c.originOf(t, w), &candorv1alpha1.ImageUpdate{}
+	NewWithT(t).Expect(found.Problem).NotTo(HaveOccurred())
+	u.Spec.Image.Tag = "1.0.0"
+	o := found.FindObstacle(u, []origin.Container{{Workload: w, Name: "app"}})
+	if o == nil {
+		return ""
+	}
+	return fmt.Sprint(o.Cause, " ", origin.Ref{Kind: o.Kind, Namespace: o.Namespace, Name: o.Name})
+}
+
+func recordedArgo(name string) cluster {
+	return cluster{webApplication: gitopscrds.Recorded("application-" + name)}
+}
+
+// recordedParent has an Application with automated sync, whose parameter has the given tag.
+func recordedParent(name, tag string) cluster {
+	c := recordedArgo("synced").with(webApplication, "metadata:\n", "metadata:\n  labels: {argocd.argoproj.io/instance: root}\n")
+	c[rootApplication] = gitopscrds.Recorded("parent-" + name)
+	return c.with(webApplication, "  source:\n", "  source:\n    helm: {parameters: [{name: tag, value: "+tag+"}]}\n")
+}
+
+func recordedFlux(kustomization, release string) cluster {
+	c := cluster{
+		"GitRepository flux-system/web": "spec: {url: 'https://git.test/shop/deploy', ref: {branch: main}}",
+		"HelmRepository shop/web":       "spec: {url: 'https://charts.test'}",
+		webKustomization:                gitopscrds.Recorded("kustomization-" + kustomization),
+		webRelease:                      gitopscrds.Recorded("release-" + cmp.Or(release, "ready")),
+	}
+	return c.with(webRelease, "metadata:\n", "metadata:\n  "+inKustomization+"\n")
+}
+
+func TestArgoCDsStateBecomesAnObstacle(t *testing.T) {
+	const web, root, automated = " " + webApplication, " " + rootApplication, "automated: {}"
+	old, updated := deploymentWith(tracked, "1.0.0"), deploymentWith(tracked, "1.0.1")
+	stuck := updated.DeepCopy()
+	stuck.Object["status"] = map[string]any{"conditions": []any{map[string]any{"type": "Progressing", "reason": "ProgressDeadlineExceeded"}}}
+	manual := func(name string) cluster { return recordedArgo(name).with(webApplication, automated, "retry: {}") }
+	running := func(c cluster, phase, retries string) cluster {
+		return c.with(webApplication, "    phase: "+phase, "    phase: Running\n    retryCount: "+retries)
+	}
+	rolling := manual("synced").with(webApplication, "metadata:\n", "metadata:\n  ownerReferences: [{kind: ApplicationSet, name: web}]\n")
+	rolling["ApplicationSet argocd/web"] = "spec: {strategy: {type: RollingSync}}"
+	skipped := "metadata:\n  annotations: {argocd.argoproj.io/skip-reconcile: 'true'}\n"
+	migration := workload("batch/v1", "Job", "name: migrate, "+hookOfWeb, "1.0.0")
+	for name, c := range map[string]struct {
+		cluster
+		workload *unstructured.Unstructured
+		want     string
+	}{
+		"automated sync":                  {recordedArgo("synced"), old, ""},
+		"manual sync":                     {manual("synced"), old, "ManualSync" + web},
+		"disabled sync":                   {recordedArgo("synced").with(webApplication, automated, "automated: {enabled: false}"), old, "ManualSync" + web},
+		"a pending manual sync":           {manual("drifted"), old, "OutOfSync" + web},
+		"a running manual sync":           {running(manual("drifted"), "Succeeded", "0"), old, ""},
+		"a rollout after a manual sync":   {manual("drifted"), updated, ""},
+		"a rollout that does not end":     {recordedArgo("synced"), stuck, "Failed Deployment shop/web"},
+		"an ApplicationSet that syncs":    {rolling, old, ""},
+		"a rollback by hand":              {recordedArgo("drifted"), old, "OutOfSync" + web},
+		"a rollback that Argo CD heals":   {recordedArgo("drifted").with(webApplication, automated, "automated: {selfHeal: true}"), old, ""},
+		"a failed sync":                   {recordedArgo("failed"), old, "Failed" + web},
+		"a failure that no longer counts": {recordedArgo("synced").with(webApplication, "    phase: Succeeded", "    phase: Failed"), old, ""},
+		"a retry":                         {running(recordedArgo("failed"), "Failed", "2"), old, ""},
+		"endless retries":                 {running(recordedArgo("failed"), "Failed", "6"), old, "Failed" + web},
+		"no reconciliation":               {recordedArgo("synced").with(webApplication, "metadata:\n", skipped), old, "Suspended" + web},
+		"only a hook":                     {recordedArgo("hook"), migration, "OnlyHooks" + web},
+		"a parent with the tag":           {recordedParent("manual", "1.0.0"), old, "ManualSync" + root},
+		"a parent behind Git":             {recordedParent("out-of-sync", "1.0.0"), old, "OutOfSync" + root},
+		"a parent without the tag":        {recordedParent("out-of-sync", "other"), old, ""},
+	} {
+		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(c.describeObstacle(t, c.workload)).To(Equal(c.want)) })
+	}
+}
+
+func TestFluxsStateBecomesAnObstacle(t *testing.T) {
+	const kustomization, release = " " + webKustomization, " " + webRelease
+	plain := deploymentWith(inKustomization, "1.0.0")
+	old, updated := deploymentWith(inRelease, "1.0.0"), deploymentWith(inRelease, "1.0.1")
+	const kustomizationEntry, releaseEntry = "shop_web_apps_Deployment", "shop_web_helm.toolkit.fluxcd.io_HelmRelease"
+	waitingFor := func(dependency string) cluster {
+		c := recordedFlux("failed", "").with(webKustomization, "spec:\n", "spec:\n  dependsOn: [{name: infra}]\n")
+		if dependency != "" {
+			c["Kustomization flux-system/infra"] = dependency
+		}
+		return c.with(webKustomization, "reason: ReconciliationFailed", "reason: DependencyNotReady")
+	}
+	cycle := "{spec: {dependsOn: [{name: web}]}, status: {conditions: [{type: Ready, status: 'False', reason: DependencyNotReady}]}}"
+	retrying := recordedFlux("failed", "").with(webKustomization, "status: 'False'", "status: Unknown")
+	for name, c := range map[string]struct {
+		cluster
+		workload *unstructured.Unstructured
+		want     string
+	}{
+		"a ready release":           {recordedFlux("ready", "ready"), old, ""},
+		"a suspended release":       {recordedFlux("ready", "suspended"), old, "Suspended" + release},
+		"an upgrade in progress":    {recordedFlux("ready", "upgrading"), updated, ""},
+		"a failed upgrade":          {recordedFlux("ready", "failed"), updated, "Failed" + release},
+		"a rollback":                {recordedFlux("ready", "rolled-back"), old, "RolledBack" + release},
+		"a suspended parent":        {recordedFlux("suspended", "").with(webKustomization, kustomizationEntry, releaseEntry), old, "Suspended" + kustomization},
+		"a parent that has applied": {recordedFlux("failed", "upgrading").with(webKustomization, kustomizationEntry, releaseEntry), updated, ""},
+		"a suspended Kustomization": {recordedFlux("suspended", ""), plain, "Suspended" + kustomization},
+		"a failed Kustomization":    {recordedFlux("failed", ""), plain, "Failed" + kustomization},
+		"a retry":                   {retrying, plain, "Failed" + kustomization},
+		"a dependency in progress":  {waitingFor(gitopscrds.Recorded("kustomization-ready")), plain, ""},
+		"a failed dependency":       {waitingFor(gitopscrds.Recorded("kustomization-failed")), plain, "Failed Kustomization flux-system/infra"},
+		"a missing dependency":      {waitingFor(""), plain, "Failed" + kustomization},
+		"a cycle of dependencies":   {waitingFor(cycle), plain, ""},
+	} {
+		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(c.describeObstacle(t, c.workload)).To(Equal(c.want)) })
+	}
+}
+
+func TestASuspensionDoesNotOpenAnotherNamespacesSource(t *testing.T) {
+	g, w := NewWithT(t), deploymentWith(inRelease, "1.0.0")
+	c := recordedFlux("ready", "suspended").with(webRelease, "kind: HelmRepository\n", "kind: HelmRepository\n        namespace: charts\n")
+	c["HelmRepository charts/web"] = c["HelmRepository shop/web"]
+	g.Expect(c.originOf(t, w)).To(And(HaveField("Problem.Reason", "OriginNotConfirmed"), HaveField("Release", BeNil())))
+	g.Expect(c.with(webRelease, "helmChart: shop/", "helmChart: charts/").originOf(t, w).Problem).NotTo(HaveOccurred())
+}
+
+func TestAHookBelongsToItsOrigin(t *testing.T) {
+	g := NewWithT(t)
+	job := func(metadata string) *unstructured.Unstructured {
+		return workload("batch/v1", "Job", metadata, "1.0.0")
+	}
+	migration := job("name: migrate, " + hookOfWeb)
+	g.Expect(recordedArgo("hook").originOf(t, migration)).To(And(HaveField("Name", "web"), HaveField("Problem", BeNil())))
+	g.Expect(recordedFlux("ready", "").originOf(t, job("name: migrate, annotations: {helm.sh/hook: pre-upgrade}, "+inRelease))).
+		To(And(HaveField("Kind", "HelmRelease"), HaveField("Problem", BeNil())))
+
+	migration.SetNamespace("other")
+	forged := recordedArgo("hook").with(webApplication, "namespace: shop\n    requiresPruning", "namespace: other\n    requiresPruning")
+	g.Expect(forged.originOf(t, migration)).To(And(HaveField("Kind", ""), HaveField("Problem.Reason", "OriginNotConfirmed")))
+
+	generated := recordedArgo("generated-hook")
+	g.Expect(generated.originOf(t, job("generateName: migrate-, name: migrate-2bd013c-presync-1798706422, "+hookOfWeb)).Problem).NotTo(HaveOccurred())
+	g.Expect(generated.originOf(t, job("generateName: migrate-, name: migrate-c33b0d7-presync-1798706361, "+hookOfWeb)).Problem).
+		To(MatchError(ContainSubstring("earlier sync")))
+}
