@@ -80,7 +80,7 @@ func (s subject) listSteps(conditionType string) []string {
 	return strings.FieldsFunc(s.find(conditionType).Message, func(r rune) bool { return r == '\n' })
 }
 
-// addSteps adds a warning for each reason of the selected steps. Messages name resources, so that of the first update stands for all.
+// addSteps adds a warning for each reason or obstacle of the selected steps. Messages differ in their names, so the first stands for all.
 func (c *Check) addSteps(updates []*candorv1alpha1.ImageUpdate, selects func(*candorv1alpha1.ImageUpdate, nextstep.Step) bool) {
 	messages := map[string]string{}
 	for _, u := range updates {
@@ -90,7 +90,7 @@ func (c *Check) addSteps(updates []*candorv1alpha1.ImageUpdate, selects func(*ca
 		}
 		cause := step.Reason
 		if step.Obstacle != nil {
-			cause = fmt.Sprint(step.Obstacle.Cause, step.AwaitsRollout)
+			cause = fmt.Sprint(*step.Obstacle, step.AwaitsRollout)
 		}
 		messages[cause] = cmp.Or(messages[cause], step.Message, step.Reason)
 		c.add(Warning, subjectOfUpdate(u).name, messages[cause])
