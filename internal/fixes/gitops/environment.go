@@ -7,6 +7,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
@@ -33,6 +34,25 @@ func Environment(found manifest.Result, root, siblings []render.Entry, cluster s
 		text += " (" + plain(cluster) + ")"
 	}
 	return text
+}
+
+// maxLine is the length of the longest line that commitlint's conventional rules allow in a commit message.
+const maxLine = 100
+
+// JoinTitle returns a title with a result of Environment, in at most 100 characters. It shortens the path first, from its start, because
+// the directories at its end usually name the environment.
+func JoinTitle(title, environment string) string {
+	const in, omitted = " in ", ".../"
+	if rest, hasPath := strings.CutPrefix(environment, in); hasPath {
+		for strings.Contains(rest, "/") && utf8.RuneCountInString(title+environment) > maxLine {
+			_, rest, _ = strings.Cut(rest, "/")
+			environment = in + omitted + rest
+		}
+	}
+	if runes := []rune(title + environment); len(runes) > maxLine {
+		return strings.TrimRight(string(runes[:maxLine]), " .-/(") // a subject must not end with a period either
+	}
+	return title + environment
 }
 
 // locate omits a file's name if Kustomize or Helm prescribes it.
