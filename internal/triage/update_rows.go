@@ -144,7 +144,8 @@ func (r *UpdateRow) key(u *candorv1alpha1.ImageUpdate) updateKey {
 	if chart := chartOf(u); chart != nil {
 		return updateKey{subject: u.Namespace + " " + chart.Release, to: r.Version}
 	}
-	key := updateKey{subject: r.Image, from: r.CurrentVersion, to: r.Version, state: r.State, message: r.Message + r.DescribeLeft(), pullRequest: r.PullRequest}
+	key := updateKey{subject: r.Image, from: r.CurrentVersion, to: r.Version, state: r.State, pullRequest: r.PullRequest}
+	key.message = r.Message + r.DescribeLeft() + r.DescribeOthers()
 	if r.Removed != nil {
 		key.removed = r.Removed.BySeverity
 	}

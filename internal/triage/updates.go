@@ -45,13 +45,13 @@ func IndexUpdates(updates []candorv1alpha1.ImageUpdate) Updates {
 		if u.Status.State == candorv1alpha1.UpdateObsolete {
 			continue
 		}
-		step := nextstep.Of(u)
+		step, linked := nextstep.Of(u), imageupdate.WithLinkedOffer(u)
 		update := &Update{
 			Name: u.Name, State: u.Status.State, Proposal: u.Status.Proposal, TradeOff: u.Status.TradeOff, Origin: u.Status.Origin,
 			NextStep: step, PullRequest: step.PullRequest,
 		}
-		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); u.Status.Offer() != nil {
-			update.Message = imageupdate.DescribeWithAdvice(u)
+		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); linked.Status.Offer() != nil {
+			update.Message = imageupdate.DescribeWithAdvice(linked)
 		} else if ready != nil {
 			update.Message = ready.Message
 		}

@@ -45,11 +45,18 @@ type update struct {
 	*triage.UpdateRow
 	// Link leads to the pull request. It has a URL only if the address is that of a web page.
 	Link link
+	// OtherLinks has the other tools' pull requests.
+	OtherLinks []otherLink
 	// HasWaitTime is true if WaitUntil is in the future.
 	HasWaitTime bool
 	Locations   []location
 	// Others is the number of Findings that Locations omits.
 	Others int
+}
+
+type otherLink struct {
+	nextstep.OtherPullRequest
+	Link link
 }
 
 // IsReady reports whether the pull request can be merged.
@@ -107,11 +114,18 @@ func (v *view) listUpdates() []inCluster[*triage.UpdateRow] {
 }
 
 func (v *view) linkUpdate(row *triage.UpdateRow) *update {
-	u := &update{UpdateRow: row, Link: link{Text: row.PullRequest}, HasWaitTime: row.WaitUntil.After(v.Now)}
-	if strings.HasPrefix(u.PullRequest, "https://") || strings.HasPrefix(u.PullRequest, "http://") {
-		u.Link = link{"Pull request #" + path.Base(u.PullRequest), u.PullRequest}
+	u := &update{UpdateRow: row, Link: linkPullRequest(row.PullRequest), HasWaitTime: row.WaitUntil.After(v.Now)}
+	for _, other := range row.Others {
+		u.OtherLinks = append(u.OtherLinks, otherLink{other, linkPullRequest(other.URL)})
 	}
 	return u
+}
+
+func linkPullRequest(address string) link {
+	if strings.HasPrefix(address, "https://") || strings.HasPrefix(address, "http://") {
+		return link{"Pull request #" + path.Base(address), address}
+	}
+	return link{Text: address}
 }
 
 func (v *view) newUpdate(r inCluster[*triage.UpdateRow]) *update {

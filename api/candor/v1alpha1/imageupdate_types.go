@@ -577,11 +577,12 @@ type ImageUpdateStatus struct {
 	// +optional
 	Advice *Advice `json:"advice,omitempty"`
 
-	// candidates lists the images that Candor compares with the running image.
+	// candidates lists the images that Candor compares with the running image. A version that another pull request sets is listed even if
+	// it is outside the policy's scope, but is not proposed then.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Candidates"
 	// +optional
 	// +listType=atomic
-	// +kubebuilder:validation:MaxItems=8
+	// +kubebuilder:validation:MaxItems=9
 	Candidates []Candidate `json:"candidates,omitempty"`
 
 	// searchedScope is the widest scope in which a search has succeeded: Patch or Minor. A digest that a later search in this scope finds is

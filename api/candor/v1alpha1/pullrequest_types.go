@@ -175,7 +175,87 @@ const (
 	CaveatConflicting Caveat = "Conflicting"
 	// CaveatWithdrawn means that the version is no longer a candidate, for example because its tag was deleted.
 	CaveatWithdrawn Caveat = "Withdrawn"
+	// CaveatChecksFailed means that a check on the Git server has failed for the latest commit.
+	CaveatChecksFailed Caveat = "ChecksFailed"
 )
+
+// PullRequestChecks is the result of the Git server's checks, such as tests, for an open pull request.
+type PullRequestChecks struct {
+	// commit is the commit that the checks are for.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=64
+	Commit string `json:"commit,omitempty"`
+
+	// failed names the checks that have failed, separated by commas.
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	Failed string `json:"failed,omitempty"`
+
+	// watchEndTime is the time until which Candor reads the checks even if nothing else has changed.
+	// +optional
+	WatchEndTime metav1.Time `json:"watchEndTime,omitzero"`
+}
+
+// MaxOtherPullRequests is the number of other pull requests that an ImageUpdate keeps track of.
+const MaxOtherPullRequests = 10
+
+// OtherPullRequest is an open pull request from a user or another tool, whose text names a newer version of the image or its chart.
+type OtherPullRequest struct {
+	// number is the number of the pull request.
+	// +required
+	// +kubebuilder:validation:Minimum=1
+	Number int64 `json:"number,omitempty"`
+
+	// url is the address of the pull request.
+	// +optional
+	// +kubebuilder:validation:MaxLength=2048
+	URL string `json:"url,omitempty"`
+
+	// version is the tag or the chart version that the pull request sets, which becomes a candidate. This field is unset if Candor has
+	// found that the pull request sets no such version for these workloads, for example because it is for another environment.
+	// +optional
+	// +kubebuilder:validation:MaxLength=128
+	Version string `json:"version,omitempty"`
+
+	// digest is the digest that the pull request pins, if it pins one.
+	// +optional
+	// +kubebuilder:validation:MaxLength=160
+	Digest string `json:"digest,omitempty"`
+
+	// firstSeenTime is the time when Candor first saw this version and digest in the pull request.
+	// +optional
+	FirstSeenTime metav1.Time `json:"firstSeenTime,omitzero"`
+
+	// placeHash identifies the value in Git that the pull request changes. This field is unset until Candor has found the version in the
+	// pull request's files. The format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	PlaceHash string `json:"placeHash,omitempty"`
+
+	// contentHash lets Candor detect that the pull request has changed. The format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	ContentHash string `json:"contentHash,omitempty"`
+
+	// scanHash lets Candor detect that the version has another verdict. The format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	ScanHash string `json:"scanHash,omitempty"`
+
+	// commentedVersion is the version and the digest that Candor's latest comment gives a verdict for.
+	// +optional
+	// +kubebuilder:validation:MaxLength=289
+	CommentedVersion string `json:"commentedVersion,omitempty"`
+
+	// commentHash identifies Candor's latest comment. The format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	CommentHash string `json:"commentHash,omitempty"`
+}
+
+// IsConfirmed reports whether Candor has found the version in the pull request's files.
+func (o *OtherPullRequest) IsConfirmed() bool { return o.PlaceHash != "" }
 
 // PullRequestStatus is the state of an ImageUpdate's change in Git.
 type PullRequestStatus struct {
@@ -193,14 +273,25 @@ type PullRequestStatus struct {
 	// +optional
 	Wait *PullRequestWait `json:"wait,omitempty"`
 
-	// caveat is Rejected, Superseded, Outdated, Conflicting or Withdrawn. It is set if Candor cannot close, correct or yet replace the open
-	// pull request.
+	// caveat is Rejected, Superseded, Outdated, Conflicting, Withdrawn or ChecksFailed. It is set if the open pull request should not be
+	// merged as it is, and Candor cannot close, correct or yet replace it.
 	// +optional
 	Caveat Caveat `json:"caveat,omitempty"`
 
 	// commentedCaveat is the caveat that Candor last reported in a comment.
 	// +optional
 	CommentedCaveat Caveat `json:"commentedCaveat,omitempty"`
+
+	// checks is the result of the Git server's checks for the open pull request.
+	// +optional
+	Checks *PullRequestChecks `json:"checks,omitempty"`
+
+	// others lists the open pull requests from users and other tools that name a newer version of the image or its chart. If one of them
+	// is the fix, the other fields describe that pull request, and external is true.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=10
+	Others []OtherPullRequest `json:"others,omitempty"`
 
 	// digest is the digest of the image that the pull request proposes.
 	// +optional
@@ -212,8 +303,8 @@ type PullRequestStatus struct {
 	// +kubebuilder:validation:MaxLength=4096
 	Diff string `json:"diff,omitempty"`
 
-	// declinedTags lists the tags whose pull requests a user closed or reverted. Candor does not propose these tags again. If a pull
-	// request changed only the digest, the list has that digest instead of the tag.
+	// declinedTags lists the tags whose pull requests a user closed or reverted, including those from other tools. Candor does not propose
+	// these tags again. If a pull request changed only the digest, the list has that digest instead of the tag.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32

@@ -30,6 +30,8 @@ import (
 // minRetryDelay is the delay after the first failed request.
 const minRetryDelay = time.Minute
 
+const gitLabRole = "On GitLab, the token needs the role Developer and the scope api."
+
 func misconfigured(format string, values ...any) *fault.Fault {
 	return fault.Waitf(candorv1alpha1.ReasonGitMisconfigured, secrets.SecretRecheck, format, values...)
 }
@@ -73,10 +75,15 @@ func (s *Session) diagnose(action string, err error, after time.Duration) *fault
 		remedy = fmt.Sprintf("Check %s, that the branch exists, and that the credentials give access to the repository.", s.repositoryFields())
 	case response.Status == http.StatusBadRequest && strings.HasPrefix(s.Target.Repo.Host, "http://"):
 		reason, remedy = candorv1alpha1.ReasonGitRefused, "If the server requires HTTPS, use https:// in "+s.Settings.Describe()+"."
+	case errors.Is(err, forge.ErrCodeHidden):
+		reason, remedy = candorv1alpha1.ReasonGitRefused, gitLabRole+" Store such a token in Secret "+s.Target.Repo.SecretRef.Name+"."
 	case forge.IsRefusal(err):
 		reason = candorv1alpha1.ReasonGitRefused
 		remedy = "Check that the credentials can write contents and pull requests, and that no rule protects branches named " +
 			gitops.BranchPrefix(s.Settings.Rules) + "*. If a rule requires other names, set fixes.rules.branchPrefix."
+		if response.Status == http.StatusForbidden && s.Target.Repo.Provider == candorv1alpha1.GitProviderGitLab {
+			remedy = gitLabRole + " " + remedy
+		}
 	case errors.Is(err, http.ErrSchemeMismatch):
 		reason = candorv1alpha1.ReasonGitMisconfigured
 		remedy = fmt.Sprintf("If the server has no TLS, start its address with http:// in %s.", s.Settings.Describe())

@@ -55,8 +55,10 @@ type Client struct {
 type caches struct {
 	objects   *forge.Cache
 	appTokens *lru.LRUExpireCache
-	// heads has the latest commits of base branches, for half of the PollInterval.
+	// heads has the latest commits of base branches and the names of default branches, for half of the PollInterval.
 	heads *lru.LRUExpireCache
+	// pulls has the open pull requests of base branches.
+	pulls *sizedcache.Cache[string, pullList]
 	// roots has the results of findRoots.
 	roots *sizedcache.Cache[string, []render.Source]
 }
@@ -67,6 +69,7 @@ func (c *Client) caches() *caches {
 			objects:   forge.NewCache(),
 			appTokens: lru.NewLRUExpireCacheWithClock(maxCachedAppTokens, c.Clock),
 			heads:     lru.NewLRUExpireCacheWithClock(maxCachedHeads, c.Clock),
+			pulls:     sizedcache.New[string, pullList](maxCachedPulls),
 			roots:     sizedcache.New[string, []render.Source](maxCachedRoots),
 		}
 	})

@@ -45,7 +45,7 @@ func (s *Session) connect(ctx context.Context) error {
 	if s.Repository, err = forge.New(options); err != nil {
 		return misconfigured("In %s, %v.", place, err)
 	}
-	if s.Base, err = s.resolveBase(ctx); err != nil {
+	if s.Base, err = s.resolveBase(ctx, api.String()); err != nil {
 		return err
 	}
 	s.RepositoryHash = gitops.Hash(api.String(), strings.ToLower(repo.Owner+"/"+strings.TrimSuffix(repo.Repo, ".git")), s.Base)
@@ -53,7 +53,7 @@ func (s *Session) connect(ctx context.Context) error {
 }
 
 // resolveBase returns the base branch. While nothing else changes, it looks up the default branch once a day.
-func (s *Session) resolveBase(ctx context.Context) (string, error) {
+func (s *Session) resolveBase(ctx context.Context, api string) (string, error) {
 	const day = 24 * time.Hour
 	wasCheckedToday := s.Record.NextCheckTime.Add(-s.PollInterval).Truncate(day).Equal(s.Clock.Now().Truncate(day))
 	isRecorded := s.Record.BaseBranch != "" && s.Record.BaseCommit != "" && s.Record.OriginHash == s.Target.Hash()
@@ -63,16 +63,26 @@ func (s *Session) resolveBase(ctx context.Context) (string, error) {
 	case isRecorded && wasCheckedToday:
 		return s.Record.BaseBranch, nil
 	}
+	key := s.sharingKey(api, s.Target.Repo.Owner, s.Target.Repo.Repo)
+	if shared, isShared := s.caches().heads.Get(key); isShared && s.MayShareHead {
+		return shared.(string), nil
+	}
 	name, err := s.Repository.GetDefaultBranch(ctx)
 	if err != nil {
 		return "", s.Explain("read the repository's default branch", err)
 	}
+	s.caches().heads.Add(key, name, s.PollInterval/2)
 	return name, nil
+}
+
+// sharingKey limits a shared response to the session's Secret, because other credentials may have no access.
+func (s *Session) sharingKey(subject ...string) string {
+	return gitops.Hash(subject, s.Settings.Namespace, s.Target.Repo.SecretRef.Name)
 }
 
 // readHead returns the latest commit of the base branch.
 func (s *Session) readHead(ctx context.Context) (string, error) {
-	key := gitops.Hash(s.RepositoryHash, s.Settings.Namespace, s.Target.Repo.SecretRef.Name) // other credentials may have no access
+	key := s.sharingKey(s.RepositoryHash)
 	if shared, isShared := s.caches().heads.Get(key); isShared && s.MayShareHead {
 		s.isHeadShared = true
 		return shared.(string), nil

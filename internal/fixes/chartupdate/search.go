@@ -71,6 +71,8 @@ type Query struct {
 	Pinned string
 	// Kept is like Pinned, but the version gets the last place.
 	Kept string
+	// Others lists the versions that other pull requests set. They are candidates whatever the Scope.
+	Others []string
 	// WasReproduced is true if an earlier search has shown that the chart sets the image, even if the values contain its tag.
 	WasReproduced bool
 	// Retry is the retry annotation. Refresh is true if the versions must be listed again.
@@ -115,6 +117,8 @@ type Candidate struct {
 	Reason, Message string
 	// IsUnread is true if the verdict is Unknown only because Candor could not read the chart or an image.
 	IsUnread bool
+	// IsOther is true if the version is a candidate only because another pull request sets it.
+	IsOther bool
 }
 
 type search struct {
@@ -312,6 +316,23 @@ func (s *search) findCandidates(ctx context.Context, chart usedChart) (*Result, 
 		case c == nil:
 			result.Newer--
 		default:
+			result.Candidates = append(result.Candidates, *c)
+		}
+	}
+	for _, version := range s.Others {
+		isListed := slices.ContainsFunc(versions, func(v charts.Version) bool { return v.Version == version })
+		if slices.ContainsFunc(result.Candidates, func(c Candidate) bool { return c.Version == version }) {
+			continue
+		} else if !isListed {
+			message := fmt.Sprintf("The repository does not have chart version %s.", version)
+			result.Candidates = append(result.Candidates, Candidate{Version: version, Verdict: candorv1alpha1.VerdictRejected, Message: message})
+			continue
+		}
+		c, err := s.try(ctx, chart, version)
+		if err != nil {
+			return nil, err
+		} else if c != nil {
+			c.IsOther = true
 			result.Candidates = append(result.Candidates, *c)
 		}
 	}

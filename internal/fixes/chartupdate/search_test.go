@@ -248,3 +248,10 @@ func TestAChartSetsTheImageThatAnOperatorRuns(t *testing.T) {
 	f.query.Image.Tag = "0.9.0"
 	f.Expect(f.Find(t.Context(), f.query)).Error().To(HaveField("Reason", candorv1alpha1.ReasonChartNotReproduced))
 }
+
+func TestAVersionFromAnotherPullRequestIsACandidateWhateverTheScope(t *testing.T) {
+	f := setUp(t, newChart("1.0.0", "1.0.0"), newChart("1.0.1", "1.0.1"), newChart("1.4.0", "1.4.0"))
+	f.query.Others = []string{"1.0.1", "1.4.0", "1.5.0"}
+	f.Expect(f.Find(t.Context(), f.query)).To(haveCandidates(
+		changeTag("1.0.1", "1.0.1"), changeTag("1.4.0", "1.4.0"), HaveField("Verdict", candorv1alpha1.VerdictRejected)))
+}

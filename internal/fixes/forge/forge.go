@@ -53,11 +53,15 @@ type Repository interface {
 	GetPullRequest(ctx context.Context, number int64) (*PullRequest, error)
 	// CreatePullRequest opens a pull request. A server without drafts returns ErrNoDrafts, or a result for which IgnoresDraftPrefix is true.
 	CreatePullRequest(ctx context.Context, p NewPullRequest) (*PullRequest, error)
-	// ListOpenPullRequests returns the newest open pull requests from this repository's other branches to base, in one request.
-	ListOpenPullRequests(ctx context.Context, base string) ([]*PullRequest, error)
+	// ListPullRequests returns the latest pull requests from this repository's other branches to base, usually in one request. The state
+	// is Open or Closed, and Closed includes Merged.
+	ListPullRequests(ctx context.Context, base string, state State) ([]*PullRequest, error)
+	// GetChecks returns the results of the checks for a pull request's latest commit. They are empty if the credentials cannot read them.
+	GetChecks(ctx context.Context, pull *PullRequest) (Checks, error)
 	// AddLabels adds labels to a pull request. GitHub and GitLab create a label that does not exist, and Gitea yields a *MissingLabelError.
 	AddLabels(ctx context.Context, number int64, labels []string) error
-	// ListComments returns the texts of the comments on a pull request, in one request. GitHub returns the oldest 100, and GitLab the newest.
+	// ListComments returns the texts of the comments on a pull request, oldest first, in one request. GitHub has the oldest 100, and GitLab
+	// the newest 100.
 	ListComments(ctx context.Context, number int64) ([]string, error)
 	// AddComment comments on a pull request.
 	AddComment(ctx context.Context, number int64, text string) error

@@ -279,6 +279,13 @@ func TestErrorsAreReportedAfterOneRequest(t *testing.T) {
 	}
 }
 
+func TestAProjectWithoutItsDefaultBranchHidesItsCode(t *testing.T) {
+	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write([]byte(`{"id": 7, "name": "deploy"}`)) }))
+	defer s.Close()
+	repository := connect(t, forge.Options{Provider: forge.GitLab, Host: s.URL, Token: "guest"})
+	NewWithT(t).Expect(repository.GetDefaultBranch(t.Context())).Error().To(MatchError(forge.ErrCodeHidden))
+}
+
 func TestAPIURL(t *testing.T) {
 	for input, want := range map[string]string{
 		"github ":                                "https://api.github.com/",

@@ -134,9 +134,13 @@ func (g *gitea) UpdatePullRequest(ctx context.Context, number int64, state State
 	return g.sendPullRequest(ctx, http.MethodPatch, fmt.Sprint("/pulls/", number), update)
 }
 
-func (g *gitea) ListOpenPullRequests(ctx context.Context, base string) ([]*PullRequest, error) {
+func (g *gitea) ListPullRequests(ctx context.Context, base string, state State) ([]*PullRequest, error) {
+	filter := "state=open"
+	if state == Closed {
+		filter = "state=closed&sort=recentupdate"
+	}
 	var list []giteaPullRequest
-	err := g.send(ctx, http.MethodGet, fmt.Sprint("/pulls?state=open&limit=", pageSize), nil, &list)
+	err := g.send(ctx, http.MethodGet, fmt.Sprintf("/pulls?%s&limit=%d", filter, pageSize), nil, &list)
 	var pulls []*PullRequest
 	for _, p := range list {
 		if p.Base.Ref == base && p.Head.Repository == p.Base.Repository {
@@ -144,6 +148,18 @@ func (g *gitea) ListOpenPullRequests(ctx context.Context, base string) ([]*PullR
 		}
 	}
 	return pulls, err
+}
+
+func (g *gitea) GetChecks(ctx context.Context, pull *PullRequest) (Checks, error) {
+	var combined struct {
+		Statuses []struct{ Context, Status string }
+	}
+	err := g.send(ctx, http.MethodGet, fmt.Sprintf("/commits/%s/status?limit=%d", url.PathEscape(pull.Commit), pageSize), nil, &combined)
+	var checks Checks
+	for _, status := range combined.Statuses {
+		checks.add(status.Context, status.Status)
+	}
+	return checks, ignoreDenial(err)
 }
 
 // AddLabels checks the response, because Gitea skips a label that does not exist.

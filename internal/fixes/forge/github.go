@@ -4,6 +4,7 @@
 package forge
 
 import (
+	"cmp"
 	"context"
 	"crypto/rsa"
 	"errors"
@@ -86,8 +87,16 @@ func (g *gitHub) logIn(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	permissions := &github.InstallationPermissions{Contents: new("write"), PullRequests: new("write")}
+	// GitHub refuses the token if the request has a permission that the App lacks.
+	if installation.GetPermissions().GetChecks() != "" {
+		permissions.Checks = new("read")
+	}
+	if installation.GetPermissions().GetStatuses() != "" {
+		permissions.Statuses = new("read")
+	}
 	token, _, err = g.client.Apps.CreateInstallationToken(ctx, installation.GetID(), &github.InstallationTokenOptions{
-		Repositories: []string{g.Name}, Permissions: &github.InstallationPermissions{Contents: new("write"), PullRequests: new("write")},
+		Repositories: []string{g.Name}, Permissions: permissions,
 	})
 	if err == nil && g.AppTokens != nil {
 		g.AppTokens.Add(g.transport.tokenKey(), token.GetToken(), appTokenReuse)
@@ -218,11 +227,14 @@ func (g *gitHub) UpdatePullRequest(ctx context.Context, number int64, state Stat
 	return fromGitHub(g.client.PullRequests.Edit(ctx, g.Owner, g.Name, int(number), update))
 }
 
-func (g *gitHub) ListOpenPullRequests(ctx context.Context, base string) ([]*PullRequest, error) {
+func (g *gitHub) ListPullRequests(ctx context.Context, base string, state State) ([]*PullRequest, error) {
 	if err := g.logIn(ctx); err != nil {
 		return nil, err
 	}
 	filter := &github.PullRequestListOptions{State: "open", Base: base, ListOptions: github.ListOptions{PerPage: pageSize}}
+	if state == Closed {
+		filter.State, filter.Sort, filter.Direction = "closed", "updated", "desc"
+	}
 	list, _, err := g.client.PullRequests.List(ctx, g.Owner, g.Name, filter)
 	var pulls []*PullRequest
 	for _, p := range list {
@@ -232,6 +244,27 @@ func (g *gitHub) ListOpenPullRequests(ctx context.Context, base string) ([]*Pull
 		}
 	}
 	return pulls, err
+}
+
+// GetChecks needs two requests, because GitHub Actions reports check runs, and many other services report commit statuses.
+func (g *gitHub) GetChecks(ctx context.Context, pull *PullRequest) (Checks, error) {
+	var checks Checks
+	if err := g.logIn(ctx); err != nil {
+		return checks, err
+	}
+	page := github.ListOptions{PerPage: pageSize}
+	combined, _, err := g.client.Repositories.GetCombinedStatus(ctx, g.Owner, g.Name, pull.Commit, &page)
+	if err := ignoreDenial(err); err != nil {
+		return checks, err
+	}
+	for _, status := range combined.GetStatuses() {
+		checks.add(status.GetContext(), status.GetState())
+	}
+	runs, _, err := g.client.Checks.ListCheckRunsForRef(ctx, g.Owner, g.Name, pull.Commit, &github.ListCheckRunsOptions{ListOptions: page})
+	for _, run := range runs.GetCheckRuns() {
+		checks.add(run.GetName(), cmp.Or(run.GetConclusion(), run.GetStatus()))
+	}
+	return checks, ignoreDenial(err)
 }
 
 func (g *gitHub) AddLabels(ctx context.Context, number int64, labels []string) error {

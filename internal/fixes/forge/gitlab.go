@@ -6,12 +6,20 @@ package forge
 import (
 	"context"
 	"encoding/base64"
+	"errors"
 	"log/slog"
 	"net/url"
+	"slices"
+	"strings"
 
 	gitlab "gitlab.com/gitlab-org/api/client-go/v3"
 	"golang.org/x/time/rate"
+
+	"github.com/candor-dev/candor/internal/egress"
 )
+
+// ErrCodeHidden means that GitLab has returned a project without its default branch, as it does for a user who cannot read the code.
+var ErrCodeHidden = errors.New("the token can see the project but not its code, as with the role Guest")
 
 type gitLab struct {
 	client  *gitlab.Client
@@ -40,10 +48,14 @@ func (g *gitLab) GetBranch(ctx context.Context, name string) (Commit, error) {
 
 func (g *gitLab) GetDefaultBranch(ctx context.Context) (string, error) {
 	project, _, err := g.client.Projects.GetProject(g.project, nil, gitlab.WithContext(ctx))
-	if project == nil {
+	switch {
+	case project == nil:
 		return required("", err)
+	case project.ID != 0 && project.DefaultBranch == "":
+		return "", ErrCodeHidden
+	default:
+		return required(project.DefaultBranch, err)
 	}
-	return required(project.DefaultBranch, err)
 }
 
 func (g *gitLab) GetHead(ctx context.Context, branch string) (string, error) {
@@ -123,18 +135,51 @@ func (g *gitLab) UpdatePullRequest(ctx context.Context, number int64, state Stat
 	return fromGitLab(g.client.MergeRequests.UpdateMergeRequest(g.project, number, update, gitlab.WithContext(ctx)))
 }
 
-func (g *gitLab) ListOpenPullRequests(ctx context.Context, base string) ([]*PullRequest, error) {
-	list, _, err := g.client.MergeRequests.ListProjectMergeRequests(g.project, &gitlab.ListProjectMergeRequestsOptions{
-		State: new("opened"), TargetBranch: &base, ListOptions: gitlab.ListOptions{PerPage: pageSize},
-	}, gitlab.WithContext(ctx))
-	var pulls []*PullRequest
-	for _, m := range list {
-		if m.SourceProjectID == m.TargetProjectID {
-			pull, _ := fromGitLab(&gitlab.MergeRequest{BasicMergeRequest: *m}, nil, nil)
-			pulls = append(pulls, pull)
-		}
+// gitLabPageSizes lists the sizes to try for a page of merge requests. A description can have a million characters, and the list has no
+// option to omit it. Each size divides the previous one.
+var gitLabPageSizes = []int64{pageSize, 20, 5}
+
+func (g *gitLab) ListPullRequests(ctx context.Context, base string, state State) ([]*PullRequest, error) {
+	filter := &gitlab.ListProjectMergeRequestsOptions{State: new("opened"), TargetBranch: &base}
+	if state == Closed { // "closed" would omit the merged ones
+		filter.State, filter.OrderBy = new("all"), new("updated_at")
 	}
-	return pulls, err
+	var pulls []*PullRequest
+	for sizes, count := gitLabPageSizes, int64(0); count < pageSize; {
+		filter.PerPage, filter.Page = sizes[0], count/sizes[0]+1
+		list, _, err := g.client.MergeRequests.ListProjectMergeRequests(g.project, filter, gitlab.WithContext(ctx))
+		if errors.Is(err, egress.ErrBodyTooLarge) && len(sizes) > 1 {
+			sizes = sizes[1:]
+			continue
+		} else if err != nil {
+			return nil, err
+		}
+		for _, m := range list {
+			pull, _ := fromGitLab(&gitlab.MergeRequest{BasicMergeRequest: *m}, nil, nil)
+			if m.SourceProjectID == m.TargetProjectID && (pull.State == Open) == (state == Open) {
+				pull.Body = strings.Clone(pull.Body[:min(len(pull.Body), maxListedBody)])
+				pulls = append(pulls, pull)
+			}
+		}
+		if int64(len(list)) < sizes[0] {
+			break
+		}
+		count += sizes[0]
+	}
+	return pulls, nil
+}
+
+// maxListedBody is the length of GitHub's longest description, in bytes. A list from GitLab keeps no more than that.
+const maxListedBody = 64 << 10
+
+// GetChecks reads the merge request, because its pipeline can run on a merge commit instead of the branch.
+func (g *gitLab) GetChecks(ctx context.Context, pull *PullRequest) (Checks, error) {
+	var checks Checks
+	m, _, err := g.client.MergeRequests.GetMergeRequest(g.project, pull.Number, nil, gitlab.WithContext(ctx))
+	if err == nil && m.HeadPipeline != nil {
+		checks.add("pipeline", m.HeadPipeline.Status)
+	}
+	return checks, ignoreDenial(err)
 }
 
 func (g *gitLab) AddLabels(ctx context.Context, number int64, labels []string) error {
@@ -147,7 +192,7 @@ func (g *gitLab) ListComments(ctx context.Context, number int64) ([]string, erro
 	page := &gitlab.ListMergeRequestNotesOptions{ListOptions: gitlab.ListOptions{PerPage: pageSize}}
 	comments, _, err := g.client.Notes.ListMergeRequestNotes(g.project, number, page, gitlab.WithContext(ctx))
 	var texts []string
-	for _, comment := range comments {
+	for _, comment := range slices.Backward(comments) {
 		texts = append(texts, comment.Body)
 	}
 	return texts, err

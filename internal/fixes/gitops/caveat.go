@@ -101,7 +101,9 @@ func (f Facts) isSuperseded() bool {
 }
 
 // caveat returns the most serious reason not to merge the open pull request, if there is one.
-func (f Facts) caveat() candorv1alpha1.Caveat { return cmp.Or(f.scanCaveat(), f.branchCaveat()) }
+func (f Facts) caveat() candorv1alpha1.Caveat {
+	return cmp.Or(f.scanCaveat(), f.branchCaveat(), f.checksCaveat())
+}
 
 func (f Facts) scanCaveat() candorv1alpha1.Caveat {
 	own := f.own()
@@ -113,11 +115,15 @@ func (f Facts) scanCaveat() candorv1alpha1.Caveat {
 		return ""
 	case f.needsNewCRDs():
 		return candorv1alpha1.CaveatRejected
+	case f.isUnjudged() && f.Record.Caveat == candorv1alpha1.CaveatChecksFailed:
+		return ""
 	case f.isUnjudged():
 		return f.Record.Caveat
-	case own.Verdict == candorv1alpha1.VerdictRejected, own.Reason == candorv1alpha1.UnknownEndOfLife:
+	case imageupdate.IsUnpublished(own):
+		return candorv1alpha1.CaveatWithdrawn
+	case imageupdate.IsRefused(own):
 		return candorv1alpha1.CaveatRejected
-	case f.isSuperseded():
+	case f.isSuperseded(), f.hasSupersedingFix():
 		return candorv1alpha1.CaveatSuperseded
 	case !own.Verdict.IsGain():
 		return candorv1alpha1.CaveatOutdated
@@ -153,9 +159,9 @@ func (f Facts) hasBaseMoved() bool {
 	return f.Edit != nil && (f.Edit.Outcome == manifest.NotFound || f.Edit.Outcome == manifest.AlreadyUpdated)
 }
 
-// describeAdvantage returns a phrase for the reason why the proposal supersedes the open pull request.
-func (f Facts) describeAdvantage() string {
-	if NeedsDraft(f.own()) && !NeedsDraft(f.proposal()) {
+// describeAdvantage returns a phrase for the reason why one candidate supersedes another. Both can be nil.
+func describeAdvantage(better, worse *candorv1alpha1.Candidate) string {
+	if NeedsDraft(worse) && !NeedsDraft(better) {
 		return "adds fewer serious vulnerabilities"
 	}
 	return "removes more urgent vulnerabilities"
@@ -171,8 +177,13 @@ func (f Facts) describeCaveat(caveat candorv1alpha1.Caveat) (summary, verdict st
 		}
 		return "A later scan has rejected this version.", own.Message
 	case candorv1alpha1.CaveatSuperseded:
+		if fix, c := f.findSupersedingFix(); fix != nil {
+			return "Pull request " + fix.URL + " " + describeAdvantage(c, &own) + " than this version.", c.Message
+		}
 		better := ptr.Deref(f.proposal(), candorv1alpha1.Candidate{})
-		return cmp.Or(plain(better.Version()), "Another version") + " " + f.describeAdvantage() + " than this version.", better.Message
+		return cmp.Or(plain(better.Version()), "Another version") + " " + describeAdvantage(&better, &own) + " than this version.", better.Message
+	case candorv1alpha1.CaveatChecksFailed:
+		return "A check has failed on the server: " + f.Record.Checks.Failed + ". Correct the cause, or close the pull request.", ""
 	case candorv1alpha1.CaveatConflicting:
 		if f.isExternal() {
 			return "The server cannot merge it now. Check it for conflicts.", ""
@@ -191,10 +202,14 @@ func (f Facts) describeCaveat(caveat candorv1alpha1.Caveat) (summary, verdict st
 	}
 }
 
-// NeedsComment reports whether a caveat is news to the pull request's readers. The server itself shows a conflict.
+// NeedsComment reports whether a caveat is news to the readers of a pull request that Candor opened for the record's ImageUpdate.
 func NeedsComment(r Record) bool {
-	isShared := r.Ownership() == candorv1alpha1.SharedPullRequest
-	return !isShared && r.Caveat != "" && r.Caveat != candorv1alpha1.CaveatConflicting && r.Caveat != r.CommentedCaveat
+	isShownByServer := r.Caveat == candorv1alpha1.CaveatConflicting || r.Caveat == candorv1alpha1.CaveatChecksFailed
+	return isOpenedFor(&r) && r.Caveat != "" && !isShownByServer && r.Caveat != r.CommentedCaveat
+}
+
+func caveatMarker(caveat candorv1alpha1.Caveat) string {
+	return fmt.Sprintf("<!-- candor caveat %s -->", caveat)
 }
 
 // Comment returns the comment for the record's caveat. It ends with a marker that is the same in all clusters.
@@ -207,6 +222,6 @@ func Comment(f Facts, omitVulnerabilities bool) (text, marker string) {
 	if f.Record.Ownership() == candorv1alpha1.TouchedPullRequest {
 		text += "Candor does not change or close this pull request. If you close it, Candor tries the other versions.\n\n"
 	}
-	marker = fmt.Sprintf("<!-- candor caveat %s -->", f.Record.Caveat)
+	marker = caveatMarker(f.Record.Caveat)
 	return text + marker, marker
 }

@@ -18,6 +18,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/fixes/origin"
 )
@@ -114,8 +115,12 @@ func NewQuery(u *candorv1alpha1.ImageUpdate, repo *candorv1alpha1.GitOpsRepo) ma
 
 func images(u *candorv1alpha1.ImageUpdate) (current, proposed manifest.Image) {
 	name := path.Join(u.Spec.Image.Registry, u.Spec.Image.Repository)
-	return manifest.Image{Repository: name, Tag: u.Spec.Image.Tag, Digest: u.Spec.Image.Digest},
-		manifest.Image{Repository: name, Tag: Subject(u).Tag, Digest: Subject(u).Digest}
+	current = manifest.Image{Repository: name, Tag: u.Spec.Image.Tag, Digest: u.Spec.Image.Digest}
+	proposed = manifest.Image{Repository: name, Tag: Subject(u).Tag, Digest: Subject(u).Digest}
+	if imageupdate.IsUnpublished(Subject(u)) {
+		proposed.Digest = manifest.UnknownDigest
+	}
+	return current, proposed
 }
 
 // PlaceHash identifies a place in a repository, even if its line number changes.

@@ -19,15 +19,23 @@ const maxCRDs = 253
 
 const causeOldCRDs = "a minor version of a controller can fail with the CRDs that Git deploys. Update the whole installation instead"
 
-// Subject returns the candidate whose edit Candor looks for, or nil. Without a proposal, it is one that has companions, because they may
-// be what prevents a proposal, and only an edit shows whether Git still couples them.
+// Subject returns the candidate whose edit Candor looks for, or nil. Without a proposal, the edit only shows where Git sets the version,
+// and whether Git still couples other images, which may be what prevents a proposal.
 func Subject(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
 	if u.Status.Offer() != nil {
 		return u.Status.Offer()
 	}
-	for i := range u.Status.Candidates {
-		if c := &u.Status.Candidates[i]; len(c.Companions) > 0 {
-			return c
+	for _, isSuitable := range []func(c candorv1alpha1.Candidate) bool{
+		func(c candorv1alpha1.Candidate) bool {
+			return c.Version() == imageupdate.PinnedTag(&u.Status) && c.Verdict.IsGain()
+		},
+		func(c candorv1alpha1.Candidate) bool { return len(c.Companions) > 0 },
+		func(c candorv1alpha1.Candidate) bool { return c.Chart != nil && len(c.Chart.Images) > 0 },
+		func(c candorv1alpha1.Candidate) bool { return c.Chart == nil && c.Tag != u.Spec.Image.Tag },
+		func(c candorv1alpha1.Candidate) bool { return c.Chart == nil },
+	} {
+		if i := slices.IndexFunc(u.Status.Candidates, isSuitable); i >= 0 {
+			return &u.Status.Candidates[i]
 		}
 	}
 	return nil
@@ -104,17 +112,8 @@ func (f Facts) awaitCompanions() Step {
 		"%s, so Candor is waiting for another scan. The Ready and RegistryAvailable conditions show its progress.", cause))
 }
 
-// nextWithoutProposal is for a record without an open pull request. It keeps status.coupling current while the candidates have companions.
-func (f Facts) nextWithoutProposal() Step {
-	step, subject := f.reportRecord(), Subject(f.Update)
-	switch {
-	case subject == nil || len(subject.Companions) == 0 || len(f.Update.Spec.Containers) == 0:
-		return step
-	case f.Base == nil:
-		return Step{Action: Connect}
-	case f.Edit == nil && !f.Base.IsUnchanged && f.Base.Refusal == nil:
-		return Step{Action: FindEdit}
-	default:
-		return f.report(step.Result.Reason, step.Result.Message)
-	}
+// followsCompanions reports whether Candor keeps status.coupling current although there is no proposal.
+func (f Facts) followsCompanions() bool {
+	subject := Subject(f.Update)
+	return subject != nil && len(subject.Companions) > 0 && len(f.Update.Spec.Containers) > 0
 }

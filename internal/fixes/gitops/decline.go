@@ -11,6 +11,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/manifest"
 )
 
 // maxDeclinedVersions is the number of declines that an OperatingPolicy can store.
@@ -22,6 +23,11 @@ func declineOf(u *candorv1alpha1.ImageUpdate, version, digest string) string {
 		return candorv1alpha1.DeclinedDigest(digest)
 	}
 	return version
+}
+
+// IsSameDecline reports whether a user who declines what a pull request sets also declines c.
+func IsSameDecline(u *candorv1alpha1.ImageUpdate, set manifest.Image, c *candorv1alpha1.Candidate) bool {
+	return set.Tag != "" && declineOf(u, set.Tag, set.Digest) == declineOf(u, c.Version(), c.Digest)
 }
 
 // ResolveDecline returns the version and the digest for an item of declinedTags. The digest is empty if it is unknown.

@@ -5,7 +5,10 @@ package gitops
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
+
+	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
@@ -42,6 +45,29 @@ func CanReopen(pull *forge.PullRequest, c *candorv1alpha1.Candidate) bool {
 func (f Facts) isUnguardedTradeOff() bool {
 	isMarkedReady := isTradeOffBody(f.Pull.Body) && !f.Record.DraftsUnsupported
 	return NeedsDraft(f.own()) && !f.Pull.IsDraft && !isMarkedReady
+}
+
+// additionsFormat is that of a line in the description of a trade-off. It has the numbers of CRITICAL, HIGH and all added vulnerabilities.
+const additionsFormat = "<!-- candor adds %d %d %d -->"
+
+var additionsLine = regexp.MustCompile(`(?m)^<!-- candor adds \d+ \d+ \d+ -->`)
+
+func additionsMarker(added *candorv1alpha1.VulnerabilitySet) string {
+	return fmt.Sprintf(additionsFormat, added.BySeverity.Critical, added.BySeverity.High, added.Total)
+}
+
+// exceedsAcceptedTradeOff reports whether the update adds more than the description stated when a user marked the draft as ready. If the
+// description lacks the numbers, any other result of a scan can be worse.
+func (f Facts) exceedsAcceptedTradeOff() bool {
+	if !NeedsDraft(f.own()) || f.Pull.IsDraft || !HasOutdatedText(f.Update, f.Record) {
+		return false
+	}
+	var critical, high, total int32
+	if _, err := fmt.Sscanf(additionsLine.FindString(f.Pull.Body), additionsFormat, &critical, &high, &total); err != nil {
+		return true
+	}
+	added := ptr.Deref(f.own().Added, candorv1alpha1.VulnerabilitySet{})
+	return added.BySeverity.Critical > critical || added.BySeverity.Critical+added.BySeverity.High > critical+high || added.Total > total
 }
 
 func (f Facts) lacksDrafts() bool { return NeedsDraft(f.proposal()) && f.Record.DraftsUnsupported }

@@ -4,46 +4,25 @@
 package gitops
 
 import (
-	"fmt"
 	"hash/crc32"
-	"path"
-	"regexp"
 	"slices"
-	"strings"
 	"time"
 
-	"k8s.io/apimachinery/pkg/util/sets"
-
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 )
 
-const notChecked = "Candor has not checked its other changes."
-
-// ExternalCandidates returns the candidates for which a pull request from a user or another tool is the fix, the proposal first.
-func ExternalCandidates(f Facts) []*candorv1alpha1.Candidate {
-	record, candidates := f.Record, listCandidates(f.Update)
-	if f.mayBeDuplicate() {
-		record.DeclinedTags = otherDeclines(record)
-		candidates = []*candorv1alpha1.Candidate{f.own()}
-	}
-	return slices.DeleteFunc(candidates, func(c *candorv1alpha1.Candidate) bool {
-		isProven := c.Verdict.IsGain() && c.RunningIn == "" && !imageupdate.NeedsNewCRDs(f.Update, c.Tag)
-		changesNothing := imageFor(*f.Edit, c.Version(), c.Digest).Version() == f.Edit.Places[0].Image.Version()
-		return !isProven || changesNothing || record.Declines(c) || imageupdate.Supersedes(f.proposal(), c)
-	})
-}
-
-// mayBeDuplicate reports whether a user has just closed the pull request, possibly in favor of another one for the same version.
-func (f Facts) mayBeDuplicate() bool {
-	isReported := Condition(f.Update).Reason == candorv1alpha1.ReasonPullRequestDeclined
-	return f.Record.State == candorv1alpha1.PullRequestDeclined && !isReported && f.own() != nil
-}
-
-// searchInterval is the time between two searches for an external pull request while a proposal waits.
-const searchInterval = 24 * time.Hour
+const (
+	// searchInterval is the time between two searches for other pull requests while a proposal waits.
+	searchInterval = 24 * time.Hour
+	// idleSearchInterval is that time for any other image without an open pull request. Candor searches for newer tags as often.
+	idleSearchInterval = 6 * time.Hour
+	// scanTime is how long Candor's own pull request waits for the verdict on another one. It waits up to maxHold for a scan that is queued.
+	scanTime = 15 * time.Minute
+)
 
 // lastSearchTime returns the last scheduled search up to t. Each ImageUpdate has its own time of day, so a backlog causes no burst.
 func (f Facts) lastSearchTime(t time.Time) time.Time {
@@ -60,105 +39,249 @@ func (f Facts) isSearchDue() bool {
 	return scheduled.Sub(f.lastSearchTime(scheduled)) < time.Minute
 }
 
-// nextForDailySearch renders nothing unless a pull request mentions a candidate.
-func (f Facts) nextForDailySearch() Step {
-	if f.HasSearchedExternal {
-		return f.reportWait()
-	}
-	return Step{Action: FindMention}
+// hasPassedSearchTime reports whether this is the first of the regular checks in one of the day's idleSearchIntervals.
+func (f Facts) hasPassedSearchTime() bool {
+	previous := f.Record.NextCheckTime.Add(-f.interval(Condition(f.Update).Reason))
+	return !previous.Truncate(idleSearchInterval).Equal(f.Now.Truncate(idleSearchInterval))
 }
 
-// MentionsGain reports whether a pull request that Candor did not open may propose a candidate that the scans support.
-func MentionsGain(pull *forge.PullRequest, u *candorv1alpha1.ImageUpdate) bool {
-	return slices.ContainsFunc(listCandidates(u), func(c *candorv1alpha1.Candidate) bool {
-		return c.Verdict.IsGain() && MayPropose(pull, u.Spec.Image, c)
-	})
+// WantsOthers reports whether a pull request from a user or another tool can matter for the image.
+func (f Facts) WantsOthers() bool {
+	return len(f.Update.Spec.Containers) > 0 && !f.isIgnored() && !f.isOnlyFromOLM()
 }
 
-var versionWord = regexp.MustCompile(`\w([\w.+-]*\w)?`)
+// hasOthers reports whether another open pull request sets a version, or may set one.
+func (f Facts) hasOthers() bool {
+	return slices.ContainsFunc(f.Record.Others, func(o Other) bool { return o.Version != "" })
+}
 
-// MayPropose reports whether a pull request that Candor did not open mentions a candidate's image or chart, and its version. It ignores a
-// leading "v", which Renovate adds in titles.
-func MayPropose(pull *forge.PullRequest, running candorv1alpha1.Artifact, c *candorv1alpha1.Candidate) bool {
-	text, name := pull.Title+"\n"+pull.Body, path.Base(running.Repository)
-	if c.Chart != nil {
-		name = c.Chart.Name
-	}
-	if strings.Contains(pull.Body, ownerPrefix) || !strings.Contains(text, name) {
+// mustTrackOthers is true for an open pull request, because the list of all open ones replaces the request for that one.
+func (f Facts) mustTrackOthers() bool {
+	if f.HasTrackedOthers || !f.WantsOthers() {
 		return false
 	}
-	if _, hex, _ := strings.Cut(c.Digest, ":"); c.Chart == nil && c.Tag == running.Tag {
-		return strings.Contains(text, fmt.Sprintf("%.7s", hex))
+	hasNews := !f.Base.IsIdle || f.hasNewState()
+	isScheduled := f.isSearchDue() || f.hasPassedSearchTime() || f.proposal() == nil
+	return f.Record.IsOpen() || f.hasOthers() || hasNews || isScheduled
+}
+
+// mustFindPlaces reports whether another pull request has changed, so that Candor needs the edit to know where to look in its files.
+func (f Facts) mustFindPlaces() bool {
+	canRender := f.Edit == nil && !f.Base.IsUnchanged && f.Base.Refusal == nil && Subject(f.Update) != nil
+	return canRender && slices.ContainsFunc(f.Record.Others, func(o Other) bool { return o.Version != "" && !o.IsConfirmed() })
+}
+
+// FindUnconfirmed returns another pull request whose files Candor has not compared with the edit, or nil.
+func FindUnconfirmed(f Facts) *Other {
+	if !f.hasEdit() {
+		return nil
 	}
-	return slices.ContainsFunc(versionWord.FindAllString(text, -1), func(word string) bool {
-		return strings.TrimPrefix(word, "v") == strings.TrimPrefix(c.Version(), "v")
+	place := PlaceHash(f.Record.RepositoryHash, f.Edit.Places[0])
+	if i := slices.IndexFunc(f.Record.Others, func(o Other) bool { return o.Version != "" && o.PlaceHash != place }); i >= 0 {
+		return &f.Record.Others[i]
+	}
+	return nil
+}
+
+func (f Facts) hasEdit() bool { return f.Edit != nil && f.Edit.Outcome == manifest.Found }
+
+// HasNewVerdicts reports whether a version from another pull request has been judged since the last check.
+func HasNewVerdicts(u *candorv1alpha1.ImageUpdate) bool {
+	return slices.ContainsFunc(recordOf(u).Others, func(o Other) bool { return NoteVerdict(u, o).ScanHash != o.ScanHash })
+}
+
+// NoteVerdict returns other with the hash of its version's verdict. The hash stays while a scan is repeated. It also changes when the last
+// candidate is judged, for which a comment can be waiting.
+func NoteVerdict(u *candorv1alpha1.ImageUpdate, other Other) Other {
+	switch c := imageupdate.FindVersion(u, other.Version); {
+	case c == nil || c.Verdict == "":
+	case isJudged(u):
+		other.ScanHash = Hash(ScanHash(c), c.Verdict)
+	case other.ScanHash == "":
+		other.ScanHash = Hash(c.Verdict)
+	}
+	return other
+}
+
+func isJudged(u *candorv1alpha1.ImageUpdate) bool {
+	return !slices.ContainsFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Verdict == "" })
+}
+
+// FindFix returns the other pull request that makes one from Candor needless, and its candidate. Both are nil if there is none. The
+// recorded one stays the fix until another supersedes it.
+func FindFix(f Facts) (*Other, *candorv1alpha1.Candidate) {
+	var fix *Other
+	var best *candorv1alpha1.Candidate
+	for i := range f.Record.Others {
+		other := &f.Record.Others[i]
+		c := imageupdate.VerdictOn(f.Update, other)
+		if c == nil || !f.canBeFix(c) {
+			continue
+		}
+		isRecorded := f.isExternal() && other.Number == f.Record.Number
+		if fix == nil || imageupdate.Supersedes(c, best) || isRecorded && !imageupdate.Supersedes(best, c) {
+			fix, best = other, c
+		}
+	}
+	return fix, best
+}
+
+func (f Facts) hasFix() bool {
+	fix, _ := FindFix(f)
+	return fix != nil
+}
+
+func (f Facts) canBeFix(c *candorv1alpha1.Candidate) bool {
+	record := f.Record
+	if f.mayBeDuplicate() {
+		record.DeclinedTags = otherDeclines(record)
+	}
+	changesImage := slices.ContainsFunc(imageupdate.Changes(f.Update.Spec.Image, *c), func(change candorv1alpha1.ImageChange) bool {
+		return change.From == f.Update.Spec.Image
 	})
+	isComparable := !imageupdate.IsOtherMajor(f.Update, c.Version()) && !imageupdate.NeedsNewCRDs(f.Update, c.Tag)
+	return c.Verdict.IsGain() && changesImage && isComparable && !record.Declines(c) && !f.isOutdone(c)
 }
 
-// ScannedImage returns the version and the digest that the edit's places must have to deploy a candidate.
-func ScannedImage(f Facts, c *candorv1alpha1.Candidate) manifest.Image {
-	if c.Chart != nil && c.Version() == f.proposal().Version() { // only the edit has the digest of the chart
-		return f.Edit.Image
+// isOutdone reports whether Candor's own proposal is worth a second pull request beside one for c.
+func (f Facts) isOutdone(c *candorv1alpha1.Candidate) bool {
+	proposal := f.proposal()
+	return proposal != nil && !f.Record.Declines(proposal) && imageupdate.Supersedes(proposal, c)
+}
+
+// findSupersedingFix is like FindFix, but only for a pull request that is worth giving up Candor's open one.
+func (f Facts) findSupersedingFix() (*Other, *candorv1alpha1.Candidate) {
+	fix, c := FindFix(f)
+	if own := f.own(); fix == nil || imageupdate.IsWaiting(c) || own == nil || !own.Verdict.IsGain() || !imageupdate.Supersedes(c, own) {
+		return nil, nil
 	}
-	return manifest.Image{Tag: c.Version(), Digest: c.Digest}
+	return fix, c
 }
 
-// ObserveExternal records the state of an external pull request. A closing declines nothing, because tools close their own pull requests.
-func ObserveExternal(r Record, pull *forge.PullRequest) Record {
+func (f Facts) hasSupersedingFix() bool {
+	fix, _ := f.findSupersedingFix()
+	return fix != nil
+}
+
+// giveWay closes Candor's pull request in favor of the fix.
+func (f Facts) giveWay() Step {
+	fix, c := FindFix(f)
+	return f.write(Close, "pull request "+fix.URL+" sets "+code(c.Version())+", which replaces this update")
+}
+
+// mayBeDuplicate reports whether a user has just closed the pull request, possibly in favor of another one for the same version.
+func (f Facts) mayBeDuplicate() bool {
+	isReported := Condition(f.Update).Reason == candorv1alpha1.ReasonPullRequestDeclined
+	return f.Record.State == candorv1alpha1.PullRequestDeclined && !isReported
+}
+
+// timeForVerdict returns how much longer Candor expects a verdict on the version that another pull request sets, or zero.
+func (f Facts) timeForVerdict(other *Other) time.Duration {
+	c := imageupdate.FindVersion(f.Update, other.Version)
+	hasFailed := c != nil && c.Verdict == candorv1alpha1.VerdictUnknown && !imageupdate.PinsOtherImage(other, c)
+	if other.Version == "" || hasFailed || imageupdate.VerdictOn(f.Update, other) != nil {
+		return 0
+	}
+	limit := scanTime
+	if !f.Update.Status.ScanRequestTime.IsZero() {
+		limit = maxHold
+	}
+	return max(other.FirstSeenTime.Add(limit).Sub(f.Now), 0)
+}
+
+// AwaitVerdicts returns a fault if Candor must not open a pull request yet, because another one may turn out to be the fix.
+func AwaitVerdicts(f Facts) *fault.Fault {
+	for _, other := range f.Record.Others {
+		if remaining := f.timeForVerdict(&other); remaining > 0 && !imageupdate.IsOtherMajor(f.Update, other.Version) {
+			return fault.Waitf(candorv1alpha1.ReasonNoProposal, min(remaining, f.PollInterval),
+				"Pull request %s sets %s. Candor is waiting for the scan of that version.", other.URL, other.Version)
+		}
+	}
+	return nil
+}
+
+// ScannedImage returns the version and the digest that the edit's places must have to deploy the proposal.
+func ScannedImage(f Facts) manifest.Image {
+	if offer := f.Update.Status.Offer(); offer.Chart == nil {
+		return manifest.Image{Tag: offer.Tag, Digest: offer.Digest}
+	}
+	return f.Edit.Image // only the edit has the digest of the chart
+}
+
+// ListGuesses returns the versions and digests that another pull request may set, the most likely one first. newDigests has those that
+// only its files contain. For an image that pins no digest, the result has manifest.UnknownDigest.
+func ListGuesses(f Facts, versions, newDigests []string) []manifest.Image {
+	const maxDigests = 8
+	var guesses []manifest.Image
+	for _, version := range versions {
+		digests := slices.Concat([]string{manifest.UnknownDigest}, newDigests[:min(len(newDigests), maxDigests)])
+		switch c := imageupdate.FindVersion(f.Update, version); {
+		case c == nil, imageupdate.IsUnpublished(c):
+		case c.Chart == nil:
+			digests = append(digests, c.Digest)
+		case version == f.Edit.Image.Tag && f.Edit.Image.Digest != "":
+			digests = []string{manifest.UnknownDigest, f.Edit.Image.Digest}
+		}
+		for _, digest := range digests {
+			keepsDigest := digest == manifest.UnknownDigest || digest == f.Update.Spec.Image.Digest
+			if !keepsDigest || declineOf(f.Update, version, "") == version { // otherwise, it changes nothing
+				guesses = append(guesses, manifest.Image{Tag: version, Digest: digest})
+			}
+		}
+	}
+	return guesses
+}
+
+// ObserveExternal records the state of the external pull request that is, or was, the fix.
+func ObserveExternal(u *candorv1alpha1.ImageUpdate, r Record, pull *forge.PullRequest, isClosedByTool bool) Record {
 	switch {
 	case pull.State == forge.Open:
 		r.State = candorv1alpha1.PullRequestOpen
 		r.DeclinedTags = otherDeclines(r)
-	case pull.State == forge.Merged && pull.Commit == r.Commit: // a later commit can have another version
-		r.State = candorv1alpha1.PullRequestMerged
-	default:
+		return r
+	case isClosedByTool:
 		return Forget(r)
+	case pull.Commit != r.Commit && !slices.Contains(ListMentions(pull, u), r.Tag): // it has moved to another version
+		return Forget(r)
+	default:
+		return ObserveEnded(u, r, pull)
 	}
+}
+
+// DeclineOther records that a user has closed a pull request that was not the fix. That declines nothing if it was a duplicate.
+func DeclineOther(u *candorv1alpha1.ImageUpdate, r Record, closed Other) Record {
+	isSameVersion := func(o Other) bool { return o.IsConfirmed() && o.Version == closed.Version }
+	if r.IsOpen() && r.Tag == closed.Version || slices.ContainsFunc(r.Others, isSameVersion) {
+		return r
+	}
+	r.PlaceHash = closed.PlaceHash
+	r.DeclinedTags = withTag(r.DeclinedTags, declineOf(u, closed.Version, closed.Digest))
 	return r
 }
 
-// nextForExternal recommends an external pull request for as long as it sets a version that the scans support.
+// nextForExternal recommends an external pull request for as long as it is the fix.
 func (f Facts) nextForExternal() Step {
+	other := FindOther(f.Record.Others, f.Record.Number)
+	fix, c := FindFix(f)
+	isOtherSubject := Subject(f.Update) != nil && Subject(f.Update).Version() != f.Record.Tag
 	switch {
-	case f.isIgnored(), len(f.Update.Spec.Containers) == 0:
-		return Step{Action: Drop}
-	case f.caveat() == candorv1alpha1.CaveatRejected:
-		return Step{Action: Drop, Caveat: candorv1alpha1.CaveatRejected}
-	case f.isUnjudged() && f.Pull.Commit == f.Record.Commit:
-		return f.reportOpen()
-	case f.proposal() == nil, !f.isSupported(), f.isSuperseded():
+	case !f.WantsOthers(), other == nil, other.Version != f.Record.Tag, Subject(f.Update) == nil:
 		return Step{Action: Drop}
 	case f.Base.Refusal != nil:
 		return postpone(f.Base.Refusal)
-	case f.Base.IsUnchanged && f.Pull.Commit == f.Record.Commit:
-		return f.reportOpen()
-	case f.Edit == nil:
+	case f.Edit == nil && !f.Base.IsUnchanged:
 		return Step{Action: FindEdit}
-	case f.Edit.Outcome == manifest.AlreadyUpdated:
+	case f.Edit != nil && f.Edit.Outcome == manifest.AlreadyUpdated, f.hasBaseMoved() && isOtherSubject:
 		return f.unlessMerged(Step{Action: Drop})
-	case f.Edit.Outcome != manifest.Found, f.Fit == Differs:
+	case f.Edit != nil && !f.hasEdit():
 		return Step{Action: Drop}
-	case f.Fit == NotCompared:
-		return Step{Action: Compare}
+	case f.isUnjudged() && !imageupdate.PinsOtherImage(other, f.own()):
+		return f.reportOpen()
+	case fix != other:
+		return Step{Action: Drop}
+	case f.Record.Digest != c.Digest || f.Record.Commit != f.Pull.Commit:
+		return Step{Action: Link}
 	default:
 		return f.reportOpen()
 	}
-}
-
-// ScanComment returns the result of the scan as a comment for an external pull request. It ends with a marker that is the same in all
-// namespaces and clusters, and for all images of a release.
-func ScanComment(d Description) (text, marker string) {
-	var b strings.Builder
-	digests := sets.New[string]()
-	d.writeSummary(&b)
-	b.WriteString("This pull request sets that version. " + notChecked + "\n\n")
-	for _, change := range imageupdate.Changes(d.Update.Spec.Image, *d.Update.Status.Offer()) {
-		digests.Insert(change.To.Digest)
-		fmt.Fprintf(&b, "- Scanned: %s\n", code(imageupdate.Reference(change.To)))
-	}
-	d.writeNotCompared(&b)
-	d.writeVulnerabilities(&b)
-	d.writeLimits(&b)
-	marker = fmt.Sprintf("<!-- candor scan %s -->", Hash(sets.List(digests), d.Update.Status.Offer().Verdict))
-	return b.String() + marker, marker
 }

@@ -39,8 +39,8 @@ type Facts struct {
 	// HasSearchedReopened is true after FindReopened, and Reopened is its result, or nil.
 	HasSearchedReopened bool
 	Reopened            *Record
-	// HasSearchedExternal is true after FindExternal.
-	HasSearchedExternal bool
+	// HasTrackedOthers is true after TrackOthers, and HasReadChecks after ReadChecks.
+	HasTrackedOthers, HasReadChecks bool
 	// Wait is set if the Queue has no room for the proposal. For a proposal that already waits, it is known from the start.
 	Wait *Wait
 }
@@ -50,6 +50,8 @@ type Base struct {
 	Name string
 	// IsUnchanged is true if the previous check reached a final result for the same inputs, scan, origin and commit.
 	IsUnchanged bool
+	// IsIdle is true if only the time has made the check due, and no new commit is known. The previous result can be provisional.
+	IsIdle bool
 	// Refusal, if set, forbids a new pull request.
 	Refusal *fault.Fault
 }
@@ -71,10 +73,14 @@ const (
 	FindReopened Action = "FindReopened"
 	// Adopt records the reopened pull request instead of the current one.
 	Adopt Action = "Adopt"
-	// FindExternal records the pull request of a user or another tool, if there is one for the ExternalCandidates.
-	FindExternal Action = "FindExternal"
-	// FindMention performs FindEdit if MentionsGain is true for an open pull request. Otherwise, it counts as FindExternal.
-	FindMention Action = "FindMention"
+	// TrackOthers records the open pull requests of users and other tools that mention the image, and the closing of earlier ones.
+	TrackOthers Action = "TrackOthers"
+	// ConfirmOthers reads the version that each of these pull requests sets in the places of the edit.
+	ConfirmOthers Action = "ConfirmOthers"
+	// Link records the result of FindFix as the external pull request.
+	Link Action = "Link"
+	// ReadChecks reads the results of the server's checks for the open pull request.
+	ReadChecks Action = "ReadChecks"
 	// Drop forgets an external pull request.
 	Drop Action = "Drop"
 	// Decline records that the merged pull request was reverted.
@@ -106,7 +112,7 @@ type Step struct {
 	Action Action
 	// Cause completes the sentence "Candor closed this pull request, because".
 	Cause string
-	// Caveat is the argument of Keep and Drop. It can be empty.
+	// Caveat is the argument of Keep. It can be empty.
 	Caveat candorv1alpha1.Caveat
 	// Result is set if the action ends the check.
 	Result *Result
@@ -132,18 +138,33 @@ func IsDue(f Facts) bool {
 // Next returns the next step of a check. The caller performs it, and calls Next with the new facts until a step has a Result. A failed
 // action ends the check, so a failure to read never closes a pull request.
 func Next(f Facts) Step {
-	isOpen := f.Record.IsOpen()
+	step := f.next()
+	dependsOnChecks := step.Action == Keep && (step.Caveat == "" || step.Caveat == candorv1alpha1.CaveatChecksFailed)
+	if dependsOnChecks && f.mustReadChecks() {
+		return Step{Action: ReadChecks}
+	}
+	return step
+}
+
+func (f Facts) next() Step {
+	isOpen, hasProposal := f.Record.IsOpen(), f.proposal() != nil
 	switch {
-	case !isOpen && f.proposal() == nil:
-		return f.nextWithoutProposal()
-	case !isOpen && f.isOnlyFromOLM():
+	case !isOpen && !hasProposal && !f.followsCompanions() && !f.searchesOthers():
+		return f.reportRecord()
+	case !isOpen && hasProposal && f.isOnlyFromOLM():
 		return f.report(candorv1alpha1.ReasonOriginNotSupported, "OLM takes the image from a catalog instead of Git. Follow status.advice.")
 	case f.Base == nil && f.canOnlyWait() && !f.isSearchDue():
 		return f.reportWait()
 	case f.Base == nil:
 		return Step{Action: Connect}
-	case f.mayBeOpen() && f.Pull == nil:
+	case f.mustRefresh():
 		return Step{Action: Refresh}
+	case f.mustTrackOthers():
+		return Step{Action: TrackOthers}
+	case f.mustFindPlaces():
+		return Step{Action: FindEdit}
+	case FindUnconfirmed(f) != nil:
+		return Step{Action: ConfirmOthers}
 	case f.movesOtherImages():
 		return f.awaitCompanions()
 	case isOpen && f.isExternal():
@@ -153,7 +174,9 @@ func Next(f Facts) Step {
 	case isOpen:
 		return f.nextForOpen()
 	case f.Pull != nil && f.Pull.State == forge.Merged: // the base branch may have been read before the merge
-		return f.reportRecord()
+		return f.reportMerge()
+	case !hasProposal:
+		return f.nextWithoutProposal()
 	default:
 		return f.nextForProposal()
 	}
@@ -174,6 +197,10 @@ func (f Facts) nextForOpen() Step {
 		return f.write(Close, "the image is younger than the policy's fixes.rules.minimumAgeHours allows")
 	case f.isUnguardedTradeOff():
 		return f.write(Close, "the update adds serious vulnerabilities, so its pull request must be a draft")
+	case f.exceedsAcceptedTradeOff():
+		return f.write(Close, "a later scan has found added vulnerabilities that no user has accepted, so the update needs another draft")
+	case f.hasSupersedingFix():
+		return f.giveWay()
 	case f.isUnjudged() && !f.isSuperseded():
 		return f.reportOpen()
 	case f.proposal() == nil, !f.isSupported():
@@ -215,7 +242,7 @@ func (f Facts) nextForSuperseded() Step {
 	case f.Edit == nil:
 		return Step{Action: FindEdit}
 	case f.Edit.Outcome == manifest.Found:
-		return f.replace(code(f.proposal().Version()) + " " + f.describeAdvantage())
+		return f.replace(code(f.proposal().Version()) + " " + describeAdvantage(f.proposal(), f.own()))
 	case f.Edit.Outcome == manifest.NotFound, f.Edit.Outcome == manifest.AlreadyUpdated:
 		return f.closeUnlessMerged()
 	default:
@@ -268,7 +295,7 @@ func (f Facts) nextForProposal() Step {
 		last := Condition(f.Update)
 		return f.report(last.Reason, last.Message)
 	case f.Edit == nil && f.canOnlyWait() && f.isSearchDue():
-		return f.nextForDailySearch()
+		return f.reportWait()
 	case f.Edit == nil:
 		return Step{Action: FindEdit}
 	case f.isReverted():
@@ -281,12 +308,10 @@ func (f Facts) nextForProposal() Step {
 		return Step{Action: FindReopened}
 	case f.Reopened != nil:
 		return Step{Action: Adopt}
-	case f.mayBeDuplicate() && !f.HasSearchedExternal:
-		return Step{Action: FindExternal}
+	case f.hasFix():
+		return Step{Action: Link}
 	case f.Record.Declines(f.proposal()):
 		return f.reportDeclined()
-	case f.opensNothing() && !f.HasSearchedExternal: // otherwise, Propose searches
-		return Step{Action: FindExternal}
 	case f.lacksDrafts():
 		return f.report(candorv1alpha1.ReasonDraftNotSupported, f.explainDrafts())
 	case f.hasUnusablePrefix():
@@ -307,10 +332,10 @@ func (f Facts) isOwn() bool { return f.Record.Ownership() == candorv1alpha1.OwnP
 
 func (f Facts) isExternal() bool { return f.Record.Ownership() == candorv1alpha1.ExternalPullRequest }
 
-func (f Facts) opensNothing() bool { return f.IsAudit || f.lacksDrafts() || f.isSearchDue() }
-
 func (f Facts) replace(cause string) Step {
 	switch {
+	case f.hasFix():
+		return f.giveWay()
 	case f.lacksDrafts():
 		return f.reportUnreplaced(f.explainDrafts())
 	case f.hasUnusablePrefix():
@@ -366,9 +391,15 @@ func (f Facts) mayBeOpen() bool {
 	return f.Record.IsOpen() || f.Record.State == candorv1alpha1.PullRequestPaused || f.Record.State == candorv1alpha1.PullRequestDeclined
 }
 
+// mustRefresh is false for an earlier pull request of Candor's own while there is no proposal, because a reopening changes nothing then.
+func (f Facts) mustRefresh() bool {
+	matters := f.Record.IsOpen() || f.proposal() != nil || f.isExternal()
+	return matters && f.mayBeOpen() && f.Pull == nil
+}
+
 // canOnlyWait reports whether the Git server has nothing that could end the wait, such as a reopened pull request.
 func (f Facts) canOnlyWait() bool {
-	return f.Wait != nil && !f.mayBeOpen() && len(WatchedTags(f.Record)) == 0
+	return f.Wait != nil && !f.mayBeOpen() && len(WatchedTags(f.Record)) == 0 && !f.hasOthers()
 }
 
 func (f Facts) hasNewState() bool {
@@ -395,7 +426,8 @@ func (f Facts) needsRecordedChange() bool {
 }
 
 func (f Facts) awaitsRollout() bool {
-	return f.Record.State == candorv1alpha1.PullRequestMerged && f.Edit.Outcome == manifest.AlreadyUpdated
+	hasOtherVersion := f.isExternal() && f.hasBaseMoved()
+	return f.Record.State == candorv1alpha1.PullRequestMerged && (f.Edit.Outcome == manifest.AlreadyUpdated || hasOtherVersion)
 }
 
 func (f Facts) mustSearchReopened() bool {

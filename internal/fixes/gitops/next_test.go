@@ -32,11 +32,13 @@ func newFacts(state candorv1alpha1.PullRequestState) Facts {
 		State: state, Tag: "1.0.5", Digest: "b", Branch: "candor/web-1.0.5-fe568ce32f", PlaceHash: PlaceHash("", testEdit.Places[0]),
 	}
 	u := &candorv1alpha1.ImageUpdate{}
-	u.Spec.Image.Repository, u.Spec.Containers = "web", make([]candorv1alpha1.AffectedContainer, 1)
+	u.Spec.Image = candorv1alpha1.Artifact{Repository: "web", Tag: "1.0.0"}
+	u.Spec.Containers = make([]candorv1alpha1.AffectedContainer, 1)
 	u.Status.Proposal = &candorv1alpha1.Candidate{Tag: "1.0.5", Digest: "b", Verdict: candorv1alpha1.VerdictBetter}
 	u.Status.PullRequest = &record
 	return Facts{
 		Update: u, Settings: &imageupdate.Settings{}, Record: record, Base: &Base{Name: "main"}, Now: time.Unix(1e9, 0), PollInterval: time.Hour,
+		HasTrackedOthers: true,
 	}
 }
 
@@ -62,8 +64,7 @@ func fits(f *Facts)      { f.Fit = Fits }
 func conflicts(f *Facts) { f.Fit = Conflicts }
 func reopened(f *Facts)  { f.Reopened = &Record{Tag: "1.0.7"} }
 
-func searched(f *Facts)    { f.HasSearchedExternal = true }
-func external(f *Facts)    { f.Record.External, f.Record.LeftAlone = true, true }
+func untracked(f *Facts)   { f.HasTrackedOthers = false }
 func differs(f *Facts)     { f.Fit = Differs }
 func draft(f *Facts)       { f.Pull.IsDraft = true }
 func markedReady(f *Facts) { f.Pull.Body = Body(Description{Update: f.Update}) }
@@ -71,6 +72,36 @@ func noDrafts(f *Facts)    { f.Record.DraftsUnsupported = true }
 
 func unmergeable(f *Facts) { f.Pull.MayConflict = true }
 func hadConflict(f *Facts) { f.Record.Caveat = candorv1alpha1.CaveatConflicting }
+
+// proposes adds another tool's pull request for a version, which gets the verdict unless it is already a candidate.
+func proposes(version string, verdict candorv1alpha1.Verdict, exploited int32) change {
+	return func(f *Facts) {
+		f.Record.Others = append(f.Record.Others, Other{Number: 7, Version: version, PlaceHash: f.Record.PlaceHash, FirstSeenTime: metav1.NewTime(f.Now)})
+		if FindCandidate(f.Update, version) == nil {
+			c := candorv1alpha1.Candidate{Tag: version, Digest: "x", Verdict: verdict, Removed: &candorv1alpha1.VulnerabilitySet{Exploited: exploited}}
+			f.Update.Status.Candidates = append(f.Update.Status.Candidates, c)
+			if f.Update.Status.Proposal != nil {
+				f.Update.Status.Candidates = append(f.Update.Status.Candidates, *f.Update.Status.Proposal)
+			}
+		}
+	}
+}
+
+func unconfirmed(f *Facts) { f.Record.Others[0].PlaceHash = "" }
+func movedOn(f *Facts)     { f.Record.Others[0].Version = "1.0.6" }
+
+func external(f *Facts) {
+	f.Record.External, f.Record.LeftAlone, f.Record.Number = true, true, 7
+	proposes("1.0.5", "", 0)(f)
+}
+
+func newCommit(f *Facts)   { f.Pull.Commit = "c" }
+func failedCheck(f *Facts) { f.Record.Checks = &candorv1alpha1.PullRequestChecks{Failed: "test"} }
+
+func addsMore(f *Facts) {
+	f.Record.ScanHash = ScanHash(f.own())
+	f.own().Added = &candorv1alpha1.VulnerabilitySet{Total: 2}
+}
 
 func tradeOff(f *Facts) {
 	f.Update.Status.Proposal.Verdict = candorv1alpha1.VerdictTradeOff
@@ -132,11 +163,20 @@ func TestTheNextStepInEachState(t *testing.T) {
 			when("the same commit", "Report ImageNotInGit", unchanged, after("ImageNotInGit")),
 			when("no edit", "Report ImageNotEditable", yields(manifest.NotEditable)),
 			when("a deleted tag", "Report NoProposal", found, unlisted),
-			when("Audit mode", "Preview AuditOnly", found, audit, searched),
-			when("Audit mode before a search", "FindExternal", found, audit),
+			when("Audit mode", "Preview AuditOnly", found, audit),
+			when("no search for other pull requests", "TrackOthers", untracked),
+			when("another's new pull request", "ConfirmOthers", found, proposes("1.2.0", "", 0), unconfirmed),
+			when("another's minor version", "Link", found, proposes("1.2.0", "Better", 0)),
+			when("another's minor version and no budget", "Link", found, waits, proposes("1.2.0", "Better", 0)),
+			when("another's minor version and no proposal", "Link", found, withdrawn, proposes("1.2.0", "Better", 0)),
+			when("another's major version", "Propose", found, proposes("2.0.0", "Better", 1)),
+			when("another's rejected version", "Propose", found, proposes("1.2.0", "Rejected", 0)),
+			when("another's rejected version and no proposal", "Report NoProposal", found, withdrawn, proposes("1.2.0", "Rejected", 0)),
+			when("another's trade-off", "Propose", found, proposes("1.2.0", "TradeOff", 0)),
+			when("another's declined version", "FindReopened", found, proposes("1.2.0", "Better", 0), declined("1.2.0")),
 			when("a tag that was pushed again", "Report RestartRequired", yields(manifest.NotPinned)),
 			when("a trade-off", "Propose", found, tradeOff),
-			when("a trade-off without drafts", "Report DraftNotSupported", found, tradeOff, noDrafts, searched),
+			when("a trade-off without drafts", "Report DraftNotSupported", found, tradeOff, noDrafts),
 			when("no budget", "Report PullRequestLimitReached", unconnected, waits),
 			when("an edit", "Propose", found),
 			when("a prefix below the base branch", "Report GitMisconfigured", found, prefixed("main/")),
@@ -186,8 +226,20 @@ func TestTheNextStepInEachState(t *testing.T) {
 			when("another's pull request", "Keep PullRequestOpen", open, external, found, fits),
 			when("another's conflict", "Keep PullRequestOpen Conflicting", open, external, unchanged, unmergeable),
 			when("another's resolved conflict", "Keep PullRequestOpen", open, external, unchanged, hadConflict),
-			when("another's pull request for another version", "Drop", open, external, found, differs),
-			when("another's pull request and a better tag", "Drop", open, external, superseded),
+			when("another's pull request for another version", "Drop", open, external, movedOn, found),
+			when("another's rebase", "Link", open, external, found, newCommit),
+			when("another's rejection", "Drop", open, external, found, withdrawn, judged("Rejected")),
+			when("another's failed check", "Keep PullRequestOpen ChecksFailed", open, external, unchanged, failedCheck),
+			when("a later pull request that does as much", "Keep PullRequestOpen", open, unchanged, proposes("1.2.0", "Better", 0)),
+			when("a later pull request that does more", "Close", open, unchanged, proposes("1.2.0", "Better", 1)),
+			when("a later pull request and a conflict", "Close", open, found, conflicts, proposes("1.2.0", "Better", 0)),
+			when("a later major version", "Keep PullRequestOpen", open, unchanged, proposes("2.0.0", "Better", 1)),
+			when("a later pull request after a user's commit", "Keep PullRequestLeftAlone Superseded", open, touched, proposes("1.2.0", "Better", 1)),
+			when("a new commit in the branch", "ReadChecks", open, unchanged, newCommit),
+			when("a failed check", "Keep PullRequestOpen ChecksFailed", open, unchanged, failedCheck),
+			when("an accepted trade-off that adds more", "Close", open, tradeOff, markedReady, addsMore),
+			when("a draft that adds more", "Revise", open, found, tradeOff, markedReady, draft, addsMore),
+			when("another's pull request and a better tag", "Drop", open, external, found, superseded),
 			when("another's pull request and another version in Git", "Drop", open, external, yields(manifest.NotFound)),
 			when("an ignored image", "Close", open, ignored),
 			when("a refused origin", "Report SourcePinned", open, refused),
@@ -197,8 +249,8 @@ func TestTheNextStepInEachState(t *testing.T) {
 			when("a running merge", "Report RolloutPending", open, yields(manifest.AlreadyUpdated)),
 			when("the same change by a user", "Close", open, yields(manifest.AlreadyUpdated), after("RolloutPending")),
 			when("a merge", "Report PullRequestMerged", ends(forge.Merged)),
-			when("a closing", "Report PullRequestDeclined", unchanged, ends(forge.Closed), found, searched),
-			when("a possible duplicate", "FindExternal", ends(forge.Closed), found),
+			when("a closing", "Report PullRequestDeclined", unchanged, ends(forge.Closed), found),
+			when("a closed duplicate", "Link", ends(forge.Closed), found, proposes("1.0.5", "", 0)),
 		},
 		"Merged": {
 			when("no proposal", "Report PullRequestMerged", unconnected, withdrawn),
@@ -247,12 +299,9 @@ func TestAWaitingProposalSearchesForAnotherPullRequestOnceADay(t *testing.T) {
 			check := f
 			if Next(check).Action == Connect {
 				searches++
-				check.Base = &Base{}
-				g.Expect(Next(check).Action).To(Equal(FindMention))
-				mentioned := check
-				found(&mentioned)
-				g.Expect(Next(mentioned).Action).To(Equal(FindExternal))
-				searched(&check)
+				check.Base, check.HasTrackedOthers = &Base{}, false
+				g.Expect(Next(check).Action).To(Equal(TrackOthers))
+				check.HasTrackedOthers = true
 			}
 			f.Now = f.Now.Add(Next(check).Result.Recheck)
 			f.Record.NextCheckTime = metav1.NewTime(f.Now)

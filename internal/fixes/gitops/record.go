@@ -23,8 +23,8 @@ type Record = candorv1alpha1.PullRequestStatus
 
 // Forget keeps only the fields that outlast a pull request.
 func Forget(r Record) Record {
-	kept := Record{DeclinedTags: r.DeclinedTags, DraftsUnsupported: r.DraftsUnsupported, Rendering: r.Rendering, Wait: r.Wait}
-	if len(r.DeclinedTags) > 0 || r.DraftsUnsupported {
+	kept := Record{DeclinedTags: r.DeclinedTags, DraftsUnsupported: r.DraftsUnsupported, Others: r.Others, Rendering: r.Rendering, Wait: r.Wait}
+	if len(r.DeclinedTags) > 0 || r.DraftsUnsupported || len(r.Others) > 0 {
 		kept.RepositoryHash, kept.PlaceHash = r.RepositoryHash, r.PlaceHash
 	}
 	return kept
@@ -113,7 +113,7 @@ func ObserveOpen(r Record, pull *forge.PullRequest, head forge.Commit, owner str
 
 // ObserveEnded records a pull request that is merged or closed.
 func ObserveEnded(u *candorv1alpha1.ImageUpdate, r Record, pull *forge.PullRequest) Record {
-	r.Caveat = ""
+	r.Caveat, r.Checks = "", nil
 	wasOpenWithThisText := hasRecordedText(r, pull) // Candor's closing note stays when a user reopens the pull request
 	switch {
 	case pull.State == forge.Merged:

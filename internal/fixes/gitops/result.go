@@ -94,7 +94,8 @@ func (f Facts) reportOpen() Step {
 	if step.Caveat != "" {
 		summary, verdict := f.describeCaveat(step.Caveat)
 		step.Result.Message += " " + strings.TrimSpace(summary+" "+verdict)
-		step.Result.IsProvisional = f.isOwn() || f.branchCaveat() != ""
+		awaitsReplacement := f.isOwn() && f.scanCaveat() != ""
+		step.Result.IsProvisional = awaitsReplacement || f.branchCaveat() != ""
 	}
 	switch f.Record.Ownership() {
 	case candorv1alpha1.ExternalPullRequest:
@@ -128,7 +129,7 @@ func (f Facts) reportWait() Step {
 	case candorv1alpha1.WaitScan:
 		result.Reason = candorv1alpha1.ReasonNoProposal
 	}
-	if len(WatchedTags(f.Record)) > 0 {
+	if len(WatchedTags(f.Record)) > 0 || f.hasOthers() {
 		result.Recheck = min(result.Recheck, f.PollInterval)
 	}
 	nextSearch := f.lastSearchTime(f.Now).Add(searchInterval)

@@ -4,12 +4,12 @@
 package gitops
 
 import (
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fixes/forge"
 )
 
 func TestOnlyAPrefixWithAColonChangesTheCaseOfATitle(t *testing.T) {
@@ -18,12 +18,17 @@ func TestOnlyAPrefixWithAColonChangesTheCaseOfATitle(t *testing.T) {
 	}
 }
 
-func TestAnotherPullRequestMustMentionTheVersion(t *testing.T) {
-	g, running := NewWithT(t), candorv1alpha1.Artifact{Repository: "shop/web", Tag: "1.0.0"}
-	newer, rebuilt := &candorv1alpha1.Candidate{Tag: "1.0.5"}, &candorv1alpha1.Candidate{Tag: "1.0.0", Digest: "sha256:abcdef012345"}
-	g.Expect(MayPropose(&forge.PullRequest{Title: "Update all", Body: "| web | `1.0.0` -> `1.0.5` |"}, running, newer)).To(BeTrue())
-	g.Expect(MayPropose(&forge.PullRequest{Title: "Update web to v1.0.50"}, running, newer)).To(BeFalse())
-	g.Expect(MayPropose(&forge.PullRequest{Title: "Update web to 1.0.5", Body: ownerMarker("x")}, running, newer)).To(BeFalse())
-	g.Expect(MayPropose(&forge.PullRequest{Title: "Update web:1.0.0 digest to abcdef0"}, running, rebuilt)).To(BeTrue())
-	g.Expect(MayPropose(&forge.PullRequest{Title: "Update web:1.0.0 digest to 1234567"}, running, rebuilt)).To(BeFalse())
+func TestNoLineOfACommitHasMoreThan100Characters(t *testing.T) {
+	g := NewWithT(t)
+	const title = "fix(deps): update kube-state-metrics to v2.10.1"
+	g.Expect(JoinTitle(title, " in apps/prod")).To(Equal(title + " in apps/prod"))
+	g.Expect(JoinTitle(title, " in clusters/production/eu-west/monitoring/kube-state-metrics")).
+		To(Equal(title + " in .../eu-west/monitoring/kube-state-metrics"))
+
+	branch := strings.Repeat("prefix/", 9) + strings.Repeat("n", 80) + "-0123456789"
+	message := CommitMessage(JoinTitle(strings.Repeat("ü.", 80), " in a/"+strings.Repeat("b", 200)+" (east)"), branch, nil)
+	g.Expect(message).NotTo(MatchRegexp(`.{101}|\.\n`))
+	g.Expect(IsOwnCommit(message, branch)).To(BeTrue())
+	g.Expect(IsOwnCommit(message, branch+"-2")).To(BeFalse())
+	g.Expect(IsOwnCommit("Update\n\nCandor-Branch: "+branch, branch)).To(BeTrue(), "as version 0.7.0 wrote it")
 }

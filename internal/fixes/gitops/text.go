@@ -41,7 +41,7 @@ func plain(text string) string { return unsafeInBranch.ReplaceAllString(text, "-
 
 // CommitMessage returns the message of the commit. Candor recognizes its own commits by their last line. signOff can be nil.
 func CommitMessage(title, branch string, signOff *forge.Author) string {
-	trailers := "Candor-Branch: " + branch
+	trailers := branchTrailer(branch)
 	if signOff != nil {
 		trailers = fmt.Sprintf("Signed-off-by: %s <%s>\n%s", signOff.Name, signOff.Email, trailers)
 	}
@@ -50,7 +50,15 @@ func CommitMessage(title, branch string, signOff *forge.Author) string {
 
 // IsOwnCommit reports whether a message is the result of CommitMessage.
 func IsOwnCommit(message, branch string) bool {
-	return strings.HasSuffix(strings.TrimSpace(message), "\nCandor-Branch: "+branch)
+	message = strings.TrimSpace(message)
+	return strings.HasSuffix(message, "\n"+branchKey+branch) || strings.HasSuffix(message, "\n"+branchTrailer(branch))
+}
+
+const branchKey = "Candor-Branch: "
+
+// branchTrailer keeps the end of a long name, which has the hash.
+func branchTrailer(branch string) string {
+	return branchKey + branch[max(len(branchKey)+len(branch)-maxLine, 0):]
 }
 
 // code formats untrusted text as inline code, in which Git servers render no links, mentions, references or HTML.
@@ -73,6 +81,8 @@ type Description struct {
 	Page pageurl.Base
 	// Explanation is an LLM's passage about the running image. It can be empty.
 	Explanation string
+	// Others lists the pull requests from users and other tools.
+	Others []Other
 }
 
 // Body returns the description of a pull request in Markdown.
@@ -158,6 +168,7 @@ func describeWorkloads(workloads []string) string {
 }
 
 func (d Description) writeWarnings(b *strings.Builder) {
+	d.writeOthers(b)
 	switch {
 	case d.editsSharedTemplate():
 		fmt.Fprintf(b, "\n**Other environments can change too**, because this pull request edits the template of ApplicationSet %s.\n",
@@ -188,6 +199,9 @@ func (d Description) writeFooter(b *strings.Builder) {
 	}
 	if NeedsDraft(d.Update.Status.Offer()) {
 		b.WriteString("Candor opened this pull request as a draft. To accept the trade-off, mark it as ready.\n\n" + tradeOffMarker + "\n\n")
+		if added := d.Update.Status.Offer().Added; added != nil && !d.OmitVulnerabilities {
+			b.WriteString(additionsMarker(added) + "\n\n")
+		}
 	}
 	b.WriteString("If you close or revert this pull request, Candor does not propose this " + subject + " again. " +
 		"If you commit to it or edit the text above, Candor leaves it alone.\n\n" + ownerMarker(d.Owner))

@@ -19,8 +19,8 @@ import (
 
 const minuteLayout = "2006-01-02 15:04 UTC"
 
-// writeSummary starts a text with the gain, or with the cost of a trade-off.
-func (d Description) writeSummary(b *strings.Builder) {
+// nameOffer returns the subject of a sentence about the offer.
+func (d Description) nameOffer() string {
 	p := d.Update.Status.Offer()
 	subject := code(path.Base(d.Update.Spec.Image.Repository) + " " + p.Tag)
 	switch {
@@ -29,6 +29,12 @@ func (d Description) writeSummary(b *strings.Builder) {
 	case p.Tag == d.Update.Spec.Image.Tag:
 		subject = "The new build of " + subject
 	}
+	return subject
+}
+
+// writeSummary starts a text with the gain, or with the cost of a trade-off.
+func (d Description) writeSummary(b *strings.Builder) {
+	p, subject := d.Update.Status.Offer(), d.nameOffer()
 	writeMinimumAge(b, p)
 	if NeedsDraft(p) {
 		fmt.Fprintf(b, "**%s is a trade-off: it adds %s.** It removes %s.\n", subject, d.count(p.Added), d.count(p.Removed))

@@ -65,8 +65,7 @@ func TestADescriptionLeadsWithTheGainOrWithTheCostOfATradeOff(t *testing.T) {
 	c.Added = &candorv1alpha1.VulnerabilitySet{Total: 1, Top: []candorv1alpha1.Vulnerability{{ID: "CVE-2026-1234", Severity: "HIGH"}}}
 	u.Status.SetOffer(c)
 	g.Expect(Body(Description{Update: u})).To(MatchRegexp(`^.*adds 1 vulnerability(?s).*nvd.nist.gov/vuln/detail/CVE-2026-1234.*Running.*Removed`))
-	comment, _ := ScanComment(Description{Update: u, OmitVulnerabilities: true})
-	g.Expect(comment + Body(Description{Update: u, OmitVulnerabilities: true})).NotTo(MatchRegexp("(?i)CVE|exploit|high"))
+	g.Expect(Body(Description{Update: u, OmitVulnerabilities: true})).NotTo(MatchRegexp("(?i)CVE|exploit|high"))
 }
 
 func TestADescriptionNamesNoOtherScanner(t *testing.T) {

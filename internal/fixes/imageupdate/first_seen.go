@@ -42,10 +42,21 @@ func (s Sighting) Record(u *candorv1alpha1.ImageUpdate) {
 			continue
 		}
 		c.FirstSeenTime = s.findInOthers(u, c)
-		if c.FirstSeenTime.IsZero() && !isFirstSearch {
+		if c.FirstSeenTime.IsZero() && !isFirstSearch && !s.wasProposedFromStart(u, c) {
 			c.FirstSeenTime = metav1.NewTime(s.Time).Rfc3339Copy()
 		}
 	}
+}
+
+// firstCheckTime is the time in which Candor first lists the open pull requests for a new ImageUpdate.
+const firstCheckTime = 15 * time.Minute
+
+// wasProposedFromStart reports whether another pull request already set c's version when u began. That version becomes a candidate only
+// with the second search, but it has not appeared since the first.
+func (s Sighting) wasProposedFromStart(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) bool {
+	wasCandidate := slices.ContainsFunc(s.Earlier, func(earlier candorv1alpha1.Candidate) bool { return earlier.Version() == c.Version() })
+	isEarly := s.Time.Sub(u.CreationTimestamp.Time) < firstCheckTime
+	return isEarly && !wasCandidate && slices.Contains(OtherVersions(&u.Status), c.Version())
 }
 
 // findInOthers returns the earliest time when another ImageUpdate saw c appear, or zero.

@@ -39,6 +39,9 @@ func (s *Settings) IgnoredInRelease(u *candorv1alpha1.ImageUpdate) string {
 		if s.ignores(c.Chart.Name) {
 			return "the chart " + c.Chart.Name
 		}
+		if slices.Contains(OtherVersions(&u.Status), c.Version()) && distanceOf(u, c.Version()) != patchDistance {
+			continue // another tool's choice must not end Candor's own search
+		}
 		for _, change := range c.Chart.Images {
 			if s.IgnoresImage(change.From) {
 				return DescribeImage(change.From) + ", which the chart would change"

@@ -29,7 +29,7 @@ type Pair struct{ Current, Candidate string }
 
 // Pairs returns the images that c's verdict compares, in the order of Changes. The result is empty if c is judged without a scan.
 func Pairs(c candorv1alpha1.Candidate) []Pair {
-	if c.MissingPlatforms != "" || slices.ContainsFunc(c.Companions, isUnpublished) {
+	if c.MissingPlatforms != "" || IsUnpublished(&c) || slices.ContainsFunc(c.Companions, isUnpublished) {
 		return nil
 	}
 	pairs, others := []Pair{{CurrentContainer, ContainerFor(c)}}, c.Companions

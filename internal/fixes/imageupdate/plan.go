@@ -49,6 +49,12 @@ func planWithout(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.C
 	}
 	first, spare := orderByPromise(&u.Status)
 	order := slices.Concat(first, spare)
+	others := OtherVersions(&u.Status)
+	mayReplace := func(j int) bool { // another pull request's version can be outside the scope
+		version := plan.Candidates[j].Version()
+		return !slices.Contains(others, version) || distanceOf(u, version) == patchDistance
+	}
+	leader := slices.IndexFunc(order, mayReplace)
 	for place, i := range order {
 		c := &plan.Candidates[i]
 		if c.Verdict == candorv1alpha1.VerdictSkipped || isOutdated(*c) {
@@ -57,12 +63,12 @@ func planWithout(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.C
 		if c.Verdict != "" {
 			continue
 		}
-		sufficient := slices.IndexFunc(order[:place], func(j int) bool { return makesNeedless(plan.Candidates[j], *c) })
+		sufficient := slices.IndexFunc(order[:place], func(j int) bool { return mayReplace(j) && makesNeedless(plan.Candidates[j], *c) })
 		failed := slices.IndexFunc(order[:place], func(j int) bool { return makesFutile(plan.Candidates[j], *c) })
-		preferred := slices.IndexFunc(first, func(j int) bool { return isPreferred(plan.Candidates[j], *c) })
+		preferred := slices.IndexFunc(first, func(j int) bool { return mayReplace(j) && isPreferred(plan.Candidates[j], *c) })
 		isSpare := place >= len(first)
 		switch {
-		case sufficient >= 0:
+		case sufficient >= 0 && !slices.Contains(others, c.Version()):
 			c.Verdict = candorv1alpha1.VerdictSkipped
 			c.Message = fmt.Sprintf("%s was not scanned, because %s removes all vulnerabilities that have a fix.",
 				nameCandidate(c), plan.Candidates[order[sufficient]].Version())
@@ -73,22 +79,24 @@ func planWithout(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.C
 			c.Verdict = candorv1alpha1.VerdictSkipped
 			c.Message = fmt.Sprintf("%s was not scanned, because %s is preferred.", nameCandidate(c), plan.Candidates[first[preferred]].Version())
 		case isSpare && len(plan.Due) > 0 && slices.Contains(first, plan.Due[0]): // the pending verdicts come first
-		case !slices.Contains(plan.Due, order[0]):
+		case leader < 0 || !slices.Contains(plan.Due, order[leader]):
 			plan.Due = append(plan.Due, i)
 		}
 	}
 	return plan
 }
 
-// orderByPromise returns the indexes of the candidates whose verdicts need a scan: the pinned one first, and the declined ones last. Those
-// that do not fit in the first MaxCandidates are spare.
+// orderByPromise returns the indexes of the candidates whose verdicts need a scan: the pinned one first, then those of other pull requests,
+// and the declined ones last. Candor's own that do not fit in the first MaxCandidates are spare.
 func orderByPromise(status *candorv1alpha1.ImageUpdateStatus) (first, spare []int) {
-	var pinned, open, declined []int
+	var pinned, others, open, declined []int
 	for i := range status.Candidates {
 		switch c := &status.Candidates[i]; {
 		case len(Pairs(*c)) == 0, IsFarOlder(*c):
 		case c.Version() == PinnedTag(status):
 			pinned = append(pinned, i)
+		case slices.Contains(OtherVersions(status), c.Version()):
+			others = append(others, i)
 		case len(pinned)+len(open)+len(declined) >= MaxCandidates:
 			spare = append(spare, i)
 		case status.PullRequest.Declines(c):
@@ -97,7 +105,7 @@ func orderByPromise(status *candorv1alpha1.ImageUpdateStatus) (first, spare []in
 			open = append(open, i)
 		}
 	}
-	return slices.Concat(pinned, open, declined), spare
+	return slices.Concat(pinned, others, open, declined), spare
 }
 
 // isPreferred reports whether c is an update that is available no later than a spare candidate.

@@ -4,6 +4,7 @@
 package manifest
 
 import (
+	"bytes"
 	"slices"
 	"strings"
 )
@@ -27,4 +28,18 @@ func (p Place) isSameValue(other Place) bool {
 		return false
 	}
 	return p.Resource == other.Resource && p.YAMLPath == other.YAMLPath
+}
+
+// UnknownDigest stands for the digest of an image that is not known. No file has it.
+var UnknownDigest = "sha256:" + strings.Repeat("0", 64)
+
+// ListNewDigests returns the digests that another edit has added to the place's file.
+func (p Place) ListNewDigests(content []byte) []string {
+	var digests []string
+	for _, hex := range hexDigest.FindAll(content, -1) {
+		if !bytes.Contains(p.content, hex) {
+			digests = append(digests, "sha256:"+string(hex))
+		}
+	}
+	return digests
 }

@@ -72,8 +72,11 @@ type Step struct {
 	AwaitsRollout bool `json:"awaitsRollout,omitempty"`
 	// Obstacle is set if a merge is not deployed without a person. The Message describes it.
 	Obstacle *candorv1alpha1.Obstacle `json:"obstacle,omitempty"`
+	// Others lists the pull requests from users and other tools that have a verdict, but are not the step to take.
+	Others []OtherPullRequest `json:"otherPullRequests,omitempty"`
 
-	// Candidate is the proposal, the trade-off or the image that is too new, and Summary describes it. Both can be unset.
+	// Candidate is the proposal, the trade-off, the image that is too new, or the version that an external pull request sets. Summary
+	// describes it. Both can be unset.
 	Candidate *candorv1alpha1.Candidate `json:"-"`
 	Summary   string                    `json:"-"`
 
@@ -105,6 +108,12 @@ func (s Step) until(t metav1.Time) Step {
 
 // Of returns the next step for an ImageUpdate.
 func Of(u *candorv1alpha1.ImageUpdate) Step {
+	step := stepOf(imageupdate.WithLinkedOffer(u))
+	step.Others = listOthers(u)
+	return step
+}
+
+func stepOf(u *candorv1alpha1.ImageUpdate) Step {
 	if step, isTooNew := stepOfMinimumAge(u); isTooNew {
 		return step
 	}

@@ -5,6 +5,7 @@ package nextstep
 
 import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/rollout"
 )
 
@@ -12,7 +13,7 @@ import (
 func AwaitsRollout(u *candorv1alpha1.ImageUpdate) bool {
 	reason := conditionOf(u, candorv1alpha1.ConditionPullRequest).Reason
 	isInGit := reason == candorv1alpha1.ReasonPullRequestMerged || reason == candorv1alpha1.ReasonRolloutPending
-	return isInGit && u.Status.Offer() != nil && !HasPullRequest(u)
+	return isInGit && imageupdate.WithLinkedOffer(u).Status.Offer() != nil && !HasPullRequest(u)
 }
 
 // stepOfRollout is for a version that Git already has.

@@ -91,3 +91,16 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 		g.Expect(step.WaitUntil.Equal(noon)).To(Equal(test.hasTime), test.status)
 	}
 }
+
+func TestAStepLinksTheOtherPullRequests(t *testing.T) {
+	const candidates = "candidates: [{tag: v3, verdict: Better}, {tag: v4, verdict: Rejected, message: v4 adds CVE-1., added: {total: 1}}], "
+	g, u := NewWithT(t), parseUpdate(t, candidates+"pullRequest: {state: Open, external: true, url: FIX, tag: v3, others: ["+
+		"{number: 1, url: FIX, version: v3, placeHash: p}, {number: 2, url: BAD, version: v4, placeHash: p}, {number: 3, url: ELSEWHERE, version: v4}]}")
+	u.Spec.Containers = make([]candorv1alpha1.AffectedContainer, 1)
+	step := Of(u)
+	g.Expect(step).To(And(HaveField("State", Ready), HaveField("Candidate.Tag", "v3")))
+	g.Expect(step.Describe(noon)).To(HaveSuffix("FIX Do not merge BAD - v4 adds CVE-1."))
+
+	u.Status.PullRequest.Caveat = candorv1alpha1.CaveatChecksFailed
+	g.Expect(Of(u).State).To(Equal(NeedsPerson))
+}

@@ -12,13 +12,13 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// Describe returns all that a user needs to know about the step, apart from its State and Summary. The link comes last.
+// Describe returns all that a user needs to know about the step, apart from its State and Summary. The links come last.
 func (s Step) Describe(now time.Time) string {
 	text := join(s.Instruction(now), s.Cause, s.DescribeLeft())
-	if strings.Contains(text, s.PullRequest) {
-		return text
+	if !strings.Contains(text, s.PullRequest) {
+		text = join(text, s.PullRequest)
 	}
-	return join(text, s.PullRequest)
+	return join(text, s.DescribeOthers())
 }
 
 // Instruction returns the Message, together with the end of a wait.

@@ -24,6 +24,7 @@ func StartGitHub(t Cleaner, files map[string]string) *Server {
 			"GET ": g.getRepository, "GET /git/commits/{id}": g.getCommit, "POST /git/commits": g.createCommit,
 			"GET /git/trees/{id}": g.getTree, "POST /git/trees": g.createTree,
 			"GET /pulls": g.listPulls, "POST /pulls": g.createPull, "GET /pulls/{number}": g.editPull, "PATCH /pulls/{number}": g.editPull,
+			"GET /commits/{id}/status": g.getStatus, "GET /commits/{id}/check-runs": g.listCheckRuns,
 			"POST /issues/{number}/labels": g.addLabels, "GET /issues/{number}/comments": g.listComments,
 			"POST /issues/{number}/comments": func(r *http.Request) (int, any) { return g.addComment(r, http.StatusUnprocessableEntity) },
 		} {
@@ -142,7 +143,8 @@ func (g gitHub) listPulls(r *http.Request) (int, any) {
 	query, list := r.URL.Query(), []object{}
 	owner, branch, hasOwner := strings.Cut(query.Get("head"), ":") // without an owner, the filter is ignored
 	for _, p := range slices.Backward(g.pulls) {
-		if (query.Get("state") == "all" || p.State == "open") && p.Base == cmp.Or(query.Get("base"), p.Base) &&
+		hasState := query.Get("state") == "all" || (p.State == "open") == (query.Get("state") != "closed")
+		if hasState && p.Base == cmp.Or(query.Get("base"), p.Base) &&
 			(!hasOwner || owner == Owner && branch == p.Branch && !p.isFork) {
 			list = append(list, g.format(p))
 		}
@@ -182,6 +184,31 @@ func (g gitHub) editPull(r *http.Request) (int, any) {
 	return http.StatusOK, g.format(p)
 }
 
+// getStatus has the state "pending" for a commit without statuses.
+func (g gitHub) getStatus(*http.Request) (int, any) {
+	if g.HidesChecks {
+		return http.StatusForbidden, "Resource not accessible by personal access token"
+	}
+	return http.StatusOK, object{"state": "pending", "statuses": []object{}}
+}
+
+func (g gitHub) listCheckRuns(r *http.Request) (int, any) {
+	if g.HidesChecks {
+		return http.StatusForbidden, "Resource not accessible by personal access token"
+	}
+	runs := []object{}
+	for _, p := range g.pulls {
+		switch {
+		case p.Commit != r.PathValue("id") || p.Check == "":
+		case p.Check == "pending":
+			runs = append(runs, object{"name": "test", "status": "in_progress"})
+		default:
+			runs = append(runs, object{"name": "test", "status": "completed", "conclusion": p.Check})
+		}
+	}
+	return http.StatusOK, object{"check_runs": runs}
+}
+
 func (g gitHub) addLabels(r *http.Request) (int, any) {
 	p := g.pull(r)
 	if p == nil {
@@ -200,7 +227,7 @@ func (g gitHub) listComments(r *http.Request) (int, any) {
 	for _, text := range p.Comments {
 		list = append(list, object{"body": text})
 	}
-	return http.StatusOK, firstPage(r, list, 30)
+	return http.StatusOK, selectPage(r, list, 30)
 }
 
 func (g gitHub) format(p *PullRequest) object {

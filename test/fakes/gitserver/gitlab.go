@@ -122,7 +122,7 @@ func (g gitLab) listMergeRequests(r *http.Request, _ http.Header) (int, any) {
 			list = append(list, g.format(p))
 		}
 	}
-	return http.StatusOK, list
+	return http.StatusOK, selectPage(r, list, 20)
 }
 
 func (g gitLab) createMergeRequest(r *http.Request, _ http.Header) (int, any) {
@@ -145,7 +145,11 @@ func (g gitLab) editMergeRequest(r *http.Request, _ http.Header) (int, any) {
 	if labels := in["add_labels"]; labels != "" {
 		p.Labels = append(p.Labels, strings.Split(labels, ",")...)
 	}
-	return http.StatusOK, g.format(p)
+	out := g.format(p)
+	if p.Check != "" { // lists omit the pipeline
+		out["head_pipeline"] = object{"status": strings.Replace(p.Check, "failure", "failed", 1)}
+	}
+	return http.StatusOK, out
 }
 
 // listNotes starts with the newest note, and includes system notes.
@@ -157,7 +161,7 @@ func (g gitLab) listNotes(r *http.Request, _ http.Header) (int, any) {
 	for _, text := range slices.Backward(p.Comments) {
 		list = append(list, object{"body": text})
 	}
-	return http.StatusOK, firstPage(r, append(list, object{"body": "added 1 commit", "system": true}), 20)
+	return http.StatusOK, selectPage(r, append(list, object{"body": "added 1 commit", "system": true}), 20)
 }
 
 func (g gitLab) format(p *PullRequest) object {

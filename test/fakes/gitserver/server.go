@@ -39,6 +39,8 @@ type PullRequest struct {
 	Labels, Comments                         []string
 	// IsDraft is used only by GitHub. On GitLab, the title decides.
 	IsDraft bool
+	// Check is the state of the one check for the latest commit: empty, "pending", "success" or "failure".
+	Check string
 	// isFork is true if the branch is in another repository.
 	isFork bool
 }
@@ -52,6 +54,8 @@ type Server struct {
 	AppKey *rsa.PublicKey
 	// RefusesDrafts is true for a GitHub plan without drafts. Set it before the first request.
 	RefusesDrafts bool
+	// HidesChecks is true for a GitHub token without the permissions for checks and statuses. Set it before the first request.
+	HidesChecks bool
 
 	mu       sync.Mutex
 	blobs    map[string]string
@@ -126,7 +130,7 @@ func (s *Server) Commit(branch string, files map[string]string) {
 	s.branches[branch] = s.addCommit(parent, "Change files", s.addTree(s.commits[parent].tree, files))
 	for _, p := range s.pulls {
 		if p.Branch == branch && p.State == "open" {
-			p.Commit = s.branches[branch]
+			p.Commit, p.Check = s.branches[branch], ""
 		}
 	}
 }
@@ -308,9 +312,12 @@ func (s *Server) addComment(r *http.Request, invalid int) (int, any) {
 	return http.StatusCreated, object{"id": len(p.Comments), "body": text}
 }
 
-func firstPage(r *http.Request, items []object, defaultSize int) []object {
+func selectPage(r *http.Request, items []object, defaultSize int) []object {
 	size, _ := strconv.Atoi(r.URL.Query().Get("per_page"))
-	return items[:min(cmp.Or(size, defaultSize), 100, len(items))]
+	page, _ := strconv.Atoi(r.URL.Query().Get("page"))
+	size = min(cmp.Or(size, defaultSize), 100)
+	items = items[min(max(page-1, 0)*size, len(items)):]
+	return items[:min(size, len(items))]
 }
 
 type object = map[string]any

@@ -226,8 +226,9 @@ spec:
                 - message
                 type: object
               candidates:
-                description: candidates lists the images that Candor compares with
-                  the running image.
+                description: |-
+                  candidates lists the images that Candor compares with the running image. A version that another pull request sets is listed even if
+                  it is outside the policy's scope, but is not proposed then.
                 items:
                   description: Candidate is another image in the repository of the
                     running image.
@@ -930,7 +931,7 @@ spec:
                   - digest
                   - tag
                   type: object
-                maxItems: 8
+                maxItems: 9
                 type: array
                 x-kubernetes-list-type: atomic
               conditions:
@@ -1844,10 +1845,33 @@ spec:
                     type: string
                   caveat:
                     description: |-
-                      caveat is Rejected, Superseded, Outdated, Conflicting or Withdrawn. It is set if Candor cannot close, correct or yet replace the open
-                      pull request.
+                      caveat is Rejected, Superseded, Outdated, Conflicting, Withdrawn or ChecksFailed. It is set if the open pull request should not be
+                      merged as it is, and Candor cannot close, correct or yet replace it.
                     maxLength: 64
                     type: string
+                  checks:
+                    description: checks is the result of the Git server's checks for
+                      the open pull request.
+                    properties:
+                      commit:
+                        description: commit is the commit that the checks are for.
+                        maxLength: 64
+                        minLength: 1
+                        type: string
+                      failed:
+                        description: failed names the checks that have failed, separated
+                          by commas.
+                        maxLength: 256
+                        type: string
+                      watchEndTime:
+                        description: watchEndTime is the time until which Candor reads
+                          the checks even if nothing else has changed.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                    required:
+                    - commit
+                    type: object
                   commentedCaveat:
                     description: commentedCaveat is the caveat that Candor last reported
                       in a comment.
@@ -1860,8 +1884,8 @@ spec:
                     type: string
                   declinedTags:
                     description: |-
-                      declinedTags lists the tags whose pull requests a user closed or reverted. Candor does not propose these tags again. If a pull
-                      request changed only the digest, the list has that digest instead of the tag.
+                      declinedTags lists the tags whose pull requests a user closed or reverted, including those from other tools. Candor does not propose
+                      these tags again. If a pull request changed only the digest, the list has that digest instead of the tag.
                     items:
                       maxLength: 128
                       type: string
@@ -1925,6 +1949,73 @@ spec:
                       to Candor.
                     maxLength: 64
                     type: string
+                  others:
+                    description: |-
+                      others lists the open pull requests from users and other tools that name a newer version of the image or its chart. If one of them
+                      is the fix, the other fields describe that pull request, and external is true.
+                    items:
+                      description: OtherPullRequest is an open pull request from a
+                        user or another tool, whose text names a newer version of
+                        the image or its chart.
+                      properties:
+                        commentHash:
+                          description: commentHash identifies Candor's latest comment.
+                            The format is internal to Candor.
+                          maxLength: 64
+                          type: string
+                        commentedVersion:
+                          description: commentedVersion is the version and the digest
+                            that Candor's latest comment gives a verdict for.
+                          maxLength: 289
+                          type: string
+                        contentHash:
+                          description: contentHash lets Candor detect that the pull
+                            request has changed. The format is internal to Candor.
+                          maxLength: 64
+                          type: string
+                        digest:
+                          description: digest is the digest that the pull request
+                            pins, if it pins one.
+                          maxLength: 160
+                          type: string
+                        firstSeenTime:
+                          description: firstSeenTime is the time when Candor first
+                            saw this version and digest in the pull request.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        number:
+                          description: number is the number of the pull request.
+                          format: int64
+                          minimum: 1
+                          type: integer
+                        placeHash:
+                          description: |-
+                            placeHash identifies the value in Git that the pull request changes. This field is unset until Candor has found the version in the
+                            pull request's files. The format is internal to Candor.
+                          maxLength: 64
+                          type: string
+                        scanHash:
+                          description: scanHash lets Candor detect that the version
+                            has another verdict. The format is internal to Candor.
+                          maxLength: 64
+                          type: string
+                        url:
+                          description: url is the address of the pull request.
+                          maxLength: 2048
+                          type: string
+                        version:
+                          description: |-
+                            version is the tag or the chart version that the pull request sets, which becomes a candidate. This field is unset if Candor has
+                            found that the pull request sets no such version for these workloads, for example because it is for another environment.
+                          maxLength: 128
+                          type: string
+                      required:
+                      - number
+                      type: object
+                    maxItems: 10
+                    type: array
+                    x-kubernetes-list-type: atomic
                   placeHash:
                     description: placeHash identifies the value that the pull request
                       changes. The format is internal to Candor.

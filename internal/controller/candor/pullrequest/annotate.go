@@ -4,7 +4,6 @@
 package pullrequest
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -35,7 +34,7 @@ func (c *check) annotate(ctx context.Context, result *gitops.Result) error {
 	} else if err != nil {
 		result.Message += c.explainMissing("the labels", err)
 	}
-	if err := cmp.Or(c.commentOnScan(ctx), c.commentOnCaveat(ctx)); err != nil {
+	if err := c.commentOnCaveat(ctx); err != nil {
 		result.Message += c.explainMissing("a comment", err)
 	}
 	return nil
@@ -68,16 +67,31 @@ func (c *check) addLabels(ctx context.Context) error {
 	return err
 }
 
-// commentOnScan adds the result of the scan to an external pull request, once its version is the proposal.
-func (c *check) commentOnScan(ctx context.Context) error {
-	proposal := gitops.Proposal(c.update)
-	if !c.record.NeedsComment || proposal == nil || proposal.Version() != c.record.Tag {
+// commentOnOthers gives the pull requests from users and other tools their verdicts. A failure has the same effect as in annotate.
+func (c *check) commentOnOthers(ctx context.Context, result *gitops.Result) error {
+	if !c.hasTrackedOthers || llmsettings.IsAuditMode(c.operating) {
 		return nil
 	}
-	text, marker := gitops.ScanComment(gitops.Description{Update: c.update, OmitVulnerabilities: c.git.Target.Repo.OmitVulnerabilities, Page: c.Page})
-	err := c.addComment(ctx, text, marker)
-	c.record.NeedsComment = err != nil
-	return err
+	c.record.NeedsComment = false
+	settings := gitops.Description{Update: c.update, OmitVulnerabilities: c.git.Target.Repo.OmitVulnerabilities, Page: c.Page}
+	for i := range c.record.Others {
+		other := &c.record.Others[i]
+		comment := gitops.CommentFor(c.facts(), other, settings)
+		if comment == nil {
+			continue
+		}
+		if err := c.Watchdog.Check(); err != nil {
+			return err
+		}
+		if err := c.addComment(ctx, other.Number, comment.Text, comment.IsAmong); err != nil {
+			result.Message += c.explainMissing("a comment to pull request "+other.URL, err)
+			result.IsProvisional = true // the next check must not repeat this message
+			c.record.NeedsComment = c.isExternal()
+			return nil
+		}
+		other.CommentedVersion, other.CommentHash = comment.Version, comment.Hash
+	}
+	return nil
 }
 
 func (c *check) commentOnCaveat(ctx context.Context) error {
@@ -85,7 +99,10 @@ func (c *check) commentOnCaveat(ctx context.Context) error {
 		return nil
 	}
 	text, marker := gitops.Comment(c.facts(), c.git.Target.Repo.OmitVulnerabilities)
-	if err := c.addComment(ctx, text, marker); err != nil {
+	isAmong := func(comments []string) bool {
+		return slices.ContainsFunc(comments, func(comment string) bool { return strings.Contains(comment, marker) })
+	}
+	if err := c.addComment(ctx, c.record.Number, text, isAmong); err != nil {
 		return err
 	}
 	c.record.CommentedCaveat = c.record.Caveat
@@ -93,14 +110,14 @@ func (c *check) commentOnCaveat(ctx context.Context) error {
 }
 
 // addComment reads the comments first, because a crashed manager or another cluster may have added this one.
-func (c *check) addComment(ctx context.Context, text, marker string) error {
+func (c *check) addComment(ctx context.Context, number int64, text string, isAmong func(comments []string) bool) error {
 	stored, _ := c.commenting.LoadOrStore(c.git.RepositoryHash, &sync.Mutex{})
 	lock := stored.(*sync.Mutex)
 	lock.Lock()
 	defer lock.Unlock()
-	comments, err := c.git.Repository.ListComments(ctx, c.record.Number)
-	if err != nil || slices.ContainsFunc(comments, func(comment string) bool { return strings.Contains(comment, marker) }) {
+	comments, err := c.git.Repository.ListComments(ctx, number)
+	if err != nil || isAmong(comments) {
 		return err
 	}
-	return c.git.Repository.AddComment(ctx, c.record.Number, text)
+	return c.git.Repository.AddComment(ctx, number, text)
 }

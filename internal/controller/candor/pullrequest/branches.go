@@ -96,8 +96,6 @@ func (c *check) findReopened(ctx context.Context) error {
 // compareOpen sets c.fit for the open pull request.
 func (c *check) compareOpen(ctx context.Context) error {
 	switch c.record.Ownership() {
-	case candorv1alpha1.ExternalPullRequest:
-		return c.compareExternal(ctx)
 	case candorv1alpha1.OwnPullRequest:
 		return c.compare(ctx, c.record.Commit)
 	case candorv1alpha1.SharedPullRequest: // its holder revises it if the tag is pushed again
@@ -106,7 +104,7 @@ func (c *check) compareOpen(ctx context.Context) error {
 	if err := c.compare(ctx, c.pull.Commit); err != nil || c.fit == gitops.Fits {
 		return err
 	}
-	switch isSet, err := c.setsVersion(ctx, c.pull.Commit, c.update.Status.Offer()); {
+	switch isSet, err := c.setsVersion(ctx, c.pull.Commit, gitops.ScannedImage(c.facts())); {
 	case err != nil:
 		return c.git.Explain("read branch "+c.record.Branch, err)
 	case !isSet:

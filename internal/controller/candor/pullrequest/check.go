@@ -17,7 +17,7 @@ import (
 )
 
 // maxSteps ends a check on a server that accepts a write without carrying it out.
-const maxSteps = 20
+const maxSteps = 30
 
 // check is one comparison of an ImageUpdate with the Git server.
 type check struct {
@@ -35,17 +35,39 @@ type check struct {
 	wait *gitops.Wait
 	fit  gitops.Fit
 
-	hasSearchedExternal bool
+	open *openList
+	// isPullListed is true if pull is from open.
+	isPullListed bool
+
+	hasTrackedOthers    bool
+	hasReadChecks       bool
 	hasSearchedReopened bool
 	reopened            *gitops.Record
 	// reservation is the attempt that the new pull request has taken the place of, or nil.
 	reservation *candorv1alpha1.PullRequestAttempt
 }
 
-// run performs the steps that gitops.Next chooses. An error is a *fault.Fault, or a failure that the queue must retry.
+// run returns the result of the check. The queue must retry an error.
 func (c *check) run(ctx context.Context) (*gitops.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout())
 	defer cancel()
+	if !c.facts().WantsOthers() {
+		c.record.Others = nil
+	}
+	result, err := c.performSteps(ctx)
+	if failure, isFault := errors.AsType[*fault.Fault](err); isFault {
+		result = gitops.Fail(c.facts(), failure)
+	} else if err != nil {
+		return nil, err
+	}
+	for i, other := range c.record.Others {
+		c.record.Others[i] = gitops.NoteVerdict(c.update, other)
+	}
+	return result, c.commentOnOthers(ctx, result) // a warning must not depend on Candor's own pull request
+}
+
+// performSteps performs the steps that gitops.Next chooses. An error can be a *fault.Fault.
+func (c *check) performSteps(ctx context.Context) (*gitops.Result, error) {
 	for range maxSteps {
 		step := gitops.Next(c.facts())
 		if err := c.perform(ctx, step); err != nil {
@@ -66,7 +88,8 @@ func (c *check) facts() gitops.Facts {
 	f := gitops.Facts{
 		Update: c.update, Settings: c.settings, Record: c.record, IsAudit: llmsettings.IsAuditMode(c.operating),
 		Now: c.Clock.Now(), PollInterval: c.Git.PollInterval, Base: c.base, Pull: c.pull, Wait: c.wait,
-		Fit: c.fit, HasSearchedReopened: c.hasSearchedReopened, Reopened: c.reopened, HasSearchedExternal: c.hasSearchedExternal,
+		Fit: c.fit, HasSearchedReopened: c.hasSearchedReopened, Reopened: c.reopened,
+		HasTrackedOthers: c.hasTrackedOthers, HasReadChecks: c.hasReadChecks,
 	}
 	if c.edit != nil {
 		f.Edit = &c.edit.Result
@@ -84,12 +107,16 @@ func (c *check) perform(ctx context.Context, step gitops.Step) error {
 		return c.search(ctx)
 	case gitops.Compare:
 		return c.compareOpen(ctx)
-	case gitops.FindExternal:
-		return c.findExternal(ctx)
-	case gitops.FindMention:
-		return c.findMention(ctx)
+	case gitops.TrackOthers:
+		return c.trackOthers(ctx, c.isRoutine())
+	case gitops.ConfirmOthers:
+		return c.confirmOthers(ctx)
+	case gitops.Link:
+		return c.link(ctx)
 	case gitops.Drop:
-		return c.drop(ctx, step.Caveat)
+		c.drop()
+	case gitops.ReadChecks:
+		return c.readChecks(ctx)
 	case gitops.FindReopened:
 		return c.findReopened(ctx)
 	case gitops.Adopt:
@@ -117,12 +144,21 @@ func (c *check) perform(ctx context.Context, step gitops.Step) error {
 	return nil
 }
 
+// isRoutine reports whether the check can use the responses that other checks have recently received. Most images have no proposal, and
+// their first checks come all at once.
+func (c *check) isRoutine() bool {
+	isRetry := c.update.Annotations[candorv1alpha1.AnnotationRetry] != ""
+	onlySearches := gitops.Proposal(c.update) == nil && !c.record.IsOpen() && !isRetry
+	return c.isPeriodic || onlySearches
+}
+
 // connect opens the session with the Git server. If the target forbids that, Candor stops checking the recorded pull request.
 func (c *check) connect(ctx context.Context) (err error) {
 	c.git, err = c.Git.Open(ctx, gitaccess.Request{
-		Update: c.update, Settings: c.settings, AllowedHosts: c.operating.Spec.AllowedGitHosts, Record: c.record, MayShareHead: c.isPeriodic,
+		Update: c.update, Settings: c.settings, AllowedHosts: c.operating.Spec.AllowedGitHosts, Record: c.record, MayShareHead: c.isRoutine(),
 	})
 	if c.git.IsRefused() {
+		c.record.Others = nil
 		c.record = gitops.Paused(c.record)
 	}
 	if err != nil {
@@ -135,6 +171,7 @@ func (c *check) connect(ctx context.Context) (err error) {
 	c.base = &gitops.Base{
 		Name: c.git.Base, Refusal: c.git.Target.Refusal,
 		IsUnchanged: isSameSource && !needsRevision,
+		IsIdle:      c.isPeriodic && (isSameSource || c.record.BaseCommit == ""),
 	}
 	return nil
 }

@@ -7,7 +7,6 @@ package pullrequest
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"sync"
 	"sync/atomic"
@@ -32,7 +31,6 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/cluster/gitaccess"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
@@ -124,7 +122,7 @@ func (in inputs) hash() string {
 	if in.settings == nil {
 		return ""
 	}
-	var proposed string
+	proposed := string(imageupdate.KindOf(in.update)) // after the first search for candidates, Candor looks for other pull requests
 	if p := gitops.Proposal(in.update); p != nil {
 		proposed = gitops.Identify(p) + string(p.Verdict)
 	}
@@ -152,10 +150,11 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	}
 	if in.settings == nil {
 		// Candor must not contact the server, so an open pull request stays open.
+		c.record.Others = nil
 		c.record = gitops.Paused(c.record)
 		return ctrl.Result{}, c.save(ctx, func(u *candorv1alpha1.ImageUpdate) { lifecycle.RemoveCondition(u, candorv1alpha1.ConditionPullRequest) })
 	}
-	c.isPeriodic = c.record.InputsHash == in.hash()
+	c.isPeriodic = c.record.InputsHash == in.hash() && !gitops.HasNewVerdicts(in.update)
 	if c.isPeriodic && c.record.Wait != nil {
 		if err := c.readWait(ctx); err != nil {
 			return ctrl.Result{}, err
@@ -169,9 +168,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	c.record.InputsHash = "" // until the result is stored
 
 	result, err := c.run(ctx)
-	if failure, isFault := errors.AsType[*fault.Fault](err); isFault {
-		result = gitops.ResultOf(failure)
-	} else if err != nil {
+	if err != nil {
 		return ctrl.Result{}, err
 	}
 	if err := c.finish(ctx, result); err != nil {

@@ -234,6 +234,7 @@ func TestLifecycleWithGitea(t *testing.T) {
 	f.Expect(repository.PullRequests()).To(ConsistOf(And(HaveField("URL", u.Status.PullRequest.URL), HaveField("Title", "Update web to 1.0.5"),
 		HaveField("Body", ContainSubstring("- `HIGH` `CVE-2026-1` in `a' /merge @all`, **exploited**\n- 1 more\n")))))
 
+	f.expect(u, time.Hour, "PullRequestOpen") // no check has appeared
 	requests, version := s.Requests(), u.ResourceVersion
 	f.expect(u, poll-time.Second, "PullRequestOpen")
 	f.Expect(s.Requests()).To(Equal(requests))

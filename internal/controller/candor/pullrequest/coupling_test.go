@@ -29,6 +29,7 @@ func (f *fixture) openBeforeUpgrade(coupled map[string]string) *candorv1alpha1.I
 		"chart/values.yaml":             "tag: 1.0.0\n",
 		"chart/templates/operator.yaml": deployment("operator", "acme/operator:{{ .Values.tag }}"),
 	})
+	f.edit(f.policy, func() { f.policy.Spec.Fixes.Scope = candorv1alpha1.UpdateScopeMinor })
 	u := f.addUpdate("shop", "operator")
 	f.edit(u, func() { u.Spec.Image.Repository = "acme/operator" })
 	f.judge(u, better("1.1.0", 0))

@@ -83,3 +83,14 @@ func TestATradeOffIsAdviceIfTheServerRefusesDrafts(t *testing.T) {
 	f.expect(u, 0, "PullRequestOpen")
 	f.expectStates("open")
 }
+
+func TestAnAcceptedTradeOffThatAddsMoreNeedsAnotherDraft(t *testing.T) {
+	f := newFixture(t)
+	u := f.openFor(tradeOff("1.0.5", 1))
+	f.git.Edit(1, func(p *gitserver.PullRequest) { p.IsDraft = false })
+	worse := tradeOff("1.0.5", 1)
+	worse.Added.BySeverity.Critical = 1
+	f.judge(u, worse)
+	f.expect(u, day, "PullRequestOpen")
+	f.Expect(f.git.PullRequests()).To(HaveExactElements(HaveField("State", "closed"), HaveField("IsDraft", true)))
+}

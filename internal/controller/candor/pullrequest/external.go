@@ -5,64 +5,168 @@ package pullrequest
 
 import (
 	"context"
+	"slices"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/manifest"
 )
 
-// maxCompared is the maximum number of other pull requests whose files are read in one search.
-const maxCompared = 10
+// openList has the open pull requests for the base branch. Anyone can open one from a fork, so it has none of those.
+type openList struct {
+	pulls []*forge.PullRequest
+	// isShared is true if another check has read the list.
+	isShared bool
+}
 
-// findExternal records the pull request of a user or another tool, such as Renovate, if it sets a scanned version where Candor would. Its
-// text alone is not enough, because it can concern another environment. Anyone can open one from a fork, so forks do not count.
-func (c *check) findExternal(ctx context.Context) error {
-	c.hasSearchedExternal = true
-	pulls, err := c.git.Repository.ListOpenPullRequests(ctx, c.git.Base)
-	if err != nil {
-		return c.git.Explain("list the open pull requests", err)
+func (l *openList) find(number int64) *forge.PullRequest {
+	if i := slices.IndexFunc(l.pulls, func(p *forge.PullRequest) bool { return p.Number == number }); i >= 0 {
+		return l.pulls[i]
 	}
-	compared := 0
-	for _, candidate := range gitops.ExternalCandidates(c.facts()) {
-		for _, pull := range pulls {
-			if compared == maxCompared || !gitops.MayPropose(pull, c.update.Spec.Image, candidate) {
-				continue
-			}
-			compared++
-			isSet, err := c.setsVersion(ctx, pull.Commit, candidate)
-			if forge.IsTemporary(err) { // a branch that stays unreadable must not hold up a fix
-				return c.git.Explain("read pull request "+gitops.URL(pull), err)
-			}
-			if isSet {
-				c.recordOther(candidate, pull.Branch)
-				c.record.External, c.record.NeedsComment = true, true
-				c.record = gitops.ObserveExternal(c.record, pull)
-				c.record.Number, c.record.URL = pull.Number, gitops.URL(pull)
-				return nil // the next step reads the pull request, because a list can omit conflicts
-			}
+	return nil
+}
+
+// update replaces an item with a more recent reading.
+func (l *openList) update(pull *forge.PullRequest) {
+	l.pulls = slices.DeleteFunc(slices.Clone(l.pulls), func(p *forge.PullRequest) bool { return p.Number == pull.Number })
+	if pull.State == forge.Open {
+		l.pulls = append(l.pulls, pull)
+	}
+}
+
+// listOpen sets c.open, once for each check.
+func (c *check) listOpen(ctx context.Context, mayShare bool) error {
+	if c.open != nil {
+		return nil
+	}
+	pulls, isShared, err := c.git.ListOpen(ctx, mayShare)
+	if err == nil {
+		c.open = &openList{pulls, isShared}
+	}
+	return err
+}
+
+// trackOthers updates the record's list of the pull requests from users and other tools, such as Renovate.
+func (c *check) trackOthers(ctx context.Context, mayShare bool) error {
+	if err := c.listOpen(ctx, mayShare); err != nil {
+		return err
+	}
+	if c.pull != nil && c.isExternal() {
+		c.open.update(c.pull)
+	}
+	declined, err := c.findDeclinedOthers(ctx)
+	if err != nil {
+		return err
+	}
+	others, hasChanged := gitops.Track(c.update, c.record.Others, c.open.pulls, c.Clock.Now())
+	c.record.Others, c.hasTrackedOthers = others, true
+	for _, other := range declined {
+		c.record = gitops.DeclineOther(c.update, c.record, other)
+	}
+	if len(others) > 0 {
+		c.record.RepositoryHash = c.git.RepositoryHash
+	}
+	if hasChanged || len(declined) > 0 {
+		c.base.IsUnchanged = false
+	}
+	return nil
+}
+
+// findDeclinedOthers reads the tracked pull requests that the list lacks, and returns those that a user has closed.
+func (c *check) findDeclinedOthers(ctx context.Context) ([]gitops.Other, error) {
+	var declined []gitops.Other
+	for _, other := range c.record.Others {
+		isRecorded := c.isExternal() && other.Number == c.record.Number
+		if !other.IsConfirmed() || isRecorded || c.open.find(other.Number) != nil {
+			continue
+		}
+		pull, err := c.git.Repository.GetPullRequest(ctx, other.Number)
+		if forge.IsNotFound(err) {
+			continue
+		} else if err != nil {
+			return nil, c.git.Explain("read pull request "+other.URL, err)
+		}
+		c.open.update(pull) // the list has only the latest ones
+		switch isByTool, err := c.isClosedByTool(ctx, pull); {
+		case err != nil:
+			return nil, err
+		case pull.State == forge.Closed && !isByTool && slices.Contains(gitops.ListMentions(pull, c.update), other.Version):
+			declined = append(declined, other)
+		}
+	}
+	return declined, nil
+}
+
+func (c *check) isClosedByTool(ctx context.Context, pull *forge.PullRequest) (bool, error) {
+	if pull.State != forge.Closed {
+		return false, nil
+	}
+	var comments []string
+	if gitops.MayBeClosedByDependabot(pull) {
+		var err error
+		if comments, err = c.git.Repository.ListComments(ctx, pull.Number); err != nil {
+			return false, c.git.Explain("read the comments on pull request "+gitops.URL(pull), err)
+		}
+	}
+	return gitops.IsClosedByTool(pull, comments), nil
+}
+
+// confirmOthers records the version that each new or changed pull request sets where Candor would set it.
+func (c *check) confirmOthers(ctx context.Context) error {
+	for other := gitops.FindUnconfirmed(c.facts()); other != nil; other = gitops.FindUnconfirmed(c.facts()) {
+		pull := c.open.find(other.Number)
+		versions := gitops.ListMentions(pull, c.update)
+		if !slices.Contains(versions, other.Version) {
+			versions = append(versions, other.Version)
+		}
+		image, err := c.findVersion(ctx, pull, versions)
+		if err != nil {
+			return err
+		}
+		*other = gitops.WithVersion(*other, image.Tag, image.Digest, c.Clock.Now())
+		other.PlaceHash = ""
+		if image.Tag != "" {
+			other.PlaceHash = gitops.PlaceHash(c.git.RepositoryHash, c.edit.Places[0])
 		}
 	}
 	return nil
 }
 
-// findMention finds the edit only if findExternal could have a result.
-func (c *check) findMention(ctx context.Context) error {
-	pulls, err := c.git.Repository.ListOpenPullRequests(ctx, c.git.Base)
-	if err != nil {
-		return c.git.Explain("list the open pull requests", err)
+// findVersion returns the one of the versions that a pull request sets, with the digest if it pins one. The result can be empty.
+func (c *check) findVersion(ctx context.Context, pull *forge.PullRequest, versions []string) (manifest.Image, error) {
+	image, err := c.guessVersion(ctx, pull.Commit, versions)
+	if forge.IsTemporary(err) { // a branch that stays unreadable must not hold up a fix
+		return image, c.git.Explain("read pull request "+gitops.URL(pull), err)
 	}
-	for _, pull := range pulls {
-		if gitops.MentionsGain(pull, c.update) {
-			return c.search(ctx)
-		}
+	if image.Digest == manifest.UnknownDigest {
+		image.Digest = ""
 	}
-	c.hasSearchedExternal = true
-	return nil
+	return image, nil
 }
 
-// setsVersion reports whether a commit has a candidate's version in all places of the edit.
-func (c *check) setsVersion(ctx context.Context, commit string, candidate *candorv1alpha1.Candidate) (bool, error) {
-	tree, image := c.git.TreeAt(commit), gitops.ScannedImage(c.facts(), candidate)
+func (c *check) guessVersion(ctx context.Context, commit string, versions []string) (manifest.Image, error) {
+	var newDigests []string
+	for _, place := range c.edit.Places {
+		content, err := c.git.TreeAt(commit).Find(ctx, place.File)
+		if err != nil {
+			return manifest.Image{}, err
+		}
+		newDigests = append(newDigests, place.ListNewDigests(content)...)
+	}
+	for _, guess := range gitops.ListGuesses(c.facts(), versions, newDigests) {
+		if isSet, err := c.setsVersion(ctx, commit, guess); err != nil {
+			return manifest.Image{}, err
+		} else if isSet {
+			return guess, nil
+		}
+	}
+	return manifest.Image{}, nil
+}
+
+// setsVersion reports whether a commit has an image's version in all places of the edit.
+func (c *check) setsVersion(ctx context.Context, commit string, image manifest.Image) (bool, error) {
+	tree := c.git.TreeAt(commit)
 	for _, place := range c.edit.Places {
 		content, err := tree.Find(ctx, place.File)
 		if err != nil || !place.IsSetTo(content, image) {
@@ -72,35 +176,93 @@ func (c *check) setsVersion(ctx context.Context, commit string, candidate *cando
 	return true, nil
 }
 
-// compareExternal sets c.fit. A tool can move its pull request to another version.
-func (c *check) compareExternal(ctx context.Context) error {
-	own := gitops.FindCandidate(c.update, c.record.Tag)
-	isSet, err := c.setsVersion(ctx, c.pull.Commit, own)
-	switch {
-	case err != nil:
-		return c.git.Explain("read branch "+c.record.Branch, err)
-	case !isSet:
-		c.fit = gitops.Differs
-	default:
-		c.fit = gitops.Fits
-		mayBeNewTradeOff := gitops.NeedsDraft(own) && c.record.ScanHash != gitops.ScanHash(own)
-		c.record.NeedsComment = c.record.NeedsComment || c.record.Digest != own.Digest || mayBeNewTradeOff
-		c.record.ScanHash = gitops.ScanHash(own)
-		c.record.Commit, c.record.Digest = c.pull.Commit, own.Digest
+// link records the other pull request that is the fix. If Candor was first, even for another ImageUpdate, its own pull request stays.
+func (c *check) link(ctx context.Context) error {
+	fix, candidate := gitops.FindFix(c.facts())
+	pull := c.open.find(fix.Number)
+	if c.record.IsOpen() { // it has a new commit, or its tag has a new image
+		c.record.Commit, c.record.Digest = pull.Commit, candidate.Digest
+		c.record.ScanHash = gitops.ScanHash(candidate)
+		return nil
+	}
+	if gitops.Proposal(c.update) != nil {
+		if isShared, err := c.shareIfHeld(ctx); isShared || err != nil {
+			return err
+		}
+	}
+	c.recordExternal(candidate, pull)
+	c.record = gitops.ObserveExternal(c.update, c.record, pull, false)
+	return nil // the next step reads the pull request, because a list can omit conflicts
+}
+
+func (c *check) recordExternal(candidate *candorv1alpha1.Candidate, pull *forge.PullRequest) {
+	c.recordOther(candidate, pull.Branch)
+	c.record.External = true
+	c.record.Number, c.record.URL, c.record.Commit = pull.Number, gitops.URL(pull), pull.Commit
+}
+
+// observeExternal records the state of the external pull request, or drops it.
+func (c *check) observeExternal(ctx context.Context, pull *forge.PullRequest) (err error) {
+	var isByTool bool
+	if c.record.State != candorv1alpha1.PullRequestDeclined {
+		if isByTool, err = c.isClosedByTool(ctx, pull); err != nil {
+			return err
+		}
+	}
+	c.record = gitops.ObserveExternal(c.update, c.record, pull, isByTool)
+	c.hasTrackedOthers = false // this reading can be more recent than the list
+	if !c.isExternal() {
+		c.record.Others = slices.DeleteFunc(c.record.Others, func(o gitops.Other) bool { return o.Number == pull.Number })
+		c.drop()
+		if c.open != nil {
+			c.open.update(pull)
+		}
 	}
 	return nil
 }
 
-// drop forgets the external pull request. If there is a caveat, it first tries to correct the result that it has posted there.
-func (c *check) drop(ctx context.Context, caveat candorv1alpha1.Caveat) error {
-	if caveat != "" && !c.record.NeedsComment {
-		c.record.Caveat = caveat
-		if err := c.annotate(ctx, &gitops.Result{}); err != nil {
+// findRefusal records an earlier pull request from a user or another tool, if a user has closed or reverted it for the proposed version.
+// Candor may never have seen it open. If Candor has had a pull request for that version too, a closed one was probably its duplicate.
+func (c *check) findRefusal(ctx context.Context, hadOwn bool) error {
+	pulls, err := c.git.ListClosed(ctx)
+	if err != nil {
+		return err
+	}
+	proposal, compared := c.update.Status.Offer(), 0
+	for _, pull := range pulls {
+		isDuplicate := pull.State == forge.Closed && hadOwn
+		if isDuplicate || compared == candorv1alpha1.MaxOtherPullRequests || !slices.Contains(gitops.ListMentions(pull, c.update), proposal.Version()) {
+			continue
+		}
+		compared++
+		isByTool, err := c.isClosedByTool(ctx, pull)
+		if err != nil {
+			return err
+		} else if isByTool {
+			continue
+		}
+		image, err := c.findVersion(ctx, pull, []string{proposal.Version()})
+		if err != nil {
 			return err
 		}
+		if gitops.IsSameDecline(c.update, image, proposal) {
+			c.recordExternal(proposal, pull)
+			c.pull, c.record = pull, gitops.ObserveEnded(c.update, c.record, pull)
+			if pull.State == forge.Merged { // the edit shows that the base branch has the running version again
+				c.pull = nil
+			}
+			return nil
+		}
 	}
+	return nil
+}
+
+// drop forgets that the external pull request was the fix.
+func (c *check) drop() {
 	c.record = gitops.Forget(c.record)
 	c.pull, c.fit = nil, gitops.NotCompared
 	c.base.IsUnchanged = false
-	return nil
+	if c.edit != nil {
+		c.recordBase()
+	}
 }

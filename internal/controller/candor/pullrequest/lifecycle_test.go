@@ -30,6 +30,7 @@ func better(tag string, exploited int32) candorv1alpha1.Candidate {
 func rejected(tag string) candorv1alpha1.Candidate {
 	c := better(tag, 0)
 	c.Verdict, c.Message = candorv1alpha1.VerdictRejected, tag+" adds CVE-2026-9."
+	c.Added = &candorv1alpha1.VulnerabilitySet{Total: 1, Exploited: 1, Top: []candorv1alpha1.Vulnerability{{ID: "CVE-2026-9", Exploited: true}}}
 	return c
 }
 
@@ -37,7 +38,7 @@ func rejected(tag string) candorv1alpha1.Candidate {
 func (f *fixture) judge(u *candorv1alpha1.ImageUpdate, candidates ...candorv1alpha1.Candidate) {
 	f.editStatus(u, func() {
 		u.Status.Candidates = slices.Clone(candidates)
-		u.Status.SetOffer(imageupdate.ChooseFor(u, nil))
+		u.Status.SetOffer(imageupdate.ChooseFor(imageupdate.WithinScope(u, f.policy.Spec.Fixes.Scope), nil))
 	})
 }
 

@@ -15,11 +15,14 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 )
 
@@ -30,9 +33,15 @@ type month struct {
 	random   *rand.Rand
 	update   *candorv1alpha1.ImageUpdate
 	isPinned bool
-	// candidates starts with the newest image. builds counts all published images.
+	// candidates has the registry's images with their verdicts, the newest first. builds counts all published images, and published has the
+	// time of each digest.
 	candidates []candorv1alpha1.Candidate
 	builds     int
+	published  map[string]time.Time
+	minimumAge time.Duration
+	// deployable is the image that was merged last, and sightings has the latest ImageUpdate, which outlasts a rollout by a day.
+	deployable candorv1alpha1.Candidate
+	sightings  []candorv1alpha1.ImageUpdate
 	// inGit is the value in the base branch, and neighbor is the version of the line below it.
 	inCluster, inGit string
 	neighbor         int
@@ -81,7 +90,7 @@ func (m *month) listActions() map[string]func() {
 	if m.inGit != m.inCluster {
 		return map[string]func(){"revert": m.revert, "rollout": m.deploy}
 	}
-	actions := map[string]func(){"new tag": func() { m.publish(fmt.Sprint("1.0.", m.builds+1)) }, "conflict": m.changeNeighbor}
+	actions := map[string]func(){"new tag": func() { m.publish(m.nextTag(2)) }, "conflict": m.changeNeighbor}
 	if m.isPinned {
 		actions["new build"] = func() { m.publish(m.update.Spec.Image.Tag) }
 	}
@@ -91,16 +100,24 @@ func (m *month) listActions() map[string]func() {
 		actions["deleted tag"] = func() { m.candidates = slices.Delete(m.candidates, i, i+1) }
 	}
 	if others := m.listOpen("renovate/"); len(others) > 0 {
-		actions["the tool closes"] = func() { m.git.Close(others[0].Number) }
+		actions["the tool closes"] = func() { m.git.Edit(others[0].Number, autoclose) }
+		actions["the tool moves on"] = func() { m.moveWithTool(others[0]) }
+		actions["closing the tool's"] = func() { m.refuse(others[0]) }
 	} else {
-		actions["the tool is first"] = m.proposeWithTool
+		actions["the tool proposes"] = m.proposeWithTool
+	}
+	for _, p := range m.listOpen("") {
+		if p.Check != "success" {
+			result := []string{"success", "failure"}[m.random.IntN(2)]
+			actions["a check ends"] = func() { m.git.Edit(p.Number, func(p *gitserver.PullRequest) { p.Check = result }) }
+		}
 	}
 	record := ptr.Deref(m.update.Status.PullRequest, gitops.Record{})
-	if record.IsOpen() && record.Caveat == "" {
+	if record.IsOpen() && record.Caveat == "" && nextstep.Of(m.update).State != nextstep.Waiting {
 		actions["merge"] = func() { m.merge(m.git.PullRequests()[record.Number-1]) }
 	}
 	canReopen := m.lastClosed != 0 && m.find(m.valueOf(m.git.PullRequests()[m.lastClosed-1])).Tag != ""
-	if canReopen && !record.LeftAlone && m.update.Status.Offer() != nil {
+	if canReopen && record.Ownership() == candorv1alpha1.OwnPullRequest && len(m.listOpen("renovate/")) == 0 && m.update.Status.Offer() != nil {
 		actions["reopening"] = m.reopen
 	}
 	for _, p := range m.listOpen("candor/") {
@@ -111,17 +128,28 @@ func (m *month) listActions() map[string]func() {
 	return actions
 }
 
+// nextTag returns a new tag that raises the major (0), minor (1) or patch (2) version of the running image.
+func (m *month) nextTag(part int) string {
+	numbers := strings.Split(m.update.Spec.Image.Tag, ".")
+	numbers[part] = fmt.Sprint(m.builds + 1)
+	return strings.Join(numbers, ".")
+}
+
+// publish gives half of the images the build date of a month ago.
 func (m *month) publish(tag string) {
 	m.builds++
-	c := better(tag, m.random.Int32N(4))
+	c := better(tag, max(m.random.Int32N(6)-2, 0))
 	c.Digest = fmt.Sprintf("sha256:%07x%057x", m.builds, 0)
+	claimed := m.clock.Now().Add(-time.Duration(m.random.IntN(2)) * 30 * day)
+	c.BuildDates = &candorv1alpha1.BuildDates{CandidateTime: metav1.NewTime(claimed)}
+	m.published[c.Digest] = m.clock.Now()
 	m.candidates = slices.DeleteFunc(m.candidates, func(other candorv1alpha1.Candidate) bool { return other.Tag == tag })
 	m.candidates = slices.Insert(m.candidates, 0, c)
 }
 
 func (m *month) rescan(c *candorv1alpha1.Candidate) {
 	result := []candorv1alpha1.Candidate{rejected(c.Tag), better(c.Tag, m.random.Int32N(4)), tradeOff(c.Tag, 4)}[m.random.IntN(3)]
-	result.Digest = c.Digest
+	result.Digest, result.BuildDates = c.Digest, c.BuildDates
 	*c = result
 }
 
@@ -134,10 +162,30 @@ func (m *month) changeNeighbor() {
 	}
 }
 
+// chooseWithTool returns a new version, as a tool would that knows neither Candor's scope nor its scans.
+func (m *month) chooseWithTool() (title string, files map[string]string) {
+	m.publish(m.nextTag([]int{0, 1, 1, 2}[m.random.IntN(4)]))
+	if m.random.IntN(3) == 0 {
+		m.rescan(&m.candidates[0])
+	}
+	return "Update web to v" + m.candidates[0].Tag, withNeighbor("web", m.valueFor(m.candidates[0]), m.neighbor)
+}
+
 func (m *month) proposeWithTool() {
-	m.publish(fmt.Sprint("1.0.", m.builds+1))
-	c := m.candidates[0]
-	m.git.Open("renovate/"+c.Tag, "Update web to v"+c.Tag, withNeighbor("web", m.valueFor(c), m.neighbor))
+	title, files := m.chooseWithTool()
+	m.git.Open(fmt.Sprint("renovate/web-", m.builds), title, files)
+}
+
+func (m *month) moveWithTool(p gitserver.PullRequest) {
+	title, files := m.chooseWithTool()
+	m.git.Commit(p.Branch, files)
+	m.git.Edit(p.Number, func(p *gitserver.PullRequest) { p.Title = title })
+}
+
+// refuse closes the tool's pull request.
+func (m *month) refuse(p gitserver.PullRequest) {
+	m.git.Close(p.Number)
+	m.declined.Insert(m.valueOf(p))
 }
 
 func (m *month) commit(p gitserver.PullRequest) {
@@ -176,6 +224,7 @@ func (m *month) reopen() {
 
 func (m *month) merge(p gitserver.PullRequest) {
 	m.inGit, m.lastClosed = m.valueOf(p), 0
+	m.deployable = m.find(m.inGit)
 	m.git.Edit(p.Number, func(p *gitserver.PullRequest) { p.State = "merged" })
 	m.push()
 }
@@ -186,18 +235,52 @@ func (m *month) revert() {
 	m.push()
 }
 
-// deploy leaves only the later tags as candidates.
+// deploy leaves only the later tags as candidates. The tool closes its pull request, whose starting point is gone.
 func (m *month) deploy() {
-	deployed := m.find(m.inGit)
+	deployed := m.deployable
 	m.inCluster, m.update = m.inGit, m.rollOut(m.update, deployed)
-	m.candidates = slices.DeleteFunc(m.candidates, func(c candorv1alpha1.Candidate) bool {
-		return cmp.Or(cmp.Compare(len(c.Tag), len(deployed.Tag)), cmp.Compare(c.Tag, deployed.Tag)) <= 0
+	m.candidates = slices.DeleteFunc(m.candidates, func(c candorv1alpha1.Candidate) bool { return !imageupdate.IsSmallerStep(&deployed, &c) })
+	for _, p := range m.listOpen("renovate/") {
+		m.git.Edit(p.Number, autoclose)
+	}
+	m.search() // before the next image is published
+}
+
+// isInScope reports whether a tag has the running minor version.
+func (m *month) isInScope(tag string) bool {
+	return slices.Equal(strings.Split(tag, ".")[:2], strings.Split(m.update.Spec.Image.Tag, ".")[:2])
+}
+
+// search acts as the imageupdate controller. It scans the tags within the scope, and those that the status asks for.
+func (m *month) search() {
+	u, wanted := m.update, imageupdate.OtherVersions(&m.update.Status)
+	earlier := u.Status.Candidates
+	u.Status.Candidates = slices.DeleteFunc(slices.Clone(m.candidates), func(c candorv1alpha1.Candidate) bool {
+		return !m.isInScope(c.Tag) && !slices.Contains(wanted, c.Tag)
 	})
+	for _, tag := range wanted {
+		if !slices.ContainsFunc(m.candidates, func(c candorv1alpha1.Candidate) bool { return c.Tag == tag }) {
+			u.Status.Candidates = append(u.Status.Candidates, imageupdate.Unpublished(tag))
+		}
+	}
+	u.Status.RegistryCheck = &candorv1alpha1.RegistryCheck{Kind: candorv1alpha1.SearchTags}
+	imageupdate.Sighting{Time: m.clock.Now(), Earlier: earlier, Others: m.sightings}.Record(u)
+	settings := imageupdate.Settings{Rules: &candorv1alpha1.FixRules{MinimumAgeHours: new(int32(m.minimumAge.Hours()))}}
+	settings.ApplyMinimumAge(&u.Status, m.clock.Now())
+	m.judge(u, u.Status.Candidates...)
+	m.sightings = []candorv1alpha1.ImageUpdate{*u.DeepCopy()}
+}
+
+// startChecks acts as the server does for each new commit.
+func (m *month) startChecks() {
+	for _, p := range m.listOpen("") {
+		m.git.Edit(p.Number, func(p *gitserver.PullRequest) { p.Check = cmp.Or(p.Check, "pending") })
+	}
 }
 
 // run lets Candor work through an outage and a crash, and then undisturbed.
 func (m *month) run() {
-	m.judge(m.update, m.candidates...)
+	m.search()
 	status := []int{http.StatusForbidden, http.StatusNotFound, http.StatusBadGateway}[m.random.IntN(3)]
 	writes := m.git.Writes()
 	m.git.Intercept(func(w http.ResponseWriter, _ *http.Request, _ http.Handler) { w.WriteHeader(status) })
@@ -208,10 +291,14 @@ func (m *month) run() {
 	m.steps = m.random.IntN(60)
 	m.reconcile(m.update, poll)
 	m.steps = -1
+	m.startChecks()
+	m.clock.Step(6 * time.Hour) // Candor looks for other pull requests that often
 	for range 4 {
-		m.judge(m.update, m.candidates...)
+		m.search()
 		m.reconcile(m.update, poll)
+		m.startChecks()
 	}
+	m.search()
 }
 
 func (m *month) verify() {
@@ -221,11 +308,13 @@ func (m *month) verify() {
 		isAnothers := m.touched.Has(p.Number) || strings.HasPrefix(p.Branch, "renovate/")
 		m.Expect(isAnothers && gitops.IsClosedBody(p.Body)).To(BeFalse(), "Candor closed another's pull request")
 		m.Expect(strings.HasSuffix(p.Body, "by a bot")).To(Equal(m.appended.Has(p.Number)))
-		m.Expect(sets.New(p.Comments...)).To(HaveLen(len(p.Comments)))
+		m.Expect(slices.Compact(slices.Clone(p.Comments))).To(HaveLen(len(p.Comments)), "Candor repeated a comment")
 	}
+	m.verifyReady()
+	m.verifyComments()
 	best := int32(-1)
 	for _, c := range m.candidates {
-		if c.Verdict.IsGain() && !m.declined.Has(m.valueFor(c)) {
+		if c.Verdict.IsGain() && !m.declined.Has(m.valueFor(c)) && m.isInScope(c.Tag) && !m.mayWait(c) {
 			best = max(best, c.Removed.Exploited)
 		}
 	}
@@ -241,11 +330,10 @@ func (m *month) verify() {
 	own := m.find(m.valueOf(p))
 	m.Expect(p.State).To(Equal("open"))
 	m.Expect(m.declined).NotTo(HaveKey(m.valueOf(p)))
-	isSound := own.Verdict.IsGain() && own.Removed.Exploited == best && m.canMerge(p)
+	isSound := own.Verdict.IsGain() && own.Removed.Exploited >= best && m.canMerge(p)
 	m.Expect(isSound || record.Caveat != "").To(BeTrue(), "Candor recommends a pull request that should not be merged")
 	if strings.HasPrefix(p.Branch, "renovate/") {
 		m.Expect(isSound).To(BeTrue())
-		m.Expect(p.Comments).To(ContainElement(ContainSubstring(own.Digest)))
 		return
 	}
 	for _, other := range m.listOpen("renovate/") {
@@ -268,19 +356,68 @@ func (m *month) verify() {
 	}
 }
 
+// isTooYoung is true for an image that was published within the minimum age, unless it is urgent.
+func (m *month) isTooYoung(c candorv1alpha1.Candidate) bool {
+	return c.Removed.Exploited == 0 && m.clock.Since(m.published[c.Digest]) < m.minimumAge
+}
+
+// mayWait also allows for the time that Candor takes to see an image.
+func (m *month) mayWait(c candorv1alpha1.Candidate) bool {
+	return m.minimumAge > 0 && c.Removed.Exploited == 0 && m.clock.Since(m.published[c.Digest]) < m.minimumAge+day
+}
+
+// verifyReady checks the word on which users and programs merge.
+func (m *month) verifyReady() {
+	step := nextstep.Of(m.update)
+	if step.State != nextstep.Ready {
+		return
+	}
+	p := m.git.PullRequests()[m.update.Status.PullRequest.Number-1]
+	c := m.find(m.valueOf(p))
+	m.Expect(c.Verdict).To(Equal(candorv1alpha1.VerdictBetter), "a withdrawn or worse image is ready to merge")
+	m.Expect(m.isTooYoung(c)).To(BeFalse(), "a young image is ready to merge")
+	m.Expect(p.Check).NotTo(Equal("failure"))
+	m.Expect(c.Tag[:2]).To(Equal(m.update.Spec.Image.Tag[:2]), "another major version is ready to merge")
+}
+
+// verifyComments checks that the latest comment on each of the tool's pull requests is true.
+func (m *month) verifyComments() {
+	record := ptr.Deref(m.update.Status.PullRequest, gitops.Record{})
+	for _, p := range m.listOpen("renovate/") {
+		isLate := record.Wait != nil && gitops.FindOther(record.Others, p.Number) == nil // a waiting proposal looks once a day
+		if isLate || m.inGit != m.inCluster {
+			continue
+		}
+		m.Expect(p.Comments).NotTo(BeEmpty())
+		switch c, latest := m.find(m.valueOf(p)), p.Comments[len(p.Comments)-1]; c.Verdict {
+		case "":
+			m.Expect(latest).To(ContainSubstring("not in the registry"))
+		case candorv1alpha1.VerdictRejected:
+			m.Expect(latest).To(And(HavePrefix("**Warning"), ContainSubstring(c.Digest)))
+			m.Expect(nextstep.Of(m.update).Others).To(ContainElement(HaveField("IsWarning", true)))
+		default:
+			m.Expect(latest).To(And(Not(ContainSubstring("Warning")), ContainSubstring(c.Digest)))
+			m.Expect(strings.Contains(latest, "is a trade-off")).To(Equal(c.Verdict == candorv1alpha1.VerdictTradeOff))
+		}
+	}
+}
+
 func newMonth(t *testing.T, seed uint64) *month {
 	m := &month{
 		fixture: newFixture(t), random: rand.New(rand.NewPCG(seed, 0)), isPinned: seed%4 >= 2, declined: sets.New[string](),
 		touched: sets.New[int64](), committed: sets.New[int64](), appended: sets.New[int64](), readied: sets.New[int64](),
 	}
-	m.edits = newEdits()
+	m.edits, m.published = newEdits(), map[string]time.Time{}
+	if seed%3 == 2 {
+		m.minimumAge = 3 * day
+	}
 	if seed%2 == 1 {
 		m.git = gitserver.StartGitLab(t, files)
 		m.useServer("gitlab", m.git.URL)
 	}
 	m.update = m.addUpdate("shop", "web")
 	m.publish("1.0.0")
-	m.inGit = m.valueFor(m.candidates[0])
+	m.deployable, m.inGit = m.candidates[0], m.valueFor(m.candidates[0])
 	m.push()
 	m.deploy()
 	return m

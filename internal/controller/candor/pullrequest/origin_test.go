@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
@@ -23,6 +24,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/test/fakes/gitopscrds"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 )
@@ -183,6 +185,9 @@ type cost struct{ requests, renderings int }
 
 // countCheck returns the cost of the next check that is due.
 func (f *fixture) countCheck(u *candorv1alpha1.ImageUpdate, reason string) cost {
+	if pr := u.Status.PullRequest; pr.IsOpen() && pr.Caveat == "" && !gitops.IsSettled(*pr) { // the server's checks can still appear
+		f.expect(u, time.Hour, reason)
+	}
 	requests, renderings := f.git.Requests(), f.renderer.Count()
 	f.expect(u, poll, reason)
 	return cost{f.git.Requests() - requests, int(f.renderer.Count() - renderings)}
@@ -206,7 +211,8 @@ func TestAnUnchangedRepositoryIsNotRenderedAgain(t *testing.T) {
 	f.git.Commit("main", map[string]string{"apps/base/kustomization.yaml": "resources:\n- web.yaml\n"})
 	f.expect(u, poll, "PullRequestOpen")
 	f.git.Commit("main", map[string]string{"README.md": "text"})
-	f.Expect(f.countCheck(u, "PullRequestOpen").requests).To(Equal(5), "also the pull request's branch with its commit, and the root directory")
+	f.Expect(f.countCheck(u, "PullRequestOpen").requests).To(Equal(8),
+		"also the pull request's branch with its commit and its two kinds of checks, the root directory, and the other pull requests")
 }
 
 func TestAWaitingPullRequestIsNotRenderedAgain(t *testing.T) {

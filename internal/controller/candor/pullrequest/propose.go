@@ -23,15 +23,15 @@ import (
 
 // propose adopts the pull request for the edit, or opens it.
 func (c *check) propose(ctx context.Context) error {
-	c.hasSearchedReopened = true // the previous pull request was just read
-	c.recordEdit()
-	queue, err := c.readQueue(ctx)
-	if err != nil {
+	if isShared, err := c.shareIfHeld(ctx); isShared || err != nil {
 		return err
 	}
-	if holder := queue.FindHolder(c.update, c.record.PlaceHash); holder != nil {
-		return c.share(ctx, holder)
+	if c.open == nil || c.open.isShared { // another tool may just have opened one
+		c.open = nil
+		return c.trackOthers(ctx, false)
 	}
+	c.hasSearchedReopened = true // the previous pull request was just read
+	c.recordEdit()
 	if err := c.checkOtherBranches(ctx); err != nil {
 		return err
 	}
@@ -53,10 +53,13 @@ func (c *check) propose(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := c.findExternal(ctx); err != nil || c.isExternal() {
+	if err := c.findRefusal(ctx, pull != nil); err != nil || c.isExternal() {
 		return err
 	}
-	return c.open(ctx, head)
+	if wait := gitops.AwaitVerdicts(c.facts()); wait != nil {
+		return wait
+	}
+	return c.openPullRequest(ctx, head)
 }
 
 func (c *check) title(ctx context.Context) (string, error) {
@@ -70,15 +73,15 @@ func (c *check) title(ctx context.Context) (string, error) {
 	if err := cmp.Or(rootErr, err); err != nil {
 		return "", c.git.Explain("read branch "+c.git.Base, err)
 	}
-	title := gitops.Title(c.update) + gitops.Environment(c.edit.Result, root, siblings, c.Cluster)
-	return fault.OneLine(gitops.WithPrefix(title, c.settings.Rules), forge.MaxTitle), nil
+	title := gitops.WithPrefix(gitops.Title(c.update), c.settings.Rules)
+	return fault.OneLine(gitops.JoinTitle(title, gitops.Environment(c.edit.Result, root, siblings, c.Cluster)), forge.MaxTitle), nil
 }
 
 func (c *check) body(ctx context.Context, found manifest.Result) string {
 	return gitops.Body(gitops.Description{
 		Update: c.update, Origin: c.git.Target.Origin, Edit: found, OmitVulnerabilities: c.git.Target.Repo.OmitVulnerabilities,
 		Base: c.git.Base, Cluster: c.Cluster, Owner: c.owner(), Page: c.Page, Workloads: c.listWorkloads(ctx),
-		Explanation: c.readExplanation(ctx),
+		Explanation: c.readExplanation(ctx), Others: c.record.Others,
 	})
 }
 

@@ -7,6 +7,8 @@ import (
 	"context"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
@@ -20,13 +22,36 @@ func (c *check) isOwn() bool { return c.record.Ownership() == candorv1alpha1.Own
 
 func (c *check) isExternal() bool { return c.record.Ownership() == candorv1alpha1.ExternalPullRequest }
 
-// refresh reads the state of the recorded pull request.
+// refresh reads the state of the recorded pull request. An idle check takes it from the list of open pull requests, which it needs anyway.
 func (c *check) refresh(ctx context.Context) error {
+	isIdle := c.base.IsIdle && gitops.Condition(c.update).Status == metav1.ConditionTrue && c.record.State == candorv1alpha1.PullRequestOpen
+	needsConflicts := c.isExternal() && !gitops.IsSettled(c.record) // GitHub's list omits them
+	if !isIdle || needsConflicts {
+		return c.readPull(ctx)
+	}
+	if err := c.listOpen(ctx, true); err != nil {
+		return err
+	}
+	pull := c.open.find(c.record.Number)
+	isDoubtful := pull != nil && c.isOwn() && !gitops.IsAsRecorded(c.record, pull) // the list can be older than Candor's last edit
+	if pull == nil || isDoubtful {
+		return c.readPull(ctx)
+	}
+	c.isPullListed = true
+	return c.observe(ctx, pull)
+}
+
+// readPull requests the recorded pull request.
+func (c *check) readPull(ctx context.Context) error {
+	c.isPullListed = false
 	if c.record.Number == 0 {
 		return c.find(ctx)
 	}
 	pull, err := c.git.Repository.GetPullRequest(ctx, c.record.Number)
-	if forge.IsNotFound(err) { // the base branch is readable, so a user has deleted the pull request
+	if forge.IsNotFound(err) && c.isExternal() {
+		c.drop()
+		return nil
+	} else if forge.IsNotFound(err) { // the base branch is readable, so a user has deleted the pull request
 		pull = &forge.PullRequest{Number: c.record.Number, URL: c.record.URL, State: forge.Closed}
 	} else if err != nil {
 		return c.git.Explain("read the pull request", err)
@@ -59,9 +84,8 @@ func (c *check) readBranch(ctx context.Context) (forge.Commit, error) {
 func (c *check) observe(ctx context.Context, pull *forge.PullRequest) error {
 	switch {
 	case c.isExternal():
-		c.record = gitops.ObserveExternal(c.record, pull)
-		if c.record.State == "" {
-			return c.drop(ctx, "")
+		if err := c.observeExternal(ctx, pull); err != nil || !c.isExternal() {
+			return err
 		}
 	case pull.State != forge.Open:
 		c.record = gitops.ObserveEnded(c.update, c.record, pull)
@@ -113,24 +137,38 @@ func (c *check) storeDeclines(ctx context.Context) error {
 // recordOther starts the record of a pull request that this ImageUpdate does not manage.
 func (c *check) recordOther(candidate *candorv1alpha1.Candidate, branch string) {
 	const maxBranch = 253
-	c.recordEdit()
-	c.record.Tag, c.record.Digest = candidate.Version(), candidate.Digest
+	c.startRecord(candidate)
 	c.record.Branch = fault.OneLine(branch, maxBranch)
-	c.record.Diff = ""
 	c.record.LeftAlone = true
 }
 
 // recordEdit starts the record of a pull request for the edit.
 func (c *check) recordEdit() {
-	proposal, place := c.update.Status.Offer(), c.edit.Places[0]
-	c.pull, c.fit = nil, gitops.NotCompared
-	c.record = gitops.Forget(c.record)
-	c.record.Tag, c.record.Digest = proposal.Version(), proposal.Digest
-	c.record.ScanHash = gitops.ScanHash(proposal)
-	c.record.Branch = c.branchPrefix() + gitops.ChangeName(c.git.Base, place, c.edit.Image)
-	c.record.PlaceHash = gitops.PlaceHash(c.git.RepositoryHash, place)
+	c.startRecord(c.update.Status.Offer())
+	c.record.Branch = c.branchPrefix() + gitops.ChangeName(c.git.Base, c.edit.Places[0], c.edit.Image)
 	c.record.Diff = gitops.Diff(c.edit.Result)
+}
+
+func (c *check) startRecord(candidate *candorv1alpha1.Candidate) {
+	c.pull, c.fit, c.hasReadChecks = nil, gitops.NotCompared, false
+	c.record = gitops.Forget(c.record)
+	c.record.Tag, c.record.Digest = candidate.Version(), candidate.Digest
+	c.record.ScanHash = gitops.ScanHash(candidate)
+	c.record.PlaceHash = gitops.PlaceHash(c.git.RepositoryHash, c.edit.Places[0])
 	c.recordBase()
+}
+
+// readChecks keeps the previous results if the server cannot answer for this commit.
+func (c *check) readChecks(ctx context.Context) error {
+	c.hasReadChecks = true
+	checks, err := c.git.Repository.GetChecks(ctx, c.pull)
+	if forge.IsTemporary(err) {
+		return c.git.Explain("read the checks of the pull request", err)
+	}
+	if err == nil {
+		c.record.Checks = gitops.ObserveChecks(c.facts(), checks)
+	}
+	return nil
 }
 
 // recordBase records where Candor has searched.

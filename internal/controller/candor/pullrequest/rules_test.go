@@ -62,7 +62,7 @@ func TestRulesAndOtherPullRequestsOnGitHubAndGitLab(t *testing.T) {
 		f.Expect(f.countCheck(u, "PullRequestOpen")).To(Equal(cost{requests: 2}))
 		f.Expect(f.attempts()).To(BeEmpty())
 
-		f.git.Close(1)
+		f.git.Edit(1, autoclose)
 		f.expect(u, poll, "PullRequestOpen")
 		f.Expect(f.git.PullRequests()[3]).To(And(
 			HaveField("Title", "fix(deps): update web to 1.0.5"), HaveField("Labels", []string{"security", "area/web shop"}),
@@ -85,6 +85,7 @@ func TestRulesAndOtherPullRequestsOnGitea(t *testing.T) {
 	u := f.addUpdate("shop", "web")
 	f.Expect(f.expect(u, 0, "PullRequestOpen")).To(MatchRegexp(`/pulls/1 is open.*other changes\.$`))
 
+	repository.Edit(1, "Bump web from 1.0.0 to 1.0.5 - autoclosed", "")
 	repository.Close(1)
 	f.Expect(f.expect(u, poll, "PullRequestOpen")).To(ContainSubstring(`"area/web shop" does not exist`))
 	f.expectSignOff(repository.Head(u.Status.PullRequest.Branch))

@@ -15,6 +15,21 @@ import (
 // reservedRecheck is the time until an ImageUpdate looks again for the pull request that another one is opening.
 const reservedRecheck = 10 * time.Second
 
+// shareIfHeld calls share if another ImageUpdate has a pull request for the edit's value.
+func (c *check) shareIfHeld(ctx context.Context) (bool, error) {
+	queue, err := c.readQueue(ctx)
+	if err != nil {
+		return false, err
+	}
+	holder := queue.FindHolder(c.update, gitops.PlaceHash(c.git.RepositoryHash, c.edit.Places[0]))
+	if holder == nil {
+		return false, nil
+	}
+	c.hasSearchedReopened = true
+	c.recordEdit()
+	return true, c.share(ctx, holder)
+}
+
 // share records the holder's pull request, if it has the edit for one of the candidates. Otherwise, it returns a fault.
 func (c *check) share(ctx context.Context, holder *candorv1alpha1.ImageUpdate) error {
 	pr := holder.Status.PullRequest

@@ -63,8 +63,8 @@ func (c *check) replace(ctx context.Context, cause string) error {
 	return err
 }
 
-// open charges the budgets and opens the pull request. head is the latest commit of its branch, or empty if there is no branch yet.
-func (c *check) open(ctx context.Context, head string) error {
+// openPullRequest charges the budgets and opens the pull request. head is the latest commit of its branch, or empty if there is no branch yet.
+func (c *check) openPullRequest(ctx context.Context, head string) error {
 	title, err := c.title(ctx)
 	if err != nil {
 		return err
@@ -142,8 +142,8 @@ func (c *check) confirmOwn(ctx context.Context) (bool, error) {
 	if err := c.confirm(ctx); err != nil {
 		return false, err
 	}
-	if c.edit != nil {
-		if err := c.refresh(ctx); err != nil {
+	if c.edit != nil || c.isPullListed {
+		if err := c.readPull(ctx); err != nil {
 			return false, err
 		}
 	}

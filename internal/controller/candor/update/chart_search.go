@@ -138,7 +138,7 @@ func storeChartSearch(p *progress, s chartSearch, next chartupdate.State, now ti
 
 // describeVersions names the first version that Candor cannot compare, if there is one.
 func describeVersions(found *chartupdate.Result, settings *imageupdate.Settings) (status metav1.ConditionStatus, reason, message string) {
-	if i := slices.IndexFunc(found.Candidates, func(c chartupdate.Candidate) bool { return c.Reason != "" }); i >= 0 {
+	if i := slices.IndexFunc(found.Candidates, func(c chartupdate.Candidate) bool { return c.Reason != "" && !c.IsOther }); i >= 0 {
 		return metav1.ConditionFalse, found.Candidates[i].Reason, found.Candidates[i].Message
 	}
 	message = fmt.Sprintf("Chart %s %s sets the image, and has %s within the scope %s.", found.Name, found.CurrentVersion,
@@ -184,6 +184,7 @@ func (r *Reconciler) findChart(
 		q.Deployed = render.Chart{Name: o.Release.Chart.Name, Version: cmp.Or(o.Release.Chart.Deployed, o.Release.Chart.Version)}
 	}
 	q.Namespace, q.Image, q.Containers, q.Scope = u.Namespace, u.Spec.Image, deployment.Containers, settings.Scope
+	q.Others = imageupdate.OtherVersions(&u.Status)
 	q.Kept = settings.KeptVersion(&u.Status)
 	q.Retry = u.Annotations[candorv1alpha1.AnnotationRetry]
 	last := u.Status.RegistryCheck

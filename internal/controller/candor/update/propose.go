@@ -26,8 +26,8 @@ func (r *Reconciler) propose(ctx context.Context, p *progress) error {
 		if err != nil {
 			return err
 		}
-		u.Status.SetOffer(imageupdate.ChooseFor(u, others))
-		result, err := r.describeSearch(ctx, u)
+		u.Status.SetOffer(imageupdate.ChooseFor(imageupdate.WithinScope(u, p.settings.Scope), others))
+		result, err := r.describeSearch(ctx, imageupdate.WithinScope(u, p.settings.Scope))
 		if err != nil {
 			return err
 		}

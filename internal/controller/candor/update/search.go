@@ -116,7 +116,7 @@ func searchInputs(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings)
 			fields = append(fields, image.Repository)
 		}
 	}
-	return imageupdate.Hash(fields...)
+	return imageupdate.Hash(append(fields, imageupdate.OtherInputs(&u.Status)...)...)
 }
 
 // isSearchDue reports whether the most recent search for candidates has expired, or had other settings.

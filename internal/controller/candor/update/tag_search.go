@@ -49,10 +49,16 @@ func (r *Reconciler) searchRegistry(ctx context.Context, p *progress) error {
 		} else {
 			found, err = findRebuild(ctx, repository, u, now)
 		}
-		return err
+		if err != nil {
+			return err
+		}
+		return addOtherTags(ctx, repository, u, &found)
 	})
 	if err == nil {
 		err = r.addCompanions(ctx, p, &found)
+	}
+	for _, tag := range found.unpublished {
+		found.candidates = append(found.candidates, imageupdate.Unpublished(tag))
 	}
 	condition := metav1.Condition{Type: candorv1alpha1.ConditionRegistryAvailable}
 	var next time.Time
@@ -83,6 +89,8 @@ func (r *Reconciler) searchRegistry(ctx context.Context, p *progress) error {
 // search is the result of a search in the registry.
 type search struct {
 	candidates []candorv1alpha1.Candidate
+	// unpublished lists the tags that another pull request sets, and that the registry does not have.
+	unpublished []string
 	// message describes the repository's tags.
 	message string
 	// listed is the time when the registry listed the tags, possibly for another ImageUpdate.
@@ -156,11 +164,33 @@ func resolveCandidates(
 			continue
 		}
 		seen.Insert(digest)
-		if i := slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Tag == tag && c.Digest == digest }); i >= 0 {
-			candidates = append(candidates, u.Status.Candidates[i])
-			continue
-		}
-		candidates = append(candidates, candorv1alpha1.Candidate{Tag: tag, Digest: digest})
+		candidates = append(candidates, candidateFor(u, tag, digest))
 	}
 	return candidates, nil
+}
+
+func candidateFor(u *candorv1alpha1.ImageUpdate, tag, digest string) candorv1alpha1.Candidate {
+	if i := slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Tag == tag && c.Digest == digest }); i >= 0 {
+		return u.Status.Candidates[i]
+	}
+	return candorv1alpha1.Candidate{Tag: tag, Digest: digest}
+}
+
+// addOtherTags adds the tags that other pull requests set, whatever the scope. They come only from the image's own repository.
+func addOtherTags(ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, found *search) error {
+	for _, tag := range imageupdate.OtherVersions(&u.Status) {
+		isFound := slices.ContainsFunc(found.candidates, func(c candorv1alpha1.Candidate) bool { return c.Tag == tag })
+		if isFound || imageupdate.ParseNewer(u, tag) != tag { // the search has covered the running tag
+			continue
+		}
+		switch digest, err := repository.Resolve(ctx, tag); {
+		case err != nil:
+			return err
+		case digest == "":
+			found.unpublished = append(found.unpublished, tag)
+		case digest != u.Spec.Image.Digest:
+			found.candidates = append(found.candidates, candidateFor(u, tag, digest))
+		}
+	}
+	return nil
 }

@@ -1,0 +1,50 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package pullrequest
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/fakes/gitserver"
+)
+
+func (f *fixture) setCheck(state string) {
+	f.git.Edit(1, func(p *gitserver.PullRequest) { p.Check = state })
+}
+
+func TestAFailedCheckIsACaveatUntilItPasses(t *testing.T) {
+	for _, isExternalOnGitLab := range []bool{false, true} {
+		f := newFixture(t)
+		if isExternalOnGitLab {
+			f.git = gitserver.StartGitLab(t, files)
+			f.useServer("gitlab", f.git.URL)
+			f.openExternal("1.0.5")
+		}
+		u := f.openFor(better("1.0.5", 0))
+		writes := f.git.Writes()
+		f.setCheck("pending")
+		f.expect(u, day, "PullRequestOpen")
+		f.setCheck("failure")
+		f.Expect(f.expect(u, day, "PullRequestOpen")).To(ContainSubstring("A check has failed"))
+		f.Expect(u.Status.PullRequest.Caveat).To(Equal(candorv1alpha1.CaveatChecksFailed))
+		f.Expect(f.countCheck(u, "PullRequestOpen").renderings).To(BeZero())
+		f.setCheck("success")
+		f.expect(u, time.Hour, "PullRequestOpen")
+		f.Expect(u.Status.PullRequest.Caveat).To(BeEmpty())
+		f.Expect(f.countCheck(u, "PullRequestOpen")).To(Equal(cost{requests: 2}))
+		f.Expect(f.git.Writes()).To(Equal(writes))
+	}
+}
+
+func TestATokenNeedsNoPermissionForChecks(t *testing.T) {
+	f := newFixture(t)
+	f.git.HidesChecks = true
+	u := f.openFor(better("1.0.5", 0))
+	f.Expect(f.countCheck(u, "PullRequestOpen")).To(Equal(cost{requests: 2}))
+	f.Expect(u.Status.PullRequest.Caveat).To(BeEmpty())
+}

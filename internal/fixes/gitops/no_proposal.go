@@ -1,0 +1,65 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package gitops
+
+import (
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+)
+
+// searchesOthers reports whether Candor looks for other pull requests although it has no proposal. They can set a version that is outside
+// the policy's scope, or that Candor has rejected.
+func (f Facts) searchesOthers() bool {
+	kind := imageupdate.KindOf(f.Update)
+	canHaveCandidates := kind == candorv1alpha1.SearchTags || kind == candorv1alpha1.SearchChart
+	return f.WantsOthers() && (canHaveCandidates || f.hasOthers())
+}
+
+// followsMerge reports whether an external pull request that was the fix awaits its rollout, and can still be reverted.
+func (f Facts) followsMerge() bool {
+	return f.isExternal() && f.Record.State == candorv1alpha1.PullRequestMerged && f.own() != nil
+}
+
+// nextWithoutProposal is for a record without an open pull request.
+func (f Facts) nextWithoutProposal() Step {
+	canLink := f.hasFix() && f.Record.State != candorv1alpha1.PullRequestPaused
+	needsEdit := f.followsCompanions() || f.followsMerge() || canLink
+	step := f.reportRecord()
+	switch {
+	case needsEdit && f.Edit == nil && !f.Base.IsUnchanged && f.Base.Refusal == nil && Subject(f.Update) != nil:
+		return Step{Action: FindEdit}
+	case f.hasEdit() && f.followsMerge() && f.isReverted():
+		return Step{Action: Decline}
+	case f.hasEdit() && canLink:
+		return Step{Action: Link}
+	case needsEdit, f.hasOthers():
+		return f.report(step.Result.Reason, step.Result.Message)
+	default:
+		step.Result.Recheck = max(f.PollInterval, idleSearchInterval)
+		return step
+	}
+}
+
+// reportMerge is for a pull request whose merge this check has found.
+func (f Facts) reportMerge() Step {
+	step := f.reportRecord()
+	step.Result.Recheck = f.PollInterval
+	return step
+}
+
+// Fail returns the result of a check that a fault has ended. A search for other pull requests alone does not make the condition report
+// the fault, because Candor may have no pull request to open for that image in any case.
+func Fail(f Facts, failure *fault.Fault) *Result {
+	if f.Record.IsOpen() || f.proposal() != nil || f.followsCompanions() {
+		return ResultOf(failure)
+	}
+	result := f.reportRecord().Result
+	result.IsProvisional = true
+	result.Recheck = max(failure.After, f.PollInterval)
+	if !f.hasOthers() && !f.followsMerge() {
+		result.Recheck = max(result.Recheck, idleSearchInterval)
+	}
+	return result
+}

@@ -1,0 +1,241 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package gitops
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+)
+
+const notChecked = "Candor has not checked its other changes."
+
+// VerdictComment is what Candor has to say on another tool's pull request.
+type VerdictComment struct {
+	Text string
+	// Version and Hash are the values for an Other's CommentedVersion and CommentHash.
+	Version, Hash string
+
+	// scanMarkers identify a comment about the same images and verdict, from any namespace, cluster or version of Candor.
+	scanMarkers []string
+	// previous is the Hash of the comment that this one corrects. It can be empty.
+	previous string
+}
+
+func verdictMarker(hash string) string { return "<!-- candor verdict " + hash + " -->" }
+
+// IsAmong reports whether a pull request already has the comment. comments starts with the oldest.
+func (v *VerdictComment) IsAmong(comments []string) bool {
+	for _, comment := range slices.Backward(comments) {
+		has := func(marker string) bool { return strings.Contains(comment, marker) }
+		switch {
+		case has(verdictMarker(v.Hash)), v.previous == "" && slices.ContainsFunc(v.scanMarkers, has):
+			return true
+		case v.previous != "" && has(verdictMarker(v.previous)): // a verdict can return, so an older comment does not count
+			return false
+		}
+	}
+	return false
+}
+
+// CommentFor returns the comment that another pull request lacks, or nil. d has the settings for the text.
+func CommentFor(f Facts, other *Other, d Description) *VerdictComment {
+	var v *VerdictComment
+	switch c := imageupdate.VerdictOn(f.Update, other); {
+	case c == nil && f.hasOutlivedComment(other):
+		v = &VerdictComment{
+			Text: "**This pull request no longer sets the image that Candor scanned.** Candor has no verdict on what it sets now.\n\n",
+			Hash: Hash("retracted", other.CommentHash),
+		}
+	case c == nil:
+		return nil
+	case imageupdate.IsRefused(c):
+		v = f.warn(c, d)
+	case !isJudged(f.Update), f.Record.State == candorv1alpha1.PullRequestMerged: // the text depends on Candor's own proposal
+		return nil
+	default:
+		v = f.recommend(other, c, d)
+	}
+	if v.Hash == other.CommentHash {
+		return nil
+	}
+	v.previous = other.CommentHash
+	if v.previous != "" {
+		v.Text += "This comment replaces Candor's earlier comments about this image.\n\n"
+	}
+	if len(v.scanMarkers) > 0 {
+		v.Text += v.scanMarkers[0] + "\n"
+	}
+	v.Text += verdictMarker(v.Hash)
+	return v
+}
+
+// hasOutlivedComment reports whether a pull request has moved on from the image in Candor's comment, and no new verdict is about to follow.
+func (f Facts) hasOutlivedComment(other *Other) bool {
+	version, digest, _ := strings.Cut(other.CommentedVersion, "@")
+	c := imageupdate.FindVersion(f.Update, other.Version)
+	switch {
+	case other.CommentedVersion == "" || f.timeForVerdict(other) > 0:
+		return false
+	case other.Version != version:
+		return true
+	case c == nil || c.Verdict == "":
+		return false
+	default:
+		return c.Digest != digest || imageupdate.PinsOtherImage(other, c)
+	}
+}
+
+// newVerdictComment returns a comment without a text. Its Hash changes with the images, their verdict, the serious vulnerabilities that
+// they add, and the given facts.
+func (f Facts) newVerdictComment(c *candorv1alpha1.Candidate, facts ...any) *VerdictComment {
+	digests := sets.New[string]()
+	for _, change := range imageupdate.Changes(f.Update.Spec.Image, *c) {
+		digests.Insert(change.To.Digest)
+	}
+	scan := Hash(sets.List(digests), c.Verdict)
+	if len(digests) == 0 || imageupdate.IsUnpublished(c) {
+		scan = Hash(c.Version(), c.Verdict)
+	}
+	added := ptr.Deref(c.Added, candorv1alpha1.VulnerabilitySet{})
+	return &VerdictComment{
+		Version: c.Version() + "@" + c.Digest, scanMarkers: []string{"<!-- candor scan " + scan + " -->"},
+		Hash: Hash(c.Version(), scan, added.Exploited, added.BySeverity.Critical, added.BySeverity.High, facts),
+	}
+}
+
+// about returns a Description whose offer is c, whatever its verdict.
+func (d Description) about(c *candorv1alpha1.Candidate) Description {
+	u := *d.Update
+	u.Status.SetOffer(c)
+	d.Update = &u
+	return d
+}
+
+func (f Facts) recommend(other *Other, c *candorv1alpha1.Candidate, d Description) *VerdictComment {
+	standing, rival := f.describeStanding(other, c)
+	v := f.newVerdictComment(c, rival)
+	var b strings.Builder
+	d = d.about(c)
+	d.writeSummary(&b)
+	fmt.Fprintf(&b, "This pull request sets that version. %s\n\n", notChecked)
+	if standing != "" {
+		b.WriteString(standing + "\n\n")
+	}
+	d.writeScanned(&b)
+	d.writeNotCompared(&b)
+	d.writeVulnerabilities(&b)
+	d.writeLimits(&b)
+	v.Text = b.String()
+	return v
+}
+
+// describeStanding says how another pull request relates to Candor's own. rival is the version that Candor recommends instead of one with
+// the same major version, or empty.
+func (f Facts) describeStanding(other *Other, c *candorv1alpha1.Candidate) (text, rival string) {
+	own, isOwnOpen := f.proposal(), f.hasOpenFromCandor()
+	if own != nil && f.Record.Declines(own) {
+		own = nil
+	}
+	var name string
+	switch {
+	case isOwnOpen:
+		name, rival = "Candor's pull request "+f.Record.URL+" for "+code(f.Record.Tag), f.Record.Tag
+	case own != nil:
+		name, rival = "Candor's proposal "+code(own.Version()), own.Version()
+	}
+	superseding, _ := f.findSupersedingFix()
+	switch {
+	case imageupdate.IsOtherMajor(f.Update, c.Version()) && name != "":
+		return "It changes the major version. " + name + " keeps the running one.", ""
+	case imageupdate.IsOtherMajor(f.Update, c.Version()):
+		return "It changes the major version, so read the release notes.", ""
+	case imageupdate.NeedsNewCRDs(f.Update, c.Tag):
+		return "**This version must be deployed together with its CRDs.** Check that the pull request updates them.", ""
+	case f.Record.Declines(c):
+		return "**A user has closed or reverted an earlier pull request for this version**, so Candor does not recommend it.", ""
+	case f.isOutdone(c):
+		return "**" + name + " " + describeAdvantage(own, c) + ".** Merge that update instead.", rival
+	case isOwnOpen && superseding != other:
+		return "**" + name + " was there first, and changes the same value.** Merge that one, or close it to choose this one.", rival
+	}
+	if smaller := f.findSmallerStep(c); smaller != nil {
+		return code(smaller.Version()) + " is a smaller update that removes as many vulnerabilities.", ""
+	}
+	return "", ""
+}
+
+func (f Facts) hasOpenFromCandor() bool {
+	if f.Record.Ownership() == candorv1alpha1.FollowedPullRequest {
+		return f.proposal() != nil
+	}
+	return f.Record.IsOpen() && !f.isExternal()
+}
+
+// findSmallerStep returns an earlier version that does as much as c, or nil.
+func (f Facts) findSmallerStep(c *candorv1alpha1.Candidate) *candorv1alpha1.Candidate {
+	for _, smaller := range listCandidates(f.Update) {
+		isUsable := smaller.Verdict == candorv1alpha1.VerdictBetter && !f.Record.Declines(smaller) && imageupdate.IsSmallerStep(smaller, c)
+		if isUsable && !imageupdate.Supersedes(c, smaller) && smaller.Removed.Total >= c.Removed.Total {
+			return smaller
+		}
+	}
+	return nil
+}
+
+// warn leads with what a rejected version adds.
+func (f Facts) warn(c *candorv1alpha1.Candidate, d Description) *VerdictComment {
+	v := f.newVerdictComment(c)
+	var b strings.Builder
+	d = d.about(c)
+	switch {
+	case imageupdate.IsUnpublished(c):
+		fmt.Fprintf(&b, "**Warning: %s is not in the registry.** Publishers sometimes delete a faulty or malicious release. "+
+			"Do not merge this pull request.\n\n", d.nameOffer())
+		v.Text = b.String()
+		return v
+	case !isEmpty(c.Added):
+		fmt.Fprintf(&b, "**Warning: %s adds %s.** It removes %s, so Candor has rejected it.\n", d.nameOffer(), d.count(c.Added), d.count(c.Removed))
+		d.writeSet(&b, "Added", c.Added)
+		b.WriteString("\n### Change\n\n")
+	case c.Removed != nil && c.Removed.Total == 0:
+		fmt.Fprintf(&b, "**%s removes none of the open vulnerabilities, and adds none.** Candor does not count it as a fix.\n\n", d.nameOffer())
+	case !imageupdate.IsHarmful(c): // a chart without other images
+		fmt.Fprintf(&b, "**%s is no fix.** %s\n\n", d.nameOffer(), code(c.Message))
+	default: // the message names no vulnerability, because there was no comparison
+		fmt.Fprintf(&b, "**Warning: %s is rejected.** %s\n\n", d.nameOffer(), code(c.Message))
+	}
+	fmt.Fprintf(&b, "This pull request sets that version. %s\n\n", notChecked)
+	d.writeScanned(&b)
+	d.writeSet(&b, "Removed", c.Removed)
+	if c.Removed != nil {
+		d.writeLimits(&b)
+	} else {
+		b.WriteString("\n")
+	}
+	v.Text = b.String()
+	v.scanMarkers = append(v.scanMarkers, caveatMarker(candorv1alpha1.CaveatRejected)) // from version 0.7.0
+	return v
+}
+
+func (d Description) writeScanned(b *strings.Builder) {
+	for _, change := range imageupdate.Changes(d.Update.Spec.Image, *d.Update.Status.Offer()) {
+		fmt.Fprintf(b, "- %s, compared with %s\n", code(imageupdate.Reference(change.To)), code(imageupdate.DescribeImage(change.From)))
+	}
+}
+
+// writeOthers names the other pull requests that change the same value.
+func (d Description) writeOthers(b *strings.Builder) {
+	for _, other := range d.Others {
+		if other.IsConfirmed() {
+			fmt.Fprintf(b, "\nPull request %s changes the same value, to %s. Merge only one of the two.\n", other.URL, code(other.Version))
+		}
+	}
+}

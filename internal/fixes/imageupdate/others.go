@@ -1,0 +1,262 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/Masterminds/semver/v3"
+	"k8s.io/utils/ptr"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// MaxOtherVersions is the maximum number of candidates that other pull requests add to those of the search.
+const MaxOtherVersions = 3
+
+// NoDigest is the digest of a candidate that has no image.
+const NoDigest = "none"
+
+// listOthers returns the pull requests from users and other tools.
+func listOthers(status *candorv1alpha1.ImageUpdateStatus) []candorv1alpha1.OtherPullRequest {
+	return ptr.Deref(status.PullRequest, candorv1alpha1.PullRequestStatus{}).Others
+}
+
+// OtherVersions returns the versions that are candidates because another pull request sets them. A merged one stays until its rollout.
+func OtherVersions(status *candorv1alpha1.ImageUpdateStatus) []string {
+	var versions []string
+	add := func(version string) {
+		if version != "" && len(versions) < MaxOtherVersions && !slices.Contains(versions, version) {
+			versions = append(versions, version)
+		}
+	}
+	if status.PullRequest.Ownership() == candorv1alpha1.ExternalPullRequest {
+		add(PinnedTag(status))
+	}
+	for _, isConfirmed := range []bool{true, false} {
+		for _, other := range listOthers(status) {
+			if other.IsConfirmed() == isConfirmed {
+				add(other.Version)
+			}
+		}
+	}
+	return versions
+}
+
+// OtherInputs returns the facts about other pull requests whose change makes a search for candidates due.
+func OtherInputs(status *candorv1alpha1.ImageUpdateStatus) []string {
+	inputs := OtherVersions(status)
+	for _, other := range listOthers(status) {
+		if other.Digest != "" {
+			inputs = append(inputs, other.Digest)
+		}
+	}
+	slices.Sort(inputs)
+	return inputs
+}
+
+// Unpublished returns the candidate for a tag that another pull request sets, and that the registry does not have.
+func Unpublished(tag string) candorv1alpha1.Candidate {
+	return candorv1alpha1.Candidate{
+		Tag: tag, Digest: NoDigest, Verdict: candorv1alpha1.VerdictRejected, Message: "The registry does not have the tag " + tag + ".",
+	}
+}
+
+// IsUnpublished reports whether c is a result of Unpublished.
+func IsUnpublished(c *candorv1alpha1.Candidate) bool { return c.Chart == nil && c.Digest == NoDigest }
+
+// RunningChart returns the name and the version of the chart that sets u's image. Both are empty if they are unknown.
+func RunningChart(u *candorv1alpha1.ImageUpdate) (name, version string) {
+	if chart := ReleaseOf(u); chart != nil {
+		return chart.Name, chart.CurrentVersion
+	}
+	if origin := u.Status.Origin; origin != nil && KindOf(u) == candorv1alpha1.SearchChart {
+		return origin.Chart, origin.ChartVersion
+	}
+	return "", ""
+}
+
+// ParseNewer returns a word from a pull request's text as a tag or chart version that follows the running one, or an empty string.
+// Renovate adds a leading "v" in titles.
+func ParseNewer(u *candorv1alpha1.ImageUpdate, word string) string {
+	const maxVersion = 128
+	if len(word) >= maxVersion {
+		return ""
+	}
+	bare := strings.TrimPrefix(word, "v")
+	if name, running := RunningChart(u); name != "" {
+		if !isNewerChart(bare, running) {
+			return ""
+		} else if strings.HasPrefix(running, "v") {
+			return "v" + bare
+		}
+		return bare
+	}
+	for _, tag := range []string{word, bare, "v" + bare} {
+		if isNewerTag(tag, u.Spec.Image.Tag) {
+			return tag
+		}
+	}
+	return ""
+}
+
+func isNewerTag(tag, other string) bool {
+	v, _ := parseVersion(tag)
+	base, isVersioned := parseVersion(other)
+	return isVersioned && v.isNewerRelease(base)
+}
+
+func isNewerChart(version, other string) bool {
+	v, err := semver.StrictNewVersion(strings.TrimPrefix(version, "v"))
+	base, baseErr := semver.NewVersion(other)
+	return err == nil && baseErr == nil && v.Prerelease() == "" && v.GreaterThan(base)
+}
+
+// IsSmallerStep reports whether c's version comes before that of other.
+func IsSmallerStep(c, other *candorv1alpha1.Candidate) bool {
+	if c.Chart != nil {
+		return isNewerChart(other.Version(), c.Version())
+	}
+	return isNewerTag(other.Tag, c.Tag)
+}
+
+// distance is the largest part of a version that a candidate changes.
+type distance int
+
+const (
+	patchDistance distance = iota
+	minorDistance
+	majorDistance
+)
+
+func distanceOf(u *candorv1alpha1.ImageUpdate, version string) distance {
+	var isOtherMajor, isOtherMinor bool
+	if name, running := RunningChart(u); name != "" {
+		from, to := numbersOfChart(running), numbersOfChart(version)
+		isOtherMajor, isOtherMinor = from.Major() != to.Major(), from.Minor() != to.Minor()
+	} else if isNewerTag(version, u.Spec.Image.Tag) {
+		tags := []string{version}
+		isOtherMajor = len(NewerTags(u.Spec.Image, tags, candorv1alpha1.UpdateScopeMinor)) == 0
+		isOtherMinor = len(NewerTags(u.Spec.Image, tags, candorv1alpha1.UpdateScopePatch)) == 0
+	}
+	switch {
+	case isOtherMajor:
+		return majorDistance
+	case isOtherMinor:
+		return minorDistance
+	default:
+		return patchDistance
+	}
+}
+
+// numbersOfChart returns 0.0.0 for a version that is not valid.
+func numbersOfChart(version string) *semver.Version {
+	if v, err := semver.NewVersion(version); err == nil {
+		return v
+	}
+	return &semver.Version{}
+}
+
+// IsOtherMajor reports whether a tag or chart version has another major version than the running one.
+func IsOtherMajor(u *candorv1alpha1.ImageUpdate, version string) bool {
+	return distanceOf(u, version) == majorDistance
+}
+
+// WithinScope returns a shallow copy of u that has only the candidates that Candor itself may propose. Programs act on a proposal, so
+// another tool's pull request must not widen the policy's scope.
+func WithinScope(u *candorv1alpha1.ImageUpdate, scope candorv1alpha1.UpdateScope) *candorv1alpha1.ImageUpdate {
+	scoped := *u
+	scoped.Status.Candidates = slices.DeleteFunc(slices.Clone(u.Status.Candidates), func(c candorv1alpha1.Candidate) bool {
+		switch distanceOf(u, c.Version()) {
+		case patchDistance:
+			return false
+		case minorDistance:
+			return scope != candorv1alpha1.UpdateScopeMinor || skipsMinorVersion(u, &c)
+		default:
+			return true
+		}
+	})
+	return &scoped
+}
+
+// skipsMinorVersion reports whether c is a chart that lies beyond the next minor version.
+func skipsMinorVersion(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) bool {
+	return c.Chart != nil && slices.ContainsFunc(u.Status.Candidates, func(other candorv1alpha1.Candidate) bool {
+		return distanceOf(u, other.Version()) == minorDistance && numbersOfChart(other.Version()).Minor() < numbersOfChart(c.Version()).Minor()
+	})
+}
+
+// FindVersion returns the candidate for a version, or nil. The offer comes first, because it keeps its verdict during a scan.
+func FindVersion(u *candorv1alpha1.ImageUpdate, version string) *candorv1alpha1.Candidate {
+	var found *candorv1alpha1.Candidate
+	if i := slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Version() == version }); i >= 0 {
+		found = &u.Status.Candidates[i]
+	}
+	offer := u.Status.Offer()
+	switch {
+	case offer == nil || offer.Version() != version || offer.RunningIn != "":
+		return found
+	case found == nil || found.Verdict == "" && IsSame(found, offer):
+		return offer
+	default:
+		return found
+	}
+}
+
+// VerdictOn returns the candidate whose verdict applies to another pull request, or nil if Candor has not judged the images that it sets.
+func VerdictOn(u *candorv1alpha1.ImageUpdate, other *candorv1alpha1.OtherPullRequest) *candorv1alpha1.Candidate {
+	c := FindVersion(u, other.Version)
+	switch {
+	case !other.IsConfirmed() || c == nil:
+		return nil
+	case IsUnpublished(c):
+		return c
+	case PinsOtherImage(other, c), lacksCompanions(u, c):
+		return nil
+	case c.Verdict.IsGain(), IsRefused(c):
+		return c
+	default:
+		return nil
+	}
+}
+
+// IsRefused reports whether c's verdict speaks against a merge.
+func IsRefused(c *candorv1alpha1.Candidate) bool {
+	return c.Verdict == candorv1alpha1.VerdictRejected || c.Reason == candorv1alpha1.UnknownEndOfLife
+}
+
+// IsHarmful reports whether c is refused for more than removing nothing.
+func IsHarmful(c *candorv1alpha1.Candidate) bool {
+	changesNothing := c.Removed != nil && c.Removed.Total == 0 && (c.Added == nil || c.Added.Total == 0)
+	changesNoImage := c.Chart != nil && len(c.Chart.Images) == 0
+	return IsRefused(c) && !changesNothing && !changesNoImage
+}
+
+// PinsOtherImage reports whether another pull request pins a digest that is not the candidate's. For a chart, it is the chart's digest.
+func PinsOtherImage(other *candorv1alpha1.OtherPullRequest, c *candorv1alpha1.Candidate) bool {
+	return c.Chart == nil && other.Digest != "" && other.Digest != c.Digest
+}
+
+func lacksCompanions(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) bool {
+	movesTag := c.Chart == nil && c.Tag != u.Spec.Image.Tag
+	return movesTag && len(c.Companions) != len(CouplingOf(u).Companions)
+}
+
+// WithLinkedOffer returns u, or a shallow copy whose offer is the version of the external pull request that is the fix. That version can
+// be outside the policy's scope, so only outputs for people may use the result.
+func WithLinkedOffer(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ImageUpdate {
+	version, offer := PinnedTag(&u.Status), u.Status.Offer()
+	isOffered := offer != nil && offer.Version() == version
+	if u.Status.PullRequest.Ownership() != candorv1alpha1.ExternalPullRequest || isOffered || len(u.Spec.Containers) == 0 {
+		return u
+	}
+	c := FindVersion(u, version)
+	if c == nil || !c.Verdict.IsGain() {
+		return u
+	}
+	linked := *u
+	linked.Status.SetOffer(c)
+	return &linked
+}
