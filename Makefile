@@ -296,7 +296,7 @@ bench-ui: ## Measure the pages of kubectl candor ui with 10,000 Findings; needs 
 .PHONY: e2e
 e2e: build fakefleet-build released-build ## Run the end-to-end tests on the cluster in $KUBECONFIG; see test/e2e for the variables
 	$(e2e) -ginkgo.label-filter=docs
-	$(e2e) -ginkgo.label-filter='!trivy && !guide && !docs'
+	$(e2e) -ginkgo.label-filter='!trivy && !guide && !argocd && !docs'
 	E2E_IMG=$${E2E_IMG:-$(IMG)} $(test_checks) -run RealCluster ./packaging
 
 .PHONY: e2e-olm
@@ -320,10 +320,14 @@ e2e-scan: build fakefleet-build ## Run only the tests of e2e-trivy in which Triv
 e2e-guide: build fakefleet-build ## Follow the guide for OLM to a pull request; needs OLM, Trivy Operator and Flux in the cluster
 	$(e2e) -ginkgo.label-filter=guide
 
+.PHONY: e2e-argocd
+e2e-argocd: build ## Take a vulnerability through a pull request and a sync; needs Trivy Operator and Argo CD in the cluster
+	$(e2e) -ginkgo.label-filter=argocd
+
 .PHONY: e2e-kind
 e2e-kind: e2e-kind-e2e ## Run the end-to-end tests on a new kind cluster with OLM; needs docker and kubectl
 
-e2e-kind-%: $(KIND) $(OPERATOR_SDK) $(HELM) ## Run e2e-% on a new kind cluster; trivy, scan and guide also need Linux, and micromamba or conda
+e2e-kind-%: $(KIND) $(OPERATOR_SDK) $(HELM) ## Run e2e-% on a new kind cluster; trivy, scan, guide and argocd also need Linux, and micromamba or conda
 	KIND=$(KIND) OPERATOR_SDK=$(OPERATOR_SDK) HELM=$(HELM) hack/e2e-kind.sh $*
 
 .PHONY: controlplane
