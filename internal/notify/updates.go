@@ -32,7 +32,7 @@ func (r *recipient) addUpdates(plan *Plan) {
 	var pending []sinkformat.Update
 	oldest, delay := r.now, r.GroupingDelay
 	for i := range r.Updates {
-		u := &r.Updates[i]
+		u := r.viewOf(&r.Updates[i])
 		if u.Status.State == candorv1alpha1.UpdateScanning {
 			delay = maxScanDelay
 		}
@@ -41,9 +41,9 @@ func (r *recipient) addUpdates(plan *Plan) {
 		}
 		step := nextstep.Of(u)
 		isChat := sinkformat.FormatOf(r.Sink).IsChat
-		isUnsafe := step.IsTradeOff && !isChat   // a program may deploy whatever it receives
-		isMerged := step.AwaitsRollout && isChat // the digest has it if the rollout needs a person
-		if isUnsafe || isMerged || step.State == nextstep.Declined {
+		isUnsafe := u.Status.TradeOff != nil && !isChat // a program may deploy whatever it receives
+		isMerged := step.AwaitsRollout && isChat        // the digest has it if the rollout needs a person
+		if isUnsafe || isMerged || step.State == nextstep.Declined || u.Status.PullRequest.Declines(u.Status.Offer()) {
 			continue
 		}
 		if step.Reason == candorv1alpha1.ReasonNoProposal { // the pull request follows, and no later message would have its link
@@ -76,12 +76,25 @@ func (r *recipient) addUpdates(plan *Plan) {
 	}
 }
 
+// viewOf gives chat the version of another tool's pull request as the offer, unless chat has already been told of Candor's own.
+func (r *recipient) viewOf(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ImageUpdate {
+	linked := imageupdate.WithLinkedOffer(u)
+	switch {
+	case linked == u, !sinkformat.FormatOf(r.Sink).IsChat, imageupdate.IsWaiting(linked.Status.Offer()):
+		return u
+	case u.Status.Offer() != nil && isNotified(u, r.Updates, r.key):
+		return u
+	default:
+		return linked
+	}
+}
+
 func (r *recipient) selectsProposal(p *candorv1alpha1.Candidate) bool {
 	return p.Removed != nil && sinkformat.HighestRank(p.Removed.BySeverity) >= findings.RankOf(string(r.Sink.MinSeverity))
 }
 
 func newUpdate(u *candorv1alpha1.ImageUpdate, step nextstep.Step) sinkformat.Update {
-	proposal := *step.Candidate
+	proposal := *u.Status.Offer()
 	proposal.RemovedHashes = "" // it is internal, and can be large
 	return sinkformat.Update{
 		Namespace: u.Namespace, Name: u.Name, UID: u.UID, Summary: findings.Clean(imageupdate.DescribeWithAdvice(u), maxSummary),

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
 func newProposal(name string, at time.Time) candorv1alpha1.ImageUpdate {
@@ -129,4 +130,24 @@ func TestAProposalWaitsForTheCheckInGit(t *testing.T) {
 	updates := []candorv1alpha1.ImageUpdate{u}
 	g.Expect(updateMessages(target, updates, now.Add(time.Minute))).To(BeEmpty())
 	g.Expect(updateMessages(target, updates, now.Add(maxScanDelay))).To(HaveLen(1))
+}
+
+func TestOnlyChatIsToldOfAnotherToolsVersionOutsideTheScope(t *testing.T) {
+	g, now := NewWithT(t), time.Unix(1_800_000_000, 0)
+	u := newProposal("nginx", now.Add(-time.Minute))
+	u.Spec.Containers = make([]candorv1alpha1.AffectedContainer, 1)
+	u.Status.Candidates = []candorv1alpha1.Candidate{
+		{Tag: "1.29.0", Digest: "sha256:9", Verdict: "Better", Removed: u.Status.Proposal.Removed}, imageupdate.Unpublished("2.0.0"),
+	}
+	u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{
+		State: "Open", URL: "https://git.test/1", External: true, Tag: "1.29.0",
+		Others: []candorv1alpha1.OtherPullRequest{{URL: "https://git.test/2", Version: "2.0.0", PlaceHash: "confirmed"}},
+	}
+	body := func(to candorv1alpha1.SinkType) string {
+		request, err := updateMessages(newUpdateTarget(to, now), []candorv1alpha1.ImageUpdate{u}, now)[0].Request()
+		g.Expect(err).NotTo(HaveOccurred())
+		return string(request.Body)
+	}
+	g.Expect(body("Slack")).To(MatchRegexp(`1\.29\.0.*Merge .*git.test/1.*Do not merge .*git.test/2`))
+	g.Expect(body("Webhook")).To(And(ContainSubstring("1.27.5"), Not(ContainSubstring("1.29.0"))))
 }

@@ -16,6 +16,9 @@ import (
 // maxStepText is a length in bytes. It keeps a plan short, because Discord accepts only 2,000 characters.
 const maxStepText = 240
 
+// maxOtherPullRequests is the number of other tools' pull requests that a step names. Warnings come first.
+const maxOtherPullRequests = 2
+
 func (m Message) describeSteps() []section {
 	var sections []section
 	causes := nextstep.Causes{}
@@ -90,12 +93,15 @@ func describeUpdateStep(s nextstep.Step, now time.Time, maxInstruction int) sect
 	}
 	switch address := code(cleanText(s.PullRequest), 2*maxChatName); {
 	case s.State == nextstep.Ready:
-		return append(lines, line{plain("Merge "), address})
+		lines = append(lines, line{plain("Merge "), address})
 	case s.PullRequest != "":
-		return append(lines, line{plain("Pull request: "), address})
-	default:
-		return lines
+		lines = append(lines, line{plain("Pull request: "), address})
 	}
+	for _, other := range s.Others[:min(len(s.Others), maxOtherPullRequests)] {
+		address := code(cleanText(other.URL), 2*maxChatName)
+		lines = append(lines, line{plain("%s ", other.Label()), address, plain(" "), code(cleanText(other.Message), maxStepText)})
+	}
+	return lines
 }
 
 // describeText returns a line for each text that is not empty. The texts can come from third parties.

@@ -66,7 +66,8 @@ func (r *Reconciler) recordUpdates(ctx context.Context, target notify.Target, m 
 func (r *Reconciler) watchUpdates(mgr manager.Manager, isCluster bool) source.TypedSource[SinkKey] {
 	return source.TypedKind(mgr.GetCache(), &candorv1alpha1.ImageUpdate{}, handler.TypedFuncs[*candorv1alpha1.ImageUpdate, SinkKey]{
 		UpdateFunc: func(ctx context.Context, e event.TypedUpdateEvent[*candorv1alpha1.ImageUpdate], queue sinkQueue) {
-			before, after := e.ObjectOld.Status.Offer(), e.ObjectNew.Status.Offer()
+			before := imageupdate.WithLinkedOffer(e.ObjectOld).Status.Offer()
+			after := imageupdate.WithLinkedOffer(e.ObjectNew).Status.Offer()
 			if after == nil || equality.Semantic.DeepEqual(before, after) {
 				return
 			}
