@@ -10,9 +10,11 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
 	"github.com/candor-dev/candor/internal/findings/urgency"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
@@ -72,6 +74,14 @@ func AddAdvice(messages []Message, updates []candorv1alpha1.ImageUpdate, list []
 	}
 }
 
+// selectsRollout takes the severity from the running image if there is no offer, as during a chart's upgrade.
+func (c chatPlanner) selectsRollout(u *candorv1alpha1.ImageUpdate) bool {
+	if offer := imageupdate.WithLinkedOffer(u).Status.Offer(); offer != nil {
+		return c.selectsProposal(offer)
+	}
+	return imageupdate.ScanUrgency(u).Worst.Rank >= findings.RankOf(string(c.Sink.MinSeverity))
+}
+
 // addUndeployed adds the merged fixes to a digest that are not deployed without a person. A rollout that is in progress needs no one.
 func (c chatPlanner) addUndeployed(m *Message) {
 	var undeployed []nextstep.Step
@@ -79,7 +89,7 @@ func (c chatPlanner) addUndeployed(m *Message) {
 		u := &c.Updates[i]
 		step := nextstep.Of(u)
 		needsPerson := step.AwaitsRollout && step.State == nextstep.NeedsPerson
-		if needsPerson && u.Status.State != candorv1alpha1.UpdateObsolete && c.selectsProposal(step.Candidate) {
+		if needsPerson && u.Status.State != candorv1alpha1.UpdateObsolete && c.selectsRollout(u) {
 			undeployed = append(undeployed, step)
 		}
 	}

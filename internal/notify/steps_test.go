@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -76,4 +77,17 @@ func TestAProgramReceivesNoHashesOfRemovedIDs(t *testing.T) {
 	s.target.setUpdates(u)
 	s.deliver()
 	s.Expect(s.bodies).To(And(Not(BeEmpty()), HaveEach(And(ContainSubstring("1.27.5"), Not(ContainSubstring("AAAAAAAA"))))))
+}
+
+func TestAStuckUpgradeOfAChartIsInTheDigestWithoutItsProposal(t *testing.T) {
+	s := newChannel(t, []string{backlog})
+	s.target.DigestInterval = day
+	u := withManualSync(merged(withPullRequest(s.summarize("search", "CVE-3 HIGH"), 7)))
+	u.Spec.Urgency = candorv1alpha1.Urgency{Count: 1, Severity: "HIGH"}
+	u.Status.SetOffer(nil)
+	meta.SetStatusCondition(&u.Status.Conditions, metav1.Condition{Type: "Ready", Reason: candorv1alpha1.ReasonChartNotReproduced})
+	s.target.setUpdates(u)
+	s.deliver()
+	s.deliverAfter(day)
+	s.Expect(s.lastText()).To(match.Substrings("1 fix merged but not deployed", "argocd app sync argocd/web"))
 }

@@ -68,7 +68,7 @@ type Step struct {
 	IsTradeOff bool `json:"tradeOff,omitempty"`
 	// IsExternal is true if a user or another tool opened the pull request.
 	IsExternal bool `json:"external,omitempty"`
-	// AwaitsRollout is true if Git has the Candidate, but the vulnerable image still runs.
+	// AwaitsRollout is true if Git has the fix, but the vulnerable image still runs. During a chart's upgrade, there is no Candidate.
 	AwaitsRollout bool `json:"awaitsRollout,omitempty"`
 	// Obstacle is set if a merge is not deployed without a person. The Message describes it.
 	Obstacle *candorv1alpha1.Obstacle `json:"obstacle,omitempty"`
@@ -126,6 +126,8 @@ func stepOf(u *candorv1alpha1.ImageUpdate) Step {
 		step.IsExternal = u.Status.PullRequest.Ownership() == candorv1alpha1.ExternalPullRequest
 	case offer != nil:
 		step = stepOfOffer(u)
+	case AwaitsRollout(u):
+		step = stepOfRollout(u)
 	default:
 		step = stepOfSearch(u)
 	}

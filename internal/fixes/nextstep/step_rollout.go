@@ -9,11 +9,14 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/rollout"
 )
 
-// AwaitsRollout reports whether Git has the version on offer, while the cluster still runs the vulnerable one.
+// AwaitsRollout reports whether Git has the version that Candor has proposed, while the cluster still runs the vulnerable one.
 func AwaitsRollout(u *candorv1alpha1.ImageUpdate) bool {
 	reason := conditionOf(u, candorv1alpha1.ConditionPullRequest).Reason
 	isInGit := reason == candorv1alpha1.ReasonPullRequestMerged || reason == candorv1alpha1.ReasonRolloutPending
-	return isInGit && imageupdate.WithLinkedOffer(u).Status.Offer() != nil && !HasPullRequest(u)
+	// Once a chart's upgrade has begun, the release no longer yields the running image, so the offer is gone.
+	isUpgrading := conditionOf(u, candorv1alpha1.ConditionReady).Reason == candorv1alpha1.ReasonChartNotReproduced
+	hasOffer := imageupdate.WithLinkedOffer(u).Status.Offer() != nil
+	return isInGit && (hasOffer || isUpgrading) && !HasPullRequest(u)
 }
 
 // stepOfRollout is for a version that Git already has.

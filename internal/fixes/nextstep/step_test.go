@@ -36,6 +36,7 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 	search := func(reason string) string {
 		return "conditions: [{type: Ready, status: 'False', message: Remedy., reason: " + reason + "}]"
 	}
+	const upgrading = "conditions: [{type: Ready, status: 'False', reason: ChartNotReproduced}, {type: PullRequest, reason: PullRequestMerged}]"
 	obstacle := func(cause string) string {
 		return "origin: {obstacle: {kind: Application, namespace: argocd, name: web, cause: " + cause + "}}, "
 	}
@@ -59,6 +60,9 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 			NeedsPerson, "(Conflicting)", false,
 		},
 		{proposal + git("PullRequestMerged"), Waiting, "not deployed", false},
+		{upgrading, Waiting, "not deployed", false},
+		{obstacle("Failed") + upgrading, NeedsPerson, "argocd/web failed", false},
+		{obstacle("Failed") + search("ChartNotReproduced"), Blocked, "Remedy.", false},
 		{proposal + git("RolloutPending"), Waiting, "Remedy.", false},
 		{proposal + obstacle("ManualSync") + git("PullRequestMerged"), NeedsPerson, `run "argocd app sync argocd/web"`, false},
 		{proposal + obstacle("OutOfSync") + git("RolloutPending"), NeedsPerson, `run "argocd app sync argocd/web"`, false},
