@@ -36,18 +36,23 @@ build_trivy_operator() {
   mv "$program.new" "$program"
 }
 
-# The cluster would build Flux during the test. Its go.mod is not tidy, so Go needs a copy that it can change.
+# build_deployer MODULE PROGRAM PACKAGE: the cluster would build the program during the test. The module's go.mod is not tidy, so Go needs a
+# copy that it can change.
+build_deployer() {
+  [ ! -x "$2" ] || return 0
+  install -m 644 -D -t "$logs/$1" "$cluster_dir/$1"/go.{mod,sum}
+  GOGC=400 go build -C "$logs/$1" -mod=mod -buildvcs=false -ldflags '-s -w' -o "$2.new" "$3"
+  mv "$2.new" "$2"
+}
+
 build_flux() {
-  local name program
-  cp "$cluster_dir"/flux/go.{mod,sum} "$logs"
-  chmod u+w "$logs"/go.{mod,sum}
+  local name
   for name in source-controller kustomize-controller; do
-    program=$cluster_cache/flux-$(cluster_version FLUX)/$name
-    [ ! -x "$program" ] || continue
-    GOGC=400 go build -C "$logs" -mod=mod -buildvcs=false -ldflags '-s -w' -o "$program.new" "github.com/fluxcd/$name"
-    mv "$program.new" "$program"
+    build_deployer flux "$cluster_cache/flux-$(cluster_version FLUX)/$name" "github.com/fluxcd/$name"
   done
 }
+
+build_argocd() { build_deployer argocd "$cluster_cache/argocd-$(cluster_version ARGOCD)/argocd" github.com/argoproj/argo-cd/v3/cmd; }
 
 stop_cluster() { [ -z "$cluster_started" ] || cluster down || true; }
 
@@ -119,6 +124,12 @@ start_cluster_for_guide() {
   install_trivy_operator
 }
 
+start_cluster_for_argocd() {
+  start_cluster
+  install_trivy_operator
+  cluster argocd
+}
+
 start_cluster_for_e2e() { start_cluster_for_upgrade; }
 start_cluster_for_trivy() { start_cluster_for_scan; }
 
@@ -144,7 +155,7 @@ run_on_cluster() {
     E2E_LOAD='bash "$CLUSTER" image "$1" "/${2##*/}" "$2=/${2##*/}" ${3:+"$3=/${3##*/}"} ${4:+"$4=/${4##*/}"}' \
     E2E_PROXY_IMG=localhost/oauth2-proxy:e2e E2E_CATALOG='bash "$CLUSTER" catalog "$@"' \
     E2E_PUSH='bash "$CLUSTER" app "$@"' E2E_ADVISORIES='bash "$CLUSTER" advisories "$1"' E2E_RESCAN='bash "$CLUSTER" rescan "$1"' \
-    E2E_PUSH_LARGE='bash "$CLUSTER" large "$@"' E2E_FLUX='bash "$CLUSTER" flux' \
+    E2E_PUSH_LARGE='bash "$CLUSTER" large "$@"' E2E_FLUX='bash "$CLUSTER" flux' E2E_ARGOCD='bash "$CLUSTER" argocd' \
     E2E_NEAR_REGISTRY='bash "$CLUSTER" inside "$@"' E2E_EXPOSE='. .ci/cluster.sh; expose_to_pods "$1"' \
     make "$target"
 }

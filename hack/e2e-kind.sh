@@ -6,6 +6,7 @@
 #   hack/e2e-kind.sh olm|upgrade         the same for "make e2e-olm" or "make e2e-upgrade"
 #   hack/e2e-kind.sh trivy|scan          installs Trivy Operator, Flux and Gitea instead of OLM
 #   hack/e2e-kind.sh guide               installs all of them
+#   hack/e2e-kind.sh argocd              installs Trivy Operator, Argo CD and Gitea
 #   hack/e2e-kind.sh catalog NAME DIR    creates the CatalogSource NAME for the file-based catalog DIR; used by the tests
 #   hack/e2e-kind.sh rescan NAMESPACE    makes Trivy Operator scan NAMESPACE again; used by the tests
 set -euo pipefail
@@ -13,6 +14,7 @@ cd "$(dirname "$0")/.."
 
 olm=v0.46.0
 trivy_operator=v0.32.0 # the version in the chart that config/trivy-operator/values.yaml names
+argocd=v3.1.9
 flux=v2.9.6
 flux_sha256=9c1fda7e401429531ed1478f67ba06b3edff6513b75da7ee47bde9f1c4d4251c
 cluster=candor-e2e
@@ -64,7 +66,7 @@ install_trivy_operator() {
   go mod download "$module"
   "$HELM" install trivy-operator "$(go env GOMODCACHE)/$module/deploy/helm" --namespace trivy-system --create-namespace \
     --values config/trivy-operator/values.yaml --values - <<END
-excludeNamespaces: kube-system,local-path-storage,trivy-system,flux-system,olm
+excludeNamespaces: kube-system,local-path-storage,trivy-system,flux-system,argocd,olm
 trivyOperator: {excludeImages: "$other_images"}
 operator: {sbomGenerationEnabled: false}
 trivy:
@@ -83,6 +85,16 @@ install_flux() {
   sha256sum --check <<<"$flux_sha256  $work/flux.yaml"
   kubectl apply --server-side --filename "$work/flux.yaml" \
     --selector 'app.kubernetes.io/component notin (helm-controller, image-automation-controller, image-reflector-controller)'
+}
+
+# The manifests come from Argo CD's Go module, so that the Go checksum database verifies them.
+install_argocd() {
+  local module=github.com/argoproj/argo-cd/v3@$argocd
+  go mod download "$module"
+  kubectl create namespace argocd
+  kubectl apply --server-side --namespace argocd --filename "$(go env GOMODCACHE)/$module/manifests/core-install.yaml"
+  kubectl --namespace argocd patch secret argocd-secret --patch '{"stringData": {"server.secretkey": "e2e"}}'
+  export E2E_ARGOCD='kubectl --namespace argocd rollout status deployment,statefulset --timeout=5m'
 }
 
 # test/e2e/e2e_suite_test.go describes the variables.
@@ -121,8 +133,8 @@ case $stage in
   catalog) serve_catalog "$2" "$3"; exit ;;
   rescan) rescan "$2"; exit ;;
   e2e) target=e2e ;;
-  olm | upgrade | trivy | scan | guide) target=e2e-$stage ;;
-  *) echo "Unknown command $1. Use e2e, olm, upgrade, trivy, scan, guide, catalog or rescan." >&2; exit 2 ;;
+  olm | upgrade | trivy | scan | guide | argocd) target=e2e-$stage ;;
+  *) echo "Unknown command $1. Use e2e, olm, upgrade, trivy, scan, guide, argocd, catalog or rescan." >&2; exit 2 ;;
 esac
 
 work=$(mktemp -d)
@@ -139,9 +151,9 @@ for image in "$E2E_IMG" "$E2E_SCORECARD_IMG" "$E2E_FLEET_IMG"; do
 done
 
 # The OLM tests require that Trivy Operator's CRDs are absent, so the two sets of tests cannot share a cluster.
-if [[ $stage =~ trivy|scan|guide ]]; then
+if [[ $stage =~ trivy|scan|guide|argocd ]]; then
   install_trivy_operator
-  install_flux
+  if [ "$stage" = argocd ]; then install_argocd; else install_flux; fi
   hack/install-gitea.sh
   prepare_scan_tests
   kubectl --namespace trivy-system rollout status deployment/trivy-operator --timeout=5m

@@ -29,6 +29,7 @@
 //	E2E_PUSH_LARGE  like E2E_PUSH, but for an image of more than 100 MB. If unset, the test for pull requests is skipped.
 //	E2E_FLUX        a Bash command that starts Flux's source and kustomize controllers, unless they are running. If unset, the test for
 //	                pull requests is skipped.
+//	E2E_ARGOCD      a Bash command that starts Argo CD in the namespace argocd, unless it is running. If unset, its test is skipped.
 //	E2E_NEAR_REGISTRY
 //	                a Bash command that runs its arguments where the registry of E2E_PUSH can be reached. If unset, the test for charts is
 //	                skipped.
