@@ -31,7 +31,8 @@ func TestDemo(t *testing.T) {
 	err := run(ctx, settings{tour: "fleet", started: time.Now()}, &terminal{out: out})
 	t.Log(out.String())
 	g.Expect(errors.Join(err, out.err)).To(Succeed())
-	g.Expect(out.page).To(And(ContainSubstring("Merge gateway"), ContainSubstring("Rebuild catalog"), MatchRegexp(`\dd overdue`), ContainSubstring("% on time")))
+	g.Expect(out.page).To(And(ContainSubstring("Merge gateway"), ContainSubstring("Update or rebuild catalog"), MatchRegexp(`\dd overdue`),
+		ContainSubstring("% on time")))
 	g.Expect(out.page).To(ContainSubstring("11 of 11 containers"), "each workload has a Pod and a current report")
 	weeks := regexp.MustCompile(`<td class="number">[1-9]\d*</td></tr>`).FindAllString(out.page, -1)
 	g.Expect(weeks).To(HaveLen(13), "weeks with open vulnerabilities")
