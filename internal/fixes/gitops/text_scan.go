@@ -56,11 +56,15 @@ func (d Description) writeSummary(b *strings.Builder) {
 // writeMinimumAge warns of an image that is younger than the policy's minimum age. It names no exploit, because the repository can be public.
 func writeMinimumAge(b *strings.Builder, c *candorv1alpha1.Candidate) {
 	end := c.MinimumAgeTime.UTC().Format(minuteLayout)
+	subject := "The image is new."
+	if !c.FirstSeenTime.IsZero() { // an old image is new to Candor if another tool proposes it outside the scope
+		subject = "The image is new to Candor."
+	}
 	switch {
 	case imageupdate.IsProposedEarly(c):
-		fmt.Fprintf(b, "**The image is new.** It reaches the policy's minimum age on %s, but the update is too urgent to wait.\n\n", end)
+		fmt.Fprintf(b, "**%s** It reaches the policy's minimum age on %s, but the update is too urgent to wait.\n\n", subject, end)
 	case c.Verdict.IsGain() && imageupdate.IsWaiting(c):
-		fmt.Fprintf(b, "**The image is new. Do not merge before %s**, when it reaches the policy's minimum age.\n\n", end)
+		fmt.Fprintf(b, "**%s Do not merge before %s**, when it reaches the policy's minimum age.\n\n", subject, end)
 	}
 }
 

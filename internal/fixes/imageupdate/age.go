@@ -39,7 +39,8 @@ func isYounger(c, other candorv1alpha1.Candidate) bool {
 	return c.MinimumAgeTime.After(other.MinimumAgeTime.Time)
 }
 
-// Awaited returns the better candidate whose wait ends first, or nil if none waits. Declined ones come last.
+// Awaited returns the better candidate whose wait ends first, or nil if none waits. The versions of other pull requests can be
+// outside the scope, so they come later, and declined ones come last.
 func Awaited(status *candorv1alpha1.ImageUpdateStatus) *candorv1alpha1.Candidate {
 	var waiting []*candorv1alpha1.Candidate
 	for i := range status.Candidates {
@@ -50,9 +51,11 @@ func Awaited(status *candorv1alpha1.ImageUpdateStatus) *candorv1alpha1.Candidate
 	if len(waiting) == 0 {
 		return nil
 	}
+	penalties := func(c *candorv1alpha1.Candidate) []int32 {
+		return []int32{penalty(status.PullRequest.Declines(c)), penalty(slices.Contains(OtherVersions(status), c.Version()))}
+	}
 	return slices.MinFunc(waiting, func(a, b *candorv1alpha1.Candidate) int {
-		byDecline := cmp.Compare(penalty(status.PullRequest.Declines(b)), penalty(status.PullRequest.Declines(a)))
-		return cmp.Or(byDecline, WaitsUntil(a).Compare(WaitsUntil(b)))
+		return cmp.Or(slices.Compare(penalties(b), penalties(a)), WaitsUntil(a).Compare(WaitsUntil(b)))
 	})
 }
 

@@ -180,6 +180,30 @@ func TestAnOlderCandidateIsProposedWhileANewOneWaits(t *testing.T) {
 	}
 }
 
+func TestOpeningThePullRequestForAChoiceDoesNotChangeIt(t *testing.T) {
+	for seed := range uint64(2000) {
+		random, status := rand.New(rand.NewPCG(seed, 0)), &candorv1alpha1.ImageUpdateStatus{}
+		for i := range 3 {
+			c := candorv1alpha1.Candidate{
+				Tag: fmt.Sprint(i), Verdict: candorv1alpha1.VerdictBetter, Added: &candorv1alpha1.VulnerabilitySet{},
+				Removed: &candorv1alpha1.VulnerabilitySet{Exploited: random.Int32N(2)},
+			}
+			c.Removed.BySeverity = candorv1alpha1.SeverityCounts{Critical: random.Int32N(4), High: random.Int32N(4)}
+			if random.IntN(2) == 0 {
+				c.Verdict, c.Added.BySeverity.Critical = candorv1alpha1.VerdictTradeOff, random.Int32N(3)
+			}
+			if random.IntN(2) == 0 {
+				c.MinimumAgeTime = metav1.Unix(1e9, 0)
+			}
+			status.Candidates = append(status.Candidates, c)
+		}
+		if chosen := Choose(status); chosen != nil {
+			status.PullRequest = &candorv1alpha1.PullRequestStatus{State: candorv1alpha1.PullRequestOpen, Tag: chosen.Tag}
+			NewWithT(t).Expect(Choose(status)).To(Equal(chosen), "seed %d", seed)
+		}
+	}
+}
+
 func TestADeclinedCandidateDoesNotHideAWait(t *testing.T) {
 	p := newPublisher(unexploited)
 	p.push("older", 30*day, "")
@@ -291,7 +315,7 @@ func TestOnlyCredibleDatesMakeABuildFarOlder(t *testing.T) {
 
 func TestAChartVersionIsNewIfItOrOneOfItsImagesIs(t *testing.T) {
 	version := func(version, digest string) []candorv1alpha1.Candidate {
-		images := []candorv1alpha1.ImageChange{{To: candorv1alpha1.Artifact{Repository: "worker", Tag: "2", Digest: digest}}}
+		images := []candorv1alpha1.ImageChange{{To: candorv1alpha1.Artifact{Repository: "worker", Tag: digest, Digest: digest}}}
 		return []candorv1alpha1.Candidate{{Digest: "own", Chart: &candorv1alpha1.ChartUpdate{Version: version, Images: images}}}
 	}
 	for _, test := range []struct {

@@ -110,17 +110,27 @@ func canReplace(pr *candorv1alpha1.PullRequestStatus, c, pinned *candorv1alpha1.
 }
 
 // Supersedes reports whether c is worth another review. That is so if it removes more exploited vulnerabilities than other. If it removes
-// as many, a better candidate supersedes a trade-off, and otherwise the CRITICAL ones decide.
+// as many, a better candidate supersedes a trade-off. Otherwise, the CRITICAL ones decide, unless only c is younger than the minimum age.
 func Supersedes(c, other *candorv1alpha1.Candidate) bool {
-	if removedBy(c).Exploited == removedBy(other).Exploited && isTradeOff(c) != isTradeOff(other) {
+	switch {
+	case removedBy(c).Exploited != removedBy(other).Exploited:
+		return removesMoreUrgent(c, other)
+	case isTradeOff(c) != isTradeOff(other):
 		return isTradeOff(other)
+	case isYoung(c) && !isYoung(other):
+		return false
+	default:
+		return removesMoreUrgent(c, other)
 	}
-	return removesMoreUrgent(c, other)
 }
 
 func removesMoreUrgent(c, other *candorv1alpha1.Candidate) bool {
-	a, b := removedBy(c), removedBy(other)
-	return cmp.Or(cmp.Compare(a.Exploited, b.Exploited), cmp.Compare(a.BySeverity.Critical, b.BySeverity.Critical)) > 0
+	return cmp.Or(cmp.Compare(removedBy(c).Exploited, removedBy(other).Exploited), cmp.Compare(netCritical(c), netCritical(other))) > 0
+}
+
+// netCritical returns the number of CRITICAL vulnerabilities that c removes, less those that it adds.
+func netCritical(c *candorv1alpha1.Candidate) int32 {
+	return removedBy(c).BySeverity.Critical - ptr.Deref(c.Added, candorv1alpha1.VulnerabilitySet{}).BySeverity.Critical
 }
 
 func removedBy(c *candorv1alpha1.Candidate) candorv1alpha1.VulnerabilitySet {
@@ -153,7 +163,7 @@ func benefit(status *candorv1alpha1.ImageUpdateStatus, c *candorv1alpha1.Candida
 		c.Removed.Exploited,
 		penalty(isTradeOff(c)),
 		penalty(isYoung(c)),
-		removed.Critical - added.Critical,
+		netCritical(c),
 		removed.High - added.High,
 		removed.Medium - added.Medium,
 		c.Removed.Total - c.Added.Total,

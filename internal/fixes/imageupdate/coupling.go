@@ -74,5 +74,6 @@ func PreferPatches(u *candorv1alpha1.ImageUpdate, tags []string) []string {
 		}
 	}
 	first := min(len(patches), MaxCandidates-1)
-	return slices.Concat(patches[:first], minors, patches[first:])
+	newest := min(len(minors), 1)
+	return slices.Concat(patches[:first], minors[:newest], patches[first:], minors[newest:])
 }

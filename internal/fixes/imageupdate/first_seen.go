@@ -9,6 +9,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
@@ -92,7 +93,16 @@ func isSameRelease(c, other *candorv1alpha1.Candidate) bool {
 	if c.Chart == nil || other.Chart == nil {
 		return c.Chart == other.Chart && c.Digest == other.Digest
 	}
-	return c.Chart.Repository == other.Chart.Repository && c.Chart.Name == other.Chart.Name && c.Chart.Version == other.Chart.Version
+	isSameChart := c.Chart.Repository == other.Chart.Repository && c.Chart.Name == other.Chart.Name
+	return isSameChart && c.Chart.Version == other.Chart.Version && newDigests(other.Chart).IsSuperset(newDigests(c.Chart))
+}
+
+func newDigests(chart *candorv1alpha1.ChartUpdate) sets.Set[string] {
+	digests := sets.New[string]()
+	for _, change := range chart.Images {
+		digests.Insert(change.To.Digest)
+	}
+	return digests
 }
 
 // hasMovedTag reports whether two candidates have different images under one tag.
