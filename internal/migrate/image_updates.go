@@ -25,8 +25,8 @@ const (
 // storedVeto matches the message of a candidate that was rejected for one addition, before there were trade-offs.
 var storedVeto = regexp.MustCompile(`^(?:\S+ ){1,3}adds \S+ \(`)
 
-// ImageUpdateStatus sets the typed fields of a status that an earlier version has stored, and applies today's rules to its verdicts. It
-// changes no other status.
+// ImageUpdateStatus sets the typed fields of a status that an earlier version has stored, and removes the verdicts that today's
+// rules may contradict. It changes no other status.
 func ImageUpdateStatus(status *candorv1alpha1.ImageUpdateStatus) {
 	check := status.RegistryCheck
 	if check == nil {
@@ -42,12 +42,14 @@ func ImageUpdateStatus(status *candorv1alpha1.ImageUpdateStatus) {
 		hasCounts := c.Removed != nil && c.Added != nil
 		if c.Verdict == candorv1alpha1.VerdictRejected && hasCounts && storedVeto.MatchString(c.Message) {
 			status.Candidates[i] = imageupdate.Reweigh(c)
-		} else {
-			status.Candidates[i] = imageupdate.DemoteLopsided(c)
+		}
+		if imageupdate.MayBeLopsided(c) {
+			status.Candidates[i] = imageupdate.WithoutVerdict(c)
 		}
 	}
-	if status.Proposal != nil {
-		status.SetOffer(new(imageupdate.DemoteLopsided(*status.Proposal)))
+	// An open pull request stays open until the new verdict, but is not ready to merge.
+	if status.Proposal != nil && imageupdate.MayBeLopsided(*status.Proposal) {
+		status.Proposal = nil
 	}
 }
 

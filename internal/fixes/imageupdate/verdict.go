@@ -126,29 +126,15 @@ func countSevere(set *candorv1alpha1.VulnerabilitySet) int32 {
 	return set.BySeverity.Critical + set.BySeverity.High
 }
 
-// DemoteLopsided returns c as a trade-off if a version before 0.8.0 has found it Better, although its counts show that it adds more HIGH or
-// CRITICAL vulnerabilities than it removes. The counts do not show how the policy rates a vulnerability without a severity, so c gets the
-// benefit of that doubt.
-func DemoteLopsided(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
-	if isStoredAsBetter(c) && countSevere(c.Added) > countSevere(c.Removed)+c.Removed.BySeverity.Unknown {
-		c.Verdict = candorv1alpha1.VerdictTradeOff
-		c.Message = describeGain(&c)
-	}
-	return c
-}
-
-// MayBeLopsided reports whether only another scan can decide the doubt that DemoteLopsided leaves.
+// MayBeLopsided reports whether a version before 0.8.0 has found c Better, although it may add more HIGH or CRITICAL vulnerabilities than it
+// removes. Only another scan can decide that: the stored counts lack the unselected removals, and the policy's rating of unrated entries.
 func MayBeLopsided(c candorv1alpha1.Candidate) bool {
-	if !isStoredAsBetter(c) {
+	isEarlier := c.RemovedHashes == "" && c.BuildDates == nil
+	if !isEarlier || c.Verdict != candorv1alpha1.VerdictBetter || c.Removed == nil || c.Added == nil {
 		return false
 	}
 	mayRemoveCritical := c.Removed.BySeverity.Critical+c.Removed.BySeverity.Unknown > 0 // otherwise, a severe addition was never Better
 	return mayRemoveCritical && countSevere(c.Added)+c.Added.BySeverity.Unknown > countSevere(c.Removed)
-}
-
-func isStoredAsBetter(c candorv1alpha1.Candidate) bool {
-	hasOnlyCounts := c.RemovedHashes == "" && c.Removed != nil && c.Added != nil
-	return c.Verdict == candorv1alpha1.VerdictBetter && hasOnlyCounts
 }
 
 // isClearGain reports whether a candidate that adds a serious vulnerability is still worth a person's decision.

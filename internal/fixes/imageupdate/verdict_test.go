@@ -197,15 +197,11 @@ func TestABetterCandidateAddsNoMoreSevereVulnerabilitiesThanItRemoves(t *testing
 		g := NewWithT(t)
 		c := judgeIDs(reportWith(test.before), reportWith(test.after), policy.Filter{UnknownRank: findings.RankOf(test.unrated)})
 		g.Expect(c.Verdict).To(BeEquivalentTo(test.want), "%+v", test)
-		g.Expect(DemoteLopsided(c)).To(Equal(c), "%+v", test)
+		g.Expect(MayBeLopsided(c)).To(BeFalse(), "%+v", test)
 
 		c.Verdict, c.RemovedHashes = candorv1alpha1.VerdictBetter, "" // as version 0.7.0 has judged it
-		stored := DemoteLopsided(c)
-		isDecided := !strings.Contains(test.before+test.after, "UNKNOWN")
-		g.Expect(MayBeLopsided(stored)).To(Equal(!isDecided), "%+v", test)
-		if isDecided {
-			g.Expect(stored.Verdict).To(BeEquivalentTo(test.want), "%+v", test)
-		}
+		isInDoubt := test.want != "Better" || strings.Contains(test.before+test.after, "UNKNOWN")
+		g.Expect(MayBeLopsided(c)).To(Equal(isInDoubt), "%+v", test)
 	}
 }
 
@@ -213,7 +209,7 @@ func TestARemovalThatThePolicyDoesNotSelectStillOffsetsAnAddition(t *testing.T) 
 	for minimum, want := range map[findings.Rank]string{findings.Critical: "Better", findings.High: "TradeOff"} {
 		// With the minimum HIGH, HIGH-1 is unwanted because it is suppressed.
 		baseline := Baseline{Report: reportWith("CRITICAL-1 HIGH-1"), Wanted: sets.New("CRITICAL-1"), Filter: policy.Filter{MinRank: minimum}}
-		c := DemoteLopsided(baseline.Judge(candorv1alpha1.Candidate{}, reportWith("HIGH-8 HIGH-9")))
+		c := baseline.Judge(candorv1alpha1.Candidate{}, reportWith("HIGH-8 HIGH-9"))
 		NewWithT(t).Expect(c.Verdict).To(BeEquivalentTo(want))
 	}
 }

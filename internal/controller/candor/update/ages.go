@@ -6,6 +6,7 @@ package update
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -27,35 +28,27 @@ func (r *Reconciler) recordSighting(ctx context.Context, p *progress, earlier []
 	return nil
 }
 
-// dateEarlierVerdicts reads the build dates of the better candidates that a version before 0.8.0 has judged. They keep their verdicts
-// while the registry cannot be read.
-func (r *Reconciler) dateEarlierVerdicts(ctx context.Context, p *progress) error {
+// dateEarlierOffer reads the build dates of an offer that a version before 0.8.0 has judged. The offer stays while the registry cannot be
+// read.
+func (r *Reconciler) dateEarlierOffer(ctx context.Context, p *progress) error {
 	u := p.u
-	var undated []int
-	for i, c := range u.Status.Candidates {
-		if c.Verdict.IsGain() && c.BuildDates == nil {
-			undated = append(undated, i)
-		}
-	}
-	if len(undated) == 0 || imageupdate.IsScanRunning(u) {
+	i := slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool {
+		return c.Verdict.IsGain() && c.BuildDates == nil && imageupdate.IsSame(&c, u.Status.Offer())
+	})
+	if i < 0 || imageupdate.IsScanRunning(u) {
 		return nil
 	}
 	if _, isDelayed := r.obstacles.Get(newObstacleKey(u, p.settings)); isDelayed {
 		p.recheck = blockedRecheck
 		return nil
 	}
-	if err := r.inspectImages(ctx, u, p.settings, undated, containersFor(u, undated)); err != nil {
+	if err := r.inspectImages(ctx, u, p.settings, []int{i}, containersFor(u, []int{i})); err != nil {
 		result, err := r.describeObstacle(u, p.settings, err)
 		p.recheck = result.PollAfter
 		return err
 	}
-	for _, i := range undated {
-		switch c := u.Status.Candidates[i]; {
-		case imageupdate.IsFarOlder(c) && imageupdate.IsSame(&c, u.Status.Offer()): // the scans of the others can take long
-			u.Status.SetOffer(nil)
-		case imageupdate.MayBeLopsided(c):
-			u.Status.Candidates[i] = imageupdate.WithoutVerdict(c)
-		}
+	if imageupdate.IsFarOlder(u.Status.Candidates[i]) { // the scans of the others can take long
+		u.Status.SetOffer(nil)
 	}
 	return nil
 }

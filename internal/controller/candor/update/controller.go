@@ -117,7 +117,7 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 		r.listCandidates,
 		r.skipIgnoredRelease,
 		r.trackAdditions,
-		r.dateEarlierVerdicts,
+		r.dateEarlierOffer,
 		r.scanCandidates,
 		r.propose,
 	} {
