@@ -5,10 +5,12 @@ package imageupdate
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/provider"
 )
 
@@ -25,6 +27,33 @@ func storeProvider(name string) string {
 		return ""
 	}
 	return name
+}
+
+// chooseProvider returns the provider that scans the candidates of a policy, and whether the policy has reports from it. A scanner without
+// reports may not be installed, so it is chosen only if no other has any.
+func chooseProvider(selected []string, status *candorv1alpha1.SignalPolicyStatus) (name string, hasReports bool) {
+	reporting := slices.DeleteFunc(slices.Clone(selected), func(name string) bool {
+		state := policy.StateOfReports(status, name)
+		lacksReports := state == "" || state == candorv1alpha1.ReportsNone
+		return lacksReports && !policy.PredatesReports(status) // an upgrade must not change the scanner for a moment
+	})
+	if name := provider.ScannerAmong(reporting); name != "" {
+		return name, true
+	}
+	return provider.ScannerAmong(selected), false
+}
+
+// rankScanners returns the scanners in the order of preference. Those from which one of the policies has reports come first.
+func rankScanners(all []Settings) []string {
+	var reporting, others []string
+	for _, name := range provider.Scanners() {
+		if slices.ContainsFunc(all, func(s Settings) bool { return s.Provider == name && s.hasReports }) {
+			reporting = append(reporting, name)
+		} else {
+			others = append(others, name)
+		}
+	}
+	return append(reporting, others...)
 }
 
 // ScannerOf returns the scanner of u's candidates.

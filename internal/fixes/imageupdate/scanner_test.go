@@ -11,6 +11,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
 )
 
 func TestAPolicyPrefersTrivyToRHACS(t *testing.T) {
@@ -18,6 +19,42 @@ func TestAPolicyPrefersTrivyToRHACS(t *testing.T) {
 		p := &candorv1alpha1.SignalPolicy{Spec: candorv1alpha1.SignalPolicySpec{Providers: providers}}
 		NewWithT(t).Expect(SettingsOf(p).Provider).To(Equal(want))
 	}
+}
+
+func TestAScannerWithoutReportsYieldsToOneThatHasThem(t *testing.T) {
+	// A policy's state is empty if it is new, and "old" if an earlier version has written its status.
+	newPolicy := func(name string, states map[string]candorv1alpha1.ReportsState) (p candorv1alpha1.ClusterSignalPolicy) {
+		p.Name, p.Spec.Fixes = name, &candorv1alpha1.ClusterFixes{Mode: candorv1alpha1.FixModeSuggest}
+		for provider, state := range states {
+			p.Spec.Providers = append(p.Spec.Providers, provider)
+			if state != "" {
+				p.Status.ObservedGeneration = 1
+			}
+			if state != "" && state != "old" {
+				p.Status.Reports = append(p.Status.Reports, candorv1alpha1.ProviderReports{Provider: provider, State: state})
+			}
+		}
+		return p
+	}
+	type states = map[string]candorv1alpha1.ReportsState
+	for _, test := range []struct {
+		trivy, rhacs candorv1alpha1.ReportsState
+		want         string
+	}{
+		{"None", "Current", "rhacs"},
+		{"", "Current", "rhacs"},
+		{"Current", "Current", "trivy"},
+		{"Outdated", "Current", "trivy"},
+		{"old", "Current", "trivy"},
+		{"None", "None", "trivy"},
+	} {
+		policies := policy.Set{Cluster: []candorv1alpha1.ClusterSignalPolicy{
+			newPolicy("a", states{"trivy": test.trivy}), newPolicy("b", states{"rhacs": test.rhacs}),
+		}}
+		NewWithT(t).Expect(SettingsFor(policies, "shop", "admin").Provider).To(Equal(test.want), "%v", test)
+	}
+	both := newPolicy("a", states{"trivy": "None", "rhacs": "Current"})
+	NewWithT(t).Expect(ClusterSettingsOf(&both, "admin").Provider).To(Equal("rhacs"))
 }
 
 func TestOnlyAnotherScannerOutdatesTheScansOfEarlierVersions(t *testing.T) {

@@ -37,6 +37,9 @@ type Settings struct {
 	GitOpsRepo *candorv1alpha1.GitOpsRepo
 	// Cluster is nil for a SignalPolicy.
 	Cluster *candorv1alpha1.ClusterFixes
+
+	// hasReports is true if the policy's status shows reports from the Provider.
+	hasReports bool
 }
 
 // IsCluster reports whether the settings are those of a ClusterSignalPolicy.
@@ -83,20 +86,22 @@ func SettingsFor(policies policy.Set, namespace, clusterNamespace string) *Setti
 // SettingsOf returns the settings of one SignalPolicy, whether or not they are in force. Their mode can be Disabled or empty.
 func SettingsOf(p *candorv1alpha1.SignalPolicy) *Settings {
 	fixes := ptr.Deref(p.Spec.Fixes, candorv1alpha1.Fixes{})
+	scanner, hasReports := chooseProvider(p.Spec.Providers, &p.Status)
 	return &Settings{
 		Policy: p.Name, UID: p.UID, Namespace: p.Namespace, Mode: fixes.Mode, Scope: fixes.Scope, Rules: fixes.Rules,
 		RegistrySecret: secretName(fixes.RegistrySecretRef), PullRequestBudget: p.Spec.PullRequestBudget, GitOpsRepo: p.Spec.GitOpsRepo,
-		Provider: provider.ScannerAmong(p.Spec.Providers),
+		Provider: scanner, hasReports: hasReports,
 	}
 }
 
 // ClusterSettingsOf is like SettingsOf for a ClusterSignalPolicy.
 func ClusterSettingsOf(p *candorv1alpha1.ClusterSignalPolicy, clusterNamespace string) *Settings {
 	fixes := cmp.Or(p.Spec.Fixes, &candorv1alpha1.ClusterFixes{})
+	scanner, hasReports := chooseProvider(p.Spec.Providers, &p.Status.SignalPolicyStatus)
 	return &Settings{
 		ClusterPolicy: p.Name, UID: p.UID, Namespace: clusterNamespace, Mode: fixes.Mode, Scope: fixes.Scope, Rules: fixes.Rules,
 		RegistrySecret: secretName(fixes.RegistrySecretRef), PullRequestBudget: fixes.PullRequestBudget, Cluster: fixes,
-		Provider: provider.ScannerAmong(p.Spec.Providers),
+		Provider: scanner, hasReports: hasReports,
 	}
 }
 
@@ -106,7 +111,7 @@ func secretName(reference *candorv1alpha1.SecretReference) string {
 
 func firstEnabled(all []Settings) *Settings {
 	slices.SortFunc(all, func(a, b Settings) int { return cmp.Compare(a.Describe(), b.Describe()) })
-	for _, scanner := range provider.Scanners() {
+	for _, scanner := range rankScanners(all) {
 		for _, mode := range []candorv1alpha1.FixMode{candorv1alpha1.FixModePullRequest, candorv1alpha1.FixModeSuggest} {
 			if i := slices.IndexFunc(all, func(s Settings) bool { return s.Provider == scanner && s.Mode == mode }); i >= 0 {
 				return &all[i]

@@ -95,7 +95,7 @@ var _ = DescribeTable("A new CVE gives one message and one pull request, and is 
 		s.awaitExports(ctx)
 		s.restart(ctx)
 		s.awaitExports(ctx)
-		Expect(s.central.Scans()).To(HaveLen(len(old)+len(fixed)), "each image is scanned once")
+		Expect(s.central.Scans()).To(HaveLen(len(fixed)), "each candidate is scanned once, and no running image")
 		Expect(s.messages(cve)).To(HaveLen(1))
 		Expect(s.repository.PullRequests()).To(ConsistOf(HaveField("Body", ContainSubstring(cve))))
 		shown := []any{s.repository.PullRequests(), s.messages(""), s.updates(ctx), s.policy(ctx)}
@@ -139,17 +139,20 @@ var _ = Describe("With a vulnerable image, Candor", func() {
 		await(ctx, scanStep, s.policy).ShouldNot(haveCondition(candorv1alpha1.ReasonSetupIncomplete, ""))
 	})
 
-	It("scans for a ClusterSignalPolicy without the tenant's pull Secrets", func(ctx SpecContext) {
+	It("scans for a ClusterSignalPolicy without the tenant's pull Secrets, despite one for an absent Trivy Operator", func(ctx SpecContext) {
 		s.options.ClusterResourceNamespace = s.name + "-system"
 		cluster.CreateNamespace(ctx, s.options.ClusterResourceNamespace)
 		cluster.Create(ctx, builder.ClusterPolicy(s.name, []string{"rhacs"}, func(spec *candorv1alpha1.ClusterSignalPolicySpec) {
 			spec.NamespaceSelector = &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: s.name}}
 			spec.Fixes = &candorv1alpha1.ClusterFixes{Mode: candorv1alpha1.FixModeSuggest}
 		}))
+		cluster.Create(ctx, builder.ClusterPolicy("for-absent-trivy", []string{"trivy"}, func(spec *candorv1alpha1.ClusterSignalPolicySpec) {
+			spec.Fixes = &candorv1alpha1.ClusterFixes{Mode: candorv1alpha1.FixModeSuggest}
+		}))
 		s.restart(ctx)
 		await(ctx, scanStep, s.updates).Should(ConsistOf(And(
 			HaveField("Spec.ClusterPolicy", s.name), haveCondition(candorv1alpha1.ReasonProposed, "1.0.1"))))
-		Expect(s.central.Scans()).To(And(HaveLen(2), HaveEach(HaveField("Namespace", s.options.ClusterResourceNamespace))))
+		Expect(s.central.Scans()).To(And(HaveLen(1), HaveEach(HaveField("Namespace", s.options.ClusterResourceNamespace))))
 	})
 
 	It("keeps working, and keeps the pull request, while Central stalls or fails", func(ctx SpecContext) {
@@ -157,11 +160,11 @@ var _ = Describe("With a vulnerable image, Candor", func() {
 		await(ctx, scanStep, s.updates).Should(ConsistOf(havePullRequest))
 		s.disclose(critical("CVE-2099-0002"), "web:1.0.0")
 		s.serve(rhacsserver.Stall)
-		await(ctx, scanStep, scans).Should(HaveLen(4))
+		await(ctx, scanStep, scans).Should(HaveLen(2))
 
 		By("repeating the unfinished requests after a restart")
 		s.restart(ctx)
-		await(ctx, scanStep, scans).Should(HaveLen(6))
+		await(ctx, scanStep, scans).Should(HaveLen(3))
 
 		By("timing out, which requires idle workers")
 		haveFailed := func(text string) OmegaMatcher {
@@ -184,7 +187,26 @@ var _ = Describe("With a vulnerable image, Candor", func() {
 		Expect(s.repository.PullRequests()).To(ConsistOf(HaveField("State", "open")))
 	})
 
+	It("rescans the running image if a candidate has another CVE, and keeps its deferral", func(ctx SpecContext) {
+		running := s.images["web:1.0.0"]
+		s.deferrals = []rhacsserver.Deferral{{CVE: cve, Image: running.Image}}
+		s.serve(rhacsserver.NoFault)
+		beDeferred := HaveField("Scan.Vulnerabilities", ContainElement(And(HaveField("CVE", cve), HaveField("State", "DEFERRED"))))
+		Expect(s.central.Record(running.Digest)).To(beDeferred)
+
+		By("publishing a CVE for both images, which the export does not have yet")
+		s.disclose(rhacsserver.Vulnerability{CVE: "CVE-2099-0002", Package: "zlib", Version: "1", Severity: "CRITICAL"}, "web:1.0.0", "web:1.0.1")
+		s.serveScans(rhacsserver.NoFault)
+		s.start(ctx, withTag(ctx, s))
+		await(ctx, scanStep, s.updates).Should(ConsistOf(And(havePullRequest, HaveField("Status.Proposal.Verdict", candorv1alpha1.VerdictBetter))))
+		candidate := s.images["web:1.0.1"]
+		Expect(s.central.Scans()).To(HaveExactElements(
+			HaveField("ImageName", candidate.Image+"@"+candidate.Digest), HaveField("ImageName", running.Image+"@"+running.Digest)))
+		Expect(s.central.Record(running.Digest)).To(beDeferred)
+	})
+
 	It("requests no scan of a digest that the registry hides from the policy", func(ctx SpecContext) {
+		s.age("web:1.0.0")
 		hidden := s.images["web:1.0.0"].Digest
 		s.registry.Intercept(func(w http.ResponseWriter, r *http.Request) bool {
 			isHidden := strings.HasSuffix(r.URL.Path, hidden)

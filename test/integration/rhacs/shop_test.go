@@ -72,8 +72,9 @@ type shop struct {
 	options    app.Options
 	manager    *suite.Manager
 	// images holds all pushed images by a name such as web:1.0.0, and running holds that name for each workload.
-	images  map[string]rhacsserver.Container
-	running map[string]string
+	images    map[string]rhacsserver.Container
+	running   map[string]string
+	deferrals []rhacsserver.Deferral
 	// The remaining fields apply to new workloads.
 	labels, annotations map[string]string
 	initContainers      []corev1.Container
@@ -155,7 +156,7 @@ func (s *shop) push(images ...string) {
 		Expect(err).NotTo(HaveOccurred())
 		s.images[image] = rhacsserver.Container{
 			Name: "app", Image: s.registry.Host + "/" + image, Digest: pushed.Digest, IsClusterLocal: true,
-			Scan: &rhacsserver.Scan{OperatingSystem: "rhel:9", CleanPackages: []string{"bash"}},
+			Scan: &rhacsserver.Scan{OperatingSystem: "rhel:9", CleanPackages: []string{"bash"}, Time: clock.Now().Add(-time.Hour)},
 		}
 	}
 }
@@ -165,24 +166,35 @@ func (s *shop) disclose(v rhacsserver.Vulnerability, images ...string) {
 	for _, name := range images {
 		image := s.images[name]
 		image.Scan = new(*image.Scan)
+		image.Scan.Time = clock.Now()
 		image.Scan.Vulnerabilities = append(slices.Clone(image.Scan.Vulnerabilities), v)
 		s.images[name] = image
 	}
 }
 
-// serve updates Central. The fault applies only to scans.
-func (s *shop) serve(fault rhacsserver.Fault) {
-	scanner := rhacsserver.Scanner{Images: map[string]rhacsserver.Container{}, Now: clock.Now, Fault: fault}
+// age makes Central's own scan of an image too old for a comparison.
+func (s *shop) age(name string) {
+	s.images[name].Scan.Time = clock.Now().Add(-13 * time.Hour)
+}
+
+// serveScans updates the results of Central's scans, but not its export.
+func (s *shop) serveScans(fault rhacsserver.Fault) {
+	scanner := rhacsserver.Scanner{Images: map[string]rhacsserver.Container{}, Now: clock.Now, Fault: fault, Deferrals: s.deferrals}
 	for _, image := range s.images {
 		scanner.Images[image.Digest] = image
 	}
+	s.central.SetScanner(scanner)
+}
+
+// serve updates Central. The fault applies only to scans.
+func (s *shop) serve(fault rhacsserver.Fault) {
+	s.serveScans(fault)
 	var workloads []rhacsserver.Workload
 	for name, image := range s.running {
 		workloads = append(workloads, rhacsserver.Workload{
 			Cluster: "prod", Namespace: s.name, Kind: "StatefulSet", Name: name, Containers: []rhacsserver.Container{s.images[image]},
 		})
 	}
-	s.central.SetScanner(scanner)
 	s.central.Set(rhacsserver.NoFault, workloads...)
 }
 

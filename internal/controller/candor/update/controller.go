@@ -62,7 +62,6 @@ type Reconciler struct {
 
 	// lifetime ends when the controller stops. It is set before the first reconciliation.
 	lifetime context.Context
-	changes  reportChanges
 	slots    scanSlots
 	retries  retries
 	results  *sizedcache.Cache[resultKey, scanResult]

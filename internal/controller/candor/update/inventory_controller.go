@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -145,6 +146,18 @@ func (r *InventoryReconciler) allNamespaces(ctx context.Context, policy client.O
 	return requests
 }
 
+// scannerChanged matches the changes to a policy's status that can give the fixes to another scanner.
+var scannerChanged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+	return !slices.Equal(reportsOf(e.ObjectOld), reportsOf(e.ObjectNew))
+}}
+
+func reportsOf(policy client.Object) []candorv1alpha1.ProviderReports {
+	if cluster, isCluster := policy.(*candorv1alpha1.ClusterSignalPolicy); isCluster {
+		return cluster.Status.Reports
+	}
+	return policy.(*candorv1alpha1.SignalPolicy).Status.Reports
+}
+
 // SetupWithManager registers the imageupdate-inventory controller.
 func (r *InventoryReconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
 	r.origins = lru.NewLRUExpireCacheWithClock(maxCachedOrigins, r.Clock)
@@ -163,10 +176,11 @@ func (r *InventoryReconciler) SetupWithManager(mgr manager.Manager, options cont
 	}
 	afterStart := predicate.Funcs{CreateFunc: func(e event.CreateEvent) bool { return !e.IsInInitialList }}
 	specChanged := builder.WithPredicates(predicate.GenerationChangedPredicate{})
+	fixesChanged := builder.WithPredicates(predicate.Or(predicate.GenerationChangedPredicate{}, scannerChanged))
 	err := ctrl.NewControllerManagedBy(mgr).Named("imageupdate-inventory").WithOptions(options).
 		Watches(&candorv1alpha1.Finding{}, lifecycle.EnqueueAfter(inventoryDelay, namespaceIfEnabled), builder.WithPredicates(afterStart)).
-		Watches(&candorv1alpha1.SignalPolicy{}, handler.EnqueueRequestsFromMapFunc(namespaceOf), specChanged).
-		Watches(&candorv1alpha1.ClusterSignalPolicy{}, handler.EnqueueRequestsFromMapFunc(r.allNamespaces), specChanged).
+		Watches(&candorv1alpha1.SignalPolicy{}, handler.EnqueueRequestsFromMapFunc(namespaceOf), fixesChanged).
+		Watches(&candorv1alpha1.ClusterSignalPolicy{}, handler.EnqueueRequestsFromMapFunc(r.allNamespaces), fixesChanged).
 		Watches(cache.NamespaceType(), handler.EnqueueRequestsFromMapFunc(namespaceItself), builder.WithPredicates(cache.NamespaceAddedOrRelabeled)).
 		Watches(&candorv1alpha1.ImageUpdate{}, lifecycle.EnqueueAfter(inventoryDelay, namespaceOf), specChanged).
 		Complete(r)

@@ -8,7 +8,6 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	toolscache "k8s.io/client-go/tools/cache"
@@ -111,24 +110,9 @@ func (r *Reconciler) listImages(ctx context.Context, u *candorv1alpha1.ImageUpda
 	return images, nil
 }
 
-// reportChanges holds the times when fetched reports last changed, because they have no time of their own. The zero value is usable.
-type reportChanges struct{ byNamespace sync.Map }
-
-func (c *reportChanges) record(namespace string, now time.Time) { c.byNamespace.Store(namespace, now) }
-
-func (c *reportChanges) latest(namespace string) (latest time.Time) {
-	for _, key := range []string{namespace, anyNamespace} {
-		if changed, exists := c.byNamespace.Load(key); exists && changed.(time.Time).After(latest) {
-			latest = changed.(time.Time)
-		}
-	}
-	return latest
-}
-
 // watchScanReports enqueues an ImageUpdate when a report about its Job arrives, and all of them once the reports have been listed.
 func (r *Reconciler) watchScanReports(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
 	r.lifetime, r.slots.enqueue = ctx, queue.Add
-	r.changes.record(anyNamespace, r.Clock.Now())
 	enqueue := func(options ...client.ListOption) {
 		for _, request := range lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, options...) {
 			queue.Add(request)
@@ -138,16 +122,12 @@ func (r *Reconciler) watchScanReports(ctx context.Context, queue workqueue.Typed
 		if reportType.Scanner == nil {
 			return
 		}
-		if reportType.Fetch != nil {
-			r.changes.record(report.GetNamespace(), r.Clock.Now())
-		}
 		if subjects := report.Subjects(); len(subjects) > 0 && strings.HasPrefix(subjects[0].Name, imageupdate.JobPrefix) {
 			enqueue(client.MatchingFields{indexScanning: report.GetNamespace()})
 		}
 	})
 	r.Cluster.AddStateHandler(func(provider string, _ crdgate.State) {
 		if reportType, _ := r.Cluster.ReportTypes.ByProvider(provider); reportType.Scanner != nil {
-			r.changes.record(anyNamespace, r.Clock.Now())
 			enqueue()
 		}
 	})

@@ -60,15 +60,14 @@ type results struct {
 	// running is the newest of the workloads' own reports, or nil during their rescan.
 	running *findings.Report
 	now     time.Time
+	// findStored is the result of storedScans.
+	findStored func(digest string) *findings.Report
 }
 
 func (r *Reconciler) openResults(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) (results, error) {
 	w, workloadErr := r.readFirstWorkload(ctx, u)
 	running, reportErr := r.readNewestReleaseReport(ctx, u)
-	if running != nil && r.reportType(u).Fetch != nil {
-		running.Updated = r.changes.latest(u.Namespace)
-	}
-	return results{r.results, u, settings, w, running, r.Clock.Now()}, errors.Join(workloadErr, reportErr)
+	return results{r.results, u, settings, w, running, r.Clock.Now(), r.storedScans(ctx, u)}, errors.Join(workloadErr, reportErr)
 }
 
 // hasSharedResults reports whether other namespaces have had all containers scanned, so that u needs no slot. An ImageUpdate that waits
@@ -76,7 +75,8 @@ func (r *Reconciler) openResults(ctx context.Context, u *candorv1alpha1.ImageUpd
 func (r *Reconciler) hasSharedResults(
 	ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, containers []string,
 ) (bool, error) {
-	if !settings.IsCluster() || !(results{cache: r.results, u: u, settings: settings, now: r.Clock.Now()}).hasAll(containers) {
+	known := results{cache: r.results, u: u, settings: settings, now: r.Clock.Now(), findStored: r.storedScans(ctx, u)}
+	if !settings.IsCluster() || !known.hasAll(containers) {
 		return false, nil
 	}
 	stored, err := r.openResults(ctx, u, settings)
@@ -120,6 +120,14 @@ func (s results) add(container string, result scanResult) scanResult {
 
 // get returns the result of an earlier scan. The boolean is false if the image must be scanned.
 func (s results) get(container string) (scanResult, bool) {
+	if result, isReusable := s.getRequested(container); isReusable {
+		return result, true
+	}
+	return s.getStored(container)
+}
+
+// getRequested is like get for the scans that Candor has requested.
+func (s results) getRequested(container string) (scanResult, bool) {
 	result, exists := s.cache.Get(s.key(container))
 	switch {
 	case !exists || s.now.Sub(result.started) >= resultTTL:

@@ -178,7 +178,7 @@ func (r *Reconciler) continueScan(ctx context.Context, u *candorv1alpha1.ImageUp
 	if err != nil {
 		return lifecycle.SyncResult{}, false, err
 	}
-	remaining := scan.StartTime.Add(scanTimeout).Sub(now)
+	remaining := state.deadline(scan).Sub(now)
 	if len(state.unrequested) > 0 && remaining > 0 {
 		if err := s.start(ctx, u, settings, state.unrequested); err != nil {
 			result, err := describeRefusal(err) // the scan stays, because an earlier request may have succeeded
