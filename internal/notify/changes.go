@@ -35,6 +35,7 @@ type changeKey struct {
 	deployedTime time.Time
 	// isNewWorkload is true if the Finding is new to the sink, and not because of its owner.
 	isNewWorkload bool
+	isDeleted     bool
 }
 
 type sharedChange struct {
@@ -73,7 +74,7 @@ func (s *changeSet) add(details Details, told position, changes []itemChange) {
 	for _, changed := range changes {
 		item := changed.item
 		key := changeKey{id: keyOf(item.ID), change: changed.change, view: v.current(item), isNewWorkload: told.isNew && !workload.IsReassigned}
-		key.exploitHiddenBy = v.exploitHiddenBy(item, v.now)
+		key.exploitHiddenBy, key.isDeleted = v.exploitHiddenBy(item, v.now), workload.IsDeleted
 		if changed.change == sinkformat.NewsNew && item.AppearanceTime().After(told.time) && !workload.IsReassigned {
 			key.deployedTime = item.DeployedTime.Time
 		}

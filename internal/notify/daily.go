@@ -47,8 +47,7 @@ func (c chatPlanner) dailyMessage(list []*candorv1alpha1.Finding, planned []Mess
 		if !d.isSet() || !isSentByID(f) || !c.selects(f) {
 			continue
 		}
-		if c.wasShortLived(f) {
-			before.pending[f.UID] = nil // no message has named its IDs
+		if c.wasShortLived(f) && !c.leavesChangesToDigest() {
 			continue
 		}
 		details, isRead := c.readForLine(f)
@@ -62,10 +61,9 @@ func (c chatPlanner) dailyMessage(list []*candorv1alpha1.Finding, planned []Mess
 		}
 	}
 	if c.leavesChangesToDigest() {
-		if !c.nameUntold(changes, before, list, sent) {
+		if !c.nameUntold(changes, before, list, sent) || !c.addUntoldEvents(&m, list) {
 			return m, false
 		}
-		c.addUntoldEvents(&m, list)
 		m.announcing = c.announcingUntil(c.now) // a later digest must take back an all-clear
 	}
 	m.News = changes.lines()
@@ -94,8 +92,12 @@ func (c chatPlanner) deferredChanges(f *candorv1alpha1.Finding, d deferral, sent
 	keyOf := newsKey(f)
 	var changes []itemChange
 	for _, changed := range changesIn(f, day.changeOrDeadline) {
-		if change := day.withoutAnnounced(changed, sent[keyOf(changed.item.ID)]); change != "" {
+		switch change := day.withoutAnnounced(changed, sent[keyOf(changed.item.ID)]); {
+		case change == "":
+		case !c.leavesChangesToDigest() || !c.wasShortLived(f):
 			changes = append(changes, itemChange{changed.item, day.dailyName(change)})
+		case change == sinkformat.NewsNew: // nameUntold keeps it only if the ID is new to the sink
+			changes = append(changes, itemChange{changed.item, sinkformat.NewsReached})
 		}
 	}
 	return changes

@@ -78,6 +78,7 @@ func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) boo
 		}
 	}
 	c.addUndeployed(m)
+	c.addWarnings(m)
 	return true
 }
 

@@ -5,6 +5,7 @@ package notify
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -104,5 +105,29 @@ func (c chatPlanner) addUndeployed(m *Message) {
 		if !slices.ContainsFunc(m.Steps, isListed) {
 			m.Steps = append(m.Steps, sinkformat.Step{Update: &step})
 		}
+	}
+}
+
+// addWarnings adds the pull requests of other tools that should not be merged to a digest, unless one of its steps names them. A warning
+// can be about an image without any proposal, and then has no other message.
+func (c chatPlanner) addWarnings(m *Message) {
+	byURL := map[string]nextstep.OtherPullRequest{}
+	for i := range c.Updates {
+		if c.Updates[i].Status.State == candorv1alpha1.UpdateObsolete {
+			continue
+		}
+		for _, other := range nextstep.Of(&c.Updates[i]).Others {
+			if other.IsWarning {
+				byURL[other.URL] = other
+			}
+		}
+	}
+	for _, step := range m.Steps {
+		for _, other := range step.NamedOthers() {
+			delete(byURL, other.URL)
+		}
+	}
+	for _, url := range slices.Sorted(maps.Keys(byURL)) {
+		m.Overview.Warnings = append(m.Overview.Warnings, byURL[url])
 	}
 }

@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/match"
@@ -90,4 +91,17 @@ func TestAStuckUpgradeOfAChartIsInTheDigestWithoutItsProposal(t *testing.T) {
 	s.deliver()
 	s.deliverAfter(day)
 	s.Expect(s.lastText()).To(match.Substrings("1 fix merged but not deployed", "argocd app sync argocd/web"))
+}
+
+func TestADigestWarnsOfAnotherToolsPullRequestWithoutAProposal(t *testing.T) {
+	s := newChannel(t, []string{backlog})
+	s.target.DigestInterval = day
+	u := withPullRequest(s.summarize("search", "CVE-3 HIGH"), 7)
+	u.Status.Proposal, u.Status.Candidates = nil, []candorv1alpha1.Candidate{imageupdate.Unpublished("2.0.0")}
+	u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{
+		Others: []candorv1alpha1.OtherPullRequest{{URL: "https://git.example.com/pulls/9", Version: "2.0.0", PlaceHash: "confirmed"}},
+	}
+	s.target.setUpdates(u)
+	s.deliverAfter(day)
+	s.Expect(strings.Count(s.lastText(), "Do not merge https://git.example.com/pulls/9")).To(Equal(1))
 }

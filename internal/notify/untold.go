@@ -4,6 +4,7 @@
 package notify
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -78,13 +79,14 @@ func (c chatPlanner) nameUntold(changes *changeSet, before *survey, list []*cand
 	changes.keep(func(key changeKey) sinkformat.NewsChange {
 		daily := key.change
 		key.change = c.untoldChange(daily, sent[key.id])
-		if key.change == "" {
-			return daily
+		var judged sinkformat.NewsChange
+		if key.change != "" {
+			judged = before.judgeChange(key, known[key.id], sent[key.id])
 		}
-		if judged := before.judgeChange(key, known[key.id], sent[key.id]); judged != "" {
+		if daily == sinkformat.NewsReached && key.isDeleted { // a Job has come and gone
 			return judged
 		}
-		return daily
+		return cmp.Or(judged, daily)
 	})
 	return !before.isIncomplete
 }
@@ -106,8 +108,9 @@ func (c chatPlanner) untoldChange(daily sinkformat.NewsChange, sent announced) s
 	}
 }
 
-// addUntoldEvents adds the changes to exposed secrets, signals and other Findings that a sink receives one by one.
-func (c chatPlanner) addUntoldEvents(m *Message, list []*candorv1alpha1.Finding) {
+// addUntoldEvents adds the changes to exposed secrets, signals and other Findings that a sink receives one by one. It returns false if
+// a Finding could not be read.
+func (c chatPlanner) addUntoldEvents(m *Message, list []*candorv1alpha1.Finding) bool {
 	all := c.forDigest()
 	judge := func(f tracked) verdict {
 		if isSentByID(f.Finding) || c.judge(f).event != nil {
@@ -120,9 +123,11 @@ func (c chatPlanner) addUntoldEvents(m *Message, list []*candorv1alpha1.Finding)
 		if !e.Time.After(all.digested) || e.isSilent() {
 			continue
 		}
-		if hasDetails := all.addDetails(&e); hasDetails || !e.IsAboutEntries() {
-			e = e.withCauses()
-			m.pending, m.Events = append(m.pending, e), append(m.Events, e.Event)
+		if !all.addDetails(&e) {
+			return false
 		}
+		e = e.withCauses()
+		m.pending, m.Events = append(m.pending, e), append(m.Events, e.Event)
 	}
+	return true
 }

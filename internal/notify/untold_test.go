@@ -4,6 +4,7 @@
 package notify
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -69,6 +70,18 @@ func TestADeletedJobDoesNotMakeAnIDKnown(t *testing.T) {
 	s.remove("build")
 	s.scan("web", backlog, "CVE-1 HIGH")
 	s.Expect(s.nextDigest()).To(Equal([]string{"CVE-1 New"}))
+}
+
+func TestADigestNamesTheNewIDOfANightlyJobOnce(t *testing.T) {
+	s := newDigestChannel(t, []string{backlog})
+	for night, want := range [][]string{{"CVE-1 New"}, nil, nil} {
+		name := fmt.Sprint("build-", night)
+		s.scan(name, backlog, "CVE-1 CRITICAL exploited")
+		s.deliver()
+		s.remove(name)
+		s.Expect(s.nextDigest()).To(Equal(want), name)
+	}
+	s.Expect(s.bodies[0]).To(ContainSubstring("since deleted"))
 }
 
 func TestADigestAfterAnOutageNamesWhatHappenedMeanwhile(t *testing.T) {

@@ -223,8 +223,8 @@ type RefusedRecipient struct {
 	// +kubebuilder:validation:MaxLength=16
 	EnhancedCode string `json:"enhancedCode,omitempty"`
 
-	// cause is what the server objects to: Client, Greeting, Sender, Login, Policy, Greylisting, Recipient, Mailbox, Size or Content.
-	// It is unset if the reply does not show a cause.
+	// cause is what the server objects to: Client, Greeting, Sender, Unverified, Login, Policy, Greylisting, Recipient, Mailbox, Size or
+	// Content. It is unset if the reply does not show a cause.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
@@ -242,6 +242,8 @@ const (
 	RefusalGreeting RefusalCause = "Greeting"
 	// RefusalSender means that the server does not accept email.from.
 	RefusalSender RefusalCause = "Sender"
+	// RefusalUnverified means that a mail provider requires the verification of the sender or of a recipient.
+	RefusalUnverified RefusalCause = "Unverified"
 	// RefusalLogin means that the server requires TLS or a login.
 	RefusalLogin RefusalCause = "Login"
 	// RefusalPolicy means that an unnamed rule of the server forbids the mail.

@@ -1225,8 +1225,8 @@ spec:
                             type: string
                           cause:
                             description: |-
-                              cause is what the server objects to: Client, Greeting, Sender, Login, Policy, Greylisting, Recipient, Mailbox, Size or Content.
-                              It is unset if the reply does not show a cause.
+                              cause is what the server objects to: Client, Greeting, Sender, Unverified, Login, Policy, Greylisting, Recipient, Mailbox, Size or
+                              Content. It is unset if the reply does not show a cause.
                             maxLength: 64
                             minLength: 1
                             type: string

@@ -6,6 +6,7 @@ package reportstore
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
@@ -23,11 +24,7 @@ func (c *Cluster) FindVulnerabilities(
 		if !reportType.CanContainCVEs() || !slices.Contains(providers, reportType.Provider) {
 			continue
 		}
-		keyOf := history.Key
-		if reportType.Class == findings.ClassCheck {
-			keyOf = history.CheckKey
-		}
-		isWanted := func(id string) bool { return keys.Has(keyOf(id)) }
+		isWanted := func(id string) bool { return len(matchingKeys(reportType, id, keys)) > 0 }
 		for _, subject := range c.Pool.FindSubjects(reportType.Provider, isWanted) {
 			if !includes(subject.Namespace) {
 				continue
@@ -41,15 +38,34 @@ func (c *Cluster) FindVulnerabilities(
 			}
 			reported := sets.New[string]()
 			for _, e := range view.Report.Entries {
-				reported.Insert(keyOf(e.ID))
+				reported.Insert(matchingKeys(reportType, e.ID, keys)...)
 			}
 			for _, rule := range view.Report.Excepted {
-				reported.Insert(keyOf(rule))
+				reported.Insert(matchingKeys(reportType, rule, keys)...)
 			}
-			for key := range reported.Intersection(keys) {
+			for key := range reported {
 				containers[key] = append(containers[key], id)
 			}
 		}
 	}
 	return containers, nil
+}
+
+// matchingKeys returns the keys that a reported ID stands for. A policy that fails without naming a rule stands for each of its rules,
+// because it may have been rewritten as a kind without rules.
+func matchingKeys(reportType findings.ReportType, id string, keys sets.Set[string]) []string {
+	if reportType.Class != findings.ClassCheck {
+		if key := history.Key(id); keys.Has(key) {
+			return []string{key}
+		}
+		return nil
+	}
+	var matching []string
+	own := history.CheckKey(id)
+	for key := range keys {
+		if key == own || strings.HasPrefix(key, own+"/") {
+			matching = append(matching, key)
+		}
+	}
+	return matching
 }

@@ -97,7 +97,12 @@ func describeUpdateStep(s nextstep.Step, now time.Time, maxInstruction int) sect
 	case s.PullRequest != "":
 		lines = append(lines, line{plain("Pull request: "), address})
 	}
-	for _, other := range s.Others[:min(len(s.Others), maxOtherPullRequests)] {
+	return append(lines, describeOthers(s.Others)...)
+}
+
+func describeOthers(others []nextstep.OtherPullRequest) section {
+	var lines section
+	for _, other := range others[:min(len(others), maxOtherPullRequests)] {
 		address := code(cleanText(other.URL), 2*maxChatName)
 		lines = append(lines, line{plain("%s ", other.Label()), address, plain(" "), code(cleanText(other.Message), maxStepText)})
 	}

@@ -78,33 +78,51 @@ func (m Message) titleWithState(name string) string {
 	case m.Overview == nil:
 		return fitTopics(prefix, topics, "")
 	case len(topics) == 0:
-		return prefix + m.Overview.headline()
+		return prefix + m.headline()
 	default:
-		return fitTopics(prefix, topics, "; "+m.Overview.headline())
+		return fitTopics(prefix, topics, "; "+m.headline())
 	}
 }
 
 // headline returns a text such as "12 open vulnerabilities (2 CRITICAL, 1 exploited)".
-func (o *Overview) headline() string {
+func (m Message) headline() string {
 	var state string
-	unscanned := o.Scans.Containers - o.Scans.Scanned - o.Scans.Accepted
+	o := m.Overview
 	switch vulnerabilities, checks := len(o.Vulnerabilities.Open.ids), len(o.Checks.Open.ids); {
 	case vulnerabilities > 0:
 		state = fmt.Sprint(vulnerabilities, " open ", choose(vulnerabilities, "vulnerability", "vulnerabilities"))
 		state += o.Vulnerabilities.describeUrgency()
 	case checks > 0:
 		state = countChecks(checks) + o.Checks.describeUrgency()
-	case unscanned > 0:
-		state = findings.FormatCount(unscanned, "container") + " not scanned"
-	case o.Others > 0:
-		state = findings.FormatCount(o.Others, "open Finding")
 	default:
-		state = "no open Findings"
+		state = m.describeOtherFindings()
 	}
 	if !o.Scans.StoppedTime.IsZero() {
 		return "scans have stopped; " + state
 	}
 	return state
+}
+
+// describeOtherFindings is the headline without open vulnerabilities or checks. It names what could hide some.
+func (m Message) describeOtherFindings() string {
+	o := m.Overview
+	var state counts
+	switch {
+	case o.Others > 0:
+		state = counts{findings.FormatCount(o.Others, "open Finding")}
+	case m.Sink.MinSeverity != "":
+		state = counts{fmt.Sprintf("no open Findings at %s or above", m.Sink.MinSeverity)}
+	default:
+		state = counts{"no open Findings"}
+	}
+	switch {
+	case m.Digest != nil:
+		state = state.with(m.Digest.Stale, "stale").with(m.Digest.Suppressed, "suppressed")
+	case m.Summary != nil:
+		state = state.with(m.Summary.Suppressed, "suppressed")
+	}
+	unscanned := max(o.Scans.Containers-o.Scans.Scanned-o.Scans.Accepted, 0)
+	return state.with(unscanned, choose(unscanned, "container not scanned", "containers not scanned")).String()
 }
 
 func (p Progress) describeUrgency() string {

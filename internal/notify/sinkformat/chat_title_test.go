@@ -53,7 +53,10 @@ func TestTitles(t *testing.T) {
 	}
 	owned := news(lineWith(NewsFixed, high))
 	owned.Sink.Owners = []string{"payments"}
+	hidden := digest(&Overview{})
+	hidden.Sink.MinSeverity, hidden.Digest.Stale, hidden.Digest.Suppressed = "CRITICAL", 3, 4
 	for want, m := range map[string]Message{
+		"Digest for the cluster: no open Findings at CRITICAL or above, 3 stale, 4 suppressed": hidden,
 		"CVE-1 (HIGH) new in the cluster":                                news(lineWith(NewsNew, high)),
 		"CVE-1 (CRITICAL, exploited) new in the cluster":                 news(lineWith(NewsNew, exploitedCritical)),
 		"3 vulnerabilities (1 CRITICAL, 1 exploited) new in the cluster": news(lineWith(NewsNew, exploitedMedium, critical, high)),
@@ -67,10 +70,10 @@ func TestTitles(t *testing.T) {
 		}},
 		"Digest for the cluster: 2 vulnerabilities fixed in some workloads; 253 open vulnerabilities (12 CRITICAL, 2 exploited)": digest(
 			overviewWith(253, 12, 2), lineWith(NewsFixedInSome, high, high)),
-		"Digest for the cluster: 1 open vulnerability":                 digest(overviewWith(1, 0, 0)),
-		"Digest for the cluster: 2 containers not scanned":             digest(&Overview{Others: 2, Scans: Scans{Containers: 3, Scanned: 1}}),
-		"Digest for the cluster: scans have stopped; no open Findings": digest(&Overview{Scans: Scans{StoppedTime: time.Unix(1, 0)}}),
-		"Digest for the cluster: next steps":                           digest(nil),
+		"Digest for the cluster: 1 open vulnerability":                      digest(overviewWith(1, 0, 0)),
+		"Digest for the cluster: 2 open Findings, 2 containers not scanned": digest(&Overview{Others: 2, Scans: Scans{Containers: 3, Scanned: 1}}),
+		"Digest for the cluster: scans have stopped; no open Findings":      digest(&Overview{Scans: Scans{StoppedTime: time.Unix(1, 0)}}),
+		"Digest for the cluster: next steps":                                digest(nil),
 		"Daily changes in the cluster: 1 workload with known problems deleted": {
 			Kind: KindDigest, News: []NewsLine{lineWith(NewsDeleted, critical)},
 		},

@@ -33,6 +33,8 @@ type Overview struct {
 	PullRequests int
 	// Undeployed is the number of merged fixes that are not deployed without a person.
 	Undeployed int
+	// Warnings holds the pull requests of other tools that should not be merged, and that no step names.
+	Warnings []nextstep.OtherPullRequest
 }
 
 // AddExploited adds an occurrence of an exploited vulnerability, and keeps the line sorted.
@@ -119,6 +121,14 @@ type Step struct {
 	IDs []NewsID
 	// Note is the summary of a Finding without IDs, or a remark about a rebuild. It can contain third-party text.
 	Note string
+}
+
+// NamedOthers returns the pull requests of other tools that the step links.
+func (s Step) NamedOthers() []nextstep.OtherPullRequest {
+	if s.Update == nil {
+		return nil
+	}
+	return s.Update.Others[:min(len(s.Update.Others), maxOtherPullRequests)]
 }
 
 // NamedExploits returns the exploited IDs that a summary names. It only counts the others.

@@ -46,7 +46,7 @@ const (
 	// recordTimeout is the maximum time allowed for sending a message and recording its delivery. Shutting down the manager does not
 	// interrupt these steps.
 	recordTimeout = time.Minute
-	// maxShortRetryDelay caps the retry delay for Alertmanager sinks, for rejected messages and for failures that a user must fix.
+	// maxShortRetryDelay caps the retry delay for Alertmanager and Email sinks, for rejected messages and for failures that a user must fix.
 	maxShortRetryDelay = 5 * time.Minute
 	// readTimeout is the time allowed for reading the details of Findings. The remaining Findings go into the next message.
 	readTimeout = time.Minute
@@ -216,7 +216,10 @@ func (r *Reconciler) notifySink(
 	}
 	wait, ready := d.wait, readyCondition(target.Sink, status, failure, d.unmatchedOwners)
 	ready.LastTransitionTime = metav1.NewTime(now)
-	if failure != nil || !hasUndisprovedFailure(target.Sink, before, d) {
+	if failure != nil {
+		ready.ObservedGeneration = target.Policy.Generation
+	}
+	if failure != nil || !hasUndisprovedFailure(target, before, d) {
 		meta.SetStatusCondition(&status.Conditions, ready)
 	}
 	if len(onlyDeferred(status.RefusedRecipients)) > 0 {
@@ -229,7 +232,7 @@ func (r *Reconciler) notifySink(
 			// reconciliation, and Alertmanager alerts expire unless they are resent.
 			wait = min(wait, maxShortRetryDelay)
 		}
-		if len(status.RefusedRecipients) > 0 { // the condition can have been False since long before this failure
+		if target.Sink.Type == candorv1alpha1.SinkEmail { // the condition can have been False since long before this failure
 			wait = min(wait, maxShortRetryDelay)
 		}
 		m.retryTime = now.Add(wait)

@@ -109,7 +109,11 @@ func (r *Reconciler) resendOldest(
 	if isRejection(err) { // the mail would block the later ones
 		refused, err = r.resend(ctx, target, to, nil, address)
 	}
-	if err != nil || slices.ContainsFunc(refused, mayAcceptLater) {
+	if err != nil {
+		return false
+	}
+	if slices.ContainsFunc(refused, mayAcceptLater) {
+		updateRefusal(status, refused[0])
 		return false
 	}
 	oldest.To = without(oldest.To, address)
@@ -125,6 +129,19 @@ func (r *Reconciler) resendOldest(
 // mayAcceptLater reports whether a recipient keeps its deferred mails. A refusal of the sender or of the cluster is not about the recipient.
 func mayAcceptLater(recipient candorv1alpha1.RefusedRecipient) bool {
 	return isTemporary(recipient.Code) || refusalOf(recipient).appliesToEveryMail()
+}
+
+// updateRefusal stores the latest reply for a recipient whose mails keep waiting. A temporary code marks such a recipient, so it stays.
+func updateRefusal(status *candorv1alpha1.SinkStatus, latest candorv1alpha1.RefusedRecipient) {
+	for i := range status.RefusedRecipients {
+		switch stored := &status.RefusedRecipients[i]; {
+		case stored.Address != latest.Address:
+		case isTemporary(latest.Code):
+			*stored = latest
+		default:
+			stored.Cause = latest.Cause
+		}
+	}
 }
 
 // resend sends the notice about missed mails if compressed holds no mail.

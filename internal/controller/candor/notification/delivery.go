@@ -84,12 +84,14 @@ type delivery struct {
 }
 
 // dropDispensable records the rejected summaries and digests as sent, so that they do not delay later notifications. A mail server can
-// refuse a sender with the same reply as a content, so it must first have accepted another mail.
+// refuse a sender with the same reply as a content, so a digest stays until the server accepts another mail. A summary cannot wait for
+// that, because no other mail is sent before it.
 func (d *delivery) dropDispensable(sink candorv1alpha1.Sink, status *candorv1alpha1.SinkStatus) {
-	if sink.Type == candorv1alpha1.SinkEmail && !d.hasAccepted {
-		return
-	}
+	mayRefuseSender := sink.Type == candorv1alpha1.SinkEmail && !d.hasAccepted
 	for _, message := range d.dispensable {
+		if mayRefuseSender && message.Kind != sinkformat.KindSummary {
+			continue
+		}
 		for _, finished := range message.Finish() {
 			finished.Record(status)
 		}
@@ -186,12 +188,15 @@ func (r *Reconciler) deliver(
 			d.rejections = 0
 			continue
 		}
-		if d.rejections++; !isRejection(err) || d.rejections == maxRejections(target.Sink) {
+		if !isRejection(err) {
 			return err
 		}
 		halves := message.Split()
 		if halves == nil && message.IsDispensable() {
 			d.dispensable = append(d.dispensable, message)
+		}
+		if d.rejections++; d.rejections == maxRejections(target.Sink) {
+			return err
 		}
 		if halves == nil {
 			d.rejection = err

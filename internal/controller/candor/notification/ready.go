@@ -12,6 +12,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/notify"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
 
@@ -45,16 +46,16 @@ func readyCondition(sink candorv1alpha1.Sink, status candorv1alpha1.SinkStatus, 
 	return c
 }
 
-// hasUndisprovedFailure reports whether a chat sink has failed, and has accepted no message since. A delivery without messages does not
-// show that the sink works again. before is the sink's status before the delivery.
-func hasUndisprovedFailure(sink candorv1alpha1.Sink, before candorv1alpha1.SinkStatus, d *delivery) bool {
+// hasUndisprovedFailure reports whether an Email sink has failed with its current settings, and has accepted no mail since. A delivery
+// without messages does not show that the sink works again. before is the sink's status before the delivery.
+func hasUndisprovedFailure(target notify.Target, before candorv1alpha1.SinkStatus, d *delivery) bool {
 	ready := meta.FindStatusCondition(before.Conditions, candorv1alpha1.ConditionReady)
 	switch {
-	case ready == nil || ready.Reason != candorv1alpha1.ReasonDeliveryFailed:
+	case target.Sink.Type != candorv1alpha1.SinkEmail, d.hasAccepted:
 		return false
 	case len(before.RefusedRecipients) > 0: // that list shows whether the failure lasts
 		return false
 	default:
-		return sinkformat.FormatOf(sink).IsChat && !d.hasAccepted
+		return ready != nil && ready.Reason == candorv1alpha1.ReasonDeliveryFailed && ready.ObservedGeneration == target.Policy.Generation
 	}
 }

@@ -41,7 +41,8 @@ var causePhrases = []struct {
 	{regexp.MustCompile(`gr[ae]y-?list`), candorv1alpha1.RefusalGreylisting},
 	{regexp.MustCompile(`relay access denied|relaying denied|relay not permitted|unable to relay|client host rejected`), candorv1alpha1.RefusalClient},
 	{regexp.MustCompile(`helo command rejected`), candorv1alpha1.RefusalGreeting},
-	{regexp.MustCompile(`sender address rejected|address is not verified|send as this sender`), candorv1alpha1.RefusalSender},
+	{regexp.MustCompile(`sender address rejected|send as this sender`), candorv1alpha1.RefusalSender},
+	{regexp.MustCompile(`address is not verified`), candorv1alpha1.RefusalUnverified},
 	{regexp.MustCompile(`content rejected`), candorv1alpha1.RefusalContent},
 }
 
@@ -74,7 +75,7 @@ func (r refusal) causeOfCodes() candorv1alpha1.RefusalCause {
 		return candorv1alpha1.RefusalSize
 	case status == "2.1", status == "2.2":
 		return candorv1alpha1.RefusalMailbox
-	case subject == "1" && status != "1.0":
+	case subject == "1" && status != "1.0" && !isTemporary(r.code):
 		return candorv1alpha1.RefusalRecipient
 	case subject == "6":
 		return candorv1alpha1.RefusalContent
@@ -99,6 +100,7 @@ func isTemporary(code int32) bool { return code < 500 }
 func (r refusal) appliesToEveryMail() bool {
 	return slices.Contains([]candorv1alpha1.RefusalCause{
 		candorv1alpha1.RefusalClient, candorv1alpha1.RefusalGreeting, candorv1alpha1.RefusalSender, candorv1alpha1.RefusalLogin,
+		candorv1alpha1.RefusalUnverified,
 	}, r.cause)
 }
 
@@ -128,7 +130,8 @@ var causeWording = map[candorv1alpha1.RefusalCause]struct{ because, remedy strin
 	candorv1alpha1.RefusalGreeting: {
 		"it does not accept the EHLO name, which is the domain of email.from", "Allow that domain on the server, or change email.from.",
 	},
-	candorv1alpha1.RefusalSender: {"it does not accept the sender", "Set email.from to an address that the server allows."},
+	candorv1alpha1.RefusalSender:     {"it does not accept the sender", "Set email.from to an address that the server allows."},
+	candorv1alpha1.RefusalUnverified: {"an address is not verified", "Verify email.from and email.to at the mail provider."},
 	candorv1alpha1.RefusalLogin: {
 		"it requires TLS or a login", "Do not set email.tls to Disabled, and store username and password in the sink's Secret.",
 	},

@@ -50,6 +50,9 @@ func TestARefusalNamesItsCauseAndNoTextOfTheServer(t *testing.T) {
 		"Postfix, size":                 {".", "552 5.3.4 Error: message file too big", "size limit"},
 		"Postfix, content":              {".", contentRejected, "content filters"},
 		"a temporary rule without text": {rcptDev, "451 4.7.1 internal", "email.from"},
+		"a malformed sender":            {"MAIL FROM:<candor@example.com>", "553 5.1.3 internal", "Set email.from"},
+		"an unverified address":         {".", "554 Email address is not verified.", "Verify"},
+		"a pending verification":        {rcptDev, "450 4.1.1 internal", "retry"},
 		"a full mailbox":                {rcptDev, "452 4.2.2 internal", "mailbox"},
 		"no enhanced code":              {rcptDev, "550 internal", "email.to"},
 		"a phrase in an address":        {rcptDev, "550 5.1.1 <greylist@example.com> internal", "Correct email.to"},
@@ -126,10 +129,41 @@ func TestARejectedDigestIsDroppedOnceTheServerAcceptsAnotherMail(t *testing.T) {
 	n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering"))
 }
 
+func TestAChangeOfThePolicyEndsAFailureThatIsNotRetried(t *testing.T) {
+	relay := startRelay(t)
+	n := newEmailTest(t, relay.url)
+	n.reconcileAfter(0)
+	relay.locked(func() { relay.rejectedSubject = "Digest" })
+	n.createFinding("new")
+	n.reconcileAfter(24 * time.Hour)
+	n.reconcileAfter(time.Hour)
+	n.Expect(relay.countConnections()).To(Equal(2+maxConsecutiveMailRejections), "the accepted news shows that only the digest is rejected")
+	n.Expect(n.notifyingCondition()).To(HavePrefix("DeliveryFailed"))
+	p := n.policy()
+	p.Generation++
+	n.Expect(n.Client.Update(n.Context(), p)).To(Succeed())
+	n.reconcileAfter(0)
+	n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering"))
+}
+
+func TestARejectedSummaryDoesNotSilenceAnEmailSink(t *testing.T) {
+	relay := startRelay(t)
+	relay.locked(func() { relay.rejectedSubject = "Findings in" })
+	n := newEmailTest(t, relay.url)
+	for range 3 {
+		n.reconcileAfter(maxShortRetryDelay)
+	}
+	n.createFinding("new")
+	n.reconcileAfter(maxShortRetryDelay)
+	n.Expect(relay.subjects[len(relay.subjects)-1]).To(ContainSubstring("1 Finding (HIGH) new"))
+	n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering"))
+}
+
 func TestDeferredMailsOutlastARefusalOfTheSender(t *testing.T) {
 	n, relay := deferMails(t, 2)
 	relay.reply(rcptDev, senderRejected)
 	n.reconcileAfter(maxShortRetryDelay)
+	n.Expect(n.notifyingCondition()).To(ContainSubstring("email.from"))
 	relay.reply(rcptDev, "")
 	n.reconcileAfter(maxShortRetryDelay)
 	n.Expect(relay.idsOf(dev)).To(And(HaveLen(2), Equal(relay.idsOf(ops))))

@@ -146,6 +146,9 @@ func convertReply(err error, step smtpStep) error {
 		return err
 	}
 	refused := readRefusal(reply)
+	if step == stepSender && refused.cause == candorv1alpha1.RefusalRecipient { // the only address so far is the sender's
+		refused.cause = candorv1alpha1.RefusalSender
+	}
 	isPermanent := !isTemporary(refused.code)
 	failure := newDeliveryError("%s", refused.describe(step))
 	failure.NeedsUserAction = isPermanent || refused.appliesToEveryMail()

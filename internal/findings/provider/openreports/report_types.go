@@ -56,6 +56,6 @@ func newReportType(provider string, kind schema.GroupVersionKind, plural, instal
 var fields = []string{
 	"source", "scope.kind", "scope.name", "scope.namespace",
 	"results.source", "results.policy", "results.rule", "results.severity", "results.result", "results.message",
-	"results.properties.exceptions",
+	"results.properties.exceptions", "results.properties.exception",
 	"results.resources.kind", "results.resources.name", "results.resources.namespace",
 }

@@ -75,7 +75,8 @@ func readResult(item any, source string) result {
 func hasException(item map[string]any) bool {
 	properties, _ := item["properties"].(map[string]any)
 	names, _ := properties["exceptions"].(string)
-	return names != ""
+	name, _ := properties["exception"].(string) // earlier versions of Kyverno
+	return names != "" || name != ""
 }
 
 // canQuoteSecrets reports whether the messages of a tool's rule can contain a secret or its location. Falco's messages contain command
