@@ -6,6 +6,7 @@ package health
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -80,20 +81,23 @@ func (s subject) listSteps(conditionType string) []string {
 	return strings.FieldsFunc(s.find(conditionType).Message, func(r rune) bool { return r == '\n' })
 }
 
-// addSteps adds a warning for each reason or obstacle of the selected steps. Messages differ in their names, so the first stands for all.
+// addSteps adds one warning for each reason of the selected steps.
 func (c *Check) addSteps(updates []*candorv1alpha1.ImageUpdate, selects func(*candorv1alpha1.ImageUpdate, nextstep.Step) bool) {
-	messages := map[string]string{}
+	names, messages := map[string][]string{}, map[string][]string{}
 	for _, u := range updates {
-		step := nextstep.Of(u)
-		if !selects(u, step) {
-			continue
+		if step := nextstep.Of(u); selects(u, step) {
+			names[step.Reason] = append(names[step.Reason], subjectOfUpdate(u).name)
+			messages[step.Reason] = append(messages[step.Reason], step.Message)
 		}
-		cause := step.Reason
-		if step.Obstacle != nil {
-			cause = fmt.Sprint(*step.Obstacle, step.AwaitsRollout)
+	}
+	for _, reason := range slices.Sorted(maps.Keys(names)) {
+		message := cmp.Or(messages[reason][0], reason)
+		if len(slices.Compact(messages[reason])) > 1 {
+			message = fmt.Sprintf("They have the reason %s, and kubectl candor updates -A shows each cause. For the first: %s", reason, message)
 		}
-		messages[cause] = cmp.Or(messages[cause], step.Message, step.Reason)
-		c.add(Warning, subjectOfUpdate(u).name, messages[cause])
+		for _, name := range names[reason] {
+			c.add(Warning, name, message)
+		}
 	}
 }
 
@@ -173,8 +177,10 @@ func checkGit(c *Cluster, check *Check) {
 	// These are only warnings, because a cause such as an unlisted repository can be a decision.
 	check.addSteps(c.listUpdates(), func(u *candorv1alpha1.ImageUpdate, step nextstep.Step) bool {
 		isOfPolicy := !allCanRead && step.Reason == candorv1alpha1.ReasonGitHostNotAllowed
-		isReported := isOfPolicy || imageupdate.ClassifyReason(step.Reason).IsGitFailure
-		opensNothing := step.State == nextstep.Blocked || step.Reason == candorv1alpha1.ReasonOriginNotSupported
+		class := imageupdate.ClassifyReason(step.Reason)
+		isReported := isOfPolicy || class.IsGitFailure
+		isRefused := class.Progress == imageupdate.NeedsPerson && !class.HasPullRequest && !class.MayOpen
+		opensNothing := step.State == nextstep.Blocked || isRefused
 		return opensNothing && !isReported && isHeldUpInGit(u, step)
 	})
 	if operating, s := c.operatingPolicy(); operating.Spec.Mode == candorv1alpha1.ModeAudit {

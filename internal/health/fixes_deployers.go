@@ -20,9 +20,19 @@ import (
 func checkDeployers(c *Cluster, check *Check) {
 	check.addGap(c.Updates.Gap)
 	updates := c.listUpdates()
-	check.addSteps(updates, func(_ *candorv1alpha1.ImageUpdate, step nextstep.Step) bool {
-		return step.Obstacle != nil && (step.AwaitsRollout || !rollout.IsRoutine(step.Obstacle))
-	})
+	if len(updates) == 0 {
+		check.otherwise(Unused, "Candor looks for Flux and Argo CD once a policy enables fixes and an image is vulnerable.")
+		return
+	}
+	for _, u := range updates {
+		switch step := nextstep.Of(u); {
+		case step.Obstacle == nil:
+		case step.AwaitsRollout:
+			check.add(Warning, subjectOfUpdate(u).name, "The fix is in Git. "+rollout.AfterMerge(step.Obstacle).String())
+		case !rollout.IsRoutine(step.Obstacle):
+			check.add(Warning, subjectOfUpdate(u).name, rollout.BeforeMerge(step.Obstacle).String())
+		}
+	}
 	if found := describeDeployers(updates); found != "" {
 		check.add(OK, "", found)
 	}

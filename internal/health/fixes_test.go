@@ -32,12 +32,12 @@ func inGit(reason, message string) string {
 
 func TestEachCauseThatPreventsAPullRequestIsOneWarning(t *testing.T) {
 	for _, reason := range []string{
-		"OriginNotFound", "OriginNotSupported", "GitHostNotAllowed", "ImageNotInGit", "ChartUnavailable", "ReasonOfALaterVersion",
+		"OriginNotFound", "OriginNotSupported", "ImageNotEditable", "GitHostNotAllowed", "ImageNotInGit", "ChartUnavailable", "ReasonOfALaterVersion",
 	} {
 		report := Run(withUpdates(t, inGit(reason, "first"), inGit("RenderFailed", "other"), inGit(reason, "second")))
 		NewWithT(t).Expect(report.namesWith(Warning)).To(ConsistOf("Git"), reason)
 		NewWithT(t).Expect(report.Checks).To(ContainElement(HaveField("Details", ContainElements(
-			Detail{Warning, []string{"ImageUpdate shop/image-0", "ImageUpdate shop/image-2"}, "first"},
+			And(HaveField("Resources", HaveLen(2)), HaveField("Message", MatchRegexp(reason+".*For the first: first$"))),
 			Detail{Warning, []string{"ImageUpdate shop/image-1"}, "other"},
 		))), reason)
 	}

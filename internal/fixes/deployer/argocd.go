@@ -8,6 +8,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"time"
 )
 
 // AnnotationGeneratePaths lists the paths whose changes make Argo CD render an Application again.
@@ -23,7 +24,9 @@ type Application struct {
 // ApplicationStatus is the status of an Application.
 type ApplicationStatus struct {
 	Conditions []Condition
-	Resources  []struct {
+	// ReconciledAt is the time of the last comparison with Git, which Argo CD repeats every few minutes.
+	ReconciledAt time.Time
+	Resources    []struct {
 		Member
 		// Status is Synced or OutOfSync. A hook has neither.
 		Status                string
@@ -37,6 +40,7 @@ type ApplicationStatus struct {
 	// OperationState describes the running sync, or else the last one.
 	OperationState struct {
 		Phase      string
+		StartedAt  time.Time
 		RetryCount int
 		SyncResult struct {
 			Revisioned

@@ -5,6 +5,7 @@ package deployer
 
 import (
 	"slices"
+	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
@@ -13,12 +14,15 @@ import (
 // there by default.
 const maxRetries = 5
 
+// maxSyncTime is the time after which a running sync counts as failed. Argo CD waits forever for a hook or a wave that does not get healthy.
+const maxSyncTime = time.Hour
+
 const outOfSync = "OutOfSync"
 
-// transientReasons lists the reasons with which a Kustomization is not ready, although nothing has failed.
-var transientReasons = []string{reasonDependency, "HealthCheckCanceled", "Progressing"}
+const reasonDependency, reasonUnhealthy = "DependencyNotReady", "HealthCheckFailed"
 
-const reasonDependency = "DependencyNotReady"
+// harmlessReasons lists the results of a Kustomization with which it still applies each commit, or will do so.
+var harmlessReasons = []string{"", "ReconciliationSucceeded", "Progressing", reasonDependency, reasonUnhealthy, "HealthCheckCanceled"}
 
 // Sync has the facts about an Application that its own resource lacks.
 type Sync struct {
@@ -41,13 +45,11 @@ func (a Application) Obstacle(sync Sync) candorv1alpha1.ObstacleCause {
 		return candorv1alpha1.ObstacleSuspended
 	case a.hasFailed():
 		return candorv1alpha1.ObstacleFailed
-	case a.IsSyncing():
-		return ""
-	case isManual && a.Status.Sync.Status == outOfSync:
+	case isManual && a.Status.Sync.Status == outOfSync && !a.IsSyncing():
 		return candorv1alpha1.ObstacleOutOfSync
 	case isManual:
 		return candorv1alpha1.ObstacleManualSync
-	case automated != nil && !automated.SelfHeal && a.hasDrifted(sync.Member):
+	case automated != nil && !automated.SelfHeal && !a.IsSyncing() && a.hasDrifted(sync.Member):
 		return candorv1alpha1.ObstacleOutOfSync
 	}
 	return ""
@@ -57,7 +59,7 @@ func (a Application) Obstacle(sync Sync) candorv1alpha1.ObstacleCause {
 func (a Application) hasFailed() bool {
 	last := a.Status.OperationState
 	if a.IsSyncing() {
-		return last.RetryCount > maxRetries
+		return last.RetryCount > maxRetries || a.Status.ReconciledAt.Sub(last.StartedAt) > maxSyncTime
 	}
 	return a.Status.Sync.Status == outOfSync && (last.Phase == "Failed" || last.Phase == "Error")
 }
@@ -78,14 +80,25 @@ func (a Application) hasDrifted(member Member) bool {
 
 // Obstacle returns the reason why Flux does not deploy a commit without a person, or "".
 func (k Kustomization) Obstacle() candorv1alpha1.ObstacleCause {
-	ready, history := k.Status.Ready(), k.Status.History
-	// Ready is Unknown during each retry, which a health check can prolong for minutes.
-	isRetrying := ready.Status == "Unknown" && len(history) > 0 && history[0].LastReconciledStatus != "ReconciliationSucceeded"
 	switch {
 	case k.Spec.Suspend:
 		return candorv1alpha1.ObstacleSuspended
-	case isRetrying, ready.Status == "False" && !slices.Contains(transientReasons, ready.Reason):
+	case !slices.Contains(harmlessReasons, k.lastFailure()):
 		return candorv1alpha1.ObstacleFailed
+	}
+	return ""
+}
+
+// IsUnhealthy reports whether a Kustomization has applied its resources, but one of them has failed its health check.
+func (k Kustomization) IsUnhealthy() bool { return k.lastFailure() == reasonUnhealthy }
+
+// lastFailure returns the reason why a Kustomization is not ready, or "". Ready is Unknown during each retry, which can take minutes.
+func (k Kustomization) lastFailure() string {
+	switch ready := k.Status.Ready(); {
+	case ready.Status == "False":
+		return ready.Reason
+	case ready.Status == "Unknown" && len(k.Status.History) > 0:
+		return k.Status.History[0].LastReconciledStatus
 	}
 	return ""
 }

@@ -30,7 +30,7 @@ func refuseLiveOverrides(overrides []render.Override, q Query) error {
 		}
 	}
 	return refuse(NotFound, "%s overrides the version of %s in %s, which only the cluster has, so a merge would have no effect. "+
-		"Remove the override, or move it to Git.", resource, q.Current, enumerate(fields))
+		"Remove the override, or move it to Git. If Git has already removed it, sync the parent.", resource, q.Current, enumerate(fields))
 }
 
 // hasVersion reports whether a text contains the tag or the digest of an image.

@@ -9,14 +9,23 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/rollout"
 )
 
-// AwaitsRollout reports whether Git has the version that Candor has proposed, while the cluster still runs the vulnerable one.
+// AwaitsRollout reports whether Git has a version that Candor has proposed, while the cluster still runs the vulnerable one.
 func AwaitsRollout(u *candorv1alpha1.ImageUpdate) bool {
-	reason := conditionOf(u, candorv1alpha1.ConditionPullRequest).Reason
-	isInGit := reason == candorv1alpha1.ReasonPullRequestMerged || reason == candorv1alpha1.ReasonRolloutPending
-	// Once a chart's upgrade has begun, the release no longer yields the running image, so the offer is gone.
-	isUpgrading := conditionOf(u, candorv1alpha1.ConditionReady).Reason == candorv1alpha1.ReasonChartNotReproduced
-	hasOffer := imageupdate.WithLinkedOffer(u).Status.Offer() != nil
-	return isInGit && (hasOffer || isUpgrading) && !HasPullRequest(u)
+	offer := imageupdate.WithLinkedOffer(u).Status.Offer()
+	switch conditionOf(u, candorv1alpha1.ConditionPullRequest).Reason {
+	case candorv1alpha1.ReasonPullRequestMerged, candorv1alpha1.ReasonRolloutPending:
+		// Once a chart's upgrade has begun, the release no longer yields the running image, so the offer is gone.
+		isUpgrading := conditionOf(u, candorv1alpha1.ConditionReady).Reason == candorv1alpha1.ReasonChartNotReproduced
+		return (offer != nil || isUpgrading) && !HasPullRequest(u)
+	case candorv1alpha1.ReasonImageNotInGit: // a later offer gets its pull request only after the rollout of the merged one
+		return isMerged(u) && offer != nil && offer.Version() != u.Status.PullRequest.Tag && rollout.ObstacleOf(u) != nil
+	default:
+		return false
+	}
+}
+
+func isMerged(u *candorv1alpha1.ImageUpdate) bool {
+	return u.Status.PullRequest != nil && u.Status.PullRequest.State == candorv1alpha1.PullRequestMerged
 }
 
 // stepOfRollout is for a version that Git already has.
@@ -25,14 +34,23 @@ func stepOfRollout(u *candorv1alpha1.ImageUpdate) Step {
 	step := stepOfCondition(Waiting, condition)
 	step.AwaitsRollout = true
 	step.Obstacle = rollout.ObstacleOf(u)
+	hasDeployer := u.Status.Origin != nil && u.Status.Origin.Kind != ""
 	switch {
-	case step.Obstacle != nil:
-		step.State = NeedsPerson
-		step.Reason = string(step.Obstacle.Cause)
-		step.Message = join(step.Message, rollout.AfterMerge(step.Obstacle).String())
-	case condition.Reason == candorv1alpha1.ReasonPullRequestMerged:
-		step.Message += " The new version is not deployed and scanned yet."
+	case isMerged(u):
+		step.Message = "Pull request " + u.Status.PullRequest.URL + " was merged."
+	case condition.Reason != candorv1alpha1.ReasonRolloutPending:
+	case hasDeployer:
+		step.Message = "Git already sets the proposed version."
+	default: // the condition asks the user to deploy the commit
+		return step
 	}
+	if step.Obstacle == nil {
+		step.Message += " The new version is not deployed and scanned yet."
+		return step
+	}
+	step.State = NeedsPerson
+	step.Reason = string(step.Obstacle.Cause)
+	step.Message = join(step.Message, rollout.AfterMerge(step.Obstacle).String())
 	return step
 }
 

@@ -38,7 +38,7 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 	}
 	const upgrading = "conditions: [{type: Ready, status: 'False', reason: ChartNotReproduced}, {type: PullRequest, reason: PullRequestMerged}]"
 	obstacle := func(cause string) string {
-		return "origin: {obstacle: {kind: Application, namespace: argocd, name: web, cause: " + cause + "}}, "
+		return "origin: {kind: Application, obstacle: {kind: Application, namespace: argocd, name: web, cause: " + cause + "}}, "
 	}
 	for _, test := range []struct {
 		status  string
@@ -60,6 +60,9 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 			NeedsPerson, "(Conflicting)", false,
 		},
 		{proposal + git("PullRequestMerged"), Waiting, "not deployed", false},
+		{proposal + "origin: {kind: Application}, " + git("RolloutPending"), Waiting, "not deployed", false},
+		{proposal + "pullRequest: {state: Merged, url: URL, tag: v1}, " + obstacle("OutOfSync") + git("ImageNotInGit"), NeedsPerson, "URL was merged", false},
+		{proposal + "pullRequest: {state: Merged, url: URL, tag: v2}, " + obstacle("ManualSync") + git("ImageNotInGit"), Blocked, "Remedy.", false},
 		{upgrading, Waiting, "not deployed", false},
 		{obstacle("Failed") + upgrading, NeedsPerson, "argocd/web failed", false},
 		{obstacle("Failed") + search("ChartNotReproduced"), Blocked, "Remedy.", false},

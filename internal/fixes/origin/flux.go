@@ -90,6 +90,8 @@ func hasAcceptedSource(metadata deployer.Metadata, status deployer.FluxStatus, i
 		return true
 	case isOutdated(ready.ObservedGeneration, metadata):
 		return false
+	case status.AwaitsDependency() && isAllowedNamespace: // Flux records no attempt until the dependency is ready
+		return true
 	}
 	// A HelmRelease reports progress before it checks the reference, but records an attempt only after it has loaded the chart.
 	return !isOutdated(status.LastAttemptedGeneration, metadata)

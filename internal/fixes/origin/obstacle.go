@@ -6,6 +6,8 @@ package origin
 import (
 	"cmp"
 	"context"
+	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -32,6 +34,8 @@ type stage struct {
 	// cause is empty if the resource acts without a person.
 	cause     candorv1alpha1.ObstacleCause
 	isSyncing bool
+	// isUnhealthy is true if any of the resources that a Kustomization has applied fails its health check.
+	isUnhealthy bool
 	// appliedSpec is set for a parent that matters only if the version is in this spec, which the parent applies.
 	appliedSpec any
 }
@@ -67,6 +71,10 @@ func (f Finder) readFluxStage(ctx context.Context, resource *unstructured.Unstru
 	} else {
 		k := deployer.Read[deployer.Kustomization](resource.Object)
 		own.cause, dependencies = k.Obstacle(), k.Spec.DependsOn
+		own.isUnhealthy = k.IsUnhealthy()
+	}
+	if isDependency := depth > 0; isDependency && own.isUnhealthy {
+		own.cause = cmp.Or(own.cause, candorv1alpha1.ObstacleFailed)
 	}
 	isWaiting := deployer.Read[deployer.FluxStatus](resource.Object["status"]).AwaitsDependency()
 	if own.cause != "" || !isWaiting || depth == maxDependencyDepth {
@@ -124,13 +132,18 @@ func (o *Origin) FindObstacle(u *candorv1alpha1.ImageUpdate, containers []Contai
 // listFailures is for workloads that already have another image. Only a failure can keep their old Pods running.
 func (o *Origin) listFailures(containers []Container) []stage {
 	var failures []stage
-	if own := o.stages[len(o.stages)-1]; own.hasFailed() {
+	own := o.stages[len(o.stages)-1]
+	if own.hasFailed() {
 		failures = append(failures, own)
 	}
 	for _, c := range containers {
 		conditions := deployer.Read[struct{ Conditions []deployer.Condition }](c.Workload.Object["status"]).Conditions
 		if slices.ContainsFunc(conditions, func(c deployer.Condition) bool { return c.Reason == "ProgressDeadlineExceeded" }) {
 			failures = append(failures, stage{Ref: refOf(c.Workload), cause: candorv1alpha1.ObstacleFailed})
+		}
+		// Only a Deployment reports its own failure, so for other kinds, Flux's health check is the best evidence.
+		if own.isUnhealthy && c.Workload.GetKind() != "Deployment" {
+			failures = append(failures, stage{Ref: own.Ref, cause: candorv1alpha1.ObstacleFailed})
 		}
 	}
 	return failures
@@ -142,17 +155,32 @@ func (o *Origin) listPending(u *candorv1alpha1.ImageUpdate, containers []Contain
 	isChart := offer != nil && offer.Chart != nil
 	versions := []string{u.Spec.Image.Tag, u.Spec.Image.Digest}
 	if isChart {
-		versions = []string{strings.TrimPrefix(offer.Chart.CurrentVersion, "v")}
+		versions = []string{offer.Chart.CurrentVersion}
 	}
 	stages := slices.DeleteFunc(slices.Clone(o.stages), func(s stage) bool {
-		return s.appliedSpec != nil && !hasVersion(s.appliedSpec, versions)
+		return s.appliedSpec != nil && !hasWholeVersion(s.appliedSpec, versions)
 	})
 	hasOnlyHooks := len(containers) > 0 && !slices.ContainsFunc(containers, func(c Container) bool { return !o.RunsAsHook(c.Workload) })
 	// A new version of a chart changes other resources too, which starts a sync.
-	if hasOnlyHooks && !isChart && o.Kind == KindApplication && !o.stages[len(o.stages)-1].isSyncing {
-		stages = append(stages, stage{Ref: o.Ref, cause: candorv1alpha1.ObstacleOnlyHooks})
+	if hasOnlyHooks && !isChart && o.Kind == KindApplication {
+		stages = append(stages, stage{Ref: o.Ref, cause: candorv1alpha1.ObstacleOnlyHooks, isSyncing: o.stages[len(o.stages)-1].isSyncing})
 	}
-	return stages
+	if u.Status.PullRequest.IsOpen() { // a running sync does not have the change, so it will take another one
+		return stages
+	}
+	return slices.DeleteFunc(stages, func(s stage) bool { return s.isSyncing && !s.hasFailed() })
+}
+
+// versionWord matches a tag, the version of a chart, or the hash in a digest.
+var versionWord = regexp.MustCompile(`[\w.+-]+`)
+
+// hasWholeVersion does not take the interval 10m for the tag 10.
+func hasWholeVersion(spec any, versions []string) bool {
+	words := versionWord.FindAllString(fmt.Sprint(spec), -1)
+	return slices.ContainsFunc(versions, func(version string) bool {
+		version = strings.TrimPrefix(strings.TrimPrefix(version, "sha256:"), "v")
+		return slices.Contains(words, version) || slices.Contains(words, "v"+version)
+	})
 }
 
 // mayHave reports whether the workload's spec still has an image, or does not show the container.

@@ -103,6 +103,8 @@ func TestArgoCDsStateBecomesAnObstacle(t *testing.T) {
 		"manual sync":                     {manual("synced"), old, "ManualSync" + web},
 		"disabled sync":                   {recordedArgo("synced").with(webApplication, automated, "automated: {enabled: false}"), old, "ManualSync" + web},
 		"a pending manual sync":           {manual("drifted"), old, "OutOfSync" + web},
+		"a sync that hangs":               {running(recordedArgo("synced"), "Succeeded", "0").with(webApplication, "startedAt: '2026", "startedAt: '2025"), old, "Failed" + web},
+		"a parent with a longer tag":      {recordedParent("manual", "11.0.0"), old, ""},
 		"a running manual sync":           {running(manual("drifted"), "Succeeded", "0"), old, ""},
 		"a rollout after a manual sync":   {manual("drifted"), updated, ""},
 		"a rollout that does not end":     {recordedArgo("synced"), stuck, "Failed Deployment shop/web"},
@@ -123,6 +125,15 @@ func TestArgoCDsStateBecomesAnObstacle(t *testing.T) {
 	}
 }
 
+func TestARunningSyncDoesNotDeployAPullRequestThatIsOpen(t *testing.T) {
+	c := recordedArgo("drifted").with(webApplication, "automated: {}", "retry: {}").with(webApplication, "    phase: Succeeded", "    phase: Running")
+	w, u := deploymentWith(tracked, "1.0.0"), &candorv1alpha1.ImageUpdate{}
+	u.Spec.Image.Tag = "1.0.0"
+	u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{State: candorv1alpha1.PullRequestOpen}
+	NewWithT(t).Expect(c.originOf(t, w).FindObstacle(u, []origin.Container{{Workload: w, Name: "app"}})).
+		To(HaveField("Cause", candorv1alpha1.ObstacleManualSync))
+}
+
 func TestFluxsStateBecomesAnObstacle(t *testing.T) {
 	const kustomization, release = " " + webKustomization, " " + webRelease
 	plain := deploymentWith(inKustomization, "1.0.0")
@@ -135,6 +146,12 @@ func TestFluxsStateBecomesAnObstacle(t *testing.T) {
 		}
 		return c.with(webKustomization, "reason: ReconciliationFailed", "reason: DependencyNotReady")
 	}
+	unhealthy := func() cluster {
+		return recordedFlux("failed", "").with(webKustomization, "reason: ReconciliationFailed", "reason: HealthCheckFailed")
+	}
+	waitingRelease := recordedFlux("ready", "").with(webRelease, "spec:\n", "spec:\n  dependsOn: [{name: db}]\n").
+		with(webRelease, "reason: InstallSucceeded", "reason: DependencyNotReady").with(webRelease, "lastAttemptedGeneration: 1", "lastAttemptedGeneration: 0")
+	waitingRelease["HelmRelease shop/db"] = gitopscrds.Recorded("release-suspended")
 	cycle := "{spec: {dependsOn: [{name: web}]}, status: {conditions: [{type: Ready, status: 'False', reason: DependencyNotReady}]}}"
 	retrying := recordedFlux("failed", "").with(webKustomization, "status: 'False'", "status: Unknown")
 	for name, c := range map[string]struct {
@@ -142,20 +159,25 @@ func TestFluxsStateBecomesAnObstacle(t *testing.T) {
 		workload *unstructured.Unstructured
 		want     string
 	}{
-		"a ready release":           {recordedFlux("ready", "ready"), old, ""},
-		"a suspended release":       {recordedFlux("ready", "suspended"), old, "Suspended" + release},
-		"an upgrade in progress":    {recordedFlux("ready", "upgrading"), updated, ""},
-		"a failed upgrade":          {recordedFlux("ready", "failed"), updated, "Failed" + release},
-		"a rollback":                {recordedFlux("ready", "rolled-back"), old, "RolledBack" + release},
-		"a suspended parent":        {recordedFlux("suspended", "").with(webKustomization, kustomizationEntry, releaseEntry), old, "Suspended" + kustomization},
-		"a parent that has applied": {recordedFlux("failed", "upgrading").with(webKustomization, kustomizationEntry, releaseEntry), updated, ""},
-		"a suspended Kustomization": {recordedFlux("suspended", ""), plain, "Suspended" + kustomization},
-		"a failed Kustomization":    {recordedFlux("failed", ""), plain, "Failed" + kustomization},
-		"a retry":                   {retrying, plain, "Failed" + kustomization},
-		"a dependency in progress":  {waitingFor(gitopscrds.Recorded("kustomization-ready")), plain, ""},
-		"a failed dependency":       {waitingFor(gitopscrds.Recorded("kustomization-failed")), plain, "Failed Kustomization flux-system/infra"},
-		"a missing dependency":      {waitingFor(""), plain, "Failed" + kustomization},
-		"a cycle of dependencies":   {waitingFor(cycle), plain, ""},
+		"a ready release":                          {recordedFlux("ready", "ready"), old, ""},
+		"a suspended release":                      {recordedFlux("ready", "suspended"), old, "Suspended" + release},
+		"an upgrade in progress":                   {recordedFlux("ready", "upgrading"), updated, ""},
+		"a failed upgrade":                         {recordedFlux("ready", "failed"), updated, "Failed" + release},
+		"a rollback":                               {recordedFlux("ready", "rolled-back"), old, "RolledBack" + release},
+		"a suspended parent":                       {recordedFlux("suspended", "").with(webKustomization, kustomizationEntry, releaseEntry), old, "Suspended" + kustomization},
+		"a parent that has applied":                {recordedFlux("failed", "upgrading").with(webKustomization, kustomizationEntry, releaseEntry), updated, ""},
+		"a suspended Kustomization":                {recordedFlux("suspended", ""), plain, "Suspended" + kustomization},
+		"a failed Kustomization":                   {recordedFlux("failed", ""), plain, "Failed" + kustomization},
+		"another unhealthy workload":               {unhealthy(), plain, ""},
+		"a rollout beside that workload":           {unhealthy(), deploymentWith(inKustomization, "1.0.1"), ""},
+		"an unhealthy StatefulSet":                 {unhealthy().with(webKustomization, "apps_Deployment", "apps_StatefulSet"), workload("apps/v1", "StatefulSet", "name: web, "+inKustomization, "1.0.1"), "Failed" + kustomization},
+		"an unhealthy dependency":                  {waitingFor(unhealthy()[webKustomization]), plain, "Failed Kustomization flux-system/infra"},
+		"a release that waits for a suspended one": {waitingRelease, old, "Suspended HelmRelease shop/db"},
+		"a retry":                  {retrying, plain, "Failed" + kustomization},
+		"a dependency in progress": {waitingFor(gitopscrds.Recorded("kustomization-ready")), plain, ""},
+		"a failed dependency":      {waitingFor(gitopscrds.Recorded("kustomization-failed")), plain, "Failed Kustomization flux-system/infra"},
+		"a missing dependency":     {waitingFor(""), plain, "Failed" + kustomization},
+		"a cycle of dependencies":  {waitingFor(cycle), plain, ""},
 	} {
 		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(c.describeObstacle(t, c.workload)).To(Equal(c.want)) })
 	}

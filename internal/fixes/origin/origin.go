@@ -292,15 +292,14 @@ func (o *Origin) appliedBy(parent *Origin) {
 // SourceFor returns what to render for a change to one of the versions, which can be empty. It includes the Applier only if the spec that
 // the Applier applies has a version, because an Applier's directory is often the whole cluster.
 func (o *Origin) SourceFor(versions ...string) render.Source {
-	if o.Applier != nil && hasVersion(o.Source.Chain[0]["spec"], versions) {
+	if o.Applier == nil {
+		return o.Source
+	}
+	spec := fmt.Sprint(o.Source.Chain[0]["spec"])
+	if slices.ContainsFunc(versions, func(version string) bool { return version != "" && strings.Contains(spec, version) }) {
 		return withOptional(o.Applier, o.Source)
 	}
 	return o.Source
-}
-
-func hasVersion(spec any, versions []string) bool {
-	text := fmt.Sprint(spec)
-	return slices.ContainsFunc(versions, func(version string) bool { return version != "" && strings.Contains(text, version) })
 }
 
 // SourceForChart is like SourceFor, for a change to the given version of a chart.

@@ -23,7 +23,7 @@ const (
 	maxCachedOrigins = 8192
 	// openRecheck and rolloutRecheck are the times between two readings of an origin while a pull request is open, and while Git has a
 	// change that does not run yet. Candor has no permission to watch the deployers' resources.
-	openRecheck, rolloutRecheck = 15 * time.Minute, 2 * time.Minute
+	openRecheck, rolloutRecheck = 15 * time.Minute, 5 * time.Minute
 )
 
 // originKey changes with the workloads and the retry annotation.
@@ -38,26 +38,34 @@ func (r *Reconciler) findOrigin(ctx context.Context, p *progress) error {
 	recheck := originRecheck(u)
 	// The interval is in the key, so that the origin is read at once when a pull request opens or is merged.
 	key := originKey{u.UID, imageupdate.Hash(fmt.Sprint(u.Spec.Containers, recheck), u.Annotations[candorv1alpha1.AnnotationRetry])}
-	if cached, isCached := r.origins.Get(key); isCached {
-		u.Status.Origin = cached.(*candorv1alpha1.Origin).DeepCopy()
-		return nil
+	cached, isCached := r.origins.Get(key)
+	if !isCached {
+		origin, err := r.Origins.Status(ctx, u)
+		if err != nil {
+			logf.FromContext(ctx).Error(err, "Failed to read the origin of the workloads")
+			return nil
+		}
+		cached = origin
+		r.origins.Add(key, origin, cmp.Or(recheck, originTTL)-time.Second) // it must have expired at the next poll
 	}
-	origin, err := r.Origins.Status(ctx, u)
-	if err != nil {
-		logf.FromContext(ctx).Error(err, "Failed to read the origin of the workloads")
-		return nil
+	u.Status.Origin = cached.(*candorv1alpha1.Origin).DeepCopy()
+	if o := u.Status.Origin; o != nil && editsOtherBranch(p.settings, o) {
+		o.Obstacle = nil // no sync deploys the merge until it has been promoted
 	}
-	r.origins.Add(key, origin, cmp.Or(recheck, originTTL)-time.Second) // it must have expired at the next poll
-	u.Status.Origin = origin.DeepCopy()
 	return nil
 }
 
-// originRecheck returns the time until the origin's obstacle is read again, or zero if no rollout depends on it.
+func editsOtherBranch(settings *imageupdate.Settings, o *candorv1alpha1.Origin) bool {
+	repo := settings.GitOpsRepo
+	return !settings.IsCluster() && repo != nil && o.Branch != "" && repo.BaseBranch != "" && o.Branch != repo.BaseBranch
+}
+
+// originRecheck returns the time until the origin's obstacle is read again, or zero if no rollout depends on it. The result must not depend
+// on that obstacle, because it selects the cached value.
 func originRecheck(u *candorv1alpha1.ImageUpdate) time.Duration {
+	isMerged := u.Status.PullRequest != nil && u.Status.PullRequest.State == candorv1alpha1.PullRequestMerged
 	switch {
-	case u.Status.Origin == nil:
-		return 0
-	case nextstep.AwaitsRollout(u):
+	case isMerged, nextstep.AwaitsRollout(u):
 		return rolloutRecheck
 	case nextstep.HasPullRequest(u):
 		return openRecheck

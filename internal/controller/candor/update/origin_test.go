@@ -80,7 +80,7 @@ var _ = Describe("The origin of an ImageUpdate", func() {
 		application, requests := gitopscrds.New("Application", t.name, "web", "{}"), t.git.Requests()
 		running := []byte(`{"status": {"operationState": {"phase": "Running"}}}`)
 		Expect(cluster.Client.Patch(ctx, application, client.RawPatch(types.MergePatchType, running))).To(Succeed())
-		t.waitUntil(ctx, t.front, time.Second, haveState(nextstep.Waiting))
+		t.waitUntil(ctx, t.front, 10*time.Second, haveState(nextstep.Waiting))
 		Expect(t.git.Requests()).To(Equal(requests))
 	})
 
