@@ -224,7 +224,8 @@ func TestANewRuleWithdrawsAnOfferUnlessItWasMerged(t *testing.T) {
 		p.settings.Rules = rules
 		p.settings.ApplyMinimumAge(&p.Status, p.now)
 		g.Expect(p.Status.Offer() != nil).To(Equal(isKept), "before any search or scan")
-		g.Expect(p.after(0) != "").To(Equal(isKept))
+		p.after(0)
+		g.Expect(p.Status.Offer() != nil).To(Equal(isKept))
 	}
 }
 
@@ -233,7 +234,8 @@ func TestFrequentReleasesDoNotProlongAWait(t *testing.T) {
 	p.after(0)
 	for i := range 24 {
 		p.push(fmt.Sprint(i), 0, "")
-		g.Expect(p.after(6*time.Hour) != "").To(Equal(i >= 12), "release %d", i)
+		isOffered := p.after(6*time.Hour) != ""
+		g.Expect(isOffered).To(Equal(i >= 12), "release %d", i)
 	}
 }
 
