@@ -95,7 +95,7 @@ nav:
   - Suppress Findings: guides/findings/suppress.md
   - Send notifications: guides/findings/notify.md
   - Owners and tickets: guides/findings/owners.md
-  - Web UI with Policy Reporter: guides/findings/policy-reporter.md
+  - Publish Findings to Policy Reporter: guides/findings/policy-reporter.md
   - Receive signals: guides/findings/receive.md
   - Explain Findings with an LLM: guides/findings/explain.md
 - Fleet Management:
@@ -123,6 +123,7 @@ nav:
   - Custom resources: reference/api.md
   - Conditions and events: reference/conditions.md
   - Findings and their history: reference/findings.md
+  - Urgency, deadlines and exploit data: reference/priorities.md
   - Providers: reference/providers.md
   - Scanners: reference/scanners.md
   - Suppressions and VEX: reference/suppressions.md
