@@ -117,6 +117,8 @@ type Candidate struct {
 	Reason, Message string
 	// IsUnread is true if the verdict is Unknown only because Candor could not read the chart or an image.
 	IsUnread bool
+	// ChangesNoImage is true if the verdict is Rejected only because all images stay the same.
+	ChangesNoImage bool
 	// IsOther is true if the version is a candidate only because another pull request sets it.
 	IsOther bool
 }
@@ -329,6 +331,9 @@ func (s *search) findCandidates(ctx context.Context, chart usedChart) (*Result, 
 			continue
 		}
 		c, err := s.try(ctx, chart, version)
+		if f, isFault := errors.AsType[*fault.Fault](err); isFault && ctx.Err() == nil { // it must not end Candor's own search
+			c, err = &Candidate{Version: version, Verdict: candorv1alpha1.VerdictUnknown, Message: f.Error(), IsUnread: true}, nil
+		}
 		if err != nil {
 			return nil, err
 		} else if c != nil {
@@ -383,6 +388,7 @@ func (s *search) try(ctx context.Context, chart usedChart, version string) (*Can
 		c.Decline(problem)
 	case len(changes) == 0:
 		c.Verdict, c.Message = candorv1alpha1.VerdictRejected, fmt.Sprintf("Chart version %s changes no images.", version)
+		c.ChangesNoImage = true
 	default:
 		c.Changes, c.NotCompared = changes, describeUncompared(s.base, r)
 	}

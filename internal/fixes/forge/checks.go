@@ -19,7 +19,7 @@ type Checks struct {
 // add takes a state of a commit status, a check run or a pipeline. Other states, such as "skipped" and "manual", show nothing.
 func (c *Checks) add(name, state string) {
 	switch state {
-	case "failure", "failed", "error", "timed_out", "action_required", "startup_failure":
+	case "failure", "failed", "error", "cancelled", "canceled", "timed_out", "action_required", "startup_failure":
 		c.Failed = append(c.Failed, name)
 	case "pending", "queued", "in_progress", "waiting", "created", "preparing", "running", "waiting_for_resource":
 		c.IsPending = true

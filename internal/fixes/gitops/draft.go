@@ -52,19 +52,23 @@ const additionsFormat = "<!-- candor adds %d %d %d -->"
 
 var additionsLine = regexp.MustCompile(`(?m)^<!-- candor adds \d+ \d+ \d+ -->`)
 
-func additionsMarker(added *candorv1alpha1.VulnerabilitySet) string {
+// additionsMarker gives the total as the limit for each severity if the repository must not show severities.
+func additionsMarker(added *candorv1alpha1.VulnerabilitySet, omitSeverities bool) string {
+	if omitSeverities {
+		return fmt.Sprintf(additionsFormat, added.Total, added.Total, added.Total)
+	}
 	return fmt.Sprintf(additionsFormat, added.BySeverity.Critical, added.BySeverity.High, added.Total)
 }
 
-// exceedsAcceptedTradeOff reports whether the update adds more than the description stated when a user marked the draft as ready. If the
-// description lacks the numbers, any other result of a scan can be worse.
+// exceedsAcceptedTradeOff reports whether the update adds more than the description stated when a user marked the draft as ready. A
+// description from before version 0.8.0 gets the numbers with its next revision.
 func (f Facts) exceedsAcceptedTradeOff() bool {
 	if !NeedsDraft(f.own()) || f.Pull.IsDraft || !HasOutdatedText(f.Update, f.Record) {
 		return false
 	}
 	var critical, high, total int32
 	if _, err := fmt.Sscanf(additionsLine.FindString(f.Pull.Body), additionsFormat, &critical, &high, &total); err != nil {
-		return true
+		return false
 	}
 	added := ptr.Deref(f.own().Added, candorv1alpha1.VulnerabilitySet{})
 	return added.BySeverity.Critical > critical || added.BySeverity.Critical+added.BySeverity.High > critical+high || added.Total > total

@@ -39,18 +39,16 @@ func Environment(found manifest.Result, root, siblings []render.Entry, cluster s
 // maxLine is the length of the longest line that commitlint's conventional rules allow in a commit message.
 const maxLine = 100
 
-// JoinTitle returns a title with a result of Environment, in at most 100 characters. It shortens the path first, from its start, because
-// the directories at its end usually name the environment.
+// JoinTitle returns a title with a result of Environment. A squashed commit gets the title as its subject, so JoinTitle omits the first
+// directories if that makes it fit into a line.
 func JoinTitle(title, environment string) string {
 	const in, omitted = " in ", ".../"
-	if rest, hasPath := strings.CutPrefix(environment, in); hasPath {
-		for strings.Contains(rest, "/") && utf8.RuneCountInString(title+environment) > maxLine {
-			_, rest, _ = strings.Cut(rest, "/")
-			environment = in + omitted + rest
+	rest, hasPath := strings.CutPrefix(environment, in)
+	for short := title + environment; hasPath; short = title + in + omitted + rest {
+		if utf8.RuneCountInString(short) <= maxLine {
+			return short
 		}
-	}
-	if runes := []rune(title + environment); len(runes) > maxLine {
-		return strings.TrimRight(string(runes[:maxLine]), " .-/(") // a subject must not end with a period either
+		_, rest, hasPath = strings.Cut(rest, "/")
 	}
 	return title + environment
 }

@@ -55,14 +55,14 @@ func (f Facts) hasOthers() bool {
 	return slices.ContainsFunc(f.Record.Others, func(o Other) bool { return o.Version != "" })
 }
 
-// mustTrackOthers is true for an open pull request, because the list of all open ones replaces the request for that one.
+// mustTrackOthers is true for an open or declined pull request, because the list of all open ones replaces the request for that one.
 func (f Facts) mustTrackOthers() bool {
 	if f.HasTrackedOthers || !f.WantsOthers() {
 		return false
 	}
 	hasNews := !f.Base.IsIdle || f.hasNewState()
 	isScheduled := f.isSearchDue() || f.hasPassedSearchTime() || f.proposal() == nil
-	return f.Record.IsOpen() || f.hasOthers() || hasNews || isScheduled
+	return f.mayBeOpen() || f.hasOthers() || hasNews || isScheduled
 }
 
 // mustFindPlaces reports whether another pull request has changed, so that Candor needs the edit to know where to look in its files.
@@ -143,10 +143,14 @@ func (f Facts) canBeFix(c *candorv1alpha1.Candidate) bool {
 	return c.Verdict.IsGain() && changesImage && isComparable && !record.Declines(c) && !f.isOutdone(c)
 }
 
-// isOutdone reports whether Candor's own proposal is worth a second pull request beside one for c.
+// isOutdone reports whether Candor's own proposal is worth a second pull request beside one for c. That includes a c that is too new,
+// because a tool that follows each release may never have a version that is old enough.
 func (f Facts) isOutdone(c *candorv1alpha1.Candidate) bool {
 	proposal := f.proposal()
-	return proposal != nil && !f.Record.Declines(proposal) && imageupdate.Supersedes(proposal, c)
+	if proposal == nil || f.Record.Declines(proposal) || proposal.Version() == c.Version() {
+		return false
+	}
+	return imageupdate.IsWaiting(c) || imageupdate.Supersedes(proposal, c)
 }
 
 // findSupersedingFix is like FindFix, but only for a pull request that is worth giving up Candor's open one.
@@ -233,13 +237,13 @@ func ListGuesses(f Facts, versions, newDigests []string) []manifest.Image {
 }
 
 // ObserveExternal records the state of the external pull request that is, or was, the fix.
-func ObserveExternal(u *candorv1alpha1.ImageUpdate, r Record, pull *forge.PullRequest, isClosedByTool bool) Record {
+func ObserveExternal(u *candorv1alpha1.ImageUpdate, r Record, pull *forge.PullRequest, declinesNothing bool) Record {
 	switch {
 	case pull.State == forge.Open:
 		r.State = candorv1alpha1.PullRequestOpen
 		r.DeclinedTags = otherDeclines(r)
 		return r
-	case isClosedByTool:
+	case declinesNothing:
 		return Forget(r)
 	case pull.Commit != r.Commit && !slices.Contains(ListMentions(pull, u), r.Tag): // it has moved to another version
 		return Forget(r)

@@ -94,7 +94,11 @@ func Track(u *candorv1alpha1.ImageUpdate, known []Other, open []*forge.PullReque
 			continue
 		}
 		other.URL = URL(pull)
-		if content := Hash(pull.Commit, pull.Title, pull.Body[:min(len(pull.Body), maxHashedBody)]); content != other.ContentHash {
+		named := Hash(mentions[:min(len(mentions), 1)])
+		content := named + Hash(pull.Commit, pull.Title, pull.Body[:min(len(pull.Body), maxHashedBody)])
+		// Without a candidate, Candor would need a search and a scan to see that a rebased pull request is still for another environment.
+		staysRefuted := other.Version == "" && Subject(u) == nil && strings.HasPrefix(other.ContentHash, named)
+		if content != other.ContentHash && !staysRefuted {
 			version := other.Version // after a rebase, it must stay a candidate
 			if len(mentions) > 0 && !slices.Contains(mentions, version) {
 				version = mentions[0]
@@ -133,16 +137,16 @@ func FindOther(others []Other, number int64) *Other {
 	return nil
 }
 
-// MayBeClosedByDependabot reports whether IsClosedByTool needs the comments of a pull request.
+// MayBeClosedByDependabot reports whether DeclinesNothing needs the comments of a pull request.
 func MayBeClosedByDependabot(pull *forge.PullRequest) bool {
 	return strings.HasPrefix(pull.Branch, "dependabot/")
 }
 
-// IsClosedByTool reports whether a tool has closed its own pull request, which declines nothing. Renovate marks the title then. Dependabot
-// instead replies if a user was the one who closed it.
-func IsClosedByTool(pull *forge.PullRequest, comments []string) bool {
+// DeclinesNothing reports whether a closed pull request is no user's refusal of its version. Renovate marks the title if it closes one
+// itself, and announces in the description if it will open a closed one again, as for a group. Dependabot replies if a user has closed one.
+func DeclinesNothing(pull *forge.PullRequest, comments []string) bool {
 	if MayBeClosedByDependabot(pull) {
 		return !slices.ContainsFunc(comments, func(comment string) bool { return strings.HasPrefix(comment, "OK, I won't notify you") })
 	}
-	return strings.HasSuffix(pull.Title, "- autoclosed")
+	return strings.HasSuffix(pull.Title, "- autoclosed") || strings.Contains(pull.Body, "**Immortal**")
 }

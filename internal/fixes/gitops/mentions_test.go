@@ -59,12 +59,13 @@ func TestLaterPullRequestsDisplaceNoTrackedOne(t *testing.T) {
 	g.Expect(hasChanged).To(BeFalse())
 }
 
-func TestOnlyAToolsOwnClosingDeclinesNothing(t *testing.T) {
+func TestOnlyAUsersLastingClosingIsARefusal(t *testing.T) {
 	g, dependabot := NewWithT(t), &forge.PullRequest{Branch: "dependabot/docker/web-1.2.0"}
-	g.Expect(IsClosedByTool(&forge.PullRequest{Title: "Update web to v1.2.0 - autoclosed"}, nil)).To(BeTrue())
-	g.Expect(IsClosedByTool(&forge.PullRequest{Title: "Update web to v1.2.0"}, nil)).To(BeFalse())
-	g.Expect(IsClosedByTool(dependabot, []string{"Superseded by #12."})).To(BeTrue())
-	g.Expect(IsClosedByTool(dependabot, []string{"OK, I won't notify you again about this release."})).To(BeFalse())
+	g.Expect(DeclinesNothing(&forge.PullRequest{Title: "Update web to v1.2.0 - autoclosed"}, nil)).To(BeTrue())
+	g.Expect(DeclinesNothing(&forge.PullRequest{Title: "Update web to v1.2.0"}, nil)).To(BeFalse())
+	g.Expect(DeclinesNothing(&forge.PullRequest{Title: "Update all", Body: "**Immortal**: It returns."}, nil)).To(BeTrue())
+	g.Expect(DeclinesNothing(dependabot, []string{"Superseded by #12."})).To(BeTrue())
+	g.Expect(DeclinesNothing(dependabot, []string{"OK, I won't notify you again about this release."})).To(BeFalse())
 }
 
 func TestAWarningLeadsWithTheAdditionsUnlessTheRepositoryOmitsThem(t *testing.T) {

@@ -98,6 +98,12 @@ func external(f *Facts) {
 func newCommit(f *Facts)   { f.Pull.Commit = "c" }
 func failedCheck(f *Facts) { f.Record.Checks = &candorv1alpha1.PullRequestChecks{Failed: "test"} }
 
+func addsOne(f *Facts) { f.own().Added = &candorv1alpha1.VulnerabilitySet{Total: 1} }
+
+func tooNew(f *Facts) {
+	FindCandidate(f.Update, "1.2.0").MinimumAgeTime = metav1.NewTime(f.Now.Add(time.Hour))
+}
+
 func addsMore(f *Facts) {
 	f.Record.ScanHash = ScanHash(f.own())
 	f.own().Added = &candorv1alpha1.VulnerabilitySet{Total: 2}
@@ -169,6 +175,7 @@ func TestTheNextStepInEachState(t *testing.T) {
 			when("another's minor version", "Link", found, proposes("1.2.0", "Better", 0)),
 			when("another's minor version and no budget", "Link", found, waits, proposes("1.2.0", "Better", 0)),
 			when("another's minor version and no proposal", "Link", found, withdrawn, proposes("1.2.0", "Better", 0)),
+			when("another's version that is too new", "Propose", found, proposes("1.2.0", "Better", 0), tooNew),
 			when("another's major version", "Propose", found, proposes("2.0.0", "Better", 1)),
 			when("another's rejected version", "Propose", found, proposes("1.2.0", "Rejected", 0)),
 			when("another's rejected version and no proposal", "Report NoProposal", found, withdrawn, proposes("1.2.0", "Rejected", 0)),
@@ -237,7 +244,7 @@ func TestTheNextStepInEachState(t *testing.T) {
 			when("a later pull request after a user's commit", "Keep PullRequestLeftAlone Superseded", open, touched, proposes("1.2.0", "Better", 1)),
 			when("a new commit in the branch", "ReadChecks", open, unchanged, newCommit),
 			when("a failed check", "Keep PullRequestOpen ChecksFailed", open, unchanged, failedCheck),
-			when("an accepted trade-off that adds more", "Close", open, tradeOff, markedReady, addsMore),
+			when("an accepted trade-off that adds more", "Close", open, tradeOff, addsOne, markedReady, addsMore),
 			when("a draft that adds more", "Revise", open, found, tradeOff, markedReady, draft, addsMore),
 			when("another's pull request and a better tag", "Drop", open, external, found, superseded),
 			when("another's pull request and another version in Git", "Drop", open, external, yields(manifest.NotFound)),

@@ -45,6 +45,9 @@ func CommitMessage(title, branch string, signOff *forge.Author) string {
 	if signOff != nil {
 		trailers = fmt.Sprintf("Signed-off-by: %s <%s>\n%s", signOff.Name, signOff.Email, trailers)
 	}
+	if runes := []rune(title); len(runes) > maxLine {
+		title = strings.TrimRight(string(runes[:maxLine]), " .-/(") // a subject must not end with a period either
+	}
 	return title + "\n\n" + trailers
 }
 
@@ -199,8 +202,8 @@ func (d Description) writeFooter(b *strings.Builder) {
 	}
 	if NeedsDraft(d.Update.Status.Offer()) {
 		b.WriteString("Candor opened this pull request as a draft. To accept the trade-off, mark it as ready.\n\n" + tradeOffMarker + "\n\n")
-		if added := d.Update.Status.Offer().Added; added != nil && !d.OmitVulnerabilities {
-			b.WriteString(additionsMarker(added) + "\n\n")
+		if added := d.Update.Status.Offer().Added; added != nil {
+			b.WriteString(additionsMarker(added, d.OmitVulnerabilities) + "\n\n")
 		}
 	}
 	b.WriteString("If you close or revert this pull request, Candor does not propose this " + subject + " again. " +

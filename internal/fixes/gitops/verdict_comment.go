@@ -120,8 +120,8 @@ func (d Description) about(c *candorv1alpha1.Candidate) Description {
 }
 
 func (f Facts) recommend(other *Other, c *candorv1alpha1.Candidate, d Description) *VerdictComment {
-	standing, rival := f.describeStanding(other, c)
-	v := f.newVerdictComment(c, rival)
+	standing, key := f.describeStanding(other, c)
+	v := f.newVerdictComment(c, key)
 	var b strings.Builder
 	d = d.about(c)
 	d.writeSummary(&b)
@@ -137,34 +137,34 @@ func (f Facts) recommend(other *Other, c *candorv1alpha1.Candidate, d Descriptio
 	return v
 }
 
-// describeStanding says how another pull request relates to Candor's own. rival is the version that Candor recommends instead of one with
-// the same major version, or empty.
-func (f Facts) describeStanding(other *Other, c *candorv1alpha1.Candidate) (text, rival string) {
-	own, isOwnOpen := f.proposal(), f.hasOpenFromCandor()
-	if own != nil && f.Record.Declines(own) {
-		own = nil
-	}
-	var name string
+// describeStanding says how another pull request relates to Candor's own update. The key changes if the text must be corrected.
+func (f Facts) describeStanding(other *Other, c *candorv1alpha1.Candidate) (text, key string) {
+	proposal, isOwnSound := f.proposal(), f.hasSoundPullRequest()
+	hasProposal := proposal != nil && !f.Record.Declines(proposal)
+	var own string
 	switch {
-	case isOwnOpen:
-		name, rival = "Candor's pull request "+f.Record.URL+" for "+code(f.Record.Tag), f.Record.Tag
-	case own != nil:
-		name, rival = "Candor's proposal "+code(own.Version()), own.Version()
+	case isOwnSound:
+		own, key = "Candor's pull request "+f.Record.URL+" for "+code(f.Record.Tag), f.Record.Tag
+	case hasProposal:
+		own, key = "Candor's proposal "+code(proposal.Version()), proposal.Version()
 	}
+	isOtherMajor := imageupdate.IsOtherMajor(f.Update, c.Version())
 	superseding, _ := f.findSupersedingFix()
 	switch {
-	case imageupdate.IsOtherMajor(f.Update, c.Version()) && name != "":
-		return "It changes the major version. " + name + " keeps the running one.", ""
-	case imageupdate.IsOtherMajor(f.Update, c.Version()):
-		return "It changes the major version, so read the release notes.", ""
-	case imageupdate.NeedsNewCRDs(f.Update, c.Tag):
-		return "**This version must be deployed together with its CRDs.** Check that the pull request updates them.", ""
 	case f.Record.Declines(c):
-		return "**A user has closed or reverted an earlier pull request for this version**, so Candor does not recommend it.", ""
+		return "**A user has closed or reverted an earlier pull request for this version**, so Candor does not recommend it.", "declined"
+	case imageupdate.NeedsNewCRDs(f.Update, c.Tag):
+		return "**This version must be deployed together with its CRDs.** Check that the pull request updates them.", "CRDs"
+	case isOtherMajor && own != "":
+		return "It changes the major version. " + own + " keeps the running one.", ""
+	case isOtherMajor:
+		return "It changes the major version, so read the release notes.", ""
+	case isOwnSound && superseding != other:
+		return "**Merge " + own + " instead**, which changes the same value. To choose this pull request, close that one.", key
+	case f.isOutdone(c) && imageupdate.IsWaiting(c):
+		return "**" + own + " is old enough**, so Candor recommends that update instead.", key
 	case f.isOutdone(c):
-		return "**" + name + " " + describeAdvantage(own, c) + ".** Merge that update instead.", rival
-	case isOwnOpen && superseding != other:
-		return "**" + name + " was there first, and changes the same value.** Merge that one, or close it to choose this one.", rival
+		return "**" + own + " " + describeAdvantage(proposal, c) + "**, so Candor recommends that update instead.", key
 	}
 	if smaller := f.findSmallerStep(c); smaller != nil {
 		return code(smaller.Version()) + " is a smaller update that removes as many vulnerabilities.", ""
@@ -172,11 +172,12 @@ func (f Facts) describeStanding(other *Other, c *candorv1alpha1.Candidate) (text
 	return "", ""
 }
 
-func (f Facts) hasOpenFromCandor() bool {
+// hasSoundPullRequest reports whether Candor has opened a pull request that nothing speaks against.
+func (f Facts) hasSoundPullRequest() bool {
 	if f.Record.Ownership() == candorv1alpha1.FollowedPullRequest {
-		return f.proposal() != nil
+		return f.proposal() != nil && f.Record.Caveat == ""
 	}
-	return f.Record.IsOpen() && !f.isExternal()
+	return f.Record.IsOpen() && !f.isExternal() && f.Record.Caveat == ""
 }
 
 // findSmallerStep returns an earlier version that does as much as c, or nil.
@@ -202,13 +203,11 @@ func (f Facts) warn(c *candorv1alpha1.Candidate, d Description) *VerdictComment 
 		v.Text = b.String()
 		return v
 	case !isEmpty(c.Added):
-		fmt.Fprintf(&b, "**Warning: %s adds %s.** It removes %s, so Candor has rejected it.\n", d.nameOffer(), d.count(c.Added), d.count(c.Removed))
+		fmt.Fprintf(&b, "**Warning: %s adds %s.** Candor has rejected this version, which removes %s.\n", d.nameOffer(), d.count(c.Added), d.count(c.Removed))
 		d.writeSet(&b, "Added", c.Added)
 		b.WriteString("\n### Change\n\n")
 	case c.Removed != nil && c.Removed.Total == 0:
 		fmt.Fprintf(&b, "**%s removes none of the open vulnerabilities, and adds none.** Candor does not count it as a fix.\n\n", d.nameOffer())
-	case !imageupdate.IsHarmful(c): // a chart without other images
-		fmt.Fprintf(&b, "**%s is no fix.** %s\n\n", d.nameOffer(), code(c.Message))
 	default: // the message names no vulnerability, because there was no comparison
 		fmt.Fprintf(&b, "**Warning: %s is rejected.** %s\n\n", d.nameOffer(), code(c.Message))
 	}
@@ -231,11 +230,11 @@ func (d Description) writeScanned(b *strings.Builder) {
 	}
 }
 
-// writeOthers names the other pull requests that change the same value.
+// writeOthers names the other pull requests that are an alternative.
 func (d Description) writeOthers(b *strings.Builder) {
 	for _, other := range d.Others {
-		if other.IsConfirmed() {
-			fmt.Fprintf(b, "\nPull request %s changes the same value, to %s. Merge only one of the two.\n", other.URL, code(other.Version))
+		if c := imageupdate.VerdictOn(d.Update, &other); c != nil && c.Verdict.IsGain() {
+			fmt.Fprintf(b, "\nPull request %s changes the same value. Merge only one of the two.\n", other.URL)
 		}
 	}
 }

@@ -230,8 +230,7 @@ func IsRefused(c *candorv1alpha1.Candidate) bool {
 // IsHarmful reports whether c is refused for more than removing nothing.
 func IsHarmful(c *candorv1alpha1.Candidate) bool {
 	changesNothing := c.Removed != nil && c.Removed.Total == 0 && (c.Added == nil || c.Added.Total == 0)
-	changesNoImage := c.Chart != nil && len(c.Chart.Images) == 0
-	return IsRefused(c) && !changesNothing && !changesNoImage
+	return IsRefused(c) && !changesNothing
 }
 
 // PinsOtherImage reports whether another pull request pins a digest that is not the candidate's. For a chart, it is the chart's digest.

@@ -88,17 +88,17 @@ func (c *check) findDeclinedOthers(ctx context.Context) ([]gitops.Other, error) 
 			return nil, c.git.Explain("read pull request "+other.URL, err)
 		}
 		c.open.update(pull) // the list has only the latest ones
-		switch isByTool, err := c.isClosedByTool(ctx, pull); {
+		switch isNoRefusal, err := c.declinesNothing(ctx, pull); {
 		case err != nil:
 			return nil, err
-		case pull.State == forge.Closed && !isByTool && slices.Contains(gitops.ListMentions(pull, c.update), other.Version):
+		case pull.State == forge.Closed && !isNoRefusal && slices.Contains(gitops.ListMentions(pull, c.update), other.Version):
 			declined = append(declined, other)
 		}
 	}
 	return declined, nil
 }
 
-func (c *check) isClosedByTool(ctx context.Context, pull *forge.PullRequest) (bool, error) {
+func (c *check) declinesNothing(ctx context.Context, pull *forge.PullRequest) (bool, error) {
 	if pull.State != forge.Closed {
 		return false, nil
 	}
@@ -109,7 +109,7 @@ func (c *check) isClosedByTool(ctx context.Context, pull *forge.PullRequest) (bo
 			return false, c.git.Explain("read the comments on pull request "+gitops.URL(pull), err)
 		}
 	}
-	return gitops.IsClosedByTool(pull, comments), nil
+	return gitops.DeclinesNothing(pull, comments), nil
 }
 
 // confirmOthers records the version that each new or changed pull request sets where Candor would set it.
@@ -185,7 +185,8 @@ func (c *check) link(ctx context.Context) error {
 		c.record.ScanHash = gitops.ScanHash(candidate)
 		return nil
 	}
-	if gitops.Proposal(c.update) != nil {
+	hasSharedEnded := c.record.Ownership() == candorv1alpha1.SharedPullRequest // its holder may not have seen that yet
+	if gitops.Proposal(c.update) != nil && !hasSharedEnded {
 		if isShared, err := c.shareIfHeld(ctx); isShared || err != nil {
 			return err
 		}
@@ -203,13 +204,13 @@ func (c *check) recordExternal(candidate *candorv1alpha1.Candidate, pull *forge.
 
 // observeExternal records the state of the external pull request, or drops it.
 func (c *check) observeExternal(ctx context.Context, pull *forge.PullRequest) (err error) {
-	var isByTool bool
+	var isNoRefusal bool
 	if c.record.State != candorv1alpha1.PullRequestDeclined {
-		if isByTool, err = c.isClosedByTool(ctx, pull); err != nil {
+		if isNoRefusal, err = c.declinesNothing(ctx, pull); err != nil {
 			return err
 		}
 	}
-	c.record = gitops.ObserveExternal(c.update, c.record, pull, isByTool)
+	c.record = gitops.ObserveExternal(c.update, c.record, pull, isNoRefusal)
 	c.hasTrackedOthers = false // this reading can be more recent than the list
 	if !c.isExternal() {
 		c.record.Others = slices.DeleteFunc(c.record.Others, func(o gitops.Other) bool { return o.Number == pull.Number })
@@ -235,10 +236,10 @@ func (c *check) findRefusal(ctx context.Context, hadOwn bool) error {
 			continue
 		}
 		compared++
-		isByTool, err := c.isClosedByTool(ctx, pull)
+		isNoRefusal, err := c.declinesNothing(ctx, pull)
 		if err != nil {
 			return err
-		} else if isByTool {
+		} else if isNoRefusal {
 			continue
 		}
 		image, err := c.findVersion(ctx, pull, []string{proposal.Version()})

@@ -119,6 +119,7 @@ func TestAPullRequestForAnotherEnvironmentIsNoCandidateForLong(t *testing.T) {
 		f.expect(u, day, "NoProposal")
 		f.Expect(imageupdate.OtherVersions(&u.Status)).To(BeEmpty())
 		f.judge(u)
+		f.git.Commit("renovate/staging", map[string]string{"rebased.txt": f.clock.Now().String()})
 	}
 	f.expectComments(1)
 }
@@ -166,12 +167,12 @@ func TestCandorsPullRequestStaysUnlessALaterOneDoesMore(t *testing.T) {
 	f.expect(u, poll, "PullRequestOpen")
 	f.judge(u, better("1.0.5", 0), better("1.2.0", 0))
 	f.Expect(f.expect(u, 0, "PullRequestOpen")).To(ContainSubstring("/pull/1 "))
-	f.expectComments(2, "was there first")
+	f.expectComments(2, "instead")
 
 	f.judge(u, better("1.0.5", 0), better("1.2.0", 1))
 	f.Expect(f.expect(u, 0, "PullRequestOpen")).To(ContainSubstring("/pull/2 "))
 	f.expectStates("closed", "open")
-	f.expectComments(2, "was there first", "replaces Candor's earlier comments")
+	f.expectComments(2, "instead", "replaces Candor's earlier comments")
 }
 
 func TestAUsersRefusalCountsEvenIfCandorNeverSawThePullRequest(t *testing.T) {

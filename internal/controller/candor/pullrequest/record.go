@@ -24,6 +24,9 @@ func (c *check) isExternal() bool { return c.record.Ownership() == candorv1alpha
 
 // refresh reads the state of the recorded pull request. An idle check takes it from the list of open pull requests, which it needs anyway.
 func (c *check) refresh(ctx context.Context) error {
+	if c.base.IsIdle && c.record.State == candorv1alpha1.PullRequestDeclined && c.record.Number != 0 {
+		return c.refreshDeclined(ctx)
+	}
 	isIdle := c.base.IsIdle && gitops.Condition(c.update).Status == metav1.ConditionTrue && c.record.State == candorv1alpha1.PullRequestOpen
 	needsConflicts := c.isExternal() && !gitops.IsSettled(c.record) // GitHub's list omits them
 	if !isIdle || needsConflicts {
@@ -39,6 +42,18 @@ func (c *check) refresh(ctx context.Context) error {
 	}
 	c.isPullListed = true
 	return c.observe(ctx, pull)
+}
+
+// refreshDeclined requests a closed pull request only if the list shows that a user has reopened it.
+func (c *check) refreshDeclined(ctx context.Context) error {
+	if err := c.listOpen(ctx, true); err != nil {
+		return err
+	}
+	if c.open.find(c.record.Number) != nil {
+		return c.readPull(ctx)
+	}
+	c.pull = &forge.PullRequest{Number: c.record.Number, URL: c.record.URL, State: forge.Closed}
+	return nil
 }
 
 // readPull requests the recorded pull request.
@@ -158,16 +173,14 @@ func (c *check) startRecord(candidate *candorv1alpha1.Candidate) {
 	c.recordBase()
 }
 
-// readChecks keeps the previous results if the server cannot answer for this commit.
+// readChecks records no results if the server cannot answer for this commit.
 func (c *check) readChecks(ctx context.Context) error {
 	c.hasReadChecks = true
 	checks, err := c.git.Repository.GetChecks(ctx, c.pull)
 	if forge.IsTemporary(err) {
 		return c.git.Explain("read the checks of the pull request", err)
 	}
-	if err == nil {
-		c.record.Checks = gitops.ObserveChecks(c.facts(), checks)
-	}
+	c.record.Checks = gitops.ObserveChecks(c.facts(), checks)
 	return nil
 }
 

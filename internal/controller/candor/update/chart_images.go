@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/fixes/chartupdate"
@@ -51,6 +52,9 @@ func (r *Reconciler) resolveVersions(
 		if problem, isIncomparable := errors.AsType[incomparable](err); isIncomparable {
 			version.Decline(problem.phrase)
 			version.IsUnread = problem.isDenied
+		} else if _, isFault := errors.AsType[*fault.Fault](err); isFault && version.IsOther { // it must not end Candor's own search
+			version.Decline("sets an image whose registry Candor cannot read")
+			version.IsUnread = true
 		} else if err != nil {
 			return nil, err
 		}
@@ -150,6 +154,10 @@ func newChartCandidate(
 	}
 	if len(images) == 0 && c.Verdict == "" { // the tags differ, but not their digests
 		c.Verdict, c.Message = candorv1alpha1.VerdictRejected, fmt.Sprintf("Chart version %s changes no images.", version.Version)
+		version.ChangesNoImage = true
+	}
+	if version.ChangesNoImage {
+		c.Removed, c.Added = &candorv1alpha1.VulnerabilitySet{}, &candorv1alpha1.VulnerabilitySet{}
 	}
 	return c
 }
