@@ -45,7 +45,7 @@ func stepOfRollout(u *candorv1alpha1.ImageUpdate) Step {
 		return step
 	}
 	if step.Obstacle == nil {
-		step.Message += " The new version is not deployed and scanned yet."
+		step.Message += " The new version is not deployed yet, or not scanned yet."
 		return step
 	}
 	step.State = NeedsPerson

@@ -43,8 +43,7 @@ func BeforeMerge(o *candorv1alpha1.Obstacle) Advice {
 	case candorv1alpha1.ObstacleManualSync, candorv1alpha1.ObstacleOnlyHooks:
 		advice.Lead = "After the merge, run"
 	case candorv1alpha1.ObstacleOutOfSync:
-		advice.Lead = "The sync that deploys this change also applies the other differences. To see them, run"
-		advice.Command = argoCommand("diff", o)
+		advice.Lead = "A sync also applies the other differences, so review them first. After the merge, run"
 	case candorv1alpha1.ObstacleSuspended:
 		advice.Lead = "A merge is not deployed until you run"
 	default:
