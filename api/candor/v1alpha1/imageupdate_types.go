@@ -497,7 +497,7 @@ const (
 	UpdateTradeOff ImageUpdateState = "TradeOff"
 	// UpdatePullRequestOpen means that a pull request is open, and that status.tradeOff is unset.
 	UpdatePullRequestOpen ImageUpdateState = "PullRequestOpen"
-	// UpdateTooNew means that a better image is younger than the policy's fixes.rules.minimumAgeHours, and that no pull request is open.
+	// UpdateTooNew means that a better image is younger than the policy's fixes.rules.minimumAgeHours. Its pull request can be open.
 	UpdateTooNew ImageUpdateState = "TooNew"
 	// UpdateNoBetterImage means that Candor compared candidates, and rejected all of them.
 	UpdateNoBetterImage ImageUpdateState = "NoBetterImage"

@@ -98,7 +98,8 @@ var _ = Describe("The age of a candidate", func() {
 		clock.Step(6 * time.Hour)
 		t.waitUntil(ctx, t.front, 5*time.Second, HaveField("Status.State", candorv1alpha1.UpdateTooNew))
 		t.waitUntil(ctx, t.worker, 5*time.Second, HaveField("Status.State", candorv1alpha1.UpdateTooNew))
-		Expect(t.git.PullRequests()).To(HaveExactElements(And(HaveField("State", "closed"), HaveField("Body", ContainSubstring("minimumAgeHours")))))
+		await(5*time.Second, t.git.PullRequests).Should(HaveExactElements(
+			And(HaveField("State", "closed"), HaveField("Body", ContainSubstring("minimumAgeHours")))))
 
 		clock.Step(12 * time.Hour)
 		t.waitUntil(ctx, t.front, 5*time.Second, isOpen)

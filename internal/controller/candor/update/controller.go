@@ -147,7 +147,7 @@ func conclude(u *candorv1alpha1.ImageUpdate, result lifecycle.SyncResult) lifecy
 	switch {
 	case u.Status.TradeOff != nil:
 		u.Status.State = candorv1alpha1.UpdateTradeOff
-	case nextstep.HasPullRequest(u):
+	case nextstep.HasPullRequest(u) && !isPullRequestTooNew(u): // programs may merge on this state
 		u.Status.State = candorv1alpha1.UpdatePullRequestOpen
 	case u.Status.Proposal != nil:
 		u.Status.State = candorv1alpha1.UpdateProposed
@@ -168,6 +168,11 @@ func conclude(u *candorv1alpha1.ImageUpdate, result lifecycle.SyncResult) lifecy
 	}
 	result.Silent = slices.Contains(silentReasons, result.Reason)
 	return result
+}
+
+func isPullRequestTooNew(u *candorv1alpha1.ImageUpdate) bool {
+	c := imageupdate.FindVersion(u, u.Status.PullRequest.Tag)
+	return c != nil && c.Verdict.IsGain() && imageupdate.IsWaiting(c)
 }
 
 // retire withdraws the proposal, and deletes u once it has been obsolete for a while and its pull request is closed.
