@@ -5,6 +5,7 @@
 #   CHANNELS DEFAULT_CHANNEL    bundle channels
 #   PREVIOUS_VERSION            version that the bundle replaces, if any
 #   CREATED_AT                  release time; defaults to the time in config/manifests
+#   RELEASE_FILES               location of admission.yaml in the description; defaults to the GitHub release of VERSION
 #   KUSTOMIZE OPERATOR_SDK      paths to the tools
 # Writes the bundle to DIR and the Dockerfile for the bundle image to DIR.Dockerfile. If an error occurs, existing files are not changed.
 #
@@ -42,6 +43,7 @@ if $disconnected && [[ $proxy != *@sha256:* ]]; then
   echo "PROXY_IMG has no digest, so the bundle omits it, and mirrors will lack the shared page's proxy" >&2
   proxy=
 fi
+downloads=https://github.com/candor-dev/candor/releases/download
 replaces='/^  replaces: /d'
 [ -z "${PREVIOUS_VERSION:-}" ] || replaces="s|^  replaces: .*|  replaces: candor.v$PREVIOUS_VERSION|"
 
@@ -52,7 +54,7 @@ sed -e "s|ghcr.io/candor-dev/candor:[^ \"]*|$IMG|" \
   -e "s|olm.skipRange: .*|olm.skipRange: '>=0.0.0 <$VERSION'|" \
   -e "s|features.operators.openshift.io/disconnected: .*|features.operators.openshift.io/disconnected: \"$disconnected\"|" \
   -e "s;candor-dev/candor/\(blob\|tree\)/main/;candor-dev/candor/\1/v$VERSION/;g" \
-  -e "s;candor-dev/candor/releases/download/v[^/]*/;candor-dev/candor/releases/download/v$VERSION/;g" \
+  -e "s;$downloads/v[^/]*/;${RELEASE_FILES:-$downloads/v$VERSION}/;g" \
   -e "$replaces" "$work/built.yaml" > "$work/manifests.yaml"
 
 # operator-sdk reads PROJECT from the working directory and writes bundle.Dockerfile there. It accepts standard input only from a pipe.

@@ -3,6 +3,7 @@
 #   OPM OPM_VERSION    path to opm, and the tag of the opm image that serves the catalog
 #   CHANNEL            channel of the bundles
 #   PREVIOUS_VERSION   version that the first bundle replaces, if any
+#   PUSHED_BUNDLE      image to which the only BUNDLE, a directory, was pushed, if any
 # A BUNDLE is a directory or an image. List the bundles in ascending order: each bundle replaces the previous one, and users can upgrade to
 # each bundle directly from any older version. Writes the catalog to DIR and the Dockerfile for the catalog image to DIR.Dockerfile. If
 # an error occurs, existing files are not changed.
@@ -25,12 +26,13 @@ entries=
 previous=${PREVIOUS_VERSION:+candor.v$PREVIOUS_VERSION}
 for bundle in "$@"; do
   level=bundle-object-to-csv-metadata plain_http=
-  if [ -d "$bundle" ]; then
+  if [ -d "$bundle" ] && [ -z "${PUSHED_BUNDLE:-}" ]; then
     level=none # keeps the complete manifests in the catalog so that no image is pulled
     echo "$bundle is a directory, so OLM v1 cannot install it from this catalog. For OLM v1, set BUNDLES to bundle images" >&2
   fi
   case $bundle in localhost:* | 127.0.0.1:*) plain_http=--use-http ;; esac
-  "$OPM" render "$bundle" $plain_http --migrate-level "$level" -o yaml > "$work/bundle.yaml"
+  "$OPM" render "$bundle" $plain_http ${PUSHED_BUNDLE:+--alpha-image-ref-template "$PUSHED_BUNDLE"} \
+    --migrate-level "$level" -o yaml > "$work/bundle.yaml"
   name=$(awk '/^name: candor\.v/ { print $2 }' "$work/bundle.yaml")
   [ -n "$name" ] || { echo "$bundle does not contain a Candor bundle. Check BUNDLES" >&2; exit 1; }
   cat "$work/bundle.yaml" >> "$index"

@@ -13,11 +13,20 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/status"
 )
 
-// Repository is the OWNER/NAME of the GitHub repository that publishes this version. It is set at build time.
+// Repository is the OWNER/NAME of the GitHub repository that publishes this version. It is set at build time, and is
+// empty in a build that no release contains.
 var Repository string
 
 // releaseFilesDir is mounted only by the OLM bundle. The other installation methods upgrade all resources together.
 const releaseFilesDir = "/etc/candor/release-files"
+
+// locateReleaseFiles returns the URL or the directory from which a user applies the release files.
+func locateReleaseFiles(repository, version string) string {
+	if repository == "" {
+		return "dist/release-files"
+	}
+	return fmt.Sprintf("https://github.com/%s/releases/download/v%s", repository, version)
+}
 
 // addInstallationCheck returns nil unless OLM has installed Candor.
 func (b *builder) addInstallationCheck() (*status.Installation, error) {
@@ -31,7 +40,7 @@ func (b *builder) addInstallationCheck() (*status.Installation, error) {
 	}
 	installation := &status.Installation{
 		Client: uncached, Clock: b.deps.Clock, Dir: dir, Namespace: b.options.podNamespace(), Version: Version,
-		DownloadURL: fmt.Sprintf("https://github.com/%s/releases/download/v%s", Repository, Version),
+		ReleaseFiles: locateReleaseFiles(Repository, Version),
 	}
 	return installation, b.mgr.Add(installation)
 }

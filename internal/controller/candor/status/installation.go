@@ -44,8 +44,8 @@ type Installation struct {
 	Clock  clock.Clock
 	// Dir has an entry for each applied release file. Its name is the file's name, and its content is the file's version.
 	Dir string
-	// Namespace and Version are those of the manager. DownloadURL is the address of that version's files, without a trailing slash.
-	Namespace, Version, DownloadURL string
+	// Namespace and Version are those of the manager. ReleaseFiles is the URL or directory of that version's files, without a trailing slash.
+	Namespace, Version, ReleaseFiles string
 
 	protectedUntil time.Time
 
@@ -83,7 +83,7 @@ func (i *Installation) check(ctx context.Context) (installationProblem, error) {
 	if !isProtected {
 		return installationProblem{candorv1alpha1.ReasonRecordUnprotected, fmt.Sprintf(
 			"The admission policy for Findings is missing or outdated, so teams might be able to change their deadlines. "+
-				"As an administrator, run: kubectl apply -n %s -f %s/admission.yaml", i.Namespace, i.DownloadURL)}, nil
+				"As an administrator, run: kubectl apply -n %s -f %s/admission.yaml", i.Namespace, i.ReleaseFiles)}, nil
 	}
 	files, err := i.listFilesOfOtherVersions()
 	if err != nil || len(files) == 0 {
@@ -91,7 +91,7 @@ func (i *Installation) check(ctx context.Context) (installationProblem, error) {
 	}
 	return installationProblem{candorv1alpha1.ReasonVersionMismatch, fmt.Sprintf(
 		"Candor is version %s, but the cluster has %s. As an administrator, apply the current files from %s for the namespace %s.",
-		i.Version, strings.Join(files, " and "), strings.Replace(i.DownloadURL, "/download/", "/tag/", 1), i.Namespace)}, nil
+		i.Version, strings.Join(files, " and "), strings.Replace(i.ReleaseFiles, "/download/", "/tag/", 1), i.Namespace)}, nil
 }
 
 // probeProtection reports whether the admission policy is in effect, which its existence alone would not prove.

@@ -52,7 +52,7 @@ var _ = Describe("A policy after an installation with OLM", func() {
 		}
 
 		expectState("True/RecordUnprotected")
-		Expect(policy.Status.Conditions).To(haveMessage("kubectl apply -n "+t.Name+" -f https://", "/v"+app.Version+"/admission.yaml"))
+		Expect(policy.Status.Conditions).To(haveMessage("kubectl apply -n " + t.Name + " -f dist/release-files/admission.yaml"))
 		var updates candorv1alpha1.ImageUpdateList
 		Expect(Cluster.Client.List(ctx, &updates)).To(Succeed())
 		Expect(updates.Items).NotTo(ContainElement(HaveField("Namespace", t.Name)), "the probe is a dry run")
