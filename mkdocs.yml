@@ -105,12 +105,11 @@ nav:
   - Attributes from external sources: guides/fleet/attributes.md
   - Tenants: guides/fleet/tenancy.md
 - Operations:
+  - Install with OLM: operations/olm.md
   - Install and configure: operations/install.md
-  - OpenShift: operations/openshift.md
-  - Operator Lifecycle Manager: operations/olm.md
+  - OpenShift's services: operations/openshift.md
   - Webhooks and certificates: operations/webhooks.md
   - Upgrade: operations/upgrade.md
-  - Upgrade from before 0.3.0: operations/upgrade-before-0.3.md
   - Back up and restore: operations/backup.md
   - Migrate from another operator: operations/migrate.md
   - Uninstall: operations/uninstall.md

@@ -37,14 +37,11 @@ func writeVersion() error {
 	if version == nil {
 		return errors.New("the Makefile does not set VERSION")
 	}
-	// The patterns name neither the owner nor the repository, which hack/relocate.sh changes in a fork's documentation.
-	old := regexp.MustCompile(`(?m)(ghcr\.io/[\w-]+/candor(?:-scorecard)?:v|newTag: v|>=0\.0\.0 <|^version: |^appVersion: v|release\.yml@refs/tags/v)\d[\w.+-]*\d`)
-	oldReleaseFile := regexp.MustCompile(`(/releases/download/v)[^/]+(/(?:admission|monitoring|openshift|setup|shared-page|trivy-operator-values)\.yaml)`)
+	old := regexp.MustCompile(`(?m)(ghcr\.io/[\w-]+/candor(?:-scorecard)?:v|newTag: v|>=0\.0\.0 <|^version: |^appVersion: v)\d[\w.+-]*\d`)
+	oldReleaseFile := regexp.MustCompile(`(/releases/download/v)[^/]+(/admission\.yaml)`)
 	for _, file := range []string{
 		"config/manager/kustomization.yaml", "config/ui/kustomization.yaml", "config/scorecard/patches/candor.config.yaml",
 		"config/manifests/bases/candor.clusterserviceversion.yaml", chart + "Chart.yaml",
-		"docs/operations/install.md", "docs/operations/olm.md", "docs/operations/openshift.md", "docs/operations/monitoring.md",
-		"docs/operations/upgrade.md", "docs/guides/findings/shared-page.md", "docs/guides/findings/trivy.md",
 	} {
 		content, err := os.ReadFile(file)
 		if err != nil {

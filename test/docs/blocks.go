@@ -45,7 +45,8 @@ func ReadBlocks(file string) ([]Block, error) {
 	return blocks, nil
 }
 
-// Script returns the shell commands in the block. If the block is a complete manifest, Script returns a command that applies it.
+// Script returns the shell commands in the block. If the block is a complete manifest, Script returns a command that applies it. If
+// it lists settings of the manager, Script passes them to the function change_settings, which the caller must define.
 func (b Block) Script() string {
 	switch {
 	case b.Language == "shell":
@@ -60,6 +61,8 @@ func (b Block) Script() string {
 		return commands.String()
 	case b.Language == "yaml" && strings.HasPrefix(b.Text, "apiVersion:"):
 		return "kubectl apply -f - <<'END'\n" + b.Text + "END\n"
+	case b.Language == "yaml" && (strings.HasPrefix(b.Text, "CANDOR_") || strings.HasPrefix(b.Text, "OTEL_")):
+		return "change_settings <<'END'\n" + b.Text + "END\n"
 	default:
 		return ""
 	}

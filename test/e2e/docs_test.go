@@ -48,7 +48,7 @@ var _ = Describe("The documentation", Label("docs"), Ordered, ContinueOnFailure,
 	// Leave pipefail off to match a typical user's shell.
 	runScript := func(ctx context.Context, script string) {
 		GinkgoHelper()
-		run(ctx, "bash", "-euxc", plan.Prelude+withLocalReleaseFiles(script))
+		run(ctx, "bash", "-euxc", plan.Prelude+script)
 	}
 
 	BeforeAll(func(ctx SpecContext) {
@@ -109,16 +109,6 @@ func readScript(files ...string) string {
 	return script.String()
 }
 
-var releaseFile = regexp.MustCompile(`https://github\.com/\S+/releases/download/v[^/]+/((admission|monitoring|openshift|setup|shared-page)\.yaml)`)
-
-// withLocalReleaseFiles replaces the addresses of the release files with the paths to which "make release-files" writes them.
-func withLocalReleaseFiles(script string) string {
-	GinkgoHelper()
-	dir, err := filepath.Abs("../../dist/release-files")
-	Expect(err).NotTo(HaveOccurred())
-	return releaseFile.ReplaceAllString(script, dir+"/$1")
-}
-
 // shellCommand matches a line together with its heredoc or its continuation lines.
 var shellCommand = regexp.MustCompile(`.*<<'?END'?\n(?s:.*?)\nEND\n|(.*\\\n)*.*\n`)
 
@@ -161,6 +151,15 @@ func documentedScripts(page, heading string) []string {
 	}
 	Expect(scripts).NotTo(BeEmpty(), "%s has no commands under %q", page, heading)
 	return scripts
+}
+
+// changeSettings follows install.md to change the manager's settings. Each setting is a line of YAML.
+func changeSettings(ctx context.Context, namespace string, settings ...string) {
+	GinkgoHelper()
+	const example = `CANDOR_NOTIFICATION_ALLOW_CIDRS: "10.20.0.0/16"`
+	script := documentedScripts("install", "Change a setting")[0]
+	Expect(script).To(ContainSubstring(example))
+	runShell(ctx, strings.NewReplacer(example, strings.Join(settings, "\n  "), system, namespace).Replace(script))
 }
 
 func runShell(ctx context.Context, commands string) {

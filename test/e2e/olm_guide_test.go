@@ -6,6 +6,7 @@
 package e2e
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -20,36 +21,127 @@ import (
 	"github.com/candor-dev/candor/test/needs"
 )
 
-// The test's servers have private addresses, and the shorter window only saves time.
-const guideSubscription = `apiVersion: operators.coreos.com/v1alpha1
-kind: Subscription
-metadata: {name: candor, namespace: operators}
-spec:
-  name: candor
-  channel: candidate
-  source: candor-e2e
-  sourceNamespace: olm
-  config:
-    env:
-    - {name: CANDOR_REGISTRY_ALLOW_CIDRS, value: "` + privateNetworks + `"}
-    - {name: CANDOR_NOTIFICATION_ALLOW_CIDRS, value: "` + privateNetworks + `"}
-    - {name: CANDOR_NOTIFICATION_WINDOW, value: 1s}
-`
+// guideReader follows docs/operations/olm.md in a directory that stands in for the clone, so that its files stay out of the checkout.
+type guideReader struct {
+	directory, namespace string
+	// preamble runs before each code block, because each block has a shell of its own.
+	preamble string
+}
+
+// The images are pushed from where the registry can be reached.
+const guideMake = `make() { bash -euc "$E2E_NEAR_REGISTRY" bash make --no-print-directory -C %q "$@"; }` + "\n"
+
+func newGuideReader(namespace string) *guideReader {
+	GinkgoHelper()
+	root, err := filepath.Abs("../..")
+	Expect(err).NotTo(HaveOccurred())
+	directory := GinkgoT().TempDir()
+	for _, name := range []string{"bin", "dist"} {
+		Expect(os.Symlink(filepath.Join(root, name), filepath.Join(directory, name))).To(Succeed())
+	}
+	return &guideReader{directory: directory, namespace: namespace, preamble: fmt.Sprintf("cd %q\n"+guideMake, directory, root)}
+}
+
+// run runs a code block with the reader's registry and namespace, and returns its output.
+func (r *guideReader) run(ctx context.Context, script string) string {
+	GinkgoHelper()
+	script = strings.NewReplacer("registry.example.com/you", os.Getenv("E2E_REGISTRY"), system, r.namespace).Replace(script)
+	By(script)
+	output := run(ctx, "bash", "-euc", r.preamble+script)
+	for line := range strings.Lines(script) {
+		if strings.HasPrefix(line, "export ") {
+			r.preamble += line
+		}
+	}
+	return output
+}
+
+func (r *guideReader) write(file, content string) {
+	GinkgoHelper()
+	Expect(os.WriteFile(filepath.Join(r.directory, file), []byte(content+"\n"), 0o600)).To(Succeed())
+}
+
+func (r *guideReader) build(ctx context.Context) {
+	GinkgoHelper()
+	for _, script := range documentedScripts("olm", "1. Build and push the images") {
+		r.run(ctx, script)
+	}
+}
+
+// installAndCheck takes the steps 2 and 4. The cluster already has the scanner of step 3.
+func (r *guideReader) installAndCheck(ctx context.Context, gitHost string) {
+	GinkgoHelper()
+	cleanup(func(ctx SpecContext) { r.uninstall(ctx) })
+	r.run(ctx, documentedScripts("olm", installStep)[0])
+	r.run(ctx, documentedScripts("olm", "Troubleshooting")[0])
+	expectAccessToOwnSecrets(ctx, r.namespace)
+
+	blocks := documentedScripts("olm", "4. Create the policies and check the installation")
+	Expect(blocks).To(HaveLen(2), "the commands before and after the edit")
+	r.run(ctx, blocks[0])
+	editSetup(filepath.Join(r.directory, "setup.yaml"), gitHost)
+	createExploitData(ctx, r.namespace, "CVE-2098-1001")
+	// The kubelet updates mounted ConfigMaps immediately when the pod changes.
+	kubectl(ctx, "-n", r.namespace, "annotate", "pods", "-l", "control-plane=controller-manager", "refreshed=exploit-data")
+	expectPassedParts(r.run(ctx, blocks[1]), "Manager", "Admission policy", "Exploit data")
+}
+
+// enableMessagesAndPullRequests takes the guide's last step.
+func (r *guideReader) enableMessagesAndPullRequests(ctx context.Context, slackURL, gitHost, token string) {
+	GinkgoHelper()
+	r.write("url.txt", slackURL)
+	r.write("token.txt", token)
+	r.run(ctx, "cp dist/release-files/setup.yaml setup.yaml")
+	editSetup(filepath.Join(r.directory, "setup.yaml"), gitHost, "# sinks:", "sinks:", "# fixes:", "fixes:",
+		"[github.com/YOU/deploy]", "["+gitHost+"/"+gitea.Owner+"/deploy], provider: gitea")
+	// The test's servers have private addresses, and the shorter window only saves time.
+	changeSettings(ctx, r.namespace, "CANDOR_REGISTRY_ALLOW_CIDRS: "+privateNetworks, "CANDOR_NOTIFICATION_ALLOW_CIDRS: "+privateNetworks,
+		"CANDOR_NOTIFICATION_WINDOW: 1s")
+	output := r.run(ctx, documentedScripts("olm", "Get a message and a pull request")[0])
+	expectPassedParts(output, "Manager", "Admission policy", "Exploit data", "Sinks", "Git")
+}
+
+func (r *guideReader) uninstall(ctx context.Context) {
+	GinkgoHelper()
+	blocks := documentedScripts("uninstall", "Uninstall with OLM")
+	r.run(ctx, blocks[0])
+	Expect(kubectl(ctx, "-n", r.namespace, "get", "clusterserviceversions", "-o", "name")).To(BeEmpty())
+	if r.namespace == system {
+		r.run(ctx, blocks[1])
+		return
+	}
+	r.run(ctx, withoutCommands(blocks[1], []string{"delete namespace"}))
+	kubectl(ctx, "-n", r.namespace, "delete", "--ignore-not-found", "catalogsource/candor", "secret/candor-git", "secret/candor-sinks",
+		"configmap/candor-exploit-data", "configmap/candor-settings")
+}
+
+func expectPassedParts(output string, parts ...string) {
+	GinkgoHelper()
+	AddReportEntry("output", output)
+	for _, part := range parts {
+		Expect(output).To(MatchRegexp(`(?m)^%s +ok `, part))
+	}
+}
 
 var _ = Describe("The guide for OLM", Label("guide"), func() {
-	const operators, policy = "operators", "clustersignalpolicy/platform"
+	const policy = "clustersignalpolicy/platform"
+	var reader *guideReader
+
+	BeforeEach(func() {
+		needs.Variables(GinkgoTB(), "E2E_REGISTRY", "E2E_NEAR_REGISTRY", "E2E_FLEET_IMG", "E2E_PUSH", "E2E_EXPOSE", "E2E_FLUX")
+	})
 
 	JustAfterEach(func(ctx SpecContext) {
-		if CurrentSpecReport().Failed() {
-			GinkgoWriter.Println(kubectl(ctx, "get", "--all-namespaces", "pods,jobs,vulnerabilityreports,findings,clusterserviceversions"))
+		if CurrentSpecReport().Failed() && reader != nil {
+			GinkgoWriter.Println(kubectl(ctx, "get", "--all-namespaces", "pods,jobs,vulnerabilityreports,clusterserviceversions"))
 			GinkgoWriter.Println(kubectl(ctx, "get", "--all-namespaces", "imageupdates,clustersignalpolicies", "-o", "yaml"))
-			GinkgoWriter.Println(kubectl(ctx, "-n", operators, "logs", deployment, "--tail=50"))
+			GinkgoWriter.Println(kubectl(ctx, "-n", reader.namespace, "logs", deployment, "--tail=50"))
 		}
 	})
 
-	It("leads from a Subscription in a shared namespace to a passing check, a Slack message and a pull request", func(ctx SpecContext) {
-		needs.Variables(GinkgoTB(), "E2E_CATALOG", "E2E_FLEET_IMG", "E2E_PUSH", "E2E_EXPOSE", "E2E_FLUX")
-		installPlugin(ctx)
+	// followToPullRequest deploys a vulnerable image, and follows the guide from step 2. It returns the image's namespace.
+	followToPullRequest := func(ctx context.Context) string {
+		GinkgoHelper()
 		By("deploying a vulnerable image with Flux")
 		publishAdvisories(ctx, opensslAdvisory, curlAdvisory)
 		vulnerable := pushImage(ctx, "guide:1.0.0", "openssl=3.5.3-r0", "curl=8.14.1-r0")
@@ -65,44 +157,10 @@ var _ = Describe("The guide for OLM", Label("guide"), func() {
 		deployWithFlux(ctx, newNamespace(ctx), gitHost, server.Token, "production")
 		slack := serveFleet(ctx, newNamespace(ctx), os.Getenv("E2E_FLEET_IMG"))
 
-		By("subscribing")
-		version := bundleVersion("bundle")
-		createBundle(ctx, version, "")
-		run(ctx, "make", "-s", "release-files", "IMG="+image)
-		serveCatalog(ctx, version)
-		inOperators := strings.NewReplacer(system, operators)
-		cleanup(func(ctx SpecContext) {
-			runShell(ctx, inOperators.Replace(documentedScripts("uninstall", "Uninstall with OLM")[0]))
-			runShell(ctx, inOperators.Replace(withoutCommands(documentedScripts("uninstall", "Uninstall with OLM")[1], []string{"delete namespace"})))
-			kubectl(ctx, "-n", operators, "delete", "--ignore-not-found", "secret/candor-git", "secret/candor-sinks", "configmap/candor-exploit-data")
-			kubectl(ctx, "-n", "olm", "delete", "catalogsource", "candor-e2e")
-			Expect(kubectl(ctx, "-n", operators, "get", "clusterserviceversions", "-o", "name")).To(BeEmpty())
-		})
-		createExploitData(ctx, operators, "CVE-2098-1001")
-		runWithInput(ctx, guideSubscription, kubectlName(), "apply", "-f", "-")
-		Eventually(kubectl).WithContext(ctx).WithTimeout(5*time.Minute).WithArguments("-n", operators, "get", "clusterserviceversion",
-			"candor.v"+version, "--ignore-not-found", "-o", "jsonpath={.status.phase}").Should(Equal("Succeeded"))
-		expectAccessToOwnSecrets(ctx, operators)
-
-		By("following the guide outside the checkout")
-		blocks := documentedScripts("olm", "Get a message and a pull request")
-		Expect(blocks).To(HaveLen(2), "the commands before and after the edit")
-		script := strings.Join(blocks, "")
-		Expect(shellCommand.FindAllString(script, -1)).To(HaveLen(5))
-		Expect(script).NotTo(MatchRegexp(`&&|;|\|`), "each line is one command")
-		directory := GinkgoT().TempDir()
-		for file, content := range map[string]string{"token.txt": server.Token, "url.txt": "http://" + slack.host() + ":8080/notifications"} {
-			Expect(os.WriteFile(filepath.Join(directory, file), []byte(content+"\n"), 0o600)).To(Succeed())
-		}
-		inDirectory := "cd " + directory + "\n"
-		runShell(ctx, inDirectory+strings.Replace(withLocalReleaseFiles(blocks[0]), " /", " file:///", 1))
-		editSetup(filepath.Join(directory, "setup.yaml"), gitHost, "# sinks:", "sinks:", "# fixes:", "fixes:",
-			"[github.com/YOU/deploy]", "["+gitHost+"/"+gitea.Owner+"/deploy], provider: gitea")
-		output := run(ctx, "bash", "-euc", inDirectory+withLocalReleaseFiles(inOperators.Replace(blocks[1])))
-		AddReportEntry("output", output)
-		for _, part := range []string{"Manager", "Admission policy", "Exploit data", "Sinks", "Git"} {
-			Expect(output).To(MatchRegexp(`(?m)^%s +ok `, part))
-		}
+		reader.installAndCheck(ctx, gitHost)
+		Eventually(kubectl).WithContext(ctx).WithTimeout(scanTimeout).WithArguments("-n", team, "get", "findings", "-o",
+			"jsonpath={.items[*].status.deadlines}").ShouldNot(BeEmpty(), "setup.yaml sets deadlines")
+		reader.enableMessagesAndPullRequests(ctx, "http://"+slack.host()+":8080/notifications", gitHost, server.Token)
 
 		update := waitForUpdate(ctx, team, HaveField("Status.State", candorv1alpha1.UpdatePullRequestOpen))
 		Expect(repository.PullRequests()).To(HaveExactElements(HaveField("Title", "Update guide to 1.0.1 in "+basePath)))
@@ -110,19 +168,46 @@ var _ = Describe("The guide for OLM", Label("guide"), func() {
 		// The test cluster has containers that Trivy cannot scan, so the summary waits until no more reports arrive.
 		Eventually(func() string { return string(slack.get(ctx, "notifications")) }).WithTimeout(2 * scanTimeout).WithPolling(2 * time.Second).Should(
 			And(ContainSubstring("1.0.1 removes 2 vulnerabilities"), ContainSubstring(update.Name)))
-		Eventually(installationProblem).WithContext(ctx).WithArguments(operators, policy).WithPolling(2 * time.Second).Should(BeEmpty())
+		Eventually(installationProblem).WithContext(ctx).WithArguments(reader.namespace, policy).WithPolling(2 * time.Second).Should(BeEmpty())
+		return team
+	}
+
+	It("leads from a clone to a passing check, a Slack message and a pull request, and through an upgrade", func(ctx SpecContext) {
+		reader = newGuideReader(system)
+		reader.build(ctx)
+		team := followToPullRequest(ctx)
 
 		By("creating a Pipeline, whose controller is disabled")
 		kubectl(ctx, "-n", team, "apply", "-f", "config/samples/fleetmanagement_v1alpha1_pipeline.yaml")
 		Eventually(kubectl).WithContext(ctx).WithArguments("-n", team, "get", "fmp", "-o", "jsonpath={.items[*].status.conditions[*].reason}").
 			Should(Equal("ControllerDisabled"))
 
-		By("applying the file of another version")
-		run(ctx, "make", "-s", "release-files", "VERSION=0.0.1")
-		kubectl(ctx, "-n", operators, "apply", "-f", "dist/release-files/admission.yaml")
-		// The kubelet updates mounted ConfigMaps immediately when the pod changes.
-		kubectl(ctx, "-n", operators, "annotate", "pods", "-l", "control-plane=controller-manager", "refreshed=true")
-		Eventually(installationProblem).WithContext(ctx).WithArguments(operators, policy).WithTimeout(4 * time.Minute).WithPolling(2 * time.Second).Should(
-			And(HavePrefix("VersionMismatch: "), ContainSubstring("admission.yaml from 0.0.1")))
+		By("raising the memory limit")
+		reader.run(ctx, documentedScripts("install", "Change the manager's Pod")[0])
+		memoryLimit := func(ctx context.Context) string {
+			return kubectl(ctx, "-n", system, "get", deployment, "-o", "jsonpath={.spec.template.spec.containers[0].resources.limits.memory}")
+		}
+		Eventually(memoryLimit).WithContext(ctx).Should(Equal("1Gi"))
+		waitUntilAvailable(ctx)
+
+		By("upgrading, at first without the new admission.yaml")
+		const next = "99.0.0"
+		upgrade := documentedScripts("upgrade", "With OLM")[0]
+		reader.run(ctx, strings.Replace(withoutCommands(upgrade, []string{"admission.yaml"}), "olm-images", "olm-images VERSION="+next, 1))
+		waitForCSV(ctx, next)
+		problem := func(ctx context.Context) string { return installationProblem(ctx, system, policy) }
+		Eventually(problem).WithContext(ctx).WithTimeout(4 * time.Minute).WithPolling(2 * time.Second).Should(
+			And(HavePrefix("VersionMismatch: "), ContainSubstring("admission.yaml from "), ContainSubstring("from dist/release-files")))
+		reader.run(ctx, withoutCommands(upgrade, []string{"olm-images"}))
+		kubectl(ctx, "-n", system, "annotate", "pods", "-l", "control-plane=controller-manager", "--overwrite", "refreshed=release-files")
+		Eventually(problem).WithContext(ctx).WithTimeout(4 * time.Minute).WithPolling(2 * time.Second).Should(BeEmpty())
+		Expect(memoryLimit(ctx)).To(Equal("1Gi"))
+	})
+
+	It("also works in a namespace that already has an OperatorGroup", func(ctx SpecContext) {
+		reader = newGuideReader("operators")
+		reader.build(ctx)
+		reader.write(olmFile, strings.ReplaceAll(readWithoutKinds(olmFile, "Namespace", "OperatorGroup"), system, reader.namespace))
+		followToPullRequest(ctx)
 	})
 })

@@ -11,6 +11,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -32,6 +33,9 @@ const (
 	// packageDir is the directory for the bundles and catalogs.
 	packageDir   = "dist/e2e"
 	subscription = "subscription.operators.coreos.com/candor"
+	// installStep is the heading in olm.md under which a user applies olmFile.
+	installStep = "2. Install the operator"
+	olmFile     = "dist/release-files/olm.yaml"
 )
 
 // scorecardResult is the result of one test in the output of "operator-sdk scorecard".
@@ -218,7 +222,7 @@ var _ = Describe("Candor installed with OLM", Ordered, Label("olm"), func() {
 		logs := func() string { return kubectl(ctx, "-n", system, "logs", managerPod(ctx).Name) }
 		Expect(logs()).To(ContainSubstring("--enable-pipeline-controller=false"))
 		kubectl(ctx, "-n", system, "create", "configmap", "candor-settings", "--from-literal=CANDOR_ENABLE_SUPPRESSION_CONTROLLER=true")
-		runShell(ctx, documentedScripts("olm", "The settings ConfigMap")[0])
+		changeSettings(ctx, system, `CANDOR_ENABLE_PIPELINE_CONTROLLER: "true"`)
 		Eventually(func() []corev1.PodCondition { return managerPod(ctx).Status.Conditions }).Should(
 			ContainElement(And(HaveField("Type", corev1.PodReady), HaveField("Status", corev1.ConditionTrue))))
 		Expect(logs()).To(And(
@@ -300,10 +304,24 @@ func subscribe(ctx context.Context, version string) {
 		kubectl(ctx, "-n", "olm", "delete", "pod", "-l", "app=catalog-operator", "--timeout=2m")
 		kubectl(ctx, "delete", "clusterrole", "-l", "olm.managed=true,app.kubernetes.io/name=candor")
 	})
-	catalog := strings.NewReplacer("source: candor", "source: candor-e2e", "openshift-marketplace", "olm")
-	runShell(ctx, catalog.Replace(documentedScripts("olm", "Install")[0]))
+	manifests := filepath.Join(GinkgoT().TempDir(), "olm.yaml")
+	catalog := strings.NewReplacer("source: candor", "source: candor-e2e", "sourceNamespace: "+system, "sourceNamespace: olm")
+	Expect(os.WriteFile(manifests, []byte(catalog.Replace(readWithoutKinds("config/release/olm.yaml", "CatalogSource"))), 0o600)).To(Succeed())
+	script := withoutCommands(documentedScripts("olm", installStep)[0], []string{"admission.yaml"})
+	runShell(ctx, strings.Replace(script, olmFile, manifests, 1))
 	runShell(ctx, documentedScripts("olm", "Troubleshooting")[0])
 	waitForCSV(ctx, version)
+}
+
+// readWithoutKinds returns the manifests in a file, except those of the given kinds. The path is relative to the module root.
+func readWithoutKinds(file string, kinds ...string) string {
+	GinkgoHelper()
+	content, err := os.ReadFile(filepath.Join("../..", file))
+	Expect(err).NotTo(HaveOccurred())
+	manifests := slices.DeleteFunc(strings.Split(string(content), "---\n"), func(manifest string) bool {
+		return slices.ContainsFunc(kinds, func(kind string) bool { return strings.Contains(manifest, "\nkind: "+kind+"\n") })
+	})
+	return strings.Join(manifests, "---\n")
 }
 
 // createBundle creates the bundle for a version. The replaces argument is the previous version, or empty for the first version.

@@ -19,23 +19,20 @@ skip:
 - kind delete
 - make kind-load
 - make docker-build
-- make catalog-build
 - --repo https://
-- kubectl krew
-- cosign verify
 # Require other products.
-- "kind: CatalogSource"
 - service/policy-reporter-ui
 - certificates.cert-manager.io
 - webhook-server-cert
 - -n openshift-monitoring
 - kubectl top
-# Run by CI, test/demo, internal/plugin and olm_test.go.
+# Run by CI, test/demo, internal/plugin and olm_guide_test.go.
 - make test
 - make demo
 - kubectl candor ui
-- make bundle
-- make catalog
+- make olm-images
+- release-files/olm.yaml
+- subscription.operators.coreos.com
 # Require several clusters; test/integration/clusters runs them.
 - --context=
 # Requires a hub; the specs of the pullrequest controller start one.
@@ -53,7 +50,7 @@ prelude: |
   # helm uses the chart and the image under test.
   helm() {
     if [ "$1" = install ] || [ "$1" = upgrade ]; then
-      set -- "${@#oci://ghcr.io/*/}" --set "image.repository=${E2E_IMG%:*},image.tag=${E2E_IMG##*:}" \
+      set -- "$@" --set "image.repository=${E2E_IMG%:*},image.tag=${E2E_IMG##*:}" \
         --set manager.envOverrides.CANDOR_LEADER_ELECTION_RETRY_PERIOD=1s --wait
     fi
     "$HELM" "$@"
@@ -66,6 +63,13 @@ prelude: |
   uninstall_chart() { kubectl delete $MANAGER --cascade=foreground; helm uninstall candor -n candor-system; }
   # The kubelet updates mounted Secrets and ConfigMaps immediately when the pod changes.
   refresh_volumes() { kubectl annotate pods -n candor-system --all --overwrite refreshed="$RANDOM"; }
+  # change_settings follows the recipe in install.md, to which the pages link. It reads the settings as YAML from standard input.
+  change_settings() {
+    kubectl get configmap candor-settings -n candor-system || kubectl create configmap candor-settings -n candor-system
+    kubectl patch configmap candor-settings -n candor-system --patch "$(echo data:; sed 's/^/  /')"
+    kubectl delete pod -n candor-system -l app.kubernetes.io/name=candor,control-plane=controller-manager
+    wait_for_rollout
+  }
   # allow_secret NAMESPACE NAME follows the recipe in security.md, to which the guides link.
   allow_secret() {
     kubectl -n "$1" create role "read-$2" --verb=get --resource=secrets --resource-name="$2"
@@ -86,7 +90,7 @@ prelude: |
 setup: |
   make release-files
   mkdir path crds
-  ln -s "$ROOT"/{bin,charts,config} .
+  ln -s "$ROOT"/{bin,charts,config,dist} .
   echo "$FAKE_CA" > fake-ca.crt
   cp "$ROOT"/test/kube/testdata/{trivy-crds/*,openreports-crds/*} crds
   for names in ServiceMonitor:servicemonitors PrometheusRule:prometheusrules Prometheus:prometheuses; do
@@ -303,14 +307,13 @@ pages:
     kubectl apply -k config/network-policy: wait_for_rollout
   after: |
     kubectl delete networkpolicies -n candor-system --all
+    kubectl delete configmap candor-settings -n candor-system
     kubectl delete validatingadmissionpolicy,validatingadmissionpolicybinding candor-fleet-access
 
 - files: docs/operations/upgrade.md
   before:
     make deploy: uninstall_chart
   after: kubectl delete -n candor-system -f "$ROOT/dist/release-files/admission.yaml"
-
-- files: docs/operations/upgrade-before-0.3.md
 
 - files: docs/operations/migrate.md
   before:
@@ -324,6 +327,7 @@ pages:
   replace:
     NAMESPACE: candor-system
     RELEASE: candor
+  after: kubectl delete configmap candor-settings -n candor-system
 
 - files: docs/operations/install.md
   before:
