@@ -200,6 +200,16 @@ func TestRHACSNeedsNoTrivy(t *testing.T) {
 	g.Expect(fmt.Sprint(Run(f.Cluster))).NotTo(MatchRegexp("(?i)trivy"))
 }
 
+func TestOneNamespaceWithOutdatedScansIsNoFailure(t *testing.T) {
+	f := newFixture().setReports("rhacs", "Current")
+	team := addItem(&f.Policies)
+	team.Spec.Providers, team.Status.Conditions = []string{"rhacs"}, *f.policy.list
+	team.Status.Reports = []candorv1alpha1.ProviderReports{{Provider: "rhacs", State: candorv1alpha1.ReportsOutdated}}
+	report := Run(f.Cluster)
+	NewWithT(t).Expect(report.Status).To(Equal(Warning))
+	NewWithT(t).Expect(report.namesWith(Warning)).To(ConsistOf("Scanner"))
+}
+
 func TestOneFormatOfPolicyReportsIsEnough(t *testing.T) {
 	for state, want := range map[candorv1alpha1.ReportsState]Status{"Current": OK, "None": Pending} {
 		f := newFixture().setReports("openreports", "None").setReports("policyreport", state)

@@ -29,8 +29,7 @@ func checkReports(c *Cluster, check *Check, policies []*candorv1alpha1.SignalPol
 					check.add(withoutReports, name, describeMissingReports(p, reportType))
 				}
 			case candorv1alpha1.ReportsOutdated, candorv1alpha1.ReportsPartlyOutdated:
-				status, message := describeOutdated(reportType, reports.State)
-				check.add(status, name, message)
+				check.add(rateOutdated(reportType, policies), name, describeOutdated(reportType, reports.State))
 			case candorv1alpha1.ReportsBelowMinSeverity:
 				check.add(Warning, name, fmt.Sprintf("All results of the %s provider are below %s, so none becomes a Finding. "+
 					"To include them, lower spec.minSeverity.", reports.Provider, policy.MinRank(p)))
@@ -60,18 +59,28 @@ func describeMissingReports(p *candorv1alpha1.SignalPolicy, reportType findings.
 	return problem + " Check that its tool is running, and covers the policy's namespaces."
 }
 
-// describeOutdated returns a failure only for vulnerabilities, because other scans can be rare on purpose.
-func describeOutdated(reportType findings.ReportType, state candorv1alpha1.ReportsState) (Status, string) {
-	status, amount := Warning, "Some"
+// rateOutdated returns a failure only if a vulnerability scanner has no current scan for any policy. One image can have left its registry,
+// and other kinds of scans can be rare on purpose.
+func rateOutdated(reportType findings.ReportType, policies []*candorv1alpha1.SignalPolicy) Status {
+	hasCurrentScan := func(p *candorv1alpha1.SignalPolicy) bool {
+		state := policy.StateOfReports(&p.Status, reportType.Provider)
+		return state != "" && state != candorv1alpha1.ReportsNone && state != candorv1alpha1.ReportsOutdated
+	}
+	if reportType.Class != findings.ClassVulnerability || slices.ContainsFunc(policies, hasCurrentScan) {
+		return Warning
+	}
+	return Failed
+}
+
+func describeOutdated(reportType findings.ReportType, state candorv1alpha1.ReportsState) string {
+	amount := "Some"
 	if state == candorv1alpha1.ReportsOutdated {
 		amount = "All"
 	}
 	message := fmt.Sprintf("%s scans of the %s provider are outdated. Check that the scanner is running", amount, reportType.Provider)
 	if reportType.Class != findings.ClassVulnerability {
-		return status, message + "."
+		return message + "."
 	}
-	if state == candorv1alpha1.ReportsOutdated {
-		status = Failed
-	}
-	return status, message + " and can pull the images. To list the containers, run: kubectl candor coverage -A"
+	return message + " and can pull the images, including those of workloads without Pods. " +
+		"To list the running containers, run: kubectl candor coverage -A"
 }

@@ -445,7 +445,7 @@ type SignalPolicyStatus struct {
 	// +kubebuilder:validation:MaxItems=16
 	Omitted []Omission `json:"omitted,omitempty"`
 
-	// reports has the state of each selected provider that reads reports. A change for the worse can take an hour to appear.
+	// reports has the state of each selected provider that reads reports. A change can take two hours to appear.
 	// +optional
 	// +listType=map
 	// +listMapKey=provider

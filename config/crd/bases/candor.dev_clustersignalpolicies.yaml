@@ -984,7 +984,7 @@ spec:
                 type: integer
               reports:
                 description: reports has the state of each selected provider that
-                  reads reports. A change for the worse can take an hour to appear.
+                  reads reports. A change can take two hours to appear.
                 items:
                   description: ProviderReports describes one provider's reports in
                     the namespaces of a policy.

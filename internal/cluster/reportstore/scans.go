@@ -25,6 +25,7 @@ func (p *Providers) CountScans(provider string, includes func(namespace string) 
 	if indexer == nil {
 		return scans
 	}
+	undated := 0
 	for _, item := range indexer.List() {
 		report := item.(*pool.Report)
 		if !includes(report.GetNamespace()) {
@@ -37,6 +38,7 @@ func (p *Providers) CountScans(provider string, includes func(namespace string) 
 			scans.Current++
 		}
 		if scanned.IsZero() { // RHACS has not scanned the image
+			undated++
 			continue
 		}
 		if scans.Earliest.IsZero() || scanned.Before(scans.Earliest) {
@@ -45,6 +47,9 @@ func (p *Providers) CountScans(provider string, includes func(namespace string) 
 		if scanned.After(scans.Latest) {
 			scans.Latest = scanned
 		}
+	}
+	if scans.Outdated > 0 && scans.Current == undated { // those do not show that the scanner works
+		scans.Current = 0
 	}
 	return scans
 }

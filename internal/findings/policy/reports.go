@@ -11,6 +11,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/pool"
+	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
@@ -26,9 +27,9 @@ func IsWorse(state, previous candorv1alpha1.ReportsState) bool {
 }
 
 // StateOfReports returns the state of a provider in status.reports, or an empty string.
-func StateOfReports(status *candorv1alpha1.SignalPolicyStatus, provider string) candorv1alpha1.ReportsState {
+func StateOfReports(status *candorv1alpha1.SignalPolicyStatus, name string) candorv1alpha1.ReportsState {
 	for _, reports := range status.Reports {
-		if reports.Provider == provider {
+		if reports.Provider == name {
 			return reports.State
 		}
 	}
@@ -69,12 +70,19 @@ func isRescanned(reportType findings.ReportType, report *pool.Report) bool {
 }
 
 // State returns the state of the reports for p. list holds p's Findings, because exploits and unrated entries can be selected too.
-func (s *Survey) State(p *candorv1alpha1.SignalPolicy, provider string, list []*candorv1alpha1.Finding) candorv1alpha1.ReportsState {
+func (s *Survey) State(p *candorv1alpha1.SignalPolicy, name string, list []*candorv1alpha1.Finding) candorv1alpha1.ReportsState {
 	isSelected := func(f *candorv1alpha1.Finding) bool {
-		return f.Spec.Source.Provider == provider && verify.IsOpen(f.Spec.Observed) && findings.RankOf(string(f.Spec.Severity)) >= MinRankFor(p, f)
+		return f.Spec.Source.Provider == name && verify.IsOpen(f.Spec.Observed) && findings.RankOf(string(f.Spec.Severity)) >= MinRankFor(p, f)
+	}
+	// A scanner that is behind with its rescans has deleted its reports, but is not absent.
+	isLastKnown := func(f *candorv1alpha1.Finding) bool {
+		isPending := verify.IsOpen(f.Spec.Observed) || f.Spec.Observed == candorv1alpha1.OutcomeStale
+		return f.Spec.Source.Provider == name && isPending && provider.ClassOf(name) == findings.ClassVulnerability
 	}
 	isBelowMinimum := s.maxRank != findings.Unknown && s.maxRank < MinRank(p)
 	switch {
+	case !s.hasReports && slices.ContainsFunc(list, isLastKnown):
+		return candorv1alpha1.ReportsOutdated
 	case !s.hasReports:
 		return candorv1alpha1.ReportsNone
 	case s.hasOutdatedScan && !s.hasCurrentScan:

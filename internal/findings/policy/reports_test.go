@@ -43,6 +43,7 @@ func TestTheStateOfAProvidersReports(t *testing.T) {
 		want     candorv1alpha1.ReportsState
 	}{
 		"no report":              {"trivy", nil, nil, "None"},
+		"a slow rescan":          {"trivy", nil, []*candorv1alpha1.Finding{exploited}, "Outdated"},
 		"only Candor's own":      {"policyreport", reports{rule(openreports.OwnSource, "fail", "high")}, nil, "None"},
 		"a recent scan":          {"trivy", reports{scan("HIGH", 7*day)}, nil, "Current"},
 		"an old scan":            {"trivy", reports{scan("HIGH", 8*day)}, nil, "Outdated"},

@@ -66,7 +66,9 @@ func (r *SignalPolicyReconciler) updateReports(
 			return 0, nil
 		}
 		state := policy.StateOfReports(&p.Status, name)
-		if !isUnread {
+		if r.isAbsent(name) {
+			state = candorv1alpha1.ReportsNone
+		} else if !isUnread {
 			found, err := r.surveyReports(ctx, p, name, list, namespaces)
 			if err != nil {
 				return 0, err
@@ -89,7 +91,7 @@ func (r *SignalPolicyReconciler) surveyReports(
 	ctx context.Context, p *candorv1alpha1.SignalPolicy, name string, list []*candorv1alpha1.Finding, namespaces []string,
 ) (candorv1alpha1.ReportsState, error) {
 	awaited := awaitedReport{policy.IsCluster(p), p.Namespace, name}
-	if policy.StateOfReports(&p.Status, name) != candorv1alpha1.ReportsCurrent { // before reading, so that no report is missed
+	if awaitsReport(policy.StateOfReports(&p.Status, name)) { // before reading, so that no report is missed
 		r.reports.awaited.Store(awaited, true)
 	}
 	var survey policy.Survey
@@ -112,14 +114,19 @@ func (r *SignalPolicyReconciler) surveyReports(
 		}
 	}
 	state := survey.State(p, name, list)
-	if state != candorv1alpha1.ReportsCurrent {
+	if awaitsReport(state) {
 		r.reports.awaited.Store(awaited, true)
 	}
 	return state, nil
 }
 
+// awaitsReport reports whether any new report ends a state. The other states can last through many rescans.
+func awaitsReport(state candorv1alpha1.ReportsState) bool {
+	return state == "" || state == candorv1alpha1.ReportsNone || state == candorv1alpha1.ReportsOutdated
+}
+
 // postponeWorseState returns the state to store, and the time until the next check. Scanners delete a report when they scan again, so a
-// worse state must last for the rescanTime.
+// worse state must last until the next survey.
 func (r *SignalPolicyReconciler) postponeWorseState(
 	p *candorv1alpha1.SignalPolicy, name string, state candorv1alpha1.ReportsState,
 ) (candorv1alpha1.ReportsState, time.Duration) {
@@ -127,7 +134,7 @@ func (r *SignalPolicyReconciler) postponeWorseState(
 	stored := policy.StateOfReports(&p.Status, name)
 	if policy.IsWorse(state, stored) && p.Status.ObservedGeneration == p.Generation {
 		since, _ := r.reports.worseSince.LoadOrStore(key, now)
-		if remaining := rescanTime - now.Sub(since.(time.Time)); remaining > 0 {
+		if remaining := surveyInterval - now.Sub(since.(time.Time)); remaining > 0 {
 			return stored, remaining
 		}
 	}

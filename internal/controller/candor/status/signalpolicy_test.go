@@ -74,7 +74,7 @@ var _ = Describe("SignalPolicy controller", func() {
 		})).To(BeEmpty())
 
 		stateAfter(8 * 24 * time.Hour)
-		Expect(stateAfter(5 * time.Minute)).To(Equal(candorv1alpha1.ReportsOutdated))
+		Expect(stateAfter(time.Hour)).To(Equal(candorv1alpha1.ReportsOutdated))
 	})
 
 	It("needs the CRD of only one format of policy reports", func(ctx SpecContext) {

@@ -14,6 +14,7 @@ import (
 	"io/fs"
 	"net/http"
 	"net/url"
+	"path"
 	"slices"
 	"strings"
 	"time"
@@ -93,10 +94,15 @@ func (s settings) scan(ctx context.Context, client *http.Client, r findings.Scan
 	}
 	encoded, _ := json.Marshal(body) // strings and booleans cannot fail
 	image, err := s.requestImage(ctx, client, http.MethodPost, s.central.JoinPath(imagesPath, "scan"), encoded)
-	if errors.Is(err, errNotFound) && body.Namespace != "" {
+	repository, _, _ := strings.Cut(r.Image, "@")
+	switch {
+	case errors.Is(err, errNotFound) && body.Namespace != "":
 		return nil, fmt.Errorf("the access scope of the scanToken probably excludes namespace %s (HTTP 404)", body.Namespace)
+	case err != nil && repositoryOf(record) != "" && repositoryOf(record) != repository: // that name can be another tenant's
+		return nil, fmt.Errorf("%w; Central has recorded the digest under another repository, and must be able to pull it from there", err)
+	default:
+		return image, err
 	}
-	return image, err
 }
 
 // chooseName returns the name for a scan, in the form REPOSITORY:TAG@DIGEST. record is nil if Central does not know the digest.
@@ -106,17 +112,21 @@ func (s settings) scan(ctx context.Context, client *http.Client, r findings.Scan
 func chooseName(record map[string]any, r findings.ScanRequest) string {
 	repository, digest, _ := strings.Cut(r.Image, "@")
 	tag := r.Tag
-	if name := object(record, "name"); text(name, "remote") != "" {
-		recorded := text(name, "registry") + "/" + text(name, "remote")
-		hasLostTag := r.IsRunning && recorded == repository && text(name, "tag") == "" // Candor 0.7.0 sent no tag
-		if !hasLostTag {
-			repository, tag = recorded, text(name, "tag")
-		}
+	recorded, recordedTag := repositoryOf(record), text(object(record, "name"), "tag")
+	hasLostTag := r.IsRunning && recorded == repository && recordedTag == "" // Candor 0.7.0 sent no tag
+	if recorded != "" && !hasLostTag {
+		repository, tag = recorded, recordedTag
 	}
 	if tag == "" {
 		return repository + "@" + digest
 	}
 	return repository + ":" + tag + "@" + digest
+}
+
+// repositoryOf returns the registry and repository of a record, or an empty string if there is no record.
+func repositoryOf(record map[string]any) string {
+	name := object(record, "name")
+	return path.Join(text(name, "registry"), text(name, "remote"))
 }
 
 // isScannedByCentral reports whether Central has pulled an image itself. A scan in a cluster would exclude it from Central's rescans.

@@ -156,3 +156,10 @@ func TestAScanDoesNotChangeWhoRescansAnImage(t *testing.T) {
 		g.Expect(server.Record("sha256:1").IsClusterLocal).To(Equal(isClusterLocal))
 	}
 }
+
+func TestAFailedScanUnderAnotherRepositorySaysSoWithoutNamingIt(t *testing.T) {
+	server, connection := central(t, "ci.example.com/build:7", false)
+	server.SetScanner(rhacsserver.Scanner{Now: func() time.Time { return today }})
+	_, err := scanAPI{}.Scan(t.Context(), connection, findings.ScanRequest{Image: "example.com/web@sha256:1", Tag: "1.0"})
+	NewWithT(t).Expect(err).To(MatchError(And(ContainSubstring("another repository"), Not(ContainSubstring("ci.example.com")))))
+}
