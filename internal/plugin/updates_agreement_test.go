@@ -93,7 +93,7 @@ func listStepCases() []stepCase {
 	each(wait, nextstep.Blocked, "OpenLimit")
 
 	open, leftAlone := withCondition("PullRequest", "True", "PullRequestOpen"), withCondition("PullRequest", "True", "PullRequestLeftAlone")
-	each(withProposal+withOpen("caveat: $, ")+leftAlone, nextstep.NeedsPerson, "Superseded Outdated Conflicting")
+	each(withProposal+withOpen("caveat: $, ")+leftAlone, nextstep.NeedsPerson, "Superseded Outdated Conflicting ChecksFailed")
 	each(withOpen("caveat: $, ")+leftAlone, nextstep.NeedsPerson, "Rejected Withdrawn")
 	return append(cases, []stepCase{
 		{withProposal + withOpen("") + open, nextstep.Ready, pullRequestURL},
