@@ -134,6 +134,9 @@ func TestEachSlipIsTheFirstProblem(t *testing.T) {
 		"edited policy":     {func(f fixture) { f.platform.Generation++ }, "Scanner", Pending, "current spec"},
 		"provider typo":     {func(f fixture) { f.policy.set("False", "UnknownProvider", "Ready") }, "Policies", Failed, "UnknownProvider"},
 		"empty selection":   {func(f fixture) { f.policy.set("True", "NoMatch", "Ready") }, "Policies", Failed, "NoMatch"},
+		"unscanned images": {func(f fixture) {
+			f.platform.Status.Omitted = []candorv1alpha1.Omission{{Reason: "NotScanned", Count: 2}}
+		}, "Policies", Warning, "scan for 2 containers"},
 		"no policy":         {func(f fixture) { f.ClusterPolicies.Items, f.Fleet.Items = nil, nil }, "Policies", Failed, "setup.yaml"},
 		"nothing scanned":   {func(f fixture) { f.platform.Status.Coverage.CoveredContainers = 0 }, "Coverage", Failed, "0 of 9"},
 		"some unscanned":    {func(f fixture) { f.platform.Status.Coverage.CoveredContainers = 7 }, "Coverage", Warning, "candor coverage"},
@@ -236,5 +239,6 @@ func TestANewPolicyWaitsForItsFirstScan(t *testing.T) {
 		f.platform.CreationTimestamp = metav1.NewTime(f.Now.Add(-age))
 		f.platform.Status.Coverage.CoveredContainers = 0
 		NewWithT(t).Expect(Run(f.Cluster).namesWith(want)).To(ConsistOf("Coverage"))
+		NewWithT(t).Expect(Run(f.setReports("rhacs", "Outdated").Cluster).namesWith(Pending)).To(BeEmpty())
 	}
 }

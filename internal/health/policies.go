@@ -139,7 +139,7 @@ func checkPolicies(c *Cluster, check *Check) {
 		check.addIfTrue(Failed, s, candorv1alpha1.ConditionReceiverFull, candorv1alpha1.ConditionMemoryLimitReached)
 		check.addIfTrue(Warning, s, candorv1alpha1.ConditionFieldsWithoutEffect)
 		for _, omission := range p.Status.Omitted {
-			check.add(Warning, s.name, fmt.Sprintf("Entries are omitted (%s, see status.omitted). %s", omission.Reason, omission.Remedy))
+			check.add(Warning, s.name, describeOmission(omission))
 		}
 	}
 	switch {
@@ -150,6 +150,14 @@ func checkPolicies(c *Cluster, check *Check) {
 	default:
 		check.otherwise(Failed, "There are no policies. Take setup.yaml from the release or from config/samples, and run: kubectl apply -f setup.yaml")
 	}
+}
+
+func describeOmission(o candorv1alpha1.Omission) string {
+	if o.Reason == policy.ReasonNotScanned {
+		return fmt.Sprintf("RHACS has no complete scan for %s. For the causes, run: kubectl candor coverage -A",
+			findings.FormatCount(int(o.Count), "container"))
+	}
+	return fmt.Sprintf("Entries are omitted (%s, see status.omitted). %s", o.Reason, o.Remedy)
 }
 
 func checkCoverage(c *Cluster, check *Check) {
@@ -170,7 +178,7 @@ func checkCoverage(c *Cluster, check *Check) {
 			check.add(Warning, name, "No container is counted yet."+remedy)
 		case counts.CoveredContainers+counts.SuppressedContainers >= counts.Containers:
 			check.add(OK, name, scanned)
-		case counts.CoveredContainers == 0 && c.Now.Sub(p.CreationTimestamp.Time) < firstScanTime:
+		case counts.CoveredContainers == 0 && c.awaitsFirstScan(p):
 			check.add(Pending, name, "Waiting for the first scan. "+scanned+remedy)
 		case counts.CoveredContainers == 0:
 			check.add(Failed, name, scanned+remedy)
@@ -179,6 +187,12 @@ func checkCoverage(c *Cluster, check *Check) {
 		}
 	}
 	check.otherwise(Unused, "No policy selects the coverage provider.")
+}
+
+// awaitsFirstScan reports whether a policy is new, and has no scan that is already outdated.
+func (c *Cluster) awaitsFirstScan(p *candorv1alpha1.SignalPolicy) bool {
+	isOutdated := func(r candorv1alpha1.ProviderReports) bool { return r.State == candorv1alpha1.ReportsOutdated }
+	return c.Now.Sub(p.CreationTimestamp.Time) < firstScanTime && !slices.ContainsFunc(p.Status.Reports, isOutdated)
 }
 
 func checkSinks(c *Cluster, check *Check) {

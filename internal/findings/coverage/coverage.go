@@ -58,7 +58,7 @@ var descriptions = map[Cause]string{
 		"Use a base image that it supports.",
 	ReportInvalid:  "The vulnerability report is invalid or was omitted. See status.omitted in the policy.",
 	OtherImage:     "A pod runs another image than the scanned one. Restart the pod, or deploy the image by digest.",
-	ReportOutdated: "The vulnerability report is outdated. Check that the scanner is running.",
+	ReportOutdated: "The vulnerability report is outdated. Check that the scanner is running, and can still pull the image.",
 	UnsupportedOS:  "The scanner cannot check the packages of the image's operating system. Use a base image that it supports.",
 }
 

@@ -20,6 +20,9 @@ const (
 	notEvaluated = "not_evaluated"
 )
 
+// ReasonNotScanned is the reason of the Omission that counts containers without a complete scan.
+const ReasonNotScanned = "NotScanned"
+
 const moreMemory = "Ask an administrator to increase the manager's memory limit, and GOMEMLIMIT if it is set."
 
 // omissionKinds holds the reason and the remedy for each cause of an omission. Drops that are routine, such as reports about a scanner's
@@ -33,7 +36,7 @@ var omissionKinds = map[string]candorv1alpha1.Omission{
 	findings.DropTooManyResources: {Reason: "TooManyResources", Remedy: "Configure the tool to write one report for each resource."},
 	findings.DropNamespaceLimit:   {Reason: candorv1alpha1.ReasonNamespaceLimit, Remedy: moreMemory},
 	findings.DropClusterLimit:     {Reason: candorv1alpha1.ReasonClusterLimit, Remedy: moreMemory},
-	findings.DropNotScanned:       {Reason: "NotScanned", Remedy: "Check that the scanner can pull the image and supports it."},
+	findings.DropNotScanned:       {Reason: ReasonNotScanned, Remedy: "Check that the scanner can pull the image and supports it."},
 	findings.DropRejected: {
 		Reason: "Rejected",
 		Remedy: "Ask an administrator to upgrade Candor's CRDs, or to change the quota or admission policy that the example names.",
