@@ -101,7 +101,7 @@ Details: kubectl candor fix api -n team-a
 Details: kubectl describe finding api-config -n team-a
 
 For the rest, run kubectl candor top -n team-a.
-From now on, this channel will be notified of changes.`))
+From now on, you will be notified of changes.`))
 }
 
 func TestASummaryReportsNoExploitsOnlyWithExploitData(t *testing.T) {

@@ -63,6 +63,18 @@ func TestADigestNamesTheNewIDAmongTheKnownOnesOfANewWorkload(t *testing.T) {
 	s.Expect(s.lastText()).To(ContainSubstring("CVE-1 is new in 2 workloads"))
 }
 
+func TestKnownIDsDoNotDisplaceANewOneInADigest(t *testing.T) {
+	s := newDigestChannel(t, []string{backlog})
+	entries := []string{backlog}
+	for i := range 12 {
+		entries = append(entries, fmt.Sprintf("CVE-1%d CRITICAL package%d", i, i))
+	}
+	s.summarize("shop", entries...)
+	s.scan("web", append(entries, "CVE-2 HIGH")...)
+	s.nextDigest()
+	s.Expect(s.lastText()).To(And(HavePrefix("prod: Digest for team-a: CVE-2 (HIGH) new; "), ContainSubstring("team-a)\n\nHIGH zlib: CVE-2 is new")))
+}
+
 func TestADeletedJobDoesNotMakeAnIDKnown(t *testing.T) {
 	s := newDigestChannel(t, []string{backlog})
 	s.scan("build", "CVE-1 HIGH")

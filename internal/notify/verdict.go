@@ -66,6 +66,9 @@ func (r *recipient) describe(v verdict, f *candorv1alpha1.Finding) string {
 	case notManaged:
 		return "Candor does not manage the Finding."
 	case outOfPolicy:
+		if f.Spec.ObservedReason != "" { // such as a policy exception
+			return "Candor announces nothing while the Finding is OutOfPolicy. " + f.Spec.ObservedReason
+		}
 		return "No SignalPolicy selects the Finding."
 	case notVerified:
 		return "Candor sends no changes until a current report confirms or resolves the Finding."

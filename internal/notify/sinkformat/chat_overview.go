@@ -12,6 +12,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 )
 
@@ -24,17 +25,28 @@ func (m Message) describeSummary() []section {
 	lead := slices.Concat(m.describeOpen(*m.Summary, 0), o.describeNoExploits(), o.describeExploited(), o.Scans.describe(m.namespaceFlag()))
 	rest := section{
 		{plain("For the rest, run "), code("kubectl candor top "+m.namespaceFlag(), maxChatName), plain(".")},
-		{plain("From now on, this channel will be notified of changes.")},
+		{plain("%s", m.describeSubscription())},
 	}
 	return slices.Concat([]section{lead}, describeOwners(&m.Sink), m.describeSteps(), []section{rest})
 }
 
+func (m Message) describeSubscription() string {
+	if slices.Equal(m.Sink.Events, []candorv1alpha1.EventType{candorv1alpha1.EventDigest}) {
+		return "From now on, you will receive only digests, even for urgent changes."
+	}
+	return "From now on, you will be notified of changes."
+}
+
 // describeDigest returns the progress, the changes that the sink has not received, and the next steps.
 func (m Message) describeDigest(maxItems int) []section {
-	changes := m.describeChanges(maxItems)
 	if m.Digest == nil {
-		return slices.Concat(changes, m.describeNextStep(maxItems))
+		return slices.Concat(m.describeChanges(maxItems), m.describeNextStep(maxItems))
 	}
+	// Each kind has its own limit, so that one release with many known vulnerabilities does not displace a new one.
+	news, routine := m, m
+	news.News = slices.DeleteFunc(slices.Clone(m.News), NewsLine.isRoutine)
+	routine.News = slices.DeleteFunc(slices.Clone(m.News), func(l NewsLine) bool { return !l.isRoutine() })
+	changes := slices.Concat(news.describeChanges(maxItems), routine.describeNews(maxItems))
 	if len(changes) > 0 {
 		heading := line{bold("Changes"), plain(" (see also "), code(m.commandFor(NewsNew), maxChatName), plain(")")}
 		changes = slices.Insert(changes, 0, section{heading})

@@ -69,7 +69,7 @@ func (m Message) titleWithState(name string) string {
 	prefix, topics := m.withCluster(name)+": ", m.topics()
 	if m.Overview != nil && m.Overview.Undeployed > 0 {
 		undeployed := topic{text: countFixes(m.Overview.Undeployed) + " merged but not deployed"}
-		i := slices.IndexFunc(append(slices.Clip(topics), undeployed), func(t topic) bool { return t.risk.total == 0 })
+		i := slices.IndexFunc(append(slices.Clip(topics), undeployed), func(t topic) bool { return t.risk.total == 0 || t.class() == routineTopic })
 		topics = slices.Insert(topics, i, undeployed) // after the open problems
 	}
 	switch {
@@ -93,7 +93,7 @@ func (m Message) headline() string {
 		state = fmt.Sprint(vulnerabilities, " open ", choose(vulnerabilities, "vulnerability", "vulnerabilities"))
 		state += o.Vulnerabilities.describeUrgency()
 	case checks > 0:
-		state = countChecks(checks) + o.Checks.describeUrgency()
+		state = findings.FormatCount(checks, "open failed check") + o.Checks.describeUrgency()
 	default:
 		state = m.describeOtherFindings()
 	}
@@ -172,10 +172,30 @@ func (r risk) describe(showsExploits bool) string {
 type topic struct {
 	text string
 	risk risk
+	// isRoutine is true if the sink already knows the IDs from other workloads.
+	isRoutine bool
+}
+
+// Classes of topics, in the order of a title.
+const (
+	exploitTopic = iota
+	ordinaryTopic
+	routineTopic
+)
+
+func (t topic) class() int {
+	switch {
+	case t.risk.exploited > 0:
+		return exploitTopic
+	case t.isRoutine:
+		return routineTopic
+	default:
+		return ordinaryTopic
+	}
 }
 
 func compareTopics(a, b topic) int {
-	return cmp.Or(cmp.Compare(min(b.risk.exploited, 1), min(a.risk.exploited, 1)), cmp.Compare(b.risk.highest, a.risk.highest))
+	return cmp.Or(cmp.Compare(a.class(), b.class()), cmp.Compare(b.risk.highest, a.risk.highest))
 }
 
 // topics returns what has happened, the most urgent first.
@@ -222,7 +242,7 @@ func newsTopics(lines []NewsLine) []topic {
 			topics = append(topics, idTopic(change, slices.Collect(maps.Values(ids))))
 		}
 		if len(workloads) > 0 {
-			topics = append(topics, topic{text: findings.FormatCount(countWorkloads(workloads), "workload") + " " + newsWording[change].title})
+			topics = append(topics, topic{text: findings.FormatCount(countWorkloads(workloads), "workload") + " " + newsWording[change].title, isRoutine: true})
 		}
 		if len(unscanned) > 0 {
 			topics = append(topics, scansTopic(change, countWorkloads(unscanned)))
@@ -247,7 +267,7 @@ func idTopic(change NewsChange, ids []NewsID) topic {
 			r.add(id.Rank, id.IsExploited)
 		}
 	}
-	return topic{describeSubject(ids) + r.describe(!change.isAboutExploit()) + " " + newsWording[change].title, r}
+	return topic{describeSubject(ids) + r.describe(!change.isAboutExploit()) + " " + newsWording[change].title, r, change.IsOnlyDaily()}
 }
 
 func scansTopic(change NewsChange, workloads int) topic {
@@ -258,7 +278,7 @@ func scansTopic(change NewsChange, workloads int) topic {
 	case change.IsAboutOpenIDs():
 		state = " not scanned"
 	}
-	return topic{text: findings.FormatCount(workloads, "workload") + state}
+	return topic{text: findings.FormatCount(workloads, "workload") + state, isRoutine: change.IsOnlyDaily()}
 }
 
 func describeSubject(ids []NewsID) string {
@@ -293,7 +313,7 @@ func (m MessageEntries) topics() []topic {
 		if change == candorv1alpha1.ChangeFixed { // other Findings can still have the ID
 			text += " in " + findings.FormatCount(m.countWorkloadsWith(change), "workload")
 		}
-		topics = append(topics, topic{text, r})
+		topics = append(topics, topic{text: text, risk: r})
 	}
 	return topics
 }
@@ -340,7 +360,7 @@ func eventTopics(events []Event) []topic {
 		}
 		if count > 0 {
 			text := findings.FormatCount(count, "Finding") + r.describe(named.event != candorv1alpha1.EventExploited) + " " + named.name
-			topics = append(topics, topic{text, r})
+			topics = append(topics, topic{text: text, risk: r})
 		}
 	}
 	return topics

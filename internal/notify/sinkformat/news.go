@@ -86,6 +86,11 @@ type NewsLine struct {
 	Suppression string
 }
 
+// isRoutine reports whether the line only adds workloads to what the sink knows, and is about no exploited vulnerability.
+func (l NewsLine) isRoutine() bool {
+	return l.Change.IsOnlyDaily() && (l.Change != NewsReached || !l.IDs[0].IsExploited)
+}
+
 // AddID adds an ID that some of the line's workloads have.
 func (l *NewsLine) AddID(id NewsID, workloads []*Workload) {
 	if l.Change == NewsOverdue || l.Change == NewsDueSoon {

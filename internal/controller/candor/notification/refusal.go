@@ -133,7 +133,7 @@ var causeWording = map[candorv1alpha1.RefusalCause]struct{ because, remedy strin
 	candorv1alpha1.RefusalSender:     {"it does not accept the sender", "Set email.from to an address that the server allows."},
 	candorv1alpha1.RefusalUnverified: {"an address is not verified", "Verify email.from and email.to at the mail provider."},
 	candorv1alpha1.RefusalLogin: {
-		"it requires TLS or a login", "Do not set email.tls to Disabled, and store username and password in the sink's Secret.",
+		"it requires TLS or a login", "Remove email.tls if it is Disabled, or store username and password in the sink's Secret.",
 	},
 	candorv1alpha1.RefusalGreylisting: {"it uses greylisting", "Candor will retry."},
 	candorv1alpha1.RefusalRecipient:   {"the address is unknown", "Correct email.to."},
