@@ -22,12 +22,12 @@ import (
 	"github.com/candor-dev/candor/test/needs"
 )
 
-// docs_test.go runs the commands that install Candor, which are the same as the README's.
-var _ = Describe("The tutorial", Label("trivy"), func() {
+// docs_test.go runs the commands that install Candor.
+var _ = Describe("The tutorial", func() {
 	AfterEach(dumpOnFailure)
 
-	It("leads from a vulnerable image to a merged fix, and shows what the commands print", func(ctx SpecContext) {
-		needs.Variables(GinkgoTB(), "E2E_FLEET_IMG", "E2E_EXPOSE", "E2E_FLUX")
+	DescribeTable("leads from a vulnerable image to a merged fix, and shows what the commands print", func(ctx SpecContext, deployer, variable string) {
+		needs.Variables(GinkgoTB(), "E2E_FLEET_IMG", "E2E_EXPOSE", variable)
 		installPlugin(ctx)
 		fakeImage := os.Getenv("E2E_FLEET_IMG")
 		publishAdvisories(ctx, opensslAdvisory, curlAdvisory)
@@ -38,7 +38,7 @@ var _ = Describe("The tutorial", Label("trivy"), func() {
 		gitHost, path := "http://"+exposeToPods(local), "/"+gitea.Owner+"/deploy"
 		repository := server.CreateRepository(GinkgoTB(), "deploy", map[string]string{"README.md": "# Deploy\n"})
 		slack := serveFleet(ctx, newNamespace(ctx), fakeImage)
-		runVariable(ctx, "E2E_FLUX")
+		runVariable(ctx, variable)
 		install(ctx, "CANDOR_NOTIFICATION_WINDOW=1s",
 			"CANDOR_REGISTRY_ALLOW_CIDRS="+privateNetworks, "CANDOR_NOTIFICATION_ALLOW_CIDRS="+privateNetworks)
 		createExploitData(ctx, system, "CVE-2098-9999")
@@ -66,15 +66,30 @@ var _ = Describe("The tutorial", Label("trivy"), func() {
 
 		page.follow(ctx, "4. Create a policy", slack)
 		page.follow(ctx, "5. Deploy an old image from Git", slack)
+		page.follow(ctx, "With "+deployer, slack)
+		if deployer == argoCD {
+			cleanup(func(ctx SpecContext) {
+				kubectl(ctx, "-n", "argocd", "delete", "applications.argoproj.io,appprojects,secrets", "deploy")
+			})
+		}
 		page.follow(ctx, "6. Look at the Findings", slack)
 		page.follow(ctx, "7. Get a message and a pull request", slack)
 		Expect(repository.PullRequests()).To(HaveLen(1))
 		Expect(regexp.MustCompile(`(?m)^[-+] .*`).FindAllString(repository.Diff(1), -1)).To(HaveLen(2), "the changed lines")
 		repository.Merge(1)
-		page.follow(ctx, "8. Merge the pull request", slack)
+		if deployer == argoCD { // its next poll can be three minutes away
+			kubectl(ctx, "-n", "argocd", "annotate", "applications.argoproj.io/deploy", "argocd.argoproj.io/refresh=normal", "--overwrite")
+		}
+		page.follow(ctx, "8. Merge the pull request and see the fixed CVEs", slack)
+		kubectl(ctx, "-n", "team-a", "wait", "finding/web-nginx-trivy-fa8dd5a24c3a", "--for=jsonpath={.status.verificationOutcome}=Resolved")
 		page.follow(ctx, "9. Clean up", slack)
-	})
+	},
+		Entry("with Flux", Label("trivy"), "Flux", "E2E_FLUX"),
+		Entry("with Argo CD", Label("argocd"), argoCD, "E2E_ARGOCD"),
+	)
 })
+
+const argoCD = "Argo CD"
 
 // tutorial runs the code blocks of the tutorial. The replacers translate between the page's hosts and those of the test.
 type tutorial struct {
@@ -83,6 +98,7 @@ type tutorial struct {
 }
 
 // follow runs the commands under a heading. It waits until each console block prints the page's output, and each text block is in a message.
+// An ellipsis in the first line of the output stands for any text.
 func (t tutorial) follow(ctx context.Context, heading string, slack fakeFleet) {
 	GinkgoHelper()
 	By(heading)
@@ -96,10 +112,14 @@ func (t tutorial) follow(ctx context.Context, heading string, slack fakeFleet) {
 			run(ctx, "bash", "-euc", script)
 		case "console":
 			_, output, _ := strings.Cut(block.Text, "\n")
+			matchOutput := Equal(t.normalize(output))
+			if end, isShortened := strings.CutPrefix(output, "…\n"); isShortened {
+				matchOutput = HaveSuffix(t.normalize(end))
+			}
 			Eventually(func() (string, error) {
 				printed, err := exec.CommandContext(ctx, "bash", "-euc", script).Output()
 				return t.normalize(string(printed)), err
-			}).WithContext(ctx).WithTimeout(scanTimeout).WithPolling(5 * time.Second).Should(Equal(t.normalize(output)))
+			}).WithContext(ctx).WithTimeout(scanTimeout).WithPolling(5 * time.Second).Should(matchOutput)
 		default:
 			for line := range strings.Lines(block.Text) {
 				Eventually(func() string { return t.normalize(string(slack.get(ctx, "notifications"))) }).
@@ -109,8 +129,8 @@ func (t tutorial) follow(ctx context.Context, heading string, slack fakeFleet) {
 	}
 }
 
-// variableText matches the age in a table from kubectl, and the hash in an ImageUpdate's name, which depends on the registry.
-var variableText = regexp.MustCompile(`(?m) (\d+[sm])+$|-[0-9a-f]{8}\b`)
+// variableText matches the ages in a table, and the hash in an ImageUpdate's name, which depends on the registry.
+var variableText = regexp.MustCompile(`(?m) (\d+[sm])+$|^(\d+[sm])+ ago|-[0-9a-f]{8}\b`)
 
 // normalize removes the variable text and the alignment of columns from output.
 func (t tutorial) normalize(output string) string {
