@@ -120,7 +120,8 @@ func TestIncompleteScanIsPartial(t *testing.T) {
 			g.Expect(err).NotTo(HaveOccurred())
 			results, err := reports.Read(Vulnerabilities(), fetched[0])
 			g.Expect(results).To(ConsistOf(HaveField("IsPartial", test.drop != "")))
-			g.Expect(results[0].ScanGap != findings.NoScanGap).To(Equal(test.drop == findings.DropNotScanned))
+			hasGap := results[0].ScanGap != findings.NoScanGap
+			g.Expect(hasGap).To(Equal(test.drop == findings.DropNotScanned))
 			if test.drop != "" {
 				g.Expect(err).To(HaveField("Reason", test.drop))
 			}
