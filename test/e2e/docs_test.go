@@ -34,6 +34,7 @@ type docsPlan struct {
 
 type docsPage struct {
 	Files           string
+	Sections        []string
 	Replace, Before map[string]string
 	After           string
 }
@@ -81,29 +82,31 @@ var _ = Describe("The documentation", Label("docs"), Ordered, ContinueOnFailure,
 
 		It("has working commands in "+page.Files, func(ctx SpecContext) {
 			Expect(files).NotTo(BeEmpty())
-			runScript(ctx, page.adapt(withoutCommands(readScript(files...), plan.Skip)))
+			runScript(ctx, page.adapt(withoutCommands(readScript(page.Sections, files...), plan.Skip)))
 		})
 	}
 
 	It("has no commands on pages that are missing from testdata/docs.yaml", func() {
 		Expect(fs.WalkDir(repository, "docs", func(file string, _ fs.DirEntry, err error) error {
 			if filepath.Ext(file) == ".md" && !slices.Contains(covered, file) {
-				Expect(readScript(file)).To(BeEmpty(), file)
+				Expect(readScript(nil, file)).To(BeEmpty(), file)
 			}
 			return err
 		})).To(Succeed())
 	})
 })
 
-// readScript returns the commands from all code blocks in the files.
-func readScript(files ...string) string {
+// readScript returns the commands from the code blocks under the given headings, or from all blocks if there are no headings.
+func readScript(headings []string, files ...string) string {
 	GinkgoHelper()
 	var script strings.Builder
 	for _, file := range files {
 		blocks, err := docs.ReadBlocks(filepath.Join("../..", file))
 		Expect(err).NotTo(HaveOccurred())
 		for _, block := range blocks {
-			script.WriteString(block.Script())
+			if len(headings) == 0 || slices.Contains(headings, block.Heading) {
+				script.WriteString(block.Script())
+			}
 		}
 	}
 	return script.String()

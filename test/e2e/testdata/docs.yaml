@@ -3,7 +3,6 @@
 
 # Pages that docs_test.go does not run.
 excludedPages:
-- docs/get-started/findings.md   # scan_tutorial_test.go
 - docs/guides/findings/owners.md # test/integration/tickets
 - docs/guides/findings/clusters.md # test/integration/clusters
 - docs/guides/findings/shared-page.md # requires an issuer; scan_page_test.go and test/checks/sharedpage
@@ -112,18 +111,21 @@ cleanup: |
 # The pages run in this order on the same installation. Each page is one Bash script.
 #
 #   files    a path or a glob pattern
+#   sections the headings whose commands run; by default, all
 #   before   commands to insert before the first line that contains the key
 #   replace  values for placeholders
 #   after    commands that check the result or prepare for the next page
 pages:
-- files: README.md
+# scan_tutorial_test.go runs the rest of the tutorial.
+- files: docs/get-started/findings.md
+  sections: [3. Install Candor, 4. Create a policy]
   replace:
     go install: GOBIN=$WORK/path go install -C "$ROOT"
     -f config/samples/setup.yaml: >-
       -f <(sed -e 's|https://[^/]*|https://exploits.invalid|' -e s/github.com/git.invalid/ config/samples/setup.yaml)
-    # There is no scanner here. scan_tutorial_test.go waits until all checks pass.
-    kubectl candor check --wait=10m: eventually output_contains "^Manager *ok" kubectl candor check
   after: |
+    # There is no scanner here. scan_tutorial_test.go waits until all checks pass.
+    eventually output_contains "^Manager *ok" kubectl candor check
     # The Pod must not start, because a clean scan of an image that still runs resolves nothing.
     kubectl create deployment web -n team-a --image=nginx:1.25.1 --dry-run=client -o json |
       jq '.spec.template.spec.containers[0].imagePullPolicy = "Never"' | kubectl create -n team-a -f -
