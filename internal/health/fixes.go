@@ -93,7 +93,7 @@ func (c *Check) addSteps(updates []*candorv1alpha1.ImageUpdate, selects func(*ca
 	for _, reason := range slices.Sorted(maps.Keys(names)) {
 		message := cmp.Or(messages[reason][0], reason)
 		if len(slices.Compact(messages[reason])) > 1 {
-			message = fmt.Sprintf("They have the reason %s, and kubectl candor updates -A shows each cause. For the first: %s", reason, message)
+			message = fmt.Sprintf("These updates have the reason %s, and kubectl candor updates -A shows each cause. The first cause is: %s", reason, message)
 		}
 		for _, name := range names[reason] {
 			c.add(Warning, name, message)
@@ -129,7 +129,7 @@ func checkImageUpdates(c *Cluster, check *Check) {
 		isReported := slices.Contains(slices.Concat(scanFailures, scanLimits, registryFailures, registryLimits), step.Reason)
 		return step.State == nextstep.Blocked && !isReported && !isHeldUpInGit(u, step)
 	})
-	check.otherwise(OK, "Scans are set up. For the results, run: kubectl candor updates -A")
+	check.otherwise(OK, "Candor is set up to have newer images scanned. For the results, run: kubectl candor updates -A")
 }
 
 func checkRegistries(c *Cluster, check *Check) {

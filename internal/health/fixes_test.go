@@ -37,7 +37,7 @@ func TestEachCauseThatPreventsAPullRequestIsOneWarning(t *testing.T) {
 		report := Run(withUpdates(t, inGit(reason, "first"), inGit("RenderFailed", "other"), inGit(reason, "second")))
 		NewWithT(t).Expect(report.namesWith(Warning)).To(ConsistOf("Git"), reason)
 		NewWithT(t).Expect(report.Checks).To(ContainElement(HaveField("Details", ContainElements(
-			And(HaveField("Resources", HaveLen(2)), HaveField("Message", MatchRegexp(reason+".*For the first: first$"))),
+			And(HaveField("Resources", HaveLen(2)), HaveField("Message", MatchRegexp(reason+".*The first cause is: first$"))),
 			Detail{Warning, []string{"ImageUpdate shop/image-1"}, "other"},
 		))), reason)
 	}

@@ -212,7 +212,8 @@ func (s subject) hasCurrent(conditionType string) bool {
 	return found.Type != "" && found.ObservedGeneration >= s.generation
 }
 
-const notProcessed = "The manager has not processed the current spec. If this lasts, check its log, and that it has the plugin's version."
+const notProcessed = "The manager has not processed the current spec. If this lasts, check the manager's log. " +
+	"Also check that the manager and the plugin have the same version."
 
 // require reports whether a condition is True for the current spec. Otherwise, it adds the problem.
 func (c *Check) require(s subject, conditionType string) bool {

@@ -144,7 +144,7 @@ func TestEachSlipIsTheFirstProblem(t *testing.T) {
 		"failing sink":      {func(f fixture) { f.sink.set("False", "DeliveryFailed", "Ready") }, "Sinks", Failed, "sink chat: DeliveryFailed"},
 		"new sink":          {func(f fixture) { f.platform.Status.Sinks = nil }, "Sinks", Pending, "sink chat"},
 		"waiting sink":      {func(f fixture) { f.sink.set("Unknown", "SummaryPending", "Ready") }, "Sinks", Pending, "SummaryPending"},
-		"untried sink":      {func(f fixture) { f.platform.Status.Sinks[0].GreetingTime = metav1.Time{} }, "Sinks", Warning, "untried"},
+		"untried sink":      {func(f fixture) { f.platform.Status.Sinks[0].GreetingTime = metav1.Time{} }, "Sinks", Warning, "tried the sink"},
 		"forbidden scans":   {func(f fixture) { f.policy.set("True", "SetupIncomplete", "FixesBlocked") }, "Image updates", Failed, "Incomplete"},
 		"private registry":  {func(f fixture) { f.update.set("False", "RegistryUnauthorized", "RegistryAvailable") }, "Registries", Failed, "Unauthorized"},
 		"no token":          {func(f fixture) { f.failGit("GitMisconfigured") }, "Git", Failed, "GitMisconfigured"},

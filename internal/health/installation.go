@@ -38,12 +38,12 @@ func checkManager(c *Cluster, check *Check) {
 	case len(running) == 0 && len(c.Managers.Items) > 0:
 		check.addStopped(c.Managers.Items[0])
 	case isStopped && len(running) == 1:
-		check.add(Failed, "", fmt.Sprintf("No manager holds the leader's Lease. For the cause, run: kubectl logs -n %s deployment/%s",
+		check.add(Failed, "", fmt.Sprintf("No replica of the manager is the leader. For the cause, run: kubectl logs -n %s deployment/%s",
 			running[0].Namespace, running[0].Name))
 	case isStopped:
 		check.add(Failed, "", "The manager is not running. To find its Pod, run: kubectl get pods -A -l app.kubernetes.io/name=candor")
 	case len(c.Leases.Items) > 0:
-		check.add(OK, "", "The leader is running.")
+		check.add(OK, "", "The manager is running.")
 	case c.Leases.Gap != "":
 		check.addGap(c.Leases.Gap)
 	case len(running) == 1:
@@ -61,7 +61,7 @@ func describeDeployment(d appsv1.Deployment) string {
 func (c *Check) addStopped(d appsv1.Deployment) {
 	message := "No Pod is ready. For the cause, run: kubectl describe replicasets,pods -n " + d.Namespace
 	if ptr.Deref(d.Spec.Replicas, 1) == 0 {
-		message = fmt.Sprintf("It is scaled to zero. Run: kubectl scale -n %s deployment/%s --replicas=1", d.Namespace, d.Name)
+		message = fmt.Sprintf("The Deployment is scaled to zero. Run: kubectl scale -n %s deployment/%s --replicas=1", d.Namespace, d.Name)
 	}
 	c.add(Failed, describeDeployment(d), message)
 }
@@ -72,16 +72,16 @@ func checkCRDs(c *Cluster, check *Check) {
 	for _, group := range []CRDs{c.FindingCRDs, c.FleetCRDs} {
 		installed += len(group.Installed)
 		if len(group.Installed) > 0 && len(group.Missing) > 0 {
-			check.add(Failed, "", "Missing: "+strings.Join(group.Missing, ", ")+"."+remedy)
+			check.add(Failed, "", "These CRDs are missing: "+strings.Join(group.Missing, ", ")+"."+remedy)
 		}
 	}
 	switch {
 	case !c.isInstalled():
-		check.add(Unused, "", "They are installed with Candor.")
+		check.add(Unused, "", "The CRDs will be installed together with Candor.")
 	case installed == 0:
 		check.add(Failed, "", "No CRDs are installed."+remedy)
 	}
-	check.otherwise(OK, fmt.Sprintf("%d are installed.", installed))
+	check.otherwise(OK, fmt.Sprintf("%d CRDs are installed.", installed))
 }
 
 func checkAdmission(c *Cluster, check *Check) {
@@ -90,7 +90,7 @@ func checkAdmission(c *Cluster, check *Check) {
 		return
 	}
 	if len(c.FindingCRDs.Installed) == 0 || c.usesOnlyFleet() {
-		check.add(Unused, "", "The cluster supports it, but has no Findings to protect.")
+		check.add(Unused, "", "The admission policy is not needed, because the cluster has no Findings to protect.")
 		return
 	}
 	for _, p := range c.listPolicies() {
@@ -99,13 +99,13 @@ func checkAdmission(c *Cluster, check *Check) {
 	check.addGap(c.AdmissionPolicies.Gap, c.AdmissionBindings.Gap)
 	protectsRecords := func(r Resource) bool { return strings.HasSuffix(r.Name, "records-policy") } // Helm adds the release's name
 	if slices.ContainsFunc(c.AdmissionPolicies.Items, protectsRecords) && slices.ContainsFunc(c.AdmissionBindings.Items, protectsRecords) {
-		check.otherwise(OK, "The policy that protects Findings is installed.")
+		check.otherwise(OK, "The admission policy that protects Findings is installed.")
 		return
 	}
 	namespace := "candor-system"
 	if len(c.Managers.Items) > 0 {
 		namespace = c.Managers.Items[0].Namespace
 	}
-	check.otherwise(Failed, "It is missing, so teams can change their deadlines. Upgrade the Helm release. "+
-		"With OLM, download the release file and run: kubectl apply -n "+namespace+" -f admission.yaml")
+	check.otherwise(Failed, "The admission policy is missing, so teams can change their deadlines. With Helm, upgrade the release. "+
+		"With OLM, apply this file from dist/release-files: kubectl apply -n "+namespace+" -f admission.yaml")
 }

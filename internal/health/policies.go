@@ -68,7 +68,7 @@ func checkScanner(c *Cluster, check *Check) {
 			}
 		}
 	}
-	reading := "Reading " + strings.Join(sets.List(selected), ", ") + "."
+	reading := "Candor reads the reports of " + strings.Join(sets.List(selected), ", ") + "."
 	switch {
 	case selected.Has("trivy"):
 		checkTrivy(c, check, reading)
@@ -129,7 +129,7 @@ func checkPolicies(c *Cluster, check *Check) {
 		ready := s.find(candorv1alpha1.ConditionReady)
 		available := s.find(candorv1alpha1.ConditionProviderAvailable)
 		if available.Status == metav1.ConditionFalse && ready.Message == available.Message {
-			check.add(Failed, s.name, "A provider is not available. Fix the scanner first.")
+			check.add(Failed, s.name, "Candor cannot read a provider that the policy selects. Fix the scanner first.")
 		} else if check.require(s, candorv1alpha1.ConditionReady) && ready.Reason == candorv1alpha1.ReasonNoMatch {
 			check.add(Failed, s.name, ready.Message)
 		}
@@ -144,11 +144,11 @@ func checkPolicies(c *Cluster, check *Check) {
 	}
 	switch {
 	case len(all) > 0:
-		check.otherwise(OK, fmt.Sprintf("%d of %[1]d ready.", len(all)))
+		check.otherwise(OK, fmt.Sprintf("All policies are ready (%d).", len(all)))
 	case !c.isInstalled(), c.usesOnlyFleet():
 		check.otherwise(Unused, "There are no policies.")
 	default:
-		check.otherwise(Failed, "There are no policies. Take setup.yaml from the release or from config/samples, and run: kubectl apply -f setup.yaml")
+		check.otherwise(Failed, "There are no policies. Copy setup.yaml from config/samples in a clone, and run: kubectl apply -f setup.yaml")
 	}
 }
 
@@ -157,7 +157,7 @@ func describeOmission(o candorv1alpha1.Omission) string {
 		return fmt.Sprintf("RHACS has no complete scan for %s. For the causes, run: kubectl candor coverage -A",
 			findings.FormatCount(int(o.Count), "container"))
 	}
-	return fmt.Sprintf("Entries are omitted (%s, see status.omitted). %s", o.Reason, o.Remedy)
+	return fmt.Sprintf("The Findings omit entries for the reason %s, as status.omitted shows. %s", o.Reason, o.Remedy)
 }
 
 func checkCoverage(c *Cluster, check *Check) {
@@ -169,17 +169,18 @@ func checkCoverage(c *Cluster, check *Check) {
 		}
 		name, counts := policy.Describe(p), p.Status.Coverage
 		if counts == nil {
-			check.add(Pending, name, "Waiting for the scanner.")
+			check.add(Pending, name, "Candor is waiting for the scanner.")
 			continue
 		}
-		scanned := fmt.Sprintf("%d of %s scanned, not counting new ones.", counts.CoveredContainers, findings.FormatCount(int(counts.Containers), "container"))
+		scanned := fmt.Sprintf("The scanner covers %d of %s. Containers that have just started are not included.",
+			counts.CoveredContainers, findings.FormatCount(int(counts.Containers), "container"))
 		switch {
 		case counts.Containers == 0:
-			check.add(Warning, name, "No container is counted yet."+remedy)
+			check.add(Warning, name, "The policy selects no container that has run long enough to need a scan."+remedy)
 		case counts.CoveredContainers+counts.SuppressedContainers >= counts.Containers:
 			check.add(OK, name, scanned)
 		case counts.CoveredContainers == 0 && c.awaitsFirstScan(p):
-			check.add(Pending, name, "Waiting for the first scan. "+scanned+remedy)
+			check.add(Pending, name, "Candor is waiting for the first scan. "+scanned+remedy)
 		case counts.CoveredContainers == 0:
 			check.add(Failed, name, scanned+remedy)
 		default:
@@ -208,7 +209,7 @@ func checkSinks(c *Cluster, check *Check) {
 			case ready.Reason == candorv1alpha1.ReasonOwnerNotFound:
 				check.add(Warning, s.name, ready.Message)
 			case p.Status.Findings == 0 && status.GreetingTime.IsZero():
-				check.add(Warning, s.name, "The sink may be untried, because the policy has no Findings to send.")
+				check.add(Warning, s.name, "Candor may not have tried the sink yet, because the policy has no Findings to send.")
 			default:
 				check.add(OK, s.name, ready.Message)
 			}

@@ -40,7 +40,7 @@ func checkExploitData(c *Cluster, check *Check) {
 	}
 	usesCISA := sources.KEV != nil && strings.HasPrefix(sources.KEV.URL, "https://www.cisa.gov/")
 	if usesCISA && s.hasCurrent(available.Type) && available.Reason == candorv1alpha1.ReasonDownloadFailed {
-		check.add(Failed, "", "If cisa.gov is blocked, use CISA's mirror: "+
+		check.add(Failed, "", "If cisa.gov is blocked, use CISA's copy on GitHub: "+
 			`kubectl patch operatingpolicy default --type=merge -p '{"spec":{"exploitData":{"kev":{"url":"`+kevMirror+`"}}}}'`)
 	}
 }
@@ -52,9 +52,9 @@ func checkLLM(c *Cluster, check *Check) {
 	hasBudget := func(s subject) bool { return s.find(candorv1alpha1.ConditionBudgetExhausted).Type != "" }
 	if operating.Spec.Model == nil && !hasBudget(s) {
 		if slices.ContainsFunc(c.listPolicies(), func(p *candorv1alpha1.SignalPolicy) bool { return hasBudget(subjectOf(p)) }) {
-			check.otherwise(Unknown, "The manager reports the state of its model only in the OperatingPolicy. Create one.")
+			check.otherwise(Unknown, "The manager reports the state of the LLM only in the OperatingPolicy. Create one.")
 		}
-		check.otherwise(Unused, "No model is configured.")
+		check.otherwise(Unused, "No LLM is configured.")
 		return
 	}
 	check.require(s, candorv1alpha1.ConditionReady)
@@ -62,7 +62,7 @@ func checkLLM(c *Cluster, check *Check) {
 	check.addIfTrue(Warning, s, candorv1alpha1.ConditionBudgetExhausted)
 	message := s.find(candorv1alpha1.ConditionReady).Message
 	if budget := operating.Status.Budget; budget == nil || budget.Calls == 0 {
-		check.otherwise(Warning, "No recent request has tried the model. "+message)
+		check.otherwise(Warning, "Candor has not tried the LLM recently. "+message)
 	}
 	check.otherwise(OK, message)
 }
@@ -95,7 +95,7 @@ func checkFleet(c *Cluster, check *Check) {
 		}
 	}
 	if n := len(c.Fleet.Items); n > 0 {
-		check.otherwise(OK, fmt.Sprintf("%d of %[1]d resources ready.", n))
+		check.otherwise(OK, fmt.Sprintf("All resources are ready (%d).", n))
 	}
-	check.otherwise(Unused, "There are no resources.")
+	check.otherwise(Unused, "There are no Fleet Management resources.")
 }

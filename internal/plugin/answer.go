@@ -277,5 +277,5 @@ func limitRows[T any](cmd *cobra.Command, rows []T, limit int) ([]T, func()) {
 	if limit <= 0 || omitted <= 0 {
 		return rows, func() {}
 	}
-	return rows[:limit], func() { cmd.PrintErrf("%d more not shown. To show all rows, add --limit=0.\n", omitted) }
+	return rows[:limit], func() { cmd.PrintErrf("The table omits %d more. To show all rows, add --limit=0.\n", omitted) }
 }

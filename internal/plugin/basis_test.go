@@ -171,7 +171,7 @@ func TestEveryAnswerStatesWhatIsWrongAndNothingElse(t *testing.T) {
 			return summary.MatchString(answer) && !lacksReports(answer) && !warns(answer)
 		},
 		reportsMissing: lacksReports,
-		findingsStale:  matches(`1 stale Finding are last known`),
+		findingsStale:  matches(`no longer confirms the vulnerabilities of 1 stale Finding`),
 		managerStopped: matches(`manager is not running|Check that the manager is running`),
 	} {
 		t.Run(string(wrong), func(t *testing.T) {
@@ -234,12 +234,12 @@ func TestAStaleFindingIsNoAllClearAndBlamesOnlyAScannerWithoutAReport(t *testing
 	g, s := NewWithT(t), &storedResources{}
 	s.addWorkload(t, "app", nil, findingsStale)
 	_, messages := s.run(t, "top", "-n=team-a")
-	g.Expect(messages).To(HavePrefix("Vulnerabilities may remain in namespace team-a: top omits 1 stale Finding."))
-	g.Expect(messages).To(ContainSubstring("Check that it is running"))
+	g.Expect(messages).To(HavePrefix("Vulnerabilities may remain in namespace team-a, because this list omits 1 stale Finding."))
+	g.Expect(messages).To(ContainSubstring("Check that the scanner is running"))
 
 	s.items = append(s.items, *builder.VulnerabilityReport("team-a", "StatefulSet", "app", "nginx", []any{}, builder.UpdatedAt(noon.Add(-time.Hour))))
 	_, messages = s.run(t, "top", "-n=team-a")
-	g.Expect(messages).To(And(ContainSubstring("The containers are scanned"), Not(ContainSubstring("Check that it is running"))))
+	g.Expect(messages).To(And(ContainSubstring("The containers are scanned"), Not(ContainSubstring("Check that the scanner is running"))))
 }
 
 func TestAnEmptyAnswerNamesItsFilter(t *testing.T) {

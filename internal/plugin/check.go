@@ -95,7 +95,7 @@ func (o *options) checkUntilPassing(cmd *cobra.Command, patience time.Duration) 
 		case isSettled, !o.clock.Now().Before(deadline), err != nil && !hasConnected:
 			return true, err
 		case err != nil:
-			printOnce("API server", "It cannot be reached. The command will retry.")
+			printOnce("API server", "The API server cannot be reached. The command will retry.")
 		}
 		hasConnected = true
 		for _, check := range report.Checks {

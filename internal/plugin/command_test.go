@@ -108,7 +108,7 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 	g.Expect(cluster.Client.Status().Update(ctx, &f)).To(Succeed())
 
 	g.Expect(run("top")).To(golden.Message(t, "top in an empty namespace"))
-	g.Expect(run("top", "-A")).To(MatchRegexp(`SEVERITY +NAMESPACE.*\nCRITICAL +team-a +Deployment/web +web +1 critical; 1 fixable\n`))
+	g.Expect(run("top", "-A")).To(MatchRegexp(`SEVERITY +NAMESPACE.*\nCRITICAL +team-a +Deployment/web +web +1 critical; 1 fixable; no Pods\n`))
 	g.Expect(findLine(run("top", "-A"), "OperatingPolicy")).To(golden.Message(t, "top without exploit data"))
 	g.Expect(run("top", "-n=team-a", "-o=json")).To(ContainSubstring(`"finding": "web"`))
 	g.Eventually(func() string { return run("top", "-n=team-a", "--as=dev") }).Should(ContainSubstring("Deployment/web"))
@@ -125,7 +125,7 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 	g.Expect(run("cve", "zlib", "-n=typo", "--exit-code")).To(HaveSuffix("exit code 3"))
 	g.Expect(run("cve", "zlib", "-A", "--exit-code")).To(And(ContainSubstring("only packages that have"), Not(ContainSubstring("exit code"))))
 	g.Expect(run("coverage", "-n=typo")).To(HavePrefix("error: namespace typo does not exist"))
-	g.Expect(run("top", "-A", "-l=team=other")).To(HavePrefix("No open"))
+	g.Expect(run("top", "-A", "-l=team=other")).To(HavePrefix("There are no open"))
 	g.Expect(run("top", "-A", "-l=!team")).To(ContainSubstring("Deployment/web"))
 	g.Expect(run("version")).To(Equal("kubectl candor version test\n"))
 	g.Expect(run("cve", "CVE-2", "-A", "-o=json")).To(And(ContainSubstring(`"items": []`), ContainSubstring(`"fixedTime"`)))

@@ -105,7 +105,7 @@ func printPlan(w io.Writer, plan triage.FindingPlan, now time.Time) error {
 			return err
 		}
 	} else if len(plan.StoredSteps) == 0 {
-		fmt.Fprintln(w, "No upgrades to show for the selected, unsuppressed vulnerabilities.")
+		fmt.Fprintln(w, "There are no package upgrades for the selected, unsuppressed vulnerabilities.")
 	}
 	if len(plan.Unfixed) > 0 {
 		fmt.Fprintln(w, "\nNo fix is available:")
@@ -118,7 +118,7 @@ func printPlan(w io.Writer, plan triage.FindingPlan, now time.Time) error {
 		}
 	}
 	if plan.Suppressed > 0 {
-		fmt.Fprintf(w, "\nSuppressed entries not shown: %d\n", plan.Suppressed)
+		fmt.Fprintf(w, "\nThis list omits the suppressed entries (%d).\n", plan.Suppressed)
 	}
 	return nil
 }

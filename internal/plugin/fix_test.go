@@ -103,7 +103,7 @@ No fix is available:
 PACKAGE   INSTALLED   REMAINS   SEVERITY   EXPLOITED   IDS     PART OF
 perl      1.0-1       1         HIGH       0           CVE-4   operating system
 
-Suppressed entries not shown: 1
+This list omits the suppressed entries (1).
 `))
 	n.suppress("web", func(s *candorv1alpha1.Suppression) {
 		s.Spec.Workload = &candorv1alpha1.WorkloadReference{Kind: "StatefulSet", Name: "web"}

@@ -38,5 +38,5 @@ func TestALongTimelineShowsTheLatestChanges(t *testing.T) {
 	g.Expect(printTimeline(&out, timeline, noon)).To(Succeed())
 	g.Expect(strings.Count(out.String(), "Detected")).To(Equal(maxTimelineRows))
 	g.Expect(findLine(out.String(), "CVE-2900")).To(Equal("3d ago Detected 100 CVE-2900, CVE-2901, CVE-2902 and 97 more"))
-	g.Expect(out.String()).To(ContainSubstring("10 earlier changes not shown"))
+	g.Expect(out.String()).To(ContainSubstring("omits 10 earlier changes"))
 }

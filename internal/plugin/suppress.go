@@ -226,7 +226,7 @@ func (in *suppressOptions) confirm(cmd *cobra.Command, hidden []*triage.Record, 
 		printLine(cmd.ErrOrStderr(), "The Suppression hides %s: %s.", tally, triage.FormatNames(ids))
 	}
 	if slices.ContainsFunc(hidden, func(r *triage.Record) bool { return r.Suppressed }) {
-		cmd.PrintErrln("This includes IDs that another exception already hides. Candor may not know whether they are exploited.")
+		cmd.PrintErrln("This includes IDs that another Suppression or a VEXSource already hides. Candor may not know whether they are exploited.")
 	}
 	if len(exploited) == 0 || len(in.ids) > 0 {
 		return nil

@@ -26,7 +26,7 @@ const maxCellBytes = 80
 
 func (o *options) newSuppressionsCommand() *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "suppressions [FINDING | KIND/NAME]", Short: "List the exceptions in force", Args: cobra.MaximumNArgs(1),
+		Use: "suppressions [FINDING | KIND/NAME]", Short: "List the Suppressions in force", Args: cobra.MaximumNArgs(1),
 		ValidArgsFunction: o.completeFinding,
 		Long: `List the Suppressions, ClusterSuppressions and VEXSources in force, with the
 number of open Findings that each one covers, and the exploited IDs it hides.
@@ -70,7 +70,7 @@ func (o *options) newExceptionsQuestion(cmd *cobra.Command) question[[]triage.Ex
 				}
 				return g.printJSON(cmd.OutOrStdout(), map[string]any{"items": exceptions})
 			case len(exceptions) == 0:
-				g.printEmpty(cmd, "No exceptions were found in %s.", "Expired Suppressions are not listed.")
+				g.printEmpty(cmd, "No Suppressions or VEXSources were found in %s.", "Expired Suppressions are not listed.")
 				return nil
 			}
 			if hasUnreadable {

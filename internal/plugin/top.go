@@ -26,10 +26,13 @@ func (o *options) newTopCommand() *cobra.Command {
 cluster that have the same provider and the same entries share a row. A
 vulnerability in several packages is counted once.
 
-A Finding's most urgent entry decides its position. A known exploit comes first,
-then an entry that is at least HIGH and can be fixed, then a missed deadline,
-and then the severity. Ties go to the higher EPSS percentile, more such entries,
-more containers and the earlier detection. Workloads without Pods come last.`,
+A Finding's most urgent entry decides its position. An exploited vulnerability
+comes first, then an entry that is at least HIGH and can be fixed, then an entry
+that has missed its deadline, and then the entry with the higher severity.
+
+Among equally urgent Findings, the command prefers a higher EPSS percentile,
+then more entries of that urgency, then more containers, and then an earlier
+detection. Workloads without Pods come last.`,
 		Example: "  kubectl candor top -A\n  kubectl candor top -n team-a --overdue\n  kubectl candor top -A --context=production --context=staging",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return o.newTopQuestion(cmd, limit, onlyOverdue).run(cmd, o, contexts)
@@ -71,7 +74,7 @@ func (o *options) newTopQuestion(cmd *cobra.Command, limit int, onlyOverdue bool
 				return g.printJSON(cmd.OutOrStdout(), map[string]any{"items": r.problems, "suppressedExploited": r.suppressedExploits})
 			}
 			if len(r.suppressedExploits) > 0 {
-				defer printLine(cmd.ErrOrStderr(), "Exploited, but suppressed: %s. The suppressions command has the reasons.",
+				defer printLine(cmd.ErrOrStderr(), "Exploited, but suppressed: %s. For the reasons, run: kubectl candor suppressions -A",
 					triage.FormatNames(r.suppressedExploits))
 			}
 			if len(r.problems) == 0 {
@@ -119,13 +122,13 @@ func mergeRankings(parts []ranking) ranking {
 func printNoProblems(cmd *cobra.Command, g *grounds, onlyOverdue bool) {
 	switch {
 	case len(g.basis.Stale) > 0:
-		printLine(cmd.ErrOrStderr(), "Vulnerabilities may remain in %s: top omits %s. To list all stale Findings, run: "+
+		printLine(cmd.ErrOrStderr(), "Vulnerabilities may remain in %s, because this list omits %s. To list all stale Findings, run: "+
 			"kubectl get findings -A -l %s=stale",
 			g.describePlace(), findings.FormatCount(len(g.basis.Stale), "stale Finding"), candorv1alpha1.LabelState)
 	case onlyOverdue:
 		g.printEmpty(cmd, "No open, unsuppressed Finding in %s has missed a deadline.", "Deadlines come from spec.deadlines in a policy.")
 	default:
-		g.printEmpty(cmd, "No open, unsuppressed Findings in %s.",
+		g.printEmpty(cmd, "There are no open, unsuppressed Findings in %s.",
 			"If you expect Findings, check that a policy exists: kubectl get clustersignalpolicies,signalpolicies -A")
 	}
 }

@@ -28,7 +28,8 @@ func (o *options) newUpdatesCommand() *cobra.Command {
 most urgent. Namespaces share an image's row if they have the same next step.
 Each row has one of these states:
 
-- ReadyToMerge: a pull request is open, and a scan supports it.
+- ReadyToMerge: a pull request is open, and a scan shows that its image is
+  better.
 - Waiting: the update continues without you, for example after a scan, or once
   the image has reached the policy's minimum age.
 - Blocked: Candor continues once you have removed the cause.
@@ -65,7 +66,7 @@ func (o *options) newUpdatesQuestion(cmd *cobra.Command, limit int) question[[]c
 			case o.output != "":
 				return g.printJSON(cmd.OutOrStdout(), map[string]any{"items": updates})
 			case len(updates) == 0:
-				g.printEmpty(cmd, "No updates in %s. Either no image needs one, or no policy sets spec.fixes.mode.",
+				g.printEmpty(cmd, "There are no updates in %s. Either no image needs one, or no policy sets spec.fixes.mode.",
 					"To list the vulnerable images, run: kubectl candor images -A")
 				return nil
 			}

@@ -54,7 +54,7 @@ HIGH              team-a      api 1.0 → 1.1   2 (2 high)   Waiting        No b
 
 	s.forbidden = []string{"ImageUpdate"}
 	_, messages := s.run(t, "updates", "-A")
-	g.Expect(messages).To(And(ContainSubstring("forbidden"), Not(ContainSubstring("No updates"))))
+	g.Expect(messages).To(And(ContainSubstring("forbidden"), Not(ContainSubstring("no updates"))))
 }
 
 func TestATerminalGetsTheNextStepInOnePiece(t *testing.T) {

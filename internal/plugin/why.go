@@ -130,7 +130,7 @@ func printTimeline(w io.Writer, timeline []triage.TimelineEntry, now time.Time) 
 	}
 	fmt.Fprintln(w)
 	if earlier := len(timeline) - maxTimelineRows; earlier > 0 {
-		fmt.Fprintf(w, "%s not shown. To show all changes and IDs, add -o json.\n", findings.FormatCount(earlier, "earlier change"))
+		fmt.Fprintf(w, "The table omits %s. To show all changes and IDs, add -o json.\n", findings.FormatCount(earlier, "earlier change"))
 		timeline = timeline[earlier:]
 	}
 	rows := [][]string{{"WHEN", "CHANGE", "COUNT", "IDS"}}

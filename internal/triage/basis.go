@@ -242,7 +242,7 @@ func (b Basis) String() string {
 		sentences = append(sentences, "No containers are running.")
 	}
 	if n := len(b.MatchedByTag()); n > 0 {
-		sentences = append(sentences, fmt.Sprintf("That includes %s matched by tag only.", findings.FormatCount(n, "container")))
+		sentences = append(sentences, fmt.Sprintf("For %s, Candor could match the report only by the image's tag.", findings.FormatCount(n, "container")))
 	}
 	if n := len(b.filter(func(c *ContainerCoverage) bool { return c.Cause == coverage.ReportOutdated })); n > 0 {
 		sentences = append(sentences, fmt.Sprintf("The scan is outdated for %s.", findings.FormatCount(n, "container")))
@@ -251,7 +251,7 @@ func (b Basis) String() string {
 		sentences = append(sentences, fmt.Sprintf("Coverage is unknown for %s.", findings.FormatCount(n, "container")))
 	}
 	if n := len(b.Skipped); n > 0 {
-		sentences = append(sentences, fmt.Sprintf("Skipped %s without reports.", findings.FormatCount(n, "platform namespace")))
+		sentences = append(sentences, fmt.Sprintf("These numbers omit %s without reports.", findings.FormatCount(n, "platform namespace")))
 	}
 	if len(b.Unknown) > 0 {
 		sentences = append(append(sentences, "Coverage is unknown."), b.Unknown...)
@@ -281,13 +281,13 @@ func (b Basis) DescribeStale() string {
 	}
 	including := ""
 	if len(exploited) > 0 {
-		including = fmt.Sprintf(", including %d exploited,", len(exploited))
+		including = fmt.Sprintf(" (%d of them exploited)", len(exploited))
 	}
-	nextStep := "Check that it is running."
+	nextStep := "Check that the scanner is running."
 	if b.scansAllStale() {
 		nextStep = "The containers are scanned. For the reason, run: kubectl candor why FINDING"
 	}
-	return fmt.Sprintf("The vulnerabilities of %s%s are last known: the scanner no longer confirms them. %s",
+	return fmt.Sprintf("The scanner no longer confirms the vulnerabilities of %s%s. Candor shows them as last known. %s",
 		findings.FormatCount(len(b.Stale), "stale Finding"), including, nextStep)
 }
 

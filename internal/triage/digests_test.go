@@ -48,7 +48,7 @@ func TestAnUnknownDigestIsMatchedByTagUnlessItWasScannedBefore(t *testing.T) {
 		newRevision("ReplicaSet", "web-1", "Deployment/web", 1), newPod("web-1-a", "ReplicaSet/web-1", "b"), newReport("ReplicaSet", "web-1"),
 	}
 	basis := readBasis(t, resources...)
-	g.Expect(basis.String()).To(Equal("1 of 1 container is scanned. That includes 1 container matched by tag only."))
+	g.Expect(basis.String()).To(Equal("1 of 1 container is scanned. For 1 container, Candor could match the report only by the image's tag."))
 	g.Expect(basis.IsComplete()).To(BeTrue())
 
 	earlier := newFindingWithEntry("trivy", 1, xz, func(f *candorv1alpha1.Finding) {

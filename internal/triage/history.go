@@ -72,7 +72,7 @@ func (h *History) seenStep(now time.Time) Step {
 	if status.FirstSeenTime.IsZero() {
 		return Step{"Seen", unknown, "Candor has not processed the Finding yet. Check that Candor is running."}
 	}
-	reason := fmt.Sprintf("First detected at %s.", formatTime(status.FirstSeenTime))
+	reason := fmt.Sprintf("Candor first saw the problem at %s.", formatTime(status.FirstSeenTime))
 	if verified := h.findCondition(candorv1alpha1.ConditionVerified); verified != nil {
 		reason += " " + verified.Message
 	}
@@ -123,7 +123,7 @@ func (h *History) notifiedSteps(now time.Time) []Step {
 			if isNotified {
 				result = yes
 				for _, refused := range notify.StatusOf(&h.Policies[i], sink.Name).RefusedRecipients {
-					reason += fmt.Sprintf(" The last mail did not reach %s.", refused.Address)
+					reason += fmt.Sprintf(" The last email did not reach %s.", refused.Address)
 				}
 			}
 			name := h.Policies[i].Name
@@ -149,7 +149,7 @@ func (h *History) notifiedSteps(now time.Time) []Step {
 func (h *History) explainedStep() Step {
 	explained := h.findCondition(candorv1alpha1.ConditionExplained)
 	if explained == nil {
-		return Step{"Explained", no, "No model is configured. Set spec.model in the OperatingPolicy."}
+		return Step{"Explained", no, "No LLM is configured. Set spec.model in the OperatingPolicy."}
 	}
 	if explained.Status == metav1.ConditionTrue {
 		reason := explained.Message
@@ -221,7 +221,7 @@ func (h *History) dueStep(now time.Time) Step {
 			reason = overdue.Message
 		}
 		if ids := h.DueFirst(); len(ids) > 0 {
-			reason += fmt.Sprintf(" Due first: %s.", FormatNames(ids))
+			reason += fmt.Sprintf(" The earliest deadline is for %s.", FormatNames(ids))
 		}
 		if due.Time.Before(now) {
 			return Step{"Due", FormatAge(due.Time, now), reason}

@@ -21,7 +21,7 @@ func TestThePlatformsNamespacesAreSkippedUnlessTheScannerReportsThere(t *testing
 		summary   string
 		warnings  int
 	}{
-		"without a report": {append(team, router), "1 of 1 container is scanned. Skipped 1 platform namespace without reports.", 0},
+		"without a report": {append(team, router), "1 of 1 container is scanned. These numbers omit 1 platform namespace without reports.", 0},
 		"with a report":    {append(team, router, report), "1 of 2 containers are scanned.", 1},
 		"on their own":     {[]any{router}, "0 of 1 container is scanned.", 1},
 	} {

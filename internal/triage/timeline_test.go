@@ -88,9 +88,9 @@ func TestTheIDThatIsDueFirstIsNamed(t *testing.T) {
 	p.Spec.Deadlines = &candorv1alpha1.Deadlines{CriticalDays: 7, HighDays: 60}
 	h := History{Finding: &f, Policies: []candorv1alpha1.SignalPolicy{*p}}
 	g.Expect(h.DueFirst()).To(HaveExactElements("A"))
-	g.Expect(h.dueStep(noon).Reason).To(HaveSuffix(" Due first: A."))
+	g.Expect(h.dueStep(noon).Reason).To(HaveSuffix(" The earliest deadline is for A."))
 	h.Policies = nil
-	g.Expect(h.dueStep(noon).Reason).NotTo(ContainSubstring("Due first"))
+	g.Expect(h.dueStep(noon).Reason).NotTo(ContainSubstring("earliest deadline"))
 }
 
 func TestNewsAreOrganizedByID(t *testing.T) {

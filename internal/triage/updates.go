@@ -56,7 +56,7 @@ func IndexUpdates(updates []candorv1alpha1.ImageUpdate) Updates {
 			update.Message = ready.Message
 		}
 		if pr := u.Status.PullRequest; step.Candidate != nil && pr != nil && len(pr.DeclinedTags) > 0 {
-			update.Declined = "Closed or reverted, and not proposed again: " + strings.Join(pr.DeclinedTags, ", ") + "."
+			update.Declined = "Candor does not propose " + strings.Join(pr.DeclinedTags, ", ") + " again, because a user closed or reverted the pull request."
 			update.Message += " " + update.Declined
 		}
 		condition := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)

@@ -37,5 +37,5 @@ func TestUpdateNamesTheDeclinedTagsBesideALesserProposal(t *testing.T) {
 	u.Status.Proposal = &candorv1alpha1.Candidate{Tag: "1.0.1", Removed: &candorv1alpha1.VulnerabilitySet{}, Added: &candorv1alpha1.VulnerabilitySet{}}
 	u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{DeclinedTags: []string{"1.0.2"}}
 	update := IndexUpdates([]candorv1alpha1.ImageUpdate{u})[types.NamespacedName{Name: "web"}]
-	NewWithT(t).Expect(update.Message).To(HaveSuffix("not proposed again: 1.0.2."))
+	NewWithT(t).Expect(update.Message).To(ContainSubstring("does not propose 1.0.2 again"))
 }

@@ -157,10 +157,10 @@ func (e *Export) describeScope() {
 			"deleted. The vulnerabilities of deleted Findings are missing.")
 	}
 	e.Notes = append(e.Notes,
-		"Only vulnerabilities that a policy selects are included. Images, packages, titles, owners and the details of exceptions are known only "+
+		"Only vulnerabilities that a policy selects are included. Images, packages, titles, owners and the details of Suppressions are known only "+
 			"for the time of the export. The history keeps up to 8 earlier states of each vulnerability.",
 		"If a Finding's history has reached its limit of about 5,000 entries, earlier states and its oldest closed vulnerabilities are missing.",
-		"The time to fix omits the time under an exception.")
+		"The time to fix omits the time during which a vulnerability was suppressed.")
 }
 
 // describePackages lists packages with their versions. A version alone could look like a number or a date to a spreadsheet.

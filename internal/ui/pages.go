@@ -66,7 +66,7 @@ var pages = []page{
 	},
 	{path: "search", section: "none", template: "search", title: "Search", topics: reportTopics, build: buildSearch},
 	{
-		path: "exceptions", section: "exceptions", template: "exceptions", title: "Exceptions", build: buildExceptions,
+		path: "exceptions", section: "exceptions", template: "exceptions", title: "Suppressions", build: buildExceptions,
 		topics: []load.Topic{load.TopicAccess, load.TopicFindings, load.TopicExceptions}, searchHint: "Name, ID or reason",
 	},
 	{

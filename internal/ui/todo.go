@@ -27,8 +27,19 @@ type todoSection struct{ Todo todo }
 // todo lists what to do now.
 type todo struct {
 	Tasks []*task
+	// Rebuilds holds the advice to rebuild an image. It is nearly the same for each image, so the page folds it into one line.
+	Rebuilds []note
 	// Problems holds the Findings that no upgrade resolves.
 	Problems []problemRow
+}
+
+// NameRebuilds returns the names of the images in Rebuilds.
+func (t todo) NameRebuilds() string {
+	var names []string
+	for _, n := range t.Rebuilds {
+		names = triage.AddName(names, n.Image)
+	}
+	return triage.FormatNames(names)
 }
 
 // task has either an Update or an Action.
@@ -45,10 +56,14 @@ type task struct {
 
 // note has either an Update or a Text.
 type note struct {
-	// Image is set if the Action has several.
+	// Image is set if the Action has several, and for the advice to rebuild.
 	Image  string
 	Update *update
 	Text   string
+}
+
+func (n note) advisesRebuild() bool {
+	return n.Update != nil && n.Update.IsAdvice() && n.Update.Reason == string(candorv1alpha1.AdviceRebuild)
 }
 
 func (v *view) listActions() []*triage.Action {
@@ -61,6 +76,7 @@ func (v *view) listActions() []*triage.Action {
 
 func (v *view) listTodo() todo {
 	var tasks []*task
+	var rebuilds []note
 	actions, named, causes := v.listActions(), sets.New[string](), nextstep.Causes{}
 	for _, a := range actions[:min(len(actions), maxTasks)] {
 		t := &task{}
@@ -69,14 +85,21 @@ func (v *view) listTodo() todo {
 		if first := a.Tasks[0]; first.Kind == nextstep.TakeStep {
 			t.Update = v.newTaskUpdate(first, causes)
 		} else {
-			t.Action, t.Notes = a, v.listNotes(a, causes)
+			t.Action = a
+			for _, n := range v.listNotes(a, causes) {
+				if n.advisesRebuild() {
+					rebuilds = append(rebuilds, n)
+				} else {
+					t.Notes = append(t.Notes, n)
+				}
+			}
 		}
 		if a.HasFix {
 			t.Upgrades = describeUpgrades(a, named)
 		}
 		tasks = append(tasks, t)
 	}
-	return todo{tasks, v.listOtherProblems(len(tasks) > 0)}
+	return todo{tasks, rebuilds, v.listOtherProblems(len(tasks) > 0)}
 }
 
 func (v *view) newTaskUpdate(t *nextstep.Task, causes nextstep.Causes) *update {
@@ -101,7 +124,7 @@ func (v *view) listNotes(a *triage.Action, causes nextstep.Causes) []note {
 		if n == (note{}) {
 			continue
 		}
-		if len(a.Images) > 1 {
+		if len(a.Images) > 1 || n.advisesRebuild() {
 			n.Image = path.Base(t.Update.Resource.Spec.Image.Repository)
 		}
 		notes = append(notes, n)

@@ -75,6 +75,17 @@ func TestFixFirstListsWhatTheReaderCanDoOnce(t *testing.T) {
 	g.Expect(strings.Count(overview, "Upgrade yaml")).To(Equal(1))
 }
 
+func TestFixFirstFoldsTheAdviceToRebuildIntoOneLine(t *testing.T) {
+	g, b := NewWithT(t), &backlog{t: t}
+	for name, vulnerable := range map[string]string{"blog": "yaml", "shop": "zip"} {
+		b.add(name, "1.0.0", "advice: {action: Rebuild, message: Rebuild with "+vulnerable+".}, conditions: [{type: Ready, reason: NoCandidates}]", vulnerable)
+	}
+	g.Expect(b.listTasks()).To(HaveExactElements("Rebuild blog:v1", "Rebuild shop:v1"))
+	rows, folded, _ := strings.Cut(b.render(""), `<details class="advice">`)
+	g.Expect(rows).NotTo(ContainSubstring("Rebuild with"))
+	g.Expect(folded).To(MatchRegexp(`(?s)no better tag for blog, shop\..*</summary>.*Rebuild with yaml.*Rebuild with zip`))
+}
+
 func TestFixFirstListsAPullRequestForTwoImagesOnce(t *testing.T) {
 	g, b := NewWithT(t), &backlog{t: t}
 	b.add("api", "1.0.0", pullRequest, "stdlib")

@@ -226,14 +226,15 @@ func (b *Browser) Emulate(width int, scheme string) error {
 	)
 }
 
-// Screenshot writes the whole page to a PNG file.
-func (b *Browser) Screenshot(path string) error {
-	var size [2]int
+// Screenshot writes a picture of the element that matches a CSS selector to a PNG file, with a margin around the element.
+func (b *Browser) Screenshot(selector, path string) error {
+	const margin = 10
+	var box struct{ X, Y, Width, Height float64 }
 	var image struct{ Data []byte }
-	if err := b.Evaluate("[innerWidth, document.documentElement.scrollHeight]", &size); err != nil {
+	if err := b.Evaluate(fmt.Sprintf("document.querySelector(%q).getBoundingClientRect().toJSON()", selector), &box); err != nil {
 		return err
 	}
-	clip := object{"x": 0, "y": 0, "width": size[0], "height": size[1], "scale": 1}
+	clip := object{"x": box.X - margin, "y": box.Y - margin, "width": box.Width + 2*margin, "height": box.Height + 2*margin, "scale": 1}
 	if err := b.call("Page.captureScreenshot", object{"captureBeyondViewport": true, "clip": clip}, &image); err != nil {
 		return err
 	}

@@ -64,7 +64,7 @@ func IsFarOlder(c candorv1alpha1.Candidate) bool {
 func rejectFarOlder(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
 	c = WithoutVerdict(c)
 	c.Verdict = candorv1alpha1.VerdictRejected
-	c.Message = fmt.Sprintf("%s is no update: its build dates from %s, and the running one from %s.", nameCandidate(&c),
+	c.Message = fmt.Sprintf("%s is not an update, because it was built on %s, and the running image on %s.", nameCandidate(&c),
 		c.BuildDates.CandidateTime.UTC().Format(time.DateOnly), c.BuildDates.RunningTime.UTC().Format(time.DateOnly))
 	return c
 }

@@ -20,7 +20,8 @@ import (
 func Describe(u *candorv1alpha1.ImageUpdate) string { return DescribeCandidate(u, u.Status.Offer()) }
 
 // EarlyNote is the sentence that marks a candidate for which IsProposedEarly is true.
-const EarlyNote = "The image is new: it is younger than the minimum age, but a fix for an exploited vulnerability does not wait."
+const EarlyNote = "The image is new, and has not reached the minimum age. " +
+	"Candor proposes it anyway, because it removes an exploited vulnerability."
 
 // DescribeCandidate is like Describe for any of u's candidates that has been compared.
 func DescribeCandidate(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) string {
@@ -32,7 +33,19 @@ func DescribeCandidate(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidat
 
 // DescribeWait returns a sentence about a candidate for which IsWaiting is true.
 func DescribeWait(c *candorv1alpha1.Candidate) string {
-	return fmt.Sprintf("%s is younger than fixes.rules.minimumAgeHours allows.", nameCandidate(c))
+	return fmt.Sprintf("%s has not reached the minimum age that the policy sets in spec.fixes.rules.minimumAgeHours.", nameCandidate(c))
+}
+
+// DescribeNewer returns a phrase such as "no newer patch version" or "3 newer patch or minor versions".
+func DescribeNewer(count int, scope candorv1alpha1.UpdateScope) string {
+	noun := "newer patch version"
+	if scope == candorv1alpha1.UpdateScopeMinor {
+		noun = "newer patch or minor version"
+	}
+	if count == 0 {
+		return "no " + noun
+	}
+	return findings.FormatCount(count, noun)
 }
 
 func describeChange(u *candorv1alpha1.ImageUpdate, proposal *candorv1alpha1.Candidate) string {

@@ -24,7 +24,7 @@ func (o OtherPullRequest) Label() string {
 	if o.IsWarning {
 		return "Do not merge"
 	}
-	return "Also open:"
+	return "Another pull request is open:"
 }
 
 // listOthers returns the other pull requests that have a verdict, warnings first.

@@ -231,7 +231,8 @@ func stepOfUnproven(u *candorv1alpha1.ImageUpdate) Step {
 	case isLeftAlone && u.Status.ScanRequestTime.IsZero():
 		return Step{
 			State: NeedsPerson, Reason: candorv1alpha1.ReasonPullRequestLeftAlone,
-			Message: "No current scan supports the pull request, and Candor will not close it. Check its version, or close it.",
+			Message: "No current scan shows that the pull request's image is better. Candor will not close the pull request, " +
+				"so check its version or close it yourself.",
 		}
 	default:
 		return Step{State: Waiting, Message: "The proposal has changed, and Candor has not checked the pull request yet."}

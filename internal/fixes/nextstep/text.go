@@ -26,7 +26,7 @@ func (s Step) Instruction(now time.Time) string {
 	if s.messageHasTime || !s.WaitUntil.After(now) {
 		return s.Message
 	}
-	return join("Not before "+s.WaitUntil.Format("2006-01-02 15:04 UTC")+".", s.Message)
+	return join("The update waits at least until "+s.WaitUntil.Format("2006-01-02 15:04 UTC")+".", s.Message)
 }
 
 // DescribeLeft returns a sentence if the Candidate leaves an exploited or CRITICAL vulnerability, and otherwise an empty string.
@@ -38,7 +38,7 @@ func (s Step) DescribeLeft() string {
 	if left.Exploited == 0 && left.BySeverity.Critical == 0 {
 		return ""
 	}
-	return "Leaves " + nameWorst(left) + "."
+	return "The update leaves " + nameWorst(left) + "."
 }
 
 // nameWorst returns a phrase such as "CVE-2026-1234 (HIGH, exploited) and 2 more". set can be nil.
@@ -70,7 +70,7 @@ func (c Causes) Shorten(s Step, name string) Step {
 	switch first, isStated := c[s.Message]; {
 	case !isHeldUp || s.Message == "":
 	case isStated:
-		s.Message = "Same cause as " + first + "."
+		s.Message = "The cause is the same as for " + first + "."
 	default:
 		c[s.Message] = name
 	}

@@ -63,7 +63,7 @@ var _ = Describe("ClusterSuppressions", func() {
 		Eventually(suppressed).Should(Equal("False/SuppressionEnded"))
 		Eventually(t.SuppressedBy(ctx, "labeled")).Should(BeEmpty())
 		_, messages := RunPlugin(ctx, "suppressions", "-n", t.Name)
-		Expect(messages).To(HavePrefix("No exceptions"))
+		Expect(messages).To(HavePrefix("No Suppressions"))
 	})
 
 	It("report an invalid selector", func(ctx SpecContext) {

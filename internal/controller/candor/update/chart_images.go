@@ -93,7 +93,7 @@ func (r *Reconciler) declineUnrendered(ctx context.Context, namespace string, fo
 	for i, c := range found.Candidates {
 		if needsScan(c) {
 			found.Candidates[i].Decline("may change " + missing.String())
-			found.Candidates[i].Message = fmt.Sprintf("Candor cannot compare %s, because the renderings lack %.150s. "+
+			found.Candidates[i].Message = fmt.Sprintf("Candor cannot compare %s, because it renders the chart without %.150s. "+
 				"Set the values that enable it in the release itself, or review chart version %s yourself.", missing, found.Omitted, c.Version)
 		}
 	}

@@ -19,7 +19,6 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/deployers"
 	"github.com/candor-dev/candor/internal/cluster/gitaccess"
 	"github.com/candor-dev/candor/internal/fault"
-	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/charts"
 	"github.com/candor-dev/candor/internal/fixes/chartupdate"
 	"github.com/candor-dev/candor/internal/fixes/deployer"
@@ -141,10 +140,10 @@ func describeVersions(found *chartupdate.Result, settings *imageupdate.Settings)
 	if i := slices.IndexFunc(found.Candidates, func(c chartupdate.Candidate) bool { return c.Reason != "" && !c.IsOther }); i >= 0 {
 		return metav1.ConditionFalse, found.Candidates[i].Reason, found.Candidates[i].Message
 	}
-	message = fmt.Sprintf("Chart %s %s sets the image, and has %s within the scope %s.", found.Name, found.CurrentVersion,
-		findings.FormatCount(found.Newer, "newer version"), cmp.Or(settings.Scope, candorv1alpha1.UpdateScopePatch))
+	message = fmt.Sprintf("Chart %s %s sets the image, and has %s.", found.Name, found.CurrentVersion,
+		imageupdate.DescribeNewer(found.Newer, settings.Scope))
 	if found.Omitted != "" {
-		message += " The renderings lack " + found.Omitted + ", so Candor does not compare containers that depend on them."
+		message += " Candor renders the chart without " + found.Omitted + ", so it does not compare containers that depend on them."
 	}
 	if found.HasMinor {
 		message += " To include newer minor versions, set spec.fixes.scope to Minor in " + settings.Describe() + "."

@@ -66,7 +66,7 @@ var _ = Describe("In the mode Suggest, a release", func() {
 		other := newStore(ctx)
 		other.suggest(ctx, "", "")
 		for _, image := range []candorv1alpha1.Artifact{other.front, other.worker} {
-			other.waitUntil(ctx, image, 3*time.Second, beReady(candorv1alpha1.ReasonNoCandidates, "Chart store 1.0.0 sets the image, and has 0 newer versions"))
+			other.waitUntil(ctx, image, 3*time.Second, beReady(candorv1alpha1.ReasonNoCandidates, "Chart store 1.0.0 sets the image, and has no newer patch version"))
 		}
 		Expect(t.charts.Downloads()).To(Equal(map[string]int{"index.yaml": 1, "store-1.0.0.tgz": 1, "store-1.0.1.tgz": 1, "store-1.0.2.tgz": 1}))
 		Expect(renderer.Count()-renderings).To(BeEquivalentTo(3+1), "three versions, and one for the other release")

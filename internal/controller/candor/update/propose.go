@@ -58,9 +58,9 @@ func (r *Reconciler) describeSearch(ctx context.Context, u *candorv1alpha1.Image
 	if isPinned, err := r.isPinned(ctx, u); isPinned || err != nil {
 		return r.describeVerdicts(u), err
 	}
-	state := " It still refers to the running image."
+	state := " The tag still refers to the running image."
 	if meta.IsStatusConditionFalse(u.Status.Conditions, candorv1alpha1.ConditionRegistryAvailable) {
-		state = " Candor could not check whether it has moved, as the RegistryAvailable condition explains."
+		state = " Candor could not check whether the tag now refers to another image. The RegistryAvailable condition has the cause."
 	}
 	return notReady(candorv1alpha1.ReasonTagNotVersioned, describeUnversioned(u.Spec.Image)+state), nil
 }
@@ -110,7 +110,7 @@ func (r *Reconciler) explainNoProposal(u *candorv1alpha1.ImageUpdate, searchCond
 	case hasVerdict(u, candorv1alpha1.VerdictUnknown):
 		return notReady(candorv1alpha1.ReasonScanIncomplete, verdicts+" Compare the images yourself, or wait for a newer "+noun+".")
 	case hasVerdict(u, candorv1alpha1.VerdictBetter), hasVerdict(u, candorv1alpha1.VerdictTradeOff):
-		verdicts = "The best version for the release does not change this image."
+		verdicts = "The version that is best for the images that are updated together does not change this image."
 	}
 	if search != nil {
 		verdicts = strings.TrimSpace(verdicts + " " + search.Message)

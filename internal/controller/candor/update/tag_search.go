@@ -4,7 +4,6 @@
 package update
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,7 +15,6 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
-	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/registry"
 	"github.com/candor-dev/candor/internal/lifecycle"
@@ -110,10 +108,9 @@ func findNewerTags(
 	}
 	image, scope := u.Spec.Image, settings.Scope
 	newer := imageupdate.PreferPatches(u, imageupdate.NewerTags(image, tags, scope))
-	message := fmt.Sprintf("The registry has %s with the same prefix and suffix within the scope %s.",
-		findings.FormatCount(len(newer), "newer tag"), cmp.Or(scope, candorv1alpha1.UpdateScopePatch))
+	message := fmt.Sprintf("The registry has %s of the tag %s.", imageupdate.DescribeNewer(len(newer), scope), image.Tag)
 	if len(newer) > imageupdate.MaxTags {
-		message += fmt.Sprintf(" Candor tries up to %d of them.", imageupdate.MaxTags)
+		message += fmt.Sprintf(" Candor scans at most %d of them.", imageupdate.MaxTags)
 	}
 	partial := imageupdate.ExplainPartialList(image.Tag, tags)
 	if partial != "" {
