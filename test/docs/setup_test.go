@@ -37,6 +37,7 @@ func TestTheConsolesExamplesFollowTheSetup(t *testing.T) {
 	example := parse[candorv1alpha1.ClusterSignalPolicy](t, readFile(t, "config/manifests/examples/clustersignalpolicy.yaml")).Spec
 	g.Expect(example).To(Equal(parse[candorv1alpha1.ClusterSignalPolicy](t, platform).Spec))
 	g.Expect(example.ExploitedMinSeverity).To(BeEquivalentTo("LOW"))
+	g.Expect(example.Deadlines).To(HaveValue(Equal(candorv1alpha1.Deadlines{ExploitedDays: 3, CriticalDays: 7, HighDays: 30})))
 
 	var csv metav1.PartialObjectMetadata
 	g.Expect(yaml.Unmarshal([]byte(readFile(t, "config/manifests/bases/candor.clusterserviceversion.yaml")), &csv)).To(Succeed())
@@ -49,7 +50,9 @@ func TestTheConsolesExamplesFollowTheSetup(t *testing.T) {
 }
 
 func TestTheOptionalLinesOfTheSetupCanBeUncommented(t *testing.T) {
-	_, platform, _ := strings.Cut(readFile(t, setupFile), "\n---\n")
+	operating, platform, _ := strings.Cut(readFile(t, setupFile), "\n---\n")
+	operating = strings.Replace(operating, "# ownerLabel:", "ownerLabel:", 1)
+	NewWithT(t).Expect(parse[candorv1alpha1.OperatingPolicy](t, operating).Spec.OwnerLabel).To(Equal("team"))
 	spec := parse[candorv1alpha1.ClusterSignalPolicy](t, strings.NewReplacer("# sinks:", "sinks:", "# fixes:", "fixes:").Replace(platform)).Spec
 	NewWithT(t).Expect(spec).To(And(HaveField("Sinks", HaveLen(1)), HaveField("Fixes.Mode", candorv1alpha1.FixModePullRequest)))
 }

@@ -28,7 +28,7 @@ metadata:
       a Subscription, the CRDs and the other custom resources stay in the cluster.
       If you delete a ClusterExtension, OLM v1 deletes all Findings, policies and
       Suppressions.
-    operatorframework.io/initialization-resource: '{"apiVersion":"candor.dev/v1alpha1","kind":"ClusterSignalPolicy","metadata":{"name":"platform"},"spec":{"providers":["trivy","trivy/config","trivy/rbac","coverage"],"clusterResources":true,"minSeverity":"HIGH","exploitedMinSeverity":"LOW"}}'
+    operatorframework.io/initialization-resource: '{"apiVersion":"candor.dev/v1alpha1","kind":"ClusterSignalPolicy","metadata":{"name":"platform"},"spec":{"providers":["trivy","trivy/config","trivy/rbac","coverage"],"clusterResources":true,"minSeverity":"HIGH","exploitedMinSeverity":"LOW","deadlines":{"exploitedDays":3,"criticalDays":7,"highDays":30}}}'
     operatorframework.io/suggested-namespace: candor-system
     operators.openshift.io/valid-subscription: '[]'
     operators.operatorframework.io/internal-objects: '["explanations.candor.dev"]'
@@ -1997,7 +1997,7 @@ spec:
        ```
 
     2. Create the example OperatingPolicy, which downloads the lists of exploited vulnerabilities. Then create the example
-       ClusterSignalPolicy, which selects those and the HIGH and CRITICAL problems in all namespaces. With
+       ClusterSignalPolicy, which selects those and the HIGH and CRITICAL problems in all namespaces, and sets deadlines. With
        [RHACS](https://github.com/candor-dev/candor/blob/main/docs/guides/findings/openshift-scanners.md), use the providers `rhacs` and `coverage`.
     3. Read the policies' conditions, or run `kubectl candor check`. Then open the *Finding* tab.
     4. [Get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/main/docs/operations/olm.md#get-a-message-and-a-pull-request).
@@ -2011,8 +2011,9 @@ spec:
 
     ## Permissions
 
-    Candor does not change workloads. It can read only the Secrets `candor-git`, `candor-registry` and `candor-sinks` in its own
-    namespace, unless you create a Role for another.
+    Candor does not change workloads. It cannot list Secrets, and can read six Secrets in its own namespace. A Role lets it read
+    `candor-git`, `candor-registry` and `candor-sinks`, and its Pod mounts `candor-llm`, `candor-rhacs` and `candor-fleet`. Apart from the
+    certificates that its Pod serves, every other Secret needs a Role that you create.
     The [permissions reference](https://github.com/candor-dev/candor/blob/main/docs/reference/rbac.md) explains each permission.
 
     Grafana Fleet Management is off by default because OLM gives users with the `edit` role permission to create resources that

@@ -7,6 +7,7 @@ spec:
   clusterResources: true
   minSeverity: HIGH
   exploitedMinSeverity: LOW
+  deadlines: {exploitedDays: 3, criticalDays: 7, highDays: 30}
 status:
   observedGeneration: 1
   namespaces: 12
