@@ -30,6 +30,8 @@ USE_IMAGE_DIGESTS ?= false
 SCORECARD_NAMESPACE ?= default
 SCORECARD_FLAGS ?=
 PLATFORMS ?= linux/amd64,linux/arm64,linux/ppc64le,linux/s390x
+# The platforms of your cluster's nodes, for "make olm-images".
+NODE_PLATFORMS ?= linux/amd64
 PLUGIN_PLATFORMS ?= $(PLATFORMS),darwin/amd64,darwin/arm64,windows/amd64,windows/arm64
 # The repository that publishes a release, which GitHub Actions sets. hack/relocate.sh derives all addresses in a release from it.
 export GITHUB_REPOSITORY ?= candor-dev/candor
@@ -69,9 +71,9 @@ OPTIMIZED := -trimpath -gcflags=all=-dwarf=false
 BUSY_PACKAGES := std k8s.io/apimachinery/... sigs.k8s.io/... go.yaml.in/... github.com/go-json-experiment/...
 export GOFLAGS ?= -trimpath '-gcflags=all=-N -l -dwarf=false' $(BUSY_PACKAGES:%=-gcflags=%=-dwarf=false) \
 	'-gcflags=github.com/candor-dev/...=-l -dwarf=false'
-# The test of the release sets RELEASE_GOFLAGS, so that it need not compile all packages again.
+# The tests of the release and of the guide set RELEASE_GOFLAGS, so that they need not compile all packages again.
 RELEASE_GOFLAGS ?= $(OPTIMIZED)
-release kubectl-candor: export GOFLAGS = $(RELEASE_GOFLAGS)
+release olm-images kubectl-candor: export GOFLAGS = $(RELEASE_GOFLAGS)
 bench bench-ui: export GOFLAGS = $(OPTIMIZED)
 bench bench-ui: CONTROL_PLANE_FLAGS = -streaming-lists
 # Less frequent garbage collection speeds up both the compiler and the test API servers.
@@ -317,8 +319,8 @@ e2e-scan: build fakefleet-build ## Run only the tests of e2e-trivy in which Triv
 	$(e2e) -ginkgo.label-filter=scan
 
 .PHONY: e2e-guide
-e2e-guide: build fakefleet-build ## Follow the guide for OLM to a pull request; needs OLM, Trivy Operator and Flux in the cluster
-	$(e2e) -ginkgo.label-filter=guide
+e2e-guide: build fakefleet-build $(CRANE) $(KUSTOMIZE) $(OPERATOR_SDK) $(OPM) ## Follow the guide for OLM to a pull request; needs OLM, Trivy Operator and Flux in the cluster
+	RELEASE_GOFLAGS="$$GOFLAGS" $(e2e) -ginkgo.label-filter=guide
 
 .PHONY: e2e-argocd
 e2e-argocd: build fakefleet-build ## Take a vulnerability through a pull request and a sync; needs Trivy Operator and Argo CD in the cluster
@@ -406,6 +408,16 @@ release-files: $(KUSTOMIZE) ## Write the resources that an OLM bundle cannot con
 	$(bundle) IMG=$(IMG) hack/release-files.sh dist/release-files
 
 ##@ Package
+
+# The default REGISTRY is that of the releases. The check comes first, because building the tools takes minutes.
+.PHONY: olm-images require-registry
+olm-images: require-registry $(CRANE) $(KUSTOMIZE) $(OPERATOR_SDK) $(OPM) ## Push the manager, bundle and catalog images to REGISTRY, and write the files to apply to dist/release-files
+	@$(bundle) SCORECARD_IMG=$(SCORECARD_IMG) PLATFORMS="$(subst $(comma), ,$(NODE_PLATFORMS))" CRANE=$(CRANE) \
+		OPM=$(OPM) OPM_VERSION=$(call tool_version,opm) CHANNEL=$(DEFAULT_CHANNEL) hack/olm-images.sh dist/release-files
+
+require-registry:
+	@[[ "$(origin REGISTRY)" != file && -n "$(REGISTRY)" ]] || \
+		{ echo 'set REGISTRY to a registry that you can push to, for example: make olm-images REGISTRY=quay.io/YOU' >&2; exit 1; }
 
 .PHONY: bundle
 bundle: manifests $(KUSTOMIZE) $(OPERATOR_SDK) $(PINNER) ## Generate the OLM bundle for VERSION and IMG in BUNDLE

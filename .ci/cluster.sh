@@ -54,6 +54,17 @@ build_flux() {
 
 build_argocd() { build_deployer argocd "$cluster_cache/argocd-$(cluster_version ARGOCD)/argocd" github.com/argoproj/argo-cd/v3/cmd; }
 
+# OLM unpacks a bundle image with the program cpb, which the cluster does not build.
+build_cpb() {
+  local program
+  program=$cluster_cache/olm-$(cluster_version OLM)/cpb
+  [ ! -x "$program" ] || return 0
+  install -D -m 644 -t "$logs/olm" "$cluster_dir"/olm/go.{mod,sum}
+  GOGC=400 go build -C "$logs/olm" -mod=mod -buildvcs=false -tags containers_image_openpgp -ldflags '-s -w' -o "$program.new" \
+    github.com/operator-framework/operator-lifecycle-manager/util/cpb
+  mv "$program.new" "$program"
+}
+
 stop_cluster() { [ -z "$cluster_started" ] || cluster down || true; }
 
 start_cluster() {
@@ -118,10 +129,35 @@ start_cluster_for_upgrade() {
   start_cluster_for_olm
 }
 
+# The guide installs Candor from a bundle image, whereas the other tests put the bundle's manifests in the catalog.
+enable_bundle_images() (
+  KUBECONFIG=$(cluster kubeconfig)
+  export KUBECONFIG
+  cluster image localhost/olm-util:1 "" "$cluster_cache/olm-$(cluster_version OLM)/cpb=/bin/cpb" "$(command -v busybox)=/bin/cp"
+  kubectl -n olm patch deployment catalog-operator --type=json \
+    --patch '[{"op": "add", "path": "/spec/template/spec/containers/0/command/-", "value": "--util-image=localhost/olm-util:1"}]'
+  kubectl -n olm rollout status deployment/catalog-operator --timeout=2m
+)
+
+# The cluster cannot pull the base images of "make olm-images", so its registry gets stand-ins.
+push_base_images() {
+  local crane
+  crane=$(make -s tool-crane)
+  BASE_IMAGE=$(cluster app base:1 ca-certificates=20250619-r0)
+  E2E_REGISTRY=${BASE_IMAGE%%/*}/guide
+  install -D -t "$logs/opm/bin" "$(make -s tool-opm)" "$cluster_cache"/addons-*/grpc_health_probe
+  tar --create --file "$logs/opm.tar" --directory "$logs/opm" bin
+  CATALOG_BASE_IMAGE=$(cluster inside "$crane" append --base "$BASE_IMAGE" --new_layer "$logs/opm.tar" --new_tag "$E2E_REGISTRY/opm:1")
+  export BASE_IMAGE CATALOG_BASE_IMAGE E2E_REGISTRY
+}
+
 start_cluster_for_guide() {
+  build_cpb
   start_cluster
   cluster olm
+  enable_bundle_images
   install_trivy_operator
+  push_base_images
 }
 
 start_cluster_for_argocd() {

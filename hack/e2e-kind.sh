@@ -166,6 +166,6 @@ if [[ $stage =~ e2e|upgrade ]]; then
 fi
 if [[ $stage =~ e2e|olm|upgrade|guide ]]; then
   "$OPERATOR_SDK" olm install --version "$olm" --timeout 5m
-  export E2E_CATALOG='hack/e2e-kind.sh catalog "$1" "$2"' E2E_SCORECARD='--service-account default'
+  export E2E_CATALOG='hack/e2e-kind.sh catalog "$1" "$2"' E2E_SCORECARD='--service-account default' E2E_REGISTRY=$images/guide
 fi
 make "$target"

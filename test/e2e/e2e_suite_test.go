@@ -33,6 +33,8 @@
 //	E2E_NEAR_REGISTRY
 //	                a Bash command that runs its arguments where the registry of E2E_PUSH can be reached. If unset, the test for charts is
 //	                skipped.
+//	E2E_REGISTRY    a registry for "make olm-images", from which the nodes can pull. The test runs make with E2E_NEAR_REGISTRY. If unset,
+//	                the test of the guide for OLM is skipped.
 //	E2E_PROXY_IMG   an oauth2-proxy image that the nodes have or can pull. If unset, the test for the shared page is skipped.
 //	E2E_KEEP        if set, the tests do not clean up
 //
