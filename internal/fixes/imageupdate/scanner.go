@@ -56,6 +56,14 @@ func rankScanners(all []Settings) []string {
 	return append(reporting, others...)
 }
 
+// yieldsTo reports whether s is for a scanner without reports, and other for another one that has some. Either can be nil.
+func (s *Settings) yieldsTo(other *Settings) bool {
+	if s == nil || other == nil {
+		return false
+	}
+	return !s.hasReports && other.hasReports && s.Provider != other.Provider
+}
+
 // ScannerOf returns the scanner of u's candidates.
 func ScannerOf(u *candorv1alpha1.ImageUpdate) findings.Scanner {
 	return provider.ScannerOf(ProviderOf(u))

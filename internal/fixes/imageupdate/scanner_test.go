@@ -55,6 +55,15 @@ func TestAScannerWithoutReportsYieldsToOneThatHasThem(t *testing.T) {
 	}
 	both := newPolicy("a", states{"trivy": "None", "rhacs": "Current"})
 	NewWithT(t).Expect(ClusterSettingsOf(&both, "admin").Provider).To(Equal("rhacs"))
+
+	team := candorv1alpha1.SignalPolicy{Spec: candorv1alpha1.SignalPolicySpec{
+		Providers: []string{"trivy"}, Fixes: &candorv1alpha1.Fixes{Mode: candorv1alpha1.FixModeSuggest},
+	}}
+	team.Namespace = "shop"
+	policies := policy.Set{Namespaced: []candorv1alpha1.SignalPolicy{team}, Cluster: []candorv1alpha1.ClusterSignalPolicy{both}}
+	NewWithT(t).Expect(SettingsFor(policies, "shop", "admin").Provider).To(Equal("rhacs"))
+	team.Spec.Fixes.Mode = candorv1alpha1.FixModeDisabled
+	NewWithT(t).Expect(SettingsFor(policies, "shop", "admin")).To(BeNil(), "a team can still opt out")
 }
 
 func TestOnlyAnotherScannerOutdatesTheScansOfEarlierVersions(t *testing.T) {

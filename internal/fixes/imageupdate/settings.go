@@ -57,8 +57,8 @@ func (s *Settings) Describe() string {
 }
 
 // SettingsFor returns the settings for a namespace, or nil if fixes are disabled there. If any SignalPolicy in the namespace sets
-// spec.fixes, no ClusterSignalPolicy applies. Among several policies, the preferred scanner takes precedence, then PullRequest over
-// Suggest, and then the first name.
+// spec.fixes, no ClusterSignalPolicy applies, unless only that one's scanner has reports. Among several policies, the preferred scanner
+// takes precedence, then PullRequest over Suggest, and then the first name.
 func SettingsFor(policies policy.Set, namespace, clusterNamespace string) *Settings {
 	var own []Settings
 	for i := range policies.Namespaced {
@@ -67,9 +67,6 @@ func SettingsFor(policies policy.Set, namespace, clusterNamespace string) *Setti
 			continue
 		}
 		own = append(own, *SettingsOf(p))
-	}
-	if len(own) > 0 {
-		return firstEnabled(own)
 	}
 	var shared []Settings
 	for i := range policies.Cluster {
@@ -80,7 +77,11 @@ func SettingsFor(policies policy.Set, namespace, clusterNamespace string) *Setti
 		}
 		shared = append(shared, *ClusterSettingsOf(p, clusterNamespace))
 	}
-	return firstEnabled(shared)
+	team, platform := firstEnabled(own), firstEnabled(shared)
+	if len(own) == 0 || team.yieldsTo(platform) {
+		return platform
+	}
+	return team
 }
 
 // SettingsOf returns the settings of one SignalPolicy, whether or not they are in force. Their mode can be Disabled or empty.

@@ -186,7 +186,13 @@ func (r *Reconciler) judge(
 	for container := range imageupdate.Containers(u) {
 		if result, isScanned := scanned[container]; isScanned {
 			available[container] = stored.add(container, result)
-		} else if result, isReusable := stored.get(container); isReusable {
+		}
+	}
+	for container := range imageupdate.Containers(u) { // afterwards, because the new results can outdate a stored scan
+		if _, isScanned := scanned[container]; isScanned {
+			continue
+		}
+		if result, isReusable := stored.get(container); isReusable {
 			available[container] = result
 		}
 	}
