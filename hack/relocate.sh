@@ -7,7 +7,6 @@ set -euo pipefail
 owner=$(tr '[:upper:]' '[:lower:]' <<<"${GITHUB_REPOSITORY%/*}")
 script="s#ghcr\.io/candor-dev/#$REGISTRY/#g
 s#candor-dev\.github\.io/candor/#$owner.github.io/${GITHUB_REPOSITORY#*/}/#g
-s#(/candor-dev/candor && cd) candor#\1 ${GITHUB_REPOSITORY#*/}#g
 s#(https://(github|raw\.githubusercontent)\.com)/candor-dev/candor([^[:alnum:]_-]|\$)#\1/$GITHUB_REPOSITORY\3#g"
 
 if [ $# = 0 ]; then

@@ -12,6 +12,15 @@ import (
 	. "github.com/onsi/gomega"
 )
 
+// Nothing is published under the address in the sources, so a command that uses it would fail.
+func TestNoExampleNeedsAnUnpublishedAddress(t *testing.T) {
+	for _, file := range pagesInOrder(t) {
+		for _, block := range readCodeBlocks(t, file) {
+			NewWithT(t).Expect(block).NotTo(ContainSubstring("/candor-dev/"), file)
+		}
+	}
+}
+
 // NO_PROXY is compared with the host name as written, so its usual entry .svc does not match a name such as vllm.models.
 func TestLLMServersInTheClusterBypassTheProxy(t *testing.T) {
 	g := NewWithT(t)
