@@ -233,6 +233,11 @@ type OtherPullRequest struct {
 	// +kubebuilder:validation:MaxLength=64
 	PlaceHash string `json:"placeHash,omitempty"`
 
+	// harmful is true if the latest verdict on the version speaks against a merge. The pull request is then no fix for any other image
+	// that it updates.
+	// +optional
+	Harmful bool `json:"harmful,omitempty"`
+
 	// contentHash lets Candor detect that the pull request has changed. The format is internal to Candor.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
@@ -474,7 +479,7 @@ func (s *PullRequestStatus) IsOpen() bool {
 
 // Ownership says whose pull request a PullRequestStatus describes.
 // +kubebuilder:object:generate=false
-type Ownership int
+type Ownership int32
 
 // Kinds of ownership.
 const (

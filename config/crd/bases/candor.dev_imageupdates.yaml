@@ -1984,6 +1984,11 @@ spec:
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
+                        harmful:
+                          description: |-
+                            harmful is true if the latest verdict on the version speaks against a merge. The pull request is then no fix for any other image
+                            that it updates.
+                          type: boolean
                         number:
                           description: number is the number of the pull request.
                           format: int64

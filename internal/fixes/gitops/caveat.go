@@ -183,7 +183,11 @@ func (f Facts) describeCaveat(caveat candorv1alpha1.Caveat) (summary, verdict st
 		better := ptr.Deref(f.proposal(), candorv1alpha1.Candidate{})
 		return cmp.Or(plain(better.Version()), "Another version") + " " + describeAdvantage(&better, &own) + " than this version.", better.Message
 	case candorv1alpha1.CaveatChecksFailed:
-		return "A check has failed on the server: " + f.Record.Checks.Failed + ". Correct the cause, or close the pull request.", ""
+		summary = "A check has failed on the server: " + f.Record.Checks.Failed + ". Correct the cause, or close the pull request."
+		if proposal := f.proposal(); proposal != nil && proposal.Version() != f.Record.Tag && !f.Record.Declines(proposal) {
+			summary += " If you close it, Candor proposes " + plain(proposal.Version()) + "."
+		}
+		return summary, ""
 	case candorv1alpha1.CaveatConflicting:
 		if f.isExternal() {
 			return "The server cannot merge it now. Check it for conflicts.", ""

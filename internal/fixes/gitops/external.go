@@ -86,17 +86,20 @@ func FindUnconfirmed(f Facts) *Other {
 func (f Facts) hasEdit() bool { return f.Edit != nil && f.Edit.Outcome == manifest.Found }
 
 // HasNewVerdicts reports whether a version from another pull request has been judged since the last check.
-func HasNewVerdicts(u *candorv1alpha1.ImageUpdate) bool {
-	return slices.ContainsFunc(recordOf(u).Others, func(o Other) bool { return NoteVerdict(u, o).ScanHash != o.ScanHash })
+func HasNewVerdicts(f Facts) bool {
+	return slices.ContainsFunc(f.Record.Others, func(o Other) bool { return NoteVerdict(f, o) != o })
 }
 
-// NoteVerdict returns other with the hash of its version's verdict. The hash stays while a scan is repeated. It also changes when the last
+// NoteVerdict returns other with its version's verdict, which stays while a scan is repeated. Its hash also changes when the last
 // candidate is judged, for which a comment can be waiting.
-func NoteVerdict(u *candorv1alpha1.ImageUpdate, other Other) Other {
-	switch c := imageupdate.FindVersion(u, other.Version); {
+func NoteVerdict(f Facts, other Other) Other {
+	if c := imageupdate.VerdictOn(f.Update, &other); c != nil || other.Version == "" {
+		other.Harmful = c != nil && imageupdate.IsHarmful(c)
+	}
+	switch c := imageupdate.FindVersion(f.Update, other.Version); {
 	case c == nil || c.Verdict == "":
-	case isJudged(u):
-		other.ScanHash = Hash(ScanHash(c), c.Verdict)
+	case isJudged(f.Update):
+		other.ScanHash = Hash(ScanHash(c), c.Verdict, f.Vetoes.Has(other.URL))
 	case other.ScanHash == "":
 		other.ScanHash = Hash(c.Verdict)
 	}
@@ -115,7 +118,7 @@ func FindFix(f Facts) (*Other, *candorv1alpha1.Candidate) {
 	for i := range f.Record.Others {
 		other := &f.Record.Others[i]
 		c := imageupdate.VerdictOn(f.Update, other)
-		if c == nil || !f.canBeFix(c) {
+		if c == nil || f.Vetoes.Has(other.URL) || !f.canBeFix(c) {
 			continue
 		}
 		isRecorded := f.isExternal() && other.Number == f.Record.Number

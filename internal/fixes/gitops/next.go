@@ -6,6 +6,8 @@ package gitops
 import (
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
@@ -27,6 +29,9 @@ type Facts struct {
 	IsAudit      bool
 	Now          time.Time
 	PollInterval time.Duration
+
+	// Vetoes is the result of ListVetoes. It can be nil if the Record has no Others.
+	Vetoes sets.Set[string]
 
 	// Base is nil before Connect.
 	Base *Base

@@ -49,6 +49,12 @@ func (v *VerdictComment) IsAmong(comments []string) bool {
 func CommentFor(f Facts, other *Other, d Description) *VerdictComment {
 	var v *VerdictComment
 	switch c := imageupdate.VerdictOn(f.Update, other); {
+	case c == nil && f.pinsUnscannedDigest(other):
+		v = &VerdictComment{
+			Text: fmt.Sprintf("**Warning: this pull request pins %s, but the tag %s refers to another image.** Candor has not scanned the "+
+				"pinned image.\n\n", code(other.Digest), code(other.Version)),
+			Version: other.Version + "@" + other.Digest, Hash: Hash("pinned", other.Version, other.Digest),
+		}
 	case c == nil && f.hasOutlivedComment(other):
 		v = &VerdictComment{
 			Text: "**This pull request no longer sets the image that Candor scanned.** Candor has no verdict on what it sets now.\n\n",
@@ -77,6 +83,12 @@ func CommentFor(f Facts, other *Other, d Description) *VerdictComment {
 	return v
 }
 
+// pinsUnscannedDigest reports whether a pull request still pins another image than its tag's, after Candor had time to resolve the tag again.
+func (f Facts) pinsUnscannedDigest(other *Other) bool {
+	c := imageupdate.FindVersion(f.Update, other.Version)
+	return other.IsConfirmed() && c != nil && imageupdate.PinsOtherImage(other, c) && f.timeForVerdict(other) == 0
+}
+
 // hasOutlivedComment reports whether a pull request has moved on from the image in Candor's comment, and no new verdict is about to follow.
 func (f Facts) hasOutlivedComment(other *Other) bool {
 	version, digest, _ := strings.Cut(other.CommentedVersion, "@")
@@ -89,7 +101,7 @@ func (f Facts) hasOutlivedComment(other *Other) bool {
 	case c == nil || c.Verdict == "":
 		return false
 	default:
-		return c.Digest != digest || imageupdate.PinsOtherImage(other, c)
+		return c.Digest != digest && !imageupdate.PinsOtherImage(other, c)
 	}
 }
 
@@ -143,6 +155,8 @@ func (f Facts) describeStanding(other *Other, c *candorv1alpha1.Candidate) (text
 	hasProposal := proposal != nil && !f.Record.Declines(proposal)
 	var own string
 	switch {
+	case f.isExternal() && f.Record.IsOpen():
+		own = "Pull request " + f.Record.URL
 	case isOwnSound:
 		own, key = "Candor's pull request "+f.Record.URL+" for "+code(f.Record.Tag), f.Record.Tag
 	case hasProposal:
@@ -151,12 +165,14 @@ func (f Facts) describeStanding(other *Other, c *candorv1alpha1.Candidate) (text
 	isOtherMajor := imageupdate.IsOtherMajor(f.Update, c.Version())
 	superseding, _ := f.findSupersedingFix()
 	switch {
+	case f.Vetoes.Has(other.URL):
+		return "**Do not merge this pull request as it is**, because Candor has rejected its version of another image.", "veto"
 	case f.Record.Declines(c):
 		return "**A user has closed or reverted an earlier pull request for this version**, so Candor does not recommend it.", "declined"
 	case imageupdate.NeedsNewCRDs(f.Update, c.Tag):
 		return "**This version must be deployed together with its CRDs.** Check that the pull request updates them.", "CRDs"
 	case isOtherMajor && own != "":
-		return "It changes the major version. " + own + " keeps the running one.", ""
+		return "It changes the major version. " + own + " stays within the running major version.", ""
 	case isOtherMajor:
 		return "It changes the major version, so read the release notes.", ""
 	case isOwnSound && superseding != other:
@@ -226,7 +242,11 @@ func (f Facts) warn(c *candorv1alpha1.Candidate, d Description) *VerdictComment 
 
 func (d Description) writeScanned(b *strings.Builder) {
 	for _, change := range imageupdate.Changes(d.Update.Spec.Image, *d.Update.Status.Offer()) {
-		fmt.Fprintf(b, "- %s, compared with %s\n", code(imageupdate.Reference(change.To)), code(imageupdate.DescribeImage(change.From)))
+		running := imageupdate.DescribeImage(change.From)
+		if change.From.Tag == change.To.Tag {
+			running = imageupdate.Reference(change.From)
+		}
+		fmt.Fprintf(b, "- %s, compared with %s\n", code(imageupdate.Reference(change.To)), code(running))
 	}
 }
 

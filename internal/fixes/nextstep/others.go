@@ -50,10 +50,14 @@ func listOthers(u *candorv1alpha1.ImageUpdate) []OtherPullRequest {
 }
 
 // DescribeOthers returns a sentence with a link for each of the Others.
-func (s Step) DescribeOthers() string {
+func (s Step) DescribeOthers() string { return join(s.describeOthers(true), s.describeOthers(false)) }
+
+func (s Step) describeOthers(warnings bool) string {
 	var sentences []string
 	for _, other := range s.Others {
-		sentences = append(sentences, other.Label()+" "+other.URL+" - "+other.Message)
+		if other.IsWarning == warnings {
+			sentences = append(sentences, other.Label()+" "+other.URL+" - "+other.Message)
+		}
 	}
 	return join(sentences...)
 }

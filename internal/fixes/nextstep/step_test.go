@@ -106,7 +106,7 @@ func TestAStepLinksTheOtherPullRequests(t *testing.T) {
 	u.Spec.Containers = make([]candorv1alpha1.AffectedContainer, 1)
 	step := Of(u)
 	g.Expect(step).To(And(HaveField("State", Ready), HaveField("Candidate.Tag", "v3")))
-	g.Expect(step.Describe(noon)).To(HaveSuffix("FIX Do not merge BAD - v4 adds CVE-1."))
+	g.Expect(step.Describe(noon)).To(And(HavePrefix("Do not merge BAD - v4 adds CVE-1."), HaveSuffix("FIX")))
 
 	u.Status.PullRequest.Caveat = candorv1alpha1.CaveatChecksFailed
 	g.Expect(Of(u).State).To(Equal(NeedsPerson))

@@ -12,13 +12,14 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// Describe returns all that a user needs to know about the step, apart from its State and Summary. The links come last.
+// Describe returns all that a user needs to know about the step, apart from its State and Summary. A warning comes first, and the
+// step's own link follows its text.
 func (s Step) Describe(now time.Time) string {
 	text := join(s.Instruction(now), s.Cause, s.DescribeLeft())
 	if !strings.Contains(text, s.PullRequest) {
 		text = join(text, s.PullRequest)
 	}
-	return join(text, s.DescribeOthers())
+	return join(s.describeOthers(true), text, s.describeOthers(false))
 }
 
 // Instruction returns the Message, together with the end of a wait.

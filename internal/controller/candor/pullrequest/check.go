@@ -7,6 +7,8 @@ import (
 	"context"
 	"errors"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/gitaccess"
 	"github.com/candor-dev/candor/internal/cluster/llmsettings"
@@ -35,7 +37,8 @@ type check struct {
 	wait *gitops.Wait
 	fit  gitops.Fit
 
-	open *openList
+	vetoes sets.Set[string]
+	open   *openList
 	// isPullListed is true if pull is from open.
 	isPullListed bool
 
@@ -61,7 +64,7 @@ func (c *check) run(ctx context.Context) (*gitops.Result, error) {
 		return nil, err
 	}
 	for i, other := range c.record.Others {
-		c.record.Others[i] = gitops.NoteVerdict(c.update, other)
+		c.record.Others[i] = gitops.NoteVerdict(c.facts(), other)
 	}
 	return result, c.commentOnOthers(ctx, result) // a warning must not depend on Candor's own pull request
 }
@@ -89,7 +92,7 @@ func (c *check) facts() gitops.Facts {
 		Update: c.update, Settings: c.settings, Record: c.record, IsAudit: llmsettings.IsAuditMode(c.operating),
 		Now: c.Clock.Now(), PollInterval: c.Git.PollInterval, Base: c.base, Pull: c.pull, Wait: c.wait,
 		Fit: c.fit, HasSearchedReopened: c.hasSearchedReopened, Reopened: c.reopened,
-		HasTrackedOthers: c.hasTrackedOthers, HasReadChecks: c.hasReadChecks,
+		HasTrackedOthers: c.hasTrackedOthers, HasReadChecks: c.hasReadChecks, Vetoes: c.vetoes,
 	}
 	if c.edit != nil {
 		f.Edit = &c.edit.Result

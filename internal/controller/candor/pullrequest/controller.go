@@ -154,7 +154,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 		c.record = gitops.Paused(c.record)
 		return ctrl.Result{}, c.save(ctx, func(u *candorv1alpha1.ImageUpdate) { lifecycle.RemoveCondition(u, candorv1alpha1.ConditionPullRequest) })
 	}
-	c.isPeriodic = c.record.InputsHash == in.hash() && !gitops.HasNewVerdicts(in.update)
+	if err := c.readVetoes(ctx); err != nil {
+		return ctrl.Result{}, err
+	}
+	c.isPeriodic = c.record.InputsHash == in.hash() && !gitops.HasNewVerdicts(c.facts())
 	if c.isPeriodic && c.record.Wait != nil {
 		if err := c.readWait(ctx); err != nil {
 			return ctrl.Result{}, err
@@ -278,6 +281,7 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 		Watches(&candorv1alpha1.ClusterSignalPolicy{}, enqueueUpdates, specChanged).
 		Watches(cache.NamespaceType(), enqueueNamespace, builder.WithPredicates(cache.NamespaceAddedOrRelabeled)).
 		Watches(&candorv1alpha1.OperatingPolicy{}, enqueueUpdates, specChanged).
+		Watches(&candorv1alpha1.ImageUpdate{}, handler.Funcs{UpdateFunc: r.enqueueGroup}).
 		Complete(r)
 	if err != nil {
 		return fmt.Errorf("setting up the pull request controller: %w", err)

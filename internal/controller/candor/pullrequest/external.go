@@ -69,6 +69,7 @@ func (c *check) trackOthers(ctx context.Context, mayShare bool) error {
 	}
 	if hasChanged || len(declined) > 0 {
 		c.base.IsUnchanged = false
+		return c.readVetoes(ctx)
 	}
 	return nil
 }

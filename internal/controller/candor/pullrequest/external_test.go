@@ -152,6 +152,18 @@ func TestACommentFollowsItsPullRequest(t *testing.T) {
 	f.Expect(f.countCheck(u, "PullRequestOpen")).To(Equal(cost{requests: 2}))
 }
 
+func TestAPinnedDigestThatIsNotTheTagsGetsAWarning(t *testing.T) {
+	f := newFixture(t)
+	f.openExternal("1.0.5")
+	f.moveExternal(1, "1.0.5@"+otherDigest)
+	u := f.addUpdate("shop", "web")
+	f.expect(u, 0, "NoProposal")
+	for range 2 {
+		f.Expect(f.expect(u, poll, "PullRequestOpen")).To(ContainSubstring("/pull/2 "))
+	}
+	f.expectComments(1, "Warning: this pull request pins")
+}
+
 func TestAMajorVersionAndCandorsPullRequestNameEachOther(t *testing.T) {
 	f := newFixture(t)
 	f.openExternal("2.0.0")
@@ -173,6 +185,23 @@ func TestCandorsPullRequestStaysUnlessALaterOneDoesMore(t *testing.T) {
 	f.Expect(f.expect(u, 0, "PullRequestOpen")).To(ContainSubstring("/pull/2 "))
 	f.expectStates("closed", "open")
 	f.expectComments(2, "instead", "replaces Candor's earlier comments")
+}
+
+func TestAGroupWithARejectedImageIsNoFixForTheOthers(t *testing.T) {
+	f := newFixture(t)
+	f.git.Open("renovate/all", "Update all", map[string]string{"web.yaml": deployment("web", "web:1.0.5"), "db.yaml": deployment("db", "db:1.0.6")})
+	f.git.Edit(1, func(p *gitserver.PullRequest) { p.Body = "| web | 1.0.5 |\n| db | 1.0.6 |" })
+	web, db := f.openFor(better("1.0.5", 0)), f.addUpdate("shop", "db")
+	db.Status.RegistryCheck = &candorv1alpha1.RegistryCheck{Kind: candorv1alpha1.SearchTags}
+	f.judge(db, rejected("1.0.6"))
+	f.expect(db, 0, "NoProposal")
+	f.Expect(f.expect(web, 0, "PullRequestOpen")).To(ContainSubstring("/pull/2 "))
+
+	t.Log("keeps the warning during a rescan")
+	f.judge(db, imageupdate.WithoutVerdict(rejected("1.0.6")))
+	f.expect(db, poll, "NoProposal")
+	f.expect(web, 0, "PullRequestOpen")
+	f.expectComments(1, "web 1.0.5", "Warning", "rejected its version of another image")
 }
 
 func TestAUsersRefusalCountsEvenIfCandorNeverSawThePullRequest(t *testing.T) {
