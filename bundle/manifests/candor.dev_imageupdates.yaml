@@ -227,8 +227,9 @@ spec:
                 - message
                 type: object
               candidates:
-                description: candidates lists the images that Candor compares with
-                  the running image.
+                description: |-
+                  candidates lists the images that Candor compares with the running image. A version that another pull request sets is listed even if
+                  it is outside the policy's scope, but is not proposed then.
                 items:
                   description: Candidate is another image in the repository of the
                     running image.
@@ -429,6 +430,24 @@ spec:
                         format is internal to Candor.
                       maxLength: 64
                       type: string
+                    buildDates:
+                      description: buildDates is set once Candor has read the images
+                        from the registry, which it does before a scan.
+                      properties:
+                        candidateTime:
+                          description: candidateTime is the build date of the candidate.
+                            This field is unset if the image has no credible date.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        runningTime:
+                          description: runningTime is the build date of the running
+                            image. This field is unset if the image has no credible
+                            date.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                      type: object
                     chart:
                       description: |-
                         chart is set if a Helm chart sets the image. tag and digest then describe the image that this version of the chart sets, and the
@@ -610,9 +629,23 @@ spec:
                       maxLength: 160
                       minLength: 1
                       type: string
+                    firstSeenTime:
+                      description: firstSeenTime is the time when Candor first saw
+                        the digest. This field is unset if the digest was there at
+                        the first search.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
                     message:
                       description: message explains the verdict.
                       maxLength: 512
+                      type: string
+                    minimumAgeTime:
+                      description: |-
+                        minimumAgeTime is the time when the candidate reaches the policy's fixes.rules.minimumAgeHours. Candor removes this field at that
+                        time. Until then, it proposes the candidate only if that removes an exploited vulnerability.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
                     missingPlatforms:
                       description: |-
@@ -818,6 +851,12 @@ spec:
                       required:
                       - total
                       type: object
+                    removedHashes:
+                      description: |-
+                        removedHashes identifies all vulnerabilities that a Better or TradeOff candidate removes from spec.image. The format is internal to
+                        Candor.
+                      maxLength: 65536
+                      type: string
                     removesAllFixable:
                       description: removesAllFixable is true if the verdict is Better
                         or TradeOff, and none of the remaining vulnerabilities has
@@ -893,7 +932,7 @@ spec:
                   - digest
                   - tag
                   type: object
-                maxItems: 3
+                maxItems: 9
                 type: array
                 x-kubernetes-list-type: atomic
               conditions:
@@ -1045,6 +1084,40 @@ spec:
                     description: namespace is the namespace of the resource.
                     maxLength: 63
                     type: string
+                  obstacle:
+                    description: |-
+                      obstacle is set if a commit that changes the image is not deployed without a person. This field is unset while a rollout is merely in
+                      progress.
+                    properties:
+                      cause:
+                        description: cause is ManualSync, OnlyHooks, OutOfSync, Suspended,
+                          Failed or RolledBack.
+                        maxLength: 64
+                        minLength: 1
+                        type: string
+                      kind:
+                        description: |-
+                          kind is the kind of the resource that needs a person. That resource is the origin, a resource that the origin depends on, or a
+                          Deployment whose rollout has failed.
+                        maxLength: 63
+                        minLength: 1
+                        type: string
+                      name:
+                        description: name is the name of the resource.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      namespace:
+                        description: namespace is the namespace of the resource.
+                        maxLength: 63
+                        minLength: 1
+                        type: string
+                    required:
+                    - cause
+                    - kind
+                    - name
+                    - namespace
+                    type: object
                   path:
                     description: path is the directory in the repository.
                     maxLength: 1024
@@ -1257,6 +1330,24 @@ spec:
                       to Candor.
                     maxLength: 64
                     type: string
+                  buildDates:
+                    description: buildDates is set once Candor has read the images
+                      from the registry, which it does before a scan.
+                    properties:
+                      candidateTime:
+                        description: candidateTime is the build date of the candidate.
+                          This field is unset if the image has no credible date.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                      runningTime:
+                        description: runningTime is the build date of the running
+                          image. This field is unset if the image has no credible
+                          date.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                    type: object
                   chart:
                     description: |-
                       chart is set if a Helm chart sets the image. tag and digest then describe the image that this version of the chart sets, and the
@@ -1434,9 +1525,23 @@ spec:
                     maxLength: 160
                     minLength: 1
                     type: string
+                  firstSeenTime:
+                    description: firstSeenTime is the time when Candor first saw the
+                      digest. This field is unset if the digest was there at the first
+                      search.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                    type: string
                   message:
                     description: message explains the verdict.
                     maxLength: 512
+                    type: string
+                  minimumAgeTime:
+                    description: |-
+                      minimumAgeTime is the time when the candidate reaches the policy's fixes.rules.minimumAgeHours. Candor removes this field at that
+                      time. Until then, it proposes the candidate only if that removes an exploited vulnerability.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   missingPlatforms:
                     description: |-
@@ -1642,6 +1747,12 @@ spec:
                     required:
                     - total
                     type: object
+                  removedHashes:
+                    description: |-
+                      removedHashes identifies all vulnerabilities that a Better or TradeOff candidate removes from spec.image. The format is internal to
+                      Candor.
+                    maxLength: 65536
+                    type: string
                   removesAllFixable:
                     description: removesAllFixable is true if the verdict is Better
                       or TradeOff, and none of the remaining vulnerabilities has a
@@ -1735,10 +1846,33 @@ spec:
                     type: string
                   caveat:
                     description: |-
-                      caveat is Rejected, Superseded, Outdated, Conflicting or Withdrawn. It is set if Candor cannot close, correct or yet replace the open
-                      pull request.
+                      caveat is Rejected, Superseded, Outdated, Conflicting, Withdrawn or ChecksFailed. It is set if the open pull request should not be
+                      merged as it is, and Candor cannot close, correct or yet replace it.
                     maxLength: 64
                     type: string
+                  checks:
+                    description: checks is the result of the Git server's checks for
+                      the open pull request.
+                    properties:
+                      commit:
+                        description: commit is the commit that the checks are for.
+                        maxLength: 64
+                        minLength: 1
+                        type: string
+                      failed:
+                        description: failed names the checks that have failed, separated
+                          by commas.
+                        maxLength: 256
+                        type: string
+                      watchEndTime:
+                        description: watchEndTime is the time until which Candor reads
+                          the checks even if nothing else has changed.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                    required:
+                    - commit
+                    type: object
                   commentedCaveat:
                     description: commentedCaveat is the caveat that Candor last reported
                       in a comment.
@@ -1751,8 +1885,8 @@ spec:
                     type: string
                   declinedTags:
                     description: |-
-                      declinedTags lists the tags whose pull requests a user closed or reverted. Candor does not propose these tags again. If a pull
-                      request changed only the digest, the list has that digest instead of the tag.
+                      declinedTags lists the tags whose pull requests a user closed or reverted, including those from other tools. Candor does not propose
+                      these tags again. If a pull request changed only the digest, the list has that digest instead of the tag.
                     items:
                       maxLength: 128
                       type: string
@@ -1816,6 +1950,78 @@ spec:
                       to Candor.
                     maxLength: 64
                     type: string
+                  others:
+                    description: |-
+                      others lists the open pull requests from users and other tools that name a newer version of the image or its chart. If one of them
+                      is the fix, the other fields describe that pull request, and external is true.
+                    items:
+                      description: OtherPullRequest is an open pull request from a
+                        user or another tool, whose text names a newer version of
+                        the image or its chart.
+                      properties:
+                        commentHash:
+                          description: commentHash identifies Candor's latest comment.
+                            The format is internal to Candor.
+                          maxLength: 64
+                          type: string
+                        commentedVersion:
+                          description: commentedVersion is the version and the digest
+                            that Candor's latest comment gives a verdict for.
+                          maxLength: 289
+                          type: string
+                        contentHash:
+                          description: contentHash lets Candor detect that the pull
+                            request has changed. The format is internal to Candor.
+                          maxLength: 64
+                          type: string
+                        digest:
+                          description: digest is the digest that the pull request
+                            pins, if it pins one.
+                          maxLength: 160
+                          type: string
+                        firstSeenTime:
+                          description: firstSeenTime is the time when Candor first
+                            saw this version and digest in the pull request.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        harmful:
+                          description: |-
+                            harmful is true if the latest verdict on the version speaks against a merge. The pull request is then no fix for any other image
+                            that it updates.
+                          type: boolean
+                        number:
+                          description: number is the number of the pull request.
+                          format: int64
+                          minimum: 1
+                          type: integer
+                        placeHash:
+                          description: |-
+                            placeHash identifies the value in Git that the pull request changes. This field is unset until Candor has found the version in the
+                            pull request's files. The format is internal to Candor.
+                          maxLength: 64
+                          type: string
+                        scanHash:
+                          description: scanHash lets Candor detect that the version
+                            has another verdict. The format is internal to Candor.
+                          maxLength: 64
+                          type: string
+                        url:
+                          description: url is the address of the pull request.
+                          maxLength: 2048
+                          type: string
+                        version:
+                          description: |-
+                            version is the tag or the chart version that the pull request sets, which becomes a candidate. This field is unset if Candor has
+                            found that the pull request sets no such version for these workloads, for example because it is for another environment.
+                          maxLength: 128
+                          type: string
+                      required:
+                      - number
+                      type: object
+                    maxItems: 10
+                    type: array
+                    x-kubernetes-list-type: atomic
                   placeHash:
                     description: placeHash identifies the value that the pull request
                       changes. The format is internal to Candor.
@@ -1947,6 +2153,11 @@ spec:
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
+                  partialList:
+                    description: partialList is true if the registry does not list
+                      the running tag, or lists no other tag, as a pull-through cache
+                      does.
+                    type: boolean
                   releaseHash:
                     description: releaseHash lets Candor detect that the spec of a
                       chart's release or source has changed. The format is internal
@@ -2066,9 +2277,15 @@ spec:
                 format: date-time
                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                 type: string
+              searchedScope:
+                description: |-
+                  searchedScope is the widest scope in which a search has succeeded: Patch or Minor. A digest that a later search in this scope finds is
+                  new, whatever its build date.
+                maxLength: 16
+                type: string
               state:
                 description: state is Scanning, Proposed, TradeOff, PullRequestOpen,
-                  NoBetterImage, NoCandidates, Ignored, Unknown or Obsolete.
+                  TooNew, NoBetterImage, NoCandidates, Ignored, Unknown or Obsolete.
                 maxLength: 64
                 type: string
               tradeOff:
@@ -2272,6 +2489,24 @@ spec:
                       to Candor.
                     maxLength: 64
                     type: string
+                  buildDates:
+                    description: buildDates is set once Candor has read the images
+                      from the registry, which it does before a scan.
+                    properties:
+                      candidateTime:
+                        description: candidateTime is the build date of the candidate.
+                          This field is unset if the image has no credible date.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                      runningTime:
+                        description: runningTime is the build date of the running
+                          image. This field is unset if the image has no credible
+                          date.
+                        format: date-time
+                        pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                        type: string
+                    type: object
                   chart:
                     description: |-
                       chart is set if a Helm chart sets the image. tag and digest then describe the image that this version of the chart sets, and the
@@ -2449,9 +2684,23 @@ spec:
                     maxLength: 160
                     minLength: 1
                     type: string
+                  firstSeenTime:
+                    description: firstSeenTime is the time when Candor first saw the
+                      digest. This field is unset if the digest was there at the first
+                      search.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                    type: string
                   message:
                     description: message explains the verdict.
                     maxLength: 512
+                    type: string
+                  minimumAgeTime:
+                    description: |-
+                      minimumAgeTime is the time when the candidate reaches the policy's fixes.rules.minimumAgeHours. Candor removes this field at that
+                      time. Until then, it proposes the candidate only if that removes an exploited vulnerability.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   missingPlatforms:
                     description: |-
@@ -2657,6 +2906,12 @@ spec:
                     required:
                     - total
                     type: object
+                  removedHashes:
+                    description: |-
+                      removedHashes identifies all vulnerabilities that a Better or TradeOff candidate removes from spec.image. The format is internal to
+                      Candor.
+                    maxLength: 65536
+                    type: string
                   removesAllFixable:
                     description: removesAllFixable is true if the verdict is Better
                       or TradeOff, and none of the remaining vulnerabilities has a

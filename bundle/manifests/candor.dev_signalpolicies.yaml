@@ -260,7 +260,8 @@ spec:
                     type: object
                   rules:
                     description: rules lists the images and charts that Candor ignores,
-                      and the conventions that its pull requests follow.
+                      the minimum age of new images, and the conventions for pull
+                      requests.
                     properties:
                       branchPrefix:
                         description: |-
@@ -302,6 +303,14 @@ spec:
                         maxItems: 16
                         type: array
                         x-kubernetes-list-type: atomic
+                      minimumAgeHours:
+                        description: |-
+                          minimumAgeHours is the age that an image must have before Candor proposes it, unless it removes an exploited vulnerability. The age
+                          counts from when Candor first saw the digest, or from the build date if the digest was there at the first search. Defaults to 0.
+                        format: int32
+                        maximum: 2160
+                        minimum: 0
+                        type: integer
                       signOff:
                         description: |-
                           signOff is the identity in the Signed-off-by line of new commits, such as "Candor <candor@example.com>". It is also their author,
@@ -493,8 +502,9 @@ spec:
                         required if type is Email.
                       properties:
                         from:
-                          description: from is the address of the sender, such as
-                            candor@example.com.
+                          description: |-
+                            from is the address of the sender, without a name: write candor@example.com, not "Candor <candor@example.com>". Mails show the
+                            name Candor. The address's domain is also the name in the EHLO command.
                           maxLength: 254
                           minLength: 3
                           pattern: ^[-\w#$&'*+/=?^{|}~]+(\.[-\w#$&'*+/=?^{|}~]+)*@[A-Za-z0-9]+((\.|-+)[A-Za-z0-9]+)*$
@@ -508,8 +518,8 @@ spec:
                           - Disabled
                           type: string
                         to:
-                          description: to lists the addresses of the recipients, without
-                            display names.
+                          description: to lists the recipients. Write one address
+                            in each item, without a name.
                           items:
                             description: EmailAddress is an address without a display
                               name, such as team@example.com.
@@ -528,7 +538,8 @@ spec:
                     events:
                       description: |-
                         events lists the types of events to send. If empty, all events except EntriesFixed and Suppressed are sent. The chat and Email
-                        sinks of a ClusterSignalPolicy then also receive Suppressed.
+                        sinks of a ClusterSignalPolicy then also receive Suppressed. If a chat or Email sink lists Digest, its digest names the changes to
+                        Findings that the other listed events do not cover.
                       items:
                         description: EventType is a type of event that Candor sends
                           notifications about.
@@ -1014,6 +1025,34 @@ spec:
                 maximum: 2147483647
                 minimum: 0
                 type: integer
+              reports:
+                description: reports has the state of each selected provider that
+                  reads reports. A change can take two hours to appear.
+                items:
+                  description: ProviderReports describes one provider's reports in
+                    the namespaces of a policy.
+                  properties:
+                    provider:
+                      description: provider is a value from spec.providers.
+                      maxLength: 63
+                      minLength: 1
+                      type: string
+                    state:
+                      description: |-
+                        state is None if there is no report. It is Outdated or PartlyOutdated if all or some scans have expired or are older than 7 days,
+                        BelowMinSeverity if spec.minSeverity excludes all results, and otherwise Current.
+                      maxLength: 32
+                      minLength: 1
+                      type: string
+                  required:
+                  - provider
+                  - state
+                  type: object
+                maxItems: 32
+                type: array
+                x-kubernetes-list-map-keys:
+                - provider
+                x-kubernetes-list-type: map
               sinks:
                 description: sinks contains the state of each notification sink.
                 items:
@@ -1227,6 +1266,13 @@ spec:
                             minLength: 3
                             pattern: ^[-\w#$&'*+/=?^{|}~]+(\.[-\w#$&'*+/=?^{|}~]+)*@[A-Za-z0-9]+((\.|-+)[A-Za-z0-9]+)*$
                             type: string
+                          cause:
+                            description: |-
+                              cause is what the server objects to: Client, Greeting, Sender, Unverified, Login, Policy, Greylisting, Recipient, Mailbox, Size or
+                              Content. It is unset if the reply does not show a cause.
+                            maxLength: 64
+                            minLength: 1
+                            type: string
                           code:
                             description: code is the SMTP reply code. A code below
                               500 is a temporary failure.
@@ -1234,6 +1280,13 @@ spec:
                             maximum: 999
                             minimum: 100
                             type: integer
+                          enhancedCode:
+                            description: enhancedCode is the enhanced status code
+                              in the server's reply, such as 5.1.1, if the reply has
+                              one.
+                            maxLength: 16
+                            minLength: 1
+                            type: string
                         required:
                         - address
                         - code

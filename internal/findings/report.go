@@ -168,18 +168,6 @@ type Report struct {
 	ScanGap ScanGap `json:",omitzero"`
 }
 
-// ScanGap is the part of an image that a scanner reports not to have checked.
-type ScanGap uint8
-
-// Values of ScanGap.
-const (
-	NoScanGap ScanGap = iota
-	// WholeImage means that the scanner has no scan of the image.
-	WholeImage
-	// SomePackages means that the scanner has no data for the operating system or for a language.
-	SomePackages
-)
-
 // Expiry returns the end of the report's Lifetime, or the zero time. A report that exists after that time shows a stopped scanner.
 func (r Report) Expiry() time.Time {
 	if r.Lifetime == 0 || r.Updated.IsZero() {

@@ -1020,8 +1020,9 @@ spec:
           needs newer CRDs or only a restart.
         displayName: Advice
         path: advice
-      - description: candidates lists the images that Candor compares with the running
-          image.
+      - description: |-
+          candidates lists the images that Candor compares with the running image. A version that another pull request sets is listed even if
+          it is outside the policy's scope, but is not proposed then.
         displayName: Candidates
         path: candidates
       - description: |-
@@ -1045,8 +1046,8 @@ spec:
       - description: pullRequest is the state of the change in Git.
         displayName: Pull request
         path: pullRequest
-      - description: state is Scanning, Proposed, TradeOff, PullRequestOpen, NoBetterImage,
-          NoCandidates, Ignored, Unknown or Obsolete.
+      - description: state is Scanning, Proposed, TradeOff, PullRequestOpen, TooNew,
+          NoBetterImage, NoCandidates, Ignored, Unknown or Obsolete.
         displayName: State
         path: state
       - description: |-
