@@ -51,6 +51,14 @@ var _ = It("keeps the proposals and pull requests of version 0.4.0 without a sca
 		}
 		return notified
 	}).Should(HaveLen(2), "the release and the tag")
+	By("letting Candor make any revision of a description that is still due")
+	checkGitAgain := func() {
+		t.waitForSearch(ctx)
+		for _, image := range images {
+			t.waitUntil(ctx, image, time.Second, And(isSettled, HaveField("Status.PullRequest.NextCheckTime.Time", BeTemporally(">", clock.Now()))))
+		}
+	}
+	checkGitAgain()
 	running.Stop()
 	running = nil
 	stored := map[candorv1alpha1.Artifact]candorv1alpha1.ImageUpdateStatus{}
@@ -75,10 +83,7 @@ var _ = It("keeps the proposals and pull requests of version 0.4.0 without a sca
 	Expect(cost()).To(Equal(before))
 
 	By("searching and checking Git again")
-	t.waitForSearch(ctx)
-	for _, image := range images {
-		t.waitUntil(ctx, image, time.Second, And(isSettled, HaveField("Status.PullRequest.NextCheckTime.Time", BeTemporally(">", clock.Now()))))
-	}
+	checkGitAgain()
 	Expect(cost()[:3]).To(Equal(before[:3]))
 	Expect(t.git.PullRequests()).To(HaveExactElements(HaveField("State", "open"), HaveField("State", "open")))
 })
