@@ -162,7 +162,6 @@ start_cluster_for_guide() {
 
 start_cluster_for_argocd() {
   start_cluster
-  install_trivy_operator
   cluster argocd
 }
 

@@ -4,9 +4,9 @@
 #
 #   hack/e2e-kind.sh [e2e]               installs OLM, builds the images and runs "make e2e"
 #   hack/e2e-kind.sh olm|upgrade         the same for "make e2e-olm" or "make e2e-upgrade"
-#   hack/e2e-kind.sh trivy|scan          installs Trivy Operator, Flux and Gitea instead of OLM
+#   hack/e2e-kind.sh trivy|scan          installs Trivy Operator, Flux and Gitea instead of OLM, and for trivy also Argo CD
 #   hack/e2e-kind.sh guide               installs all of them
-#   hack/e2e-kind.sh argocd              installs Trivy Operator, Argo CD and Gitea
+#   hack/e2e-kind.sh argocd              installs only Argo CD and Gitea
 #   hack/e2e-kind.sh catalog NAME DIR    creates the CatalogSource NAME for the file-based catalog DIR; used by the tests
 #   hack/e2e-kind.sh rescan NAMESPACE    makes Trivy Operator scan NAMESPACE again; used by the tests
 set -euo pipefail
@@ -151,12 +151,17 @@ for image in "$E2E_IMG" "$E2E_SCORECARD_IMG" "$E2E_FLEET_IMG"; do
 done
 
 # The OLM tests require that Trivy Operator's CRDs are absent, so the two sets of tests cannot share a cluster.
-if [[ $stage =~ trivy|scan|guide|argocd ]]; then
+if [[ $stage =~ trivy|scan|guide ]]; then
   install_trivy_operator
-  if [ "$stage" = argocd ]; then install_argocd; else install_flux; fi
+  install_flux
   hack/install-gitea.sh
   prepare_scan_tests
   kubectl --namespace trivy-system rollout status deployment/trivy-operator --timeout=5m
+fi
+if [[ $stage =~ trivy|argocd ]]; then install_argocd; fi
+if [ "$stage" = argocd ]; then
+  hack/install-gitea.sh
+  prepare_scan_tests
 fi
 if [[ $stage =~ e2e|upgrade ]]; then
   export E2E_RELEASED_IMG=$images/candor:released

@@ -7,14 +7,25 @@ package e2e
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
+	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
+	"github.com/candor-dev/candor/internal/imagename"
+	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/gitea"
 	"github.com/candor-dev/candor/test/needs"
 )
@@ -39,6 +50,7 @@ spec:
   destination: {server: "https://kubernetes.default.svc", namespace: %[1]s}
 `
 
+// Argo CD, Gitea, the registry and the Pods are real. The spec writes the reports, so that it needs no Trivy Operator.
 var _ = Describe("An Argo CD Application with manual sync", Label("argocd"), func() {
 	AfterEach(func(ctx SpecContext) {
 		if CurrentSpecReport().Failed() {
@@ -50,7 +62,6 @@ var _ = Describe("An Argo CD Application with manual sync", Label("argocd"), fun
 
 	It("gets a pull request, asks for the sync after the merge, and has its Finding resolved by that sync", func(ctx SpecContext) {
 		needs.Variables(GinkgoTB(), "E2E_PUSH", "E2E_EXPOSE", "E2E_ARGOCD")
-		publishAdvisories(ctx, opensslAdvisory)
 		vulnerable := pushImage(ctx, "cart:1.0.0", "openssl=3.5.3-r0")
 		fixed := pushImage(ctx, "cart:1.0.1", "openssl=3.5.4-r0")
 		server := gitea.Start(GinkgoTB(), "127.0.0.1:0")
@@ -67,6 +78,7 @@ var _ = Describe("An Argo CD Application with manual sync", Label("argocd"), fun
 			kubectl(ctx, "-n", "argocd", "delete", "applications.argoproj.io,appprojects,secrets", namespace)
 		})
 		syncApplication(ctx, namespace)
+		playScanner(namespace, vulnerable)
 		enablePullRequests(ctx, gitHost, server.Token, namespace)
 
 		By("waiting for the pull request, which names the sync")
@@ -106,4 +118,45 @@ func syncApplication(ctx context.Context, name string) {
 	operation := fmt.Sprintf(`{"operation": {"sync": {"revision": %q}}}`, read(".status.sync.revision"))
 	kubectl(ctx, "-n", "argocd", "patch", application, "--type=merge", "--patch", operation)
 	Eventually(read).WithArguments(".status.sync.status").Should(Equal("Synced"))
+}
+
+// playScanner writes reports for the namespace's ReplicaSets and for Candor's scan Jobs until the spec ends. Only the given image has a
+// vulnerability.
+func playScanner(namespace, vulnerable string) {
+	_, _, vulnerableDigest := imagename.Split(vulnerable)
+	scan := func(ctx context.Context, kind schema.GroupVersionKind, owner client.Object, container corev1.Container) error {
+		name, tag, digest := imagename.Split(container.Image)
+		registry, repository := imagename.CutRegistry(name)
+		entries := []any{}
+		if digest == vulnerableDigest {
+			entries = append(entries, builder.Vulnerability("CVE-2098-1001", "openssl", "CRITICAL"))
+		}
+		report := builder.VulnerabilityReport(owner.GetNamespace(), kind.Kind, owner.GetName(), container.Name, entries)
+		fields := report.Object["report"].(map[string]any)
+		fields["registry"] = map[string]any{"server": registry}
+		fields["os"] = map[string]any{"family": "alpine"}
+		fields["artifact"] = map[string]any{"repository": repository, "tag": tag, "digest": digest}
+		report.SetOwnerReferences([]metav1.OwnerReference{*metav1.NewControllerRef(owner, kind)})
+		if replicas, isReplicaSet := owner.(*appsv1.ReplicaSet); isReplicaSet && *replicas.Spec.Replicas == 0 {
+			return client.IgnoreNotFound(cluster.Delete(ctx, report))
+		}
+		return client.IgnoreAlreadyExists(cluster.Create(ctx, report))
+	}
+	scanAll := func(ctx context.Context) {
+		var replicaSets appsv1.ReplicaSetList
+		var jobs batchv1.JobList
+		errs := []error{cluster.List(ctx, &replicaSets, client.InNamespace(namespace)), cluster.List(ctx, &jobs, client.InNamespace(system))}
+		for _, r := range replicaSets.Items {
+			errs = append(errs, scan(ctx, appsv1.SchemeGroupVersion.WithKind("ReplicaSet"), &r, r.Spec.Template.Spec.Containers[0]))
+		}
+		for _, j := range jobs.Items {
+			errs = append(errs, scan(ctx, batchv1.SchemeGroupVersion.WithKind("Job"), &j, j.Spec.Template.Spec.Containers[0]))
+		}
+		if err := errors.Join(errs...); err != nil && ctx.Err() == nil {
+			GinkgoWriter.Println("The scanner will retry:", err)
+		}
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	DeferCleanup(cancel)
+	go wait.UntilWithContext(ctx, scanAll, time.Second)
 }

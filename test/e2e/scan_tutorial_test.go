@@ -85,7 +85,7 @@ var _ = Describe("The tutorial", func() {
 		page.follow(ctx, "9. Clean up", slack)
 	},
 		Entry("with Flux", Label("trivy"), "Flux", "E2E_FLUX"),
-		Entry("with Argo CD", Label("argocd"), argoCD, "E2E_ARGOCD"),
+		Entry("with Argo CD", Label("trivy"), argoCD, "E2E_ARGOCD"),
 	)
 })
 
