@@ -18,6 +18,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/test/fakes/smtpserver"
 	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/mailpit"
 	"github.com/candor-dev/candor/test/match"
@@ -54,27 +55,27 @@ func (n *notificationTest) useLogin(url, username, password string) {
 
 func TestMailIsRetriedAfterAFailureInAnyStep(t *testing.T) {
 	for _, command := range []string{"", "MAIL FROM:<candor@example.com>", "RCPT TO:<" + dev + ">", "DATA", "."} {
-		for _, reply := range []string{"451 internal", "550 internal", stall, hangUp, flood} {
+		for _, reply := range []string{"451 internal", "550 internal", smtpserver.Stall, smtpserver.HangUp, smtpserver.Flood} {
 			t.Run(command+" "+reply, func(t *testing.T) {
-				relay := startRelay(t)
-				n := newEmailTest(t, relay.url)
+				relay := smtpserver.Start(t)
+				n := newEmailTest(t, relay.URL)
 				n.updateSink(func(s *candorv1alpha1.Sink) { s.Email.To = s.Email.To[:1] })
 				n.reconcileAfter(0)
 				n.createFinding("new")
-				relay.reply(command, reply)
+				relay.Reply(command, reply)
 				n.Sinks.Timeout = time.Hour
-				if reply == stall {
+				if reply == smtpserver.Stall {
 					n.Sinks.Timeout = 20 * time.Millisecond
 				}
 				wait := n.reconcileAfter(time.Minute)
 				n.Expect(n.notifyingCondition()).To(And(HavePrefix("DeliveryFailed"), Not(ContainSubstring("internal"))))
 
-				relay.reply(command, "")
+				relay.Reply(command, "")
 				n.Sinks.Timeout = time.Hour
 				n.restart()
 				n.reconcileAfter(wait)
 				n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering"))
-				ids := relay.idsOf(dev)
+				ids := relay.IDsOf(dev)
 				n.Expect(ids[1:]).To(HaveEach(And(Equal(ids[len(ids)-1]), Not(Equal(ids[0])))), "a resent mail keeps its own ID")
 			})
 		}
@@ -82,15 +83,15 @@ func TestMailIsRetriedAfterAFailureInAnyStep(t *testing.T) {
 }
 
 func TestAcceptedMailIsNotRepeatedIfTheServerHangsUp(t *testing.T) {
-	relay := startRelay(t)
-	relay.reply("QUIT", hangUp)
-	n := newEmailTest(t, relay.url)
+	relay := smtpserver.Start(t)
+	relay.Reply("QUIT", smtpserver.HangUp)
+	n := newEmailTest(t, relay.URL)
 	for range 3 {
 		n.reconcileAfter(time.Hour)
 		n.restart()
 	}
-	n.Expect(relay.idsOf(dev)).To(HaveExactElements(MatchRegexp(`^<[0-9a-f]{32}@example\.com>$`)))
-	n.Expect(relay.countConnections()).To(Equal(1))
+	n.Expect(relay.IDsOf(dev)).To(HaveExactElements(MatchRegexp(`^<[0-9a-f]{32}@example\.com>$`)))
+	n.Expect(relay.CountConnections()).To(Equal(1))
 }
 
 func TestRefusedRecipientIsNamedUntilItIsRemoved(t *testing.T) {
@@ -111,16 +112,16 @@ func TestRefusedRecipientIsNamedUntilItIsRemoved(t *testing.T) {
 }
 
 // deferMails sends mails that the server defers for dev. Afterwards, the server accepts dev again.
-func deferMails(t *testing.T, mails int) (*notificationTest, *scriptedRelay) {
-	relay := startRelay(t)
-	relay.reply("RCPT TO:<"+dev+">", "452 mailbox full")
-	n := newEmailTest(t, relay.url)
+func deferMails(t *testing.T, mails int) (*notificationTest, *smtpserver.Server) {
+	relay := smtpserver.Start(t)
+	relay.Reply("RCPT TO:<"+dev+">", "452 mailbox full")
+	n := newEmailTest(t, relay.URL)
 	for i := range mails {
 		n.createFinding(fmt.Sprint("new-", i))
 		n.reconcileAfter(10 * time.Minute)
-		n.Expect(relay.idsOf(ops)).To(HaveLen(i + 1))
+		n.Expect(relay.IDsOf(ops)).To(HaveLen(i + 1))
 	}
-	relay.reply("RCPT TO:<"+dev+">", "")
+	relay.Reply("RCPT TO:<"+dev+">", "")
 	return n, relay
 }
 
@@ -128,10 +129,10 @@ func TestDeferredRecipientCatchesUpInOrderWithoutDelayingTheOthers(t *testing.T)
 	n, relay := deferMails(t, 3)
 	n.createFinding("before-the-retry")
 	n.Expect(n.reconcileAfter(time.Minute)).To(BeNumerically("<", maxShortRetryDelay))
-	n.Expect(relay.idsOf(ops)).To(HaveLen(4))
+	n.Expect(relay.IDsOf(ops)).To(HaveLen(4))
 	n.Expect(n.notifyingCondition()).To(match.Substrings("DeliveryFailed", dev, "452"))
 	n.reconcileAfter(maxShortRetryDelay)
-	n.Expect(relay.idsOf(dev)).To(And(HaveLen(4), Equal(relay.idsOf(ops))))
+	n.Expect(relay.IDsOf(dev)).To(And(HaveLen(4), Equal(relay.IDsOf(ops))))
 	n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering"))
 }
 
@@ -140,7 +141,7 @@ func TestDeferredMailsOutlastRestarts(t *testing.T) {
 	for range 3 {
 		n.restart()
 		n.reconcileAfter(maxShortRetryDelay)
-		n.Expect(relay.idsOf(dev)).To(And(HaveLen(3), Equal(relay.idsOf(ops))))
+		n.Expect(relay.IDsOf(dev)).To(And(HaveLen(3), Equal(relay.IDsOf(ops))))
 	}
 	n.Expect(n.policy().Status.Sinks[0].DeferredMails).To(BeEmpty())
 }
@@ -148,46 +149,46 @@ func TestDeferredMailsOutlastRestarts(t *testing.T) {
 func TestADeferredMailOutlastsAFailedWriteOfTheStatus(t *testing.T) {
 	for _, restarts := range []bool{false, true} {
 		n, relay := deferMails(t, 1)
-		relay.reply("RCPT TO:<"+dev+">", "452 mailbox full")
+		relay.Reply("RCPT TO:<"+dev+">", "452 mailbox full")
 		n.createFinding("unstored")
 		n.isPolicyReadOnly = true
 		for range 3 {
 			n.reconcileAfter(time.Minute)
 		}
-		sent := relay.idsOf(ops)
+		sent := relay.IDsOf(ops)
 		n.isPolicyReadOnly = false
-		relay.reply("RCPT TO:<"+dev+">", "")
+		relay.Reply("RCPT TO:<"+dev+">", "")
 		if restarts {
 			n.restart()
 		}
 		n.reconcileAfter(maxShortRetryDelay)
-		n.Expect(relay.idsOf(dev)).To(And(HaveLen(2), Equal(sent)))
+		n.Expect(relay.IDsOf(dev)).To(And(HaveLen(2), Equal(sent)))
 	}
 }
 
 func TestAFailedRetryOfDeferredMailsWritesNothing(t *testing.T) {
 	n, relay := deferMails(t, 3)
-	relay.reply("RCPT TO:<"+dev+">", "452 mailbox full")
-	version, connections := n.policy().ResourceVersion, relay.countConnections()
+	relay.Reply("RCPT TO:<"+dev+">", "452 mailbox full")
+	version, connections := n.policy().ResourceVersion, relay.CountConnections()
 	n.reconcileAfter(maxShortRetryDelay)
 	n.reconcileAfter(time.Minute)
 	n.Expect(n.policy().ResourceVersion).To(Equal(version))
-	n.Expect(relay.countConnections()).To(Equal(connections + 1))
+	n.Expect(relay.CountConnections()).To(Equal(connections + 1))
 }
 
 func TestDeferredMailsLeaveWithTheirRecipient(t *testing.T) {
 	n, relay := deferMails(t, 2)
 	n.updateSink(func(s *candorv1alpha1.Sink) { s.Email.To = s.Email.To[1:] })
 	n.reconcileAfter(maxShortRetryDelay)
-	n.Expect(relay.idsOf(dev)).To(BeEmpty())
+	n.Expect(relay.IDsOf(dev)).To(BeEmpty())
 	n.Expect(n.policy().Status.Sinks[0].DeferredMails).To(BeEmpty())
 }
 
 func TestANoticeReplacesTheOldestDeferredMails(t *testing.T) {
 	n, relay := deferMails(t, maxDeferredMails+2)
 	n.reconcileAfter(maxShortRetryDelay)
-	n.Expect(relay.countLossNotices()).To(Equal(1))
-	n.Expect(relay.idsOf(dev)[1:]).To(Equal(relay.idsOf(ops)[3:]))
+	n.Expect(countLossNotices(relay)).To(Equal(1))
+	n.Expect(relay.IDsOf(dev)[1:]).To(Equal(relay.IDsOf(ops)[3:]))
 	n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering"))
 }
 
@@ -198,7 +199,7 @@ func TestANoticeReplacesTheMailsThatAnEarlierVersionDidNotStore(t *testing.T) {
 	n.Expect(n.Client.Status().Update(n.Context(), p)).To(Succeed())
 	n.restart()
 	n.reconcileAfter(0)
-	n.Expect(relay.countLossNotices()).To(Equal(1))
+	n.Expect(countLossNotices(relay)).To(Equal(1))
 	n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering"))
 }
 
@@ -216,20 +217,20 @@ func TestSinksShareTheRoomForDeferredMails(t *testing.T) {
 
 func TestRejectedMailDoesNotBlockADeferredRecipient(t *testing.T) {
 	n, relay := deferMails(t, 2)
-	relay.reply(".", "554 spam")
+	relay.Reply(".", "554 spam")
 	n.reconcileAfter(maxShortRetryDelay)
 	n.Expect(n.notifyingCondition()).To(match.Substrings("DeliveryFailed", dev))
 	n.Expect(n.policy().Status.Sinks[0].DeferredMails[0].Content).NotTo(BeEmpty(), "the server has rejected the notice too")
-	relay.reply(".", "")
-	relay.reply(relay.idsOf(ops)[0], "554 spam")
-	rejected := relay.countLossNotices()
+	relay.Reply(".", "")
+	relay.Reply(relay.IDsOf(ops)[0], "554 spam")
+	rejected := countLossNotices(relay)
 	n.reconcileAfter(maxShortRetryDelay)
-	n.Expect(relay.countLossNotices()).To(Equal(rejected + 1))
-	n.Expect(relay.idsOf(dev)).To(ContainElement(relay.idsOf(ops)[1]))
+	n.Expect(countLossNotices(relay)).To(Equal(rejected + 1))
+	n.Expect(relay.IDsOf(dev)).To(ContainElement(relay.IDsOf(ops)[1]))
 }
 
 func TestMisconfiguredEmailSinkDoesNotConnect(t *testing.T) {
-	relay := startRelay(t)
+	relay := smtpserver.Start(t)
 	sink := func(change func(*candorv1alpha1.Sink)) func(*notificationTest) {
 		return func(n *notificationTest) { n.updateSink(change) }
 	}
@@ -244,29 +245,29 @@ func TestMisconfiguredEmailSinkDoesNotConnect(t *testing.T) {
 		"another scheme":         prefix("https://"),
 		"a password in the spec": prefix("smtp://user:password@"),
 		"smtps without TLS":      prefix("smtps://"),
-		"a password without TLS": func(n *notificationTest) { n.useLogin(relay.url, "user", "password") },
-		"no password":            func(n *notificationTest) { n.useLogin(relay.url, "user", "") },
+		"a password without TLS": func(n *notificationTest) { n.useLogin(relay.URL, "user", "password") },
+		"no password":            func(n *notificationTest) { n.useLogin(relay.URL, "user", "") },
 		"no URL":                 func(n *notificationTest) { n.useLogin("", "user", "password") },
 		"a blocked network":      func(n *notificationTest) { n.Sinks.Guard = &netguard.Guard{} },
 	} {
 		t.Run(name, func(t *testing.T) {
-			n := newEmailTest(t, relay.url)
+			n := newEmailTest(t, relay.URL)
 			change(n)
 			n.reconcileAfter(0)
 			n.Expect(n.notifyingCondition()).To(And(HavePrefix("SinkMisconfigured"), golden.Message(t)))
-			n.Expect(relay.countConnections()).To(BeZero())
+			n.Expect(relay.CountConnections()).To(BeZero())
 		})
 	}
 }
 
 func TestGuardChecksTheConnectionToAMailServer(t *testing.T) {
-	relay := startRelay(t)
-	n := newEmailTest(t, relay.url)
+	relay := smtpserver.Start(t)
+	n := newEmailTest(t, relay.URL)
 	to, err := n.Sinks.Resolve(t.Context(), "team-a", n.policy().Spec.Sinks[0])
 	n.Expect(err).NotTo(HaveOccurred())
 	n.Sinks.Guard = &netguard.Guard{}
 	n.Expect(n.Sinks.sendMail(t.Context(), to, nil, dev)).Error().To(MatchError(ContainSubstring("blocked")))
-	n.Expect(relay.countConnections()).To(BeZero())
+	n.Expect(relay.CountConnections()).To(BeZero())
 }
 
 func TestFailuresOfTLSAndOfTheLoginNameTheRemedy(t *testing.T) {

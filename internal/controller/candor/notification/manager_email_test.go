@@ -19,10 +19,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/notification"
 	"github.com/candor-dev/candor/internal/health"
 	"github.com/candor-dev/candor/internal/plugin"
 	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/fakes/smtpserver"
 	. "github.com/candor-dev/candor/test/findingsuite"
 	"github.com/candor-dev/candor/test/mailpit"
 	"github.com/candor-dev/candor/test/match"
@@ -79,20 +79,20 @@ var _ = Describe("Email sinks", func() {
 
 	It("keep a deferred mail across a restart", func(ctx SpecContext) {
 		const dev, ops = "dev@example.com", "ops@example.com"
-		url, reply, idsOf := notification.StartRelay(GinkgoTB())
-		reply("RCPT TO:<"+dev+">", "452 mailbox full")
+		relay := smtpserver.Start(GinkgoTB())
+		relay.Reply("RCPT TO:<"+dev+">", "452 mailbox full")
 		t, sink := NewTeam(ctx), emailSink("mail", dev, ops)
-		sink.URL, sink.URLSecretRef, sink.Email.TLS = url, nil, candorv1alpha1.EmailTLSDisabled
+		sink.URL, sink.URLSecretRef, sink.Email.TLS = relay.URL, nil, candorv1alpha1.EmailTLSDisabled
 		policy := builder.Policy(t.Name, "default", []string{"trivy"}, WithoutExplanations)
 		policy.Spec.Sinks = []candorv1alpha1.Sink{sink}
 		t.Apply(ctx, policy)
-		Eventually(idsOf).WithArguments(ops).Should(HaveLen(1))
+		Eventually(relay.IDsOf).WithArguments(ops).Should(HaveLen(1))
 		t.Scan(ctx, "web", builder.Vulnerabilities(1, "HIGH")) // makes another controller write the status
 		Settle(ctx)
 		Manager.Stop()
-		reply("RCPT TO:<"+dev+">", "")
+		relay.Reply("RCPT TO:<"+dev+">", "")
 		StartManager(ctx)
-		Eventually(idsOf).WithArguments(dev).Should(ContainElement(idsOf(ops)[0]))
+		Eventually(relay.IDsOf).WithArguments(dev).Should(ContainElement(relay.IDsOf(ops)[0]))
 	})
 
 	It("receive the greeting, the plan, a new vulnerability and a digest over each connection", func(ctx SpecContext) {

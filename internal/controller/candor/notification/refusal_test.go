@@ -17,6 +17,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/fakes/smtpserver"
 	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/match"
 )
@@ -26,7 +27,7 @@ const (
 	// These replies, and those marked "Postfix" below, are from Postfix 3.7.11.
 	relayDenied     = "454 4.7.1 <dev@example.com>: Relay access denied"
 	senderRejected  = "554 5.7.1 <candor@example.com>: Sender address rejected: Access denied"
-	contentRejected = "550 5.7.1 message content rejected"
+	contentRejected = smtpserver.ContentRejected
 )
 
 func TestARefusalNamesItsCauseAndNoTextOfTheServer(t *testing.T) {
@@ -58,9 +59,9 @@ func TestARefusalNamesItsCauseAndNoTextOfTheServer(t *testing.T) {
 		"a phrase in an address":        {rcptDev, "550 5.1.1 <greylist@example.com> internal", "Correct email.to"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			relay := startRelay(t)
-			relay.reply(test.command, test.reply)
-			n := newEmailTest(t, relay.url)
+			relay := smtpserver.Start(t)
+			relay.Reply(test.command, test.reply)
+			n := newEmailTest(t, relay.URL)
 			n.updateSink(func(s *candorv1alpha1.Sink) { s.Email.To = s.Email.To[:1] })
 			n.reconcileAfter(0)
 			n.Expect(n.notifyingCondition()).To(And(ContainSubstring(test.remedy), Not(MatchRegexp("internal|rejected|denied")), golden.Message(t)))
@@ -69,10 +70,10 @@ func TestARefusalNamesItsCauseAndNoTextOfTheServer(t *testing.T) {
 }
 
 func TestEachRefusedRecipientKeepsItsCauseAcrossARestart(t *testing.T) {
-	relay := startRelay(t)
-	relay.reply(rcptDev, relayDenied)
-	relay.reply("RCPT TO:<left@example.com>", "550 5.1.1 User unknown")
-	n := newEmailTest(t, relay.url)
+	relay := smtpserver.Start(t)
+	relay.Reply(rcptDev, relayDenied)
+	relay.Reply("RCPT TO:<left@example.com>", "550 5.1.1 User unknown")
+	n := newEmailTest(t, relay.URL)
 	n.updateSink(func(s *candorv1alpha1.Sink) { s.Email.To = append(s.Email.To, "left@example.com") })
 	n.reconcileAfter(0)
 	n.restart()
@@ -82,47 +83,47 @@ func TestEachRefusedRecipientKeepsItsCauseAcrossARestart(t *testing.T) {
 
 func TestARefusalAfterTheContentLosesNoDigest(t *testing.T) {
 	for reply, maxLogins := range map[string]int{senderRejected: 1, "554 internal": maxConsecutiveMailRejections} {
-		relay := startRelay(t)
-		n := newEmailTest(t, relay.url)
+		relay := smtpserver.Start(t)
+		n := newEmailTest(t, relay.URL)
 		n.reconcileAfter(0)
 		lastDigest := n.policy().Status.Sinks[0].LastDigestTime
-		relay.reply(".", reply)
+		relay.Reply(".", reply)
 		wait := 24 * time.Hour
 		for range 5 {
-			before := relay.countConnections()
+			before := relay.CountConnections()
 			wait = n.reconcileAfter(wait)
-			n.Expect(relay.countConnections()-before).To(And(BeNumerically(">", 0), BeNumerically("<=", maxLogins)), reply)
+			n.Expect(relay.CountConnections()-before).To(And(BeNumerically(">", 0), BeNumerically("<=", maxLogins)), reply)
 			n.Expect(n.notifyingCondition()).To(HavePrefix("DeliveryFailed"), reply)
 			n.Expect(n.policy().Status.Sinks[0].LastDigestTime).To(Equal(lastDigest), reply)
 		}
-		relay.reply(".", "")
+		relay.Reply(".", "")
 		n.reconcileAfter(wait)
-		n.Expect(relay.subjects[len(relay.subjects)-1]).To(ContainSubstring("Digest"))
+		n.Expect(relay.Subjects()[len(relay.Subjects())-1]).To(ContainSubstring("Digest"))
 		n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering"))
 	}
 }
 
 func TestAServerThatRejectsEveryMailSeesFewLogins(t *testing.T) {
-	relay := startRelay(t)
-	n := newEmailTest(t, relay.url)
+	relay := smtpserver.Start(t)
+	n := newEmailTest(t, relay.URL)
 	n.reconcileAfter(0)
-	relay.reply(".", contentRejected)
+	relay.Reply(".", contentRejected)
 	for i := range 20 {
 		n.createFinding(fmt.Sprint("new-", i))
 	}
 	n.reconcileAfter(10 * time.Minute)
-	n.Expect(relay.countConnections()).To(Equal(1 + maxConsecutiveMailRejections))
+	n.Expect(relay.CountConnections()).To(Equal(1 + maxConsecutiveMailRejections))
 }
 
 func TestARejectedDigestIsDroppedOnceTheServerAcceptsAnotherMail(t *testing.T) {
-	relay := startRelay(t)
-	n := newEmailTest(t, relay.url)
+	relay := smtpserver.Start(t)
+	n := newEmailTest(t, relay.URL)
 	n.reconcileAfter(0)
-	relay.locked(func() { relay.rejectedSubject = "open Finding" })
+	relay.RejectSubject("open Finding")
 	n.reconcileAfter(24 * time.Hour)
-	connections := relay.countConnections()
+	connections := relay.CountConnections()
 	n.reconcileAfter(time.Hour)
-	n.Expect(relay.countConnections()).To(Equal(connections), "the server has accepted the digest's steps, but not its counts")
+	n.Expect(relay.CountConnections()).To(Equal(connections), "the server has accepted the digest's steps, but not its counts")
 	n.Expect(n.notifyingCondition()).To(match.Substrings("DeliveryFailed", "content"), "no mail has disproved the failure")
 	n.createFinding("new")
 	n.reconcileAfter(time.Minute)
@@ -130,14 +131,14 @@ func TestARejectedDigestIsDroppedOnceTheServerAcceptsAnotherMail(t *testing.T) {
 }
 
 func TestAChangeOfThePolicyEndsAFailureThatIsNotRetried(t *testing.T) {
-	relay := startRelay(t)
-	n := newEmailTest(t, relay.url)
+	relay := smtpserver.Start(t)
+	n := newEmailTest(t, relay.URL)
 	n.reconcileAfter(0)
-	relay.locked(func() { relay.rejectedSubject = "Digest" })
+	relay.RejectSubject("Digest")
 	n.createFinding("new")
 	n.reconcileAfter(24 * time.Hour)
 	n.reconcileAfter(time.Hour)
-	n.Expect(relay.countConnections()).To(Equal(2+maxConsecutiveMailRejections), "the accepted news shows that only the digest is rejected")
+	n.Expect(relay.CountConnections()).To(Equal(2+maxConsecutiveMailRejections), "the accepted news shows that only the digest is rejected")
 	n.Expect(n.notifyingCondition()).To(HavePrefix("DeliveryFailed"))
 	p := n.policy()
 	p.Generation++
@@ -147,26 +148,26 @@ func TestAChangeOfThePolicyEndsAFailureThatIsNotRetried(t *testing.T) {
 }
 
 func TestARejectedSummaryDoesNotSilenceAnEmailSink(t *testing.T) {
-	relay := startRelay(t)
-	relay.locked(func() { relay.rejectedSubject = "Findings in" })
-	n := newEmailTest(t, relay.url)
+	relay := smtpserver.Start(t)
+	relay.RejectSubject("Findings in")
+	n := newEmailTest(t, relay.URL)
 	for range 3 {
 		n.reconcileAfter(maxShortRetryDelay)
 	}
 	n.createFinding("new")
 	n.reconcileAfter(maxShortRetryDelay)
-	n.Expect(relay.subjects[len(relay.subjects)-1]).To(ContainSubstring("1 Finding (HIGH) new"))
+	n.Expect(relay.Subjects()[len(relay.Subjects())-1]).To(ContainSubstring("1 Finding (HIGH) new"))
 	n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering"))
 }
 
 func TestDeferredMailsOutlastARefusalOfTheSender(t *testing.T) {
 	n, relay := deferMails(t, 2)
-	relay.reply(rcptDev, senderRejected)
+	relay.Reply(rcptDev, senderRejected)
 	n.reconcileAfter(maxShortRetryDelay)
 	n.Expect(n.notifyingCondition()).To(ContainSubstring("email.from"))
-	relay.reply(rcptDev, "")
+	relay.Reply(rcptDev, "")
 	n.reconcileAfter(maxShortRetryDelay)
-	n.Expect(relay.idsOf(dev)).To(And(HaveLen(2), Equal(relay.idsOf(ops))))
+	n.Expect(relay.IDsOf(dev)).To(And(HaveLen(2), Equal(relay.IDsOf(ops))))
 }
 
 func TestAFailedHandshakeIsNamed(t *testing.T) {
@@ -175,11 +176,11 @@ func TestAFailedHandshakeIsNamed(t *testing.T) {
 	server.Config.ErrorLog = log.New(io.Discard, "", 0)
 	server.StartTLS()
 	defer server.Close()
-	relay := startRelay(t)
-	relay.reply("EHLO example.com", "250-relay\r\n250 STARTTLS")
-	relay.reply("STARTTLS", "220 ready")
-	relay.locked(func() { relay.hangsUpAfter = "STARTTLS" })
-	for _, url := range []string{server.URL, strings.Replace(server.URL, "https", "smtps", 1), relay.url} {
+	relay := smtpserver.Start(t)
+	relay.Reply("EHLO example.com", "250-relay\r\n250 STARTTLS")
+	relay.Reply("STARTTLS", "220 ready")
+	relay.HangUpAfter("STARTTLS")
+	for _, url := range []string{server.URL, strings.Replace(server.URL, "https", "smtps", 1), relay.URL} {
 		n := newEmailTest(t, url)
 		n.updateSink(func(s *candorv1alpha1.Sink) {
 			s.Email.TLS = ""
