@@ -105,10 +105,15 @@ linters:
           - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/controller, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/webhook, desc: lower layers must not import higher layers}
+        controllers-and-their-tests:
+          files: ["${base-path}/internal/controller/**"]
+          deny:
+          - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/test/suite, desc: specs that start a manager belong in test/integration}
+          - {pkg: github.com/candor-dev/candor/test/findingsuite, desc: specs that start a manager belong in test/integration}
         controllers:
           files: ["${base-path}/internal/controller/**", "!$test"]
           deny:
-          - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/webhook, desc: controllers and webhooks must only share domain packages}
         webhooks:
           files: ["${base-path}/internal/webhook/**"]

@@ -52,12 +52,12 @@ VARIANT ?= default
 TOUR ?= findings
 # The packages for "make test", as paths or by the end of their path, such as PKG=report. FOCUS selects a Go test or specs by name.
 PKG ?=
-FOCUS ?=
+export FOCUS ?=
 # If true, "make test" also runs the scenarios and the tests of the development tools.
 ALL ?= $(if $(CI)$(PKG)$(FOCUS),true)
 # Tests skip "go vet" because "make vet" runs it.
 TESTFLAGS ?= -timeout 30m -vet=off
-CONTROLLER_SUITES := '^(TestControllers|TestFleetManagement)$$'
+SPECS := '^TestSpecs$$'
 # The Go modules with Candor's code, and those that only pin the version of a tool.
 MODULES = $(dir $(shell git ls-files '*go.mod' ':!hack/tools'))
 TOOL_MODULES = $(dir $(shell git ls-files 'hack/tools/*go.mod'))
@@ -124,8 +124,7 @@ OPTIMIZED_TOOLS := golangci-lint controller-gen govulncheck
 render = $(KUSTOMIZE) build config/$1 | sed 's|image: $(IMAGE):.*|image: $(IMG)|'
 control_plane = KUBEBUILDER_ASSETS=$${KUBEBUILDER_ASSETS:-$$(go run -C test/controlplane . $(CONTROL_PLANE_FLAGS) | tail -n 1)}; export KUBEBUILDER_ASSETS
 demo = $(control_plane); hack/compile.sh bin/demo ./test/demo; exec bin/demo
-focus = $(if $(filter Test%,$(FOCUS)),-run="$$FOCUS",-run='^(TestControllers|TestInAManager|TestFleetManagement)$$' \
-	-ginkgo.focus="$$FOCUS" -ginkgo.fail-on-empty)
+run_tests = TESTFLAGS='$(TESTFLAGS)' hack/test.sh $(PKG)
 # Go would reuse a result after a change to a file outside the module, such as the chart.
 test_checks = go test -C test/checks -count=1 $(TESTFLAGS)
 require_released_commit = git cat-file -e "$1^{commit}" || { echo "this clone lacks the commit $1: run git fetch --unshallow"; exit 1; }
@@ -245,12 +244,7 @@ allow-user-namespaces: ## Allow user namespaces on Ubuntu so that bundle-validat
 .PHONY: test
 test: export SKIP_SCENARIOS = $(if $(filter-out false no 0,$(ALL)),,true)
 test: ## Run the unit and integration tests against a real API server; ALL=true adds the scenarios, PKG=report FOCUS=text selects some
-	@$(control_plane); log=$$(mktemp); trap 'rm -f "$$log"' EXIT; \
-	packages=$$(hack/test-packages.sh $(PKG)); \
-	go test -short -p 4 $(TESTFLAGS) $$packages $(if $(FOCUS),$(focus)) 2>&1 | tee "$$log" || \
-		{ printf '\nmake test: FAILED\n'; grep -E '^(FAIL\s|panic:|\s*--- FAIL|\s*\[FAIL\])' "$$log"; exit 1; }; \
-	grep -qv 'no tests to run' "$$log" || { echo "FOCUS=$$FOCUS matches no test"; exit 1; }
-	@[ -z "$$SKIP_SCENARIOS" ] || echo 'To also run the scenarios and the tests of the development tools, run make test ALL=true.'
+	@$(control_plane); $(run_tests)
 
 .PHONY: test-checks
 test-checks: ## Test the chart, the image, the bundle, the CRDs, the alerts, the shared page, the demo and the development tools
@@ -265,14 +259,14 @@ gitops-cases: ## Find the edit for each repository in the folders of CASES (defa
 .PHONY: golden
 golden: ## Recreate the testdata/messages.golden files
 	@git ls-files '*/testdata/messages.golden' | xargs rm -f
-	@$(control_plane); CI=true UPDATE_GOLDEN=1 go test -short -count=1 -skip=$(CONTROLLER_SUITES) \
+	@$(control_plane); CI=true UPDATE_GOLDEN=1 go test -short -count=1 -skip=$(SPECS) \
 		$$(git grep -l --untracked '/test/golden"' -- '*_test.go' | xargs -n 1 dirname | sort -u | sed 's|^|./|')
 
 .PHONY: test-long
 test-long: ## Run the load, crash and shutdown tests
-	@$(control_plane); go test $(TESTFLAGS) -skip=$(CONTROLLER_SUITES) ./internal/app ./internal/controller/candor/... ./test/integration/... ./test/bench
-	@$(control_plane); go test $(TESTFLAGS) -run=$(CONTROLLER_SUITES) \
-		$$(git grep -l 'Label("long")' internal/controller | xargs -n 1 dirname | sort -u | sed 's|^|./|') -ginkgo.label-filter=long
+	@$(control_plane); go test $(TESTFLAGS) -skip=$(SPECS) ./internal/app ./internal/controller/candor/... ./test/integration/... ./test/bench
+	@$(control_plane); go test $(TESTFLAGS) -run=$(SPECS) \
+		$$(git grep -l 'Label("long")' test/integration | xargs -n 1 dirname | sort -u | sed 's|^|./|') -ginkgo.label-filter=long
 
 .PHONY: test-race
 test-race: ## Run the unit and integration tests with the race detector; needs a C compiler

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package findingsuite runs the specs of a Findings controller against an API server and a manager. Each controller's package calls Run
-// from its suite_test.go, and its specs import this package with a dot.
+// Package findingsuite runs specs against an API server and a manager with the Findings controllers. A package calls Run from its
+// suite_test.go, and its specs import this package with a dot.
 package findingsuite
 
 import (

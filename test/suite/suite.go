@@ -4,7 +4,7 @@
 // Package suite provides the shared setup for integration tests. All specs in a suite use the same control plane, and each manager runs
 // with its ServiceAccount's permissions.
 //
-//	func TestControllers(t *testing.T) { suite.Run(t, "candor.dev controllers") }
+//	func TestSpecs(t *testing.T) { suite.Run(t, "candor.dev controllers") }
 //
 //	var cluster *suite.Cluster
 //

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package candor holds the specs that span several candor.dev controllers. Each controller is in a subpackage, with its own specs.
+// Package candor documents the candor.dev controllers, each of which is in a subpackage. Their specs are in test/integration.
 //
 // The list gives each controller's name, its package if that differs, what it reconciles, and what it writes:
 //

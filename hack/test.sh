@@ -1,0 +1,84 @@
+#!/usr/bin/env bash
+# Runs the tests for "make test" and "make test-unit": hack/test.sh [PACKAGE...]
+#
+# A package is a pattern such as ./internal/fixes/..., or the end of a path, such as report. The name of a controller's package also selects
+# that controller's specs, which are in the files test/integration/*/NAME_*.go.
+#
+#   FOCUS           selects the Go tests by name if it starts with Test, and otherwise the specs
+#   SKIP_SCENARIOS  omits the development tools and the scenarios that need an API server
+#   SKIP_SPECS      omits the packages whose specs start a manager
+#   TESTFLAGS       has further flags for "go test"
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+# These packages are the slowest. They start first, so that the others fill the time in which they wait.
+suites=(./test/integration/{findings,fleet,fixes,manager})
+
+list_tested() { go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' "$@" | sed "s|^$(go list -m)|.|"; }
+list_with_specs() { grep -rl --include '*_test.go' 'suite\.Run(' ./test/integration | xargs -n 1 dirname; }
+
+list_default() {
+  printf '%s\n' "${suites[@]}"
+  if [ -n "${SKIP_SCENARIOS:-}" ]; then
+    list_tested ./{api,cmd,internal}/... ./test/{gitops,integration/history}
+  else
+    list_tested ./test/integration/... ./... | grep -v /test/demo
+  fi
+}
+
+# select_package PACKAGE: adds to packages and spec_files. It fails if nothing matches.
+select_package() {
+  local found files=
+  if [[ $1 == ./* ]]; then
+    found=$(list_tested "$1")
+  else
+    found=$(list_tested ./... | grep -- "/${1%/}$" || true)
+    files=$(find "${suites[@]}" -maxdepth 1 -name "$(basename "$1")_*.go" ! -path '*/fleet/*' ! -path '*/manager/*')
+  fi
+  [ "$1" != fleetmanagement ] || found+=$'\n'./test/integration/fleet
+  packages+=$found$'\n'
+  spec_files+=$files$'\n'
+  [ -n "$found$files" ]
+}
+
+packages= spec_files=
+[ $# -gt 0 ] || packages=$(list_default)
+for package; do
+  select_package "$package" && continue
+  echo "PKG=$package matches no package with tests. Use a name such as report, or a path such as ./internal/fixes/..." >&2
+  exit 1
+done
+
+flags=()
+case ${FOCUS:-} in
+'') ;;
+Test*) flags=(-run="$FOCUS") spec_files= ;;
+*)
+  flags=(-v -ginkgo.focus="$FOCUS")
+  packages=$(grep -Fx "$(list_with_specs)" <<<"$packages" || true)
+  ;;
+esac
+[ -z "${SKIP_SPECS:-}" ] || packages=$(grep -Fxv "$(list_with_specs)" <<<"$packages" || true) spec_files=
+
+log=$(mktemp) failed=
+trap 'rm -f "$log"' EXIT
+
+# go_test PACKAGES [FLAG...]
+go_test() {
+  [[ $1 == *[![:space:]]* ]] || return 0
+  go test -short -p 4 ${TESTFLAGS:-} $1 ${flags[@]+"${flags[@]}"} "${@:2}" 2>&1 | tee -a "$log" || failed=true
+}
+
+go_test "$packages"
+go_test "$(for file in $spec_files; do dirname "$file"; done | sort -u)" $(for file in $spec_files; do echo "-ginkgo.focus-file=${file#.}"; done)
+
+if [ -n "$failed" ]; then
+  printf '\nThese tests FAILED:\n'
+  grep -E '^(FAIL\s|panic:|\s*--- FAIL|\s*\[FAIL\])' "$log"
+  exit 1
+fi
+case ${FOCUS:-} in
+'' | Test*) grep -qv 'no tests to run' "$log" ;;
+*) grep -q 'Ran [1-9][0-9]* of' "$log" ;;
+esac || { echo "No test matches PKG='$*' FOCUS='${FOCUS:-}'."; exit 1; }
+[ -z "${SKIP_SCENARIOS:-}" ] || echo 'To also run the scenarios and the tests of the development tools, add ALL=true.'

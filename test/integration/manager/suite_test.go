@@ -1,0 +1,13 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+// These specs cover the manager as a whole: its API, webhooks, certificates, faults and upgrades.
+package manager_test
+
+import (
+	"testing"
+
+	"github.com/candor-dev/candor/test/findingsuite"
+)
+
+func TestSpecs(t *testing.T) { findingsuite.Run(t, "The manager") }
