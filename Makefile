@@ -141,7 +141,7 @@ pin = $(if $(PINNER),$$(printf '%s\n' $1 | xargs -n 1 $(PINNER) digest --full-re
 e2e = E2E_IMG=$${E2E_IMG:-$(IMG)} E2E_SCORECARD_IMG=$${E2E_SCORECARD_IMG:-$(SCORECARD_IMG)} KUBECTL=$(KUBECTL) \
 	go test -tags e2e -count=1 -v $(TESTFLAGS) -timeout 1h ./test/e2e -ginkgo.v
 
-FIRST_TARGETS := demo test presubmit fmt lint generate manifests
+FIRST_TARGETS := demo test test-unit presubmit fmt lint generate manifests
 
 .PHONY: help
 help:
@@ -242,9 +242,14 @@ allow-user-namespaces: ## Allow user namespaces on Ubuntu so that bundle-validat
 	sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
 
 .PHONY: test
-test: export SKIP_SCENARIOS = $(if $(filter-out false no 0,$(ALL)),,true)
+test test-unit: export SKIP_SCENARIOS = $(if $(filter-out false no 0,$(ALL)),,true)
 test: ## Run the unit and integration tests against a real API server; ALL=true adds the scenarios, PKG=report FOCUS=text selects some
 	@$(control_plane); $(run_tests)
+
+# Outside the specs, a test that needs an API server skips itself if KUBEBUILDER_ASSETS is empty.
+.PHONY: test-unit
+test-unit: ## Run the tests of "make test" that need no API server; takes ALL, PKG and FOCUS too
+	@KUBEBUILDER_ASSETS= SKIP_SPECS=true $(run_tests)
 
 .PHONY: test-checks
 test-checks: ## Test the chart, the image, the bundle, the CRDs, the alerts, the shared page, the demo and the development tools
