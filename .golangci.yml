@@ -33,7 +33,7 @@ linters:
           files: ["${base-path}/api/**", "!$test"]
           allow: [$gostd, k8s.io/api/, k8s.io/apimachinery]
         kit:
-          files: ["${base-path}/internal/{lifecycle,fault,crdgate,listwatch,sparse,netguard,egress,secrettext,errortext,imagename,webhookcert}/**"]
+          files: ["${base-path}/internal/{egress,formats,lifecycle,memory,watch}/**", "${base-path}/internal/app/{metricsauth,webhookcert}/**"]
           deny:
           - {pkg: github.com/candor-dev/candor/api, desc: the shared packages must not depend on the API types}
           - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}
@@ -203,11 +203,11 @@ linters:
     presets: [std-error-handling]
     rules:
     - {linters: [forbidigo], path: "_test\\.go$|^test/"}
-    - {linters: [forbidigo], path: ^(cmd|internal/app)/, text: "clock:"}
-    - {linters: [forbidigo], path: ^internal/egress/, text: "http:"}
+    - {linters: [forbidigo], path: "^(cmd/|internal/app/[^/]+$)", text: "clock:"}
+    - {linters: [forbidigo], path: "^internal/egress/[^/]+$", text: "http:"}
     # Passing an HTTP client to another function is allowed.
     - {linters: [forbidigo], source: '\*http\.Client\b', text: "http:"}
-    - {linters: [forbidigo], path: "^internal/(lifecycle/|controller/candor/(exploitdata/|explain/\\w*|notification/|pullrequest/)controller\\.go$)", text: "status:"}
+    - {linters: [forbidigo], path: "^internal/(lifecycle/[^/]+$|controller/candor/(exploitdata/|explain/\\w*|notification/|pullrequest/)controller\\.go$)", text: "status:"}
     - {linters: [forbidigo], path: ^(cmd|hack)/, text: "exit:"}
     - {linters: [forbidigo], path: "^(hack/|internal/app/options\\.go$)", text: "environment:"}
     - {linters: [funlen, unparam], path: _test\.go$}

@@ -26,7 +26,7 @@ import (
 	fleetcontroller "github.com/candor-dev/candor/internal/controller/fleetmanagement"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/reader"
-	"github.com/candor-dev/candor/internal/listwatch"
+	"github.com/candor-dev/candor/internal/watch/listwatch"
 )
 
 // maxAnnotationBytes is the maximum length of a cached annotation value. Every valid value of a Candor annotation is shorter than this

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/candor-dev/candor/internal/listwatch"
+	"github.com/candor-dev/candor/internal/watch/listwatch"
 )
 
 // policyGuard is a cache that fails closed if the spec of a policy cannot be decoded. Omitting such a policy would lift its restrictions.

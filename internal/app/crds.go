@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/crdgate"
+	"github.com/candor-dev/candor/internal/watch/crdgate"
 )
 
 // requireFindingCRDs returns an error if a controller for Findings is enabled and a CRD of its API group is missing. Otherwise, the manager

@@ -16,11 +16,11 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/pullrequest"
 	"github.com/candor-dev/candor/internal/controller/candor/update"
 	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/fixes/apiscan"
 	"github.com/candor-dev/candor/internal/fixes/charts"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/registry"
-	"github.com/candor-dev/candor/internal/netguard"
 )
 
 // fixClients holds the clients of the imageupdate and pullrequest controllers. Each exists once, so that its rate limit, its pauses and its

@@ -16,14 +16,14 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	fleetcontroller "github.com/candor-dev/candor/internal/controller/fleetmanagement"
-	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/fleet/attributes"
 	"github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/collectors"
 	"github.com/candor-dev/candor/internal/fleet/extsync"
 	"github.com/candor-dev/candor/internal/fleet/source/open"
-	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/internal/watch/crdgate"
 )
 
 // fleet contains the dependencies that the Fleet Management controllers share.

@@ -21,7 +21,7 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
-	"github.com/candor-dev/candor/internal/webhookcert"
+	"github.com/candor-dev/candor/internal/app/webhookcert"
 )
 
 // httpsServer is an HTTPS server that runs on all replicas and limits the number of connections.

@@ -14,11 +14,11 @@ import (
 
 	"github.com/candor-dev/candor/internal/controller/candor/update"
 	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/fixes/chartupdate"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/registry"
 	"github.com/candor-dev/candor/internal/fixes/registry/cloud"
-	"github.com/candor-dev/candor/internal/netguard"
 )
 
 // FixesOptions contains the options for image updates.

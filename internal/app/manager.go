@@ -22,11 +22,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
+	"github.com/candor-dev/candor/internal/app/metricsauth"
+	"github.com/candor-dev/candor/internal/app/webhookcert"
 	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/metricsauth"
-	"github.com/candor-dev/candor/internal/webhookcert"
 )
 
 const (

@@ -22,12 +22,12 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/explain"
 	"github.com/candor-dev/candor/internal/controller/candor/status"
 	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/findings/llm"
 	"github.com/candor-dev/candor/internal/findings/llm/anthropic"
 	"github.com/candor-dev/candor/internal/findings/llm/openai"
+	"github.com/candor-dev/candor/internal/formats/secrettext"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/netguard"
-	"github.com/candor-dev/candor/internal/secrettext"
 )
 
 // ModelOptions contains the options for LLMs.

@@ -14,9 +14,9 @@ import (
 
 	"github.com/candor-dev/candor/internal/controller/candor/notification"
 	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/netguard"
 )
 
 const (

@@ -14,7 +14,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/candor-dev/candor/internal/egress"
-	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 )
 
 // outbound configures connections to user-supplied URLs. The prefix field holds the common prefix of the corresponding flag names.

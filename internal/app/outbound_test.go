@@ -11,7 +11,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 )
 
 func TestNotificationsUseAPrivateProxyWithoutAccessToItsNetwork(t *testing.T) {

@@ -12,9 +12,9 @@ import (
 
 	"k8s.io/utils/clock"
 
+	"github.com/candor-dev/candor/internal/app/webhookcert"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
 	"github.com/candor-dev/candor/internal/findings/receiver"
-	"github.com/candor-dev/candor/internal/webhookcert"
 )
 
 const (

@@ -28,7 +28,7 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/utils/clock"
 
-	"github.com/candor-dev/candor/internal/webhookcert"
+	"github.com/candor-dev/candor/internal/app/webhookcert"
 	"github.com/candor-dev/candor/test/golden"
 )
 

@@ -16,9 +16,9 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/controller/candor/coveragecheck"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
-	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider/unscanned"
+	"github.com/candor-dev/candor/internal/watch/crdgate"
 )
 
 // addSources adds the gate or poller of each provider, and connects them to the report controller.

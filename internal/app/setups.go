@@ -30,7 +30,6 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/publish"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
 	"github.com/candor-dev/candor/internal/controller/candor/status"
-	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/exploits"
@@ -38,6 +37,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/migrate"
+	"github.com/candor-dev/candor/internal/watch/crdgate"
 	candorwebhook "github.com/candor-dev/candor/internal/webhook/candor/v1alpha1"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"github.com/candor-dev/candor/internal/controller/candor/status"
 	"github.com/candor-dev/candor/internal/controller/candor/vexsource"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/findings/textfile"
-	"github.com/candor-dev/candor/internal/netguard"
 	candorwebhook "github.com/candor-dev/candor/internal/webhook/candor/v1alpha1"
 )
 

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
-	"github.com/candor-dev/candor/internal/listwatch"
+	"github.com/candor-dev/candor/internal/watch/listwatch"
 )
 
 // Register implements webhook.Server. It lets users repair stored objects that cannot be decoded.

@@ -16,7 +16,7 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/webhook"
 
-	"github.com/candor-dev/candor/internal/webhookcert"
+	"github.com/candor-dev/candor/internal/app/webhookcert"
 )
 
 // The API server does not authenticate to webhooks, so any pod that can reach the port can send requests. These limits prevent clients from

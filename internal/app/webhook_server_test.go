@@ -29,9 +29,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/internal/app/webhookcert"
 	"github.com/candor-dev/candor/internal/fleet/validation"
 	fleetwebhook "github.com/candor-dev/candor/internal/webhook/fleetmanagement/v1alpha1"
-	"github.com/candor-dev/candor/internal/webhookcert"
 )
 
 const pipelinePath = "/validate-fleetmanagement-grafana-com-v1alpha1-pipeline"

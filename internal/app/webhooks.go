@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
-	"github.com/candor-dev/candor/internal/webhookcert"
+	"github.com/candor-dev/candor/internal/app/webhookcert"
 )
 
 const (

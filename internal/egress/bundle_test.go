@@ -15,7 +15,7 @@ import (
 	"github.com/go-logr/logr/funcr"
 	. "github.com/onsi/gomega"
 
-	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/test/golden"
 )
 

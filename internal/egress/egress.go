@@ -17,7 +17,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 )
 
 const (

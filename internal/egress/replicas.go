@@ -20,7 +20,7 @@ import (
 
 	"github.com/go-logr/logr"
 
-	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 )
 
 // maxReplicas is the maximum number of addresses per IP family that receive a request. It limits the connections that one DNS record

@@ -13,7 +13,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 func newDeleter(err error) deleter {

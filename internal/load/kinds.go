@@ -22,8 +22,8 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/reader"
-	"github.com/candor-dev/candor/internal/listwatch"
 	"github.com/candor-dev/candor/internal/triage"
+	"github.com/candor-dev/candor/internal/watch/listwatch"
 )
 
 // Kind is a type of resource that an answer can rest on.

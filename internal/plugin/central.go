@@ -14,9 +14,9 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/findings/provider/rhacs"
 	"github.com/candor-dev/candor/internal/load"
-	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/internal/triage"
 )
 

@@ -25,9 +25,9 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/verify"
-	"github.com/candor-dev/candor/internal/listwatch"
+	"github.com/candor-dev/candor/internal/formats/sparse"
 	"github.com/candor-dev/candor/internal/load"
-	"github.com/candor-dev/candor/internal/sparse"
+	"github.com/candor-dev/candor/internal/watch/listwatch"
 )
 
 // pageSize is the maximum number of resources per page. The limit is low because a VulnerabilityReport can be as large as 1 MB.

@@ -17,8 +17,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/reader"
-	"github.com/candor-dev/candor/internal/sharedvalue"
-	"github.com/candor-dev/candor/internal/sparse"
+	"github.com/candor-dev/candor/internal/formats/sparse"
+	"github.com/candor-dev/candor/internal/memory/sharedvalue"
 )
 
 // Part holds what a Search needs from one resource. It never changes, so several Searches can share it.

@@ -11,7 +11,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/suppression"
-	"github.com/candor-dev/candor/internal/imagename"
+	"github.com/candor-dev/candor/internal/formats/imagename"
 )
 
 var (

@@ -16,13 +16,13 @@ import (
 	"sigs.k8s.io/yaml"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/charts"
 	"github.com/candor-dev/candor/internal/fixes/chartupdate"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/fixes/origin"
 	"github.com/candor-dev/candor/internal/fixes/registry"
 	"github.com/candor-dev/candor/internal/fixes/render"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 	"github.com/candor-dev/candor/test/fakes/chartserver"
 	"github.com/candor-dev/candor/test/rendertest"
 )

@@ -22,10 +22,10 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/cluster/reportstore"
-	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/watch/crdgate"
 )
 
 // CachedVersions returns the versions of all resources in the given lists, and reports whether the manager's cache contains exactly those

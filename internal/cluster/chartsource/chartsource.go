@@ -15,12 +15,12 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/secrets"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/charts"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/origin"
 	"github.com/candor-dev/candor/internal/fixes/render"
-	"github.com/candor-dev/candor/internal/secrettext"
+	"github.com/candor-dev/candor/internal/formats/secrettext"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // Opener gives access to chart repositories.

@@ -23,10 +23,10 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/secrets"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/origin"
-	"github.com/candor-dev/candor/internal/secrettext"
+	"github.com/candor-dev/candor/internal/formats/secrettext"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 const (

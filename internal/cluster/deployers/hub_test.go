@@ -17,8 +17,8 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	"github.com/candor-dev/candor/internal/cluster/secrets"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/deployer"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 var applicationKind = schema.GroupVersionKind{Group: deployer.GroupArgo, Version: "v1alpha1", Kind: deployer.KindApplication}

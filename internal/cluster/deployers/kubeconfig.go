@@ -15,8 +15,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/yaml"
 
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/deployer"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // connection is the part of a kubeconfig that Candor uses. Candor does not pass a kubeconfig to client-go, which would run the programs and

@@ -22,7 +22,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/render"
-	"github.com/candor-dev/candor/internal/sizedcache"
+	"github.com/candor-dev/candor/internal/memory/sizedcache"
 )
 
 const (

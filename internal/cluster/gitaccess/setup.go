@@ -14,11 +14,11 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/secrets"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
-	"github.com/candor-dev/candor/internal/secrettext"
+	"github.com/candor-dev/candor/internal/formats/secrettext"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 const keyToken, keyAppID, keyAppKey = "token", "githubAppID", "githubAppPrivateKey"

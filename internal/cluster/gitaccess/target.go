@@ -9,9 +9,9 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/deployers"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/origin"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // defaultBaseBranch is the default of gitOpsRepo.baseBranch.

@@ -22,7 +22,7 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/reader"
-	"github.com/candor-dev/candor/internal/listwatch"
+	"github.com/candor-dev/candor/internal/watch/listwatch"
 )
 
 // +kubebuilder:rbac:groups=apps,resources=deployments;replicasets,verbs=get;list;watch

@@ -21,10 +21,10 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 
 	"github.com/candor-dev/candor/internal/cluster/cache"
-	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/pool"
 	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/watch/crdgate"
 )
 
 // Source caches the reports of one provider. A *crdgate.Gate and a *Poller implement it.

@@ -4,8 +4,8 @@
 package reportstore
 
 import (
-	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/watch/crdgate"
 )
 
 // IsUp reports whether a provider's reports can be read. A format without a CRD is up while the same tools' other format is being read.

@@ -17,8 +17,8 @@ import (
 
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/pool"
-	"github.com/candor-dev/candor/internal/listwatch"
-	"github.com/candor-dev/candor/internal/sparse"
+	"github.com/candor-dev/candor/internal/formats/sparse"
+	"github.com/candor-dev/candor/internal/watch/listwatch"
 )
 
 // resyncPeriod is the same as that of the manager's cache.

@@ -19,11 +19,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fleet/attributes"
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/collectors"
 	"github.com/candor-dev/candor/internal/fleet/extsync"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // rejectingAPI is a CollectorAPI that rejects all updates.

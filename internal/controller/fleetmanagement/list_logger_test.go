@@ -11,8 +11,8 @@ import (
 	. "github.com/onsi/gomega"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
-	"github.com/candor-dev/candor/internal/fault"
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 func TestListErrorsAreLoggedOncePerReason(t *testing.T) {

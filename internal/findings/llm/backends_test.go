@@ -16,10 +16,10 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/findings/llm"
 	"github.com/candor-dev/candor/internal/findings/llm/anthropic"
 	"github.com/candor-dev/candor/internal/findings/llm/openai"
-	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/test/fakes/llmserver"
 	"github.com/candor-dev/candor/test/golden"
 )

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 var (

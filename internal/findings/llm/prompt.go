@@ -16,7 +16,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
 	"github.com/candor-dev/candor/internal/findings/urgency"
-	"github.com/candor-dev/candor/internal/imagename"
+	"github.com/candor-dev/candor/internal/formats/imagename"
 )
 
 // PromptVersion is the version of the prompt. Increment it whenever a change makes Compose return different text for the same evidence.

@@ -15,7 +15,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider/openreports"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
-	"github.com/candor-dev/candor/internal/sparse"
+	"github.com/candor-dev/candor/internal/formats/sparse"
 	"github.com/candor-dev/candor/test/builder"
 )
 

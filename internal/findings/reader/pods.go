@@ -13,7 +13,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/imagename"
+	"github.com/candor-dev/candor/internal/formats/imagename"
 )
 
 // CheckPods returns a Gap if one of the workload's pods runs an image that the reports do not describe. Pods of other workloads are

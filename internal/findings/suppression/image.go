@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/imagename"
+	"github.com/candor-dev/candor/internal/formats/imagename"
 )
 
 // matchesImage reports whether image matches any of the patterns. The pattern "PREFIX/*" matches all repositories whose names start with

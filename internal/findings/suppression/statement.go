@@ -10,7 +10,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/imagename"
+	"github.com/candor-dev/candor/internal/formats/imagename"
 )
 
 // matchStatements applies VEXSources to the entries of an image. Only a source's newest statements about an entry count. The entry is

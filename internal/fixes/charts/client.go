@@ -18,9 +18,9 @@ import (
 	"k8s.io/utils/clock"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/registry"
-	"github.com/candor-dev/candor/internal/sizedcache"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
+	"github.com/candor-dev/candor/internal/memory/sizedcache"
 )
 
 const (

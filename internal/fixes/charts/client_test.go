@@ -19,8 +19,8 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/fixes/registry"
-	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/test/fakes/chartserver"
 	"github.com/candor-dev/candor/test/fakes/registryserver"
 )

@@ -16,9 +16,9 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/egress"
-	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/fixes/registry"
-	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // indexOverhead is the approximate size of an empty index in the cache.

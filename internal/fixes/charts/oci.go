@@ -13,8 +13,8 @@ import (
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/registry"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // chartLayerTypes holds the media type of a chart's archive, and the one that Helm used before version 3.7.

@@ -13,9 +13,9 @@ import (
 	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/render"
-	"github.com/candor-dev/candor/internal/imagename"
+	"github.com/candor-dev/candor/internal/formats/imagename"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // maxImages is the maximum number of images that a candidate can change.

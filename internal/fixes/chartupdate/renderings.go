@@ -12,9 +12,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/charts"
 	"github.com/candor-dev/candor/internal/fixes/render"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // maxCachedBytes limits the renderings in memory. The other two values are approximate sizes.

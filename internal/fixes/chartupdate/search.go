@@ -17,11 +17,11 @@ import (
 	"sigs.k8s.io/yaml"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/charts"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/render"
-	"github.com/candor-dev/candor/internal/sizedcache"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
+	"github.com/candor-dev/candor/internal/memory/sizedcache"
 )
 
 const (

@@ -10,8 +10,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/render"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // maxNamed is the number of items that a phrase names. It counts the others.

@@ -16,7 +16,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // requestTimeout limits each request to a Git server, including its response.

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"github.com/candor-dev/candor/internal/fixes/render"
-	"github.com/candor-dev/candor/internal/sizedcache"
+	"github.com/candor-dev/candor/internal/memory/sizedcache"
 )
 
 const (

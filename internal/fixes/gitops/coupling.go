@@ -9,9 +9,9 @@ import (
 	"slices"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // maxCRDs is the maximum length of an ImageUpdate's status.coupling.crds.

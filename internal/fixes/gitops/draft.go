@@ -11,8 +11,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // tradeOffMarker is a line in the description of a trade-off. Such a pull request began as a draft, so only a user can have made it ready.

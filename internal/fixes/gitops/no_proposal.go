@@ -5,8 +5,8 @@ package gitops
 
 import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // searchesOthers reports whether Candor looks for other pull requests although it has no proposal. They can set a version that is outside

@@ -13,8 +13,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // Result is the PullRequest condition with which a check ends.

@@ -12,11 +12,11 @@ import (
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/fixes/origin"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // closedPrefix starts the body of a pull request that Candor closed.

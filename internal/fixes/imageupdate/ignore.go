@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/imagename"
+	"github.com/candor-dev/candor/internal/formats/imagename"
 )
 
 // IgnoresImage reports whether fixes.rules.ignore lists an image. As in a Suppression, the list can omit the registry.

@@ -12,9 +12,9 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/render"
-	"github.com/candor-dev/candor/internal/imagename"
+	"github.com/candor-dev/candor/internal/formats/imagename"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 const (

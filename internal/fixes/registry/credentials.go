@@ -14,8 +14,8 @@ import (
 	"github.com/google/go-containerregistry/pkg/name"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/imagename"
-	"github.com/candor-dev/candor/internal/secrettext"
+	"github.com/candor-dev/candor/internal/formats/imagename"
+	"github.com/candor-dev/candor/internal/formats/secrettext"
 )
 
 // PullSecret holds credentials for registries. The zero value stands for no Secret.

@@ -18,7 +18,7 @@ import (
 	"k8s.io/utils/clock"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // MaxResponse is the maximum size of a decompressed response, in bytes. It is large because Fleet Management returns all pipelines in one

@@ -13,7 +13,7 @@ import (
 	"google.golang.org/protobuf/types/known/timestamppb"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // sourceGrafana is SOURCE_TYPE_GRAFANA, which the generated code does not define yet.

@@ -17,7 +17,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/candor-dev/candor/internal/secrettext"
+	"github.com/candor-dev/candor/internal/formats/secrettext"
 )
 
 // ErrNoCredentials means that the credentials are missing, incomplete or unreadable.

@@ -23,7 +23,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/candor-dev/candor/internal/egress"
-	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 const (

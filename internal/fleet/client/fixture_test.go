@@ -22,9 +22,9 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	"github.com/candor-dev/candor/internal/egress"
-	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/fleet/client"
-	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
 )
 

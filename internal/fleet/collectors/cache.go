@@ -13,9 +13,9 @@ import (
 
 	"k8s.io/utils/clock"
 
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fleet/attributes"
 	"github.com/candor-dev/candor/internal/fleet/client"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // retryDelay is the minimum time between a failed list request and the next attempt.

@@ -17,9 +17,9 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/utils/clock"
 
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fleet/attributes"
 	"github.com/candor-dev/candor/internal/fleet/client"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 var (

@@ -16,8 +16,8 @@ import (
 	"unicode/utf8"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fleet/source"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 const (

@@ -9,9 +9,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/candor-dev/candor/internal/errortext"
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/matcher"
+	"github.com/candor-dev/candor/internal/formats/errortext"
 )
 
 // Causes records which pipeline causes each collector's error. It is keyed by collector ID and must not be modified.

@@ -20,9 +20,9 @@ import (
 	"k8s.io/utils/ptr"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
-	"github.com/candor-dev/candor/internal/errortext"
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/matcher"
+	"github.com/candor-dev/candor/internal/formats/errortext"
 )
 
 const (

@@ -17,8 +17,8 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/egress"
-	"github.com/candor-dev/candor/internal/fault"
-	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/internal/egress/netguard"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // Failed returns a retryable fault. Use it when a source is unreachable or sends an invalid response.

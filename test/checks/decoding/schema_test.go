@@ -29,7 +29,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/candor-dev/candor/internal/app"
-	"github.com/candor-dev/candor/internal/listwatch"
+	"github.com/candor-dev/candor/internal/watch/listwatch"
 )
 
 var seed = flag.Uint64("decoding.seed", 1, "seed of the random values")

@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/candor-dev/candor/internal/crdgate"
+	"github.com/candor-dev/candor/internal/watch/crdgate"
 )
 
 // Cache implements cache.Cache for a single goroutine. It ignores field indexes and field selectors.

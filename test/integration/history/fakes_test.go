@@ -23,7 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/candor-dev/candor/internal/cluster/cache"
-	"github.com/candor-dev/candor/internal/crdgate"
+	"github.com/candor-dev/candor/internal/watch/crdgate"
 )
 
 // objects holds resources by type and by "namespace/name". It implements client.Reader.

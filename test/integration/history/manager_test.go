@@ -24,9 +24,9 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/finding"
 	"github.com/candor-dev/candor/internal/controller/candor/notification"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/netguard"
 )
 
 const groupingDelay = 30 * time.Second

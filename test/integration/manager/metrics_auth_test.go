@@ -18,7 +18,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 
-	"github.com/candor-dev/candor/internal/metricsauth"
+	"github.com/candor-dev/candor/internal/app/metricsauth"
 	. "github.com/candor-dev/candor/test/findingsuite"
 	"github.com/candor-dev/candor/test/kube"
 )

@@ -11,7 +11,7 @@ import (
 
 	chartv2 "helm.sh/helm/v4/pkg/chart/v2"
 
-	"github.com/candor-dev/candor/internal/imagename"
+	"github.com/candor-dev/candor/internal/formats/imagename"
 )
 
 var (

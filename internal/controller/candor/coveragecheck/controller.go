@@ -25,11 +25,11 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/cluster/metrics"
 	"github.com/candor-dev/candor/internal/cluster/reportstore"
-	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/watch/crdgate"
 )
 
 // Reconciler checks the namespaces in which a policy selects the coverage provider. It implements reportstore.Source. A request without a

@@ -19,8 +19,8 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/findings/signing"
+	"github.com/candor-dev/candor/internal/formats/secrettext"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
-	"github.com/candor-dev/candor/internal/secrettext"
 )
 
 // reservedHeaders lists the headers that a sink's Secret cannot set, because they describe the message or control the connection.

@@ -17,7 +17,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/egress"
-	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/test/fakes/smtpserver"
 	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/mailpit"

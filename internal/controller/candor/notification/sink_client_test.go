@@ -29,7 +29,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/secrets"
 	"github.com/candor-dev/candor/internal/egress"
-	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 	"github.com/candor-dev/candor/test/golden"
 )

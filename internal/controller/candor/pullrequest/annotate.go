@@ -14,9 +14,9 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/llmsettings"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // annotate adds the labels and the comment that the open pull request lacks. The pull request works without them, so a failure only adds

@@ -10,9 +10,9 @@ import (
 	"strings"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 func (c *check) branchPrefix() string { return gitops.BranchPrefix(c.settings.Rules) }

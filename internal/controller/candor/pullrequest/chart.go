@@ -9,11 +9,11 @@ import (
 	"strings"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/fixes/origin"
 	"github.com/candor-dev/candor/internal/fixes/render"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // proposeEdit runs the experiment for the proposed image or chart.

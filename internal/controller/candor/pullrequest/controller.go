@@ -35,8 +35,8 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/memory/sizedcache"
 	"github.com/candor-dev/candor/internal/migrate"
-	"github.com/candor-dev/candor/internal/sizedcache"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=imageupdates,verbs=get;list;watch

@@ -12,12 +12,12 @@ import (
 	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
-	"github.com/candor-dev/candor/internal/sizedcache"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
+	"github.com/candor-dev/candor/internal/memory/sizedcache"
 )
 
 // editVersion makes an upgraded manager repeat each experiment once. Raise it if a release allows or refuses other edits than before.

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // reservedRecheck is the time until an ImageUpdate looks again for the pull request that another one is opening.

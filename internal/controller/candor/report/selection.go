@@ -17,8 +17,8 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
-	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/watch/crdgate"
 )
 
 // SelectionReconciler keeps each provider's gate idle while no policy selects the provider.

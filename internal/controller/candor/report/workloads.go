@@ -22,7 +22,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/listwatch"
+	"github.com/candor-dev/candor/internal/watch/listwatch"
 )
 
 // +kubebuilder:rbac:groups="",resources=pods,verbs=watch

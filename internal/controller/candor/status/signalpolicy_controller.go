@@ -36,7 +36,6 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/controller/candor/coveragecheck"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
-	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/explanation"
@@ -48,6 +47,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/migrate"
+	"github.com/candor-dev/candor/internal/watch/crdgate"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=signalpolicies/status,verbs=update

@@ -11,12 +11,12 @@ import (
 	"slices"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/fixes/chartupdate"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/registry"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // incomparable has a phrase for chartupdate.Candidate.Decline.

@@ -18,7 +18,6 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/chartsource"
 	"github.com/candor-dev/candor/internal/cluster/deployers"
 	"github.com/candor-dev/candor/internal/cluster/gitaccess"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/charts"
 	"github.com/candor-dev/candor/internal/fixes/chartupdate"
 	"github.com/candor-dev/candor/internal/fixes/deployer"
@@ -26,6 +25,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/origin"
 	"github.com/candor-dev/candor/internal/fixes/render"
 	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 const (

@@ -33,8 +33,8 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/fixes/registry"
 	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/memory/sizedcache"
 	"github.com/candor-dev/candor/internal/migrate"
-	"github.com/candor-dev/candor/internal/sizedcache"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=imageupdates/status,verbs=update

@@ -13,9 +13,9 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/secrets"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/registry"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // maxPullSecrets is the maximum number of a workload's pull Secrets that Candor tries.

@@ -17,10 +17,10 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/fixsetup"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // uncached is required for each write of a Job. Without it, the client starts an informer for all Jobs in the cluster, and rejects the

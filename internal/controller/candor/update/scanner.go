@@ -9,9 +9,9 @@ import (
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // scanner scans images that are not running. An image is named by its key in imageupdate.Containers. No method waits for a scan. An error

@@ -14,9 +14,9 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/candor-dev/candor/internal/errortext"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider/untrusted"
+	"github.com/candor-dev/candor/internal/formats/errortext"
 )
 
 var kind = schema.GroupVersionKind{Group: "fleetmanagement.grafana.com", Version: "v1alpha1", Kind: "Pipeline"}

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/errortext"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/formats/errortext"
 )
 
 // KeepStoredIDs returns the report with the IDs that a Finding, which must have evidence, already uses for the same errors. Before version

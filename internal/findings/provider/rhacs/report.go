@@ -18,7 +18,7 @@ import (
 
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider/untrusted"
-	"github.com/candor-dev/candor/internal/sparse"
+	"github.com/candor-dev/candor/internal/formats/sparse"
 )
 
 var kind = schema.GroupVersionKind{Version: "v1", Kind: "ImageScan"}

@@ -16,8 +16,8 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/test/fakes/rhacsserver"
 	"github.com/candor-dev/candor/test/reports"
 )

@@ -20,7 +20,7 @@ import (
 	"time"
 
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/sparse"
+	"github.com/candor-dev/candor/internal/formats/sparse"
 )
 
 const (

@@ -10,7 +10,7 @@ import (
 	"net/url"
 	"strings"
 
-	"github.com/candor-dev/candor/internal/secrettext"
+	"github.com/candor-dev/candor/internal/formats/secrettext"
 )
 
 // Login gives access to Central.

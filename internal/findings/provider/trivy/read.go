@@ -17,8 +17,8 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider/untrusted"
-	"github.com/candor-dev/candor/internal/imagename"
-	"github.com/candor-dev/candor/internal/sparse"
+	"github.com/candor-dev/candor/internal/formats/imagename"
+	"github.com/candor-dev/candor/internal/formats/sparse"
 )
 
 const (

@@ -18,7 +18,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/llm"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
-	"github.com/candor-dev/candor/internal/sparse"
+	"github.com/candor-dev/candor/internal/formats/sparse"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/golden"
 )

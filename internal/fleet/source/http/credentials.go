@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/candor-dev/candor/internal/fleet/source"
-	"github.com/candor-dev/candor/internal/secrettext"
+	"github.com/candor-dev/candor/internal/formats/secrettext"
 )
 
 // These are the keys in the Secret referenced by secretRef. The token takes precedence over the username and password.

@@ -25,9 +25,9 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/egress"
-	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/fleet/source"
-	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 	"github.com/candor-dev/candor/test/golden"
 )
 

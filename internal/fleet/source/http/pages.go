@@ -16,8 +16,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fleet/source"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // maxPages is the maximum number of pages per fetch.

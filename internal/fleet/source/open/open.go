@@ -12,10 +12,10 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/fleet/source"
 	httpsource "github.com/candor-dev/candor/internal/fleet/source/http"
 	sqlsource "github.com/candor-dev/candor/internal/fleet/source/sql"
-	"github.com/candor-dev/candor/internal/netguard"
 )
 
 // Opener creates sources. All fields except Proxy, ProxyGuard and CAFiles are required.

@@ -12,10 +12,10 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/egress/netguard"
 	httpsource "github.com/candor-dev/candor/internal/fleet/source/http"
 	sqlsource "github.com/candor-dev/candor/internal/fleet/source/sql"
-	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 func TestSourcesAreCreatedFromASpecAndASecret(t *testing.T) {

@@ -13,8 +13,8 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgproto3"
 
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fleet/source"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // maxMessage is the maximum length, in bytes, of a database message included in an error.

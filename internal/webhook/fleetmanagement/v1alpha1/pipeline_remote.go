@@ -11,9 +11,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
-	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/pipelines"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // remoteTimeout is the timeout for validation by Fleet Management, including time spent waiting for the rate limiter. This value must be

@@ -12,7 +12,7 @@ import (
 	"golang.org/x/sync/singleflight"
 	"k8s.io/utils/clock"
 
-	"github.com/candor-dev/candor/internal/sizedcache"
+	"github.com/candor-dev/candor/internal/memory/sizedcache"
 	"github.com/candor-dev/candor/internal/ui"
 )
 

@@ -16,7 +16,7 @@ import (
 	"k8s.io/utils/clock"
 	"k8s.io/utils/lru"
 
-	"github.com/candor-dev/candor/internal/sizedcache"
+	"github.com/candor-dev/candor/internal/memory/sizedcache"
 	"github.com/candor-dev/candor/internal/ui"
 )
 

@@ -27,8 +27,8 @@ import (
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/candor-dev/candor/internal/listwatch"
 	"github.com/candor-dev/candor/internal/load"
+	"github.com/candor-dev/candor/internal/watch/listwatch"
 )
 
 const minRetryDelay, maxRetryDelay = time.Second, 30 * time.Second

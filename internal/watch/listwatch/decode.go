@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/candor-dev/candor/internal/sparse"
+	"github.com/candor-dev/candor/internal/formats/sparse"
 )
 
 // Decode decodes the next JSON value into an object.

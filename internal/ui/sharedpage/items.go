@@ -15,10 +15,10 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
-	"github.com/candor-dev/candor/internal/listwatch"
 	"github.com/candor-dev/candor/internal/load"
-	"github.com/candor-dev/candor/internal/sharedvalue"
+	"github.com/candor-dev/candor/internal/memory/sharedvalue"
 	"github.com/candor-dev/candor/internal/triage"
+	"github.com/candor-dev/candor/internal/watch/listwatch"
 )
 
 // compact reduces the value of a load.Item to what the pages need, and lets equal values share their memory.
