@@ -72,9 +72,9 @@ func (c chatPlanner) setProgress(m *Message, list []*candorv1alpha1.Finding) boo
 	o.PullRequests, o.ShortLived, o.Scans = len(ready), c.countShortLived(list, since), c.countScans(list)
 	m.Digest, m.Overview, m.Steps = c.buildDigest(list, c.status.LastDigestTime.Time), o.Overview, c.describeTasks(o.todo.First(1))
 	for _, u := range ready {
-		isListed := func(s sinkformat.Step) bool { return s.Update != nil && s.Update.PullRequest == u.PullRequest }
+		isListed := func(s sinkformat.Todo) bool { return s.Update != nil && s.Update.PullRequest == u.PullRequest }
 		if len(m.Steps) < maxSteps && !slices.ContainsFunc(m.Steps, isListed) {
-			m.Steps = append(m.Steps, sinkformat.Step{Update: &u.Step})
+			m.Steps = append(m.Steps, sinkformat.Todo{Update: &u.Step})
 		}
 	}
 	c.addUndeployed(m)

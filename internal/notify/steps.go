@@ -24,10 +24,10 @@ import (
 const maxSteps = 3
 
 // describeTasks returns the steps of a summary or a digest.
-func (c chatPlanner) describeTasks(tasks []*nextstep.Task) []sinkformat.Step {
-	var steps []sinkformat.Step
+func (c chatPlanner) describeTasks(tasks []*nextstep.Task) []sinkformat.Todo {
+	var steps []sinkformat.Todo
 	for _, t := range tasks {
-		step := sinkformat.Step{Task: t, Update: t.Step(), Workload: c.workloadOf(t.Finding, position{})}
+		step := sinkformat.Todo{Task: t, Update: t.Step(), Workload: c.workloadOf(t.Finding, position{})}
 		if t.Kind == nextstep.Inspect {
 			step.Note = chatSummaryOf(t.Finding)
 		} else {
@@ -38,7 +38,7 @@ func (c chatPlanner) describeTasks(tasks []*nextstep.Task) []sinkformat.Step {
 	return steps
 }
 
-func (c chatPlanner) addIDs(step *sinkformat.Step) {
+func (c chatPlanner) addIDs(step *sinkformat.Todo) {
 	f := step.Task.Finding
 	details, isRead := c.readForLine(f)
 	reported := details.entriesByKey()
@@ -101,9 +101,9 @@ func (c chatPlanner) addUndeployed(m *Message) {
 	undeployed = slices.CompactFunc(undeployed, func(a, b nextstep.Step) bool { return a.Message == b.Message })
 	m.Overview.Undeployed = len(undeployed)
 	for _, step := range undeployed[:min(len(undeployed), maxSteps)] {
-		isListed := func(s sinkformat.Step) bool { return s.Update != nil && s.Update.Message == step.Message }
+		isListed := func(s sinkformat.Todo) bool { return s.Update != nil && s.Update.Message == step.Message }
 		if !slices.ContainsFunc(m.Steps, isListed) {
-			m.Steps = append(m.Steps, sinkformat.Step{Update: &step})
+			m.Steps = append(m.Steps, sinkformat.Todo{Update: &step})
 		}
 	}
 }

@@ -194,7 +194,7 @@ func describePart(g upgrade.Group) string {
 	}
 }
 
-func describeTarget(step upgrade.Step) string {
+func describeTarget(step upgrade.PackageUpgrade) string {
 	switch {
 	case step.TargetVersion == "":
 		return "not compared: " + abbreviate(step.ReportedVersions, "; ")

@@ -106,7 +106,7 @@ func readHistory(ctx context.Context, s *source, f *candorv1alpha1.Finding) (*tr
 	return h, missing, nil
 }
 
-func printSteps(w io.Writer, f *candorv1alpha1.Finding, steps []triage.Step) error {
+func printSteps(w io.Writer, f *candorv1alpha1.Finding, steps []triage.WhyRow) error {
 	workload := findings.Clean(f.Spec.Source.Kind+"/"+f.Spec.Source.Name, 320)
 	content := f.Spec.Summary
 	if triage.HasPackages(f) && f.Spec.History != nil && len(f.Spec.History.Open) > 0 { // the summary also counts each further package

@@ -43,8 +43,8 @@ type History struct {
 	Others []candorv1alpha1.Finding
 }
 
-// Step is a row in the output of `kubectl candor why`.
-type Step struct {
+// WhyRow is a row in the output of `kubectl candor why`.
+type WhyRow struct {
 	Name string `json:"name"`
 	// Result is "yes", "no", "unknown" or a relative time, such as "3d ago".
 	Result string `json:"result"`
@@ -58,19 +58,19 @@ const (
 )
 
 // Steps returns the Finding's history as a list of steps, each with a reason.
-func (h *History) Steps(now time.Time) []Step {
+func (h *History) Steps(now time.Time) []WhyRow {
 	if h.Finding.Spec.Observed == candorv1alpha1.OutcomeReplaced { // the other steps continue in the new Finding
-		return append([]Step{h.seenStep(now), h.replacedStep()}, h.eventSteps(now)...)
+		return append([]WhyRow{h.seenStep(now), h.replacedStep()}, h.eventSteps(now)...)
 	}
 	return slices.Concat(
-		[]Step{h.seenStep(now), h.exploitedStep()}, h.notifiedSteps(now), []Step{h.explainedStep(), h.suppressedStep(now), h.dueStep(now)}, h.eventSteps(now),
+		[]WhyRow{h.seenStep(now), h.exploitedStep()}, h.notifiedSteps(now), []WhyRow{h.explainedStep(), h.suppressedStep(now), h.dueStep(now)}, h.eventSteps(now),
 	)
 }
 
-func (h *History) seenStep(now time.Time) Step {
+func (h *History) seenStep(now time.Time) WhyRow {
 	status := h.Finding.Status
 	if status.FirstSeenTime.IsZero() {
-		return Step{"Seen", unknown, "Candor has not processed the Finding yet. Check that Candor is running."}
+		return WhyRow{"Seen", unknown, "Candor has not processed the Finding yet. Check that Candor is running."}
 	}
 	reason := fmt.Sprintf("Candor first saw the problem at %s.", formatTime(status.FirstSeenTime))
 	if verified := h.findCondition(candorv1alpha1.ConditionVerified); verified != nil {
@@ -79,20 +79,20 @@ func (h *History) seenStep(now time.Time) Step {
 	if observed := h.Finding.Spec.ObservedReason; !strings.Contains(reason, observed) { // the condition usually repeats it
 		reason += " " + observed
 	}
-	return Step{"Seen", FormatAge(status.FirstSeenTime.Time, now), reason}
+	return WhyRow{"Seen", FormatAge(status.FirstSeenTime.Time, now), reason}
 }
 
-func (h *History) replacedStep() Step {
+func (h *History) replacedStep() WhyRow {
 	old := h.Finding.Spec.Source
 	for i := range h.Others {
 		f := &h.Others[i]
 		source, isSuccessor := f.Spec.Source, slices.Contains(findings.WorkloadsOf(f), findings.WorkloadsOf(h.Finding)[0])
 		if isSuccessor && source.Provider == old.Provider && source.Container == old.Container && f.Spec.Observed != candorv1alpha1.OutcomeReplaced {
-			return Step{"Replaced", yes, fmt.Sprintf(
+			return WhyRow{"Replaced", yes, fmt.Sprintf(
 				"The history continues in the Finding for %s/%s: kubectl candor why %s -n %s", source.Kind, source.Name, f.Name, f.Namespace)}
 		}
 	}
-	return Step{"Replaced", yes, "This does not mean that the problem was fixed. To list the current Findings, run: kubectl get findings -n " +
+	return WhyRow{"Replaced", yes, "This does not mean that the problem was fixed. To list the current Findings, run: kubectl get findings -n " +
 		h.Finding.Namespace}
 }
 
@@ -114,8 +114,8 @@ func DescribeMissingExploitData(operatingPolicy *candorv1alpha1.OperatingPolicy)
 	}
 }
 
-func (h *History) notifiedSteps(now time.Time) []Step {
-	var steps []Step
+func (h *History) notifiedSteps(now time.Time) []WhyRow {
+	var steps []WhyRow
 	for i := range h.Policies {
 		for _, sink := range notify.SinksOf(&h.Policies[i]) {
 			isNotified, reason := notify.Target{Policy: &h.Policies[i], Sink: sink}.DescribeDelivery(h.Finding, now)
@@ -130,33 +130,33 @@ func (h *History) notifiedSteps(now time.Time) []Step {
 			if policy.IsCluster(&h.Policies[i]) {
 				name = policy.Describe(&h.Policies[i])
 			}
-			steps = append(steps, Step{"Notified", result, fmt.Sprintf("%s/%s: %s", name, sink.Name, reason)})
+			steps = append(steps, WhyRow{"Notified", result, fmt.Sprintf("%s/%s: %s", name, sink.Name, reason)})
 		}
 	}
 	for _, name := range policy.UnreadClusterNames(h.Policies, h.Finding) {
 		reason := fmt.Sprintf("ClusterSignalPolicy %s selects this Finding. You do not have permission to read the policy.", name)
-		steps = append(steps, Step{"Notified", unknown, reason})
+		steps = append(steps, WhyRow{"Notified", unknown, reason})
 	}
 	if len(steps) == 0 && h.Policies == nil {
-		return []Step{{"Notified", unknown, "There are no SignalPolicies in this namespace, or you do not have permission to list them."}}
+		return []WhyRow{{"Notified", unknown, "There are no SignalPolicies in this namespace, or you do not have permission to list them."}}
 	}
 	if len(steps) == 0 {
-		return []Step{{"Notified", no, "No policy for this namespace defines a notification sink."}}
+		return []WhyRow{{"Notified", no, "No policy for this namespace defines a notification sink."}}
 	}
 	return steps
 }
 
-func (h *History) explainedStep() Step {
+func (h *History) explainedStep() WhyRow {
 	explained := h.findCondition(candorv1alpha1.ConditionExplained)
 	if explained == nil {
-		return Step{"Explained", no, "No LLM is configured. Set spec.model in the OperatingPolicy."}
+		return WhyRow{"Explained", no, "No LLM is configured. Set spec.model in the OperatingPolicy."}
 	}
 	if explained.Status == metav1.ConditionTrue {
 		reason := explained.Message
 		if len(h.Finding.Status.Hypotheses) > 0 {
 			reason += " " + passage.Label + ": " + findings.Clean(h.Finding.Status.Hypotheses[0].Cause, maxTextBytes)
 		}
-		return Step{"Explained", yes, reason}
+		return WhyRow{"Explained", yes, reason}
 	}
 	reason := explained.Message
 	if explained.Reason == candorv1alpha1.ReasonPending {
@@ -167,7 +167,7 @@ func (h *History) explainedStep() Step {
 			reason += " " + c.Message
 		}
 	}
-	return Step{"Explained", no, reason}
+	return WhyRow{"Explained", no, reason}
 }
 
 // delayConditions returns the conditions that describe why an explanation is delayed.
@@ -192,8 +192,8 @@ func (h *History) delayConditions() []metav1.Condition {
 	return delays
 }
 
-func (h *History) suppressedStep(now time.Time) Step {
-	step := Step{"Suppressed", no, "No Suppression matches the whole Finding."}
+func (h *History) suppressedStep(now time.Time) WhyRow {
+	step := WhyRow{"Suppressed", no, "No Suppression matches the whole Finding."}
 	if suppressed := h.findCondition(candorv1alpha1.ConditionSuppressed); suppressed != nil {
 		step.Reason = suppressed.Message
 		if suppressed.Status == metav1.ConditionTrue {
@@ -212,7 +212,7 @@ func (h *History) suppressedStep(now time.Time) Step {
 	return step
 }
 
-func (h *History) dueStep(now time.Time) Step {
+func (h *History) dueStep(now time.Time) WhyRow {
 	due := h.Finding.Status.DueTime
 	switch {
 	case !due.IsZero():
@@ -224,24 +224,24 @@ func (h *History) dueStep(now time.Time) Step {
 			reason += fmt.Sprintf(" The earliest deadline is for %s.", FormatNames(ids))
 		}
 		if due.Time.Before(now) {
-			return Step{"Due", FormatAge(due.Time, now), reason}
+			return WhyRow{"Due", FormatAge(due.Time, now), reason}
 		}
-		return Step{"Due", "in " + duration.HumanDuration(due.Sub(now)), reason}
+		return WhyRow{"Due", "in " + duration.HumanDuration(due.Sub(now)), reason}
 	case !verify.IsOpen(h.Finding.Status.VerificationOutcome):
-		return Step{"Due", no, "Only open Findings have a deadline."}
+		return WhyRow{"Due", no, "Only open Findings have a deadline."}
 	case meta.IsStatusConditionTrue(h.Finding.Status.Conditions, candorv1alpha1.ConditionSuppressed):
-		return Step{"Due", no, "Suppressed Findings have no deadline."}
+		return WhyRow{"Due", no, "Suppressed Findings have no deadline."}
 	default:
-		return Step{"Due", no, fmt.Sprintf("No SignalPolicy that selects this Finding sets a deadline for severity %s in spec.deadlines.", h.Finding.Status.Severity)}
+		return WhyRow{"Due", no, fmt.Sprintf("No SignalPolicy that selects this Finding sets a deadline for severity %s in spec.deadlines.", h.Finding.Status.Severity)}
 	}
 }
 
 // eventSteps returns the Finding's most recent events in chronological order.
-func (h *History) eventSteps(now time.Time) []Step {
+func (h *History) eventSteps(now time.Time) []WhyRow {
 	sorted := slices.SortedFunc(slices.Values(h.Events), func(a, b corev1.Event) int { return eventTime(a).Compare(eventTime(b)) })
-	var steps []Step
+	var steps []WhyRow
 	for _, e := range sorted[max(0, len(sorted)-maxEvents):] {
-		steps = append(steps, Step{"Event", FormatAge(eventTime(e), now), e.Reason + ": " + findings.Clean(e.Message, maxTextBytes)})
+		steps = append(steps, WhyRow{"Event", FormatAge(eventTime(e), now), e.Reason + ": " + findings.Clean(e.Message, maxTextBytes)})
 	}
 	return steps
 }

@@ -112,7 +112,7 @@ func TestAReplacedFindingRefersToItsSuccessor(t *testing.T) {
 	sidecar := *successor.DeepCopy()
 	sidecar.Name, sidecar.Spec.Source.Container = "shop-sidecar", "sidecar"
 	h := History{Finding: &old, Others: []candorv1alpha1.Finding{old, sidecar, successor}}
-	g.Expect(h.Steps(noon)).To(HaveExactElements(HaveField("Name", "Seen"), Step{
+	g.Expect(h.Steps(noon)).To(HaveExactElements(HaveField("Name", "Seen"), WhyRow{
 		"Replaced", yes, "The history continues in the Finding for Deployment/shop: kubectl candor why shop -n team-a",
 	}))
 	h.Others = nil

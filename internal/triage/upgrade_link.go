@@ -28,7 +28,7 @@ func SelectUpgraded(details []*Detail, name string) []*Detail {
 	}
 	plan := upgrade.Compute(entries.UnsortedList())
 	for _, group := range plan.Unfixed {
-		plan.Steps = append(plan.Steps, upgrade.Step{Group: group})
+		plan.Steps = append(plan.Steps, upgrade.PackageUpgrade{Group: group})
 	}
 	var selected []*Detail
 	for _, step := range plan.Steps {
@@ -48,12 +48,12 @@ func isActionable(d *Detail, e findings.Entry) bool {
 	return e.Package != "" && (e.Fixed != "" || d.IsExploited)
 }
 
-func isInStep(e findings.Entry, step upgrade.Step) bool {
+func isInStep(e findings.Entry, step upgrade.PackageUpgrade) bool {
 	isSameVersion := e.Installed == step.InstalledVersion && e.Ecosystem.String() == step.Ecosystem
 	return isSameVersion && slices.Contains(step.Packages, e.Package) && slices.Contains(step.IDs, e.ID)
 }
 
-func nameUpgrade(step upgrade.Step) string {
+func nameUpgrade(step upgrade.PackageUpgrade) string {
 	s := step.Truncate()
 	target := cmp.Or(s.TargetVersion, s.ReportedVersions, "no fix")
 	return strings.TrimSpace(fmt.Sprintf("%s %s %s to %s", s.Ecosystem, s.Packages[0], s.InstalledVersion, target))

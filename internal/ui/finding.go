@@ -28,7 +28,7 @@ type findingPage struct {
 	problemRow
 	Finding  *candorv1alpha1.Finding
 	ScanTime time.Time
-	Steps    []triage.Step
+	Steps    []triage.WhyRow
 	// Timeline starts with the latest change.
 	Timeline              []timelineRow
 	Plan                  plan

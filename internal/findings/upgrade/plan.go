@@ -18,7 +18,7 @@ import (
 // stored plans every day.
 type Plan struct {
 	// Steps has one step for each installed package. It has a second one if only some of the package's fixed versions can be compared.
-	Steps []Step `json:"steps"`
+	Steps []PackageUpgrade `json:"steps"`
 	// Unfixed holds the vulnerabilities without a fix.
 	Unfixed []Group `json:"unfixed"`
 }
@@ -40,8 +40,8 @@ type Group struct {
 	urgency urgency.Group
 }
 
-// Step is an upgrade that removes a Group. It has either TargetVersion or ReportedVersions.
-type Step struct {
+// PackageUpgrade is an upgrade that removes a Group. It has either TargetVersion or ReportedVersions.
+type PackageUpgrade struct {
 	Group
 	// TargetVersion is the lowest reported version that removes the most entries.
 	TargetVersion string `json:"targetVersion,omitempty"`
@@ -55,7 +55,7 @@ type Step struct {
 
 // Compute returns the plan for vulnerabilities in any order. It does not modify entries.
 func Compute(entries []findings.Entry) Plan {
-	plan := Plan{Steps: []Step{}, Unfixed: []Group{}}
+	plan := Plan{Steps: []PackageUpgrade{}, Unfixed: []Group{}}
 	for _, installed := range groupByPackage(entries) {
 		if installed.entries[0].Fixed == "" {
 			group := newGroup(installed.entries)
@@ -69,12 +69,12 @@ func Compute(entries []findings.Entry) Plan {
 			plan.Steps = append(plan.Steps, *step)
 		}
 		if len(incomparable) > 0 {
-			reported := Step{Group: newGroup(incomparable), ReportedVersions: distinct(incomparable, func(e findings.Entry) string { return e.Fixed })}
+			reported := PackageUpgrade{Group: newGroup(incomparable), ReportedVersions: distinct(incomparable, func(e findings.Entry) string { return e.Fixed })}
 			reported.Packages = installed.names
 			plan.Steps = append(plan.Steps, reported)
 		}
 	}
-	slices.SortFunc(plan.Steps, func(a, b Step) int {
+	slices.SortFunc(plan.Steps, func(a, b PackageUpgrade) int {
 		return cmp.Or(compareGroups(a.Group, b.Group), cmp.Compare(b.TargetVersion, a.TargetVersion))
 	})
 	slices.SortFunc(plan.Unfixed, compareGroups)

@@ -192,7 +192,7 @@ func TestRandomPlansMatchAnExhaustiveSearch(t *testing.T) {
 			}
 			texts[i] = strings.Join(parts, ", ")
 		}
-		var want, got Step
+		var want, got PackageUpgrade
 		want.TargetVersion, want.IDs = findBest(fixes, func(triple) bool { return true })
 		if !strings.HasPrefix(want.TargetVersion, fmt.Sprint(installed[0], ".")) {
 			want.SameMajorVersion, want.SameMajorIDs = findBest(fixes, func(v triple) bool { return v[0] == installed[0] })

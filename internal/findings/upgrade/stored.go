@@ -110,7 +110,7 @@ func (in Inputs) hash() string {
 }
 
 // Truncate converts a step to its API type, truncating long values.
-func (s Step) Truncate() candorv1alpha1.UpgradeStep {
+func (s PackageUpgrade) Truncate() candorv1alpha1.UpgradeStep {
 	step := candorv1alpha1.UpgradeStep{
 		OmittedPackages: int32(max(0, len(s.Packages)-maxStepPackages)), Ecosystem: s.Ecosystem,
 		InstalledVersion: findings.Truncate(s.InstalledVersion, maxVersionBytes), TargetVersion: s.TargetVersion,

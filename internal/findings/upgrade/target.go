@@ -19,7 +19,7 @@ type fixable struct {
 
 // planPackage returns the step for the entries whose versions can be compared, and the other entries. All entries must have a fix and
 // belong to one installed package. The step is nil if no versions can be compared.
-func planPackage(entries []findings.Entry) (step *Step, incomparable []findings.Entry) {
+func planPackage(entries []findings.Entry) (step *PackageUpgrade, incomparable []findings.Entry) {
 	order := &versionOrder{ecosystem: entries[0].Ecosystem, versions: map[string]*version{}}
 	installed := order.parse(entries[0].Installed)
 	var parsed []fixable
@@ -36,7 +36,7 @@ func planPackage(entries []findings.Entry) (step *Step, incomparable []findings.
 	}
 	counts := c.countFixed(parsed)
 	best := slices.Index(counts, slices.Max(counts))
-	step = &Step{Group: newGroup(c.selectFixed(parsed, best)), TargetVersion: c.versions[best].text}
+	step = &PackageUpgrade{Group: newGroup(c.selectFixed(parsed, best)), TargetVersion: c.versions[best].text}
 	if c.versions[best].line.hasSameMajor(installed.line) {
 		return step, incomparable
 	}

@@ -103,7 +103,7 @@ func (f Facts) movesOtherImages() bool {
 }
 
 // awaitCompanions opens and closes nothing. The imageupdate controller takes the companions from status.coupling.
-func (f Facts) awaitCompanions() Step {
+func (f Facts) awaitCompanions() Decision {
 	cause := "The edit no longer changes other images"
 	if len(f.Edit.Companions) > 0 {
 		cause = "The same value in Git sets the tag of " + imageupdate.NameCompanions(f.Update)

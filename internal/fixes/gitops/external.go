@@ -171,7 +171,7 @@ func (f Facts) hasSupersedingFix() bool {
 }
 
 // giveWay closes Candor's pull request in favor of the fix.
-func (f Facts) giveWay() Step {
+func (f Facts) giveWay() Decision {
 	fix, c := FindFix(f)
 	return f.write(Close, "pull request "+fix.URL+" sets "+code(c.Version())+", which replaces this update")
 }
@@ -267,27 +267,27 @@ func DeclineOther(u *candorv1alpha1.ImageUpdate, r Record, closed Other) Record 
 }
 
 // nextForExternal recommends an external pull request for as long as it is the fix.
-func (f Facts) nextForExternal() Step {
+func (f Facts) nextForExternal() Decision {
 	other := FindOther(f.Record.Others, f.Record.Number)
 	fix, c := FindFix(f)
 	isOtherSubject := Subject(f.Update) != nil && Subject(f.Update).Version() != f.Record.Tag
 	switch {
 	case !f.WantsOthers(), other == nil, other.Version != f.Record.Tag, Subject(f.Update) == nil:
-		return Step{Action: Drop}
+		return Decision{Action: Drop}
 	case f.Base.Refusal != nil:
 		return postpone(f.Base.Refusal)
 	case f.Edit == nil && !f.Base.IsUnchanged:
-		return Step{Action: FindEdit}
+		return Decision{Action: FindEdit}
 	case f.Edit != nil && f.Edit.Outcome == manifest.AlreadyUpdated, f.hasBaseMoved() && isOtherSubject:
-		return f.unlessMerged(Step{Action: Drop})
+		return f.unlessMerged(Decision{Action: Drop})
 	case f.Edit != nil && !f.hasEdit():
-		return Step{Action: Drop}
+		return Decision{Action: Drop}
 	case f.isUnjudged() && !imageupdate.PinsOtherImage(other, f.own()):
 		return f.reportOpen()
 	case fix != other:
-		return Step{Action: Drop}
+		return Decision{Action: Drop}
 	case f.Record.Digest != c.Digest || f.Record.Commit != f.Pull.Commit:
-		return Step{Action: Link}
+		return Decision{Action: Link}
 	default:
 		return f.reportOpen()
 	}

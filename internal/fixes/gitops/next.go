@@ -112,8 +112,8 @@ const (
 	Pause Action = "Pause"
 )
 
-// Step is an action with its arguments.
-type Step struct {
+// Decision is an action with its arguments.
+type Decision struct {
 	Action Action
 	// Cause completes the sentence "Candor closed this pull request, because".
 	Cause string
@@ -142,16 +142,16 @@ func IsDue(f Facts) bool {
 
 // Next returns the next step of a check. The caller performs it, and calls Next with the new facts until a step has a Result. A failed
 // action ends the check, so a failure to read never closes a pull request.
-func Next(f Facts) Step {
+func Next(f Facts) Decision {
 	step := f.next()
 	dependsOnChecks := step.Action == Keep && (step.Caveat == "" || step.Caveat == candorv1alpha1.CaveatChecksFailed)
 	if dependsOnChecks && f.mustReadChecks() {
-		return Step{Action: ReadChecks}
+		return Decision{Action: ReadChecks}
 	}
 	return step
 }
 
-func (f Facts) next() Step {
+func (f Facts) next() Decision {
 	isOpen, hasProposal := f.Record.IsOpen(), f.proposal() != nil
 	switch {
 	case !isOpen && !hasProposal && !f.followsCompanions() && !f.searchesOthers():
@@ -161,15 +161,15 @@ func (f Facts) next() Step {
 	case f.Base == nil && f.canOnlyWait() && !f.isSearchDue():
 		return f.reportWait()
 	case f.Base == nil:
-		return Step{Action: Connect}
+		return Decision{Action: Connect}
 	case f.mustRefresh():
-		return Step{Action: Refresh}
+		return Decision{Action: Refresh}
 	case f.mustTrackOthers():
-		return Step{Action: TrackOthers}
+		return Decision{Action: TrackOthers}
 	case f.mustFindPlaces():
-		return Step{Action: FindEdit}
+		return Decision{Action: FindEdit}
 	case FindUnconfirmed(f) != nil:
-		return Step{Action: ConfirmOthers}
+		return Decision{Action: ConfirmOthers}
 	case f.movesOtherImages():
 		return f.awaitCompanions()
 	case isOpen && f.isExternal():
@@ -190,7 +190,7 @@ func (f Facts) next() Step {
 const causeObsoleteEdit = "the change no longer applies to the base branch, or can no longer be verified"
 
 // nextForOpen compares the open pull request with the scans.
-func (f Facts) nextForOpen() Step {
+func (f Facts) nextForOpen() Decision {
 	switch {
 	case f.needsNewCRDs():
 		return f.write(Close, causeOldCRDs)
@@ -219,7 +219,7 @@ func (f Facts) nextForOpen() Step {
 	case f.Base.IsUnchanged && !f.mustReviseObstacle():
 		return f.reportOpen()
 	case f.Edit == nil:
-		return Step{Action: FindEdit}
+		return Decision{Action: FindEdit}
 	case f.Edit.Outcome == manifest.Found:
 		return f.reviewEdit()
 	default:
@@ -228,24 +228,24 @@ func (f Facts) nextForOpen() Step {
 }
 
 // nextForLeftAlone looks for a reason to warn the readers of a pull request that Candor must not change.
-func (f Facts) nextForLeftAlone() Step {
+func (f Facts) nextForLeftAlone() Decision {
 	switch {
 	case f.proposal() == nil, f.Base.Refusal != nil, f.Base.IsUnchanged, f.scanCaveat() != "":
 		return f.reportOpen()
 	case f.Edit == nil:
-		return Step{Action: FindEdit}
+		return Decision{Action: FindEdit}
 	case f.Edit.Outcome == manifest.Found && f.Fit == NotCompared && f.Record.Tag == f.proposal().Version():
-		return Step{Action: Compare}
+		return Decision{Action: Compare}
 	default:
 		return f.reportOpen()
 	}
 }
 
 // nextForSuperseded keeps the open pull request until the better version has an edit and its turn.
-func (f Facts) nextForSuperseded() Step {
+func (f Facts) nextForSuperseded() Decision {
 	switch {
 	case f.Edit == nil:
-		return Step{Action: FindEdit}
+		return Decision{Action: FindEdit}
 	case f.Edit.Outcome == manifest.Found:
 		return f.replace(code(f.proposal().Version()) + " " + describeAdvantage(f.proposal(), f.own()))
 	case f.Edit.Outcome == manifest.NotFound, f.Edit.Outcome == manifest.AlreadyUpdated:
@@ -256,7 +256,7 @@ func (f Facts) nextForSuperseded() Step {
 }
 
 // reviewEdit compares the open pull request with the edit that the base branch needs now.
-func (f Facts) reviewEdit() Step {
+func (f Facts) reviewEdit() Decision {
 	isSameEdit := IsBranchFor(f.Record.Branch, ChangeName(f.Base.Name, f.Edit.Places[0], f.Edit.Image))
 	switch {
 	case !isSameEdit && f.needsRecordedChange():
@@ -264,13 +264,13 @@ func (f Facts) reviewEdit() Step {
 	case !isSameEdit:
 		return f.write(Close, causeObsoleteEdit)
 	case f.mustSearchReopened():
-		return Step{Action: FindReopened}
+		return Decision{Action: FindReopened}
 	case f.Reopened != nil:
 		return f.write(Close, "a user reopened the pull request for "+code(f.Reopened.Tag))
 	case HasOutdatedText(f.Update, f.Record), f.mustReviseObstacle():
 		return f.write(Revise, "")
 	case f.Fit == NotCompared:
-		return Step{Action: Compare}
+		return Decision{Action: Compare}
 	case f.Fit == Conflicts:
 		return f.replace("it conflicts with the base branch")
 	default:
@@ -278,7 +278,7 @@ func (f Facts) reviewEdit() Step {
 	}
 }
 
-func (f Facts) reviewRefusedEdit() Step {
+func (f Facts) reviewRefusedEdit() Decision {
 	isUndecided := f.Edit.Outcome == manifest.Ambiguous || f.Edit.Outcome == manifest.NotRendered
 	switch {
 	case isUndecided && f.Record.Digest == f.proposal().Digest: // the change was right, and nothing shows that it is not
@@ -291,7 +291,7 @@ func (f Facts) reviewRefusedEdit() Step {
 }
 
 // nextForProposal is for a proposal without an open pull request.
-func (f Facts) nextForProposal() Step {
+func (f Facts) nextForProposal() Decision {
 	version := f.proposal().Version()
 	switch {
 	case f.Base.Refusal != nil:
@@ -302,19 +302,19 @@ func (f Facts) nextForProposal() Step {
 	case f.Edit == nil && f.canOnlyWait() && f.isSearchDue():
 		return f.reportWait()
 	case f.Edit == nil:
-		return Step{Action: FindEdit}
+		return Decision{Action: FindEdit}
 	case f.isReverted():
-		return Step{Action: Decline}
+		return Decision{Action: Decline}
 	case f.awaitsRollout():
 		return f.report(candorv1alpha1.ReasonPullRequestMerged, "Pull request "+f.Record.URL+" was merged.")
 	case f.Edit.Outcome != manifest.Found:
 		return f.reportRefusedEdit()
 	case f.mustSearchReopened():
-		return Step{Action: FindReopened}
+		return Decision{Action: FindReopened}
 	case f.Reopened != nil:
-		return Step{Action: Adopt}
+		return Decision{Action: Adopt}
 	case f.hasFix():
-		return Step{Action: Link}
+		return Decision{Action: Link}
 	case f.Record.Declines(f.proposal()):
 		return f.reportDeclined()
 	case f.lacksDrafts():
@@ -329,7 +329,7 @@ func (f Facts) nextForProposal() Step {
 	case f.IsAudit:
 		return f.preview()
 	default:
-		return Step{Action: Propose}
+		return Decision{Action: Propose}
 	}
 }
 
@@ -337,7 +337,7 @@ func (f Facts) isOwn() bool { return f.Record.Ownership() == candorv1alpha1.OwnP
 
 func (f Facts) isExternal() bool { return f.Record.Ownership() == candorv1alpha1.ExternalPullRequest }
 
-func (f Facts) replace(cause string) Step {
+func (f Facts) replace(cause string) Decision {
 	switch {
 	case f.hasFix():
 		return f.giveWay()
@@ -354,10 +354,10 @@ func (f Facts) replace(cause string) Step {
 	}
 }
 
-func (f Facts) closeUnlessMerged() Step { return f.unlessMerged(f.write(Close, causeObsoleteEdit)) }
+func (f Facts) closeUnlessMerged() Decision { return f.unlessMerged(f.write(Close, causeObsoleteEdit)) }
 
 // unlessMerged returns a step once the MergeDelay has passed.
-func (f Facts) unlessMerged(step Step) Step {
+func (f Facts) unlessMerged(step Decision) Decision {
 	last := Condition(f.Update)
 	if last.Reason == candorv1alpha1.ReasonRolloutPending && f.Now.Sub(last.LastTransitionTime.Time) >= MergeDelay {
 		return step
@@ -366,11 +366,11 @@ func (f Facts) unlessMerged(step Step) Step {
 }
 
 // write returns a step that changes the open pull request, except in Audit mode.
-func (f Facts) write(action Action, cause string) Step {
+func (f Facts) write(action Action, cause string) Decision {
 	if f.IsAudit {
 		return f.reportOpen()
 	}
-	return Step{Action: action, Cause: cause}
+	return Decision{Action: action, Cause: cause}
 }
 
 // proposal returns nil for an ignored image, even if the imageupdate controller has not withdrawn the proposal yet.

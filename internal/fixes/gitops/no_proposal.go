@@ -23,17 +23,17 @@ func (f Facts) followsMerge() bool {
 }
 
 // nextWithoutProposal is for a record without an open pull request.
-func (f Facts) nextWithoutProposal() Step {
+func (f Facts) nextWithoutProposal() Decision {
 	canLink := f.hasFix() && f.Record.State != candorv1alpha1.PullRequestPaused
 	needsEdit := f.followsCompanions() || f.followsMerge() || canLink
 	step := f.reportRecord()
 	switch {
 	case needsEdit && f.Edit == nil && !f.Base.IsUnchanged && f.Base.Refusal == nil && Subject(f.Update) != nil:
-		return Step{Action: FindEdit}
+		return Decision{Action: FindEdit}
 	case f.hasEdit() && f.followsMerge() && f.isReverted():
-		return Step{Action: Decline}
+		return Decision{Action: Decline}
 	case f.hasEdit() && canLink:
-		return Step{Action: Link}
+		return Decision{Action: Link}
 	case needsEdit, f.hasOthers():
 		return f.report(step.Result.Reason, step.Result.Message)
 	default:
@@ -43,7 +43,7 @@ func (f Facts) nextWithoutProposal() Step {
 }
 
 // reportMerge is for a pull request whose merge this check has found.
-func (f Facts) reportMerge() Step {
+func (f Facts) reportMerge() Decision {
 	step := f.reportRecord()
 	step.Result.Recheck = f.PollInterval
 	return step

@@ -38,10 +38,10 @@ func Condition(u *candorv1alpha1.ImageUpdate) metav1.Condition {
 	return ptr.Deref(meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionPullRequest), metav1.Condition{})
 }
 
-func postpone(f *fault.Fault) Step { return Step{Action: Report, Result: ResultOf(f)} }
+func postpone(f *fault.Fault) Decision { return Decision{Action: Report, Result: ResultOf(f)} }
 
-func (f Facts) report(reason, message string) Step {
-	return Step{Action: Report, Result: &Result{Reason: reason, Message: message, Recheck: f.interval(reason)}}
+func (f Facts) report(reason, message string) Decision {
+	return Decision{Action: Report, Result: &Result{Reason: reason, Message: message, Recheck: f.interval(reason)}}
 }
 
 // interval returns the time until the next check. Declined proposals accumulate, and a late reopening is rare, so they get one check a day
@@ -57,7 +57,7 @@ func (f Facts) interval(reason string) time.Duration {
 }
 
 // reportEnded is for a pull request that has ended. Without a proposal, neither a revert nor a reopening matters.
-func (f Facts) reportEnded(reason, message string) Step {
+func (f Facts) reportEnded(reason, message string) Decision {
 	step := f.report(reason, message)
 	step.Result.IsProvisional = true
 	if f.proposal() == nil {
@@ -67,7 +67,7 @@ func (f Facts) reportEnded(reason, message string) Step {
 }
 
 // reportRecord is for a record without an open pull request.
-func (f Facts) reportRecord() Step {
+func (f Facts) reportRecord() Decision {
 	subject := "Pull request " + f.Record.URL
 	switch f.Record.State {
 	case candorv1alpha1.PullRequestMerged:
@@ -79,13 +79,13 @@ func (f Facts) reportRecord() Step {
 	case candorv1alpha1.PullRequestClosed:
 		return f.reportEnded(candorv1alpha1.ReasonPullRequestClosed, subject+" was obsolete, so Candor closed it.")
 	default:
-		return Step{Action: Pause, Result: &Result{
+		return Decision{Action: Pause, Result: &Result{
 			Reason: candorv1alpha1.ReasonNoProposal, Message: "Candor proposes no image. The Ready condition has the cause.",
 		}}
 	}
 }
 
-func (f Facts) reportOpen() Step {
+func (f Facts) reportOpen() Decision {
 	step := f.report(candorv1alpha1.ReasonPullRequestOpen, "Pull request "+f.Record.URL+" is open.")
 	if f.Record.Draft {
 		step.Result.Message = "Pull request " + f.Record.URL + " is a draft."
@@ -110,7 +110,7 @@ func (f Facts) reportOpen() Step {
 	return step
 }
 
-func (f Facts) reportUnreplaced(obstacle string) Step {
+func (f Facts) reportUnreplaced(obstacle string) Decision {
 	step := f.reportOpen()
 	step.Result.Message += " Candor cannot replace it yet. " + obstacle
 	if f.Edit.Outcome == manifest.Found {
@@ -119,7 +119,7 @@ func (f Facts) reportUnreplaced(obstacle string) Step {
 	return step
 }
 
-func (f Facts) reportWait() Step {
+func (f Facts) reportWait() Decision {
 	result := &Result{
 		Reason: candorv1alpha1.ReasonPullRequestLimitReached, Message: f.Wait.Message, Recheck: f.PollInterval, IsProvisional: true, Wait: f.Wait,
 	}
@@ -134,10 +134,10 @@ func (f Facts) reportWait() Step {
 	}
 	nextSearch := f.lastSearchTime(f.Now).Add(searchInterval)
 	result.Recheck = min(result.Recheck, nextSearch.Sub(f.Now))
-	return Step{Action: Report, Result: result}
+	return Decision{Action: Report, Result: result}
 }
 
-func (f Facts) reportDeclined() Step {
+func (f Facts) reportDeclined() Decision {
 	version := declineOf(f.Update, f.proposal().Version(), f.proposal().Digest)
 	isRecorded := version == declineOf(f.Update, f.Record.Tag, f.Record.Digest)
 	action := "closed or reverted"
@@ -151,14 +151,14 @@ func (f Facts) reportDeclined() Step {
 		fmt.Sprintf("A user %s the pull request for %s. Candor does not propose this version again.", action, version))
 }
 
-func (f Facts) reportRefusedEdit() Step {
+func (f Facts) reportRefusedEdit() Decision {
 	if f.proposal().Chart != nil && f.Edit.Outcome == manifest.NotEditable {
 		return f.report(candorv1alpha1.ReasonChartVersionNotEditable, f.Edit.Message)
 	}
 	return f.report(Reason(f.Edit.Outcome), f.Edit.Message)
 }
 
-func (f Facts) preview() Step {
+func (f Facts) preview() Decision {
 	step := f.report(candorv1alpha1.ReasonAuditOnly, fmt.Sprintf("The OperatingPolicy is in Audit mode, so Candor did not change %s. "+
 		"The change is in status.pullRequest.diff.", fault.OneLine(f.Edit.Places[0].String(), 400)))
 	step.Action = Preview

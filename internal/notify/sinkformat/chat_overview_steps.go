@@ -43,7 +43,7 @@ func (m Message) describeSteps() []section {
 	return sections
 }
 
-func (s Step) describe(now time.Time, maxInstruction int) section {
+func (s Todo) describe(now time.Time, maxInstruction int) section {
 	t, u := s.Task, s.Update
 	if t == nil {
 		return slices.Concat(describeEffect(*u, maxInstruction), describeUpdateStep(*u, now, maxInstruction))
@@ -75,7 +75,7 @@ func (s Step) describe(now time.Time, maxInstruction int) section {
 	return append(lines, line{plain("Details: "), code(command, 2*maxChatName)})
 }
 
-func (s Step) isIdle() bool { return s.Task != nil && s.Task.Urgency.IsIdle }
+func (s Todo) isIdle() bool { return s.Task != nil && s.Task.Urgency.IsIdle }
 
 // describeEffect returns what an update removes, adds and leaves. The additions come last in the summary, so it needs a generous limit.
 func describeEffect(s nextstep.Step, limit int) section {
@@ -123,7 +123,7 @@ func describeText(texts ...string) section {
 func cleanText(text string) string { return findings.Clean(text, len(text)) }
 
 // describeProblem returns a line such as "nginx:1.27 in 3 containers has CRITICAL CVE-2026-1234".
-func (s Step) describeProblem() line {
+func (s Todo) describeProblem() line {
 	resource, count := s.Workload.Resource.String(), len(s.Task.Findings)
 	switch {
 	case s.Task.Kind == nextstep.Inspect:

@@ -62,7 +62,7 @@ type Message struct {
 	News []NewsLine
 	// Overview and Steps are set only for chat sinks, in addition to Summary or Digest.
 	Overview *Overview
-	Steps    []Step
+	Steps    []Todo
 	// Advice has the next step for the Findings in News whose image has no proposal, by the Finding's UID.
 	Advice map[types.UID]string
 }

@@ -110,8 +110,8 @@ type Scans struct {
 	StoppedTime time.Time
 }
 
-// Step is something that the reader of a summary or a digest can do.
-type Step struct {
+// Todo is something that the reader of a summary or a digest can do.
+type Todo struct {
 	// Task and Workload are nil for a further pull request in a digest. Workload is that of the Task's Finding.
 	Task     *nextstep.Task
 	Workload *Workload
@@ -124,7 +124,7 @@ type Step struct {
 }
 
 // NamedOthers returns the pull requests of other tools that the step links.
-func (s Step) NamedOthers() []nextstep.OtherPullRequest {
+func (s Todo) NamedOthers() []nextstep.OtherPullRequest {
 	if s.Update == nil {
 		return nil
 	}

@@ -100,7 +100,7 @@ func (c *check) facts() gitops.Facts {
 	return f
 }
 
-func (c *check) perform(ctx context.Context, step gitops.Step) error {
+func (c *check) perform(ctx context.Context, step gitops.Decision) error {
 	switch step.Action {
 	case gitops.Connect:
 		return c.connect(ctx)
