@@ -322,7 +322,7 @@ e2e-guide: build fakefleet-build $(CRANE) $(KUSTOMIZE) $(OPERATOR_SDK) $(OPM) ##
 	RELEASE_GOFLAGS="$$GOFLAGS" $(e2e) -ginkgo.label-filter=guide
 
 .PHONY: e2e-argocd
-e2e-argocd: build fakefleet-build ## Take a vulnerability through a pull request and a sync; needs Trivy Operator and Argo CD in the cluster
+e2e-argocd: build fakefleet-build ## Take a vulnerability through a pull request and a sync; needs Argo CD in the cluster
 	$(e2e) -ginkgo.label-filter=argocd
 
 .PHONY: e2e-kind
