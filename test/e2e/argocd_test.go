@@ -24,7 +24,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
-	"github.com/candor-dev/candor/internal/imagename"
+	"github.com/candor-dev/candor/internal/formats/imagename"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/gitea"
 	"github.com/candor-dev/candor/test/needs"
