@@ -130,9 +130,11 @@ var _ = Describe("A proposal", Label("scenario"), func() {
 		publish("1.0.2", "front: 3.0.1, worker: 7.0.1", "2.0.2")
 		withFlux("HelmRepository", helmRepository, helmRelease)(ctx, t)
 		t.enable(ctx, candorv1alpha1.FixModePullRequest)
-		u := t.waitUntil(ctx, t.front, 5*time.Second, haveCondition(candorv1alpha1.ConditionPullRequest, candorv1alpha1.ReasonPullRequestOpen, "Pull request http"))
-		Expect(u.Status.Candidates).To(HaveExactElements(
-			HaveField("Verdict", candorv1alpha1.VerdictBetter), HaveField("Message", ContainSubstring("adds CVE-2099-9 (CRITICAL) in metrics 2.0.1."))))
+		// The pull request can open before the older version has its verdict.
+		t.waitUntil(ctx, t.front, 5*time.Second, And(
+			haveCondition(candorv1alpha1.ConditionPullRequest, candorv1alpha1.ReasonPullRequestOpen, "Pull request http"),
+			HaveField("Status.Candidates", HaveExactElements(
+				HaveField("Verdict", candorv1alpha1.VerdictBetter), HaveField("Message", ContainSubstring("adds CVE-2099-9 (CRITICAL) in metrics 2.0.1."))))))
 		Expect(t.git.PullRequests()).To(HaveExactElements(HaveField("Body", And(ContainSubstring("metrics:2.0.2"), ContainSubstring("**Not compared:** `the image for spec.thanos.version of Prometheus main`")))))
 	})
 })
