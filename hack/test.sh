@@ -11,7 +11,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-# These packages are the slowest. They start first, so that the others fill the time in which they wait.
+# These packages are the slowest. They start first, so that none of them is left to run alone at the end.
 suites=(./test/integration/{findings,fleet,fixes,manager})
 
 list_tested() { go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' "$@" | sed "s|^$(go list -m)|.|"; }
