@@ -134,8 +134,11 @@ enable_bundle_images() (
   KUBECONFIG=$(cluster kubeconfig)
   export KUBECONFIG
   cluster image localhost/olm-util:1 "" "$cluster_cache/olm-$(cluster_version OLM)/cpb=/bin/cpb" "$(command -v busybox)=/bin/cp"
-  kubectl -n olm patch deployment catalog-operator --type=json \
-    --patch '[{"op": "add", "path": "/spec/template/spec/containers/0/command/-", "value": "--util-image=localhost/olm-util:1"}]'
+  # As in OLM's own manifests, the second flag lets the pods for catalogs and bundles run in a restricted namespace.
+  for flag in --util-image=localhost/olm-util:1 --set-workload-user-id=true; do
+    kubectl -n olm patch deployment catalog-operator --type=json \
+      --patch '[{"op": "add", "path": "/spec/template/spec/containers/0/command/-", "value": "'$flag'"}]'
+  done
   kubectl -n olm rollout status deployment/catalog-operator --timeout=2m
 )
 
