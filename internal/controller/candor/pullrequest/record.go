@@ -63,12 +63,13 @@ func (c *check) readPull(ctx context.Context) error {
 		return c.find(ctx)
 	}
 	pull, err := c.git.Repository.GetPullRequest(ctx, c.record.Number)
-	if forge.IsNotFound(err) && c.isExternal() {
+	switch {
+	case forge.IsNotFound(err) && c.isExternal():
 		c.drop()
 		return nil
-	} else if forge.IsNotFound(err) { // the base branch is readable, so a user has deleted the pull request
+	case forge.IsNotFound(err): // the base branch is readable, so a user has deleted the pull request
 		pull = &forge.PullRequest{Number: c.record.Number, URL: c.record.URL, State: forge.Closed}
-	} else if err != nil {
+	case err != nil:
 		return c.git.Explain("read the pull request", err)
 	}
 	return c.observe(ctx, pull)
