@@ -27,8 +27,8 @@ cluster that have the same provider and the same entries share a row. A
 vulnerability in several packages is counted once.
 
 A Finding's most urgent entry decides its position. An exploited vulnerability
-comes first, then an entry that is at least HIGH and can be fixed, then an entry
-that has missed its deadline, and then the entry with the higher severity.
+comes first. Next is an entry that is at least HIGH and can be fixed, and then
+one that has missed its deadline. After that, the higher severity decides.
 
 Among equally urgent Findings, the command prefers a higher EPSS percentile,
 then more entries of that urgency, then more containers, and then an earlier
