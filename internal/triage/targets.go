@@ -76,7 +76,8 @@ type preparation struct {
 	filters map[string]map[string]*policy.Filter
 }
 
-// Prepare finds the reports and the Findings that Run must search. It must follow the last Add, and must not be concurrent with other calls.
+// Prepare finds the reports and the Findings that Run must search. It must follow the last Add, and precede Run. It can be
+// concurrent with the inventory's other calls only after Basis has run, which fills the inventory's caches.
 func (s *Search) Prepare(ctx context.Context, list []candorv1alpha1.Finding, now time.Time) error {
 	containers, err := s.inventory.checkCoverage(ctx, list, s.Scanners, now)
 	if err != nil {

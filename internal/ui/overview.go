@@ -7,6 +7,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -72,8 +73,7 @@ func buildOverview(_ context.Context, v *view) (any, error) {
 }
 
 func (v *view) computeOverview() overviewPage {
-	todos := make(chan todo, 1)
-	go func() { todos <- v.listTodo() }() // takes as long as the rest
+	awaitTodo := start(v.listTodo) // takes as long as the rest
 	records, w := v.listRecords(), v.window()
 	first := w.Recent
 	for _, r := range records {
@@ -85,7 +85,18 @@ func (v *view) computeOverview() overviewPage {
 		w.Start = first
 	}
 	summary, tables := summarize(records, w, "this week"), v.listTotalsTables(records, w)
-	return overviewPage{summary, todoSection{<-todos}, tables}
+	return overviewPage{summary, todoSection{awaitTodo()}, tables}
+}
+
+// start runs compute in the background, and returns a function that waits for its result. That function repeats a panic, so that the panic
+// fails one request instead of ending the process.
+func start[T any](compute func() T) func() T {
+	await := sync.OnceValue(compute)
+	go func() {
+		defer func() { _ = recover() }()
+		await()
+	}()
+	return await
 }
 
 // listRecords returns the Records of the selected vulnerabilities, sorted by container.
