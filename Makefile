@@ -205,8 +205,8 @@ verify: ## Fail if a change is incompatible, a generated file or a go.mod is out
 
 # One target runs at a time, even with -j, because verify rewrites the files that the others read.
 .PHONY: presubmit
-presubmit: ## Run all checks that a pull request must pass and that need no cluster
-	@for target in vet lint site verify test test-checks; do $(MAKE) --no-print-directory $$target ALL=true; done
+presubmit: ## Run the checks to pass before you open a pull request; they need no cluster
+	@for target in vet lint site verify test test-checks; do $(MAKE) --no-print-directory $$target ALL=true || exit; done
 
 .PHONY: tidy
 tidy:
@@ -248,7 +248,7 @@ test: ## Run the unit and integration tests against a real API server; ALL=true 
 
 # Outside the specs, a test that needs an API server skips itself if KUBEBUILDER_ASSETS is empty.
 .PHONY: test-unit
-test-unit: ## Run the tests of "make test" that need no API server; takes ALL, PKG and FOCUS too
+test-unit: ## Run the tests of "make test" that need no API server; takes ALL, PKG and FOCUS=TestName too
 	@KUBEBUILDER_ASSETS= SKIP_SPECS=true $(run_tests)
 
 .PHONY: test-checks

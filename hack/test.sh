@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs the tests for "make test" and "make test-unit": hack/test.sh [PACKAGE...]
 #
-# A package is a pattern such as ./internal/fixes/..., or the end of a path, such as report. The name of a controller's package also selects
+# A package is a pattern such as ./internal/fixes/..., or the end of a path, such as report. A controller's package also selects
 # that controller's specs, which are in the files test/integration/*/NAME_*.go.
 #
 #   FOCUS           selects the Go tests by name if it starts with Test, and otherwise the specs
@@ -16,6 +16,7 @@ suites=(./test/integration/{findings,fleet,fixes,manager})
 
 list_tested() { go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' "$@" | sed "s|^$(go list -m)|.|"; }
 list_with_specs() { grep -rl --include '*_test.go' 'suite\.Run(' ./test/integration | xargs -n 1 dirname; }
+list_specs_of() { find "${suites[@]}" -maxdepth 1 -name "$(basename "$1")_*.go" ! -path '*/fleet/*' ! -path '*/manager/*'; }
 
 list_default() {
   printf '%s\n' "${suites[@]}"
@@ -28,17 +29,18 @@ list_default() {
 
 # select_package PACKAGE: adds to packages and spec_files. It fails if nothing matches.
 select_package() {
-  local found files=
+  local found controller files=
   if [[ $1 == ./* ]]; then
     found=$(list_tested "$1")
   else
     found=$(list_tested ./... | grep -- "/${1%/}$" || true)
-    files=$(find "${suites[@]}" -maxdepth 1 -name "$(basename "$1")_*.go" ! -path '*/fleet/*' ! -path '*/manager/*')
+    files=$(list_specs_of "$1")
   fi
-  [ "$1" != fleetmanagement ] || found+=$'\n'./test/integration/fleet
+  for controller in $(sed -n 's|^./internal/controller/candor/||p' <<<"$found"); do files+=$'\n'$(list_specs_of "$controller"); done
+  [[ $found != *./internal/controller/fleetmanagement* ]] || found+=$'\n'./test/integration/fleet
   packages+=$found$'\n'
   spec_files+=$files$'\n'
-  [ -n "$found$files" ]
+  [[ $found$files == *[![:space:]]* ]]
 }
 
 packages= spec_files=
@@ -80,5 +82,5 @@ fi
 case ${FOCUS:-} in
 '' | Test*) grep -qv 'no tests to run' "$log" ;;
 *) grep -q 'Ran [1-9][0-9]* of' "$log" ;;
-esac || { echo "No test matches PKG='$*' FOCUS='${FOCUS:-}'."; exit 1; }
+esac || { echo "No test matches PKG='$*' FOCUS='${FOCUS:-}'. A FOCUS that does not start with Test selects specs, which test-unit omits."; exit 1; }
 [ -z "${SKIP_SCENARIOS:-}" ] || echo 'To also run the scenarios and the tests of the development tools, add ALL=true.'
