@@ -122,7 +122,10 @@ func FindFix(f Facts) (*Other, *candorv1alpha1.Candidate) {
 			continue
 		}
 		isRecorded := f.isExternal() && other.Number == f.Record.Number
-		if fix == nil || imageupdate.Supersedes(c, best) || isRecorded && !imageupdate.Supersedes(best, c) {
+		switch {
+		case fix == nil, imageupdate.Supersedes(c, best):
+			fix, best = other, c
+		case isRecorded && !imageupdate.Supersedes(best, c): // the recorded one wins a tie
 			fix, best = other, c
 		}
 	}

@@ -229,7 +229,9 @@ func IsRefused(c *candorv1alpha1.Candidate) bool {
 
 // IsHarmful reports whether c is refused for more than removing nothing.
 func IsHarmful(c *candorv1alpha1.Candidate) bool {
-	changesNothing := c.Removed != nil && c.Removed.Total == 0 && (c.Added == nil || c.Added.Total == 0)
+	removesNothing := c.Removed != nil && c.Removed.Total == 0
+	addsNothing := c.Added == nil || c.Added.Total == 0
+	changesNothing := removesNothing && addsNothing
 	return IsRefused(c) && !changesNothing
 }
 
