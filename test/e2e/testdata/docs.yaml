@@ -175,11 +175,11 @@ pages:
   before:
     create secret: |
       allow_secret team-a slack
-      kubectl set env $MANAGER CANDOR_NOTIFICATION_ALLOW_CIDRS=10.0.0.0/8,172.16.0.0/12,192.168.0.0/16; wait_for_rollout
+      change_settings <<< 'CANDOR_NOTIFICATION_ALLOW_CIDRS: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16'
     openssl dgst: TIMESTAMP=1 BODY={} KEY=key
   replace:
     https://hooks.slack.com/services/…: http://$FAKE_HOST:8080/notifications
-  after: output_contains team-a kubectl get --raw "${FAKE_PATH}notifications"; wait_for_rollout
+  after: output_contains team-a kubectl get --raw "${FAKE_PATH}notifications"
 
 - files: docs/guides/findings/kubectl-plugin.md
   replace:
