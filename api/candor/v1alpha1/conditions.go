@@ -273,8 +273,7 @@ const (
 const (
 	// ReasonProposed means that a scan has shown that another image removes vulnerabilities.
 	ReasonProposed = "Proposed"
-	// ReasonTradeOff means that another image clearly removes more vulnerabilities than it adds, but adds a serious one. A person must
-	// decide.
+	// ReasonTradeOff means that another image is a clear gain, but adds serious or many vulnerabilities. A person must decide.
 	ReasonTradeOff = "TradeOff"
 	// ReasonTooNew means that a scan has shown a better image, but that it is younger than the policy's fixes.rules.minimumAgeHours.
 	ReasonTooNew = "TooNew"

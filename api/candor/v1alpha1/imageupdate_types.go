@@ -127,8 +127,8 @@ const (
 	// VerdictBetter means that the candidate removes vulnerabilities, and adds none that is exploited or as severe as those it removes.
 	// It also adds no more HIGH or CRITICAL ones than it removes.
 	VerdictBetter Verdict = "Better"
-	// VerdictTradeOff means that the candidate adds a serious vulnerability, but none that is exploited, and clearly removes more than it
-	// adds. A person must decide.
+	// VerdictTradeOff means that the candidate is a clear gain, but adds serious or many vulnerabilities, of which none is exploited.
+	// A person must decide.
 	VerdictTradeOff Verdict = "TradeOff"
 	// VerdictRejected means that the candidate removes no vulnerabilities, adds too many or an exploited one, lacks a required platform,
 	// or is a far older build than the running image.
