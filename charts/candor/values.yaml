@@ -31,7 +31,7 @@ image:
 imagePullSecrets: []
 
 llm:
-  # Secret that stores the LLM provider API keys in `anthropic-api-key` and `openai-api-key`. You can create the Secret later.
+  # Secret that stores the LLM service API keys in `anthropic-api-key` and `openai-api-key`. You can create the Secret later.
   existingSecret: candor-llm
 
 exploitData:

@@ -70,7 +70,7 @@ spec:
         - name: webhook-server
           containerPort: 9443
         volumeMounts:
-        # API keys for LLM providers. The Secret is optional, and changes to it do not require a restart.
+        # API keys for LLM services. The Secret is optional, and changes to it do not require a restart.
         - name: llm-keys
           mountPath: /etc/candor/llm
           readOnly: true

@@ -35,7 +35,7 @@ candor.dev/explanations create,delete,get,list,patch,watch: Create an Explanatio
 candor.dev/explanations/status update: Record LLM requests and their responses.
 candor.dev/imageupdates create,delete,get,list,patch,watch: Keep an ImageUpdate for each vulnerable image if fixes are enabled. With OLM, probe the admission policy with a dry run.
 candor.dev/imageupdates/status patch,update: Record scans, pull requests and notifications.
-candor.dev/ledgers get: Count the LLM usage that an earlier version recorded against the budgets.
+candor.dev/ledgers get: Include the LLM usage that a Ledger resource records in the budgets.
 candor.dev/suppressions get,list,patch,watch: Determine which Findings are suppressed, and record the creation time in an annotation.
 candor.dev/suppressions/status update: Report the status.
 candor.dev/clustersuppressions get,list,patch,watch: Determine which Findings are suppressed, and record the creation time in an annotation.
@@ -54,7 +54,7 @@ metrics-auth-role authorization.k8s.io/subjectaccessreviews create: Authorize cl
 authorization.k8s.io/subjectaccessreviews create: If --enforce-cross-namespace-discovery-authz is set, check the permissions of users who create discovery resources.
 /namespaces get: Identify the cluster by the UID of the kube-system namespace.
 /namespaces get,list,watch: Match namespace labels against namespace selectors.
-fleetmanagement.grafana.com/pipelines create,delete,get,list,patch,watch: Read Pipelines, set finalizers, and update mirrors. Create and delete Pipelines for a PipelineDiscovery.
+fleetmanagement.grafana.com/pipelines create,delete,get,list,patch,watch: Read Pipelines, set finalizers, and update read-only copies. Create and delete Pipelines for a PipelineDiscovery.
 fleetmanagement.grafana.com/pipelines/status update: Report the status.
 fleetmanagement.grafana.com/collectors create,delete,get,list,patch,watch: Read Collectors and set finalizers. Create and delete Collectors for a CollectorDiscovery.
 fleetmanagement.grafana.com/collectors/status update: Report the status.

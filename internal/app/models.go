@@ -38,7 +38,7 @@ type ModelOptions struct {
 	KeyDir string
 	// CABundle is the path to a file with additional CA certificates.
 	CABundle string
-	// AllowCIDRs and DenyCIDRs are comma-separated lists of allowed and denied networks for LLM providers.
+	// AllowCIDRs and DenyCIDRs are comma-separated lists of allowed and denied networks for LLM services.
 	AllowCIDRs, DenyCIDRs string
 
 	// keys contains the API keys from environment variables.
@@ -52,11 +52,11 @@ var keySources = map[candorv1alpha1.ModelProvider]struct{ file, variable string 
 }
 
 func (o *ModelOptions) addFlags(flags *flag.FlagSet) {
-	flags.StringVar(&o.Provider, "llm-provider", "", "LLM provider (anthropic or openai) to use if the OperatingPolicy does not specify a model.")
+	flags.StringVar(&o.Provider, "llm-provider", "", "API of the LLM service (anthropic or openai) to use if the OperatingPolicy does not specify a model.")
 	flags.StringVar(&o.Model, "llm-model", "", "Name of the model to use with --llm-provider.")
 	flags.StringVar(&o.BaseURL, "llm-base-url", "", "Base URL of the LLM API selected by --llm-provider. For the openai provider, the URL usually ends with /v1. Defaults to the provider's public API.")
 	flags.StringVar(&o.KeyDir, "llm-key-dir", "/etc/candor/llm", "Directory containing the anthropic-api-key and openai-api-key files. If a file is missing, the ANTHROPIC_API_KEY or OPENAI_API_KEY environment variable is used.")
-	flags.StringVar(&o.CABundle, "llm-ca-bundle", "", "PEM file with additional CA certificates for LLM providers.")
+	flags.StringVar(&o.CABundle, "llm-ca-bundle", "", "PEM file with additional CA certificates for LLM services.")
 	flags.StringVar(&o.AllowCIDRs, "llm-allow-cidrs", "", "Comma-separated list of link-local or reserved networks that LLM requests can be sent to.")
 	flags.StringVar(&o.DenyCIDRs, "llm-deny-cidrs", "", "Comma-separated list of networks that LLM requests cannot be sent to. Takes precedence over --llm-allow-cidrs.")
 }

@@ -47,7 +47,7 @@ func (o *NotifyOptions) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.ClusterName, "cluster-name", "", "Cluster name to show in notifications. Set this flag if multiple clusters send notifications to the same channel.")
 	fs.StringVar((*string)(&o.UIURL), "ui-url", "", "Address of the shared page, such as https://candor.example.com. If set, notifications, alerts and pull requests link to the page.")
 	fs.DurationVar(&o.GroupingDelay, "notification-window", 30*time.Second, "How long to collect changes to Findings before sending them as one notification. Must be between 0s and 10m.")
-	fs.DurationVar(&o.DigestInterval, "digest-interval", 24*time.Hour, "Interval between digests for each sink. The minimum is 1m. Set to 0 to disable digests.")
+	fs.DurationVar(&o.DigestInterval, "digest-interval", 24*time.Hour, "Interval between the daily summaries of a sink. The minimum is 1m. Set to 0 to send none.")
 	fs.StringVar(&o.AllowCIDRs, flagNotificationAllow, "", "Comma-separated list of private, link-local or reserved networks that notifications can be sent to, such as the cluster's Service CIDR.")
 	fs.StringVar(&o.DenyCIDRs, "notification-deny-cidrs", "", "Comma-separated list of networks that notifications cannot be sent to. Takes precedence over --"+flagNotificationAllow+".")
 	fs.StringVar(&o.CABundle, "notification-ca-bundle", "", "PEM file with additional CA certificates for notification sinks.")

@@ -38,7 +38,7 @@ func (o *options) newExportCommand() *cobra.Command {
 		Long: `Write data for audits and other tools to standard output. The formats are:
 
 - csv: a row for each vulnerability in each container of a workload, with its
-  dates and its exception.
+  dates and its Suppression.
 - html: one self-contained file for printing, with a summary and the tables.
 - openvex: a statement for each vulnerability that a Suppression or
   ClusterSuppression covers in an open Finding. Findings from RHACS are omitted

@@ -19,7 +19,7 @@ func (o *options) newUICommand() *cobra.Command {
 	var opensBrowser bool
 	cmd := &cobra.Command{
 		Use: "ui", Short: "Show Findings in the browser", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
-		Long: `Show Findings, vulnerabilities, images, exceptions and Pipelines in the browser,
+		Long: `Show Findings, vulnerabilities, images, Suppressions and Pipelines in a browser,
 with your permissions. The pages are read-only and are served on 127.0.0.1 until
 you press Ctrl-C. Their address contains a random token.
 

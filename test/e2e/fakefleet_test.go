@@ -126,7 +126,7 @@ func (f fakeFleet) calls(ctx context.Context) []string {
 	return calls
 }
 
-// llmURL returns the base URL of the fake LLM provider, which accepts only llmKey.
+// llmURL returns the base URL of the fake LLM service, which accepts only llmKey.
 func (f fakeFleet) llmURL() string { return "http://" + f.host() + ":8080/llm" }
 
 func (f fakeFleet) llmStats(ctx context.Context) llmserver.Stats {

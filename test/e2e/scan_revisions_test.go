@@ -23,7 +23,7 @@ import (
 
 const databaseCRD = "test/e2e/testdata/database-crd.yaml"
 
-// revisionSpecs defines the specs about rollouts and replaced pods. They require a running manager with an LLM provider.
+// revisionSpecs defines the specs about rollouts and replaced pods. They require a running manager with an LLM service.
 func revisionSpecs() {
 	const (
 		vulnerablePackage, fixedPackage = "openssl=3.5.3-r0", "openssl=3.5.4-r0"

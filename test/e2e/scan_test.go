@@ -54,7 +54,7 @@ var _ = Describe("Candor with images that Trivy scans", Ordered, Label("trivy", 
 			And(HaveField("ID", "CVE-2098-1001"), HaveField("InstalledVersion", "3.5.3-r0"), HaveField("FixedVersion", "3.5.4-r0")),
 			And(HaveField("ID", "CVE-2098-1002"), HaveField("InstalledVersion", "8.14.1-r0"), HaveField("FixedVersion", "8.15.0-r0"))))
 
-		By("waiting for the LLM provider, which accepts only the key in the Secret")
+		By("waiting for the LLM service, which accepts only the key in the Secret")
 		waitForFinding(ctx, namespace, "web", HaveField("Status.Hypotheses", ContainElement(
 			HaveField("Rationale", ContainSubstring("CVE-2098-1001, CVE-2098-1002")))))
 

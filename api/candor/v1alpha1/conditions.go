@@ -38,7 +38,7 @@ const (
 	// ConditionBudgetExhausted is True when explanations are delayed because a budget is exhausted. Used on SignalPolicy and
 	// OperatingPolicy.
 	ConditionBudgetExhausted = "BudgetExhausted"
-	// ConditionLLMPaused is True while requests to the LLM provider are paused because earlier requests failed. The condition is absent
+	// ConditionLLMPaused is True while requests to the LLM service are paused because earlier requests failed. The condition is absent
 	// otherwise. Used on OperatingPolicy.
 	ConditionLLMPaused = "LLMPaused"
 	// ConditionExploitDataAvailable is True when Candor has current data from all sources in spec.exploitData. The condition is absent if
@@ -221,25 +221,25 @@ const (
 
 // Reasons for the Ready condition of an Explanation, in addition to Pending, Explained and Failed.
 const (
-	// ReasonInProgress means that Candor has sent a request to the LLM provider and is waiting for the response.
+	// ReasonInProgress means that Candor has sent a request to the LLM service and is waiting for the response.
 	ReasonInProgress = "InProgress"
 )
 
 // Reasons for the LLMPaused condition of the OperatingPolicy.
 const (
-	// ReasonRateLimited means that the LLM provider is rate limiting requests.
+	// ReasonRateLimited means that the LLM service is rate limiting requests.
 	ReasonRateLimited = "RateLimited"
-	// ReasonQuotaExhausted means that the LLM provider account has no credit or quota left.
+	// ReasonQuotaExhausted means that the LLM service account has no credit or quota left.
 	ReasonQuotaExhausted = "QuotaExhausted"
-	// ReasonAuthFailed means that the LLM provider rejected the API key.
+	// ReasonAuthFailed means that the LLM service rejected the API key.
 	ReasonAuthFailed = "AuthFailed"
-	// ReasonModelNotFound means that the configured model is not available from the LLM provider.
+	// ReasonModelNotFound means that the configured model is not available from the LLM service.
 	ReasonModelNotFound = "ModelNotFound"
-	// ReasonConfigInvalid means that the LLM provider rejected three different requests in a row as invalid.
+	// ReasonConfigInvalid means that the LLM service rejected three different requests in a row as invalid.
 	ReasonConfigInvalid = "ConfigInvalid"
-	// ReasonUnavailable means that the LLM provider is overloaded or returned an internal error.
+	// ReasonUnavailable means that the LLM service is overloaded or returned an internal error.
 	ReasonUnavailable = "Unavailable"
-	// ReasonTimeout means that the LLM provider did not respond within spec.model.timeoutSeconds.
+	// ReasonTimeout means that the LLM service did not respond within spec.model.timeoutSeconds.
 	ReasonTimeout = "Timeout"
 	// ReasonUnreachable means that the connection to the LLM endpoint failed, or the endpoint's address is blocked.
 	ReasonUnreachable = "Unreachable"
@@ -424,11 +424,11 @@ const (
 
 // Reasons for the Ready condition of the OperatingPolicy, in addition to Active.
 const (
-	// ReasonAudit means that the OperatingPolicy's spec.mode is Audit, so nothing is sent to the LLM provider.
+	// ReasonAudit means that the OperatingPolicy's spec.mode is Audit, so nothing is sent to the LLM service.
 	ReasonAudit = "Audit"
 	// ReasonNoKey means that the API key for the model is missing or cannot be read.
 	ReasonNoKey = "NoKey"
-	// ReasonModelInvalid means that the model's base URL is invalid or blocked, or that requests are paused because the LLM provider
+	// ReasonModelInvalid means that the model's base URL is invalid or blocked, or that requests are paused because the LLM service
 	// rejects the API key, the model name or the model's settings.
 	ReasonModelInvalid = "ModelInvalid"
 )

@@ -49,7 +49,7 @@ type ExplanationSpec struct {
 	// +kubebuilder:validation:MaxLength=16
 	PromptVersion string `json:"promptVersion,omitempty"`
 
-	// request is the exact JSON body of the HTTP request. It contains everything that Candor sends to the LLM provider, except the API key.
+	// request is the exact JSON body of the HTTP request. It contains everything that Candor sends to the LLM service, except the API key.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Request"
 	// +required
 	// +kubebuilder:validation:MinLength=1
@@ -57,7 +57,7 @@ type ExplanationSpec struct {
 	Request string `json:"request,omitempty"`
 }
 
-// ExplanationAttempt is a request that was sent, or is about to be sent, to the LLM provider.
+// ExplanationAttempt is a request that was sent, or is about to be sent, to the LLM service.
 type ExplanationAttempt struct {
 	// startTime is the time when Candor recorded the attempt, immediately before sending the request.
 	// +required
@@ -74,7 +74,7 @@ type ExplanationAttempt struct {
 	// +kubebuilder:validation:MaxLength=63
 	Namespace string `json:"namespace,omitempty"`
 
-	// tokens is the number of billed input and output tokens. While the attempt is in progress, or if the LLM provider reported no usage,
+	// tokens is the number of billed input and output tokens. While the attempt is in progress, or if the LLM service reported no usage,
 	// this field holds the maximum number of tokens that the request could use.
 	// +required
 	// +kubebuilder:validation:Minimum=0
@@ -114,7 +114,7 @@ type ExplanationStatus struct {
 	// +kubebuilder:validation:MaxItems=3
 	Hypotheses []Hypothesis `json:"hypotheses,omitempty"`
 
-	// model is the name of the model that generated the response, as reported by the LLM provider.
+	// model is the name of the model that generated the response, as reported by the LLM service.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Model string `json:"model,omitempty"`

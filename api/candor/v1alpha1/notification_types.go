@@ -122,8 +122,8 @@ type Sink struct {
 	MinSeverity Severity `json:"minSeverity,omitempty"`
 
 	// events lists the types of events to send. If empty, all events except EntriesFixed and Suppressed are sent. The chat and Email
-	// sinks of a ClusterSignalPolicy then also receive Suppressed. If a chat or Email sink lists Digest, its digest names the changes to
-	// Findings that the other listed events do not cover.
+	// sinks of a ClusterSignalPolicy then also receive Suppressed. If a chat or Email sink lists Digest, its daily summary names the
+	// changes to Findings that the other listed events do not cover.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=32
@@ -348,7 +348,7 @@ type SinkStatus struct {
 	// +optional
 	SummaryTime metav1.Time `json:"summaryTime,omitzero"`
 
-	// lastDigestTime is the time when the most recent digest or daily message was sent to the sink.
+	// lastDigestTime is the time when the most recent daily summary or daily message was sent to the sink.
 	// +optional
 	LastDigestTime metav1.Time `json:"lastDigestTime,omitzero"`
 

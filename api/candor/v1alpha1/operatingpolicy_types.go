@@ -20,7 +20,7 @@ const (
 	ModeAudit Mode = "Audit"
 )
 
-// ModelProvider is the API of an LLM provider.
+// ModelProvider is the API of an LLM service.
 // +kubebuilder:validation:Enum=Anthropic;OpenAI
 type ModelProvider string
 
@@ -32,7 +32,7 @@ const (
 	ModelProviderOpenAI ModelProvider = "OpenAI"
 )
 
-// StructuredOutput is the response format that Candor requests from the LLM provider.
+// StructuredOutput is the response format that Candor requests from the LLM service.
 // +kubebuilder:validation:Enum=JSONSchema;JSONObject;None
 type StructuredOutput string
 
@@ -201,7 +201,7 @@ type Model struct {
 	// +kubebuilder:validation:MaxLength=128
 	Name string `json:"name,omitempty"`
 
-	// baseURL is the base URL of the LLM provider's API. For OpenAI-compatible servers, the URL usually ends with /v1. Defaults to the
+	// baseURL is the base URL of the LLM service's API. For OpenAI-compatible servers, the URL usually ends with /v1. Defaults to the
 	// provider's public API. Candor rejects link-local addresses and does not follow redirects.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Base URL"
 	// +optional
@@ -218,7 +218,7 @@ type Model struct {
 	// +kubebuilder:validation:Maximum=16384
 	MaxOutputTokens int32 `json:"maxOutputTokens,omitempty"`
 
-	// reasoningEffort controls how much the model reasons before it responds: None, Low, Medium or High. The LLM provider rejects values
+	// reasoningEffort controls how much the model reasons before it responds: None, Low, Medium or High. The LLM service rejects values
 	// that the model does not support. If unset, the model's default applies.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Reasoning effort"
 	// +optional
@@ -240,7 +240,7 @@ type Model struct {
 	// +kubebuilder:validation:Maximum=32
 	MaxConcurrent int32 `json:"maxConcurrent,omitempty"`
 
-	// structuredOutput is the response format that Candor requests from the LLM provider: JSONSchema, JSONObject or None. Defaults to
+	// structuredOutput is the response format that Candor requests from the LLM service: JSONSchema, JSONObject or None. Defaults to
 	// JSONSchema. For Anthropic, JSONObject has the same effect as JSONSchema.
 	// +optional
 	// +kubebuilder:default=JSONSchema

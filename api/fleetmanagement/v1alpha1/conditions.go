@@ -46,7 +46,7 @@ const (
 const (
 	// ReasonSynced means that the state in Fleet Management matches the spec.
 	ReasonSynced = "Synced"
-	// ReasonReadOnly means that the Pipeline is a mirror (a read-only copy of a pipeline in Fleet Management). If the condition is False,
+	// ReasonReadOnly means that the Pipeline is a read-only copy of a pipeline in Fleet Management. If the condition is False,
 	// Candor cannot find or copy the original pipeline.
 	ReasonReadOnly = "ReadOnly"
 	// ReasonSyncFailed means that a request to Fleet Management failed. Candor retries the request.
@@ -77,7 +77,7 @@ const (
 	ReasonNameInUse = "NameInUse"
 	// ReasonManagedElsewhere means that the pipeline matches the spec but is managed by a Pipeline in another cluster.
 	ReasonManagedElsewhere = "ManagedElsewhere"
-	// ReasonMirrorEdited means that a user edited a read-only Pipeline (a mirror). Candor does not apply the change to Fleet Management.
+	// ReasonMirrorEdited means that a user edited a read-only copy. Candor does not apply the change to Fleet Management.
 	ReasonMirrorEdited = "MirrorEdited"
 	// ReasonNotRegistered means that the collector is not registered in Fleet Management.
 	ReasonNotRegistered = "NotRegistered"
@@ -203,7 +203,7 @@ const (
 	EventRecreated = "Recreated"
 	// EventRenamed reports that the pipeline was renamed.
 	EventRenamed = "Renamed"
-	// EventMirrorUpdated reports that Candor updated a mirror's spec to match the pipeline in Fleet Management.
+	// EventMirrorUpdated reports that Candor updated a read-only copy's spec to match the pipeline in Fleet Management.
 	EventMirrorUpdated = "MirrorUpdated"
 	// EventDriftCorrected reports that Candor restored fields that another client had changed.
 	EventDriftCorrected = "DriftCorrected"

@@ -14,12 +14,12 @@ const AnnotationRetry = "fleetmanagement.grafana.com/retry"
 
 // Annotations set on a Pipeline by users or by a PipelineDiscovery.
 const (
-	// AnnotationImportMode controls whether an imported Pipeline mirrors (ImportModeReadOnly) or manages (ImportModeAdopt) the pipeline in
+	// AnnotationImportMode controls whether an imported Pipeline copies (ImportModeReadOnly) or manages (ImportModeAdopt) the pipeline in
 	// Fleet Management. If the annotation has any other value, Candor does not apply the Pipeline.
 	AnnotationImportMode = "fleetmanagement.grafana.com/import-mode"
 	ImportModeReadOnly   = "read-only"
 	ImportModeAdopt      = "adopt"
-	// AnnotationPipelineID is the ID of the Fleet Management pipeline that the Pipeline mirrors or adopts.
+	// AnnotationPipelineID is the ID of the Fleet Management pipeline that the Pipeline copies or adopts.
 	AnnotationPipelineID = "fleetmanagement.grafana.com/fleet-pipeline-id"
 	// AnnotationNameScope overrides --pipeline-name-scope for one Pipeline. Valid values are NameScopeNamespace and NameScopeNone.
 	AnnotationNameScope = "fleetmanagement.grafana.com/name-scope"

@@ -63,7 +63,7 @@ const (
 
 // PipelineSource describes where a pipeline comes from.
 type PipelineSource struct {
-	// type is the kind of source: Git, Terraform or Grafana. If the type is Grafana, the Pipeline is a mirror (a read-only copy), and
+	// type is the kind of source: Git, Terraform or Grafana. If the type is Grafana, the Pipeline is a read-only copy, and
 	// Candor never applies it to Fleet Management. The value "Kubernetes" is accepted but ignored.
 	// +optional
 	Type SourceType `json:"type,omitempty"`
@@ -291,7 +291,7 @@ type PipelineStatus struct {
 	// +kubebuilder:validation:MaxLength=1024
 	SyncedName string `json:"syncedName,omitempty"`
 
-	// syncedHash is the SHA-256 hash of the pipeline that was last applied. For a mirror, this field is the hash of the mirrored pipeline.
+	// syncedHash is the SHA-256 hash of the pipeline that was last applied. For a read-only copy, it is the hash of the original.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	SyncedHash string `json:"syncedHash,omitempty"`

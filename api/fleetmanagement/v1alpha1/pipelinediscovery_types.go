@@ -5,7 +5,7 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// ImportMode defines whether imported Pipelines manage the pipelines in Fleet Management or only mirror them.
+// ImportMode defines whether imported Pipelines manage the pipelines in Fleet Management or only copy them.
 // +kubebuilder:validation:Enum=Adopt;ReadOnly
 type ImportMode string
 

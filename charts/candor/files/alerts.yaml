@@ -70,8 +70,8 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: The LLM provider is unavailable.
-        description: The LLM provider has been rejecting requests or failing to respond for 30 minutes. New Findings are not being explained.
+        summary: The LLM service is unavailable.
+        description: The LLM service has been rejecting requests or failing to respond for 30 minutes. New Findings are not being explained.
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorLLMPaused.md
 
     # A failure rate of a few percent is normal for any model. A sample of fewer than 5 requests is too small to be meaningful.

@@ -124,7 +124,7 @@ func NewMetrics(c ctrlcache.Cache) *Metrics {
 			cache:           c,
 			byStatus:        prometheus.NewDesc("candor_explanations", "Number of Explanations, by status: Pending, InProgress, Explained or Failed.", []string{"status"}, nil),
 			budgetRemaining: prometheus.NewDesc("candor_budget_remaining", "Remaining cluster-wide LLM budget, by unit: calls or tokens.", []string{"unit"}, nil),
-			paused:          prometheus.NewDesc("candor_llm_paused", "1 while requests to the LLM provider are paused after failures, 0 otherwise.", nil, nil),
+			paused:          prometheus.NewDesc("candor_llm_paused", "1 while requests to the LLM service are paused after failures, 0 otherwise.", nil, nil),
 		},
 	}
 	// IDs change in bursts, and increase() misses the first burst unless the series already exists.

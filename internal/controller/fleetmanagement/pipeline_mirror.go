@@ -69,7 +69,7 @@ func (s *PipelineSyncer) syncMirror(ctx context.Context, p *fleetmanagementv1alp
 	if last := p.Status.SyncedHash; last != "" && last != pipelines.Hash(local) && last != pipelines.Hash(pipelines.Desired(p, p.Status.SyncedName)) {
 		return lifecycle.SyncResult{
 			Reason: fleetmanagementv1alpha1.ReasonMirrorEdited, Status: metav1.ConditionFalse,
-			Message: "The spec was edited, but changes to a mirror are not applied to Fleet Management. Revert the edit, or set the " +
+			Message: "The spec was edited, but changes to a read-only copy are not applied to Fleet Management. Revert the edit, or set the " +
 				fleetmanagementv1alpha1.AnnotationImportMode + " annotation to " + fleetmanagementv1alpha1.ImportModeAdopt + " to manage the pipeline.",
 		}, nil
 	}
@@ -83,7 +83,7 @@ func checkFormerMirror(p *fleetmanagementv1alpha1.Pipeline) error {
 		return nil
 	}
 	return &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonMirrorEdited, Err: fmt.Errorf(
-		"this Pipeline was previously a mirror: set its %s annotation to %s to manage the pipeline, or to %s to restore the mirror",
+		"this Pipeline was previously a read-only copy: set its %s annotation to %s to manage the pipeline, or to %s to restore the copy",
 		fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeAdopt, fleetmanagementv1alpha1.ImportModeReadOnly)}
 }
 

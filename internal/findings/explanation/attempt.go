@@ -20,7 +20,7 @@ import (
 )
 
 const (
-	// maxAttempts limits how many times Candor sends an Explanation's request. Attempts made while the LLM provider is unavailable do not
+	// maxAttempts limits how many times Candor sends an Explanation's request. Attempts made while the LLM service is unavailable do not
 	// count.
 	maxAttempts = 2
 	// maxRecorded is the maximum number of attempts recorded in an Explanation.
@@ -29,7 +29,7 @@ const (
 	unusedRetention = 10 * time.Minute
 )
 
-// outageDelays lists the delays between attempts while the LLM provider is unavailable. The number of retries is limited because the
+// outageDelays lists the delays between attempts while the LLM service is unavailable. The number of retries is limited because the
 // request itself may be causing the errors.
 var outageDelays = []time.Duration{5 * time.Minute, time.Hour, 4 * time.Hour, 12 * time.Hour}
 
@@ -38,7 +38,7 @@ type Result struct {
 	Hypotheses []candorv1alpha1.Hypothesis
 	// Model is the name of the model that responded.
 	Model string
-	// Usage is the request's token usage. It is zero if the LLM provider did not report usage.
+	// Usage is the request's token usage. It is zero if the LLM service did not report usage.
 	Usage llm.Usage
 	// Err describes why the request failed. It is nil if the response contains hypotheses.
 	Err *llm.Error

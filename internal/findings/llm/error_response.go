@@ -47,7 +47,7 @@ func (x *Exchange) errorResponse(response *http.Response, body []byte) *Error {
 	switch {
 	case reason == AuthFailed && details.isAboutWorkspace():
 		remedy = "; use an API key that belongs to a single workspace"
-	case status == http.StatusProxyAuthRequired, details.message == "": // the response may not be from the LLM provider
+	case status == http.StatusProxyAuthRequired, details.message == "": // the response may not be from the LLM service
 		remedy += x.describeProxy()
 	}
 	if remedy != "" {

@@ -23,7 +23,7 @@ import (
 const (
 	// maxErrorBody is the maximum number of bytes to read from an error response.
 	maxErrorBody = 16 << 10
-	// maxQuoted limits how many bytes of the LLM provider's response are included in an error.
+	// maxQuoted limits how many bytes of the LLM service's response are included in an error.
 	maxQuoted = 200
 	// maxName is the maximum length of the model name in a response, in bytes.
 	maxName = 128
@@ -34,7 +34,7 @@ const (
 	minRedactedKeyLength = 8
 )
 
-// Exchange sends one request to an LLM provider.
+// Exchange sends one request to an LLM service.
 type Exchange struct {
 	client *http.Client
 	base   *url.URL
@@ -102,7 +102,7 @@ func (x *Exchange) Post(ctx context.Context, path string, header http.Header, bo
 // because it may have been billed.
 func (x *Exchange) interruptionError(ctx context.Context, err error) *Error {
 	if ctx.Err() != nil || isTimeoutError(err) {
-		return &Error{Reason: Timeout, Billed: true, Err: x.wrap("timed out waiting for the response", err, "check the LLM provider, or increase model.timeoutSeconds")}
+		return &Error{Reason: Timeout, Billed: true, Err: x.wrap("timed out waiting for the response", err, "check the LLM service, or increase model.timeoutSeconds")}
 	}
 	return &Error{Reason: Unavailable, Billed: true, Err: x.wrap("the connection was closed before the response was complete", err, "")}
 }
@@ -119,7 +119,7 @@ func (x *Exchange) describeProxy() string {
 	return fmt.Sprintf("; the request used the proxy %s, so check the proxy or add %s to NO_PROXY", address.Host, x.base.Hostname())
 }
 
-// Quote prepares text from the LLM provider for use in an error message.
+// Quote prepares text from the LLM service for use in an error message.
 func (x *Exchange) Quote(text string) string { return x.redact(text, maxQuoted) }
 
 // UnusableResponse returns the error for a response that was billed but contains no usable text.
@@ -142,7 +142,7 @@ func (u Usage) clamp() Usage {
 	return Usage{InputTokens: min(max(u.InputTokens, 0), maxTokens), OutputTokens: min(max(u.OutputTokens, 0), maxTokens)}
 }
 
-// redact removes the API key from text that the LLM provider returned. The result is a single line of at most limit bytes.
+// redact removes the API key from text that the LLM service returned. The result is a single line of at most limit bytes.
 func (x *Exchange) redact(text string, limit int) string {
 	text = sanitizeText(text, 2*maxErrorBody)
 	if len(x.key) >= minRedactedKeyLength {

@@ -26,7 +26,7 @@ type Prompt struct {
 	User string
 }
 
-// Backend is a client for an LLM provider's API.
+// Backend is a client for an LLM service's API.
 type Backend interface {
 	// Render returns the HTTP request body. The same prompt and model always produce the same body.
 	Render(prompt Prompt, model *candorv1alpha1.Model) ([]byte, error)
@@ -50,12 +50,12 @@ type Options struct {
 type Response struct {
 	// Text is the generated text, which Decode can parse.
 	Text string
-	// Model is the model name reported by the LLM provider.
+	// Model is the model name reported by the LLM service.
 	Model string
 	Usage Usage
 }
 
-// Usage is the number of billed tokens, as reported by the LLM provider.
+// Usage is the number of billed tokens, as reported by the LLM service.
 type Usage struct {
 	// InputTokens includes tokens that the provider read from its cache.
 	InputTokens int64

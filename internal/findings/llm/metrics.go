@@ -23,7 +23,7 @@ func NewMetrics() *Metrics {
 			Name: "candor_llm_calls_total", Help: "Number of requests to the LLM, by outcome (Succeeded or the failure reason).",
 		}, []string{"model", "outcome"}),
 		tokens: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "candor_llm_tokens_total", Help: "Number of tokens used, as reported by the LLM provider, by direction: input or output.",
+			Name: "candor_llm_tokens_total", Help: "Number of tokens used, as reported by the LLM service, by direction: input or output.",
 		}, []string{"direction"}),
 		cost: prometheus.NewCounter(prometheus.CounterOpts{
 			Name: "candor_llm_cost_total", Help: "Total cost of LLM requests, in the currency of the configured prices. Always 0 if no prices are configured.",

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// maxRejections is the number of different requests that the LLM provider must reject in a row to start a pause. Fewer rejections can be
+// maxRejections is the number of different requests that the LLM service must reject in a row to start a pause. Fewer rejections can be
 // caused by the requests themselves, for example by their size.
 const maxRejections = 3
 
@@ -25,15 +25,15 @@ var pauseDelays = map[ErrorReason]struct{ first, longest time.Duration }{
 	QuotaExhausted: {time.Hour, time.Hour},
 }
 
-// Pause is a period during which Candor sends no requests to an LLM provider. A pause starts after an error that affects all requests, or
+// Pause is a period during which Candor sends no requests to an LLM service. A pause starts after an error that affects all requests, or
 // after repeated rejections. The zero value means that requests are not paused.
 type Pause struct {
 	// Err is the latest error, or nil if requests are not paused.
 	Err *Error
-	// Until is the end of the pause. After that time, a single request may be sent to check whether the LLM provider has recovered.
+	// Until is the end of the pause. After that time, a single request may be sent to check whether the LLM service has recovered.
 	Until    time.Time
 	failures int
-	// rejected identifies up to maxRejections requests that were rejected since the LLM provider last accepted a request.
+	// rejected identifies up to maxRejections requests that were rejected since the LLM service last accepted a request.
 	rejected []string
 }
 

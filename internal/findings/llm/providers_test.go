@@ -19,7 +19,7 @@ import (
 	"github.com/candor-dev/candor/test/fakes/llmserver"
 )
 
-// callFake sends one request to a new fake LLM provider.
+// callFake sends one request to a new fake LLM service.
 func callFake(t *testing.T, api string, model *candorv1alpha1.Model, behavior llmserver.Behavior) (llm.Response, *llmserver.Server, error) {
 	t.Helper()
 	server := llmserver.Start(llmserver.Options{Key: key})

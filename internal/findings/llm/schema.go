@@ -3,7 +3,7 @@
 
 package llm
 
-// Schema returns the JSON schema of a response. It uses only features that all LLM providers accept: all properties are required,
+// Schema returns the JSON schema of a response. It uses only features that all LLM services accept: all properties are required,
 // additional properties are forbidden, and values and lengths have no limits. Decode enforces the limits.
 func Schema() map[string]any {
 	return objectSchema(map[string]any{

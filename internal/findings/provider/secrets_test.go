@@ -211,7 +211,7 @@ func specFromSignal(g Gomega, input map[string]any) candorv1alpha1.FindingSpec {
 	return store.spec
 }
 
-// renderRequests returns the request for each LLM provider and sharing mode.
+// renderRequests returns the request for each LLM service and sharing mode.
 func renderRequests(g Gomega, spec candorv1alpha1.FindingSpec) []string {
 	model := &candorv1alpha1.Model{Name: "model", MaxOutputTokens: 1024}
 	var requests []string

@@ -197,11 +197,11 @@ func TestAlertsFireInEachScenario(t *testing.T) {
 			healthySeries(`candor_reports_dropped_total{provider="trivy", reason="scan_job"} 0+1x300`),
 			2 * time.Hour, nil,
 		},
-		"the LLM provider rejects the API key": {
+		"the LLM service rejects the API key": {
 			replaceSeries(healthySeries(), `candor_llm_paused{} 0x60 1x14 0 1x14 0 1x14 0 1x40`), 95 * time.Minute,
 			[]string{`CandorLLMPaused{namespace="candor-system", severity="warning"}`},
 		},
-		"the LLM provider rate-limits requests for 10 minutes": {replaceSeries(healthySeries(), `candor_llm_paused{} 0x60 1x10 0x200`), 95 * time.Minute, nil},
+		"the LLM service rate-limits requests for 10 minutes": {replaceSeries(healthySeries(), `candor_llm_paused{} 0x60 1x10 0x200`), 95 * time.Minute, nil},
 		"two thirds of the LLM requests fail": {
 			healthySeries(`candor_llm_calls_total{model="m", outcome="InvalidOutput"} 0+2x400`), 2 * time.Hour,
 			[]string{`CandorLLMFailing{namespace="candor-system", model="m", severity="warning"}`},

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package llmserver is a fake LLM provider. It implements Anthropic's Messages API and OpenAI's Chat Completions API, rejects invalid
+// Package llmserver is a fake LLM service. It implements Anthropic's Messages API and OpenAI's Chat Completions API, rejects invalid
 // requests with the same error messages as the real APIs, counts requests, and can simulate failures:
 //
 //	server := llmserver.Start(llmserver.Options{Key: "secret"})
@@ -86,7 +86,7 @@ type Stats struct {
 	MaxConcurrent int
 }
 
-// Server is a fake LLM provider that implements http.Handler and is safe for concurrent use.
+// Server is a fake LLM service that implements http.Handler and is safe for concurrent use.
 type Server struct {
 	options Options
 	closed  chan struct{}

@@ -22,7 +22,7 @@ spec:
     - {port: 53, protocol: TCP}
     - {port: 5353, protocol: UDP}
     - {port: 5353, protocol: TCP}
-  # Port 443 is for Fleet Management, LLM providers, external sources and the API server's Service. The API server itself usually listens on
+  # Port 443 is for Fleet Management, LLM services, external sources and the API server's Service. The API server itself usually listens on
   # port 6443. Selectors cannot match the API server, so all addresses are allowed except those of cloud metadata services.
   - to:
     - ipBlock:

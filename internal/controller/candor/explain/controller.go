@@ -109,7 +109,7 @@ func (r *Reconciler) sendNextRequest(ctx context.Context, slot CallSlot) (ctrl.R
 		return ctrl.Result{RequeueAfter: recheckAfter}, err
 	}
 
-	// From here on, the LLM provider may bill for the request, so wait for the response and store it even if the manager shuts down.
+	// From here on, the LLM service may bill for the request, so wait for the response and store it even if the manager shuts down.
 	ctx = context.WithoutCancel(ctx)
 	if isSent, err := r.sendRequest(ctx, request); err != nil {
 		return ctrl.Result{}, err
@@ -132,7 +132,7 @@ func (r *Reconciler) reserveRequest(ctx context.Context, slot CallSlot, operatin
 	}
 	now := r.Clock.Now()
 	if r.pause.Err != nil && slot > 0 {
-		return nil, llmsettings.KeyCheckInterval, nil // after the pause, slot 0 probes the LLM provider with a single request
+		return nil, llmsettings.KeyCheckInterval, nil // after the pause, slot 0 probes the LLM service with a single request
 	} else if now.Before(r.pause.Until) {
 		return nil, lifecycle.Earliest(llmsettings.KeyCheckInterval, lifecycle.UntilTime(r.pause.Until, now)), nil
 	}
@@ -161,7 +161,7 @@ func (r *Reconciler) reserveRequest(ctx context.Context, slot CallSlot, operatin
 		request, recheck = explanation.Next(explanations.Items, findings, budgets, m, r.rejections)
 	}
 	if request == nil {
-		r.pause.End() // any pause has elapsed, and there is no request to probe the LLM provider with
+		r.pause.End() // any pause has elapsed, and there is no request to probe the LLM service with
 		if slot == 0 && len(r.rejections) > 0 {
 			return nil, lifecycle.Earliest(llmsettings.KeyCheckInterval, lifecycle.UntilTime(recheck, now)), nil
 		}

@@ -551,7 +551,7 @@ func TestRateLimitPausesAllRequests(t *testing.T) {
 	e.Expect(e.reconcile(0, 5)).To(Equal(20 * time.Second))
 	e.clock.Step(20 * time.Second)
 	e.reconcile(1, 5)
-	e.Expect(e.requestedIDs()).To(HaveLen(1), "only one slot probes the LLM provider")
+	e.Expect(e.requestedIDs()).To(HaveLen(1), "only one slot probes the LLM service")
 	e.reconcile(0, 1)
 	e.Expect(e.requestedIDs()).To(HaveLen(2))
 	e.Expect(e.pauseReason()).To(BeEmpty())

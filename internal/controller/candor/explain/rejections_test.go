@@ -111,7 +111,7 @@ func TestRejectedRequestsDoNotBlockOthers(t *testing.T) {
 
 	for range 3 * 60 {
 		e.runFor(time.Minute)
-		e.Expect(e.pauseReason()).To(BeEmpty(), "the LLM provider has accepted other requests")
+		e.Expect(e.pauseReason()).To(BeEmpty(), "the LLM service has accepted other requests")
 	}
 	later := e.addFindings(1, candorv1alpha1.SeverityMedium)
 	e.reconcile(0, 1)
@@ -120,7 +120,7 @@ func TestRejectedRequestsDoNotBlockOthers(t *testing.T) {
 	e.server.Script(reject)
 	e.addFindings(3, candorv1alpha1.SeverityHigh)
 	e.reconcile(0, 5)
-	e.Expect(e.pauseReason()).To(Equal(candorv1alpha1.ReasonConfigInvalid), "the LLM provider now rejects new requests too")
+	e.Expect(e.pauseReason()).To(Equal(candorv1alpha1.ReasonConfigInvalid), "the LLM service now rejects new requests too")
 }
 
 func TestRejectedRequestIsRetriedLessAndLessOften(t *testing.T) {
