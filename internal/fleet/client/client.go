@@ -367,8 +367,9 @@ func (c *Client) pauseReasons() map[string]bool {
 		fleetmanagementv1alpha1.ReasonNoCredentials: false, fleetmanagementv1alpha1.ReasonBaseURLWrong: false,
 		fleetmanagementv1alpha1.ReasonAuthFailed: false, fleetmanagementv1alpha1.ReasonRateLimited: false,
 	}
-	if c.unusable != "" {
+	if c.unusable != "" { // no request can end the pauses, which belong to earlier credentials
 		reasons[c.unusable] = true
+		return reasons
 	}
 	for _, p := range c.pauses {
 		// Keep reporting a rejection until a request succeeds, but report rate limiting only until its pause expires.

@@ -68,7 +68,7 @@ func TestMetrics(t *testing.T) {
 	g.Expect(gatherMetrics(t, f)).To(And(HaveKeyWithValue("fleet_api_paused{AuthFailed}", 1.0), HaveKeyWithValue("fleet_api_paused{RateLimited}", 0.0)))
 	f.setCredentials(func(*client.Credentials) {}, client.ErrNoCredentials)
 	g.Expect(f.Available()).NotTo(Succeed())
-	g.Expect(gatherMetrics(t, f)).To(HaveKeyWithValue("fleet_api_paused{NoCredentials}", 1.0))
+	g.Expect(gatherMetrics(t, f)).To(And(HaveKeyWithValue("fleet_api_paused{NoCredentials}", 1.0), HaveKeyWithValue("fleet_api_paused{AuthFailed}", 0.0)))
 	f.setCredentials(func(c *client.Credentials) { c.BaseURL = "fleet.example" }, nil)
 	g.Expect(f.Available()).NotTo(Succeed())
 	g.Expect(gatherMetrics(t, f)).To(And(HaveKeyWithValue("fleet_api_paused{BaseURLWrong}", 1.0), HaveKeyWithValue("fleet_api_paused{NoCredentials}", 0.0)))
