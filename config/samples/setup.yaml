@@ -40,7 +40,8 @@ spec:
   # sinks: [{name: chat, type: Slack, urlSecretRef: {name: candor-sinks, key: slack}}]
 
   # For pull requests, store a token that can write contents and pull requests. Then uncomment "fixes", and name your repository.
-  # For a self-hosted server, add "provider" (github, gitlab or gitea), and change allowedGitHosts above.
+  # For another server than github.com, change allowedGitHosts above. If it is self-hosted, also add "provider" (github, gitlab or gitea).
+  # With "scope: Minor", Candor also proposes newer minor versions. Without it, Candor proposes only patch versions.
   # Candor proposes a new image only when it is 72 hours old, unless the image removes an exploited vulnerability.
   #   kubectl create secret generic candor-git -n candor-system --from-file=token=token.txt
   #

@@ -21,8 +21,7 @@ func (c *Cluster) isInstalled() bool {
 
 func checkManager(c *Cluster, check *Check) {
 	if !c.isInstalled() {
-		check.add(Failed, "", "Candor is not installed. Install it with OLM, or run this in a clone: "+
-			"helm install candor charts/candor --namespace candor-system --create-namespace --wait")
+		check.add(Failed, "", "Candor is not installed. To install it, follow docs/operations/olm.md in Candor's repository.")
 		return
 	}
 	var running []appsv1.Deployment

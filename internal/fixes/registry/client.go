@@ -168,5 +168,5 @@ func classify(repository name.Repository, err error) error {
 		return newFault(candorv1alpha1.ReasonRegistryUnavailable, "Candor cannot read %s: %s.", repository, fault.OneLine(cause, 400))
 	}
 	return newFault(candorv1alpha1.ReasonRegistryUnavailable,
-		"Candor cannot read %s: %s. Check the manager's network access and --ca-bundle.", repository, fault.OneLine(cause, 400))
+		"Candor cannot read %s: %s. Check the manager's network access and trusted CAs.", repository, fault.OneLine(cause, 400))
 }

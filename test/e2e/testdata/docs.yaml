@@ -335,9 +335,12 @@ pages:
   before:
     helm install candor charts: kubectl delete $MANAGER --cascade=foreground
     make deploy: uninstall_chart
-    create configmap candor-ca: openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=example -keyout /dev/null -out ca.crt
+    create configmap candor-trusted-ca: openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=example -keyout /dev/null -out ca.crt
   replace:
     helm install: helm upgrade --install --take-ownership --force-conflicts # Candor is already installed
-  after: kubectl rollout status $MANAGER --timeout=3m # the page ends with two replicas
+  after: |
+    kubectl rollout status $MANAGER --timeout=3m # the page ends with two replicas
+    output_contains "Loaded a CA bundle" kubectl logs -n candor-system -l control-plane=controller-manager --tail=-1
+    output_contains CANDOR_NOTIFICATION_ALLOW_CIDRS kubectl logs -n candor-system -l control-plane=controller-manager --tail=-1
 
 - files: docs/operations/webhooks.md
