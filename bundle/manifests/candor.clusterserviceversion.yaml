@@ -1776,7 +1776,7 @@ spec:
         displayName: Model
         path: model
       - description: |-
-          baseURL is the base URL of the LLM provider's API. For OpenAI-compatible servers, the URL usually ends with /v1. Defaults to the
+          baseURL is the base URL of the LLM service's API. For OpenAI-compatible servers, the URL usually ends with /v1. Defaults to the
           provider's public API. Candor rejects link-local addresses and does not follow redirects.
         displayName: Base URL
         path: model.baseURL
@@ -1819,7 +1819,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:Anthropic
         - urn:alm:descriptor:com.tectonic.ui:select:OpenAI
       - description: |-
-          reasoningEffort controls how much the model reasons before it responds: None, Low, Medium or High. The LLM provider rejects values
+          reasoningEffort controls how much the model reasons before it responds: None, Low, Medium or High. The LLM service rejects values
           that the model does not support. If unset, the model's default applies.
         displayName: Reasoning effort
         path: model.reasoningEffort
@@ -1948,7 +1948,7 @@ spec:
         displayName: LLM provider
         path: provider
       - description: request is the exact JSON body of the HTTP request. It contains
-          everything that Candor sends to the LLM provider, except the API key.
+          everything that Candor sends to the LLM service, except the API key.
         displayName: Request
         path: request
       - description: 'subject summarizes the evidence in the request, such as "library/nginx:

@@ -530,8 +530,8 @@ spec:
                     events:
                       description: |-
                         events lists the types of events to send. If empty, all events except EntriesFixed and Suppressed are sent. The chat and Email
-                        sinks of a ClusterSignalPolicy then also receive Suppressed. If a chat or Email sink lists Digest, its digest names the changes to
-                        Findings that the other listed events do not cover.
+                        sinks of a ClusterSignalPolicy then also receive Suppressed. If a chat or Email sink lists Digest, its daily summary names the
+                        changes to Findings that the other listed events do not cover.
                       items:
                         description: EventType is a type of event that Candor sends
                           notifications about.
@@ -1202,7 +1202,7 @@ spec:
                       type: string
                     lastDigestTime:
                       description: lastDigestTime is the time when the most recent
-                        digest or daily message was sent to the sink.
+                        daily summary or daily message was sent to the sink.
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string

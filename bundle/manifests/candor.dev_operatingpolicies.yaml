@@ -232,7 +232,7 @@ spec:
                 properties:
                   baseURL:
                     description: |-
-                      baseURL is the base URL of the LLM provider's API. For OpenAI-compatible servers, the URL usually ends with /v1. Defaults to the
+                      baseURL is the base URL of the LLM service's API. For OpenAI-compatible servers, the URL usually ends with /v1. Defaults to the
                       provider's public API. Candor rejects link-local addresses and does not follow redirects.
                     maxLength: 1024
                     pattern: ^https?://[^\s/?#@]+(/[^\s?#]*)?$
@@ -305,7 +305,7 @@ spec:
                     type: string
                   reasoningEffort:
                     description: |-
-                      reasoningEffort controls how much the model reasons before it responds: None, Low, Medium or High. The LLM provider rejects values
+                      reasoningEffort controls how much the model reasons before it responds: None, Low, Medium or High. The LLM service rejects values
                       that the model does not support. If unset, the model's default applies.
                     enum:
                     - None
@@ -316,7 +316,7 @@ spec:
                   structuredOutput:
                     default: JSONSchema
                     description: |-
-                      structuredOutput is the response format that Candor requests from the LLM provider: JSONSchema, JSONObject or None. Defaults to
+                      structuredOutput is the response format that Candor requests from the LLM service: JSONSchema, JSONObject or None. Defaults to
                       JSONSchema. For Anthropic, JSONObject has the same effect as JSONSchema.
                     enum:
                     - JSONSchema

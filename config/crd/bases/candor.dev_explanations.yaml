@@ -101,7 +101,7 @@ spec:
                 type: string
               request:
                 description: request is the exact JSON body of the HTTP request. It
-                  contains everything that Candor sends to the LLM provider, except
+                  contains everything that Candor sends to the LLM service, except
                   the API key.
                 maxLength: 65536
                 minLength: 1
@@ -138,7 +138,7 @@ spec:
                   not billed.
                 items:
                   description: ExplanationAttempt is a request that was sent, or is
-                    about to be sent, to the LLM provider.
+                    about to be sent, to the LLM service.
                   properties:
                     cost:
                       description: |-
@@ -178,7 +178,7 @@ spec:
                       type: string
                     tokens:
                       description: |-
-                        tokens is the number of billed input and output tokens. While the attempt is in progress, or if the LLM provider reported no usage,
+                        tokens is the number of billed input and output tokens. While the attempt is in progress, or if the LLM service reported no usage,
                         this field holds the maximum number of tokens that the request could use.
                       format: int64
                       minimum: 0
@@ -320,7 +320,7 @@ spec:
                 type: string
               model:
                 description: model is the name of the model that generated the response,
-                  as reported by the LLM provider.
+                  as reported by the LLM service.
                 maxLength: 128
                 type: string
               tokens:

@@ -176,7 +176,7 @@ spec:
                     type: string
                   type:
                     description: |-
-                      type is the kind of source: Git, Terraform or Grafana. If the type is Grafana, the Pipeline is a mirror (a read-only copy), and
+                      type is the kind of source: Git, Terraform or Grafana. If the type is Grafana, the Pipeline is a read-only copy, and
                       Candor never applies it to Fleet Management. The value "Kubernetes" is accepted but ignored.
                     enum:
                     - Git
@@ -489,8 +489,7 @@ spec:
                 type: string
               syncedHash:
                 description: syncedHash is the SHA-256 hash of the pipeline that was
-                  last applied. For a mirror, this field is the hash of the mirrored
-                  pipeline.
+                  last applied. For a read-only copy, it is the hash of the original.
                 maxLength: 64
                 type: string
               syncedName:
