@@ -239,7 +239,7 @@ func TestFailedAttempts(t *testing.T) {
 		"stop after a truncated response":                      {failure(llm.Truncated, true), 1, 1},
 		"stop after a refusal":                                 {failure(llm.Refused, true), 1, 1},
 		"stop if a content filter blocks the request":          {failure(llm.Refused, false), 1, 0},
-		"continue while the LLM service rejects the request":  {failure(llm.ConfigInvalid, false), 100, 0},
+		"continue while the LLM service rejects the request":   {failure(llm.ConfigInvalid, false), 100, 0},
 		"continue while requests are rate-limited":             {failure(llm.RateLimited, false), 100, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
