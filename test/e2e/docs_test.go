@@ -112,8 +112,8 @@ func readScript(headings []string, files ...string) string {
 	return script.String()
 }
 
-// shellCommand matches a line together with its heredoc or its continuation lines.
-var shellCommand = regexp.MustCompile(`.*<<'?END'?\n(?s:.*?)\nEND\n|(.*\\\n)*.*\n`)
+// shellCommand matches a line together with its heredoc, its continuation lines, or a quoted argument that starts at the line's end.
+var shellCommand = regexp.MustCompile(`.*<<'?END'?\n(?s:.*?)\nEND\n|.* '\n(?s:.*?)'\n|(.*\\\n)*.*\n`)
 
 // withoutCommands returns a copy of the script without the commands that contain any of the given strings.
 func withoutCommands(script string, texts []string) string {
