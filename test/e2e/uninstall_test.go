@@ -40,7 +40,7 @@ var _ = Describe("Uninstalling as documented", func() {
 
 	It("removes everything from the cluster and from Fleet Management", func(ctx SpecContext) {
 		runShell(ctx, documentedScripts("uninstall", "Before you uninstall: Fleet Management")[0])
-		runShell(ctx, documentedScripts("uninstall", "Uninstall with kustomize")[0])
+		runShell(ctx, documentedScripts("uninstall", "Uninstall with Kustomize")[0])
 		Expect(exists(ctx, installer)).To(BeFalse())
 		Expect(fleet.pipelines(ctx)).To(BeEmpty())
 	})
@@ -50,7 +50,7 @@ var _ = Describe("Uninstalling as documented", func() {
 		runShell(ctx, strings.Replace(commands[1], "NAME -n NAMESPACE", "self -n "+namespace, 1))
 		runShell(ctx, commands[0])
 		runShell(ctx, documentedScripts("uninstall", "Permissions in other namespaces")[0])
-		runShell(ctx, documentedScripts("uninstall", "Uninstall with kustomize")[1])
+		runShell(ctx, documentedScripts("uninstall", "Uninstall with Kustomize")[1])
 		Expect(exists(ctx, "config/crd/bases")).To(BeTrue())
 		Expect(fleet.pipelines(ctx)).To(HaveLen(1))
 	})
