@@ -88,7 +88,7 @@ func (s *Session) diagnose(action string, err error, after time.Duration) *fault
 		reason = candorv1alpha1.ReasonGitMisconfigured
 		remedy = fmt.Sprintf("If the server has no TLS, start its address with http:// in %s.", s.Settings.Describe())
 	case errors.As(err, &certificate):
-		remedy = "An administrator can add the issuing CA to the ConfigMap candor-trusted-ca."
+		remedy = "An administrator can add the issuing CA to the key ca-bundle.crt of the ConfigMap candor-trusted-ca."
 	case errors.Is(err, egress.ErrBodyTooLarge), errors.Is(err, forge.ErrTooManyFiles):
 		reason, after = candorv1alpha1.ReasonGitMisconfigured, s.PollInterval
 		remedy = "Deploy the workload from a smaller directory, or set gitOpsRepo.paths in a SignalPolicy so that fewer files are searched."
