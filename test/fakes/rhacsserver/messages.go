@@ -5,7 +5,6 @@ package rhacsserver
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -53,6 +52,14 @@ type Vulnerability struct {
 	Severity string
 	// Source and State are names from the enums SourceType and VulnerabilityState. They default to OS and OBSERVED.
 	Source, State string
+	// Location is the file in which the package was found, such as var/lib/rpm or app/package.json. It has no leading slash.
+	Location string
+	// Summary describes the vulnerability.
+	Summary string
+}
+
+func (v Vulnerability) isIn(component message) bool {
+	return component["name"] == v.Package && component["version"] == v.Version && component["location"] == v.Location
 }
 
 type message = map[string]any
@@ -108,18 +115,18 @@ func (c Container) image(sensitive string, scanTime time.Time) message {
 		notes = append(notes, note)
 	}
 	for _, name := range c.Scan.CleanPackages {
-		components = append(components, message{"name": name, "version": "1", "source": "OS", "vulns": []any{}})
+		components = append(components, message{"name": name, "version": "1", "source": "OS", "location": "var/lib/rpm", "vulns": []any{}})
 	}
 	for _, v := range c.Scan.Vulnerabilities {
-		i := slices.IndexFunc(components, func(c any) bool { return c.(message)["name"] == v.Package && c.(message)["version"] == v.Version })
+		i := slices.IndexFunc(components, func(c any) bool { return v.isIn(c.(message)) })
 		if i < 0 {
 			i, components = len(components), append(components, message{
-				"name": v.Package, "version": v.Version, "source": cmp.Or(v.Source, "OS"), "location": sensitive, "license": nil, "vulns": []any{},
+				"name": v.Package, "version": v.Version, "source": cmp.Or(v.Source, "OS"), "location": v.Location, "license": nil, "vulns": []any{},
 			})
 		}
 		vulnerability := message{
 			"cve": v.CVE, "severity": v.Severity + "_VULNERABILITY_SEVERITY", "state": cmp.Or(v.State, "OBSERVED"), "suppressed": false,
-			"summary": fmt.Sprintf("A flaw was found in %s.", v.Package), "cvss": 7.5, "scoreVersion": "V3", "advisory": nil,
+			"summary": v.Summary, "cvss": 7.5, "scoreVersion": "V3", "advisory": nil,
 		}
 		if v.FixedBy != "" {
 			vulnerability["fixedBy"] = v.FixedBy
