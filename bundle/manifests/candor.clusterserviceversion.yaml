@@ -684,7 +684,7 @@ metadata:
     capabilities: Basic Install
     categories: Security, Monitoring, Logging & Tracing
     certified: "false"
-    containerImage: ghcr.io/candor-dev/candor:v0.8.0
+    containerImage: ghcr.io/candor-dev/candor:v0.9.0
     createdAt: "2026-11-30T00:00:00Z"
     description: Follows a new CVE from your scanner's report to its fix, and manages
       Grafana Fleet Management with custom resources
@@ -698,7 +698,7 @@ metadata:
     features.operators.openshift.io/token-auth-aws: "false"
     features.operators.openshift.io/token-auth-azure: "false"
     features.operators.openshift.io/token-auth-gcp: "false"
-    olm.skipRange: '>=0.0.0 <0.8.0'
+    olm.skipRange: '>=0.0.0 <0.9.0'
     operator.openshift.io/uninstall-message: Before you uninstall Candor, delete all
       Pipelines and Collectors. Only Candor can remove their finalizers. If you delete
       a Subscription, the CRDs and the other custom resources stay in the cluster.
@@ -718,7 +718,7 @@ metadata:
     operatorframework.io/arch.ppc64le: supported
     operatorframework.io/arch.s390x: supported
     operatorframework.io/os.linux: supported
-  name: candor.v0.8.0
+  name: candor.v0.9.0
   namespace: placeholder
 spec:
   apiservicedefinitions: {}
@@ -2672,20 +2672,20 @@ spec:
        `operators` with the operator's namespace:
 
        ```
-       kubectl apply -n operators -f https://github.com/candor-dev/candor/releases/download/v0.8.0/admission.yaml
+       kubectl apply -n operators -f https://github.com/candor-dev/candor/releases/download/v0.9.0/admission.yaml
        ```
 
     2. Create the example OperatingPolicy, which downloads the lists of exploited vulnerabilities. Then create the example
        ClusterSignalPolicy, which selects those and the HIGH and CRITICAL problems in all namespaces, and sets deadlines. With
-       [RHACS](https://github.com/candor-dev/candor/blob/v0.8.0/docs/guides/findings/openshift-scanners.md), use the providers `rhacs` and `coverage`.
+       [RHACS](https://github.com/candor-dev/candor/blob/v0.9.0/docs/guides/findings/openshift-scanners.md), use the providers `rhacs` and `coverage`.
     3. Read the policies' conditions, or run `kubectl candor check`. Then open the *Finding* tab.
-    4. [Get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/v0.8.0/docs/operations/olm.md#get-a-message-and-a-pull-request).
+    4. [Get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/v0.9.0/docs/operations/olm.md#get-a-message-and-a-pull-request).
 
     ## Trivy Operator
 
     You can install Trivy Operator before or after Candor. Install
     [Trivy Operator by Aqua Security](https://github.com/aquasecurity/trivy-operator) with its Helm chart and
-    [Candor's values](https://github.com/candor-dev/candor/blob/v0.8.0/docs/guides/findings/trivy.md#install). The *Community Trivy
+    [Candor's values](https://github.com/candor-dev/candor/blob/v0.9.0/docs/guides/findings/trivy.md#install). The *Community Trivy
     Operator* in OpenShift's catalog is a different product, and Candor does not read its VulnerabilityReports.
 
     ## Permissions
@@ -2693,10 +2693,10 @@ spec:
     Candor does not change workloads. It cannot list Secrets, and can read six Secrets in its own namespace. A Role lets it read
     `candor-git`, `candor-registry` and `candor-sinks`, and its Pod mounts `candor-llm`, `candor-rhacs` and `candor-fleet`. Apart from the
     certificates that its Pod serves, every other Secret needs a Role that you create.
-    The [permissions reference](https://github.com/candor-dev/candor/blob/v0.8.0/docs/reference/rbac.md) explains each permission.
+    The [permissions reference](https://github.com/candor-dev/candor/blob/v0.9.0/docs/reference/rbac.md) explains each permission.
 
     Grafana Fleet Management is off by default because OLM gives users with the `edit` role permission to create resources that
-    affect a whole stack. [Enable it](https://github.com/candor-dev/candor/blob/v0.8.0/docs/operations/olm.md#enable-fleet-management) in the
+    affect a whole stack. [Enable it](https://github.com/candor-dev/candor/blob/v0.9.0/docs/operations/olm.md#enable-fleet-management) in the
     Subscription or in the settings ConfigMap.
   displayName: Candor
   icon:
@@ -3051,7 +3051,7 @@ spec:
                   valueFrom:
                     fieldRef:
                       fieldPath: metadata.uid
-                image: ghcr.io/candor-dev/candor:v0.8.0
+                image: ghcr.io/candor-dev/candor:v0.9.0
                 livenessProbe:
                   httpGet:
                     path: /healthz
@@ -3203,7 +3203,7 @@ spec:
   - fleet management
   links:
   - name: Documentation
-    url: https://github.com/candor-dev/candor/tree/v0.8.0/docs
+    url: https://github.com/candor-dev/candor/tree/v0.9.0/docs
   - name: Source
     url: https://github.com/candor-dev/candor
   - name: Trivy Operator (optional)
@@ -3217,11 +3217,11 @@ spec:
     name: The Candor Authors
     url: https://github.com/candor-dev/candor
   relatedImages:
-  - image: ghcr.io/candor-dev/candor:v0.8.0
+  - image: ghcr.io/candor-dev/candor:v0.9.0
     name: manager
   - image: registry.redhat.io/openshift4/ose-oauth-proxy-rhel9:v4.20
     name: shared-page-proxy
-  version: 0.8.0
+  version: 0.9.0
   webhookdefinitions:
   - admissionReviewVersions:
     - v1

@@ -6,13 +6,14 @@
 //
 //	go run ./hack/compat
 //
-// Each file in hack/compat/released describes one release, so the check does not need the Git history. Deliberate changes are listed in
-// hack/compat/exceptions.yaml. To add a release, pass a name and a directory that contains the release's source:
+// The file in hack/compat/released describes the latest release, so the check does not need the Git history. That release has passed the
+// same check, and so stands for all earlier ones. Deliberate changes are listed in hack/compat/exceptions.yaml. To record a release, delete
+// the previous file and its exceptions, and pass a name and a directory that contains the release's source:
 //
 //	go run ./hack/compat record v0.4.0 .
 //
 // Then add the commit to RELEASED_COMMITS in the Makefile, which hack/compat/olm compares with by the stricter rules of OLM v1, and raise
-// VERSION.
+// VERSION. Keep the stored resources of every release, which the files named upgrade_test.go read.
 package main
 
 import (
