@@ -31,6 +31,9 @@ type ReportType struct {
 	CRD string
 	// Fetch is set instead of CRD if the reports are not Kubernetes resources. Kind then only names them in messages.
 	Fetch FetchFunc
+	// CertificateName is set if the API's certificate can have this name instead of the API's host. Only the CA in the provider's Secret
+	// can issue such a certificate.
+	CertificateName string
 	// IsInternal is true if the manager creates the reports itself. There is neither a CRD nor a Fetch, and nothing is sent to an LLM.
 	IsInternal bool
 	// Install describes how to install a tool that writes these reports.
@@ -81,7 +84,12 @@ type Connection struct {
 	Secret fs.FS
 	// Client trusts the CA in the Secret's ca.crt key. It has no timeout.
 	Client *http.Client
+	// FindUID is optional, and lets a FetchFunc notice that the reports describe another cluster.
+	FindUID FindUIDFunc
 }
+
+// FindUIDFunc returns the UID of a workload in this cluster, or an empty string if it does not exist. kind is one of the WorkloadKinds.
+type FindUIDFunc func(ctx context.Context, namespace, kind, name string) (string, error)
 
 // ScanType describes the resource that represents a scan. That resource is the subject of the scan's reports. Candor waits for the scan to
 // finish, so that one scan changes a Finding once.
@@ -143,6 +151,8 @@ type Report struct {
 	DataSource string `json:",omitzero"`
 	// IsClusterLocal is true if a scanner that serves several clusters has pulled the image from within this one.
 	IsClusterLocal bool `json:",omitzero"`
+	// IsStoredByName is true if the scanner keeps a separate scan for each name of a digest, instead of one for the digest.
+	IsStoredByName bool `json:",omitzero"`
 	// HasPackages is true if the report shows that the scanner has read packages, whether or not they are vulnerable.
 	HasPackages bool `json:",omitzero"`
 	// OSFamily is the operating system that the scanner detected in the image, such as "debian".

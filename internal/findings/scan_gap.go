@@ -13,4 +13,6 @@ const (
 	WholeImage
 	// SomePackages means that the scanner has no data for the operating system or for a language.
 	SomePackages
+	// NoDigest means that the scanner has seen no Pod run the container's image, so it had nothing to scan.
+	NoDigest
 )

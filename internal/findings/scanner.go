@@ -42,6 +42,8 @@ type ScanRequest struct {
 	Tag string
 	// IsRunning is true for the image that a candidate would replace.
 	IsRunning bool
+	// IsStoredByName is the value in the report about the running image.
+	IsStoredByName bool
 	// Namespace is set if the image must be pulled from within the cluster. It holds the pull Secrets.
 	Namespace string
 	// Time is the time of the request.

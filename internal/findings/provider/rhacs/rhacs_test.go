@@ -98,7 +98,6 @@ func TestIncompleteScanIsPartial(t *testing.T) {
 	}{
 		"no scan":                {func(c *rhacsserver.Container) { c.Scan = nil }, findings.DropNotScanned},
 		"no image":               {func(c *rhacsserver.Container) { c.IsImageMissing = true }, findings.DropNotScanned},
-		"no digest":              {func(c *rhacsserver.Container) { c.Digest = "" }, findings.DropNotScanned},
 		"an unsupported OS":      {withNotes("OS_CVES_UNAVAILABLE", "PARTIAL_SCAN_DATA"), findings.DropNotScanned},
 		"no data for languages":  {withNotes("OS_UNAVAILABLE", "LANGUAGE_CVES_UNAVAILABLE"), findings.DropNotScanned},
 		"partial data":           {withNotes("PARTIAL_SCAN_DATA"), findings.DropNotScanned},

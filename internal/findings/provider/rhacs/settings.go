@@ -13,6 +13,10 @@ import (
 	"github.com/candor-dev/candor/internal/formats/secrettext"
 )
 
+// CertificateName is the name in the certificate that RHACS issues for Central. Central's default Route serves that certificate, which
+// lacks the Route's host.
+const CertificateName = "central.stackrox"
+
 // Login gives access to Central.
 type Login struct {
 	// Endpoint is an https URL, or has the form HOST:PORT.
