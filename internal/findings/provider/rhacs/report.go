@@ -36,7 +36,7 @@ func Vulnerabilities() findings.ReportType {
 		Provider: "rhacs", Class: findings.ClassVulnerability, Kind: kind, Fetch: fetch, One: "vulnerability", Many: "vulnerabilities",
 		Install:    "create the candor-rhacs Secret in the manager's namespace with the keys url, token and cluster",
 		OLMPackage: "rhacs-operator", OLMVersions: ">=4.5.0", // the first version with the export API
-		Read: read, OmitsInitContainers: true,
+		Read: read, OmitsInitContainers: true, CertificateName: CertificateName,
 		Scanner: &findings.Scanner{Name: "RHACS", LogCommand: "kubectl -n stackrox logs deployment/central", API: scanAPI{}},
 	}
 }
@@ -80,7 +80,12 @@ func read(report *unstructured.Unstructured) ([]findings.Report, *findings.Drop)
 		return nil, findings.NewDrop(findings.DropNoResourceName, "the workload's type or name, or the container's name, is invalid")
 	}
 	result, drop := readImage(image)
-	name := object(object(container, "image"), "name")
+	reference := object(container, "image")
+	if image == nil && text(reference, "id") == "" { // a workload without Pods is no failure of the scanner
+		result.ScanGap, drop = findings.NoDigest, nil
+	}
+	result.IsStoredByName = text(reference, "idV2") != ""
+	name := object(reference, "name")
 	result.Subject, result.Name = subject, findings.Truncate(report.GetName(), findings.MaxName)
 	result.Artifact = untrusted.Artifact(text(name, "registry"), text(name, "remote"), text(name, "tag"), text(image, "id"))
 	return []findings.Report{result}, drop
