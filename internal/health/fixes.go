@@ -151,6 +151,19 @@ func checkRegistries(c *Cluster, check *Check) {
 	check.otherwise(Unused, "Candor has not searched for newer images.")
 }
 
+// addUnreadableChecks quotes only the first pull request of each repository, because all of them lack the same permission.
+func (c *Check) addUnreadableChecks(updates []*candorv1alpha1.ImageUpdate) {
+	messages := map[string]string{}
+	for _, u := range updates {
+		s, pr := subjectOfUpdate(u), u.Status.PullRequest
+		found := s.find(candorv1alpha1.ConditionPullRequest)
+		if pr.IsOpen() && pr.Caveat == candorv1alpha1.CaveatChecksUnreadable && found.Status == metav1.ConditionTrue {
+			messages[pr.RepositoryHash] = cmp.Or(messages[pr.RepositoryHash], found.Message)
+			c.add(Warning, s.name, messages[pr.RepositoryHash])
+		}
+	}
+}
+
 func checkGit(c *Cluster, check *Check) {
 	check.addGap(c.Policies.Gap, c.ClusterPolicies.Gap, c.Updates.Gap)
 	policies := c.listPoliciesInMode(candorv1alpha1.FixModePullRequest)
@@ -174,6 +187,7 @@ func checkGit(c *Cluster, check *Check) {
 			check.add(Failed, s.name, found.Message)
 		}
 	}
+	check.addUnreadableChecks(c.listUpdates())
 	// These are only warnings, because a cause such as an unlisted repository can be a decision.
 	check.addSteps(c.listUpdates(), func(u *candorv1alpha1.ImageUpdate, step nextstep.Step) bool {
 		isOfPolicy := !allCanRead && step.Reason == candorv1alpha1.ReasonGitHostNotAllowed

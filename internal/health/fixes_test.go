@@ -43,6 +43,17 @@ func TestEachCauseThatPreventsAPullRequestIsOneWarning(t *testing.T) {
 	}
 }
 
+func TestUnreadableChecksAreOneWarningForARepository(t *testing.T) {
+	unreadable := func(message string) string {
+		return "proposal: {tag: v2}, pullRequest: {state: Open, url: URL, repositoryHash: a, caveat: ChecksUnreadable}, " +
+			"conditions: [{type: PullRequest, status: 'True', reason: PullRequestOpen, message: " + message + "}]"
+	}
+	report := Run(withUpdates(t, unreadable("the permission"), unreadable("second")))
+	NewWithT(t).Expect(report.Checks).To(ContainElement(And(HaveField("Name", "Git"), HaveField("Details", ContainElement(
+		Detail{Warning, []string{"ImageUpdate shop/image-0", "ImageUpdate shop/image-1"}, "the permission"},
+	)))))
+}
+
 func TestABlockedSearchIsAWarningAndAWaitIsNone(t *testing.T) {
 	g := NewWithT(t)
 	blocked := Run(withUpdates(t, "conditions: [{type: Ready, status: 'False', reason: ScanFailed, message: why}]"))

@@ -96,6 +96,7 @@ func listStepCases() []stepCase {
 	each(withProposal+withOpen("caveat: $, ")+leftAlone, nextstep.NeedsPerson, "Superseded Outdated Conflicting ChecksFailed")
 	each(withOpen("caveat: $, ")+leftAlone, nextstep.NeedsPerson, "Rejected Withdrawn")
 	return append(cases, []stepCase{
+		{withProposal + withOpen("caveat: ChecksUnreadable, ") + open, nextstep.NeedsPerson, "Look at the checks"},
 		{withProposal + withOpen("") + open, nextstep.Ready, pullRequestURL},
 		{withProposal + withOpen("shared: true") + open, nextstep.Ready, pullRequestURL},
 		{withProposal + "pullRequest: {url: '" + pullRequestURL + "'}, " + open, nextstep.Ready, pullRequestURL},

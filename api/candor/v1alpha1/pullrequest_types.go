@@ -177,7 +177,12 @@ const (
 	CaveatWithdrawn Caveat = "Withdrawn"
 	// CaveatChecksFailed means that a check on the Git server has failed for the latest commit.
 	CaveatChecksFailed Caveat = "ChecksFailed"
+	// CaveatChecksUnreadable means that Candor cannot read the checks on the Git server, so one of them may have failed.
+	CaveatChecksUnreadable Caveat = "ChecksUnreadable"
 )
+
+// IsDefect reports whether something is known to be wrong with the pull request.
+func (c Caveat) IsDefect() bool { return c != "" && c != CaveatChecksUnreadable }
 
 // PullRequestChecks is the result of the Git server's checks, such as tests, for an open pull request.
 type PullRequestChecks struct {
@@ -278,8 +283,8 @@ type PullRequestStatus struct {
 	// +optional
 	Wait *PullRequestWait `json:"wait,omitempty"`
 
-	// caveat is Rejected, Superseded, Outdated, Conflicting, Withdrawn or ChecksFailed. It is set if the open pull request should not be
-	// merged as it is, and Candor cannot close, correct or yet replace it.
+	// caveat is Rejected, Superseded, Outdated, Conflicting, Withdrawn, ChecksFailed or ChecksUnreadable. It is set if the open pull request
+	// should not be merged as it is, and Candor cannot close, correct or yet replace it.
 	// +optional
 	Caveat Caveat `json:"caveat,omitempty"`
 

@@ -30,6 +30,7 @@ func (c *Client) newOptions(repo *candorv1alpha1.GitOpsRepo) forge.Options {
 func (s *Session) connect(ctx context.Context) error {
 	repo := s.Target.Repo
 	options := s.newOptions(repo)
+	options.RenewsAppToken = s.Record.Caveat == candorv1alpha1.CaveatChecksUnreadable && !s.MayShareHead
 	place := describePlace(s.Settings)
 	api, problem := checkHost(repo, place, s.AllowedHosts)
 	if problem != nil {

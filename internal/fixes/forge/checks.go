@@ -3,10 +3,7 @@
 
 package forge
 
-import (
-	"errors"
-	"net/http"
-)
+import "slices"
 
 // Checks is the result of the server's checks, such as tests, for one commit.
 type Checks struct {
@@ -20,18 +17,10 @@ type Checks struct {
 func (c *Checks) add(name, state string) {
 	switch state {
 	case "failure", "failed", "error", "cancelled", "canceled", "timed_out", "action_required", "startup_failure":
-		c.Failed = append(c.Failed, name)
+		if !slices.Contains(c.Failed, name) {
+			c.Failed = append(c.Failed, name)
+		}
 	case "pending", "queued", "in_progress", "waiting", "created", "preparing", "running", "waiting_for_resource":
 		c.IsPending = true
 	}
-}
-
-// ignoreDenial returns nil if the credentials lack a permission. Servers also use status 404 for that.
-func ignoreDenial(err error) error {
-	response, isResponse := errors.AsType[*Error](err)
-	isForbidden := isResponse && response.Status == http.StatusForbidden && !response.IsRateLimit
-	if isForbidden || IsNotFound(err) {
-		return nil
-	}
-	return err
 }

@@ -56,7 +56,8 @@ type Repository interface {
 	// ListPullRequests returns the latest pull requests from this repository's other branches to base, usually in one request. The state
 	// is Open or Closed, and Closed includes Merged.
 	ListPullRequests(ctx context.Context, base string, state State) ([]*PullRequest, error)
-	// GetChecks returns the results of the checks for a pull request's latest commit. They are empty if the credentials cannot read them.
+	// GetChecks returns the result of the newest run of each check for a pull request's latest commit. With an error, it also returns the
+	// results that it could read.
 	GetChecks(ctx context.Context, pull *PullRequest) (Checks, error)
 	// AddLabels adds labels to a pull request. GitHub and GitLab create a label that does not exist, and Gitea yields a *MissingLabelError.
 	AddLabels(ctx context.Context, number int64, labels []string) error
@@ -138,6 +139,8 @@ type PullRequest struct {
 	IsDraft bool   `json:"-"`
 	// MayConflict is true if the server has found a conflict. On Gitea, it is also true while that check runs. GitHub's lists omit it.
 	MayConflict bool `json:"-"`
+	// isPrivate is set only by GitHub.
+	isPrivate bool
 }
 
 // NewPullRequest describes a pull request to open.
@@ -162,6 +165,8 @@ type Options struct {
 	Pauses *Pauses
 	// AppTokens, if set, keeps the tokens of GitHub Apps for other clients of the same repository.
 	AppTokens *cache.LRUExpireCache
+	// RenewsAppToken replaces the token in AppTokens, which lacks any permission that the App has got since.
+	RenewsAppToken bool
 	// Observe, if set, is called after each request. The status is 0 if there was no response.
 	Observe func(method string, status int)
 }

@@ -116,6 +116,8 @@ func TestContractWithGitHubApp(t *testing.T) {
 	countRequests()
 	s.Intercept(nil)
 	g.Expect(countRequests()).To(Equal(3))
+	options.RenewsAppToken = true
+	g.Expect(countRequests()).To(Equal(3))
 }
 
 func TestATreeMarksLinksAndIsReadOnce(t *testing.T) {

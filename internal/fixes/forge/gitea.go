@@ -159,7 +159,7 @@ func (g *gitea) GetChecks(ctx context.Context, pull *PullRequest) (Checks, error
 	for _, status := range combined.Statuses {
 		checks.add(status.Context, status.Status)
 	}
-	return checks, ignoreDenial(err)
+	return checks, err
 }
 
 // AddLabels checks the response, because Gitea skips a label that does not exist.

@@ -11,12 +11,20 @@ import (
 	"fmt"
 	"net/url"
 	"path"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/golang-jwt/jwt/v5"
 	"github.com/google/go-github/v93/github"
 )
+
+var gitHubServer = Server{
+	ChecksAccess: "A fine-grained token needs read access to Actions and Commit statuses, and a GitHub App to Checks and Commit statuses.",
+}
+
+// fineGrainedPrefix starts each fine-grained personal access token.
+const fineGrainedPrefix = "github_pat_"
 
 // appTokenReuse is how long an App's token is given to new clients. The token is valid for an hour.
 const appTokenReuse = 50 * time.Minute
@@ -70,7 +78,7 @@ func (g *gitHub) logIn(ctx context.Context) error {
 	if g.App == nil || g.transport.token != "" {
 		return nil
 	}
-	if g.AppTokens != nil {
+	if g.AppTokens != nil && !g.RenewsAppToken {
 		if token, isCached := g.AppTokens.Get(g.transport.tokenKey()); isCached {
 			g.transport.token = token.(string)
 			return nil
@@ -246,25 +254,64 @@ func (g *gitHub) ListPullRequests(ctx context.Context, base string, state State)
 	return pulls, err
 }
 
-// GetChecks needs two requests, because GitHub Actions reports check runs, and many other services report commit statuses.
+// GetChecks needs two requests, because GitHub Actions reports runs, and many other services report commit statuses.
 func (g *gitHub) GetChecks(ctx context.Context, pull *PullRequest) (Checks, error) {
 	var checks Checks
 	if err := g.logIn(ctx); err != nil {
 		return checks, err
 	}
-	page := github.ListOptions{PerPage: pageSize}
-	combined, _, err := g.client.Repositories.GetCombinedStatus(ctx, g.Owner, g.Name, pull.Commit, &page)
-	if err := ignoreDenial(err); err != nil {
-		return checks, err
+	combined, _, statusErr := g.client.Repositories.GetCombinedStatus(ctx, g.Owner, g.Name, pull.Commit, &github.ListOptions{PerPage: pageSize})
+	if IsTemporary(statusErr) {
+		return checks, statusErr
 	}
 	for _, status := range combined.GetStatuses() {
 		checks.add(status.GetContext(), status.GetState())
 	}
-	runs, _, err := g.client.Checks.ListCheckRunsForRef(ctx, g.Owner, g.Name, pull.Commit, &github.ListCheckRunsOptions{ListOptions: page})
-	for _, run := range runs.GetCheckRuns() {
+	addRuns := g.addCheckRuns
+	if pull.isPrivate && strings.HasPrefix(g.Token, fineGrainedPrefix) { // GitHub offers such a token no permission for check runs
+		addRuns = g.addWorkflowRuns
+	}
+	err := addRuns(ctx, pull.Commit, &checks)
+	return checks, cmp.Or(err, statusErr)
+}
+
+func (g *gitHub) addCheckRuns(ctx context.Context, commit string, checks *Checks) error {
+	filter := &github.ListCheckRunsOptions{ListOptions: github.ListOptions{PerPage: pageSize}}
+	list, _, err := g.client.Checks.ListCheckRunsForRef(ctx, g.Owner, g.Name, commit, filter)
+	for _, run := range withoutReplaced(list.GetCheckRuns(), replacesCheckRun) {
 		checks.add(run.GetName(), cmp.Or(run.GetConclusion(), run.GetStatus()))
 	}
-	return checks, ignoreDenial(err)
+	return err
+}
+
+func (g *gitHub) addWorkflowRuns(ctx context.Context, commit string, checks *Checks) error {
+	filter := &github.ListWorkflowRunsOptions{HeadSHA: commit, ExcludePullRequests: true, ListOptions: github.ListOptions{PerPage: pageSize}}
+	list, _, err := g.client.Actions.ListRepositoryWorkflowRuns(ctx, g.Owner, g.Name, filter)
+	for _, run := range withoutReplaced(list.GetWorkflowRuns(), replacesWorkflowRun) {
+		checks.add(run.GetName(), cmp.Or(run.GetConclusion(), run.GetStatus()))
+	}
+	return err
+}
+
+// withoutReplaced is needed because GitHub lists each start of a workflow, such as the second one after a label was added.
+func withoutReplaced[Run any](runs []Run, replaces func(later, earlier Run) bool) []Run {
+	return slices.DeleteFunc(slices.Clone(runs), func(run Run) bool {
+		return slices.ContainsFunc(runs, func(other Run) bool { return replaces(other, run) })
+	})
+}
+
+// replacesCheckRun keeps runs that overlap, because a run does not name its workflow, and two workflows can have a job of the same name.
+func replacesCheckRun(later, earlier *github.CheckRun) bool {
+	isSameCheck := later.GetName() == earlier.GetName() && later.GetApp().GetID() == earlier.GetApp().GetID()
+	if !isSameCheck || later.GetID() <= earlier.GetID() {
+		return false
+	}
+	overlaps := earlier.GetCompletedAt().After(later.GetStartedAt().Time)
+	return !overlaps || earlier.GetConclusion() == "cancelled"
+}
+
+func replacesWorkflowRun(later, earlier *github.WorkflowRun) bool {
+	return later.GetWorkflowID() == earlier.GetWorkflowID() && later.GetEvent() == earlier.GetEvent() && later.GetID() > earlier.GetID()
 }
 
 func (g *gitHub) AddLabels(ctx context.Context, number int64, labels []string) error {
@@ -303,6 +350,7 @@ func fromGitHub(p *github.PullRequest, _ *github.Response, err error) (*PullRequ
 	return &PullRequest{
 		Number: int64(p.GetNumber()), URL: p.GetHTMLURL(), Title: p.GetTitle(), Body: p.GetBody(), Commit: p.GetHead().GetSHA(),
 		Branch: p.GetHead().GetRef(), IsDraft: p.GetDraft(), MayConflict: p.GetMergeableState() == "dirty",
-		State: stateOf(p.GetState() == "closed", p.MergedAt != nil), // lists omit the "merged" field
+		State:     stateOf(p.GetState() == "closed", p.MergedAt != nil), // lists omit the "merged" field
+		isPrivate: p.GetBase().GetRepo().GetPrivate(),
 	}, nil
 }

@@ -179,7 +179,7 @@ func (g *gitLab) GetChecks(ctx context.Context, pull *PullRequest) (Checks, erro
 	if err == nil && m.HeadPipeline != nil {
 		checks.add("pipeline", m.HeadPipeline.Status)
 	}
-	return checks, ignoreDenial(err)
+	return checks, err
 }
 
 func (g *gitLab) AddLabels(ctx context.Context, number int64, labels []string) error {

@@ -115,7 +115,7 @@ func (f Facts) scanCaveat() candorv1alpha1.Caveat {
 		return ""
 	case f.needsNewCRDs():
 		return candorv1alpha1.CaveatRejected
-	case f.isUnjudged() && f.Record.Caveat == candorv1alpha1.CaveatChecksFailed:
+	case f.isUnjudged() && isAboutChecks(f.Record.Caveat):
 		return ""
 	case f.isUnjudged():
 		return f.Record.Caveat
@@ -188,6 +188,8 @@ func (f Facts) describeCaveat(caveat candorv1alpha1.Caveat) (summary, verdict st
 			summary += " If you close it, Candor proposes " + plain(proposal.Version()) + "."
 		}
 		return summary, ""
+	case candorv1alpha1.CaveatChecksUnreadable:
+		return f.describeUnreadableChecks(), ""
 	case candorv1alpha1.CaveatConflicting:
 		if f.isExternal() {
 			return "The server cannot merge it now. Check it for conflicts.", ""
@@ -208,8 +210,8 @@ func (f Facts) describeCaveat(caveat candorv1alpha1.Caveat) (summary, verdict st
 
 // NeedsComment reports whether a caveat is news to the readers of a pull request that Candor opened for the record's ImageUpdate.
 func NeedsComment(r Record) bool {
-	isShownByServer := r.Caveat == candorv1alpha1.CaveatConflicting || r.Caveat == candorv1alpha1.CaveatChecksFailed
-	return isOpenedFor(&r) && r.Caveat != "" && !isShownByServer && r.Caveat != r.CommentedCaveat
+	isShownByServer := r.Caveat == candorv1alpha1.CaveatConflicting || isAboutChecks(r.Caveat)
+	return isOpenedFor(&r) && !isShownByServer && r.Caveat != r.CommentedCaveat
 }
 
 func caveatMarker(caveat candorv1alpha1.Caveat) string {

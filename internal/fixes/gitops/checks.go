@@ -26,28 +26,50 @@ func IsSettled(r Record) bool {
 	return r.Checks != nil && r.Checks.Failed == "" && r.Checks.WatchEndTime.IsZero() && r.Caveat != candorv1alpha1.CaveatConflicting
 }
 
+// isAboutChecks is also true without a caveat. Any other caveat hides the result of the checks.
+func isAboutChecks(caveat candorv1alpha1.Caveat) bool {
+	return caveat == "" || caveat == candorv1alpha1.CaveatChecksFailed || caveat == candorv1alpha1.CaveatChecksUnreadable
+}
+
 func (f Facts) mustReadChecks() bool {
-	isIdle := f.Base.IsIdle && IsSettled(f.Record) && f.Record.Checks.Commit == f.Pull.Commit
+	isKnown := IsSettled(f.Record) && f.Record.Checks.Commit == f.Pull.Commit && isAboutChecks(f.Record.Caveat)
+	isIdle := f.Base.IsIdle && isKnown
 	return !f.HasReadChecks && !isIdle && f.Pull.Commit != ""
 }
 
-// ObserveChecks returns a record's Checks after the server has returned them.
-func ObserveChecks(f Facts, checks forge.Checks) *candorv1alpha1.PullRequestChecks {
-	last := f.Record.Checks
-	next := &candorv1alpha1.PullRequestChecks{Commit: f.Pull.Commit, Failed: fault.OneLine(strings.Join(checks.Failed, ", "), maxFailed)}
+// ObserveChecks records the checks that the server has returned. isComplete is false if Candor could not read all of them.
+func ObserveChecks(f Facts, checks forge.Checks, isComplete bool) Record {
+	r, last := f.Record, f.Record.Checks
+	r.Checks = &candorv1alpha1.PullRequestChecks{Commit: f.Pull.Commit, Failed: fault.OneLine(strings.Join(checks.Failed, ", "), maxFailed)}
 	mayGetConflict := f.isExternal() && !f.Base.IsIdle // GitHub looks for one only after a request for the pull request
 	switch {
-	case last == nil, last.Commit != next.Commit, checks.IsPending, mayGetConflict:
-		next.WatchEndTime = metav1.NewTime(f.Now.Add(watchTime))
+	case last == nil, last.Commit != r.Checks.Commit, checks.IsPending, mayGetConflict:
+		r.Checks.WatchEndTime = metav1.NewTime(f.Now.Add(watchTime))
 	case f.Now.Before(last.WatchEndTime.Time):
-		next.WatchEndTime = last.WatchEndTime
+		r.Checks.WatchEndTime = last.WatchEndTime
 	}
-	return next
+	r.Caveat = ""
+	if !isComplete {
+		r.Caveat = candorv1alpha1.CaveatChecksUnreadable
+	}
+	return r
 }
 
 func (f Facts) checksCaveat() candorv1alpha1.Caveat {
-	if f.Record.Checks != nil && f.Record.Checks.Failed != "" {
+	switch {
+	case f.Record.Checks != nil && f.Record.Checks.Failed != "":
 		return candorv1alpha1.CaveatChecksFailed
+	case f.Record.Caveat == candorv1alpha1.CaveatChecksUnreadable:
+		return candorv1alpha1.CaveatChecksUnreadable
+	default:
+		return ""
 	}
-	return ""
+}
+
+func (f Facts) describeUnreadableChecks() string {
+	text := "Candor cannot read its checks."
+	if access := forge.ServerOf(f.Settings.GitServer().Provider).ChecksAccess; access != "" {
+		text += " " + access
+	}
+	return text + " To check again now, set the " + candorv1alpha1.AnnotationRetry + " annotation to a new value."
 }

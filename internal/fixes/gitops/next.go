@@ -144,7 +144,7 @@ func IsDue(f Facts) bool {
 // action ends the check, so a failure to read never closes a pull request.
 func Next(f Facts) Decision {
 	step := f.next()
-	dependsOnChecks := step.Action == Keep && (step.Caveat == "" || step.Caveat == candorv1alpha1.CaveatChecksFailed)
+	dependsOnChecks := step.Action == Keep && isAboutChecks(step.Caveat)
 	if dependsOnChecks && f.mustReadChecks() {
 		return Decision{Action: ReadChecks}
 	}

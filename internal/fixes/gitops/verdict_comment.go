@@ -191,9 +191,9 @@ func (f Facts) describeStanding(other *Other, c *candorv1alpha1.Candidate) (text
 // hasSoundPullRequest reports whether Candor has opened a pull request that nothing speaks against.
 func (f Facts) hasSoundPullRequest() bool {
 	if f.Record.Ownership() == candorv1alpha1.FollowedPullRequest {
-		return f.proposal() != nil && f.Record.Caveat == ""
+		return f.proposal() != nil && !f.Record.Caveat.IsDefect()
 	}
-	return f.Record.IsOpen() && !f.isExternal() && f.Record.Caveat == ""
+	return f.Record.IsOpen() && !f.isExternal() && !f.Record.Caveat.IsDefect()
 }
 
 // findSmallerStep returns an earlier version that does as much as c, or nil.

@@ -47,7 +47,7 @@ func findTooNew(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
 	i := slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool {
 		return c.Version() == pr.Tag && c.Verdict.IsGain() && imageupdate.IsWaiting(&c)
 	})
-	if i < 0 || pr.Caveat != "" {
+	if i < 0 || pr.Caveat.IsDefect() {
 		return nil
 	}
 	return &u.Status.Candidates[i]

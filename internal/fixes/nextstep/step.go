@@ -181,7 +181,7 @@ func stepOfPullRequest(u *candorv1alpha1.ImageUpdate) Step {
 	switch {
 	case pr.Wait != nil:
 		return stepOfWait(u, condition)
-	case pr.Caveat != "":
+	case pr.Caveat.IsDefect():
 		return stepOfCaveat(pr, condition)
 	case condition.Status == metav1.ConditionFalse: // Candor cannot confirm that the pull request is open and current
 		return stepOfGit(u, pr, condition)
@@ -201,6 +201,11 @@ func stepOfMerge(u *candorv1alpha1.ImageUpdate, condition metav1.Condition) Step
 		return stepOfTradeOff(u, "merge the pull request")
 	case pr.Draft:
 		return Step{State: NeedsPerson, Reason: condition.Reason, Message: "The pull request is a draft. Mark it as ready, and merge it."}
+	case pr.Caveat == candorv1alpha1.CaveatChecksUnreadable:
+		return Step{
+			State: NeedsPerson, Reason: string(pr.Caveat),
+			Message: "Look at the checks of the pull request before you merge it. Candor cannot read them, and kubectl candor check names the permission.",
+		}
 	default:
 		return Step{State: Ready, Reason: condition.Reason}
 	}
@@ -208,7 +213,7 @@ func stepOfMerge(u *candorv1alpha1.ImageUpdate, condition metav1.Condition) Step
 
 // quotesOpenPullRequest reports whether the step's message is the condition's, which says who opened the pull request.
 func quotesOpenPullRequest(u *candorv1alpha1.ImageUpdate) bool {
-	return u.Status.PullRequest.Caveat != "" && meta.IsStatusConditionTrue(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)
+	return u.Status.PullRequest.Caveat.IsDefect() && meta.IsStatusConditionTrue(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)
 }
 
 // stepOfCaveat names the caveat, unless the condition explains it.

@@ -24,12 +24,12 @@ func StartGitHub(t Cleaner, files map[string]string) *Server {
 			"GET ": g.getRepository, "GET /git/commits/{id}": g.getCommit, "POST /git/commits": g.createCommit,
 			"GET /git/trees/{id}": g.getTree, "POST /git/trees": g.createTree,
 			"GET /pulls": g.listPulls, "POST /pulls": g.createPull, "GET /pulls/{number}": g.editPull, "PATCH /pulls/{number}": g.editPull,
-			"GET /commits/{id}/status": g.getStatus, "GET /commits/{id}/check-runs": g.listCheckRuns,
+			"GET /commits/{id}/status": g.getStatus, "GET /commits/{id}/check-runs": g.listCheckRuns, "GET /actions/runs": g.listWorkflowRuns,
 			"POST /issues/{number}/labels": g.addLabels, "GET /issues/{number}/comments": g.listComments,
 			"POST /issues/{number}/comments": func(r *http.Request) (int, any) { return g.addComment(r, http.StatusUnprocessableEntity) },
 		} {
 			mux.Handle(strings.Replace(pattern, " ", repository, 1), route(func(r *http.Request, _ http.Header) (int, any) {
-				if r.Header.Get("Authorization") != "Bearer "+Token {
+				if token := r.Header.Get("Authorization"); token != "Bearer "+Token && token != "Bearer "+FineGrainedToken {
 					return http.StatusUnauthorized, "Bad credentials"
 				}
 				return handle(r)
@@ -50,6 +50,8 @@ func serveUser(r *http.Request, _ http.Header) (int, any) {
 	}
 	return http.StatusOK, object{"id": 1}
 }
+
+const notAccessible = "Resource not accessible by personal access token"
 
 type gitHub struct{ *Server }
 
@@ -187,26 +189,47 @@ func (g gitHub) editPull(r *http.Request) (int, any) {
 // getStatus has the state "pending" for a commit without statuses.
 func (g gitHub) getStatus(*http.Request) (int, any) {
 	if g.HidesChecks {
-		return http.StatusForbidden, "Resource not accessible by personal access token"
+		return http.StatusForbidden, notAccessible
 	}
 	return http.StatusOK, object{"state": "pending", "statuses": []object{}}
 }
 
 func (g gitHub) listCheckRuns(r *http.Request) (int, any) {
-	if g.HidesChecks {
-		return http.StatusForbidden, "Resource not accessible by personal access token"
+	isFineGrained := r.Header.Get("Authorization") == "Bearer "+FineGrainedToken
+	if g.HidesChecks || (isFineGrained && g.IsPrivate) {
+		return http.StatusForbidden, notAccessible
 	}
-	runs := []object{}
+	return http.StatusOK, object{"check_runs": g.listRuns(r.PathValue("id"))}
+}
+
+func (g gitHub) listWorkflowRuns(r *http.Request) (int, any) {
+	if g.HidesChecks {
+		return http.StatusForbidden, notAccessible
+	}
+	return http.StatusOK, object{"workflow_runs": g.listRuns(r.URL.Query().Get("head_sha"))}
+}
+
+// listRuns starts with the newest run, and includes those that a later one has replaced. Each has the fields of both kinds of run.
+func (g gitHub) listRuns(commit string) []object {
+	var runs []Run
 	for _, p := range g.pulls {
-		switch {
-		case p.Commit != r.PathValue("id") || p.Check == "":
-		case p.Check == "pending":
-			runs = append(runs, object{"name": "test", "status": "in_progress"})
-		default:
-			runs = append(runs, object{"name": "test", "status": "completed", "conclusion": p.Check})
+		if p.Commit != commit {
+			continue
+		}
+		runs = append(runs, p.Runs...)
+		if p.Check != "" {
+			runs = append(runs, Run{Job: "test", Conclusion: strings.TrimPrefix(p.Check, "pending")})
 		}
 	}
-	return http.StatusOK, object{"check_runs": runs}
+	list := []object{}
+	for i, run := range slices.Backward(runs) {
+		out := object{"id": i + 1, "name": run.Job, "workflow_id": run.Workflow, "status": "in_progress", "started_at": time.Unix(run.Start, 0)}
+		if run.Conclusion != "" {
+			out["status"], out["conclusion"], out["completed_at"] = "completed", run.Conclusion, time.Unix(run.End, 0)
+		}
+		list = append(list, out)
+	}
+	return list
 }
 
 func (g gitHub) addLabels(r *http.Request) (int, any) {
@@ -237,7 +260,8 @@ func (g gitHub) format(p *PullRequest) object {
 	}
 	out := object{
 		"number": p.Number, "title": p.Title, "body": p.Body, "state": p.State, "draft": p.IsDraft,
-		"head": object{"sha": p.Commit, "ref": p.Branch, "repo": object{"id": repository}}, "base": object{"repo": object{"id": 1}},
+		"head":     object{"sha": p.Commit, "ref": p.Branch, "repo": object{"id": repository}},
+		"base":     object{"repo": object{"id": 1, "private": g.IsPrivate}},
 		"html_url": fmt.Sprintf("%s/%s/%s/pull/%d", g.URL, Owner, Name, p.Number),
 	}
 	if p.State == "merged" {

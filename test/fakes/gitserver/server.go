@@ -27,6 +27,8 @@ const (
 	Name  = "deploy"
 	Token = "secret-git-token"
 	AppID = "4711"
+	// FineGrainedToken works on GitHub, but cannot read the check runs of a private repository.
+	FineGrainedToken = "github_pat_secret"
 )
 
 // LinkPrefix makes a file a symbolic link. The rest of its content is the target.
@@ -41,8 +43,17 @@ type PullRequest struct {
 	IsDraft bool
 	// Check is the state of the one check for the latest commit: empty, "pending", "success" or "failure".
 	Check string
+	// Runs are further runs of GitHub Actions for the latest commit, oldest first.
+	Runs []Run
 	// isFork is true if the branch is in another repository.
 	isFork bool
+}
+
+// Run is a run of a workflow that has one job. Start and End are in seconds, and the Conclusion is empty while it runs.
+type Run struct {
+	Workflow        int
+	Job, Conclusion string
+	Start, End      int64
 }
 
 type commit struct{ message, tree, author string }
@@ -56,6 +67,8 @@ type Server struct {
 	RefusesDrafts bool
 	// HidesChecks is true for a GitHub token without the permissions for checks and statuses. Set it before the first request.
 	HidesChecks bool
+	// IsPrivate is true for a private repository on GitHub. Set it before the first request.
+	IsPrivate bool
 
 	mu       sync.Mutex
 	blobs    map[string]string
@@ -130,7 +143,7 @@ func (s *Server) Commit(branch string, files map[string]string) {
 	s.branches[branch] = s.addCommit(parent, "Change files", s.addTree(s.commits[parent].tree, files))
 	for _, p := range s.pulls {
 		if p.Branch == branch && p.State == "open" {
-			p.Commit, p.Check = s.branches[branch], ""
+			p.Commit, p.Check, p.Runs = s.branches[branch], "", nil
 		}
 	}
 }

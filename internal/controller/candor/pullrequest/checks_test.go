@@ -10,6 +10,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 )
 
@@ -41,10 +42,28 @@ func TestAFailedCheckIsACaveatUntilItPasses(t *testing.T) {
 	}
 }
 
-func TestATokenNeedsNoPermissionForChecks(t *testing.T) {
+func TestAReplacedRunOfACheckIsNoCaveat(t *testing.T) {
+	f := newFixture(t)
+	u := f.openFor(better("1.0.5", 0))
+	f.git.Edit(1, func(p *gitserver.PullRequest) {
+		p.Runs = []gitserver.Run{{Job: "lint", Conclusion: "cancelled", Start: 3, End: 8}, {Job: "lint", Conclusion: "success", Start: 9, End: 60}}
+	})
+	f.expect(u, day, "PullRequestOpen")
+	f.Expect(nextstep.Of(u).State).To(Equal(nextstep.Ready))
+}
+
+func TestUnreadableChecksAreNoPass(t *testing.T) {
 	f := newFixture(t)
 	f.git.HidesChecks = true
 	u := f.openFor(better("1.0.5", 0))
+	writes := f.git.Writes()
+	f.Expect(f.expect(u, time.Hour, "PullRequestOpen")).To(ContainSubstring("read access to Actions and Commit statuses"))
 	f.Expect(f.countCheck(u, "PullRequestOpen")).To(Equal(cost{requests: 2}))
-	f.Expect(u.Status.PullRequest.Caveat).To(BeEmpty())
+	f.Expect(nextstep.Of(u)).To(And(HaveField("State", nextstep.NeedsPerson), HaveField("Reason", "ChecksUnreadable")))
+	f.Expect(f.git.Writes()).To(Equal(writes))
+
+	f.git.HidesChecks = false
+	f.edit(u, func() { u.Annotations = map[string]string{candorv1alpha1.AnnotationRetry: "1"} })
+	f.expect(u, 0, "PullRequestOpen")
+	f.Expect(nextstep.Of(u).State).To(Equal(nextstep.Ready))
 }

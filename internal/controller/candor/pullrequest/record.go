@@ -174,14 +174,14 @@ func (c *check) startRecord(candidate *candorv1alpha1.Candidate) {
 	c.recordBase()
 }
 
-// readChecks records no results if the server cannot answer for this commit.
+// readChecks fails only for a passing cause, because checks that stay unreadable must not hold up a fix.
 func (c *check) readChecks(ctx context.Context) error {
 	c.hasReadChecks = true
 	checks, err := c.git.Repository.GetChecks(ctx, c.pull)
 	if forge.IsTemporary(err) {
 		return c.git.Explain("read the checks of the pull request", err)
 	}
-	c.record.Checks = gitops.ObserveChecks(c.facts(), checks)
+	c.record = gitops.ObserveChecks(c.facts(), checks, err == nil)
 	return nil
 }
 
