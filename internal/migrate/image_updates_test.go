@@ -90,7 +90,7 @@ func TestAStoredRejectionIsWeighedOnceWithoutAScan(t *testing.T) {
 
 // The imageupdate package of each commit has computed the name, spec, verdicts and hashes in its file. Never update the files.
 func TestAStoredImageUpdateIsNotScannedAgain(t *testing.T) {
-	for _, commit := range []string{"452cc63e", "efe0f71a"} {
+	for _, commit := range []string{"452cc63e", "efe0f71a", "eab1ddab"} {
 		t.Run(commit, func(t *testing.T) { expectNoScan(NewWithT(t), "testdata/imageupdate-"+commit+".json") })
 	}
 }
