@@ -23,6 +23,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/secrets"
+	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/fixes/origin"
 	"github.com/candor-dev/candor/internal/formats/secrettext"
@@ -137,7 +138,8 @@ func (r hubReader) get(ctx context.Context, kind schema.GroupVersionKind, namesp
 	request.Header.Set("Accept", "application/json")
 	response, err := r.client.Do(request)
 	if failure, isFailure := errors.AsType[*url.Error](err); isFailure {
-		err = hubFault("Candor cannot reach the Argo CD hub: %v. Check the kubeconfig in Secret %s.", failure.Err, r.hub.Secret)
+		remedy := egress.Remedy(err, fmt.Sprintf("Check the kubeconfig in Secret %s.", r.hub.Secret))
+		err = hubFault("Candor cannot reach the Argo CD hub: %v. %s", failure.Err, remedy)
 		if ctx.Err() == nil {
 			r.hub.outage.Store(&outage{connection: r.connection, err: err, end: r.hub.Clock.Now().Add(secrets.SecretRecheck)})
 		}

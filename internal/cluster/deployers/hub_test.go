@@ -4,7 +4,9 @@
 package deployers
 
 import (
+	"cmp"
 	"context"
+	"crypto/x509"
 	"errors"
 	"io"
 	"net/http"
@@ -17,6 +19,7 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	"github.com/candor-dev/candor/internal/cluster/secrets"
+	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
@@ -26,13 +29,14 @@ var applicationKind = schema.GroupVersionKind{Group: deployer.GroupArgo, Version
 // fakeHub responds with status 404 and its body. Without a body, it does not respond.
 type fakeHub struct {
 	body     string
+	err      error
 	requests int
 }
 
 func (f *fakeHub) RoundTrip(*http.Request) (*http.Response, error) {
 	f.requests++
 	if f.body == "" {
-		return nil, errors.New("no route to host")
+		return nil, cmp.Or(f.err, errors.New("no route to host"))
 	}
 	return &http.Response{StatusCode: http.StatusNotFound, Body: io.NopCloser(strings.NewReader(f.body))}, nil
 }
@@ -51,6 +55,11 @@ func TestOnlyTheHubsAPIServerCanSayThatAnApplicationIsGone(t *testing.T) {
 	for _, body := range []string{"default backend - 404", `{"message": "no route"}`} {
 		g.Expect(read(body)).To(And(BeAssignableToTypeOf(&fault.Fault{}), MatchError(ContainSubstring("status 404"))), body)
 	}
+}
+
+func TestAHubWithAnUnknownCAGetsTheRemedyForTrust(t *testing.T) {
+	server, hub := &fakeHub{err: x509.UnknownAuthorityError{}}, &Hub{Clock: clocktesting.NewFakeClock(time.Unix(0, 0))}
+	NewWithT(t).Expect(server.read(t.Context(), hub, "https://hub.example.com")).To(MatchError(ContainSubstring(egress.TrustRemedy)))
 }
 
 func TestAHubThatDoesNotRespondGetsOneRequestAMinute(t *testing.T) {

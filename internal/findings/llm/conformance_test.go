@@ -299,7 +299,7 @@ func TestErrorsBeforeSendingAreNotBilled(t *testing.T) {
 			testCase
 		}{
 			"a refused connection":                  {t.Context(), func(*llm.Options) {}, testCase{reason: llm.Unreachable, wantMessage: "connection refused"}},
-			"an untrusted certificate":              {t.Context(), func(o *llm.Options) { o.BaseURL = untrusted.URL }, testCase{reason: llm.Unreachable, wantMessage: "certificate"}},
+			"an untrusted certificate":              {t.Context(), func(o *llm.Options) { o.BaseURL = untrusted.URL }, testCase{reason: llm.Unreachable, wantMessage: "candor-trusted-ca"}},
 			"a cloud metadata address":              {t.Context(), func(o *llm.Options) { o.BaseURL = "http://169.254.169.254/v1" }, testCase{reason: llm.Unreachable, wantMessage: "169.254.169.254"}},
 			"a canceled context":                    {canceled, func(*llm.Options) {}, testCase{reason: llm.Unreachable, wantGolden: true}},
 			"a multi-line key":                      {t.Context(), func(o *llm.Options) { o.Key = func() string { return key + "\n" + key } }, testCase{reason: llm.AuthFailed, wantGolden: true}},

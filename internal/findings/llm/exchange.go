@@ -73,6 +73,8 @@ func (x *Exchange) Post(ctx context.Context, path string, header http.Header, bo
 	switch {
 	case errors.Is(err, egress.ErrRedirect):
 		return &Error{Reason: Unreachable, Err: x.wrap("the request was redirected", err, "set model.baseURL to the URL of the API")}
+	case egress.IsUntrusted(err):
+		return &Error{Reason: Unreachable, Err: fmt.Errorf("%w. %s", x.wrap("the connection failed", err, ""), strings.TrimSuffix(egress.TrustRemedy, "."))}
 	case err != nil && !sent.Load():
 		remedy := "check model.baseURL and network connectivity" + x.describeProxy()
 		return &Error{Reason: Unreachable, Err: x.wrap("the connection failed", err, remedy)}

@@ -7,7 +7,9 @@ import (
 	"crypto/rand"
 	"fmt"
 	"io"
+	"log"
 	"net/http"
+	"net/http/httptest"
 	"strings"
 	"sync"
 	"testing"
@@ -213,6 +215,15 @@ func TestAnUnusableRepositoryIsNamedWithARemedy(t *testing.T) {
 	f.http, requests = newHTTPClient(f.WithT, MaxIndexBytes), f.server.Requests()
 	f.Expect(list()).Error().To(failWith(candorv1alpha1.ReasonChartUnavailable, "Candor cannot read"))
 	f.Expect(f.server.Requests()).To(Equal(requests), "the guard blocks the test server's address")
+}
+
+func TestARepositoryWithAnUnknownCAGetsTheRemedyForTrust(t *testing.T) {
+	f, server := setUp(t), httptest.NewUnstartedServer(nil)
+	server.Config.ErrorLog = log.New(io.Discard, "", 0)
+	server.StartTLS()
+	defer server.Close()
+	f.web.URL = server.URL
+	f.Expect(f.Versions(t.Context(), f.web, true)).Error().To(failWith(candorv1alpha1.ReasonChartUnavailable, egress.TrustRemedy))
 }
 
 func TestABadArchiveIsRefused(t *testing.T) {

@@ -244,7 +244,7 @@ func (r indexRepository) unreachable(err error) error {
 	if errors.Is(err, context.DeadlineExceeded) {
 		return newFault(candorv1alpha1.ReasonChartUnavailable, "The download from %s did not end in time. Check the repository's status.", r.source.Repository())
 	}
-	remedy := " Check the manager's network access and trusted CAs."
+	remedy := " " + egress.Remedy(err, "Check the manager's network access.")
 	if errors.Is(err, netguard.ErrDisallowed) {
 		remedy = ""
 	}

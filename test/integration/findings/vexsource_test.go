@@ -19,6 +19,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/egress"
 	. "github.com/candor-dev/candor/test/findingsuite"
 )
 
@@ -72,6 +73,16 @@ var _ = Describe("VEXSources", func() {
 		Expect(t.SuppressedBy(ctx, "web")()).To(HaveLen(1))
 		StepClock(ctx, 30*24*time.Hour)
 		Eventually(t.SuppressedBy(ctx, "web")).Should(BeEmpty())
+	})
+
+	It("name the remedy for a certificate from an unknown CA", func(ctx SpecContext) {
+		server := httptest.NewTLSServer(nil)
+		DeferCleanup(server.Close)
+		s := NewVEXSource("private")
+		s.Spec.URL = server.URL
+		CreateClusterScoped(ctx, s)
+		Eventually(Condition(ctx, s, "Ready")).Should(Equal("False/DocumentUnavailable"))
+		Expect(ReadyMessage(s)).To(HaveSuffix(egress.TrustRemedy))
 	})
 
 	It("read a ConfigMap only with a Role, and follow its changes", func(ctx SpecContext) {

@@ -150,8 +150,7 @@ func (c *SinkClient) convertConnectionError(err error) error {
 	case errors.As(err, &invalid) && invalid.Reason == x509.Expired:
 		return newDeliveryError("The sink's certificate has expired or is not yet valid. Renew the certificate.")
 	case errors.As(err, &certificate):
-		failure := newDeliveryError("The sink's certificate is not trusted. " +
-			"An administrator can add the issuing CA to the key ca-bundle.crt of the ConfigMap candor-trusted-ca.")
+		failure := newDeliveryError("The sink's certificate is not trusted. %s", egress.TrustRemedy)
 		failure.NeedsUserAction = true
 		return failure
 	case errors.As(err, &name) && name.IsNotFound:

@@ -58,6 +58,9 @@ func (r *Reconciler) readDocument(ctx context.Context, s *candorv1alpha1.VEXSour
 	if err != nil {
 		reading.message, interval = field+": "+err.Error(), min(interval, vexRetryDelay)
 	}
+	if egress.IsUntrusted(err) {
+		reading.message += ". " + egress.TrustRemedy
+	}
 	reading.nextRead = r.Clock.Now().Add(interval)
 	return reading
 }
