@@ -50,6 +50,10 @@ type Options struct {
 	SameOrigin bool
 	// CABundle contains PEM certificates that are trusted in addition to the system roots. Unusable certificates are skipped.
 	CABundle []byte
+	// CertificateName is a name that the server's certificate may have instead of the URL's host, if a CA in CABundle has issued it.
+	CertificateName string
+	// ServerName replaces the URL's host in the TLS handshake, and as the name that the certificate must have.
+	ServerName string
 	// CAFiles contain more trusted certificates. A change to a file applies from the next request.
 	CAFiles []*CAFile
 	// MaxBody is the maximum size of a response body after decompression, in bytes. Required.
@@ -183,6 +187,9 @@ func (t *transport) send(request *http.Request) (*http.Response, error) {
 	}
 	if replicas, ok := request.Context().Value(replicasKey{}).(Replicas); ok && !usesProxy(next, request) {
 		return t.sendToReplicas(next, request, replicas)
+	}
+	if t.acceptsOtherName() && request.URL.Scheme == "https" {
+		return t.sendWithOtherName(next, request)
 	}
 	return next.RoundTrip(request)
 }
