@@ -15,6 +15,10 @@ import (
 	"strings"
 	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
 	"github.com/candor-dev/candor/internal/egress"
@@ -57,7 +61,8 @@ func (o *Options) validatePollers() error {
 }
 
 // connect implements reportstore.Poller.Connect.
-func (o *PollerOptions) connect(caFiles []*egress.CAFile) (findings.Connection, bool, error) {
+func (b *builder) connect(reportType findings.ReportType) (findings.Connection, bool, error) {
+	o := b.options.Pollers[reportType.Provider]
 	files, err := os.ReadDir(o.CredentialsDir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return findings.Connection{}, true, fmt.Errorf("reading the provider's Secret: %w", err)
@@ -75,13 +80,29 @@ func (o *PollerOptions) connect(caFiles []*egress.CAFile) (findings.Connection, 
 	if err != nil {
 		return findings.Connection{}, true, err
 	}
-	client, err := egress.NewClient(egress.Options{
-		Guard: guard, Proxy: http.ProxyFromEnvironment, CABundle: bundle, CAFiles: caFiles, MaxBody: maxPollBytes,
+	httpClient, err := egress.NewClient(egress.Options{
+		Guard: guard, Proxy: http.ProxyFromEnvironment, MaxBody: maxPollBytes,
+		CABundle: bundle, CertificateName: reportType.CertificateName, CAFiles: b.caFiles,
 	})
 	if err != nil {
 		return findings.Connection{}, true, fmt.Errorf("the key ca.crt in the provider's Secret is invalid: %w", err)
 	}
-	return findings.Connection{Secret: secret, Client: client}, true, nil
+	return findings.Connection{Secret: secret, Client: httpClient, FindUID: b.findUID}, true, nil
+}
+
+// findUID implements findings.FindUIDFunc. The cache has neither UIDs nor all kinds of workloads.
+func (b *builder) findUID(ctx context.Context, namespace, kind, name string) (string, error) {
+	workload := &metav1.PartialObjectMetadata{}
+	workload.SetGroupVersionKind(findings.WorkloadKinds[kind])
+	err := b.mgr.GetAPIReader().Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, workload)
+	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {
+		return "", nil
+	}
+	if err != nil {
+		b.mgr.GetLogger().Error(err, "Failed to read a workload", "kind", kind, "namespace", namespace, "name", name)
+		return "", errors.New("a workload cannot be read: check the manager's log") // tenants see the error, which can name another's workload
+	}
+	return string(workload.UID), nil
 }
 
 // addPollers adds a Poller for each provider whose reports are not Kubernetes resources.
@@ -90,7 +111,7 @@ func (b *builder) addPollers(r *report.Reconciler) error {
 		options := b.options.Pollers[reportType.Provider]
 		poller := &reportstore.Poller{
 			ReportType: reportType, Interval: options.Interval, Clock: b.deps.Clock, Pool: b.providers.Pool,
-			Connect: func() (findings.Connection, bool, error) { return options.connect(b.caFiles) },
+			Connect: func() (findings.Connection, bool, error) { return b.connect(reportType) },
 			OnChange: func(ctx context.Context, change reportstore.ReportChange) {
 				r.HandleReportChange(ctx, reportType, change)
 			},
@@ -107,16 +128,17 @@ func (b *builder) addPollers(r *report.Reconciler) error {
 // newScanAPIs returns a Runner for each provider whose scanner takes requests.
 func (b *builder) newScanAPIs() map[string]*apiscan.Runner {
 	runners := map[string]*apiscan.Runner{}
-	for name, options := range b.options.Pollers {
+	for _, reportType := range provider.ReportTypes().Polled() {
+		name := reportType.Provider
 		connect := func() (findings.Connection, error) {
-			connection, isConfigured, err := options.connect(b.caFiles)
+			connection, isConfigured, err := b.connect(reportType)
 			if !isConfigured {
 				return connection, fmt.Errorf("the candor-%s Secret does not exist", name)
 			}
 			return connection, err
 		}
 		if api := provider.ScannerOf(name).API; api != nil {
-			runners[name] = apiscan.NewRunner(api, os.DirFS(options.CredentialsDir), connect, b.deps.Clock)
+			runners[name] = apiscan.NewRunner(api, os.DirFS(b.options.Pollers[name].CredentialsDir), connect, b.deps.Clock)
 		}
 	}
 	return runners

@@ -137,6 +137,10 @@ func TestEachSlipIsTheFirstProblem(t *testing.T) {
 		"unscanned images": {func(f fixture) {
 			f.platform.Status.Omitted = []candorv1alpha1.Omission{{Reason: "NotScanned", Count: 2}}
 		}, "Policies", Warning, "scan for 2 containers"},
+		"no workloads in RHACS": {func(f fixture) { f.setReports("rhacs", "None") }, "Scanner", Pending, "key cluster"},
+		"other workloads in RHACS": {func(f fixture) {
+			f.setReports("rhacs", "Current").platform.Status.Coverage.CoveredContainers = 0
+		}, "Coverage", Failed, "key cluster"},
 		"no policy":         {func(f fixture) { f.ClusterPolicies.Items, f.Fleet.Items = nil, nil }, "Policies", Failed, "setup.yaml"},
 		"nothing scanned":   {func(f fixture) { f.platform.Status.Coverage.CoveredContainers = 0 }, "Coverage", Failed, "0 of 9"},
 		"some unscanned":    {func(f fixture) { f.platform.Status.Coverage.CoveredContainers = 7 }, "Coverage", Warning, "candor coverage"},

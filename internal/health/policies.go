@@ -180,14 +180,24 @@ func checkCoverage(c *Cluster, check *Check) {
 		case counts.CoveredContainers+counts.SuppressedContainers >= counts.Containers:
 			check.add(OK, name, scanned)
 		case counts.CoveredContainers == 0 && c.awaitsFirstScan(p):
-			check.add(Pending, name, "Candor is waiting for the first scan. "+scanned+remedy)
+			check.add(Pending, name, "Candor is waiting for the first scan. "+scanned+suggestClusterName(p.Spec.Providers...)+remedy)
 		case counts.CoveredContainers == 0:
-			check.add(Failed, name, scanned+remedy)
+			check.add(Failed, name, scanned+suggestClusterName(p.Spec.Providers...)+remedy)
 		default:
 			check.add(Warning, name, scanned+remedy)
 		}
 	}
 	check.otherwise(Unused, "No policy selects the coverage provider.")
+}
+
+// suggestClusterName returns the step for a policy whose workloads RHACS does not describe, with a leading space. It is empty for other
+// providers.
+func suggestClusterName(providers ...string) string {
+	if !slices.Contains(providers, "rhacs") {
+		return ""
+	}
+	return " Check that the key cluster in the candor-rhacs Secret is this cluster's name in RHACS, and that the token's access scope " +
+		"includes the namespaces."
 }
 
 // awaitsFirstScan reports whether a policy is new, and has no scan that is already outdated.

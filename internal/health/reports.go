@@ -4,6 +4,7 @@
 package health
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -56,7 +57,7 @@ func describeMissingReports(p *candorv1alpha1.SignalPolicy, reportType findings.
 	if other := provider.OtherFormat(reportType.Provider); other != "" && !slices.Contains(p.Spec.Providers, other) {
 		return fmt.Sprintf("%s Your tool may write the other format, so add %s to spec.providers.", problem, other)
 	}
-	return problem + " Check that its tool is running, and covers the policy's namespaces."
+	return problem + cmp.Or(suggestClusterName(reportType.Provider), " Check that its tool is running, and covers the policy's namespaces.")
 }
 
 // rateOutdated returns a failure only if a vulnerability scanner has no current scan for any policy. One image can have left its registry,

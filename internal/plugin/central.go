@@ -11,11 +11,15 @@ import (
 	"os"
 	"strings"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/egress/netguard"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider/rhacs"
+	"github.com/candor-dev/candor/internal/formats/secrettext"
 	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/triage"
 )
@@ -28,11 +32,17 @@ const maxExportBytes = 64 << 30
 func (s *source) fetchReports(ctx context.Context, scope load.Grant, search *triage.Search) []string {
 	reportType := rhacs.Vulnerabilities()
 	login := rhacs.Login{Endpoint: readVariable("ROX_ENDPOINT"), Token: readVariable("ROX_API_TOKEN"), Cluster: readVariable("ROX_CLUSTER")}
+	isConfigured := login.Endpoint != "" || login.Token != "" || readVariable("ROX_API_TOKEN_FILE") != ""
 	switch {
-	case !search.Scanners.Uses(reportType.Provider), login.Endpoint == "" && login.Token == "":
+	case !search.Scanners.Uses(reportType.Provider), !isConfigured:
 		return nil
 	case s.isOneOfSeveral:
+		search.Scanners.FailFetch()
 		return []string{"Central was not read, because it has its own names for the clusters. Use one --context at a time."}
+	}
+	login.FindUID = s.findUIDIn(scope)
+	if !scope.IsEverywhere {
+		login.Namespaces = scope.Namespaces
 	}
 	var reports []triage.Part
 	err := exportFromCentral(ctx, login, func(object *unstructured.Unstructured) {
@@ -43,13 +53,37 @@ func (s *source) fetchReports(ctx context.Context, scope load.Grant, search *tri
 		}
 	})
 	if err != nil {
+		search.Scanners.FailFetch()
 		return []string{fmt.Sprintf("Reading Central failed: %v.", err)}
 	}
 	search.AddFetched(reportType, reports)
 	return nil
 }
 
+// findUIDIn returns a function to which the workloads outside scope, and those that the user cannot read, do not exist.
+func (s *source) findUIDIn(scope load.Grant) findings.FindUIDFunc {
+	return func(ctx context.Context, namespace, kind, name string) (string, error) {
+		if !scope.Allows(namespace) {
+			return "", nil
+		}
+		workload := &unstructured.Unstructured{}
+		workload.SetGroupVersionKind(findings.WorkloadKinds[kind])
+		err := s.client.Get(ctx, types.NamespacedName{Namespace: namespace, Name: name}, workload)
+		if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {
+			return "", nil
+		}
+		return string(workload.GetUID()), err
+	}
+}
+
 func exportFromCentral(ctx context.Context, login rhacs.Login, visit func(*unstructured.Unstructured)) error {
+	if tokenFile := readVariable("ROX_API_TOKEN_FILE"); tokenFile != "" { // roxctl also prefers the file
+		content, err := os.ReadFile(tokenFile)
+		if err != nil { // the error would quote the variable, which can hold the token by mistake
+			return fmt.Errorf("ROX_API_TOKEN_FILE does not name a readable file: %w", errors.Unwrap(err))
+		}
+		login.Token = strings.TrimSpace(secrettext.Decode(content))
+	}
 	client, err := newCentralClient(readVariable("ROX_CA_CERT_FILE"))
 	if err != nil {
 		return fmt.Errorf("ROX_CA_CERT_FILE: %w", err)
@@ -68,7 +102,10 @@ func newCentralClient(caFile string) (*http.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	options := egress.Options{Guard: guard, Proxy: http.ProxyFromEnvironment, MaxBody: maxExportBytes}
+	options := egress.Options{
+		Guard: guard, Proxy: http.ProxyFromEnvironment, MaxBody: maxExportBytes,
+		CertificateName: rhacs.CertificateName, ServerName: readVariable("ROX_SERVER_NAME"),
+	}
 	if caFile != "" {
 		if options.CABundle, err = os.ReadFile(caFile); err != nil {
 			return nil, err

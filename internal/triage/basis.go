@@ -149,9 +149,9 @@ func (s *Search) considerUnreadReports(
 			result.Cause, result.Remedy = "", ""
 			return result
 		}
-		result.Cause, result.Remedy = CauseUnknown, describeUnread(name)
+		result.Cause, result.Remedy = CauseUnknown, s.Scanners.describeUnreadProvider(name)
 		if f := open[c.Identity(name)]; f != nil {
-			result.Remedy = f.Spec.ObservedReason + " " + fetchRemedy
+			result.Remedy = f.Spec.ObservedReason + s.Scanners.fetchRemedy()
 		}
 	}
 	return result

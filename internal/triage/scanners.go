@@ -13,15 +13,14 @@ import (
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
-// fetchRemedy is the step that lets the plugin read the reports that are not Kubernetes resources.
-const fetchRemedy = "For the full reports, run kubectl candor with ROX_ENDPOINT and ROX_API_TOKEN set."
-
 // Scanners says which vulnerability scanners the policies select. The zero value has none.
 type Scanners struct {
 	policies policy.Set
 	// recorded holds spec.selection of a current Finding, which stands in for the policies that the user cannot read.
 	recorded map[scope]string
 	used     []string
+	// hasFetchFailed is true if the user has configured a scanner's API, but it was not read.
+	hasFetchFailed bool
 }
 
 // NewScanners returns the scanners that the policies or the current Findings name.
@@ -72,15 +71,29 @@ func (s *Search) AddFetched(reportType findings.ReportType, reports []Part) {
 	}
 }
 
+// FailFetch records that a scanner's API is configured, but was not read. The caller reports the cause.
+func (s *Scanners) FailFetch() { s.hasFetchFailed = true }
+
+// fetchRemedy returns the step that lets the plugin read the reports that are not Kubernetes resources, with a leading space. It is empty
+// if the user has taken that step.
+func (s Scanners) fetchRemedy() string {
+	if s.hasFetchFailed {
+		return ""
+	}
+	return " For the full reports, run kubectl candor with ROX_ENDPOINT and ROX_API_TOKEN set."
+}
+
 // reads reports whether the inventory is meant to have a provider's reports.
 func (c *inventory) reads(name string) bool {
 	_, isRead := c.types.ByProvider(name)
 	return isRead
 }
 
-func describeUnread(name string) string {
+func describeUnread(name string) string { return Scanners{}.describeUnreadProvider(name) }
+
+func (s Scanners) describeUnreadProvider(name string) string {
 	if provider.IsClusterScoped(name) {
 		return "The plugin cannot read the reports of the " + name + " provider. For the stored entries, see spec.evidence."
 	}
-	return "The reports of the " + name + " provider were not read. " + fetchRemedy
+	return "The reports of the " + name + " provider were not read." + s.fetchRemedy()
 }

@@ -20,6 +20,8 @@ import (
 type unreadWorkload struct {
 	namespace, workload, provider string
 	filter                        *policy.Filter
+	// remedy is the result of fetchRemedy.
+	remedy string
 }
 
 // addUnread sets targets.unread. It must follow the choice of the Findings, which name the workloads if the user cannot list them.
@@ -31,7 +33,7 @@ func (s *preparation) addUnread(expected sets.Set[findings.Identity]) {
 	for _, id := range ids {
 		for provider, filter := range s.filtersIn(id.Namespace) {
 			if !s.inventory.reads(provider) {
-				s.unread = append(s.unread, unreadWorkload{id.Namespace, id.Kind + "/" + id.Name, provider, filter})
+				s.unread = append(s.unread, unreadWorkload{id.Namespace, id.Kind + "/" + id.Name, provider, filter, s.scanners.fetchRemedy()})
 			}
 		}
 	}
@@ -59,7 +61,7 @@ func (s *run) describeUnread(unread []unreadWorkload, includes func(namespace, w
 	if !s.query.HasOnlyIDs() {
 		text += ", and only some of the packages"
 	}
-	return []string{text + ". " + fetchRemedy}
+	return []string{text + "." + unread[0].remedy}
 }
 
 // bundlePrefixes start the IDs of the distributions' advisories that scanners report in place of the CVEs in them.

@@ -34,6 +34,7 @@ const (
 	NeverScanned    Cause = "NeverScanned"
 	Injected        Cause = "InjectedContainer"
 	InitContainer   Cause = "InitContainer"
+	NotStarted      Cause = "NotStarted"
 	ImageNotScanned Cause = "ImageNotScanned"
 	ScanIncomplete  Cause = "ScanIncomplete"
 	ReportInvalid   Cause = "ReportInvalid"
@@ -44,7 +45,8 @@ const (
 
 // causes is sorted by the distance from being covered, farthest first.
 var causes = []Cause{
-	NeverScanned, Injected, InitContainer, ImageNotScanned, ScanIncomplete, ReportInvalid, OtherImage, ReportOutdated, UnsupportedOS, "",
+	NeverScanned, Injected, InitContainer, NotStarted, ImageNotScanned, ScanIncomplete, ReportInvalid, OtherImage, ReportOutdated,
+	UnsupportedOS, "",
 }
 
 var descriptions = map[Cause]string{
@@ -53,6 +55,8 @@ var descriptions = map[Cause]string{
 		"Scan its image separately, or add the container to the template.",
 	InitContainer: "By default, RHACS does not report on init containers. " +
 		"Enable ROX_INIT_CONTAINER_SUPPORT if your version has it, or scan the image separately and suppress this Finding.",
+	NotStarted: "No Pod has run the image yet, and RHACS scans it when the first one starts. " +
+		"To have the image of a CronJob scanned before its next run, deploy the image by digest.",
 	ImageNotScanned: "RHACS has not scanned the image. Check that it has an integration for the registry, and can pull the image.",
 	ScanIncomplete: "RHACS has no vulnerability data for the image's operating system, or for one of its languages. " +
 		"Use a base image that it supports.",
@@ -71,15 +75,22 @@ func (c Cause) Refines(reported Cause) bool {
 	case NeverScanned:
 		return c == InitContainer
 	case ReportInvalid:
-		return c == ImageNotScanned || c == ScanIncomplete
+		return c == ImageNotScanned || c == ScanIncomplete || c == NotStarted
+	case ImageNotScanned:
+		return c == NotStarted
 	default:
 		return false
 	}
 }
 
-// causeOfPartial returns the reason why a partial report covers no container.
-func causeOfPartial(report findings.Report) Cause {
+// causeOfPartial returns the reason why a partial report does not cover a container in pod.
+func causeOfPartial(report findings.Report, pod *corev1.Pod) Cause {
 	switch report.ScanGap {
+	case findings.NoDigest:
+		if reader.HasImage(pod, report.Subject.Container) { // the scanner has missed the start
+			return ImageNotScanned
+		}
+		return NotStarted
 	case findings.WholeImage:
 		return ImageNotScanned
 	case findings.SomePackages:
@@ -287,7 +298,7 @@ func (c *Checker) rate(reports []findings.Report, pod *corev1.Pod) Cause {
 	reports = prefer(reports, func(r findings.Report) bool { return !r.IsPartial })
 	switch latest := slices.MaxFunc(reports, func(a, b findings.Report) int { return a.Updated.Compare(b.Updated) }); {
 	case latest.IsPartial:
-		return causeOfPartial(latest)
+		return causeOfPartial(latest, pod)
 	case IsOutdated(latest.Updated, latest.Lifetime, c.Now):
 		return ReportOutdated
 	case latest.IsOSUnsupported || RunsOnWindows(pod):
@@ -325,7 +336,7 @@ func (c *Checker) explainMissingReport(
 			return "", err
 		}
 		if i := slices.IndexFunc(reports, func(r findings.Report) bool { return r.IsPartial && r.Subject.Container == id.Container }); i >= 0 {
-			return causeOfPartial(reports[i]), nil
+			return causeOfPartial(reports[i], pod), nil
 		}
 		if len(reports) > 0 && c.isOmittedInitContainer(pod, id.Container) {
 			cause = InitContainer

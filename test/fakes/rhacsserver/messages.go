@@ -5,6 +5,8 @@ package rhacsserver
 
 import (
 	"cmp"
+	"crypto/sha256"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -13,7 +15,9 @@ import (
 // Workload is a Deployment or another resource with a pod template.
 type Workload struct {
 	Cluster, Namespace, Kind, Name string
-	Containers                     []Container
+	// UID is the workload's UID in its cluster. If it is empty, a client cannot tell which cluster the workload is in.
+	UID        string
+	Containers []Container
 	// Sensitive is sent in every field in which users can store a secret, such as environment variables and image layers.
 	Sensitive string
 }
@@ -66,25 +70,41 @@ type message = map[string]any
 
 // Result returns the workload as a v1.VulnMgmtExportWorkloadsResponse. As in Central's protobuf JSON, an unset message is null, an empty
 // list is present, an unset member of a oneof is absent, and a 64-bit integer is a string.
-func (w Workload) Result(now time.Time) map[string]any {
+func (w Workload) Result(now time.Time) map[string]any { return w.result(now, RecordPerName) }
+
+func (w Workload) result(now time.Time, model Model) message {
 	containers, images, sent := []any{}, []any{}, map[string]bool{}
+	var pods int64
 	for _, c := range w.Containers {
+		if c.Digest != "" {
+			pods = 1
+		}
+		idV2 := c.idV2(model)
 		containers = append(containers, message{
-			"id": w.Name + ":" + c.Name, "name": c.Name, "type": "REGULAR", "securityContext": nil, "volumes": []any{},
-			"image": message{"id": c.Digest, "idV2": "", "name": imageName(c.Image), "notPullable": false, "isClusterLocal": c.IsClusterLocal},
+			"id": w.UID + ":" + c.Name, "name": c.Name, "type": "REGULAR", "securityContext": nil, "volumes": []any{},
+			"image": message{"id": c.Digest, "idV2": idV2, "name": imageName(c.Image), "notPullable": false, "isClusterLocal": c.IsClusterLocal},
 			"config": message{
 				"env": []any{message{"key": "PASSWORD", "value": w.Sensitive}}, "command": []any{w.Sensitive}, "args": []any{w.Sensitive},
 			},
 		})
-		if c.Digest != "" && !c.IsImageMissing && !sent[c.Digest] {
-			images, sent[c.Digest] = append(images, c.image(w.Sensitive, c.scanTime(now))), true
+		if id := cmp.Or(idV2, c.Digest); id != "" && !c.IsImageMissing && !sent[id] {
+			images, sent[id] = append(images, c.image(w.Sensitive, c.scanTime(now))), true
 		}
 	}
-	return message{"images": images, "livePods": int64(1), "deployment": message{
-		"id": w.Namespace + "." + w.Name, "name": w.Name, "type": w.Kind, "namespace": w.Namespace, "replicas": "1", "inactive": false,
+	return message{"images": images, "livePods": pods, "deployment": message{
+		"id": w.UID, "name": w.Name, "type": w.Kind, "namespace": w.Namespace, "replicas": fmt.Sprint(pods), "inactive": false,
 		"clusterId": "id-of-" + w.Cluster, "clusterName": w.Cluster, "containers": containers, "riskScore": 1.5,
 		"labels": message{"copied": w.Sensitive}, "annotations": message{"example.com/manifest": w.Sensitive},
 	}}
+}
+
+// idV2 identifies the record for a name and a digest, in the form of a UUID.
+func (c Container) idV2(model Model) string {
+	if model == RecordPerDigest || c.Digest == "" {
+		return ""
+	}
+	sum := sha256.Sum256([]byte(c.Image + c.Digest))
+	return fmt.Sprintf("%x-%x-%x-%x-%x", sum[:4], sum[4:6], sum[6:8], sum[8:10], sum[10:16])
 }
 
 func (c Container) scanTime(now time.Time) time.Time {

@@ -5,6 +5,7 @@ package rhacsserver
 
 import (
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"slices"
 	"strings"
@@ -43,80 +44,13 @@ type ScanRequest struct {
 type Scanner struct {
 	// Images holds the images by digest. Central can pull all of them, whichever tenant they belong to.
 	Images map[string]Container
+	// Unreachable lists the repositories from which no scan can pull, in the form REGISTRY/REPOSITORY.
+	Unreachable []string
 	// Now is Central's clock, which also dates the scans in exports.
 	Now   func() time.Time
 	Fault Fault
 	// Deferrals apply to the records that have their repository and tag.
 	Deferrals []Deferral
-}
-
-// Deferral is an approved exception for a CVE in an image of the form REGISTRY/REPOSITORY:TAG.
-type Deferral struct{ CVE, Image string }
-
-// record is a stored image. image.Image is its name.
-type record struct {
-	image Container
-	time  time.Time
-}
-
-// addRecord stores the image of a deployed container under the first name that it was seen with. It requires the lock.
-func (s *Server) addRecord(c Container) {
-	if _, exists := s.records[c.Digest]; !exists && c.Digest != "" {
-		s.records[c.Digest] = record{c, c.scanTime(s.scanner.Now())}
-	}
-}
-
-// Record returns the stored image with a digest, as Central's policies see it.
-func (s *Server) Record(digest string) Container {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.records[digest].withDeferrals(s.scanner.Deferrals)
-}
-
-func (r record) withDeferrals(deferrals []Deferral) Container {
-	image := r.image
-	if image.Scan == nil {
-		return image
-	}
-	name, _, _ := strings.Cut(image.Image, "@")
-	image.Scan = new(*image.Scan)
-	image.Scan.Vulnerabilities = slices.Clone(image.Scan.Vulnerabilities)
-	for i, v := range image.Scan.Vulnerabilities {
-		if slices.Contains(deferrals, Deferral{v.CVE, name}) {
-			image.Scan.Vulnerabilities[i].State = "DEFERRED"
-		}
-	}
-	return image
-}
-
-// render returns a storage.Image.
-func (r record) render(deferrals []Deferral, includeSnoozed bool) message {
-	image := r.withDeferrals(deferrals)
-	if image.Scan != nil && !includeSnoozed {
-		isSnoozed := func(v Vulnerability) bool { return v.State == "DEFERRED" || v.State == "FALSE_POSITIVE" }
-		image.Scan.Vulnerabilities = slices.DeleteFunc(image.Scan.Vulnerabilities, isSnoozed)
-	}
-	return image.image("", r.time)
-}
-
-func (s *Server) getImage(w http.ResponseWriter, r *http.Request) {
-	w.Header().Set("Content-Type", "application/json")
-	s.mu.Lock()
-	stored, exists := s.records[r.PathValue("id")]
-	scanner := s.scanner
-	s.mu.Unlock()
-	authorization := r.Header.Get("Authorization")
-	isValid := authorization == "Bearer "+Token || authorization == "Bearer "+ScanToken
-	switch {
-	case !isValid || scanner.Fault == ExpiredToken:
-		reject(w, http.StatusUnauthorized, codeUnauthenticated, "cannot validate "+authorization)
-	case scanner.Fault == UnreadableRecords:
-		reject(w, http.StatusInternalServerError, codeInternal, "no database connection")
-	case !exists:
-		reject(w, http.StatusNotFound, codeNotFound, "image does not exist")
-	default:
-		_, _ = w.Write(encode(stored.render(scanner.Deferrals, r.URL.Query().Get("includeSnoozed") == "true")))
-	}
 }
 
 // SetScanner applies to all later scans. The caller must not modify the images afterwards.
@@ -146,7 +80,9 @@ func (s *Server) scan(w http.ResponseWriter, r *http.Request) {
 	s.mu.Unlock()
 	_, digest, _ := strings.Cut(request.ImageName, "@")
 	image, exists := scanner.Images[digest]
-	isUnreachable := image.IsClusterLocal && request.Cluster == ""
+	name := imageName(request.ImageName)
+	isOutsideCluster := image.IsClusterLocal && request.Cluster == ""
+	isUnreachable := isOutsideCluster || slices.Contains(scanner.Unreachable, fmt.Sprint(name["registry"], "/", name["remote"]))
 	switch authorization, fault := r.Header.Get("Authorization"), scanner.Fault; {
 	case authorization == "Bearer "+Token:
 		reject(w, http.StatusForbidden, codePermissionDenied, "no write access to Image")
@@ -174,11 +110,15 @@ func (s *Server) scan(w http.ResponseWriter, r *http.Request) {
 func (s *Server) scanImage(scanner Scanner, request ScanRequest, image Container) message {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	isForced := request.Force && scanner.Fault != StoredScan
-	if _, isStored := s.records[image.Digest]; isForced || !isStored {
-		image.Image = request.ImageName
-		image.IsClusterLocal = request.Cluster != ""
-		s.records[image.Digest] = record{image, scanner.Now()}
+	image.Image = request.ImageName
+	image.IsClusterLocal = request.Cluster != ""
+	if i := s.findRecord(image); i >= 0 {
+		if !request.Force || scanner.Fault == StoredScan {
+			return s.records[i].render(scanner.Deferrals, request.IncludeSnoozed)
+		}
+		s.records = slices.Delete(s.records, i, i+1)
 	}
-	return s.records[image.Digest].render(scanner.Deferrals, request.IncludeSnoozed)
+	scanned := record{image, scanner.Now()}
+	s.records = append(s.records, scanned)
+	return scanned.render(scanner.Deferrals, request.IncludeSnoozed)
 }

@@ -3,14 +3,15 @@
 
 // Package rhacsserver is a fake of the export and the scans in RHACS Central. Its messages follow StackRox's protobuf definitions
 // (api/v1/vuln_mgmt_service.proto, and deployment.proto, image.proto and vulnerability.proto in storage), and its errors follow
-// gRPC-Gateway. It has not been compared with a running Central.
+// gRPC-Gateway. Its certificate, records and refusals follow what the API, image and exception code of RHACS 4.11.2 was seen to do.
 package rhacsserver
 
 import (
+	"crypto/tls"
 	"encoding/json"
-	"encoding/pem"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -45,34 +46,48 @@ const (
 	EndEarly Fault = "end early"
 )
 
-// Server serves the export over HTTPS on a loopback address.
+// Server serves the export over HTTPS on a loopback address. As with Central's default Route, the certificate lacks that address.
 type Server struct {
 	*httptest.Server
+	ca CA
 
 	mu        sync.Mutex
 	workloads []Workload
 	fault     Fault
-	requests  int
 	scanner   Scanner
 	scans     []ScanRequest
-	// records holds the latest scan of each digest, as Central does before 4.11.
-	records map[string]record
+	model     Model
+	// records holds the stored images, the least recently updated one first.
+	records []record
+	lookups int
+	// queries holds the search of each export request.
+	queries []string
 }
 
-// Start starts a Server. The caller must close it.
+// Start starts a Server with the model RecordPerName. The caller must close it.
 func Start() *Server {
-	s, mux := &Server{records: map[string]record{}, scanner: Scanner{Now: time.Now}}, http.NewServeMux()
+	s, mux := &Server{ca: NewCA(), model: RecordPerName, scanner: Scanner{Now: time.Now}}, http.NewServeMux()
 	mux.HandleFunc("GET /v1/export/vuln-mgmt/workloads", s.export)
 	mux.HandleFunc("GET /v1/images/{id}", s.getImage)
 	mux.HandleFunc("POST /v1/images/scan", s.scan)
-	s.Server = httptest.NewTLSServer(mux)
+	s.Server = httptest.NewUnstartedServer(mux)
+	s.TLS = &tls.Config{Certificates: []tls.Certificate{s.ca.Issue("central")}}
+	s.EnableHTTP2 = true
+	s.StartTLS()
+	s.Client().Transport.(*http.Transport).TLSClientConfig.ServerName = "central.stackrox"
 	return s
+}
+
+// SetModel changes how images are stored. It does not merge the records of a digest.
+func (s *Server) SetModel(model Model) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.model = model
 }
 
 // Secret returns the keys of the Secret that gives Candor access to a cluster's workloads.
 func (s *Server) Secret(cluster string) map[string]string {
-	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: s.Certificate().Raw})
-	return map[string]string{"url": s.URL, "token": Token, "cluster": cluster, "ca.crt": string(ca)}
+	return map[string]string{"url": s.URL, "token": Token, "cluster": cluster, "ca.crt": string(s.ca.PEM())}
 }
 
 // Set replaces the workloads and the fault for all later exports.
@@ -91,7 +106,14 @@ func (s *Server) Set(fault Fault, workloads ...Workload) {
 func (s *Server) Requests() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.requests
+	return len(s.queries)
+}
+
+// Queries returns the search of each export request.
+func (s *Server) Queries() []string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return slices.Clone(s.queries)
 }
 
 // The gRPC status codes that the server sends.
@@ -105,25 +127,24 @@ const (
 )
 
 func (s *Server) export(w http.ResponseWriter, r *http.Request) {
+	authorization, query := r.Header.Get("Authorization"), r.URL.Query().Get("query")
 	s.mu.Lock()
-	s.requests++
-	fault, workloads, now := s.fault, s.workloads, s.scanner.Now()
+	s.queries = append(s.queries, query)
+	fault, workloads, now, model := s.fault, s.workloads, s.scanner.Now(), s.model
 	s.mu.Unlock()
 	w.Header().Set("Content-Type", "application/json")
-	authorization, query := r.Header.Get("Authorization"), r.URL.Query().Get("query")
-	cluster, isClusterQuery := strings.CutPrefix(query, "Cluster:")
+	search, isSupported := parseSearch(query)
 	switch {
 	case authorization != "Bearer "+Token || fault == ExpiredToken:
-		reject(w, http.StatusUnauthorized, codeUnauthenticated, "cannot validate "+authorization)
+		rejectStream(w, http.StatusUnauthorized, codeUnauthenticated, "cannot validate "+authorization)
 	case fault == MissingPermission:
-		reject(w, http.StatusForbidden, codePermissionDenied, "no read access to Image")
+		rejectStream(w, http.StatusForbidden, codePermissionDenied, "no read access to Image")
 	case fault == OldVersion:
 		reject(w, http.StatusNotFound, codeNotFound, "Not Found")
-	case query != "" && !isClusterQuery:
-		reject(w, http.StatusBadRequest, codeInvalidArgument, "the fake supports only queries for a cluster")
+	case !isSupported:
+		rejectStream(w, http.StatusBadRequest, codeInvalidArgument, "the fake supports only queries for clusters and namespaces")
 	case fault == DatabaseDown:
-		w.WriteHeader(http.StatusInternalServerError)
-		_, _ = w.Write(streamError(codeInternal, "no database connection"))
+		rejectStream(w, http.StatusInternalServerError, codeInternal, "no database connection")
 	case fault == LoginPage:
 		_, _ = w.Write([]byte("<html>Log in again: " + authorization + "</html>"))
 	case fault == LoginRedirect:
@@ -131,12 +152,36 @@ func (s *Server) export(w http.ResponseWriter, r *http.Request) {
 	default:
 		var lines [][]byte
 		for _, workload := range workloads {
-			if cluster == `"`+workload.Cluster+`"` || strings.HasPrefix(workload.Cluster, cluster) {
-				lines = append(lines, encode(message{"result": workload.Result(now)}))
+			if search.matches("Cluster", workload.Cluster) && search.matches("Namespace", workload.Namespace) {
+				lines = append(lines, encode(message{"result": workload.result(now, model)}))
 			}
 		}
 		stream(w, lines, fault)
 	}
+}
+
+// search holds the accepted values of each field in a query.
+type search map[string][]string
+
+func parseSearch(query string) (parsed search, isSupported bool) {
+	parsed = search{}
+	for term := range strings.SplitSeq(query, "+") {
+		switch field, values, _ := strings.Cut(term, ":"); field {
+		case "":
+		case "Cluster", "Namespace":
+			parsed[field] = strings.Split(values, ",")
+		default:
+			return nil, false
+		}
+	}
+	return parsed, true
+}
+
+// matches treats a value without quotes as a prefix.
+func (s search) matches(field, name string) bool {
+	return s[field] == nil || slices.ContainsFunc(s[field], func(value string) bool {
+		return value == `"`+name+`"` || strings.HasPrefix(name, value)
+	})
 }
 
 func stream(w http.ResponseWriter, lines [][]byte, fault Fault) {
@@ -161,6 +206,11 @@ func stream(w http.ResponseWriter, lines [][]byte, fault Fault) {
 func reject(w http.ResponseWriter, status, code int, text string) {
 	w.WriteHeader(status)
 	_, _ = w.Write(encode(message{"code": code, "message": text, "error": text, "details": []any{}}))
+}
+
+func rejectStream(w http.ResponseWriter, status, code int, text string) {
+	w.WriteHeader(status)
+	_, _ = w.Write(streamError(code, text))
 }
 
 func streamError(code int, text string) []byte {

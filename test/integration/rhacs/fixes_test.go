@@ -76,11 +76,15 @@ func withChart(ctx context.Context, s *shop) map[string]string {
 var havePullRequest = And(HaveField("Status.State", candorv1alpha1.UpdatePullRequestOpen), haveCondition(candorv1alpha1.ReasonProposed, ""))
 
 var _ = DescribeTable("A new CVE gives one message and one pull request, and is resolved after the merge",
-	func(ctx SpecContext, layout func(context.Context, *shop) map[string]string, old, fixed []string) {
+	func(ctx SpecContext, layout func(context.Context, *shop) map[string]string, old, fixed []string, isPromoted bool) {
 		s := newShop(ctx)
 		files := layout(ctx, s)
 		s.push(old...)
 		s.push(fixed...)
+		if isPromoted {
+			s.promote(old...)
+			s.promote(fixed...)
+		}
 		s.deploy(ctx, old...)
 		s.start(ctx, files)
 		s.awaitExports(ctx)
@@ -107,8 +111,9 @@ var _ = DescribeTable("A new CVE gives one message and one pull request, and is 
 		s.deploy(ctx, fixed...)
 		await(ctx, time.Minute, s.findings).Should(HaveEach(HaveField("Status.VerificationOutcome", BeEquivalentTo(candorv1alpha1.OutcomeResolved))))
 	},
-	Entry("for a tag", withTag, []string{"web:1.0.0"}, []string{"web:1.0.1"}),
-	Entry("for a chart", withChart, []string{"web:1.0.0", "worker:1.0.0"}, []string{"web:1.0.1", "worker:1.0.1"}),
+	Entry("for a tag", withTag, []string{"web:1.0.0"}, []string{"web:1.0.1"}, false),
+	Entry("for a promoted image", withTag, []string{"web:1.0.0"}, []string{"web:1.0.1"}, true),
+	Entry("for a chart", withChart, []string{"web:1.0.0", "worker:1.0.0"}, []string{"web:1.0.1", "worker:1.0.1"}, false),
 )
 
 var _ = Describe("With a vulnerable image, Candor", func() {
@@ -187,7 +192,8 @@ var _ = Describe("With a vulnerable image, Candor", func() {
 		Expect(s.repository.PullRequests()).To(ConsistOf(HaveField("State", "open")))
 	})
 
-	It("rescans the running image if a candidate has another CVE, and keeps its deferral", func(ctx SpecContext) {
+	It("rescans the running image if a candidate has another CVE, and keeps its deferral in RHACS 4.10", func(ctx SpecContext) {
+		s.central.SetModel(rhacsserver.RecordPerDigest)
 		running := s.images["web:1.0.0"]
 		s.deferrals = []rhacsserver.Deferral{{CVE: cve, Image: running.Image}}
 		s.serve(rhacsserver.NoFault)
@@ -218,6 +224,19 @@ var _ = Describe("With a vulnerable image, Candor", func() {
 		s.start(ctx, withTag(ctx, s))
 		await(ctx, scanStep, s.updates).Should(ConsistOf(haveCondition(candorv1alpha1.ReasonScanIncomplete, "the policy's credentials")))
 		Expect(s.central.Scans()).To(ConsistOf(HaveField("ImageName", HaveSuffix(s.images["web:1.0.1"].Digest))))
+	})
+
+	It("creates no Findings from another cluster's workloads, and names the key cluster", func(ctx SpecContext) {
+		uid := s.uids["web"]
+		s.uids["web"] = "the UID of a namesake"
+		s.serve(rhacsserver.NoFault)
+		s.start(ctx, withTag(ctx, s))
+		await(ctx, scanStep, s.policy).Should(haveCondition(candorv1alpha1.ReasonProviderUnavailable, "set the key cluster"))
+		Expect(s.findings(ctx)).To(BeEmpty())
+
+		s.uids["web"] = uid
+		s.serve(rhacsserver.NoFault)
+		await(ctx, scanStep, s.findings).Should(ContainElement(HaveField("Spec.Summary", ContainSubstring(cve))))
 	})
 
 	It("names an init container, and a package that has only unrated entries", func(ctx SpecContext) {

@@ -62,6 +62,9 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	})
 })
 
+// buildRepository is in the internal registry of another cluster, from which no scan can pull.
+const buildRepository = "registry.development.svc/ci/build"
+
 // shop is a namespace with its own servers and manager. The manager has no permission to create Jobs.
 type shop struct {
 	name       string
@@ -75,6 +78,8 @@ type shop struct {
 	images    map[string]rhacsserver.Container
 	running   map[string]string
 	deferrals []rhacsserver.Deferral
+	// uids holds the UID of each workload.
+	uids map[string]string
 	// The remaining fields apply to new workloads.
 	labels, annotations map[string]string
 	initContainers      []corev1.Container
@@ -84,7 +89,7 @@ func newShop(ctx context.Context) *shop {
 	shops++
 	s := &shop{
 		name: fmt.Sprint("shop-", shops), central: rhacsserver.Start(), registry: registryserver.Start(), sinks: sinkserver.Start(sinkserver.Options{}),
-		options: suite.NewOptions(), images: map[string]rhacsserver.Container{}, running: map[string]string{},
+		options: suite.NewOptions(), images: map[string]rhacsserver.Container{}, running: map[string]string{}, uids: map[string]string{},
 	}
 	DeferCleanup(s.close)
 	suite.EnableOnly(s.options, "report", "finding", "signalpolicy", "operatingpolicy", "notification", "imageupdate", "pullrequest")
@@ -161,6 +166,18 @@ func (s *shop) push(images ...string) {
 	}
 }
 
+// promote makes images copies of builds that Central has seen first. Central can pull the copies itself.
+func (s *shop) promote(images ...string) {
+	for _, name := range images {
+		image := s.images[name]
+		build := image
+		build.Image = buildRepository + ":57"
+		s.central.AddRecord(build)
+		image.IsClusterLocal = false
+		s.images[name] = image
+	}
+}
+
 // disclose adds a vulnerability to images. Central has it after the next call to serve.
 func (s *shop) disclose(v rhacsserver.Vulnerability, images ...string) {
 	for _, name := range images {
@@ -180,6 +197,7 @@ func (s *shop) age(name string) {
 // serveScans updates the results of Central's scans, but not its export.
 func (s *shop) serveScans(fault rhacsserver.Fault) {
 	scanner := rhacsserver.Scanner{Images: map[string]rhacsserver.Container{}, Now: clock.Now, Fault: fault, Deferrals: s.deferrals}
+	scanner.Unreachable = []string{buildRepository}
 	for _, image := range s.images {
 		scanner.Images[image.Digest] = image
 	}
@@ -192,7 +210,8 @@ func (s *shop) serve(fault rhacsserver.Fault) {
 	var workloads []rhacsserver.Workload
 	for name, image := range s.running {
 		workloads = append(workloads, rhacsserver.Workload{
-			Cluster: "prod", Namespace: s.name, Kind: "StatefulSet", Name: name, Containers: []rhacsserver.Container{s.images[image]},
+			Cluster: "prod", Namespace: s.name, Kind: "StatefulSet", Name: name, UID: s.uids[name],
+			Containers: []rhacsserver.Container{s.images[image]},
 		})
 	}
 	s.central.Set(rhacsserver.NoFault, workloads...)
@@ -218,6 +237,7 @@ func (s *shop) deploy(ctx context.Context, images ...string) {
 		pod.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "app", Image: image.Image, ImageID: s.registry.Host + "/" + name + "@" + image.Digest}}
 		Expect(cluster.Client.Status().Update(ctx, pod)).To(Succeed())
 		s.running[name] = reference
+		s.uids[name] = string(workload.UID)
 	}
 	s.serve(rhacsserver.NoFault)
 }

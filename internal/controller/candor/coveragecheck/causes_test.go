@@ -24,11 +24,17 @@ func TestAnInitContainerKeepsTheCauseOfEarlierVersions(t *testing.T) {
 }
 
 func TestAnUnscannedImageKeepsTheCauseOfEarlierVersions(t *testing.T) {
-	for _, cause := range []coverage.Cause{coverage.ImageNotScanned, coverage.ScanIncomplete} {
+	for _, cause := range []coverage.Cause{coverage.ImageNotScanned, coverage.ScanIncomplete, coverage.NotStarted} {
 		for stored, want := range map[coverage.Cause]coverage.Cause{"": cause, coverage.ReportInvalid: coverage.ReportInvalid} {
 			g := gap{Container: coverage.Container{Cause: cause}, start: start, causeStart: start, reported: stored}
 			g.advance(timing{now: start.Add(grace), grace: grace})
 			NewWithT(t).Expect(g.reported).To(Equal(want), "after %q", stored)
 		}
 	}
+}
+
+func TestACronJobThatHasNotRunKeepsTheCauseOfEarlierVersions(t *testing.T) {
+	g := gap{Container: coverage.Container{Cause: coverage.NotStarted}, start: start, causeStart: start, reported: coverage.ImageNotScanned}
+	g.advance(timing{now: start.Add(grace), grace: grace})
+	NewWithT(t).Expect(g.reported).To(Equal(coverage.ImageNotScanned))
 }

@@ -77,6 +77,7 @@ func (s apiScanner) start(ctx context.Context, u *candorv1alpha1.ImageUpdate, se
 		return err
 	}
 	request := findings.ScanRequest{Time: u.Status.Scan.StartTime.Time}
+	request.IsStoredByName = running != nil && running.IsStoredByName
 	if running != nil && running.IsClusterLocal {
 		request.Namespace = settings.Namespace
 	}

@@ -34,7 +34,8 @@ const (
 // exportFields selects the fields of one message in the export. An error's text is not read, because it would be shown to tenants.
 var exportFields = sparse.Of(slices.Concat(
 	[]string{"error.code"},
-	sparse.Under("result.deployment", "name", "type", "namespace", "clusterName", "containers.name", "containers.image.id", "containers.image.name"),
+	sparse.Under("result.deployment", "id", "name", "type", "namespace", "clusterName", "containers.name"),
+	sparse.Under("result.deployment.containers.image", "id", "idV2", "name"),
 	sparse.Under("result.images", imagePaths...),
 )...)
 
@@ -44,31 +45,36 @@ func fetch(ctx context.Context, connection findings.Connection, visit func(*unst
 	if err != nil {
 		return err
 	}
-	return s.redact(s.export(ctx, connection.Client, visit))
+	s.findUID = connection.FindUID
+	return s.redact(s.export(ctx, connection.Client, nil, visit))
 }
 
 // Export is like the report type's Fetch, but uses a user's own credentials.
 func Export(ctx context.Context, client *http.Client, login Login, visit func(*unstructured.Unstructured)) error {
-	if !strings.Contains(login.Endpoint, "://") {
-		login.Endpoint = "https://" + login.Endpoint
-	}
 	s, err := login.parse(variables)
 	if err != nil {
 		return err
 	}
-	return s.redact(s.export(ctx, client, visit))
+	err = s.export(ctx, client, login.Namespaces, visit)
+	if errors.Is(err, errNoWorkloads) && len(login.Namespaces) > 0 { // only the whole export distinguishes them from a wrong cluster
+		err = s.export(ctx, client, nil, visit)
+	}
+	return s.redact(err)
 }
 
 // ErrSeveralClusters means that a Login must name its cluster.
 var ErrSeveralClusters = errors.New("the token has access to several clusters")
 
-func (s settings) export(ctx context.Context, client *http.Client, visit func(*unstructured.Unstructured)) error {
+var errNoWorkloads = errors.New("the export has no workloads")
+
+// export reads the workloads in the given namespaces, or in all if there are none.
+func (s settings) export(ctx context.Context, client *http.Client, namespaces []string, visit func(*unstructured.Unstructured)) error {
 	ctx, cancel := context.WithTimeout(ctx, exportTimeout)
 	defer cancel()
 	address := s.central.JoinPath(exportPath)
 	query := url.Values{"timeout": {strconv.Itoa(int(exportTimeout.Seconds()))}}
-	if s.cluster != "" { // without quotes, the query would match every cluster whose name has this prefix
-		query.Set("query", `Cluster:"`+s.cluster+`"`)
+	if search := formatSearch(s.cluster, namespaces); search != "" {
+		query.Set("query", search)
 	}
 	address.RawQuery = query.Encode()
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address.String(), nil)
@@ -78,12 +84,12 @@ func (s settings) export(ctx context.Context, client *http.Client, visit func(*u
 	request.Header.Set("Authorization", "Bearer "+s.token)
 	response, err := client.Do(request)
 	if err != nil {
-		return fmt.Errorf("connecting to Central: %w: check %s", errors.Unwrap(err), s.names.connection)
+		return fmt.Errorf("connecting to Central: %w: %s", errors.Unwrap(err), s.explainConnection(err))
 	}
 	defer response.Body.Close()
 	switch status := response.StatusCode; status {
 	case http.StatusOK:
-		return s.readExport(response.Body, visit)
+		return s.readExport(ctx, response.Body, visit)
 	case http.StatusUnauthorized:
 		return fmt.Errorf("the token was rejected (HTTP 401): store a valid API token in %s", s.names.token)
 	case http.StatusForbidden:
@@ -95,10 +101,23 @@ func (s settings) export(ctx context.Context, client *http.Client, visit func(*u
 	}
 }
 
+// formatSearch returns a query in Central's syntax. Without quotes, a value would match every name that has it as a prefix.
+func formatSearch(cluster string, namespaces []string) string {
+	var terms []string
+	if cluster != "" {
+		terms = append(terms, `Cluster:"`+cluster+`"`)
+	}
+	if len(namespaces) > 0 {
+		terms = append(terms, `Namespace:"`+strings.Join(namespaces, `","`)+`"`)
+	}
+	return strings.Join(terms, "+")
+}
+
 // readExport reads a stream of messages. If Central fails after the first result, the status is still 200 and the last message is an error.
-func (s settings) readExport(body io.Reader, visit func(*unstructured.Unstructured)) error {
+func (s settings) readExport(ctx context.Context, body io.Reader, visit func(*unstructured.Unstructured)) error {
 	limited := &io.LimitedReader{R: body}
-	decoder, cluster, workloads := sparse.NewDecoder(limited), s.cluster, 0
+	decoder, cluster := sparse.NewDecoder(limited), s.cluster
+	var workloads []exportedWorkload
 	for {
 		limited.N = maxMessageBytes
 		start := decoder.InputOffset()
@@ -125,7 +144,7 @@ func (s settings) readExport(body io.Reader, visit func(*unstructured.Unstructur
 		case err != nil || text(deployment, "namespace") == "":
 			return fmt.Errorf("the response is not an RHACS export: check %s", s.names.url)
 		case text(deployment, "clusterName") == cluster:
-			workloads++
+			workloads = append(workloads, readWorkload(deployment))
 			for _, report := range NewReports(result) {
 				visit(report)
 			}
@@ -133,8 +152,8 @@ func (s settings) readExport(body io.Reader, visit func(*unstructured.Unstructur
 			return fmt.Errorf("%w, such as %.64q and %.64q", ErrSeveralClusters, cluster, text(deployment, "clusterName"))
 		}
 	}
-	if workloads == 0 { // Candor itself is a workload
-		return fmt.Errorf("the export has no workloads: check %s, and the token's access scope", s.names.cluster)
+	if len(workloads) == 0 { // Candor itself is a workload
+		return fmt.Errorf("%w: check %s, and the token's access scope", errNoWorkloads, s.names.cluster)
 	}
-	return nil
+	return s.checkCluster(ctx, workloads)
 }

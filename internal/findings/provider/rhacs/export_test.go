@@ -23,7 +23,7 @@ func TestSizeLimitAppliesToEachWorkload(t *testing.T) {
 			}
 			parts = append(parts, strings.NewReader("0]}}\n"))
 		}
-		return settings{cluster: "prod"}.readExport(io.MultiReader(parts...), func(*unstructured.Unstructured) {})
+		return settings{cluster: "prod"}.readExport(t.Context(), io.MultiReader(parts...), func(*unstructured.Unstructured) {})
 	}
 	g := NewWithT(t)
 	g.Expect(read(70, 70)).To(Succeed())

@@ -48,7 +48,9 @@ func export(
 	}
 	guard, err := netguard.New(netguard.Administrator, netguard.Options{})
 	g.Expect(err).NotTo(HaveOccurred())
-	client, err := egress.NewClient(egress.Options{Guard: guard, CABundle: []byte(values["ca.crt"]), MaxBody: 1 << 20})
+	client, err := egress.NewClient(egress.Options{
+		Guard: guard, CABundle: []byte(values["ca.crt"]), CertificateName: Vulnerabilities().CertificateName, MaxBody: 1 << 20,
+	})
 	g.Expect(err).NotTo(HaveOccurred())
 	var fetched []*unstructured.Unstructured
 	err = fetch(t.Context(), findings.Connection{Secret: secret, Client: client}, func(r *unstructured.Unstructured) {
@@ -76,7 +78,7 @@ func TestExportHasAReportForEachContainerInTheCluster(t *testing.T) {
 	g.Expect(reports.Read(Vulnerabilities(), fetched[0])).To(Equal([]findings.Report{{
 		Subject: findings.Subject{Namespace: "shop", Kind: "Deployment", Name: "web", Container: "app"}, Name: "Deployment/web/app",
 		Artifact: candorv1alpha1.Artifact{Registry: "registry.example.com", Repository: "shop/web", Tag: "1.0", Digest: "sha256:1"},
-		OSFamily: "rhel", HasPackages: true, Updated: today,
+		OSFamily: "rhel", HasPackages: true, IsStoredByName: true, Updated: today,
 		Entries: []findings.Entry{
 			{Rank: findings.Critical, ID: "CVE-2030-0001", Package: "openssl", Installed: "3.0.1", Fixed: "3.0.2", Ecosystem: rpm, Part: findings.PartOS},
 			{Rank: findings.High, ID: "CVE-2030-0002", Package: "openssl", Installed: "3.0.1", Ecosystem: rpm, Part: findings.PartOS},
@@ -145,7 +147,7 @@ func TestExportThatEndsInsideAMessageFails(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	for length := range len(line) + 1 {
 		body := bytes.Join([][]byte{line, line[:length]}, []byte("\n"))
-		err := settings{cluster: "prod"}.readExport(bytes.NewReader(body), func(*unstructured.Unstructured) {})
+		err := settings{cluster: "prod"}.readExport(t.Context(), bytes.NewReader(body), func(*unstructured.Unstructured) {})
 		g.Expect(err == nil).To(Equal(length == 0 || length == len(line)), "after %d bytes: %v", length, err)
 	}
 }
@@ -153,7 +155,7 @@ func TestExportThatEndsInsideAMessageFails(t *testing.T) {
 func TestInvalidSecretNamesTheKey(t *testing.T) {
 	for _, test := range []struct{ key, value string }{
 		{"url", ""},
-		{"url", "localhost:1"},
+		{"url", "user:" + sensitive + "@localhost:1"},
 		{"url", "http://localhost:1"},
 		{"url", "https://user:" + sensitive + "@localhost:1"},
 		{"token", ""},
@@ -162,8 +164,9 @@ func TestInvalidSecretNamesTheKey(t *testing.T) {
 		{"cluster", "prod,test"},
 		{"cluster", "pro"},
 		{"ca.crt", ""},
+		{"ca.crt", string(rhacsserver.NewCA().PEM())},
 	} {
 		_, err := export(t, rhacsserver.NoFault, map[string]string{test.key: test.value}, newWorkload("prod", "web"))
-		NewWithT(t).Expect(err).To(MatchError(And(MatchRegexp(`keys? (url and )?`+test.key), Not(ContainSubstring(sensitive)))), "%v", test)
+		NewWithT(t).Expect(err).To(MatchError(And(ContainSubstring("key "+test.key), Not(ContainSubstring(sensitive)))), "%v", test)
 	}
 }

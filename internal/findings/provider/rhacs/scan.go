@@ -19,6 +19,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/formats/sparse"
 )
@@ -79,13 +80,10 @@ func (scanAPI) Scan(ctx context.Context, connection findings.Connection, r findi
 	}
 }
 
-// scan returns a storage.Image. A scan replaces Central's record of the digest, so scan first reads what it must preserve.
+// scan returns a storage.Image.
 func (s settings) scan(ctx context.Context, client *http.Client, r findings.ScanRequest) (map[string]any, error) {
-	_, digest, _ := strings.Cut(r.Image, "@")
-	address := s.central.JoinPath(imagesPath, url.PathEscape(digest))
-	address.RawQuery = "stripDescription=true"
-	record, err := s.requestImage(ctx, client, http.MethodGet, address, nil)
-	if err != nil && !errors.Is(err, errNotFound) {
+	record, err := s.findRecord(ctx, client, r)
+	if err != nil {
 		return nil, err
 	}
 	body := scanRequest{ImageName: chooseName(record, r), Force: true, IncludeSnoozed: true}
@@ -94,34 +92,69 @@ func (s settings) scan(ctx context.Context, client *http.Client, r findings.Scan
 	}
 	encoded, _ := json.Marshal(body) // strings and booleans cannot fail
 	image, err := s.requestImage(ctx, client, http.MethodPost, s.central.JoinPath(imagesPath, "scan"), encoded)
-	repository, _, _ := strings.Cut(r.Image, "@")
 	switch {
 	case errors.Is(err, errNotFound) && body.Namespace != "":
 		return nil, fmt.Errorf("the access scope of the scanToken probably excludes namespace %s (HTTP 404)", body.Namespace)
-	case err != nil && repositoryOf(record) != "" && repositoryOf(record) != repository: // that name can be another tenant's
-		return nil, fmt.Errorf("%w; Central has recorded the digest under another repository, and must be able to pull it from there", err)
+	case err != nil && isOtherRepository(record, r): // that name can be another tenant's
+		return nil, fmt.Errorf("%w; Central has recorded the digest under another repository, and before RHACS 4.11 must be able to pull it from there", err)
 	default:
 		return image, err
 	}
 }
 
-// chooseName returns the name for a scan, in the form REPOSITORY:TAG@DIGEST. record is nil if Central does not know the digest.
+// findRecord returns the record that a scan can replace, or nil if there is none to preserve.
 //
-// Before 4.11, Central has one record for each digest, and a forced scan renames it. Deferrals and false positives are looked up by the
-// repository and tag in that name, so the record keeps both, even if another team has deployed the digest under another name.
+// If Central has a record for each name, a scan affects no other repository's record. It can then do harm only by moving the rescans of a
+// pinned image from Central to the cluster.
+func (s settings) findRecord(ctx context.Context, client *http.Client, r findings.ScanRequest) (map[string]any, error) {
+	if r.IsStoredByName && r.Namespace == "" {
+		return nil, nil
+	}
+	_, digest, _ := strings.Cut(r.Image, "@")
+	address := s.central.JoinPath(imagesPath, url.PathEscape(digest))
+	address.RawQuery = "stripDescription=true"
+	record, err := s.requestImage(ctx, client, http.MethodGet, address, nil)
+	switch {
+	case errors.Is(err, errNotFound):
+		return nil, nil
+	case r.IsStoredByName && isOtherRepository(record, r):
+		return nil, nil
+	default:
+		return record, err
+	}
+}
+
+// chooseName returns the name for a scan, in the form REPOSITORY:TAG@DIGEST.
 func chooseName(record map[string]any, r findings.ScanRequest) string {
 	repository, digest, _ := strings.Cut(r.Image, "@")
 	tag := r.Tag
-	recorded, recordedTag := repositoryOf(record), text(object(record, "name"), "tag")
-	hasLostTag := r.IsRunning && recorded == repository && recordedTag == "" // Candor 0.7.0 sent no tag
-	if recorded != "" && !hasLostTag {
-		repository, tag = recorded, recordedTag
+	if mustKeepName(record, r) {
+		repository, tag = repositoryOf(record), tagOf(record)
 	}
 	if tag == "" {
 		return repository + "@" + digest
 	}
 	return repository + ":" + tag + "@" + digest
 }
+
+// mustKeepName reports whether a scan must use the record's name instead of the image's own.
+//
+// Before 4.11, Central has one record for each digest, and a forced scan renames it. Deferrals and false positives are looked up by the
+// repository and tag in that name, so the record keeps both, even if another team has deployed the digest under another name.
+func mustKeepName(record map[string]any, r findings.ScanRequest) bool {
+	if r.IsStoredByName || repositoryOf(record) == "" {
+		return false
+	}
+	hasLostTag := r.IsRunning && !isOtherRepository(record, r) && tagOf(record) == "" // Candor 0.7.0 sent no tag
+	return !hasLostTag
+}
+
+func isOtherRepository(record map[string]any, r findings.ScanRequest) bool {
+	repository, _, _ := strings.Cut(r.Image, "@")
+	return repositoryOf(record) != "" && repositoryOf(record) != repository
+}
+
+func tagOf(record map[string]any) string { return text(object(record, "name"), "tag") }
 
 // repositoryOf returns the registry and repository of a record, or an empty string if there is no record.
 func repositoryOf(record map[string]any) string {
@@ -146,6 +179,9 @@ func (s settings) requestImage(ctx context.Context, client *http.Client, method 
 	request.Header.Set("Authorization", "Bearer "+s.token)
 	request.Header.Set("Content-Type", "application/json")
 	response, err := client.Do(request)
+	if egress.IsUntrusted(err) {
+		return nil, errors.New("the certificate of Central is not trusted: " + s.explainConnection(err))
+	}
 	if err != nil {
 		return nil, errors.New("the connection to Central failed")
 	}

@@ -29,6 +29,7 @@ type scanCase struct {
 func scanWith(t *testing.T, change func(*scanCase)) (*findings.Report, error) {
 	server, secret := rhacsserver.Start(), fstest.MapFS{}
 	defer server.Close()
+	server.SetModel(rhacsserver.RecordPerDigest)
 	for key, value := range server.Secret("prod") {
 		secret[key] = &fstest.MapFile{Data: []byte(value)}
 	}
@@ -94,9 +95,10 @@ func TestAFailedScanNamesTheCauseWithoutCentralsText(t *testing.T) {
 }
 
 // central has a record of the digest sha256:1 under a name, unless that is empty. A deferral applies to the tag 1.0.
-func central(t *testing.T, recorded string, isClusterLocal bool) (*rhacsserver.Server, findings.Connection) {
+func central(t *testing.T, model rhacsserver.Model, recorded string, isClusterLocal bool) (*rhacsserver.Server, findings.Connection) {
 	server, secret := rhacsserver.Start(), fstest.MapFS{scanKey: {Data: []byte(rhacsserver.ScanToken)}}
 	t.Cleanup(server.Close)
+	server.SetModel(model)
 	for key, value := range server.Secret("prod") {
 		secret[key] = &fstest.MapFile{Data: []byte(value)}
 	}
@@ -129,7 +131,7 @@ func TestAScanKeepsTheNameThatADeferralNeeds(t *testing.T) {
 		"a record that lost its tag":   {web, findings.ScanRequest{Image: web, Tag: "1.0", IsRunning: true}},
 	} {
 		g := NewWithT(t)
-		server, connection := central(t, test.recorded, false)
+		server, connection := central(t, rhacsserver.RecordPerDigest, test.recorded, false)
 		g.Expect(scanAPI{}.Scan(t.Context(), connection, test.request)).To(HaveField("Entries", HaveLen(1)), name)
 		g.Expect(server.Record("sha256:1")).To(And(HaveField("Image", "example.com/web:1.0@sha256:1"), beDeferred), name)
 	}
@@ -137,7 +139,7 @@ func TestAScanKeepsTheNameThatADeferralNeeds(t *testing.T) {
 
 func TestARequestWithoutTheTagEndsADeferral(t *testing.T) {
 	g := NewWithT(t)
-	server, connection := central(t, "example.com/web:1.0", false)
+	server, connection := central(t, rhacsserver.RecordPerDigest, "example.com/web:1.0", false)
 	g.Expect(server.Record("sha256:1")).To(beDeferred)
 	s, err := readSettings(connection.Secret, scanKey)
 	g.Expect(err).NotTo(HaveOccurred())
@@ -148,17 +150,40 @@ func TestARequestWithoutTheTagEndsADeferral(t *testing.T) {
 }
 
 func TestAScanDoesNotChangeWhoRescansAnImage(t *testing.T) {
-	for _, isClusterLocal := range []bool{false, true} {
+	for _, model := range []rhacsserver.Model{rhacsserver.RecordPerName, rhacsserver.RecordPerDigest} {
+		for _, isClusterLocal := range []bool{false, true} {
+			g := NewWithT(t)
+			server, connection := central(t, model, "example.com/web:1.0@sha256:1", isClusterLocal)
+			request := findings.ScanRequest{
+				Image: "example.com/web@sha256:1", Tag: "1.0", Namespace: "shop", IsStoredByName: model == rhacsserver.RecordPerName,
+			}
+			g.Expect(scanAPI{}.Scan(t.Context(), connection, request)).NotTo(BeNil())
+			g.Expect(server.Record("sha256:1").IsClusterLocal).To(Equal(isClusterLocal), string(model))
+		}
+	}
+}
+
+func TestWithARecordForEachNameAnImageIsScannedUnderItsOwn(t *testing.T) {
+	for name, test := range map[string]struct {
+		image, namespace string
+		lookups          int
+	}{
+		"a promoted image":               {"example.org/api", "", 0},
+		"another tag of the digest":      {"example.com/web", "", 0},
+		"a copy in a cluster's registry": {"example.org/api", "shop", 1},
+	} {
 		g := NewWithT(t)
-		server, connection := central(t, "example.com/web:1.0", isClusterLocal)
-		request := findings.ScanRequest{Image: "example.com/web@sha256:1", Tag: "1.0", Namespace: "shop"}
-		g.Expect(scanAPI{}.Scan(t.Context(), connection, request)).NotTo(BeNil())
-		g.Expect(server.Record("sha256:1").IsClusterLocal).To(Equal(isClusterLocal))
+		server, connection := central(t, rhacsserver.RecordPerName, "example.com/web:1.0", false)
+		request := findings.ScanRequest{Image: test.image + "@sha256:1", Tag: "2.0", Namespace: test.namespace, IsStoredByName: true}
+		g.Expect(scanAPI{}.Scan(t.Context(), connection, request)).NotTo(BeNil(), name)
+		g.Expect(server.Scans()).To(ConsistOf(And(HaveField("ImageName", test.image+":2.0@sha256:1"), HaveField("Namespace", test.namespace))), name)
+		g.Expect(server.Record("sha256:1")).To(And(HaveField("Image", "example.com/web:1.0"), beDeferred), name)
+		g.Expect(server.Lookups()).To(Equal(test.lookups), name)
 	}
 }
 
 func TestAFailedScanUnderAnotherRepositorySaysSoWithoutNamingIt(t *testing.T) {
-	server, connection := central(t, "ci.example.com/build:7", false)
+	server, connection := central(t, rhacsserver.RecordPerDigest, "ci.example.com/build:7", false)
 	server.SetScanner(rhacsserver.Scanner{Now: func() time.Time { return today }})
 	_, err := scanAPI{}.Scan(t.Context(), connection, findings.ScanRequest{Image: "example.com/web@sha256:1", Tag: "1.0"})
 	NewWithT(t).Expect(err).To(MatchError(And(ContainSubstring("another repository"), Not(ContainSubstring("ci.example.com")))))

@@ -4,12 +4,16 @@
 package rhacs
 
 import (
+	"crypto/tls"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"io/fs"
 	"net/url"
 	"strings"
 
+	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/formats/secrettext"
 )
 
@@ -17,24 +21,35 @@ import (
 // lacks the Route's host.
 const CertificateName = "central.stackrox"
 
-// Login gives access to Central.
+// Login gives access to the workloads of one cluster in Central.
 type Login struct {
 	// Endpoint is an https URL, or has the form HOST:PORT.
 	Endpoint string
 	Token    string
 	// Cluster can be empty if the token has access to one cluster.
 	Cluster string
+	// Namespaces is optional, and lets Central omit the workloads in other namespaces.
+	Namespaces []string
+	// FindUID is optional, and shows whether Cluster is the user's cluster.
+	FindUID findings.FindUIDFunc
 }
 
 // names holds the names under which the user has set the values of a Login.
-type names struct{ url, token, cluster, connection string }
+type names struct {
+	url, token, cluster, ca string
+	// otherTrust is a sentence with another way to trust a CA, if there is one.
+	otherTrust string
+}
 
-var variables = names{url: "ROX_ENDPOINT", token: "ROX_API_TOKEN", cluster: "ROX_CLUSTER", connection: "ROX_ENDPOINT and ROX_CA_CERT_FILE"}
+var variables = names{
+	url: "ROX_ENDPOINT", token: "ROX_API_TOKEN or ROX_API_TOKEN_FILE", cluster: "ROX_CLUSTER", ca: "ROX_CA_CERT_FILE",
+}
 
 // settings is a valid Login.
 type settings struct {
 	central        *url.URL
 	token, cluster string
+	findUID        findings.FindUIDFunc
 	names          names
 }
 
@@ -62,15 +77,18 @@ func readSettings(secret fs.FS, tokenKey string) (settings, error) {
 	login := Login{Endpoint: values["url"], Token: values[tokenKey], Cluster: values["cluster"]}
 	return login.parse(names{
 		url: "the key url" + where, token: "the key " + tokenKey + where, cluster: "the key cluster" + where,
-		connection: "the keys url and ca.crt" + where,
+		ca: "the key ca.crt" + where, otherTrust: egress.TrustRemedy,
 	})
 }
 
 func (l Login) parse(n names) (settings, error) {
+	if !strings.Contains(l.Endpoint, "://") {
+		l.Endpoint = "https://" + l.Endpoint
+	}
 	central, err := url.Parse(l.Endpoint) // the error is not returned, because it quotes the URL
 	switch {
 	case err != nil || central.Scheme != "https" || central.Host == "" || central.User != nil || central.RawQuery != "":
-		return settings{}, fmt.Errorf("%s must be an https URL without credentials or a query, such as https://central.stackrox.svc", n.url)
+		return settings{}, fmt.Errorf("%s must be HOST:PORT or an https URL, without credentials or a query, such as https://central.example.com", n.url)
 	case l.Token == "":
 		return settings{}, fmt.Errorf("%s is not set", n.token)
 	case strings.ContainsFunc(l.Token, func(r rune) bool { return r <= ' ' || r > '~' }):
@@ -78,7 +96,27 @@ func (l Login) parse(n names) (settings, error) {
 	case strings.ContainsAny(l.Cluster, `",+`):
 		return settings{}, fmt.Errorf("%s must be one name without quotes, commas or plus signs", n.cluster)
 	}
-	return settings{central: central, token: l.Token, cluster: l.Cluster, names: n}, nil
+	return settings{central: central, token: l.Token, cluster: l.Cluster, findUID: l.FindUID, names: n}, nil
+}
+
+// explainConnection returns the step to take after a connection has failed.
+func (s settings) explainConnection(err error) string {
+	rejection, isRejected := errors.AsType[*tls.CertificateVerificationError](err)
+	switch {
+	case !isRejected:
+		return "check " + s.names.url
+	case rejection.UnverifiedCertificates[0].VerifyHostname(CertificateName) == nil && !hasExpired(err):
+		return "provide the key ca.pem from the Secret central-tls of Central's cluster through " + s.names.ca
+	case egress.IsUntrusted(err):
+		return strings.TrimRight("provide the issuing CA through "+s.names.ca+". "+s.names.otherTrust, ". ")
+	default:
+		return "check the server's certificate, and " + s.names.url
+	}
+}
+
+func hasExpired(err error) bool {
+	invalid, isInvalid := errors.AsType[x509.CertificateInvalidError](err)
+	return isInvalid && invalid.Reason == x509.Expired
 }
 
 // redact removes the token from err, which can quote a redirect or an invalid header.
