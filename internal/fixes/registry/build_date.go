@@ -16,43 +16,45 @@ import (
 )
 
 const (
-	createdAnnotation = "org.opencontainers.image.created"
+	createdAnnotation  = "org.opencontainers.image.created"
+	revisionAnnotation = "org.opencontainers.image.revision"
+	// maxRevision is the length of the longest ID of a Git commit.
+	maxRevision = 64
 	// buildDateTimeout limits the download of an image's configuration, which can be on a host that a firewall blocks.
 	buildDateTimeout = 10 * time.Second
 )
 
-// readBuildDate returns the date of an index's first image, or zero if it has none or Candor cannot download it. An annotation costs no
-// pull, and is often more recent than the date in a reproducible configuration.
-func (r *Repository) readBuildDate(ctx context.Context, index *v1.IndexManifest) (time.Time, error) {
-	if created := parseCreated(index.Annotations); !created.IsZero() {
-		return created, nil
+// readBuild returns the date and the revision of an index's first image. They are zero if it has none or Candor cannot download it. An
+// annotation costs no pull, and is often more recent than the date in a reproducible configuration.
+func (r *Repository) readBuild(ctx context.Context, index *v1.IndexManifest) (Image, error) {
+	if image := readAnnotations(index.Annotations); !image.Created.IsZero() {
+		return image, nil
 	}
 	for _, manifest := range index.Manifests {
 		if !isRunnable(manifest.Platform) {
 			continue
 		}
-		if created := parseCreated(manifest.Annotations); !created.IsZero() {
-			return created, nil
+		if image := readAnnotations(manifest.Annotations); !image.Created.IsZero() {
+			return image, nil
 		}
-		created, err := r.downloadBuildDate(ctx, manifest.Digest.String())
+		image, err := r.downloadBuild(ctx, manifest.Digest.String())
 		_, isRateLimited := errors.AsType[*fault.Fault](err)
 		if isRateLimited || statusOf(err) >= http.StatusInternalServerError { // another attempt can succeed
-			return time.Time{}, err
+			return Image{}, err
 		}
-		return created, ctx.Err()
+		return image, ctx.Err()
 	}
-	return time.Time{}, nil
+	return Image{}, nil
 }
 
-func (r *Repository) downloadBuildDate(ctx context.Context, digest string) (time.Time, error) {
+func (r *Repository) downloadBuild(ctx context.Context, digest string) (Image, error) {
 	ctx, cancel := context.WithTimeout(ctx, buildDateTimeout)
 	defer cancel()
 	descriptor, err := r.puller.Get(ctx, r.name.Digest(digest))
 	if err != nil {
-		return time.Time{}, err
+		return Image{}, err
 	}
-	image, err := readSingle(descriptor)
-	return image.Created, err
+	return readSingle(descriptor)
 }
 
 // readSingle reads an image that is no index.
@@ -65,11 +67,19 @@ func readSingle(descriptor *remote.Descriptor) (Image, error) {
 	if err != nil {
 		return Image{}, err
 	}
-	return Image{Platforms: namePlatforms(config.Platform()), Created: config.Created.Time}, nil
+	return Image{Platforms: namePlatforms(config.Platform()), Created: config.Created.Time, Revision: readRevision(config.Config.Labels)}, nil
 }
 
-// parseCreated returns zero if the annotation is missing or invalid.
-func parseCreated(annotations map[string]string) time.Time {
+// readAnnotations returns zero for an annotation that is missing or invalid.
+func readAnnotations(annotations map[string]string) Image {
 	created, _ := time.Parse(time.RFC3339, annotations[createdAnnotation])
-	return created
+	return Image{Created: created, Revision: readRevision(annotations)}
+}
+
+// readRevision ignores a value that is too long for a commit, because images are cached.
+func readRevision(annotations map[string]string) string {
+	if revision := annotations[revisionAnnotation]; len(revision) <= maxRevision {
+		return revision
+	}
+	return ""
 }

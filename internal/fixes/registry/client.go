@@ -7,23 +7,18 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
-	"errors"
-	"fmt"
 	"net/http"
 	"strconv"
 	"strings"
 	"sync/atomic"
 	"time"
 
-	"github.com/google/go-containerregistry/pkg/name"
-	"github.com/google/go-containerregistry/pkg/v1/remote/transport"
 	"golang.org/x/sync/singleflight"
 	"golang.org/x/time/rate"
 	lru "k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/utils/clock"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 	"github.com/candor-dev/candor/internal/memory/sizedcache"
 )
@@ -33,7 +28,6 @@ const (
 	requestsPerSecond, requestBurst = 10, 100
 	// retryDelay is the time until a failed request is repeated, unless the registry specifies a time.
 	retryDelay = 15 * time.Minute
-	retryHint  = " To check again now, set the " + candorv1alpha1.AnnotationRetry + " annotation to a new value."
 	// maxPauses is the maximum number of accounts for which the Client remembers a rate limit.
 	maxPauses = 1024
 	// maxCachedImages is the maximum number of images whose platforms and dates the Client remembers.
@@ -131,42 +125,4 @@ func (t accountTransport) rateLimited(delay time.Duration) error {
 		"%s is rate limiting requests. Wait, or set spec.fixes.registrySecretRef to use an account with a higher limit.", t.account.registry)
 	f.After = max(delay, time.Minute)
 	return f
-}
-
-func newFault(reason, format string, args ...any) *fault.Fault {
-	return &fault.Fault{Kind: fault.Wait, After: retryDelay, Reason: reason, Err: fmt.Errorf(format+retryHint, args...)}
-}
-
-func statusOf(err error) int {
-	if response, isResponse := errors.AsType[*transport.Error](err); isResponse {
-		return response.StatusCode
-	}
-	return 0
-}
-
-// classify converts an error to a Fault. It omits response bodies, which can repeat credentials.
-func classify(repository name.Repository, err error) error {
-	if f, isFault := errors.AsType[*fault.Fault](err); isFault {
-		return f
-	}
-	switch status := statusOf(err); {
-	case err == nil:
-		return nil
-	case status == http.StatusUnauthorized || status == http.StatusForbidden:
-		return newFault(candorv1alpha1.ReasonRegistryUnauthorized, "The registry denied access to %s (HTTP %d). "+
-			"In the SignalPolicy, set spec.fixes.registrySecretRef to a pull Secret that can read the repository.", repository, status)
-	case status == http.StatusNotFound:
-		return newFault(candorv1alpha1.ReasonRepositoryNotFound, "The registry does not have %s (HTTP 404). "+
-			"If the repository is private, set spec.fixes.registrySecretRef in the SignalPolicy. If it is a mirror, check --registry-mirrors.", repository)
-	case status != 0:
-		return newFault(candorv1alpha1.ReasonRegistryUnavailable,
-			"The registry responded with HTTP %d for %s. Check the registry's status.", status, repository)
-	}
-	cause, _, _ := strings.Cut(err.Error(), "\n")    // the library puts the body of a token response on the second line
-	cause, _, _ = strings.Cut(cause, `; Get "http:`) // the library also tries plain HTTP for a private address
-	if errors.Is(err, netguard.ErrDisallowed) {
-		return newFault(candorv1alpha1.ReasonRegistryUnavailable, "Candor cannot read %s: %s.", repository, fault.OneLine(cause, 400))
-	}
-	return newFault(candorv1alpha1.ReasonRegistryUnavailable,
-		"Candor cannot read %s: %s. Check the manager's network access and trusted CAs.", repository, fault.OneLine(cause, 400))
 }

@@ -62,5 +62,5 @@ func (r *Repository) classifyDownload(err error) error {
 	if err != nil && (strings.Contains(err.Error(), "error verifying") || strings.Contains(err.Error(), "does not match requested digest")) {
 		return ErrDigestMismatch
 	}
-	return classify(r.name, err)
+	return r.classify(err)
 }

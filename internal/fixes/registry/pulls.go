@@ -35,7 +35,7 @@ func (r *Repository) CheckAccess(ctx context.Context, digest string) error {
 	if needsGet(err) || statusOf(err) == http.StatusNotFound {
 		return nil
 	}
-	return classify(r.name, err)
+	return r.classify(err)
 }
 
 // CheckPulls is like CheckAccess, but also returns an error if no more than the reserved percentage of the account's pulls remains.

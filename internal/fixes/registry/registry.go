@@ -40,6 +40,8 @@ type Repository struct {
 	account account
 	puller  *remote.Puller
 	pulls   atomic.Pointer[pulls]
+	// secret is the name of the pull Secret. It is empty for the manager's identity.
+	secret string
 }
 
 // Open returns a Repository for image, or for its mirror. Without a pull Secret, it uses the manager's identity if that applies. Open and
@@ -61,16 +63,17 @@ func (c *Client) Open(ctx context.Context, image candorv1alpha1.Artifact, secret
 	if err != nil {
 		return nil, err
 	}
-	r := &Repository{IsAnonymous: credentials == authn.AuthConfig{}, client: c, name: repository}
+	r := &Repository{IsAnonymous: credentials == authn.AuthConfig{}, client: c, name: repository, secret: secret.Name}
 	authenticator := authn.Anonymous
 	if !r.IsAnonymous {
 		authenticator = authn.FromConfig(credentials)
 	}
 	// Registries count requests for each account, so one team's limit must not pause the others.
 	r.account = account{repository.RegistryStr(), sha256.Sum256(fmt.Appendf(nil, "%q", credentials))}
-	r.puller, err = remote.NewPuller(remote.WithAuth(authenticator), remote.WithTransport(accountTransport{c, r.account, &r.pulls}),
+	transport := pageLinks{accountTransport{c, r.account, &r.pulls}, repository}
+	r.puller, err = remote.NewPuller(remote.WithAuth(authenticator), remote.WithTransport(transport), remote.WithPageSize(pageSize),
 		remote.WithUserAgent("candor"), remote.WithRetryStatusCodes(), remote.WithRetryPredicate(func(error) bool { return false }))
-	return r, classify(repository, err)
+	return r, r.classify(err)
 }
 
 // Resolve returns a tag's digest, or an empty string if the tag does not exist. It prefers HEAD, which Docker Hub does not count as a pull.
@@ -89,15 +92,14 @@ func (r *Repository) Resolve(ctx context.Context, tag string) (string, error) {
 	if statusOf(err) == http.StatusNotFound {
 		return "", nil
 	} else if err != nil {
-		return "", classify(r.name, err)
+		return "", r.classify(err)
 	}
 	return descriptor.Digest.String(), nil
 }
 
 // MissingTag returns the error for a required tag that Resolve did not find. The registry may be hiding a private repository.
 func (r *Repository) MissingTag(tag string) error {
-	return newFault(candorv1alpha1.ReasonRepositoryNotFound, "The registry does not have %s:%s (HTTP 404). "+
-		"If the repository is private, set spec.fixes.registrySecretRef in the SignalPolicy.", r.name, tag)
+	return newFault(candorv1alpha1.ReasonRepositoryNotFound, "The registry does not have %s:%s (HTTP 404). %s", r.name, tag, r.adviseIfPrivate())
 }
 
 func invalidReference(field, value string) error {
@@ -116,6 +118,8 @@ type Image struct {
 	Platforms sets.Set[string]
 	// Created is zero if the image states no build date.
 	Created time.Time
+	// Revision is the commit that the image claims to be built from, or empty. It is untrusted.
+	Revision string
 }
 
 // ListPlatforms returns the Platforms of ReadImage.
@@ -124,7 +128,7 @@ func (r *Repository) ListPlatforms(ctx context.Context, digest string) (sets.Set
 	return image.Platforms, err
 }
 
-// ReadImage returns an image's platforms and build date. It costs up to two pulls, unless the result is cached.
+// ReadImage returns an image's platforms, build date and revision. It costs up to two pulls, unless the result is cached.
 func (r *Repository) ReadImage(ctx context.Context, digest string) (Image, error) {
 	key := r.cacheKey() + "@" + digest
 	if image, isCached := r.client.images.Get(key); isCached {
@@ -135,7 +139,7 @@ func (r *Repository) ReadImage(ctx context.Context, digest string) (Image, error
 		return Image{}, nil
 	}
 	if err != nil {
-		return Image{}, classify(r.name, err)
+		return Image{}, r.classify(err)
 	}
 	r.client.images.Add(key, image, 1)
 	return image, nil
@@ -160,8 +164,9 @@ func (r *Repository) downloadImage(ctx context.Context, digest string) (Image, e
 	for _, manifest := range index.Manifests {
 		platforms = append(platforms, manifest.Platform)
 	}
-	created, err := r.readBuildDate(ctx, index)
-	return Image{Platforms: namePlatforms(platforms...), Created: created}, err
+	image, err := r.readBuild(ctx, index)
+	image.Platforms = namePlatforms(platforms...)
+	return image, err
 }
 
 func namePlatforms(platforms ...*v1.Platform) sets.Set[string] {

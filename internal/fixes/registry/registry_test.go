@@ -180,8 +180,9 @@ func TestTagListsAreSharedOnlyWithTheSameCredentials(t *testing.T) {
 	requests := server.Requests()
 	g.Expect(listTags(t, c, server, config("right"))).To(HaveLen(1))
 	g.Expect(server.Requests()).To(Equal(requests))
-	for _, other := range [][]byte{nil, config("wrong")} {
-		g.Expect(listTags(t, c, server, other)).Error().To(HaveField("Reason", candorv1alpha1.ReasonRegistryUnauthorized))
+	for remedy, other := range map[string][]byte{"Set spec.fixes.registrySecretRef": nil, "rejected Secret pull": config("wrong")} {
+		g.Expect(listTags(t, c, server, other)).Error().To(
+			And(HaveField("Reason", candorv1alpha1.ReasonRegistryUnauthorized), MatchError(ContainSubstring(remedy))))
 	}
 	clock.Step(tagsTTL)
 	g.Expect(listTags(t, c, server, config("right"))).To(HaveLen(2))
@@ -367,7 +368,7 @@ func TestAnImageStatesItsBuildDate(t *testing.T) {
 	} {
 		g := NewWithT(t)
 		server, c, _ := setUp(t)
-		pushed, err := server.Push("web", "1.0.1", registryserver.Image{Architectures: test.architectures, Created: created})
+		pushed, err := server.Push("web", "1.0.1", registryserver.Image{Architectures: test.architectures, Created: created, Revision: "0b1c"})
 		g.Expect(err).NotTo(HaveOccurred())
 		server.Intercept(func(w http.ResponseWriter, r *http.Request) bool {
 			isRefused := test.blobStatus != 0 && strings.Contains(r.URL.Path, "/blobs/")
@@ -381,6 +382,7 @@ func TestAnImageStatesItsBuildDate(t *testing.T) {
 		image, err := repository.ReadImage(t.Context(), pushed.Digest)
 		g.Expect(err != nil).To(Equal(test.fails), name)
 		g.Expect(image.Created).To(BeTemporally("==", test.want), name)
+		g.Expect(image.Revision == "0b1c").To(Equal(test.blobStatus == 0), name)
 		g.Expect(image.Platforms.Has("linux/amd64")).To(Equal(!test.fails), name)
 	}
 }

@@ -7,10 +7,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
+	"net/url"
 	"regexp"
 	"strings"
 	"time"
 
+	"github.com/google/go-containerregistry/pkg/name"
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -20,6 +23,8 @@ import (
 const (
 	// maxTags and maxPages limit the length of a tag list.
 	maxTags, maxPages = 100_000, 1_000
+	// pageSize is the largest page that ECR accepts.
+	pageSize = 1000
 	// tagsTTL is how long a tag list is shared, and maxCachedTagBytes limits all shared lists together.
 	tagsTTL           = time.Hour
 	maxCachedTagBytes = 8 << 20
@@ -27,7 +32,11 @@ const (
 	tagListOverhead = 512
 )
 
-var validTag = regexp.MustCompile(`^\w[\w.-]{0,127}$`)
+var (
+	validTag = regexp.MustCompile(`^\w[\w.-]{0,127}$`)
+	// linkQuery matches the query in a Link header.
+	linkQuery = regexp.MustCompile(`^<[^>?]*\?([^>]+)>`)
+)
 
 // tagList holds tags that are separated by spaces, which needs a third of the memory of a slice.
 type tagList struct {
@@ -90,7 +99,11 @@ func (r *Repository) continueList(ctx context.Context, list tagList) (tagList, e
 		cause := fmt.Errorf("%s lists its tags slowly. Candor has read %d tags, and continues in a minute", r.name, list.count)
 		return list, &fault.Fault{Kind: fault.Wait, After: time.Minute, Reason: candorv1alpha1.ReasonRegistryUnavailable, Err: cause}
 	}
-	return list, classify(r.name, err)
+	if status := statusOf(err); list.pages > 0 && status != 0 && !isDenial(status) {
+		return list, newFault(candorv1alpha1.ReasonRegistryUnavailable,
+			"Candor cannot list all tags of %s, because the registry responded with HTTP %d for page %d.", r.name, status, list.pages+1)
+	}
+	return list, r.classify(err)
 }
 
 func (l tagList) isTooLong() bool { return l.count > maxTags || l.pages > maxPages }
@@ -110,6 +123,10 @@ func (r *Repository) readPages(ctx context.Context, list *tagList) (err error) {
 		if err != nil {
 			return err
 		}
+		if mayBeCut := list.pages == 0 && len(page.Tags) == pageSize && page.Next == ""; mayBeCut {
+			// A group in Nexus sends no link, but returns all tags if the request has no size. The Lister follows this field.
+			page.Tags, page.Next = nil, pageURL(r.name, "")
+		}
 		for _, tag := range page.Tags {
 			if validTag.MatchString(tag) && !strings.HasPrefix(tag, "sha256-") {
 				tags.WriteString(tag + " ")
@@ -121,4 +138,28 @@ func (r *Repository) readPages(ctx context.Context, list *tagList) (err error) {
 	}
 	list.rest = nil
 	return nil
+}
+
+func pageURL(repository name.Repository, query string) string {
+	page := url.URL{Scheme: repository.Scheme(), Host: repository.RegistryStr(), Path: "/v2/" + repository.RepositoryStr() + "/tags/list", RawQuery: query}
+	return page.String()
+}
+
+// pageLinks keeps only the query of the link to the next page of tags. Artifactory and Nexus get the path or the host wrong, and the
+// credentials must not go to another host.
+type pageLinks struct {
+	next       http.RoundTripper
+	repository name.Repository
+}
+
+// RoundTrip implements http.RoundTripper.
+func (t pageLinks) RoundTrip(request *http.Request) (*http.Response, error) {
+	response, err := t.next.RoundTrip(request)
+	if err != nil || !strings.HasSuffix(request.URL.Path, "/tags/list") {
+		return response, err
+	}
+	if match := linkQuery.FindStringSubmatch(response.Header.Get("Link")); match != nil {
+		response.Header.Set("Link", "<"+pageURL(t.repository, match[1])+`>; rel="next"`)
+	}
+	return response, nil
 }

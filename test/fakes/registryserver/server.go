@@ -39,14 +39,36 @@ type Image struct {
 	Architectures []string
 	// Created is the build date in the image's configuration. If it is zero, the image states no credible date.
 	Created time.Time
+	// Revision is the commit in the image's labels.
+	Revision string
 	// IsBroken makes the scan fail, which leaves no report.
 	IsBroken bool
 }
+
+// Paging is a way to link to the next page of tags. All but the first are from public bug reports about these products,
+// which return all tags if the request has no size.
+type Paging int
+
+// The ways of paging.
+const (
+	// CorrectLink follows the specification.
+	CorrectLink Paging = iota
+	// Artifactory omits the first part of the repository's path.
+	Artifactory
+	// NexusConnector links to the path that the repository has on another port.
+	NexusConnector
+	// NexusBehindProxy links to another address than the one that the client uses.
+	NexusBehindProxy
+	// NexusGroup sends no link.
+	NexusGroup
+)
 
 // Server is go-containerregistry's registry. It also paginates tag lists with a Link header, as Docker Hub does.
 type Server struct {
 	// Host is the registry's address. It uses plain HTTP.
 	Host string
+	// Paging says how the registry links to the next page of tags. Set it before the first request.
+	Paging Paging
 
 	public, direct *httptest.Server
 	requests       atomic.Int64
@@ -70,7 +92,7 @@ func Start() *Server {
 		switch {
 		case intercept != nil && intercept(w, r):
 		case tags != nil:
-			listTags(w, r, tags)
+			s.listTags(w, r, tags)
 		default:
 			handler.ServeHTTP(w, r)
 		}
@@ -79,17 +101,37 @@ func Start() *Server {
 	return s
 }
 
-func listTags(w http.ResponseWriter, r *http.Request, tags []string) {
+func (s *Server) listTags(w http.ResponseWriter, r *http.Request, tags []string) {
 	const pageSize = 1000
 	first, isListed := slices.BinarySearch(tags, r.FormValue("last"))
 	if isListed {
 		first++
 	}
-	if tags = tags[first:]; len(tags) > pageSize {
+	wantsAll := s.Paging != CorrectLink && !r.URL.Query().Has("n")
+	if tags = tags[first:]; len(tags) > pageSize && !wantsAll {
 		tags = tags[:pageSize]
-		w.Header().Set("Link", fmt.Sprintf(`<%s?last=%s&n=%d>; rel="next"`, r.URL.Path, tags[pageSize-1], pageSize))
+		if link := s.linkTo(r); link != "" {
+			w.Header().Set("Link", fmt.Sprintf(`<%s?last=%s&n=%d>; rel="next"`, link, tags[pageSize-1], pageSize))
+		}
 	}
 	_ = json.NewEncoder(w).Encode(map[string]any{"tags": tags})
+}
+
+// linkTo returns the address of the next page without its query, or "".
+func (s *Server) linkTo(r *http.Request) string {
+	switch s.Paging {
+	case Artifactory:
+		_, rest, _ := strings.Cut(strings.TrimPrefix(r.URL.Path, "/v2/"), "/")
+		return "/v2/" + rest
+	case NexusConnector:
+		return "http://" + s.Host + "/repository/docker" + r.URL.Path
+	case NexusBehindProxy:
+		return "http://registry.invalid" + r.URL.Path
+	case NexusGroup:
+		return ""
+	default:
+		return r.URL.Path
+	}
 }
 
 // Close stops the server.
@@ -166,6 +208,9 @@ func (s *Server) Push(repository, tag string, image Image) (candorv1alpha1.Artif
 	for _, architecture := range image.Architectures {
 		config := &v1.ConfigFile{OS: "linux", Architecture: architecture, Author: serial, RootFS: v1.RootFS{Type: "layers"}}
 		config.Created.Time = image.Created
+		if image.Revision != "" {
+			config.Config.Labels = map[string]string{"org.opencontainers.image.revision": image.Revision}
+		}
 		single, err := mutate.ConfigFile(empty.Image, config)
 		if err != nil {
 			return artifact, err

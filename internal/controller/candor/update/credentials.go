@@ -36,6 +36,9 @@ func (r *Reconciler) withRepository(
 		if !repository.IsAnonymous {
 			return search(repository)
 		}
+		if settings.IsCluster() {
+			return r.withoutSecret(ctx, image, search, fmt.Sprintf("Secret %s has no entry for this repository.", settings.RegistrySecret))
+		}
 	}
 	if settings.IsCluster() {
 		return r.withoutSecret(ctx, image, search, fmt.Sprintf("%s does not use the pull Secrets of workloads. "+
