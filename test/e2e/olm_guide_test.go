@@ -190,14 +190,20 @@ var _ = Describe("The guide for OLM", Label("guide"), func() {
 		Eventually(memoryLimit).WithContext(ctx).Should(Equal("1Gi"))
 		waitUntilAvailable(ctx)
 
-		By("upgrading, at first without the new admission.yaml")
+		By("upgrading without the new admission.yaml, which has not changed")
 		const next = "99.0.0"
 		upgrade := documentedScripts("upgrade", "With OLM")[0]
 		reader.run(ctx, strings.Replace(withoutCommands(upgrade, []string{"admission.yaml"}), "olm-images", "olm-images VERSION="+next, 1))
 		waitForCSV(ctx, next)
+		waitUntilAvailable(ctx)
+		expectPassedParts(reader.run(ctx, "kubectl candor check --wait=2m"), "Admission policy")
+
+		By("replacing an admission.yaml that has changed")
+		kubectl(ctx, "-n", system, "patch", "configmap/candor-admission-version", "--patch", `data: {admission.yaml: 0.4.0}`)
+		kubectl(ctx, "-n", system, "annotate", "pods", "-l", "control-plane=controller-manager", "--overwrite", "refreshed=earlier-file")
 		problem := func(ctx context.Context) string { return installationProblem(ctx, system, policy) }
 		Eventually(problem).WithContext(ctx).WithTimeout(4 * time.Minute).WithPolling(2 * time.Second).Should(
-			And(HavePrefix("VersionMismatch: "), ContainSubstring("admission.yaml from "), ContainSubstring("from dist/release-files")))
+			And(HavePrefix("VersionMismatch: "), ContainSubstring("admission.yaml from 0.4.0"), ContainSubstring("from dist/release-files")))
 		reader.run(ctx, withoutCommands(upgrade, []string{"olm-images"}))
 		kubectl(ctx, "-n", system, "annotate", "pods", "-l", "control-plane=controller-manager", "--overwrite", "refreshed=release-files")
 		Eventually(problem).WithContext(ctx).WithTimeout(4 * time.Minute).WithPolling(2 * time.Second).Should(BeEmpty())

@@ -25,7 +25,7 @@ import (
 const releasedDir = "bin/released"
 
 var _ = Describe("An upgrade by Subscription from the released commit", Label("upgrade"), func() {
-	It("keeps the Findings, their history and their Suppressions", func(ctx SpecContext) {
+	It("keeps the Findings, their history and their Suppressions, and passes the check without a further command", func(ctx SpecContext) {
 		needs.Variables(GinkgoTB(), "E2E_RELEASED_IMG", "E2E_CATALOG")
 		releasedImage := os.Getenv("E2E_RELEASED_IMG")
 		from, to := bundleVersion(releasedDir+"/bundle"), bundleVersion("bundle")
@@ -35,6 +35,12 @@ var _ = Describe("An upgrade by Subscription from the released commit", Label("u
 			"bash", releasedDir+"/bundle", filepath.Join(packageDir, from), "ghcr.io/candor-dev/candor:v"+from, releasedImage)
 		subscribe(ctx, from)
 		Expect(managerPod(ctx).Spec.Containers[0].Image).To(Equal(releasedImage))
+
+		By("applying the release's admission.yaml")
+		run(ctx, "make", "-C", releasedDir, "release-files")
+		const admission = releasedDir + "/dist/release-files/admission.yaml"
+		cleanup(func(ctx SpecContext) { kubectl(ctx, "-n", system, "delete", "--ignore-not-found", "-f", admission) })
+		kubectl(ctx, "-n", system, "apply", "-f", admission)
 
 		By("creating an open, a suppressed, a resolved and a recurred Finding")
 		installReportCRD(ctx)
@@ -100,6 +106,10 @@ var _ = Describe("An upgrade by Subscription from the released commit", Label("u
 		}
 		Eventually(findingEvents).WithContext(ctx).WithArguments(namespace).Should(
 			Equal([]string{"Recurred", "Recurred", "Resolved", "Resolved", "Resolved", "Suppressed"}), "the upgrade itself causes no event")
+
+		By("checking the installation")
+		installPlugin(ctx)
+		expectPassedParts(run(ctx, "kubectl", "candor", "check", "--wait=2m"), "Manager", "Admission policy")
 	})
 
 	JustAfterEach(dumpOLMOnFailure)

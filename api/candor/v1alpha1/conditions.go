@@ -83,7 +83,7 @@ const (
 	// ReasonRecordUnprotected means that the admission policy for Findings is missing or outdated, so teams might be able to change their
 	// deadlines. Apply the release file admission.yaml.
 	ReasonRecordUnprotected = "RecordUnprotected"
-	// ReasonVersionMismatch means that a release file in the cluster is from another version than the manager. Apply the file again.
+	// ReasonVersionMismatch means that a release file in the cluster differs from that of the manager's version. Apply the file again.
 	ReasonVersionMismatch = "VersionMismatch"
 )
 

@@ -51,7 +51,7 @@ patches:
           - name: manager
             env:
             - {name: CANDOR_FLEET_OPT_IN, value: "true"}
-# Each release file has a ConfigMap with its version, which the manager compares with its own. See hack/release-files.sh.
+# Each release file has a ConfigMap with its version, from which the manager learns whether the file is outdated. See hack/release-files.sh.
 - target: {kind: Deployment}
   patch: |-
     - op: add

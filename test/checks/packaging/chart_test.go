@@ -100,11 +100,16 @@ func buildManifest(t *testing.T, dir string) string {
 	if manifest, isBuilt := builtManifests[dir]; isBuilt {
 		return manifest
 	}
-	built, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), filepath.Join(root, "config", dir))
-	NewWithT(t).Expect(err).NotTo(HaveOccurred(), dir)
+	builtManifests[dir] = buildDirectory(t, filepath.Join(root, "config", dir))
+	return builtManifests[dir]
+}
+
+func buildDirectory(t *testing.T, path string) string {
+	t.Helper()
+	built, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), path)
+	NewWithT(t).Expect(err).NotTo(HaveOccurred(), path)
 	text, err := built.AsYaml()
-	NewWithT(t).Expect(err).NotTo(HaveOccurred(), dir)
-	builtManifests[dir] = string(text)
+	NewWithT(t).Expect(err).NotTo(HaveOccurred(), path)
 	return string(text)
 }
 

@@ -85,7 +85,7 @@ func (i *Installation) check(ctx context.Context) (installationProblem, error) {
 			"The admission policy for Findings is missing or outdated, so teams might be able to change their deadlines. "+
 				"As an administrator, run: kubectl apply -n %s -f %s/admission.yaml", i.Namespace, i.ReleaseFiles)}, nil
 	}
-	files, err := i.listFilesOfOtherVersions()
+	files, err := i.listOutdatedFiles()
 	if err != nil || len(files) == 0 {
 		return installationProblem{}, err
 	}
@@ -116,8 +116,8 @@ func (i *Installation) probeProtection(ctx context.Context) (bool, error) {
 	return false, fmt.Errorf("probing the admission policy for Findings: %w", err)
 }
 
-// listFilesOfOtherVersions returns items such as "admission.yaml from 0.5.0".
-func (i *Installation) listFilesOfOtherVersions() ([]string, error) {
+// listOutdatedFiles returns items such as "admission.yaml from 0.5.0".
+func (i *Installation) listOutdatedFiles() ([]string, error) {
 	entries, err := os.ReadDir(i.Dir)
 	if err != nil {
 		return nil, err
@@ -131,7 +131,7 @@ func (i *Installation) listFilesOfOtherVersions() ([]string, error) {
 		if err != nil {
 			return nil, err
 		}
-		if string(version) != i.Version {
+		if !isFileCurrent(entry.Name(), string(version), i.Version) {
 			files = append(files, fmt.Sprintf("%s from %.32s", entry.Name(), version))
 		}
 	}
