@@ -9,6 +9,7 @@ out=$1
 mkdir -p "$out"
 
 # write_file NAME SOURCE PURPOSE [NAMESPACE] builds config/SOURCE, and adds the ConfigMap from which the manager reads the file's version.
+# internal/controller/candor/status/release_files.go decides which versions are still current.
 write_file() {
   local file=$1.yaml source=$2 purpose=$3 namespace=${4:-}
   {
@@ -33,5 +34,6 @@ write_file admission release/admission admission
 write_file monitoring release/monitoring monitoring
 write_file openshift openshift monitoring candor-system # an alternative to monitoring.yaml
 write_file shared-page release/shared-page shared-page candor-system
+cp config/openshift/alertmanager-sender.yaml "$out/alertmanager-sender.yaml"
 cp config/trivy-operator/values.yaml "$out/trivy-operator-values.yaml"
 cp config/samples/setup.yaml "$out/setup.yaml"

@@ -1,3 +1,4 @@
+# A token with which an Alertmanager sink sends to OpenShift's Alertmanager. Apply this file only if you have such a sink.
 # The token can also read and silence all of the cluster's alerts, so restrict access to Secrets in candor-system.
 apiVersion: v1
 kind: ServiceAccount

@@ -1,5 +1,5 @@
-# Connects an installation in candor-system to OpenShift's CAs, monitoring and Alertmanager. Apply this directory instead of
-# config/prometheus.
+# Connects an installation in candor-system to OpenShift's CAs and monitoring. Apply this directory instead of config/prometheus.
+# Only users of the Alertmanager sink also apply alertmanager-sender.yaml.
 labels:
 - pairs:
     app.kubernetes.io/name: candor
@@ -8,7 +8,6 @@ resources:
 - ../prometheus
 - certificate-authorities.yaml
 - metrics-scraper.yaml
-- alertmanager-sender.yaml
 
 # OpenShift ignores user-defined ServiceMonitors that refer to files.
 patches:

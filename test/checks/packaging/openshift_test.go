@@ -5,6 +5,7 @@ package packaging
 
 import (
 	"fmt"
+	"maps"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -42,6 +43,8 @@ func TestOpenShiftKustomizationMatchesTheInstallation(t *testing.T) {
 			g.Expect(monitor).To(ContainSubstring("serverName:%s.%s.svc", service.Name, service.Namespace))
 			g.Expect(monitor).NotTo(Or(ContainSubstring("File:"), ContainSubstring("insecureSkipVerify")))
 
+			g.Expect(fmt.Sprint(kustomize(t, "openshift"))).NotTo(ContainSubstring("monitoring-alertmanager-edit"), "that role can silence alerts")
+			maps.Copy(all, splitManifest(t, readFile(t, root, "config/openshift/alertmanager-sender.yaml")))
 			for _, key := range []string{"ClusterRoleBinding candor-metrics-scraper", "RoleBinding candor-alertmanager-secret-reader"} {
 				binding := convert[rbacv1.RoleBinding](t, all[key])
 				g.Expect(all).To(And(HaveKey(binding.RoleRef.Kind+" "+binding.RoleRef.Name), HaveKey("ServiceAccount "+binding.Subjects[0].Name)))

@@ -283,7 +283,7 @@ pages:
   before:
     openshift.yaml: kubectl create namespace openshift-monitoring
   after: |
-    kubectl delete -f "$ROOT/dist/release-files/openshift.yaml" --ignore-not-found
+    kubectl delete -f "$ROOT/dist/release-files/openshift.yaml" -f "$ROOT/dist/release-files/alertmanager-sender.yaml" --ignore-not-found
     kubectl delete namespace openshift-monitoring
 
 - files: docs/operations/troubleshooting.md
