@@ -25,7 +25,7 @@ func ScanHash(c *candorv1alpha1.Candidate) string {
 		}
 		values = append(values, stated.Total, stated.Exploited, stated.BySeverity, sets.List(ids))
 	}
-	if NeedsDraft(c) || c.AddedSuppressed != nil { // all other hashes stay as version 0.6.0 stored them
+	if imageupdate.IsTradeOff(c) || c.AddedSuppressed != nil { // all other hashes stay as version 0.6.0 stored them
 		values = append(values, c.Verdict, ptr.Deref(c.AddedSuppressed, candorv1alpha1.VulnerabilitySet{}).Total)
 	}
 	return Hash(values...)
@@ -74,6 +74,9 @@ func HasOutdatedText(u *candorv1alpha1.ImageUpdate, r Record) bool {
 // own returns the candidate of the recorded pull request, or nil.
 func (f Facts) own() *candorv1alpha1.Candidate { return FindCandidate(f.Update, f.Record.Tag) }
 
+// objection returns the objection to the recorded pull request's version.
+func (f Facts) objection() imageupdate.Objection { return imageupdate.ObjectionTo(f.Update, f.own()) }
+
 // isUnjudged reports whether the scan of the pull request's unchanged image is missing, which shows nothing about that image.
 func (f Facts) isUnjudged() bool {
 	own := f.own()
@@ -113,13 +116,13 @@ func (f Facts) scanCaveat() candorv1alpha1.Caveat {
 		return candorv1alpha1.CaveatWithdrawn
 	case own == nil:
 		return ""
-	case f.needsNewCRDs():
+	case f.objection() == imageupdate.ObjectionNeedsCRDs:
 		return candorv1alpha1.CaveatRejected
 	case f.isUnjudged() && isAboutChecks(f.Record.Caveat):
 		return ""
 	case f.isUnjudged():
 		return f.Record.Caveat
-	case imageupdate.IsUnpublished(own):
+	case f.objection() == imageupdate.ObjectionUnpublished:
 		return candorv1alpha1.CaveatWithdrawn
 	case imageupdate.IsRefused(own):
 		return candorv1alpha1.CaveatRejected
@@ -161,7 +164,7 @@ func (f Facts) hasBaseMoved() bool {
 
 // describeAdvantage returns a phrase for the reason why one candidate supersedes another. Both can be nil.
 func describeAdvantage(better, worse *candorv1alpha1.Candidate) string {
-	if NeedsDraft(worse) && !NeedsDraft(better) {
+	if imageupdate.IsTradeOff(worse) && !imageupdate.IsTradeOff(better) {
 		return "adds fewer serious vulnerabilities"
 	}
 	return "removes more urgent vulnerabilities"
@@ -172,7 +175,7 @@ func (f Facts) describeCaveat(caveat candorv1alpha1.Caveat) (summary, verdict st
 	own := ptr.Deref(f.own(), candorv1alpha1.Candidate{})
 	switch caveat {
 	case candorv1alpha1.CaveatRejected:
-		if f.needsNewCRDs() {
+		if f.objection() == imageupdate.ObjectionNeedsCRDs {
 			return "This version must be deployed together with its CRDs.", imageupdate.ExplainCRDs(f.Update, own.Tag)
 		}
 		return "A later scan has rejected this version.", own.Message

@@ -87,11 +87,6 @@ func CompanionNames(base string, found manifest.Result) []string {
 	return names
 }
 
-// needsNewCRDs reports whether the recorded pull request moves a controller away from its CRDs.
-func (f Facts) needsNewCRDs() bool {
-	return f.own() != nil && imageupdate.NeedsNewCRDs(f.Update, f.Record.Tag)
-}
-
 // movesOtherImages reports whether the edit moves other images than those that the proposal's verdict covers.
 func (f Facts) movesOtherImages() bool {
 	if f.proposal() == nil || f.Edit == nil || f.Edit.Outcome != manifest.Found {

@@ -12,6 +12,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
@@ -20,22 +21,22 @@ const tradeOffMarker = "<!-- candor trade-off -->"
 
 func isTradeOffBody(body string) bool { return strings.Contains(body, "\n"+tradeOffMarker) }
 
-// NeedsDraft reports whether a person must decide about a candidate, so that nothing may merge it automatically. c can be nil.
-func NeedsDraft(c *candorv1alpha1.Candidate) bool {
-	return c != nil && c.Verdict == candorv1alpha1.VerdictTradeOff
+// NeedsDraft reports whether a person must decide about u's offer, so that nothing may merge it automatically.
+func NeedsDraft(u *candorv1alpha1.ImageUpdate) bool {
+	return imageupdate.ObjectionTo(u, u.Status.Offer()) == imageupdate.ObjectionTradeOff
 }
 
 // EventReason returns the reason under which Events and metrics report a new PullRequest condition. Programs may merge on PullRequestOpen.
 func EventReason(u *candorv1alpha1.ImageUpdate, reason string) string {
-	if reason == candorv1alpha1.ReasonPullRequestOpen && NeedsDraft(u.Status.Offer()) {
+	if reason == candorv1alpha1.ReasonPullRequestOpen && NeedsDraft(u) {
 		return candorv1alpha1.ReasonTradeOff
 	}
 	return reason
 }
 
-// CanReopen reports whether a pull request that Candor closed suits a candidate. GitHub's REST API cannot convert to or from a draft.
-func CanReopen(pull *forge.PullRequest, c *candorv1alpha1.Candidate) bool {
-	if NeedsDraft(c) {
+// CanReopen reports whether a pull request that Candor closed suits u's offer. GitHub's REST API cannot convert to or from a draft.
+func CanReopen(pull *forge.PullRequest, u *candorv1alpha1.ImageUpdate) bool {
+	if NeedsDraft(u) {
 		return pull.IsDraft
 	}
 	return !isTradeOffBody(pull.Body)
@@ -44,7 +45,7 @@ func CanReopen(pull *forge.PullRequest, c *candorv1alpha1.Candidate) bool {
 // isUnguardedTradeOff reports whether the open pull request could be merged although no user has accepted its trade-off.
 func (f Facts) isUnguardedTradeOff() bool {
 	isMarkedReady := isTradeOffBody(f.Pull.Body) && !f.Record.DraftsUnsupported
-	return NeedsDraft(f.own()) && !f.Pull.IsDraft && !isMarkedReady
+	return f.objection() == imageupdate.ObjectionTradeOff && !f.Pull.IsDraft && !isMarkedReady
 }
 
 // additionsFormat is that of a line in the description of a trade-off. It has the numbers of CRITICAL, HIGH and all added vulnerabilities.
@@ -63,7 +64,7 @@ func additionsMarker(added *candorv1alpha1.VulnerabilitySet, omitSeverities bool
 // exceedsAcceptedTradeOff reports whether the update adds more than the description stated when a user marked the draft as ready. A
 // description from before version 0.8.0 gets the numbers with its next revision.
 func (f Facts) exceedsAcceptedTradeOff() bool {
-	if !NeedsDraft(f.own()) || f.Pull.IsDraft || !HasOutdatedText(f.Update, f.Record) {
+	if f.objection() != imageupdate.ObjectionTradeOff || f.Pull.IsDraft || !HasOutdatedText(f.Update, f.Record) {
 		return false
 	}
 	var critical, high, total int32
@@ -74,7 +75,7 @@ func (f Facts) exceedsAcceptedTradeOff() bool {
 	return added.BySeverity.Critical > critical || added.BySeverity.Critical+added.BySeverity.High > critical+high || added.Total > total
 }
 
-func (f Facts) lacksDrafts() bool { return NeedsDraft(f.proposal()) && f.Record.DraftsUnsupported }
+func (f Facts) lacksDrafts() bool { return NeedsDraft(f.Update) && f.Record.DraftsUnsupported }
 
 func (f Facts) explainDrafts() string {
 	return fmt.Sprintf("%s is a trade-off, and the repository does not support draft pull requests. "+

@@ -94,7 +94,7 @@ func HasNewVerdicts(f Facts) bool {
 // candidate is judged, for which a comment can be waiting.
 func NoteVerdict(f Facts, other Other) Other {
 	if c := imageupdate.VerdictOn(f.Update, &other); c != nil || other.Version == "" {
-		other.Harmful = c != nil && imageupdate.IsHarmful(c)
+		other.Harmful = imageupdate.ObjectionTo(f.Update, c) >= imageupdate.ObjectionRejected
 	}
 	switch c := imageupdate.FindVersion(f.Update, other.Version); {
 	case c == nil || c.Verdict == "":
@@ -145,7 +145,7 @@ func (f Facts) canBeFix(c *candorv1alpha1.Candidate) bool {
 	changesImage := slices.ContainsFunc(imageupdate.Changes(f.Update.Spec.Image, *c), func(change candorv1alpha1.ImageChange) bool {
 		return change.From == f.Update.Spec.Image
 	})
-	isComparable := !imageupdate.IsOtherMajor(f.Update, c.Version()) && !imageupdate.NeedsNewCRDs(f.Update, c.Tag)
+	isComparable := !imageupdate.IsOtherMajor(f.Update, c.Version()) && imageupdate.ObjectionTo(f.Update, c) < imageupdate.ObjectionNeedsCRDs
 	return c.Verdict.IsGain() && changesImage && isComparable && !record.Declines(c) && !f.isOutdone(c)
 }
 
@@ -156,13 +156,17 @@ func (f Facts) isOutdone(c *candorv1alpha1.Candidate) bool {
 	if proposal == nil || f.Record.Declines(proposal) || proposal.Version() == c.Version() {
 		return false
 	}
-	return imageupdate.IsWaiting(c) || imageupdate.Supersedes(proposal, c)
+	return f.isTooNew(c) || imageupdate.Supersedes(proposal, c)
+}
+
+func (f Facts) isTooNew(c *candorv1alpha1.Candidate) bool {
+	return imageupdate.ObjectionTo(f.Update, c) == imageupdate.ObjectionTooNew
 }
 
 // findSupersedingFix is like FindFix, but only for a pull request that is worth giving up Candor's open one.
 func (f Facts) findSupersedingFix() (*Other, *candorv1alpha1.Candidate) {
 	fix, c := FindFix(f)
-	if own := f.own(); fix == nil || imageupdate.IsWaiting(c) || own == nil || !own.Verdict.IsGain() || !imageupdate.Supersedes(c, own) {
+	if own := f.own(); fix == nil || f.isTooNew(c) || own == nil || !own.Verdict.IsGain() || !imageupdate.Supersedes(c, own) {
 		return nil, nil
 	}
 	return fix, c

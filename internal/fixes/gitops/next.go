@@ -191,14 +191,15 @@ const causeObsoleteEdit = "the change no longer applies to the base branch, or c
 
 // nextForOpen compares the open pull request with the scans.
 func (f Facts) nextForOpen() Decision {
+	isBeingRescanned := f.isUnjudged() && f.proposal() != nil // the next verdict may exempt the image from the minimum age again
 	switch {
-	case f.needsNewCRDs():
+	case f.objection() == imageupdate.ObjectionNeedsCRDs:
 		return f.write(Close, causeOldCRDs)
 	case f.isIgnored():
 		return f.write(Close, "the policy's fixes.rules.ignore excludes the update")
 	case len(f.Update.Spec.Containers) == 0:
 		return f.write(Close, "the image has no open Findings")
-	case f.isTooNew(): // it could be merged automatically
+	case f.objection() == imageupdate.ObjectionTooNew && !isBeingRescanned: // its tag was pushed again, or the policy has changed
 		return f.write(Close, "the image is younger than the policy's fixes.rules.minimumAgeHours allows")
 	case f.isUnguardedTradeOff():
 		return f.write(Close, "the update adds serious vulnerabilities, so its pull request must be a draft")

@@ -200,7 +200,7 @@ func (d Description) writeFooter(b *strings.Builder) {
 	if p := d.Update.Status.Offer(); declineOf(d.Update, p.Version(), p.Digest) != p.Version() {
 		subject = "digest"
 	}
-	if NeedsDraft(d.Update.Status.Offer()) {
+	if NeedsDraft(d.Update) {
 		b.WriteString("Candor opened this pull request as a draft. To accept the trade-off, mark it as ready.\n\n" + tradeOffMarker + "\n\n")
 		if added := d.Update.Status.Offer().Added; added != nil {
 			b.WriteString(additionsMarker(added, d.OmitVulnerabilities) + "\n\n")

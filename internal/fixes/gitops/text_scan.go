@@ -35,8 +35,8 @@ func (d Description) nameOffer() string {
 // writeSummary starts a text with the gain, or with the cost of a trade-off.
 func (d Description) writeSummary(b *strings.Builder) {
 	p, subject := d.Update.Status.Offer(), d.nameOffer()
-	writeMinimumAge(b, p)
-	if NeedsDraft(p) {
+	d.writeMinimumAge(b, p)
+	if imageupdate.IsTradeOff(p) {
 		fmt.Fprintf(b, "**%s is a trade-off: it adds %s.** It removes %s.\n", subject, d.count(p.Added), d.count(p.Removed))
 		d.writeSet(b, "Added", p.Added)
 		b.WriteString("\n### Change\n\n")
@@ -54,7 +54,7 @@ func (d Description) writeSummary(b *strings.Builder) {
 }
 
 // writeMinimumAge warns of an image that is younger than the policy's minimum age. It names no exploit, because the repository can be public.
-func writeMinimumAge(b *strings.Builder, c *candorv1alpha1.Candidate) {
+func (d Description) writeMinimumAge(b *strings.Builder, c *candorv1alpha1.Candidate) {
 	end := c.MinimumAgeTime.UTC().Format(minuteLayout)
 	subject := "The image is new."
 	if !c.FirstSeenTime.IsZero() { // an old image is new to Candor if another tool proposes it outside the scope
@@ -63,7 +63,7 @@ func writeMinimumAge(b *strings.Builder, c *candorv1alpha1.Candidate) {
 	switch {
 	case imageupdate.IsProposedEarly(c):
 		fmt.Fprintf(b, "**%s** It reaches the policy's minimum age on %s, but the update is too urgent to wait.\n\n", subject, end)
-	case c.Verdict.IsGain() && imageupdate.IsWaiting(c):
+	case imageupdate.ObjectionTo(d.Update, c) == imageupdate.ObjectionTooNew:
 		fmt.Fprintf(b, "**%s Do not merge before %s**, when it reaches the policy's minimum age.\n\n", subject, end)
 	}
 }
@@ -96,7 +96,7 @@ func (d Description) writeVulnerabilities(b *strings.Builder) {
 	p := d.Update.Status.Offer()
 	d.writeSet(b, "Removed", p.Removed)
 	d.writeSet(b, "Remaining", p.Remaining)
-	if !NeedsDraft(p) {
+	if !imageupdate.IsTradeOff(p) {
 		d.writeSet(b, "Added", p.Added)
 	}
 	d.writeSet(b, "Added but suppressed", p.AddedSuppressed)

@@ -27,7 +27,7 @@ func TestATextStatesTheAgeOfTheImage(t *testing.T) {
 		g, c := NewWithT(t), &candorv1alpha1.Candidate{}
 		g.Expect(yaml.UnmarshalStrict([]byte("{verdict: Better, scanTime: '2026-12-01T12:00:00Z', "+fields+"}"), c)).To(Succeed())
 		var b strings.Builder
-		writeMinimumAge(&b, c)
+		Description{Update: newFacts("").Update}.writeMinimumAge(&b, c)
 		g.Expect(b.String()+describeAge(c)).To(And(ContainSubstring(want), Not(ContainSubstring("exploit"))), fields)
 	}
 }

@@ -169,7 +169,7 @@ func (f Facts) describeStanding(other *Other, c *candorv1alpha1.Candidate) (text
 		return "**Do not merge this pull request as it is**, because Candor has rejected its version of another image.", "veto"
 	case f.Record.Declines(c):
 		return "**A user has closed or reverted an earlier pull request for this version**, so Candor does not recommend it.", "declined"
-	case imageupdate.NeedsNewCRDs(f.Update, c.Tag):
+	case imageupdate.ObjectionTo(f.Update, c) == imageupdate.ObjectionNeedsCRDs:
 		return "**This version must be deployed together with its CRDs.** Check that the pull request updates them.", "CRDs"
 	case isOtherMajor && own != "":
 		return "It changes the major version. " + own + " stays within the running major version.", ""
@@ -177,7 +177,7 @@ func (f Facts) describeStanding(other *Other, c *candorv1alpha1.Candidate) (text
 		return "It changes the major version, so read the release notes.", ""
 	case isOwnSound && superseding != other:
 		return "**Merge " + own + " instead**, which changes the same value. To choose this pull request, close that one.", key
-	case f.isOutdone(c) && imageupdate.IsWaiting(c):
+	case f.isOutdone(c) && f.isTooNew(c):
 		return "**" + own + " is old enough**, so Candor recommends that update instead.", key
 	case f.isOutdone(c):
 		return "**" + own + " " + describeAdvantage(proposal, c) + "**, so Candor recommends that update instead.", key

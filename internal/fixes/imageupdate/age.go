@@ -23,8 +23,8 @@ func WaitsUntil(c *candorv1alpha1.Candidate) time.Time {
 	return c.MinimumAgeTime.UTC()
 }
 
-// IsWaiting reports whether c must not be proposed or merged yet. c can be nil.
-func IsWaiting(c *candorv1alpha1.Candidate) bool { return !WaitsUntil(c).IsZero() }
+// isWaiting reports whether c must not be proposed or merged yet. c can be nil.
+func isWaiting(c *candorv1alpha1.Candidate) bool { return !WaitsUntil(c).IsZero() }
 
 // IsProposedEarly reports whether c is younger than the minimum age, but does not wait because it removes an exploited vulnerability. c can
 // be nil.
@@ -44,7 +44,7 @@ func isYounger(c, other candorv1alpha1.Candidate) bool {
 func Awaited(status *candorv1alpha1.ImageUpdateStatus) *candorv1alpha1.Candidate {
 	var waiting []*candorv1alpha1.Candidate
 	for i := range status.Candidates {
-		if c := &status.Candidates[i]; c.Verdict.IsGain() && IsWaiting(c) {
+		if c := &status.Candidates[i]; c.Verdict.IsGain() && isWaiting(c) {
 			waiting = append(waiting, c)
 		}
 	}
@@ -93,7 +93,7 @@ func (s *Settings) ApplyMinimumAge(status *candorv1alpha1.ImageUpdateStatus, now
 	for i := range status.Candidates {
 		c := &status.Candidates[i]
 		c.MinimumAgeTime = s.minimumAgeTime(c, now)
-		if check != nil && c.Verdict.IsGain() && IsWaiting(c) && c.MinimumAgeTime.Before(&check.NextTime) {
+		if check != nil && c.Verdict.IsGain() && isWaiting(c) && c.MinimumAgeTime.Before(&check.NextTime) {
 			check.NextTime = c.MinimumAgeTime
 		}
 		if offer != nil && offer.Version() == c.Version() { // if the tag was pushed again, a merge deploys the new image
@@ -109,7 +109,7 @@ func (s *Settings) ApplyMinimumAge(status *candorv1alpha1.ImageUpdateStatus, now
 func mustWait(status *candorv1alpha1.ImageUpdateStatus, c *candorv1alpha1.Candidate) bool {
 	pr := ptr.Deref(status.PullRequest, candorv1alpha1.PullRequestStatus{})
 	isMerged := pr.State == candorv1alpha1.PullRequestMerged && pr.Tag == c.Version() && pr.Digest == c.Digest
-	return IsWaiting(c) && !isMerged
+	return isWaiting(c) && !isMerged
 }
 
 // minimumAgeTime trusts the build date only if Candor knows nothing else, because the publisher can choose it.

@@ -115,8 +115,8 @@ func Supersedes(c, other *candorv1alpha1.Candidate) bool {
 	switch {
 	case removedBy(c).Exploited != removedBy(other).Exploited:
 		return removesMoreUrgent(c, other)
-	case isTradeOff(c) != isTradeOff(other):
-		return isTradeOff(other)
+	case IsTradeOff(c) != IsTradeOff(other):
+		return IsTradeOff(other)
 	case isYoung(c) && !isYoung(other):
 		return false
 	default:
@@ -137,11 +137,14 @@ func removedBy(c *candorv1alpha1.Candidate) candorv1alpha1.VulnerabilitySet {
 	return ptr.Deref(c.Removed, candorv1alpha1.VulnerabilitySet{})
 }
 
-func isTradeOff(c *candorv1alpha1.Candidate) bool { return c.Verdict == candorv1alpha1.VerdictTradeOff }
+// IsTradeOff reports whether c has the verdict TradeOff. c can be nil.
+func IsTradeOff(c *candorv1alpha1.Candidate) bool {
+	return c != nil && c.Verdict == candorv1alpha1.VerdictTradeOff
+}
 
 // lacksDraft reports whether c needs a draft that the Git server cannot open. pr can be nil.
 func lacksDraft(pr *candorv1alpha1.PullRequestStatus, c *candorv1alpha1.Candidate) bool {
-	return isTradeOff(c) && pr != nil && pr.DraftsUnsupported
+	return IsTradeOff(c) && pr != nil && pr.DraftsUnsupported
 }
 
 // PinnedTag returns the tag or chart version whose pull request is open or merged, or an empty string.
@@ -161,7 +164,7 @@ func benefit(status *candorv1alpha1.ImageUpdateStatus, c *candorv1alpha1.Candida
 		penalty(status.PullRequest.Declines(c)),
 		penalty(lacksDraft(status.PullRequest, c)),
 		c.Removed.Exploited,
-		penalty(isTradeOff(c)),
+		penalty(IsTradeOff(c)),
 		penalty(isYoung(c)),
 		netCritical(c),
 		removed.High - added.High,

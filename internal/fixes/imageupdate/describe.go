@@ -31,7 +31,7 @@ func DescribeCandidate(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidat
 	return describeChange(u, c)
 }
 
-// DescribeWait returns a sentence about a candidate for which IsWaiting is true.
+// DescribeWait returns a sentence about a candidate that has ObjectionTooNew.
 func DescribeWait(c *candorv1alpha1.Candidate) string {
 	return fmt.Sprintf("%s has not reached the minimum age that the policy sets in spec.fixes.rules.minimumAgeHours.", nameCandidate(c))
 }

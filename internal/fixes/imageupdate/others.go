@@ -227,14 +227,6 @@ func IsRefused(c *candorv1alpha1.Candidate) bool {
 	return c.Verdict == candorv1alpha1.VerdictRejected || c.Reason == candorv1alpha1.UnknownEndOfLife
 }
 
-// IsHarmful reports whether c is refused for more than removing nothing.
-func IsHarmful(c *candorv1alpha1.Candidate) bool {
-	removesNothing := c.Removed != nil && c.Removed.Total == 0
-	addsNothing := c.Added == nil || c.Added.Total == 0
-	changesNothing := removesNothing && addsNothing
-	return IsRefused(c) && !changesNothing
-}
-
 // PinsOtherImage reports whether another pull request pins a digest that is not the candidate's. For a chart, it is the chart's digest.
 func PinsOtherImage(other *candorv1alpha1.OtherPullRequest, c *candorv1alpha1.Candidate) bool {
 	return c.Chart == nil && other.Digest != "" && other.Digest != c.Digest

@@ -45,7 +45,7 @@ func findTooNew(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
 	}
 	pr := u.Status.PullRequest
 	i := slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool {
-		return c.Version() == pr.Tag && c.Verdict.IsGain() && imageupdate.IsWaiting(&c)
+		return c.Version() == pr.Tag && c.Verdict.IsGain() && imageupdate.ObjectionTo(u, &c) == imageupdate.ObjectionTooNew
 	})
 	if i < 0 || pr.Caveat.IsDefect() {
 		return nil

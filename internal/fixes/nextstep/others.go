@@ -39,7 +39,8 @@ func listOthers(u *candorv1alpha1.ImageUpdate) []OtherPullRequest {
 		if c == nil || isStep {
 			continue
 		}
-		item := OtherPullRequest{URL: other.URL, Version: other.Version, Verdict: c.Verdict, IsWarning: imageupdate.IsHarmful(c), Message: c.Message}
+		item := OtherPullRequest{URL: other.URL, Version: other.Version, Verdict: c.Verdict, Message: c.Message}
+		item.IsWarning = imageupdate.ObjectionTo(u, c) >= imageupdate.ObjectionRejected
 		if item.IsWarning {
 			warnings = append(warnings, item)
 		} else {

@@ -146,7 +146,7 @@ func (c *check) chooseBranch(ctx context.Context, next string) (string, error) {
 	if err != nil || c.pull == nil {
 		return head, err
 	}
-	if gitops.CanReopen(c.pull, c.update.Status.Offer()) {
+	if gitops.CanReopen(c.pull, c.update) {
 		if head == "" {
 			return "", nil
 		}

@@ -97,7 +97,7 @@ func (c *check) openPullRequest(ctx context.Context, head string) error {
 	}
 	if c.pull == nil {
 		pull, err = c.git.Repository.CreatePullRequest(ctx, forge.NewPullRequest{
-			Base: c.git.Base, Branch: c.record.Branch, Title: title, Body: body, IsDraft: gitops.NeedsDraft(c.update.Status.Offer()),
+			Base: c.git.Base, Branch: c.record.Branch, Title: title, Body: body, IsDraft: gitops.NeedsDraft(c.update),
 		})
 	}
 	if forge.IsRefusal(err) { // after other errors, the record stays Reserved, because the request may have succeeded

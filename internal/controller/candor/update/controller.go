@@ -171,8 +171,7 @@ func conclude(u *candorv1alpha1.ImageUpdate, result lifecycle.SyncResult) lifecy
 }
 
 func isPullRequestTooNew(u *candorv1alpha1.ImageUpdate) bool {
-	c := imageupdate.FindVersion(u, u.Status.PullRequest.Tag)
-	return c != nil && c.Verdict.IsGain() && imageupdate.IsWaiting(c)
+	return imageupdate.ObjectionTo(u, imageupdate.FindVersion(u, u.Status.PullRequest.Tag)) == imageupdate.ObjectionTooNew
 }
 
 // retire withdraws the proposal, and deletes u once it has been obsolete for a while and its pull request is closed.
