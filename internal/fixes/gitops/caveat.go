@@ -31,27 +31,14 @@ func ScanHash(c *candorv1alpha1.Candidate) string {
 	return Hash(values...)
 }
 
-// FindCandidate returns u's proposal or candidate for a version, or nil.
-func FindCandidate(u *candorv1alpha1.ImageUpdate, version string) *candorv1alpha1.Candidate {
-	if p := Proposal(u); p != nil && p.Version() == version {
-		return p
-	}
-	for i := range u.Status.Candidates {
-		if c := &u.Status.Candidates[i]; c.Version() == version {
-			return c
-		}
-	}
-	return nil
-}
-
-// listCandidates returns the result of FindCandidate for each version, the proposal first.
+// listCandidates returns the result of FindVersion for each version, the proposal first.
 func listCandidates(u *candorv1alpha1.ImageUpdate) []*candorv1alpha1.Candidate {
 	var list []*candorv1alpha1.Candidate
 	if p := Proposal(u); p != nil {
 		list = append(list, p)
 	}
 	for i := range u.Status.Candidates {
-		if c := &u.Status.Candidates[i]; FindCandidate(u, c.Version()) == c {
+		if c := &u.Status.Candidates[i]; imageupdate.FindVersion(u, c.Version()) == c {
 			list = append(list, c)
 		}
 	}
@@ -60,7 +47,7 @@ func listCandidates(u *candorv1alpha1.ImageUpdate) []*candorv1alpha1.Candidate {
 
 // HasOutdatedText reports whether the latest scan of an open pull request's version differs from its description.
 func HasOutdatedText(u *candorv1alpha1.ImageUpdate, r Record) bool {
-	own := FindCandidate(u, r.Tag)
+	own := imageupdate.FindVersion(u, r.Tag)
 	switch {
 	case !r.IsOpen() || own == nil || !own.Verdict.IsGain():
 		return false
@@ -72,7 +59,7 @@ func HasOutdatedText(u *candorv1alpha1.ImageUpdate, r Record) bool {
 }
 
 // own returns the candidate of the recorded pull request, or nil.
-func (f Facts) own() *candorv1alpha1.Candidate { return FindCandidate(f.Update, f.Record.Tag) }
+func (f Facts) own() *candorv1alpha1.Candidate { return imageupdate.FindVersion(f.Update, f.Record.Tag) }
 
 // objection returns the objection to the recorded pull request's version.
 func (f Facts) objection() imageupdate.Objection { return imageupdate.ObjectionTo(f.Update, f.own()) }

@@ -35,7 +35,7 @@ func ResolveDecline(u *candorv1alpha1.ImageUpdate, declined string) (version, di
 	if strings.Contains(declined, ":") {
 		return u.Spec.Image.Tag, declined
 	}
-	return declined, ptr.Deref(FindCandidate(u, declined), candorv1alpha1.Candidate{}).Digest
+	return declined, ptr.Deref(imageupdate.FindVersion(u, declined), candorv1alpha1.Candidate{}).Digest
 }
 
 // Reverted records that the base branch has lost the change of a merged pull request.

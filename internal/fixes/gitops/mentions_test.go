@@ -12,6 +12,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
 func TestAPullRequestMentionsTheNewerVersionsNextToTheImagesName(t *testing.T) {
@@ -71,7 +72,7 @@ func TestOnlyAUsersLastingClosingIsARefusal(t *testing.T) {
 func TestAWarningLeadsWithTheAdditionsUnlessTheRepositoryOmitsThem(t *testing.T) {
 	g, f := NewWithT(t), newFacts("")
 	proposes("1.2.0", candorv1alpha1.VerdictRejected, 0)(&f)
-	c := FindCandidate(f.Update, "1.2.0")
+	c := imageupdate.FindVersion(f.Update, "1.2.0")
 	c.Message = "1.2.0 adds CVE-2026-1234."
 	c.Added = &candorv1alpha1.VulnerabilitySet{Total: 1, Exploited: 1, Top: []candorv1alpha1.Vulnerability{{ID: "CVE-2026-1234", Severity: "HIGH"}}}
 	g.Expect(CommentFor(f, &f.Record.Others[0], Description{Update: f.Update}).Text).

@@ -77,7 +77,7 @@ func hadConflict(f *Facts) { f.Record.Caveat = candorv1alpha1.CaveatConflicting 
 func proposes(version string, verdict candorv1alpha1.Verdict, exploited int32) change {
 	return func(f *Facts) {
 		f.Record.Others = append(f.Record.Others, Other{Number: 7, Version: version, PlaceHash: f.Record.PlaceHash, FirstSeenTime: metav1.NewTime(f.Now)})
-		if FindCandidate(f.Update, version) == nil {
+		if imageupdate.FindVersion(f.Update, version) == nil {
 			c := candorv1alpha1.Candidate{Tag: version, Digest: "x", Verdict: verdict, Removed: &candorv1alpha1.VulnerabilitySet{Exploited: exploited}}
 			f.Update.Status.Candidates = append(f.Update.Status.Candidates, c)
 			if f.Update.Status.Proposal != nil {
@@ -101,7 +101,7 @@ func failedCheck(f *Facts) { f.Record.Checks = &candorv1alpha1.PullRequestChecks
 func addsOne(f *Facts) { f.own().Added = &candorv1alpha1.VulnerabilitySet{Total: 1} }
 
 func tooNew(f *Facts) {
-	FindCandidate(f.Update, "1.2.0").MinimumAgeTime = metav1.NewTime(f.Now.Add(time.Hour))
+	imageupdate.FindVersion(f.Update, "1.2.0").MinimumAgeTime = metav1.NewTime(f.Now.Add(time.Hour))
 }
 
 func addsMore(f *Facts) {

@@ -190,19 +190,13 @@ func skipsMinorVersion(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidat
 
 // FindVersion returns the candidate for a version, or nil. The offer comes first, because it keeps its verdict during a scan.
 func FindVersion(u *candorv1alpha1.ImageUpdate, version string) *candorv1alpha1.Candidate {
-	var found *candorv1alpha1.Candidate
-	if i := slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Version() == version }); i >= 0 {
-		found = &u.Status.Candidates[i]
-	}
-	offer := u.Status.Offer()
-	switch {
-	case offer == nil || offer.Version() != version || offer.RunningIn != "":
-		return found
-	case found == nil || found.Verdict == "" && IsSame(found, offer):
+	if offer := u.Status.Offer(); offer != nil && offer.Version() == version && offer.RunningIn == "" {
 		return offer
-	default:
-		return found
 	}
+	if i := slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Version() == version }); i >= 0 {
+		return &u.Status.Candidates[i]
+	}
+	return nil
 }
 
 // VerdictOn returns the candidate whose verdict applies to another pull request, or nil if Candor has not judged the images that it sets.

@@ -4,7 +4,6 @@
 package nextstep
 
 import (
-	"slices"
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -44,13 +43,11 @@ func findTooNew(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
 		return imageupdate.Awaited(&u.Status)
 	}
 	pr := u.Status.PullRequest
-	i := slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool {
-		return c.Version() == pr.Tag && c.Verdict.IsGain() && imageupdate.ObjectionTo(u, &c) == imageupdate.ObjectionTooNew
-	})
-	if i < 0 || pr.Caveat.IsDefect() {
+	c := imageupdate.FindVersion(u, pr.Tag)
+	if imageupdate.ObjectionTo(u, c) != imageupdate.ObjectionTooNew || !c.Verdict.IsGain() || pr.Caveat.IsDefect() {
 		return nil
 	}
-	return &u.Status.Candidates[i]
+	return c
 }
 
 // DescribeAge returns a sentence if the Candidate is younger than the minimum age but does not wait, and otherwise an empty string. The

@@ -9,6 +9,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
@@ -63,7 +64,7 @@ func (c *check) findSharedCandidate(pr *gitops.Record) *candorv1alpha1.Candidate
 	if gitops.IsBranchFor(pr.Branch, gitops.ChangeName(c.git.Base, c.edit.Places[0], c.edit.Image)) {
 		return c.update.Status.Offer()
 	}
-	other := gitops.FindCandidate(c.update, pr.Tag)
+	other := imageupdate.FindVersion(c.update, pr.Tag)
 	if other == nil || c.record.Declines(other) {
 		return nil
 	}
