@@ -89,19 +89,17 @@ func (c chatPlanner) addUndeployed(m *Message) {
 	for i := range c.Updates {
 		u := &c.Updates[i]
 		step := nextstep.Of(u)
-		needsPerson := step.AwaitsRollout && step.State == nextstep.NeedsPerson
-		if needsPerson && u.Status.State != candorv1alpha1.UpdateObsolete && c.selectsRollout(u) {
+		if step.RolloutKey() != "" && u.Status.State != candorv1alpha1.UpdateObsolete && c.selectsRollout(u) {
 			undeployed = append(undeployed, step)
 		}
 	}
-	// The images of one pull request have the same message.
 	slices.SortFunc(undeployed, func(a, b nextstep.Step) int {
-		return cmp.Or(cmp.Compare(a.Message, b.Message), cmp.Compare(a.Summary, b.Summary))
+		return cmp.Or(cmp.Compare(a.RolloutKey(), b.RolloutKey()), cmp.Compare(a.Summary, b.Summary))
 	})
-	undeployed = slices.CompactFunc(undeployed, func(a, b nextstep.Step) bool { return a.Message == b.Message })
+	undeployed = slices.CompactFunc(undeployed, func(a, b nextstep.Step) bool { return a.RolloutKey() == b.RolloutKey() })
 	m.Overview.Undeployed = len(undeployed)
 	for _, step := range undeployed[:min(len(undeployed), maxSteps)] {
-		isListed := func(s sinkformat.Todo) bool { return s.Update != nil && s.Update.Message == step.Message }
+		isListed := func(s sinkformat.Todo) bool { return s.Update != nil && s.Update.RolloutKey() == step.RolloutKey() }
 		if !slices.ContainsFunc(m.Steps, isListed) {
 			m.Steps = append(m.Steps, sinkformat.Todo{Update: &step})
 		}

@@ -54,6 +54,9 @@ func IndexUpdates(updates []candorv1alpha1.ImageUpdate) Updates {
 			update.Message = imageupdate.DescribeWithAdvice(linked)
 		} else if ready != nil {
 			update.Message = ready.Message
+			if step.IsAdvice() {
+				update.Message += " " + step.Message
+			}
 		}
 		if pr := u.Status.PullRequest; step.Candidate != nil && pr != nil && len(pr.DeclinedTags) > 0 {
 			update.Declined = "Candor does not propose " + strings.Join(pr.DeclinedTags, ", ") + " again, because a user closed or reverted the pull request."
@@ -61,11 +64,9 @@ func IndexUpdates(updates []candorv1alpha1.ImageUpdate) Updates {
 		}
 		condition := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)
 		concernsGit := u.Status.Offer() != nil || update.PullRequest != ""
-		if condition != nil && concernsGit && step.State != nextstep.Ready {
+		needsCRDs := imageupdate.ObjectionTo(u, u.Status.Offer()) == imageupdate.ObjectionNeedsCRDs // Message has that advice
+		if condition != nil && concernsGit && step.State != nextstep.Ready && !needsCRDs {
 			update.PullRequestMessage = condition.Message
-		}
-		if advice := u.Status.Advice; advice != nil && advice.Message == update.PullRequestMessage {
-			update.PullRequestMessage = "" // Message has the advice
 		}
 		for _, container := range u.Spec.Containers {
 			index[types.NamespacedName{Namespace: u.Namespace, Name: container.Finding}] = update

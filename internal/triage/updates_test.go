@@ -24,9 +24,9 @@ func TestUpdateExplainsAMissingPullRequestOnlyForAProposal(t *testing.T) {
 	g.Expect(message()).To(BeEmpty())
 	u.Status.Proposal = &candorv1alpha1.Candidate{Tag: "1.0.1", Removed: &candorv1alpha1.VulnerabilitySet{}, Added: &candorv1alpha1.VulnerabilitySet{}}
 	g.Expect(message()).To(Equal("Add the host."))
-	u.Status.Advice = &candorv1alpha1.Advice{Message: "Add the host."}
+	u.Status.Coupling = &candorv1alpha1.Coupling{CRDs: "widgets.example.com"} // the advice then has the same text
 	g.Expect(message()).To(BeEmpty())
-	u.Status.Advice = nil
+	u.Status.Coupling = nil
 	u.Status.PullRequest = &candorv1alpha1.PullRequestStatus{State: candorv1alpha1.PullRequestOpen, URL: "https://git.test/1"}
 	g.Expect(message()).To(BeEmpty())
 }

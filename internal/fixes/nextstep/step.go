@@ -82,6 +82,8 @@ type Step struct {
 
 	// advice is set if the step is to follow the ImageUpdate's advice.
 	advice candorv1alpha1.AdviceAction
+	// merged is the URL of the pull request that awaits its rollout. It can be empty.
+	merged string
 	// messageHasTime is true if the Message states WaitUntil.
 	messageHasTime bool
 }
@@ -139,7 +141,7 @@ func stepOf(u *candorv1alpha1.ImageUpdate) Step {
 	}
 	step.Candidate, step.IsTradeOff = offer, u.Status.TradeOff != nil
 	step.Summary = imageupdate.Describe(u)
-	if advice := u.Status.Advice; advice != nil && advice.Message != step.Message {
+	if advice := u.Status.Advice; advice != nil && !step.IsAdvice() {
 		step.Summary = join(step.Summary, advice.Message)
 	}
 	return step
@@ -261,6 +263,7 @@ func stepOfOffer(u *candorv1alpha1.ImageUpdate) Step {
 	opensNoPullRequests := condition.Reason == ""
 	isInGit := condition.Reason == candorv1alpha1.ReasonRolloutPending
 	needsRestart := advice != nil && advice.Action == candorv1alpha1.AdviceRestart
+	needsCRDs := advice != nil && imageupdate.ObjectionTo(u, offer) == imageupdate.ObjectionNeedsCRDs
 	switch {
 	case condition.Reason == candorv1alpha1.ReasonPullRequestDeclined:
 		return stepOfCondition(Declined, condition)
@@ -268,7 +271,7 @@ func stepOfOffer(u *candorv1alpha1.ImageUpdate) Step {
 		return Step{State: Declined, Reason: candorv1alpha1.ReasonPullRequestDeclined, Message: "A user closed or reverted the pull request."}
 	case pr.Wait != nil:
 		return stepOfWait(u, condition)
-	case needsRestart, imageupdate.IsManagedByOLM(u), opensNoPullRequests && advice != nil:
+	case needsRestart, needsCRDs, imageupdate.IsManagedByOLM(u), opensNoPullRequests && advice != nil:
 		return stepOfAdvice(advice)
 	case offer.RunningIn != "": // the images were scanned separately, so no pull request follows
 		return stepOfCondition(NeedsPerson, conditionOf(u, candorv1alpha1.ConditionReady))
@@ -344,7 +347,7 @@ func stepOfSearch(u *candorv1alpha1.ImageUpdate) Step {
 			return stepOfCondition(NeedsPerson, ready)
 		}
 		step := stepOfAdvice(u.Status.Advice)
-		step.Cause = imageupdate.WithoutAdvice(ready.Message, u.Status.Advice)
+		step.Cause = ready.Message
 		return step
 	default:
 		step := stepOfCondition(Blocked, ready)

@@ -37,7 +37,8 @@ func stepOfRollout(u *candorv1alpha1.ImageUpdate) Step {
 	hasDeployer := u.Status.Origin != nil && u.Status.Origin.Kind != ""
 	switch {
 	case isMerged(u):
-		step.Message = "Pull request " + u.Status.PullRequest.URL + " was merged."
+		step.merged = u.Status.PullRequest.URL
+		step.Message = "Pull request " + step.merged + " was merged."
 	case condition.Reason != candorv1alpha1.ReasonRolloutPending:
 	case hasDeployer:
 		step.Message = "Git already sets the proposed version."
@@ -52,6 +53,14 @@ func stepOfRollout(u *candorv1alpha1.ImageUpdate) Step {
 	step.Reason = string(step.Obstacle.Cause)
 	step.Message = join(step.Message, rollout.AfterMerge(step.Obstacle).String())
 	return step
+}
+
+// RolloutKey is the same for the steps whose change one merge and one action deploy. It is empty unless the step awaits a person's rollout.
+func (s Step) RolloutKey() string {
+	if !s.AwaitsRollout || s.Obstacle == nil {
+		return ""
+	}
+	return join(s.merged, s.Obstacle.Kind, s.Obstacle.Namespace, s.Obstacle.Name, string(s.Obstacle.Cause))
 }
 
 // withWarning adds the origin's obstacle to a step that asks for a merge. The merge itself does no harm, so the State stays.

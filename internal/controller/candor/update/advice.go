@@ -27,7 +27,7 @@ type ownerKey struct {
 	retry    string
 }
 
-// advise sets status.advice, and adds it to the result of a finished search. The message of a failure has its own remedy.
+// advise sets status.advice.
 func (r *Reconciler) advise(ctx context.Context, p *progress) error {
 	u := p.u
 	advice, err := r.chooseAdvice(ctx, p)
@@ -41,10 +41,6 @@ func (r *Reconciler) advise(ctx context.Context, p *progress) error {
 	hasOwner := imageupdate.IsManagedByOLM(u) || advice != nil && advice.Action == candorv1alpha1.AdviceChangeResource
 	if p.result.Reason == candorv1alpha1.ReasonTagNotVersioned && !hasOwner {
 		p.result.Message += " Deploy the image with a version tag such as 1.2.3, optionally followed by a digest."
-	}
-	hasEnded := hasNoBetterImage(p) || p.result.Reason == candorv1alpha1.ReasonProposed || p.result.Reason == candorv1alpha1.ReasonTradeOff
-	if advice != nil && hasEnded {
-		p.result.Message = imageupdate.WithAdvice(p.result.Message, advice)
 	}
 	return nil
 }
