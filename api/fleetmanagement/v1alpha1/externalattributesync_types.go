@@ -181,7 +181,8 @@ type AttributeMapping struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(k, size(self[k]) > 0 && size(self[k]) <= 1024)",message="a field name must be 1 to 1024 characters long"
 	AttributeFields map[string]string `json:"attributeFields,omitempty"`
 
-	// requiredKeys lists the fields that each record must contain. Candor skips records that lack a required field.
+	// requiredKeys lists the fields that each record must contain. Candor skips a record if one of these fields is absent, null or
+	// blank.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100

@@ -86,6 +86,18 @@ func TestLargeRemovalsNeedApproval(t *testing.T) {
 	e.Expect(e.enqueued).To(HaveLen(500), "the first records of a process also reach the unchanged collector")
 }
 
+func TestBlankValuesAreRemovedOnlyWithApproval(t *testing.T) {
+	e := newExternalSyncTest(t, 20, newSync())
+	e.fetch(20)
+	e.records = hostRecords(20, "")
+	e.advanceClock(11 * time.Minute)
+	o, _ := e.reconcile()
+	e.Expect(conditionState(o, "Ready")).To(Equal("False/Stalled"))
+	e.Expect(o.Status.OwnedKeys).To(HaveLen(20))
+	e.Expect(o.Status.OwnedKeys[0].Attributes).To(HaveKeyWithValue("team", "x"))
+	e.Expect(e.approve(o).Status.OwnedKeys).To(BeEmpty())
+}
+
 func TestARemovalContinuesAfterARestart(t *testing.T) {
 	e := newExternalSyncTest(t, 10, newSync())
 	e.fetch(10)

@@ -132,19 +132,19 @@ func (r *Records) Finish(result source.Result) {
 // mapRecord returns a record's collector ID and attributes. If the record is skipped, no attributes are returned.
 func (r *Records) mapRecord(record source.Record) (id string, attributes map[string]string) {
 	id, isText := r.readID(record)
-	if !isText || strings.TrimSpace(id) == "" || !utf8.ValidString(id) || utf8.RuneCountInString(id) > maxIDLength {
+	if !isText || id == "" || !utf8.ValidString(id) || utf8.RuneCountInString(id) > maxIDLength {
 		r.MissingID++
 		return "", nil
 	}
 	for _, field := range r.mapping.RequiredKeys {
-		if value, _ := record.Lookup(field); value == nil {
+		if readValue(record, field) == nil {
 			r.MissingRequired++
 			return "", nil
 		}
 	}
 	attributes = make(map[string]string, len(r.mapping.AttributeFields))
 	for key, field := range r.mapping.AttributeFields {
-		value, _ := record.Lookup(field)
+		value := readValue(record, field)
 		if value == nil {
 			continue
 		}
@@ -164,13 +164,27 @@ func (r *Records) mapRecord(record source.Record) (id string, attributes map[str
 	return id, attributes
 }
 
+// readValue returns a field's value without surrounding whitespace, or nil if the field is absent, null or blank. Many inventories write
+// an unset field as an empty string, which as a remote attribute would hide the collector's own value.
+func readValue(record source.Record, field string) any {
+	value, _ := record.Lookup(field)
+	text, isString := value.(string)
+	if !isString {
+		return value
+	}
+	if text = strings.TrimSpace(text); text == "" {
+		return nil
+	}
+	return text
+}
+
 // zeroFraction matches the end of a whole number that is written as a decimal.
 var zeroFraction = regexp.MustCompile(`\.0+$`)
 
 // readID returns a record's collector ID. Some exporters write all numbers as floats, so 1002.0 and 1.002e3 mean 1002, unless a Collector
 // has exactly that ID.
 func (r *Records) readID(record source.Record) (string, bool) {
-	value, _ := record.Lookup(r.mapping.CollectorIDField)
+	value := readValue(record, r.mapping.CollectorIDField)
 	number, isNumber := value.(json.Number)
 	if !isNumber || r.exists(string(number)) {
 		return source.Text(value)
@@ -226,7 +240,7 @@ func (r *Records) DescribeSkipped() string {
 	}{
 		{"records without a valid collector ID", r.MissingID},
 		{"records that are missing a field listed in spec.mapping.requiredKeys", r.MissingRequired},
-		{"records without any mapped field", r.MissingAttributes},
+		{"records without a value in any mapped field", r.MissingAttributes},
 		{"records with a duplicate collector ID", r.Duplicates},
 		{"list items that are not objects", r.Skipped},
 		{fmt.Sprintf("values with more than %d characters", maxValueLength), r.LongValues},

@@ -80,7 +80,12 @@ func TestRecordsAreMappedToAttributes(t *testing.T) {
 			Attributes{"a": {"site": "fra-1", "tier": "gold", "os": "linux"}},
 			skipped{missingRequired: 1},
 		},
-		"a value can be empty": {`[{"host": "a", "owner": ""}]`, mapping, last, Attributes{"a": {"team": ""}}, skipped{}},
+		"a blank value is no value": {
+			`[{"host": "a", "owner": "", "cost_center": "7"}, {"host": "b", "owner": " \t\u00a0"}]`, mapping, last,
+			Attributes{"a": {"cost": "7"}},
+			skipped{missingAttributes: 1},
+		},
+		"values and IDs are trimmed": {`[{"host": " a   ", "owner": " x y\r\n"}]`, mapping, last, Attributes{"a": {"team": "x y"}}, skipped{}},
 		"lists and objects are skipped": {
 			`[{"host": "a", "owner": ["x"], "cost_center": "7"}]`, mapping, last, Attributes{"a": {"cost": "7"}}, skipped{invalidValues: 1},
 		},
@@ -88,10 +93,11 @@ func TestRecordsAreMappedToAttributes(t *testing.T) {
 			`[{"owner": "x"}, {"host": "", "owner": "x"}, {"host": " ", "owner": "x"}, {"host": null, "owner": "x"}, {"host": {}, "owner": "x"},
 			  {"host": "` + strings.Repeat("h", 513) + `", "owner": "x"}]`, mapping, last, Attributes{}, skipped{missingID: 6},
 		},
-		"records without a required field, or with null, are skipped": {
-			`[{"host": "a", "owner": "x"}, {"host": "b", "owner": "x", "site": null}, {"host": "c", "owner": "x", "site": ""}]`, mappingWithRequired("site"), last,
-			Attributes{"c": {"team": "x"}},
-			skipped{missingRequired: 2},
+		"records without a value in a required field are skipped": {
+			`[{"host": "a", "owner": "x"}, {"host": "b", "owner": "x", "site": null}, {"host": "c", "owner": "x", "site": ""},
+			  {"host": "d", "owner": "x", "site": false}]`, mappingWithRequired("site"), last,
+			Attributes{"d": {"team": "x"}},
+			skipped{missingRequired: 3},
 		},
 		"records without attributes are skipped": {
 			`[{"host": "a"}, {"host": "b", "owner": null}]`, mapping, last, Attributes{}, skipped{missingAttributes: 2},
