@@ -64,7 +64,8 @@ const (
 // PipelineSource describes where a pipeline comes from.
 type PipelineSource struct {
 	// type is the kind of source: Git, Terraform or Grafana. If the type is Grafana, the Pipeline is a read-only copy, and
-	// Candor never applies it to Fleet Management. The value "Kubernetes" is accepted but ignored.
+	// Candor never applies it to Fleet Management. With Unspecified, Candor clears the source of an adopted pipeline. The value
+	// "Kubernetes" is accepted but ignored.
 	// +optional
 	Type SourceType `json:"type,omitempty"`
 

@@ -122,9 +122,15 @@ func (in Input) decide() Decision {
 		return in.write(d, want, fleetmanagementv1alpha1.EventCreated, "Created pipeline %q.", want.Name)
 	}
 	fields := Diff(want, *d.Live)
+	if in.clearsSource() && d.Live.Source != nil {
+		fields = append(fields, fieldSource)
+	}
+	isNewSpec := in.Pipeline.Status.ObservedGeneration != in.Pipeline.Generation
 	switch {
 	case len(fields) == 0:
 		return d
+	case isNewSpec && in.clearsSource() && slices.Equal(fields, []string{fieldSource}): // the hash does not show this change to the spec
+		return in.write(d, want, fleetmanagementv1alpha1.EventUpdated, "Cleared the pipeline's source.")
 	case in.isApplied(want):
 		return in.handleDrift(d, want, fields)
 	case d.Live.Name != want.Name:
@@ -294,8 +300,7 @@ func (in Input) write(d Decision, want fleetclient.Pipeline, reason, format stri
 		d.Action, want.ID, want.Metadata = Update, d.Live.ID, d.Live.Metadata
 	}
 	if d.Live != nil && d.Live.Source != nil && d.Adopted {
-		spec := in.Pipeline.Spec.Source
-		if want.Source == nil && (spec == nil || spec.Type != fleetmanagementv1alpha1.SourceUnspecified) {
+		if want.Source == nil && !in.clearsSource() {
 			want.Source = d.Live.Source
 		}
 		if d.IsShared = !in.Owns(*d.Live); d.IsShared {
@@ -304,6 +309,12 @@ func (in Input) write(d Decision, want fleetclient.Pipeline, reason, format stri
 	}
 	d.Write = withOwner(want, in.owner(), d.Adopted)
 	return d
+}
+
+// clearsSource reports whether the spec requires a pipeline without a source. A spec that omits the source accepts any.
+func (in Input) clearsSource() bool {
+	source := in.Pipeline.Spec.Source
+	return source != nil && source.Type == fleetmanagementv1alpha1.SourceUnspecified
 }
 
 // Owns reports whether the live pipeline's ownership metadata identifies in.Pipeline as the owner.

@@ -385,3 +385,30 @@ func TestUpdatesKeepTheSourceOfAnAdoptedPipeline(t *testing.T) {
 	g.Expect(Decide(newInput(adopted, withOutdatedSpec("7"), withSource("Unspecified", ""))).Write.Source).To(BeNil())
 	g.Expect(Decide(newInput(fakeLive{withOwner(live, self, false)}, withOutdatedSpec("7"))).Write.Source).To(BeNil(), "Candor set the source")
 }
+
+func TestASourceIsClearedWithoutAnotherChange(t *testing.T) {
+	live := withOwner(livePipeline("7", "metrics", fromSource("Git")), self, true)
+	edited := withOwner(livePipeline("7", "metrics", fromSource("Git"), changeContents), self, true)
+	for name, test := range map[string]struct {
+		live       fleetclient.Pipeline
+		policy     fleetmanagementv1alpha1.DriftPolicy
+		generation int64
+		action     Action
+		reason     string
+	}{
+		"a new spec":                            {live, "Correct", 3, Update, "Updated"},
+		"a new spec, with policy Warn":          {live, "Warn", 3, Update, "Updated"},
+		"an edit that policy Warn keeps":        {edited, "Warn", 3, None, "RemoteModified"},
+		"a source that is back":                 {live, "Correct", 2, Update, "DriftCorrected"},
+		"a source that is back, with Warn":      {live, "Warn", 2, None, "RemoteModified"},
+		"a pipeline that already has no source": {livePipeline("7", "metrics", ownedBy(self)), "Correct", 3, None, ""},
+	} {
+		g := NewWithT(t)
+		in := newInput(fakeLive{test.live}, withAppliedSpec("7"), withSource("Unspecified", ""), withDriftPolicy(test.policy))
+		in.Pipeline.Generation = test.generation
+		d := Decide(in)
+		g.Expect(d.Action).To(Equal(test.action), name)
+		g.Expect(d.Reason).To(Equal(test.reason), name)
+		g.Expect(d.Write.Source).To(BeNil(), name)
+	}
+}

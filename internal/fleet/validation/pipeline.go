@@ -175,9 +175,10 @@ func checkSource(p pipeline, f *feedback) {
 	case source.Type == fleetmanagementv1alpha1.SourceGrafana && p.Annotations[mode] == fleetmanagementv1alpha1.ImportModeAdopt:
 		f.reject(annotationPath(mode), fleetmanagementv1alpha1.ImportModeAdopt,
 			"Candor cannot adopt pipelines whose source is Grafana because it never changes them: remove either the annotation or spec.source")
-	case hasNamespace && (source.Type == fleetmanagementv1alpha1.SourceGit || source.Type == fleetmanagementv1alpha1.SourceTerraform):
-		f.warn(path, fmt.Sprintf("unless this pipeline is also defined in %[1]s, it will be deleted the next time %[1]s syncs the source namespace",
-			source.Type))
+	case hasNamespace && source.Type == fleetmanagementv1alpha1.SourceGit:
+		f.warn(path, "unless this pipeline is also defined in Git, it will be deleted the next time Git syncs the source namespace")
+	case hasNamespace && source.Type == fleetmanagementv1alpha1.SourceTerraform:
+		f.warn(path, "Terraform deletes this pipeline if you remove it from Terraform's configuration: run terraform state rm first")
 	}
 }
 

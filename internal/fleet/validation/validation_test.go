@@ -145,6 +145,9 @@ func TestPipelineValidation(t *testing.T) {
 		"a source namespace without a type": {pipeline: newPipeline(withSource("", "infra")), errs: []string{
 			`spec.source.namespace: Invalid value: "infra"`,
 		}},
+		"a Terraform source": {
+			pipeline: newPipeline(withSource(fleetmanagementv1alpha1.SourceTerraform, "default")), warnings: []string{"spec.source:"},
+		},
 		"a Kubernetes source": {pipeline: newPipeline(withSource(fleetmanagementv1alpha1.SourceKubernetes, "")), warnings: []string{
 			"spec.source.type:",
 		}},

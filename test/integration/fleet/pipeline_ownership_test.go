@@ -213,6 +213,12 @@ var _ = Describe("A pipeline from another tool", func() {
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/Synced"))
 		eventually(env, env.events(ctx)).Should(ContainElement("Warning Adopted"))
 		Expect(env.remotePipeline("one").GetSource().GetType()).To(Equal(pipelinev1.PipelineSource_SOURCE_TYPE_TERRAFORM))
+
+		By("clearing the source")
+		env.patchPipeline(ctx, "one", `{"spec": {"source": {"type": "Unspecified"}}}`)
+		Expect(env.remotePipeline("one").GetSource()).To(BeNil())
+		Expect(env.pipelineStatus(ctx, "one").Source).To(BeNil())
+		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 	})
 })
 
