@@ -51,8 +51,8 @@ const (
 	ReasonReadOnly = "ReadOnly"
 	// ReasonSyncFailed means that a request to Fleet Management failed. Candor retries the request.
 	ReasonSyncFailed = "SyncFailed"
-	// ReasonValidationError means that the spec or an annotation is invalid, or Fleet Management rejected the spec. See the message for
-	// details.
+	// ReasonValidationError means that the spec or an annotation is invalid, that Fleet Management rejected the spec, or that collectors
+	// would reject the contents. See the message for details.
 	ReasonValidationError = "ValidationError"
 	// ReasonDeleteFailed means that Candor could not delete the pipeline or release the attributes in Fleet Management. Candor retries the
 	// request.

@@ -203,7 +203,7 @@ func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1a
 			Reason: fleetmanagementv1alpha1.ReasonValidationError, Message: err.Error(), Status: metav1.ConditionFalse, PollAfter: rejectedRetryDelay,
 			// Keep the response out of the event. The response may contain secrets from spec.contents, and users who cannot read Pipelines
 			// can often read events.
-			EventMessage: "Fleet Management rejected the pipeline. See the Synced condition.",
+			EventMessage: "The pipeline was not applied because it is invalid. See the Synced condition.",
 		}, nil
 	}
 	if err != nil {
@@ -282,7 +282,7 @@ func (s *PipelineSyncer) apply(ctx context.Context, p *fleetmanagementv1alpha1.P
 				return decision, err
 			}
 		}
-		if err := s.validateContents(p); err != nil {
+		if err := s.validateContents(p, decision); err != nil {
 			return decision, err
 		}
 		managesNone := !hadFinalizer && p.Status.ID == "" && (decision.Live == nil || !input.Owns(*decision.Live))
@@ -325,13 +325,16 @@ func isRejected(p *fleetmanagementv1alpha1.Pipeline) bool {
 	return synced != nil && synced.Reason == fleetmanagementv1alpha1.ReasonValidationError && synced.ObservedGeneration == p.Generation
 }
 
-// validateContents returns a fault if p's contents or matchers are invalid. The check is needed because invalid Pipelines can be stored
-// while the admission webhook is unavailable.
-func (s *PipelineSyncer) validateContents(p *fleetmanagementv1alpha1.Pipeline) error {
+// validateContents returns a fault if p's contents or matchers are invalid, or if collectors would reject the write. Invalid Pipelines can
+// be stored while the admission webhook is unavailable.
+func (s *PipelineSyncer) validateContents(p *fleetmanagementv1alpha1.Pipeline, decision pipelines.Decision) error {
 	before := p.DeepCopy()
 	before.Spec.Contents, before.Spec.Matchers = "", nil // validation.Pipeline validates only changed fields
 	if _, errs := validation.Pipeline(before, p, validation.Options{MaxPipelineBytes: s.MaxPipelineBytes}); len(errs) > 0 {
 		return &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonValidationError, Err: errs.ToAggregate()}
+	}
+	if err := pipelines.CheckContents(decision.Write, decision.Live); err != nil {
+		return &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonValidationError, Err: err}
 	}
 	return nil
 }
@@ -439,7 +442,12 @@ func (s *PipelineSyncer) updatePaused(p *fleetmanagementv1alpha1.Pipeline) {
 // dryRun sends the pipeline to Fleet Management for validation, once per generation.
 func (s *PipelineSyncer) dryRun(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (lifecycle.SyncResult, error) {
 	last := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionValidated)
-	if last == nil || last.ObservedGeneration != p.Generation {
+	if warning := pipelines.ContentsWarning(p.Spec.ConfigType, p.Spec.Contents); warning != "" {
+		lifecycle.SetCondition(p, s.Clock.Now(), metav1.Condition{
+			Type: fleetmanagementv1alpha1.ConditionValidated, Status: metav1.ConditionFalse,
+			Reason: fleetmanagementv1alpha1.ReasonValidationError, Message: "spec.contents: " + warning,
+		})
+	} else if last == nil || last.ObservedGeneration != p.Generation {
 		result := metav1.Condition{
 			Type: fleetmanagementv1alpha1.ConditionValidated, Status: metav1.ConditionTrue, Reason: fleetmanagementv1alpha1.ReasonValid,
 			Message: "Fleet Management accepted the pipeline.",
@@ -471,7 +479,7 @@ func (s *PipelineSyncer) skippedResult(p *fleetmanagementv1alpha1.Pipeline, reas
 
 func appliedMessage(p *fleetmanagementv1alpha1.Pipeline) string {
 	message := "The spec was applied to pipeline " + p.Status.ID + "."
-	if warning := validation.ContentsWarning(p); warning != "" {
+	if warning := pipelines.ContentsWarning(p.Spec.ConfigType, p.Spec.Contents); warning != "" {
 		message += " Warning: spec.contents: " + warning + "."
 	}
 	return message

@@ -130,21 +130,9 @@ func checkContents(p pipeline, maxBytes int, f *feedback) {
 	for _, p := range problems {
 		f.reject(path, omitted, p.String())
 	}
-	if warning := ContentsWarning(p); warning != "" {
+	if warning := pipelines.ContentsWarning(p.Spec.ConfigType, contents); warning != "" {
 		f.warn(path, warning)
 	}
-}
-
-// ContentsWarning explains why collectors will reject a Pipeline's contents even though the syntax is valid. It returns an empty string if
-// no reason is known.
-func ContentsWarning(p *fleetmanagementv1alpha1.Pipeline) string {
-	if p.Spec.ConfigType == fleetmanagementv1alpha1.ConfigTypeOTel {
-		return ""
-	}
-	if problem := alloy.CheckModule(p.Spec.Contents); problem != nil {
-		return problem.String()
-	}
-	return ""
 }
 
 func checkSource(p pipeline, f *feedback) {

@@ -64,7 +64,7 @@ func populateFleetMetrics(ctx context.Context, g Gomega, c client.Client, fleet 
 	meta := func(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: namespace, Name: name} }
 	changed := &fleetmanagementv1alpha1.Pipeline{ObjectMeta: meta("changed")}
 	deleted := &fleetmanagementv1alpha1.Pipeline{ObjectMeta: meta("deleted")}
-	changed.Spec.Contents, deleted.Spec.Contents = "logging {}\n", "logging {}\n"
+	changed.Spec.Contents, deleted.Spec.Contents = "example {}\n", "example {}\n"
 	registered := &fleetmanagementv1alpha1.Collector{ObjectMeta: meta("registered")}
 	unregistered := &fleetmanagementv1alpha1.Collector{ObjectMeta: meta("unregistered")}
 	registered.Spec.ID, unregistered.Spec.ID = "edge-1", "unregistered"

@@ -77,11 +77,11 @@ var _ = Describe("A Pipeline created by fleet-management-operator", func() {
 
 	It("mirrors its pipeline if the import mode is read-only", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
-		id := env.addRemotePipeline("existing", setContents("logging {}"))
+		id := env.addRemotePipeline("existing", setContents("example {}"))
 		env.createMigratedPipeline(ctx, "one", id, "ReadOnly", withName("existing"), withAnnotation(fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeReadOnly),
 			withAnnotation(fleetmanagementv1alpha1.AnnotationPipelineID, id))
 		env.startManager(ctx)
-		eventually(env, func() string { return env.getPipeline(ctx, "one").Spec.Contents }).Should(Equal("logging {}"))
+		eventually(env, func() string { return env.getPipeline(ctx, "one").Spec.Contents }).Should(Equal("example {}"))
 		eventually(env, func() string { return env.pipelineStatus(ctx, "one").SyncedHash }).ShouldNot(BeEmpty())
 		Expect(env.fleet.Count(pipelineWrites...)).To(BeZero())
 	})

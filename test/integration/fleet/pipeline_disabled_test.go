@@ -15,7 +15,7 @@ import (
 
 var _ = Describe("A Pipeline whose controller is disabled", func() {
 	It("reports that once, and gets its new spec applied when the controller is enabled", func(ctx SpecContext) {
-		const changed = "logging {\n\tlevel = \"debug\"\n}"
+		const changed = "example {\n\tlevel = \"debug\"\n}"
 		env := newEnvironment(ctx)
 		env.enableControllers("pipeline")
 		env.startManager(ctx)

@@ -28,7 +28,7 @@ var _ = Describe("A pipeline that another client changes", func() {
 		env.advanceClock(time.Second)
 		env.fleet.EditPipeline(id, func(p *pipelinev1.Pipeline) {
 			p.Name = "existing"
-			p.Contents = "logging {}"
+			p.Contents = "example {}"
 			p.Matchers = nil
 			disable(p)
 		})
@@ -80,7 +80,7 @@ var _ = Describe("A pipeline that another client changes", func() {
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/Synced"))
 		Expect(env.remoteContents("one")()).To(Equal(contents))
 	},
-		Entry("for changed contents", func(env *environment) { env.fleet.EditPipeline("one", setContents("logging {}")) }, "True/RemoteModified", "True/Synced"),
+		Entry("for changed contents", func(env *environment) { env.fleet.EditPipeline("one", setContents("example {}")) }, "True/RemoteModified", "True/Synced"),
 		Entry("for a deleted pipeline", func(env *environment) { env.fleet.DeletePipeline("one") }, "True/RemoteDeleted", "False/RemoteDeleted"),
 	)
 
@@ -89,7 +89,7 @@ var _ = Describe("A pipeline that another client changes", func() {
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))
 		for n := range 3 {
-			env.fleet.EditPipeline("one", setContents("logging {}"))
+			env.fleet.EditPipeline("one", setContents("example {}"))
 			env.pollPipelines()
 			eventually(env, func() int { return env.fleet.Count("UpdatePipeline") }).Should(Equal(n + 1))
 			eventually(env, func() int32 {
@@ -99,7 +99,7 @@ var _ = Describe("A pipeline that another client changes", func() {
 				return -1
 			}).Should(Equal(int32(n)))
 		}
-		env.fleet.EditPipeline("one", setContents("logging {}"))
+		env.fleet.EditPipeline("one", setContents("example {}"))
 		env.expectNoPipelineWrites(func() {
 			env.pollPipelines()
 			eventually(env, env.pipelineDrifted(ctx, "one")).Should(Equal("True/Contended"))
@@ -115,7 +115,7 @@ var _ = Describe("A pipeline that another client changes", func() {
 		eventually(env, env.pipelineDrifted(ctx, "one")).Should(BeEmpty())
 		Expect(env.remoteContents("one")()).To(Equal(contents))
 		Expect(env.fleet.Count("UpdatePipeline")).To(Equal(4))
-		env.fleet.EditPipeline("one", setContents("logging {}"))
+		env.fleet.EditPipeline("one", setContents("example {}"))
 		env.pollPipelines()
 		eventually(env, env.pipelineDrifted(ctx, "one")).Should(Equal("True/Contended"), "another reverted correction")
 	})
@@ -138,12 +138,12 @@ var _ = Describe("A read-only Pipeline", func() {
 
 	It("copies its pipeline and never changes it", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
-		id := env.addRemotePipeline("Existing pipeline", setContents("logging {}"))
+		id := env.addRemotePipeline("Existing pipeline", setContents("example {}"))
 		env.startManager(ctx)
 		env.create(ctx, env.newPipeline("one", readOnly, withAnnotation(fleetmanagementv1alpha1.AnnotationPipelineID, id)))
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/ReadOnly"))
 		p := env.getPipeline(ctx, "one")
-		Expect([]any{p.Spec.Name, p.Spec.Contents, p.Spec.Matchers, *p.Spec.Enabled}).To(Equal([]any{"Existing pipeline", "logging {}", []string{`env="prod"`}, true}))
+		Expect([]any{p.Spec.Name, p.Spec.Contents, p.Spec.Matchers, *p.Spec.Enabled}).To(Equal([]any{"Existing pipeline", "example {}", []string{`env="prod"`}, true}))
 		Expect(p.Status.ID).To(Equal(id))
 		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 
@@ -170,10 +170,10 @@ var _ = Describe("A read-only Pipeline", func() {
 		env.create(ctx, env.newPipeline("one", readOnly, withName("existing")))
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/ReadOnly"))
 		Expect(env.pipelineStatus(ctx, "one").ID).To(Equal(id), "the pipeline with the same name")
-		env.patchPipeline(ctx, "one", `{"spec": {"contents": "logging {}"}}`)
+		env.patchPipeline(ctx, "one", `{"spec": {"contents": "example {}"}}`)
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("False/MirrorEdited"))
 		env.expectNoRequests(func() { env.reconcilePipelines("one") })
-		env.patchPipeline(ctx, "one", `{"spec": {"contents": "logging {\n\tlevel = \"info\"\n}"}}`)
+		env.patchPipeline(ctx, "one", `{"spec": {"contents": "example {\n\tlevel = \"info\"\n}"}}`)
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/ReadOnly"))
 		env.deletePipelines(ctx, "one")
 		eventually(env, env.isPipelineDeleted(ctx, "one")).Should(BeTrue())
@@ -237,11 +237,11 @@ var _ = Describe("A read-only Pipeline", func() {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))
-		env.fleet.EditPipeline("one", setContents("logging { }"))
+		env.fleet.EditPipeline("one", setContents("example { }"))
 		env.patchPipeline(ctx, "one", `{"metadata": {"annotations": {"`+fleetmanagementv1alpha1.AnnotationImportMode+`": "read-only"}}}`)
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/ReadOnly"))
-		Expect(env.remoteContents("one")()).To(Equal("logging { }"))
-		Expect(env.getPipeline(ctx, "one").Spec.Contents).To(Equal("logging { }"))
+		Expect(env.remoteContents("one")()).To(Equal("example { }"))
+		Expect(env.getPipeline(ctx, "one").Spec.Contents).To(Equal("example { }"))
 	})
 
 	It("does not adopt its pipeline if the Pipeline's annotations are removed while Fleet Management is unavailable", func(ctx SpecContext) {
@@ -273,7 +273,7 @@ var _ = Describe("A read-only Pipeline", func() {
 		Expect(env.remoteContents(id)()).To(Equal(contents))
 	},
 		Entry("and the spec stays the same", `{"metadata": {"annotations": null}}`),
-		Entry("and the spec changes", `{"metadata": {"annotations": null}, "spec": {"contents": "logging { }"}}`),
+		Entry("and the spec changes", `{"metadata": {"annotations": null}, "spec": {"contents": "example { }"}}`),
 	)
 
 	It("manages its pipeline after the import mode changes to adopt", func(ctx SpecContext) {

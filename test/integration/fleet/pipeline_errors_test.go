@@ -160,7 +160,7 @@ var _ = Describe("An error from Fleet Management", func() {
 		}
 		Expect(env.fleet.Count("CreatePipeline")).To(Equal(2))
 		env.fleet.ClearFaults()
-		env.patchPipeline(ctx, "one", `{"spec": {"contents": "logging {}"}}`)
+		env.patchPipeline(ctx, "one", `{"spec": {"contents": "example {}"}}`)
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/Synced"))
 	})
 

@@ -65,7 +65,7 @@ var _ = Describe("The ownership of a pipeline", func() {
 		withID := withAnnotation(fleetmanagementv1alpha1.AnnotationPipelineID, id)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one", withName("shared"), withID),
-			env.newPipeline("two", withID, func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Contents = "logging {}" }))
+			env.newPipeline("two", withID, func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Contents = "example {}" }))
 		Expect(env.remotePipelineNames()).To(Equal([]string{"shared", "two"}))
 		Expect(env.remoteContents(id)()).To(Equal(contents))
 	})
@@ -103,10 +103,10 @@ var _ = Describe("The ownership of a pipeline", func() {
 		env.patchPipeline(ctx, "one", `{"metadata": {"annotations": {"`+fleetmanagementv1alpha1.AnnotationSkipRemoteDelete+`": "true"}}}`)
 		env.deletePipelines(ctx, "one")
 		eventually(env, env.isPipelineDeleted(ctx, "one")).Should(BeTrue())
-		env.create(ctx, env.newPipeline("two", withName("shared"), func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Contents = "logging { }" }))
+		env.create(ctx, env.newPipeline("two", withName("shared"), func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Contents = "example { }" }))
 		eventually(env, env.pipelineReady(ctx, "two")).Should(Equal("False/NameInUse"))
 		env.patchPipeline(ctx, "two", `{"spec": {"adoptionPolicy": "IfUnmanaged"}}`)
-		eventually(env, env.remoteContents(id)).Should(Equal("logging { }"))
+		eventually(env, env.remoteContents(id)).Should(Equal("example { }"))
 	})
 
 	It("is acquired for an identical unmanaged pipeline, and released when the Pipeline is deleted", func(ctx SpecContext) {

@@ -28,7 +28,7 @@ import (
 )
 
 // contents is an Alloy configuration in the format that Fleet Management returns.
-const contents = "logging {\n\tlevel = \"info\"\n}"
+const contents = "example {\n\tlevel = \"info\"\n}"
 
 // pipelineCalls lists the API procedures that the pipeline controller calls. pipelineWrites lists only those that modify pipelines.
 var pipelineCalls = append([]string{"ListPipelines", "GetPipeline", "GetPipelineID"}, pipelineWrites...)
@@ -199,8 +199,8 @@ func (env *environment) pipelineMessage(ctx context.Context, name string) string
 
 // unformattedSpecs holds specs whose contents Fleet Management reformats, keyed by a name for the Pipeline.
 var unformattedSpecs = map[string]fleetmanagementv1alpha1.PipelineSpec{
-	"spaces":               {Contents: "logging {\n  level = \"info\"\n}\n"},
-	"windows-line-endings": {Contents: "logging {\r\n\tlevel = \"info\"\r\n}\r\n"},
+	"spaces":               {Contents: "example {\n  level = \"info\"\n}\n"},
+	"windows-line-endings": {Contents: "example {\r\n\tlevel = \"info\"\r\n}\r\n"},
 	"comments-and-lists": {Contents: `// Logs of all nodes.
 local.file_match "system" {
     path_targets = [{
@@ -383,7 +383,7 @@ var _ = Describe("A Pipeline", func() {
 		eventually(env, env.pipelineCondition(ctx, "one", "Validated")).Should(Equal("False/ValidationError"))
 		Expect(env.fleet.Pipelines()).To(BeEmpty())
 		Expect(env.fleet.Count("UpsertPipeline")).To(Equal(2))
-		env.patchPipeline(ctx, "one", `{"spec": {"contents": "logging {}"}, "metadata": {"annotations": null}}`)
+		env.patchPipeline(ctx, "one", `{"spec": {"contents": "example {}"}, "metadata": {"annotations": null}}`)
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/Synced"))
 		Expect(env.pipelineCondition(ctx, "one", "Validated")()).To(BeEmpty())
 		Expect(env.remotePipelineNames()).To(Equal([]string{"one"}))
@@ -400,7 +400,7 @@ var _ = Describe("A Pipeline", func() {
 		env.patchPipeline(ctx, "one", `{"metadata": {"annotations": null}}`)
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/Synced"))
 		env.expectNoPipelineWrites(func() {
-			env.patchPipeline(ctx, "one", fmt.Sprintf(`{"metadata": {"annotations": {%q: %q}}, "spec": {"contents": "logging { }"}}`, key, value))
+			env.patchPipeline(ctx, "one", fmt.Sprintf(`{"metadata": {"annotations": {%q: %q}}, "spec": {"contents": "example { }"}}`, key, value))
 			eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("False/ValidationError"))
 			env.reconcilePipelines("one")
 		})
@@ -426,7 +426,7 @@ var _ = Describe("A Pipeline", func() {
 var _ = Describe("The finalizer of a Pipeline", func() {
 	It("is set only if the Pipeline created or changed a remote pipeline", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
-		id := env.addRemotePipeline("existing", setContents("logging {}"))
+		id := env.addRemotePipeline("existing", setContents("example {}"))
 		env.startManager(ctx)
 		env.create(ctx,
 			env.newPipeline("read-only", withAnnotation(fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeReadOnly),
@@ -635,7 +635,7 @@ var _ = Describe("Collectors that run a Pipeline", func() {
 		Expect(env.pipelineStatus(ctx, "other").Collectors.UnattributedErrors).To(ConsistOf(HaveField("Message", message)))
 
 		By("ignoring errors about the previous contents")
-		env.patchPipeline(ctx, "web", `{"spec":{"contents":"logging {\n\tlevel = \"debug\"\n}"}}`)
+		env.patchPipeline(ctx, "web", `{"spec":{"contents":"example {\n\tlevel = \"debug\"\n}"}}`)
 		eventually(env, applied(ctx, env)).Should(Equal("False/Applying"))
 		Expect(env.pipelineStatus(ctx, "web").Collectors.Errors).To(BeEmpty())
 	})
@@ -714,15 +714,31 @@ var _ = Describe("Collectors that run a Pipeline", func() {
 })
 
 var _ = Describe("A Pipeline with a block that Alloy rejects", func() {
-	It("has a warning in its status until the block is removed", func(ctx SpecContext) {
+	const local = "tracing { }"
+	withLocalBlock := func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Contents = local }
+
+	It("is accepted with a warning, but is not sent until the block is removed", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
+		user := env.startManagerWithWebhooks(ctx, env.options.Fleet.WebhookRemoteValidate)
+		Expect(user.Create(ctx, env.newPipeline("one", withLocalBlock))).To(Succeed())
+		Expect(user.NewWarnings()).To(ConsistOf(ContainSubstring("tracing")))
+		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("False/ValidationError"))
+		Expect(env.pipelineMessage(ctx, "one")).To(match.Substrings("spec.contents", "line 1", "tracing"))
+		Expect(env.getPipeline(ctx, "one").Finalizers).To(BeEmpty())
+
+		env.patchPipeline(ctx, "one", `{"metadata": {"annotations": {"fleetmanagement.grafana.com/dry-run": "true"}}}`)
+		eventually(env, env.pipelineCondition(ctx, "one", "Validated")).Should(Equal("False/ValidationError"))
+		Expect(env.fleet.Count(pipelineWrites...)).To(BeZero())
+
+		env.patchPipeline(ctx, "one", `{"metadata": {"annotations": null}, "spec": {"contents": "loki.echo \"a\" { }"}}`)
+		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/Synced"))
+	})
+
+	It("stays ready with a warning if Fleet Management already has the block", func(ctx SpecContext) {
+		env := newEnvironment(ctx)
+		env.addRemotePipeline("one", setContents(local))
 		env.startManager(ctx)
-		env.createSyncedPipelines(ctx, env.newPipeline("one", func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Contents = "tracing { }" }))
-		message := func() string {
-			return conditionMessage(env.pipelineStatus(ctx, "one").Conditions, fleetmanagementv1alpha1.ConditionReady)
-		}
-		Expect(message()).To(match.Substrings("Warning", "tracing"))
-		env.patchPipeline(ctx, "one", `{"spec":{"contents":"loki.echo \"a\" { }"}}`)
-		eventually(env, message).ShouldNot(ContainSubstring("Warning"))
+		env.createSyncedPipelines(ctx, env.newPipeline("one", withLocalBlock))
+		Expect(env.pipelineMessage(ctx, "one")).To(match.Substrings("Warning", "tracing"))
 	})
 })

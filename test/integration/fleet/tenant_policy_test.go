@@ -264,7 +264,7 @@ var _ = Describe("A Pipeline in a namespace with a TenantPolicy", func() {
 			env.create(ctx, policy)
 			eventually(env, env.pipelineReady(ctx, "a")).Should(Equal(tenantForbidden))
 			eventually(env, env.pipelineReady(ctx, "b")).Should(Equal(tenantForbidden))
-			env.patchPipeline(ctx, "a", `{"spec": {"contents": "logging { }"}}`)
+			env.patchPipeline(ctx, "a", `{"spec": {"contents": "example { }"}}`)
 			eventually(env, func() int64 { return env.pipelineStatus(ctx, "a").ObservedGeneration }).Should(Equal(int64(2)))
 			env.pollPipelines()
 		})
@@ -277,7 +277,7 @@ var _ = Describe("A Pipeline in a namespace with a TenantPolicy", func() {
 
 		Expect(cluster.Client.Delete(ctx, policy)).To(Succeed())
 		eventually(env, env.pipelineReady(ctx, "a")).Should(Equal("True/Synced"))
-		Expect(env.remoteContents("a")()).To(Equal("logging { }"))
+		Expect(env.remoteContents("a")()).To(Equal("example { }"))
 	})
 
 	It("is checked using the remote pipeline's matchers if the Pipeline is read-only", func(ctx SpecContext) {
@@ -495,7 +495,7 @@ var _ = Describe("A tenant in a namespace with a TenantPolicy", func() {
 			eventually(env, env.isPipelineDeleted(ctx, "by-name")).Should(BeTrue())
 
 			env.create(ctx, env.newPipeline("by-id", withName("denied"), withMatchers("team=a"), withAnnotation(fleetmanagementv1alpha1.AnnotationPipelineID, id),
-				func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Contents = "logging { }\n" }))
+				func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Contents = "example { }\n" }))
 			eventually(env, env.pipelineReady(ctx, "by-id")).Should(Equal(tenantForbidden))
 			env.deletePipelines(ctx, "by-id")
 			eventually(env, env.isPipelineDeleted(ctx, "by-id")).Should(BeTrue())

@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -32,7 +33,7 @@ import (
 const (
 	strict = client.FieldValidation(metav1.FieldValidationStrict)
 	// editedContents differs from the contents of every Pipeline in testdata/fa67a2f.
-	editedContents = "logging {\n\tlevel = \"debug\"\n}"
+	editedContents = "example {\n\tlevel = \"debug\"\n}"
 )
 
 // readReleased returns the resources in a file in testdata/fa67a2f, with the given variables expanded.
@@ -82,6 +83,14 @@ func expectUnchangedSpecs(ctx context.Context, objects []*unstructured.Unstructu
 		Expect(after.Object["spec"]).To(Equal(before.Object["spec"]), before.GetName())
 	}
 }
+
+// addReleasedPipeline adds a pipeline with the contents of the Pipelines in testdata/fa67a2f. Candor no longer sends such contents unless
+// Fleet Management already has them.
+func (env *environment) addReleasedPipeline(name string, change ...func(*pipelinev1.Pipeline)) string {
+	return env.addRemotePipeline(name, slices.Insert(change, 0, setContents("logging {\n\tlevel = \"info\"\n}"))...)
+}
+
+func editMatchers(p *pipelinev1.Pipeline) { p.Matchers = []string{`env="test"`} }
 
 // setReleasedOwner sets the ownership metadata that commit fa67a2f wrote.
 func (env *environment) setReleasedOwner(name string) func(*pipelinev1.Pipeline) {
@@ -152,12 +161,12 @@ var _ = Describe("An upgrade from fa67a2f", Label("scenario"), func() {
 		env := newEnvironment(ctx)
 		env.options.Fleet.ClusterID = "prod"
 		ids := map[string]string{
-			"synced":  env.addRemotePipeline("synced", env.setReleasedOwner("synced")),
-			"drifted": env.addRemotePipeline("drifted", env.setReleasedOwner("drifted"), setContents(editedContents)),
+			"synced":  env.addReleasedPipeline("synced", env.setReleasedOwner("synced")),
+			"drifted": env.addReleasedPipeline("drifted", env.setReleasedOwner("drifted"), setContents(editedContents)),
 			"deleted": "404",
-			"paused":  env.addRemotePipeline("paused", env.setReleasedOwner("paused")),
-			"adopted": env.addRemotePipeline("adopted"),
-			"mirror":  env.addRemotePipeline("mirror", setContents(editedContents)),
+			"paused":  env.addReleasedPipeline("paused", env.setReleasedOwner("paused")),
+			"adopted": env.addReleasedPipeline("adopted"),
+			"mirror":  env.addReleasedPipeline("mirror", setContents(editedContents)),
 		}
 		stored := env.storeReleased(ctx, "stored_pipelines.yaml", ids)
 		env.startManager(ctx)
@@ -187,16 +196,16 @@ var _ = Describe("An upgrade from fa67a2f", Label("scenario"), func() {
 		env.options.Fleet.ClusterID = "prod"
 		names := []string{"name-in-use", "duplicate-name", "outage", "no-credentials", "owned-by-other"}
 		for _, name := range names[:4] {
-			env.addRemotePipeline(name, setContents(editedContents))
+			env.addReleasedPipeline(name, editMatchers)
 		}
-		env.addRemotePipeline("owned-by-other", setContents(editedContents), env.setReleasedOwner("gone"))
+		env.addReleasedPipeline("owned-by-other", editMatchers, env.setReleasedOwner("gone"))
 		env.storeReleased(ctx, "stored_conflicts.yaml", nil)
 		env.storeReleased(ctx, "stored_without_credentials.yaml", nil)
 		expectWaiting := func() {
 			GinkgoHelper()
 			for _, name := range names {
 				eventually(env, func() string { return env.pipelineMessage(ctx, name) }).
-					Should(match.Substrings("upgraded", "contents", "change the spec"), name)
+					Should(match.Substrings("upgraded", "matchers", "change the spec"), name)
 				Expect(env.pipelineReady(ctx, name)()).To(Equal("False/NameInUse"), name)
 			}
 			Expect(env.fleet.Calls(pipelineWrites...)).To(BeEmpty())
@@ -221,7 +230,7 @@ var _ = Describe("An upgrade from fa67a2f", Label("scenario"), func() {
 		By("changing one spec")
 		env.patchPipeline(ctx, "name-in-use", `{"spec": {"adoptionPolicy": "Always"}}`)
 		eventually(env, env.pipelineReady(ctx, "name-in-use")).Should(Equal("True/Synced"))
-		Expect(env.remoteContents("name-in-use")()).To(ContainSubstring("info"))
+		Expect(env.remotePipeline("name-in-use").GetMatchers()).To(ConsistOf(`env="prod"`))
 		Expect(env.fleet.Count(pipelineWrites...)).To(Equal(1))
 		p := env.getPipeline(ctx, "name-in-use")
 		Expect(p.Spec.AdoptionPolicy).To(BeEquivalentTo("Always"))
@@ -232,23 +241,23 @@ var _ = Describe("An upgrade from fa67a2f", Label("scenario"), func() {
 		env := newEnvironment(ctx)
 		env.options.Fleet.ClusterID = "prod"
 		ids := map[string]string{"synced": "401", "deleted": "402", "paused": "403", "adopted": "404", "mirror": "405"}
-		ids["drifted"] = env.addRemotePipeline("drifted", env.setReleasedOwner("drifted"))
-		env.addRemotePipeline("synced", setContents(editedContents))
-		env.addRemotePipeline("deleted", setContents(editedContents))
+		ids["drifted"] = env.addReleasedPipeline("drifted", env.setReleasedOwner("drifted"))
+		env.addReleasedPipeline("synced", editMatchers)
+		env.addReleasedPipeline("deleted", editMatchers)
 		env.storeReleased(ctx, "stored_pipelines.yaml", ids)
 		env.startManager(ctx)
-		eventually(env, env.remoteContents("synced")).Should(ContainSubstring("info"))
+		eventually(env, func() []string { return env.remotePipeline("synced").GetMatchers() }).Should(ConsistOf(`env="prod"`))
 		eventually(env, env.pipelineReady(ctx, "deleted")).Should(Equal("False/NameInUse"))
-		Expect(env.remoteContents("deleted")()).To(Equal(editedContents))
+		Expect(env.remotePipeline("deleted").GetMatchers()).To(ConsistOf(`env="test"`))
 
 		By("recreating a pipeline that was synced after the upgrade")
 		eventually(env, func() string { return env.pipelineMessage(ctx, "drifted") }).Should(HavePrefix("The spec was applied"))
 		env.stopManager()
 		Expect(env.fleet.DeletePipeline("drifted")).To(BeTrue())
-		env.addRemotePipeline("drifted", setContents(editedContents))
+		env.addReleasedPipeline("drifted", editMatchers)
 		env.startManager(ctx)
 		eventually(env, env.pipelineReady(ctx, "drifted")).Should(Equal("False/NameInUse"))
-		Expect(env.remoteContents("drifted")()).To(Equal(editedContents))
+		Expect(env.remotePipeline("drifted").GetMatchers()).To(ConsistOf(`env="test"`))
 	})
 
 	It("does not block a Pipeline that started waiting after the upgrade", func(ctx SpecContext) {

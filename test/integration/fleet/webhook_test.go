@@ -109,7 +109,7 @@ func exampleCollector(namespace, id string, attributes map[string]string) *fleet
 
 func examplePipeline(namespace string, matchers ...string) *fleetmanagementv1alpha1.Pipeline {
 	return &fleetmanagementv1alpha1.Pipeline{
-		ObjectMeta: exampleMeta(namespace), Spec: fleetmanagementv1alpha1.PipelineSpec{Contents: "logging { }", Matchers: matchers},
+		ObjectMeta: exampleMeta(namespace), Spec: fleetmanagementv1alpha1.PipelineSpec{Contents: "example { }", Matchers: matchers},
 	}
 }
 
@@ -369,7 +369,7 @@ var _ = Describe("The webhooks with TenantPolicies", func() {
 		for _, o := range existing {
 			Expect(tenant.Patch(ctx, o, mergePatch(`{"metadata": {"annotations": {"touched": "yes"}, "finalizers": ["example.com/held"]}}`))).To(Succeed(), "%T", o)
 		}
-		Expect(tenant.Patch(ctx, existing[0], mergePatch(`{"spec": {"contents": "logging { }\n"}}`))).To(MatchError(ContainSubstring("spec.matchers: Forbidden")))
+		Expect(tenant.Patch(ctx, existing[0], mergePatch(`{"spec": {"contents": "example { }\n"}}`))).To(MatchError(ContainSubstring("spec.matchers: Forbidden")))
 		Expect(tenant.Patch(ctx, existing[5], mergePatch(`{"spec": {"pollInterval": "1h"}}`))).To(MatchError(ContainSubstring("spec: Forbidden")))
 		for _, o := range existing {
 			Expect(tenant.Delete(ctx, o)).To(Succeed(), "%T", o)
@@ -472,14 +472,11 @@ const (
 var rejectPipelineRule = fleetserver.Rule{Procedure: validationProcedure, Respond: fleetserver.ConnectError(connect.CodeInvalidArgument, "no such component")}
 
 var _ = Describe("The Pipeline webhook with remote validation", func() {
-	// withoutWarning replaces the default contents, whose logging block causes a warning.
-	withoutWarning := func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Contents = `loki.echo "a" { }` }
-
 	It("sends no requests by default", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.fleet.Fail(rejectPipelineRule)
 		user := env.startManagerWithWebhooks(ctx, env.options.Fleet.WebhookRemoteValidate)
-		Expect(user.Create(ctx, env.newPipeline("one", withoutWarning), client.DryRunAll)).To(Succeed())
+		Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
 		Expect(user.NewWarnings()).To(BeEmpty())
 		Expect(env.fleet.Count(validationProcedure)).To(BeZero())
 	})
@@ -488,11 +485,11 @@ var _ = Describe("The Pipeline webhook with remote validation", func() {
 		env := newEnvironment(ctx)
 		env.fleet.Fail(rejectPipelineRule)
 		user := env.startManagerWithWebhooks(ctx, "warn")
-		Expect(user.Create(ctx, env.newPipeline("one", withoutWarning), client.DryRunAll)).To(Succeed())
+		Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
 		Expect(user.NewWarnings()).To(ConsistOf(match.Substrings("spec.contents:", "rejected", "no such component")))
 		Expect(env.fleet.Count(validationProcedure)).To(Equal(1))
 		env.fleet.ClearFaults()
-		Expect(user.Create(ctx, env.newPipeline("one", withoutWarning), client.DryRunAll)).To(Succeed())
+		Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
 		Expect(user.NewWarnings()).To(BeEmpty())
 		Expect(env.fleet.Pipelines()).To(BeEmpty(), "the pipeline is only validated")
 	})
@@ -501,7 +498,7 @@ var _ = Describe("The Pipeline webhook with remote validation", func() {
 		env := newEnvironment(ctx)
 		env.removeCredentials()
 		user := env.startManagerWithWebhooks(ctx, "enforce")
-		Expect(user.Create(ctx, env.newPipeline("one", withoutWarning), client.DryRunAll)).To(Succeed())
+		Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
 		Expect(user.NewWarnings()).To(ConsistOf(match.Substrings("spec.contents:", notValidated)))
 		Expect(env.fleet.Count()).To(BeZero())
 	})

@@ -1,0 +1,39 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package pipelines
+
+import (
+	"fmt"
+	"slices"
+
+	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/internal/fleet/alloy"
+	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
+)
+
+// ContentsWarning explains why collectors will reject contents even though their syntax is valid. It returns an empty string if no reason
+// is known.
+func ContentsWarning(configType fleetmanagementv1alpha1.ConfigType, contents string) string {
+	if configType == fleetmanagementv1alpha1.ConfigTypeOTel {
+		return ""
+	}
+	if problem := alloy.CheckModule(contents); problem != nil {
+		return problem.String()
+	}
+	return ""
+}
+
+// CheckContents returns an error if writing the desired pipeline would give collectors new contents that make them reject their whole
+// configuration. The live pipeline is nil if there is none. A pipeline that already has such contents can still be adopted, narrowed and
+// disabled.
+func CheckContents(want fleetclient.Pipeline, live *fleetclient.Pipeline) error {
+	isDelivered := live != nil && live.Enabled && !slices.Contains(Diff(want, *live), fieldContents)
+	if isDelivered || !want.Enabled {
+		return nil
+	}
+	if warning := ContentsWarning(want.ConfigType, want.Contents); warning != "" {
+		return fmt.Errorf("spec.contents is not sent to Fleet Management: %s", warning)
+	}
+	return nil
+}

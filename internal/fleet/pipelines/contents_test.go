@@ -1,0 +1,35 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package pipelines
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
+)
+
+func TestContentsThatCollectorsRejectAreNotSent(t *testing.T) {
+	pipeline := func(contents string, isEnabled bool) *fleetclient.Pipeline {
+		return &fleetclient.Pipeline{Contents: contents, Enabled: isEnabled, ConfigType: "Alloy"}
+	}
+	const valid, local = "loki.echo \"a\" { }\n", "logging { }\n"
+	for name, test := range map[string]struct {
+		want, live *fleetclient.Pipeline
+		isSent     bool
+	}{
+		"a new pipeline":               {pipeline(local, true), nil, false},
+		"a duplicate component":        {pipeline(valid+valid, true), nil, false},
+		"changed contents":             {pipeline(local+valid, true), pipeline(valid, true), false},
+		"a change beside the block":    {pipeline(local+valid, true), pipeline(local, true), false},
+		"a pipeline that gets enabled": {pipeline(local, true), pipeline(local, false), false},
+		"unchanged contents":           {pipeline("logging {}", true), pipeline(local, true), true},
+		"an emergency stop":            {pipeline(local, false), pipeline(valid, true), true},
+		"a fix":                        {pipeline(valid, true), pipeline(local, true), true},
+	} {
+		err := CheckContents(*test.want, test.live)
+		NewWithT(t).Expect(err == nil).To(Equal(test.isSent), "%s: %v", name, err)
+	}
+}
