@@ -70,6 +70,7 @@ Renamed: Normal, Pipeline
 MirrorUpdated: Normal, Pipeline
 DriftCorrected: Warning, Pipeline
 Deleted: Normal, Pipeline or Collector
+HandedOver: Normal, Pipeline
 RemoteNotOwned: Normal, Pipeline
 Orphaned: Normal, Pipeline
 AttributesUpdated: Normal, Collector

@@ -212,6 +212,9 @@ const (
 	// EventRemoteNotOwned reports that the Pipeline resource was deleted, but Candor kept the pipeline in Fleet Management because the
 	// resource did not manage that pipeline.
 	EventRemoteNotOwned = "RemoteNotOwned"
+	// EventHandedOver reports that the Pipeline resource was deleted, but Candor kept the pipeline in Fleet Management for another Pipeline
+	// with the same name.
+	EventHandedOver = "HandedOver"
 	// EventResumed reports that the Pipeline is no longer paused.
 	EventResumed = "Resumed"
 	// EventOrphaned reports that the Pipeline resource was deleted, but Candor kept the pipeline in Fleet Management because of

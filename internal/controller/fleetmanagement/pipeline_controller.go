@@ -48,7 +48,6 @@ const (
 	rejectedRetryDelay = 30 * time.Minute
 	// maxSourceNamespace is the maximum length of status.source.namespace, in characters.
 	maxSourceNamespace = 512
-	enabledValue       = "true"
 
 	// indexPipelineName indexes Pipelines by their name in Fleet Management. indexPipelineID indexes them by the ID of the pipeline that
 	// they manage.
@@ -186,7 +185,7 @@ func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1a
 		return lifecycle.SyncResult{}, err
 	}
 	s.updatePaused(p)
-	if p.Annotations[fleetmanagementv1alpha1.AnnotationDryRun] == enabledValue {
+	if pipelines.IsDryRun(p) {
 		return s.dryRun(ctx, p)
 	}
 	lifecycle.RemoveCondition(p, fleetmanagementv1alpha1.ConditionValidated)
@@ -483,95 +482,6 @@ func appliedMessage(p *fleetmanagementv1alpha1.Pipeline) string {
 		message += " Warning: spec.contents: " + warning + "."
 	}
 	return message
-}
-
-// Delete implements lifecycle.Deleter. Depending on the deletion policy, it either deletes the pipelines that p manages or removes their
-// ownership metadata.
-func (s *PipelineSyncer) Delete(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) error {
-	if pipelines.SkipsRemoteDelete(p) {
-		s.recordDeletion(p, fleetmanagementv1alpha1.EventOrphaned, "The pipeline was kept in Fleet Management because of the "+fleetmanagementv1alpha1.AnnotationSkipRemoteDelete+" annotation.")
-		s.Metrics.clearDeletionFailure(p.UID)
-		return nil
-	}
-	if err := s.deleteManaged(s.bindStack(ctx, p), p); err != nil {
-		s.Metrics.setDeletionFailure(p.UID, err)
-		failed := &fault.Fault{Kind: fault.Retry, Reason: fleetmanagementv1alpha1.ReasonDeleteFailed, Err: fmt.Errorf(
-			"cannot delete the pipeline: %w (to delete only the Pipeline resource, set its %s annotation to true)", err, fleetmanagementv1alpha1.AnnotationSkipRemoteDelete)}
-		if f := fault.Of(err, ""); f.Kind == fault.Wait {
-			failed.Kind, failed.After = fault.Wait, f.After
-		}
-		return failed
-	}
-	s.Metrics.clearDeletionFailure(p.UID)
-	return nil
-}
-
-func (s *PipelineSyncer) deleteManaged(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) error {
-	if p.Status.ID == "" && fault.Of(s.API.Available(), "").Reason == fleetmanagementv1alpha1.ReasonNoCredentials {
-		return nil // without credentials, Candor cannot have created a pipeline
-	}
-	if err := s.Inventory.Ensure(ctx); err != nil {
-		return err
-	}
-	if err := s.rereadPipeline(ctx, p); err != nil {
-		return err
-	}
-	input := s.buildInput(ctx, p)
-	managed := pipelines.Managed(input)
-	if live, exists := s.Inventory.Get(p.Status.ID); exists && len(managed) == 0 {
-		s.recordDeletion(p, fleetmanagementv1alpha1.EventRemoteNotOwned, fmt.Sprintf("Kept pipeline %q because this resource does not manage it.", live.Name))
-	}
-	for _, live := range managed {
-		if !input.Owns(live) {
-			if err := s.Tenancy.checkAdoption(ctx, p.Namespace, live); fault.Of(err, "").Reason == fleetmanagementv1alpha1.ReasonTenantForbidden {
-				s.recordDeletion(p, fleetmanagementv1alpha1.EventRemoteNotOwned, err.Error())
-				continue
-			} else if err != nil {
-				return err
-			}
-		}
-		if pipelines.ShouldOrphan(input, live) {
-			if err := s.releasePipeline(ctx, input, live); err != nil {
-				return err
-			}
-			s.recordDeletion(p, fleetmanagementv1alpha1.EventOrphaned, fmt.Sprintf("Kept pipeline %q in Fleet Management.", live.Name))
-			continue
-		}
-		if err := s.deletePipeline(ctx, live.ID); err != nil {
-			return err
-		}
-		s.recordDeletion(p, fleetmanagementv1alpha1.EventDeleted, fmt.Sprintf("Deleted pipeline %q.", live.Name))
-	}
-	return nil
-}
-
-func (s *PipelineSyncer) recordDeletion(p *fleetmanagementv1alpha1.Pipeline, reason, message string) {
-	lifecycle.RecordEvent(s.Recorder, p, corev1.EventTypeNormal, reason, message)
-}
-
-// releasePipeline removes the ownership metadata from a live pipeline so that any Pipeline can adopt it.
-func (s *PipelineSyncer) releasePipeline(ctx context.Context, input pipelines.Input, live fleetclient.Pipeline) error {
-	if !input.Owns(live) {
-		return nil
-	}
-	released, err := s.API.UpdatePipeline(ctx, pipelines.WithoutOwner(live))
-	switch {
-	case err == nil:
-		s.Inventory.Put(released)
-	case !s.GCOrphans && fault.Of(err, "").Kind == fault.Terminal:
-		// Fleet Management no longer accepts the contents, so the metadata cannot be removed. Leaving the metadata in place is safe because
-		// GCOrphans is disabled.
-		return nil
-	}
-	return fault.IgnoreNotFound(err)
-}
-
-func (s *PipelineSyncer) deletePipeline(ctx context.Context, id string) error {
-	if err := fault.IgnoreNotFound(s.API.DeletePipeline(ctx, id)); err != nil {
-		return err
-	}
-	s.Inventory.Drop(id)
-	return nil
 }
 
 // rereadPipeline refreshes the inventory entry for p's pipeline. If p's status has no ID, it looks up the pipeline by name, because the

@@ -13,6 +13,9 @@ import (
 // Event types.
 const normal, warning = corev1.EventTypeNormal, corev1.EventTypeWarning
 
+// enabledValue is the value of an annotation that is switched on.
+const enabledValue = "true"
+
 // maxListed is the maximum number of items to list in a message.
 const maxListed = 10
 

@@ -42,6 +42,11 @@ func CheckModeAnnotations(p *fleetmanagementv1alpha1.Pipeline) error {
 	return CheckAnnotation(p, fleetmanagementv1alpha1.AnnotationDryRun, Switches...)
 }
 
+// IsDryRun reports whether Candor should only validate and preview p.
+func IsDryRun(p *fleetmanagementv1alpha1.Pipeline) bool {
+	return p.Annotations[fleetmanagementv1alpha1.AnnotationDryRun] == "true"
+}
+
 // SkipsRemoteDelete reports whether Candor should leave Fleet Management untouched when o is deleted. An invalid skip-remote-delete
 // annotation is treated as "true" so that a typo cannot cause a remote deletion.
 func SkipsRemoteDelete(o metav1.Object) bool {

@@ -210,7 +210,8 @@ func (in Input) resolveName(d Decision, want, named fleetclient.Pipeline) Decisi
 		return d.nameInUse("Pipeline %s/%s in cluster %s already manages a pipeline named %q. Choose a different spec.name.",
 			owner.Namespace, owner.Name, owner.Cluster, want.Name)
 	case manager != "":
-		return d.nameInUse("Pipeline %s already manages a pipeline named %q. Choose a different spec.name, or set the %s annotation to %s.",
+		return d.nameInUse("Pipeline %s already manages a pipeline named %q. To finish a rename or move, delete that Pipeline. "+
+			"Otherwise, choose a different spec.name, or set the %s annotation to %s.",
 			manager, want.Name, fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeReadOnly)
 	case d.Live != nil:
 		return d.nameInUse("Another pipeline named %q already exists. Choose a different spec.name, or delete the other pipeline in Grafana.", want.Name)

@@ -499,13 +499,15 @@ var _ = Describe("The name of a pipeline", func() {
 		Expect(env.remotePipelineNames()).To(HaveLen(1))
 	})
 
-	It("is rejected at admission if another Pipeline uses it", func(ctx SpecContext) {
+	It("causes a warning at admission if another Pipeline uses it", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		user := env.startManagerWithWebhooks(ctx, env.options.Fleet.WebhookRemoteValidate)
 		env.createSyncedPipelines(ctx, env.newPipeline("one", withName("shared")), env.newPipeline("two"))
-		inUse := MatchError(match.Substrings("spec.name", env.namespace+"/one"))
-		Expect(user.Create(ctx, env.newPipeline("three", withName("shared")), client.DryRunAll)).To(inUse)
-		Expect(user.Patch(ctx, env.newPipeline("two"), mergePatch(`{"spec": {"name": "shared"}}`))).To(inUse)
+		inUse := ConsistOf(match.Substrings("spec.name", env.namespace+"/one"))
+		Expect(user.Create(ctx, env.newPipeline("three", withName("shared")), client.DryRunAll)).To(Succeed())
+		Expect(user.NewWarnings()).To(inUse)
+		Expect(user.Patch(ctx, env.newPipeline("two"), mergePatch(`{"spec": {"name": "shared"}}`))).To(Succeed())
+		Expect(user.NewWarnings()).To(inUse)
 	})
 
 	It("does not block admission while the controller adds a finalizer to another Pipeline", func(ctx SpecContext) {

@@ -130,7 +130,7 @@ func TestRemoteValidationIsSkippedIfNothingRelevantChanged(t *testing.T) {
 		"trailing whitespace": {old: pipelineWithContents(validContents), obj: pipelineWithContents(validContents + "  \n\n")},
 		"new mirror":          {obj: changed(mirror)},
 		"invalid Pipeline":    {obj: pipelineWithContents("{{{")},
-		"name in use":         {obj: pipelineWithContents(validContents), names: names{duplicate: "team-b/logs"}},
+		"name in use":         {obj: pipelineWithContents(validContents), names: names{duplicate: "team-b/logs"}, want: 1},
 		"Pipeline being deleted": {old: pipelineWithContents(validContents), obj: changed(func(p *fleetmanagementv1alpha1.Pipeline) {
 			p.Spec.Contents, p.DeletionTimestamp = "logging { }", &metav1.Time{}
 		})},

@@ -40,18 +40,17 @@ func pipelineValidator(o Options) validator[*fleetmanagementv1alpha1.Pipeline] {
 		},
 		authorize: []authorizeFunc[*fleetmanagementv1alpha1.Pipeline]{pipelineTenancy.authorizer(o)},
 		validateExternal: func(ctx context.Context, old, obj *fleetmanagementv1alpha1.Pipeline) ([]string, field.ErrorList) {
-			if errs := checkName(ctx, old, obj, o.Names); len(errs) > 0 {
-				return nil, errs
-			}
-			return validateRemotely(ctx, old, obj, o)
+			warnings, errs := validateRemotely(ctx, old, obj, o)
+			return append(warnings, checkName(ctx, old, obj, o.Names)...), errs
 		},
 	}
 }
 
-// checkName rejects p if its Fleet Management name is already used by another Pipeline. The check is skipped if p is a mirror or if the
-// names argument is nil. If the lookup fails, p is accepted, and the controller reports any conflict later.
-func checkName(ctx context.Context, old, p *fleetmanagementv1alpha1.Pipeline, names Names) field.ErrorList {
-	if names == nil || pipelines.IsMirror(p) || old != nil && sameName(old, p) && !pipelines.IsMirror(old) {
+// checkName returns a warning if another Pipeline has p's name in Fleet Management. Duplicates are allowed because they occur briefly when
+// a user renames or moves a Pipeline, and when a copy previews a change. The names argument can be nil.
+func checkName(ctx context.Context, old, p *fleetmanagementv1alpha1.Pipeline, names Names) []string {
+	keepsName := old != nil && sameName(old, p) && !pipelines.IsMirror(old)
+	if names == nil || keepsName || pipelines.IsMirror(p) || pipelines.IsDryRun(p) {
 		return nil
 	}
 	duplicate, err := names.FindDuplicate(ctx, p)
@@ -62,8 +61,8 @@ func checkName(ctx context.Context, old, p *fleetmanagementv1alpha1.Pipeline, na
 	if duplicate == "" {
 		return nil
 	}
-	return field.ErrorList{field.Invalid(field.NewPath("spec", "name"), pipelineName(p),
-		fmt.Sprintf("Pipeline %s already uses this name in Fleet Management: choose a different name", duplicate))}
+	return []string{fmt.Sprintf("spec.name: Pipeline %s already uses this name in Fleet Management, "+
+		"so this Pipeline takes effect only after that one is deleted: unless you are renaming or moving it, choose a different name", duplicate)}
 }
 
 func sameName(a, b *fleetmanagementv1alpha1.Pipeline) bool {

@@ -37,46 +37,43 @@ func pipelineWithContents(contents string) *fleetmanagementv1alpha1.Pipeline {
 	}
 }
 
-func TestPipelineNamesMustBeUnique(t *testing.T) {
-	mirror := pipelineWithContents("loki.echo \"a\" { }")
-	mirror.Annotations = map[string]string{fleetmanagementv1alpha1.AnnotationImportMode: fleetmanagementv1alpha1.ImportModeReadOnly}
+func TestDuplicatePipelineNamesCauseAWarning(t *testing.T) {
+	pipeline := func(name string, annotations map[string]string) *fleetmanagementv1alpha1.Pipeline {
+		p := pipelineWithContents(`loki.echo "a" { }`)
+		p.Spec.Name, p.Annotations = name, annotations
+		return p
+	}
+	logs, inUse := pipeline("logs", nil), names{duplicate: "team-b/logs"}
+	mirror := pipeline("logs", map[string]string{fleetmanagementv1alpha1.AnnotationImportMode: fleetmanagementv1alpha1.ImportModeReadOnly})
 	for name, test := range map[string]struct {
 		names    Names
-		pipeline *fleetmanagementv1alpha1.Pipeline
-		want     string
+		old, obj *fleetmanagementv1alpha1.Pipeline
+		warns    bool
 	}{
-		"unique name":       {names: names{}, pipeline: pipelineWithContents("loki.echo \"a\" { }")},
-		"name in use":       {names: names{duplicate: "team-b/logs"}, pipeline: pipelineWithContents("loki.echo \"a\" { }"), want: `spec.name: Invalid value: "logs"`},
-		"unavailable cache": {names: names{duplicate: "team-b/logs", err: errors.New("the cache is not ready")}, pipeline: pipelineWithContents("loki.echo \"a\" { }")},
-		"mirror":            {names: names{duplicate: "team-b/logs"}, pipeline: mirror},
-		"disabled check":    {pipeline: pipelineWithContents("loki.echo \"a\" { }")},
+		"unique name":                   {names: names{}, obj: logs},
+		"name in use":                   {names: inUse, obj: logs, warns: true},
+		"unavailable cache":             {names: names{duplicate: "team-b/logs", err: errors.New("the cache is not ready")}, obj: logs},
+		"mirror":                        {names: inUse, obj: mirror},
+		"dry run":                       {names: inUse, obj: pipeline("logs", map[string]string{fleetmanagementv1alpha1.AnnotationDryRun: "true"})},
+		"disabled check":                {obj: logs},
+		"unchanged name":                {names: inUse, old: logs, obj: logs},
+		"changed name":                  {names: inUse, old: pipeline("other", nil), obj: logs, warns: true},
+		"mirror that becomes a manager": {names: inUse, old: mirror, obj: logs, warns: true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g := NewWithT(t)
-			_, err := pipelineValidator(Options{Names: test.names}).ValidateCreate(t.Context(), test.pipeline)
-			if test.want == "" {
-				g.Expect(err).NotTo(HaveOccurred())
+			g, v := NewWithT(t), pipelineValidator(Options{Names: test.names})
+			warnings, err := v.ValidateCreate(t.Context(), test.obj)
+			if test.old != nil {
+				warnings, err = v.ValidateUpdate(t.Context(), test.old, test.obj)
+			}
+			g.Expect(err).NotTo(HaveOccurred())
+			if !test.warns {
+				g.Expect(warnings).To(BeEmpty())
 				return
 			}
-			g.Expect(err).To(MatchError(match.Substrings(test.want, "team-b/logs")))
-			g.Expect(apierrors.IsInvalid(err)).To(BeTrue())
+			g.Expect(warnings).To(ConsistOf(match.Substrings("spec.name:", "team-b/logs")))
 		})
 	}
-	t.Run("rejects a rename to a name in use", func(t *testing.T) {
-		g := NewWithT(t)
-		v, before, after := pipelineValidator(Options{Names: names{duplicate: "team-b/logs"}}), pipelineWithContents("loki.echo \"a\" { }"), pipelineWithContents("loki.echo \"a\" { }")
-		warnings, err := v.ValidateUpdate(t.Context(), before, after)
-		g.Expect(err).NotTo(HaveOccurred())
-		g.Expect(warnings).To(BeEmpty(), "the name did not change")
-		after.Spec.Name = "other"
-		_, err = v.ValidateUpdate(t.Context(), before, after)
-		g.Expect(err).To(MatchError(ContainSubstring("team-b/logs")))
-	})
-	t.Run("rejects a mirror that becomes managed while another Pipeline manages the pipeline", func(t *testing.T) {
-		v, managed := pipelineValidator(Options{Names: names{duplicate: "team-b/logs"}}), pipelineWithContents("loki.echo \"a\" { }")
-		_, err := v.ValidateUpdate(t.Context(), mirror, managed)
-		NewWithT(t).Expect(err).To(MatchError(ContainSubstring("team-b/logs")))
-	})
 }
 
 func TestDuplicateCollectorIDsCauseAWarning(t *testing.T) {
