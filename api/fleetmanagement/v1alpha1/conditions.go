@@ -20,8 +20,8 @@ const (
 	// ConditionDrifted is True when another client has changed the pipeline in Fleet Management and Candor has left the change in place.
 	// The condition is absent otherwise. Used on Pipeline.
 	ConditionDrifted = "Drifted"
-	// ConditionValidated is True when Fleet Management has accepted the pipeline in a dry run. The condition is absent unless a dry run is
-	// requested. Used on Pipeline.
+	// ConditionValidated is True when Fleet Management has accepted the pipeline in a dry run. The message has the numbers of collectors
+	// that the pipeline would reach, gain and lose. The condition is absent unless a dry run is requested. Used on Pipeline.
 	ConditionValidated = "Validated"
 	// ConditionAttributesInvalid is True while Candor cannot set one or more attributes. The condition is absent otherwise. Used on
 	// Collector.

@@ -438,32 +438,6 @@ func (s *PipelineSyncer) updatePaused(p *fleetmanagementv1alpha1.Pipeline) {
 	}
 }
 
-// dryRun sends the pipeline to Fleet Management for validation, once per generation.
-func (s *PipelineSyncer) dryRun(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (lifecycle.SyncResult, error) {
-	last := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionValidated)
-	if warning := pipelines.ContentsWarning(p.Spec.ConfigType, p.Spec.Contents); warning != "" {
-		lifecycle.SetCondition(p, s.Clock.Now(), metav1.Condition{
-			Type: fleetmanagementv1alpha1.ConditionValidated, Status: metav1.ConditionFalse,
-			Reason: fleetmanagementv1alpha1.ReasonValidationError, Message: "spec.contents: " + warning,
-		})
-	} else if last == nil || last.ObservedGeneration != p.Generation {
-		result := metav1.Condition{
-			Type: fleetmanagementv1alpha1.ConditionValidated, Status: metav1.ConditionTrue, Reason: fleetmanagementv1alpha1.ReasonValid,
-			Message: "Fleet Management accepted the pipeline.",
-		}
-		if err := s.API.ValidatePipeline(ctx, s.desiredPipeline(p)); err != nil {
-			f := fault.Of(err, fleetmanagementv1alpha1.ReasonSyncFailed)
-			if f.Kind != fault.Terminal {
-				return lifecycle.SyncResult{}, err
-			}
-			result.Status, result.Reason, result.Message = metav1.ConditionFalse, f.Reason, err.Error()
-		}
-		lifecycle.SetCondition(p, s.Clock.Now(), result)
-	}
-	return s.skippedResult(p, fleetmanagementv1alpha1.ReasonDryRun,
-		"The spec was not applied because of the "+fleetmanagementv1alpha1.AnnotationDryRun+" annotation."), nil
-}
-
 // skippedResult returns the SyncResult for a Pipeline that is paused or in dry-run mode. If the spec has already been applied, the Pipeline
 // remains Synced.
 func (s *PipelineSyncer) skippedResult(p *fleetmanagementv1alpha1.Pipeline, reason, message string) lifecycle.SyncResult {

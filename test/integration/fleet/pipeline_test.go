@@ -600,6 +600,28 @@ var _ = Describe("Collectors that run a Pipeline", func() {
 		Expect(counts(ctx, env)()).To(Equal([]int32{3, 3, 0, 0, 0}))
 	})
 
+	It("are previewed in a dry run of the Pipeline, or of a copy", func(ctx SpecContext) {
+		env := start(ctx)
+		preview := func(name string) string {
+			return conditionMessage(env.pipelineStatus(ctx, name).Conditions, fleetmanagementv1alpha1.ConditionValidated)
+		}
+		env.patchPipeline(ctx, "web", `{"metadata": {"annotations": {"fleetmanagement.grafana.com/dry-run": "true"}}, "spec": {"matchers": ["env=dev"]}}`)
+		Expect(preview("web")).To(match.Substrings("reach 1 collector", `gaining 1 ("edge-3")`, "losing 3"))
+		env.create(ctx, env.newPipeline("copy", withName("web"), withAnnotation(fleetmanagementv1alpha1.AnnotationDryRun, "true")))
+		Expect(preview("copy")).To(match.Substrings("reach 3 collectors", "gaining 0", "losing 0"))
+		Expect(env.fleet.Pipeline("web").GetMatchers()).To(ConsistOf(`env="prod"`))
+
+		By("following the collectors without validating again")
+		env.fleet.DeleteCollector("edge-3")
+		pollCollectors(env)
+		eventually(env, func() string { return preview("web") }).Should(ContainSubstring("reach 0 collectors"))
+		writes := env.writes()
+		env.restartManager(ctx)
+		pollCollectors(env)
+		Expect(env.writes().Since(writes)).To(BeEmpty())
+		Expect(env.fleet.Count("UpsertPipeline")).To(Equal(2))
+	})
+
 	It("are applying from the moment that an attribute selects them until they poll", func(ctx SpecContext) {
 		env := start(ctx)
 		env.enableControllers("pipeline", "collector")

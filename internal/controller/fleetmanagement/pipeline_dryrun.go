@@ -1,0 +1,82 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package fleetmanagement
+
+import (
+	"context"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
+	"github.com/candor-dev/candor/internal/fleet/pipelines"
+	"github.com/candor-dev/candor/internal/fleet/rollout"
+	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
+)
+
+// dryRun updates the Validated condition instead of applying p.
+func (s *PipelineSyncer) dryRun(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (lifecycle.SyncResult, error) {
+	validated, err := s.validate(ctx, p)
+	if err != nil {
+		return lifecycle.SyncResult{}, err
+	}
+	lifecycle.SetCondition(p, s.Clock.Now(), validated)
+	return s.skippedResult(p, fleetmanagementv1alpha1.ReasonDryRun,
+		"The spec was not applied because of the "+fleetmanagementv1alpha1.AnnotationDryRun+" annotation. See the Validated condition."), nil
+}
+
+// validate returns the Validated condition. Fleet Management checks each generation once, and the preview then follows the cached lists.
+func (s *PipelineSyncer) validate(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (metav1.Condition, error) {
+	validated := metav1.Condition{
+		Type: fleetmanagementv1alpha1.ConditionValidated, Status: metav1.ConditionFalse, Reason: fleetmanagementv1alpha1.ReasonValidationError,
+	}
+	last := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionValidated)
+	isListed := !s.Inventory.Listed().IsZero() && !s.Collectors.Listed().IsZero()
+	switch warning := pipelines.ContentsWarning(p.Spec.ConfigType, p.Spec.Contents); {
+	case warning != "":
+		validated.Message = "spec.contents: " + warning
+		return validated, nil
+	case last == nil, last.ObservedGeneration != p.Generation:
+		if err := s.Inventory.Ensure(ctx); err != nil {
+			return validated, err
+		}
+		if err := s.Collectors.Refresh(ctx, 2*s.CollectorPollInterval); err != nil {
+			return validated, err
+		}
+		if err := s.Check(ctx, p); err != nil {
+			validated.Message = err.Error()
+			return validated, ignoreTerminal(err)
+		}
+	case last.Status != metav1.ConditionTrue, !isListed:
+		return *last, nil
+	}
+	before, err := s.findPreviewed(ctx, p)
+	validated.Status, validated.Reason = metav1.ConditionTrue, fleetmanagementv1alpha1.ReasonValid
+	validated.Message = "Fleet Management accepted the pipeline. " + rollout.Preview(before, s.desiredPipeline(p), s.Collectors.All)
+	return validated, err
+}
+
+// findPreviewed returns the live pipeline with which a dry run compares p, or the zero value if there is none. That pipeline can belong to
+// another Pipeline, so that a copy of a manifest can preview a change.
+func (s *PipelineSyncer) findPreviewed(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (fleetclient.Pipeline, error) {
+	input := s.buildInput(ctx, p)
+	candidates := append(pipelines.Managed(input), s.Inventory.Named(input.Name)...)
+	if len(candidates) == 0 {
+		return fleetclient.Pipeline{}, nil
+	}
+	if err := s.Tenancy.checkAdoption(ctx, p.Namespace, candidates[0]); err != nil {
+		return fleetclient.Pipeline{}, ignoreTerminal(err) // the preview would reveal another tenant's collectors
+	}
+	return candidates[0], nil
+}
+
+// ignoreTerminal returns nil if err is a Terminal fault. Otherwise, it returns err.
+func ignoreTerminal(err error) error {
+	if fault.Of(err, "").Kind == fault.Terminal {
+		return nil
+	}
+	return err
+}

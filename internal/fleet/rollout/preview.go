@@ -1,0 +1,73 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package rollout
+
+import (
+	"fmt"
+	"iter"
+
+	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
+	"github.com/candor-dev/candor/internal/fleet/lint"
+	"github.com/candor-dev/candor/internal/fleet/matcher"
+)
+
+// maxExampleLength is the maximum length of a collector ID in a message, in characters.
+const maxExampleLength = 100
+
+// Preview describes how many active collectors would receive a pipeline after a change, and how many of them it would gain and lose. For a
+// new pipeline, `before` is the zero value.
+func Preview(before, after fleetclient.Pipeline, collectors iter.Seq[fleetclient.Collector]) string {
+	receivesBefore, receivesAfter := selectorOf(before), selectorOf(after)
+	var reached, gained, lost group
+	for c := range collectors {
+		had, gets := receivesBefore(&c), receivesAfter(&c)
+		if gets {
+			reached.add(c.ID)
+		}
+		switch {
+		case gets && !had:
+			gained.add(c.ID)
+		case had && !gets:
+			lost.add(c.ID)
+		}
+	}
+	noun := "collectors"
+	if reached.size == 1 {
+		noun = "collector"
+	}
+	return fmt.Sprintf("It would reach %d %s, gaining %s and losing %s.", reached.size, noun, gained, lost)
+}
+
+// selectorOf returns a function that reports whether a collector receives the pipeline.
+func selectorOf(pipeline fleetclient.Pipeline) func(*fleetclient.Collector) bool {
+	matchers, err := matcher.ParseAll(pipeline.Matchers)
+	return func(c *fleetclient.Collector) bool {
+		return err == nil && pipeline.Enabled && receives(c, pipeline.ConfigType, matchers)
+	}
+}
+
+// group counts collectors. Its example is the lowest ID, so that the message does not depend on their order.
+type group struct {
+	size    int
+	example string
+}
+
+func (g *group) add(id string) {
+	if g.size == 0 || id < g.example {
+		g.example = id
+	}
+	g.size++
+}
+
+func (g group) String() string {
+	example := lint.Shorten(g.example, maxExampleLength)
+	switch g.size {
+	case 0:
+		return "0"
+	case 1:
+		return fmt.Sprintf("1 (%q)", example)
+	default:
+		return fmt.Sprintf("%d (such as %q)", g.size, example)
+	}
+}
