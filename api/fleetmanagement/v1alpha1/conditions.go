@@ -75,7 +75,8 @@ const (
 	// ReasonNameInUse means that a pipeline with the same name already exists in Fleet Management and cannot be adopted. See the message
 	// for details.
 	ReasonNameInUse = "NameInUse"
-	// ReasonManagedElsewhere means that the pipeline matches the spec but is managed by a Pipeline in another cluster.
+	// ReasonManagedElsewhere means that a Pipeline in another cluster manages the pipeline. The condition is True if the pipeline matches
+	// the spec, and Unknown while Candor waits for both clusters to receive the same change.
 	ReasonManagedElsewhere = "ManagedElsewhere"
 	// ReasonMirrorEdited means that a user edited a read-only copy. Candor does not apply the change to Fleet Management.
 	ReasonMirrorEdited = "MirrorEdited"
@@ -100,8 +101,8 @@ const (
 	ReasonContended = "Contended"
 )
 
-// Reasons for the Applied condition of a Pipeline, in addition to NoMatch. Applying and CollectorsFailed are also reasons for the Ready and
-// Synced conditions of a RemoteAttributePolicy or ExternalAttributeSync.
+// Reasons for the Applied condition of a Pipeline, in addition to NoMatch and ManagedElsewhere. Applying and CollectorsFailed are also
+// reasons for the Ready and Synced conditions of a RemoteAttributePolicy or ExternalAttributeSync.
 const (
 	// ReasonApplied means that the collectors that receive the pipeline are running it.
 	ReasonApplied = "Applied"

@@ -189,6 +189,28 @@ type ObservedSource struct {
 	Namespace string `json:"namespace,omitempty"`
 }
 
+// ManagedElsewhere describes a pipeline that a Pipeline in another cluster manages.
+type ManagedElsewhere struct {
+	// cluster is the ID of the other cluster.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Cluster string `json:"cluster,omitempty"`
+
+	// pipeline is the namespace and name of the Pipeline in the other cluster.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	Pipeline string `json:"pipeline,omitempty"`
+
+	// id is the ID of the pipeline in Fleet Management.
+	// +optional
+	// +kubebuilder:validation:MaxLength=512
+	ID string `json:"id,omitempty"`
+
+	// mismatchTime is the time since which the pipeline has differed from the current spec. This field is unset while they match.
+	// +optional
+	MismatchTime *metav1.Time `json:"mismatchTime,omitempty"`
+}
+
 // PipelineCollectors counts the active collectors that receive a pipeline, grouped by the state that they report.
 type PipelineCollectors struct {
 	// matched is the number of collectors that receive the pipeline.
@@ -307,6 +329,10 @@ type PipelineStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	AdoptionBlockedGeneration int64 `json:"adoptionBlockedGeneration,omitempty"`
+
+	// managedElsewhere is set while a Pipeline in another cluster manages the pipeline with this name.
+	// +optional
+	ManagedElsewhere *ManagedElsewhere `json:"managedElsewhere,omitempty"`
 
 	// createdAt is the time when the pipeline was created in Fleet Management.
 	// +optional

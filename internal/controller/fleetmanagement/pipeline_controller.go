@@ -8,6 +8,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -163,7 +164,7 @@ func (s *PipelineSyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.Pi
 		rollout.HideUnattributed(p.Status.Collectors, meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionApplied))
 	}
 	result, err := s.syncPipeline(ctx, p)
-	if err == nil && result.Status != metav1.ConditionFalse {
+	if err == nil && cmp.Or(result.Status, metav1.ConditionTrue) == metav1.ConditionTrue {
 		s.updateApplied(p, hasTenants)
 	}
 	return result, err
@@ -193,7 +194,7 @@ func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1a
 		return s.skippedResult(p, fleetmanagementv1alpha1.ReasonPaused, "The spec will not be applied while spec.paused is true."), nil
 	}
 
-	if err := s.Inventory.Ensure(ctx); err != nil {
+	if err := s.ensureInventory(ctx, p); err != nil {
 		return lifecycle.SyncResult{}, err
 	}
 	decision, err := s.apply(ctx, p)
@@ -213,16 +214,42 @@ func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1a
 			return lifecycle.SyncResult{}, err
 		}
 	}
+	return s.recordDecision(p, decision), nil
+}
+
+// ensureInventory refreshes the inventory if it is too old for p. All Pipelines that wait for another cluster share one list request.
+func (s *PipelineSyncer) ensureInventory(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) error {
+	if pipelines.IsAwaitingChange(p.Status.ManagedElsewhere, s.Clock.Now()) {
+		return s.ensureListed(ctx, pipelines.MismatchRecheck)
+	}
+	return s.Inventory.Ensure(ctx)
+}
+
+// recordDecision updates p's status from a decision that has been carried out.
+func (s *PipelineSyncer) recordDecision(p *fleetmanagementv1alpha1.Pipeline, decision pipelines.Decision) lifecycle.SyncResult {
 	s.updateDrifted(p, decision)
+	p.Status.ManagedElsewhere = decision.Elsewhere
+	if slices.Contains(decision.Duplicates, p.Status.ID) {
+		recordPipeline(&p.Status, fleetclient.Pipeline{})
+	}
+	result := lifecycle.SyncResult{Reason: decision.Reason, Message: decision.Message, PollAfter: decision.RetryAfter}
 	switch {
 	case decision.Action == pipelines.Wait:
-		return lifecycle.SyncResult{Reason: decision.Reason, Message: decision.Message, Status: metav1.ConditionFalse, PollAfter: decision.RetryAfter}, nil
-	case decision.Live == nil:
-		return lifecycle.SyncResult{Reason: decision.Reason, Message: decision.Message}, nil
+		result.Status = metav1.ConditionFalse
+	case decision.Action == pipelines.Follow:
+		result.Status, result.Silent = metav1.ConditionUnknown, true
+		p.Status.Collectors = nil
+		lifecycle.SetCondition(p, s.Clock.Now(), metav1.Condition{
+			Type: fleetmanagementv1alpha1.ConditionApplied, Status: metav1.ConditionUnknown, Reason: decision.Reason, Message: decision.Message,
+		})
+	case decision.Elsewhere != nil:
+		p.Status.SyncedHash = pipelines.Hash(s.desiredPipeline(p))
+	default:
+		p.Status.SyncedHash, p.Status.Adopted = pipelines.Hash(s.desiredPipeline(p)), decision.Adopted
+		recordPipeline(&p.Status, *decision.Live)
+		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonSynced, Message: appliedMessage(p), Silent: decision.Action != pipelines.None}
 	}
-	p.Status.SyncedHash, p.Status.Adopted = pipelines.Hash(s.desiredPipeline(p)), decision.Adopted
-	recordPipeline(&p.Status, *decision.Live)
-	return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonSynced, Message: appliedMessage(p), Silent: decision.Action != pipelines.None}, nil
+	return result
 }
 
 // bindStack returns a context that is bound to the current stack. If p's status is left over from another stack, or from a pipeline that p
@@ -262,21 +289,20 @@ func (s *PipelineSyncer) apply(ctx context.Context, p *fleetmanagementv1alpha1.P
 	for range maxDecisions {
 		input := s.buildInput(ctx, p)
 		decision := pipelines.Decide(input)
-		if decision.Action == pipelines.None || decision.Action == pipelines.Wait {
+		if id := findOutdated(input, decision); id != "" && id != reread {
+			if err := s.readPipeline(ctx, id); err != nil {
+				return decision, err
+			}
+			reread = id
+			continue
+		}
+		if decision.Action != pipelines.Create && decision.Action != pipelines.Update {
 			if decision.Live == nil || !input.Owns(*decision.Live) && pipelines.ShouldOrphan(input, *decision.Live) {
 				return decision, nil // no finalizer is needed, because deleting p requires no cleanup
 			}
 			return decision, lifecycle.EnsureFinalizer(ctx, s.Client, p, fleetmanagementv1alpha1.PipelineFinalizer)
 		}
 		if decision.Action == pipelines.Update && !input.Owns(*decision.Live) {
-			if id := decision.Live.ID; id != reread {
-				// Another cluster may have adopted the pipeline since the pipelines were last listed.
-				if err := s.readPipeline(ctx, id); err != nil {
-					return decision, err
-				}
-				reread = id
-				continue
-			}
 			if err := s.Tenancy.checkAdoption(ctx, p.Namespace, *decision.Live); err != nil {
 				return decision, err
 			}
@@ -315,6 +341,21 @@ func (s *PipelineSyncer) apply(ctx context.Context, p *fleetmanagementv1alpha1.P
 	}
 	return pipelines.Decision{}, &fault.Fault{
 		Kind: fault.Retry, Reason: fleetmanagementv1alpha1.ReasonSyncFailed, Err: errors.New("another client keeps changing the pipeline: check which other tools manage it"),
+	}
+}
+
+// findOutdated returns the ID of a pipeline that must be read again before acting on a decision, or an empty string. Since the pipelines
+// were last listed, another cluster may have adopted the pipeline, or may have applied the same commit.
+func findOutdated(input pipelines.Input, decision pipelines.Decision) string {
+	switch {
+	case decision.Action == pipelines.Update && !input.Owns(*decision.Live):
+		return decision.Live.ID
+	case decision.Elsewhere == nil:
+		return ""
+	case pipelines.IsNewSpec(input.Pipeline), len(decision.Duplicates) > 0:
+		return decision.Elsewhere.ID
+	default:
+		return ""
 	}
 }
 
@@ -374,7 +415,11 @@ func (s *PipelineSyncer) updateApplied(p *fleetmanagementv1alpha1.Pipeline, hasT
 	if listed.IsZero() {
 		return
 	}
-	live, exists := s.Inventory.Get(p.Status.ID)
+	id := p.Status.ID
+	if elsewhere := p.Status.ManagedElsewhere; elsewhere != nil {
+		id = elsewhere.ID
+	}
+	live, exists := s.Inventory.Get(id)
 	var counts *fleetmanagementv1alpha1.PipelineCollectors
 	if exists {
 		counts = rollout.Count(live, s.Collectors.All, listed, s.tracker.Causes(listed, s.Inventory.All, s.Collectors.All))
@@ -439,11 +484,16 @@ func (s *PipelineSyncer) updatePaused(p *fleetmanagementv1alpha1.Pipeline) {
 }
 
 // skippedResult returns the SyncResult for a Pipeline that is paused or in dry-run mode. If the spec has already been applied, the Pipeline
-// remains Synced.
+// remains ready.
 func (s *PipelineSyncer) skippedResult(p *fleetmanagementv1alpha1.Pipeline, reason, message string) lifecycle.SyncResult {
 	drifted := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionDrifted)
 	exists := p.Status.ID != "" && (drifted == nil || drifted.Reason == fleetmanagementv1alpha1.ReasonRemoteModified)
-	if exists && p.Status.SyncedHash == pipelines.Hash(s.desiredPipeline(p)) {
+	want, elsewhere := s.desiredPipeline(p), p.Status.ManagedElsewhere
+	switch {
+	case p.Status.SyncedHash != pipelines.Hash(want):
+	case elsewhere != nil && elsewhere.MismatchTime == nil:
+		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonManagedElsewhere, Message: pipelines.DescribeElsewhere(elsewhere, want.Name), Silent: true}
+	case elsewhere == nil && exists:
 		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonSynced, Message: appliedMessage(p), Silent: true}
 	}
 	// Do not record an event for a paused Pipeline, because updatePaused has already recorded one.

@@ -32,6 +32,7 @@ func (s *PipelineSyncer) syncMirror(ctx context.Context, p *fleetmanagementv1alp
 	for _, condition := range []string{fleetmanagementv1alpha1.ConditionPaused, fleetmanagementv1alpha1.ConditionDrifted, fleetmanagementv1alpha1.ConditionValidated} {
 		lifecycle.RemoveCondition(p, condition)
 	}
+	p.Status.ManagedElsewhere = nil
 	if err := s.Inventory.Ensure(ctx); err != nil {
 		f := *fault.Of(err, "")
 		f.Reason, f.Err = fleetmanagementv1alpha1.ReasonReadOnly, err // checkFormerMirror recognizes mirrors by this reason

@@ -31,6 +31,8 @@ const (
 	Update
 	// Wait means that the spec cannot currently be applied.
 	Wait
+	// Follow means that another cluster's pipeline differs from the spec, but a change may still be on its way to one of the clusters.
+	Follow
 )
 
 const (
@@ -85,6 +87,8 @@ type Decision struct {
 	Adopted bool
 	// IsShared is true if Write adopts a pipeline that another tool can still overwrite or delete.
 	IsShared bool
+	// Elsewhere is the new value of status.managedElsewhere.
+	Elsewhere *fleetmanagementv1alpha1.ManagedElsewhere
 	// Duplicates lists the IDs of extra pipelines that Candor created for this Pipeline, such as those left over from an interrupted
 	// rename. The caller must delete these pipelines.
 	Duplicates []string
@@ -125,11 +129,10 @@ func (in Input) decide() Decision {
 	if in.clearsSource() && d.Live.Source != nil {
 		fields = append(fields, fieldSource)
 	}
-	isNewSpec := in.Pipeline.Status.ObservedGeneration != in.Pipeline.Generation
 	switch {
 	case len(fields) == 0:
 		return d
-	case isNewSpec && in.clearsSource() && slices.Equal(fields, []string{fieldSource}): // the hash does not show this change to the spec
+	case IsNewSpec(in.Pipeline) && in.clearsSource() && slices.Equal(fields, []string{fieldSource}): // the hash does not show this change to the spec
 		return in.write(d, want, fleetmanagementv1alpha1.EventUpdated, "Cleared the pipeline's source.")
 	case in.isApplied(want):
 		return in.handleDrift(d, want, fields)
@@ -202,13 +205,8 @@ func (in Input) resolveName(d Decision, want, named fleetclient.Pipeline) Decisi
 		return d.nameInUse("Grafana manages a pipeline named %q, and Candor never changes such a pipeline. "+
 			"Choose a different spec.name, or set the %s annotation to %s.",
 			want.Name, fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeReadOnly)
-	case elsewhere && d.Live == nil && len(fields) == 0:
-		d.Reason = fleetmanagementv1alpha1.ReasonManagedElsewhere
-		d.Message = fmt.Sprintf("Remote pipeline %q is in sync and is managed by Pipeline %s/%s in cluster %s.", want.Name, owner.Namespace, owner.Name, owner.Cluster)
-		return d
 	case elsewhere:
-		return d.nameInUse("Pipeline %s/%s in cluster %s already manages a pipeline named %q. Choose a different spec.name.",
-			owner.Namespace, owner.Name, owner.Cluster, want.Name)
+		return in.follow(d, want, named)
 	case manager != "":
 		return d.nameInUse("Pipeline %s already manages a pipeline named %q. To finish a rename or move, delete that Pipeline. "+
 			"Otherwise, choose a different spec.name, or set the %s annotation to %s.",
@@ -310,6 +308,11 @@ func (in Input) write(d Decision, want fleetclient.Pipeline, reason, format stri
 	}
 	d.Write = withOwner(want, in.owner(), d.Adopted)
 	return d
+}
+
+// IsNewSpec reports whether p's status does not describe the current spec yet.
+func IsNewSpec(p *fleetmanagementv1alpha1.Pipeline) bool {
+	return p.Status.ObservedGeneration != p.Generation
 }
 
 // clearsSource reports whether the spec requires a pipeline without a source. A spec that omits the source accepts any.

@@ -7,6 +7,7 @@ import (
 	"context"
 	"net/http"
 	"slices"
+	"time"
 
 	"connectrpc.com/connect"
 	pipelinev1 "github.com/grafana/fleet-management-api/api/gen/proto/go/pipeline/v1"
@@ -77,10 +78,15 @@ var _ = Describe("The ownership of a pipeline", func() {
 		env.create(ctx, env.newPipeline("one"))
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/ManagedElsewhere"))
 		env.expectNoRequests(func() { env.reconcilePipelines("one") })
+		env.patchPipeline(ctx, "one", `{"spec": {"paused": true}}`)
+		Expect(env.pipelineReady(ctx, "one")()).To(Equal("True/ManagedElsewhere"))
 		env.expectNoPipelineWrites(func() {
-			env.patchPipeline(ctx, "one", `{"spec": {"enabled": false}}`)
+			env.patchPipeline(ctx, "one", `{"spec": {"enabled": false, "paused": false}}`)
+			Expect(env.pipelineReady(ctx, "one")()).To(Equal("Unknown/ManagedElsewhere"))
+			env.advanceClock(15 * time.Minute)
 			eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("False/NameInUse"))
 		})
+		env.expectNoRequests(func() { env.advanceClock(time.Minute) })
 		env.fleet.DeletePipeline("one")
 		env.pollPipelines()
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/Synced"))
