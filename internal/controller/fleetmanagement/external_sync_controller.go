@@ -515,11 +515,11 @@ func describeResult(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *ext
 	case status.RecordsApplied == 0 && progress.Overridden == 0:
 		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonNoMatch, Status: metav1.ConditionFalse, Message: joinSentences(
 			fmt.Sprintf("Fetched %s, but no attributes were set.", formatCount(int(status.RecordsSeen), "record")),
-			records.ExplainNoMatch(maps.Keys(selected)), records.DescribeSkipped())}
+			records.ExplainNoMatch(maps.Keys(selected)), records.DescribeMissing(selected), records.DescribeSkipped())}
 	default:
 		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonSynced, Message: joinSentences(
 			fmt.Sprintf("Synced %s for %s from %s.", formatCount(int(status.AttributesApplied), "attribute"), formatCount(int(status.RecordsApplied), "collector"),
-				formatCount(int(status.RecordsSeen), "record")), describeOverridden(progress), records.DescribeSkipped())}
+				formatCount(int(status.RecordsSeen), "record")), describeOverridden(progress), records.DescribeMissing(selected), records.DescribeSkipped())}
 	}
 }
 
@@ -536,7 +536,7 @@ func describeDryRun(records *extsync.Records, plan extsync.Plan, selected map[st
 	if plan.NeedsApproval {
 		approval = fmt.Sprintf("The removal would require approval: %s.", describeRemoval(plan.Removal))
 	}
-	return joinSentences("Dry run: no attributes were changed.", result, cause, approval, records.DescribeSkipped())
+	return joinSentences("Dry run: no attributes were changed.", result, cause, approval, records.DescribeMissing(selected), records.DescribeSkipped())
 }
 
 func describeRemoval(r extsync.Removal) string {

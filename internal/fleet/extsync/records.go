@@ -253,6 +253,28 @@ func (r *Records) DescribeSkipped() string {
 	return strings.Join(all, " ")
 }
 
+// DescribeMissing reports how many selected collectors have no record with attributes, and names one of them. An entry in `selected` is true
+// if the selector matches that collector. The result is empty if r is nil or no record is missing.
+func (r *Records) DescribeMissing(selected map[string]bool) string {
+	if r == nil {
+		return ""
+	}
+	var missing []string
+	for id, isSelected := range selected {
+		if _, hasRecord := r.hashes[maphash.String(hashSeed, id)]; isSelected && !hasRecord {
+			missing = append(missing, id)
+		}
+	}
+	switch len(missing) {
+	case 0:
+		return ""
+	case 1:
+		return fmt.Sprintf("1 selected collector has no usable record: %q.", missing[0])
+	default:
+		return fmt.Sprintf("%d selected collectors have no usable record, for example %q.", len(missing), slices.Min(missing))
+	}
+}
+
 // ExplainNoMatch explains why the sync does not assign attributes to any registered collector, and names the spec field that is the most
 // likely cause. The message may include field names from the records, but never their values. r may be nil.
 func (r *Records) ExplainNoMatch(registered iter.Seq[string]) string {

@@ -246,3 +246,17 @@ func TestSkippedRecordsAreDescribedByCause(t *testing.T) {
 	g.Expect((&Records{Skipped: 3}).DescribeSkipped()).To(golden.Message(t, "one cause"))
 	g.Expect((&Records{Count: 3}).DescribeSkipped()).To(BeEmpty())
 }
+
+func TestSelectedCollectorsWithoutARecordAreCounted(t *testing.T) {
+	g := NewWithT(t)
+	r := NewRecords(mapping, "", func(id string) bool { return id != "new" })
+	for _, record := range parseRecords(t, `[{"host": "a", "owner": "x"}, {"host": "win-1", "owner": "x"}, {"host": "new", "owner": "x"}]`) {
+		r.Add(record)
+	}
+	selected := map[string]bool{"a": true, "new": true, "unselected": false}
+	g.Expect(r.DescribeMissing(selected)).To(BeEmpty(), "a new Collector gets its record with the next fetch")
+	selected["WIN-2"] = true
+	g.Expect(r.DescribeMissing(selected)).To(golden.Message(t, "one"))
+	selected["WIN-1"] = true
+	g.Expect(r.DescribeMissing(selected)).To(golden.Message(t, "several"))
+}
