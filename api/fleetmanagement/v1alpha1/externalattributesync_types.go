@@ -152,8 +152,8 @@ type ExternalSource struct {
 	SQL *SQLSource `json:"sql,omitempty"`
 
 	// secretRef refers to the Secret that holds the credentials. For HTTP, the Secret must contain either a "bearer-token" key or both
-	// "username" and "password" keys. For SQL, the Secret must contain a "dsn" key. A Role in the namespace must grant Candor the "get"
-	// permission on the Secret.
+	// "username" and "password" keys. The token can start with another scheme, as in "Token 0123abcd". For SQL, the Secret must contain a
+	// "dsn" key. A Role in the namespace must grant Candor the "get" permission on the Secret.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Credentials Secret"
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="has(self.name) && size(self.name) > 0",message="secretRef.name must be set"

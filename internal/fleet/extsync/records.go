@@ -67,6 +67,8 @@ type Records struct {
 	MissingID, MissingRequired, MissingAttributes int
 	// Skipped is the number of list items that were ignored because they are not records.
 	Skipped int
+	// Hidden is the number of records that the source counted but did not return.
+	Hidden int
 	// LongValues counts the values that were skipped for being too long. InvalidValues counts those that were skipped for being lists or
 	// objects.
 	LongValues, InvalidValues int
@@ -125,7 +127,7 @@ func (r *Records) Add(record source.Record) {
 
 // Finish stores the result of a successful fetch. Do not call Add after Finish.
 func (r *Records) Finish(result source.Result) {
-	r.Version, r.Skipped = result.Version, result.Skipped
+	r.Version, r.Skipped, r.Hidden = result.Version, result.Skipped, result.Hidden
 	r.exists = nil // release the Collectors that the closure references
 }
 
@@ -242,6 +244,7 @@ func (r *Records) DescribeSkipped() string {
 		{"records that are missing a field listed in spec.mapping.requiredKeys", r.MissingRequired},
 		{"records without a value in any mapped field", r.MissingAttributes},
 		{"records with a duplicate collector ID", r.Duplicates},
+		{"records that the source counts but does not return to this account", r.Hidden},
 		{"list items that are not objects", r.Skipped},
 		{fmt.Sprintf("values with more than %d characters", maxValueLength), r.LongValues},
 		{"values that are lists or objects", r.InvalidValues},

@@ -241,7 +241,7 @@ func TestTheSizeOfAttributesIsEstimated(t *testing.T) {
 
 func TestSkippedRecordsAreDescribedByCause(t *testing.T) {
 	g := NewWithT(t)
-	r := &Records{MissingID: 1, MissingRequired: 2, MissingAttributes: 3, Duplicates: 4, Skipped: 5, LongValues: 6, InvalidValues: 7}
+	r := &Records{MissingID: 1, MissingRequired: 2, MissingAttributes: 3, Duplicates: 4, Skipped: 5, LongValues: 6, InvalidValues: 7, Hidden: 8}
 	g.Expect(r.DescribeSkipped()).To(golden.Message(t, "all causes"))
 	g.Expect((&Records{Skipped: 3}).DescribeSkipped()).To(golden.Message(t, "one cause"))
 	g.Expect((&Records{Count: 3}).DescribeSkipped()).To(BeEmpty())

@@ -45,6 +45,8 @@ func (r Record) Lookup(path string) (any, bool) {
 type Result struct {
 	// Skipped counts the list elements that were ignored because they are not records, for example a number in a list of objects.
 	Skipped int
+	// Hidden is the number of records that the source counted but did not return.
+	Hidden int
 	// Version identifies this set of records so that the next fetch can skip them if they are unchanged. Version is empty if the source
 	// does not support versions.
 	Version string

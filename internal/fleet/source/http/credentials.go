@@ -4,7 +4,9 @@
 package http
 
 import (
+	"cmp"
 	"encoding/base64"
+	"regexp"
 	"strings"
 
 	"github.com/candor-dev/candor/internal/fleet/source"
@@ -17,6 +19,9 @@ const (
 	usernameKey = "username"
 	passwordKey = "password"
 )
+
+// tokenPattern matches a token and its optional authentication scheme. NetBox before version 4.5 accepts only the scheme Token.
+var tokenPattern = regexp.MustCompile(`^(?:([A-Za-z][\w-]*) +)?([!-~]+)$`)
 
 // credentials holds the value of the Authorization header.
 type credentials struct {
@@ -36,11 +41,12 @@ func readCredentials(secret map[string][]byte) (credentials, error) {
 	password := strings.TrimRight(secrettext.Decode(secret[passwordKey]), "\r\n")
 	switch {
 	case token != "":
-		if strings.ContainsFunc(token, func(r rune) bool { return r <= ' ' || r > '~' }) {
+		parts := tokenPattern.FindStringSubmatch(token)
+		if parts == nil {
 			return credentials{}, source.SecretUnreadable("the Secret's %s key is not a valid token: "+
-				"store only the token, on one line and without the word Bearer", tokenKey)
+				"store one line with only the token, or with a scheme such as Token, a space and the token", tokenKey)
 		}
-		return credentials{authorization: "Bearer " + token, secrets: []string{token}}, nil
+		return credentials{authorization: cmp.Or(parts[1], "Bearer") + " " + parts[2], secrets: []string{parts[2]}}, nil
 	case username != "" && password != "":
 		if strings.Contains(username, ":") {
 			return credentials{}, source.SecretUnreadable("the Secret's %s key contains a colon, which Basic authentication does not support: use a different username", usernameKey)

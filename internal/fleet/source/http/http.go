@@ -138,7 +138,7 @@ func (s *Source) Fetch(ctx context.Context, known string, visit func(source.Reco
 			progress.pages++
 			continue
 		}
-		result := source.Result{Skipped: progress.skipped}
+		result := source.Result{Skipped: progress.skipped, Hidden: max(progress.total-progress.items, 0)}
 		// The version of one page does not cover the other pages, or headers that might announce another page later.
 		if s.isSinglePage || progress.pages == 0 && response.Header.Get("Link") == "" && readTotal(response.Header) == 0 {
 			result.Version = s.responseVersion(response)

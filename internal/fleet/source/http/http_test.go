@@ -100,10 +100,12 @@ func TestCredentialsAreSent(t *testing.T) {
 		secret map[string][]byte
 		want   string
 	}{
-		"none":                      {nil, ""},
-		"a token":                   {newSecret("bearer-token", "abc.def"), "Bearer abc.def"},
-		"a token with a line break": {newSecret("bearer-token", "abc\n"), "Bearer abc"},
-		"a username and password":   {newSecret("username", "u", "password", "p: ß"), basic("u", "p: ß")},
+		"none":                                     {nil, ""},
+		"a token":                                  {newSecret("bearer-token", "abc.def"), "Bearer abc.def"},
+		"a token with a scheme":                    {newSecret("bearer-token", "Token  abc\n"), "Token abc"},
+		"a token with the default scheme":          {newSecret("bearer-token", "Bearer abc"), "Bearer abc"},
+		"a token with a line break":                {newSecret("bearer-token", "abc\n"), "Bearer abc"},
+		"a username and password":                  {newSecret("username", "u", "password", "p: ß"), basic("u", "p: ß")},
 		"a username and password with line breaks": {newSecret("username", "u\n", "password", "p\r\n"), basic("u", "p")},
 		"a token with a byte order mark":           {newSecret("bearer-token", "\ufeffabc\r\n"), "Bearer abc"},
 		"a username and password in UTF-16":        {newSecret("username", "\xff\xfeu\x00", "password", "\xff\xfep\x00"), basic("u", "p")},
@@ -298,7 +300,8 @@ func TestErrorsContainNoSecrets(t *testing.T) {
 	}
 	for name, handler := range handlers {
 		for kind, secret := range map[string]map[string][]byte{
-			"a token": newSecret("bearer-token", "hunter2"), "a username and password": newSecret("username", "u", "password", "hunter2"), "a password with non-ASCII characters": newSecret("username", "u", "password", "x-hunter2-ß"),
+			"a token with a scheme": newSecret("bearer-token", "Token hunter2"),
+			"a token":               newSecret("bearer-token", "hunter2"), "a username and password": newSecret("username", "u", "password", "hunter2"), "a password with non-ASCII characters": newSecret("username", "u", "password", "x-hunter2-ß"),
 		} {
 			t.Run(name+" with "+kind, func(t *testing.T) {
 				g := NewWithT(t)

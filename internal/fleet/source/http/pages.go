@@ -85,9 +85,17 @@ type progress struct {
 	// total is the highest total that any page has announced. If records are deleted during a fetch, others move to pages that have
 	// already been read, so the last page's total is not reliable.
 	total int
+	// hasTotalChanged is true if the pages have announced different totals.
+	hasTotalChanged bool
+	// hasPageLinks is true if a Link header has pointed to the next or the last page.
+	hasPageLinks bool
 	// followed holds a hash of each link that the fetch has followed.
 	followed [][sha256.Size]byte
 }
+
+// hidesRecords reports whether the server's access rules explain a shortfall on the last page. ServiceNow counts the records before it
+// applies those rules. Its links still lead through all pages, and a deletion during the fetch would have changed the total.
+func (p *progress) hidesRecords() bool { return p.hasPageLinks && !p.hasTotalChanged }
 
 // addPageNumber adds the number of the current page to a fault's message, unless it is the first page.
 func (p *progress) addPageNumber(err error) error {
@@ -108,11 +116,19 @@ func (s *Source) findNextPage(p *progress, response *http.Response, current page
 	if s.isSinglePage {
 		return nil, nil
 	}
-	p.total = max(p.total, readTotal(response.Header))
+	total := readTotal(response.Header)
 	if !current.hasOtherLists {
-		p.total = max(p.total, current.total)
+		total = max(total, current.total)
 	}
-	link := readNextLink(response.Header)
+	if p.pages > 0 && total != p.total {
+		p.hasTotalChanged = true
+	}
+	p.total = max(p.total, total)
+	link := readLink(response.Header, "next")
+	if link != "" || readLink(response.Header, "last") != "" {
+		p.hasPageLinks = true
+	}
+	isShort := p.items < p.total && !p.hidesRecords()
 	if current.next != nil {
 		if link, _ = current.next.(string); !linkStart.MatchString(link) {
 			return nil, errors.New("the field in source.http.nextPagePath does not contain a URL, and cursors and page numbers are not " +
@@ -128,9 +144,9 @@ func (s *Source) findNextPage(p *progress, response *http.Response, current page
 	case link == "" && current.moreField != "":
 		return nil, fmt.Errorf("the response is incomplete, because its field %q announces another page: %s",
 			current.moreField, pagingRemedy)
-	case link == "" && p.items < p.total && p.pages > 0:
+	case link == "" && isShort && p.pages > 0:
 		return nil, fmt.Errorf("the pages contain only %d of %d records: check whether the records changed during the fetch", p.items, p.total)
-	case link == "" && p.items < p.total:
+	case link == "" && isShort:
 		return nil, fmt.Errorf("the server returned only %d of %d records: %s", p.items, p.total, pagingRemedy)
 	case link == "" && p.pages+1 < current.totalPages:
 		return nil, fmt.Errorf("the server returned only %d of %d pages: %s", p.pages+1, current.totalPages, pagingRemedy)
@@ -165,11 +181,11 @@ var (
 	linkParameter = regexp.MustCompile(`;\s*([^\s;=]+)\s*=\s*("(?:[^"\\]|\\.)*"|[^\s;]*)`)
 )
 
-// readNextLink returns the target of the link with the relation "next", or an empty string.
-func readNextLink(header http.Header) string {
+// readLink returns the target of the link with the given relation, or an empty string.
+func readLink(header http.Header, relation string) string {
 	for _, link := range linkValue.FindAllStringSubmatch(strings.Join(header.Values("Link"), ","), -1) {
 		for _, parameter := range linkParameter.FindAllStringSubmatch(strings.ToLower(link[2]), -1) {
-			if parameter[1] == "rel" && slices.Contains(strings.Fields(strings.Trim(parameter[2], `"`)), "next") {
+			if parameter[1] == "rel" && slices.Contains(strings.Fields(strings.Trim(parameter[2], `"`)), relation) {
 				return link[1]
 			}
 		}

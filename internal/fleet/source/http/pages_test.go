@@ -66,6 +66,30 @@ func TestAllPagesAreRead(t *testing.T) {
 	}
 }
 
+func TestRecordsThatAccessRulesHideAreCounted(t *testing.T) {
+	for name, pages := range map[string][]string{
+		"several pages": {`[{}, {}]`, `[{}]`, `[{}]`},
+		"an empty page": {`[{}, {}]`, `[]`, `[{}, {}]`},
+		"only one page": {`[{}, {}, {}, {}]`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			result, err := fetch(t.Context(), newPagedSource(t, "result", "", func(w http.ResponseWriter, page int, next string) {
+				links := fmt.Sprintf(`</?page=1>;rel="first",</?page=%d>;rel="last"`, len(pages))
+				if page < len(pages) {
+					links += fmt.Sprintf(`,<%s>;rel="next"`, next)
+				}
+				w.Header().Set("Link", links)
+				w.Header().Set("X-Total-Count", "6")
+				_, _ = io.WriteString(w, `{"result": `+pages[page-1]+`}`)
+			}), "")
+			g.Expect(err).NotTo(HaveOccurred())
+			g.Expect(result.Records).To(HaveLen(4))
+			g.Expect(result.Hidden).To(Equal(2))
+		})
+	}
+}
+
 func TestOnePageOfSeveralIsNotAccepted(t *testing.T) {
 	for name, test := range map[string]struct {
 		nextPagePath, header, value, fields string
