@@ -314,6 +314,12 @@ type PipelineStatus struct {
 	// +kubebuilder:validation:MaxLength=1024
 	SyncedName string `json:"syncedName,omitempty"`
 
+	// refusedName is the name with the prefix of the name scope, if Fleet Management has refused it. Candor then replaces the dots and other
+	// special characters with underscores.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	RefusedName string `json:"refusedName,omitempty"`
+
 	// syncedHash is the SHA-256 hash of the pipeline that was last applied. For a read-only copy, it is the hash of the original.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64

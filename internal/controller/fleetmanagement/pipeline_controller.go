@@ -50,8 +50,7 @@ const (
 	// maxSourceNamespace is the maximum length of status.source.namespace, in characters.
 	maxSourceNamespace = 512
 
-	// indexPipelineName indexes Pipelines by their name in Fleet Management. indexPipelineID indexes them by the ID of the pipeline that
-	// they manage.
+	// indexPipelineName indexes Pipelines by their EffectiveName. indexPipelineID indexes them by the ID of the pipeline that they manage.
 	indexPipelineName = "pipeline.name"
 	indexPipelineID   = "pipeline.status.id"
 )
@@ -137,21 +136,22 @@ func SetupPipelines(mgr manager.Manager, options controller.Options, s *Pipeline
 // are waiting for that name.
 func (s *PipelineSyncer) enqueueWaiting() handler.EventHandler {
 	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
-	enqueue := func(ctx context.Context, q queue, name string) {
+	enqueue := func(ctx context.Context, q queue, p *fleetmanagementv1alpha1.Pipeline) {
+		name := cmp.Or(p.Status.RefusedName, p.Status.SyncedName)
 		for _, request := range lifecycle.Requests(ctx, s.Client, &fleetmanagementv1alpha1.PipelineList{}, client.MatchingFields{indexPipelineName: name}) {
 			q.Add(request)
 		}
 	}
 	return handler.Funcs{
 		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) {
-			before := e.ObjectOld.(*fleetmanagementv1alpha1.Pipeline).Status.SyncedName
-			if before != "" && before != e.ObjectNew.(*fleetmanagementv1alpha1.Pipeline).Status.SyncedName {
+			before := e.ObjectOld.(*fleetmanagementv1alpha1.Pipeline)
+			if name := before.Status.SyncedName; name != "" && name != e.ObjectNew.(*fleetmanagementv1alpha1.Pipeline).Status.SyncedName {
 				enqueue(ctx, q, before)
 			}
 		},
 		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) {
 			s.Metrics.clearDeletionFailure(e.Object.GetUID())
-			enqueue(ctx, q, e.Object.(*fleetmanagementv1alpha1.Pipeline).Status.SyncedName)
+			enqueue(ctx, q, e.Object.(*fleetmanagementv1alpha1.Pipeline))
 		},
 	}
 }
@@ -197,6 +197,7 @@ func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1a
 	if err := s.ensureInventory(ctx, p); err != nil {
 		return lifecycle.SyncResult{}, err
 	}
+	s.recordRefusal(p)
 	decision, err := s.apply(ctx, p)
 	if err != nil && fault.Of(err, "").Reason == fleetmanagementv1alpha1.ReasonValidationError {
 		return lifecycle.SyncResult{
@@ -319,6 +320,11 @@ func (s *PipelineSyncer) apply(ctx context.Context, p *fleetmanagementv1alpha1.P
 			}
 		}
 		written, err := s.write(ctx, &decision)
+		if s.mayRefuseScope(p, err) {
+			if err = s.respellName(ctx, p); err == nil {
+				continue
+			}
+		}
 		switch {
 		case err == nil:
 			s.Inventory.Put(written)
@@ -514,7 +520,7 @@ func (s *PipelineSyncer) rereadPipeline(ctx context.Context, p *fleetmanagementv
 	if p.Status.ID != "" {
 		return s.readPipeline(ctx, p.Status.ID)
 	}
-	return s.findPipeline(ctx, s.effectiveName(p))
+	return s.findPipeline(ctx, s.remoteName(p))
 }
 
 // readPipeline fetches the pipeline with the given ID from Fleet Management and updates the inventory.
@@ -541,7 +547,7 @@ func (s *PipelineSyncer) findPipeline(ctx context.Context, name string) error {
 
 func (s *PipelineSyncer) buildInput(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) pipelines.Input {
 	return pipelines.Input{
-		Pipeline: p, Name: s.effectiveName(p), Cluster: s.Cluster, RetiredClusters: s.RetiredClusters,
+		Pipeline: p, Name: s.remoteName(p), Cluster: s.Cluster, RetiredClusters: s.RetiredClusters,
 		DriftPolicy: s.DriftPolicy, DeletedBy: s.findDeletingDiscovery(ctx, p), CheckInterval: cmp.Or(s.DriftInterval, defaultDriftInterval), Now: s.Clock.Now(), Live: s.Inventory,
 		ManagerOf: func(live fleetclient.Pipeline) string { return s.findManager(ctx, p, live) },
 	}
@@ -589,38 +595,7 @@ func toStatusTime(t time.Time) *metav1.Time {
 }
 
 func (s *PipelineSyncer) desiredPipeline(p *fleetmanagementv1alpha1.Pipeline) fleetclient.Pipeline {
-	return pipelines.Desired(p, s.effectiveName(p))
-}
-
-func (s *PipelineSyncer) effectiveName(p *fleetmanagementv1alpha1.Pipeline) string {
-	return pipelines.EffectiveName(p, s.NameScope, s.Cluster)
-}
-
-// FindDuplicate returns the namespace and name of another Pipeline that has the same Fleet Management name as p, or an empty string if
-// there is none. Mirrors are ignored because several of them can refer to the same pipeline.
-func (s *PipelineSyncer) FindDuplicate(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (string, error) {
-	if pipelines.IsMirror(p) {
-		return "", nil
-	}
-	var list fleetmanagementv1alpha1.PipelineList
-	// Do not wait for the controller's writes to reach the cache. Those writes can be blocked on this webhook, which would cause a
-	// deadlock.
-	err := s.Client.List(ctx, &list, client.MatchingFields{indexPipelineName: s.effectiveName(p)}, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
-	if err != nil {
-		return "", fmt.Errorf("listing the Pipelines with the same name: %w", err)
-	}
-	for i := range list.Items {
-		if other := &list.Items[i]; other.DeletionTimestamp.IsZero() && !pipelines.IsMirror(other) && client.ObjectKeyFromObject(other) != client.ObjectKeyFromObject(p) {
-			return other.Namespace + "/" + other.Name, nil
-		}
-	}
-	return "", nil
-}
-
-// Check sends p to Fleet Management for validation. It returns an error if p is rejected or the request fails. The admission webhook calls
-// Check on every replica, not just the leader.
-func (s *PipelineSyncer) Check(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) error {
-	return s.API.ValidatePipeline(ctx, s.desiredPipeline(p))
+	return pipelines.Desired(p, s.remoteName(p))
 }
 
 // ClusterID returns the UID of the kube-system namespace, which identifies the cluster.

@@ -132,7 +132,7 @@ func (s *PipelineDiscoverySyncer) plan(ctx context.Context, d *fleetmanagementv1
 	for i := range list.Items {
 		p := &list.Items[i]
 		r := run.addResource(p)
-		r.ID, r.RemoteName = cmp.Or(r.ID, p.Status.ID), s.pipelines.effectiveName(p)
+		r.ID, r.RemoteName = cmp.Or(r.ID, p.Status.ID), s.pipelines.remoteName(p)
 		resources = append(resources, r)
 	}
 	return run.decide(remotes, resources, d.Spec.Policy.OnPipelineRemoved, d.Spec.MaxShrinkPercent), nil

@@ -46,7 +46,7 @@ func (s *PipelineSyncer) validate(ctx context.Context, p *fleetmanagementv1alpha
 		if err := s.Collectors.Refresh(ctx, 2*s.CollectorPollInterval); err != nil {
 			return validated, err
 		}
-		if err := s.Check(ctx, p); err != nil {
+		if err := s.validateRemotely(ctx, p); err != nil {
 			validated.Message = err.Error()
 			return validated, ignoreTerminal(err)
 		}
@@ -57,6 +57,20 @@ func (s *PipelineSyncer) validate(ctx context.Context, p *fleetmanagementv1alpha
 	validated.Status, validated.Reason = metav1.ConditionTrue, fleetmanagementv1alpha1.ReasonValid
 	validated.Message = "Fleet Management accepted the pipeline. " + rollout.Preview(before, s.desiredPipeline(p), s.Collectors.All)
 	return validated, err
+}
+
+// Check sends p to Fleet Management for validation. It returns an error if p is rejected or the request fails. The admission webhook calls
+// Check on every replica, not just the leader.
+func (s *PipelineSyncer) Check(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) error {
+	return s.validateRemotely(ctx, p.DeepCopy())
+}
+
+func (s *PipelineSyncer) validateRemotely(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) error {
+	err := s.API.ValidatePipeline(ctx, s.desiredPipeline(p))
+	if s.mayRefuseScope(p, err) {
+		return s.respellName(ctx, p)
+	}
+	return err
 }
 
 // findPreviewed returns the live pipeline with which a dry run compares p, or the zero value if there is none. That pipeline can belong to

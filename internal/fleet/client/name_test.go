@@ -16,7 +16,7 @@ import (
 func TestTheErrorForARefusedNameHasARemedy(t *testing.T) {
 	for _, c := range []struct{ name, message, want string }{
 		{"edge-logs", "name must be a valid identifier", `set spec.name to "edge_logs"`},
-		{"shop.9logs", "invalid pipeline name", "name-scope annotation to none"},
+		{"shop.9logs", "invalid pipeline name", `set spec.name to "shop_9logs"`},
 		{"9logs", "invalid pipeline name", `set spec.name to "_9logs"`},
 		{"edge_logs", "name is too long", ""},
 		{"edge-logs", "1:1: expected block label", ""},

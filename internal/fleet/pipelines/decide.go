@@ -55,7 +55,7 @@ type Live interface {
 // Input holds the data that Decide uses to choose the next step.
 type Input struct {
 	Pipeline *fleetmanagementv1alpha1.Pipeline
-	// Name is the Pipeline's EffectiveName.
+	// Name is the Pipeline's RemoteName.
 	Name string
 	// Cluster is the ID of this cluster. RetiredClusters contains the IDs of clusters that no longer exist.
 	Cluster         string

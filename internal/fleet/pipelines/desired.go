@@ -30,7 +30,7 @@ const (
 )
 
 // Desired builds a Fleet Management pipeline from p's spec. The result has no ID or metadata. The name argument must be p's
-// EffectiveName.
+// RemoteName.
 func Desired(p *fleetmanagementv1alpha1.Pipeline, name string) fleetclient.Pipeline {
 	want := fleetclient.Pipeline{
 		Name: name, Contents: p.Spec.Contents, Enabled: p.Spec.Enabled == nil || *p.Spec.Enabled, ConfigType: p.Spec.ConfigType,

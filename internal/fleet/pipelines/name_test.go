@@ -48,3 +48,31 @@ func TestEffectiveName(t *testing.T) {
 		})
 	}
 }
+
+func TestAScopedNameGetsUnderscoresOnlyAfterARefusal(t *testing.T) {
+	const scoped, respelled = "9c.team-a.one", "_9c_team_a_one"
+	for name, test := range map[string]struct {
+		refused string
+		live    fakeLive
+		want    string
+	}{
+		"no refusal":                        {want: scoped},
+		"a refusal":                         {refused: scoped, want: respelled},
+		"the refusal of an earlier name":    {refused: "team-a.one", want: scoped},
+		"a restored Pipeline":               {live: fakeLive{livePipeline("1", respelled, ownedBy(self))}, want: respelled},
+		"the Pipeline in another cluster":   {live: fakeLive{livePipeline("1", respelled, ownedBy(otherCluster))}, want: respelled},
+		"another Pipeline's pipeline":       {live: fakeLive{livePipeline("1", respelled, ownedBy(other))}, want: scoped},
+		"an unmanaged pipeline":             {live: fakeLive{livePipeline("1", respelled)}, want: scoped},
+		"a name that is accepted after all": {refused: scoped, live: fakeLive{livePipeline("1", scoped)}, want: scoped},
+	} {
+		p := newInput(nil).Pipeline
+		p.Status.RefusedName = test.refused
+		NewWithT(t).Expect(RemoteName(p, scoped, test.live)).To(Equal(test.want), name)
+	}
+}
+
+func TestAUsersNameIsNeverRespelled(t *testing.T) {
+	p := newInput(nil).Pipeline
+	p.Spec.Name, p.Status.RefusedName = "my-logs", "my-logs"
+	NewWithT(t).Expect(RemoteName(p, "my-logs", fakeLive{livePipeline("1", "my_logs", ownedBy(self))})).To(Equal("my-logs"))
+}

@@ -4,7 +4,6 @@
 package validation
 
 import (
-	"cmp"
 	"fmt"
 	"regexp"
 	"strings"
@@ -86,19 +85,19 @@ func checkName(p pipeline, f *feedback) {
 	}
 }
 
-// warnAboutName warns about characters that Fleet Management might refuse, unless it has accepted them for this Pipeline.
+// warnAboutName warns about a name that Fleet Management might refuse, unless it has accepted such a name for this Pipeline. Scoped names
+// need no warning, because Candor respells them after a refusal.
 func warnAboutName(p pipeline, defaultScope string, f *feedback) {
-	const doubtful = "-."
+	name := pipelines.EffectiveName(p, defaultScope, "")
 	isImported := pipelines.IsMirror(p) || p.Annotations[fleetmanagementv1alpha1.AnnotationPipelineID] != ""
 	switch {
-	case isImported, strings.ContainsAny(p.Status.SyncedName, doubtful), len(f.errs) > 0:
-	case strings.ContainsAny(cmp.Or(p.Spec.Name, p.Name), doubtful):
-		f.warn(spec.Child("name"), "Fleet Management might refuse a name with hyphens or dots: set a name with only letters, digits and _")
-	case strings.ContainsAny(pipelines.EffectiveName(p, defaultScope, ""), doubtful):
-		f.warn(annotationPath(fleetmanagementv1alpha1.AnnotationNameScope),
-			"Fleet Management might refuse the dot that the name scope adds: if the Pipeline reports ValidationError, set this annotation to none")
+	case isImported, pipelines.IsScoped(p, name), doubtfulName.MatchString(p.Status.SyncedName), len(f.errs) > 0:
+	case doubtfulName.MatchString(name):
+		f.warn(spec.Child("name"), "Fleet Management might refuse a name with hyphens, dots or a leading digit: set a name with only letters, digits and _")
 	}
 }
+
+var doubtfulName = regexp.MustCompile(`[-.]|^\d`)
 
 func checkContents(p pipeline, maxBytes int, f *feedback) {
 	path, contents := spec.Child("contents"), p.Spec.Contents

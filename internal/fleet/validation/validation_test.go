@@ -121,7 +121,8 @@ func TestPipelineValidation(t *testing.T) {
 		"a name with non-ASCII letters":   {pipeline: newPipeline(withName("Team/Logs_v2β"))},
 		"a hyphen in a new name":          {pipeline: newPipeline(func(p *fleetmanagementv1alpha1.Pipeline) { p.Name = "my-logs" }), warnings: []string{"spec.name:"}},
 		"a hyphen that was accepted":      {pipeline: newPipeline(withName("my-logs"), func(p *fleetmanagementv1alpha1.Pipeline) { p.Status.SyncedName = "my-logs" })},
-		"a dot from the name scope":       {pipeline: newPipeline(), options: &inNamespaces, warnings: []string{"metadata.annotations["}},
+		"a dot from the name scope":       {pipeline: newPipeline(), options: &inNamespaces},
+		"a leading digit":                 {pipeline: newPipeline(withName("9logs")), warnings: []string{"spec.name:"}},
 		"no matchers":                     {pipeline: newPipeline(withMatchers()), warnings: []string{"spec.matchers:"}},
 		"a duplicate component":           {pipeline: newPipeline(withContents(validAlloy + validAlloy)), warnings: []string{"spec.contents: line 2"}},
 		"whitespace in the existing name": {pipeline: newPipeline(withName("my logs"), func(p *fleetmanagementv1alpha1.Pipeline) { p.Status.SyncedName = "my logs" })},
@@ -177,7 +178,7 @@ func TestPipelineValidation(t *testing.T) {
 			pipeline: newPipeline(withAnnotation(scope, "none"), func(p pipeline) { p.Name, p.Spec.Name = "team-b.logs", "" }), options: &inNamespaces,
 			errs: []string{`metadata.name: Invalid value: "team-b.logs"`},
 		},
-		"a name with a dot, with namespace scope":             {warnings: []string{"spec.name:"}, pipeline: newPipeline(withName("team-b.logs")), options: &inNamespaces},
+		"a name with a dot, with namespace scope":             {pipeline: newPipeline(withName("team-b.logs")), options: &inNamespaces},
 		"a name with a dot, if names are unscoped by default": {warnings: []string{"spec.name:"}, pipeline: newPipeline(withAnnotation(scope, "none"), withName("team-b.logs"))},
 	} {
 		t.Run(name, func(t *testing.T) {

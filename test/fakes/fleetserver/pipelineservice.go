@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"connectrpc.com/connect"
+	"github.com/grafana/alloy/syntax/scanner"
 	pipelinev1 "github.com/grafana/fleet-management-api/api/gen/proto/go/pipeline/v1"
 	"github.com/grafana/fleet-management-api/api/gen/proto/go/pipeline/v1/pipelinev1connect"
 	"google.golang.org/protobuf/proto"
@@ -119,6 +120,9 @@ func (s *Server) normalize(given *pipelinev1.Pipeline) (*pipelinev1.Pipeline, er
 	}
 	if err := checkPipeline(given); err != nil {
 		return nil, err
+	}
+	if s.options.IdentifierNames && !scanner.IsValidIdentifier(given.GetName()) {
+		return nil, invalidArgument("the pipeline name is not a valid identifier")
 	}
 	contents, err := formatContents(given.GetConfigType(), given.GetContents())
 	if err != nil {

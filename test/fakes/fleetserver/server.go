@@ -52,6 +52,8 @@ type Options struct {
 	Limited Response
 	// DropMetadata makes the server ignore pipeline metadata.
 	DropMetadata bool
+	// IdentifierNames makes the server refuse pipeline names that are not Alloy identifiers. No real stack has confirmed this rule.
+	IdentifierNames bool
 	// OmitEnabled makes the server omit the "enabled" field when it returns an enabled pipeline.
 	OmitEnabled bool
 	// OmittedEnabledDisables makes the server disable a collector if an update omits "enabled". By default, the previous value is kept.

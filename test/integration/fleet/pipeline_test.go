@@ -530,6 +530,41 @@ var _ = Describe("The name of a pipeline", func() {
 		Expect(user.Create(ctx, env.newPipeline("two"), client.DryRunAll)).To(Succeed())
 	})
 
+	It("gets underscores if Fleet Management refuses the scope's prefix, and keeps them after a restore", func(ctx SpecContext) {
+		env := newEnvironment(ctx, func(o *fleetserver.Options) { o.IdentifierNames = true })
+		env.options.Fleet.NameScope, env.options.Fleet.ClusterID = fleetmanagementv1alpha1.NameScopeCluster, "7-blue"
+		env.startManager(ctx)
+		env.createSyncedPipelines(ctx, env.newPipeline("node-logs"))
+		name := "_7_blue_" + strings.ReplaceAll(env.namespace, "-", "_") + "_node_logs"
+		Expect(env.remotePipelineNames()).To(ConsistOf(name))
+		env.expectNoRequests(func() { env.reconcilePipelines("node-logs") })
+
+		By("restoring the Pipeline without its status")
+		env.stopManager()
+		env.patchPipeline(ctx, "node-logs", `{"metadata": {"finalizers": null}}`)
+		env.deletePipelines(ctx, "node-logs")
+		env.create(ctx, env.newPipeline("node-logs"))
+		env.expectNoPipelineWrites(func() { env.startManager(ctx) })
+		Expect(env.pipelineStatus(ctx, "node-logs").SyncedName).To(Equal(name))
+
+		By("renaming the Pipeline")
+		id := env.pipelineStatus(ctx, "node-logs").ID
+		env.create(ctx, env.newPipeline("logs", withName("node-logs")))
+		eventually(env, env.pipelineReady(ctx, "logs")).Should(Equal("False/NameInUse"))
+		env.expectNoRequests(func() { env.reconcilePipelines("logs") })
+		env.deletePipelines(ctx, "node-logs")
+		Expect(env.pipelineStatus(ctx, "logs").ID).To(Equal(id))
+
+		By("validating a dry run with the same spelling")
+		env.create(ctx, env.newPipeline("new", withAnnotation(fleetmanagementv1alpha1.AnnotationDryRun, "true")))
+		eventually(env, env.pipelineCondition(ctx, "new", "Validated")).Should(Equal("True/Valid"))
+
+		By("reporting the refusal of a name that the user chose")
+		env.create(ctx, env.newPipeline("my-logs", withAnnotation(fleetmanagementv1alpha1.AnnotationNameScope, fleetmanagementv1alpha1.NameScopeNone)))
+		eventually(env, env.pipelineReady(ctx, "my-logs")).Should(Equal("False/ValidationError"))
+		Expect(env.remotePipelineNames()).To(ConsistOf(name))
+	})
+
 	It("follows --pipeline-name-scope and the name-scope annotation without recreating the pipeline", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.options.Fleet.ClusterID = "blue"
