@@ -101,6 +101,7 @@ nav:
 - Fleet Management:
   - Pipelines and attributes: guides/fleet/pipelines.md
   - Import existing pipelines and collectors: guides/fleet/discovery.md
+  - Roll out a pipeline change: guides/fleet/rollout.md
   - Move pipelines to Git: guides/fleet/git.md
   - Attributes from external sources: guides/fleet/attributes.md
   - Tenants: guides/fleet/tenancy.md
