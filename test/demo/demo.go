@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/app"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/render"
@@ -61,6 +62,8 @@ type demo struct {
 	slack              *sinkserver.Server
 	registry           *registryserver.Server
 	git                *gitserver.Server
+	// canary is the Pipeline for the canaries in the fleet tour.
+	canary *fleetmanagementv1alpha1.Pipeline
 	// images has the registry's images by name, and revisions has the current revision of each Deployment.
 	images    map[string]candorv1alpha1.Artifact
 	revisions map[string]revision
@@ -122,7 +125,7 @@ func (d *demo) start(ctx context.Context, tour string) error {
 		files["exploit-data/"+name] = content
 	}
 	if tour == "fleet" {
-		d.fleet = startFleet()
+		d.fleet = startFleet(d.clock)
 		d.Cleanup(d.fleet.Close)
 		options.Fleet.CredentialsDir, options.Fleet.CAFile = d.path("fleet"), d.path("fleet-ca.pem")
 		options.Fleet.DriftInterval, options.Fleet.CollectorPollInterval = time.Second, time.Second

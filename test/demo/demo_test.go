@@ -28,7 +28,7 @@ func TestDemo(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
 	out := &visitor{interrupt: interrupt}
-	err := run(ctx, settings{tour: "fleet", started: time.Now()}, &terminal{out: out})
+	err := run(ctx, settings{tour: "budget", started: time.Now()}, &terminal{out: out})
 	t.Log(out.String())
 	g.Expect(errors.Join(err, out.err)).To(Succeed())
 	g.Expect(out.page).To(And(ContainSubstring("Merge gateway"), ContainSubstring("Update or rebuild catalog"), MatchRegexp(`\dd overdue`),
@@ -40,9 +40,31 @@ func TestDemo(t *testing.T) {
 	g.Expect(outline(out.String())).To(HavePrefix(outline(readRecording(t, "../../docs/demo.svg"))), "docs/demo.svg is out of date: run make recording")
 }
 
+func TestFleetTour(t *testing.T) {
+	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
+		t.Skip("KUBEBUILDER_ASSETS is not set; make test sets it")
+	}
+	g := NewWithT(t)
+	t.Setenv("TMPDIR", t.TempDir())
+	var out bytes.Buffer
+	err := run(t.Context(), settings{tour: "fleet", once: true}, &terminal{out: &out})
+	t.Log(out.String())
+	g.Expect(err).NotTo(HaveOccurred())
+	steps := regexp.MustCompile(`(?m)^\d+\. .*`).Split(out.String(), -1)
+	g.Expect(steps).To(HaveLen(7), "the introduction and six steps")
+	haveCounts := func(pipeline string, matched, applied, failed int) OmegaMatcher {
+		return MatchRegexp(`%s .* Synced +%d +%d +%d `, pipeline, matched, applied, failed)
+	}
+	g.Expect(steps[1]).To(And(haveCounts("logs-canary", 3, 3, 0), haveCounts("logs-stable", 27, 27, 0)))
+	g.Expect(steps[2]).To(And(ContainSubstring("reach 30 collectors"), ContainSubstring("gaining 27")), "the preview")
+	g.Expect(steps[3]).To(And(haveCounts("logs-canary", 3, 0, 3), haveCounts("logs-stable", 27, 27, 0)), "the rejection")
+	g.Expect(steps[4]).To(And(ContainSubstring("logs-canary"), Not(ContainSubstring("logs-stable"))), "the message")
+	g.Expect(steps[5]).To(haveCounts("logs-canary", 3, 3, 0), "the rollback")
+}
+
 func expectStory(g *WithT, output string) {
 	steps := regexp.MustCompile(`(?m)^\d+\. .*`).Split(output, -1)
-	g.Expect(steps).To(HaveLen(11), "the introduction and ten steps")
+	g.Expect(steps).To(HaveLen(8), "the introduction and seven steps")
 	haveCost := func(findings, messages, explanations int) OmegaMatcher {
 		return MatchRegexp(`→ .* %d Findings?, .* %d Slack messages?, .* %d explanations?`, findings, messages, explanations)
 	}

@@ -64,7 +64,7 @@ func (d *demo) showFirstScan(ctx context.Context) error {
 
 // showNewCVE shows the message about a new vulnerability.
 func (d *demo) showNewCVE(ctx context.Context) error {
-	if err := d.addSlack(ctx); err != nil {
+	if err := d.addSlack(ctx, team, "trivy"); err != nil {
 		return err
 	}
 	d.clock.setLag(newCVEAge)

@@ -13,6 +13,8 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"slices"
+	"strings"
 	"syscall"
 	"time"
 )
@@ -23,7 +25,7 @@ func main() {
 	flags := flag.NewFlagSet("demo", flag.ExitOnError)
 	controlPlaneOnly := flags.Bool("controlplane-only", false, "Start only an API server with the CRDs, without the manager.")
 	once := flags.Bool("once", false, "Exit after the tour instead of waiting for Ctrl-C.")
-	tour := flags.String("tour", "findings", "Tour to run: findings or fleet. The fleet tour adds budgets and Fleet Management.")
+	tour := flags.String("tour", "findings", "Tour to run: findings, budget or fleet. The budget tour adds the LLM budget to the findings tour.")
 	preparation := flags.Duration("preparation", 0, "Time that make demo took to start this program.")
 	recordTo := flags.String("record", "", "Write a recording of the output to this SVG file and exit after the tour.")
 	screenshot := flags.String("screenshot", "", "Write a picture of the web page to this PNG file and exit.")
@@ -61,8 +63,8 @@ func run(ctx context.Context, s settings, out *terminal) (err error) {
 		return fmt.Errorf("creating a temporary directory: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	if tour != "findings" && tour != "fleet" {
-		return fmt.Errorf("unknown tour %q: use findings or fleet", tour)
+	if !slices.Contains([]string{"findings", "budget", "fleet"}, tour) {
+		return fmt.Errorf("unknown tour %q: use findings, budget or fleet", tour)
 	}
 	if err := logTo(filepath.Join(dir, logFile)); err != nil {
 		return err
@@ -81,15 +83,16 @@ func run(ctx context.Context, s settings, out *terminal) (err error) {
 	if err := d.start(ctx, tour); err != nil {
 		return err
 	}
-	out.print("Candor is real. The demo plays Flux and Trivy Operator, and runs stand-ins for GitHub, Slack, the registry and the LLM.")
-	steps := []func(context.Context) error{d.showFirstScan, d.showNewCVE, d.showRescan, d.showCandidates, d.showPullRequest, d.showMerge}
 	if tour == "fleet" {
-		steps = append(steps, d.showBudget, d.showFleet)
+		return d.runFleetTour(ctx, once)
 	}
-	for _, show := range steps {
-		if err := show(ctx); err != nil {
-			return d.withLog(err)
-		}
+	out.print("Candor is real. The demo plays Flux and Trivy Operator, and runs stand-ins for GitHub, Slack, the registry and the LLM.")
+	steps := []step{d.showFirstScan, d.showNewCVE, d.showRescan, d.showCandidates, d.showPullRequest, d.showMerge}
+	if tour == "budget" {
+		steps = append(steps, d.showBudget)
+	}
+	if err := d.show(ctx, steps...); err != nil {
+		return err
 	}
 	if once && s.screenshot == "" {
 		return nil
@@ -103,10 +106,36 @@ func run(ctx context.Context, s settings, out *terminal) (err error) {
 	}
 	out.printTitle("To see them in your browser, open the page that kubectl candor ui serves:")
 	out.print("\n  %s", address)
-	out.printTitle("Candor is still running. To try it, open another terminal:")
-	out.print("\n  export KUBECONFIG=%s\n  kubectl get findings -A\n  kubectl get explanations\n\nTo stop and delete everything, press Ctrl-C.", d.path("kubeconfig"))
-	<-ctx.Done()
+	d.waitForInterrupt(ctx, "kubectl get findings -A", "kubectl get explanations")
 	return nil
+}
+
+func (d *demo) runFleetTour(ctx context.Context, once bool) error {
+	d.print("Candor is real. The demo plays 30 Alloy collectors, and runs stand-ins for Grafana Fleet Management, Slack and the LLM.")
+	if err := d.show(ctx, d.showRings, d.showPreview, d.showRejection, d.showRollback, d.showDrift); err != nil || once {
+		return err
+	}
+	d.waitForInterrupt(ctx, "kubectl get fmp,fmrap,fmcol -n "+fleetNamespace, "kubectl describe fmp logs-canary -n "+fleetNamespace)
+	return nil
+}
+
+// step is one part of a tour.
+type step func(context.Context) error
+
+func (d *demo) show(ctx context.Context, steps ...step) error {
+	for _, show := range steps {
+		if err := show(ctx); err != nil {
+			return d.withLog(err)
+		}
+	}
+	return nil
+}
+
+// waitForInterrupt suggests commands to try, and returns when ctx is done.
+func (d *demo) waitForInterrupt(ctx context.Context, commands ...string) {
+	d.printTitle("Candor is still running. To try it, open another terminal:")
+	d.print("\n  export KUBECONFIG=%s\n  %s\n\nTo stop and delete everything, press Ctrl-C.", d.path("kubeconfig"), strings.Join(commands, "\n  "))
+	<-ctx.Done()
 }
 
 // isTerminal reports whether file is a terminal. Any character device other than /dev/null is treated as a terminal.

@@ -57,11 +57,11 @@ func (d *demo) showBudget(ctx context.Context) error {
 }
 
 // addSlack adds a Slack sink to the SignalPolicy, and waits for the summary that each new sink receives. The cost is not counted.
-func (d *demo) addSlack(ctx context.Context) error {
-	policy := &candorv1alpha1.SignalPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: "default"}}
+func (d *demo) addSlack(ctx context.Context, namespace, provider string) error {
+	policy := &candorv1alpha1.SignalPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "default"}}
 	patch := client.MergeFrom(policy.DeepCopy())
-	policy.Spec.Providers = []string{"trivy"}
-	policy.Spec.Sinks = []candorv1alpha1.Sink{{Name: "slack", Type: candorv1alpha1.SinkSlack, URL: d.slack.URL(sinkserver.Slack, team)}}
+	policy.Spec.Providers = []string{provider}
+	policy.Spec.Sinks = []candorv1alpha1.Sink{{Name: "slack", Type: candorv1alpha1.SinkSlack, URL: d.slack.URL(sinkserver.Slack, namespace)}}
 	if err := d.cluster.Client.Patch(ctx, policy, patch); err != nil {
 		return err
 	}
