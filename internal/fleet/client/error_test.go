@@ -226,3 +226,10 @@ func TestLargeResponsesAreAborted(t *testing.T) {
 		})
 	}
 }
+
+func TestAnUntrustedCertificateHasARemedy(t *testing.T) {
+	server := fleetserver.New(fleetserver.Options{})
+	t.Cleanup(server.Close)
+	_, err := newClient(t, server.URL(), newHTTPClient(t, nil)).ListPipelines(t.Context())
+	NewWithT(t).Expect(err).To(MatchError(HaveSuffix(egress.TrustRemedy)))
+}

@@ -170,6 +170,9 @@ func (c Credentials) noResponseError(ctx context.Context, procedure string, stat
 		e.Message = connectionDetails.ReplaceAllString(err.Error(), "")
 	}
 	e.Message = c.sanitize(e.Message)
+	if egress.IsUntrusted(err) {
+		e.Message += ". " + egress.TrustRemedy
+	}
 	return e
 }
 

@@ -160,6 +160,10 @@ func (s *Source) send(ctx context.Context, address *url.URL, known string) (*htt
 	}
 	s.setKnownVersion(request, known)
 	response, err := s.client.Do(request)
+	if egress.IsUntrusted(err) {
+		return nil, source.Failed("the request failed: %w. Add the CA to source.http.caCertificates, or let Candor trust it everywhere. %s",
+			source.DescribeConnectionError(err), egress.TrustRemedy)
+	}
 	if err != nil {
 		return nil, source.Failed("the request failed: %w", source.DescribeConnectionError(err))
 	}

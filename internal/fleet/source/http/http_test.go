@@ -327,6 +327,7 @@ func TestErrorsContainNoSecrets(t *testing.T) {
 		endpoint.CACertificates = ""
 		_, err := fetch(t.Context(), newSource(t, endpoint, newSecret("bearer-token", "hunter2")), "")
 		NewWithT(t).Expect(err).To(MatchError(Not(ContainSubstring("hunter2"))))
+		NewWithT(t).Expect(err).To(MatchError(HaveSuffix(egress.TrustRemedy)))
 		message, _, _ := strings.Cut(err.Error(), ": x509:") // the rest depends on the operating system
 		NewWithT(t).Expect(message).To(golden.Message(t))
 	})
