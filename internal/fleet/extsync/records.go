@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
@@ -166,7 +167,7 @@ func (r *Records) mapRecord(record source.Record) (id string, attributes map[str
 	return id, attributes
 }
 
-// readValue returns a field's value without surrounding whitespace, or nil if the field is absent, null or blank. Many inventories write
+// readValue returns a field's value without its padding, or nil if the field is absent, null or blank. Many inventories write
 // an unset field as an empty string, which as a remote attribute would hide the collector's own value.
 func readValue(record source.Record, field string) any {
 	value, _ := record.Lookup(field)
@@ -174,7 +175,8 @@ func readValue(record source.Record, field string) any {
 	if !isString {
 		return value
 	}
-	if text = strings.TrimSpace(text); text == "" {
+	isPadding := func(r rune) bool { return r == 0 || unicode.IsSpace(r) }
+	if text = strings.TrimFunc(text, isPadding); text == "" {
 		return nil
 	}
 	return text
