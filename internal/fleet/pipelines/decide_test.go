@@ -55,7 +55,7 @@ func (f fakeLive) OwnedBy(owner string) []fleetclient.Pipeline {
 // livePipeline returns a live pipeline with the given ID and name. Its other fields match the spec built by newInput.
 func livePipeline(id, name string, change ...func(*fleetclient.Pipeline)) fleetclient.Pipeline {
 	p := fleetclient.Pipeline{
-		ID: id, Name: name, Contents: "logging { }", Matchers: []string{`env="prod"`}, Enabled: true, ConfigType: fleetmanagementv1alpha1.ConfigTypeAlloy,
+		ID: id, Name: name, Contents: "example { }", Matchers: []string{`env="prod"`}, Enabled: true, ConfigType: fleetmanagementv1alpha1.ConfigTypeAlloy,
 	}
 	for _, c := range change {
 		c(&p)
@@ -74,7 +74,7 @@ func newInput(live fakeLive, change ...func(*Input)) Input {
 	in := Input{
 		Pipeline: &fleetmanagementv1alpha1.Pipeline{
 			ObjectMeta: metav1.ObjectMeta{Namespace: self.Namespace, Name: self.Name, Generation: 2},
-			Spec:       fleetmanagementv1alpha1.PipelineSpec{Contents: "logging {}\n", Matchers: []string{"env=prod"}},
+			Spec:       fleetmanagementv1alpha1.PipelineSpec{Contents: "example {}\n", Matchers: []string{"env=prod"}},
 		},
 		Name: "metrics", Cluster: self.Cluster, CheckInterval: 5 * time.Minute, Now: now, Live: live,
 		ManagerOf: func(fleetclient.Pipeline) string { return "" },

@@ -51,12 +51,12 @@ func TestDiffAndHashIgnoreFormatting(t *testing.T) {
 		"identical":                 {func(_, _ *fleetclient.Pipeline) {}, nil},
 		"another name":              {func(_, l *fleetclient.Pipeline) { l.Name = "other" }, []string{"name"}},
 		"different contents":        {func(_, l *fleetclient.Pipeline) { l.Contents = "loki.echo \"a\" { }" }, []string{"contents"}},
-		"another comment":           {func(_, l *fleetclient.Pipeline) { l.Contents = "// why\nlogging { }" }, []string{"contents"}},
-		"Windows line endings":      {func(_, l *fleetclient.Pipeline) { l.Contents = "logging {\r\n}\r\n" }, nil},
-		"no trailing newline":       {func(_, l *fleetclient.Pipeline) { l.Contents = "logging { \n}" }, nil},
+		"another comment":           {func(_, l *fleetclient.Pipeline) { l.Contents = "// why\nexample { }" }, []string{"contents"}},
+		"Windows line endings":      {func(_, l *fleetclient.Pipeline) { l.Contents = "example {\r\n}\r\n" }, nil},
+		"no trailing newline":       {func(_, l *fleetclient.Pipeline) { l.Contents = "example { \n}" }, nil},
 		"invalid contents, trimmed": {func(w, l *fleetclient.Pipeline) { w.Contents, l.Contents = "invalid {{{", "invalid {{{\n" }, nil},
 		"different indentation": {func(w, l *fleetclient.Pipeline) {
-			w.Contents, l.Contents = "logging {\n  level = \"info\"\n}\n", "logging {\n\tlevel = \"info\"\n}"
+			w.Contents, l.Contents = "example {\n  level = \"info\"\n}\n", "example {\n\tlevel = \"info\"\n}"
 		}, nil},
 		"YAML in a different order": {func(w, l *fleetclient.Pipeline) {
 			w.ConfigType, w.Contents = fleetmanagementv1alpha1.ConfigTypeOTel, "receivers: {otlp: {}}\nexporters: {debug: {}}\n"

@@ -48,6 +48,10 @@ func (in Input) follow(d Decision, want, named fleetclient.Pipeline) Decision {
 		return d
 	}
 	elsewhere.MismatchTime = in.mismatchTime()
+	if err := CheckContents(want, &named); err != nil { // the other cluster will not send these contents either
+		d.Action, d.Reason, d.Message, d.RetryAfter = Wait, fleetmanagementv1alpha1.ReasonValidationError, err.Error(), in.CheckInterval
+		return d
+	}
 	mismatch := fmt.Sprintf("Pipeline %s in cluster %s manages pipeline %q, which does not match the spec (differences: %s).",
 		elsewhere.Pipeline, elsewhere.Cluster, want.Name, strings.Join(fields, ", "))
 	if !IsAwaitingChange(elsewhere, in.Now) {

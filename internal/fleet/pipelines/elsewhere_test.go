@@ -43,3 +43,9 @@ func TestANewNameThatAnotherClusterAppliedFirstReplacesTheOldPipeline(t *testing
 	g.Expect(d.Reason).To(Equal("NameInUse"))
 	g.Expect(d.Duplicates).To(BeEmpty(), "a different pipeline is no replacement")
 }
+
+func TestContentsThatNoClusterSendsAreNotAwaited(t *testing.T) {
+	in := newInput(fakeLive{livePipeline("7", "metrics", ownedBy(otherCluster))})
+	in.Pipeline.Spec.Contents = "logging { }"
+	NewWithT(t).Expect(Decide(in)).To(And(HaveField("Action", Wait), HaveField("Reason", "ValidationError")))
+}
