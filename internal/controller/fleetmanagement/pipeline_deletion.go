@@ -102,7 +102,7 @@ func (s *PipelineSyncer) handOverOrDelete(ctx context.Context, input pipelines.I
 	return nil
 }
 
-// findSuccessor returns the oldest Pipeline that waits for a live pipeline's name and is allowed to adopt the pipeline, or nil.
+// findSuccessor returns a Pipeline that waits for a live pipeline's name and is allowed to adopt the pipeline, or nil.
 func (s *PipelineSyncer) findSuccessor(ctx context.Context, input pipelines.Input, live fleetclient.Pipeline) (*fleetmanagementv1alpha1.Pipeline, error) {
 	if live.Name != input.Name {
 		return nil, nil
@@ -122,11 +122,19 @@ func (s *PipelineSyncer) findSuccessor(ctx context.Context, input pipelines.Inpu
 		case fault.Of(err, "").Reason == fleetmanagementv1alpha1.ReasonTenantForbidden:
 		case err != nil:
 			return nil, err
-		case successor == nil, isOlder(other, successor):
+		case successor == nil, takesPrecedence(other, successor):
 			successor = other
 		}
 	}
 	return successor, nil
+}
+
+// takesPrecedence reports whether a receives a pipeline before b does. A dry run comes last, because it would not apply its spec.
+func takesPrecedence(a, b *fleetmanagementv1alpha1.Pipeline) bool {
+	if pipelines.IsDryRun(a) != pipelines.IsDryRun(b) {
+		return pipelines.IsDryRun(b)
+	}
+	return isOlder(a, b)
 }
 
 func (s *PipelineSyncer) recordDeletion(p *fleetmanagementv1alpha1.Pipeline, reason, message string) {

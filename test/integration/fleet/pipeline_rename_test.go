@@ -18,6 +18,7 @@ var _ = Describe("A renamed or moved Pipeline", func() {
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("old", withName("logs")))
 		id := env.pipelineStatus(ctx, "old").ID
+		env.create(ctx, env.newPipeline("preview", withName("logs"), withAnnotation(fleetmanagementv1alpha1.AnnotationDryRun, "true")))
 		moved := env.newPipeline("new", withName("logs"), withNamespace(env.createOtherNamespace(ctx)))
 		moved.Spec.Contents = "changed { }"
 		env.create(ctx, moved)
@@ -27,6 +28,7 @@ var _ = Describe("A renamed or moved Pipeline", func() {
 		Expect(env.fleet.Count("DeletePipeline")).To(BeZero())
 		eventually(env, env.events(ctx)).Should(ContainElement("Normal HandedOver"))
 
+		env.deletePipelines(ctx, "preview")
 		Expect(cluster.Client.Delete(ctx, moved)).To(Succeed())
 		eventually(env, env.remotePipelineNames).Should(BeEmpty(), "the pipeline does not count as adopted")
 	})
