@@ -68,6 +68,20 @@ func (r *Repository) send(method, resource string, in any) []byte {
 	return body
 }
 
+// Archive makes the repository read-only.
+func (r *Repository) Archive() {
+	r.t.Helper()
+	r.send(http.MethodPatch, "", map[string]any{"archived": true})
+}
+
+// AddReader creates a user who can only read the repository, and returns a token of that user that has the scope for writing.
+func (r *Repository) AddReader() string {
+	r.t.Helper()
+	r.server.administer(r.t, "admin user create --username reader --email reader@example.com --random-password --must-change-password=false")
+	r.send(http.MethodPut, "/collaborators/reader", map[string]any{"permission": "read"})
+	return r.server.createToken(r.t, "reader", "write:repository")
+}
+
 // Commit creates or replaces files on a branch.
 func (r *Repository) Commit(branch string, files map[string]string) {
 	r.t.Helper()

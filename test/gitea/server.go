@@ -112,7 +112,12 @@ func Start(t testing.TB, address string) *Server {
 // CreateToken returns a token with the given comma-separated scopes.
 func (s *Server) CreateToken(t testing.TB, scopes string) string {
 	t.Helper()
-	output := s.administer(t, "admin user generate-access-token --raw --username "+Owner+" --token-name "+scopes+" --scopes "+scopes)
+	return s.createToken(t, Owner, scopes)
+}
+
+func (s *Server) createToken(t testing.TB, user, scopes string) string {
+	t.Helper()
+	output := s.administer(t, "admin user generate-access-token --raw --username "+user+" --token-name "+scopes+" --scopes "+scopes)
 	token := tokenPattern.Find(output)
 	if token == nil {
 		t.Fatalf("Gitea printed no token: %s", output)

@@ -55,6 +55,9 @@ func Renderer(t Failer) *render.Renderer {
 	return &render.Renderer{Program: program}
 }
 
+// Submodule is the content that makes a file a submodule.
+const Submodule = "\x00submodule"
+
 // Tree implements render.Tree with a file system.
 type Tree struct {
 	FS fs.FS
@@ -62,13 +65,16 @@ type Tree struct {
 	Requests []string
 }
 
-// NewTree returns a Tree with the given files. A content of the form "-> target" makes a symbolic link.
+// NewTree returns a Tree with the given files. A content of the form "-> target" makes a symbolic link, and Submodule a submodule.
 func NewTree(files map[string]string) *Tree {
 	all := fstest.MapFS{}
 	for name, content := range files {
 		all[name] = &fstest.MapFile{Data: []byte(content)}
 		if target, isLink := strings.CutPrefix(content, "-> "); isLink {
 			all[name] = &fstest.MapFile{Data: []byte(target), Mode: fs.ModeSymlink}
+		}
+		if content == Submodule {
+			all[name].Mode = fs.ModeIrregular
 		}
 	}
 	return &Tree{FS: all}
@@ -80,7 +86,9 @@ func (t *Tree) List(_ context.Context, directory string) ([]render.Entry, error)
 	found, err := fs.ReadDir(t.FS, path.Clean(directory))
 	var entries []render.Entry
 	for _, e := range found {
-		entries = append(entries, render.Entry{Name: e.Name(), IsDir: e.IsDir(), IsLink: e.Type() == fs.ModeSymlink})
+		entries = append(entries, render.Entry{
+			Name: e.Name(), IsDir: e.IsDir(), IsLink: e.Type() == fs.ModeSymlink, IsSubmodule: e.Type() == fs.ModeIrregular,
+		})
 	}
 	return entries, err
 }

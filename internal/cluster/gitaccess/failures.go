@@ -6,7 +6,6 @@ package gitaccess
 import (
 	"cmp"
 	"context"
-	"crypto/tls"
 	"errors"
 	"fmt"
 	"net/http"
@@ -21,7 +20,6 @@ import (
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/fixes/forge"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
@@ -29,8 +27,6 @@ import (
 
 // minRetryDelay is the delay after the first failed request.
 const minRetryDelay = time.Minute
-
-const gitLabRole = "On GitLab, the token needs the role Developer and the scope api."
 
 func misconfigured(format string, values ...any) *fault.Fault {
 	return fault.Waitf(candorv1alpha1.ReasonGitMisconfigured, secrets.SecretRecheck, format, values...)
@@ -55,49 +51,44 @@ func (s *Session) Explain(action string, err error) *fault.Fault {
 	return fault.Waitf(problem.Reason, problem.After, "%v To check again now, set the %s annotation to a new value.", problem, candorv1alpha1.AnnotationRetry)
 }
 
-// diagnose returns the cause of a failed request and its remedy. after is the usual delay until the next attempt.
+// diagnose returns the cause of a failed request, and a remedy if one follows from it. after is the usual delay until the next attempt.
 func (s *Session) diagnose(action string, err error, after time.Duration) *fault.Fault {
-	reason, remedy := candorv1alpha1.ReasonGitUnavailable, "Candor will retry."
 	if wrapped := (*url.Error)(nil); errors.As(err, &wrapped) {
 		err = wrapped.Err
 	}
-	response, certificate := &forge.Error{}, (*tls.CertificateVerificationError)(nil)
+	response := &forge.Error{}
 	errors.As(err, &response)
 	after = max(after, response.RetryAfter)
+	_, isDenied := errors.AsType[*forge.DeniedError](err)
+	reason, remedy := candorv1alpha1.ReasonGitUnavailable, "Candor will retry."
 	switch {
 	case response.IsRateLimit:
 		return fault.Waitf(candorv1alpha1.ReasonGitRateLimited, after,
 			"Candor could not %s: %v. Candor sends no request with these credentials until the limit resets.", action, response)
 	case response.Status == http.StatusUnauthorized:
-		reason, remedy = candorv1alpha1.ReasonGitUnauthorized, "Store valid credentials in Secret "+s.Target.Repo.SecretRef.Name+"."
-	case response.Status == http.StatusNotFound:
+		reason, remedy = candorv1alpha1.ReasonGitUnauthorized, "Store valid credentials in Secret "+s.secret().String()+"."
+	case response.Status == http.StatusNotFound && !response.IsWrite:
 		reason = candorv1alpha1.ReasonGitNotFound
-		remedy = fmt.Sprintf("Check %s, that the branch exists, and that the credentials give access to the repository.", s.repositoryFields())
-	case response.Status == http.StatusBadRequest && strings.HasPrefix(s.Target.Repo.Host, "http://"):
+		remedy = fmt.Sprintf("Check that it exists, and that the credentials in Secret %s can read it. Also check %s.", s.secret(), s.repositoryFields())
+	case response.Status == http.StatusBadRequest && response.Message == "" && strings.HasPrefix(s.Target.Repo.Host, "http://"):
 		reason, remedy = candorv1alpha1.ReasonGitRefused, "If the server requires HTTPS, use https:// in "+s.Settings.Describe()+"."
-	case errors.Is(err, forge.ErrCodeHidden):
-		reason, remedy = candorv1alpha1.ReasonGitRefused, gitLabRole+" Store such a token in Secret "+s.Target.Repo.SecretRef.Name+"."
-	case forge.IsRefusal(err):
-		reason = candorv1alpha1.ReasonGitRefused
-		remedy = "Check that the credentials can write contents and pull requests, and that no rule protects branches named " +
-			gitops.BranchPrefix(s.Settings.Rules) + "*. If a rule requires other names, set fixes.rules.branchPrefix."
-		if response.Status == http.StatusForbidden && s.Target.Repo.Provider == candorv1alpha1.GitProviderGitLab {
-			remedy = gitLabRole + " " + remedy
-		}
+	case isDenied, forge.IsRefusal(err):
+		reason, remedy = candorv1alpha1.ReasonGitRefused, ""
 	case errors.Is(err, http.ErrSchemeMismatch):
 		reason = candorv1alpha1.ReasonGitMisconfigured
 		remedy = fmt.Sprintf("If the server has no TLS, start its address with http:// in %s.", s.Settings.Describe())
-	case errors.As(err, &certificate):
-		remedy = "An administrator can add the issuing CA to the key ca-bundle.crt of the ConfigMap candor-trusted-ca."
+	case egress.IsUntrusted(err):
+		remedy = egress.TrustRemedy
 	case errors.Is(err, egress.ErrBodyTooLarge), errors.Is(err, forge.ErrTooManyFiles):
 		reason, after = candorv1alpha1.ReasonGitMisconfigured, s.PollInterval
 		remedy = "Deploy the workload from a smaller directory, or set gitOpsRepo.paths in a SignalPolicy so that fewer files are searched."
 	case errors.Is(err, egress.ErrRedirect):
-		reason, remedy = candorv1alpha1.ReasonGitMisconfigured, "If the repository was renamed or moved, update its URL in Flux or Argo CD, and "+s.repositoryFields()+"."
+		reason, remedy = candorv1alpha1.ReasonGitMisconfigured, forge.RemedyMoved
 	case errors.Is(err, netguard.ErrDisallowed), errors.Is(err, forge.ErrUnexpectedResponse):
 		reason, remedy = candorv1alpha1.ReasonGitMisconfigured, "Check "+s.repositoryFields()+"."
 	}
-	return fault.Waitf(reason, after, "Candor could not %s: %s. %s", action, fault.OneLine(err.Error(), 400), remedy)
+	message := fmt.Sprintf("Candor could not %s: %s. %s", action, fault.OneLine(err.Error(), 400), cmp.Or(forge.RemedyOf(err), remedy))
+	return fault.Waitf(reason, after, "%s", strings.TrimSpace(message))
 }
 
 // repositoryFields names the settings that select the repository.

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	lru "k8s.io/apimachinery/pkg/util/cache"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
@@ -68,9 +67,9 @@ func (p *Prober) Probe(ctx context.Context, settings *imageupdate.Settings, allo
 	if _, problem := checkHost(repo, describePlace(settings), allowedHosts); problem != nil {
 		missing = append(missing, problem)
 	}
-	options := p.git.newOptions(repo)
-	secret := client.ObjectKey{Namespace: settings.Namespace, Name: repo.SecretRef.Name}
-	credentials, err := readCredentials(ctx, p.git.Secrets, secret, &options)
+	session := &Session{Client: p.git, Request: Request{Settings: settings}, Target: Target{Repo: repo}}
+	options := session.newOptions()
+	credentials, err := readCredentials(ctx, p.git.Secrets, session.secret(), &options)
 	if _, isProblem := errors.AsType[*fault.Fault](err); isProblem {
 		missing = append(missing, err)
 	} else if err != nil {
@@ -87,7 +86,6 @@ func (p *Prober) Probe(ctx context.Context, settings *imageupdate.Settings, allo
 	if now.Before(last.next) {
 		return last.Access, nil
 	}
-	session := &Session{Client: p.git, Request: Request{Settings: settings}, Target: Target{Repo: repo}}
 	result := probe{Access: session.tryRead(ctx, options), next: now.Add(probeInterval)}
 	if err := ctx.Err(); err != nil {
 		return Access{}, err
@@ -109,11 +107,11 @@ func chooseRepository(settings *imageupdate.Settings) *candorv1alpha1.GitOpsRepo
 		if !strings.Contains(entry, "://") {
 			entry = "https://" + entry
 		}
-		if repo := settings.ListedRepository(entry); repo != nil && !strings.Contains(entry, "*") {
+		if repo := gitops.ListedRepository(settings, entry); repo != nil && !strings.Contains(entry, "*") {
 			return repo
 		}
 	}
-	return settings.GitServer()
+	return gitops.GitServer(settings)
 }
 
 func (s *Session) tryRead(ctx context.Context, options forge.Options) Access {
@@ -126,13 +124,15 @@ func (s *Session) tryRead(ctx context.Context, options forge.Options) Access {
 	if err != nil {
 		return Access{candorv1alpha1.ReasonGitMisconfigured, fmt.Sprintf("In %s, %v.", describePlace(s.Settings), err)}
 	}
-	_, err = repository.GetDefaultBranch(ctx)
-	return s.describeAccess("read "+options.Owner+"/"+options.Name, err)
+	return s.describeAccess("read "+options.Owner+"/"+options.Name, repository.CheckAccess(ctx))
 }
 
 func (s *Session) describeAccess(action string, err error) Access {
 	if err == nil {
 		return Access{candorv1alpha1.ReasonAvailable, "Candor can " + action + ". Only a pull request tests write access."}
+	}
+	if _, isDenied := errors.AsType[*forge.DeniedError](err); isDenied {
+		action = "get write access"
 	}
 	problem := s.diagnose(action, err, 0)
 	access := Access{problem.Reason, problem.Error()}

@@ -99,6 +99,21 @@ func TestProbeTriesAGitHubApp(t *testing.T) {
 	g.Expect(f.probe("*", "")).To(Equal("GitUnauthorized"))
 }
 
+func TestProbeFailsForCredentialsThatCannotWrite(t *testing.T) {
+	for _, c := range []struct {
+		restriction gitserver.Restriction
+		repository  string
+	}{{gitserver.ReadOnly, "deploy"}, {gitserver.Archived, "deploy"}, {gitserver.LacksScope, "deploy"}, {gitserver.LacksScope, "*"}} {
+		g, server := NewWithT(t), gitserver.StartGitHub(t, readme)
+		f := newProbeFixture(t, "github", server.URL)
+		server.Restrict(c.restriction)
+		g.Expect(f.probe(c.repository, gitserver.ClassicToken)).To(Equal("GitRefused"), "%v", c)
+		server.Restrict("")
+		g.Expect(f.probe(c.repository, gitserver.ClassicToken)).To(Equal("Available"), "%v", c)
+		g.Expect(server.Requests()).To(Equal(2))
+	}
+}
+
 func TestProbeSendsFewRequests(t *testing.T) {
 	g, server := NewWithT(t), gitserver.StartGitHub(t, readme)
 	f := newProbeFixture(t, "github", server.URL)

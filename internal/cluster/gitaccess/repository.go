@@ -4,7 +4,6 @@
 package gitaccess
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"strings"
@@ -18,18 +17,23 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/origin"
 )
 
+func (s *Session) secret() client.ObjectKey {
+	return client.ObjectKey{Namespace: s.Settings.Namespace, Name: s.Target.Repo.SecretRef.Name}
+}
+
 // newOptions returns options without credentials.
-func (c *Client) newOptions(repo *candorv1alpha1.GitOpsRepo) forge.Options {
+func (s *Session) newOptions() forge.Options {
+	repo := s.Target.Repo
 	return forge.Options{
-		Provider: cmp.Or(forge.Provider(repo.Provider), forge.GitHub), Host: repo.Host, Owner: repo.Owner, Name: repo.Repo,
-		HTTP: c.HTTP, Clock: c.Clock, Pauses: &c.pauses, AppTokens: c.caches().appTokens, Observe: c.CountRequest,
+		Provider: forge.Provider(repo.Provider), Host: repo.Host, Owner: repo.Owner, Name: repo.Repo, Secret: s.secret().String(),
+		HTTP: s.HTTP, Clock: s.Clock, Pauses: &s.pauses, AppTokens: s.caches().appTokens, Observe: s.CountRequest,
 	}
 }
 
 // connect creates the client for the repository. It reads the Secret only if the host is allowed.
 func (s *Session) connect(ctx context.Context) error {
 	repo := s.Target.Repo
-	options := s.newOptions(repo)
+	options := s.newOptions()
 	options.RenewsAppToken = s.Record.Caveat == candorv1alpha1.CaveatChecksUnreadable && !s.MayShareHead
 	place := describePlace(s.Settings)
 	api, problem := checkHost(repo, place, s.AllowedHosts)
@@ -39,7 +43,7 @@ func (s *Session) connect(ctx context.Context) error {
 	if s.Settings.Namespace == "" {
 		return terminal(candorv1alpha1.ReasonGitMisconfigured, "The manager has no namespace for the Secret of %s. Set --cluster-resource-namespace.", place)
 	}
-	_, err := readCredentials(ctx, s.Secrets, client.ObjectKey{Namespace: s.Settings.Namespace, Name: repo.SecretRef.Name}, &options)
+	_, err := readCredentials(ctx, s.Secrets, s.secret(), &options)
 	if err != nil {
 		return err
 	}

@@ -4,7 +4,6 @@
 package gitaccess
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"net/url"
@@ -33,12 +32,12 @@ func describePlace(settings *imageupdate.Settings) string {
 
 // checkHost returns the URL of the server's API if the server is allowed.
 func checkHost(repo *candorv1alpha1.GitOpsRepo, place string, allowedHosts []string) (*url.URL, *fault.Fault) {
-	api, err := forge.APIURL(cmp.Or(forge.Provider(repo.Provider), forge.GitHub), repo.Host)
+	api, err := forge.APIURL(forge.Provider(repo.Provider), repo.Host)
 	if err != nil {
 		return nil, terminal(candorv1alpha1.ReasonGitMisconfigured, "In %s, %v.", place, err)
 	}
 	if !gitops.IsAllowed(api, allowedHosts) {
-		host := strings.TrimPrefix(api.Scheme+"://"+strings.Replace(api.Host, "api.github.com", "github.com", 1), "https://")
+		host := strings.TrimPrefix(api.Scheme+"://"+forge.WebHost(api.Host), "https://")
 		return nil, terminal(candorv1alpha1.ReasonGitHostNotAllowed,
 			"The Git server is not allowed. An administrator can add %q to spec.allowedGitHosts in the OperatingPolicy.", host)
 	}

@@ -65,7 +65,7 @@ func (s *Session) IsRefused() bool {
 
 // listedTarget returns the target under a ClusterSignalPolicy. Teams can create origins, so the repository must be on the policy's list.
 func (s *Session) listedTarget(d deployers.Deployment) Target {
-	recorded := Target{Repo: s.Settings.ListedRepository(s.Record.Repository), branch: s.Record.BaseBranch, URL: s.Record.Repository}
+	recorded := Target{Repo: gitops.ListedRepository(s.Settings, s.Record.Repository), branch: s.Record.BaseBranch, URL: s.Record.Repository}
 	if d.Origin == nil {
 		recorded.Refusal = fault.Waitf(candorv1alpha1.ReasonOriginNotFound, s.PollInterval,
 			"No Flux or Argo CD resource in this cluster deploys the workload. If Argo CD does, set the manager's --argocd-namespaces or "+
@@ -77,11 +77,11 @@ func (s *Session) listedTarget(d deployers.Deployment) Target {
 		return recorded
 	}
 	git := d.Origin.Git
-	repo := s.Settings.ListedRepository(git.Repository.URL())
+	repo := gitops.ListedRepository(s.Settings, git.Repository.URL())
 	if repo == nil {
 		recorded.Refusal = fault.Waitf(candorv1alpha1.ReasonRepositoryNotAllowed, s.PollInterval,
-			"%s deploys from %.300s, which %s does not list. An administrator can add it to spec.fixes.repositories.",
-			d.Origin.Ref, git.Repository, s.Settings.Describe())
+			"%s deploys from %.300s, which %s does not list. %s",
+			d.Origin.Ref, git.Repository, s.Settings.Describe(), gitops.AdviseOnUnlisted(s.Settings.Cluster, git.Repository))
 		return recorded
 	}
 	return Target{Deployment: d, Repo: repo, branch: git.Branch, URL: repo.Host + "/" + git.Repository.Path}

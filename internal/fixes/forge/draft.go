@@ -12,9 +12,6 @@ import (
 // MaxTitle is the length of the longest title that GitLab and Gitea accept after the prefix of a draft.
 const MaxTitle = 255 - len(gitLabDraft)
 
-// On GitLab and Gitea, a prefix of the title makes a pull request a draft.
-const gitLabDraft, giteaDraft = "Draft: ", "WIP: "
-
 var draftPrefix = regexp.MustCompile(`(?i)^(\s*(draft:|\[draft\]|\(draft\)|wip:|\[wip\]))*\s*`)
 
 // ErrNoDrafts means that the repository has refused a draft.

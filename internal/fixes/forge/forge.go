@@ -7,10 +7,8 @@ package forge
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"net/http"
-	"net/url"
 	"regexp"
 	"strings"
 
@@ -21,19 +19,11 @@ import (
 // MaxResponse is the maximum size of a response from a Git server, in bytes.
 const MaxResponse = 8 << 20
 
-// Provider is the type of a Git server. Forgejo has the same API as Gitea.
-type Provider string
-
-// The supported types of Git server.
-const (
-	GitHub Provider = "github"
-	GitLab Provider = "gitlab"
-	Gitea  Provider = "gitea"
-)
-
 // Repository is a repository on a Git server. If the server responds with an error, the methods return an *Error. They never retry. A
 // Repository is not safe for concurrent use.
 type Repository interface {
+	// CheckAccess reads the repository in one request. It returns a *DeniedError if the response shows that Candor cannot write to it.
+	CheckAccess(ctx context.Context) error
 	// GetDefaultBranch returns the name of the default branch.
 	GetDefaultBranch(ctx context.Context) (string, error)
 	// GetHead returns the ID of the latest commit of a branch, in one request.
@@ -81,6 +71,9 @@ func (f File) IsDirectory() bool { return strings.TrimPrefix(f.Mode, "0") == "40
 
 // IsLink reports whether f is a symbolic link. The content of a link is its target.
 func (f File) IsLink() bool { return f.Mode == "120000" }
+
+// IsSubmodule reports whether f refers to a commit of another repository.
+func (f File) IsSubmodule() bool { return f.Mode == "160000" }
 
 // IsRegular reports whether f is neither a directory, a link nor a submodule.
 func (f File) IsRegular() bool { return strings.HasPrefix(f.Mode, "100") }
@@ -151,6 +144,7 @@ type NewPullRequest struct {
 
 // Options identifies a repository and the credentials for it.
 type Options struct {
+	// Provider defaults to GitHub.
 	Provider Provider
 	// Host is the server's URL, with or without the path of its API. It defaults to github.com or gitlab.com.
 	Host        string
@@ -158,6 +152,8 @@ type Options struct {
 	// Token is an access token. It is not used if App is set.
 	Token string
 	App   *App
+	// Secret names the Secret with the credentials in remedies.
+	Secret string
 	// HTTP sends the requests. It must not forward credentials when it follows a redirect.
 	HTTP  *http.Client
 	Clock clock.PassiveClock
@@ -175,12 +171,13 @@ var namePattern = regexp.MustCompile(`^[\w.-]*[\w-][\w.-]*$`)
 
 // New returns a client for a repository. It sends no request. An error names the option that is not valid.
 func New(o Options) (Repository, error) {
-	api, err := APIURL(o.Provider, o.Host)
+	o.Name = strings.TrimSuffix(o.Name, ".git")
+	t, err := newTransport(o)
 	if err != nil {
 		return nil, err
 	}
 	groups := []string{o.Owner}
-	if o.Provider == GitLab {
+	if t.server.HasSubgroups {
 		groups = strings.Split(o.Owner, "/")
 	}
 	for _, group := range groups {
@@ -188,42 +185,10 @@ func New(o Options) (Repository, error) {
 			return nil, fmt.Errorf("owner %q is not the name of a user or organization", o.Owner)
 		}
 	}
-	if o.Name = strings.TrimSuffix(o.Name, ".git"); !namePattern.MatchString(o.Name) {
+	if !namePattern.MatchString(o.Name) {
 		return nil, fmt.Errorf("repo %q must be the repository's name, without its owner or URL", o.Name)
 	}
-	if o.App != nil && o.Provider != GitHub {
-		return nil, fmt.Errorf("provider %s needs a token instead of a GitHub App", o.Provider)
-	}
-	switch o.Provider {
-	case GitHub:
-		return newGitHub(o, api)
-	case GitLab:
-		return newGitLab(o, api)
-	default:
-		return newGitea(o, api), nil
-	}
-}
-
-// APIURL returns the base URL of a server's API, which ends with a slash.
-func APIURL(provider Provider, host string) (*url.URL, error) {
-	server, isKnown := map[Provider]struct{ host, path string }{
-		GitHub: {"https://github.com", "/api/v3"}, GitLab: {"https://gitlab.com", "/api/v4"}, Gitea: {"", "/api/v1"},
-	}[provider]
-	if !isKnown {
-		return nil, fmt.Errorf("provider %q must be github, gitlab or gitea", provider)
-	}
-	if host == "" {
-		host = server.host
-	}
-	u, err := url.Parse(host)
-	if err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.Hostname() == "" || u.User != nil || u.RawQuery+u.Fragment != "" {
-		return nil, fmt.Errorf("host must be the %s server's URL without credentials, such as https://git.example.com", provider)
-	}
-	u.Host = strings.TrimSuffix(strings.ToLower(u.Host), map[string]string{"https": ":443", "http": ":80"}[u.Scheme])
-	if provider == GitHub && (u.Host == "github.com" || u.Host == "api.github.com" || strings.HasSuffix(u.Host, ".ghe.com")) {
-		return &url.URL{Scheme: "https", Host: "api." + strings.TrimPrefix(u.Host, "api."), Path: "/"}, nil
-	}
-	return &url.URL{Scheme: u.Scheme, Host: u.Host, Path: strings.TrimSuffix(strings.TrimRight(u.Path, "/"), server.path) + server.path + "/"}, nil
+	return t.server.connect(t)
 }
 
 func stateOf(isClosed, isMerged bool) State {
@@ -235,10 +200,4 @@ func stateOf(isClosed, isMerged bool) State {
 	default:
 		return Open
 	}
-}
-
-// IsRefusal reports whether the server certainly did not carry out a request.
-func IsRefusal(err error) bool {
-	var response *Error
-	return errors.As(err, &response) && response.Status < http.StatusInternalServerError && response.Status != http.StatusRequestTimeout
 }

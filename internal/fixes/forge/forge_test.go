@@ -65,7 +65,7 @@ func connect(t *testing.T, o forge.Options) forge.Repository {
 	if o.Clock == nil {
 		o.Clock = clock.RealClock{}
 	}
-	o.Pauses = &forge.Pauses{}
+	o.Pauses, o.Secret = &forge.Pauses{}, "git"
 	repository, err := forge.New(o)
 	g.Expect(err).NotTo(HaveOccurred())
 	return repository
@@ -94,14 +94,20 @@ func TestContractWithGitHub(t *testing.T) {
 	checkContract(t, forge.Options{Provider: forge.GitHub, Host: s.URL, Token: gitserver.Token}, s)
 }
 
-func TestContractWithGitHubApp(t *testing.T) {
+func newApp(t *testing.T) (*forge.App, *rsa.PublicKey) {
 	g := NewWithT(t)
 	key, err := rsa.GenerateKey(rand.Reader, 2048)
 	g.Expect(err).NotTo(HaveOccurred())
 	app, err := forge.NewApp(gitserver.AppID, string(pem.EncodeToMemory(&pem.Block{Type: "RSA PRIVATE KEY", Bytes: x509.MarshalPKCS1PrivateKey(key)})))
 	g.Expect(err).NotTo(HaveOccurred())
+	return app, &key.PublicKey
+}
+
+func TestContractWithGitHubApp(t *testing.T) {
+	g := NewWithT(t)
+	app, key := newApp(t)
 	s := gitserver.StartGitHub(t, newFiles())
-	s.AppKey = &key.PublicKey
+	s.AppKey = key
 	checkContract(t, forge.Options{Provider: forge.GitHub, Host: s.URL, App: app}, s)
 
 	t.Log("reuses a token until the server rejects it")
@@ -120,15 +126,15 @@ func TestContractWithGitHubApp(t *testing.T) {
 	g.Expect(countRequests()).To(Equal(3))
 }
 
-func TestATreeMarksLinksAndIsReadOnce(t *testing.T) {
-	files := map[string]string{"current": gitserver.LinkPrefix + "apps/v2"}
+func TestATreeMarksLinksAndSubmodulesAndIsReadOnce(t *testing.T) {
+	files := map[string]string{"current": gitserver.LinkPrefix + "apps/v2", "vendor": gitserver.Submodule}
 	for provider, s := range map[forge.Provider]*gitserver.Server{forge.GitHub: gitserver.StartGitHub(t, files), forge.GitLab: gitserver.StartGitLab(t, files)} {
 		g, objects, r := NewWithT(t), forge.NewCache(), connect(t, forge.Options{Provider: provider, Host: s.URL, Token: gitserver.Token})
 		head, err := r.GetHead(t.Context(), "main")
 		g.Expect(err).NotTo(HaveOccurred())
 		for range 2 {
 			tree := objects.Open(r, "deploy", head)
-			g.Expect(tree.List(t.Context(), "")).To(ConsistOf(render.Entry{Name: "current", IsLink: true}))
+			g.Expect(tree.List(t.Context(), "")).To(ConsistOf(render.Entry{Name: "current", IsLink: true}, render.Entry{Name: "vendor", IsSubmodule: true}))
 			g.Expect(tree.Read(t.Context(), "current")).To(BeEquivalentTo("apps/v2"))
 			g.Expect(s.Requests()).To(Equal(3))
 		}
@@ -156,6 +162,7 @@ func checkContract(t *testing.T, o forge.Options, u user) {
 	g.Expect(err).NotTo(HaveOccurred())
 
 	t.Log("lists and reads files")
+	g.Expect(r.CheckAccess(ctx)).To(Succeed())
 	g.Expect(r.GetDefaultBranch(ctx)).To(Equal("main"))
 	g.Expect(r.GetHead(ctx, base)).To(Equal(head.ID))
 	tree := forge.NewCache().Open(r, "deploy", head.ID)
@@ -225,6 +232,7 @@ func checkContract(t *testing.T, o forge.Options, u user) {
 	change.Branch = "candor/protected"
 	_, err = r.CreateBranch(ctx, change)
 	g.Expect(statusOf(err)).To(Equal(map[forge.Provider]int{forge.GitHub: 422, forge.GitLab: 403, forge.Gitea: 500}[o.Provider]), "%v", err)
+	g.Expect(forge.RemedyOf(err)).To(ContainSubstring("branchPrefix"))
 
 	t.Log("reports a missing repository and a wrong token")
 	o.Name = "missing"
@@ -257,6 +265,11 @@ func TestErrorsAreReportedAfterOneRequest(t *testing.T) {
 				`{"message": "Validation Failed", "errors": [{"message": "no commits, s3cret"}, {"field": "base", "code": "invalid"}, "locked"]}`,
 				forge.Error{Status: 422, Message: "Validation Failed: no commits, REDACTED: base invalid: locked"},
 			},
+			"faults by field": {
+				nil,
+				`{"message": {"title": ["is too long", "is odd"], "base": ["is missing"]}}`,
+				forge.Error{Status: 400, Message: "base is missing, title is too long, is odd"},
+			},
 			"a proxy's page": {nil, "<html>", forge.Error{Status: 500}},
 		} {
 			t.Run(fmt.Sprint(provider, " ", name), func(t *testing.T) {
@@ -274,18 +287,12 @@ func TestErrorsAreReportedAfterOneRequest(t *testing.T) {
 				}).CreatePullRequest(t.Context(), forge.NewPullRequest{Base: "main", Branch: "new", Title: "Title", Body: "Body"})
 				g, got := NewWithT(t), (*forge.Error)(nil)
 				g.Expect(errors.As(err, &got)).To(BeTrue(), "%v", err)
+				c.want.IsWrite = true
 				g.Expect(*got).To(Equal(c.want))
 				g.Expect(statuses).To(Equal([]int{c.want.Status}))
 			})
 		}
 	}
-}
-
-func TestAProjectWithoutItsDefaultBranchHidesItsCode(t *testing.T) {
-	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write([]byte(`{"id": 7, "name": "deploy"}`)) }))
-	defer s.Close()
-	repository := connect(t, forge.Options{Provider: forge.GitLab, Host: s.URL, Token: "guest"})
-	NewWithT(t).Expect(repository.GetDefaultBranch(t.Context())).Error().To(MatchError(forge.ErrCodeHidden))
 }
 
 func TestAPIURL(t *testing.T) {

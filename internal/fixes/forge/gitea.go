@@ -16,14 +16,43 @@ import (
 	"strings"
 )
 
+var giteaServer = Server{
+	publicHost: "codeberg.org", apiPath: "/api/v1", connect: newGitea, advise: adviseOnGitea,
+	checkCredentials: func(ctx context.Context, t *transport) error {
+		_, err := t.get(ctx, "repos/search?limit=1") // reading the user would need another scope
+		return err
+	},
+}
+
+// giteaDraft is the prefix of a title that makes a pull request a draft.
+const giteaDraft = "WIP: "
+
+func adviseOnGitea(f failure) string {
+	isForbidden := f.Status == http.StatusForbidden
+	switch {
+	case f.Status == http.StatusLocked:
+		return remedyArchived
+	case isForbidden && f.mentions("scope"):
+		return "Store a token with the scopes write:repository and write:issue in Secret " + f.options.Secret + "."
+	case isForbidden && f.mentions("permission to write"):
+		return adviseWriteAccess(f.options)
+	case f.Status == http.StatusInternalServerError && f.writesTo("/contents"):
+		return "Gitea responds with status 500 if a rule protects the branch's name, or if another branch has the name of its directory. " +
+			"To use other names, set fixes.rules.branchPrefix."
+	default:
+		return ""
+	}
+}
+
 type gitea struct {
-	client *http.Client
+	options Options
+	client  *http.Client
 	// url is the repository's URL in the API.
 	url string
 }
 
-func newGitea(o Options, api *url.URL) Repository {
-	return &gitea{client: (&transport{options: o, api: api, token: o.Token}).newClient(), url: api.JoinPath("repos", o.Owner, o.Name).String()}
+func newGitea(t *transport) (Repository, error) {
+	return &gitea{options: t.options, client: t.newClient(), url: t.api.JoinPath("repos", t.options.Owner, t.options.Name).String()}, nil
 }
 
 // send sends `in` as JSON unless it is nil, and decodes the response into `out`.
@@ -58,10 +87,32 @@ func (g *gitea) GetBranch(ctx context.Context, name string) (Commit, error) {
 	return branch.Commit, err
 }
 
-func (g *gitea) GetDefaultBranch(ctx context.Context) (string, error) {
-	var repository struct {
-		DefaultBranch string `json:"default_branch"`
+type giteaRepository struct {
+	DefaultBranch    string `json:"default_branch"`
+	Archived, Mirror bool
+	Permissions      *struct{ Push bool }
+}
+
+func (g *gitea) CheckAccess(ctx context.Context) error {
+	var repository giteaRepository
+	err := g.send(ctx, http.MethodGet, "", nil, &repository)
+	if _, err := required(repository.DefaultBranch, err); err != nil {
+		return err
 	}
+	switch o := g.options; {
+	case repository.Archived:
+		return archived(o)
+	case repository.Mirror:
+		return &DeniedError{Cause: o.Owner + "/" + o.Name + " is a mirror", Remedy: "Name the original repository in a SignalPolicy's gitOpsRepo."}
+	case repository.Permissions != nil && !repository.Permissions.Push:
+		return readOnly(o)
+	default:
+		return nil
+	}
+}
+
+func (g *gitea) GetDefaultBranch(ctx context.Context) (string, error) {
+	var repository giteaRepository
 	err := g.send(ctx, http.MethodGet, "", nil, &repository)
 	return required(repository.DefaultBranch, err)
 }

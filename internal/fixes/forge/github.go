@@ -9,7 +9,7 @@ import (
 	"crypto/rsa"
 	"errors"
 	"fmt"
-	"net/url"
+	"net/http"
 	"path"
 	"slices"
 	"strings"
@@ -21,10 +21,69 @@ import (
 
 var gitHubServer = Server{
 	ChecksAccess: "A fine-grained token needs read access to Actions and Commit statuses, and a GitHub App to Checks and Commit statuses.",
+	publicHost:   "github.com", defaultURL: "https://github.com", apiPath: "/api/v3", acceptsApp: true,
+	hasAPIHost: func(host string) bool { return host == "github.com" || strings.HasSuffix(host, ".ghe.com") },
+	connect:    newGitHub, checkCredentials: checkGitHubCredentials, advise: adviseOnGitHub,
 }
 
-// fineGrainedPrefix starts each fine-grained personal access token.
-const fineGrainedPrefix = "github_pat_"
+// These prefixes start a classic and a fine-grained personal access token, and the token of an App's installation.
+const classicPrefix, fineGrainedPrefix, installationPrefix = "ghp_", "github_pat_", "ghs_"
+
+func adviseOnGitHub(f failure) string {
+	isForbidden, isInvalid := f.Status == http.StatusForbidden, f.Status == http.StatusUnprocessableEntity
+	lacksPermission := isForbidden && f.mentions("resource not accessible")
+	switch {
+	case isForbidden && f.mentions("saml"):
+		return "Authorize the credentials in Secret " + f.options.Secret + " for the organization's single sign-on."
+	case isForbidden && f.mentions("archived"):
+		return remedyArchived
+	case lacksPermission, f.writesTo("/access_tokens") && f.mentions("permissions"):
+		return "Give the credentials in Secret " + f.options.Secret + " write access to Contents and Pull requests."
+	case isInvalid && f.writesTo("/access_tokens"):
+		return RemedyMoved
+	case f.Status == http.StatusNotFound && strings.HasSuffix(f.path, "/"+f.options.Name+"/installation"):
+		return "Install the GitHub App on " + f.options.Owner + "/" + f.options.Name + ", or correct that name."
+	case f.Status == http.StatusNotFound && f.IsWrite && f.options.App == nil: // a read always comes first
+		return adviseWriteAccess(f.options) + " A classic token also needs the scope repo."
+	case f.mentions("verified signatures") && f.options.App == nil:
+		return "Store a GitHub App in Secret " + f.options.Secret + ", because GitHub signs no commit that is made with a user's token."
+	case isInvalid && f.writesTo("/git/refs") && !f.mentions("already exists"):
+		return remedyRules
+	default:
+		return ""
+	}
+}
+
+func checkGitHubCredentials(ctx context.Context, t *transport) (err error) {
+	resource := "user"
+	switch {
+	case t.options.App != nil:
+		resource = "app"
+		if t.token, err = t.options.App.sign(t.options.Clock.Now()); err != nil {
+			return err
+		}
+	case strings.HasPrefix(t.token, installationPrefix): // it has no user
+		resource = "installation/repositories?per_page=1"
+	}
+	header, err := t.get(ctx, resource)
+	if err != nil {
+		return err
+	}
+	return checkScopes(t.options, header)
+}
+
+// checkScopes returns a *DeniedError if a response shows that a classic token can write to no repository.
+func checkScopes(o Options, header http.Header) error {
+	listed := header.Values("X-OAuth-Scopes")
+	if len(listed) == 0 || !strings.HasPrefix(o.Token, classicPrefix) {
+		return nil
+	}
+	scopes := strings.Fields(strings.ReplaceAll(listed[0], ",", " "))
+	if slices.Contains(scopes, "repo") || slices.Contains(scopes, "public_repo") {
+		return nil
+	}
+	return &DeniedError{Cause: "the token lacks the scope repo", Remedy: "Add that scope to the token in Secret " + o.Secret + "."}
+}
 
 // appTokenReuse is how long an App's token is given to new clients. The token is valid for an hour.
 const appTokenReuse = 50 * time.Minute
@@ -62,14 +121,11 @@ type gitHub struct {
 	transport *transport
 }
 
-func newGitHub(o Options, api *url.URL) (Repository, error) {
-	g := &gitHub{Options: o, transport: &transport{options: o, api: api}}
-	if o.App == nil {
-		g.transport.token = o.Token
-	}
+func newGitHub(t *transport) (Repository, error) {
+	g := &gitHub{Options: t.options, transport: t}
 	var err error
 	g.client, err = github.NewClient(
-		github.WithHTTPClient(g.transport.newClient()), github.WithURLs(new(api.String()), nil), github.WithDisableRateLimitCheck())
+		github.WithHTTPClient(t.newClient()), github.WithURLs(new(t.api.String()), nil), github.WithDisableRateLimitCheck())
 	return g, err
 }
 
@@ -110,6 +166,25 @@ func (g *gitHub) logIn(ctx context.Context) error {
 		g.AppTokens.Add(g.transport.tokenKey(), token.GetToken(), appTokenReuse)
 	}
 	return err
+}
+
+func (g *gitHub) CheckAccess(ctx context.Context) error {
+	if err := g.logIn(ctx); err != nil {
+		return err
+	}
+	repository, response, err := g.client.Repositories.Get(ctx, g.Owner, g.Name)
+	if _, err := required(repository.GetDefaultBranch(), err); err != nil {
+		return err
+	}
+	hasUser := g.App == nil && !strings.HasPrefix(g.Token, installationPrefix) // the permissions in the response are a user's
+	switch permissions := repository.Permissions; {
+	case repository.GetArchived():
+		return archived(g.Options)
+	case hasUser && permissions != nil && !permissions.GetPush():
+		return readOnly(g.Options)
+	default:
+		return checkScopes(g.Options, response.Header)
+	}
 }
 
 func (g *gitHub) GetDefaultBranch(ctx context.Context) (string, error) {

@@ -8,7 +8,7 @@ import (
 	"encoding/base64"
 	"errors"
 	"log/slog"
-	"net/url"
+	"net/http"
 	"slices"
 	"strings"
 
@@ -18,21 +18,59 @@ import (
 	"github.com/candor-dev/candor/internal/egress"
 )
 
-// ErrCodeHidden means that GitLab has returned a project without its default branch, as it does for a user who cannot read the code.
-var ErrCodeHidden = errors.New("the token can see the project but not its code, as with the role Guest")
+var gitLabServer = Server{
+	HasSubgroups: true, publicHost: "gitlab.com", defaultURL: "https://gitlab.com", apiPath: "/api/v4",
+	connect: newGitLab, advise: adviseOnGitLab,
+	checkCredentials: func(ctx context.Context, t *transport) error {
+		_, err := t.get(ctx, "user")
+		return err
+	},
+}
+
+// gitLabDraft is the prefix of a title that makes a merge request a draft.
+const gitLabDraft = "Draft: "
+
+func adviseOnGitLab(f failure) string {
+	isForbidden, isInvalid := f.Status == http.StatusForbidden, f.Status == http.StatusBadRequest
+	hasNoReason := f.Message == "" || f.Message == "403 Forbidden"
+	switch {
+	case f.mentions("moved projects"):
+		return RemedyMoved
+	case isInvalid && f.mentions("source_branch does not exist"):
+		return "GitLab does not see the new branch yet. Candor will retry."
+	case isForbidden && f.mentions("higher privileges"):
+		return "Store a token with the scope api in Secret " + f.options.Secret + "."
+	case isForbidden && f.mentions("not allowed to push"):
+		return adviseRole(f.options) + " If the branch's name is protected, set fixes.rules.branchPrefix."
+	case isForbidden && hasNoReason && f.IsWrite:
+		return adviseRole(f.options) + " The project must not be archived."
+	case isForbidden && hasNoReason:
+		return adviseRole(f.options)
+	case isInvalid && f.writesTo("/repository/commits") && !f.mentions("already exists"):
+		return remedyRules
+	default:
+		return ""
+	}
+}
+
+func adviseRole(o Options) string {
+	return "The token in Secret " + o.Secret + " needs at least the role Developer in the project."
+}
 
 type gitLab struct {
+	options Options
 	client  *gitlab.Client
 	project string
 }
 
-func newGitLab(o Options, api *url.URL) (Repository, error) {
-	httpClient := (&transport{options: o, api: api}).newClient()
-	client, err := gitlab.NewClient(o.Token, gitlab.WithBaseURL(api.String()), gitlab.WithHTTPClient(httpClient),
+func newGitLab(t *transport) (Repository, error) {
+	o := t.options
+	t.token = "" // the client sends it in GitLab's own header
+	client, err := gitlab.NewClient(o.Token, gitlab.WithBaseURL(t.api.String()), gitlab.WithHTTPClient(t.newClient()),
 		// The caller schedules retries. Otherwise, the client would block, and could repeat a write.
 		gitlab.WithoutRetries(), gitlab.WithCustomLimiter(rate.NewLimiter(rate.Inf, 0)),
 		gitlab.WithURLWarningLogger(slog.New(slog.DiscardHandler)))
-	return &gitLab{client: client, project: o.Owner + "/" + o.Name}, err
+	return &gitLab{options: o, client: client, project: o.Owner + "/" + o.Name}, err
 }
 
 func (g *gitLab) GetBranch(ctx context.Context, name string) (Commit, error) {
@@ -46,16 +84,60 @@ func (g *gitLab) GetBranch(ctx context.Context, name string) (Commit, error) {
 	return Commit{ID: branch.Commit.ID, Message: branch.Commit.Message}, nil
 }
 
-func (g *gitLab) GetDefaultBranch(ctx context.Context) (string, error) {
+func (g *gitLab) getProject(ctx context.Context) (*gitlab.Project, error) {
 	project, _, err := g.client.Projects.GetProject(g.project, nil, gitlab.WithContext(ctx))
 	switch {
-	case project == nil:
-		return required("", err)
-	case project.ID != 0 && project.DefaultBranch == "":
-		return "", ErrCodeHidden
+	case err != nil:
+		return nil, err
+	case project != nil && project.DefaultBranch != "":
+		return project, nil
+	case project != nil && project.ID != 0: // GitLab omits the default branch for a user who cannot read the code
+		return nil, &DeniedError{Cause: "the token can see " + g.project + " but not its code, as with the role Guest", Remedy: adviseRole(g.options)}
 	default:
-		return required(project.DefaultBranch, err)
+		return nil, ErrUnexpectedResponse
 	}
+}
+
+func (g *gitLab) CheckAccess(ctx context.Context) error {
+	project, err := g.getProject(ctx)
+	if err != nil {
+		return err
+	}
+	switch role := highestRole(project); {
+	case project.Archived:
+		return archived(g.options)
+	case role != gitlab.NoPermissions && role < gitlab.DeveloperPermissions:
+		return &DeniedError{Cause: "the token's role in " + g.project + " is below Developer", Remedy: adviseRole(g.options)}
+	default:
+		return nil
+	}
+}
+
+// highestRole returns the highest role that the user can have in a project, or none if the response shows no membership. It includes the
+// groups that were invited to the project, because GitLab does not show whether the user is in one of them.
+func highestRole(project *gitlab.Project) gitlab.AccessLevelValue {
+	role := gitlab.NoPermissions
+	if p := project.Permissions; p != nil && p.ProjectAccess != nil {
+		role = p.ProjectAccess.AccessLevel
+	}
+	if p := project.Permissions; p != nil && p.GroupAccess != nil {
+		role = max(role, p.GroupAccess.AccessLevel)
+	}
+	if role == gitlab.NoPermissions {
+		return role
+	}
+	for _, group := range project.SharedWithGroups {
+		role = max(role, gitlab.AccessLevelValue(group.GroupAccessLevel))
+	}
+	return role
+}
+
+func (g *gitLab) GetDefaultBranch(ctx context.Context) (string, error) {
+	project, err := g.getProject(ctx)
+	if err != nil {
+		return "", err
+	}
+	return project.DefaultBranch, nil
 }
 
 func (g *gitLab) GetHead(ctx context.Context, branch string) (string, error) {

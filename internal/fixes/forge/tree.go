@@ -92,10 +92,8 @@ func (t *Tree) List(ctx context.Context, directory string) ([]render.Entry, erro
 	}
 	var entries []render.Entry
 	for _, f := range cached.entries {
-		if f.IsRegular() || f.IsDirectory() || f.IsLink() {
-			t.listed[f.Path] = f
-			entries = append(entries, render.Entry{Name: path.Base(f.Path), IsDir: f.IsDirectory(), IsLink: f.IsLink()})
-		}
+		t.listed[f.Path] = f
+		entries = append(entries, render.Entry{Name: path.Base(f.Path), IsDir: f.IsDirectory(), IsLink: f.IsLink(), IsSubmodule: f.IsSubmodule()})
 	}
 	return entries, nil
 }

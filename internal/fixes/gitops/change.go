@@ -5,22 +5,17 @@
 package gitops
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
-	"net"
-	"net/url"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
-	"github.com/candor-dev/candor/internal/fixes/origin"
 )
 
 var unsafeInBranch = regexp.MustCompile(`[^\w.-]+|\.{2,}`)
@@ -29,27 +24,6 @@ var unsafeInBranch = regexp.MustCompile(`[^\w.-]+|\.{2,}`)
 func Hash(values ...any) string {
 	encoded, _ := json.Marshal(values)
 	return fmt.Sprintf("%x", sha256.Sum256(encoded))[:24]
-}
-
-// IsAllowed reports whether an API's URL is on one of the hosts. A host without a port allows only HTTPS on port 443.
-func IsAllowed(api *url.URL, hosts []string) bool {
-	address := func(u *url.URL) string {
-		host := strings.ToLower(u.Hostname())
-		if host == "api.github.com" || strings.HasSuffix(host, ".ghe.com") {
-			host = strings.TrimPrefix(host, "api.")
-		}
-		return net.JoinHostPort(host, cmp.Or(u.Port(), map[string]string{"https": "443", "http": "80"}[u.Scheme]))
-	}
-	return slices.ContainsFunc(hosts, func(host string) bool {
-		host = strings.TrimSpace(host)
-		hasScheme := strings.Contains(host, "://")
-		if !hasScheme {
-			host = "https://" + host
-		}
-		allowed, err := url.Parse(host)
-		return err == nil && address(allowed) == address(api) &&
-			(api.Scheme == "https" || allowed.Scheme == "http" || !hasScheme && allowed.Port() != "")
-	})
 }
 
 func cleanPath(name string) string { return path.Clean("/" + strings.ReplaceAll(name, `\`, "/"))[1:] }
@@ -69,24 +43,6 @@ func Paths(repo *candorv1alpha1.GitOpsRepo) []string {
 // IsInPaths reports whether a file is at or below one of the results of Paths.
 func IsInPaths(paths []string, file string) bool {
 	return slices.ContainsFunc(paths, func(p string) bool { return p == "" || strings.HasPrefix(file+"/", p+"/") })
-}
-
-// IsRepository reports whether an origin's repository is the one that a SignalPolicy names.
-func IsRepository(repo *candorv1alpha1.GitOpsRepo, other origin.Repository) bool {
-	api, err := forge.APIURL(cmp.Or(forge.Provider(repo.Provider), forge.GitHub), repo.Host)
-	if err != nil {
-		return false
-	}
-	host := api.Host
-	if api.Path == "/" { // only GitHub's own servers have a separate host for the API
-		host = strings.TrimPrefix(host, "api.")
-	}
-	prefix := path.Join(api.Path, "../..")
-	if other.IsSSH {
-		prefix = ""
-	}
-	named, isValid := origin.ParseRepository(api.Scheme + "://" + path.Join(host, prefix, repo.Owner, repo.Repo))
-	return isValid && named.Is(other)
 }
 
 // Proposal returns the proposal or trade-off of an ImageUpdate, or nil if it has none that a common scan of both images has proven.

@@ -68,7 +68,7 @@ func (f Facts) checksCaveat() candorv1alpha1.Caveat {
 
 func (f Facts) describeUnreadableChecks() string {
 	text := "Candor cannot read its checks."
-	if access := forge.ServerOf(f.Settings.GitServer().Provider).ChecksAccess; access != "" {
+	if access := forge.ServerOf(GitServer(f.Settings).Provider).ChecksAccess; access != "" {
 		text += " " + access
 	}
 	return text + " To check again now, set the " + candorv1alpha1.AnnotationRetry + " annotation to a new value."

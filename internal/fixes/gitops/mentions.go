@@ -139,7 +139,7 @@ func FindOther(others []Other, number int64) *Other {
 
 // MayBeClosedByDependabot reports whether DeclinesNothing needs the comments of a pull request.
 func MayBeClosedByDependabot(pull *forge.PullRequest) bool {
-	return strings.HasPrefix(pull.Branch, "dependabot/")
+	return strings.HasPrefix(pull.Branch, "dependabot") // the separator after it is configurable
 }
 
 // DeclinesNothing reports whether a closed pull request is no user's refusal of its version. Renovate marks the title if it closes one

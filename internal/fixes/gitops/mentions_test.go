@@ -65,7 +65,9 @@ func TestOnlyAUsersLastingClosingIsARefusal(t *testing.T) {
 	g.Expect(DeclinesNothing(&forge.PullRequest{Title: "Update web to v1.2.0 - autoclosed"}, nil)).To(BeTrue())
 	g.Expect(DeclinesNothing(&forge.PullRequest{Title: "Update web to v1.2.0"}, nil)).To(BeFalse())
 	g.Expect(DeclinesNothing(&forge.PullRequest{Title: "Update all", Body: "**Immortal**: It returns."}, nil)).To(BeTrue())
-	g.Expect(DeclinesNothing(dependabot, []string{"Superseded by #12."})).To(BeTrue())
+	for _, branch := range []string{"dependabot/docker/web-1.2.0", "dependabot-docker-web-1.2.0", "dependabot_docker_web-1.2.0"} {
+		g.Expect(DeclinesNothing(&forge.PullRequest{Branch: branch}, []string{"Superseded by #12."})).To(BeTrue(), branch)
+	}
 	g.Expect(DeclinesNothing(dependabot, []string{"OK, I won't notify you again about this release."})).To(BeFalse())
 }
 

@@ -93,14 +93,17 @@ func IsAsRecorded(r Record, pull *forge.PullRequest) bool {
 	return r.State == candorv1alpha1.PullRequestOpen && r.Commit == pull.Commit && hasRecordedText(r, pull)
 }
 
-// ObserveOpen records an open pull request, and whether a user has changed it. head is the latest commit of its branch.
+// ObserveOpen records an open pull request, and whether a user has changed it. head is the latest commit of its branch. It is empty
+// if the server does not find the branch, which is no sign of a user, because a new branch can appear late.
 func ObserveOpen(r Record, pull *forge.PullRequest, head forge.Commit, owner string) Record {
 	// The owner is checked only once, because it changes if the OperatingPolicy is created again.
 	isForeign := r.TextHash == "" && !IsOwnBody(pull.Body, owner)
 	isReopened := IsClosedBody(pull.Body) || len(otherDeclines(r)) < len(r.DeclinedTags)
-	r.Commit = cmp.Or(r.Commit, head.ID)
+	latest := cmp.Or(head.ID, pull.Commit, r.Commit)
+	r.Commit = cmp.Or(r.Commit, latest)
 	r.TextHash = cmp.Or(r.TextHash, textHash(pull))
-	hasOtherCommit := r.Commit != head.ID || !IsOwnCommit(head.Message, r.Branch)
+	hasOtherMessage := head.ID != "" && !IsOwnCommit(head.Message, r.Branch)
+	hasOtherCommit := r.Commit != latest || hasOtherMessage
 	isEdited := !hasRecordedText(r, pull)
 	r.LeftAlone = r.LeftAlone || isForeign || isReopened || hasOtherCommit || isEdited
 	r.State = candorv1alpha1.PullRequestOpen

@@ -52,5 +52,17 @@ func (s *Settings) IgnoredInRelease(u *candorv1alpha1.ImageUpdate) string {
 }
 
 func (s *Settings) ignores(name string) bool {
-	return s.Rules != nil && slices.ContainsFunc(s.Rules.Ignore, func(entry string) bool { return matchesPath(entry, strings.Split(name, "/")) })
+	return s.Rules != nil && slices.ContainsFunc(s.Rules.Ignore, func(entry string) bool { return MatchesPath(entry, strings.Split(name, "/")) })
+}
+
+// MatchesPath reports whether a path's segments match a pattern, in which a final ** stands for one or more segments. It ignores case.
+func MatchesPath(entryPath string, segments []string) bool {
+	pattern := strings.Split(strings.TrimSuffix(strings.Trim(strings.ToLower(entryPath), "/"), ".git"), "/")
+	if last := len(pattern) - 1; pattern[last] == "**" && len(segments) > last {
+		pattern, segments = pattern[:last], segments[:last]
+	}
+	return slices.EqualFunc(pattern, segments, func(p, segment string) bool {
+		isMatch, _ := path.Match(p, strings.ToLower(segment))
+		return isMatch
+	})
 }

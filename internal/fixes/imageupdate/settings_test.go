@@ -50,37 +50,3 @@ func TestANamespacesOwnSettingsWin(t *testing.T) {
 		NewWithT(t).Expect(got).To(Equal(want), namespace)
 	}
 }
-
-func TestOnlyListedRepositoriesGetTheToken(t *testing.T) {
-	for _, test := range []struct{ provider, entry, url, want string }{
-		{"", "github.com/shop/*", "https://github.com/Shop/Deploy.git", "github https://github.com Shop Deploy"},
-		{"", "github.com/shop/*", "git@github.com:shop/deploy.git", "github https://github.com shop deploy"},
-		{"", "github.com/shop/deploy.git", "ssh://git@github.com:22/shop/deploy", "github https://github.com shop deploy"},
-		{"", "github.com/shop/*", "ssh://git@ssh.github.com:443/shop/deploy", "github https://github.com shop deploy"},
-		{"", "github.com/shop/*", "ftp://github.com/shop/deploy", ""},
-		{"", "github.com/SHOP/deploy.GIT", "https://github.com/shop/deploy", "github https://github.com shop deploy"},
-		{"", "github.com/shop/app-*", "http://user:secret@GitHub.com/shop/app-1/", "github https://github.com shop app-1"},
-		{"", "gitlab.com/shop/**", "https://gitlab.com:443/shop/eu/deploy", "gitlab https://gitlab.com shop/eu deploy"},
-		{"gitea", "http://git.test:3000/shop/*", "ssh://git@git.test:2222/shop/deploy", "gitea http://git.test:3000 shop deploy"},
-		{"gitea", "http://git.test:3000/shop/*", "http://git.test:3001/shop/deploy", ""},
-		{"", "gitlab.com/shop/*", "https://gitlab.com/shop/eu/deploy", ""},
-		{"", "gitlab.com/shop/eu/**", "https://gitlab.com/shop/eu", ""},
-		{"", "gitlab.com/shop/**", "https://gitlab.com/shop/../other/deploy", ""},
-		{"", "gitlab.com/shop/**", "https://gitlab.com/shop/%2e%2e/other/deploy", ""},
-		{"", "github.com/shop/**", "https://github.com/shop/deploy/issues", ""},
-		{"", "github.com/shop/*", "https://github.com/shopping/deploy", ""},
-		{"", "github.com/shop/*", "https://github.com.example.test/shop/deploy", ""},
-		{"", "github.com/shop/*", "https://github.com@example.test/shop/deploy", ""},
-		{"", "github.com/shop/*", "https://github.com/shop", ""},
-		{"", "github.com/shop/*", "", ""},
-	} {
-		g := NewWithT(t)
-		settings := Settings{Cluster: &candorv1alpha1.ClusterFixes{Provider: candorv1alpha1.GitProvider(test.provider), Repositories: []string{test.entry}}}
-		var got string
-		if r := settings.ListedRepository(test.url); r != nil {
-			got = string(r.Provider) + " " + r.Host + " " + r.Owner + " " + r.Repo
-			g.Expect(r.SecretRef.Name).To(Equal("candor-git"))
-		}
-		g.Expect(got).To(Equal(test.want), "%s for %s", test.entry, test.url)
-	}
-}

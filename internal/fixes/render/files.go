@@ -60,6 +60,9 @@ func (f *Files) Stat(ctx context.Context, name string) (Reply, error) {
 			return Reply{}, err
 		}
 		found := path.Join(current.Path, next)
+		if entries[i].IsSubmodule {
+			return Reply{Submodule: found}, nil
+		}
 		if !entries[i].IsLink {
 			current = Reply{Path: found, IsDir: entries[i].IsDir}
 			continue
@@ -87,6 +90,7 @@ func (f *Files) Read(ctx context.Context, name string) (Reply, error) {
 	case err != nil || reply.Path == "":
 	case reply.IsDir:
 		reply.Entries, err = f.list(ctx, reply.Path)
+		reply.Entries = slices.DeleteFunc(slices.Clone(reply.Entries), func(e Entry) bool { return e.IsSubmodule })
 	default:
 		reply.Content, err = f.read(ctx, reply.Path)
 	}

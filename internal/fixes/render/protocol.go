@@ -41,6 +41,8 @@ type Reply struct {
 	// Path is the path after following symbolic links. It is empty if the file does not exist.
 	Path  string
 	IsDir bool
+	// Submodule is set instead of Path if the file would be in a submodule.
+	Submodule string `json:",omitempty"`
 	// Content and Entries are set only for Read.
 	Content []byte
 	Entries []Entry

@@ -42,6 +42,7 @@ func renderFiles(t *testing.T, renderer *render.Renderer, all files) (*render.Re
 }
 
 func TestBadSourcesGetACauseAndNoValues(t *testing.T) {
+	const lfsPointer = "version https://git-lfs.github.com/spec/v1\noid sha256:4d7a\nsize 12345\n"
 	for name, c := range map[string]struct {
 		files   files
 		cause   render.Cause
@@ -63,6 +64,19 @@ func TestBadSourcesGetACauseAndNoValues(t *testing.T) {
 			"kustomization.yaml": "generators: [a.yaml]",
 			"a.yaml":             "apiVersion: example.com/v1\nkind: Decrypt\nmetadata: {name: a, annotations: {config.kubernetes.io/function: 'exec: {path: decrypt}'}}\n",
 		}, render.Plugin, "does not run"},
+		"a base in a submodule": {
+			files{"kustomization.yaml": "resources: [vendor/base]", "vendor": rendertest.Submodule}, render.NotInRepository, "vendor is a Git submodule",
+		},
+		"a subchart in a submodule": {files{
+			"Chart.yaml": "{apiVersion: v2, name: web, version: 1.0.0, dependencies: [{name: db, version: 1.0.0}]}", "charts/db": rendertest.Submodule,
+		}, render.NotInRepository, "charts/db is a Git submodule"},
+		"a subchart in Git LFS": {files{
+			"Chart.yaml": "{apiVersion: v2, name: web, version: 1.0.0}", "charts/db-1.0.0.tgz": lfsPointer,
+		}, render.NotInRepository, "charts/db-1.0.0.tgz is stored in Git LFS"},
+		"a resource in Git LFS": {files{"kustomization.yaml": "resources: [a.yaml]", "a.yaml": lfsPointer}, render.NotInRepository, "Git LFS"},
+		"a fault beside unused content": {
+			files{"Chart.yaml": "name: [", "icon.png": lfsPointer, "docs": rendertest.Submodule}, render.Invalid, "helm lint",
+		},
 		"a relative link":    {files{"kustomization.yaml": "resources: [a/b.yaml]", "a/b.yaml": "-> ../../c.yaml"}, render.LinkOutside, "a/b.yaml"},
 		"an absolute link":   {files{"a.yaml": "-> " + filepath.Join(t.TempDir(), "a.yaml")}, render.LinkOutside, "a.yaml"},
 		"a cycle of links":   {files{"a.yaml": "-> b.yaml", "b.yaml": "-> a.yaml"}, render.Invalid, "cycle"},

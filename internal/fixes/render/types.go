@@ -76,11 +76,13 @@ type Tree interface {
 	Read(ctx context.Context, path string) ([]byte, error)
 }
 
-// Entry is a file, a directory or a symbolic link. A Tree omits submodules.
+// Entry is a file, a directory, a symbolic link or a submodule.
 type Entry struct {
 	// Name has no slash.
 	Name          string
 	IsDir, IsLink bool
+	// IsSubmodule is set only by a Tree. Files omits such entries.
+	IsSubmodule bool `json:"-"`
 }
 
 // Rendering is the result of rendering a Source. Manifests can contain secrets, so it has only names, image references and hashes.
@@ -188,6 +190,8 @@ const (
 	Environment Cause = "Environment"
 	// LinkOutside means that a symbolic link leaves the repository.
 	LinkOutside Cause = "LinkOutside"
+	// NotInRepository means that the Source needs a file from a submodule or from Git LFS.
+	NotInRepository Cause = "NotInRepository"
 	// TimeLimit, MemoryLimit and SizeLimit mean that the rendering exceeded a limit. SizeLimit covers the input and the output.
 	TimeLimit   Cause = "TimeLimit"
 	MemoryLimit Cause = "MemoryLimit"

@@ -28,27 +28,38 @@ func StartGitHub(t Cleaner, files map[string]string) *Server {
 			"POST /issues/{number}/labels": g.addLabels, "GET /issues/{number}/comments": g.listComments,
 			"POST /issues/{number}/comments": func(r *http.Request) (int, any) { return g.addComment(r, http.StatusUnprocessableEntity) },
 		} {
-			mux.Handle(strings.Replace(pattern, " ", repository, 1), route(func(r *http.Request, _ http.Header) (int, any) {
-				if token := r.Header.Get("Authorization"); token != "Bearer "+Token && token != "Bearer "+FineGrainedToken {
-					return http.StatusUnauthorized, "Bad credentials"
-				}
-				return handle(r)
-			}))
+			mux.Handle(strings.Replace(pattern, " ", repository, 1), g.authorize(handle))
 		}
 		mux.Handle("GET"+repository+"/installation", route(g.serveApp))
 		mux.Handle("POST /api/v3/app/installations/7/access_tokens", route(g.serveApp))
 		mux.Handle("GET /api/v3/app", route(g.serveApp))
-		mux.Handle("GET /api/v3/user", route(serveUser))
+		mux.Handle("GET /api/v3/user", g.authorize(func(*http.Request) (int, any) { return http.StatusOK, object{"id": 1} }))
 		return mux
 	})
 }
 
-// serveUser is also for GitLab, which accepts bearer tokens too.
-func serveUser(r *http.Request, _ http.Header) (int, any) {
-	if r.Header.Get("Authorization") != "Bearer "+Token {
-		return http.StatusUnauthorized, "Bad credentials"
+func (g gitHub) authorize(handle func(*http.Request) (int, any)) route {
+	return func(r *http.Request, header http.Header) (int, any) {
+		token := strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer ")
+		switch {
+		case token == ClassicToken && g.restriction == LacksScope:
+			header.Set("X-OAuth-Scopes", "read:org, repo:status")
+		case token == ClassicToken:
+			header.Set("X-OAuth-Scopes", "read:org, repo")
+		case !slices.Contains([]string{Token, FineGrainedToken, InstallationToken}, token):
+			return http.StatusUnauthorized, "Bad credentials"
+		}
+		if status, body := g.refuse(r); status != 0 {
+			return status, body
+		}
+		return handle(r)
 	}
-	return http.StatusOK, object{"id": 1}
+}
+
+// getRepository has the permissions of a user, so an App has none.
+func (g gitHub) getRepository(r *http.Request) (int, any) {
+	canPush := g.restriction != ReadOnly && r.Header.Get("Authorization") != "Bearer "+InstallationToken
+	return http.StatusOK, object{"default_branch": "main", "archived": g.restriction == Archived, "permissions": object{"push": canPush}}
 }
 
 const notAccessible = "Resource not accessible by personal access token"
@@ -65,15 +76,21 @@ func (g gitHub) serveApp(r *http.Request, _ http.Header) (int, any) {
 	} else if r.Method == http.MethodGet {
 		return http.StatusOK, object{"id": 7}
 	}
+	switch g.restriction {
+	case Moved:
+		return http.StatusUnprocessableEntity, "There is at least one repository that does not exist or is not accessible to the parent installation."
+	case LacksContents:
+		return http.StatusUnprocessableEntity, "The permissions requested are not granted to this installation."
+	}
 	// GitHub would also accept a request for more, but a client must not ask for it.
 	if got := fmt.Sprint(decode[object](r)); got != "map[permissions:map[contents:write pull_requests:write] repositories:["+Name+"]]" {
 		return http.StatusUnprocessableEntity, "Unexpected scope: " + got
 	}
-	return http.StatusCreated, object{"token": Token}
+	return http.StatusCreated, object{"token": InstallationToken}
 }
 
 func (g gitHub) getRef(r *http.Request) (int, any) {
-	if id := g.branches[r.PathValue("branch")]; id != "" {
+	if id := g.branches[r.PathValue("branch")]; id != "" && !g.missesBranch(r.PathValue("branch")) {
 		return http.StatusOK, object{"object": object{"sha": id}}
 	}
 	return http.StatusNotFound, "Not Found"

@@ -22,7 +22,7 @@ func StartGitLab(t Cleaner, files map[string]string) *Server {
 		for pattern, handle := range map[string]route{
 			"GET /repository/branches/{branch}": g.getBranch, "GET /repository/tree": g.listTree, "GET /repository/blobs/{id}/raw": g.getBlob,
 			"POST /repository/commits": g.createCommit, "GET /merge_requests": g.listMergeRequests, "POST /merge_requests": g.createMergeRequest,
-			"GET ":                         func(r *http.Request, _ http.Header) (int, any) { return g.getRepository(r) },
+			"GET ":                         g.getProject,
 			"GET /merge_requests/{number}": g.editMergeRequest, "PUT /merge_requests/{number}": g.editMergeRequest,
 			"GET /merge_requests/{number}/notes":  g.listNotes,
 			"POST /merge_requests/{number}/notes": func(r *http.Request, _ http.Header) (int, any) { return g.addComment(r, http.StatusBadRequest) },
@@ -32,6 +32,9 @@ func StartGitLab(t Cleaner, files map[string]string) *Server {
 					return http.StatusUnauthorized, "401 Unauthorized"
 				} else if r.PathValue("project") != Owner+"/"+Name {
 					return http.StatusNotFound, "404 Project Not Found"
+				}
+				if status, body := g.refuse(r); status != 0 {
+					return status, body
 				}
 				return handle(r, h)
 			}))
@@ -45,6 +48,24 @@ func StartGitLab(t Cleaner, files map[string]string) *Server {
 var gitLabDraft = regexp.MustCompile(`(?i)^(draft:|\[draft\]|\(draft\))`)
 
 type gitLab struct{ *Server }
+
+func serveUser(r *http.Request, _ http.Header) (int, any) {
+	if r.Header.Get("Authorization") != "Bearer "+Token {
+		return http.StatusUnauthorized, "401 Unauthorized"
+	}
+	return http.StatusOK, object{"id": 1}
+}
+
+func (g gitLab) getProject(*http.Request, http.Header) (int, any) {
+	level := 30
+	if g.restriction == ReadOnly {
+		level = 20
+	}
+	return http.StatusOK, object{
+		"default_branch": "main", "archived": g.restriction == Archived,
+		"permissions": object{"project_access": object{"access_level": level}, "group_access": nil},
+	}
+}
 
 func (g gitLab) getBranch(r *http.Request, _ http.Header) (int, any) {
 	if id := g.branches[r.PathValue("branch")]; id != "" {
@@ -127,6 +148,9 @@ func (g gitLab) listMergeRequests(r *http.Request, _ http.Header) (int, any) {
 
 func (g gitLab) createMergeRequest(r *http.Request, _ http.Header) (int, any) {
 	in := decode[object](r)
+	if g.missesBranch(fmt.Sprint(in["source_branch"])) {
+		return http.StatusBadRequest, object{"message": object{"source_branch": []string{"does not exist"}}}
+	}
 	p := g.open(fmt.Sprint(in["target_branch"]), fmt.Sprint(in["source_branch"]), fmt.Sprint(in["title"]), fmt.Sprint(in["description"]))
 	if p == nil {
 		return http.StatusConflict, object{"message": []string{"Another open merge request already exists for this source branch"}}

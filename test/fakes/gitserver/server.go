@@ -29,10 +29,17 @@ const (
 	AppID = "4711"
 	// FineGrainedToken works on GitHub, but cannot read the check runs of a private repository.
 	FineGrainedToken = "github_pat_secret"
+	// ClassicToken works on GitHub, which lists its scopes in each response.
+	ClassicToken = "ghp_secret"
+	// InstallationToken is the token that GitHub gives to the App.
+	InstallationToken = "ghs_secret"
 )
 
 // LinkPrefix makes a file a symbolic link. The rest of its content is the target.
 const LinkPrefix = "\x00link:"
+
+// Submodule is the content that makes a file a submodule.
+const Submodule = "\x00submodule"
 
 // PullRequest is a pull request. Its state is "open", "closed" or "merged".
 type PullRequest struct {
@@ -79,6 +86,8 @@ type Server struct {
 	pulls    []*PullRequest
 	// protected lists the patterns of the branches that cannot be created.
 	protected        []string
+	restriction      Restriction
+	hidesNewBranch   bool
 	requests, writes int
 	intercept        func(w http.ResponseWriter, r *http.Request, next http.Handler)
 }
@@ -271,17 +280,16 @@ func (s *Server) list(tree, directory string, isRecursive bool) []entry {
 		s.trees[id], entries = subtrees[dir], append(entries, entry{dir, "040000", "tree", id})
 	}
 	for _, name := range slices.Sorted(maps.Keys(files)) {
-		mode := "100644"
-		if s.links[files[name]] {
+		mode, kind := "100644", "blob"
+		switch {
+		case s.links[files[name]]:
 			mode = "120000"
+		case s.blobs[files[name]] == Submodule:
+			mode, kind = "160000", "commit"
 		}
-		entries = append(entries, entry{name, mode, "blob", files[name]})
+		entries = append(entries, entry{name, mode, kind, files[name]})
 	}
 	return slices.DeleteFunc(entries, func(e entry) bool { return !isRecursive && strings.Contains(e.path, "/") })
-}
-
-func (s *Server) getRepository(*http.Request) (int, any) {
-	return http.StatusOK, object{"default_branch": "main"}
 }
 
 func (s *Server) isProtected(branch string) bool {

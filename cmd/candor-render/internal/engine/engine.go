@@ -40,6 +40,8 @@ type job struct {
 	summarizer *summarizer
 	// usedNetwork is true if Kustomize has tried to download a file.
 	usedNetwork bool
+	// unread describes the latest submodule or file in Git LFS that the current step has needed.
+	unread string
 }
 
 // Serve reads a render.Task, calls confine with its CPU time, and renders it.
@@ -57,7 +59,7 @@ func Serve(input io.Reader, output io.Writer, confine func(time.Duration) error)
 	last, err := j.renderSource()
 	var refusal *render.Error
 	if errors.As(err, &refusal) {
-		return j.output.Encode(render.Message{Error: refusal})
+		return j.output.Encode(render.Message{Error: j.blameUnread(refusal)})
 	}
 	if err != nil {
 		return err
@@ -90,6 +92,7 @@ func (j *job) renderSource() ([]resource, error) {
 	}
 	for i, fields := range j.Chain {
 		given := resource{fields: fields}
+		j.unread = ""
 		last, err = j.renderLink(given, last)
 		if _, isRefusal := errors.AsType[*render.Error](err); isRefusal && i < j.Optional {
 			j.omit("the files of %s %s, which Candor cannot render", given.kind(), given.name())
@@ -156,6 +159,7 @@ func (j *job) ask(message render.Message) render.Reply {
 	if err := errors.Join(j.output.Encode(message), j.input.Decode(&reply)); err != nil {
 		panic(err)
 	}
+	j.noteUnread(reply)
 	return reply
 }
 

@@ -247,6 +247,8 @@ func (j *job) loadDirectory(directory string, depth int, remote map[string]*rend
 			continue
 		case isLocal:
 			loaded, err = j.loadDirectory(path.Join(directory, local), depth+1, remote)
+		case dependency.Repository == "" && j.stat(path.Join(directory, "charts", dependency.Name)).Submodule != "":
+			err = missing(path.Join(directory, "charts", dependency.Name))
 		case !strings.Contains(dependency.Repository, "://"):
 			err = refuse(render.ChartUnavailable, "The dependency %s of %s has no repository URL. Set one in Chart.yaml.", dependency.Name, directory)
 		default:

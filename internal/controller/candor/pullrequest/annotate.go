@@ -7,12 +7,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"slices"
 	"strings"
 	"sync"
 
-	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
@@ -32,21 +30,19 @@ func (c *check) annotate(ctx context.Context, result *gitops.Result) error {
 	if _, isMissing := errors.AsType[*forge.MissingLabelError](err); isMissing {
 		result.Message += fmt.Sprintf(" Candor could not add a label: %v. Create the label in the repository.", err)
 	} else if err != nil {
-		result.Message += c.explainMissing("the labels", err)
+		result.Message += explainMissing("the labels", err)
 	}
 	if err := c.commentOnCaveat(ctx); err != nil {
-		result.Message += c.explainMissing("a comment", err)
+		result.Message += explainMissing("a comment", err)
 	}
 	return nil
 }
 
 // explainMissing returns the sentences to append to a message if the labels or a comment could not be added.
-func (c *check) explainMissing(what string, err error) string {
+func explainMissing(what string, err error) string {
 	text := fmt.Sprintf(" Candor could not add %s, and will retry: %s.", what, fault.OneLine(err.Error(), 400))
-	response, isResponse := errors.AsType[*forge.Error](err)
-	isForbidden := isResponse && response.Status == http.StatusForbidden && !response.IsRateLimit
-	if repo := c.git.Target.Repo; isForbidden && repo.Provider == candorv1alpha1.GitProviderGitea {
-		text += fmt.Sprintf(" Store a token with the scopes write:repository and write:issue in Secret %s/%s.", c.settings.Namespace, repo.SecretRef.Name)
+	if remedy := forge.RemedyOf(err); remedy != "" {
+		text += " " + remedy
 	}
 	return text
 }
@@ -84,7 +80,7 @@ func (c *check) commentOnOthers(ctx context.Context, result *gitops.Result) erro
 			return err
 		}
 		if err := c.addComment(ctx, other.Number, comment.Text, comment.IsAmong); err != nil {
-			result.Message += c.explainMissing("a comment to pull request "+other.URL, err)
+			result.Message += explainMissing("a comment to pull request "+other.URL, err)
 			result.IsProvisional = true // the next check must not repeat this message
 			c.record.NeedsComment = c.isExternal()
 			return nil

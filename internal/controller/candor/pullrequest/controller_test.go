@@ -559,7 +559,7 @@ func TestServerErrorsLoseNothing(t *testing.T) {
 func TestAProtectedBranchUsesNoBudget(t *testing.T) {
 	f := newFixture(t)
 	f.git.Protect("candor/*")
-	f.Expect(f.expect(f.addUpdate("shop", "web"), 0, "GitRefused")).To(ContainSubstring("candor/*"))
+	f.Expect(f.expect(f.addUpdate("shop", "web"), 0, "GitRefused")).To(MatchRegexp("create branch candor/.*branchPrefix"))
 	f.Expect(f.attempts()).To(BeEmpty())
 }
 

@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/fakes/gitserver"
 )
 
 // closeAndDeleteBranch returns an ImageUpdate that needs a closed pull request again, after a user has deleted the branch.
@@ -73,6 +74,25 @@ func TestTheConditionContainsGitHubsExplanation(t *testing.T) {
 		http.Error(w, `{"message": "Validation Failed", "errors": [{"message": "The repository is frozen."}]}`, http.StatusUnprocessableEntity)
 	})
 	f.Expect(f.expect(f.addUpdate("shop", "web"), 0, "GitRefused")).To(ContainSubstring("The repository is frozen."))
+}
+
+func TestABranchThatAppearsLateKeepsItsPullRequest(t *testing.T) {
+	for _, provider := range []candorv1alpha1.GitProvider{"github", "gitlab"} {
+		f := newFixture(t)
+		if provider == "gitlab" {
+			f.git = gitserver.StartGitLab(t, files)
+			f.useServer("gitlab", f.git.URL)
+		}
+		f.git.HideNewBranchOnce()
+		u := f.addUpdate("shop", "web")
+		if provider == "gitlab" {
+			f.Expect(f.expect(u, 0, "GitRefused")).To(ContainSubstring(`("source_branch does not exist"). GitLab does not see the new branch yet`))
+		}
+		f.expect(u, time.Minute, "PullRequestOpen")
+		f.Expect(f.attempts()).To(HaveLen(1))
+		f.propose(u, "")
+		f.expect(u, 0, "PullRequestClosed")
+	}
 }
 
 func TestARateLimitPausesAllUsersOfTheCredentials(t *testing.T) {

@@ -13,7 +13,6 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
-	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
 // revise replaces the description of the open pull request.
@@ -123,17 +122,11 @@ func (c *check) createBranch(ctx context.Context, title string) (string, error) 
 		Base: c.git.Base, BaseCommit: c.git.Head, Branch: branch, Files: c.edit.files,
 		Message: gitops.CommitMessage(title, branch, author), Author: author,
 	})
-	if err == nil {
-		c.fit = gitops.Fits
-		return commit, nil
+	if err != nil {
+		return "", c.git.Explain("create branch "+branch, err)
 	}
-	failure := c.git.Explain("create branch "+branch, err)
-	if failure.Reason == candorv1alpha1.ReasonGitUnavailable && c.git.Target.Repo.Provider == candorv1alpha1.GitProviderGitea {
-		return "", fault.Waitf(failure.Reason, failure.After,
-			"%w Gitea responds with status 500 if a rule protects branches named %s*, or if another branch has the name of that directory. "+
-				"To use other names, set fixes.rules.branchPrefix.", failure, c.branchPrefix())
-	}
-	return "", failure
+	c.fit = gitops.Fits
+	return commit, nil
 }
 
 // confirmOwn is like confirm, and also checks that the pull request is still open and untouched. A rendering can take minutes, in which a
