@@ -1,5 +1,5 @@
 # Explains Findings with an LLM. To store the API key in the manager's namespace, run:
-#   kubectl -n candor-system create secret generic candor-llm --from-literal=anthropic-api-key=YOUR-KEY
+#   kubectl -n candor-system create secret generic candor-llm --from-literal=anthropic-api-key='YOUR-KEY'
 apiVersion: candor.dev/v1alpha1
 kind: OperatingPolicy
 metadata:
