@@ -265,7 +265,7 @@ func TestLifecycleWithGitea(t *testing.T) {
 	f.Expect(repository.PullRequests()).To(HaveLen(1))
 
 	repository.Protect("candor/*")
-	f.Expect(f.expect(f.addUpdate("shop", "db"), 24*time.Hour, "GitUnavailable")).To(ContainSubstring("candor/*"))
+	f.Expect(f.expect(f.addUpdate("shop", "db"), 24*time.Hour, "GitUnavailable")).To(MatchRegexp("create branch candor/.*branchPrefix"))
 	f.Expect(f.attempts()).To(BeEmpty())
 }
 
@@ -534,7 +534,10 @@ func TestServerErrorsLoseNothing(t *testing.T) {
 	for status, reason := range map[int]string{401: "GitUnauthorized", 404: "GitNotFound", 429: "GitRateLimited", 500: "GitUnavailable"} {
 		for _, suffix := range []string{"/main", "/refs", "/pulls"} {
 			t.Run(fmt.Sprint(status, suffix), func(t *testing.T) {
-				f := newCrashFixture(t, edits)
+				f, reason := newCrashFixture(t, edits), reason
+				if isWrite := suffix != "/main"; isWrite && status == 404 { // the repository was just read
+					reason = "GitRefused"
+				}
 				f.git.Intercept(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 					if !strings.HasSuffix(r.URL.RequestURI(), suffix) {
 						next.ServeHTTP(w, r)
