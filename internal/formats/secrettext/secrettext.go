@@ -5,6 +5,8 @@
 package secrettext
 
 import (
+	"strings"
+
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 )
@@ -17,4 +19,17 @@ func Decode(value []byte) string {
 		return string(value)
 	}
 	return string(text)
+}
+
+// DecodeURL is like Decode, and also removes the spaces and the quotation marks around a URL. The echo command of Windows and
+// kubectl's --from-env-file both keep those marks.
+func DecodeURL(value []byte) string {
+	text := strings.TrimSpace(Decode(value))
+	for _, marks := range [][2]string{{`"`, `"`}, {"'", "'"}, {"“", "”"}, {"‘", "’"}} {
+		rest, isOpened := strings.CutPrefix(text, marks[0])
+		if inner, isClosed := strings.CutSuffix(rest, marks[1]); isOpened && isClosed {
+			return strings.TrimSpace(inner)
+		}
+	}
+	return text
 }

@@ -25,3 +25,12 @@ func TestOnlyValuesWithAByteOrderMarkAreChanged(t *testing.T) {
 		})
 	}
 }
+
+func TestOnlyAPairOfQuotationMarksIsRemovedFromAURL(t *testing.T) {
+	for value, want := range map[string]string{
+		"https://a/b\n": "https://a/b", "\"https://a/b\" \r\n": "https://a/b", "\ufeff' https://a/b'": "https://a/b", "“https://a/b”": "https://a/b",
+		"https://a/b'": "https://a/b'", `"https://a/b'`: `"https://a/b'`, `"`: `"`,
+	} {
+		NewWithT(t).Expect(DecodeURL([]byte(value))).To(Equal(want), value)
+	}
+}

@@ -56,7 +56,7 @@ func (c *SinkClient) Resolve(ctx context.Context, namespace string, sink candorv
 		if err != nil {
 			return Destination{}, err
 		}
-		text, field = secrettext.Decode(values[urlKey]), "urlSecretRef"
+		text, field = secrettext.DecodeURL(values[urlKey]), "urlSecretRef"
 		token, headers = secrettext.Decode(values[sink.TokenKey]), secrettext.Decode(values[sink.HeadersKey])
 	}
 	address, err := url.Parse(strings.TrimSpace(text))
@@ -97,7 +97,7 @@ func (c *SinkClient) resolveMailServer(ctx context.Context, namespace string, si
 		if err != nil {
 			return Destination{}, convertSecretError("urlSecretRef", err)
 		}
-		text, field = secrettext.Decode(values[urlKey]), "urlSecretRef, key "+urlKey
+		text, field = secrettext.DecodeURL(values[urlKey]), "urlSecretRef, key "+urlKey
 		username = strings.TrimSpace(secrettext.Decode(values["username"]))
 		password = strings.TrimRight(secrettext.Decode(values["password"]), "\r\n")
 	}

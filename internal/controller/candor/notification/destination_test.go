@@ -51,6 +51,16 @@ func sinkWithSecret(sinkType candorv1alpha1.SinkType, tokenKey, headersKey strin
 	}
 }
 
+func TestTheURLInASecretCanBeInQuotationMarks(t *testing.T) {
+	n := newNotificationTest(t, 1)
+	server := sinkserver.Start(sinkserver.Options{})
+	defer server.Close()
+	n.setSinks(sinkWithSecret(candorv1alpha1.SinkAlertmanager, "", ""))
+	n.setSecret(map[string]string{"url": `"` + server.URL(sinkserver.Alertmanager) + "\" \r\n"})
+	n.reconcileAfter(time.Minute)
+	n.Expect(server.Requests()).NotTo(BeEmpty())
+}
+
 func TestAlertmanagerBehindAnAuthenticatingProxyReceivesAlerts(t *testing.T) {
 	n := newNotificationTest(t, 1)
 	proxy := sinkserver.Start(sinkserver.Options{BearerToken: "valid-token"})
