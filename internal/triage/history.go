@@ -27,7 +27,7 @@ import (
 const (
 	// maxEvents is the maximum number of events that `kubectl candor why` prints.
 	maxEvents = 10
-	// maxTextBytes is the maximum length of an event message or a hypothesis in the output, in bytes.
+	// maxTextBytes is the maximum length of an event message in the output, in bytes.
 	maxTextBytes = 300
 )
 
@@ -153,8 +153,8 @@ func (h *History) explainedStep() WhyRow {
 	}
 	if explained.Status == metav1.ConditionTrue {
 		reason := explained.Message
-		if len(h.Finding.Status.Hypotheses) > 0 {
-			reason += " " + passage.Label + ": " + findings.Clean(h.Finding.Status.Hypotheses[0].Cause, maxTextBytes)
+		if text := passage.Of(h.Finding); text != "" {
+			reason += " " + passage.Label + ": " + text
 		}
 		return WhyRow{"Explained", yes, reason}
 	}

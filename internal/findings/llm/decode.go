@@ -4,7 +4,6 @@
 package llm
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"iter"
@@ -36,8 +35,8 @@ const searchEffort = 8
 // actions lists the actions that a model can recommend.
 var actions = []candorv1alpha1.Action{candorv1alpha1.ActionNone, candorv1alpha1.ActionNotify, candorv1alpha1.ActionProposePullRequest}
 
-// Decode searches the given text for the first JSON object that contains hypotheses. It returns up to three hypotheses, highest confidence
-// first. Decode removes links from the hypotheses and truncates them to the API's limits. All returned errors are of type *Error and have
+// Decode searches the given text for the first JSON object that contains hypotheses. It returns up to three hypotheses, in the model's
+// order. Decode removes links from the hypotheses and truncates them to the API's limits. All returned errors are of type *Error and have
 // the reason InvalidOutput.
 func Decode(text string) ([]candorv1alpha1.Hypothesis, error) {
 	problem := `contains no JSON object with a list named "hypotheses"`
@@ -141,9 +140,9 @@ func parseHypotheses(object string) ([]candorv1alpha1.Hypothesis, bool) {
 	return hypotheses, true
 }
 
-// selectHypotheses returns up to three hypotheses with distinct causes, highest confidence first.
+// selectHypotheses returns the first three hypotheses that have distinct causes. The prompt asks for the most urgent entry first, which
+// need not have the highest confidence.
 func selectHypotheses(hypotheses []candorv1alpha1.Hypothesis) []candorv1alpha1.Hypothesis {
-	slices.SortStableFunc(hypotheses, func(a, b candorv1alpha1.Hypothesis) int { return cmp.Compare(b.Confidence, a.Confidence) })
 	seen := map[string]bool{}
 	hypotheses = slices.DeleteFunc(hypotheses, func(h candorv1alpha1.Hypothesis) bool {
 		cause := strings.ToLower(h.Cause)
@@ -154,8 +153,7 @@ func selectHypotheses(hypotheses []candorv1alpha1.Hypothesis) []candorv1alpha1.H
 	return slices.Clone(hypotheses[:min(len(hypotheses), maxHypotheses)])
 }
 
-// shortenHypotheses truncates hypotheses to fit in maxHypothesesBytes. Space left over by lower-confidence hypotheses goes to
-// higher-confidence ones.
+// shortenHypotheses truncates hypotheses to fit in maxHypothesesBytes. Space left over by later hypotheses goes to earlier ones.
 func shortenHypotheses(hypotheses []candorv1alpha1.Hypothesis) []candorv1alpha1.Hypothesis {
 	left := maxHypothesesBytes
 	for i := range slices.Backward(hypotheses) {

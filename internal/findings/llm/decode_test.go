@@ -75,7 +75,7 @@ func TestUnusableResponsesAreBilledErrors(t *testing.T) {
 	}
 }
 
-func TestHypothesesAreSortedWithoutDuplicates(t *testing.T) {
+func TestHypothesesKeepTheirOrderWithoutDuplicates(t *testing.T) {
 	item := func(cause string, confidence any) string {
 		return fmt.Sprintf(`{"cause":%q,"confidence":%v,"rationale":"r","recommendedAction":"Notify"}`, cause, confidence)
 	}
@@ -83,13 +83,12 @@ func TestHypothesesAreSortedWithoutDuplicates(t *testing.T) {
 		items []string
 		want  []string
 	}{
-		"highest confidence first, with ties in their original order":    {[]string{item("a", 10), item("b", 90), item("c", 10)}, []string{"b 90", "a 10", "c 10"}},
-		"only the top three are kept":                                    {[]string{item("a", 10), item("b", 20), item("c", 30), item("d", 40)}, []string{"d 40", "c 30", "b 20"}},
-		"of causes that differ only in case, the most confident is kept": {[]string{item("Old image", 10), item("b", 20), item(" OLD  image\n", 30)}, []string{"OLD image 30", "b 20"}},
-		"invalid hypotheses are omitted":                                 {[]string{`5`, item("b", 20), `{"cause":["x"]}`}, []string{"b 20"}},
-		"duplicates do not displace other hypotheses":                    {[]string{item("a", 9), item("a", 8), item("a", 7), item("b", 6), item("c", 5)}, []string{"a 9", "b 6", "c 5"}},
-		"a hypothesis without a confidence comes last":                   {[]string{`{"cause":"a"}`, item("b", 1)}, []string{"b 1", "a 0"}},
-		"confidences on different scales are compared correctly":         {[]string{item("a", 0.7), item("b", 1.5), item("c", `"90%"`)}, []string{"c 90", "a 70", "b 2"}},
+		"a higher confidence changes no order":                  {[]string{item("a", 10), item("b", 90), item("c", 10)}, []string{"a 10", "b 90", "c 10"}},
+		"only the first three are kept":                         {[]string{item("a", 10), item("b", 20), item("c", 30), item("d", 40)}, []string{"a 10", "b 20", "c 30"}},
+		"of causes that differ only in case, the first is kept": {[]string{item("Old image", 10), item("b", 20), item(" OLD  image\n", 30)}, []string{"Old image 10", "b 20"}},
+		"invalid hypotheses are omitted":                        {[]string{`5`, item("b", 20), `{"cause":["x"]}`}, []string{"b 20"}},
+		"duplicates do not displace other hypotheses":           {[]string{item("a", 9), item("a", 8), item("a", 7), item("b", 6), item("c", 5)}, []string{"a 9", "b 6", "c 5"}},
+		"a hypothesis needs no confidence":                      {[]string{`{"cause":"a"}`, item("b", 1)}, []string{"a 0", "b 1"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

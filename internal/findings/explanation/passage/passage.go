@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package passage selects the part of an explanation to show next to an upgrade that Candor has computed.
+// Package passage selects the part of an explanation to quote in the plugin and in a pull request.
 package passage
 
 import (
@@ -11,6 +11,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
 )
 
 // Label must precede a passage wherever it is shown.
@@ -27,7 +28,7 @@ func IsExplained(f *candorv1alpha1.Finding) bool {
 }
 
 // Of returns the cause of f's most urgent hypothesis as one line of untrusted text. The result is empty if f has no current explanation, or
-// if the cause names a version, which could contradict the upgrade. f must not come from the cache, which omits the vulnerabilities.
+// if the cause names a version, which could contradict an upgrade. f must not come from the cache, which omits the vulnerabilities.
 func Of(f *candorv1alpha1.Finding) string {
 	if !IsExplained(f) {
 		return ""
@@ -37,16 +38,24 @@ func Of(f *candorv1alpha1.Finding) string {
 	if !strings.Contains(text, " ") { // small models name only the package, and describe the risk in the rationale
 		text = h.Rationale
 	}
-	if version.MatchString(text) {
+	if hasPackages(f) && version.MatchString(text) {
 		return ""
 	}
 	return findings.Clean(text, maxBytes)
 }
 
-// mostUrgent returns the hypothesis that names the most urgent vulnerability or its package. Hypotheses are stored in the order of the
-// model's confidence. If f lists vulnerabilities and the model names none of them, the result is empty.
+func hasPackages(f *candorv1alpha1.Finding) bool {
+	e := f.Spec.Evidence
+	return e != nil && slices.ContainsFunc(e.Top, func(entry candorv1alpha1.Entry) bool { return entry.InstalledVersion != "" })
+}
+
+// mostUrgent returns the hypothesis that names the most urgent unsuppressed vulnerability or its package. If f lists vulnerabilities and
+// the model names none of them, the result is empty.
 func mostUrgent(f *candorv1alpha1.Finding) candorv1alpha1.Hypothesis {
-	hypotheses := f.Status.Hypotheses
+	hypotheses := withoutSuppressed(f)
+	if len(hypotheses) == 0 {
+		return candorv1alpha1.Hypothesis{}
+	}
 	if f.Spec.Evidence == nil || len(f.Spec.Evidence.Urgent) == 0 {
 		return hypotheses[0]
 	}
@@ -58,6 +67,24 @@ func mostUrgent(f *candorv1alpha1.Finding) candorv1alpha1.Hypothesis {
 		}
 	}
 	return candorv1alpha1.Hypothesis{}
+}
+
+// withoutSuppressed omits the hypotheses that name only suppressed IDs. A Suppression does not always cause a new explanation.
+func withoutSuppressed(f *candorv1alpha1.Finding) []candorv1alpha1.Hypothesis {
+	open := history.OpenEntries(f.Spec.History)
+	return slices.DeleteFunc(slices.Clone(f.Status.Hypotheses), func(h candorv1alpha1.Hypothesis) bool {
+		namesSuppressed := false
+		for _, item := range open {
+			if !mentions(h, item.ID) {
+				continue
+			}
+			if !item.Suppressed {
+				return false
+			}
+			namesSuppressed = true
+		}
+		return namesSuppressed
+	})
 }
 
 func mentions(h candorv1alpha1.Hypothesis, name string) bool {

@@ -13,9 +13,11 @@ import (
 )
 
 func explained(cause string) *candorv1alpha1.Finding {
-	return &candorv1alpha1.Finding{Status: candorv1alpha1.FindingStatus{
+	f := &candorv1alpha1.Finding{Status: candorv1alpha1.FindingStatus{
 		Fingerprint: "a", EnrichedFingerprint: "a", Hypotheses: []candorv1alpha1.Hypothesis{{Cause: cause}, {Cause: "Another cause."}},
 	}}
+	f.Spec.Evidence = &candorv1alpha1.Evidence{Top: []candorv1alpha1.Entry{{ID: "CVE-2030-1", InstalledVersion: "1.0"}}}
+	return f
 }
 
 func TestPassageIsOneShortLine(t *testing.T) {
@@ -45,6 +47,31 @@ func TestUrgencyOutranksConfidence(t *testing.T) {
 		f.Spec.Evidence = &candorv1alpha1.Evidence{Urgent: urgent}
 		g.Expect(Of(f)).To(Equal(want))
 	}
+}
+
+func TestAPassageIsNeverAboutASuppressedID(t *testing.T) {
+	for name, urgent := range map[string][]candorv1alpha1.UrgentVulnerability{
+		"a vulnerability in the same package": {{ID: "ID-3", Package: "libwebp"}},
+		"a check":                             nil,
+	} {
+		f := explained("")
+		f.Spec.Evidence.Urgent = urgent
+		f.Spec.History = &candorv1alpha1.History{Open: []candorv1alpha1.EntryGroup{
+			{IDs: "ID-1", EntryDates: candorv1alpha1.EntryDates{Suppressed: true}}, {IDs: "ID-2 ID-3"},
+		}}
+		f.Status.Hypotheses = []candorv1alpha1.Hypothesis{
+			{Cause: "libwebp can run code.", Rationale: "See ID-1."}, {Cause: "libwebp can crash.", Rationale: "See ID-1 and ID-2."},
+		}
+		NewWithT(t).Expect(Of(f)).To(Equal("libwebp can crash."), name)
+		f.Status.Hypotheses = f.Status.Hypotheses[:1]
+		NewWithT(t).Expect(Of(f)).To(BeEmpty(), name)
+	}
+}
+
+func TestThePassageAboutACheckCanNameAVersion(t *testing.T) {
+	f := explained("The API was removed in v1.25.")
+	f.Spec.Evidence.Top = []candorv1alpha1.Entry{{ID: "KSV107"}}
+	NewWithT(t).Expect(Of(f)).To(Equal("The API was removed in v1.25."))
 }
 
 func TestOnlyACurrentExplanationHasAPassage(t *testing.T) {
