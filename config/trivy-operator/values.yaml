@@ -31,6 +31,8 @@ operator:
 
 trivy:
   timeout: 12m0s
+  # The file of each vulnerable library. It shows whether the library belongs to your application or to a tool in the base image.
+  additionalVulnerabilityReportFields: Target,PackagePath
   resources:
     requests: {cpu: 100m, memory: 256Mi}
     limits: {cpu: "1", memory: 2Gi}

@@ -107,7 +107,7 @@ type ExplanationStatus struct {
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// hypotheses lists the possible causes that the LLM suggested, most likely first.
+	// hypotheses lists the possible causes that the LLM suggested, in the LLM's order.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Hypotheses"
 	// +optional
 	// +listType=atomic

@@ -430,7 +430,7 @@ type FindingStatus struct {
 	// +kubebuilder:validation:MaxLength=64
 	EnrichedFingerprint string `json:"enrichedFingerprint,omitempty"`
 
-	// hypotheses lists the possible causes that the LLM suggested, most likely first.
+	// hypotheses lists the possible causes that the LLM suggested, in the LLM's order.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Hypotheses"
 	// +optional
 	// +listType=atomic

@@ -46,6 +46,19 @@ type UpgradeStep struct {
 	// +kubebuilder:validation:Minimum=0
 	OmittedPackages int32 `json:"omittedPackages,omitempty"`
 
+	// files lists up to 2 files in the image that contain the package. This field is unset for a package of the operating system, and if
+	// the scanner reports no paths.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=2
+	// +kubebuilder:validation:items:MaxLength=160
+	Files []string `json:"files,omitempty"`
+
+	// omittedFiles is the number of files that the files field omits.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	OmittedFiles int32 `json:"omittedFiles,omitempty"`
+
 	// ecosystem is the type in the package URL, such as "deb" or "npm". This field is unset if the type is missing or unsupported.
 	// +optional
 	// +kubebuilder:validation:MaxLength=16

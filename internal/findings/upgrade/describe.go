@@ -12,7 +12,8 @@ import (
 )
 
 // Describe returns a step as one sentence of plain text, such as "Upgrade zlib from 1.3.1-r1 to 1.3.1-r2 to remove 2 vulnerabilities."
-// The names and versions come from a report, so the caller must escape the result for any markup.
+// The names and versions come from a report, so the caller must escape the result for any markup. The sentence is part of alerts, which
+// would fire again if a file appeared in it.
 func Describe(step candorv1alpha1.UpgradeStep) string {
 	removed := fmt.Sprintf("%d vulnerabilities", step.Vulnerabilities)
 	if step.Vulnerabilities == 1 {
@@ -39,9 +40,17 @@ func Describe(step candorv1alpha1.UpgradeStep) string {
 
 // DescribePackages names a step's packages, such as "libcrypto3 and libssl3".
 func DescribePackages(step candorv1alpha1.UpgradeStep) string {
-	names := step.Packages
-	if step.OmittedPackages > 0 {
-		return fmt.Sprintf("%s and %d more", strings.Join(names, ", "), step.OmittedPackages)
+	return joinNames(step.Packages, step.OmittedPackages)
+}
+
+// DescribeFiles names the files that contain a step's package. The result is empty if the step has none.
+func DescribeFiles(step candorv1alpha1.UpgradeStep) string {
+	return joinNames(step.Files, step.OmittedFiles)
+}
+
+func joinNames(names []string, omitted int32) string {
+	if omitted > 0 {
+		return fmt.Sprintf("%s and %d more", strings.Join(names, ", "), omitted)
 	}
 	if last := len(names) - 1; last > 0 {
 		return strings.Join(names[:last], ", ") + " and " + names[last]

@@ -18,7 +18,10 @@ import (
 const (
 	maxSteps        = 5
 	maxStepPackages = 3
-	// maxStepsBytes is the maximum JSON-encoded size of the steps in a Finding.
+	maxStepFiles    = 2
+	maxFileBytes    = 160
+	// maxStepsBytes is the maximum JSON-encoded size of the steps in a Finding, without their files. Alerts and LLM requests list the steps,
+	// and must not change when a scanner starts to report paths.
 	maxStepsBytes = 1536
 	// rulesVersion is part of the hash. Increase it if the same inputs lead to another plan, so that stored plans are recomputed.
 	rulesVersion = "2"
@@ -55,12 +58,15 @@ func Update(current *candorv1alpha1.UpgradePlan, in Inputs) *candorv1alpha1.Upgr
 	steps := Compute(in.Entries).Steps
 	// Steps is never nil. A shrunk plan has no steps, so a merge patch would otherwise keep the stored ones.
 	plan := &candorv1alpha1.UpgradePlan{EndOfLifeOS: in.EndOfLifeOS, Steps: []candorv1alpha1.UpgradeStep{}, TotalSteps: int32(len(steps))}
+	var measured []candorv1alpha1.UpgradeStep
 	for _, step := range steps[:min(len(steps), maxSteps)] {
-		longer := append(slices.Clone(plan.Steps), step.Truncate())
-		if text, _ := json.Marshal(longer); len(text) > maxStepsBytes {
+		withoutFiles := step
+		withoutFiles.Files = nil
+		measured = append(measured, withoutFiles.Truncate())
+		if text, _ := json.Marshal(measured); len(text) > maxStepsBytes {
 			break
 		}
-		plan.Steps = longer
+		plan.Steps = append(plan.Steps, step.Truncate())
 	}
 	plan.Hash = hash + mark + checksumSeparator + checksum(*plan)
 	return plan
@@ -102,8 +108,12 @@ func (in Inputs) hash() string {
 		write(v.ID)
 	}
 	for _, e := range in.Entries {
-		if e.Fixed != "" {
-			write(e.ID, e.Rank.String(), e.Ecosystem.String(), e.Package, e.Installed, findings.SortVersions(e.Fixed))
+		if e.Fixed == "" {
+			continue
+		}
+		write(e.ID, e.Rank.String(), e.Ecosystem.String(), e.Package, e.Installed, findings.SortVersions(e.Fixed))
+		if e.File != "" { // an empty field would change the hashes that Findings have stored
+			write(e.File)
 		}
 	}
 	return hex.EncodeToString(h.Sum(nil)[:7])
@@ -121,5 +131,9 @@ func (s PackageUpgrade) Truncate() candorv1alpha1.UpgradeStep {
 	for _, name := range s.Packages[:min(len(s.Packages), maxStepPackages)] {
 		step.Packages = append(step.Packages, findings.Truncate(name, 128))
 	}
+	for _, file := range s.Files[:min(len(s.Files), maxStepFiles)] {
+		step.Files = append(step.Files, findings.Truncate(file, maxFileBytes))
+	}
+	step.OmittedFiles = int32(len(s.Files) - len(step.Files))
 	return step
 }

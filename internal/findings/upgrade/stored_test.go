@@ -46,6 +46,7 @@ func TestAPlanIsRecomputedOnlyIfItsInputsChange(t *testing.T) {
 		"package":     func(in *Inputs) { in.Entries[0].Package = "q" },
 		"ecosystem":   func(in *Inputs) { in.Entries[0].Ecosystem = findings.EcosystemUnknown },
 		"installed":   func(in *Inputs) { in.Entries[0].Installed = "2.6.1" },
+		"file":        func(in *Inputs) { in.Entries[0].File = "app/p.js" },
 		"a new fix":   func(in *Inputs) { in.Entries[1].Fixed = "2.7.0" },
 		"end of life": func(in *Inputs) { in.EndOfLifeOS = "debian 9.13" },
 		"an exploit":  func(in *Inputs) { in.Evidence.Exploited = []candorv1alpha1.ExploitedVulnerability{{ID: "A"}} },
@@ -94,6 +95,22 @@ func TestAStoredPlanIsSmall(t *testing.T) {
 		HaveField("Packages", HaveExactElements(HaveLen(128), HaveLen(128), HaveLen(128))), HaveField("OmittedPackages", int32(7)),
 		HaveField("InstalledVersion", HaveLen(64)), HaveField("ReportedVersions", HaveLen(128)),
 	)))
+}
+
+func TestFilesChangeNeitherTheStepsNorTheirSentences(t *testing.T) {
+	g, entries := NewWithT(t), newLargeImage()
+	before := Update(nil, newInputs(func(in *Inputs) { in.Entries = entries }))
+	long := strings.Repeat("x", 200)
+	for i := range entries {
+		entries[i].File = "a" + long + ", b" + long + ", c"
+	}
+	after := Update(nil, newInputs(func(in *Inputs) { in.Entries = entries }))
+	g.Expect(after.Steps).To(HaveLen(len(before.Steps)))
+	for i, step := range after.Steps {
+		g.Expect(Describe(step)).To(Equal(Describe(before.Steps[i])))
+		g.Expect(step.Files).To(HaveExactElements(HaveLen(maxFileBytes), HaveLen(maxFileBytes)))
+		g.Expect(DescribeFiles(step)).To(HaveSuffix(" and 1 more"))
+	}
 }
 
 func BenchmarkUpdate(b *testing.B) {

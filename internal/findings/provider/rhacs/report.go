@@ -26,7 +26,7 @@ var kind = schema.GroupVersionKind{Version: "v1", Kind: "ImageScan"}
 // imagePaths lists the fields of a storage.Image that Candor reads.
 var imagePaths = slices.Concat(
 	[]string{"id", "name.fullName", "notes", "isClusterLocal", "scan.scanTime", "scan.notes", "scan.operatingSystem", "scan.dataSource.id"},
-	sparse.Under("scan.components", "name", "version", "source", "vulns.cve", "vulns.severity", "vulns.fixedBy"),
+	sparse.Under("scan.components", "name", "version", "source", "location", "vulns.cve", "vulns.severity", "vulns.fixedBy", "vulns.summary"),
 )
 
 // Vulnerabilities returns the report type for the "rhacs" provider. Each entry is a vulnerability in a package. Each container in a
@@ -216,9 +216,11 @@ func readEntries(scan map[string]any) (entries []findings.Entry, problem string)
 			entry.Ecosystem, entry.Part = distributions[distribution], findings.PartOS
 		default:
 			entry.Ecosystem, entry.Part = languages[source], findings.PartApplication
+			entry.File = untrusted.Clean(component.Hint("location")) // for a system package, this is only the package database
 		}
 		eachItem(component, path, "vulns", func(vulnerability untrusted.Item, path string) {
 			entry.ID, entry.Fixed = vulnerability.Required("cve"), vulnerability.Text("fixedBy")
+			entry.Title = findings.Clean(vulnerability.Hint("summary"), findings.MaxTitleBytes)
 			if entry.Rank = ranks[vulnerability.Text("severity")]; vulnerability.Problem() == "" {
 				entries = append(entries, entry)
 			} else {
