@@ -230,6 +230,16 @@ type Candidate struct {
 	// +kubebuilder:validation:MaxLength=160
 	Digest string `json:"digest,omitempty"`
 
+	// adviceOnly is true for a newer build of an image whose tag has no order. Deploying that build is a release decision, so Candor names
+	// it only in status.advice, and never proposes it.
+	// +optional
+	AdviceOnly bool `json:"adviceOnly,omitempty"`
+
+	// commit is the start of the commit hash in the image's org.opencontainers.image.revision label. It is set only with adviceOnly.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Commit string `json:"commit,omitempty"`
+
 	// chart is set if a Helm chart sets the image. tag and digest then describe the image that this version of the chart sets, and the
 	// verdict covers all images of the release.
 	// +optional
@@ -382,6 +392,11 @@ type RegistryCheck struct {
 	// +optional
 	PartialList bool `json:"partialList,omitempty"`
 
+	// buildsMessage explains why the search for a newer build has found none. It is set only for a tag that has no order.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	BuildsMessage string `json:"buildsMessage,omitempty"`
+
 	// nextTime is the time of the next search. To search earlier, set the candor.dev/retry annotation to a new value.
 	// +required
 	NextTime metav1.Time `json:"nextTime,omitzero"`
@@ -520,9 +535,13 @@ type AdviceAction string
 const (
 	// AdviceRebuild means that packages in the image have fixes, which a new build can include.
 	AdviceRebuild AdviceAction = "Rebuild"
+	// AdviceChangeBaseImage means that the image's operating system has reached its end of life.
+	AdviceChangeBaseImage AdviceAction = "ChangeBaseImage"
+	// AdviceDeployBuild means that the running tag has no order, and that a newer build in the repository removes vulnerabilities.
+	AdviceDeployBuild AdviceAction = "DeployBuild"
 	// AdviceChangeTag means that no candidate is better, but that another variant has a newer tag, which Candor has not scanned.
 	AdviceChangeTag AdviceAction = "ChangeTag"
-	// AdviceRestart means that the running tag refers to the offered image now, and that no workload pins a digest.
+	// AdviceRestart means that the running tag refers to a better image now, and that no workload pins a digest.
 	AdviceRestart AdviceAction = "Restart"
 	// AdviceAwaitFix means that no vulnerable package in the image has a fix.
 	AdviceAwaitFix AdviceAction = "AwaitFix"
@@ -540,7 +559,8 @@ const (
 
 // Advice is the next step for an image that has no proposal, needs only a restart, or is managed by an operator.
 type Advice struct {
-	// action is Rebuild, ChangeTag, Restart, AwaitFix, ChangeRelease, ChangeResource, ApproveInstallPlan, UpdateOperator or UpdateInstallation.
+	// action is Rebuild, ChangeBaseImage, DeployBuild, ChangeTag, Restart, AwaitFix, ChangeRelease, ChangeResource, ApproveInstallPlan,
+	// UpdateOperator or UpdateInstallation.
 	// +required
 	Action AdviceAction `json:"action,omitempty"`
 
@@ -549,6 +569,17 @@ type Advice struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
 	Message string `json:"message,omitempty"`
+
+	// needs names the most urgent changes that the running image needs, such as "zlib 1.3.1 and 2 more packages". This field is unset if
+	// there is a better image, or if no package has a fix.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1536
+	Needs string `json:"needs,omitempty"`
+
+	// digest is set if the step is to run the candidate that has this digest, and whose adviceOnly field is true.
+	// +optional
+	// +kubebuilder:validation:MaxLength=160
+	Digest string `json:"digest,omitempty"`
 }
 
 // ImageUpdateStatus is the current state of an ImageUpdate.
@@ -571,7 +602,7 @@ type ImageUpdateStatus struct {
 	// +optional
 	TradeOff *Candidate `json:"tradeOff,omitempty"`
 
-	// advice is the next step if there is no better image, if an operator or OLM manages the workload, or if a better image
+	// advice is the next step if there is no proposal, if an operator or OLM manages the workload, or if a better image
 	// needs newer CRDs or only a restart.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Advice"
 	// +optional

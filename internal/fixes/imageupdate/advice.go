@@ -20,9 +20,6 @@ const (
 	maxNamed = 3
 )
 
-// systemEcosystems identifies the packages of the operating system if a report lacks their part.
-var systemEcosystems = []string{findings.EcosystemAPK.String(), findings.EcosystemDeb.String(), findings.EcosystemRPM.String()}
-
 // Owner is the resource from which an operator or OLM creates a workload.
 type Owner struct {
 	// Kind and Name identify the resource, which is in Namespace.
@@ -33,6 +30,7 @@ type Owner struct {
 	Subscription *Subscription
 }
 
+// newAdvice takes at most three sentences, of which the first is the step.
 func newAdvice(action candorv1alpha1.AdviceAction, format string, values ...any) *candorv1alpha1.Advice {
 	return &candorv1alpha1.Advice{Action: action, Message: findings.Clean(fmt.Sprintf(format, values...), maxAdvice)}
 }
@@ -89,8 +87,8 @@ func ExplainCRDs(u *candorv1alpha1.ImageUpdate, tag string) string {
 		tag, crds, means)
 }
 
-// AdviseRelease returns the advice for an image whose chart has no better version in scope.
-func AdviseRelease() *candorv1alpha1.Advice {
+// adviseRelease returns the advice for an image whose chart has no better version in scope.
+func adviseRelease() *candorv1alpha1.Advice {
 	return newAdvice(candorv1alpha1.AdviceChangeRelease, "Check the chart's later versions, or set a newer image in the release's values.")
 }
 
@@ -98,52 +96,6 @@ func AdviseRelease() *candorv1alpha1.Advice {
 func AdviseRestart() *candorv1alpha1.Advice {
 	return newAdvice(candorv1alpha1.AdviceRestart,
 		"Restart the workloads with kubectl rollout restart. Unless their imagePullPolicy is Always, pin the new digest instead.")
-}
-
-// AdviseVariant returns the advice for an image that has no better tag, given the result of NewerVariant.
-func AdviseVariant(tag string) *candorv1alpha1.Advice {
-	return newAdvice(candorv1alpha1.AdviceChangeTag,
-		"Try the newer tag %s. Its suffix can select another base image or runtime, so Candor has not scanned it.", tag)
-}
-
-// AdviseOriginalRegistry extends the advice to rebuild, for a registry that may not list all tags.
-func AdviseOriginalRegistry(rebuild *candorv1alpha1.Advice) *candorv1alpha1.Advice {
-	return newAdvice(rebuild.Action, "%s If the registry is a cache, first look for a newer tag in the original registry.", rebuild.Message)
-}
-
-// AdviseRebuild returns the advice for an image that has the given vulnerabilities and no better tag. A report does not show who builds
-// the image, so the advice covers both cases.
-func AdviseRebuild(entries []findings.Entry) *candorv1alpha1.Advice {
-	var system, application []string
-	for _, step := range upgrade.Compute(entries).Steps {
-		if step.Part == "os" || slices.Contains(systemEcosystems, step.Ecosystem) {
-			system = appendNew(system, step.Packages)
-		} else {
-			application = appendNew(application, step.Packages)
-		}
-	}
-	var changes []string
-	if len(system) > 0 {
-		changes = append(changes, "a base image that has the fixes for "+nameFirst(system))
-	}
-	if len(application) > 0 {
-		changes = append(changes, "the fixed versions of "+nameFirst(application))
-	}
-	if len(changes) == 0 {
-		return newAdvice(candorv1alpha1.AdviceAwaitFix,
-			"No vulnerable package has a fix yet. Remove the packages from the image, or create a Suppression until there is a fix.")
-	}
-	return newAdvice(candorv1alpha1.AdviceRebuild,
-		"Rebuild the image with %s. If you do not build the image, ask its publisher for a new build.", strings.Join(changes, ", and with "))
-}
-
-func appendNew(list, names []string) []string {
-	for _, name := range names {
-		if !slices.Contains(list, name) {
-			list = append(list, name)
-		}
-	}
-	return list
 }
 
 // nameFirst returns a phrase such as "a, b, c and 2 more".

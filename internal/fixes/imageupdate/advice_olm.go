@@ -47,7 +47,7 @@ func adviseOLM(o Owner) *candorv1alpha1.Advice {
 	s := o.Subscription
 	if s == nil {
 		return newAdvice(candorv1alpha1.AdviceUpdateOperator,
-			"OLM runs the image for ClusterServiceVersion %s. Update that operator with its Subscription, or install a newer bundle.", o.Name)
+			"Update the operator with its Subscription, or install a newer bundle. OLM runs the image for ClusterServiceVersion %s.", o.Name)
 	}
 	own := s.findOwnChannel()
 	source := fmt.Sprintf("OLM installs the image with Subscription %s from the default channel", s.Name)
@@ -55,9 +55,9 @@ func adviseOLM(o Owner) *candorv1alpha1.Advice {
 		source = fmt.Sprintf("OLM installs the image with Subscription %s from channel %s", s.Name, own.Name)
 	}
 	if s.InstallPlan != "" {
-		return newAdvice(candorv1alpha1.AdviceApproveInstallPlan, "%s. %s "+
-			`To approve the plan, run: kubectl -n %s patch installplan %s --type=merge -p '{"spec":{"approved":true}}'`,
-			source, s.describePlan(own), o.Namespace, s.InstallPlan)
+		return newAdvice(candorv1alpha1.AdviceApproveInstallPlan, "Review InstallPlan %[1]s, which awaits approval and installs %[2]s. %[3]s, %[4]s. "+
+			`To approve the plan, run: kubectl -n %[5]s patch installplan %[1]s --type=merge -p '{"spec":{"approved":true}}'`,
+			s.InstallPlan, nameFirst(s.Installs), source, s.describePlan(own), o.Namespace)
 	}
 	installed := csvVersion.FindString(o.Name)
 	if own.Head == o.Name {
@@ -66,14 +66,14 @@ func adviseOLM(o Owner) *candorv1alpha1.Advice {
 	isRemoved := len(s.Channels) > 0 && own.Head == ""
 	switch {
 	case isRemoved:
-		return newAdvice(candorv1alpha1.AdviceUpdateOperator, "%s, which the catalog no longer has. %s", source, s.describeNextChannel(own, installed))
+		return newAdvice(candorv1alpha1.AdviceUpdateOperator, "%s %s, which the catalog no longer has.", s.describeNextChannel(own, installed), source)
 	case compareVersions(own.Version, installed) > 0:
 		return newAdvice(candorv1alpha1.AdviceUpdateOperator,
-			"%s, which has the newer %s. No InstallPlan awaits approval, so check the Subscription's status for the cause.", source, own.Head)
+			"Check the Subscription's status, because no InstallPlan awaits approval. %s, which has the newer %s.", source, own.Head)
 	case s.IsLatest || own.Head == o.Name:
-		return newAdvice(candorv1alpha1.AdviceUpdateOperator, "%s, which has no newer version. %s", source, s.describeNextChannel(own, installed))
+		return newAdvice(candorv1alpha1.AdviceUpdateOperator, "%s %s, which has no newer version.", s.describeNextChannel(own, installed), source)
 	default:
-		return newAdvice(candorv1alpha1.AdviceUpdateOperator, "%s. No InstallPlan awaits approval, so check the Subscription's status for an update.", source)
+		return newAdvice(candorv1alpha1.AdviceUpdateOperator, "Check the Subscription's status for an update, because no InstallPlan awaits approval. %s.", source)
 	}
 }
 
@@ -90,11 +90,10 @@ func (s *Subscription) findOwnChannel() Channel {
 
 // describePlan compares the waiting plan with its channel, because OLM does not renew a plan when the channel gets a newer version.
 func (s *Subscription) describePlan(own Channel) string {
-	text := fmt.Sprintf("InstallPlan %s awaits approval and installs %s, which Candor has not scanned.", s.InstallPlan, nameFirst(s.Installs))
 	if own.Head != "" && !slices.Contains(s.Installs, own.Head) {
-		text += fmt.Sprintf(" The plan is behind the channel, which has %s, so expect another plan after this one.", own.Head)
+		return fmt.Sprintf("which already has %s, so expect another plan after this one, which Candor has not scanned", own.Head)
 	}
-	return text
+	return "and Candor has not scanned the plan's images"
 }
 
 // describeNextChannel names the nearest newer channel, because many operators cannot skip a minor version. It prefers the series of the
@@ -115,11 +114,11 @@ func (s *Subscription) describeNextChannel(own Channel, installed string) string
 		func(c Channel) bool { return !c.IsDeprecated && !previewChannel.MatchString(c.Name) },
 	} {
 		if i := slices.IndexFunc(newer, isSuitable); i >= 0 {
-			return fmt.Sprintf("Channel %[1]s has %[2]s, which Candor has not scanned. "+
-				"Read the operator's upgrade notes, and set the Subscription's spec.channel to %[1]s.", newer[i].Name, newer[i].Head)
+			return fmt.Sprintf("Read the operator's upgrade notes, and set the Subscription's spec.channel to %s to get %s, "+
+				"which Candor has not scanned.", newer[i].Name, newer[i].Head)
 		}
 	}
-	return "The catalog has no stable channel with a newer version, so ask the operator's publisher for a fix."
+	return "Ask the operator's publisher for a fix, because the catalog has no stable channel with a newer version."
 }
 
 // compareVersions orders two semantic versions. It returns 0 if either is not valid.

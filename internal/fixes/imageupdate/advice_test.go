@@ -9,23 +9,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings"
 )
-
-func TestRebuildAdviceSeparatesTheBaseImageFromTheApplication(t *testing.T) {
-	g := NewWithT(t)
-	unfixed := findings.Entry{ID: "CVE-1", Package: "bash", Installed: "5.1", Ecosystem: findings.EcosystemDeb}
-	g.Expect(AdviseRebuild([]findings.Entry{unfixed}).Action).To(Equal(candorv1alpha1.AdviceAwaitFix))
-	advice := AdviseRebuild([]findings.Entry{
-		unfixed,
-		{ID: "CVE-2", Package: "zlib", Installed: "1.2", Fixed: "1.3", Ecosystem: findings.EcosystemDeb},
-		{ID: "CVE-3", Package: "lodash", Installed: "4.17.1", Fixed: "4.17.21"},
-		{ID: "CVE-3", Package: "lodash", Installed: "3.0.0", Fixed: "4.17.21"},
-	})
-	g.Expect(advice.Action).To(Equal(candorv1alpha1.AdviceRebuild))
-	g.Expect(advice.Message).To(MatchRegexp(`base image .* zlib, and with the fixed versions of lodash\.`))
-	g.Expect(advice.Message).NotTo(ContainSubstring("bash"))
-}
 
 func TestAdviceNamesTheOwner(t *testing.T) {
 	operator := func(s *Subscription) Owner {
@@ -37,8 +21,8 @@ func TestAdviceNamesTheOwner(t *testing.T) {
 		pattern string
 	}{
 		{Owner{Kind: "Grafana", Name: "main"}, candorv1alpha1.AdviceChangeResource, "Grafana main.*operator's default"},
-		{operator(nil), candorv1alpha1.AdviceUpdateOperator, "OLM.*till.v1.*Subscription"},
-		{operator(&Subscription{Name: "till"}), candorv1alpha1.AdviceUpdateOperator, "till from the default channel.*status"},
+		{operator(nil), candorv1alpha1.AdviceUpdateOperator, "Subscription.*OLM.*till.v1"},
+		{operator(&Subscription{Name: "till"}), candorv1alpha1.AdviceUpdateOperator, "status.*till from the default channel"},
 		{operator(&Subscription{Name: "till", Channel: "fast", IsLatest: true}), candorv1alpha1.AdviceUpdateOperator, "fast, which has no newer"},
 		{
 			operator(&Subscription{Name: "till", InstallPlan: "install-x", Installs: []string{"till.v2", "other.v7"}}),

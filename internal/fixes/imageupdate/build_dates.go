@@ -55,10 +55,13 @@ func datesOf(c *candorv1alpha1.Candidate) candorv1alpha1.BuildDates {
 }
 
 // IsFarOlder reports whether c was built long before the running image, as a mistyped tag or one from an abandoned numbering scheme was.
-// Such an image can lack a vulnerability merely because it predates it.
+// Such an image can lack a vulnerability merely because it predates it. If the tags have no order, any earlier date is too early.
 func IsFarOlder(c candorv1alpha1.Candidate) bool {
-	dates := datesOf(&c)
-	return !dates.CandidateTime.IsZero() && dates.RunningTime.Sub(dates.CandidateTime.Time) > maxBuildLag
+	dates, maxLag := datesOf(&c), maxBuildLag
+	if c.AdviceOnly {
+		maxLag = 0
+	}
+	return !dates.CandidateTime.IsZero() && dates.RunningTime.Sub(dates.CandidateTime.Time) > maxLag
 }
 
 func rejectFarOlder(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {

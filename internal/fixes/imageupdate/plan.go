@@ -57,7 +57,8 @@ func planWithout(u *candorv1alpha1.ImageUpdate, isOutdated func(candorv1alpha1.C
 	leader := slices.IndexFunc(order, mayReplace)
 	for place, i := range order {
 		c := &plan.Candidates[i]
-		if c.Verdict == candorv1alpha1.VerdictSkipped || isOutdated(*c) {
+		isRenewed := isOutdated(*c) && !c.AdviceOnly // no pull request depends on the scan of a build, so one is enough
+		if c.Verdict == candorv1alpha1.VerdictSkipped || isRenewed {
 			*c = WithoutVerdict(*c)
 		}
 		if c.Verdict != "" {

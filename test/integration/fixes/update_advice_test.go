@@ -53,8 +53,9 @@ var _ = Describe("Advice", Label("scenario"), func() {
 		Expect(u.Status).To(And(HaveField("State", candorv1alpha1.UpdateNoCandidates), HaveField("Advice.Action", candorv1alpha1.AdviceRebuild)))
 		Expect(message).To(MatchRegexp("Rebuild the image .*openssl"))
 		Expect(runPlugin(ctx, "fix", "statefulset/web", "-n", t.name)).To(ContainSubstring(u.Status.Advice.Message))
-		_, message = t.waitFor(ctx, operator, candorv1alpha1.ReasonTagNotVersioned, 0)
-		Expect(message).To(And(MatchRegexp("OLM .*operator.v1.2.0.*Subscription"), Not(ContainSubstring("Deploy the image"))))
+		u, _ = t.waitFor(ctx, operator, candorv1alpha1.ReasonTagNotVersioned, 0)
+		Expect(u.Status.Advice.Message).To(MatchRegexp("Subscription.*OLM .*operator.v1.2.0.*needs openssl"))
+		Expect(u.Status.RegistryCheck.BuildsMessage).To(BeEmpty(), "OLM chooses the image")
 	})
 
 	It("names a newer variant, and a restart once a floating tag has moved", func(ctx SpecContext) {
@@ -66,7 +67,8 @@ var _ = Describe("Advice", Label("scenario"), func() {
 		t.run(ctx, "cache", floating)
 		u, _ := t.waitFor(ctx, old, candorv1alpha1.ReasonNoCandidates, 0)
 		Expect(u.Status.Advice).To(And(HaveField("Action", candorv1alpha1.AdviceChangeTag), HaveField("Message", ContainSubstring("1.0.1-alpine3.10"))))
-		u, _ = t.waitFor(ctx, floating, candorv1alpha1.ReasonTagNotVersioned, 0)
+		u, message := t.waitFor(ctx, floating, candorv1alpha1.ReasonTagNotVersioned, 0)
+		Expect(message).To(ContainSubstring("version tag"))
 		Expect(u.Status.Advice.Action).To(Equal(candorv1alpha1.AdviceRebuild))
 		t.push("7-alpine")
 		waitUntilIdle()

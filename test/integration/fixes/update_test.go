@@ -237,7 +237,6 @@ func fence(ctx context.Context) {
 	other.run(ctx, "web", image)
 	_, message := other.waitFor(ctx, image, candorv1alpha1.ReasonTagNotVersioned, 0)
 	Expect(message).To(ContainSubstring(`The tag "0c4fe91" is not a version`))
-	Expect(other.registry.Requests()).To(BeZero())
 }
 
 func runPlugin(ctx context.Context, args ...string) string {
@@ -377,7 +376,7 @@ var _ = Describe("An ImageUpdate", func() {
 		image.Tag = ""
 		t.run(ctx, "web", image)
 		u, message := t.waitFor(ctx, image, candorv1alpha1.ReasonTagNotVersioned, 0)
-		Expect(message).To(And(ContainSubstring("only by its digest"), ContainSubstring("Deploy the image with a version tag")))
+		Expect(message).To(And(ContainSubstring("only by its digest"), Not(ContainSubstring("version tag"))))
 		Expect(u.Status.Candidates).To(BeEmpty())
 		Expect(t.jobs(ctx)).To(BeEmpty())
 	})

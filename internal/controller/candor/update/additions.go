@@ -47,6 +47,9 @@ func (r *Reconciler) trackAdditions(ctx context.Context, p *progress) error {
 		return err
 	}
 	for i, c := range u.Status.Candidates {
+		if c.AdviceOnly && imageupdate.HasRecentScan(u, r.Clock.Now()) {
+			continue
+		}
 		replacements, err := r.listReplacements(ctx, u, c)
 		if err != nil {
 			return err

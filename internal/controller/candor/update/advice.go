@@ -39,8 +39,8 @@ func (r *Reconciler) advise(ctx context.Context, p *progress) error {
 		p.result.PollAfter = lifecycle.Earliest(p.result.PollAfter, subscriptionRecheck)
 	}
 	hasOwner := imageupdate.IsManagedByOLM(u) || advice != nil && advice.Action == candorv1alpha1.AdviceChangeResource
-	if p.result.Reason == candorv1alpha1.ReasonTagNotVersioned && !hasOwner {
-		p.result.Message += " Deploy the image with a version tag such as 1.2.3, optionally followed by a digest."
+	if p.result.Reason == candorv1alpha1.ReasonTagNotVersioned && imageupdate.IsMovingTag(u.Spec.Image.Tag) && !hasOwner {
+		p.result.Message += " To get proposals for newer versions, deploy the image with a version tag such as 1.2.3."
 	}
 	return nil
 }
@@ -51,6 +51,12 @@ func hasNoBetterImage(p *progress) bool {
 	return p.u.Status.Offer() == nil && slices.Contains(reasons, p.result.Reason)
 }
 
+// expectsProposal reports whether a scan or a wait can end in a proposal, so that it is too early to advise a rebuild.
+func expectsProposal(p *progress) bool {
+	isScanning := p.result.Reason == candorv1alpha1.ReasonScanning && len(imageupdate.WithoutBuilds(p.u).Status.Candidates) > 0
+	return isScanning || p.result.Reason == candorv1alpha1.ReasonTooNew
+}
+
 func (r *Reconciler) chooseAdvice(ctx context.Context, p *progress) (*candorv1alpha1.Advice, error) {
 	u := p.u
 	switch {
@@ -58,10 +64,10 @@ func (r *Reconciler) chooseAdvice(ctx context.Context, p *progress) (*candorv1al
 		return nil, nil
 	case imageupdate.WithLinkedOffer(u) != u: // another tool's pull request is the step to take
 		return nil, nil
-	case isSetByChart(u) && hasNoBetterImage(p):
-		return imageupdate.AdviseRelease(), nil
-	case isSetByChart(u):
+	case isSetByChart(u) && u.Status.Offer() != nil:
 		return nil, nil
+	case isSetByChart(u):
+		return r.adviseWithoutOffer(ctx, p, nil)
 	}
 	if advice := imageupdate.AdviseInstallation(u); advice != nil {
 		return advice, nil
@@ -72,13 +78,26 @@ func (r *Reconciler) chooseAdvice(ctx context.Context, p *progress) (*candorv1al
 		logf.FromContext(ctx).Error(err, "Failed to read the owner of the workload")
 		p.result.PollAfter = lifecycle.Earliest(p.result.PollAfter, blockedRecheck)
 		return u.Status.Advice, nil
+	case u.Status.Offer() == nil:
+		return r.adviseWithoutOffer(ctx, p, owner)
 	case owner != nil:
 		return imageupdate.AdviseOwner(*owner), nil
-	case hasNoBetterImage(p):
-		return r.adviseRebuild(ctx, u)
 	default:
 		return r.adviseRestart(ctx, u)
 	}
+}
+
+// adviseWithoutOffer takes the workload's owner, or nil.
+func (r *Reconciler) adviseWithoutOffer(ctx context.Context, p *progress, owner *imageupdate.Owner) (*candorv1alpha1.Advice, error) {
+	u := p.u
+	if owner == nil && expectsProposal(p) {
+		return nil, nil
+	}
+	needs, err := r.readNeeds(ctx, u)
+	if err != nil {
+		return nil, err
+	}
+	return imageupdate.AdviseWithoutOffer(u, imageupdate.Situation{Needs: needs, Owner: owner, IsSearched: hasNoBetterImage(p)}), nil
 }
 
 // adviseRestart returns nil unless the workloads already name the offered image.
@@ -109,33 +128,16 @@ func (r *Reconciler) findOwner(ctx context.Context, u *candorv1alpha1.ImageUpdat
 	return owner, nil
 }
 
-// adviseRebuild names the packages of the selected, unsuppressed vulnerabilities, or the images that must be rebuilt together. If the
-// publisher has a newer variant, it names that instead.
-func (r *Reconciler) adviseRebuild(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*candorv1alpha1.Advice, error) {
-	if advice := imageupdate.AdviseCompanions(u); advice != nil {
-		return advice, nil
-	}
+// readNeeds returns nil if no report describes the running image, as during a rescan.
+func (r *Reconciler) readNeeds(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*imageupdate.Needs, error) {
 	report, err := r.readFirstRunningReport(ctx, u)
-	if report == nil { // the advice stays during a rescan
-		return u.Status.Advice, err
+	if report == nil {
+		return nil, err
 	}
 	baseline, err := r.newBaseline(ctx, u, report)
 	if err != nil {
 		return nil, err
 	}
 	wanted := slices.DeleteFunc(baseline.Filter.Select(report.Entries).Entries, func(e findings.Entry) bool { return !baseline.Wanted.Has(e.ID) })
-	if len(wanted) == 0 { // the Findings are about to end
-		return nil, nil
-	}
-	advice := imageupdate.AdviseRebuild(wanted)
-	switch check := u.Status.RegistryCheck; {
-	case advice.Action != candorv1alpha1.AdviceRebuild || check == nil:
-		return advice, nil
-	case check.VariantTag != "":
-		return imageupdate.AdviseVariant(check.VariantTag), nil
-	case check.PartialList:
-		return imageupdate.AdviseOriginalRegistry(advice), nil
-	default:
-		return advice, nil
-	}
+	return &imageupdate.Needs{Entries: wanted, EndOfLifeOS: report.EndOfLifeOS}, nil
 }

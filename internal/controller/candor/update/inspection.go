@@ -61,6 +61,9 @@ func (r *Reconciler) inspectImages(ctx context.Context, u *candorv1alpha1.ImageU
 			from, to := read[change.From], read[change.To]
 			platforms = append(platforms, imageupdate.ImagePlatforms{Running: from.Platforms, Offered: to.Platforms})
 			dates = append(dates, imageupdate.ImageDates{Running: from.Created, Offered: to.Created})
+			if c.AdviceOnly {
+				c.Commit = imageupdate.CommitOf(from.Revision, to.Revision)
+			}
 		}
 		c.BuildDates = imageupdate.NewBuildDates(dates, r.Clock.Now())
 		u.Status.Candidates[i] = r.Platforms.Check(c, platforms)

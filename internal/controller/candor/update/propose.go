@@ -26,11 +26,12 @@ func (r *Reconciler) propose(ctx context.Context, p *progress) error {
 		if err != nil {
 			return err
 		}
-		u.Status.SetOffer(imageupdate.ChooseFor(imageupdate.WithinScope(u, p.settings.Scope), others))
-		result, err := r.describeSearch(ctx, imageupdate.WithinScope(u, p.settings.Scope))
+		u.Status.SetOffer(imageupdate.ChooseFor(withProposable(u, p.settings), others))
+		result, err := r.describeSearch(ctx, withProposable(u, p.settings))
 		if err != nil {
 			return err
 		}
+		result.Message += describeBuilds(u)
 		result.PollAfter = p.result.PollAfter
 		p.result = result
 	}
@@ -49,9 +50,17 @@ func (r *Reconciler) propose(ctx context.Context, p *progress) error {
 	return nil
 }
 
+// withProposable returns a shallow copy of u that has only the candidates that Candor may propose.
+func withProposable(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) *candorv1alpha1.ImageUpdate {
+	return imageupdate.WithinScope(imageupdate.WithoutBuilds(u), settings.Scope)
+}
+
 // describeSearch is like describeVerdicts. A floating tag without a new image or a pinned digest needs a version first, even if the
 // registry has failed.
 func (r *Reconciler) describeSearch(ctx context.Context, u *candorv1alpha1.ImageUpdate) (lifecycle.SyncResult, error) {
+	if imageupdate.KindOf(u) == candorv1alpha1.SearchNone {
+		return notReady(candorv1alpha1.ReasonTagNotVersioned, describeUnversioned(u.Spec.Image)), nil
+	}
 	if isSetByChart(u) || len(u.Status.Candidates) > 0 || !imageupdate.IsFloating(u.Spec.Image) {
 		return r.describeVerdicts(u), nil
 	}

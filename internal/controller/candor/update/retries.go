@@ -52,7 +52,7 @@ func (r retries) schedule(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candid
 		return last.due
 	}
 	next := retry{scanStart: u.Status.Scan.StartTime.Time, due: judged.Add(resultTTL)}
-	if imageupdate.HasFailedScan(c) {
+	if imageupdate.HasFailedScan(c) && !c.AdviceOnly { // a build gets at most one scan a day
 		next.failureDelay = min(max(2*last.failureDelay, failedScanDelay), resultTTL)
 		next.due = judged.Add(next.failureDelay)
 	}

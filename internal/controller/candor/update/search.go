@@ -57,10 +57,17 @@ func (r *Reconciler) searchCandidates(ctx context.Context, p *progress) error {
 	if err != nil {
 		return err
 	}
-	if !isComparable {
-		return r.skipUnversioned(ctx, p)
+	earlier, last := u.Status.Candidates, u.Status.RegistryCheck
+	isRequested := last != nil && last.InputsHash != searchInputs(u, settings)
+	if isComparable {
+		err = r.searchRegistry(ctx, p)
+	} else {
+		err = r.skipUnversioned(ctx, p)
 	}
-	if err := r.searchRegistry(ctx, p); err != nil {
+	if err == nil && p.hasSearched {
+		err = r.searchBuilds(ctx, p, earlier, isRequested)
+	}
+	if err != nil {
 		return err
 	}
 	return r.trackCompanions(ctx, u)
@@ -79,29 +86,32 @@ func (r *Reconciler) hasComparableTag(ctx context.Context, u *candorv1alpha1.Ima
 	return r.isPinned(ctx, u)
 }
 
-// skipUnversioned handles an image that can have no candidates. Its digest may have run under a version tag before. It records the search
-// for a chart, which would otherwise remain due.
+// skipUnversioned is the search for an image that can have no proposal. Its digest may have run under a version tag before.
 func (r *Reconciler) skipUnversioned(ctx context.Context, p *progress) error {
 	u, now := p.u, r.Clock.Now()
+	if imageupdate.KindOf(u) != candorv1alpha1.SearchNone {
+		lifecycle.RemoveCondition(u, candorv1alpha1.ConditionRegistryAvailable)
+		if err := r.withdraw(ctx, u); err != nil {
+			return err
+		}
+	} else if imageupdate.IsScanRunning(u) || !isSearchDue(u, p.settings, now) {
+		return nil
+	}
 	next := now.Add(searchInterval)
-	switch {
-	case !isSearchDue(u, p.settings, now):
-		next = u.Status.RegistryCheck.NextTime.Time
-	case p.chartState == candorv1alpha1.ChartAwaitingGit:
+	if p.chartState == candorv1alpha1.ChartAwaitingGit {
 		next = now.Add(gitRecheck)
 	}
 	u.Status.Candidates = nil
 	u.Status.RegistryCheck = p.newCheck(candorv1alpha1.SearchNone, next)
-	p.result = notReady(candorv1alpha1.ReasonTagNotVersioned, describeUnversioned(u.Spec.Image))
-	p.isDone = true
-	return r.withdraw(ctx, u)
+	p.hasSearched = true
+	return nil
 }
 
 func describeUnversioned(image candorv1alpha1.Artifact) string {
 	if image.Tag == "" {
-		return "The image is referenced only by its digest, so Candor cannot tell which images are newer."
+		return "The image is referenced only by its digest, so Candor proposes no other image."
 	}
-	return fmt.Sprintf("The tag %q is not a version, so Candor cannot tell which images are newer.", image.Tag)
+	return fmt.Sprintf("The tag %q is not a version, so Candor proposes no other tag.", image.Tag)
 }
 
 // searchInputs changes when the settings for the search change.

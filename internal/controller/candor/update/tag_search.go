@@ -167,7 +167,8 @@ func resolveCandidates(
 }
 
 func candidateFor(u *candorv1alpha1.ImageUpdate, tag, digest string) candorv1alpha1.Candidate {
-	if i := slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Tag == tag && c.Digest == digest }); i >= 0 {
+	isSame := func(c candorv1alpha1.Candidate) bool { return c.Tag == tag && c.Digest == digest && !c.AdviceOnly }
+	if i := slices.IndexFunc(u.Status.Candidates, isSame); i >= 0 {
 		return u.Status.Candidates[i]
 	}
 	return candorv1alpha1.Candidate{Tag: tag, Digest: digest}

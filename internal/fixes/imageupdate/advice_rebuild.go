@@ -1,0 +1,110 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"slices"
+
+	"k8s.io/utils/ptr"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// Situation holds the facts about an image without an offer that its ImageUpdate lacks.
+type Situation struct {
+	// Needs is nil if no report describes the running image, as during a rescan, or after its tag was pushed again.
+	Needs *Needs
+	// Owner is nil unless an operator or OLM creates the workload.
+	Owner *Owner
+	// IsSearched is false if the search for a better image has failed or has not ended.
+	IsSearched bool
+}
+
+// AdviseWithoutOffer returns the advice for an image that has neither a proposal nor a trade-off, or nil if nothing is known to do.
+func AdviseWithoutOffer(u *candorv1alpha1.ImageUpdate, s Situation) *candorv1alpha1.Advice {
+	previous := ptr.Deref(u.Status.Advice, candorv1alpha1.Advice{})
+	if advice := adviseBuild(u, s); advice != nil {
+		return advice
+	}
+	needs := previous.Needs
+	if s.Needs != nil {
+		needs = s.Needs.String()
+	}
+	companions := AdviseCompanions(u)
+	switch {
+	case s.Owner != nil:
+		return withNeeds(AdviseOwner(*s.Owner), needs)
+	case s.IsSearched && KindOf(u) == candorv1alpha1.SearchChart:
+		return withNeeds(adviseRelease(), needs)
+	case s.IsSearched && companions != nil:
+		return withNeeds(companions, needs)
+	case s.Needs == nil && previous.Digest != "": // the build is gone
+		return nil
+	case s.Needs == nil:
+		return u.Status.Advice
+	case len(s.Needs.Entries) == 0: // the Findings are about to end
+		return nil
+	default:
+		return adviseRebuild(u, *s.Needs, s.IsSearched)
+	}
+}
+
+// adviseRebuild covers a team's own image and a third party's, because a report does not show who builds the image.
+func adviseRebuild(u *candorv1alpha1.ImageUpdate, needs Needs, isSearched bool) *candorv1alpha1.Advice {
+	upgrades := needs.listUpgrades()
+	if len(upgrades) == 0 && needs.EndOfLifeOS == "" {
+		return adviseAwaitFix(needs.Entries)
+	}
+	if check := u.Status.RegistryCheck; isSearched && check != nil && check.VariantTag != "" {
+		return withNeeds(adviseVariant(check.VariantTag), needs.String())
+	}
+	step, note := "Update or rebuild the image to get", ""
+	if isSearched {
+		step, note = "Rebuild the image with", describeAlternative(u, needs)
+	}
+	var advice *candorv1alpha1.Advice
+	switch {
+	case needs.EndOfLifeOS != "" && len(upgrades) > 0:
+		advice = newAdvice(candorv1alpha1.AdviceChangeBaseImage, "%s a supported base image, because %s has reached its end of life. "+
+			"The image also needs %s. %s", step, needs.EndOfLifeOS, nameUpgrades(upgrades), note)
+	case needs.EndOfLifeOS != "":
+		advice = newAdvice(candorv1alpha1.AdviceChangeBaseImage, "%s a supported base image, because %s has reached its end of life. %s",
+			step, needs.EndOfLifeOS, note)
+	case slices.ContainsFunc(upgrades, isSystemUpgrade): // a report does not show whether the base image or the build installs them
+		advice = newAdvice(candorv1alpha1.AdviceRebuild,
+			"%s %s. For system packages, use a newer base image, or upgrade them in a build without the cache. %s", step, needs, note)
+	default:
+		advice = newAdvice(candorv1alpha1.AdviceRebuild, "%s %s. %s", step, needs, note)
+	}
+	advice.Needs = findings.Clean(needs.String(), maxNeeds)
+	return advice
+}
+
+// describeAlternative returns one sentence about the other way to a fixed image.
+func describeAlternative(u *candorv1alpha1.ImageUpdate, needs Needs) string {
+	if text := describeRejectedBuild(u, needs); text != "" {
+		return text
+	}
+	if check := u.Status.RegistryCheck; check != nil && check.PartialList {
+		return "If the registry is a cache, first look for a newer tag in the original registry."
+	}
+	return "If you do not build the image, ask its publisher for a new build."
+}
+
+func adviseVariant(tag string) *candorv1alpha1.Advice {
+	return newAdvice(candorv1alpha1.AdviceChangeTag,
+		"Try the newer tag %s. Its suffix can select another base image or runtime, so Candor has not scanned it.", tag)
+}
+
+func adviseAwaitFix(entries []findings.Entry) *candorv1alpha1.Advice {
+	var packages []string
+	for _, e := range slices.SortedFunc(slices.Values(entries), compareUrgency) {
+		if name := findings.TruncateEntry(e).Package; !slices.Contains(packages, name) {
+			packages = append(packages, name)
+		}
+	}
+	return newAdvice(candorv1alpha1.AdviceAwaitFix,
+		"Create a Suppression until there is a fix, or remove the packages if you do not need them. No fix exists yet for %s.", nameFirst(packages))
+}

@@ -1,0 +1,77 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/test/golden"
+)
+
+func systemEntry(id, name, fixed string) findings.Entry {
+	return findings.Entry{ID: id, Rank: findings.High, Package: name, Installed: "1.0-1", Fixed: fixed, Ecosystem: findings.EcosystemDeb}
+}
+
+func libraryEntry(id, name, files string) findings.Entry {
+	return findings.Entry{
+		ID: id, Rank: findings.Critical, Package: name, Installed: "7.0.3", Fixed: "7.0.5, 6.0.6", Ecosystem: findings.EcosystemNPM,
+		Part: findings.PartApplication, File: files,
+	}
+}
+
+func expectShortAdvice(g *WithT, advice *candorv1alpha1.Advice) {
+	g.Expect(strings.Count(advice.Message, ". ")).To(BeNumerically("<", 3), "more than three sentences: %s", advice.Message)
+}
+
+func TestAdviceWithoutAnOfferNamesWhatTheImageNeeds(t *testing.T) {
+	ssl, unfixed := systemEntry("CVE-1", "libssl3", "1.0-2"), systemEntry("CVE-2", "zlib1g", "")
+	spawn := libraryEntry("CVE-3", "cross-spawn", "usr/lib/npm/cross-spawn/package.json")
+	uncomparable := findings.Entry{ID: "CVE-4", Package: "rack", Installed: "2.0.7", Fixed: "~> 2.1.3"}
+	needs := func(entries ...findings.Entry) *Needs { return &Needs{Entries: entries} }
+	atEndOfLife := func(entries ...findings.Entry) *Needs { return &Needs{Entries: entries, EndOfLifeOS: "debian 10.13"} }
+	olm := func(s Subscription) *Owner {
+		return &Owner{Name: "till.v1.0.0", Namespace: "till", IsOLM: true, Subscription: &s}
+	}
+	for name, test := range map[string]struct {
+		situation Situation
+		check     candorv1alpha1.RegistryCheck
+	}{
+		"a system package":         {situation: Situation{Needs: needs(ssl, unfixed), IsSearched: true}},
+		"a library":                {situation: Situation{Needs: needs(spawn), IsSearched: true}},
+		"a library without a file": {situation: Situation{Needs: needs(libraryEntry("CVE-3", "ws", ""), uncomparable), IsSearched: true}},
+		"many packages": {situation: Situation{IsSearched: true, Needs: needs(
+			libraryEntry("CVE-3", "a", "app/a, usr/a"), libraryEntry("CVE-4", "b", "bin/tool"), libraryEntry("CVE-5", "c", "bin/tool"),
+			ssl, systemEntry("CVE-1", "openssl", "1.0-2"),
+		)}},
+		"no fix":                       {situation: Situation{Needs: needs(unfixed), IsSearched: true}},
+		"the end of life":              {situation: Situation{Needs: atEndOfLife(unfixed), IsSearched: true}},
+		"the end of life and upgrades": {situation: Situation{Needs: atEndOfLife(ssl, spawn), IsSearched: true}},
+		"a failed search":              {situation: Situation{Needs: needs(ssl)}, check: candorv1alpha1.RegistryCheck{VariantTag: "1-alpine3.21"}},
+		"a newer variant":              {Situation{Needs: needs(ssl), IsSearched: true}, candorv1alpha1.RegistryCheck{VariantTag: "1-alpine3.21"}},
+		"a cache":                      {Situation{Needs: needs(ssl), IsSearched: true}, candorv1alpha1.RegistryCheck{PartialList: true}},
+		"a chart":                      {Situation{Needs: needs(ssl), IsSearched: true}, candorv1alpha1.RegistryCheck{Kind: candorv1alpha1.SearchChart}},
+		"an operator":                  {situation: Situation{Needs: atEndOfLife(spawn), Owner: &Owner{Kind: "Store", Name: "main"}}},
+		"OLM":                          {situation: Situation{Needs: needs(ssl), Owner: olm(Subscription{Name: "till", IsLatest: true})}},
+		"an InstallPlan": {situation: Situation{
+			Needs: needs(ssl), Owner: olm(Subscription{Name: "till", InstallPlan: "install-x", Installs: []string{"till.v1.0.1"}}),
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, u := NewWithT(t), &candorv1alpha1.ImageUpdate{}
+			u.Status.RegistryCheck = &test.check
+			advice := AdviseWithoutOffer(u, test.situation)
+			g.Expect(fmt.Sprintf("%s: %s\nneeds: %s", advice.Action, advice.Message, advice.Needs)).To(golden.Message(t))
+			expectShortAdvice(g, advice)
+
+			u.Status.Advice, test.situation.Needs = advice, nil
+			g.Expect(AdviseWithoutOffer(u, test.situation)).To(Equal(advice), "during a rescan")
+		})
+	}
+}

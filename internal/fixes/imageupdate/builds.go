@@ -1,0 +1,214 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// BuildScanInterval is the minimum time between two scans of an image's newer builds. A team can push dozens of builds a day.
+const BuildScanInterval = 24 * time.Hour
+
+// newestTags lists the tags that a pipeline moves to its newest build. A publisher's latest is a release, so that tag comes first.
+var newestTags = []string{"latest", "main", "master"}
+
+var (
+	// numberedBuild matches tags such as 1287, main-412 and build-7. A shorter number alone can be a major version, as in postgres:16.
+	numberedBuild = regexp.MustCompile(`^(?:[a-z]+[-_.])*(?:[brv]?\d{3,}|build[-_.]?\d+)$`)
+	// namedYear matches a release that is named after a year, as in amazonlinux:2023.
+	namedYear = regexp.MustCompile(`^20[0-4]\d$`)
+	// revisionHash matches a commit hash.
+	revisionHash = regexp.MustCompile(`^[0-9a-f]{7,64}$`)
+)
+
+// IsMovingTag reports whether a tag such as "latest" or "7-alpine" stands for a series of builds.
+func IsMovingTag(tag string) bool {
+	isNumbered := numberedBuild.MatchString(tag) && !namedYear.MatchString(tag)
+	return tag != "" && !IsVersioned(tag) && !buildID.MatchString(tag) && !isNumbered
+}
+
+// NamesOneBuild reports whether image is referenced by a commit, a date, a build number or only its digest.
+func NamesOneBuild(image candorv1alpha1.Artifact) bool {
+	return image.Digest != "" && !IsVersioned(image.Tag) && !IsMovingTag(image.Tag)
+}
+
+// BuildSearch finds the candidates of an image for which NamesOneBuild is true.
+type BuildSearch struct {
+	Image candorv1alpha1.Artifact
+	// Earlier holds the candidates whose verdicts still apply.
+	Earlier []candorv1alpha1.Candidate
+	// Resolve returns a tag's digest, or an empty string if the tag does not exist.
+	Resolve func(tag string) (string, error)
+}
+
+// Run returns the new image under the running tag, or else the newest build. Only the last candidate can need a scan.
+func (s BuildSearch) Run() ([]candorv1alpha1.Candidate, error) {
+	tags := newestTags
+	if s.Image.Tag != "" {
+		tags = slices.Concat([]string{s.Image.Tag}, newestTags)
+	}
+	var builds []candorv1alpha1.Candidate
+	for _, tag := range tags {
+		digest, err := s.Resolve(tag)
+		if err != nil {
+			return nil, err
+		}
+		isOwnTag := tag == s.Image.Tag
+		isRunning := digest == s.Image.Digest
+		switch {
+		case isRunning && !isOwnTag:
+			return builds, nil
+		case isRunning, digest == "", findBuild(builds, digest) != nil:
+			continue
+		}
+		c := candorv1alpha1.Candidate{Tag: tag, Digest: digest, AdviceOnly: true}
+		if known := findBuild(s.Earlier, digest); known != nil {
+			c = *known
+		}
+		builds = append(builds, c)
+		isUselessRebuild := isOwnTag && c.Verdict == candorv1alpha1.VerdictRejected
+		if !isUselessRebuild && !IsFarOlder(c) { // an abandoned tag must not hide the next one
+			break
+		}
+	}
+	return builds, nil
+}
+
+func findBuild(candidates []candorv1alpha1.Candidate, digest string) *candorv1alpha1.Candidate {
+	i := slices.IndexFunc(candidates, func(c candorv1alpha1.Candidate) bool { return c.AdviceOnly && c.Digest == digest })
+	if i < 0 {
+		return nil
+	}
+	return &candidates[i]
+}
+
+// HasRecentScan reports whether a scan of u's builds has to wait for the BuildScanInterval.
+func HasRecentScan(u *candorv1alpha1.ImageUpdate, now time.Time) bool {
+	return u.Status.Scan != nil && now.Sub(u.Status.Scan.StartTime.Time) < BuildScanInterval
+}
+
+// IsAdviceOnly reports whether c is a newer build that Candor must not propose.
+func IsAdviceOnly(c candorv1alpha1.Candidate) bool { return c.AdviceOnly }
+
+// WithoutBuilds returns a shallow copy of u that lacks the candidates for which IsAdviceOnly is true.
+func WithoutBuilds(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ImageUpdate {
+	if !slices.ContainsFunc(u.Status.Candidates, IsAdviceOnly) {
+		return u
+	}
+	reduced := *u
+	reduced.Status.Candidates = slices.DeleteFunc(slices.Clone(u.Status.Candidates), IsAdviceOnly)
+	return &reduced
+}
+
+// CommitOf returns the value for a build's commit, given the revisions that the running image and the build state. An image inherits the
+// labels of its base image, so a revision that both images have is not their own.
+func CommitOf(running, build string) string {
+	if build == running || !revisionHash.MatchString(build) {
+		return ""
+	}
+	return build[:len("c41d7e0")]
+}
+
+// AdvisedBuild returns the newer build that u's advice is to run, or nil.
+func AdvisedBuild(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
+	if u.Status.Advice == nil {
+		return nil
+	}
+	return findBuild(u.Status.Candidates, u.Status.Advice.Digest)
+}
+
+// adviseBuild returns the advice to run a newer build. It returns nil if none is better, or if all that the build removes has been
+// suppressed or withdrawn since its scan.
+func adviseBuild(u *candorv1alpha1.ImageUpdate, s Situation) *candorv1alpha1.Advice {
+	i := slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.AdviceOnly && c.Verdict.IsGain() })
+	if i < 0 {
+		return nil
+	}
+	c := &u.Status.Candidates[i]
+	var left Needs
+	switch {
+	case s.Needs != nil:
+		removals, _ := RemovalsOf(c)
+		left.Entries = slices.DeleteFunc(slices.Clone(s.Needs.Entries), func(e findings.Entry) bool { return removals.Has(e.ID) })
+		if len(left.Entries) == len(s.Needs.Entries) {
+			return nil
+		}
+	case AdvisedBuild(u) == c: // the advice stays during a rescan
+		return u.Status.Advice
+	}
+	advice := adviseDeployment(c, s.Owner)
+	if c.Tag == u.Spec.Image.Tag {
+		advice = adviseRestartFor(c)
+	}
+	if upgrades := left.String(); upgrades != "" {
+		advice = newAdvice(advice.Action, "%s The new image may still need %s.", advice.Message, upgrades)
+	}
+	advice.Digest = c.Digest
+	return advice
+}
+
+func adviseRestartFor(c *candorv1alpha1.Candidate) *candorv1alpha1.Advice {
+	return newAdvice(candorv1alpha1.AdviceRestart, "%s the workloads with kubectl rollout restart: the tag was pushed again, and the new "+
+		"image %s. Unless their imagePullPolicy is Always, pin the digest %s instead.",
+		chooseVerb(c, "Restart", "Decide whether to restart"), DescribeEffect(c), c.Digest)
+}
+
+// adviseDeployment takes the workload's owner, or nil.
+func adviseDeployment(c *candorv1alpha1.Candidate, owner *Owner) *candorv1alpha1.Advice {
+	place := "Its digest is " + c.Digest
+	if owner != nil {
+		place = fmt.Sprintf("An operator runs the image, so set the digest %s in %s %s", c.Digest, owner.Kind, owner.Name)
+	}
+	if dates := datesOf(c); dates.CandidateTime.IsZero() || dates.RunningTime.IsZero() {
+		place += ", but a build date is missing, so first check that it is newer than the running image"
+	}
+	return newAdvice(candorv1alpha1.AdviceDeployBuild, "%s the build %s, which %s. %s.",
+		chooseVerb(c, "Deploy", "Decide whether to deploy"), nameBuild(c), DescribeEffect(c), place)
+}
+
+func chooseVerb(c *candorv1alpha1.Candidate, ifBetter, ifTradeOff string) string {
+	if IsTradeOff(c) {
+		return ifTradeOff
+	}
+	return ifBetter
+}
+
+// describeRejectedBuild returns one sentence if a scan has shown that u's newest build is no way out, and otherwise an empty string.
+func describeRejectedBuild(u *candorv1alpha1.ImageUpdate, needs Needs) string {
+	for _, c := range slices.Backward(u.Status.Candidates) {
+		if !c.AdviceOnly || c.Verdict != candorv1alpha1.VerdictRejected || c.Removed == nil {
+			continue
+		}
+		switch {
+		case c.Removed.Total > 0:
+			return fmt.Sprintf("Do not deploy the newest build, %s, which %s.", nameBuild(&c), DescribeEffect(&c))
+		case hasSameFixes(u):
+			return fmt.Sprintf("The newest build, %s, still has the vulnerabilities.", nameBuild(&c))
+		}
+		for _, v := range c.Remaining.Top { // the scan does not cover the vulnerabilities that were published since
+			if slices.ContainsFunc(needs.Entries, func(e findings.Entry) bool { return e.ID == v.ID && e.Fixed != "" }) {
+				return fmt.Sprintf("The newest build, %s, still has %s.", nameBuild(&c), v.ID)
+			}
+		}
+	}
+	return ""
+}
+
+// nameBuild returns a phrase such as "main of 3 January 2027 (commit c41d7e0)".
+func nameBuild(c *candorv1alpha1.Candidate) string {
+	name := c.Tag
+	if built := datesOf(c).CandidateTime; !built.IsZero() {
+		name += " of " + built.UTC().Format("2 January 2006")
+	}
+	if c.Commit != "" {
+		name += " (commit " + c.Commit + ")"
+	}
+	return name
+}

@@ -1,0 +1,105 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/upgrade"
+)
+
+// maxNeeds is the maximum length of an ImageUpdate's status.advice.needs.
+const maxNeeds = 1536
+
+// systemEcosystems identifies the packages of the operating system if a report lacks their part.
+var systemEcosystems = []string{findings.EcosystemAPK.String(), findings.EcosystemDeb.String(), findings.EcosystemRPM.String()}
+
+// Needs is what a new build of an image must change. It follows from the scanner's report alone.
+type Needs struct {
+	// Entries holds the selected, unsuppressed vulnerabilities.
+	Entries     []findings.Entry
+	EndOfLifeOS string
+}
+
+// String returns the value for status.advice.needs.
+func (n Needs) String() string {
+	upgrades := nameUpgrades(n.listUpgrades())
+	switch {
+	case n.EndOfLifeOS == "":
+		return upgrades
+	case upgrades == "":
+		return fmt.Sprintf("a supported base image (%s has reached its end of life)", n.EndOfLifeOS)
+	default:
+		return fmt.Sprintf("a supported base image (%s has reached its end of life), and %s", n.EndOfLifeOS, upgrades)
+	}
+}
+
+// listUpgrades starts with the most urgent upgrade. At the end of life, it omits the system's packages, which the new release replaces.
+func (n Needs) listUpgrades() []upgrade.PackageUpgrade {
+	upgrades := upgrade.Compute(n.Entries).Steps
+	if n.EndOfLifeOS != "" {
+		return slices.DeleteFunc(upgrades, isSystemUpgrade)
+	}
+	return upgrades
+}
+
+func isSystemUpgrade(u upgrade.PackageUpgrade) bool {
+	return u.Part == findings.PartOS.String() || slices.Contains(systemEcosystems, u.Ecosystem)
+}
+
+// nameUpgrades returns a phrase such as "zlib 1.3.1, lodash 4.17.21 (in app/node_modules/lodash/package.json) and 2 more packages".
+func nameUpgrades(upgrades []upgrade.PackageUpgrade) string {
+	var names, previousFiles []string
+	all, named := sets.New[string](), sets.New[string]()
+	for _, u := range upgrades {
+		all.Insert(u.Packages...)
+		step := u.Truncate()
+		name := step.Packages[0] + " " + cmp.Or(step.TargetVersion, strings.ReplaceAll(step.ReportedVersions, "; ", " or "))
+		if len(names) == maxNamed || named.Has(u.Packages[0]) {
+			continue
+		}
+		switch {
+		case len(u.Files) == 0:
+		case len(u.Files) == 1 && slices.Equal(u.Files, previousFiles):
+			name += " (in the same file)"
+		case len(u.Files) == 1:
+			name += fmt.Sprintf(" (in %s)", step.Files[0])
+		default:
+			name += fmt.Sprintf(" (in %s and %s)", step.Files[0], findings.FormatCount(len(u.Files)-1, "more file"))
+		}
+		names = append(names, name)
+		named.Insert(u.Packages[0])
+		previousFiles = u.Files
+	}
+	if others := len(all) - len(named); others > 0 {
+		names = append(names, findings.FormatCount(others, "more package"))
+	}
+	return upgrade.DescribePackages(candorv1alpha1.UpgradeStep{Packages: names})
+}
+
+// withNeeds returns advice whose step is not to rebuild the image, completed with the result of Needs.String.
+func withNeeds(advice *candorv1alpha1.Advice, needs string) *candorv1alpha1.Advice {
+	completed := *advice
+	completed.Needs = findings.Clean(needs, maxNeeds)
+	endsWithCommand := advice.Action == candorv1alpha1.AdviceApproveInstallPlan
+	if !endsWithCommand {
+		completed.Message = findings.Clean(advice.Message+" "+DescribeNeeds(&completed), maxAdvice)
+	}
+	return &completed
+}
+
+// DescribeNeeds returns one sentence about the needs in advice, or an empty string. advice can be nil.
+func DescribeNeeds(advice *candorv1alpha1.Advice) string {
+	if advice == nil || advice.Needs == "" {
+		return ""
+	}
+	return "The image needs " + advice.Needs + "."
+}
