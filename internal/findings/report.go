@@ -61,14 +61,16 @@ type ReportType struct {
 	// Read returns a Report for each resource that an object refers to, and does not modify the object. If all or part of the object is
 	// unusable, Read returns a Drop, and the affected Reports are partial.
 	Read func(object *unstructured.Unstructured) ([]Report, *Drop)
-	// Describe is optional, and yields the facts in an object that entries omit to save memory. Only the kubectl plugin calls it.
+	// Describe is optional, and yields the facts in an object that entries omit to save memory. The manager does not call it.
 	Describe func(object *unstructured.Unstructured) iter.Seq[Description]
 }
 
-// Description holds the facts about a vulnerability in a package that no decision depends on. All of them are untrusted.
+// Description holds the facts about a vulnerability or a failed check that no decision depends on. All of them are untrusted.
 type Description struct {
 	ID, Title string
-	Score     float64
+	// Remediation is the tool's own advice for a failed check. It never quotes the resource that was checked.
+	Remediation string
+	Score       float64
 	// Digest, Package and Installed identify the package that PackageURL refers to.
 	Digest, Package, Installed, PackageURL string
 }
@@ -206,7 +208,7 @@ type Entry struct {
 	Message string
 	// Title describes the ID in at most MaxTitleBytes, and is the same for all workloads. It is optional, untrusted and in no digest.
 	Title string
-	// File is the path of an application's package in the image, if the report has it. Several paths are separated by ", ". File and Part
+	// File is the path of a library in the image, if the report has it. Several paths are separated by ", ". File and Part
 	// are in no digest and no LLM request.
 	File string
 	// Exploit is set if the vulnerability is in the KEV catalog. EPSSPercentile is 0 if the percentile is unknown or below 90. Hashes do

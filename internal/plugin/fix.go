@@ -4,10 +4,10 @@
 package plugin
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -25,7 +25,7 @@ import (
 
 func (o *options) newFixCommand() *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "fix (FINDING | KIND/NAME)", Short: "Show which package upgrades remove a Finding's vulnerabilities",
+		Use: "fix (FINDING | KIND/NAME)", Short: "Show how to fix a Finding: the package upgrades, or the remediation of a check",
 		Args: requireTarget, ValidArgsFunction: o.completeFinding,
 		Long: `Show the lowest version of each package that removes its selected, unsuppressed
 vulnerabilities. If that is a new major version, the command also shows the best
@@ -37,6 +37,15 @@ base image that is past its end of life comes first, and vulnerabilities without
 a fix come last. If a policy enables fixes, the output starts with the next
 step and the Flux or Argo CD resource that deploys the workload.
 
+A library's location is the file that contains it. That can be your application,
+or a tool in the base image. Trivy Operator reports files only if its
+trivy.additionalVulnerabilityReportFields includes Target and PackagePath.
+
+For a failed check, the command shows what failed, and the remediation in the
+scanner's report. For an exposed secret, it shows the file, but never the value.
+A workload stands for all of its Findings. With -o json, its vulnerabilities
+take precedence.
+
 Candor compares versions for these package URL types: apk, deb, rpm, bitnami,
 cargo, composer, gem, golang, hex, maven, npm, nuget, pub, pypi and swift. For
 other types, version ranges, and reports without package URLs, the command
@@ -47,17 +56,8 @@ upgrades, which the Finding stores in spec.upgradePlan. For RHACS, set
 ROX_ENDPOINT and ROX_API_TOKEN.`,
 		Example: "  kubectl candor fix deployment/web -n team-a",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return o.forEachTarget(cmd, args[0], true, func(s *source, f *candorv1alpha1.Finding) error {
-				plan, err := planFinding(cmd.Context(), s, f)
-				if err != nil {
-					return err
-				}
-				plan.Update = s.readUpdates(cmd.Context())[types.NamespacedName{Namespace: f.Namespace, Name: f.Name}]
-				defer printWarnings(cmd, incompleteList, plan.Warnings)
-				if o.output != "" {
-					return printJSON(cmd.OutOrStdout(), plan)
-				}
-				return printPlan(cmd.OutOrStdout(), plan, o.clock.Now())
+			return o.forEachTarget(cmd, args[0], o.preferFixable, func(s *source, f *candorv1alpha1.Finding) error {
+				return o.showPlan(cmd, s, f)
 			})
 		},
 	}
@@ -65,7 +65,51 @@ ROX_ENDPOINT and ROX_API_TOKEN.`,
 	return cmd
 }
 
+// preferFixable returns a workload's Findings with vulnerabilities, followed by those with failed checks or secrets. A container that is
+// not scanned comes last, because it ends the command with an error.
+func (o *options) preferFixable(list []candorv1alpha1.Finding) []candorv1alpha1.Finding {
+	failures := slices.DeleteFunc(slices.Clone(list), func(f candorv1alpha1.Finding) bool { return !triage.HasFailures(&f) || !isOpenOrStale(&f) })
+	plans := preferPlans(list)
+	hasUpgrades := triage.HasPackages(&plans[0]) && isOpenOrStale(&plans[0])
+	isUnscanned := triage.IsUnscanned(&plans[0])
+	switch {
+	case len(failures) == 0:
+		return plans
+	case !hasUpgrades && !isUnscanned:
+		return failures
+	case o.output != "": // JSON describes one Finding
+		return plans
+	case hasUpgrades:
+		return slices.Concat(plans, failures)
+	default:
+		return slices.Concat(failures, plans)
+	}
+}
+
+func (o *options) showPlan(cmd *cobra.Command, s *source, f *candorv1alpha1.Finding) error {
+	plan, err := planFinding(cmd.Context(), s, f)
+	if err != nil {
+		return err
+	}
+	if triage.HasPackages(f) {
+		plan.Update = s.readUpdates(cmd.Context())[types.NamespacedName{Namespace: f.Namespace, Name: f.Name}]
+	}
+	defer printWarnings(cmd, incompleteList, plan.Warnings)
+	switch {
+	case o.output != "":
+		return printJSON(cmd.OutOrStdout(), plan)
+	case triage.HasFailures(f):
+		printFailures(cmd.OutOrStdout(), f, plan, o.clock.Now())
+		return nil
+	default:
+		return printPlan(cmd.OutOrStdout(), plan, o.clock.Now())
+	}
+}
+
 func planFinding(ctx context.Context, s *source, f *candorv1alpha1.Finding) (triage.FindingPlan, error) {
+	if triage.HasFailures(f) {
+		return planFailures(ctx, s, f)
+	}
 	planner, warnings, err := s.readPlanner(ctx)
 	if err != nil {
 		return triage.FindingPlan{}, err
@@ -85,23 +129,20 @@ func printPlan(w io.Writer, plan triage.FindingPlan, now time.Time) error {
 	if plan.Update != nil {
 		printUpdate(w, plan.Update, now)
 	}
-	if plan.Explanation != "" {
-		fmt.Fprintf(w, "\n%s: %s\n", passage.Label, plan.Explanation)
-	}
-	var optional []string
-	if isNarrow(w) {
-		optional = []string{"PART OF"}
-	}
+	printExplanation(w, plan)
 	fmt.Fprintln(w)
 	for _, step := range plan.StoredSteps {
 		fmt.Fprintln(w, upgrade.Describe(step))
+		if files := upgrade.DescribeFiles(step); files != "" {
+			fmt.Fprintf(w, "  Location: %s\n", findings.Clean(files, len(files)))
+		}
 	}
 	if len(plan.Steps) > 0 {
-		rows := [][]string{{"PACKAGE", "INSTALLED", "REMOVES", "SEVERITY", "EXPLOITED", "UPGRADE TO", "PART OF"}}
+		rows := [][]string{{"PACKAGE", "INSTALLED", "REMOVES", "SEVERITY", "EXPLOITED", "UPGRADE TO", "LOCATION"}}
 		for _, step := range plan.Steps {
-			rows = append(rows, append(groupCells(step.Group, plan.KnowsExploits), describeTarget(step), describePart(step.Group)))
+			rows = append(rows, append(groupCells(step.Group, plan.KnowsExploits), describeTarget(step), describeLocation(step.Group)))
 		}
-		if err := printTable(w, rows, optional...); err != nil {
+		if err := printLocations(w, rows); err != nil {
 			return err
 		}
 	} else if len(plan.StoredSteps) == 0 {
@@ -109,18 +150,39 @@ func printPlan(w io.Writer, plan triage.FindingPlan, now time.Time) error {
 	}
 	if len(plan.Unfixed) > 0 {
 		fmt.Fprintln(w, "\nNo fix is available:")
-		rows := [][]string{{"PACKAGE", "INSTALLED", "REMAINS", "SEVERITY", "EXPLOITED", "IDS", "PART OF"}}
+		rows := [][]string{{"PACKAGE", "INSTALLED", "REMAINS", "SEVERITY", "EXPLOITED", "IDS", "LOCATION"}}
 		for _, group := range plan.Unfixed {
-			rows = append(rows, append(groupCells(group, plan.KnowsExploits), abbreviate(group.IDs, ", "), describePart(group)))
+			rows = append(rows, append(groupCells(group, plan.KnowsExploits), abbreviate(group.IDs, ", "), describeLocation(group)))
 		}
-		if err := printTable(w, rows, optional...); err != nil {
+		if err := printLocations(w, rows); err != nil {
 			return err
 		}
 	}
+	if plan.LacksFiles {
+		fmt.Fprintf(w, "\n%s\n", triage.FilesHint)
+	}
+	printSuppressed(w, plan)
+	return nil
+}
+
+// printLocations prints a table whose last column is LOCATION. A narrow terminal has no room for a path beside the other columns.
+func printLocations(w io.Writer, rows [][]string) error {
+	if isNarrow(w) {
+		return printTableWithNotes(w, rows)
+	}
+	return printTable(w, rows)
+}
+
+func printExplanation(w io.Writer, plan triage.FindingPlan) {
+	if plan.Explanation != "" {
+		fmt.Fprintf(w, "\n%s: %s\n", passage.Label, plan.Explanation)
+	}
+}
+
+func printSuppressed(w io.Writer, plan triage.FindingPlan) {
 	if plan.Suppressed > 0 {
 		fmt.Fprintf(w, "\nThis list omits the suppressed entries (%d).\n", plan.Suppressed)
 	}
-	return nil
 }
 
 func printUpdate(w io.Writer, u *triage.Update, now time.Time) {
@@ -182,15 +244,17 @@ func groupCells(g upgrade.Group, knowsExploits bool) []string {
 	return []string{abbreviate(g.Packages, ", "), g.InstalledVersion, strconv.Itoa(len(g.IDs)), g.Severity, exploited}
 }
 
-// describePart tells a package of the base image from a dependency of the application.
-func describePart(g upgrade.Group) string {
+// describeLocation does not call a library the application's, because the base image and its tools have libraries too.
+func describeLocation(g upgrade.Group) string {
 	switch {
 	case g.Part == findings.PartOS.String():
 		return "operating system"
 	case len(g.Files) > 0:
-		return "application: " + abbreviate(g.Files, ", ")
+		return abbreviate(g.Files, ", ")
+	case g.Part == findings.PartApplication.String():
+		return "library, file unknown"
 	default:
-		return cmp.Or(g.Part, unknown)
+		return unknown
 	}
 }
 

@@ -93,15 +93,17 @@ func TestFixShowsOneLineForEachPackage(t *testing.T) {
 	n.Expect(n.printPlan(f)).To(Equal(`index.docker.io/web:1 (StatefulSet/web in namespace team-a)
 The base image (debian 9.13) is past its end of life, so move to a supported release first.
 
-PACKAGE               INSTALLED   REMOVES   SEVERITY   EXPLOITED   UPGRADE TO                          PART OF
-ws                    2.6.0       2         HIGH       1           3.1.0 (or 2.6.9, which removes 1)   application
+PACKAGE               INSTALLED   REMOVES   SEVERITY   EXPLOITED   UPGRADE TO                          LOCATION
+ws                    2.6.0       2         HIGH       1           3.1.0 (or 2.6.9, which removes 1)   library, file unknown
 libcrypto3, libssl3   1.0-1       2         CRITICAL   0           1.0-10                              operating system
 expired               1.0-1       1         HIGH       0           1.1-1                               operating system
-rack                  2.0.7       1         HIGH       0           not compared: ~> 2.1.3, >= 2.2.0    application
+rack                  2.0.7       1         HIGH       0           not compared: ~> 2.1.3, >= 2.2.0    library, file unknown
 
 No fix is available:
-PACKAGE   INSTALLED   REMAINS   SEVERITY   EXPLOITED   IDS     PART OF
+PACKAGE   INSTALLED   REMAINS   SEVERITY   EXPLOITED   IDS     LOCATION
 perl      1.0-1       1         HIGH       0           CVE-4   operating system
+
+` + triage.FilesHint + `
 
 This list omits the suppressed entries (1).
 `))
@@ -143,7 +145,7 @@ func TestFixShowsTheStoredStepsIfThereIsNoReport(t *testing.T) {
 
 	f.Spec.Observed = candorv1alpha1.OutcomeResolved
 	n.Expect(n.plan(f)).Error().To(MatchError(ContainSubstring("Resolved")))
-	f.Spec.Source.Provider = "trivy/config"
+	f.Spec.Source.Provider = "webhook"
 	n.Expect(n.plan(f)).Error().To(MatchError(ContainSubstring("no package versions")))
 }
 
@@ -204,10 +206,16 @@ func TestFindingsWhoseReportsAreNotReadAreNamed(t *testing.T) {
 	n.Expect([][]string{statements, decisions, plan.Warnings}).To(HaveEach(namesProvider))
 }
 
-func TestFixNamesTheFileOfAnApplicationsPackage(t *testing.T) {
+func TestFixNamesTheFileOfALibrary(t *testing.T) {
 	n, entry := newScannedNamespace(t), builder.PackageVulnerability("CVE-1", "HIGH", "golang", "stdlib", "v1.21.0", "1.21.9")
 	entry["target"], entry["class"] = "opt/tools/migrate", "lang-pkgs"
-	n.Expect(findLine(n.printPlan(n.scan("web", "web", []any{entry})), "stdlib")).To(HaveSuffix("1.21.9 application: opt/tools/migrate"))
+	text := n.printPlan(n.scan("web", "web", []any{entry}))
+	n.Expect(findLine(text, "stdlib")).To(HaveSuffix("1.21.9 opt/tools/migrate"))
+	n.Expect(text).NotTo(ContainSubstring(triage.FilesHint))
+
+	stored := new(newFinding("stored", "HIGH"))
+	stored.Spec.UpgradePlan = &candorv1alpha1.UpgradePlan{Steps: []candorv1alpha1.UpgradeStep{{Packages: []string{"stdlib"}, Files: []string{"bin/till"}}}}
+	n.Expect(n.printPlan(stored)).To(ContainSubstring("Location: bin/till"))
 }
 
 func TestFixSaysThatAContainerIsNotScanned(t *testing.T) {

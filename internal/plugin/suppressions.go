@@ -39,7 +39,9 @@ each with its source and reason.`,
 				return errors.New("use -n instead of -A to select the Finding's namespace")
 			}
 			if len(args) > 0 {
-				return o.forEachTarget(cmd, args[0], true, func(s *source, f *candorv1alpha1.Finding) error { return o.showDecisions(cmd, s, f) })
+				return o.forEachTarget(cmd, args[0], preferPlans, func(s *source, f *candorv1alpha1.Finding) error {
+					return o.showDecisions(cmd, s, f)
+				})
 			}
 			s, err := o.newSource()
 			if err == nil {

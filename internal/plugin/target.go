@@ -139,10 +139,11 @@ func describeAmbiguity(argument string, list []candorv1alpha1.Finding) error {
 	return fmt.Errorf("%s has %d Findings; name one of them: %s", argument, len(list), joinWithOr(names))
 }
 
-// forEachTarget calls show for each Finding that an argument names. If needsPackages is true, a workload stands only for its Findings
-// with vulnerabilities, or else for those about missing scans. JSON output describes one Finding.
+// forEachTarget calls show for each Finding that an argument names. If choose is set, a workload stands only for the Findings that choose
+// returns. JSON output describes one Finding.
 func (o *options) forEachTarget(
-	cmd *cobra.Command, argument string, needsPackages bool, show func(*source, *candorv1alpha1.Finding) error,
+	cmd *cobra.Command, argument string, choose func([]candorv1alpha1.Finding) []candorv1alpha1.Finding,
+	show func(*source, *candorv1alpha1.Finding) error,
 ) error {
 	s, err := o.newSource()
 	if err != nil {
@@ -152,8 +153,8 @@ func (o *options) forEachTarget(
 	if err != nil {
 		return err
 	}
-	if needsPackages {
-		list = preferPlans(list)
+	if choose != nil {
+		list = choose(list)
 	}
 	list = o.preferUnresolved(list)
 	if err := describeAmbiguity(argument, list); err != nil && o.output != "" {

@@ -48,7 +48,7 @@ them.
 - WorkloadGone, OutOfPolicy, Stale: the entry was closed without proof of a fix.`,
 		Example: "  kubectl candor why deployment/web -n team-a",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return o.forEachTarget(cmd, args[0], false, func(s *source, f *candorv1alpha1.Finding) error {
+			return o.forEachTarget(cmd, args[0], nil, func(s *source, f *candorv1alpha1.Finding) error {
 				history, missing, err := readHistory(cmd.Context(), s, f)
 				if err != nil {
 					return err

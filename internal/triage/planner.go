@@ -18,6 +18,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/findings/provider/trivy"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
@@ -73,7 +74,7 @@ func isSearched(t findings.ReportType) bool {
 	return t.CanContainCVEs() && t.Fetch == nil && !t.IsClusterScoped()
 }
 
-// FindingPlan is the complete upgrade plan for a Finding.
+// FindingPlan lists all that resolves a Finding: its upgrades, or its failed checks or exposed secrets.
 type FindingPlan struct {
 	Namespace   string `json:"namespace"`
 	Finding     string `json:"finding"`
@@ -85,6 +86,8 @@ type FindingPlan struct {
 	upgrade.Plan
 	// StoredSteps holds the steps in the Finding. It is set in place of Plan if there is no report.
 	StoredSteps []candorv1alpha1.UpgradeStep `json:"storedSteps,omitempty"`
+	// Failures is set instead of the upgrades if HasFailures is true.
+	Failures []Failure `json:"failures,omitzero"`
 	// Suppressed is the number of entries that the plan omits because they are suppressed.
 	Suppressed int `json:"suppressed"`
 	// Explanation is an LLM's unverified sentence about the risk.
@@ -93,21 +96,27 @@ type FindingPlan struct {
 	Warnings []string `json:"warnings"`
 	// KnowsExploits is false if the absence of exploits proves nothing.
 	KnowsExploits bool `json:"-"`
+	// LacksFiles is true if Trivy Operator reports libraries without their files. Show the FilesHint then.
+	LacksFiles bool `json:"-"`
 }
 
-// Plan returns the plan for an open or stale Finding with vulnerabilities in packages. It returns an error for other Findings.
+// FilesHint is the remedy for a plan that lacks the files of its libraries.
+const FilesHint = "To see which file contains each library, set trivy.additionalVulnerabilityReportFields to Target,PackagePath in " +
+	"Trivy Operator. The files appear with the next scan."
+
+// Plan returns the plan for an open or stale Finding for which HasPackages or HasFailures is true. It returns an error for other Findings.
 func (p *Planner) Plan(ctx context.Context, f *candorv1alpha1.Finding) (FindingPlan, error) {
 	if source := f.Spec.Source; IsUnscanned(f) {
 		return FindingPlan{}, fmt.Errorf("container %s of %s/%s is not scanned, so it has no upgrade plan; to see why, run: "+
 			"kubectl candor coverage -n %s", source.Container, source.Kind, source.Name, f.Namespace)
 	}
-	if !HasPackages(f) {
-		return FindingPlan{}, fmt.Errorf("the Finding %s has no package versions; only Findings from a vulnerability scanner have an upgrade plan",
-			f.Name)
+	if !HasPackages(f) && !HasFailures(f) {
+		return FindingPlan{}, fmt.Errorf("the Finding %s has no package versions, failed checks or exposed secrets; for its details, run: "+
+			"kubectl candor why %[1]s -n %s", f.Name, f.Namespace)
 	}
 	if outcome := outcomeOf(f); !verify.IsOpen(outcome) && outcome != candorv1alpha1.OutcomeStale {
 		return FindingPlan{}, fmt.Errorf(
-			"the Finding %s is %s and has no upgrade plan; to list the open Findings, run: kubectl candor top", f.Name, outcome)
+			"the Finding %s is %s and has nothing to fix; to list the open Findings, run: kubectl candor top", f.Name, outcome)
 	}
 	plan := FindingPlan{
 		Namespace: f.Namespace, Finding: f.Name, Workload: f.Spec.Source.Kind + "/" + f.Spec.Source.Name,
@@ -117,8 +126,18 @@ func (p *Planner) Plan(ctx context.Context, f *candorv1alpha1.Finding) (FindingP
 	if hidden := ListSuppressedExploits([]candorv1alpha1.Finding{*f}); len(hidden) > 0 {
 		plan.Warnings = append(plan.Warnings, "Exploited, but suppressed: "+FormatNames(hidden)+".")
 	}
+	if HasFailures(f) {
+		plan.Failures = []Failure{}
+	}
 	if p.isSuppressed(f) {
 		plan.Suppressed = int(f.Spec.Evidence.Total)
+		return plan, nil
+	}
+	if HasFailures(f) {
+		plan.Failures, plan.Suppressed = p.listFailures(f), int(f.Spec.Evidence.Suppressed)
+		if f.Spec.ObservedReason != "" {
+			plan.Warnings = append(plan.Warnings, f.Spec.ObservedReason)
+		}
 		return plan, nil
 	}
 	view, warnings, err := p.read(ctx, f)
@@ -130,6 +149,7 @@ func (p *Planner) Plan(ctx context.Context, f *candorv1alpha1.Finding) (FindingP
 		selected := p.selectEntries(f, *view.Report)
 		plan.Plan, plan.Suppressed, plan.EndOfLifeOS = upgrade.Compute(selected.Remaining), selected.Suppressed, view.Report.EndOfLifeOS
 		plan.Image = formatImage(view.Report.Artifact)
+		plan.LacksFiles = f.Spec.Source.Provider == trivy.Vulnerabilities().Provider && lacksFiles(selected.Remaining)
 	} else if stored := f.Spec.UpgradePlan; stored != nil {
 		plan.StoredSteps, plan.Suppressed, plan.EndOfLifeOS = stored.Steps, int(f.Spec.Evidence.Suppressed), stored.EndOfLifeOS
 		if len(stored.Steps) < int(stored.TotalSteps) {
@@ -138,6 +158,12 @@ func (p *Planner) Plan(ctx context.Context, f *candorv1alpha1.Finding) (FindingP
 		}
 	}
 	return plan, nil
+}
+
+// lacksFiles is false if any library has a file, because the scanner is then set up to report them.
+func lacksFiles(entries []findings.Entry) bool {
+	hasLibrary := slices.ContainsFunc(entries, func(e findings.Entry) bool { return e.Part == findings.PartApplication })
+	return hasLibrary && !slices.ContainsFunc(entries, func(e findings.Entry) bool { return e.File != "" })
 }
 
 func (p *Planner) isSuppressed(f *candorv1alpha1.Finding) bool {

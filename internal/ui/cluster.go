@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"k8s.io/utils/clock"
+
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 // maxAge is the age of the data at which a request for a page causes the cluster to be read again.
@@ -34,6 +36,8 @@ type clusterState struct {
 	// findings is the number of Findings read so far.
 	findings int
 	endTime  time.Time
+	// reports can be nil.
+	reports triage.ReportLister
 	// user and isBehind are set only on the shared page.
 	user     User
 	isBehind bool

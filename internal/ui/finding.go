@@ -22,6 +22,8 @@ const (
 	maxTimelineIDs = 3
 	// suppressionDays is the suggested duration of a Suppression.
 	suppressionDays = 90
+	// remediationTimeout limits the time that a page waits for the scanner's reports.
+	remediationTimeout = 5 * time.Second
 )
 
 type findingPage struct {
@@ -33,6 +35,8 @@ type findingPage struct {
 	Timeline              []timelineRow
 	Plan                  plan
 	Update                *update
+	Failures              []triage.Failure
+	FailureWarnings       []string
 	Entries               paged[detailRow]
 	IsExplanationOutdated bool
 	// Command suppresses SuppressID. Both are empty unless the Finding has open, unsuppressed IDs.
@@ -60,7 +64,9 @@ func buildFinding(ctx context.Context, v *view) (any, error) {
 	name, in := v.query.Get("name"), v.query.Get("in")
 	for _, s := range v.states {
 		if s.index != nil && (in == "" || in == s.context) && s.index.findings[name] != nil {
-			return v.describeFinding(ctx, s.index, s.index.findings[name]), nil
+			p := v.describeFinding(ctx, s.index, s.index.findings[name])
+			p.Failures, p.FailureWarnings = listFailures(ctx, s, p.Finding)
+			return p, nil
 		}
 	}
 	cause := "Candor may have deleted it."
@@ -70,6 +76,23 @@ func buildFinding(ctx context.Context, v *view) (any, error) {
 		cause = "Either you cannot list Findings in its namespace, or Candor has deleted it."
 	}
 	return nil, &pageError{http.StatusNotFound, fmt.Sprintf("The Finding %s was not found. %s", name, cause)}
+}
+
+// listFailures is the only part of a page that waits for the cluster. The reports of checks are too many to keep in memory.
+func listFailures(ctx context.Context, s clusterState, f *candorv1alpha1.Finding) (failures []triage.Failure, warnings []string) {
+	if !triage.HasFailures(f) {
+		return nil, nil
+	}
+	plan, err := s.index.planner.Plan(ctx, f)
+	if err != nil { // the Finding has ended
+		return nil, nil
+	}
+	if s.reports != nil {
+		ctx, cancel := context.WithTimeout(ctx, remediationTimeout)
+		defer cancel()
+		plan.AddRemediations(ctx, f, s.reports)
+	}
+	return plan.Failures, plan.Warnings
 }
 
 func (v *view) describeFinding(ctx context.Context, x *index, problem *triage.Problem) findingPage {

@@ -39,8 +39,7 @@ type plan struct {
 // step adds the facts that a Finding does not store.
 type step struct {
 	candorv1alpha1.UpgradeStep
-	Part  string
-	Files []string
+	Part string
 }
 
 func buildImages(ctx context.Context, v *view) (any, error) {
@@ -87,7 +86,7 @@ func newPlan(ctx context.Context, x *index, f *candorv1alpha1.Finding) plan {
 		p.Omitted = max(int(f.Spec.UpgradePlan.TotalSteps)-len(p.Steps), 0)
 	}
 	for _, s := range full.Steps {
-		p.Steps = append(p.Steps, step{s.Truncate(), s.Part, s.Files})
+		p.Steps = append(p.Steps, step{s.Truncate(), s.Part})
 	}
 	return p
 }

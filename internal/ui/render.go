@@ -33,7 +33,8 @@ var templates = sync.OnceValue(func() *template.Template {
 	return template.Must(template.New("").Funcs(template.FuncMap{
 		"number": formatNumber, "count": formatCount, "date": formatDate, "time": formatTime, "days": formatDays, "age": triage.FormatAge,
 		"due": formatDue, "severity": severityOf, "words": splitWords, "join": strings.Join, "names": triage.FormatNames,
-		"packages": upgrade.DescribePackages, "endOfLife": upgrade.DescribeEndOfLife, "lower": strings.ToLower,
+		"packages": upgrade.DescribePackages, "files": upgrade.DescribeFiles,
+		"endOfLife": upgrade.DescribeEndOfLife, "lower": strings.ToLower,
 		"cause": formatCause, "locate": locateContainer,
 		"shortNames": formatShortNames, "lastDay": func(expiration time.Time) time.Time { return expiration.Add(-time.Second) },
 	}).ParseFS(files, "templates/*.html"))

@@ -58,12 +58,15 @@ type Visit struct {
 	IsBehind bool
 	// MaxRows is the size of the largest CSV file.
 	MaxRows int
+	// Reports has the User's permissions. It can be nil.
+	Reports triage.ReportLister
 }
 
 // Serve writes the page or the export with the given name.
 func (p *Pages) Serve(w http.ResponseWriter, r *http.Request, name string, visit Visit) {
 	states := slices.Clone(p.states)
 	states[0].user, states[0].isBehind = visit.User, visit.IsBehind
+	states[0].reports = visit.Reports
 	if IsExport(name) {
 		serveExport(w, r, name, states, visit.Time, visit.MaxRows)
 	} else {

@@ -19,6 +19,8 @@ import (
 	"time"
 
 	"k8s.io/utils/clock"
+
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 const contentSecurityPolicy = "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; connect-src 'self'; " +
@@ -34,7 +36,8 @@ type Server struct {
 	isLaunched         atomic.Bool
 }
 
-// Listen returns a Server on a port of 127.0.0.1. If port is 0, the system chooses one.
+// Listen returns a Server on a port of 127.0.0.1. If port is 0, the system chooses one. A Source that is a triage.ReportLister adds the
+// remediations of failed checks to the pages.
 func Listen(port uint16, sources []Source, c clock.PassiveClock) (*Server, error) {
 	listener, err := net.Listen("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(int(port))))
 	if err != nil {
@@ -42,7 +45,8 @@ func Listen(port uint16, sources []Source, c clock.PassiveClock) (*Server, error
 	}
 	s := &Server{listener: listener, clock: c, token: rand.Text(), launchToken: rand.Text()}
 	for _, source := range sources {
-		s.clusters = append(s.clusters, &cluster{source: source, clock: c, state: clusterState{context: source.Context()}})
+		reports, _ := source.(triage.ReportLister)
+		s.clusters = append(s.clusters, &cluster{source: source, clock: c, state: clusterState{context: source.Context(), reports: reports}})
 	}
 	return s, nil
 }

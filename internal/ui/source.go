@@ -5,7 +5,7 @@
 //
 // The kubectl plugin serves the pages, so they have the user's permissions and need no login. The manager can read every namespace, and
 // would need an access check for each request. The plugin reads the Findings first and the larger reports afterwards, and every page is
-// rendered from memory.
+// rendered from memory. Only the remediations of a Finding's failed checks are read when its page is opened.
 package ui
 
 import (

@@ -43,7 +43,7 @@ func (l NewsLine) describeCommand() line {
 	case w.IsDeleted:
 		before, command = "To see the history of ", "candor why"
 	case l.IDs[0].IsCheck:
-		before, after, command = "To see why ", " fails, run ", "describe finding"
+		before = "To see how to fix "
 	case !l.IDs[0].IsFixable:
 		before, after = "Mitigate ", ", because it has no fix yet. For details, run "
 	}

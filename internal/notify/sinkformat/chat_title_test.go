@@ -154,7 +154,7 @@ func TestNewsEndsWithTheStepForItsMostUrgentProblem(t *testing.T) {
 	for want, l := range map[string]NewsLine{
 		"Next step: To see how to remove CVE-1, run kubectl candor fix web-1 -n team-a":                             lineWith(NewsNew, high),
 		"Next step: Mitigate CVE-1, because it has no fix yet. For details, run kubectl candor fix web-1 -n team-a": lineWith(NewsNew, exploitedMedium),
-		"Next step: To see why KSV017 fails, run kubectl describe finding web-1 -n team-a":                          check,
+		"Next step: To see how to fix KSV017, run kubectl candor fix web-1 -n team-a":                               check,
 		"Next step: To see the history of CVE-1, run kubectl candor why web-1 -n team-a":                            deleted,
 		"Deployment/web": lineWith(NewsFixed, high),
 	} {

@@ -13,4 +13,6 @@
 //
 // The reviews are SelfSubjectAccessReviews, so the server needs no permission to impersonate. An error denies access. The answers are
 // cached for accessLifetime, so a revoked permission can last that long. No handler sees unfiltered data.
+//
+// The store has no reports of checks. For their remediations, reports.go lists them with the user's token.
 package sharedpage

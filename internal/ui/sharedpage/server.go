@@ -140,7 +140,9 @@ func (s *Server) serveUser(w http.ResponseWriter, r *http.Request, name, token s
 			w = releasingWriter{w, release}
 		}
 	}
-	v.pages.Serve(w, r, name, ui.Visit{User: user.identity, Time: s.clock.Now(), IsBehind: isBehind, MaxRows: s.maxExportRows})
+	v.pages.Serve(w, r, name, ui.Visit{
+		User: user.identity, Time: s.clock.Now(), IsBehind: isBehind, MaxRows: s.maxExportRows, Reports: asker{s.sessions.reviewer, token},
+	})
 	return nil
 }
 

@@ -59,7 +59,7 @@ func startSite(t *testing.T) site {
 	s.cluster, err = kube.Start(kube.Options{Scheme: scheme})
 	s.Expect(err).NotTo(HaveOccurred())
 	t.Cleanup(func() { s.Expect(s.cluster.Stop()).To(Succeed()) })
-	s.Expect(s.cluster.InstallTrivyCRDs(t.Context(), "vulnerabilityreports")).To(Succeed())
+	s.Expect(s.cluster.InstallTrivyCRDs(t.Context(), "vulnerabilityreports", "configauditreports")).To(Succeed())
 	s.ctx = logr.NewContext(t.Context(), funcr.New(func(_, line string) { _, _ = fmt.Fprintln(s.logs, line) }, funcr.Options{Verbosity: 7}))
 	s.Server, err = Start(s.ctx, s.cluster.Config, s.clock)
 	s.Expect(err).NotTo(HaveOccurred())
@@ -154,6 +154,18 @@ func TestServer(t *testing.T) {
 			s.later(alice, "/finding?name=team-a/added").Should(HavePrefix("200"))
 			s.Expect(s.cluster.Client.Delete(s.ctx, f)).To(Succeed())
 			s.later(alice, "/finding?name=team-a/added").Should(HavePrefix("404"))
+		}},
+		{"only a user who can list the reports sees a remediation", func(_ *testing.T, s site) {
+			f, check := newFinding("team-a", "checked", findings.Entry{ID: "KSV014", Rank: findings.High}), builder.Check("KSV014", "HIGH", false, "")
+			f.Spec.Source.Provider, check["remediation"] = "trivy/config", "Make the <root> read-only."
+			s.Expect(s.cluster.Client.Create(s.ctx, f)).To(Succeed())
+			s.Expect(s.cluster.Client.Create(s.ctx, builder.CheckReport("ConfigAuditReport", "team-a", "StatefulSet", "checked", []any{check}))).To(Succeed())
+			const path = "/finding?name=team-a/checked"
+			s.later(alice, path).Should(And(ContainSubstring("you cannot list configauditreports"), Not(ContainSubstring("read-only."))))
+			s.allow("alice", "team-a", "aquasecurity.github.io", "configauditreports")
+			s.later(alice, path).Should(ContainSubstring("Make the &lt;root&gt; read-only."))
+			s.Expect(s.cluster.Client.Delete(s.ctx, f)).To(Succeed())
+			s.later(alice, path).Should(HavePrefix("404"))
 		}},
 		{"a removed RoleBinding takes effect within a minute", func(_ *testing.T, s site) {
 			s.Expect(s.get(bob, "/findings")).To(ContainSubstring("team-b"))

@@ -7,6 +7,8 @@ package compliance
 import (
 	"cmp"
 	"fmt"
+	"iter"
+	"slices"
 	"strings"
 	"time"
 
@@ -21,6 +23,8 @@ import (
 const (
 	labelScan          = "compliance.openshift.io/scan-name"
 	annotationScanTime = "compliance.openshift.io/last-scanned-timestamp"
+	// labelRemediation marks a result for which the operator has created a ComplianceRemediation with the same name.
+	labelRemediation = "compliance.openshift.io/automated-remediation"
 	// rulePrefix starts the ID of each OpenSCAP rule. The operator omits it from the rule's name.
 	rulePrefix = "xccdf_org.ssgproject.content_rule_"
 )
@@ -39,7 +43,7 @@ func CheckResults() findings.ReportType {
 		One:     "failed check", Many: "failed checks", IsCombined: true, Scan: &findings.ScanType{Kind: scanKind, IsRunning: isRunning},
 		OLMPackage: "compliance-operator", OLMVersions: ">=1.0.0",
 		// The warnings, instructions and error annotation are not read, because they can quote the configuration that was checked.
-		Fields: []string{"id", "status", "severity", "description"}, Read: read,
+		Fields: []string{"id", "status", "severity", "description"}, Read: read, Describe: describe,
 	}
 }
 
@@ -86,6 +90,17 @@ func read(result *unstructured.Unstructured) ([]findings.Report, *findings.Drop)
 	}
 	report.Entries = []findings.Entry{entry}
 	return []findings.Report{report}, nil
+}
+
+// describe implements findings.ReportType.Describe. A rule's description starts with its title, and goes on to the setting to make.
+func describe(result *unstructured.Unstructured) iter.Seq[findings.Description] {
+	item := untrusted.NewItem(result.Object)
+	title, remediation, _ := strings.Cut(strings.TrimSpace(item.Hint("description")), "\n")
+	if _, isAutomated := result.GetLabels()[labelRemediation]; isAutomated {
+		remediation = fmt.Sprintf("Review the operator's ComplianceRemediation %s in namespace %s, and set its spec.apply to true.",
+			result.GetName(), result.GetNamespace())
+	}
+	return slices.Values([]findings.Description{{ID: ruleName(item.Text("id")), Title: title, Remediation: remediation}})
 }
 
 // ruleName returns the name that the operator uses for a rule, such as "no-direct-root-logins".

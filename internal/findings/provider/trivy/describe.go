@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/provider/untrusted"
 )
 
 func describeVulnerabilities(report *unstructured.Unstructured) iter.Seq[findings.Description] {
@@ -27,6 +28,21 @@ func describeVulnerabilities(report *unstructured.Unstructured) iter.Seq[finding
 				ID: text("vulnerabilityID"), Title: text("title"), Score: score, Digest: digest, Package: text("resource"),
 				Installed: text("installedVersion"), PackageURL: text("packagePURL"),
 			}) {
+				return
+			}
+		}
+	}
+}
+
+// describeChecks omits the messages, which can quote a secret. The title and the remediation belong to the check itself.
+func describeChecks(report *unstructured.Unstructured) iter.Seq[findings.Description] {
+	return func(yield func(findings.Description) bool) {
+		value, _, _ := unstructured.NestedFieldNoCopy(report.Object, "report", "checks")
+		items, _ := value.([]any)
+		for _, item := range items {
+			fields, _ := item.(map[string]any)
+			check := untrusted.NewItem(fields)
+			if !yield(findings.Description{ID: check.Text("checkID"), Title: check.Hint("title"), Remediation: check.Hint("remediation")}) {
 				return
 			}
 		}

@@ -102,5 +102,8 @@ func newReportType(provider string, class findings.Class, kind, plural, copySour
 		reportType.List = "report." + entry.list
 		reportType.Describe = describeVulnerabilities
 	}
+	if class == findings.ClassCheck {
+		reportType.Describe = describeChecks
+	}
 	return reportType
 }
