@@ -98,10 +98,32 @@ Update or rebuild the image. That can remove 3 of its vulnerabilities.
 Details: kubectl candor fix api -n team-a
 
 3. KSV017 (Title of KSV017) is HIGH and fails in 2 resources.
-Details: kubectl describe finding api-config -n team-a
+Details: kubectl candor fix api-config -n team-a
 
 For the rest, run kubectl candor top -n team-a.
 From now on, you will be notified of changes.`))
+}
+
+func TestImagesWithOneCauseAreOneStep(t *testing.T) {
+	s := newScanner(t, sinkserver.Slack, waitingFor(0))
+	for i := range 10 {
+		s.summarize(fmt.Sprint("service-", i), "CVE-1 CRITICAL", fmt.Sprint("CVE-2", i, " HIGH"))
+	}
+	s.summarize("cache", "CVE-3 HIGH")
+	s.deliver()
+	s.Expect(s.lastText()).To(ContainSubstring(`Next steps
+1. shop/service-0:1.0, one of 10 images in 10 containers, has CRITICAL CVE-1.
+Update or rebuild the 10 images, which all have CVE-1. To list them, run kubectl candor cve CVE-1 -n team-a
+Details: kubectl candor fix service-0 -n team-a
+
+2. shop/cache:1.0 in 1 container has HIGH CVE-3.`))
+}
+
+func TestAPlanPromisesNoFixAfterTheEndOfLife(t *testing.T) {
+	s := newScanner(t, sinkserver.Slack, waitingFor(0))
+	s.summarize("legacy", "CVE-1 CRITICAL exploited unfixed").Spec.UpgradePlan = &candorv1alpha1.UpgradePlan{EndOfLifeOS: "debian 10.13"}
+	s.deliver()
+	s.Expect(s.lastText()).To(And(ContainSubstring("move to a supported release"), Not(ContainSubstring("no fix yet"))))
 }
 
 func TestASummaryReportsNoExploitsOnlyWithExploitData(t *testing.T) {
@@ -167,9 +189,9 @@ Scanned: 2 of 2 containers.
 Pull requests: 1 ready to merge. See kubectl candor updates -n team-a.
 
 Next steps
-1. shop/api:1.0 in 1 container has CRITICAL CVE-0.
+1. shop/api:1.0, one of 2 images in 2 containers, has CRITICAL CVE-0.
 The update to 1.27.5 may leave CVE-0.
-Update or rebuild the image. That can remove 1 of its vulnerabilities.
+Update or rebuild the 2 images, which all have CVE-0. To list them, run kubectl candor cve CVE-0 -n team-a
 Details: kubectl candor fix api -n team-a
 
 2. api 1.0 → 1.27.5 removes 31 vulnerabilities, 2 of them exploited, and adds none.

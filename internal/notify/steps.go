@@ -13,7 +13,6 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
-	"github.com/candor-dev/candor/internal/findings/upgrade"
 	"github.com/candor-dev/candor/internal/findings/urgency"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
@@ -40,7 +39,7 @@ func (c chatPlanner) describeTasks(tasks []*nextstep.Task) []sinkformat.Todo {
 
 func (c chatPlanner) addIDs(step *sinkformat.Todo) {
 	f := step.Task.Finding
-	details, isRead := c.readForLine(f)
+	details, _ := c.readForLine(f)
 	reported := details.entriesByKey()
 	for _, id := range step.Task.IDs {
 		named := c.ratedID(f, id, step.Task.Urgency.Worst)
@@ -51,9 +50,7 @@ func (c chatPlanner) addIDs(step *sinkformat.Todo) {
 		step.IDs = append(step.IDs, named)
 	}
 	slices.SortFunc(step.IDs, sinkformat.CompareIDs)
-	if isRead && details.Finding.Spec.UpgradePlan != nil {
-		step.Note = upgrade.DescribeEndOfLife(details.Finding.Spec.UpgradePlan.EndOfLifeOS)
-	}
+	step.Note = step.Task.DescribeEndOfLife()
 }
 
 func (c chatPlanner) ratedID(f *candorv1alpha1.Finding, id string, rated urgency.Entry) sinkformat.NewsID {

@@ -6,6 +6,7 @@ package ui
 import (
 	"path"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
@@ -118,6 +119,9 @@ func (v *view) listNotes(a *triage.Action, causes nextstep.Causes) []note {
 			break
 		}
 		n := note{Text: t.DescribeLeftOver()}
+		if t.Kind == nextstep.Mitigate && t.Step() == nil {
+			n.Text = strings.TrimSpace(n.Text + " " + t.DescribeEndOfLife())
+		}
 		if t.Step() != nil {
 			n.Update = v.newTaskUpdate(t, causes)
 		}
@@ -125,7 +129,7 @@ func (v *view) listNotes(a *triage.Action, causes nextstep.Causes) []note {
 			continue
 		}
 		if len(a.Images) > 1 || n.advisesRebuild() {
-			n.Image = path.Base(t.Update.Resource.Spec.Image.Repository)
+			n.Image = path.Base(t.Finding.Spec.Evidence.Artifact.Repository)
 		}
 		notes = append(notes, n)
 	}

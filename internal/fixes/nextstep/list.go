@@ -133,17 +133,18 @@ func (l *List) add(key taskKey, part Lead) *Task {
 func (l *List) All() []*Task { return slices.SortedFunc(maps.Values(l.tasks), CompareTasks) }
 
 // First returns up to n Tasks for a short plan, which has one Task for each image or resource. Operators' roles fail many critical checks
-// by design, so checks get all places only if there is nothing else to do.
+// by design, so checks get all places only if there is nothing else to do. The images that have the same Cause share a Task.
 func (l *List) First(n int) []*Task {
 	var plan []*Task
 	isNoCheck := func(t *Task) bool { return t.Kind != PassCheck }
 	for _, t := range l.All() {
-		switch {
+		switch shared := slices.IndexFunc(plan, t.hasSameCause); {
 		case slices.ContainsFunc(plan, t.isAboutSame):
+		case shared >= 0:
+			plan[shared] = plan[shared].with(t)
 		case len(plan) < n:
 			plan = append(plan, t)
 		case n < 2 || slices.ContainsFunc(plan, isNoCheck):
-			return plan
 		case isNoCheck(t):
 			plan[n-1] = t
 		}

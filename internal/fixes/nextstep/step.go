@@ -58,7 +58,7 @@ type Step struct {
 	Reason string `json:"reason,omitempty"`
 	// Message has the remedy or the advice.
 	Message string `json:"message,omitempty"`
-	// Cause is the result of a search that has found no better image. If the search is blocked, it has the advice for the meantime.
+	// Cause is the result of a search that has found no better image. If the search is held up, it has the advice for the meantime.
 	Cause string `json:"cause,omitempty"`
 	// PullRequest is the URL of the open pull request.
 	PullRequest string `json:"pullRequest,omitempty"`
@@ -80,8 +80,13 @@ type Step struct {
 	Candidate *candorv1alpha1.Candidate `json:"-"`
 	Summary   string                    `json:"-"`
 
+	// IsUnversioned is true if the Cause says only that the running tag is no version, which is usually a team's own choice.
+	IsUnversioned bool `json:"-"`
+
 	// advice is set if the step is to follow the ImageUpdate's advice.
 	advice candorv1alpha1.AdviceAction
+	// interim is set if the Cause is the ImageUpdate's advice.
+	interim *candorv1alpha1.Advice
 	// merged is the URL of the pull request that awaits its rollout. It can be empty.
 	merged string
 	// messageHasTime is true if the Message states WaitUntil.
@@ -335,25 +340,34 @@ func stepOfSearch(u *candorv1alpha1.ImageUpdate) Step {
 	}
 	switch ready.Reason {
 	case candorv1alpha1.ReasonScanning:
-		return stepOfCondition(Waiting, ready)
+		return stepOfCondition(Waiting, ready).withInterimAdvice(u)
 	case candorv1alpha1.ReasonRegistryRateLimited:
 		isScanPostponed := conditionOf(u, candorv1alpha1.ConditionRegistryAvailable).Reason != ready.Reason
 		if isScanPostponed || u.Status.RegistryCheck == nil {
-			return stepOfCondition(Waiting, ready)
+			return stepOfCondition(Waiting, ready).withInterimAdvice(u)
 		}
-		return stepOfCondition(Waiting, ready).until(u.Status.RegistryCheck.NextTime)
+		return stepOfCondition(Waiting, ready).withInterimAdvice(u).until(u.Status.RegistryCheck.NextTime)
 	case candorv1alpha1.ReasonNoBetterImage, candorv1alpha1.ReasonNoCandidates, candorv1alpha1.ReasonTagNotVersioned:
 		if u.Status.Advice == nil {
 			return stepOfCondition(NeedsPerson, ready)
 		}
 		step := stepOfAdvice(u.Status.Advice)
 		step.Cause = ready.Message
+		step.IsUnversioned = ready.Reason == candorv1alpha1.ReasonTagNotVersioned
 		return step
 	default:
-		step := stepOfCondition(Blocked, ready)
-		if advice := u.Status.Advice; advice != nil {
-			step.Cause = advice.Message
-		}
-		return step
+		return stepOfCondition(Blocked, ready).withInterimAdvice(u)
 	}
 }
+
+// withInterimAdvice adds what a user can do while the search is held up.
+func (s Step) withInterimAdvice(u *candorv1alpha1.ImageUpdate) Step {
+	if advice := u.Status.Advice; advice != nil {
+		s.Cause = advice.Message
+		s.interim = advice
+	}
+	return s
+}
+
+// HasInterimAdvice reports whether the Cause is the ImageUpdate's advice.
+func (s Step) HasInterimAdvice() bool { return s.interim != nil }

@@ -12,6 +12,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/upgrade"
 	"github.com/candor-dev/candor/internal/findings/urgency"
 )
 
@@ -82,6 +83,8 @@ func (t *Task) Step() *Step {
 		return &u.Step
 	case u == nil || t.isLeftOver():
 		return nil
+	case u.advice == candorv1alpha1.AdviceChangeBaseImage: // the remedy whether or not a package has a fix
+		return &u.Step
 	case (t.Kind == Mitigate) != (u.advice == candorv1alpha1.AdviceAwaitFix): // only that advice is about vulnerabilities without a fix
 		return nil
 	default:
@@ -92,7 +95,7 @@ func (t *Task) Step() *Step {
 // NeedsRebuild reports whether a complete search has found no update for the Task's image. Otherwise, an update may do as well.
 func (t *Task) NeedsRebuild() bool {
 	u := t.Update
-	if u == nil || u.advice != candorv1alpha1.AdviceRebuild {
+	if u == nil || !slices.Contains(rebuildActions, u.advice) {
 		return false
 	}
 	check := u.Resource.Status.RegistryCheck
@@ -100,7 +103,37 @@ func (t *Task) NeedsRebuild() bool {
 }
 
 func (t *Task) isLeftOver() bool {
-	return t.Kind != TakeStep && t.Update != nil && t.Update.Candidate != nil && t.Update.State != Declined
+	return t.Kind != TakeStep && t.Update != nil && t.Update.target != nil && t.Update.State != Declined
+}
+
+// DescribeEndOfLife returns a sentence if the image's operating system gets no more fixes, unless the Task's Step has that advice.
+func (t *Task) DescribeEndOfLife() string {
+	plan, step := t.Finding.Spec.UpgradePlan, t.Step()
+	isAdvised := step != nil && step.advice == candorv1alpha1.AdviceChangeBaseImage
+	if plan == nil || isAdvised {
+		return ""
+	}
+	return upgrade.DescribeEndOfLife(plan.EndOfLifeOS)
+}
+
+// Cause returns the most urgent vulnerability of a rebuild or a mitigation, and otherwise an empty string.
+func (t *Task) Cause() string {
+	if t.Kind != Rebuild && t.Kind != Mitigate {
+		return ""
+	}
+	return slices.Max(t.IDs)
+}
+
+func (t *Task) hasSameCause(other *Task) bool {
+	return t.Kind == other.Kind && t.Cause() != "" && t.Cause() == other.Cause()
+}
+
+// with returns a copy of t that also has the containers of other.
+func (t *Task) with(other *Task) *Task {
+	both := *t
+	both.Findings = slices.Concat(t.Findings, other.Findings)
+	both.Images = t.Images.Union(other.Images)
+	return &both
 }
 
 // DescribeLeftOver returns a sentence if the image has an update that is no remedy for the Task, and otherwise an empty string.
@@ -108,13 +141,13 @@ func (t *Task) DescribeLeftOver() string {
 	if !t.isLeftOver() {
 		return ""
 	}
-	version := t.Update.Candidate.Version()
+	version := t.Update.target.Version()
 	for _, id := range slices.Backward(t.IDs) {
 		if t.Update.remaining.Has(history.Key(id)) {
 			return fmt.Sprintf("The update to %s leaves %s.", version, id)
 		}
 	}
-	if !t.Update.hasRemovals && !isComplete(t.Update.Candidate.Removed) {
+	if !t.Update.hasRemovals && !isComplete(t.Update.target.Removed) {
 		return fmt.Sprintf("The update to %s may leave %s.", version, slices.Max(t.IDs))
 	}
 	return fmt.Sprintf("No scan shows that the update to %s removes %s.", version, slices.Max(t.IDs))
@@ -140,7 +173,7 @@ func CompareTasks(t, other *Task) int {
 // isAboutSame reports whether two Tasks share an image, or would send a user to the same resource.
 func (t *Task) isAboutSame(other *Task) bool {
 	if len(t.Images) > 0 || len(other.Images) > 0 {
-		return t.Images.HasAny(other.Images.UnsortedList()...)
+		return other.Images.HasAny(t.Images.UnsortedList()...)
 	}
 	a, b := t.Finding, other.Finding
 	return a.Namespace == b.Namespace && a.Spec.Source.Kind == b.Spec.Source.Kind && a.Spec.Source.Name == b.Spec.Source.Name

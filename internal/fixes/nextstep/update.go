@@ -22,17 +22,23 @@ type Update struct {
 	Step
 	Resource *candorv1alpha1.ImageUpdate
 
-	// removals has all IDs that the Candidate removes, if hasRemovals is true. Versions before 0.8.0 did not store them.
+	// target is the Candidate, or the newer build that the advice names. It can be nil.
+	target *candorv1alpha1.Candidate
+	// removals has all IDs that the target removes, if hasRemovals is true. Versions before 0.8.0 did not store them.
 	removals    imageupdate.Removals
 	hasRemovals bool
-	// removed and remaining hold the history.Key of each ID that the Candidate lists.
+	// removed and remaining hold the history.Key of each ID that the target lists.
 	removed, remaining sets.Set[string]
 	isCurrent          bool
 }
 
 func newUpdate(resource *candorv1alpha1.ImageUpdate) *Update {
 	u := &Update{Step: Of(resource), Resource: resource}
-	if c := u.Candidate; c != nil {
+	u.target = u.Candidate
+	if u.target == nil && u.IsAdvice() {
+		u.target = imageupdate.AdvisedBuild(resource)
+	}
+	if c := u.target; c != nil {
 		u.removals, u.hasRemovals = imageupdate.RemovalsOf(c)
 		u.removed, u.remaining = listedKeys(c.Removed), listedKeys(c.Remaining)
 		u.isCurrent = imageupdate.HasCurrentVerdicts(resource)
@@ -48,27 +54,30 @@ func listedKeys(set *candorv1alpha1.VulnerabilitySet) sets.Set[string] {
 	return keys
 }
 
+// rebuildActions lists the advice that names what a new build needs.
+var rebuildActions = []candorv1alpha1.AdviceAction{candorv1alpha1.AdviceRebuild, candorv1alpha1.AdviceChangeBaseImage}
+
 // isRemedyFor reports whether the step is the way to remove a vulnerability. u can be nil.
 func (u *Update) isRemedyFor(id string, e urgency.Entry) bool {
 	switch {
 	case u == nil || u.State == Declined:
 		return false
-	case u.Candidate != nil:
+	case u.target != nil:
 		return u.removes(id, e)
-	case u.advice == "", u.advice == candorv1alpha1.AdviceRebuild, u.advice == candorv1alpha1.AdviceAwaitFix:
+	case u.advice == "", slices.Contains(rebuildActions, u.advice), u.advice == candorv1alpha1.AdviceAwaitFix:
 		return false
 	default: // the fix comes with another tag, chart or operator
 		return e.IsFixable
 	}
 }
 
-// removes reports whether a scan has shown that the Candidate lacks a vulnerability.
+// removes reports whether a scan has shown that the target lacks a vulnerability.
 func (u *Update) removes(id string, e urgency.Entry) bool {
 	if u.hasRemovals {
 		return u.removals.Has(id)
 	}
-	// The Candidate lists only its most severe IDs. Another one is removed if the scan covered it, and if it cannot be among those that remain.
-	switch c, key := u.Candidate, history.Key(id); {
+	// The target lists only its most severe IDs. Another one is removed if the scan covered it, and if it cannot be among those that remain.
+	switch c, key := u.target, history.Key(id); {
 	case u.remaining.Has(key): // one image of a release can keep what another loses
 		return false
 	case u.removed.Has(key):

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 )
@@ -54,14 +55,19 @@ func (s Todo) describe(now time.Time, maxInstruction int) section {
 		lines = append(lines, describeEffect(*u, maxInstruction)...)
 	case nextstep.Rebuild: // no package is named, because one upgrade seldom removes all IDs, and a vendor's image allows none
 		lines = append(lines, describeText(t.DescribeLeftOver())...)
-		if u == nil || !u.IsAdvice() {
+		hasAdvice := u != nil && (u.IsAdvice() || u.HasInterimAdvice())
+		if len(t.Images) > 1 {
+			lines = append(lines, s.describeSharedCause("Update or rebuild"))
+		} else if !hasAdvice {
 			lines = append(lines, line{plain("Update or rebuild the image. That can remove %d of its vulnerabilities.", t.Total)})
 		}
 		lines = append(lines, describeText(s.Note)...)
 	case nextstep.Mitigate:
-		lines = append(lines, line{plain("There is no fix yet, so mitigate the vulnerability.")})
+		lines = append(lines, s.describeMitigation()...)
 	case nextstep.PassCheck:
-		command = "describe finding"
+		if s.IDs[0].IsMissingScan {
+			command = "describe finding"
+		}
 	case nextstep.Inspect:
 		lines, command = append(lines, describeText(s.Note)...), "candor why"
 	}
@@ -73,6 +79,33 @@ func (s Todo) describe(now time.Time, maxInstruction int) section {
 	}
 	command = fmt.Sprintf("kubectl %s %s -n %s", command, t.Finding.Name, t.Finding.Namespace)
 	return append(lines, line{plain("Details: "), code(command, 2*maxChatName)})
+}
+
+// describeSharedCause returns the step for several images. The lines after it are about the first one.
+func (s Todo) describeSharedCause(verb string) line {
+	t := s.Task
+	scope := "-n " + t.Finding.Namespace
+	if slices.ContainsFunc(t.Findings, func(f *candorv1alpha1.Finding) bool { return f.Namespace != t.Finding.Namespace }) {
+		scope = "-A"
+	}
+	id := cleanText(t.Cause())
+	return line{
+		plain("%s the %d images, which all have ", verb, len(t.Images)), code(id, maxChatName), plain(". To list them, run "),
+		code(fmt.Sprintf("kubectl candor cve %s %s", id, scope), 2*maxChatName),
+	}
+}
+
+// describeMitigation promises no fix if the operating system gets no more.
+func (s Todo) describeMitigation() section {
+	var lines section
+	plan := s.Task.Finding.Spec.UpgradePlan
+	if plan == nil || plan.EndOfLifeOS == "" {
+		lines = section{{plain("There is no fix yet, so mitigate the vulnerability.")}}
+	}
+	if len(s.Task.Images) > 1 {
+		lines = append(lines, s.describeSharedCause("Protect"))
+	}
+	return append(lines, describeText(s.Note)...)
 }
 
 func (s Todo) isIdle() bool { return s.Task != nil && s.Task.Urgency.IsIdle }
@@ -87,9 +120,15 @@ func describeEffect(s nextstep.Step, limit int) section {
 
 // describeUpdateStep returns who has to act, and the link. The instruction can end with a command.
 func describeUpdateStep(s nextstep.Step, now time.Time, maxInstruction int) section {
-	lines := describeText(s.Cause)
+	var lines section
+	if s.HasInterimAdvice() {
+		lines = section{{code(cleanText(s.Cause), maxInstruction)}}
+	}
 	if text := s.Instruction(now); text != "" {
 		lines = append(lines, line{plain("%s: ", s.State.Label()), code(cleanText(text), maxInstruction)})
+	}
+	if !s.HasInterimAdvice() && !s.IsUnversioned {
+		lines = append(lines, describeText(s.Cause)...)
 	}
 	switch address := code(cleanText(s.PullRequest), 2*maxChatName); {
 	case s.State == nextstep.Ready:

@@ -49,9 +49,9 @@ var _ = Describe("Advice", Label("scenario"), func() {
 		operator.Tag = ""
 		t.run(ctx, "web", own)
 		t.run(ctx, "operator", operator, ownedBy("operators.coreos.com/v1alpha1", "ClusterServiceVersion", "operator.v1.2.0", false))
-		u, message := t.waitFor(ctx, own, candorv1alpha1.ReasonNoCandidates, 0)
+		u, _ := t.waitFor(ctx, own, candorv1alpha1.ReasonNoCandidates, 0)
 		Expect(u.Status).To(And(HaveField("State", candorv1alpha1.UpdateNoCandidates), HaveField("Advice.Action", candorv1alpha1.AdviceRebuild)))
-		Expect(message).To(MatchRegexp("Rebuild the image .*openssl"))
+		Expect(u.Status.Advice.Message).To(MatchRegexp("Rebuild the image .*openssl"))
 		Expect(runPlugin(ctx, "fix", "statefulset/web", "-n", t.name)).To(ContainSubstring(u.Status.Advice.Message))
 		u, _ = t.waitFor(ctx, operator, candorv1alpha1.ReasonTagNotVersioned, 0)
 		Expect(u.Status.Advice.Message).To(MatchRegexp("Subscription.*OLM .*operator.v1.2.0.*needs openssl"))
@@ -99,8 +99,8 @@ var _ = Describe("Advice", Label("scenario"), func() {
 		image := t.push("1.0.0", "CVE-2099-1")
 		t.push("1.0.1")
 		t.run(ctx, "web", image, ownedBy("example.com/v1", "Store", "main", true))
-		_, message := t.waitFor(ctx, image, candorv1alpha1.ReasonProposed, 0)
-		Expect(message).To(ContainSubstring("Store main"))
+		proposed, _ := t.waitFor(ctx, image, candorv1alpha1.ReasonProposed, 0)
+		Expect(proposed.Status.Advice.Message).To(ContainSubstring("Store main"))
 		await(10*time.Second, t.proposals).Should(ConsistOf(ContainSubstring("Store main")))
 
 		for _, invalid := range []string{`{"ignore": ["web:1.0.0"]}`, `{"labels": ["a,b"]}`, `{"titlePrefix": "a\n"}`, `{"signOff": "Robot"}`} {
