@@ -212,8 +212,9 @@ type SourceSpec struct {
 		_ struct{} `inert:"semverFilter"`
 	}
 	SecretRef struct{ Name string }
+	Suspend   bool
 
-	_ struct{} `inert:"accessFrom certSecretRef ignore insecure interval layerSelector passCredentials provider proxySecretRef recurseSubmodules serviceAccountName sparseCheckout suspend timeout type verify"`
+	_ struct{} `inert:"accessFrom certSecretRef ignore insecure interval layerSelector passCredentials provider proxySecretRef recurseSubmodules serviceAccountName sparseCheckout timeout type verify"`
 }
 
 // OCIChart returns the chart of an OCIRepository.

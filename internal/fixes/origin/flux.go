@@ -13,6 +13,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/deployer"
@@ -41,7 +42,7 @@ func (f Finder) readKustomization(ctx context.Context, o *unstructured.Unstructu
 		return nil, nil, notConfirmed(o, resource, "its status.inventory does not list the "+o.GetKind()+" in this cluster")
 	}
 	found := newOrigin(resource)
-	own, err := f.readFluxStage(ctx, resource, 0)
+	own, err := f.readFluxStage(ctx, resource, sets.New[Ref]())
 	if err != nil {
 		return nil, nil, err
 	}
@@ -124,6 +125,9 @@ func (f Finder) readGitRepository(ctx context.Context, user *Origin, ref Ref) (G
 	if !hasFetched(source) {
 		return Git{}, notFetched(ref)
 	}
+	if user.Kind == KindKustomization { // a HelmRelease gets this stage from the Kustomization that has the edited files
+		user.addSource(resource, nil)
+	}
 	for _, field := range deployer.Unfollowed[deployer.SourceSpec](resource.Object["spec"]) {
 		user.Source.Unfollowed = append(user.Source.Unfollowed, field+" of GitRepository "+ref.Name)
 	}
@@ -177,7 +181,7 @@ func (f Finder) findHelmRelease(ctx context.Context, o *unstructured.Unstructure
 		return nil, notConfirmed(o, resource, "the "+o.GetKind()+" is not part of its release in this cluster")
 	}
 	found := newOrigin(resource)
-	own, err := f.readFluxStage(ctx, resource, 0)
+	own, err := f.readFluxStage(ctx, resource, sets.New[Ref]())
 	if err != nil {
 		return nil, err
 	}
@@ -266,10 +270,14 @@ func (f Finder) readChart(ctx context.Context, o *Origin, release deployer.HelmR
 		chart.Secret = Ref{"Secret", ref.Namespace, name}
 	}
 	if ref.Kind == deployer.KindHelmRepository {
+		if !strings.HasPrefix(source.URL, "oci://") { // Flux keeps no index of a registry, and ignores the suspension
+			o.addSource(resource, template.Version)
+		}
 		chart.locate(source.HelmChart(template), o.Ref, "spec.chart.spec.version")
 		chart.Version = cmp.Or(chart.Version, "*")
 		return nil, nil
 	}
+	o.addSource(resource, source.Ref.Tag)
 	field := "spec.ref.tag"
 	if source.Ref.SemVer != "" {
 		field = "spec.ref.semver"

@@ -12,14 +12,12 @@ import (
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/deployer"
 	"github.com/candor-dev/candor/internal/formats/imagename"
 )
-
-// maxDependencyDepth limits a chain of Flux resources that wait for each other, which can be a cycle.
-const maxDependencyDepth = 4
 
 // byUrgency lists the causes in the order in which a person must remove them.
 var byUrgency = []candorv1alpha1.ObstacleCause{
@@ -61,9 +59,10 @@ func readArgoStage(resource *unstructured.Unstructured, sync deployer.Sync) stag
 }
 
 // readFluxStage returns the stage of a Kustomization or HelmRelease. Waiting for a dependency is part of each rollout, so only the
-// dependency's own obstacle counts.
-func (f Finder) readFluxStage(ctx context.Context, resource *unstructured.Unstructured, depth int) (stage, error) {
-	own := stage{Ref: refOf(resource)}
+// dependency's own obstacle counts. visited has the resources that the walk has reached, because they can wait for each other.
+func (f Finder) readFluxStage(ctx context.Context, resource *unstructured.Unstructured, visited sets.Set[Ref]) (stage, error) {
+	own, isDependency := stage{Ref: refOf(resource)}, len(visited) > 0
+	visited.Insert(own.Ref)
 	var dependencies []deployer.Reference
 	if own.Kind == KindHelmRelease {
 		release := deployer.Read[deployer.HelmRelease](resource.Object)
@@ -73,15 +72,20 @@ func (f Finder) readFluxStage(ctx context.Context, resource *unstructured.Unstru
 		own.cause, dependencies = k.Obstacle(), k.Spec.DependsOn
 		own.isUnhealthy = k.IsUnhealthy()
 	}
-	if isDependency := depth > 0; isDependency && own.isUnhealthy {
+	if isDependency && own.isUnhealthy {
 		own.cause = cmp.Or(own.cause, candorv1alpha1.ObstacleFailed)
 	}
 	isWaiting := deployer.Read[deployer.FluxStatus](resource.Object["status"]).AwaitsDependency()
-	if own.cause != "" || !isWaiting || depth == maxDependencyDepth {
+	if own.cause != "" || !isWaiting {
 		return own, nil
 	}
 	for _, reference := range dependencies {
-		dependency, err := f.get(ctx, Ref{own.Kind, cmp.Or(reference.Namespace, own.Namespace), reference.Name})
+		ref := Ref{own.Kind, cmp.Or(reference.Namespace, own.Namespace), reference.Name}
+		if visited.Has(ref) {
+			continue
+		}
+		visited.Insert(ref)
+		dependency, err := f.get(ctx, ref)
 		switch {
 		case AsProblem(err) != nil:
 			continue
@@ -91,11 +95,18 @@ func (f Finder) readFluxStage(ctx context.Context, resource *unstructured.Unstru
 			own.cause = candorv1alpha1.ObstacleFailed
 			return own, nil
 		}
-		if other, err := f.readFluxStage(ctx, dependency, depth+1); other.cause != "" || err != nil {
+		if other, err := f.readFluxStage(ctx, dependency, visited); other.cause != "" || err != nil {
 			return other, err
 		}
 	}
 	return own, nil
+}
+
+// addSource puts a suspended source before the origin's other stages. appliedSpec is nil if each change passes through the source.
+func (o *Origin) addSource(source *unstructured.Unstructured, appliedSpec any) {
+	if deployer.Read[deployer.Source](source.Object).Spec.Suspend {
+		o.stages = slices.Insert(o.stages, 0, stage{Ref: refOf(source), cause: candorv1alpha1.ObstacleSuspended, appliedSpec: appliedSpec})
+	}
 }
 
 // Container is a container that has a Finding.

@@ -5,11 +5,14 @@ package origin_test
 
 import (
 	"cmp"
+	"context"
 	"fmt"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/yaml"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -209,4 +212,48 @@ func TestAHookBelongsToItsOrigin(t *testing.T) {
 	g.Expect(generated.originOf(t, job("generateName: migrate-, name: migrate-2bd013c-presync-1798706422, "+hookOfWeb)).Problem).NotTo(HaveOccurred())
 	g.Expect(generated.originOf(t, job("generateName: migrate-, name: migrate-c33b0d7-presync-1798706361, "+hookOfWeb)).Problem).
 		To(MatchError(ContainSubstring("earlier sync")))
+}
+
+func TestASuspendedSourceIsAnObstacleForTheChangesThatPassThroughIt(t *testing.T) {
+	const git, charts = "GitRepository flux-system/web", "HelmRepository shop/web"
+	suspended := func(source string) cluster {
+		return recordedFlux("ready", "").with(source, "spec: {", "spec: {suspend: true, ")
+	}
+	g, plain, release := NewWithT(t), deploymentWith(inKustomization, "1.0.0"), deploymentWith(inRelease, "1.0.0")
+	listed := suspended(git).with(webKustomization, "shop_web_helm.toolkit.fluxcd.io_HelmRelease", "shop_web_apps_Deployment")
+	g.Expect(listed.describeObstacle(t, plain)).To(Equal("Suspended " + git))
+	g.Expect(suspended(git).describeObstacle(t, release)).To(Equal("Suspended " + git))
+	g.Expect(suspended(git).describeObstacle(t, deploymentWith(inRelease, "1.0.1"))).To(BeEmpty(), "the change has passed")
+
+	found, u := suspended(charts).originOf(t, release), &candorv1alpha1.ImageUpdate{}
+	u.Spec.Image.Tag = "0.0.1"
+	g.Expect(found.FindObstacle(u, nil)).To(BeNil(), "a new value needs no new chart")
+	u.Status.Proposal = &candorv1alpha1.Candidate{Chart: &candorv1alpha1.ChartUpdate{CurrentVersion: found.Release.Chart.Version}}
+	g.Expect(found.FindObstacle(u, nil)).To(HaveField("Kind", "HelmRepository"))
+}
+
+func TestResourcesThatWaitForEachOtherAreVisitedOnce(t *testing.T) {
+	const count = 10
+	var references []string
+	for i := range count {
+		references = append(references, fmt.Sprintf("{name: part-%d}", i))
+	}
+	dependsOn := "dependsOn: [" + strings.Join(references, ", ") + "]"
+	c := recordedFlux("failed", "").with(webKustomization, "spec:\n", "spec:\n  "+dependsOn+"\n").
+		with(webKustomization, "reason: ReconciliationFailed", "reason: DependencyNotReady")
+	for i := range count {
+		c[fmt.Sprint("Kustomization flux-system/part-", i)] = "{spec: {" + dependsOn +
+			"}, status: {conditions: [{type: Ready, status: 'False', reason: DependencyNotReady}]}}"
+	}
+	visits := 0
+	get := func(ctx context.Context, kind schema.GroupVersionKind, namespace, name string) (*unstructured.Unstructured, error) {
+		if strings.HasPrefix(name, "part-") {
+			visits++
+		}
+		return c.get(ctx, kind, namespace, name)
+	}
+	g := NewWithT(t)
+	_, err := origin.Finder{Get: get}.Find(t.Context(), deploymentWith(inKustomization, "1.0.0"))
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(visits).To(Equal(count))
 }

@@ -104,5 +104,9 @@ func resumeCommand(o *candorv1alpha1.Obstacle) string {
 	if o.Kind == deployer.KindApplication {
 		return fmt.Sprintf("kubectl annotate applications.argoproj.io %s -n %s argocd.argoproj.io/skip-reconcile-", o.Name, o.Namespace)
 	}
-	return fmt.Sprintf("flux resume %s %s -n %s", strings.ToLower(o.Kind), o.Name, o.Namespace)
+	kind := strings.ToLower(o.Kind)
+	if source, isSource := strings.CutSuffix(kind, "repository"); isSource {
+		kind = "source " + source
+	}
+	return fmt.Sprintf("flux resume %s %s -n %s", kind, o.Name, o.Namespace)
 }
