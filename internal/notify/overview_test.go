@@ -91,7 +91,7 @@ Scanned: 2 of 3 containers. Most common cause: ` + coverage.NeverScanned.Describ
 Next steps
 1. shop/search:1.0 in 1 container has HIGH CVE-3 (known exploits).
 search 1.0 → 1.27.5 removes 31 vulnerabilities, 2 of them exploited, and adds none.
-Merge https://git.example.com/pulls/7
+Merge https://git.example.com/pulls/7.
 
 2. shop/base:1.0 in 2 containers has CRITICAL CVE-5, CVE-4.
 Update or rebuild the image. That can remove 3 of its vulnerabilities.
@@ -195,7 +195,7 @@ Update or rebuild the 2 images, which all have CVE-0. To list them, run kubectl 
 Details: kubectl candor fix api -n team-a
 
 2. api 1.0 → 1.27.5 removes 31 vulnerabilities, 2 of them exploited, and adds none.
-Merge https://git.example.com/pulls/7`))
+Merge https://git.example.com/pulls/7.`))
 }
 
 func TestTheDigestDoesNotCountADroppedIDAsFixed(t *testing.T) {

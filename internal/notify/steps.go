@@ -103,7 +103,7 @@ func (c chatPlanner) addUndeployed(m *Message) {
 	}
 }
 
-// addWarnings adds the pull requests of other tools that should not be merged to a digest, unless one of its steps names them. A warning
+// addWarnings adds the pull requests of other tools whose version is rejected to a digest, unless one of its steps names them. A warning
 // can be about an image without any proposal, and then has no other message.
 func (c chatPlanner) addWarnings(m *Message) {
 	byURL := map[string]nextstep.OtherPullRequest{}
@@ -112,14 +112,14 @@ func (c chatPlanner) addWarnings(m *Message) {
 			continue
 		}
 		for _, other := range nextstep.Of(&c.Updates[i]).Others {
-			if other.IsWarning {
+			if other.Objection.IsRejection() {
 				byURL[other.URL] = other
 			}
 		}
 	}
 	for _, step := range m.Steps {
-		for _, other := range step.NamedOthers() {
-			delete(byURL, other.URL)
+		if step.Update != nil && step.Update.Rival() != nil {
+			delete(byURL, step.Update.Rival().URL)
 		}
 	}
 	for _, url := range slices.Sorted(maps.Keys(byURL)) {

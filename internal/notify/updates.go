@@ -79,9 +79,9 @@ func (r *recipient) addUpdates(plan *Plan) {
 // viewOf gives chat the version of another tool's pull request as the offer, unless chat has already been told of Candor's own.
 func (r *recipient) viewOf(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ImageUpdate {
 	linked := imageupdate.WithLinkedOffer(u)
-	isTooNew := imageupdate.ObjectionTo(u, linked.Status.Offer()) == imageupdate.ObjectionTooNew
+	_, objection := imageupdate.JudgeRecorded(u)
 	switch {
-	case linked == u, !sinkformat.FormatOf(r.Sink).IsChat, isTooNew:
+	case linked == u, !sinkformat.FormatOf(r.Sink).IsChat, objection.ForbidsMerge():
 		return u
 	case u.Status.Offer() != nil && isNotified(u, r.Updates, r.key):
 		return u

@@ -148,6 +148,6 @@ func TestOnlyChatIsToldOfAnotherToolsVersionOutsideTheScope(t *testing.T) {
 		g.Expect(err).NotTo(HaveOccurred())
 		return string(request.Body)
 	}
-	g.Expect(body("Slack")).To(MatchRegexp(`1\.29\.0.*Merge .*git.test/1.*Do not merge .*git.test/2`))
+	g.Expect(body("Slack")).To(MatchRegexp(`1\.29\.0.*Review and merge .*git.test/1.*Do not merge .*git.test/2`))
 	g.Expect(body("Webhook")).To(And(ContainSubstring("1.27.5"), Not(ContainSubstring("1.29.0"))))
 }

@@ -4,9 +4,9 @@
 package plugin
 
 import (
+	"cmp"
 	"context"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 	"time"
@@ -72,7 +72,7 @@ func (o *options) newUpdatesQuestion(cmd *cobra.Command, limit int) question[[]c
 			}
 			updates, printOmitted := limitRows(cmd, updates, limit)
 			defer printOmitted()
-			return printUpdates(cmd.OutOrStdout(), updates, o.clock.Now())
+			return printUpdates(cmd, updates, o.clock.Now())
 		},
 	}
 }
@@ -89,9 +89,10 @@ func rankUpdates(_ context.Context, c *cluster) ([]clusterUpdate, error) {
 	return rows, nil
 }
 
-func printUpdates(w io.Writer, updates []clusterUpdate, now time.Time) error {
+func printUpdates(cmd *cobra.Command, updates []clusterUpdate, now time.Time) error {
 	rows := [][]string{{"CLUSTER", "SEVERITY", "NAMESPACE", "UPDATE", "OWNERS", "REMOVES", "STATE", "NEXT STEP"}}
 	causes := nextstep.Causes{}
+	var shortened *candorv1alpha1.Finding
 	for _, u := range updates {
 		severity := u.Severity
 		if u.IsExploited {
@@ -99,12 +100,21 @@ func printUpdates(w io.Writer, updates []clusterUpdate, now time.Time) error {
 		} else if u.IsOverdue {
 			severity += ", overdue"
 		}
+		step, isCut := causes.Shorten(u.Step, u.Title()).Brief(now)
+		if isCut {
+			step, shortened = step+" …", cmp.Or(shortened, u.Findings[0])
+		}
 		rows = append(rows, []string{
 			u.Cluster, severity, triage.FormatNames(u.Namespaces), u.Title(), strings.Join(u.Owners, ","), describeRemoved(u.UpdateRow),
-			string(u.State), strings.TrimSpace(u.DescribeAge() + " " + causes.Shorten(u.Step, u.Title()).Describe(now)),
+			string(u.State), step,
 		})
 	}
-	return printTableWithNotes(w, withoutEmpty(rows, "CLUSTER", "OWNERS"), "OWNERS")
+	err := printTableWithNotes(cmd.OutOrStdout(), withoutEmpty(rows, "CLUSTER", "OWNERS"), "OWNERS")
+	if shortened != nil {
+		printLine(cmd.ErrOrStderr(), "A step that ends with … has more to it. For the first such step, run: kubectl candor fix %s -n %s",
+			shortened.Name, shortened.Namespace)
+	}
+	return err
 }
 
 func describeRemoved(u *triage.UpdateRow) string {

@@ -4,6 +4,7 @@
 package plugin
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -93,16 +94,20 @@ func listStepCases() []stepCase {
 	each(wait, nextstep.Blocked, "OpenLimit")
 
 	open, leftAlone := withCondition("PullRequest", "True", "PullRequestOpen"), withCondition("PullRequest", "True", "PullRequestLeftAlone")
-	each(withProposal+withOpen("caveat: $, ")+leftAlone, nextstep.NeedsPerson, "Superseded Outdated Conflicting ChecksFailed")
-	each(withOpen("caveat: $, ")+leftAlone, nextstep.NeedsPerson, "Rejected Withdrawn")
 	return append(cases, []stepCase{
+		{withProposal + withOpen("caveat: Superseded, ") + leftAlone, nextstep.NeedsPerson, "another version supersedes it"},
+		{withProposal + withOpen("caveat: Outdated, ") + leftAlone, nextstep.NeedsPerson, "no longer matches its scan"},
+		{withProposal + withOpen("caveat: Conflicting, ") + leftAlone, nextstep.NeedsPerson, "Resolve the conflicts"},
+		{withProposal + withOpen("caveat: ChecksFailed, checks: {failed: e2e-tests}") + leftAlone, nextstep.NeedsPerson, "e2e-tests"},
+		{withOpen("caveat: Rejected, ") + leftAlone, nextstep.NeedsPerson, "Candor has rejected"},
+		{withOpen("caveat: Withdrawn, ") + leftAlone, nextstep.NeedsPerson, "may no longer be in the registry"},
 		{withProposal + withOpen("caveat: ChecksUnreadable, ") + open, nextstep.NeedsPerson, "Look at the checks"},
 		{withProposal + withOpen("") + open, nextstep.Ready, pullRequestURL},
 		{withProposal + withOpen("shared: true") + open, nextstep.Ready, pullRequestURL},
 		{withProposal + "pullRequest: {url: '" + pullRequestURL + "'}, " + open, nextstep.Ready, pullRequestURL},
 		{withProposal + withOpen("leftAlone: true") + leftAlone, nextstep.Ready, pullRequestURL},
-		{withProposal + withOpen("external: true") + open, nextstep.Ready, "has not checked its other changes"},
-		{withProposal + withOpen("draft: true") + open, nextstep.NeedsPerson, "is a draft"},
+		{withProposal + withOpen("external: true") + open, nextstep.Ready, "which a user or another tool opened"},
+		{withProposal + withOpen("draft: true") + open, nextstep.NeedsPerson, "Mark the draft"},
 		{withProposal + withOpen("digest: earlier") + open, nextstep.Waiting, "has changed"},
 		{withProposal + withOpen("") + withCondition("PullRequest", "False", "NoProposal"), nextstep.Waiting, "checking the proposal"},
 		{withOpen("leftAlone: true") + leftAlone, nextstep.NeedsPerson, "No current scan"},
@@ -114,7 +119,7 @@ func listStepCases() []stepCase {
 		{withEarly + withOpen("") + open, nextstep.Ready, "The image is new"},
 		{withTradeOff + withCondition("Ready", "True", "TradeOff"), nextstep.NeedsPerson, "adds CVE-9"},
 		{withTradeOff + withOpen("draft: true") + open, nextstep.NeedsPerson, "mark the draft"},
-		{withTradeOff + withOpen("") + open, nextstep.NeedsPerson, "adds CVE-9"},
+		{withTradeOff + withOpen("") + open, nextstep.NeedsPerson, "CVE-9 (CRITICAL)"},
 		{withCondition("RegistryAvailable", "True", "TagsListed"), nextstep.Waiting, "not checked"},
 		{withCondition("ChartAvailable", "True", "VersionsListed"), nextstep.Waiting, "not checked"},
 		{"advice: {action: Rebuild, message: The advice.}, " + withCondition("Ready", "False", "ScanForbidden"), nextstep.Blocked, "The advice."},
@@ -140,6 +145,7 @@ func printStatuses(t *testing.T, images, statuses []string, exploited ...string)
 	var list []*candorv1alpha1.Finding
 	for i, name := range images {
 		status := statuses[i]
+		name, tag, _ := strings.Cut(name, ":")
 		f := new(newFinding(name, "CRITICAL"))
 		entries := []findings.Entry{{ID: "CVE-1", Rank: findings.Critical, Package: "xz"}, {ID: "CVE-2", Rank: findings.High, Package: "tar"}}
 		if !strings.Contains(status, "AwaitFix") {
@@ -147,7 +153,7 @@ func printStatuses(t *testing.T, images, statuses []string, exploited ...string)
 		}
 		scan := history.Scan{Entries: entries, Unsuppressed: entries, Filter: policy.Filter{MinRank: findings.High}, HasVersions: true}
 		f.Spec.Source.Provider, f.Spec.History, f.Status.LastChangeTime = "rhacs", history.Update(nil, scan, earlier.Time).History, earlier
-		f.Spec.Evidence.Artifact = candorv1alpha1.Artifact{Repository: name, Tag: "v1", Digest: "running"}
+		f.Spec.Evidence.Artifact = candorv1alpha1.Artifact{Repository: name, Tag: cmp.Or(tag, "v1"), Digest: "running"}
 		for _, id := range exploited {
 			f.Spec.Evidence.Exploited = append(f.Spec.Evidence.Exploited, candorv1alpha1.ExploitedVulnerability{ID: id})
 		}
@@ -160,7 +166,7 @@ func printStatuses(t *testing.T, images, statuses []string, exploited ...string)
 	}
 	outputs := map[string]string{"chat": bodies.ChatText(target.Plan(list, noon).Messages[0].Message)}
 	outputs["updates"], _ = s.run(t, "updates", "-A")
-	outputs["fix"], _ = s.run(t, "fix", "deployment/"+images[0], "-n=team-a")
+	outputs["fix"], _ = s.run(t, "fix", "deployment/"+list[0].Name, "-n=team-a")
 	page, _ := s.run(t, "export", "-A", "-o=html")
 	outputs["page"] = regexp.MustCompile(`(?s)Fix first.*?</section>`).FindString(page)
 	return outputs
@@ -168,7 +174,7 @@ func printStatuses(t *testing.T, images, statuses []string, exploited ...string)
 
 func statesIn(output string) []nextstep.State {
 	all := []nextstep.State{nextstep.Ready, nextstep.Waiting, nextstep.Blocked, nextstep.NeedsPerson, nextstep.Declined}
-	output = strings.ReplaceAll(output, "Merge ", string(nextstep.Ready))
+	output = strings.NewReplacer("Merge ", string(nextstep.Ready), "Review and merge ", string(nextstep.Ready)).Replace(output)
 	return slices.DeleteFunc(all, func(s nextstep.State) bool {
 		return !strings.Contains(output, string(s)) && !strings.Contains(output, s.Label())
 	})
@@ -229,7 +235,7 @@ func TestNoOutputRecommendsAStepForAVulnerabilityThatItLeaves(t *testing.T) {
 func TestACommonCauseOfWaitingIsStatedOnceAndWithoutADate(t *testing.T) {
 	g := NewWithT(t)
 	status := withProposal + "pullRequest: {wait: {reason: Budget}, nextCheckTime: '2031-01-01T00:00:00Z'}, " +
-		withCondition("PullRequest", "False", "PullRequestLimitReached")
+		strings.Replace(withCondition("PullRequest", "False", "PullRequestLimitReached"), storedRemedy, "The cause. "+storedRemedy, 1)
 	for _, output := range printEverywhere(t, status, "api", "web", "worker") {
 		g.Expect(strings.Count(output, storedRemedy)).To(Equal(1), output)
 		g.Expect(output).NotTo(ContainSubstring("2031"))

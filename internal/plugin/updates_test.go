@@ -40,7 +40,7 @@ func TestUpdatesShowsTheNextStepOfEachImage(t *testing.T) {
 	}
 	table, _ := s.run(t, "updates", "-A")
 	g.Expect(table).To(Equal(`SEVERITY          NAMESPACE   UPDATE          REMOVES      STATE          NEXT STEP
-HIGH, exploited   team-a      web 1.0 → 1.1   2 (2 high)   ReadyToMerge   ` + pullRequestURL + `
+HIGH, exploited   team-a      web 1.0 → 1.1   2 (2 high)   ReadyToMerge   Merge ` + pullRequestURL + `.
 HIGH              team-a      api 1.0 → 1.1   2 (2 high)   Waiting        No budget until 2026-12-01T13:00:00Z.
 `))
 

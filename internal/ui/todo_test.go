@@ -130,7 +130,7 @@ func TestEveryPageOfAnUpdateShowsWhyItIsBlocked(t *testing.T) {
 		g.Expect(b.render(address)).To(ContainSubstring("Allow &lt;git&gt;."), address)
 	}
 	for _, address := range []string{"updates?state=ReadyToMerge", "updates?q=zip", "updates?namespace=blog"} {
-		g.Expect(b.render(address)).To(And(ContainSubstring("Pull request #7"), Not(ContainSubstring("Allow"))), address)
+		g.Expect(b.render(address)).To(And(ContainSubstring(">#7</a>"), Not(ContainSubstring("Allow"))), address)
 	}
 	b.Updates, b.Lacks = nil, sets.New(load.Updates)
 	g.Expect(b.render("updates")).To(And(ContainSubstring("could be read"), Not(ContainSubstring("No updates"))))

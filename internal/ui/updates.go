@@ -43,10 +43,10 @@ type stateCount struct {
 // update is an UpdateRow with its links.
 type update struct {
 	*triage.UpdateRow
-	// Link leads to the pull request. It has a URL only if the address is that of a web page.
+	// Link leads to the pull request, unless the Lead does. It has a URL only if the address is that of a web page.
 	Link link
-	// OtherLinks has the other tools' pull requests.
-	OtherLinks []otherLink
+	// LeadLink and RivalLink are nil if the step has no such sentence.
+	LeadLink, RivalLink *linkSentence
 	// HasWaitTime is true if WaitUntil is in the future.
 	HasWaitTime bool
 	Locations   []location
@@ -54,8 +54,8 @@ type update struct {
 	Others int
 }
 
-type otherLink struct {
-	nextstep.OtherPullRequest
+type linkSentence struct {
+	nextstep.Sentence
 	Link link
 }
 
@@ -114,16 +114,21 @@ func (v *view) listUpdates() []inCluster[*triage.UpdateRow] {
 }
 
 func (v *view) linkUpdate(row *triage.UpdateRow) *update {
-	u := &update{UpdateRow: row, Link: linkPullRequest(row.PullRequest), HasWaitTime: row.WaitUntil.After(v.Now)}
-	for _, other := range row.Others {
-		u.OtherLinks = append(u.OtherLinks, otherLink{other, linkPullRequest(other.URL)})
+	u := &update{UpdateRow: row, HasWaitTime: row.WaitUntil.After(v.Now)}
+	if row.Lead.URL != "" {
+		u.LeadLink = &linkSentence{row.Lead, linkPullRequest("#", row.Lead.URL)}
+	} else {
+		u.Link = linkPullRequest("Pull request #", row.PullRequest)
+	}
+	if rival := row.Rival(); rival != nil {
+		u.RivalLink = &linkSentence{rival.Sentence, linkPullRequest("#", rival.URL)}
 	}
 	return u
 }
 
-func linkPullRequest(address string) link {
+func linkPullRequest(label, address string) link {
 	if strings.HasPrefix(address, "https://") || strings.HasPrefix(address, "http://") {
-		return link{"Pull request #" + path.Base(address), address}
+		return link{label + path.Base(address), address}
 	}
 	return link{Text: address}
 }

@@ -506,11 +506,11 @@ type ImageUpdateState string
 const (
 	// UpdateScanning means that candidates are being scanned, or are waiting for a scan.
 	UpdateScanning ImageUpdateState = "Scanning"
-	// UpdateProposed means that status.proposal is set and no pull request is open.
+	// UpdateProposed means that status.proposal is set, and that no open pull request can be merged.
 	UpdateProposed ImageUpdateState = "Proposed"
-	// UpdateTradeOff means that status.tradeOff is set. Its pull request can be open.
+	// UpdateTradeOff means that status.tradeOff is set, or that the open pull request of another tool sets a trade-off.
 	UpdateTradeOff ImageUpdateState = "TradeOff"
-	// UpdatePullRequestOpen means that a pull request is open, and that status.tradeOff is unset.
+	// UpdatePullRequestOpen means that a pull request is open, that its version is Better, and that no update in it has to wait.
 	UpdatePullRequestOpen ImageUpdateState = "PullRequestOpen"
 	// UpdateTooNew means that a better image is younger than the policy's fixes.rules.minimumAgeHours. Its pull request can be open.
 	UpdateTooNew ImageUpdateState = "TooNew"

@@ -238,8 +238,8 @@ type OtherPullRequest struct {
 	// +kubebuilder:validation:MaxLength=64
 	PlaceHash string `json:"placeHash,omitempty"`
 
-	// harmful is true if the latest verdict on the version speaks against a merge. The pull request is then no fix for any other image
-	// that it updates.
+	// harmful is true if the latest verdict on the version speaks against a merge, or if another update in the same pull request is
+	// rejected, needs CRDs, is too new or is a trade-off.
 	// +optional
 	Harmful bool `json:"harmful,omitempty"`
 

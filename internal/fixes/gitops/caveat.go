@@ -59,7 +59,9 @@ func HasOutdatedText(u *candorv1alpha1.ImageUpdate, r Record) bool {
 }
 
 // own returns the candidate of the recorded pull request, or nil.
-func (f Facts) own() *candorv1alpha1.Candidate { return imageupdate.FindVersion(f.Update, f.Record.Tag) }
+func (f Facts) own() *candorv1alpha1.Candidate {
+	return imageupdate.FindVersion(f.Update, f.Record.Tag)
+}
 
 // objection returns the objection to the recorded pull request's version.
 func (f Facts) objection() imageupdate.Objection { return imageupdate.ObjectionTo(f.Update, f.own()) }

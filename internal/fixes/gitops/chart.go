@@ -43,7 +43,7 @@ func chartBody(d Description) string {
 		fmt.Fprintf(&b, "- %s → %s\n", code(from), code(to))
 	}
 	b.WriteString("\n**Other resources can change too**, including CRDs and the images that an operator starts. Read the chart's release notes.\n")
-	d.writeNotCompared(&b)
+	d.writeNotCompared(&b, d.Update.Status.Offer())
 	d.writeWarnings(&b)
 	d.writeVulnerabilities(&b)
 	d.writeExplanation(&b)
@@ -51,8 +51,8 @@ func chartBody(d Description) string {
 	return b.String()
 }
 
-func (d Description) writeNotCompared(b *strings.Builder) {
-	if limit := imageupdate.NotCompared(d.Update.Status.Offer()); limit != "" {
+func (d Description) writeNotCompared(b *strings.Builder, c *candorv1alpha1.Candidate) {
+	if limit := imageupdate.NotCompared(c); limit != "" {
 		fmt.Fprintf(b, "\n**Not compared:** %s\n", code(limit))
 	}
 }

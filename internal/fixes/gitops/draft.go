@@ -28,10 +28,16 @@ func NeedsDraft(u *candorv1alpha1.ImageUpdate) bool {
 
 // EventReason returns the reason under which Events and metrics report a new PullRequest condition. Programs may merge on PullRequestOpen.
 func EventReason(u *candorv1alpha1.ImageUpdate, reason string) string {
-	if reason == candorv1alpha1.ReasonPullRequestOpen && NeedsDraft(u) {
+	switch _, objection := imageupdate.JudgeRecorded(u); {
+	case reason != candorv1alpha1.ReasonPullRequestOpen, objection == imageupdate.NoObjection:
+		return reason
+	case objection == imageupdate.ObjectionTradeOff:
 		return candorv1alpha1.ReasonTradeOff
+	case objection == imageupdate.ObjectionTooNew:
+		return candorv1alpha1.ReasonTooNew
+	default: // Candor would have closed a pull request of its own
+		return candorv1alpha1.ReasonPullRequestLeftAlone
 	}
-	return reason
 }
 
 // CanReopen reports whether a pull request that Candor closed suits u's offer. GitHub's REST API cannot convert to or from a draft.

@@ -93,13 +93,15 @@ func HasNewVerdicts(f Facts) bool {
 // NoteVerdict returns other with its version's verdict, which stays while a scan is repeated. Its hash also changes when the last
 // candidate is judged, for which a comment can be waiting.
 func NoteVerdict(f Facts, other Other) Other {
-	if c := imageupdate.VerdictOn(f.Update, &other); c != nil || other.Version == "" {
-		other.Harmful = imageupdate.ObjectionTo(f.Update, c) >= imageupdate.ObjectionRejected
+	if c := imageupdate.VerdictOn(f.Update, &other); c != nil {
+		other.Harmful = imageupdate.ObjectionTo(f.Update, c).IsRejection() || f.isVetoed(&other, c)
+	} else if other.Version == "" {
+		other.Harmful = false
 	}
 	switch c := imageupdate.FindVersion(f.Update, other.Version); {
 	case c == nil || c.Verdict == "":
 	case isJudged(f.Update):
-		other.ScanHash = Hash(ScanHash(c), c.Verdict, f.Vetoes.Has(other.URL))
+		other.ScanHash = Hash(ScanHash(c), c.Verdict, other.Harmful, f.isTooNew(c))
 	case other.ScanHash == "":
 		other.ScanHash = Hash(c.Verdict)
 	}
@@ -118,7 +120,7 @@ func FindFix(f Facts) (*Other, *candorv1alpha1.Candidate) {
 	for i := range f.Record.Others {
 		other := &f.Record.Others[i]
 		c := imageupdate.VerdictOn(f.Update, other)
-		if c == nil || f.Vetoes.Has(other.URL) || !f.canBeFix(c) {
+		if c == nil || f.isNoFixBecauseOfVeto(other, c) || !f.canBeFix(c) {
 			continue
 		}
 		isRecorded := f.isExternal() && other.Number == f.Record.Number
@@ -166,7 +168,10 @@ func (f Facts) isTooNew(c *candorv1alpha1.Candidate) bool {
 // findSupersedingFix is like FindFix, but only for a pull request that is worth giving up Candor's open one.
 func (f Facts) findSupersedingFix() (*Other, *candorv1alpha1.Candidate) {
 	fix, c := FindFix(f)
-	if own := f.own(); fix == nil || f.isTooNew(c) || own == nil || !own.Verdict.IsGain() || !imageupdate.Supersedes(c, own) {
+	if fix == nil || f.isTooNew(c) || f.isVetoed(fix, c) {
+		return nil, nil
+	}
+	if own := f.own(); own == nil || !own.Verdict.IsGain() || !imageupdate.Supersedes(c, own) {
 		return nil, nil
 	}
 	return fix, c

@@ -82,7 +82,7 @@ func hasVersion(words []string, version string) bool {
 
 // Track returns a record's Others for the open pull requests, and whether one is new or has changed. Such an item is not confirmed.
 func Track(u *candorv1alpha1.ImageUpdate, known []Other, open []*forge.PullRequest, now time.Time) (others []Other, hasChanged bool) {
-	var rest []Other
+	var unlisted []Other
 	for _, pull := range open {
 		other := Other{Number: pull.Number}
 		last := FindOther(known, pull.Number)
@@ -106,15 +106,13 @@ func Track(u *candorv1alpha1.ImageUpdate, known []Other, open []*forge.PullReque
 			other = WithVersion(other, version, other.Digest, now)
 			other.ContentHash, other.PlaceHash = content, ""
 		}
-		if other.Version != "" && last != nil {
+		if last != nil {
 			others = append(others, other)
 		} else {
-			rest = append(rest, other)
+			unlisted = append(unlisted, other)
 		}
 	}
-	others = append(others, rest...)
-	others = others[:min(len(others), candorv1alpha1.MaxOtherPullRequests)]
-	slices.SortFunc(others, func(a, b Other) int { return cmp.Compare(a.Number, b.Number) })
+	others = admitOthers(others, unlisted)
 	return others, slices.ContainsFunc(others, func(o Other) bool {
 		last := FindOther(known, o.Number)
 		return last == nil || last.ContentHash != o.ContentHash

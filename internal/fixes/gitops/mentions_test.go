@@ -78,7 +78,7 @@ func TestAWarningLeadsWithTheAdditionsUnlessTheRepositoryOmitsThem(t *testing.T)
 	c.Message = "1.2.0 adds CVE-2026-1234."
 	c.Added = &candorv1alpha1.VulnerabilitySet{Total: 1, Exploited: 1, Top: []candorv1alpha1.Vulnerability{{ID: "CVE-2026-1234", Severity: "HIGH"}}}
 	g.Expect(CommentFor(f, &f.Record.Others[0], Description{Update: f.Update}).Text).
-		To(MatchRegexp(`^\*\*Warning: .web 1.2.0. adds 1 vulnerability, 1 with known exploits(?s).*CVE-2026-1234`))
+		To(MatchRegexp(`^\*\*Do not merge.*.web 1.2.0. removes .* adds 1 vulnerability, 1 with known exploits(?s).*CVE-2026-1234`))
 	g.Expect(CommentFor(f, &f.Record.Others[0], Description{Update: f.Update, OmitVulnerabilities: true}).Text).
 		NotTo(MatchRegexp("(?i)CVE|exploit|high"))
 }

@@ -6,8 +6,6 @@ package gitops
 import (
 	"time"
 
-	"k8s.io/apimachinery/pkg/util/sets"
-
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
@@ -31,7 +29,7 @@ type Facts struct {
 	PollInterval time.Duration
 
 	// Vetoes is the result of ListVetoes. It can be nil if the Record has no Others.
-	Vetoes sets.Set[string]
+	Vetoes map[string]Veto
 
 	// Base is nil before Connect.
 	Base *Base

@@ -14,6 +14,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/fixes/origin"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
@@ -120,7 +121,7 @@ func (d Description) writeProof(b *strings.Builder) {
 		b.WriteString("\n**These images get the same tag.** The comparison includes them:\n\n")
 		writeList(b, d.Edit.Companions)
 	}
-	d.writeNotCompared(b)
+	d.writeNotCompared(b, d.Update.Status.Offer())
 	if len(d.Edit.Omitted) > 0 {
 		b.WriteString("\nThe renderings lacked these inputs:\n\n")
 		writeList(b, d.Edit.Omitted)
@@ -245,3 +246,12 @@ func ClosedBody(body, cause string, now time.Time) string {
 
 // IsClosedBody reports whether a body is the result of ClosedBody.
 func IsClosedBody(body string) bool { return strings.HasPrefix(body, closedPrefix) }
+
+// writeOthers names the other pull requests that are an alternative.
+func (d Description) writeOthers(b *strings.Builder) {
+	for _, other := range d.Others {
+		if c := imageupdate.VerdictOn(d.Update, &other); c != nil && c.Verdict.IsGain() {
+			fmt.Fprintf(b, "\nPull request %s changes the same value. Merge only one of the two.\n", other.URL)
+		}
+	}
+}

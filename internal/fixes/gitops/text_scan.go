@@ -4,6 +4,7 @@
 package gitops
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"strings"
@@ -19,26 +20,43 @@ import (
 
 const minuteLayout = "2006-01-02 15:04 UTC"
 
-// nameOffer returns the subject of a sentence about the offer.
-func (d Description) nameOffer() string {
-	p := d.Update.Status.Offer()
-	subject := code(path.Base(d.Update.Spec.Image.Repository) + " " + p.Tag)
-	switch {
-	case p.Chart != nil:
-		subject = "Chart " + code(p.Chart.Name+" "+p.Chart.Version)
-	case p.Tag == d.Update.Spec.Image.Tag:
-		subject = "The new build of " + subject
+// nameOf returns the name of the chart or the image that c updates. c can be nil.
+func nameOf(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) string {
+	if c != nil && c.Chart != nil {
+		return c.Chart.Name
 	}
-	return subject
+	return path.Base(u.Spec.Image.Repository)
 }
 
-// writeSummary starts a text with the gain, or with the cost of a trade-off.
+// runningVersion returns the version of the chart or the image with which the candidates are compared.
+func runningVersion(u *candorv1alpha1.ImageUpdate) string {
+	_, chartVersion := imageupdate.RunningChart(u)
+	return cmp.Or(chartVersion, u.Spec.Image.Tag, u.Spec.Image.Digest)
+}
+
+// nameUpdate returns the subject of a sentence about a candidate.
+func (d Description) nameUpdate(c *candorv1alpha1.Candidate) string {
+	subject := code(nameOf(d.Update, c) + " " + c.Version())
+	switch {
+	case c.Chart != nil:
+		return "Chart " + subject
+	case c.Tag == d.Update.Spec.Image.Tag:
+		return "The new build of " + subject
+	default:
+		return subject
+	}
+}
+
+// writeSummary starts a description with the gain, or with the cost of a trade-off.
 func (d Description) writeSummary(b *strings.Builder) {
-	p, subject := d.Update.Status.Offer(), d.nameOffer()
-	d.writeMinimumAge(b, p)
+	p := d.Update.Status.Offer()
+	subject := d.nameUpdate(p)
+	if note := describeEarlyUpdate(p); note != "" {
+		fmt.Fprintf(b, "**%s**\n\n", note)
+	}
 	if imageupdate.IsTradeOff(p) {
 		fmt.Fprintf(b, "**%s is a trade-off: it adds %s.** It removes %s.\n", subject, d.count(p.Added), d.count(p.Removed))
-		d.writeSet(b, "Added", p.Added)
+		d.writeSet(b, "Added", p.Added, false)
 		b.WriteString("\n### Change\n\n")
 		return
 	}
@@ -50,21 +68,6 @@ func (d Description) writeSummary(b *strings.Builder) {
 		b.WriteString("It adds only suppressed vulnerabilities.\n\n")
 	default:
 		b.WriteString("The scan found no added vulnerabilities.\n\n")
-	}
-}
-
-// writeMinimumAge warns of an image that is younger than the policy's minimum age. It names no exploit, because the repository can be public.
-func (d Description) writeMinimumAge(b *strings.Builder, c *candorv1alpha1.Candidate) {
-	end := c.MinimumAgeTime.UTC().Format(minuteLayout)
-	subject := "The image is new."
-	if !c.FirstSeenTime.IsZero() { // an old image is new to Candor if another tool proposes it outside the scope
-		subject = "The image is new to Candor."
-	}
-	switch {
-	case imageupdate.IsProposedEarly(c):
-		fmt.Fprintf(b, "**%s** It reaches the policy's minimum age on %s, but the update is too urgent to wait.\n\n", subject, end)
-	case imageupdate.ObjectionTo(d.Update, c) == imageupdate.ObjectionTooNew:
-		fmt.Fprintf(b, "**%s Do not merge before %s**, when it reaches the policy's minimum age.\n\n", subject, end)
 	}
 }
 
@@ -94,15 +97,15 @@ func (d Description) count(set *candorv1alpha1.VulnerabilitySet) string {
 // writeVulnerabilities writes the sets that the summary has not listed.
 func (d Description) writeVulnerabilities(b *strings.Builder) {
 	p := d.Update.Status.Offer()
-	d.writeSet(b, "Removed", p.Removed)
-	d.writeSet(b, "Remaining", p.Remaining)
+	d.writeSet(b, "Removed", p.Removed, true)
+	d.writeSet(b, "Remaining", p.Remaining, true)
 	if !imageupdate.IsTradeOff(p) {
-		d.writeSet(b, "Added", p.Added)
+		d.writeSet(b, "Added", p.Added, false)
 	}
-	d.writeSet(b, "Added but suppressed", p.AddedSuppressed)
+	d.writeSet(b, "Added but suppressed", p.AddedSuppressed, false)
 }
 
-func (d Description) writeSet(b *strings.Builder, name string, set *candorv1alpha1.VulnerabilitySet) {
+func (d Description) writeSet(b *strings.Builder, name string, set *candorv1alpha1.VulnerabilitySet, isInCluster bool) {
 	if isEmpty(set) {
 		return
 	}
@@ -116,8 +119,6 @@ func (d Description) writeSet(b *strings.Builder, name string, set *candorv1alph
 		fmt.Fprintf(b, " With known exploits: %d.", set.Exploited)
 	}
 	b.WriteString("\n\n")
-	p := d.Update.Status.Offer()
-	isInCluster := set == p.Removed || set == p.Remaining
 	for _, v := range set.Top {
 		b.WriteString("- " + describeVulnerability(v))
 		if d.Page != "" && isInCluster {

@@ -4,7 +4,6 @@
 package gitops
 
 import (
-	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -21,13 +20,10 @@ func TestATextStatesTheAgeOfTheImage(t *testing.T) {
 		"buildDates: {candidateTime: '2026-11-01T09:30:00Z'}": "built on 2026-11-01 09:30 UTC, 30 days before the scan",
 		"buildDates: {candidateTime: '2026-12-01T11:55:00Z'}": "less than an hour before the scan",
 		"firstSeenTime: '2026-12-01T09:00:00Z'":               "first saw this release on 2026-12-01 09:00 UTC, 3 hours before the scan",
-		young:                                                 "Do not merge before 2026-12-04 11:55 UTC",
 		young + "removed: {total: 1, exploited: 1}":           "too urgent to wait",
 	} {
 		g, c := NewWithT(t), &candorv1alpha1.Candidate{}
 		g.Expect(yaml.UnmarshalStrict([]byte("{verdict: Better, scanTime: '2026-12-01T12:00:00Z', "+fields+"}"), c)).To(Succeed())
-		var b strings.Builder
-		Description{Update: newFacts("").Update}.writeMinimumAge(&b, c)
-		g.Expect(b.String()+describeAge(c)).To(And(ContainSubstring(want), Not(ContainSubstring("exploit"))), fields)
+		g.Expect(describeEarlyUpdate(c)+describeAge(c)).To(And(ContainSubstring(want), Not(ContainSubstring("exploit"))), fields)
 	}
 }

@@ -15,30 +15,32 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
-const notChecked = "Candor has not checked its other changes."
-
-// VerdictComment is what Candor has to say on another tool's pull request.
+// VerdictComment is Candor's comment on another tool's pull request.
 type VerdictComment struct {
 	Text string
 	// Version and Hash are the values for an Other's CommentedVersion and CommentHash.
 	Version, Hash string
 
-	// scanMarkers identify a comment about the same images and verdict, from any namespace, cluster or version of Candor.
-	scanMarkers []string
 	// previous is the Hash of the comment that this one corrects. It can be empty.
 	previous string
+	// earlier is nil if versions before 0.9.0 used the same Hash.
+	earlier *earlierComment
 }
 
 func verdictMarker(hash string) string { return "<!-- candor verdict " + hash + " -->" }
 
-// IsAmong reports whether a pull request already has the comment. comments starts with the oldest.
+func retractionHash(retracted string) string { return Hash("retracted", retracted) }
+
+// IsAmong reports whether a pull request already has the comment, from any namespace or cluster. comments starts with the oldest.
 func (v *VerdictComment) IsAmong(comments []string) bool {
 	for _, comment := range slices.Backward(comments) {
-		has := func(marker string) bool { return strings.Contains(comment, marker) }
+		has := func(hash string) bool { return strings.Contains(comment, verdictMarker(hash)) }
 		switch {
-		case has(verdictMarker(v.Hash)), v.previous == "" && slices.ContainsFunc(v.scanMarkers, has):
+		case has(v.Hash):
 			return true
-		case v.previous != "" && has(verdictMarker(v.previous)): // a verdict can return, so an older comment does not count
+		case v.earlier != nil && v.earlier.isAboutSameScan(comment):
+			return v.earlier.isStillTrue(comment)
+		case has(v.previous), has(retractionHash(v.Hash)): // a verdict can return, so an older comment does not count
 			return false
 		}
 	}
@@ -47,40 +49,69 @@ func (v *VerdictComment) IsAmong(comments []string) bool {
 
 // CommentFor returns the comment that another pull request lacks, or nil. d has the settings for the text.
 func CommentFor(f Facts, other *Other, d Description) *VerdictComment {
-	var v *VerdictComment
-	switch c := imageupdate.VerdictOn(f.Update, other); {
-	case c == nil && f.pinsUnscannedDigest(other):
-		v = &VerdictComment{
-			Text: fmt.Sprintf("**Warning: this pull request pins %s, but the tag %s refers to another image.** Candor has not scanned the "+
-				"pinned image.\n\n", code(other.Digest), code(other.Version)),
-			Version: other.Version + "@" + other.Digest, Hash: Hash("pinned", other.Version, other.Digest),
-		}
-	case c == nil && f.hasOutlivedComment(other):
-		v = &VerdictComment{
-			Text: "**This pull request no longer sets the image that Candor scanned.** Candor has no verdict on what it sets now.\n\n",
-			Hash: Hash("retracted", other.CommentHash),
-		}
-	case c == nil:
-		return nil
-	case imageupdate.IsRefused(c):
-		v = f.warn(c, d)
-	case !isJudged(f.Update), f.Record.State == candorv1alpha1.PullRequestMerged: // the text depends on Candor's own proposal
-		return nil
-	default:
-		v = f.recommend(other, c, d)
-	}
-	if v.Hash == other.CommentHash {
+	v := f.chooseComment(other, d)
+	if v == nil || v.Hash == other.CommentHash {
 		return nil
 	}
 	v.previous = other.CommentHash
-	if v.previous != "" {
+	if v.previous != "" && v.Version != "" {
 		v.Text += "This comment replaces Candor's earlier comments about this image.\n\n"
-	}
-	if len(v.scanMarkers) > 0 {
-		v.Text += v.scanMarkers[0] + "\n"
 	}
 	v.Text += verdictMarker(v.Hash)
 	return v
+}
+
+func (f Facts) chooseComment(other *Other, d Description) *VerdictComment {
+	c := imageupdate.VerdictOn(f.Update, other)
+	isRefused := c != nil && imageupdate.IsRefused(c)
+	switch {
+	case f.isComparisonOutdated() && !isRefused:
+		return f.retractComparison(other, c)
+	case len(f.Update.Spec.Containers) == 0:
+		return nil
+	case c == nil && f.pinsUnscannedDigest(other):
+		return &VerdictComment{
+			Text: fmt.Sprintf("**Do not merge this pull request: it pins %s, but the tag %s refers to another image.** Candor has not "+
+				"scanned the pinned image.\n\n", code(other.Digest), code(other.Version)),
+			Version: other.Version + "@" + other.Digest, Hash: Hash("pinned", other.Version, other.Digest),
+		}
+	case c == nil && f.hasOutlivedComment(other):
+		return &VerdictComment{
+			Text: "**This pull request no longer sets the image that Candor scanned.** Candor has no verdict on what it sets now.\n\n",
+			Hash: retractionHash(other.CommentHash),
+		}
+	case c == nil:
+		return nil
+	case isRefused: // a warning waits for nothing
+		return f.newVerdictComment(other, c, standing{objection: newVeto(f.Update, c)}, d)
+	case !isJudged(f.Update), f.Vetoes[other.URL] == vetoDuringScan: // the standing depends on the other verdicts
+		return nil
+	default:
+		return f.newVerdictComment(other, c, f.findStanding(other, c), d)
+	}
+}
+
+// isComparisonOutdated reports whether the image that the candidates were compared with is gone, or is about to be replaced.
+func (f Facts) isComparisonOutdated() bool {
+	return f.Record.State == candorv1alpha1.PullRequestMerged || len(f.Update.Spec.Containers) == 0
+}
+
+// retractComparison withdraws a recommendation, but no warning. c can be nil.
+func (f Facts) retractComparison(other *Other, c *candorv1alpha1.Candidate) *VerdictComment {
+	hasWarning := other.Harmful && c == nil
+	if other.CommentedVersion == "" || hasWarning || other.Number == f.Record.Number {
+		return nil
+	}
+	cause := fmt.Sprintf("that version has no open Findings in namespace %s now", code(f.Update.Namespace))
+	if f.Record.State == candorv1alpha1.PullRequestMerged {
+		cause = fmt.Sprintf("%s (%s) was merged", f.Record.URL, code(f.Record.Tag))
+	}
+	text := fmt.Sprintf("**Candor's comparison with %s is outdated, because %s.** Candor compares this update again if the next version "+
+		"that runs has Findings.", code(nameOf(f.Update, c)+" "+runningVersion(f.Update)), cause)
+	if f.isTooNew(c) {
+		text += " It reaches the minimum age on " + imageupdate.WaitsUntil(c).Format(minuteLayout) + "."
+	}
+	return &VerdictComment{Text: text + "\n\n", Hash: retractionHash(other.CommentHash)}
 }
 
 // pinsUnscannedDigest reports whether a pull request still pins another image than its tag's, after Candor had time to resolve the tag again.
@@ -105,9 +136,9 @@ func (f Facts) hasOutlivedComment(other *Other) bool {
 	}
 }
 
-// newVerdictComment returns a comment without a text. Its Hash changes with the images, their verdict, the serious vulnerabilities that
-// they add, and the given facts.
-func (f Facts) newVerdictComment(c *candorv1alpha1.Candidate, facts ...any) *VerdictComment {
+// newVerdictComment returns a comment whose Hash changes with each fact that a person decides on. The text dates the other numbers, which
+// can change with every scan.
+func (f Facts) newVerdictComment(other *Other, c *candorv1alpha1.Candidate, s standing, d Description) *VerdictComment {
 	digests := sets.New[string]()
 	for _, change := range imageupdate.Changes(f.Update.Spec.Image, *c) {
 		digests.Insert(change.To.Digest)
@@ -117,144 +148,12 @@ func (f Facts) newVerdictComment(c *candorv1alpha1.Candidate, facts ...any) *Ver
 		scan = Hash(c.Version(), c.Verdict)
 	}
 	added := ptr.Deref(c.Added, candorv1alpha1.VulnerabilitySet{})
-	return &VerdictComment{
-		Version: c.Version() + "@" + c.Digest, scanMarkers: []string{"<!-- candor scan " + scan + " -->"},
-		Hash: Hash(c.Version(), scan, added.Exploited, added.BySeverity.Critical, added.BySeverity.High, facts),
+	additions := []any{added.Total > 0, added.Exploited, added.BySeverity.Critical, added.BySeverity.High}
+	v := &VerdictComment{
+		Text: d.describeVerdict(c, s), Version: c.Version() + "@" + c.Digest,
+		Hash: Hash(c.Version(), scan, runningVersion(f.Update), additions, s.identify()),
 	}
-}
-
-// about returns a Description whose offer is c, whatever its verdict.
-func (d Description) about(c *candorv1alpha1.Candidate) Description {
-	u := *d.Update
-	u.Status.SetOffer(c)
-	d.Update = &u
-	return d
-}
-
-func (f Facts) recommend(other *Other, c *candorv1alpha1.Candidate, d Description) *VerdictComment {
-	standing, key := f.describeStanding(other, c)
-	v := f.newVerdictComment(c, key)
-	var b strings.Builder
-	d = d.about(c)
-	d.writeSummary(&b)
-	fmt.Fprintf(&b, "This pull request sets that version. %s\n\n", notChecked)
-	if standing != "" {
-		b.WriteString(standing + "\n\n")
-	}
-	d.writeScanned(&b)
-	d.writeNotCompared(&b)
-	d.writeVulnerabilities(&b)
-	d.writeLimits(&b)
-	v.Text = b.String()
+	isSameVersion := other.CommentedVersion == "" || other.CommentedVersion == v.Version
+	v.earlier = &earlierComment{Description: d, candidate: c, standing: s, scan: scan, mayLackScan: isSameVersion && imageupdate.IsRefused(c)}
 	return v
-}
-
-// describeStanding says how another pull request relates to Candor's own update. The key changes if the text must be corrected.
-func (f Facts) describeStanding(other *Other, c *candorv1alpha1.Candidate) (text, key string) {
-	proposal, isOwnSound := f.proposal(), f.hasSoundPullRequest()
-	hasProposal := proposal != nil && !f.Record.Declines(proposal)
-	var own string
-	switch {
-	case f.isExternal() && f.Record.IsOpen():
-		own = "Pull request " + f.Record.URL
-	case isOwnSound:
-		own, key = "Candor's pull request "+f.Record.URL+" for "+code(f.Record.Tag), f.Record.Tag
-	case hasProposal:
-		own, key = "Candor's proposal "+code(proposal.Version()), proposal.Version()
-	}
-	isOtherMajor := imageupdate.IsOtherMajor(f.Update, c.Version())
-	superseding, _ := f.findSupersedingFix()
-	switch {
-	case f.Vetoes.Has(other.URL):
-		return "**Do not merge this pull request as it is**, because Candor has rejected its version of another image.", "veto"
-	case f.Record.Declines(c):
-		return "**A user has closed or reverted an earlier pull request for this version**, so Candor does not recommend it.", "declined"
-	case imageupdate.ObjectionTo(f.Update, c) == imageupdate.ObjectionNeedsCRDs:
-		return "**This version must be deployed together with its CRDs.** Check that the pull request updates them.", "CRDs"
-	case isOtherMajor && own != "":
-		return "It changes the major version. " + own + " stays within the running major version.", ""
-	case isOtherMajor:
-		return "It changes the major version, so read the release notes.", ""
-	case isOwnSound && superseding != other:
-		return "**Merge " + own + " instead**, which changes the same value. To choose this pull request, close that one.", key
-	case f.isOutdone(c) && f.isTooNew(c):
-		return "**" + own + " is old enough**, so Candor recommends that update instead.", key
-	case f.isOutdone(c):
-		return "**" + own + " " + describeAdvantage(proposal, c) + "**, so Candor recommends that update instead.", key
-	}
-	if smaller := f.findSmallerStep(c); smaller != nil {
-		return code(smaller.Version()) + " is a smaller update that removes as many vulnerabilities.", ""
-	}
-	return "", ""
-}
-
-// hasSoundPullRequest reports whether Candor has opened a pull request that nothing speaks against.
-func (f Facts) hasSoundPullRequest() bool {
-	if f.Record.Ownership() == candorv1alpha1.FollowedPullRequest {
-		return f.proposal() != nil && !f.Record.Caveat.IsDefect()
-	}
-	return f.Record.IsOpen() && !f.isExternal() && !f.Record.Caveat.IsDefect()
-}
-
-// findSmallerStep returns an earlier version that does as much as c, or nil.
-func (f Facts) findSmallerStep(c *candorv1alpha1.Candidate) *candorv1alpha1.Candidate {
-	for _, smaller := range listCandidates(f.Update) {
-		isUsable := smaller.Verdict == candorv1alpha1.VerdictBetter && !f.Record.Declines(smaller) && imageupdate.IsSmallerStep(smaller, c)
-		if isUsable && !imageupdate.Supersedes(c, smaller) && smaller.Removed.Total >= c.Removed.Total {
-			return smaller
-		}
-	}
-	return nil
-}
-
-// warn leads with what a rejected version adds.
-func (f Facts) warn(c *candorv1alpha1.Candidate, d Description) *VerdictComment {
-	v := f.newVerdictComment(c)
-	var b strings.Builder
-	d = d.about(c)
-	switch {
-	case imageupdate.IsUnpublished(c):
-		fmt.Fprintf(&b, "**Warning: %s is not in the registry.** Publishers sometimes delete a faulty or malicious release. "+
-			"Do not merge this pull request.\n\n", d.nameOffer())
-		v.Text = b.String()
-		return v
-	case !isEmpty(c.Added):
-		fmt.Fprintf(&b, "**Warning: %s adds %s.** Candor has rejected this version, which removes %s.\n", d.nameOffer(), d.count(c.Added), d.count(c.Removed))
-		d.writeSet(&b, "Added", c.Added)
-		b.WriteString("\n### Change\n\n")
-	case c.Removed != nil && c.Removed.Total == 0:
-		fmt.Fprintf(&b, "**%s removes none of the open vulnerabilities, and adds none.** Candor does not count it as a fix.\n\n", d.nameOffer())
-	default: // the message names no vulnerability, because there was no comparison
-		fmt.Fprintf(&b, "**Warning: %s is rejected.** %s\n\n", d.nameOffer(), code(c.Message))
-	}
-	fmt.Fprintf(&b, "This pull request sets that version. %s\n\n", notChecked)
-	d.writeScanned(&b)
-	d.writeSet(&b, "Removed", c.Removed)
-	if c.Removed != nil {
-		d.writeLimits(&b)
-	} else {
-		b.WriteString("\n")
-	}
-	v.Text = b.String()
-	v.scanMarkers = append(v.scanMarkers, caveatMarker(candorv1alpha1.CaveatRejected)) // from version 0.7.0
-	return v
-}
-
-func (d Description) writeScanned(b *strings.Builder) {
-	for _, change := range imageupdate.Changes(d.Update.Spec.Image, *d.Update.Status.Offer()) {
-		running := imageupdate.DescribeImage(change.From)
-		if change.From.Tag == change.To.Tag {
-			running = imageupdate.Reference(change.From)
-		}
-		fmt.Fprintf(b, "- %s, compared with %s\n", code(imageupdate.Reference(change.To)), code(running))
-	}
-}
-
-// writeOthers names the other pull requests that are an alternative.
-func (d Description) writeOthers(b *strings.Builder) {
-	for _, other := range d.Others {
-		if c := imageupdate.VerdictOn(d.Update, &other); c != nil && c.Verdict.IsGain() {
-			fmt.Fprintf(b, "\nPull request %s changes the same value. Merge only one of the two.\n", other.URL)
-		}
-	}
 }

@@ -19,14 +19,14 @@ import (
 // none." The proposal or the trade-off must be set.
 func Describe(u *candorv1alpha1.ImageUpdate) string { return DescribeCandidate(u, u.Status.Offer()) }
 
-// EarlyNote is the sentence that marks a candidate for which IsProposedEarly is true.
-const EarlyNote = "The image is new, and has not reached the minimum age. " +
+// earlyNote is the sentence that marks a candidate for which IsProposedEarly is true.
+const earlyNote = "The image is new, and has not reached the minimum age. " +
 	"Candor proposes it anyway, because it removes an exploited vulnerability."
 
 // DescribeCandidate is like Describe for any of u's candidates that has been compared.
 func DescribeCandidate(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) string {
 	if IsProposedEarly(c) {
-		return describeChange(u, c) + " " + EarlyNote
+		return describeChange(u, c) + " " + earlyNote
 	}
 	return describeChange(u, c)
 }

@@ -4,57 +4,40 @@
 package nextstep
 
 import (
-	"time"
-
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
-// stepOfMinimumAge returns the step for an image that is too new. The boolean is false if another step comes first.
-func stepOfMinimumAge(u *candorv1alpha1.ImageUpdate) (Step, bool) {
-	c, pr := findTooNew(u), u.Status.PullRequest
-	if c == nil {
-		return Step{}, false
-	}
-	step := Step{
-		State: Waiting, Reason: candorv1alpha1.ReasonTooNew, Message: imageupdate.DescribeWait(c), WaitUntil: imageupdate.WaitsUntil(c),
-		Candidate: c, Summary: imageupdate.DescribeCandidate(u, c), IsTradeOff: c.Verdict == candorv1alpha1.VerdictTradeOff,
-	}
-	switch {
-	case HasPullRequest(u):
-		step.PullRequest = pr.URL
-		step.IsExternal = pr.Ownership() == candorv1alpha1.ExternalPullRequest
-		step.Message = join(step.Message, "Do not merge the pull request yet.")
-	case pr.Declines(c):
-		step.State, step.Reason = Declined, candorv1alpha1.ReasonPullRequestDeclined
-		step.Message = "A user closed or reverted the pull request."
-		step.WaitUntil = time.Time{}
-	}
-	return step, true
-}
-
-// findTooNew returns the candidate of the open pull request if it waits. Without a pull request or an offer, it returns the awaited one.
-func findTooNew(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
-	if !HasPullRequest(u) {
-		isAwaited := conditionOf(u, candorv1alpha1.ConditionReady).Reason == candorv1alpha1.ReasonTooNew
-		if !isAwaited || imageupdate.IsManagedByOLM(u) {
-			return nil
-		}
-		return imageupdate.Awaited(&u.Status)
-	}
-	pr := u.Status.PullRequest
-	c := imageupdate.FindVersion(u, pr.Tag)
-	if imageupdate.ObjectionTo(u, c) != imageupdate.ObjectionTooNew || !c.Verdict.IsGain() || pr.Caveat.IsDefect() {
+// findAwaited returns the candidate for whose minimum age the search waits, or nil.
+func findAwaited(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
+	isAwaited := conditionOf(u, candorv1alpha1.ConditionReady).Reason == candorv1alpha1.ReasonTooNew
+	if !isAwaited || imageupdate.IsManagedByOLM(u) {
 		return nil
 	}
-	return c
+	return imageupdate.Awaited(&u.Status)
+}
+
+// stepOfMinimumAge is for the result of findAwaited, if no pull request is open.
+func stepOfMinimumAge(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) Step {
+	if u.Status.PullRequest.Declines(c) {
+		return Step{
+			State: Declined, Reason: candorv1alpha1.ReasonPullRequestDeclined, Message: "A user closed or reverted the pull request.", Candidate: c,
+		}
+	}
+	return stepOfWaitForAge(c)
+}
+
+func stepOfWaitForAge(c *candorv1alpha1.Candidate) Step {
+	return Step{
+		State: Waiting, Reason: candorv1alpha1.ReasonTooNew, Message: imageupdate.DescribeWait(c), WaitUntil: imageupdate.WaitsUntil(c), Candidate: c,
+	}
 }
 
 // DescribeAge returns a sentence if the Candidate is younger than the minimum age but does not wait, and otherwise an empty string. The
-// Summary contains that sentence too.
+// Summary states that too.
 func (s Step) DescribeAge() string {
 	if !imageupdate.IsProposedEarly(s.Candidate) {
 		return ""
 	}
-	return imageupdate.EarlyNote
+	return "The image is new, and has not reached the minimum age, but it removes an exploited vulnerability."
 }

@@ -56,6 +56,8 @@ type Step struct {
 	State State `json:"state"`
 	// Reason is that of the deciding condition, the cause of a wait, a pull request's caveat or obstacle, or the action of the advice.
 	Reason string `json:"reason,omitempty"`
+	// Lead says what to do with the PullRequest. It is zero if the step is something else.
+	Lead Sentence `json:"-"`
 	// Message has the remedy or the advice.
 	Message string `json:"message,omitempty"`
 	// Cause is the result of a search that has found no better image. If the search is held up, it has the advice for the meantime.
@@ -75,7 +77,7 @@ type Step struct {
 	// Others lists the pull requests from users and other tools that have a verdict, but are not the step to take.
 	Others []OtherPullRequest `json:"otherPullRequests,omitempty"`
 
-	// Candidate is the proposal, the trade-off, the image that is too new, or the version that an external pull request sets. Summary
+	// Candidate is the proposal, the trade-off, the image that is too new, or the version that another tool's pull request sets. Summary
 	// describes it. Both can be unset.
 	Candidate *candorv1alpha1.Candidate `json:"-"`
 	Summary   string                    `json:"-"`
@@ -89,8 +91,10 @@ type Step struct {
 	interim *candorv1alpha1.Advice
 	// merged is the URL of the pull request that awaits its rollout. It can be empty.
 	merged string
-	// messageHasTime is true if the Message states WaitUntil.
-	messageHasTime bool
+	// statesTime is true if the Lead or the Message states WaitUntil.
+	statesTime bool
+	// isLeadEnough is true if the Message only adds details to the Lead.
+	isLeadEnough bool
 }
 
 // IsAdvice reports whether the Message is the ImageUpdate's advice.
@@ -116,146 +120,35 @@ func (s Step) until(t metav1.Time) Step {
 // Of returns the next step for an ImageUpdate.
 func Of(u *candorv1alpha1.ImageUpdate) Step {
 	step := stepOf(imageupdate.WithLinkedOffer(u))
-	step.Others = listOthers(u)
+	step.Others = listOthers(u, step.PullRequest)
 	return step
 }
 
 func stepOf(u *candorv1alpha1.ImageUpdate) Step {
-	if step, isTooNew := stepOfMinimumAge(u); isTooNew {
-		return step
-	}
 	var step Step
 	offer := u.Status.Offer()
-	switch {
+	switch awaited := findAwaited(u); {
 	case HasPullRequest(u):
 		step = stepOfPullRequest(u)
-		step.PullRequest = u.Status.PullRequest.URL
-		step.IsExternal = u.Status.PullRequest.Ownership() == candorv1alpha1.ExternalPullRequest
+	case awaited != nil:
+		step = stepOfMinimumAge(u, awaited)
 	case offer != nil:
 		step = stepOfOffer(u)
 	case AwaitsRollout(u):
 		step = stepOfRollout(u)
 	default:
-		step = stepOfSearch(u)
+		step = preferMajorUpdate(u, stepOfSearch(u))
 	}
-	if step.IsExternal && !quotesOpenPullRequest(u) {
-		step.Message = join(step.Message, "A user or another tool opened the pull request. Candor has not checked its other changes.")
-	}
-	if offer == nil {
+	step.Candidate = cmp.Or(step.Candidate, offer)
+	if step.Candidate == nil {
 		return step
 	}
-	step.Candidate, step.IsTradeOff = offer, u.Status.TradeOff != nil
-	step.Summary = imageupdate.Describe(u)
-	if advice := u.Status.Advice; advice != nil && !step.IsAdvice() {
+	step.IsTradeOff = imageupdate.IsTradeOff(step.Candidate) || step.Candidate == u.Status.TradeOff
+	step.Summary = imageupdate.DescribeCandidate(u, step.Candidate)
+	if advice := u.Status.Advice; advice != nil && step.Candidate == offer && !step.IsAdvice() {
 		step.Summary = join(step.Summary, advice.Message)
 	}
 	return step
-}
-
-// HasPullRequest reports whether a pull request is open for u. Another ImageUpdate or another tool can manage it.
-func HasPullRequest(u *candorv1alpha1.ImageUpdate) bool {
-	switch pr := u.Status.PullRequest; {
-	case pr == nil || pr.URL == "":
-		return false
-	case pr.Ownership() == candorv1alpha1.FollowedPullRequest:
-		return u.Status.Offer() != nil && conditionOf(u, candorv1alpha1.ConditionPullRequest).Reason == candorv1alpha1.ReasonPullRequestOpen
-	default:
-		return pr.IsOpen()
-	}
-}
-
-// OwnPullRequest returns the URL of the pull request that Candor has opened for u's current offer, or an empty string.
-func OwnPullRequest(u *candorv1alpha1.ImageUpdate) string {
-	if pr := u.Status.PullRequest; pr.IsOpen() && pr.Ownership() != candorv1alpha1.ExternalPullRequest && isForOffer(u) {
-		return pr.URL
-	}
-	return ""
-}
-
-// isForOffer compares only the fields that the pull request's record has.
-func isForOffer(u *candorv1alpha1.ImageUpdate) bool {
-	pr, offer := u.Status.PullRequest, u.Status.Offer()
-	if offer == nil {
-		return false
-	}
-	hasOtherTag := pr.Tag != "" && pr.Tag != offer.Version()
-	hasOtherDigest := pr.Digest != "" && pr.Digest != offer.Digest
-	return !hasOtherTag && !hasOtherDigest
-}
-
-func stepOfPullRequest(u *candorv1alpha1.ImageUpdate) Step {
-	pr, condition := u.Status.PullRequest, conditionOf(u, candorv1alpha1.ConditionPullRequest)
-	switch {
-	case pr.Wait != nil:
-		return stepOfWait(u, condition)
-	case pr.Caveat.IsDefect():
-		return stepOfCaveat(pr, condition)
-	case condition.Status == metav1.ConditionFalse: // Candor cannot confirm that the pull request is open and current
-		return stepOfGit(u, pr, condition)
-	case !isForOffer(u):
-		return stepOfUnproven(u)
-	default:
-		return stepOfMerge(u, condition).withWarning(u)
-	}
-}
-
-// stepOfMerge is for an open pull request that sets the version on offer.
-func stepOfMerge(u *candorv1alpha1.ImageUpdate, condition metav1.Condition) Step {
-	switch pr := u.Status.PullRequest; {
-	case u.Status.TradeOff != nil && pr.Draft:
-		return stepOfTradeOff(u, "mark the draft as ready and merge it")
-	case u.Status.TradeOff != nil: // programs may merge whatever is Ready
-		return stepOfTradeOff(u, "merge the pull request")
-	case pr.Draft:
-		return Step{State: NeedsPerson, Reason: condition.Reason, Message: "The pull request is a draft. Mark it as ready, and merge it."}
-	case pr.Caveat == candorv1alpha1.CaveatChecksUnreadable:
-		return Step{
-			State: NeedsPerson, Reason: string(pr.Caveat),
-			Message: "Look at the checks of the pull request before you merge it. Candor cannot read them, and kubectl candor check names the permission.",
-		}
-	default:
-		return Step{State: Ready, Reason: condition.Reason}
-	}
-}
-
-// quotesOpenPullRequest reports whether the step's message is the condition's, which says who opened the pull request.
-func quotesOpenPullRequest(u *candorv1alpha1.ImageUpdate) bool {
-	return u.Status.PullRequest.Caveat.IsDefect() && meta.IsStatusConditionTrue(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)
-}
-
-// stepOfCaveat names the caveat, unless the condition explains it.
-func stepOfCaveat(pr *candorv1alpha1.PullRequestStatus, condition metav1.Condition) Step {
-	step := Step{State: NeedsPerson, Reason: string(pr.Caveat), Message: condition.Message}
-	followsRelease := pr.Ownership() == candorv1alpha1.FollowedPullRequest
-	hasCheckFailed := condition.Status == metav1.ConditionFalse
-	if followsRelease || hasCheckFailed {
-		step.Message = join(fmt.Sprintf("Do not merge the pull request as it is (%s).", pr.Caveat), step.Message)
-	}
-	return step
-}
-
-// stepOfUnproven is for an open pull request whose image is not the one on offer.
-func stepOfUnproven(u *candorv1alpha1.ImageUpdate) Step {
-	isLeftAlone := !u.Status.PullRequest.Ownership().IsAnyOf(candorv1alpha1.OwnPullRequest, candorv1alpha1.FollowedPullRequest)
-	switch {
-	case hasSearchFailed(u):
-		return stepOfSearch(u)
-	case isLeftAlone && u.Status.ScanRequestTime.IsZero():
-		return Step{
-			State: NeedsPerson, Reason: candorv1alpha1.ReasonPullRequestLeftAlone,
-			Message: "No current scan shows that the pull request's image is better. Candor will not close the pull request, " +
-				"so check its version or close it yourself.",
-		}
-	default:
-		return Step{State: Waiting, Message: "The proposal has changed, and Candor has not checked the pull request yet."}
-	}
-}
-
-func stepOfTradeOff(u *candorv1alpha1.ImageUpdate, action string) Step {
-	return Step{
-		State: NeedsPerson, Reason: candorv1alpha1.ReasonTradeOff,
-		Message: fmt.Sprintf("The update adds %s. If you accept that, %s.", nameWorst(u.Status.TradeOff.Added), action),
-	}
 }
 
 // orAwaitPullRequest is true in each mode, because an ImageUpdate does not show its mode before the first check in Git.
@@ -280,8 +173,11 @@ func stepOfOffer(u *candorv1alpha1.ImageUpdate) Step {
 		return stepOfAdvice(advice)
 	case offer.RunningIn != "": // the images were scanned separately, so no pull request follows
 		return stepOfCondition(NeedsPerson, conditionOf(u, candorv1alpha1.ConditionReady))
-	case opensNoPullRequests && u.Status.TradeOff != nil:
-		return stepOfTradeOff(u, "deploy the new version, "+orAwaitPullRequest)
+	case opensNoPullRequests && imageupdate.ObjectionTo(u, offer) == imageupdate.ObjectionTradeOff:
+		return Step{
+			State: NeedsPerson, Reason: candorv1alpha1.ReasonTradeOff,
+			Message: fmt.Sprintf("If you accept that the update adds %s, deploy it, %s.", nameWorst(offer.Added), orAwaitPullRequest),
+		}
 	case opensNoPullRequests:
 		return Step{
 			State: NeedsPerson, Reason: candorv1alpha1.ReasonProposed,
@@ -301,7 +197,7 @@ func stepOfWait(u *candorv1alpha1.ImageUpdate, condition metav1.Condition) Step 
 	case wait.Reason == candorv1alpha1.WaitOpenLimit: // only a merge or a closing makes room
 		return Step{State: Blocked, Reason: string(wait.Reason), Message: condition.Message}
 	default:
-		return Step{State: Waiting, Reason: string(wait.Reason), Message: condition.Message, messageHasTime: true}.until(wait.ResetTime)
+		return Step{State: Waiting, Reason: string(wait.Reason), Message: condition.Message, statesTime: true}.until(wait.ResetTime)
 	}
 }
 

@@ -54,10 +54,10 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 		{proposal + "pullRequest: {wait: {reason: Budget, resetTime: " + atNoon + "}}", Waiting, "", true},
 		{proposal + "pullRequest: {wait: {reason: OpenLimit}, nextCheckTime: " + atNoon + "}", Blocked, "", false},
 		{proposal + "pullRequest: {nextCheckTime: " + atNoon + "}, " + git("GitRateLimited"), Waiting, "Remedy.", true},
-		{"pullRequest: {state: Open, url: URL, caveat: Rejected}, " + git("GitUnavailable"), NeedsPerson, "(Rejected). Remedy.", false},
+		{"pullRequest: {state: Open, url: URL, caveat: Rejected}, " + git("GitUnavailable"), NeedsPerson, "has rejected. Remedy.", false},
 		{
 			proposal + "pullRequest: {url: URL, caveat: Conflicting}, conditions: [{type: PullRequest, status: 'True', reason: PullRequestOpen}]",
-			NeedsPerson, "(Conflicting)", false,
+			NeedsPerson, "Resolve the conflicts of URL", false,
 		},
 		{proposal + git("PullRequestMerged"), Waiting, "not deployed", false},
 		{proposal + "origin: {kind: Application}, " + git("RolloutPending"), Waiting, "not deployed", false},
@@ -72,7 +72,7 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 		{proposal + obstacle("CauseOfALaterVersion") + git("PullRequestMerged"), NeedsPerson, "argocd/web does not deploy", false},
 		{proposal + obstacle("Failed") + open, Ready, "sync of Application argocd/web failed", false},
 		{proposal + obstacle("OutOfSync") + open, Ready, "other differences", false},
-		{"tradeOff: {tag: v2}, " + obstacle("ManualSync") + open, NeedsPerson, "merge the pull request. Argo CD does not sync", false},
+		{"tradeOff: {tag: v2, verdict: TradeOff}, " + obstacle("ManualSync") + open, NeedsPerson, "merge it. Argo CD does not sync", false},
 		{proposal + git("NoProposal"), Waiting, "checking the proposal", false},
 		{proposal + "pullRequest: {wait: {reason: Scan}}, " + search("ScanForbidden"), Blocked, "Remedy.", false},
 		{"proposal: {tag: v2, runningIn: api}, " + search("Proposed"), NeedsPerson, "Remedy.", false},
@@ -94,20 +94,71 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 		{search("ImageIgnored"), Declined, "Remedy.", false},
 	} {
 		g, step := NewWithT(t), Of(parseUpdate(t, test.status))
-		g.Expect(step).To(And(HaveField("State", test.state), HaveField("Message", ContainSubstring(test.message))), test.status)
+		g.Expect(step.State).To(Equal(test.state), test.status)
+		g.Expect(step.Describe(noon)).To(ContainSubstring(test.message), test.status)
 		g.Expect(step.WaitUntil.Equal(noon)).To(Equal(test.hasTime), test.status)
 	}
 }
 
 func TestAStepLinksTheOtherPullRequests(t *testing.T) {
-	const candidates = "candidates: [{tag: v3, verdict: Better}, {tag: v4, verdict: Rejected, message: v4 adds CVE-1., added: {total: 1}}], "
+	const candidates = "candidates: [{tag: v3, verdict: Better}, {tag: v4, verdict: Rejected, added: {total: 1, top: [{id: CVE-1, severity: HIGH}]}}], "
 	g, u := NewWithT(t), parseUpdate(t, candidates+"pullRequest: {state: Open, external: true, url: FIX, tag: v3, others: ["+
 		"{number: 1, url: FIX, version: v3, placeHash: p}, {number: 2, url: BAD, version: v4, placeHash: p}, {number: 3, url: ELSEWHERE, version: v4}]}")
 	u.Spec.Containers = make([]candorv1alpha1.AffectedContainer, 1)
 	step := Of(u)
 	g.Expect(step).To(And(HaveField("State", Ready), HaveField("Candidate.Tag", "v3")))
-	g.Expect(step.Describe(noon)).To(And(HavePrefix("Do not merge BAD - v4 adds CVE-1."), HaveSuffix("FIX")))
+	g.Expect(step.Describe(noon)).To(And(HavePrefix("Review and merge FIX (v3)"), HaveSuffix(". Do not merge BAD (v4), which adds CVE-1 (HIGH).")))
 
 	u.Status.PullRequest.Caveat = candorv1alpha1.CaveatChecksFailed
 	g.Expect(Of(u).State).To(Equal(NeedsPerson))
+}
+
+func TestARowHasAtMostThreeSentencesAndKeepsItsWarning(t *testing.T) {
+	const (
+		others    = "others: [{number: 2, url: BAD, version: v4, placeHash: p}]}, "
+		rejected  = "candidates: [{tag: v4, verdict: Rejected}], "
+		harmless  = "candidates: [{tag: v4, verdict: Rejected, removed: {total: 0}}], "
+		open      = "proposal: {tag: v2}, pullRequest: {state: Open, url: FIX, tag: v2, "
+		leaves    = "proposal: {tag: v2, remaining: {total: 1, exploited: 1, top: [{id: CVE-1, severity: HIGH}]}}, pullRequest: {state: Open, url: FIX}"
+		blocked   = "conditions: [{type: PullRequest, status: 'False', reason: GitRefused, message: One. Two. Three. Four.}]"
+		noneFound = "advice: {action: Rebuild, message: Rebuild. Or ask.}, conditions: [{type: Ready, reason: NoBetterImage, message: "
+		warning   = "Do not merge BAD (v4), whose version Candor has rejected."
+	)
+	for status, want := range map[string]string{
+		open + others + rejected:           "Merge FIX (v2). " + warning,
+		open + others + harmless:           "Merge FIX (v2).",
+		leaves:                             "Merge FIX. The update leaves CVE-1 (HIGH).",
+		open + others + rejected + blocked: "One. Pull request FIX is open. " + warning + " (cut)",
+		"proposal: {tag: v2}, " + blocked:  "One. Two. Three. (cut)",
+		noneFound + "Nothing.}]":           "Rebuild. Or ask. Nothing.",
+		noneFound + "Nothing. At all.}]":   "Rebuild. Or ask.",
+	} {
+		text, isCut := Of(parseUpdate(t, status)).Brief(noon)
+		if isCut {
+			text += " (cut)"
+		}
+		NewWithT(t).Expect(text).To(Equal(want), status)
+	}
+}
+
+func TestOnlyAnOpenMajorUpdateThatCanBeMergedReplacesTheAdvice(t *testing.T) {
+	const advice = "advice: {action: Rebuild, message: Rebuild.}, conditions: [{type: Ready, reason: NoCandidates}], "
+	for _, test := range []struct{ candidate, other, want string }{
+		{"verdict: Better", "}]", "Review the major update URL (26.0.5)"},
+		{"verdict: TradeOff", "}]", "Review the major update URL (26.0.5)"},
+		{"verdict: Better, minimumAgeTime: '2026-12-04T12:00:00Z'", "}]", "Do not merge URL (26.0.5) before 2026-12-04"},
+		{"verdict: Rejected", "}]", "Rebuild. Do not merge URL"},
+		{"verdict: Better", "harmful: true}]", "Rebuild. Do not merge URL"},
+		{"verdict: Better", "}], declinedTags: [26.0.5]", "Rebuild."},
+	} {
+		u := parseUpdate(t, advice+"candidates: [{tag: 26.0.5, "+test.candidate+"}], "+
+			"pullRequest: {others: [{number: 1, url: URL, version: 26.0.5, placeHash: p, "+test.other+"}")
+		u.Spec.Image.Tag = "24.0.1"
+		NewWithT(t).Expect(Of(u).Describe(noon)).To(HavePrefix(test.want), "%v", test)
+	}
+}
+
+func TestAnUnjudgedPullRequestIsNotOpenForPrograms(t *testing.T) {
+	u := parseUpdate(t, "candidates: [{tag: v3}], pullRequest: {state: Open, external: true, url: URL, tag: v3}")
+	NewWithT(t).Expect(SummarizeState(u, candorv1alpha1.ReasonScanning)).To(Equal(candorv1alpha1.UpdateScanning))
 }

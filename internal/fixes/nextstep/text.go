@@ -10,24 +10,75 @@ import (
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
-// Describe returns all that a user needs to know about the step, apart from its State and Summary. A warning comes first, and the
-// step's own link follows its text.
+// maxBriefSentences is the length of the result of Brief.
+const maxBriefSentences = 3
+
+// Describe returns all that a user needs to know about the step, apart from its State and Summary.
 func (s Step) Describe(now time.Time) string {
-	text := join(s.Instruction(now), s.Cause, s.DescribeLeft())
-	if !strings.Contains(text, s.PullRequest) {
-		text = join(text, s.PullRequest)
+	s.isLeadEnough = false
+	sentences := []string{s.Lead.String(), s.Instruction(now), s.Link().String(), s.Cause, s.DescribeLeft()}
+	for _, other := range s.Others {
+		sentences = append(sentences, other.Sentence.String())
+		if other.Objection == imageupdate.ObjectionRejected && other.Sentence.Detail == "" {
+			sentences = append(sentences, other.Message)
+		}
 	}
-	return join(s.describeOthers(true), text, s.describeOthers(false))
+	return join(sentences...)
 }
 
-// Instruction returns the Message, together with the end of a wait.
-func (s Step) Instruction(now time.Time) string {
-	if s.messageHasTime || !s.WaitUntil.After(now) {
-		return s.Message
+// Brief returns the step in at most three sentences, for a row of a table. isCut is true if it lacks a part of the Instruction or a
+// warning about the Candidate.
+func (s Step) Brief(now time.Time) (text string, isCut bool) {
+	var warning, rival string
+	if other := s.Rival(); other != nil && other.IsWarning {
+		warning = other.Sentence.String()
+	} else if other != nil {
+		rival = other.Sentence.String()
 	}
-	return join("The update waits at least until "+s.WaitUntil.Format("2006-01-02 15:04 UTC")+".", s.Message)
+	step := slices.Concat(listTexts(s.Lead.String()), splitSentences(s.Instruction(now)))
+	reserved := listTexts(s.Link().String(), warning, imageupdate.DescribeNeeds(s.interim))
+	room := max(maxBriefSentences-len(reserved), 1)
+	sentences := slices.Concat(step[:min(len(step), room)], reserved, listTexts(s.DescribeAge(), s.DescribeLeft()))
+	if len(step) > room || len(sentences) > maxBriefSentences {
+		return join(sentences[:maxBriefSentences]...), true
+	}
+	var cause []string
+	if !s.HasInterimAdvice() && !s.IsUnversioned {
+		cause = splitSentences(s.Cause)
+	}
+	for _, extra := range [][]string{listTexts(rival), cause} {
+		if len(sentences)+len(extra) <= maxBriefSentences {
+			sentences = append(sentences, extra...)
+		}
+	}
+	return join(sentences...), false
+}
+
+// Instruction returns the Details, together with the end of a wait.
+func (s Step) Instruction(now time.Time) string {
+	if s.statesTime || !s.WaitUntil.After(now) {
+		return s.Details()
+	}
+	return join("The update waits at least until "+s.WaitUntil.Format(minuteLayout)+".", s.Details())
+}
+
+// Details returns the Message unless the Lead is enough.
+func (s Step) Details() string {
+	if s.isLeadEnough {
+		return ""
+	}
+	return s.Message
+}
+
+// Link returns a sentence that labels the PullRequest. It is zero if the Lead or the Message has that link.
+func (s Step) Link() Sentence {
+	if s.Lead.URL != "" || strings.Contains(s.Message, s.PullRequest) {
+		return Sentence{}
+	}
+	return Sentence{Before: "Pull request", URL: s.PullRequest, After: " is open"}
 }
 
 // DescribeLeft returns a sentence if the Candidate leaves an exploited or CRITICAL vulnerability, and otherwise an empty string.
@@ -65,11 +116,12 @@ func nameWorst(set *candorv1alpha1.VulnerabilitySet) string {
 // Causes lets a list state a common cause only once. It maps each message to the name of the first item that has it.
 type Causes map[string]string
 
-// Shorten returns the step of the named item. If an earlier item is held up by the same cause, the Message refers to that item.
+// Shorten returns the step of the named item. If an earlier item is held up by the same cause, the Message refers to that item,
+// unless it has only one sentence.
 func (c Causes) Shorten(s Step, name string) Step {
 	isHeldUp := s.State == Waiting || s.State == Blocked
 	switch first, isStated := c[s.Message]; {
-	case !isHeldUp || s.Message == "":
+	case !isHeldUp, s.Lead.URL != "", len(splitSentences(s.Message)) <= 1:
 	case isStated:
 		s.Message = "The cause is the same as for " + first + "."
 	default:
@@ -78,6 +130,18 @@ func (c Causes) Shorten(s Step, name string) Step {
 	return s
 }
 
-func join(sentences ...string) string {
-	return strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " ")
+// splitSentences divides a text for display. A full stop in a version or an address is followed by no space.
+func splitSentences(text string) []string {
+	sentences := listTexts(strings.SplitAfter(text, ". ")...)
+	for i := range sentences {
+		sentences[i] = strings.TrimSpace(sentences[i])
+	}
+	return sentences
 }
+
+// listTexts returns the texts that are not empty.
+func listTexts(texts ...string) []string {
+	return slices.DeleteFunc(texts, func(s string) bool { return s == "" })
+}
+
+func join(sentences ...string) string { return strings.Join(listTexts(sentences...), " ") }

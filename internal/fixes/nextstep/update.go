@@ -94,8 +94,12 @@ func isComplete(set *candorv1alpha1.VulnerabilitySet) bool {
 	return set == nil || len(set.Top) >= int(set.Total)
 }
 
-// AdviceFor returns the advice for a fixable vulnerability in f's container, unless there is a Candidate. u can be nil.
+// AdviceFor returns the advice for a fixable vulnerability in f's container, unless there is a Candidate. A major update has no
+// message of its own, so it counts as advice. u can be nil.
 func (u *Update) AdviceFor(f *candorv1alpha1.Finding) string {
+	if u != nil && u.Reason == ReasonMajorUpdate {
+		return u.Lead.String()
+	}
 	if u == nil || u.Candidate != nil || u.Resource.Status.Advice == nil {
 		return ""
 	}

@@ -66,8 +66,10 @@ func (m Message) describeDigest(maxItems int) []section {
 		command := code("kubectl candor updates "+m.namespaceFlag(), maxChatName)
 		lead = append(lead, line{bold("Merged, but not deployed"), plain(": %s. See ", countFixes(o.Undeployed)), command, plain(".")})
 	}
-	lead = append(lead, describeOthers(o.Warnings)...)
-	if more := len(o.Warnings) - maxOtherPullRequests; more > 0 {
+	for _, warning := range o.Warnings[:min(len(o.Warnings), maxWarnings)] {
+		lead = append(lead, describeSentence(warning.Sentence)...)
+	}
+	if more := len(o.Warnings) - maxWarnings; more > 0 {
 		command := code("kubectl candor updates "+m.namespaceFlag(), maxChatName)
 		lead = append(lead, line{plain("For %d more %s, see ", more, choose(more, "warning", "warnings")), command, plain(".")})
 	}

@@ -17,8 +17,8 @@ import (
 // maxStepText is a length in bytes. It keeps a plan short, because Discord accepts only 2,000 characters.
 const maxStepText = 240
 
-// maxOtherPullRequests is the number of other tools' pull requests that a step names. Warnings come first.
-const maxOtherPullRequests = 2
+// maxWarnings is the number of other tools' pull requests that a digest warns of outside its steps.
+const maxWarnings = 2
 
 func (m Message) describeSteps() []section {
 	var sections []section
@@ -118,34 +118,40 @@ func describeEffect(s nextstep.Step, limit int) section {
 	return append(section{{code(cleanText(s.Summary), limit)}}, describeText(s.DescribeLeft())...)
 }
 
-// describeUpdateStep returns who has to act, and the link. The instruction can end with a command.
+// describeUpdateStep returns who has to act, and the links. The instruction can end with a command.
 func describeUpdateStep(s nextstep.Step, now time.Time, maxInstruction int) section {
-	var lines section
-	if s.HasInterimAdvice() {
-		lines = section{{code(cleanText(s.Cause), maxInstruction)}}
-	}
+	lines := describeSentence(s.Lead)
 	if text := s.Instruction(now); text != "" {
-		lines = append(lines, line{plain("%s: ", s.State.Label()), code(cleanText(text), maxInstruction)})
+		lines = append(lines, line{code(cleanText(text), maxInstruction)})
 	}
-	if !s.HasInterimAdvice() && !s.IsUnversioned {
+	if len(lines) > 0 && s.State != nextstep.Ready {
+		lines[0] = slices.Insert(lines[0], 0, plain("%s: ", s.State.Label()))
+	}
+	if s.HasInterimAdvice() {
+		lines = slices.Insert(lines, 0, line{code(cleanText(s.Cause), maxInstruction)})
+	} else if !s.IsUnversioned {
 		lines = append(lines, describeText(s.Cause)...)
 	}
-	switch address := code(cleanText(s.PullRequest), 2*maxChatName); {
-	case s.State == nextstep.Ready:
-		lines = append(lines, line{plain("Merge "), address})
-	case s.PullRequest != "":
-		lines = append(lines, line{plain("Pull request: "), address})
-	}
-	return append(lines, describeOthers(s.Others)...)
-}
-
-func describeOthers(others []nextstep.OtherPullRequest) section {
-	var lines section
-	for _, other := range others[:min(len(others), maxOtherPullRequests)] {
-		address := code(cleanText(other.URL), 2*maxChatName)
-		lines = append(lines, line{plain("%s ", other.Label()), address, plain(" "), code(cleanText(other.Message), maxStepText)})
+	lines = append(lines, describeSentence(s.Link())...)
+	if rival := s.Rival(); rival != nil {
+		lines = append(lines, describeSentence(rival.Sentence)...)
 	}
 	return lines
+}
+
+// describeSentence returns no line for the zero value.
+func describeSentence(s nextstep.Sentence) section {
+	if s.URL == "" {
+		return nil
+	}
+	l := line{plain("%s ", s.Before), code(cleanText(s.URL), 2*maxChatName)}
+	if s.Version != "" {
+		l = append(l, plain(" ("), code(cleanText(s.Version), maxChatName), plain(")"))
+	}
+	if s.Detail == "" {
+		return section{append(l, plain("%s.", s.After))}
+	}
+	return section{append(l, plain("%s ", s.After), code(cleanText(s.Detail), maxStepText), plain("."))}
 }
 
 // describeText returns a line for each text that is not empty. The texts can come from third parties.

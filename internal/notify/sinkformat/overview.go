@@ -123,14 +123,6 @@ type Todo struct {
 	Note string
 }
 
-// NamedOthers returns the pull requests of other tools that the step links.
-func (s Todo) NamedOthers() []nextstep.OtherPullRequest {
-	if s.Update == nil {
-		return nil
-	}
-	return s.Update.Others[:min(len(s.Update.Others), maxOtherPullRequests)]
-}
-
 // NamedExploits returns the exploited IDs that a summary names. It only counts the others.
 func (o *Overview) NamedExploits() []NewsID {
 	return o.Exploited.IDs[:min(len(o.Exploited.IDs), maxNewsIDs)]

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"sync"
 
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
+
 	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
@@ -69,10 +71,9 @@ func (c *check) commentOnOthers(ctx context.Context, result *gitops.Result) erro
 		return nil
 	}
 	c.record.NeedsComment = false
-	settings := gitops.Description{Update: c.update, OmitVulnerabilities: c.git.Target.Repo.OmitVulnerabilities, Page: c.Page}
 	for i := range c.record.Others {
 		other := &c.record.Others[i]
-		comment := gitops.CommentFor(c.facts(), other, settings)
+		comment := c.commentFor(other)
 		if comment == nil {
 			continue
 		}
@@ -86,6 +87,36 @@ func (c *check) commentOnOthers(ctx context.Context, result *gitops.Result) erro
 			return nil
 		}
 		other.CommentedVersion, other.CommentHash = comment.Version, comment.Hash
+	}
+	return nil
+}
+
+func (c *check) commentFor(other *gitops.Other) *gitops.VerdictComment {
+	return gitops.CommentFor(c.facts(), other, gitops.Description{Update: c.update, OmitVulnerabilities: c.git.Target.Repo.OmitVulnerabilities})
+}
+
+// retractComments is for an image that has lost its Findings while its pull request was open. Without a workload, Candor cannot find the
+// repository again, so it only logs a failure.
+func (c *check) retractComments(ctx context.Context, others []gitops.Other) error {
+	if c.base == nil || len(c.update.Spec.Containers) > 0 || llmsettings.IsAuditMode(c.operating) {
+		return nil
+	}
+	for i := range others {
+		other := &others[i]
+		comment := c.commentFor(other)
+		if comment == nil {
+			continue
+		}
+		if err := c.Watchdog.Check(); err != nil {
+			return err
+		}
+		err := c.listOpen(ctx, false)
+		if err == nil && c.open.find(other.Number) != nil {
+			err = c.addComment(ctx, other.Number, comment.Text, comment.IsAmong)
+		}
+		if err != nil {
+			logf.FromContext(ctx).Error(err, "Failed to retract an outdated comment", "pullRequest", other.URL)
+		}
 	}
 	return nil
 }

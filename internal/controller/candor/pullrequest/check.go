@@ -7,8 +7,6 @@ import (
 	"context"
 	"errors"
 
-	"k8s.io/apimachinery/pkg/util/sets"
-
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/gitaccess"
 	"github.com/candor-dev/candor/internal/cluster/llmsettings"
@@ -37,7 +35,7 @@ type check struct {
 	wait *gitops.Wait
 	fit  gitops.Fit
 
-	vetoes sets.Set[string]
+	vetoes map[string]gitops.Veto
 	open   *openList
 	// isPullListed is true if pull is from open.
 	isPullListed bool
@@ -54,14 +52,18 @@ type check struct {
 func (c *check) run(ctx context.Context) (*gitops.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout())
 	defer cancel()
+	var abandoned []gitops.Other
 	if !c.facts().WantsOthers() {
-		c.record.Others = nil
+		abandoned, c.record.Others = c.record.Others, nil
 	}
 	result, err := c.performSteps(ctx)
 	if failure, isFault := errors.AsType[*fault.Fault](err); isFault {
 		result = gitops.Fail(c.facts(), failure)
 	} else if err != nil {
 		return nil, err
+	}
+	if len(abandoned) > 0 {
+		return result, c.retractComments(ctx, abandoned)
 	}
 	for i, other := range c.record.Others {
 		c.record.Others[i] = gitops.NoteVerdict(c.facts(), other)

@@ -133,6 +133,14 @@ func (in inputs) hash() string {
 	)
 }
 
+// hashWithScan also changes with each scan that outdates the description of Candor's pull request.
+func (c *check) hashWithScan() string {
+	if !gitops.HoldsPlace(&c.record) || !gitops.HasOutdatedText(c.update, c.record) {
+		return c.hash()
+	}
+	return gitops.Hash(c.hash(), gitops.ScanHash(imageupdate.FindVersion(c.update, c.record.Tag)))
+}
+
 // Reconcile checks the Git server if the inputs have changed or the next check is due.
 func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
 	in, err := r.readInputs(ctx, r.Client, request.NamespacedName)
@@ -157,7 +165,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	if err := c.readVetoes(ctx); err != nil {
 		return ctrl.Result{}, err
 	}
-	c.isPeriodic = c.record.InputsHash == in.hash() && !gitops.HasNewVerdicts(c.facts())
+	c.isPeriodic = c.record.InputsHash == c.hashWithScan() && !gitops.HasNewVerdicts(c.facts())
 	if c.isPeriodic && c.record.Wait != nil {
 		if err := c.readWait(ctx); err != nil {
 			return ctrl.Result{}, err
@@ -196,7 +204,7 @@ func (c *check) requeue() ctrl.Result {
 func (c *check) finish(ctx context.Context, result *gitops.Result) error {
 	now := c.Clock.Now()
 	c.record.Wait = result.Wait.Status(ptr.Deref(c.update.Status.PullRequest, gitops.Record{}), now)
-	c.record.InputsHash, c.record.NextCheckTime = c.hash(), metav1.Time{}
+	c.record.InputsHash, c.record.NextCheckTime = c.hashWithScan(), metav1.Time{}
 	if result.Recheck > 0 {
 		c.record.NextCheckTime = metav1.NewTime(now.Add(result.Recheck))
 	}
@@ -212,13 +220,14 @@ func (c *check) finish(ctx context.Context, result *gitops.Result) error {
 		kind = corev1.EventTypeNormal
 	}
 	var isChanged bool
+	var reason string
 	err := c.save(ctx, func(u *candorv1alpha1.ImageUpdate) {
+		reason = gitops.EventReason(u, result.Reason)
 		isChanged = lifecycle.SetCondition(u, now, metav1.Condition{
 			Type: candorv1alpha1.ConditionPullRequest, Status: status, Reason: result.Reason, Message: result.Message,
 		})
 	})
 	if err == nil && isChanged && result.Reason != candorv1alpha1.ReasonNoProposal {
-		reason := gitops.EventReason(c.update, result.Reason)
 		c.Metrics.countTransition(reason)
 		lifecycle.RecordEvent(c.Recorder, c.update, kind, reason, result.Message)
 	}

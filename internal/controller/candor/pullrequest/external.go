@@ -129,6 +129,8 @@ func (c *check) confirmOthers(ctx context.Context) error {
 		other.PlaceHash = ""
 		if image.Tag != "" {
 			other.PlaceHash = gitops.PlaceHash(c.git.RepositoryHash, c.edit.Places[0])
+		} else if len(c.record.Others) == candorv1alpha1.MaxOtherPullRequests { // it makes room for one that Candor has not read
+			c.record.Others, _ = gitops.Track(c.update, c.record.Others, c.open.pulls, c.Clock.Now())
 		}
 	}
 	return nil

@@ -148,7 +148,7 @@ func TestACommentFollowsItsPullRequest(t *testing.T) {
 
 	f.judge(u, better("1.0.5", 0), imageupdate.Unpublished("1.0.6"))
 	f.Expect(f.expect(u, 0, "PullRequestOpen")).To(ContainSubstring("/pull/2 "))
-	f.expectComments(1, "web 1.0.5", "web 1.0.6", otherDigest, "is not in the registry")
+	f.expectComments(1, "web 1.0.5", "web 1.0.6", otherDigest[:19], "is not in the registry")
 	f.Expect(f.countCheck(u, "PullRequestOpen")).To(Equal(cost{requests: 2}))
 }
 
@@ -161,7 +161,7 @@ func TestAPinnedDigestThatIsNotTheTagsGetsAWarning(t *testing.T) {
 	for range 2 {
 		f.Expect(f.expect(u, poll, "PullRequestOpen")).To(ContainSubstring("/pull/2 "))
 	}
-	f.expectComments(1, "Warning: this pull request pins")
+	f.expectComments(1, "Do not merge this pull request: it pins")
 }
 
 func TestAMajorVersionAndCandorsPullRequestNameEachOther(t *testing.T) {
@@ -189,8 +189,7 @@ func TestCandorsPullRequestStaysUnlessALaterOneDoesMore(t *testing.T) {
 
 func TestAGroupWithARejectedImageIsNoFixForTheOthers(t *testing.T) {
 	f := newFixture(t)
-	f.git.Open("renovate/all", "Update all", map[string]string{"web.yaml": deployment("web", "web:1.0.5"), "db.yaml": deployment("db", "db:1.0.6")})
-	f.git.Edit(1, func(p *gitserver.PullRequest) { p.Body = "| web | 1.0.5 |\n| db | 1.0.6 |" })
+	f.openGroup()
 	web, db := f.openFor(better("1.0.5", 0)), f.addUpdate("shop", "db")
 	db.Status.RegistryCheck = &candorv1alpha1.RegistryCheck{Kind: candorv1alpha1.SearchTags}
 	f.judge(db, rejected("1.0.6"))
@@ -201,7 +200,7 @@ func TestAGroupWithARejectedImageIsNoFixForTheOthers(t *testing.T) {
 	f.judge(db, imageupdate.WithoutVerdict(rejected("1.0.6")))
 	f.expect(db, poll, "NoProposal")
 	f.expect(web, 0, "PullRequestOpen")
-	f.expectComments(1, "web 1.0.5", "Warning", "rejected its version of another image")
+	f.expectComments(1, "Review and merge", "has rejected `db 1.0.6`", "has rejected `db 1.0.6`. Merge "+f.git.URL+"/shop/deploy/pull/2 ")
 }
 
 func TestAUsersRefusalCountsEvenIfCandorNeverSawThePullRequest(t *testing.T) {
@@ -335,7 +334,7 @@ func TestAnExternalPullRequestEndsWithItsProof(t *testing.T) {
 	f.git.Commit("renovate/web", map[string]string{"web.yaml": deployment("web", "web:2.0.0")})
 	f.Expect(f.expect(u, poll, "PullRequestOpen")).To(ContainSubstring("/pull/2 "))
 	f.expectStates("open", "open")
-	f.expectComments(1, "removes", "Warning", "removes", "no longer sets")
+	f.expectComments(1, "removes", "Do not merge", "removes", "no longer sets")
 }
 
 func TestAWaitingProposalFindsALaterExternalPullRequest(t *testing.T) {
@@ -360,5 +359,5 @@ func TestAnExternalPullRequestThatBecomesATradeOffGetsOneCorrection(t *testing.T
 		f.git.Commit("main", map[string]string{"a": strings.Repeat("b", int(exploited)+1)})
 		f.expect(u, poll, "PullRequestOpen")
 	}
-	f.Expect(f.git.PullRequests()[0].Comments).To(ConsistOf(ContainSubstring("no added"), ContainSubstring("is a trade-off")))
+	f.Expect(f.git.PullRequests()[0].Comments).To(ConsistOf(ContainSubstring("adds none"), ContainSubstring("only if you accept")))
 }

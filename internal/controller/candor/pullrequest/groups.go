@@ -6,6 +6,7 @@ package pullrequest
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
 	"k8s.io/client-go/util/workqueue"
@@ -30,18 +31,19 @@ func (c *check) readVetoes(ctx context.Context) error {
 	return nil
 }
 
-// enqueueGroup enqueues the ImageUpdates for the other images in a pull request that has got or lost a warning.
+// enqueueGroup enqueues the ImageUpdates for the other images in a pull request to which an objection has changed.
 func (r *Reconciler) enqueueGroup(ctx context.Context, e event.UpdateEvent, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) {
-	before := gitops.ListWarnings(e.ObjectOld.(*candorv1alpha1.ImageUpdate))
-	changed := before.SymmetricDifference(gitops.ListWarnings(e.ObjectNew.(*candorv1alpha1.ImageUpdate)))
-	if len(changed) == 0 {
+	before, after := e.ObjectOld.(*candorv1alpha1.ImageUpdate), e.ObjectNew.(*candorv1alpha1.ImageUpdate)
+	previous, current := gitops.ListObjections(before), gitops.ListObjections(after)
+	if maps.Equal(previous, current) {
 		return
 	}
+	hasChanged := func(o gitops.Other) bool { return previous[o.URL] != current[o.URL] }
 	var list candorv1alpha1.ImageUpdateList
 	_ = r.Client.List(ctx, &list, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency) // reading the cache does not fail
 	for i := range list.Items {
 		pr := list.Items[i].Status.PullRequest
-		if pr != nil && slices.ContainsFunc(pr.Others, func(o gitops.Other) bool { return changed.Has(o.URL) }) {
+		if pr != nil && slices.ContainsFunc(pr.Others, hasChanged) {
 			queue.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])})
 		}
 	}

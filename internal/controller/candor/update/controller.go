@@ -144,34 +144,9 @@ var silentReasons = []string{
 
 // conclude sets status.state to match the result.
 func conclude(u *candorv1alpha1.ImageUpdate, result lifecycle.SyncResult) lifecycle.SyncResult {
-	switch {
-	case u.Status.TradeOff != nil:
-		u.Status.State = candorv1alpha1.UpdateTradeOff
-	case nextstep.HasPullRequest(u) && !isPullRequestTooNew(u): // programs may merge on this state
-		u.Status.State = candorv1alpha1.UpdatePullRequestOpen
-	case u.Status.Proposal != nil:
-		u.Status.State = candorv1alpha1.UpdateProposed
-	case result.Reason == candorv1alpha1.ReasonObsolete:
-		u.Status.State = candorv1alpha1.UpdateObsolete
-	case result.Reason == candorv1alpha1.ReasonScanning:
-		u.Status.State = candorv1alpha1.UpdateScanning
-	case result.Reason == candorv1alpha1.ReasonTooNew:
-		u.Status.State = candorv1alpha1.UpdateTooNew
-	case result.Reason == candorv1alpha1.ReasonNoBetterImage:
-		u.Status.State = candorv1alpha1.UpdateNoBetterImage
-	case result.Reason == candorv1alpha1.ReasonNoCandidates:
-		u.Status.State = candorv1alpha1.UpdateNoCandidates
-	case result.Reason == candorv1alpha1.ReasonImageIgnored:
-		u.Status.State = candorv1alpha1.UpdateIgnored
-	default:
-		u.Status.State = candorv1alpha1.UpdateUnknown
-	}
+	u.Status.State = nextstep.SummarizeState(u, result.Reason)
 	result.Silent = slices.Contains(silentReasons, result.Reason)
 	return result
-}
-
-func isPullRequestTooNew(u *candorv1alpha1.ImageUpdate) bool {
-	return imageupdate.ObjectionTo(u, imageupdate.FindVersion(u, u.Status.PullRequest.Tag)) == imageupdate.ObjectionTooNew
 }
 
 // retire withdraws the proposal, and deletes u once it has been obsolete for a while and its pull request is closed.

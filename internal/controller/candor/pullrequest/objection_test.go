@@ -1,0 +1,168 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package pullrequest
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
+	"github.com/candor-dev/candor/test/fakes/gitserver"
+)
+
+// openGroup opens one pull request for web 1.0.5 and db 1.0.6.
+func (f *fixture) openGroup() {
+	f.git.Open("renovate/all", "Update all", map[string]string{"web.yaml": deployment("web", "web:1.0.5"), "db.yaml": deployment("db", "db:1.0.6")})
+	f.git.Edit(1, func(p *gitserver.PullRequest) { p.Body = "| web | 1.0.5 |\n| db | 1.0.6 |" })
+}
+
+func (f *fixture) young(tag string) candorv1alpha1.Candidate {
+	c := better(tag, 0)
+	c.MinimumAgeTime = metav1.NewTime(f.clock.Now().Add(3 * day))
+	return c
+}
+
+// addSearched returns an ImageUpdate whose search has found the candidates.
+func (f *fixture) addSearched(namespace, image string, candidates ...candorv1alpha1.Candidate) *candorv1alpha1.ImageUpdate {
+	u := f.addUpdate(namespace, image)
+	u.Status.RegistryCheck = &candorv1alpha1.RegistryCheck{Kind: candorv1alpha1.SearchTags}
+	f.judge(u, candidates...)
+	return u
+}
+
+func addingHigh(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
+	c.Added = &candorv1alpha1.VulnerabilitySet{
+		Total: 1, BySeverity: candorv1alpha1.SeverityCounts{High: 1}, Top: []candorv1alpha1.Vulnerability{{ID: "CVE-2026-77", Severity: "HIGH"}},
+	}
+	return c
+}
+
+func TestAnObjectionToOneImageHoldsForItsGroup(t *testing.T) {
+	for step, candidate := range map[string]func(*fixture) candorv1alpha1.Candidate{
+		"Do not merge before 2026-03-04 12:00 UTC, when `db 1.0.6`": func(f *fixture) candorv1alpha1.Candidate { return f.young("1.0.6") },
+		"only if you accept the vulnerabilities that `db 1.0.6`":    func(*fixture) candorv1alpha1.Candidate { return tradeOff("1.0.6", 0) },
+	} {
+		f := newFixture(t)
+		f.openGroup()
+		web, db := f.addSearched("shop", "web", better("1.0.5", 0)), f.addSearched("shop", "db", candidate(f))
+		f.expect(db, 0, "PullRequestOpen")
+		f.Expect(f.expect(web, 0, "PullRequestOpen")).To(ContainSubstring("/pull/2 "))
+		f.Expect(nextstep.Of(web).Describe(f.clock.Now())).To(MatchRegexp(`^Merge \S+/2 \(1.0.5\)\. Do not merge \S+/1 `))
+
+		t.Log("and during a rescan")
+		f.judge(db, imageupdate.WithoutVerdict(candidate(f)))
+		f.reconcile(db, poll)
+		f.reconcile(web, 0)
+		f.Expect(nextstep.Of(web).Others).To(ConsistOf(HaveField("IsWarning", true)))
+		f.expectComments(1, step, step)
+
+		t.Log("but no longer than the objection")
+		f.judge(db, better("1.0.6", 0))
+		f.reconcile(db, 0)
+		f.reconcile(web, 0)
+		f.Expect(nextstep.Of(web).Others).To(ConsistOf(HaveField("IsWarning", false)))
+		f.Expect(nextstep.Of(db).State).To(Equal(nextstep.Ready))
+	}
+}
+
+func TestAWaitInAnotherNamespaceHoldsUpThePullRequestWithoutASecondOne(t *testing.T) {
+	f := newFixture(t)
+	f.addNamespace("late")
+	f.openExternal("1.0.5")
+	early, late := f.addSearched("shop", "web", better("1.0.5", 0)), f.addSearched("late", "web", f.young("1.0.5"))
+	f.expect(late, 0, "PullRequestOpen")
+	f.expect(early, 0, "PullRequestOpen")
+	f.Expect(nextstep.Of(early).State).To(Equal(nextstep.Waiting))
+	f.judge(late, better("1.0.5", 0))
+	f.expect(early, 0, "PullRequestOpen")
+	f.Expect(nextstep.Of(early).State).To(Equal(nextstep.Ready))
+	f.expectStates("open")
+}
+
+// openBoth opens Candor's pull request for 1.0.5, and then another tool's for 1.2.0.
+func (f *fixture) openBoth() *candorv1alpha1.ImageUpdate {
+	u := f.openFor(better("1.0.5", 0))
+	f.openExternal("1.2.0")
+	f.expect(u, poll, "PullRequestOpen")
+	f.judge(u, better("1.0.5", 0), better("1.2.0", 0))
+	f.expect(u, 0, "PullRequestOpen")
+	return u
+}
+
+func TestACommentFollowsARollout(t *testing.T) {
+	f := newFixture(t)
+	u := f.openBoth()
+	f.git.Merge(1)
+	for range 2 {
+		f.expect(u, poll, "PullRequestMerged")
+	}
+	f.expectComments(2, "instead", "/pull/1 (`1.0.5`) was merged")
+
+	next := f.rollOut(u, better("1.0.5", 0))
+	f.moveExternal(2, "1.2.0") // a rebase
+	next.Status.RegistryCheck = &candorv1alpha1.RegistryCheck{Kind: candorv1alpha1.SearchTags}
+	f.judge(next)
+	f.reconcile(next, poll)
+	f.judge(next, addingHigh(better("1.2.0", 0)))
+	f.reconcile(next, 0)
+	f.reconcile(next, poll)
+	f.expectComments(2, "instead", "was merged", "CVE-2026-77")
+}
+
+func TestACommentIsRetractedIfTheRolloutEndsBetweenTwoChecks(t *testing.T) {
+	f := newFixture(t)
+	u := f.openBoth()
+	f.git.Merge(1)
+	f.rollOut(u, better("1.0.5", 0))
+	f.expectComments(2, "instead", "was merged")
+}
+
+func TestACommentFollowsALaterScanAndALaterMinimumAge(t *testing.T) {
+	f := newFixture(t)
+	f.openExternal("1.2.0")
+	u := f.addSearched("shop", "web", better("1.2.0", 0))
+	addsLow := better("1.2.0", 0)
+	addsLow.Added = &candorv1alpha1.VulnerabilitySet{Total: 1, BySeverity: candorv1alpha1.SeverityCounts{Low: 1}}
+	for _, c := range []candorv1alpha1.Candidate{better("1.2.0", 0), better("1.2.0", 1), addsLow, f.young("1.2.0"), better("1.2.0", 0)} {
+		f.judge(u, c)
+		f.expect(u, 0, "PullRequestOpen")
+	}
+	f.expectComments(1, "adds none", "adds 1 vulnerability (1 low)", "Do not merge before", "Review and merge")
+}
+
+func TestADescriptionFollowsAScanAtOnce(t *testing.T) {
+	f := newFixture(t)
+	u := f.openFor(better("1.0.5", 0))
+	f.judge(u, addingHigh(better("1.0.5", 0)))
+	f.reconcile(u, time.Second)
+	f.Expect(f.git.PullRequests()[0].Body).To(ContainSubstring("CVE-2026-77"))
+
+	t.Log("and one that Candor must not change costs one check")
+	f.git.Edit(1, func(p *gitserver.PullRequest) { p.Title = "Mine" })
+	f.judge(u, better("1.0.5", 1))
+	f.expect(u, time.Second, "PullRequestLeftAlone")
+	requests := f.git.Requests()
+	f.reconcile(u, time.Second)
+	f.Expect(f.git.Requests()).To(Equal(requests))
+}
+
+func TestPullRequestsForOtherEnvironmentsDoNotHideTheOldestOne(t *testing.T) {
+	const sites = 12
+	f := newFixture(t)
+	f.openExternal("1.0.5")
+	for i := range sites - 1 {
+		name := fmt.Sprint("site-", i)
+		f.git.Open("renovate/"+name, "Update web to v1.0.5 ("+name+")", map[string]string{name + ".txt": "web:1.0.5"})
+	}
+	u := f.openFor(better("1.0.5", 0))
+	f.Expect(f.git.PullRequests()).To(HaveLen(sites))
+	f.expectComments(1, "Review and merge")
+	f.Expect(f.countCheck(u, "PullRequestOpen")).To(Equal(cost{requests: 2}))
+}

@@ -1,0 +1,120 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package gitops
+
+import (
+	"encoding/json"
+	"os"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+)
+
+// commentCases has the situations for which testdata/comments-0.8.0.json has that version's comment.
+var commentCases = map[string][]change{
+	"simple":     {withdrawn},
+	"smaller":    {},
+	"additions":  {withdrawn, otherAdds(1)},
+	"trade-off":  {withdrawn, otherAdds(1), otherIs(candorv1alpha1.VerdictTradeOff)},
+	"rejected":   {otherAdds(1), otherIs(candorv1alpha1.VerdictRejected)},
+	"too new":    {tooNew},
+	"beside own": {ownIsOpen},
+	"declined":   {withdrawn, func(f *Facts) { f.Record.DeclinedTags = []string{"1.2.0"} }},
+}
+
+func otherCandidate(f *Facts) *candorv1alpha1.Candidate {
+	return imageupdate.FindVersion(f.Update, "1.2.0")
+}
+
+func critical(count int32, id string) *candorv1alpha1.VulnerabilitySet {
+	return &candorv1alpha1.VulnerabilitySet{
+		Total: count, BySeverity: candorv1alpha1.SeverityCounts{Critical: count},
+		Top: []candorv1alpha1.Vulnerability{{ID: id, Severity: "CRITICAL", Package: "openssl"}},
+	}
+}
+
+func otherAdds(count int32) change {
+	return func(f *Facts) { otherCandidate(f).Added = critical(count, "CVE-2026-2000") }
+}
+
+func otherIs(verdict candorv1alpha1.Verdict) change {
+	return func(f *Facts) { otherCandidate(f).Verdict = verdict }
+}
+
+func ownIsOpen(f *Facts) {
+	f.Record.State, f.Record.URL = candorv1alpha1.PullRequestOpen, "https://git.test/shop/deploy/pull/4"
+}
+
+// commentOn returns the comment on a pull request for 1.2.0.
+func commentOn(changes ...change) *VerdictComment {
+	f := newFacts("")
+	f.Update.Status.Proposal.Removed = critical(1, "CVE-2026-1000")
+	proposes("1.2.0", candorv1alpha1.VerdictBetter, 0)(&f)
+	c := otherCandidate(&f)
+	c.Digest = "sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
+	c.Removed, c.ScanTime = critical(1, "CVE-2026-1000"), metav1.NewTime(f.Now)
+	c.BuildDates = &candorv1alpha1.BuildDates{CandidateTime: metav1.NewTime(f.Now.Add(-100 * time.Hour))}
+	for _, change := range changes {
+		change(&f)
+	}
+	return CommentFor(f, &f.Record.Others[0], Description{Update: f.Update})
+}
+
+func readEarlierComments(t *testing.T) (comments map[string]string) {
+	content, err := os.ReadFile("testdata/comments-0.8.0.json")
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	NewWithT(t).Expect(json.Unmarshal(content, &comments)).To(Succeed())
+	return comments
+}
+
+func TestAnUpgradeRepeatsOnlyTheCommentsThatAreNoLongerTrue(t *testing.T) {
+	rolledOut := func(f *Facts) { f.Update.Spec.Image.Tag = "1.0.2" }
+	needsCRDs := func(f *Facts) { f.Update.Status.Coupling = &candorv1alpha1.Coupling{CRDs: "widgets.example.com"} }
+	g, earlier := NewWithT(t), readEarlierComments(t)
+	for name, changes := range commentCases {
+		isRepeated := func(later ...change) bool {
+			return !commentOn(append(changes, later...)...).IsAmong([]string{earlier[name], "A user's reply"})
+		}
+		g.Expect(isRepeated()).To(BeFalse(), name)
+		g.Expect(isRepeated(rolledOut)).To(BeTrue(), name)
+		g.Expect(isRepeated(otherAdds(2))).To(BeTrue(), name)
+	}
+	g.Expect(commentOn(withdrawn, tooNew).IsAmong([]string{earlier["simple"]})).To(BeFalse())
+	g.Expect(commentOn(withdrawn, needsCRDs).IsAmong([]string{earlier["simple"]})).To(BeFalse())
+	g.Expect(commentOn(withdrawn).IsAmong([]string{earlier["beside own"]})).To(BeFalse())
+}
+
+func TestACommentOnASimpleUpdateIsHalfAsLongAsBefore(t *testing.T) {
+	NewWithT(t).Expect(len(commentOn(withdrawn).Text)).To(BeNumerically("<=", len(readEarlierComments(t)["simple"])/2))
+}
+
+func TestTheFirstLineOfACommentHasTheStep(t *testing.T) {
+	const own = "https://git.test/shop/deploy/pull/4 (`1.0.5`)"
+	ownIsTradeOff := func(f *Facts) { tradeOff(f); f.Record.Draft = true }
+	for step, changes := range map[string][]change{
+		"Review and merge this pull request.":                    {},
+		"Merge " + own + " instead.":                             {ownIsOpen},
+		"minimum age. Merge " + own + " instead.":                {ownIsOpen, tooNew},
+		"minimum age. Review the trade-off " + own + " instead.": {ownIsOpen, ownIsTradeOff, tooNew},
+		"minimum age. Candor proposes `1.0.5` instead.":          {tooNew},
+	} {
+		NewWithT(t).Expect(commentOn(changes...).Text).To(MatchRegexp(`^\*\*[^*]*\Q%s\E\*\*`, step))
+	}
+}
+
+func TestACommentReturnsAfterItsRetraction(t *testing.T) {
+	g, first := NewWithT(t), commentOn(withdrawn)
+	retraction := commentOn(withdrawn, func(f *Facts) {
+		f.Update.Spec.Containers = nil
+		f.Record.Others[0].CommentedVersion, f.Record.Others[0].CommentHash = first.Version, first.Hash
+	})
+	g.Expect(retraction.Text).To(ContainSubstring("no open Findings"))
+	g.Expect(first.IsAmong([]string{first.Text})).To(BeTrue())
+	g.Expect(first.IsAmong([]string{first.Text, retraction.Text})).To(BeFalse())
+}

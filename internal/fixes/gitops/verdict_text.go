@@ -1,0 +1,140 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package gitops
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+)
+
+const notChecked = "Candor has not checked its other changes."
+
+// describeVerdict returns a comment on another tool's pull request. Its first line is enough to decide.
+func (d Description) describeVerdict(c *candorv1alpha1.Candidate, s standing) string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "**%s**", d.describeStep(c, s))
+	for _, sentence := range []string{d.describeEffect(c), d.describeAlternative(s), describeEarlyUpdate(c)} {
+		if sentence != "" {
+			b.WriteString(" " + sentence)
+		}
+	}
+	b.WriteString("\n")
+	d.writeSet(&b, "Added", c.Added, false)
+	d.writeNotCompared(&b, c)
+	if !imageupdate.IsUnpublished(c) {
+		fmt.Fprintf(&b, "\n%s %s\n", d.describeScan(c), notChecked)
+	}
+	return b.String() + "\n"
+}
+
+// describeStep returns the sentences that start a comment.
+func (d Description) describeStep(c *candorv1alpha1.Candidate, s standing) string {
+	own := d.describeOwnStep(c, s)
+	a := s.alternative
+	switch {
+	case a == nil, s.isMajor:
+		return cmp.Or(own, "Review and merge this pull request.")
+	case a.url == "":
+		return strings.TrimSpace(own + " Candor proposes " + code(a.candidate.Version()) + " instead.")
+	case a.needsPerson:
+		return strings.TrimSpace(fmt.Sprintf("%s Review the trade-off %s (%s) instead.", own, a.url, code(a.candidate.Version())))
+	default:
+		return strings.TrimSpace(fmt.Sprintf("%s Merge %s (%s) instead.", own, a.url, code(a.candidate.Version())))
+	}
+}
+
+// describeOwnStep returns an empty string if nothing speaks against the pull request itself.
+func (d Description) describeOwnStep(c *candorv1alpha1.Candidate, s standing) string {
+	subject := code(s.objection.Name + " " + s.objection.Version)
+	if s.isVetoed && s.objection.Name == nameOf(d.Update, c) {
+		subject += " in another namespace"
+	}
+	switch s.objection.Objection {
+	case imageupdate.ObjectionUnpublished:
+		return "Do not merge this pull request: " + subject + " is not in the registry."
+	case imageupdate.ObjectionRejected:
+		return "Do not merge this pull request: Candor has rejected " + subject + "."
+	case imageupdate.ObjectionNeedsCRDs:
+		return "Do not merge this pull request unless it also updates the CRDs of " + subject + "."
+	case imageupdate.ObjectionTooNew:
+		return "Do not merge before " + s.objection.Until.Format(minuteLayout) + ", when " + subject + " reaches the minimum age."
+	}
+	switch {
+	case s.isDeclined:
+		return "Candor does not recommend this version, because a user has closed or reverted an earlier pull request for it."
+	case s.objection.Objection == imageupdate.ObjectionTradeOff:
+		return "Merge this pull request only if you accept the vulnerabilities that " + subject + " adds."
+	case !c.Verdict.IsGain():
+		return "This update is no fix."
+	case s.isMajor:
+		return "Review this major update, and read its release notes."
+	default:
+		return ""
+	}
+}
+
+// describeEffect returns the result of the scan.
+func (d Description) describeEffect(c *candorv1alpha1.Candidate) string {
+	switch {
+	case imageupdate.IsUnpublished(c):
+		return "Publishers sometimes delete a faulty or malicious release."
+	case c.Removed == nil, c.Reason == candorv1alpha1.UnknownEndOfLife: // the message names no vulnerability, because there was no comparison
+		return code(c.Message)
+	}
+	added := "none"
+	if !isEmpty(c.Added) {
+		added = d.count(c.Added)
+	} else if !isEmpty(c.AddedSuppressed) {
+		added = "only suppressed ones"
+	}
+	text := fmt.Sprintf("%s removes %s, and adds %s.", d.nameUpdate(c), d.count(c.Removed), added)
+	if left := c.Remaining; left != nil && (left.Exploited > 0 || left.BySeverity.Critical > 0) {
+		text += " It leaves " + d.count(left) + "."
+	}
+	return text
+}
+
+// describeAlternative lets a person compare the pull request with the update that Candor recommends.
+func (d Description) describeAlternative(s standing) string {
+	switch a := s.alternative; {
+	case s.smaller != "":
+		return code(s.smaller) + " is a smaller update that removes as many."
+	case a == nil:
+		return ""
+	case s.isMajor && a.url != "":
+		return fmt.Sprintf("%s (%s) keeps the major version, and removes %s.", a.url, code(a.candidate.Version()), d.count(a.candidate.Removed))
+	default:
+		return fmt.Sprintf("%s removes %s.", code(a.candidate.Version()), d.count(a.candidate.Removed))
+	}
+}
+
+// describeEarlyUpdate names no exploit, because the repository can be public.
+func describeEarlyUpdate(c *candorv1alpha1.Candidate) string {
+	if !imageupdate.IsProposedEarly(c) {
+		return ""
+	}
+	return "The image reaches the minimum age only on " + c.MinimumAgeTime.UTC().Format(minuteLayout) + ", but the update is too urgent to wait."
+}
+
+// describeScan dates the numbers, and names the images that they are about.
+func (d Description) describeScan(c *candorv1alpha1.Candidate) string {
+	const shortDigest = len("sha256:") + 12
+	scanned := code(fmt.Sprintf("%.*s", shortDigest, c.Digest))
+	switch {
+	case c.Chart != nil:
+		scanned = "the chart's images"
+	case len(c.Companions) > 0:
+		scanned += " and " + code(imageupdate.NameCompanions(d.Update))
+	}
+	date := ""
+	if !c.ScanTime.IsZero() {
+		date = " on " + c.ScanTime.UTC().Format(time.DateOnly)
+	}
+	return fmt.Sprintf("The scan%s compared %s with %s.", date, scanned, code(runningVersion(d.Update)))
+}
