@@ -2019,8 +2019,8 @@ spec:
                           type: string
                         harmful:
                           description: |-
-                            harmful is true if the latest verdict on the version speaks against a merge. The pull request is then no fix for any other image
-                            that it updates.
+                            harmful is true if the latest verdict on the version speaks against a merge, or if another update in the same pull request is
+                            rejected, needs CRDs, is too new or is a trade-off.
                           type: boolean
                         number:
                           description: number is the number of the pull request.
