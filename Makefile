@@ -48,7 +48,7 @@ CONTAINER_TOOL ?= docker
 KUBECTL ?= kubectl
 # The subdirectory of config/ that the deploy, undeploy and build-installer targets use: default, default-certmanager, signals or fleet.
 VARIANT ?= default
-# The demo that "make demo" runs: findings or fleet.
+# The demo that "make demo" runs: findings, budget or fleet.
 TOUR ?= findings
 # The packages for "make test", as paths or by the end of their path, such as PKG=report. FOCUS selects a Go test or specs by name.
 PKG ?=
@@ -336,7 +336,7 @@ controlplane: ## Start an API server with the CRDs but without the manager
 	@$(demo) -controlplane-only
 
 .PHONY: demo
-demo: ## Run a demo on a local API server; TOUR=fleet also shows budgets and Fleet Management
+demo: ## Run a demo on a local API server; TOUR=fleet shows Fleet Management, and TOUR=budget adds the LLM budget
 	@$(demo) -tour=$(TOUR) -preparation=$${SECONDS}s
 
 .PHONY: recording

@@ -32,8 +32,9 @@ const (
 	// ConditionFixesBlocked is True when spec.fixes lacks the permission for scans, an allowed Git host or a token. The condition is
 	// absent otherwise. Used on SignalPolicy and ClusterSignalPolicy.
 	ConditionFixesBlocked = "FixesBlocked"
-	// ConditionGitAvailable is True when the Git server has accepted the policy's credentials for a read. A failure has one of the reasons
-	// that start with Git. The condition is absent unless fixes.mode is PullRequest. Used on SignalPolicy and ClusterSignalPolicy.
+	// ConditionGitAvailable is True when the Git server has accepted the policy's credentials for a read, and its response does not rule
+	// out a write. A failure has one of the reasons that start with Git. The condition is absent unless fixes.mode is PullRequest. Used
+	// on SignalPolicy and ClusterSignalPolicy.
 	ConditionGitAvailable = "GitAvailable"
 	// ConditionBudgetExhausted is True when explanations are delayed because a budget is exhausted. Used on SignalPolicy and
 	// OperatingPolicy.

@@ -178,7 +178,7 @@ pages:
       change_settings <<< 'CANDOR_NOTIFICATION_ALLOW_CIDRS: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16'
     openssl dgst: TIMESTAMP=1 BODY={} KEY=key
   replace:
-    https://hooks.slack.com/services/…: http://$FAKE_HOST:8080/notifications
+    "'https://hooks.slack.com/services/…'": http://$FAKE_HOST:8080/notifications
   after: output_contains team-a kubectl get --raw "${FAKE_PATH}notifications"
 
 - files: docs/guides/findings/kubectl-plugin.md
@@ -238,7 +238,7 @@ pages:
       wait_for_rollout
   replace:
     STACK-ID: $FAKE_USER
-    fleet-management-prod-001.grafana.net: $FAKE_HOST
+    fleet-management-prod-001.grafana.net': "'$FAKE_HOST"
   after: | # the tutorial deletes the Secret, which the guides need
     kubectl create secret generic candor-fleet -n candor-system \
       --from-literal=base-url=https://$FAKE_HOST --from-literal=username=$FAKE_USER --from-file=password=token.txt
@@ -247,6 +247,10 @@ pages:
 - files: docs/guides/fleet/discovery.md
 
 - files: docs/guides/fleet/git.md
+
+- files: docs/guides/fleet/rollout.md
+  replace:
+    --timeout=10m: --timeout=2m
 
 - files: docs/guides/fleet/pipelines.md
   before:
