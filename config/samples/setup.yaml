@@ -27,7 +27,6 @@ spec:
   # Candor creates Findings for vulnerabilities, failed checks and unscanned containers, in all namespaces.
   # With RHACS, create the Secret candor-rhacs, and use [rhacs, coverage].
   providers: [trivy, trivy/config, trivy/rbac, coverage]
-  clusterResources: true
   minSeverity: HIGH
   # Candor also selects vulnerabilities of lower severities if they have known exploits.
   exploitedMinSeverity: LOW
