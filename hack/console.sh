@@ -1,13 +1,22 @@
 #!/usr/bin/env bash
-# Adds a quick start, YAML samples and the kubectl plugin's download links to a bundle: hack/console.sh DIR. Afterwards, only OpenShift can
-# install the bundle. VERSION is the released version, and PLUGIN_PLATFORMS lists the plugin's platforms, separated by spaces.
-# Other clusters lack the APIs of these resources, so only the submission to OpenShift's catalog has them.
+# Adds a quick start, YAML samples, the kubectl plugin's download links and the ConfigMaps for the cluster's CAs to a bundle:
+# hack/console.sh DIR. Afterwards, only OpenShift can install the bundle. VERSION is the released version, and PLUGIN_PLATFORMS lists the
+# plugin's platforms, separated by spaces.
+#
+# Only the submission to OpenShift's catalog has these resources. Other clusters lack the console's APIs, and their users fill
+# candor-trusted-ca themselves, which OLM would overwrite.
 set -euo pipefail
 manifests=$1/manifests
+config=$(dirname "$0")/../config
 
-for file in "$(dirname "$0")"/../config/manifests/console/*.yaml; do
+for file in "$config"/manifests/console/*.yaml; do
   sed "s|candor-dev/candor/blob/main/|candor-dev/candor/blob/v$VERSION/|g" "$file" > "$manifests/candor-$(basename "$file")"
 done
+
+# A bundle has one resource in each file, and OLM sets the namespace.
+awk -v prefix="$manifests/candor-ca-" '
+  /^---/ { n++ }
+  !/^(---|#|  namespace: )/ { print > (prefix (n + 1) "_v1_configmap.yaml") }' "$config/openshift/certificate-authorities.yaml"
 
 {
   cat <<END

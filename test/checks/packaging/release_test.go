@@ -12,6 +12,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"strings"
 	"testing"
@@ -158,6 +159,7 @@ func TestReleaseCanBeInstalledFromTheRegistry(t *testing.T) {
 		g.Expect(readFile(t, root, "dist/release/shared-page.yaml")).To(match.Substrings("image: "+images[0], "image: "+proxyImage))
 		g.Expect(readFile(t, root, "dist/release/monitoring.yaml")).To(ContainSubstring("https://github.com/" + repository + "/blob/"))
 		g.Expect(readFile(t, root, "dist/release/setup.yaml")).To(ContainSubstring("kind: ClusterSignalPolicy"))
+		g.Expect(readFile(t, root, "dist/release/alertmanager-sender.yaml")).To(ContainSubstring("monitoring-alertmanager-edit"))
 		g.Expect(readFile(t, root, "dist/release/trivy-operator-values.yaml")).To(ContainSubstring("backend: memory"))
 		csv := readFile(t, root, "dist/release/bundle/manifests/candor.clusterserviceversion.yaml")
 		g.Expect(csv).To(match.Substrings("- image: "+proxyImage, repository+"/releases/download/v"+version+"/admission.yaml"))
@@ -207,6 +209,9 @@ func TestReleaseCanBeInstalledFromTheRegistry(t *testing.T) {
 		g.Expect(readFile(t, operator, firstVersion, csv)).NotTo(ContainSubstring("replaces:"))
 		g.Expect(readFile(t, operator, version, csv)).To(match.Substrings(
 			"replaces: candor.v"+firstVersion+"\n", "containerImage: "+images[0], "email: ada@example.com\n"))
+		created := regexp.MustCompile(`createdAt: ".*"\n`).FindString(readFile(t, root, "dist/release/bundle", csv))
+		g.Expect(created).NotTo(BeEmpty())
+		g.Expect(readFile(t, operator, version, csv)).To(ContainSubstring(created))
 		g.Expect(readFile(t, operator, "ci.yaml")).To(Equal("---\nreviewers: [ada]\nupdateGraph: replaces-mode\n"))
 		g.Expect(filepath.Join(operator, version, "release-config.yaml")).NotTo(BeAnExistingFile())
 		g.Expect(filepath.Join(operator, version, "manifests/candor-cli-download.yaml")).NotTo(BeAnExistingFile())
@@ -221,6 +226,16 @@ func TestReleaseCanBeInstalledFromTheRegistry(t *testing.T) {
 		g.Expect(readFile(t, operator, version, "release-config.yaml")).To(match.Substrings("template_name: basic.yaml", "replaces: candor.v"+firstVersion))
 		icon := base64.StdEncoding.EncodeToString([]byte(readFile(t, root, "docs/icon.svg")))
 		g.Expect(readFile(t, operator, "catalog-templates/basic.yaml")).To(match.Substrings("schema: olm.package", "base64data: "+icon+"\n"))
+	})
+
+	t.Run("scorecard of both submissions", func(t *testing.T) {
+		for _, catalog := range []string{operatorHub, openShift} {
+			scorecard := exec.Command(filepath.Join(root, "bin/candor-scorecard"))
+			scorecard.Env = append(os.Environ(), "BUNDLE_DIR="+filepath.Join(server.clone(catalog), version))
+			output, err := scorecard.Output()
+			NewWithT(t).Expect(err).NotTo(HaveOccurred(), catalog)
+			NewWithT(t).Expect(string(output)).To(And(ContainSubstring(`"console"`), Not(ContainSubstring(`"errors"`))), catalog)
+		}
 	})
 
 	t.Run("submission by hand", func(t *testing.T) {

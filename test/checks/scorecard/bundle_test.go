@@ -101,6 +101,12 @@ func TestBundleWithConsoleResourcesPasses(t *testing.T) {
 		HaveKeyWithValue("href", release+"kubectl-candor-darwin-arm64.tar.gz"),
 	)))
 	g.Expect(readBundle(t).groupKinds()).NotTo(ContainElement(HaveSuffix(".openshift.io")), "other clusters lack these APIs")
+
+	trustedCA, serviceCA := b.find("candor-trusted-ca"), b.find("candor-service-ca")
+	g.Expect(trustedCA.GetLabels()).To(HaveKeyWithValue("config.openshift.io/inject-trusted-cabundle", "true"))
+	g.Expect(serviceCA.GetAnnotations()).To(HaveKeyWithValue("service.beta.openshift.io/inject-cabundle", "true"))
+	g.Expect([]string{trustedCA.GetNamespace(), serviceCA.GetNamespace()}).To(HaveEach(""))
+	g.Expect(readBundle(t).find("candor-trusted-ca")).To(BeNil(), "OLM would overwrite the CAs that a user has stored")
 }
 
 func TestBundleListsTheArchitecturesOfTheRelease(t *testing.T) {
