@@ -5,7 +5,7 @@
 #   CHANNELS DEFAULT_CHANNEL    bundle channels
 #   PREVIOUS_VERSION            version that the bundle replaces, if any
 #   CREATED_AT                  release time; defaults to the time in config/manifests
-#   RELEASE_FILES               location of admission.yaml in the description; defaults to the GitHub release of VERSION
+#   RELEASE_FILES               location of the release files in the description; defaults to the GitHub release of VERSION
 #   KUSTOMIZE OPERATOR_SDK      paths to the tools
 # Writes the bundle to DIR and the Dockerfile for the bundle image to DIR.Dockerfile. If an error occurs, existing files are not changed.
 #
@@ -54,6 +54,7 @@ sed -e "s|ghcr.io/candor-dev/candor:[^ \"]*|$IMG|" \
   -e "s|olm.skipRange: .*|olm.skipRange: '>=0.0.0 <$VERSION'|" \
   -e "s|features.operators.openshift.io/disconnected: .*|features.operators.openshift.io/disconnected: \"$disconnected\"|" \
   -e "s;candor-dev/candor/\(blob\|tree\)/main/;candor-dev/candor/\1/v$VERSION/;g" \
+  -e "s;candor-dev/candor/releases/tag/v0.0.0;candor-dev/candor/releases/tag/v$VERSION;g" \
   -e "s;$downloads/v[^/]*/;${RELEASE_FILES:-$downloads/v$VERSION}/;g" \
   -e "$replaces" "$work/built.yaml" > "$work/manifests.yaml"
 

@@ -11,45 +11,24 @@ metadata:
             "name": "default"
           },
           "spec": {
+            "explanations": null,
+            "gitOpsRepo": null,
             "minSeverity": "HIGH",
             "providers": [
               "trivy",
               "trivy/config",
               "trivy/rbac",
               "coverage"
-            ]
-          },
-          "status": {
-            "conditions": [
-              {
-                "lastTransitionTime": "2026-11-30T06:00:00Z",
-                "message": "Watching VulnerabilityReports. Watching ConfigAuditReports. Watching RbacAssessmentReports.",
-                "reason": "Active",
-                "status": "True",
-                "type": "Ready"
-              },
-              {
-                "lastTransitionTime": "2026-11-30T06:00:00Z",
-                "message": "Watching VulnerabilityReports. Watching ConfigAuditReports. Watching RbacAssessmentReports.",
-                "reason": "Available",
-                "status": "True",
-                "type": "ProviderAvailable"
-              }
             ],
-            "findings": 1,
-            "observedGeneration": 1,
-            "openFindings": 1
+            "pullRequestBudget": null,
+            "webhookReceiver": null
           }
         },
         {
           "apiVersion": "candor.dev/v1alpha1",
           "kind": "Finding",
           "metadata": {
-            "labels": {
-              "candor.dev/state": "open"
-            },
-            "name": "web-nginx-trivy-fa8dd5a24c3a",
-            "namespace": "team-a"
+            "name": "web-nginx-trivy-fa8dd5a24c3a"
           },
           "spec": {
             "evidence": {
@@ -94,30 +73,6 @@ metadata:
               "refName": "web"
             },
             "summary": "1 CRITICAL, 1 HIGH vulnerabilities in library/nginx (container nginx), 2 fixable: CVE-2023-38545, CVE-2023-44487 [evidence 0f8712a36f0a800e]"
-          },
-          "status": {
-            "conditions": [
-              {
-                "lastTransitionTime": "2026-11-30T06:00:00Z",
-                "message": "Present in the latest VulnerabilityReport.",
-                "reason": "StillPresent",
-                "status": "True",
-                "type": "Verified"
-              },
-              {
-                "lastTransitionTime": "2026-11-30T06:00:00Z",
-                "message": "No Suppression matches the whole Finding.",
-                "reason": "NotSuppressed",
-                "status": "False",
-                "type": "Suppressed"
-              }
-            ],
-            "fingerprint": "2956b2fb2ef85c218ca818283a6dd377fa53d7aa87e76c782fc46fcb62b0de49",
-            "firstSeenTime": "2026-11-30T06:00:00Z",
-            "lastChangeTime": "2026-11-30T06:00:00Z",
-            "severity": "CRITICAL",
-            "state": "Open",
-            "verificationOutcome": "StillPresent"
           }
         },
         {
@@ -127,23 +82,11 @@ metadata:
             "name": "accepted"
           },
           "spec": {
-            "category": "NotAffected",
-            "fingerprint": "2956b2fb2ef85c218ca818283a6dd377fa53d7aa87e76c782fc46fcb62b0de49",
-            "reason": "This code never runs here."
-          },
-          "status": {
-            "conditions": [
-              {
-                "lastTransitionTime": "2026-11-30T09:00:00Z",
-                "message": "Matches 1 Finding.",
-                "reason": "Active",
-                "status": "True",
-                "type": "Ready"
-              }
-            ],
-            "exampleFinding": "web-nginx-trivy-fa8dd5a24c3a",
-            "findings": 1,
-            "observedGeneration": 1
+            "category": "AcceptedRisk",
+            "reason": "We accept the risk of this vulnerability.",
+            "vulnerabilityIDs": [
+              "CVE-2099-0001"
+            ]
           }
         },
         {
@@ -153,13 +96,16 @@ metadata:
             "name": "platform"
           },
           "spec": {
-            "clusterResources": true,
             "deadlines": {
               "criticalDays": 7,
               "exploitedDays": 3,
               "highDays": 30
             },
+            "explanations": null,
             "exploitedMinSeverity": "LOW",
+            "fixes": {
+              "pullRequestBudget": null
+            },
             "minSeverity": "HIGH",
             "providers": [
               "trivy",
@@ -167,22 +113,6 @@ metadata:
               "trivy/rbac",
               "coverage"
             ]
-          },
-          "status": {
-            "clusterResourceNamespace": "candor-system",
-            "conditions": [
-              {
-                "lastTransitionTime": "2026-11-30T09:00:00Z",
-                "message": "Watching VulnerabilityReports. Watching ConfigAuditReports. Watching RbacAssessmentReports.",
-                "reason": "Active",
-                "status": "True",
-                "type": "Ready"
-              }
-            ],
-            "findings": 31,
-            "namespaces": 12,
-            "observedGeneration": 1,
-            "openFindings": 24
           }
         },
         {
@@ -195,24 +125,9 @@ metadata:
             "category": "NotAffected",
             "justification": "vulnerable_code_not_present",
             "reason": "Our images are built without the affected feature.",
-            "untilFixAvailable": true,
             "vulnerabilityIDs": [
               "CVE-2099-0001"
             ]
-          },
-          "status": {
-            "conditions": [
-              {
-                "lastTransitionTime": "2026-11-30T09:00:00Z",
-                "message": "Matches 1 Finding.",
-                "reason": "Active",
-                "status": "True",
-                "type": "Ready"
-              }
-            ],
-            "exampleFinding": "team-a/web-nginx-trivy-fa8dd5a24c3a",
-            "findings": 1,
-            "observedGeneration": 1
           }
         },
         {
@@ -226,40 +141,6 @@ metadata:
               "registry.example.com/vendor/*"
             ],
             "url": "https://vendor.example.com/app.openvex.json"
-          },
-          "status": {
-            "author": "Example Vendor",
-            "conditions": [
-              {
-                "lastTransitionTime": "2026-11-30T09:00:00Z",
-                "message": "Statements: 1 matched, 0 unmatched, 0 unsupported.",
-                "reason": "Active",
-                "status": "True",
-                "type": "Ready"
-              }
-            ],
-            "counts": {
-              "matched": 1,
-              "unmatched": 0,
-              "unsupported": 0
-            },
-            "findings": 1,
-            "observedGeneration": 1,
-            "statements": [
-              {
-                "justification": "vulnerable_code_not_in_execute_path",
-                "products": [
-                  {
-                    "image": "app"
-                  }
-                ],
-                "status": "not_affected",
-                "time": "2026-11-01T00:00:00Z",
-                "vulnerabilityIDs": [
-                  "CVE-2023-38545"
-                ]
-              }
-            ]
           }
         },
         {
@@ -280,21 +161,9 @@ metadata:
                 "url": "https://www.cisa.gov/sites/default/files/feeds/known_exploited_vulnerabilities.json"
               }
             },
-            "mode": "Active"
-          },
-          "status": {
-            "conditions": [
-              {
-                "lastTransitionTime": "2026-06-01T00:10:00Z",
-                "message": "No model is configured, so Findings will not be explained.",
-                "observedGeneration": 1,
-                "reason": "Active",
-                "status": "True",
-                "type": "Ready"
-              }
-            ],
-            "observedGeneration": 1,
-            "observedMode": "Active"
+            "mode": "Active",
+            "model": null,
+            "pullRequestRateLimit": null
           }
         },
         {
@@ -309,29 +178,6 @@ metadata:
             "provider": "Anthropic",
             "request": "{\"model\":\"claude-haiku-4-5\",\"messages\":[]}",
             "subject": "library/nginx: 1 critical, 1 high"
-          },
-          "status": {
-            "conditions": [
-              {
-                "lastTransitionTime": "2026-11-30T06:00:00Z",
-                "message": "The LLM returned hypotheses.",
-                "reason": "Explained",
-                "status": "True",
-                "type": "Ready"
-              }
-            ],
-            "cost": "0.0021",
-            "findings": 2,
-            "hypotheses": [
-              {
-                "cause": "The image is based on an outdated Debian release. Update nginx to 1.27.",
-                "confidence": 90,
-                "rationale": "Both vulnerabilities are in base image packages and have fixed versions.",
-                "recommendedAction": "ProposePullRequest"
-              }
-            ],
-            "model": "claude-haiku-4-5",
-            "tokens": 1191
           }
         },
         {
@@ -355,18 +201,6 @@ metadata:
               "tag": "1.27.1"
             },
             "policy": "default"
-          },
-          "status": {
-            "conditions": [
-              {
-                "lastTransitionTime": "2026-01-01T00:00:00Z",
-                "message": "The registry has no newer patch version of 1.27.1.",
-                "reason": "NoBetterImage",
-                "status": "True",
-                "type": "Ready"
-              }
-            ],
-            "state": "NoBetterImage"
           }
         },
         {
@@ -381,26 +215,9 @@ metadata:
             "contents": "local.file_match \"system\" {\n  path_targets = [{\"__path__\" = \"/var/log/*.log\"}]\n}\n\nloki.source.file \"system\" {\n  targets    = local.file_match.system.targets\n  forward_to = [loki.write.cloud.receiver]\n}\n\nloki.write \"cloud\" {\n  endpoint {\n    url = sys.env(\"LOKI_URL\")\n  }\n}\n",
             "enabled": false,
             "matchers": [
-              "collector.os=\"linux\"",
-              "environment=~\"staging|production\""
+              "collector.os=\"linux\""
             ],
             "name": "node_logs"
-          },
-          "status": {
-            "conditions": [
-              {
-                "lastTransitionTime": "2026-11-30T09:00:00Z",
-                "message": "The spec was applied to pipeline 1001.",
-                "reason": "Synced",
-                "status": "True",
-                "type": "Ready"
-              }
-            ],
-            "createdAt": "2026-11-30T09:00:00Z",
-            "id": "1001",
-            "observedGeneration": 1,
-            "syncedName": "node_logs",
-            "updatedAt": "2026-11-30T09:00:00Z"
           }
         },
         {
@@ -416,71 +233,24 @@ metadata:
             "remoteAttributes": {
               "team": "payments"
             }
-          },
-          "status": {
-            "attributeOwners": [
-              {
-                "key": "team",
-                "ownerKind": "Collector",
-                "ownerName": "observability/edge-42",
-                "value": "payments"
-              }
-            ],
-            "collectorType": "Alloy",
-            "conditions": [
-              {
-                "lastTransitionTime": "2026-11-30T09:00:00Z",
-                "message": "1 remote attribute in sync.",
-                "reason": "Synced",
-                "status": "True",
-                "type": "Ready"
-              }
-            ],
-            "effectiveRemoteAttributes": {
-              "team": "payments"
-            },
-            "lastPing": "2026-11-30T09:00:00Z",
-            "localAttributes": {
-              "collector.os": "linux",
-              "hostname": "edge-42"
-            },
-            "observedGeneration": 1,
-            "registered": true
           }
         },
         {
           "apiVersion": "fleetmanagement.grafana.com/v1alpha1",
           "kind": "RemoteAttributePolicy",
           "metadata": {
-            "name": "region"
+            "name": "linux"
           },
           "spec": {
             "attributes": {
-              "region": "eu-central-1"
+              "platform": "linux"
             },
             "priority": 10,
             "selector": {
               "matchers": [
-                "collector.ID=~\".*[.]example[.]com\""
+                "collector.os=\"linux\""
               ]
             }
-          },
-          "status": {
-            "appliedCount": 1,
-            "conditions": [
-              {
-                "lastTransitionTime": "2026-11-30T09:00:00Z",
-                "message": "The attributes are set on 1 of 1 collector.",
-                "reason": "Matched",
-                "status": "True",
-                "type": "Ready"
-              }
-            ],
-            "matchedCollectorIDs": [
-              "edge-42.example.com"
-            ],
-            "matchedCount": 1,
-            "observedGeneration": 1
           }
         },
         {
@@ -495,30 +265,6 @@ metadata:
               "onPipelineRemoved": "Keep"
             },
             "pollInterval": "5m"
-          },
-          "status": {
-            "conditions": [
-              {
-                "lastTransitionTime": "2026-11-30T09:00:00Z",
-                "message": "This discovery manages Pipelines for 2 of 3 pipelines. See status.conflicts for 1 conflict.",
-                "reason": "Synced",
-                "status": "True",
-                "type": "Ready"
-              }
-            ],
-            "conflicts": [
-              {
-                "crName": "node-logs",
-                "pipelineID": "1001",
-                "reason": "NotOwnedByDiscovery"
-              }
-            ],
-            "conflictsTotal": 1,
-            "lastSuccessTime": "2026-11-30T09:00:00Z",
-            "lastSyncTime": "2026-11-30T09:00:00Z",
-            "observedGeneration": 1,
-            "pipelinesManaged": 2,
-            "pipelinesObserved": 3
           }
         },
         {
@@ -538,26 +284,6 @@ metadata:
                 "collector.os=\"linux\""
               ]
             }
-          },
-          "status": {
-            "collectorsManaged": 42,
-            "collectorsObserved": 42,
-            "conditions": [
-              {
-                "lastTransitionTime": "2026-11-30T09:00:00Z",
-                "message": "This discovery manages Collectors for 42 of 42 collectors.",
-                "reason": "Synced",
-                "status": "True",
-                "type": "Ready"
-              }
-            ],
-            "lastSuccessTime": "2026-11-30T09:00:00Z",
-            "lastSyncTime": "2026-11-30T09:00:00Z",
-            "observedGeneration": 1,
-            "staleCollectors": [
-              "edge-7.example.com"
-            ],
-            "staleTotal": 1
           }
         },
         {
@@ -584,7 +310,7 @@ metadata:
             "schedule": "15m",
             "selector": {
               "matchers": [
-                "collector.ID=~\".*[.]example[.]com\""
+                "collector.ID=~\".+\""
               ]
             },
             "source": {
@@ -598,33 +324,6 @@ metadata:
                 "name": "cmdb"
               }
             }
-          },
-          "status": {
-            "attributesApplied": 2,
-            "conditions": [
-              {
-                "lastTransitionTime": "2026-11-30T09:00:00Z",
-                "message": "Synced 2 attributes for 1 collector from 120 records.",
-                "reason": "Synced",
-                "status": "True",
-                "type": "Ready"
-              }
-            ],
-            "lastSuccessTime": "2026-11-30T09:00:00Z",
-            "lastSyncTime": "2026-11-30T09:00:00Z",
-            "nextSyncTime": "2026-11-30T09:15:00Z",
-            "observedGeneration": 1,
-            "ownedKeys": [
-              {
-                "attributes": {
-                  "datacenter": "fra-1",
-                  "owner": "payments"
-                },
-                "collectorID": "edge-42.example.com"
-              }
-            ],
-            "recordsApplied": 1,
-            "recordsSeen": 120
           }
         },
         {
@@ -634,24 +333,6 @@ metadata:
             "name": "payments"
           },
           "spec": {
-            "allowedAttributes": [
-              {
-                "key": "region",
-                "valuePattern": "eu-.*"
-              },
-              {
-                "key": "team",
-                "valuePattern": "payments"
-              }
-            ],
-            "collectorMatchers": [
-              "collector.ID=~\"payments-.*\""
-            ],
-            "namespaceSelector": {
-              "matchLabels": {
-                "team": "payments"
-              }
-            },
             "requiredMatchers": [
               "team=\"payments\""
             ],
@@ -662,20 +343,6 @@ metadata:
                 "name": "team-payments"
               }
             ]
-          },
-          "status": {
-            "boundSubjectCount": 1,
-            "conditions": [
-              {
-                "lastTransitionTime": "2026-11-30T09:00:00Z",
-                "message": "Applies to 1 subject in 2 namespaces, and to all existing resources there.",
-                "reason": "Valid",
-                "status": "True",
-                "type": "Ready"
-              }
-            ],
-            "matchedNamespaces": 2,
-            "observedGeneration": 1
           }
         }
       ]
@@ -704,7 +371,7 @@ metadata:
       a Subscription, the CRDs and the other custom resources stay in the cluster.
       If you delete a ClusterExtension, OLM v1 deletes all Findings, policies and
       Suppressions.
-    operatorframework.io/initialization-resource: '{"apiVersion":"candor.dev/v1alpha1","kind":"ClusterSignalPolicy","metadata":{"name":"platform"},"spec":{"providers":["trivy","trivy/config","trivy/rbac","coverage"],"clusterResources":true,"minSeverity":"HIGH","exploitedMinSeverity":"LOW","deadlines":{"exploitedDays":3,"criticalDays":7,"highDays":30}}}'
+    operatorframework.io/initialization-resource: '{"apiVersion":"candor.dev/v1alpha1","kind":"ClusterSignalPolicy","metadata":{"name":"platform"},"spec":{"providers":["trivy","trivy/config","trivy/rbac","coverage"],"minSeverity":"HIGH","exploitedMinSeverity":"LOW","deadlines":{"exploitedDays":3,"criticalDays":7,"highDays":30},"explanations":null,"fixes":{"pullRequestBudget":null}}}'
     operatorframework.io/suggested-namespace: candor-system
     operators.openshift.io/valid-subscription: '[]'
     operators.operatorframework.io/builder: operator-sdk-v1.42.3
@@ -2557,8 +2224,8 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:SQL
       - description: |-
           secretRef refers to the Secret that holds the credentials. For HTTP, the Secret must contain either a "bearer-token" key or both
-          "username" and "password" keys. For SQL, the Secret must contain a "dsn" key. A Role in the namespace must grant Candor the "get"
-          permission on the Secret.
+          "username" and "password" keys. The token can start with another scheme, as in "Token 0123abcd". For SQL, the Secret must contain a
+          "dsn" key. A Role in the namespace must grant Candor the "get" permission on the Secret.
         displayName: Credentials Secret
         path: source.secretRef
       - description: 'driver is the database type: "postgres" or "mysql". Use "mysql"
@@ -2666,27 +2333,76 @@ spec:
     * **Optional LLM explanations**, within a budget that you set.
     * **Grafana Fleet Management** pipelines and remote attributes from Git, with drift detection.
 
+    ## Before you install
+
+    **If you use Tekton or OpenShift Pipelines**, `kubectl get pipelines` will list Candor's Pipelines instead of yours, even while Fleet
+    Management is off. Write `pipelines.tekton.dev` in your commands and scripts.
+
     ## Get started
 
-    1. Apply the admission policies, which an OLM bundle cannot contain. They keep teams from editing their deadlines. Replace
-       `operators` with the operator's namespace:
+    Install the operator with the suggested values, and then take these steps as a cluster administrator. On OpenShift, `oc` can replace
+    `kubectl`.
 
-       ```
-       kubectl apply -n operators -f https://github.com/candor-dev/candor/releases/download/v0.9.0/admission.yaml
-       ```
+    ### 1. Install a scanner
 
-    2. Create the example OperatingPolicy, which downloads the lists of exploited vulnerabilities. Then create the example
-       ClusterSignalPolicy, which selects those and the HIGH and CRITICAL problems in all namespaces, and sets deadlines. With
-       [RHACS](https://github.com/candor-dev/candor/blob/v0.9.0/docs/guides/findings/openshift-scanners.md), use the providers `rhacs` and `coverage`.
-    3. Read the policies' conditions, or run `kubectl candor check`. Then open the *Finding* tab.
-    4. [Get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/v0.9.0/docs/operations/olm.md#get-a-message-and-a-pull-request).
+    Candor does not scan images itself. If the cluster has RHACS,
+    [store its address and tokens in a Secret](https://github.com/candor-dev/candor/blob/v0.9.0/docs/guides/findings/openshift-scanners.md#rhacs).
+    Otherwise, install [Trivy Operator by Aqua Security](https://github.com/aquasecurity/trivy-operator) with Candor's values:
 
-    ## Trivy Operator
+    ```
+    helm install trivy-operator trivy-operator --repo https://aquasecurity.github.io/helm-charts --version 0.34.0 \
+      --namespace trivy-system --create-namespace \
+      --values https://github.com/candor-dev/candor/releases/download/v0.9.0/trivy-operator-values.yaml
+    ```
 
-    You can install Trivy Operator before or after Candor. Install
-    [Trivy Operator by Aqua Security](https://github.com/aquasecurity/trivy-operator) with its Helm chart and
-    [Candor's values](https://github.com/candor-dev/candor/blob/v0.9.0/docs/guides/findings/trivy.md#install). The *Community Trivy
-    Operator* in OpenShift's catalog is a different product, and Candor does not read its VulnerabilityReports.
+    If Trivy Operator is already installed, or if you have a proxy, a registry mirror or arm64 nodes, read
+    [Trivy Operator](https://github.com/candor-dev/candor/blob/v0.9.0/docs/guides/findings/trivy.md#install) first. The *Community Trivy
+    Operator* in OpenShift's catalog is a different product, and Candor does not read its reports.
+
+    ### 2. Apply the admission policies
+
+    An OLM bundle cannot contain these policies, which keep teams from editing their deadlines. Apply them in the operator's namespace.
+    OpenShift's console installs Candor in `candor-system`:
+
+    ```
+    kubectl apply -n candor-system -f https://github.com/candor-dev/candor/releases/download/v0.9.0/admission.yaml
+    ```
+
+    OperatorHub.io installs Candor in `operators`:
+
+    ```
+    kubectl apply -n operators -f https://github.com/candor-dev/candor/releases/download/v0.9.0/admission.yaml
+    ```
+
+    ### 3. Create the policies
+
+    The file `setup.yaml` has two policies. The OperatingPolicy downloads the lists of exploited vulnerabilities. The ClusterSignalPolicy
+    selects those and the HIGH and CRITICAL problems in all namespaces, and sets deadlines.
+
+    ```
+    kubectl apply -f https://github.com/candor-dev/candor/releases/download/v0.9.0/setup.yaml
+    ```
+
+    In OpenShift's console, you can instead click *Create ClusterSignalPolicy* and *Create OperatingPolicy*, and accept both forms. With
+    RHACS, change the ClusterSignalPolicy's `providers` to `rhacs` and `coverage`.
+
+    ### 4. Check the installation
+
+    Download the archive `kubectl-candor` for your platform from [the release](https://github.com/candor-dev/candor/releases/tag/v0.9.0), and
+    extract the program to a directory in your `PATH`. The first command waits for the first scans, and names each problem with its remedy.
+    The second lists what to fix first.
+
+    ```
+    kubectl candor check --wait=10m
+    kubectl candor top -A
+    ```
+
+    ### Next steps
+
+    * To [get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/v0.9.0/docs/operations/olm.md#get-a-message-and-a-pull-request),
+      download and edit your own copy of `setup.yaml`. The manual's commands use `candor-system`, so replace that with the operator's namespace.
+    * The bundle in OpenShift's catalog trusts the cluster's CAs, including those of its proxy. With any other bundle on OpenShift, apply
+      `openshift.yaml` from the release, which also adds Candor's metrics and alerts.
 
     ## Permissions
 

@@ -1846,8 +1846,8 @@ spec:
                     type: string
                   caveat:
                     description: |-
-                      caveat is Rejected, Superseded, Outdated, Conflicting, Withdrawn or ChecksFailed. It is set if the open pull request should not be
-                      merged as it is, and Candor cannot close, correct or yet replace it.
+                      caveat is Rejected, Superseded, Outdated, Conflicting, Withdrawn, ChecksFailed or ChecksUnreadable. It is set if the open pull request
+                      should not be merged as it is, and Candor cannot close, correct or yet replace it.
                     maxLength: 64
                     type: string
                   checks:

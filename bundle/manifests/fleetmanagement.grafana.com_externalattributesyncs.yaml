@@ -106,8 +106,9 @@ spec:
                     - message: a field name must not be blank
                       rule: self.matches('\\S')
                   requiredKeys:
-                    description: requiredKeys lists the fields that each record must
-                      contain. Candor skips records that lack a required field.
+                    description: |-
+                      requiredKeys lists the fields that each record must contain. Candor skips a record if one of these fields is absent, null or
+                      blank.
                     items:
                       maxLength: 1024
                       minLength: 1
@@ -282,8 +283,8 @@ spec:
                   secretRef:
                     description: |-
                       secretRef refers to the Secret that holds the credentials. For HTTP, the Secret must contain either a "bearer-token" key or both
-                      "username" and "password" keys. For SQL, the Secret must contain a "dsn" key. A Role in the namespace must grant Candor the "get"
-                      permission on the Secret.
+                      "username" and "password" keys. The token can start with another scheme, as in "Token 0123abcd". For SQL, the Secret must contain a
+                      "dsn" key. A Role in the namespace must grant Candor the "get" permission on the Secret.
                     properties:
                       name:
                         description: name is the name of the Secret.

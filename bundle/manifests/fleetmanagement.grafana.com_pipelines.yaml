@@ -178,7 +178,8 @@ spec:
                   type:
                     description: |-
                       type is the kind of source: Git, Terraform or Grafana. If the type is Grafana, the Pipeline is a read-only copy, and
-                      Candor never applies it to Fleet Management. The value "Kubernetes" is accepted but ignored.
+                      Candor never applies it to Fleet Management. With Unspecified, Candor clears the source of an adopted pipeline. The value
+                      "Kubernetes" is accepted but ignored.
                     enum:
                     - Git
                     - Terraform
@@ -462,12 +463,43 @@ spec:
                 description: id is the ID of the pipeline in Fleet Management.
                 maxLength: 512
                 type: string
+              managedElsewhere:
+                description: managedElsewhere is set while a Pipeline in another cluster
+                  manages the pipeline with this name.
+                properties:
+                  cluster:
+                    description: cluster is the ID of the other cluster.
+                    maxLength: 512
+                    type: string
+                  id:
+                    description: id is the ID of the pipeline in Fleet Management.
+                    maxLength: 512
+                    type: string
+                  mismatchTime:
+                    description: mismatchTime is the time since which the pipeline
+                      has differed from the current spec. This field is unset while
+                      they match.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                    type: string
+                  pipeline:
+                    description: pipeline is the namespace and name of the Pipeline
+                      in the other cluster.
+                    maxLength: 512
+                    type: string
+                type: object
               observedGeneration:
                 description: observedGeneration is the most recent generation observed
                   by the controller.
                 format: int64
                 minimum: 0
                 type: integer
+              refusedName:
+                description: |-
+                  refusedName is the name with the prefix of the name scope, if Fleet Management has refused it. Candor then replaces the dots and other
+                  special characters with underscores.
+                maxLength: 1024
+                type: string
               source:
                 description: source describes where the pipeline comes from, as reported
                   by Fleet Management.

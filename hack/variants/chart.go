@@ -38,7 +38,6 @@ func writeVersion() error {
 		return errors.New("the Makefile does not set VERSION")
 	}
 	old := regexp.MustCompile(`(?m)(ghcr\.io/[\w-]+/candor(?:-scorecard)?:v|newTag: v|>=0\.0\.0 <|^version: |^appVersion: v)\d[\w.+-]*\d`)
-	oldReleaseFile := regexp.MustCompile(`(/releases/download/v)[^/]+(/admission\.yaml)`)
 	for _, file := range []string{
 		"config/manager/kustomization.yaml", "config/ui/kustomization.yaml", "config/scorecard/patches/candor.config.yaml",
 		"config/manifests/bases/candor.clusterserviceversion.yaml", chart + "Chart.yaml",
@@ -48,7 +47,6 @@ func writeVersion() error {
 			return err
 		}
 		content = old.ReplaceAll(content, fmt.Appendf(nil, "${1}%s", version[1]))
-		content = oldReleaseFile.ReplaceAll(content, fmt.Appendf(nil, "${1}%s${2}", version[1]))
 		if err := writeFile(file, content); err != nil {
 			return err
 		}

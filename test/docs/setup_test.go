@@ -35,7 +35,10 @@ func TestTheConsolesExamplesFollowTheSetup(t *testing.T) {
 	g := NewWithT(t)
 	operating, platform, _ := strings.Cut(readFile(t, setupFile), "\n---\n")
 	example := parse[candorv1alpha1.ClusterSignalPolicy](t, readFile(t, "config/manifests/examples/clustersignalpolicy.yaml")).Spec
-	g.Expect(example).To(Equal(parse[candorv1alpha1.ClusterSignalPolicy](t, platform).Spec))
+	setup := parse[candorv1alpha1.ClusterSignalPolicy](t, platform).Spec
+	g.Expect(setup.ClusterResources).To(BeFalse(), "the platform's own ClusterRoles would be the first things to fix")
+	setup.Fixes = &candorv1alpha1.ClusterFixes{} // the example's null, which the form drops
+	g.Expect(example).To(Equal(setup))
 	g.Expect(example.ExploitedMinSeverity).To(BeEquivalentTo("LOW"))
 	g.Expect(example.Deadlines).To(HaveValue(Equal(candorv1alpha1.Deadlines{ExploitedDays: 3, CriticalDays: 7, HighDays: 30})))
 

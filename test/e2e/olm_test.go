@@ -194,8 +194,9 @@ var _ = Describe("Candor installed with OLM", Ordered, Label("olm"), func() {
 		var configuration struct{ Stages []struct{ Tests []any } }
 		readYAML("bundle/tests/scorecard/config.yaml", &configuration)
 		Expect(list.Items).To(HaveLen(len(configuration.Stages[0].Tests)))
+		onlyAboutStatus := Or(BeEmpty(), HaveEach(ContainSubstring("does not have status spec"))) // the examples have none on purpose
 		for _, test := range list.Items {
-			Expect(test.Status.Results).To(HaveEach(And(HaveField("State", "pass"), HaveField("Suggestions", BeEmpty()))), "%v", test)
+			Expect(test.Status.Results).To(HaveEach(And(HaveField("State", "pass"), HaveField("Suggestions", onlyAboutStatus))), "%v", test)
 		}
 	})
 

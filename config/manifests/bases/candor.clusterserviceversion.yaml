@@ -28,7 +28,7 @@ metadata:
       a Subscription, the CRDs and the other custom resources stay in the cluster.
       If you delete a ClusterExtension, OLM v1 deletes all Findings, policies and
       Suppressions.
-    operatorframework.io/initialization-resource: '{"apiVersion":"candor.dev/v1alpha1","kind":"ClusterSignalPolicy","metadata":{"name":"platform"},"spec":{"providers":["trivy","trivy/config","trivy/rbac","coverage"],"clusterResources":true,"minSeverity":"HIGH","exploitedMinSeverity":"LOW","deadlines":{"exploitedDays":3,"criticalDays":7,"highDays":30}}}'
+    operatorframework.io/initialization-resource: '{"apiVersion":"candor.dev/v1alpha1","kind":"ClusterSignalPolicy","metadata":{"name":"platform"},"spec":{"providers":["trivy","trivy/config","trivy/rbac","coverage"],"minSeverity":"HIGH","exploitedMinSeverity":"LOW","deadlines":{"exploitedDays":3,"criticalDays":7,"highDays":30},"explanations":null,"fixes":{"pullRequestBudget":null}}}'
     operatorframework.io/suggested-namespace: candor-system
     operators.openshift.io/valid-subscription: '[]'
     operators.operatorframework.io/internal-objects: '["explanations.candor.dev"]'
@@ -675,8 +675,8 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:SQL
       - description: |-
           secretRef refers to the Secret that holds the credentials. For HTTP, the Secret must contain either a "bearer-token" key or both
-          "username" and "password" keys. For SQL, the Secret must contain a "dsn" key. A Role in the namespace must grant Candor the "get"
-          permission on the Secret.
+          "username" and "password" keys. The token can start with another scheme, as in "Token 0123abcd". For SQL, the Secret must contain a
+          "dsn" key. A Role in the namespace must grant Candor the "get" permission on the Secret.
         displayName: Credentials Secret
         path: source.secretRef
       - description: 'driver is the database type: "postgres" or "mysql". Use "mysql"
@@ -1988,27 +1988,76 @@ spec:
     * **Optional LLM explanations**, within a budget that you set.
     * **Grafana Fleet Management** pipelines and remote attributes from Git, with drift detection.
 
+    ## Before you install
+
+    **If you use Tekton or OpenShift Pipelines**, `kubectl get pipelines` will list Candor's Pipelines instead of yours, even while Fleet
+    Management is off. Write `pipelines.tekton.dev` in your commands and scripts.
+
     ## Get started
 
-    1. Apply the admission policies, which an OLM bundle cannot contain. They keep teams from editing their deadlines. Replace
-       `operators` with the operator's namespace:
+    Install the operator with the suggested values, and then take these steps as a cluster administrator. On OpenShift, `oc` can replace
+    `kubectl`.
 
-       ```
-       kubectl apply -n operators -f https://github.com/candor-dev/candor/releases/download/v0.9.0/admission.yaml
-       ```
+    ### 1. Install a scanner
 
-    2. Create the example OperatingPolicy, which downloads the lists of exploited vulnerabilities. Then create the example
-       ClusterSignalPolicy, which selects those and the HIGH and CRITICAL problems in all namespaces, and sets deadlines. With
-       [RHACS](https://github.com/candor-dev/candor/blob/main/docs/guides/findings/openshift-scanners.md), use the providers `rhacs` and `coverage`.
-    3. Read the policies' conditions, or run `kubectl candor check`. Then open the *Finding* tab.
-    4. [Get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/main/docs/operations/olm.md#get-a-message-and-a-pull-request).
+    Candor does not scan images itself. If the cluster has RHACS,
+    [store its address and tokens in a Secret](https://github.com/candor-dev/candor/blob/main/docs/guides/findings/openshift-scanners.md#rhacs).
+    Otherwise, install [Trivy Operator by Aqua Security](https://github.com/aquasecurity/trivy-operator) with Candor's values:
 
-    ## Trivy Operator
+    ```
+    helm install trivy-operator trivy-operator --repo https://aquasecurity.github.io/helm-charts --version 0.34.0 \
+      --namespace trivy-system --create-namespace \
+      --values https://github.com/candor-dev/candor/releases/download/v0.0.0/trivy-operator-values.yaml
+    ```
 
-    You can install Trivy Operator before or after Candor. Install
-    [Trivy Operator by Aqua Security](https://github.com/aquasecurity/trivy-operator) with its Helm chart and
-    [Candor's values](https://github.com/candor-dev/candor/blob/main/docs/guides/findings/trivy.md#install). The *Community Trivy
-    Operator* in OpenShift's catalog is a different product, and Candor does not read its VulnerabilityReports.
+    If Trivy Operator is already installed, or if you have a proxy, a registry mirror or arm64 nodes, read
+    [Trivy Operator](https://github.com/candor-dev/candor/blob/main/docs/guides/findings/trivy.md#install) first. The *Community Trivy
+    Operator* in OpenShift's catalog is a different product, and Candor does not read its reports.
+
+    ### 2. Apply the admission policies
+
+    An OLM bundle cannot contain these policies, which keep teams from editing their deadlines. Apply them in the operator's namespace.
+    OpenShift's console installs Candor in `candor-system`:
+
+    ```
+    kubectl apply -n candor-system -f https://github.com/candor-dev/candor/releases/download/v0.0.0/admission.yaml
+    ```
+
+    OperatorHub.io installs Candor in `operators`:
+
+    ```
+    kubectl apply -n operators -f https://github.com/candor-dev/candor/releases/download/v0.0.0/admission.yaml
+    ```
+
+    ### 3. Create the policies
+
+    The file `setup.yaml` has two policies. The OperatingPolicy downloads the lists of exploited vulnerabilities. The ClusterSignalPolicy
+    selects those and the HIGH and CRITICAL problems in all namespaces, and sets deadlines.
+
+    ```
+    kubectl apply -f https://github.com/candor-dev/candor/releases/download/v0.0.0/setup.yaml
+    ```
+
+    In OpenShift's console, you can instead click *Create ClusterSignalPolicy* and *Create OperatingPolicy*, and accept both forms. With
+    RHACS, change the ClusterSignalPolicy's `providers` to `rhacs` and `coverage`.
+
+    ### 4. Check the installation
+
+    Download the archive `kubectl-candor` for your platform from [the release](https://github.com/candor-dev/candor/releases/tag/v0.0.0), and
+    extract the program to a directory in your `PATH`. The first command waits for the first scans, and names each problem with its remedy.
+    The second lists what to fix first.
+
+    ```
+    kubectl candor check --wait=10m
+    kubectl candor top -A
+    ```
+
+    ### Next steps
+
+    * To [get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/main/docs/operations/olm.md#get-a-message-and-a-pull-request),
+      download and edit your own copy of `setup.yaml`. The manual's commands use `candor-system`, so replace that with the operator's namespace.
+    * The bundle in OpenShift's catalog trusts the cluster's CAs, including those of its proxy. With any other bundle on OpenShift, apply
+      `openshift.yaml` from the release, which also adds Candor's metrics and alerts.
 
     ## Permissions
 

@@ -35,14 +35,14 @@ spec:
       instructions: Does the list contain a Finding?
       failedTaskHelp: >-
         See [Troubleshooting](https://github.com/candor-dev/candor/blob/main/docs/operations/troubleshooting.md#why-did-nothing-appear).
-  - title: Suppress a Finding
+  - title: Suppress a vulnerability
     description: |-
-      1. Copy the **Fingerprint** from the details of a Finding.
+      1. On the **YAML** tab of a Finding, copy the ID of a vulnerability from `spec.evidence.top`.
       2. On the **Suppression** tab, click **Create Suppression**.
-      3. Enter the fingerprint and a reason, and click **Create**.
+      3. Replace the example's vulnerability ID and reason with yours, and click **Create**.
     review:
-      instructions: Is the status of the Finding **Suppressed**?
-      failedTaskHelp: Check that the Suppression is in the same project as the Finding, and that its other selectors are empty.
+      instructions: Does the **Ready** condition of the Suppression report a matching Finding?
+      failedTaskHelp: Check that the Suppression is in the same project as the Finding, and that the ID is spelled correctly.
   conclusion: >-
     When you deploy a fix, the Finding becomes **Resolved**. Next, you can
     [get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/main/docs/operations/olm.md#get-a-message-and-a-pull-request).

@@ -13,6 +13,5 @@ spec:
       name: not-affected
     spec:
       vulnerabilityIDs: [CVE-2023-38545]
-      packages: [curl]
       category: NotAffected
       reason: We never use curl with a SOCKS5 proxy.

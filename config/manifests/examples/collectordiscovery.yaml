@@ -10,17 +10,3 @@ spec:
   includeInactive: false
   policy:
     onCollectorRemoved: Keep
-status:
-  observedGeneration: 1
-  lastSyncTime: "2026-11-30T09:00:00Z"
-  lastSuccessTime: "2026-11-30T09:00:00Z"
-  collectorsObserved: 42
-  collectorsManaged: 42
-  staleCollectors: [edge-7.example.com]
-  staleTotal: 1
-  conditions:
-  - type: Ready
-    status: "True"
-    reason: Synced
-    message: This discovery manages Collectors for 42 of 42 collectors.
-    lastTransitionTime: "2026-11-30T09:00:00Z"

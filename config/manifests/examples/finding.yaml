@@ -2,9 +2,6 @@ apiVersion: candor.dev/v1alpha1
 kind: Finding
 metadata:
   name: web-nginx-trivy-fa8dd5a24c3a
-  namespace: team-a
-  labels:
-    candor.dev/state: open
 spec:
   source:
     provider: trivy
@@ -39,21 +36,3 @@ spec:
       registry: index.docker.io
       repository: library/nginx
       tag: 1.25.1
-status:
-  state: Open
-  severity: CRITICAL
-  verificationOutcome: StillPresent
-  fingerprint: 2956b2fb2ef85c218ca818283a6dd377fa53d7aa87e76c782fc46fcb62b0de49
-  firstSeenTime: "2026-11-30T06:00:00Z"
-  lastChangeTime: "2026-11-30T06:00:00Z"
-  conditions:
-  - type: Verified
-    status: "True"
-    reason: StillPresent
-    message: Present in the latest VulnerabilityReport.
-    lastTransitionTime: "2026-11-30T06:00:00Z"
-  - type: Suppressed
-    status: "False"
-    reason: NotSuppressed
-    message: No Suppression matches the whole Finding.
-    lastTransitionTime: "2026-11-30T06:00:00Z"

@@ -7,11 +7,3 @@ spec:
   policy: default
   containers:
   - {kind: Deployment, name: web, container: nginx, finding: deployment-web-nginx-3f2a9c1b}
-status:
-  state: NoBetterImage
-  conditions:
-  - type: Ready
-    status: "True"
-    reason: NoBetterImage
-    message: The registry has no newer patch version of 1.27.1.
-    lastTransitionTime: "2026-01-01T00:00:00Z"

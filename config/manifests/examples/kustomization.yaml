@@ -1,4 +1,7 @@
-# Examples for the ClusterServiceVersion. Unlike the files in config/samples, these examples include a status.
+# Examples for the ClusterServiceVersion. OpenShift's console starts each form from one of them, and a user changes only the values that
+# they came for. Give an example no further selector, which would stay and then match nothing.
+#
+# The form also fills in the defaults inside optional objects, which enables features or lacks required fields. A null prevents that.
 resources:
 - signalpolicy.yaml
 - finding.yaml

@@ -10,13 +10,5 @@ spec:
       url: https://www.cisa.gov/sites/default/files/feeds/known_exploited_vulnerabilities.json
     epss:
       url: https://epss.empiricalsecurity.com/epss_scores-current.csv.gz
-status:
-  observedGeneration: 1
-  observedMode: Active
-  conditions:
-  - type: Ready
-    status: "True"
-    reason: Active
-    message: No model is configured, so Findings will not be explained.
-    lastTransitionTime: "2026-06-01T00:10:00Z"
-    observedGeneration: 1
+  model: null
+  pullRequestRateLimit: null

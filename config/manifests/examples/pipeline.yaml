@@ -6,7 +6,6 @@ spec:
   name: node_logs
   matchers:
   - collector.os="linux"
-  - environment=~"staging|production"
   enabled: false
   configType: Alloy
   adoptionPolicy: IfIdentical
@@ -25,15 +24,3 @@ spec:
         url = sys.env("LOKI_URL")
       }
     }
-status:
-  observedGeneration: 1
-  id: "1001"
-  syncedName: node_logs
-  createdAt: "2026-11-30T09:00:00Z"
-  updatedAt: "2026-11-30T09:00:00Z"
-  conditions:
-  - type: Ready
-    status: "True"
-    reason: Synced
-    message: The spec was applied to pipeline 1001.
-    lastTransitionTime: "2026-11-30T09:00:00Z"

@@ -11,6 +11,7 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	structuralschema "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel"
+	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/defaulting"
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/listtype"
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/pruning"
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/validation"
@@ -58,6 +59,14 @@ func newValidator(crdValidation *apiextensionsv1.CustomResourceValidation) (reso
 	return resourceValidator{structural, validator, cel.NewValidator(structural, true, celconfig.PerCallLimit)}, nil
 }
 
+// withDefaults returns a copy of an object in which, as in the API server, the nulls are removed and the defaults are set.
+func (a resourceValidator) withDefaults(object unstructured.Unstructured) unstructured.Unstructured {
+	stored := object.DeepCopy()
+	defaulting.PruneNonNullableNullsWithoutDefaults(stored.Object, a.structural)
+	defaulting.Default(stored.Object, a.structural)
+	return *stored
+}
+
 // validate returns an object's validation errors and any fields that the API server would prune.
 func (a resourceValidator) validate(object unstructured.Unstructured) []string {
 	var found []string
@@ -65,6 +74,7 @@ func (a resourceValidator) validate(object unstructured.Unstructured) []string {
 	for _, path := range pruning.PruneWithOptions(object.DeepCopy().Object, a.structural, true, unknown) {
 		found = append(found, path+" is not a field of this kind")
 	}
+	object = a.withDefaults(object)
 	errs := append(validation.ValidateCustomResource(nil, object.Object, a.schema),
 		listtype.ValidateListSetsAndMaps(nil, a.structural, object.Object)...)
 	if len(errs) == 0 { // the validation rules expect an object that matches the schema

@@ -149,8 +149,26 @@ func TestBrokenBundlesFail(t *testing.T) {
 			func(b *Bundle) { b.editExample("Suppression", " ", "spec", "reason") },
 		},
 		{
-			"an example without a status", "examples", "for Finding",
-			func(b *Bundle) { b.editExample("Finding", nil, "status") },
+			"an example without a spec", "examples", "for Finding",
+			func(b *Bundle) { b.editExample("Finding", nil, "spec") },
+		},
+		{
+			"an invented status", "examples", "has a status",
+			func(b *Bundle) { b.editExample("Finding", "Open", "status", "state") },
+		},
+		{
+			"a form that the API server rejects", "console", "spec.model.name: Required",
+			func(b *Bundle) { b.editExample("OperatingPolicy", nil, "spec", "model") },
+		},
+		{
+			"a form that enables explanations", "console", "adds spec.explanations",
+			func(b *Bundle) { b.editExample("ClusterSignalPolicy", nil, "spec", "explanations") },
+		},
+		{
+			"a first form that the API server rejects", "console", "spec.fixes.pullRequestBudget.maxPullRequests: Required",
+			func(b *Bundle) {
+				b.CSV.Annotations[initializationAnnotation] = strings.Replace(b.CSV.Annotations[initializationAnnotation], `"pullRequestBudget":null`, "", 1)
+			},
 		},
 		{
 			"an example with another project's kind", "examples", "not own",
@@ -240,6 +258,7 @@ func TestBrokenBundlesFail(t *testing.T) {
 		{"another kind first", "console", "first owned", func(b *Bundle) { slices.Reverse(b.CSV.Spec.CustomResourceDefinitions.Owned) }},
 		{"Fleet Management in between", "console", "comes after", func(b *Bundle) { slices.Reverse(b.CSV.Spec.CustomResourceDefinitions.Owned[1:]) }},
 		{"no state", "console", "status.state", func(b *Bundle) { b.CSV.Spec.CustomResourceDefinitions.Owned[0].StatusDescriptors = nil }},
+		{"no status", "console", "status descriptors", func(b *Bundle) { b.CSV.Spec.CustomResourceDefinitions.Owned[1].StatusDescriptors = nil }},
 		{"an invalid sample", "console", "spec.colour", func(b *Bundle) { b.addSample("SignalPolicy", "{colour: red}") }},
 		{"a sample for another kind", "console", "targetResource", func(b *Bundle) { b.addSample("Suppression", "{providers: [trivy]}") }},
 		{"no package", "olm-v1", "package name", func(b *Bundle) { b.Package = "" }},

@@ -10,6 +10,7 @@ import (
 
 	operatorsv1alpha1 "github.com/operator-framework/api/pkg/operators/v1alpha1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/yaml"
 )
 
@@ -22,7 +23,7 @@ const (
 	initializationAnnotation = "operatorframework.io/initialization-resource"
 )
 
-// checkConsole checks that OpenShift's console shows Findings first and with their state, and that the YAML samples are valid.
+// checkConsole checks that OpenShift's console shows Findings first and with their state, and that its YAML samples and forms work.
 func checkConsole(b *Bundle, n *notes) {
 	if got := b.CSV.Annotations[internalAnnotation]; got != internalObjects {
 		n.errorf("the annotation %s is %s, want %s", internalAnnotation, got, internalObjects)
@@ -33,37 +34,58 @@ func checkConsole(b *Bundle, n *notes) {
 	} else if !slices.ContainsFunc(owned[0].StatusDescriptors, func(d operatorsv1alpha1.StatusDescriptor) bool { return d.Path == "state" }) {
 		n.errorf("%s has no descriptor for status.state, which the console shows in the Status column", findingsCRD)
 	}
+	for _, crd := range owned {
+		if len(crd.StatusDescriptors) == 0 { // Operator SDK checks this only for an example with a status
+			n.errorf("%s has no status descriptors: add +operator-sdk:csv markers to its type", crd.Name)
+		}
+	}
 	for i := 1; i < len(owned); i++ {
 		if strings.HasSuffix(owned[i].Name, ".candor.dev") && !strings.HasSuffix(owned[i-1].Name, ".candor.dev") {
 			n.errorf("%s comes after %s: reorder config/crd/kustomization.yaml", owned[i].Name, owned[i-1].Name)
 		}
 	}
-	checkYAMLSamples(b, n)
-	checkFirstResource(b, n)
+	validators, err := newValidators(b)
+	if err != nil {
+		n.errorf("%v", err)
+		return
+	}
+	checkYAMLSamples(b, validators, n)
+	checkForms(b, validators, n)
 }
 
-// checkFirstResource checks the resource that the console offers after the installation. It must be cluster-scoped, because the console
-// would create a SignalPolicy in the operator's namespace.
-func checkFirstResource(b *Bundle, n *notes) {
+// checkForms checks the form of each example, and that of the resource that the console offers after the installation. That resource must
+// be cluster-scoped, because the console would create a SignalPolicy in the operator's namespace.
+func checkForms(b *Bundle, validators map[schema.GroupVersionKind]resourceValidator, n *notes) {
+	examples, err := b.Examples()
+	if err != nil {
+		n.errorf("%v", err)
+	}
+	for _, example := range examples {
+		n.checkForm(validators, example, "the form for "+example.GetKind())
+	}
 	var first unstructured.Unstructured
 	if err := first.UnmarshalJSON([]byte(b.CSV.Annotations[initializationAnnotation])); err != nil || first.GetKind() != "ClusterSignalPolicy" {
 		n.errorf("the annotation %s must contain a ClusterSignalPolicy in JSON", initializationAnnotation)
 		return
 	}
-	validators, err := newValidators(b)
-	if err != nil {
-		n.errorf("%v", err)
-		return
-	}
-	n.checkExample(validators, first, initializationAnnotation)
+	n.checkForm(validators, first, "the form for "+initializationAnnotation)
 }
 
-func checkYAMLSamples(b *Bundle, n *notes) {
-	validators, err := newValidators(b)
-	if err != nil {
-		n.errorf("%v", err)
+// checkForm checks that the unchanged form creates the example. An added object can be valid and still enable a feature.
+func (n *notes) checkForm(validators map[schema.GroupVersionKind]resourceValidator, example unstructured.Unstructured, what string) {
+	validator, isOwned := validators[example.GroupVersionKind()]
+	if !isOwned {
+		n.errorf("%s has the kind %s, which the bundle does not own", what, example.GroupVersionKind())
 		return
 	}
+	request := submitForm(example, validator.structural)
+	n.checkExample(validators, request, what)
+	for _, path := range listAddedFields("spec", validator.withDefaults(example).Object["spec"], request.Object["spec"]) {
+		n.errorf("%s adds %s: set that field to null in the example", what, path)
+	}
+}
+
+func checkYAMLSamples(b *Bundle, validators map[schema.GroupVersionKind]resourceValidator, n *notes) {
 	for _, o := range b.Objects {
 		if o.GetKind() != "ConsoleYAMLSample" {
 			continue

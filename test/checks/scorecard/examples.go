@@ -13,8 +13,8 @@ import (
 
 const examplesAnnotation = "alm-examples"
 
-// checkExamples checks that each kind in the bundle has an example with both a spec and a status. It also checks that the API server would
-// accept every example without pruning fields.
+// checkExamples checks that each kind in the bundle has an example with a spec. A status is an error, because users would see it in their
+// editor. checkExamples also checks that the API server would accept every example without pruning fields.
 func checkExamples(b *Bundle, n *notes) {
 	validators, err := newValidators(b)
 	if err != nil {
@@ -28,14 +28,18 @@ func checkExamples(b *Bundle, n *notes) {
 	complete := map[schema.GroupVersionKind]bool{}
 	for _, object := range shown {
 		kind := object.GroupVersionKind()
-		if object.Object["spec"] != nil && object.Object["status"] != nil {
+		if object.Object["spec"] != nil {
 			complete[kind] = true
 		}
-		n.checkExample(validators, object, fmt.Sprintf("example %s %q", object.GetKind(), object.GetName()))
+		what := fmt.Sprintf("example %s %q", object.GetKind(), object.GetName())
+		if object.Object["status"] != nil {
+			n.errorf("%s has a status: remove it in config/manifests/examples", what)
+		}
+		n.checkExample(validators, object, what)
 	}
 	for kind := range validators {
 		if !complete[kind] {
-			n.errorf("%s has no example with a spec and a status for %s: add one to config/manifests/examples", examplesAnnotation, kind.Kind)
+			n.errorf("%s has no example with a spec for %s: add one to config/manifests/examples", examplesAnnotation, kind.Kind)
 		}
 	}
 }

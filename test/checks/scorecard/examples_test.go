@@ -32,6 +32,7 @@ func TestExampleFindingMatchesManagerOutput(t *testing.T) {
 	g := NewWithT(t)
 	var finding candorv1alpha1.Finding
 	readExample(t, "Finding", &finding)
+	finding.Namespace = "team-a"
 	evidence := findings.Evidence{MaxRank: findings.RankOf(string(finding.Spec.Severity))}
 	for _, e := range finding.Spec.Evidence.Top {
 		evidence.Entries = append(evidence.Entries, findings.Entry{
@@ -45,9 +46,18 @@ func TestExampleFindingMatchesManagerOutput(t *testing.T) {
 	id := findings.IdentityOf(&finding)
 	g.Expect(finding.Spec).To(Equal(findings.Spec(trivy.Vulnerabilities(), id, report, evidence)))
 	g.Expect(finding.Name).To(Equal(id.FindingName()))
-	g.Expect(finding.Status.Fingerprint).To(Equal(findings.Fingerprint(findings.Of(&finding))))
+}
 
-	var suppression candorv1alpha1.Suppression
-	readExample(t, "Suppression", &suppression)
-	g.Expect(suppression.Spec.Fingerprint).To(Equal(finding.Status.Fingerprint))
+// A user replaces the ID. Any other selector would stay in the form, and the Suppression would match nothing.
+func TestExampleSuppressionsSelectOnlyAnID(t *testing.T) {
+	for _, kind := range []string{"Suppression", "ClusterSuppression"} {
+		var example struct {
+			Spec map[string]any `json:"spec"`
+		}
+		readExample(t, kind, &example)
+		NewWithT(t).Expect(example.Spec).To(HaveKey("vulnerabilityIDs"), kind)
+		for field := range example.Spec {
+			NewWithT(t).Expect(field).To(BeElementOf("vulnerabilityIDs", "category", "justification", "reason"), kind)
+		}
+	}
 }

@@ -46,8 +46,8 @@ func TestOperatorSDKReportsNoErrorsOrWarnings(t *testing.T) {
 }
 
 // Operator SDK's scorecard runs its tests in pods, where the bundle is available at /bundle. This test runs the same programs in a chroot
-// environment.
-func TestBuiltInScorecardTestsPassWithoutSuggestions(t *testing.T) {
+// environment. The only accepted suggestion is to give each example a status, which the console would show to users.
+func TestBuiltInScorecardTestsPass(t *testing.T) {
 	g, chroot := NewWithT(t), t.TempDir()
 	const program = "/scorecard-test"
 	copyFile(t, toolPath(t, "SCORECARD_TEST"), chroot+program)
@@ -70,8 +70,10 @@ func TestBuiltInScorecardTestsPassWithoutSuggestions(t *testing.T) {
 			g.Expect(err).NotTo(HaveOccurred(), "chroot requires root or user namespaces: on Ubuntu, run make allow-user-namespaces")
 			var status v1alpha3.TestStatus
 			g.Expect(json.Unmarshal(out, &status)).To(Succeed(), "%s", out)
-			g.Expect(status.Results).To(HaveExactElements(And(
-				HaveField("State", v1alpha3.PassState), HaveField("Errors", BeEmpty()), HaveField("Suggestions", BeEmpty()))))
+			g.Expect(status.Results).To(HaveExactElements(And(HaveField("State", v1alpha3.PassState), HaveField("Errors", BeEmpty()))))
+			for _, suggestion := range status.Results[0].Suggestions {
+				g.Expect(suggestion).To(ContainSubstring("does not have status spec"))
+			}
 		})
 	}
 	g.Expect(ran).To(Equal(6))

@@ -41,28 +41,20 @@ var _ = Describe("The API", func() {
 		}
 	})
 
-	It("stores the ClusterServiceVersion examples unchanged", func(ctx SpecContext) {
+	It("accepts the ClusterServiceVersion examples", func(ctx SpecContext) {
 		csv, err := os.ReadFile("../../../bundle/manifests/candor.clusterserviceversion.yaml")
 		Expect(err).NotTo(HaveOccurred())
 		var examples []unstructured.Unstructured
 		Expect(json.Unmarshal([]byte(ParseManifest(string(csv)).GetAnnotations()["alm-examples"]), &examples)).To(Succeed())
 		Expect(filepath.Glob("../../../config/crd/bases/*.yaml")).To(HaveLen(len(examples)))
 		t := NewTeam(ctx)
-		Manager.Stop() // otherwise, the manager would update the status
-		DeferCleanup(StartManager)
 		for _, example := range examples {
 			example.SetNamespace(t.Name)
 			example.SetName("example-" + example.GetName())
 			if example.GetKind() == "OperatingPolicy" {
 				example.SetName(candorv1alpha1.OperatingPolicyName)
 			}
-			stored := example.DeepCopy()
-			Expect(Cluster.Client.Create(ctx, stored, strict)).To(Succeed())
-			DeferCleanup(func(ctx SpecContext) { t.Delete(ctx, stored) })
-			stored.Object["status"] = example.DeepCopy().Object["status"]
-			Expect(Cluster.Client.Status().Update(ctx, stored, strict)).To(Succeed())
-			Expect(Cluster.Client.Get(ctx, client.ObjectKeyFromObject(stored), stored)).To(Succeed())
-			Expect(stored.Object["status"]).To(Equal(example.Object["status"]))
+			Expect(Cluster.Client.Create(ctx, &example, client.DryRunAll, strict)).To(Succeed())
 		}
 	})
 
