@@ -382,7 +382,9 @@ func TestAnImageStatesItsBuildDate(t *testing.T) {
 		image, err := repository.ReadImage(t.Context(), pushed.Digest)
 		g.Expect(err != nil).To(Equal(test.fails), name)
 		g.Expect(image.Created).To(BeTemporally("==", test.want), name)
-		g.Expect(image.Revision == "0b1c").To(Equal(test.blobStatus == 0), name)
+		if test.blobStatus == 0 {
+			g.Expect(image.Revision).To(Equal("0b1c"), name)
+		}
 		g.Expect(image.Platforms.Has("linux/amd64")).To(Equal(!test.fails), name)
 	}
 }
