@@ -8,6 +8,7 @@ import (
 	"fmt"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
@@ -18,7 +19,7 @@ import (
 )
 
 // Delete implements lifecycle.Deleter. Depending on the deletion policy, it either deletes the pipelines that p manages or removes their
-// ownership metadata. Instead of deleting a pipeline that another Pipeline would recreate, it hands the pipeline over.
+// ownership metadata. If another Pipeline waits for the same name, it hands the pipeline over instead.
 func (s *PipelineSyncer) Delete(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) error {
 	if pipelines.SkipsRemoteDelete(p) {
 		s.recordDeletion(p, fleetmanagementv1alpha1.EventOrphaned, "The pipeline was kept in Fleet Management because of the "+fleetmanagementv1alpha1.AnnotationSkipRemoteDelete+" annotation.")
@@ -62,79 +63,75 @@ func (s *PipelineSyncer) deleteManaged(ctx context.Context, p *fleetmanagementv1
 				return err
 			}
 		}
-		if pipelines.ShouldOrphan(input, live) {
-			if err := s.releasePipeline(ctx, input, live); err != nil {
-				return err
-			}
-			s.recordDeletion(p, fleetmanagementv1alpha1.EventOrphaned, fmt.Sprintf("Kept pipeline %q in Fleet Management.", live.Name))
-			continue
-		}
-		if err := s.handOverOrDelete(ctx, input, live); err != nil {
+		if err := s.giveUp(ctx, input, live); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// handOverOrDelete deletes a live pipeline, unless a Pipeline is waiting for its name. Helm and Flux rename or move a resource by creating
-// the new one before they delete the old one.
-func (s *PipelineSyncer) handOverOrDelete(ctx context.Context, input pipelines.Input, live fleetclient.Pipeline) error {
+// giveUp hands over, keeps or deletes a live pipeline whose Pipeline is being deleted.
+func (s *PipelineSyncer) giveUp(ctx context.Context, input pipelines.Input, live fleetclient.Pipeline) error {
 	successor, err := s.findSuccessor(ctx, input, live)
-	if err != nil {
+	switch {
+	case err != nil:
 		return err
-	}
-	if successor == nil {
+	case successor != nil:
+		return s.handOver(ctx, input, live, successor)
+	case pipelines.ShouldOrphan(input, live):
+		if err := s.releasePipeline(ctx, input, live); err != nil {
+			return err
+		}
+		s.recordDeletion(input.Pipeline, fleetmanagementv1alpha1.EventOrphaned, fmt.Sprintf("Kept pipeline %q in Fleet Management.", live.Name))
+	default:
 		if err := s.deletePipeline(ctx, live.ID); err != nil {
 			return err
 		}
 		s.recordDeletion(input.Pipeline, fleetmanagementv1alpha1.EventDeleted, fmt.Sprintf("Deleted pipeline %q.", live.Name))
-		return nil
 	}
-	// Without the finalizer, deleting both Pipelines at once would leave the pipeline behind.
-	if err := lifecycle.EnsureFinalizer(ctx, s.Client, successor, fleetmanagementv1alpha1.PipelineFinalizer); err != nil {
-		return err
-	}
-	if err := s.writeOwner(ctx, pipelines.HandOver(input, live, successor)); err != nil {
-		return err
-	}
-	s.recordDeletion(input.Pipeline, fleetmanagementv1alpha1.EventHandedOver,
-		fmt.Sprintf("Handed pipeline %q over to Pipeline %s.", live.Name, client.ObjectKeyFromObject(successor)))
 	return nil
 }
 
-// findSuccessor returns a Pipeline that waits for a live pipeline's name and is allowed to adopt the pipeline, or nil.
+// findSuccessor returns the first of a live pipeline's successors that the TenantPolicies allow to adopt it, or nil.
 func (s *PipelineSyncer) findSuccessor(ctx context.Context, input pipelines.Input, live fleetclient.Pipeline) (*fleetmanagementv1alpha1.Pipeline, error) {
-	if live.Name != input.Name {
-		return nil, nil
-	}
 	var list fleetmanagementv1alpha1.PipelineList
 	if err := s.Client.List(ctx, &list, client.MatchingFields{indexPipelineName: s.effectiveName(input.Pipeline)}); err != nil {
 		return nil, fmt.Errorf("listing the Pipelines with the same name: %w", err)
 	}
-	var successor *fleetmanagementv1alpha1.Pipeline
-	for i := range list.Items {
-		other := &list.Items[i]
-		isWaiting := other.DeletionTimestamp.IsZero() && !pipelines.IsMirror(other) && other.Status.ID == ""
-		if !isWaiting {
-			continue
-		}
-		switch err := s.Tenancy.checkAdoption(ctx, other.Namespace, live); {
-		case fault.Of(err, "").Reason == fleetmanagementv1alpha1.ReasonTenantForbidden:
-		case err != nil:
-			return nil, err
-		case successor == nil, takesPrecedence(other, successor):
-			successor = other
+	for _, successor := range pipelines.Successors(input, live, list.Items) {
+		err := s.Tenancy.checkAdoption(ctx, successor.Namespace, live)
+		if fault.Of(err, "").Reason != fleetmanagementv1alpha1.ReasonTenantForbidden {
+			return successor, err
 		}
 	}
-	return successor, nil
+	return nil, nil
 }
 
-// takesPrecedence reports whether a receives a pipeline before b does. A dry run comes last, because it would not apply its spec.
-func takesPrecedence(a, b *fleetmanagementv1alpha1.Pipeline) bool {
-	if pipelines.IsDryRun(a) != pipelines.IsDryRun(b) {
-		return pipelines.IsDryRun(b)
+// handOver makes the successor the owner of a live pipeline.
+func (s *PipelineSyncer) handOver(ctx context.Context, input pipelines.Input, live fleetclient.Pipeline, successor *fleetmanagementv1alpha1.Pipeline) error {
+	key := client.ObjectKeyFromObject(successor)
+	// Without the finalizer, deleting both Pipelines at once would leave the pipeline behind. Another worker may be writing the new
+	// Pipeline's first status.
+	err := retry.RetryOnConflict(retry.DefaultRetry, func() error {
+		if err := s.Reader.Get(ctx, key, successor); err != nil {
+			return err
+		}
+		return lifecycle.EnsureFinalizer(ctx, s.Client, successor, fleetmanagementv1alpha1.PipelineFinalizer)
+	})
+	if err != nil {
+		return err
 	}
-	return isOlder(a, b)
+	isWritten, err := s.writeOwner(ctx, pipelines.HandOver(input, live, successor))
+	switch {
+	case err != nil:
+		return err
+	case isWritten:
+		s.recordDeletion(input.Pipeline, fleetmanagementv1alpha1.EventHandedOver, fmt.Sprintf("Handed pipeline %q over to Pipeline %s.", live.Name, key))
+	default:
+		s.recordDeletion(input.Pipeline, fleetmanagementv1alpha1.EventOrphaned,
+			fmt.Sprintf("Fleet Management refused to hand pipeline %q over, so the adoption policy of Pipeline %s applies.", live.Name, key))
+	}
+	return nil
 }
 
 func (s *PipelineSyncer) recordDeletion(p *fleetmanagementv1alpha1.Pipeline, reason, message string) {
@@ -146,11 +143,12 @@ func (s *PipelineSyncer) releasePipeline(ctx context.Context, input pipelines.In
 	if !input.Owns(live) {
 		return nil
 	}
-	return s.writeOwner(ctx, pipelines.WithoutOwner(live))
+	_, err := s.writeOwner(ctx, pipelines.WithoutOwner(live))
+	return err
 }
 
 // writeOwner stores a live pipeline in which only the ownership metadata has changed.
-func (s *PipelineSyncer) writeOwner(ctx context.Context, changed fleetclient.Pipeline) error {
+func (s *PipelineSyncer) writeOwner(ctx context.Context, changed fleetclient.Pipeline) (isWritten bool, err error) {
 	written, err := s.API.UpdatePipeline(ctx, changed)
 	switch {
 	case err == nil:
@@ -158,9 +156,9 @@ func (s *PipelineSyncer) writeOwner(ctx context.Context, changed fleetclient.Pip
 	case !s.GCOrphans && fault.Of(err, "").Kind == fault.Terminal:
 		// Fleet Management no longer accepts the contents, so the metadata cannot be changed. Leaving the metadata in place is safe because
 		// GCOrphans is disabled.
-		return nil
+		return false, nil
 	}
-	return fault.IgnoreNotFound(err)
+	return err == nil, fault.IgnoreNotFound(err)
 }
 
 func (s *PipelineSyncer) deletePipeline(ctx context.Context, id string) error {

@@ -75,11 +75,6 @@ func withOwner(p fleetclient.Pipeline, owner Owner, existedBefore bool) fleetcli
 	return p
 }
 
-// HandOver returns a copy of a live pipeline that belongs to the successor instead of in.Pipeline.
-func HandOver(in Input, live fleetclient.Pipeline, successor *fleetmanagementv1alpha1.Pipeline) fleetclient.Pipeline {
-	return withOwner(live, Owner{Cluster: in.Cluster, Namespace: successor.Namespace, Name: successor.Name}, in.existedBefore(live))
-}
-
 // WithoutOwner returns a copy of p with the ownership metadata removed. Other metadata is kept.
 func WithoutOwner(p fleetclient.Pipeline) fleetclient.Pipeline {
 	p.Metadata = maps.Clone(p.Metadata)

@@ -28,9 +28,8 @@ var _ = Describe("A renamed or moved Pipeline", func() {
 		Expect(env.fleet.Count("DeletePipeline")).To(BeZero())
 		eventually(env, env.events(ctx)).Should(ContainElement("Normal HandedOver"))
 
-		env.deletePipelines(ctx, "preview")
 		Expect(cluster.Client.Delete(ctx, moved)).To(Succeed())
-		eventually(env, env.remotePipelineNames).Should(BeEmpty(), "the pipeline does not count as adopted")
+		eventually(env, env.remotePipelineNames).Should(BeEmpty(), "the pipeline does not count as adopted, and the preview does not keep it")
 	})
 
 	It("keeps an adopted pipeline", func(ctx SpecContext) {
@@ -38,7 +37,7 @@ var _ = Describe("A renamed or moved Pipeline", func() {
 		id := env.addRemotePipeline("logs")
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("old", withName("logs")))
-		env.create(ctx, env.newPipeline("new", withName("logs")))
+		env.create(ctx, env.newPipeline("new", withName("logs"), func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Contents = "changed { }" }))
 		env.deletePipelines(ctx, "old")
 		eventually(env, env.pipelineReady(ctx, "new")).Should(Equal("True/Synced"))
 		Expect(env.pipelineStatus(ctx, "new")).To(And(HaveField("ID", id), HaveField("Adopted", true)))
