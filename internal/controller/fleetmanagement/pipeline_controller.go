@@ -214,6 +214,9 @@ func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1a
 		if err := s.deletePipeline(ctx, duplicate); err != nil {
 			return lifecycle.SyncResult{}, err
 		}
+		if decision.Elsewhere != nil {
+			s.recordDeletion(p, fleetmanagementv1alpha1.EventDeleted, fmt.Sprintf("Deleted pipeline %s, which another cluster has replaced.", duplicate))
+		}
 	}
 	return s.recordDecision(p, decision), nil
 }
@@ -233,16 +236,19 @@ func (s *PipelineSyncer) recordDecision(p *fleetmanagementv1alpha1.Pipeline, dec
 	if slices.Contains(decision.Duplicates, p.Status.ID) {
 		recordPipeline(&p.Status, fleetclient.Pipeline{})
 	}
+	if decision.Elsewhere != nil && decision.Elsewhere.MismatchTime != nil {
+		p.Status.Collectors = nil
+		lifecycle.SetCondition(p, s.Clock.Now(), metav1.Condition{
+			Type: fleetmanagementv1alpha1.ConditionApplied, Status: metav1.ConditionUnknown,
+			Reason: fleetmanagementv1alpha1.ReasonManagedElsewhere, Message: decision.Message,
+		})
+	}
 	result := lifecycle.SyncResult{Reason: decision.Reason, Message: decision.Message, PollAfter: decision.RetryAfter}
 	switch {
 	case decision.Action == pipelines.Wait:
 		result.Status = metav1.ConditionFalse
 	case decision.Action == pipelines.Follow:
 		result.Status, result.Silent = metav1.ConditionUnknown, true
-		p.Status.Collectors = nil
-		lifecycle.SetCondition(p, s.Clock.Now(), metav1.Condition{
-			Type: fleetmanagementv1alpha1.ConditionApplied, Status: metav1.ConditionUnknown, Reason: decision.Reason, Message: decision.Message,
-		})
 	case decision.Elsewhere != nil:
 		p.Status.SyncedHash = pipelines.Hash(s.desiredPipeline(p))
 	default:

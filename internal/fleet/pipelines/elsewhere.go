@@ -37,6 +37,10 @@ func (in Input) follow(d Decision, want, named fleetclient.Pipeline) Decision {
 			return d.nameInUse("Pipeline %s in cluster %s already manages a pipeline named %q. Choose a different spec.name.",
 				elsewhere.Pipeline, elsewhere.Cluster, want.Name)
 		}
+		if ShouldOrphan(in, *d.Live) {
+			return d.nameInUse("Pipeline %s in cluster %s already manages an identical pipeline named %q. If that one replaces pipeline %q, "+
+				"delete the old pipeline in Grafana. Otherwise, choose a different spec.name.", elsewhere.Pipeline, elsewhere.Cluster, want.Name, d.Live.Name)
+		}
 		// The other cluster was the first to apply a new name, so the pipeline with the previous name is obsolete.
 		d.Duplicates = append(d.Duplicates, d.Live.ID)
 		d.Live = nil

@@ -42,6 +42,10 @@ func TestANewNameThatAnotherClusterAppliedFirstReplacesTheOldPipeline(t *testing
 	d = Decide(newInput(fakeLive{old, livePipeline("7", "metrics", ownedBy(otherCluster), changeContents)}, withOutdatedSpec("1")))
 	g.Expect(d.Reason).To(Equal("NameInUse"))
 	g.Expect(d.Duplicates).To(BeEmpty(), "a different pipeline is no replacement")
+
+	d = Decide(newInput(fakeLive{withOwner(old, self, true), livePipeline("7", "metrics", ownedBy(otherCluster))}, withOutdatedSpec("1")))
+	g.Expect(d.Reason).To(Equal("NameInUse"))
+	g.Expect(d.Duplicates).To(BeEmpty(), "an adopted pipeline is kept")
 }
 
 func TestContentsThatNoClusterSendsAreNotAwaited(t *testing.T) {
