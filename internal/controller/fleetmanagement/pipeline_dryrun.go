@@ -5,12 +5,12 @@ package fleetmanagement
 
 import (
 	"context"
+	"fmt"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
-	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/pipelines"
 	"github.com/candor-dev/candor/internal/fleet/rollout"
 	"github.com/candor-dev/candor/internal/lifecycle"
@@ -53,9 +53,9 @@ func (s *PipelineSyncer) validate(ctx context.Context, p *fleetmanagementv1alpha
 	case last.Status != metav1.ConditionTrue, !isListed:
 		return *last, nil
 	}
-	before, err := s.findPreviewed(ctx, p)
+	preview, err := s.preview(ctx, p)
 	validated.Status, validated.Reason = metav1.ConditionTrue, fleetmanagementv1alpha1.ReasonValid
-	validated.Message = "Fleet Management accepted the pipeline. " + rollout.Preview(before, s.desiredPipeline(p), s.Collectors.All)
+	validated.Message = "Fleet Management accepted the pipeline. " + preview
 	return validated, err
 }
 
@@ -73,18 +73,17 @@ func (s *PipelineSyncer) validateRemotely(ctx context.Context, p *fleetmanagemen
 	return err
 }
 
-// findPreviewed returns the live pipeline with which a dry run compares p, or the zero value if there is none. That pipeline can belong to
-// another Pipeline, so that a copy of a manifest can preview a change.
-func (s *PipelineSyncer) findPreviewed(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (fleetclient.Pipeline, error) {
-	input := s.buildInput(ctx, p)
-	candidates := append(pipelines.Managed(input), s.Inventory.Named(input.Name)...)
+// preview compares p with its live pipeline. That pipeline can belong to another Pipeline, so that a copy of a manifest can preview a change.
+func (s *PipelineSyncer) preview(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (string, error) {
+	input, want := s.buildInput(ctx, p), s.desiredPipeline(p)
+	candidates := append(pipelines.Managed(input), s.Inventory.Named(want.Name)...)
 	if len(candidates) == 0 {
-		return fleetclient.Pipeline{}, nil
+		return fmt.Sprintf("%s No pipeline named %q exists yet.", rollout.Preview(nil, want, s.Collectors.All), want.Name), nil
 	}
 	if err := s.Tenancy.checkAdoption(ctx, p.Namespace, candidates[0]); err != nil {
-		return fleetclient.Pipeline{}, ignoreTerminal(err) // the preview would reveal another tenant's collectors
+		return rollout.Preview(nil, want, s.Collectors.All), ignoreTerminal(err) // a comparison would reveal another tenant's collectors
 	}
-	return candidates[0], nil
+	return rollout.Preview(&candidates[0], want, s.Collectors.All), nil
 }
 
 // ignoreTerminal returns nil if err is a Terminal fault. Otherwise, it returns err.

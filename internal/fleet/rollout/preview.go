@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"iter"
 
+	"k8s.io/utils/ptr"
+
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/lint"
 	"github.com/candor-dev/candor/internal/fleet/matcher"
@@ -15,10 +17,10 @@ import (
 // maxExampleLength is the maximum length of a collector ID in a message, in characters.
 const maxExampleLength = 100
 
-// Preview describes how many active collectors would receive a pipeline after a change, and how many of them it would gain and lose. For a
-// new pipeline, `before` is the zero value.
-func Preview(before, after fleetclient.Pipeline, collectors iter.Seq[fleetclient.Collector]) string {
-	receivesBefore, receivesAfter := selectorOf(before), selectorOf(after)
+// Preview describes how many active collectors would receive a pipeline after a change, and how many of them it would gain and lose. If
+// `before` is nil, there is nothing to compare with, and Preview describes only the first number.
+func Preview(before *fleetclient.Pipeline, after fleetclient.Pipeline, collectors iter.Seq[fleetclient.Collector]) string {
+	receivesBefore, receivesAfter := selectorOf(ptr.Deref(before, fleetclient.Pipeline{})), selectorOf(after)
 	var reached, gained, lost group
 	for c := range collectors {
 		had, gets := receivesBefore(&c), receivesAfter(&c)
@@ -35,6 +37,9 @@ func Preview(before, after fleetclient.Pipeline, collectors iter.Seq[fleetclient
 	noun := "collectors"
 	if reached.size == 1 {
 		noun = "collector"
+	}
+	if before == nil {
+		return fmt.Sprintf("It would reach %d %s.", reached.size, noun)
 	}
 	return fmt.Sprintf("It would reach %d %s, gaining %s and losing %s.", reached.size, noun, gained, lost)
 }

@@ -24,14 +24,15 @@ func TestAPreviewCountsGainedAndLostCollectors(t *testing.T) {
 	canary, main, all, disabled := newPipeline("ring=canary"), newPipeline("ring=main"), newPipeline(), newPipeline()
 	disabled.Enabled = false
 	for name, test := range map[string]struct {
-		before, after fleetclient.Pipeline
-		want          string
+		before *fleetclient.Pipeline
+		after  fleetclient.Pipeline
+		want   string
 	}{
-		"a new pipeline":      {fleetclient.Pipeline{}, canary, `1 collector, gaining 1 ("a") and losing 0.`},
-		"the same matchers":   {main, main, `3 collectors, gaining 0 and losing 0.`},
-		"a dropped matcher":   {canary, all, `4 collectors, gaining 3 (such as "b") and losing 0.`},
-		"other matchers":      {canary, main, `3 collectors, gaining 3 (such as "b") and losing 1 ("a").`},
-		"a disabled pipeline": {all, disabled, `0 collectors, gaining 0 and losing 4 (such as "a").`},
+		"a new pipeline":      {nil, canary, `1 collector.`},
+		"the same matchers":   {&main, main, `3 collectors, gaining 0 and losing 0.`},
+		"a dropped matcher":   {&canary, all, `4 collectors, gaining 3 (such as "b") and losing 0.`},
+		"other matchers":      {&canary, main, `3 collectors, gaining 3 (such as "b") and losing 1 ("a").`},
+		"a disabled pipeline": {&all, disabled, `0 collectors, gaining 0 and losing 4 (such as "a").`},
 	} {
 		NewWithT(t).Expect(Preview(test.before, test.after, slices.Values(collectors))).To(HaveSuffix(" "+test.want), name)
 	}

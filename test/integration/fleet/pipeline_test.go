@@ -378,6 +378,7 @@ var _ = Describe("A Pipeline", func() {
 		env.create(ctx, env.newPipeline("one", withAnnotation(fleetmanagementv1alpha1.AnnotationDryRun, "true")))
 		eventually(env, env.pipelineCondition(ctx, "one", "Validated")).Should(Equal("True/Valid"))
 		Expect(env.pipelineReady(ctx, "one")()).To(Equal("False/DryRun"))
+		Expect(conditionMessage(env.pipelineStatus(ctx, "one").Conditions, "Validated")).To(ContainSubstring(`No pipeline named "one"`))
 		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 		env.patchPipeline(ctx, "one", `{"spec": {"contents": "invalid {{{"}}`)
 		eventually(env, env.pipelineCondition(ctx, "one", "Validated")).Should(Equal("False/ValidationError"))
