@@ -87,15 +87,24 @@ type progress struct {
 	total int
 	// hasTotalChanged is true if the pages have announced different totals.
 	hasTotalChanged bool
-	// hasPageLinks is true if a Link header has pointed to the next or the last page.
-	hasPageLinks bool
 	// followed holds a hash of each link that the fetch has followed.
 	followed [][sha256.Size]byte
 }
 
-// hidesRecords reports whether the server's access rules explain a shortfall on the last page. ServiceNow counts the records before it
-// applies those rules. Its links still lead through all pages, and a deletion during the fetch would have changed the total.
-func (p *progress) hidesRecords() bool { return p.hasPageLinks && !p.hasTotalChanged }
+// hidesRecords reports whether the server's access rules explain a shortfall. ServiceNow's X-Total-Count includes the records that those
+// rules hide. Its links still lead to the page that it names as the last one, and a deletion during the fetch would have changed the total.
+func (p *progress) hidesRecords(response *http.Response) bool {
+	last := readLink(response.Header, "last")
+	if last == "" || p.hasTotalChanged || readTotal(response.Header) != p.total {
+		return false
+	}
+	if p.pages == 0 {
+		return last == readLink(response.Header, "first")
+	}
+	current := response.Request.URL
+	target, err := current.Parse(last)
+	return err == nil && target.Path == current.Path && target.Query().Encode() == current.Query().Encode()
+}
 
 // addPageNumber adds the number of the current page to a fault's message, unless it is the first page.
 func (p *progress) addPageNumber(err error) error {
@@ -125,10 +134,7 @@ func (s *Source) findNextPage(p *progress, response *http.Response, current page
 	}
 	p.total = max(p.total, total)
 	link := readLink(response.Header, "next")
-	if link != "" || readLink(response.Header, "last") != "" {
-		p.hasPageLinks = true
-	}
-	isShort := p.items < p.total && !p.hidesRecords()
+	isShort := p.items < p.total && !p.hidesRecords(response)
 	if current.next != nil {
 		if link, _ = current.next.(string); !linkStart.MatchString(link) {
 			return nil, errors.New("the field in source.http.nextPagePath does not contain a URL, and cursors and page numbers are not " +

@@ -75,7 +75,7 @@ func TestRecordsThatAccessRulesHideAreCounted(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			result, err := fetch(t.Context(), newPagedSource(t, "result", "", func(w http.ResponseWriter, page int, next string) {
-				links := fmt.Sprintf(`</?page=1>;rel="first",</?page=%d>;rel="last"`, len(pages))
+				links := fmt.Sprintf(`</?cursor=hunter3&page=1>;rel="first",</?cursor=hunter3&page=%d>;rel="last"`, len(pages))
 				if page < len(pages) {
 					links += fmt.Sprintf(`,<%s>;rel="next"`, next)
 				}
@@ -179,6 +179,14 @@ func TestAFetchFailsIfALaterPageFails(t *testing.T) {
 				return
 			}
 			link(w, next, "[{}, {}]")
+		},
+		"the links end before the last page": func(w http.ResponseWriter, page int, next string) {
+			w.Header().Set("X-Total-Count", "3")
+			w.Header().Set("Link", "</?page=3&cursor=hunter3>; rel=last")
+			if page == 1 {
+				w.Header().Add("Link", "<"+next+">; rel=next")
+			}
+			_, _ = io.WriteString(w, "[{}]")
 		},
 		"a link without TLS": func(w http.ResponseWriter, _ int, next string) {
 			link(w, strings.Replace(next, "https", "http", 1), "[{}]")
