@@ -10,6 +10,7 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fleet/alloy"
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
+	"github.com/candor-dev/candor/internal/fleet/matcher"
 )
 
 // ContentsWarning explains why collectors will reject contents even though their syntax is valid. It returns an empty string if no reason
@@ -28,12 +29,18 @@ func ContentsWarning(configType fleetmanagementv1alpha1.ConfigType, contents str
 // configuration. The live pipeline is nil if there is none. A pipeline that already has such contents can still be adopted, narrowed and
 // disabled.
 func CheckContents(want fleetclient.Pipeline, live *fleetclient.Pipeline) error {
-	isDelivered := live != nil && live.Enabled && !slices.Contains(Diff(want, *live), fieldContents)
-	if isDelivered || !want.Enabled {
+	if !want.Enabled || live != nil && isDelivered(want, *live) {
 		return nil
 	}
 	if warning := ContentsWarning(want.ConfigType, want.Contents); warning != "" {
 		return fmt.Errorf("spec.contents is not sent to Fleet Management: %s", warning)
 	}
 	return nil
+}
+
+// isDelivered reports whether every collector that would receive the desired pipeline already receives the same contents.
+func isDelivered(want, live fleetclient.Pipeline) bool {
+	kept := matcher.CanonicalSet(want.Matchers)
+	isWidened := slices.ContainsFunc(matcher.CanonicalSet(live.Matchers), func(m string) bool { return !slices.Contains(kept, m) })
+	return live.Enabled && !isWidened && !slices.Contains(Diff(want, live), fieldContents)
 }

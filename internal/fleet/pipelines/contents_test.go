@@ -12,8 +12,8 @@ import (
 )
 
 func TestContentsThatCollectorsRejectAreNotSent(t *testing.T) {
-	pipeline := func(contents string, isEnabled bool) *fleetclient.Pipeline {
-		return &fleetclient.Pipeline{Contents: contents, Enabled: isEnabled, ConfigType: "Alloy"}
+	pipeline := func(contents string, isEnabled bool, matchers ...string) *fleetclient.Pipeline {
+		return &fleetclient.Pipeline{Contents: contents, Enabled: isEnabled, ConfigType: "Alloy", Matchers: matchers}
 	}
 	const valid, local = "loki.echo \"a\" { }\n", "logging { }\n"
 	for name, test := range map[string]struct {
@@ -26,6 +26,8 @@ func TestContentsThatCollectorsRejectAreNotSent(t *testing.T) {
 		"a change beside the block":    {pipeline(local+valid, true), pipeline(local, true), false},
 		"a pipeline that gets enabled": {pipeline(local, true), pipeline(local, false), false},
 		"unchanged contents":           {pipeline("logging {}", true), pipeline(local, true), true},
+		"a dropped matcher":            {pipeline(local, true, "a=b"), pipeline(local, true, "a=b", "c=d"), false},
+		"an added matcher":             {pipeline(local, true, "c=d", "a=b"), pipeline(local, true, `a="b"`), true},
 		"an emergency stop":            {pipeline(local, false), pipeline(valid, true), true},
 		"a fix":                        {pipeline(valid, true), pipeline(local, true), true},
 	} {

@@ -90,7 +90,7 @@ func (env *environment) addReleasedPipeline(name string, change ...func(*pipelin
 	return env.addRemotePipeline(name, slices.Insert(change, 0, setContents("logging {\n\tlevel = \"info\"\n}"))...)
 }
 
-func editMatchers(p *pipelinev1.Pipeline) { p.Matchers = []string{`env="test"`} }
+func removeMatchers(p *pipelinev1.Pipeline) { p.Matchers = nil }
 
 // setReleasedOwner sets the ownership metadata that commit fa67a2f wrote.
 func (env *environment) setReleasedOwner(name string) func(*pipelinev1.Pipeline) {
@@ -196,9 +196,9 @@ var _ = Describe("An upgrade from fa67a2f", Label("scenario"), func() {
 		env.options.Fleet.ClusterID = "prod"
 		names := []string{"name-in-use", "duplicate-name", "outage", "no-credentials", "owned-by-other"}
 		for _, name := range names[:4] {
-			env.addReleasedPipeline(name, editMatchers)
+			env.addReleasedPipeline(name, removeMatchers)
 		}
-		env.addReleasedPipeline("owned-by-other", editMatchers, env.setReleasedOwner("gone"))
+		env.addReleasedPipeline("owned-by-other", removeMatchers, env.setReleasedOwner("gone"))
 		env.storeReleased(ctx, "stored_conflicts.yaml", nil)
 		env.storeReleased(ctx, "stored_without_credentials.yaml", nil)
 		expectWaiting := func() {
@@ -242,22 +242,22 @@ var _ = Describe("An upgrade from fa67a2f", Label("scenario"), func() {
 		env.options.Fleet.ClusterID = "prod"
 		ids := map[string]string{"synced": "401", "deleted": "402", "paused": "403", "adopted": "404", "mirror": "405"}
 		ids["drifted"] = env.addReleasedPipeline("drifted", env.setReleasedOwner("drifted"))
-		env.addReleasedPipeline("synced", editMatchers)
-		env.addReleasedPipeline("deleted", editMatchers)
+		env.addReleasedPipeline("synced", removeMatchers)
+		env.addReleasedPipeline("deleted", removeMatchers)
 		env.storeReleased(ctx, "stored_pipelines.yaml", ids)
 		env.startManager(ctx)
 		eventually(env, func() []string { return env.remotePipeline("synced").GetMatchers() }).Should(ConsistOf(`env="prod"`))
 		eventually(env, env.pipelineReady(ctx, "deleted")).Should(Equal("False/NameInUse"))
-		Expect(env.remotePipeline("deleted").GetMatchers()).To(ConsistOf(`env="test"`))
+		Expect(env.remotePipeline("deleted").GetMatchers()).To(BeEmpty())
 
 		By("recreating a pipeline that was synced after the upgrade")
 		eventually(env, func() string { return env.pipelineMessage(ctx, "drifted") }).Should(HavePrefix("The spec was applied"))
 		env.stopManager()
 		Expect(env.fleet.DeletePipeline("drifted")).To(BeTrue())
-		env.addReleasedPipeline("drifted", editMatchers)
+		env.addReleasedPipeline("drifted", removeMatchers)
 		env.startManager(ctx)
 		eventually(env, env.pipelineReady(ctx, "drifted")).Should(Equal("False/NameInUse"))
-		Expect(env.remotePipeline("drifted").GetMatchers()).To(ConsistOf(`env="test"`))
+		Expect(env.remotePipeline("drifted").GetMatchers()).To(BeEmpty())
 	})
 
 	It("does not block a Pipeline that started waiting after the upgrade", func(ctx SpecContext) {
