@@ -132,8 +132,8 @@ func (in Input) decide() Decision {
 	switch {
 	case len(fields) == 0:
 		return d
-	case IsNewSpec(in.Pipeline) && in.clearsSource() && slices.Equal(fields, []string{fieldSource}): // the hash does not show this change to the spec
-		return in.write(d, want, fleetmanagementv1alpha1.EventUpdated, "Cleared the pipeline's source.")
+	case in.clearsSource() && slices.Equal(fields, []string{fieldSource}):
+		return in.clearSource(d, want)
 	case in.isApplied(want):
 		return in.handleDrift(d, want, fields)
 	case d.Live.Name != want.Name:
@@ -313,6 +313,16 @@ func (in Input) write(d Decision, want fleetclient.Pipeline, reason, format stri
 // IsNewSpec reports whether p's status does not describe the current spec yet.
 func IsNewSpec(p *fleetmanagementv1alpha1.Pipeline) bool {
 	return p.Status.ObservedGeneration != p.Generation
+}
+
+// clearSource plans a write that changes only the source. The drift policy does not apply, because status.syncedHash does not show whether
+// the spec requested the change before.
+func (in Input) clearSource(d Decision, want fleetclient.Pipeline) Decision {
+	if wasCleared := in.isApplied(want) && in.Pipeline.Status.Source == nil; wasCleared {
+		d.Drifted = []string{fieldSource}
+		return in.correctDrift(d, want)
+	}
+	return in.write(d, want, fleetmanagementv1alpha1.EventUpdated, "Cleared the pipeline's source.")
 }
 
 // clearsSource reports whether the spec requires a pipeline without a source. A spec that omits the source accepts any.

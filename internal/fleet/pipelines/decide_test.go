@@ -389,23 +389,21 @@ func TestUpdatesKeepTheSourceOfAnAdoptedPipeline(t *testing.T) {
 func TestASourceIsClearedWithoutAnotherChange(t *testing.T) {
 	live := withOwner(livePipeline("7", "metrics", fromSource("Git")), self, true)
 	edited := withOwner(livePipeline("7", "metrics", fromSource("Git"), changeContents), self, true)
+	recorded := &fleetmanagementv1alpha1.ObservedSource{Type: "Git"}
 	for name, test := range map[string]struct {
-		live       fleetclient.Pipeline
-		policy     fleetmanagementv1alpha1.DriftPolicy
-		generation int64
-		action     Action
-		reason     string
+		live     fleetclient.Pipeline
+		recorded *fleetmanagementv1alpha1.ObservedSource
+		action   Action
+		reason   string
 	}{
-		"a new spec":                            {live, "Correct", 3, Update, "Updated"},
-		"a new spec, with policy Warn":          {live, "Warn", 3, Update, "Updated"},
-		"an edit that policy Warn keeps":        {edited, "Warn", 3, None, "RemoteModified"},
-		"a source that is back":                 {live, "Correct", 2, Update, "DriftCorrected"},
-		"a source that is back, with Warn":      {live, "Warn", 2, None, "RemoteModified"},
-		"a pipeline that already has no source": {livePipeline("7", "metrics", ownedBy(self)), "Correct", 3, None, ""},
+		"the source of an adopted pipeline":     {live, recorded, Update, "Updated"},
+		"an edit that the drift policy keeps":   {edited, recorded, None, "RemoteModified"},
+		"a source that is back":                 {live, nil, Update, "DriftCorrected"},
+		"a pipeline that already has no source": {livePipeline("7", "metrics", ownedBy(self)), nil, None, ""},
 	} {
 		g := NewWithT(t)
-		in := newInput(fakeLive{test.live}, withAppliedSpec("7"), withSource("Unspecified", ""), withDriftPolicy(test.policy))
-		in.Pipeline.Generation = test.generation
+		in := newInput(fakeLive{test.live}, withAppliedSpec("7"), withSource("Unspecified", ""), withDriftPolicy("Warn"))
+		in.Pipeline.Status.Source = test.recorded
 		d := Decide(in)
 		g.Expect(d.Action).To(Equal(test.action), name)
 		g.Expect(d.Reason).To(Equal(test.reason), name)
