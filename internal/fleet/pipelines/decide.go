@@ -213,6 +213,9 @@ func (in Input) resolveName(d Decision, want, named fleetclient.Pipeline) Decisi
 			manager, want.Name, fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeReadOnly)
 	case d.Live != nil:
 		return d.nameInUse("Another pipeline named %q already exists. Choose a different spec.name, or delete the other pipeline in Grafana.", want.Name)
+	case in.Pipeline.Status.RefusedName != "" && len(fields) > 0:
+		return d.nameInUse("Fleet Management refuses the name %q, and a different pipeline already has the name %q. Choose a different spec.name.",
+			in.Pipeline.Status.RefusedName, want.Name)
 	case policy == fleetmanagementv1alpha1.AdoptNever:
 		return d.nameInUse("An unmanaged pipeline named %q already exists, and spec.adoptionPolicy is Never. Choose a different spec.name, or set spec.adoptionPolicy to IfIdentical or IfUnmanaged.", want.Name)
 	case !owned && named.Source != nil && !isRequested:

@@ -158,6 +158,7 @@ func TestDecide(t *testing.T) {
 		"adopts an identical unmanaged pipeline":              {newInput(fakeLive{livePipeline("7", "metrics")}), result{Update, "Adopted", "7", true}},
 		"does not adopt a different pipeline by default":      {newInput(fakeLive{livePipeline("7", "metrics", changeContents)}), result{Wait, "NameInUse", "", false}},
 		"adopts a different pipeline with IfUnmanaged":        {newInput(fakeLive{livePipeline("7", "metrics", changeContents)}, withAdoptionPolicy("IfUnmanaged")), result{Update, "Adopted", "7", true}},
+		"overwrites no pipeline under a respelled name":       {newInput(fakeLive{livePipeline("7", "metrics", changeContents)}, withAdoptionPolicy("IfUnmanaged"), func(in *Input) { in.Pipeline.Status.RefusedName = "a.b" }), result{Wait, "NameInUse", "", false}},
 		"adopts no pipeline with policy Never":                {newInput(fakeLive{livePipeline("7", "metrics")}, withAdoptionPolicy("Never")), result{Wait, "NameInUse", "", false}},
 		"does not adopt a different, recreated pipeline":      {newInput(fakeLive{livePipeline("2", "metrics", changeContents)}, withAppliedSpec("1")), result{Wait, "NameInUse", "", false}},
 		"adopts the pipeline of a deleted Pipeline":           {newInput(fakeLive{livePipeline("7", "metrics", ownedBy(other))}), result{Update, "Adopted", "7", false}},
