@@ -83,7 +83,7 @@ func (s *Session) diagnose(action string, err error, after time.Duration) *fault
 		reason, after = candorv1alpha1.ReasonGitMisconfigured, s.PollInterval
 		remedy = "Deploy the workload from a smaller directory, or set gitOpsRepo.paths in a SignalPolicy so that fewer files are searched."
 	case errors.Is(err, egress.ErrRedirect):
-		reason, remedy = candorv1alpha1.ReasonGitMisconfigured, forge.RemedyMoved
+		reason, remedy = candorv1alpha1.ReasonGitMisconfigured, forge.RemedyMoved+" Otherwise, check "+s.repositoryFields()+"."
 	case errors.Is(err, netguard.ErrDisallowed), errors.Is(err, forge.ErrUnexpectedResponse):
 		reason, remedy = candorv1alpha1.ReasonGitMisconfigured, "Check "+s.repositoryFields()+"."
 	}

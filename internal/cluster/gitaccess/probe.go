@@ -131,11 +131,15 @@ func (s *Session) describeAccess(action string, err error) Access {
 	if err == nil {
 		return Access{candorv1alpha1.ReasonAvailable, "Candor can " + action + ". Only a pull request tests write access."}
 	}
-	if _, isDenied := errors.AsType[*forge.DeniedError](err); isDenied {
+	_, isDenied := errors.AsType[*forge.DeniedError](err)
+	if isDenied {
 		action = "get write access"
 	}
 	problem := s.diagnose(action, err, 0)
 	access := Access{problem.Reason, problem.Error()}
+	if isDenied && s.Settings.IsCluster() && s.Target.Repo.Repo != "" {
+		access.Message += " If the repository is no longer in use, remove it from spec.fixes.repositories."
+	}
 	switch access.Reason {
 	case candorv1alpha1.ReasonGitNotFound, candorv1alpha1.ReasonGitRefused:
 		access.Message += fmt.Sprintf(" Candor notices a change on the server within %.0f minutes.", maxProbeDelay.Minutes())

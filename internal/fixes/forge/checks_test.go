@@ -26,6 +26,7 @@ func TestOnlyTheNewestRunOfACheckCounts(t *testing.T) {
 		"canceled by a user":            {[]gitserver.Run{run(1, "cancelled", 0, 9)}, failed},
 		"failed, and then passed":       {[]gitserver.Run{run(1, "failure", 0, 9), run(1, "success", 30, 60)}, forge.Checks{}},
 		"passed, and then failed":       {[]gitserver.Run{run(1, "success", 0, 9), run(1, "failure", 30, 60)}, failed},
+		"failed, and then skipped":      {[]gitserver.Run{run(1, "failure", 0, 9), run(1, "skipped", 30, 30)}, failed},
 		"failed in one of two":          {[]gitserver.Run{run(1, "failure", 0, 9), run(2, "success", 1, 60)}, failed},
 		"failed in both of two":         {[]gitserver.Run{run(1, "failure", 0, 9), run(2, "failure", 1, 60)}, failed},
 	} {

@@ -106,9 +106,9 @@ type failure struct {
 	path    string
 }
 
-// mentions reports whether the server's message contains a text in lowercase.
-func (f failure) mentions(text string) bool {
-	return strings.Contains(strings.ToLower(f.Message), text)
+// mentions reports whether the server's message contains any of the texts, which are in lowercase.
+func (f failure) mentions(texts ...string) bool {
+	return slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(strings.ToLower(f.Message), text) })
 }
 
 // writesTo reports whether the request was a write whose path has a suffix.
@@ -119,7 +119,8 @@ const (
 	// RemedyMoved is for a repository that the server redirects from, or does not find under its name.
 	RemedyMoved    = "If the repository was renamed or moved, update its URL in Flux or Argo CD, and in the policy."
 	remedyArchived = "Unarchive the repository, or deploy from another one."
-	remedyRules    = "To satisfy a rule for branch names or commit messages, set branchPrefix, titlePrefix or signOff in fixes.rules."
+	remedyBranch   = "If a rule forbids the branch's name, set fixes.rules.branchPrefix."
+	remedyMessage  = "To change the commit message, set titlePrefix or signOff in fixes.rules."
 )
 
 func archived(o Options) error {

@@ -38,7 +38,7 @@ func adviseOnGitea(f failure) string {
 		return adviseWriteAccess(f.options)
 	case f.Status == http.StatusInternalServerError && f.writesTo("/contents"):
 		return "Gitea responds with status 500 if a rule protects the branch's name, or if another branch has the name of its directory. " +
-			"To use other names, set fixes.rules.branchPrefix."
+			"In those cases, set fixes.rules.branchPrefix. Candor will retry."
 	default:
 		return ""
 	}

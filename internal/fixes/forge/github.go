@@ -31,7 +31,7 @@ const classicPrefix, fineGrainedPrefix, installationPrefix = "ghp_", "github_pat
 
 func adviseOnGitHub(f failure) string {
 	isForbidden, isInvalid := f.Status == http.StatusForbidden, f.Status == http.StatusUnprocessableEntity
-	lacksPermission := isForbidden && f.mentions("resource not accessible")
+	lacksPermission := isForbidden && f.mentions("resource not accessible") && !f.writesTo("/labels") // labels follow other writes
 	switch {
 	case isForbidden && f.mentions("saml"):
 		return "Authorize the credentials in Secret " + f.options.Secret + " for the organization's single sign-on."
@@ -47,8 +47,10 @@ func adviseOnGitHub(f failure) string {
 		return adviseWriteAccess(f.options) + " A classic token also needs the scope repo."
 	case f.mentions("verified signatures") && f.options.App == nil:
 		return "Store a GitHub App in Secret " + f.options.Secret + ", because GitHub signs no commit that is made with a user's token."
-	case isInvalid && f.writesTo("/git/refs") && !f.mentions("already exists"):
-		return remedyRules
+	case f.writesTo("/git/refs") && f.mentions("commit message"):
+		return remedyMessage
+	case f.writesTo("/git/refs") && f.mentions("branch name", "creations being restricted", "reference update failed"):
+		return remedyBranch
 	default:
 		return ""
 	}
@@ -378,7 +380,7 @@ func withoutReplaced[Run any](runs []Run, replaces func(later, earlier Run) bool
 // replacesCheckRun keeps runs that overlap, because a run does not name its workflow, and two workflows can have a job of the same name.
 func replacesCheckRun(later, earlier *github.CheckRun) bool {
 	isSameCheck := later.GetName() == earlier.GetName() && later.GetApp().GetID() == earlier.GetApp().GetID()
-	if !isSameCheck || later.GetID() <= earlier.GetID() {
+	if !isSameCheck || later.GetID() <= earlier.GetID() || later.GetConclusion() == "skipped" {
 		return false
 	}
 	overlaps := earlier.GetCompletedAt().After(later.GetStartedAt().Time)
@@ -386,7 +388,8 @@ func replacesCheckRun(later, earlier *github.CheckRun) bool {
 }
 
 func replacesWorkflowRun(later, earlier *github.WorkflowRun) bool {
-	return later.GetWorkflowID() == earlier.GetWorkflowID() && later.GetEvent() == earlier.GetEvent() && later.GetID() > earlier.GetID()
+	isSameCheck := later.GetWorkflowID() == earlier.GetWorkflowID() && later.GetEvent() == earlier.GetEvent()
+	return isSameCheck && later.GetID() > earlier.GetID() && later.GetConclusion() != "skipped"
 }
 
 func (g *gitHub) AddLabels(ctx context.Context, number int64, labels []string) error {

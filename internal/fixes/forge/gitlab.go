@@ -41,13 +41,13 @@ func adviseOnGitLab(f failure) string {
 	case isForbidden && f.mentions("higher privileges"):
 		return "Store a token with the scope api in Secret " + f.options.Secret + "."
 	case isForbidden && f.mentions("not allowed to push"):
-		return adviseRole(f.options) + " If the branch's name is protected, set fixes.rules.branchPrefix."
-	case isForbidden && hasNoReason && f.IsWrite:
-		return adviseRole(f.options) + " The project must not be archived."
+		return adviseRole(f.options) + " " + remedyBranch
 	case isForbidden && hasNoReason:
 		return adviseRole(f.options)
-	case isInvalid && f.writesTo("/repository/commits") && !f.mentions("already exists"):
-		return remedyRules
+	case f.writesTo("/repository/commits") && f.mentions("commit message", "sign-off", "signoff"):
+		return remedyMessage
+	case f.writesTo("/repository/commits") && f.mentions("branch name"):
+		return remedyBranch
 	default:
 		return ""
 	}
@@ -107,7 +107,7 @@ func (g *gitLab) CheckAccess(ctx context.Context) error {
 	case project.Archived:
 		return archived(g.options)
 	case role != gitlab.NoPermissions && role < gitlab.DeveloperPermissions:
-		return &DeniedError{Cause: "the token's role in " + g.project + " is below Developer", Remedy: adviseRole(g.options)}
+		return &DeniedError{Cause: "GitLab shows only a role below Developer in " + g.project, Remedy: adviseRole(g.options)}
 	default:
 		return nil
 	}
@@ -184,6 +184,12 @@ func (g *gitLab) CreateBranch(ctx context.Context, c Change) (string, error) {
 		})
 	}
 	commit, _, err := g.client.Commits.CreateCommit(g.project, options, gitlab.WithContext(ctx))
+	// GitLab gives the same response for an archived project, a low role and a protected name.
+	if refusal, isRefusal := errors.AsType[*Error](err); isRefusal && refusal.Status == http.StatusForbidden {
+		if denied, isDenied := errors.AsType[*DeniedError](g.CheckAccess(ctx)); isDenied {
+			refusal.Remedy = denied.Remedy
+		}
+	}
 	if err != nil {
 		return "", err
 	}

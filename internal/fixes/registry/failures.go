@@ -47,9 +47,11 @@ func (r *Repository) classify(err error) error {
 	case status == http.StatusNotFound:
 		return newFault(candorv1alpha1.ReasonRepositoryNotFound,
 			"The registry does not have %s (HTTP 404). %s If it is a mirror, check --registry-mirrors.", r.name, r.adviseIfPrivate())
-	case status != 0:
+	case status >= http.StatusInternalServerError:
 		return newFault(candorv1alpha1.ReasonRegistryUnavailable,
 			"The registry responded with HTTP %d for %s. Check the registry's status.", status, r.name)
+	case status != 0:
+		return newFault(candorv1alpha1.ReasonRegistryUnavailable, "The registry responded with HTTP %d for %s.", status, r.name)
 	}
 	cause, _, _ := strings.Cut(err.Error(), "\n")    // the library puts the body of a token response on the second line
 	cause, _, _ = strings.Cut(cause, `; Get "http:`) // the library also tries plain HTTP for a private address
@@ -71,7 +73,7 @@ func (r *Repository) denied(status int) error {
 			"An administrator can let that identity read the repository.", r.name, status)
 	default:
 		return newFault(reason, "The registry rejected Secret %s for %s (HTTP %d). "+
-			"Store current credentials in that Secret that can read the repository.", r.secret, r.name, status)
+			"Check that its credentials are current, and that they can read the repository.", r.secret, r.name, status)
 	}
 }
 

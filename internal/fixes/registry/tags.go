@@ -44,6 +44,8 @@ type tagList struct {
 	listed time.Time
 	// count and pages include the tags that were omitted.
 	count, pages int
+	// isUnsized is true if the second page is the list without a page size.
+	isUnsized bool
 	// rest is nil if the list is complete. It must be copied before use, because an error ends a Lister.
 	rest *remote.Lister
 }
@@ -92,7 +94,7 @@ func (r *Repository) continueList(ctx context.Context, list tagList) (tagList, e
 	case list.pages > known:
 		list.listed = r.client.clock.Now()
 		r.client.tags.Add(r.cacheKey(), list, size)
-	case statusOf(err) != 0: // the link to the next page may have expired
+	case statusOf(err) != 0, list.isUnsized: // the link to the next page may have expired
 		r.ForgetTags()
 	}
 	if isSlow {
@@ -126,6 +128,12 @@ func (r *Repository) readPages(ctx context.Context, list *tagList) (err error) {
 		if mayBeCut := list.pages == 0 && len(page.Tags) == pageSize && page.Next == ""; mayBeCut {
 			// A group in Nexus sends no link, but returns all tags if the request has no size. The Lister follows this field.
 			page.Tags, page.Next = nil, pageURL(r.name, "")
+			list.isUnsized = true
+		}
+		isSecondTry := list.isUnsized && list.pages == 1 && page.Next == ""
+		if isSecondTry && len(page.Tags) < pageSize {
+			return newFault(candorv1alpha1.ReasonRegistryUnavailable,
+				"Candor cannot list all tags of %s, because the registry cuts the list off without a link to the next page.", r.name)
 		}
 		for _, tag := range page.Tags {
 			if validTag.MatchString(tag) && !strings.HasPrefix(tag, "sha256-") {

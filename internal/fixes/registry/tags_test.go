@@ -79,3 +79,19 @@ func TestAnIncompleteListIsAnError(t *testing.T) {
 		}
 	}
 }
+
+func TestAListThatIsAlwaysCutOffIsAnError(t *testing.T) {
+	server, c, _ := setUp(t)
+	server.Paging = registryserver.NexusGroup
+	addNumberedTags(server, 1200)
+	server.Intercept(func(w http.ResponseWriter, r *http.Request) bool {
+		isUnsized := strings.HasSuffix(r.URL.Path, "/tags/list") && r.URL.RawQuery == ""
+		if isUnsized {
+			_, _ = fmt.Fprint(w, `{"tags": ["1.0.0"]}`)
+		}
+		return isUnsized
+	})
+	for range 3 {
+		NewWithT(t).Expect(listTags(t, c, server, nil)).Error().To(MatchError(ContainSubstring("cuts the list off")))
+	}
+}

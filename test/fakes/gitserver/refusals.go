@@ -23,6 +23,8 @@ const (
 	Moved Restriction = "a moved repository"
 	// MessageRule means that a ruleset or a push rule requires conventional commits.
 	MessageRule Restriction = "a rule for commit messages"
+	// AuthorRule means that a ruleset or a push rule rejects the commit's author.
+	AuthorRule Restriction = "a rule for authors"
 	// SignedCommits means that a ruleset on GitHub requires signatures.
 	SignedCommits Restriction = "a rule for signatures"
 	// SAML means that the token is not authorized for the single sign-on of an organization on GitHub.
@@ -72,6 +74,8 @@ func (g gitHub) refuse(r *http.Request) (int, any) {
 		return http.StatusForbidden, "Repository was archived so is read-only."
 	case g.restriction == SignedCommits && createsBranch:
 		return http.StatusUnprocessableEntity, "Repository rule violations found\n\nCommits must have verified signatures.\n\n"
+	case g.restriction == AuthorRule && createsBranch:
+		return http.StatusUnprocessableEntity, "Repository rule violations found\n\nCommit author email address must end with @example.com\n\n"
 	case g.restriction == MessageRule && createsBranch:
 		return http.StatusUnprocessableEntity, "Repository rule violations found\n\nCommit message must match a given regex pattern\n\n"
 	default:
@@ -84,16 +88,16 @@ func (g gitLab) refuse(r *http.Request) (int, any) {
 	switch {
 	case r.Method == http.MethodGet:
 		return 0, nil
-	case g.restriction == ReadOnly:
+	case g.restriction == ReadOnly, g.restriction == Archived:
 		return http.StatusForbidden, "403 Forbidden - You are not allowed to push into this branch"
 	case g.restriction == LacksScope:
 		return http.StatusForbidden, object{
 			"error": "insufficient_scope", "error_description": "The request requires higher privileges than provided by the access token.",
 		}
-	case g.restriction == Archived:
-		return http.StatusForbidden, "403 Forbidden"
 	case g.restriction == Moved:
 		return http.StatusMethodNotAllowed, "Non GET methods are not allowed for moved projects"
+	case g.restriction == AuthorRule && strings.HasSuffix(r.URL.Path, "/repository/commits"):
+		return http.StatusBadRequest, "Author 'candor@example.com' is not a member of team"
 	case g.restriction == MessageRule && strings.HasSuffix(r.URL.Path, "/repository/commits"):
 		return http.StatusBadRequest, "Commit message does not follow the pattern '^(feat|fix): '"
 	default:

@@ -14,9 +14,10 @@ import (
 // lfsPointer starts the file that Git has in place of one in Git LFS.
 const lfsPointer = "version https://git-lfs.github.com/spec/"
 
-// noteUnread records a file whose content is outside the repository. Other files in Git LFS, such as a chart's icon, do no harm.
+// noteUnread records a file whose content is outside the repository. Other files in Git LFS, such as a chart's icon or dashboard,
+// do no harm.
 func (j *job) noteUnread(reply render.Reply) {
-	isInput := slices.Contains([]string{".tgz", ".yaml", ".yml", ".json"}, path.Ext(reply.Path))
+	isInput := slices.Contains([]string{".tgz", ".yaml", ".yml"}, path.Ext(reply.Path))
 	switch {
 	case reply.Submodule != "":
 		j.unread = reply.Submodule + " is a Git submodule"

@@ -4,6 +4,8 @@
 package pullrequest
 
 import (
+	"net/http"
+	"strings"
 	"testing"
 	"time"
 
@@ -65,5 +67,21 @@ func TestUnreadableChecksAreNoPass(t *testing.T) {
 	f.git.HidesChecks = false
 	f.edit(u, func() { u.Annotations = map[string]string{candorv1alpha1.AnnotationRetry: "1"} })
 	f.expect(u, 0, "PullRequestOpen")
+	f.Expect(nextstep.Of(u).State).To(Equal(nextstep.Ready))
+}
+
+func TestAServerErrorForTheChecksIsRetried(t *testing.T) {
+	f := newFixture(t)
+	u := f.openFor(better("1.0.5", 0))
+	f.git.Intercept(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+		if strings.HasSuffix(r.URL.Path, "/check-runs") {
+			w.WriteHeader(http.StatusInternalServerError)
+			return
+		}
+		next.ServeHTTP(w, r)
+	})
+	f.expect(u, day, "GitUnavailable")
+	f.git.Intercept(nil)
+	f.expect(u, time.Minute, "PullRequestOpen")
 	f.Expect(nextstep.Of(u).State).To(Equal(nextstep.Ready))
 }

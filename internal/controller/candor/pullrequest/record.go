@@ -174,11 +174,12 @@ func (c *check) startRecord(candidate *candorv1alpha1.Candidate) {
 	c.recordBase()
 }
 
-// readChecks fails only for a passing cause, because checks that stay unreadable must not hold up a fix.
+// readChecks does not fail if the credentials cannot read the checks, because that must not hold up a fix.
 func (c *check) readChecks(ctx context.Context) error {
 	c.hasReadChecks = true
 	checks, err := c.git.Repository.GetChecks(ctx, c.pull)
-	if forge.IsTemporary(err) {
+	isDenied := forge.IsRefusal(err) && !forge.IsTemporary(err)
+	if err != nil && !isDenied {
 		return c.git.Explain("read the checks of the pull request", err)
 	}
 	c.record = gitops.ObserveChecks(c.facts(), checks, err == nil)

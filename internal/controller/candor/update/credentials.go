@@ -29,7 +29,8 @@ func (r *Reconciler) withRepository(
 	search func(*registry.Repository) error,
 ) error {
 	if settings.RegistrySecret != "" {
-		repository, err := r.openRepository(ctx, image, client.ObjectKey{Namespace: settings.Namespace, Name: settings.RegistrySecret})
+		secret := client.ObjectKey{Namespace: settings.Namespace, Name: settings.RegistrySecret}
+		repository, err := r.openRepository(ctx, image, secret)
 		if err != nil {
 			return err
 		}
@@ -37,7 +38,7 @@ func (r *Reconciler) withRepository(
 			return search(repository)
 		}
 		if settings.IsCluster() {
-			return r.withoutSecret(ctx, image, search, fmt.Sprintf("Secret %s has no entry for this repository.", settings.RegistrySecret))
+			return r.withoutSecret(ctx, image, search, fmt.Sprintf("Secret %s has no entry for this repository.", secret))
 		}
 	}
 	if settings.IsCluster() {
@@ -101,5 +102,5 @@ func (r *Reconciler) openRepository(ctx context.Context, image candorv1alpha1.Ar
 	if len(config) == 0 {
 		config = data[corev1.DockerConfigKey]
 	}
-	return r.Registry.Open(ctx, image, registry.PullSecret{Name: secret.Name, DockerConfig: config})
+	return r.Registry.Open(ctx, image, registry.PullSecret{Name: secret.String(), DockerConfig: config})
 }
