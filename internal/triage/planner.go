@@ -176,7 +176,7 @@ func (p *Planner) isSuppressed(f *candorv1alpha1.Finding) bool {
 func (p *Planner) read(ctx context.Context, f *candorv1alpha1.Finding) (view *reader.View, warnings []string, err error) {
 	reportType := reportTypeOf(f)
 	if !p.Search.inventory.reads(reportType.Provider) {
-		return &reader.View{}, []string{describeUnread(reportType.Provider)}, nil
+		return &reader.View{}, []string{p.Search.Scanners.describeUnreadProvider(reportType.Provider)}, nil
 	}
 	if view, err = p.Search.inventory.read(ctx, reportType, findings.IdentityOf(f)); err != nil {
 		return view, nil, err

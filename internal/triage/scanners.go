@@ -89,8 +89,6 @@ func (c *inventory) reads(name string) bool {
 	return isRead
 }
 
-func describeUnread(name string) string { return Scanners{}.describeUnreadProvider(name) }
-
 func (s Scanners) describeUnreadProvider(name string) string {
 	if provider.IsClusterScoped(name) {
 		return "The plugin cannot read the reports of the " + name + " provider. For the stored entries, see spec.evidence."
