@@ -291,7 +291,7 @@ func withCluster(cluster, namespace string) string {
 const unknown = "<unknown>"
 
 func printOccurrences(w io.Writer, occurrences []triage.Occurrence, now time.Time) error {
-	rows := [][]string{{"NAMESPACE", "WORKLOAD", "CONTAINER", "OWNER", "SEVERITY", "PACKAGE", "INSTALLED", "FIXED IN", "FIRST SEEN", "STATE"}}
+	rows := [][]string{{"NAMESPACE", "WORKLOAD", "CONTAINER", "OWNER", "SEVERITY", "PACKAGE", "INSTALLED", "FIXED IN", "FIRST SEEN", "STATE", "FILE"}}
 	for _, o := range occurrences {
 		fixed := cmp.Or(o.Fixed, "no fix")
 		if o.Package == "" {
@@ -303,7 +303,7 @@ func printOccurrences(w io.Writer, occurrences []triage.Occurrence, now time.Tim
 		}
 		rows = append(rows, []string{
 			withCluster(o.Cluster, o.Namespace), o.Workload, cmp.Or(o.Container, unknown), o.Owner, o.Severity, cmp.Or(o.Package, unknown),
-			cmp.Or(o.Installed, unknown), fixed, firstSeen, describeState(o),
+			cmp.Or(o.Installed, unknown), fixed, firstSeen, describeState(o), o.File,
 		})
 	}
 	if slices.ContainsFunc(occurrences, func(o triage.Occurrence) bool { return o.ID != occurrences[0].ID }) {
@@ -312,7 +312,7 @@ func printOccurrences(w io.Writer, occurrences []triage.Occurrence, now time.Tim
 			rows[i+1] = append(rows[i+1], o.ID)
 		}
 	}
-	return printTable(w, withoutEmpty(rows, "OWNER", "STATE"), "FIRST SEEN", "SEVERITY", "CONTAINER")
+	return printTable(w, withoutEmpty(rows, "OWNER", "STATE", "FILE"), "FILE", "FIRST SEEN", "SEVERITY", "CONTAINER")
 }
 
 func describeState(o triage.Occurrence) string {

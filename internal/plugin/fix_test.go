@@ -212,6 +212,7 @@ func TestFixNamesTheFileOfALibrary(t *testing.T) {
 	text := n.printPlan(n.scan("web", "web", []any{entry}))
 	n.Expect(findLine(text, "stdlib")).To(HaveSuffix("1.21.9 opt/tools/migrate"))
 	n.Expect(text).NotTo(ContainSubstring(triage.FilesHint))
+	n.Expect(findLine(n.runSearch(t, "stdlib"), "stdlib")).To(HaveSuffix("opt/tools/migrate"))
 
 	stored := new(newFinding("stored", "HIGH"))
 	stored.Spec.UpgradePlan = &candorv1alpha1.UpgradePlan{Steps: []candorv1alpha1.UpgradeStep{{Packages: []string{"stdlib"}, Files: []string{"bin/till"}}}}

@@ -33,6 +33,8 @@ type Occurrence struct {
 	Installed string `json:"installedVersion,omitempty"`
 	// Fixed is the package version that fixes the vulnerability. It is empty if no fix is available.
 	Fixed string `json:"fixedVersion,omitempty"`
+	// File is the path of a library in the image, if the report has it. Several paths are separated by ", ".
+	File string `json:"file,omitempty"`
 	// FirstSeenTime is zero if no Finding's history lists the vulnerability.
 	FirstSeenTime metav1.Time `json:"firstSeenTime,omitzero"`
 	// IsSuppressed is true if a Finding records the vulnerability as suppressed.
@@ -217,7 +219,7 @@ func (s *run) add(id findings.Identity, image string, entries []findings.Entry, 
 	for _, e := range entries {
 		s.occurrences = append(s.occurrences, Occurrence{
 			Namespace: id.Namespace, Workload: id.Kind + "/" + id.Name, Container: id.Container, Severity: e.Rank.String(),
-			Image: image, ID: e.ID, Package: e.Package, Installed: e.Installed, Fixed: e.Fixed, IsLastKnown: isLastKnown,
+			Image: image, ID: e.ID, Package: e.Package, Installed: e.Installed, Fixed: e.Fixed, File: e.File, IsLastKnown: isLastKnown,
 		})
 	}
 }
@@ -232,7 +234,10 @@ func sortOccurrences(all []Occurrence) []Occurrence {
 		all = removeConfirmed(all)
 	}
 	slices.SortFunc(all, compareOccurrences)
-	return slices.Compact(all)
+	return slices.CompactFunc(all, func(a, b Occurrence) bool {
+		a.File = b.File // a Finding's entries have no files
+		return a == b
+	})
 }
 
 // removeConfirmed removes the last known occurrences that a report lists too, such as one about another container with the same image.
@@ -267,7 +272,7 @@ func compareOccurrences(a, b Occurrence) int {
 		return order
 	}
 	return cmp.Or(cmp.Compare(a.Package, b.Package), cmp.Compare(a.Installed, b.Installed), cmp.Compare(a.Fixed, b.Fixed),
-		cmp.Compare(a.Severity, b.Severity), cmp.Compare(a.ID, b.ID), cmp.Compare(a.Image, b.Image))
+		cmp.Compare(a.Severity, b.Severity), cmp.Compare(a.ID, b.ID), cmp.Compare(a.Image, b.Image), cmp.Compare(b.File, a.File))
 }
 
 // maxGaps is the maximum number of containers that have their own warning.
