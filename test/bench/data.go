@@ -143,9 +143,22 @@ func uniformEntries(workload, count int) []any {
 	severities := []string{"CRITICAL", "HIGH", "MEDIUM", "MEDIUM", "LOW", "LOW"}
 	entries := make([]any, count)
 	for n := range entries {
-		entries[n] = builder.Vulnerability(cveID((workload*7+n)%maxCVE), fmt.Sprintf("package-%d", n), severities[n%len(severities)])
+		id := (workload*7 + n) % maxCVE
+		entries[n] = describe(builder.Vulnerability(cveID(id), fmt.Sprintf("package-%d", n), severities[n%len(severities)]), workload, id, n)
 	}
 	return entries
+}
+
+// describe adds a title, and the optional fields that Candor's values make Trivy Operator write. Every third package is a library,
+// and images install their libraries in one of four folders.
+func describe(entry map[string]any, image, id, library int) map[string]any {
+	entry["title"] = fmt.Sprintf("example: a crafted request of type %d causes a buffer overflow in the parser", id)
+	entry["target"] = "shop/service (debian 12.5)"
+	if library%3 == 0 {
+		folder := []string{"app", "usr/src/app", "opt/app-root/src", "usr/local/lib/node_modules/npm"}[image%4]
+		entry["target"], entry["packagePath"] = "Node.js", fmt.Sprintf("%s/node_modules/%s/package.json", folder, entry["resource"])
+	}
+	return entry
 }
 
 // imageEntries returns between 5 and 1,000 vulnerabilities. Most images have few, and the vulnerabilities at the start of the pool are the
@@ -164,12 +177,12 @@ func imageEntries(image int) []any {
 		}
 		isUsed[n] = true
 		library, patch := n/12, (image+n/12)%3
-		entries = append(entries, map[string]any{
+		entries = append(entries, describe(map[string]any{
 			"vulnerabilityID": cveID(n), "severity": severities[n%len(severities)], "resource": fmt.Sprintf("libexample%d", library),
 			"installedVersion": fmt.Sprintf("2.%d.1-4+deb12u%d", library, patch),
 			"fixedVersion":     []string{fmt.Sprintf("2.%d.1-4+deb12u%d", library, 3+n%4), ""}[n%3/2],
-			"title":            "", "publishedDate": "", "lastModifiedDate": "",
-		})
+			"publishedDate":    "", "lastModifiedDate": "",
+		}, image, n, library))
 	}
 	return entries
 }
