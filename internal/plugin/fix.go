@@ -123,7 +123,8 @@ func planFinding(ctx context.Context, s *source, f *candorv1alpha1.Finding) (tri
 func printPlan(w io.Writer, plan triage.FindingPlan, now time.Time) error {
 	heading := fmt.Sprintf("%s (%s in namespace %s)", plan.Image, plan.Workload, plan.Namespace)
 	fmt.Fprintln(w, findings.Clean(heading, len(heading)))
-	if text := upgrade.DescribeEndOfLife(plan.EndOfLifeOS); text != "" {
+	isAdvised := plan.Update != nil && plan.Update.NextStep.Reason == string(candorv1alpha1.AdviceChangeBaseImage)
+	if text := upgrade.DescribeEndOfLife(plan.EndOfLifeOS); text != "" && !isAdvised {
 		fmt.Fprintln(w, text)
 	}
 	if plan.Update != nil {

@@ -48,8 +48,16 @@ type BuildSearch struct {
 	Resolve func(tag string) (string, error)
 }
 
-// Run returns the new image under the running tag, or else the newest build. Only the last candidate can need a scan.
-func (s BuildSearch) Run() ([]candorv1alpha1.Candidate, error) {
+// Builds is the result of a BuildSearch.
+type Builds struct {
+	// Candidates can end with one that needs a scan. The others have verdicts.
+	Candidates []candorv1alpha1.Candidate
+	// Message can explain why the search has found no more.
+	Message string
+}
+
+// Run finds the new image under the running tag, or else the newest build.
+func (s BuildSearch) Run() (Builds, error) {
 	tags := newestTags
 	if s.Image.Tag != "" {
 		tags = slices.Concat([]string{s.Image.Tag}, newestTags)
@@ -58,13 +66,13 @@ func (s BuildSearch) Run() ([]candorv1alpha1.Candidate, error) {
 	for _, tag := range tags {
 		digest, err := s.Resolve(tag)
 		if err != nil {
-			return nil, err
+			return Builds{}, err
 		}
 		isOwnTag := tag == s.Image.Tag
 		isRunning := digest == s.Image.Digest
 		switch {
 		case isRunning && !isOwnTag:
-			return builds, nil
+			return Builds{builds, fmt.Sprintf("The tag %s refers to the running image.", tag)}, nil
 		case isRunning, digest == "", findBuild(builds, digest) != nil:
 			continue
 		}
@@ -78,7 +86,10 @@ func (s BuildSearch) Run() ([]candorv1alpha1.Candidate, error) {
 			break
 		}
 	}
-	return builds, nil
+	if len(builds) == 0 {
+		return Builds{Message: "Candor found none of the tags latest, main and master, under which it looks for a newer build."}, nil
+	}
+	return Builds{Candidates: builds}, nil
 }
 
 func findBuild(candidates []candorv1alpha1.Candidate, digest string) *candorv1alpha1.Candidate {

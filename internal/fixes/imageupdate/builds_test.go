@@ -62,11 +62,12 @@ func TestASearchForBuildsFindsAtMostOneToScan(t *testing.T) {
 		}.Run()
 		NewWithT(t).Expect(err).NotTo(HaveOccurred())
 		var found []string
-		for _, c := range builds {
+		for _, c := range builds.Candidates {
 			NewWithT(t).Expect(c.AdviceOnly).To(BeTrue())
 			found = append(found, strings.TrimSuffix(c.Tag+"="+string(c.Verdict), "="))
 		}
 		NewWithT(t).Expect(strings.Join(found, " ")).To(Equal(want), registry)
+		NewWithT(t).Expect(strings.Contains(builds.Message, "running image")).To(Equal(digests["latest"] == "running"), registry)
 	}
 }
 

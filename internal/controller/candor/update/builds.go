@@ -32,8 +32,8 @@ func (r *Reconciler) searchBuilds(ctx context.Context, p *progress, earlier []ca
 	if !isRequested {
 		search.Earlier = slices.DeleteFunc(slices.Clone(earlier), func(c candorv1alpha1.Candidate) bool { return !c.AdviceOnly })
 	}
-	builds, err := r.findBuilds(ctx, p, search)
-	awaitsScan := slices.ContainsFunc(builds, func(c candorv1alpha1.Candidate) bool { return c.Verdict == "" })
+	found, err := r.findBuilds(ctx, p, search)
+	awaitsScan := slices.ContainsFunc(found.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Verdict == "" })
 	switch f, isFault := errors.AsType[*fault.Fault](err); {
 	case isFault && ctx.Err() == nil:
 		u.Status.Candidates = search.Earlier
@@ -42,15 +42,14 @@ func (r *Reconciler) searchBuilds(ctx context.Context, p *progress, earlier []ca
 		return err
 	case awaitsScan && !isRequested && imageupdate.HasRecentScan(u, r.Clock.Now()):
 		u.Status.Candidates = search.Earlier
-	case len(builds) == 0:
-		u.Status.RegistryCheck.BuildsMessage = "The registry has no other build under the tag latest, main or master."
 	default:
-		u.Status.Candidates = builds
+		u.Status.Candidates = found.Candidates
+		u.Status.RegistryCheck.BuildsMessage = found.Message
 	}
 	return nil
 }
 
-func (r *Reconciler) findBuilds(ctx context.Context, p *progress, search imageupdate.BuildSearch) (builds []candorv1alpha1.Candidate, err error) {
+func (r *Reconciler) findBuilds(ctx context.Context, p *progress, search imageupdate.BuildSearch) (found imageupdate.Builds, err error) {
 	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
 	defer cancel()
 	err = r.withRepository(ctx, p.u, search.Image, p.settings, func(repository *registry.Repository) (err error) {
@@ -60,13 +59,13 @@ func (r *Reconciler) findBuilds(ctx context.Context, p *progress, search imageup
 			isVisible = isVisible || digest != ""
 			return digest, err
 		}
-		builds, err = search.Run()
+		found, err = search.Run()
 		if err == nil && !isVisible && search.Image.Tag != "" { // the registry may show the repository to the next pull Secret
 			return repository.MissingTag(search.Image.Tag)
 		}
 		return err
 	})
-	return builds, err
+	return found, err
 }
 
 // canUserChooseBuild is false if OLM chooses the image, or if it is likely to be an operator's default, which is usually a digest.
