@@ -122,7 +122,7 @@ func listStepCases() []stepCase {
 		{withTradeOff + withOpen("") + open, nextstep.NeedsPerson, "CVE-9 (CRITICAL)"},
 		{withCondition("RegistryAvailable", "True", "TagsListed"), nextstep.Waiting, "not checked"},
 		{withCondition("ChartAvailable", "True", "VersionsListed"), nextstep.Waiting, "not checked"},
-		{"advice: {action: Rebuild, message: The advice.}, " + withCondition("Ready", "False", "ScanForbidden"), nextstep.Blocked, "The advice."},
+		{"advice: {action: Rebuild, message: Get zlib 2., needs: zlib 2}, " + withCondition("Ready", "False", "ScanForbidden"), nextstep.Blocked, "zlib 2."},
 		{status: "state: Obsolete, " + withCondition("Ready", "False", "Obsolete")},
 	}...)
 }
