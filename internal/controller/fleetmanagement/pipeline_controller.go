@@ -205,7 +205,7 @@ func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1a
 			// Keep the response out of the event. The response may contain secrets from spec.contents, and users who cannot read Pipelines
 			// can often read events.
 			EventMessage: "The pipeline was not applied because it is invalid. See the Synced condition.",
-		}, nil
+		}, s.applyStop(ctx, p)
 	}
 	if err != nil {
 		return lifecycle.SyncResult{}, err
@@ -219,6 +219,29 @@ func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1a
 		}
 	}
 	return s.recordDecision(p, decision), nil
+}
+
+// applyStop disables p's pipeline if an invalid spec requests that, so that an emergency stop does not depend on the rest of the spec.
+func (s *PipelineSyncer) applyStop(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) error {
+	managed := pipelines.Managed(s.buildInput(ctx, p))
+	if s.desiredPipeline(p).Enabled || len(managed) == 0 {
+		return nil
+	}
+	live := managed[0]
+	if !live.Enabled || live.ID != p.Status.ID {
+		return nil
+	}
+	live.Enabled = false
+	written, err := s.API.UpdatePipeline(ctx, live)
+	if err != nil {
+		return err
+	}
+	s.Inventory.Put(written)
+	p.Status.SyncedHash = pipelines.Hash(written) // otherwise, reverting the spec would look like drift
+	p.Status.Collectors = nil
+	lifecycle.RemoveCondition(p, fleetmanagementv1alpha1.ConditionApplied)
+	lifecycle.RecordEvent(s.Recorder, p, corev1.EventTypeNormal, fleetmanagementv1alpha1.EventUpdated, "Disabled the pipeline, and kept its previous contents.")
+	return nil
 }
 
 // ensureInventory refreshes the inventory if it is too old for p. All Pipelines that wait for another cluster share one list request.

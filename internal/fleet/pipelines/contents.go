@@ -25,11 +25,11 @@ func ContentsWarning(configType fleetmanagementv1alpha1.ConfigType, contents str
 	return ""
 }
 
-// CheckContents returns an error if writing the desired pipeline would give collectors new contents that make them reject their whole
+// CheckContents returns an error if writing the desired pipeline would store or spread contents that make collectors reject their whole
 // configuration. The live pipeline is nil if there is none. A pipeline that already has such contents can still be adopted, narrowed and
 // disabled.
 func CheckContents(want fleetclient.Pipeline, live *fleetclient.Pipeline) error {
-	if !want.Enabled || live != nil && isDelivered(want, *live) {
+	if live != nil && addsNothing(want, *live) {
 		return nil
 	}
 	if warning := ContentsWarning(want.ConfigType, want.Contents); warning != "" {
@@ -38,9 +38,12 @@ func CheckContents(want fleetclient.Pipeline, live *fleetclient.Pipeline) error 
 	return nil
 }
 
-// isDelivered reports whether every collector that would receive the desired pipeline already receives the same contents.
-func isDelivered(want, live fleetclient.Pipeline) bool {
+// addsNothing reports whether the desired pipeline has the live contents, and reaches no further collector.
+func addsNothing(want, live fleetclient.Pipeline) bool {
+	if slices.Contains(Diff(want, live), fieldContents) {
+		return false
+	}
 	kept := matcher.CanonicalSet(want.Matchers)
 	isWidened := slices.ContainsFunc(matcher.CanonicalSet(live.Matchers), func(m string) bool { return !slices.Contains(kept, m) })
-	return live.Enabled && !isWidened && !slices.Contains(Diff(want, live), fieldContents)
+	return !want.Enabled || live.Enabled && !isWidened
 }

@@ -20,16 +20,17 @@ func TestContentsThatCollectorsRejectAreNotSent(t *testing.T) {
 		want, live *fleetclient.Pipeline
 		isSent     bool
 	}{
-		"a new pipeline":               {pipeline(local, true), nil, false},
-		"a duplicate component":        {pipeline(valid+valid, true), nil, false},
-		"changed contents":             {pipeline(local+valid, true), pipeline(valid, true), false},
-		"a change beside the block":    {pipeline(local+valid, true), pipeline(local, true), false},
-		"a pipeline that gets enabled": {pipeline(local, true), pipeline(local, false), false},
-		"unchanged contents":           {pipeline("logging {}", true), pipeline(local, true), true},
-		"a dropped matcher":            {pipeline(local, true, "a=b"), pipeline(local, true, "a=b", "c=d"), false},
-		"an added matcher":             {pipeline(local, true, "c=d", "a=b"), pipeline(local, true, `a="b"`), true},
-		"an emergency stop":            {pipeline(local, false), pipeline(valid, true), true},
-		"a fix":                        {pipeline(valid, true), pipeline(local, true), true},
+		"a new pipeline":                     {pipeline(local, true), nil, false},
+		"a duplicate component":              {pipeline(valid+valid, true), nil, false},
+		"changed contents":                   {pipeline(local+valid, true), pipeline(valid, true), false},
+		"a change beside the block":          {pipeline(local+valid, true), pipeline(local, true), false},
+		"a pipeline that gets enabled":       {pipeline(local, true), pipeline(local, false), false},
+		"unchanged contents":                 {pipeline("logging {}", true), pipeline(local, true), true},
+		"a dropped matcher":                  {pipeline(local, true, "a=b"), pipeline(local, true, "a=b", "c=d"), false},
+		"an added matcher":                   {pipeline(local, true, "c=d", "a=b"), pipeline(local, true, `a="b"`), true},
+		"a pipeline that gets disabled":      {pipeline(local, false), pipeline(local, true), true},
+		"changed contents that are disabled": {pipeline(local, false), pipeline(valid, true), false},
+		"a fix":                              {pipeline(valid, true), pipeline(local, true), true},
 	} {
 		err := CheckContents(*test.want, test.live)
 		NewWithT(t).Expect(err == nil).To(Equal(test.isSent), "%s: %v", name, err)

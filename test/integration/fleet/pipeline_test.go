@@ -794,6 +794,19 @@ var _ = Describe("A Pipeline with a block that Alloy rejects", func() {
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/Synced"))
 	})
 
+	It("can be stopped and started again without sending the block", func(ctx SpecContext) {
+		env := newEnvironment(ctx)
+		env.startManager(ctx)
+		env.createSyncedPipelines(ctx, env.newPipeline("one", withDriftPolicy(fleetmanagementv1alpha1.DriftWarn)))
+		env.patchPipeline(ctx, "one", fmt.Sprintf(`{"spec": {"contents": %q, "enabled": false}}`, local))
+		Expect(env.pipelineReady(ctx, "one")()).To(Equal("False/ValidationError"))
+		Expect(env.remotePipeline("one").GetEnabled()).To(BeFalse())
+		Expect(env.remoteContents("one")()).To(Equal(contents))
+		env.expectNoRequests(func() { env.reconcilePipelines("one") })
+		env.patchPipeline(ctx, "one", fmt.Sprintf(`{"spec": {"contents": %q, "enabled": true}}`, contents))
+		Expect(env.remotePipeline("one").GetEnabled()).To(BeTrue())
+	})
+
 	It("stays ready with a warning if Fleet Management already has the block", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.addRemotePipeline("one", setContents(local))
