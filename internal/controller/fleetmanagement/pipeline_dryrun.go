@@ -6,6 +6,7 @@ package fleetmanagement
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -41,6 +42,9 @@ func (s *PipelineSyncer) validate(ctx context.Context, p *fleetmanagementv1alpha
 		return validated, nil
 	case last == nil, last.ObservedGeneration != p.Generation:
 		if err := s.Inventory.Ensure(ctx); err != nil {
+			return validated, err
+		}
+		if err := s.rereadPipeline(ctx, p); err != nil {
 			return validated, err
 		}
 		if err := s.Collectors.Refresh(ctx, 2*s.CollectorPollInterval); err != nil {
@@ -83,7 +87,12 @@ func (s *PipelineSyncer) preview(ctx context.Context, p *fleetmanagementv1alpha1
 	if err := s.Tenancy.checkAdoption(ctx, p.Namespace, candidates[0]); err != nil {
 		return rollout.Preview(nil, want, s.Collectors.All), ignoreTerminal(err) // a comparison would reveal another tenant's collectors
 	}
-	return rollout.Preview(&candidates[0], want, s.Collectors.All), nil
+	preview, decision := rollout.Preview(&candidates[0], want, s.Collectors.All), pipelines.Decide(input)
+	isCopy := decision.Elsewhere != nil || strings.HasPrefix(input.ManagerOf(candidates[0]), p.Namespace+"/")
+	if decision.Reason == fleetmanagementv1alpha1.ReasonNameInUse && !isCopy {
+		preview += " However, Candor would not apply it. " + decision.Message
+	}
+	return preview, nil
 }
 
 // ignoreTerminal returns nil if err is a Terminal fault. Otherwise, it returns err.

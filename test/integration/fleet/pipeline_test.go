@@ -646,6 +646,12 @@ var _ = Describe("Collectors that run a Pipeline", func() {
 		env.create(ctx, env.newPipeline("copy", withName("web"), withAnnotation(fleetmanagementv1alpha1.AnnotationDryRun, "true")))
 		Expect(preview("copy")).To(match.Substrings("reach 3 collectors", "gaining 0", "losing 0"))
 		Expect(env.fleet.Pipeline("web").GetMatchers()).To(ConsistOf(`env="prod"`))
+		Expect(preview("copy")).NotTo(ContainSubstring("would not apply"))
+
+		By("naming a conflict with a pipeline that is newer than the list")
+		env.addRemotePipeline("foreign", setContents("other { }"))
+		env.create(ctx, env.newPipeline("foreign", withAnnotation(fleetmanagementv1alpha1.AnnotationDryRun, "true")))
+		Expect(preview("foreign")).To(match.Substrings("would not apply", "adoptionPolicy"))
 
 		By("following the collectors without validating again")
 		env.fleet.DeleteCollector("edge-3")
@@ -655,7 +661,7 @@ var _ = Describe("Collectors that run a Pipeline", func() {
 		env.restartManager(ctx)
 		pollCollectors(env)
 		Expect(env.writes().Since(writes)).To(BeEmpty())
-		Expect(env.fleet.Count("UpsertPipeline")).To(Equal(2))
+		Expect(env.fleet.Count("UpsertPipeline")).To(Equal(3))
 	})
 
 	It("are applying from the moment that an attribute selects them until they poll", func(ctx SpecContext) {
