@@ -74,6 +74,7 @@ HandedOver: Normal, Pipeline
 RemoteNotOwned: Normal, Pipeline
 Orphaned: Normal, Pipeline
 AttributesUpdated: Normal, Collector
+AttributesRemoved: Normal, ExternalAttributeSync
 AttributeOverwritten: Warning, Collector
 PipelineDiscovered: Normal, PipelineDiscovery
 Discovered: Normal, CollectorDiscovery

@@ -223,6 +223,8 @@ const (
 	EventOrphaned = "Orphaned"
 	// EventAttributesUpdated reports the number of attributes that Candor changed because of the Collector's own spec.
 	EventAttributesUpdated = "AttributesUpdated"
+	// EventAttributesRemoved reports the attributes that an ExternalAttributeSync removes because of its latest records.
+	EventAttributesRemoved = "AttributesRemoved"
 	// EventAttributeOverwritten reports that Candor overwrote an attribute value set by another client.
 	EventAttributeOverwritten = "AttributeOverwritten"
 	// EventPipelineDiscovered reports the number of Pipelines that a PipelineDiscovery created.

@@ -194,6 +194,9 @@ func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha
 			state.Applied = true
 			assign()
 		}
+		if plan.AppliesRecords && plan.Removal.Lost > 0 {
+			lifecycle.RecordEvent(s.Recorder, o, normal, fleetmanagementv1alpha1.EventAttributesRemoved, "Removing "+describeLoss(plan.Removal))
+		}
 		if isFetched && !hadDuplicates && state.Records.Duplicates > 0 {
 			lifecycle.RecordEvent(s.Recorder, o, warning, fleetmanagementv1alpha1.ReasonDuplicateRecords, describeDuplicates(state.Records)+".")
 		}
@@ -524,7 +527,7 @@ func describeResult(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *ext
 }
 
 func describeDryRun(records *extsync.Records, plan extsync.Plan, selected map[string]bool) string {
-	result, cause, approval := "", "", ""
+	result, cause, removal := "", "", ""
 	if plan.HasNewRecords {
 		collectors, attributes := plan.Desired.Count()
 		result = fmt.Sprintf("Based on %s, Candor would set %s on %s. See status.sample for examples.",
@@ -533,10 +536,17 @@ func describeDryRun(records *extsync.Records, plan extsync.Plan, selected map[st
 			cause = records.ExplainNoMatch(maps.Keys(selected))
 		}
 	}
-	if plan.NeedsApproval {
-		approval = fmt.Sprintf("The removal would require approval: %s.", describeRemoval(plan.Removal))
+	switch {
+	case plan.NeedsApproval:
+		removal = fmt.Sprintf("The removal would require approval: %s.", describeRemoval(plan.Removal))
+	case plan.Removal.Lost > 0:
+		removal = "It would remove " + describeLoss(plan.Removal)
 	}
-	return joinSentences("Dry run: no attributes were changed.", result, cause, approval, records.DescribeMissing(selected), records.DescribeSkipped())
+	return joinSentences("Dry run: no attributes were changed.", result, cause, removal, records.DescribeMissing(selected), records.DescribeSkipped())
+}
+
+func describeLoss(r extsync.Removal) string {
+	return fmt.Sprintf("%s from %s, with keys such as %q and collectors such as %q.", formatCount(r.Lost, "attribute"), formatCount(r.Losing, "collector"), r.Keys, r.IDs)
 }
 
 func describeRemoval(r extsync.Removal) string {

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
@@ -94,6 +95,8 @@ type Removal struct {
 	Attributes, Lost int
 	// IDs lists some of the collectors that would lose attributes.
 	IDs []string
+	// Keys lists some of the attribute keys that would be removed.
+	Keys []string
 	// IsLarge is true if the removal exceeds MaxPercent by either of two measures:
 	//   - the share of collectors that would lose all of their attributes
 	//   - the share of attributes that would be removed
@@ -135,6 +138,11 @@ func newRemoval(before, after Attributes, maxPercent int, blocked time.Time) Rem
 	slices.Sort(r.IDs)
 	r.IDs = r.IDs[:min(len(r.IDs), maxExamples)]
 	slices.SortFunc(lost, func(a, b attribute) int { return cmp.Or(cmp.Compare(a.id, b.id), cmp.Compare(a.key, b.key)) })
+	keys := sets.New[string]()
+	for _, a := range lost {
+		keys.Insert(a.key)
+	}
+	r.Keys = sets.List(keys)[:min(len(keys), maxExamples)]
 	hash := sha256.New()
 	_, _ = fmt.Fprintln(hash, blocked.Unix())
 	for _, a := range lost {

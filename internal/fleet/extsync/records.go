@@ -167,6 +167,9 @@ func (r *Records) mapRecord(record source.Record) (id string, attributes map[str
 	return id, attributes
 }
 
+// invisible holds the characters other than whitespace that exports leave around a value: NUL, a byte order mark and a zero-width space.
+const invisible = "\x00\ufeff\u200b"
+
 // readValue returns a field's value without its padding, or nil if the field is absent, null or blank. Many inventories write
 // an unset field as an empty string, which as a remote attribute would hide the collector's own value.
 func readValue(record source.Record, field string) any {
@@ -175,7 +178,7 @@ func readValue(record source.Record, field string) any {
 	if !isString {
 		return value
 	}
-	isPadding := func(r rune) bool { return r == 0 || unicode.IsSpace(r) }
+	isPadding := func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(invisible, r) }
 	if text = strings.TrimFunc(text, isPadding); text == "" {
 		return nil
 	}

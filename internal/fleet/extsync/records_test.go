@@ -85,7 +85,7 @@ func TestRecordsAreMappedToAttributes(t *testing.T) {
 			Attributes{"a": {"cost": "7"}},
 			skipped{missingAttributes: 1},
 		},
-		"values and IDs are trimmed": {`[{"host": " a  \u0000", "owner": " x y\r\n"}]`, mapping, last, Attributes{"a": {"team": "x y"}}, skipped{}},
+		"values and IDs are trimmed": {`[{"host": "\ufeffa \u200b \u0000", "owner": " x y\r\n"}]`, mapping, last, Attributes{"a": {"team": "x y"}}, skipped{}},
 		"lists and objects are skipped": {
 			`[{"host": "a", "owner": ["x"], "cost_center": "7"}]`, mapping, last, Attributes{"a": {"cost": "7"}}, skipped{invalidValues: 1},
 		},

@@ -461,6 +461,22 @@ var _ = Describe("An ExternalAttributeSync", func() {
 		Expect(env.syncMessage(ctx, "cmdb")).To(match.Substrings("6 records", "spec.selector"))
 	})
 
+	It("reports a removal that needs no approval, also in a dry run", func(ctx SpecContext) {
+		env := newSyncEnvironment(ctx)
+		env.inventory.respondWith(http.StatusOK, hostRecords(3, "billing"))
+		env.createCollectors(ctx, 3)
+		env.startManager(ctx)
+		env.create(ctx, env.newSync("cmdb"))
+		eventually(env, env.countCollectorsWithTeam).Should(Equal(3))
+		patch(ctx, env.newSync("cmdb"), `{"metadata": {"annotations": {"fleetmanagement.grafana.com/dry-run": "true"}}}`)
+		env.inventory.respondWith(http.StatusOK, hostRecords(2, "billing"))
+		env.advanceClock(untilNextFetch)
+		loss := match.Substrings("1 attribute from 1 collector", `"team"`, collectorID(2))
+		eventually(env, func() string { return conditionMessage(env.getSync(ctx, "cmdb").Status.Conditions, "Ready") }).Should(loss)
+		patch(ctx, env.newSync("cmdb"), `{"metadata": {"annotations": null}}`)
+		eventually(env, env.eventNotes(ctx, fleetmanagementv1alpha1.EventAttributesRemoved)).Should(ConsistOf(loss))
+	})
+
 	It("takes precedence over an ExternalAttributeSync whose name sorts later", func(ctx SpecContext) {
 		other := newInventoryServer()
 		env.inventory.respondWith(200, hostRecords(1, "x"))
