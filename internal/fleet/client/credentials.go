@@ -98,6 +98,9 @@ func readFiles(dir string) (Credentials, error) {
 			return Credentials{}, fmt.Errorf("%w: %w: make the file readable by the manager's user", ErrNoCredentials, err)
 		}
 		*value = strings.TrimSpace(secrettext.Decode(content))
+		if name == fileBaseURL {
+			*value = secrettext.DecodeURL(content)
+		}
 	}
 	return read, nil
 }

@@ -31,7 +31,8 @@ func TestDirectoryCredentials(t *testing.T) {
 		fallback client.Credentials
 		want     client.Credentials
 	}{
-		"the directory is complete": {map[string]string{"base-url": "https://fleet.example\n", "username": "1\n", "password": "p\n"}, environment, fromFiles},
+		"the directory is complete":     {map[string]string{"base-url": "https://fleet.example\n", "username": "1\n", "password": "p\n"}, environment, fromFiles},
+		"the URL is in quotation marks": {map[string]string{"base-url": `"https://fleet.example"`, "username": "1", "password": "p"}, environment, fromFiles},
 		"the files have byte order marks": {
 			map[string]string{"base-url": "\ufeffhttps://fleet.example", "username": "\ufeff1", "password": "\xff\xfep\x00\r\x00\n\x00"},
 			environment, fromFiles,
