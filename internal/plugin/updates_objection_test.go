@@ -38,7 +38,7 @@ const (
 
 var objectionCases = map[imageupdate.Objection]objectionCase{
 	imageupdate.NoObjection: {
-		candidate: removesOne + "verdict: Better", step: "Review and merge LINK (next)", comment: "Review and merge this pull request.",
+		candidate: removesOne + "verdict: Better", step: "Review and merge LINK (next)", comment: "Review and merge this pull request",
 		state: candorv1alpha1.UpdatePullRequestOpen, event: "PullRequestOpen",
 	},
 	imageupdate.ObjectionTradeOff: {
@@ -58,7 +58,7 @@ var objectionCases = map[imageupdate.Objection]objectionCase{
 	imageupdate.ObjectionOtherUpdate: {
 		candidate: removesOne + "verdict: Better", other: "harmful: true",
 		veto: gitops.Veto{Objection: imageupdate.ObjectionTooNew, Name: "db", Version: "v7", Until: noon},
-		step: "Do not merge LINK (next) before you have read", comment: "Do not merge before " + noon.Format("2006-01-02 15:04") + " UTC, when `db v7`",
+		step: "Do not merge LINK (next), because another update in it", comment: "Do not merge before " + noon.Format("2006-01-02 15:04") + " UTC, when `db v7`",
 		state: candorv1alpha1.UpdateNoCandidates, event: "PullRequestLeftAlone",
 	},
 	imageupdate.ObjectionRejected: {

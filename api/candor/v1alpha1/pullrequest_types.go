@@ -239,7 +239,7 @@ type OtherPullRequest struct {
 	PlaceHash string `json:"placeHash,omitempty"`
 
 	// harmful is true if the latest verdict on the version speaks against a merge, or if another update in the same pull request is
-	// rejected, needs CRDs, is too new or is a trade-off.
+	// rejected, needs CRDs, is too new, is a trade-off or awaits its verdict.
 	// +optional
 	Harmful bool `json:"harmful,omitempty"`
 

@@ -95,8 +95,6 @@ func HasNewVerdicts(f Facts) bool {
 func NoteVerdict(f Facts, other Other) Other {
 	if c := imageupdate.VerdictOn(f.Update, &other); c != nil {
 		other.Harmful = imageupdate.ObjectionTo(f.Update, c).IsRejection() || f.isVetoed(&other, c)
-	} else if other.Version == "" {
-		other.Harmful = false
 	}
 	switch c := imageupdate.FindVersion(f.Update, other.Version); {
 	case c == nil || c.Verdict == "":

@@ -123,6 +123,7 @@ func Track(u *candorv1alpha1.ImageUpdate, known []Other, open []*forge.PullReque
 func WithVersion(other Other, version, digest string, now time.Time) Other {
 	if version != other.Version || digest != other.Digest {
 		other.Version, other.Digest, other.FirstSeenTime = version, digest, metav1.NewTime(now)
+		other.Harmful = false
 	}
 	return other
 }

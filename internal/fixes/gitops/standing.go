@@ -47,13 +47,13 @@ func (s standing) identify() []any {
 func (f Facts) findStanding(other *Other, c *candorv1alpha1.Candidate) standing {
 	s := standing{
 		objection: newVeto(f.Update, c), isDeclined: f.Record.Declines(c), isMajor: imageupdate.IsOtherMajor(f.Update, c.Version()),
-		alternative: f.findAlternative(other),
+		alternative: f.findAlternative(other, c),
 	}
 	switch veto := f.Vetoes[other.URL]; {
 	case f.isVetoed(other, c):
 		s.objection, s.isVetoed = veto, true
 	case veto.Objection == s.objection.Objection && veto.Until.After(s.objection.Until):
-		s.objection.Until = veto.Until
+		s.objection, s.isVetoed = veto, veto.Name != s.objection.Name
 	}
 	if smaller := f.findSmallerStep(c); smaller != nil && s.alternative == nil && !s.isMajor {
 		s.smaller = smaller.Version()
@@ -62,7 +62,7 @@ func (f Facts) findStanding(other *Other, c *candorv1alpha1.Candidate) standing 
 }
 
 // findAlternative returns the update that the next step names, unless that is the other pull request.
-func (f Facts) findAlternative(other *Other) *alternative {
+func (f Facts) findAlternative(other *Other, c *candorv1alpha1.Candidate) *alternative {
 	fix, fixed := FindFix(f)
 	superseding, _ := f.findSupersedingFix()
 	proposal := f.proposal()
@@ -73,7 +73,7 @@ func (f Facts) findAlternative(other *Other) *alternative {
 		return nil
 	case fix != nil && !f.isVetoed(fix, fixed):
 		return f.newAlternative(fix.URL, fixed)
-	case proposal != nil && !f.Record.Declines(proposal) && !f.Record.IsOpen():
+	case f.isOutdone(c), proposal != nil && !f.Record.Declines(proposal) && !f.Record.IsOpen():
 		return f.newAlternative("", proposal)
 	default:
 		return nil
@@ -89,12 +89,13 @@ func (f Facts) newAlternative(url string, c *candorv1alpha1.Candidate) *alternat
 	return &alternative{url: url, candidate: c, needsPerson: objection == imageupdate.ObjectionTradeOff}
 }
 
-// hasSoundPullRequest reports whether Candor has opened a pull request that nothing speaks against.
+// hasSoundPullRequest reports whether Candor has opened a pull request that it recommends. The checks do not count, because each run of a
+// flaky one would cause a comment.
 func (f Facts) hasSoundPullRequest() bool {
 	if f.Record.Ownership() == candorv1alpha1.FollowedPullRequest {
-		return f.proposal() != nil && !f.Record.Caveat.IsDefect()
+		return f.proposal() != nil && isAboutChecks(f.Record.Caveat)
 	}
-	return f.Record.IsOpen() && !f.isExternal() && !f.Record.Caveat.IsDefect()
+	return f.Record.IsOpen() && !f.isExternal() && isAboutChecks(f.Record.Caveat)
 }
 
 // findSmallerStep returns an earlier version that does as much as c, or nil.

@@ -13,6 +13,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/manifest"
 )
 
 // VerdictComment is Candor's comment on another tool's pull request.
@@ -63,9 +64,9 @@ func CommentFor(f Facts, other *Other, d Description) *VerdictComment {
 
 func (f Facts) chooseComment(other *Other, d Description) *VerdictComment {
 	c := imageupdate.VerdictOn(f.Update, other)
-	isRefused := c != nil && imageupdate.IsRefused(c)
+	isRejected := imageupdate.ObjectionTo(f.Update, c).IsRejection()
 	switch {
-	case f.isComparisonOutdated() && !isRefused:
+	case f.isComparisonOutdated() && !isRejected:
 		return f.retractComparison(other, c)
 	case len(f.Update.Spec.Containers) == 0:
 		return nil
@@ -82,9 +83,9 @@ func (f Facts) chooseComment(other *Other, d Description) *VerdictComment {
 		}
 	case c == nil:
 		return nil
-	case isRefused: // a warning waits for nothing
+	case !c.Verdict.IsGain(): // a warning waits for nothing
 		return f.newVerdictComment(other, c, standing{objection: newVeto(f.Update, c)}, d)
-	case !isJudged(f.Update), f.Vetoes[other.URL] == vetoDuringScan: // the standing depends on the other verdicts
+	case !isJudged(f.Update), f.Vetoes[other.URL].awaitsVerdict(): // the standing depends on the other verdicts
 		return nil
 	default:
 		return f.newVerdictComment(other, c, f.findStanding(other, c), d)
@@ -93,7 +94,11 @@ func (f Facts) chooseComment(other *Other, d Description) *VerdictComment {
 
 // isComparisonOutdated reports whether the image that the candidates were compared with is gone, or is about to be replaced.
 func (f Facts) isComparisonOutdated() bool {
-	return f.Record.State == candorv1alpha1.PullRequestMerged || len(f.Update.Spec.Containers) == 0
+	isInGit := Condition(f.Update).Reason == candorv1alpha1.ReasonRolloutPending
+	if f.Edit != nil {
+		isInGit = f.Edit.Outcome == manifest.AlreadyUpdated
+	}
+	return isInGit || f.Record.State == candorv1alpha1.PullRequestMerged || len(f.Update.Spec.Containers) == 0
 }
 
 // retractComparison withdraws a recommendation, but no warning. c can be nil.
@@ -102,16 +107,20 @@ func (f Facts) retractComparison(other *Other, c *candorv1alpha1.Candidate) *Ver
 	if other.CommentedVersion == "" || hasWarning || other.Number == f.Record.Number {
 		return nil
 	}
-	cause := fmt.Sprintf("that version has no open Findings in namespace %s now", code(f.Update.Namespace))
-	if f.Record.State == candorv1alpha1.PullRequestMerged {
+	var cause string
+	switch {
+	case f.Record.State == candorv1alpha1.PullRequestMerged:
 		cause = fmt.Sprintf("%s (%s) was merged", f.Record.URL, code(f.Record.Tag))
+	case len(f.Update.Spec.Containers) == 0:
+		cause = "that version has no open Findings in namespace " + code(f.Update.Namespace) + " now"
+	default:
+		cause = "the base branch sets a newer version"
 	}
-	text := fmt.Sprintf("**Candor's comparison with %s is outdated, because %s.** Candor compares this update again if the next version "+
-		"that runs has Findings.", code(nameOf(f.Update, c)+" "+runningVersion(f.Update)), cause)
-	if f.isTooNew(c) {
-		text += " It reaches the minimum age on " + imageupdate.WaitsUntil(c).Format(minuteLayout) + "."
+	return &VerdictComment{
+		Text: fmt.Sprintf("**Candor's comparison with %s is outdated, because %s.** Any warning about this pull request still applies. Candor "+
+			"compares the update again if the next version that runs has Findings.\n\n", code(nameOf(f.Update, c)+" "+runningVersion(f.Update)), cause),
+		Hash: retractionHash(other.CommentHash),
 	}
-	return &VerdictComment{Text: text + "\n\n", Hash: retractionHash(other.CommentHash)}
 }
 
 // pinsUnscannedDigest reports whether a pull request still pins another image than its tag's, after Candor had time to resolve the tag again.

@@ -6,6 +6,7 @@ package gitops
 import (
 	"regexp"
 	"strings"
+	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
@@ -36,6 +37,11 @@ func (e *earlierComment) isStillTrue(comment string) bool {
 	if named := earlierAlternative.FindStringSubmatch(comment); named != nil && (s.alternative == nil || s.alternative.url != named[1]) {
 		return false
 	}
+	hasOtherProposal := has("Candor's proposal ") && (s.alternative == nil || !has("Candor's proposal "+code(s.alternative.candidate.Version())))
+	hasOtherDate := has("Do not merge before") && !has("Do not merge before "+s.objection.Until.Format(time.DateOnly))
+	if hasOtherProposal || hasOtherDate {
+		return false
+	}
 	if s.isVetoed {
 		return s.objection.Objection.IsRejection() && has("Candor has rejected its version of another image") && e.hasSameScan(comment)
 	}
@@ -49,9 +55,7 @@ func (e *earlierComment) isStillTrue(comment string) bool {
 			return false
 		}
 	}
-	// Those versions named no alternative to a declined version or one that needs CRDs, or if it was another tool's pull request.
-	hasLostAlternative := has(" instead") && s.alternative == nil
-	return !hasLostAlternative && e.hasSameScan(comment)
+	return e.hasSameScan(comment)
 }
 
 // hasSameScan reports whether a comment states no other running image and no other additions than today's.

@@ -86,6 +86,8 @@ func TestAnUpgradeRepeatsOnlyTheCommentsThatAreNoLongerTrue(t *testing.T) {
 		g.Expect(isRepeated(otherAdds(2))).To(BeTrue(), name)
 	}
 	g.Expect(commentOn(withdrawn, tooNew).IsAmong([]string{earlier["simple"]})).To(BeFalse())
+	longerWait := func(f *Facts) { otherCandidate(f).MinimumAgeTime = metav1.NewTime(f.Now.Add(100 * time.Hour)) }
+	g.Expect(commentOn(longerWait).IsAmong([]string{earlier["too new"]})).To(BeFalse())
 	g.Expect(commentOn(withdrawn, needsCRDs).IsAmong([]string{earlier["simple"]})).To(BeFalse())
 	g.Expect(commentOn(withdrawn).IsAmong([]string{earlier["beside own"]})).To(BeFalse())
 }
@@ -98,10 +100,11 @@ func TestTheFirstLineOfACommentHasTheStep(t *testing.T) {
 	const own = "https://git.test/shop/deploy/pull/4 (`1.0.5`)"
 	ownIsTradeOff := func(f *Facts) { tradeOff(f); f.Record.Draft = true }
 	for step, changes := range map[string][]change{
-		"Review and merge this pull request.":                    {},
+		"Review and merge this pull request if its checks pass.": {},
 		"Merge " + own + " instead.":                             {ownIsOpen},
 		"minimum age. Merge " + own + " instead.":                {ownIsOpen, tooNew},
 		"minimum age. Review the trade-off " + own + " instead.": {ownIsOpen, ownIsTradeOff, tooNew},
+		"(`1.0.5`) instead.":                                     {ownIsOpen, func(f *Facts) { f.Record.Caveat = candorv1alpha1.CaveatChecksFailed }},
 		"minimum age. Candor proposes `1.0.5` instead.":          {tooNew},
 	} {
 		NewWithT(t).Expect(commentOn(changes...).Text).To(MatchRegexp(`^\*\*[^*]*\Q%s\E\*\*`, step))

@@ -19,7 +19,10 @@ const notChecked = "Candor has not checked its other changes."
 func (d Description) describeVerdict(c *candorv1alpha1.Candidate, s standing) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "**%s**", d.describeStep(c, s))
-	for _, sentence := range []string{d.describeEffect(c), d.describeAlternative(s), describeEarlyUpdate(c)} {
+	if s.isMajor {
+		b.WriteString(" It changes the major version.")
+	}
+	for _, sentence := range []string{d.describeEffect(c), d.describeAlternative(c, s), describeEarlyUpdate(c)} {
 		if sentence != "" {
 			b.WriteString(" " + sentence)
 		}
@@ -35,18 +38,26 @@ func (d Description) describeVerdict(c *candorv1alpha1.Candidate, s standing) st
 
 // describeStep returns the sentences that start a comment.
 func (d Description) describeStep(c *candorv1alpha1.Candidate, s standing) string {
-	own := d.describeOwnStep(c, s)
-	a := s.alternative
-	switch {
-	case a == nil, s.isMajor:
-		return cmp.Or(own, "Review and merge this pull request.")
-	case a.url == "":
-		return strings.TrimSpace(own + " Candor proposes " + code(a.candidate.Version()) + " instead.")
-	case a.needsPerson:
-		return strings.TrimSpace(fmt.Sprintf("%s Review the trade-off %s (%s) instead.", own, a.url, code(a.candidate.Version())))
-	default:
-		return strings.TrimSpace(fmt.Sprintf("%s Merge %s (%s) instead.", own, a.url, code(a.candidate.Version())))
+	own, a := d.describeOwnStep(c, s), s.alternative
+	if a == nil {
+		return cmp.Or(own, "Review and merge this pull request if its checks pass.")
 	}
+	version, order := code(a.candidate.Version()), "instead"
+	if s.isMajor {
+		order = "first"
+	}
+	var other string
+	switch {
+	case a.url == "":
+		other = "Candor proposes " + version + " " + order + "."
+	case own == "" && a.candidate.Version() == c.Version():
+		other = "Merge either this pull request or " + a.url + ", which sets the same version."
+	case a.needsPerson:
+		other = fmt.Sprintf("Review the trade-off %s (%s) %s.", a.url, version, order)
+	default:
+		other = fmt.Sprintf("Merge %s (%s) %s.", a.url, version, order)
+	}
+	return strings.TrimSpace(own + " " + other)
 }
 
 // describeOwnStep returns an empty string if nothing speaks against the pull request itself.
@@ -73,7 +84,7 @@ func (d Description) describeOwnStep(c *candorv1alpha1.Candidate, s standing) st
 	case !c.Verdict.IsGain():
 		return "This update is no fix."
 	case s.isMajor:
-		return "Review this major update, and read its release notes."
+		return "Read the release notes before you merge this pull request."
 	default:
 		return ""
 	}
@@ -93,22 +104,32 @@ func (d Description) describeEffect(c *candorv1alpha1.Candidate) string {
 	} else if !isEmpty(c.AddedSuppressed) {
 		added = "only suppressed ones"
 	}
-	text := fmt.Sprintf("%s removes %s, and adds %s.", d.nameUpdate(c), d.count(c.Removed), added)
+	text := fmt.Sprintf("%s removes %s, and adds %s.", d.nameUpdate(c), d.countAndName(c.Removed), added)
 	if left := c.Remaining; left != nil && (left.Exploited > 0 || left.BySeverity.Critical > 0) {
-		text += " It leaves " + d.count(left) + "."
+		text += " It leaves " + d.countAndName(left) + "."
 	}
 	return text
 }
 
+// countAndName is like count, but also names the most urgent vulnerability.
+func (d Description) countAndName(set *candorv1alpha1.VulnerabilitySet) string {
+	switch {
+	case d.OmitVulnerabilities || len(set.Top) == 0:
+		return d.count(set)
+	case set.Total == 1:
+		return d.count(set) + ", " + code(set.Top[0].ID)
+	default:
+		return d.count(set) + ", including " + code(set.Top[0].ID)
+	}
+}
+
 // describeAlternative lets a person compare the pull request with the update that Candor recommends.
-func (d Description) describeAlternative(s standing) string {
+func (d Description) describeAlternative(c *candorv1alpha1.Candidate, s standing) string {
 	switch a := s.alternative; {
 	case s.smaller != "":
 		return code(s.smaller) + " is a smaller update that removes as many."
-	case a == nil:
+	case a == nil, a.candidate.Version() == c.Version():
 		return ""
-	case s.isMajor && a.url != "":
-		return fmt.Sprintf("%s (%s) keeps the major version, and removes %s.", a.url, code(a.candidate.Version()), d.count(a.candidate.Removed))
 	default:
 		return fmt.Sprintf("%s removes %s.", code(a.candidate.Version()), d.count(a.candidate.Removed))
 	}

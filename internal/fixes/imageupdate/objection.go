@@ -22,7 +22,8 @@ const (
 	ObjectionTooNew
 	// ObjectionNeedsCRDs means that the version must be deployed together with its CRDs.
 	ObjectionNeedsCRDs
-	// ObjectionOtherUpdate means that another ImageUpdate has a graver objection to the same pull request. Only a pull request can have it.
+	// ObjectionOtherUpdate means that another ImageUpdate has a graver objection to the same pull request, or awaits its verdict on it.
+	// Only a pull request can have this objection.
 	ObjectionOtherUpdate
 	// ObjectionRejected means that the verdict speaks against the version.
 	ObjectionRejected

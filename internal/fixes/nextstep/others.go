@@ -11,8 +11,13 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
-// ReasonMajorUpdate is the Reason of a Step that asks for the review of another tool's major update.
-const ReasonMajorUpdate = "MajorUpdate"
+// Reasons of the Steps for another tool's pull request.
+const (
+	// ReasonMajorUpdate means that only a major update removes the vulnerabilities.
+	ReasonMajorUpdate = "MajorUpdate"
+	// ReasonOtherUpdate means that another update in the pull request is not ready to merge.
+	ReasonOtherUpdate = "OtherUpdate"
+)
 
 // OtherPullRequest is an open pull request from a user or another tool that is not the step to take.
 type OtherPullRequest struct {

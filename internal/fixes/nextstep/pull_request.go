@@ -77,8 +77,8 @@ func stepOfPullRequest(u *candorv1alpha1.ImageUpdate) Step {
 func stepOfMerge(u *candorv1alpha1.ImageUpdate, link Sentence, objection imageupdate.Objection) Step {
 	pr, reason := u.Status.PullRequest, conditionOf(u, candorv1alpha1.ConditionPullRequest).Reason
 	switch {
-	case objection == imageupdate.ObjectionOtherUpdate: // Candor drops it as the fix unless it only waits for the minimum age
-		return Step{State: Waiting, Reason: candorv1alpha1.ReasonTooNew}
+	case objection == imageupdate.ObjectionOtherUpdate: // that update has its own step
+		return Step{State: Waiting, Reason: ReasonOtherUpdate}
 	case objection.ForbidsMerge():
 		return Step{State: NeedsPerson, Reason: string(candorv1alpha1.CaveatRejected)}
 	case objection == imageupdate.ObjectionTradeOff:

@@ -63,7 +63,7 @@ func (s Sentence) object(objection imageupdate.Objection, c *candorv1alpha1.Cand
 		}
 		return s.warn(", whose version Candor has rejected", "")
 	case imageupdate.ObjectionOtherUpdate:
-		return s.warn(" before you have read Candor's objection to another update in it", "")
+		return s.warn(", because another update in it is not ready to merge", "")
 	case imageupdate.ObjectionNeedsCRDs:
 		return s.warn(" unless it also updates the CRDs", "")
 	case imageupdate.ObjectionTooNew:

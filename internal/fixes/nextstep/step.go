@@ -58,7 +58,7 @@ type Step struct {
 	Reason string `json:"reason,omitempty"`
 	// Lead says what to do with the PullRequest. It is zero if the step is something else.
 	Lead Sentence `json:"-"`
-	// Message has the remedy or the advice.
+	// Message has the Lead, and the remedy or the advice.
 	Message string `json:"message,omitempty"`
 	// Cause is the result of a search that has found no better image. If the search is held up, it has the advice for the meantime.
 	Cause string `json:"cause,omitempty"`
@@ -93,8 +93,9 @@ type Step struct {
 	merged string
 	// statesTime is true if the Lead or the Message states WaitUntil.
 	statesTime bool
-	// isLeadEnough is true if the Message only adds details to the Lead.
+	// isLeadEnough is true if the rest of the Message only adds details to the Lead. Otherwise, afterLead has that rest.
 	isLeadEnough bool
+	afterLead    string
 }
 
 // IsAdvice reports whether the Message is the ImageUpdate's advice.
@@ -121,6 +122,10 @@ func (s Step) until(t metav1.Time) Step {
 func Of(u *candorv1alpha1.ImageUpdate) Step {
 	step := stepOf(imageupdate.WithLinkedOffer(u))
 	step.Others = listOthers(u, step.PullRequest)
+	if step.Lead.URL != "" && !step.isLeadEnough {
+		step.afterLead = step.Message
+	}
+	step.Message = join(step.Lead.String(), step.Message)
 	return step
 }
 

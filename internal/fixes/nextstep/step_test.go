@@ -94,8 +94,7 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 		{search("ImageIgnored"), Declined, "Remedy.", false},
 	} {
 		g, step := NewWithT(t), Of(parseUpdate(t, test.status))
-		g.Expect(step.State).To(Equal(test.state), test.status)
-		g.Expect(step.Describe(noon)).To(ContainSubstring(test.message), test.status)
+		g.Expect(step).To(And(HaveField("State", test.state), HaveField("Message", ContainSubstring(test.message))), test.status)
 		g.Expect(step.WaitUntil.Equal(noon)).To(Equal(test.hasTime), test.status)
 	}
 }
@@ -158,7 +157,13 @@ func TestOnlyAnOpenMajorUpdateThatCanBeMergedReplacesTheAdvice(t *testing.T) {
 	}
 }
 
-func TestAnUnjudgedPullRequestIsNotOpenForPrograms(t *testing.T) {
-	u := parseUpdate(t, "candidates: [{tag: v3}], pullRequest: {state: Open, external: true, url: URL, tag: v3}")
-	NewWithT(t).Expect(SummarizeState(u, candorv1alpha1.ReasonScanning)).To(Equal(candorv1alpha1.UpdateScanning))
+func TestOnlyAPullRequestThatAScanSupportsIsOpenForPrograms(t *testing.T) {
+	for status, want := range map[string]candorv1alpha1.ImageUpdateState{
+		"candidates: [{tag: v3}], pullRequest: {":                                        candorv1alpha1.UpdateScanning,
+		"candidates: [{tag: v3, verdict: Better}], pullRequest: {caveat: Outdated, ":     candorv1alpha1.UpdateScanning,
+		"candidates: [{tag: v3, verdict: Better}], pullRequest: {caveat: ChecksFailed, ": candorv1alpha1.UpdatePullRequestOpen,
+	} {
+		u := parseUpdate(t, status+"state: Open, url: URL, tag: v3}")
+		NewWithT(t).Expect(SummarizeState(u, candorv1alpha1.ReasonScanning)).To(Equal(want), status)
+	}
 }

@@ -18,8 +18,7 @@ const maxBriefSentences = 3
 
 // Describe returns all that a user needs to know about the step, apart from its State and Summary.
 func (s Step) Describe(now time.Time) string {
-	s.isLeadEnough = false
-	sentences := []string{s.Lead.String(), s.Instruction(now), s.Link().String(), s.Cause, s.DescribeLeft()}
+	sentences := []string{s.describeWait(now), s.Message, s.Link().String(), s.Cause, s.DescribeLeft()}
 	for _, other := range s.Others {
 		sentences = append(sentences, other.Sentence.String())
 		if other.Objection == imageupdate.ObjectionRejected && other.Sentence.Detail == "" {
@@ -38,11 +37,11 @@ func (s Step) Brief(now time.Time) (text string, isCut bool) {
 	} else if other != nil {
 		rival = other.Sentence.String()
 	}
-	step := slices.Concat(listTexts(s.Lead.String()), splitSentences(s.Instruction(now)))
+	step := slices.Concat(listTexts(s.Lead.String()), splitSentences(s.Instruction(now)), listTexts(s.DescribeAge(), s.DescribeLeft()))
 	reserved := listTexts(s.Link().String(), warning, imageupdate.DescribeNeeds(s.interim))
 	room := max(maxBriefSentences-len(reserved), 1)
-	sentences := slices.Concat(step[:min(len(step), room)], reserved, listTexts(s.DescribeAge(), s.DescribeLeft()))
-	if len(step) > room || len(sentences) > maxBriefSentences {
+	sentences := slices.Concat(step[:min(len(step), room)], reserved)
+	if len(step)+len(reserved) > maxBriefSentences {
 		return join(sentences[:maxBriefSentences]...), true
 	}
 	var cause []string
@@ -58,24 +57,26 @@ func (s Step) Brief(now time.Time) (text string, isCut bool) {
 }
 
 // Instruction returns the Details, together with the end of a wait.
-func (s Step) Instruction(now time.Time) string {
+func (s Step) Instruction(now time.Time) string { return join(s.describeWait(now), s.Details()) }
+
+func (s Step) describeWait(now time.Time) string {
 	if s.statesTime || !s.WaitUntil.After(now) {
-		return s.Details()
+		return ""
 	}
-	return join("The update waits at least until "+s.WaitUntil.Format(minuteLayout)+".", s.Details())
+	return "The update waits at least until " + s.WaitUntil.Format(minuteLayout) + "."
 }
 
-// Details returns the Message unless the Lead is enough.
+// Details returns the part of the Message that a short output needs besides the Lead.
 func (s Step) Details() string {
-	if s.isLeadEnough {
-		return ""
+	if s.Lead.URL != "" {
+		return s.afterLead
 	}
 	return s.Message
 }
 
-// Link returns a sentence that labels the PullRequest. It is zero if the Lead or the Message has that link.
+// Link returns a sentence that labels the PullRequest. It is zero if the Lead has that link.
 func (s Step) Link() Sentence {
-	if s.Lead.URL != "" || strings.Contains(s.Message, s.PullRequest) {
+	if s.Lead.URL != "" {
 		return Sentence{}
 	}
 	return Sentence{Before: "Pull request", URL: s.PullRequest, After: " is open"}

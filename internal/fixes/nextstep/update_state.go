@@ -4,9 +4,16 @@
 package nextstep
 
 import (
+	"slices"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
+
+// scanCaveats lists the caveats that the Git server knows nothing of, so that it would allow the merge.
+var scanCaveats = []candorv1alpha1.Caveat{
+	candorv1alpha1.CaveatRejected, candorv1alpha1.CaveatWithdrawn, candorv1alpha1.CaveatSuperseded, candorv1alpha1.CaveatOutdated,
+}
 
 // SummarizeState returns u's status.state, given the reason of its Ready condition. Programs may merge on UpdatePullRequestOpen.
 func SummarizeState(u *candorv1alpha1.ImageUpdate, reason string) candorv1alpha1.ImageUpdateState {
@@ -15,7 +22,7 @@ func SummarizeState(u *candorv1alpha1.ImageUpdate, reason string) candorv1alpha1
 	switch {
 	case u.Status.TradeOff != nil, hasGain && objection == imageupdate.ObjectionTradeOff:
 		return candorv1alpha1.UpdateTradeOff
-	case hasGain && objection == imageupdate.NoObjection:
+	case hasGain && objection == imageupdate.NoObjection && !slices.Contains(scanCaveats, u.Status.PullRequest.Caveat):
 		return candorv1alpha1.UpdatePullRequestOpen
 	case u.Status.Proposal != nil:
 		return candorv1alpha1.UpdateProposed

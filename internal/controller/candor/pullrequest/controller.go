@@ -227,7 +227,8 @@ func (c *check) finish(ctx context.Context, result *gitops.Result) error {
 			Type: candorv1alpha1.ConditionPullRequest, Status: status, Reason: result.Reason, Message: result.Message,
 		})
 	})
-	if err == nil && isChanged && result.Reason != candorv1alpha1.ReasonNoProposal {
+	hasOtherObjection := reason != gitops.EventReason(c.update, result.Reason)
+	if err == nil && (isChanged || hasOtherObjection) && result.Reason != candorv1alpha1.ReasonNoProposal {
 		c.Metrics.countTransition(reason)
 		lifecycle.RecordEvent(c.Recorder, c.update, kind, reason, result.Message)
 	}

@@ -6,7 +6,6 @@ package pullrequest
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 
 	"k8s.io/client-go/util/workqueue"
@@ -27,18 +26,17 @@ func (c *check) readVetoes(ctx context.Context) error {
 	if err := c.Client.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil {
 		return fmt.Errorf("listing ImageUpdates: %w", err)
 	}
-	c.vetoes = gitops.ListVetoes(c.update, list.Items)
+	c.vetoes = gitops.ListVetoes(c.update, list.Items, c.Clock.Now())
 	return nil
 }
 
 // enqueueGroup enqueues the ImageUpdates for the other images in a pull request to which an objection has changed.
 func (r *Reconciler) enqueueGroup(ctx context.Context, e event.UpdateEvent, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) {
-	before, after := e.ObjectOld.(*candorv1alpha1.ImageUpdate), e.ObjectNew.(*candorv1alpha1.ImageUpdate)
-	previous, current := gitops.ListObjections(before), gitops.ListObjections(after)
-	if maps.Equal(previous, current) {
+	changed := gitops.ListChangedVetoes(e.ObjectOld.(*candorv1alpha1.ImageUpdate), e.ObjectNew.(*candorv1alpha1.ImageUpdate))
+	if len(changed) == 0 {
 		return
 	}
-	hasChanged := func(o gitops.Other) bool { return previous[o.URL] != current[o.URL] }
+	hasChanged := func(o gitops.Other) bool { return slices.Contains(changed, o.URL) }
 	var list candorv1alpha1.ImageUpdateList
 	_ = r.Client.List(ctx, &list, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency) // reading the cache does not fail
 	for i := range list.Items {

@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
@@ -72,7 +73,7 @@ func TestAnObjectionToOneImageHoldsForItsGroup(t *testing.T) {
 	}
 }
 
-func TestAWaitInAnotherNamespaceHoldsUpThePullRequestWithoutASecondOne(t *testing.T) {
+func TestAnObjectionInAnotherNamespaceHoldsUpThePullRequestWithoutASecondOne(t *testing.T) {
 	f := newFixture(t)
 	f.addNamespace("late")
 	f.openExternal("1.0.5")
@@ -80,9 +81,32 @@ func TestAWaitInAnotherNamespaceHoldsUpThePullRequestWithoutASecondOne(t *testin
 	f.expect(late, 0, "PullRequestOpen")
 	f.expect(early, 0, "PullRequestOpen")
 	f.Expect(nextstep.Of(early).State).To(Equal(nextstep.Waiting))
+	for _, c := range []candorv1alpha1.Candidate{imageupdate.WithoutVerdict(f.young("1.0.5")), rejected("1.0.5")} {
+		f.judge(late, c)
+		f.expect(early, day, "PullRequestOpen")
+		f.Expect(nextstep.Of(early).State).To(Equal(nextstep.Waiting))
+	}
 	f.judge(late, better("1.0.5", 0))
 	f.expect(early, 0, "PullRequestOpen")
 	f.Expect(nextstep.Of(early).State).To(Equal(nextstep.Ready))
+	f.expectStates("open")
+}
+
+func TestAGroupWaitsForTheVerdictOnEachImage(t *testing.T) {
+	f := newFixture(t)
+	f.openGroup()
+	web, db := f.addSearched("shop", "web", better("1.0.5", 0)), f.addSearched("shop", "db")
+	f.expect(db, 0, "NoProposal")
+	f.expect(web, 0, "PullRequestOpen")
+	f.Expect(nextstep.Of(web).Reason).To(Equal(nextstep.ReasonOtherUpdate))
+	f.expectComments(1)
+
+	unjudged := db.DeepCopy()
+	f.judge(db, better("1.0.6", 0))
+	f.expect(db, 0, "PullRequestOpen")
+	f.Expect(gitops.ListChangedVetoes(unjudged, db)).To(ContainElement(web.Status.PullRequest.URL))
+	f.expect(web, 0, "PullRequestOpen")
+	f.Expect(nextstep.Of(web).State).To(Equal(nextstep.Ready))
 	f.expectStates("open")
 }
 
