@@ -25,6 +25,7 @@ import (
 	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/findings/provider/rhacs"
 	"github.com/candor-dev/candor/internal/fixes/apiscan"
 )
 
@@ -82,7 +83,7 @@ func (b *builder) connect(reportType findings.ReportType) (findings.Connection, 
 	}
 	httpClient, err := egress.NewClient(egress.Options{
 		Guard: guard, Proxy: http.ProxyFromEnvironment, MaxBody: maxPollBytes,
-		CABundle: bundle, CertificateName: reportType.CertificateName, CAFiles: b.caFiles,
+		CABundle: bundle, CertificateName: reportType.CertificateName, CertificateCA: rhacs.CertificateCA, CAFiles: b.caFiles,
 	})
 	if err != nil {
 		return findings.Connection{}, true, fmt.Errorf("the key ca.crt in the provider's Secret is invalid: %w", err)
@@ -95,10 +96,10 @@ func (b *builder) findUID(ctx context.Context, namespace, kind, name string) (st
 	workload := &metav1.PartialObjectMetadata{}
 	workload.SetGroupVersionKind(findings.WorkloadKinds[kind])
 	err := b.mgr.GetAPIReader().Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, workload)
-	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {
-		return "", nil
+	if apierrors.IsForbidden(err) {
+		return "", findings.ErrWorkloadForbidden
 	}
-	if err != nil {
+	if client.IgnoreNotFound(err) != nil {
 		b.mgr.GetLogger().Error(err, "Failed to read a workload", "kind", kind, "namespace", namespace, "name", name)
 		return "", errors.New("a workload cannot be read: check the manager's log") // tenants see the error, which can name another's workload
 	}

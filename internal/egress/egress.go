@@ -50,10 +50,9 @@ type Options struct {
 	SameOrigin bool
 	// CABundle contains PEM certificates that are trusted in addition to the system roots. Unusable certificates are skipped.
 	CABundle []byte
-	// CertificateName is a name that the server's certificate may have instead of the URL's host, if a CA in CABundle has issued it.
-	CertificateName string
-	// ServerName replaces the URL's host in the TLS handshake, and as the name that the certificate must have.
-	ServerName string
+	// CertificateName is a name that the server's certificate may have instead of the URL's host, if it was issued by a CA in CABundle whose
+	// common name is CertificateCA. The bundle can also have a company's CA, which issues any name.
+	CertificateName, CertificateCA string
 	// CAFiles contain more trusted certificates. A change to a file applies from the next request.
 	CAFiles []*CAFile
 	// MaxBody is the maximum size of a response body after decompression, in bytes. Required.
@@ -81,7 +80,7 @@ func newClient(options Options, dialer *net.Dialer) (*http.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	t := &transport{options: options, dialer: dialer, bundle: bundle}
+	t := &transport{options: options, dialer: dialer, bundle: bundle, nameIssuers: selectIssuers(bundle, options.CertificateCA)}
 	if _, err := t.currentPools(); err != nil {
 		return nil, err
 	}
@@ -94,6 +93,8 @@ type transport struct {
 	dialer  *net.Dialer
 	// bundle is the parsed form of options.CABundle.
 	bundle Bundle
+	// nameIssuers holds the CAs that can issue options.CertificateName. It is nil if there are none.
+	nameIssuers *x509.CertPool
 
 	mutex sync.Mutex
 	pools *pools
@@ -188,7 +189,7 @@ func (t *transport) send(request *http.Request) (*http.Response, error) {
 	if replicas, ok := request.Context().Value(replicasKey{}).(Replicas); ok && !usesProxy(next, request) {
 		return t.sendToReplicas(next, request, replicas)
 	}
-	if t.acceptsOtherName() && request.URL.Scheme == "https" {
+	if t.nameIssuers != nil && request.URL.Scheme == "https" {
 		return t.sendWithOtherName(next, request)
 	}
 	return next.RoundTrip(request)

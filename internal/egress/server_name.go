@@ -4,52 +4,39 @@
 package egress
 
 import (
-	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
-	"errors"
 	"net"
 	"net/http"
 )
 
-// acceptsOtherName reports whether a certificate can be valid without the URL's host.
-func (t *transport) acceptsOtherName() bool {
-	return t.options.ServerName != "" || t.hasCertificateName()
-}
-
-func (t *transport) hasCertificateName() bool {
-	return t.options.CertificateName != "" && len(t.bundle.certificates) > 0
-}
-
-// sendWithOtherName applies Options.ServerName and Options.CertificateName to a request.
-func (t *transport) sendWithOtherName(pool *http.Transport, request *http.Request) (*http.Response, error) {
-	host := cmp.Or(t.options.ServerName, request.URL.Hostname())
-	response, err := t.sendToName(pool, request, host, host)
-	_, isRejected := errors.AsType[*tls.CertificateVerificationError](err)
-	if !isRejected || !t.hasCertificateName() || net.ParseIP(host) == nil {
-		return response, err
-	}
-	// A handshake cannot name an IP address, so the server has sent its default certificate. It can have another one for the name.
-	retry := request.Clone(request.Context())
-	if request.GetBody != nil {
-		if retry.Body, err = request.GetBody(); err != nil {
-			return nil, err
+// selectIssuers returns the CAs in a bundle that have a common name, or nil if there are none.
+func selectIssuers(bundle Bundle, commonName string) *x509.CertPool {
+	var issuers []*x509.Certificate
+	for _, certificate := range bundle.certificates {
+		if commonName != "" && certificate.Subject.CommonName == commonName {
+			issuers = append(issuers, certificate)
 		}
 	}
-	return t.sendToName(pool, retry, host, t.options.CertificateName)
+	if len(issuers) == 0 {
+		return nil
+	}
+	return newCertPool(issuers)
 }
 
-// sendToName sends a request on a new connection whose handshake has serverName, by which a router selects the server. The pool cannot
-// be used, because its check of a certificate would not know a host that is an IP address.
-func (t *transport) sendToName(pool *http.Transport, request *http.Request, host, serverName string) (*http.Response, error) {
+// sendWithOtherName sends a request to a server whose certificate may have Options.CertificateName. It opens a new connection, because the
+// pool's check of a certificate would not know a host that is an IP address.
+func (t *transport) sendWithOtherName(pool *http.Transport, request *http.Request) (*http.Response, error) {
 	single := pool.Clone()
 	single.DisableKeepAlives = true
 	if usesProxy(pool, request) {
 		single.DialTLSContext = dialProxyWithTLS(pool)
 	}
-	config := single.TLSClientConfig
-	config.ServerName = serverName
+	config, host := single.TLSClientConfig, request.URL.Hostname()
+	if net.ParseIP(host) != nil { // a router selects the server by the name in the handshake, which cannot be an IP address
+		config.ServerName = t.options.CertificateName
+	}
 	config.InsecureSkipVerify = true // VerifyConnection replaces the check
 	config.VerifyConnection = func(state tls.ConnectionState) error {
 		if err := t.verify(state.PeerCertificates, host, config.RootCAs); err != nil {
@@ -60,7 +47,7 @@ func (t *transport) sendToName(pool *http.Transport, request *http.Request, host
 	return single.RoundTrip(request)
 }
 
-// dialProxyWithTLS keeps the ordinary check for the certificate of a proxy.
+// dialProxyWithTLS keeps the ordinary check and timeout for the handshake with a proxy.
 func dialProxyWithTLS(pool *http.Transport) func(ctx context.Context, network, address string) (net.Conn, error) {
 	return func(ctx context.Context, network, address string) (net.Conn, error) {
 		connection, err := pool.DialContext(ctx, network, address)
@@ -69,20 +56,26 @@ func dialProxyWithTLS(pool *http.Transport) func(ctx context.Context, network, a
 		}
 		config := pool.TLSClientConfig.Clone()
 		config.ServerName, _, _ = net.SplitHostPort(address)
-		return tls.Client(connection, config), nil
+		secured := tls.Client(connection, config)
+		ctx, cancel := context.WithTimeout(ctx, pool.TLSHandshakeTimeout)
+		defer cancel()
+		if err := secured.HandshakeContext(ctx); err != nil {
+			_ = connection.Close()
+			return nil, err
+		}
+		return secured, nil
 	}
 }
 
-// verify accepts a certificate that one of roots has issued for host, or that a CA in Options.CABundle has issued for
+// verify accepts a certificate that one of roots has issued for host, or that one of the nameIssuers has issued for
 // Options.CertificateName. chain is not empty.
 func (t *transport) verify(chain []*x509.Certificate, host string, roots *x509.CertPool) error {
 	leaf, intermediates := chain[0], newCertPool(chain[1:])
 	_, err := leaf.Verify(x509.VerifyOptions{DNSName: host, Roots: roots, Intermediates: intermediates})
-	name := t.options.CertificateName
-	if err == nil || !t.hasCertificateName() || leaf.VerifyHostname(name) != nil {
+	if err == nil || leaf.Issuer.CommonName != t.options.CertificateCA {
 		return err
 	}
-	_, err = leaf.Verify(x509.VerifyOptions{DNSName: name, Roots: newCertPool(t.bundle.certificates), Intermediates: intermediates})
+	_, err = leaf.Verify(x509.VerifyOptions{DNSName: t.options.CertificateName, Roots: t.nameIssuers, Intermediates: intermediates})
 	return err
 }
 

@@ -24,6 +24,10 @@ import (
 
 const centralName = "central.stackrox"
 
+func acceptCentral(bundles ...[]byte) Options {
+	return Options{CABundle: slices.Concat(bundles...), CertificateName: centralName, CertificateCA: "StackRox Certificate Authority"}
+}
+
 // startRouter starts a server that selects its certificate by the name in the handshake, and responds with that name and the request's
 // body. For other names, it has httptest's certificate, which is valid for 127.0.0.1.
 func startRouter(t *testing.T, routes map[string]tls.Certificate) *httptest.Server {
@@ -47,7 +51,9 @@ func TestTheCertificateNameIsAcceptedOnlyFromTheBundle(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "ca.crt")
 	NewWithT(t).Expect(os.WriteFile(path, otherCA.PEM(), 0o600)).To(Succeed())
 	trusted := []*CAFile{OpenOptionalCAFile(path, logr.Discard())}
-	options := Options{CABundle: ca.PEM(), CertificateName: centralName, CAFiles: trusted}
+	company := rhacsserver.NewNamedCA("Company")
+	options, withoutBundle := acceptCentral(ca.PEM(), company.PEM()), acceptCentral()
+	options.CAFiles, withoutBundle.CAFiles = trusted, trusted
 	for name, test := range map[string]struct {
 		certificate tls.Certificate
 		options     Options
@@ -57,7 +63,8 @@ func TestTheCertificateNameIsAcceptedOnlyFromTheBundle(t *testing.T) {
 		"another name from that CA":        {ca.Issue("sensor"), options, false},
 		"the name from another trusted CA": {otherCA.Issue("central"), options, false},
 		"the name from an unknown CA":      {rhacsserver.NewCA().Issue("central"), options, false},
-		"no bundle":                        {otherCA.Issue("central"), Options{CertificateName: centralName, CAFiles: trusted}, false},
+		"no bundle":                        {otherCA.Issue("central"), withoutBundle, false},
+		"the name from a company's CA":     {company.Issue("central"), options, false},
 		"no CertificateName":               {ca.Issue("central"), Options{CABundle: ca.PEM()}, false},
 	} {
 		server := startRouter(t, map[string]tls.Certificate{"localhost": test.certificate, centralName: test.certificate})
@@ -74,17 +81,14 @@ func TestTheCertificateNameIsAcceptedOnlyFromTheBundle(t *testing.T) {
 }
 
 func TestACertificateForTheHostIsStillAccepted(t *testing.T) {
-	server := startRouter(t, map[string]tls.Certificate{centralName: rhacsserver.NewCA().Issue("central")})
-	client := newTestClient(t, Options{CABundle: certificatePEM(server), CertificateName: centralName})
-	NewWithT(t).Expect(post(t.Context(), client, server.URL)).To(Equal("{}"))
-}
-
-func TestServerNameReplacesTheHost(t *testing.T) {
 	g, ca := NewWithT(t), rhacsserver.NewCA()
-	server := startRouter(t, map[string]tls.Certificate{"route.stackrox": ca.Issue("route")})
-	bundle := slices.Concat(ca.PEM(), certificatePEM(server))
-	g.Expect(post(t.Context(), newTestClient(t, Options{CABundle: bundle, ServerName: "route.stackrox"}), server.URL)).To(Equal("route.stackrox{}"))
-	g.Expect(post(t.Context(), newTestClient(t, Options{CABundle: bundle, ServerName: "other.stackrox"}), server.URL)).Error().To(HaveOccurred())
+	proxy := startRouter(t, nil)
+	client := newTestClient(t, acceptCentral(ca.PEM(), certificatePEM(proxy)))
+	g.Expect(post(t.Context(), client, proxy.URL)).To(Equal(centralName + "{}"))
+
+	central := startRouter(t, map[string]tls.Certificate{centralName: ca.Issue("central")})
+	client = newTestClient(t, acceptCentral(certificatePEM(central)))
+	g.Expect(post(t.Context(), client, central.URL)).To(Equal("{}"), "without Central's CA, the handshake must not select its certificate")
 }
 
 func TestTheCertificateNameAppliesBehindAProxyButNotToIt(t *testing.T) {
@@ -104,11 +108,9 @@ func TestTheCertificateNameAppliesBehindAProxyButNotToIt(t *testing.T) {
 	}
 	send := func(start func(*httptest.Server)) (string, error) {
 		proxy := startServer(t, start, tunnel)
-		client := newTestClient(t, Options{
-			CABundle: slices.Concat(ca.PEM(), certificatePEM(server)), CertificateName: centralName,
-			Proxy: func(*http.Request) (*url.URL, error) { return url.Parse(proxy.URL) },
-		})
-		return post(t.Context(), client, strings.Replace(server.URL, "127.0.0.1", "localhost", 1))
+		options := acceptCentral(ca.PEM(), certificatePEM(server))
+		options.Proxy = func(*http.Request) (*url.URL, error) { return url.Parse(proxy.URL) }
+		return post(t.Context(), newTestClient(t, options), strings.Replace(server.URL, "127.0.0.1", "localhost", 1))
 	}
 	g := NewWithT(t)
 	g.Expect(send(startHTTP)).To(Equal("localhost{}"))

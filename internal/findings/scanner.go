@@ -42,7 +42,7 @@ type ScanRequest struct {
 	Tag string
 	// IsRunning is true for the image that a candidate would replace.
 	IsRunning bool
-	// IsStoredByName is the value in the report about the running image.
+	// IsStoredByName is the value in the scanner's reports.
 	IsStoredByName bool
 	// Namespace is set if the image must be pulled from within the cluster. It holds the pull Secrets.
 	Namespace string

@@ -4,6 +4,7 @@
 package findings
 
 import (
+	"errors"
 	"strconv"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -24,6 +25,9 @@ var WorkloadKinds = map[string]schema.GroupVersionKind{
 	"ReplicationController": corev1.SchemeGroupVersion.WithKind("ReplicationController"),
 	"Pod":                   corev1.SchemeGroupVersion.WithKind("Pod"),
 }
+
+// ErrWorkloadForbidden is the error of a FindUIDFunc that lacks the permission to read the workload.
+var ErrWorkloadForbidden = errors.New("reading the workload is forbidden")
 
 // revisionAnnotations lists the annotations that hold the revision number of a ReplicaSet or ReplicationController.
 var revisionAnnotations = []string{

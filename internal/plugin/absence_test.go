@@ -40,7 +40,7 @@ func newRecordedFinding(name, provider string) *candorv1alpha1.Finding {
 
 // newRHACSNamespace is read by a user who sees neither the policy nor another scanner's reports.
 func newRHACSNamespace(t *testing.T) *storedResources {
-	for _, name := range []string{"ROX_ENDPOINT", "ROX_API_TOKEN", "ROX_CLUSTER", "ROX_CA_CERT_FILE", "ROX_API_TOKEN_FILE", "ROX_SERVER_NAME"} {
+	for _, name := range []string{"ROX_ENDPOINT", "ROX_API_TOKEN", "ROX_CLUSTER", "ROX_CA_CERT_FILE", "ROX_API_TOKEN_FILE"} {
 		t.Setenv(name, "")
 	}
 	s, f := &storedResources{forbidden: append([]string{"VulnerabilityReport"}, outsideTheViewRole...)}, newRecordedFinding("app-0", "rhacs")

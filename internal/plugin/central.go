@@ -40,7 +40,7 @@ func (s *source) fetchReports(ctx context.Context, scope load.Grant, search *tri
 		search.Scanners.FailFetch()
 		return []string{"Central was not read, because it has its own names for the clusters. Use one --context at a time."}
 	}
-	login.FindUID = s.findUIDIn(scope)
+	login.FindUID = s.findUID
 	if !scope.IsEverywhere {
 		login.Namespaces = scope.Namespaces
 	}
@@ -60,18 +60,16 @@ func (s *source) fetchReports(ctx context.Context, scope load.Grant, search *tri
 	return nil
 }
 
-// findUIDIn returns a function to which the workloads outside scope, and those that the user cannot read, do not exist.
-func (s *source) findUIDIn(scope load.Grant) findings.FindUIDFunc {
-	return func(ctx context.Context, namespace, kind, name string) (string, error) {
-		if !scope.Allows(namespace) {
-			return "", nil
-		}
-		workload := &unstructured.Unstructured{}
-		workload.SetGroupVersionKind(findings.WorkloadKinds[kind])
-		err := s.client.Get(ctx, types.NamespacedName{Namespace: namespace, Name: name}, workload)
-		if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {
-			return "", nil
-		}
+// findUID implements findings.FindUIDFunc.
+func (s *source) findUID(ctx context.Context, namespace, kind, name string) (string, error) {
+	workload := &unstructured.Unstructured{}
+	workload.SetGroupVersionKind(findings.WorkloadKinds[kind])
+	switch err := s.client.Get(ctx, types.NamespacedName{Namespace: namespace, Name: name}, workload); {
+	case apierrors.IsForbidden(err):
+		return "", findings.ErrWorkloadForbidden
+	case apierrors.IsNotFound(err):
+		return "", nil
+	default:
 		return string(workload.GetUID()), err
 	}
 }
@@ -83,6 +81,10 @@ func exportFromCentral(ctx context.Context, login rhacs.Login, visit func(*unstr
 			return fmt.Errorf("ROX_API_TOKEN_FILE does not name a readable file: %w", errors.Unwrap(err))
 		}
 		login.Token = strings.TrimSpace(secrettext.Decode(content))
+		login.IsTokenFromFile = true
+		if login.Token == "" {
+			return errors.New("the file that ROX_API_TOKEN_FILE names is empty")
+		}
 	}
 	client, err := newCentralClient(readVariable("ROX_CA_CERT_FILE"))
 	if err != nil {
@@ -104,7 +106,7 @@ func newCentralClient(caFile string) (*http.Client, error) {
 	}
 	options := egress.Options{
 		Guard: guard, Proxy: http.ProxyFromEnvironment, MaxBody: maxExportBytes,
-		CertificateName: rhacs.CertificateName, ServerName: readVariable("ROX_SERVER_NAME"),
+		CertificateName: rhacs.CertificateName, CertificateCA: rhacs.CertificateCA,
 	}
 	if caFile != "" {
 		if options.CABundle, err = os.ReadFile(caFile); err != nil {

@@ -26,15 +26,26 @@ func workloadKind(name string) *load.Kind {
 
 func TestTheTokenForCentralCanBeInAFile(t *testing.T) {
 	g, s, path := NewWithT(t), newRHACSNamespace(t), filepath.Join(t.TempDir(), "token")
-	central := startCentral(t, rhacsserver.NoFault, "production")
+	startCentral(t, rhacsserver.NoFault, "production")
 	g.Expect(os.WriteFile(path, []byte(rhacsserver.Token+"\r\n"), 0o600)).To(Succeed())
 	t.Setenv("ROX_API_TOKEN", "expired")
 	t.Setenv("ROX_API_TOKEN_FILE", path)
 	g.Expect(s.runSearch(t, xz)).To(HaveSuffix(exitFound.Error()))
-	g.Expect(central.Queries()).To(ConsistOf(`Namespace:"team-a"`))
+
+	for content, want := range map[string]string{"\n": "ROX_API_TOKEN_FILE names is empty", "expired": "in the file that ROX_API_TOKEN_FILE names"} {
+		g.Expect(os.WriteFile(path, []byte(content), 0o600)).To(Succeed())
+		g.Expect(s.runSearch(t, xz)).To(ContainSubstring(want))
+	}
 
 	t.Setenv("ROX_API_TOKEN_FILE", rhacsserver.Token)
 	g.Expect(s.runSearch(t, xz)).To(And(ContainSubstring("ROX_API_TOKEN_FILE"), Not(ContainSubstring(rhacsserver.Token))))
+}
+
+func TestCentralSendsOnlyTheSelectedNamespaces(t *testing.T) {
+	s, central := newRHACSNamespace(t), startCentral(t, rhacsserver.NoFault, "production")
+	t.Setenv("ROX_CLUSTER", "production")
+	s.runSearch(t, xz)
+	NewWithT(t).Expect(central.Queries()).To(ConsistOf(`Cluster:"production"+Namespace:"team-a"`))
 }
 
 func TestAFailedConnectionToCentralHasOneRemedy(t *testing.T) {

@@ -54,6 +54,23 @@ func (p *Providers) CountScans(provider string, includes func(namespace string) 
 	return scans
 }
 
+// StoresByName returns IsStoredByName for a provider. All reports about an image have the same value, so the result does not depend on a
+// usable report about a particular one.
+func (p *Providers) StoresByName(provider string) bool {
+	indexer := p.indexer(provider)
+	if indexer == nil {
+		return false
+	}
+	for _, item := range indexer.List() {
+		for _, digest := range item.(*pool.Report).Digests() {
+			if described := p.Pool.DescribeImage(provider, digest); len(described) > 0 {
+				return described[0].IsStoredByName
+			}
+		}
+	}
+	return false
+}
+
 // AwaitedRescans returns the containers, in any namespace and order, that may still have an ID which f has closed. They run one of f's
 // history.FormerDigests, and history.AwaitsRescan is true for their report.
 func (c *Cluster) AwaitedRescans(ctx context.Context, f *candorv1alpha1.Finding, item history.Item) ([]findings.Identity, error) {

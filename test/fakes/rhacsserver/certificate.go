@@ -18,10 +18,13 @@ import (
 // CA is the certificate authority of one installation of RHACS.
 type CA struct{ tls.Certificate }
 
-// NewCA returns a CA with a new key.
-func NewCA() CA {
+// NewCA returns a CA with a new key, and the name that RHACS gives it.
+func NewCA() CA { return NewNamedCA("StackRox Certificate Authority") }
+
+// NewNamedCA returns a CA that does not belong to RHACS, such as a company's.
+func NewNamedCA(name string) CA {
 	template := &x509.Certificate{
-		Subject: pkix.Name{CommonName: "StackRox Certificate Authority"}, IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign,
+		Subject: pkix.Name{CommonName: name}, IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign,
 	}
 	return CA{sign(template, nil)}
 }

@@ -239,6 +239,25 @@ var _ = Describe("With a vulnerable image, Candor", func() {
 		await(ctx, scanStep, s.findings).Should(ContainElement(HaveField("Spec.Summary", ContainSubstring(cve))))
 	})
 
+	It("rescans a promoted image whose exported scan is missing under its own name", func(ctx SpecContext) {
+		s.push("api:1.0.0", "api:1.0.1")
+		s.disclose(critical(cve), "api:1.0.0")
+		s.promote("api:1.0.0", "api:1.0.1")
+		s.deploy(ctx, "api:1.0.0")
+		s.setKey("scanToken", "")
+		s.start(ctx, withTag(ctx, s))
+		await(ctx, scanStep, s.updates).Should(And(HaveLen(2), HaveEach(haveCondition(candorv1alpha1.ReasonScanForbidden, ""))))
+
+		running := s.images["api:1.0.0"]
+		running.Scan = nil
+		s.images["api:1.0.0"] = running
+		s.serve(rhacsserver.NoFault)
+		await(ctx, time.Minute, s.policy).Should(HaveField("Status.Omitted", ConsistOf(HaveField("Reason", "NotScanned"))))
+		s.setKey("scanToken", rhacsserver.ScanToken)
+		await(ctx, scanStep, scans).Should(ContainElement(HaveField("ImageName", HaveSuffix(running.Digest))))
+		Expect(s.central.Scans()).NotTo(ContainElement(HaveField("ImageName", HavePrefix(buildRepository))))
+	})
+
 	It("names an init container, and a package that has only unrated entries", func(ctx SpecContext) {
 		for _, name := range []string{"stdlib", "openssl"} {
 			s.disclose(rhacsserver.Vulnerability{CVE: "GO-2099-0001", Package: name, Version: "3.0.1", Severity: "UNKNOWN"}, "own:1.0.0")

@@ -77,7 +77,7 @@ func (s apiScanner) start(ctx context.Context, u *candorv1alpha1.ImageUpdate, se
 		return err
 	}
 	request := findings.ScanRequest{Time: u.Status.Scan.StartTime.Time}
-	request.IsStoredByName = running != nil && running.IsStoredByName
+	request.IsStoredByName = s.Cluster.StoresByName(imageupdate.ProviderOf(u))
 	if running != nil && running.IsClusterLocal {
 		request.Namespace = settings.Namespace
 	}
@@ -126,6 +126,6 @@ func (s apiScanner) release(_ context.Context, u *candorv1alpha1.ImageUpdate) er
 }
 
 func (apiScanner) explainFailure(u *candorv1alpha1.ImageUpdate) string {
-	return fmt.Sprintf("Candor retries within an hour, and then less often. For the errors of %s, an administrator can run: %s",
+	return fmt.Sprintf("Candor retries within an hour, and then less often. For the errors of %s, an administrator can run this in its cluster: %s",
 		imageupdate.ScannerOf(u).Name, imageupdate.ScannerOf(u).LogCommand)
 }

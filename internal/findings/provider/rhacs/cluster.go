@@ -5,14 +5,18 @@ package rhacs
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
 	"github.com/candor-dev/candor/internal/findings"
 )
 
+// maxComparisons limits the requests to the API server for one export.
+const maxComparisons = 50
+
 // lastingKinds lists the kinds of workloads that are rarely recreated, and whose ID in RHACS is their UID.
-var lastingKinds = []string{"Deployment", "StatefulSet", "DaemonSet"}
+var lastingKinds = []string{"Deployment", "StatefulSet", "DaemonSet", "CronJob"}
 
 // exportedWorkload identifies a workload in the export.
 type exportedWorkload struct{ namespace, kind, name, uid string }
@@ -23,33 +27,33 @@ func readWorkload(deployment map[string]any) exportedWorkload {
 	}
 }
 
-func (w exportedWorkload) canBeCompared() bool {
-	return w.uid != "" && w.namespace != "" && slices.Contains(lastingKinds, w.kind) && findings.ValidObject(w.kind, w.name)
+func (s settings) canCompare(w exportedWorkload) bool {
+	isNeeded := len(s.namespaces) == 0 || slices.Contains(s.namespaces, w.namespace)
+	return isNeeded && w.uid != "" && slices.Contains(lastingKinds, w.kind) && findings.ValidObject(w.kind, w.name)
 }
 
-// checkCluster returns an error if an export describes another cluster: some of its workloads have namesakes in this cluster, but none has
-// the namesake's UID. One equal UID is proof enough, so the check usually costs one request, and tolerates recreated workloads.
-func (s settings) checkCluster(ctx context.Context, workloads []exportedWorkload) error {
+// checkCluster returns an error if the workloads that RHACS lists for a cluster are not in this one. One equal UID is proof enough, so the
+// check usually costs one request, and other workloads can have been deleted or recreated.
+func (s settings) checkCluster(ctx context.Context, cluster string, workloads []exportedWorkload) error {
 	if s.findUID == nil {
 		return nil
 	}
-	hasNamesake := false
-	for _, w := range workloads {
-		if !w.canBeCompared() {
-			continue
-		}
-		uid, err := s.findUID(ctx, w.namespace, w.kind, w.name)
-		if err != nil {
+	workloads = slices.DeleteFunc(workloads, func(w exportedWorkload) bool { return !s.canCompare(w) })
+	hasMismatch := false
+	for _, w := range workloads[:min(len(workloads), maxComparisons)] {
+		switch uid, err := s.findUID(ctx, w.namespace, w.kind, w.name); {
+		case errors.Is(err, findings.ErrWorkloadForbidden):
+		case err != nil:
 			return fmt.Errorf("comparing the export with this cluster: %w", err)
-		}
-		if uid == w.uid {
+		case uid == w.uid:
 			return nil
+		default:
+			hasMismatch = true
 		}
-		hasNamesake = hasNamesake || uid != ""
 	}
-	if hasNamesake {
-		return fmt.Errorf("the export describes another cluster, because its workloads have other UIDs: set %s to this cluster's name in RHACS",
-			s.names.cluster)
+	if hasMismatch {
+		return fmt.Errorf("the workloads that RHACS lists for the cluster %.64q are not in this cluster: "+
+			"set %s to this cluster's name in RHACS or, if the name is right, check that Sensor is connected", cluster, s.names.cluster)
 	}
 	return nil
 }

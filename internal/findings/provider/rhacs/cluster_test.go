@@ -33,7 +33,10 @@ func TestAnExportOfAnotherClusterIsRejected(t *testing.T) {
 	}{
 		"this cluster":          {"Deployment/web/web Deployment/db/db", 1, ""},
 		"a recreated workload":  {"Deployment/web/old StatefulSet/db/db", 2, ""},
-		"a deleted workload":    {"Deployment/gone/gone", 1, ""},
+		"a deleted workload":    {"Deployment/gone/gone CronJob/db/db", 2, ""},
+		"other names":           {"Deployment/gone/gone", 1, "set ROX_CLUSTER"},
+		"no permission":         {"Deployment/hidden/a", 1, ""},
+		"a large cluster":       {strings.Repeat("CronJob/web/a ", 2*maxComparisons), maxComparisons, "set ROX_CLUSTER"},
 		"a recreated Job":       {"Job/web/old", 0, ""},
 		"another cluster":       {"Deployment/web/a DaemonSet/db/b Deployment/gone/c", 3, "set ROX_CLUSTER"},
 		"a failing API server":  {"Deployment/unreadable/a Deployment/web/web", 1, "no connection"},
@@ -48,8 +51,8 @@ func TestAnExportOfAnotherClusterIsRejected(t *testing.T) {
 		requests := 0
 		login := Login{Endpoint: server.URL, Token: rhacsserver.Token, FindUID: func(_ context.Context, _, _, name string) (string, error) {
 			requests++
-			if name == "unreadable" {
-				return "", errors.New("no connection")
+			if err := map[string]error{"unreadable": errors.New("no connection"), "hidden": findings.ErrWorkloadForbidden}[name]; err != nil {
+				return "", err
 			}
 			return map[string]string{"web": "web", "db": "db"}[name], nil
 		}}
@@ -77,7 +80,12 @@ func TestALoginWithNamespacesDownloadsOnlyThose(t *testing.T) {
 	g.Expect(list("prod", "bank", "shop")).To(ConsistOf("shop"))
 	g.Expect(server.Queries()).To(ConsistOf(`Cluster:"prod"+Namespace:"bank","shop"`))
 	g.Expect(list("prod", "empty")).Error().NotTo(HaveOccurred())
-	g.Expect(list("typo", "shop")).Error().To(MatchError(ContainSubstring("ROX_CLUSTER")))
+	g.Expect(list("typo", "shop")).Error().To(MatchError(And(ContainSubstring(`"typo"`), ContainSubstring("ROX_CLUSTER"))))
+
+	other.Cluster = "test"
+	server.Set(rhacsserver.NoFault, newWorkload("prod", "web"), other)
+	_, err := list("", "shop-2")
+	g.Expect(err).To(MatchError(ErrSeveralClusters), "the only cluster with the namespace can be another one")
 }
 
 func TestAContainerWithoutADigestIsNoFailureAndNoProof(t *testing.T) {
@@ -102,20 +110,20 @@ func TestTheExportShowsHowCentralStoresImages(t *testing.T) {
 }
 
 func TestARejectedCertificateGetsTheRemedyForItsIssuer(t *testing.T) {
-	ca := rhacsserver.NewCA()
+	ca, company := rhacsserver.NewCA(), rhacsserver.NewNamedCA("Company")
 	s := settings{names: names{url: "URL", ca: "CA", otherTrust: egress.TrustRemedy}}
 	for name, test := range map[string]struct {
-		service string
-		err     error
-		want    string
+		certificate tls.Certificate
+		err         error
+		want        string
 	}{
-		"Central without a CA":    {"central", x509.HostnameError{}, "central-tls"},
-		"Central with another CA": {"central", x509.UnknownAuthorityError{}, "central-tls"},
-		"an expired certificate":  {"central", x509.CertificateInvalidError{Reason: x509.Expired}, "check the server's certificate"},
-		"a company's CA":          {"route", x509.UnknownAuthorityError{}, "candor-trusted-ca"},
-		"another server":          {"sensor", x509.HostnameError{}, "URL"},
+		"Central without a CA":    {ca.Issue("central"), x509.HostnameError{}, "central-tls"},
+		"Central with another CA": {ca.Issue("central"), x509.UnknownAuthorityError{}, "central-tls"},
+		"an expired certificate":  {ca.Issue("central"), x509.CertificateInvalidError{Reason: x509.Expired}, "check the server's certificate"},
+		"a company's CA":          {company.Issue("central"), x509.UnknownAuthorityError{}, "candor-trusted-ca"},
+		"another server":          {ca.Issue("sensor"), x509.HostnameError{}, "URL"},
 	} {
-		err := &tls.CertificateVerificationError{UnverifiedCertificates: []*x509.Certificate{ca.Issue(test.service).Leaf}, Err: test.err}
+		err := &tls.CertificateVerificationError{UnverifiedCertificates: []*x509.Certificate{test.certificate.Leaf}, Err: test.err}
 		NewWithT(t).Expect(s.explainConnection(err)).To(And(ContainSubstring(test.want), Not(HaveSuffix("."))), name)
 	}
 }

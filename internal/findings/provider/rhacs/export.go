@@ -51,12 +51,15 @@ func fetch(ctx context.Context, connection findings.Connection, visit func(*unst
 
 // Export is like the report type's Fetch, but uses a user's own credentials.
 func Export(ctx context.Context, client *http.Client, login Login, visit func(*unstructured.Unstructured)) error {
-	s, err := login.parse(variables)
+	s, err := login.parse(login.variables())
 	if err != nil {
 		return err
 	}
-	err = s.export(ctx, client, login.Namespaces, visit)
-	if errors.Is(err, errNoWorkloads) && len(login.Namespaces) > 0 { // only the whole export distinguishes them from a wrong cluster
+	if s.cluster == "" || len(s.namespaces) == 0 { // only the whole export shows that the token has access to one cluster
+		return s.redact(s.export(ctx, client, nil, visit))
+	}
+	err = s.export(ctx, client, s.namespaces, visit)
+	if errors.Is(err, errNoWorkloads) { // empty namespaces are no error, but a cluster that does not exist is
 		err = s.export(ctx, client, nil, visit)
 	}
 	return s.redact(err)
@@ -95,7 +98,8 @@ func (s settings) export(ctx context.Context, client *http.Client, namespaces []
 	case http.StatusForbidden:
 		return errors.New("the token lacks a permission (HTTP 403): grant its role read access to Deployment and Image")
 	case http.StatusNotFound, http.StatusNotImplemented:
-		return fmt.Errorf("the server has no export API (HTTP %d): check that %s names Central 4.5 or newer", status, s.names.url)
+		return fmt.Errorf("the server has no export API (HTTP %d): %s", status,
+			s.explainWrongAPI("check that "+s.names.url+" names Central 4.5 or newer"))
 	default:
 		return fmt.Errorf("the export failed with HTTP %d: check Central's log", status)
 	}
@@ -142,7 +146,7 @@ func (s settings) readExport(ctx context.Context, body io.Reader, visit func(*un
 			code, _ := object(message, "error")["code"].(int64)
 			return fmt.Errorf("the export ended with gRPC status %d: check Central's log", code)
 		case err != nil || text(deployment, "namespace") == "":
-			return fmt.Errorf("the response is not an RHACS export: check %s", s.names.url)
+			return fmt.Errorf("the response is not an RHACS export: %s", s.explainWrongAPI("check "+s.names.url))
 		case text(deployment, "clusterName") == cluster:
 			workloads = append(workloads, readWorkload(deployment))
 			for _, report := range NewReports(result) {
@@ -152,8 +156,12 @@ func (s settings) readExport(ctx context.Context, body io.Reader, visit func(*un
 			return fmt.Errorf("%w, such as %.64q and %.64q", ErrSeveralClusters, cluster, text(deployment, "clusterName"))
 		}
 	}
-	if len(workloads) == 0 { // Candor itself is a workload
-		return fmt.Errorf("%w: check %s, and the token's access scope", errNoWorkloads, s.names.cluster)
+	switch {
+	case len(workloads) > 0:
+		return s.checkCluster(ctx, cluster, workloads)
+	case cluster == "":
+		return fmt.Errorf("%w: check the token's access scope", errNoWorkloads)
+	default: // Candor itself is a workload
+		return fmt.Errorf("%w for the cluster %.64q: check %s, and the token's access scope", errNoWorkloads, cluster, s.names.cluster)
 	}
-	return s.checkCluster(ctx, workloads)
 }

@@ -7,6 +7,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"maps"
+	"net/url"
 	"testing"
 	"testing/fstest"
 	"time"
@@ -49,7 +50,8 @@ func export(
 	guard, err := netguard.New(netguard.Administrator, netguard.Options{})
 	g.Expect(err).NotTo(HaveOccurred())
 	client, err := egress.NewClient(egress.Options{
-		Guard: guard, CABundle: []byte(values["ca.crt"]), CertificateName: Vulnerabilities().CertificateName, MaxBody: 1 << 20,
+		Guard: guard, CABundle: []byte(values["ca.crt"]), CertificateName: Vulnerabilities().CertificateName, CertificateCA: CertificateCA,
+		MaxBody: 1 << 20,
 	})
 	g.Expect(err).NotTo(HaveOccurred())
 	var fetched []*unstructured.Unstructured
@@ -141,13 +143,26 @@ func TestFailedExportNamesTheCauseButNotTheToken(t *testing.T) {
 	}
 }
 
+func TestAPathInTheURLIsNamedIfItLeadsToNoExport(t *testing.T) {
+	server := rhacsserver.Start()
+	defer server.Close()
+	err := Export(t.Context(), server.Client(), Login{Endpoint: server.URL + "/main/dashboard", Token: rhacsserver.Token}, ignoreReport)
+	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("remove the path")))
+}
+
+func TestTheURLCanHaveQuotesAndNoScheme(t *testing.T) {
+	secret := fstest.MapFS{"url": {Data: []byte(`"central.example.com:443"`)}, "token": {Data: []byte("t")}, "cluster": {Data: []byte("c")}}
+	s, err := readSettings(secret, "token")
+	NewWithT(t).Expect(s.central.String(), err).To(Equal("https://central.example.com:443"))
+}
+
 func TestExportThatEndsInsideAMessageFails(t *testing.T) {
 	g := NewWithT(t)
 	line, err := json.Marshal(map[string]any{"result": newWorkload("prod", "web").Result(time.Time{})})
 	g.Expect(err).NotTo(HaveOccurred())
 	for length := range len(line) + 1 {
 		body := bytes.Join([][]byte{line, line[:length]}, []byte("\n"))
-		err := settings{cluster: "prod"}.readExport(t.Context(), bytes.NewReader(body), func(*unstructured.Unstructured) {})
+		err := settings{cluster: "prod", central: &url.URL{}}.readExport(t.Context(), bytes.NewReader(body), func(*unstructured.Unstructured) {})
 		g.Expect(err == nil).To(Equal(length == 0 || length == len(line)), "after %d bytes: %v", length, err)
 	}
 }

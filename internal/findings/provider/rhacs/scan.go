@@ -95,8 +95,9 @@ func (s settings) scan(ctx context.Context, client *http.Client, r findings.Scan
 	switch {
 	case errors.Is(err, errNotFound) && body.Namespace != "":
 		return nil, fmt.Errorf("the access scope of the scanToken probably excludes namespace %s (HTTP 404)", body.Namespace)
-	case err != nil && isOtherRepository(record, r): // that name can be another tenant's
-		return nil, fmt.Errorf("%w; Central has recorded the digest under another repository, and before RHACS 4.11 must be able to pull it from there", err)
+	case errors.Is(err, errInternal) && isOtherRepository(record, r): // that name can be another tenant's
+		return nil, fmt.Errorf("%w; Central has recorded the digest under another repository, which its log names, "+
+			"so let Central pull from there or upgrade RHACS to 4.11", err)
 	default:
 		return image, err
 	}
@@ -168,7 +169,11 @@ func isScannedByCentral(record map[string]any) bool {
 	return !isClusterLocal && len(object(record, "scan")) > 0
 }
 
-var errNotFound = errors.New("the scan failed in Central (HTTP 404)")
+var (
+	errNotFound = errors.New("the scan failed in Central (HTTP 404)")
+	// errInternal is also the response if Central cannot pull the image.
+	errInternal = errors.New("the scan failed in Central (HTTP 500)")
+)
 
 // requestImage returns a storage.Image. It never reads the text of an error, which names the registries and clusters of other tenants.
 func (s settings) requestImage(ctx context.Context, client *http.Client, method string, address *url.URL, body []byte) (map[string]any, error) {
@@ -194,6 +199,8 @@ func (s settings) requestImage(ctx context.Context, client *http.Client, method 
 		return nil, findings.ScanDeniedError("the scanToken lacks a permission (HTTP 403), so an administrator must grant its role write access to Image")
 	case http.StatusNotFound:
 		return nil, errNotFound
+	case http.StatusInternalServerError:
+		return nil, errInternal
 	case http.StatusGatewayTimeout:
 		return nil, errors.New("the scan timed out in Central or a proxy (HTTP 504)")
 	default:

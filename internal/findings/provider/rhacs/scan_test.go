@@ -188,3 +188,10 @@ func TestAFailedScanUnderAnotherRepositorySaysSoWithoutNamingIt(t *testing.T) {
 	_, err := scanAPI{}.Scan(t.Context(), connection, findings.ScanRequest{Image: "example.com/web@sha256:1", Tag: "1.0"})
 	NewWithT(t).Expect(err).To(MatchError(And(ContainSubstring("another repository"), Not(ContainSubstring("ci.example.com")))))
 }
+
+func TestOnlyAFailedPullIsBlamedOnAnotherRepository(t *testing.T) {
+	_, connection := central(t, rhacsserver.RecordPerDigest, "ci.example.com/build:7", false)
+	connection.Secret.(fstest.MapFS)[scanKey].Data = []byte(rhacsserver.Token)
+	_, err := scanAPI{}.Scan(t.Context(), connection, findings.ScanRequest{Image: "example.com/web@sha256:1", Tag: "1.0"})
+	NewWithT(t).Expect(err).To(MatchError(And(ContainSubstring("403"), Not(ContainSubstring("repository")))))
+}

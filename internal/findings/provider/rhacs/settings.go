@@ -17,18 +17,23 @@ import (
 	"github.com/candor-dev/candor/internal/formats/secrettext"
 )
 
-// CertificateName is the name in the certificate that RHACS issues for Central. Central's default Route serves that certificate, which
-// lacks the Route's host.
-const CertificateName = "central.stackrox"
+// CertificateName is the name in the certificate that RHACS issues for Central, and CertificateCA is the common name of its issuer. Central's
+// default Route serves that certificate, which lacks the Route's host.
+const (
+	CertificateName = "central.stackrox"
+	CertificateCA   = "StackRox Certificate Authority"
+)
 
 // Login gives access to the workloads of one cluster in Central.
 type Login struct {
 	// Endpoint is an https URL, or has the form HOST:PORT.
 	Endpoint string
 	Token    string
+	// IsTokenFromFile affects only messages.
+	IsTokenFromFile bool
 	// Cluster can be empty if the token has access to one cluster.
 	Cluster string
-	// Namespaces is optional, and lets Central omit the workloads in other namespaces.
+	// Namespaces is optional, and lists the namespaces that the caller needs. The export can also have others.
 	Namespaces []string
 	// FindUID is optional, and shows whether Cluster is the user's cluster.
 	FindUID findings.FindUIDFunc
@@ -41,14 +46,20 @@ type names struct {
 	otherTrust string
 }
 
-var variables = names{
-	url: "ROX_ENDPOINT", token: "ROX_API_TOKEN or ROX_API_TOKEN_FILE", cluster: "ROX_CLUSTER", ca: "ROX_CA_CERT_FILE",
+// variables returns the names of the plugin's variables.
+func (l Login) variables() names {
+	n := names{url: "ROX_ENDPOINT", token: "ROX_API_TOKEN", cluster: "ROX_CLUSTER", ca: "a file, and set ROX_CA_CERT_FILE to its path"}
+	if l.IsTokenFromFile {
+		n.token = "the file that ROX_API_TOKEN_FILE names"
+	}
+	return n
 }
 
 // settings is a valid Login.
 type settings struct {
 	central        *url.URL
 	token, cluster string
+	namespaces     []string
 	findUID        findings.FindUIDFunc
 	names          names
 }
@@ -69,6 +80,9 @@ func readSettings(secret fs.FS, tokenKey string) (settings, error) {
 			return settings{}, fmt.Errorf("reading the candor-rhacs Secret: %w", err)
 		}
 		values[key] = strings.TrimSpace(secrettext.Decode(content))
+		if key == "url" {
+			values[key] = secrettext.DecodeURL(content)
+		}
 		if values[key] == "" {
 			return settings{}, missingKeyError(key)
 		}
@@ -82,6 +96,9 @@ func readSettings(secret fs.FS, tokenKey string) (settings, error) {
 }
 
 func (l Login) parse(n names) (settings, error) {
+	if l.Endpoint == "" {
+		return settings{}, fmt.Errorf("%s is not set", n.url)
+	}
 	if !strings.Contains(l.Endpoint, "://") {
 		l.Endpoint = "https://" + l.Endpoint
 	}
@@ -96,7 +113,7 @@ func (l Login) parse(n names) (settings, error) {
 	case strings.ContainsAny(l.Cluster, `",+`):
 		return settings{}, fmt.Errorf("%s must be one name without quotes, commas or plus signs", n.cluster)
 	}
-	return settings{central: central, token: l.Token, cluster: l.Cluster, findUID: l.FindUID, names: n}, nil
+	return settings{central: central, token: l.Token, cluster: l.Cluster, namespaces: l.Namespaces, findUID: l.FindUID, names: n}, nil
 }
 
 // explainConnection returns the step to take after a connection has failed.
@@ -105,13 +122,26 @@ func (s settings) explainConnection(err error) string {
 	switch {
 	case !isRejected:
 		return "check " + s.names.url
-	case rejection.UnverifiedCertificates[0].VerifyHostname(CertificateName) == nil && !hasExpired(err):
-		return "provide the key ca.pem from the Secret central-tls of Central's cluster through " + s.names.ca
+	case isCentrals(rejection.UnverifiedCertificates[0]) && !hasExpired(err):
+		return "copy the certificate of Central's CA (ca.pem in the Secret central-tls, in Central's cluster) to " + s.names.ca
 	case egress.IsUntrusted(err):
-		return strings.TrimRight("provide the issuing CA through "+s.names.ca+". "+s.names.otherTrust, ". ")
+		return strings.TrimRight("add the certificate of the issuing CA to "+s.names.ca+". "+s.names.otherTrust, ". ")
 	default:
 		return "check the server's certificate, and " + s.names.url
 	}
+}
+
+// isCentrals reports whether a certificate claims to be the one that RHACS issues for Central.
+func isCentrals(certificate *x509.Certificate) bool {
+	return certificate.Issuer.CommonName == CertificateCA && certificate.VerifyHostname(CertificateName) == nil
+}
+
+// explainWrongAPI returns the step to take if the server's response is not Central's.
+func (s settings) explainWrongAPI(usual string) string {
+	if strings.Trim(s.central.Path, "/") != "" { // the address of a page in Central's portal
+		return "remove the path from " + s.names.url + ", unless a proxy needs it"
+	}
+	return usual
 }
 
 func hasExpired(err error) bool {
