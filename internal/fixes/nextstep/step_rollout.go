@@ -51,7 +51,7 @@ func stepOfRollout(u *candorv1alpha1.ImageUpdate) Step {
 	}
 	step.State = NeedsPerson
 	step.Reason = string(step.Obstacle.Cause)
-	step.Message = join(step.Message, rollout.AfterMerge(step.Obstacle).String())
+	step.Message = join(rollout.AfterMerge(step.Obstacle).String(), step.Message)
 	return step
 }
 

@@ -37,6 +37,7 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 		return "conditions: [{type: Ready, status: 'False', message: Remedy., reason: " + reason + "}]"
 	}
 	const upgrading = "conditions: [{type: Ready, status: 'False', reason: ChartNotReproduced}, {type: PullRequest, reason: PullRequestMerged}]"
+	const suspendedSource = "origin: {kind: Kustomization, obstacle: {kind: GitRepository, namespace: flux-system, name: web, cause: Suspended}}, "
 	obstacle := func(cause string) string {
 		return "origin: {kind: Application, obstacle: {kind: Application, namespace: argocd, name: web, cause: " + cause + "}}, "
 	}
@@ -68,11 +69,12 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 		{obstacle("Failed") + search("ChartNotReproduced"), Blocked, "Remedy.", false},
 		{proposal + git("RolloutPending"), Waiting, "Remedy.", false},
 		{proposal + obstacle("ManualSync") + git("PullRequestMerged"), NeedsPerson, `run "argocd app sync argocd/web"`, false},
+		{proposal + suspendedSource + git("RolloutPending"), NeedsPerson, `run "flux resume source git web -n flux-system". GitRepository`, false},
 		{proposal + obstacle("OutOfSync") + git("RolloutPending"), NeedsPerson, `run "argocd app sync argocd/web"`, false},
 		{proposal + obstacle("CauseOfALaterVersion") + git("PullRequestMerged"), NeedsPerson, "argocd/web does not deploy", false},
 		{proposal + obstacle("Failed") + open, Ready, "sync of Application argocd/web failed", false},
 		{proposal + obstacle("OutOfSync") + open, Ready, "other differences", false},
-		{"tradeOff: {tag: v2, verdict: TradeOff}, " + obstacle("ManualSync") + open, NeedsPerson, "merge it. Argo CD does not sync", false},
+		{"tradeOff: {tag: v2, verdict: TradeOff}, " + obstacle("ManualSync") + open, NeedsPerson, "merge it. After the merge, run", false},
 		{proposal + git("NoProposal"), Waiting, "checking the proposal", false},
 		{proposal + "pullRequest: {wait: {reason: Scan}}, " + search("ScanForbidden"), Blocked, "Remedy.", false},
 		{"proposal: {tag: v2, runningIn: api}, " + search("Proposed"), NeedsPerson, "Remedy.", false},

@@ -18,10 +18,18 @@ type Advice struct {
 	Cause string
 	// Lead starts the sentence that ends with the Command.
 	Lead, Command string
+	// IsRemedy is true if the Command is all that a person has to do, so that it comes before the Cause.
+	IsRemedy bool
 }
 
 // String quotes the command, because a link can follow.
-func (a Advice) String() string { return fmt.Sprintf("%s %s %q.", a.Cause, a.Lead, a.Command) }
+func (a Advice) String() string {
+	step := fmt.Sprintf("%s %q.", a.Lead, a.Command)
+	if a.IsRemedy {
+		return step + " " + a.Cause
+	}
+	return a.Cause + " " + step
+}
 
 // ObstacleOf returns the stored obstacle of an ImageUpdate, or nil.
 func ObstacleOf(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Obstacle {
@@ -39,6 +47,7 @@ func IsRoutine(o *candorv1alpha1.Obstacle) bool {
 // BeforeMerge returns the warning for a pull request that is open.
 func BeforeMerge(o *candorv1alpha1.Obstacle) Advice {
 	advice := AfterMerge(o)
+	advice.IsRemedy = IsRoutine(o)
 	switch o.Cause {
 	case candorv1alpha1.ObstacleManualSync, candorv1alpha1.ObstacleOnlyHooks:
 		advice.Lead = "After the merge, run"
@@ -55,24 +64,31 @@ func BeforeMerge(o *candorv1alpha1.Obstacle) Advice {
 
 // AfterMerge returns the step that deploys a change that Git already has.
 func AfterMerge(o *candorv1alpha1.Obstacle) Advice {
-	const toDeploy, toInspect = "To deploy the change, run", "To see the cause, run"
 	resource := o.Kind + " " + o.Namespace + "/" + o.Name
 	switch o.Cause {
 	case candorv1alpha1.ObstacleManualSync:
-		return Advice{"Argo CD does not sync " + resource + " automatically.", toDeploy, argoCommand("sync", o)}
+		return toDeploy("Argo CD does not sync "+resource+" automatically.", argoCommand("sync", o))
 	case candorv1alpha1.ObstacleOnlyHooks:
-		return Advice{"Only hooks of " + resource + " run the image, and Argo CD starts no sync for a hook.", toDeploy, argoCommand("sync", o)}
+		return toDeploy("Only hooks of "+resource+" run the image, and Argo CD starts no sync for a hook.", argoCommand("sync", o))
 	case candorv1alpha1.ObstacleOutOfSync:
-		return Advice{resource + " is OutOfSync, and waits for a manual sync.", toDeploy, argoCommand("sync", o)}
+		return toDeploy(resource+" is OutOfSync, and waits for a manual sync.", argoCommand("sync", o))
 	case candorv1alpha1.ObstacleSuspended:
-		return Advice{resource + " is suspended.", toDeploy, resumeCommand(o)}
+		return toDeploy(resource+" is suspended.", resumeCommand(o))
 	case candorv1alpha1.ObstacleRolledBack:
-		return Advice{"The last upgrade of " + resource + " failed, and Flux rolled it back.", toInspect, inspectCommand(o)}
+		return toInspect("The last upgrade of "+resource+" failed, and Flux rolled it back.", o)
 	case candorv1alpha1.ObstacleFailed:
-		return Advice{"The last " + nameAttempt(o.Kind) + " of " + resource + " failed.", toInspect, inspectCommand(o)}
+		return toInspect("The last "+nameAttempt(o.Kind)+" of "+resource+" failed.", o)
 	default:
-		return Advice{fmt.Sprintf("%s does not deploy commits without a person (%s).", resource, o.Cause), toInspect, inspectCommand(o)}
+		return toInspect(fmt.Sprintf("%s does not deploy commits without a person (%s).", resource, o.Cause), o)
 	}
+}
+
+func toDeploy(cause, command string) Advice {
+	return Advice{Cause: cause, Lead: "To deploy the change, run", Command: command, IsRemedy: true}
+}
+
+func toInspect(cause string, o *candorv1alpha1.Obstacle) Advice {
+	return Advice{Cause: cause, Lead: "To see the cause, run", Command: inspectCommand(o)}
 }
 
 func nameAttempt(kind string) string {
