@@ -25,7 +25,6 @@ import (
 	"github.com/candor-dev/candor/internal/egress/netguard"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider"
-	"github.com/candor-dev/candor/internal/findings/provider/rhacs"
 	"github.com/candor-dev/candor/internal/fixes/apiscan"
 )
 
@@ -83,7 +82,7 @@ func (b *builder) connect(reportType findings.ReportType) (findings.Connection, 
 	}
 	httpClient, err := egress.NewClient(egress.Options{
 		Guard: guard, Proxy: http.ProxyFromEnvironment, MaxBody: maxPollBytes,
-		CABundle: bundle, CertificateName: reportType.CertificateName, CertificateCA: rhacs.CertificateCA, CAFiles: b.caFiles,
+		CABundle: bundle, CertificateName: reportType.CertificateName, CertificateCA: reportType.CertificateCA, CAFiles: b.caFiles,
 	})
 	if err != nil {
 		return findings.Connection{}, true, fmt.Errorf("the key ca.crt in the provider's Secret is invalid: %w", err)

@@ -31,9 +31,9 @@ type ReportType struct {
 	CRD string
 	// Fetch is set instead of CRD if the reports are not Kubernetes resources. Kind then only names them in messages.
 	Fetch FetchFunc
-	// CertificateName is set if the API's certificate can have this name instead of the API's host. Only the CA in the provider's Secret
-	// can issue such a certificate.
-	CertificateName string
+	// CertificateName is set if the API's certificate can have this name instead of the API's host. Only a CA in the provider's Secret whose
+	// common name is CertificateCA can issue such a certificate.
+	CertificateName, CertificateCA string
 	// IsInternal is true if the manager creates the reports itself. There is neither a CRD nor a Fetch, and nothing is sent to an LLM.
 	IsInternal bool
 	// Install describes how to install a tool that writes these reports.

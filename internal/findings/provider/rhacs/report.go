@@ -34,9 +34,9 @@ var imagePaths = slices.Concat(
 func Vulnerabilities() findings.ReportType {
 	return findings.ReportType{
 		Provider: "rhacs", Class: findings.ClassVulnerability, Kind: kind, Fetch: fetch, One: "vulnerability", Many: "vulnerabilities",
-		Install:    "create the candor-rhacs Secret in the manager's namespace with the keys url, token and cluster",
+		Install:    "create the candor-rhacs Secret in the manager's namespace with the keys url, token, cluster and ca.crt",
 		OLMPackage: "rhacs-operator", OLMVersions: ">=4.5.0", // the first version with the export API
-		Read: read, OmitsInitContainers: true, CertificateName: CertificateName,
+		Read: read, OmitsInitContainers: true, CertificateName: CertificateName, CertificateCA: CertificateCA,
 		Scanner: &findings.Scanner{Name: "RHACS", LogCommand: "kubectl -n stackrox logs deployment/central", API: scanAPI{}},
 	}
 }
