@@ -59,7 +59,10 @@ func (t *Tracker) Causes(listed time.Time, pipelines iter.Seq[fleetclient.Pipeli
 		last, hadFailed := t.causes[c.ID]
 		switch {
 		case hasRejected(&c):
-			causes[c.ID] = t.findCause(&c, filter(enabled, func(s *suspect) bool { return receives(&c, s.ConfigType, s.matchers) }))
+			received := filter(enabled, func(s *suspect) bool { return receives(&c, s.ConfigType, s.matchers) })
+			if len(received) > 0 || hadFailed { // otherwise, the cause is a pipeline that another cluster has created since the last list
+				causes[c.ID] = t.findCause(&c, received)
+			}
 		case hadFailed && c.State.Config == fleetclient.ConfigFailed: // a failed request hides the error for a while
 			causes[c.ID] = last
 		}

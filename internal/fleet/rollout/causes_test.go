@@ -129,3 +129,12 @@ func TestAReferenceThatIsOutOfScopeIsAttributedToThePipelineThatLacksTheComponen
 	g.Expect(observe(new(Tracker), time.Hour, message, owner, newSuspect("1", use), newSuspect("2", use))).To(BeEmpty())
 	g.Expect(observe(new(Tracker), time.Hour, message, unrelated, newSuspect("nested", "declare \"d\" {\n"+component+"}\n"+use))).To(ConsistOf("nested"))
 }
+
+func TestAnErrorThatIsListedBeforeItsPipelineIsAttributedAtOnce(t *testing.T) {
+	var tracker Tracker
+	failing := newCollector("a", "FAILED", unknownComponent, time.Hour)
+	collectors := slices.Values([]fleetclient.Collector{failing})
+	tracker.Causes(changedAt, slices.Values([]fleetclient.Pipeline{}), collectors)
+	causes := tracker.Causes(changedAt.Add(time.Second), slices.Values([]fleetclient.Pipeline{newPipeline()}), collectors)
+	NewWithT(t).Expect(causes.isCausedBy(&failing, "1")).To(BeTrue())
+}
