@@ -138,7 +138,10 @@ func (r hubReader) get(ctx context.Context, kind schema.GroupVersionKind, namesp
 	request.Header.Set("Accept", "application/json")
 	response, err := r.client.Do(request)
 	if failure, isFailure := errors.AsType[*url.Error](err); isFailure {
-		remedy := egress.Remedy(err, fmt.Sprintf("Check the kubeconfig in Secret %s.", r.hub.Secret))
+		remedy := fmt.Sprintf("Check the kubeconfig in Secret %s.", r.hub.Secret)
+		if egress.IsUntrusted(err) {
+			remedy = fmt.Sprintf("Add the hub's CA to certificate-authority-data in Secret %s. %s", r.hub.Secret, egress.TrustRemedy)
+		}
 		err = hubFault("Candor cannot reach the Argo CD hub: %v. %s", failure.Err, remedy)
 		if ctx.Err() == nil {
 			r.hub.outage.Store(&outage{connection: r.connection, err: err, end: r.hub.Clock.Now().Add(secrets.SecretRecheck)})
