@@ -31,7 +31,8 @@ manager=$(push_manager)
 [ -z "${GITHUB_OUTPUT:-}" ] || printf 'image=%s\ndigest=%s\n' "${manager%@*}" "${manager#*@}" >> "$GITHUB_OUTPUT" # for the provenance attestation
 scorecard=$(push_image candor-scorecard "" --entrypoint /bin/candor-scorecard --user 65532:65532)
 
-CREATED_AT=$(date --utc +%FT%TZ) IMG=$manager SCORECARD_IMG=$scorecard hack/bundle.sh "$out/bundle" >&2
+created=$(TZ=UTC git log -1 --date=format-local:%FT%TZ --format=%cd) # as in hack/submission.sh
+CREATED_AT=$created IMG=$manager SCORECARD_IMG=$scorecard hack/bundle.sh "$out/bundle" >&2
 hack/relocate.sh "$out/bundle"
 bundle=$(push_bundle "$out/bundle")
 printf '%s\n' "$manager" "$scorecard" "$bundle" > "$out/images.txt"

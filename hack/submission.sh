@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
 # Adds VERSION to a community catalog: hack/submission.sh DIR. DIR is a clone of REPOSITORY, which is k8s-operatorhub/community-operators or
 # redhat-openshift-ecosystem/community-operators-prod. The bundle refers to the released images, whose digests CRANE reads from REGISTRY.
-# It has the creation time of the released bundle.
 # REVIEWERS lists the GitHub users who can merge without a review, and MAINTAINER_EMAIL replaces the bundle's contact address.
 # hack/bundle.sh, hack/console.sh and hack/relocate.sh describe the other variables.
 set -euo pipefail
@@ -29,8 +28,7 @@ manager=$REGISTRY/candor@$("$CRANE" digest "$REGISTRY/candor:v$VERSION")
 scorecard=$REGISTRY/candor-scorecard@$("$CRANE" digest "$REGISTRY/candor-scorecard:v$VERSION")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-created=$("$CRANE" export "$REGISTRY/candor-bundle:v$VERSION" - |
-  tar --extract --to-stdout --wildcards '*candor.clusterserviceversion.yaml' | sed -n 's/^    createdAt: "\(.*\)"/\1/p')
+created=$(TZ=UTC git log -1 --date=format-local:%FT%TZ --format=%cd)
 CREATED_AT=$created IMG=$manager SCORECARD_IMG=$scorecard hack/bundle.sh "$work/bundle"
 ! $is_openshift || hack/console.sh "$work/bundle"
 hack/relocate.sh "$work/bundle"

@@ -67,5 +67,5 @@ func TestTheManagerKnowsWhenEachReleaseFileLastChanged(t *testing.T) {
 		}
 	}
 	NewWithT(t).Expect(status.UnchangedSince).To(Equal(unchangedSince),
-		"correct status.UnchangedSince. If a file has changed, add a step to the upgrade page")
+		"add each release to RELEASED_COMMITS. If a file has changed since, correct status.UnchangedSince and add a step to the upgrade page")
 }
