@@ -3,20 +3,13 @@
 # hack/console.sh DIR. Afterwards, only OpenShift can install the bundle. VERSION is the released version, and PLUGIN_PLATFORMS lists the
 # plugin's platforms, separated by spaces.
 #
-# Only the submission to OpenShift's catalog has these resources. Other clusters lack the console's APIs, and their users fill
-# candor-trusted-ca themselves, which OLM would overwrite.
+# Other clusters lack the console's APIs and inject no CAs, so only the submission to OpenShift's catalog has these resources.
 set -euo pipefail
 manifests=$1/manifests
-config=$(dirname "$0")/../config
 
-for file in "$config"/manifests/console/*.yaml; do
+for file in "$(dirname "$0")"/../config/manifests/console/*.yaml; do
   sed "s|candor-dev/candor/blob/main/|candor-dev/candor/blob/v$VERSION/|g" "$file" > "$manifests/candor-$(basename "$file")"
 done
-
-# A bundle has one resource in each file, and OLM sets the namespace.
-awk -v prefix="$manifests/candor-ca-" '
-  /^---/ { n++ }
-  !/^(---|#|  namespace: )/ { print > (prefix (n + 1) "_v1_configmap.yaml") }' "$config/openshift/certificate-authorities.yaml"
 
 {
   cat <<END

@@ -101,10 +101,14 @@ metadata:
               "exploitedDays": 3,
               "highDays": 30
             },
-            "explanations": null,
+            "explanations": {
+              "mode": "Disabled"
+            },
             "exploitedMinSeverity": "LOW",
             "fixes": {
-              "pullRequestBudget": null
+              "pullRequestBudget": {
+                "maxPullRequests": 1
+              }
             },
             "minSeverity": "HIGH",
             "providers": [
@@ -243,7 +247,7 @@ metadata:
           },
           "spec": {
             "attributes": {
-              "platform": "linux"
+              "example": "true"
             },
             "priority": 10,
             "selector": {
@@ -333,6 +337,11 @@ metadata:
             "name": "payments"
           },
           "spec": {
+            "namespaceSelector": {
+              "matchLabels": {
+                "team": "payments"
+              }
+            },
             "requiredMatchers": [
               "team=\"payments\""
             ],
@@ -371,7 +380,7 @@ metadata:
       a Subscription, the CRDs and the other custom resources stay in the cluster.
       If you delete a ClusterExtension, OLM v1 deletes all Findings, policies and
       Suppressions.
-    operatorframework.io/initialization-resource: '{"apiVersion":"candor.dev/v1alpha1","kind":"ClusterSignalPolicy","metadata":{"name":"platform"},"spec":{"providers":["trivy","trivy/config","trivy/rbac","coverage"],"minSeverity":"HIGH","exploitedMinSeverity":"LOW","deadlines":{"exploitedDays":3,"criticalDays":7,"highDays":30},"explanations":null,"fixes":{"pullRequestBudget":null}}}'
+    operatorframework.io/initialization-resource: '{"apiVersion":"candor.dev/v1alpha1","kind":"ClusterSignalPolicy","metadata":{"name":"platform"},"spec":{"providers":["trivy","trivy/config","trivy/rbac","coverage"],"minSeverity":"HIGH","exploitedMinSeverity":"LOW","deadlines":{"exploitedDays":3,"criticalDays":7,"highDays":30},"explanations":{"mode":"Disabled"},"fixes":{"pullRequestBudget":{"maxPullRequests":1}}}}'
     operatorframework.io/suggested-namespace: candor-system
     operators.openshift.io/valid-subscription: '[]'
     operators.operatorframework.io/builder: operator-sdk-v1.42.3
@@ -2401,8 +2410,8 @@ spec:
 
     * To [get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/v0.9.0/docs/operations/olm.md#get-a-message-and-a-pull-request),
       download and edit your own copy of `setup.yaml`. The manual's commands use `candor-system`, so replace that with the operator's namespace.
-    * The bundle in OpenShift's catalog trusts the cluster's CAs, including those of its proxy. With any other bundle on OpenShift, apply
-      `openshift.yaml` from the release, which also adds Candor's metrics and alerts.
+    * On OpenShift, apply `openshift.yaml` from the release to get Candor's metrics and alerts. The bundle in OpenShift's catalog trusts
+      the cluster's CAs, including those of its proxy, even without that file.
 
     ## Permissions
 
@@ -2835,6 +2844,27 @@ spec:
               serviceAccountName: candor-controller-manager
               terminationGracePeriodSeconds: 300
               volumes:
+              - name: cluster-ca
+                projected:
+                  sources:
+                  - configMap:
+                      name: candor-trusted-ca
+                      optional: true
+                  - configMap:
+                      name: candor-service-ca
+                      optional: true
+                  - configMap:
+                      items:
+                      - key: ca-bundle.crt
+                        path: openshift-ca.crt
+                      name: candor-openshift-ca
+                      optional: true
+                  - configMap:
+                      items:
+                      - key: service-ca.crt
+                        path: openshift-service-ca.crt
+                      name: candor-openshift-service-ca
+                      optional: true
               - name: llm-keys
                 secret:
                   optional: true
@@ -2847,15 +2877,6 @@ spec:
                   name: candor-settings
                   optional: true
                 name: settings
-              - name: cluster-ca
-                projected:
-                  sources:
-                  - configMap:
-                      name: candor-trusted-ca
-                      optional: true
-                  - configMap:
-                      name: candor-service-ca
-                      optional: true
               - name: metrics-cert
                 secret:
                   optional: true

@@ -271,7 +271,7 @@ spec:
                 type: integer
               hypotheses:
                 description: hypotheses lists the possible causes that the LLM suggested,
-                  most likely first.
+                  in the LLM's order.
                 items:
                   description: Hypothesis is a likely but unverified cause suggested
                     by an LLM.

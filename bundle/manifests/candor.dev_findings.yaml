@@ -1325,11 +1325,28 @@ spec:
                           maximum: 2147483647
                           minimum: 0
                           type: integer
+                        files:
+                          description: |-
+                            files lists up to 2 files in the image that contain the package. This field is unset for a package of the operating system, and if
+                            the scanner reports no paths.
+                          items:
+                            maxLength: 160
+                            type: string
+                          maxItems: 2
+                          type: array
+                          x-kubernetes-list-type: atomic
                         installedVersion:
                           description: installedVersion is the installed version of
                             the packages.
                           maxLength: 64
                           type: string
+                        omittedFiles:
+                          description: omittedFiles is the number of files that the
+                            files field omits.
+                          format: int32
+                          maximum: 2147483647
+                          minimum: 0
+                          type: integer
                         omittedPackages:
                           description: omittedPackages is the number of packages that
                             the packages field omits.
@@ -1629,7 +1646,7 @@ spec:
                 type: string
               hypotheses:
                 description: hypotheses lists the possible causes that the LLM suggested,
-                  most likely first.
+                  in the LLM's order.
                 items:
                   description: Hypothesis is a likely but unverified cause suggested
                     by an LLM.

@@ -206,21 +206,32 @@ spec:
             properties:
               advice:
                 description: |-
-                  advice is the next step if there is no better image, if an operator or OLM manages the workload, or if a better image
+                  advice is the next step if there is no proposal, if an operator or OLM manages the workload, or if a better image
                   needs newer CRDs or only a restart.
                 properties:
                   action:
-                    description: action is Rebuild, ChangeTag, Restart, AwaitFix,
-                      ChangeRelease, ChangeResource, ApproveInstallPlan, UpdateOperator
-                      or UpdateInstallation.
+                    description: |-
+                      action is Rebuild, ChangeBaseImage, DeployBuild, ChangeTag, Restart, AwaitFix, ChangeRelease, ChangeResource, ApproveInstallPlan,
+                      UpdateOperator or UpdateInstallation.
                     maxLength: 64
                     minLength: 1
+                    type: string
+                  digest:
+                    description: digest is set if the step is to run the candidate
+                      that has this digest, and whose adviceOnly field is true.
+                    maxLength: 160
                     type: string
                   message:
                     description: message describes the step, and names the packages
                       or resources.
                     maxLength: 2048
                     minLength: 1
+                    type: string
+                  needs:
+                    description: |-
+                      needs names the most urgent changes that the running image needs, such as "zlib 1.3.1 and 2 more packages". This field is unset if
+                      there is a better image, or if no package has a fix.
+                    maxLength: 1536
                     type: string
                 required:
                 - action
@@ -430,6 +441,11 @@ spec:
                         format is internal to Candor.
                       maxLength: 64
                       type: string
+                    adviceOnly:
+                      description: |-
+                        adviceOnly is true for a newer build of an image whose tag has no order. Deploying that build is a release decision, so Candor names
+                        it only in status.advice, and never proposes it.
+                      type: boolean
                     buildDates:
                       description: buildDates is set once Candor has read the images
                         from the registry, which it does before a scan.
@@ -561,6 +577,12 @@ spec:
                       - name
                       - version
                       type: object
+                    commit:
+                      description: commit is the start of the commit hash in the image's
+                        org.opencontainers.image.revision label. It is set only with
+                        adviceOnly.
+                      maxLength: 64
+                      type: string
                     companions:
                       description: |-
                         companions lists the other images that get the tag from the same value in Git. The verdict covers them too. A new image that the
@@ -1330,6 +1352,11 @@ spec:
                       to Candor.
                     maxLength: 64
                     type: string
+                  adviceOnly:
+                    description: |-
+                      adviceOnly is true for a newer build of an image whose tag has no order. Deploying that build is a release decision, so Candor names
+                      it only in status.advice, and never proposes it.
+                    type: boolean
                   buildDates:
                     description: buildDates is set once Candor has read the images
                       from the registry, which it does before a scan.
@@ -1457,6 +1484,12 @@ spec:
                     - name
                     - version
                     type: object
+                  commit:
+                    description: commit is the start of the commit hash in the image's
+                      org.opencontainers.image.revision label. It is set only with
+                      adviceOnly.
+                    maxLength: 64
+                    type: string
                   companions:
                     description: |-
                       companions lists the other images that get the tag from the same value in Git. The verdict covers them too. A new image that the
@@ -1987,8 +2020,8 @@ spec:
                           type: string
                         harmful:
                           description: |-
-                            harmful is true if the latest verdict on the version speaks against a merge. The pull request is then no fix for any other image
-                            that it updates.
+                            harmful is true if the latest verdict on the version speaks against a merge, or if another update in the same pull request is
+                            rejected, needs CRDs, is too new or is a trade-off.
                           type: boolean
                         number:
                           description: number is the number of the pull request.
@@ -2127,6 +2160,11 @@ spec:
               registryCheck:
                 description: registryCheck is the most recent search for candidates.
                 properties:
+                  buildsMessage:
+                    description: buildsMessage explains why the search for a newer
+                      build has found none. It is set only for a tag that has no order.
+                    maxLength: 1024
+                    type: string
                   chartState:
                     description: chartState is Reproduced, Unconfirmed or AwaitingGit.
                       This field is unset if no chart sets the image.
@@ -2489,6 +2527,11 @@ spec:
                       to Candor.
                     maxLength: 64
                     type: string
+                  adviceOnly:
+                    description: |-
+                      adviceOnly is true for a newer build of an image whose tag has no order. Deploying that build is a release decision, so Candor names
+                      it only in status.advice, and never proposes it.
+                    type: boolean
                   buildDates:
                     description: buildDates is set once Candor has read the images
                       from the registry, which it does before a scan.
@@ -2616,6 +2659,12 @@ spec:
                     - name
                     - version
                     type: object
+                  commit:
+                    description: commit is the start of the commit hash in the image's
+                      org.opencontainers.image.revision label. It is set only with
+                      adviceOnly.
+                    maxLength: 64
+                    type: string
                   companions:
                     description: |-
                       companions lists the other images that get the tag from the same value in Git. The verdict covers them too. A new image that the

@@ -1,4 +1,4 @@
-# OpenShift fills both ConfigMaps, and the manager mounts them. hack/console.sh also adds them to the bundle for OpenShift.
+# OpenShift fills both ConfigMaps, and the manager mounts them.
 apiVersion: v1
 kind: ConfigMap
 metadata:

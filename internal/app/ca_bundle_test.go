@@ -73,6 +73,7 @@ func TestEveryClientTrustsACAThatIsAddedAfterStartup(t *testing.T) {
 	} {
 		for name, flag := range map[string]string{
 			"own.crt": ownFlag, "shared.crt": "--ca-bundle", "ca-bundle.crt": "--cluster-ca-dir", "service-ca.crt": "--cluster-ca-dir",
+			"openshift-ca.crt": "--cluster-ca-dir", "openshift-service-ca.crt": "--cluster-ca-dir",
 		} {
 			t.Run(ownFlag+" with "+name, func(t *testing.T) {
 				g := NewWithT(t)

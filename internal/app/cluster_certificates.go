@@ -36,10 +36,12 @@ func (o *ClusterCertificateOptions) openCAFiles() []*egress.CAFile {
 	if o.CADir == "" {
 		return nil
 	}
-	return []*egress.CAFile{
-		egress.OpenOptionalCAFile(filepath.Join(o.CADir, "ca-bundle.crt"), ctrl.Log),
-		egress.OpenOptionalCAFile(filepath.Join(o.CADir, "service-ca.crt"), ctrl.Log),
+	var files []*egress.CAFile
+	// The last two files come from the ConfigMaps in the bundle for OpenShift's catalog.
+	for _, name := range []string{"ca-bundle.crt", "service-ca.crt", "openshift-ca.crt", "openshift-service-ca.crt"} {
+		files = append(files, egress.OpenOptionalCAFile(filepath.Join(o.CADir, name), ctrl.Log))
 	}
+	return files
 }
 
 // useMetricsCertificate makes the server read the certificate for each connection. The metrics server's own CertDir option would keep the

@@ -28,7 +28,7 @@ metadata:
       a Subscription, the CRDs and the other custom resources stay in the cluster.
       If you delete a ClusterExtension, OLM v1 deletes all Findings, policies and
       Suppressions.
-    operatorframework.io/initialization-resource: '{"apiVersion":"candor.dev/v1alpha1","kind":"ClusterSignalPolicy","metadata":{"name":"platform"},"spec":{"providers":["trivy","trivy/config","trivy/rbac","coverage"],"minSeverity":"HIGH","exploitedMinSeverity":"LOW","deadlines":{"exploitedDays":3,"criticalDays":7,"highDays":30},"explanations":null,"fixes":{"pullRequestBudget":null}}}'
+    operatorframework.io/initialization-resource: '{"apiVersion":"candor.dev/v1alpha1","kind":"ClusterSignalPolicy","metadata":{"name":"platform"},"spec":{"providers":["trivy","trivy/config","trivy/rbac","coverage"],"minSeverity":"HIGH","exploitedMinSeverity":"LOW","deadlines":{"exploitedDays":3,"criticalDays":7,"highDays":30},"explanations":{"mode":"Disabled"},"fixes":{"pullRequestBudget":{"maxPullRequests":1}}}}'
     operatorframework.io/suggested-namespace: candor-system
     operators.openshift.io/valid-subscription: '[]'
     operators.operatorframework.io/internal-objects: '["explanations.candor.dev"]'
@@ -2056,8 +2056,8 @@ spec:
 
     * To [get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/main/docs/operations/olm.md#get-a-message-and-a-pull-request),
       download and edit your own copy of `setup.yaml`. The manual's commands use `candor-system`, so replace that with the operator's namespace.
-    * The bundle in OpenShift's catalog trusts the cluster's CAs, including those of its proxy. With any other bundle on OpenShift, apply
-      `openshift.yaml` from the release, which also adds Candor's metrics and alerts.
+    * On OpenShift, apply `openshift.yaml` from the release to get Candor's metrics and alerts. The bundle in OpenShift's catalog trusts
+      the cluster's CAs, including those of its proxy, even without that file.
 
     ## Permissions
 

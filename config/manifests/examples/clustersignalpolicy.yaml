@@ -7,5 +7,6 @@ spec:
   minSeverity: HIGH
   exploitedMinSeverity: LOW
   deadlines: {exploitedDays: 3, criticalDays: 7, highDays: 30}
-  explanations: null
-  fixes: {pullRequestBudget: null}
+  # A server-side apply refuses nulls, so the first policy has values that enable nothing. The budget is the default.
+  explanations: {mode: Disabled}
+  fixes: {pullRequestBudget: {maxPullRequests: 1}}

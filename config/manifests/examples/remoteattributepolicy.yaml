@@ -7,5 +7,5 @@ spec:
     matchers:
     - collector.os="linux"
   attributes:
-    platform: linux
+    example: "true"
   priority: 10

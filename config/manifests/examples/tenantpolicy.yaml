@@ -9,3 +9,6 @@ spec:
     name: team-payments
   requiredMatchers:
   - team="payments"
+  namespaceSelector:
+    matchLabels:
+      team: payments

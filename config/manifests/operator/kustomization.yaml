@@ -66,3 +66,27 @@ patches:
           - configMap: {name: candor-admission-version, optional: true}
           - configMap: {name: candor-monitoring-version, optional: true}
           - configMap: {name: candor-shared-page-version, optional: true}
+# Only the bundle for OpenShift's catalog has the last two ConfigMaps. See hack/console.sh.
+- target: {kind: Deployment}
+  patch: |-
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: any
+    spec:
+      template:
+        spec:
+          volumes:
+          - name: cluster-ca
+            projected:
+              sources:
+              - configMap: {name: candor-trusted-ca, optional: true}
+              - configMap: {name: candor-service-ca, optional: true}
+              - configMap:
+                  name: candor-openshift-ca
+                  optional: true
+                  items: [{key: ca-bundle.crt, path: openshift-ca.crt}]
+              - configMap:
+                  name: candor-openshift-service-ca
+                  optional: true
+                  items: [{key: service-ca.crt, path: openshift-service-ca.crt}]

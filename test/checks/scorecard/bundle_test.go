@@ -102,11 +102,23 @@ func TestBundleWithConsoleResourcesPasses(t *testing.T) {
 	)))
 	g.Expect(readBundle(t).groupKinds()).NotTo(ContainElement(HaveSuffix(".openshift.io")), "other clusters lack these APIs")
 
-	trustedCA, serviceCA := b.find("candor-trusted-ca"), b.find("candor-service-ca")
+	trustedCA, serviceCA := b.find("candor-openshift-ca"), b.find("candor-openshift-service-ca")
 	g.Expect(trustedCA.GetLabels()).To(HaveKeyWithValue("config.openshift.io/inject-trusted-cabundle", "true"))
 	g.Expect(serviceCA.GetAnnotations()).To(HaveKeyWithValue("service.beta.openshift.io/inject-cabundle", "true"))
-	g.Expect([]string{trustedCA.GetNamespace(), serviceCA.GetNamespace()}).To(HaveEach(""))
-	g.Expect(readBundle(t).find("candor-trusted-ca")).To(BeNil(), "OLM would overwrite the CAs that a user has stored")
+	mounted := map[string]string{}
+	for _, volume := range b.strategy().DeploymentSpecs[0].Spec.Template.Spec.Volumes {
+		if volume.Name != "cluster-ca" {
+			continue
+		}
+		for _, source := range volume.Projected.Sources {
+			for _, item := range source.ConfigMap.Items {
+				mounted[source.ConfigMap.Name+"/"+item.Key] = item.Path
+			}
+		}
+	}
+	g.Expect(mounted).To(HaveKeyWithValue(trustedCA.GetName()+"/ca-bundle.crt", "openshift-ca.crt"))
+	g.Expect(mounted).To(HaveKeyWithValue(serviceCA.GetName()+"/service-ca.crt", "openshift-service-ca.crt"))
+	g.Expect(b.find("candor-trusted-ca")).To(BeNil(), "OLM would overwrite the CAs that a user has stored")
 }
 
 func TestBundleListsTheArchitecturesOfTheRelease(t *testing.T) {
