@@ -129,7 +129,7 @@ func (s *Session) tryRead(ctx context.Context, options forge.Options) Access {
 
 func (s *Session) describeAccess(action string, err error) Access {
 	if err == nil {
-		return Access{candorv1alpha1.ReasonAvailable, "Candor can " + action + ". Only a pull request tests write access."}
+		return Access{candorv1alpha1.ReasonAvailable, "Candor can " + action + ". Only a pull request tests all permissions and the repository's rules."}
 	}
 	_, isDenied := errors.AsType[*forge.DeniedError](err)
 	if isDenied {
@@ -142,7 +142,7 @@ func (s *Session) describeAccess(action string, err error) Access {
 	}
 	switch access.Reason {
 	case candorv1alpha1.ReasonGitNotFound, candorv1alpha1.ReasonGitRefused:
-		access.Message += fmt.Sprintf(" Candor notices a change on the server within %.0f minutes.", maxProbeDelay.Minutes())
+		access.Message += fmt.Sprintf(" Candor notices a change on the server within %.0f minutes, or sooner if the Secret's data changes.", maxProbeDelay.Minutes())
 	case candorv1alpha1.ReasonGitUnauthorized:
 		access.Message += fmt.Sprintf(" For a token in token.txt, run: kubectl create secret generic %[1]s --from-file=token=token.txt "+
 			"--dry-run=client -o yaml -n %[2]s | kubectl patch secret %[1]s -n %[2]s --patch-file=/dev/stdin", s.Target.Repo.SecretRef.Name, s.Settings.Namespace)

@@ -132,7 +132,7 @@ func readOnly(o Options) error {
 }
 
 func adviseWriteAccess(o Options) string {
-	return "Give the user of the token in Secret " + o.Secret + " write access to the repository."
+	return "Give the user of the token in Secret " + o.Secret + " write access to " + o.Owner + "/" + o.Name + "."
 }
 
 // readMessage returns the explanation in the body of an error response, or "".

@@ -312,6 +312,14 @@ func TestYAMLPathIsNotVerifiedIfNothingCanBeRendered(t *testing.T) {
 	}
 }
 
+func TestAPathInASubmoduleIsNamedAsALimit(t *testing.T) {
+	named := from(fluxKustomization("shop", "path: vendor/web"))
+	named.File, named.YAMLPath = "vendor/web/kustomization.yaml", "images[0].newTag"
+	for _, q := range []manifest.Query{named, inPaths("vendor/web")} {
+		NewWithT(t).Expect(propose(t, files{"vendor": rendertest.Submodule}, q).Message).To(MatchRegexp("vendor is a Git submodule.*its own repository"))
+	}
+}
+
 func TestYAMLPathCanNameTheFileThatDefinesTheOrigin(t *testing.T) {
 	origin := fluxKustomization("shop", "path: shop, images: [{name: nginx, newTag: OLD}]")
 	all, q := files{"cluster/shop.yaml": origin, "shop/web.yaml": web("nginx")}, from(origin)

@@ -33,6 +33,10 @@ type inventory struct {
 	directories   int
 }
 
+func refuseSubmodule(name string) error {
+	return refuse(InvalidPaths, "%s is a Git submodule, which Candor does not read. To have its files changed, name its own repository in gitOpsRepo.", name)
+}
+
 // takeInventory lists all paths before it reads a file.
 func takeInventory(ctx context.Context, files *render.Files, paths []string) (*inventory, error) {
 	v := &inventory{files: files, contents: map[string][]byte{}}
@@ -40,6 +44,8 @@ func takeInventory(ctx context.Context, files *render.Files, paths []string) (*i
 		reply, err := files.Stat(ctx, name)
 		switch {
 		case err != nil:
+		case reply.Submodule != "":
+			err = refuseSubmodule(reply.Submodule)
 		case reply.Path == "":
 			err = refuse(InvalidPaths, "The branch has no files at %q. Correct gitOpsRepo.paths or path.", name)
 		case reply.IsDir:

@@ -30,6 +30,13 @@ func (o *onlyValues) Unwrap() error { return o.error }
 
 // editYAMLPath edits the value that the Query names, without verification.
 func (e *experiment) editYAMLPath(ctx context.Context, q Query) (Result, error) {
+	reply, err := e.files.Stat(ctx, q.File)
+	if err != nil {
+		return Result{}, err
+	}
+	if reply.Submodule != "" {
+		return Result{}, refuseSubmodule(reply.Submodule)
+	}
 	notFound := refuse(NotFound, "The value at %s in %s does not set %s. Correct gitOpsRepo.path and yamlPath.", q.YAMLPath, q.File, q.Current)
 	return e.editUnverified(ctx, []string{q.File}, q, notFound, func(p Place, written Image) bool {
 		return q.isYAMLPath(p) && mayBeRepository(cmp.Or(written.Repository, namedRepository(p)), q.Current.Repository)

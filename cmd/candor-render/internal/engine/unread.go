@@ -32,5 +32,5 @@ func (j *job) blameUnread(refusal *render.Error) *render.Error {
 		return refusal
 	}
 	return &render.Error{Cause: render.NotInRepository, Message: j.unread + ", which Candor does not read. " +
-		"Make the proposed change yourself, or set gitOpsRepo.path and yamlPath in a SignalPolicy."}
+		"Make the proposed change yourself, or name the repository and the file that set the image in a SignalPolicy's gitOpsRepo."}
 }
