@@ -2386,14 +2386,20 @@ spec:
     ### 3. Create the policies
 
     The file `setup.yaml` has two policies. The OperatingPolicy downloads the lists of exploited vulnerabilities. The ClusterSignalPolicy
-    selects those and the HIGH and CRITICAL problems in all namespaces, and sets deadlines.
+    selects those and the HIGH and CRITICAL problems in all namespaces, and sets deadlines. With RHACS, first download the file, and change
+    its `providers` to `[rhacs, coverage]`.
 
     ```
     kubectl apply -f https://github.com/candor-dev/candor/releases/download/v0.9.0/setup.yaml
     ```
 
     In OpenShift's console, you can instead click *Create ClusterSignalPolicy* and *Create OperatingPolicy*, and accept both forms. With
-    RHACS, change the ClusterSignalPolicy's `providers` to `rhacs` and `coverage`.
+    RHACS, change the `providers` in the form.
+
+    If Candor cannot reach the internet directly, [set a proxy](https://github.com/candor-dev/candor/blob/v0.9.0/docs/operations/install.md#change-a-setting) and
+    [trust its CA](https://github.com/candor-dev/candor/blob/v0.9.0/docs/operations/install.md#private-cas), or
+    [supply the lists as files](https://github.com/candor-dev/candor/blob/v0.9.0/docs/guides/findings/prioritize.md). On OpenShift, Candor
+    gets the cluster's proxy settings, and the bundle in OpenShift's catalog trusts the cluster's CAs.
 
     ### 4. Check the installation
 
@@ -2409,9 +2415,10 @@ spec:
     ### Next steps
 
     * To [get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/v0.9.0/docs/operations/olm.md#get-a-message-and-a-pull-request),
-      download and edit your own copy of `setup.yaml`. The manual's commands use `candor-system`, so replace that with the operator's namespace.
-    * On OpenShift, apply `openshift.yaml` from the release to get Candor's metrics and alerts. The bundle in OpenShift's catalog trusts
-      the cluster's CAs, including those of its proxy, even without that file.
+      download and edit your own copy of `setup.yaml`. It replaces the settings of both policies, so repeat your earlier changes in it.
+    * On OpenShift, apply `openshift.yaml` from the release to get Candor's metrics and alerts.
+    * Where the manual names `dist/release-files`, download the file from the release. If Candor is not in `candor-system`,
+      [replace that namespace](https://github.com/candor-dev/candor/blob/v0.9.0/docs/operations/olm.md#use-another-namespace) in the commands and files.
 
     ## Permissions
 

@@ -101,10 +101,10 @@ func checkAdmission(c *Cluster, check *Check) {
 		check.otherwise(OK, "The admission policy that protects Findings is installed.")
 		return
 	}
-	namespace := "candor-system"
+	namespace := "OPERATOR_NAMESPACE"
 	if len(c.Managers.Items) > 0 {
 		namespace = c.Managers.Items[0].Namespace
 	}
 	check.otherwise(Failed, "The admission policy is missing, so teams can change their deadlines. With Helm, upgrade the release. "+
-		"With OLM, apply this file from dist/release-files: kubectl apply -n "+namespace+" -f admission.yaml")
+		"With OLM, apply this file from the release or from dist/release-files: kubectl apply -n "+namespace+" -f admission.yaml")
 }
