@@ -185,6 +185,8 @@ func checkGit(c *Cluster, check *Check) {
 		class := imageupdate.ClassifyReason(found.Reason)
 		if allCanRead && class.IsGitFailure && class.Progress == imageupdate.Blocked { // only a pull request shows whether the token can write
 			check.add(Failed, s.name, found.Message)
+		} else if pr := u.Status.PullRequest; pr != nil && pr.NeedsComment { // the comment can be a warning
+			check.add(Warning, s.name, found.Message)
 		}
 	}
 	check.addUnreadableChecks(c.listUpdates())

@@ -54,6 +54,13 @@ func TestUnreadableChecksAreOneWarningForARepository(t *testing.T) {
 	)))))
 }
 
+func TestACommentThatCandorCannotAddIsAWarning(t *testing.T) {
+	report := Run(withUpdates(t, "pullRequest: {needsComment: true}, conditions: [{type: PullRequest, reason: NoProposal, message: the scope}]"))
+	NewWithT(t).Expect(report.Checks).To(ContainElement(HaveField("Details", ContainElement(
+		Detail{Warning, []string{"ImageUpdate shop/image-0"}, "the scope"},
+	))))
+}
+
 func TestABlockedSearchIsAWarningAndAWaitIsNone(t *testing.T) {
 	g := NewWithT(t)
 	blocked := Run(withUpdates(t, "conditions: [{type: Ready, status: 'False', reason: ScanFailed, message: why}]"))

@@ -99,7 +99,7 @@ func (f Facts) reportOpen() Decision {
 	}
 	switch f.Record.Ownership() {
 	case candorv1alpha1.ExternalPullRequest:
-		step.Result.Message += " A user or another tool opened it, and it sets the scanned version. " + notChecked
+		step.Result.Message += " A user or another tool opened it, and it sets the scanned version. Candor has not checked its other changes."
 	case candorv1alpha1.SharedPullRequest:
 		step.Result.Message += " Candor opened it for other workloads that use the same value in Git."
 	case candorv1alpha1.TouchedPullRequest:

@@ -251,7 +251,7 @@ func IsClosedBody(body string) bool { return strings.HasPrefix(body, closedPrefi
 func (d Description) writeOthers(b *strings.Builder) {
 	for _, other := range d.Others {
 		if c := imageupdate.VerdictOn(d.Update, &other); c != nil && c.Verdict.IsGain() {
-			fmt.Fprintf(b, "\nPull request %s changes the same value. Merge only one of the two.\n", other.URL)
+			fmt.Fprintf(b, "\nPull request %s changes the same value. Candor recommends this one instead.\n", other.URL)
 		}
 	}
 }

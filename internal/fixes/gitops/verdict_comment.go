@@ -67,7 +67,7 @@ func (f Facts) chooseComment(other *Other, d Description) *VerdictComment {
 	isRejected := imageupdate.ObjectionTo(f.Update, c).IsRejection()
 	switch {
 	case f.isComparisonOutdated() && !isRejected:
-		return f.retractComparison(other, c)
+		return f.retractComparison(other, c, d)
 	case len(f.Update.Spec.Containers) == 0:
 		return nil
 	case c == nil && f.pinsUnscannedDigest(other):
@@ -102,8 +102,8 @@ func (f Facts) isComparisonOutdated() bool {
 }
 
 // retractComparison withdraws a recommendation, but no warning. c can be nil.
-func (f Facts) retractComparison(other *Other, c *candorv1alpha1.Candidate) *VerdictComment {
-	hasWarning := other.Harmful && c == nil
+func (f Facts) retractComparison(other *Other, c *candorv1alpha1.Candidate, d Description) *VerdictComment {
+	hasWarning := other.Harmful && (c == nil || len(f.Update.Spec.Containers) == 0) // Candor cannot state its cause again
 	if other.CommentedVersion == "" || hasWarning || other.Number == f.Record.Number {
 		return nil
 	}
@@ -116,9 +116,14 @@ func (f Facts) retractComparison(other *Other, c *candorv1alpha1.Candidate) *Ver
 	default:
 		cause = "the base branch sets a newer version"
 	}
+	step := fmt.Sprintf("Candor's comparison with %s is outdated, because %s.", code(nameOf(f.Update, c)+" "+runningVersion(f.Update)), cause)
+	if c != nil {
+		if s := f.findStanding(other, c); s.objection.Objection.ForbidsMerge() {
+			step = strings.TrimSpace(d.describeOwnStep(c, s) + " " + step)
+		}
+	}
 	return &VerdictComment{
-		Text: fmt.Sprintf("**Candor's comparison with %s is outdated, because %s.** Any warning about this pull request still applies. Candor "+
-			"compares the update again if the next version that runs has Findings.\n\n", code(nameOf(f.Update, c)+" "+runningVersion(f.Update)), cause),
+		Text: "**" + step + "** Candor compares the update again if the next version that runs has Findings.\n\n",
 		Hash: retractionHash(other.CommentHash),
 	}
 }

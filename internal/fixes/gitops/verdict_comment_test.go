@@ -111,6 +111,14 @@ func TestTheFirstLineOfACommentHasTheStep(t *testing.T) {
 	}
 }
 
+func TestARetractionRepeatsTheObjectionToAGroup(t *testing.T) {
+	comment := commentOn(ownIsOpen, func(f *Facts) {
+		f.Record.State, f.Record.Others[0].CommentedVersion = candorv1alpha1.PullRequestMerged, "1.2.0"
+		f.Vetoes = map[string]Veto{"": {Objection: imageupdate.ObjectionRejected, Name: "db", Version: "1.0.6"}}
+	})
+	NewWithT(t).Expect(comment.Text).To(MatchRegexp(`^\*\*Do not merge .* rejected .db 1.0.6.\. .* was merged`))
+}
+
 func TestACommentReturnsAfterItsRetraction(t *testing.T) {
 	g, first := NewWithT(t), commentOn(withdrawn)
 	retraction := commentOn(withdrawn, func(f *Facts) {

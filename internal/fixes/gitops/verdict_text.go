@@ -13,8 +13,6 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
-const notChecked = "Candor has not checked its other changes."
-
 // describeVerdict returns a comment on another tool's pull request. Its first line is enough to decide.
 func (d Description) describeVerdict(c *candorv1alpha1.Candidate, s standing) string {
 	var b strings.Builder
@@ -31,7 +29,7 @@ func (d Description) describeVerdict(c *candorv1alpha1.Candidate, s standing) st
 	d.writeSet(&b, "Added", c.Added, false)
 	d.writeNotCompared(&b, c)
 	if !imageupdate.IsUnpublished(c) {
-		fmt.Fprintf(&b, "\n%s %s\n", d.describeScan(c), notChecked)
+		fmt.Fprintf(&b, "\n%s Candor has not checked the rest of this pull request.\n", d.describeScan(c))
 	}
 	return b.String() + "\n"
 }
@@ -45,6 +43,9 @@ func (d Description) describeStep(c *candorv1alpha1.Candidate, s standing) strin
 	version, order := code(a.candidate.Version()), "instead"
 	if s.isMajor {
 		order = "first"
+	}
+	if s.isVetoed { // the first sentence is about another image
+		version = code(nameOf(d.Update, c) + " " + a.candidate.Version())
 	}
 	var other string
 	switch {
@@ -94,7 +95,7 @@ func (d Description) describeOwnStep(c *candorv1alpha1.Candidate, s standing) st
 func (d Description) describeEffect(c *candorv1alpha1.Candidate) string {
 	switch {
 	case imageupdate.IsUnpublished(c):
-		return "Publishers sometimes delete a faulty or malicious release."
+		return "Check the tag. Publishers sometimes delete a faulty or malicious release."
 	case c.Removed == nil, c.Reason == candorv1alpha1.UnknownEndOfLife: // the message names no vulnerability, because there was no comparison
 		return code(c.Message)
 	}
@@ -146,7 +147,7 @@ func describeEarlyUpdate(c *candorv1alpha1.Candidate) string {
 // describeScan dates the numbers, and names the images that they are about.
 func (d Description) describeScan(c *candorv1alpha1.Candidate) string {
 	const shortDigest = len("sha256:") + 12
-	scanned := code(fmt.Sprintf("%.*s", shortDigest, c.Digest))
+	scanned := code(fmt.Sprintf("%s@%.*s", c.Tag, shortDigest, c.Digest))
 	switch {
 	case c.Chart != nil:
 		scanned = "the chart's images"

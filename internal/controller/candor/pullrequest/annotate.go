@@ -83,7 +83,7 @@ func (c *check) commentOnOthers(ctx context.Context, result *gitops.Result) erro
 		if err := c.addComment(ctx, other.Number, comment.Text, comment.IsAmong); err != nil {
 			result.Message += explainMissing("a comment to pull request "+other.URL, err)
 			result.IsProvisional = true // the next check must not repeat this message
-			c.record.NeedsComment = c.isExternal()
+			c.record.NeedsComment = true
 			return nil
 		}
 		other.CommentedVersion, other.CommentHash = comment.Version, comment.Hash

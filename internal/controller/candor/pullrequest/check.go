@@ -65,6 +65,9 @@ func (c *check) run(ctx context.Context) (*gitops.Result, error) {
 	if len(abandoned) > 0 {
 		return result, c.retractComments(ctx, abandoned)
 	}
+	if err := c.readVetoes(ctx); err != nil { // another image of a group may have got its verdict during the rendering
+		return nil, err
+	}
 	for i, other := range c.record.Others {
 		c.record.Others[i] = gitops.NoteVerdict(c.facts(), other)
 	}

@@ -289,7 +289,7 @@ func TestAnExternalPullRequestGetsOneCommentDespiteACrash(t *testing.T) {
 		f.expect(u, poll, "PullRequestOpen")
 		f.expectStates("open")
 		comments := f.git.PullRequests()[0].Comments
-		f.Expect(comments).To(ConsistOf(ContainSubstring("not checked its other changes")))
+		f.Expect(comments).To(ConsistOf(ContainSubstring("not checked the rest")))
 		f.Expect(strings.Contains(comments[0], "CVE")).To(Equal(!isPublic))
 	}
 }
