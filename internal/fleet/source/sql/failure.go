@@ -13,6 +13,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgproto3"
 
+	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fleet/source"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
@@ -43,6 +44,9 @@ func describeError(err error, limits limits) *fault.Fault {
 		return source.Failed("the DSN requires TLS, but the database does not support TLS connections")
 	case errors.Is(err, mysql.ErrInvalidConn), errors.Is(err, driver.ErrBadConn):
 		return source.Failed("the database closed the connection")
+	case egress.IsUntrusted(err):
+		return source.Failed("the connection to the database failed: %w. Add the CA to the key %s of the source's Secret",
+			source.DescribeConnectionError(err), caKey)
 	default:
 		return source.Failed("the connection to the database failed: %w", source.DescribeConnectionError(err))
 	}

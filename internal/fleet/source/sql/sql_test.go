@@ -268,6 +268,9 @@ func TestServersAreVerifiedWithTheCertificatesInTheSecret(t *testing.T) {
 			g.Expect(strings.Contains(err.Error(), "not trusted")).To(Equal(test.ca == ""), "%v", err)
 			message, _, _ := strings.Cut(err.Error(), ": x509:") // the rest depends on the operating system
 			g.Expect(message).To(golden.Message(t))
+			if strings.HasSuffix(t.Name(), "without_the_certificate") {
+				g.Expect(err).To(MatchError(ContainSubstring(caKey)))
+			}
 		})
 	}
 }
