@@ -97,6 +97,8 @@ type FindUIDFunc func(ctx context.Context, namespace, kind, name string) (string
 // finish, so that one scan changes a Finding once.
 type ScanType struct {
 	Kind schema.GroupVersionKind
+	// Label is the label of a report that has the name of its scan.
+	Label string
 	// IsRunning reports whether the scan may have written only some of its reports.
 	IsRunning func(scan *unstructured.Unstructured) bool
 }

@@ -113,7 +113,7 @@ func TestImagesWithOneCauseAreOneStep(t *testing.T) {
 	s.deliver()
 	s.Expect(s.lastText()).To(ContainSubstring(`Next steps
 1. shop/service-0:1.0, one of 10 images in 10 containers, has CRITICAL CVE-1.
-Update or rebuild the 10 images, which all have CVE-1. To list them, run kubectl candor cve CVE-1 -n team-a
+Update or rebuild the 10 images, which all have CVE-1. To list all that have it, run kubectl candor cve CVE-1 -n team-a
 Details: kubectl candor fix service-0 -n team-a
 
 2. shop/cache:1.0 in 1 container has HIGH CVE-3.`))
@@ -191,7 +191,7 @@ Pull requests: 1 ready to merge. See kubectl candor updates -n team-a.
 Next steps
 1. shop/api:1.0, one of 2 images in 2 containers, has CRITICAL CVE-0.
 The update to 1.27.5 may leave CVE-0.
-Update or rebuild the 2 images, which all have CVE-0. To list them, run kubectl candor cve CVE-0 -n team-a
+Update or rebuild the 2 images, which all have CVE-0. To list all that have it, run kubectl candor cve CVE-0 -n team-a
 Details: kubectl candor fix api -n team-a
 
 2. api 1.0 → 1.27.5 removes 31 vulnerabilities, 2 of them exploited, and adds none.

@@ -56,8 +56,13 @@ upgrades, which the Finding stores in spec.upgradePlan. For RHACS, set
 ROX_ENDPOINT and ROX_API_TOKEN.`,
 		Example: "  kubectl candor fix deployment/web -n team-a",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return o.forEachTarget(cmd, args[0], o.preferFixable, func(s *source, f *candorv1alpha1.Finding) error {
-				return o.showPlan(cmd, s, f)
+			var omitted []candorv1alpha1.Finding
+			choose := func(list []candorv1alpha1.Finding) (shown []candorv1alpha1.Finding) {
+				shown, omitted = o.preferFixable(list)
+				return shown
+			}
+			return o.forEachTarget(cmd, args[0], choose, func(s *source, f *candorv1alpha1.Finding) error {
+				return o.showPlan(cmd, s, f, omitted)
 			})
 		},
 	}
@@ -66,30 +71,33 @@ ROX_ENDPOINT and ROX_API_TOKEN.`,
 }
 
 // preferFixable returns a workload's Findings with vulnerabilities, followed by those with failed checks or secrets. A container that is
-// not scanned comes last, because it ends the command with an error.
-func (o *options) preferFixable(list []candorv1alpha1.Finding) []candorv1alpha1.Finding {
+// not scanned comes last, because it ends the command with an error. JSON describes one Finding, so it omits the others.
+func (o *options) preferFixable(list []candorv1alpha1.Finding) (shown, omitted []candorv1alpha1.Finding) {
 	failures := slices.DeleteFunc(slices.Clone(list), func(f candorv1alpha1.Finding) bool { return !triage.HasFailures(&f) || !isOpenOrStale(&f) })
 	plans := preferPlans(list)
 	hasUpgrades := triage.HasPackages(&plans[0]) && isOpenOrStale(&plans[0])
 	isUnscanned := triage.IsUnscanned(&plans[0])
 	switch {
 	case len(failures) == 0:
-		return plans
+		return plans, nil
 	case !hasUpgrades && !isUnscanned:
-		return failures
-	case o.output != "": // JSON describes one Finding
-		return plans
+		return failures, nil
+	case o.output != "":
+		return plans, failures
 	case hasUpgrades:
-		return slices.Concat(plans, failures)
+		return slices.Concat(plans, failures), nil
 	default:
-		return slices.Concat(failures, plans)
+		return slices.Concat(failures, plans), nil
 	}
 }
 
-func (o *options) showPlan(cmd *cobra.Command, s *source, f *candorv1alpha1.Finding) error {
+func (o *options) showPlan(cmd *cobra.Command, s *source, f *candorv1alpha1.Finding, omitted []candorv1alpha1.Finding) error {
 	plan, err := planFinding(cmd.Context(), s, f)
 	if err != nil {
 		return err
+	}
+	for i := range omitted {
+		plan.Warnings = append(plan.Warnings, fmt.Sprintf("The output omits the workload's Finding %s. To see it, name that Finding.", omitted[i].Name))
 	}
 	if triage.HasPackages(f) {
 		plan.Update = s.readUpdates(cmd.Context())[types.NamespacedName{Namespace: f.Namespace, Name: f.Name}]

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -33,10 +34,13 @@ func planFailures(ctx context.Context, s *source, f *candorv1alpha1.Finding) (tr
 }
 
 // ListReports implements triage.ReportLister.
-func (s *source) ListReports(ctx context.Context, t findings.ReportType, namespace, token string) (*unstructured.UnstructuredList, error) {
+func (s *source) ListReports(
+	ctx context.Context, t findings.ReportType, namespace string, selector labels.Selector, token string,
+) (*unstructured.UnstructuredList, error) {
 	page := &unstructured.UnstructuredList{}
 	page.SetGroupVersionKind(listKind(t.Kind))
-	return page, s.client.List(ctx, page, client.InNamespace(namespace), client.Limit(pageSize), client.Continue(token))
+	return page, s.client.List(ctx, page, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector},
+		client.Limit(pageSize), client.Continue(token))
 }
 
 func printFailures(w io.Writer, f *candorv1alpha1.Finding, plan triage.FindingPlan, now time.Time) {

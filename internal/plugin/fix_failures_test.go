@@ -112,5 +112,5 @@ func TestFixShowsAllFindingsOfAWorkload(t *testing.T) {
 	output, _ = n.run(t, "fix", "statefulset/web", "-n=team-a")
 	n.Expect(output).To(MatchRegexp(`(?s)libssl3.*KSV014.*stripe-key`))
 	output, _ = n.run(t, "fix", "statefulset/web", "-n=team-a", "-o=json")
-	n.Expect(output).To(And(ContainSubstring("libssl3"), Not(ContainSubstring("failures"))))
+	n.Expect(output).To(And(ContainSubstring("libssl3"), ContainSubstring("omits the workload's Finding web-secrets"), Not(ContainSubstring("failures"))))
 }

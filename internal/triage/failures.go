@@ -13,6 +13,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -27,7 +28,7 @@ const maxRemediationBytes = 1000
 
 // secretRemediation stands in for the remediation that no scanner has for a secret.
 const secretRemediation = "Revoke the secret, because everyone who can pull the image can read it. " +
-	"Then rebuild the image without the secret, and mount the new one from a Secret."
+	"Then rebuild the image without it. For a test key or another publisher's image, create a Suppression instead."
 
 // Failure is a failed check, an exposed secret or an error in a configuration.
 type Failure struct {
@@ -35,7 +36,7 @@ type Failure struct {
 	Severity string `json:"severity"`
 	// File is the file in the image that contains a secret.
 	File string `json:"file,omitempty"`
-	// Message describes what failed. It is empty if the scanner's text can contain a secret.
+	// Message describes what failed. It is the message that the Finding stores, or else the check's title.
 	Message     string      `json:"message,omitempty"`
 	Remediation string      `json:"remediation,omitempty"`
 	DueTime     metav1.Time `json:"dueTime,omitzero"`
@@ -88,7 +89,7 @@ func (p *Planner) listFailures(f *candorv1alpha1.Finding) []Failure {
 // ReportLister reads reports with the user's permissions.
 type ReportLister interface {
 	// ListReports returns one page of a type's reports. namespace is empty for a cluster-scoped type, and token for the first page.
-	ListReports(ctx context.Context, t findings.ReportType, namespace, token string) (*unstructured.UnstructuredList, error)
+	ListReports(ctx context.Context, t findings.ReportType, namespace string, selector labels.Selector, token string) (*unstructured.UnstructuredList, error)
 }
 
 // AddRemediations completes the plan for f with the scanner's remediations, which no Finding stores. If the reports cannot be read, it adds
@@ -139,15 +140,16 @@ func findDescriptions(
 		namespace = metav1.NamespaceAll
 	}
 	found := map[string]findings.Description{}
+	selector := labels.Everything()
+	if t.Scan != nil { // each scan has its own remediations
+		selector = labels.SelectorFromSet(labels.Set{t.Scan.Label: f.Spec.Source.Name})
+	}
 	for token := ""; ; {
-		page, err := lister.ListReports(ctx, t, namespace, token)
+		page, err := lister.ListReports(ctx, t, namespace, selector, token)
 		if err != nil {
 			return found, err
 		}
 		for i := range page.Items {
-			if isFromOtherScan(t, &page.Items[i], f) {
-				continue
-			}
 			for d := range t.Describe(&page.Items[i]) {
 				if key := history.Key(d.ID); missing.Has(key) {
 					found[key] = d
@@ -160,13 +162,4 @@ func findDescriptions(
 			return found, nil
 		}
 	}
-}
-
-// isFromOtherScan is for the tools that have a separate remediation for each scan.
-func isFromOtherScan(t findings.ReportType, report *unstructured.Unstructured, f *candorv1alpha1.Finding) bool {
-	if t.Scan == nil {
-		return false
-	}
-	results, _ := t.Read(report)
-	return len(results) == 0 || results[0].Subject.Name != f.Spec.Source.Name
 }

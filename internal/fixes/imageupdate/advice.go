@@ -52,7 +52,7 @@ func IsManagedByOLM(u *candorv1alpha1.ImageUpdate) bool {
 
 // AdviseInstallation returns the advice for a controller whose best version needs new CRDs, or else nil.
 func AdviseInstallation(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Advice {
-	best := Choose(&candorv1alpha1.ImageUpdateStatus{Candidates: u.Status.Candidates})
+	best := Choose(&candorv1alpha1.ImageUpdateStatus{Candidates: WithoutBuilds(u).Status.Candidates})
 	switch proposal := u.Status.Offer(); {
 	case proposal != nil && NeedsNewCRDs(u, proposal.Tag):
 		return newAdvice(candorv1alpha1.AdviceUpdateInstallation, "%s", ExplainCRDs(u, proposal.Tag))

@@ -50,6 +50,9 @@ func TestAdviceWithoutAnOfferNamesWhatTheImageNeeds(t *testing.T) {
 			libraryEntry("CVE-3", "a", "app/a, usr/a"), libraryEntry("CVE-4", "b", "bin/tool"), libraryEntry("CVE-5", "c", "bin/tool"),
 			ssl, systemEntry("CVE-1", "openssl", "1.0-2"),
 		)}},
+		"two copies of a library": {situation: Situation{IsSearched: true, Needs: needs(spawn, findings.Entry{
+			ID: "CVE-3", Package: "cross-spawn", Installed: "6.0.5", Fixed: "6.0.6", Ecosystem: findings.EcosystemNPM, File: "app/spawn.json",
+		})}},
 		"no fix":                       {situation: Situation{Needs: needs(unfixed), IsSearched: true}},
 		"the end of life":              {situation: Situation{Needs: atEndOfLife(unfixed), IsSearched: true}},
 		"the end of life and upgrades": {situation: Situation{Needs: atEndOfLife(ssl, spawn), IsSearched: true}},

@@ -7,14 +7,17 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 )
 
-// BuildScanInterval is the minimum time between two scans of an image's newer builds. A team can push dozens of builds a day.
-const BuildScanInterval = 24 * time.Hour
+// buildScanInterval is the minimum time between two scans of an image's newer builds. A team can push dozens of builds a day.
+const buildScanInterval = 24 * time.Hour
+
+const dayLayout = "2 January 2006"
 
 // newestTags lists the tags that a pipeline moves to its newest build. A publisher's latest is a release, so that tag comes first.
 var newestTags = []string{"latest", "main", "master"}
@@ -24,19 +27,24 @@ var (
 	numberedBuild = regexp.MustCompile(`^(?:[a-z]+[-_.])*(?:[brv]?\d{3,}|build[-_.]?\d+)$`)
 	// namedYear matches a release that is named after a year, as in amazonlinux:2023.
 	namedYear = regexp.MustCompile(`^20[0-4]\d$`)
+	// plainBuild matches a tag that has only numbers, hashes and the words of a pipeline. Another word, as in bookworm-20240812 or
+	// worker-77c0de1, selects a variant that the newest build may not be.
+	plainBuild = regexp.MustCompile(`^(?:(?:sha|git|commit|build|ci|main|master|dev|develop|[bgrv])[-_.]?|(?:[0-9a-f]{7,}|[\dtz]+)[-_.]?)*$`)
 	// revisionHash matches a commit hash.
 	revisionHash = regexp.MustCompile(`^[0-9a-f]{7,64}$`)
 )
 
 // IsMovingTag reports whether a tag such as "latest" or "7-alpine" stands for a series of builds.
 func IsMovingTag(tag string) bool {
+	tag = strings.ToLower(tag)
 	isNumbered := numberedBuild.MatchString(tag) && !namedYear.MatchString(tag)
 	return tag != "" && !IsVersioned(tag) && !buildID.MatchString(tag) && !isNumbered
 }
 
 // NamesOneBuild reports whether image is referenced by a commit, a date, a build number or only its digest.
 func NamesOneBuild(image candorv1alpha1.Artifact) bool {
-	return image.Digest != "" && !IsVersioned(image.Tag) && !IsMovingTag(image.Tag)
+	isUnordered := !IsVersioned(image.Tag) && !IsMovingTag(image.Tag)
+	return image.Digest != "" && isUnordered && plainBuild.MatchString(strings.ToLower(image.Tag))
 }
 
 // BuildSearch finds the candidates of an image for which NamesOneBuild is true.
@@ -79,6 +87,7 @@ func (s BuildSearch) Run() (Builds, error) {
 		c := candorv1alpha1.Candidate{Tag: tag, Digest: digest, AdviceOnly: true}
 		if known := findBuild(s.Earlier, digest); known != nil {
 			c = *known
+			c.Tag = tag
 		}
 		builds = append(builds, c)
 		isUselessRebuild := isOwnTag && c.Verdict == candorv1alpha1.VerdictRejected
@@ -100,9 +109,9 @@ func findBuild(candidates []candorv1alpha1.Candidate, digest string) *candorv1al
 	return &candidates[i]
 }
 
-// HasRecentScan reports whether a scan of u's builds has to wait for the BuildScanInterval.
+// HasRecentScan reports whether a scan of u's builds has to wait for the buildScanInterval.
 func HasRecentScan(u *candorv1alpha1.ImageUpdate, now time.Time) bool {
-	return u.Status.Scan != nil && now.Sub(u.Status.Scan.StartTime.Time) < BuildScanInterval
+	return u.Status.Scan != nil && now.Sub(u.Status.Scan.StartTime.Time) < buildScanInterval
 }
 
 // IsAdviceOnly reports whether c is a newer build that Candor must not propose.
@@ -136,7 +145,7 @@ func AdvisedBuild(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.Candidate {
 }
 
 // adviseBuild returns the advice to run a newer build. It returns nil if none is better, or if all that the build removes has been
-// suppressed or withdrawn since its scan.
+// suppressed or withdrawn since its scan. A build that leaves the only exploited vulnerabilities is not the step either.
 func adviseBuild(u *candorv1alpha1.ImageUpdate, s Situation) *candorv1alpha1.Advice {
 	i := slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.AdviceOnly && c.Verdict.IsGain() })
 	if i < 0 {
@@ -148,21 +157,38 @@ func adviseBuild(u *candorv1alpha1.ImageUpdate, s Situation) *candorv1alpha1.Adv
 	case s.Needs != nil:
 		removals, _ := RemovalsOf(c)
 		left.Entries = slices.DeleteFunc(slices.Clone(s.Needs.Entries), func(e findings.Entry) bool { return removals.Has(e.ID) })
-		if len(left.Entries) == len(s.Needs.Entries) {
+		if len(left.Entries) == len(s.Needs.Entries) || findUrgentLeftover(c, *s.Needs) != "" {
 			return nil
 		}
 	case AdvisedBuild(u) == c: // the advice stays during a rescan
 		return u.Status.Advice
 	}
-	advice := adviseDeployment(c, s.Owner)
+	advice := adviseDeployment(u, c, s.Owner)
 	if c.Tag == u.Spec.Image.Tag {
 		advice = adviseRestartFor(c)
 	}
 	if upgrades := left.String(); upgrades != "" {
-		advice = newAdvice(advice.Action, "%s The new image may still need %s.", advice.Message, upgrades)
+		verb := "may still need" // the scan does not cover the vulnerabilities that were published since
+		if hasSameFixes(u) {
+			verb = "still needs"
+		}
+		advice = newAdvice(advice.Action, "%s The new image %s %s.", advice.Message, verb, upgrades)
 	}
 	advice.Digest = c.Digest
 	return advice
+}
+
+// findUrgentLeftover returns an exploited vulnerability that has a fix and that c still has, unless c removes another exploited one.
+func findUrgentLeftover(c *candorv1alpha1.Candidate, needs Needs) string {
+	if c.Removed.Exploited > 0 {
+		return ""
+	}
+	for _, v := range c.Remaining.Top {
+		if v.Exploited && needs.hasFixFor(v.ID) {
+			return v.ID
+		}
+	}
+	return ""
 }
 
 func adviseRestartFor(c *candorv1alpha1.Candidate) *candorv1alpha1.Advice {
@@ -172,13 +198,15 @@ func adviseRestartFor(c *candorv1alpha1.Candidate) *candorv1alpha1.Advice {
 }
 
 // adviseDeployment takes the workload's owner, or nil.
-func adviseDeployment(c *candorv1alpha1.Candidate, owner *Owner) *candorv1alpha1.Advice {
-	place := "Its digest is " + c.Digest
+func adviseDeployment(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate, owner *Owner) *candorv1alpha1.Advice {
+	place := fmt.Sprintf("Candor scanned its digest %s on %s", c.Digest, c.ScanTime.UTC().Format(dayLayout))
 	if owner != nil {
 		place = fmt.Sprintf("An operator runs the image, so set the digest %s in %s %s", c.Digest, owner.Kind, owner.Name)
 	}
 	if dates := datesOf(c); dates.CandidateTime.IsZero() || dates.RunningTime.IsZero() {
-		place += ", but a build date is missing, so first check that it is newer than the running image"
+		place += ", but a build date is missing, so first check that it is a newer build of the same version"
+	} else if u.Spec.Image.Tag == "" { // third parties' images are often pinned in this way
+		place += ", but if you do not build the image, first check which version it is"
 	}
 	return newAdvice(candorv1alpha1.AdviceDeployBuild, "%s the build %s, which %s. %s.",
 		chooseVerb(c, "Deploy", "Decide whether to deploy"), nameBuild(c), DescribeEffect(c), place)
@@ -194,17 +222,21 @@ func chooseVerb(c *candorv1alpha1.Candidate, ifBetter, ifTradeOff string) string
 // describeRejectedBuild returns one sentence if a scan has shown that u's newest build is no way out, and otherwise an empty string.
 func describeRejectedBuild(u *candorv1alpha1.ImageUpdate, needs Needs) string {
 	for _, c := range slices.Backward(u.Status.Candidates) {
-		if !c.AdviceOnly || c.Verdict != candorv1alpha1.VerdictRejected || c.Removed == nil {
+		if !c.AdviceOnly || c.Removed == nil {
 			continue
 		}
-		switch {
+		switch leftover := findUrgentLeftover(&c, needs); {
+		case c.Verdict.IsGain() && leftover != "":
+			return fmt.Sprintf("The newest build, %s, %s, but still has the exploited %s.", nameBuild(&c), DescribeEffect(&c), leftover)
+		case c.Verdict.IsGain():
+			continue
 		case c.Removed.Total > 0:
 			return fmt.Sprintf("Do not deploy the newest build, %s, which %s.", nameBuild(&c), DescribeEffect(&c))
 		case hasSameFixes(u):
 			return fmt.Sprintf("The newest build, %s, still has the vulnerabilities.", nameBuild(&c))
 		}
 		for _, v := range c.Remaining.Top { // the scan does not cover the vulnerabilities that were published since
-			if slices.ContainsFunc(needs.Entries, func(e findings.Entry) bool { return e.ID == v.ID && e.Fixed != "" }) {
+			if needs.hasFixFor(v.ID) {
 				return fmt.Sprintf("The newest build, %s, still has %s.", nameBuild(&c), v.ID)
 			}
 		}
@@ -216,7 +248,7 @@ func describeRejectedBuild(u *candorv1alpha1.ImageUpdate, needs Needs) string {
 func nameBuild(c *candorv1alpha1.Candidate) string {
 	name := c.Tag
 	if built := datesOf(c).CandidateTime; !built.IsZero() {
-		name += " of " + built.UTC().Format("2 January 2006")
+		name += " of " + built.UTC().Format(dayLayout)
 	}
 	if c.Commit != "" {
 		name += " (commit " + c.Commit + ")"

@@ -17,8 +17,8 @@ import (
 
 func TestOnlyAnImageThatNamesOneBuildIsComparedWithTheNewest(t *testing.T) {
 	for want, tags := range map[bool]string{
-		true:  " 3f9a1c2 sha-0123456789abcdef main-412-9be01d4 1287 main-412 build-7 v418 20250418 2025-04-18",
-		false: "latest stable main 16 7-alpine 2023 2022-latest py312 ltsc2022 1.0.418 20250418.3",
+		true:  " 3f9a1c2 sha-0123456789abcdef main-412-9be01d4 1287 main-412 build-7 v418 3F9A1C2 20250418T0930Z 20250418 2025-04-18",
+		false: "latest stable main 16 7-alpine 2023 2022-latest py312 ltsc2022 1.0.418 20250418.3 bookworm-20240812-slim worker-77c0de1",
 	} {
 		for tag := range strings.SplitSeq(tags, " ") {
 			NewWithT(t).Expect(NamesOneBuild(candorv1alpha1.Artifact{Tag: tag, Digest: "sha256:1"})).To(Equal(want), tag)
@@ -77,6 +77,7 @@ func withBuild(tag, entries string, dates *candorv1alpha1.BuildDates) (*candorv1
 	u.Spec.Image.Tag = "77c0de1"
 	c := candorv1alpha1.Candidate{Tag: tag, Digest: "sha256:2", AdviceOnly: true, Commit: "c41d7e0", BuildDates: dates}
 	u.Status.Candidates = []candorv1alpha1.Candidate{baseline.Judge(c, newReport("alpine", entries))}
+	u.Status.Candidates[0].ScanTime = metav1.NewTime(buildTime.AddDate(0, 0, 1))
 	u.Status.Scan = &candorv1alpha1.CandidateScan{StartTime: metav1.NewTime(buildTime), InputsHash: ScanHash(u), FixableHash: FixableHash(u)}
 	needs := &Needs{}
 	for _, e := range baseline.Report.Entries {
@@ -97,6 +98,8 @@ func TestAdviceNamesTheNewerBuild(t *testing.T) {
 		"a partial fix":         {tag: "main", entries: "B/HIGH/zlib"},
 		"a tag that was pushed": {tag: "77c0de1", entries: "B/HIGH/zlib"},
 		"no report":             {tag: "77c0de1", change: func(_ *candorv1alpha1.ImageUpdate, s *Situation) { s.Needs = nil }},
+		"an exploit that stays": {tag: "main", entries: "KEV1/HIGH/curl"},
+		"only a digest":         {tag: "latest", change: func(u *candorv1alpha1.ImageUpdate, _ *Situation) { u.Spec.Image.Tag = "" }},
 		"a trade-off":           {tag: "main", entries: "N/CRITICAL/x"},
 		"an exploited addition": {tag: "main", entries: "KEV2/HIGH/x"},
 		"a cached layer":        {tag: "main", entries: all},

@@ -51,6 +51,10 @@ func (n Needs) listUpgrades() []upgrade.PackageUpgrade {
 	return upgrades
 }
 
+func (n Needs) hasFixFor(id string) bool {
+	return slices.ContainsFunc(n.Entries, func(e findings.Entry) bool { return e.ID == id && e.Fixed != "" })
+}
+
 func isSystemUpgrade(u upgrade.PackageUpgrade) bool {
 	return u.Part == findings.PartOS.String() || slices.Contains(systemEcosystems, u.Ecosystem)
 }
@@ -60,11 +64,19 @@ func nameUpgrades(upgrades []upgrade.PackageUpgrade) string {
 	var names, previousFiles []string
 	all, named := sets.New[string](), sets.New[string]()
 	for _, u := range upgrades {
-		all.Insert(u.Packages...)
-		step := u.Truncate()
-		name := step.Packages[0] + " " + cmp.Or(step.TargetVersion, strings.ReplaceAll(step.ReportedVersions, "; ", " or "))
-		if len(names) == maxNamed || named.Has(u.Packages[0]) {
+		place := strings.Join(u.Files, ",") // a copy in another file can be the team's own
+		for _, name := range u.Packages {
+			all.Insert(name + " " + place)
+		}
+		key := u.Packages[0] + " " + place
+		if len(names) == maxNamed || named.Has(key) {
 			continue
+		}
+		step := u.Truncate()
+		version := cmp.Or(step.TargetVersion, step.ReportedVersions)
+		name := step.Packages[0] + " " + version
+		if isRangeOrList := strings.ContainsAny(version, " ,"); isRangeOrList {
+			name = "a fixed version of " + step.Packages[0]
 		}
 		switch {
 		case len(u.Files) == 0:
@@ -76,7 +88,7 @@ func nameUpgrades(upgrades []upgrade.PackageUpgrade) string {
 			name += fmt.Sprintf(" (in %s and %s)", step.Files[0], findings.FormatCount(len(u.Files)-1, "more file"))
 		}
 		names = append(names, name)
-		named.Insert(u.Packages[0])
+		named.Insert(key)
 		previousFiles = u.Files
 	}
 	if others := len(all) - len(named); others > 0 {

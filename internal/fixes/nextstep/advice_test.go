@@ -42,3 +42,11 @@ func TestAShortPlanCountsAllImagesWithACause(t *testing.T) {
 	g.Expect(l.First(2)).To(HaveExactElements(HaveField("Images", HaveLen(3)), HaveField("Images", HaveLen(1))))
 	g.Expect(l.All()).To(HaveEach(HaveField("Findings", HaveLen(1))))
 }
+
+func TestAPinnedCommitTagCountsAsUnversioned(t *testing.T) {
+	u := parseUpdate(t, "advice: {action: Rebuild, message: Rebuild.}, registryCheck: {kind: Tags}, conditions: [{type: Ready, reason: NoCandidates}]")
+	for tag, want := range map[string]bool{"77c0de1": true, "1.2.3": false} {
+		u.Spec.Image.Tag = tag
+		NewWithT(t).Expect(Of(u).IsUnversioned).To(Equal(want), tag)
+	}
+}

@@ -254,11 +254,18 @@ func stepOfSearch(u *candorv1alpha1.ImageUpdate) Step {
 		}
 		step := stepOfAdvice(u.Status.Advice)
 		step.Cause = ready.Message
-		step.IsUnversioned = ready.Reason == candorv1alpha1.ReasonTagNotVersioned
+		step.IsUnversioned = ready.Reason != candorv1alpha1.ReasonNoBetterImage && hasUnorderedTag(u)
 		return step
 	default:
 		return stepOfCondition(Blocked, ready).withInterimAdvice(u)
 	}
+}
+
+func hasUnorderedTag(u *candorv1alpha1.ImageUpdate) bool {
+	if conditionOf(u, candorv1alpha1.ConditionReady).Reason == candorv1alpha1.ReasonTagNotVersioned {
+		return true
+	}
+	return imageupdate.KindOf(u) == candorv1alpha1.SearchTags && !imageupdate.IsVersioned(u.Spec.Image.Tag) // pinned to a digest
 }
 
 // withInterimAdvice adds what a user can do while the search is held up.

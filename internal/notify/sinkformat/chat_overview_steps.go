@@ -53,11 +53,12 @@ func (s Todo) describe(now time.Time, maxInstruction int) section {
 	switch t.Kind {
 	case nextstep.TakeStep:
 		lines = append(lines, describeEffect(*u, maxInstruction)...)
-	case nextstep.Rebuild: // no package is named, because one upgrade seldom removes all IDs, and a vendor's image allows none
+	case nextstep.Rebuild: // only the advice names packages
 		lines = append(lines, describeText(t.DescribeLeftOver())...)
 		hasAdvice := u != nil && (u.IsAdvice() || u.HasInterimAdvice())
 		if len(t.Images) > 1 {
 			lines = append(lines, s.describeSharedCause("Update or rebuild"))
+			u = withoutOwnCause(u)
 		} else if !hasAdvice {
 			lines = append(lines, line{plain("Update or rebuild the image. That can remove %d of its vulnerabilities.", t.Total)})
 		}
@@ -90,17 +91,26 @@ func (s Todo) describeSharedCause(verb string) line {
 	}
 	id := cleanText(t.Cause())
 	return line{
-		plain("%s the %d images, which all have ", verb, len(t.Images)), code(id, maxChatName), plain(". To list them, run "),
+		plain("%s the %d images, which all have ", verb, len(t.Images)), code(id, maxChatName), plain(". To list all that have it, run "),
 		code(fmt.Sprintf("kubectl candor cve %s %s", id, scope), 2*maxChatName),
 	}
 }
 
+// withoutOwnCause omits the result of one image's search from a step for several images. step can be nil.
+func withoutOwnCause(step *nextstep.Step) *nextstep.Step {
+	if step == nil || !step.IsAdvice() {
+		return step
+	}
+	shared := *step
+	shared.Cause = ""
+	return &shared
+}
+
 // describeMitigation promises no fix if the operating system gets no more.
 func (s Todo) describeMitigation() section {
-	var lines section
-	plan := s.Task.Finding.Spec.UpgradePlan
-	if plan == nil || plan.EndOfLifeOS == "" {
-		lines = section{{plain("There is no fix yet, so mitigate the vulnerability.")}}
+	lines := section{{plain("There is no fix yet, so mitigate the vulnerability.")}}
+	if plan := s.Task.Finding.Spec.UpgradePlan; plan != nil && plan.EndOfLifeOS != "" {
+		lines = section{{plain("Mitigate the vulnerability, because the scanner knows no fix.")}}
 	}
 	if len(s.Task.Images) > 1 {
 		lines = append(lines, s.describeSharedCause("Protect"))

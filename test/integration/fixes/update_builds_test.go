@@ -96,6 +96,16 @@ var _ = Describe("An image with a commit tag", func() {
 		Expect(t.waitForAdvice(ctx, image, candorv1alpha1.AdviceRestart).Status.Proposal).To(BeNil())
 	})
 
+	It("is not blocked if the newest build cannot be scanned", func(ctx SpecContext) {
+		t := newTeam(ctx)
+		image := t.pushBuild("77c0de1", 24*time.Hour, "CVE-2099-1")
+		t.pushBuild("latest", time.Hour)
+		t.run(ctx, "web", image)
+		u, message := t.waitFor(ctx, image, candorv1alpha1.ReasonTagNotVersioned, 0)
+		Expect(message).To(ContainSubstring("could not scan the newest build"))
+		Expect(u.Status.Advice.Message).To(HavePrefix("Rebuild the image with openssl"))
+	})
+
 	It("gets the packages to upgrade if the registry refuses, as a version tag does", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		commit, version := t.push("77c0de1", "CVE-2099-1"), t.push("1.0.418", "CVE-2099-2")

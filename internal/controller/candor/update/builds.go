@@ -4,10 +4,13 @@
 package update
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -25,28 +28,57 @@ const maxBuildsMessage = 1024
 // The advice needs no registry, so a refusal is no failure, and the next attempt comes with the next search.
 func (r *Reconciler) searchBuilds(ctx context.Context, p *progress, earlier []candorv1alpha1.Candidate, isRequested bool) error {
 	u := p.u
-	if len(u.Status.Candidates) > 0 || !imageupdate.NamesOneBuild(u.Spec.Image) || !r.canUserChooseBuild(ctx, u) {
+	if len(u.Status.Candidates) > 0 || !imageupdate.NamesOneBuild(u.Spec.Image) {
 		return nil
 	}
-	search := imageupdate.BuildSearch{Image: u.Spec.Image}
+	defer func() { u.Status.RegistryCheck.InputsHash = searchInputs(u, p.settings) }() // the builds are among the inputs
+	var previous []candorv1alpha1.Candidate
 	if !isRequested {
-		search.Earlier = slices.DeleteFunc(slices.Clone(earlier), func(c candorv1alpha1.Candidate) bool { return !c.AdviceOnly })
+		previous = slices.DeleteFunc(slices.Clone(earlier), func(c candorv1alpha1.Candidate) bool { return !c.AdviceOnly })
 	}
+	switch owner, err := r.findOwner(ctx, u); {
+	case err != nil: // chooseAdvice logs it
+		u.Status.Candidates = previous
+		return nil
+	case choosesBuild(owner, u.Spec.Image):
+		return nil
+	}
+	search := imageupdate.BuildSearch{Image: u.Spec.Image, Earlier: slices.DeleteFunc(slices.Clone(previous), imageupdate.HasFailedScan)}
 	found, err := r.findBuilds(ctx, p, search)
-	awaitsScan := slices.ContainsFunc(found.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Verdict == "" })
-	switch f, isFault := errors.AsType[*fault.Fault](err); {
-	case isFault && ctx.Err() == nil:
-		u.Status.Candidates = search.Earlier
+	if f, isFault := errors.AsType[*fault.Fault](err); isFault && ctx.Err() == nil {
+		u.Status.Candidates = previous
 		u.Status.RegistryCheck.BuildsMessage = findings.Clean("Candor could not look for a newer build. "+f.Error(), maxBuildsMessage)
-	case err != nil:
+		return nil
+	} else if err != nil {
 		return err
-	case awaitsScan && !isRequested && imageupdate.HasRecentScan(u, r.Clock.Now()):
-		u.Status.Candidates = search.Earlier
-	default:
-		u.Status.Candidates = found.Candidates
-		u.Status.RegistryCheck.BuildsMessage = found.Message
 	}
-	return nil
+	u.Status.Candidates = found.Candidates
+	u.Status.RegistryCheck.BuildsMessage = found.Message
+	awaitsScan := slices.ContainsFunc(found.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Verdict == "" })
+	if !awaitsScan || isRequested {
+		return nil
+	}
+	mustWait, err := r.hasRecentScan(ctx, u)
+	if mustWait {
+		u.Status.Candidates = previous
+	}
+	return err
+}
+
+// hasRecentScan also counts the scans for the images that u's image has replaced. Each deployment has a new ImageUpdate.
+func (r *Reconciler) hasRecentScan(ctx context.Context, u *candorv1alpha1.ImageUpdate) (bool, error) {
+	var list candorv1alpha1.ImageUpdateList
+	if err := r.Client.List(ctx, &list, client.InNamespace(u.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+		return false, fmt.Errorf("listing ImageUpdates: %w", err)
+	}
+	for i := range list.Items {
+		other := &list.Items[i]
+		isSameRepository := other.Spec.Image.Registry == u.Spec.Image.Registry && other.Spec.Image.Repository == u.Spec.Image.Repository
+		if isReplaced := len(other.Spec.Containers) == 0; isSameRepository && isReplaced && imageupdate.HasRecentScan(other, r.Clock.Now()) {
+			return true, nil
+		}
+	}
+	return imageupdate.HasRecentScan(u, r.Clock.Now()), nil
 }
 
 func (r *Reconciler) findBuilds(ctx context.Context, p *progress, search imageupdate.BuildSearch) (found imageupdate.Builds, err error) {
@@ -60,24 +92,21 @@ func (r *Reconciler) findBuilds(ctx context.Context, p *progress, search imageup
 			return digest, err
 		}
 		found, err = search.Run()
-		if err == nil && !isVisible && search.Image.Tag != "" { // the registry may show the repository to the next pull Secret
-			return repository.MissingTag(search.Image.Tag)
+		if err == nil && !isVisible { // the registry may show the repository to the next pull Secret
+			return repository.MissingTag(cmp.Or(search.Image.Tag, "latest"))
 		}
 		return err
 	})
 	return found, err
 }
 
-// canUserChooseBuild is false if OLM chooses the image, or if it is likely to be an operator's default, which is usually a digest.
-func (r *Reconciler) canUserChooseBuild(ctx context.Context, u *candorv1alpha1.ImageUpdate) bool {
-	switch owner, err := r.findOwner(ctx, u); {
-	case err != nil: // chooseAdvice logs it
+// choosesBuild reports whether OLM chooses the image, or whether it is likely to be an operator's default, which is usually a digest. owner
+// can be nil.
+func choosesBuild(owner *imageupdate.Owner, image candorv1alpha1.Artifact) bool {
+	if owner == nil {
 		return false
-	case owner == nil:
-		return true
-	default:
-		return !owner.IsOLM && u.Spec.Image.Tag != ""
 	}
+	return owner.IsOLM || image.Tag == ""
 }
 
 // describeBuilds returns what the search for a newer build has found, unless the advice has it. The result starts with a space.
@@ -87,8 +116,8 @@ func describeBuilds(u *candorv1alpha1.ImageUpdate) string {
 		text = " " + check.BuildsMessage
 	}
 	for _, c := range u.Status.Candidates {
-		if isCompared := c.Removed != nil; c.AdviceOnly && !isCompared {
-			text += fmt.Sprintf(" Candor has not compared the build %s. %s", c.Tag, c.Message)
+		if isCompared := c.Removed != nil; c.AdviceOnly && !isCompared && c.Message != "" {
+			text += " " + c.Message
 		}
 	}
 	return text

@@ -21,7 +21,8 @@ import (
 // propose chooses among the judged candidates. If the search or the scan of tags has failed, it falls back on an image that already runs.
 func (r *Reconciler) propose(ctx context.Context, p *progress) error {
 	u, previous := p.u, p.u.Status.Offer()
-	if p.isJudged {
+	isBuildHeldUp := p.result.Status == metav1.ConditionFalse && slices.ContainsFunc(u.Status.Candidates, imageupdate.IsAdviceOnly)
+	if p.isJudged || isBuildHeldUp { // the advice does not depend on the scan of a build
 		others, err := r.listRelease(ctx, u)
 		if err != nil {
 			return err
@@ -32,6 +33,9 @@ func (r *Reconciler) propose(ctx context.Context, p *progress) error {
 			return err
 		}
 		result.Message += describeBuilds(u)
+		if isBuildHeldUp {
+			result.Message += " Candor could not scan the newest build. " + p.result.Message
+		}
 		result.PollAfter = p.result.PollAfter
 		p.result = result
 	}

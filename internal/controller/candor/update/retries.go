@@ -52,7 +52,7 @@ func (r retries) schedule(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candid
 		return last.due
 	}
 	next := retry{scanStart: u.Status.Scan.StartTime.Time, due: judged.Add(resultTTL)}
-	if imageupdate.HasFailedScan(c) && !c.AdviceOnly { // a build gets at most one scan a day
+	if imageupdate.HasFailedScan(c) {
 		next.failureDelay = min(max(2*last.failureDelay, failedScanDelay), resultTTL)
 		next.due = judged.Add(next.failureDelay)
 	}
@@ -72,6 +72,9 @@ func (r retries) due(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate) 
 func (r retries) expire(u *candorv1alpha1.ImageUpdate, now time.Time) time.Duration {
 	var next time.Duration
 	for i, c := range u.Status.Candidates {
+		if c.AdviceOnly { // the next search decides which build gets the day's scan
+			continue
+		}
 		if c.Verdict != candorv1alpha1.VerdictUnknown || len(imageupdate.Pairs(c)) == 0 || u.Status.Scan == nil {
 			continue
 		}

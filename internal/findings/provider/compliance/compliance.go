@@ -40,7 +40,7 @@ func CheckResults() findings.ReportType {
 	return findings.ReportType{
 		Provider: "compliance", Class: findings.ClassCheck, Kind: resultKind, CRD: "compliancecheckresults." + version.Group,
 		Install: "install the Compliance Operator from the OpenShift catalog or https://github.com/ComplianceAsCode/compliance-operator",
-		One:     "failed check", Many: "failed checks", IsCombined: true, Scan: &findings.ScanType{Kind: scanKind, IsRunning: isRunning},
+		One:     "failed check", Many: "failed checks", IsCombined: true, Scan: &findings.ScanType{Kind: scanKind, Label: labelScan, IsRunning: isRunning},
 		OLMPackage: "compliance-operator", OLMVersions: ">=1.0.0",
 		// The warnings, instructions and error annotation are not read, because they can quote the configuration that was checked.
 		Fields: []string{"id", "status", "severity", "description"}, Read: read, Describe: describe,
