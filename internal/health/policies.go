@@ -148,7 +148,7 @@ func checkPolicies(c *Cluster, check *Check) {
 	case !c.isInstalled(), c.usesOnlyFleet():
 		check.otherwise(Unused, "There are no policies.")
 	default:
-		check.otherwise(Failed, "There are no policies. Copy setup.yaml from config/samples in a clone, and run: kubectl apply -f setup.yaml")
+		check.otherwise(Failed, "There are no policies. Copy setup.yaml from the release or from config/samples, and run: kubectl apply -f setup.yaml")
 	}
 }
 
