@@ -550,7 +550,7 @@ spec:
         displayName: Findings
         path: findings
       - description: hypotheses lists the possible causes that the LLM suggested,
-          most likely first.
+          in the LLM's order.
         displayName: Hypotheses
         path: hypotheses
       - description: cause describes what is at risk and under which conditions, or
@@ -927,7 +927,7 @@ spec:
         displayName: Fingerprint
         path: fingerprint
       - description: hypotheses lists the possible causes that the LLM suggested,
-          most likely first.
+          in the LLM's order.
         displayName: Hypotheses
         path: hypotheses
       - description: cause describes what is at risk and under which conditions, or
@@ -1016,7 +1016,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:hidden
       statusDescriptors:
       - description: |-
-          advice is the next step if there is no better image, if an operator or OLM manages the workload, or if a better image
+          advice is the next step if there is no proposal, if an operator or OLM manages the workload, or if a better image
           needs newer CRDs or only a restart.
         displayName: Advice
         path: advice

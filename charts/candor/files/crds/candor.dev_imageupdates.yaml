@@ -2020,7 +2020,7 @@ spec:
                         harmful:
                           description: |-
                             harmful is true if the latest verdict on the version speaks against a merge, or if another update in the same pull request is
-                            rejected, needs CRDs, is too new or is a trade-off.
+                            rejected, needs CRDs, is too new, is a trade-off or awaits its verdict.
                           type: boolean
                         number:
                           description: number is the number of the pull request.
