@@ -42,7 +42,8 @@ func newFailingNamespace(t *testing.T) *scannedNamespace {
 		check("AVD-KSV-0014", "Set readOnlyRootFilesystem\n  to true.\x1b"), check("KSV017", "Drop privileges."), check("KSV109", "Use a Secret."),
 	}))
 	n.addFailing("web-config", "trivy/config", []candorv1alpha1.Entry{
-		{ID: "KSV017", Severity: "HIGH", Message: "Accepted."}, {ID: "KSV014", Severity: "HIGH", Message: "The root is writable."},
+		{ID: "KSV017", Severity: "HIGH", Message: "Accepted."},
+		{ID: "KSV014", Severity: "HIGH", Message: "The root is writable."},
 		{ID: "KSV109", Severity: "CRITICAL"},
 	}, func(f *candorv1alpha1.Finding) {
 		f.Spec.History.Open[0].Suppressed, f.Spec.Evidence.Suppressed = true, 1

@@ -100,7 +100,8 @@ func TestAllOutputsAgreeOnEachObjection(t *testing.T) {
 		g.Expect(found).To(Equal(objection), status)
 		g.Expect(nextstep.SummarizeState(u, candorv1alpha1.ReasonNoCandidates)).To(Equal(c.state), status)
 		g.Expect(gitops.EventReason(u, candorv1alpha1.ReasonPullRequestOpen)).To(Equal(c.event), status)
-		g.Expect(nextstep.Of(u).State == nextstep.Ready).To(Equal(mayMerge), status)
+		isReady := nextstep.Of(u).State == nextstep.Ready
+		g.Expect(isReady).To(Equal(mayMerge), status)
 		for name, output := range printEverywhere(t, status, "web") {
 			g.Expect(plainText(output)).To(ContainSubstring(c.step), name)
 		}

@@ -141,7 +141,7 @@ var _ = Describe("Candor installed with OLM", Ordered, Label("olm"), func() {
 		Expect(cluster.Create(ctx, report)).To(Succeed())
 		advice := func(ctx context.Context) string {
 			kubectl(ctx, "-n", system, "annotate", "imageupdates", "--all", "--overwrite", candorv1alpha1.AnnotationRetry+"="+rand.Text())
-			return kubectl(ctx, "-n", system, "get", "imageupdates", "-o", `jsonpath={.items[*].status.conditions[?(@.type=="Ready")].message}`)
+			return kubectl(ctx, "-n", system, "get", "imageupdates", "-o", `jsonpath={.items[*].status.advice.message}`)
 		}
 		channel := kubectl(ctx, "-n", system, "get", subscription, "-o", "jsonpath={.spec.channel}")
 		Eventually(advice).WithContext(ctx).Should(MatchRegexp("OLM .* Subscription candor from .*" + channel + ".*no newer version"))
