@@ -23,6 +23,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -158,9 +159,9 @@ func deploy(ctx context.Context, namespace, name string) *appsv1.ReplicaSet {
 }
 
 // applyReport creates or updates the VulnerabilityReport for rs. The report is owned by rs, so it is garbage-collected when rs is deleted.
-func applyReport(ctx context.Context, rs *appsv1.ReplicaSet, entries []any) {
+func applyReport(ctx context.Context, rs *appsv1.ReplicaSet, entries []any, change ...func(*unstructured.Unstructured)) {
 	GinkgoHelper()
-	r := builder.VulnerabilityReport(rs.Namespace, "ReplicaSet", rs.Name, "nginx", entries)
+	r := builder.VulnerabilityReport(rs.Namespace, "ReplicaSet", rs.Name, "nginx", entries, change...)
 	if len(entries) == 0 { // only another image counts as a fix
 		builder.Tag("fixed")(r)
 	}

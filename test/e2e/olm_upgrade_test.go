@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -52,7 +53,7 @@ var _ = Describe("An upgrade by Subscription from the released commit", Label("u
 			if workloads[name] == nil {
 				workloads[name] = deploy(ctx, namespace, name)
 			}
-			applyReport(ctx, workloads[name], builder.Vulnerabilities(vulnerabilities, "HIGH"))
+			applyReport(ctx, workloads[name], builder.Vulnerabilities(vulnerabilities, "HIGH"), builder.UpdatedAt(time.Now())) // the check needs recent scans
 			return waitForFinding(ctx, namespace, name, haveOutcome(outcome))
 		}
 		scan("open", 1, candorv1alpha1.OutcomeStillPresent)
