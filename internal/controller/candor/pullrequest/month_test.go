@@ -389,15 +389,19 @@ func (m *month) verifyComments() {
 			continue
 		}
 		m.Expect(p.Comments).NotTo(BeEmpty())
-		switch c, latest := m.find(m.valueOf(p)), p.Comments[len(p.Comments)-1]; c.Verdict {
+		c, latest := m.find(m.valueOf(p)), p.Comments[len(p.Comments)-1]
+		namesImage := ContainSubstring("%s@%.19s`", c.Tag, c.Digest)
+		switch c.Verdict {
 		case "":
 			m.Expect(latest).To(ContainSubstring("not in the registry"))
 		case candorv1alpha1.VerdictRejected:
-			m.Expect(latest).To(And(HavePrefix("**Warning"), ContainSubstring(c.Digest)))
+			m.Expect(latest).To(And(HavePrefix("**Do not merge this pull request"), namesImage))
 			m.Expect(nextstep.Of(m.update).Others).To(ContainElement(HaveField("IsWarning", true)))
 		default:
-			m.Expect(latest).To(And(Not(ContainSubstring("Warning")), ContainSubstring(c.Digest)))
-			m.Expect(strings.Contains(latest, "is a trade-off")).To(Equal(c.Verdict == candorv1alpha1.VerdictTradeOff))
+			m.Expect(latest).To(And(Not(ContainSubstring("Do not merge this pull request")), namesImage))
+			isTradeOff := c.Verdict == candorv1alpha1.VerdictTradeOff
+			hasGraverObjection := strings.HasPrefix(latest, "**Do not merge before") || strings.HasPrefix(latest, "**Candor does not recommend")
+			m.Expect(strings.Contains(latest, "only if you accept")).To(Equal(isTradeOff && !hasGraverObjection))
 		}
 	}
 }
