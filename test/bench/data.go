@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/builder"
 )
 
@@ -38,6 +39,7 @@ const (
 	poolSize          = 5000
 	resultsPerReport  = 20
 	oldReplicaSets    = 3
+	runningTag        = "1.27"
 )
 
 func cveID(i int) string { return fmt.Sprintf("CVE-2026-%05d", i) }
@@ -56,31 +58,41 @@ func (b *bench) report(i int, additional ...any) *unstructured.Unstructured {
 	}
 	if b.size.data == uniform {
 		entries := append(uniformEntries(i, b.size.entries), additional...)
-		return builder.VulnerabilityReport(b.namespace(i), "ReplicaSet", workload(i)+"-1", "nginx", entries, withImage(i))
+		return builder.VulnerabilityReport(b.namespace(i), "ReplicaSet", workload(i)+"-1", "nginx", entries, b.withImage(i))
 	}
 	image := i / workloadsPerImage
 	entries := imageEntries(image)
 	if !b.size.isCritical(i) {
 		entries = slices.DeleteFunc(entries, func(e any) bool { return e.(map[string]any)["severity"] == "CRITICAL" })
 	}
-	report := builder.VulnerabilityReport(b.namespace(i), "ReplicaSet", workload(i)+"-1", "nginx", append(entries, additional...), withImage(image))
+	report := builder.VulnerabilityReport(b.namespace(i), "ReplicaSet", workload(i)+"-1", "nginx", append(entries, additional...), b.withImage(image))
 	if b.size.hasCoverage { // an old report covers nothing
 		builder.UpdatedAt(time.Now())(report)
 	}
 	return report
 }
 
-func withImage(image int) func(*unstructured.Unstructured) {
+func (b *bench) withImage(image int) func(*unstructured.Unstructured) {
 	return func(report *unstructured.Unstructured) {
-		repository, digest := nameImage(image)
-		report.Object["report"].(map[string]any)["artifact"] = map[string]any{"repository": repository, "tag": "1.27", "digest": digest}
+		artifact, fields := b.artifactOf(image), report.Object["report"].(map[string]any)
+		fields["registry"] = map[string]any{"server": artifact.Registry}
+		fields["artifact"] = map[string]any{"repository": artifact.Repository, "tag": artifact.Tag, "digest": artifact.Digest}
 	}
 }
 
-func nameImage(image int) (repository, digest string) {
-	repository = fmt.Sprintf("shop/service-%04d", image)
-	return repository, fmt.Sprintf("sha256:%x", sha256.Sum256([]byte(repository)))
+func repositoryOf(image int) string { return fmt.Sprintf("shop/service-%04d", image) }
+
+func (b *bench) artifactOf(image int) candorv1alpha1.Artifact {
+	if image < len(b.pushed) {
+		return b.pushed[image]
+	}
+	repository := repositoryOf(image)
+	digest := fmt.Sprintf("sha256:%x", sha256.Sum256([]byte(repository)))
+	return candorv1alpha1.Artifact{Registry: "index.docker.io", Repository: repository, Tag: runningTag, Digest: digest}
 }
+
+// images returns the number of distinct images in the realistic data.
+func (s size) images() int { return (s.reports + workloadsPerImage - 1) / workloadsPerImage }
 
 // policyReport returns results of which about half have failed. The first is a CRITICAL failure.
 func (b *bench) policyReport(i int) *unstructured.Unstructured {
@@ -113,12 +125,13 @@ func (b *bench) dependents(i int, owner *appsv1.Deployment) []client.Object {
 }
 
 // runningPod returns the Pod of the workload with index i. The API server drops its status, unless it is written to etcd.
-func runningPod(i int, replicaSet client.Object) *corev1.Pod {
+func (b *bench) runningPod(i int, replicaSet client.Object) *corev1.Pod {
 	pod := builder.Pod(replicaSet.GetNamespace(), replicaSet.GetName()+"-x7k2p", replicaSet, "ReplicaSet")
-	repository, digest := nameImage(i / workloadsPerImage)
-	pod.Labels, pod.Spec.Containers[0].Image = map[string]string{"app": workload(i)}, repository+":1.27"
+	artifact := b.artifactOf(i / workloadsPerImage)
+	repository := artifact.Registry + "/" + artifact.Repository
+	pod.Labels, pod.Spec.Containers[0].Image = map[string]string{"app": workload(i)}, repository+":"+artifact.Tag
 	pod.Status = corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{{
-		Name: "nginx", Image: repository + ":1.27", ImageID: repository + "@" + digest, Ready: true,
+		Name: "nginx", Image: repository + ":" + artifact.Tag, ImageID: repository + "@" + artifact.Digest, Ready: true,
 		State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}},
 	}}}
 	return pod

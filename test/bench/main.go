@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/candor-dev/candor/internal/app"
+	"github.com/candor-dev/candor/test/fakes/registryserver"
 	"github.com/candor-dev/candor/test/kube"
 )
 
@@ -39,14 +40,18 @@ type size struct {
 	writesToEtcd bool
 	// hasCoverage is true if the SignalPolicies also select the coverage provider.
 	hasCoverage bool
+	// hasFixes is true if the SignalPolicies suggest fixes, and Candor has exploit data.
+	hasFixes bool
+	// idleTime is the length of each round of the idle step.
+	idleTime time.Duration
 }
 
 // optionalSteps lists the values of --steps for each value of --data. The load and the first start always run.
 var optionalSteps = map[string][]string{
-	uniform:       {"baseline", "restart", "rescan", "updates", "explanations", "exploits", "database"},
-	realistic:     {"baseline", "restart", "rescan", "updates", "database"},
+	uniform:       {"baseline", "restart", "rescan", "updates", "explanations", "exploits", "database", "idle"},
+	realistic:     {"baseline", "restart", "rescan", "updates", "database", "idle"},
 	overload:      {"restart"},
-	policyReports: {"restart", "times"},
+	policyReports: {"restart", "times", "idle"},
 }
 
 // fleetSteps lists the values of --steps with --collectors.
@@ -73,6 +78,9 @@ func (s size) validate() error {
 	}
 	if s.hasCoverage && s.data != realistic {
 		return fmt.Errorf("--coverage requires --data=%s, because the other data has no Pods", realistic)
+	}
+	if s.hasFixes && (s.data != realistic || s.restarts != "") {
+		return fmt.Errorf("--fixes requires --data=%s, and excludes --restarts", realistic)
 	}
 	for step := range strings.SplitSeq(s.steps, ",") {
 		if s.steps != "all" && s.steps != "" && !slices.Contains(known, step) {
@@ -115,6 +123,8 @@ func main() {
 		"; for policyreports, also times; with --collectors, some of "+strings.Join(fleetSteps, ","))
 	flag.BoolVar(&s.writesToEtcd, "etcd", false, "write workloads, reports and already synced Collectors directly to etcd, which is faster")
 	flag.BoolVar(&s.hasCoverage, "coverage", false, "also select the coverage provider; all containers are covered")
+	flag.BoolVar(&s.hasFixes, "fixes", false, "also suggest fixes and read exploit data; the registry has no newer images")
+	flag.DurationVar(&s.idleTime, "idle", 2*time.Minute, "length of each of the idle step's three rounds")
 	flag.StringVar(&s.manager, "manager", "", "path of the manager's binary; by default, the benchmark builds it")
 	flag.StringVar(&s.restarts, "restarts", "", "paths of manager binaries, oldest first and separated by commas; measures only a restart of each")
 	flag.StringVar(&s.pprof, "pprof", "", "address of Candor's pprof endpoint; by default, a free port")
@@ -196,6 +206,8 @@ func (b *bench) runFindings(ctx context.Context) error {
 		return err
 	}
 	defer b.sinks.Close()
+	b.registry = registryserver.Start()
+	defer b.registry.Close()
 	fmt.Printf("%d reports with %s data in %d namespaces, %d parallel requests\n", s.reports, s.data, s.namespaces, s.workers)
 	var steps []step
 	add := func(isIncluded bool, name string, do func(context.Context) error) {
@@ -203,8 +215,11 @@ func (b *bench) runFindings(ctx context.Context) error {
 			steps = append(steps, step{name, do})
 		}
 	}
+	add(s.hasFixes, "load: images", b.pushImages)
+	add(s.hasFixes, "load: the permission to scan", b.allowScans)
 	add(true, "load: namespaces, ReplicaSets, reports, policies", b.load)
 	add(s.teams > 0, "load: an OperatingPolicy with an owner label", b.setOwnerLabel)
+	add(s.hasFixes, "load: exploit data", b.addExploitData)
 	add(s.includes("database"), "load: a ClusterSignalPolicy with sinks", b.createClusterPolicy)
 	// A garbage collection in the API server can change one measurement by 10%, so measure three rounds.
 	hasBaseline := s.includes("baseline")
@@ -225,6 +240,8 @@ func (b *bench) runFindings(ctx context.Context) error {
 	add(s.includes("exploits"), "exploit data: read EPSS scores", b.publishScores(1))
 	add(s.includes("exploits"), "exploit data: read new EPSS scores of 30 days", b.publishScores(30))
 	add(s.includes("database"), "database update: add one CVE to many reports", b.updateDatabase)
+	add(s.includes("idle"), "settle: wait for the last writes", b.waitUntilSettled)
+	add(s.includes("idle"), "idle: change nothing", b.idle)
 	for _, step := range steps {
 		start, cpu := time.Now(), cpuTimes()
 		before, err := b.countRequests(ctx)

@@ -97,13 +97,21 @@ func (p *process) waitForMetric(ctx context.Context, prefix string, want float64
 		if err == nil {
 			interval = min(max(interval, time.Duration(want-sum)*time.Millisecond), 5*time.Second)
 		}
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-time.After(interval):
-		case err := <-p.exited:
-			return errors.Join(errors.New("the manager exited unexpectedly"), err)
+		if err := p.sleep(ctx, interval); err != nil {
+			return err
 		}
+	}
+}
+
+// sleep waits for a duration. It returns an error as soon as the manager exits.
+func (p *process) sleep(ctx context.Context, duration time.Duration) error {
+	select {
+	case <-ctx.Done():
+		return ctx.Err()
+	case err := <-p.exited:
+		return errors.Join(errors.New("the manager exited unexpectedly"), err)
+	case <-time.After(duration):
+		return nil
 	}
 }
 

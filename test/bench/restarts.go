@@ -62,7 +62,6 @@ func (b *bench) measureRestarts(ctx context.Context, binaries []string) ([]resta
 	}
 	defer b.sinks.Close()
 	costs, originals := make([]restartCost, len(binaries)), make([]candorv1alpha1.FindingList, len(binaries))
-	images := (b.size.reports + workloadsPerImage - 1) / workloadsPerImage
 	var steps []step
 	forEachBinary := func(name string, do func(i int) error) {
 		for i, binary := range binaries {
@@ -85,7 +84,7 @@ func (b *bench) measureRestarts(ctx context.Context, binaries []string) ([]resta
 	})
 	load("load the first workload of each image", true)
 	forEachBinary("write their Findings:", func(i int) error {
-		_, err := b.measureStart(ctx, images)
+		_, err := b.measureStart(ctx, b.size.images())
 		return errors.Join(err, b.cluster.Client.List(ctx, &originals[i]))
 	})
 	load("load the other workloads", false)
@@ -169,17 +168,13 @@ func (b *bench) measureStart(ctx context.Context, reports int) (c cost, err erro
 // waitUntilQuiet returns the process's CPU time once it has hardly changed for two seconds.
 func (p *process) waitUntilQuiet(ctx context.Context) (time.Duration, error) {
 	for previous := -time.Second; ; {
-		used := cpuTimes()[strconv.Itoa(p.command.Process.Pid)].used
+		used := p.cpuTime()
 		if used-previous <= clockTick {
 			return used, nil
 		}
 		previous = used
-		select {
-		case <-ctx.Done():
-			return 0, ctx.Err()
-		case err := <-p.exited:
-			return 0, errors.Join(errors.New("the manager exited unexpectedly"), err)
-		case <-time.After(2 * time.Second):
+		if err := p.sleep(ctx, 2*time.Second); err != nil {
+			return 0, err
 		}
 	}
 }

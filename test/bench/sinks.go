@@ -34,7 +34,14 @@ func (b *bench) addSinks(p *candorv1alpha1.SignalPolicy) {
 
 // startWithSinks starts Candor and allows it to connect to the sinks.
 func (b *bench) startWithSinks(ctx context.Context) (*process, error) {
-	return b.startManager(ctx, "--notification-allow-cidrs=127.0.0.0/8", "--notification-ca-bundle="+b.sinkCA(), "--exploit-data-dir="+b.dir)
+	arguments := []string{"--notification-allow-cidrs=127.0.0.0/8", "--notification-ca-bundle=" + b.sinkCA(), "--exploit-data-dir=" + b.dir}
+	if b.size.hasFixes {
+		arguments = append(arguments, "--registry-allow-cidrs=127.0.0.0/8")
+	}
+	if b.size.includes("idle") { // an idle leader renews its lease
+		arguments = append(arguments, "--leader-elect", "--leader-election-namespace="+managerNamespace)
+	}
+	return b.startManager(ctx, arguments...)
 }
 
 // waitForSummaries waits until each sink has received a summary.

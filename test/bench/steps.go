@@ -21,12 +21,16 @@ import (
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
 	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/fakes/registryserver"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/kube"
 	"github.com/candor-dev/candor/test/reports"
 )
 
-const baselineNamespace = "baseline"
+const (
+	baselineNamespace = "baseline"
+	managerNamespace  = "candor-system"
+)
 
 type bench struct {
 	cluster *kube.Cluster
@@ -36,8 +40,11 @@ type bench struct {
 	size          size
 	manager       *process
 	// dir contains the manager's binary, kubeconfig and log.
-	dir   string
-	sinks *sinkserver.Server
+	dir      string
+	sinks    *sinkserver.Server
+	registry *registryserver.Server
+	// pushed holds the images in the registry. It is empty without --fixes.
+	pushed []candorv1alpha1.Artifact
 
 	// baseline holds the Findings created directly by the benchmark.
 	baseline []*candorv1alpha1.Finding
@@ -97,7 +104,7 @@ func (b *bench) createPolicies(ctx context.Context) error {
 		}
 	}
 	for i := range b.size.namespaces {
-		if err := b.cluster.Client.Create(ctx, builder.Policy(b.namespace(i), "default", b.size.providers(), b.addSinks)); err != nil {
+		if err := b.cluster.Client.Create(ctx, builder.Policy(b.namespace(i), "default", b.size.providers(), b.addSinks, b.addFixes)); err != nil {
 			return fmt.Errorf("creating a policy: %w", err)
 		}
 	}
@@ -120,7 +127,7 @@ func (b *bench) createWorkload(ctx context.Context, i int) error {
 	if b.size.data != realistic {
 		return nil
 	}
-	return b.create(ctx, runningPod(i, dependents[0]))
+	return b.create(ctx, b.runningPod(i, dependents[0]))
 }
 
 // measureIdleHeap starts Candor before any reports exist, and records its live heap.
