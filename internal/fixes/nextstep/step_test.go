@@ -129,8 +129,8 @@ func TestARowHasAtMostThreeSentencesAndKeepsItsWarning(t *testing.T) {
 		open + others + rejected:           "Merge FIX (v2). " + warning,
 		open + others + harmless:           "Merge FIX (v2).",
 		leaves:                             "Merge FIX. The update leaves CVE-1 (HIGH).",
-		open + others + rejected + blocked: "One. Pull request FIX is open. " + warning + " (cut)",
-		"proposal: {tag: v2}, " + blocked:  "One. Two. Three. (cut)",
+		open + others + rejected + blocked: checkGit + " Pull request FIX is open. " + warning + " (cut)",
+		"proposal: {tag: v2}, " + blocked:  checkGit + " One. Two. (cut)",
 		noneFound + "Nothing.}]":           "Rebuild. Or ask. Nothing.",
 		noneFound + "Nothing. At all.}]":   "Rebuild. Or ask.",
 	} {
@@ -139,6 +139,23 @@ func TestARowHasAtMostThreeSentencesAndKeepsItsWarning(t *testing.T) {
 			text += " (cut)"
 		}
 		NewWithT(t).Expect(text).To(Equal(want), status)
+	}
+}
+
+func TestAStepThatAConditionHoldsUpStartsWithWhatToDo(t *testing.T) {
+	const proposal, cause = "proposal: {tag: v2}, ", "The cause. Its remedy."
+	for _, test := range []struct{ status, condition, reason, want string }{
+		{proposal, "PullRequest", "GitUnauthorized", checkGit + " " + cause},
+		{proposal, "PullRequest", "ImageNotEditable", changeYourself + " " + cause},
+		{proposal, "PullRequest", "GitRateLimited", cause}, // no user has to act
+		{"", "Ready", "RegistryUnauthorized", checkRegistry + " " + cause},
+	} {
+		g := NewWithT(t)
+		step := Of(parseUpdate(t, test.status+
+			"conditions: [{type: "+test.condition+", status: 'False', reason: "+test.reason+", message: "+cause+"}]"))
+		row, _ := step.Brief(noon)
+		g.Expect([]string{row, step.Describe(noon), step.Instruction(noon)}).To(HaveEach(test.want))
+		g.Expect(step.Message).To(Equal(cause))
 	}
 }
 

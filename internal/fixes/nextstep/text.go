@@ -18,7 +18,7 @@ const maxBriefSentences = 3
 
 // Describe returns all that a user needs to know about the step, apart from its State and Summary.
 func (s Step) Describe(now time.Time) string {
-	sentences := []string{s.describeWait(now), s.Message, s.Link().String(), s.Cause, s.DescribeLeft()}
+	sentences := []string{s.describeWait(now), s.action(), s.Message, s.Link().String(), s.Cause, s.DescribeLeft()}
 	for _, other := range s.Others {
 		sentences = append(sentences, other.Sentence.String())
 		if other.Objection == imageupdate.ObjectionRejected && other.Sentence.Detail == "" {
@@ -66,12 +66,12 @@ func (s Step) describeWait(now time.Time) string {
 	return "The update waits at least until " + s.WaitUntil.Format(minuteLayout) + "."
 }
 
-// Details returns the part of the Message that a short output needs besides the Lead.
+// Details returns what a short output needs besides the Lead.
 func (s Step) Details() string {
 	if s.Lead.URL != "" {
 		return s.afterLead
 	}
-	return s.Message
+	return join(s.action(), s.Message)
 }
 
 // Link returns a sentence that labels the PullRequest. It is zero if the Lead has that link.
