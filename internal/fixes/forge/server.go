@@ -77,6 +77,12 @@ func WebHost(apiHost string) string {
 	return apiHost
 }
 
+func isServerURL(u *url.URL) bool {
+	isHTTP := u.Scheme == "https" || u.Scheme == "http"
+	hasExtras := u.User != nil || u.RawQuery != "" || u.Fragment != ""
+	return isHTTP && u.Hostname() != "" && !hasExtras
+}
+
 // APIURL returns the base URL of a server's API, which ends with a slash. The provider defaults to GitHub.
 func APIURL(provider Provider, host string) (*url.URL, error) {
 	provider = cmp.Or(provider, GitHub)
@@ -85,7 +91,7 @@ func APIURL(provider Provider, host string) (*url.URL, error) {
 		return nil, fmt.Errorf("provider %q must be one of %q", provider, slices.Sorted(maps.Keys(servers)))
 	}
 	u, err := url.Parse(cmp.Or(host, server.defaultURL))
-	if err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.Hostname() == "" || u.User != nil || u.RawQuery+u.Fragment != "" {
+	if err != nil || !isServerURL(u) {
 		return nil, fmt.Errorf("host must be the %s server's URL without credentials, such as https://git.example.com", provider)
 	}
 	u.Host = strings.TrimSuffix(strings.ToLower(u.Host), map[string]string{"https": ":443", "http": ":80"}[u.Scheme])

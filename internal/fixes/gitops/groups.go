@@ -54,6 +54,7 @@ func (v Veto) isGraverThan(other Veto) bool {
 func vetoOf(u *candorv1alpha1.ImageUpdate, other *Other, isNew, wasHarmful bool) Veto {
 	c := imageupdate.FindVersion(u, other.Version)
 	isKnown := c != nil && other.IsConfirmed()
+	awaitsScan := isNew || wasHarmful
 	switch {
 	case other.Version == "":
 		return Veto{}
@@ -65,7 +66,7 @@ func vetoOf(u *candorv1alpha1.ImageUpdate, other *Other, isNew, wasHarmful bool)
 		return vetoDuringScan
 	case imageupdate.PinsOtherImage(other, c):
 		return Veto{Objection: imageupdate.ObjectionRejected, Name: nameOf(u, c), Version: c.Version()}
-	case c.Verdict == "" && (isNew || wasHarmful), other.Harmful && wasHarmful:
+	case c.Verdict == "" && awaitsScan, other.Harmful && wasHarmful:
 		return vetoDuringScan
 	case c.Verdict == "":
 		return Veto{}

@@ -127,7 +127,11 @@ func IsAllowed(api *url.URL, hosts []string) bool {
 			host = "https://" + host
 		}
 		allowed, err := url.Parse(host)
-		return err == nil && address(allowed) == address(api) &&
-			(api.Scheme == "https" || allowed.Scheme == "http" || !hasScheme && allowed.Port() != "")
+		if err != nil || address(allowed) != address(api) {
+			return false
+		}
+		isHostAndPort := !hasScheme && allowed.Port() != ""
+		allowsPlainHTTP := allowed.Scheme == "http" || isHostAndPort
+		return api.Scheme == "https" || allowsPlainHTTP
 	})
 }

@@ -228,7 +228,8 @@ func (c *check) finish(ctx context.Context, result *gitops.Result) error {
 		})
 	})
 	hasOtherObjection := reason != gitops.EventReason(c.update, result.Reason)
-	if err == nil && (isChanged || hasOtherObjection) && result.Reason != candorv1alpha1.ReasonNoProposal {
+	isNews := isChanged || hasOtherObjection
+	if err == nil && isNews && result.Reason != candorv1alpha1.ReasonNoProposal {
 		c.Metrics.countTransition(reason)
 		lifecycle.RecordEvent(c.Recorder, c.update, kind, reason, result.Message)
 	}
