@@ -57,10 +57,13 @@ func (s *Session) locate(ctx context.Context) error {
 	return nil
 }
 
-// IsRefused reports whether the target forbids all requests. The repository of an open pull request remains accessible.
+// IsRefused reports whether the target forbids all requests. The recorded repository remains accessible for an open pull
+// request, and for the comments about an image that has lost its workloads.
 func (s *Session) IsRefused() bool {
-	hasPullRequest := s.Record.IsOpen() && s.Target.Repo != nil
-	return s.Target.Refusal != nil && !hasPullRequest
+	hasOutdatedComments := len(s.Record.Others) > 0 && len(s.Update.Spec.Containers) == 0
+	needsRepository := s.Record.IsOpen() || hasOutdatedComments
+	staysAccessible := needsRepository && s.Target.Repo != nil
+	return s.Target.Refusal != nil && !staysAccessible
 }
 
 // listedTarget returns the target under a ClusterSignalPolicy. Teams can create origins, so the repository must be on the policy's list.

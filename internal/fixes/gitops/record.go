@@ -27,6 +27,9 @@ func Forget(r Record) Record {
 	if len(r.DeclinedTags) > 0 || r.DraftsUnsupported || len(r.Others) > 0 {
 		kept.RepositoryHash, kept.PlaceHash = r.RepositoryHash, r.PlaceHash
 	}
+	if len(r.Others) > 0 { // Candor must find its comments after the workloads have gone
+		kept.Repository, kept.BaseBranch = r.Repository, r.BaseBranch
+	}
 	return kept
 }
 

@@ -95,30 +95,42 @@ func (c *check) commentFor(other *gitops.Other) *gitops.VerdictComment {
 	return gitops.CommentFor(c.facts(), other, gitops.Description{Update: c.update, OmitVulnerabilities: c.git.Target.Repo.OmitVulnerabilities})
 }
 
-// retractComments is for an image that has lost its Findings while its pull request was open. Without a workload, Candor cannot find the
-// repository again, so it only logs a failure.
-func (c *check) retractComments(ctx context.Context, others []gitops.Other) error {
-	if c.base == nil || len(c.update.Spec.Containers) > 0 || llmsettings.IsAuditMode(c.operating) {
+// retractComments is for an image that has lost its Findings. stored is the record that still has the other pull requests. No later check
+// knows them, so a failure is only logged.
+func (c *check) retractComments(ctx context.Context, stored gitops.Record) error {
+	hasComments := slices.ContainsFunc(stored.Others, func(o gitops.Other) bool { return o.CommentedVersion != "" })
+	if !hasComments || len(c.update.Spec.Containers) > 0 || llmsettings.IsAuditMode(c.operating) {
 		return nil
 	}
-	for i := range others {
-		other := &others[i]
-		comment := c.commentFor(other)
-		if comment == nil {
-			continue
+	if c.base == nil {
+		if err := c.openSession(ctx, stored); err != nil {
+			logf.FromContext(ctx).Error(err, "Failed to retract outdated comments")
+			return nil
 		}
+	}
+	if c.git.RepositoryHash != stored.RepositoryHash { // the numbers belong to another repository
+		return nil
+	}
+	for i := range stored.Others {
 		if err := c.Watchdog.Check(); err != nil {
 			return err
 		}
-		err := c.listOpen(ctx, false)
-		if err == nil && c.open.find(other.Number) != nil {
-			err = c.addComment(ctx, other.Number, comment.Text, comment.IsAmong)
-		}
-		if err != nil {
-			logf.FromContext(ctx).Error(err, "Failed to retract an outdated comment", "pullRequest", other.URL)
+		if err := c.retractComment(ctx, &stored.Others[i]); err != nil {
+			logf.FromContext(ctx).Error(err, "Failed to retract an outdated comment", "pullRequest", stored.Others[i].URL)
 		}
 	}
 	return nil
+}
+
+func (c *check) retractComment(ctx context.Context, other *gitops.Other) error {
+	comment := c.commentFor(other)
+	if comment == nil {
+		return nil
+	}
+	if err := c.listOpen(ctx, false); err != nil || c.open.find(other.Number) == nil {
+		return err
+	}
+	return c.addComment(ctx, other.Number, comment.Text, comment.IsAmong)
 }
 
 func (c *check) commentOnCaveat(ctx context.Context) error {

@@ -52,9 +52,10 @@ type check struct {
 func (c *check) run(ctx context.Context) (*gitops.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout())
 	defer cancel()
-	var abandoned []gitops.Other
-	if !c.facts().WantsOthers() {
-		abandoned, c.record.Others = c.record.Others, nil
+	stored := c.record
+	abandonsOthers := len(stored.Others) > 0 && !c.facts().WantsOthers()
+	if abandonsOthers {
+		c.record.Others = nil
 	}
 	result, err := c.performSteps(ctx)
 	if failure, isFault := errors.AsType[*fault.Fault](err); isFault {
@@ -62,8 +63,8 @@ func (c *check) run(ctx context.Context) (*gitops.Result, error) {
 	} else if err != nil {
 		return nil, err
 	}
-	if len(abandoned) > 0 {
-		return result, c.retractComments(ctx, abandoned)
+	if abandonsOthers {
+		return result, c.retractComments(ctx, stored)
 	}
 	if err := c.readVetoes(ctx); err != nil { // another image of a group may have got its verdict during the rendering
 		return nil, err
@@ -160,11 +161,16 @@ func (c *check) isRoutine() bool {
 	return c.isPeriodic || onlySearches
 }
 
-// connect opens the session with the Git server. If the target forbids that, Candor stops checking the recorded pull request.
-func (c *check) connect(ctx context.Context) (err error) {
+func (c *check) openSession(ctx context.Context, record gitops.Record) (err error) {
 	c.git, err = c.Git.Open(ctx, gitaccess.Request{
-		Update: c.update, Settings: c.settings, AllowedHosts: c.operating.Spec.AllowedGitHosts, Record: c.record, MayShareHead: c.isRoutine(),
+		Update: c.update, Settings: c.settings, AllowedHosts: c.operating.Spec.AllowedGitHosts, Record: record, MayShareHead: c.isRoutine(),
 	})
+	return err
+}
+
+// connect opens the session with the Git server. If the target forbids that, Candor stops checking the recorded pull request.
+func (c *check) connect(ctx context.Context) error {
+	err := c.openSession(ctx, c.record)
 	if c.git.IsRefused() {
 		c.record.Others = nil
 		c.record = gitops.Paused(c.record)

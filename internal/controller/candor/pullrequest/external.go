@@ -65,7 +65,7 @@ func (c *check) trackOthers(ctx context.Context, mayShare bool) error {
 		c.record = gitops.DeclineOther(c.update, c.record, other)
 	}
 	if len(others) > 0 {
-		c.record.RepositoryHash = c.git.RepositoryHash
+		c.recordRepository()
 	}
 	if hasChanged || len(declined) > 0 {
 		c.base.IsUnchanged = false

@@ -5,6 +5,7 @@ package pullrequest
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -146,6 +147,39 @@ func TestACommentIsRetractedIfTheRolloutEndsBetweenTwoChecks(t *testing.T) {
 	f.git.Merge(1)
 	f.rollOut(u, better("1.0.5", 0))
 	f.expectComments(2, "instead", "was merged")
+}
+
+func TestACommentIsRetractedAlthoughNoRecommendedPullRequestIsOpen(t *testing.T) {
+	const file = "apps/east/kustomization.yaml"
+	for name, setUp := range map[string]func(*testing.T) (*fixture, *candorv1alpha1.ImageUpdate){
+		"SignalPolicy": func(t *testing.T) (*fixture, *candorv1alpha1.ImageUpdate) {
+			f := newFixture(t)
+			f.openExternal("2.0.0")
+			return f, f.addUpdate("shop", "web")
+		},
+		"ClusterSignalPolicy": func(t *testing.T) (*fixture, *candorv1alpha1.ImageUpdate) {
+			f := newClusterFixture(t)
+			f.git.Open("renovate/web", "Update web to v2.0.0", map[string]string{file: strings.Replace(overlays[file], "1.0.0", "2.0.0", 1)})
+			return f, f.deploy("east", "apps/east")
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f, u := setUp(t)
+			u.Status.RegistryCheck = &candorv1alpha1.RegistryCheck{Kind: candorv1alpha1.SearchTags}
+			f.judge(u)
+			f.expect(u, 0, "NoProposal")
+			f.judge(u, better("2.0.0", 0))
+			f.expect(u, 0, "NoProposal")
+			f.expectComments(1, "major")
+
+			f.edit(u, func() { u.Spec.Containers = nil })
+			f.judge(u)
+			f.expect(u, 0, "NoProposal")
+			f.expectComments(1, "major", "is outdated")
+			f.Expect(u.Status.PullRequest.Others).To(BeEmpty())
+			f.Expect(f.countCheck(u, "NoProposal")).To(BeZero())
+		})
+	}
 }
 
 func TestACommentFollowsALaterScanAndALaterMinimumAge(t *testing.T) {

@@ -188,8 +188,13 @@ func (c *check) readChecks(ctx context.Context) error {
 
 // recordBase records where Candor has searched.
 func (c *check) recordBase() {
+	c.recordRepository()
+	c.record.BaseCommit, c.record.OriginHash = c.git.Head, c.git.Target.Hash()
+}
+
+func (c *check) recordRepository() {
 	r := &c.record
-	r.RepositoryHash, r.BaseCommit, r.OriginHash = c.git.RepositoryHash, c.git.Head, c.git.Target.Hash()
+	r.RepositoryHash = c.git.RepositoryHash
 	r.Repository, r.BaseBranch = c.git.Target.URL, ""
 	if c.git.Target.URL != "" {
 		r.BaseBranch = c.git.Base
