@@ -177,11 +177,6 @@ var _ = Describe("The guide for OLM", Label("guide"), func() {
 		reader.build(ctx)
 		team := followToPullRequest(ctx)
 
-		By("creating a Pipeline, whose controller is disabled")
-		kubectl(ctx, "-n", team, "apply", "-f", "config/samples/fleetmanagement_v1alpha1_pipeline.yaml")
-		Eventually(kubectl).WithContext(ctx).WithArguments("-n", team, "get", "fmp", "-o", "jsonpath={.items[*].status.conditions[*].reason}").
-			Should(Equal("ControllerDisabled"))
-
 		By("raising the memory limit")
 		reader.run(ctx, documentedScripts("install", "Change the manager's Pod")[0])
 		memoryLimit := func(ctx context.Context) string {
@@ -208,6 +203,11 @@ var _ = Describe("The guide for OLM", Label("guide"), func() {
 		kubectl(ctx, "-n", system, "annotate", "pods", "-l", "control-plane=controller-manager", "--overwrite", "refreshed=release-files")
 		Eventually(problem).WithContext(ctx).WithTimeout(4 * time.Minute).WithPolling(2 * time.Second).Should(BeEmpty())
 		Expect(memoryLimit(ctx)).To(Equal("1Gi"))
+
+		By("creating a Pipeline, whose controller is disabled") // last, because it makes the check fail
+		kubectl(ctx, "-n", team, "apply", "-f", "config/samples/fleetmanagement_v1alpha1_pipeline.yaml")
+		Eventually(kubectl).WithContext(ctx).WithArguments("-n", team, "get", "fmp", "-o", "jsonpath={.items[*].status.conditions[*].reason}").
+			Should(Equal("ControllerDisabled"))
 	})
 
 	It("also works in a namespace that already has an OperatorGroup", func(ctx SpecContext) {
