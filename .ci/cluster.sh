@@ -111,6 +111,7 @@ install_trivy_operator() (
     kubectl -n trivy-system patch configmap "$2" --patch "{\"data\": {\"$3\": $value}}"
   }
   copy_setting trivy trivy-operator-trivy-config trivy.configFile
+  copy_setting trivy trivy-operator-trivy-config trivy.additionalVulnerabilityReportFields
   copy_setting operator trivy-operator scanJob.customVolumes
   copy_setting operator trivy-operator scanJob.customVolumesMount
   copy_setting trivy-operator-config trivy-operator-config OPERATOR_PRIVATE_REGISTRY_SCAN_SECRETS_NAMES
