@@ -4,14 +4,17 @@
 package load
 
 import (
+	"errors"
 	"fmt"
 	"reflect"
 	"slices"
 	"strings"
 
+	"github.com/go-json-experiment/json/jsontext"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -36,7 +39,7 @@ type Kind struct {
 	IsClusterWide bool
 	// Decode reads the fields that are needed from JSON.
 	Decode listwatch.Decode
-	// Convert, if set, turns the result of Decode into the value of an Item. It also accepts a whole resource.
+	// Convert, if set, turns the result of Decode into the value of an Item.
 	Convert func(*unstructured.Unstructured) (any, error)
 
 	// Scanner names the provider if the reports decide whether a container is scanned.
@@ -69,6 +72,24 @@ var (
 
 // String returns a name such as findings.candor.dev.
 func (k *Kind) String() string { return k.Resource.GroupResource().String() }
+
+// Read reads the next resource from d, and returns its metadata and the value of its Item. An invalid resource is not an error.
+func (k *Kind) Read(d *jsontext.Decoder) (_ metav1.Object, value any, _ error) {
+	object, err := k.Decode(d)
+	undecodable, isUndecodable := errors.AsType[*listwatch.UndecodableError](err)
+	switch {
+	case isUndecodable:
+		return undecodable.Object, errors.New(undecodable.Error()), nil // the message alone does not keep the JSON in memory
+	case err != nil:
+		return nil, nil, err
+	case k.Convert == nil:
+		return object, object, nil
+	}
+	if value, err = k.Convert(object.(*unstructured.Unstructured)); err != nil {
+		value = err
+	}
+	return object, value, nil
+}
 
 func clusterWide(k *Kind, only string) *Kind {
 	k.IsClusterWide, k.Only = true, only

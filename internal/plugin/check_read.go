@@ -41,11 +41,11 @@ type healthReader struct {
 
 // runChecks returns an error only if the API server is unusable. isSettled is false if another round can have a better result.
 func (o *options) runChecks(ctx context.Context) (report health.Report, isSettled bool, err error) {
-	connection, namespace, err := o.connect()
+	c, namespace, err := o.connect()
 	if err != nil {
 		return report, false, err
 	}
-	r := &healthReader{client: connection, namespace: namespace}
+	r := &healthReader{client: c, namespace: namespace}
 	cluster, err := r.read(ctx, o.clock.Now())
 	if err != nil {
 		return report, false, err

@@ -16,9 +16,9 @@ import (
 	"github.com/go-logr/logr"
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/candor-dev/candor/internal/health"
@@ -41,10 +41,10 @@ func TestCheckWithAnAPIServer(t *testing.T) {
 	check := func(intercept func(round int, r *http.Request) error, args ...string) (string, error) {
 		var out strings.Builder
 		rounds := 0
-		cmd := newCommand("test", func(config *rest.Config, options client.Options) (client.Client, error) {
+		cmd := newCommand("test", func(config *rest.Config, scheme *runtime.Scheme) (connection, error) {
 			rounds++
 			config.Wrap(func(next http.RoundTripper) http.RoundTripper { return interceptor{next, rounds, intercept} })
-			return client.New(config, options)
+			return newConnection(config, scheme)
 		}, clock.RealClock{})
 		cmd.SetOut(&out)
 		cmd.SetErr(&out)

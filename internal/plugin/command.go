@@ -38,7 +38,7 @@ type options struct {
 	rules         *clientcmd.ClientConfigLoadingRules
 	overrides     *clientcmd.ConfigOverrides
 	clock         clock.PassiveClock
-	newClient     client.NewClientFunc
+	newConnection connectFunc
 	allNamespaces bool
 	output        string
 	// selector is the value of --selector.
@@ -48,10 +48,10 @@ type options struct {
 // NewCommand returns the `kubectl candor` command. make docs turns its help into docs/reference/kubectl-plugin.md, so write the help as
 // paragraphs and Markdown lists, wrapped at 80 columns.
 func NewCommand(version string) *cobra.Command {
-	return newCommand(version, client.New, clock.RealClock{})
+	return newCommand(version, newConnection, clock.RealClock{})
 }
 
-func newCommand(version string, newClient client.NewClientFunc, c clock.PassiveClock) *cobra.Command {
+func newCommand(version string, connect connectFunc, c clock.PassiveClock) *cobra.Command {
 	root := &cobra.Command{
 		Use: "kubectl-candor", Short: "Show what to fix first, and why", Version: version, SilenceUsage: true, SilenceErrors: true,
 		Annotations: map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl candor"},
@@ -75,7 +75,7 @@ each row is one complete line.`,
 	rules, overrides := clientcmd.NewDefaultClientConfigLoadingRules(), &clientcmd.ConfigOverrides{}
 	o := &options{
 		config: clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, overrides), rules: rules, overrides: overrides,
-		clock: c, newClient: newClient,
+		clock: c, newConnection: connect,
 	}
 	flags := root.PersistentFlags()
 	flags.StringVar(&rules.ExplicitPath, clientcmd.RecommendedConfigPathFlag, "", "Path to the kubeconfig file to use")
@@ -143,7 +143,7 @@ func (o *options) addAllNamespacesFlag(cmd *cobra.Command) {
 
 // connect returns the selected namespace and a client that authenticates as the user. If --all-namespaces is set, the returned namespace is
 // empty.
-func (o *options) connect() (client.Client, string, error) {
+func (o *options) connect() (connection, string, error) {
 	config, err := o.config.ClientConfig()
 	if clientcmd.IsEmptyConfig(err) {
 		return nil, "", errors.New("no kubeconfig file found: specify one with KUBECONFIG or --kubeconfig")
@@ -155,7 +155,7 @@ func (o *options) connect() (client.Client, string, error) {
 	if err := errors.Join(corev1.AddToScheme(scheme), candorv1alpha1.AddToScheme(scheme)); err != nil {
 		return nil, "", err
 	}
-	c, err := o.newClient(config, client.Options{Scheme: scheme})
+	c, err := o.newConnection(config, scheme)
 	if err != nil || o.allNamespaces {
 		return c, "", err
 	}

@@ -11,10 +11,12 @@ import (
 	"net"
 	"slices"
 
+	"github.com/go-json-experiment/json/jsontext"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -35,7 +37,7 @@ const pageSize = 100
 
 // lister implements load.Cluster with paged list requests.
 type lister struct {
-	client client.Reader
+	client resourceReader
 	scope  load.Grant
 	// selector, if set, limits the Findings. If omitsEnded is true, they are also limited to those that are open or stale.
 	selector   labels.Selector
@@ -67,15 +69,20 @@ func (l *lister) read(ctx context.Context, c clock.PassiveClock, topics ...load.
 // List implements load.Cluster.
 func (l *lister) List(ctx context.Context, k *load.Kind, visit func(load.Item)) load.Listing {
 	count := 0
-	add := func(resource *unstructured.Unstructured) {
-		visit(load.Item{Namespace: resource.GetNamespace(), Name: resource.GetName(), Value: convert(k, resource)})
+	readItem := func(d *jsontext.Decoder) error {
+		resource, value, err := k.Read(d)
+		if err != nil {
+			return err
+		}
+		visit(load.Item{Namespace: resource.GetNamespace(), Name: resource.GetName(), Value: value})
 		if count++; k == load.Findings && l.progress != nil {
 			l.progress(count)
 		}
+		return nil
 	}
 	var listing load.Listing
 	for _, namespace := range l.listNamespaces(k) {
-		switch err := l.request(ctx, k, namespace, add); {
+		switch err := l.request(ctx, k, namespace, readItem); {
 		case apierrors.IsForbidden(err):
 			listing.Err = err
 		case meta.IsNoMatchError(err), apierrors.IsNotFound(err):
@@ -102,36 +109,66 @@ func (l *lister) listNamespaces(k *load.Kind) []string {
 	return l.scope.Namespaces
 }
 
-func (l *lister) request(ctx context.Context, k *load.Kind, namespace string, add func(*unstructured.Unstructured)) error {
-	options := []client.ListOption{client.InNamespace(namespace)}
+// itemReader consumes the next resource of a decoder.
+type itemReader func(*jsontext.Decoder) error
+
+func (l *lister) request(ctx context.Context, k *load.Kind, namespace string, readItem itemReader) error {
+	options := metav1.ListOptions{Limit: pageSize}
 	switch {
 	case k == load.OperatingPolicies:
-		return l.get(ctx, k, add, k.Only)
+		return l.get(ctx, k, readItem, k.Only)
 	case k == load.Namespaces && !l.scope.IsEverywhere: // a RoleBinding can allow getting its namespace, but not listing namespaces
-		return l.get(ctx, k, add, l.scope.Namespaces...)
+		return l.get(ctx, k, readItem, l.scope.Namespaces...)
 	case k == load.Findings:
-		options = append(options, client.MatchingLabelsSelector{Selector: l.selectFindings()})
+		options.LabelSelector = l.selectFindings().String()
 	case k.Only != "":
-		options = append(options, client.MatchingFields{metav1.ObjectNameField: k.Only})
+		options.FieldSelector = fields.OneTermEqualSelector(metav1.ObjectNameField, k.Only).String()
 	}
-	empty := &unstructured.UnstructuredList{}
-	empty.SetGroupVersionKind(listKind(k.GroupVersionKind))
-	return forEachItem(ctx, l.client, empty, add, options...)
+	for {
+		page, err := l.readPage(ctx, k, namespace, options, readItem)
+		if err != nil || page.Continue == "" {
+			return err
+		}
+		options.Continue = page.Continue
+	}
+}
+
+func (l *lister) readPage(
+	ctx context.Context, k *load.Kind, namespace string, options metav1.ListOptions, readItem itemReader,
+) (metav1.ListMeta, error) {
+	body, err := l.client.OpenList(ctx, k.GroupVersionKind, namespace, options)
+	if err != nil {
+		return metav1.ListMeta{}, err
+	}
+	defer func() { _ = body.Close() }()
+	d := sparse.NewDecoder(body)
+	return listwatch.ReadList(d, func() error { return readItem(d) })
 }
 
 // get reads those of some cluster-scoped resources that exist.
-func (l *lister) get(ctx context.Context, k *load.Kind, add func(*unstructured.Unstructured), names ...string) error {
+func (l *lister) get(ctx context.Context, k *load.Kind, readItem itemReader, names ...string) error {
 	var failure error
 	for _, name := range names {
-		resource := &unstructured.Unstructured{}
-		resource.SetGroupVersionKind(k.GroupVersionKind)
-		if err := l.client.Get(ctx, client.ObjectKey{Name: name}, resource); err == nil {
-			add(resource)
-		} else if !apierrors.IsNotFound(err) {
+		d, err := getJSON(ctx, l.client, k, client.ObjectKey{Name: name})
+		if err == nil {
+			err = readItem(d)
+		}
+		if client.IgnoreNotFound(err) != nil {
 			failure = err
 		}
 	}
 	return failure
+}
+
+// getJSON returns a decoder for one resource.
+func getJSON(ctx context.Context, c client.Reader, k *load.Kind, key client.ObjectKey) (*jsontext.Decoder, error) {
+	resource := &unstructured.Unstructured{}
+	resource.SetGroupVersionKind(k.GroupVersionKind)
+	if err := c.Get(ctx, key, resource); err != nil {
+		return nil, err
+	}
+	data, err := resource.MarshalJSON()
+	return sparse.NewDecoder(bytes.NewBuffer(data)), err
 }
 
 func (l *lister) selectFindings() labels.Selector {
@@ -145,34 +182,6 @@ func (l *lister) selectFindings() labels.Selector {
 	states := []string{verify.StateLabel(candorv1alpha1.OutcomeStillPresent), verify.StateLabel(candorv1alpha1.OutcomeStale)}
 	isCurrent, _ := labels.NewRequirement(candorv1alpha1.LabelState, selection.In, states)
 	return selector.Add(*isCurrent)
-}
-
-// convert returns the value of a load.Item.
-func convert(k *load.Kind, resource *unstructured.Unstructured) any {
-	var value any
-	var err error
-	if k.Convert != nil {
-		value, err = k.Convert(resource)
-	} else {
-		value, err = decode(k.Decode, resource)
-	}
-	if err != nil {
-		return err
-	}
-	return value
-}
-
-// decode converts a resource to its API type. The error names the resource.
-func decode(typed listwatch.Decode, resource *unstructured.Unstructured) (client.Object, error) {
-	data, err := resource.MarshalJSON()
-	var decoded client.Object
-	if err == nil {
-		decoded, err = typed(sparse.NewDecoder(bytes.NewBuffer(data)))
-	}
-	if _, isNamed := errors.AsType[*listwatch.UndecodableError](err); err != nil && !isNamed {
-		return nil, fmt.Errorf("cannot decode %s %s: %w", resource.GetKind(), client.ObjectKeyFromObject(resource), err)
-	}
-	return decoded, err
 }
 
 // forEachItem lists resources page by page and calls visit for each resource. The empty argument determines the resource type and is not

@@ -4,9 +4,11 @@
 package plugin
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
+	"io"
 	"os"
 	"slices"
 	"strings"
@@ -18,6 +20,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/rest"
 	testingclock "k8s.io/utils/clock/testing"
@@ -83,13 +86,29 @@ func (s *storedResources) List(_ context.Context, into client.ObjectList, option
 	return nil
 }
 
+func (s *storedResources) OpenList(
+	ctx context.Context, kind schema.GroupVersionKind, namespace string, options metav1.ListOptions,
+) (io.ReadCloser, error) {
+	selector, err := labels.Parse(options.LabelSelector)
+	if err != nil {
+		return nil, err
+	}
+	list := &unstructured.UnstructuredList{}
+	list.SetGroupVersionKind(listKind(kind))
+	if err := s.List(ctx, list, client.InNamespace(namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
+		return nil, err
+	}
+	data, err := list.MarshalJSON()
+	return io.NopCloser(bytes.NewReader(data)), err
+}
+
 func (s *storedResources) source(namespace string) *source {
 	return &source{context: "test", client: s, clock: testingclock.NewFakePassiveClock(noon), namespace: namespace}
 }
 
 // run runs a command at noon. An error is the last of the messages.
 func (s *storedResources) run(t *testing.T, args ...string) (output, messages string) {
-	connect := func(*rest.Config, client.Options) (client.Client, error) {
+	connect := func(*rest.Config, *runtime.Scheme) (connection, error) {
 		return struct {
 			*storedResources
 			writer

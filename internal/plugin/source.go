@@ -12,7 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/clock"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/load"
@@ -23,7 +22,7 @@ import (
 // source implements ui.Source with the user's permissions.
 type source struct {
 	context string
-	client  client.Reader
+	client  resourceReader
 	clock   clock.PassiveClock
 	// namespace is empty for all namespaces, and can list several with commas. If the user cannot list the Findings there, fallback is used
 	// unless it is empty.

@@ -13,7 +13,6 @@ import (
 
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -76,15 +75,13 @@ func findAllTargets(ctx context.Context, s *source, argument string) ([]candorv1
 }
 
 func getFinding(ctx context.Context, s *source, name string) ([]candorv1alpha1.Finding, error) {
-	resource := &unstructured.Unstructured{}
-	resource.SetGroupVersionKind(load.Findings.GroupVersionKind)
-	err := s.client.Get(ctx, client.ObjectKey{Namespace: s.namespace, Name: name}, resource)
+	d, err := getJSON(ctx, s.client, load.Findings, client.ObjectKey{Namespace: s.namespace, Name: name})
 	if apierrors.IsNotFound(err) {
 		return nil, fmt.Errorf("namespace %s has no Finding named %s; to search all namespaces, run: kubectl get findings -A", s.namespace, name)
 	} else if err != nil {
 		return nil, withHint(err)
 	}
-	f, err := decode(load.Findings.Decode, resource)
+	f, err := load.Findings.Decode(d)
 	if err != nil {
 		return nil, err
 	}

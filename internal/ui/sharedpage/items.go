@@ -4,13 +4,11 @@
 package sharedpage
 
 import (
-	"errors"
 	"slices"
 
 	"github.com/go-json-experiment/json/jsontext"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -18,7 +16,6 @@ import (
 	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/memory/sharedvalue"
 	"github.com/candor-dev/candor/internal/triage"
-	"github.com/candor-dev/candor/internal/watch/listwatch"
 )
 
 // compact reduces the value of a load.Item to what the pages need, and lets equal values share their memory.
@@ -66,20 +63,12 @@ type item struct {
 }
 
 func decodeItem(k *load.Kind, d *jsontext.Decoder) (client.Object, error) {
-	object, err := k.Decode(d)
-	i := &item{value: object}
-	undecodable, isUndecodable := errors.AsType[*listwatch.UndecodableError](err)
-	switch {
-	case isUndecodable:
-		object, i.value = undecodable.Object, errors.New(undecodable.Error())
-	case err != nil:
+	object, value, err := k.Read(d)
+	if err != nil {
 		return nil, err
-	case k.Convert != nil:
-		if i.value, err = k.Convert(object.(*unstructured.Unstructured)); err != nil {
-			i.value = err
-		}
 	}
-	compact(i.value)
+	compact(value)
+	i := &item{value: value}
 	i.Namespace, i.Name, i.ResourceVersion = object.GetNamespace(), object.GetName(), object.GetResourceVersion()
 	return i, nil
 }

@@ -52,7 +52,6 @@ type Source struct {
 	undecodable undecodableSet
 
 	client    rest.Interface
-	path      []string
 	resource  schema.GroupVersionResource
 	decode    Decode
 	transform toolscache.TransformFunc
@@ -69,14 +68,18 @@ func New(
 	if err != nil {
 		return nil, fmt.Errorf("creating a client for %s: %w", resource, err)
 	}
-	path := []string{"/apis", resource.Group, resource.Version, resource.Resource}
-	if resource.Group == "" {
-		path = []string{"/api", resource.Version, resource.Resource}
-	}
 	return &Source{
-		client: restClient, path: path, resource: resource,
+		client: restClient, resource: resource,
 		decode: decode, transform: transform, Log: logf.Log.WithName("cache"),
 	}, nil
+}
+
+// PathOf returns the path under which the API server serves a version of a group.
+func PathOf(version schema.GroupVersion) string {
+	if version.Group == "" {
+		return "/api/" + version.Version
+	}
+	return "/apis/" + version.String()
 }
 
 // Informer returns an informer that uses s to list and watch objects. Assign this method to cache.Options.NewInformer.
@@ -119,33 +122,40 @@ func (s *Source) listPage(ctx context.Context, options metav1.ListOptions) (runt
 
 // get sends a list or watch request and returns the response body. It disables compression to save CPU time.
 func (s *Source) get(ctx context.Context, options metav1.ListOptions) (io.ReadCloser, error) {
-	return s.client.Get().AbsPath(s.path...).VersionedParams(&options, metav1.ParameterCodec).
+	return s.client.Get().AbsPath(PathOf(s.resource.GroupVersion()), s.resource.Resource).VersionedParams(&options, metav1.ParameterCodec).
 		SetHeader("Accept", runtime.ContentTypeJSON).SetHeader("Accept-Encoding", "identity").Stream(ctx)
 }
 
 func (s *Source) decodeList(d *jsontext.Decoder) (*metainternalversion.List, error) {
-	list, hasItems := &metainternalversion.List{}, false
+	var items []runtime.Object
+	metadata, err := ReadList(d, func() error {
+		event, err := s.decodeChange(watch.Added, d)
+		if event.Object != nil {
+			items = append(items, event.Object)
+		}
+		return err
+	})
+	return &metainternalversion.List{ListMeta: metadata, Items: items}, err
+}
+
+// ReadList reads a list response from d. It calls readItem for each item, which that function must consume.
+func ReadList(d *jsontext.Decoder, readItem func() error) (metadata metav1.ListMeta, _ error) {
+	hasItems := false
 	err := sparse.EachField(d, func(name string) error {
 		switch name {
 		case "metadata":
-			return decodeValue(d, &list.ListMeta)
+			return decodeValue(d, &metadata)
 		case "items":
 			hasItems = true
-			return sparse.EachItem(d, func() error {
-				event, err := s.decodeChange(watch.Added, d)
-				if event.Object != nil {
-					list.Items = append(list.Items, event.Object)
-				}
-				return err
-			})
+			return sparse.EachItem(d, readItem)
 		default:
 			return d.SkipValue()
 		}
 	})
 	if err == nil && !hasItems {
-		err = errors.New(`the response has no "items" field`) // treating this as an empty list would clear the cache
+		err = errors.New(`the response has no "items" field`) // treating this as an empty list would clear a cache
 	}
-	return list, err
+	return metadata, err
 }
 
 // decodeChange decodes and transforms the next object, and returns the event for the informer. The event is empty if the informer must not
