@@ -5,6 +5,7 @@ package lifecycle
 
 import (
 	"sync"
+	"time"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/client-go/util/workqueue"
@@ -22,12 +23,23 @@ func NewOptions[T comparable](c clock.WithTicker, workers int, namespaceOf func(
 		MaxConcurrentReconciles: workers,
 		NewQueue: func(name string, limiter workqueue.TypedRateLimiter[T]) workqueue.TypedRateLimitingInterface[T] {
 			order := &fairOrder[T]{share: max(1, (workers+1)/2), namespaceOf: namespaceOf, lanes: map[string]*lane[T]{}}
-			queue := workqueue.NewTypedWithConfig(workqueue.TypedQueueConfig[T]{Name: name, Clock: c, Queue: order})
+			queue := workqueue.NewTypedWithConfig(workqueue.TypedQueueConfig[T]{Name: name, Clock: gaugeClock{c}, Queue: order})
 			delaying := workqueue.NewTypedDelayingQueueWithConfig(workqueue.TypedDelayingQueueConfig[T]{Name: name, Clock: c, Queue: queue})
 			config := workqueue.TypedRateLimitingQueueConfig[T]{DelayingQueue: delaying}
 			return fairQueue[T]{workqueue.NewTypedRateLimitingQueueWithConfig(limiter, config), order}
 		},
 	}
+}
+
+// gaugeInterval is the time between two updates of a queue's gauges for unfinished work. By default, each queue updates them twice a
+// second, which would take most of an idle manager's CPU time.
+const gaugeInterval = 30 * time.Second
+
+// gaugeClock sets the interval of a queue's only ticker, for which client-go has no option.
+type gaugeClock struct{ clock.WithTicker }
+
+func (c gaugeClock) NewTicker(time.Duration) clock.Ticker {
+	return c.WithTicker.NewTicker(gaugeInterval)
 }
 
 // AddWithLowPriority adds a request that waits for the changes in its namespace. The queue must come from NewOptions.

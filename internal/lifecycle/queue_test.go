@@ -9,6 +9,7 @@ import (
 	"path"
 	"sync"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
@@ -40,6 +41,26 @@ func takeAvailable(queue workqueue.TypedRateLimitingInterface[string]) []string 
 		taken = append(taken, request)
 	}
 	return taken
+}
+
+// tickerClock reports the interval of each ticker.
+type tickerClock struct {
+	clock.RealClock
+	intervals chan time.Duration
+}
+
+func (c tickerClock) NewTicker(interval time.Duration) clock.Ticker {
+	c.intervals <- interval
+	return c.RealClock.NewTicker(interval)
+}
+
+func TestAnIdleQueueRarelyWakesTheProcess(t *testing.T) {
+	c := tickerClock{intervals: make(chan time.Duration, 2)}
+	queue := NewOptions(c, 1, path.Dir).NewQueue("idle", workqueue.DefaultTypedControllerRateLimiter[string]())
+	t.Cleanup(queue.ShutDown)
+	for range 2 { // the gauges, and the delays
+		NewWithT(t).Eventually(c.intervals).WithTimeout(time.Minute).Should(Receive(BeNumerically(">=", 10*time.Second)))
+	}
 }
 
 func TestNamespacesTakeTurnsAndHoldAtMostHalfOfTheWorkers(t *testing.T) {

@@ -12,6 +12,9 @@ import (
 	"k8s.io/utils/clock"
 )
 
+// checksPerSuspension is the number of checks within MaxSuspension. With the default lease, that is one check a second.
+const checksPerSuspension = 30
+
 // ErrSuspended means that the process was suspended for longer than Watchdog.MaxSuspension.
 var ErrSuspended = errors.New("the process was suspended, and another replica might have become the leader")
 
@@ -32,7 +35,7 @@ type Watchdog struct {
 
 // Start implements manager.Runnable. It calls Exit if the process was suspended for longer than MaxSuspension.
 func (w *Watchdog) Start(ctx context.Context) error {
-	ticker := w.Clock.NewTicker(100 * time.Millisecond)
+	ticker := w.Clock.NewTicker(max(w.MaxSuspension/checksPerSuspension, time.Millisecond))
 	defer ticker.Stop()
 	for {
 		if err := w.Check(); err != nil {
