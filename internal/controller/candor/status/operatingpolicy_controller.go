@@ -77,9 +77,11 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 	p.Status.Budget = budget.Status()
 	result := lifecycle.SyncResult{Reason: candorv1alpha1.ReasonActive, Message: "No model is configured, so Findings will not be explained."}
 	becameExhausted := false
+	var recheck time.Duration
 	if m := r.Models.Get(p); m == nil {
 		lifecycle.RemoveCondition(p, candorv1alpha1.ConditionBudgetExhausted)
 	} else {
+		recheck = llmsettings.KeyCheckInterval
 		result.Message = fmt.Sprintf("Findings will be explained by %s (%s API).", m.Name, m.Provider)
 		var exhausted *explanation.Budget
 		isWaiting := false
@@ -111,13 +113,15 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 		return lifecycle.SyncResult{}, fmt.Errorf("listing Findings: %w", err)
 	}
 	newExploitsMessage := ""
-	if isConsistent { // otherwise, the next check counts the workloads
+	if isConsistent {
 		exploited, isIncomplete := exploits.CountWorkloads(findings.Items)
 		newExploitsMessage = exploits.DescribeNew(p.Status.ExploitedVulnerabilities, exploited, isIncomplete)
 		p.Status.ExploitedVulnerabilities, p.Status.ExploitedVulnerabilitiesIncomplete = exploited, isIncomplete
+	} else { // some Findings lack the current exploit data
+		recheck = lifecycle.Earliest(recheck, recountDelay)
 	}
 
-	result.PollAfter = lifecycle.Earliest(llmsettings.KeyCheckInterval, lifecycle.UntilTime(budget.ResetTime, now))
+	result.PollAfter = lifecycle.Earliest(recheck, lifecycle.UntilTime(budget.ResetTime, now))
 	result.AfterStatusUpdate = func() {
 		if becameExhausted {
 			lifecycle.RecordConditionEvent(r.Recorder, p, candorv1alpha1.ConditionBudgetExhausted)
