@@ -6,12 +6,12 @@ package nextstep
 import candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 
 const (
-	changeYourself    = "Make the change yourself."
+	updateYourself    = "Update the image without Candor."
 	checkRegistry     = "Check Candor's access to the registry."
-	checkChartAccess  = "Check Candor's access to the chart repository."
-	checkChart        = "Check the chart, or update it yourself."
+	provideChart      = "Make the chart available to Candor."
+	checkChart        = "Check the chart, or update it without Candor."
 	checkGit          = "Check Candor's access to the Git repository."
-	checkOrigin       = "Check how the workload is deployed."
+	provideOrigin     = "Let Candor find the workload's source in Git."
 	checkImagesInGit  = "Check where Git sets the image."
 	allowScanRequests = "Allow Candor to request scans."
 )
@@ -21,29 +21,29 @@ const (
 var actionsByReason = map[string]string{
 	candorv1alpha1.ReasonScanForbidden:  allowScanRequests,
 	candorv1alpha1.ReasonScanRefused:    allowScanRequests,
-	candorv1alpha1.ReasonScanIncomplete: "Check the scanner.",
+	candorv1alpha1.ReasonScanIncomplete: "Check why the scan has no usable result.",
 
 	candorv1alpha1.ReasonRegistryUnauthorized: checkRegistry,
-	candorv1alpha1.ReasonRepositoryNotFound:   checkRegistry,
+	candorv1alpha1.ReasonRepositoryNotFound:   "Check the image's name, and Candor's access to it.",
 	candorv1alpha1.ReasonRegistryUnavailable:  checkRegistry,
-	candorv1alpha1.ReasonTooManyTags:          "Choose a newer image yourself.",
+	candorv1alpha1.ReasonTooManyTags:          "Reduce the number of tags, or update the image without Candor.",
 
-	candorv1alpha1.ReasonChartNotFound:       checkChartAccess,
-	candorv1alpha1.ReasonChartUnauthorized:   checkChartAccess,
-	candorv1alpha1.ReasonChartUnavailable:    checkChart,
+	candorv1alpha1.ReasonChartNotFound:       provideChart,
+	candorv1alpha1.ReasonChartUnauthorized:   provideChart,
+	candorv1alpha1.ReasonChartUnavailable:    provideChart,
 	candorv1alpha1.ReasonChartInvalid:        checkChart,
 	candorv1alpha1.ReasonChartDigestMismatch: "Check the chart's archive.",
 	candorv1alpha1.ReasonChartNotReproduced:  checkChart,
 	candorv1alpha1.ReasonChartNotComparable:  checkChart,
 
-	candorv1alpha1.ReasonOriginNotFound:       checkOrigin,
-	candorv1alpha1.ReasonOriginNotConfirmed:   checkOrigin,
-	candorv1alpha1.ReasonOriginNotSupported:   changeYourself,
-	candorv1alpha1.ReasonSourcePinned:         changeYourself,
-	candorv1alpha1.ReasonRepositoryNotAllowed: "Allow the repository, or make the change yourself.",
-	candorv1alpha1.ReasonGitHostNotAllowed:    "Allow the Git server, or make the change yourself.",
+	candorv1alpha1.ReasonOriginNotFound:       provideOrigin,
+	candorv1alpha1.ReasonOriginNotConfirmed:   provideOrigin,
+	candorv1alpha1.ReasonOriginNotSupported:   updateYourself,
+	candorv1alpha1.ReasonSourcePinned:         updateYourself,
+	candorv1alpha1.ReasonRepositoryNotAllowed: "Allow the repository, or update the image without Candor.",
+	candorv1alpha1.ReasonGitHostNotAllowed:    "Allow the Git server, or update the image without Candor.",
 
-	candorv1alpha1.ReasonGitMisconfigured: "Correct the policy's settings for Git.",
+	candorv1alpha1.ReasonGitMisconfigured: "Correct Candor's setup for Git.",
 	candorv1alpha1.ReasonGitUnauthorized:  checkGit,
 	candorv1alpha1.ReasonGitNotFound:      checkGit,
 	candorv1alpha1.ReasonGitRefused:       checkGit,
@@ -51,14 +51,14 @@ var actionsByReason = map[string]string{
 
 	candorv1alpha1.ReasonImageNotInGit:           checkImagesInGit,
 	candorv1alpha1.ReasonImageAmbiguous:          checkImagesInGit,
-	candorv1alpha1.ReasonRenderFailed:            "Check the workload's files in Git.",
-	candorv1alpha1.ReasonImageNotEditable:        changeYourself,
-	candorv1alpha1.ReasonChartVersionNotEditable: changeYourself,
+	candorv1alpha1.ReasonRenderFailed:            "Make the rendering work, or update the image without Candor.",
+	candorv1alpha1.ReasonImageNotEditable:        updateYourself,
+	candorv1alpha1.ReasonChartVersionNotEditable: "Update the chart without Candor.",
 	candorv1alpha1.ReasonAuditOnly:               "Review the change that Candor would make.",
 	candorv1alpha1.ReasonDraftNotSupported:       "Decide on the trade-off yourself.",
-	candorv1alpha1.ReasonRestartRequired:         "Restart the workloads.",
+	candorv1alpha1.ReasonRestartRequired:         "Restart the workloads with the imagePullPolicy Always.",
 	candorv1alpha1.ReasonPullRequestConflict:     "Resolve the conflict in the repository.",
-	string(candorv1alpha1.WaitOpenLimit):         "Merge or close one of Candor's open pull requests.",
+	string(candorv1alpha1.WaitOpenLimit):         "Close or merge one of Candor's open pull requests.",
 }
 
 // action returns the first sentence of a step that a condition holds up. It is empty if the Lead or the Message starts with the step.
