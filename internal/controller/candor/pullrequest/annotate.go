@@ -11,8 +11,6 @@ import (
 	"strings"
 	"sync"
 
-	logf "sigs.k8s.io/controller-runtime/pkg/log"
-
 	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
@@ -93,44 +91,6 @@ func (c *check) commentOnOthers(ctx context.Context, result *gitops.Result) erro
 
 func (c *check) commentFor(other *gitops.Other) *gitops.VerdictComment {
 	return gitops.CommentFor(c.facts(), other, gitops.Description{Update: c.update, OmitVulnerabilities: c.git.Target.Repo.OmitVulnerabilities})
-}
-
-// retractComments is for an image that has lost its Findings. stored is the record that still has the other pull requests. No later check
-// knows them, so a failure is only logged.
-func (c *check) retractComments(ctx context.Context, stored gitops.Record) error {
-	hasComments := slices.ContainsFunc(stored.Others, func(o gitops.Other) bool { return o.CommentedVersion != "" })
-	if !hasComments || len(c.update.Spec.Containers) > 0 || llmsettings.IsAuditMode(c.operating) {
-		return nil
-	}
-	if c.base == nil {
-		if err := c.openSession(ctx, stored); err != nil {
-			logf.FromContext(ctx).Error(err, "Failed to retract outdated comments")
-			return nil
-		}
-	}
-	if c.git.RepositoryHash != stored.RepositoryHash { // the numbers belong to another repository
-		return nil
-	}
-	for i := range stored.Others {
-		if err := c.Watchdog.Check(); err != nil {
-			return err
-		}
-		if err := c.retractComment(ctx, &stored.Others[i]); err != nil {
-			logf.FromContext(ctx).Error(err, "Failed to retract an outdated comment", "pullRequest", stored.Others[i].URL)
-		}
-	}
-	return nil
-}
-
-func (c *check) retractComment(ctx context.Context, other *gitops.Other) error {
-	comment := c.commentFor(other)
-	if comment == nil {
-		return nil
-	}
-	if err := c.listOpen(ctx, false); err != nil || c.open.find(other.Number) == nil {
-		return err
-	}
-	return c.addComment(ctx, other.Number, comment.Text, comment.IsAmong)
 }
 
 func (c *check) commentOnCaveat(ctx context.Context) error {

@@ -64,7 +64,7 @@ func (c *check) run(ctx context.Context) (*gitops.Result, error) {
 		return nil, err
 	}
 	if abandonsOthers {
-		return result, c.retractComments(ctx, stored)
+		return result, c.retractComments(ctx, stored, result)
 	}
 	if err := c.readVetoes(ctx); err != nil { // another image of a group may have got its verdict during the rendering
 		return nil, err

@@ -5,6 +5,7 @@ package pullrequest
 
 import (
 	"fmt"
+	"net/http"
 	"strings"
 	"testing"
 	"time"
@@ -174,7 +175,11 @@ func TestACommentIsRetractedAlthoughNoRecommendedPullRequestIsOpen(t *testing.T)
 
 			f.edit(u, func() { u.Spec.Containers = nil })
 			f.judge(u)
+			f.git.Intercept(func(w http.ResponseWriter, _ *http.Request, _ http.Handler) { w.WriteHeader(http.StatusBadGateway) })
 			f.expect(u, 0, "NoProposal")
+			f.expectComments(1, "major")
+			f.git.Intercept(nil)
+			f.expect(u, retractionRetry, "NoProposal")
 			f.expectComments(1, "major", "is outdated")
 			f.Expect(u.Status.PullRequest.Others).To(BeEmpty())
 			f.Expect(f.countCheck(u, "NoProposal")).To(BeZero())
