@@ -11,8 +11,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	utilnet "k8s.io/apimachinery/pkg/util/net"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/rest"
+	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/candor-dev/candor/internal/watch/listwatch"
@@ -39,6 +41,9 @@ type apiConnection struct {
 }
 
 func newConnection(config *rest.Config, scheme *runtime.Scheme) (connection, error) {
+	config = rest.CopyConfig(config)
+	config.UserAgent = rest.DefaultKubernetesUserAgent() // it also names the field manager
+	config.WarningHandlerWithContext = rest.NoWarnings{} // each page would repeat a warning
 	httpClient, err := rest.HTTPClientFor(config)
 	if err != nil {
 		return nil, err
@@ -59,8 +64,19 @@ func (c apiConnection) OpenList(
 	if err != nil {
 		return nil, err
 	}
-	return c.rest.Get().AbsPath(listwatch.PathOf(kind.GroupVersion())).
+	request := c.rest.Get().AbsPath(listwatch.PathOf(kind.GroupVersion())).
 		NamespaceIfScoped(namespace, mapping.Scope.Name() == meta.RESTScopeNameNamespace).Resource(mapping.Resource.Resource).
 		SpecificallyVersionedParams(&options, metav1.ParameterCodec, metav1.SchemeGroupVersion).
-		SetHeader("Accept", runtime.ContentTypeJSON).Stream(ctx)
+		SetHeader("Accept", runtime.ContentTypeJSON)
+	var body io.ReadCloser
+	err = retry.OnError(retry.DefaultBackoff, isBrokenConnection, func() (err error) {
+		body, err = request.Stream(ctx)
+		return err
+	})
+	return body, err
+}
+
+// isBrokenConnection matches the errors after which client-go repeats a request, unless the request is for a stream.
+func isBrokenConnection(err error) bool {
+	return utilnet.IsConnectionReset(err) || utilnet.IsProbableEOF(err) || utilnet.IsHTTP2ConnectionLost(err)
 }
