@@ -65,7 +65,11 @@ func (s size) knownSteps() []string {
 }
 
 func (s size) includes(step string) bool {
-	return s.steps == "all" && slices.Contains(s.knownSteps(), step) || slices.Contains(strings.Split(s.steps, ","), step)
+	if s.steps != "all" {
+		return slices.Contains(strings.Split(s.steps, ","), step)
+	}
+	takesMinutes := step == "idle" && s.collectors == 0
+	return slices.Contains(s.knownSteps(), step) && !takesMinutes
 }
 
 func (s size) validate() error {
@@ -99,6 +103,9 @@ func (s size) validate() error {
 	if s.sinks < 0 || s.sinks > 2 || s.sinks == 0 && s.includes("updates") {
 		return errors.New("--sinks must be 0, 1 or 2, and the updates step requires at least 1")
 	}
+	if s.idleTime < time.Second {
+		return fmt.Errorf("--idle=%s: must be at least 1s", s.idleTime)
+	}
 	if min(s.reports, s.namespaces, s.entries, s.workers, s.affected) < 1 {
 		return errors.New("--reports, --namespaces, --entries, --workers and --affected must be at least 1")
 	}
@@ -119,12 +126,12 @@ func main() {
 	flag.StringVar(&s.data, "data", uniform,
 		"uniform: each report is different; realistic: ten workloads share each image; overload: realistic, with too little memory; "+
 			"policyreports: a PolicyReport with 20 results for each workload")
-	flag.StringVar(&s.steps, "steps", "all", "steps after the first start: all, or some of "+strings.Join(optionalSteps[uniform], ",")+
+	flag.StringVar(&s.steps, "steps", "all", "steps after the first start: all (except for idle), or some of "+strings.Join(optionalSteps[uniform], ",")+
 		"; for policyreports, also times; with --collectors, some of "+strings.Join(fleetSteps, ","))
 	flag.BoolVar(&s.writesToEtcd, "etcd", false, "write workloads, reports and already synced Collectors directly to etcd, which is faster")
 	flag.BoolVar(&s.hasCoverage, "coverage", false, "also select the coverage provider; all containers are covered")
 	flag.BoolVar(&s.hasFixes, "fixes", false, "also suggest fixes and read exploit data; the registry has no newer images")
-	flag.DurationVar(&s.idleTime, "idle", 2*time.Minute, "length of each of the idle step's three rounds")
+	flag.DurationVar(&s.idleTime, "idle", 5*time.Minute, "length of each of the idle step's three rounds")
 	flag.StringVar(&s.manager, "manager", "", "path of the manager's binary; by default, the benchmark builds it")
 	flag.StringVar(&s.restarts, "restarts", "", "paths of manager binaries, oldest first and separated by commas; measures only a restart of each")
 	flag.StringVar(&s.pprof, "pprof", "", "address of Candor's pprof endpoint; by default, a free port")
