@@ -7,7 +7,6 @@ import candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 
 const (
 	updateYourself    = "Update the image without Candor."
-	checkRegistry     = "Check Candor's access to the registry."
 	provideChart      = "Make the chart available to Candor."
 	checkChart        = "Check the chart, or update it without Candor."
 	checkGit          = "Check Candor's access to the Git repository."
@@ -23,9 +22,9 @@ var actionsByReason = map[string]string{
 	candorv1alpha1.ReasonScanRefused:    allowScanRequests,
 	candorv1alpha1.ReasonScanIncomplete: "Check why the scan has no usable result.",
 
-	candorv1alpha1.ReasonRegistryUnauthorized: checkRegistry,
-	candorv1alpha1.ReasonRepositoryNotFound:   "Check the image's name, and Candor's access to it.",
-	candorv1alpha1.ReasonRegistryUnavailable:  checkRegistry,
+	candorv1alpha1.ReasonRegistryUnauthorized: "Give Candor a pull Secret for the repository in fixes.registrySecretRef.",
+	candorv1alpha1.ReasonRepositoryNotFound:   "Check the image's name, fixes.registrySecretRef and any mirror.",
+	candorv1alpha1.ReasonRegistryUnavailable:  "Check that the registry works, and that Candor is allowed to connect to it.",
 	candorv1alpha1.ReasonTooManyTags:          "Reduce the number of tags, or update the image without Candor.",
 
 	candorv1alpha1.ReasonChartNotFound:       provideChart,
@@ -44,10 +43,10 @@ var actionsByReason = map[string]string{
 	candorv1alpha1.ReasonGitHostNotAllowed:    "Allow the Git server, or update the image without Candor.",
 
 	candorv1alpha1.ReasonGitMisconfigured: "Correct Candor's setup for Git.",
-	candorv1alpha1.ReasonGitUnauthorized:  checkGit,
+	candorv1alpha1.ReasonGitUnauthorized:  "Give Candor valid credentials for the Git server.",
 	candorv1alpha1.ReasonGitNotFound:      checkGit,
 	candorv1alpha1.ReasonGitRefused:       checkGit,
-	candorv1alpha1.ReasonGitUnavailable:   checkGit,
+	candorv1alpha1.ReasonGitUnavailable:   "Check that the Git server works, and that Candor is allowed to connect to it.",
 
 	candorv1alpha1.ReasonImageNotInGit:           checkImagesInGit,
 	candorv1alpha1.ReasonImageAmbiguous:          checkImagesInGit,

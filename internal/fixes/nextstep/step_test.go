@@ -145,10 +145,10 @@ func TestARowHasAtMostThreeSentencesAndKeepsItsWarning(t *testing.T) {
 func TestAStepThatAConditionHoldsUpStartsWithWhatToDo(t *testing.T) {
 	const proposal, cause = "proposal: {tag: v2}, ", "The cause. Its remedy."
 	for _, test := range []struct{ status, condition, reason, want string }{
-		{proposal, "PullRequest", "GitUnauthorized", checkGit + " " + cause},
+		{proposal, "PullRequest", "GitNotFound", checkGit + " " + cause},
 		{proposal, "PullRequest", "ImageNotEditable", updateYourself + " " + cause},
 		{proposal, "PullRequest", "GitRateLimited", cause}, // no user has to act
-		{"", "Ready", "RegistryUnauthorized", checkRegistry + " " + cause},
+		{"", "Ready", "ScanForbidden", allowScanRequests + " " + cause},
 	} {
 		g := NewWithT(t)
 		step := Of(parseUpdate(t, test.status+
