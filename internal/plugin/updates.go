@@ -35,7 +35,11 @@ Each row has one of these states:
 - Blocked: Candor continues once you have removed the cause.
 - NeedsPerson: you have to rebuild, restart, edit Git or weigh a trade-off.
 - Declined: a user closed or reverted the pull request, or the policy ignores
-  the image.`,
+  the image.
+
+In JSON, message has the step, or the obstacle and its remedy. If the search has
+found no better image, cause says why. If the search is held up, cause has the
+advice for the meantime.`,
 		Example: "  kubectl candor updates -A\n  kubectl candor updates -n team-a -o json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return o.newUpdatesQuestion(cmd, limit).run(cmd, o, contexts)
