@@ -28,8 +28,8 @@ func (b *bench) idle(ctx context.Context) error {
 		used = append(used, cpu)
 		requests = append(requests, count)
 	}
-	b.results = append(b.results,
-		fmt.Sprintf("idle for %s: median CPU time %s of %v; API requests %v", b.size.idleTime, percentile(used, 50), used, requests))
+	b.results = append(b.results, fmt.Sprintf("idle for %s: the manager's CPU time is %s (median of %v), and its API requests are %v",
+		b.size.idleTime, percentile(used, 50), used, requests))
 	return nil
 }
 

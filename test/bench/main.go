@@ -130,12 +130,16 @@ func main() {
 		"; for policyreports, also times; with --collectors, some of "+strings.Join(fleetSteps, ","))
 	flag.BoolVar(&s.writesToEtcd, "etcd", false, "write workloads, reports and already synced Collectors directly to etcd, which is faster")
 	flag.BoolVar(&s.hasCoverage, "coverage", false, "also select the coverage provider; all containers are covered")
-	flag.BoolVar(&s.hasFixes, "fixes", false, "also suggest fixes and read exploit data; the registry has no newer images")
-	flag.DurationVar(&s.idleTime, "idle", 5*time.Minute, "length of each of the idle step's three rounds")
+	flag.BoolVar(&s.hasFixes, "fixes", false, "with --data=realistic, also suggest fixes and read exploit data; the registry has no newer images")
+	flag.DurationVar(&s.idleTime, "idle", 5*time.Minute, "length of each of the idle step's three rounds, such as 30s or 5m")
 	flag.StringVar(&s.manager, "manager", "", "path of the manager's binary; by default, the benchmark builds it")
 	flag.StringVar(&s.restarts, "restarts", "", "paths of manager binaries, oldest first and separated by commas; measures only a restart of each")
 	flag.StringVar(&s.pprof, "pprof", "", "address of Candor's pprof endpoint; by default, a free port")
 	flag.Parse()
+	if flag.NArg() > 0 {
+		fmt.Fprintf(os.Stderr, "bench: unexpected argument %q; separate the values of --steps with commas\n", flag.Arg(0))
+		os.Exit(2)
+	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	err := run(ctx, s)
 	stop()
