@@ -291,8 +291,8 @@ bench: ## Measure the time, API requests and memory needed to process 10,000 rep
 	@$(control_plane); go run ./test/bench $(BENCHFLAGS)
 
 .PHONY: bench-ui
-bench-ui: ## Measure the pages of kubectl candor ui with 10,000 Findings; needs kubectl
-	@$(control_plane); go test $(TESTFLAGS) -run '^$$' -bench UI -benchtime 3x ./internal/plugin
+bench-ui: kubectl-candor ## Measure the plugin and its pages with 10,000 Findings; needs kubectl; PLUGINS="PATH ..." compares binaries
+	@$(control_plane); PLUGINS='$(or $(PLUGINS),$(CURDIR)/bin/kubectl-candor)' go test $(TESTFLAGS) -run '^$$' -bench UI -benchtime 3x ./internal/plugin
 
 .PHONY: e2e
 e2e: build fakefleet-build released-build ## Run the end-to-end tests on the cluster in $KUBECONFIG; see test/e2e for the variables

@@ -8,7 +8,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"os/exec"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -77,7 +79,28 @@ func createBenchNamespaces(b *testing.B, c client.Client, n int) {
 	}
 }
 
-// BenchmarkUI compares the first page with kubectl, and measures the later pages. Run it with "make bench-ui".
+// benchmarkCommand runs a command with each plugin in $PLUGINS in turn, and reports the median times. The outputs must be equal.
+func benchmarkCommand(b *testing.B, args ...string) {
+	g, plugins := NewWithT(b), strings.Fields(os.Getenv("PLUGINS"))
+	g.Expect(plugins).NotTo(BeEmpty(), "PLUGINS is not set; make bench-ui sets it")
+	seconds, outputs := make([][]float64, len(plugins)), make([]string, len(plugins))
+	for b.Loop() {
+		for i, plugin := range plugins {
+			started := time.Now()
+			output, err := exec.CommandContext(b.Context(), plugin, args...).Output()
+			g.Expect(err).NotTo(HaveOccurred())
+			seconds[i] = append(seconds[i], time.Since(started).Seconds())
+			outputs[i] = string(output)
+		}
+		g.Expect(outputs).To(HaveEach(outputs[0]))
+	}
+	for i, times := range seconds {
+		slices.Sort(times)
+		b.ReportMetric(times[len(times)/2], fmt.Sprint("s/plugin-", i+1))
+	}
+}
+
+// BenchmarkUI compares two commands and the first page with kubectl, and measures the later pages. Run it with "make bench-ui".
 func BenchmarkUI(b *testing.B) {
 	kubectl, g, c := needs.Program(b, "kubectl"), NewWithT(b), startCluster(b).Client
 	createBenchNamespaces(b, c, benchNamespaces)
@@ -101,6 +124,8 @@ func BenchmarkUI(b *testing.B) {
 			NewWithT(b).Expect(get.Run()).To(Succeed())
 		}
 	})
+	b.Run("top", func(b *testing.B) { benchmarkCommand(b, "top", "-A") })
+	b.Run("cve", func(b *testing.B) { benchmarkCommand(b, "cve", "CVE-2026-90007", "-A") })
 	b.Run("first page", func(b *testing.B) {
 		var untilProgress time.Duration
 		for b.Loop() {
