@@ -36,8 +36,9 @@ var revisionAnnotations = []string{
 
 // RevisionNumber returns the revision number of a ReplicaSet or ReplicationController, or zero if there is none.
 func RevisionNumber(object metav1.Object) int {
+	annotations := object.GetAnnotations()
 	for _, key := range revisionAnnotations {
-		if number, err := strconv.Atoi(object.GetAnnotations()[key]); err == nil {
+		if number, err := strconv.Atoi(annotations[key]); err == nil {
 			return number
 		}
 	}

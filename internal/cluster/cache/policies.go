@@ -54,7 +54,9 @@ func LoadCachedPolicies(ctx context.Context, cache client.Reader, namespace stri
 }
 
 // ListPolicies returns the policies that govern id's resource. The caller must not modify cached policies.
-func ListPolicies(ctx context.Context, reader client.Reader, id findings.Identity) ([]candorv1alpha1.SignalPolicy, error) {
-	set, err := LoadPolicies(ctx, reader, id.Namespace)
+func ListPolicies(
+	ctx context.Context, reader client.Reader, id findings.Identity, options ...client.ListOption,
+) ([]candorv1alpha1.SignalPolicy, error) {
+	set, err := LoadPolicies(ctx, reader, id.Namespace, options...)
 	return set.For(id), err
 }

@@ -86,7 +86,9 @@ func listHiddenPackages(object *pool.Report, omitted []findings.Entry) []string 
 	for _, subject := range object.Subjects() {
 		for _, report := range object.Read(subject.Kind, subject.Name) {
 			for _, e := range report.Entries {
-				counts[e.Package]--
+				if _, hasOmitted := counts[e.Package]; hasOmitted {
+					counts[e.Package]--
+				}
 			}
 		}
 	}

@@ -45,7 +45,7 @@ func (r *Reconciler) needsUnlistedReports(ctx context.Context, reportType findin
 	if mayTakeLong || !r.Cluster.IsStarting(id.Provider) {
 		return false
 	}
-	policies, err := cache.ListPolicies(ctx, r.Client, id)
+	policies, err := listPolicies(ctx, r.Client, id)
 	_, isSelected := policy.FilterFor(policies, id.Provider)
 	return err == nil && isSelected && !r.isInWrongNamespace(reportType, id)
 }
@@ -100,12 +100,18 @@ func (r *Reconciler) readInput(ctx context.Context, id findings.Identity, curren
 
 // readSettings returns an Input with the policies and the Suppressions for id.
 func readSettings(ctx context.Context, cached client.Reader, id findings.Identity, now time.Time) (decide.Input, error) {
-	policies, err := cache.ListPolicies(ctx, cached, id)
+	policies, err := listPolicies(ctx, cached, id)
 	if err != nil {
 		return decide.Input{}, fmt.Errorf("reading the policies for %s: %w", id, err)
 	}
 	rules, err := cache.ListRules(ctx, cached, id.Namespace)
 	return decide.Input{ID: id, Policies: policies, Rules: rules, Now: now, MigrateHistory: migrate.History}, err
+}
+
+// listPolicies returns the policies that govern id. It does not wait for the manager's own writes, because they change only the status of a
+// policy, which this controller does not read.
+func listPolicies(ctx context.Context, cached client.Reader, id findings.Identity) ([]candorv1alpha1.SignalPolicy, error) {
+	return cache.ListPolicies(ctx, cached, id, client.DisableReadYourWritesConsistency)
 }
 
 // isWaitingForCatalog reports whether the Finding may have entries that are selected only because they are exploited. Without the KEV
