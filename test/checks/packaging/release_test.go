@@ -129,7 +129,7 @@ func TestReleaseCanBeInstalledFromTheRegistry(t *testing.T) {
 			}
 		}
 		files, err := filepath.Glob(root + "/dist/release/*.yaml")
-		NewWithT(t).Expect(files, err).To(HaveLen(8))
+		NewWithT(t).Expect(files, err).To(HaveLen(9))
 		for _, dir := range []string{root + "/dist/release/bundle", server.clone(operatorHub), server.clone(openShift)} {
 			files = append(files, listFiles(t, dir)...)
 		}
