@@ -42,6 +42,9 @@ var (
 	ReportMemory int
 )
 
+// startTimeout allows for the race detector on a busy machine.
+const startTimeout = 3 * time.Minute
+
 // Run runs a package's specs.
 func Run(t *testing.T, description string) {
 	t.Helper()
@@ -82,7 +85,8 @@ func StartManagerWith(ctx context.Context, wrap func(http.RoundTripper) http.Rou
 	deps := app.Dependencies{Clock: suite.RealMetricsClock{WithTicker: Clock}, ReportMemory: ReportMemory, ReleaseFilesDir: ReleaseFilesDir}
 	Manager = Cluster.StartManager(ctx, Options, deps, Requests.Wrap, recordConflicts, wrap)
 	for _, name := range provider.ReportTypes().Watched().Providers() {
-		Eventually(Metric("candor_provider_up", "provider", name)).Should(BeEquivalentTo(1), "the reports of %s are watched", name)
+		Eventually(Metric("candor_provider_up", "provider", name), startTimeout).
+			Should(BeEquivalentTo(1), "the reports of %s are watched", name)
 	}
 }
 

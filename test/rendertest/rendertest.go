@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
+	"os"
 	"os/exec"
 	"path"
 	"slices"
@@ -35,6 +36,7 @@ var Program = sync.OnceValues(func() (string, error) {
 	for range 2 {
 		var stderr bytes.Buffer
 		command := exec.Command("go", "run", "-exec=echo", "github.com/candor-dev/candor/cmd/"+render.ProgramName)
+		command.Env = append(os.Environ(), "CGO_ENABLED=0") // under the race detector, Go would compile all dependencies again
 		command.Stderr = &stderr
 		var err error
 		out, err = command.Output()
