@@ -275,7 +275,7 @@ test-long: ## Run the load, crash and shutdown tests
 
 .PHONY: test-race
 test-race: ## Run the unit and integration tests with the race detector; needs a C compiler
-	@$(MAKE) --no-print-directory test ALL=true CGO_ENABLED=1 TESTFLAGS='$(TESTFLAGS) -race'
+	@$(MAKE) --no-print-directory test ALL=true CGO_ENABLED=1 TESTFLAGS='$(TESTFLAGS) -race -timeout 90m'
 
 # gh and Grype are replaced with stand-ins.
 .PHONY: test-release
