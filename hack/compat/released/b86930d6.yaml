@@ -748,7 +748,10 @@ Finding/v1alpha1.spec.upgradePlan.steps: {"maxItems":5,"type":"array","x-kuberne
 Finding/v1alpha1.spec.upgradePlan.steps[]: {"required":["packages","severity","vulnerabilities"],"type":"object"}
 Finding/v1alpha1.spec.upgradePlan.steps[].ecosystem: {"maxLength":16,"type":"string"}
 Finding/v1alpha1.spec.upgradePlan.steps[].exploited: {"format":"int32","maximum":2147483647,"minimum":0,"type":"integer"}
+Finding/v1alpha1.spec.upgradePlan.steps[].files: {"maxItems":2,"type":"array","x-kubernetes-list-type":"atomic"}
+Finding/v1alpha1.spec.upgradePlan.steps[].files[]: {"maxLength":160,"type":"string"}
 Finding/v1alpha1.spec.upgradePlan.steps[].installedVersion: {"maxLength":64,"type":"string"}
+Finding/v1alpha1.spec.upgradePlan.steps[].omittedFiles: {"format":"int32","maximum":2147483647,"minimum":0,"type":"integer"}
 Finding/v1alpha1.spec.upgradePlan.steps[].omittedPackages: {"format":"int32","maximum":2147483647,"minimum":0,"type":"integer"}
 Finding/v1alpha1.spec.upgradePlan.steps[].packages: {"maxItems":3,"type":"array","x-kubernetes-list-type":"atomic"}
 Finding/v1alpha1.spec.upgradePlan.steps[].packages[]: {"maxLength":128,"type":"string"}
@@ -849,7 +852,9 @@ ImageUpdate/v1alpha1.spec.urgencyHash: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status: {"type":"object"}
 ImageUpdate/v1alpha1.status.advice: {"required":["action","message"],"type":"object"}
 ImageUpdate/v1alpha1.status.advice.action: {"maxLength":64,"minLength":1,"type":"string"}
+ImageUpdate/v1alpha1.status.advice.digest: {"maxLength":160,"type":"string"}
 ImageUpdate/v1alpha1.status.advice.message: {"maxLength":2048,"minLength":1,"type":"string"}
+ImageUpdate/v1alpha1.status.advice.needs: {"maxLength":1536,"type":"string"}
 ImageUpdate/v1alpha1.status.candidates: {"maxItems":9,"type":"array","x-kubernetes-list-type":"atomic"}
 ImageUpdate/v1alpha1.status.candidates[]: {"required":["digest","tag"],"type":"object"}
 ImageUpdate/v1alpha1.status.candidates[].added: {"required":["total"],"type":"object"}
@@ -883,6 +888,7 @@ ImageUpdate/v1alpha1.status.candidates[].addedSuppressed.top[].package: {"maxLen
 ImageUpdate/v1alpha1.status.candidates[].addedSuppressed.top[].severity: {"maxLength":16,"minLength":1,"type":"string"}
 ImageUpdate/v1alpha1.status.candidates[].addedSuppressed.total: {"format":"int32","maximum":2147483647,"minimum":0,"type":"integer"}
 ImageUpdate/v1alpha1.status.candidates[].additionsHash: {"maxLength":64,"type":"string"}
+ImageUpdate/v1alpha1.status.candidates[].adviceOnly: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.candidates[].buildDates: {"type":"object"}
 ImageUpdate/v1alpha1.status.candidates[].buildDates.candidateTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
 ImageUpdate/v1alpha1.status.candidates[].buildDates.runningTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
@@ -906,6 +912,7 @@ ImageUpdate/v1alpha1.status.candidates[].chart.notCompared: {"maxLength":512,"ty
 ImageUpdate/v1alpha1.status.candidates[].chart.release: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.candidates[].chart.repository: {"maxLength":2048,"type":"string"}
 ImageUpdate/v1alpha1.status.candidates[].chart.version: {"maxLength":128,"minLength":1,"type":"string"}
+ImageUpdate/v1alpha1.status.candidates[].commit: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.candidates[].companions: {"maxItems":15,"type":"array","x-kubernetes-list-type":"atomic"}
 ImageUpdate/v1alpha1.status.candidates[].companions[]: {"required":["from","to"],"type":"object"}
 ImageUpdate/v1alpha1.status.candidates[].companions[].from: {"type":"object"}
@@ -1034,6 +1041,7 @@ ImageUpdate/v1alpha1.status.proposal.addedSuppressed.top[].package: {"maxLength"
 ImageUpdate/v1alpha1.status.proposal.addedSuppressed.top[].severity: {"maxLength":16,"minLength":1,"type":"string"}
 ImageUpdate/v1alpha1.status.proposal.addedSuppressed.total: {"format":"int32","maximum":2147483647,"minimum":0,"type":"integer"}
 ImageUpdate/v1alpha1.status.proposal.additionsHash: {"maxLength":64,"type":"string"}
+ImageUpdate/v1alpha1.status.proposal.adviceOnly: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.proposal.buildDates: {"type":"object"}
 ImageUpdate/v1alpha1.status.proposal.buildDates.candidateTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
 ImageUpdate/v1alpha1.status.proposal.buildDates.runningTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
@@ -1057,6 +1065,7 @@ ImageUpdate/v1alpha1.status.proposal.chart.notCompared: {"maxLength":512,"type":
 ImageUpdate/v1alpha1.status.proposal.chart.release: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.proposal.chart.repository: {"maxLength":2048,"type":"string"}
 ImageUpdate/v1alpha1.status.proposal.chart.version: {"maxLength":128,"minLength":1,"type":"string"}
+ImageUpdate/v1alpha1.status.proposal.commit: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.proposal.companions: {"maxItems":15,"type":"array","x-kubernetes-list-type":"atomic"}
 ImageUpdate/v1alpha1.status.proposal.companions[]: {"required":["from","to"],"type":"object"}
 ImageUpdate/v1alpha1.status.proposal.companions[].from: {"type":"object"}
@@ -1177,6 +1186,7 @@ ImageUpdate/v1alpha1.status.pullRequest.wait.reason: {"maxLength":64,"minLength"
 ImageUpdate/v1alpha1.status.pullRequest.wait.resetTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.wait.startTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
 ImageUpdate/v1alpha1.status.registryCheck: {"required":["nextTime"],"type":"object"}
+ImageUpdate/v1alpha1.status.registryCheck.buildsMessage: {"maxLength":1024,"type":"string"}
 ImageUpdate/v1alpha1.status.registryCheck.chartState: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.registryCheck.companionsHash: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.registryCheck.inputsHash: {"maxLength":64,"type":"string"}
@@ -1238,6 +1248,7 @@ ImageUpdate/v1alpha1.status.tradeOff.addedSuppressed.top[].package: {"maxLength"
 ImageUpdate/v1alpha1.status.tradeOff.addedSuppressed.top[].severity: {"maxLength":16,"minLength":1,"type":"string"}
 ImageUpdate/v1alpha1.status.tradeOff.addedSuppressed.total: {"format":"int32","maximum":2147483647,"minimum":0,"type":"integer"}
 ImageUpdate/v1alpha1.status.tradeOff.additionsHash: {"maxLength":64,"type":"string"}
+ImageUpdate/v1alpha1.status.tradeOff.adviceOnly: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.tradeOff.buildDates: {"type":"object"}
 ImageUpdate/v1alpha1.status.tradeOff.buildDates.candidateTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
 ImageUpdate/v1alpha1.status.tradeOff.buildDates.runningTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
@@ -1261,6 +1272,7 @@ ImageUpdate/v1alpha1.status.tradeOff.chart.notCompared: {"maxLength":512,"type":
 ImageUpdate/v1alpha1.status.tradeOff.chart.release: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.tradeOff.chart.repository: {"maxLength":2048,"type":"string"}
 ImageUpdate/v1alpha1.status.tradeOff.chart.version: {"maxLength":128,"minLength":1,"type":"string"}
+ImageUpdate/v1alpha1.status.tradeOff.commit: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.tradeOff.companions: {"maxItems":15,"type":"array","x-kubernetes-list-type":"atomic"}
 ImageUpdate/v1alpha1.status.tradeOff.companions[]: {"required":["from","to"],"type":"object"}
 ImageUpdate/v1alpha1.status.tradeOff.companions[].from: {"type":"object"}
@@ -1471,7 +1483,13 @@ Pipeline/v1alpha1.status.drift.fields[]: {"maxLength":64,"type":"string"}
 Pipeline/v1alpha1.status.drift.retryTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
 Pipeline/v1alpha1.status.drift.undoneCorrections: {"format":"int32","maximum":2147483647,"minimum":0,"type":"integer"}
 Pipeline/v1alpha1.status.id: {"maxLength":512,"type":"string"}
+Pipeline/v1alpha1.status.managedElsewhere: {"type":"object"}
+Pipeline/v1alpha1.status.managedElsewhere.cluster: {"maxLength":512,"type":"string"}
+Pipeline/v1alpha1.status.managedElsewhere.id: {"maxLength":512,"type":"string"}
+Pipeline/v1alpha1.status.managedElsewhere.mismatchTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
+Pipeline/v1alpha1.status.managedElsewhere.pipeline: {"maxLength":512,"type":"string"}
 Pipeline/v1alpha1.status.observedGeneration: {"format":"int64","minimum":0,"type":"integer"}
+Pipeline/v1alpha1.status.refusedName: {"maxLength":1024,"type":"string"}
 Pipeline/v1alpha1.status.source: {"type":"object"}
 Pipeline/v1alpha1.status.source.namespace: {"maxLength":512,"type":"string"}
 Pipeline/v1alpha1.status.source.type: {"maxLength":64,"type":"string"}
