@@ -12,9 +12,10 @@ import (
 
 const bookkeepingMark = "**Bookkeeping.** "
 
-// bookkeepingFields lists, for each kind, the fields that Candor stores only for its own use. Each path includes the fields below it.
+// bookkeepingFields lists, for each kind and shared type, the fields that Candor stores only for its own use. Each path includes the fields
+// below it.
 var bookkeepingFields = map[string][]string{
-	"ClusterSignalPolicy":   sinkBookkeeping,
+	"Candidate":             {"chart.entriesHash"},
 	"Explanation":           {"status.lastRetry"},
 	"ExternalAttributeSync": {"status.handledFetchNow"},
 	"Finding": {
@@ -24,16 +25,14 @@ var bookkeepingFields = map[string][]string{
 		"status.explanation.inputsHash", "status.notified", "status.notifiedStates", "status.previousOutcome", "status.previousState",
 	},
 	"ImageUpdate": {
-		"spec.entriesHash", "status.candidates[].chart.entriesHash", "status.notifiedDigests", "status.proposal.chart.entriesHash",
+		"spec.entriesHash", "status.notifiedDigests",
 		"status.pullRequest.inputsHash", "status.pullRequest.originHash", "status.pullRequest.placeHash",
 		"status.pullRequest.repositoryHash", "status.pullRequest.textHash", "status.registryCheck.inputsHash", "status.scan.inputsHash",
 	},
-	"OperatingPolicy": {"status.pullRequestAttempts"},
-	"Pipeline":        {"status.adoptionBlockedGeneration", "status.syncedHash"},
-	"SignalPolicy":    sinkBookkeeping,
+	"OperatingPolicy":    {"status.pullRequestAttempts"},
+	"Pipeline":           {"status.adoptionBlockedGeneration", "status.syncedHash"},
+	"SignalPolicyStatus": {"sinks[].budgetExhaustedTime", "sinks[].suppressedEventsStartTime"},
 }
-
-var sinkBookkeeping = []string{"status.sinks[].budgetExhaustedTime", "status.sinks[].suppressedEventsStartTime"}
 
 // markBookkeeping marks the descriptions of the listed fields in each kind's table. It returns an error if a listed field does not exist.
 func markBookkeeping(tables map[string]table, fields map[string][]string) error {

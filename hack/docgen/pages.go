@@ -8,10 +8,6 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"maps"
-	"path/filepath"
-	"slices"
-	"strconv"
 	"strings"
 
 	rbacv1 "k8s.io/api/rbac/v1"
@@ -100,116 +96,6 @@ func rbacPage() (string, error) {
 		body += fmt.Sprintf("\n## %s %s%s\n\n%s", role.Kind, role.Name, suffix, t)
 	}
 	return body, purposes.check()
-}
-
-func apiPage() (string, error) {
-	files, err := filepath.Glob("config/crd/bases/*.yaml")
-	body := "This page lists the fields of all custom resources. `kubectl explain` shows the same descriptions and also " +
-		"covers the fields of standard Kubernetes types. In a field path, `[]` denotes the items of a list.\n\n" +
-		"Candor stores the fields marked **Bookkeeping** for its own use. Do not edit them or use them in scripts.\n"
-	if err != nil {
-		return "", err
-	}
-	var kinds []string
-	introductions, tables := map[string]string{}, map[string]table{}
-	for _, file := range files {
-		var crd schema
-		if err := readYAML(file, &crd); err != nil {
-			return "", err
-		}
-		spec, names := crd.object("spec"), crd.object("spec").object("names")
-		version := schema(spec["versions"].([]any)[0].(map[string]any))
-		root := version.object("schema").object("openAPIV3Schema")
-		kind := names.text("kind")
-		kinds = append(kinds, kind)
-		tables[kind] = root.appendFields(table{{"Field", "Type", "Default", "Validation", "Description"}}, "", "spec", "status")
-		introductions[kind] = fmt.Sprintf("\n## %s\n\n%s\n\nAPI version: `%s/%s`. Scope: %s. To list these resources, run %s.\n\n",
-			kind, singleLine(root.text("description")), spec["group"], version["name"], spec["scope"], formatGetCommand(names))
-	}
-	if err := markBookkeeping(tables, bookkeepingFields); err != nil {
-		return "", err
-	}
-	for _, kind := range kinds {
-		body += introductions[kind] + tables[kind].String()
-	}
-	return body, nil
-}
-
-// formatGetCommand returns the "kubectl get" command for a kind, followed by the kind's short name if it has one.
-func formatGetCommand(names schema) string {
-	command := "`kubectl get " + names.text("plural") + "`"
-	if short, ok := names["shortNames"].([]any); ok {
-		command += fmt.Sprintf(" (short name: `%s`)", short[0])
-	}
-	return command
-}
-
-// schema is an OpenAPI schema or any other JSON object in a CRD.
-type schema map[string]any
-
-func (s schema) text(key string) string { value, _ := s[key].(string); return value }
-
-func (s schema) object(key string) schema { value, _ := s[key].(map[string]any); return value }
-
-// kubernetesTypes lists the properties that have standard Kubernetes types. The reference omits the fields of these types because
-// Kubernetes documents them.
-var kubernetesTypes = []string{"conditions", "namespaceSelector", "subjects"}
-
-// appendFields recursively appends a row to t for each property of s. If the "only" argument is not empty, top-level properties that it
-// does not list are skipped.
-func (s schema) appendFields(t table, path string, only ...string) table {
-	properties := s.object("properties")
-	if len(only) == 0 {
-		only = slices.Sorted(maps.Keys(properties))
-	}
-	for _, name := range only {
-		if _, has := properties[name]; !has {
-			continue
-		}
-		property, kind := properties.object(name), properties.object(name).text("type")
-		rules := property.validationRules("")
-		if required, _ := s["required"].([]any); slices.Contains(required, any(name)) {
-			rules = append([]string{"required"}, rules...)
-		}
-		inner, prefix := property, path+name+"."
-		if kind == "array" {
-			inner, prefix = property.object("items"), path+name+"[]."
-			kind, rules = "array of "+inner.text("type"), append(rules, inner.validationRules("each ")...)
-		}
-		defaultValue := ""
-		if value, exists := property["default"]; exists && kind != "object" { // an object's defaults are listed with its fields
-			defaultValue = fmt.Sprint(value)
-		}
-		// A deprecated name is code, not a term of the manual.
-		description := strings.Replace(property.text("description"), name+" is deprecated", inlineCode(name)+" is deprecated", 1)
-		t = append(t, []string{inlineCode(path + name), kind, inlineCode(defaultValue), strings.Join(rules, ", "), description})
-		if !slices.Contains(kubernetesTypes, name) {
-			t = inner.appendFields(t, prefix)
-		}
-	}
-	return t
-}
-
-// validationRules returns a description of each constraint on a property. Descriptions of schema constraints start with prefix.
-func (s schema) validationRules(prefix string) []string {
-	var all []string
-	for _, key := range []string{"enum", "format", "minimum", "maximum", "minLength", "maxLength", "minItems", "maxItems"} {
-		value, ok := s[key]
-		if number, isFloat := value.(float64); isFloat {
-			value = strconv.FormatFloat(number, 'f', -1, 64)
-		}
-		if ok && !slices.Contains([]any{"int32", "int64", "-2147483648", "2147483647"}, value) { // these only restate the type
-			all = append(all, prefix+key+" "+strings.Trim(fmt.Sprint(value), "[]"))
-		}
-	}
-	if pattern := s.text("pattern"); pattern != "" && s.text("format") != "date-time" {
-		all = append(all, prefix+"pattern "+inlineCode(pattern))
-	}
-	rules, _ := s["x-kubernetes-validations"].([]any)
-	for _, rule := range rules {
-		all = append(all, schema(rule.(map[string]any)).text("message"))
-	}
-	return all
 }
 
 // conditionGroups lists, for each API group, the files that contain its condition constants and event descriptions.
