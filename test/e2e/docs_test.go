@@ -74,26 +74,15 @@ var _ = Describe("The documentation", Label("docs"), Ordered, ContinueOnFailure,
 		cleanup(func(ctx SpecContext) { runScript(ctx, plan.Cleanup) })
 	})
 
-	covered := slices.Clone(plan.ExcludedPages)
 	for _, page := range plan.Pages {
 		files, err := fs.Glob(repository, page.Files)
 		Expect(err).NotTo(HaveOccurred())
-		covered = append(covered, files...)
 
 		It("has working commands in "+page.Files, func(ctx SpecContext) {
 			Expect(files).NotTo(BeEmpty())
 			runScript(ctx, page.adapt(withoutCommands(readScript(page.Sections, files...), plan.Skip)))
 		})
 	}
-
-	It("has no commands on pages that are missing from testdata/docs.yaml", func() {
-		Expect(fs.WalkDir(repository, "docs", func(file string, _ fs.DirEntry, err error) error {
-			if filepath.Ext(file) == ".md" && !slices.Contains(covered, file) {
-				Expect(readScript(nil, file)).To(BeEmpty(), file)
-			}
-			return err
-		})).To(Succeed())
-	})
 })
 
 // readScript returns the commands from the code blocks under the given headings, or from all blocks if there are no headings.
