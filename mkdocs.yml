@@ -111,6 +111,7 @@ nav:
   - OpenShift's services: operations/openshift.md
   - Webhooks and certificates: operations/webhooks.md
   - Upgrade: operations/upgrade.md
+  - Upgrade from older versions: operations/upgrade-older.md
   - Back up and restore: operations/backup.md
   - Migrate from another operator: operations/migrate.md
   - Uninstall: operations/uninstall.md

@@ -42,7 +42,7 @@ func (d *demo) servePage(ctx context.Context) (string, error) {
 	return strings.TrimSpace(address), err
 }
 
-// writeScreenshot writes a picture of the section "Fix first" to a PNG file.
+// writeScreenshot writes a picture of the overview page to a PNG file.
 func (d *demo) writeScreenshot(ctx context.Context, address, path string) error {
 	for _, name := range browser.Programs {
 		if program, err := exec.LookPath(name); err == nil {
@@ -52,7 +52,7 @@ func (d *demo) writeScreenshot(ctx context.Context, address, path string) error 
 			}
 			defer b.Close()
 			const isLoaded = `document.querySelector("main:not(:has(#progress)) .chart")`
-			return errors.Join(b.Emulate(1240, "light"), b.Open(address), b.WaitFor(isLoaded), b.Screenshot("#fix-first", path))
+			return errors.Join(b.Emulate(1240, "light"), b.Open(address), b.WaitFor(isLoaded), b.Screenshot("body", path))
 		}
 	}
 	return fmt.Errorf("none of %s is installed: run make test-programs", strings.Join(browser.Programs, ", "))

@@ -321,6 +321,8 @@ pages:
     make deploy: uninstall_chart
   after: kubectl delete -n candor-system -f "$ROOT/dist/release-files/admission.yaml"
 
+- files: docs/operations/upgrade-older.md
+
 - files: docs/operations/migrate.md
   before:
     helm get values: |
