@@ -65,7 +65,7 @@ type SuppressionSpec struct {
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=100
 	// +kubebuilder:validation:items:MinLength=1
-	// +kubebuilder:validation:items:MaxLength=64
+	// +kubebuilder:validation:items:MaxLength=256
 	VulnerabilityIDs []string `json:"vulnerabilityIDs,omitempty"`
 
 	// packages selects entries by package name, such as openssl, or by name and installed version, such as openssl@3.0.1-r0. A package

@@ -1205,6 +1205,12 @@ spec:
                     maxItems: 10
                     type: array
                     x-kubernetes-list-type: atomic
+                  failureOnlyRules:
+                    description: |-
+                      failureOnlyRules holds hashes of the rules whose tool reports no passes, so that a missing result is a fix. It is set only if another
+                      tool reports passes for the same resource. The format is internal to Candor.
+                    maxLength: 8192
+                    type: string
                   imageIDs:
                     description: |-
                       imageIDs lists the images that the pods ran under the tag of evidence.artifact when it was reported. This field is unset if no pod
