@@ -7,6 +7,7 @@ import (
 	"context"
 	"io"
 
+	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -43,7 +44,7 @@ type apiConnection struct {
 func newConnection(config *rest.Config, scheme *runtime.Scheme) (connection, error) {
 	config = rest.CopyConfig(config)
 	config.UserAgent = rest.DefaultKubernetesUserAgent() // it also names the field manager
-	config.WarningHandlerWithContext = rest.NoWarnings{} // each page would repeat a warning
+	config.WarningHandlerWithContext = warningPrinter{}
 	httpClient, err := rest.HTTPClientFor(config)
 	if err != nil {
 		return nil, err
@@ -54,6 +55,22 @@ func newConnection(config *rest.Config, scheme *runtime.Scheme) (connection, err
 	}
 	untyped, err := rest.UnversionedRESTClientForConfigAndClient(dynamic.ConfigFor(config), httpClient)
 	return apiConnection{typed, untyped}, err
+}
+
+// warningPrinter prints the API server's warnings about the requests whose context is from withServerWarnings. It is also the key of that
+// context's value.
+type warningPrinter struct{}
+
+// withServerWarnings returns the context for a command's writes. Reads do without, because each page of a list would repeat a warning.
+func withServerWarnings(cmd *cobra.Command) context.Context {
+	return context.WithValue(cmd.Context(), warningPrinter{}, cmd)
+}
+
+// HandleWarningHeaderWithContext implements rest.WarningHandlerWithContext.
+func (key warningPrinter) HandleWarningHeaderWithContext(ctx context.Context, _ int, _, text string) {
+	if cmd, isWrite := ctx.Value(key).(*cobra.Command); isWrite {
+		printWarnings(cmd, "", []string{text})
+	}
 }
 
 // OpenList implements resourceReader. It looks the kind up first, because the API server denies a request before it notices a missing CRD.

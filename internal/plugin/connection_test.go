@@ -7,18 +7,21 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"sync/atomic"
 	"testing"
 
 	. "github.com/onsi/gomega"
-	"k8s.io/apimachinery/pkg/runtime"
+	"github.com/spf13/cobra"
+	corev1 "k8s.io/api/core/v1"
+	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
 
 	"github.com/candor-dev/candor/internal/load"
 )
 
-// listTwoPages lists the namespaces of a server behind a path prefix. secondPage answers the requests for the second page.
-func listTwoPages(t *testing.T, secondPage http.HandlerFunc) (names []string, _ load.Listing) {
+// connectToNamespaces connects to a server behind a path prefix, whose only resources are namespaces.
+func connectToNamespaces(t *testing.T, namespaces http.HandlerFunc) connection {
 	const prefix = "/k8s/clusters/prod"
 	mux := http.NewServeMux()
 	for path, body := range map[string]string{
@@ -30,7 +33,18 @@ func listTwoPages(t *testing.T, secondPage http.HandlerFunc) (names []string, _ 
 			_, _ = io.WriteString(w, body)
 		})
 	}
-	mux.HandleFunc(prefix+"/api/v1/namespaces", func(w http.ResponseWriter, r *http.Request) {
+	mux.HandleFunc(prefix+"/api/v1/namespaces", namespaces)
+	server := httptest.NewServer(mux)
+	t.Cleanup(server.Close)
+
+	c, err := newConnection(&rest.Config{Host: server.URL + prefix}, clientgoscheme.Scheme)
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	return c
+}
+
+// listTwoPages lists namespaces. secondPage answers the requests for the second page.
+func listTwoPages(t *testing.T, secondPage http.HandlerFunc) (names []string, _ load.Listing) {
+	c := connectToNamespaces(t, func(w http.ResponseWriter, r *http.Request) {
 		switch {
 		case r.UserAgent() != rest.DefaultKubernetesUserAgent(), r.FormValue("limit") == "":
 			w.WriteHeader(http.StatusBadRequest)
@@ -41,10 +55,6 @@ func listTwoPages(t *testing.T, secondPage http.HandlerFunc) (names []string, _ 
 			_, _ = io.WriteString(w, `{"items": [{"metadata": {"name": "first"}}], "metadata": {"continue": "next"}}`)
 		}
 	})
-	server := httptest.NewServer(mux)
-	defer server.Close()
-	c, err := newConnection(&rest.Config{Host: server.URL + prefix}, runtime.NewScheme())
-	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	l := &lister{client: c, scope: load.Grant{IsEverywhere: true}}
 	listing := l.List(t.Context(), load.Namespaces, func(i load.Item) { names = append(names, i.Name) })
 	return names, listing
@@ -68,4 +78,21 @@ func TestATruncatedListIsAFailure(t *testing.T) {
 		_, _ = io.WriteString(w, `{"items": [{"metadata": {"name": "second"}}`)
 	})
 	NewWithT(t).Expect(listing.State).To(Equal(load.Failed))
+}
+
+func TestTheServersWarningsArePrintedOnlyForWrites(t *testing.T) {
+	g := NewWithT(t)
+	c := connectToNamespaces(t, func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Content-Type", "application/json")
+		w.Header().Set("Warning", `299 - "about `+r.Method+`"`)
+		_, _ = io.WriteString(w, `{}`)
+	})
+	var messages strings.Builder
+	cmd := &cobra.Command{}
+	cmd.SetContext(t.Context())
+	cmd.SetErr(&messages)
+
+	g.Expect(c.List(cmd.Context(), &corev1.NamespaceList{})).To(Succeed())
+	g.Expect(c.Create(withServerWarnings(cmd), &corev1.Namespace{})).To(Succeed())
+	g.Expect(messages.String()).To(Equal("Warning: about POST\n"))
 }

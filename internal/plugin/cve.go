@@ -51,6 +51,10 @@ that a workload runs, the command also searches the workload's Finding.
   vulnerabilities, or a CVE that is reported only under its GHSA ID. For
   Kubernetes itself, it covers only Findings.
 
+The output starts with the pull requests and updates that a scan has proven to
+remove a match. The UPDATE column then has each container's new version, or
+<none>.
+
 The STATE column marks vulnerabilities that are Exploited, Suppressed, or
 LastKnown because their Finding is stale. STATE, FIRST SEEN and "Already fixed"
 come from the Findings, so they need a policy that selects the vulnerability. A
@@ -120,6 +124,12 @@ type searchResult struct {
 	historyGaps []string
 	advisories  map[string]triage.Advisory
 	searched    int
+
+	// updates holds the updates that remove any of the items, and updateGaps lists the reasons why some may be missing.
+	updates    []clusterUpdate
+	updateGaps []string
+	// hasImageUpdates is true if Candor is known to search for updates.
+	hasImageUpdates bool
 }
 
 // newSearchQuestion searches all reports and Findings that the user can read.
@@ -145,7 +155,11 @@ func search(ctx context.Context, c *cluster, q triage.Query) (searchResult, erro
 	c.warnings = append(c.warnings, found.Warnings...)
 	owners.AddTo(found.Occurrences)
 	fixed, historyGaps := q.AddHistory(found.Occurrences, c.Findings)
-	r := searchResult{found.Occurrences, fixed, triage.InCluster(c.name, historyGaps), map[string]triage.Advisory{}, found.Searched}
+	r := searchResult{
+		items: found.Occurrences, fixed: fixed, historyGaps: triage.InCluster(c.name, historyGaps),
+		advisories: map[string]triage.Advisory{}, searched: found.Searched,
+	}
+	r.addUpdates(ctx, c)
 	for i, o := range r.items {
 		r.items[i].Cluster = c.name
 		r.advisories[o.ID] = s.Advisory(o.ID)
@@ -176,8 +190,14 @@ func checkSearchable(c *cluster) error {
 }
 
 func mergeSearches(parts []searchResult) searchResult {
-	r := searchResult{[]triage.Occurrence{}, []triage.FixedOccurrence{}, []string{}, map[string]triage.Advisory{}, 0}
+	r := searchResult{
+		items: []triage.Occurrence{}, fixed: []triage.FixedOccurrence{}, historyGaps: []string{},
+		advisories: map[string]triage.Advisory{}, updates: []clusterUpdate{},
+	}
 	for _, part := range parts {
+		r.updates = append(r.updates, part.updates...)
+		r.updateGaps = append(r.updateGaps, part.updateGaps...)
+		r.hasImageUpdates = r.hasImageUpdates || part.hasImageUpdates
 		r.items = append(r.items, part.items...)
 		r.searched += part.searched
 		r.fixed = append(r.fixed, part.fixed...)
@@ -188,6 +208,7 @@ func mergeSearches(parts []searchResult) searchResult {
 			}
 		}
 	}
+	slices.SortStableFunc(r.updates, func(a, b clusterUpdate) int { return triage.CompareUpdates(a.UpdateRow, b.UpdateRow) })
 	return r
 }
 
@@ -208,11 +229,12 @@ func (o *options) printSearch(cmd *cobra.Command, r searchResult, text string, q
 	matches, total := triage.ListMatches(r.items, func(id string) triage.Advisory { return r.advisories[id] })
 	owners := countOwners(r.items)
 	defer printWarnings(cmd, incompleteHistory, r.historyGaps)
+	defer printWarnings(cmd, "", r.updateGaps)
 	if o.output != "" {
 		gaps := g.listSearchGaps()
 		return g.printJSON(w, map[string]any{
 			"items": r.items, "complete": len(gaps) == 0, "warnings": gaps, "fixed": r.fixed, "historyGaps": r.historyGaps,
-			"vulnerabilities": matches, "total": total, "owners": owners,
+			"vulnerabilities": matches, "total": total, "owners": owners, "updates": r.updates,
 		})
 	}
 	if len(r.items) == 0 {
@@ -224,6 +246,7 @@ func (o *options) printSearch(cmd *cobra.Command, r searchResult, text string, q
 			suggestNextStep(g.sources[0].namespace, "Only scanned images are searched."), q.DescribeNoMatch())
 		return printFixedOccurrences(w, r.fixed, o.clock.Now())
 	}
+	printRemedies(w, r, total.Containers, o.clock.Now())
 	if err := printOccurrences(w, r.items, o.clock.Now()); err != nil {
 		return err
 	}
@@ -291,7 +314,10 @@ func withCluster(cluster, namespace string) string {
 const unknown = "<unknown>"
 
 func printOccurrences(w io.Writer, occurrences []triage.Occurrence, now time.Time) error {
-	rows := [][]string{{"NAMESPACE", "WORKLOAD", "CONTAINER", "OWNER", "SEVERITY", "PACKAGE", "INSTALLED", "FIXED IN", "FIRST SEEN", "STATE", "FILE"}}
+	rows := [][]string{{
+		"NAMESPACE", "WORKLOAD", "CONTAINER", "OWNER", "SEVERITY", "PACKAGE", "INSTALLED", "FIXED IN", "FIRST SEEN", "STATE", "FILE", "ID", "UPDATE",
+	}}
+	showsIDs := hasSeveralIDs(occurrences)
 	for _, o := range occurrences {
 		fixed := cmp.Or(o.Fixed, "no fix")
 		if o.Package == "" {
@@ -301,18 +327,16 @@ func printOccurrences(w io.Writer, occurrences []triage.Occurrence, now time.Tim
 		if !o.FirstSeenTime.IsZero() {
 			firstSeen = triage.FormatAge(o.FirstSeenTime.Time, now)
 		}
+		id := ""
+		if showsIDs {
+			id = o.ID
+		}
 		rows = append(rows, []string{
 			withCluster(o.Cluster, o.Namespace), o.Workload, cmp.Or(o.Container, unknown), o.Owner, o.Severity, cmp.Or(o.Package, unknown),
-			cmp.Or(o.Installed, unknown), fixed, firstSeen, describeState(o), o.File,
+			cmp.Or(o.Installed, unknown), fixed, firstSeen, describeState(o), o.File, id, o.Update,
 		})
 	}
-	if slices.ContainsFunc(occurrences, func(o triage.Occurrence) bool { return o.ID != occurrences[0].ID }) {
-		rows[0] = append(rows[0], "ID")
-		for i, o := range occurrences {
-			rows[i+1] = append(rows[i+1], o.ID)
-		}
-	}
-	return printTable(w, withoutEmpty(rows, "OWNER", "STATE", "FILE"), "FILE", "FIRST SEEN", "SEVERITY", "CONTAINER")
+	return printTable(w, withoutEmpty(rows, "OWNER", "STATE", "FILE", "ID", "UPDATE"), "FILE", "FIRST SEEN", "SEVERITY", "CONTAINER")
 }
 
 func describeState(o triage.Occurrence) string {

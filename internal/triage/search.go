@@ -33,6 +33,8 @@ type Occurrence struct {
 	Installed string `json:"installedVersion,omitempty"`
 	// Fixed is the package version that fixes the vulnerability. It is empty if no fix is available.
 	Fixed string `json:"fixedVersion,omitempty"`
+	// Update is the version of the image or chart that a scan has proven to lack the vulnerability. It is empty if none is known.
+	Update string `json:"update,omitempty"`
 	// File is the path of a library in the image, if the report has it. Several paths are separated by ", ".
 	File string `json:"file,omitempty"`
 	// FirstSeenTime is zero if no Finding's history lists the vulnerability.

@@ -1,0 +1,73 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/urgency"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/nextstep"
+)
+
+// Remedies collects the updates of one cluster that remove the vulnerabilities which a user has looked up.
+type Remedies struct {
+	index    nextstep.Index
+	findings sets.Set[*candorv1alpha1.Finding]
+	updates  sets.Set[*candorv1alpha1.ImageUpdate]
+}
+
+// NewRemedies returns an empty collection.
+func NewRemedies(index nextstep.Index) *Remedies {
+	return &Remedies{index, sets.New[*candorv1alpha1.Finding](), sets.New[*candorv1alpha1.ImageUpdate]()}
+}
+
+// Add collects the update that removes a vulnerability from a Finding's container, and returns its version. The result is empty unless a
+// scan has proven the removal.
+func (r *Remedies) Add(f *candorv1alpha1.Finding, id string, hasFix bool) string {
+	u := r.index.For(f)
+	if kind, _ := u.KindFor(id, urgency.Entry{IsFixable: hasFix}); kind != nextstep.TakeStep {
+		return ""
+	}
+
+	target := u.Candidate
+	if target == nil {
+		target = imageupdate.AdvisedBuild(u.Resource)
+	}
+	if target == nil { // the step is advice, such as to update an operator
+		return ""
+	}
+
+	r.findings.Insert(f)
+	r.updates.Insert(u.Resource)
+	return target.Version()
+}
+
+// Rows returns the collected updates, most urgent first. Each row has only the Findings for which Add has returned a version.
+func (r *Remedies) Rows(now time.Time) []*UpdateRow {
+	var updates []candorv1alpha1.ImageUpdate
+	for u := range r.updates {
+		updates = append(updates, *u)
+	}
+	return ListUpdates(updates, r.findings.UnsortedList(), now)
+}
+
+// AddOccurrences calls Add for each occurrence whose container has one of the Findings, and sets its Update.
+func (r *Remedies) AddOccurrences(occurrences []Occurrence, list []candorv1alpha1.Finding) {
+	byLocation := map[location]*candorv1alpha1.Finding{}
+	for i := range list {
+		if f := &list[i]; r.index.For(f) != nil {
+			byLocation[location{f.Namespace, f.Spec.Source.Kind + "/" + f.Spec.Source.Name, f.Spec.Source.Container}] = f
+		}
+	}
+
+	for i, o := range occurrences {
+		if f := byLocation[location{o.Namespace, o.Workload, o.Container}]; f != nil {
+			occurrences[i].Update = r.Add(f, o.ID, o.Fixed != "")
+		}
+	}
+}
