@@ -155,10 +155,12 @@ type ClusterFixes struct {
 	SecretRef *SecretReference `json:"secretRef,omitempty"`
 
 	// pullRequestBudget limits the number of pull requests that Candor opens for each namespace. Defaults to 1 per 24 hours.
+	// If this field is unset, fixes for exploited vulnerabilities have a limit of 2, or 4 in the week after the KEV catalog added them.
 	// +optional
 	PullRequestBudget *PullRequestBudget `json:"pullRequestBudget,omitempty"`
 
 	// maxOpenPullRequests is the maximum number of open pull requests for each namespace. Defaults to 5.
+	// If this field is unset, fixes for exploited vulnerabilities have a limit of 10, or 20 in the week after the KEV catalog added them.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=100

@@ -81,6 +81,17 @@ type Urgency struct {
 	// +optional
 	Exploited bool `json:"exploited,omitempty"`
 
+	// exploitedDate is the latest date on which the KEV catalog added a vulnerability that the update can remove, such as 2021-12-10. For
+	// seven days after that date, the update comes before all others.
+	// +optional
+	// +kubebuilder:validation:MaxLength=10
+	ExploitedDate string `json:"exploitedDate,omitempty"`
+
+	// exploitsHash changes with the exploited vulnerabilities that the update can remove. The format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	ExploitsHash string `json:"exploitsHash,omitempty"`
+
 	// overdue is true if their deadline has passed.
 	// +optional
 	Overdue bool `json:"overdue,omitempty"`

@@ -134,6 +134,7 @@ type OperatingPolicySpec struct {
 	AllowedGitHosts []string `json:"allowedGitHosts,omitempty"`
 
 	// pullRequestRateLimit limits the number of pull requests that Candor opens across the cluster. Defaults to 5 per 24 hours.
+	// If this field is unset, fixes for exploited vulnerabilities have a limit of 10, or 20 in the week after the KEV catalog added them.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Pull request limit"
 	// +optional
 	PullRequestRateLimit *PullRequestBudget `json:"pullRequestRateLimit,omitempty"`
@@ -144,7 +145,8 @@ type OperatingPolicySpec struct {
 	NamespaceBudget *Budget `json:"namespaceBudget,omitempty"`
 }
 
-// ExploitData configures the sources of data about exploited vulnerabilities. Candor reads each source once a day.
+// ExploitData configures the sources of data about exploited vulnerabilities. Candor reads the KEV catalog every hour, and the EPSS
+// scores once a day.
 type ExploitData struct {
 	// kev is the source of CISA's Known Exploited Vulnerabilities (KEV) catalog, in JSON or CSV format. Each vulnerability in a custom
 	// catalog must include cveID and dateAdded.

@@ -72,6 +72,7 @@ type GitOpsRepo struct {
 	BaseBranch string `json:"baseBranch,omitempty"`
 
 	// maxOpenPullRequests is the maximum number of open pull requests for the namespace. Defaults to 5.
+	// If this field is unset, fixes for exploited vulnerabilities have a limit of 10, or 20 in the week after the KEV catalog added them.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=100

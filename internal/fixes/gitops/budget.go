@@ -28,6 +28,14 @@ const (
 	maxNamespaceAttempts = maxAttempts / 2
 )
 
+// defaultFactors multiplies the default limits, but never one that a user has set. All pull requests count against the same limits, so
+// each priority has room that the lower ones cannot use up.
+var defaultFactors = map[imageupdate.Priority]int{
+	imageupdate.PriorityRoutine:    1,
+	imageupdate.PriorityExploited:  2,
+	imageupdate.PriorityNewExploit: 4,
+}
+
 // budget is a number of attempts within a rolling window.
 type budget struct {
 	limit  int
@@ -52,10 +60,12 @@ func (b budget) resetTime(attempts []candorv1alpha1.PullRequestAttempt) time.Tim
 // Reserve records an attempt in the OperatingPolicy's status if all rolling budgets have room. An earlier attempt with the same ID is
 // replaced, so that a retry counts once, at the time of the retry. Store the status even if a budget is exhausted, because Reserve also
 // corrects the earlier attempts.
-func Reserve(operating *candorv1alpha1.OperatingPolicy, settings *imageupdate.Settings, namespaceName, id string, now time.Time) *Wait {
-	cluster := newBudget(operating.Spec.PullRequestRateLimit, defaultClusterBudget)
+func Reserve(
+	operating *candorv1alpha1.OperatingPolicy, settings *imageupdate.Settings, namespaceName, id string, priority imageupdate.Priority, now time.Time,
+) *Wait {
+	cluster := newBudget(operating.Spec.PullRequestRateLimit, defaultFactors[priority]*defaultClusterBudget)
 	share := budget{(cluster.limit + 1) / 2, cluster.window}
-	namespace := newBudget(settings.PullRequestBudget, defaultNamespaceBudget)
+	namespace := newBudget(settings.PullRequestBudget, defaultFactors[priority]*defaultNamespaceBudget)
 	namespace.window = min(namespace.window, MaxWindow)
 
 	operating.Status.PullRequestAttempts = currentAttempts(operating.Status.PullRequestAttempts, max(cluster.window, MaxWindow), now)
@@ -113,6 +123,13 @@ func firstExpiryIfFull(attempts []candorv1alpha1.PullRequestAttempt, limit int) 
 		return time.Time{}
 	}
 	return slices.MinFunc(attempts, func(a, b candorv1alpha1.PullRequestAttempt) int { return a.ExpiryTime.Compare(b.ExpiryTime.Time) }).ExpiryTime.Time
+}
+
+// NeedsReserve reports whether only Reserve can decide about an attempt, because the budgets already count it, or need a correction.
+func NeedsReserve(operating *candorv1alpha1.OperatingPolicy, id string, now time.Time) bool {
+	return slices.ContainsFunc(operating.Status.PullRequestAttempts, func(a candorv1alpha1.PullRequestAttempt) bool {
+		return a.ID == id || a.Time.After(now)
+	})
 }
 
 // Release removes an attempt that certainly opened no pull request.

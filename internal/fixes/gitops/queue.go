@@ -81,13 +81,22 @@ func (w *Wait) Status(last Record, now time.Time) *candorv1alpha1.PullRequestWai
 
 // claim is an ImageUpdate's position in the queue.
 type claim struct {
-	update  *candorv1alpha1.ImageUpdate
-	urgency urgency.Group
+	update   *candorv1alpha1.ImageUpdate
+	priority imageupdate.Priority
+	urgency  urgency.Group
+}
+
+func (q Queue) claimOfProposal(u *candorv1alpha1.ImageUpdate) claim {
+	return claim{u, imageupdate.ProposalPriority(u, q.Now), imageupdate.UrgencyOf(u)}
+}
+
+func (q Queue) claimOfScan(u *candorv1alpha1.ImageUpdate) claim {
+	return claim{u, imageupdate.ScanPriority(u, q.Now), imageupdate.ScanUrgency(u)}
 }
 
 // findClaimAhead returns the claim with which other comes before own, if there is one.
 func (q Queue) findClaimAhead(other *candorv1alpha1.ImageUpdate, own claim) (claim, bool) {
-	proposed, scanned := claim{other, imageupdate.UrgencyOf(other)}, claim{other, imageupdate.ScanUrgency(other)}
+	proposed, scanned := q.claimOfProposal(other), q.claimOfScan(other)
 	switch canHold := q.canHold(own.update); {
 	case isSame(other, own.update):
 	case !canHold && isOverdue(recordOf(other), q.Now):
@@ -107,10 +116,10 @@ func (q Queue) listClaims(u *candorv1alpha1.ImageUpdate) []claim {
 	var claims []claim
 	expectsEdit := mayNeedBudget(u) && awaitsEdit(u)
 	if q.isWaiting(u) || expectsEdit {
-		claims = append(claims, claim{u, imageupdate.UrgencyOf(u)})
+		claims = append(claims, q.claimOfProposal(u))
 	}
 	if mayNeedBudget(u) && imageupdate.IsBeingScanned(u) {
-		claims = append(claims, claim{u, imageupdate.ScanUrgency(u)})
+		claims = append(claims, q.claimOfScan(u))
 	}
 	return slices.Compact(claims)
 }
@@ -118,6 +127,7 @@ func (q Queue) listClaims(u *candorv1alpha1.ImageUpdate) []claim {
 func (q Queue) compare(a, b claim) int {
 	return cmp.Or(
 		cmp.Compare(q.penalty(a), q.penalty(b)),
+		cmp.Compare(b.priority, a.priority),
 		a.urgency.Compare(b.urgency),
 		cmp.Compare(a.update.Namespace, b.update.Namespace),
 		cmp.Compare(a.update.Name, b.update.Name),
@@ -127,7 +137,7 @@ func (q Queue) compare(a, b claim) int {
 // isWorthHolding is false for a claim that only wins a tie, because its proposal may never come.
 func (q Queue) isWorthHolding(other, own claim) bool {
 	other.urgency.Since = own.urgency.Since
-	return cmp.Or(cmp.Compare(q.penalty(other), q.penalty(own)), other.urgency.Compare(own.urgency)) < 0
+	return cmp.Or(cmp.Compare(q.penalty(other), q.penalty(own)), cmp.Compare(own.priority, other.priority), other.urgency.Compare(own.urgency)) < 0
 }
 
 // penalty makes namespaces take turns if the cluster's limit is 1. A namespace can use only half of any higher limit.

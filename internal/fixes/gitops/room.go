@@ -25,29 +25,33 @@ type room struct {
 
 func (r *room) clone() *room { return &room{r.operating, r.open, maps.Clone(r.added), r.now} }
 
-// take counts a pull request for u, unless a limit forbids it.
-func (r *room) take(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) *Wait {
+// take counts a pull request for a claim, unless a limit forbids it.
+func (r *room) take(c claim, settings *imageupdate.Settings) *Wait {
+	u := c.update
 	added := r.added[u.Namespace]
 	if !HoldsPlace(u.Status.PullRequest) { // otherwise, the new one replaces it
 		added++
 	}
-	if limit, remedy := maxOpen(settings); r.open[u.Namespace]+added > limit {
+
+	configured, field := maxOpen(settings)
+	if limit := cmp.Or(configured, int32(defaultFactors[c.priority]*defaultMaxOpen)); r.open[u.Namespace]+added > limit {
 		return &Wait{
 			Reason:  candorv1alpha1.WaitOpenLimit,
-			Message: fmt.Sprintf("The namespace has reached its limit of open pull requests (%d). %s", limit, remedy),
+			Message: fmt.Sprintf("The namespace has reached its limit of open pull requests (%d). Merge or close one, or raise %s.", limit, field),
 		}
 	}
-	if wait := Reserve(&r.operating, settings, u.Namespace, ReservationID(u), r.now); wait != nil {
+	if wait := Reserve(&r.operating, settings, u.Namespace, ReservationID(u), c.priority, r.now); wait != nil {
 		return wait
 	}
+
 	r.added[u.Namespace] = added
 	return nil
 }
 
-func maxOpen(settings *imageupdate.Settings) (limit int32, remedy string) {
+// maxOpen returns the limit that a user has set, or zero, and the name of its field.
+func maxOpen(settings *imageupdate.Settings) (limit int32, field string) {
 	if settings.IsCluster() {
-		return cmp.Or(settings.Cluster.MaxOpenPullRequests, defaultMaxOpen), "Merge or close one."
+		return settings.Cluster.MaxOpenPullRequests, "the ClusterSignalPolicy's fixes.maxOpenPullRequests"
 	}
-	repo := ptr.Deref(settings.GitOpsRepo, candorv1alpha1.GitOpsRepo{})
-	return cmp.Or(repo.MaxOpenPullRequests, defaultMaxOpen), "Merge or close one, or raise gitOpsRepo.maxOpenPullRequests."
+	return ptr.Deref(settings.GitOpsRepo, candorv1alpha1.GitOpsRepo{}).MaxOpenPullRequests, "gitOpsRepo.maxOpenPullRequests"
 }

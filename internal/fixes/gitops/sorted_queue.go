@@ -81,7 +81,7 @@ func (q *SortedQueue) FindHolder(u *candorv1alpha1.ImageUpdate, placeHash string
 // image has taken what its own limits allow.
 func (q *SortedQueue) WaitFor(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, placeHash string) *Wait {
 	room := q.newRoom(u)
-	wait := room.clone().take(u, settings)
+	wait := room.clone().take(q.claimOfProposal(u), settings)
 	switch {
 	case wait != nil && wait.Reason == candorv1alpha1.WaitBudget:
 		room.now = wait.ResetTime
@@ -109,7 +109,7 @@ func (q *SortedQueue) WaitFor(u *candorv1alpha1.ImageUpdate, settings *imageupda
 
 // isCrowdedOut reports whether more urgent images leave u nothing of the given room.
 func (q *SortedQueue) isCrowdedOut(available *room, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, placeHash string) bool {
-	own, left := claim{u, imageupdate.UrgencyOf(u)}, available.clone()
+	own, left := q.claimOfProposal(u), available.clone()
 	served := sets.New(placeHash) // ImageUpdates with the same place share one pull request
 	fullNamespaces := sets.New[string]()
 	end, _ := slices.BinarySearchFunc(q.positions(), own, func(p position, c claim) int { return q.compare(p.claim, c) })
@@ -125,12 +125,12 @@ func (q *SortedQueue) isCrowdedOut(available *room, u *candorv1alpha1.ImageUpdat
 			continue
 		}
 		theirs := other.settings()
-		if theirs == nil || theirs.Mode != candorv1alpha1.FixModePullRequest || left.take(other.update, theirs) != nil {
+		if theirs == nil || theirs.Mode != candorv1alpha1.FixModePullRequest || left.take(other.claim, theirs) != nil {
 			fullNamespaces.Insert(other.update.Namespace)
 			continue
 		}
 		served.Insert(place)
-		if left.clone().take(u, settings) != nil {
+		if left.clone().take(own, settings) != nil {
 			return true
 		}
 	}

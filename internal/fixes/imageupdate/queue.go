@@ -32,8 +32,9 @@ type Queue struct {
 }
 
 type request struct {
-	key     types.NamespacedName
-	urgency urgency.Group
+	key      types.NamespacedName
+	priority Priority
+	urgency  urgency.Group
 	// isRecheck is true if a pull request waits for the scan, and holds budget meanwhile.
 	isRecheck bool
 	// sharedImages is empty unless other namespaces can use the results.
@@ -48,7 +49,9 @@ func keyOf(u *candorv1alpha1.ImageUpdate) types.NamespacedName {
 }
 
 func newRequest(u *candorv1alpha1.ImageUpdate, now time.Time) *request {
-	r := &request{key: keyOf(u), urgency: ScanUrgency(u), isRecheck: isRecheckRequested(u), since: now, repeated: now}
+	r := &request{
+		key: keyOf(u), priority: ScanPriority(u, now), urgency: ScanUrgency(u), isRecheck: isRecheckRequested(u), since: now, repeated: now,
+	}
 	if u.Spec.ClusterPolicy != "" {
 		for _, image := range Containers(u) {
 			r.sharedImages = append(r.sharedImages, Reference(image))
@@ -168,6 +171,8 @@ func (r *request) mustFollow(running *request) bool {
 
 func (r *request) compare(other *request) int {
 	switch {
+	case r.priority != other.priority && max(r.priority, other.priority) == PriorityNewExploit:
+		return cmp.Compare(other.priority, r.priority)
 	case r.isRecheck == other.isRecheck:
 		return cmp.Or(r.urgency.Compare(other.urgency), cmp.Compare(r.key.Namespace, other.key.Namespace), cmp.Compare(r.key.Name, other.key.Name))
 	case r.isRecheck:

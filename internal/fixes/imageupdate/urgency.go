@@ -55,10 +55,22 @@ func storeUrgency(entries []findings.Entry, overdue sets.Set[string]) candorv1al
 	for _, e := range byID {
 		g.Add(e)
 	}
-	return candorv1alpha1.Urgency{
+	stored := candorv1alpha1.Urgency{
 		Count: int32(g.Entries), Severity: g.Worst.Rank.String(), Exploited: g.Worst.IsExploited, Overdue: g.Worst.IsOverdue,
 		EPSSPercentile: int32(g.Worst.EPSSPercentile),
 	}
+
+	exploited := sets.New[string]()
+	for _, entry := range entries {
+		if entry.Exploit != nil {
+			exploited.Insert(entry.ID)
+			stored.ExploitedDate = max(stored.ExploitedDate, entry.Exploit.DateAdded)
+		}
+	}
+	if len(exploited) > 0 {
+		stored.ExploitsHash = Hash(sets.List(exploited)...)
+	}
+	return stored
 }
 
 // OverdueKeys returns the history.Key of each unsuppressed ID whose deadline has passed. f must not come from the cache.

@@ -31,7 +31,7 @@ func TestOnlyUnsuppressedEntriesWithAFixMakeAScanUrgent(t *testing.T) {
 		"KEV1/HIGH/unfixed":             {high, true},
 		"SUPPRESSED/CRITICAL/xml":       {high, true},
 		"A/HIGH/ssl A/HIGH/crypto":      {candorv1alpha1.Urgency{Count: 2, Severity: "HIGH"}, true},
-		"A/CRITICAL/ssl KEV1/HIGH/curl": {candorv1alpha1.Urgency{Count: 1, Severity: "HIGH", Exploited: true}, true},
+		"A/CRITICAL/ssl KEV1/HIGH/curl": {candorv1alpha1.Urgency{Count: 1, Severity: "HIGH", Exploited: true, ExploitsHash: Hash("KEV1")}, true},
 	} {
 		got, otherHash := assess(entries)
 		g.Expect(got).To(Equal(want.urgency), entries)

@@ -178,6 +178,17 @@ spec:
                   exploited:
                     description: exploited is true if they have known exploits.
                     type: boolean
+                  exploitedDate:
+                    description: |-
+                      exploitedDate is the latest date on which the KEV catalog added a vulnerability that the update can remove, such as 2021-12-10. For
+                      seven days after that date, the update comes before all others.
+                    maxLength: 10
+                    type: string
+                  exploitsHash:
+                    description: exploitsHash changes with the exploited vulnerabilities
+                      that the update can remove. The format is internal to Candor.
+                    maxLength: 64
+                    type: string
                   overdue:
                     description: overdue is true if their deadline has passed.
                     type: boolean
@@ -930,6 +941,18 @@ spec:
                         exploited:
                           description: exploited is true if they have known exploits.
                           type: boolean
+                        exploitedDate:
+                          description: |-
+                            exploitedDate is the latest date on which the KEV catalog added a vulnerability that the update can remove, such as 2021-12-10. For
+                            seven days after that date, the update comes before all others.
+                          maxLength: 10
+                          type: string
+                        exploitsHash:
+                          description: exploitsHash changes with the exploited vulnerabilities
+                            that the update can remove. The format is internal to
+                            Candor.
+                          maxLength: 64
+                          type: string
                         overdue:
                           description: overdue is true if their deadline has passed.
                           type: boolean
@@ -1837,6 +1860,17 @@ spec:
                       exploited:
                         description: exploited is true if they have known exploits.
                         type: boolean
+                      exploitedDate:
+                        description: |-
+                          exploitedDate is the latest date on which the KEV catalog added a vulnerability that the update can remove, such as 2021-12-10. For
+                          seven days after that date, the update comes before all others.
+                        maxLength: 10
+                        type: string
+                      exploitsHash:
+                        description: exploitsHash changes with the exploited vulnerabilities
+                          that the update can remove. The format is internal to Candor.
+                        maxLength: 64
+                        type: string
                       overdue:
                         description: overdue is true if their deadline has passed.
                         type: boolean
@@ -3012,6 +3046,17 @@ spec:
                       exploited:
                         description: exploited is true if they have known exploits.
                         type: boolean
+                      exploitedDate:
+                        description: |-
+                          exploitedDate is the latest date on which the KEV catalog added a vulnerability that the update can remove, such as 2021-12-10. For
+                          seven days after that date, the update comes before all others.
+                        maxLength: 10
+                        type: string
+                      exploitsHash:
+                        description: exploitsHash changes with the exploited vulnerabilities
+                          that the update can remove. The format is internal to Candor.
+                        maxLength: 64
+                        type: string
                       overdue:
                         description: overdue is true if their deadline has passed.
                         type: boolean

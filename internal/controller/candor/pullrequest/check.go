@@ -153,12 +153,14 @@ func (c *check) perform(ctx context.Context, step gitops.Decision) error {
 	return nil
 }
 
-// isRoutine reports whether the check can use the responses that other checks have recently received. Most images have no proposal, and
-// their first checks come all at once.
+// isRoutine reports whether the check can use the responses that other checks have recently received. The first checks come all at once,
+// and most of them find no proposal, or one that must wait.
 func (c *check) isRoutine() bool {
 	isRetry := c.update.Annotations[candorv1alpha1.AnnotationRetry] != ""
-	onlySearches := gitops.Proposal(c.update) == nil && !c.record.IsOpen() && !isRetry
-	return c.isPeriodic || onlySearches
+	onlySearches := gitops.Proposal(c.update) == nil && !c.record.IsOpen()
+	joinsBacklog := c.record.State == "" && !c.update.Spec.Urgency.Exploited
+	canShare := onlySearches || joinsBacklog
+	return c.isPeriodic || (canShare && !isRetry)
 }
 
 func (c *check) openSession(ctx context.Context, record gitops.Record) (err error) {

@@ -6,12 +6,15 @@ package pullrequest
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
+	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
@@ -47,7 +50,7 @@ func (c *check) recentQueue() *gitops.SortedQueue {
 // readWait sets c.wait from the cache, and charges nothing. A recent queue can confirm the stored wait, so that the waiting proposals do
 // not all read each other.
 func (c *check) readWait(ctx context.Context) error {
-	if queue := c.recentQueue(); queue != nil {
+	if queue := c.recentQueue(); queue != nil && c.record.Wait != nil {
 		if wait := c.waitIn(queue); wait.Confirms(c.record.Wait, c.Clock.Now()) {
 			c.wait = wait
 			return nil
@@ -59,6 +62,30 @@ func (c *check) readWait(ctx context.Context) error {
 	}
 	return err
 }
+
+// readWaitEarly calls readWait for a proposal that has no pull request to adopt or replace. The search for earlier pull requests takes
+// several requests, so it waits for the proposal's turn too.
+func (c *check) readWaitEarly(ctx context.Context) error {
+	stored := ptr.Deref(c.update.Status.PullRequest, gitops.Record{})
+	wasWaiting := stored.Wait != nil && stored.InputsHash != ""
+	mayBeInterrupted := stored.Branch != "" && !wasWaiting
+	if c.open == nil || c.record.State != "" || mayBeInterrupted {
+		return nil
+	}
+
+	c.recordEdit()
+	names := append(gitops.CompanionNames(c.git.Base, c.edit.Result), gitops.ChangeName(c.git.Base, c.edit.Places[0], c.edit.Image))
+	hasChange := func(pull *forge.PullRequest) bool {
+		return slices.ContainsFunc(names, func(name string) bool { return gitops.IsBranchFor(pull.Branch, name) })
+	}
+	if slices.ContainsFunc(c.open.pulls, hasChange) || gitops.NeedsReserve(c.operating, c.attemptID(), c.Clock.Now()) {
+		return nil
+	}
+	return c.readWait(ctx)
+}
+
+// attemptID identifies the attempt to open the recorded pull request. Each reopening is another attempt.
+func (c *check) attemptID() string { return gitops.Hash(c.git.RepositoryHash, c.record.Branch, c.pull) }
 
 // waitIn returns nil if the proposal's turn has come, or if it can share a pull request.
 func (c *check) waitIn(queue *gitops.SortedQueue) *gitops.Wait {
@@ -113,7 +140,8 @@ func (c *check) charge(ctx context.Context, queue gitops.Queue, attempt string) 
 		c.wait = queue.Sort().WaitFor(c.update, c.settings, c.record.PlaceHash)
 		if c.wait == nil || c.wait.Reason == candorv1alpha1.WaitBudget { // Reserve also corrects the attempts that exhaust a budget
 			gitops.Release(operating, gitops.ReservationID(c.update))
-			c.wait = cmp.Or(c.wait, gitops.Reserve(operating, c.settings, c.update.Namespace, attempt, queue.Now))
+			priority := imageupdate.ProposalPriority(c.update, queue.Now)
+			c.wait = cmp.Or(c.wait, gitops.Reserve(operating, c.settings, c.update.Namespace, attempt, priority, queue.Now))
 		}
 	})
 }

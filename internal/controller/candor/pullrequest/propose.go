@@ -26,6 +26,9 @@ func (c *check) propose(ctx context.Context) error {
 	if isShared, err := c.shareIfHeld(ctx); isShared || err != nil {
 		return err
 	}
+	if err := c.readWaitEarly(ctx); err != nil || c.wait != nil {
+		return err
+	}
 	if c.open == nil || c.open.isShared { // another tool may just have opened one
 		c.open = nil
 		return c.trackOthers(ctx, false)

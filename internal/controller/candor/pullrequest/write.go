@@ -69,7 +69,7 @@ func (c *check) openPullRequest(ctx context.Context, head string) error {
 		return err
 	}
 	c.record.NeedsLabels = len(c.labels()) > 0
-	attempt := gitops.Hash(c.git.RepositoryHash, c.record.Branch, c.pull) // each reopening is another attempt
+	attempt := c.attemptID()
 	if err := c.reserve(ctx, attempt); err != nil || c.wait != nil {
 		return err
 	}

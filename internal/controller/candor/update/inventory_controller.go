@@ -110,7 +110,8 @@ func (r *InventoryReconciler) assess(ctx context.Context, namespace string, spec
 	if spec.EntriesHash == stored.EntriesHash {
 		spec.FixableHash = stored.FixableHash
 	}
-	if spec.UrgencyHash == stored.UrgencyHash {
+	lacksExploits := stored.Urgency.Exploited && stored.Urgency.ExploitsHash == "" // stored by a version before 0.10.0
+	if spec.UrgencyHash == stored.UrgencyHash && !lacksExploits {
 		return nil
 	}
 	u := &candorv1alpha1.ImageUpdate{ObjectMeta: metav1.ObjectMeta{Namespace: namespace}, Spec: *spec}
