@@ -280,7 +280,8 @@ const (
 	ReasonTooNew = "TooNew"
 	// ReasonNoBetterImage means that Candor compared candidates, and rejected all of them.
 	ReasonNoBetterImage = "NoBetterImage"
-	// ReasonNoCandidates means that the search found no tag or chart version to compare.
+	// ReasonNoCandidates means that the search found no tag or chart version to compare, or that the image belongs to an add-on of the
+	// cluster's provider.
 	ReasonNoCandidates = "NoCandidates"
 	// ReasonImageIgnored means that the policy's fixes.rules.ignore lists the image, its chart, or another image that the chart would
 	// change.

@@ -167,6 +167,8 @@ const (
 	UnknownEndOfLife VerdictReason = "EndOfLife"
 	// UnknownNotComparable means that the reports, or the versions of a chart, cannot be compared.
 	UnknownNotComparable VerdictReason = "NotComparable"
+	// UnknownUnavailable means that the registry lists the candidate, but refuses it or does not have its image.
+	UnknownUnavailable VerdictReason = "Unavailable"
 )
 
 // Vulnerability is a vulnerability in an image.
@@ -280,7 +282,7 @@ type Candidate struct {
 	// +optional
 	Verdict Verdict `json:"verdict,omitempty"`
 
-	// reason is set if the verdict is Unknown. It is ScanFailed, RunningScanFailed, EndOfLife or NotComparable.
+	// reason is set if the verdict is Unknown. It is ScanFailed, RunningScanFailed, EndOfLife, NotComparable or Unavailable.
 	// +optional
 	Reason VerdictReason `json:"reason,omitempty"`
 
@@ -399,7 +401,7 @@ type RegistryCheck struct {
 	// +kubebuilder:validation:MaxLength=128
 	VariantTag string `json:"variantTag,omitempty"`
 
-	// partialList is true if the registry does not list the running tag, or lists no other tag, as a pull-through cache does.
+	// partialList is true if the registry does not list the running tag, or lists fewer than 20 tags, as a pull-through cache does.
 	// +optional
 	PartialList bool `json:"partialList,omitempty"`
 
@@ -527,7 +529,7 @@ const (
 	UpdateTooNew ImageUpdateState = "TooNew"
 	// UpdateNoBetterImage means that Candor compared candidates, and rejected all of them.
 	UpdateNoBetterImage ImageUpdateState = "NoBetterImage"
-	// UpdateNoCandidates means that the search found nothing to compare.
+	// UpdateNoCandidates means that the search found nothing to compare, or that the image belongs to an add-on of the cluster's provider.
 	UpdateNoCandidates ImageUpdateState = "NoCandidates"
 	// UpdateIgnored means that the policy's fixes.rules.ignore lists the image or its chart.
 	UpdateIgnored ImageUpdateState = "Ignored"
@@ -566,12 +568,14 @@ const (
 	AdviceUpdateOperator AdviceAction = "UpdateOperator"
 	// AdviceUpdateInstallation means that a better image is a minor version of a controller, which must be updated together with its CRDs.
 	AdviceUpdateInstallation AdviceAction = "UpdateInstallation"
+	// AdviceUpdateAddOn means that the cluster's provider manages the workload, so the fix comes with an update of the add-on or the cluster.
+	AdviceUpdateAddOn AdviceAction = "UpdateAddOn"
 )
 
 // Advice is the next step for an image that has no proposal, needs only a restart, or is managed by an operator.
 type Advice struct {
 	// action is Rebuild, ChangeBaseImage, DeployBuild, ChangeTag, Restart, AwaitFix, ChangeRelease, ChangeResource, ApproveInstallPlan,
-	// UpdateOperator or UpdateInstallation.
+	// UpdateOperator, UpdateInstallation or UpdateAddOn.
 	// +required
 	Action AdviceAction `json:"action,omitempty"`
 

@@ -239,8 +239,8 @@ type OtherPullRequest struct {
 	// +kubebuilder:validation:MaxLength=64
 	PlaceHash string `json:"placeHash,omitempty"`
 
-	// harmful is true if the latest verdict on the version speaks against a merge, or if another update in the same pull request is
-	// rejected, needs CRDs, is too new, is a trade-off or awaits its verdict.
+	// harmful is true if the latest verdict on the version speaks against a merge, or if another update in the same pull request has a
+	// graver objection. status.pullRequest.judgments has the objection.
 	// +optional
 	Harmful bool `json:"harmful,omitempty"`
 
@@ -303,6 +303,12 @@ type PullRequestStatus struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=10
 	Others []OtherPullRequest `json:"others,omitempty"`
+
+	// judgments has the objection to each open pull request that sets a version for the image, including Candor's own.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=11
+	Judgments []PullRequestJudgment `json:"judgments,omitempty"`
 
 	// digest is the digest of the image that the pull request proposes.
 	// +optional

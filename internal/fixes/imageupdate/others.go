@@ -65,7 +65,9 @@ func Unpublished(tag string) candorv1alpha1.Candidate {
 }
 
 // IsUnpublished reports whether c is a result of Unpublished.
-func IsUnpublished(c *candorv1alpha1.Candidate) bool { return c.Chart == nil && c.Digest == NoDigest }
+func IsUnpublished(c *candorv1alpha1.Candidate) bool {
+	return c.Chart == nil && c.Digest == NoDigest && c.Reason != candorv1alpha1.UnknownUnavailable
+}
 
 // RunningChart returns the name and the version of the chart that sets u's image. Both are empty if they are unknown.
 func RunningChart(u *candorv1alpha1.ImageUpdate) (name, version string) {

@@ -1,0 +1,76 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package v1alpha1
+
+import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+// Objection is the reason why a version should not be merged now, or not without a person. Clients must accept unknown values.
+// +kubebuilder:validation:MinLength=1
+// +kubebuilder:validation:MaxLength=64
+type Objection string
+
+// Objections.
+const (
+	// ObjectionUnpublished means that the registry does not have the tag.
+	ObjectionUnpublished Objection = "Unpublished"
+	// ObjectionRejected means that a scan speaks against the version.
+	ObjectionRejected Objection = "Rejected"
+	// ObjectionOtherDigest means that the pull request pins a digest that its tag does not refer to.
+	ObjectionOtherDigest Objection = "OtherDigest"
+	// ObjectionOtherUpdate means that an ImageUpdate in another namespace has a graver objection.
+	ObjectionOtherUpdate Objection = "OtherUpdate"
+	// ObjectionScanPending means that the version awaits its first scan.
+	ObjectionScanPending Objection = "ScanPending"
+	// ObjectionNeedsCRDs means that the version must be deployed together with its CRDs.
+	ObjectionNeedsCRDs Objection = "NeedsCRDs"
+	// ObjectionTooNew means that the version has not reached the minimum age.
+	ObjectionTooNew Objection = "TooNew"
+	// ObjectionDeclined means that a user has closed or reverted an earlier pull request for the version.
+	ObjectionDeclined Objection = "Declined"
+	// ObjectionTradeOff means that a person must accept the vulnerabilities that the version adds.
+	ObjectionTradeOff Objection = "TradeOff"
+	// ObjectionMajorUpdate means that the major version changes.
+	ObjectionMajorUpdate Objection = "MajorUpdate"
+	// ObjectionNone means that Candor has no objection. The version can still lack a scan, or remove no vulnerability.
+	ObjectionNone Objection = "None"
+)
+
+// PullRequestJudgment is the result for a whole pull request, from all ImageUpdates that list it.
+type PullRequestJudgment struct {
+	// url is the address of the pull request.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=2048
+	URL string `json:"url,omitempty"`
+
+	// objection is the gravest objection to any version in the pull request: Unpublished, Rejected, OtherDigest, OtherUpdate, ScanPending,
+	// NeedsCRDs, TooNew, Declined, TradeOff, MajorUpdate or None. Conflicts and failed checks are in status.pullRequest.caveat.
+	// +required
+	Objection Objection `json:"objection,omitempty"`
+
+	// cause is the name and the version of another image or chart in this namespace that has the objection, such as "db 1.2.0". This field
+	// is unset if the objection concerns this ImageUpdate's own image, or another namespace.
+	// +optional
+	// +kubebuilder:validation:MaxLength=400
+	Cause string `json:"cause,omitempty"`
+
+	// endTime is the time when the objection ends, if that is known.
+	// +optional
+	EndTime metav1.Time `json:"endTime,omitzero"`
+
+	// version is the tag or the chart version that the pull request sets for this ImageUpdate's image.
+	// +optional
+	// +kubebuilder:validation:MaxLength=128
+	Version string `json:"version,omitempty"`
+
+	// digest is the digest that another tool's pull request pins for this ImageUpdate's image, if it pins one.
+	// +optional
+	// +kubebuilder:validation:MaxLength=160
+	Digest string `json:"digest,omitempty"`
+
+	// scanObjection is the objection from the last complete scan of the version: Unpublished, Rejected, TradeOff or None. It applies until
+	// another scan is complete. This field is unset before the first scan.
+	// +optional
+	ScanObjection Objection `json:"scanObjection,omitempty"`
+}
