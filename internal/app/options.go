@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/history"
 )
 
 // Version is Candor's version number. Release builds set it at build time.
@@ -239,7 +240,9 @@ func (o *Options) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.PodUID, "pod-uid", "", "UID of the manager's pod, used for recording events.")
 	fs.BoolVar(&o.EnableHTTP2, "enable-http2", false, "Enable HTTP/2 for the metrics server.")
 	fs.DurationVar(&o.EvidenceGrace, "evidence-grace", 2*time.Hour, "How long a Finding can go without a report before the Finding is marked Stale, and a container before it gets a coverage Finding. Must be between 0 and 24h.")
-	fs.DurationVar(&o.FindingRetention, "finding-retention", 30*24*time.Hour, "How long to keep Findings that are no longer open. The minimum is 1m. Set to 0 to keep Findings indefinitely.")
+	fs.DurationVar(&o.FindingRetention, "finding-retention", history.DefaultRetention,
+		"How long to keep Findings that are no longer open. The default is 125 days. A longer period also applies to the fixed entries of "+
+			"open Findings. The minimum is 1m. Set to 0 to keep both indefinitely.")
 	fs.IntVar(&o.MaxClosedFindings, "max-closed-findings", 1000,
 		"Number of resolved Findings to keep in each namespace, and separately of Stale and OutOfPolicy Findings. "+
 			"The oldest are deleted first. There is no limit if this flag or --finding-retention is 0.")

@@ -29,7 +29,7 @@ func TestDefaults(t *testing.T) {
 	options, err := parseOptions(nil)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(options.EvidenceGrace).To(Equal(2 * time.Hour))
-	g.Expect(options.FindingRetention).To(Equal(30 * 24 * time.Hour))
+	g.Expect(options.FindingRetention).To(Equal(125 * 24 * time.Hour))
 	g.Expect(options.MetricsBindAddress).To(Equal("0"))
 	g.Expect(options.Controllers).To(Equal(map[string]*ControllerOptions{
 		"report": {Enabled: true, Workers: 8}, "finding": {Enabled: true, Workers: 8},

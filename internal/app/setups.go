@@ -248,6 +248,7 @@ func addReports(b *builder, workers int) error {
 	r := &report.Reconciler{
 		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Cluster: b.cluster, Clock: b.deps.Clock,
 		Grace: b.options.EvidenceGrace, NewsWindow: b.options.Notify.GroupingDelay, Metrics: b.metrics, Exploits: b.exploits,
+		Retention: b.options.FindingRetention,
 	}
 	options := lifecycle.NewOptions(b.deps.Clock, workers, func(id findings.Identity) string { return id.Namespace })
 	if err := r.SetupWithManager(b.mgr, options); err != nil {
@@ -271,7 +272,9 @@ func addReports(b *builder, workers int) error {
 
 func addFindings(b *builder, workers int) error {
 	if b.options.FindingRetention > 0 && b.options.MaxClosedFindings > 0 {
-		limit := &finding.LimitReconciler{Client: b.mgr.GetClient(), Clock: b.deps.Clock, MaxClosed: b.options.MaxClosedFindings}
+		limit := &finding.LimitReconciler{
+			Client: b.mgr.GetClient(), Clock: b.deps.Clock, MaxClosed: b.options.MaxClosedFindings, Retention: b.options.FindingRetention,
+		}
 		if err := limit.SetupWithManager(b.mgr, b.controllerOptions(1)); err != nil {
 			return err
 		}

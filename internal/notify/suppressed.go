@@ -139,7 +139,7 @@ func (r *recipient) addSuppressedEntries(e *pendingEvent) bool {
 		if hidden.Total == 0 {
 			e.Severity = item.Severity
 		}
-		hidden.Add(item.ID, matching(item.ID))
+		hidden.Add(item.ID, r.viewerOf(details.Finding).current(item).isExploited, matching(item.ID))
 	}
 	if hidden.Total > 0 {
 		e.Type, e.Kind, e.Suppressed = candorv1alpha1.EventSuppressed, "Finding"+string(candorv1alpha1.EventSuppressed), hidden

@@ -197,3 +197,13 @@ func TestASuppressionOfAnIDThatIsAlreadyHiddenIsAnnounced(t *testing.T) {
 		})
 	}
 }
+
+func TestAMessageAboutASuppressionNamesTheExploitedIDs(t *testing.T) {
+	l := newClusterTimeline(t, sinkserver.Slack, candorv1alpha1.EventSuppressed)
+	l.entries[0].Exploit = &candorv1alpha1.ExploitedVulnerability{ID: "CVE-2026-1"}
+	l.deliver()
+
+	l.create("web", partlySuppressed, l.withIDs(l.suppressed(l.newID("CVE-2026-1", "HIGH")), l.suppressed(l.newID("CVE-2026-2", "HIGH"))))
+	l.Expect(l.deliver()).To(Equal([]string{"web Suppressed"}))
+	l.Expect(l.bodies).To(HaveExactElements(match.Substrings("CVE-2026-2", "exploited: `CVE-2026-1`")))
+}

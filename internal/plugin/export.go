@@ -37,8 +37,8 @@ func (o *options) newExportCommand() *cobra.Command {
 		ValidArgsFunction: cobra.NoFileCompletions,
 		Long: `Write data for audits and other tools to standard output. The formats are:
 
-- csv: a row for each vulnerability in each container of a workload, with its
-  dates and its Suppression.
+- csv: a row for each vulnerability, failed check, exposed secret or signal in
+  each container or resource, with its dates and its Suppression.
 - html: one self-contained file for printing, with a summary and the tables.
 - openvex: a statement for each vulnerability that a Suppression or
   ClusterSuppression covers in an open Finding. Findings from RHACS are omitted

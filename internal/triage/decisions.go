@@ -66,18 +66,17 @@ func newDecision(e findings.Entry, m suppression.Match) Decision {
 // matchRules returns the selected entries of a report, and the rules that suppress each entry individually or with its Finding.
 func (p *Planner) matchRules(f *candorv1alpha1.Finding, report findings.Report) ([]findings.Entry, [][]suppression.Match) {
 	scanned, entries := p.applyPolicies(f, report)
-	return entries, p.matchEntries(f, scanned, entries)
+	return entries, matchEntries(p.rules.In(f.Namespace), f, scanned, entries, p.now)
 }
 
-// matchEntries returns the rules that suppress each entry. scanned is f with the image that has the entries.
-func (p *Planner) matchEntries(f, scanned *candorv1alpha1.Finding, entries []findings.Entry) [][]suppression.Match {
-	rules := p.rules.In(f.Namespace)
+// matchEntries returns the rules that suppress each entry at a time. scanned is f with the image that has the entries.
+func matchEntries(rules suppression.Rules, f, scanned *candorv1alpha1.Finding, entries []findings.Entry, at time.Time) [][]suppression.Match {
 	matches := make([][]suppression.Match, len(entries))
-	for _, m := range suppression.MatchEntries(rules, scanned, entries, p.now) {
+	for _, m := range suppression.MatchEntries(rules, scanned, entries, at) {
 		matches[m.Entry] = append(matches[m.Entry], m)
 	}
 	for i := range rules {
-		if rule := suppression.ForFinding(rules[i:i+1], f, p.now); rule != nil {
+		if rule := suppression.ForFinding(rules[i:i+1], f, at); rule != nil {
 			for entry := range matches {
 				matches[entry] = append(matches[entry], suppression.Match{Entry: entry, Rule: rule})
 			}

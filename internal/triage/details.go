@@ -23,7 +23,8 @@ type Detail struct {
 	Entries []findings.Entry
 	// Image is the image that the Finding's container runs now, or ran last.
 	Image *ScannedImage
-	// Decisions holds the rules that suppress the ID, without packages. It is empty if the rules have expired or were deleted.
+	// Decisions holds the rules that suppressed the ID at the time that the Record describes, or when the ID was closed. They have no
+	// packages. Deleted rules are missing.
 	Decisions []Decision
 }
 
@@ -117,43 +118,17 @@ func (p *Planner) listDetails(ctx context.Context, f *candorv1alpha1.Finding, re
 		count += len(r.IDs)
 	}
 	details := slices.Grow([]Detail(nil), count)
-	var suppressed []findings.Entry
-	var owners []int // the index in details for each element of suppressed
 	for _, r := range records {
+		first := len(details)
 		for _, id := range r.IDs {
 			d := Detail{ID: id, Record: r, Image: image}
 			if r.Outcome == "" || !isOpen { // a Finding that has ended keeps its last evidence
 				d.Entries = byID[history.Key(id)]
 			}
-			if r.Suppressed {
-				matchable := d.Entries
-				if len(matchable) == 0 {
-					matchable = []findings.Entry{{ID: id}}
-				}
-				for _, e := range matchable {
-					suppressed, owners = append(suppressed, e), append(owners, len(details))
-				}
-			}
 			details = append(details, d)
 		}
-	}
-	if len(suppressed) == 0 {
-		return details, nil
-	}
-	for i, matches := range p.matchEntries(f, f, suppressed) {
-		d := &details[owners[i]]
-		for _, m := range matches {
-			if decision := newDecision(findings.Entry{}, m); !slices.Contains(d.Decisions, decision) {
-				d.Decisions = append(d.Decisions, decision)
-			}
-		}
-	}
-	unreadable, _ := listUnreadable(p.rules.In(f.Namespace), f)
-	for _, i := range owners {
-		if d := &details[i]; len(d.Decisions) == 0 && d.IsCurrent() {
-			for _, e := range unreadable {
-				d.Decisions = append(d.Decisions, Decision{Source: e.Kind + "/" + e.Name, ExpirationTime: e.ExpirationTime, Reason: e.Reason})
-			}
+		if r.Suppressed {
+			p.addDecisions(r, details[first:])
 		}
 	}
 	return details, nil

@@ -66,6 +66,23 @@ func (s RuleSet) In(namespace string) suppression.Rules {
 	})
 }
 
+func (s RuleSet) creationTime(r *suppression.Rule) time.Time {
+	return s.created[[3]string{r.Kind, r.Namespace, r.Name}]
+}
+
+// inAny returns the rules that apply in some namespaces, or all rules if namespaces is empty. A rule can occur more than once.
+func (s RuleSet) inAny(namespaces []string) suppression.Rules {
+	if len(namespaces) == 0 {
+		return s.Rules
+	}
+
+	var rules suppression.Rules
+	for _, namespace := range namespaces {
+		rules = append(rules, s.In(namespace)...)
+	}
+	return rules
+}
+
 // Exception is a row in the output of `kubectl candor suppressions`.
 type Exception struct {
 	Kind      string `json:"kind"`
@@ -107,13 +124,7 @@ func listUnreadable(rules suppression.Rules, f *candorv1alpha1.Finding) (unreada
 // ListExceptions returns the active rules in some namespaces, or in all if namespaces is empty. It adds the rules that the user
 // cannot read but that the findings name.
 func (s RuleSet) ListExceptions(namespaces []string, findings []candorv1alpha1.Finding, now time.Time) []Exception {
-	var rules suppression.Rules
-	for _, namespace := range namespaces {
-		rules = append(rules, s.In(namespace)...)
-	}
-	if len(namespaces) == 0 {
-		rules = s.Rules
-	}
+	rules := s.inAny(namespaces)
 	exceptions, positions := []Exception{}, map[[3]string]int{}
 	add := func(e Exception, findings int) {
 		key := [3]string{e.Kind, e.Namespace, e.Name}
@@ -154,6 +165,26 @@ func (s RuleSet) ListExceptions(namespaces []string, findings []candorv1alpha1.F
 		}
 	}
 	return exceptions
+}
+
+// ListExpired returns the rules that were in force at some time from start to end, and have expired by now. namespaces is as for
+// ListExceptions.
+func (s RuleSet) ListExpired(namespaces []string, start, end, now time.Time) []Exception {
+	var expired []Exception
+	isListed := map[*candorv1alpha1.SuppressionSpec]bool{}
+	for _, rule := range s.inAny(namespaces) {
+		created := s.creationTime(&rule)
+		wasInForce := rule.IsActive(start) && rule.IsActive(created) && !created.After(end)
+		if !wasInForce || rule.IsActive(now) || isListed[rule.Spec] {
+			continue
+		}
+
+		isListed[rule.Spec] = true
+		e := describeRule(&rule)
+		e.CreationTime = created.UTC()
+		expired = append(expired, e)
+	}
+	return expired
 }
 
 // keyOfReference returns the kind, namespace and name of the rule that a Finding in the given namespace refers to.

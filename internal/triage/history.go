@@ -18,6 +18,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/explanation/passage"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/findings/verify"
@@ -205,11 +206,25 @@ func (h *History) suppressedStep(now time.Time) WhyRow {
 		step.Reason += fmt.Sprintf(" %d of %d entries are suppressed by: %s.", e.Suppressed, e.Total, strings.Join(e.SuppressedBy, ", "))
 	}
 	for _, r := range h.Rules {
-		if r.Selects(h.Finding) && !r.Expiration.IsZero() && r.Expiration.Before(now) {
+		hasExpired := !r.Expiration.IsZero() && r.Expiration.Before(now)
+		if hasExpired && h.isConcernedBy(&r) {
 			step.Reason += fmt.Sprintf(" %s %s expired at %s.", r.Kind, r.Name, formatTime(metav1.NewTime(r.Expiration)))
 		}
 	}
 	return step
+}
+
+// isConcernedBy reports whether a rule selects the whole Finding, or one of the entries that the Finding stores.
+func (h *History) isConcernedBy(r *suppression.Rule) bool {
+	if !r.Selects(h.Finding) {
+		return false
+	}
+	if r.SelectsWholeFindings() {
+		return true
+	}
+
+	hasEntry := slices.ContainsFunc(listStoredEntries(h.Finding), func(e findings.Entry) bool { return r.Concerns(e.ID, e.Package) })
+	return hasEntry || slices.ContainsFunc(history.Latest(&h.Finding.Spec), func(item history.Item) bool { return r.Concerns(item.ID, "") })
 }
 
 func (h *History) dueStep(now time.Time) WhyRow {

@@ -129,3 +129,15 @@ func TestExplainedStepNamesAuditModeAndLabelsTheResponse(t *testing.T) {
 	h.Finding.Status.Hypotheses = []candorv1alpha1.Hypothesis{{Cause: "Upgrade to 9.9.9."}}
 	g.Expect(h.explainedStep().Reason).To(HaveSuffix("not verified: Upgrade to 9.9.9."))
 }
+
+func TestOnlyAnExpiredSuppressionOfTheFindingsEntriesIsCited(t *testing.T) {
+	f := newFinding("web", "HIGH", scanned(-9, high("CVE-2026-1")))
+	for id, isCited := range map[string]bool{"CVE-2026-1": true, "CVE-2026-2": false} {
+		expired := builder.Suppression("team-a", "old", "")
+		expired.Spec.VulnerabilityIDs = []string{id}
+		expired.Spec.ExpiresAt = new(daysFromNoon(-3))
+
+		h := History{Finding: &f, Rules: suppression.Rules{suppression.RuleOf(expired, 0)}}
+		NewWithT(t).Expect(strings.Contains(h.suppressedStep(noon).Reason, "old expired")).To(Equal(isCited), id)
+	}
+}

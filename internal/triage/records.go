@@ -41,6 +41,8 @@ type Record struct {
 
 	// due is Deadline.Due. Suppressed IDs have no Deadline, but keep the due time that they had before the suppression.
 	due time.Time
+	// at is the time that the Record describes, or zero for now.
+	at time.Time
 }
 
 // RecordState is the state of a Record in one word. IDs that were closed without a fix have the name of their outcome.
@@ -85,8 +87,8 @@ func ListOverdueIDs(f *candorv1alpha1.Finding, policies policy.Set, now time.Tim
 func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPolicy, at time.Time) []*Record {
 	outcome, h := outcomeOf(f), f.Spec.History
 	isLater := func(t metav1.Time) bool { return !at.IsZero() && t.After(at) }
-	// Inherited IDs are older than the Finding.
-	if outcome == candorv1alpha1.OutcomeReplaced || h != nil && f.Spec.Tracking.InheritedFrom != "" && isLater(h.StartTime) {
+	isCreatedLater := h != nil && isLater(h.StartTime) // inherited IDs are older than their Finding
+	if outcome == candorv1alpha1.OutcomeReplaced || isCreatedLater {
 		return nil
 	}
 	if !verify.IsOpen(outcome) { // the policies may have changed since the Finding ended
@@ -125,7 +127,7 @@ func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPo
 			}
 			last = &Record{
 				Finding: f, IDs: ids[i : i+1], EntryDates: stored, Rank: findings.RankOf(string(dates.Severity)), Exploit: exploit,
-				IsExploited: exploit != nil, IsVulnerability: isVulnerability, IsLastKnown: isLastKnown && isVulnerability,
+				IsExploited: exploit != nil, IsVulnerability: isVulnerability, IsLastKnown: isLastKnown && isVulnerability, at: at,
 			}
 			last.setDeadline(policies, at)
 			records = append(records, last)
@@ -293,11 +295,19 @@ func (r *Record) TimeToFix() time.Duration {
 
 // IsPresentDuring reports whether the IDs were reported at any time from start to end, whether or not they were suppressed.
 func (r *Record) IsPresentDuring(start, end time.Time) bool {
-	return !r.FirstSeenTime.After(end) && (r.IsCurrent() || !r.ClosedTime.Time.Before(start))
+	return r.hasAppearedBy(end) && (r.IsCurrent() || !r.ClosedTime.Time.Before(start))
+}
+
+// hasAppearedBy reports whether the IDs were in the Finding by a time. Inherited IDs were first seen before their workload existed.
+func (r *Record) hasAppearedBy(t time.Time) bool {
+	if h := r.Finding.Spec.History; h != nil && h.StartTime.After(t) {
+		return false
+	}
+	return !r.FirstSeenTime.After(t)
 }
 
 func (r *Record) isPresentAt(t time.Time) bool {
-	return !r.FirstSeenTime.After(t) && (r.IsCurrent() || r.ClosedTime.After(t))
+	return r.hasAppearedBy(t) && (r.IsCurrent() || r.ClosedTime.After(t))
 }
 
 func (r *Record) isSuppressedAt(t time.Time) bool { return r.Suppressed && !r.SuppressionTime.After(t) }

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
 )
 
 // Window is the period of a Summary. Changes are counted from Recent to End.
@@ -220,9 +221,14 @@ func Summarize(records []*Record, w Window) Summary {
 
 // addToDays counts a Record on the days on which it was open.
 func addToDays(days []Day, r *Record) {
-	days = days[sort.Search(len(days), func(i int) bool { return !r.FirstSeenTime.After(days[i].Time) }):]
+	days = days[sort.Search(len(days), func(i int) bool { return r.hasAppearedBy(days[i].Time) }):]
 	days = days[:sort.Search(len(days), func(i int) bool { return !r.IsOpenAt(days[i].Time) })]
+	absences := history.Absences(r.EntryDates)
 	for i := range days {
+		t := days[i].Time
+		if slices.ContainsFunc(absences, func(a history.Absence) bool { return !t.Before(a.Start) && t.Before(a.End) }) {
+			continue
+		}
 		if r.IsLastKnown && !r.ClosedTime.After(days[i].Time) {
 			days[i].LastKnown += len(r.IDs)
 		} else {

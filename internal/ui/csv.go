@@ -32,9 +32,10 @@ var csvHeader = []string{
 	"Exception expires (UTC)", "Finding", "Period start (UTC)", "Period end (UTC)", "Missing data", "Advisory", "Not scanned",
 	"State at export", "Title at export", "Score at export", "Image at export", "Packages at export", "Fixed in at export",
 	"Exception at export", "Exception reason at export", "Exception expires at export (UTC)", "Coverage at export", "Owner at export",
+	"Provider", "Other ID",
 }
 
-// WriteCSV writes a row for each vulnerability in each container, and for each time that a Finding records a container as not
+// WriteCSV writes a row for each entry in each container or resource, and for each time that a Finding records a container as not
 // scanned. The first row also has the missing data and the coverage. If there is nothing else to write, it has only those and the period.
 func (e *Export) WriteCSV(w io.Writer) error {
 	// Without a byte order mark, Excel does not read the file as UTF-8.
@@ -59,9 +60,7 @@ func (e *Export) WriteCSV(w io.Writer) error {
 		current[occurrenceOf(d)] = d
 	}
 	for _, d := range e.details {
-		if d.IsVulnerability || isUnscanned(d) {
-			write(e.describe(d, cmp.Or(current[occurrenceOf(d)], d)))
-		}
+		write(e.describe(d, cmp.Or(current[occurrenceOf(d)], d)))
 	}
 	for _, o := range e.unrecorded {
 		write(e.describeUnrecorded(o))
@@ -98,12 +97,18 @@ func (e *Export) describe(d, today *triage.Detail) map[string]string {
 	f, advisory := d.Finding, e.view.Advisory(d.ID)
 	row := map[string]string{
 		"Cluster": d.Cluster, "Namespace": f.Namespace, "Workload": workloadOf(f), "Container": f.Spec.Source.Container, "Finding": f.Name,
-		"Vulnerability": d.ID, "Advisory": advisory.URL, "Severity": d.Rank.String(), "State": string(d.State(e.End)),
+		"Provider": f.Spec.Source.Provider, "Advisory": advisory.URL, "Severity": d.Rank.String(), "State": string(d.State(e.End)),
 		"First seen (UTC)": formatCellTime(d.FirstSeenTime.Time), "Due (UTC)": formatCellTime(d.Deadline.Due),
 		"State at export": string(today.State(e.view.Now)), "Title at export": advisory.Title, "Owner at export": f.Owner(),
 	}
-	if isUnscanned(d) {
-		row["Vulnerability"], row["Not scanned"] = "", d.ID
+	switch {
+	case isUnscanned(d):
+		row["Not scanned"] = d.ID
+	case d.IsVulnerability:
+		row["Vulnerability"] = d.ID
+	default:
+		row["Other ID"] = d.ID
+		row["Title at export"] = joinEach(today.Entries, func(e findings.Entry) string { return e.Title })
 	}
 	if d.IsExploited {
 		row["Exploited"] = "yes"
@@ -126,6 +131,7 @@ func (e *Export) describe(d, today *triage.Detail) map[string]string {
 			row[column] = text
 		}
 	}
+	maps.Copy(row, describeDecisions(d))
 	return row
 }
 
@@ -152,7 +158,7 @@ func describeToday(d *triage.Detail) map[string]string {
 	if len(d.Entries) == 0 && !d.IsCurrent() { // the Finding names the image that replaced the vulnerable one
 		image = ""
 	}
-	return map[string]string{
+	cells := map[string]string{
 		"Image": image, "Packages": describePackages(d.Entries),
 		"Fixed in": joinEach(d.Entries, func(e findings.Entry) string {
 			if e.Fixed == "" {
@@ -160,6 +166,14 @@ func describeToday(d *triage.Detail) map[string]string {
 			}
 			return e.Package + " " + e.Fixed
 		}),
+	}
+	maps.Copy(cells, describeDecisions(d))
+	return cells
+}
+
+// describeDecisions returns the cells about the rules that suppress an ID.
+func describeDecisions(d *triage.Detail) map[string]string {
+	return map[string]string{
 		"Exception":               joinEach(d.Decisions, func(d triage.Decision) string { return d.Source }),
 		"Exception reason":        joinEach(d.Decisions, func(d triage.Decision) string { return cmp.Or(d.Reason, d.Justification) }),
 		"Exception expires (UTC)": joinEach(d.Decisions, func(d triage.Decision) string { return formatCellTime(d.ExpirationTime) }),

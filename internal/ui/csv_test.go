@@ -31,7 +31,7 @@ func TestAnEmptyExportStatesItsPeriodAndWhatIsMissing(t *testing.T) {
 		g.Expect(export.WriteCSV(&out)).To(Succeed())
 		g.Expect(strings.Split(out.String(), "\r\n")).To(HaveExactElements(
 			HavePrefix("\ufeffCluster,"),
-			MatchRegexp(`^test,{20}1999-10-03 00:00:01,2000-01-01 00:00:01,".*history starts on Oct 3, 1999.*No Findings exist`),
+			MatchRegexp(`^test,{20}1999-08-29 00:00:01,2000-01-01 00:00:01,".*history starts on Aug 29, 1999.*No Findings exist`),
 			BeEmpty(),
 		))
 	})

@@ -4,6 +4,7 @@
 package ui
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -18,10 +19,7 @@ import (
 	"github.com/candor-dev/candor/internal/triage"
 )
 
-// defaultRetention is the default of the manager's --finding-retention flag.
-const defaultRetention = 30 * day
-
-// Export holds the vulnerabilities that were present in a period.
+// Export holds the entries that were present in a period.
 type Export struct {
 	// Start and End are the period. Start is never earlier than the recorded history.
 	Start, End time.Time
@@ -92,27 +90,32 @@ func (e *Export) addDetails(ctx context.Context) error {
 	return nil
 }
 
+// setPeriod limits the requested period to the recorded one, and describes the records that it lacks.
 func (e *Export) setPeriod(since, until time.Time) error {
-	now, all := e.view.Now, e.view.selectDetails(func(*triage.Detail) bool { return true })
-	recorded := now
-	for _, d := range all {
-		if d.FirstSeenTime.Time.Before(recorded) {
-			recorded = d.FirstSeenTime.Time
-		}
+	now := e.view.Now
+	c := e.view.completeness()
+	recorded := cmp.Or(c.Start, now.Add(-history.DefaultRetention))
+	if recorded.After(now) { // the manager's clock is ahead
+		recorded = now
 	}
-	if limit := now.Add(-history.Retention); recorded.Before(limit) || len(all) == 0 {
-		recorded = limit
-	}
-	e.Start, e.End = slices.MaxFunc([]time.Time{since, recorded}, time.Time.Compare), now
-	if !until.IsZero() && until.Before(now) {
-		e.End, e.hasEnded = until, true
+
+	e.Start = latest(since, recorded)
+	e.End = now
+	e.hasEnded = !until.IsZero() && until.Before(now)
+	if e.hasEnded {
+		e.End = until
 	}
 	if e.End.Before(e.Start) {
 		return fmt.Errorf("the history starts on %s, after the end of the period: choose a later period", recorded.UTC().Format(time.DateOnly))
 	}
+
 	if firstDay := recorded.Truncate(day); !since.IsZero() && since.Before(firstDay) {
 		e.Missing = append(e.Missing, fmt.Sprintf(
 			"The period was requested from %s, but the history starts on %s.", formatDate(since), formatDate(recorded)))
+	}
+	e.Missing = append(e.Missing, describeLosses(c, e.Start)...)
+	if c.Start.IsZero() {
+		e.Missing = append(e.Missing, "No Finding is selected, so it is unknown whether Candor has deleted any from this period.")
 	}
 	return nil
 }
@@ -128,9 +131,24 @@ func (e *Export) describeMissing() {
 	if isEmpty && e.view.HasAllNamespaces() && e.view.indexes[0].Selector == "" {
 		e.Missing = append(e.Missing, "No Findings exist. Check that a scanner is running and that a policy selects its reports.")
 	}
+	if n := e.countUnexplained(); n > 0 {
+		e.Missing = append(e.Missing, fmt.Sprintf(
+			"The Suppression is unknown for %s, because it was deleted, no longer matches or cannot be read.", formatCount(n, "suppressed occurrence")))
+	}
 	if e.view.IsBehind() {
 		e.Missing = append(e.Missing, "The cluster has changed since it was read. For current data, download the file again in a minute.")
 	}
+}
+
+// countUnexplained returns the number of suppressed IDs for which no rule was found.
+func (e *Export) countUnexplained() int {
+	n := 0
+	for _, d := range e.details {
+		if d.Suppressed && len(d.Decisions) == 0 {
+			n++
+		}
+	}
+	return n
 }
 
 func (e *Export) describeScope() {
@@ -144,7 +162,8 @@ func (e *Export) describeScope() {
 		e.Notes = append(e.Notes, fmt.Sprintf("Only namespace %s is included. To export all namespaces, add -A.", strings.Join(first.Namespaces, ", ")))
 	}
 	if first.Selector != "" {
-		e.Notes = append(e.Notes, fmt.Sprintf("Only Findings with the labels %s are included.", first.Selector))
+		e.Notes = append(e.Notes, fmt.Sprintf("Only Findings with the labels %s are included.", first.Selector),
+			"Only an export without a selector shows whether a namespace has lost Findings because it had too many.")
 	}
 	if v.Owner != "" {
 		e.Notes = append(e.Notes, fmt.Sprintf("Only one owner is included: %s.", describeOwner(triage.Owner(v.Owner))))
@@ -152,14 +171,9 @@ func (e *Export) describeScope() {
 	if e.id != "" {
 		e.Notes = append(e.Notes, fmt.Sprintf("Only %s is included.", e.id))
 	}
-	if e.hasEnded || v.Now.Sub(e.Start) > defaultRetention { // the notes on a past period must not change either
-		e.Notes = append(e.Notes, "By default, Candor deletes a Finding 30 days after all of its entries were closed or its workload was "+
-			"deleted. The vulnerabilities of deleted Findings are missing.")
-	}
 	e.Notes = append(e.Notes,
-		"Only vulnerabilities that a policy selects are included. Images, packages, titles, owners and the details of Suppressions are known only "+
-			"for the time of the export. The history keeps up to 8 earlier states of each vulnerability.",
-		"If a Finding's history has reached its limit of about 5,000 entries, earlier states and its oldest closed vulnerabilities are missing.",
+		"Deleted namespaces are not included, because their Findings are deleted with them.",
+		"Only entries that a policy selects are included. Images, packages, titles and owners are known only for the time of the export.",
 		"The time to fix omits the time during which a vulnerability was suppressed.")
 }
 

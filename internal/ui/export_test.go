@@ -20,6 +20,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/triage"
 )
@@ -49,6 +50,7 @@ func newRecordedFinding(namespace, provider string, open ...candorv1alpha1.Entry
 	f := candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "web"}}
 	f.Spec.Source, f.Spec.Evidence = candorv1alpha1.Source{Provider: provider, Kind: "Deployment", Name: "web"}, &candorv1alpha1.Evidence{}
 	f.Spec.History, f.Status.VerificationOutcome = &candorv1alpha1.History{StartTime: march(1), Open: open}, candorv1alpha1.OutcomeStillPresent
+	f.Status.Retention = &candorv1alpha1.Retention{PeriodSeconds: int64(history.DefaultRetention.Seconds())}
 	f.Status.Severity = candorv1alpha1.SeverityHigh
 	f.Status.Deadlines = []candorv1alpha1.AppliedDeadlines{{Deadlines: candorv1alpha1.Deadlines{HighDays: 20, ExploitedDays: 3}}}
 	return f
@@ -107,7 +109,7 @@ func TestAnExportOfAPastPeriodDoesNotChange(t *testing.T) {
 		Deadlines: candorv1alpha1.Deadlines{HighDays: 90, ExploitedDays: 3}, StartTime: march(33),
 	})
 	heir := newRecordedFinding("shop-green", "trivy", group("CVE-OPEN", 5, nil))
-	heir.Spec.History.StartTime, heir.Spec.Tracking.InheritedFrom = march(39), "web"
+	heir.Spec.History.StartTime = march(39)
 
 	g := NewWithT(t)
 	rows, period, _ := exportMarch(t, 33, before)
@@ -139,7 +141,7 @@ func TestAnUnscannedNamespaceDoesNotLookClean(t *testing.T) {
 
 func TestAnExportWarnsOnlyIfTheHistoryStartsOnALaterDay(t *testing.T) {
 	list := []candorv1alpha1.Finding{newRecordedFinding("shop", "trivy", group("CVE-1", 5, nil))}
-	midnight := march(5).Truncate(day)
+	midnight := march(1).Truncate(day)
 	for since, warns := range map[time.Time]bool{midnight: false, midnight.Add(-time.Second): true} {
 		e, err := NewExport(t.Context(), &storedSource{snapshot: load.Snapshot{Time: march(9).Time, Findings: list}}, since, time.Time{})
 		NewWithT(t).Expect(err).NotTo(HaveOccurred())

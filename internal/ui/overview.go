@@ -4,7 +4,9 @@
 package ui
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"sync"
@@ -17,10 +19,12 @@ import (
 
 const week = 7 * day
 
+// periodNames names the two parts of a triage.Window, such as "this week" and "since Mar 1, 2026".
+type periodNames struct{ Recent, Whole string }
+
 type overview struct {
 	triage.Summary
-	// Recently says when the changes happened, such as "this week".
-	Recently string
+	Periods periodNames
 	// OpenBefore is the number of open occurrences when the recent changes began. It is zero if the history is shorter.
 	OpenBefore   int
 	Chart        *chart
@@ -32,6 +36,8 @@ type overviewPage struct {
 	overview
 	todoSection
 	Tables []totalsTable
+	// Losses describes the deleted records that affect the statistics.
+	Losses []string
 }
 
 type problemRow struct {
@@ -56,7 +62,7 @@ type fixTimeRow struct {
 
 // window returns the period of the overview.
 func (v *view) window() triage.Window {
-	return triage.Window{Start: v.Now.Add(-history.Retention), Recent: v.Now.Add(-week), End: v.Now}
+	return triage.Window{Start: v.Now.Add(-history.DefaultRetention), Recent: v.Now.Add(-week), End: v.Now}
 }
 
 func buildOverview(_ context.Context, v *view) (any, error) {
@@ -74,18 +80,33 @@ func buildOverview(_ context.Context, v *view) (any, error) {
 
 func (v *view) computeOverview() overviewPage {
 	awaitTodo := start(v.listTodo) // takes as long as the rest
-	records, w := v.listRecords(), v.window()
-	first := w.Recent
-	for _, r := range records {
-		if r.FirstSeenTime.Time.Before(first) {
-			first = r.FirstSeenTime.Time
-		}
+	records := v.listRecords()
+	w, losses := v.recordedWindow()
+	names := periodNames{Recent: "this week", Whole: "since " + formatDate(w.Start)}
+
+	summary := summarize(records, w, names)
+	tables := v.listTotalsTables(records, w, names)
+	return overviewPage{summary, todoSection{awaitTodo()}, tables, losses}
+}
+
+// recordedWindow shortens the window to the time for which no Finding has expired, but not below a week. Complete fixes expire first, so
+// the remaining ones would look slower than they were. It also describes what is missing.
+func (v *view) recordedWindow() (triage.Window, []string) {
+	w := v.window()
+	c := v.completeness()
+	recorded := latest(w.Start, cmp.Or(c.Start, w.End))
+
+	w.Start = latest(recorded, c.ExpiredUntil)
+	if w.Start.After(w.Recent) {
+		w.Start = w.Recent
 	}
-	if first.After(w.Start) { // Candor has no data about earlier days
-		w.Start = first
+
+	losses := describeLosses(c, latest(w.Start, recorded))
+	if w.Start.After(recorded) {
+		losses = append(losses, fmt.Sprintf(
+			"The trend and the times to fix start on %s, because Candor may have deleted Findings that ended earlier.", formatDate(w.Start)))
 	}
-	summary, tables := summarize(records, w, "this week"), v.listTotalsTables(records, w)
-	return overviewPage{summary, todoSection{awaitTodo()}, tables}
+	return w, losses
 }
 
 // start runs compute in the background, and returns a function that waits for its result. That function repeats a panic, so that the panic
@@ -123,8 +144,8 @@ func recordsOf(details []*triage.Detail) []*triage.Record {
 	return records
 }
 
-func summarize(records []*triage.Record, w triage.Window, recently string) overview {
-	o := overview{Summary: triage.Summarize(records, w), Recently: recently}
+func summarize(records []*triage.Record, w triage.Window, names periodNames) overview {
+	o := overview{Summary: triage.Summarize(records, w), Periods: names}
 	o.Chart, o.OpenBefore = newChart(o.Days), triage.Window{End: w.Recent}.CountOccurrences(records, triage.StateOpen).Occurrences
 	for _, t := range o.Summary.FixTimes {
 		scale := max(t.Median, t.MinDeadline, time.Hour) * 5 / 4

@@ -47,7 +47,7 @@ func TestTheOverviewHasATableOfOwners(t *testing.T) {
 	_, table, _ := strings.Cut(renderForOwner(t, newOwnedStates(t, "team"), "", ""), `id="owners">`)
 	table, _, _ = strings.Cut(table, "</table>")
 	text := strings.Join(strings.Fields(regexp.MustCompile(`<[^>]*>`).ReplaceAllString(table, " ")), " ")
-	NewWithT(t).Expect(text).To(HaveSuffix("Open Exploited Overdue Suppressed New Fixed Median time to fix " +
+	NewWithT(t).Expect(text).To(HaveSuffix("Open Exploited Overdue Suppressed New this week Fixed this week Median time to fix since Mar 1, 2026 " +
 		"payments 2 in 1 container – 1 0 0 0 6 days No owner 1 in 1 container – 0 0 0 0 – web 1 in 1 container – 0 0 0 0 – " +
 		"finance 1 container not scanned Unknown"))
 	NewWithT(t).Expect(renderStored(t, "", newRecordedFinding("shop", "trivy", group("CVE-1", 5, nil)))).NotTo(ContainSubstring("wner"))
@@ -71,7 +71,7 @@ func TestPagesAndExportsFilterByOwner(t *testing.T) {
 	var table, report strings.Builder
 	g.Expect(e.WriteCSV(&table)).To(Succeed())
 	g.Expect(e.WriteHTML(&report)).To(Succeed())
-	g.Expect(table.String()).To(HaveSuffix(",web\r\n"))
+	g.Expect(table.String()).To(HaveSuffix(",web,trivy,\r\n"))
 	g.Expect([]string{table.String(), report.String()}).To(HaveEach(
 		And(ContainSubstring("CVE-blog"), ContainSubstring("Only one owner"), Not(MatchRegexp("CVE-(shop|lab)")))))
 }
@@ -81,7 +81,7 @@ func TestThePageOfAVulnerabilityNamesTheOwnersAndOffersItsRows(t *testing.T) {
 	g.Expect(serve(pages, "vulnerability?id=CVE-late", now)).To(And(
 		ContainSubstring(`owner=payments">payments</a> <b>1</b>`), ContainSubstring(`href="./vulnerabilities.csv?id=CVE-late"`)))
 	g.Expect(serve(pages, "vulnerability?id=CVE-late&q=blog", now)).To(ContainSubstring("No container matches"))
-	g.Expect(serve(pages, "vulnerabilities.csv?id=CVE-late", now)).To(And(HaveSuffix(",payments\r\n"), Not(ContainSubstring("CVE-shop"))))
+	g.Expect(serve(pages, "vulnerabilities.csv?id=CVE-late", now)).To(And(HaveSuffix(",payments,trivy,\r\n"), Not(ContainSubstring("CVE-shop"))))
 }
 
 func TestADownloadCoversTheChosenPeriod(t *testing.T) {

@@ -56,7 +56,8 @@ func (e *Export) WriteHTML(w io.Writer) error {
 		return err
 	}
 	records, window := recordsOf(vulnerabilities), triage.Window{Start: e.Start, Recent: e.Start, End: e.End}
-	tables := v.listTotalsTables(records, window)
+	names := periodNames{Recent: "in the period", Whole: "in the period"}
+	tables := v.listTotalsTables(records, window, names)
 	for i := range tables {
 		tables[i].IsToday = e.hasEnded
 	}
@@ -64,12 +65,13 @@ func (e *Export) WriteHTML(w io.Writer) error {
 	hash := sha256.Sum256(style)
 	content, err := render("report", map[string]any{
 		"View": v, "Export": e, "Style": template.CSS(style), "StyleHash": base64.StdEncoding.EncodeToString(hash[:]),
-		"Overview":        with(atEnd, summarize(records, window, "in the period")),
+		"Overview":        with(atEnd, summarize(records, window, names)),
 		"Tables":          tables,
 		"UnscannedAtEnd":  window.Count(recordsOf(unscanned), triage.StateOpen).Containers,
 		"OthersAtEnd":     window.Count(recordsOf(others), triage.StateOpen),
 		"Policies":        v.listPolicies(),
 		"Exceptions":      with(*v, v.listExceptions(math.MaxInt32)),
+		"Expired":         e.listExpired(),
 		"Todo":            with(*v, todoSection{v.listTodo()}),
 		"Coverage":        v.listCoverage(),
 		"Unscanned":       paginate(v, unscanned, maxReportRows, atEnd.newDetailRow),
@@ -81,6 +83,23 @@ func (e *Export) WriteHTML(w io.Writer) error {
 		_, err = w.Write(content)
 	}
 	return err
+}
+
+// listExpired returns the exceptions that were in force during the period, and have expired by the time of the export.
+func (e *Export) listExpired() []exceptionRow {
+	v := e.view
+	var rows []exceptionRow
+	for _, x := range v.indexes {
+		for _, expired := range x.Rules.ListExpired(v.namespacesIn(x), e.Start, e.End, v.Now) {
+			isInNamespace := func(d *triage.Detail) bool { return d.Finding.Namespace == expired.Namespace }
+			if v.Owner == "" || expired.Namespace == "" || slices.ContainsFunc(e.details, isInNamespace) {
+				rows = append(rows, exceptionRow{Exception: expired, Cluster: v.clusterOf(x)})
+			}
+		}
+	}
+
+	slices.SortStableFunc(rows, func(a, b exceptionRow) int { return a.ExpirationTime.Compare(b.ExpirationTime) })
+	return rows
 }
 
 // isUnscanned reports whether the ID is the cause why a container was not scanned.

@@ -16,6 +16,7 @@ type totalsTable struct {
 	// Subject is the heading of the first column, and ID the table's anchor.
 	Subject, ID string
 	Rows        []totalsRow
+	Periods     periodNames
 	// IsToday is true if the subjects and the unscanned containers are those of today, although the totals are of an earlier time.
 	IsToday bool
 }
@@ -62,7 +63,7 @@ func (v *view) subjectByCluster(p place) subject {
 }
 
 // listTotalsTables returns a table for each subject that the view has.
-func (v *view) listTotalsTables(records []*triage.Record, w triage.Window) []totalsTable {
+func (v *view) listTotalsTables(records []*triage.Record, w triage.Window, names periodNames) []totalsTable {
 	var tables []totalsTable
 	if len(v.indexes) > 1 {
 		tables = append(tables, totalsTable{Subject: "Cluster", ID: "clusters", Rows: v.listTotals(records, w, v.subjectByCluster)})
@@ -72,6 +73,9 @@ func (v *view) listTotalsTables(records []*triage.Record, w triage.Window) []tot
 	}
 	if rows := v.listTotals(records, w, v.subjectByNamespace); len(rows) > 1 {
 		tables = append(tables, totalsTable{Subject: "Namespace", ID: "namespaces", Rows: rows})
+	}
+	for i := range tables {
+		tables[i].Periods = names
 	}
 	return slices.DeleteFunc(tables, func(t totalsTable) bool { return len(t.Rows) == 0 })
 }

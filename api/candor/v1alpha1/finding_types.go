@@ -462,6 +462,11 @@ type FindingStatus struct {
 	// +kubebuilder:validation:MaxItems=16
 	Deadlines []AppliedDeadlines `json:"deadlines,omitempty"` //nolint:kubeapilinter // each deadline and each end of the period is optional
 
+	// retention describes how long Candor keeps the Findings in this namespace, and which of them it has deleted sooner. Exports and
+	// statistics use this field to report whether a past period is complete.
+	// +optional
+	Retention *Retention `json:"retention,omitempty"`
+
 	// previousState is the state of the Finding before the change at lastChangeTime. If notifiedStates lacks a sink, Candor
 	// assumes that the sink was last notified about this state.
 	// +optional

@@ -41,7 +41,8 @@ type EntryDates struct {
 	// +optional
 	RatingTimes RatingTimes `json:"ratingTimes,omitzero"`
 
-	// firstSeenTime is the time when Candor first saw the entry. An entry that returns within 7 days keeps this time.
+	// firstSeenTime is the time when Candor first saw the entry. An entry that returns keeps this time, unless it was fixed more than
+	// 7 days earlier.
 	// +required
 	FirstSeenTime metav1.Time `json:"firstSeenTime,omitzero"`
 
@@ -137,8 +138,8 @@ type EntryDates struct {
 	// +kubebuilder:validation:MaxLength=10
 	ExploitedDate string `json:"exploitedDate,omitempty"`
 
-	// earlierStates holds up to 8 states that the entry had within 90 days, so that an export can describe a past period. The format is
-	// internal. This field is unset if the entry has not changed, or was only closed.
+	// earlierStates holds up to 30 states that the entry had within the retention period, so that an export can describe a past period. The
+	// format is internal.
 	// +optional
 	// +kubebuilder:validation:MaxLength=4096
 	EarlierStates string `json:"earlierStates,omitempty"`
@@ -258,7 +259,8 @@ type History struct {
 	// +kubebuilder:validation:MaxItems=4096
 	Open []EntryGroup `json:"open,omitempty"`
 
-	// closed lists the entries that were closed in the 90 days before changeTime. At the size limit, the oldest are removed first.
+	// closed lists the entries that were closed in the 125 days before changeTime, or within --finding-retention if that is longer. At
+	// the size limit, the oldest are removed first.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=4096
@@ -268,4 +270,22 @@ type History struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Omitted int32 `json:"omitted,omitempty"`
+}
+
+// Retention describes which of a namespace's Findings Candor may have deleted.
+type Retention struct {
+	// periodSeconds is the time for which Candor keeps a Finding that is no longer open, as --finding-retention sets it. The value 0 means
+	// indefinitely.
+	// +required
+	// +kubebuilder:validation:Minimum=0
+	PeriodSeconds int64 `json:"periodSeconds"`
+
+	// expiredUntilTime is set if the period has changed. Findings that ended before this time may have been deleted.
+	// +optional
+	ExpiredUntilTime metav1.Time `json:"expiredUntilTime,omitzero"`
+
+	// evictedUntilTime is set if the namespace has exceeded --max-closed-findings. Findings that ended up to this time have been deleted.
+	// Candor sets this field in only one of the remaining Findings at a time, so the latest value in the namespace applies.
+	// +optional
+	EvictedUntilTime metav1.Time `json:"evictedUntilTime,omitzero"`
 }

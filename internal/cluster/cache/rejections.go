@@ -6,6 +6,7 @@ package cache
 import (
 	"sync"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -32,7 +33,7 @@ func (r *Rejections) AddHandler(handler func(namespace string)) {
 func (r *Rejections) Record(f *candorv1alpha1.Finding, err error) {
 	id := findings.IdentityOf(f)
 	switch {
-	case err == nil:
+	case err == nil, apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause): // a deleted namespace needs no Findings
 		r.Forget(id)
 	case apierrors.IsInvalid(err) || apierrors.IsForbidden(err) || apierrors.IsBadRequest(err) || apierrors.IsRequestEntityTooLargeError(err):
 		rejection := policy.Rejection{Provider: id.Provider, Finding: f.Name, Message: findings.Clean(err.Error(), 512)}

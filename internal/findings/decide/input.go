@@ -38,6 +38,8 @@ type Input struct {
 	NewsWindow time.Duration
 	Now        time.Time
 	Lookup     Lookup
+	// HistoryRetention is the result of history.RetentionFor.
+	HistoryRetention time.Duration
 	// MigrateHistory returns the history of a Finding that an earlier version has stored without one.
 	MigrateHistory func(*candorv1alpha1.Finding, history.Scan, []candorv1alpha1.SignalPolicy, time.Time) *candorv1alpha1.History
 }

@@ -103,7 +103,7 @@ func TestRecreatedWorkloadInheritsToo(t *testing.T) {
 	c.scan(day, image("a", "CVE-1", "CVE-2"))
 	c.name, c.finding, c.others = "web", blue, []*candorv1alpha1.Finding{c.finding}
 	c.scan(10*day, image("a", "CVE-1", "CVE-2"))
-	NewWithT(t).Expect(c.record()).To(Equal([]string{"StillPresent", "CVE-1 0", "CVE-1 0 New@0 WorkloadGone@1", "CVE-2 2"}))
+	NewWithT(t).Expect(c.record()).To(Equal([]string{"StillPresent", "CVE-1 0", "CVE-2 2"}))
 }
 
 func TestMemoTellsFindingsApartUnderASuppressionThatExpiresInTheYear10000(t *testing.T) {

@@ -86,6 +86,15 @@ func describe(h *candorv1alpha1.History) []string {
 func TestUpdateRecordsEachID(t *testing.T) {
 	suppressed := func(s *Scan) { s.Unsuppressed = nil }
 	incomplete := func(s *Scan) { s.Close, s.IsPresent = nil, true }
+	deleted := func(s *Scan) {
+		s.Close = func(item Item) Item {
+			item.Outcome = candorv1alpha1.OutcomeWorkloadGone
+			return item
+		}
+	}
+	openElsewhereSince := func(day int) func(*Scan) {
+		return func(s *Scan) { s.Inherited = OpenEntries(Update(nil, scanOf("A:HIGH"), onDay(day)).History) }
+	}
 	widened := func(s *Scan) { s.PreviousFilter = &policy.Filter{MinRank: findings.Critical} }
 	for name, test := range map[string]struct {
 		scans map[int]Scan
@@ -99,13 +108,33 @@ func TestUpdateRecordsEachID(t *testing.T) {
 		"a late return": {
 			map[int]Scan{0: scanOf("A:HIGH"), 3: scanOf(), 11: scanOf("A:HIGH")}, []string{"A HIGH 11 Returned@11", "A HIGH 0 New@0 Resolved@3"},
 		},
-		"an old fix":                 {map[int]Scan{0: scanOf("A:HIGH"), 3: scanOf(), 94: scanOf("B:HIGH")}, []string{"B HIGH 94 New@94"}},
+		"an old fix": {map[int]Scan{0: scanOf("A:HIGH"), 3: scanOf(), 129: scanOf("B:HIGH")}, []string{"B HIGH 129 New@129"}},
+		"a fix in the last quarter": {
+			map[int]Scan{0: scanOf("A:HIGH"), 3: scanOf(), 128: scanOf("B:HIGH")}, []string{"B HIGH 128 New@128", "A HIGH 0 New@0 Resolved@3"},
+		},
+		"an old fix with a longer retention": {
+			map[int]Scan{0: scanOf("A:HIGH"), 3: scanOf(), 900: scanOf("B:HIGH").with(func(s *Scan) { s.Retention = RetentionFor(0) })},
+			[]string{"B HIGH 900 New@900", "A HIGH 0 New@0 Resolved@3"},
+		},
+		"a workload that was gone for eight days": {
+			map[int]Scan{0: scanOf("A:HIGH"), 3: scanOf().with(deleted), 11: scanOf("A:HIGH")}, []string{"A HIGH 0 Returned@11"},
+		},
+		"a workload that returns beside a younger one": {
+			map[int]Scan{0: scanOf("A:HIGH"), 3: scanOf().with(deleted), 20: scanOf("A:HIGH").with(openElsewhereSince(15))}, []string{"A HIGH 0"},
+		},
+		"a workload that returns beside its heir": {
+			map[int]Scan{0: scanOf("A:HIGH"), 3: scanOf().with(deleted), 20: scanOf("A:HIGH").with(openElsewhereSince(0))}, []string{"A HIGH 0"},
+		},
+		"a workload that returns beside an older one": {
+			map[int]Scan{2: scanOf("A:HIGH"), 3: scanOf().with(deleted), 20: scanOf("A:HIGH").with(openElsewhereSince(1))},
+			[]string{"A HIGH 1", "A HIGH 2 New@2 WorkloadGone@3"},
+		},
 		"a rating below the minimum": {map[int]Scan{0: scanOf("A:HIGH"), 3: scanOf("A:LOW")}, []string{"A HIGH 0 New@0 OutOfPolicy@3"}},
 		"a rating that is raised again": {
-			map[int]Scan{0: scanOf("A:HIGH"), 3: scanOf("A:LOW"), 93: scanOf("A:HIGH")}, []string{"A HIGH 0 Returned@93"},
+			map[int]Scan{0: scanOf("A:HIGH"), 3: scanOf("A:LOW"), 128: scanOf("A:HIGH")}, []string{"A HIGH 0 Returned@128"},
 		},
 		"a rating that is raised after the retention": {
-			map[int]Scan{0: scanOf("A:HIGH"), 3: scanOf("A:LOW"), 94: scanOf("A:HIGH")}, []string{"A HIGH 94 Returned@94"},
+			map[int]Scan{0: scanOf("A:HIGH"), 3: scanOf("A:LOW"), 129: scanOf("A:HIGH")}, []string{"A HIGH 129 Returned@129"},
 		},
 		"a wider policy": {
 			map[int]Scan{0: scanOf("A:CRITICAL"), 3: scanOf("A:CRITICAL", "B:HIGH", "C:CRITICAL").with(widened)},
@@ -210,6 +239,8 @@ func TestLimitHoldsAYearOfChangesTo5000IDs(t *testing.T) {
 	g.Expect(OpenEntries(h)).To(HaveLen(5000))
 	replaced := Update(h, scanWith(filter, manyEntries(5000, findings.High, "GHSA-cccc-dddd-%04d")), onDay(400)).History
 	g.Expect(OpenEntries(replaced)).To(HaveLen(5000), "closed IDs give way")
+	g.Expect(TruncatedUntil(h)).To(BeZero())
+	g.Expect(TruncatedUntil(replaced)).To(Equal(onDay(400)))
 	g.Expect(jsonBytes(replaced)).To(BeNumerically("<=", MaxBytes))
 }
 

@@ -45,6 +45,8 @@ type Scan struct {
 	Renamed []candorv1alpha1.RenamedID
 	// Inherited holds the records of other Findings, from which the IDs that are not open take their dates.
 	Inherited []Item
+	// Retention is how long closed IDs and earlier states are kept. It defaults to DefaultRetention.
+	Retention time.Duration
 	// IsPresent is true if the problem is known to be present. Without any open ID or entry, the IDs that were closed last then return.
 	IsPresent bool
 	// IsSuppressed is true if a Suppression matches the whole Finding. HasSuppressedEntries is true if one matches individual entries.

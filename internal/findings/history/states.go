@@ -14,8 +14,13 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// maxStates is the maximum number of earlier states of an ID.
-const maxStates = 8
+const (
+	// maxStates is the maximum number of earlier states of an ID. That many fit into the field, whatever their values.
+	maxStates = 30
+	// truncationPrefix starts an element of EarlierStates that stands for whatever a limit has dropped. Only its end follows. Earlier
+	// versions skip the element, because they cannot parse that end.
+	truncationPrefix = "~"
+)
 
 // stateFields returns pointers to the fields that a state stores, in their stored order. Add new fields at the end.
 //
@@ -60,14 +65,36 @@ func parseTime(text string) metav1.Time {
 
 func endOf(state string) time.Time {
 	end, _, _ := strings.Cut(state, ",")
-	return parseTime(end).Time
+	return parseTime(strings.TrimPrefix(end, truncationPrefix)).Time
+}
+
+func formatTruncation(end time.Time) string {
+	return truncationPrefix + strconv.FormatInt(end.Unix(), 10)
+}
+
+// TruncatedUntil returns the time up to which h lacks closed IDs or earlier states because of its limits, or the zero time. h can be nil.
+func TruncatedUntil(h *candorv1alpha1.History) time.Time {
+	var until time.Time
+	if h == nil {
+		return until
+	}
+
+	for _, groups := range [][]candorv1alpha1.EntryGroup{h.Open, h.Closed} {
+		for i := range groups {
+			oldest, _, _ := strings.Cut(groups[i].EarlierStates, " ")
+			if strings.HasPrefix(oldest, truncationPrefix) {
+				until = latest(until, endOf(oldest))
+			}
+		}
+	}
+	return until
 }
 
 // StateAt returns the earlier state that an ID had at a time, or d and false if none ended after that time. Unlike the current state of
 // an open ID, an earlier one says whether the ID was exploited. In both cases, ClosedTime can be later than the time.
 func StateAt(d candorv1alpha1.EntryDates, at time.Time) (candorv1alpha1.EntryDates, bool) {
 	for state := range strings.FieldsSeq(d.EarlierStates) {
-		if !endOf(state).After(at) {
+		if strings.HasPrefix(state, truncationPrefix) || !endOf(state).After(at) {
 			continue
 		}
 		_, rest, _ := strings.Cut(state, ",")
@@ -88,6 +115,22 @@ func StateAt(d candorv1alpha1.EntryDates, at time.Time) (candorv1alpha1.EntryDat
 	return d, false
 }
 
+// Absence is a time during which an ID's workload did not exist.
+type Absence struct{ Start, End time.Time }
+
+// Absences returns the times after which an ID has returned with a recreated workload, and has kept its dates.
+func Absences(d *candorv1alpha1.EntryDates) []Absence {
+	var absences []Absence
+	for state := range strings.FieldsSeq(d.EarlierStates) {
+		if strings.Contains(state, string(candorv1alpha1.OutcomeWorkloadGone)) {
+			end := endOf(state)
+			gone, _ := StateAt(*d, end.Add(-time.Second))
+			absences = append(absences, Absence{gone.ClosedTime.Time, end})
+		}
+	}
+	return absences
+}
+
 // remember returns after, with before as an earlier state if the two differ. Closing an ID needs no state, because it overwrites nothing.
 func (u *update) remember(before, after Item) Item {
 	previous, next := withExploit(before, u.scan.PreviousExploited), withExploit(after, u.scan.Exploited)
@@ -98,8 +141,13 @@ func (u *update) remember(before, after Item) Item {
 	} else if u.scan.Close == nil { // if the history omits IDs, an expired state would be the only reason for a write
 		return after
 	}
-	states = slices.DeleteFunc(states, func(state string) bool { return u.now.Sub(endOf(state)) > Retention })
-	after.EarlierStates = strings.Join(states[max(len(states)-maxStates, 0):], " ")
+
+	states = slices.DeleteFunc(states, func(state string) bool { return !u.isRetained(endOf(state)) })
+	if len(states) > maxStates {
+		states = states[len(states)-maxStates-1:]
+		states[0] = formatTruncation(endOf(states[0]))
+	}
+	after.EarlierStates = strings.Join(states, " ")
 	return after
 }
 
@@ -113,12 +161,14 @@ func withExploit(item Item, exploited []candorv1alpha1.ExploitedVulnerability) c
 	return item.EntryDates
 }
 
-// forgetStates removes the earlier states of the items, and reports whether there were any.
-func forgetStates(lists ...[]Item) (hadStates bool) {
-	for _, items := range lists {
-		for i := range items {
-			hadStates, items[i].EarlierStates = hadStates || items[i].EarlierStates != "", ""
+// forgetStates removes the earlier states of the items. It returns the end of the latest one, or the zero time.
+func forgetStates(items []Item) time.Time {
+	var end time.Time
+	for i := range items {
+		for state := range strings.FieldsSeq(items[i].EarlierStates) {
+			end = latest(end, endOf(state))
 		}
+		items[i].EarlierStates = ""
 	}
-	return hadStates
+	return end
 }

@@ -9,6 +9,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -18,7 +19,7 @@ import (
 const (
 	// MaxBytes is the maximum size of a history's JSON encoding.
 	MaxBytes = 192 << 10
-	// summaryBytes is the part of MaxBytes that is reserved for the fields other than open and closed.
+	// summaryBytes is the part of MaxBytes that is reserved for the fields other than open and closed, and for markTruncated.
 	summaryBytes = 2 << 10
 )
 
@@ -39,16 +40,40 @@ func Of(items map[string]Item, startTime metav1.Time, exploited []candorv1alpha1
 func store(h *candorv1alpha1.History, open, closed []Item, s Scan) {
 	slices.SortFunc(open, compareImportance)
 	slices.SortFunc(closed, func(a, b Item) int { return cmp.Or(b.ClosedTime.Compare(a.ClosedTime.Time), compareImportance(a, b)) })
-	remaining := MaxBytes - summaryBytes
-	var listed int
-	h.Open, listed = group(open, &remaining)
-	h.Total, h.Omitted = int32(len(open)), int32(len(open)-listed)
-	h.Closed, listed = group(closed, &remaining)
-	if remaining < 0 && forgetStates(open, closed) {
-		store(h, open, closed, s)
-		return
+
+	listed, fits := fill(h, open, closed)
+	if !fits {
+		lostUntil := latest(forgetStates(open), forgetStates(closed))
+		listed, _ = fill(h, open, closed)
+		if listed < len(closed) {
+			lostUntil = latest(lostUntil, closed[listed].ClosedTime.Time)
+		}
+		markTruncated(h, lostUntil)
 	}
+
 	summarize(h, append(slices.Clip(open), closed[:listed]...), s)
+}
+
+// fill writes as many items to h as fit. It returns the number of closed items among them, and reports whether all items fit.
+func fill(h *candorv1alpha1.History, open, closed []Item) (listed int, fits bool) {
+	remaining := MaxBytes - summaryBytes
+	h.Open, listed = group(open, &remaining)
+	h.Total = int32(len(open))
+	h.Omitted = int32(len(open) - listed)
+
+	h.Closed, listed = group(closed, &remaining)
+	return listed, remaining >= 0
+}
+
+// markTruncated records the result of TruncatedUntil in the group that h keeps longest. h must have no earlier states.
+func markTruncated(h *candorv1alpha1.History, until time.Time) {
+	switch {
+	case until.IsZero():
+	case len(h.Open) > 0:
+		h.Open[0].EarlierStates = formatTruncation(until)
+	case len(h.Closed) > 0:
+		h.Closed[0].EarlierStates = formatTruncation(until)
+	}
 }
 
 // compareImportance orders items by descending severity and then by descending ID, so that the CVEs of recent years come first.

@@ -17,12 +17,8 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-const (
-	// ReturnWindow is how long a closed ID keeps its dates if it returns, for example after a rollback.
-	ReturnWindow = 7 * 24 * time.Hour
-	// Retention is how long closed IDs are kept.
-	Retention = 90 * 24 * time.Hour
-)
+// ReturnWindow is how long a fixed ID keeps its dates if it returns, for example after a rollback.
+const ReturnWindow = 7 * 24 * time.Hour
 
 // Changes lists what a scan has changed.
 type Changes struct {
@@ -87,7 +83,7 @@ func Update(previous *candorv1alpha1.History, s Scan, now time.Time) Result {
 			h.ReopenedAsNew = !u.hasReturned
 		}
 	}
-	closed := slices.DeleteFunc(u.closed, func(i Item) bool { return i.Outcome == "" || now.Sub(i.ClosedTime.Time) > Retention })
+	closed := slices.DeleteFunc(u.closed, func(i Item) bool { return i.Outcome == "" || !u.isRetained(i.ClosedTime.Time) })
 	open := slices.AppendSeq(make([]Item, 0, len(u.open)), maps.Values(u.open))
 	store(h, open, closed, s)
 	if previous != nil && s.Close == nil && previous.Omitted > 0 { // the omitted IDs may still be running
@@ -197,6 +193,9 @@ func (u *update) add(key string, current Item) Item {
 	switch {
 	case wasOpenElsewhere, isInherited && !wasClosed:
 		item, change = inherit(inherited, current)
+		if wasClosed && u.hasOlderDeadline(u.closed[i], inherited) {
+			item, _ = inherit(u.resume(&u.closed[i]), current)
+		}
 		if wasHereRecently := wasClosed && u.closed[i].ClosedRecently(u.now.Time); u.previous != nil && !wasHereRecently {
 			item.OpenedTime = u.now // the other Finding can have other sinks
 		}
@@ -236,24 +235,40 @@ func (u *update) wasSelected(key string, current Item) bool {
 // reopen returns the record of a closed ID that is selected again, and its change, if any. If the ID keeps its dates, closed
 // loses its outcome.
 func (u *update) reopen(closed *Item, fresh Item) (Item, candorv1alpha1.Change) {
-	wasNeverGone := closed.wasNeverGone()
 	isSoon := closed.ClosedRecently(u.now.Time)
-	isRetained := u.now.Sub(closed.ClosedTime.Time) <= Retention
-	change := candorv1alpha1.ChangeReturned
-	switch {
-	case wasNeverGone && isSoon: // the scanner or the policy has blinked
-		change = ""
-	case wasNeverGone && isRetained, isSoon:
-	default:
-		return fresh, change
+	if !isSoon && !u.isUnfixed(*closed) {
+		return fresh, candorv1alpha1.ChangeReturned
 	}
-	item := asOpen(*closed)
-	if change != "" {
-		item.ReturnedSoon = isSoon
+
+	hasBlinked := isSoon && closed.wasNeverGone()
+	item := u.resume(closed)
+	if hasBlinked {
+		return item, ""
 	}
-	u.reopened[Key(item.ID)] = *closed
+
+	item.ReturnedSoon = isSoon
+	return item, candorv1alpha1.ChangeReturned
+}
+
+// resume returns a closed record as an open one. closed loses its outcome, and becomes an earlier state of the result.
+func (u *update) resume(closed *Item) Item {
+	u.reopened[Key(closed.ID)] = *closed
 	closed.Outcome = ""
-	return item, change
+	return asOpen(*closed)
+}
+
+// isUnfixed reports whether a closed ID still has its deadline. Only a fix ends a deadline, not a gap in the scans or a deleted workload.
+func (u *update) isUnfixed(closed Item) bool {
+	return !closed.IsFixed() && u.isRetained(closed.ClosedTime.Time)
+}
+
+// hasOlderDeadline reports whether a recreated workload's own record of an ID is at least as old as that of another Finding.
+func (u *update) hasOlderDeadline(own, inherited Item) bool {
+	return u.isUnfixed(own) && !own.DeadlineStart().After(inherited.DeadlineStart())
+}
+
+func (u *update) isRetained(t time.Time) bool {
+	return u.now.Sub(t) <= cmp.Or(u.scan.Retention, DefaultRetention)
 }
 
 func asOpen(item Item) Item {

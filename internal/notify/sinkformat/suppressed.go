@@ -30,6 +30,8 @@ type SuppressedEntries struct {
 	// WholeFinding is true if a Suppression selects the Finding instead of individual entries.
 	WholeFinding bool          `json:"wholeFinding,omitempty"`
 	Suppressions []Suppression `json:"suppressions"`
+	// Exploited lists the IDs with known exploits. Only the text for people shows them.
+	Exploited []string `json:"-"`
 }
 
 // Suppression describes a Suppression in the Finding's namespace.
@@ -41,8 +43,11 @@ type Suppression struct {
 }
 
 // Add adds an ID and the rules that hide it.
-func (s *SuppressedEntries) Add(id string, rules []*suppression.Rule) {
+func (s *SuppressedEntries) Add(id string, isExploited bool, rules []*suppression.Rule) {
 	s.Total++
+	if isExploited {
+		s.Exploited = append(s.Exploited, findings.Clean(id, findings.MaxName))
+	}
 	if len(s.IDs) < maxSuppressedIDs {
 		s.IDs = append(s.IDs, findings.Clean(id, findings.MaxName))
 	}
@@ -54,14 +59,26 @@ func (s *SuppressedEntries) Add(id string, rules []*suppression.Rule) {
 	}
 }
 
-// describe returns one line for the IDs and one for each of the first Suppressions.
-func (s *SuppressedEntries) describe() []line {
-	listed := s.IDs[:min(len(s.IDs), maxChatSuppressedIDs)]
-	ids := line{code(strings.Join(listed, ", "), maxChatSuppressedIDs*maxChatID)}
-	if more := s.Total - len(listed); more > 0 {
-		ids = append(ids, plain(" and %d more", more))
+// describeSuppressedIDs names the first of a total number of IDs.
+func describeSuppressedIDs(ids []string, total int) line {
+	listed := ids[:min(len(ids), maxChatSuppressedIDs)]
+	text := line{code(strings.Join(listed, ", "), maxChatSuppressedIDs*maxChatID)}
+	if more := total - len(listed); more > 0 {
+		text = append(text, plain(" and %d more", more))
 	}
-	lines := []line{ids}
+	return text
+}
+
+// describe returns the lines for the IDs, and one for each of the first Suppressions.
+func (s *SuppressedEntries) describe() []line {
+	var lines []line
+	if len(s.Exploited) < s.Total {
+		lines = append(lines, describeSuppressedIDs(s.IDs, s.Total))
+	}
+	if len(s.Exploited) > 0 {
+		lines = append(lines, append(line{plain("Known to be exploited: ")}, describeSuppressedIDs(s.Exploited, len(s.Exploited))...))
+	}
+
 	for _, r := range s.Suppressions[:min(len(s.Suppressions), maxChatSuppressions)] {
 		until := cmp.Or(suppression.FormatUntil(r.ExpirationTime), " without expiration")
 		lines = append(lines, line{plain("Suppression "), code(r.Name, maxChatName), plain("%s: ", until), code(r.Reason, maxReason)})

@@ -56,6 +56,8 @@ type workload struct {
 	report    []entry
 	records   map[string]*record
 	sightings map[string]*sighting
+	// earlierRecords maps the records of fixed IDs that have returned with new dates to those IDs.
+	earlierRecords map[*record]string
 	// started is the time when Candor first selected one of the IDs.
 	started time.Time
 	// repository is shared with the workload's copy. observedRevision is the last revision in which Candor has selected an ID.
@@ -80,7 +82,7 @@ func (w *workload) addRevision(i image) { w.images = append(w.images, maps.Clone
 // newWorkload adds a workload that has not been scanned yet.
 func (s *simulation) newWorkload(kind, namespace, name, owner string, packages ...string) *workload {
 	w := &workload{
-		kind: kind, namespace: namespace, name: name, repository: name, images: []image{{}},
+		kind: kind, namespace: namespace, name: name, repository: name, images: []image{{}}, earlierRecords: map[*record]string{},
 		records: map[string]*record{}, sightings: map[string]*sighting{}, formerIDs: map[string]string{},
 	}
 	w.key = client.ObjectKey{Namespace: namespace, Name: w.identity().FindingName()}
@@ -258,6 +260,7 @@ func (s *simulation) rollBack(w *workload, revisions int) {
 func (s *simulation) addSuppression() {
 	w := pick(s, s.workloads...)
 	p := builder.Suppression(w.namespace, fmt.Sprint("s", s.api.version), "")
+	p.Annotations = map[string]string{candorv1alpha1.AnnotationCreationTime: s.clock.Now().Format(time.RFC3339)}
 	scope := s.random.IntN(3)
 	if scope > 0 {
 		p.Spec.VulnerabilityIDs = []string{s.recentAdvisory().id}

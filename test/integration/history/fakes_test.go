@@ -114,6 +114,14 @@ func (s *apiServer) create(o client.Object) {
 	s.save(decode(o, must(json.Marshal(o))), false)
 }
 
+func (s *apiServer) Delete(_ context.Context, o client.Object, _ ...client.DeleteOption) error {
+	if err := s.beforeWrite(); err != nil {
+		return err
+	}
+	s.remove(o)
+	return nil
+}
+
 func (s *apiServer) remove(o client.Object) {
 	kind, key := reflect.TypeOf(o).Elem(), client.ObjectKeyFromObject(o).String()
 	delete(s.stored[kind], key)

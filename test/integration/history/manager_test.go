@@ -57,11 +57,12 @@ func (s *simulation) startManager() {
 		started: s.clock.Now(),
 		reports: &report.Reconciler{
 			Client: s.api, APIReader: s.api.stored, Cluster: cluster, Clock: s.clock, Exploits: &s.exploits, Grace: day, Metrics: s.metrics,
+			Retention: s.retention,
 		},
 		findings: reconcile.AsReconciler(s.api, &lifecycle.Reconciler[*candorv1alpha1.Finding]{
 			Client: s.api, Recorder: recorder, Condition: candorv1alpha1.ConditionVerified, Now: s.clock.Now,
 			Syncer: &finding.Reconciler{
-				Client: s.api, Recorder: recorder, Clock: s.clock, Metrics: s.metrics,
+				Client: s.api, Recorder: recorder, Clock: s.clock, Metrics: s.metrics, Retention: s.retention,
 				Explanations: &explain.Requester{Client: s.api, Models: &llmsettings.Models{}, Clock: s.clock},
 			},
 		}),
@@ -176,6 +177,7 @@ func (s *simulation) advanceTo(t time.Time) {
 	if s.manager != nil {
 		s.uptime += t.Sub(s.clock.Now())
 	}
+	s.auditUntil(t)
 	s.clock.SetTime(t)
 }
 

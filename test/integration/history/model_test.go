@@ -73,6 +73,8 @@ type record struct {
 	// fixSeen is zero while no package has a fix. If the fix has vanished from an unchanged image, lostFix has its previous value.
 	fixSeen, lostFix, fixLostTime time.Time
 	isSuppressed                  bool
+	// kevDate is the date in the last catalog that Candor has read, or zero.
+	kevDate time.Time
 	// pauses holds the suppressions. While isSuppressed is true, the last one has no end.
 	pauses []pause
 }
@@ -176,9 +178,10 @@ func (s *simulation) observeID(w *workload, id string, e entry) {
 	}
 	switch {
 	case r == nil || r.isOpen():
-	case now.Sub(r.closed) > 90*day: // the history may have dropped the ID
+	case now.Sub(r.closed) > 125*day: // the history may have dropped the ID
 		r = nil
 	case now.Sub(r.closed) > 7*day && r.wasFixed:
+		w.earlierRecords[r] = id
 		r = nil
 		s.counts["return after 7 days"]++
 	default:
@@ -191,6 +194,7 @@ func (s *simulation) observeID(w *workload, id string, e entry) {
 			r.fixSeen = now
 		}
 	}
+	r.kevDate = s.kev[id]
 	switch r.severity = e.severity; {
 	case !e.hasFix:
 		if !r.fixSeen.IsZero() && w.keepsAllPackages(id) {
@@ -214,11 +218,21 @@ func (s *simulation) observeID(w *workload, id string, e entry) {
 }
 
 func (s *simulation) isSuppressed(w *workload, id string) bool {
-	return slices.ContainsFunc(s.suppressions, func(p *candorv1alpha1.Suppression) bool {
-		return p.Namespace == w.namespace && (p.Spec.ExpiresAt == nil || p.Spec.ExpiresAt.After(s.clock.Now())) &&
-			(p.Spec.Workload == nil || p.Spec.Workload.Name == w.name) &&
-			(p.Spec.VulnerabilityIDs == nil || slices.Contains(p.Spec.VulnerabilityIDs, id) || slices.Contains(p.Spec.VulnerabilityIDs, w.formerIDs[id]))
-	})
+	return len(s.suppressionsOf(w, id)) > 0
+}
+
+func (s *simulation) suppressionsOf(w *workload, id string) []*candorv1alpha1.Suppression {
+	var matching []*candorv1alpha1.Suppression
+	for _, p := range s.suppressions {
+		ids := p.Spec.VulnerabilityIDs
+		isActive := p.Spec.ExpiresAt == nil || p.Spec.ExpiresAt.After(s.clock.Now())
+		hasWorkload := p.Spec.Workload == nil || p.Spec.Workload.Name == w.name
+		hasID := ids == nil || slices.Contains(ids, id) || slices.Contains(ids, w.formerIDs[id])
+		if p.Namespace == w.namespace && isActive && hasWorkload && hasID {
+			matching = append(matching, p)
+		}
+	}
+	return matching
 }
 
 // fixTimes sums up the times to fix.

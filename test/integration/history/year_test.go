@@ -61,6 +61,9 @@ func TestAYearOfChangesIsAnnouncedAndDatedDespiteFailures(t *testing.T) {
 		"policy of a team", "reassigned Finding", "summary", "daily line", "fixed everywhere", "Slack exploited",
 		"request after a rejection", "recreated policy", "all-clear taken back",
 	}
+	if !testing.Short() {
+		expected = append(expected, "exported Fixed", "exported Overdue", "exported Suppressed", "exported Closed", "exported Suppression")
+	}
 	for _, f := range []fact{present, severe, fixable} {
 		expected = append(expected, "quiet return of "+string(f), "Slack "+string(f))
 	}
@@ -118,6 +121,11 @@ type simulation struct {
 	isPaused bool
 	fixed    map[candorv1alpha1.Severity]fixTimes
 
+	// retention is the manager's --finding-retention.
+	retention time.Duration
+	// audit is nil unless each month is exported.
+	audit *audit
+
 	// counts shows that a run has covered each case.
 	counts     map[string]int
 	transcript hash.Hash
@@ -135,6 +143,8 @@ func simulate(t *testing.T, seed uint64, days int) *simulation {
 		today := 1 + s.random.IntN(days-1)
 		once[today] = append(once[today], step)
 	}
+	s.startAudit()
+	once[33] = append(once[33], s.fixCompletely)
 	for today := range days {
 		steps := append(slices.Clone(once[today]), s.updateDatabase)
 		sometimes := func(everyDays int, step func()) {
@@ -177,6 +187,9 @@ func simulate(t *testing.T, seed uint64, days int) *simulation {
 		s.runFor(max(start.AddDate(0, 0, today+1).Sub(s.clock.Now()), time.Hour))
 		s.check()
 	}
+	if differences := s.finishAudit(); len(differences) > 0 {
+		s.failf("%d differences in the exports:\n%s", len(differences), strings.Join(differences[:min(len(differences), 12)], "\n"))
+	}
 	return s
 }
 
@@ -187,6 +200,7 @@ func newSimulation(t *testing.T, seed uint64) *simulation {
 		informers: informers{byKind: map[string]index{"Deployment": {}, "ReplicaSet": {}, "Job": {}, "VulnerabilityReport": {}}},
 		metrics:   metrics.NewMetrics(nil), latestVersion: 1, kev: map[string]time.Time{}, fixed: map[candorv1alpha1.Severity]fixTimes{},
 		reports: pool.New(1 << 30), counts: map[string]int{}, transcript: sha256.New(), log: map[string][]string{},
+		retention: history.DefaultRetention,
 	}
 	s.api = &apiServer{stored: objects{}, cached: objects{}, beforeWrite: s.beforeWrite, afterWrite: s.enqueueAffected}
 	operatingPolicy := &candorv1alpha1.OperatingPolicy{}

@@ -95,10 +95,12 @@ var _ = Describe("Under load", Label("scenario"), func() {
 		}
 		Settle(ctx)
 		Expect(t.Findings(ctx)).To(HaveLen(4), "sinks may not have been notified yet")
+		ended := t.Finding(ctx, "z")().Status.LastChangeTime
 		StepClock(ctx, time.Hour)
 		Eventually(t.Finding(ctx, "z")).Should(BeNil())
 		Settle(ctx)
 		Expect(t.Findings(ctx)).To(HaveLen(3))
+		Expect(t.Finding(ctx, "x")().Status.Retention.EvictedUntilTime).To(Equal(ended))
 	})
 })
 

@@ -123,6 +123,7 @@ func (r *Reconciler) Sync(ctx context.Context, f *candorv1alpha1.Finding) (lifec
 	notify.DropForeignStates(f, policies)
 	notify.KeepNotifiedStates(f, policies, isStateChanged)
 
+	f.Status.Retention = history.NextRetention(previous, r.Retention, now)
 	var expiration time.Time
 	if r.Retention > 0 && isManaged && !verify.IsOpen(next.Outcome) {
 		if expiration = f.Status.LastChangeTime.Add(r.Retention); !expiration.After(now) {

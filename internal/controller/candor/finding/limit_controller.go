@@ -43,6 +43,8 @@ type LimitReconciler struct {
 	Clock  clock.PassiveClock
 	// MaxClosed applies separately to the Findings whose problem has ended and to those whose problem may still exist.
 	MaxClosed int
+	// Retention is the value of --finding-retention.
+	Retention time.Duration
 }
 
 // Reconcile enforces the limit in the request's namespace.
@@ -55,6 +57,15 @@ func (r *LimitReconciler) Reconcile(ctx context.Context, request reconcile.Reque
 	if len(excess) > maxDeletions {
 		excess, wait = excess[:maxDeletions], time.Millisecond
 	}
+
+	err = r.recordEviction(ctx, findings, excess)
+	if apierrors.IsConflict(err) {
+		return ctrl.Result{RequeueAfter: time.Second}, nil
+	}
+	if err != nil {
+		return ctrl.Result{}, fmt.Errorf("recording the deletion of Findings in namespace %s: %w", request.Namespace, err)
+	}
+
 	for _, f := range excess {
 		err := r.Client.Delete(ctx, f.DeepCopy(), client.Preconditions{UID: &f.UID, ResourceVersion: &f.ResourceVersion})
 		if apierrors.IsConflict(err) {
@@ -66,6 +77,29 @@ func (r *LimitReconciler) Reconcile(ctx context.Context, request reconcile.Reque
 	return ctrl.Result{RequeueAfter: wait}, nil
 }
 
+// recordEviction sets status.retention.evictedUntilTime in the remaining Finding that has changed last. That Finding is kept for as long as
+// the excess would have been, unless a later eviction replaces the record.
+func (r *LimitReconciler) recordEviction(ctx context.Context, all, excess []*candorv1alpha1.Finding) error {
+	remaining := slices.DeleteFunc(slices.Clone(all), func(f *candorv1alpha1.Finding) bool { return slices.Contains(excess, f) })
+	if len(excess) == 0 || len(remaining) == 0 {
+		return nil
+	}
+
+	until := slices.MaxFunc(excess, compareLastChange).Status.LastChangeTime
+	newest := slices.MaxFunc(remaining, compareLastChange)
+	retention := history.NextRetention(&newest.Status, r.Retention, r.Clock.Now())
+	if !until.After(retention.EvictedUntilTime.Time) {
+		return nil
+	}
+
+	retention.EvictedUntilTime = until
+	return lifecycle.StoreIntent(ctx, r.Client, newest.DeepCopy(), func(f *candorv1alpha1.Finding) { f.Status.Retention = retention })
+}
+
+func compareLastChange(a, b *candorv1alpha1.Finding) int {
+	return a.Status.LastChangeTime.Compare(b.Status.LastChangeTime.Time)
+}
+
 // selectExcess returns the Findings to delete now, and the time until more can be deleted. That time is zero if the limit is then met.
 func selectExcess(list []*candorv1alpha1.Finding, limit int, now time.Time) (excess []*candorv1alpha1.Finding, wait time.Duration) {
 	byRetention := map[time.Duration][]*candorv1alpha1.Finding{}
@@ -75,9 +109,7 @@ func selectExcess(list []*candorv1alpha1.Finding, limit int, now time.Time) (exc
 		}
 	}
 	for retention, closed := range byRetention {
-		slices.SortFunc(closed, func(a, b *candorv1alpha1.Finding) int {
-			return a.Status.LastChangeTime.Compare(b.Status.LastChangeTime.Time)
-		})
+		slices.SortFunc(closed, compareLastChange)
 		for _, f := range closed[:max(len(closed)-limit, 0)] {
 			if remaining := f.Status.LastChangeTime.Add(retention).Sub(now); remaining > 0 {
 				wait = lifecycle.Earliest(wait, max(remaining, limitDelay))

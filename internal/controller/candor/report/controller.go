@@ -55,6 +55,8 @@ type Reconciler struct {
 	// NewsWindow is how long changes are collected for one notification.
 	NewsWindow time.Duration
 	Metrics    *metrics.Metrics
+	// Retention is the value of --finding-retention.
+	Retention time.Duration
 	// OnPodChange, if set, is called with the namespace of each changed pod or CronJob. The namespace is empty if changes were missed.
 	OnPodChange func(namespace string)
 

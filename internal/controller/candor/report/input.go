@@ -19,6 +19,7 @@ import (
 	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/decide"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/migrate"
@@ -58,7 +59,7 @@ func (r *Reconciler) isInWrongNamespace(reportType findings.ReportType, id findi
 // readInput reads the caches. The boolean is false if the reports or the exploit data are still being loaded. A watch then enqueues id
 // again.
 func (r *Reconciler) readInput(ctx context.Context, id findings.Identity, current *candorv1alpha1.Finding) (decide.Input, bool, error) {
-	in, err := readSettings(ctx, r.Client, id, r.Clock.Now())
+	in, err := readSettings(ctx, r.Client, id, r.Retention, r.Clock.Now())
 	if apierrors.IsNotFound(err) && current == nil { // the Namespace was deleted, or its watch event enqueues id again
 		return in, false, nil
 	}
@@ -99,13 +100,15 @@ func (r *Reconciler) readInput(ctx context.Context, id findings.Identity, curren
 }
 
 // readSettings returns an Input with the policies and the Suppressions for id.
-func readSettings(ctx context.Context, cached client.Reader, id findings.Identity, now time.Time) (decide.Input, error) {
+func readSettings(ctx context.Context, cached client.Reader, id findings.Identity, retention time.Duration, now time.Time) (decide.Input, error) {
 	policies, err := listPolicies(ctx, cached, id)
 	if err != nil {
 		return decide.Input{}, fmt.Errorf("reading the policies for %s: %w", id, err)
 	}
 	rules, err := cache.ListRules(ctx, cached, id.Namespace)
-	return decide.Input{ID: id, Policies: policies, Rules: rules, Now: now, MigrateHistory: migrate.History}, err
+	return decide.Input{
+		ID: id, Policies: policies, Rules: rules, Now: now, HistoryRetention: history.RetentionFor(retention), MigrateHistory: migrate.History,
+	}, err
 }
 
 // listPolicies returns the policies that govern id. It does not wait for the manager's own writes, because they change only the status of a

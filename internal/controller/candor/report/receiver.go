@@ -55,6 +55,8 @@ type SignalReceiver struct {
 	Cluster   *reportstore.Cluster
 	Clock     clock.PassiveClock
 	Metrics   *metrics.Metrics
+	// Retention is the value of --finding-retention.
+	Retention time.Duration
 
 	missingPods     *lru.LRUExpireCache
 	initMissingPods sync.Once
@@ -194,7 +196,7 @@ func (r *SignalReceiver) write(ctx context.Context, id findings.Identity, signal
 			return receiver.Full, nil
 		}
 	}
-	in, err := readSettings(ctx, r.Client, id, now)
+	in, err := readSettings(ctx, r.Client, id, r.Retention, now)
 	if err != nil {
 		return "", err
 	}

@@ -1,0 +1,78 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"cmp"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/history"
+)
+
+// Completeness describes how far back the records of some Findings reach, and what Candor has deleted since. The zero value stands for no
+// Findings.
+type Completeness struct {
+	// Start is the time of the oldest record, but not earlier than the histories are kept.
+	Start time.Time
+	// ExpiredUntil is the time before which Findings that have ended may have been deleted because of their age.
+	ExpiredUntil time.Time
+	// Evicted holds the namespaces that have exceeded their number of Findings, and Truncated the Findings whose history has reached a limit.
+	Evicted, Truncated Losses
+}
+
+// Losses maps names to the time up to which their records are incomplete.
+type Losses map[string]time.Time
+
+// AddNamespaceOf adds what f shows about the other Findings in its namespace. name names that namespace.
+func (c *Completeness) AddNamespaceOf(f *candorv1alpha1.Finding, name string, now time.Time) {
+	if expired := history.ExpiredUntil(&f.Status, now); expired.After(c.ExpiredUntil) {
+		c.ExpiredUntil = expired
+	}
+	if f.Status.Retention != nil {
+		c.Evicted.add(name, f.Status.Retention.EvictedUntilTime.Time)
+	}
+}
+
+// AddFinding adds the history of f. name names f.
+func (c *Completeness) AddFinding(f *candorv1alpha1.Finding, name string, now time.Time) {
+	c.Truncated.add(name, history.TruncatedUntil(f.Spec.History))
+
+	start := cmp.Or(f.Status.FirstSeenTime.Time, now)
+	if f.Spec.History != nil {
+		start = f.Spec.History.StartTime.Time
+	}
+	if oldestKept := now.Add(-history.RetentionFor(history.RecordedRetention(&f.Status))); start.Before(oldestKept) {
+		start = oldestKept
+	}
+	if c.Start.IsZero() || start.Before(c.Start) {
+		c.Start = start
+	}
+}
+
+func (l *Losses) add(name string, until time.Time) {
+	if !until.After((*l)[name]) {
+		return
+	}
+	if *l == nil {
+		*l = Losses{}
+	}
+	(*l)[name] = until
+}
+
+// Since returns the sorted names whose records are incomplete in a period with the given start, and the time up to which any of them is.
+func (l Losses) Since(start time.Time) (names []string, until time.Time) {
+	for _, name := range sets.List(sets.KeySet(l)) {
+		if l[name].Before(start) {
+			continue
+		}
+		names = append(names, name)
+		if l[name].After(until) {
+			until = l[name]
+		}
+	}
+	return names, until
+}

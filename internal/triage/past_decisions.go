@@ -1,0 +1,102 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+)
+
+// maxRuleDelay is how long the manager can take to apply a new Suppression.
+const maxRuleDelay = time.Hour
+
+// addDecisions sets the Decisions in the details of a suppressed Record. A history records when an ID was suppressed, but not by which
+// rule, so the rules that still exist are matched again.
+func (p *Planner) addDecisions(r *Record, details []Detail) {
+	all := p.rules.In(r.Finding.Namespace)
+	at := cmp.Or(r.at, p.now)
+	if !r.IsCurrent() && !r.ClosedTime.Before(&r.SuppressionTime) { // a stale Finding can be suppressed later
+		at = r.ClosedTime.Time
+	}
+
+	if !at.Before(p.now) {
+		addMatching(details, all, p.now)
+	} else {
+		existing := slices.DeleteFunc(slices.Clone(all), func(rule suppression.Rule) bool { return p.rules.creationTime(&rule).After(at) })
+		addMatching(details, existing, at)
+
+		for i := range existing {
+			existing[i] = p.withoutOutdatedSelectors(existing[i], r)
+		}
+		addMatching(details, existing, at)
+		addMatching(details, existing, r.SuppressionTime.Time) // the rule has expired while the manager was down
+	}
+
+	unreadable, _ := listUnreadable(all, r.Finding)
+	for i := range details {
+		if d := &details[i]; len(d.Decisions) == 0 && r.IsCurrent() {
+			for _, e := range unreadable {
+				d.Decisions = append(d.Decisions, Decision{Source: e.Kind + "/" + e.Name, ExpirationTime: e.ExpirationTime, Reason: e.Reason})
+			}
+		}
+	}
+}
+
+// addMatching adds the rules that match at a time to those details of one Finding that have no Decisions yet.
+func addMatching(details []Detail, rules suppression.Rules, at time.Time) {
+	var entries []findings.Entry
+	var owners []*Detail // for each entry
+	for i := range details {
+		d := &details[i]
+		if len(d.Decisions) > 0 {
+			continue
+		}
+		matchable := d.Entries
+		if len(matchable) == 0 {
+			matchable = []findings.Entry{{ID: d.ID}}
+		}
+		for _, e := range matchable {
+			entries = append(entries, e)
+			owners = append(owners, d)
+		}
+	}
+	if len(entries) == 0 {
+		return
+	}
+
+	f := details[0].Finding
+	for i, matches := range matchEntries(rules, f, f, entries, at) {
+		for _, m := range matches {
+			if decision := newDecision(findings.Entry{}, m); !slices.Contains(owners[i].Decisions, decision) {
+				owners[i].Decisions = append(owners[i].Decisions, decision)
+			}
+		}
+	}
+}
+
+// withoutOutdatedSelectors drops the selectors that compare with a Finding's current content, if the rest still connects the rule to a
+// past Record. Since then, a fix may have been published, the package upgraded, or the fingerprint changed.
+func (p *Planner) withoutOutdatedSelectors(rule suppression.Rule, r *Record) suppression.Rule {
+	spec := *rule.Spec
+	if r.NoFix {
+		spec.UntilFixAvailable = false
+	}
+	if len(spec.VulnerabilityIDs) > 0 {
+		spec.Packages = nil
+	}
+
+	isNamedAfterFinding := strings.HasPrefix(rule.Name, r.Finding.Name+"-") // as by kubectl candor suppress
+	isForEarlierContent := p.rules.creationTime(&rule).Before(r.SuppressionTime.Add(-maxRuleDelay))
+	if isNamedAfterFinding && !isForEarlierContent {
+		spec.Fingerprint = ""
+	}
+
+	rule.Spec = &spec
+	return rule
+}
