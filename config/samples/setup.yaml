@@ -6,7 +6,7 @@ kind: OperatingPolicy
 metadata:
   name: default
 spec:
-  # Candor downloads these lists daily, and puts exploited vulnerabilities first.
+  # Candor reads the KEV catalog hourly and the EPSS scores daily, and puts exploited vulnerabilities first.
   exploitData:
     kev:
       url: https://www.cisa.gov/sites/default/files/feeds/known_exploited_vulnerabilities.json

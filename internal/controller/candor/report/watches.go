@@ -194,9 +194,16 @@ func (r *Reconciler) enqueueProvider(ctx context.Context, provider string) {
 	}
 }
 
-// watchExploitData enqueues the identities that can have vulnerabilities when the exploit data changes.
+// watchExploitData enqueues the identities that can have vulnerabilities when the exploit data changes. Only those with a newly
+// exploited ID have the priority of a changed report.
 func (r *Reconciler) watchExploitData(ctx context.Context, _ identityQueue) error {
+	catalog := r.Exploits.Get().KEV
 	r.Exploits.AddEventHandler(func() {
+		previous := catalog
+		catalog = r.Exploits.Get().KEV
+		isAdded := func(id string) bool { return catalog.Adds(id, previous) }
+		mayHaveAdditions := previous != nil && catalog != previous
+
 		for _, reportType := range r.Cluster.ReportTypes {
 			if !reportType.CanContainCVEs() {
 				continue
@@ -204,6 +211,12 @@ func (r *Reconciler) watchExploitData(ctx context.Context, _ identityQueue) erro
 			for _, id := range r.identitiesForProviders(ctx, reportType.Provider) {
 				r.Exploits.MarkOutdated(id)
 				lifecycle.AddWithLowPriority(r.queue, id)
+			}
+			if !mayHaveAdditions {
+				continue
+			}
+			for _, id := range r.resolveSubjects(ctx, reportType, r.Cluster.Pool.FindSubjects(reportType.Provider, isAdded)) {
+				r.queue.Add(id)
 			}
 		}
 	})
