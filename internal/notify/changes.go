@@ -228,7 +228,7 @@ func countAwaitedRescans(lines []sinkformat.NewsLine, list []*candorv1alpha1.Fin
 	for i, line := range lines {
 		named := map[string]int{}
 		for _, w := range line.Workloads {
-			if line.Change == sinkformat.NewsNew && w.Image.Digest != "" && !w.IsDeleted {
+			if line.Change == sinkformat.NewsNew && !line.HasMoreWorkloads && w.Image.Digest != "" && !w.IsDeleted {
 				named[w.Image.Digest]++
 			}
 		}

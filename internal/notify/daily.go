@@ -82,9 +82,10 @@ func (c chatPlanner) wasShortLived(f *candorv1alpha1.Finding) bool {
 // deferredChanges returns the changes to a complete Finding that no message has named.
 func (c chatPlanner) deferredChanges(f *candorv1alpha1.Finding, d deferral, sent map[string]announced) []itemChange {
 	day := dailyComparison{
-		comparison: comparison{chatPlanner: c.forDigest(), viewer: c.viewerOf(f), finding: f, told: d.told, wantsNewIDs: true},
-		start:      later(c.status.LastDigestTime.Time, d.time.Add(-dailyInterval)),
-		deferred:   d.time,
+		comparison:   comparison{chatPlanner: c.forDigest(), viewer: c.viewerOf(f), finding: f, told: d.told, wantsNewIDs: true},
+		start:        later(c.status.LastDigestTime.Time, d.time.Add(-dailyInterval)),
+		deferred:     d.time,
+		isOnlyDigest: c.leavesChangesToDigest(),
 	}
 	if c.leavesChangesToDigest() {
 		day.start = c.status.LastDigestTime.Time
@@ -128,6 +129,8 @@ type dailyComparison struct {
 	comparison
 	// start is the time after which a deadline is listed, and deferred is the time of the first deferral.
 	start, deferred time.Time
+	// isOnlyDigest is true if the sink leaves changes to the digest, so that its announcements can be from a digest.
+	isOnlyDigest bool
 }
 
 func (c dailyComparison) changeOrDeadline(item history.Item) sinkformat.NewsChange {
@@ -143,7 +146,14 @@ func (c dailyComparison) withoutAnnounced(changed itemChange, sent announced) si
 		if named == sinkformat.NewsReturned {
 			named = sinkformat.NewsNew
 		}
-		if named == change && !a.Time.Time.Before(c.deferred) {
+		// The announcement of an exploit also counts the Findings that were written after it.
+		wasCounted := change == sinkformat.NewsExploited && !c.isOnlyDigest && changed.item.AppearanceTime().Before(a.Time.Time)
+		switch {
+		case named != change:
+		case wasCounted && !changed.item.ExploitedTime.Before(&a.Time):
+			c.told = position{time: changed.item.ExploitedTime.Time}
+			change = c.changeOrDeadline(changed.item)
+		case wasCounted, !a.Time.Time.Before(c.deferred):
 			c.told, c.start = position{time: a.Time.Add(-time.Second)}, a.Time.Time
 			change = c.changeOrDeadline(changed.item)
 		}

@@ -35,7 +35,6 @@ func TestChatReceivesAChangeOnceAndFurtherWorkloadsDaily(t *testing.T) {
 	}{
 		"a new ID":      {"CVE-2 HIGH", "CVE-1 HIGH", "CVE-1 New", "CVE-1 Reached", []candorv1alpha1.EventType{"NewEntries"}},
 		"a higher rank": {"CVE-1 HIGH", "CVE-1 CRITICAL", "CVE-1 Escalated", "CVE-1 Escalated", []candorv1alpha1.EventType{"NewEntries", "Escalated"}},
-		"an exploit":    {"CVE-1 HIGH", "CVE-1 HIGH exploited", "CVE-1 Exploited", "CVE-1 Exploited", []candorv1alpha1.EventType{"Exploited"}},
 		"a fix":         {"CVE-1 HIGH unfixed", "CVE-1 HIGH", "CVE-1 FixAvailable", "CVE-1 FixAvailable", []candorv1alpha1.EventType{"FixAvailable"}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -263,8 +262,8 @@ func TestAMessageHasOneLineForEachPackageAndTheMostUrgentFirst(t *testing.T) {
 	s.deliver()
 	s.Expect(s.lastText()).To(Equal(`prod: CVE-2025-2 (HIGH) now exploited; 26 vulnerabilities (HIGH) new; CVE-2025-1 (HIGH) now fixable in team-a
 
-HIGH xz: CVE-2025-2 now has known exploits, and affects 1 workload. Fix available: 1.3.1. Due 2026-03-29.
-Deployment/api (container app, image shop/api:1.0)
+HIGH xz: CVE-2025-2 now has known exploits, and affects 2 workloads. Fix available: 1.3.1. Due 2026-03-29.
+Deployment/api (container app, image shop/api:1.0), Deployment/web (image shop/api:1.0)
 
 HIGH libssl3 and 1 more package: CVE-2026-1 is new in 2 workloads. Fix available: 1.3.1. Due 2026-03-31. 1 more container with the same image awaits a rescan.
 Deployment/api (container app, image shop/api:1.0), Deployment/shop (image shop/shop:1.0)

@@ -30,6 +30,10 @@ type news struct {
 // dueNews compares the changes in the pending events with what the sink knows from all of its Findings.
 func (c chatPlanner) dueNews(pending []pendingEvent, list []*candorv1alpha1.Finding) news {
 	all := c.newSurvey(list)
+	if c.subscribesToAny(candorv1alpha1.EventDueSoon, candorv1alpha1.EventOverdue) {
+		all.prefetch(func(f *candorv1alpha1.Finding) bool { return stateOf(&f.Status).stage() != onTime })
+	}
+
 	changes := newChangeSet(c)
 	result := news{wait: maxWait, completeUntil: c.now}
 	delay := all.deadlineDelay(pending)
@@ -55,10 +59,12 @@ func (c chatPlanner) dueNews(pending []pendingEvent, list []*candorv1alpha1.Find
 	sent := c.announcedByID(nil)
 	deferred := changes.keep(func(key changeKey) sinkformat.NewsChange { return c.judgeChange(key, known[key.id], sent[key.id]) })
 	deferred = deferred.Union(deadlines.addTo(changes, known))
+	all.addAffected(changes)
 	if all.isIncomplete {
 		return news{wait: changingRecheck}
 	}
 	result.lines = changes.lines()
+	all.markLowerBounds(result.lines, list)
 	countAwaitedRescans(result.lines, all.findings)
 	for i := range result.events {
 		e := &result.events[i]

@@ -61,7 +61,8 @@ func (g idGroup) all() iter.Seq[string] { return strings.SplitSeq(g.ids.Value(),
 type standing struct {
 	told view
 	// isPresent is true if the ID is open or held.
-	isPresent bool
+	isPresent    bool
+	isSuppressed bool
 	// hasUntoldFix is true if a later delivery reports that the ID was fixed. Until then, it is not fixed everywhere.
 	hasUntoldFix bool
 	period       deadline.Period
@@ -142,23 +143,47 @@ func (s *survey) addPending(f *candorv1alpha1.Finding, told position) {
 
 // groupsOf returns the IDs of a cached Finding.
 func (s *survey) groupsOf(f *candorv1alpha1.Finding) []idGroup {
-	if groups, isPending := s.pending[f.UID]; isPending {
+	if groups, isKnown := s.knownGroupsOf(f); isKnown {
 		return groups
 	}
-	told := s.positionOf(s.track(f))
-	r, isRemembered := s.News.byFinding[f.UID]
-	hasExpired := !r.expiry.IsZero() && s.now.After(r.expiry)
-	if isRemembered && !hasExpired && r.version == versionOf(f, told) {
-		return r.groups
-	}
+
 	whole, isRead := s.ReadFinding(f)
 	if !isRead {
 		s.isIncomplete = true
 		return nil
 	}
-	r = s.recollect(whole, told)
-	s.News.byFinding[f.UID] = r
-	return r.groups
+	s.remember(f, whole)
+	return s.News.byFinding[f.UID].groups
+}
+
+// knownGroupsOf is like groupsOf, but sends no request.
+func (s *survey) knownGroupsOf(f *candorv1alpha1.Finding) ([]idGroup, bool) {
+	if groups, isPending := s.pending[f.UID]; isPending {
+		return groups, true
+	}
+
+	r, isRemembered := s.News.byFinding[f.UID]
+	hasExpired := !r.expiry.IsZero() && s.now.After(r.expiry)
+	return r.groups, isRemembered && !hasExpired && r.version == versionOf(f, s.positionOf(s.track(f)))
+}
+
+func (s *survey) remember(cached, whole *candorv1alpha1.Finding) {
+	s.News.byFinding[cached.UID] = s.recollect(whole, s.positionOf(s.track(cached)))
+}
+
+// prefetch saves groupsOf a request for each needed Finding that the sink does not remember, as after a restart.
+func (s *survey) prefetch(isNeeded func(*candorv1alpha1.Finding) bool) {
+	if s.ListFindings == nil {
+		return
+	}
+
+	var unknown []*candorv1alpha1.Finding
+	for _, f := range s.findings {
+		if _, isRemembered := s.News.byFinding[f.UID]; !isRemembered && isNeeded(f) {
+			unknown = append(unknown, f)
+		}
+	}
+	s.ListFindings(unknown, s.remember)
 }
 
 func (s *survey) recollect(f *candorv1alpha1.Finding, told position) recollection {
@@ -172,6 +197,7 @@ func (s *survey) recollect(f *candorv1alpha1.Finding, told position) recollectio
 			continue
 		}
 		key := standing{isPresent: item.IsPresent(v.now), absenceStart: item.AbsenceStart(), closedTime: item.ClosedTime.Time}
+		key.isSuppressed = item.Suppressed
 		if v.current(item).isSelected {
 			key.told = v.told(item, told)
 			key.period = deadline.PeriodForItem(policies, f, item)
@@ -204,6 +230,8 @@ func (s *survey) lookUp(ids []string) map[string]knowledge {
 	for _, id := range ids {
 		known[id] = knowledge{}
 	}
+
+	s.prefetch(func(*candorv1alpha1.Finding) bool { return true })
 	sources := sets.New[knowledgeSource]()
 	for _, f := range s.findings {
 		for _, g := range s.groupsOf(f) {

@@ -11,6 +11,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/pageurl"
 	"github.com/candor-dev/candor/internal/findings/policy"
@@ -57,16 +58,20 @@ type Target struct {
 	Read func(*candorv1alpha1.Finding) (Details, bool)
 	// ReadFinding is like Read, but omits the entries of the reports. It is called for the Findings that News lacks.
 	ReadFinding func(*candorv1alpha1.Finding) (*candorv1alpha1.Finding, bool)
+	// ListFindings calls visit for those of the Findings that are cheaper to read together than with ReadFinding. It can be nil.
+	ListFindings func(wanted []*candorv1alpha1.Finding, visit func(cached, whole *candorv1alpha1.Finding))
 	// AwaitedRescans returns the policy's containers that run an image in which a Finding had a fixed ID, and that were last scanned before
 	// the ID appeared. It is called before an ID is announced as fixed everywhere. If it returns false, the ID is not.
 	AwaitedRescans func(*candorv1alpha1.Finding, history.Item) ([]findings.Identity, bool)
 	// FindVulnerabilities returns the policy's containers whose reports have one of the IDs, by history.Key and before any filter. It is
-	// called together with AwaitedRescans.
+	// called together with AwaitedRescans, and before an exploit is announced.
 	FindVulnerabilities func(keys sets.Set[string]) (map[string][]findings.Identity, bool)
 	// Scanner is nil if the policy selects no vulnerability provider.
 	Scanner Scanner
 	// HasExploitData is true if a catalog of known exploits has been read.
 	HasExploitData bool
+	// ExploitOutages has the sources without current exploit data.
+	ExploitOutages exploits.Outages
 	// Updates holds the ImageUpdates for the sink's owners.
 	Updates []candorv1alpha1.ImageUpdate
 	// Rules returns the rules that apply in a namespace. It is called only for Suppressed events. If it returns false, they are postponed.

@@ -62,12 +62,15 @@ func (m Message) describeNews(maxItems int) []section {
 	listed := min(len(m.News), maxItems, maxNewsLines)
 	var sections []section
 	for i, l := range m.News[:listed] {
-		isRepeated := i > 0 && l.continues(m.News[i-1])
+		isRepeated := i > 0 && l.continues(m.News[i-1]) && !l.HasMoreWorkloads
 		if isRepeated {
 			sections = append(sections, section{l.describe("the same "+choose(countWorkloads(l.Workloads), "workload", "workloads"), m.Time)})
 			continue
 		}
 		count := findings.FormatCount(countWorkloads(l.Workloads), "workload")
+		if l.HasMoreWorkloads {
+			count = "at least " + count
+		}
 		sections = append(sections, section{l.describe(count, m.Time), describeWorkloads(l.namedWorkloads(), l.Change.IsAboutOpenIDs())})
 	}
 	if rest := m.News[listed:]; len(rest) > 0 {

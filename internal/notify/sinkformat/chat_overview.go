@@ -22,7 +22,8 @@ func (m Message) describeSummary() []section {
 	if o == nil {
 		return m.describeSteps()
 	}
-	lead := slices.Concat(m.describeOpen(*m.Summary, 0), o.describeNoExploits(), o.describeExploited(), o.Scans.describe(m.namespaceFlag()))
+	lead := slices.Concat(m.describeOpen(*m.Summary, 0), o.describeNoExploits(), o.describeExploited(), o.describeOutage(),
+		o.Scans.describe(m.namespaceFlag()))
 	rest := section{
 		{plain("For the rest, run "), code("kubectl candor top "+m.namespaceFlag(), maxChatName), plain(".")},
 		{plain("%s", m.describeSubscription())},
@@ -57,7 +58,7 @@ func (m Message) describeDigest(maxItems int) []section {
 		return sections
 	}
 	lead := slices.Concat(o.describeProgress(d.WindowSeconds), m.describeOpen(d.Summary, d.Stale), o.describeExploited(),
-		o.Scans.describe(m.namespaceFlag()))
+		o.describeOutage(), o.Scans.describe(m.namespaceFlag()))
 	if o.PullRequests > 0 {
 		command := code("kubectl candor updates "+m.namespaceFlag(), maxChatName)
 		lead = append(lead, line{bold("Pull requests"), plain(": %d ready to merge. See ", o.PullRequests), command, plain(".")})
@@ -171,6 +172,8 @@ func (o *Overview) describeNoExploits() section {
 	switch {
 	case o.Vulnerabilities.Findings == 0 || len(o.describeExploited()) > 0:
 		return nil
+	case !o.HasExploitData && o.ExploitOutages.KEV != nil: // describeOutage has the cause
+		return section{{bold("Exploited"), plain(": unknown.")}}
 	case !o.HasExploitData:
 		return section{{bold("Exploited"), plain(": unknown, because Candor has no exploit data. Check spec.exploitData in the OperatingPolicy.")}}
 	}
@@ -185,6 +188,24 @@ func (o *Overview) describeNoExploits() section {
 		text = append(text, plain(" Vulnerabilities %s are omitted, even if exploited.", strings.Join(omitted, " or ")))
 	}
 	return section{text}
+}
+
+// describeOutage names the more important source without current exploit data.
+func (o *Overview) describeOutage() section {
+	var problem string
+	switch outages := o.ExploitOutages; {
+	case outages.KEV != nil && outages.KEV.Date.IsZero():
+		problem = "Candor cannot read the KEV catalog, so new exploits go unnoticed"
+	case outages.KEV != nil:
+		problem = "the KEV catalog is from " + outages.KEV.Date.Format(time.DateOnly) + ", so later exploits go unnoticed"
+	case outages.EPSS != nil && outages.EPSS.Date.IsZero():
+		problem = "Candor cannot read the EPSS scores"
+	case outages.EPSS != nil:
+		problem = "the EPSS scores are from " + outages.EPSS.Date.Format(time.DateOnly)
+	default:
+		return nil
+	}
+	return section{{bold("Exploit data is outdated"), plain(": %s. For the cause, run ", problem), code("kubectl candor check", maxChatName), plain(".")}}
 }
 
 // listWithoutCVE returns the IDs that the KEV catalog cannot have, in sorted order.

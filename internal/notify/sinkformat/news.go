@@ -78,6 +78,8 @@ type NewsLine struct {
 	Packages  []string
 	IDs       []NewsID
 	Workloads []*Workload
+	// HasMoreWorkloads is true if reports may have one of the IDs for workloads that the message does not count.
+	HasMoreWorkloads bool
 	// DueTime is the earliest deadline, or the zero time.
 	DueTime time.Time
 	// AwaitedRescans is the number of other containers that run the same images.

@@ -12,6 +12,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 )
@@ -25,6 +26,7 @@ type Overview struct {
 	ShortLived int
 	// HasExploitData is false if a count of zero exploited vulnerabilities would prove nothing.
 	HasExploitData bool
+	ExploitOutages exploits.Outages
 	// Exploited names the exploited vulnerabilities.
 	Exploited NewsLine
 	Omitted   Omissions
@@ -129,7 +131,7 @@ func (o *Overview) NamedExploits() []NewsID {
 }
 
 func (o *Overview) isEmpty() bool {
-	hasGaps := o.Scans.Cause != "" || !o.Scans.StoppedTime.IsZero()
+	hasGaps := o.Scans.Cause != "" || !o.Scans.StoppedTime.IsZero() || o.ExploitOutages.KEV != nil
 	return o.Vulnerabilities.isEmpty() && o.Checks.isEmpty() && o.PullRequests == 0 && !hasGaps
 }
 

@@ -109,7 +109,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, key SinkKey) (ctrl.Result, e
 	m := r.memoryOf(key, p)
 	target := notify.Target{
 		Cluster: r.Cluster, Policy: &p.SignalPolicy, Sink: sinks[index], GroupingDelay: r.GroupingDelay, DigestInterval: r.DigestInterval,
-		Alerts: &m.alerts, News: &m.news, Page: r.Page, HasExploitData: r.Exploits.Get().HasKEV(),
+		Alerts: &m.alerts, News: &m.news, Page: r.Page, HasExploitData: r.Exploits.Get().HasKEV(), ExploitOutages: r.Exploits.Outages(),
 	}
 	if notify.SelectsByOwner(&target.Sink) || target.Sink.Alerts != nil {
 		ownerLabel, err := cache.GetOwnerLabel(ctx, r.Client)
@@ -275,6 +275,11 @@ func (r *Reconciler) newDelivery(
 	surveyCtx, cancelSurvey := context.WithTimeout(ctx, 2*readTimeout)
 	defer cancelSurvey()
 	target.ReadFinding = func(f *candorv1alpha1.Finding) (*candorv1alpha1.Finding, bool) { return r.readFinding(surveyCtx, f) }
+	target.ListFindings = func(wanted []*candorv1alpha1.Finding, visit func(cached, whole *candorv1alpha1.Finding)) {
+		if err := r.listWanted(surveyCtx, wanted, visit); err != nil { // ReadFinding reads the rest
+			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the Findings for a notification")
+		}
+	}
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
 	target.Read = func(f *candorv1alpha1.Finding) (notify.Details, bool) { return r.readDetails(ctx, f) }
@@ -286,7 +291,7 @@ func (r *Reconciler) newDelivery(
 	target.FindVulnerabilities = func(keys sets.Set[string]) (map[string][]findings.Identity, bool) {
 		containers, err := r.Reports.FindVulnerabilities(surveyCtx, p.Spec.Providers, governs, keys)
 		if err != nil {
-			ctrl.LoggerFrom(ctx).Error(err, "Failed to search the reports for a fixed vulnerability")
+			ctrl.LoggerFrom(ctx).Error(err, "Failed to search the reports for a vulnerability")
 		}
 		return containers, err == nil
 	}
