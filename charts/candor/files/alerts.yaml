@@ -160,6 +160,28 @@ spec:
         description: "{{ $value }} VEXSources have had no valid document for an hour. Their suppressions end 30 days after the first failure."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorVEXSourceFailing.md
 
+    # A failed download is retried every 30 minutes.
+    - alert: CandorExploitDataOutdated
+      expr: min by (namespace) (candor_exploit_data_up{job="candor"}) == 0
+      for: 1h
+      labels:
+        severity: warning
+      annotations:
+        summary: Candor has no current exploit data.
+        description: The KEV catalog or the EPSS scores have been unreadable or outdated for an hour. Without a current catalog, new exploits go unnoticed.
+        runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorExploitDataOutdated.md
+
+    # A rate limit ends by itself.
+    - alert: CandorGitAccessFailing
+      expr: max by (namespace, reason) (candor_git_access_failures{job="candor", reason!="GitRateLimited"}) > 0
+      for: 30m
+      labels:
+        severity: warning
+      annotations:
+        summary: "Candor cannot access a Git repository: {{ $labels.reason }}."
+        description: Access to a Git repository has failed for 30 minutes. Candor opens no pull requests there, even for exploited vulnerabilities.
+        runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorGitAccessFailing.md
+
     # Conflicts alone cause an error rate of less than 10%. The alert waits 30 minutes to ignore short API server outages.
     - alert: CandorReconcileErrors
       expr: |

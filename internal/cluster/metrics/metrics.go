@@ -13,6 +13,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -38,6 +39,12 @@ const (
 // resolutionBuckets holds the bucket boundaries in seconds. They correspond to 1, 3, 7, 14, 30, 60, 90, 180 and 365 days.
 var resolutionBuckets = []float64{86400, 259200, 604800, 1209600, 2592000, 5184000, 7776000, 15552000, 31536000}
 
+// outcomes lists the values of a Finding's status.verificationOutcome.
+var outcomes = []candorv1alpha1.Outcome{
+	candorv1alpha1.OutcomeStillPresent, candorv1alpha1.OutcomeRecurred, candorv1alpha1.OutcomeResolved, candorv1alpha1.OutcomeWorkloadGone,
+	candorv1alpha1.OutcomeStale, candorv1alpha1.OutcomeOutOfPolicy, candorv1alpha1.OutcomeReplaced,
+}
+
 // scrapeTimeout is the timeout for reading the cache during a scrape.
 const scrapeTimeout = 5 * time.Second
 
@@ -56,6 +63,7 @@ type Metrics struct {
 	memory                                       *memoryCollector
 	vex                                          *vexCollector
 	owners                                       *ownersCollector
+	sources                                      *sourcesCollector
 }
 
 // NewMetrics returns the controllers' metrics. Finding counts are computed from the given cache at scrape time.
@@ -107,7 +115,8 @@ func NewMetrics(c ctrlcache.Cache) *Metrics {
 			providerSelected: prometheus.NewDesc("candor_provider_selected",
 				"1 if a SignalPolicy or ClusterSignalPolicy selects the provider, 0 otherwise.", []string{"provider"}, nil),
 		},
-		owners: newOwnersCollector(c),
+		owners:  newOwnersCollector(c),
+		sources: newSourcesCollector(c),
 		vex: &vexCollector{
 			cache: c,
 			byReason: prometheus.NewDesc("candor_vex_sources",
@@ -127,12 +136,16 @@ func NewMetrics(c ctrlcache.Cache) *Metrics {
 			paused:          prometheus.NewDesc("candor_llm_paused", "1 while requests to the LLM service are paused after failures, 0 otherwise.", nil, nil),
 		},
 	}
-	// IDs change in bursts, and increase() misses the first burst unless the series already exists.
+	// Findings and IDs change in bursts, and increase() misses the first burst unless the series already exists.
 	for rank := findings.Low; rank <= findings.Critical; rank++ {
 		severity := string(rank.Severity())
 		m.entriesNew.WithLabelValues(severity)
 		m.entriesFixed.WithLabelValues(severity)
 		m.fixTime.WithLabelValues(severity)
+		m.resolutionTime.WithLabelValues(severity)
+		for _, outcome := range outcomes {
+			m.transitions.WithLabelValues(string(outcome), severity)
+		}
 	}
 	return m
 }
@@ -149,7 +162,7 @@ func (m *Metrics) Collectors() []prometheus.Collector {
 		m.reportsIngested, m.reportsDropped, m.transitions, m.resolutionTime, m.entriesNew, m.entriesFixed, m.fixTime,
 		m.providerUp, m.findings, m.notifications, m.policies, m.explanations, m.memory, m.vex, m.containers, m.coveredContainers,
 		m.suppressedContainers,
-		m.owners,
+		m.owners, m.sources,
 	}
 }
 
@@ -283,6 +296,85 @@ func (c *policiesCollector) Collect(ch chan<- prometheus.Metric) {
 	for l, n := range counts {
 		ch <- prometheus.MustNewConstMetric(c.sinks, prometheus.GaugeValue, float64(n), l.sinkType, l.reason)
 	}
+}
+
+// sourcesCollector reports the conditions about exploit data and Git. Their failures stop messages and pull requests without any other sign.
+type sourcesCollector struct {
+	cache                      ctrlcache.Cache
+	exploitDataUp, gitFailures *prometheus.Desc
+}
+
+func newSourcesCollector(c ctrlcache.Cache) *sourcesCollector {
+	return &sourcesCollector{
+		cache: c,
+		exploitDataUp: prometheus.NewDesc("candor_exploit_data_up",
+			"1 if all sources in the OperatingPolicy's spec.exploitData have current data, 0 otherwise. Exported only if there is a source.", nil, nil),
+		gitFailures: prometheus.NewDesc("candor_git_access_failures",
+			"Number of policies whose GitAvailable condition is False, and of ImageUpdates whose credentials the Git server has rejected, by reason.",
+			[]string{"reason"}, nil),
+	}
+}
+
+// Describe implements prometheus.Collector.
+func (c *sourcesCollector) Describe(ch chan<- *prometheus.Desc) {
+	ch <- c.exploitDataUp
+	ch <- c.gitFailures
+}
+
+// Collect implements prometheus.Collector.
+func (c *sourcesCollector) Collect(ch chan<- prometheus.Metric) {
+	ctx, cancel := context.WithTimeout(context.Background(), scrapeTimeout)
+	defer cancel()
+
+	failures, err := c.countGitFailures(ctx)
+	if err != nil {
+		ch <- prometheus.NewInvalidMetric(c.gitFailures, err)
+	}
+	for reason, n := range failures {
+		ch <- prometheus.MustNewConstMetric(c.gitFailures, prometheus.GaugeValue, float64(n), reason)
+	}
+
+	switch operating, err := cache.GetOperatingPolicy(ctx, c.cache); {
+	case err != nil:
+		ch <- prometheus.NewInvalidMetric(c.exploitDataUp, err)
+	case operating == nil:
+	case meta.IsStatusConditionTrue(operating.Status.Conditions, candorv1alpha1.ConditionExploitDataAvailable):
+		ch <- prometheus.MustNewConstMetric(c.exploitDataUp, prometheus.GaugeValue, 1)
+	case meta.IsStatusConditionFalse(operating.Status.Conditions, candorv1alpha1.ConditionExploitDataAvailable):
+		ch <- prometheus.MustNewConstMetric(c.exploitDataUp, prometheus.GaugeValue, 0)
+	}
+}
+
+func (c *sourcesCollector) countGitFailures(ctx context.Context) (map[string]int, error) {
+	policies, err := cache.LoadPolicies(ctx, c.cache, metav1.NamespaceAll)
+	if err != nil {
+		return nil, err
+	}
+
+	failures := map[string]int{candorv1alpha1.ReasonGitUnauthorized: 0}
+	var usesGit bool
+	for _, p := range policies.All() {
+		switch available := meta.FindStatusCondition(p.Status.Conditions, candorv1alpha1.ConditionGitAvailable); {
+		case available == nil:
+		case available.Status == metav1.ConditionFalse:
+			failures[available.Reason]++
+		default:
+			usesGit = true
+		}
+	}
+	if !usesGit { // the cache may have no ImageUpdates
+		return failures, nil
+	}
+
+	// A policy tests its token only once a day, so an ImageUpdate notices the expiry first.
+	updates, err := cache.ListCachedObjects(ctx, c.cache, &candorv1alpha1.ImageUpdate{})
+	for _, u := range updates {
+		condition := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)
+		if condition != nil && condition.Reason == candorv1alpha1.ReasonGitUnauthorized {
+			failures[condition.Reason]++
+		}
+	}
+	return failures, err
 }
 
 // findingsCollector counts the cached Findings on every scrape. It keeps no state, so the counts are correct after a restart.

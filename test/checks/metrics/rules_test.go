@@ -260,6 +260,15 @@ func TestAlertsFireInEachScenario(t *testing.T) {
 			healthySeries(`candor_vex_sources{reason="DocumentInvalid"} 0x60 1x200`, `candor_vex_sources{reason="NoMatch"} 2x400`), 3 * time.Hour,
 			[]string{`CandorVEXSourceFailing{namespace="candor-system", reason="DocumentInvalid", severity="warning"}`},
 		},
+		"the KEV catalog is unreadable": {
+			healthySeries(`candor_exploit_data_up{} 1x60 0x200`), 3 * time.Hour,
+			[]string{`CandorExploitDataOutdated{namespace="candor-system", severity="warning"}`},
+		},
+		"a Git token has expired": {
+			healthySeries(`candor_git_access_failures{reason="GitUnauthorized"} 0x60 3x200`, `candor_git_access_failures{reason="GitRateLimited"} 1x260`), 2 * time.Hour,
+			[]string{`CandorGitAccessFailing{namespace="candor-system", reason="GitUnauthorized", severity="warning"}`},
+		},
+		"one KEV download fails":      {healthySeries(`candor_exploit_data_up{} 1x60 0x30 1x99`), 90 * time.Minute, nil},
 		"a VEXSource fails briefly":   {healthySeries(`candor_vex_sources{reason="DocumentUnavailable"} 0x60 1x30 0x99`), 90 * time.Minute, nil},
 		"a sink fails for 20 minutes": {healthySeries(`candor_notification_sinks{sink_type="Slack", reason="DeliveryFailed"} _x60 2x20 _x100`), 81 * time.Minute, nil},
 		"sinks are ready or waiting for the first scan": {
