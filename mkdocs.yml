@@ -89,6 +89,7 @@ nav:
   - Kyverno and other policy engines: guides/findings/openreports.md
   - Compliance Operator and RHACS: guides/findings/openshift-scanners.md
   - Decide what to fix first: guides/findings/prioritize.md
+  - Respond to a new exploit: guides/findings/new-exploit.md
   - Find images that fix vulnerabilities: guides/findings/image-updates.md
   - Open pull requests: guides/findings/pull-requests.md
   - Update Helm charts: guides/findings/chart-updates.md

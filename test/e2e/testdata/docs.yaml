@@ -196,6 +196,13 @@ pages:
     --since=2026-11-01 --until=2026-11-30: --since=30d
   after: grep -q Deployment/web vulnerabilities.csv; grep -q Deployment/web report.html
 
+- files: docs/guides/findings/new-exploit.md
+  replace:
+    # No scanner would replace the reports, and some containers have none.
+    --all -n team-a: --all -n team-a --dry-run=server
+    --exit-code: --exit-code || [ $? -ge 2 ]
+  after: grep -q Deployment/web vulnerabilities.csv
+
 - files: docs/guides/findings/prioritize.md
   before:
     kubectl wait: |
