@@ -14,6 +14,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/findings/urgency"
 	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
@@ -90,6 +91,9 @@ func (c chatPlanner) newOverview(list []*candorv1alpha1.Finding) *overview {
 		isCountedByID := isSentByID(f) && !isMissingScan(f)
 		if c.isOpenForSink(f) && !isCountedByID {
 			o.Others++
+		}
+		if c.isOpenForSink(f) && provider.ClassOf(f.Spec.Source.Provider) == findings.ClassSecret {
+			o.Secrets++
 		}
 		if c.isOpenForSink(f) && !isSentByID(f) {
 			o.todo.AddFinding(f, c.now)

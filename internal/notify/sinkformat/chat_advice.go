@@ -18,13 +18,14 @@ func (m Message) describeNextStep(maxItems int) []section {
 		_, lines = splitBacklog(lines, change)
 	}
 	lines = lines[:min(len(lines), maxItems, maxNewsLines)]
-	sections := m.describeAdvice(lines)
+	advice := m.describeAdvice(lines)
+	sections := slices.Concat(m.describeSecretSteps(maxItems), advice)
 	i := slices.IndexFunc(lines, NewsLine.needsStep)
 	if i < 0 {
 		return sections
 	}
 	label := "Next step"
-	if len(sections) > 0 {
+	if len(advice) > 0 {
 		label = "Details"
 	}
 	return append(sections, section{append(line{plain("%s: ", label)}, lines[i].describeCommand()...)})

@@ -111,11 +111,14 @@ func (m Message) describeOpen(s Summary, stale int) section {
 	if c := o.Checks; c.Findings > 0 {
 		lines = append(lines, line{bold("Failed checks"), plain(": %s.", c.describeOpen(c.describeRisks(), "resource"))})
 	}
+	if o.Secrets > 0 {
+		lines = append(lines, line{bold("Exposed secrets"), plain(": in %s.", findings.FormatCount(o.Secrets, "container"))})
+	}
 	open := "open"
 	if len(lines) > 0 {
 		open = "open about other problems"
 	}
-	others := counts{}.with(o.Others, open).with(s.Suppressed, "suppressed").with(stale, "stale")
+	others := counts{}.with(o.Others-o.Secrets, open).with(s.Suppressed, "suppressed").with(stale, "stale")
 	switch {
 	case len(others) > 0:
 		return append(lines, line{bold("Findings"), plain(": %s.", others)})

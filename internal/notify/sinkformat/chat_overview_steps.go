@@ -70,7 +70,12 @@ func (s Todo) describe(now time.Time, maxInstruction int) section {
 			command = "describe finding"
 		}
 	case nextstep.Inspect:
-		lines, command = append(lines, describeText(s.Note)...), "candor why"
+		lines = append(lines, describeText(s.Note)...)
+		if isSecretProvider(t.Finding.Spec.Source.Provider) {
+			lines = append(lines, line{plain("%s", revokeSecret)})
+		} else {
+			command = "candor why"
+		}
 	}
 	if u != nil {
 		lines = append(lines, describeUpdateStep(*u, now, maxInstruction)...)

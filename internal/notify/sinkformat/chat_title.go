@@ -201,7 +201,12 @@ func compareTopics(a, b topic) int {
 // topics returns what has happened, the most urgent first.
 func (m Message) topics() []topic {
 	_, single := m.partitionEvents()
-	topics := slices.Concat(newsTopics(m.News), GroupEntries(m.Events).topics(), eventTopics(single))
+	singleSecrets, singleOthers := splitSecrets(single)
+	secrets, others := splitSecrets(m.Events)
+
+	topics := slices.Concat(
+		GroupEntries(secrets).topics(describeSecretIDs), eventTopics(singleSecrets, " about exposed secrets"),
+		newsTopics(m.News), GroupEntries(others).topics(describeEntryIDs), eventTopics(singleOthers, ""))
 	slices.SortStableFunc(topics, compareTopics)
 	return topics
 }
@@ -296,7 +301,7 @@ func describeSubject(ids []NewsID) string {
 	}
 }
 
-func (m MessageEntries) topics() []topic {
+func (m MessageEntries) topics(describe func([]NewsID) string) []topic {
 	var topics []topic
 	for _, change := range changeOrder {
 		ids := m.idsWith(change)
@@ -309,7 +314,7 @@ func (m MessageEntries) topics() []topic {
 		if len(ids) == 0 {
 			continue
 		}
-		text := describeEntryIDs(ids) + r.describe(true) + " " + changeNames[change].title
+		text := describe(ids) + r.describe(true) + " " + changeNames[change].title
 		if change == candorv1alpha1.ChangeFixed { // other Findings can still have the ID
 			text += " in " + findings.FormatCount(m.countWorkloadsWith(change), "workload")
 		}
@@ -345,7 +350,7 @@ func describeEntryIDs(ids []NewsID) string {
 	return findings.FormatCount(len(ids), "ID")
 }
 
-func eventTopics(events []Event) []topic {
+func eventTopics(events []Event, about string) []topic {
 	var topics []topic
 	for _, named := range eventNames {
 		var r risk
@@ -359,7 +364,7 @@ func eventTopics(events []Event) []topic {
 			r = risk{}
 		}
 		if count > 0 {
-			text := findings.FormatCount(count, "Finding") + r.describe(named.event != candorv1alpha1.EventExploited) + " " + named.name
+			text := findings.FormatCount(count, "Finding") + about + r.describe(named.event != candorv1alpha1.EventExploited) + " " + named.name
 			topics = append(topics, topic{text: text, risk: r})
 		}
 	}

@@ -22,6 +22,8 @@ type Overview struct {
 	Vulnerabilities, Checks Progress
 	// Others is the number of open Findings about anything else.
 	Others int
+	// Secrets is the number of those that are about exposed secrets.
+	Secrets int
 	// ShortLived is the number of Pods, Jobs and new workloads that were deleted since the previous digest.
 	ShortLived int
 	// HasExploitData is false if a count of zero exploited vulnerabilities would prove nothing.
