@@ -19,7 +19,7 @@ func SortEntries(entries []Entry) []Entry {
 		}
 		return cmp.Or(cmp.Compare(a.Package, b.Package),
 			cmp.Compare(a.Installed, b.Installed), cmp.Compare(a.Fixed, b.Fixed), cmp.Compare(a.Source, b.Source),
-			cmp.Compare(a.Message, b.Message), compareBools(a.IsError, b.IsError), compareBools(a.IsScored, b.IsScored),
+			compareBools(a.IsError, b.IsError), cmp.Compare(a.Message, b.Message), compareBools(a.IsScored, b.IsScored),
 			cmp.Compare(b.Ecosystem, a.Ecosystem),
 			cmp.Compare(b.Part, a.Part), cmp.Compare(a.File, b.File), cmp.Compare(b.Title, a.Title))
 	})
@@ -41,9 +41,9 @@ func compareBools(a, b bool) int {
 // EntryKey identifies a problem across package versions, severities and spellings.
 type EntryKey struct{ id, pkg string }
 
-// Key returns e's key. An entry has the same key after it was stored in a Finding.
+// Key returns e's key. An entry has the same key after it was stored in a Finding, if its ID is taken from the history.
 func (e Entry) Key() EntryKey {
-	return EntryKey{Truncate(CanonicalCheckID(e.ID), 64), Truncate(e.Package, 128)}
+	return EntryKey{Truncate(CanonicalCheckID(e.ID), 256), Truncate(e.Package, 128)}
 }
 
 // MaxRanks returns the highest rank for each key in entries.
@@ -70,8 +70,18 @@ func MergeEntries(preferred, other []Entry) []Entry {
 
 // CombineReports merges all reports about a workload into a single report. It replaces pod and ReplicaSet names in messages with the
 // workload's name so that the result is stable across rollouts.
+//
+// A workload's exception also covers its revisions. Kyverno's admission skips ReplicaSets, so exceptions seldom name them, but its background
+// scan reports on them. A Pod needs its own exception, as it does for admission.
 func CombineReports(id Identity, reports []Report) Report {
 	combined := Report{Subject: Subject{Namespace: id.Namespace, Kind: id.Kind, Name: id.Name, Container: id.Container}}
+	var exceptedForWorkload []string
+	for _, report := range reports {
+		if report.Subject == combined.Subject {
+			exceptedForWorkload = append(exceptedForWorkload, report.Excepted...)
+		}
+	}
+
 	for _, report := range reports {
 		if report.Subject == combined.Subject && (combined.Name == "" || report.Name < combined.Name) {
 			combined.Name = report.Name
@@ -79,7 +89,13 @@ func CombineReports(id Identity, reports []Report) Report {
 		combined.IsPartial = combined.IsPartial || report.IsPartial
 		combined.Passed = append(combined.Passed, report.Passed...)
 		combined.Excepted = append(combined.Excepted, report.Excepted...)
+		combined.SourcesWithPasses = append(combined.SourcesWithPasses, report.SourcesWithPasses...)
+
+		isRevision := report.Subject != combined.Subject && report.Subject.Kind != "Pod"
 		for _, entry := range report.Entries {
+			if isRevision && slices.Contains(exceptedForWorkload, entry.ID) {
+				continue
+			}
 			entry.Message = Truncate(strings.ReplaceAll(entry.Message, report.Subject.Name, id.Name), maxMessageBytes)
 			combined.Entries = append(combined.Entries, entry)
 		}

@@ -14,6 +14,20 @@ var checkFamilies = []struct {
 // SameID reports whether a and b are spellings of the same vulnerability, check or rule ID. See NormalizeID.
 func SameID(a, b string) bool { return a == b || NormalizeID(a) == NormalizeID(b) }
 
+// minTruncatedIDBytes is the least that a Finding or a message keeps of a long ID.
+const minTruncatedIDBytes = 58
+
+// StandsFor reports whether shown is a spelling of id, or its start as a Finding or a message truncates it.
+func StandsFor(shown, id string) bool {
+	if SameID(shown, id) {
+		return true
+	}
+
+	start, isTruncated := strings.CutSuffix(strings.TrimSpace(shown), "…")
+	_, hasStart := cutPrefixFold(id, start)
+	return isTruncated && hasStart && len(start) >= minTruncatedIDBytes
+}
+
 // NormalizeID returns a form of id that does not depend on letter case, surrounding spaces, a missing "CVE-" prefix or the spelling of a
 // Trivy check ID. Use the result only for comparisons: never store, hash or display it.
 func NormalizeID(id string) string {

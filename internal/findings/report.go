@@ -63,6 +63,15 @@ type ReportType struct {
 	Read func(object *unstructured.Unstructured) ([]Report, *Drop)
 	// Describe is optional, and yields the facts in an object that entries omit to save memory. The manager does not call it.
 	Describe func(object *unstructured.Unstructured) iter.Seq[Description]
+	// ListMessages is set if the messages of failed checks depend on the resource. An entry keeps only the start of one message, and
+	// ListMessages returns all of them in full, except for those that can quote a secret. The manager does not call it.
+	ListMessages func(object *unstructured.Unstructured) []Message
+}
+
+// Message is a tool's untrusted text about a check that a subject fails.
+type Message struct {
+	Subject  Subject
+	ID, Text string
 }
 
 // Description holds the facts about a vulnerability or a failed check that no decision depends on. All of them are untrusted.
@@ -171,9 +180,10 @@ type Report struct {
 	MergedRows []Entry `json:",omitzero"`
 	// Content identifies the Entries of a cached report, and is zero for other reports. If you replace Entries, reset Content.
 	Content Content
-	// Passed lists the IDs of the checks that passed or do not apply. Unless the ReportType has a Scan, it lists only the rules of
-	// policies that also fail in another form, with or without rules.
+	// Passed lists the IDs of the checks that passed or do not apply.
 	Passed []string
+	// SourcesWithPasses lists the tools that also report the rules that pass, by their Entry.Source.
+	SourcesWithPasses []string `json:",omitzero"`
 	// Excepted lists the IDs of the rules that the tool has skipped because of an exception.
 	Excepted []string `json:",omitzero"`
 	// IsPartial is true if the report has an invalid item that may be a problem. A partial report cannot prove that a problem is gone.
@@ -219,7 +229,7 @@ type Entry struct {
 	EPSSPercentile uint8
 	// IsEvent is true if the entry describes something that happened, such as a Falco event. The absence of an event proves nothing.
 	IsEvent bool
-	// IsError is true if the rule could not be evaluated. Rank is then Unknown.
+	// IsError is true if the rule could not be evaluated. Rank is then Unknown, and no policy selects the entry.
 	IsError bool
 	// IsScored is true if Rank comes from a score, because the scanner gave no severity. It is in no digest.
 	IsScored bool

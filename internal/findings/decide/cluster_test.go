@@ -236,13 +236,23 @@ func (c *fakeCluster) Reports(_ context.Context, _ findings.ReportType, _ string
 		report.Subject = findings.Subject{Kind: resource.Kind, Name: resource.Name, Container: cmp.Or(report.Subject.Container, "app")}
 		reports = append(reports, report)
 	}
-	return append(reports, c.results...), nil
+	for _, report := range c.results {
+		if report.Subject.Kind == resource.Kind && report.Subject.Name == resource.Name {
+			reports = append(reports, report)
+		}
+	}
+	return reports, nil
 }
 
 func (c *fakeCluster) ReportedPods(context.Context, findings.ReportType, string, iter.Seq[reader.Ref]) (names []string, _ error) {
 	for subject := range c.reports {
 		if subject.Kind == reader.PodKind {
 			names = append(names, subject.Name)
+		}
+	}
+	for _, report := range c.results {
+		if report.Subject.Kind == reader.PodKind {
+			names = append(names, report.Subject.Name)
 		}
 	}
 	slices.Sort(names)

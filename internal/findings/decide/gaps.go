@@ -23,7 +23,7 @@ func (s *step) findGap() *reader.Gap {
 	if s.gap != nil {
 		return s.gap
 	}
-	return cmp.Or(s.findOutdatedScan(), s.findRotatedEvent(), s.findFailedRule(), s.findCheckWithoutVerdict())
+	return cmp.Or(s.findOutdatedScan(), s.findRotatedEvent(), s.findFailedRule())
 }
 
 // findRotatedEvent returns a gap if one of the Finding's events is no longer reported. A report holds a limited number of them.
@@ -48,21 +48,20 @@ func (s *step) findRotatedEvent() *reader.Gap {
 	return &reader.Gap{Message: "An event is no longer reported. Events are never resolved."}
 }
 
-// findFailedRule returns a gap if one of the Finding's rules belongs to a policy that could not be evaluated.
+// findFailedRule returns a gap if one of the Finding's rules has no result, and belongs to a policy that could not be evaluated.
 func (s *step) findFailedRule() *reader.Gap {
-	if !slices.ContainsFunc(s.reported, func(e findings.Entry) bool { return e.IsError }) {
-		return nil
-	}
-	failedPolicies, selected := sets.New[string](), s.selectedRanks()
+	failedPolicies := sets.New[string]()
 	for _, e := range s.reported {
 		if e.IsError {
 			failedPolicies.Insert(policyOf(e.ID))
-		} else {
-			selected[history.Key(e.ID)] = findings.Critical // the rule was evaluated, so its severity is no guess
 		}
 	}
+	if len(failedPolicies) == 0 {
+		return nil
+	}
+
 	for _, item := range s.knownIDs() {
-		if selected[history.Key(item.ID)] < item.Rank() && failedPolicies.Has(policyOf(item.ID)) {
+		if failedPolicies.Has(policyOf(item.ID)) && !s.hasResult(item.ID) {
 			return &reader.Gap{Message: fmt.Sprintf("The policy %s could not be evaluated. Check the report's message.", policyOf(item.ID))}
 		}
 	}
@@ -73,28 +72,6 @@ func (s *step) findFailedRule() *reader.Gap {
 func policyOf(id string) string {
 	name, _, _ := strings.Cut(id, "/")
 	return name
-}
-
-// findCheckWithoutVerdict returns a gap if the scanner reports passed checks, and one of the Finding's has neither passed nor failed.
-func (s *step) findCheckWithoutVerdict() *reader.Gap {
-	if s.Type.Scan == nil {
-		return nil
-	}
-	decided := sets.New[string]()
-	for _, id := range s.Report.Passed {
-		decided.Insert(history.Key(id))
-	}
-	for _, e := range s.reported {
-		if !e.IsError || s.Filter.Matches(e) {
-			decided.Insert(history.Key(e.ID))
-		}
-	}
-	for _, item := range s.knownIDs() {
-		if !decided.Has(history.Key(item.ID)) {
-			return &reader.Gap{Message: fmt.Sprintf("The check %s has neither passed nor failed. Check the scan's results.", item.ID)}
-		}
-	}
-	return nil
 }
 
 // selectedRanks returns the highest selected severity for each history.Key.
@@ -141,7 +118,7 @@ func (s *step) listedEntries() []findings.Entry {
 	if stored == nil || stored.Spec.Evidence == nil {
 		return nil
 	}
-	return s.Exploits.Annotated(findings.StoredEntries(stored.Spec.Evidence.Top), stored.Spec.Evidence)
+	return s.Exploits.Annotated(ListedEntries(&stored.Spec), stored.Spec.Evidence)
 }
 
 func (s *step) hasUnlistedEntries() bool {
@@ -155,7 +132,10 @@ func (s *step) isNarrowed() bool {
 
 // mergeWithListedEntries returns the evidence for a gap. It keeps counting the entries that the Finding does not list.
 func (s *step) mergeWithListedEntries() findings.Evidence {
-	merged := s.Filter.Select(findings.MergeEntries(s.reported, s.listedEntries()))
+	evaluated := slices.DeleteFunc(slices.Clone(s.reported), func(e findings.Entry) bool { return e.IsError })
+	listed := slices.DeleteFunc(s.listedEntries(), func(e findings.Entry) bool { return s.successorOf(e.ID) != "" })
+
+	merged := s.Filter.Select(findings.MergeEntries(evaluated, listed))
 	if s.hasUnlistedEntries() && !s.isNarrowed() {
 		return merged.WithMinimumCounts(s.spec.Evidence.BySeverity)
 	}

@@ -75,6 +75,7 @@ func (s *step) setHistory(next *candorv1alpha1.Finding, scan history.Scan) histo
 		scan.PreviousFilter, scan.EarlierFilter = policy.ParseSelection(stored.Spec.Selection), policy.EarlierSelection(stored.Spec.Selection, s.Now)
 		scan.IsUnchanged = s.keepsAllPackages
 		scan.Renamed = append(s.findRewrittenRules(previous), scan.Renamed...)
+		scan.Inherited = append(scan.Inherited, s.listOverlappingRules(previous)...)
 	}
 	result := history.Update(previous, scan, s.Now)
 	if result.History != previous || s.spec.History == nil {

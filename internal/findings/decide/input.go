@@ -92,6 +92,7 @@ type step struct {
 	running sets.Set[reader.RunningImage]
 
 	reportedIDs      sets.Set[string]
+	results          map[string]checkResult
 	reportedPackages sets.Set[string]
 	packages         packageIndex
 	whole            *candorv1alpha1.Finding
@@ -166,12 +167,12 @@ func (s *step) hasOpenIDs() bool {
 
 func (s *step) hasSelectedEntries() bool { return len(s.selected.Entries) > 0 }
 
-// hasUsableReport is false for a report whose entries all lack a severity, unless each check that passes has a report too.
+// hasUsableReport is false for a report whose entries all lack a severity, unless its tool reports passes too.
 func (s *step) hasUsableReport() bool {
 	if s.Report == nil {
 		return false
 	}
-	return s.Type.Scan != nil || !s.Filter.IsInconclusive(s.reported)
+	return s.reportsPasses() || !s.Filter.IsInconclusive(s.reported)
 }
 
 func (s *step) isGraceOver() bool { return s.UnprovenFor >= s.Grace }

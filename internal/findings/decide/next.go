@@ -23,7 +23,7 @@ const RolloutTime = 10 * time.Minute
 // Pod with an unscanned image. During a gap, IDs are added and none is closed. Without one, outcomeOfID decides for each ID.
 //
 // A Finding is Stale with open IDs if proof is missing for the grace period (Input.Grace), and with closed IDs if they have left an
-// unchanged package. If an ended Finding becomes StillPresent here, its status says Recurred.
+// unchanged package or have no result. If an ended Finding becomes StillPresent here, its status says Recurred.
 func Next(current *candorv1alpha1.Finding, in Input) (Result, error) {
 	s := newStep(current, in)
 	result, err := s.apply(s.noteOutdatedScan(s.doubtExpired(s.judge())))
@@ -98,6 +98,8 @@ func (s *step) judge() verdict {
 // outcomeOfID returns what becomes of an ID that no revision has selected entries for, if there is no gap.
 func (s *step) outcomeOfID(id string) candorv1alpha1.Outcome {
 	switch {
+	case s.lacksResult(id): // such as the rule of a deleted policy
+		return candorv1alpha1.OutcomeStale
 	case s.isReported(id): // its rating was lowered, or the policy was narrowed
 		return candorv1alpha1.OutcomeOutOfPolicy
 	case s.isExcepted(id), s.successorOf(id) != "": // the risk was accepted, or the policy fails in another form
@@ -119,10 +121,8 @@ func (s *step) judgeReports() verdict {
 	}
 	gap := s.findGap()
 	switch {
-	case gap == nil && s.hasSelectedEntries():
-		return s.change(s.selected, s.outcomeOfID)
 	case gap == nil:
-		return s.closeByID()
+		return s.judgeCompleteReports()
 	case gap.IsStillRunning: // such as the old revision next to a canary, after the scanner has deleted its report
 		return s.addOnly(gap)
 	case !s.isGraceOver():
@@ -136,8 +136,26 @@ func (s *step) judgeReports() verdict {
 	}
 }
 
+// judgeCompleteReports decides for each ID. A missing result has the grace period to arrive.
+func (s *step) judgeCompleteReports() verdict {
+	missing := s.findMissingResult()
+	switch {
+	case missing != nil && s.hasOpenIDs() && !s.isGraceOver():
+		return s.awaitResult(missing)
+	case s.hasSelectedEntries():
+		return s.change(s.selected, s.outcomeOfID)
+	case missing != nil && !s.hasOpenIDs(): // the IDs have already ended
+		return verdict{}
+	default:
+		return s.closeByID()
+	}
+}
+
 // outcomeWithoutProof is like outcomeOfID for a gap that has outlasted the grace period.
 func (s *step) outcomeWithoutProof(id string) candorv1alpha1.Outcome {
+	if s.gap == nil && s.needsPass(id) { // no report is missing, so a check's own result is its proof
+		return s.outcomeOfID(id)
+	}
 	if s.isReported(id) {
 		return candorv1alpha1.OutcomeOutOfPolicy
 	}
@@ -162,14 +180,16 @@ func (s *step) closeByID() verdict {
 			v.outcome, v.reason = outcome, s.explainException(item.ID)
 			return v
 		case candorv1alpha1.OutcomeStale:
-			v.outcome, v.reason = outcome, s.explainStaleIDs()
+			v.outcome, v.reason = outcome, s.explainStaleID(item.ID)
 		}
 	}
 	return v
 }
 
-func (s *step) explainStaleIDs() string {
+func (s *step) explainStaleID(id string) string {
 	switch {
+	case s.lacksResult(id):
+		return s.explainMissingResult(id)
 	case s.areImagesUnchanged():
 		return "The scanner no longer reports the vulnerabilities, but the image is unchanged. Check the scanner's log and database."
 	case s.hasUnsupportedOS():

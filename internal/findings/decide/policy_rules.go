@@ -28,9 +28,9 @@ func (s *step) isExcepted(id string) bool {
 	if !s.hasPolicyRules() {
 		return false
 	}
-	hasPassed := slices.Contains(s.Report.Passed, id)
+	hasPassed := s.resultOf(id) == passed
 	return slices.ContainsFunc(s.Report.Excepted, func(excepted string) bool {
-		return findings.SameID(excepted, id) || !hasPassed && isOtherForm(excepted, id)
+		return history.Key(excepted) == history.Key(id) || !hasPassed && isOtherForm(excepted, id)
 	})
 }
 
@@ -43,11 +43,11 @@ func (s *step) explainException(id string) string {
 
 // successorOf returns the ID under which a policy still fails, if the given ID has no result anymore. Otherwise, the result is empty.
 func (s *step) successorOf(id string) string {
-	if !s.hasPolicyRules() || s.isReported(id) || slices.Contains(s.Report.Passed, id) {
+	if !s.hasPolicyRules() || s.resultOf(id) != noResult {
 		return ""
 	}
 	for _, e := range s.reported {
-		if isOtherForm(e.ID, id) {
+		if !e.IsError && isOtherForm(e.ID, id) {
 			return e.ID
 		}
 	}
@@ -67,4 +67,23 @@ func (s *step) findRewrittenRules(previous *candorv1alpha1.History) []candorv1al
 		}
 	}
 	return pairs
+}
+
+// listOverlappingRules returns the records of the open IDs under their other form, while both kinds of a policy fail. The reports about a
+// workload and its Pods do not change at the same moment.
+func (s *step) listOverlappingRules(previous *candorv1alpha1.History) []history.Item {
+	if !s.hasPolicyRules() {
+		return nil
+	}
+
+	var items []history.Item
+	for _, item := range history.OpenEntries(previous) {
+		for _, e := range s.selected.Entries {
+			isSameKind := func(other findings.Entry) bool { return other.ID == item.ID && other.Source == e.Source }
+			if isOtherForm(e.ID, item.ID) && s.resultOf(item.ID) != passed && !slices.ContainsFunc(s.reported, isSameKind) {
+				items = append(items, history.Item{ID: e.ID, EntryDates: item.EntryDates})
+			}
+		}
+	}
+	return items
 }

@@ -46,24 +46,25 @@ var omissionKinds = map[string]candorv1alpha1.Omission{
 // Omissions counts the reported problems that cannot be in a Finding, keyed by reason.
 type Omissions map[string]candorv1alpha1.Omission
 
-// AddReport counts the parts of a report that cannot be read, and the entries that the filter excludes because they have no severity. The
-// annotate function adds exploit data to entries.
+// AddReport counts the parts of a report that cannot be read, its evaluation errors, and the entries that the filter excludes because they
+// have no severity. The annotate function adds exploit data to entries.
 func (o Omissions) AddReport(reportType findings.ReportType, object *pool.Report, filter Filter, annotate func([]findings.Entry)) {
 	for _, drop := range []*findings.Drop{object.Drop(), object.Omitted()} {
 		if drop != nil {
 			o.add(drop.Reason, max(drop.Count, 1), fmt.Sprintf("%s %s: %s", reportType.Kind.Kind, object.GetName(), drop.Detail))
 		}
 	}
-	if filter.UnknownRank != findings.Unknown {
+	hasUnknownSeverity := filter.UnknownRank != findings.Unknown
+	if hasUnknownSeverity && reportType.Class != findings.ClassCheck { // only a check can have an evaluation error
 		return
 	}
+
 	inclusive := filter
 	inclusive.UnknownRank = findings.Critical
 	for _, entries := range object.ReadUnrated() {
 		annotate(entries)
-		entries = slices.DeleteFunc(entries, func(e findings.Entry) bool { return filter.Matches(e) || !inclusive.Matches(e) })
-		failures := slices.DeleteFunc(slices.Clone(entries), func(e findings.Entry) bool { return !e.IsError })
-		entries = slices.DeleteFunc(entries, func(e findings.Entry) bool { return e.IsError })
+		failures := slices.DeleteFunc(slices.Clone(entries), func(e findings.Entry) bool { return !e.IsError || filter.IsDuplicate(e) })
+		entries = slices.DeleteFunc(entries, func(e findings.Entry) bool { return hasUnknownSeverity || filter.Matches(e) || !inclusive.Matches(e) })
 		for cause, omitted := range map[string][]findings.Entry{unrated: entries, notEvaluated: failures} {
 			if len(omitted) > 0 {
 				o.add(cause, len(omitted), fmt.Sprintf("%s in %s %s", omitted[0].ID, reportType.Kind.Kind, object.GetName()))

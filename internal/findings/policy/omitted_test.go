@@ -38,3 +38,14 @@ func TestAnOmissionListsThePackagesThatHaveOnlyUnratedEntries(t *testing.T) {
 		g.Expect(omissions["Unrated"].Packages).To(ConsistOf(test.packages), name)
 	}
 }
+
+func TestAnEvaluationErrorIsOmittedWithAnyUnknownSeverity(t *testing.T) {
+	reportType, _ := reportTypes.ByProvider("policyreport")
+	report := pool.New(1<<20).Add(reportType, builder.KyvernoReport("shop", "Pod", "db", "a=error b=unrated"))
+	for unknown, unratedCount := range map[findings.Rank]int32{findings.Unknown: 1, findings.Low: 0, findings.High: 0} {
+		omissions := Omissions{}
+		omissions.AddReport(reportType, report, Filter{MinRank: findings.High, UnknownRank: unknown}, func([]findings.Entry) {})
+		NewWithT(t).Expect(omissions["NotEvaluated"].Count).To(BeEquivalentTo(1))
+		NewWithT(t).Expect(omissions["Unrated"].Count).To(Equal(unratedCount))
+	}
+}

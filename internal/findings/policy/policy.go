@@ -174,6 +174,8 @@ func (f Filter) IsDuplicate(entry findings.Entry) bool {
 // Rank returns the severity that the filter assigns to an entry.
 func (f Filter) Rank(entry findings.Entry) findings.Rank {
 	switch {
+	case entry.IsError: // the rule is broken, which says nothing about the resource
+		return findings.Unknown
 	case entry.Rank != findings.Unknown:
 		return entry.Rank
 	case entry.Exploit != nil && f.IsUnratedExploitCritical:

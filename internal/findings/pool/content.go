@@ -4,6 +4,7 @@
 package pool
 
 import (
+	"slices"
 	"strings"
 	"sync"
 
@@ -14,8 +15,9 @@ import (
 type content struct {
 	// hash covers the details and the entries. list is the key in contents.byList.
 	hash, list findings.Content
-	// details has the fields that do not depend on the workload, except for the entries.
+	// details has the fields that do not depend on the workload, except for the entries and the passed checks.
 	details findings.Report
+	passed  []*text
 	// entries holds the entries at or above the lowest floor that a user has, most severe first.
 	entries []entry
 	// counts is the number of entries, and users is the number of subjects, at each floor.
@@ -45,6 +47,12 @@ func (t *contents) get(s scan) *content {
 		c = &content{hash: s.hash, details: s.details}
 		c.alone.add(nothing, contentBytes+s.detailBytes)
 		c.added = c.alone
+		c.passed = make([]*text, len(s.passed))
+		for i, id := range s.passed {
+			c.alone.add(nothing, passBytes+len(id))
+			c.added.add(nothing, passBytes+t.costOf(id))
+			c.passed[i] = t.useText(id)
+		}
 		for _, e := range s.entries {
 			for floor := range e.rank() + 1 {
 				c.counts[floor]++
@@ -106,6 +114,9 @@ func (t *contents) release(c *content, floor findings.Rank) {
 		delete(t.byHash, c.hash)
 		t.forgetList(c)
 		t.releaseTexts(c.entries)
+		for _, id := range c.passed {
+			t.releaseText(id)
+		}
 	} else if needed := int(c.counts[lowest]); needed < len(c.entries) {
 		t.releaseTexts(c.entries[needed:])
 		c.entries = append([]entry(nil), c.entries[:needed]...)
@@ -114,11 +125,15 @@ func (t *contents) release(c *content, floor findings.Rank) {
 
 func (t *contents) releaseTexts(entries []entry) {
 	for _, e := range entries {
-		for _, shared := range []*text{e.id, e.rest} {
-			if shared.users--; shared.users == 0 {
-				delete(t.texts, shared.value)
-			}
-		}
+		t.releaseText(e.id)
+		t.releaseText(e.rest)
+	}
+}
+
+func (t *contents) releaseText(shared *text) {
+	shared.users--
+	if shared.users == 0 {
+		delete(t.texts, shared.value)
 	}
 }
 
@@ -138,6 +153,11 @@ func (u *unpacked) read(c *content, floor findings.Rank) findings.Report {
 	if len(entries) < int(c.counts[findings.Unknown]) {
 		report.IsPartial, report.Content = true, hashEntries(copyEntries(entries))
 	}
+	report.Passed = slices.Grow(report.Passed, len(c.passed))
+	for _, id := range c.passed {
+		report.Passed = append(report.Passed, id.value)
+	}
+
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	if report.Entries = u.lists[report.Content]; report.Entries != nil {

@@ -25,6 +25,7 @@ type scan struct {
 	hash, list  findings.Content
 	detailBytes int
 	entries     []packedEntry
+	passed      []string
 }
 
 // hashedList takes the place of a ReportType.List in a decoded object.
@@ -96,8 +97,10 @@ func readScans(reportType findings.ReportType, object *unstructured.Unstructured
 			report.Content = hashEntries(s.entries)
 		}
 		report.Subject, report.Name, report.Updated, report.Entries = findings.Subject{}, "", time.Time{}, nil
+		s.passed = report.Passed
+		report.Passed = nil
 		data, _ := json.Marshal(report)
-		sum := sha256.Sum256(data)
+		sum := sha256.Sum256(append(data, strings.Join(s.passed, separator)...))
 		s.details, s.hash, s.detailBytes = report, findings.Content(sum[:]), len(data)
 		scans[i] = s
 	}

@@ -16,7 +16,9 @@ func TestASearchFindsFailedAndExceptedRules(t *testing.T) {
 	p, reportType := New(1<<30), openreports.Reports()
 	for name, outcome := range map[string]string{"failing": "fail", "passing": "pass", "excepted": "skip"} {
 		result := builder.Result("kyverno", "no-root", "pods", outcome, "high")
-		result["properties"] = map[string]any{"exceptions": "allow"}
+		if name == "excepted" {
+			result["properties"] = map[string]any{"exceptions": "allow"}
+		}
 		p.Add(reportType, builder.OpenReport("team-a", name, []any{result}, builder.Scope("Deployment", name)))
 	}
 	subjects := p.FindSubjects(reportType.Provider, func(id string) bool { return id == "no-root/pods" })

@@ -27,6 +27,7 @@ const (
 	// revisionBytes is counted for each cached ReplicaSet or ReplicationController without replicas.
 	revisionBytes = 512
 	entryBytes    = 16
+	passBytes     = 8
 	textBytes     = 80
 )
 

@@ -40,7 +40,7 @@ func (s entrySelector) matches(entry findings.Entry) bool {
 		return false
 	}
 	truncated := findings.TruncateEntry(entry)
-	if len(s.ids) > 0 && !s.hasID(entry.ID) && (truncated.ID == entry.ID || !s.hasID(truncated.ID)) {
+	if len(s.ids) > 0 && !s.hasID(entry.ID) && (truncated.ID == entry.ID || !s.hasStartOf(entry.ID)) {
 		return false
 	}
 	if len(s.packages) == 0 || s.hasPackage(entry) {
@@ -66,6 +66,10 @@ func (s entrySelector) needsType(entry findings.Entry) bool {
 }
 
 func (s entrySelector) hasID(id string) bool { return slices.Contains(s.ids, findings.NormalizeID(id)) }
+
+func (s entrySelector) hasStartOf(id string) bool {
+	return slices.ContainsFunc(s.ids, func(shown string) bool { return findings.StandsFor(shown, id) })
+}
 
 func (s entrySelector) hasPackage(entry findings.Entry) bool {
 	return entry.Package != "" && slices.ContainsFunc(s.packages, func(p candorv1alpha1.VEXPackage) bool { return selectsPackage(p, entry) })

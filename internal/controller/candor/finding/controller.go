@@ -306,7 +306,11 @@ func describeOutcome(f *candorv1alpha1.Finding) string {
 		if isSignal {
 			return "Candor did not receive the signal again within the period set by spec.webhookReceiver.staleAfterHours. Check that the sender is running."
 		}
-		return fmt.Sprintf("No usable %s was found for %s %s within the grace period (--evidence-grace). Check that the %s is running.", report, source.Kind, source.Name, reporter)
+		step := fmt.Sprintf("Check that the %s is running.", reporter)
+		if _, isDeletionNoticed := findings.WorkloadKinds[source.Kind]; !isDeletionNoticed && reporter == "scanner" {
+			step = "Check that the scanner is running, unless the resource was deleted."
+		}
+		return fmt.Sprintf("No usable %s was found for %s %s within the grace period (--evidence-grace). %s", report, source.Kind, source.Name, step)
 	}
 }
 

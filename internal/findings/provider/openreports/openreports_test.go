@@ -72,12 +72,13 @@ func TestFailedRulesInAScopedReportBecomeEntries(t *testing.T) {
 					entry(findings.Critical, "disk"), entry(findings.Medium, "memory"), entry(findings.Low, "owner"),
 					entry(findings.Unknown, "label"), unevaluated,
 				},
+				Passed: []string{"require-limits/cpu", "require-limits/pids"}, SourcesWithPasses: []string{"kyverno"},
 			}}))
 		})
 	}
 }
 
-func TestOnlyASkipWithAnExceptionIsExcepted(t *testing.T) {
+func TestAResultWithAnExceptionIsNoPass(t *testing.T) {
 	withProperties := func(rule, outcome string, properties any) any {
 		result := newKyvernoResult(rule, outcome, "high")
 		result["properties"] = properties
@@ -92,17 +93,9 @@ func TestOnlyASkipWithAnExceptionIsExcepted(t *testing.T) {
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	NewWithT(t).Expect(reports).To(BeComparableTo([]findings.Report{{
 		Subject: newSubject("Deployment", "web"), Name: "r-1",
-		Excepted: []string{"require-limits/cpu"},
+		Excepted: []string{"require-limits/cpu", "require-limits/net"},
+		Passed:   []string{"require-labels/team", "require-limits/disk"}, SourcesWithPasses: []string{"kyverno"},
 	}}))
-}
-
-func TestAPassedRuleIsKeptIfItsPolicyFailsWithoutARule(t *testing.T) {
-	reports, err := readReport(t, newWebReport(
-		newKyvernoResult("cpu", "pass", "high"), builder.Result("KyvernoValidatingPolicy", "require-limits", "", "fail", "high"),
-		builder.Result("kyverno", "require-labels", "team", "pass", "high"),
-	))
-	NewWithT(t).Expect(err).NotTo(HaveOccurred())
-	NewWithT(t).Expect(reports).To(HaveExactElements(HaveField("Passed", []string{"require-limits/cpu"})))
 }
 
 func TestFalcoResultsAreEventsWithoutAMessage(t *testing.T) {
@@ -140,6 +133,7 @@ func TestOnlyMessagesThatCanQuoteASecretAreOmitted(t *testing.T) {
 		reports, err := readReport(t, newWebReport(result))
 		NewWithT(t).Expect(err).NotTo(HaveOccurred())
 		NewWithT(t).Expect(reports[0].Entries).To(Equal([]findings.Entry{want}))
+		NewWithT(t).Expect(listMessages(newWebReport(result))).To(ConsistOf(HaveField("Text", want.Message)))
 	}
 }
 
@@ -255,7 +249,7 @@ func TestRescansDoNotChangeTheEntries(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			got, err := readReport(t, newWebReport(change(results())...))
 			NewWithT(t).Expect(err).NotTo(HaveOccurred())
-			NewWithT(t).Expect(got).To(BeComparableTo(want))
+			NewWithT(t).Expect(got).To(ConsistOf(HaveField("Entries", BeComparableTo(want[0].Entries))))
 		})
 	}
 }

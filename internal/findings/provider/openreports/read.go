@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider/untrusted"
@@ -17,6 +18,9 @@ import (
 
 // maxObjects is the maximum number of resources that a report may refer to. Each resource can produce a Finding.
 const maxObjects = 1000
+
+// maxSources limits a report's list of tools, which the result for each resource repeats.
+const maxSources = 32
 
 // object identifies a resource that a result refers to. The resource is always in the report's namespace.
 type object struct{ kind, name string }
@@ -26,9 +30,8 @@ type results struct {
 	entries []findings.Entry
 	// isPartial is true if a failure for the object cannot be read.
 	isPartial bool
-	excepted  []string
-	// passed and unmet hold IDs by policy. An unmet rule has failed or is excepted.
-	passed, unmet map[string][]string
+	// passed and excepted hold IDs.
+	passed, excepted []string
 }
 
 func (r *results) add(next result) {
@@ -37,25 +40,11 @@ func (r *results) add(next result) {
 		r.isPartial = r.isPartial || next.failed
 	case next.failed:
 		r.entries = append(r.entries, next.entry)
-		r.unmet[next.policy] = append(r.unmet[next.policy], id)
 	case next.isExcepted:
 		r.excepted = append(r.excepted, id)
-		r.unmet[next.policy] = append(r.unmet[next.policy], id)
-	default:
-		r.passed[next.policy] = append(r.passed[next.policy], id)
+	case id != "":
+		r.passed = append(r.passed, id)
 	}
-}
-
-// ambiguousPasses returns the passed IDs of each unmet policy that has a result without a rule. Without this list, their absence would look
-// like a policy that was rewritten as another kind.
-func (r *results) ambiguousPasses() []string {
-	var ids []string
-	for policy, unmet := range r.unmet {
-		if slices.Contains(unmet, policy) || slices.Contains(r.passed[policy], policy) {
-			ids = append(ids, r.passed[policy]...)
-		}
-	}
-	return sortedSet(ids)
 }
 
 func sortedSet(list []string) []string {
@@ -75,6 +64,10 @@ type collector struct {
 	ownResults int
 	// isPartial is true if an invalid result might refer to any of the report's objects.
 	isPartial bool
+	// sourcesWithPasses always has Kyverno's sources, because all of a resource's rules can fail.
+	sourcesWithPasses sets.Set[string]
+	// keepsWholeMessages makes the entries have their messages as the tool wrote them.
+	keepsWholeMessages bool
 }
 
 // reference is a resource reference in a report. It has either an object or the reason why it is skipped.
@@ -83,12 +76,38 @@ type reference struct {
 	drop   *findings.Drop
 }
 
-// read implements findings.ReportType.Read.
-func read(report *unstructured.Unstructured) ([]findings.Report, *findings.Drop) {
-	c := collector{namespace: report.GetNamespace(), objects: map[object]*results{}}
+func newCollector(report *unstructured.Unstructured) *collector {
+	c := &collector{namespace: report.GetNamespace(), objects: map[object]*results{}, sourcesWithPasses: sets.New[string]()}
 	if scope := report.Object["scope"]; scope != nil {
 		c.scope = c.readReferences([]any{scope})
 	}
+	if report.GetLabels()["app.kubernetes.io/managed-by"] == kyvernoSource { // the report may have no results
+		c.sourcesWithPasses.Insert(kyvernoSource)
+	}
+	return c
+}
+
+// listMessages implements findings.ReportType.ListMessages.
+func listMessages(report *unstructured.Unstructured) []findings.Message {
+	c := newCollector(report)
+	c.keepsWholeMessages = true
+	c.addReport(untrusted.NewItem(report.Object))
+
+	var messages []findings.Message
+	for o, found := range c.objects {
+		subject := findings.Subject{Namespace: c.namespace, Kind: o.kind, Name: o.name}
+		for _, e := range found.entries {
+			if !e.IsError {
+				messages = append(messages, findings.Message{Subject: subject, ID: e.ID, Text: e.Message})
+			}
+		}
+	}
+	return messages
+}
+
+// read implements findings.ReportType.Read.
+func read(report *unstructured.Unstructured) ([]findings.Report, *findings.Drop) {
+	c := newCollector(report)
 	c.addReport(untrusted.NewItem(report.Object))
 	if len(c.objects) > maxObjects {
 		return nil, findings.NewDrop(findings.DropTooManyResources, fmt.Sprintf("the report refers to more than %d resources", maxObjects))
@@ -99,11 +118,12 @@ func read(report *unstructured.Unstructured) ([]findings.Report, *findings.Drop)
 		}
 	}
 	var reports []findings.Report
+	sources := slices.Sorted(maps.Keys(c.sourcesWithPasses))
 	for _, o := range slices.SortedFunc(maps.Keys(c.objects), compareObjects) {
 		reports = append(reports, findings.Report{
 			Subject: findings.Subject{Namespace: c.namespace, Kind: o.kind, Name: o.name}, Name: report.GetName(),
 			Entries: findings.SortEntries(c.objects[o].entries), IsPartial: c.isPartial || c.objects[o].isPartial,
-			Excepted: sortedSet(c.objects[o].excepted), Passed: c.objects[o].ambiguousPasses(),
+			Excepted: sortedSet(c.objects[o].excepted), Passed: sortedSet(c.objects[o].passed), SourcesWithPasses: sources,
 		})
 	}
 	return reports, c.drop
@@ -139,6 +159,14 @@ func (c *collector) addResult(i int, r result) {
 		c.ownResults++
 		return
 	}
+	reportsPasses := r.isPass || isKyverno(r.entry.Source)
+	if reportsPasses && r.problem == "" && len(c.sourcesWithPasses) < maxSources {
+		c.sourcesWithPasses.Insert(r.entry.Source)
+	}
+	if c.keepsWholeMessages {
+		r.entry.Message = r.message
+	}
+
 	var drop, referenceDrop *findings.Drop
 	if r.failed && r.problem != "" {
 		drop = findings.NewDrop(findings.DropMalformed, fmt.Sprintf("results[%d]%s", i, r.problem))
@@ -175,7 +203,7 @@ func (c *collector) add(references []reference, r result) (first *findings.Drop,
 		}
 		found := c.objects[ref.object]
 		if found == nil {
-			found = &results{passed: map[string][]string{}, unmet: map[string][]string{}}
+			found = &results{}
 			c.objects[ref.object] = found
 		}
 		found.add(r)

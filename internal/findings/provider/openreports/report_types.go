@@ -42,7 +42,7 @@ func newClusterReportType(parent findings.ReportType) findings.ReportType {
 func newReportType(provider string, kind schema.GroupVersionKind, plural, install string) findings.ReportType {
 	return findings.ReportType{
 		Provider: provider, Kind: kind, CRD: plural + "." + kind.Group, Install: install,
-		One: "failed rule", Many: "failed rules", Class: findings.ClassCheck, IsCombined: true,
+		One: "failed rule", Many: "failed rules", Class: findings.ClassCheck, IsCombined: true, ListMessages: listMessages,
 		Fields: fields, Read: func(report *unstructured.Unstructured) ([]findings.Report, *findings.Drop) {
 			if report.GroupVersionKind() != kind { // any object would pass as a report without results
 				return nil, findings.NewDrop(findings.DropMalformed, "the object is not a "+kind.Kind)

@@ -17,6 +17,10 @@ const (
 	OwnSource = "candor"
 	// falcoSource is the source of the events that falcosidekick writes.
 	falcoSource = "Falco"
+	// kyvernoSource starts the source of each of Kyverno's kinds of policy, in any letter case.
+	kyvernoSource = "kyverno"
+	// exceptionRule is the rule that Kyverno names for an exception to a policy without rules, such as a ValidatingPolicy.
+	exceptionRule = "exception"
 	// maxMessageBytes is the maximum length of a result's message.
 	maxMessageBytes = 256
 )
@@ -25,11 +29,14 @@ const (
 type result struct {
 	// failed is false if the rule passed or was skipped.
 	failed bool
-	// isExcepted is true if a Kyverno PolicyException has skipped the rule.
+	// isPass is false for a skipped rule, because tools that report no passes also write "skip".
+	isPass bool
+	// isExcepted is true if a Kyverno PolicyException applies to the rule.
 	isExcepted bool
-	policy     string
 	entry      findings.Entry
-	objects    []any
+	// message is the whole text that the entry's message starts with.
+	message string
+	objects []any
 	// problem describes the first invalid field, such as ".policy is empty". If it is set, the entry is incomplete.
 	problem string
 	// hasInvalidObjects is true if the resources that the result refers to are unknown.
@@ -47,24 +54,27 @@ func readResult(item any, source string) result {
 	r.hasInvalidObjects = f.Problem() != ""
 	source = cmp.Or(f.Text("source"), source)
 	policy, rule := f.Required("policy"), f.Text("rule")
-	r.policy = policy
 	r.entry = findings.Entry{ID: ruleID(source, policy, rule), Source: source, IsEvent: strings.EqualFold(source, falcoSource)}
 	if !canQuoteSecrets(source, rule) {
 		r.entry.Message = findings.Truncate(f.Text("message"), maxMessageBytes)
+		r.message = f.Hint("message")
 	}
 	severity := findings.RankOfCheck(f.Text("severity"))
 	// The severity of a rule does not apply to an error or an unknown result.
 	switch outcome := strings.ToLower(f.Text("result")); {
 	case outcome == "skip" && r.entry.IsEvent: // falcosidekick writes "skip" for the priorities up to Notice
 		r.entry.Rank = findings.Low
-	case outcome == "skip":
-		r.failed, r.isExcepted = false, hasException(object)
-	case outcome == "pass":
+	case outcome == "skip" || outcome == "pass": // an exception can choose either result
 		r.failed = false
+		r.isPass = outcome == "pass"
+		r.isExcepted = hasException(object)
 	case outcome == "fail" || outcome == "warn":
 		r.entry.Rank = severity
 	case outcome == "error":
 		r.entry.IsError = true
+	}
+	if r.isExcepted && rule == exceptionRule {
+		r.entry.ID = policy
 	}
 	if problem := f.Problem(); problem != "" {
 		r.problem = "." + problem
@@ -88,7 +98,7 @@ func canQuoteSecrets(source, rule string) bool {
 // ruleID returns the ID of a rule. It strips the prefix that Kyverno adds when generating workload rules from pod rules. If the prefix were
 // kept, Candor would count the same problem twice: once for a Deployment and once for its pods.
 func ruleID(source, policy, rule string) string {
-	if strings.HasPrefix(strings.ToLower(source), "kyverno") {
+	if isKyverno(source) {
 		for _, mark := range []string{"autogen-cronjob-", "autogen-"} {
 			rule = strings.TrimPrefix(rule, mark)
 		}
@@ -98,6 +108,8 @@ func ruleID(source, policy, rule string) string {
 	}
 	return untrusted.Clean(policy + "/" + rule)
 }
+
+func isKyverno(source string) bool { return strings.HasPrefix(strings.ToLower(source), kyvernoSource) }
 
 // isOwnSource reports whether source refers to Candor. Candor ignores its own results to avoid a feedback loop.
 func isOwnSource(source string) bool { return strings.EqualFold(source, OwnSource) }

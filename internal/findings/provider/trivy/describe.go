@@ -48,3 +48,26 @@ func describeChecks(report *unstructured.Unstructured) iter.Seq[findings.Descrip
 		}
 	}
 }
+
+// listCheckMessages implements findings.ReportType.ListMessages. A check has an item or a message for each container that fails it.
+func listCheckMessages(report *unstructured.Unstructured) []findings.Message {
+	subject, _ := readSubject(report)
+	value, _, _ := unstructured.NestedFieldNoCopy(report.Object, "report", "checks")
+	items, _ := value.([]any)
+
+	var messages []findings.Message
+	for _, item := range items {
+		fields, _ := item.(map[string]any)
+		check := untrusted.NewItem(fields)
+		id := check.Text("checkID")
+		if check.Flag("success") || QuotesSecrets(id) {
+			continue
+		}
+
+		for _, message := range check.List("messages") {
+			text, _ := message.(string)
+			messages = append(messages, findings.Message{Subject: subject, ID: id, Text: text})
+		}
+	}
+	return messages
+}

@@ -104,6 +104,7 @@ func newReportType(provider string, class findings.Class, kind, plural, copySour
 	}
 	if class == findings.ClassCheck {
 		reportType.Describe = describeChecks
+		reportType.ListMessages = listCheckMessages
 	}
 	return reportType
 }
