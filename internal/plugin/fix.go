@@ -41,8 +41,8 @@ A library's location is the file that contains it. That can be your application,
 or a tool in the base image. Trivy Operator reports files only if its
 trivy.additionalVulnerabilityReportFields includes Target and PackagePath.
 
-For a failed check, the command shows what failed, and the remediation in the
-scanner's report. For an exposed secret, it shows the file, but never the value.
+For a failed check, the command shows the scanner's current messages and its
+remediation. For an exposed secret, it shows the file, but never the value.
 A workload stands for all of its Findings. With -o json, its vulnerabilities
 take precedence.
 

@@ -4,10 +4,11 @@
 package plugin
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
-	"strings"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -17,20 +18,40 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/explanation/passage"
+	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/triage"
 )
 
-// planFailures is like planFinding for failed checks and exposed secrets, which need no workloads and no vulnerability reports.
+// planFailures is like planFinding for failed checks and exposed secrets, which need no vulnerability reports.
 func planFailures(ctx context.Context, s *source, f *candorv1alpha1.Finding) (triage.FindingPlan, error) {
 	snapshot, err := s.newLister().read(ctx, s.clock, load.TopicExceptions)
 	if err != nil {
 		return triage.FindingPlan{}, err
 	}
-	plan, err := snapshot.NewPlanner().Plan(ctx, f)
-	plan.AddRemediations(ctx, f, s)
+
+	planner := snapshot.NewPlanner()
+	plan, err := planner.Plan(ctx, f)
+	if len(plan.Failures) > 0 && triage.NeedsRevisions(f) {
+		s.readRevisions(ctx, f.Namespace, planner.Search)
+	}
+	planner.CompleteFailures(ctx, &plan, f, s)
 	plan.Explanation = passage.Of(f)
 	return plan, err
+}
+
+// readRevisions adds the resources to a Search that show which reports describe a workload now.
+func (s *source) readRevisions(ctx context.Context, namespace string, search *triage.Search) {
+	l := &lister{client: s.client, scope: load.Grant{Namespaces: []string{namespace}}}
+	kinds := slices.DeleteFunc(slices.Clone(load.WorkloadKinds), func(k *load.Kind) bool { return !slices.Contains(reader.ObjectKinds, k.Kind) })
+	for _, k := range append(kinds, load.Pods) {
+		listing := l.List(ctx, k, func(i load.Item) {
+			if part, isValid := i.Value.(triage.Part); isValid {
+				search.Add(part)
+			}
+		})
+		search.MarkListedIn(k.Kind, listing.Grant.Allows)
+	}
 }
 
 // ListReports implements triage.ReportLister.
@@ -60,14 +81,24 @@ func printFailures(w io.Writer, f *candorv1alpha1.Finding, plan triage.FindingPl
 	}
 	for _, failure := range plan.Failures {
 		title := failure.Severity + " " + failure.ID
-		if failure.File != "" {
-			title += " in " + failure.File
+		if location := cmp.Or(failure.File, failure.Resource); location != "" {
+			title += " in " + location
+		}
+		if failure.IsLastKnown {
+			title += " (last known)"
 		}
 		if due := failure.DueTime.Time; !due.IsZero() {
 			title += ", " + describeDue(due, now)
 		}
 		fmt.Fprintln(w)
-		printLine("", strings.TrimSuffix(title+": "+failure.Message, ": "))
+		if len(failure.Messages) == 1 {
+			printLine("", title+": "+failure.Message)
+		} else {
+			printLine("", title)
+			for _, message := range failure.Messages {
+				printLine("  ", message)
+			}
+		}
 		if failure.Remediation != "" {
 			printLine("  ", "To fix: "+failure.Remediation)
 		}

@@ -4,6 +4,7 @@
 package plugin
 
 import (
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -11,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/match"
@@ -35,6 +37,9 @@ func newFailingNamespace(t *testing.T) *scannedNamespace {
 	n := newScannedNamespace(t)
 	check := func(id, remediation string) any {
 		c := builder.Check(id, "HIGH", false, "password: hunter2")
+		if id != "KSV109" {
+			c["messages"] = []any{"Container proxy fails.", "Container app\nfails."}
+		}
 		c["title"], c["remediation"] = "Title of "+id, remediation
 		return c
 	}
@@ -61,7 +66,9 @@ func TestFixShowsTheRemediationOfEachFailedCheck(t *testing.T) {
 CRITICAL KSV109: Title of KSV109
   To fix: Use a Secret.
 
-HIGH KSV014: The root is writable.
+HIGH KSV014
+  Container app fails.
+  Container proxy fails.
   To fix: Set readOnlyRootFilesystem to true.
 
 This list omits the suppressed entries (1).
@@ -114,4 +121,60 @@ func TestFixShowsAllFindingsOfAWorkload(t *testing.T) {
 	n.Expect(output).To(MatchRegexp(`(?s)libssl3.*KSV014.*stripe-key`))
 	output, _ = n.run(t, "fix", "statefulset/web", "-n=team-a", "-o=json")
 	n.Expect(output).To(And(ContainSubstring("libssl3"), ContainSubstring("omits the workload's Finding web-secrets"), Not(ContainSubstring("failures"))))
+}
+
+func TestFixShowsTheMessagesOfTheCurrentRevision(t *testing.T) {
+	n := newScannedNamespace(t)
+	audit := func(deployment, name string, revision int, containers ...string) {
+		n.store("ReplicaSet", name, builder.ReplicaSet(builder.Deployment("team-a", deployment), "team-a", name, revision))
+		var checks []any
+		for _, container := range containers {
+			checks = append(checks, builder.Check("KSV014", "HIGH", false, container+" fails."))
+		}
+		n.items = append(n.items, *builder.CheckReport("ConfigAuditReport", "team-a", "ReplicaSet", name, checks))
+	}
+	audit("web", "web-old", 1, "backend", "proxy", "sidecar")
+	audit("web", "web-new", 2, "proxy", "sidecar")
+	audit("shop", "shop-new", 3, "cart")
+	n.addFailing("web", "trivy/config", []candorv1alpha1.Entry{{ID: "KSV014", Severity: "HIGH", Message: "backend fails."}},
+		func(f *candorv1alpha1.Finding) { f.Spec.Source.Kind = "Deployment" })
+
+	output, messages := n.run(t, "fix", "web", "-n=team-a")
+	n.Expect(messages).To(BeEmpty())
+	n.Expect(output).To(And(ContainSubstring("HIGH KSV014\n  proxy fails.\n  sidecar fails.\n"), Not(MatchRegexp("backend|cart"))))
+
+	n.forbidden = []string{"ReplicaSet"}
+	output, messages = n.run(t, "fix", "web", "-n=team-a")
+	n.Expect(output).To(ContainSubstring("HIGH KSV014 (last known): backend fails."))
+	n.Expect(messages).To(ContainSubstring("ReplicaSets could not be listed"))
+}
+
+func TestFixShowsEachRemedyOfKyvernoOnceAndInFull(t *testing.T) {
+	n := newScannedNamespace(t)
+	n.store("Pod", "web-0", builder.Pod("team-a", "web-0", builder.StatefulSet("team-a", "web"), "StatefulSet"))
+	n.items = append(n.items, *builder.KyvernoReport("team-a", "StatefulSet", "web", "mode/all=fail broken=error"),
+		*builder.KyvernoReport("team-a", "Pod", "web-0", "mode/all=fail probes/all=fail"))
+	n.addFailing("web", "policyreport", []candorv1alpha1.Entry{{ID: "mode/all", Severity: "MEDIUM"}, {ID: "probes/all", Severity: "MEDIUM"}})
+
+	output, messages := n.run(t, "fix", "web", "-n=team-a")
+	n.Expect(strings.Count(output, builder.KyvernoRemedy)).To(Equal(2))
+	n.Expect(output).To(match.Substrings("MEDIUM mode/all: ", "/spec/template/spec/containers/0/", "MEDIUM probes/all in Pod/web-0: "))
+	n.Expect(messages).To(ContainSubstring("broken/evaluation could not be evaluated: no such key"))
+}
+
+func TestAnUnratedRuleWithALongIDHasOneSeverityAndItsMessage(t *testing.T) {
+	n := newScannedNamespace(t)
+	n.forbidden = []string{"PolicyReport"}
+	id := strings.Repeat("long-", 14) + "policy"
+	n.addFailing("web", "policyreport", []candorv1alpha1.Entry{
+		{ID: "labels", Severity: "MEDIUM", Message: "Add a label."}, {ID: id, Severity: "HIGH", Message: "Remove the token."},
+	}, func(f *candorv1alpha1.Finding) {
+		f.Spec.Evidence.Top[1].ID = findings.Truncate(id, 64)
+		f.Spec.Evidence.Top[1].Severity = "UNKNOWN"
+	})
+
+	output, _ := n.run(t, "fix", "web", "-n=team-a")
+	n.Expect(output).To(ContainSubstring("HIGH " + id + ": Remove the token.\n\nMEDIUM labels"))
+	output, _ = n.run(t, "top", "-n=team-a")
+	n.Expect(output).To(ContainSubstring("1 high, 1 medium; Remove the token."))
 }

@@ -187,6 +187,7 @@ func NewReportPart(reportType findings.ReportType, object *unstructured.Unstruct
 	}
 	for _, report := range reports {
 		p.content.Entries, report.Entries = append(p.content.Entries, report.Entries), nil
+		report.Passed = nil // no search needs them
 		p.reports = append(p.reports, report)
 	}
 	return p

@@ -18,6 +18,8 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/internal/findings/decide"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/urgency"
 )
 
@@ -173,14 +175,52 @@ func DescribeEntries(f *candorv1alpha1.Finding) []string {
 	if h := f.Spec.History; h != nil && h.Omitted == 0 && HasPackages(f) {
 		counts, fixable = describeOpenIDs(h)
 	}
+	top := evidence.Top
+	if h := f.Spec.History; h != nil && h.Omitted == 0 && len(top) > 0 && reportTypeOf(f).Class == findings.ClassCheck {
+		if open, _ := describeOpenIDs(h); open != "" {
+			counts = open
+			top = listMostSevere(f)
+		}
+	}
 	parts := []string{cmp.Or(counts, findings.Clean(f.Spec.Summary, maxBytes))}
 	if fixable != "" {
 		parts = append(parts, fixable)
 	}
-	if len(evidence.Top) > 0 && !isVulnerability(findings.StoredEntries(evidence.Top[:1])[0]) && evidence.Top[0].Message != "" {
-		parts = append(parts, findings.Clean(evidence.Top[0].Message, maxBytes))
+	if len(top) > 0 && !isVulnerability(findings.StoredEntries(top[:1])[0]) && top[0].Message != "" {
+		parts = append(parts, findings.Clean(top[0].Message, maxBytes))
 	}
 	return parts
+}
+
+// listMostSevere returns the listed entries that give f its severity. The evidence is sorted by the scanner's ratings, without the policy's
+// unknownSeverity and the Suppressions.
+func listMostSevere(f *candorv1alpha1.Finding) []candorv1alpha1.Entry {
+	ranks := map[string]findings.Rank{}
+	highest := findings.Unknown
+	for _, item := range history.OpenEntries(f.Spec.History) {
+		if !item.Suppressed {
+			ranks[history.Key(item.ID)] = item.Rank()
+			highest = max(highest, item.Rank())
+		}
+	}
+
+	var entries []candorv1alpha1.Entry
+	for i, e := range decide.ListedEntries(&f.Spec) {
+		if ranks[history.Key(e.ID)] == highest {
+			entries = append(entries, f.Spec.Evidence.Top[i])
+		}
+	}
+	return entries
+}
+
+// WithoutMessages returns a copy of p whose description quotes no stored message. p's Finding must have evidence.
+func (p *Problem) WithoutMessages() *Problem {
+	result := *p
+	result.finding = p.finding.DeepCopy()
+	for i := range result.finding.Spec.Evidence.Top {
+		result.finding.Spec.Evidence.Top[i].Message = ""
+	}
+	return &result
 }
 
 // describeOpenIDs returns texts such as "2 critical, 3 high" and "4 fixable (1 critical)".

@@ -66,6 +66,10 @@ func buildFinding(ctx context.Context, v *view) (any, error) {
 		if s.index != nil && (in == "" || in == s.context) && s.index.findings[name] != nil {
 			p := v.describeFinding(ctx, s.index, s.index.findings[name])
 			p.Failures, p.FailureWarnings = listFailures(ctx, s, p.Finding)
+			if len(p.Failures) > 0 { // the stored messages can contradict the current ones
+				p.problemRow = v.newProblemRow(inCluster[*triage.Problem]{s.index, s.index.findings[name].WithoutMessages()})
+				p.removeRepeatedMessages()
+			}
 			return p, nil
 		}
 	}
@@ -76,6 +80,22 @@ func buildFinding(ctx context.Context, v *view) (any, error) {
 		cause = "Either you cannot list Findings in its namespace, or Candor has deleted it."
 	}
 	return nil, &pageError{http.StatusNotFound, fmt.Sprintf("The Finding %s was not found. %s", name, cause)}
+}
+
+// removeRepeatedMessages removes the messages from the rows that the Failures describe.
+func (p *findingPage) removeRepeatedMessages() {
+	for i, row := range p.Entries.Rows {
+		if !slices.ContainsFunc(p.Failures, func(f triage.Failure) bool { return findings.SameID(f.ID, row.ID) }) {
+			continue
+		}
+
+		detail := *row.Detail // other pages share the original
+		detail.Entries = slices.Clone(detail.Entries)
+		for j := range detail.Entries {
+			detail.Entries[j].Message = ""
+		}
+		p.Entries.Rows[i].Detail = &detail
+	}
 }
 
 // listFailures is the only part of a page that waits for the cluster. The reports of checks are too many to keep in memory.
@@ -90,7 +110,7 @@ func listFailures(ctx context.Context, s clusterState, f *candorv1alpha1.Finding
 	if s.reports != nil {
 		ctx, cancel := context.WithTimeout(ctx, remediationTimeout)
 		defer cancel()
-		plan.AddRemediations(ctx, f, s.reports)
+		s.index.planner.CompleteFailures(ctx, &plan, f, s.reports)
 	}
 	return plan.Failures, plan.Warnings
 }

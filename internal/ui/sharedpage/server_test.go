@@ -156,14 +156,17 @@ func TestServer(t *testing.T) {
 			s.later(alice, "/finding?name=team-a/added").Should(HavePrefix("404"))
 		}},
 		{"only a user who can list the reports sees a remediation", func(_ *testing.T, s site) {
-			f, check := newFinding("team-a", "checked", findings.Entry{ID: "KSV014", Rank: findings.High}), builder.Check("KSV014", "HIGH", false, "")
+			f := newFinding("team-a", "checked", findings.Entry{ID: "KSV014", Rank: findings.High, Message: "Container corrected fails."})
+			f.Spec.Source.Container = ""
+			check := builder.Check("KSV014", "HIGH", false, "Container <proxy> is not read-only.")
 			f.Spec.Source.Provider, check["remediation"] = "trivy/config", "Make the <root> read-only."
 			s.Expect(s.cluster.Client.Create(s.ctx, f)).To(Succeed())
 			s.Expect(s.cluster.Client.Create(s.ctx, builder.CheckReport("ConfigAuditReport", "team-a", "StatefulSet", "checked", []any{check}))).To(Succeed())
 			const path = "/finding?name=team-a/checked"
 			s.later(alice, path).Should(And(ContainSubstring("you cannot list configauditreports"), Not(ContainSubstring("read-only."))))
 			s.allow("alice", "team-a", "aquasecurity.github.io", "configauditreports")
-			s.later(alice, path).Should(ContainSubstring("Make the &lt;root&gt; read-only."))
+			s.later(alice, path).Should(And(ContainSubstring("Make the &lt;root&gt; read-only."),
+				ContainSubstring("Container &lt;proxy&gt; is not"), Not(ContainSubstring("Container corrected"))))
 			s.Expect(s.cluster.Client.Delete(s.ctx, f)).To(Succeed())
 			s.later(alice, path).Should(HavePrefix("404"))
 		}},
