@@ -56,7 +56,7 @@ func TestAReassignedFindingIsAnnouncedOnceToItsNewOwner(t *testing.T) {
 	f.Status.FirstSeenTime, f.Status.LastChangeTime = timeAgo(48*time.Hour), timeAgo(48*time.Hour)
 	reassign(f, "blue", l.now)
 	l.Expect(l.deliver()).To(Equal([]string{"web Created"}), "no ID is new")
-	l.Expect(l.bodies).To(HaveExactElements(match.Substrings("1 Finding (HIGH) reassigned", "blue", "previously", "red")))
+	l.Expect(l.bodies).To(HaveExactElements(match.Substrings("1 Finding about exposed secrets (HIGH) reassigned", "blue", "previously", "red")))
 	reassign(f, "green", l.now)
 	l.Expect(l.deliver()).To(BeEmpty(), "the sink has both owners")
 
