@@ -4,6 +4,7 @@
 package lifecycle
 
 import (
+	"slices"
 	"sync"
 	"time"
 
@@ -22,7 +23,7 @@ func NewOptions[T comparable](c clock.WithTicker, workers int, namespaceOf func(
 	return controller.TypedOptions[T]{
 		MaxConcurrentReconciles: workers,
 		NewQueue: func(name string, limiter workqueue.TypedRateLimiter[T]) workqueue.TypedRateLimitingInterface[T] {
-			order := &fairOrder[T]{share: max(1, (workers+1)/2), namespaceOf: namespaceOf, lanes: map[string]*lane[T]{}}
+			order := &fairOrder[T]{share: max(1, (workers+1)/2), namespaceOf: namespaceOf, lanes: map[string]*lane[T]{}, ranking: newRanking[T]()}
 			queue := workqueue.NewTypedWithConfig(workqueue.TypedQueueConfig[T]{Name: name, Clock: gaugeClock{c}, Queue: order})
 			delaying := workqueue.NewTypedDelayingQueueWithConfig(workqueue.TypedDelayingQueueConfig[T]{Name: name, Clock: c, Queue: queue})
 			config := workqueue.TypedRateLimitingQueueConfig[T]{DelayingQueue: delaying}
@@ -113,13 +114,14 @@ type fairOrder[T comparable] struct {
 	turns []*lane[T]
 	// waiting is the number of requests in all lanes.
 	waiting int
+	ranking ranking[T]
 }
 
 // lane holds the requests of one namespace.
 type lane[T comparable] struct {
 	namespace string
 	urgent    []T
-	// low lists the low-priority requests. Those that are not in isLow have been moved to urgent.
+	// low lists the low-priority requests. Those that are not in isLow have been moved to urgent, or removed.
 	low     []T
 	isLow   sets.Set[T]
 	running int
@@ -141,6 +143,13 @@ func (l *lane[T]) pop() (request T) {
 	return request
 }
 
+func (l *lane[T]) remove(request T) {
+	l.isLow.Delete(request)
+	if i := slices.Index(l.urgent, request); i >= 0 {
+		l.urgent = slices.Delete(l.urgent, i, i+1)
+	}
+}
+
 // Touch raises the priority of a waiting request that is added again.
 func (o *fairOrder[T]) Touch(request T) {
 	o.mu.Lock()
@@ -150,6 +159,7 @@ func (o *fairOrder[T]) Touch(request T) {
 		l.isLow.Delete(request)
 		l.urgent = append(l.urgent, request)
 	}
+	o.ranking.add(request)
 }
 
 func (o *fairOrder[T]) Push(request T) {
@@ -167,6 +177,7 @@ func (o *fairOrder[T]) Push(request T) {
 	} else {
 		l.urgent = append(l.urgent, request)
 	}
+	o.ranking.add(request)
 	o.waiting++
 	o.schedule(l)
 }
@@ -181,13 +192,32 @@ func (o *fairOrder[T]) Len() int {
 func (o *fairOrder[T]) Pop() T {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	l := o.turns[0]
-	request := l.pop()
-	o.turns[0] = nil // the array would keep the lane's requests in memory
-	o.turns, l.running, l.hasTurn = o.turns[1:], l.running+1, false
+
+	l, request := o.takeTurn()
+	l.running++
+	l.hasTurn = false
+
+	o.ranking.remove(request)
 	o.waiting--
 	o.schedule(l)
 	return request
+}
+
+// takeTurn removes the next request from its lane, and that lane from the turns.
+func (o *fairOrder[T]) takeTurn() (*lane[T], T) {
+	hasTurn := func(request T) bool { return o.lanes[o.namespaceOf(request)].hasTurn }
+	if request, isRanked := o.ranking.pick(hasTurn); isRanked {
+		l := o.lanes[o.namespaceOf(request)]
+		l.remove(request)
+		i := slices.Index(o.turns, l)
+		o.turns = slices.Delete(o.turns, i, i+1)
+		return l, request
+	}
+
+	l := o.turns[0]
+	o.turns[0] = nil // the array would keep the lane's requests in memory
+	o.turns = o.turns[1:]
+	return l, l.pop()
 }
 
 func (o *fairOrder[T]) release(request T) {
