@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"strconv"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -54,6 +55,9 @@ type Client struct {
 	// images holds the results of ReadImage, each of which costs a pull.
 	images   *sizedcache.Cache[string, Image]
 	listings singleflight.Group
+	searches *sizedcache.Cache[string, *sharedSearch]
+	// joining lets only one of several equal searches begin a sharedSearch.
+	joining sync.Mutex
 }
 
 type account struct {
@@ -67,6 +71,7 @@ func NewClient(transport http.RoundTripper, c clock.PassiveClock, count func(cod
 		transport: transport, clock: c, count: count, limiter: rate.NewLimiter(requestsPerSecond, requestBurst),
 		pauses: lru.NewLRUExpireCacheWithClock(maxPauses, c), pageRetryDelay: 2 * time.Second,
 		tags: sizedcache.New[string, tagList](maxCachedTagBytes), images: sizedcache.New[string, Image](maxCachedImages),
+		searches: sizedcache.New[string, *sharedSearch](maxSharedSearches),
 	}
 }
 

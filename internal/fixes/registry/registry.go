@@ -42,6 +42,8 @@ type Repository struct {
 	pulls   atomic.Pointer[pulls]
 	// secret is the name of the pull Secret. It is empty for the manager's identity.
 	secret string
+	// search is nil unless Join was called.
+	search *sharedSearch
 }
 
 // Open returns a Repository for image, or for its mirror. Without a pull Secret, it uses the manager's identity if that applies. Open and
@@ -81,6 +83,13 @@ func (r *Repository) Resolve(ctx context.Context, tag string) (string, error) {
 	if !validTag.MatchString(tag) { // the library does not escape it, so it could name another repository
 		return "", invalidReference("tag", tag)
 	}
+	if r.search != nil {
+		return r.resolveShared(ctx, tag)
+	}
+	return r.requestDigest(ctx, tag)
+}
+
+func (r *Repository) requestDigest(ctx context.Context, tag string) (string, error) {
 	descriptor, err := r.puller.Head(ctx, r.name.Tag(tag))
 	if needsGet(err) {
 		var manifest *remote.Descriptor

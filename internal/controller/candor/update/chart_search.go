@@ -82,7 +82,7 @@ type chartSearch struct {
 func (r *Reconciler) runChartSearch(ctx context.Context, u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) (chartSearch, error) {
 	ctx, cancel := context.WithTimeout(ctx, chartSearchTimeout)
 	defer cancel()
-	s := chartSearch{condition: metav1.Condition{Type: candorv1alpha1.ConditionChartAvailable}, delay: searchInterval}
+	s := chartSearch{condition: metav1.Condition{Type: candorv1alpha1.ConditionChartAvailable}, delay: searchIntervalOf(u, r.Clock.Now())}
 	deployment, err := r.Origins.Find(ctx, u)
 	if err != nil {
 		return s, err
@@ -187,7 +187,7 @@ func (r *Reconciler) findChart(
 	q.Kept = settings.KeptVersion(&u.Status)
 	q.Retry = u.Annotations[candorv1alpha1.AnnotationRetry]
 	last := u.Status.RegistryCheck
-	q.Refresh = last != nil && last.InputsHash != searchInputs(u, settings) // a user expects the current versions
+	q.Refresh = needsCurrentVersions(u, settings, r.Clock.Now())
 	q.WasReproduced = last != nil && last.ChartState == candorv1alpha1.ChartReproduced
 	q.BeforeRender = attempt.begin
 	q.Open = func(ctx context.Context, chart render.Chart) (charts.Source, error) {
@@ -204,6 +204,14 @@ func (r *Reconciler) findChart(
 		attempt.isGitUnread = true
 		return nil, nil
 	}
+}
+
+// needsCurrentVersions reports whether a user or a new exploit rules out a list of versions that can be an hour old.
+func needsCurrentVersions(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, now time.Time) bool {
+	if isSearchRequested(u, settings) {
+		return true
+	}
+	return isSearchDue(u, settings, now) && imageupdate.AwaitsFixForNewExploit(u, now)
 }
 
 // isUnreadable reports whether Candor was not allowed to read the resources that name the chart.

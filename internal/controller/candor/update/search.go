@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -17,8 +18,19 @@ import (
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
-// searchInterval is the time between two searches for candidates.
-const searchInterval = 6 * time.Hour
+const (
+	// searchInterval is the time between two searches for candidates.
+	searchInterval = 6 * time.Hour
+	// exploitSearchInterval applies while no proposal removes a newly exploited vulnerability, whose fix can be published at any moment.
+	exploitSearchInterval = time.Hour
+)
+
+func searchIntervalOf(u *candorv1alpha1.ImageUpdate, now time.Time) time.Duration {
+	if imageupdate.AwaitsFixForNewExploit(u, now) {
+		return exploitSearchInterval
+	}
+	return searchInterval
+}
 
 // listCandidates updates the candidates and their ages.
 func (r *Reconciler) listCandidates(ctx context.Context, p *progress) error {
@@ -58,8 +70,8 @@ func (r *Reconciler) searchCandidates(ctx context.Context, p *progress) error {
 	if err != nil {
 		return err
 	}
-	earlier, last := u.Status.Candidates, u.Status.RegistryCheck
-	isRequested := last != nil && last.InputsHash != searchInputs(u, settings)
+	earlier := u.Status.Candidates
+	isRequested := isSearchRequested(u, settings)
 	if isComparable {
 		err = r.searchRegistry(ctx, p)
 	} else {
@@ -98,7 +110,7 @@ func (r *Reconciler) skipUnversioned(ctx context.Context, p *progress) error {
 	} else if imageupdate.IsScanRunning(u) || !isSearchDue(u, p.settings, now) {
 		return nil
 	}
-	next := now.Add(searchInterval)
+	next := now.Add(searchIntervalOf(u, now))
 	if p.chartState == candorv1alpha1.ChartAwaitingGit {
 		next = now.Add(gitRecheck)
 	}
@@ -115,8 +127,18 @@ func describeUnversioned(image candorv1alpha1.Artifact) string {
 	return fmt.Sprintf("The tag %q is not a version, so Candor proposes no other tag.", image.Tag)
 }
 
-// searchInputs changes when the settings for the search change.
+// searchInputs changes with the settings for the search, and with the exploited vulnerabilities that have a fix.
 func searchInputs(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) string {
+	return hashSettings(u, settings) + u.Spec.Urgency.ExploitsHash
+}
+
+// isSearchRequested reports whether the settings or the retry annotation have changed since the most recent search.
+func isSearchRequested(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) bool {
+	last := u.Status.RegistryCheck
+	return last != nil && !strings.HasPrefix(last.InputsHash, hashSettings(u, settings))
+}
+
+func hashSettings(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) string {
 	fields := []string{u.Spec.Image.Tag, string(settings.Scope), settings.RegistrySecret, u.Annotations[candorv1alpha1.AnnotationRetry]}
 	if settings.IsCluster() {
 		fields = append(fields, settings.Namespace)
@@ -133,7 +155,7 @@ func searchInputs(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings)
 	return imageupdate.Hash(append(fields, imageupdate.OtherInputs(&u.Status)...)...)
 }
 
-// isSearchDue reports whether the most recent search for candidates has expired, or had other settings.
+// isSearchDue reports whether the most recent search for candidates has expired, or had other inputs.
 func isSearchDue(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, now time.Time) bool {
 	last := u.Status.RegistryCheck
 	return last == nil || last.InputsHash != searchInputs(u, settings) || !now.Before(last.NextTime.Time)

@@ -30,22 +30,26 @@ const (
 func (r *Reconciler) searchRegistry(ctx context.Context, p *progress) error {
 	u, settings := p.u, p.settings
 	now, last := r.Clock.Now(), u.Status.RegistryCheck
-	hasChanged := last != nil && (last.Kind != candorv1alpha1.SearchTags || last.InputsHash != searchInputs(u, settings))
+	hasChanged := last != nil && (last.Kind != candorv1alpha1.SearchTags || isSearchRequested(u, settings))
 	isDue := hasChanged || isSearchDue(u, settings, now)
 	if imageupdate.IsScanRunning(u) || !isDue {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
 	defer cancel()
+
+	shared := registry.Search{Running: u.Spec.Image.Digest, Exploits: u.Spec.Urgency.ExploitsHash, IsRequested: hasChanged}
+	if last != nil && !now.Before(last.NextTime.Time) { // that time can be the end of a minimum age
+		shared.NotBefore = last.NextTime.Time
+	}
+
 	var found search
 	err := r.withRepository(ctx, u, u.Spec.Image, settings, func(repository *registry.Repository) (err error) {
-		if hasChanged { // a user expects the current tags
-			repository.ForgetTags()
-		}
+		started := repository.Join(shared)
 		if imageupdate.IsVersioned(u.Spec.Image.Tag) {
 			found, err = findNewerTags(ctx, repository, u, settings)
 		} else {
-			found, err = findRebuild(ctx, repository, u, now)
+			found, err = findRebuild(ctx, repository, u, started)
 		}
 		if err != nil {
 			return err
@@ -63,7 +67,8 @@ func (r *Reconciler) searchRegistry(ctx context.Context, p *progress) error {
 	switch f, isFault := errors.AsType[*fault.Fault](err); {
 	case err == nil:
 		condition.Status, condition.Reason, condition.Message = metav1.ConditionTrue, candorv1alpha1.ReasonTagsListed, found.message
-		u.Status.Candidates, next = found.candidates, found.listed.Add(searchInterval)
+		u.Status.Candidates = found.candidates
+		next = found.listed.Add(searchIntervalOf(u, now)) // searches that share a list stay in step
 		p.hasSearched = true
 	case isFault && !errors.Is(ctx.Err(), context.Canceled):
 		condition.Status, condition.Reason, condition.Message, next = metav1.ConditionFalse, f.Reason, f.Error(), now.Add(f.After)
@@ -134,10 +139,10 @@ func findNewerTags(
 }
 
 // findRebuild returns the image that a tag such as "16" or "stable" refers to now, unless it is the running image.
-func findRebuild(ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, now time.Time) (search, error) {
+func findRebuild(ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, started time.Time) (search, error) {
 	candidates, err := resolveCandidates(ctx, repository, u, []string{u.Spec.Image.Tag})
 	message := fmt.Sprintf("The tag %q is not a version, so the only candidate is a new image with that tag.", u.Spec.Image.Tag)
-	return search{candidates: candidates, message: message, listed: now}, err
+	return search{candidates: candidates, message: message, listed: started}, err
 }
 
 // resolveCandidates returns a candidate for each of the first tags that have distinct digests. A digest that is already a candidate keeps
