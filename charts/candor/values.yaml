@@ -167,7 +167,7 @@ networkPolicy:
   # namespaces labeled `signals: enabled`.
   enabled: false
   egress:
-    # Restrict outgoing traffic to DNS and to TCP ports 443 and 6443.
+    # Restrict outgoing traffic to DNS, to TCP ports 443 and 6443, and to the agents that provide a cloud identity.
     enabled: false
 
 crd:

@@ -14,9 +14,10 @@ spec:
       resources: [validatingwebhookconfigurations]
       resourceNames: [validating-webhook-configuration]
   matchConditions:
-  - name: service-account-in-the-namespace-of-the-webhooks
+  - name: candor # change the expression if you rename the manager's ServiceAccount
     expression: >-
-      oldObject.webhooks.exists(w, request.userInfo.username.startsWith('system:serviceaccount:' + w.clientConfig.service.namespace + ':'))
+      oldObject.webhooks.exists(w,
+      request.userInfo.username == 'system:serviceaccount:' + w.clientConfig.service.namespace + ':candor-controller-manager')
   validations:
   - expression: >-
       object.webhooks.all(w, oldObject.webhooks.exists(o,

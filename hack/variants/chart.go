@@ -134,7 +134,12 @@ func writeValuesDocs() error {
 		return err
 	}
 	schema["$schema"] = "http://json-schema.org/draft-07/schema#"
-	schema["properties"].(map[string]any)["global"] = map[string]any{"type": "object"} // Helm sets this value if the chart is a dependency
+
+	// If the chart is a dependency, Helm sets global, and enabled is the parent's usual condition.
+	properties := schema["properties"].(map[string]any)
+	properties["global"] = map[string]any{"type": "object"}
+	properties["enabled"] = map[string]any{"type": "boolean"}
+
 	text, err := json.MarshalIndent(schema, "", "  ")
 	if err != nil {
 		return err

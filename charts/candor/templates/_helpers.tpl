@@ -8,6 +8,16 @@
 {{- end -}}
 {{- end -}}
 
+{{- /* Takes the context and a suffix. A Service's name has at most 63 characters, so only a name that would be invalid is shortened. */ -}}
+{{- define "candor.serviceName" -}}
+{{- $suffix := last . -}}
+{{- include "candor.fullname" (first .) | trunc (sub 62 (len $suffix) | int) }}-{{ $suffix -}}
+{{- end -}}
+
+{{- define "candor.webhookServiceName" -}}
+{{- include "candor.serviceName" (list . "webhook-service") -}}
+{{- end -}}
+
 {{- define "candor.selectorLabels" -}}
 app.kubernetes.io/name: candor
 control-plane: controller-manager

@@ -52,8 +52,8 @@ metadata:
     {{- include "candor.labels" . | nindent 4 }}
 spec:
   dnsNames:
-  - {{ $prefix }}-webhook-service.{{ .Release.Namespace }}.svc
-  - {{ $prefix }}-webhook-service.{{ .Release.Namespace }}.svc.cluster.local
+  - {{ include "candor.webhookServiceName" . }}.{{ .Release.Namespace }}.svc
+  - {{ include "candor.webhookServiceName" . }}.{{ .Release.Namespace }}.svc.cluster.local
   privateKey:
     rotationPolicy: Always
   issuerRef:
@@ -144,9 +144,10 @@ spec:
       resources: [validatingwebhookconfigurations]
       resourceNames: [{{ $prefix }}-validating-webhook-configuration]
   matchConditions:
-  - name: service-account-in-the-namespace-of-the-webhooks
+  - name: candor
     expression: >-
-      oldObject.webhooks.exists(w, request.userInfo.username.startsWith('system:serviceaccount:' + w.clientConfig.service.namespace + ':'))
+      oldObject.webhooks.exists(w,
+      request.userInfo.username == 'system:serviceaccount:' + w.clientConfig.service.namespace + ':{{ include "candor.serviceAccountName" . }}')
   validations:
   - expression: >-
       object.webhooks.all(w, oldObject.webhooks.exists(o,

@@ -116,7 +116,7 @@ spec:
         - name: CANDOR_WEBHOOK_CERT_SECRET
           value: {{ include "candor.fullname" . }}-webhook-own-cert
         - name: CANDOR_WEBHOOK_SERVICE
-          value: {{ include "candor.fullname" . }}-webhook-service
+          value: {{ include "candor.webhookServiceName" . }}
         - name: CANDOR_WEBHOOK_CONFIGURATION
           value: {{ include "candor.fullname" . }}-validating-webhook-configuration
         {{- end }}

@@ -1,8 +1,15 @@
 {{- $prefix := include "candor.fullname" . }}
+{{- $identityScope := (.Values.manager.envOverrides).CANDOR_REGISTRY_CLOUD_IDENTITY | default "" | toString }}
+{{- $usesGoogleIdentity := regexMatch `docker\.pkg\.dev|gcr\.io` $identityScope }}
 {{- range $path, $content := .Files.Glob "files/network-policy/*.yaml" }}
 {{- $policy := toString $content | fromYaml }}
 {{- $direction := first $policy.spec.policyTypes }}
 {{- if ternary $.Values.networkPolicy.egress.enabled $.Values.networkPolicy.enabled (eq $direction "Egress") }}
+{{- /* With GKE's Dataplane V2, Workload Identity has the address that serves the node's credentials elsewhere. */}}
+{{- if and (eq $direction "Egress") $usesGoogleIdentity }}
+{{- $rule := fromYaml "{to: [{ipBlock: {cidr: 169.254.169.254/32}}], ports: [{port: 80, protocol: TCP}]}" }}
+{{- $_ := set $policy.spec "egress" (append $policy.spec.egress $rule) }}
+{{- end }}
 ---
 apiVersion: {{ $policy.apiVersion }}
 kind: {{ $policy.kind }}

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ include "candor.fullname" . }}-webhook-service
+  name: {{ include "candor.webhookServiceName" . }}
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "candor.labels" . | nindent 4 }}
@@ -22,7 +22,7 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ include "candor.fullname" . }}-controller-manager-metrics-service
+  name: {{ include "candor.serviceName" (list . "controller-manager-metrics-service") }}
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "candor.labels" . | nindent 4 }}

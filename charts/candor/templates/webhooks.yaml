@@ -13,7 +13,7 @@ metadata:
 webhooks:
 {{- range $configuration.webhooks }}
 {{- if ternary $.Values.signals.enabled $.Values.fleet.enabled (hasSuffix ".candor.dev" .name) }}
-{{- $_ := set .clientConfig.service "name" (printf "%s-webhook-service" $prefix) }}
+{{- $_ := set .clientConfig.service "name" (include "candor.webhookServiceName" $) }}
 {{- $_ := set .clientConfig.service "namespace" $.Release.Namespace }}
 - {{ toYaml . | nindent 2 | trim }}
 {{- end }}
