@@ -29,7 +29,7 @@ const (
 	// Tenant is the profile for destinations that tenants configure in custom resources. It allows only public addresses.
 	Tenant Profile = iota
 	// Administrator is the profile for destinations that a cluster administrator configures. It allows public, private, shared and loopback
-	// addresses. It blocks link-local addresses, cloud metadata services and reserved networks.
+	// addresses, and those of a service mesh. It blocks link-local addresses, cloud metadata services and the other reserved networks.
 	Administrator
 )
 
@@ -61,6 +61,9 @@ func New(profile Profile, options Options) (*Guard, error) {
 	deny, denyErr := parseCIDRs(options.Deny, func(netip.Prefix) error { return nil })
 	if err := errors.Join(allowErr, denyErr); err != nil {
 		return nil, err
+	}
+	if profile == Administrator {
+		allow = append(allow, meshNetworks...)
 	}
 	return &Guard{profile: profile, allow: allow, deny: deny, setting: options.Setting}, nil
 }

@@ -44,6 +44,7 @@ func TestEachProfileAllowsTheExpectedNetworks(t *testing.T) {
 		{
 			"127.0.0.1", "127.255.255.255", "::1", "10.0.0.1", "172.16.0.1", "172.31.255.255", "192.168.1.1", "100.64.0.1", "100.127.255.255",
 			"fc00::1", "fd12:3456::1", "fdff::1", "::ffff:10.0.0.1", "::ffff:7f00:1", "::127.0.0.1", "64:ff9b::10.0.0.1", "64:ff9b::7f00:1",
+			"240.240.0.1", "2001:2::f0f0:1", // a service mesh
 		}: onlyAdministrator,
 		// Cloud metadata services.
 		{
@@ -115,7 +116,7 @@ func TestDenyTakesPrecedenceOverAllow(t *testing.T) {
 			allow: []string{"fc00::/7", "100.64.0.0/10"}, allowed: []string{"fd12::1", "100.64.0.1"}, blocked: []string{"fd00:ec2::254", "fd20:ce::254", "100.100.100.200"},
 		},
 		"a reserved network is allowed, for example for a service mesh": {
-			profile: Administrator, allow: []string{"240.240.0.0/16"}, allowed: []string{"240.240.0.1"}, blocked: []string{"240.241.0.1"},
+			allow: []string{"240.240.0.0/16"}, allowed: []string{"240.240.0.1"}, blocked: []string{"240.241.0.1"},
 		},
 		"a public network is allowed": {
 			allow: []string{"8.8.8.0/24"}, allowed: []string{"8.8.8.8"}, blocked: []string{"10.0.0.1"},

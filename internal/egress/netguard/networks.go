@@ -117,3 +117,6 @@ func findBlocked(addr netip.Addr) (network, bool) {
 	}
 	return network{}, false
 }
+
+// meshNetworks lists the reserved networks from which Istio's DNS proxy assigns addresses to external hosts.
+var meshNetworks = []netip.Prefix{netip.MustParsePrefix("240.240.0.0/16"), netip.MustParsePrefix("2001:2::/48")}
