@@ -34,15 +34,23 @@ trivy:
   # The file of each vulnerable library. It shows whether the library belongs to your application or to a tool in the base image.
   additionalVulnerabilityReportFields: Target,PackagePath
   resources:
-    requests: {cpu: 100m, memory: 256Mi}
-    limits: {cpu: "1", memory: 2Gi}
+    requests:
+      cpu: 100m
+      memory: 256Mi
+      # On GKE Autopilot, Trivy's two databases exceed the default of 1 GiB. Set the request and the limit.
+      # ephemeralStorage: 5Gi
+    limits:
+      cpu: "1"
+      memory: 2Gi
+      # ephemeralStorage: 5Gi
   # The containers of a Pod are scanned in parallel. With the default cache on disk, one scan holds its lock and the others fail.
   configFile:
     cache: {backend: memory}
-    # Trivy scans one platform of each image, by default linux/amd64.
+    # Trivy scans one platform of each image, by default linux/amd64, and fails for a multi-platform image that lacks it.
+    # With mixed nodes, choose the platform that more of your images have.
     # image: {platform: linux/arm64}
-  # Trivy ignores OpenShift's mirror sets. Repeat each source and its mirror here. Docker Hub is index.docker.io, and no key may be a
-  # prefix of another.
+  # Trivy ignores OpenShift's mirror sets. Repeat those whose source is a whole host, because a key with a path makes the
+  # installation fail. Docker Hub is index.docker.io, and no key may be a prefix of another.
   # registry:
   #   mirror: {index.docker.io: mirror.example.com/hub}
   # The proxy for the scan Jobs, which download the vulnerability database and the images.
@@ -59,3 +67,8 @@ trivyOperator:
       - configMap: {name: openshift-service-ca.crt, optional: true}
   scanJobCustomVolumesMount:
   - {name: private-cas, mountPath: /etc/pki/tls/certs, readOnly: true}
+  # If Trivy Operator's namespace enforces the Pod Security level restricted, uncomment this line and podSecurityContext.
+  # Do not do so on OpenShift, which chooses the users itself.
+  # scanJobPodTemplatePodSecurityContext: {runAsNonRoot: true, runAsUser: 10000, fsGroup: 10000, seccompProfile: {type: RuntimeDefault}}
+
+# podSecurityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}

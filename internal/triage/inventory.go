@@ -275,6 +275,11 @@ func (c *inventory) LacksContainer(_ context.Context, namespace string, resource
 	return len(names) > 0 && !slices.Contains(names, container), nil
 }
 
+// TemplateImage implements coverage.Cluster.
+func (c *inventory) TemplateImage(_ context.Context, id findings.Identity, _ reader.Ref) (string, error) {
+	return c.templateImage(id), nil
+}
+
 // Reports implements reader.Cluster.
 func (c *inventory) Reports(
 	_ context.Context, reportType findings.ReportType, namespace string, resource reader.Ref,

@@ -87,6 +87,33 @@ var _ = Describe("The coverage provider", Label("trivy", "scan"), func() {
 		Expect(listFindings(ctx, namespace)).NotTo(ContainElement(HaveField("Spec.Source",
 			And(HaveField("Kind", "Deployment"), HaveField("Container", "injected")))))
 	})
+
+	It("covers an injected container once Trivy Operator has scanned the manual's CronJob", func(ctx SpecContext) {
+		needs.Variables(GinkgoTB(), "E2E_PUSH")
+		publishAdvisories(ctx)
+		install(ctx, "CANDOR_EVIDENCE_GRACE=10s")
+
+		namespace := newNamespace(ctx)
+		mesh := newNamespace(ctx)
+		proxy := pushImage(ctx, "mesh-proxy:1", "mesh-proxy=1.0.0-r0") // with this package, no other spec's report has the digest
+		deployImage(ctx, namespace, "web", pushImage(ctx, "meshed:1"))
+		Eventually(reportedIDs).WithContext(ctx).WithArguments(namespace, "1").WithTimeout(scanTimeout).ShouldNot(BeEmpty())
+		injectContainer(ctx, namespace, "web", proxy)
+
+		Expect(cluster.Create(ctx, builder.Policy(namespace, "default", []string{"trivy", "coverage"}))).To(Succeed())
+		Expect(cluster.Create(ctx, builder.Policy(mesh, "default", []string{"trivy"}, func(p *candorv1alpha1.SignalPolicy) {
+			p.Spec.MinSeverity = "LOW"
+		}))).To(Succeed())
+		waitForFinding(ctx, namespace, "web", And(haveOutcome(candorv1alpha1.OutcomeStillPresent),
+			HaveField("Spec.Evidence.Top", HaveExactElements(HaveField("ID", "InjectedContainer")))))
+
+		recipe := docsPage{Replace: map[string]string{"namespace: default": "namespace: " + mesh, "docker.io/istio/proxyv2:1.27.0": proxy}}
+		runShell(ctx, recipe.adapt(readScript([]string{"Scan an injected image"}, "docs/guides/findings/trivy.md")))
+
+		waitForWorkloadFinding(ctx, mesh, "CronJob", "mesh-proxy", haveOutcome(candorv1alpha1.OutcomeStillPresent))
+		waitForFinding(ctx, namespace, "web", haveOutcome(candorv1alpha1.OutcomeResolved))
+		Expect(kubectl(ctx, "-n", mesh, "get", "pods", "-o", "name")).To(BeEmpty())
+	})
 })
 
 // injectContainer replaces the Pod of a Deployment from deployImage with one that has a further container, and waits until it runs. The

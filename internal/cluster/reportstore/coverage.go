@@ -6,6 +6,7 @@ package reportstore
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -77,7 +78,8 @@ func (c *Cluster) visitAllPods(ctx context.Context, namespace string, visit func
 // checkCache implements coverage.Cluster. It reads a pod template or an image's reports once for each check, instead of once for each Pod.
 type checkCache struct {
 	*Cluster
-	lacks map[findings.Subject]bool
+	// templates holds the results of readTemplate.
+	templates map[findings.Subject]map[string]string
 	// images holds the results of ImageReports.
 	images map[imageKey][]findings.Report
 }
@@ -85,18 +87,38 @@ type checkCache struct {
 type imageKey struct{ provider, digest string }
 
 func newCheckCache(cluster *Cluster) *checkCache {
-	return &checkCache{Cluster: cluster, lacks: map[findings.Subject]bool{}, images: map[imageKey][]findings.Report{}}
+	return &checkCache{Cluster: cluster, templates: map[findings.Subject]map[string]string{}, images: map[imageKey][]findings.Report{}}
 }
 
 // LacksContainer implements reader.Cluster.
 func (c *checkCache) LacksContainer(ctx context.Context, namespace string, resource reader.Ref, container string) (bool, error) {
-	key := findings.Subject{Namespace: namespace, Kind: resource.Kind, Name: resource.Name, Container: container}
-	if lacks, isKnown := c.lacks[key]; isKnown {
-		return lacks, nil
+	images, err := c.readTemplate(ctx, namespace, resource)
+	_, exists := images[container]
+	return len(images) > 0 && !exists, err
+}
+
+// TemplateImage implements coverage.Cluster.
+func (c *checkCache) TemplateImage(ctx context.Context, id findings.Identity, controller reader.Ref) (string, error) {
+	images, err := c.readTemplate(ctx, id.Namespace, controller)
+	return images[id.Container], err
+}
+
+// readTemplate maps the containers in a resource's pod template to their images. The result is empty if the template is unknown.
+func (c *checkCache) readTemplate(ctx context.Context, namespace string, resource reader.Ref) (map[string]string, error) {
+	key := findings.Subject{Namespace: namespace, Kind: resource.Kind, Name: resource.Name}
+	if images, isKnown := c.templates[key]; isKnown {
+		return images, nil
 	}
-	lacks, err := c.Cluster.LacksContainer(ctx, namespace, resource, container)
-	c.lacks[key] = lacks
-	return lacks, err
+
+	images := map[string]string{}
+	pod, exists, err := c.ReadPodSpec(ctx, namespace, resource)
+	if exists {
+		for _, container := range slices.Concat(pod.Spec.Containers, pod.Spec.InitContainers) {
+			images[container.Name] = container.Image
+		}
+	}
+	c.templates[key] = images
+	return images, err
 }
 
 // ImageReports implements coverage.Cluster.

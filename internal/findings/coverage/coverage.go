@@ -4,7 +4,7 @@
 // Package coverage determines which running containers a vulnerability scanner has reported on. The manager and the kubectl plugin both
 // use it, so they agree about what is not scanned.
 //
-// A report covers its digest in all namespaces, because sidecars are scanned only where a gateway runs them. A user who can write reports
+// A report covers its digest in all namespaces, because sidecars are scanned only where a template names them. A user who can write reports
 // can therefore hide an unscanned container in another namespace. With an empty report, "kubectl candor cve -A" also finds nothing in that
 // container.
 package coverage
@@ -51,8 +51,8 @@ var causes = []Cause{
 
 var descriptions = map[Cause]string{
 	NeverScanned: "The container has no vulnerability report. Check that the scanner runs, covers the namespace and can pull the image.",
-	Injected: "The container is not in the pod template, so the scanner does not report on it. " +
-		"Scan its image separately, or add the container to the template.",
+	Injected: "The image is injected into the Pod, and the scanner reads only pod templates. " +
+		"Name the image in one suspended CronJob, whose report covers all containers that run it.",
 	InitContainer: "By default, RHACS does not report on init containers. " +
 		"Enable ROX_INIT_CONTAINER_SUPPORT if your version has it, or scan the image separately and suppress this Finding.",
 	NotStarted: "No Pod has run the image yet, and RHACS scans it when the first one starts. " +
@@ -73,7 +73,7 @@ func (c Cause) Describe() string { return descriptions[c] }
 func (c Cause) Refines(reported Cause) bool {
 	switch reported {
 	case NeverScanned:
-		return c == InitContainer
+		return c == InitContainer || c == Injected
 	case ReportInvalid:
 		return c == ImageNotScanned || c == ScanIncomplete || c == NotStarted
 	case ImageNotScanned:
@@ -132,6 +132,8 @@ type Cluster interface {
 	reader.Cluster
 	// ImageReports returns the reports about an image, in all namespaces that the caller may read.
 	ImageReports(reportType findings.ReportType, digest string) []findings.Report
+	// TemplateImage returns a container's image in the pod template of its controller or workload, or an empty string if that is unknown.
+	TemplateImage(ctx context.Context, id findings.Identity, controller reader.Ref) (string, error)
 }
 
 // Checker checks pods in any number of pages. It keeps one Container for each container of a workload, and no pods.
@@ -345,11 +347,24 @@ func (c *Checker) explainMissingReport(
 	if workload.Kind == reader.PodKind {
 		return cause, nil
 	}
-	isInjected, err := c.Cluster.LacksContainer(ctx, id.Namespace, controller, id.Container)
+	isInjected, err := c.isInjected(ctx, id, controller)
 	if isInjected {
 		return Injected, err
 	}
 	return cause, err
+}
+
+// placeholderImage is the image that Istio replaces with its proxy, as in the templates of its gateways.
+const placeholderImage = "auto"
+
+// isInjected reports whether a container gets its image only when the pod is created.
+func (c *Checker) isInjected(ctx context.Context, id findings.Identity, controller reader.Ref) (bool, error) {
+	if isAdded, err := c.Cluster.LacksContainer(ctx, id.Namespace, controller, id.Container); isAdded || err != nil {
+		return isAdded, err
+	}
+
+	image, err := c.Cluster.TemplateImage(ctx, id, controller)
+	return image == placeholderImage, err
 }
 
 // isOmittedInitContainer reports whether a container is an init container, and none of the scanners reports on those.

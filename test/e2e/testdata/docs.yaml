@@ -142,6 +142,7 @@ pages:
   after: scan checkout
 
 - files: docs/guides/findings/trivy.md
+  after: kubectl delete cronjob mesh-proxy -n default
 
 - files: docs/guides/findings/openreports.md
 
