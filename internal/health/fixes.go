@@ -139,6 +139,11 @@ func checkRegistries(c *Cluster, check *Check) {
 		check.addUpdates(Failed, updates, conditionType, registryFailures...)
 		check.addUpdates(Warning, updates, conditionType, registryLimits...)
 	}
+
+	postponed := slices.DeleteFunc(slices.Clone(updates), repeatsFailedSearch)
+	check.addUpdates(Failed, postponed, candorv1alpha1.ConditionReady, registryFailures...)
+	check.addUpdates(Warning, postponed, candorv1alpha1.ConditionReady, registryLimits...)
+
 	listed := sets.New[string]()
 	for _, u := range updates {
 		if subjectOfUpdate(u).find(candorv1alpha1.ConditionRegistryAvailable).Status == metav1.ConditionTrue {
@@ -149,6 +154,13 @@ func checkRegistries(c *Cluster, check *Check) {
 		check.otherwise(OK, "Candor has listed tags in "+triage.FormatNames(sets.List(listed))+".")
 	}
 	check.otherwise(Unused, "Candor has not searched for newer images.")
+}
+
+// repeatsFailedSearch reports whether the Ready condition has the reason of the search. Any other failure of a registry postpones a scan.
+func repeatsFailedSearch(u *candorv1alpha1.ImageUpdate) bool {
+	s := subjectOfUpdate(u)
+	reason := s.find(candorv1alpha1.ConditionReady).Reason
+	return reason == s.find(candorv1alpha1.ConditionRegistryAvailable).Reason || reason == s.find(candorv1alpha1.ConditionChartAvailable).Reason
 }
 
 // addUnreadableChecks quotes only the first pull request of each repository, because all of them lack the same permission.

@@ -70,7 +70,9 @@ type Cluster struct {
 	Leases                 Listing[coordinationv1.Lease]
 	AdmissionPolicies      Listing[Resource]
 	AdmissionBindings      Listing[Resource]
-	TrivyOperators         Listing[appsv1.Deployment]
+	// AdmissionFiles has the ConfigMap of admission.yaml for each namespace in which that file was applied.
+	AdmissionFiles Listing[Resource]
+	TrivyOperators Listing[appsv1.Deployment]
 	// TrivyVersions has the scanner's version in one VulnerabilityReport, if there is a report. An old version is that of the newest one.
 	TrivyVersions     Listing[string]
 	OperatingPolicies Listing[candorv1alpha1.OperatingPolicy]

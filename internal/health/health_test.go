@@ -52,6 +52,7 @@ func newFixture() fixture {
 	}
 	addItem(&c.AdmissionPolicies).Name = "candor-records-policy"
 	addItem(&c.AdmissionBindings).Name = "candor-records-policy"
+	addItem(&c.AdmissionFiles).Namespace = "operators"
 	c.TrivyVersions.Items = []string{"0.72.0"}
 
 	p, o, u := addItem(&c.ClusterPolicies), addItem(&c.OperatingPolicies), addItem(&c.Updates)
@@ -118,6 +119,9 @@ func TestEachSlipIsTheFirstProblem(t *testing.T) {
 		"missing CRD":       {func(f fixture) { f.FindingCRDs.Missing = []string{"VEXSource"} }, "CRDs", Failed, "VEXSource"},
 		"old Kubernetes":    {func(f fixture) { f.AdmissionPolicies.IsUnserved = true }, "Admission policy", Failed, "1.30"},
 		"no binding":        {func(f fixture) { f.AdmissionBindings.Items = nil }, "Admission policy", Failed, "-n operators -f admission.yaml"},
+		"misplaced file":    {func(f fixture) { f.AdmissionFiles.Items[0].Namespace = "default" }, "Admission policy", Failed, "apply -n operators"},
+		"postponed scan":    {func(f fixture) { f.update.set("False", "RegistryRateLimited", "Ready") }, "Registries", Warning, "RateLimited"},
+		"refused download":  {func(f fixture) { f.update.set("False", "RegistryUnauthorized", "Ready") }, "Registries", Failed, "Unauthorized"},
 		"old release file":  {func(f fixture) { f.policy.set("True", "VersionMismatch", "InstallationIncomplete") }, "Admission policy", Failed, "Mismatch"},
 		"no scanner":        {func(f fixture) { f.TrivyVersions = Listing[string]{IsUnserved: true} }, "Scanner", Failed, "helm upgrade --install"},
 		"failing provider":  {func(f fixture) { f.policy.set("False", "ProviderUnavailable", "Ready", "ProviderAvailable") }, "Scanner", Failed, "Unavailable"},

@@ -95,6 +95,7 @@ func checkAdmission(c *Cluster, check *Check) {
 	for _, p := range c.listPolicies() {
 		check.addIfTrue(Failed, subject{conditions: p.Status.Conditions}, candorv1alpha1.ConditionInstallationIncomplete)
 	}
+	check.addMisplacedAdmissionFile(c)
 	check.addGap(c.AdmissionPolicies.Gap, c.AdmissionBindings.Gap)
 	protectsRecords := func(r Resource) bool { return strings.HasSuffix(r.Name, "records-policy") } // Helm adds the release's name
 	if slices.ContainsFunc(c.AdmissionPolicies.Items, protectsRecords) && slices.ContainsFunc(c.AdmissionBindings.Items, protectsRecords) {
@@ -107,4 +108,21 @@ func checkAdmission(c *Cluster, check *Check) {
 	}
 	check.otherwise(Failed, "The admission policy is missing, so teams can change their deadlines. With Helm, upgrade the release. "+
 		"With OLM, apply this file from the release or from dist/release-files: kubectl apply -n "+namespace+" -f admission.yaml")
+}
+
+// addMisplacedAdmissionFile notices that the Role in admission.yaml does not apply to the manager. The file's policies work all the same.
+func (c *Check) addMisplacedAdmissionFile(cluster *Cluster) {
+	files := cluster.AdmissionFiles
+	if len(files.Items) == 0 || files.Gap != "" || len(cluster.Managers.Items) != 1 {
+		return
+	}
+
+	manager := cluster.Managers.Items[0]
+	hasOwnRole := manager.Labels["app.kubernetes.io/managed-by"] == "Helm"
+	if hasOwnRole || slices.ContainsFunc(files.Items, func(r Resource) bool { return r.Namespace == manager.Namespace }) {
+		return
+	}
+
+	c.add(Failed, "", fmt.Sprintf("admission.yaml was applied in namespace %s instead of the manager's, so Candor cannot request scans. "+
+		"Run: kubectl apply -n %s -f admission.yaml", files.Items[0].Namespace, manager.Namespace))
 }

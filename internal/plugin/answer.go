@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/api/meta"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -174,7 +175,12 @@ func (q question[T]) read(ctx context.Context, s *source, name string) (*cluster
 // checkRequired returns the reason why one of the kinds could not be listed in any namespace.
 func checkRequired(s *load.Snapshot, kinds ...*load.Kind) error {
 	for _, k := range kinds {
-		if listing := s.Listings[k]; listing.Grant.IsEmpty() {
+		listing := s.Listings[k]
+		if listing.State == load.NotInstalled && s.Listings[load.Findings].State != load.NotInstalled {
+			resource, _ := meta.UnsafeGuessKindToResource(k.GroupVersionKind)
+			return fmt.Errorf("the CRD %s is not installed; to list the missing CRDs with the remedy, run: kubectl candor check", resource.GroupResource())
+		}
+		if listing.Grant.IsEmpty() {
 			return listing.Err
 		}
 	}

@@ -16,6 +16,7 @@ import (
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -72,6 +73,8 @@ func (r *healthReader) read(ctx context.Context, now time.Time) (c *health.Clust
 	c.Leases = readListing[coordinationv1.Lease](ctx, r, load.Leases.GroupVersionKind, client.MatchingFields{metav1.ObjectNameField: load.Leases.Only})
 	c.AdmissionPolicies = readListing[health.Resource](ctx, r, admission.WithKind("ValidatingAdmissionPolicy"))
 	c.AdmissionBindings = readListing[health.Resource](ctx, r, admission.WithKind("ValidatingAdmissionPolicyBinding"))
+	c.AdmissionFiles = readListing[health.Resource](ctx, r, corev1.SchemeGroupVersion.WithKind("ConfigMap"),
+		client.MatchingFields{metav1.ObjectNameField: "candor-admission-version"})
 	c.TrivyOperators = readListing[appsv1.Deployment](ctx, r, deployments, client.MatchingLabels{nameLabel: "trivy-operator"})
 	c.TrivyVersions = r.readTrivyVersion(ctx)
 	c.OperatingPolicies = readListing[candorv1alpha1.OperatingPolicy](ctx, r, load.OperatingPolicies.GroupVersionKind)

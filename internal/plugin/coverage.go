@@ -53,6 +53,11 @@ func (o *options) newCoverageQuestion(cmd *cobra.Command) question[struct{}] {
 			if len(c.missing) > 0 {
 				return struct{}{}, fmt.Errorf("namespace %s does not exist; check its name, or add -A", c.missing[0])
 			}
+			if c.reports.Planner.Search.UnknownCoverage != "" {
+				return struct{}{}, fmt.Errorf("the coverage is unknown, because the pods or the scanner's reports could not be listed in %s; "+
+					"use -n to select the namespaces that you have access to, or ask an administrator for the view ClusterRole",
+					describeNamespace(c.source.namespace))
+			}
 			return struct{}{}, nil
 		},
 		print: func(_ []struct{}, g *grounds) error {

@@ -222,6 +222,10 @@ func TestCoverageSearchesAndPlansFailIfListingWorkloadsFails(t *testing.T) {
 			_, messages := (&storedResources{failing: kind}).run(t, args...)
 			NewWithT(t).Expect(messages).To(MatchRegexp(`^error: listing .*try again`), "%s, %s", kind, args)
 			_, messages = (&storedResources{forbidden: []string{kind}}).run(t, args...)
+			if hasNoResult := kind == "Pod" && args[0] == "coverage"; hasNoResult {
+				NewWithT(t).Expect(messages).To(HavePrefix("error: the coverage is unknown"))
+				continue
+			}
 			NewWithT(t).Expect(messages).NotTo(ContainSubstring("error: "), "%s, %s", kind, args)
 		}
 		_, _, err := (&storedResources{failing: kind}).source("").readPlanner(t.Context())
