@@ -20,8 +20,17 @@ import (
 // knativeService is the kind of workload that stands for a Knative Service's Deployments. Its users set the image themselves.
 const knativeService = "Service"
 
-// FindOwner returns the resource from which an operator or OLM creates u's first workload, or nil if there is none.
+// FindOwner returns the resource from which an operator or OLM creates u's first workload, or nil if there is none. The owner of an
+// add-on is the cluster's provider.
 func (r *Reader) FindOwner(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*imageupdate.Owner, error) {
+	get := readOnce(r.get)
+	switch isProvided, err := runsOnlyInAddOns(ctx, get, u); {
+	case err != nil:
+		return nil, err
+	case isProvided:
+		return &imageupdate.Owner{IsProvider: true}, nil
+	}
+
 	c := u.Spec.Containers[0]
 	kind, isWorkload := findings.WorkloadKinds[c.Kind]
 	if !isWorkload {
@@ -33,7 +42,7 @@ func (r *Reader) FindOwner(ctx context.Context, u *candorv1alpha1.ImageUpdate) (
 	case !isWorkload: // the operator creates Pods directly
 		return &imageupdate.Owner{Kind: c.Kind, Namespace: u.Namespace, Name: c.Name}, nil
 	}
-	workload, err := readOnce(r.get)(ctx, kind, u.Namespace, c.Name)
+	workload, err := get(ctx, kind, u.Namespace, c.Name)
 	if workload == nil {
 		return nil, ignoreProblem(err)
 	}

@@ -24,6 +24,8 @@ const (
 type Owner struct {
 	// Kind and Name identify the resource, which is in Namespace.
 	Kind, Namespace, Name string
+	// IsProvider is true for an add-on of the cluster's provider. The other fields are unset then.
+	IsProvider bool
 	// IsOLM is true for a ClusterServiceVersion.
 	IsOLM bool
 	// Subscription is nil unless OLM has installed the operator from one that Candor can read.
@@ -37,11 +39,24 @@ func newAdvice(action candorv1alpha1.AdviceAction, format string, values ...any)
 
 // AdviseOwner returns the advice for an image whose workload has an owner, which would undo a change to the workload.
 func AdviseOwner(o Owner) *candorv1alpha1.Advice {
+	if o.IsProvider {
+		return newAdvice(candorv1alpha1.AdviceUpdateAddOn, "Update the add-on through the cluster's provider, or upgrade the cluster.")
+	}
 	if o.IsOLM {
 		return adviseOLM(o)
 	}
 	return newAdvice(candorv1alpha1.AdviceChangeResource, "An operator runs the image for %s %s, so change the image or version in that resource. "+
 		"If the resource sets neither, the image is the operator's default, so update the operator.", o.Kind, o.Name)
+}
+
+// HasDeployer reports whether Flux or Argo CD is known to deploy u's workloads.
+func HasDeployer(u *candorv1alpha1.ImageUpdate) bool {
+	return u.Status.Origin != nil && u.Status.Origin.Kind != ""
+}
+
+// IsAddOn reports whether u's advice concerns an add-on of the cluster's provider.
+func IsAddOn(u *candorv1alpha1.ImageUpdate) bool {
+	return u.Status.Advice != nil && u.Status.Advice.Action == candorv1alpha1.AdviceUpdateAddOn
 }
 
 // IsManagedByOLM reports whether u's advice concerns an operator that OLM has installed.

@@ -88,7 +88,7 @@ func describeAlternative(u *candorv1alpha1.ImageUpdate, needs Needs) string {
 		return text
 	}
 	if check := u.Status.RegistryCheck; check != nil && check.PartialList {
-		return "If the registry is a cache, first look for a newer tag in the original registry."
+		return "If the registry is a cache, it can hide a fixed tag, so set --registry-mirrors=CACHE/PATH=ORIGINAL to search the original."
 	}
 	return "If you do not build the image, ask its publisher for a new build."
 }

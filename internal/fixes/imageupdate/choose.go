@@ -82,6 +82,7 @@ func listGains(status *candorv1alpha1.ImageUpdateStatus) []*candorv1alpha1.Candi
 		c := &status.Candidates[i]
 		isInconclusive := c.Verdict == candorv1alpha1.VerdictUnknown && c.Reason != candorv1alpha1.UnknownEndOfLife
 		switch {
+		case IsUnavailable(*c): // the nodes could not pull it either
 		case c.Verdict.IsGain():
 			gains = append(gains, c)
 		case isInconclusive && c.Version() == PinnedTag(status) && IsSame(c, status.Offer()):

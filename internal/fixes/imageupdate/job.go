@@ -29,7 +29,7 @@ type Pair struct{ Current, Candidate string }
 
 // Pairs returns the images that c's verdict compares, in the order of Changes. The result is empty if c is judged without a scan.
 func Pairs(c candorv1alpha1.Candidate) []Pair {
-	if c.MissingPlatforms != "" || IsUnpublished(&c) || slices.ContainsFunc(c.Companions, isUnpublished) {
+	if c.MissingPlatforms != "" || IsUnpublished(&c) || IsUnavailable(c) || slices.ContainsFunc(c.Companions, isUnpublished) {
 		return nil
 	}
 	pairs, others := []Pair{{CurrentContainer, ContainerFor(c)}}, c.Companions
@@ -115,15 +115,23 @@ func NewJob(u *candorv1alpha1.ImageUpdate, name string, workload corev1.PodTempl
 	}}
 	return &batchv1.Job{
 		ObjectMeta: metav1.ObjectMeta{
-			Namespace: u.Namespace, Name: name, Labels: map[string]string{"app.kubernetes.io/managed-by": "candor"},
+			Namespace: u.Namespace, Name: name, Labels: jobLabels(),
 			Annotations: ScanAnnotations(u, workload),
 			// BlockOwnerDeletion is unset, because OpenShift would require permission to update the owner's finalizers.
 			OwnerReferences: []metav1.OwnerReference{
 				{APIVersion: candorv1alpha1.GroupVersion.String(), Kind: "ImageUpdate", Name: u.Name, UID: u.UID, Controller: new(true)},
 			},
 		},
-		Spec: batchv1.JobSpec{Suspend: new(true), Parallelism: new(int32(0)), Template: corev1.PodTemplateSpec{Spec: pod}},
+		Spec: batchv1.JobSpec{
+			Suspend: new(true), Parallelism: new(int32(0)),
+			Template: corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: jobLabels()}, Spec: pod},
+		},
 	}
+}
+
+// jobLabels returns the labels that admission rules commonly require. The name is not the manager's, which selectors match.
+func jobLabels() map[string]string {
+	return map[string]string{"app.kubernetes.io/name": "candor-scan", "app.kubernetes.io/managed-by": "candor"}
 }
 
 // NewSharedJob is like NewJob for a ClusterSignalPolicy. Other namespaces use the result of the scan, so the Job has the policy's
@@ -144,6 +152,9 @@ func ExplainFailedScan(u *candorv1alpha1.ImageUpdate, namespace string) string {
 	cause := "could not pull the image, or ran out of time or memory"
 	if slices.ContainsFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Reason == candorv1alpha1.UnknownRunningScanFailed }) {
 		cause = "excludes namespace " + namespace + ", does not scan Jobs, is busy, or cannot reach the registry or its database"
+	}
+	if u.Spec.Image.Digest == "" { // the modes that read a node's file system report none, and need a running Pod
+		cause = "has a trivy.command other than image, or else " + cause
 	}
 	scanner := ScannerOf(u)
 	return fmt.Sprintf("%s probably %s. Candor retries within an hour, and then less often. For the cause, run: %s",

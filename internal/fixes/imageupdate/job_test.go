@@ -23,4 +23,13 @@ func TestAJobHasOneImageAndTheAnnotationsThatChangeItsScan(t *testing.T) {
 	g.Expect(job.Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", "docker.io/library/redis@sha256:2")))
 	g.Expect(job.Annotations).To(Equal(map[string]string{skipDirs: "/opt", skipFiles: "/bin/gosu"}))
 	g.Expect(workload.Annotations).To(HaveLen(3))
+	g.Expect(job.Spec.Template.Labels).To(And(Equal(job.Labels), HaveKeyWithValue("app.kubernetes.io/name", "candor-scan")))
+}
+
+func TestAReportWithoutADigestPointsToTrivysMode(t *testing.T) {
+	u := &candorv1alpha1.ImageUpdate{}
+	NewWithT(t).Expect(ExplainFailedScan(u, "shop")).To(ContainSubstring("trivy.command"))
+
+	u.Spec.Image.Digest = "sha256:1"
+	NewWithT(t).Expect(ExplainFailedScan(u, "shop")).NotTo(ContainSubstring("trivy.command"))
 }

@@ -204,13 +204,19 @@ func NewerTags(image candorv1alpha1.Artifact, tags []string, scope candorv1alpha
 	return newer
 }
 
+// minCompleteList is the number of tags from which a list is unlikely to hold only those that were pulled through a cache.
+const minCompleteList = 20
+
 // ExplainPartialList returns a sentence if a registry's tags look like those of a pull-through cache, and otherwise an empty string.
+// A team's own small repository looks the same, so only the advice draws a conclusion.
 func ExplainPartialList(running string, tags []string) string {
 	switch {
 	case !slices.Contains(tags, running):
-		return "The registry does not list the running tag, so it may be a cache that omits newer tags too."
+		return "The registry does not list the running tag, so it may omit newer ones too."
 	case len(tags) == 1:
-		return "The registry lists only the running tag, as a pull-through cache does, so newer tags may exist."
+		return "The registry lists only the running tag."
+	case len(tags) < minCompleteList:
+		return fmt.Sprintf("The registry lists only %d tags.", len(tags))
 	default:
 		return ""
 	}

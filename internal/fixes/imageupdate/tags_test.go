@@ -189,8 +189,11 @@ func TestOpenShiftTagsAreOrderedByTheirBuildTime(t *testing.T) {
 	})
 }
 
-func TestAListWithoutOtherTagsOrTheRunningOneMayBePartial(t *testing.T) {
-	for tags, want := range map[string]string{"1.0": "lists only", "": "does not list", "0.9 1.1": "does not list", "0.9 1.0": "^$"} {
+func TestAShortListOrOneWithoutTheRunningTagMayBePartial(t *testing.T) {
+	for tags, want := range map[string]string{
+		"1.0": "lists only", "": "does not list", "0.9 1.1": "does not list",
+		strings.Repeat("0.9 ", 18) + "1.0": "only 19", strings.Repeat("0.9 ", 19) + "1.0": "^$",
+	} {
 		NewWithT(t).Expect(ExplainPartialList("1.0", strings.Fields(tags))).To(MatchRegexp(want), tags)
 	}
 }

@@ -249,7 +249,7 @@ func findOutdatedUses(roots []root, q Query) ([]use, error) {
 			default:
 				other := fmt.Sprintf("%s for container %s of %s %s, but %s is running",
 					cmp.Or(u.in(roots).Reference, "no valid image"), c.Name, c.Kind, c.Workload, q.Current)
-				return nil, refuseOtherResult([]root{r}, other, "Deploy the branch, or set the running image in Git.")
+				return nil, refuseOtherResult([]root{r}, other, adviseOtherImage(got, q))
 			}
 		}
 	}
@@ -260,6 +260,16 @@ func findOutdatedUses(roots []root, q Query) ([]use, error) {
 		return nil, notPinned(enumerate(roots))
 	}
 	return nil, alreadyUpdated(enumerate(roots))
+}
+
+// adviseOtherImage returns the remedy if Git has another image than the workload.
+func adviseOtherImage(inGit Image, q Query) string {
+	hasSameName := path.Base(inGit.Repository) == path.Base(q.Current.Repository)
+	isMirrored := hasSameName && !isSameRepository(inGit.Repository, q.Current.Repository)
+	if isMirrored && inGit.Tag == q.Current.Tag {
+		return "Set the running image in Git, or let admission rewrite only Pods, because a webhook has probably changed the workload's registry."
+	}
+	return "Deploy the branch, or set the running image in Git."
 }
 
 func notPinned(where string) error {

@@ -166,6 +166,7 @@ func TestRefusalsNameTheCause(t *testing.T) {
 		message string
 	}{
 		"another tag":      {files{"a.yaml": web("nginx:1.27.10")}, newQuery(), manifest.NotFound, "yields nginx:1.27.10"},
+		"another registry": {files{"a.yaml": web("example.com/nginx:OLD")}, newQuery(), manifest.NotFound, "admission"},
 		"another digest":   {files{"a.yaml": web("nginx:OLD@sha256:cc")}, newQuery(), manifest.NotFound, "sha256:cc"},
 		"another workload": {files{"shop/a.yaml": deployment("name: eb", "nginx:OLD")}, from(shop), manifest.NotFound, "Kustomization shop yields no container app"},
 		"a Compose file":   {files{"compose.yaml": "services: {a: {image: 'nginx:OLD'}}\n"}, newQuery(), manifest.NotFound, "Check gitOpsRepo.paths"},

@@ -22,10 +22,10 @@ var actionsByReason = map[string]string{
 	candorv1alpha1.ReasonScanRefused:    allowScanRequests,
 	candorv1alpha1.ReasonScanIncomplete: "Check why the scan has no usable result.",
 
-	candorv1alpha1.ReasonRegistryUnauthorized: "Give Candor a pull Secret for the repository in fixes.registrySecretRef.",
-	candorv1alpha1.ReasonRepositoryNotFound:   "Check the image's name, fixes.registrySecretRef and any mirror.",
-	candorv1alpha1.ReasonRegistryUnavailable:  "Check that the registry works, and that Candor is allowed to connect to it.",
-	candorv1alpha1.ReasonTooManyTags:          "Reduce the number of tags, or update the image without Candor.",
+	// ReasonRegistryUnauthorized has no action, because the step depends on the registry. Its messages start with the step.
+	candorv1alpha1.ReasonRepositoryNotFound:  "Check the image's name, fixes.registrySecretRef and any mirror.",
+	candorv1alpha1.ReasonRegistryUnavailable: "Check that the registry works, and that Candor is allowed to connect to it.",
+	candorv1alpha1.ReasonTooManyTags:         "Reduce the number of tags, or update the image without Candor.",
 
 	candorv1alpha1.ReasonChartNotFound:       provideChart,
 	candorv1alpha1.ReasonChartUnauthorized:   provideChart,

@@ -85,6 +85,8 @@ func (u *Update) identify(image string) string {
 	switch c := u.Candidate; {
 	case u.PullRequest != "":
 		return join(u.PullRequest, string(u.State))
+	case u.advice == candorv1alpha1.AdviceUpdateAddOn: // one upgrade of the cluster brings all of them
+		return string(u.advice)
 	case c == nil:
 		return join(image, u.Message)
 	case c.Chart != nil:

@@ -119,9 +119,21 @@ func TestOnlyACompleteSearchShowsThatARebuildIsNeeded(t *testing.T) {
 	const noCandidates = "advice: {action: Rebuild}, conditions: [{type: Ready, status: 'True', reason: NoCandidates}]"
 	for status, want := range map[string]bool{
 		noCandidates: true, noCandidates + ", registryCheck: {partialList: true}": false, "conditions: [{type: Ready, reason: Scanning}]": false,
+		noCandidates + ", registryCheck: {kind: Tags}": true,
 	} {
 		task := Task{Kind: Rebuild, Lead: Lead{Update: newUpdate(parseUpdate(t, status))}}
 		NewWithT(t).Expect(task.NeedsRebuild()).To(Equal(want), status)
 	}
 	NewWithT(t).Expect((&Task{Kind: Rebuild}).NeedsRebuild()).To(BeFalse())
+}
+
+func TestAProvidersAddOnsShareOneStep(t *testing.T) {
+	var l List
+	for _, name := range []string{"coredns", "kube-proxy", "aws-node"} {
+		status := "advice: {action: UpdateAddOn, message: " + name + "}, conditions: [{type: Ready, status: 'True', reason: NoCandidates}]"
+		l.AddVulnerabilities(newFinding(name), newUpdate(parseUpdate(t, status)), fixable(findings.Critical, "CVE-"+name))
+	}
+	l.AddVulnerabilities(newFinding("web"), nil, fixable(findings.High, "CVE-1"))
+
+	NewWithT(t).Expect(l.First(3)).To(HaveExactElements(HaveField("Images", HaveLen(3)), HaveField("Finding.Name", "web")))
 }

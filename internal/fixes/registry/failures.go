@@ -42,8 +42,8 @@ func (r *Repository) classify(err error) error {
 	switch status := statusOf(err); {
 	case err == nil:
 		return nil
-	case isDenial(status):
-		return r.denied(status)
+	case isDenial(status), isRefusedImage(err):
+		return r.denied(err)
 	case status == http.StatusNotFound:
 		return newFault(candorv1alpha1.ReasonRepositoryNotFound,
 			"The registry does not have %s (HTTP 404). %s If it is a mirror, check --registry-mirrors.", r.name, r.adviseIfPrivate())
@@ -62,18 +62,76 @@ func (r *Repository) classify(err error) error {
 		"Candor cannot read %s: %s. %s", r.name, fault.OneLine(cause, 400), egress.Remedy(err, "Check the manager's network access."))
 }
 
-func (r *Repository) denied(status int) error {
-	const reason = candorv1alpha1.ReasonRegistryUnauthorized
+// Denial says why a registry has refused a request.
+type Denial struct {
+	// ImageStatus is the HTTP status if the refusal may concern only one image, and otherwise zero.
+	ImageStatus int
+	// IsPolicy is true if the registry accepts the credentials, so that others would not help.
+	IsPolicy bool
+	// NeedsIdentity is true if the remedy is the manager's cloud identity instead of a pull Secret.
+	NeedsIdentity bool
+}
+
+type denialError struct {
+	error
+	Denial
+}
+
+// DenialOf returns the zero value for any other error.
+func DenialOf(err error) Denial {
+	found, _ := errors.AsType[denialError](err)
+	return found.Denial
+}
+
+// newError takes a message that starts with the step, because a short output can omit the rest.
+func (d Denial) newError(format string, args ...any) error {
+	f := newFault(candorv1alpha1.ReasonRegistryUnauthorized, format, args...)
+	f.Err = denialError{f.Err, d}
+	return f
+}
+
+// isRefusedImage reports whether err is the response with which registries block an unsigned or vulnerable image.
+func isRefusedImage(err error) bool {
+	response, isResponse := errors.AsType[*transport.Error](err)
+	if !isResponse || response.Request == nil || !strings.Contains(response.Request.URL.Path, "/manifests/") {
+		return false
+	}
+	return response.StatusCode == http.StatusForbidden || response.StatusCode == http.StatusPreconditionFailed
+}
+
+// Blocked returns the error for an image that a registry refuses although it has accepted the credentials.
+func Blocked(image string, status int) error {
+	step := "Check which of the registry's policies blocks " + image
+	if status == http.StatusForbidden {
+		step = "Check that Candor may pull " + image + ", and that none of the registry's policies blocks it"
+	}
+	return Denial{ImageStatus: status, IsPolicy: true}.newError("%s. The registry refuses the image (HTTP %d).", step, status)
+}
+
+func (r *Repository) denied(err error) error {
+	status := statusOf(err)
+	denial := Denial{NeedsIdentity: r.secret == "" && r.client.Identity.supports(r.name)}
+	if isRefusedImage(err) {
+		denial.ImageStatus = status
+	}
+
 	switch {
+	case status == http.StatusPreconditionFailed:
+		return Blocked(r.name.String(), status)
+	case r.IsAnonymous && denial.NeedsIdentity:
+		return denial.newError("Give Candor a cloud identity that can read %s, and add the repository to --registry-cloud-identity. "+
+			"The registry denied access without credentials (HTTP %d).", r.name, status)
 	case r.IsAnonymous:
-		return newFault(reason, "The registry denied access to %s (HTTP %d). "+
-			"Set spec.fixes.registrySecretRef to a pull Secret that can read the repository.", r.name, status)
+		return denial.newError("Set spec.fixes.registrySecretRef to a pull Secret that can read %s. "+
+			"The registry denied access without credentials (HTTP %d).", r.name, status)
 	case r.secret == "":
-		return newFault(reason, "The registry rejected the manager's cloud identity for %s (HTTP %d). "+
-			"An administrator can let that identity read the repository.", r.name, status)
+		return denial.newError("Let the manager's cloud identity read %s. The registry rejected that identity (HTTP %d).", r.name, status)
+	case r.client.Identity.supports(r.name):
+		return denial.newError("Renew the credentials for %s, or replace them with a cloud identity and --registry-cloud-identity. "+
+			"The registry rejected Secret %s (HTTP %d).", r.name, r.secret, status)
 	default:
-		return newFault(reason, "The registry rejected Secret %s for %s (HTTP %d). "+
-			"Check that its credentials are current, and that they can read the repository.", r.secret, r.name, status)
+		return denial.newError("Give Candor current credentials that can read %s. The registry rejected Secret %s (HTTP %d).",
+			r.name, r.secret, status)
 	}
 }
 

@@ -12,8 +12,6 @@ import (
 	"github.com/go-logr/logr"
 	"github.com/google/go-containerregistry/pkg/authn"
 	"github.com/google/go-containerregistry/pkg/name"
-
-	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
 // Identity provides the manager's own credentials for registries.
@@ -45,6 +43,11 @@ func ParseIdentityScope(list string, identity Identity) (IdentityScope, error) {
 	return scope, nil
 }
 
+// supports reports whether the scope could include a repository.
+func (s IdentityScope) supports(repository name.Repository) bool {
+	return s.identity != nil && s.identity.Supports(repository.RegistryStr())
+}
+
 // findCredentials returns zero for a repository outside the scope.
 func (s IdentityScope) findCredentials(ctx context.Context, repository name.Repository) (authn.AuthConfig, error) {
 	if !slices.ContainsFunc(s.prefixes, func(prefix string) bool { return strings.HasPrefix(repository.Name()+"/", prefix+"/") }) {
@@ -53,8 +56,8 @@ func (s IdentityScope) findCredentials(ctx context.Context, repository name.Repo
 	credentials, err := s.identity.Credentials(ctx, repository.RegistryStr())
 	if err != nil { // the cause names the administrator's accounts, so tenants do not see it
 		logr.FromContextOrDiscard(ctx).Error(err, "Failed to get credentials with the cloud identity", "registry", repository.RegistryStr())
-		return credentials, newFault(candorv1alpha1.ReasonRegistryUnauthorized,
-			"The manager's cloud identity got no credentials for %s. Ask an administrator to check the manager's log.", repository.RegistryStr())
+		return credentials, Denial{NeedsIdentity: true}.newError(
+			"Ask an administrator to check the manager's log. Its cloud identity got no credentials for %s.", repository.RegistryStr())
 	}
 	return credentials, nil
 }

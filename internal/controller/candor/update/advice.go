@@ -5,6 +5,7 @@ package update
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"time"
 
@@ -20,11 +21,10 @@ import (
 // subscriptionRecheck is the time until Candor reads a Subscription again. OLM is optional, so nothing watches its resources.
 const subscriptionRecheck = 10 * time.Minute
 
-// ownerKey changes with the workload and the retry annotation.
+// ownerKey changes with the workloads, their deployer and the retry annotation.
 type ownerKey struct {
-	update   types.UID
-	workload candorv1alpha1.AffectedContainer
-	retry    string
+	update types.UID
+	inputs string
 }
 
 // advise sets status.advice.
@@ -112,7 +112,8 @@ func (r *Reconciler) adviseRestart(ctx context.Context, u *candorv1alpha1.ImageU
 }
 
 func (r *Reconciler) findOwner(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*imageupdate.Owner, error) {
-	key := ownerKey{u.UID, u.Spec.Containers[0], u.Annotations[candorv1alpha1.AnnotationRetry]}
+	workloads := fmt.Sprint(u.Spec.Containers, imageupdate.HasDeployer(u))
+	key := ownerKey{u.UID, imageupdate.Hash(workloads, u.Annotations[candorv1alpha1.AnnotationRetry])}
 	if cached, isCached := r.owners.Get(key); isCached {
 		return cached.(*imageupdate.Owner), nil
 	}

@@ -29,7 +29,9 @@ func (r *Reconciler) addCompanions(ctx context.Context, p *progress, found *sear
 		}
 	}
 	for i, c := range found.candidates {
-		found.candidates[i] = imageupdate.WithCompanions(c, byTag[c.Tag])
+		if !imageupdate.IsUnavailable(c) {
+			found.candidates[i] = imageupdate.WithCompanions(c, byTag[c.Tag])
+		}
 	}
 	if len(byTag) > 0 {
 		found.message += " The same value in Git sets the tag of " + imageupdate.NameCompanions(p.u) + "."
@@ -37,7 +39,8 @@ func (r *Reconciler) addCompanions(ctx context.Context, p *progress, found *sear
 	return nil
 }
 
-// resolveCompanion returns the change of a companion for each candidate that has another tag.
+// resolveCompanion returns the change of a companion for each candidate that has another tag. If the registry refuses only some
+// of these images, it marks their candidates as unavailable.
 func (r *Reconciler) resolveCompanion(
 	ctx context.Context, p *progress, companion candorv1alpha1.Artifact, candidates []candorv1alpha1.Candidate,
 ) ([]candorv1alpha1.ImageChange, error) {
@@ -46,28 +49,44 @@ func (r *Reconciler) resolveCompanion(
 		return nil, err
 	}
 	var changes []candorv1alpha1.ImageChange
+	refused := map[int]candorv1alpha1.Candidate{}
 	err = r.withRepository(ctx, p.u, companion, p.settings, func(repository *registry.Repository) (err error) {
 		changes = nil // from an attempt with other credentials
+		clear(refused)
 		if !isReported {
 			from.Digest, err = repository.Resolve(ctx, from.Tag)
 			if err != nil {
 				return err
 			}
 		}
-		for _, c := range candidates {
-			if c.Tag == from.Tag {
+
+		var refusal error
+		for i, c := range candidates {
+			if c.Tag == from.Tag || imageupdate.IsUnavailable(c) {
 				continue
 			}
 			to := companion
 			to.Tag = c.Tag
 			to.Digest, err = repository.Resolve(ctx, c.Tag)
-			if err != nil {
+			switch status := registry.DenialOf(err).ImageStatus; {
+			case status != 0:
+				refused[i] = imageupdate.Unavailable(c, to, status)
+				refusal = err
+			case err != nil:
 				return err
+			default:
+				changes = append(changes, candorv1alpha1.ImageChange{From: from, To: to})
 			}
-			changes = append(changes, candorv1alpha1.ImageChange{From: from, To: to})
+		}
+		if len(changes) == 0 { // the credentials can be the cause
+			return refusal
 		}
 		return nil
 	})
+
+	for i, c := range refused {
+		candidates[i] = c
+	}
 	return changes, err
 }
 

@@ -38,12 +38,16 @@ func (r *Reconciler) withRepository(
 			return search(repository)
 		}
 		if settings.IsCluster() {
-			return r.withoutSecret(ctx, image, search, fmt.Sprintf("Secret %s has no entry for this repository.", secret))
+			return withHint(r.withoutSecret(ctx, image, search), fmt.Sprintf("Secret %s has no entry for this repository.", secret))
 		}
 	}
 	if settings.IsCluster() {
-		return r.withoutSecret(ctx, image, search, fmt.Sprintf("%s does not use the pull Secrets of workloads. "+
-			"Set its spec.fixes.registrySecretRef, or enable fixes in a SignalPolicy in this namespace.", settings.Describe()))
+		err := r.withoutSecret(ctx, image, search)
+		if registry.DenialOf(err).NeedsIdentity { // the nodes use an identity too, so the workloads have no pull Secrets
+			return err
+		}
+		return withHint(err, fmt.Sprintf("%s does not use the pull Secrets of workloads. "+
+			"To use them, enable fixes in a SignalPolicy in this namespace.", settings.Describe()))
 	}
 	references, err := r.listPullSecrets(ctx, u)
 	if err != nil {
@@ -58,7 +62,7 @@ func (r *Reconciler) withRepository(
 		case err != nil:
 			return err
 		case !repository.IsAnonymous:
-			if err := search(repository); !isDenied(err) {
+			if err := search(repository); !needsOtherCredentials(err) {
 				return err
 			}
 			unusable = fmt.Errorf("the registry rejected Secret %s", reference.Name)
@@ -68,16 +72,21 @@ func (r *Reconciler) withRepository(
 	if unusable != nil {
 		hint = "The workload's pull Secrets did not help: " + unusable.Error()
 	}
-	return r.withoutSecret(ctx, image, search, hint)
+	return withHint(r.withoutSecret(ctx, image, search), hint)
 }
 
-// withoutSecret calls search with the manager's identity or none. If the registry denies access, the error ends with the hint.
-func (r *Reconciler) withoutSecret(ctx context.Context, image candorv1alpha1.Artifact, search func(*registry.Repository) error, hint string) error {
+// withoutSecret calls search with the manager's identity or none.
+func (r *Reconciler) withoutSecret(ctx context.Context, image candorv1alpha1.Artifact, search func(*registry.Repository) error) error {
 	repository, err := r.Registry.Open(ctx, image, registry.PullSecret{})
-	if err == nil {
-		err = search(repository)
+	if err != nil {
+		return err
 	}
-	if !isDenied(err) || hint == "" {
+	return search(repository)
+}
+
+// withHint appends a hint about credentials to an error that other credentials might avoid.
+func withHint(err error, hint string) error {
+	if !needsOtherCredentials(err) || hint == "" {
 		return err
 	}
 	denial := *fault.Of(err, "")
@@ -85,7 +94,9 @@ func (r *Reconciler) withoutSecret(ctx context.Context, image candorv1alpha1.Art
 	return &denial
 }
 
-// isDenied reports whether other credentials might avoid err. Some registries hide private repositories.
+func needsOtherCredentials(err error) bool { return isDenied(err) && !registry.DenialOf(err).IsPolicy }
+
+// isDenied reports whether Candor has no access to a repository or an image. Some registries hide private repositories.
 func isDenied(err error) bool {
 	f, isFault := errors.AsType[*fault.Fault](err)
 	return isFault && (f.Reason == candorv1alpha1.ReasonRegistryUnauthorized || f.Reason == candorv1alpha1.ReasonRepositoryNotFound)

@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
@@ -19,11 +20,43 @@ func (r *Reconciler) skipIgnoredImage(ctx context.Context, p *progress) error {
 	if !p.settings.IgnoresImage(u.Spec.Image) {
 		return nil
 	}
+	forgetSearch(u)
+	return r.skipIgnored(ctx, p, "the image")
+}
+
+// skipAddOn ends the steps for an add-on of the cluster's provider. Its version follows the cluster's, and its registry may list no tags.
+func (r *Reconciler) skipAddOn(ctx context.Context, p *progress) error {
+	if !r.isAddOn(ctx, p.u) {
+		return nil
+	}
+
+	p.result = lifecycle.SyncResult{
+		Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonNoCandidates, PollAfter: searchInterval,
+		Message: "The cluster's provider chooses the images of its add-ons, so Candor does not search for newer ones.",
+	}
+	p.isDone = true
+
+	forgetSearch(p.u)
+	return r.withdraw(ctx, p.u)
+}
+
+func (r *Reconciler) isAddOn(ctx context.Context, u *candorv1alpha1.ImageUpdate) bool {
+	if imageupdate.HasDeployer(u) {
+		return false
+	}
+
+	owner, err := r.findOwner(ctx, u)
+	if err != nil { // chooseAdvice logs it
+		return imageupdate.IsAddOn(u)
+	}
+	return owner != nil && owner.IsProvider
+}
+
+func forgetSearch(u *candorv1alpha1.ImageUpdate) {
 	u.Status.Candidates = nil
 	u.Status.RegistryCheck = nil
 	lifecycle.RemoveCondition(u, candorv1alpha1.ConditionRegistryAvailable)
 	lifecycle.RemoveCondition(u, candorv1alpha1.ConditionChartAvailable)
-	return r.skipIgnored(ctx, p, "the image")
 }
 
 // skipIgnoredRelease ends the steps before any scan. Only the search shows whether the chart sets the image, and what else it changes.

@@ -6,6 +6,8 @@ package update
 import (
 	"context"
 	"errors"
+	"maps"
+	"net/http"
 	"slices"
 	"time"
 
@@ -43,21 +45,34 @@ func (r *Reconciler) inspectImages(ctx context.Context, u *candorv1alpha1.ImageU
 	ctx, cancel := context.WithTimeout(ctx, inspectionTimeout)
 	defer cancel()
 	read := map[candorv1alpha1.Artifact]registry.Image{}
+	unserved := map[string]int{}
 	for _, i := range r.planInspections(u, due, containers) {
 		run := func(repository *registry.Repository) error { return i.run(ctx, repository, read) }
 		err := r.withRepository(ctx, u, i.repository, settings, run)
-		if isDeleted := i.hasMissed && isDenied(err); err != nil && !isDeleted {
+		if concernsImages := len(i.unserved) > 0 && isDenied(err); err != nil && !concernsImages {
 			return err
 		}
+		maps.Copy(unserved, i.unserved)
 	}
+
 	for _, i := range due {
 		c := u.Status.Candidates[i]
+		changes := imageupdate.Changes(u.Spec.Image, c)
+		if err := checkRunningImages(changes, unserved); err != nil {
+			return err
+		}
+
+		isUnserved := func(change candorv1alpha1.ImageChange) bool { return unserved[change.To.Digest] != 0 }
+		if j := slices.IndexFunc(changes, isUnserved); j >= 0 {
+			u.Status.Candidates[i] = imageupdate.Unavailable(c, changes[j].To, unserved[changes[j].To.Digest])
+			continue
+		}
 		if r.isInspected(c) {
 			continue
 		}
 		var platforms []imageupdate.ImagePlatforms
 		var dates []imageupdate.ImageDates
-		for _, change := range imageupdate.Changes(u.Spec.Image, c) {
+		for _, change := range changes {
 			from, to := read[change.From], read[change.To]
 			platforms = append(platforms, imageupdate.ImagePlatforms{Running: from.Platforms, Offered: to.Platforms})
 			dates = append(dates, imageupdate.ImageDates{Running: from.Created, Offered: to.Created})
@@ -67,6 +82,16 @@ func (r *Reconciler) inspectImages(ctx context.Context, u *candorv1alpha1.ImageU
 		}
 		c.BuildDates = imageupdate.NewBuildDates(dates, r.Clock.Now())
 		u.Status.Candidates[i] = r.Platforms.Check(c, platforms)
+	}
+	return nil
+}
+
+// checkRunningImages fails if the registry blocks an image that the comparison needs. A scanner may still know one that was deleted.
+func checkRunningImages(changes []candorv1alpha1.ImageChange, unserved map[string]int) error {
+	for _, change := range changes {
+		if status := unserved[change.From.Digest]; status != 0 && status != http.StatusNotFound {
+			return registry.Blocked("the running image "+imageupdate.DescribeImage(change.From), status)
+		}
 	}
 	return nil
 }
@@ -83,8 +108,8 @@ type inspection struct {
 	reservedPulls int
 	// unchecked lists the images whose platforms and dates are needed.
 	unchecked []candorv1alpha1.Artifact
-	// hasMissed is true once the registry has not found one of them.
-	hasMissed bool
+	// unserved maps the digests of refused and missing images to the HTTP status, for the credentials that got the most images.
+	unserved map[string]int
 }
 
 func (r *Reconciler) planInspections(u *candorv1alpha1.ImageUpdate, due []int, containers []string) []*inspection {
@@ -123,24 +148,39 @@ func (r *Reconciler) planInspections(u *candorv1alpha1.ImageUpdate, due []int, c
 
 // run adds to read. A missing image counts as a denial, because the registry may show it to the next pull Secret.
 func (i *inspection) run(ctx context.Context, repository *registry.Repository, read map[candorv1alpha1.Artifact]registry.Image) error {
+	unserved := map[string]int{}
+	var denial error
+
 	if i.scanned != "" {
-		if err := repository.CheckPulls(ctx, i.scanned, i.reservedPulls); err != nil {
-			return err
+		denial = repository.CheckPulls(ctx, i.scanned, i.reservedPulls)
+		switch status := registry.DenialOf(denial).ImageStatus; {
+		case status != 0:
+			unserved[i.scanned] = status
+		case denial != nil:
+			return denial
 		}
 	}
-	var missing error
+
 	for _, image := range i.unchecked {
-		switch found, err := repository.ReadImage(ctx, image.Digest); {
+		found, err := repository.ReadImage(ctx, image.Digest)
+		switch status := registry.DenialOf(err).ImageStatus; {
+		case status != 0:
+			unserved[image.Digest] = status
+			denial = err
 		case err != nil:
 			return err
 		case found.Platforms == nil:
-			missing = repository.MissingTag(image.Tag)
+			unserved[image.Digest] = http.StatusNotFound
+			denial = repository.MissingTag(image.Tag)
 		default:
 			read[image] = found
 		}
 	}
-	i.hasMissed = i.hasMissed || missing != nil
-	return missing
+
+	if i.unserved == nil || len(unserved) < len(i.unserved) {
+		i.unserved = unserved
+	}
+	return denial
 }
 
 // describeObstacle converts a registry's fault to a result, which stands until the registry can be tried again. It returns other errors

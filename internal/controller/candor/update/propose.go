@@ -111,6 +111,10 @@ var registryFailures = []string{
 func (r *Reconciler) explainNoProposal(u *candorv1alpha1.ImageUpdate, searchCondition, noun string) lifecycle.SyncResult {
 	var messages []string
 	for _, c := range u.Status.Candidates {
+		if imageupdate.IsUnavailable(c) { // a short output has only the first sentences
+			messages = slices.Insert(messages, 0, c.Message)
+			continue
+		}
 		messages = append(messages, c.Message)
 	}
 	verdicts := strings.Join(slices.Compact(messages), " ")
@@ -120,6 +124,9 @@ func (r *Reconciler) explainNoProposal(u *candorv1alpha1.ImageUpdate, searchCond
 		return notReady(search.Reason, search.Message)
 	case slices.ContainsFunc(u.Status.Candidates, imageupdate.HasFailedScan):
 		return notReady(candorv1alpha1.ReasonScanIncomplete, verdicts+" "+r.scannerFor(u.Spec.Provider).explainFailure(u))
+	case slices.ContainsFunc(u.Status.Candidates, imageupdate.IsUnavailable):
+		return notReady(candorv1alpha1.ReasonScanIncomplete, verdicts+" If the registry is a cache, pull the tag through it, "+
+			"and otherwise check its policies. Candor retries with the next search.")
 	case hasVerdict(u, candorv1alpha1.VerdictUnknown):
 		return notReady(candorv1alpha1.ReasonScanIncomplete, verdicts+" Compare the images yourself, or wait for a newer "+noun+".")
 	case hasVerdict(u, candorv1alpha1.VerdictBetter), hasVerdict(u, candorv1alpha1.VerdictTradeOff):

@@ -130,7 +130,7 @@ func (r *Reconciler) reserveScan(
 		return r.describeObstacle(u, settings, err)
 	}
 	needsNoScan := func(i int) bool {
-		return u.Status.Candidates[i].MissingPlatforms != "" || imageupdate.IsFarOlder(u.Status.Candidates[i])
+		return len(imageupdate.Pairs(u.Status.Candidates[i])) == 0 || imageupdate.IsFarOlder(u.Status.Candidates[i])
 	}
 	if slices.ContainsFunc(due, needsNoScan) { // the plan has changed
 		r.slots.join(u)

@@ -39,6 +39,11 @@ func (r *Reconciler) listCandidates(ctx context.Context, p *progress) error {
 		return err
 	}
 	if p.hasSearched {
+		for i, c := range p.u.Status.Candidates {
+			if c.Chart != nil || c.AdviceOnly { // the search for tags has decided this for its own candidates
+				p.u.Status.Candidates[i] = imageupdate.RetryIfUnavailable(c)
+			}
+		}
 		if err := r.recordSighting(ctx, p, earlier); err != nil {
 			return err
 		}

@@ -4,10 +4,12 @@
 package update
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -22,7 +24,7 @@ import (
 
 const (
 	searchTimeout = 90 * time.Second
-	// maxResolvedTags limits the requests for tags that turn out to be duplicates or deleted.
+	// maxResolvedTags limits the requests for tags that turn out to be duplicates, deleted or refused.
 	maxResolvedTags = imageupdate.MaxTags + 3
 )
 
@@ -133,50 +135,90 @@ func findNewerTags(
 	if image.Digest != "" && !imageupdate.IsPreRelease(image.Tag) { // the tag may have been pushed again
 		newer = append(newer, image.Tag)
 	}
-	candidates, err := resolveCandidates(ctx, repository, u, newer)
-	variant := imageupdate.NewerVariant(image, tags, scope)
-	return search{candidates: candidates, message: message, listed: listed, variant: variant, isPartial: partial != ""}, err
+	found := search{message: message, listed: listed, variant: imageupdate.NewerVariant(image, tags, scope), isPartial: partial != ""}
+	err = found.resolveCandidates(ctx, repository, u, newer)
+	return found, err
 }
 
 // findRebuild returns the image that a tag such as "16" or "stable" refers to now, unless it is the running image.
 func findRebuild(ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, started time.Time) (search, error) {
-	candidates, err := resolveCandidates(ctx, repository, u, []string{u.Spec.Image.Tag})
-	message := fmt.Sprintf("The tag %q is not a version, so the only candidate is a new image with that tag.", u.Spec.Image.Tag)
-	return search{candidates: candidates, message: message, listed: started}, err
+	tag := u.Spec.Image.Tag
+	found := search{message: fmt.Sprintf("The tag %q is not a version, so the only candidate is a new image with that tag.", tag), listed: started}
+
+	switch digest, err := repository.Resolve(ctx, tag); {
+	case err != nil:
+		return search{}, err
+	case digest == "": // no list of tags has shown that the credentials work
+		return search{}, repository.MissingTag(tag)
+	case digest != u.Spec.Image.Digest:
+		found.candidates = append(found.candidates, candidateFor(u, tag, digest))
+	}
+	return found, nil
 }
 
-// resolveCandidates returns a candidate for each of the first tags that have distinct digests. A digest that is already a candidate keeps
-// its verdict.
-func resolveCandidates(
-	ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, tags []string,
-) ([]candorv1alpha1.Candidate, error) {
-	var candidates []candorv1alpha1.Candidate
-	seen := sets.New("", u.Spec.Image.Digest)
+// resolveCandidates adds a candidate for each of the first tags that have distinct digests. A digest that is already a candidate keeps its
+// verdict. Refused tags get the remaining places, and fail the search only if the registry serves no tag at all.
+func (s *search) resolveCandidates(ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, tags []string) error {
+	var refused []candorv1alpha1.Candidate
+	var skipped []string
+	var refusal error
+	served := sets.New[string]()
+
 	for _, tag := range tags {
-		if len(candidates) == imageupdate.MaxTags {
+		if len(s.candidates) == imageupdate.MaxTags {
 			break
 		}
+
 		digest, err := repository.Resolve(ctx, tag)
+		status := registry.DenialOf(err).ImageStatus
 		switch {
+		case err != nil && status == 0:
+			return err
+		case digest == "" && tag == u.Spec.Image.Tag: // nothing suggests that it was pushed again
 		case err != nil:
-			return nil, err
-		case digest == "" && !imageupdate.IsVersioned(u.Spec.Image.Tag): // no list of tags has shown that the credentials work
-			return nil, repository.MissingTag(tag)
-		case seen.Has(digest):
-			continue
+			refused = append(refused, refusedCandidate(u, tag, status))
+			refusal = cmp.Or(refusal, registry.Blocked(imageupdate.DescribeImage(imageWithTag(u, tag)), status))
+			skipped = append(skipped, fmt.Sprintf("%s (HTTP %d)", tag, status))
+		case digest == "":
+			skipped = append(skipped, tag+" (HTTP 404)")
+		case served.Has(digest), digest == u.Spec.Image.Digest:
+			served.Insert(digest)
+		default:
+			served.Insert(digest)
+			s.candidates = append(s.candidates, candidateFor(u, tag, digest))
 		}
-		seen.Insert(digest)
-		candidates = append(candidates, candidateFor(u, tag, digest))
 	}
-	return candidates, nil
+	if len(served) == 0 && refusal != nil {
+		return refusal
+	}
+
+	room := imageupdate.MaxTags - len(s.candidates)
+	s.candidates = append(s.candidates, refused[:min(len(refused), room)]...)
+	if len(skipped) > 0 {
+		s.message += " Candor skips " + strings.Join(skipped, ", ") + ", which the registry lists but does not serve."
+	}
+	return nil
 }
 
 func candidateFor(u *candorv1alpha1.ImageUpdate, tag, digest string) candorv1alpha1.Candidate {
 	isSame := func(c candorv1alpha1.Candidate) bool { return c.Tag == tag && c.Digest == digest && !c.AdviceOnly }
 	if i := slices.IndexFunc(u.Status.Candidates, isSame); i >= 0 {
-		return u.Status.Candidates[i]
+		return imageupdate.RetryIfUnavailable(u.Status.Candidates[i])
 	}
 	return candorv1alpha1.Candidate{Tag: tag, Digest: digest}
+}
+
+// refusedCandidate keeps the tag's last known digest, so that a passing refusal does not restart the minimum age.
+func refusedCandidate(u *candorv1alpha1.ImageUpdate, tag string, status int) candorv1alpha1.Candidate {
+	refused := candorv1alpha1.Candidate{Tag: tag, Digest: imageupdate.NoDigest}
+	if i := slices.IndexFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Tag == tag }); i >= 0 {
+		refused = u.Status.Candidates[i]
+	}
+	return imageupdate.Unavailable(refused, imageWithTag(u, tag), status)
+}
+
+func imageWithTag(u *candorv1alpha1.ImageUpdate, tag string) candorv1alpha1.Artifact {
+	return candorv1alpha1.Artifact{Registry: u.Spec.Image.Registry, Repository: u.Spec.Image.Repository, Tag: tag}
 }
 
 // addOtherTags adds the tags that other pull requests set, whatever the scope. They come only from the image's own repository.
@@ -186,7 +228,10 @@ func addOtherTags(ctx context.Context, repository *registry.Repository, u *cando
 		if isFound || imageupdate.ParseNewer(u, tag) != tag { // the search has covered the running tag
 			continue
 		}
-		switch digest, err := repository.Resolve(ctx, tag); {
+		digest, err := repository.Resolve(ctx, tag)
+		switch status := registry.DenialOf(err).ImageStatus; {
+		case status != 0:
+			found.candidates = append(found.candidates, refusedCandidate(u, tag, status))
 		case err != nil:
 			return err
 		case digest == "":

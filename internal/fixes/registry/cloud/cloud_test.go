@@ -91,3 +91,14 @@ func TestOtherHostsAreNotSupported(t *testing.T) {
 		NewWithT(t).Expect(new(Identity).Supports(host)).To(BeFalse(), host)
 	}
 }
+
+func TestECRsDualStackHostsHaveARegion(t *testing.T) {
+	for host, region := range map[string]string{
+		"111122223333.dkr-ecr.eu-north-1.on.aws":                      "eu-north-1",
+		"111122223333.dkr-ecr-fips.us-east-1.on.aws":                  "us-east-1",
+		"111122223333.dkr-ecr.cn-north-1.on.amazonwebservices.com.cn": "cn-north-1",
+	} {
+		NewWithT(t).Expect(ecrHost.FindStringSubmatch(host)).To(HaveExactElements(host, region))
+		NewWithT(t).Expect(ecrHost.MatchString(host + ".example.com")).To(BeFalse())
+	}
+}

@@ -1,0 +1,44 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"fmt"
+	"net/http"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// Unavailable returns c with the verdict for an image that the registry has answered with an HTTP status. That says nothing about the
+// image, so the verdict lasts only until the next search.
+func Unavailable(c candorv1alpha1.Candidate, image candorv1alpha1.Artifact, status int) candorv1alpha1.Candidate {
+	verb := "refuses"
+	if status == http.StatusNotFound {
+		verb = "does not have"
+	}
+
+	c = WithoutVerdict(c)
+	c.Verdict = candorv1alpha1.VerdictUnknown
+	c.Reason = candorv1alpha1.UnknownUnavailable
+	c.Message = findings.Clean(fmt.Sprintf("%s was not scanned, because the registry %s the image %s (HTTP %d).",
+		nameCandidate(&c), verb, DescribeImage(image), status), maxMessage)
+	return c
+}
+
+// IsUnavailable reports whether c is a result of Unavailable.
+func IsUnavailable(c candorv1alpha1.Candidate) bool {
+	return c.Reason == candorv1alpha1.UnknownUnavailable
+}
+
+// RetryIfUnavailable returns c without the verdict that Unavailable has given it.
+func RetryIfUnavailable(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
+	if !IsUnavailable(c) {
+		return c
+	}
+
+	c = WithoutVerdict(c)
+	c.PlatformsHash = "" // the registry must serve the images before a scan is worth it
+	return c
+}
