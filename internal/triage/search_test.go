@@ -292,7 +292,7 @@ func TestAFormerIDLeadsToTheCurrentOne(t *testing.T) {
 func TestAnInjectedContainerIsNotBlamedOnARollout(t *testing.T) {
 	_, warnings := search(t, xz, newRevision("ReplicaSet", "web-1", "Deployment/web", 1), newReport("ReplicaSet", "web-1"),
 		withSidecar(newPod("web-1-a", "ReplicaSet/web-1", "a")))
-	NewWithT(t).Expect(warnings).To(ConsistOf(ContainSubstring("container proxy: The container is not in the pod template")))
+	NewWithT(t).Expect(warnings).To(ConsistOf(ContainSubstring("container proxy: The image is injected")))
 }
 
 func TestOnlyWellKnownIDsHaveAnAdvisoryURL(t *testing.T) {

@@ -34,3 +34,13 @@ spec:
     ports:
     - {port: 443, protocol: TCP}
     - {port: 6443, protocol: TCP}
+  # The agents of EKS Pod Identity and of GKE's Workload Identity. They return only the Pod's own credentials, never those of the node.
+  - to:
+    - ipBlock: {cidr: 169.254.170.23/32}
+    - ipBlock: {cidr: "fd00:ec2::23/128"}
+    ports:
+    - {port: 80, protocol: TCP}
+  - to:
+    - ipBlock: {cidr: 169.254.169.252/32}
+    ports:
+    - {port: 988, protocol: TCP}
