@@ -150,7 +150,7 @@ func conclude(u *candorv1alpha1.ImageUpdate, result lifecycle.SyncResult) lifecy
 	return result
 }
 
-// retire withdraws the proposal, and deletes u once it has been obsolete for a while and its pull request is closed.
+// retire withdraws the proposal, and deletes u once it has been obsolete for a while and concerns no open pull request.
 func (r *Reconciler) retire(ctx context.Context, u *candorv1alpha1.ImageUpdate) (lifecycle.SyncResult, error) {
 	if err := r.withdraw(ctx, u); err != nil {
 		return lifecycle.SyncResult{}, err
@@ -166,11 +166,20 @@ func (r *Reconciler) retire(ctx context.Context, u *candorv1alpha1.ImageUpdate) 
 	expiration := ready.LastTransitionTime.Add(obsoleteRetention)
 	if expiration.After(now) {
 		result.PollAfter = expiration.Sub(now)
-	} else if !u.Status.PullRequest.IsOpen() {
+	} else if !concernsOpenPullRequest(u) {
 		err := r.Client.Delete(ctx, u, client.Preconditions{UID: &u.UID, ResourceVersion: &u.ResourceVersion})
 		return lifecycle.SyncResult{Gone: true}, client.IgnoreNotFound(err)
 	}
 	return conclude(u, result), nil
+}
+
+// concernsOpenPullRequest also counts the pull requests of others, because u's objection to one must last until it is closed.
+func concernsOpenPullRequest(u *candorv1alpha1.ImageUpdate) bool {
+	pr := u.Status.PullRequest
+	if pr == nil {
+		return false
+	}
+	return pr.IsOpen() || len(pr.Judgments) > 0
 }
 
 // withdraw removes the proposal and cancels a running scan.
