@@ -9,8 +9,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"strings"
-	"time"
 
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -25,14 +23,14 @@ const exploitedStep = 250
 
 func (b *bench) addFixes(p *candorv1alpha1.SignalPolicy) {
 	if b.size.hasFixes {
-		p.Spec.Fixes = &candorv1alpha1.Fixes{Mode: candorv1alpha1.FixModeSuggest}
+		p.Spec.Fixes = &candorv1alpha1.Fixes{Mode: candorv1alpha1.FixModeSuggest, Scope: candorv1alpha1.UpdateScopeMinor}
 	}
 }
 
 // pushImages pushes the running images. They have no newer tags, so each ImageUpdate gets advice without a scan.
 func (b *bench) pushImages(context.Context) error {
 	for image := range b.size.images() {
-		artifact, err := b.registry.Push(repositoryOf(image), runningTag, registryserver.Image{OS: "debian"})
+		artifact, err := b.registry.Push(repositoryOf(image), runningTag, registryserver.Image{OS: "debian", Vulnerabilities: imageEntries(image)})
 		if err != nil {
 			return fmt.Errorf("pushing an image: %w", err)
 		}
@@ -58,13 +56,7 @@ func (b *bench) allowScans(ctx context.Context) error {
 
 // addExploitData writes a KEV catalog and EPSS scores, and makes the OperatingPolicy read them.
 func (b *bench) addExploitData(ctx context.Context) error {
-	today := time.Now().UTC().Format(time.DateOnly)
-	var exploited []string
-	for id := exploitedStep; id < poolSize; id += exploitedStep {
-		exploited = append(exploited, fmt.Sprintf(`{"cveID": %q, "dateAdded": %q}`, cveID(id), today))
-	}
-	catalog := fmt.Appendf(nil, `{"dateReleased": %q, "vulnerabilities": [%s]}`, today, strings.Join(exploited, ","))
-	for name, content := range map[string][]byte{"kev.json": catalog, "epss.csv": formatScores(scores(1))} {
+	for name, content := range map[string][]byte{"kev.json": formatCatalog(), "epss.csv": formatScores(scores(1))} {
 		if err := os.WriteFile(filepath.Join(b.dir, name), content, 0o600); err != nil {
 			return fmt.Errorf("writing exploit data: %w", err)
 		}

@@ -49,7 +49,7 @@ type size struct {
 // optionalSteps lists the values of --steps for each value of --data. The load and the first start always run.
 var optionalSteps = map[string][]string{
 	uniform:       {"baseline", "restart", "rescan", "updates", "explanations", "exploits", "database", "idle"},
-	realistic:     {"baseline", "restart", "rescan", "updates", "database", "idle"},
+	realistic:     {"baseline", "restart", "rescan", "updates", "database", "catalog", "idle"},
 	overload:      {"restart"},
 	policyReports: {"restart", "times", "idle"},
 }
@@ -69,8 +69,11 @@ func (s size) includes(step string) bool {
 		return slices.Contains(strings.Split(s.steps, ","), step)
 	}
 	takesMinutes := step == "idle" && s.collectors == 0
-	return slices.Contains(s.knownSteps(), step) && !takesMinutes
+	lacksFixes := step == "catalog" && !s.hasFixes
+	return slices.Contains(s.knownSteps(), step) && !takesMinutes && !lacksFixes
 }
+
+func (s size) hasClusterPolicy() bool { return s.includes("database") || s.includes("catalog") }
 
 func (s size) validate() error {
 	known := s.knownSteps()
@@ -96,6 +99,12 @@ func (s size) validate() error {
 	}
 	if s.includes("exploits") && !s.includes("explanations") {
 		return errors.New("--steps: exploits requires explanations")
+	}
+	if s.includes("catalog") && !s.hasFixes {
+		return errors.New("--steps: catalog requires --fixes")
+	}
+	if s.includes("catalog") && s.includes("idle") {
+		return errors.New("--steps: catalog excludes idle, because it leaves scans running")
 	}
 	if s.teams < 0 || s.teams > min(maxTeams, s.reports) || s.teams > 0 && s.includes("explanations") {
 		return fmt.Errorf("--teams must be at most %d and at most --reports, and excludes the explanations step", maxTeams)
@@ -127,7 +136,7 @@ func main() {
 		"uniform: each report is different; realistic: ten workloads share each image; overload: realistic, with too little memory; "+
 			"policyreports: a PolicyReport with 20 results for each workload")
 	flag.StringVar(&s.steps, "steps", "all", "steps after the first start: all (except for idle), or some of "+strings.Join(optionalSteps[uniform], ",")+
-		"; for policyreports, also times; with --collectors, some of "+strings.Join(fleetSteps, ","))
+		"; with --fixes, also catalog; for policyreports, also times; with --collectors, some of "+strings.Join(fleetSteps, ","))
 	flag.BoolVar(&s.writesToEtcd, "etcd", false, "write workloads, reports and already synced Collectors directly to etcd, which is faster")
 	flag.BoolVar(&s.hasCoverage, "coverage", false, "also select the coverage provider; all containers are covered")
 	flag.BoolVar(&s.hasFixes, "fixes", false, "with --data=realistic, also suggest fixes and read exploit data; the registry has no newer images")
@@ -231,7 +240,7 @@ func (b *bench) runFindings(ctx context.Context) error {
 	add(true, "load: namespaces, ReplicaSets, reports, policies", b.load)
 	add(s.teams > 0, "load: an OperatingPolicy with an owner label", b.setOwnerLabel)
 	add(s.hasFixes, "load: exploit data", b.addExploitData)
-	add(s.includes("database"), "load: a ClusterSignalPolicy with sinks", b.createClusterPolicy)
+	add(s.hasClusterPolicy(), "load: a ClusterSignalPolicy with sinks", b.createClusterPolicy)
 	// A garbage collection in the API server can change one measurement by 10%, so measure three rounds.
 	hasBaseline := s.includes("baseline")
 	for round := range 3 {
@@ -241,7 +250,7 @@ func (b *bench) runFindings(ctx context.Context) error {
 		add(hasBaseline, "baseline: delete the Findings", b.deleteFindings)
 		add(hasBaseline || round == 0, "first start: process all reports", b.firstStart)
 	}
-	add(s.includes("updates") || s.includes("database"), "notifications: send a summary to each sink", b.waitForSummaries)
+	add(s.includes("updates") || s.hasClusterPolicy(), "notifications: send a summary to each sink", b.waitForSummaries)
 	add(s.includes("restart"), "restart: process unchanged reports", b.restart)
 	add(s.data == overload, "overload: add a CRITICAL vulnerability", b.checkOverload)
 	add(s.includes("rescan"), "rescan: delete and recreate all reports", b.recreateReports)
@@ -251,6 +260,8 @@ func (b *bench) runFindings(ctx context.Context) error {
 	add(s.includes("exploits"), "exploit data: read EPSS scores", b.publishScores(1))
 	add(s.includes("exploits"), "exploit data: read new EPSS scores of 30 days", b.publishScores(30))
 	add(s.includes("database"), "database update: add one CVE to many reports", b.updateDatabase)
+	add(s.includes("catalog"), "settle: wait for the first searches", b.waitUntilSettled)
+	add(s.includes("catalog"), "catalog: add a CVE that all workloads have", b.addToCatalog)
 	add(s.includes("idle"), "settle: wait for the last writes", b.waitUntilSettled)
 	add(s.includes("idle"), "idle: change nothing", b.idle)
 	for _, step := range steps {

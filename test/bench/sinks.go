@@ -49,7 +49,7 @@ func (b *bench) waitForSummaries(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
 	defer cancel()
 	sinks := b.size.sinks * b.size.namespaces
-	if b.size.includes("database") {
+	if b.size.hasClusterPolicy() {
 		sinks += max(b.size.teams, 1) // with teams, the sink for the remaining Findings has no summary
 	}
 	return b.manager.waitForMetric(ctx, `candor_notifications_total{event="Summary",outcome="delivered"`, float64(sinks))
