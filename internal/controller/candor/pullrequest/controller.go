@@ -287,7 +287,9 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, client.InNamespace(namespace.GetName()))
 	})
 	specChanged := builder.WithPredicates(predicate.GenerationChangedPredicate{})
-	err := ctrl.NewControllerManagedBy(mgr).Named("pullrequest").WithOptions(options).For(&candorv1alpha1.ImageUpdate{}).
+	priorityOf := func(u *candorv1alpha1.ImageUpdate) int { return int(imageupdate.ProposalPriority(u, r.Clock.Now())) }
+	err := ctrl.NewControllerManagedBy(mgr).Named("pullrequest").WithOptions(options).
+		Watches(&candorv1alpha1.ImageUpdate{}, lifecycle.EnqueueRanked(priorityOf)).
 		Watches(&candorv1alpha1.SignalPolicy{}, enqueueUpdates, specChanged).
 		Watches(&candorv1alpha1.ClusterSignalPolicy{}, enqueueUpdates, specChanged).
 		Watches(cache.NamespaceType(), enqueueNamespace, builder.WithPredicates(cache.NamespaceAddedOrRelabeled)).
