@@ -30,6 +30,8 @@ type size struct {
 	reports, namespaces, entries, workers, sinks int
 	// collectors is the number of collectors in the Fleet Management benchmark. If it is 0, the Findings benchmark runs instead.
 	collectors int
+	// closed is the number of Findings of deleted workloads. If it is set, only their cost is measured.
+	closed int
 	// teams is the number of owners. If it is 0, Findings have none.
 	teams int
 	// affected is the number of workloads that the database update changes.
@@ -83,6 +85,9 @@ func (s size) validate() error {
 	if s.restarts != "" && (s.data != realistic && s.data != policyReports || s.collectors > 0) {
 		return fmt.Errorf("--restarts requires --data=%s or --data=%s, and no --collectors", realistic, policyReports)
 	}
+	if s.closed > 0 && (s.data != realistic || s.hasFixes || s.teams > 0) {
+		return fmt.Errorf("--closed requires --data=%s, and excludes --fixes and --teams", realistic)
+	}
 	if s.hasCoverage && s.data != realistic {
 		return fmt.Errorf("--coverage requires --data=%s, because the other data has no Pods", realistic)
 	}
@@ -131,6 +136,7 @@ func main() {
 	flag.IntVar(&s.sinks, "sinks", 2, "number of sinks in each namespace: 0, 1 or 2")
 	flag.IntVar(&s.collectors, "collectors", 0, "number of collectors in Fleet Management; 0 selects the benchmark for Findings")
 	flag.IntVar(&s.affected, "affected", 5000, "number of workloads that the database step changes")
+	flag.IntVar(&s.closed, "closed", 0, "number of Findings of deleted workloads to add; measures only their memory and storage")
 	flag.IntVar(&s.teams, "teams", 0, "number of teams that own the workloads; in the database step, each has a sink in the ClusterSignalPolicy")
 	flag.StringVar(&s.data, "data", uniform,
 		"uniform: each report is different; realistic: ten workloads share each image; overload: realistic, with too little memory; "+
@@ -264,6 +270,9 @@ func (b *bench) runFindings(ctx context.Context) error {
 	add(s.includes("catalog"), "catalog: add a CVE that all workloads have", b.addToCatalog)
 	add(s.includes("idle"), "settle: wait for the last writes", b.waitUntilSettled)
 	add(s.includes("idle"), "idle: change nothing", b.idle)
+	if s.closed > 0 {
+		steps = b.closedSteps()
+	}
 	for _, step := range steps {
 		start, cpu := time.Now(), cpuTimes()
 		before, err := b.countRequests(ctx)
