@@ -169,8 +169,16 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 	var suppressions candorv1alpha1.SuppressionList
 	g.Expect(cluster.Client.List(ctx, &suppressions)).To(Succeed())
 	g.Expect(suppressions.Items).To(BeEmpty())
-	printed := run(suppress...)
-	g.Expect(printed).To(MatchRegexp(`^The Suppression hides 1 .*\n.*\nsuppression\.candor\.dev/web-[0-9a-f]{8} created\n$`))
+	g.Expect(run(append(suppress, "--dry-run=server")...)).To(And(HaveSuffix("(server dry run)\n"), Not(ContainSubstring("Warning"))))
+	create(&rbacv1.Role{ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "author"}, Rules: []rbacv1.PolicyRule{
+		{APIGroups: []string{"candor.dev"}, Resources: []string{"suppressions"}, Verbs: []string{"create"}},
+	}}, &rbacv1.RoleBinding{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "author"}, Subjects: []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: "User", Name: "dev"}},
+		RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "author"},
+	})
+	g.Eventually(func() string { return run(append(suppress, "--as=dev", "--dry-run=server")...) }, time.Minute).ShouldNot(ContainSubstring("forbidden"))
+	printed := run(append(suppress, "--as=dev")...) // this user cannot read the status
+	g.Expect(printed).To(MatchRegexp(`^The Suppression hides 1 .*\n.*\n.*not confirmed.*\nsuppression\.candor\.dev/web-[0-9a-f]{8} created\n$`))
 	g.Expect(cluster.Client.List(ctx, &suppressions)).To(Succeed())
 	g.Expect(printed).To(ContainSubstring("\nThe Suppression expires at %s.\n", suppressions.Items[0].Spec.ExpiresAt.UTC().Format(time.RFC3339)))
 	repeated := regexp.MustCompile(`\d{4}-\d\d-\d\dT[\d:]{8}Z`).ReplaceAllString(run(suppress...), "TIME")

@@ -35,6 +35,9 @@ import (
 
 var categories = []string{string(candorv1alpha1.CategoryFalsePositive), string(candorv1alpha1.CategoryAcceptedRisk), string(candorv1alpha1.CategoryNotAffected)}
 
+// untilFix is the value of --until that sets spec.untilFixAvailable.
+const untilFix = "fix"
+
 // suppressOptions holds the flags of the suppress command.
 type suppressOptions struct {
 	reason, category, until, dryRun string
@@ -46,9 +49,10 @@ func (o *options) newSuppressCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "suppress (FINDING | KIND/NAME) [--id=ID] --reason=REASON", Short: "Accept a risk or mark a false positive", Args: requireTarget,
 		ValidArgsFunction: o.completeFinding,
-		Long: `Create a Suppression, and print what it hides. If the Suppression already
-exists, the command fails and prints a kubectl patch command that sets the new
-end date.
+		Long: `Create a Suppression, and print what it hides and until when. The command waits
+up to 5 seconds for Candor to report whether a policy shortens or ignores the
+Suppression. If the Suppression already exists, the command fails and prints a
+kubectl patch command that sets the new end.
 
 With --id, the Suppression covers the named entries in all containers of the
 workload.
@@ -58,13 +62,14 @@ for example when a new vulnerability is found. If that hides an exploited
 vulnerability, the command prints a warning. On a terminal, it also waits for
 your confirmation. In a script, it continues.`,
 		Example: "  kubectl candor suppress deployment/web -n team-a --id=CVE-2024-3094 --until=2027-03-31 --reason='Not reachable'\n" +
+			"  kubectl candor suppress deployment/web -n team-a --id=CVE-2023-45853 --until=fix --reason='No fix is published'\n" +
 			"  kubectl candor suppress web-nginx-trivy-fa8dd5a24c3a -n team-a --reason='False positive' --until=90d --dry-run=client -o yaml",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			suffix, isValid := map[string]string{"none": "", "server": " (server dry run)", "client": " (dry run)"}[in.dryRun]
 			if !isValid {
 				return fmt.Errorf("--dry-run=%s: must be none, client or server", in.dryRun)
 			}
-			if cmd.Flags().Changed("id") && len(in.ids) == 0 {
+			if slices.Contains(in.ids, "") {
 				return errors.New("--id is empty: specify a vulnerability, or remove the flag to suppress the whole Finding")
 			}
 			c, namespace, err := o.connect()
@@ -78,17 +83,15 @@ your confirmation. In a script, it continues.`,
 			if err := in.confirm(cmd, hidden, isTerminal(cmd.InOrStdin())); err != nil {
 				return err
 			}
-			switch in.dryRun {
-			case "none":
-				err = c.Create(cmd.Context(), s.DeepCopy())
-			case "server":
-				err = c.Create(cmd.Context(), s.DeepCopy(), client.DryRunAll)
+
+			stored, err := in.create(cmd, c, s)
+			if err != nil {
+				return err
 			}
-			if apierrors.IsAlreadyExists(err) {
-				return describeExisting(s)
-			} else if err != nil {
-				return withHint(err)
+			for _, line := range in.describeEffect(stored, hidden) {
+				printLine(cmd.ErrOrStderr(), "%s", line)
 			}
+
 			switch o.output {
 			case "json":
 				return printJSON(cmd.OutOrStdout(), s)
@@ -97,18 +100,15 @@ your confirmation. In a script, it continues.`,
 				cmd.Print(string(text))
 				return err
 			default:
-				if end := s.Spec.ExpiresAt; end != nil { // shows that --until=1m is a minute, not a month
-					cmd.PrintErrf("The Suppression expires at %s.\n", end.UTC().Format(time.RFC3339))
-				}
 				cmd.Printf("suppression.candor.dev/%s created%s\n", s.Name, suffix)
 				return nil
 			}
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringSliceVar(&in.ids, "id", nil, "ID of a vulnerability or check to suppress in the workload. Can be repeated.")
+	flags.StringArrayVar(&in.ids, "id", nil, "ID of a vulnerability or check to suppress in the workload. Can be repeated.")
 	flags.StringVar(&in.reason, "reason", "", "Reason for suppressing the Finding. Shown in the Finding's Suppressed condition.")
-	flags.StringVar(&in.until, "until", "", "Last day on which the Suppression applies, such as 2027-03-31, or a duration, such as 12h, 90d, 2w or 1y. The unit m means minutes. If unset, only the maximum age set in the OperatingPolicy applies.")
+	flags.StringVar(&in.until, "until", "", "Last day on which the Suppression applies, such as 2027-03-31, or a duration, such as 12h, 90d, 2w or 1y. The unit m means minutes. With the value fix, each vulnerability is suppressed until it has a fixed version. If unset, only the maximum age set in the OperatingPolicy applies.")
 	flags.StringVar(&in.category, "category", "", "Triage result: "+strings.Join(categories, ", "))
 	flags.StringVar(&in.dryRun, "dry-run", "none", "Must be none, client or server. If client, the Suppression is not sent to the API server. If server, the Suppression is validated but not stored. To generate a manifest for Git, use --dry-run=client -o yaml.")
 	_ = cmd.MarkFlagRequired("reason")
@@ -118,6 +118,28 @@ your confirmation. In a script, it continues.`,
 	return cmd
 }
 
+// create sends s to the API server, and returns it with its status if the manager writes that in time.
+func (in *suppressOptions) create(cmd *cobra.Command, c client.Client, s *candorv1alpha1.Suppression) (*candorv1alpha1.Suppression, error) {
+	var err error
+	switch in.dryRun {
+	case "none":
+		err = c.Create(withServerWarnings(cmd), s.DeepCopy())
+	case "server":
+		err = c.Create(withServerWarnings(cmd), s.DeepCopy(), client.DryRunAll)
+	}
+
+	switch {
+	case apierrors.IsAlreadyExists(err):
+		return nil, describeExisting(s)
+	case err != nil:
+		return nil, withHint(err)
+	case in.dryRun != "none":
+		return s, nil
+	default:
+		return awaitStatus(cmd.Context(), c, s), nil
+	}
+}
+
 // describeExisting explains how to give an existing Suppression the end date of s. Deleting it would expose its IDs for a moment.
 func describeExisting(s *candorv1alpha1.Suppression) error {
 	end := "null"
@@ -125,8 +147,9 @@ func describeExisting(s *candorv1alpha1.Suppression) error {
 		end = strconv.Quote(s.Spec.ExpiresAt.UTC().Format(time.RFC3339))
 	}
 	return fmt.Errorf(`a Suppression named %[1]s already exists, and was not changed
-To extend or shorten it as requested, run: kubectl patch suppression %[1]s -n %[2]s --type=merge -p '{"spec":{"expiresAt":%[3]s}}'
-To replace it, or if it has reached the maximum age, delete it first: kubectl delete suppression %[1]s -n %[2]s`, s.Name, s.Namespace, end)
+To extend or shorten it as requested, run: kubectl patch suppression %[1]s -n %[2]s --type=merge -p '{"spec":{"expiresAt":%[3]s,"untilFixAvailable":%[4]t}}'
+To replace it, or if it has reached the maximum age, delete it first: kubectl delete suppression %[1]s -n %[2]s`,
+		s.Name, s.Namespace, end, s.Spec.UntilFixAvailable)
 }
 
 // prepare returns the Suppression, and the open IDs that it hides.
@@ -145,18 +168,22 @@ func (in *suppressOptions) prepare(
 		if err := describeAmbiguity(argument, list); err != nil {
 			return nil, nil, fmt.Errorf("%w, or add --id", err)
 		}
-		return s, listHidden(list, func(string) bool { return true }), nil
+		hidden, err := in.selectUnfixed(listHidden(list, func(string) bool { return true }))
+		return s, hidden, err
 	}
 	source := list[0].Spec.Source
 	if list, err = listWorkloadFindings(ctx, from, source.Kind, source.Name); err != nil {
 		return nil, nil, withHint(err)
 	}
 	list = prefer(list, hasOpenLabel)
-	for _, id := range in.ids {
-		matches := listHidden(list, func(open string) bool { return findings.SameID(open, id) })
-		if len(matches) > 0 {
-			id = matches[0].IDs[0]
-		} else if len(triage.DescribeHistoryGaps(list...)) == 0 {
+	open := listIDs(listHidden(list, func(string) bool { return true }))
+	for _, id := range splitIDs(in.ids, open) {
+		switch matches := matchID(id, open); {
+		case len(matches) > 1:
+			return nil, nil, fmt.Errorf("--id=%s: matches several IDs; use one of %q", id, matches)
+		case len(matches) == 1:
+			id = matches[0]
+		case len(triage.DescribeHistoryGaps(list...)) == 0:
 			return nil, nil, fmt.Errorf("--id=%s: no Finding of %s/%s lists this ID as open; to search the reports, run: kubectl candor cve %[1]s -n %[4]s",
 				id, source.Kind, source.Name, from.namespace)
 		}
@@ -167,7 +194,48 @@ func (in *suppressOptions) prepare(
 	}
 	s.Spec.Fingerprint, s.Spec.Workload = "", &candorv1alpha1.WorkloadReference{Kind: source.Kind, Name: source.Name}
 	s.Name = nameForIDs(source, s.Spec.VulnerabilityIDs)
-	return s, listHidden(list, func(id string) bool { return slices.Contains(s.Spec.VulnerabilityIDs, id) }), nil
+	hidden, err := in.selectUnfixed(listHidden(list, func(id string) bool { return slices.Contains(s.Spec.VulnerabilityIDs, id) }))
+	return s, hidden, err
+}
+
+// splitIDs splits each value of --id at its commas, unless the whole value is an open ID.
+func splitIDs(values, open []string) []string {
+	var ids []string
+	for _, value := range values {
+		if len(matchID(value, open)) > 0 {
+			ids = append(ids, value)
+		} else {
+			ids = append(ids, strings.Split(value, ",")...)
+		}
+	}
+	return ids
+}
+
+// matchID returns one spelling of each open ID that a user can mean. A truncated ID can stand for several.
+func matchID(shown string, open []string) []string {
+	var matches []string
+	for _, id := range open {
+		isListed := slices.ContainsFunc(matches, func(other string) bool { return findings.SameID(other, id) })
+		if findings.StandsFor(shown, id) && !isListed {
+			matches = append(matches, id)
+		}
+	}
+	return matches
+}
+
+// selectUnfixed returns the Records that remain hidden with --until=fix. It returns an error if the flag would have no effect.
+func (in *suppressOptions) selectUnfixed(hidden []*triage.Record) ([]*triage.Record, error) {
+	if in.until != untilFix {
+		return hidden, nil
+	}
+
+	unfixed := slices.DeleteFunc(slices.Clone(hidden), func(r *triage.Record) bool { return !r.NoFix })
+	fixable := slices.DeleteFunc(listIDs(hidden), sets.New(listIDs(unfixed)...).Has)
+	isEachNamed := len(in.ids) > 0
+	if len(fixable) > 0 && (isEachNamed || len(unfixed) == 0) {
+		return nil, fmt.Errorf("--until=fix: %s can already be fixed; set --until to a date or a duration", triage.FormatNames(fixable))
+	}
+	return unfixed, nil
 }
 
 var notInName = regexp.MustCompile(`[^a-z0-9]+`)
@@ -200,34 +268,9 @@ func listHidden(list []candorv1alpha1.Finding, matches func(id string) bool) []*
 	return hidden
 }
 
-// confirm prints what a Suppression hides. If that includes known exploits that --id does not name, it warns, and asks if it can.
+// confirm warns if a Suppression covers known exploits that --id does not name, and asks if it can.
 func (in *suppressOptions) confirm(cmd *cobra.Command, hidden []*triage.Record, canAsk bool) error {
-	tally := triage.Window{}.Count(hidden, triage.StateAll)
-	var ids, exploited []string
-	for _, r := range slices.SortedStableFunc(slices.Values(hidden), triage.CompareRecords) {
-		for _, id := range r.IDs {
-			if !slices.Contains(ids, id) {
-				ids = append(ids, id)
-			}
-		}
-		// Earlier versions of the manager do not record the exploits of IDs that are suppressed one by one.
-		if before, _ := history.StateAt(*r.EntryDates, r.SuppressionTime.Add(-time.Second)); r.IsExploited || r.Suppressed && before.Exploited {
-			for _, id := range r.IDs {
-				exploited = triage.AddName(exploited, id)
-			}
-		}
-	}
-	switch {
-	case len(ids) == 0:
-		cmd.PrintErrln("The Suppression hides no recorded ID that is open now.")
-	case slices.ContainsFunc(hidden, func(r *triage.Record) bool { return !r.IsVulnerability }):
-		printLine(cmd.ErrOrStderr(), "The Suppression hides %s: %s.", findings.FormatCount(len(ids), "ID"), triage.FormatNames(ids))
-	default:
-		printLine(cmd.ErrOrStderr(), "The Suppression hides %s: %s.", tally, triage.FormatNames(ids))
-	}
-	if slices.ContainsFunc(hidden, func(r *triage.Record) bool { return r.Suppressed }) {
-		cmd.PrintErrln("This includes IDs that another Suppression or a VEXSource already hides. Candor may not know whether they are exploited.")
-	}
+	exploited := listExploitedIDs(hidden)
 	if len(exploited) == 0 || len(in.ids) > 0 {
 		return nil
 	}
@@ -279,14 +322,15 @@ func NewSuppression(f *candorv1alpha1.Finding, reason, category, until string, n
 		ObjectMeta: metav1.ObjectMeta{Namespace: f.Namespace, Name: f.Name + "-" + fingerprint[:8]},
 		Spec: candorv1alpha1.SuppressionSpec{
 			Fingerprint: fingerprint, Reason: reason, Category: candorv1alpha1.SuppressionCategory(category), ExpiresAt: expiresAt,
+			UntilFixAvailable: until == untilFix,
 		},
 	}, nil
 }
 
-// parseUntil parses a date such as 2027-03-31, or a duration such as 90d. An empty string means no expiration. A date is inclusive:
-// the result is the end of that day in UTC.
+// parseUntil parses a date such as 2027-03-31, or a duration such as 90d. An empty string and untilFix mean no expiration. A date is
+// inclusive: the result is the end of that day in UTC.
 func parseUntil(text string, now time.Time) (*metav1.Time, error) {
-	if text == "" {
+	if text == "" || text == untilFix {
 		return nil, nil
 	}
 	var end time.Time
@@ -298,7 +342,7 @@ func parseUntil(text string, now time.Time) (*metav1.Time, error) {
 	} else if date, err := time.Parse(time.DateOnly, text); err == nil {
 		end = date.AddDate(0, 0, 1)
 	} else {
-		return nil, fmt.Errorf("--until=%s: must be a date such as 2027-03-31, or a duration such as 90d or 2w", text)
+		return nil, fmt.Errorf("--until=%s: must be a date such as 2027-03-31, a duration such as 90d or 2w, or fix", text)
 	}
 	if !end.After(now) {
 		return nil, fmt.Errorf("--until=%s: must be in the future", text)

@@ -89,7 +89,9 @@ func TestOneIDIsSuppressedInAllContainersOfAWorkload(t *testing.T) {
 			VulnerabilityIDs: []string{xz}, Workload: &candorv1alpha1.WorkloadReference{Kind: "Deployment", Name: "web"}, Reason: in.reason,
 			ExpiresAt: new(metav1.NewTime(noon.AddDate(0, 0, 14))),
 		}))
-		g.Expect(confirmWith(t, in, hidden, "n")).To(Equal("The Suppression hides 1 vulnerability in 2 containers: " + xz + ".\n"))
+		g.Expect(confirmWith(t, in, hidden, "n")).To(BeEmpty())
+		g.Expect(in.describeEffect(s, hidden)).To(ContainElements(
+			"The Suppression hides 1 vulnerability in 2 containers: "+xz+".", ContainSubstring("exploit "+xz)))
 	}
 	for problem, ids := range map[string][]string{"no Finding of Deployment/web lists": {"CVE-2024-3095"}, "web-app or web-proxy, or add --id": nil} {
 		in.ids = ids
@@ -102,7 +104,8 @@ func TestHidingAnUnnamedExploitNeedsConfirmationOnATerminal(t *testing.T) {
 	g, in := NewWithT(t), suppressOptions{reason: "Accepted", dryRun: "none"}
 	_, hidden, err := in.prepare(t.Context(), newWorkloadWithAnExploit(t), "web-app", noon)
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(confirmWith(t, in, hidden, "")).To(MatchRegexp(`(?s)hides 2 vulnerabilities in 1 container.*WARNING.*` + xz + `[^?]*$`))
+	g.Expect(describeHidden(hidden)).To(ConsistOf(ContainSubstring("hides 2 vulnerabilities in 1 container")))
+	g.Expect(confirmWith(t, in, hidden, "")).To(MatchRegexp(`(?s)WARNING.*` + xz + `[^?]*$`))
 	g.Expect(confirmWith(t, in, hidden, "y\n")).To(HaveSuffix("[y/N] "))
 	_, err = confirmWith(t, in, hidden, "\n")
 	g.Expect(err).To(MatchError("no Suppression was created"))
@@ -125,14 +128,17 @@ func TestHidingAnExploitThatIsStaleOrAlreadyHiddenGetsAWarning(t *testing.T) {
 			test.scan.PreviousExploited, f.Spec.Evidence.Exploited, f.Spec.Observed = exploited, test.scan.Exploited, test.outcome
 			f.Spec.History = history.Update(f.Spec.History, test.scan, f.Spec.History.ChangeTime.Add(time.Hour)).History
 			hidden := listHidden([]candorv1alpha1.Finding{f}, func(string) bool { return true })
+			NewWithT(t).Expect(describeHidden(hidden)).To(ContainElement(ContainSubstring("hides 1 vulnerability in 1 container")))
 			NewWithT(t).Expect(confirmWith(t, suppressOptions{dryRun: "none"}, hidden, "y\n")).To(
-				MatchRegexp(`(?s)hides 1 vulnerability in 1 container.*WARNING.*` + xz + `.*\[y/N\]`))
+				MatchRegexp(`(?s)WARNING.*` + xz + `.*\[y/N\]`))
 		})
 	}
 }
 
 func TestRepeatingASuppressionShowsHowToExtendIt(t *testing.T) {
-	for until, want := range map[string]string{"2027-06-30": `"2027-07-01T00:00:00Z"`, "": "null"} {
+	for until, want := range map[string]string{
+		"2027-06-30": `"2027-07-01T00:00:00Z","untilFixAvailable":false`, "": `null,"untilFixAvailable":false`, "fix": `null,"untilFixAvailable":true`,
+	} {
 		g := NewWithT(t)
 		s, err := NewSuppression(new(newFinding("web", "HIGH")), "Accepted", "", until, noon)
 		g.Expect(err).NotTo(HaveOccurred())
