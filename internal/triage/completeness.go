@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/deadline"
 	"github.com/candor-dev/candor/internal/findings/history"
 )
 
@@ -40,6 +41,7 @@ func (c *Completeness) AddNamespaceOf(f *candorv1alpha1.Finding, name string, no
 // AddFinding adds the history of f. name names f.
 func (c *Completeness) AddFinding(f *candorv1alpha1.Finding, name string, now time.Time) {
 	c.Truncated.add(name, history.TruncatedUntil(f.Spec.History))
+	c.Truncated.add(name, deadline.TruncatedUntil(f))
 
 	start := cmp.Or(f.Status.FirstSeenTime.Time, now)
 	if f.Spec.History != nil {

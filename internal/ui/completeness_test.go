@@ -6,6 +6,7 @@ package ui
 import (
 	"encoding/csv"
 	"net/url"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -55,6 +56,9 @@ func TestAnAnswerAboutThePastNamesWhatItLacks(t *testing.T) {
 		"an upgrade":         {func(f *finding) { f.Status.Retention.ExpiredUntilTime = march(9) }, "deleted before Mar 9", "start on Mar 9"},
 		"a short retention":  {func(f *finding) { f.Status.Retention.PeriodSeconds = 2 * 86400 }, "deleted before Apr 27", "deleted before Apr 27"},
 		"too many Findings":  {func(f *finding) { f.Status.Retention.EvictedUntilTime = march(9) }, "namespace shop, which", "namespace shop, which"},
+		"too many deadlines": {func(f *finding) {
+			f.Status.Deadlines = slices.Repeat([]candorv1alpha1.AppliedDeadlines{{StartTime: march(8), EndTime: march(9)}}, 16)
+		}, "Finding shop/web, whose", "Finding shop/web, whose"},
 		"too many changes": {func(f *finding) {
 			for day := range 40 {
 				applyScan(f, 2+day, []string{"", "critical"}[day%2])

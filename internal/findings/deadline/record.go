@@ -54,6 +54,16 @@ func Record(
 	return recorded
 }
 
+// TruncatedUntil returns the time up to which f's status.deadlines may lack deadlines because it is full, or the zero time.
+func TruncatedUntil(f *candorv1alpha1.Finding) time.Time {
+	recorded := f.Status.Deadlines
+	oldest := slices.IndexFunc(recorded, func(d candorv1alpha1.AppliedDeadlines) bool { return !d.EndTime.IsZero() })
+	if len(recorded) < maxRecorded || oldest < 0 {
+		return time.Time{}
+	}
+	return recorded[oldest].EndTime.Time
+}
+
 // listApplying returns the deadlines of the policies that select f, without the severities that a policy does not select.
 func listApplying(policies []candorv1alpha1.SignalPolicy, f *candorv1alpha1.Finding) []candorv1alpha1.Deadlines {
 	var applying []candorv1alpha1.Deadlines
