@@ -105,6 +105,7 @@ VERSION_llama := $(firstword $(shell cat hack/tools/llama/* | cksum))
 LLAMA := $(call tool,llama)
 CRANE := $(call tool,crane)
 HELM := $(call tool,helm)
+GREMLINS := $(call tool,gremlins)
 
 # Each tool is built as a dependency of another module, so it cannot read its version from the build information.
 SDK_VERSION := github.com/operator-framework/operator-sdk/internal/version
@@ -250,6 +251,10 @@ test: ## Run the unit and integration tests against a real API server; ALL=true 
 .PHONY: test-unit
 test-unit: ## Run the tests of "make test" that need no API server; takes ALL, PKG and FOCUS=TestName too
 	@KUBEBUILDER_ASSETS= SKIP_SPECS=true $(run_tests)
+
+.PHONY: mutate
+mutate: $(GREMLINS) ## Show which changes to a package's conditions its tests miss; takes PKG=decide, and FILES="gaps.go pods.go" for a sample
+	@GREMLINS=$(GREMLINS) hack/mutate.sh '$(PKG)' $(FILES)
 
 .PHONY: test-checks
 test-checks: ## Test the chart, the image, the bundle, the CRDs, the alerts, the shared page, the demo and the development tools
