@@ -81,7 +81,7 @@ func (i Item) ChangeSince(since time.Time, isWanted func(candorv1alpha1.Change) 
 		return candorv1alpha1.ChangeFixed, i.ClosedTime.Time
 	case isOpen && i.Change == candorv1alpha1.ChangeEscalated && i.FirstSeenTime.After(since) && isWanted(candorv1alpha1.ChangeNew):
 		return candorv1alpha1.ChangeNew, i.ChangeTime.Time
-	case isOpen && i.Change != "" && i.ChangeTime.After(since) && isWanted(i.Change):
+	case isOpen && i.ChangeTime.After(since) && isWanted(i.Change):
 		return i.Change, i.ChangeTime.Time
 	case isOpen && !i.NoFix && i.FixAvailableTime.After(since) && isWanted(candorv1alpha1.ChangeFixAvailable):
 		return candorv1alpha1.ChangeFixAvailable, i.FixAvailableTime.Time

@@ -63,7 +63,7 @@ var actionsByReason = map[string]string{
 // action returns the first sentence of a step that a condition holds up. It is empty if the Lead or the Message starts with the step.
 func (s Step) action() string {
 	needsUser := s.State == Blocked || s.State == NeedsPerson
-	if !needsUser || s.Lead.URL != "" || s.IsAdvice() {
+	if !needsUser || s.Lead.URL != "" {
 		return ""
 	}
 	return actionsByReason[s.Reason]
