@@ -136,6 +136,9 @@ func (c *fakeCluster) advance(d time.Duration) {
 	c.t.Helper()
 	end := c.now.Add(d)
 	for !c.last.NextCheck.IsZero() && !c.last.NextCheck.After(end) {
+		if !c.last.NextCheck.After(c.now) {
+			c.t.Fatalf("the next check at %s is not in the future, so the controller would never rest", c.last.NextCheck)
+		}
 		c.setTime(c.last.NextCheck)
 		c.reconcile()
 	}
