@@ -49,6 +49,33 @@ func (t Target) UnmatchedOwners(list []*candorv1alpha1.Finding) []string {
 	return sets.List(unmatched)
 }
 
+// setOwnerNamespaces lets the messages for a team recommend commands that the team may run.
+func (t Target) setOwnerNamespaces(messages []Message, list []*candorv1alpha1.Finding) {
+	if len(messages) == 0 || len(t.Sink.Owners) == 0 {
+		return
+	}
+
+	current := sets.New[string]()
+	ended := sets.New[string]()
+	for _, f := range list {
+		switch {
+		case !slices.Contains(t.Sink.Owners, f.Owner()):
+		case verify.HasEnded(f.Status.VerificationOutcome):
+			ended.Insert(f.Namespace)
+		default:
+			current.Insert(f.Namespace)
+		}
+	}
+
+	namespaces := sets.List(current)
+	if len(namespaces) == 0 { // otherwise, the team may have left these namespaces
+		namespaces = sets.List(ended)
+	}
+	for i := range messages {
+		messages[i].OwnerNamespaces = namespaces
+	}
+}
+
 // ownerChange returns f's previous owner and the time of the change, which is zero if the owner has never changed.
 func ownerChange(f *candorv1alpha1.Finding) (string, time.Time) {
 	text, hasChanged := f.Annotations[candorv1alpha1.AnnotationOwnerChangeTime]

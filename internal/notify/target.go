@@ -110,6 +110,7 @@ func (t Target) Plan(list []*candorv1alpha1.Finding, now time.Time) Plan {
 	p := Plan{Status: r.status, Wait: maxWait}
 	rules.plan(&p, list)
 	r.addUpdates(&p)
+	t.setOwnerNamespaces(p.Messages, list)
 	if rules.keepsStates() {
 		r.addDecreases(&p, list)
 	}

@@ -22,6 +22,8 @@ const (
 	// maxChatName and maxChatSummary are lengths in bytes.
 	maxChatName    = 260
 	maxChatSummary = 1200
+	// maxChatNamespaces is the length in bytes of the longest list of namespaces with which a command fits into maxChatName.
+	maxChatNamespaces = 220
 )
 
 // chatMessage is the wording of a message for a chat service. It contains no markup: Slack and Teams each format and escape it.
@@ -130,17 +132,36 @@ func (m Message) describeChanges(maxItems int) []section {
 		sections = append(sections, event.describe(m.Namespace))
 	}
 	if more := len(others) - maxItems; more > 0 {
-		sections = append(sections, section{{plain("%d more: ", more), code("kubectl get findings "+m.namespaceFlag(), maxChatName)}})
+		sections = append(sections, section{{plain("%d more: ", more), code(m.listCommand(), maxChatName)}})
 	}
 	return sections
 }
 
-// namespaceFlag returns the kubectl flag that selects m's namespaces.
+// namespaceFlag returns the plugin's flag that selects m's namespaces. A team usually lacks the permission for -A.
 func (m Message) namespaceFlag() string {
-	if m.Namespace == "" {
+	switch names := strings.Join(m.OwnerNamespaces, ","); {
+	case m.Namespace != "":
+		return "-n " + m.Namespace
+	case !m.isForTeam():
 		return "-A"
+	case names == "" || len(names) > maxChatNamespaces:
+		return "-n NAMESPACE"
+	default:
+		return "-n " + names
 	}
-	return "-n " + m.Namespace
+}
+
+// isForTeam reports whether the sink receives only the Findings of the owners that it names.
+func (m Message) isForTeam() bool {
+	return len(m.Sink.Owners) > 0 && !m.Sink.Unowned && !m.Sink.OtherOwners
+}
+
+// listCommand returns the command that lists m's Findings. Unlike the plugin, kubectl accepts only one namespace.
+func (m Message) listCommand() string {
+	if m.isForTeam() && len(m.OwnerNamespaces) > 1 {
+		return "kubectl candor ui " + m.namespaceFlag()
+	}
+	return "kubectl get findings " + m.namespaceFlag()
 }
 
 // eventReassigned stands for a Created event about a Finding that is new only to its owner.

@@ -31,7 +31,7 @@ func (m Message) describeSteps() []section {
 		if step.Update != nil {
 			step.Update = new(causes.Shorten(*step.Update, fmt.Sprint("step ", i+1)))
 		}
-		lines := step.describe(m.Time, maxInstruction)
+		lines := step.describe(m.Time, maxInstruction, m.namespaceFlag())
 		lines[0] = slices.Insert(lines[0], 0, plain("%d. ", i+1))
 		if step.isIdle() && !m.Steps[0].isIdle() {
 			lines[0] = append(lines[0], plain(" No Pod runs it, so it is less urgent."))
@@ -44,7 +44,7 @@ func (m Message) describeSteps() []section {
 	return sections
 }
 
-func (s Todo) describe(now time.Time, maxInstruction int) section {
+func (s Todo) describe(now time.Time, maxInstruction int, namespaceFlag string) section {
 	t, u := s.Task, s.Update
 	if t == nil {
 		return slices.Concat(describeEffect(*u, maxInstruction), describeUpdateStep(*u, now, maxInstruction))
@@ -57,14 +57,14 @@ func (s Todo) describe(now time.Time, maxInstruction int) section {
 		lines = append(lines, describeText(t.DescribeLeftOver())...)
 		hasAdvice := u != nil && (u.IsAdvice() || u.HasInterimAdvice())
 		if len(t.Images) > 1 {
-			lines = append(lines, s.describeSharedCause("Update or rebuild"))
+			lines = append(lines, s.describeSharedCause("Update or rebuild", namespaceFlag))
 			u = withoutOwnCause(u)
 		} else if !hasAdvice {
 			lines = append(lines, line{plain("Update or rebuild the image. That can remove %d of its vulnerabilities.", t.Total)})
 		}
 		lines = append(lines, describeText(s.Note)...)
 	case nextstep.Mitigate:
-		lines = append(lines, s.describeMitigation()...)
+		lines = append(lines, s.describeMitigation(namespaceFlag)...)
 	case nextstep.PassCheck:
 		if s.IDs[0].IsMissingScan {
 			command = "describe finding"
@@ -88,11 +88,11 @@ func (s Todo) describe(now time.Time, maxInstruction int) section {
 }
 
 // describeSharedCause returns the step for several images. The lines after it are about the first one.
-func (s Todo) describeSharedCause(verb string) line {
+func (s Todo) describeSharedCause(verb, namespaceFlag string) line {
 	t := s.Task
 	scope := "-n " + t.Finding.Namespace
 	if slices.ContainsFunc(t.Findings, func(f *candorv1alpha1.Finding) bool { return f.Namespace != t.Finding.Namespace }) {
-		scope = "-A"
+		scope = namespaceFlag
 	}
 	id := cleanText(t.Cause())
 	return line{
@@ -112,13 +112,13 @@ func withoutOwnCause(step *nextstep.Step) *nextstep.Step {
 }
 
 // describeMitigation promises no fix if the operating system gets no more.
-func (s Todo) describeMitigation() section {
+func (s Todo) describeMitigation(namespaceFlag string) section {
 	lines := section{{plain("There is no fix yet, so mitigate the vulnerability.")}}
 	if plan := s.Task.Finding.Spec.UpgradePlan; plan != nil && plan.EndOfLifeOS != "" {
 		lines = section{{plain("Mitigate the vulnerability, because the scanner knows no fix.")}}
 	}
 	if len(s.Task.Images) > 1 {
-		lines = append(lines, s.describeSharedCause("Protect"))
+		lines = append(lines, s.describeSharedCause("Protect", namespaceFlag))
 	}
 	return append(lines, describeText(s.Note)...)
 }

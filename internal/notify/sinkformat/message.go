@@ -44,6 +44,8 @@ type Message struct {
 	Namespace string
 	Policy    string
 	Sink      candorv1alpha1.Sink
+	// OwnerNamespaces lists the namespaces in which the owners that the Sink names have Findings. Only chat and mail use it, for commands.
+	OwnerNamespaces []string
 	// Key is the idempotency key, which stays the same if the message is sent again.
 	Key  string
 	Time time.Time
