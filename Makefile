@@ -299,6 +299,10 @@ bench: ## Measure the time, API requests and memory needed to process 10,000 rep
 bench-ui: kubectl-candor ## Measure the plugin and its pages with 10,000 Findings; needs kubectl; PLUGINS="PATH ..." compares binaries
 	@$(control_plane); PLUGINS='$(or $(PLUGINS),$(CURDIR)/bin/kubectl-candor)' go test $(TESTFLAGS) -run '^$$' -bench UI -benchtime 3x ./internal/plugin
 
+.PHONY: bench-preview
+bench-preview: kubectl-candor ## Compare the preview of 10,000 reports with kubectl; needs Linux and kubectl
+	@$(control_plane); PLUGINS='$(CURDIR)/bin/kubectl-candor' go test $(TESTFLAGS) -run '^$$' -bench Preview -benchtime 3x ./internal/plugin
+
 .PHONY: e2e
 e2e: build fakefleet-build released-build ## Run the end-to-end tests on the cluster in $KUBECONFIG; see test/e2e for the variables
 	$(e2e) -ginkgo.label-filter=docs

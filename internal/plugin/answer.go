@@ -263,18 +263,25 @@ func (g *grounds) suggestCoverage(cmd *cobra.Command) string {
 	if len(g.basis.Unscanned()) == 0 {
 		return ""
 	}
-	flags := ""
-	if cmd.Flag("all-namespaces").Value.String() == "true" {
-		flags = " -A"
-	} else if len(g.sources) == 1 || cmd.Flag("namespace").Changed {
-		flags = " -n " + g.sources[0].namespace
-	}
+	flags := g.namespaceFlag(cmd)
 	for _, s := range g.sources {
 		if cmd.Flag("context").Changed {
 			flags += " --context=" + s.context
 		}
 	}
 	return " To list the others, run: kubectl candor coverage" + flags
+}
+
+// namespaceFlag returns the flag, with a leading space, that limits a suggested command to the namespaces which the user has just read.
+func (g *grounds) namespaceFlag(cmd *cobra.Command) string {
+	switch {
+	case cmd.Flag("all-namespaces").Value.String() == "true":
+		return " -A"
+	case len(g.sources) == 1 || cmd.Flag("namespace").Changed:
+		return " -n " + g.sources[0].namespace
+	default: // each context has its own namespace
+		return ""
+	}
 }
 
 // limitRows returns the first rows, or all if limit is 0. Call the function after printing them.

@@ -132,6 +132,9 @@ func listAnswers(t *testing.T, s *storedResources) map[string]string {
 		if cmd.Flags().Lookup("all-namespaces") == nil || cmd.Name() == "ui" {
 			continue
 		}
+		if cmd.Name() == "preview" { // it depends on no manager or Finding, and would download its default catalog
+			continue
+		}
 		variants := [][]string{{}, {"-o=json"}}
 		if own, hasOwn := arguments[cmd.Name()]; hasOwn {
 			variants = slices.Collect(slices.Chunk(own, 1))

@@ -100,19 +100,26 @@ func exportFromCentral(ctx context.Context, login rhacs.Login, visit func(*unstr
 
 // newCentralClient trusts the CAs in caFile, if it is set, in addition to the system's.
 func newCentralClient(caFile string) (*http.Client, error) {
-	guard, err := netguard.New(netguard.Administrator, netguard.Options{})
-	if err != nil {
-		return nil, err
-	}
 	options := egress.Options{
-		Guard: guard, Proxy: http.ProxyFromEnvironment, MaxBody: maxExportBytes,
+		Proxy: http.ProxyFromEnvironment, MaxBody: maxExportBytes,
 		CertificateName: rhacs.CertificateName, CertificateCA: rhacs.CertificateCA,
 	}
 	if caFile != "" {
+		var err error
 		if options.CABundle, err = os.ReadFile(caFile); err != nil {
 			return nil, err
 		}
 	}
+	return newUserClient(options)
+}
+
+// newUserClient returns a client for an address that the user has chosen. It sets the options' Guard.
+func newUserClient(options egress.Options) (*http.Client, error) {
+	guard, err := netguard.New(netguard.Administrator, netguard.Options{})
+	if err != nil {
+		return nil, err
+	}
+	options.Guard = guard
 	return egress.NewClient(options)
 }
 

@@ -68,8 +68,8 @@ find the owner of a container that has no Finding, the plugin reads the
 OperatingPolicy and the namespace. If you cannot read both, that container
 appears under every owner.
 
-On a terminal, tables wrap and omit columns to fit. In a pipe or with -o wide,
-each row is one complete line.`,
+On a terminal, tables wrap and omit columns to fit, but keep IDs and versions in
+one piece. In a pipe or with -o wide, each row is one complete line.`,
 	}
 	root.SetUsageTemplate(strings.ReplaceAll(root.UsageTemplate(), ".FlagUsages ", ".FlagUsagesWrapped 80 "))
 	rules, overrides := clientcmd.NewDefaultClientConfigLoadingRules(), &clientcmd.ConfigOverrides{}
@@ -84,7 +84,7 @@ each row is one complete line.`,
 	flags.VisitAll(func(f *pflag.Flag) { f.Hidden = !slices.Contains(commonFlags, f.Name) })
 	root.AddCommand(o.newTopCommand(), o.newNewCommand(), o.newCVECommand(), o.newWhyCommand(), o.newSuppressCommand())
 	root.AddCommand(o.newCheckCommand(), o.newFixCommand(), o.newUpdatesCommand(), o.newImagesCommand(), o.newCoverageCommand())
-	root.AddCommand(o.newSuppressionsCommand(), o.newImportCommand(), o.newExportCommand(), o.newUICommand())
+	root.AddCommand(o.newSuppressionsCommand(), o.newImportCommand(), o.newExportCommand(), o.newUICommand(), o.newPreviewCommand())
 	root.AddCommand(&cobra.Command{
 		Use: "version", Short: "Show the version of the plugin", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
 		Run: func(cmd *cobra.Command, _ []string) {
@@ -207,7 +207,8 @@ func (c ExitCode) Error() string { return fmt.Sprintf("exit code %d", int(c)) }
 func withHint(err error) error {
 	switch {
 	case meta.IsNoMatchError(err):
-		return errors.New("the Candor CRDs are not installed in this cluster; select another cluster with --context, or install Candor")
+		return errors.New("the Candor CRDs are not installed in this cluster; select another cluster with --context, or install Candor. " +
+			"To see what to fix without an installation, run: kubectl candor preview")
 	case apierrors.IsForbidden(err):
 		return fmt.Errorf("%w; use -n to select the namespaces that you have access to, such as -n a,b, or ask an administrator for the view ClusterRole (or the edit ClusterRole to create Suppressions)", err)
 	default:

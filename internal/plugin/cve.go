@@ -336,7 +336,12 @@ func printOccurrences(w io.Writer, occurrences []triage.Occurrence, now time.Tim
 			cmp.Or(o.Installed, unknown), fixed, firstSeen, describeState(o), o.File, id, o.Update,
 		})
 	}
-	return printTable(w, withoutEmpty(rows, "OWNER", "STATE", "FILE", "ID", "UPDATE"), "FILE", "FIRST SEEN", "SEVERITY", "CONTAINER")
+	rows = withoutEmpty(rows, "OWNER", "STATE", "FILE", "ID", "UPDATE")
+	optional := []string{"FILE", "FIRST SEEN", "SEVERITY", "CONTAINER", "INSTALLED"}
+	if isNarrow(w) {
+		optional = append(optional, "OWNER") // the line below the table names the owners
+	}
+	return printTable(w, rows, optional...)
 }
 
 func describeState(o triage.Occurrence) string {

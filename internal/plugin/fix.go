@@ -129,11 +129,10 @@ func planFinding(ctx context.Context, s *source, f *candorv1alpha1.Finding) (tri
 }
 
 func printPlan(w io.Writer, plan triage.FindingPlan, now time.Time) error {
-	heading := fmt.Sprintf("%s (%s in namespace %s)", plan.Image, plan.Workload, plan.Namespace)
-	fmt.Fprintln(w, findings.Clean(heading, len(heading)))
+	printLine(w, "%s (%s in namespace %s)", plan.Image, plan.Workload, plan.Namespace)
 	isAdvised := plan.Update != nil && plan.Update.NextStep.Reason == string(candorv1alpha1.AdviceChangeBaseImage)
 	if text := upgrade.DescribeEndOfLife(plan.EndOfLifeOS); text != "" && !isAdvised {
-		fmt.Fprintln(w, text)
+		printLine(w, "%s", text)
 	}
 	if plan.Update != nil {
 		printUpdate(w, plan.Update, now)
@@ -141,7 +140,7 @@ func printPlan(w io.Writer, plan triage.FindingPlan, now time.Time) error {
 	printExplanation(w, plan)
 	fmt.Fprintln(w)
 	for _, step := range plan.StoredSteps {
-		fmt.Fprintln(w, upgrade.Describe(step))
+		printLine(w, "%s", upgrade.Describe(step))
 		if files := upgrade.DescribeFiles(step); files != "" {
 			fmt.Fprintf(w, "  Location: %s\n", findings.Clean(files, len(files)))
 		}
@@ -176,10 +175,16 @@ func printPlan(w io.Writer, plan triage.FindingPlan, now time.Time) error {
 
 // printLocations prints a table whose last column is LOCATION. A narrow terminal has no room for a path beside the other columns.
 func printLocations(w io.Writer, rows [][]string) error {
-	if isNarrow(w) {
-		return printTableWithNotes(w, rows)
+	if !isNarrow(w) {
+		return printTable(w, rows)
 	}
-	return printTable(w, rows)
+
+	for _, row := range rows {
+		if last := len(row) - 1; row[last] == inOperatingSystem { // most rows would repeat this note
+			row[last] = ""
+		}
+	}
+	return printTableWithNotes(w, rows, "INSTALLED")
 }
 
 func printExplanation(w io.Writer, plan triage.FindingPlan) {
@@ -209,7 +214,7 @@ func printUpdate(w io.Writer, u *triage.Update, now time.Time) {
 		lines = append(lines, "Origin: "+describeOrigin(u.Origin))
 	}
 	for _, line := range lines {
-		fmt.Fprintln(w, findings.Clean(line, len(line)))
+		printLine(w, "%s", line)
 	}
 }
 
@@ -253,11 +258,13 @@ func groupCells(g upgrade.Group, knowsExploits bool) []string {
 	return []string{abbreviate(g.Packages, ", "), g.InstalledVersion, strconv.Itoa(len(g.IDs)), g.Severity, exploited}
 }
 
+const inOperatingSystem = "operating system"
+
 // describeLocation does not call a library the application's, because the base image and its tools have libraries too.
 func describeLocation(g upgrade.Group) string {
 	switch {
 	case g.Part == findings.PartOS.String():
-		return "operating system"
+		return inOperatingSystem
 	case len(g.Files) > 0:
 		return abbreviate(g.Files, ", ")
 	case g.Part == findings.PartApplication.String():

@@ -52,17 +52,21 @@ func (l *lister) reader() load.Reader {
 	return load.Reader{Cluster: l, Scope: l.scope, Selector: l.selector}
 }
 
-// read explains the errors that a connection usually has.
 func (l *lister) read(ctx context.Context, c clock.PassiveClock, topics ...load.Topic) (*load.Snapshot, error) {
 	snapshot, err := l.reader().Read(ctx, c, topics...)
+	return snapshot, explainConnectionError(err)
+}
+
+// explainConnectionError explains the errors that a connection usually has. It returns other errors and nil unchanged.
+func explainConnectionError(err error) error {
 	networkErr, isUnreachable := errors.AsType[*net.OpError](err)
 	switch {
 	case isUnreachable:
-		return nil, fmt.Errorf("the API server is unreachable: %w; check your connection and the address in your kubeconfig file", networkErr)
+		return fmt.Errorf("the API server is unreachable: %w; check your connection and the address in your kubeconfig file", networkErr)
 	case apierrors.IsUnauthorized(err):
-		return nil, errors.New("the API server rejected your credentials; log in again")
+		return errors.New("the API server rejected your credentials; log in again")
 	default:
-		return snapshot, err
+		return err
 	}
 }
 

@@ -7,7 +7,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
+	"strings"
 	"unicode"
 	"unicode/utf16"
 	"unicode/utf8"
@@ -39,8 +41,35 @@ func printJSON(out io.Writer, value any) error {
 
 // printLine prints a text that can quote resources.
 func printLine(out io.Writer, format string, args ...any) {
-	text := fmt.Sprintf(format, args...)
-	fmt.Fprintln(out, findings.Clean(text, len(text)))
+	printIndented(out, 0, fmt.Sprintf(format, args...))
+}
+
+// printIndented is like printLine. On a terminal, it wraps between words, because the terminal would also split IDs and versions.
+func printIndented(out io.Writer, indent int, text string) {
+	margin := strings.Repeat(" ", indent)
+	words := splitWords(findings.Clean(text, len(text)))
+	line := margin + words[0]
+	for _, word := range words[1:] {
+		if utf8.RuneCountInString(line)+1+utf8.RuneCountInString(word) <= widthOf(out) {
+			line += " " + word
+			continue
+		}
+		fmt.Fprintln(out, line)
+		line = margin + word
+	}
+	fmt.Fprintln(out, line)
+}
+
+// splitWords returns at least one word. A command and the text after it are one word, because a shell would run each line on its own.
+func splitWords(text string) []string {
+	words := strings.Split(text, " ")
+	isProgram := func(word string) bool {
+		return slices.Contains([]string{"kubectl", "flux", "argocd", "helm", "oc"}, strings.Trim(word, "`\"("))
+	}
+	if i := slices.IndexFunc(words, isProgram); i >= 0 {
+		return append(words[:i], strings.Join(words[i:], " "))
+	}
+	return words
 }
 
 // formatExploited returns the cell for a number of exploited vulnerabilities. Without exploit data, a zero would be a false all-clear.
@@ -60,6 +89,6 @@ const incompleteHistory = "the history may be incomplete. "
 // printWarnings prints each warning on standard error. Warnings can quote resources, so control characters are removed.
 func printWarnings(cmd *cobra.Command, prefix string, warnings []string) {
 	for _, warning := range warnings {
-		cmd.PrintErrf("Warning: %s%s\n", prefix, findings.Clean(warning, len(warning)))
+		printLine(fitTerminal(cmd.ErrOrStderr()), "Warning: %s%s", prefix, warning)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"slices"
 	"strings"
@@ -20,12 +21,34 @@ import (
 
 const (
 	columnGap = 3
-	// A table wraps its last column down to minLastWidth, and then its widest columns down to minWidth. It splits only words that are
-	// longer than maxWordWidth.
-	minLastWidth, minWidth, maxWordWidth = 36, 10, 20
-	// separators holds the characters after which a cell can wrap.
-	separators = "/-:."
+	// A table wraps its last column down to minLastWidth, and then its widest columns down to minWidth.
+	minLastWidth, minWidth = 36, 10
 )
+
+// wrapping says where the cells of a column can wrap, apart from spaces.
+type wrapping struct {
+	// separators holds the characters after which a line can end.
+	separators string
+	// maxWordWidth is the length of the longest word that is never split.
+	maxWordWidth int
+}
+
+// wrappingOf keeps IDs and versions in one piece, so that users can copy them. Only the columns for names are known to have neither.
+func wrappingOf(column string) wrapping {
+	switch column {
+	case "CLUSTER", "NAMESPACE", "WORKLOAD", "CONTAINER", "OWNER", "OWNERS", "NAME", "FINDING", "PACKAGE", "FILE", "LOCATION":
+		return wrapping{"/-:.,", 20}
+	case "ID", "IDS", "OVERDUE", "INSTALLED", "FIXED IN", "UPGRADE TO", "UPDATE":
+		return wrapping{"", math.MaxInt}
+	case "IMAGE":
+		return wrapping{"/:@", 40}
+	default:
+		return wrapping{"/,", 40}
+	}
+}
+
+// contextColumns lists the columns that often have one value in all rows. A table that is too wide states that value once.
+var contextColumns = []string{"CLUSTER", "NAMESPACE", "OWNER", "OWNERS", "STATE"}
 
 // terminal is an output that tables must fit.
 type terminal struct {
@@ -63,14 +86,19 @@ func withoutEmpty(rows [][]string, columns ...string) [][]string {
 }
 
 // isNarrow reports whether out is a terminal that is too narrow for tables with many columns.
-func isNarrow(out io.Writer) bool {
-	t, isTerminal := out.(terminal)
-	return isTerminal && t.width < 100
+func isNarrow(out io.Writer) bool { return widthOf(out) < 100 }
+
+// widthOf returns the length of the longest line that out shows in one piece.
+func widthOf(out io.Writer) int {
+	if t, isTerminal := out.(terminal); isTerminal {
+		return t.width
+	}
+	return math.MaxInt
 }
 
-// printTable prints rows in the style of `kubectl get`. The first row is the header. If the table is too wide for a terminal, the
-// optional columns are omitted and cells are wrapped. Control characters are removed so that users who can edit a Finding cannot inject
-// terminal escape sequences.
+// printTable prints rows in the style of `kubectl get`. The first row is the header. If the table is too wide for a terminal, constant and
+// optional columns are omitted, and then cells are wrapped. Control characters are removed so that users who can edit a Finding cannot
+// inject terminal escape sequences.
 func printTable(out io.Writer, rows [][]string, optional ...string) error {
 	return printRows(out, rows, make([]string, len(rows)), optional)
 }
@@ -88,40 +116,93 @@ func printTableWithNotes(out io.Writer, rows [][]string, optional ...string) err
 	return printRows(out, rows, notes, optional)
 }
 
+// table holds a header and its rows, and the width of each column.
+type table struct {
+	rows   [][]string
+	widths []int
+}
+
 func printRows(out io.Writer, rows [][]string, notes, optional []string) error {
-	widths := make([]int, len(rows[0]))
+	t := table{rows, make([]int, len(rows[0]))}
 	for _, row := range rows {
 		for i, cell := range row {
 			row[i] = findings.Clean(cell, len(cell))
-			widths[i] = max(widths[i], utf8.RuneCountInString(row[i]))
+			t.widths[i] = max(t.widths[i], utf8.RuneCountInString(row[i]))
 		}
 	}
-	if t, isTerminal := out.(terminal); isTerminal {
-		for _, name := range optional {
-			if i := slices.Index(rows[0], name); i >= 0 && totalWidth(widths) > t.width {
-				widths = slices.Delete(widths, i, i+1)
-				for r := range rows {
-					rows[r] = slices.Delete(rows[r], i, i+1)
-				}
-			}
-		}
-		shrink(widths, measureWords(rows), t.width)
+
+	buffer := bufio.NewWriter(out)
+	screen := terminal{buffer, widthOf(out)}
+	if totalWidth(t.widths) > screen.width {
+		t.fit(screen, optional)
 	}
-	w := bufio.NewWriter(out)
+
+	isList := totalWidth(t.widths) > screen.width // the terminal would break the rows at any character
 	for r, row := range rows {
-		for isDone := false; !isDone; isDone = strings.Join(row, "") == "" {
-			var line, part string
-			for i := range row {
-				part, row[i] = cutLine(row[i], widths[i])
-				line += fmt.Sprintf("%-*s", widths[i]+columnGap, part)
+		switch {
+		case !isList:
+			t.printRow(screen, row)
+		case r == 0:
+			continue
+		default:
+			for i, cell := range row {
+				printLine(screen, "%s: %s", rows[0][i], cell)
 			}
-			fmt.Fprintln(w, strings.TrimRight(line, " "))
 		}
-		if note := notes[r]; note != "" {
-			fmt.Fprintf(w, "  %s\n\n", findings.Clean(note, len(note)))
+
+		if notes[r] != "" {
+			printIndented(screen, 2, notes[r])
+		}
+		if notes[r] != "" || isList {
+			fmt.Fprintln(screen)
 		}
 	}
-	return w.Flush()
+	return buffer.Flush()
+}
+
+// fit narrows the table, and prints the values of the constant columns that it omits.
+func (t *table) fit(screen terminal, optional []string) {
+	var constants []string
+	for _, name := range contextColumns {
+		if i := slices.Index(t.rows[0], name); i >= 0 && t.isConstant(i) && totalWidth(t.widths) > screen.width {
+			constants = append(constants, name+": "+t.rows[1][i])
+			t.omit(i)
+		}
+	}
+	if len(constants) > 0 {
+		printLine(screen, "%s", strings.Join(constants, ", "))
+		fmt.Fprintln(screen)
+	}
+
+	for _, name := range optional {
+		if i := slices.Index(t.rows[0], name); i >= 0 && totalWidth(t.widths) > screen.width {
+			t.omit(i)
+		}
+	}
+	shrink(t.widths, measureWords(t.rows), screen.width)
+}
+
+func (t *table) isConstant(column int) bool {
+	return len(t.rows) > 1 && !slices.ContainsFunc(t.rows[1:], func(row []string) bool { return row[column] != t.rows[1][column] })
+}
+
+func (t *table) omit(column int) {
+	t.widths = slices.Delete(t.widths, column, column+1)
+	for r := range t.rows {
+		t.rows[r] = slices.Delete(t.rows[r], column, column+1)
+	}
+}
+
+func (t *table) printRow(w io.Writer, row []string) {
+	rest := slices.Clone(row)
+	for isDone := false; !isDone; isDone = strings.Join(rest, "") == "" {
+		var line, part string
+		for i := range rest {
+			part, rest[i] = cutLine(rest[i], t.widths[i], wrappingOf(t.rows[0][i]).separators)
+			line += fmt.Sprintf("%-*s", t.widths[i]+columnGap, part)
+		}
+		fmt.Fprintln(w, strings.TrimRight(line, " "))
+	}
 }
 
 func totalWidth(widths []int) int {
@@ -137,8 +218,9 @@ func measureWords(rows [][]string) []int {
 	widths := slices.Repeat([]int{minWidth}, len(rows[0]))
 	for _, row := range rows {
 		for i, cell := range row {
-			for word := range strings.FieldsFuncSeq(cell, func(r rune) bool { return strings.ContainsRune(" "+separators, r) }) {
-				widths[i] = max(widths[i], min(utf8.RuneCountInString(word)+1, maxWordWidth))
+			w := wrappingOf(rows[0][i])
+			for word := range strings.FieldsFuncSeq(cell, func(r rune) bool { return strings.ContainsRune(" "+w.separators, r) }) {
+				widths[i] = max(widths[i], min(utf8.RuneCountInString(word)+1, w.maxWordWidth))
 			}
 		}
 	}
@@ -155,7 +237,7 @@ func shrink(widths, minimums []int, limit int) {
 			}
 		}
 		switch {
-		case widths[last] > minLastWidth:
+		case widths[last] > max(minLastWidth, minimums[last]):
 			widths[last]--
 		case widest < 0:
 			return
@@ -166,7 +248,7 @@ func shrink(widths, minimums []int, limit int) {
 }
 
 // cutLine splits a cell after at most width characters, if possible between words or after a separator.
-func cutLine(cell string, width int) (line, rest string) {
+func cutLine(cell string, width int, separators string) (line, rest string) {
 	if utf8.RuneCountInString(cell) <= width {
 		return cell, ""
 	}

@@ -74,8 +74,8 @@ func (o *options) newTopQuestion(cmd *cobra.Command, limit int, onlyOverdue bool
 				return g.printJSON(cmd.OutOrStdout(), map[string]any{"items": r.problems, "suppressedExploited": r.suppressedExploits})
 			}
 			if len(r.suppressedExploits) > 0 {
-				defer printLine(cmd.ErrOrStderr(), "Exploited, but suppressed: %s. For the reasons, run: kubectl candor suppressions -A",
-					triage.FormatNames(r.suppressedExploits))
+				defer printLine(fitTerminal(cmd.ErrOrStderr()), "Exploited, but suppressed: %s. For the reasons, run: kubectl candor suppressions%s",
+					triage.FormatNames(r.suppressedExploits), g.namespaceFlag(cmd))
 			}
 			if len(r.problems) == 0 {
 				printNoProblems(cmd, g, onlyOverdue)
@@ -122,9 +122,13 @@ func mergeRankings(parts []ranking) ranking {
 func printNoProblems(cmd *cobra.Command, g *grounds, onlyOverdue bool) {
 	switch {
 	case len(g.basis.Stale) > 0:
-		printLine(cmd.ErrOrStderr(), "Vulnerabilities may remain in %s, because this list omits %s. To list all stale Findings, run: "+
-			"kubectl get findings -A -l %s=stale",
-			g.describePlace(), findings.FormatCount(len(g.basis.Stale), "stale Finding"), candorv1alpha1.LabelState)
+		scope := g.namespaceFlag(cmd)
+		if len(g.sources[0].scope().Namespaces) > 1 { // kubectl accepts only one namespace
+			scope = " -n " + g.basis.Stale[0].Namespace
+		}
+		printLine(cmd.ErrOrStderr(), "Vulnerabilities may remain in %s, because this list omits %s. To list stale Findings, run: "+
+			"kubectl get findings%s -l %s=stale",
+			g.describePlace(), findings.FormatCount(len(g.basis.Stale), "stale Finding"), scope, candorv1alpha1.LabelState)
 	case onlyOverdue:
 		g.printEmpty(cmd, "No open, unsuppressed Finding in %s has missed a deadline.", "Deadlines come from spec.deadlines in a policy.")
 	default:
@@ -140,5 +144,5 @@ func printProblems(w io.Writer, problems []clusterProblem) error {
 			p.Cluster, string(p.Severity), p.Namespace, p.Workload, p.Owner, p.Finding, p.Image, triage.FormatNames(p.OverdueIDs), p.Reason,
 		})
 	}
-	return printTable(w, withoutEmpty(rows, "CLUSTER", "OWNER", "IMAGE", "OVERDUE"), "FINDING", "IMAGE")
+	return printTableWithNotes(w, withoutEmpty(rows, "CLUSTER", "OWNER", "IMAGE", "OVERDUE"), "FINDING", "IMAGE")
 }

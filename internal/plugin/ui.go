@@ -15,8 +15,7 @@ import (
 
 func (o *options) newUICommand() *cobra.Command {
 	var contexts []string
-	var port uint16
-	var opensBrowser bool
+	var pages pageOptions
 	cmd := &cobra.Command{
 		Use: "ui", Short: "Show Findings in the browser", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
 		Long: `Show Findings, vulnerabilities, images, Suppressions and Pipelines in a browser,
@@ -44,26 +43,42 @@ name an unreachable cluster and show the others without waiting for it.`,
 					s.namespace, s.fallback = "", s.namespace
 				}
 			}
-			server, err := ui.Listen(port, clusters, o.clock)
-			if err != nil {
-				return fmt.Errorf("--port=%d: %w; choose another port, or 0 for any free port", port, err)
-			}
-			cmd.Println(server.URL())
-			cmd.PrintErrln("Other users of this machine can see your data if they have this address. To stop, press Ctrl-C.")
-			if opensBrowser {
-				if err := openBrowser(server.LaunchURL()); err != nil {
-					cmd.PrintErrf("Open the address in a browser. Starting one failed: %v\n", err)
-				}
-			}
-			return server.Serve(cmd.Context())
+			return pages.serve(cmd, func() (*ui.Server, error) { return ui.Listen(pages.port, clusters, o.clock) })
 		},
 	}
 	o.addContextsFlag(cmd, &contexts, "Name of the kubeconfig context to use. Repeat the flag to show several clusters.")
-	cmd.Flags().Uint16Var(&port, "port", 0, "Port to listen on, for example for an SSH tunnel. If 0, any free port is used.")
-	cmd.Flags().BoolVar(&opensBrowser, "open", true, "Open the page in the default browser")
+	pages.addPageFlags(cmd)
 	o.addAllNamespacesFlag(cmd)
 	o.addSelectorFlag(cmd)
 	return cmd
+}
+
+// pageOptions holds the flags of the commands that serve pages.
+type pageOptions struct {
+	port         uint16
+	opensBrowser bool
+}
+
+func (p *pageOptions) addPageFlags(cmd *cobra.Command) {
+	cmd.Flags().Uint16Var(&p.port, "port", 0, "Port to listen on, for example for an SSH tunnel. If 0, any free port is used.")
+	cmd.Flags().BoolVar(&p.opensBrowser, "open", true, "Open the page in the default browser")
+}
+
+// serve shows the pages until the command is interrupted.
+func (p *pageOptions) serve(cmd *cobra.Command, listen func() (*ui.Server, error)) error {
+	server, err := listen()
+	if err != nil {
+		return fmt.Errorf("--port=%d: %w; choose another port, or 0 for any free port", p.port, err)
+	}
+
+	cmd.Println(server.URL())
+	cmd.PrintErrln("Other users of this machine can see your data if they have this address. To stop, press Ctrl-C.")
+	if p.opensBrowser {
+		if err := openBrowser(server.LaunchURL()); err != nil {
+			cmd.PrintErrf("Open the address in a browser. Starting one failed: %v\n", err)
+		}
+	}
+	return server.Serve(cmd.Context())
 }
 
 func openBrowser(address string) error {

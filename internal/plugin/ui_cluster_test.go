@@ -72,11 +72,16 @@ func recordScan(f *candorv1alpha1.Finding, daysAgo int, unsuppressed []findings.
 
 // startUI runs the ui command until ctx is canceled, and returns the address that it prints.
 func startUI(ctx context.Context, t testing.TB, args ...string) string {
+	return startPages(ctx, t, append([]string{"ui"}, args...)...)
+}
+
+// startPages is like startUI for any command that serves pages.
+func startPages(ctx context.Context, t testing.TB, args ...string) string {
 	output, input := io.Pipe()
 	cmd := NewCommand("test")
 	cmd.SetOut(input)
 	cmd.SetErr(io.Discard)
-	cmd.SetArgs(append([]string{"ui", "--open=false"}, args...))
+	cmd.SetArgs(append(args, "--open=false"))
 	go func() { input.CloseWithError(cmd.ExecuteContext(ctx)) }()
 	address, err := bufio.NewReader(output).ReadString('\n')
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())

@@ -37,6 +37,9 @@ Each row has one of these states:
 - Declined: a user closed or reverted the pull request, or the policy ignores
   the image.
 
+SEVERITY is that of the running image, as in top. REMOVES shows what the update
+changes.
+
 In JSON, message has the step, or the obstacle and its remedy. If the search has
 found no better image, cause says why. If the search is held up, cause has the
 advice for the meantime.`,

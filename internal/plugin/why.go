@@ -116,7 +116,9 @@ func printSteps(w io.Writer, f *candorv1alpha1.Finding, steps []triage.WhyRow) e
 	if f.Owner() != "" {
 		owner = ", owner " + f.Owner()
 	}
-	fmt.Fprintf(w, "%s (%s in namespace %s%s)\n%s: %s\n\n", f.Name, workload, f.Namespace, owner, f.Status.Severity, findings.Clean(content, 1024))
+	printLine(w, "%s (%s in namespace %s%s)", f.Name, workload, f.Namespace, owner)
+	printLine(w, "%s: %s", f.Status.Severity, findings.Clean(content, 1024))
+	fmt.Fprintln(w)
 	rows := [][]string{{"STEP", "RESULT", "REASON"}}
 	for _, s := range steps {
 		rows = append(rows, []string{s.Name, s.Result, s.Reason})

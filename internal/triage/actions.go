@@ -47,7 +47,7 @@ func (t Trigger) Name() string {
 
 func triggerOf(d *Detail) Trigger {
 	t := Trigger{ID: d.ID, HasFix: !d.NoFix}
-	for _, e := range d.Entries {
+	for _, e := range d.SelectedEntries() {
 		if d.NoFix || e.Fixed != "" {
 			t.Package, t.Fixed = e.Package, findings.SortVersions(e.Fixed)
 			break
@@ -119,12 +119,34 @@ func listTasks(
 	return list.All(), byTask
 }
 
+// Rank returns the severity of the Action's images, as the lists of Findings and updates show it. A mitigation has that of its vulnerability.
+func (a *Action) Rank() findings.Rank {
+	rank := findings.Unknown
+	for _, d := range a.Details {
+		rank = max(rank, d.Rank)
+	}
+	for _, t := range a.Tasks {
+		if t.Kind != nextstep.Mitigate {
+			rank = max(rank, highestRank(t.Findings))
+		}
+	}
+	return rank
+}
+
+func highestRank(list []*candorv1alpha1.Finding) findings.Rank {
+	rank := findings.Unknown
+	for _, f := range list {
+		rank = max(rank, findings.RankOf(string(f.Status.Severity)))
+	}
+	return rank
+}
+
 // Upgrades returns the version to which a rebuild takes the Trigger's package, and the number of other packages that have fixes. The version
 // is empty if it differs between the images, or if versions cannot be compared.
 func (a *Action) Upgrades() (version string, otherPackages int) {
 	own, others := sets.New[findings.Entry](), sets.New[string]()
 	for _, d := range a.Details {
-		for _, e := range d.Entries {
+		for _, e := range d.SelectedEntries() {
 			switch {
 			case e.Fixed == "":
 			case e.Package == a.Package:

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
@@ -38,6 +40,8 @@ type ScannedImage struct {
 
 	// revisions holds the reports about each image during a rollout. It is empty if there is only one report.
 	revisions []findings.Report
+	// ignored is the result of findIgnored.
+	ignored sets.Set[entryKey]
 }
 
 func imageOfReport(r *findings.Report) *ScannedImage {
@@ -113,6 +117,7 @@ func (p *Planner) listDetails(ctx context.Context, f *candorv1alpha1.Finding, re
 	}
 	isOpen := verify.IsOpen(outcomeOf(f))
 	byID.reset(entries)
+	image.ignored = p.findIgnored(f, image.Artifact, byID)
 	count := 0
 	for _, r := range records {
 		count += len(r.IDs)

@@ -58,8 +58,8 @@ type inventory struct {
 	// packageURLs and advisories hold the facts in the reports that entries omit.
 	packageURLs map[installedPackage]string
 	advisories  map[string]Advisory
-	// unreadable describes the invalid reports that may refer to any workload.
-	unreadable []string
+	// invalid describes all invalid reports, and unreadable those that may refer to any workload.
+	invalid, unreadable []string
 	// checked caches the result of checkCoverage.
 	checked []coverage.Container
 	// checkedViews holds the views that checkCoverage has read.

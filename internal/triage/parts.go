@@ -152,8 +152,9 @@ type reportPart struct {
 	provider string
 	reports  []findings.Report
 	content  *reportContent
-	// unreadable is set if the report is invalid and may refer to any workload.
-	unreadable string
+	// invalid describes an invalid report. isUnreadable is true if that report may refer to any workload.
+	invalid      string
+	isUnreadable bool
 }
 
 // reportContent is the large part of a report. It is equal for all reports about an image.
@@ -182,8 +183,9 @@ func NewReportPart(reportType findings.ReportType, object *unstructured.Unstruct
 	case drop == nil || drop.Reason == findings.DropOwnReport:
 	case drop.Reason == findings.DropScanJob:
 		return p
-	case len(reports) == 0 || reportType.IsCombined: // in other cases, the reader determines whether the report counts
-		p.unreadable = fmt.Sprintf("%s %s/%s (%s)", object.GetKind(), object.GetNamespace(), object.GetName(), drop.Detail)
+	default:
+		p.isUnreadable = len(reports) == 0 || reportType.IsCombined // in other cases, the reader determines whether the report counts
+		p.invalid = fmt.Sprintf("%s %s/%s (%s)", object.GetKind(), object.GetNamespace(), object.GetName(), drop.Detail)
 	}
 	for _, report := range reports {
 		p.content.Entries, report.Entries = append(p.content.Entries, report.Entries), nil
@@ -195,8 +197,11 @@ func NewReportPart(reportType findings.ReportType, object *unstructured.Unstruct
 
 func (p *reportPart) addTo(s *Search) {
 	s.inventory.addDescriptions(p.content.Descriptions)
-	if p.unreadable != "" {
-		s.inventory.unreadable = append(s.inventory.unreadable, p.unreadable)
+	if p.invalid != "" {
+		s.inventory.invalid = append(s.inventory.invalid, p.invalid)
+	}
+	if p.isUnreadable {
+		s.inventory.unreadable = append(s.inventory.unreadable, p.invalid)
 	}
 	for i, report := range p.reports {
 		report.Entries = p.content.Entries[i]

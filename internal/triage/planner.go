@@ -11,11 +11,14 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/util/sets"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/decide"
 	"github.com/candor-dev/candor/internal/findings/exploits"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
@@ -140,7 +143,7 @@ func (p *Planner) Plan(ctx context.Context, f *candorv1alpha1.Finding) (FindingP
 		}
 		return plan, nil
 	}
-	view, warnings, err := p.read(ctx, f)
+	view, warnings, err := p.readReports(ctx, f)
 	if err != nil {
 		return FindingPlan{}, err
 	}
@@ -172,8 +175,18 @@ func (p *Planner) isSuppressed(f *candorv1alpha1.Finding) bool {
 	return isSuppressed || suppression.ForFinding(rules, f, p.now) != nil
 }
 
-// read returns the reports for f, and the reasons why they may lack some of its entries.
-func (p *Planner) read(ctx context.Context, f *candorv1alpha1.Finding) (view *reader.View, warnings []string, err error) {
+// read is like readReports, for a result that names the rule for each suppressed entry.
+func (p *Planner) read(ctx context.Context, f *candorv1alpha1.Finding) (*reader.View, []string, error) {
+	view, warnings, err := p.readReports(ctx, f)
+	unreadable, _ := listUnreadable(p.rules.In(f.Namespace), f)
+	for _, e := range unreadable {
+		warnings = append(warnings, fmt.Sprintf("You cannot read %s %s, so its entries count as not suppressed.", e.Kind, e.Name))
+	}
+	return view, warnings, err
+}
+
+// readReports returns the reports for f, and the reasons why they may lack some of its entries.
+func (p *Planner) readReports(ctx context.Context, f *candorv1alpha1.Finding) (view *reader.View, warnings []string, err error) {
 	reportType := reportTypeOf(f)
 	if !p.Search.inventory.reads(reportType.Provider) {
 		return &reader.View{}, []string{p.Search.Scanners.describeUnreadProvider(reportType.Provider)}, nil
@@ -193,17 +206,29 @@ func (p *Planner) read(ctx context.Context, f *candorv1alpha1.Finding) (view *re
 		warnings = append(warnings, fmt.Sprintf(
 			"The counts of exploited vulnerabilities omit %s that the Finding does not name.", findings.FormatCount(omitted, "known exploit")))
 	}
-	unreadable, _ := listUnreadable(p.rules.In(f.Namespace), f)
-	for _, e := range unreadable {
-		warnings = append(warnings, fmt.Sprintf("You cannot read %s %s, so its entries count as not suppressed.", e.Kind, e.Name))
-	}
 	return view, warnings, nil
 }
 
-// selectEntries applies the SignalPolicies and Suppressions to a report about f's container.
+// selectEntries applies the SignalPolicies and Suppressions to a report about f's container. f's history stands in for the rules that
+// the user cannot read.
 func (p *Planner) selectEntries(f *candorv1alpha1.Finding, report findings.Report) suppression.EntryResult {
 	scanned, entries := p.applyPolicies(f, report)
-	return suppression.ForEntries(p.rules.In(f.Namespace), scanned, entries, p.now)
+	rules := p.rules.In(f.Namespace)
+	result := suppression.ForEntries(rules, scanned, entries, p.now)
+	if unreadable, _ := listUnreadable(rules, f); len(unreadable) == 0 {
+		return result
+	}
+
+	hidden := sets.New[string]()
+	for _, item := range history.OpenEntries(f.Spec.History) {
+		if item.Suppressed {
+			hidden.Insert(history.Key(item.ID))
+		}
+	}
+
+	result.Remaining = slices.DeleteFunc(slices.Clone(result.Remaining), func(e findings.Entry) bool { return hidden.Has(history.Key(e.ID)) })
+	result.Suppressed = len(entries) - len(result.Remaining)
+	return result
 }
 
 // applyPolicies returns a copy of f that names the report's image, and the report's selected entries.

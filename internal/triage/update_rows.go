@@ -36,7 +36,7 @@ type UpdateRow struct {
 	Remaining *candorv1alpha1.VulnerabilitySet `json:"remaining,omitempty"`
 	// IsNew is true if the Candidate is younger than the minimum age, and does not wait because it removes an exploited vulnerability.
 	IsNew bool `json:"new,omitempty"`
-	// Severity, IsExploited and IsOverdue describe the most urgent vulnerability that the update is for.
+	// Severity is that of the most severe Finding. IsExploited and IsOverdue describe the most urgent vulnerability that the update is for.
 	Severity    string `json:"severity"`
 	IsExploited bool   `json:"exploited,omitempty"`
 	IsOverdue   bool   `json:"overdue,omitempty"`
@@ -175,7 +175,9 @@ func (r *UpdateRow) add(u *candorv1alpha1.ImageUpdate, own []*candorv1alpha1.Fin
 		}
 	}
 	worst := r.Urgency.Worst
-	r.Severity, r.IsExploited, r.IsOverdue = worst.Rank.String(), worst.IsExploited, worst.IsOverdue
+	r.Severity = cmp.Or(highestRank(r.Findings), worst.Rank).String() // a new Finding has no status yet
+	r.IsExploited = worst.IsExploited
+	r.IsOverdue = worst.IsOverdue
 }
 
 // CompareUpdates follows the order of the rows' Tasks. Rows without a Task come last.

@@ -41,6 +41,8 @@ type clusterState struct {
 	// user and isBehind are set only on the shared page.
 	user     User
 	isBehind bool
+	// isPreview is true if the Findings are not from an installation. The cluster then has no Source.
+	isPreview bool
 }
 
 // cluster reads a Source in the background, so that no page waits for it.
@@ -67,6 +69,9 @@ func (c *cluster) currentState() clusterState { return c.update(func(*clusterSta
 // for the reports, which can take minutes.
 func (c *cluster) refresh(ctx context.Context, age time.Duration) {
 	c.update(func(s *clusterState) {
+		if s.isPreview {
+			return
+		}
 		if s.phase == readingReports && age == 0 {
 			c.stop()
 			s.phase = idle

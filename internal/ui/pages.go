@@ -100,6 +100,9 @@ func renderPage(ctx context.Context, path string, query url.Values, states []clu
 	if i := slices.IndexFunc(pages, func(p page) bool { return p.path == path }); i >= 0 {
 		p = pages[i]
 	}
+	if isPreview(states) {
+		p = p.forPreview(states[0].index.KnowsExploits)
+	}
 	v, err := newView(p, query, states, now)
 	status, name := http.StatusOK, p.template
 	switch {

@@ -124,6 +124,8 @@ func (s *Server) route(ctx context.Context, w http.ResponseWriter, r *http.Reque
 	case name == "progress":
 		w.Header().Set("Content-Type", "application/json")
 		_ = json.NewEncoder(w).Encode(describeProgress(s.states(), query.Get("reports") == "true"))
+	case IsExport(name) && isPreview(s.states()):
+		http.Error(w, errNotInPreview.message, errNotInPreview.status)
 	case IsExport(name):
 		serveExport(w, r, name, s.states(), s.clock.Now(), math.MaxInt)
 	case query.Has("refresh"):

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/triage"
 )
@@ -47,8 +48,11 @@ func (t todo) NameRebuilds() string {
 type task struct {
 	Update *update
 	Action *triage.Action
+	Rank   findings.Rank
 	Named  []*triage.Vulnerability
 	Tally  triage.Tally
+	// OtherImages counts the images that the Update covers in addition to the one that it names.
+	OtherImages int
 	// Upgrades is set for a rebuild.
 	Upgrades string
 	// Notes explains why no update takes the place of the Action.
@@ -80,11 +84,14 @@ func (v *view) listTodo() todo {
 	var rebuilds []note
 	actions, named, causes := v.listActions(), sets.New[string](), nextstep.Causes{}
 	for _, a := range actions[:min(len(actions), maxTasks)] {
-		t := &task{}
+		t := &task{Rank: a.Rank()}
 		t.Named, t.Tally = triage.ListVulnerabilities(a.Details, v.Now)
 		t.Named = t.Named[:min(len(t.Named), maxNamed)]
 		if first := a.Tasks[0]; first.Kind == nextstep.TakeStep {
 			t.Update = v.newTaskUpdate(first, causes)
+			if t.Update.Chart == "" {
+				t.OtherImages = len(first.Images) - 1
+			}
 		} else {
 			t.Action = a
 			for _, n := range v.listNotes(a, causes) {

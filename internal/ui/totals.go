@@ -19,6 +19,8 @@ type totalsTable struct {
 	Periods     periodNames
 	// IsToday is true if the subjects and the unscanned containers are those of today, although the totals are of an earlier time.
 	IsToday bool
+	// IsPreview omits the columns that need a history.
+	IsPreview bool
 }
 
 type totalsRow struct {
@@ -72,7 +74,7 @@ func (v *view) listTotalsTables(records []*triage.Record, w triage.Window, names
 		tables = append(tables, totalsTable{Subject: "Owner", ID: "owners", Rows: v.listTotals(records, w, v.subjectByOwner)})
 	}
 	if rows := v.listTotals(records, w, v.subjectByNamespace); len(rows) > 1 {
-		tables = append(tables, totalsTable{Subject: "Namespace", ID: "namespaces", Rows: rows})
+		tables = append(tables, totalsTable{Subject: "Namespace", ID: "namespaces", Rows: rows, IsPreview: v.IsPreview()})
 	}
 	for i := range tables {
 		tables[i].Periods = names

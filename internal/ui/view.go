@@ -393,6 +393,9 @@ func (v *view) Tabs() []tab {
 	})
 	var tabs []tab
 	for _, p := range pages {
+		if v.IsPreview() && p.needsInstallation() {
+			continue
+		}
 		if p.path == p.section && (p.path != "pipelines" || hasPipelines) {
 			tabs = append(tabs, tab{link{p.title, v.URL(p.path)}, p.path == v.page.section && v.page.template != ""})
 		}

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package textfile reads small text files that users provide.
+// Package textfile reads text files that users provide.
 package textfile
 
 import (
@@ -33,4 +33,17 @@ func Decode(content []byte) ([]byte, error) {
 		return nil, errors.New("the file is empty")
 	}
 	return bytes.ReplaceAll(bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")), []byte("\r"), []byte("\n")), nil
+}
+
+// SelectDecoder returns the decoder for a file that begins with start. Encodings other than UTF-16 need no decoding, because all fields
+// that Candor reads are ASCII.
+func SelectDecoder(start []byte) transform.Transformer {
+	switch {
+	case len(start) >= 4 && start[0] == 0 && start[2] == 0:
+		return unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM).NewDecoder()
+	case len(start) >= 4 && start[1] == 0 && start[3] == 0:
+		return unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM).NewDecoder()
+	default:
+		return unicode.BOMOverride(transform.Nop)
+	}
 }

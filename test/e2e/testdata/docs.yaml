@@ -192,6 +192,11 @@ pages:
     kubectl candor cve CVE-2024-3094: output_contains Deployment/web kubectl candor cve CVE-2023-23914
   after: output_contains suppress kubectl __complete candor ""; kubectl delete suppressions -n team-a --all
 
+- files: docs/get-started/preview.md
+  replace:
+    go run ./cmd/kubectl-candor preview -A: output_contains Deployment/web kubectl candor preview -A --kev=none
+    kubectl candor preview -f reports.json: output_contains rebuild kubectl candor preview -f reports.json --kev=none
+
 - files: docs/guides/findings/ui.md
   replace:
     --since=2026-11-01 --until=2026-11-30: --since=30d

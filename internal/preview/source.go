@@ -1,0 +1,115 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package preview
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/candor-dev/candor/internal/load"
+	"github.com/candor-dev/candor/internal/triage"
+)
+
+// maxReports limits the memory of a preview.
+const maxReports = 50_000
+
+var errTooManyReports = errors.New("a preview is limited to 50,000 reports; select some namespaces with -n, such as -n a,b")
+
+// source limits a cluster to Trivy Operator's VulnerabilityReports and the workloads, and explains why reports are missing.
+type source struct {
+	Input
+	count int
+	// reported holds the namespaces that have a report, and readable those in which the user may list reports.
+	reported sets.Set[string]
+	readable load.Grant
+	// err is the reason why there can be no preview.
+	err error
+}
+
+// fill adds the reports and the workloads to a Search, and describes those that are missing.
+func (s *source) fill(ctx context.Context, search *triage.Search) ([]string, error) {
+	warnings := load.Reader{Cluster: s, Scope: s.Scope}.ReadReports(ctx, search)
+	if err := cmp.Or(ctx.Err(), s.err); err != nil {
+		return nil, err
+	}
+
+	if file, isFile := s.Cluster.(*File); isFile {
+		search.UnknownCoverage = "Saved reports do not show what runs, and can include old revisions."
+		warnings = append(warnings, file.listWarnings()...)
+	}
+	if invalid := search.DescribeInvalidReports(); invalid != "" {
+		warnings = append(warnings, invalid+".")
+	}
+	for _, namespace := range s.Scope.Namespaces {
+		if s.readable.Allows(namespace) && !s.reported.Has(namespace) {
+			warnings = append(warnings, fmt.Sprintf("Namespace %s has no VulnerabilityReports. Check its name.", namespace))
+		}
+	}
+	return warnings, nil
+}
+
+// List implements load.Cluster.
+func (s *source) List(ctx context.Context, k *load.Kind, visit func(load.Item)) load.Listing {
+	switch {
+	case k.GroupVersionKind == reportType.Kind:
+		return s.listReports(ctx, k, visit)
+	case s.err != nil, slices.Contains(load.ReportKinds, k):
+		return load.Listing{State: load.NotInstalled}
+	default:
+		return s.Cluster.List(ctx, k, visit)
+	}
+}
+
+func (s *source) listReports(ctx context.Context, k *load.Kind, visit func(load.Item)) load.Listing {
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+
+	s.reported = sets.New[string]()
+	listing := s.Cluster.List(ctx, k, func(i load.Item) {
+		if !s.Scope.Allows(i.Namespace) {
+			return
+		}
+		s.count++
+		if s.count > maxReports {
+			stop()
+			return
+		}
+
+		s.reported.Insert(i.Namespace)
+		visit(i)
+		if s.Progress != nil {
+			s.Progress(s.count)
+		}
+	})
+
+	s.readable = listing.Grant
+	s.err = s.check(listing)
+	return listing
+}
+
+// check returns the reason why the listed reports are not enough for a preview, or nil.
+func (s *source) check(listing load.Listing) error {
+	switch {
+	case s.count > maxReports:
+		return errTooManyReports
+	case listing.State == load.Failed:
+		return listing.Err
+	case listing.State == load.NotInstalled:
+		return errors.New("the cluster has no VulnerabilityReport CRD; install Trivy Operator, select another cluster with --context, " +
+			"or read saved reports with -f")
+	case s.count > 0:
+		return nil
+	case listing.Err != nil:
+		return fmt.Errorf("%w; select the namespaces that you have access to, such as -n a,b, or read saved reports with -f", listing.Err)
+	case s.Scope.IsEverywhere:
+		return errors.New("the cluster has no VulnerabilityReports; wait for Trivy Operator's first scans, or check its log")
+	default:
+		return fmt.Errorf("there are no VulnerabilityReports in %s; select another namespace with -n, or all with -A", s.Scope)
+	}
+}
