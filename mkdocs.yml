@@ -73,6 +73,7 @@ not_in_nav: |
 nav:
 - Home: README.md
 - Get started:
+  - Preview your cluster: get-started/preview.md
   - Findings: get-started/findings.md
   - Fleet Management: get-started/fleet-management.md
 - Concepts:
