@@ -122,6 +122,8 @@ func (in Input) decide() Decision {
 	switch {
 	case d.Live == nil && in.Pipeline.Status.ID != "" && in.isApplied(want):
 		return in.handleDrift(d, want, []string{fieldPipeline})
+	case d.Live == nil && IsAwaitingChange(in.pendingRename(), in.Now):
+		return in.awaitRename(d, want)
 	case d.Live == nil:
 		return in.write(d, want, fleetmanagementv1alpha1.EventCreated, "Created pipeline %q.", want.Name)
 	}

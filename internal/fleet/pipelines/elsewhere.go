@@ -66,6 +66,36 @@ func (in Input) follow(d Decision, want, named fleetclient.Pipeline) Decision {
 	return d
 }
 
+// pendingRename is for a spec whose name no pipeline has. It returns the value for status.managedElsewhere if the Pipeline was in sync with
+// a pipeline that another cluster still manages, and otherwise nil.
+func (in Input) pendingRename() *fleetmanagementv1alpha1.ManagedElsewhere {
+	elsewhere := in.Pipeline.Status.ManagedElsewhere.DeepCopy()
+	if elsewhere == nil || in.Pipeline.Status.SyncedHash == "" {
+		return nil
+	}
+	if followed, exists := in.Live.Get(elsewhere.ID); !exists || !in.isOwned(followed) {
+		return nil
+	}
+
+	// A later spec does not restart the wait, because a new name is also the way out of a conflict.
+	if elsewhere.MismatchTime == nil {
+		elsewhere.MismatchTime = in.mismatchTime()
+	}
+	return elsewhere
+}
+
+// awaitRename creates no second pipeline, because the other cluster may not be allowed to delete the first.
+func (in Input) awaitRename(d Decision, want fleetclient.Pipeline) Decision {
+	d.Action = Follow
+	d.RetryAfter = MismatchRecheck
+	d.Elsewhere = in.pendingRename()
+	d.Reason = fleetmanagementv1alpha1.ReasonManagedElsewhere
+	d.Message = fmt.Sprintf("Pipeline %s in cluster %s manages the pipeline under another name. "+
+		"Unless both clusters have the same name by %s, Candor creates pipeline %q.",
+		d.Elsewhere.Pipeline, d.Elsewhere.Cluster, d.Elsewhere.MismatchTime.Add(mismatchGrace).UTC().Format(time.RFC3339), want.Name)
+	return d
+}
+
 // mismatchTime returns the time since which the current spec has differed from the other cluster's pipeline.
 func (in Input) mismatchTime() *metav1.Time {
 	last := in.Pipeline.Status.ManagedElsewhere

@@ -53,3 +53,44 @@ func TestContentsThatNoClusterSendsAreNotAwaited(t *testing.T) {
 	in.Pipeline.Spec.Contents = "logging { }"
 	NewWithT(t).Expect(Decide(in)).To(And(HaveField("Action", Wait), HaveField("Reason", "ValidationError")))
 }
+
+// newFollower returns a Pipeline named "metrics" that was in sync with another cluster's adopted pipeline, which has another name now.
+func newFollower() Input {
+	in := newInput(fakeLive{withOwner(livePipeline("7", "metrics"), otherCluster, true)})
+	in.Pipeline.Status.ManagedElsewhere = Decide(in).Elsewhere
+	in.Pipeline.Status.SyncedHash = Hash(Desired(in.Pipeline, in.Name))
+	in.Live = fakeLive{withOwner(livePipeline("7", "other"), otherCluster, true)}
+	return in
+}
+
+func TestAFollowerWaits15MinutesForARename(t *testing.T) {
+	g := NewWithT(t)
+	in := newFollower()
+	first := Decide(in)
+	g.Expect(first).To(And(HaveField("Action", Follow), HaveField("RetryAfter", MismatchRecheck)))
+
+	in.Pipeline.Status.ManagedElsewhere = first.Elsewhere
+	in.Pipeline.Generation++
+	in.Now = in.Now.Add(14 * time.Minute)
+	g.Expect(Decide(in)).To(Equal(first))
+
+	renamed := in
+	renamed.Live = fakeLive{livePipeline("7", "metrics", ownedBy(otherCluster))}
+	g.Expect(Decide(renamed)).To(And(HaveField("Action", None), HaveField("Elsewhere.MismatchTime", BeNil())))
+
+	in.Now = in.Now.Add(time.Minute)
+	g.Expect(Decide(in)).To(And(HaveField("Action", Create), HaveField("Elsewhere", BeNil())))
+}
+
+func TestAFollowerAwaitsNoRenameThatCannotCome(t *testing.T) {
+	for name, change := range map[string]func(*Input){
+		"a deleted pipeline":   func(in *Input) { in.Live = fakeLive{} },
+		"an orphaned pipeline": func(in *Input) { in.Live = fakeLive{livePipeline("7", "other")} },
+		"a retired cluster":    func(in *Input) { in.RetiredClusters = []string{otherCluster.Cluster} },
+		"never in sync":        func(in *Input) { in.Pipeline.Status.SyncedHash = "" },
+	} {
+		in := newFollower()
+		change(&in)
+		NewWithT(t).Expect(Decide(in).Action).To(Equal(Create), name)
+	}
+}
