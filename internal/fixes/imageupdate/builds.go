@@ -90,8 +90,7 @@ func (s BuildSearch) Run() (Builds, error) {
 			c.Tag = tag
 		}
 		builds = append(builds, c)
-		isUselessRebuild := isOwnTag && c.Verdict == candorv1alpha1.VerdictRejected
-		if !isUselessRebuild && !IsFarOlder(c) { // an abandoned tag must not hide the next one
+		if c.Verdict != candorv1alpha1.VerdictRejected && !IsFarOlder(c) { // a vulnerable or abandoned tag must not hide the next one
 			break
 		}
 	}
@@ -99,6 +98,15 @@ func (s BuildSearch) Run() (Builds, error) {
 		return Builds{Message: "Candor found none of the tags latest, main and master, under which it looks for a newer build."}, nil
 	}
 	return Builds{Candidates: builds}, nil
+}
+
+// WhileWaiting returns the earlier candidates that stay until b's new build can be scanned. A rejection ends when its tag has moved, because
+// the new build may be the fix.
+func (b Builds) WhileWaiting(earlier []candorv1alpha1.Candidate) []candorv1alpha1.Candidate {
+	return slices.DeleteFunc(slices.Clone(earlier), func(old candorv1alpha1.Candidate) bool {
+		hasMoved := slices.ContainsFunc(b.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Tag == old.Tag && c.Digest != old.Digest })
+		return hasMoved && old.Verdict == candorv1alpha1.VerdictRejected
+	})
 }
 
 func findBuild(candidates []candorv1alpha1.Candidate, digest string) *candorv1alpha1.Candidate {
@@ -219,7 +227,8 @@ func chooseVerb(c *candorv1alpha1.Candidate, ifBetter, ifTradeOff string) string
 	return ifBetter
 }
 
-// describeRejectedBuild returns one sentence if a scan has shown that u's newest build is no way out, and otherwise an empty string.
+// describeRejectedBuild returns one sentence if a scan has shown that a newer build is no way out, and otherwise an empty string. It
+// does not call that build the newest, because another tag can await its scan.
 func describeRejectedBuild(u *candorv1alpha1.ImageUpdate, needs Needs) string {
 	for _, c := range slices.Backward(u.Status.Candidates) {
 		if !c.AdviceOnly || c.Removed == nil {
@@ -227,17 +236,17 @@ func describeRejectedBuild(u *candorv1alpha1.ImageUpdate, needs Needs) string {
 		}
 		switch leftover := findUrgentLeftover(&c, needs); {
 		case c.Verdict.IsGain() && leftover != "":
-			return fmt.Sprintf("The newest build, %s, %s, but still has the exploited %s.", nameBuild(&c), DescribeEffect(&c), leftover)
+			return fmt.Sprintf("The build %s %s, but still has the exploited %s.", nameBuild(&c), DescribeEffect(&c), leftover)
 		case c.Verdict.IsGain():
 			continue
 		case c.Removed.Total > 0:
-			return fmt.Sprintf("Do not deploy the newest build, %s, which %s.", nameBuild(&c), DescribeEffect(&c))
+			return fmt.Sprintf("Do not deploy the build %s, which %s.", nameBuild(&c), DescribeEffect(&c))
 		case hasSameFixes(u):
-			return fmt.Sprintf("The newest build, %s, still has the vulnerabilities.", nameBuild(&c))
+			return fmt.Sprintf("The build %s still has the vulnerabilities.", nameBuild(&c))
 		}
 		for _, v := range c.Remaining.Top { // the scan does not cover the vulnerabilities that were published since
 			if needs.hasFixFor(v.ID) {
-				return fmt.Sprintf("The newest build, %s, still has %s.", nameBuild(&c), v.ID)
+				return fmt.Sprintf("The build %s still has %s.", nameBuild(&c), v.ID)
 			}
 		}
 	}

@@ -42,6 +42,7 @@ func TestASearchForBuildsFindsAtMostOneToScan(t *testing.T) {
 	for registry, want := range map[string]string{
 		"77c0de1=running":                         "",
 		"77c0de1=running latest=a main=b":         "latest",
+		"77c0de1=running latest=useless main=a":   "latest=Rejected main",
 		"master=a":                                "master",
 		"77c0de1=running latest=running main=a":   "",
 		"77c0de1=a latest=b":                      "77c0de1",
@@ -163,4 +164,14 @@ func TestACommitIsAHashThatOnlyTheBuildHas(t *testing.T) {
 	g.Expect(CommitOf("", hash)).To(Equal("c41d7e0"))
 	g.Expect(CommitOf(hash, hash)).To(BeEmpty())
 	g.Expect(CommitOf(hash, "$(VCS_REF)")).To(BeEmpty())
+}
+
+func TestARejectionOfABuildEndsWhenItsTagMoves(t *testing.T) {
+	earlier := []candorv1alpha1.Candidate{
+		{Tag: "latest", Digest: "a", Verdict: candorv1alpha1.VerdictRejected},
+		{Tag: "main", Digest: "b", Verdict: candorv1alpha1.VerdictRejected},
+		{Tag: "master", Digest: "c", Verdict: candorv1alpha1.VerdictBetter},
+	}
+	found := Builds{Candidates: []candorv1alpha1.Candidate{earlier[0], {Tag: "main", Digest: "d"}, {Tag: "master", Digest: "e"}}}
+	NewWithT(t).Expect(found.WhileWaiting(earlier)).To(HaveExactElements(earlier[0], earlier[2]))
 }

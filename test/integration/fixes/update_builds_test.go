@@ -52,7 +52,7 @@ var _ = Describe("An image with a commit tag", func() {
 		t.pushBuild("main", time.Hour, "CVE-2099-1", "CVE-2099-2")
 		t.run(ctx, "web", image)
 		u := t.waitForAdvice(ctx, image, candorv1alpha1.AdviceRebuild)
-		Expect(u.Status.Advice.Message).To(MatchRegexp("^Rebuild the image with openssl.*newest build, main of .*still has"))
+		Expect(u.Status.Advice.Message).To(MatchRegexp("^Rebuild the image with openssl.*The build main of .*still has"))
 		t.awaitJobs(ctx).Should(BeEmpty())
 		scans := t.countScans()
 		Expect(scans).NotTo(BeZero())
@@ -68,6 +68,7 @@ var _ = Describe("An image with a commit tag", func() {
 		}
 		pass(7 * time.Hour)
 		Expect(t.countScans()).To(Equal(scans))
+		Expect(t.waitForAdvice(ctx, image, candorv1alpha1.AdviceRebuild).Status.Advice.Message).NotTo(ContainSubstring("still has"))
 		pass(18 * time.Hour)
 		u = t.waitForAdvice(ctx, image, candorv1alpha1.AdviceDeployBuild)
 		Expect(u.Status.Advice.Digest).To(Equal(fixed.Digest))

@@ -60,7 +60,7 @@ func (r *Reconciler) searchBuilds(ctx context.Context, p *progress, earlier []ca
 	}
 	mustWait, err := r.hasRecentScan(ctx, u)
 	if mustWait {
-		u.Status.Candidates = previous
+		u.Status.Candidates = found.WhileWaiting(previous)
 	}
 	return err
 }
