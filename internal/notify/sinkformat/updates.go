@@ -4,11 +4,12 @@
 package sinkformat
 
 import (
-	"fmt"
 	"path"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -45,22 +46,57 @@ func HighestRank(counts candorv1alpha1.SeverityCounts) findings.Rank {
 func (m Message) describeUpdates(maxItems int) []section {
 	var sections []section
 	causes := nextstep.Causes{}
-	for _, u := range m.Updates[:min(len(m.Updates), maxItems)] {
-		s := section{
-			{code(cleanText(u.Step.Summary), maxChatSummary)},
-			{
-				plain("Runs in %s. Details: ", findings.FormatCount(len(u.Containers), "container")),
-				code(fmt.Sprintf("kubectl -n %s describe imageupdate %s", u.Namespace, u.Name), maxChatSummary),
-			},
-		}
+	groups := m.groupUpdates()
+	for _, group := range groups[:min(len(groups), maxItems)] {
+		u := group[0]
 		step := causes.Shorten(u.Step, path.Base(u.Image.Repository))
 		if step.Reason == candorv1alpha1.ReasonProposed { // the first check in Git may be only seconds away
 			step.Message = ""
 		}
+
+		s := section{{code(cleanText(u.Step.Summary), maxChatSummary)}, describeReach(group)}
 		sections = append(sections, slices.Concat(s, describeText(step.DescribeLeft()), describeUpdateStep(step, m.Time, maxChatSummary)))
 	}
-	if omitted := len(m.Updates) - maxItems; omitted > 0 {
+	if omitted := len(groups) - maxItems; omitted > 0 {
 		sections = append(sections, section{{plain("And %d more.", omitted)}})
 	}
 	return sections
+}
+
+// groupUpdates combines the updates of one image that have the same effect and the same step, and keeps their order.
+func (m Message) groupUpdates() [][]Update {
+	var groups [][]Update
+	positions := map[[4]string]int{}
+	for _, u := range m.Updates {
+		key := [4]string{path.Join(u.Image.Registry, u.Image.Repository), u.Step.Summary, string(u.Step.State), u.Step.Describe(m.Time)}
+		if i, isKnown := positions[key]; isKnown {
+			groups[i] = append(groups[i], u)
+			continue
+		}
+
+		positions[key] = len(groups)
+		groups = append(groups, []Update{u})
+	}
+	return groups
+}
+
+// describeReach says where equal updates apply. Its command names one namespace, because a team may not be allowed to read all.
+func describeReach(group []Update) line {
+	const maxNamed = 5
+	containers := 0
+	unique := sets.New[string]()
+	for _, u := range group {
+		containers += len(u.Containers)
+		unique.Insert(u.Namespace)
+	}
+	namespaces := sets.List(unique)
+
+	l := line{plain("Runs in %s", findings.FormatCount(containers, "container"))}
+	if len(namespaces) > 1 {
+		l = append(l, plain(" in "), code(strings.Join(namespaces[:min(len(namespaces), maxNamed)], ", "), maxChatSummary))
+	}
+	if more := len(namespaces) - maxNamed; more > 0 {
+		l = append(l, plain(" and %s", findings.FormatCount(more, "more namespace")))
+	}
+	return append(l, plain(". Details: "), code("kubectl candor updates -n "+namespaces[0], maxChatSummary))
 }
