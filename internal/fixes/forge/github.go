@@ -404,13 +404,20 @@ func (g *gitHub) ListComments(ctx context.Context, number int64) ([]string, erro
 	if err := g.logIn(ctx); err != nil {
 		return nil, err
 	}
-	page := &github.IssueListCommentsOptions{ListOptions: github.ListOptions{PerPage: pageSize}}
-	comments, _, err := g.client.Issues.ListComments(ctx, g.Owner, g.Name, int(number), page)
+
+	// GitHub lists the oldest comments first, but the latest ones matter.
+	const maxPages = 10
 	var texts []string
-	for _, comment := range comments {
-		texts = append(texts, comment.GetBody())
+	for page := 1; ; page++ {
+		options := &github.IssueListCommentsOptions{ListOptions: github.ListOptions{PerPage: pageSize, Page: page}}
+		comments, _, err := g.client.Issues.ListComments(ctx, g.Owner, g.Name, int(number), options)
+		for _, comment := range comments {
+			texts = append(texts, comment.GetBody())
+		}
+		if err != nil || len(comments) < pageSize || page == maxPages {
+			return texts, err
+		}
 	}
-	return texts, err
 }
 
 func (g *gitHub) AddComment(ctx context.Context, number int64, text string) error {
