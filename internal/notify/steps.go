@@ -104,15 +104,12 @@ func (c chatPlanner) addUndeployed(m *Message) {
 }
 
 // addWarnings adds the pull requests of other tools whose version is rejected to a digest, unless one of its steps names them. A warning
-// can be about an image without any proposal, and then has no other message.
+// can be about an image without any proposal or Finding, and then has no other message.
 func (c chatPlanner) addWarnings(m *Message) {
 	byURL := map[string]nextstep.OtherPullRequest{}
 	for i := range c.Updates {
-		if c.Updates[i].Status.State == candorv1alpha1.UpdateObsolete {
-			continue
-		}
 		for _, other := range nextstep.Of(&c.Updates[i]).Others {
-			if other.Objection.IsRejection() {
+			if other.IsRejected() {
 				byURL[other.URL] = other
 			}
 		}

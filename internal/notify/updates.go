@@ -13,6 +13,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/internal/notify/sinkformat"
 )
@@ -79,9 +80,8 @@ func (r *recipient) addUpdates(plan *Plan) {
 // viewOf gives chat the version of another tool's pull request as the offer, unless chat has already been told of Candor's own.
 func (r *recipient) viewOf(u *candorv1alpha1.ImageUpdate) *candorv1alpha1.ImageUpdate {
 	linked := imageupdate.WithLinkedOffer(u)
-	_, objection := imageupdate.JudgeRecorded(u)
 	switch {
-	case linked == u, !sinkformat.FormatOf(r.Sink).IsChat, objection.ForbidsMerge():
+	case linked == u, !sinkformat.FormatOf(r.Sink).IsChat, judgment.ReadRecorded(u).IsWarning():
 		return u
 	case u.Status.Offer() != nil && isNotified(u, r.Updates, r.key):
 		return u

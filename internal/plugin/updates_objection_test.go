@@ -14,18 +14,18 @@ import (
 	"sigs.k8s.io/yaml"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 )
 
 // objectionCase is another tool's pull request for the tag "next".
 type objectionCase struct {
-	// candidate, other and status have further fields of the candidate, the pull request and the status.
-	candidate, other, status string
-	// veto is the objection of another image in the pull request.
-	veto gitops.Veto
-	// step is in each output for people, and comment starts the comment.
+	// candidate, judgment and status have further fields of the candidate, the stored judgment and the status.
+	candidate, judgment, status string
+	// step is in each output for people, and comment starts the comment. It is empty if the objection is to another image.
 	step, comment string
 	state         candorv1alpha1.ImageUpdateState
 	event         string
@@ -36,36 +36,39 @@ const (
 	addsOne    = "added: {total: 1, top: [{id: CVE-9, severity: CRITICAL}]}"
 )
 
-var objectionCases = map[imageupdate.Objection]objectionCase{
-	imageupdate.NoObjection: {
+var objectionCases = map[candorv1alpha1.Objection]objectionCase{
+	candorv1alpha1.ObjectionNone: {
 		candidate: removesOne + "verdict: Better", step: "Review and merge LINK (next)", comment: "Review and merge this pull request",
 		state: candorv1alpha1.UpdatePullRequestOpen, event: "PullRequestOpen",
 	},
-	imageupdate.ObjectionTradeOff: {
+	candorv1alpha1.ObjectionTradeOff: {
 		candidate: removesOne + "verdict: TradeOff, " + addsOne, step: "Review LINK (next), which adds CVE-9 (CRITICAL).",
 		comment: "Merge this pull request only if you accept", state: candorv1alpha1.UpdateTradeOff, event: "TradeOff",
 	},
-	imageupdate.ObjectionTooNew: {
+	candorv1alpha1.ObjectionTooNew: {
 		candidate: "digest: new, removed: {total: 1, top: [{id: CVE-1}]}, verdict: Better, minimumAgeTime: '2026-12-04T12:00:00Z'",
 		step:      "Do not merge LINK (next) before 2026-12-04 12:00 UTC", comment: "Do not merge before 2026-12-04 12:00 UTC",
 		state: candorv1alpha1.UpdateTooNew, event: "TooNew",
 	},
-	imageupdate.ObjectionNeedsCRDs: {
+	candorv1alpha1.ObjectionNeedsCRDs: {
 		candidate: removesOne + "verdict: Better", status: "coupling: {crds: widgets.example.com}, ",
 		step: "Do not merge LINK (next) unless it also updates the CRDs.", comment: "Do not merge this pull request unless it also updates the CRDs",
 		state: candorv1alpha1.UpdateNoCandidates, event: "PullRequestLeftAlone",
 	},
-	imageupdate.ObjectionOtherUpdate: {
-		candidate: removesOne + "verdict: Better", other: "harmful: true",
-		veto: gitops.Veto{Objection: imageupdate.ObjectionTooNew, Name: "db", Version: "v7", Until: noon},
-		step: "Do not merge LINK (next), because another update in it", comment: "Do not merge before " + noon.Format("2006-01-02 15:04") + " UTC, when `db v7`",
+	candorv1alpha1.ObjectionOtherUpdate: {
+		candidate: removesOne + "verdict: Better", judgment: "objection: OtherUpdate", step: "Do not merge LINK (next), because another update in it",
 		state: candorv1alpha1.UpdateNoCandidates, event: "PullRequestLeftAlone",
 	},
-	imageupdate.ObjectionRejected: {
+	candorv1alpha1.ObjectionMajorUpdate: {
+		candidate: removesOne + "verdict: Better", judgment: "objection: MajorUpdate, cause: db v7",
+		step:  "Do not merge LINK (next) without a review, because db v7 is a major update.",
+		state: candorv1alpha1.UpdateNoCandidates, event: "PullRequestLeftAlone",
+	},
+	candorv1alpha1.ObjectionRejected: {
 		candidate: removesOne + "verdict: Rejected, " + addsOne, step: "Do not merge LINK (next), which adds CVE-9 (CRITICAL).",
 		comment: "Do not merge this pull request: Candor has rejected", state: candorv1alpha1.UpdateNoCandidates, event: "PullRequestLeftAlone",
 	},
-	imageupdate.ObjectionUnpublished: {
+	candorv1alpha1.ObjectionUnpublished: {
 		candidate: "digest: none, verdict: Rejected", step: "Do not merge LINK (next), whose tag is not in the registry.",
 		comment: "Do not merge this pull request: `web next` is not in the registry.", state: candorv1alpha1.UpdateNoCandidates,
 		event: "PullRequestLeftAlone",
@@ -74,7 +77,8 @@ var objectionCases = map[imageupdate.Objection]objectionCase{
 
 // describe returns a status whose recorded pull request has the given fields.
 func (c objectionCase) describe(recorded string) string {
-	other := fmt.Sprintf("{number: 7, url: '%s', version: next, placeHash: p, %s}", pullRequestURL, c.other)
+	other := fmt.Sprintf("{number: 7, url: '%s', version: next, placeHash: p}", pullRequestURL)
+	recorded += fmt.Sprintf(", judgments: [{url: '%s', %s}]", pullRequestURL, c.judgment)
 	return c.status + "candidates: [{tag: next, " + c.candidate + "}], pullRequest: {state: Open, " + recorded + ", others: [" + other + "]}, " +
 		withCondition("PullRequest", "True", "PullRequestOpen")
 }
@@ -88,16 +92,16 @@ func plainText(output string) string {
 }
 
 func TestAllOutputsAgreeOnEachObjection(t *testing.T) {
-	for objection := range imageupdate.ObjectionCount {
-		g, c, mayMerge := NewWithT(t), objectionCases[objection], objection == imageupdate.NoObjection
-		g.Expect(objectionCases).To(HaveKey(objection), "add a row for the new objection")
+	for objection, c := range objectionCases {
+		g := NewWithT(t)
+		mayMerge := objection == candorv1alpha1.ObjectionNone
 		status := c.describe("number: 7, external: true, tag: next, url: '" + pullRequestURL + "'")
 		u := &candorv1alpha1.ImageUpdate{}
 		u.Spec.Image, u.Spec.Containers = candorv1alpha1.Artifact{Repository: "web", Tag: "v1"}, make([]candorv1alpha1.AffectedContainer, 1)
 		g.Expect(yaml.UnmarshalStrict([]byte("{"+status+"}"), &u.Status)).To(Succeed())
 
-		candidate, found := imageupdate.JudgeRecorded(u)
-		g.Expect(found).To(Equal(objection), status)
+		found := judgment.ReadRecorded(u)
+		g.Expect(found.Objection).To(Equal(objection), status)
 		g.Expect(nextstep.SummarizeState(u, candorv1alpha1.ReasonNoCandidates)).To(Equal(c.state), status)
 		g.Expect(gitops.EventReason(u, candorv1alpha1.ReasonPullRequestOpen)).To(Equal(c.event), status)
 		isReady := nextstep.Of(u).State == nextstep.Ready
@@ -106,17 +110,20 @@ func TestAllOutputsAgreeOnEachObjection(t *testing.T) {
 			g.Expect(plainText(output)).To(ContainSubstring(c.step), name)
 		}
 
-		f := gitops.Facts{Update: u, Settings: &imageupdate.Settings{}, Record: *u.Status.PullRequest, Vetoes: map[string]gitops.Veto{pullRequestURL: c.veto}}
-		g.Expect(gitops.CommentFor(f, &f.Record.Others[0], gitops.Description{Update: u}).Text).To(HavePrefix("**" + c.comment))
+		if c.comment != "" {
+			f := gitops.Facts{Update: u, Settings: &imageupdate.Settings{}, Record: *u.Status.PullRequest, Now: noon}
+			f.Record = gitops.NoteJudgments(f)
+			g.Expect(gitops.CommentFor(f, &forge.PullRequest{Number: 7}, false).Text).To(HavePrefix("**" + c.comment))
+		}
 
-		u.Status.SetOffer(candidate)
-		g.Expect(gitops.NeedsDraft(u)).To(Equal(objection == imageupdate.ObjectionTradeOff), status)
+		u.Status.SetOffer(found.Candidate)
+		g.Expect(gitops.NeedsDraft(u)).To(Equal(objection == candorv1alpha1.ObjectionTradeOff), status)
 	}
 }
 
 func TestEachOutputNamesTheStepBeforeThePullRequestToAvoid(t *testing.T) {
 	for objection, c := range objectionCases {
-		if !objection.ForbidsMerge() {
+		if objection == candorv1alpha1.ObjectionNone {
 			continue
 		}
 		status := "proposal: {tag: v1, verdict: Better, " + removesOne + "}, " + c.describe("tag: v1, url: 'https://git.test/pull/4'")

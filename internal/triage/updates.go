@@ -12,6 +12,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 )
 
@@ -64,7 +65,7 @@ func IndexUpdates(updates []candorv1alpha1.ImageUpdate) Updates {
 		}
 		condition := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionPullRequest)
 		concernsGit := u.Status.Offer() != nil || update.PullRequest != ""
-		needsCRDs := imageupdate.ObjectionTo(u, u.Status.Offer()) == imageupdate.ObjectionNeedsCRDs // Message has that advice
+		needsCRDs := judgment.ObjectionTo(u, u.Status.Offer()) == candorv1alpha1.ObjectionNeedsCRDs // Message has that advice
 		if condition != nil && concernsGit && step.State != nextstep.Ready && !needsCRDs {
 			update.PullRequestMessage = condition.Message
 		}

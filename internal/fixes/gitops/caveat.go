@@ -12,6 +12,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 )
 
@@ -64,7 +65,7 @@ func (f Facts) own() *candorv1alpha1.Candidate {
 }
 
 // objection returns the objection to the recorded pull request's version.
-func (f Facts) objection() imageupdate.Objection { return imageupdate.ObjectionTo(f.Update, f.own()) }
+func (f Facts) objection() candorv1alpha1.Objection { return judgment.ObjectionTo(f.Update, f.own()) }
 
 // isUnjudged reports whether the scan of the pull request's unchanged image is missing, which shows nothing about that image.
 func (f Facts) isUnjudged() bool {
@@ -105,13 +106,13 @@ func (f Facts) scanCaveat() candorv1alpha1.Caveat {
 		return candorv1alpha1.CaveatWithdrawn
 	case own == nil:
 		return ""
-	case f.objection() == imageupdate.ObjectionNeedsCRDs:
+	case f.objection() == candorv1alpha1.ObjectionNeedsCRDs:
 		return candorv1alpha1.CaveatRejected
 	case f.isUnjudged() && isAboutChecks(f.Record.Caveat):
 		return ""
 	case f.isUnjudged():
 		return f.Record.Caveat
-	case f.objection() == imageupdate.ObjectionUnpublished:
+	case f.objection() == candorv1alpha1.ObjectionUnpublished:
 		return candorv1alpha1.CaveatWithdrawn
 	case imageupdate.IsRefused(own):
 		return candorv1alpha1.CaveatRejected
@@ -164,7 +165,7 @@ func (f Facts) describeCaveat(caveat candorv1alpha1.Caveat) (summary, verdict st
 	own := ptr.Deref(f.own(), candorv1alpha1.Candidate{})
 	switch caveat {
 	case candorv1alpha1.CaveatRejected:
-		if f.objection() == imageupdate.ObjectionNeedsCRDs {
+		if f.objection() == candorv1alpha1.ObjectionNeedsCRDs {
 			return "This version must be deployed together with its CRDs.", imageupdate.ExplainCRDs(f.Update, own.Tag)
 		}
 		return "A later scan has rejected this version.", own.Message

@@ -4,6 +4,7 @@
 package gitops
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -41,6 +42,9 @@ func (f Facts) mustReadChecks() bool {
 func ObserveChecks(f Facts, checks forge.Checks, isComplete bool) Record {
 	r, last := f.Record, f.Record.Checks
 	r.Checks = &candorv1alpha1.PullRequestChecks{Commit: f.Pull.Commit, Failed: fault.OneLine(strings.Join(checks.Failed, ", "), maxFailed)}
+	if last != nil && last.Commit == r.Checks.Commit && checks.IsPending { // a new run hides the failure before it has a result
+		r.Checks.Failed = cmp.Or(r.Checks.Failed, last.Failed)
+	}
 	mayGetConflict := f.isExternal() && !f.Base.IsIdle // GitHub looks for one only after a request for the pull request
 	switch {
 	case last == nil, last.Commit != r.Checks.Commit, checks.IsPending, mayGetConflict:

@@ -4,6 +4,7 @@
 package gitops
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"strings"
@@ -12,7 +13,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
-	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
@@ -23,21 +24,15 @@ func isTradeOffBody(body string) bool { return strings.Contains(body, "\n"+trade
 
 // NeedsDraft reports whether a person must decide about u's offer, so that nothing may merge it automatically.
 func NeedsDraft(u *candorv1alpha1.ImageUpdate) bool {
-	return imageupdate.ObjectionTo(u, u.Status.Offer()) == imageupdate.ObjectionTradeOff
+	return judgment.ObjectionTo(u, u.Status.Offer()) == candorv1alpha1.ObjectionTradeOff
 }
 
 // EventReason returns the reason under which Events and metrics report a new PullRequest condition. Programs may merge on PullRequestOpen.
 func EventReason(u *candorv1alpha1.ImageUpdate, reason string) string {
-	switch _, objection := imageupdate.JudgeRecorded(u); {
-	case reason != candorv1alpha1.ReasonPullRequestOpen, objection == imageupdate.NoObjection:
+	if reason != candorv1alpha1.ReasonPullRequestOpen {
 		return reason
-	case objection == imageupdate.ObjectionTradeOff:
-		return candorv1alpha1.ReasonTradeOff
-	case objection == imageupdate.ObjectionTooNew:
-		return candorv1alpha1.ReasonTooNew
-	default: // Candor would have closed a pull request of its own
-		return candorv1alpha1.ReasonPullRequestLeftAlone
 	}
+	return cmp.Or(string(judgment.ReadRecorded(u).State), candorv1alpha1.ReasonPullRequestLeftAlone)
 }
 
 // CanReopen reports whether a pull request that Candor closed suits u's offer. GitHub's REST API cannot convert to or from a draft.
@@ -51,7 +46,7 @@ func CanReopen(pull *forge.PullRequest, u *candorv1alpha1.ImageUpdate) bool {
 // isUnguardedTradeOff reports whether the open pull request could be merged although no user has accepted its trade-off.
 func (f Facts) isUnguardedTradeOff() bool {
 	isMarkedReady := isTradeOffBody(f.Pull.Body) && !f.Record.DraftsUnsupported
-	return f.objection() == imageupdate.ObjectionTradeOff && !f.Pull.IsDraft && !isMarkedReady
+	return f.objection() == candorv1alpha1.ObjectionTradeOff && !f.Pull.IsDraft && !isMarkedReady
 }
 
 // additionsFormat is that of a line in the description of a trade-off. It has the numbers of CRITICAL, HIGH and all added vulnerabilities.
@@ -70,7 +65,7 @@ func additionsMarker(added *candorv1alpha1.VulnerabilitySet, omitSeverities bool
 // exceedsAcceptedTradeOff reports whether the update adds more than the description stated when a user marked the draft as ready. A
 // description from before version 0.8.0 gets the numbers with its next revision.
 func (f Facts) exceedsAcceptedTradeOff() bool {
-	if f.objection() != imageupdate.ObjectionTradeOff || f.Pull.IsDraft || !HasOutdatedText(f.Update, f.Record) {
+	if f.objection() != candorv1alpha1.ObjectionTradeOff || f.Pull.IsDraft || !HasOutdatedText(f.Update, f.Record) {
 		return false
 	}
 	var critical, high, total int32

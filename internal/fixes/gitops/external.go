@@ -11,6 +11,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
@@ -30,13 +31,12 @@ func (f Facts) lastSearchTime(t time.Time) time.Time {
 	return t.Add(-offset).Truncate(searchInterval).Add(offset)
 }
 
-// isSearchDue reports whether a waiting proposal has reached the check that was scheduled for its daily search.
+// isSearchDue reports whether a waiting proposal has reached the check that was scheduled for its daily search, or whether a
+// sibling has requested a search.
 func (f Facts) isSearchDue() bool {
 	scheduled := f.Record.NextCheckTime.Time
-	if f.Wait == nil || scheduled.IsZero() || f.Now.Before(scheduled) {
-		return false
-	}
-	return scheduled.Sub(f.lastSearchTime(scheduled)) < time.Minute
+	isDaily := f.Wait != nil && !scheduled.IsZero() && !f.Now.Before(scheduled) && scheduled.Sub(f.lastSearchTime(scheduled)) < time.Minute
+	return isDaily || f.IsWoken
 }
 
 // hasPassedSearchTime reports whether this is the first of the regular checks in one of the day's idleSearchIntervals.
@@ -50,6 +50,9 @@ func (f Facts) WantsOthers() bool {
 	return len(f.Update.Spec.Containers) > 0 && !f.isIgnored() && !f.isOnlyFromOLM()
 }
 
+// IsObsolete reports whether the image has lost its Findings.
+func (f Facts) IsObsolete() bool { return len(f.Update.Spec.Containers) == 0 }
+
 // hasOthers reports whether another open pull request sets a version, or may set one.
 func (f Facts) hasOthers() bool {
 	return slices.ContainsFunc(f.Record.Others, func(o Other) bool { return o.Version != "" })
@@ -58,7 +61,7 @@ func (f Facts) hasOthers() bool {
 // mustTrackOthers is true for an open or declined pull request, because the list of all open ones replaces the request for that one.
 func (f Facts) mustTrackOthers() bool {
 	if f.HasTrackedOthers || !f.WantsOthers() {
-		return false
+		return !f.HasTrackedOthers && len(f.Record.Others) > 0 // an obsolete image follows those that it knows
 	}
 	hasNews := !f.Base.IsIdle || f.hasNewState()
 	isScheduled := f.isSearchDue() || f.hasPassedSearchTime() || f.proposal() == nil
@@ -68,7 +71,7 @@ func (f Facts) mustTrackOthers() bool {
 // mustFindPlaces reports whether another pull request has changed, so that Candor needs the edit to know where to look in its files.
 func (f Facts) mustFindPlaces() bool {
 	canRender := f.Edit == nil && !f.Base.IsUnchanged && f.Base.Refusal == nil && Subject(f.Update) != nil
-	return canRender && slices.ContainsFunc(f.Record.Others, func(o Other) bool { return o.Version != "" && !o.IsConfirmed() })
+	return canRender && !f.IsObsolete() && slices.ContainsFunc(f.Record.Others, func(o Other) bool { return o.Version != "" && !o.IsConfirmed() })
 }
 
 // FindUnconfirmed returns another pull request whose files Candor has not compared with the edit, or nil.
@@ -85,27 +88,6 @@ func FindUnconfirmed(f Facts) *Other {
 
 func (f Facts) hasEdit() bool { return f.Edit != nil && f.Edit.Outcome == manifest.Found }
 
-// HasNewVerdicts reports whether a version from another pull request has been judged since the last check.
-func HasNewVerdicts(f Facts) bool {
-	return slices.ContainsFunc(f.Record.Others, func(o Other) bool { return NoteVerdict(f, o) != o })
-}
-
-// NoteVerdict returns other with its version's verdict, which stays while a scan is repeated. Its hash also changes when the last
-// candidate is judged, for which a comment can be waiting.
-func NoteVerdict(f Facts, other Other) Other {
-	if c := imageupdate.VerdictOn(f.Update, &other); c != nil {
-		other.Harmful = imageupdate.ObjectionTo(f.Update, c).IsRejection() || f.isVetoed(&other, c)
-	}
-	switch c := imageupdate.FindVersion(f.Update, other.Version); {
-	case c == nil || c.Verdict == "":
-	case isJudged(f.Update):
-		other.ScanHash = Hash(ScanHash(c), c.Verdict, other.Harmful, f.isTooNew(c))
-	case other.ScanHash == "":
-		other.ScanHash = Hash(c.Verdict)
-	}
-	return other
-}
-
 func isJudged(u *candorv1alpha1.ImageUpdate) bool {
 	return !slices.ContainsFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Verdict == "" })
 }
@@ -118,7 +100,7 @@ func FindFix(f Facts) (*Other, *candorv1alpha1.Candidate) {
 	for i := range f.Record.Others {
 		other := &f.Record.Others[i]
 		c := imageupdate.VerdictOn(f.Update, other)
-		if c == nil || f.isNoFixBecauseOfVeto(other, c) || !f.canBeFix(c) {
+		if c == nil || !f.canBeFix(c) || f.needsOwnPullRequest(other) {
 			continue
 		}
 		isRecorded := f.isExternal() && other.Number == f.Record.Number
@@ -145,8 +127,7 @@ func (f Facts) canBeFix(c *candorv1alpha1.Candidate) bool {
 	changesImage := slices.ContainsFunc(imageupdate.Changes(f.Update.Spec.Image, *c), func(change candorv1alpha1.ImageChange) bool {
 		return change.From == f.Update.Spec.Image
 	})
-	isComparable := !imageupdate.IsOtherMajor(f.Update, c.Version()) && imageupdate.ObjectionTo(f.Update, c) < imageupdate.ObjectionNeedsCRDs
-	return c.Verdict.IsGain() && changesImage && isComparable && !record.Declines(c) && !f.isOutdone(c)
+	return c.Verdict.IsGain() && changesImage && !record.Declines(c) && !f.isOutdone(c)
 }
 
 // isOutdone reports whether Candor's own proposal is worth a second pull request beside one for c. That includes a c that is too new,
@@ -160,13 +141,13 @@ func (f Facts) isOutdone(c *candorv1alpha1.Candidate) bool {
 }
 
 func (f Facts) isTooNew(c *candorv1alpha1.Candidate) bool {
-	return imageupdate.ObjectionTo(f.Update, c) == imageupdate.ObjectionTooNew
+	return judgment.ObjectionTo(f.Update, c) == candorv1alpha1.ObjectionTooNew
 }
 
 // findSupersedingFix is like FindFix, but only for a pull request that is worth giving up Candor's open one.
 func (f Facts) findSupersedingFix() (*Other, *candorv1alpha1.Candidate) {
 	fix, c := FindFix(f)
-	if fix == nil || f.isTooNew(c) || f.isVetoed(fix, c) {
+	if fix == nil || f.isTooNew(c) || f.isHeldUp(fix) {
 		return nil, nil
 	}
 	if own := f.own(); own == nil || !own.Verdict.IsGain() || !imageupdate.Supersedes(c, own) {

@@ -4,135 +4,149 @@
 package gitops
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/utils/ptr"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
 )
 
-// Veto is the objection of one ImageUpdate to another tool's pull request. A tool can group the updates of several images or namespaces,
-// and a person merges all of them or none.
-type Veto struct {
-	Objection imageupdate.Objection
-	// Name and Version identify the image or chart in the pull request.
-	Name, Version string
-	// Until is the end of the wait for the minimum age.
-	Until time.Time
-
-	// place identifies the value in Git. It can be empty.
-	place string
+// listUpdates returns the Siblings and the ImageUpdate, with the Record as it is now.
+func (f Facts) listUpdates() []*candorv1alpha1.ImageUpdate {
+	own := *f.Update
+	own.Status.PullRequest = &f.Record
+	return append(slices.Clip(f.Siblings), &own)
 }
 
-// vetoDuringScan stands for the objection of an image that awaits a verdict.
-var vetoDuringScan = Veto{Objection: imageupdate.ObjectionOtherUpdate}
-
-func (v Veto) awaitsVerdict() bool { return v.Objection == imageupdate.ObjectionOtherUpdate }
-
-func newVeto(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) Veto {
-	v := Veto{Objection: imageupdate.ObjectionTo(u, c), Name: nameOf(u, c), Version: c.Version()}
-	if v.Objection == imageupdate.ObjectionTooNew {
-		v.Until = imageupdate.WaitsUntil(c)
-	}
-	return v
+// Judge returns the judgment on a pull request.
+func (f Facts) Judge(url string) judgment.Judgment {
+	return judgment.Judge(url, f.listUpdates(), f.Now)
 }
 
-// isGraverThan also compares the names, because the cache lists ImageUpdates in any order.
-func (v Veto) isGraverThan(other Veto) bool {
-	switch {
-	case v.Objection != other.Objection:
-		return v.Objection > other.Objection
-	case !v.Until.Equal(other.Until):
-		return v.Until.After(other.Until)
-	default:
-		return v.Name < other.Name
+// factsOf returns what is known about the ImageUpdate of a row.
+func (f Facts) factsOf(row *judgment.Row) Facts {
+	u := row.Update
+	if u.Namespace == f.Update.Namespace && u.Name == f.Update.Name {
+		return f
 	}
+
+	siblings := slices.DeleteFunc(f.listUpdates(), func(sibling *candorv1alpha1.ImageUpdate) bool { return sibling == u })
+	return Facts{Update: u, Record: recordOf(u), Settings: &imageupdate.Settings{}, Siblings: siblings, Now: f.Now}
 }
 
-// vetoOf returns u's own objection to another pull request. isNew is true while a first verdict can be expected. wasHarmful is true if the
-// reader has recorded an objection, which a repeated scan must not interrupt.
-func vetoOf(u *candorv1alpha1.ImageUpdate, other *Other, isNew, wasHarmful bool) Veto {
-	c := imageupdate.FindVersion(u, other.Version)
-	isKnown := c != nil && other.IsConfirmed()
-	awaitsScan := isNew || wasHarmful
-	switch {
-	case other.Version == "":
-		return Veto{}
-	case imageupdate.VerdictOn(u, other) != nil:
-		return newVeto(u, c)
-	case !isKnown && !isNew:
-		return Veto{}
-	case !isKnown, isNew && imageupdate.PinsOtherImage(other, c):
-		return vetoDuringScan
-	case imageupdate.PinsOtherImage(other, c):
-		return Veto{Objection: imageupdate.ObjectionRejected, Name: nameOf(u, c), Version: c.Version()}
-	case c.Verdict == "" && awaitsScan, other.Harmful && wasHarmful:
-		return vetoDuringScan
-	case c.Verdict == "":
-		return Veto{}
-	default: // the scan has failed, but the age and the CRDs need none
-		return newVeto(u, c)
-	}
-}
-
-// ListVetoes returns the gravest objection that the ImageUpdates other than u have to each pull request, by URL.
-func ListVetoes(u *candorv1alpha1.ImageUpdate, all []candorv1alpha1.ImageUpdate, now time.Time) map[string]Veto {
-	vetoes := map[string]Veto{}
-	for i := range all {
-		sibling := &all[i]
-		isSelf := sibling.Namespace == u.Namespace && sibling.Name == u.Name
-		if isSelf || len(sibling.Spec.Containers) == 0 {
-			continue
-		}
-		for _, other := range recordOf(sibling).Others {
-			isNew := now.Sub(other.FirstSeenTime.Time) < maxHold
-			wasHarmful := slices.ContainsFunc(recordOf(u).Others, func(o Other) bool { return o.URL == other.URL && o.Harmful })
-			if v := vetoOf(sibling, &other, isNew, wasHarmful); v.isGraverThan(vetoes[other.URL]) {
-				v.place = other.PlaceHash
-				vetoes[other.URL] = v
-			}
-		}
-	}
-	return vetoes
-}
-
-// ListChangedVetoes returns the URLs of the pull requests for which a change to an ImageUpdate can change the result of ListVetoes.
-func ListChangedVetoes(before, after *candorv1alpha1.ImageUpdate) []string {
-	vetoOn := func(u *candorv1alpha1.ImageUpdate, number int64) Veto {
-		if other := FindOther(recordOf(u).Others, number); other != nil {
-			return vetoOf(u, other, true, true)
-		}
-		return Veto{}
-	}
+// ListURLs returns the addresses of the open pull requests that a record lists. r can be nil.
+func ListURLs(r *Record) []string {
 	var urls []string
-	for _, other := range slices.Concat(recordOf(before).Others, recordOf(after).Others) {
-		if vetoOn(before, other.Number) != vetoOn(after, other.Number) {
-			urls = append(urls, other.URL)
-		}
+	if r.IsOpen() && !r.External && r.URL != "" {
+		urls = append(urls, r.URL)
+	}
+	for _, other := range ptr.Deref(r, Record{}).Others {
+		urls = append(urls, other.URL)
 	}
 	return urls
 }
 
-// isVetoed reports whether another ImageUpdate has a graver objection to a pull request than that to c. The images of one release have the
-// same objection.
-func (f Facts) isVetoed(other *Other, c *candorv1alpha1.Candidate) bool {
-	return f.Vetoes[other.URL].Objection > imageupdate.ObjectionTo(f.Update, c)
+// NoteJudgments returns the Record with the judgment on each of its pull requests.
+func NoteJudgments(f Facts) Record {
+	r := f.Record
+	r.Judgments = nil
+	r.Others = slices.Clone(r.Others)
+
+	for _, url := range ListURLs(&r) {
+		j := f.Judge(url)
+		own := j.RowOf(f.Update)
+		if own == nil || !own.IsInFiles || url == "" {
+			continue
+		}
+
+		r.Judgments = append(r.Judgments, j.For(own))
+		if other := FindOther(r.Others, own.Other.Number); other != nil {
+			other.Harmful = own.Effect == judgment.Reject || j[0].IsGraverThan(own)
+		}
+	}
+	for i := range r.Others {
+		r.Others[i].ScanHash = f.hashVerdict(r.Others[i])
+	}
+	return r
 }
 
-// isNoFixBecauseOfVeto reports whether a veto is worth a pull request of Candor's own.
-func (f Facts) isNoFixBecauseOfVeto(other *Other, c *candorv1alpha1.Candidate) bool {
-	veto := f.Vetoes[other.URL]
-	isSameVersion := veto.Name == nameOf(f.Update, c) && veto.Version == c.Version()
+// hashVerdict stays the same while a scan is repeated. It also changes when the last candidate is judged, for which a comment can be waiting.
+func (f Facts) hashVerdict(other Other) string {
+	c := imageupdate.FindVersion(f.Update, other.Version)
 	switch {
-	case !f.isVetoed(other, c):
-		return false
-	case veto.awaitsVerdict(): // until the verdict, Candor neither opens nor gives up a pull request
-		return HoldsPlace(&f.Record)
-	case isSameVersion && veto.place == other.PlaceHash: // Candor would make the same edit
-		return false
-	case isSameVersion && veto.Objection == imageupdate.ObjectionTooNew: // Candor has only seen it a little later in another namespace
-		return false
+	case c == nil || c.Verdict == "":
+		return other.ScanHash
+	case isJudged(f.Update):
+		return Hash(ScanHash(c), c.Verdict, other.Harmful, f.isTooNew(c))
 	default:
+		return cmp.Or(other.ScanHash, Hash(c.Verdict))
+	}
+}
+
+// HasNewJudgments reports whether a verdict or a judgment has changed since the last check. Missing judgments are no change, because an
+// outdated CRD drops them.
+func HasNewJudgments(f Facts) bool {
+	noted := NoteJudgments(f)
+	hasOtherJudgments := len(f.Record.Judgments) > 0 && !equality.Semantic.DeepEqual(noted.Judgments, f.Record.Judgments)
+	return hasOtherJudgments || !slices.Equal(noted.Others, f.Record.Others)
+}
+
+// ListChangedRows returns the URLs of the pull requests whose judgment a change to an ImageUpdate can affect.
+func ListChangedRows(before, after *candorv1alpha1.ImageUpdate, now time.Time) []string {
+	urls := slices.Concat(ListURLs(before.Status.PullRequest), ListURLs(after.Status.PullRequest))
+	return slices.DeleteFunc(urls, func(url string) bool {
+		rows := judgment.Judge(url, []*candorv1alpha1.ImageUpdate{before, after}, now)
+		isUnchanged := len(rows) == 2 && rows[0].Compare(rows[1]) == 0 && rows[0].String() == rows[1].String()
+		return len(rows) == 0 || isUnchanged
+	})
+}
+
+// ListUnaware returns the Siblings that an open pull request names, and that have not seen its latest change.
+func ListUnaware(f Facts, pull *forge.PullRequest) []*candorv1alpha1.ImageUpdate {
+	return slices.DeleteFunc(slices.Clone(f.Siblings), func(u *candorv1alpha1.ImageUpdate) bool {
+		_, hasChanged := Track(u, recordOf(u).Others, []*forge.PullRequest{pull}, f.Now)
+		return !hasChanged
+	})
+}
+
+// KeepObjections returns the Record of an image that has lost its Findings. It keeps the pull requests to which the image objects, because
+// a group would otherwise be ready to merge as soon as a user has merged a safe version instead.
+func KeepObjections(f Facts) Record {
+	f.Record.Others = slices.DeleteFunc(slices.Clone(f.Record.Others), func(other Other) bool {
+		own := f.Judge(other.URL).RowOf(f.Update)
+		return own == nil || own.Effect == judgment.Allow
+	})
+	return NoteJudgments(f)
+}
+
+// isHeldUp reports whether another ImageUpdate has a graver objection to a pull request. The images of one release have the same objection.
+func (f Facts) isHeldUp(other *Other) bool {
+	j := f.Judge(other.URL)
+	own := j.RowOf(f.Update)
+	return own == nil || j[0].IsGraverThan(own)
+}
+
+// needsOwnPullRequest reports whether the judgment on another pull request is worth one from Candor.
+func (f Facts) needsOwnPullRequest(other *Other) bool {
+	j := f.Judge(other.URL)
+	own := j.RowOf(f.Update)
+
+	switch {
+	case own == nil, own.Effect == judgment.Forbid, own.Effect == judgment.Reject, own.IsMajor():
 		return true
+	case !j[0].IsGraverThan(own):
+		return false
+	case j[0].Objection == candorv1alpha1.ObjectionScanPending: // until the verdict, Candor neither opens nor gives up a pull request
+		return HoldsPlace(&f.Record)
+	case j[0].String() != own.String():
+		return true
+	default: // Candor would make the same edit, or has only seen the version a little later in another namespace
+		return j[0].Other.PlaceHash != other.PlaceHash && j[0].End.IsZero()
 	}
 }

@@ -75,6 +75,17 @@ func ListMentions(pull *forge.PullRequest, u *candorv1alpha1.ImageUpdate) []stri
 	return versions
 }
 
+// ListVersions returns the first newer versions of u's image or chart that a text has.
+func ListVersions(text string, u *candorv1alpha1.ImageUpdate) []string {
+	var versions []string
+	for _, word := range versionWord.FindAllString(text, -1) {
+		if version := imageupdate.ParseNewer(u, word); version != "" && len(versions) < maxMentions {
+			versions = append(versions, version)
+		}
+	}
+	return versions
+}
+
 func hasVersion(words []string, version string) bool {
 	bare := strings.TrimPrefix(version, "v")
 	return slices.Contains(words, bare) || slices.Contains(words, "v"+bare)
@@ -83,6 +94,7 @@ func hasVersion(words []string, version string) bool {
 // Track returns a record's Others for the open pull requests, and whether one is new or has changed. Such an item is not confirmed.
 func Track(u *candorv1alpha1.ImageUpdate, known []Other, open []*forge.PullRequest, now time.Time) (others []Other, hasChanged bool) {
 	var unlisted []Other
+	isObsolete := len(u.Spec.Containers) == 0
 	for _, pull := range open {
 		other := Other{Number: pull.Number}
 		last := FindOther(known, pull.Number)
@@ -90,21 +102,28 @@ func Track(u *candorv1alpha1.ImageUpdate, known []Other, open []*forge.PullReque
 			other = *last
 		}
 		mentions := ListMentions(pull, u)
-		if len(mentions) == 0 && other.Version == "" && other.CommentHash == "" {
+		isRelevant := len(mentions) > 0 && !isObsolete
+		if !isRelevant && other.Version == "" && other.CommentHash == "" {
 			continue
 		}
 		other.URL = URL(pull)
 		named := Hash(mentions[:min(len(mentions), 1)])
-		content := named + Hash(pull.Commit, pull.Title, pull.Body[:min(len(pull.Body), maxHashedBody)])
+		content := Hash(pull.Commit, pull.Title, pull.Body[:min(len(pull.Body), maxHashedBody)])
 		// Without a candidate, Candor would need a search and a scan to see that a rebased pull request is still for another environment.
 		staysRefuted := other.Version == "" && Subject(u) == nil && strings.HasPrefix(other.ContentHash, named)
-		if content != other.ContentHash && !staysRefuted {
-			version := other.Version // after a rebase, it must stay a candidate
-			if len(mentions) > 0 && !slices.Contains(mentions, version) {
-				version = mentions[0]
+		isMentioned := slices.Contains(mentions, other.Version)
+		switch {
+		case other.ContentHash == named+content, staysRefuted:
+		case isObsolete && isMentioned, isObsolete && strings.HasSuffix(other.ContentHash, content):
+		case isObsolete: // without a workload, Candor cannot find the value in the files, so the text decides
+			other = WithVersion(other, "", "", now)
+			other.ContentHash = named + content
+		default:
+			if len(mentions) > 0 && !isMentioned { // after a rebase, the version must stay a candidate
+				other = WithVersion(other, mentions[0], other.Digest, now)
 			}
-			other = WithVersion(other, version, other.Digest, now)
-			other.ContentHash, other.PlaceHash = content, ""
+			other.ContentHash = named + content
+			other.PlaceHash = ""
 		}
 		if last != nil {
 			others = append(others, other)

@@ -77,8 +77,8 @@ func TestAWarningLeadsWithTheAdditionsUnlessTheRepositoryOmitsThem(t *testing.T)
 	c := imageupdate.FindVersion(f.Update, "1.2.0")
 	c.Message = "1.2.0 adds CVE-2026-1234."
 	c.Added = &candorv1alpha1.VulnerabilitySet{Total: 1, Exploited: 1, Top: []candorv1alpha1.Vulnerability{{ID: "CVE-2026-1234", Severity: "HIGH"}}}
-	g.Expect(CommentFor(f, &f.Record.Others[0], Description{Update: f.Update}).Text).
+	g.Expect(commentOnFirst(f, false).Text).
 		To(MatchRegexp(`^\*\*Do not merge.*.web 1.2.0. removes .* adds 1 vulnerability, 1 with known exploits(?s).*CVE-2026-1234`))
-	g.Expect(CommentFor(f, &f.Record.Others[0], Description{Update: f.Update, OmitVulnerabilities: true}).Text).
+	g.Expect(commentOnFirst(f, true).Text).
 		NotTo(MatchRegexp("(?i)CVE|exploit|high"))
 }

@@ -28,8 +28,10 @@ type Facts struct {
 	Now          time.Time
 	PollInterval time.Duration
 
-	// Vetoes is the result of ListVetoes. It can be nil if the Record has no Others.
-	Vetoes map[string]Veto
+	// Siblings has the other ImageUpdates for the same repository and branch. It can be nil if the Record lists no open pull request.
+	Siblings []*candorv1alpha1.ImageUpdate
+	// IsWoken is true if a sibling has seen a change to a pull request that names this image.
+	IsWoken bool
 
 	// Base is nil before Connect.
 	Base *Base
@@ -125,7 +127,7 @@ type Decision struct {
 func IsDue(f Facts) bool {
 	next := f.Record.NextCheckTime.Time
 	switch {
-	case f.Record.Wait != nil && !f.Wait.matches(f.Record.Wait):
+	case f.IsWoken, f.Record.Wait != nil && !f.Wait.matches(f.Record.Wait):
 		return true
 	case next.IsZero(): // versions before 0.6.0 stopped checking after a merge or a closing
 		reason := Condition(f.Update).Reason
@@ -191,13 +193,13 @@ const causeObsoleteEdit = "the change no longer applies to the base branch, or c
 func (f Facts) nextForOpen() Decision {
 	isBeingRescanned := f.isUnjudged() && f.proposal() != nil // the next verdict may exempt the image from the minimum age again
 	switch {
-	case f.objection() == imageupdate.ObjectionNeedsCRDs:
+	case f.objection() == candorv1alpha1.ObjectionNeedsCRDs:
 		return f.write(Close, causeOldCRDs)
 	case f.isIgnored():
 		return f.write(Close, "the policy's fixes.rules.ignore excludes the update")
 	case len(f.Update.Spec.Containers) == 0:
 		return f.write(Close, "the image has no open Findings")
-	case f.objection() == imageupdate.ObjectionTooNew && !isBeingRescanned: // its tag was pushed again, or the policy has changed
+	case f.objection() == candorv1alpha1.ObjectionTooNew && !isBeingRescanned: // its tag was pushed again, or the policy has changed
 		return f.write(Close, "the image is younger than the policy's fixes.rules.minimumAgeHours allows")
 	case f.isUnguardedTradeOff():
 		return f.write(Close, "the update adds serious vulnerabilities, so its pull request must be a draft")

@@ -76,7 +76,9 @@ func hadConflict(f *Facts) { f.Record.Caveat = candorv1alpha1.CaveatConflicting 
 // proposes adds another tool's pull request for a version, which gets the verdict unless it is already a candidate.
 func proposes(version string, verdict candorv1alpha1.Verdict, exploited int32) change {
 	return func(f *Facts) {
-		f.Record.Others = append(f.Record.Others, Other{Number: 7, Version: version, PlaceHash: f.Record.PlaceHash, FirstSeenTime: metav1.NewTime(f.Now)})
+		f.Record.Others = append(f.Record.Others, Other{
+			Number: 7, URL: "https://git.test/7", Version: version, PlaceHash: f.Record.PlaceHash, FirstSeenTime: metav1.NewTime(f.Now),
+		})
 		if imageupdate.FindVersion(f.Update, version) == nil {
 			c := candorv1alpha1.Candidate{Tag: version, Digest: "x", Verdict: verdict, Removed: &candorv1alpha1.VulnerabilitySet{Exploited: exploited}}
 			f.Update.Status.Candidates = append(f.Update.Status.Candidates, c)
@@ -179,6 +181,8 @@ func TestTheNextStepInEachState(t *testing.T) {
 			when("another's major version", "Propose", found, proposes("2.0.0", "Better", 1)),
 			when("another's rejected version", "Propose", found, proposes("1.2.0", "Rejected", 0)),
 			when("another's rejected version and no proposal", "Report NoProposal", found, withdrawn, proposes("1.2.0", "Rejected", 0)),
+			when("a group with a rejected image", "Propose", found, proposes("1.2.0", "Better", 0), withDB("Rejected")),
+			when("a group that awaits a scan", "Link", found, proposes("1.2.0", "Better", 0), withDB("")),
 			when("another's trade-off", "Propose", found, proposes("1.2.0", "TradeOff", 0)),
 			when("another's declined version", "FindReopened", found, proposes("1.2.0", "Better", 0), declined("1.2.0")),
 			when("a tag that was pushed again", "Report RestartRequired", yields(manifest.NotPinned)),

@@ -14,6 +14,9 @@ import (
 func (f Facts) searchesOthers() bool {
 	kind := imageupdate.KindOf(f.Update)
 	canHaveCandidates := kind == candorv1alpha1.SearchTags || kind == candorv1alpha1.SearchChart
+	if f.IsObsolete() {
+		return len(f.Record.Others) > 0
+	}
 	return f.WantsOthers() && (canHaveCandidates || f.hasOthers())
 }
 
@@ -28,6 +31,8 @@ func (f Facts) nextWithoutProposal() Decision {
 	needsEdit := f.followsCompanions() || f.followsMerge() || canLink
 	step := f.reportRecord()
 	switch {
+	case f.IsObsolete():
+		return f.report(step.Result.Reason, step.Result.Message)
 	case needsEdit && f.Edit == nil && !f.Base.IsUnchanged && f.Base.Refusal == nil && Subject(f.Update) != nil:
 		return Decision{Action: FindEdit}
 	case f.hasEdit() && f.followsMerge() && f.isReverted():

@@ -23,7 +23,10 @@ type Record = candorv1alpha1.PullRequestStatus
 
 // Forget keeps only the fields that outlast a pull request.
 func Forget(r Record) Record {
-	kept := Record{DeclinedTags: r.DeclinedTags, DraftsUnsupported: r.DraftsUnsupported, Others: r.Others, Rendering: r.Rendering, Wait: r.Wait}
+	kept := Record{
+		DeclinedTags: r.DeclinedTags, DraftsUnsupported: r.DraftsUnsupported, Others: r.Others, Judgments: r.Judgments,
+		Rendering: r.Rendering, Wait: r.Wait,
+	}
 	if len(r.DeclinedTags) > 0 || r.DraftsUnsupported || len(r.Others) > 0 {
 		kept.RepositoryHash, kept.PlaceHash = r.RepositoryHash, r.PlaceHash
 	}

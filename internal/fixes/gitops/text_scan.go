@@ -151,7 +151,7 @@ func (d Description) writeLimits(b *strings.Builder) {
 	lists := "The lists contain only the vulnerabilities that the scanner reports. " + imageupdate.DescribeFilters(d.Update)
 	fmt.Fprintf(b, "\n---\n\n%s\n\n", describeAge(d.Update.Status.Offer()))
 	fmt.Fprintf(b, "%s A scan does not show that the application works with the new image, or that the image is free of malicious code. "+
-		"A tag can move to another image after the scan.\n\n", strings.TrimSpace(lists))
+		"A tag can move to another image after the scan. For a multi-platform image, the scan covers only one platform.\n\n", strings.TrimSpace(lists))
 }
 
 // describeAge returns sentences that stay true, because a description is not revised as the image gets older.

@@ -4,19 +4,20 @@
 package gitops
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 )
 
-// VerdictComment is Candor's comment on another tool's pull request.
+// VerdictComment is Candor's comment on another tool's pull request. All ImageUpdates that list the pull request arrive at the same one.
 type VerdictComment struct {
 	Text string
 	// Version and Hash are the values for an Other's CommentedVersion and CommentHash.
@@ -24,8 +25,8 @@ type VerdictComment struct {
 
 	// previous is the Hash of the comment that this one corrects. It can be empty.
 	previous string
-	// earlier is nil if versions before 0.9.0 used the same Hash.
-	earlier *earlierComment
+	// parts has the comments that versions before 0.10.0 wrote instead of this one.
+	parts []imageComment
 }
 
 func verdictMarker(hash string) string { return "<!-- candor verdict " + hash + " -->" }
@@ -34,13 +35,18 @@ func retractionHash(retracted string) string { return Hash("retracted", retracte
 
 // IsAmong reports whether a pull request already has the comment, from any namespace or cluster. comments starts with the oldest.
 func (v *VerdictComment) IsAmong(comments []string) bool {
+	missing := slices.Clone(v.parts)
 	for _, comment := range slices.Backward(comments) {
 		has := func(hash string) bool { return strings.Contains(comment, verdictMarker(hash)) }
+		i := slices.IndexFunc(missing, func(part imageComment) bool { return part.isAboutSameScan(comment) })
+
 		switch {
 		case has(v.Hash):
 			return true
-		case v.earlier != nil && v.earlier.isAboutSameScan(comment):
-			return v.earlier.isStillTrue(comment)
+		case i >= 0 && len(missing) > 1 && missing[i].isStillTrue(comment):
+			missing = slices.Delete(missing, i, i+1)
+		case i >= 0:
+			return missing[i].isStillTrue(comment)
 		case has(v.previous), has(retractionHash(v.Hash)): // a verdict can return, so an older comment does not count
 			return false
 		}
@@ -48,48 +54,103 @@ func (v *VerdictComment) IsAmong(comments []string) bool {
 	return false
 }
 
-// CommentFor returns the comment that another pull request lacks, or nil. d has the settings for the text.
-func CommentFor(f Facts, other *Other, d Description) *VerdictComment {
-	v := f.chooseComment(other, d)
-	if v == nil || v.Hash == other.CommentHash {
+// CommentFor returns the comment that one of the Record's other pull requests lacks, or nil.
+func CommentFor(f Facts, pull *forge.PullRequest, omitVulnerabilities bool) *VerdictComment {
+	other := FindOther(f.Record.Others, pull.Number)
+	j := f.Judge(other.URL)
+	own := j.RowOf(f.Update)
+	isListed := own != nil && f.isListed(own)
+	if !isListed && other.CommentedVersion == "" {
 		return nil
 	}
-	v.previous = other.CommentHash
-	if v.previous != "" && v.Version != "" {
-		v.Text += "This comment replaces Candor's earlier comments about this image.\n\n"
+
+	rows := f.listRows(j)
+	v := f.chooseComment(other, rows, omitVulnerabilities)
+	if v == nil || v.Hash == other.CommentHash || f.awaitsMore(j, pull) {
+		return nil
 	}
+
+	if v.Hash != retractionHash(other.CommentHash) {
+		if isListed && f.hasEarlierComments(append(rows, own)) {
+			return nil
+		}
+		v.parts = f.listParts(rows, omitVulnerabilities)
+		if isListed {
+			v.Version = commentedVersion(own)
+		}
+		if slices.ContainsFunc(j, func(r *judgment.Row) bool { return r.Other.CommentHash != "" }) {
+			v.Text += "This comment replaces Candor's earlier comments about the same images.\n\n"
+		}
+	}
+	v.previous = other.CommentHash
 	v.Text += verdictMarker(v.Hash)
 	return v
 }
 
-func (f Facts) chooseComment(other *Other, d Description) *VerdictComment {
-	c := imageupdate.VerdictOn(f.Update, other)
-	isRejected := imageupdate.ObjectionTo(f.Update, c).IsRejection()
+func commentedVersion(r *judgment.Row) string {
+	return r.Other.Version + "@" + cmp.Or(r.Other.Digest, ptr.Deref(r.Candidate, candorv1alpha1.Candidate{}).Digest)
+}
+
+// isListed reports whether a comment shows a row. Of an outdated comparison, only an objection remains.
+func (f Facts) isListed(r *judgment.Row) bool {
+	isWorthStating := r.Effect != judgment.Allow || !f.factsOf(r).isComparisonOutdated()
+	return r.IsInFiles && isWorthStating
+}
+
+// listRows returns the rows of a comment. The namespaces that run an image share its gravest row, as do the images of one release.
+func (f Facts) listRows(j judgment.Judgment) []*judgment.Row {
+	var rows []*judgment.Row
+	for _, r := range j {
+		isRepeated := slices.ContainsFunc(rows, func(listed *judgment.Row) bool {
+			isSamePlace := r.Other.IsConfirmed() && listed.Other.PlaceHash == r.Other.PlaceHash
+			isSameUpdate := isSamePlace || listed.String() == r.String()
+			return isSameUpdate && runningVersion(listed.Update) == runningVersion(r.Update)
+		})
+		if !isRepeated && f.isListed(r) {
+			rows = append(rows, r)
+		}
+	}
+	return rows
+}
+
+func (f Facts) chooseComment(other *Other, rows []*judgment.Row, omitVulnerabilities bool) *VerdictComment {
 	switch {
-	case f.isComparisonOutdated() && !isRejected:
-		return f.retractComparison(other, c, d)
-	case len(f.Update.Spec.Containers) == 0:
-		return nil
-	case c == nil && f.pinsUnscannedDigest(other):
-		return &VerdictComment{
-			Text: fmt.Sprintf("**Do not merge this pull request: it pins %s, but the tag %s refers to another image.** Candor has not "+
-				"scanned the pinned image.\n\n", code(other.Digest), code(other.Version)),
-			Version: other.Version + "@" + other.Digest, Hash: Hash("pinned", other.Version, other.Digest),
-		}
-	case c == nil && f.hasOutlivedComment(other):
-		return &VerdictComment{
-			Text: "**This pull request no longer sets the image that Candor scanned.** Candor has no verdict on what it sets now.\n\n",
-			Hash: retractionHash(other.CommentHash),
-		}
-	case c == nil:
-		return nil
-	case !c.Verdict.IsGain(): // a warning waits for nothing
-		return f.newVerdictComment(other, c, standing{objection: newVeto(f.Update, c)}, d)
-	case !isJudged(f.Update), f.Vetoes[other.URL].awaitsVerdict(): // the standing depends on the other verdicts
+	case !slices.ContainsFunc(rows, f.hasResult):
+		return f.retract(other, rows)
+	case len(rows) > 1:
+		return &VerdictComment{Text: describeGroup(rows, omitVulnerabilities), Hash: hashGroup(rows)}
+	case rows[0].IsGain() && !isJudged(rows[0].Update), HasNewJudgments(f.factsOf(rows[0])): // the update to merge instead can still change
 		return nil
 	default:
-		return f.newVerdictComment(other, c, f.findStanding(other, c), d)
+		single := f.newImageComment(rows[0], rows[0], omitVulnerabilities)
+		return &VerdictComment{Text: single.describe(), Hash: single.hash()}
 	}
+}
+
+// hasResult reports whether a row is worth a comment. A rejection stays true after the running image has changed.
+func (f Facts) hasResult(r *judgment.Row) bool {
+	isKnown := r.IsScanned || r.Objection == candorv1alpha1.ObjectionOtherDigest
+	isCurrent := r.Effect == judgment.Reject || !f.factsOf(r).isComparisonOutdated()
+	return isKnown && isCurrent
+}
+
+// awaitsMore reports whether a comment would soon need a correction. A new objection does not wait.
+func (f Facts) awaitsMore(j judgment.Judgment, pull *forge.PullRequest) bool {
+	own := j.RowOf(f.Update)
+	objects := own != nil && own.IsScanned && own.Effect != judgment.Allow && !j[0].IsGraverThan(own)
+	if objects && own.Objection != judgment.Stored(f.Update, own.Other.URL).Objection {
+		return false
+	}
+
+	isRecent := false
+	for _, r := range j {
+		isUnread := r.IsInFiles && !r.Other.IsConfirmed() && !f.factsOf(r).isComparisonOutdated()
+		if isUnread || r.IsBeingRescanned() || r.Objection == candorv1alpha1.ObjectionScanPending {
+			return true
+		}
+		isRecent = isRecent || f.Now.Sub(r.Other.FirstSeenTime.Time) < scanTime
+	}
+	return isRecent && len(ListUnaware(f, pull)) > 0
 }
 
 // isComparisonOutdated reports whether the image that the candidates were compared with is gone, or is about to be replaced.
@@ -98,76 +159,31 @@ func (f Facts) isComparisonOutdated() bool {
 	if f.Edit != nil {
 		isInGit = f.Edit.Outcome == manifest.AlreadyUpdated
 	}
-	return isInGit || f.Record.State == candorv1alpha1.PullRequestMerged || len(f.Update.Spec.Containers) == 0
+	return isInGit || f.Record.State == candorv1alpha1.PullRequestMerged || f.IsObsolete()
 }
 
-// retractComparison withdraws a recommendation, but no warning. c can be nil.
-func (f Facts) retractComparison(other *Other, c *candorv1alpha1.Candidate, d Description) *VerdictComment {
-	hasWarning := other.Harmful && (c == nil || len(f.Update.Spec.Containers) == 0) // Candor cannot state its cause again
-	if other.CommentedVersion == "" || hasWarning || other.Number == f.Record.Number {
+// retract withdraws the last comment if no row has a result, and repeats any objection. It returns nil if that comment is still true.
+func (f Facts) retract(other *Other, rows []*judgment.Row) *VerdictComment {
+	const next = ".** Candor compares the update again if the next version that runs has Findings."
+	text := "Candor's comparison with " + code(nameOf(f.Update, Subject(f.Update))+" "+runningVersion(f.Update)) + " is outdated, because "
+
+	switch {
+	case other.CommentedVersion == "", f.isComparisonOutdated() && other.Number == f.Record.Number:
 		return nil
-	}
-	var cause string
-	switch {
 	case f.Record.State == candorv1alpha1.PullRequestMerged:
-		cause = fmt.Sprintf("%s (%s) was merged", f.Record.URL, code(f.Record.Tag))
-	case len(f.Update.Spec.Containers) == 0:
-		cause = "that version has no open Findings in namespace " + code(f.Update.Namespace) + " now"
+		text += fmt.Sprintf("%s (%s) was merged", f.Record.URL, code(f.Record.Tag)) + next
+	case f.IsObsolete():
+		text += "that version has no open Findings in namespace " + code(f.Update.Namespace) + " now" + next
+	case f.isComparisonOutdated():
+		text += "the base branch sets a newer version" + next
+	case slices.ContainsFunc(rows, func(r *judgment.Row) bool { return commentedVersion(r) == other.CommentedVersion }): // a rescan has failed
+		return nil
 	default:
-		cause = "the base branch sets a newer version"
+		text = "This pull request no longer sets the image that Candor scanned.** Candor has no verdict on what it sets now."
 	}
-	step := fmt.Sprintf("Candor's comparison with %s is outdated, because %s.", code(nameOf(f.Update, c)+" "+runningVersion(f.Update)), cause)
-	if c != nil {
-		if s := f.findStanding(other, c); s.objection.Objection.ForbidsMerge() {
-			step = strings.TrimSpace(d.describeOwnStep(c, s) + " " + step)
-		}
-	}
-	return &VerdictComment{
-		Text: "**" + step + "** Candor compares the update again if the next version that runs has Findings.\n\n",
-		Hash: retractionHash(other.CommentHash),
-	}
-}
 
-// pinsUnscannedDigest reports whether a pull request still pins another image than its tag's, after Candor had time to resolve the tag again.
-func (f Facts) pinsUnscannedDigest(other *Other) bool {
-	c := imageupdate.FindVersion(f.Update, other.Version)
-	return other.IsConfirmed() && c != nil && imageupdate.PinsOtherImage(other, c) && f.timeForVerdict(other) == 0
-}
-
-// hasOutlivedComment reports whether a pull request has moved on from the image in Candor's comment, and no new verdict is about to follow.
-func (f Facts) hasOutlivedComment(other *Other) bool {
-	version, digest, _ := strings.Cut(other.CommentedVersion, "@")
-	c := imageupdate.FindVersion(f.Update, other.Version)
-	switch {
-	case other.CommentedVersion == "" || f.timeForVerdict(other) > 0:
-		return false
-	case other.Version != version:
-		return true
-	case c == nil || c.Verdict == "":
-		return false
-	default:
-		return c.Digest != digest && !imageupdate.PinsOtherImage(other, c)
+	if len(rows) > 0 && rows[0].Effect != judgment.Allow {
+		text = describeJudgment(rows) + " " + text
 	}
-}
-
-// newVerdictComment returns a comment whose Hash changes with each fact that a person decides on. The text dates the other numbers, which
-// can change with every scan.
-func (f Facts) newVerdictComment(other *Other, c *candorv1alpha1.Candidate, s standing, d Description) *VerdictComment {
-	digests := sets.New[string]()
-	for _, change := range imageupdate.Changes(f.Update.Spec.Image, *c) {
-		digests.Insert(change.To.Digest)
-	}
-	scan := Hash(sets.List(digests), c.Verdict)
-	if len(digests) == 0 || imageupdate.IsUnpublished(c) {
-		scan = Hash(c.Version(), c.Verdict)
-	}
-	added := ptr.Deref(c.Added, candorv1alpha1.VulnerabilitySet{})
-	additions := []any{added.Total > 0, added.Exploited, added.BySeverity.Critical, added.BySeverity.High}
-	v := &VerdictComment{
-		Text: d.describeVerdict(c, s), Version: c.Version() + "@" + c.Digest,
-		Hash: Hash(c.Version(), scan, runningVersion(f.Update), additions, s.identify()),
-	}
-	isSameVersion := other.CommentedVersion == "" || other.CommentedVersion == v.Version
-	v.earlier = &earlierComment{Description: d, candidate: c, standing: s, scan: scan, mayLackScan: isSameVersion && imageupdate.IsRefused(c)}
-	return v
+	return &VerdictComment{Text: "**" + text + "\n\n", Hash: retractionHash(other.CommentHash)}
 }

@@ -5,51 +5,69 @@ package gitops
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
 )
 
-// earlierComment recognizes the comments of versions 0.7.0 and 0.8.0, so that an upgrade repeats none that is still true. Their markers
-// omit some facts, which only their sentences have. Never change the literals in this file.
-type earlierComment struct {
-	Description
-	candidate *candorv1alpha1.Candidate
-	standing  standing
-	// scan identifies the images and the verdict.
-	scan string
-	// mayLackScan is true if a warning of version 0.7.0 counts, which names no image.
-	mayLackScan bool
+// This file recognizes the comments of earlier versions, so that an upgrade repeats none that is still true. Those versions wrote a comment
+// for each image. The markers of 0.7.0 and 0.8.0 omit some facts, which only their sentences have. Never change the literals in this file.
+
+// listParts returns the comments that an earlier version would have written. rows starts with the gravest.
+func (f Facts) listParts(rows []*judgment.Row, omitVulnerabilities bool) []imageComment {
+	var parts []imageComment
+	for _, r := range rows {
+		if f.hasResult(r) {
+			parts = append(parts, f.newImageComment(r, rows[0], omitVulnerabilities))
+		}
+	}
+	return parts
 }
 
-func (e *earlierComment) isAboutSameScan(comment string) bool {
-	isWarning := e.mayLackScan && strings.Contains(comment, "<!-- candor caveat Rejected -->")
-	return isWarning || strings.Contains(comment, "<!-- candor scan "+e.scan+" -->")
+// hasEarlierComments reports whether the last comment of each row is one from version 0.9.0 that is still true.
+func (f Facts) hasEarlierComments(rows []*judgment.Row) bool {
+	return !slices.ContainsFunc(rows, func(r *judgment.Row) bool {
+		needsComment := f.hasResult(r) || r.Other.CommentedVersion != ""
+		return needsComment && r.Other.CommentHash != f.newImageComment(r, rows[0], false).hash()
+	})
+}
+
+func (e imageComment) isAboutSameScan(comment string) bool {
+	if !e.row.IsScanned {
+		return false
+	}
+
+	// A warning of version 0.7.0 names no image.
+	isSameVersion := e.row.Other.CommentedVersion == "" || e.row.Other.CommentedVersion == commentedVersion(e.row)
+	isWarning := isSameVersion && !e.row.IsGain() && strings.Contains(comment, "<!-- candor caveat Rejected -->")
+	return isWarning || strings.Contains(comment, "<!-- candor scan "+e.hashScan()+" -->")
 }
 
 // earlierAlternative matches the pull request that a comment has recommended.
 var earlierAlternative = regexp.MustCompile(`(?:Candor's pull request|Pull request) (\S+)`)
 
-func (e *earlierComment) isStillTrue(comment string) bool {
-	s, has := e.standing, func(text string) bool { return strings.Contains(comment, text) }
-	if named := earlierAlternative.FindStringSubmatch(comment); named != nil && (s.alternative == nil || s.alternative.url != named[1]) {
+func (e imageComment) isStillTrue(comment string) bool {
+	has := func(text string) bool { return strings.Contains(comment, text) }
+	if named := earlierAlternative.FindStringSubmatch(comment); named != nil && (e.alternative == nil || e.alternative.url != named[1]) {
 		return false
 	}
-	hasOtherProposal := has("Candor's proposal ") && (s.alternative == nil || !has("Candor's proposal "+code(s.alternative.candidate.Version())))
-	hasOtherDate := has("Do not merge before") && !has("Do not merge before "+s.objection.Until.Format(time.DateOnly))
+	hasOtherProposal := has("Candor's proposal ") && (e.alternative == nil || !has("Candor's proposal "+code(e.alternative.candidate.Version())))
+	hasOtherDate := has("Do not merge before") && !has("Do not merge before "+e.cause.End.Format(time.DateOnly))
 	if hasOtherProposal || hasOtherDate {
 		return false
 	}
-	if s.isVetoed {
-		return s.objection.Objection.IsRejection() && has("Candor has rejected its version of another image") && e.hasSameScan(comment)
+	if e.namesOtherUpdate() {
+		return e.cause.Effect == judgment.Reject && has("Candor has rejected its version of another image") && e.hasSameScan(comment)
 	}
 	for sentence, applies := range map[string]bool{
 		"Candor has rejected its version of another image": false,
-		"Do not merge before":                              s.objection.Objection == imageupdate.ObjectionTooNew,
-		"must be deployed together with its CRDs":          s.objection.Objection == imageupdate.ObjectionNeedsCRDs && !s.isDeclined,
-		"closed or reverted an earlier pull request":       s.isDeclined,
+		"Do not merge before":                              e.cause.Objection == candorv1alpha1.ObjectionTooNew,
+		"must be deployed together with its CRDs":          e.cause.Objection == candorv1alpha1.ObjectionNeedsCRDs && !e.isDeclined(),
+		"closed or reverted an earlier pull request":       e.isDeclined(),
 	} {
 		if has(sentence) != applies {
 			return false
@@ -59,21 +77,21 @@ func (e *earlierComment) isStillTrue(comment string) bool {
 }
 
 // hasSameScan reports whether a comment states no other running image and no other additions than today's.
-func (e *earlierComment) hasSameScan(comment string) bool {
+func (e imageComment) hasSameScan(comment string) bool {
 	has := func(text string) bool { return strings.Contains(comment, text) }
 	running := e.Update.Spec.Image
-	if e.candidate.Chart != nil && len(e.candidate.Chart.Images) > 0 {
-		running = e.candidate.Chart.Images[0].From
+	if e.row.Candidate.Chart != nil && len(e.row.Candidate.Chart.Images) > 0 {
+		running = e.row.Candidate.Chart.Images[0].From
 	}
 	namesRunning := has("compared with "+code(imageupdate.DescribeImage(running))) || has("compared with "+code(imageupdate.Reference(running)))
 	statesAdditions := has("### Added vulnerabilities")
 	switch {
 	case has("compared with `") && !namesRunning:
 		return false
-	case isEmpty(e.candidate.Added):
+	case isEmpty(e.row.Candidate.Added):
 		return !statesAdditions
 	case statesAdditions:
-		return has("adds " + e.count(e.candidate.Added) + ".")
+		return has("adds " + e.count(e.row.Candidate.Added) + ".")
 	default:
 		return !has("no added vulnerabilities") && !has("adds none") && !has("adds only suppressed")
 	}

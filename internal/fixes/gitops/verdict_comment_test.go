@@ -6,13 +6,17 @@ package gitops
 import (
 	"encoding/json"
 	"os"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
@@ -63,7 +67,28 @@ func commentOn(changes ...change) *VerdictComment {
 	for _, change := range changes {
 		change(&f)
 	}
-	return CommentFor(f, &f.Record.Others[0], Description{Update: f.Update})
+	return commentOnFirst(f, false)
+}
+
+// commentOnFirst does what the end of a check does for the first of the other pull requests.
+func commentOnFirst(f Facts, omitVulnerabilities bool) *VerdictComment {
+	f.Record = NoteJudgments(f)
+	return CommentFor(f, &forge.PullRequest{Number: f.Record.Others[0].Number}, omitVulnerabilities)
+}
+
+// withDB adds db 1.0.6 to the pull request.
+func withDB(verdict candorv1alpha1.Verdict) change {
+	return func(f *Facts) {
+		db := newFacts("")
+		db.Update.Name = "db"
+		db.Update.Spec.Image.Repository = "db"
+		db.Record.PlaceHash = "db"
+		proposes("1.0.6", verdict, 0)(&db)
+		db.Update.Status.Candidates[0].Added = critical(1, "CVE|1")
+		db.Record.Others[0].ContentHash = Hash(nil) + Hash("", "", "") // it has seen the pull request that commentOnFirst passes
+		db.Update.Status.PullRequest = new(NoteJudgments(db))
+		f.Siblings = append(f.Siblings, db.Update)
+	}
 }
 
 func readEarlierComments(t *testing.T) (comments map[string]string) {
@@ -111,12 +136,52 @@ func TestTheFirstLineOfACommentHasTheStep(t *testing.T) {
 	}
 }
 
-func TestARetractionRepeatsTheObjectionToAGroup(t *testing.T) {
-	comment := commentOn(ownIsOpen, func(f *Facts) {
-		f.Record.State, f.Record.Others[0].CommentedVersion = candorv1alpha1.PullRequestMerged, "1.2.0"
-		f.Vetoes = map[string]Veto{"": {Objection: imageupdate.ObjectionRejected, Name: "db", Version: "1.0.6"}}
+func TestTheObjectionToAGroupOutlastsAnotherImagesComparison(t *testing.T) {
+	comment := commentOn(ownIsOpen, withDB(candorv1alpha1.VerdictRejected), func(f *Facts) {
+		f.Record.State = candorv1alpha1.PullRequestMerged
+		f.Record.Others[0].CommentedVersion = "1.2.0"
 	})
-	NewWithT(t).Expect(comment.Text).To(MatchRegexp(`^\*\*Do not merge .* rejected .db 1.0.6.\. .* was merged`))
+	NewWithT(t).Expect(comment.Text).To(And(MatchRegexp(`^\*\*Do not merge .* rejected .db 1.0.6.`), Not(ContainSubstring("web"))))
+}
+
+func TestACommentOnAGroupHasARowForEachImage(t *testing.T) {
+	g := NewWithT(t)
+	comment := commentOn(withDB(candorv1alpha1.VerdictRejected), tooNew)
+	g.Expect(strings.Split(comment.Text, "\n")[:6]).To(HaveExactElements(
+		"**Do not merge this pull request: Candor has rejected `db 1.0.6`.**", "", "| Update | Objection | Scan |", "|---|---|---|",
+		HavePrefix("| `db 1.0.6` | It is rejected. | It removes no vulnerabilities, and adds 1 vulnerability (1 critical), `CVE\\|1`."),
+		HavePrefix("| `web 1.2.0` | It does not reach the minimum age before 2001-09-09 02:46 UTC. | It removes 1 vulnerability"),
+	))
+	g.Expect(commentOn(withDB(candorv1alpha1.VerdictRejected), tooNew, ownIsOpen).Hash).To(Equal(comment.Hash))
+	g.Expect(commentOn(withDB(candorv1alpha1.VerdictRejected)).Hash).NotTo(Equal(comment.Hash))
+}
+
+func TestOnlyAWarningDoesNotWaitForTheOtherScans(t *testing.T) {
+	g := NewWithT(t)
+	g.Expect(commentOn(withDB(""))).To(BeNil())
+	g.Expect(commentOn(withDB(""), otherAdds(1), otherIs(candorv1alpha1.VerdictRejected)).Text).To(ContainSubstring("It awaits its scan."))
+}
+
+// testdata/updates-0.9.0.json has the ImageUpdates that version 0.9.0 stored after its comments on db alone, and on a group with web.
+func TestAnUpgradeCorrectsOnlyTheGroupsThatNeedAPerson(t *testing.T) {
+	g := NewWithT(t)
+	var cases map[string][]*candorv1alpha1.ImageUpdate
+	content, err := os.ReadFile("testdata/updates-0.9.0.json")
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(json.Unmarshal(content, &cases)).To(Succeed())
+
+	corrected := sets.New[string]()
+	for name, updates := range cases {
+		for i, u := range updates {
+			f := Facts{Update: u, Record: recordOf(u), Settings: &imageupdate.Settings{}, Siblings: slices.Concat(updates[:i], updates[i+1:])}
+			f.Now = f.Record.NextCheckTime.Time
+			g.Expect(f.Record.Others[0].CommentHash).NotTo(BeEmpty(), name)
+			if commentOnFirst(f, false) != nil {
+				corrected.Insert(name)
+			}
+		}
+	}
+	g.Expect(sets.List(corrected)).To(ConsistOf("major, group", "declined, group"))
 }
 
 func TestACommentReturnsAfterItsRetraction(t *testing.T) {

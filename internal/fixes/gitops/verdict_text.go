@@ -4,95 +4,99 @@
 package gitops
 
 import (
-	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
 )
 
-// describeVerdict returns a comment on another tool's pull request. Its first line is enough to decide.
-func (d Description) describeVerdict(c *candorv1alpha1.Candidate, s standing) string {
-	var b strings.Builder
-	fmt.Fprintf(&b, "**%s**", d.describeStep(c, s))
-	if s.isMajor {
-		b.WriteString(" It changes the major version.")
+// describeJudgment returns the sentence that starts a comment. rows starts with the gravest.
+func describeJudgment(rows []*judgment.Row) string {
+	if rows[0].Effect == judgment.Allow && !slices.ContainsFunc(rows, (*judgment.Row).IsGain) {
+		return "This update is no fix."
 	}
-	for _, sentence := range []string{d.describeEffect(c), d.describeAlternative(c, s), describeEarlyUpdate(c)} {
-		if sentence != "" {
-			b.WriteString(" " + sentence)
-		}
-	}
-	b.WriteString("\n")
-	d.writeSet(&b, "Added", c.Added, false)
-	d.writeNotCompared(&b, c)
-	if !imageupdate.IsUnpublished(c) {
-		fmt.Fprintf(&b, "\n%s Candor has not checked the rest of this pull request.\n", d.describeScan(c))
-	}
-	return b.String() + "\n"
+	return rows[0].Format(rows[0].Comment, code(rows[0].String()))
 }
 
-// describeStep returns the sentences that start a comment.
-func (d Description) describeStep(c *candorv1alpha1.Candidate, s standing) string {
-	own, a := d.describeOwnStep(c, s), s.alternative
-	if a == nil {
-		return cmp.Or(own, "Review and merge this pull request if its checks pass.")
+// describeGroup returns the comment on a pull request for several images.
+func describeGroup(rows []*judgment.Row, omitVulnerabilities bool) string {
+	var b, notes strings.Builder
+	fmt.Fprintf(&b, "**%s**\n\n| Update | Objection | Scan |\n|---|---|---|\n", describeJudgment(rows))
+
+	for _, r := range rows {
+		objection := "None"
+		if r.Effect != judgment.Allow {
+			objection = r.Format("It "+r.Fact+".", "")
+		}
+
+		scan := "Candor has no scan of this image."
+		if c := r.Candidate; r.IsScanned {
+			d := Description{Update: r.Update, OmitVulnerabilities: omitVulnerabilities}
+			scan = joinSentences(d.describeEffect(c, "It"), describeEarlyUpdate(c), d.describeScan(c))
+			d.writeNotCompared(&notes, c)
+		}
+		fmt.Fprintf(&b, "| %s | %s | %s |\n", cell(code(r.String())), objection, cell(scan))
 	}
-	version, order := code(a.candidate.Version()), "instead"
-	if s.isMajor {
+	return b.String() + notes.String() + "\nCandor has not checked the rest of this pull request.\n\n"
+}
+
+// cell escapes the one character that ends a table's cell even within code.
+func cell(text string) string { return strings.NewReplacer(`\`, "/", "|", `\|`).Replace(text) }
+
+func joinSentences(sentences ...string) string {
+	return strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " ")
+}
+
+// describe returns the comment on a pull request for one image. Its first line is enough to decide.
+func (e imageComment) describe() string {
+	step := "**" + e.describeStep() + "**"
+	if !e.row.IsScanned {
+		return step + " Candor has not scanned " + code(e.row.Other.Digest) + ".\n\n"
+	}
+	if e.row.IsMajor() {
+		step += " It changes the major version."
+	}
+
+	var b strings.Builder
+	c := e.row.Candidate
+	fmt.Fprintln(&b, joinSentences(step, e.describeEffect(c, e.nameUpdate(c)), e.describeAlternative(), describeEarlyUpdate(c)))
+	e.writeSet(&b, "Added", c.Added, false)
+	e.writeNotCompared(&b, c)
+	return b.String() + "\n" + joinSentences(e.describeScan(c), "Candor has not checked the rest of this pull request.\n\n")
+}
+
+// describeStep returns the judgment, and the update to merge instead.
+func (e imageComment) describeStep() string {
+	a := e.alternative
+	var own string
+	if a == nil || e.row.Effect != judgment.Allow {
+		own = describeJudgment([]*judgment.Row{e.row})
+	}
+	order := "instead"
+	if e.row.IsMajor() {
 		order = "first"
 	}
-	if s.isVetoed { // the first sentence is about another image
-		version = code(nameOf(d.Update, c) + " " + a.candidate.Version())
-	}
-	var other string
-	switch {
-	case a.url == "":
-		other = "Candor proposes " + version + " " + order + "."
-	case own == "" && a.candidate.Version() == c.Version():
-		other = "Merge either this pull request or " + a.url + ", which sets the same version."
-	case a.needsPerson:
-		other = fmt.Sprintf("Review the trade-off %s (%s) %s.", a.url, version, order)
-	default:
-		other = fmt.Sprintf("Merge %s (%s) %s.", a.url, version, order)
-	}
-	return strings.TrimSpace(own + " " + other)
-}
 
-// describeOwnStep returns an empty string if nothing speaks against the pull request itself.
-func (d Description) describeOwnStep(c *candorv1alpha1.Candidate, s standing) string {
-	subject := code(s.objection.Name + " " + s.objection.Version)
-	if s.isVetoed && s.objection.Name == nameOf(d.Update, c) {
-		subject += " in another namespace"
-	}
-	switch s.objection.Objection {
-	case imageupdate.ObjectionUnpublished:
-		return "Do not merge this pull request: " + subject + " is not in the registry."
-	case imageupdate.ObjectionRejected:
-		return "Do not merge this pull request: Candor has rejected " + subject + "."
-	case imageupdate.ObjectionNeedsCRDs:
-		return "Do not merge this pull request unless it also updates the CRDs of " + subject + "."
-	case imageupdate.ObjectionTooNew:
-		return "Do not merge before " + s.objection.Until.Format(minuteLayout) + ", when " + subject + " reaches the minimum age."
-	}
 	switch {
-	case s.isDeclined:
-		return "Candor does not recommend this version, because a user has closed or reverted an earlier pull request for it."
-	case s.objection.Objection == imageupdate.ObjectionTradeOff:
-		return "Merge this pull request only if you accept the vulnerabilities that " + subject + " adds."
-	case !c.Verdict.IsGain():
-		return "This update is no fix."
-	case s.isMajor:
-		return "Read the release notes before you merge this pull request."
+	case a == nil:
+		return own
+	case a.url == "":
+		return joinSentences(own, "Candor proposes "+code(a.candidate.Version())+" "+order+".")
+	case own == "" && a.candidate.Version() == e.row.Other.Version:
+		return "Merge either this pull request or " + a.url + ", which sets the same version."
+	case a.needsPerson:
+		return joinSentences(own, fmt.Sprintf("Review the trade-off %s (%s) %s.", a.url, code(a.candidate.Version()), order))
 	default:
-		return ""
+		return joinSentences(own, fmt.Sprintf("Merge %s (%s) %s.", a.url, code(a.candidate.Version()), order))
 	}
 }
 
 // describeEffect returns the result of the scan.
-func (d Description) describeEffect(c *candorv1alpha1.Candidate) string {
+func (d Description) describeEffect(c *candorv1alpha1.Candidate, subject string) string {
 	switch {
 	case imageupdate.IsUnpublished(c):
 		return "Check the tag. Publishers sometimes delete a faulty or malicious release."
@@ -101,11 +105,11 @@ func (d Description) describeEffect(c *candorv1alpha1.Candidate) string {
 	}
 	added := "none"
 	if !isEmpty(c.Added) {
-		added = d.count(c.Added)
+		added = d.countAndName(c.Added)
 	} else if !isEmpty(c.AddedSuppressed) {
 		added = "only suppressed ones"
 	}
-	text := fmt.Sprintf("%s removes %s, and adds %s.", d.nameUpdate(c), d.countAndName(c.Removed), added)
+	text := fmt.Sprintf("%s removes %s, and adds %s.", subject, d.countAndName(c.Removed), added)
 	if left := c.Remaining; left != nil && (left.Exploited > 0 || left.BySeverity.Critical > 0) {
 		text += " It leaves " + d.countAndName(left) + "."
 	}
@@ -125,14 +129,14 @@ func (d Description) countAndName(set *candorv1alpha1.VulnerabilitySet) string {
 }
 
 // describeAlternative lets a person compare the pull request with the update that Candor recommends.
-func (d Description) describeAlternative(c *candorv1alpha1.Candidate, s standing) string {
-	switch a := s.alternative; {
-	case s.smaller != "":
-		return code(s.smaller) + " is a smaller update that removes as many."
-	case a == nil, a.candidate.Version() == c.Version():
+func (e imageComment) describeAlternative() string {
+	switch a := e.alternative; {
+	case e.smaller != nil:
+		return code(e.smaller.Version()) + " is a smaller update that removes as many."
+	case a == nil, a.candidate.Version() == e.row.Other.Version:
 		return ""
 	default:
-		return fmt.Sprintf("%s removes %s.", code(a.candidate.Version()), d.count(a.candidate.Removed))
+		return fmt.Sprintf("%s removes %s.", code(a.candidate.Version()), e.count(a.candidate.Removed))
 	}
 }
 
@@ -149,6 +153,8 @@ func (d Description) describeScan(c *candorv1alpha1.Candidate) string {
 	const shortDigest = len("sha256:") + 12
 	scanned := code(fmt.Sprintf("%s@%.*s", c.Tag, shortDigest, c.Digest))
 	switch {
+	case imageupdate.IsUnpublished(c):
+		return ""
 	case c.Chart != nil:
 		scanned = "the chart's images"
 	case len(c.Companions) > 0:

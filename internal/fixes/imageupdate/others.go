@@ -203,18 +203,23 @@ func FindVersion(u *candorv1alpha1.ImageUpdate, version string) *candorv1alpha1.
 
 // VerdictOn returns the candidate whose verdict applies to another pull request, or nil if Candor has not judged the images that it sets.
 func VerdictOn(u *candorv1alpha1.ImageUpdate, other *candorv1alpha1.OtherPullRequest) *candorv1alpha1.Candidate {
-	c := FindVersion(u, other.Version)
+	if c := FindVersion(u, other.Version); other.IsConfirmed() && HasVerdictOn(u, other, c) {
+		return c
+	}
+	return nil
+}
+
+// HasVerdictOn reports whether c, the candidate for another pull request's version, has a verdict on the same images. c can be nil.
+func HasVerdictOn(u *candorv1alpha1.ImageUpdate, other *candorv1alpha1.OtherPullRequest, c *candorv1alpha1.Candidate) bool {
 	switch {
-	case !other.IsConfirmed() || c == nil:
-		return nil
+	case c == nil:
+		return false
 	case IsUnpublished(c):
-		return c
+		return true
 	case PinsOtherImage(other, c), lacksCompanions(u, c):
-		return nil
-	case c.Verdict.IsGain(), IsRefused(c):
-		return c
+		return false
 	default:
-		return nil
+		return c.Verdict.IsGain() || IsRefused(c)
 	}
 }
 

@@ -43,3 +43,12 @@ func (p Place) ListNewDigests(content []byte) []string {
 	}
 	return digests
 }
+
+// LineIn returns the line of another edit of the place's file that has the place's number, or an empty string.
+func (p Place) LineIn(content []byte) string {
+	lines := bytes.Split(content, []byte("\n"))
+	if p.Line < 1 || p.Line > len(lines) {
+		return ""
+	}
+	return string(lines[p.Line-1])
+}

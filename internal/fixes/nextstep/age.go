@@ -24,10 +24,6 @@ func stepOfMinimumAge(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate
 			State: Declined, Reason: candorv1alpha1.ReasonPullRequestDeclined, Message: "A user closed or reverted the pull request.", Candidate: c,
 		}
 	}
-	return stepOfWaitForAge(c)
-}
-
-func stepOfWaitForAge(c *candorv1alpha1.Candidate) Step {
 	return Step{
 		State: Waiting, Reason: candorv1alpha1.ReasonTooNew, Message: imageupdate.DescribeWait(c), WaitUntil: imageupdate.WaitsUntil(c), Candidate: c,
 	}

@@ -4,19 +4,21 @@
 package nextstep
 
 import (
-	"cmp"
 	"slices"
+
+	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
 )
 
 // Reasons of the Steps for another tool's pull request.
 const (
 	// ReasonMajorUpdate means that only a major update removes the vulnerabilities.
-	ReasonMajorUpdate = "MajorUpdate"
+	ReasonMajorUpdate = string(candorv1alpha1.ObjectionMajorUpdate)
 	// ReasonOtherUpdate means that another update in the pull request is not ready to merge.
-	ReasonOtherUpdate = "OtherUpdate"
+	ReasonOtherUpdate = string(candorv1alpha1.ObjectionOtherUpdate)
 )
 
 // OtherPullRequest is an open pull request from a user or another tool that is not the step to take.
@@ -29,31 +31,30 @@ type OtherPullRequest struct {
 	// Message explains the Verdict.
 	Message string `json:"message"`
 
-	Objection imageupdate.Objection `json:"-"`
-	// Sentence states the Objection, or else the effect.
+	// Sentence states the objection, or else the effect.
 	Sentence Sentence `json:"-"`
 
-	candidate *candorv1alpha1.Candidate
+	judgment *judgment.Row
+}
+
+// IsRejected reports whether the version for the ImageUpdate's own image is harmful.
+func (o OtherPullRequest) IsRejected() bool {
+	return o.judgment.Effect == judgment.Reject && o.judgment.Cause == ""
 }
 
 // listOthers returns the other pull requests that have a verdict, the gravest objection first. It omits the one at stepURL.
 func listOthers(u *candorv1alpha1.ImageUpdate, stepURL string) []OtherPullRequest {
-	if u.Status.PullRequest == nil {
-		return nil
-	}
 	var others []OtherPullRequest
-	for _, other := range u.Status.PullRequest.Others {
-		c := imageupdate.VerdictOn(u, &other)
-		if c == nil || other.URL == stepURL {
-			continue
+	for _, other := range ptr.Deref(u.Status.PullRequest, candorv1alpha1.PullRequestStatus{}).Others {
+		if j := judgment.Read(u, other); j.IsScanned && other.URL != stepURL {
+			others = append(others, OtherPullRequest{
+				URL: other.URL, Version: other.Version, Verdict: j.Candidate.Verdict, IsWarning: j.IsWarning(), Message: j.Candidate.Message,
+				Sentence: sentenceOf(other.URL, other.Version, j), judgment: j,
+			})
 		}
-		objection := imageupdate.ObjectionToPullRequest(u, other.URL, c)
-		others = append(others, OtherPullRequest{
-			URL: other.URL, Version: other.Version, Verdict: c.Verdict, IsWarning: objection.ForbidsMerge(), Message: c.Message,
-			Objection: objection, Sentence: Sentence{URL: other.URL, Version: other.Version}.object(objection, c), candidate: c,
-		})
 	}
-	slices.SortStableFunc(others, func(a, b OtherPullRequest) int { return cmp.Compare(b.Objection, a.Objection) })
+
+	slices.SortStableFunc(others, func(a, b OtherPullRequest) int { return a.judgment.Compare(b.judgment) })
 	return others
 }
 
@@ -67,30 +68,31 @@ func (s Step) Rival() *OtherPullRequest {
 	return nil
 }
 
-// preferMajorUpdate returns step, unless that only advises to help oneself while an open major update removes vulnerabilities.
-func preferMajorUpdate(u *candorv1alpha1.ImageUpdate, step Step) Step {
+// preferOpenUpdate returns step, unless that only advises to help oneself while an open major update or group removes vulnerabilities, and
+// needs only a review or a known wait.
+func preferOpenUpdate(u *candorv1alpha1.ImageUpdate, step Step) Step {
 	if step.State != NeedsPerson || imageupdate.IsManagedByOLM(u) {
 		return step
 	}
+
 	for _, other := range slices.Backward(listOthers(u, "")) {
-		c, link := other.candidate, Sentence{URL: other.URL, Version: other.Version}
-		if !c.Verdict.IsGain() || !imageupdate.IsOtherMajor(u, c.Version()) || u.Status.PullRequest.Declines(c) {
+		j := other.judgment
+		isMajorOrGroup := j.IsMajor() || j.Cause != ""
+		canBeMerged := j.Effect == judgment.Review || !j.End.IsZero()
+		if !j.IsGain() || j.IsDeclined() || !isMajorOrGroup || !canBeMerged {
 			continue
 		}
-		var major Step
-		switch {
-		case other.Objection == imageupdate.ObjectionTooNew:
-			major = stepOfWaitForAge(c)
-			major.Lead, major.statesTime = other.Sentence, true
-			major.Message = "It is a major update, and no other version removes the vulnerabilities."
-		case !other.IsWarning:
-			major = Step{State: NeedsPerson, Reason: ReasonMajorUpdate, Candidate: c, Message: "Read the release notes before you merge it."}
-			major.Lead = link.with("Review the major update", ", which", imageupdate.DescribeEffect(c))
-		default:
-			continue
+
+		step = stepOfJudgment(j, other.Sentence)
+		step.PullRequest = other.URL
+		step.IsExternal = true
+		if j.IsMajor() && step.Reason != ReasonMajorUpdate {
+			step.Message = join("It is a major update, and no other version removes the vulnerabilities.", step.Message)
 		}
-		major.PullRequest, major.IsExternal = other.URL, true
-		return major
+		if j.IsMajor() && step.State == NeedsPerson {
+			step.Reason = ReasonMajorUpdate
+		}
+		break
 	}
 	return step
 }

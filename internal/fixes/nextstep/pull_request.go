@@ -4,10 +4,12 @@
 package nextstep
 
 import (
+	"cmp"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
 )
 
 // HasPullRequest reports whether a pull request is open for u. Another ImageUpdate or another tool can manage it.
@@ -41,64 +43,46 @@ func isForOffer(u *candorv1alpha1.ImageUpdate) bool {
 	return !hasOtherTag && !hasOtherDigest
 }
 
-// stepOfPullRequest leads with the objection to the open pull request, and after that with the state of its checks and conflicts.
+// stepOfPullRequest prints the judgment on the open pull request, unless Candor cannot confirm that the judgment is current.
 func stepOfPullRequest(u *candorv1alpha1.ImageUpdate) Step {
-	pr, condition := u.Status.PullRequest, conditionOf(u, candorv1alpha1.ConditionPullRequest)
-	c, objection := imageupdate.JudgeRecorded(u)
-	link := Sentence{URL: pr.URL, Version: pr.Tag}
+	pr := u.Status.PullRequest
+	condition := conditionOf(u, candorv1alpha1.ConditionPullRequest)
+	j := judgment.ReadRecorded(u).WithCaveat()
+	lead := sentenceOf(pr.URL, pr.Tag, j)
+
 	var step Step
 	switch {
-	case objection == imageupdate.ObjectionTooNew && c.Verdict.IsGain() && !pr.Caveat.IsDefect():
-		step = stepOfWaitForAge(c)
-		step.statesTime, step.isLeadEnough = true, true
+	case !j.End.IsZero() && j.IsGain() && !pr.Caveat.IsDefect(): // nothing else matters before that time
+		step = stepOfJudgment(j, lead)
 	case pr.Wait != nil:
 		step = stepOfWait(u, condition)
 	case pr.Caveat.IsDefect():
 		step = Step{State: NeedsPerson, Reason: string(pr.Caveat), Message: condition.Message}
-		step.isLeadEnough = condition.Status == metav1.ConditionTrue && !objection.ForbidsMerge()
-	case condition.Status == metav1.ConditionFalse: // Candor cannot confirm that the pull request is open and current
+		step.isLeadEnough = condition.Status == metav1.ConditionTrue && j.Objection == ""
+	case condition.Status == metav1.ConditionFalse:
 		step = stepOfGit(u, pr, condition)
 	case !isForOffer(u):
 		step = stepOfUnproven(u)
 	default:
-		step = stepOfMerge(u, link, objection).withWarning(u)
+		step = stepOfJudgment(j, lead).withWarning(u)
 	}
-	switch {
-	case objection.ForbidsMerge():
-		step.Lead = link.object(objection, c)
-	case pr.Caveat.IsDefect():
-		step.Lead = link.describeCaveat(pr)
+
+	if lead.IsWarning || pr.Caveat.IsDefect() {
+		step.Lead = lead
 	}
-	step.PullRequest, step.IsExternal = pr.URL, pr.Ownership() == candorv1alpha1.ExternalPullRequest
+	step.PullRequest = pr.URL
+	step.IsExternal = pr.External
 	return step
 }
 
-// stepOfMerge is for an open pull request that sets the version on offer. Programs may merge whatever is Ready.
-func stepOfMerge(u *candorv1alpha1.ImageUpdate, link Sentence, objection imageupdate.Objection) Step {
-	pr, reason := u.Status.PullRequest, conditionOf(u, candorv1alpha1.ConditionPullRequest).Reason
-	switch {
-	case objection == imageupdate.ObjectionOtherUpdate: // that update has its own step
-		return Step{State: Waiting, Reason: ReasonOtherUpdate}
-	case objection.ForbidsMerge():
-		return Step{State: NeedsPerson, Reason: string(candorv1alpha1.CaveatRejected)}
-	case objection == imageupdate.ObjectionTradeOff:
-		step := Step{State: NeedsPerson, Reason: candorv1alpha1.ReasonTradeOff, Message: "If you accept the added vulnerabilities, merge it."}
-		step.Lead = link.with("Review", ", which adds", nameWorst(u.Status.Offer().Added))
-		if pr.Draft {
-			step.Message = "If you accept the added vulnerabilities, mark the draft as ready and merge it."
-		}
-		return step
-	case pr.Draft:
-		return Step{State: NeedsPerson, Reason: reason, Lead: link.with("Mark the draft", " as ready, and merge it", "")}
-	case pr.Caveat == candorv1alpha1.CaveatChecksUnreadable:
-		return Step{
-			State: NeedsPerson, Reason: string(pr.Caveat), Lead: link.with("Look at the checks of", " before you merge it", ""),
-			Message: "Candor cannot read the checks, and kubectl candor check names the permission.",
-		}
-	case pr.Ownership() == candorv1alpha1.ExternalPullRequest:
-		return Step{State: Ready, Reason: reason, Lead: link.with("Review and merge", ", which a user or another tool opened", "")}
-	default:
-		return Step{State: Ready, Reason: reason, Lead: link.with("Merge", "", "")}
+var statesByEffect = map[judgment.Effect]State{judgment.Allow: Ready, judgment.Wait: Waiting}
+
+// stepOfJudgment is for an open pull request. Programs may merge whatever is Ready.
+func stepOfJudgment(j *judgment.Row, lead Sentence) Step {
+	return Step{
+		State:  cmp.Or(statesByEffect[j.Effect], NeedsPerson),
+		Reason: cmp.Or(j.Reason, conditionOf(j.Update, candorv1alpha1.ConditionPullRequest).Reason),
+		Lead:   lead, Message: j.Step().Advice, Candidate: j.Candidate, WaitUntil: j.End, statesTime: true,
 	}
 }
 

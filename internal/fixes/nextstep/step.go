@@ -20,6 +20,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
 )
 
 // State says who has to act on an update.
@@ -142,7 +143,7 @@ func stepOf(u *candorv1alpha1.ImageUpdate) Step {
 	case AwaitsRollout(u):
 		step = stepOfRollout(u)
 	default:
-		step = preferMajorUpdate(u, stepOfSearch(u))
+		step = preferOpenUpdate(u, stepOfSearch(u))
 	}
 	step.Candidate = cmp.Or(step.Candidate, offer)
 	if step.Candidate == nil {
@@ -156,9 +157,6 @@ func stepOf(u *candorv1alpha1.ImageUpdate) Step {
 	return step
 }
 
-// orAwaitPullRequest is true in each mode, because an ImageUpdate does not show its mode before the first check in Git.
-const orAwaitPullRequest = "or wait for its pull request if fixes.mode is PullRequest"
-
 // stepOfOffer is for a proposal or a trade-off without an open pull request.
 func stepOfOffer(u *candorv1alpha1.ImageUpdate) Step {
 	pr, condition := cmp.Or(u.Status.PullRequest, &candorv1alpha1.PullRequestStatus{}), conditionOf(u, candorv1alpha1.ConditionPullRequest)
@@ -166,7 +164,7 @@ func stepOfOffer(u *candorv1alpha1.ImageUpdate) Step {
 	opensNoPullRequests := condition.Reason == ""
 	isInGit := condition.Reason == candorv1alpha1.ReasonRolloutPending
 	needsRestart := advice != nil && advice.Action == candorv1alpha1.AdviceRestart
-	needsCRDs := advice != nil && imageupdate.ObjectionTo(u, offer) == imageupdate.ObjectionNeedsCRDs
+	needsCRDs := advice != nil && judgment.ObjectionTo(u, offer) == candorv1alpha1.ObjectionNeedsCRDs
 	switch {
 	case condition.Reason == candorv1alpha1.ReasonPullRequestDeclined:
 		return stepOfCondition(Declined, condition)
@@ -178,16 +176,13 @@ func stepOfOffer(u *candorv1alpha1.ImageUpdate) Step {
 		return stepOfAdvice(advice)
 	case offer.RunningIn != "": // the images were scanned separately, so no pull request follows
 		return stepOfCondition(NeedsPerson, conditionOf(u, candorv1alpha1.ConditionReady))
-	case opensNoPullRequests && imageupdate.ObjectionTo(u, offer) == imageupdate.ObjectionTradeOff:
+	case opensNoPullRequests && judgment.ObjectionTo(u, offer) == candorv1alpha1.ObjectionTradeOff:
 		return Step{
 			State: NeedsPerson, Reason: candorv1alpha1.ReasonTradeOff,
-			Message: fmt.Sprintf("If you accept that the update adds %s, deploy it, %s.", nameWorst(offer.Added), orAwaitPullRequest),
+			Message: fmt.Sprintf("If you accept that the update adds %s, deploy it.", judgment.NameWorst(offer.Added)),
 		}
 	case opensNoPullRequests:
-		return Step{
-			State: NeedsPerson, Reason: candorv1alpha1.ReasonProposed,
-			Message: "Deploy the new version, " + orAwaitPullRequest + ".",
-		}
+		return Step{State: NeedsPerson, Reason: candorv1alpha1.ReasonProposed, Message: "Deploy the new version."}
 	case AwaitsRollout(u):
 		return stepOfRollout(u)
 	default:

@@ -84,7 +84,7 @@ func TestEachUpdateHasOneNextStep(t *testing.T) {
 		{proposal + git("GitHostNotAllowed"), Blocked, "Remedy.", false},
 		{proposal + git("ReasonOfALaterVersion"), Blocked, "Remedy.", false},
 		{proposal + olm + git("OriginNotSupported"), NeedsPerson, "Approve.", false},
-		{proposal, NeedsPerson, "fixes.mode", false},
+		{proposal, NeedsPerson, "Deploy the new version.", false},
 		{"", Waiting, "not checked", false},
 		{search("Scanning"), Waiting, "Remedy.", false},
 		{"registryCheck: {nextTime: " + atNoon + "}, " + search("RegistryRateLimited"), Waiting, "Remedy.", false},
@@ -163,7 +163,7 @@ func TestOnlyAnOpenMajorUpdateThatCanBeMergedReplacesTheAdvice(t *testing.T) {
 	const advice = "advice: {action: Rebuild, message: Rebuild.}, conditions: [{type: Ready, reason: NoCandidates}], "
 	for _, test := range []struct{ candidate, other, want string }{
 		{"verdict: Better", "}]", "Review the major update URL (26.0.5)"},
-		{"verdict: TradeOff", "}]", "Review the major update URL (26.0.5)"},
+		{"verdict: TradeOff", "}]", "Review URL (26.0.5), which adds a serious vulnerability. It is a major update"},
 		{"verdict: Better, minimumAgeTime: '2026-12-04T12:00:00Z'", "}]", "Do not merge URL (26.0.5) before 2026-12-04"},
 		{"verdict: Rejected", "}]", "Rebuild. Do not merge URL"},
 		{"verdict: Better", "harmful: true}]", "Rebuild. Do not merge URL"},

@@ -4,13 +4,12 @@
 package nextstep
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"time"
 
-	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
 )
 
 // maxBriefSentences is the length of the result of Brief.
@@ -21,8 +20,8 @@ func (s Step) Describe(now time.Time) string {
 	sentences := []string{s.describeWait(now), s.action(), s.Message, s.Link().String(), s.Cause, s.DescribeLeft()}
 	for _, other := range s.Others {
 		sentences = append(sentences, other.Sentence.String())
-		if other.Objection == imageupdate.ObjectionRejected && other.Sentence.Detail == "" {
-			sentences = append(sentences, other.Message)
+		if other.IsRejected() {
+			sentences = append(sentences, other.judgment.Step().Advice)
 		}
 	}
 	return join(sentences...)
@@ -91,27 +90,7 @@ func (s Step) DescribeLeft() string {
 	if left.Exploited == 0 && left.BySeverity.Critical == 0 {
 		return ""
 	}
-	return "The update leaves " + nameWorst(left) + "."
-}
-
-// nameWorst returns a phrase such as "CVE-2026-1234 (HIGH, exploited) and 2 more". set can be nil.
-func nameWorst(set *candorv1alpha1.VulnerabilitySet) string {
-	if set == nil || len(set.Top) == 0 {
-		return "a serious vulnerability"
-	}
-	worst := set.Top[0]
-	rating := worst.Severity
-	if worst.Exploited {
-		rating += ", exploited"
-	}
-	text := fmt.Sprintf("%s (%s)", worst.ID, rating)
-	if set.Total > 1 {
-		text += fmt.Sprintf(" and %d more", set.Total-1)
-	}
-	if set.Exploited > 1 {
-		text += fmt.Sprintf(", %d of them exploited", set.Exploited-1)
-	}
-	return text
+	return "The update leaves " + judgment.NameWorst(left) + "."
 }
 
 // Causes lets a list state a common cause only once. It maps each message to the name of the first item that has it.

@@ -11,9 +11,11 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
 
@@ -65,13 +67,13 @@ func (c *check) addLabels(ctx context.Context) error {
 
 // commentOnOthers gives the pull requests from users and other tools their verdicts. A failure has the same effect as in annotate.
 func (c *check) commentOnOthers(ctx context.Context, result *gitops.Result) error {
-	if !c.hasTrackedOthers || llmsettings.IsAuditMode(c.operating) {
+	if !c.hasTrackedOthers || c.open == nil || llmsettings.IsAuditMode(c.operating) {
 		return nil
 	}
 	c.record.NeedsComment = false
 	for i := range c.record.Others {
 		other := &c.record.Others[i]
-		comment := c.commentFor(other)
+		comment := c.commentFor(ctx, other)
 		if comment == nil {
 			continue
 		}
@@ -89,8 +91,18 @@ func (c *check) commentOnOthers(ctx context.Context, result *gitops.Result) erro
 	return nil
 }
 
-func (c *check) commentFor(other *gitops.Other) *gitops.VerdictComment {
-	return gitops.CommentFor(c.facts(), other, gitops.Description{Update: c.update, OmitVulnerabilities: c.git.Target.Repo.OmitVulnerabilities})
+// commentFor omits the vulnerabilities if the policy of any image in the comment does, or cannot be read.
+func (c *check) commentFor(ctx context.Context, other *gitops.Other) *gitops.VerdictComment {
+	pull := c.open.find(other.Number)
+	if pull == nil || gitops.CommentFor(c.facts(), pull, true) == nil {
+		return nil
+	}
+
+	omitsVulnerabilities := slices.ContainsFunc(c.facts().Judge(other.URL), func(r *judgment.Row) bool {
+		settings, err := cache.GetFixes(ctx, c.Client, r.Update.Namespace, c.ClusterNamespace)
+		return err != nil || settings == nil || gitops.OmitsVulnerabilities(settings)
+	})
+	return gitops.CommentFor(c.facts(), pull, omitsVulnerabilities)
 }
 
 func (c *check) commentOnCaveat(ctx context.Context) error {

@@ -26,6 +26,7 @@ type check struct {
 	record gitops.Record
 	// isPeriodic is true if only the time has made the check due.
 	isPeriodic bool
+	isWoken    bool
 
 	// The actions set the remaining fields. See gitops.Facts.
 	git  *gitaccess.Session
@@ -35,8 +36,8 @@ type check struct {
 	wait *gitops.Wait
 	fit  gitops.Fit
 
-	vetoes map[string]gitops.Veto
-	open   *openList
+	siblings []*candorv1alpha1.ImageUpdate
+	open     *openList
 	// isPullListed is true if pull is from open.
 	isPullListed bool
 
@@ -52,9 +53,7 @@ type check struct {
 func (c *check) run(ctx context.Context) (*gitops.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout())
 	defer cancel()
-	stored := c.record
-	abandonsOthers := len(stored.Others) > 0 && !c.facts().WantsOthers()
-	if abandonsOthers {
+	if !c.facts().WantsOthers() && !c.facts().IsObsolete() {
 		c.record.Others = nil
 	}
 	result, err := c.performSteps(ctx)
@@ -63,16 +62,20 @@ func (c *check) run(ctx context.Context) (*gitops.Result, error) {
 	} else if err != nil {
 		return nil, err
 	}
-	if abandonsOthers {
-		return result, c.retractComments(ctx, stored, result)
+
+	if c.hasTrackedOthers { // the siblings must find this ImageUpdate, even if it lists no pull request
+		c.record.RepositoryHash = c.git.RepositoryHash
 	}
-	if err := c.readVetoes(ctx); err != nil { // another image of a group may have got its verdict during the rendering
+	if err := c.readSiblings(ctx); err != nil { // another image of a group may have got its verdict during the rendering
 		return nil, err
 	}
-	for i, other := range c.record.Others {
-		c.record.Others[i] = gitops.NoteVerdict(c.facts(), other)
+	c.record = gitops.NoteJudgments(c.facts())
+
+	err = c.commentOnOthers(ctx, result) // a warning must not depend on Candor's own pull request
+	if c.facts().IsObsolete() && c.hasTrackedOthers && !c.record.NeedsComment {
+		c.record = gitops.KeepObjections(c.facts())
 	}
-	return result, c.commentOnOthers(ctx, result) // a warning must not depend on Candor's own pull request
+	return result, err
 }
 
 // performSteps performs the steps that gitops.Next chooses. An error can be a *fault.Fault.
@@ -98,7 +101,7 @@ func (c *check) facts() gitops.Facts {
 		Update: c.update, Settings: c.settings, Record: c.record, IsAudit: llmsettings.IsAuditMode(c.operating),
 		Now: c.Clock.Now(), PollInterval: c.Git.PollInterval, Base: c.base, Pull: c.pull, Wait: c.wait,
 		Fit: c.fit, HasSearchedReopened: c.hasSearchedReopened, Reopened: c.reopened,
-		HasTrackedOthers: c.hasTrackedOthers, HasReadChecks: c.hasReadChecks, Vetoes: c.vetoes,
+		HasTrackedOthers: c.hasTrackedOthers, HasReadChecks: c.hasReadChecks, Siblings: c.siblings, IsWoken: c.isWoken,
 	}
 	if c.edit != nil {
 		f.Edit = &c.edit.Result

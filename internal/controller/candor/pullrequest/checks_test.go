@@ -85,3 +85,13 @@ func TestAServerErrorForTheChecksIsRetried(t *testing.T) {
 	f.expect(u, time.Minute, "PullRequestOpen")
 	f.Expect(nextstep.Of(u).State).To(Equal(nextstep.Ready))
 }
+
+func TestAFailedCheckStaysFailedWhileItRunsAgain(t *testing.T) {
+	f := newFixture(t)
+	u := f.openFor(better("1.0.5", 0))
+	for _, result := range []string{"failure", "pending", "success"} {
+		f.git.Edit(1, func(p *gitserver.PullRequest) { p.Check = result })
+		f.expect(u, poll, "PullRequestOpen")
+		f.Expect(nextstep.Of(u).State == nextstep.Ready).To(Equal(result == "success"), result)
+	}
+}

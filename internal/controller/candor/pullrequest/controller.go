@@ -27,6 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/cluster/cache"
@@ -82,8 +83,11 @@ type Reconciler struct {
 	lastQueue atomic.Pointer[gitops.SortedQueue]
 	// commenting has a *sync.Mutex for each repository, so that ImageUpdates with the same pull request add a comment only once.
 	commenting sync.Map
-	editsOnce  sync.Once
-	edits      *sizedcache.Cache[string, edit]
+	// woken has the keys of the ImageUpdates that wakeSiblings has added to requests. If a restart loses one, its regular check follows.
+	woken     sync.Map
+	requests  requestQueue
+	editsOnce sync.Once
+	edits     *sizedcache.Cache[string, edit]
 }
 
 func (r *Reconciler) timeout() time.Duration { return cmp.Or(r.checkTimeout, defaultCheckTimeout) }
@@ -143,11 +147,12 @@ func (c *check) hashWithScan() string {
 
 // Reconcile checks the Git server if the inputs have changed or the next check is due.
 func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
+	_, isWoken := r.woken.LoadAndDelete(request.NamespacedName)
 	in, err := r.readInputs(ctx, r.Client, request.NamespacedName)
 	if err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	c := &check{Reconciler: r, inputs: in}
+	c := &check{Reconciler: r, inputs: in, isWoken: isWoken}
 	if stored := in.update.Status.PullRequest; stored != nil {
 		c.record = *stored.DeepCopy()
 		migrate.PullRequestStatus(&c.record)
@@ -159,13 +164,14 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	if in.settings == nil {
 		// Candor must not contact the server, so an open pull request stays open.
 		c.record.Others = nil
+		c.record.Judgments = nil
 		c.record = gitops.Paused(c.record)
 		return ctrl.Result{}, c.save(ctx, func(u *candorv1alpha1.ImageUpdate) { lifecycle.RemoveCondition(u, candorv1alpha1.ConditionPullRequest) })
 	}
-	if err := c.readVetoes(ctx); err != nil {
+	if err := c.readSiblings(ctx); err != nil {
 		return ctrl.Result{}, err
 	}
-	c.isPeriodic = c.record.InputsHash == c.hashWithScan() && !gitops.HasNewVerdicts(c.facts())
+	c.isPeriodic = c.record.InputsHash == c.hashWithScan() && !gitops.HasNewJudgments(c.facts())
 	if c.isPeriodic && c.record.Wait != nil {
 		if err := c.readWait(ctx); err != nil {
 			return ctrl.Result{}, err
@@ -295,6 +301,7 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 		Watches(cache.NamespaceType(), enqueueNamespace, builder.WithPredicates(cache.NamespaceAddedOrRelabeled)).
 		Watches(&candorv1alpha1.OperatingPolicy{}, enqueueUpdates, specChanged).
 		Watches(&candorv1alpha1.ImageUpdate{}, handler.Funcs{UpdateFunc: r.enqueueGroup}).
+		WatchesRawSource(source.Func(r.keepRequests)).
 		Complete(r)
 	if err != nil {
 		return fmt.Errorf("setting up the pull request controller: %w", err)

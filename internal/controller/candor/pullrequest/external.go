@@ -10,6 +10,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 )
 
@@ -69,9 +70,10 @@ func (c *check) trackOthers(ctx context.Context, mayShare bool) error {
 	}
 	if hasChanged || len(declined) > 0 {
 		c.base.IsUnchanged = false
-		return c.readVetoes(ctx)
+		err = c.readSiblings(ctx)
+		c.wakeSiblings()
 	}
-	return nil
+	return err
 }
 
 // findDeclinedOthers reads the tracked pull requests that the list lacks, and returns those that a user has closed.
@@ -138,7 +140,7 @@ func (c *check) confirmOthers(ctx context.Context) error {
 
 // findVersion returns the one of the versions that a pull request sets, with the digest if it pins one. The result can be empty.
 func (c *check) findVersion(ctx context.Context, pull *forge.PullRequest, versions []string) (manifest.Image, error) {
-	image, err := c.guessVersion(ctx, pull.Commit, versions)
+	image, err := c.guessVersion(ctx, pull, versions)
 	if forge.IsTemporary(err) { // a branch that stays unreadable must not hold up a fix
 		return image, c.git.Explain("read pull request "+gitops.URL(pull), err)
 	}
@@ -148,17 +150,22 @@ func (c *check) findVersion(ctx context.Context, pull *forge.PullRequest, versio
 	return image, nil
 }
 
-func (c *check) guessVersion(ctx context.Context, commit string, versions []string) (manifest.Image, error) {
+func (c *check) guessVersion(ctx context.Context, pull *forge.PullRequest, versions []string) (manifest.Image, error) {
 	var newDigests []string
 	for _, place := range c.edit.Places {
-		content, err := c.git.TreeAt(commit).Find(ctx, place.File)
+		content, err := c.git.TreeAt(pull.Commit).Find(ctx, place.File)
 		if err != nil {
 			return manifest.Image{}, err
 		}
 		newDigests = append(newDigests, place.ListNewDigests(content)...)
+
+		// A tool pushes the next version before it changes the text.
+		if judgment.Stored(c.update, gitops.URL(pull)).URL != "" {
+			versions = append(versions, gitops.ListVersions(place.LineIn(content), c.update)...)
+		}
 	}
 	for _, guess := range gitops.ListGuesses(c.facts(), versions, newDigests) {
-		if isSet, err := c.setsVersion(ctx, commit, guess); err != nil {
+		if isSet, err := c.setsVersion(ctx, pull.Commit, guess); err != nil {
 			return manifest.Image{}, err
 		} else if isSet {
 			return guess, nil

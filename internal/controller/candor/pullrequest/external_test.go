@@ -6,6 +6,7 @@ package pullrequest
 import (
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -200,7 +201,7 @@ func TestAGroupWithARejectedImageIsNoFixForTheOthers(t *testing.T) {
 	f.judge(db, imageupdate.WithoutVerdict(rejected("1.0.6")))
 	f.expect(db, poll, "NoProposal")
 	f.expect(web, 0, "PullRequestOpen")
-	f.expectComments(1, "Review and merge", "has rejected `db 1.0.6`", "has rejected `db 1.0.6`. Merge "+f.git.URL+"/shop/deploy/pull/2 ")
+	f.expectComments(1, "Review and merge", "has rejected `db 1.0.6`")
 }
 
 func TestAUsersRefusalCountsEvenIfCandorNeverSawThePullRequest(t *testing.T) {
@@ -331,7 +332,7 @@ func TestAnExternalPullRequestEndsWithItsProof(t *testing.T) {
 
 	f.judge(u, better("1.0.5", 0))
 	f.Expect(f.expect(u, 0, "PullRequestOpen")).To(ContainSubstring("/pull/1 "))
-	f.git.Commit("renovate/web", map[string]string{"web.yaml": deployment("web", "web:2.0.0")})
+	f.git.Commit("renovate/web", map[string]string{"web.yaml": deployment("web", "web:edge")})
 	f.Expect(f.expect(u, poll, "PullRequestOpen")).To(ContainSubstring("/pull/2 "))
 	f.expectStates("open", "open")
 	f.expectComments(1, "removes", "Do not merge", "removes", "no longer sets")
@@ -360,4 +361,28 @@ func TestAnExternalPullRequestThatBecomesATradeOffGetsOneCorrection(t *testing.T
 		f.expect(u, poll, "PullRequestOpen")
 	}
 	f.Expect(f.git.PullRequests()[0].Comments).To(ConsistOf(ContainSubstring("adds none"), ContainSubstring("only if you accept")))
+}
+
+func TestAVersionCountsBeforeTheTitleNamesIt(t *testing.T) {
+	f := newFixture(t)
+	f.openExternal("1.0.5")
+	u := f.openFor(better("1.0.5", 0))
+
+	f.git.Commit("renovate/web", map[string]string{"web.yaml": deployment("web", "web:1.0.6")})
+	f.Expect(f.expect(u, poll, "NoProposal")).To(ContainSubstring("sets 1.0.6"))
+	f.judge(u, better("1.0.6", 0), better("1.0.5", 0))
+	f.expect(u, 0, "PullRequestOpen")
+	f.expectStates("open")
+	f.expectComments(1, "web 1.0.5", "web 1.0.6")
+}
+
+func TestACommentIsFoundAfterAHundredOthers(t *testing.T) {
+	f := newFixture(t)
+	f.openExternal("1.0.5")
+	f.git.Edit(1, func(p *gitserver.PullRequest) { p.Comments = slices.Repeat([]string{"A reply"}, 100) })
+	u := f.openFor(better("1.0.5", 0))
+
+	f.editStatus(u, func() { u.Status.PullRequest = nil })
+	f.expect(u, poll, "PullRequestOpen")
+	f.Expect(f.git.PullRequests()[0].Comments).To(HaveLen(101))
 }

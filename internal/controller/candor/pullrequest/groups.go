@@ -6,8 +6,8 @@ package pullrequest
 import (
 	"context"
 	"fmt"
-	"slices"
 
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
@@ -17,32 +17,59 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 )
 
-// readVetoes sets c.vetoes, if another pull request concerns the image.
-func (c *check) readVetoes(ctx context.Context) error {
-	if !slices.ContainsFunc(c.record.Others, func(o gitops.Other) bool { return o.Version != "" }) {
+type requestQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]
+
+// readSiblings sets c.siblings, if the record lists an open pull request. A team's own server can claim any URL for a pull request, so only
+// the ImageUpdates of the same repository count.
+func (c *check) readSiblings(ctx context.Context) error {
+	if len(gitops.ListURLs(&c.record)) == 0 {
 		return nil
 	}
 	var list candorv1alpha1.ImageUpdateList
 	if err := c.Client.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil {
 		return fmt.Errorf("listing ImageUpdates: %w", err)
 	}
-	c.vetoes = gitops.ListVetoes(c.update, list.Items, c.Clock.Now())
+
+	c.siblings = nil
+	for i, u := range list.Items {
+		isSelf := u.Namespace == c.update.Namespace && u.Name == c.update.Name
+		if pr := u.Status.PullRequest; pr != nil && pr.RepositoryHash == c.record.RepositoryHash && !isSelf {
+			c.siblings = append(c.siblings, &list.Items[i])
+		}
+	}
 	return nil
 }
 
-// enqueueGroup enqueues the ImageUpdates for the other images in a pull request to which an objection has changed.
-func (r *Reconciler) enqueueGroup(ctx context.Context, e event.UpdateEvent, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) {
-	changed := gitops.ListChangedVetoes(e.ObjectOld.(*candorv1alpha1.ImageUpdate), e.ObjectNew.(*candorv1alpha1.ImageUpdate))
+// wakeSiblings makes a check due for the other images of a new or changed group. Their next one can be hours away, in which the judgment
+// would lack their rows.
+func (c *check) wakeSiblings() {
+	for _, other := range c.record.Others {
+		for _, u := range gitops.ListUnaware(c.facts(), c.open.find(other.Number)) {
+			c.woken.Store(client.ObjectKeyFromObject(u), true)
+			if c.requests != nil {
+				c.requests.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(u)})
+			}
+		}
+	}
+}
+
+func (r *Reconciler) keepRequests(_ context.Context, requests requestQueue) error {
+	r.requests = requests
+	return nil
+}
+
+// enqueueGroup enqueues the ImageUpdates that list a pull request whose judgment may have changed.
+func (r *Reconciler) enqueueGroup(ctx context.Context, e event.UpdateEvent, requests requestQueue) {
+	changed := gitops.ListChangedRows(e.ObjectOld.(*candorv1alpha1.ImageUpdate), e.ObjectNew.(*candorv1alpha1.ImageUpdate), r.Clock.Now())
 	if len(changed) == 0 {
 		return
 	}
-	hasChanged := func(o gitops.Other) bool { return slices.Contains(changed, o.URL) }
+
 	var list candorv1alpha1.ImageUpdateList
 	_ = r.Client.List(ctx, &list, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency) // reading the cache does not fail
 	for i := range list.Items {
-		pr := list.Items[i].Status.PullRequest
-		if pr != nil && slices.ContainsFunc(pr.Others, hasChanged) {
-			queue.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])})
+		if sets.New(changed...).HasAny(gitops.ListURLs(list.Items[i].Status.PullRequest)...) {
+			requests.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])})
 		}
 	}
 }

@@ -21,10 +21,7 @@ import (
 )
 
 // openGroup opens one pull request for web 1.0.5 and db 1.0.6.
-func (f *fixture) openGroup() {
-	f.git.Open("renovate/all", "Update all", map[string]string{"web.yaml": deployment("web", "web:1.0.5"), "db.yaml": deployment("db", "db:1.0.6")})
-	f.git.Edit(1, func(p *gitserver.PullRequest) { p.Body = "| web | 1.0.5 |\n| db | 1.0.6 |" })
-}
+func (f *fixture) openGroup() { f.pushGroup(1, "web:1.0.5", "db:1.0.6") }
 
 func (f *fixture) young(tag string) candorv1alpha1.Candidate {
 	c := better(tag, 0)
@@ -106,7 +103,7 @@ func TestAGroupWaitsForTheVerdictOnEachImage(t *testing.T) {
 	unjudged := db.DeepCopy()
 	f.judge(db, better("1.0.6", 0))
 	f.expect(db, 0, "PullRequestOpen")
-	f.Expect(gitops.ListChangedVetoes(unjudged, db)).To(ContainElement(web.Status.PullRequest.URL))
+	f.Expect(gitops.ListChangedRows(unjudged, db, f.clock.Now())).To(ContainElement(web.Status.PullRequest.URL))
 	f.expect(web, 0, "PullRequestOpen")
 	f.Expect(nextstep.Of(web).State).To(Equal(nextstep.Ready))
 	f.expectStates("open")
@@ -179,9 +176,11 @@ func TestACommentIsRetractedAlthoughNoRecommendedPullRequestIsOpen(t *testing.T)
 			f.expect(u, 0, "NoProposal")
 			f.expectComments(1, "major")
 			f.git.Intercept(nil)
-			f.expect(u, retractionRetry, "NoProposal")
+			f.expect(u, poll, "NoProposal")
 			f.expectComments(1, "major", "is outdated")
-			f.Expect(u.Status.PullRequest.Others).To(BeEmpty())
+			f.git.Edit(1, autoclose)
+			f.expect(u, poll, "NoProposal")
+			f.Expect(u.Status.PullRequest).To(And(HaveField("Others", BeEmpty()), HaveField("Judgments", BeEmpty())))
 			f.Expect(f.countCheck(u, "NoProposal")).To(BeZero())
 		})
 	}

@@ -1,0 +1,113 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package judgment
+
+import (
+	"fmt"
+	"strings"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+)
+
+const doNotMerge = "Do not merge"
+
+// Phrase is a next step without the link to its pull request.
+type Phrase struct {
+	// Before and After surround the link. Detail ends the sentence, and can contain third-party text.
+	Before, After, Detail string
+	// Advice is a further sentence. It can be empty.
+	Advice string
+}
+
+// Step returns what to do about the pull request.
+func (r *Row) Step() Phrase {
+	switch {
+	case r.Cause == "":
+		step := r.step(r)
+		step.After = r.Format(step.After, "")
+		return step
+	case r.Effect.ForbidsMerge():
+		return Phrase{Before: doNotMerge, After: ", in which", Detail: r.Format("{update} "+r.Fact, r.Cause)}
+	default:
+		return Phrase{Before: doNotMerge, After: " without a review, because", Detail: r.Format("{update} "+r.Fact, r.Cause)}
+	}
+}
+
+// Format fills in a text of the row's Rule.
+func (r *Row) Format(text, update string) string {
+	return strings.NewReplacer("{update}", update, "{end}", r.End.UTC().Format("2006-01-02 15:04 UTC")).Replace(text)
+}
+
+func phrase(before, after string) func(*Row) Phrase {
+	return func(*Row) Phrase { return Phrase{Before: before, After: after} }
+}
+
+func describeRejection(r *Row) Phrase {
+	c := r.scanned()
+	if c.Added == nil || len(c.Added.Top) == 0 {
+		return Phrase{Before: doNotMerge, After: ", whose version Candor has rejected", Advice: c.Message}
+	}
+	return Phrase{Before: doNotMerge, After: ", which adds", Detail: NameWorst(c.Added)}
+}
+
+func describeFailedChecks(r *Row) Phrase {
+	if r.record.Checks == nil { // another ImageUpdate of the release has the names
+		return Phrase{Before: "Correct the failed checks of"}
+	}
+	return Phrase{Before: "Correct the failed checks of", After: ":", Detail: r.record.Checks.Failed}
+}
+
+func describeTradeOff(r *Row) Phrase {
+	advice := "If you accept the added vulnerabilities, merge it."
+	if r.record.Draft {
+		advice = "If you accept the added vulnerabilities, mark the draft as ready and merge it."
+	}
+	return Phrase{Before: "Review", After: ", which adds", Detail: NameWorst(r.scanned().Added), Advice: advice}
+}
+
+func describeMajorUpdate(r *Row) Phrase {
+	return Phrase{
+		Before: "Review the major update", After: ", which", Detail: imageupdate.DescribeEffect(r.scanned()),
+		Advice: "Read the release notes before you merge it.",
+	}
+}
+
+func describeUnreadableChecks(*Row) Phrase {
+	return Phrase{
+		Before: "Look at the checks of", After: " before you merge it",
+		Advice: "Candor cannot read the checks, and kubectl candor check names the permission.",
+	}
+}
+
+func describeMerge(r *Row) Phrase {
+	switch {
+	case r.record.URL == "": // it is not the step to take
+		return Phrase{Before: "Pull request", After: " is open too, and", Detail: imageupdate.DescribeEffect(r.scanned())}
+	case r.record.External:
+		return Phrase{Before: "Review and merge", After: ", which a user or another tool opened"}
+	default:
+		return Phrase{Before: "Merge"}
+	}
+}
+
+// NameWorst returns a phrase such as "CVE-2026-1234 (HIGH, exploited) and 2 more". set can be nil.
+func NameWorst(set *candorv1alpha1.VulnerabilitySet) string {
+	if set == nil || len(set.Top) == 0 {
+		return "a serious vulnerability"
+	}
+	worst := set.Top[0]
+	rating := worst.Severity
+	if worst.Exploited {
+		rating += ", exploited"
+	}
+	text := fmt.Sprintf("%s (%s)", worst.ID, rating)
+	if set.Total > 1 {
+		text += fmt.Sprintf(" and %d more", set.Total-1)
+	}
+	if set.Exploited > 1 {
+		text += fmt.Sprintf(", %d of them exploited", set.Exploited-1)
+	}
+	return text
+}

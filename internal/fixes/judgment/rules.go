@@ -1,0 +1,148 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package judgment
+
+import (
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+)
+
+// Effect says what a Rule means for a merge.
+type Effect string
+
+// Effects of a Rule.
+const (
+	// Allow means that a program may merge the pull request.
+	Allow Effect = "Allow"
+	// Review means that a person must decide, or correct something first.
+	Review Effect = "Review"
+	// Wait forbids the merge, but can end without a person.
+	Wait Effect = "Wait"
+	// Forbid forbids the merge until the pull request changes.
+	Forbid Effect = "Forbid"
+	// Reject means that the version itself is harmful.
+	Reject Effect = "Reject"
+)
+
+// ForbidsMerge reports whether not even a person should merge the pull request now.
+func (e Effect) ForbidsMerge() bool { return e != Allow && e != Review }
+
+// Rule has a test, and all that the outputs print if the test holds. In its texts, {update} stands for a name and a version such as
+// "db 1.2.0", and {end} for the time when the objection ends.
+type Rule struct {
+	// Objection is empty if the rule is about a pull request's caveat instead of its versions.
+	Objection candorv1alpha1.Objection
+	Effect    Effect
+	// State is the ImageUpdate's state and the reason of its Event. If it is empty, neither announces the pull request to programs.
+	State candorv1alpha1.ImageUpdateState
+	// Reason is that of the next step. If it is empty, the step has the reason of the PullRequest condition.
+	Reason string
+	// Fact follows the name of the update in a sentence, and Comment is the first sentence of a comment.
+	Fact, Comment string
+
+	applies func(*Row) bool
+	step    func(*Row) Phrase
+}
+
+// rules starts with the gravest rule. The first one that applies decides.
+var rules = []Rule{
+	{
+		Objection: candorv1alpha1.ObjectionUnpublished, Effect: Reject, Reason: string(candorv1alpha1.CaveatWithdrawn),
+		applies: scanFound(candorv1alpha1.ObjectionUnpublished),
+		step:    phrase(doNotMerge, ", whose tag is not in the registry"),
+		Fact:    "is not in the registry",
+		Comment: "Do not merge this pull request: {update} is not in the registry.",
+	},
+	{
+		Objection: candorv1alpha1.ObjectionRejected, Effect: Reject, Reason: string(candorv1alpha1.CaveatRejected),
+		applies: scanFound(candorv1alpha1.ObjectionRejected),
+		step:    describeRejection,
+		Fact:    "is rejected",
+		Comment: "Do not merge this pull request: Candor has rejected {update}.",
+	},
+	{
+		Objection: candorv1alpha1.ObjectionOtherDigest, Effect: Forbid, Reason: string(candorv1alpha1.CaveatOutdated),
+		applies: func(r *Row) bool { return r.pinsOtherImage() && r.now.Sub(r.Other.FirstSeenTime.Time) >= resolveTime },
+		step:    phrase(doNotMerge, ", which pins a digest that its tag does not refer to"),
+		Fact:    "pins a digest that its tag does not refer to",
+		Comment: "Do not merge this pull request: it pins a digest that {update} does not refer to.",
+	},
+	{
+		Objection: candorv1alpha1.ObjectionOtherUpdate, Effect: Wait, Reason: string(candorv1alpha1.ObjectionOtherUpdate),
+		applies: func(*Row) bool { return false }, // Judgment.For stores it in the place of another namespace's objection
+		step:    phrase(doNotMerge, ", because another update in it is not ready to merge"),
+	},
+	{
+		Objection: candorv1alpha1.ObjectionScanPending, Effect: Wait, Reason: candorv1alpha1.ReasonScanning,
+		applies: (*Row).awaitsFirstScan,
+		step:    phrase(doNotMerge, " before its scan is complete"),
+		Fact:    "awaits its scan",
+	},
+	{
+		Objection: candorv1alpha1.ObjectionNeedsCRDs, Effect: Forbid, Reason: string(candorv1alpha1.CaveatRejected),
+		applies: func(r *Row) bool { return r.Candidate != nil && imageupdate.NeedsNewCRDs(r.Update, r.Candidate.Tag) },
+		step:    phrase(doNotMerge, " unless it also updates the CRDs"),
+		Fact:    "must be deployed together with its CRDs",
+		Comment: "Do not merge this pull request unless it also updates the CRDs of {update}.",
+	},
+	{
+		Objection: candorv1alpha1.ObjectionTooNew, Effect: Wait, Reason: candorv1alpha1.ReasonTooNew, State: candorv1alpha1.UpdateTooNew,
+		applies: (*Row).isTooNew,
+		step:    phrase(doNotMerge, " before {end}, when it reaches the minimum age"),
+		Fact:    "does not reach the minimum age before {end}",
+		Comment: "Do not merge before {end}, when {update} reaches the minimum age.",
+	},
+	onCaveat(candorv1alpha1.CaveatRejected, Forbid, phrase(doNotMerge, ", whose version Candor has rejected")),
+	onCaveat(candorv1alpha1.CaveatWithdrawn, Forbid, phrase(doNotMerge, ", whose version may no longer be in the registry")),
+	onCaveat(candorv1alpha1.CaveatSuperseded, Forbid, phrase(doNotMerge, ", because another version supersedes it")),
+	onCaveat(candorv1alpha1.CaveatOutdated, Forbid, phrase(doNotMerge, ", which no longer matches its scan")),
+	onCaveat(candorv1alpha1.CaveatConflicting, Review, phrase("Resolve the conflicts of", ", or close it")),
+	onCaveat(candorv1alpha1.CaveatChecksFailed, Review, describeFailedChecks),
+	{
+		Objection: candorv1alpha1.ObjectionDeclined, Effect: Review, Reason: candorv1alpha1.ReasonPullRequestDeclined,
+		applies: (*Row).IsDeclined,
+		step:    phrase("Candor does not recommend", ", because a user has closed or reverted an earlier pull request for that version"),
+		Fact:    "was closed or reverted in an earlier pull request",
+		Comment: "Candor does not recommend {update}, because a user has closed or reverted an earlier pull request for it.",
+	},
+	{
+		Objection: candorv1alpha1.ObjectionTradeOff, Effect: Review, Reason: candorv1alpha1.ReasonTradeOff, State: candorv1alpha1.UpdateTradeOff,
+		applies: scanFound(candorv1alpha1.ObjectionTradeOff),
+		step:    describeTradeOff,
+		Fact:    "is a trade-off",
+		Comment: "Merge this pull request only if you accept the vulnerabilities that {update} adds.",
+	},
+	{
+		Objection: candorv1alpha1.ObjectionMajorUpdate, Effect: Review, Reason: string(candorv1alpha1.ObjectionMajorUpdate),
+		applies: (*Row).IsMajor,
+		step:    describeMajorUpdate,
+		Fact:    "is a major update",
+		Comment: "Read the release notes of {update} before you merge this pull request.",
+	},
+	{
+		Effect:  Forbid, // a later version of Candor has stored a value that no other rule has
+		applies: func(r *Row) bool { return r.record.Caveat.IsDefect() || r.hasStoredObjection() },
+		step:    phrase(doNotMerge, ", for the reason in the ImageUpdate's status.pullRequest"),
+	},
+	{
+		Effect:  Review,
+		applies: func(r *Row) bool { return r.record.Draft },
+		step:    phrase("Mark the draft", " as ready, and merge it"),
+	},
+	onCaveat(candorv1alpha1.CaveatChecksUnreadable, Review, describeUnreadableChecks),
+	{
+		Objection: candorv1alpha1.ObjectionNone, Effect: Allow, State: candorv1alpha1.UpdatePullRequestOpen,
+		applies: func(*Row) bool { return true },
+		step:    describeMerge,
+		Comment: "Review and merge this pull request if its checks pass.",
+	},
+}
+
+func scanFound(objection candorv1alpha1.Objection) func(*Row) bool {
+	return func(r *Row) bool { return r.scan == objection }
+}
+
+func onCaveat(caveat candorv1alpha1.Caveat, effect Effect, step func(*Row) Phrase) Rule {
+	return Rule{Effect: effect, Reason: string(caveat), step: step, applies: func(r *Row) bool { return r.record.Caveat == caveat }}
+}
