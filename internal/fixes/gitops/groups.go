@@ -6,10 +6,8 @@ package gitops
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
-	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/forge"
@@ -40,25 +38,13 @@ func (f Facts) factsOf(row *judgment.Row) Facts {
 	return Facts{Update: u, Record: recordOf(u), Settings: &imageupdate.Settings{}, Siblings: siblings, Now: f.Now}
 }
 
-// ListURLs returns the addresses of the open pull requests that a record lists. r can be nil.
-func ListURLs(r *Record) []string {
-	var urls []string
-	if r.IsOpen() && !r.External && r.URL != "" {
-		urls = append(urls, r.URL)
-	}
-	for _, other := range ptr.Deref(r, Record{}).Others {
-		urls = append(urls, other.URL)
-	}
-	return urls
-}
-
 // NoteJudgments returns the Record with the judgment on each of its pull requests.
 func NoteJudgments(f Facts) Record {
 	r := f.Record
 	r.Judgments = nil
 	r.Others = slices.Clone(r.Others)
 
-	for _, url := range ListURLs(&r) {
+	for _, url := range judgment.ListURLs(&r) {
 		j := f.Judge(url)
 		own := j.RowOf(f.Update)
 		if own == nil || !own.IsInFiles || url == "" {
@@ -95,16 +81,6 @@ func HasNewJudgments(f Facts) bool {
 	noted := NoteJudgments(f)
 	hasOtherJudgments := len(f.Record.Judgments) > 0 && !equality.Semantic.DeepEqual(noted.Judgments, f.Record.Judgments)
 	return hasOtherJudgments || !slices.Equal(noted.Others, f.Record.Others)
-}
-
-// ListChangedRows returns the URLs of the pull requests whose judgment a change to an ImageUpdate can affect.
-func ListChangedRows(before, after *candorv1alpha1.ImageUpdate, now time.Time) []string {
-	urls := slices.Concat(ListURLs(before.Status.PullRequest), ListURLs(after.Status.PullRequest))
-	return slices.DeleteFunc(urls, func(url string) bool {
-		rows := judgment.Judge(url, []*candorv1alpha1.ImageUpdate{before, after}, now)
-		isUnchanged := len(rows) == 2 && rows[0].Compare(rows[1]) == 0 && rows[0].String() == rows[1].String()
-		return len(rows) == 0 || isUnchanged
-	})
 }
 
 // ListUnaware returns the Siblings that an open pull request names, and that have not seen its latest change.

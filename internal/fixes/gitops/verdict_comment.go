@@ -58,32 +58,22 @@ func (v *VerdictComment) IsAmong(comments []string) bool {
 func CommentFor(f Facts, pull *forge.PullRequest, omitVulnerabilities bool) *VerdictComment {
 	other := FindOther(f.Record.Others, pull.Number)
 	j := f.Judge(other.URL)
-	own := j.RowOf(f.Update)
-	isListed := own != nil && f.isListed(own)
-	if !isListed && other.CommentedVersion == "" {
-		return nil
-	}
-
 	rows := f.listRows(j)
 	v := f.chooseComment(other, rows, omitVulnerabilities)
-	if v == nil || v.Hash == other.CommentHash || f.awaitsMore(j, pull) {
+	if v == nil || v.Hash == other.CommentHash || f.awaitsMore(j, pull) || f.hasEarlierComments(j, rows, other) {
 		return nil
 	}
 
-	if v.Hash != retractionHash(other.CommentHash) {
-		if isListed && f.hasEarlierComments(append(rows, own)) {
-			return nil
-		}
-		v.parts = f.listParts(rows, omitVulnerabilities)
-		if isListed {
-			v.Version = commentedVersion(own)
-		}
-		if slices.ContainsFunc(j, func(r *judgment.Row) bool { return r.Other.CommentHash != "" }) {
-			v.Text += "This comment replaces Candor's earlier comments about the same images.\n\n"
-		}
+	isRetraction := v.Hash == retractionHash(other.CommentHash)
+	if own := j.RowOf(f.Update); own != nil && f.isListed(own) && !isRetraction {
+		v.Version = commentedVersion(own)
 	}
-	v.previous = other.CommentHash
+	if !isRetraction && slices.ContainsFunc(j, func(r *judgment.Row) bool { return r.Other.CommentHash != "" }) {
+		v.Text += "This comment replaces Candor's earlier comments about the same images.\n\n"
+	}
 	v.Text += verdictMarker(v.Hash)
+	v.previous = other.CommentHash
+	v.parts = f.listParts(rows, omitVulnerabilities)
 	return v
 }
 

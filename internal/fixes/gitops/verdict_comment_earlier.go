@@ -28,12 +28,15 @@ func (f Facts) listParts(rows []*judgment.Row, omitVulnerabilities bool) []image
 	return parts
 }
 
-// hasEarlierComments reports whether the last comment of each row is one from version 0.9.0 that is still true.
-func (f Facts) hasEarlierComments(rows []*judgment.Row) bool {
-	return !slices.ContainsFunc(rows, func(r *judgment.Row) bool {
-		needsComment := f.hasResult(r) || r.Other.CommentedVersion != ""
-		return needsComment && r.Other.CommentHash != f.newImageComment(r, rows[0], false).hash()
-	})
+// hasEarlierComments reports whether the last comment of each row, and that of the ImageUpdate, is one from 0.9.0 that is still true.
+func (f Facts) hasEarlierComments(j judgment.Judgment, rows []*judgment.Row, other *Other) bool {
+	isStillTrue := func(r *judgment.Row) bool {
+		return r != nil && f.hasResult(r) && r.Other.CommentHash == f.newImageComment(r, j[0], false).hash()
+	}
+	if other.CommentedVersion != "" && !isStillTrue(j.RowOf(f.Update)) {
+		return false
+	}
+	return !slices.ContainsFunc(rows, func(r *judgment.Row) bool { return f.hasResult(r) && !isStillTrue(r) })
 }
 
 func (e imageComment) isAboutSameScan(comment string) bool {

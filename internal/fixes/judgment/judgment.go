@@ -85,6 +85,28 @@ func (j Judgment) For(own *Row) candorv1alpha1.PullRequestJudgment {
 	return stored
 }
 
+// ListURLs returns the addresses of the open pull requests that a status lists. r can be nil.
+func ListURLs(r *candorv1alpha1.PullRequestStatus) []string {
+	var urls []string
+	if r.IsOpen() && !r.External && r.URL != "" {
+		urls = append(urls, r.URL)
+	}
+	for _, other := range ptr.Deref(r, candorv1alpha1.PullRequestStatus{}).Others {
+		urls = append(urls, other.URL)
+	}
+	return urls
+}
+
+// ListChangedRows returns the URLs of the pull requests whose judgment a change to an ImageUpdate can affect.
+func ListChangedRows(before, after *candorv1alpha1.ImageUpdate, now time.Time) []string {
+	urls := slices.Concat(ListURLs(before.Status.PullRequest), ListURLs(after.Status.PullRequest))
+	return slices.DeleteFunc(urls, func(url string) bool {
+		rows := Judge(url, []*candorv1alpha1.ImageUpdate{before, after}, now)
+		isUnchanged := len(rows) == 2 && rows[0].Compare(rows[1]) == 0 && rows[0].String() == rows[1].String()
+		return len(rows) == 0 || isUnchanged
+	})
+}
+
 // ObjectionTo returns the gravest objection to one of u's candidates, apart from any pull request. c can be nil.
 func ObjectionTo(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) candorv1alpha1.Objection {
 	return rowOfCandidate(u, "", c, time.Time{}).decide(candorv1alpha1.ObjectionNone).Objection

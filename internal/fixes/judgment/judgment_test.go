@@ -194,3 +194,13 @@ func TestAReaderGetsTheStoredJudgmentUnlessItsOwnImageIsWorse(t *testing.T) {
 	rejected(u)
 	g.Expect(Read(u, *other(u))).To(And(HaveField("Effect", Reject), HaveField("Cause", "")))
 }
+
+func TestOnlyAChangedRowConcernsTheOtherImages(t *testing.T) {
+	g := NewWithT(t)
+	before := newUpdate("shop/web")
+	for _, after := range []*update{{}, newUpdate("shop/web", rejected), newUpdate("shop/web", movedOn)} {
+		g.Expect(ListChangedRows(before, after, noon)).To(HaveEach(url))
+	}
+	g.Expect(ListChangedRows(&update{}, newUpdate("shop/web", fromCandor), noon)).To(HaveEach(url))
+	g.Expect(ListChangedRows(before, newUpdate("shop/web", stored, addsOne), noon)).To(BeEmpty())
+}

@@ -15,6 +15,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
 )
 
 type requestQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]
@@ -22,7 +23,7 @@ type requestQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 // readSiblings sets c.siblings, if the record lists an open pull request. A team's own server can claim any URL for a pull request, so only
 // the ImageUpdates of the same repository count.
 func (c *check) readSiblings(ctx context.Context) error {
-	if len(gitops.ListURLs(&c.record)) == 0 {
+	if len(judgment.ListURLs(&c.record)) == 0 {
 		return nil
 	}
 	var list candorv1alpha1.ImageUpdateList
@@ -60,7 +61,7 @@ func (r *Reconciler) keepRequests(_ context.Context, requests requestQueue) erro
 
 // enqueueGroup enqueues the ImageUpdates that list a pull request whose judgment may have changed.
 func (r *Reconciler) enqueueGroup(ctx context.Context, e event.UpdateEvent, requests requestQueue) {
-	changed := gitops.ListChangedRows(e.ObjectOld.(*candorv1alpha1.ImageUpdate), e.ObjectNew.(*candorv1alpha1.ImageUpdate), r.Clock.Now())
+	changed := judgment.ListChangedRows(e.ObjectOld.(*candorv1alpha1.ImageUpdate), e.ObjectNew.(*candorv1alpha1.ImageUpdate), r.Clock.Now())
 	if len(changed) == 0 {
 		return
 	}
@@ -68,7 +69,7 @@ func (r *Reconciler) enqueueGroup(ctx context.Context, e event.UpdateEvent, requ
 	var list candorv1alpha1.ImageUpdateList
 	_ = r.Client.List(ctx, &list, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency) // reading the cache does not fail
 	for i := range list.Items {
-		if sets.New(changed...).HasAny(gitops.ListURLs(list.Items[i].Status.PullRequest)...) {
+		if sets.New(changed...).HasAny(judgment.ListURLs(list.Items[i].Status.PullRequest)...) {
 			requests.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])})
 		}
 	}

@@ -14,8 +14,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/judgment"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 )
@@ -103,7 +103,7 @@ func TestAGroupWaitsForTheVerdictOnEachImage(t *testing.T) {
 	unjudged := db.DeepCopy()
 	f.judge(db, better("1.0.6", 0))
 	f.expect(db, 0, "PullRequestOpen")
-	f.Expect(gitops.ListChangedRows(unjudged, db, f.clock.Now())).To(ContainElement(web.Status.PullRequest.URL))
+	f.Expect(judgment.ListChangedRows(unjudged, db, f.clock.Now())).To(ContainElement(web.Status.PullRequest.URL))
 	f.expect(web, 0, "PullRequestOpen")
 	f.Expect(nextstep.Of(web).State).To(Equal(nextstep.Ready))
 	f.expectStates("open")
