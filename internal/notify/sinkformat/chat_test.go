@@ -70,7 +70,7 @@ func TestChatMessagesCountTheItemsThatDoNotFit(t *testing.T) {
 func TestTheLongestSuppressedEventFitsASlackSection(t *testing.T) {
 	long, hidden := strings.Repeat("<", 4096), &sinkformat.SuppressedEntries{}
 	for i := range 50 {
-		hidden.Add(long, []*suppression.Rule{{Name: long[i:], Expiration: noon, Spec: &candorv1alpha1.SuppressionSpec{Reason: long}}})
+		hidden.Add(long, false, []*suppression.Rule{{Name: long[i:], Expiration: noon, Spec: &candorv1alpha1.SuppressionSpec{Reason: long}}})
 	}
 	e := sinkformat.Event{Type: candorv1alpha1.EventSuppressed, Severity: "CRITICAL", Namespace: long[:63], Finding: long, Resource: sinkformat.Resource{Namespace: long, Kind: long, Name: long, Container: long}, Suppressed: hidden}
 	for _, block := range bodies.Slack(messageWith(e).Message).Blocks {
@@ -80,7 +80,7 @@ func TestTheLongestSuppressedEventFitsASlackSection(t *testing.T) {
 
 func TestAReasonIsNoMarkupInAnAlert(t *testing.T) {
 	hidden := &sinkformat.SuppressedEntries{}
-	hidden.Add("CVE-2026-1", []*suppression.Rule{{Name: "zlib", Spec: &candorv1alpha1.SuppressionSpec{Reason: "`*Safe* <!channel> @here"}}})
+	hidden.Add("CVE-2026-1", false, []*suppression.Rule{{Name: "zlib", Spec: &candorv1alpha1.SuppressionSpec{Reason: "`*Safe* <!channel> @here"}}})
 	alerts := bodies.DecodeAs[[]sinkformat.Alert](candorv1alpha1.SinkAlertmanager, messageWith(sinkformat.Event{Type: candorv1alpha1.EventSuppressed, Suppressed: hidden}).Message)
 	NewWithT(t).Expect(alerts[0].Annotations["description"]).To(ContainSubstring("`'*Safe* &lt;!channel&gt; ＠here`"))
 }
