@@ -14,10 +14,10 @@ spec:
       resources: [validatingwebhookconfigurations]
       resourceNames: [validating-webhook-configuration]
   matchConditions:
-  - name: candor # change the expression if you rename the manager's ServiceAccount
+  - name: candor # the manager's ServiceAccount, with any namePrefix or nameSuffix
     expression: >-
-      oldObject.webhooks.exists(w,
-      request.userInfo.username == 'system:serviceaccount:' + w.clientConfig.service.namespace + ':candor-controller-manager')
+      oldObject.webhooks.exists(w, request.userInfo.username.startsWith('system:serviceaccount:' + w.clientConfig.service.namespace + ':'))
+      && request.userInfo.username.contains('controller-manager')
   validations:
   - expression: >-
       object.webhooks.all(w, oldObject.webhooks.exists(o,

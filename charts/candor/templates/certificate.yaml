@@ -146,8 +146,8 @@ spec:
   matchConditions:
   - name: candor
     expression: >-
-      oldObject.webhooks.exists(w,
-      request.userInfo.username == 'system:serviceaccount:' + w.clientConfig.service.namespace + ':{{ include "candor.serviceAccountName" . }}')
+      oldObject.webhooks.exists(w, request.userInfo.username.startsWith('system:serviceaccount:' + w.clientConfig.service.namespace + ':'))
+      && request.userInfo.username.{{ with .Values.serviceAccount.name }}endsWith(':{{ . }}'){{ else }}contains('controller-manager'){{ end }}
   validations:
   - expression: >-
       object.webhooks.all(w, oldObject.webhooks.exists(o,

@@ -1,6 +1,6 @@
 {{- $prefix := include "candor.fullname" . }}
-{{- $identityScope := (.Values.manager.envOverrides).CANDOR_REGISTRY_CLOUD_IDENTITY | default "" | toString }}
-{{- $usesGoogleIdentity := regexMatch `docker\.pkg\.dev|gcr\.io` $identityScope }}
+{{- $settings := list .Values.manager.args .Values.manager.env .Values.manager.envOverrides | toJson }}
+{{- $usesGoogleIdentity := regexMatch `(?i)registry.cloud.identity(=|":"|","(value":")?)[^"]*(docker\.pkg\.dev|gcr\.io)` $settings }}
 {{- range $path, $content := .Files.Glob "files/network-policy/*.yaml" }}
 {{- $policy := toString $content | fromYaml }}
 {{- $direction := first $policy.spec.policyTypes }}

@@ -51,7 +51,7 @@ func isAddOn(workload metav1.Object) bool {
 	switch {
 	case labels["kubernetes.azure.com/managedby"] == "aks", slices.ContainsFunc(workload.GetManagedFields(), isEKS):
 		return true
-	case annotations["meta.helm.sh/release-name"] != "": // charts copy the remaining labels from the providers' manifests
+	case isDeployedByTool(workload): // teams copy the remaining labels from the providers' manifests
 		return false
 	case labels["addonmanager.kubernetes.io/mode"] != "": // GKE and AKS
 		return true
@@ -61,4 +61,10 @@ func isAddOn(workload metav1.Object) bool {
 		isStaticPod := annotations[corev1.MirrorPodAnnotationKey] != ""
 		return isStaticPod && slices.Contains([]string{"node", "control-plane"}, labels["tier"])
 	}
+}
+
+// isDeployedByTool reports whether Helm, Argo CD or Flux tracks a workload, possibly from another cluster.
+func isDeployedByTool(workload metav1.Object) bool {
+	marks := []string{"meta.helm.sh/release-name", "argocd.argoproj.io/tracking-id", "argocd.argoproj.io/instance", "kustomize.toolkit.fluxcd.io/name"}
+	return slices.ContainsFunc(marks, func(key string) bool { return workload.GetAnnotations()[key] != "" || workload.GetLabels()[key] != "" })
 }

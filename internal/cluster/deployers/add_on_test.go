@@ -35,6 +35,7 @@ func TestOnlyAProvidersMarkMakesAWorkloadAnAddOn(t *testing.T) {
 		"a team's manifest":      {workloads: []string{"labels: {k8s-app: autoscaler}"}},
 		"a team's static Pod":    {workloads: []string{static}},
 		"a team's chart":         {workloads: []string{gke + ", " + helm}},
+		"a remote Argo CD":       {workloads: []string{gke + ", annotations: {argocd.argoproj.io/tracking-id: dns}"}},
 		"a copy in Git":          {workloads: []string{gke}, origin: &candorv1alpha1.Origin{Kind: "Kustomization"}},
 		"an image that both run": {workloads: []string{gke, helm}},
 		"a deleted workload":     {workloads: []string{"deleted"}},

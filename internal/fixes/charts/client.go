@@ -124,19 +124,29 @@ func (c *Client) open(source Source) (repository, error) {
 		"Candor cannot read the repository of chart %s. Use a URL that starts with https://, http:// or oci://.", source.ChartName())
 }
 
-// Versions returns all versions of a chart. An OCI registry provides neither digests nor metadata. If refresh is true, Versions does not
-// rely on an earlier response.
-func (c *Client) Versions(ctx context.Context, source Source, refresh bool) ([]Version, error) {
+// Freshness limits the age of an earlier response that a caller accepts.
+type Freshness int
+
+const (
+	// Shared accepts a response from the last hour.
+	Shared Freshness = iota
+	// Recent accepts only a response so new that the images and namespaces of one search can share it.
+	Recent
+	// Current accepts no earlier response.
+	Current
+)
+
+var maxAges = map[Freshness]time.Duration{Shared: sharedFor, Recent: 5 * time.Minute, Current: 0}
+
+// Versions returns all versions of a chart. An OCI registry provides neither digests nor metadata.
+func (c *Client) Versions(ctx context.Context, source Source, freshness Freshness) ([]Version, error) {
 	r, err := c.open(source)
 	if err != nil {
 		return nil, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
-	if refresh {
-		return r.list(ctx, 0)
-	}
-	return r.list(ctx, sharedFor)
+	return r.list(ctx, maxAges[freshness])
 }
 
 // Resolve returns the version that a selector refers to, without downloading it. A selector is a version, a range, or the digest of an OCI

@@ -73,7 +73,7 @@ func failWith(reason, text string) types.GomegaMatcher {
 func TestASelectorFindsTheSameArchiveInBothKindsOfRepository(t *testing.T) {
 	f := setUp(t, "1.0.0", "1.0.1+build.2", "v1.1.0", "2.0.0-rc.1")
 	for _, source := range []Source{f.web, f.pushed, {URL: f.pushed.URL + "/shop"}} {
-		f.Expect(f.Versions(t.Context(), source, false)).To(HaveLen(4))
+		f.Expect(f.Versions(t.Context(), source, Shared)).To(HaveLen(4))
 		for selector, want := range map[string]string{"1.0.0": "1.0.0", "~1.0": "1.0.1+build.2", "1.1.0": "v1.1.0", "": "v1.1.0", "2.0.0-rc.1": "2.0.0-rc.1"} {
 			f.Expect(f.Archive(t.Context(), source, selector)).To(And(HaveField("Version.Version", want), HaveField("KubeVersion", ">=1.30.0"),
 				HaveField("Data", chartserver.Chart{Name: "shop", Version: want, KubeVersion: ">=1.30.0"}.Archive())), selector)
@@ -118,11 +118,18 @@ func TestAnIndexIsSharedAndRequestedAgainConditionally(t *testing.T) {
 
 	f.publish(chartserver.Chart{Name: "shop", Version: "1.0.1"})
 	f.clock.Step(recheckAfter)
-	f.Expect(f.Versions(t.Context(), f.web, false)).To(HaveLen(1))
+	f.Expect(f.Versions(t.Context(), f.web, Shared)).To(HaveLen(1))
 	f.Expect(f.Archive(t.Context(), f.web, "1.0.1")).To(HaveField("Version.Version", "1.0.1"), "a version that was just deployed")
 	f.publish(chartserver.Chart{Name: "shop", Version: "1.0.2"})
-	f.Expect(f.Versions(t.Context(), f.web, true)).To(HaveLen(3))
-	f.Expect(f.Versions(t.Context(), f.pushed, true)).To(HaveLen(3))
+	f.Expect(f.Versions(t.Context(), f.web, Current)).To(HaveLen(3))
+	f.Expect(f.Versions(t.Context(), f.pushed, Current)).To(HaveLen(3))
+
+	f.publish(chartserver.Chart{Name: "shop", Version: "1.0.3"})
+	for _, count := range []int{3, 4} {
+		f.clock.Step(3 * time.Minute)
+		f.Expect(f.Versions(t.Context(), f.web, Recent)).To(HaveLen(count))
+		f.Expect(f.Versions(t.Context(), f.pushed, Recent)).To(HaveLen(count))
+	}
 }
 
 func TestCredentialsReachOnlyTheRepositoryAndItsChartsAreNotShared(t *testing.T) {
@@ -175,16 +182,16 @@ func TestAnIndexCanReferToARegistry(t *testing.T) {
 
 func TestAnUnusableRepositoryIsNamedWithARemedy(t *testing.T) {
 	f := setUp(t)
-	list := func() ([]Version, error) { return f.Versions(t.Context(), f.web, true) }
+	list := func() ([]Version, error) { return f.Versions(t.Context(), f.web, Current) }
 	f.web.URL = strings.Replace(f.web.URL, "//", "//shop:hunter2@", 1) + "?token=hunter2"
 	f.Expect(list()).Error().To(failWith(candorv1alpha1.ReasonChartNotFound, "has no index.yaml (HTTP 404). Check the repository's URL."))
-	f.Expect(f.Versions(t.Context(), f.pushed, true)).Error().To(failWith(candorv1alpha1.ReasonChartNotFound, "Check the URL."))
-	f.Expect(f.Versions(t.Context(), Source{URL: "s3://bucket"}, true)).Error().To(failWith(candorv1alpha1.ReasonChartNotFound, "Use a URL that"))
+	f.Expect(f.Versions(t.Context(), f.pushed, Current)).Error().To(failWith(candorv1alpha1.ReasonChartNotFound, "Check the URL."))
+	f.Expect(f.Versions(t.Context(), Source{URL: "s3://bucket"}, Current)).Error().To(failWith(candorv1alpha1.ReasonChartNotFound, "Use a URL that"))
 	f.server.SetFile("index.yaml", []byte("<html>Sign in</html>"))
 	f.Expect(list()).Error().To(failWith(candorv1alpha1.ReasonChartInvalid, "is malformed: it has no field named entries. Check"))
 	requests := f.server.Requests()
 	f.clock.Step(retryDelay)
-	f.Expect(f.Versions(t.Context(), f.web, false)).Error().To(HaveField("Reason", candorv1alpha1.ReasonChartInvalid))
+	f.Expect(f.Versions(t.Context(), f.web, Shared)).Error().To(HaveField("Reason", candorv1alpha1.ReasonChartInvalid))
 	f.Expect(f.server.Requests()).To(Equal(requests), "a bad index is shared too")
 	f.server.SetFile("index.yaml", []byte("entries: {}"))
 	f.Expect(list()).Error().To(failWith(candorv1alpha1.ReasonChartNotFound, "does not list chart shop"))
@@ -223,7 +230,7 @@ func TestARepositoryWithAnUnknownCAGetsTheRemedyForTrust(t *testing.T) {
 	server.StartTLS()
 	defer server.Close()
 	f.web.URL = server.URL
-	f.Expect(f.Versions(t.Context(), f.web, true)).Error().To(failWith(candorv1alpha1.ReasonChartUnavailable, egress.TrustRemedy))
+	f.Expect(f.Versions(t.Context(), f.web, Current)).Error().To(failWith(candorv1alpha1.ReasonChartUnavailable, egress.TrustRemedy))
 }
 
 func TestABadArchiveIsRefused(t *testing.T) {

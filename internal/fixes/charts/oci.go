@@ -56,6 +56,7 @@ func (r ociRepository) list(ctx context.Context, maxAge time.Duration) ([]Versio
 	if maxAge == 0 {
 		repository.ForgetTags()
 	}
+	repository.ForgetTagsBefore(r.clock.Now().Add(-maxAge))
 	tags, _, err := repository.ListTags(ctx)
 	var versions []Version
 	for _, tag := range tags {

@@ -75,9 +75,9 @@ type Query struct {
 	Others []string
 	// WasReproduced is true if an earlier search has shown that the chart sets the image, even if the values contain its tag.
 	WasReproduced bool
-	// Retry is the retry annotation. Refresh is true if the versions must be listed again.
-	Retry   string
-	Refresh bool
+	// Retry is the retry annotation. Freshness applies to the list of versions.
+	Retry     string
+	Freshness charts.Freshness
 }
 
 // Result describes the chart that sets the image.
@@ -292,7 +292,7 @@ func (s *search) findCandidates(ctx context.Context, chart usedChart) (*Result, 
 	if err != nil {
 		return nil, err
 	}
-	versions, err := s.charts.Versions(ctx, source, s.Refresh)
+	versions, err := s.charts.Versions(ctx, source, s.Freshness)
 	if err != nil {
 		return nil, err
 	}

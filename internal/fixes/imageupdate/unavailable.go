@@ -37,8 +37,12 @@ func RetryIfUnavailable(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
 	if !IsUnavailable(c) {
 		return c
 	}
+	return WithoutInspection(c)
+}
 
+// WithoutInspection is like WithoutVerdict, but the registry must also serve c's images again before a scan.
+func WithoutInspection(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
 	c = WithoutVerdict(c)
-	c.PlatformsHash = "" // the registry must serve the images before a scan is worth it
+	c.PlatformsHash = ""
 	return c
 }

@@ -105,7 +105,9 @@ func Blocked(image string, status int) error {
 	if status == http.StatusForbidden {
 		step = "Check that Candor may pull " + image + ", and that none of the registry's policies blocks it"
 	}
-	return Denial{ImageStatus: status, IsPolicy: true}.newError("%s. The registry refuses the image (HTTP %d).", step, status)
+
+	denial := Denial{ImageStatus: status, IsPolicy: status == http.StatusPreconditionFailed}
+	return denial.newError("%s. The registry refuses the image (HTTP %d).", step, status)
 }
 
 func (r *Repository) denied(err error) error {

@@ -52,14 +52,10 @@ func (r *Repository) Join(s Search) time.Time {
 	}
 	r.search = shared
 
-	list, _ := c.tags.Get(r.cacheKey())
-	switch {
-	case s.IsRequested:
-		r.ForgetTags()
-	case list.rest != nil: // a slow list would never end if each attempt began again
-	case list.listed.Before(s.NotBefore), s.Exploits != "" && !isCurrent:
+	if hasNewExploits := s.Exploits != "" && !exists; s.IsRequested || hasNewExploits {
 		r.ForgetTags()
 	}
+	r.ForgetTagsBefore(s.NotBefore)
 	return shared.started
 }
 

@@ -10,6 +10,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/fakes/registryserver"
 )
 
@@ -67,5 +68,16 @@ func TestEqualSearchesShareTheRegistrysResponses(t *testing.T) {
 			search(test.search)
 			g.Expect(server.Requests()).To(Equal(requests), "the next namespace costs nothing")
 		})
+	}
+}
+
+func TestOnlyTheRegistryThatListsTheTagsCanBeACache(t *testing.T) {
+	_, c, _ := setUp(t)
+	c.Mirrors = Mirrors{"cache.example.com": "ghcr.io", "quay.io": "mirror.example.com"}
+
+	for host, want := range map[string]bool{"docker.io": false, "cache.example.com": false, "quay.io": true, "other.example.com": true} {
+		repository, err := c.Open(t.Context(), candorv1alpha1.Artifact{Registry: host, Repository: "shop/web"}, PullSecret{}) // sends no request
+		NewWithT(t).Expect(err).NotTo(HaveOccurred())
+		NewWithT(t).Expect(repository.MayBeCache()).To(Equal(want), host)
 	}
 }

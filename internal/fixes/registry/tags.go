@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"net/url"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -73,6 +74,24 @@ func (r *Repository) ListTags(ctx context.Context) ([]string, time.Time, error) 
 
 // ForgetTags makes the next call of ListTags read the registry.
 func (r *Repository) ForgetTags() { r.client.tags.Remove(r.cacheKey()) }
+
+// ForgetTagsBefore is like ForgetTags for an older list. It keeps an unfinished one, which would never end if each attempt began again.
+func (r *Repository) ForgetTagsBefore(t time.Time) {
+	if list, isCached := r.client.tags.Get(r.cacheKey()); isCached && list.rest == nil && list.listed.Before(t) {
+		r.ForgetTags()
+	}
+}
+
+// publicRegistries lists the hosts to which publishers push.
+var publicRegistries = []string{
+	name.DefaultRegistry, "ghcr.io", "quay.io", "gcr.io", "registry.k8s.io", "public.ecr.aws", "mcr.microsoft.com", "registry.gitlab.com",
+	"registry.redhat.io", "registry.access.redhat.com",
+}
+
+// MayBeCache reports whether the registry that lists the tags can be a pull-through cache.
+func (r *Repository) MayBeCache() bool {
+	return !slices.Contains(publicRegistries, r.name.RegistryStr())
+}
 
 func (r *Repository) cacheKey() string {
 	return fmt.Sprintf("%x %s", r.account.credentials, r.name.Name())

@@ -43,14 +43,20 @@ func TestAValidNameOfAServiceIsNotShortened(t *testing.T) {
 
 func TestTheCertificatePolicyMatchesTheManagersAccount(t *testing.T) {
 	policy := mustRender(t, "serviceAccount: {name: operator}")["ValidatingAdmissionPolicy candor-own-certificate-policy"]
-	NewWithT(t).Expect(fmt.Sprint(policy)).To(MatchRegexp(`username == .*':operator'`))
+	NewWithT(t).Expect(fmt.Sprint(policy)).To(ContainSubstring(`username.endsWith(':operator')`))
 }
 
 func TestOnlyAnIdentityForGoogleOpensTheMetadataAddress(t *testing.T) {
-	for scope, isOpen := range map[string]bool{"": false, "example.azurecr.io": false, "europe-docker.pkg.dev/shop": true} {
-		text := fmt.Sprintf("{networkPolicy: {egress: {enabled: true}}, manager: {envOverrides: {CANDOR_REGISTRY_CLOUD_IDENTITY: %q}}}", scope)
+	for manager, isOpen := range map[string]bool{
+		"": false,
+		"args: [--registry-cloud-identity=example.azurecr.io, --registry-mirrors=docker.io=mirror.gcr.io]": false,
+		"args: [--registry-cloud-identity=gcr.io/shop]":                                                    true,
+		"env: [{name: CANDOR_REGISTRY_CLOUD_IDENTITY, value: gcr.io/shop}]":                                true,
+		"envOverrides: {CANDOR_REGISTRY_CLOUD_IDENTITY: europe-docker.pkg.dev/shop}":                       true,
+	} {
+		text := "{networkPolicy: {egress: {enabled: true}}, manager: {" + manager + "}}"
 		policy := fmt.Sprint(mustRender(t, text)["NetworkPolicy candor-allow-egress-traffic"])
 		NewWithT(t).Expect(policy).To(ContainSubstring("169.254.170.23/32"))
-		NewWithT(t).Expect(strings.Contains(policy, "169.254.169.254/32")).To(Equal(isOpen), scope)
+		NewWithT(t).Expect(strings.Contains(policy, "169.254.169.254/32")).To(Equal(isOpen), manager)
 	}
 }

@@ -101,6 +101,14 @@ var _ = Describe("The webhook certificate", func() {
 		renewed, err := os.ReadFile(filepath.Join(directory, "tls.crt"))
 		Expect(err).NotTo(HaveOccurred())
 		Expect(update(func(w *admissionregistrationv1.ValidatingWebhook) { w.ClientConfig.CABundle = renewed })()).To(Succeed())
+
+		By("letting a deployer in the same namespace change the webhooks")
+		deployer := *Cluster.Config
+		deployer.Impersonate.UserName = "system:serviceaccount:" + managerNamespace + ":flux"
+		deployer.Impersonate.Groups = []string{"system:masters"}
+		manager, err = client.New(&deployer, client.Options{Scheme: Cluster.Client.Scheme()})
+		Expect(err).NotTo(HaveOccurred())
+		Expect(update(func(w *admissionregistrationv1.ValidatingWebhook) { w.Name = "another.example.com" })()).To(Succeed())
 	})
 
 	It("is read from a directory and can be replaced without a restart", func(ctx SpecContext) {

@@ -187,7 +187,7 @@ func (r *Reconciler) findChart(
 	q.Kept = settings.KeptVersion(&u.Status)
 	q.Retry = u.Annotations[candorv1alpha1.AnnotationRetry]
 	last := u.Status.RegistryCheck
-	q.Refresh = needsCurrentVersions(u, settings, r.Clock.Now())
+	q.Freshness = freshnessFor(u, settings, r.Clock.Now())
 	q.WasReproduced = last != nil && last.ChartState == candorv1alpha1.ChartReproduced
 	q.BeforeRender = attempt.begin
 	q.Open = func(ctx context.Context, chart render.Chart) (charts.Source, error) {
@@ -206,12 +206,15 @@ func (r *Reconciler) findChart(
 	}
 }
 
-// needsCurrentVersions reports whether a user or a new exploit rules out a list of versions that can be an hour old.
-func needsCurrentVersions(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, now time.Time) bool {
-	if isSearchRequested(u, settings) {
-		return true
+func freshnessFor(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings, now time.Time) charts.Freshness {
+	switch {
+	case isSearchRequested(u, settings):
+		return charts.Current
+	case imageupdate.AwaitsFixForNewExploit(u, now):
+		return charts.Recent
+	default:
+		return charts.Shared
 	}
-	return isSearchDue(u, settings, now) && imageupdate.AwaitsFixForNewExploit(u, now)
 }
 
 // isUnreadable reports whether Candor was not allowed to read the resources that name the chart.

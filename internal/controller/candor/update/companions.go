@@ -78,7 +78,7 @@ func (r *Reconciler) resolveCompanion(
 				changes = append(changes, candorv1alpha1.ImageChange{From: from, To: to})
 			}
 		}
-		if len(changes) == 0 { // the credentials can be the cause
+		if len(changes) == 0 && needsOtherCredentials(refusal) { // the credentials can be the cause
 			return refusal
 		}
 		return nil

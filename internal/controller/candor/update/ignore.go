@@ -32,7 +32,7 @@ func (r *Reconciler) skipAddOn(ctx context.Context, p *progress) error {
 
 	p.result = lifecycle.SyncResult{
 		Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonNoCandidates, PollAfter: searchInterval,
-		Message: "The cluster's provider chooses the images of its add-ons, so Candor does not search for newer ones.",
+		Message: "A label or field manager marks the workload as the provider's, so Candor does not search for newer images.",
 	}
 	p.isDone = true
 

@@ -30,13 +30,12 @@ const (
 
 // obstacleKey changes with the settings for the registry and the retry annotation, and when an image becomes exploited.
 type obstacleKey struct {
-	update      types.UID
-	inputs      string
-	isExploited bool
+	update types.UID
+	inputs string
 }
 
 func newObstacleKey(u *candorv1alpha1.ImageUpdate, settings *imageupdate.Settings) obstacleKey {
-	return obstacleKey{u.UID, searchInputs(u, settings), u.Spec.Urgency.Exploited}
+	return obstacleKey{u.UID, searchInputs(u, settings)}
 }
 
 // inspectImages checks that the registries have pulls to spare for the containers' images, and reads the platforms and the build dates of

@@ -35,21 +35,30 @@ func searchIntervalOf(u *candorv1alpha1.ImageUpdate, now time.Time) time.Duratio
 // listCandidates updates the candidates and their ages.
 func (r *Reconciler) listCandidates(ctx context.Context, p *progress) error {
 	earlier := p.u.Status.Candidates
+	isRequested := isSearchRequested(p.u, p.settings)
 	if err := r.searchCandidates(ctx, p); err != nil {
 		return err
 	}
 	if p.hasSearched {
-		for i, c := range p.u.Status.Candidates {
-			if c.Chart != nil || c.AdviceOnly { // the search for tags has decided this for its own candidates
-				p.u.Status.Candidates[i] = imageupdate.RetryIfUnavailable(c)
-			}
-		}
+		retryInspections(p.u.Status.Candidates, isRequested)
 		if err := r.recordSighting(ctx, p, earlier); err != nil {
 			return err
 		}
 	}
 	p.settings.ApplyMinimumAge(&p.u.Status, r.Clock.Now())
 	return nil
+}
+
+// retryInspections removes the verdicts that a registry's passing state can have caused.
+func retryInspections(candidates []candorv1alpha1.Candidate, isRequested bool) {
+	for i, c := range candidates {
+		switch {
+		case isRequested && c.MissingPlatforms != "": // up to 0.9.0, a missing image counted as one without platforms
+			candidates[i] = imageupdate.WithoutInspection(c)
+		case c.Chart != nil, c.AdviceOnly: // the search for tags has decided this for its own candidates
+			candidates[i] = imageupdate.RetryIfUnavailable(c)
+		}
+	}
 }
 
 // searchCandidates searches for versions of the chart that sets the image, or else for tags. The candidates do not change during a scan.

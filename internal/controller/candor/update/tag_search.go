@@ -24,6 +24,8 @@ import (
 
 const (
 	searchTimeout = 90 * time.Second
+	// recentSearch is the time in which the namespaces that learn of an exploit share one search.
+	recentSearch = 5 * time.Minute
 	// maxResolvedTags limits the requests for tags that turn out to be duplicates, deleted or refused.
 	maxResolvedTags = imageupdate.MaxTags + 3
 )
@@ -41,7 +43,11 @@ func (r *Reconciler) searchRegistry(ctx context.Context, p *progress) error {
 	defer cancel()
 
 	shared := registry.Search{Running: u.Spec.Image.Digest, Exploits: u.Spec.Urgency.ExploitsHash, IsRequested: hasChanged}
-	if last != nil && !now.Before(last.NextTime.Time) { // that time can be the end of a minimum age
+	switch {
+	case last == nil:
+	case now.Before(last.NextTime.Time): // the inputs have changed
+		shared.NotBefore = now.Add(-recentSearch)
+	default: // that time can be the end of a minimum age
 		shared.NotBefore = last.NextTime.Time
 	}
 
@@ -119,7 +125,10 @@ func findNewerTags(
 	if len(newer) > imageupdate.MaxTags {
 		message += fmt.Sprintf(" Candor scans at most %d of them.", imageupdate.MaxTags)
 	}
-	partial := imageupdate.ExplainPartialList(image.Tag, tags)
+	var partial string
+	if repository.MayBeCache() {
+		partial = imageupdate.ExplainPartialList(image.Tag, tags)
+	}
 	if partial != "" {
 		message += " " + partial
 	}
