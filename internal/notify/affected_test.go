@@ -72,6 +72,25 @@ func TestTheCountIsALowerBoundWhileOnlyReportsHaveTheExploit(t *testing.T) {
 	}
 }
 
+func TestAWorkloadThatTheFirstMessageOmitsIsInTheDailyOne(t *testing.T) {
+	s := newChannel(t, []string{"CVE-1 HIGH"}, func(p *candorv1alpha1.SignalPolicy) {
+		p.Spec.MinSeverity = "HIGH"
+		p.Spec.ExploitedMinSeverity = "LOW"
+	})
+	s.others = []candorv1alpha1.SignalPolicy{*s.target.Policy.DeepCopy()}
+	s.others[0].Spec.MinSeverity = "LOW"
+	s.summarize("mild", backlog, "CVE-1 LOW")
+	s.searchReports("CVE-1", "api", "web", "mild")
+
+	s.scan("api", "CVE-1 HIGH exploited")
+	s.deliver()
+	s.Expect(s.lastText()).To(ContainSubstring("at least 2 workloads"))
+
+	s.scan("mild", backlog, "CVE-1 LOW exploited")
+	s.Expect(s.deliver()).To(BeEmpty())
+	s.Expect(s.deliverAfter(day)).To(ConsistOf("CVE-1 Reached"))
+}
+
 func TestListedFindingsAreNotReadAgain(t *testing.T) {
 	s := newChannel(t, []string{"CVE-1 HIGH"})
 	var listed []string

@@ -36,6 +36,15 @@ var defaultFactors = map[imageupdate.Priority]int{
 	imageupdate.PriorityNewExploit: 4,
 }
 
+// warnAboutDefault returns a sentence to follow the advice to raise a limit, because a value can be lower than the default for exploits.
+func warnAboutDefault(isSet bool, defaultLimit int) string {
+	if isSet {
+		return ""
+	}
+	return fmt.Sprintf(" Your value replaces the default of %d, and that of %d for new exploits.",
+		defaultLimit, defaultFactors[imageupdate.PriorityNewExploit]*defaultLimit)
+}
+
 // budget is a number of attempts within a rolling window.
 type budget struct {
 	limit  int
@@ -78,17 +87,19 @@ func Reserve(
 	type limit struct {
 		field     string
 		resetTime time.Time
+		warning   string
 	}
+	clusterWarning := warnAboutDefault(operating.Spec.PullRequestRateLimit != nil, defaultClusterBudget)
 	last := slices.MaxFunc([]limit{
-		{field, namespace.resetTime(own)},
-		{"The OperatingPolicy's pullRequestRateLimit", cluster.resetTime(all)},
-		{"The OperatingPolicy's pullRequestRateLimit, of which one namespace can use half,", share.resetTime(own)},
-		{"The limit of 1000 recorded attempts", firstExpiryIfFull(all, maxAttempts)},
-		{"The limit of 500 recorded attempts for one namespace", firstExpiryIfFull(own, maxNamespaceAttempts)},
+		{field, namespace.resetTime(own), warnAboutDefault(settings.PullRequestBudget != nil, defaultNamespaceBudget)},
+		{"The OperatingPolicy's pullRequestRateLimit", cluster.resetTime(all), clusterWarning},
+		{"The OperatingPolicy's pullRequestRateLimit, of which one namespace can use half,", share.resetTime(own), clusterWarning},
+		{"The limit of 1000 recorded attempts", firstExpiryIfFull(all, maxAttempts), ""},
+		{"The limit of 500 recorded attempts for one namespace", firstExpiryIfFull(own, maxNamespaceAttempts), ""},
 	}, func(a, b limit) int { return a.resetTime.Compare(b.resetTime) })
 	if now.Before(last.resetTime) {
-		return &Wait{Reason: candorv1alpha1.WaitBudget, ResetTime: last.resetTime, limit: last.field, Message: fmt.Sprintf(
-			"%s allows no pull request until %s. Wait, or raise maxPullRequests.", last.field, last.resetTime.UTC().Format(time.RFC3339))}
+		return &Wait{Reason: candorv1alpha1.WaitBudget, ResetTime: last.resetTime, limit: last.field, warning: last.warning, Message: fmt.Sprintf(
+			"%s allows no pull request until %s. Wait, or raise maxPullRequests.%s", last.field, last.resetTime.UTC().Format(time.RFC3339), last.warning)}
 	}
 	all = append(all, candorv1alpha1.PullRequestAttempt{
 		Namespace: namespaceName, ID: id, Time: metav1.NewTime(now), ExpiryTime: metav1.NewTime(now.Add(max(cluster.window, namespace.window))),

@@ -40,8 +40,8 @@ type Wait struct {
 	ResetTime time.Time
 	Message   string
 
-	// limit names the exhausted budget.
-	limit string
+	// limit names the exhausted budget, and warning is its result of warnAboutDefault.
+	limit, warning string
 	// isBehind is true if more urgent proposals get the room at the ResetTime.
 	isBehind bool
 }

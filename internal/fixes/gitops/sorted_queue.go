@@ -87,7 +87,7 @@ func (q *SortedQueue) WaitFor(u *candorv1alpha1.ImageUpdate, settings *imageupda
 		room.now = wait.ResetTime
 		if q.isCrowdedOut(room, u, settings, placeHash) {
 			wait.isBehind = true
-			wait.Message = wait.limit + " is exhausted, and more urgent images are next. Wait, or raise maxPullRequests."
+			wait.Message = wait.limit + " is exhausted, and more urgent images are next. Wait, or raise maxPullRequests." + wait.warning
 		}
 		return wait
 	case wait != nil:

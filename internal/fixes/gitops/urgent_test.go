@@ -103,3 +103,11 @@ func TestALimitThatAUserHasSetHoldsForANewExploitAndIsNamed(t *testing.T) {
 		g.Expect(q.Sort().WaitFor(&q.Updates[1], &c.settings, "place")).To(HaveField("Message", And(ContainSubstring(field), ContainSubstring("raise"))))
 	}
 }
+
+func TestTheAdviceToRaiseADefaultNamesTheRoomThatItRemoves(t *testing.T) {
+	g := NewWithT(t)
+	q := newQueue(withProposal(newUnscanned("a", 2)), withProposal(newUnscanned("a", 1)))
+	g.Expect(q.check(g, 0)).To(BeEmpty())
+
+	g.Expect(q.Sort().WaitFor(&q.Updates[1], clusterSettings, "place").Message).To(ContainSubstring("4 for new exploits"))
+}

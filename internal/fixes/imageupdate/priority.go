@@ -46,14 +46,19 @@ func ProposalPriority(u *candorv1alpha1.ImageUpdate, now time.Time) Priority {
 	}
 }
 
-// AwaitsFixForNewExploit reports whether u's image has a new exploit that no proposal removes.
+// AwaitsFixForNewExploit reports whether u's image has a new exploit, and no proposal that removes all of its fixable exploits. The
+// catalog often adds several IDs for one product.
 func AwaitsFixForNewExploit(u *candorv1alpha1.ImageUpdate, now time.Time) bool {
 	if ScanPriority(u, now) != PriorityNewExploit {
 		return false
 	}
 
 	offer := u.Status.Offer()
-	return offer == nil || offer.Urgency.ExploitedDate < u.Spec.Urgency.ExploitedDate
+	if offer == nil {
+		return true
+	}
+	leavesNothing := offer.RemovesAllFixable && hasSameFixes(u)
+	return !leavesNothing && offer.Urgency.ExploitsHash != u.Spec.Urgency.ExploitsHash
 }
 
 func priorityOf(stored candorv1alpha1.Urgency, now time.Time) Priority {

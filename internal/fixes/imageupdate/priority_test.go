@@ -39,6 +39,9 @@ func TestAnExploitIsNewForAWeekEvenBesideAMoreSevereOne(t *testing.T) {
 		g.Expect(ProposalPriority(u, added)).To(Equal(want), "only what the proposal removes counts")
 		g.Expect(AwaitsFixForNewExploit(u, added)).To(Equal(want != PriorityNewExploit))
 	}
+
+	u.Spec.Urgency = storeUrgency(append(entries, findings.Entry{ID: "CVE-2026-3", Exploit: entries[2].Exploit}), nil)
+	g.Expect(AwaitsFixForNewExploit(u, added)).To(BeTrue(), "the proposal leaves another exploit of the same day")
 }
 
 func TestANewExploitIsScannedBeforeAnOldOne(t *testing.T) {
