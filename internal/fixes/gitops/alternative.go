@@ -27,7 +27,7 @@ func (f Facts) findAlternative(other *Other, c *candorv1alpha1.Candidate) *alter
 		return f.newAlternative(f.Record.URL, f.own())
 	case fix == other:
 		return nil
-	case fix != nil && !f.isHeldUp(fix):
+	case fix != nil && !f.Judge(fix.URL).IsHeldUp(f.Update):
 		return f.newAlternative(fix.URL, fixed)
 	case f.isOutdone(c), proposal != nil && !f.Record.Declines(proposal) && !f.Record.IsOpen():
 		return f.newAlternative("", proposal)
@@ -38,12 +38,11 @@ func (f Facts) findAlternative(other *Other, c *candorv1alpha1.Candidate) *alter
 
 // newAlternative returns nil unless c can be merged.
 func (f Facts) newAlternative(url string, c *candorv1alpha1.Candidate) *alternative {
-	objection := judgment.ObjectionTo(f.Update, c)
-	canBeMerged := objection == candorv1alpha1.ObjectionNone || objection == candorv1alpha1.ObjectionTradeOff
-	if c == nil || !c.Verdict.IsGain() || !canBeMerged {
+	effect := judgment.RuleFor(f.Update, c).Effect
+	if c == nil || !c.Verdict.IsGain() || effect.ForbidsMerge() {
 		return nil
 	}
-	return &alternative{url: url, candidate: c, needsPerson: objection == candorv1alpha1.ObjectionTradeOff}
+	return &alternative{url: url, candidate: c, needsPerson: effect == judgment.Review}
 }
 
 // hasSoundPullRequest reports whether Candor has opened a pull request that it recommends. The checks do not count, because each run of a

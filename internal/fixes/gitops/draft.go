@@ -24,7 +24,7 @@ func isTradeOffBody(body string) bool { return strings.Contains(body, "\n"+trade
 
 // NeedsDraft reports whether a person must decide about u's offer, so that nothing may merge it automatically.
 func NeedsDraft(u *candorv1alpha1.ImageUpdate) bool {
-	return judgment.ObjectionTo(u, u.Status.Offer()) == candorv1alpha1.ObjectionTradeOff
+	return judgment.RuleFor(u, u.Status.Offer()).Effect == judgment.Review
 }
 
 // EventReason returns the reason under which Events and metrics report a new PullRequest condition. Programs may merge on PullRequestOpen.

@@ -100,7 +100,7 @@ func FindFix(f Facts) (*Other, *candorv1alpha1.Candidate) {
 	for i := range f.Record.Others {
 		other := &f.Record.Others[i]
 		c := imageupdate.VerdictOn(f.Update, other)
-		if c == nil || !f.canBeFix(c) || f.needsOwnPullRequest(other) {
+		if c == nil || !f.canBeFix(c) || f.Judge(other.URL).IsNoFixFor(f.Update, HoldsPlace(&f.Record)) {
 			continue
 		}
 		isRecorded := f.isExternal() && other.Number == f.Record.Number
@@ -147,7 +147,7 @@ func (f Facts) isTooNew(c *candorv1alpha1.Candidate) bool {
 // findSupersedingFix is like FindFix, but only for a pull request that is worth giving up Candor's open one.
 func (f Facts) findSupersedingFix() (*Other, *candorv1alpha1.Candidate) {
 	fix, c := FindFix(f)
-	if fix == nil || f.isTooNew(c) || f.isHeldUp(fix) {
+	if fix == nil || f.isTooNew(c) || f.Judge(fix.URL).IsHeldUp(f.Update) {
 		return nil, nil
 	}
 	if own := f.own(); own == nil || !own.Verdict.IsGain() || !imageupdate.Supersedes(c, own) {

@@ -15,7 +15,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/judgment"
 )
 
-// listUpdates returns the Siblings and the ImageUpdate, with the Record as it is now.
+// listUpdates returns the Siblings and then the ImageUpdate, with the Record as it is now.
 func (f Facts) listUpdates() []*candorv1alpha1.ImageUpdate {
 	own := *f.Update
 	own.Status.PullRequest = &f.Record
@@ -40,22 +40,8 @@ func (f Facts) factsOf(row *judgment.Row) Facts {
 
 // NoteJudgments returns the Record with the judgment on each of its pull requests.
 func NoteJudgments(f Facts) Record {
-	r := f.Record
-	r.Judgments = nil
-	r.Others = slices.Clone(r.Others)
-
-	for _, url := range judgment.ListURLs(&r) {
-		j := f.Judge(url)
-		own := j.RowOf(f.Update)
-		if own == nil || !own.IsInFiles || url == "" {
-			continue
-		}
-
-		r.Judgments = append(r.Judgments, j.For(own))
-		if other := FindOther(r.Others, own.Other.Number); other != nil {
-			other.Harmful = own.Effect == judgment.Reject || j[0].IsGraverThan(own)
-		}
-	}
+	updates := f.listUpdates()
+	r := judgment.Note(updates[len(updates)-1], updates, f.Awaited, f.Now)
 	for i := range r.Others {
 		r.Others[i].ScanHash = f.hashVerdict(r.Others[i])
 	}
@@ -99,30 +85,4 @@ func KeepObjections(f Facts) Record {
 		return own == nil || own.Effect == judgment.Allow
 	})
 	return NoteJudgments(f)
-}
-
-// isHeldUp reports whether another ImageUpdate has a graver objection to a pull request. The images of one release have the same objection.
-func (f Facts) isHeldUp(other *Other) bool {
-	j := f.Judge(other.URL)
-	own := j.RowOf(f.Update)
-	return own == nil || j[0].IsGraverThan(own)
-}
-
-// needsOwnPullRequest reports whether the judgment on another pull request is worth one from Candor.
-func (f Facts) needsOwnPullRequest(other *Other) bool {
-	j := f.Judge(other.URL)
-	own := j.RowOf(f.Update)
-
-	switch {
-	case own == nil, own.Effect == judgment.Forbid, own.Effect == judgment.Reject, own.IsMajor():
-		return true
-	case !j[0].IsGraverThan(own):
-		return false
-	case j[0].Objection == candorv1alpha1.ObjectionScanPending: // until the verdict, Candor neither opens nor gives up a pull request
-		return HoldsPlace(&f.Record)
-	case j[0].String() != own.String():
-		return true
-	default: // Candor would make the same edit, or has only seen the version a little later in another namespace
-		return j[0].Other.PlaceHash != other.PlaceHash && j[0].End.IsZero()
-	}
 }

@@ -107,22 +107,22 @@ func Track(u *candorv1alpha1.ImageUpdate, known []Other, open []*forge.PullReque
 			continue
 		}
 		other.URL = URL(pull)
-		named := Hash(mentions[:min(len(mentions), 1)])
-		content := Hash(pull.Commit, pull.Title, pull.Body[:min(len(pull.Body), maxHashedBody)])
+		content := hashMentions(mentions) + Hash(pull.Commit, pull.Title, pull.Body[:min(len(pull.Body), maxHashedBody)])
+		namesSame := strings.HasPrefix(other.ContentHash, hashMentions(mentions))
 		// Without a candidate, Candor would need a search and a scan to see that a rebased pull request is still for another environment.
-		staysRefuted := other.Version == "" && Subject(u) == nil && strings.HasPrefix(other.ContentHash, named)
+		staysRefuted := other.Version == "" && Subject(u) == nil && namesSame
 		isMentioned := slices.Contains(mentions, other.Version)
 		switch {
-		case other.ContentHash == named+content, staysRefuted:
-		case isObsolete && isMentioned, isObsolete && strings.HasSuffix(other.ContentHash, content):
+		case other.ContentHash == content, staysRefuted:
+		case isObsolete && isMentioned, isObsolete && namesSame:
 		case isObsolete: // without a workload, Candor cannot find the value in the files, so the text decides
 			other = WithVersion(other, "", "", now)
-			other.ContentHash = named + content
+			other.ContentHash = content
 		default:
 			if len(mentions) > 0 && !isMentioned { // after a rebase, the version must stay a candidate
 				other = WithVersion(other, mentions[0], other.Digest, now)
 			}
-			other.ContentHash = named + content
+			other.ContentHash = content
 			other.PlaceHash = ""
 		}
 		if last != nil {
@@ -136,6 +136,14 @@ func Track(u *candorv1alpha1.ImageUpdate, known []Other, open []*forge.PullReque
 		last := FindOther(known, o.Number)
 		return last == nil || last.ContentHash != o.ContentHash
 	})
+}
+
+func hashMentions(mentions []string) string { return Hash(mentions[:min(len(mentions), 1)]) }
+
+// NamesNewVersion reports whether a pull request's text names another version for u than at u's last check.
+func NamesNewVersion(pull *forge.PullRequest, u *candorv1alpha1.ImageUpdate) bool {
+	last := FindOther(recordOf(u).Others, pull.Number)
+	return last == nil || !strings.HasPrefix(last.ContentHash, hashMentions(ListMentions(pull, u)))
 }
 
 // WithVersion records what another pull request sets. An empty version means that it sets none for the ImageUpdate's workloads.

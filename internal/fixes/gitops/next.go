@@ -32,6 +32,8 @@ type Facts struct {
 	Siblings []*candorv1alpha1.ImageUpdate
 	// IsWoken is true if a sibling has seen a change to a pull request that names this image.
 	IsWoken bool
+	// Awaited has the URLs of the pull requests that name a new version for a sibling, until that sibling has been checked.
+	Awaited []string
 
 	// Base is nil before Connect.
 	Base *Base
@@ -209,6 +211,8 @@ func (f Facts) nextForOpen() Decision {
 		return f.giveWay()
 	case f.isUnjudged() && !f.isSuperseded():
 		return f.reportOpen()
+	case f.own() != nil && imageupdate.IsUnavailable(*f.own()):
+		return f.write(Close, "the registry refuses the image, or no longer has it")
 	case f.proposal() == nil, !f.isSupported():
 		return f.write(Close, "a scan no longer supports the update")
 	case f.Base.Refusal != nil:

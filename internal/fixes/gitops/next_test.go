@@ -328,3 +328,13 @@ func TestNoEventAnnouncesATradeOffAsPullRequestOpen(t *testing.T) {
 	g.Expect(EventReason(f.Update, "PullRequestOpen")).To(Equal("TradeOff"))
 	g.Expect(EventReason(f.Update, "PullRequestMerged")).To(Equal("PullRequestMerged"))
 }
+
+func TestAPullRequestForARefusedImageIsClosedWithThatCause(t *testing.T) {
+	f := newFacts(candorv1alpha1.PullRequestOpen)
+	open(&f)
+	withdrawn(&f)
+	f.Update.Status.Candidates = []candorv1alpha1.Candidate{
+		{Tag: "1.0.5", Digest: imageupdate.NoDigest, Verdict: candorv1alpha1.VerdictUnknown, Reason: candorv1alpha1.UnknownUnavailable},
+	}
+	NewWithT(t).Expect(Next(f).Cause).To(ContainSubstring("registry refuses"))
+}

@@ -128,19 +128,17 @@ func (f Facts) hasResult(r *judgment.Row) bool {
 func (f Facts) awaitsMore(j judgment.Judgment, pull *forge.PullRequest) bool {
 	own := j.RowOf(f.Update)
 	objects := own != nil && own.IsScanned && own.Effect != judgment.Allow && !j[0].IsGraverThan(own)
-	if objects && own.Objection != judgment.Stored(f.Update, own.Other.URL).Objection {
+	if objects && (recordOf(f.Update).NeedsComment || own.Objection != judgment.Stored(f.Update, own.Other.URL).Objection) {
 		return false
 	}
 
-	isRecent := false
-	for _, r := range j {
-		isUnread := r.IsInFiles && !r.Other.IsConfirmed() && !f.factsOf(r).isComparisonOutdated()
-		if isUnread || r.IsBeingRescanned() || r.Objection == candorv1alpha1.ObjectionScanPending {
-			return true
-		}
-		isRecent = isRecent || f.Now.Sub(r.Other.FirstSeenTime.Time) < scanTime
+	awaitsScan := func(r *judgment.Row) bool {
+		return r.IsBeingRescanned() || r.Objection == candorv1alpha1.ObjectionScanPending
 	}
-	return isRecent && len(ListUnaware(f, pull)) > 0
+	isRecent := func(r *judgment.Row) bool { return f.Now.Sub(r.Other.FirstSeenTime.Time) < scanTime }
+	isUnread := func(r *judgment.Row) bool { return isRecent(r) && !r.Other.IsConfirmed() }
+	awaitsSibling := slices.ContainsFunc(j, isRecent) && len(ListUnaware(f, pull)) > 0
+	return awaitsSibling || slices.ContainsFunc(j, awaitsScan) || slices.ContainsFunc(j, isUnread)
 }
 
 // isComparisonOutdated reports whether the image that the candidates were compared with is gone, or is about to be replaced.

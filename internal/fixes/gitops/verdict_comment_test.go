@@ -154,6 +154,8 @@ func TestACommentOnAGroupHasARowForEachImage(t *testing.T) {
 	))
 	g.Expect(commentOn(withDB(candorv1alpha1.VerdictRejected), tooNew, ownIsOpen).Hash).To(Equal(comment.Hash))
 	g.Expect(commentOn(withDB(candorv1alpha1.VerdictRejected)).Hash).NotTo(Equal(comment.Hash))
+	g.Expect(commentOn(withDB(candorv1alpha1.VerdictRejected), otherAdds(1)).Hash).To(Equal(commentOn(withDB(candorv1alpha1.VerdictRejected)).Hash))
+	g.Expect(commentOn(withDB(candorv1alpha1.VerdictUnknown)).Text).To(HavePrefix("**Candor has no objection, but could not scan `db 1.0.6`."))
 }
 
 func TestOnlyAWarningDoesNotWaitForTheOtherScans(t *testing.T) {

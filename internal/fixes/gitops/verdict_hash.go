@@ -101,11 +101,14 @@ func (e imageComment) hashScan() string {
 	return Hash(sets.List(digests), c.Verdict)
 }
 
-// hashGroup omits the updates to merge instead. Candor opens those one by one, and each would cause a comment.
+// hashGroup omits the updates to merge instead, and the harmless rows of a group that has an objection. Candor opens a pull request for
+// each of those rows, and each opening and merge would repeat the warning.
 func hashGroup(rows []*judgment.Row) string {
 	var facts []any
 	for _, r := range rows {
-		facts = append(facts, r.Name(), r.Objection, imageComment{row: r, cause: r}.hash())
+		if r.Effect != judgment.Allow || rows[0].Effect == judgment.Allow {
+			facts = append(facts, r.Name(), r.Objection, imageComment{row: r, cause: r}.hash())
+		}
 	}
 	return Hash(facts...)
 }

@@ -16,10 +16,15 @@ import (
 
 // describeJudgment returns the sentence that starts a comment. rows starts with the gravest.
 func describeJudgment(rows []*judgment.Row) string {
-	if rows[0].Effect == judgment.Allow && !slices.ContainsFunc(rows, (*judgment.Row).IsGain) {
+	unscanned := slices.IndexFunc(rows, func(r *judgment.Row) bool { return !r.IsScanned })
+	switch {
+	case rows[0].Effect == judgment.Allow && unscanned >= 0:
+		return "Candor has no objection, but could not scan " + code(rows[unscanned].String()) + "."
+	case rows[0].Effect == judgment.Allow && !slices.ContainsFunc(rows, (*judgment.Row).IsGain):
 		return "This update is no fix."
+	default:
+		return rows[0].Format(rows[0].Comment, code(rows[0].String()))
 	}
-	return rows[0].Format(rows[0].Comment, code(rows[0].String()))
 }
 
 // describeGroup returns the comment on a pull request for several images.

@@ -4,9 +4,9 @@
 // Package judgment decides whether a pull request should be merged. A tool can group the updates of several images and namespaces, and a
 // person merges all of them or none.
 //
-//	Judge         applies the table in rules.go to each ImageUpdate that lists a pull request
-//	Judgment.For  returns the part that one ImageUpdate stores
-//	Read          returns the stored part with its Rule, which has all that an output prints
+//	Judge  applies the table in rules.go to each ImageUpdate that lists a pull request
+//	Note   puts the part that one ImageUpdate may know into its status
+//	Read   returns the stored part with its Rule, which has all that an output prints
 //
 // To add an objection, add its name to the API and a rule to the table.
 package judgment
@@ -16,16 +16,10 @@ import (
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/fixes/imageupdate"
-	"github.com/candor-dev/candor/internal/lifecycle/fault"
 )
-
-// maxCause is the maximum length of a stored judgment's cause.
-const maxCause = 400
 
 // Judgment has a row for each ImageUpdate that lists a pull request. The first row has the gravest objection.
 type Judgment []*Row
@@ -51,7 +45,11 @@ func Judge(url string, updates []*candorv1alpha1.ImageUpdate, now time.Time) Jud
 // hasSuccessor reports whether an obsolete row's version has been compared with the image that runs now.
 func (j Judgment) hasSuccessor(old *Row) bool {
 	return old.IsObsolete() && slices.ContainsFunc(j, func(r *Row) bool {
-		return r.Update.Namespace == old.Update.Namespace && r.String() == old.String() && r.IsScanned && !r.IsObsolete()
+		isSameValue := r.Other.PlaceHash == old.Other.PlaceHash
+		if !old.Other.IsConfirmed() { // a rebase during the rollout has made the place unknown
+			isSameValue = !r.Update.CreationTimestamp.Before(&old.Other.FirstSeenTime)
+		}
+		return isSameValue && r.Update.Namespace == old.Update.Namespace && r.String() == old.String() && r.IsScanned && !r.IsObsolete()
 	})
 }
 
@@ -63,26 +61,6 @@ func (j Judgment) RowOf(u *candorv1alpha1.ImageUpdate) *Row {
 		}
 	}
 	return nil
-}
-
-// For returns what the ImageUpdate of one of j's rows stores. Of another namespace, the result reveals only that it objects.
-func (j Judgment) For(own *Row) candorv1alpha1.PullRequestJudgment {
-	stored := candorv1alpha1.PullRequestJudgment{
-		URL: own.Other.URL, Objection: own.Objection, EndTime: metav1.NewTime(own.End),
-		Version: own.Other.Version, Digest: own.Other.Digest, ScanObjection: own.scan,
-	}
-	local := j[slices.IndexFunc(j, func(r *Row) bool { return r.Update.Namespace == own.Update.Namespace })]
-
-	switch {
-	case j[0].IsGraverThan(local) && local.Effect != Reject:
-		stored.Objection = candorv1alpha1.ObjectionOtherUpdate
-		stored.EndTime = metav1.Time{}
-	case local.Compare(own) < 0:
-		stored.Objection = local.Objection
-		stored.EndTime = metav1.NewTime(local.End)
-		stored.Cause = fault.OneLine(local.String(), maxCause)
-	}
-	return stored
 }
 
 // ListURLs returns the addresses of the open pull requests that a status lists. r can be nil.
@@ -107,60 +85,35 @@ func ListChangedRows(before, after *candorv1alpha1.ImageUpdate, now time.Time) [
 	})
 }
 
-// ObjectionTo returns the gravest objection to one of u's candidates, apart from any pull request. c can be nil.
+// IsNoFixFor reports whether the objection is worth a pull request from Candor for u's image. hasOwn is true if that one is already open.
+func (j Judgment) IsNoFixFor(u *candorv1alpha1.ImageUpdate, hasOwn bool) bool {
+	own := j.RowOf(u)
+	switch {
+	case own == nil, own.Effect == Forbid, own.Effect == Reject, own.IsMajor():
+		return true
+	case !j[0].IsGraverThan(own):
+		return false
+	case j[0].Objection == candorv1alpha1.ObjectionScanPending: // until the verdict, Candor neither opens nor gives up a pull request
+		return hasOwn
+	case j[0].String() != own.String():
+		return true
+	default: // Candor would make the same edit, or has only seen the version a little later in another namespace
+		return j[0].Other.PlaceHash != own.Other.PlaceHash && j[0].End.IsZero()
+	}
+}
+
+// IsHeldUp reports whether another ImageUpdate has a graver objection than u. The images of one release have the same objection.
+func (j Judgment) IsHeldUp(u *candorv1alpha1.ImageUpdate) bool {
+	own := j.RowOf(u)
+	return own == nil || j[0].IsGraverThan(own)
+}
+
+// RuleFor returns the first rule that applies to one of u's candidates, apart from any pull request. c can be nil.
+func RuleFor(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) Rule {
+	return rowOfCandidate(u, "", c, time.Time{}).decide(candorv1alpha1.ObjectionNone).Rule
+}
+
+// ObjectionTo returns the objection of RuleFor.
 func ObjectionTo(u *candorv1alpha1.ImageUpdate, c *candorv1alpha1.Candidate) candorv1alpha1.Objection {
-	return rowOfCandidate(u, "", c, time.Time{}).decide(candorv1alpha1.ObjectionNone).Objection
+	return RuleFor(u, c).Objection
 }
-
-// Stored returns the judgment that u's status has for a pull request. The result can be empty.
-func Stored(u *candorv1alpha1.ImageUpdate, url string) candorv1alpha1.PullRequestJudgment {
-	for _, stored := range ptr.Deref(u.Status.PullRequest, candorv1alpha1.PullRequestStatus{}).Judgments {
-		if stored.URL == url {
-			return stored
-		}
-	}
-	return candorv1alpha1.PullRequestJudgment{}
-}
-
-// Read returns the stored judgment on one of u's other pull requests.
-func Read(u *candorv1alpha1.ImageUpdate, other candorv1alpha1.OtherPullRequest) *Row {
-	return rowOfOther(u, other, time.Time{}).read()
-}
-
-// ReadRecorded returns the stored judgment on the pull request that u's status describes. Without one, the result is for u's offer.
-func ReadRecorded(u *candorv1alpha1.ImageUpdate) *Row {
-	pr := ptr.Deref(u.Status.PullRequest, candorv1alpha1.PullRequestStatus{})
-	if pr.Tag == "" {
-		return rowOfCandidate(u, pr.URL, u.Status.Offer(), time.Time{}).read()
-	}
-	return cmp.Or(newRow(u, pr.URL, time.Time{}), rowOfCandidate(u, pr.URL, imageupdate.FindVersion(u, pr.Tag), time.Time{})).read()
-}
-
-// WithCaveat returns a result of ReadRecorded that also covers the pull request's caveat and draft flag.
-func (r Row) WithCaveat() *Row {
-	r.record = *r.Update.Status.PullRequest
-	r.Cause = ""
-	return r.read()
-}
-
-// read sets the Rule of the stored objection. A graver rule for the row's own image comes first, because a scan can end minutes before the
-// next judgment is stored.
-func (r *Row) read() *Row {
-	if r.stored.URL == "" && r.Other.Harmful { // versions before 0.10.0 stored only this flag
-		r.stored.Objection = candorv1alpha1.ObjectionOtherUpdate
-	}
-
-	r.decide(cmp.Or(r.stored.Objection, candorv1alpha1.ObjectionNone))
-	if r.Objection == r.stored.Objection {
-		r.Cause = r.stored.Cause
-		r.End = r.stored.EndTime.UTC()
-	}
-	if r.Cause != "" { // programs take the state and the reason as facts about their own image
-		r.State = ""
-		r.Reason = string(candorv1alpha1.ObjectionOtherUpdate)
-	}
-	return r
-}
-
-// IsWarning reports whether the Step starts with "Do not merge".
-func (r *Row) IsWarning() bool { return r.Effect.ForbidsMerge() || r.Cause != "" }

@@ -61,6 +61,8 @@ func major(u *update)       { u.Spec.Image.Tag = "0.9.0" }
 func obsolete(u *update)    { u.Spec.Containers = nil }
 func pinned(u *update)      { other(u).Digest = "b" }
 func unread(u *update)      { other(u).PlaceHash = "" }
+func elsewhere(u *update)   { other(u).PlaceHash = "other" }
+func createdNow(u *update)  { u.CreationTimestamp = metav1.NewTime(noon) }
 func movedOn(u *update)     { other(u).Version = "1.2.1" }
 
 func young(hours time.Duration) change {
@@ -78,8 +80,7 @@ func fromCandor(u *update) {
 func stored(u *update) { storeWith(u) }
 
 func storeWith(u *update, siblings ...*update) {
-	j := Judge(url, append(siblings, u), noon)
-	u.Status.PullRequest.Judgments = []candorv1alpha1.PullRequestJudgment{j.For(j.RowOf(u))}
+	*u.Status.PullRequest = Note(u, append(siblings, u), nil, noon)
 }
 
 // cases has the situations for each objection.
@@ -114,6 +115,7 @@ func TestTheFirstRuleThatAppliesDecides(t *testing.T) {
 		"ScanPending": {
 			{unscanned, seen(59), withCRDs}, {unread, seen(0)}, {stored, pinned, seen(14)}, {failed, pinned, seen(0)},
 			{rejected, stored, movedOn, seen(0)},
+			{failed, func(u *update) { other(u).Harmful = true }, stored},
 		},
 		"NeedsCRDs":   {{withCRDs, young(1)}},
 		"TooNew":      {{young(1), declined}, {young(1), failed}, {young(1), obsolete}, {young(1), stored, unscanned}, {stored, young(1)}},
@@ -152,6 +154,7 @@ func TestAnImageStoresTheGravestObjectionThatItsNamespaceMayKnow(t *testing.T) {
 		{young(1), []*update{newUpdate("shop/db", young(2))}, "TooNew db 1.2.0 2h0m0s"},
 		{young(2), []*update{newUpdate("shop/db", young(1))}, "TooNew 2h0m0s"},
 		{better, []*update{newUpdate("bank/db", young(1))}, "OtherUpdate"},
+		{young(1), []*update{newUpdate("bank/db", young(2))}, "TooNew 2h0m0s"},
 		{young(1), []*update{newUpdate("bank/db", rejected)}, "OtherUpdate"},
 		{rejected, []*update{newUpdate("bank/db", unpublished)}, "Rejected"},
 		{better, []*update{newUpdate("bank/api", major), newUpdate("shop/db", major)}, "MajorUpdate db 1.2.0"},
@@ -159,6 +162,9 @@ func TestAnImageStoresTheGravestObjectionThatItsNamespaceMayKnow(t *testing.T) {
 		{better, []*update{{}, newUpdate("shop/db", rejected, func(u *update) { other(u).URL += "0" })}, "None"},
 
 		// Only a comparison with the namespace's next image ends the objection of an obsolete one.
+		{better, []*update{newUpdate("shop/db", rejected, obsolete), newUpdate("shop/db", elsewhere)}, "Rejected db 1.2.0"},
+		{better, []*update{newUpdate("shop/db", rejected, stored, unread, obsolete), newUpdate("shop/db")}, "Rejected db 1.2.0"},
+		{better, []*update{newUpdate("shop/db", rejected, stored, unread, obsolete), newUpdate("shop/db", createdNow)}, "None"},
 		{better, []*update{newUpdate("shop/db", rejected, obsolete), newUpdate("shop/db")}, "None"},
 		{better, []*update{newUpdate("shop/db", rejected, obsolete), newUpdate("shop/db", unscanned)}, "Rejected db 1.2.0"},
 		{better, []*update{newUpdate("shop/db", rejected, obsolete), newUpdate("bank/db")}, "Rejected db 1.2.0"},
@@ -203,4 +209,31 @@ func TestOnlyAChangedRowConcernsTheOtherImages(t *testing.T) {
 	}
 	g.Expect(ListChangedRows(&update{}, newUpdate("shop/web", fromCandor), noon)).To(HaveEach(url))
 	g.Expect(ListChangedRows(before, newUpdate("shop/web", stored, addsOne), noon)).To(BeEmpty())
+}
+
+func TestWhatAnObjectionMeansForCandorsOwnPullRequest(t *testing.T) {
+	for i, test := range []struct {
+		own     change
+		sibling *update
+		// opens and keeps are the results without and with an open pull request from Candor.
+		isHarmful, opens, keeps bool
+	}{
+		{better, newUpdate("shop/db"), false, false, false},
+		{tradeOff, newUpdate("shop/db", tradeOff), false, false, false},
+		{rejected, &update{}, true, true, true},
+		{withCRDs, &update{}, false, true, true},
+		{major, &update{}, false, true, true},
+		{better, newUpdate("shop/db", young(1)), true, true, true},
+		{better, newUpdate("shop/db", unscanned, seen(0)), true, false, true},
+		{better, newUpdate("bank/web", rejected), true, false, false},
+		{better, newUpdate("bank/web", rejected, elsewhere), true, true, true},
+		{better, newUpdate("bank/web", young(1), elsewhere), true, false, false},
+	} {
+		u := newUpdate("shop/web", test.own)
+		storeWith(u, test.sibling)
+		j := Judge(url, []*update{u, test.sibling}, noon)
+
+		got := []bool{other(u).Harmful, j.IsNoFixFor(u, false), j.IsNoFixFor(u, true)}
+		NewWithT(t).Expect(got).To(HaveExactElements(test.isHarmful, test.opens, test.keeps), "row %d", i)
+	}
 }

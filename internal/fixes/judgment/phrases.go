@@ -52,6 +52,13 @@ func describeRejection(r *Row) Phrase {
 	return Phrase{Before: doNotMerge, After: ", which adds", Detail: NameWorst(c.Added)}
 }
 
+func describeOtherUpdate(*Row) Phrase {
+	return Phrase{
+		Before: doNotMerge, After: ", because another update in it is not ready to merge",
+		Advice: "If that lasts, look for the reason in the pull request's comments.",
+	}
+}
+
 func describeFailedChecks(r *Row) Phrase {
 	if r.record.Checks == nil { // another ImageUpdate of the release has the names
 		return Phrase{Before: "Correct the failed checks of"}

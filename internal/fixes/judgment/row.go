@@ -176,7 +176,10 @@ func (r *Row) pinsOtherImage() bool {
 func (r *Row) awaitsFirstScan() bool {
 	isRecent := !r.now.IsZero() && r.now.Sub(r.Other.FirstSeenTime.Time) < firstScanTime
 	hasFailed := r.scanned().Verdict == candorv1alpha1.VerdictUnknown && !r.pinsOtherImage()
-	return r.scan == "" && isRecent && !hasFailed
+	isExpected := isRecent && !hasFailed
+
+	// Version 0.9.0 stored no scan's objection, so its warning stays until the next verdict.
+	return r.scan == "" && (isExpected || r.Other.Harmful)
 }
 
 func (r *Row) isTooNew() bool {

@@ -70,14 +70,15 @@ var rules = []Rule{
 	},
 	{
 		Objection: candorv1alpha1.ObjectionOtherUpdate, Effect: Wait, Reason: string(candorv1alpha1.ObjectionOtherUpdate),
-		applies: func(*Row) bool { return false }, // Judgment.For stores it in the place of another namespace's objection
-		step:    phrase(doNotMerge, ", because another update in it is not ready to merge"),
+		applies: func(*Row) bool { return false }, // Note stores it in the place of another namespace's objection
+		step:    describeOtherUpdate,
 	},
 	{
 		Objection: candorv1alpha1.ObjectionScanPending, Effect: Wait, Reason: candorv1alpha1.ReasonScanning,
 		applies: (*Row).awaitsFirstScan,
 		step:    phrase(doNotMerge, " before its scan is complete"),
 		Fact:    "awaits its scan",
+		Comment: "Do not merge this pull request before Candor has scanned {update}.",
 	},
 	{
 		Objection: candorv1alpha1.ObjectionNeedsCRDs, Effect: Forbid, Reason: string(candorv1alpha1.CaveatRejected),

@@ -42,11 +42,12 @@ func (o OtherPullRequest) IsRejected() bool {
 	return o.judgment.Effect == judgment.Reject && o.judgment.Cause == ""
 }
 
-// listOthers returns the other pull requests that have a verdict, the gravest objection first. It omits the one at stepURL.
+// listOthers returns the other pull requests that have a verdict or a warning, the gravest objection first. It omits the one at stepURL.
 func listOthers(u *candorv1alpha1.ImageUpdate, stepURL string) []OtherPullRequest {
 	var others []OtherPullRequest
 	for _, other := range ptr.Deref(u.Status.PullRequest, candorv1alpha1.PullRequestStatus{}).Others {
-		if j := judgment.Read(u, other); j.IsScanned && other.URL != stepURL {
+		j := judgment.Read(u, other)
+		if j.Candidate != nil && (j.IsScanned || j.IsWarning()) && other.URL != stepURL {
 			others = append(others, OtherPullRequest{
 				URL: other.URL, Version: other.Version, Verdict: j.Candidate.Verdict, IsWarning: j.IsWarning(), Message: j.Candidate.Message,
 				Sentence: sentenceOf(other.URL, other.Version, j), judgment: j,

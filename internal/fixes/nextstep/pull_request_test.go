@@ -73,3 +73,9 @@ func TestTheGravestOtherPullRequestComesFirst(t *testing.T) {
 	g.Expect(step.Describe(noon)).To(MatchRegexp(`Do not merge GROUP .* BAD .* rejected\. Why\. Pull request FINE \(a\) is open too`))
 	g.Expect(step.Others).To(HaveExactElements(HaveField("IsRejected()", false), HaveField("IsRejected()", true), HaveField("IsRejected()", false)))
 }
+
+func TestAWarningStaysDuringARescan(t *testing.T) {
+	step := Of(parseUpdate(t, "candidates: [{tag: a}, {tag: b}], pullRequest: {judgments: [{url: BAD, objection: Rejected}], "+
+		"others: [{url: FINE, version: a, placeHash: p}, {url: BAD, version: b, placeHash: p}]}"))
+	NewWithT(t).Expect(step.Others).To(ConsistOf(And(HaveField("URL", "BAD"), HaveField("IsWarning", true))))
+}

@@ -36,6 +36,7 @@ type check struct {
 	wait *gitops.Wait
 	fit  gitops.Fit
 
+	awaited  []string
 	siblings []*candorv1alpha1.ImageUpdate
 	open     *openList
 	// isPullListed is true if pull is from open.
@@ -101,7 +102,7 @@ func (c *check) facts() gitops.Facts {
 		Update: c.update, Settings: c.settings, Record: c.record, IsAudit: llmsettings.IsAuditMode(c.operating),
 		Now: c.Clock.Now(), PollInterval: c.Git.PollInterval, Base: c.base, Pull: c.pull, Wait: c.wait,
 		Fit: c.fit, HasSearchedReopened: c.hasSearchedReopened, Reopened: c.reopened,
-		HasTrackedOthers: c.hasTrackedOthers, HasReadChecks: c.hasReadChecks, Siblings: c.siblings, IsWoken: c.isWoken,
+		HasTrackedOthers: c.hasTrackedOthers, HasReadChecks: c.hasReadChecks, Siblings: c.siblings, IsWoken: c.isWoken, Awaited: c.awaited,
 	}
 	if c.edit != nil {
 		f.Edit = &c.edit.Result

@@ -83,7 +83,7 @@ type Reconciler struct {
 	lastQueue atomic.Pointer[gitops.SortedQueue]
 	// commenting has a *sync.Mutex for each repository, so that ImageUpdates with the same pull request add a comment only once.
 	commenting sync.Map
-	// woken has the keys of the ImageUpdates that wakeSiblings has added to requests. If a restart loses one, its regular check follows.
+	// woken has a *wake for each ImageUpdate that wakeSiblings has added to requests. If a restart loses one, its regular check follows.
 	woken     sync.Map
 	requests  requestQueue
 	editsOnce sync.Once
@@ -147,7 +147,15 @@ func (c *check) hashWithScan() string {
 
 // Reconcile checks the Git server if the inputs have changed or the next check is due.
 func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
-	_, isWoken := r.woken.LoadAndDelete(request.NamespacedName)
+	pending, isWoken := r.woken.Load(request.NamespacedName)
+	result, err := r.checkIfDue(ctx, request, isWoken)
+	if err == nil {
+		r.woken.CompareAndDelete(request.NamespacedName, pending)
+	}
+	return result, err
+}
+
+func (r *Reconciler) checkIfDue(ctx context.Context, request ctrl.Request, isWoken bool) (ctrl.Result, error) {
 	in, err := r.readInputs(ctx, r.Client, request.NamespacedName)
 	if err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
@@ -197,6 +205,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 func (c *check) requeue() ctrl.Result {
 	after := lifecycle.UntilTime(c.record.NextCheckTime.Time, c.Clock.Now())
 	switch wait := c.record.Wait; {
+	case len(c.awaited) > 0:
+		after = min(after, queueRecheck)
 	case wait == nil:
 	case wait.Reason == candorv1alpha1.WaitMoreUrgent, !wait.ResetTime.IsZero():
 		after = min(after, queueRecheck)

@@ -199,6 +199,7 @@ func (f *fixture) newReconciler() *Reconciler {
 	metrics := NewMetrics()
 	r := &Reconciler{
 		Client: c, APIReader: c, Recorder: &events.FakeRecorder{}, Clock: f.clock, Metrics: metrics, ClusterNamespace: "candor-system",
+		requests: ignoredRequests{},
 		Git: &gitaccess.Client{
 			HTTP: &http.Client{Transport: f}, Secrets: secrets.NewSecrets(c, f.clock), Clock: f.clock, CountRequest: metrics.CountRequest,
 			PollInterval: poll, Origins: &deployers.Reader{API: c}, Renderer: f.renderer,

@@ -20,11 +20,26 @@ import (
 
 type requestQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
-// readSiblings sets c.siblings, if the record lists an open pull request. A team's own server can claim any URL for a pull request, so only
-// the ImageUpdates of the same repository count.
+// wake is a request to check an ImageUpdate, because the pull request at url has changed.
+type wake struct {
+	url string
+	// isAwaited is true if the pull request must not be merged before that check.
+	isAwaited bool
+}
+
+// readSiblings sets c.siblings and c.awaited, if the record lists an open pull request. A team's own server can claim any URL for a
+// pull request, so only the ImageUpdates of the same repository count.
 func (c *check) readSiblings(ctx context.Context) error {
 	if len(judgment.ListURLs(&c.record)) == 0 {
 		return nil
+	}
+
+	// A wake ends after the sibling's result is stored, so the wakes must be read first.
+	c.awaited = nil
+	for key, value := range c.woken.Range {
+		if w := value.(*wake); w.isAwaited && key != client.ObjectKeyFromObject(c.update) {
+			c.awaited = append(c.awaited, w.url)
+		}
 	}
 	var list candorv1alpha1.ImageUpdateList
 	if err := c.Client.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil {
@@ -45,11 +60,10 @@ func (c *check) readSiblings(ctx context.Context) error {
 // would lack their rows.
 func (c *check) wakeSiblings() {
 	for _, other := range c.record.Others {
-		for _, u := range gitops.ListUnaware(c.facts(), c.open.find(other.Number)) {
-			c.woken.Store(client.ObjectKeyFromObject(u), true)
-			if c.requests != nil {
-				c.requests.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(u)})
-			}
+		pull := c.open.find(other.Number)
+		for _, u := range gitops.ListUnaware(c.facts(), pull) {
+			c.woken.Store(client.ObjectKeyFromObject(u), &wake{url: other.URL, isAwaited: gitops.NamesNewVersion(pull, u)})
+			c.requests.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(u)})
 		}
 	}
 }

@@ -90,6 +90,7 @@ func (s *groupSimulation) addFindings(image *groupImage) {
 	s.edit(u, func() {
 		u.Spec.Image.Repository = "library/" + image.name
 		u.Spec.Image.Tag = image.running
+		u.CreationTimestamp = metav1.NewTime(s.clock.Now())
 		u.Spec.Containers[0].Name = image.name
 	})
 	image.update = u

@@ -12,11 +12,17 @@ import (
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 )
+
+// ignoredRequests is the queue of a fixture, whose tests choose what to reconcile.
+type ignoredRequests struct{ requestQueue }
+
+func (ignoredRequests) Add(reconcile.Request) {}
 
 // pushGroup opens or changes another tool's pull request, so that it names only the given images, such as "web:1.2.0".
 func (f *fixture) pushGroup(number int64, images ...string) {
@@ -121,7 +127,10 @@ func TestAGroupOfEightGetsOneCommentForEachJudgment(t *testing.T) {
 
 	t.Log("although only one image is due for a check")
 	f.pushGroup(1, images...)
-	f.settle(time.Hour, updates...)
+	f.settle(time.Hour, updates[0])
+	f.Expect(nextstep.Of(updates[0]).State).To(Equal(nextstep.Waiting), "the other images have not seen the group")
+	f.settle(0, updates...)
+	f.Expect(nextstep.Of(updates[0]).State).To(Equal(nextstep.Ready))
 	f.expectComments(1, "| `app7 1.2.0` | None |")
 
 	images[3] = "app3:1.2.1"

@@ -1,0 +1,119 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package judgment
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/lifecycle/fault"
+)
+
+// maxCause is the maximum length of a stored judgment's cause.
+const maxCause = 400
+
+// Note returns u's status.pullRequest with the judgment on each of its pull requests. updates includes u. awaited has the URLs of the pull
+// requests for which another ImageUpdate's row is about to follow.
+func Note(u *candorv1alpha1.ImageUpdate, updates []*candorv1alpha1.ImageUpdate, awaited []string, now time.Time) candorv1alpha1.PullRequestStatus {
+	pr := *u.Status.PullRequest
+	pr.Judgments = nil
+	pr.Others = slices.Clone(pr.Others)
+
+	for _, url := range ListURLs(&pr) {
+		j := Judge(url, updates, now)
+		own := j.RowOf(u)
+		if own == nil || !own.IsInFiles || url == "" {
+			continue
+		}
+
+		stored := j.viewOf(own)
+		if j[0].Effect == Allow && slices.Contains(awaited, url) {
+			stored.Objection = candorv1alpha1.ObjectionOtherUpdate
+		}
+		pr.Judgments = append(pr.Judgments, stored)
+
+		if i := slices.Index(pr.Others, own.Other); i >= 0 && own.scan != "" {
+			pr.Others[i].Harmful = own.Effect == Reject || j[0].IsGraverThan(own)
+		}
+	}
+	return pr
+}
+
+// viewOf returns what the ImageUpdate of one of j's rows stores. Of another namespace, the result reveals only that it objects,
+// and when a wait that both have ends.
+func (j Judgment) viewOf(own *Row) candorv1alpha1.PullRequestJudgment {
+	local := j[slices.IndexFunc(j, func(r *Row) bool { return r.Update.Namespace == own.Update.Namespace })]
+	stored := candorv1alpha1.PullRequestJudgment{
+		URL: own.Other.URL, Objection: local.Objection, EndTime: metav1.NewTime(j[0].End),
+		Version: own.Other.Version, Digest: own.Other.Digest, ScanObjection: own.scan,
+	}
+
+	switch {
+	case j[0].IsGraverThan(local) && local.Effect != Reject:
+		stored.Objection = candorv1alpha1.ObjectionOtherUpdate
+		stored.EndTime = metav1.Time{}
+	case local.Compare(own) < 0:
+		stored.Cause = fault.OneLine(local.String(), maxCause)
+	}
+	return stored
+}
+
+// Stored returns the judgment that u's status has for a pull request. The result can be empty.
+func Stored(u *candorv1alpha1.ImageUpdate, url string) candorv1alpha1.PullRequestJudgment {
+	for _, stored := range ptr.Deref(u.Status.PullRequest, candorv1alpha1.PullRequestStatus{}).Judgments {
+		if stored.URL == url {
+			return stored
+		}
+	}
+	return candorv1alpha1.PullRequestJudgment{}
+}
+
+// Read returns the stored judgment on one of u's other pull requests.
+func Read(u *candorv1alpha1.ImageUpdate, other candorv1alpha1.OtherPullRequest) *Row {
+	return rowOfOther(u, other, time.Time{}).read()
+}
+
+// ReadRecorded returns the stored judgment on the pull request that u's status describes. Without one, the result is for u's offer.
+func ReadRecorded(u *candorv1alpha1.ImageUpdate) *Row {
+	pr := ptr.Deref(u.Status.PullRequest, candorv1alpha1.PullRequestStatus{})
+	if pr.Tag == "" {
+		return rowOfCandidate(u, pr.URL, u.Status.Offer(), time.Time{}).read()
+	}
+	return cmp.Or(newRow(u, pr.URL, time.Time{}), rowOfCandidate(u, pr.URL, imageupdate.FindVersion(u, pr.Tag), time.Time{})).read()
+}
+
+// WithCaveat returns a result of ReadRecorded that also covers the pull request's caveat and draft flag.
+func (r Row) WithCaveat() *Row {
+	r.record = *r.Update.Status.PullRequest
+	r.Cause = ""
+	return r.read()
+}
+
+// read sets the Rule of the stored objection. A graver rule for the row's own image comes first, because a scan can end minutes before the
+// next judgment is stored.
+func (r *Row) read() *Row {
+	if r.stored.URL == "" && r.Other.Harmful { // versions before 0.10.0 stored only this flag
+		r.stored.Objection = candorv1alpha1.ObjectionOtherUpdate
+	}
+
+	r.decide(cmp.Or(r.stored.Objection, candorv1alpha1.ObjectionNone))
+	if r.Objection == r.stored.Objection {
+		r.Cause = r.stored.Cause
+		r.End = r.stored.EndTime.UTC()
+	}
+	if r.Cause != "" { // programs take the state and the reason as facts about their own image
+		r.State = ""
+		r.Reason = string(candorv1alpha1.ObjectionOtherUpdate)
+	}
+	return r
+}
+
+// IsWarning reports whether the Step starts with "Do not merge".
+func (r *Row) IsWarning() bool { return r.Effect.ForbidsMerge() || r.Cause != "" }
