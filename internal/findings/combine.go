@@ -70,19 +70,9 @@ func MergeEntries(preferred, other []Entry) []Entry {
 
 // CombineReports merges all reports about a workload into a single report. It replaces pod and ReplicaSet names in messages with the
 // workload's name so that the result is stable across rollouts.
-//
-// A workload's exception also covers its revisions. Kyverno's admission skips ReplicaSets, so exceptions seldom name them, but its background
-// scan reports on them. A Pod needs its own exception, as it does for admission.
 func CombineReports(id Identity, reports []Report) Report {
 	combined := Report{Subject: Subject{Namespace: id.Namespace, Kind: id.Kind, Name: id.Name, Container: id.Container}}
-	var exceptedForWorkload []string
-	for _, report := range reports {
-		if report.Subject == combined.Subject {
-			exceptedForWorkload = append(exceptedForWorkload, report.Excepted...)
-		}
-	}
-
-	for _, report := range reports {
+	for _, report := range ApplyExceptions(id, reports) {
 		if report.Subject == combined.Subject && (combined.Name == "" || report.Name < combined.Name) {
 			combined.Name = report.Name
 		}
@@ -90,12 +80,7 @@ func CombineReports(id Identity, reports []Report) Report {
 		combined.Passed = append(combined.Passed, report.Passed...)
 		combined.Excepted = append(combined.Excepted, report.Excepted...)
 		combined.SourcesWithPasses = append(combined.SourcesWithPasses, report.SourcesWithPasses...)
-
-		isRevision := report.Subject != combined.Subject && report.Subject.Kind != "Pod"
 		for _, entry := range report.Entries {
-			if isRevision && slices.Contains(exceptedForWorkload, entry.ID) {
-				continue
-			}
 			entry.Message = Truncate(strings.ReplaceAll(entry.Message, report.Subject.Name, id.Name), maxMessageBytes)
 			combined.Entries = append(combined.Entries, entry)
 		}
@@ -103,4 +88,27 @@ func CombineReports(id Identity, reports []Report) Report {
 	combined.Name = cmp.Or(combined.Name, id.Name)
 	combined.Entries = SortEntries(combined.Entries)
 	return combined
+}
+
+// ApplyExceptions returns reports in which a workload's exceptions also cover its revisions. Kyverno's admission skips
+// ReplicaSets, so exceptions seldom name them, but its background scan reports on them. A Pod needs its own exception, as for admission.
+func ApplyExceptions(id Identity, reports []Report) []Report {
+	isAboutWorkload := func(r Report) bool { return r.Subject.Kind == id.Kind && r.Subject.Name == id.Name }
+	var excepted []string
+	for _, report := range reports {
+		if isAboutWorkload(report) {
+			excepted = append(excepted, report.Excepted...)
+		}
+	}
+	if len(excepted) == 0 {
+		return reports
+	}
+
+	reports = slices.Clone(reports)
+	for i, report := range reports {
+		if !isAboutWorkload(report) && report.Subject.Kind != "Pod" {
+			reports[i].Entries = slices.DeleteFunc(slices.Clone(report.Entries), func(e Entry) bool { return slices.Contains(excepted, e.ID) })
+		}
+	}
+	return reports
 }

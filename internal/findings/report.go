@@ -72,6 +72,8 @@ type ReportType struct {
 type Message struct {
 	Subject  Subject
 	ID, Text string
+	// IsError is true if Text is the reason why the check could not be evaluated.
+	IsError bool
 }
 
 // Description holds the facts about a vulnerability or a failed check that no decision depends on. All of them are untrusted.

@@ -178,3 +178,17 @@ func TestAnUnratedRuleWithALongIDHasOneSeverityAndItsMessage(t *testing.T) {
 	output, _ = n.run(t, "top", "-n=team-a")
 	n.Expect(output).To(ContainSubstring("1 high, 1 medium; Remove the token."))
 }
+
+func TestFixNamesThePodThatAnExceptionOmits(t *testing.T) {
+	n := newScannedNamespace(t)
+	revision := builder.ReplicaSet(builder.Deployment("team-a", "web"), "team-a", "web-1", 1)
+	n.store("ReplicaSet", "web-1", revision)
+	n.store("Pod", "web-1-a", builder.Pod("team-a", "web-1-a", revision, "ReplicaSet"))
+	n.items = append(n.items, *builder.KyvernoReport("team-a", "Deployment", "web", "mode/all=excepted"),
+		*builder.KyvernoReport("team-a", "ReplicaSet", "web-1", "mode/all=fail"), *builder.KyvernoReport("team-a", "Pod", "web-1-a", "mode/all=fail"))
+	n.addFailing("web", "policyreport", []candorv1alpha1.Entry{{ID: "mode/all", Severity: "MEDIUM"}},
+		func(f *candorv1alpha1.Finding) { f.Spec.Source.Kind = "Deployment" })
+
+	output, _ := n.run(t, "fix", "web", "-n=team-a")
+	n.Expect(output).To(ContainSubstring("MEDIUM mode/all in Pod/web-1-a: "))
+}

@@ -66,6 +66,8 @@ func (p *Planner) CompleteFailures(ctx context.Context, plan *FindingPlan, f *ca
 type checkReports struct {
 	reportType findings.ReportType
 	id         findings.Identity
+	// hasObservedReason is true if the plan already has the Finding's own warning about missing results.
+	hasObservedReason bool
 	// cluster has the namespace's revisions and Pods, and only the reports about the Finding's workload.
 	cluster  *inventory
 	messages map[reader.Ref][]findings.Message
@@ -83,6 +85,7 @@ func newCheckReports(f *candorv1alpha1.Finding, workloads *inventory) *checkRepo
 	return &checkReports{
 		reportType: reportTypeOf(f).WithClusterNamespace(f.Namespace), id: findings.IdentityOf(f), cluster: cluster,
 		messages: map[reader.Ref][]findings.Message{}, descriptions: map[string]findings.Description{},
+		hasObservedReason: f.Spec.ObservedReason != "",
 	}
 }
 
@@ -152,7 +155,7 @@ func refOf(subject findings.Subject) reader.Ref {
 
 // addMessages gives each failure the messages about one resource. A tool repeats them for each revision and Pod, with other paths.
 func (c *checkReports) addMessages(plan *FindingPlan, view *reader.View) {
-	reports := c.sortByRelevance(view.Reports())
+	reports := c.sortByRelevance(findings.ApplyExceptions(c.id, view.Reports()))
 	var unreported []string
 	for i := range plan.Failures {
 		failure := &plan.Failures[i]
@@ -167,17 +170,16 @@ func (c *checkReports) addMessages(plan *FindingPlan, view *reader.View) {
 
 		resource := refOf(reports[first].Subject)
 		failure.setMessages(c.listTexts(resource, key)...)
-		if resource != refOf(reports[0].Subject) {
+		isPodOfWorkload := resource.Kind == reader.PodKind && resource != c.workload()
+		if isPodOfWorkload || resource != refOf(reports[0].Subject) {
 			failure.Resource = resource.Kind + "/" + resource.Name
 		}
 	}
 
 	if len(unreported) > 0 {
-		plan.Warnings = append(plan.Warnings, c.describeUnreported(unreported))
+		plan.Warnings = append(plan.Warnings, c.describeUnreported(unreported)...)
 	}
-	if view.Report != nil {
-		plan.Warnings = append(plan.Warnings, describeEvaluationErrors(view.Report.Entries)...)
-	}
+	plan.Warnings = append(plan.Warnings, c.describeEvaluationErrors(reports)...)
 }
 
 // sortByRelevance starts with the resource that a user edits: the workload, then its revisions from new to old, then the Pods.
@@ -199,7 +201,7 @@ func (c *checkReports) sortByRelevance(oldestFirst []findings.Report) []findings
 func (c *checkReports) listTexts(resource reader.Ref, key string) []string {
 	var texts []string
 	for _, m := range c.messages[resource] {
-		if history.Key(m.ID) == key {
+		if !m.IsError && history.Key(m.ID) == key {
 			texts = append(texts, m.Text)
 		}
 	}
@@ -207,20 +209,27 @@ func (c *checkReports) listTexts(resource reader.Ref, key string) []string {
 	return texts
 }
 
-func (c *checkReports) describeUnreported(ids []string) string {
+func (c *checkReports) describeUnreported(ids []string) []string {
 	for _, kind := range []string{"ReplicaSet", "Job", reader.PodKind} {
 		if c.cluster.isUnlisted(c.id.Namespace, kind) {
-			return fmt.Sprintf("The current messages for %s may be missing, because the %ss could not be listed.", FormatNames(ids), kind)
+			return []string{fmt.Sprintf("The current messages for %s may be missing, because the %ss could not be listed.", FormatNames(ids), kind)}
 		}
 	}
-	return fmt.Sprintf("No %s has %s as a failure of this resource now.", c.reportType.Kind.Kind, FormatNames(ids))
+	if c.hasObservedReason {
+		return nil
+	}
+	return []string{fmt.Sprintf("No %s has %s as a failure of this resource now.", c.reportType.Kind.Kind, FormatNames(ids))}
 }
 
-func describeEvaluationErrors(entries []findings.Entry) []string {
-	var warnings []string
-	for _, e := range entries {
-		if e.IsError {
-			warnings = append(warnings, strings.TrimSuffix(fmt.Sprintf("The check %s could not be evaluated: %s", e.ID, e.Message), ": "))
+// describeEvaluationErrors returns one warning for each check.
+func (c *checkReports) describeEvaluationErrors(reports []findings.Report) []string {
+	var ids, warnings []string
+	for _, report := range reports {
+		for _, m := range c.messages[refOf(report.Subject)] {
+			if m.IsError && !slices.Contains(ids, m.ID) {
+				ids = append(ids, m.ID)
+				warnings = append(warnings, fmt.Sprintf("The check %s could not be evaluated: %s", m.ID, findings.Clean(m.Text, maxMessageBytes)))
+			}
 		}
 	}
 	return warnings

@@ -196,11 +196,11 @@ type Tracking struct {
 	// +kubebuilder:validation:MaxLength=32768
 	InstalledPackages string `json:"installedPackages,omitempty"`
 
-	// failureOnlyRules holds hashes of the rules whose tool reports no passes, so that a missing result is a fix. It is set only if another
-	// tool reports passes for the same resource. The format is internal to Candor.
+	// ruleProofs records what fixes the rules that fail only for Pods, and those of a tool without passes if another tool reports passes for
+	// the same resource. The format is internal to Candor.
 	// +optional
 	// +kubebuilder:validation:MaxLength=8192
-	FailureOnlyRules string `json:"failureOnlyRules,omitempty"`
+	RuleProofs string `json:"ruleProofs,omitempty"`
 
 	// inheritedFrom is the name of a Finding for the same image repository. It is set if all entries were already known from such Findings
 	// when this Finding was created.

@@ -1205,12 +1205,6 @@ spec:
                     maxItems: 10
                     type: array
                     x-kubernetes-list-type: atomic
-                  failureOnlyRules:
-                    description: |-
-                      failureOnlyRules holds hashes of the rules whose tool reports no passes, so that a missing result is a fix. It is set only if another
-                      tool reports passes for the same resource. The format is internal to Candor.
-                    maxLength: 8192
-                    type: string
                   imageIDs:
                     description: |-
                       imageIDs lists the images that the pods ran under the tag of evidence.artifact when it was reported. This field is unset if no pod
@@ -1284,6 +1278,12 @@ spec:
                       repository is the last image repository that the evidence named, with its registry. This field is set only while the evidence names
                       none, because the entries come from several repositories.
                     maxLength: 1024
+                    type: string
+                  ruleProofs:
+                    description: |-
+                      ruleProofs records what fixes the rules that fail only for Pods, and those of a tool without passes if another tool reports passes for
+                      the same resource. The format is internal to Candor.
+                    maxLength: 8192
                     type: string
                   scoredRatings:
                     description: scoredRatings holds the highest rating of each vulnerability

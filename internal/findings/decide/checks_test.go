@@ -73,7 +73,9 @@ func TestCheckIsResolvedOnlyByPassing(t *testing.T) {
 			check("FAIL", "FAIL")
 			check(test.audit, "PASS")
 			g.Expect(c.finding.Spec).To(And(
-				HaveField("Observed", stillPresent), HaveField("ObservedReason", ContainSubstring("audit")), HaveField("History.Closed", BeEmpty())))
+				HaveField("Observed", stillPresent), HaveField("ObservedReason", ContainSubstring("audit"))))
+			g.Expect(c.outcome()).To(Equal("StillPresent audit"))
+			g.Expect(c.item("audit").Outcome).To(BeEmpty())
 			c.advance(grace)
 			g.Expect(c.outcome()).To(Equal("Stale"))
 			g.Expect(c.writesDuring(c.restart)).To(BeZero())

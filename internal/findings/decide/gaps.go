@@ -5,9 +5,7 @@ package decide
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -23,7 +21,7 @@ func (s *step) findGap() *reader.Gap {
 	if s.gap != nil {
 		return s.gap
 	}
-	return cmp.Or(s.findOutdatedScan(), s.findRotatedEvent(), s.findFailedRule())
+	return cmp.Or(s.findOutdatedScan(), s.findRotatedEvent())
 }
 
 // findRotatedEvent returns a gap if one of the Finding's events is no longer reported. A report holds a limited number of them.
@@ -46,32 +44,6 @@ func (s *step) findRotatedEvent() *reader.Gap {
 		return nil
 	}
 	return &reader.Gap{Message: "An event is no longer reported. Events are never resolved."}
-}
-
-// findFailedRule returns a gap if one of the Finding's rules has no result, and belongs to a policy that could not be evaluated.
-func (s *step) findFailedRule() *reader.Gap {
-	failedPolicies := sets.New[string]()
-	for _, e := range s.reported {
-		if e.IsError {
-			failedPolicies.Insert(policyOf(e.ID))
-		}
-	}
-	if len(failedPolicies) == 0 {
-		return nil
-	}
-
-	for _, item := range s.knownIDs() {
-		if failedPolicies.Has(policyOf(item.ID)) && !s.hasResult(item.ID) {
-			return &reader.Gap{Message: fmt.Sprintf("The policy %s could not be evaluated. Check the report's message.", policyOf(item.ID))}
-		}
-	}
-	return nil
-}
-
-// policyOf returns the policy in an ID of the form POLICY/RULE. An evaluation error does not always name the rule.
-func policyOf(id string) string {
-	name, _, _ := strings.Cut(id, "/")
-	return name
 }
 
 // selectedRanks returns the highest selected severity for each history.Key.

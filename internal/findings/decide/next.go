@@ -5,6 +5,7 @@ package decide
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -138,13 +139,18 @@ func (s *step) judgeReports() verdict {
 
 // judgeCompleteReports decides for each ID. A missing result has the grace period to arrive.
 func (s *step) judgeCompleteReports() verdict {
-	missing := s.findMissingResult()
+	missing := s.listMissingResults()
+	awaited := slices.DeleteFunc(s.Filter.Select(missing).Entries, s.isStoredError)
+	isAwaiting := len(awaited) > 0 && s.hasOpenIDs() && !s.isGraceOver()
+	staysStale := s.observed() == candorv1alpha1.OutcomeStale && !s.hasSelectedEntries()
 	switch {
-	case missing != nil && s.hasOpenIDs() && !s.isGraceOver():
-		return s.awaitResult(missing)
+	case isAwaiting && staysStale:
+		return wait
+	case isAwaiting:
+		return s.awaitResults(awaited)
 	case s.hasSelectedEntries():
 		return s.change(s.selected, s.outcomeOfID)
-	case missing != nil && !s.hasOpenIDs(): // the IDs have already ended
+	case len(missing) > 0 && !s.hasOpenIDs(): // the IDs have already ended
 		return verdict{}
 	default:
 		return s.closeByID()
@@ -153,7 +159,7 @@ func (s *step) judgeCompleteReports() verdict {
 
 // outcomeWithoutProof is like outcomeOfID for a gap that has outlasted the grace period.
 func (s *step) outcomeWithoutProof(id string) candorv1alpha1.Outcome {
-	if s.gap == nil && s.needsPass(id) { // no report is missing, so a check's own result is its proof
+	if s.gap == nil && s.proofOf(id) != absence { // no report is missing, so a check's own result is its proof
 		return s.outcomeOfID(id)
 	}
 	if s.isReported(id) {

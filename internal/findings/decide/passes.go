@@ -4,24 +4,18 @@
 package decide
 
 import (
-	"crypto/sha256"
-	"encoding/base64"
 	"fmt"
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/util/sets"
-
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
 // Where a tool reports passes, only a pass fixes a check. A result is also missing while a new Pod awaits its report, and after a policy was
 // deleted.
-
-// maxFailureOnlyRules is the number of hashes that fit into spec.tracking.failureOnlyRules. Further rules end without a fix.
-const maxFailureOnlyRules = 900
 
 // checkResult is what the reports show about one check. If they differ, the highest value counts.
 type checkResult int
@@ -36,8 +30,12 @@ const (
 func (s *step) resultOf(id string) checkResult {
 	if s.results == nil {
 		s.results = map[string]checkResult{}
-		for _, passedID := range s.Report.Passed {
-			s.results[history.Key(passedID)] = passed
+		for _, report := range s.Reports() {
+			for _, passedID := range report.Passed {
+				if report.Subject.Kind == reader.PodKind || s.proofOf(passedID) != passOfPod {
+					s.results[history.Key(passedID)] = passed
+				}
+			}
 		}
 		for _, e := range s.reported {
 			result := failed
@@ -65,70 +63,83 @@ func (s *step) reportsPasses() bool {
 	return s.Type.Scan != nil || len(s.Report.SourcesWithPasses) > 0
 }
 
-// needsPass reports whether the ID is from a tool that reports passes.
-func (s *step) needsPass(id string) bool {
-	if failureOnly := s.spec.Tracking.FailureOnlyRules; failureOnly != "" {
-		return !strings.Contains(failureOnly, hashRule(id))
-	}
-	return s.reportsPasses()
+// hasBrokenPolicy reports whether a rule's policy could not be evaluated. An evaluation error does not always name the rule.
+func (s *step) hasBrokenPolicy(id string) bool {
+	return slices.ContainsFunc(s.reported, func(e findings.Entry) bool { return e.IsError && policyOf(e.ID) == policyOf(id) })
 }
 
-func (s *step) lacksResult(id string) bool { return s.needsPass(id) && !s.hasResult(id) }
+// policyOf returns the policy in an ID of the form POLICY/RULE.
+func policyOf(id string) string {
+	name, _, _ := strings.Cut(id, "/")
+	return name
+}
 
-// findMissingResult returns a gap if one of the Finding's checks lacks its result.
-func (s *step) findMissingResult() *reader.Gap {
+// lacksResult reports whether a check has no result, and its absence is no fix.
+func (s *step) lacksResult(id string) bool {
+	if !s.Type.IsCombined || s.hasResult(id) {
+		return false
+	}
+	return s.proofOf(id) != absence || s.hasBrokenPolicy(id)
+}
+
+// listMissingResults returns the last known entry for each of the Finding's checks that lacks its result.
+func (s *step) listMissingResults() []findings.Entry {
 	if !s.Type.IsCombined {
 		return nil
 	}
 
+	listed := s.listedEntries()
+	var missing []findings.Entry
 	for _, item := range s.knownIDs() {
-		if s.lacksResult(item.ID) {
-			return &reader.Gap{Message: s.explainMissingResult(item.ID)}
+		if !s.lacksResult(item.ID) {
+			continue
 		}
+
+		entry := findings.Entry{ID: item.ID, Rank: item.Rank()}
+		if i := slices.IndexFunc(listed, func(e findings.Entry) bool { return findings.SameID(e.ID, item.ID) }); i >= 0 {
+			entry = listed[i]
+		} else if item.Unrated {
+			entry.Rank = findings.Unknown
+		}
+		missing = append(missing, entry)
 	}
-	return nil
+	return missing
+}
+
+// isStoredError reports whether a stored entry is an evaluation error, which earlier versions treated as a violation.
+func (s *step) isStoredError(stored findings.Entry) bool {
+	isSame := func(e findings.Entry) bool { return e.IsError && e.ID == stored.ID && e.Message == stored.Message }
+	return stored.Rank == findings.Unknown && slices.ContainsFunc(s.reported, isSame)
 }
 
 func (s *step) explainMissingResult(id string) string {
-	if s.hasPolicyRules() {
-		return fmt.Sprintf("The rule %s has neither passed nor failed. Its policy may have been removed, or the rule may apply only to Pods.", id)
+	switch {
+	case s.hasBrokenPolicy(id):
+		return fmt.Sprintf("The policy %s could not be evaluated. Check the report's message.", policyOf(id))
+	case !s.hasPolicyRules():
+		return fmt.Sprintf("The check %s has neither passed nor failed. Check the scan's results.", id)
+	case s.proofOf(id) == passOfPod:
+		return fmt.Sprintf("The rule %s failed for a Pod, and no Pod has a result for it now.", id)
+	default:
+		return fmt.Sprintf("The rule %s has neither passed nor failed. Its policy may have been removed or replaced.", id)
 	}
-	return fmt.Sprintf("The check %s has neither passed nor failed. Check the scan's results.", id)
 }
 
-// awaitResult keeps the IDs open while a result is missing. With a rule for Pods, that happens in each run of a CronJob, and explaining it
-// at once would cost two writes.
-func (s *step) awaitResult(gap *reader.Gap) verdict {
-	v := s.addOnly(gap)
+// awaitResults keeps the entries that lack their results. The other IDs do not wait for them.
+func (s *step) awaitResults(awaited []findings.Entry) verdict {
+	entries := s.Filter.Select(findings.MergeEntries(s.selected.Entries, awaited))
+	v := verdict{
+		action: replaceEvidence, outcome: candorv1alpha1.OutcomeStillPresent, entries: entries, closeAs: s.outcomeOfID, isUnproven: true,
+		reason: s.explainMissingResult(awaited[0].ID),
+	}
+	if entries.Matches(s.spec.Evidence) {
+		v.action = keepEvidence
+	}
+
+	// A rule for Pods lacks its result in each run of a CronJob, and explaining that at once would cost two writes.
 	if s.hasPolicyRules() && s.UnprovenFor < RolloutTime && s.spec.ObservedReason == "" {
 		v.reason = ""
 		v.recheck = RolloutTime - s.UnprovenFor
 	}
 	return v
-}
-
-// trackFailureOnlyRules sets next.Tracking.FailureOnlyRules. Once a result is missing, the reports no longer show which tool wrote it.
-func (s *step) trackFailureOnlyRules(next *candorv1alpha1.FindingSpec, v verdict) {
-	if !s.hasPolicyRules() {
-		return
-	}
-
-	hashes := sets.New[string]()
-	if v.closeAs == nil { // the IDs that the reports lack stay open
-		hashes.Insert(strings.Fields(next.Tracking.FailureOnlyRules)...)
-	}
-	if s.reportsPasses() || len(hashes) > 0 {
-		for _, e := range s.selected.Entries {
-			if !e.IsEvent && !slices.Contains(s.Report.SourcesWithPasses, e.Source) {
-				hashes.Insert(hashRule(e.ID))
-			}
-		}
-	}
-
-	next.Tracking.FailureOnlyRules = strings.Join(sets.List(hashes)[:min(len(hashes), maxFailureOnlyRules)], " ")
-}
-
-func hashRule(id string) string {
-	sum := sha256.Sum256([]byte(history.Key(id)))
-	return base64.RawURLEncoding.EncodeToString(sum[:6])
 }

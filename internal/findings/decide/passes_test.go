@@ -80,18 +80,18 @@ func TestOnlyAPassFixesARuleOfKyverno(t *testing.T) {
 		"a deleted policy":            {"a/r=fail b=pass", "b=pass", "StillPresent a/r=open", "Stale a/r=Stale"},
 		"no results":                  {"a=fail", "", "StillPresent a=open", "Stale a=Stale"},
 		"all other rules fail":        {"a=fail b=fail", "b=fail", "StillPresent a=open b=open", "StillPresent a=Stale b=open"},
-		"a deletion and a fix":        {"a=fail b=fail", "b=pass", "StillPresent a=open b=open", "Stale a=Stale b=Resolved"},
+		"a deletion and a fix":        {"a=fail b=fail", "b=pass", "StillPresent a=open b=Resolved", "Stale a=Stale b=Resolved"},
 		"a deletion and a new rule":   {"a=fail", "b=fail", "StillPresent a=open b=open", "StillPresent a=Stale b=open"},
 		"only the other kind passes":  {"a/r=fail", "a=pass", "StillPresent a/r=open", "Stale a/r=Stale"},
 		"an exception":                {"a=fail", "a=excepted", "OutOfPolicy a=OutOfPolicy", ""},
 		"an exception as a pass":      {"a=fail", "a=excepted-pass", "OutOfPolicy a=OutOfPolicy", ""},
 		"the other kind is excepted":  {"a/r=fail", "a=excepted", "OutOfPolicy a/r=OutOfPolicy", ""},
-		"an error":                    {"a=fail", "a=error", "StillPresent a=open", "Stale a=open"},
-		"an error of an unrated rule": {"a/r=unrated", "a/r=error", "StillPresent a/r=open", "Stale a/r=open"},
+		"an error":                    {"a=fail", "a=error", "StillPresent a=open", "Stale a=Stale"},
+		"an error of an unrated rule": {"a/r=unrated", "a/r=error", "StillPresent a/r=open", "Stale a/r=Stale"},
 		"an error of another policy":  {"a=fail b=pass", "a=fail b=error", "StillPresent a=open", ""},
 		"an error of another rule":    {"a/r=fail", "a/r=pass a/s=error", "Resolved a/r=Resolved", ""},
 		"an error and a fix": {
-			"a/r=fail b=fail c=fail", "a/r=error b=pass c=fail", "StillPresent a/r=open b=open c=open", "StillPresent a/r=Stale b=Resolved c=open",
+			"a/r=fail b=fail c=fail", "a/r=error b=pass c=fail", "StillPresent a/r=open b=Resolved c=open", "StillPresent a/r=Stale b=Resolved c=open",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -103,7 +103,7 @@ func TestOnlyAPassFixesARuleOfKyverno(t *testing.T) {
 
 			c.advance(grace)
 			g.Expect(c.states()).To(Equal(cmp.Or(test.afterGrace, test.atOnce)))
-			g.Expect(c.finding.Spec.Tracking.FailureOnlyRules).To(BeEmpty())
+			g.Expect(c.finding.Spec.Tracking.RuleProofs).To(BeEmpty())
 			g.Expect(c.writesDuring(c.restart)).To(BeZero())
 		})
 	}
@@ -175,7 +175,7 @@ func TestTheResultsOfAllResourcesDecideARule(t *testing.T) {
 		"the usual exception":        {"excepted", "fail", "excepted", "OutOfPolicy a/r=OutOfPolicy"},
 		"the Pod is not excepted":    {"excepted", "fail", "fail", "StillPresent a/r=open"},
 		"only the Pod is excepted":   {"pass", "fail", "excepted", "StillPresent a/r=open"},
-		"an error next to a pass":    {"pass", "pass", "error", "Stale a/r=open"},
+		"an error next to a pass":    {"pass", "pass", "error", "Stale a/r=Stale"},
 		"an error next to a failure": {"error", "error", "unrated", "StillPresent a/r=open"},
 	} {
 		c := newKyvernoWorkload(t)
@@ -198,7 +198,7 @@ func TestAnotherToolNeedsAPassOnlyIfItReportsPasses(t *testing.T) {
 	for other, want := range map[string]string{"": "Resolved x=Resolved", "y=skip": "Resolved x=Resolved", "y=pass": "StillPresent x=open"} {
 		c := newKyvernoWorkload(t)
 		c.write(fromLinter("x=fail " + other))
-		NewWithT(t).Expect(c.finding.Spec.Tracking.FailureOnlyRules).To(BeEmpty())
+		NewWithT(t).Expect(c.finding.Spec.Tracking.RuleProofs).To(BeEmpty())
 		c.write(fromLinter(other))
 		NewWithT(t).Expect(c.states()).To(Equal(want), other)
 	}
@@ -267,4 +267,55 @@ func TestARuleThatNeverPassesIsNeverFixed(t *testing.T) {
 		c.advance(grace)
 		g.Expect(c.states()).NotTo(MatchRegexp("Resolved|open"), "seed %d", seed)
 	}
+}
+
+func TestOnlyAPodFixesARuleThatOnlyPodsFail(t *testing.T) {
+	for name, other := range map[string]*unstructured.Unstructured{"the workload passes": onDeployment("a=pass"), "another tool": fromLinter("")} {
+		g := NewWithT(t)
+		c := newKyvernoWorkload(t)
+		c.write(other, onRevision("Pod", "a=fail"))
+		g.Expect(c.writesDuring(func() { c.write(other) })).To(BeZero(), name)
+		g.Expect(c.writesDuring(c.restart)).To(BeZero(), name)
+
+		c.write(other, onRevision("Pod", "a=pass"))
+		g.Expect(c.states()).To(Equal("Resolved a=Resolved"), name)
+	}
+}
+
+func TestARuleForPodsKeepsItsProofWhenAnotherRuleIsFixed(t *testing.T) {
+	c := newKyvernoWorkload(t)
+	c.write(onDeployment("a=pass b=fail"), onRevision("Pod", "a=fail b=fail"))
+	c.write(onDeployment("a=pass b=pass"))
+	NewWithT(t).Expect(c.states()).To(Equal("StillPresent a=open b=Resolved"))
+	c.advance(grace)
+	NewWithT(t).Expect(c.states()).To(Equal("Stale a=Stale b=Resolved"))
+}
+
+func TestAnErrorOfAToolWithoutPassesIsNoFix(t *testing.T) {
+	c := newKyvernoWorkload(t)
+	c.write(fromLinter("x/r=fail y=fail"))
+	c.write(fromLinter("x=error y=fail"))
+	NewWithT(t).Expect(c.states()).To(Equal("StillPresent x/r=open y=open"))
+}
+
+func TestAStaleFindingIsNotReopenedToAwaitAResult(t *testing.T) {
+	c := newKyvernoWorkload(t)
+	c.write(onDeployment("a=fail"))
+	c.write()
+	c.advance(grace)
+	c.restart()
+	c.write(onDeployment("b=pass"))
+	NewWithT(t).Expect(c.states()).To(Equal("Stale a=open"))
+}
+
+func TestAnErrorThatAnEarlierVersionStoredEndsWithoutAFix(t *testing.T) {
+	c := newKyvernoWorkload(t)
+	report := onDeployment("a/r=error b=fail")
+	c.results, _ = c.reportType.Read(report)
+	c.results[0].Entries[1].IsError = false
+	c.reconcile()
+
+	c.write(report)
+	c.write(onDeployment("a/r=pass b=fail"))
+	NewWithT(t).Expect(c.states()).To(Equal("StillPresent a/r=Stale b=open"))
 }

@@ -41,7 +41,7 @@ func (s *step) apply(v verdict) (Result, error) {
 		s.trackRenamedIDs(&next.Spec)
 		s.trackPackages(&next.Spec, v)
 		trackScores(&next.Spec, v)
-		s.trackFailureOnlyRules(&next.Spec, v)
+		s.trackProofs(&next.Spec, v)
 	}
 	s.trackImageIDs(&next.Spec, v)
 	verify.SetObserved(next, v.outcome)

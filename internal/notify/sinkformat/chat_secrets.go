@@ -37,7 +37,7 @@ func describeSecretIDs(ids []NewsID) string {
 	if len(ids) == 1 && simpleID.MatchString(ids[0].ID) {
 		return "Exposed secret " + ids[0].ID
 	}
-	return findings.FormatCount(len(ids), "exposed secret")
+	return findings.FormatCount(len(ids), "kind") + " of exposed secret"
 }
 
 // describeSecretSteps returns the remedy for the exposed secrets in m's events, and a command for each of the first Findings.
@@ -61,10 +61,11 @@ func (m Message) describeSecretSteps(maxItems int) []section {
 	}
 
 	var sections []section
+	if isAnyRemoved {
+		sections = append(sections, section{{plain("Earlier images still contain a removed secret, so revoke it if you have not done so.")}})
+	}
 	if len(open) > 0 {
 		sections = append(sections, section{{plain("Next step: %s", revokeSecret)}})
-	} else if isAnyRemoved {
-		sections = append(sections, section{{plain("Earlier images still contain the secret, so revoke it if you have not done so.")}})
 	}
 	for _, e := range open[:min(len(open), maxItems, maxNewsWorkloads)] {
 		sections = append(sections, section{m.describeSecretCommand(e)})

@@ -4,6 +4,7 @@
 package openreports
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"strings"
@@ -133,7 +134,7 @@ func TestOnlyMessagesThatCanQuoteASecretAreOmitted(t *testing.T) {
 		reports, err := readReport(t, newWebReport(result))
 		NewWithT(t).Expect(err).NotTo(HaveOccurred())
 		NewWithT(t).Expect(reports[0].Entries).To(Equal([]findings.Entry{want}))
-		NewWithT(t).Expect(listMessages(newWebReport(result))).To(ConsistOf(HaveField("Text", want.Message)))
+		NewWithT(t).Expect(listMessages(newWebReport(result))).To(ConsistOf(HaveField("Text", cmp.Or(want.Message, withheldMessage))))
 	}
 }
 
@@ -290,4 +291,15 @@ func TestReportsAboutAThousandResourcesAreRead(t *testing.T) {
 			g.Expect(results).To(And(HaveLen(maxObjects), HaveEach(HaveField("Entries", HaveLen(test.entries)))))
 		})
 	}
+}
+
+func TestAPolicyCanNameACheckThatQuotesSecrets(t *testing.T) {
+	report := newWebReport(builder.Result("Trivy ConfigAudit", "AVD-KSV-0109", "a title", "fail", "high"))
+	NewWithT(t).Expect(listMessages(report)).To(ConsistOf(HaveField("Text", withheldMessage)))
+}
+
+func TestEachSourceInAReportOfKyvernoReportsPasses(t *testing.T) {
+	report := builder.KyvernoReport("team-a", "Deployment", "web", "")
+	report.Object["results"] = []any{builder.Result("ValidatingAdmissionPolicy", "replicas", "", "fail", "")}
+	NewWithT(t).Expect(readReport(t, report)).To(ConsistOf(HaveField("SourcesWithPasses", ContainElement("ValidatingAdmissionPolicy"))))
 }

@@ -66,6 +66,8 @@ type collector struct {
 	isPartial bool
 	// sourcesWithPasses always has Kyverno's sources, because all of a resource's rules can fail.
 	sourcesWithPasses sets.Set[string]
+	// isFromKyverno is true if Kyverno wrote all results, including those with a source such as ValidatingAdmissionPolicy.
+	isFromKyverno bool
 	// keepsWholeMessages makes the entries have their messages as the tool wrote them.
 	keepsWholeMessages bool
 }
@@ -81,8 +83,9 @@ func newCollector(report *unstructured.Unstructured) *collector {
 	if scope := report.Object["scope"]; scope != nil {
 		c.scope = c.readReferences([]any{scope})
 	}
-	if report.GetLabels()["app.kubernetes.io/managed-by"] == kyvernoSource { // the report may have no results
-		c.sourcesWithPasses.Insert(kyvernoSource)
+	if report.GetLabels()["app.kubernetes.io/managed-by"] == kyvernoSource {
+		c.isFromKyverno = true
+		c.sourcesWithPasses.Insert(kyvernoSource) // the report may have no results
 	}
 	return c
 }
@@ -97,9 +100,7 @@ func listMessages(report *unstructured.Unstructured) []findings.Message {
 	for o, found := range c.objects {
 		subject := findings.Subject{Namespace: c.namespace, Kind: o.kind, Name: o.name}
 		for _, e := range found.entries {
-			if !e.IsError {
-				messages = append(messages, findings.Message{Subject: subject, ID: e.ID, Text: e.Message})
-			}
+			messages = append(messages, findings.Message{Subject: subject, ID: e.ID, Text: e.Message, IsError: e.IsError})
 		}
 	}
 	return messages
@@ -159,7 +160,7 @@ func (c *collector) addResult(i int, r result) {
 		c.ownResults++
 		return
 	}
-	reportsPasses := r.isPass || isKyverno(r.entry.Source)
+	reportsPasses := r.isPass || c.isFromKyverno || isKyverno(r.entry.Source)
 	if reportsPasses && r.problem == "" && len(c.sourcesWithPasses) < maxSources {
 		c.sourcesWithPasses.Insert(r.entry.Source)
 	}

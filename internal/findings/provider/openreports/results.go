@@ -17,10 +17,11 @@ const (
 	OwnSource = "candor"
 	// falcoSource is the source of the events that falcosidekick writes.
 	falcoSource = "Falco"
-	// kyvernoSource starts the source of each of Kyverno's kinds of policy, in any letter case.
+	// kyvernoSource starts the source of each of Kyverno's own kinds of policy, in any letter case.
 	kyvernoSource = "kyverno"
 	// exceptionRule is the rule that Kyverno names for an exception to a policy without rules, such as a ValidatingPolicy.
-	exceptionRule = "exception"
+	exceptionRule   = "exception"
+	withheldMessage = "The message can contain a secret, so only the tool's report has it."
 	// maxMessageBytes is the maximum length of a result's message.
 	maxMessageBytes = 256
 )
@@ -34,7 +35,7 @@ type result struct {
 	// isExcepted is true if a Kyverno PolicyException applies to the rule.
 	isExcepted bool
 	entry      findings.Entry
-	// message is the whole text that the entry's message starts with.
+	// message is the whole text that the entry's message starts with, or withheldMessage.
 	message string
 	objects []any
 	// problem describes the first invalid field, such as ".policy is empty". If it is set, the entry is incomplete.
@@ -55,7 +56,8 @@ func readResult(item any, source string) result {
 	source = cmp.Or(f.Text("source"), source)
 	policy, rule := f.Required("policy"), f.Text("rule")
 	r.entry = findings.Entry{ID: ruleID(source, policy, rule), Source: source, IsEvent: strings.EqualFold(source, falcoSource)}
-	if !canQuoteSecrets(source, rule) {
+	r.message = withheldMessage
+	if !canQuoteSecrets(source, policy, rule) {
 		r.entry.Message = findings.Truncate(f.Text("message"), maxMessageBytes)
 		r.message = f.Hint("message")
 	}
@@ -91,8 +93,11 @@ func hasException(item map[string]any) bool {
 
 // canQuoteSecrets reports whether the messages of a tool's rule can contain a secret or its location. Falco's messages contain command
 // lines, and those of secret scanners, such as "Trivy ExposedSecrets", contain the line with the secret.
-func canQuoteSecrets(source, rule string) bool {
-	return strings.EqualFold(source, falcoSource) || strings.Contains(strings.ToLower(source), "secret") || trivy.QuotesSecrets(rule)
+func canQuoteSecrets(source, policy, rule string) bool {
+	if trivy.QuotesSecrets(policy) || trivy.QuotesSecrets(rule) {
+		return true
+	}
+	return strings.EqualFold(source, falcoSource) || strings.Contains(strings.ToLower(source), "secret")
 }
 
 // ruleID returns the ID of a rule. It strips the prefix that Kyverno adds when generating workload rules from pod rules. If the prefix were
