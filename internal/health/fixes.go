@@ -144,6 +144,12 @@ func checkRegistries(c *Cluster, check *Check) {
 	check.addUpdates(Failed, postponed, candorv1alpha1.ConditionReady, registryFailures...)
 	check.addUpdates(Warning, postponed, candorv1alpha1.ConditionReady, registryLimits...)
 
+	for _, u := range updates {
+		if skipped := imageupdate.DescribeUnavailable(&u.Status); skipped != "" {
+			check.add(Warning, subjectOfUpdate(u).name, skipped+" It may fix more than the proposed version.")
+		}
+	}
+
 	listed := sets.New[string]()
 	for _, u := range updates {
 		if subjectOfUpdate(u).find(candorv1alpha1.ConditionRegistryAvailable).Status == metav1.ConditionTrue {

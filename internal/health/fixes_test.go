@@ -90,3 +90,9 @@ func TestDeployersAreNamedAndOnlyAStuckRolloutIsAWarning(t *testing.T) {
 		NewWithT(t).Expect(check.Details[0]).To(And(HaveField("Status", test.status), HaveField("Message", MatchRegexp(test.text))), test.text)
 	}
 }
+
+func TestARefusedCandidateIsAWarningUnlessTheProposalFixesEverything(t *testing.T) {
+	const refused = "candidates: [{tag: v3, reason: Unavailable, message: refused}], "
+	NewWithT(t).Expect(Run(withUpdates(t, refused+"proposal: {tag: v2}")).namesWith(Warning)).To(ConsistOf("Registries"))
+	NewWithT(t).Expect(Run(withUpdates(t, refused+"proposal: {tag: v2, removesAllFixable: true}")).Status).To(Equal(OK))
+}

@@ -46,6 +46,10 @@ func (r *Reader) FindOwner(ctx context.Context, u *candorv1alpha1.ImageUpdate) (
 	if workload == nil {
 		return nil, ignoreProblem(err)
 	}
+	if imageupdate.MayBeStandIn(u) && workload.GetLabels()["app.kubernetes.io/component"] == "injected-image" {
+		return &imageupdate.Owner{Kind: c.Kind, Namespace: u.Namespace, Name: c.Name, IsInjector: true}, nil
+	}
+
 	owner := ownerOf(workload)
 	if owner == nil || !owner.IsOLM {
 		return owner, nil

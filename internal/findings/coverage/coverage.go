@@ -52,7 +52,7 @@ var causes = []Cause{
 var descriptions = map[Cause]string{
 	NeverScanned: "The container has no vulnerability report. Check that the scanner runs, covers the namespace and can pull the image.",
 	Injected: "The image is injected into the Pod, and the scanner reads only pod templates. " +
-		"Name the image in one suspended CronJob, whose report covers all containers that run it.",
+		"One suspended CronJob with the image covers all Pods: see Scan an injected image in Candor's manual.",
 	InitContainer: "By default, RHACS does not report on init containers. " +
 		"Enable ROX_INIT_CONTAINER_SUPPORT if your version has it, or scan the image separately and suppress this Finding.",
 	NotStarted: "No Pod has run the image yet, and RHACS scans it when the first one starts. " +

@@ -26,6 +26,8 @@ type Owner struct {
 	Kind, Namespace, Name string
 	// IsProvider is true for an add-on of the cluster's provider. The other fields are unset then.
 	IsProvider bool
+	// IsInjector is true if the workload Name only stands in for injected containers, so that their image is scanned.
+	IsInjector bool
 	// IsOLM is true for a ClusterServiceVersion.
 	IsOLM bool
 	// Subscription is nil unless OLM has installed the operator from one that Candor can read.
@@ -42,6 +44,10 @@ func AdviseOwner(o Owner) *candorv1alpha1.Advice {
 	if o.IsProvider {
 		return newAdvice(candorv1alpha1.AdviceUpdateAddOn, "Update the add-on through the cluster's provider, or upgrade the cluster.")
 	}
+	if o.IsInjector {
+		return newAdvice(candorv1alpha1.AdviceChangeResource,
+			"Upgrade the mesh or webhook that injects the image, restart its workloads, and then set the new image in %s %s.", o.Kind, o.Name)
+	}
 	if o.IsOLM {
 		return adviseOLM(o)
 	}
@@ -52,6 +58,11 @@ func AdviseOwner(o Owner) *candorv1alpha1.Advice {
 // HasDeployer reports whether Flux or Argo CD is known to deploy u's workloads.
 func HasDeployer(u *candorv1alpha1.ImageUpdate) bool {
 	return u.Status.Origin != nil && u.Status.Origin.Kind != ""
+}
+
+// MayBeStandIn reports whether u's only workload is a CronJob, as in the manual's recipe for an injected image.
+func MayBeStandIn(u *candorv1alpha1.ImageUpdate) bool {
+	return len(u.Spec.Containers) == 1 && u.Spec.Containers[0].Kind == "CronJob"
 }
 
 // IsAddOn reports whether u's advice concerns an add-on of the cluster's provider.

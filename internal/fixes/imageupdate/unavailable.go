@@ -6,6 +6,7 @@ package imageupdate
 import (
 	"fmt"
 	"net/http"
+	"slices"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -45,4 +46,14 @@ func WithoutInspection(c candorv1alpha1.Candidate) candorv1alpha1.Candidate {
 	c = WithoutVerdict(c)
 	c.PlatformsHash = ""
 	return c
+}
+
+// DescribeUnavailable returns a sentence about the first unavailable candidate if that may remove more than the offer, and otherwise an
+// empty string.
+func DescribeUnavailable(status *candorv1alpha1.ImageUpdateStatus) string {
+	i := slices.IndexFunc(status.Candidates, IsUnavailable)
+	if offer := status.Offer(); i < 0 || offer == nil || offer.RemovesAllFixable {
+		return ""
+	}
+	return status.Candidates[i].Message
 }

@@ -13,6 +13,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/builder"
 )
 
 // refuseManifests makes the registry answer requests for the given tags and digests with an HTTP status.
@@ -42,6 +43,22 @@ var _ = Describe("In a managed cluster, an ImageUpdate", func() {
 
 		t.run(ctx, "web", image)
 		Expect(t.finish(ctx, image, "1.0.1").Status.Advice).To(BeNil())
+	})
+
+	It("proposes nothing for the CronJob that stands in for an injected image", func(ctx SpecContext) {
+		t := newTeam(ctx)
+		image := t.push("1.0.0", "CVE-2099-1")
+		t.push("1.0.1")
+
+		standIn := builder.CronJob(t.name, "mesh-proxy")
+		standIn.Labels = map[string]string{"app.kubernetes.io/component": "injected-image"}
+		container := standIn.Spec.JobTemplate.Spec.Template.Spec.Containers[0].Name
+		report := t.registry.Report(t.name, "CronJob", standIn.Name, container, image)
+		builder.UpdatedAt(clock.Now().Add(-time.Second))(report)
+		cluster.Create(ctx, standIn, report)
+
+		u, _ := t.waitFor(ctx, image, candorv1alpha1.ReasonNoCandidates, 0)
+		Expect(u.Status.Advice.Message).To(HavePrefix("Upgrade the mesh"))
 	})
 
 	It("skips the candidates that the registry refuses or lacks, and retries them with the next search", func(ctx SpecContext) {

@@ -113,7 +113,7 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 	for _, step := range []func(context.Context, *progress) error{
 		r.findOrigin,
 		r.skipIgnoredImage,
-		r.skipAddOn,
+		r.skipManagedImage,
 		r.listCandidates,
 		r.skipIgnoredRelease,
 		r.trackAdditions,

@@ -24,32 +24,36 @@ func (r *Reconciler) skipIgnoredImage(ctx context.Context, p *progress) error {
 	return r.skipIgnored(ctx, p, "the image")
 }
 
-// skipAddOn ends the steps for an add-on of the cluster's provider. Its version follows the cluster's, and its registry may list no tags.
-func (r *Reconciler) skipAddOn(ctx context.Context, p *progress) error {
-	if !r.isAddOn(ctx, p.u) {
+// skipManagedImage ends the steps for an image that the cluster's provider or an injector chooses. A newer tag in the workload is no fix.
+func (r *Reconciler) skipManagedImage(ctx context.Context, p *progress) error {
+	u := p.u
+	if imageupdate.HasDeployer(u) && !imageupdate.MayBeStandIn(u) {
+		return nil
+	}
+
+	owner, err := r.findOwner(ctx, u)
+	if err != nil { // chooseAdvice logs it
+		owner = &imageupdate.Owner{IsProvider: imageupdate.IsAddOn(u)}
+	}
+
+	var cause string
+	switch {
+	case owner != nil && owner.IsProvider:
+		cause = "A label or field manager marks the workload as the provider's"
+	case owner != nil && owner.IsInjector:
+		cause = "The CronJob only stands in for injected containers"
+	default:
 		return nil
 	}
 
 	p.result = lifecycle.SyncResult{
 		Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonNoCandidates, PollAfter: searchInterval,
-		Message: "A label or field manager marks the workload as the provider's, so Candor does not search for newer images.",
+		Message: cause + ", so Candor does not search for newer images.",
 	}
 	p.isDone = true
 
-	forgetSearch(p.u)
-	return r.withdraw(ctx, p.u)
-}
-
-func (r *Reconciler) isAddOn(ctx context.Context, u *candorv1alpha1.ImageUpdate) bool {
-	if imageupdate.HasDeployer(u) {
-		return false
-	}
-
-	owner, err := r.findOwner(ctx, u)
-	if err != nil { // chooseAdvice logs it
-		return imageupdate.IsAddOn(u)
-	}
-	return owner != nil && owner.IsProvider
+	forgetSearch(u)
+	return r.withdraw(ctx, u)
 }
 
 func forgetSearch(u *candorv1alpha1.ImageUpdate) {
