@@ -183,6 +183,10 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 	g.Expect(printed).To(ContainSubstring("\nThe Suppression expires at %s.\n", suppressions.Items[0].Spec.ExpiresAt.UTC().Format(time.RFC3339)))
 	repeated := regexp.MustCompile(`\d{4}-\d\d-\d\dT[\d:]{8}Z`).ReplaceAllString(run(suppress...), "TIME")
 	g.Expect(regexp.MustCompile(`web-[0-9a-f]{8}`).ReplaceAllString(repeated, "web-HASH")).To(golden.Message(t, "suppress twice"))
+	expired := &suppressions.Items[0]
+	expired.Status.ExpirationTime = &threeDaysAgo
+	g.Expect(cluster.Client.Status().Update(ctx, expired)).To(Succeed())
+	g.Expect(run(append(suppress, "--dry-run=server")...)).To(ContainSubstring(expired.Name + "-2 created"))
 
 	create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "default"}}, &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "debug"},

@@ -51,8 +51,9 @@ func (o *options) newSuppressCommand() *cobra.Command {
 		ValidArgsFunction: o.completeFinding,
 		Long: `Create a Suppression, and print what it hides and until when. The command waits
 up to 5 seconds for Candor to report whether a policy shortens or ignores the
-Suppression. If the Suppression already exists, the command fails and prints a
-kubectl patch command that sets the new end.
+Suppression. If the Suppression is already in force, the command fails and
+prints a kubectl patch command that sets the new end. If it has expired, the
+command creates another one, so that exports keep the earlier reason.
 
 With --id, the Suppression covers the named entries in all containers of the
 workload.
@@ -84,6 +85,7 @@ your confirmation. In a script, it continues.`,
 				return err
 			}
 
+			skipExpiredNames(cmd.Context(), c, s, o.clock.Now())
 			stored, err := in.create(cmd, c, s)
 			if err != nil {
 				return err
@@ -108,7 +110,7 @@ your confirmation. In a script, it continues.`,
 	flags := cmd.Flags()
 	flags.StringArrayVar(&in.ids, "id", nil, "ID of a vulnerability or check to suppress in the workload. Can be repeated.")
 	flags.StringVar(&in.reason, "reason", "", "Reason for suppressing the Finding. Shown in the Finding's Suppressed condition.")
-	flags.StringVar(&in.until, "until", "", "Last day on which the Suppression applies, such as 2027-03-31, or a duration, such as 12h, 90d, 2w or 1y. The unit m means minutes. With the value fix, each vulnerability is suppressed until it has a fixed version. If unset, only the maximum age set in the OperatingPolicy applies.")
+	flags.StringVar(&in.until, "until", "", "Last day on which the Suppression applies, such as 2027-03-31, or a duration, such as 12h, 90d, 2w or 1y. The unit m means minutes. With the value fix, each vulnerability in --id is suppressed until it has a fixed version. If unset, only the maximum age set in the OperatingPolicy applies.")
 	flags.StringVar(&in.category, "category", "", "Triage result: "+strings.Join(categories, ", "))
 	flags.StringVar(&in.dryRun, "dry-run", "none", "Must be none, client or server. If client, the Suppression is not sent to the API server. If server, the Suppression is validated but not stored. To generate a manifest for Git, use --dry-run=client -o yaml.")
 	_ = cmd.MarkFlagRequired("reason")
@@ -116,6 +118,22 @@ your confirmation. In a script, it continues.`,
 	_ = cmd.RegisterFlagCompletionFunc("dry-run", cobra.FixedCompletions([]string{"none", "client", "server"}, cobra.ShellCompDirectiveNoFileComp))
 	o.addOutputFlag(cmd, "yaml", "json")
 	return cmd
+}
+
+// skipExpiredNames numbers the name of s while an expired Suppression has that name. Replacing or extending that Suppression would change
+// the exports of past periods.
+func skipExpiredNames(ctx context.Context, c client.Reader, s *candorv1alpha1.Suppression, now time.Time) {
+	base := s.Name
+	for n := 2; ; n++ {
+		var existing candorv1alpha1.Suppression
+		if c.Get(ctx, client.ObjectKeyFromObject(s), &existing) != nil { // creating s reports any problem
+			return
+		}
+		if end := cmp.Or(existing.Status.ExpirationTime, existing.Spec.ExpiresAt); end == nil || end.After(now) {
+			return
+		}
+		s.Name = fmt.Sprintf("%s-%d", base, n)
+	}
 }
 
 // create sends s to the API server, and returns it with its status if the manager writes that in time.
@@ -148,7 +166,7 @@ func describeExisting(s *candorv1alpha1.Suppression) error {
 	}
 	return fmt.Errorf(`a Suppression named %[1]s already exists, and was not changed
 To extend or shorten it as requested, run: kubectl patch suppression %[1]s -n %[2]s --type=merge -p '{"spec":{"expiresAt":%[3]s,"untilFixAvailable":%[4]t}}'
-To replace it, or if it has reached the maximum age, delete it first: kubectl delete suppression %[1]s -n %[2]s`,
+To renew it beyond the maximum age, repeat this command after it has expired`,
 		s.Name, s.Namespace, end, s.Spec.UntilFixAvailable)
 }
 
@@ -156,6 +174,9 @@ To replace it, or if it has reached the maximum age, delete it first: kubectl de
 func (in *suppressOptions) prepare(
 	ctx context.Context, from *source, argument string, now time.Time,
 ) (*candorv1alpha1.Suppression, []*triage.Record, error) {
+	if in.until == untilFix && len(in.ids) == 0 {
+		return nil, nil, errors.New("--until=fix: name the vulnerabilities with --id")
+	}
 	list, err := findTargets(ctx, from, argument)
 	if err != nil {
 		return nil, nil, err
@@ -168,8 +189,7 @@ func (in *suppressOptions) prepare(
 		if err := describeAmbiguity(argument, list); err != nil {
 			return nil, nil, fmt.Errorf("%w, or add --id", err)
 		}
-		hidden, err := in.selectUnfixed(listHidden(list, func(string) bool { return true }))
-		return s, hidden, err
+		return s, listHidden(list, func(string) bool { return true }), nil
 	}
 	source := list[0].Spec.Source
 	if list, err = listWorkloadFindings(ctx, from, source.Kind, source.Name); err != nil {
@@ -231,9 +251,9 @@ func (in *suppressOptions) selectUnfixed(hidden []*triage.Record) ([]*triage.Rec
 
 	unfixed := slices.DeleteFunc(slices.Clone(hidden), func(r *triage.Record) bool { return !r.NoFix })
 	fixable := slices.DeleteFunc(listIDs(hidden), sets.New(listIDs(unfixed)...).Has)
-	isEachNamed := len(in.ids) > 0
-	if len(fixable) > 0 && (isEachNamed || len(unfixed) == 0) {
-		return nil, fmt.Errorf("--until=fix: %s can already be fixed; set --until to a date or a duration", triage.FormatNames(fixable))
+	if len(fixable) > 0 {
+		return nil, fmt.Errorf("--until=fix: applies only to vulnerabilities without a fixed version; for %s, set a date or a duration",
+			triage.FormatNames(fixable))
 	}
 	return unfixed, nil
 }

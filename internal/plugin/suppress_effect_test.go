@@ -60,18 +60,16 @@ func TestOnlyAVulnerabilityWithoutAFixIsSuppressedUntilAFix(t *testing.T) {
 	g := NewWithT(t)
 	fixable := findings.Entry{ID: "CVE-2026-1", Package: "curl", Fixed: "2"}
 	both := newWorkloadWith(t, findings.Entry{ID: xz, Package: "xz"}, fixable)
-	in := suppressOptions{reason: "Accepted", until: "fix"}
 
-	for _, in.ids = range [][]string{nil, {xz}} {
-		s, hidden, err := in.prepare(t.Context(), both, "web", noon)
-		g.Expect(listIDs(hidden), err).To(ConsistOf(xz))
-		g.Expect(s.Spec).To(And(HaveField("UntilFixAvailable", true), HaveField("ExpiresAt", BeNil())))
-	}
+	in := suppressOptions{reason: "Accepted", until: "fix", ids: []string{xz}}
+	s, hidden, err := in.prepare(t.Context(), both, "web", noon)
+	g.Expect(listIDs(hidden), err).To(ConsistOf(xz))
+	g.Expect(s.Spec).To(And(HaveField("UntilFixAvailable", true), HaveField("ExpiresAt", BeNil())))
 
-	for from, ids := range map[*source][]string{both: {xz, fixable.ID}, newWorkloadWith(t, fixable): nil} {
+	for problem, ids := range map[string][]string{"for CVE-2026-1, set": {xz, fixable.ID}, "with --id": nil} {
 		in.ids = ids
-		_, _, err := in.prepare(t.Context(), from, "web", noon)
-		g.Expect(err).To(MatchError(HavePrefix("--until=fix: CVE-2026-1 can")))
+		_, _, err := in.prepare(t.Context(), both, "web", noon)
+		g.Expect(err).To(MatchError(ContainSubstring(problem)))
 	}
 }
 

@@ -13,8 +13,12 @@ import (
 	"github.com/candor-dev/candor/internal/findings/suppression"
 )
 
-// maxRuleDelay is how long the manager can take to apply a new Suppression.
-const maxRuleDelay = time.Hour
+const (
+	// maxRuleDelay is how long the manager can take to apply a new Suppression.
+	maxRuleDelay = time.Hour
+	// maxDowntime is how long a history can still show the effect of an expired Suppression, because the manager was down.
+	maxDowntime = 3 * 24 * time.Hour
+)
 
 // addDecisions sets the Decisions in the details of a suppressed Record. A history records when an ID was suppressed, but not by which
 // rule, so the rules that still exist are matched again.
@@ -28,14 +32,16 @@ func (p *Planner) addDecisions(r *Record, details []Detail) {
 	if !at.Before(p.now) {
 		addMatching(details, all, p.now)
 	} else {
-		existing := slices.DeleteFunc(slices.Clone(all), func(rule suppression.Rule) bool { return p.rules.creationTime(&rule).After(at) })
+		existing := slices.DeleteFunc(slices.Clone(all), func(rule suppression.Rule) bool {
+			return rule.Source == nil && p.rules.creationTime(&rule).After(at) // a restore resets the creation time of a VEXSource
+		})
 		addMatching(details, existing, at)
 
 		for i := range existing {
 			existing[i] = p.withoutOutdatedSelectors(existing[i], r)
 		}
 		addMatching(details, existing, at)
-		addMatching(details, existing, r.SuppressionTime.Time) // the rule has expired while the manager was down
+		addMatching(details, existing, at.Add(-maxDowntime))
 	}
 
 	unreadable, _ := listUnreadable(all, r.Finding)

@@ -35,8 +35,8 @@ func (v *view) completeness() triage.Completeness {
 func describeLosses(c triage.Completeness, start time.Time) []string {
 	var texts []string
 	if c.ExpiredUntil.After(start) {
-		texts = append(texts, fmt.Sprintf("Workloads that were completely fixed or deleted before %s may be missing, because Candor has "+
-			"deleted their Findings. CANDOR_FINDING_RETENTION sets how long they are kept, and was 30 days by default before version 0.10.0.",
+		texts = append(texts, fmt.Sprintf("Workloads that were completely fixed or deleted before %s may be missing. "+
+			"CANDOR_FINDING_RETENTION sets how long their Findings are kept, and was 30 days by default before version 0.10.0.",
 			formatTime(c.ExpiredUntil)))
 	}
 	if names, until := c.Evicted.Since(start); len(names) > 0 {

@@ -151,6 +151,7 @@ func TestAnEndedPeriodKeepsItsSuppressions(t *testing.T) {
 		"for earlier content":            {spec{Fingerprint: "outdated"}, 6, 50, "", 35, false},
 		"created after the period":       {spec{VulnerabilityIDs: ids}, 33, 35, "", 35, false},
 		"expired before the suppression": {spec{VulnerabilityIDs: ids}, 3, 4, "", 35, false},
+		"followed by a deleted one":      {spec{VulnerabilityIDs: ids}, 8, 15, "", 35, false},
 		"for another ID":                 {spec{VulnerabilityIDs: []string{"CVE-2026-2"}}, 8, 35, "", 35, false},
 	} {
 		t.Run(name, func(t *testing.T) {

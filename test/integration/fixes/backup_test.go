@@ -21,6 +21,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/app"
+	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/docs"
@@ -55,7 +56,7 @@ func newMove() *move {
 	DeferCleanup(m.registry.Close)
 	files := map[string]string{}
 	for name, id := range map[string]string{"cart": "CVE-2099-1", "shop": "CVE-2099-2"} {
-		m.images[name] = m.publish(name, "1.0.0", id)
+		m.images[name] = m.publish(name, "1.0.0", id, "CVE-2099-7")
 		m.publish(name, "1.0.1")
 		files[name+".yaml"] = fmt.Sprintf("apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: %[1]s}\n"+
 			"spec:\n  template:\n    spec:\n      containers:\n      - name: app\n        image: %[2]s/%[1]s:1.0.0\n", name, m.registry.Host)
@@ -103,7 +104,7 @@ func (m *move) createPolicies(ctx context.Context) {
 		{Name: "chat", Type: candorv1alpha1.SinkSlack, URL: sinks.URL(sinkserver.Slack, m.name)},
 		{Name: "hook", Type: candorv1alpha1.SinkWebhook, URL: sinks.URL(sinkserver.Webhook, m.name)},
 	}
-	cluster.Create(ctx, operating, p)
+	cluster.Create(ctx, operating, p, builder.ClusterPolicy("checks", []string{"trivy/config"}))
 }
 
 func (m *move) shell(ctx context.Context, script string) {
@@ -173,6 +174,10 @@ func (m *move) record(ctx context.Context) map[string]any {
 	Expect(cluster.Client.Get(ctx, client.ObjectKey{Name: candorv1alpha1.OperatingPolicyName}, &operating)).To(Succeed())
 	record := map[string]any{"declined": operating.Status.DeclinedVersions}
 
+	var accepted candorv1alpha1.Suppression
+	Expect(cluster.Client.Get(ctx, client.ObjectKey{Namespace: m.name, Name: "accepted"}, &accepted)).To(Succeed())
+	record["accepted"] = suppression.CreationTime(&accepted)
+
 	var findings candorv1alpha1.FindingList
 	Expect(cluster.Client.List(ctx, &findings)).To(Succeed())
 	for _, f := range findings.Items {
@@ -196,6 +201,9 @@ var _ = It("moves to another cluster by the commands of the backup page", Label(
 	m := newMove()
 	m.startCluster(ctx)
 	m.createPolicies(ctx)
+	cluster.Create(ctx, builder.Suppression(m.name, "accepted", "", func(s *candorv1alpha1.Suppression) {
+		s.Spec.VulnerabilityIDs = []string{"CVE-2099-7"}
+	}))
 	restart(ctx, nil)
 
 	open := m.awaitPullRequest(ctx, "shop", candorv1alpha1.ReasonPullRequestOpen).Status.PullRequest.Number
@@ -203,7 +211,7 @@ var _ = It("moves to another cluster by the commands of the backup page", Label(
 	m.awaitPullRequest(ctx, "cart", candorv1alpha1.ReasonPullRequestDeclined)
 	m.settle(ctx)
 	record := m.record(ctx)
-	Expect(record).To(And(HaveLen(3), HaveKeyWithValue("declined", HaveLen(1))))
+	Expect(record).To(And(HaveLen(4), HaveKeyWithValue("declined", HaveLen(1))))
 
 	By("backing up with and without ConfigMaps")
 	m.follow(ctx, "Back up", "Pause Candor", "Back up")

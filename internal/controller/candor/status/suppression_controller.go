@@ -122,7 +122,7 @@ func expiredCondition(rule suppression.Rule, maxAge time.Duration, now time.Time
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, candorv1alpha1.ReasonActive, fmt.Sprintf("The %s has not expired.", rule.Kind)
 	case rule.IsLimitedByMaxAge():
 		c.Message = fmt.Sprintf("The %[1]s is older than the OperatingPolicy's spec.suppression.maxDays allows (%[2]d days). "+
-			"To renew the %[1]s, delete it and recreate it without the %[3]s annotation.",
+			"To renew the %[1]s, create a copy with another name and without the %[3]s annotation.",
 			rule.Kind, int(maxAge.Hours()/24), candorv1alpha1.AnnotationCreationTime)
 	default:
 		c.Message = fmt.Sprintf("spec.expiresAt is in the past. To renew the %s, set the field to a future time.", rule.Kind)
