@@ -108,18 +108,20 @@ func TestALongerRetentionLengthensTheExport(t *testing.T) {
 	}
 }
 
-func TestTheTrendOmitsAWorkloadWhileItDoesNotExist(t *testing.T) {
+func TestTheTrendOmitsTheDaysWithoutTheWorkloadOrWithASuppression(t *testing.T) {
 	heir := newRecordedFinding("shop", "trivy", group("CVE-2026-90001", 1, nil))
 	heir.Spec.History.StartTime = march(9)
 	applyScan(&heir, 9, "")
 	heir.Spec.History = history.Update(heir.Spec.History, history.Scan{Close: scans.CloseAs(candorv1alpha1.OutcomeWorkloadGone)}, march(10).Time).History
 	applyScan(&heir, 12, "")
+	applyScan(&heir, 13, "suppressed")
+	applyScan(&heir, 14, "")
 
 	var totals []int
-	for _, d := range triage.Summarize(triage.ListRecords(&heir, nil), triage.Window{Start: march(8).Time, End: march(12).Time}).Days {
+	for _, d := range triage.Summarize(triage.ListRecords(&heir, nil), triage.Window{Start: march(8).Time, End: march(14).Time}).Days {
 		totals = append(totals, d.Total())
 	}
-	NewWithT(t).Expect(totals).To(Equal([]int{0, 1, 0, 0, 1}))
+	NewWithT(t).Expect(totals).To(Equal([]int{0, 1, 0, 0, 1, 0, 1}))
 }
 
 func TestEveryEntryHasARow(t *testing.T) {
@@ -127,7 +129,11 @@ func TestEveryEntryHasARow(t *testing.T) {
 		s := load.Snapshot{Time: march(40).Time, Findings: []candorv1alpha1.Finding{newRecordedFinding("shop", provider, group(id, 5, nil))}}
 		NewWithT(t).Expect(rowsOf(t, exportOf(t, s, 2, 31))).To(ConsistOf(And(
 			HaveKeyWithValue("Other ID", id), HaveKeyWithValue("Provider", provider), HaveKeyWithValue("Vulnerability", ""),
-			HaveKeyWithValue("State", "Overdue"))))
+			HaveKeyWithValue("State", "Overdue"), HaveKeyWithValue("Missing data", HavePrefix("None known. Limits: ")))))
+
+		var report strings.Builder
+		NewWithT(t).Expect(exportOf(t, s, 2, 31).WriteHTML(&report)).To(Succeed())
+		NewWithT(t).Expect(report.String()).To(MatchRegexp(`(?s)Other problems in the period.*Mar 25`))
 	}
 }
 

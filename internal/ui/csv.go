@@ -11,7 +11,6 @@ import (
 	"maps"
 	"path"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -45,7 +44,8 @@ func (e *Export) WriteCSV(w io.Writer) error {
 	out := csv.NewWriter(w)
 	out.UseCRLF = true
 	_ = out.Write(csvHeader) // Error returns the errors of all writes
-	notes := map[string]string{"Missing data": strings.Join(slices.Concat(e.Missing, e.Notes), " "), "Coverage at export": e.describeBasis()}
+	missing := cmp.Or(strings.Join(e.Missing, " "), "None known.") + " Limits: " + strings.Join(e.Notes, " ")
+	notes := map[string]string{"Missing data": missing, "Coverage at export": e.describeBasis()}
 	write := func(row map[string]string) {
 		maps.Copy(row, notes)
 		row["Period start (UTC)"], row["Period end (UTC)"], notes = formatCellTime(e.Start), formatCellTime(e.End), nil

@@ -115,17 +115,18 @@ func StateAt(d candorv1alpha1.EntryDates, at time.Time) (candorv1alpha1.EntryDat
 	return d, false
 }
 
-// Absence is a time during which an ID's workload did not exist.
+// Absence is a time during which an ID was suppressed, or its workload did not exist.
 type Absence struct{ Start, End time.Time }
 
-// Absences returns the times after which an ID has returned with a recreated workload, and has kept its dates.
+// Absences returns the Absences that the earlier states of an ID show.
 func Absences(d *candorv1alpha1.EntryDates) []Absence {
 	var absences []Absence
-	for state := range strings.FieldsSeq(d.EarlierStates) {
-		if strings.Contains(state, string(candorv1alpha1.OutcomeWorkloadGone)) {
-			end := endOf(state)
-			gone, _ := StateAt(*d, end.Add(-time.Second))
-			absences = append(absences, Absence{gone.ClosedTime.Time, end})
+	for text := range strings.FieldsSeq(d.EarlierStates) {
+		switch state, _ := StateAt(candorv1alpha1.EntryDates{EarlierStates: text}, time.Time{}); {
+		case state.Suppressed:
+			absences = append(absences, Absence{state.SuppressionTime.Time, endOf(text)})
+		case state.Outcome == candorv1alpha1.OutcomeWorkloadGone:
+			absences = append(absences, Absence{state.ClosedTime.Time, endOf(text)})
 		}
 	}
 	return absences
