@@ -282,7 +282,7 @@ func (s *simulation) deleteOldestSuppression() {
 	}
 }
 
-// restore recreates the policies and Findings from a backup that has no status, except for the deadlines that exports need.
+// restore recreates the policies and Findings from a backup that has no status, except for the fields that exports need.
 func (s *simulation) restore() {
 	s.stopManager(2 * day)
 	s.createPolicies(s.policies())
@@ -290,9 +290,9 @@ func (s *simulation) restore() {
 		to.allowAllRepeats()
 	}
 	for _, f := range list[*candorv1alpha1.Finding](s.api.stored) {
-		deadlines := f.Status.Deadlines
+		kept := candorv1alpha1.FindingStatus{Severity: f.Status.Severity, Deadlines: f.Status.Deadlines}
 		s.api.create(f)
-		f.Status.Deadlines = deadlines
+		f.Status = kept
 		s.api.updateStatus(f)
 	}
 }
