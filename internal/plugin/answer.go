@@ -263,13 +263,18 @@ func (g *grounds) suggestCoverage(cmd *cobra.Command) string {
 	if len(g.basis.Unscanned()) == 0 {
 		return ""
 	}
+	return " To list the others, run: kubectl candor coverage" + g.scopeFlags(cmd)
+}
+
+// scopeFlags is like namespaceFlag, but also selects the same contexts.
+func (g *grounds) scopeFlags(cmd *cobra.Command) string {
 	flags := g.namespaceFlag(cmd)
 	for _, s := range g.sources {
 		if cmd.Flag("context").Changed {
 			flags += " --context=" + s.context
 		}
 	}
-	return " To list the others, run: kubectl candor coverage" + flags
+	return flags
 }
 
 // namespaceFlag returns the flag, with a leading space, that limits a suggested command to the namespaces which the user has just read.

@@ -192,7 +192,7 @@ func checkSearchable(c *cluster) error {
 func mergeSearches(parts []searchResult) searchResult {
 	r := searchResult{
 		items: []triage.Occurrence{}, fixed: []triage.FixedOccurrence{}, historyGaps: []string{},
-		advisories: map[string]triage.Advisory{}, updates: []clusterUpdate{},
+		advisories: map[string]triage.Advisory{}, updates: []clusterUpdate{}, updateGaps: []string{},
 	}
 	for _, part := range parts {
 		r.updates = append(r.updates, part.updates...)
@@ -234,7 +234,7 @@ func (o *options) printSearch(cmd *cobra.Command, r searchResult, text string, q
 		gaps := g.listSearchGaps()
 		return g.printJSON(w, map[string]any{
 			"items": r.items, "complete": len(gaps) == 0, "warnings": gaps, "fixed": r.fixed, "historyGaps": r.historyGaps,
-			"vulnerabilities": matches, "total": total, "owners": owners, "updates": r.updates,
+			"vulnerabilities": matches, "total": total, "owners": owners, "updates": r.updates, "updateGaps": r.updateGaps,
 		})
 	}
 	if len(r.items) == 0 {
@@ -246,7 +246,7 @@ func (o *options) printSearch(cmd *cobra.Command, r searchResult, text string, q
 			suggestNextStep(g.sources[0].namespace, "Only scanned images are searched."), q.DescribeNoMatch())
 		return printFixedOccurrences(w, r.fixed, o.clock.Now())
 	}
-	printRemedies(w, r, total.Containers, o.clock.Now())
+	printRemedies(w, r, total.Containers, g.scopeFlags(cmd), o.clock.Now())
 	if err := printOccurrences(w, r.items, o.clock.Now()); err != nil {
 		return err
 	}

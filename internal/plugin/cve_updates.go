@@ -38,39 +38,42 @@ func (r *searchResult) addUpdates(ctx context.Context, c *cluster) {
 	}
 }
 
-// printRemedies prints the updates that remove the matches from some of the affected containers.
-func printRemedies(w io.Writer, r searchResult, affected int, now time.Time) {
+// printRemedies prints the updates that remove the matches from some of the affected containers. flags is the result of scopeFlags.
+func printRemedies(w io.Writer, r searchResult, affected int, flags string, now time.Time) {
 	if !r.hasImageUpdates {
 		return
 	}
 
-	subject := r.items[0].ID
+	none := r.items[0].ID
+	some := r.items[0].ID
 	if hasSeveralIDs(r.items) {
-		subject = "matches"
-	}
-	if len(r.updates) == 0 {
-		printLine(w, "No update is known to remove %s.", subject)
-		fmt.Fprintln(w)
-		return
+		none = "any of the matches"
+		some = "one or more of the matches"
 	}
 
 	remedied := 0
 	for _, u := range r.updates {
 		remedied += len(u.Findings)
 	}
-	printLine(w, "Updates remove %s from %d of %s:", subject, remedied, findings.FormatCount(affected, "container"))
+	if remedied == 0 {
+		printLine(w, "No update is known to remove %s.", none)
+	} else {
+		printLine(w, "Updates remove %s from %d of %s:", some, remedied, findings.FormatCount(affected, "container"))
+		fmt.Fprintln(w)
+	}
 
 	causes := nextstep.Causes{}
-	for _, u := range r.updates[:min(len(r.updates), maxDescribed)] {
+	for _, u := range r.updates {
 		place := withCluster(u.Cluster, triage.FormatNames(u.Namespaces))
-		fmt.Fprintln(w)
 		printLine(w, "%s (%s in %s)", u.Title(), findings.FormatCount(len(u.Findings), "container"), place)
 		printLine(w, "%s: %s", u.State.Label(), causes.Shorten(u.Step, u.Title()).Describe(now))
+		fmt.Fprintln(w)
 	}
-	if more := len(r.updates) - maxDescribed; more > 0 {
-		fmt.Fprintf(w, "\nTo list the other %s, add -o json.\n", findings.FormatCount(more, "update"))
+
+	if slices.ContainsFunc(r.items, func(o triage.Occurrence) bool { return o.Update == "" }) {
+		printLine(w, "Where no update is known, the search may be running or blocked. For each image's next step, run: kubectl candor updates%s", flags)
+		fmt.Fprintln(w)
 	}
-	fmt.Fprintln(w)
 }
 
 func hasSeveralIDs(occurrences []triage.Occurrence) bool {

@@ -35,10 +35,13 @@ func TestASearchStartsWithTheUpdatesThatRemoveAMatch(t *testing.T) {
 	n.Expect(out).To(And(ContainSubstring(`"update": "v2"`), ContainSubstring(pullRequestURL)))
 
 	out, _ = n.run(t, "cve", left, "-A")
-	n.Expect(out).To(And(HavePrefix("No update is known"), Not(ContainSubstring(pullRequestURL))))
+	n.Expect(out).To(And(HavePrefix("No update is known"), ContainSubstring("kubectl candor updates -A"), Not(ContainSubstring(pullRequestURL))))
 
 	n.forbidden = []string{"ImageUpdate"}
 	out, messages := n.run(t, "cve", xz, "-A")
 	n.Expect(out).To(HavePrefix("NAMESPACE"))
 	n.Expect(messages).To(ContainSubstring("updates may be missing"))
+
+	out, _ = n.run(t, "cve", xz, "-A", "-o=json")
+	n.Expect(out).To(MatchRegexp(`"updateGaps": \[\s*"The ImageUpdates`))
 }

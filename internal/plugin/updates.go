@@ -37,8 +37,8 @@ Each row has one of these states:
 - Declined: a user closed or reverted the pull request, or the policy ignores
   the image.
 
-SEVERITY is that of the running image, as in top. REMOVES shows what the update
-changes.
+SEVERITY is that of the running image, as in top. JSON has it in imageSeverity,
+while severity is that of the most urgent vulnerability that the update is for.
 
 In JSON, message has the step, or the obstacle and its remedy. If the search has
 found no better image, cause says why. If the search is held up, cause has the
@@ -101,7 +101,7 @@ func printUpdates(cmd *cobra.Command, updates []clusterUpdate, now time.Time) er
 	causes := nextstep.Causes{}
 	var shortened *candorv1alpha1.Finding
 	for _, u := range updates {
-		severity := u.Severity
+		severity := u.ImageSeverity
 		if u.IsExploited {
 			severity += ", exploited"
 		} else if u.IsOverdue {

@@ -9,8 +9,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings/urgency"
-	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
 )
 
@@ -30,21 +28,12 @@ func NewRemedies(index nextstep.Index) *Remedies {
 // scan has proven the removal.
 func (r *Remedies) Add(f *candorv1alpha1.Finding, id string, hasFix bool) string {
 	u := r.index.For(f)
-	if kind, _ := u.KindFor(id, urgency.Entry{IsFixable: hasFix}); kind != nextstep.TakeStep {
-		return ""
+	version := u.VersionWithout(id, hasFix)
+	if version != "" {
+		r.findings.Insert(f)
+		r.updates.Insert(u.Resource)
 	}
-
-	target := u.Candidate
-	if target == nil {
-		target = imageupdate.AdvisedBuild(u.Resource)
-	}
-	if target == nil { // the step is advice, such as to update an operator
-		return ""
-	}
-
-	r.findings.Insert(f)
-	r.updates.Insert(u.Resource)
-	return target.Version()
+	return version
 }
 
 // Rows returns the collected updates, most urgent first. Each row has only the Findings for which Add has returned a version.

@@ -36,7 +36,9 @@ type UpdateRow struct {
 	Remaining *candorv1alpha1.VulnerabilitySet `json:"remaining,omitempty"`
 	// IsNew is true if the Candidate is younger than the minimum age, and does not wait because it removes an exploited vulnerability.
 	IsNew bool `json:"new,omitempty"`
-	// Severity is that of the most severe Finding. IsExploited and IsOverdue describe the most urgent vulnerability that the update is for.
+	// ImageSeverity is that of the most severe Finding. Tables show it, so that they agree with the list of Findings.
+	ImageSeverity string `json:"imageSeverity"`
+	// Severity, IsExploited and IsOverdue describe the most urgent vulnerability that the update is for.
 	Severity    string `json:"severity"`
 	IsExploited bool   `json:"exploited,omitempty"`
 	IsOverdue   bool   `json:"overdue,omitempty"`
@@ -175,7 +177,8 @@ func (r *UpdateRow) add(u *candorv1alpha1.ImageUpdate, own []*candorv1alpha1.Fin
 		}
 	}
 	worst := r.Urgency.Worst
-	r.Severity = cmp.Or(highestRank(r.Findings), worst.Rank).String() // a new Finding has no status yet
+	r.ImageSeverity = cmp.Or(highestRank(r.Findings), worst.Rank).String() // a new Finding has no status yet
+	r.Severity = worst.Rank.String()
 	r.IsExploited = worst.IsExploited
 	r.IsOverdue = worst.IsOverdue
 }

@@ -53,11 +53,11 @@ func TestEachImageOrChartHasOneRowForAnyOrder(t *testing.T) {
 			rows = append(rows, fmt.Sprintf("%s %s %s %s", r.Severity, r.Title(), r.State, r.ImageUpdates))
 		}
 		NewWithT(t).Expect(rows).To(HaveExactElements(
-			"CRITICAL closed v1 → v2 Declined [a/closed]",
-			"CRITICAL search v1 → v2 NeedsPerson [a/search]",
+			"HIGH closed v1 → v2 Declined [a/closed]",
+			"HIGH search v1 → v2 NeedsPerson [a/search]",
 			"CRITICAL chart store v4 → v5 NeedsPerson [a/api a/worker]",
-			"CRITICAL web v1 → v2 NeedsPerson [a/web b/web]",
-			"CRITICAL web v1 → v2 ReadyToMerge [c/web]",
+			"HIGH web v1 → v2 NeedsPerson [a/web b/web]",
+			"HIGH web v1 → v2 ReadyToMerge [c/web]",
 			"CRITICAL unfixed v1 Waiting [a/unfixed]",
 		))
 	}

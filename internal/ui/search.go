@@ -29,6 +29,8 @@ type matchRow struct {
 	Image         string
 	Packages, IDs []string
 	IsLastKnown   bool
+	// Update is the version that removes the ID. Only the page of a vulnerability sets it.
+	Update string
 }
 
 func buildSearch(_ context.Context, v *view) (any, error) {
@@ -100,7 +102,7 @@ func locateOccurrences(occurrences []triage.Occurrence) []location {
 func (v *view) listMatchRows(occurrences []triage.Occurrence) paged[matchRow] {
 	return paginate(v, splitByContainer(occurrences), pageSize, func(run []triage.Occurrence) matchRow {
 		first := run[0]
-		row := matchRow{Location: locateOccurrence(first), Image: first.Image, IsLastKnown: first.IsLastKnown}
+		row := matchRow{Location: locateOccurrence(first), Image: first.Image, IsLastKnown: first.IsLastKnown, Update: first.Update}
 		row.Location.URL = v.URL("findings", "cluster", first.Cluster, "namespace", first.Namespace, "q", first.Workload, "state", "all")
 		for _, o := range run {
 			row.Packages = triage.AddName(row.Packages, strings.TrimSpace(o.Package+" "+o.Installed))
