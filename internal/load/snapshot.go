@@ -145,8 +145,12 @@ func (s *Snapshot) checkOwner(basis triage.Basis) string {
 	case s.Ownership.Label == "" && !s.Lacks.Has(OperatingPolicies):
 		return "Findings have no owners. Set spec.ownerLabel in the OperatingPolicy."
 	case len(s.Findings) == 0 && !hasContainerOf(owner):
-		return fmt.Sprintf("No selected Finding has the owner %s. Letter case matters. To list the owners, run: kubectl get findings -A -L %s",
-			owner, candorv1alpha1.LabelOwner)
+		scope := "-A"
+		if len(s.Namespaces) > 0 { // kubectl accepts only one namespace
+			scope = "-n " + s.Namespaces[0]
+		}
+		return fmt.Sprintf("No selected Finding has the owner %s. Letter case matters. To list the owners, run: kubectl get findings %s -L %s",
+			owner, scope, candorv1alpha1.LabelOwner)
 	default:
 		return ""
 	}

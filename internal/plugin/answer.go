@@ -223,7 +223,7 @@ func (g *grounds) printJSON(w io.Writer, fields map[string]any) error {
 
 // printEmpty states that a result is empty. The format has a verb for the place. hint is the next step if all namespaces were read.
 func (g *grounds) printEmpty(cmd *cobra.Command, format, hint string) {
-	printLine(cmd.ErrOrStderr(), format+" %s", g.describePlace(), suggestNextStep(g.sources[0].namespace, hint))
+	printLine(fitTerminal(cmd.ErrOrStderr()), format+" %s", g.describePlace(), suggestNextStep(g.sources[0].namespace, hint))
 }
 
 // describePlace names what was read.

@@ -33,7 +33,7 @@ func TestATerminalNeverSplitsAnIDOrAVersion(t *testing.T) {
 				ID: fmt.Sprint(pick("CVE-2026-1000", "GHSA-m425-mq94-257"), i), IsExploited: random.IntN(2) == 0, Update: pick("", "7.0.15-alpine3.21"),
 				Fixed: pick("1:2.9.14+dfsg-1.3~deb12u2", "0.0.0-20220906165146-f3363e06e74c", "1.2"),
 			}
-			reason := strings.Repeat("word ", random.IntN(30)) + o.ID + " " + o.Fixed + " " + o.Update
+			reason := strings.Repeat("helm ", random.IntN(30)) + o.ID + " " + o.Fixed + " " + o.Update
 			occurrences = append(occurrences, o)
 			problems = append(problems, clusterProblem{Problem: triage.Problem{Namespace: o.Namespace, Workload: o.Workload, Reason: reason}})
 		}

@@ -33,7 +33,7 @@ type previewOptions struct {
 func (o *options) newPreviewCommand() *cobra.Command {
 	p := &previewOptions{options: o}
 	cmd := &cobra.Command{
-		Use: "preview", Short: "Show what to fix first, without installing Candor", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
+		Use: "preview", Short: "Show what to fix first, without installing Candor", Args: suggestFileFlag, ValidArgsFunction: cobra.NoFileCompletions,
 		Long: `Read Trivy Operator's VulnerabilityReports with your permissions, and show the
 plan of Candor's first day. The command writes nothing, scans nothing and
 contacts no registry.
@@ -64,6 +64,13 @@ A preview is limited to 50,000 reports.`,
 	o.addAllNamespacesFlag(cmd)
 	o.addOutputFlag(cmd, "json", "wide")
 	return cmd
+}
+
+func suggestFileFlag(_ *cobra.Command, args []string) error {
+	if len(args) > 0 {
+		return fmt.Errorf("unexpected argument %q; to read a file, put -f before its name", args[0])
+	}
+	return nil
 }
 
 func (p *previewOptions) run(cmd *cobra.Command) error {
@@ -103,13 +110,15 @@ func (p *previewOptions) checkFlags(cmd *cobra.Command) error {
 	isSet := cmd.Flags().Changed
 	switch {
 	case len(p.files) > 1:
-		return errors.New("-f can name only one file; to join JSON files, run: cat *.json | kubectl candor preview -f -")
+		return errors.New("-f can name only one file; to join the JSON files of one cluster, run: cat *.json | kubectl candor preview -f -")
 	case len(p.files) > 0 && isSet("context"):
 		return errors.New("-f reads a file instead of a cluster; remove either -f or --context")
 	case p.showsPages && isSet("output"):
 		return errors.New("--ui shows pages instead of printing the plan; remove either --ui or -o")
 	case !p.showsPages && (isSet("port") || isSet("open")):
 		return errors.New("--port and --open apply only to the pages; add --ui")
+	case p.showsPages && isSet("limit"):
+		return errors.New("--limit applies only to the text; remove either --ui or --limit")
 	case p.limit < 0:
 		return fmt.Errorf("--limit=%d: must be 0 or more", p.limit)
 	default:

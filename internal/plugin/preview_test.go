@@ -48,6 +48,7 @@ func TestAPreviewExplainsWhatItCannotDo(t *testing.T) {
 	s := &storedResources{forbidden: []string{"VulnerabilityReport"}}
 	for args, cause := range map[string]string{
 		"-A":                              "forbidden",
+		"reports.json":                    "put -f",
 		"-f missing":                      "-f: open missing",
 		"-f a -f b":                       "only one file",
 		"-f a --context=b":                "remove either",

@@ -9,6 +9,7 @@ import (
 	"io"
 	"path"
 	"strconv"
+	"time"
 
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
@@ -41,6 +42,9 @@ func (t previewText) print(name string, s *load.Snapshot) error {
 		t.printParagraph("%s: %s.", selection, t.Total)
 	}
 	printLine(t.out, "%s", t.Coverage)
+	if !t.OldestScanTime.IsZero() {
+		printLine(t.out, "The oldest scan is from %s.", t.OldestScanTime.Format(time.DateOnly))
+	}
 
 	if err := t.printExploited(); err != nil {
 		return err
@@ -48,10 +52,10 @@ func (t previewText) print(name string, s *load.Snapshot) error {
 	t.printSteps()
 
 	if t.VulnerableImages > 0 {
-		t.printParagraph("Vulnerable images with a version tag, for which Candor would search for a better one: %d of %d.",
+		t.printParagraph("Vulnerable images with a version tag, which lets Candor search for a better one: %d of %d.",
 			t.VersionedImages, t.VulnerableImages)
 	}
-	t.printParagraph("An installation adds messages, pull requests, deadlines and a history. To start, see docs/operations/olm.md in Candor's repository.")
+	t.printParagraph("An installation adds messages, pull requests, deadlines and a history. To start, see docs/operations/install.md in Candor's repository.")
 	return nil
 }
 
@@ -84,18 +88,17 @@ func (t previewText) printExploited() error {
 }
 
 func (t previewText) printSteps() {
-	switch {
-	case len(t.Steps) > 0:
+	if len(t.Steps) > 0 {
 		t.printParagraph("Fix first:")
-	case t.Total.Vulnerabilities > 0:
-		t.printParagraph("The reports name no fix for these vulnerabilities. To list them, add --ui.")
 	}
-
 	for i, step := range t.Steps {
 		t.printStep(i+1, step)
 	}
 	if len(t.Steps) < t.TotalSteps {
 		t.printParagraph("To show all %d steps, add --limit=0. To browse them, add --ui.", t.TotalSteps)
+	}
+	if t.Unfixed > 0 {
+		t.printParagraph("Vulnerabilities without a fix: %d of %d. To list them, add --ui.", t.Unfixed, t.Total.Vulnerabilities)
 	}
 }
 
@@ -116,8 +119,11 @@ func (t previewText) printStep(number int, step preview.Step) {
 		t.printParagraph("%d. Mitigate %s (%s) in %s", number, v.ID, rating, subject)
 		printIndented(t.out, 3, fmt.Sprintf("There is no fix for %s.", triage.FormatNames(v.Packages)))
 	} else {
-		t.printParagraph("%d. Update or rebuild %s", number, subject)
+		t.printParagraph("%d. Update or rebuild %s (%s)", number, subject, step.Severity)
 		printIndented(t.out, 3, fmt.Sprintf("Removes %s. The most urgent is %s (%s).", step.Total, v.ID, rating))
+	}
+	if step.IsIdle {
+		printIndented(t.out, 3, "The workloads have no Pods, so this step is less urgent.")
 	}
 
 	fmt.Fprintln(t.out)

@@ -7,7 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"slices"
+	"regexp"
 	"strconv"
 	"strings"
 	"unicode"
@@ -60,16 +60,18 @@ func printIndented(out io.Writer, indent int, text string) {
 	fmt.Fprintln(out, line)
 }
 
+// commandStart matches a program that a message recommends. Its name alone can also be that of a namespace or a package.
+var commandStart = regexp.MustCompile(`(?:: |[Rr]un |with )["\x60]?(kubectl|flux|argocd|helm|oc) [-a-z]`)
+
 // splitWords returns at least one word. A command and the text after it are one word, because a shell would run each line on its own.
 func splitWords(text string) []string {
-	words := strings.Split(text, " ")
-	isProgram := func(word string) bool {
-		return slices.Contains([]string{"kubectl", "flux", "argocd", "helm", "oc"}, strings.Trim(word, "`\"("))
+	match := commandStart.FindStringSubmatchIndex(text)
+	if match == nil {
+		return strings.Split(text, " ")
 	}
-	if i := slices.IndexFunc(words, isProgram); i >= 0 {
-		return append(words[:i], strings.Join(words[i:], " "))
-	}
-	return words
+
+	wordsBefore := strings.Count(text[:match[2]], " ")
+	return strings.SplitN(text, " ", wordsBefore+1)
 }
 
 // formatExploited returns the cell for a number of exploited vulnerabilities. Without exploit data, a zero would be a false all-clear.

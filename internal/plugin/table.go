@@ -41,7 +41,7 @@ func wrappingOf(column string) wrapping {
 	case "ID", "IDS", "OVERDUE", "INSTALLED", "FIXED IN", "UPGRADE TO", "UPDATE":
 		return wrapping{"", math.MaxInt}
 	case "IMAGE":
-		return wrapping{"/:@", 40}
+		return wrapping{"/:@", math.MaxInt}
 	default:
 		return wrapping{"/,", 40}
 	}

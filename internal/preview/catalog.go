@@ -28,7 +28,8 @@ type Catalog struct {
 	Description string
 
 	// dataset is nil if exploits are unknown.
-	dataset *exploits.Dataset
+	dataset           *exploits.Dataset
+	hasDownloadFailed bool
 }
 
 // ReadCatalog reads a file or a URL, or nothing if the location is "none". A failed download is no error, but leaves exploits unknown.
@@ -39,10 +40,10 @@ func ReadCatalog(ctx context.Context, client *http.Client, location string) (Cat
 	if strings.HasPrefix(location, "https://") || strings.HasPrefix(location, "http://") {
 		dataset, err := download(ctx, client, location)
 		if err != nil {
-			return Catalog{Description: fmt.Sprintf(
-				"Exploits are unknown, because the download of the KEV catalog failed: %v. To use a copy, add --kev=FILE.", err)}, nil
+			const format = "Exploits are unknown, because the download of the KEV catalog failed: %v. Save a copy of %s and add --kev=FILE."
+			return Catalog{Description: fmt.Sprintf(format, err, DefaultCatalog), hasDownloadFailed: true}, nil
 		}
-		return Catalog{dataset.Description, dataset}, nil
+		return Catalog{Description: dataset.Description, dataset: dataset}, nil
 	}
 
 	file, err := os.Open(location)
@@ -55,7 +56,7 @@ func ReadCatalog(ctx context.Context, client *http.Client, location string) (Cat
 	if err != nil {
 		return Catalog{}, err
 	}
-	return Catalog{dataset.Description, dataset}, nil
+	return Catalog{Description: dataset.Description, dataset: dataset}, nil
 }
 
 func download(ctx context.Context, client *http.Client, address string) (*exploits.Dataset, error) {

@@ -104,7 +104,7 @@ func (f *File) listWarnings() []string {
 	}
 
 	add("The preview reads only VulnerabilityReports, and skips the file's other kinds: %s.", f.otherKinds)
-	add("The file repeats the report %s, of which only the latest scan counts. Use one file for each cluster.", f.repeated)
-	add("The report %s lists fewer vulnerabilities than its summary counts. The file may be cut off or filtered.", f.shortened)
+	add("The file repeats reports, of which only the latest scan counts: %s. Use one file for each cluster.", f.repeated)
+	add("Some reports list fewer vulnerabilities than their summaries count: %s. The file may be cut off or filtered.", f.shortened)
 	return warnings
 }

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
@@ -25,6 +26,10 @@ type Plan struct {
 	Reports int `json:"reports"`
 	// Total counts the vulnerabilities that the policy selects.
 	Total triage.Tally `json:"total"`
+	// Unfixed counts those of them that have no fix in any container.
+	Unfixed int `json:"unfixed"`
+	// OldestScanTime is zero if no report has a time.
+	OldestScanTime time.Time `json:"oldestScanTime,omitzero"`
 	// Exploited is nil unless KnowsExploits is true. Catalog names its source, or the reason why there is none.
 	KnowsExploits bool            `json:"exploitsKnown"`
 	Catalog       string          `json:"catalog"`
@@ -64,6 +69,10 @@ const (
 // Step is an item of the section "Fix first" on the overview page.
 type Step struct {
 	Action Action `json:"action"`
+	// Severity is that of the most severe image, or that of the vulnerability to mitigate.
+	Severity string `json:"severity"`
+	// IsIdle is true if the workloads are known to have no Pods.
+	IsIdle bool `json:"idle,omitempty"`
 	// Vulnerability is the most urgent of those that Total counts.
 	Vulnerability Vulnerability `json:"vulnerability"`
 	Total         triage.Tally  `json:"total"`
@@ -93,7 +102,12 @@ func (p *Preview) Plan(ctx context.Context, limit int) (Plan, error) {
 	all, total := triage.ListVulnerabilities(details, p.Snapshot.Time)
 	plan := Plan{
 		Reports: p.reportCount, Total: total, KnowsExploits: p.Snapshot.KnowsExploits, Catalog: p.catalog.Description,
-		Steps: []Step{}, Coverage: p.Reports.Basis, Warnings: p.listWarnings(),
+		Steps: []Step{}, Coverage: p.Reports.Basis, Warnings: p.listWarnings(), OldestScanTime: p.oldestScan,
+	}
+	for _, v := range all {
+		if !v.HasFix {
+			plan.Unfixed++
+		}
 	}
 	if plan.KnowsExploits {
 		plan.Exploited = listExploited(all)
@@ -120,6 +134,10 @@ func (p *Preview) Plan(ctx context.Context, limit int) (Plan, error) {
 
 func (p *Preview) listWarnings() []string {
 	warnings := append([]string{}, load.SelectGaps(p.Reports.Gaps, load.TopicReports, load.TopicOmissions)...)
+	if p.catalog.hasDownloadFailed {
+		warnings = append(warnings, "Without the KEV catalog, exploited vulnerabilities do not come first, and those below HIGH are missing.")
+	}
+
 	var truncated []string
 	for i := range p.Snapshot.Findings {
 		if f := &p.Snapshot.Findings[i]; f.Spec.Evidence.CountOmittedExploits() > 0 || f.Spec.History.Omitted > 0 {
@@ -151,7 +169,9 @@ func newVulnerability(v *triage.Vulnerability) Vulnerability {
 func (p *Preview) newStep(a *triage.Action) Step {
 	all, total := triage.ListVulnerabilities(a.Details, p.Snapshot.Time)
 	trigger := all[slices.IndexFunc(all, func(v *triage.Vulnerability) bool { return v.ID == a.ID })]
-	step := Step{Action: Update, Vulnerability: newVulnerability(trigger), Total: total}
+	step := Step{
+		Action: Update, Severity: a.Rank().String(), IsIdle: a.Tasks[0].Urgency.IsIdle, Vulnerability: newVulnerability(trigger), Total: total,
+	}
 	if !a.HasFix {
 		step.Action = Mitigate
 	}

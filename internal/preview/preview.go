@@ -58,6 +58,7 @@ type Preview struct {
 
 	catalog     Catalog
 	reportCount int
+	oldestScan  time.Time
 }
 
 // Read makes the Findings for the reports. It returns an error if there is no usable report, because an empty plan would read as "safe".
@@ -82,7 +83,11 @@ func Read(ctx context.Context, in Input) (*Preview, error) {
 		return nil, err
 	}
 
-	if snapshot.Findings, err = makeFindings(ctx, search, settings); err != nil {
+	views, err := readViews(ctx, search)
+	if err != nil {
+		return nil, err
+	}
+	if snapshot.Findings, err = makeFindings(ctx, views, settings); err != nil {
 		return nil, err
 	}
 
@@ -96,7 +101,7 @@ func Read(ctx context.Context, in Input) (*Preview, error) {
 		Planner: planner, Basis: basis, Owners: search.Owners(snapshot.Findings, snapshot.Ownership),
 		Gaps: slices.Concat(load.NewGaps(load.TopicReports, warnings...), load.NewGaps(load.TopicOmissions, entries.listWarnings()...)),
 	}
-	return &Preview{snapshot, reports, in.Catalog, source.count}, nil
+	return &Preview{snapshot, reports, in.Catalog, source.count, findOldestScan(views)}, nil
 }
 
 // newSettings returns the part of the manager's input that is equal for all containers.
@@ -109,7 +114,7 @@ func newSettings(in Input) decide.Input {
 	return settings
 }
 
-func makeFindings(ctx context.Context, search *triage.Search, in decide.Input) ([]candorv1alpha1.Finding, error) {
+func readViews(ctx context.Context, search *triage.Search) (map[findings.Identity]*reader.View, error) {
 	views, err := search.ReadViews(ctx, reportType)
 	switch invalid := search.DescribeInvalidReports(); {
 	case err != nil:
@@ -118,8 +123,26 @@ func makeFindings(ctx context.Context, search *triage.Search, in decide.Input) (
 		return nil, fmt.Errorf("no report is usable; %s", invalid)
 	case len(views) == 0:
 		return nil, errors.New("no report is about a current workload; check that Trivy Operator is running")
+	default:
+		return views, nil
+	}
+}
+
+func findOldestScan(views map[findings.Identity]*reader.View) time.Time {
+	var times []time.Time
+	for _, view := range views {
+		if !view.Latest.Updated.IsZero() {
+			times = append(times, view.Latest.Updated.UTC())
+		}
 	}
 
+	if len(times) == 0 {
+		return time.Time{}
+	}
+	return slices.MinFunc(times, time.Time.Compare)
+}
+
+func makeFindings(ctx context.Context, views map[findings.Identity]*reader.View, in decide.Input) ([]candorv1alpha1.Finding, error) {
 	list := make([]candorv1alpha1.Finding, 0, len(views))
 	for id, view := range views {
 		in.ID = id

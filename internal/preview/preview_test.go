@@ -100,6 +100,8 @@ func TestThePlanStartsWithExploitsAndNamesTheVersions(t *testing.T) {
 	g.Expect(steps).To(HaveExactElements("Mitigate CVE-2026-1005", "Update CVE-2026-1001 net=0.17.0 stdlib=0.9.0", "Update CVE-2026-1004 yaml=0.3.0"))
 	g.Expect(plan.Total).To(Equal(triage.Tally{Vulnerabilities: 4, Containers: 2, Occurrences: 4}))
 	g.Expect(plan.Exploited).To(HaveLen(2))
+	g.Expect(plan.Unfixed).To(Equal(1))
+	g.Expect(plan.OldestScanTime).To(Equal(noon.AddDate(0, -1, 0)))
 	g.Expect(plan.VulnerableImages).To(Equal(2))
 	g.Expect(plan.VersionedImages).To(Equal(1))
 	g.Expect(plan.Warnings).To(BeEmpty())
@@ -121,6 +123,7 @@ func TestAFailedDownloadLeavesExploitsUnknown(t *testing.T) {
 		plan := must(planFile(t, asJSON(listOf(sampleReports()...)), serveCatalog(t, handler)))
 		g.Expect(plan.KnowsExploits).To(BeFalse())
 		g.Expect(plan.Exploited).To(BeNil())
+		g.Expect(plan.Warnings).To(HaveExactElements(ContainSubstring("KEV catalog")))
 		g.Expect(plan.Catalog).To(And(HavePrefix("Exploits are unknown"), ContainSubstring(cause), Not(ContainSubstring("secret"))))
 		g.Expect(plan.Total.Vulnerabilities).To(Equal(3))
 	}

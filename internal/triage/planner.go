@@ -148,13 +148,15 @@ func (p *Planner) Plan(ctx context.Context, f *candorv1alpha1.Finding) (FindingP
 		return FindingPlan{}, err
 	}
 	plan.Warnings = append(plan.Warnings, warnings...)
+	plan.Suppressed = int(f.Spec.Evidence.Suppressed)
 	if view.Report != nil {
 		selected := p.selectEntries(f, *view.Report)
 		plan.Plan, plan.Suppressed, plan.EndOfLifeOS = upgrade.Compute(selected.Remaining), selected.Suppressed, view.Report.EndOfLifeOS
 		plan.Image = formatImage(view.Report.Artifact)
 		plan.LacksFiles = f.Spec.Source.Provider == trivy.Vulnerabilities().Provider && lacksFiles(selected.Remaining)
 	} else if stored := f.Spec.UpgradePlan; stored != nil {
-		plan.StoredSteps, plan.Suppressed, plan.EndOfLifeOS = stored.Steps, int(f.Spec.Evidence.Suppressed), stored.EndOfLifeOS
+		plan.StoredSteps = stored.Steps
+		plan.EndOfLifeOS = stored.EndOfLifeOS
 		if len(stored.Steps) < int(stored.TotalSteps) {
 			plan.Warnings = append(plan.Warnings, fmt.Sprintf(
 				"The Finding stores %d of %s.", len(stored.Steps), findings.FormatCount(stored.TotalSteps, "upgrade")))

@@ -32,10 +32,13 @@ func startReadOnlyProxy() string {
 	proxy.Transport, err = rest.TransportFor(Cluster.Config)
 	Expect(err).NotTo(HaveOccurred())
 
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		defer GinkgoRecover()
+	check := func(r *http.Request) {
+		defer GinkgoRecover() // it must not cover the proxy, which panics if a client closes a response early
 		Expect(r.Method).To(Equal(http.MethodGet))
 		Expect(r.URL.Path).NotTo(MatchRegexp(`candor\.dev|secrets`))
+	}
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		check(r)
 		proxy.ServeHTTP(w, r)
 	}))
 	DeferCleanup(server.Close)
@@ -93,6 +96,9 @@ var _ = Describe("The preview", func() {
 		Expect(plan.Items).To(HaveLen(len(installed.Items)))
 
 		for i, problem := range installed.Items {
+			Expect(plan.Items[i].Severity).To(BeEquivalentTo(problem.Severity))
+			Expect(plan.Items[i].IsIdle).To(Equal(problem.IsIdle))
+
 			var fix triage.FindingPlan
 			text, _ := RunPlugin(ctx, "fix", problem.Finding, "-n", t.Name, "-o=json")
 			Expect(json.Unmarshal([]byte(text), &fix)).To(Succeed())
