@@ -113,10 +113,9 @@ func Track(u *candorv1alpha1.ImageUpdate, known []Other, open []*forge.PullReque
 		staysRefuted := other.Version == "" && Subject(u) == nil && namesSame
 		isMentioned := slices.Contains(mentions, other.Version)
 		switch {
-		case other.ContentHash == content, staysRefuted:
-		case isObsolete && isMentioned, isObsolete && namesSame:
+		case other.ContentHash == content, staysRefuted, isObsolete && namesSame:
 		case isObsolete: // without a workload, Candor cannot find the value in the files, so the text decides
-			other = WithVersion(other, "", "", now)
+			other = WithVersion(other, cmp.Or(mentions...), "", now)
 			other.ContentHash = content
 		default:
 			if len(mentions) > 0 && !isMentioned { // after a rebase, the version must stay a candidate

@@ -136,7 +136,7 @@ func (f Facts) awaitsMore(j judgment.Judgment, pull *forge.PullRequest) bool {
 		return r.IsBeingRescanned() || r.Objection == candorv1alpha1.ObjectionScanPending
 	}
 	isRecent := func(r *judgment.Row) bool { return f.Now.Sub(r.Other.FirstSeenTime.Time) < scanTime }
-	isUnread := func(r *judgment.Row) bool { return isRecent(r) && !r.Other.IsConfirmed() }
+	isUnread := func(r *judgment.Row) bool { return isRecent(r) && !r.Other.IsConfirmed() && !r.IsObsolete() }
 	awaitsSibling := slices.ContainsFunc(j, isRecent) && len(ListUnaware(f, pull)) > 0
 	return awaitsSibling || slices.ContainsFunc(j, awaitsScan) || slices.ContainsFunc(j, isUnread)
 }

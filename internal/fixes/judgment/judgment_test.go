@@ -119,6 +119,7 @@ func TestTheFirstRuleThatAppliesDecides(t *testing.T) {
 		},
 		"NeedsCRDs":   {{withCRDs, young(1)}},
 		"TooNew":      {{young(1), declined}, {young(1), failed}, {young(1), obsolete}, {young(1), stored, unscanned}, {stored, young(1)}},
+		"NotScanned":  {{rejected, stored, obsolete, movedOn, seen(0)}, {unscanned, obsolete}},
 		"Declined":    {{declined, tradeOff}, {declined, obsolete}},
 		"TradeOff":    {{tradeOff, major}, {tradeOff, stored, unscanned}, {tradeOff, young(0), obsolete}},
 		"MajorUpdate": {{major}, {major, failed}},

@@ -179,7 +179,7 @@ func (r *Row) awaitsFirstScan() bool {
 	isExpected := isRecent && !hasFailed
 
 	// Version 0.9.0 stored no scan's objection, so its warning stays until the next verdict.
-	return r.scan == "" && (isExpected || r.Other.Harmful)
+	return r.scan == "" && !r.IsObsolete() && (isExpected || r.Other.Harmful)
 }
 
 func (r *Row) isTooNew() bool {

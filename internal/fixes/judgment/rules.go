@@ -45,6 +45,10 @@ type Rule struct {
 	step    func(*Row) Phrase
 }
 
+// ObjectionNotScanned means that a pull request has moved to a version that Candor will not scan, because the image has lost its Findings.
+// The next release can have the fault of the one to which Candor objected.
+const ObjectionNotScanned candorv1alpha1.Objection = "NotScanned"
+
 // rules starts with the gravest rule. The first one that applies decides.
 var rules = []Rule{
 	{
@@ -100,6 +104,15 @@ var rules = []Rule{
 	onCaveat(candorv1alpha1.CaveatOutdated, Forbid, phrase(doNotMerge, ", which no longer matches its scan")),
 	onCaveat(candorv1alpha1.CaveatConflicting, Review, phrase("Resolve the conflicts of", ", or close it")),
 	onCaveat(candorv1alpha1.CaveatChecksFailed, Review, describeFailedChecks),
+	{
+		Objection: ObjectionNotScanned, Effect: Review, Reason: string(ObjectionNotScanned),
+		applies: func(r *Row) bool {
+			return r.IsObsolete() && r.isSetByOthers() && r.scan == "" && r.scanned().Verdict == ""
+		},
+		step:    phrase("Review", ", whose version Candor has not scanned"),
+		Fact:    "was not scanned",
+		Comment: "Do not merge this pull request until you have checked {update}. Candor no longer scans that image, because it has no Findings.",
+	},
 	{
 		Objection: candorv1alpha1.ObjectionDeclined, Effect: Review, Reason: candorv1alpha1.ReasonPullRequestDeclined,
 		applies: (*Row).IsDeclined,

@@ -63,6 +63,8 @@ func stepOfPullRequest(u *candorv1alpha1.ImageUpdate) Step {
 		step = stepOfGit(u, pr, condition)
 	case !isForOffer(u):
 		step = stepOfUnproven(u)
+	case lead.IsWarning:
+		step = stepOfJudgment(j, lead)
 	default:
 		step = stepOfJudgment(j, lead).withWarning(u)
 	}

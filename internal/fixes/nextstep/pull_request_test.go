@@ -79,3 +79,9 @@ func TestAWarningStaysDuringARescan(t *testing.T) {
 		"others: [{url: FINE, version: a, placeHash: p}, {url: BAD, version: b, placeHash: p}]}"))
 	NewWithT(t).Expect(step.Others).To(ConsistOf(And(HaveField("URL", "BAD"), HaveField("IsWarning", true))))
 }
+
+func TestAWarningHasNoStepForAfterTheMerge(t *testing.T) {
+	step := Of(parseUpdate(t, "proposal: {tag: v2}, origin: {kind: Application, obstacle: {kind: Application, cause: ManualSync}}, "+
+		"pullRequest: {state: Open, url: URL, tag: v2, judgments: [{url: URL, objection: OtherUpdate}]}"))
+	NewWithT(t).Expect(step.Message).To(And(HavePrefix("Do not merge"), Not(ContainSubstring("After the merge"))))
+}

@@ -9,6 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/client-go/util/workqueue"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -62,10 +63,27 @@ func (c *check) wakeSiblings() {
 	for _, other := range c.record.Others {
 		pull := c.open.find(other.Number)
 		for _, u := range gitops.ListUnaware(c.facts(), pull) {
-			c.woken.Store(client.ObjectKeyFromObject(u), &wake{url: other.URL, isAwaited: gitops.NamesNewVersion(pull, u)})
-			c.requests.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(u)})
+			c.wake(u, &wake{url: other.URL, isAwaited: gitops.NamesNewVersion(pull, u)})
 		}
 	}
+}
+
+// shareChecks wakes the siblings that recommend the same pull request, if its checks have started or stopped failing.
+func (c *check) shareChecks() {
+	for _, u := range c.siblings {
+		if u.Status.PullRequest.URL == c.record.URL && c.hasOtherChecks(u) && c.hasOtherChecks(c.update) {
+			c.wake(u, &wake{url: c.record.URL})
+		}
+	}
+}
+
+func (c *check) hasOtherChecks(u *candorv1alpha1.ImageUpdate) bool {
+	return (ptr.Deref(u.Status.PullRequest, gitops.Record{}).Caveat == candorv1alpha1.CaveatChecksFailed) != (c.record.Checks.Failed != "")
+}
+
+func (c *check) wake(u *candorv1alpha1.ImageUpdate, w *wake) {
+	c.woken.Store(client.ObjectKeyFromObject(u), w)
+	c.requests.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(u)})
 }
 
 func (r *Reconciler) keepRequests(_ context.Context, requests requestQueue) error {

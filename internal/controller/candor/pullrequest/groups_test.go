@@ -86,10 +86,15 @@ func TestARejectionLastsWhileTheGroupSetsTheVersion(t *testing.T) {
 	}
 	f.Expect(f.countCheck(db, "PullRequestMerged")).To(Equal(cost{requests: 2}))
 
+	t.Log("and the next release needs a person")
+	f.pushGroup(1, "web:1.2.0", "db:1.2.1")
+	f.settle(poll, db, web)
+	f.Expect(nextstep.Of(web).Describe(f.clock.Now())).To(ContainSubstring("because db 1.2.1 was not scanned."))
+
 	f.pushGroup(1, "web:1.2.0")
 	f.settle(poll, db, web)
 	f.Expect(nextstep.Of(web).State).To(Equal(nextstep.Ready))
-	f.Expect(f.git.PullRequests()[0].Comments[len(comments):]).To(ConsistOf(HavePrefix("**Review and merge")))
+	f.Expect(f.git.PullRequests()[0].Comments[len(comments):]).To(HaveExactElements(ContainSubstring("checked `db 1.2.1`"), HavePrefix("**Review and merge")))
 	f.Expect(db.Status.PullRequest.Judgments).To(BeEmpty())
 }
 
@@ -164,4 +169,21 @@ func TestAnImageUpdateForAnotherRepositoryIsInNoGroup(t *testing.T) {
 
 	f.Expect(nextstep.Of(f.openFor(better("1.0.5", 0))).PullRequest).To(HaveSuffix("/pull/1"))
 	f.Expect(f.lastComment(1)).NotTo(ContainSubstring("`db "))
+}
+
+func TestAllImagesOfAGroupLearnOfAFailedCheckAndOfAVersionThatTheTextLacks(t *testing.T) {
+	f := newFixture(t)
+	f.running = f.newReconciler()
+	f.openGroup()
+	web := f.openFor(better("1.0.5", 0))
+	db := f.addSearched("shop", "db", better("1.0.6", 0))
+	f.settle(poll/2, db, web)
+
+	f.git.Edit(1, func(p *gitserver.PullRequest) { p.Check = "failure" })
+	f.settle(poll/2, web, db)
+	f.Expect(nextstep.Of(db).Reason).To(Equal("ChecksFailed"), "before its next poll")
+
+	f.git.Commit("renovate/all", map[string]string{"db.yaml": deployment("db", "db:1.0.7")})
+	f.settle(poll, web, db)
+	f.Expect(nextstep.Of(web).Message).To(ContainSubstring("db 1.0.7 awaits its scan"))
 }

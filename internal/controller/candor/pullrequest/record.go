@@ -183,6 +183,7 @@ func (c *check) readChecks(ctx context.Context) error {
 		return c.git.Explain("read the checks of the pull request", err)
 	}
 	c.record = gitops.ObserveChecks(c.facts(), checks, err == nil)
+	c.shareChecks()
 	return nil
 }
 
