@@ -154,6 +154,8 @@ func stepOf(u *candorv1alpha1.ImageUpdate) Step {
 	if advice := u.Status.Advice; advice != nil && step.Candidate == offer && !step.IsAdvice() {
 		step.Summary = join(step.Summary, advice.Message)
 	}
+
+	step.Summary = join(step.Summary, imageupdate.DescribeUnavailable(&u.Status))
 	return step
 }
 
