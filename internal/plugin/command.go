@@ -238,5 +238,5 @@ func suggestNextStep(namespace, hint string) string {
 	if namespace == "" {
 		return hint
 	}
-	return "To search all namespaces, add -A."
+	return "To search another namespace, use -n. If you can read all namespaces, use -A."
 }

@@ -77,7 +77,7 @@ func findAllTargets(ctx context.Context, s *source, argument string) ([]candorv1
 func getFinding(ctx context.Context, s *source, name string) ([]candorv1alpha1.Finding, error) {
 	d, err := getJSON(ctx, s.client, load.Findings, client.ObjectKey{Namespace: s.namespace, Name: name})
 	if apierrors.IsNotFound(err) {
-		return nil, fmt.Errorf("namespace %s has no Finding named %s; to search all namespaces, run: kubectl get findings -A", s.namespace, name)
+		return nil, fmt.Errorf("namespace %s has no Finding named %s; to list its Findings, run: kubectl get findings -n %[1]s", s.namespace, name)
 	} else if err != nil {
 		return nil, withHint(err)
 	}
