@@ -196,7 +196,8 @@ func TestOnlyNewsChangesTheFingerprintDuringAGap(t *testing.T) {
 		c.openGap(image("new", test.current...))
 		c.advance(time.Hour)
 
-		NewWithT(t).Expect(c.finding.Spec.Evidence.Digest != before).To(Equal(test.isNews), name)
+		hasChanged := c.finding.Spec.Evidence.Digest != before
+		NewWithT(t).Expect(hasChanged).To(Equal(test.isNews), name)
 	}
 }
 

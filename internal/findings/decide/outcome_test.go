@@ -104,7 +104,8 @@ func TestADeletedWorkloadsPodsAreReadOnlyIfTheyCanProveItsReturn(t *testing.T) {
 
 		c.podReads = nil
 		c.restart()
-		NewWithT(t).Expect(len(c.podReads) > 0).To(Equal(test.readsPods), "%s %v", test.kind, test.report.Artifact)
+		readsPods := len(c.podReads) > 0
+		NewWithT(t).Expect(readsPods).To(Equal(test.readsPods), "%s %v", test.kind, test.report.Artifact)
 	}
 }
 

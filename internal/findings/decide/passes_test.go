@@ -236,7 +236,8 @@ func TestAnIDCanBeSuppressedAsEachOutputShowsIt(t *testing.T) {
 		c := newKyvernoWorkload(t)
 		c.write(onDeployment(id + "=fail"))
 		c.suppress(candorv1alpha1.SuppressionSpec{VulnerabilityIDs: []string{shown}})
-		NewWithT(t).Expect(c.finding.Spec.Evidence.Suppressed == 1).To(Equal(want), shown)
+		isSuppressed := c.finding.Spec.Evidence.Suppressed == 1
+		NewWithT(t).Expect(isSuppressed).To(Equal(want), shown)
 	}
 }
 

@@ -24,7 +24,8 @@ func TestTheHashesOfAdvisoriesFitTheirField(t *testing.T) {
 	} {
 		g := NewWithT(t)
 		hashes := newDeployment(t, test.ids...).finding.Spec.Tracking.PackageHashes
-		g.Expect(hashes != "").To(Equal(test.isTracked), name)
+		hasHashes := hashes != ""
+		g.Expect(hasHashes).To(Equal(test.isTracked), name)
 		g.Expect(len(hashes)).To(BeNumerically("<=", maxEncodedBytes), name)
 	}
 }
@@ -37,7 +38,8 @@ func TestOnlyTheVulnerabilitiesOfACanaryAreTracked(t *testing.T) {
 
 		g := NewWithT(t)
 		g.Expect(c.finding.Spec.Tracking.Digests != nil).To(Equal(isTracked), "%s", class)
-		g.Expect(c.finding.Spec.Tracking.PackageHashes != "").To(Equal(isTracked), "%s", class)
+		hasHashes := c.finding.Spec.Tracking.PackageHashes != ""
+		g.Expect(hasHashes).To(Equal(isTracked), "%s", class)
 	}
 }
 

@@ -108,12 +108,20 @@ func TestTheFirstRuleThatAppliesDecides(t *testing.T) {
 	all := cases{
 		"Unpublished": {{unpublished, pinned}},
 		"Rejected": {
-			{rejected, young(1)}, {rejected, obsolete}, {rejected, fromCandor},
-			{rejected, stored, unscanned}, {rejected, stored, failed}, {rejected, stored, unread}, {rejected, stored, pinned},
+			{rejected, young(1)},
+			{rejected, obsolete},
+			{rejected, fromCandor},
+			{rejected, stored, unscanned},
+			{rejected, stored, failed},
+			{rejected, stored, unread},
+			{rejected, stored, pinned},
 		},
 		"OtherDigest": {{pinned, seen(15)}},
 		"ScanPending": {
-			{unscanned, seen(59), withCRDs}, {unread, seen(0)}, {stored, pinned, seen(14)}, {failed, pinned, seen(0)},
+			{unscanned, seen(59), withCRDs},
+			{unread, seen(0)},
+			{stored, pinned, seen(14)},
+			{failed, pinned, seen(0)},
 			{rejected, stored, movedOn, seen(0)},
 			{failed, func(u *update) { other(u).Harmful = true }, stored},
 		},
@@ -124,8 +132,13 @@ func TestTheFirstRuleThatAppliesDecides(t *testing.T) {
 		"TradeOff":    {{tradeOff, major}, {tradeOff, stored, unscanned}, {tradeOff, young(0), obsolete}},
 		"MajorUpdate": {{major}, {major, failed}},
 		"None": {
-			{}, {unscanned, seen(60)}, {failed, seen(0)}, {seen(0), stored, unscanned}, {rejected, major, declined, unread},
-			{rejected, stored, better}, {young(1), urgent, stored, unscanned},
+			{},
+			{unscanned, seen(60)},
+			{failed, seen(0)},
+			{seen(0), stored, unscanned},
+			{rejected, major, declined, unread},
+			{rejected, stored, better},
+			{young(1), urgent, stored, unscanned},
 		},
 	}
 

@@ -72,6 +72,7 @@ func TestAnUpdateWithoutHashesRemovesAnUnlistedIDOnlyIfItCannotRemain(t *testing
 		u.Status.Scan.FixableHash = imageupdate.FixableHash(u)
 
 		kind, _ := newUpdate(u).KindFor("CVE-3", urgency.Entry{IsFixable: test.isFixable})
-		NewWithT(t).Expect(kind == TakeStep).To(Equal(test.want), "%+v", test)
+		takesStep := kind == TakeStep
+		NewWithT(t).Expect(takesStep).To(Equal(test.want), "%+v", test)
 	}
 }

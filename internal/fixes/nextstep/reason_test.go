@@ -91,7 +91,8 @@ func TestWhichUpdatesAwaitARolloutAndWhichOfThemAPerson(t *testing.T) {
 		g := NewWithT(t)
 		u := parseUpdate(t, test.status)
 		g.Expect(AwaitsRollout(u)).To(Equal(test.awaits), test.status)
-		g.Expect(Of(u).RolloutKey() != "").To(Equal(test.hasKey), test.status)
+		hasKey := Of(u).RolloutKey() != ""
+		g.Expect(hasKey).To(Equal(test.hasKey), test.status)
 	}
 }
 

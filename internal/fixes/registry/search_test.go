@@ -61,7 +61,8 @@ func TestEqualSearchesShareTheRegistrysResponses(t *testing.T) {
 
 			tags, digest := search(test.search)
 			g.Expect(tags > earlierTags).To(Equal(test.seesTag))
-			g.Expect(digest == pushed.Digest).To(Equal(test.seesDigest))
+			seesDigest := digest == pushed.Digest
+			g.Expect(seesDigest).To(Equal(test.seesDigest))
 
 			requests := server.Requests()
 			test.search.IsRequested = false

@@ -227,8 +227,6 @@ pages:
 - files: docs/guides/findings/suppress.md
   before:
     kubectl candor import: echo CVE-2023-38545 > .trivyignore
-  replace:
-    finding NAME: finding $FINDING
   after: kubectl delete clustersuppressions,vexsources --all
 
 - files: docs/guides/findings/image-updates.md

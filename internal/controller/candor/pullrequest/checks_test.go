@@ -92,6 +92,7 @@ func TestAFailedCheckStaysFailedWhileItRunsAgain(t *testing.T) {
 	for _, result := range []string{"failure", "pending", "success"} {
 		f.git.Edit(1, func(p *gitserver.PullRequest) { p.Check = result })
 		f.expect(u, poll, "PullRequestOpen")
-		f.Expect(nextstep.Of(u).State == nextstep.Ready).To(Equal(result == "success"), result)
+		isReady := nextstep.Of(u).State == nextstep.Ready
+		f.Expect(isReady).To(Equal(result == "success"), result)
 	}
 }

@@ -189,7 +189,8 @@ func (s *groupSimulation) verify() {
 	url := s.git.URL + "/shop/deploy/pull/1"
 	for _, u := range s.updates {
 		if stored := judgment.Stored(u, url); stored.URL != "" {
-			s.Expect(stored.Objection != candorv1alpha1.ObjectionNone).To(Equal(hasObjection), "%s has %+v", u.Name, stored)
+			storesObjection := stored.Objection != candorv1alpha1.ObjectionNone
+			s.Expect(storesObjection).To(Equal(hasObjection), "%s has %+v", u.Name, stored)
 		}
 		if step := nextstep.Of(u); hasObjection && step.PullRequest == url {
 			s.Expect(step.State).NotTo(Equal(nextstep.Ready))
