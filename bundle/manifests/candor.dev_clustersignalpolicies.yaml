@@ -194,8 +194,9 @@ spec:
                   namespace in which a SignalPolicy sets spec.fixes.
                 properties:
                   maxOpenPullRequests:
-                    description: maxOpenPullRequests is the maximum number of open
-                      pull requests for each namespace. Defaults to 5.
+                    description: |-
+                      maxOpenPullRequests is the maximum number of open pull requests for each namespace. Defaults to 5.
+                      If this field is unset, fixes for exploited vulnerabilities have a limit of 10, or 20 in the week after the KEV catalog added them.
                     format: int32
                     maximum: 100
                     minimum: 1
@@ -225,8 +226,9 @@ spec:
                     - gitea
                     type: string
                   pullRequestBudget:
-                    description: pullRequestBudget limits the number of pull requests
-                      that Candor opens for each namespace. Defaults to 1 per 24 hours.
+                    description: |-
+                      pullRequestBudget limits the number of pull requests that Candor opens for each namespace. Defaults to 1 per 24 hours.
+                      If this field is unset, fixes for exploited vulnerabilities have a limit of 2, or 4 in the week after the KEV catalog added them.
                     properties:
                       maxPullRequests:
                         description: maxPullRequests is the maximum number of pull

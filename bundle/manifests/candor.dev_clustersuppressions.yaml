@@ -202,7 +202,7 @@ spec:
                 description: vulnerabilityIDs selects entries by vulnerability or
                   check ID, such as CVE-2024-1234.
                 items:
-                  maxLength: 64
+                  maxLength: 256
                   minLength: 1
                   type: string
                 maxItems: 100

@@ -562,9 +562,9 @@ spec:
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                     type: string
                   closed:
-                    description: closed lists the entries that were closed in the
-                      90 days before changeTime. At the size limit, the oldest are
-                      removed first.
+                    description: |-
+                      closed lists the entries that were closed in the 125 days before changeTime, or within --finding-retention if that is longer. At
+                      the size limit, the oldest are removed first.
                     items:
                       description: EntryGroup lists entries that have the same history.
                       properties:
@@ -609,8 +609,8 @@ spec:
                           type: string
                         earlierStates:
                           description: |-
-                            earlierStates holds up to 8 states that the entry had within 90 days, so that an export can describe a past period. The format is
-                            internal. This field is unset if the entry has not changed, or was only closed.
+                            earlierStates holds up to 30 states that the entry had within the retention period, so that an export can describe a past period. The
+                            format is internal.
                           maxLength: 4096
                           type: string
                         exploited:
@@ -632,9 +632,9 @@ spec:
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         firstSeenTime:
-                          description: firstSeenTime is the time when Candor first
-                            saw the entry. An entry that returns within 7 days keeps
-                            this time.
+                          description: |-
+                            firstSeenTime is the time when Candor first saw the entry. An entry that returns keeps this time, unless it was fixed more than
+                            7 days earlier.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
@@ -844,8 +844,8 @@ spec:
                           type: string
                         earlierStates:
                           description: |-
-                            earlierStates holds up to 8 states that the entry had within 90 days, so that an export can describe a past period. The format is
-                            internal. This field is unset if the entry has not changed, or was only closed.
+                            earlierStates holds up to 30 states that the entry had within the retention period, so that an export can describe a past period. The
+                            format is internal.
                           maxLength: 4096
                           type: string
                         exploited:
@@ -867,9 +867,9 @@ spec:
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
                         firstSeenTime:
-                          description: firstSeenTime is the time when Candor first
-                            saw the entry. An entry that returns within 7 days keeps
-                            this time.
+                          description: |-
+                            firstSeenTime is the time when Candor first saw the entry. An entry that returns keeps this time, unless it was fixed more than
+                            7 days earlier.
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
@@ -1279,6 +1279,12 @@ spec:
                       repository is the last image repository that the evidence named, with its registry. This field is set only while the evidence names
                       none, because the entries come from several repositories.
                     maxLength: 1024
+                    type: string
+                  ruleProofs:
+                    description: |-
+                      ruleProofs records what fixes the rules that fail only for Pods, and those of a tool without passes if another tool reports passes for
+                      the same resource. The format is internal to Candor.
+                    maxLength: 8192
                     type: string
                   scoredRatings:
                     description: scoredRatings holds the highest rating of each vulnerability
@@ -1763,6 +1769,34 @@ spec:
                   assumes that the sink was last notified about this state.
                 maxLength: 192
                 type: string
+              retention:
+                description: |-
+                  retention describes how long Candor keeps the Findings in this namespace, and which of them it has deleted sooner. Exports and
+                  statistics use this field to report whether a past period is complete.
+                properties:
+                  evictedUntilTime:
+                    description: |-
+                      evictedUntilTime is set if the namespace has exceeded --max-closed-findings. Findings that ended up to this time have been deleted.
+                      Candor sets this field in only one of the remaining Findings at a time, so the latest value in the namespace applies.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                    type: string
+                  expiredUntilTime:
+                    description: expiredUntilTime is set if the period has changed.
+                      Findings that ended before this time may have been deleted.
+                    format: date-time
+                    pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                    type: string
+                  periodSeconds:
+                    description: |-
+                      periodSeconds is the time for which Candor keeps a Finding that is no longer open, as --finding-retention sets it. The value 0 means
+                      indefinitely.
+                    format: int64
+                    minimum: 0
+                    type: integer
+                required:
+                - periodSeconds
+                type: object
               severity:
                 description: |-
                   severity is the highest severity of the unsuppressed entries. If every entry is suppressed, this field holds the highest severity

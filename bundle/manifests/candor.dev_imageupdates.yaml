@@ -179,6 +179,17 @@ spec:
                   exploited:
                     description: exploited is true if they have known exploits.
                     type: boolean
+                  exploitedDate:
+                    description: |-
+                      exploitedDate is the latest date on which the KEV catalog added a vulnerability that the update can remove, such as 2021-12-10. For
+                      seven days after that date, the update comes before all others.
+                    maxLength: 10
+                    type: string
+                  exploitsHash:
+                    description: exploitsHash changes with the exploited vulnerabilities
+                      that the update can remove. The format is internal to Candor.
+                    maxLength: 64
+                    type: string
                   overdue:
                     description: overdue is true if their deadline has passed.
                     type: boolean
@@ -212,7 +223,7 @@ spec:
                   action:
                     description: |-
                       action is Rebuild, ChangeBaseImage, DeployBuild, ChangeTag, Restart, AwaitFix, ChangeRelease, ChangeResource, ApproveInstallPlan,
-                      UpdateOperator or UpdateInstallation.
+                      UpdateOperator, UpdateInstallation or UpdateAddOn.
                     maxLength: 64
                     minLength: 1
                     type: string
@@ -682,7 +693,8 @@ spec:
                       type: string
                     reason:
                       description: reason is set if the verdict is Unknown. It is
-                        ScanFailed, RunningScanFailed, EndOfLife or NotComparable.
+                        ScanFailed, RunningScanFailed, EndOfLife, NotComparable or
+                        Unavailable.
                       maxLength: 64
                       type: string
                     remaining:
@@ -931,6 +943,18 @@ spec:
                         exploited:
                           description: exploited is true if they have known exploits.
                           type: boolean
+                        exploitedDate:
+                          description: |-
+                            exploitedDate is the latest date on which the KEV catalog added a vulnerability that the update can remove, such as 2021-12-10. For
+                            seven days after that date, the update comes before all others.
+                          maxLength: 10
+                          type: string
+                        exploitsHash:
+                          description: exploitsHash changes with the exploited vulnerabilities
+                            that the update can remove. The format is internal to
+                            Candor.
+                          maxLength: 64
+                          type: string
                         overdue:
                           description: overdue is true if their deadline has passed.
                           type: boolean
@@ -1589,7 +1613,7 @@ spec:
                     type: string
                   reason:
                     description: reason is set if the verdict is Unknown. It is ScanFailed,
-                      RunningScanFailed, EndOfLife or NotComparable.
+                      RunningScanFailed, EndOfLife, NotComparable or Unavailable.
                     maxLength: 64
                     type: string
                   remaining:
@@ -1838,6 +1862,17 @@ spec:
                       exploited:
                         description: exploited is true if they have known exploits.
                         type: boolean
+                      exploitedDate:
+                        description: |-
+                          exploitedDate is the latest date on which the KEV catalog added a vulnerability that the update can remove, such as 2021-12-10. For
+                          seven days after that date, the update comes before all others.
+                        maxLength: 10
+                        type: string
+                      exploitsHash:
+                        description: exploitsHash changes with the exploited vulnerabilities
+                          that the update can remove. The format is internal to Candor.
+                        maxLength: 64
+                        type: string
                       overdue:
                         description: overdue is true if their deadline has passed.
                         type: boolean
@@ -1952,6 +1987,63 @@ spec:
                       the settings have changed. The format is internal to Candor.
                     maxLength: 64
                     type: string
+                  judgments:
+                    description: judgments has the objection to each open pull request
+                      that sets a version for the image, including Candor's own.
+                    items:
+                      description: PullRequestJudgment is the result for a whole pull
+                        request, from all ImageUpdates that list it.
+                      properties:
+                        cause:
+                          description: |-
+                            cause is the name and the version of another image or chart in this namespace that has the objection, such as "db 1.2.0". This field
+                            is unset if the objection concerns this ImageUpdate's own image, or another namespace.
+                          maxLength: 400
+                          type: string
+                        digest:
+                          description: digest is the digest that another tool's pull
+                            request pins for this ImageUpdate's image, if it pins
+                            one.
+                          maxLength: 160
+                          type: string
+                        endTime:
+                          description: endTime is the time when the objection ends,
+                            if that is known.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        objection:
+                          description: |-
+                            objection is the gravest objection to any version in the pull request: Unpublished, Rejected, OtherDigest, OtherUpdate, ScanPending,
+                            NeedsCRDs, TooNew, NotScanned, Declined, TradeOff, MajorUpdate or None. Conflicts and failed checks are in
+                            status.pullRequest.caveat.
+                          maxLength: 64
+                          minLength: 1
+                          type: string
+                        scanObjection:
+                          description: |-
+                            scanObjection is the objection from the last complete scan of the version: Unpublished, Rejected, TradeOff or None. It applies until
+                            another scan is complete. This field is unset before the first scan.
+                          maxLength: 64
+                          minLength: 1
+                          type: string
+                        url:
+                          description: url is the address of the pull request.
+                          maxLength: 2048
+                          minLength: 1
+                          type: string
+                        version:
+                          description: version is the tag or the chart version that
+                            the pull request sets for this ImageUpdate's image.
+                          maxLength: 128
+                          type: string
+                      required:
+                      - objection
+                      - url
+                      type: object
+                    maxItems: 11
+                    type: array
+                    x-kubernetes-list-type: atomic
                   leftAlone:
                     description: |-
                       leftAlone is true if a user has changed or reopened the pull request, or if it was opened for another namespace or cluster. Candor
@@ -2020,8 +2112,8 @@ spec:
                           type: string
                         harmful:
                           description: |-
-                            harmful is true if the latest verdict on the version speaks against a merge, or if another update in the same pull request is
-                            rejected, needs CRDs, is too new, is a trade-off or awaits its verdict.
+                            harmful is true if the latest verdict on the version speaks against a merge, or if another update in the same pull request has a
+                            graver objection. status.pullRequest.judgments has the objection.
                           type: boolean
                         number:
                           description: number is the number of the pull request.
@@ -2193,8 +2285,8 @@ spec:
                     type: string
                   partialList:
                     description: partialList is true if the registry does not list
-                      the running tag, or lists no other tag, as a pull-through cache
-                      does.
+                      the running tag, or lists fewer than 20 tags, as a pull-through
+                      cache does.
                     type: boolean
                   releaseHash:
                     description: releaseHash lets Candor detect that the spec of a
@@ -2764,7 +2856,7 @@ spec:
                     type: string
                   reason:
                     description: reason is set if the verdict is Unknown. It is ScanFailed,
-                      RunningScanFailed, EndOfLife or NotComparable.
+                      RunningScanFailed, EndOfLife, NotComparable or Unavailable.
                     maxLength: 64
                     type: string
                   remaining:
@@ -3013,6 +3105,17 @@ spec:
                       exploited:
                         description: exploited is true if they have known exploits.
                         type: boolean
+                      exploitedDate:
+                        description: |-
+                          exploitedDate is the latest date on which the KEV catalog added a vulnerability that the update can remove, such as 2021-12-10. For
+                          seven days after that date, the update comes before all others.
+                        maxLength: 10
+                        type: string
+                      exploitsHash:
+                        description: exploitsHash changes with the exploited vulnerabilities
+                          that the update can remove. The format is internal to Candor.
+                        maxLength: 64
+                        type: string
                       overdue:
                         description: overdue is true if their deadline has passed.
                         type: boolean

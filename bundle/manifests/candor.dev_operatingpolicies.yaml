@@ -404,8 +404,9 @@ spec:
                     or example.com/team
                   rule: self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
               pullRequestRateLimit:
-                description: pullRequestRateLimit limits the number of pull requests
-                  that Candor opens across the cluster. Defaults to 5 per 24 hours.
+                description: |-
+                  pullRequestRateLimit limits the number of pull requests that Candor opens across the cluster. Defaults to 5 per 24 hours.
+                  If this field is unset, fixes for exploited vulnerabilities have a limit of 10, or 20 in the week after the KEV catalog added them.
                 properties:
                   maxPullRequests:
                     description: maxPullRequests is the maximum number of pull requests

@@ -358,8 +358,9 @@ spec:
                     pattern: ^https?://
                     type: string
                   maxOpenPullRequests:
-                    description: maxOpenPullRequests is the maximum number of open
-                      pull requests for the namespace. Defaults to 5.
+                    description: |-
+                      maxOpenPullRequests is the maximum number of open pull requests for the namespace. Defaults to 5.
+                      If this field is unset, fixes for exploited vulnerabilities have a limit of 10, or 20 in the week after the KEV catalog added them.
                     format: int32
                     maximum: 100
                     minimum: 1
@@ -450,8 +451,9 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               pullRequestBudget:
-                description: pullRequestBudget limits the number of pull requests
-                  that Candor opens for the namespace. Defaults to 1 per 24 hours.
+                description: |-
+                  pullRequestBudget limits the number of pull requests that Candor opens for the namespace. Defaults to 1 per 24 hours.
+                  If this field is unset, fixes for exploited vulnerabilities have a limit of 2, or 4 in the week after the KEV catalog added them.
                 properties:
                   maxPullRequests:
                     description: maxPullRequests is the maximum number of pull requests

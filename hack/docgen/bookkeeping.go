@@ -31,6 +31,7 @@ var bookkeepingFields = map[string][]string{
 	},
 	"OperatingPolicy":    {"status.pullRequestAttempts"},
 	"Pipeline":           {"status.adoptionBlockedGeneration", "status.syncedHash"},
+	"Urgency":            {"exploitsHash"},
 	"SignalPolicyStatus": {"sinks[].budgetExhaustedTime", "sinks[].suppressedEventsStartTime"},
 }
 

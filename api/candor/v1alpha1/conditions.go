@@ -26,8 +26,8 @@ const (
 	// ConditionFieldsWithoutEffect is True when the spec contains fields that have no effect. The condition is absent otherwise. Used on
 	// SignalPolicy and OperatingPolicy.
 	ConditionFieldsWithoutEffect = "FieldsWithoutEffect"
-	// ConditionInstallationIncomplete is True when an installation with OLM lacks the admission policies, or has a release file from
-	// another version. The condition is absent otherwise. Used on SignalPolicy and ClusterSignalPolicy.
+	// ConditionInstallationIncomplete is True when an installation with OLM lacks the admission policies, or has a release file that
+	// this version has changed. The condition is absent otherwise. Used on SignalPolicy and ClusterSignalPolicy.
 	ConditionInstallationIncomplete = "InstallationIncomplete"
 	// ConditionFixesBlocked is True when spec.fixes lacks the permission for scans, an allowed Git host or a token. The condition is
 	// absent otherwise. Used on SignalPolicy and ClusterSignalPolicy.

@@ -26,6 +26,9 @@ const (
 	ObjectionNeedsCRDs Objection = "NeedsCRDs"
 	// ObjectionTooNew means that the version has not reached the minimum age.
 	ObjectionTooNew Objection = "TooNew"
+	// ObjectionNotScanned means that the pull request has moved from a version with an objection to one that Candor will not scan, because
+	// the image has lost its Findings.
+	ObjectionNotScanned Objection = "NotScanned"
 	// ObjectionDeclined means that a user has closed or reverted an earlier pull request for the version.
 	ObjectionDeclined Objection = "Declined"
 	// ObjectionTradeOff means that a person must accept the vulnerabilities that the version adds.
@@ -45,7 +48,8 @@ type PullRequestJudgment struct {
 	URL string `json:"url,omitempty"`
 
 	// objection is the gravest objection to any version in the pull request: Unpublished, Rejected, OtherDigest, OtherUpdate, ScanPending,
-	// NeedsCRDs, TooNew, Declined, TradeOff, MajorUpdate or None. Conflicts and failed checks are in status.pullRequest.caveat.
+	// NeedsCRDs, TooNew, NotScanned, Declined, TradeOff, MajorUpdate or None. Conflicts and failed checks are in
+	// status.pullRequest.caveat.
 	// +required
 	Objection Objection `json:"objection,omitempty"`
 

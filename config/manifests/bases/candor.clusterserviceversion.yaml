@@ -1269,8 +1269,9 @@ spec:
           label candor.dev/severity. If unset, Findings have neither label.
         displayName: Owner label
         path: ownerLabel
-      - description: pullRequestRateLimit limits the number of pull requests that
-          Candor opens across the cluster. Defaults to 5 per 24 hours.
+      - description: |-
+          pullRequestRateLimit limits the number of pull requests that Candor opens across the cluster. Defaults to 5 per 24 hours.
+          If this field is unset, fixes for exploited vulnerabilities have a limit of 10, or 20 in the week after the KEV catalog added them.
         displayName: Pull request limit
         path: pullRequestRateLimit
       - description: suppression configures how long Suppressions can remain in effect.
@@ -1670,8 +1671,9 @@ spec:
           Ready condition.
         displayName: Providers
         path: providers
-      - description: pullRequestBudget limits the number of pull requests that Candor
-          opens for the namespace. Defaults to 1 per 24 hours.
+      - description: |-
+          pullRequestBudget limits the number of pull requests that Candor opens for the namespace. Defaults to 1 per 24 hours.
+          If this field is unset, fixes for exploited vulnerabilities have a limit of 2, or 4 in the week after the KEV catalog added them.
         displayName: Pull request budget
         path: pullRequestBudget
       - description: sinks lists the destinations for notifications.

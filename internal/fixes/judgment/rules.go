@@ -45,10 +45,6 @@ type Rule struct {
 	step    func(*Row) Phrase
 }
 
-// ObjectionNotScanned means that a pull request has moved to a version that Candor will not scan, because the image has lost its Findings.
-// The next release can have the fault of the one to which Candor objected.
-const ObjectionNotScanned candorv1alpha1.Objection = "NotScanned"
-
 // rules starts with the gravest rule. The first one that applies decides.
 var rules = []Rule{
 	{
@@ -105,7 +101,7 @@ var rules = []Rule{
 	onCaveat(candorv1alpha1.CaveatConflicting, Review, phrase("Resolve the conflicts of", ", or close it")),
 	onCaveat(candorv1alpha1.CaveatChecksFailed, Review, describeFailedChecks),
 	{
-		Objection: ObjectionNotScanned, Effect: Review, Reason: string(ObjectionNotScanned),
+		Objection: candorv1alpha1.ObjectionNotScanned, Effect: Review, Reason: string(candorv1alpha1.ObjectionNotScanned),
 		applies: func(r *Row) bool {
 			return r.IsObsolete() && r.isSetByOthers() && r.scan == "" && r.scanned().Verdict == ""
 		},

@@ -2014,7 +2014,8 @@ spec:
                         objection:
                           description: |-
                             objection is the gravest objection to any version in the pull request: Unpublished, Rejected, OtherDigest, OtherUpdate, ScanPending,
-                            NeedsCRDs, TooNew, Declined, TradeOff, MajorUpdate or None. Conflicts and failed checks are in status.pullRequest.caveat.
+                            NeedsCRDs, TooNew, NotScanned, Declined, TradeOff, MajorUpdate or None. Conflicts and failed checks are in
+                            status.pullRequest.caveat.
                           maxLength: 64
                           minLength: 1
                           type: string
