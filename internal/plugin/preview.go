@@ -57,7 +57,8 @@ A preview is limited to 50,000 reports.`,
 
 	flags := cmd.Flags()
 	flags.StringArrayVarP(&p.files, "filename", "f", nil, "JSON or YAML `file` with saved reports to read instead of a cluster, or - for standard input")
-	flags.StringVar(&p.catalog, "kev", preview.DefaultCatalog, "File or URL of the KEV catalog, or none")
+	flags.StringVar(&p.catalog, "kev", preview.DefaultCatalog, "File or URL of the KEV catalog, or none. Defaults to the catalog at cisa.gov.")
+	flags.Lookup("kev").DefValue = "" // the URL is wider than a terminal
 	flags.BoolVar(&p.showsPages, "ui", false, "Show the preview in the browser")
 	flags.IntVar(&p.limit, "limit", 5, "Maximum number of steps in the text. Set to 0 to show all steps, with all images and upgrades.")
 	p.addPageFlags(cmd)
