@@ -35,7 +35,7 @@ func TestDemo(t *testing.T) {
 		ContainSubstring("% on time")))
 	g.Expect(out.page).To(ContainSubstring("11 of 11 containers"), "each workload has a Pod and a current report")
 	weeks := regexp.MustCompile(`<td class="number">[1-9]\d*</td></tr>`).FindAllString(out.page, -1)
-	g.Expect(weeks).To(HaveLen(13), "weeks with open vulnerabilities")
+	g.Expect(weeks).To(HaveLen(quarterDays/7+1), "weeks with open vulnerabilities")
 	expectStory(g, out.String())
 	g.Expect(outline(out.String())).To(HavePrefix(outline(readRecording(t, "../../docs/demo.svg"))), "docs/demo.svg is out of date: run make recording")
 }

@@ -58,13 +58,16 @@ func collectMetrics(t *testing.T) (leader, standby families) {
 	createReports(ctx, g, cluster.Client, server)
 	populateFleetMetrics(ctx, g, cluster.Client, fleet, startInventory(t))
 
-	waitForMetrics(g, "candor_reports_dropped_total", "candor_llm_calls_total", "candor_explanations", "candor_notification_sinks")
+	waitForMetrics(g, "candor_reports_dropped_total", "candor_llm_calls_total", "candor_explanations", "candor_notification_sinks",
+		"candor_exploit_data_up")
+	g.Expect(gather(g, metrics.Registry)).To(HaveKey("candor_finding_resolution_seconds"), "increase() needs the series before its first value")
+
 	var web client.Object = builder.VulnerabilityReport(namespace, "StatefulSet", "web", "main", []any{}, builder.Tag("fixed"))
 	stored := web.DeepCopyObject().(*unstructured.Unstructured)
 	g.Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(web), stored)).To(Succeed())
 	web.SetResourceVersion(stored.GetResourceVersion())
 	g.Expect(cluster.Client.Update(ctx, web)).To(Succeed())
-	waitForMetrics(g, "candor_verification_transitions_total", "candor_finding_resolution_seconds")
+	waitForObservations(g, "candor_entry_fix_seconds", "candor_finding_resolution_seconds")
 	return gather(g, metrics.Registry), gather(g, standbyRegistry)
 }
 
@@ -104,6 +107,8 @@ func createReports(ctx context.Context, g Gomega, c client.Client, server *llmse
 			Spec: candorv1alpha1.OperatingPolicySpec{
 				Model:  &candorv1alpha1.Model{Provider: candorv1alpha1.ModelProviderAnthropic, Name: "some-model", BaseURL: server.AnthropicURL()},
 				Budget: &candorv1alpha1.Budget{MaxCalls: ptr.To[int32](1)},
+
+				ExploitData: &candorv1alpha1.ExploitData{KEV: &candorv1alpha1.DataSource{File: "missing.json"}},
 			},
 		},
 		builder.Policy(namespace, "default", []string{"trivy"}, func(p *candorv1alpha1.SignalPolicy) {
@@ -129,6 +134,18 @@ func waitForMetrics(g Gomega, names ...string) {
 		}
 		return missing
 	}).WithTimeout(time.Minute).Should(BeEmpty(), "missing metrics")
+}
+
+// waitForObservations waits until each of the leader's named histograms has a value.
+func waitForObservations(g Gomega, names ...string) {
+	for _, name := range names {
+		g.Eventually(func() (count uint64) {
+			for _, metric := range gather(g, metrics.Registry)[name].GetMetric() {
+				count += metric.GetHistogram().GetSampleCount()
+			}
+			return count
+		}).WithTimeout(time.Minute).ShouldNot(BeZero(), name)
+	}
 }
 
 func gather(g Gomega, from prometheus.Gatherer) families {
