@@ -131,6 +131,8 @@ func injectContainer(ctx context.Context, namespace, name, image string) {
 	sidecar := *original.Spec.Containers[0].DeepCopy()
 	sidecar.Name, sidecar.Image = "injected", image
 	pod.Spec.Containers = append(pod.Spec.Containers, sidecar)
+	// Without this label, Trivy Operator would scan the sidecar while the Pod has no owner.
+	pod.Labels = map[string]string{"app.kubernetes.io/managed-by": "trivy-operator"}
 	Expect(cluster.Create(ctx, pod)).To(Succeed())
 	// A ReplicaSet would delete a Pod that is not ready, so the Pod joins it only afterwards.
 	kubectl(ctx, "-n", namespace, "wait", "--for=condition=Ready", "pod/"+pod.Name, "--timeout=2m")
