@@ -228,13 +228,12 @@ func (b *Browser) Emulate(width int, scheme string) error {
 
 // Screenshot writes a picture of the element that matches a CSS selector to a PNG file, with a margin around the element.
 func (b *Browser) Screenshot(selector, path string) error {
-	const margin = 10
 	var box struct{ X, Y, Width, Height float64 }
 	var image struct{ Data []byte }
 	if err := b.Evaluate(fmt.Sprintf("document.querySelector(%q).getBoundingClientRect().toJSON()", selector), &box); err != nil {
 		return err
 	}
-	clip := object{"x": box.X - margin, "y": box.Y - margin, "width": box.Width + 2*margin, "height": box.Height + 2*margin, "scale": 1}
+	clip := object{"x": box.X, "y": box.Y, "width": box.Width, "height": box.Height, "scale": 1}
 	if err := b.call("Page.captureScreenshot", object{"captureBeyondViewport": true, "clip": clip}, &image); err != nil {
 		return err
 	}
