@@ -226,7 +226,7 @@ func (b *Browser) Emulate(width int, scheme string) error {
 	)
 }
 
-// Screenshot writes a picture of the element that matches a CSS selector to a PNG file, with a margin around the element.
+// Screenshot writes a picture of the element that matches a CSS selector to a PNG file.
 func (b *Browser) Screenshot(selector, path string) error {
 	var box struct{ X, Y, Width, Height float64 }
 	var image struct{ Data []byte }
