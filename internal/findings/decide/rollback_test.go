@@ -141,3 +141,13 @@ func TestRecreatedStatefulSetRecursWithItsOldPods(t *testing.T) {
 		})
 	}
 }
+
+func TestAFindingThatBeginsDuringARolloutWatchesForBothImages(t *testing.T) {
+	c := newCluster(t)
+	c.scan(0, image("v1", "CVE-1"), image("v2", "CVE-1"))
+	c.scan(day, image("v3"))
+
+	g := NewWithT(t)
+	g.Expect(c.outcome()).To(Equal("Resolved"))
+	g.Expect(ReturningDigests(&c.finding.Spec)).To(ConsistOf("sha256:v1", "sha256:v2"))
+}
