@@ -62,6 +62,7 @@ func TestWhatScansAddToTheRecordOfAnID(t *testing.T) {
 	firstSuppressed := func(s *Scan) { s.Unsuppressed = s.Entries[1:] }
 	keepsRule := func(s *Scan) { s.HasSuppressedEntries = true }
 	requiredFix := func(s *Scan) { s.PreviousFilter = &policy.Filter{MinRank: findings.High, IgnoreUnfixed: true} }
+	unratedWasCritical := func(s *Scan) { s.PreviousFilter = &policy.Filter{UnknownRank: findings.Critical} }
 	recreatedPolicy := func(s *Scan) {
 		s.EarlierFilter = s.PreviousFilter
 		s.PreviousFilter = nil
@@ -94,6 +95,9 @@ func TestWhatScansAddToTheRecordOfAnID(t *testing.T) {
 		"no package is rated":   {scansByDay{0: unrated("A:")}, "unrated: true"},
 		"one package is rated":  {scansByDay{0: unrated("A:", "A:LOW")}, "unrated: true, rating: LOW"},
 		"the rating disappears": {scansByDay{0: high, 1: unrated("A:")}, "unrated: true, ratingTimes: {unrated: @1}"},
+		"a former policy's rating is no escalation": {
+			scansByDay{0: high, 1: unrated("A:").with(unratedWasCritical)}, "unrated: true, ratingTimes: {unrated: @1}",
+		},
 
 		"an exploit becomes known":      {scansByDay{0: high, 1: exploited}, "exploitedTime: @1"},
 		"an exploit is deployed":        {scansByDay{0: exploited.with(deployed)}, "exploitedTime: @0, deployedTime: @0"},

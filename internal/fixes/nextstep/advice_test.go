@@ -50,3 +50,11 @@ func TestAPinnedCommitTagCountsAsUnversioned(t *testing.T) {
 		NewWithT(t).Expect(Of(u).IsUnversioned).To(Equal(want), tag)
 	}
 }
+
+func TestAProposalKeepsItsCreditIfTheStepIsARestart(t *testing.T) {
+	u := newUpdate(parseUpdate(t, "advice: {action: Restart}, proposal: {tag: v2, verdict: Better, removed: {total: 1, top: [{id: CVE-1}]}}"))
+
+	g := NewWithT(t)
+	g.Expect(u.IsAdvice()).To(BeTrue())
+	g.Expect(u.VersionWithout("CVE-1", true)).To(Equal("v2"))
+}

@@ -86,3 +86,10 @@ func TestAWarningHasNoStepForAfterTheMerge(t *testing.T) {
 		"pullRequest: {state: Open, url: URL, tag: v2, judgments: [{url: URL, version: v2, objection: OtherUpdate}]}"))
 	NewWithT(t).Expect(step.Message).To(And(HavePrefix("Do not merge"), Not(ContainSubstring("After the merge"))))
 }
+
+func TestAFailedRescanComesBeforeTheMinimumAge(t *testing.T) {
+	step := Of(parseUpdate(t, "candidates: [{tag: v2, verdict: Unknown}], conditions: [{type: Ready, status: 'False', reason: ScanIncomplete}], "+
+		"pullRequest: {state: Open, url: URL, tag: v2, judgments: [{url: URL, version: v2, scanObjection: None, objection: "+untilNoon+"}]}"))
+
+	NewWithT(t).Expect(step).To(And(HaveField("State", Blocked), HaveField("Reason", "ScanIncomplete")))
+}
