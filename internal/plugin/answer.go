@@ -166,9 +166,10 @@ func (q question[T]) read(ctx context.Context, s *source, name string) (*cluster
 	if err != nil {
 		return nil, err
 	}
+
+	c.checkNamespaces()
 	topics = slices.DeleteFunc(topics, func(t load.Topic) bool { return t == load.TopicExploits })
 	c.warnings = load.SelectGaps(slices.Concat(snapshot.Gaps, c.reports.Gaps), topics...)
-	c.checkNamespaces()
 	return c, nil
 }
 
@@ -187,8 +188,12 @@ func checkRequired(s *load.Snapshot, kinds ...*load.Kind) error {
 	return nil
 }
 
-// checkNamespaces warns about the selected namespaces that are empty because they do not exist, or may not exist.
+// checkNamespaces adds a gap for each selected namespace that is empty because it does not exist, or may not exist.
 func (c *cluster) checkNamespaces() {
+	addGap := func(text string) {
+		c.reports.Gaps = append(c.reports.Gaps, load.Gap{Topic: load.TopicFindings, Text: text})
+	}
+
 	for _, name := range c.Namespaces {
 		_, exists := c.Policies.Labels[name]
 		hasFindings := slices.ContainsFunc(c.Findings, func(f candorv1alpha1.Finding) bool { return f.Namespace == name })
@@ -197,9 +202,9 @@ func (c *cluster) checkNamespaces() {
 		case exists || hasFindings || hasContainers:
 		case !c.Lacks.Has(load.Namespaces):
 			c.missing = append(c.missing, name)
-			c.warnings = append(c.warnings, fmt.Sprintf("Namespace %s does not exist. Check its name.", name))
+			addGap(fmt.Sprintf("Namespace %s does not exist. Check its name.", name))
 		case len(c.reports.Basis.Unknown) == 0:
-			c.warnings = append(c.warnings, fmt.Sprintf("Namespace %s has no running containers and may not exist. Check its name.", name))
+			addGap(fmt.Sprintf("Namespace %s has no running containers and may not exist. Check its name.", name))
 		}
 	}
 }

@@ -200,8 +200,16 @@ func TestCoverageTellsAMissingNamespaceFromAnEmptyOne(t *testing.T) {
 	g.Expect(check("-n=idle")).To(BeEmpty())
 	g.Expect(check("-A")).To(BeEmpty())
 	g.Expect(check("-n=idel")).To(HavePrefix("error: namespace idel does not exist"))
+	g.Expect(check("-n=,")).To(HavePrefix("error: namespace , does not exist"))
 	stored.forbidden = []string{"Namespace"}
 	g.Expect(check("-n=idel")).To(HaveSuffix("may not exist. Check its name.\n"))
+}
+
+func TestAnExportNamesANamespaceThatDoesNotExist(t *testing.T) {
+	for _, format := range []string{"csv", "html"} {
+		file, _ := (&storedResources{}).run(t, "export", "-n=typo", "-o="+format)
+		NewWithT(t).Expect(file).To(ContainSubstring("Namespace typo does not exist"), format)
+	}
 }
 
 func TestSeveralNamespacesAreReadOneByOne(t *testing.T) {
@@ -210,8 +218,10 @@ func TestSeveralNamespacesAreReadOneByOne(t *testing.T) {
 		report := builder.VulnerabilityReport(namespace, "StatefulSet", "db", "app", []any{builder.Vulnerability(xz, "xz", "HIGH")})
 		stored.items = append(stored.items, *report)
 	}
-	output, _ := stored.run(t, "cve", xz, "-n=team-c,team-a")
-	g.Expect(output).To(And(MatchRegexp(`\nteam-a .*\nteam-c `), Not(ContainSubstring("team-b"))))
+	for _, namespaces := range []string{"team-c,team-a", " team-c, team-a,"} {
+		output, _ := stored.run(t, "cve", xz, "-n="+namespaces)
+		g.Expect(output).To(And(MatchRegexp(`\nteam-a .*\nteam-c `), Not(ContainSubstring("team-b"))), namespaces)
+	}
 	_, messages := stored.run(t, "why", "web", "-n=team-c,team-a")
 	g.Expect(messages).To(ContainSubstring("select the one namespace"))
 }

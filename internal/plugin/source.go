@@ -38,8 +38,12 @@ func (s *source) scope() load.Grant {
 	if s.namespace == "" {
 		return load.Grant{IsEverywhere: true}
 	}
-	names := sets.New(strings.Split(s.namespace, ",")...).Delete("")
-	return load.Grant{Namespaces: sets.List(names)}
+
+	names := strings.Fields(strings.ReplaceAll(s.namespace, ",", " "))
+	if len(names) == 0 { // an empty scope would look like a clean result, whereas an unknown name gets a warning
+		names = []string{s.namespace}
+	}
+	return load.Grant{Namespaces: sets.List(sets.New(names...))}
 }
 
 func (s *source) newLister() *lister {
