@@ -126,7 +126,12 @@ func (s schema) validationRules(prefix string) []string {
 	}
 	rules, _ := s["x-kubernetes-validations"].([]any)
 	for _, rule := range rules {
-		all = append(all, schema(rule.(map[string]any)).text("message"))
+		rule := schema(rule.(map[string]any))
+		message := rule.text("message")
+		if field := strings.TrimPrefix(rule.text("fieldPath"), "."); field != "" {
+			message = inlineCode(field) + ": " + message
+		}
+		all = append(all, message)
 	}
 	return all
 }

@@ -109,7 +109,7 @@ func (r *typeReference) describeField(name string, inner reflect.Type, parent sc
 	// A deprecated name is code, not a term of the manual.
 	description := strings.Replace(property.text("description"), name+" is deprecated", inlineCode(name)+" is deprecated", 1)
 
-	rows := table{{inlineCode(prefix + name), typeName, inlineCode(defaultValue), strings.Join(rules, ", "), description}}
+	rows := table{{inlineCode(prefix + name), typeName, inlineCode(defaultValue), strings.Join(rules, "<br>"), description}}
 	if r.uses[inner] == 1 {
 		rows = append(rows, r.listFields(inner, item, itemPath+".")...)
 	}
