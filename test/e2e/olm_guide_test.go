@@ -167,7 +167,8 @@ var _ = Describe("The guide for OLM", Label("guide"), func() {
 		Expect(repository.PullRequests()[0].Body).To(ContainSubstring("**exploited**"))
 		// The test cluster has containers that Trivy cannot scan, so the summary waits until no more reports arrive.
 		Eventually(func() string { return string(slack.get(ctx, "notifications")) }).WithTimeout(2 * scanTimeout).WithPolling(2 * time.Second).Should(
-			And(ContainSubstring("1.0.1 removes 2 vulnerabilities"), ContainSubstring(update.Name)))
+			And(ContainSubstring("1.0.1 removes 2 vulnerabilities"), ContainSubstring("kubectl candor updates -n "+team),
+				ContainSubstring("Merge `"+update.Status.PullRequest.URL+"`")))
 		Eventually(installationProblem).WithContext(ctx).WithArguments(reader.namespace, policy).WithPolling(2 * time.Second).Should(BeEmpty())
 		return team
 	}
