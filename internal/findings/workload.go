@@ -38,6 +38,9 @@ var revisionAnnotations = []string{
 func RevisionNumber(object metav1.Object) int {
 	annotations := object.GetAnnotations()
 	for _, key := range revisionAnnotations {
+		if annotations[key] == "" { // Atoi would allocate an error for most objects
+			continue
+		}
 		if number, err := strconv.Atoi(annotations[key]); err == nil {
 			return number
 		}

@@ -64,11 +64,19 @@ func (o *CachedObject) DeepCopyObject() runtime.Object {
 }
 
 // ObjectType returns the value that selects the informer for one of the reader.ObjectKinds in the manager's cache. The informer holds
-// CachedObjects, so it cannot be read through a client.
-func ObjectType(kind string) client.Object {
-	object := &metav1.PartialObjectMetadata{}
-	object.SetGroupVersionKind(findings.WorkloadKinds[kind])
-	return object
+// CachedObjects, so it cannot be read through a client. Every lookup needs the value, so it is shared and must not be modified.
+func ObjectType(kind string) client.Object { return objectTypes[kind] }
+
+var objectTypes = newObjectTypes()
+
+func newObjectTypes() map[string]client.Object {
+	byKind := map[string]client.Object{}
+	for kind, gvk := range findings.WorkloadKinds {
+		object := &metav1.PartialObjectMetadata{}
+		object.SetGroupVersionKind(gvk)
+		byKind[kind] = object
+	}
+	return byKind
 }
 
 // NewObjectInformer returns a function that creates the informer for one of the reader.ObjectKinds.
