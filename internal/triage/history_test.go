@@ -63,6 +63,13 @@ func TestEachStepHasAReason(t *testing.T) {
 			history: History{OperatingPolicy: operatingPolicy(metav1.Condition{Type: candorv1alpha1.ConditionExploitDataAvailable, Status: metav1.ConditionTrue})},
 			step:    "Exploited", result: no,
 		},
+		"with a CVE ID in lowercase": {
+			changes: []findingOption{func(f *candorv1alpha1.Finding) {
+				f.Spec.Evidence.Top = []candorv1alpha1.Entry{{ID: "cve-2024-1234"}}
+			}},
+			history: History{OperatingPolicy: operatingPolicy(metav1.Condition{Type: candorv1alpha1.ConditionExploitDataAvailable, Status: metav1.ConditionTrue})},
+			step:    "Exploited", result: no,
+		},
 		"with an advisory ID instead of a CVE ID": {
 			changes: []findingOption{func(f *candorv1alpha1.Finding) {
 				f.Spec.Evidence.Top = []candorv1alpha1.Entry{{ID: "SUSE-SU-2023:3794-1"}}

@@ -145,7 +145,7 @@ func (s *Search) Run(q Query, includes func(namespace, workload string) bool) Re
 		}
 	}
 	for i, o := range r.occurrences {
-		r.occurrences[i].IsExploited = s.targets.exploited.Has(o.ID)
+		r.occurrences[i].IsExploited = s.targets.exploited.Has(history.Key(o.ID))
 	}
 	warnings := slices.Concat(r.describeUnread(s.targets.unread, includes), r.describeAliases(), r.describeGaps(s.inventory.unreadable))
 	return Result{sortOccurrences(r.occurrences), warnings, r.searched}

@@ -235,6 +235,18 @@ func TestSearchAcceptsIDsAsTheyAreTyped(t *testing.T) {
 	}
 }
 
+func TestAnOccurrenceIsExploitedInAnyLetterCase(t *testing.T) {
+	for listed, reported := range map[string]string{xz: strings.ToLower(xz), strings.ToLower(xz): xz} {
+		f := newFindingWithEntry("trivy", 1, listed, func(f *candorv1alpha1.Finding) {
+			f.Spec.Evidence.Exploited = []candorv1alpha1.ExploitedVulnerability{{ID: listed}}
+		})
+		s := NewSearch()
+
+		result := runSearch(t, ParseQuery(xz), s, fill(s, []any{f, newReport("StatefulSet", "db", reported)}))
+		NewWithT(t).Expect(result.Occurrences).To(And(HaveLen(2), HaveEach(HaveField("IsExploited", true))), reported)
+	}
+}
+
 func TestTheNumberOfWarningsIsLimited(t *testing.T) {
 	var idle []any
 	for i := range maxGaps + 2 {
