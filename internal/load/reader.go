@@ -78,6 +78,7 @@ func (r Reader) Read(ctx context.Context, c clock.PassiveClock, topics ...Topic)
 		}
 	}
 	state.addPolicies(ctx, s)
+	s.unconfirmed = r.listUnconfirmed(s.Policies.Labels)
 	if slices.Contains(topics, TopicExceptions) {
 		state.addRules(ctx, s)
 	}
@@ -99,6 +100,12 @@ func (r Reader) Read(ctx context.Context, c clock.PassiveClock, topics ...Topic)
 		}
 	}
 	return s, ctx.Err()
+}
+
+// listUnconfirmed returns the namespaces of the Scope that are not known to exist.
+func (r Reader) listUnconfirmed(listed map[string]labels.Set) []string {
+	known := sets.KeySet(listed).Insert(r.Existing...)
+	return slices.DeleteFunc(slices.Clone(r.Scope.Namespaces), known.Has)
 }
 
 func (s *Snapshot) addGaps(topic Topic, texts ...string) {

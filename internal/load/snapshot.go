@@ -43,6 +43,9 @@ type Snapshot struct {
 	Listings map[*Kind]Listing
 	// Lacks holds the kinds of which some resources may be missing.
 	Lacks sets.Set[*Kind]
+
+	// unconfirmed lists those of the Namespaces that the Reader has not seen in a list of namespaces.
+	unconfirmed []string
 }
 
 // Gap describes data that is missing, and what to do about it.
@@ -103,6 +106,8 @@ type Reports struct {
 	Basis   triage.Basis
 	Owners  triage.Owners
 	Gaps    []Gap
+	// MissingNamespaces lists the selected namespaces that certainly do not exist.
+	MissingNamespaces []string
 }
 
 // NewPlanner returns a Planner whose Search is still empty.
@@ -130,7 +135,28 @@ func (s *Snapshot) NewReports(ctx context.Context, fill func(*triage.Search) []s
 	if text := s.checkOwner(r.Basis); text != "" {
 		r.Gaps = append(r.Gaps, Gap{TopicFindings, text})
 	}
+	s.checkNamespaces(r)
 	return r, cmp.Or(err, ctx.Err())
+}
+
+// checkNamespaces adds a gap to r for each selected namespace that is empty because it does not exist, or may not exist.
+func (s *Snapshot) checkNamespaces(r *Reports) {
+	addGap := func(text string) {
+		r.Gaps = append(r.Gaps, Gap{TopicFindings, text})
+	}
+
+	for _, name := range s.unconfirmed {
+		hasFindings := slices.ContainsFunc(s.Findings, func(f candorv1alpha1.Finding) bool { return f.Namespace == name })
+		hasContainers := slices.ContainsFunc(r.Basis.Containers, func(c triage.ContainerCoverage) bool { return c.Namespace == name })
+		switch {
+		case hasFindings || hasContainers:
+		case !s.Lacks.Has(Namespaces):
+			r.MissingNamespaces = append(r.MissingNamespaces, name)
+			addGap(fmt.Sprintf("Namespace %s does not exist. Check its name.", name))
+		case len(r.Basis.Unknown) == 0:
+			addGap(fmt.Sprintf("Namespace %s has no running containers and may not exist. Check its name.", name))
+		}
+	}
 }
 
 // checkOwner returns the reason why the selected owner may not select the right containers, or an empty string.

@@ -64,8 +64,6 @@ type cluster struct {
 	name string
 	// warnings lists the reasons why the result may be incomplete.
 	warnings []string
-	// missing lists the selected namespaces that do not exist.
-	missing []string
 }
 
 // grounds is what the results of all clusters rest on.
@@ -167,7 +165,6 @@ func (q question[T]) read(ctx context.Context, s *source, name string) (*cluster
 		return nil, err
 	}
 
-	c.checkNamespaces()
 	topics = slices.DeleteFunc(topics, func(t load.Topic) bool { return t == load.TopicExploits })
 	c.warnings = load.SelectGaps(slices.Concat(snapshot.Gaps, c.reports.Gaps), topics...)
 	return c, nil
@@ -186,27 +183,6 @@ func checkRequired(s *load.Snapshot, kinds ...*load.Kind) error {
 		}
 	}
 	return nil
-}
-
-// checkNamespaces adds a gap for each selected namespace that is empty because it does not exist, or may not exist.
-func (c *cluster) checkNamespaces() {
-	addGap := func(text string) {
-		c.reports.Gaps = append(c.reports.Gaps, load.Gap{Topic: load.TopicFindings, Text: text})
-	}
-
-	for _, name := range c.Namespaces {
-		_, exists := c.Policies.Labels[name]
-		hasFindings := slices.ContainsFunc(c.Findings, func(f candorv1alpha1.Finding) bool { return f.Namespace == name })
-		hasContainers := slices.ContainsFunc(c.reports.Basis.Containers, func(c triage.ContainerCoverage) bool { return c.Namespace == name })
-		switch {
-		case exists || hasFindings || hasContainers:
-		case !c.Lacks.Has(load.Namespaces):
-			c.missing = append(c.missing, name)
-			addGap(fmt.Sprintf("Namespace %s does not exist. Check its name.", name))
-		case len(c.reports.Basis.Unknown) == 0:
-			addGap(fmt.Sprintf("Namespace %s has no running containers and may not exist. Check its name.", name))
-		}
-	}
 }
 
 // add adds the warnings that g does not have yet.

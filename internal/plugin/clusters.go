@@ -94,7 +94,7 @@ func (f failures) describe() []string {
 func readClusters[T any](sources []*source, read func(s *source, cluster string) (T, error)) ([]T, failures, error) {
 	if len(sources) == 1 {
 		result, err := read(sources[0], "")
-		return []T{result}, nil, withHint(err)
+		return []T{result}, nil, withListHint(err)
 	}
 	all, errs := make([]T, len(sources)), make([]error, len(sources))
 	var group errgroup.Group
@@ -112,7 +112,7 @@ func readClusters[T any](sources []*source, read func(s *source, cluster string)
 		if errs[i] == nil {
 			results = append(results, all[i])
 		} else {
-			failed[s.context] = errors.New(strings.TrimSuffix(withHint(errs[i]).Error(), "."))
+			failed[s.context] = errors.New(strings.TrimSuffix(withListHint(errs[i]).Error(), "."))
 		}
 	}
 	if len(results) == 0 {

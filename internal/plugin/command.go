@@ -134,7 +134,10 @@ func (o *options) newSource() (*source, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &source{context: o.contextName(), client: c, clock: o.clock, namespace: namespace, selector: selector}, nil
+
+	s := &source{context: o.contextName(), client: c, clock: o.clock, namespace: namespace, selector: selector}
+	s.namespace = strings.Join(s.scope().Namespaces, ",") // suggested commands repeat this value, so it must have no spaces
+	return s, nil
 }
 
 func (o *options) addAllNamespacesFlag(cmd *cobra.Command) {
@@ -205,12 +208,22 @@ func (c ExitCode) Error() string { return fmt.Sprintf("exit code %d", int(c)) }
 
 // withHint returns an error that suggests a fix if err was caused by missing CRDs or permissions. Other errors are returned unchanged.
 func withHint(err error) error {
+	return addHint(err, "a namespace that you have access to")
+}
+
+// withListHint is like withHint for the commands that accept several namespaces.
+func withListHint(err error) error {
+	return addHint(err, "the namespaces that you have access to, such as -n a,b")
+}
+
+func addHint(err error, selection string) error {
 	switch {
 	case meta.IsNoMatchError(err):
 		return errors.New("the Candor CRDs are not installed in this cluster; select another cluster with --context, or install Candor. " +
 			"To see what to fix without an installation, run: kubectl candor preview")
 	case apierrors.IsForbidden(err):
-		return fmt.Errorf("%w; use -n to select the namespaces that you have access to, such as -n a,b, or ask an administrator for the view ClusterRole (or the edit ClusterRole to create Suppressions)", err)
+		return fmt.Errorf("%w; use -n to select %s, or ask an administrator for the view ClusterRole "+
+			"(or the edit ClusterRole to create Suppressions)", err, selection)
 	default:
 		return err
 	}

@@ -50,8 +50,8 @@ func (o *options) newCoverageQuestion(cmd *cobra.Command) question[struct{}] {
 	return question[struct{}]{
 		topics: []load.Topic{load.TopicReports}, needsWorkloads: true, keep: keepForBasis,
 		ask: func(_ context.Context, c *cluster) (struct{}, error) {
-			if len(c.missing) > 0 {
-				return struct{}{}, fmt.Errorf("namespace %s does not exist; check its name, or add -A", c.missing[0])
+			if missing := c.reports.MissingNamespaces; len(missing) > 0 {
+				return struct{}{}, fmt.Errorf("namespace %s does not exist; check its name, or add -A", missing[0])
 			}
 			if c.reports.Planner.Search.UnknownCoverage != "" {
 				return struct{}{}, fmt.Errorf("the coverage is unknown, because the pods or the scanner's reports could not be listed in %s; "+

@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"net/http/httptest"
 	"os"
 	"slices"
 	"strings"
@@ -29,6 +30,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/triage"
+	"github.com/candor-dev/candor/internal/ui"
 	"github.com/candor-dev/candor/test/builder"
 )
 
@@ -210,6 +212,30 @@ func TestAnExportNamesANamespaceThatDoesNotExist(t *testing.T) {
 		file, _ := (&storedResources{}).run(t, "export", "-n=typo", "-o="+format)
 		NewWithT(t).Expect(file).To(ContainSubstring("Namespace typo does not exist"), format)
 	}
+}
+
+func TestThePagesAndTheirDownloadsNameANamespaceThatDoesNotExist(t *testing.T) {
+	g := NewWithT(t)
+	pages, err := ui.ReadPages(t.Context(), (&storedResources{}).source("typo"))
+	g.Expect(err).NotTo(HaveOccurred())
+
+	for _, name := range []string{"", "vulnerabilities.csv", "report.html"} {
+		w := httptest.NewRecorder()
+		pages.Serve(w, httptest.NewRequest("GET", "/"+name, nil), name, ui.Visit{Time: noon, MaxRows: 1000})
+		g.Expect(w.Body.String()).To(ContainSubstring("Namespace typo does not exist"), name)
+	}
+}
+
+func TestASuggestedCommandHasTheNamespacesInOneArgument(t *testing.T) {
+	stored := &storedResources{}
+	stored.put(t, load.Pods, &corev1.Pod{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "unscanned"},
+		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "app", Image: "nginx:1.27"}}},
+		Status:     corev1.PodStatus{Phase: corev1.PodRunning},
+	})
+
+	_, messages := stored.run(t, "top", "-n=team-a, team-b,")
+	NewWithT(t).Expect(messages).To(ContainSubstring("kubectl candor coverage -n team-a,team-b\n"))
 }
 
 func TestSeveralNamespacesAreReadOneByOne(t *testing.T) {

@@ -235,6 +235,14 @@ func TestMissingAccessDoesNotLookClean(t *testing.T) {
 	s.Expect(responses[""]).NotTo(ContainSubstring("Exploit information"), "it is not known to be incomplete")
 }
 
+func TestAnEmptyNamespaceIsNotCalledMissing(t *testing.T) {
+	s := newTestStore(t)
+	s.fill("mine", rand.New(rand.NewPCG(1, 1)))
+
+	page := s.render(t, grantAll("mine", "empty"))[""]
+	s.Expect(page).To(And(HavePrefix("200"), Not(ContainSubstring("not exist"))))
+}
+
 func TestPodsWithUnreadableReportsAreNotCalledUnscanned(t *testing.T) {
 	s, a := newTestStore(t), grantAll("mine", "shared")
 	s.fill("mine", rand.New(rand.NewPCG(1, 1)))
