@@ -110,6 +110,7 @@ GitUnavailable: Warning, ImageUpdate
 OriginNotFound: Warning, ImageUpdate
 OriginNotConfirmed: Warning, ImageUpdate
 OriginNotSupported: Warning, ImageUpdate
+PromotionRequired: Warning, ImageUpdate
 SourcePinned: Warning, ImageUpdate
 RepositoryNotAllowed: Warning, ImageUpdate
 RenderFailed: Warning, ImageUpdate

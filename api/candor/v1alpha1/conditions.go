@@ -376,9 +376,11 @@ const (
 	// ReasonOriginNotConfirmed means that the workload names a Flux or Argo CD resource that does not list the workload, or has not fetched
 	// its source.
 	ReasonOriginNotConfirmed = "OriginNotConfirmed"
-	// ReasonOriginNotSupported means that OLM manages the workload, the origin's source is not a Git repository, or the origin uses a
+	// ReasonOriginNotSupported means that OLM manages the workload, the origin's source does not lead to Git, or the origin uses a
 	// feature that Candor cannot render.
 	ReasonOriginNotSupported = "OriginNotSupported"
+	// ReasonPromotionRequired means that Kargo manages the origin, so a new version must be promoted instead of merged.
+	ReasonPromotionRequired = "PromotionRequired"
 	// ReasonSourcePinned means that the origin deploys a tag, a range of tags or a commit instead of a branch.
 	ReasonSourcePinned = "SourcePinned"
 	// ReasonRepositoryNotAllowed means that the ClusterSignalPolicy's list of repositories does not include the origin's repository.

@@ -73,13 +73,15 @@ const (
 	ObstacleSuspended ObstacleCause = "Suspended"
 	// ObstacleFailed means that the last sync, reconciliation, upgrade or rollout has failed.
 	ObstacleFailed ObstacleCause = "Failed"
+	// ObstacleHydrationFailed means that Argo CD's source hydrator could not render or push the last commit.
+	ObstacleHydrationFailed ObstacleCause = "HydrationFailed"
 	// ObstacleRolledBack means that Flux has rolled a failed upgrade back.
 	ObstacleRolledBack ObstacleCause = "RolledBack"
 )
 
 // Obstacle keeps Flux or Argo CD from deploying a commit.
 type Obstacle struct {
-	// cause is ManualSync, OnlyHooks, OutOfSync, Suspended, Failed or RolledBack.
+	// cause is ManualSync, OnlyHooks, OutOfSync, Suspended, Failed, HydrationFailed or RolledBack.
 	// +required
 	Cause ObstacleCause `json:"cause,omitempty"`
 

@@ -58,6 +58,7 @@ var pullRequestReasons = map[string]ReasonClass{
 	candorv1alpha1.ReasonOriginNotFound:       {Progress: Blocked},
 	candorv1alpha1.ReasonOriginNotConfirmed:   {Progress: Blocked},
 	candorv1alpha1.ReasonOriginNotSupported:   {Progress: NeedsPerson},
+	candorv1alpha1.ReasonPromotionRequired:    {Progress: NeedsPerson},
 	candorv1alpha1.ReasonSourcePinned:         {Progress: Blocked},
 	candorv1alpha1.ReasonRepositoryNotAllowed: {Progress: Blocked},
 	candorv1alpha1.ReasonGitHostNotAllowed:    {Progress: Blocked},
