@@ -26,8 +26,7 @@ const (
 	ObjectionNeedsCRDs Objection = "NeedsCRDs"
 	// ObjectionTooNew means that the version has not reached the minimum age.
 	ObjectionTooNew Objection = "TooNew"
-	// ObjectionNotScanned means that the pull request has moved from a version with an objection to one that Candor will not scan, because
-	// the image has lost its Findings.
+	// ObjectionNotScanned was stored by version 0.10.0 for a group with a version that Candor would not scan. Each group now needs a review.
 	ObjectionNotScanned Objection = "NotScanned"
 	// ObjectionDeclined means that a user has closed or reverted an earlier pull request for the version.
 	ObjectionDeclined Objection = "Declined"
@@ -35,7 +34,7 @@ const (
 	ObjectionTradeOff Objection = "TradeOff"
 	// ObjectionMajorUpdate means that the major version changes.
 	ObjectionMajorUpdate Objection = "MajorUpdate"
-	// ObjectionNone means that Candor has no objection. The version can still lack a scan, or remove no vulnerability.
+	// ObjectionNone means that Candor has no objection. The pull request can still have changes that Candor has not checked.
 	ObjectionNone Objection = "None"
 )
 
@@ -48,7 +47,7 @@ type PullRequestJudgment struct {
 	URL string `json:"url,omitempty"`
 
 	// objection is the gravest objection to any version in the pull request: Unpublished, Rejected, OtherDigest, OtherUpdate, ScanPending,
-	// NeedsCRDs, TooNew, NotScanned, Declined, TradeOff, MajorUpdate or None. Conflicts and failed checks are in
+	// NeedsCRDs, TooNew, Declined, TradeOff, MajorUpdate or None. Conflicts and failed checks are in
 	// status.pullRequest.caveat.
 	// +required
 	Objection Objection `json:"objection,omitempty"`

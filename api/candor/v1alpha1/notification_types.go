@@ -364,6 +364,10 @@ type SinkStatus struct {
 	// +optional
 	ChecksStartTime metav1.Time `json:"checksStartTime,omitzero"`
 
+	// linksStartTime is the time from which a chat or Email sink receives the link to each pull request that removes a new exploit.
+	// +optional
+	LinksStartTime metav1.Time `json:"linksStartTime,omitzero"`
+
 	// announcements lists the changes that a chat or Email sink has received at once in the last 7 days, oldest first. The list outlasts
 	// deleted Findings. If it is full, Candor drops the oldest items, and can repeat their changes.
 	// +optional

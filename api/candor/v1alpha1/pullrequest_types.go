@@ -239,6 +239,16 @@ type OtherPullRequest struct {
 	// +kubebuilder:validation:MaxLength=64
 	PlaceHash string `json:"placeHash,omitempty"`
 
+	// commit is the commit whose changes Candor has last read.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	Commit string `json:"commit,omitempty"`
+
+	// singleUpdate is true if the pull request, at that commit, changes nothing but the version for these workloads. Any other pull request
+	// needs a review.
+	// +optional
+	SingleUpdate bool `json:"singleUpdate,omitempty"`
+
 	// harmful is true if the latest verdict on the version speaks against a merge, or if another update in the same pull request has a
 	// graver objection. status.pullRequest.judgments has the objection.
 	// +optional
@@ -267,6 +277,9 @@ type OtherPullRequest struct {
 
 // IsConfirmed reports whether Candor has found the version in the pull request's files.
 func (o *OtherPullRequest) IsConfirmed() bool { return o.PlaceHash != "" }
+
+// IsGroup reports whether Candor has read the pull request's changes, and could not attribute all of them to the version.
+func (o *OtherPullRequest) IsGroup() bool { return o.Commit != "" && !o.SingleUpdate }
 
 // PullRequestStatus is the state of an ImageUpdate's change in Git.
 type PullRequestStatus struct {
@@ -362,7 +375,7 @@ type PullRequestStatus struct {
 	// +optional
 	Shared bool `json:"shared,omitempty"`
 
-	// external is true if a user or another tool opened the pull request. Candor has checked only that it sets the scanned version.
+	// external is true if a user or another tool opened the pull request.
 	// +optional
 	External bool `json:"external,omitempty"`
 
@@ -395,6 +408,16 @@ type PullRequestStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Commit string `json:"commit,omitempty"`
+
+	// judgedCommit is the latest commit of a pull request that Candor opened. This field is unset if the pull request may change more than
+	// Candor's edit.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	JudgedCommit string `json:"judgedCommit,omitempty"`
+
+	// verified is true if Candor has rendered the manifests, and has seen that the edited value sets the image.
+	// +optional
+	Verified bool `json:"verified,omitempty"`
 
 	// baseCommit is the commit of the base branch that Candor last searched.
 	// +optional

@@ -2470,6 +2470,7 @@ func (in *SinkStatus) DeepCopyInto(out *SinkStatus) {
 	in.DeadlinesTime.DeepCopyInto(&out.DeadlinesTime)
 	in.FixesStartTime.DeepCopyInto(&out.FixesStartTime)
 	in.ChecksStartTime.DeepCopyInto(&out.ChecksStartTime)
+	in.LinksStartTime.DeepCopyInto(&out.LinksStartTime)
 	if in.Announcements != nil {
 		in, out := &in.Announcements, &out.Announcements
 		*out = make([]Announcement, len(*in))

@@ -1136,7 +1136,7 @@ spec:
                     properties:
                       cause:
                         description: cause is ManualSync, OnlyHooks, OutOfSync, Suspended,
-                          Failed or RolledBack.
+                          Failed, HydrationFailed or RolledBack.
                         maxLength: 64
                         minLength: 1
                         type: string
@@ -1978,12 +1978,17 @@ spec:
                     type: boolean
                   external:
                     description: external is true if a user or another tool opened
-                      the pull request. Candor has checked only that it sets the scanned
-                      version.
+                      the pull request.
                     type: boolean
                   inputsHash:
                     description: inputsHash lets Candor detect that the proposal or
                       the settings have changed. The format is internal to Candor.
+                    maxLength: 64
+                    type: string
+                  judgedCommit:
+                    description: |-
+                      judgedCommit is the latest commit of a pull request that Candor opened. This field is unset if the pull request may change more than
+                      Candor's edit.
                     maxLength: 64
                     type: string
                   judgments:
@@ -2014,7 +2019,7 @@ spec:
                         objection:
                           description: |-
                             objection is the gravest objection to any version in the pull request: Unpublished, Rejected, OtherDigest, OtherUpdate, ScanPending,
-                            NeedsCRDs, TooNew, NotScanned, Declined, TradeOff, MajorUpdate or None. Conflicts and failed checks are in
+                            NeedsCRDs, TooNew, Declined, TradeOff, MajorUpdate or None. Conflicts and failed checks are in
                             status.pullRequest.caveat.
                           maxLength: 64
                           minLength: 1
@@ -2093,6 +2098,11 @@ spec:
                             that Candor's latest comment gives a verdict for.
                           maxLength: 289
                           type: string
+                        commit:
+                          description: commit is the commit whose changes Candor has
+                            last read.
+                          maxLength: 64
+                          type: string
                         contentHash:
                           description: contentHash lets Candor detect that the pull
                             request has changed. The format is internal to Candor.
@@ -2130,6 +2140,11 @@ spec:
                             has another verdict. The format is internal to Candor.
                           maxLength: 64
                           type: string
+                        singleUpdate:
+                          description: |-
+                            singleUpdate is true if the pull request, at that commit, changes nothing but the version for these workloads. Any other pull request
+                            needs a review.
+                          type: boolean
                         url:
                           description: url is the address of the pull request.
                           maxLength: 2048
@@ -2222,6 +2237,10 @@ spec:
                     description: url is the address of the pull request.
                     maxLength: 2048
                     type: string
+                  verified:
+                    description: verified is true if Candor has rendered the manifests,
+                      and has seen that the edited value sets the image.
+                    type: boolean
                   wait:
                     description: wait is set while the proposal waits for its turn.
                       If a pull request is open, its replacement waits.
