@@ -56,7 +56,7 @@
 --external-source-allow-cidrs: {"default":"","variable":"CANDOR_EXTERNAL_SOURCE_ALLOW_CIDRS"}
 --external-source-deny-cidrs: {"default":"","variable":"CANDOR_EXTERNAL_SOURCE_DENY_CIDRS"}
 --external-source-secret-label-selector: {"default":"","variable":"CANDOR_EXTERNAL_SOURCE_SECRET_LABEL_SELECTOR"}
---finding-retention: {"default":"720h0m0s","variable":"CANDOR_FINDING_RETENTION"}
+--finding-retention: {"default":"3000h0m0s","variable":"CANDOR_FINDING_RETENTION"}
 --fleet-api-burst: {"default":"50","variable":"CANDOR_FLEET_API_BURST"}
 --fleet-api-rps: {"default":"3","variable":"CANDOR_FLEET_API_RPS"}
 --fleet-ca-file: {"default":"","variable":"CANDOR_FLEET_CA_FILE"}
@@ -323,7 +323,7 @@ ClusterSuppression/v1alpha1.spec.reason: {"maxLength":1024,"minLength":1,"type":
 ClusterSuppression/v1alpha1.spec.state: {"enum":["FalsePositive","AcceptedRisk","NotAffected"],"type":"string"}
 ClusterSuppression/v1alpha1.spec.untilFixAvailable: {"type":"boolean"}
 ClusterSuppression/v1alpha1.spec.vulnerabilityIDs: {"maxItems":100,"minItems":1,"type":"array","x-kubernetes-list-type":"set"}
-ClusterSuppression/v1alpha1.spec.vulnerabilityIDs[]: {"maxLength":64,"minLength":1,"type":"string"}
+ClusterSuppression/v1alpha1.spec.vulnerabilityIDs[]: {"maxLength":256,"minLength":1,"type":"string"}
 ClusterSuppression/v1alpha1.spec.workload: {"required":["kind","name"],"type":"object"}
 ClusterSuppression/v1alpha1.spec.workload.kind: {"maxLength":63,"minLength":1,"type":"string"}
 ClusterSuppression/v1alpha1.spec.workload.name: {"maxLength":253,"minLength":1,"type":"string"}
@@ -740,6 +740,7 @@ Finding/v1alpha1.spec.tracking.renamedIDs[]: {"required":["formerID","id"],"type
 Finding/v1alpha1.spec.tracking.renamedIDs[].formerID: {"maxLength":256,"minLength":1,"type":"string"}
 Finding/v1alpha1.spec.tracking.renamedIDs[].id: {"maxLength":256,"minLength":1,"type":"string"}
 Finding/v1alpha1.spec.tracking.repository: {"maxLength":1024,"type":"string"}
+Finding/v1alpha1.spec.tracking.ruleProofs: {"maxLength":8192,"type":"string"}
 Finding/v1alpha1.spec.tracking.scoredRatings: {"maxLength":8192,"type":"string"}
 Finding/v1alpha1.spec.upgradePlan: {"type":"object"}
 Finding/v1alpha1.spec.upgradePlan.endOfLifeOS: {"maxLength":64,"type":"string"}
@@ -814,6 +815,10 @@ Finding/v1alpha1.status.notified[].sink: {"maxLength":320,"type":"string"}
 Finding/v1alpha1.status.notified[].state: {"maxLength":16,"type":"string"}
 Finding/v1alpha1.status.previousOutcome: {"maxLength":64,"type":"string"}
 Finding/v1alpha1.status.previousState: {"maxLength":192,"type":"string"}
+Finding/v1alpha1.status.retention: {"required":["periodSeconds"],"type":"object"}
+Finding/v1alpha1.status.retention.evictedUntilTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
+Finding/v1alpha1.status.retention.expiredUntilTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
+Finding/v1alpha1.status.retention.periodSeconds: {"format":"int64","minimum":0,"type":"integer"}
 Finding/v1alpha1.status.severity: {"enum":["LOW","MEDIUM","HIGH","CRITICAL"],"type":"string"}
 Finding/v1alpha1.status.shownSeverity: {"enum":["LOW","MEDIUM","HIGH","CRITICAL"],"type":"string"}
 Finding/v1alpha1.status.since: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
@@ -846,6 +851,8 @@ ImageUpdate/v1alpha1.spec.urgency: {"required":["count","severity"],"type":"obje
 ImageUpdate/v1alpha1.spec.urgency.count: {"format":"int32","maximum":2147483647,"minimum":1,"type":"integer"}
 ImageUpdate/v1alpha1.spec.urgency.epssPercentile: {"format":"int32","maximum":100,"minimum":1,"type":"integer"}
 ImageUpdate/v1alpha1.spec.urgency.exploited: {"type":"boolean"}
+ImageUpdate/v1alpha1.spec.urgency.exploitedDate: {"maxLength":10,"type":"string"}
+ImageUpdate/v1alpha1.spec.urgency.exploitsHash: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.spec.urgency.overdue: {"type":"boolean"}
 ImageUpdate/v1alpha1.spec.urgency.severity: {"maxLength":16,"minLength":1,"type":"string"}
 ImageUpdate/v1alpha1.spec.urgencyHash: {"maxLength":64,"type":"string"}
@@ -973,6 +980,8 @@ ImageUpdate/v1alpha1.status.candidates[].urgency: {"required":["count","severity
 ImageUpdate/v1alpha1.status.candidates[].urgency.count: {"format":"int32","maximum":2147483647,"minimum":1,"type":"integer"}
 ImageUpdate/v1alpha1.status.candidates[].urgency.epssPercentile: {"format":"int32","maximum":100,"minimum":1,"type":"integer"}
 ImageUpdate/v1alpha1.status.candidates[].urgency.exploited: {"type":"boolean"}
+ImageUpdate/v1alpha1.status.candidates[].urgency.exploitedDate: {"maxLength":10,"type":"string"}
+ImageUpdate/v1alpha1.status.candidates[].urgency.exploitsHash: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.candidates[].urgency.overdue: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.candidates[].urgency.severity: {"maxLength":16,"minLength":1,"type":"string"}
 ImageUpdate/v1alpha1.status.candidates[].verdict: {"maxLength":64,"type":"string"}
@@ -1126,6 +1135,8 @@ ImageUpdate/v1alpha1.status.proposal.urgency: {"required":["count","severity"],"
 ImageUpdate/v1alpha1.status.proposal.urgency.count: {"format":"int32","maximum":2147483647,"minimum":1,"type":"integer"}
 ImageUpdate/v1alpha1.status.proposal.urgency.epssPercentile: {"format":"int32","maximum":100,"minimum":1,"type":"integer"}
 ImageUpdate/v1alpha1.status.proposal.urgency.exploited: {"type":"boolean"}
+ImageUpdate/v1alpha1.status.proposal.urgency.exploitedDate: {"maxLength":10,"type":"string"}
+ImageUpdate/v1alpha1.status.proposal.urgency.exploitsHash: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.proposal.urgency.overdue: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.proposal.urgency.severity: {"maxLength":16,"minLength":1,"type":"string"}
 ImageUpdate/v1alpha1.status.proposal.verdict: {"maxLength":64,"type":"string"}
@@ -1148,6 +1159,15 @@ ImageUpdate/v1alpha1.status.pullRequest.draft: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.pullRequest.draftsUnsupported: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.pullRequest.external: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.pullRequest.inputsHash: {"maxLength":64,"type":"string"}
+ImageUpdate/v1alpha1.status.pullRequest.judgments: {"maxItems":11,"type":"array","x-kubernetes-list-type":"atomic"}
+ImageUpdate/v1alpha1.status.pullRequest.judgments[]: {"required":["objection","url"],"type":"object"}
+ImageUpdate/v1alpha1.status.pullRequest.judgments[].cause: {"maxLength":400,"type":"string"}
+ImageUpdate/v1alpha1.status.pullRequest.judgments[].digest: {"maxLength":160,"type":"string"}
+ImageUpdate/v1alpha1.status.pullRequest.judgments[].endTime: {"format":"date-time","pattern":"^\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d([.,]\\d+)?(Z|[+-]([01]\\d|2[0-4]):([0-5]\\d|60))$","type":"string"}
+ImageUpdate/v1alpha1.status.pullRequest.judgments[].objection: {"maxLength":64,"minLength":1,"type":"string"}
+ImageUpdate/v1alpha1.status.pullRequest.judgments[].scanObjection: {"maxLength":64,"minLength":1,"type":"string"}
+ImageUpdate/v1alpha1.status.pullRequest.judgments[].url: {"maxLength":2048,"minLength":1,"type":"string"}
+ImageUpdate/v1alpha1.status.pullRequest.judgments[].version: {"maxLength":128,"type":"string"}
 ImageUpdate/v1alpha1.status.pullRequest.leftAlone: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.pullRequest.needsComment: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.pullRequest.needsLabels: {"type":"boolean"}
@@ -1333,6 +1353,8 @@ ImageUpdate/v1alpha1.status.tradeOff.urgency: {"required":["count","severity"],"
 ImageUpdate/v1alpha1.status.tradeOff.urgency.count: {"format":"int32","maximum":2147483647,"minimum":1,"type":"integer"}
 ImageUpdate/v1alpha1.status.tradeOff.urgency.epssPercentile: {"format":"int32","maximum":100,"minimum":1,"type":"integer"}
 ImageUpdate/v1alpha1.status.tradeOff.urgency.exploited: {"type":"boolean"}
+ImageUpdate/v1alpha1.status.tradeOff.urgency.exploitedDate: {"maxLength":10,"type":"string"}
+ImageUpdate/v1alpha1.status.tradeOff.urgency.exploitsHash: {"maxLength":64,"type":"string"}
 ImageUpdate/v1alpha1.status.tradeOff.urgency.overdue: {"type":"boolean"}
 ImageUpdate/v1alpha1.status.tradeOff.urgency.severity: {"maxLength":16,"minLength":1,"type":"string"}
 ImageUpdate/v1alpha1.status.tradeOff.verdict: {"maxLength":64,"type":"string"}
@@ -1767,7 +1789,7 @@ Suppression/v1alpha1.spec.reason: {"maxLength":1024,"minLength":1,"type":"string
 Suppression/v1alpha1.spec.state: {"enum":["FalsePositive","AcceptedRisk","NotAffected"],"type":"string"}
 Suppression/v1alpha1.spec.untilFixAvailable: {"type":"boolean"}
 Suppression/v1alpha1.spec.vulnerabilityIDs: {"maxItems":100,"minItems":1,"type":"array","x-kubernetes-list-type":"set"}
-Suppression/v1alpha1.spec.vulnerabilityIDs[]: {"maxLength":64,"minLength":1,"type":"string"}
+Suppression/v1alpha1.spec.vulnerabilityIDs[]: {"maxLength":256,"minLength":1,"type":"string"}
 Suppression/v1alpha1.spec.workload: {"required":["kind","name"],"type":"object"}
 Suppression/v1alpha1.spec.workload.kind: {"maxLength":63,"minLength":1,"type":"string"}
 Suppression/v1alpha1.spec.workload.name: {"maxLength":253,"minLength":1,"type":"string"}
@@ -1894,11 +1916,13 @@ candor_entries_new_total: {"labels":"severity","type":"counter"}
 candor_entries_open: {"labels":"severity","type":"gauge"}
 candor_entry_fix_seconds: {"labels":"severity","type":"histogram"}
 candor_explanations: {"labels":"status","type":"gauge"}
+candor_exploit_data_up: {"labels":"","type":"gauge"}
 candor_finding_resolution_seconds: {"labels":"severity","type":"histogram"}
 candor_findings: {"labels":"outcome,severity","type":"gauge"}
 candor_findings_exploited: {"labels":"severity","type":"gauge"}
 candor_findings_overdue: {"labels":"severity","type":"gauge"}
 candor_findings_suppressed: {"labels":"","type":"gauge"}
+candor_git_access_failures: {"labels":"reason","type":"gauge"}
 candor_git_requests_total: {"labels":"code,operation","type":"counter"}
 candor_llm_calls_total: {"labels":"model,outcome","type":"counter"}
 candor_llm_cost_total: {"labels":"","type":"counter"}
