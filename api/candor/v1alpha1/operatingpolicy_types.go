@@ -372,9 +372,9 @@ type OperatingPolicyStatus struct {
 // +kubebuilder:resource:scope=Cluster,path=operatingpolicies,shortName=oppol,categories=candor
 // +kubebuilder:validation:XValidation:rule="self.metadata.name == 'default'",message="the name of the OperatingPolicy must be default"
 // +kubebuilder:printcolumn:name="Mode",type=string,JSONPath=`.spec.mode`
-// +kubebuilder:printcolumn:name="Model",type=string,JSONPath=`.spec.model.name`
-// +kubebuilder:printcolumn:name="Calls",type=integer,JSONPath=`.status.budget.calls`
-// +kubebuilder:printcolumn:name="Calls left",type=integer,JSONPath=`.status.budget.callsLeft`
+// +kubebuilder:printcolumn:name="Model",type=string,priority=1,JSONPath=`.spec.model.name`
+// +kubebuilder:printcolumn:name="Calls",type=integer,priority=1,JSONPath=`.status.budget.calls`
+// +kubebuilder:printcolumn:name="Calls left",type=integer,priority=1,JSONPath=`.status.budget.callsLeft`
 // +kubebuilder:printcolumn:name="Ready",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`
 // +kubebuilder:printcolumn:name="Reason",type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].reason`
 // +kubebuilder:printcolumn:name="Exploit data",type=string,JSONPath=`.status.conditions[?(@.type=="ExploitDataAvailable")].status`

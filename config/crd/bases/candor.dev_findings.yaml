@@ -28,6 +28,12 @@ spec:
     - jsonPath: .status.conditions[?(@.type=="Suppressed")].status
       name: Suppressed
       type: string
+    - jsonPath: .spec.evidence.exploited[0].id
+      name: Exploited
+      type: string
+    - jsonPath: .status.dueTime
+      name: Due
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
@@ -43,26 +49,18 @@ spec:
       name: Container
       priority: 1
       type: string
-    - jsonPath: .spec.evidence.bySeverity.critical
+    - jsonPath: .spec.history.bySeverity[?(@.severity=="CRITICAL")].open
       name: Critical
       priority: 1
       type: integer
-    - jsonPath: .spec.evidence.bySeverity.high
+    - jsonPath: .spec.history.bySeverity[?(@.severity=="HIGH")].open
       name: High
       priority: 1
       type: integer
-    - jsonPath: .spec.evidence.exploited[0].id
-      name: Exploited
-      priority: 1
-      type: string
     - jsonPath: .spec.evidence.epssPercentile
       name: EPSS
       priority: 1
       type: integer
-    - jsonPath: .status.dueTime
-      name: Due
-      priority: 1
-      type: string
     - jsonPath: .status.conditions[?(@.type=="Explained")].reason
       name: Explained
       priority: 1

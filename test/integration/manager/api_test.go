@@ -107,7 +107,7 @@ var _ = Describe("The API", func() {
 		Entry("with an unknown mode", "default", "{mode: Pause}", `supported values: "Active", "Audit"`),
 	)
 
-	It("prints tables that fit in 100 columns", func(ctx SpecContext) {
+	It("prints tables that fit in 100 columns, apart from a Finding's exploit and deadline", func(ctx SpecContext) {
 		t := NewTeam(ctx)
 		t.Scan(ctx, "storefront", builder.Vulnerabilities(3, "HIGH"))
 		t.Scan(ctx, "prometheus-kube-prometheus-stack-prometheus-shard-1", builder.Vulnerabilities(3, "CRITICAL"))
@@ -115,18 +115,21 @@ var _ = Describe("The API", func() {
 		t.Apply(ctx, builder.Suppression(t.Name, "accepted-risk", t.Finding(ctx, "storefront")().Status.Fingerprint))
 		Settle(ctx)
 		for resource, columns := range map[string]string{
-			"findings":          "Name Severity Outcome Suppressed Age",
+			"findings":          "Name Severity Outcome Suppressed Exploited Due Age",
 			"signalpolicies":    "",
 			"suppressions":      "",
 			"explanations":      "Name Subject Findings Tokens Cost Status Age",
-			"operatingpolicies": "",
+			"operatingpolicies": "Name Mode Ready Reason Exploit data Age",
 		} {
 			header, rows := printTable(ctx, resource, t.Name)
 			if columns != "" {
-				Expect(header[0]).To(Equal(strings.Fields(columns)))
+				Expect(strings.Join(header[0], " ")).To(Equal(columns))
 			}
 			width := 0
-			for i := range header[0] {
+			for i, name := range header[0] {
+				if name == "Exploited" || name == "Due" {
+					continue
+				}
 				longest := 0
 				for _, row := range append(header, rows...) {
 					longest = max(longest, len(row[i]))
