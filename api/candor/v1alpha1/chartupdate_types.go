@@ -3,6 +3,21 @@
 
 package v1alpha1
 
+// ChartStep decides which scope allows a version of a chart. Clients must accept unknown values.
+type ChartStep string
+
+// Steps between two versions of a chart.
+const (
+	// ChartStepPatch means that the minor version stays the same. Each scope allows this step.
+	ChartStepPatch ChartStep = "Patch"
+	// ChartStepMinor means that the scope Minor allows the step.
+	ChartStepMinor ChartStep = "Minor"
+	// ChartStepSkipsMinor means that the step skips a minor version of a chart that must take each one. No scope allows this step.
+	ChartStepSkipsMinor ChartStep = "SkipsMinor"
+	// ChartStepMajor means that the major version changes. No scope allows this step.
+	ChartStepMajor ChartStep = "Major"
+)
+
 // ChartUpdate is another version of the Helm chart that sets the running image.
 type ChartUpdate struct {
 	// name is the name of the chart.
@@ -34,6 +49,11 @@ type ChartUpdate struct {
 	// +kubebuilder:validation:MaxLength=128
 	Version string `json:"version,omitempty"`
 
+	// step is Patch, Minor, SkipsMinor or Major. It describes the way from currentVersion to version.
+	// +optional
+	// +kubebuilder:validation:MaxLength=32
+	Step ChartStep `json:"step,omitempty"`
+
 	// images lists the images of the release that the version changes. This field is unset if Candor scans none of them, for example
 	// because the version rejects the release's values.
 	// +optional
@@ -41,8 +61,7 @@ type ChartUpdate struct {
 	// +kubebuilder:validation:MaxItems=16
 	Images []ImageChange `json:"images,omitempty"`
 
-	// notCompared describes other images that the version can change, and that Candor does not scan, such as an image in a container's
-	// arguments.
+	// notCompared describes other images that the version can change, and that Candor does not scan, such as an image in a ConfigMap.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	NotCompared string `json:"notCompared,omitempty"`

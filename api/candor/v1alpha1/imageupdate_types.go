@@ -146,7 +146,7 @@ const (
 	VerdictRejected Verdict = "Rejected"
 	// VerdictUnknown means that the scanner did not scan or could not read one of the two images.
 	VerdictUnknown Verdict = "Unknown"
-	// VerdictSkipped means that the candidate was not scanned, because a preferred one is good enough.
+	// VerdictSkipped means that the candidate was not scanned, because a preferred one is good enough, or because it is beyond the scope.
 	VerdictSkipped Verdict = "Skipped"
 )
 
@@ -248,6 +248,16 @@ type Candidate struct {
 	// +optional
 	AdviceOnly bool `json:"adviceOnly,omitempty"`
 
+	// beyondScope is true if the policy's fixes.scope excludes the version. Candor never proposes it, and scans it only for an exploited
+	// vulnerability or for another tool's pull request.
+	// +optional
+	BeyondScope bool `json:"beyondScope,omitempty"`
+
+	// source is the HTTPS address of the source code, as the image or the chart states it. Candor does not verify it.
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	Source string `json:"source,omitempty"`
+
 	// commit is the start of the commit hash in the image's org.opencontainers.image.revision label. It is set only with adviceOnly.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
@@ -339,6 +349,11 @@ type Candidate struct {
 	// +optional
 	AddedSuppressed *VulnerabilitySet `json:"addedSuppressed,omitempty"`
 
+	// addsOnlyUnselected is true if the candidate removes no selected vulnerability, and adds only ones that are neither selected by the
+	// policy nor exploited. Such a version is no fix, but does not speak against another tool's pull request.
+	// +optional
+	AddsOnlyUnselected bool `json:"addsOnlyUnselected,omitempty"`
+
 	// additionsHash lets Candor detect that an added vulnerability has other Suppressions or exploits now. The format is internal to Candor.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
@@ -394,6 +409,11 @@ type RegistryCheck struct {
 	// chartState is Reproduced, Unconfirmed or AwaitingGit. This field is unset if no chart sets the image.
 	// +optional
 	ChartState ChartState `json:"chartState,omitempty"`
+
+	// newestChartVersion is the newest version of the chart that is not deprecated and supports the cluster. It can be the deployed one.
+	// +optional
+	// +kubebuilder:validation:MaxLength=128
+	NewestChartVersion string `json:"newestChartVersion,omitempty"`
 
 	// variantTag is the newest tag whose suffix differs from the running one only in numbers, such as 3.4.6-alpine3.21 for
 	// 3.4.1-alpine3.19. The numbers can select another runtime, so the tag is not a candidate.
@@ -552,7 +572,7 @@ const (
 	AdviceChangeBaseImage AdviceAction = "ChangeBaseImage"
 	// AdviceDeployBuild means that the running tag has no order, and that a newer build in the repository removes vulnerabilities.
 	AdviceDeployBuild AdviceAction = "DeployBuild"
-	// AdviceChangeTag means that no candidate is better, but that another variant has a newer tag, which Candor has not scanned.
+	// AdviceChangeTag means that no candidate in the scope is better, but that a newer tag exists beyond the scope or for another variant.
 	AdviceChangeTag AdviceAction = "ChangeTag"
 	// AdviceRestart means that the running tag refers to a better image now, and that no workload pins a digest.
 	AdviceRestart AdviceAction = "Restart"
@@ -591,7 +611,7 @@ type Advice struct {
 	// +kubebuilder:validation:MaxLength=1536
 	Needs string `json:"needs,omitempty"`
 
-	// digest is set if the step is to run the candidate that has this digest, and whose adviceOnly field is true.
+	// digest is set if the step is to run the candidate that has this digest, and whose adviceOnly or beyondScope field is true.
 	// +optional
 	// +kubebuilder:validation:MaxLength=160
 	Digest string `json:"digest,omitempty"`
@@ -623,8 +643,8 @@ type ImageUpdateStatus struct {
 	// +optional
 	Advice *Advice `json:"advice,omitempty"`
 
-	// candidates lists the images that Candor compares with the running image. A version that another pull request sets is listed even if
-	// it is outside the policy's scope, but is not proposed then.
+	// candidates lists the images that Candor compares with the running image. It includes the nearest and the newest release beyond the
+	// policy's scope, and the versions that other pull requests set.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Candidates"
 	// +optional
 	// +listType=atomic
