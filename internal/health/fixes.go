@@ -18,7 +18,6 @@ import (
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/nextstep"
-	"github.com/candor-dev/candor/internal/triage"
 )
 
 // These reasons have a status or a check of their own. Any other reason that blocks an update is a warning.
@@ -130,43 +129,6 @@ func checkImageUpdates(c *Cluster, check *Check) {
 		return step.State == nextstep.Blocked && !isReported && !isHeldUpInGit(u, step)
 	})
 	check.otherwise(OK, "Candor is set up to have newer images scanned. For the results, run: kubectl candor updates -A")
-}
-
-func checkRegistries(c *Cluster, check *Check) {
-	check.addGap(c.Updates.Gap)
-	updates := c.listUpdates()
-	for _, conditionType := range []string{candorv1alpha1.ConditionRegistryAvailable, candorv1alpha1.ConditionChartAvailable} {
-		check.addUpdates(Failed, updates, conditionType, registryFailures...)
-		check.addUpdates(Warning, updates, conditionType, registryLimits...)
-	}
-
-	postponed := slices.DeleteFunc(slices.Clone(updates), repeatsFailedSearch)
-	check.addUpdates(Failed, postponed, candorv1alpha1.ConditionReady, registryFailures...)
-	check.addUpdates(Warning, postponed, candorv1alpha1.ConditionReady, registryLimits...)
-
-	for _, u := range updates {
-		if skipped := imageupdate.DescribeUnavailable(&u.Status); skipped != "" {
-			check.add(Warning, subjectOfUpdate(u).name, skipped+" It may fix more than the proposed version.")
-		}
-	}
-
-	listed := sets.New[string]()
-	for _, u := range updates {
-		if subjectOfUpdate(u).find(candorv1alpha1.ConditionRegistryAvailable).Status == metav1.ConditionTrue {
-			listed.Insert(cmp.Or(u.Spec.Image.Registry, "docker.io"))
-		}
-	}
-	if len(listed) > 0 {
-		check.otherwise(OK, "Candor has listed tags in "+triage.FormatNames(sets.List(listed))+".")
-	}
-	check.otherwise(Unused, "Candor has not searched for newer images.")
-}
-
-// repeatsFailedSearch reports whether the Ready condition has the reason of the search. Any other failure of a registry postpones a scan.
-func repeatsFailedSearch(u *candorv1alpha1.ImageUpdate) bool {
-	s := subjectOfUpdate(u)
-	reason := s.find(candorv1alpha1.ConditionReady).Reason
-	return reason == s.find(candorv1alpha1.ConditionRegistryAvailable).Reason || reason == s.find(candorv1alpha1.ConditionChartAvailable).Reason
 }
 
 // addUnreadableChecks quotes only the first pull request of each repository, because all of them lack the same permission.
