@@ -31,8 +31,7 @@ const maxExportBytes = 64 << 30
 // After a failure it adds none, and returns the cause.
 func (s *source) fetchReports(ctx context.Context, scope load.Grant, search *triage.Search) []string {
 	reportType := rhacs.Vulnerabilities()
-	login := rhacs.Login{Endpoint: readVariable("ROX_ENDPOINT"), Token: readVariable("ROX_API_TOKEN"), Cluster: readVariable("ROX_CLUSTER")}
-	isConfigured := login.Endpoint != "" || login.Token != "" || readVariable("ROX_API_TOKEN_FILE") != ""
+	isConfigured := readVariable("ROX_ENDPOINT") != "" || readVariable("ROX_API_TOKEN") != "" || readVariable("ROX_API_TOKEN_FILE") != ""
 	switch {
 	case !search.Scanners.Uses(reportType.Provider), !isConfigured:
 		return nil
@@ -40,12 +39,9 @@ func (s *source) fetchReports(ctx context.Context, scope load.Grant, search *tri
 		search.Scanners.FailFetch()
 		return []string{"Central was not read, because it has its own names for the clusters. Use one --context at a time."}
 	}
-	login.FindUID = s.findUID
-	if !scope.IsEverywhere {
-		login.Namespaces = scope.Namespaces
-	}
+
 	var reports []triage.Part
-	err := exportFromCentral(ctx, login, func(object *unstructured.Unstructured) {
+	err := s.exportFromCentral(ctx, scope, func(object *unstructured.Unstructured) {
 		if scope.Allows(object.GetNamespace()) {
 			report := triage.NewReportPart(reportType, object)
 			triage.ShareEntries(report)
@@ -74,7 +70,15 @@ func (s *source) findUID(ctx context.Context, namespace, kind, name string) (str
 	}
 }
 
-func exportFromCentral(ctx context.Context, login rhacs.Login, visit func(*unstructured.Unstructured)) error {
+// exportFromCentral calls visit for the report of each container. Central can also send reports that are outside the scope.
+func (s *source) exportFromCentral(ctx context.Context, scope load.Grant, visit func(*unstructured.Unstructured)) error {
+	login := rhacs.Login{
+		Endpoint: readVariable("ROX_ENDPOINT"), Token: readVariable("ROX_API_TOKEN"), Cluster: readVariable("ROX_CLUSTER"), FindUID: s.findUID,
+	}
+	if !scope.IsEverywhere {
+		login.Namespaces = scope.Namespaces
+	}
+
 	if tokenFile := readVariable("ROX_API_TOKEN_FILE"); tokenFile != "" { // roxctl also prefers the file
 		content, err := os.ReadFile(tokenFile)
 		if err != nil { // the error would quote the variable, which can hold the token by mistake

@@ -32,6 +32,9 @@ var openFindings = client.MatchingLabels{candorv1alpha1.LabelState: "open"}
 // commonFlags lists the connection flags shown in the help text. The plugin also accepts kubectl's other connection flags.
 var commonFlags = []string{"as", "context", "kubeconfig", "namespace"}
 
+// rootHelp puts the examples and the commands before the rules that all commands share.
+const rootHelp = "{{.Short}}.\n\n{{.UsageString}}\n{{.Long}}\n"
+
 // options holds the flags and dependencies that the commands share.
 type options struct {
 	config        clientcmd.ClientConfig
@@ -55,22 +58,20 @@ func newCommand(version string, connect connectFunc, c clock.PassiveClock) *cobr
 	root := &cobra.Command{
 		Use: "kubectl-candor", Short: "Show what to fix first, and why", Version: version, SilenceUsage: true, SilenceErrors: true,
 		Annotations: map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl candor"},
-		Long: `Show what to fix first, and why. The plugin uses your Kubernetes permissions,
-and accepts the same connection flags as kubectl.
+		Example: `  kubectl candor preview -A   # what to fix first, without installing Candor
+  kubectl candor top -A       # the most urgent Findings of an installation
+  kubectl candor updates -A   # better images, and the pull requests to merge`,
+		Long: `The plugin uses your Kubernetes permissions, and accepts the same connection
+flags as kubectl. Commands that have the --owner flag also accept several
+namespaces, as in --namespace=shop,billing.
 
 A command that takes a FINDING also takes a workload, such as deployment/web.
 You can put the namespace first, as in team-a/deployment/web.
 
-Commands that have the --owner flag also accept several namespaces, as in
---namespace=shop,billing. To select several owners, or Findings without an
-owner, use -l with the label candor.dev/owner, except with cve and coverage. To
-find the owner of a container that has no Finding, the plugin reads the
-OperatingPolicy and the namespace. If you cannot read both, that container
-appears under every owner.
-
 On a terminal, tables wrap and omit columns to fit, but keep IDs and versions in
 one piece. In a pipe or with -o wide, each row is one complete line.`,
 	}
+	root.SetHelpTemplate(fmt.Sprintf("{{if .HasParent}}%s{{else}}%s{{end}}", root.HelpTemplate(), rootHelp))
 	root.SetUsageTemplate(strings.ReplaceAll(root.UsageTemplate(), ".FlagUsages ", ".FlagUsagesWrapped 80 "))
 	rules, overrides := clientcmd.NewDefaultClientConfigLoadingRules(), &clientcmd.ConfigOverrides{}
 	o := &options{
@@ -82,9 +83,12 @@ one piece. In a pipe or with -o wide, each row is one complete line.`,
 	clientcmd.BindOverrideFlags(overrides, flags, clientcmd.RecommendedConfigOverrideFlags(""))
 	flags.Lookup("context").Value = singleContext{flags.Lookup("context").Value, root}
 	flags.VisitAll(func(f *pflag.Flag) { f.Hidden = !slices.Contains(commonFlags, f.Name) })
-	root.AddCommand(o.newTopCommand(), o.newNewCommand(), o.newCVECommand(), o.newWhyCommand(), o.newSuppressCommand())
-	root.AddCommand(o.newCheckCommand(), o.newFixCommand(), o.newUpdatesCommand(), o.newImagesCommand(), o.newCoverageCommand())
-	root.AddCommand(o.newSuppressionsCommand(), o.newImportCommand(), o.newExportCommand(), o.newUICommand(), o.newPreviewCommand())
+
+	addGroup(root, "Get started:", o.newPreviewCommand(), o.newCheckCommand())
+	addGroup(root, "Find problems:", o.newTopCommand(), o.newNewCommand(), o.newCVECommand(), o.newWhyCommand(), o.newCoverageCommand())
+	addGroup(root, "Fix problems:", o.newUpdatesCommand(), o.newFixCommand(), o.newImagesCommand())
+	addGroup(root, "Accept risks:", o.newSuppressCommand(), o.newSuppressionsCommand(), o.newImportCommand())
+	addGroup(root, "Browse and export:", o.newUICommand(), o.newExportCommand())
 	root.AddCommand(&cobra.Command{
 		Use: "version", Short: "Show the version of the plugin", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
 		Run: func(cmd *cobra.Command, _ []string) {
@@ -95,6 +99,15 @@ one piece. In a pipe or with -o wide, each row is one complete line.`,
 	_ = root.RegisterFlagCompletionFunc("context", o.completeContext)
 	_ = root.RegisterFlagCompletionFunc("namespace", o.completeNamespace)
 	return root
+}
+
+// addGroup adds commands that the help lists under one title.
+func addGroup(root *cobra.Command, title string, commands ...*cobra.Command) {
+	root.AddGroup(&cobra.Group{ID: title, Title: title})
+	for _, cmd := range commands {
+		cmd.GroupID = title
+		root.AddCommand(cmd)
+	}
 }
 
 func (o *options) addOutputFlag(cmd *cobra.Command, formats ...string) {

@@ -155,7 +155,7 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 	g.Expect(run("why", "web")).To(golden.Message(t, "why in the wrong namespace"))
 	g.Expect(run("__complete", "why", "-n=team-a", "w")).To(HavePrefix("web\n"))
 
-	g.Expect(findLine(run("fix", "web", "-n=team-a"), "xz")).To(Equal("xz 1.0.0 1 CRITICAL - not compared: 1.0.1 <unknown>"))
+	g.Expect(findLine(run("fix", "web", "-n=team-a"), "xz")).To(Equal("xz 1.0.0 1 CRITICAL - 1.0.1 <unknown>"))
 	g.Expect(run("fix", "web", "-n=team-a", "-o=json")).To(And(ContainSubstring(xz), ContainSubstring(`"warnings": []`)))
 	g.Expect(run("fix", "web", "-n=team-a", "--as=dev")).To(And(HavePrefix("error: "), ContainSubstring("suppressions")))
 	g.Expect(run("images", "-A")).To(MatchRegexp(`library/nginx:1.27 +1 +1 +- +1 +0 +0 +\w+ ago +team-a/web\n`))

@@ -35,7 +35,7 @@ func (o *options) newCVECommand() *cobra.Command {
 	var usesExitCode bool
 	cmd := &cobra.Command{
 		Use: "cve (ID | PACKAGE | IMAGE | WORKLOAD)...", Aliases: []string{"search"}, ValidArgsFunction: cobra.NoFileCompletions,
-		Short: "Search the reports for a vulnerability, a package, an image or a workload",
+		Short: "Search for a vulnerability, a package, an image or a workload",
 		Long: `Search the reports of all running revisions, including vulnerabilities that are
 suppressed or that no policy selects. If the reports may not cover everything
 that a workload runs, the command also searches the workload's Finding.

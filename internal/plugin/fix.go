@@ -25,7 +25,7 @@ import (
 
 func (o *options) newFixCommand() *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "fix (FINDING | KIND/NAME)", Short: "Show how to fix a Finding: the package upgrades, or the remediation of a check",
+		Use: "fix (FINDING | KIND/NAME)", Short: "Show the package upgrades or the remediation for a Finding",
 		Args: requireTarget, ValidArgsFunction: o.completeFinding,
 		Long: `Show the lowest version of each package that removes its selected, unsuppressed
 vulnerabilities. If that is a new major version, the command also shows the best
@@ -49,7 +49,7 @@ take precedence.
 Candor compares versions for these package URL types: apk, deb, rpm, bitnami,
 cargo, composer, gem, golang, hex, maven, npm, nuget, pub, pypi and swift. For
 other types, version ranges, and reports without package URLs, the command
-prints "not compared" and the scanner's text.
+prints the scanner's text, with "not compared" unless that is a single version.
 
 If you cannot read the scanner's reports, the command shows only the first five
 upgrades, which the Finding stores in spec.upgradePlan. For RHACS, set
@@ -276,6 +276,8 @@ func describeLocation(g upgrade.Group) string {
 
 func describeTarget(step upgrade.PackageUpgrade) string {
 	switch {
+	case len(step.ReportedVersions) == 1 && !strings.ContainsAny(step.ReportedVersions[0], ", "): // there is nothing to choose from
+		return step.ReportedVersions[0]
 	case step.TargetVersion == "":
 		return "not compared: " + abbreviate(step.ReportedVersions, "; ")
 	case step.SameMajorVersion != "":

@@ -34,9 +34,12 @@ func (o *options) newPreviewCommand() *cobra.Command {
 	p := &previewOptions{options: o}
 	cmd := &cobra.Command{
 		Use: "preview", Short: "Show what to fix first, without installing Candor", Args: suggestFileFlag, ValidArgsFunction: cobra.NoFileCompletions,
-		Long: `Read Trivy Operator's VulnerabilityReports with your permissions, and show the
-plan of Candor's first day. The command writes nothing, scans nothing and
-contacts no registry.
+		Long: `Read your scanner's reports with your permissions, and show what to fix first.
+The command writes nothing, starts no scan and contacts no registry.
+
+The reports are Trivy Operator's VulnerabilityReports, unless ROX_ENDPOINT is
+set. The command then reads RHACS Central instead, with ROX_API_TOKEN or
+ROX_API_TOKEN_FILE, and optionally ROX_CA_CERT_FILE and ROX_CLUSTER.
 
 Like the policy in setup.yaml, the preview selects the vulnerabilities that are
 HIGH, CRITICAL or exploited. It uses no Suppressions, deadlines, EPSS scores or
@@ -50,13 +53,14 @@ With -f, the command needs no kubeconfig file, and covers all of the file's
 namespaces unless you add -n. A file does not show what runs, so the plan can
 include old revisions of a workload.
 
-A preview is limited to 50,000 reports.`,
+A preview is limited to 50,000 reports. RHACS has one for each container. In a
+file, each report is limited to 32 MiB of JSON or 4 MiB of YAML.`,
 		Example: "  kubectl candor preview -A\n  kubectl candor preview -n team-a --ui\n  kubectl candor preview -f reports.json --kev=none",
 		RunE:    func(cmd *cobra.Command, _ []string) error { return p.run(cmd) },
 	}
 
 	flags := cmd.Flags()
-	flags.StringArrayVarP(&p.files, "filename", "f", nil, "JSON or YAML `file` with saved reports to read instead of a cluster, or - for standard input")
+	flags.StringArrayVarP(&p.files, "filename", "f", nil, "JSON or YAML `file` with VulnerabilityReports to read instead of a cluster, or - for standard input")
 	flags.StringVar(&p.catalog, "kev", preview.DefaultCatalog, "File or URL of the KEV catalog, or none. Defaults to the catalog at cisa.gov.")
 	flags.Lookup("kev").DefValue = "" // the URL is wider than a terminal
 	flags.BoolVar(&p.showsPages, "ui", false, "Show the preview in the browser")
@@ -137,7 +141,12 @@ func (p *previewOptions) read(cmd *cobra.Command) (string, *preview.Preview, err
 		if err != nil {
 			return "", nil, err
 		}
-		result, err := p.readInput(cmd, preview.Input{Cluster: s.newLister(), Scope: s.scope()})
+
+		in := preview.Input{Cluster: s.newLister(), Scope: s.scope()}
+		if readVariable("ROX_ENDPOINT") != "" {
+			in.Central = s.exportFromCentral
+		}
+		result, err := p.readInput(cmd, in)
 		return s.context, result, err
 	}
 

@@ -4,6 +4,8 @@
 package plugin
 
 import (
+	"encoding/json"
+	"fmt"
 	"html"
 	"net/http"
 	"os"
@@ -15,6 +17,8 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/fakes/rhacsserver"
 	"github.com/candor-dev/candor/test/golden"
 )
 
@@ -45,6 +49,7 @@ func TestAPreviewOfStandardInputNeedsNoKubeconfig(t *testing.T) {
 }
 
 func TestAPreviewExplainsWhatItCannotDo(t *testing.T) {
+	t.Setenv("ROX_ENDPOINT", "")
 	s := &storedResources{forbidden: []string{"VulnerabilityReport"}}
 	for args, cause := range map[string]string{
 		"-A":                              "forbidden",
@@ -63,6 +68,40 @@ func TestAPreviewExplainsWhatItCannotDo(t *testing.T) {
 		_, messages := s.run(t, strings.Fields("preview --kev=none "+args)...)
 		NewWithT(t).Expect(messages).To(ContainSubstring(cause), args)
 	}
+}
+
+func TestAPreviewReadsCentralOnceAndStartsNoScan(t *testing.T) {
+	g, s := NewWithT(t), newRHACSNamespace(t)
+	central := startCentral(t, rhacsserver.NoFault, "production")
+
+	plan, messages := s.run(t, "preview", "-n=team-a", catalogFlag(t, xz))
+	g.Expect(plan).To(And(ContainSubstring("1 report from RHACS"), ContainSubstring("Mitigate "+xz), ContainSubstring("zlib: 1.2 → 1.3")))
+	g.Expect(messages).To(BeEmpty())
+	g.Expect(central.Requests()).To(Equal(1))
+	g.Expect(central.Scans()).To(BeEmpty())
+
+	t.Setenv("ROX_API_TOKEN", "expired")
+	plan, messages = s.run(t, "preview", "-n=team-a", "--kev=none")
+	g.Expect(plan).To(BeEmpty())
+	g.Expect(messages).To(ContainSubstring("ROX_API_TOKEN"))
+}
+
+func TestThePageOfAPreviewHasAllSteps(t *testing.T) {
+	const steps = 8
+	g := NewWithT(t)
+	var reports []any
+	for i := range steps {
+		entries := []any{builder.Vulnerability(fmt.Sprint("CVE-2026-100", i), "zlib", "HIGH")}
+		reports = append(reports, builder.VulnerabilityReport("shop", "StatefulSet", fmt.Sprint("web", i), "app", entries, builder.Tag(fmt.Sprint(i))))
+	}
+	content, err := json.Marshal(reports)
+	g.Expect(err).NotTo(HaveOccurred())
+	file := filepath.Join(t.TempDir(), "reports.json")
+	g.Expect(os.WriteFile(file, content, 0o600)).To(Succeed())
+
+	page := getPage(t, startPages(t.Context(), t, "preview", "--ui", "--kev=none", "-f", file))
+	g.Expect(strings.Count(page, "Update or rebuild")).To(Equal(steps))
+	g.Expect(page).NotTo(ContainSubstring("Fixes are off"))
 }
 
 func TestNoPageOfAPreviewClaimsAHistory(t *testing.T) {

@@ -30,7 +30,7 @@ type previewText struct {
 
 func (t previewText) print(name string, s *load.Snapshot) error {
 	scope := load.Grant{IsEverywhere: !s.IsLimited, Namespaces: s.Namespaces}
-	printLine(t.out, "Preview of %s (%s, %s)", name, scope, findings.FormatCount(t.Reports, "report"))
+	printLine(t.out, "Preview of %s (%s, %s from %s)", name, scope, findings.FormatCount(t.Reports, "report"), t.Scanner)
 
 	selection := "HIGH or CRITICAL"
 	if t.KnowsExploits {
@@ -55,7 +55,8 @@ func (t previewText) print(name string, s *load.Snapshot) error {
 		t.printParagraph("Vulnerable images with a version tag, which lets Candor search for a better one: %d of %d.",
 			t.VersionedImages, t.VulnerableImages)
 	}
-	t.printParagraph("An installation adds messages, pull requests, deadlines and a history. To start, see docs/operations/install.md in Candor's repository.")
+	t.printParagraph("An installation finds better images, and adds messages, pull requests, deadlines and a history. " +
+		"To start, see docs/operations/install.md in Candor's repository.")
 	return nil
 }
 
@@ -79,7 +80,7 @@ func (t previewText) printExploited() error {
 	for _, v := range t.Exploited {
 		fix := "none"
 		if v.HasFix {
-			fix = "available"
+			fix = fmt.Sprintf("in %d of %d", v.Fixable, v.Containers)
 		}
 		rows = append(rows, []string{v.ID, v.Severity, strconv.Itoa(v.Containers), fix, abbreviate(v.Packages, ", ")})
 	}

@@ -62,18 +62,34 @@ type clusterUpdate struct {
 	*triage.UpdateRow
 }
 
-func (o *options) newUpdatesQuestion(cmd *cobra.Command, limit int) question[[]clusterUpdate] {
-	return question[[]clusterUpdate]{
+// updateList is the result of the updates command for one cluster.
+type updateList struct {
+	rows        []clusterUpdate
+	areFixesOff bool
+}
+
+func (o *options) newUpdatesQuestion(cmd *cobra.Command, limit int) question[updateList] {
+	return question[updateList]{
 		topics:   []load.Topic{load.TopicPolicies, load.TopicOmissions, load.TopicExploits, load.TopicUpdates},
 		requires: []*load.Kind{load.Findings, load.Updates}, keep: keepForBasis, ask: rankUpdates,
-		print: func(parts [][]clusterUpdate, g *grounds) error {
-			updates := append([]clusterUpdate{}, slices.Concat(parts...)...)
+		print: func(parts []updateList, g *grounds) error {
+			updates := []clusterUpdate{}
+			areFixesOff := true
+			for _, part := range parts {
+				updates = append(updates, part.rows...)
+				areFixesOff = areFixesOff && part.areFixesOff
+			}
+
 			slices.SortStableFunc(updates, func(a, b clusterUpdate) int { return triage.CompareUpdates(a.UpdateRow, b.UpdateRow) })
 			switch {
 			case o.output != "":
 				return g.printJSON(cmd.OutOrStdout(), map[string]any{"items": updates})
+			case len(updates) == 0 && areFixesOff:
+				printLine(fitTerminal(cmd.ErrOrStderr()), "There are no updates in %s, because fixes are off. "+
+					"To have Candor search for better images, set spec.fixes.mode to Suggest in your policy.", g.describePlace())
+				return nil
 			case len(updates) == 0:
-				g.printEmpty(cmd, "There are no updates in %s. Either no image needs one, or no policy sets spec.fixes.mode.",
+				g.printEmpty(cmd, "There are no updates in %s. Either no image needs one, or no policy sets spec.fixes.mode to Suggest or PullRequest.",
 					"To list the vulnerable images, run: kubectl candor images -A")
 				return nil
 			}
@@ -84,7 +100,7 @@ func (o *options) newUpdatesQuestion(cmd *cobra.Command, limit int) question[[]c
 	}
 }
 
-func rankUpdates(_ context.Context, c *cluster) ([]clusterUpdate, error) {
+func rankUpdates(_ context.Context, c *cluster) (updateList, error) {
 	selected := make([]*candorv1alpha1.Finding, len(c.Findings))
 	for i := range c.Findings {
 		selected[i] = &c.Findings[i]
@@ -93,7 +109,7 @@ func rankUpdates(_ context.Context, c *cluster) ([]clusterUpdate, error) {
 	for _, row := range triage.ListUpdates(c.Updates, selected, c.Time) {
 		rows = append(rows, clusterUpdate{c.name, row})
 	}
-	return rows, nil
+	return updateList{rows, c.AreFixesOff("")}, nil
 }
 
 func printUpdates(cmd *cobra.Command, updates []clusterUpdate, now time.Time) error {

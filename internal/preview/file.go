@@ -19,8 +19,14 @@ import (
 	"github.com/candor-dev/candor/internal/triage"
 )
 
+const (
+	prerequisite = "Candor needs Trivy Operator or RHACS. It reads neither the output of the commands trivy, grype and roxctl, " +
+		"nor Trivy Operator's alternate report storage. With RHACS, set ROX_ENDPOINT and ROX_API_TOKEN, and omit -f."
+	saveReports = "To save the reports of Trivy Operator, run: kubectl get vulnerabilityreports -A -o json > reports.json"
+)
+
 var reportFields = sparse.Of(slices.Concat(
-	triage.ReportPartFields(reportType), []string{"kind", "report.summary"},
+	triage.ReportPartFields(trivyReports), []string{"kind", "report.summary"},
 	sparse.Under("metadata", "name", "namespace", "creationTimestamp", "labels", "annotations", "ownerReferences"))...)
 
 // File is a load.Cluster that has only the reports which kubectl has saved. It can be listed once.
@@ -36,7 +42,7 @@ type File struct {
 
 // List implements load.Cluster.
 func (f *File) List(ctx context.Context, k *load.Kind, visit func(load.Item)) load.Listing {
-	if k.GroupVersionKind != reportType.Kind {
+	if k.GroupVersionKind != trivyReports.Kind {
 		return load.Listing{State: load.NotInstalled}
 	}
 
@@ -54,15 +60,19 @@ func (f *File) List(ctx context.Context, k *load.Kind, visit func(load.Item)) lo
 		err = errors.New("the file has no VulnerabilityReports")
 	}
 
-	err = fmt.Errorf("%s: %w; to save the reports, run: kubectl get vulnerabilityreports -A -o json > reports.json", f.Name, err)
-	return load.Listing{State: load.Failed, Err: err}
+	remedy := saveReports
+	isUnrecognized := errors.Is(err, errOtherFormat) || errors.Is(err, errInvalidYAML)
+	if isUnrecognized && len(f.seen) == 0 {
+		remedy = prerequisite + " " + saveReports
+	}
+	return load.Listing{State: load.Failed, Err: fmt.Errorf("%s: %w. %s", f.Name, err, remedy)}
 }
 
 func (f *File) add(resource *unstructured.Unstructured, visit func(load.Item)) error {
 	switch kind := resource.GetKind(); {
 	case !findings.ValidKind(kind):
 		return errOtherFormat
-	case kind != reportType.Kind.Kind:
+	case kind != trivyReports.Kind.Kind:
 		f.otherKinds = triage.AddName(f.otherKinds, kind)
 		return nil
 	case resource.GetNamespace() == "" || resource.GetName() == "":
@@ -78,7 +88,7 @@ func (f *File) add(resource *unstructured.Unstructured, visit func(load.Item)) e
 	}
 	f.seen.Insert(name)
 
-	visit(load.Item{Namespace: resource.GetNamespace(), Name: resource.GetName(), Value: triage.NewReportPart(reportType, resource)})
+	visit(load.Item{Namespace: resource.GetNamespace(), Name: resource.GetName(), Value: triage.NewReportPart(trivyReports, resource)})
 	return nil
 }
 

@@ -20,10 +20,13 @@ func TestAllFormsOfAFileGiveTheSamePlan(t *testing.T) {
 	want := asJSON(must(planFile(t, asJSON(listOf(r...)), Catalog{})))
 
 	for form, content := range map[string]string{
-		"JSON":           asJSON(listOf(r...)),
-		"JSON array":     asJSON(r),
-		"joined JSON":    asJSON(r[0]) + "\n" + asJSON(listOf(r[1:]...)),
-		"YAML":           asYAML(listOf(r...)),
+		"JSON":        asJSON(listOf(r...)),
+		"JSON array":  asJSON(r),
+		"joined JSON": asJSON(r[0]) + "\n" + asJSON(listOf(r[1:]...)),
+		"YAML":        asYAML(listOf(r...)),
+		"YAML array":  "# saved\n" + asYAML(r),
+		"YAML aliases": "a: &kind VulnerabilityReport\n" + strings.Replace(asYAML(r[0]), "kind: VulnerabilityReport", "kind: *kind", 1) +
+			"---\n" + asYAML(r[1:]),
 		"YAML documents": "---\n" + asYAML(r[0]) + "--- # more\n" + asYAML(listOf(r[1:]...)) + "...\n",
 		"indented YAML":  "kind: List\nitems:\n\n# saved\n  " + strings.ReplaceAll(asYAML(r), "\n", "\n  "),
 	} {
@@ -66,6 +69,38 @@ func TestAnUnusableFileIsAnErrorWithItsCause(t *testing.T) {
 		{strings.Repeat("x", maxResourceBytes+1<<20), "larger than"},
 	} {
 		NewWithT(t).Expect(planFile(t, c.content, Catalog{})).Error().To(MatchError(ContainSubstring(c.cause)))
+	}
+}
+
+func TestTheOutputOfAnotherScannerIsRefusedWithThePrerequisite(t *testing.T) {
+	for name, content := range map[string]string{
+		"trivy":             `{"SchemaVersion": 2, "Results": []}`,
+		"trivy's table":     "web:1 (debian 12)\n=====\nTotal: 1 (HIGH: 1)\n",
+		"grype":             `{"matches": [], "descriptor": {"name": "grype"}}`,
+		"roxctl":            `{"result": {"summary": {}, "vulnerabilities": []}}`,
+		"alternate storage": `[{"metadata": {"name": "web"}, "report": {}}]`,
+	} {
+		NewWithT(t).Expect(planFile(t, content, Catalog{})).Error().To(MatchError(ContainSubstring("needs Trivy Operator or RHACS")), name)
+	}
+}
+
+func TestYAMLThatWouldExhaustTheMemoryIsRefused(t *testing.T) {
+	for name, content := range map[string]string{
+		"a long value":            "a: " + strings.Repeat("x", maxYAMLBytes),
+		"many values":             "a: [" + strings.Repeat("1,", maxYAMLValues) + "]",
+		"aliases of a long value": "a: &a " + strings.Repeat("x", 1<<16) + "\nb: [" + strings.Repeat("*a,", 64) + "]",
+		"aliases of many values":  "a: &a [" + strings.Repeat("[],", 1000) + "]\nb: [" + strings.Repeat("*a,", 500) + "]",
+		"an anchor within itself": "a: &a [*a, *a]",
+	} {
+		NewWithT(t).Expect(planFile(t, content, Catalog{})).Error().To(MatchError(errYAMLTooLarge), name)
+	}
+}
+
+func TestTheLimitForYAMLAppliesToEachReport(t *testing.T) {
+	items := strings.ReplaceAll(asYAML(sampleReports()), "\n  metadata:", "\n  # "+strings.Repeat("x", maxYAMLBytes/2)+"\n  metadata:")
+	for _, content := range []string{items, "items:\n" + items + "kind: List"} {
+		NewWithT(t).Expect(len(content)).To(BeNumerically(">", maxYAMLBytes))
+		NewWithT(t).Expect(planFile(t, content, Catalog{})).To(HaveField("Reports", 3))
 	}
 }
 

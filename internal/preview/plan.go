@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
@@ -24,7 +23,9 @@ import (
 
 // Plan is the result of kubectl candor preview. Programs read its JSON.
 type Plan struct {
-	Reports int `json:"reports"`
+	// Scanner is the name of the product that made the Reports.
+	Scanner string `json:"scanner"`
+	Reports int    `json:"reports"`
 	// Total counts the vulnerabilities that the policy selects.
 	Total triage.Tally `json:"total"`
 	// Unfixed counts those of them that have no fix in any container.
@@ -54,6 +55,8 @@ type Vulnerability struct {
 	HasFix      bool     `json:"fixAvailable"`
 	Packages    []string `json:"packages"`
 	Containers  int      `json:"containers"`
+	// Fixable counts those of the Containers that have a fix.
+	Fixable int `json:"fixableContainers"`
 }
 
 // Action is the work that a Step requires.
@@ -77,7 +80,8 @@ type Step struct {
 	// Vulnerability is the most urgent of those that Total counts.
 	Vulnerability Vulnerability `json:"vulnerability"`
 	Total         triage.Tally  `json:"total"`
-	Images        []Image       `json:"images"`
+	// Images starts with the most urgent one.
+	Images []Image `json:"images"`
 }
 
 // Image is the part of a Step that concerns one image.
@@ -102,7 +106,7 @@ func (p *Preview) Plan(ctx context.Context, limit int) (Plan, error) {
 
 	all, total := triage.ListVulnerabilities(details, p.Snapshot.Time)
 	plan := Plan{
-		Reports: p.reportCount, Total: total, KnowsExploits: p.Snapshot.KnowsExploits, Catalog: p.catalog.Description,
+		Scanner: p.scanner, Reports: p.reportCount, Total: total, KnowsExploits: p.Snapshot.KnowsExploits, Catalog: p.catalog.Description,
 		Steps: []Step{}, Coverage: p.Reports.Basis, Warnings: p.listWarnings(), OldestScanTime: p.oldestScan,
 	}
 	for _, v := range all {
@@ -164,7 +168,7 @@ func listExploited(all []*triage.Vulnerability) []Vulnerability {
 }
 
 func newVulnerability(v *triage.Vulnerability) Vulnerability {
-	return Vulnerability{v.ID, v.Rank.String(), v.IsExploited, v.HasFix, v.Packages, v.Containers}
+	return Vulnerability{v.ID, v.Rank.String(), v.IsExploited, v.HasFix, v.Packages, v.Containers, v.Fixable}
 }
 
 func (p *Preview) newStep(a *triage.Action) Step {
@@ -178,10 +182,14 @@ func (p *Preview) newStep(a *triage.Action) Step {
 	}
 
 	byImage := map[string][]*triage.Detail{}
-	for _, d := range a.Details {
+	var names []string
+	for _, d := range a.Details { // in the order of the Tasks
+		if byImage[d.Image.Name] == nil {
+			names = append(names, d.Image.Name)
+		}
 		byImage[d.Image.Name] = append(byImage[d.Image.Name], d)
 	}
-	for _, name := range slices.Sorted(maps.Keys(byImage)) {
+	for _, name := range names {
 		step.Images = append(step.Images, newImage(byImage[name], a.ID))
 	}
 	return step

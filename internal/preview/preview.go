@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package preview shows what Candor would report on its first day, in a cluster that has only Trivy Operator.
+// Package preview shows what a new installation would report, in a cluster that has only Trivy Operator or RHACS.
 //
 // It decides nothing itself. The packages reader and decide make the Findings in memory, as they do in the manager, and package triage
 // ranks them.
@@ -16,32 +16,39 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/decide"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/provider/rhacs"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/internal/triage"
 )
 
-var reportType = trivy.Vulnerabilities()
+var trivyReports = trivy.Vulnerabilities()
 
-// policies selects the same vulnerabilities as config/samples/setup.yaml. It has no deadlines, because they start with an installation.
-var policies = policy.Set{Cluster: []candorv1alpha1.ClusterSignalPolicy{{
-	ObjectMeta: metav1.ObjectMeta{Name: "platform"},
-	Spec: candorv1alpha1.ClusterSignalPolicySpec{
-		Providers: []string{reportType.Provider}, MinSeverity: findings.High.Severity(), ExploitedMinSeverity: findings.Low.Severity(),
-	},
-}}}
+// newPolicies selects the same vulnerabilities as config/samples/setup.yaml. It sets no deadlines, because they start with an installation.
+func newPolicies(provider string) policy.Set {
+	return policy.Set{Cluster: []candorv1alpha1.ClusterSignalPolicy{{
+		ObjectMeta: metav1.ObjectMeta{Name: "platform"},
+		Spec: candorv1alpha1.ClusterSignalPolicySpec{
+			Providers: []string{provider}, MinSeverity: findings.High.Severity(), ExploitedMinSeverity: findings.Low.Severity(),
+		},
+	}}}
+}
 
 // Input is what a Preview is made from.
 type Input struct {
 	// Cluster can be a *File.
 	Cluster load.Cluster
+	// Central, if set, calls visit for each report of RHACS. The Cluster then supplies only the workloads.
+	Central func(ctx context.Context, scope load.Grant, visit func(*unstructured.Unstructured)) error
 	Scope   load.Grant
 	Catalog Catalog
 	Now     time.Time
@@ -51,18 +58,28 @@ type Input struct {
 	Progress func(reports int)
 }
 
+func (in Input) reportType() findings.ReportType {
+	if in.Central != nil {
+		return rhacs.Vulnerabilities()
+	}
+	return trivyReports
+}
+
 // Preview holds what the plugin would read from an installation.
 type Preview struct {
 	Snapshot *load.Snapshot
 	Reports  *load.Reports
 
 	catalog     Catalog
+	scanner     string
 	reportCount int
 	oldestScan  time.Time
 }
 
 // Read makes the Findings for the reports. It returns an error if there is no usable report, because an empty plan would read as "safe".
 func Read(ctx context.Context, in Input) (*Preview, error) {
+	reportType := in.reportType()
+	policies := newPolicies(reportType.Provider)
 	snapshot := &load.Snapshot{
 		Time: in.Now, IsLimited: !in.Scope.IsEverywhere, Namespaces: in.Scope.Namespaces,
 		Policies: policies, KnowsExploits: in.Catalog.dataset != nil,
@@ -77,13 +94,13 @@ func Read(ctx context.Context, in Input) (*Preview, error) {
 	entries := newEntryStore(settings, in.IsSearchable)
 	search.Keep = entries.keep
 
-	source := &source{Input: in}
+	source := &source{Input: in, reported: sets.New[string]()}
 	warnings, err := source.fill(ctx, search)
 	if err != nil {
 		return nil, err
 	}
 
-	views, err := readViews(ctx, search)
+	views, err := readViews(ctx, search, reportType)
 	if err != nil {
 		return nil, err
 	}
@@ -101,11 +118,13 @@ func Read(ctx context.Context, in Input) (*Preview, error) {
 		Planner: planner, Basis: basis, Owners: search.Owners(snapshot.Findings, snapshot.Ownership),
 		Gaps: slices.Concat(load.NewGaps(load.TopicReports, warnings...), load.NewGaps(load.TopicOmissions, entries.listWarnings()...)),
 	}
-	return &Preview{snapshot, reports, in.Catalog, source.count, findOldestScan(views)}, nil
+	return &Preview{snapshot, reports, in.Catalog, reportType.Scanner.Name, source.count, findOldestScan(views)}, nil
 }
 
 // newSettings returns the part of the manager's input that is equal for all containers.
 func newSettings(in Input) decide.Input {
+	reportType := in.reportType()
+	policies := newPolicies(reportType.Provider)
 	settings := decide.Input{
 		Type: reportType, Policies: policies.All(), Exploits: exploits.Data{KEV: in.Catalog.dataset}, Now: in.Now, Lookup: noPast{},
 		Grace: time.Hour, // any grace period has only just begun, so an expired report still counts
@@ -114,7 +133,7 @@ func newSettings(in Input) decide.Input {
 	return settings
 }
 
-func readViews(ctx context.Context, search *triage.Search) (map[findings.Identity]*reader.View, error) {
+func readViews(ctx context.Context, search *triage.Search, reportType findings.ReportType) (map[findings.Identity]*reader.View, error) {
 	views, err := search.ReadViews(ctx, reportType)
 	switch invalid := search.DescribeInvalidReports(); {
 	case err != nil:
@@ -122,7 +141,7 @@ func readViews(ctx context.Context, search *triage.Search) (map[findings.Identit
 	case len(views) == 0 && invalid != "":
 		return nil, fmt.Errorf("no report is usable; %s", invalid)
 	case len(views) == 0:
-		return nil, errors.New("no report is about a current workload; check that Trivy Operator is running")
+		return nil, fmt.Errorf("no report is about a current workload; check that %s is running", reportType.Scanner.Name)
 	default:
 		return views, nil
 	}

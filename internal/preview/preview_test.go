@@ -108,6 +108,20 @@ func TestThePlanStartsWithExploitsAndNamesTheVersions(t *testing.T) {
 	g.Expect(plan.Coverage.String()).To(HavePrefix("Coverage is unknown"))
 }
 
+func TestAStepStartsWithItsMostUrgentImage(t *testing.T) {
+	g := NewWithT(t)
+	catalog := serveCatalog(t, func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, catalogJSON) })
+	shared := vulnerability(1005, "CRITICAL", "tar", "0.2.0")
+	plan := must(planFile(t, asJSON(listOf(
+		newReport("api", "1.0", shared),
+		newReport("web", "2.0", shared, vulnerability(1001, "CRITICAL", "net", "0.2.0")),
+		newReport("old", "3.0", vulnerability(1005, "CRITICAL", "tar", "")),
+	)), catalog))
+
+	g.Expect(plan.Steps[0].Images).To(HaveExactElements(HaveField("Name", HaveSuffix(":2.0")), HaveField("Name", HaveSuffix(":1.0"))))
+	g.Expect(plan.Exploited[0]).To(And(HaveField("Containers", 3), HaveField("Fixable", 2)))
+}
+
 func TestAFailedDownloadLeavesExploitsUnknown(t *testing.T) {
 	g := NewWithT(t)
 	handlers := map[string]http.HandlerFunc{
@@ -136,7 +150,7 @@ func TestThePolicyAndTheCatalogAreThoseOfTheSetupFile(t *testing.T) {
 	var signal candorv1alpha1.ClusterSignalPolicy
 	g.Expect(errors.Join(yaml.Unmarshal([]byte(first), &operating), yaml.Unmarshal([]byte(second), &signal))).To(Succeed())
 
-	filter, _ := policy.FilterFor([]candorv1alpha1.SignalPolicy{policy.FromCluster(&signal)}, reportType.Provider)
+	filter, _ := policy.FilterFor([]candorv1alpha1.SignalPolicy{policy.FromCluster(&signal)}, trivyReports.Provider)
 	g.Expect(newSettings(Input{}).Filter).To(Equal(filter))
 	g.Expect(operating.Spec.ExploitData.KEV.URL).To(Equal(DefaultCatalog))
 }
@@ -148,10 +162,10 @@ type repeatingCluster struct {
 }
 
 func (c repeatingCluster) List(_ context.Context, k *load.Kind, visit func(load.Item)) load.Listing {
-	if k.GroupVersionKind != reportType.Kind {
+	if k.GroupVersionKind != trivyReports.Kind {
 		return load.Listing{Grant: everywhere}
 	}
-	part := triage.NewReportPart(reportType, newReport("web", "1.0"))
+	part := triage.NewReportPart(trivyReports, newReport("web", "1.0"))
 	for range c.reports {
 		visit(load.Item{Namespace: "shop", Value: part})
 	}
@@ -168,5 +182,26 @@ func TestAClusterWithoutUsableReportsIsAnError(t *testing.T) {
 		"limited to 50,000":      {maxReports + 1, load.Listing{Grant: everywhere}},
 	} {
 		NewWithT(t).Expect(Read(t.Context(), Input{Cluster: cluster, Scope: everywhere, Now: noon})).Error().To(MatchError(ContainSubstring(cause)))
+	}
+}
+
+func TestAnExportThatIsIncompleteOrEmptyIsAnError(t *testing.T) {
+	report := &unstructured.Unstructured{}
+	for cause, export := range map[string]struct {
+		reports int
+		err     error
+	}{
+		"no workloads":      {0, nil},
+		"broke off":         {1, errors.New("broke off")},
+		"limited to 50,000": {maxReports + 1, nil},
+	} {
+		central := func(ctx context.Context, _ load.Grant, visit func(*unstructured.Unstructured)) error {
+			for range export.reports {
+				visit(report)
+			}
+			return errors.Join(export.err, ctx.Err())
+		}
+		in := Input{Cluster: repeatingCluster{}, Central: central, Scope: everywhere, Now: noon}
+		NewWithT(t).Expect(Read(t.Context(), in)).Error().To(MatchError(ContainSubstring(cause)))
 	}
 }

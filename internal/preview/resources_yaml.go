@@ -11,9 +11,9 @@ import (
 	"io"
 	"regexp"
 	"strings"
-
-	"sigs.k8s.io/yaml"
 )
+
+var errInvalidYAML = errors.New("the YAML is invalid")
 
 var (
 	documentMarker = regexp.MustCompile(`^(---|\.\.\.)\s*(#.*)?$`)
@@ -30,6 +30,8 @@ type yamlDocument struct {
 	// itemIndent is the indentation of the dash that starts an item.
 	itemIndent        int
 	isList, isInItems bool
+	// hasContent is false while there are only comments and empty lines.
+	hasContent bool
 }
 
 type yamlPart struct {
@@ -66,6 +68,11 @@ func (d *yamlDocument) add(line string, number int) error {
 	indent := len(line) - len(content)
 	isFiller := strings.TrimSpace(content) == "" || content[0] == '#'
 	hasDash := content == "-" || strings.HasPrefix(content, "- ")
+
+	if !d.hasContent && !isFiller {
+		d.hasContent = true
+		d.isInItems = hasDash // the document is an array
+	}
 
 	switch {
 	case itemsKey.MatchString(line):
@@ -109,11 +116,13 @@ func (p *yamlPart) add(line string, number int) {
 
 // flush passes the part's resources to a stream, and empties the part.
 func (p *yamlPart) flush(s *resourceStream) error {
-	converted, err := yaml.YAMLToJSONStrict(p.text) // a repeated key means that two documents were joined without a marker
+	converted, err := convertYAML(p.text)
 	p.text = nil
 	switch {
+	case errors.Is(err, errYAMLTooLarge):
+		return fmt.Errorf("line %d: %w", p.firstLine, err)
 	case err != nil:
-		return fmt.Errorf("the YAML that starts at line %d is invalid: %.200q", p.firstLine, strings.Join(strings.Fields(err.Error()), " "))
+		return fmt.Errorf("%w in the part that starts at line %d: %.200q", errInvalidYAML, p.firstLine, strings.Join(strings.Fields(err.Error()), " "))
 	case string(converted) == "null":
 		return nil
 	default:

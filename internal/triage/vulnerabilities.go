@@ -22,12 +22,14 @@ type Vulnerability struct {
 	IsExploited, HasFix               bool
 	// LastKnown is the number of those Containers in which the vulnerability is only last known.
 	Containers, LastKnown int
-	Packages              []string
+	// Fixable is the number of those Containers that have a fix.
+	Fixable  int
+	Packages []string
 
 	// urgency is that of the container in which the ID is most urgent.
 	urgency urgency.Entry
-	// last is the number of the last container that was counted.
-	last int
+	// last is the number of the last container that was counted, and lastFixable that of the last one with a fix.
+	last, lastFixable int
 }
 
 // ListVulnerabilities returns the IDs of the details, most urgent first. The details of a container must be adjacent.
@@ -69,6 +71,10 @@ func (v *Vulnerability) add(d *Detail, container int) {
 	}
 	for i := range d.Entries {
 		v.Packages = AddName(v.Packages, d.Entries[i].Package)
+	}
+	if d.HasFix() && v.lastFixable != container {
+		v.Fixable++
+		v.lastFixable = container
 	}
 	if v.last != container {
 		v.Containers, v.last = v.Containers+1, container

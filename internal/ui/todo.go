@@ -71,6 +71,12 @@ func (n note) advisesRebuild() bool {
 	return n.Update != nil && n.Update.IsAdvice() && n.Update.Reason == string(candorv1alpha1.AdviceRebuild)
 }
 
+// AreFixesOff reports whether the page should explain how to enable fixes.
+func (v *view) AreFixesOff() bool {
+	mayHaveFixes := func(x *index) bool { return !x.AreFixesOff(v.Namespace) }
+	return !v.IsPreview() && !slices.ContainsFunc(v.indexes, mayHaveFixes)
+}
+
 func (v *view) listActions() []*triage.Action {
 	updateOf := func(d *triage.Detail) *nextstep.Update { return v.indexOf(d.Record).updates.For(d.Finding) }
 	isIdle := func(f *candorv1alpha1.Finding) bool {
@@ -83,7 +89,11 @@ func (v *view) listTodo() todo {
 	var tasks []*task
 	var rebuilds []note
 	actions, named, causes := v.listActions(), sets.New[string](), nextstep.Causes{}
-	for _, a := range actions[:min(len(actions), maxTasks)] {
+	if !v.IsPreview() { // a preview has no page of updates that could list the others
+		actions = actions[:min(len(actions), maxTasks)]
+	}
+
+	for _, a := range actions {
 		t := &task{Rank: a.Rank()}
 		t.Named, t.Tally = triage.ListVulnerabilities(a.Details, v.Now)
 		t.Named = t.Named[:min(len(t.Named), maxNamed)]

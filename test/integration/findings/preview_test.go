@@ -45,6 +45,40 @@ func startReadOnlyProxy() string {
 	return server.URL
 }
 
+// expectPreviewOfInstallation compares the preview of a namespace with its Findings, each of which must need a step of its own.
+func expectPreviewOfInstallation(ctx SpecContext, namespace, catalog string, total triage.Tally) {
+	GinkgoHelper()
+	var out strings.Builder
+	cmd := plugin.NewCommand("test")
+	cmd.SetOut(&out)
+	cmd.SetArgs([]string{"preview", "-n", namespace, "-o=json", "--kev", catalog, "--kubeconfig", os.DevNull, "--server", startReadOnlyProxy()})
+	Expect(cmd.ExecuteContext(ctx)).To(Succeed())
+	var plan struct {
+		Total    triage.Tally
+		Items    []preview.Step
+		Coverage struct{ Summary string }
+	}
+	Expect(json.Unmarshal([]byte(out.String()), &plan)).To(Succeed())
+	Expect(plan.Total).To(Equal(total))
+
+	var installed struct{ Items []triage.Problem }
+	top, _ := RunPlugin(ctx, "top", "-n", namespace, "-o=json")
+	Expect(json.Unmarshal([]byte(top), &installed)).To(Succeed())
+	Expect(top).To(ContainSubstring(plan.Coverage.Summary))
+	Expect(plan.Items).To(HaveLen(len(installed.Items)))
+
+	for i, problem := range installed.Items {
+		Expect(plan.Items[i].Severity).To(BeEquivalentTo(problem.Severity))
+		Expect(plan.Items[i].IsIdle).To(Equal(problem.IsIdle))
+
+		var fix triage.FindingPlan
+		text, _ := RunPlugin(ctx, "fix", problem.Finding, "-n", namespace, "-o=json")
+		Expect(json.Unmarshal([]byte(text), &fix)).To(Succeed())
+		Expect(plan.Items[i].Images).To(HaveExactElements(
+			preview.Image{Name: fix.Image, Workloads: []string{namespace + "/" + fix.Workload}, Upgrades: fix.Steps}))
+	}
+}
+
 var _ = Describe("The preview", func() {
 	It("only reads, and has the counts and the steps of an installation", func(ctx SpecContext) {
 		catalog := startExploitServer()
@@ -76,34 +110,7 @@ var _ = Describe("The preview", func() {
 		Eventually(t.Findings).WithContext(ctx).Should(HaveLen(4))
 		Settle(ctx)
 
-		var out strings.Builder
-		cmd := plugin.NewCommand("test")
-		cmd.SetOut(&out)
-		cmd.SetArgs([]string{"preview", "-n", t.Name, "-o=json", "--kev", catalog.URL, "--kubeconfig", os.DevNull, "--server", startReadOnlyProxy()})
-		Expect(cmd.ExecuteContext(ctx)).To(Succeed())
-		var plan struct {
-			Total    triage.Tally
-			Items    []preview.Step
-			Coverage struct{ Summary string }
-		}
-		Expect(json.Unmarshal([]byte(out.String()), &plan)).To(Succeed())
-		Expect(plan.Total).To(Equal(triage.Tally{Vulnerabilities: 4, Containers: 4, Occurrences: 5}))
-
-		var installed struct{ Items []triage.Problem }
-		top, _ := RunPlugin(ctx, "top", "-n", t.Name, "-o=json")
-		Expect(json.Unmarshal([]byte(top), &installed)).To(Succeed())
-		Expect(top).To(ContainSubstring(plan.Coverage.Summary))
-		Expect(plan.Items).To(HaveLen(len(installed.Items)))
-
-		for i, problem := range installed.Items {
-			Expect(plan.Items[i].Severity).To(BeEquivalentTo(problem.Severity))
-			Expect(plan.Items[i].IsIdle).To(Equal(problem.IsIdle))
-
-			var fix triage.FindingPlan
-			text, _ := RunPlugin(ctx, "fix", problem.Finding, "-n", t.Name, "-o=json")
-			Expect(json.Unmarshal([]byte(text), &fix)).To(Succeed())
-			Expect(plan.Items[i].Images).To(HaveExactElements(
-				preview.Image{Name: fix.Image, Workloads: []string{t.Name + "/" + fix.Workload}, Upgrades: fix.Steps}))
-		}
+		GinkgoT().Setenv("ROX_ENDPOINT", "")
+		expectPreviewOfInstallation(ctx, t.Name, catalog.URL, triage.Tally{Vulnerabilities: 4, Containers: 4, Occurrences: 5})
 	})
 })

@@ -17,6 +17,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/triage"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/rhacsserver"
 	. "github.com/candor-dev/candor/test/findingsuite"
@@ -113,6 +114,16 @@ var _ = Describe("The rhacs provider", func() {
 		t.Delete(ctx, builder.StatefulSet(t.Name, "web"))
 		export(ctx, rhacsserver.NoFault, newWorkload("db"))
 		Eventually(Outcome(web)).Should(Equal(candorv1alpha1.OutcomeWorkloadGone))
+	})
+
+	It("has the counts and the steps that the preview reads from Central", func(ctx SpecContext) {
+		GinkgoT().Setenv("ROX_ENDPOINT", central.URL)
+		GinkgoT().Setenv("ROX_CLUSTER", "prod")
+		GinkgoT().Setenv("ROX_API_TOKEN_FILE", filepath.Join(Options.Pollers["rhacs"].CredentialsDir, "token"))
+		GinkgoT().Setenv("ROX_CA_CERT_FILE", filepath.Join(Options.Pollers["rhacs"].CredentialsDir, "ca.crt"))
+
+		expectPreviewOfInstallation(ctx, t.Name, "none", triage.Tally{Vulnerabilities: 3, Containers: 2, Occurrences: 3})
+		Expect(central.Scans()).To(BeEmpty())
 	})
 
 	It("creates and resolves Findings in the namespaces that a ClusterSignalPolicy selects", func(ctx SpecContext) {
