@@ -75,6 +75,7 @@ nav:
 - Get started:
   - Preview your cluster: get-started/preview.md
   - Findings: get-started/findings.md
+  - Your first pull request: get-started/setup.md
   - Fleet Management: get-started/fleet-management.md
 - Concepts:
   - How Candor works: concepts/overview.md

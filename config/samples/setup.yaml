@@ -14,6 +14,10 @@ spec:
       url: https://epss.empiricalsecurity.com/epss_scores-current.csv.gz
   # Candor sends Git tokens only to these servers.
   allowedGitHosts: [github.com]
+  # For a dry run, uncomment "mode". Candor then writes nothing to Git, and sends no LLM requests.
+  #
+  # mode: Audit
+
   # To give each Finding an owner, uncomment "ownerLabel", and name the label that identifies the team on your workloads or namespaces.
   # Lists and reports then show the owner, and a sink with "owners" receives only the Findings of those teams.
   #
@@ -38,10 +42,19 @@ spec:
   #
   # sinks: [{name: chat, type: Slack, urlSecretRef: {name: candor-sinks, key: slack}}]
 
-  # For pull requests, store a token that can write contents and pull requests. Then uncomment "fixes", and name your repository.
-  # For another server than github.com, change allowedGitHosts above. If it is self-hosted, also add "provider" (github, gitlab or gitea).
-  # With "scope: Minor", Candor also proposes newer minor versions. Without it, Candor proposes only patch versions.
-  # Candor proposes a new image only when it is 72 hours old, unless the image removes an exploited vulnerability.
-  #   kubectl create secret generic candor-git -n candor-system --from-file=token=token.txt
-  #
-  # fixes: {mode: PullRequest, scope: Minor, repositories: [github.com/YOU/deploy], rules: {minimumAgeHours: 72}}
+  # Candor reads the registries of vulnerable images and charts, has your scanner scan newer versions, and proposes the best one.
+  # With RHACS, these scans need the key scanToken in the Secret candor-rhacs, and Central stores their results.
+  fixes:
+    # Suggest needs no access to Git. The other modes are PullRequest and Disabled, in which Candor contacts no registry.
+    mode: Suggest
+    # Minor allows 1.27.1 -> 1.28.0. Patch allows only 1.27.1 -> 1.27.5.
+    scope: Minor
+    # Candor proposes a new image only when it is 72 hours old, unless the image removes an exploited vulnerability.
+    rules: {minimumAgeHours: 72}
+
+    # For the mode PullRequest, store a token that can write contents and pull requests, and list the repositories that Candor may change.
+    # For another server than github.com, change allowedGitHosts above. If it is self-hosted, also set "provider" to github, gitlab or gitea.
+    #   kubectl create secret generic candor-git -n candor-system --from-file=token=token.txt
+    #
+    # repositories: [github.com/YOU/deploy]
+    # provider: github

@@ -6,6 +6,7 @@ package docs
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -57,10 +58,19 @@ func TestTheConsolesExamplesFollowTheSetup(t *testing.T) {
 	g.Expect(parse[candorv1alpha1.OperatingPolicy](t, readFile(t, "config/manifests/examples/operatingpolicy.yaml")).Spec).To(Equal(want))
 }
 
+func TestTheSetupSuggestsImagesWithoutASecret(t *testing.T) {
+	_, platform, _ := strings.Cut(readFile(t, setupFile), "\n---\n")
+	want := parse[candorv1alpha1.ClusterFixes](t, "{mode: Suggest, scope: Minor, rules: {minimumAgeHours: 72}}")
+	NewWithT(t).Expect(parse[candorv1alpha1.ClusterSignalPolicy](t, platform).Spec.Fixes).To(HaveValue(Equal(want)))
+}
+
 func TestTheOptionalLinesOfTheSetupCanBeUncommented(t *testing.T) {
-	operating, platform, _ := strings.Cut(readFile(t, setupFile), "\n---\n")
-	operating = strings.Replace(operating, "# ownerLabel:", "ownerLabel:", 1)
-	NewWithT(t).Expect(parse[candorv1alpha1.OperatingPolicy](t, operating).Spec.OwnerLabel).To(Equal("team"))
-	spec := parse[candorv1alpha1.ClusterSignalPolicy](t, strings.NewReplacer("# sinks:", "sinks:", "# fixes:", "fixes:").Replace(platform)).Spec
-	NewWithT(t).Expect(spec).To(And(HaveField("Sinks", HaveLen(1)), HaveField("Fixes.Mode", candorv1alpha1.FixModePullRequest)))
+	g := NewWithT(t)
+	uncommented := regexp.MustCompile(`# (\w+: )`).ReplaceAllString(readFile(t, setupFile), "$1")
+	operating, platform, _ := strings.Cut(uncommented, "\n---\n")
+
+	g.Expect(parse[candorv1alpha1.OperatingPolicy](t, operating).Spec).To(And(
+		HaveField("OwnerLabel", "team"), HaveField("Mode", candorv1alpha1.ModeAudit)))
+	g.Expect(parse[candorv1alpha1.ClusterSignalPolicy](t, platform).Spec).To(And(
+		HaveField("Sinks", HaveLen(1)), HaveField("Fixes.Repositories", HaveLen(1))))
 }

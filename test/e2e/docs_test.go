@@ -133,7 +133,13 @@ func (p docsPage) adapt(script string) string {
 // documentedScripts returns one script for each code block under the given heading in docs/operations/<page>.md.
 func documentedScripts(page, heading string) []string {
 	GinkgoHelper()
-	blocks, err := docs.ReadBlocks("../../docs/operations/" + page + ".md")
+	return readScripts("operations/"+page, heading)
+}
+
+// readScripts is like documentedScripts for docs/<page>.md.
+func readScripts(page, heading string) []string {
+	GinkgoHelper()
+	blocks, err := docs.ReadBlocks("../../docs/" + page + ".md")
 	Expect(err).NotTo(HaveOccurred())
 	var scripts []string
 	for _, block := range blocks {

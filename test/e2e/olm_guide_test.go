@@ -21,7 +21,7 @@ import (
 	"github.com/candor-dev/candor/test/needs"
 )
 
-// guideReader follows docs/operations/olm.md in a directory that stands in for the clone, so that its files stay out of the checkout.
+// guideReader follows the manual in a directory that stands in for the clone, so that its files stay out of the checkout.
 type guideReader struct {
 	directory, namespace string
 	// preamble runs before each code block, because each block has a shell of its own.
@@ -36,7 +36,7 @@ func newGuideReader(namespace string) *guideReader {
 	root, err := filepath.Abs("../..")
 	Expect(err).NotTo(HaveOccurred())
 	directory := GinkgoT().TempDir()
-	for _, name := range []string{"bin", "dist"} {
+	for _, name := range []string{"bin", "charts", "dist"} {
 		Expect(os.Symlink(filepath.Join(root, name), filepath.Join(directory, name))).To(Succeed())
 	}
 	return &guideReader{directory: directory, namespace: namespace, preamble: fmt.Sprintf("cd %q\n"+guideMake, directory, root)}
@@ -68,37 +68,13 @@ func (r *guideReader) build(ctx context.Context) {
 	}
 }
 
-// installAndCheck takes the steps 2 and 4. The cluster already has the scanner of step 3.
-func (r *guideReader) installAndCheck(ctx context.Context, gitHost string) {
+// install takes step 2. The cluster already has the scanner of step 3.
+func (r *guideReader) install(ctx context.Context) {
 	GinkgoHelper()
 	cleanup(func(ctx SpecContext) { r.uninstall(ctx) })
 	r.run(ctx, documentedScripts("olm", installStep)[0])
 	r.run(ctx, documentedScripts("olm", "Troubleshooting")[0])
 	expectAccessToOwnSecrets(ctx, r.namespace)
-
-	blocks := documentedScripts("olm", "4. Create the policies and check the installation")
-	Expect(blocks).To(HaveLen(2), "the commands before and after the edit")
-	r.run(ctx, blocks[0])
-	editSetup(filepath.Join(r.directory, "setup.yaml"), gitHost)
-	createExploitData(ctx, r.namespace, "CVE-2098-1001")
-	// The kubelet updates mounted ConfigMaps immediately when the pod changes.
-	kubectl(ctx, "-n", r.namespace, "annotate", "pods", "-l", "control-plane=controller-manager", "refreshed=exploit-data")
-	expectPassedParts(r.run(ctx, blocks[1]), "Manager", "Admission policy", "Exploit data")
-}
-
-// enableMessagesAndPullRequests takes the guide's last step.
-func (r *guideReader) enableMessagesAndPullRequests(ctx context.Context, slackURL, gitHost, token string) {
-	GinkgoHelper()
-	r.write("url.txt", slackURL)
-	r.write("token.txt", token)
-	r.run(ctx, "cp dist/release-files/setup.yaml setup.yaml")
-	editSetup(filepath.Join(r.directory, "setup.yaml"), gitHost, "# sinks:", "sinks:", "# fixes:", "fixes:",
-		"[github.com/YOU/deploy]", "["+gitHost+"/"+gitea.Owner+"/deploy], provider: gitea")
-	// The test's servers have private addresses, and the shorter window only saves time.
-	changeSettings(ctx, r.namespace, "CANDOR_REGISTRY_ALLOW_CIDRS: "+privateNetworks, "CANDOR_NOTIFICATION_ALLOW_CIDRS: "+privateNetworks,
-		"CANDOR_NOTIFICATION_WINDOW: 1s")
-	output := r.run(ctx, documentedScripts("olm", "Get a message and a pull request")[0])
-	expectPassedParts(output, "Manager", "Admission policy", "Exploit data", "Sinks", "Git")
 }
 
 func (r *guideReader) uninstall(ctx context.Context) {
@@ -157,18 +133,15 @@ var _ = Describe("The guide for OLM", Label("guide"), func() {
 		deployWithFlux(ctx, newNamespace(ctx), gitHost, server.Token, "production")
 		slack := serveFleet(ctx, newNamespace(ctx), os.Getenv("E2E_FLEET_IMG"))
 
-		reader.installAndCheck(ctx, gitHost)
+		reader.install(ctx)
+		reader.prepareSetup(ctx, "CVE-2098-1001")
+		reader.followSetup(ctx, deployedImage{namespace: team, betterTag: "1.0.1", git: server, gitHost: gitHost}, slack)
 		Eventually(kubectl).WithContext(ctx).WithTimeout(scanTimeout).WithArguments("-n", team, "get", "findings", "-o",
 			"jsonpath={.items[*].status.deadlines}").ShouldNot(BeEmpty(), "setup.yaml sets deadlines")
-		reader.enableMessagesAndPullRequests(ctx, "http://"+slack.host()+":8080/notifications", gitHost, server.Token)
 
-		update := waitForUpdate(ctx, team, HaveField("Status.State", candorv1alpha1.UpdatePullRequestOpen))
+		waitForUpdate(ctx, team, HaveField("Status.State", candorv1alpha1.UpdatePullRequestOpen))
 		Expect(repository.PullRequests()).To(HaveExactElements(HaveField("Title", "Update guide to 1.0.1 in "+basePath)))
 		Expect(repository.PullRequests()[0].Body).To(ContainSubstring("**exploited**"))
-		// The test cluster has containers that Trivy cannot scan, so the summary waits until no more reports arrive.
-		Eventually(func() string { return string(slack.get(ctx, "notifications")) }).WithTimeout(2 * scanTimeout).WithPolling(2 * time.Second).Should(
-			And(ContainSubstring("1.0.1 removes 2 vulnerabilities"), ContainSubstring("kubectl candor updates -n "+team),
-				ContainSubstring("Merge `"+update.Status.PullRequest.URL+"`")))
 		Eventually(installationProblem).WithContext(ctx).WithArguments(reader.namespace, policy).WithPolling(2 * time.Second).Should(BeEmpty())
 		return team
 	}

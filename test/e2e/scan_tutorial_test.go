@@ -7,9 +7,9 @@ package e2e
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"time"
@@ -22,7 +22,21 @@ import (
 	"github.com/candor-dev/candor/test/needs"
 )
 
-// docs_test.go runs the commands that install Candor.
+// installChart takes the tutorial's step 3 with the image under test.
+func (r *guideReader) installChart(ctx context.Context) {
+	GinkgoHelper()
+	r.preamble += fmt.Sprintf("helm() { %q \"$@\"; }\n", run(ctx, "make", "-s", "tool-helm"))
+	cleanup(func(ctx SpecContext) {
+		// The manager needs its permissions to release the lease, so stop it first.
+		kubectl(ctx, "-n", system, "delete", deployment, "--cascade=foreground", "--ignore-not-found")
+		r.run(ctx, strings.Join(documentedScripts("uninstall", "Uninstall with Helm"), ""))
+	})
+
+	script := withoutCommands(readScripts("get-started/findings", "3. Install Candor")[0], []string{"make kind-load", "go install"})
+	separator := strings.LastIndex(image, ":")
+	r.run(ctx, fmt.Sprintf("%s --set image.repository=%s,image.tag=%s", strings.TrimSpace(script), image[:separator], image[separator+1:]))
+}
+
 var _ = Describe("The tutorial", func() {
 	AfterEach(dumpOnFailure)
 
@@ -39,52 +53,47 @@ var _ = Describe("The tutorial", func() {
 		repository := server.CreateRepository(GinkgoTB(), "deploy", map[string]string{"README.md": "# Deploy\n"})
 		slack := serveFleet(ctx, newNamespace(ctx), fakeImage)
 		runVariable(ctx, variable)
-		install(ctx, "CANDOR_NOTIFICATION_WINDOW=1s",
-			"CANDOR_REGISTRY_ALLOW_CIDRS="+privateNetworks, "CANDOR_NOTIFICATION_ALLOW_CIDRS="+privateNetworks)
-		createExploitData(ctx, system, "CVE-2098-9999")
-		// The kubelet updates mounted ConfigMaps immediately when the pod changes.
-		kubectl(ctx, "-n", system, "annotate", "pods", "-l", "control-plane=controller-manager", "--overwrite", "refreshed=true")
+
+		reader := newGuideReader(system)
+		reader.installChart(ctx)
+		reader.prepareSetup(ctx, "CVE-2098-9999")
+		reader.write("token.txt", server.Token)
 		cleanup(func(ctx SpecContext) {
 			kubectl(ctx, "delete", "namespace", "team-a", "--ignore-not-found", "--timeout=3m")
 		})
 
 		page := tutorial{
-			directory: GinkgoT().TempDir(),
+			directory: reader.directory,
 			toCluster: strings.NewReplacer(
 				"git clone https://github.com/YOU/deploy", "git clone http://"+gitea.Owner+":"+server.Token+"@"+local+path,
 				"git -C deploy commit", "git -C deploy -c user.name=You -c user.email=you@example.com commit",
 				"https://github.com/YOU/deploy", gitHost+path,
-				"[github.com/YOU/deploy]", "["+gitHost+path+"], provider: gitea", "--image=nginx", "--image="+name, "kind delete cluster", ""),
+				"--image=nginx", "--image="+name, "kind delete cluster", ""),
 			toPage: strings.NewReplacer(name, "nginx", server.URL+path+"/pulls/", "https://github.com/YOU/deploy/pull/"),
 		}
-		for file, content := range map[string]string{"token.txt": server.Token, "url.txt": "http://" + slack.host() + ":8080/notifications"} {
-			Expect(os.WriteFile(filepath.Join(page.directory, file), []byte(content+"\n"), 0o600)).To(Succeed())
-		}
-		samples := filepath.Join(page.directory, "config", "samples")
-		Expect(os.CopyFS(samples, os.DirFS("../../config/samples"))).To(Succeed())
-		editSetup(filepath.Join(samples, "setup.yaml"), gitHost)
 
-		page.follow(ctx, "4. Create a policy", slack)
-		page.follow(ctx, "5. Deploy an old image from Git", slack)
-		page.follow(ctx, "With "+deployer, slack)
+		page.follow(ctx, "4. Create a policy")
+		page.follow(ctx, "5. Deploy an old image from Git")
+		page.follow(ctx, "With "+deployer)
 		if deployer == argoCD {
 			cleanup(func(ctx SpecContext) {
 				kubectl(ctx, "-n", "argocd", "delete", "applications.argoproj.io,appprojects,secrets", "deploy")
 			})
 		}
-		page.follow(ctx, "6. Look at the Findings", slack)
-		page.follow(ctx, "7. Get a message and a pull request", slack)
+		page.follow(ctx, "6. Look at the Findings")
+		reader.followSetup(ctx, deployedImage{namespace: "team-a", betterTag: "1.25.5", git: server, gitHost: gitHost}, slack)
+		page.follow(ctx, "7. Get a message and a pull request")
 		Expect(repository.PullRequests()).To(HaveLen(1))
 		Expect(regexp.MustCompile(`(?m)^[-+] .*`).FindAllString(repository.Diff(1), -1)).To(HaveLen(2), "the changed lines")
 		repository.Merge(1)
 		if deployer == argoCD { // its next poll can be three minutes away
 			kubectl(ctx, "-n", "argocd", "annotate", "applications.argoproj.io/deploy", "argocd.argoproj.io/refresh=normal", "--overwrite")
 		}
-		page.follow(ctx, "8. Merge the pull request and see the fixed CVEs", slack)
+		page.follow(ctx, "8. Merge the pull request and see the fixed CVEs")
 		kubectl(ctx, "-n", "team-a", "wait", "finding/web-nginx-trivy-fa8dd5a24c3a", "--for=jsonpath={.status.verificationOutcome}=Resolved")
-		page.follow(ctx, "9. Clean up", slack)
+		page.follow(ctx, "9. Clean up")
 	},
-		Entry("with Flux", Label("trivy"), "Flux", "E2E_FLUX"),
+		Entry("with Flux", Label("guide"), "Flux", "E2E_FLUX"),
 		Entry("with Argo CD", Label("trivy"), argoCD, "E2E_ARGOCD"),
 	)
 })
@@ -97,9 +106,9 @@ type tutorial struct {
 	toCluster, toPage *strings.Replacer
 }
 
-// follow runs the commands under a heading. It waits until each console block prints the page's output, and each text block is in a message.
+// follow runs the commands under a heading. It waits until each console block prints the page's output.
 // An ellipsis in the first line of the output stands for any text.
-func (t tutorial) follow(ctx context.Context, heading string, slack fakeFleet) {
+func (t tutorial) follow(ctx context.Context, heading string) {
 	GinkgoHelper()
 	By(heading)
 	blocks, err := docs.ReadBlocks("../../docs/get-started/findings.md")
@@ -120,17 +129,12 @@ func (t tutorial) follow(ctx context.Context, heading string, slack fakeFleet) {
 				printed, err := exec.CommandContext(ctx, "bash", "-euc", script).Output()
 				return t.normalize(string(printed)), err
 			}).WithContext(ctx).WithTimeout(scanTimeout).WithPolling(5 * time.Second).Should(matchOutput)
-		default:
-			for line := range strings.Lines(block.Text) {
-				Eventually(func() string { return t.normalize(string(slack.get(ctx, "notifications"))) }).
-					WithContext(ctx).WithTimeout(scanTimeout).WithPolling(5 * time.Second).Should(ContainSubstring(t.normalize(line)))
-			}
 		}
 	}
 }
 
-// variableText matches the ages in a table, and the hash in an ImageUpdate's name, which depends on the registry.
-var variableText = regexp.MustCompile(`(?m) (\d+[sm])+$|^(\d+[sm])+ ago|-[0-9a-f]{8}\b`)
+// variableText matches the ages and times in a table, and the hash in an ImageUpdate's name, which depends on the registry.
+var variableText = regexp.MustCompile(`(?m) (\d+[sm])+$|^(\d+[sm])+ ago|-[0-9a-f]{8}\b|\d{4}-[\d-]+T[\d:]+Z`)
 
 // normalize removes the variable text and the alignment of columns from output.
 func (t tutorial) normalize(output string) string {

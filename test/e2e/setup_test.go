@@ -14,6 +14,8 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+
+	"github.com/candor-dev/candor/test/gitea"
 )
 
 // installPlugin makes "kubectl candor" available until the spec ends.
@@ -24,7 +26,7 @@ func installPlugin(ctx context.Context) {
 	GinkgoT().Setenv("PATH", directory+string(os.PathListSeparator)+os.Getenv("PATH"))
 }
 
-// createExploitData creates the files that editSetup refers to. They list one CVE.
+// createExploitData creates the files that prepareSetup refers to. They list one CVE.
 func createExploitData(ctx context.Context, namespace, id string) {
 	GinkgoHelper()
 	today := time.Now().UTC().Format(time.RFC3339)
@@ -33,16 +35,84 @@ func createExploitData(ctx context.Context, namespace, id string) {
 		"--from-literal=epss.csv=#model_version:v1,score_date:"+today+"\ncve,epss,percentile\n"+id+",0.9,0.99\n")
 }
 
-// editSetup points a copy of setup.yaml at the test's Git server and exploit data. edits holds more pairs of old and new text.
-func editSetup(file, gitHost string, edits ...string) {
+// prepareSetup gives the reader a setup.yaml that differs only in its local catalogs, and lets the manager reach the test's servers.
+// Trivy scans only the images in the test's registry, so Candor contacts no other.
+func (r *guideReader) prepareSetup(ctx context.Context, exploitedID string) {
 	GinkgoHelper()
-	edits = append(edits, "[github.com]", "["+gitHost+"]",
+	Expect(os.CopyFS(filepath.Join(r.directory, "config", "samples"), os.DirFS("../../config/samples"))).To(Succeed())
+	r.edit("config/samples/setup.yaml",
 		"url: https://www.cisa.gov/sites/default/files/feeds/known_exploited_vulnerabilities.json", "file: kev.json",
 		"url: https://epss.empiricalsecurity.com/epss_scores-current.csv.gz", "file: epss.csv")
-	content, err := os.ReadFile(file)
+	createExploitData(ctx, r.namespace, exploitedID)
+
+	// The shorter window only saves time.
+	changeSettings(ctx, r.namespace, "CANDOR_REGISTRY_ALLOW_CIDRS: "+privateNetworks, "CANDOR_NOTIFICATION_ALLOW_CIDRS: "+privateNetworks,
+		"CANDOR_NOTIFICATION_WINDOW: 1s")
+}
+
+// edit replaces text in one of the reader's files. edits holds pairs of old and new text.
+func (r *guideReader) edit(file string, edits ...string) {
+	GinkgoHelper()
+	content, err := os.ReadFile(filepath.Join(r.directory, file))
 	Expect(err).NotTo(HaveOccurred())
 	for i := 0; i < len(edits); i += 2 {
 		Expect(string(content)).To(ContainSubstring(edits[i]))
 	}
-	Expect(os.WriteFile(file, []byte(strings.NewReplacer(edits...).Replace(string(content))), 0o600)).To(Succeed())
+	r.write(file, strings.NewReplacer(edits...).Replace(string(content)))
+}
+
+// deployedImage is a vulnerable image that a cluster deploys from the repository "deploy".
+type deployedImage struct {
+	// betterTag removes two vulnerabilities.
+	namespace, betterTag string
+	git                  *gitea.Server
+	// gitHost is the server's URL for pods.
+	gitHost string
+}
+
+// followSetup takes all steps of docs/get-started/setup.md.
+func (r *guideReader) followSetup(ctx context.Context, app deployedImage, slack fakeFleet) {
+	GinkgoHelper()
+	step := func(heading string, count int) []string {
+		GinkgoHelper()
+		blocks := readScripts("get-started/setup", heading)
+		Expect(blocks).To(HaveLen(count), heading)
+		return blocks
+	}
+	waitForOutput := func(script string, matcher OmegaMatcher) {
+		GinkgoHelper()
+		Eventually(r.run).WithContext(ctx).WithArguments(script).WithTimeout(scanTimeout).WithPolling(5 * time.Second).Should(matcher)
+		AddReportEntry("output", r.run(ctx, script))
+	}
+	writes := app.git.Writes()
+
+	blocks := step("1. Find better images", 3)
+	r.run(ctx, blocks[0])
+	expectPassedParts(r.run(ctx, blocks[1]), "Manager", "Admission policy", "Exploit data", "Image updates")
+	waitForOutput(blocks[2], MatchRegexp(`→ %s +2 .*NeedsPerson`, app.betterTag))
+	Expect(kubectl(ctx, "-n", r.namespace, "get", "secrets", "-o", "name")).NotTo(MatchRegexp(`candor-(git|registry|sinks)`))
+
+	blocks = step("2. Get a message", 1)
+	r.write("url.txt", "http://"+slack.host()+":8080/notifications")
+	r.edit("setup.yaml", "# sinks:", "sinks:")
+	expectPassedParts(r.run(ctx, blocks[0]), "Sinks")
+	// The test cluster has containers that Trivy cannot scan, so the summary waits until no more reports arrive.
+	Eventually(func() string { return string(slack.get(ctx, "notifications")) }).WithTimeout(2 * scanTimeout).WithPolling(2 * time.Second).Should(
+		And(ContainSubstring(app.betterTag+" removes 2 vulnerabilities"), ContainSubstring("kubectl candor updates -n "+app.namespace)))
+
+	blocks = step("3. Make a dry run", 2)
+	r.write("token.txt", app.git.Token)
+	r.edit("setup.yaml", "# mode: Audit", "mode: Audit", "mode: Suggest", "mode: PullRequest",
+		"# repositories: [github.com/YOU/", "repositories: ["+app.gitHost+"/"+gitea.Owner+"/",
+		"[github.com]", "["+app.gitHost+"]", "# provider: github", "provider: gitea")
+	Expect(r.run(ctx, blocks[0])).To(ContainSubstring("The mode is Audit"))
+	waitForOutput(blocks[1], MatchRegexp(`(?m)^\+.*image: .*:%s`, app.betterTag))
+	Expect(app.git.Writes()).To(Equal(writes), "the dry run writes nothing to Git")
+
+	blocks = step("4. Open the pull request", 2)
+	r.edit("setup.yaml", "mode: Audit", "mode: Active")
+	r.run(ctx, blocks[0])
+	waitForOutput(blocks[1], MatchRegexp(`ReadyToMerge .*/deploy/pulls/1`))
+	Expect(app.git.Writes()).To(BeNumerically(">", writes))
+	expectPassedParts(r.run(ctx, "kubectl candor check --wait=2m"), "Manager", "Admission policy", "Exploit data", "Sinks", "Git")
 }

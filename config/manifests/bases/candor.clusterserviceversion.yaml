@@ -2034,8 +2034,9 @@ spec:
     ### 3. Create the policies
 
     The file `setup.yaml` has two policies. The OperatingPolicy downloads the lists of exploited vulnerabilities. The ClusterSignalPolicy
-    selects those and the HIGH and CRITICAL problems in all namespaces, and sets deadlines. With RHACS, first download the file, and change
-    its `providers` to `[rhacs, coverage]`.
+    selects those and the HIGH and CRITICAL problems in all namespaces, and sets deadlines. Candor then reads the registries of vulnerable
+    images, and proposes better ones. With RHACS, first download the file, change its `providers` to `[rhacs, coverage]`, and
+    [add the token for scans](https://github.com/candor-dev/candor/blob/main/docs/guides/findings/openshift-scanners.md#scan-fixes).
 
     ```
     kubectl apply -f https://github.com/candor-dev/candor/releases/download/v0.0.0/setup.yaml
@@ -2062,7 +2063,7 @@ spec:
 
     ### Next steps
 
-    * To [get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/main/docs/operations/olm.md#get-a-message-and-a-pull-request),
+    * To [get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/main/docs/get-started/setup.md),
       download and edit your own copy of `setup.yaml`. It replaces the settings of both policies, so repeat your earlier changes in it.
     * On OpenShift, apply `openshift.yaml` from the release to get Candor's metrics and alerts.
     * Where the manual names `dist/release-files`, download the file from the release. If Candor is not in `candor-system`,

@@ -45,4 +45,4 @@ spec:
       failedTaskHelp: Check that the Suppression is in the same project as the Finding, and that the ID is spelled correctly.
   conclusion: >-
     When you deploy a fix, the Finding becomes **Resolved**. Next, you can
-    [get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/main/docs/operations/olm.md#get-a-message-and-a-pull-request).
+    [get a Slack message and a pull request](https://github.com/candor-dev/candor/blob/main/docs/get-started/setup.md).

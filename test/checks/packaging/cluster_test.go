@@ -64,6 +64,7 @@ func TestTutorialCreatesAFindingOnARealCluster(t *testing.T) {
 	setup := strings.Split(readFile(t, root, "config/samples/setup.yaml"), "\n---\n")
 	g.Expect(setup).To(HaveLen(2), "the OperatingPolicy, which needs the internet, and the ClusterSignalPolicy")
 	policy := &unstructured.Unstructured{Object: parseValues(t, setup[1])}
+	unstructured.RemoveNestedField(policy.Object, "spec", "fixes") // the report's image is in a public registry
 	team := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "team-"}}
 	for _, object := range []client.Object{policy, team} {
 		g.Expect(api.Create(t.Context(), object)).To(Succeed())

@@ -35,7 +35,9 @@ func TestTheListingHasTheStepsOfTheGuide(t *testing.T) {
 	g := NewWithT(t)
 	page, err := os.ReadFile(root + "/docs/operations/olm.md")
 	g.Expect(err).NotTo(HaveOccurred())
-	guide := joinContinuedLines(string(page))
+	nextPage, err := os.ReadFile(root + "/docs/get-started/setup.md")
+	g.Expect(err).NotTo(HaveOccurred())
+	guide := joinContinuedLines(string(page) + string(nextPage))
 	fromGuide := func(start string) string {
 		command := regexp.MustCompile("(?m)^" + start + ".*").FindString(guide)
 		g.Expect(command).NotTo(BeEmpty(), start)

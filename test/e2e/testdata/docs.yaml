@@ -7,6 +7,7 @@ excludedPages:
 - docs/guides/findings/clusters.md # test/integration/clusters
 - docs/guides/findings/shared-page.md # requires an issuer; scan_page_test.go and test/checks/sharedpage
 - docs/operations/olm.md       # olm_test.go and olm_guide_test.go
+- docs/get-started/setup.md    # olm_guide_test.go and scan_tutorial_test.go
 - docs/operations/backup.md    # backup_test.go and test/integration/fixes
 - docs/operations/uninstall.md # uninstall_test.go and olm_test.go
 - docs/guides/findings/openshift-scanners.md # requires other products; test/docs applies the manifests
@@ -122,8 +123,9 @@ pages:
   sections: [3. Install Candor, 4. Create a policy]
   replace:
     go install: GOBIN=$WORK/path go install -C "$ROOT"
+    # The reports of these tests name public images, so Candor must not search for newer ones.
     -f config/samples/setup.yaml: >-
-      -f <(sed -e 's|https://[^/]*|https://exploits.invalid|' -e s/github.com/git.invalid/ config/samples/setup.yaml)
+      -f <(sed -e 's|https://[^/]*|https://exploits.invalid|' -e s/github.com/git.invalid/ -e s/Suggest/Disabled/ config/samples/setup.yaml)
   after: |
     # There is no scanner here. scan_tutorial_test.go waits until all checks pass.
     eventually output_contains "^Manager *ok" kubectl candor check
@@ -152,7 +154,7 @@ pages:
 
 - files: docs/guides/findings/policies.md
   before:
-    kubectl label: echo https://hooks.slack.invalid > url.txt
+    kubectl label: kubectl create secret generic candor-sinks -n candor-system --from-literal=slack=https://hooks.slack.invalid
   after: kubectl delete -n candor-system clustersignalpolicy/production secret/candor-sinks
 
 - files: docs/guides/findings/receive.md
@@ -230,14 +232,9 @@ pages:
   after: kubectl delete clustersuppressions,vexsources --all
 
 - files: docs/guides/findings/image-updates.md
-  before:
-    kubectl patch: kubectl apply -f "$ROOT/config/samples/candor_v1alpha1_clustersignalpolicy.yaml"
   after: kubectl delete -n team-a role/candor-scan rolebinding/candor-scan
 
 - files: docs/guides/findings/pull-requests.md
-  before:
-    kubectl create secret: echo token > token.txt
-  after: kubectl delete clustersignalpolicy/platform; kubectl delete secret candor-git -n candor-system
 
 - files: docs/operations/security.md
 
