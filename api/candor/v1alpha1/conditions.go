@@ -176,7 +176,7 @@ const (
 	OutcomeRecurred Outcome = "Recurred"
 	// OutcomeResolved means that the reports about all running revisions no longer contain the problem.
 	OutcomeResolved Outcome = "Resolved"
-	// OutcomeWorkloadGone means that the workload was deleted or no longer has the container.
+	// OutcomeWorkloadGone means that the workload was deleted, finished 7 days ago, or no longer has the container.
 	OutcomeWorkloadGone Outcome = "WorkloadGone"
 	// OutcomeStale means that Candor could neither confirm nor resolve the problem within the --evidence-grace period. For the webhook
 	// provider, this outcome means that the signal was not sent again within spec.webhookReceiver.staleAfterHours.

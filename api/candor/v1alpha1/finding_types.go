@@ -219,6 +219,66 @@ type Tracking struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
 	RenamedIDs []RenamedID `json:"renamedIDs,omitempty"`
+
+	// unfixedRules records the rules that were closed without a fix, so that a later pass fixes them. The format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=8192
+	UnfixedRules string `json:"unfixedRules,omitempty"`
+
+	// failedBy is Pods or Resource, depending on which of them fails the checks of a custom resource. If this field is unset, the Pods do
+	// if source.refName equals source.name.
+	// +optional
+	FailedBy FailedBy `json:"failedBy,omitempty"`
+
+	// end describes how the workload ended. This field is set when the outcome becomes WorkloadGone.
+	// +optional
+	End WorkloadEnd `json:"end,omitzero"`
+}
+
+// FailedBy is the part of a custom resource that fails a check.
+// +kubebuilder:validation:MaxLength=64
+type FailedBy string
+
+// The parts that can fail a check.
+const (
+	// FailedByPods means that only the resource's Pods or revisions fail, so the problem ends with them.
+	FailedByPods FailedBy = "Pods"
+	// FailedByResource means that the resource itself fails.
+	FailedByResource FailedBy = "Resource"
+)
+
+// EndReason is the reason why a workload no longer runs. Clients must accept unknown values.
+// +kubebuilder:validation:MaxLength=64
+type EndReason string
+
+// The reasons why a workload no longer runs.
+const (
+	// EndDeleted means that the workload was deleted.
+	EndDeleted EndReason = "Deleted"
+	// EndContainerRemoved means that the workload no longer has the container.
+	EndContainerRemoved EndReason = "ContainerRemoved"
+	// EndNoPods means that a custom resource has neither Pods nor reports.
+	EndNoPods EndReason = "NoPods"
+	// EndFinished means that the workload finished at least 7 days ago, and will not run again.
+	EndFinished EndReason = "Finished"
+)
+
+// WorkloadEnd describes how a workload ended.
+type WorkloadEnd struct {
+	// reason is Deleted, ContainerRemoved, NoPods or Finished.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	Reason EndReason `json:"reason,omitempty"`
+
+	// late is true if the workload had stopped running long before the Finding ended. Chat and email are not notified of such an end.
+	// +optional
+	Late bool `json:"late,omitempty"`
+
+	// runDigest is a hash of the entries and Suppressions of a short-lived workload without a fix. Candor keeps only some of the Findings
+	// with the same hash, image repository and owner.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	RunDigest string `json:"runDigest,omitempty"`
 }
 
 // ImageID connects the name by which a node knows an image with the scanner's. The two can differ, as on CRI-O.

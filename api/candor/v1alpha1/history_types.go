@@ -115,7 +115,7 @@ type EntryDates struct {
 	SuppressionTime metav1.Time `json:"suppressionTime,omitzero"`
 
 	// outcome is the reason why the entry was closed. Only Resolved means that the entry was fixed. OutOfPolicy means that the entry is no
-	// longer selected, WorkloadGone that the workload was deleted, and Stale that the entry disappeared without proof or from an unchanged
+	// longer selected, WorkloadGone that the workload has ended, and Stale that the entry disappeared without proof or from an unchanged
 	// package.
 	// +optional
 	Outcome Outcome `json:"outcome,omitempty"`
@@ -284,7 +284,7 @@ type Retention struct {
 	// +optional
 	ExpiredUntilTime metav1.Time `json:"expiredUntilTime,omitzero"`
 
-	// evictedUntilTime is set if the namespace has exceeded --max-closed-findings. Findings that ended up to this time have been deleted.
+	// evictedUntilTime is set if the namespace has exceeded --max-closed-findings. Findings that ended up to this time can be missing.
 	// Candor sets this field in only one of the remaining Findings at a time, so the latest value in the namespace applies.
 	// +optional
 	EvictedUntilTime metav1.Time `json:"evictedUntilTime,omitzero"`

@@ -692,7 +692,7 @@ spec:
                         outcome:
                           description: |-
                             outcome is the reason why the entry was closed. Only Resolved means that the entry was fixed. OutOfPolicy means that the entry is no
-                            longer selected, WorkloadGone that the workload was deleted, and Stale that the entry disappeared without proof or from an unchanged
+                            longer selected, WorkloadGone that the workload has ended, and Stale that the entry disappeared without proof or from an unchanged
                             package.
                           maxLength: 64
                           type: string
@@ -927,7 +927,7 @@ spec:
                         outcome:
                           description: |-
                             outcome is the reason why the entry was closed. Only Resolved means that the entry was fixed. OutOfPolicy means that the entry is no
-                            longer selected, WorkloadGone that the workload was deleted, and Stale that the entry disappeared without proof or from an unchanged
+                            longer selected, WorkloadGone that the workload has ended, and Stale that the entry disappeared without proof or from an unchanged
                             package.
                           maxLength: 64
                           type: string
@@ -1203,6 +1203,36 @@ spec:
                     maxItems: 10
                     type: array
                     x-kubernetes-list-type: atomic
+                  end:
+                    description: end describes how the workload ended. This field
+                      is set when the outcome becomes WorkloadGone.
+                    properties:
+                      late:
+                        description: late is true if the workload had stopped running
+                          long before the Finding ended. Chat and email are not notified
+                          of such an end.
+                        type: boolean
+                      reason:
+                        description: reason is Deleted, ContainerRemoved, NoPods or
+                          Finished.
+                        maxLength: 64
+                        minLength: 1
+                        type: string
+                      runDigest:
+                        description: |-
+                          runDigest is a hash of the entries and Suppressions of a short-lived workload without a fix. Candor keeps only some of the Findings
+                          with the same hash, image repository and owner.
+                        maxLength: 64
+                        type: string
+                    required:
+                    - reason
+                    type: object
+                  failedBy:
+                    description: |-
+                      failedBy is Pods or Resource, depending on which of them fails the checks of a custom resource. If this field is unset, the Pods do
+                      if source.refName equals source.name.
+                    maxLength: 64
+                    type: string
                   imageIDs:
                     description: |-
                       imageIDs lists the images that the pods ran under the tag of evidence.artifact when it was reported. This field is unset if no pod
@@ -1287,6 +1317,12 @@ spec:
                     description: scoredRatings holds the highest rating of each vulnerability
                       that has a score but no severity. The format is internal to
                       Candor.
+                    maxLength: 8192
+                    type: string
+                  unfixedRules:
+                    description: unfixedRules records the rules that were closed without
+                      a fix, so that a later pass fixes them. The format is internal
+                      to Candor.
                     maxLength: 8192
                     type: string
                 type: object
@@ -1773,7 +1809,7 @@ spec:
                 properties:
                   evictedUntilTime:
                     description: |-
-                      evictedUntilTime is set if the namespace has exceeded --max-closed-findings. Findings that ended up to this time have been deleted.
+                      evictedUntilTime is set if the namespace has exceeded --max-closed-findings. Findings that ended up to this time can be missing.
                       Candor sets this field in only one of the remaining Findings at a time, so the latest value in the namespace applies.
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$

@@ -228,7 +228,8 @@ spec:
                     type: string
                   digest:
                     description: digest is set if the step is to run the candidate
-                      that has this digest, and whose adviceOnly field is true.
+                      that has this digest, and whose adviceOnly or beyondScope field
+                      is true.
                     maxLength: 160
                     type: string
                   message:
@@ -249,8 +250,8 @@ spec:
                 type: object
               candidates:
                 description: |-
-                  candidates lists the images that Candor compares with the running image. A version that another pull request sets is listed even if
-                  it is outside the policy's scope, but is not proposed then.
+                  candidates lists the images that Candor compares with the running image. It includes the nearest and the newest release beyond the
+                  policy's scope, and the versions that other pull requests set.
                 items:
                   description: Candidate is another image in the repository of the
                     running image.
@@ -451,10 +452,20 @@ spec:
                         format is internal to Candor.
                       maxLength: 64
                       type: string
+                    addsOnlyUnselected:
+                      description: |-
+                        addsOnlyUnselected is true if the candidate removes no selected vulnerability, and adds only ones that are neither selected by the
+                        policy nor exploited. Such a version is no fix, but does not speak against another tool's pull request.
+                      type: boolean
                     adviceOnly:
                       description: |-
                         adviceOnly is true for a newer build of an image whose tag has no order. Deploying that build is a release decision, so Candor names
                         it only in status.advice, and never proposes it.
+                      type: boolean
+                    beyondScope:
+                      description: |-
+                        beyondScope is true if the policy's fixes.scope excludes the version. Candor never proposes it, and scans it only for an exploited
+                        vulnerability or for another tool's pull request.
                       type: boolean
                     buildDates:
                       description: buildDates is set once Candor has read the images
@@ -562,9 +573,9 @@ spec:
                           minLength: 1
                           type: string
                         notCompared:
-                          description: |-
-                            notCompared describes other images that the version can change, and that Candor does not scan, such as an image in a container's
-                            arguments.
+                          description: notCompared describes other images that the
+                            version can change, and that Candor does not scan, such
+                            as an image in a ConfigMap.
                           maxLength: 512
                           type: string
                         release:
@@ -576,6 +587,11 @@ spec:
                         repository:
                           description: repository is the URL of the chart repository.
                           maxLength: 2048
+                          type: string
+                        step:
+                          description: step is Patch, Minor, SkipsMinor or Major.
+                            It describes the way from currentVersion to version.
+                          maxLength: 32
                           type: string
                         version:
                           description: version is the candidate's version of the chart.
@@ -906,6 +922,12 @@ spec:
                         the verdict is based.
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    source:
+                      description: source is the HTTPS address of the source code,
+                        as the image or the chart states it. Candor does not verify
+                        it.
+                      maxLength: 256
                       type: string
                     tag:
                       description: tag is the candidate's tag. It equals spec.image.tag
@@ -1375,10 +1397,20 @@ spec:
                       to Candor.
                     maxLength: 64
                     type: string
+                  addsOnlyUnselected:
+                    description: |-
+                      addsOnlyUnselected is true if the candidate removes no selected vulnerability, and adds only ones that are neither selected by the
+                      policy nor exploited. Such a version is no fix, but does not speak against another tool's pull request.
+                    type: boolean
                   adviceOnly:
                     description: |-
                       adviceOnly is true for a newer build of an image whose tag has no order. Deploying that build is a release decision, so Candor names
                       it only in status.advice, and never proposes it.
+                    type: boolean
+                  beyondScope:
+                    description: |-
+                      beyondScope is true if the policy's fixes.scope excludes the version. Candor never proposes it, and scans it only for an exploited
+                      vulnerability or for another tool's pull request.
                     type: boolean
                   buildDates:
                     description: buildDates is set once Candor has read the images
@@ -1482,9 +1514,9 @@ spec:
                         minLength: 1
                         type: string
                       notCompared:
-                        description: |-
-                          notCompared describes other images that the version can change, and that Candor does not scan, such as an image in a container's
-                          arguments.
+                        description: notCompared describes other images that the version
+                          can change, and that Candor does not scan, such as an image
+                          in a ConfigMap.
                         maxLength: 512
                         type: string
                       release:
@@ -1496,6 +1528,11 @@ spec:
                       repository:
                         description: repository is the URL of the chart repository.
                         maxLength: 2048
+                        type: string
+                      step:
+                        description: step is Patch, Minor, SkipsMinor or Major. It
+                          describes the way from currentVersion to version.
+                        maxLength: 32
                         type: string
                       version:
                         description: version is the candidate's version of the chart.
@@ -1825,6 +1862,11 @@ spec:
                       the verdict is based.
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                    type: string
+                  source:
+                    description: source is the HTTPS address of the source code, as
+                      the image or the chart states it. Candor does not verify it.
+                    maxLength: 256
                     type: string
                   tag:
                     description: tag is the candidate's tag. It equals spec.image.tag
@@ -2295,6 +2337,12 @@ spec:
                     description: kind is Tags, Chart or None.
                     maxLength: 64
                     type: string
+                  newestChartVersion:
+                    description: newestChartVersion is the newest version of the chart
+                      that is not deprecated and supports the cluster. It can be the
+                      deployed one.
+                    maxLength: 128
+                    type: string
                   nextTime:
                     description: nextTime is the time of the next search. To search
                       earlier, set the candor.dev/retry annotation to a new value.
@@ -2637,10 +2685,20 @@ spec:
                       to Candor.
                     maxLength: 64
                     type: string
+                  addsOnlyUnselected:
+                    description: |-
+                      addsOnlyUnselected is true if the candidate removes no selected vulnerability, and adds only ones that are neither selected by the
+                      policy nor exploited. Such a version is no fix, but does not speak against another tool's pull request.
+                    type: boolean
                   adviceOnly:
                     description: |-
                       adviceOnly is true for a newer build of an image whose tag has no order. Deploying that build is a release decision, so Candor names
                       it only in status.advice, and never proposes it.
+                    type: boolean
+                  beyondScope:
+                    description: |-
+                      beyondScope is true if the policy's fixes.scope excludes the version. Candor never proposes it, and scans it only for an exploited
+                      vulnerability or for another tool's pull request.
                     type: boolean
                   buildDates:
                     description: buildDates is set once Candor has read the images
@@ -2744,9 +2802,9 @@ spec:
                         minLength: 1
                         type: string
                       notCompared:
-                        description: |-
-                          notCompared describes other images that the version can change, and that Candor does not scan, such as an image in a container's
-                          arguments.
+                        description: notCompared describes other images that the version
+                          can change, and that Candor does not scan, such as an image
+                          in a ConfigMap.
                         maxLength: 512
                         type: string
                       release:
@@ -2758,6 +2816,11 @@ spec:
                       repository:
                         description: repository is the URL of the chart repository.
                         maxLength: 2048
+                        type: string
+                      step:
+                        description: step is Patch, Minor, SkipsMinor or Major. It
+                          describes the way from currentVersion to version.
+                        maxLength: 32
                         type: string
                       version:
                         description: version is the candidate's version of the chart.
@@ -3087,6 +3150,11 @@ spec:
                       the verdict is based.
                     format: date-time
                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                    type: string
+                  source:
+                    description: source is the HTTPS address of the source code, as
+                      the image or the chart states it. Candor does not verify it.
+                    maxLength: 256
                     type: string
                   tag:
                     description: tag is the candidate's tag. It equals spec.image.tag
