@@ -1,5 +1,5 @@
-SHELL := bash
-.SHELLFLAGS := -euo pipefail -c
+# The options are part of SHELL, because macOS has make 3.81, which ignores .SHELLFLAGS.
+SHELL := /usr/bin/env bash -euo pipefail
 .DELETE_ON_ERROR:
 .DEFAULT_GOAL := help
 
@@ -59,8 +59,8 @@ ALL ?= $(if $(CI)$(PKG)$(FOCUS),true)
 TESTFLAGS ?= -timeout 30m -vet=off
 SPECS := '^TestSpecs$$'
 # The Go modules with Candor's code, and those that only pin the version of a tool.
-MODULES = $(dir $(shell git ls-files '*go.mod' ':!hack/tools'))
-TOOL_MODULES = $(dir $(shell git ls-files 'hack/tools/*go.mod'))
+MODULES := . hack/compat/olm test/checks test/controlplane test/scaninput
+TOOL_MODULES := $(dir $(wildcard hack/tools/*/go.mod hack/tools/*/*/go.mod))
 
 # Every build uses the same flags so that Go compiles each package only once. The race detector requires CGO_ENABLED=1.
 export CGO_ENABLED ?= 0
@@ -128,6 +128,8 @@ demo = $(control_plane); hack/compile.sh bin/demo ./test/demo; exec bin/demo
 run_tests = TESTFLAGS='$(TESTFLAGS)' hack/test.sh $(PKG)
 # Go would reuse a result after a change to a file outside the module, such as the chart.
 test_checks = go test -C test/checks -count=1 $(TESTFLAGS)
+# The packages below the directories $2 whose tests contain the text $1.
+packages_with = grep -rl --include '*_test.go' $1 $2 | xargs -n 1 dirname | sort -u | sed 's|^|./|'
 require_released_commit = git cat-file -e "$1^{commit}" || { echo "this clone lacks the commit $1: run git fetch --unshallow"; exit 1; }
 
 # All variables passed to hack/bundle.sh except Candor's own images.
@@ -247,7 +249,6 @@ test test-unit: export SKIP_SCENARIOS = $(if $(filter-out false no 0,$(ALL)),,tr
 test: ## Run the unit and integration tests against a real API server; ALL=true adds the scenarios, PKG=report FOCUS=text selects some
 	@$(control_plane); $(run_tests)
 
-# Outside the specs, a test that needs an API server skips itself if KUBEBUILDER_ASSETS is empty.
 .PHONY: test-unit
 test-unit: ## Run the tests of "make test" that need no API server; takes ALL, PKG and FOCUS=TestName too
 	@KUBEBUILDER_ASSETS= SKIP_SPECS=true $(run_tests)
@@ -268,15 +269,15 @@ gitops-cases: ## Find the edit for each repository in the folders of CASES (defa
 
 .PHONY: golden
 golden: ## Recreate the testdata/messages.golden files
-	@git ls-files '*/testdata/messages.golden' | xargs rm -f
-	@$(control_plane); CI=true UPDATE_GOLDEN=1 go test -short -count=1 -skip=$(SPECS) \
-		$$(git grep -l --untracked '/test/golden"' -- '*_test.go' | xargs -n 1 dirname | sort -u | sed 's|^|./|')
+	@$(control_plane); packages=$$($(call packages_with,'/test/golden"',api cmd config hack internal test)); \
+		find api cmd config hack internal test -path '*/testdata/messages.golden' -delete; \
+		CI=true UPDATE_GOLDEN=1 go test -short -count=1 -skip=$(SPECS) $$packages
 
 .PHONY: test-long
 test-long: ## Run the load, crash and shutdown tests
 	@$(control_plane); go test $(TESTFLAGS) -skip=$(SPECS) ./internal/app ./internal/controller/candor/... ./test/integration/... ./test/bench
-	@$(control_plane); go test $(TESTFLAGS) -run=$(SPECS) \
-		$$(git grep -l 'Label("long")' test/integration | xargs -n 1 dirname | sort -u | sed 's|^|./|') -ginkgo.label-filter=long
+	@$(control_plane); packages=$$($(call packages_with,'Label("long")',test/integration)); \
+		go test $(TESTFLAGS) -run=$(SPECS) $$packages -ginkgo.label-filter=long
 
 .PHONY: test-race
 test-race: ## Run the unit and integration tests with the race detector; needs a C compiler

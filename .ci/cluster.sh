@@ -186,9 +186,10 @@ expose_to_pods() (
 
 # run_on_cluster STAGE: runs "make e2e" or "make e2e-STAGE". test/e2e/e2e_suite_test.go describes the variables.
 run_on_cluster() {
-  local target=e2e-$1
+  local target=e2e-$1 kubeconfig
   [ "$1" != e2e ] || target=e2e
-  CI=true KUBECONFIG=$(cluster kubeconfig) CLUSTER=$cluster_dir/cluster \
+  kubeconfig=$(cluster kubeconfig)
+  CI=true KUBECONFIG=$kubeconfig CLUSTER=$cluster_dir/cluster \
     E2E_IMG=localhost/candor:e2e E2E_RELEASED_IMG=localhost/candor:released E2E_FLEET_IMG=localhost/candor-fakefleet:e2e \
     E2E_SCORECARD_IMG=localhost/candor-scorecard:e2e E2E_SCORECARD="-u localhost/untar:1" \
     E2E_LOAD='bash "$CLUSTER" image "$1" "/${2##*/}" "$2=/${2##*/}" ${3:+"$3=/${3##*/}"} ${4:+"$4=/${4##*/}"}' \

@@ -29,7 +29,8 @@ start_registry() {
   # Trivy runs in a pod, where localhost is not the registry.
   images_for_pods=$(docker inspect --format '{{.NetworkSettings.Networks.kind.IPAddress}}' "$registry"):5000
   local dir node
-  for node in $("$KIND" get nodes --name "$cluster"); do
+  nodes=$("$KIND" get nodes --name "$cluster")
+  for node in $nodes; do
     for dir in /etc/containerd/certs.d/{"$images","$images_for_pods"}; do
       docker exec "$node" mkdir -p "$dir"
       printf '[host."http://%s:5000"]\n' "$registry" | docker exec --interactive "$node" cp /dev/stdin "$dir/hosts.toml"

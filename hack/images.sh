@@ -7,11 +7,12 @@
 
 # read_labels DOCKERFILE converts the LABEL instructions in DOCKERFILE to "crane mutate" flags and stores them in the labels array.
 read_labels() {
-  local label
+  local label lines
+  lines=$(sed -n -e 's/"//g' -e "s/\${VERSION}/$VERSION/" -e 's/^LABEL //p' "$1" | hack/relocate.sh)
   labels=()
   while read -r label; do
     labels+=(--label "$label")
-  done < <(sed -n -e 's/"//g' -e "s/\${VERSION}/$VERSION/" -e 's/^LABEL //p' "$1" | hack/relocate.sh)
+  done <<<"$lines"
 }
 
 # push_image NAME BASE FLAG... pushes an image for all platforms, and prints its reference with the digest. Each image contains the files

@@ -14,7 +14,7 @@ fail() {
 
 name=${1:-}
 name=${name#./}
-package=$(git ls-files '*_test.go' | sed 's|^|./|; s|/[^/]*$||' | sort -u | grep -- "/${name%/}$" || true)
+package=$(find api cmd config hack internal test -name '*_test.go' | sed 's|^|./|; s|/[^/]*$||' | sort -u | grep -- "/${name%/}$" || true)
 [ -n "$package" ] || fail "PKG=${1:-} matches no package with tests. Use a name such as decide, or a path such as ./internal/findings/decide."
 [ -d "$package" ] || fail "PKG=$1 matches several packages. Use one of these paths:"$'\n'"$package"
 shift

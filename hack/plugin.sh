@@ -41,11 +41,12 @@ for platform in $PLUGIN_PLATFORMS; do
   tar --create --gzip --file "$out/$archive" --directory "$work/archive" --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner .
   rm -r "$work/archive"
   case $arch in ppc64le | s390x) continue ;; esac # krew's index rejects a manifest with a platform that krew does not support
+  checksum=$(sha256sum "$out/$archive" | cut -d ' ' -f 1)
   hack/relocate.sh >> "$out/candor.yaml" <<END
   - selector:
       matchLabels: {os: $os, arch: $arch}
     uri: https://github.com/candor-dev/candor/releases/download/v$VERSION/$archive
-    sha256: $(sha256sum "$out/$archive" | cut -d ' ' -f 1)
+    sha256: $checksum
     bin: $binary
 END
 done

@@ -51,6 +51,7 @@ fi
 # to an existing template.
 template=$operator/catalog-templates/basic.yaml
 mkdir -p "$(dirname "$template")"
+icon=$(base64 --wrap=0 docs/icon.svg)
 [ -e "$template" ] || cat > "$template" <<END
 ---
 schema: olm.template.basic
@@ -60,7 +61,7 @@ entries:
   defaultChannel: $DEFAULT_CHANNEL
   icon:
     mediatype: image/svg+xml
-    base64data: $(base64 --wrap=0 docs/icon.svg)
+    base64data: $icon
 END
 
 [ ! -e "$operator/ci.yaml" ] || exit 0

@@ -94,3 +94,18 @@ func TestChecksUseTheDependencyVersionsOfTheProduct(t *testing.T) {
 		}
 	}
 }
+
+// The Makefile names the modules, because Git cannot list them in a source archive.
+func TestMakeVetChecksEveryModule(t *testing.T) {
+	g := NewWithT(t)
+	listed, err := exec.Command("git", "-C", root, "ls-files", "*go.mod", ":!hack/tools").Output()
+	g.Expect(err).NotTo(HaveOccurred())
+	var modules []string
+	for file := range strings.FieldsSeq(string(listed)) {
+		modules = append(modules, filepath.Dir(file))
+	}
+
+	named := regexp.MustCompile(`(?m)^MODULES := (.*)$`).FindSubmatch(readFile(g, "Makefile"))
+	g.Expect(named).To(HaveLen(2))
+	g.Expect(strings.Fields(string(named[1]))).To(ConsistOf(modules))
+}
