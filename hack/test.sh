@@ -6,7 +6,7 @@
 #
 #   FOCUS           selects the Go tests by name if it starts with Test, and otherwise the specs
 #   SKIP_SCENARIOS  omits the development tools and the scenarios that need an API server
-#   SKIP_SPECS      omits the packages whose specs start a manager
+#   SKIP_SPECS      omits the tests that need an API server
 #   TESTFLAGS       has further flags for "go test"
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -42,6 +42,9 @@ select_package() {
   spec_files+=$files$'\n'
   [[ $found$files == *[![:space:]]* ]]
 }
+
+# Without an API server, its tests would skip themselves.
+[ -n "${SKIP_SPECS:-}" ] || : "${KUBEBUILDER_ASSETS:?is not set. Run make test}"
 
 packages= spec_files=
 [ $# -gt 0 ] || packages=$(list_default)

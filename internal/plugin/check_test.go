@@ -6,7 +6,6 @@ package plugin
 import (
 	"fmt"
 	"net/http"
-	"os"
 	"path/filepath"
 	"strings"
 	"syscall"
@@ -24,12 +23,11 @@ import (
 	"github.com/candor-dev/candor/internal/health"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/kube"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 func TestCheckWithAnAPIServer(t *testing.T) {
-	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
-		t.Skip("KUBEBUILDER_ASSETS is not set; make test sets it")
-	}
+	needs.ControlPlane(t)
 	log.SetLogger(logr.Discard())
 	g := NewWithT(t)
 	cluster, err := kube.Start(kube.Options{})

@@ -6,7 +6,6 @@ package plugin
 import (
 	"bytes"
 	"errors"
-	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -26,6 +25,7 @@ import (
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/kube"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 // maskDenial replaces the API server's explanation of a Forbidden error with a placeholder.
@@ -45,9 +45,7 @@ func findLine(output, part string) string {
 
 // The user "dev" can read Findings and SignalPolicies in the team-a namespace, and nothing else.
 func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
-	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
-		t.Skip("KUBEBUILDER_ASSETS is not set; make test sets it")
-	}
+	needs.ControlPlane(t)
 	log.SetLogger(logr.Discard())
 	g, ctx := NewWithT(t), t.Context()
 	scheme := runtime.NewScheme()

@@ -9,7 +9,6 @@ import (
 	"errors"
 	"io"
 	"net/http"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -28,14 +27,13 @@ import (
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/test/kube"
+	"github.com/candor-dev/candor/test/needs"
 	"github.com/candor-dev/candor/test/scans"
 )
 
 // startCluster starts an API server with the VulnerabilityReport CRD, and sets KUBECONFIG.
 func startCluster(t testing.TB) *kube.Cluster {
-	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
-		t.Skip("KUBEBUILDER_ASSETS is not set; make test sets it")
-	}
+	needs.ControlPlane(t)
 	log.SetLogger(logr.Discard())
 	g, scheme := NewWithT(t), runtime.NewScheme()
 	g.Expect(errors.Join(

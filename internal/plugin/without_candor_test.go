@@ -4,7 +4,6 @@
 package plugin
 
 import (
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -17,12 +16,11 @@ import (
 
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/kube"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 func TestSearchAndCoverageNeedOnlyTrivyOperator(t *testing.T) {
-	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
-		t.Skip("KUBEBUILDER_ASSETS is not set; make test sets it")
-	}
+	needs.ControlPlane(t)
 	log.SetLogger(logr.Discard())
 	g, ctx := NewWithT(t), t.Context()
 	cluster, err := kube.Start(kube.Options{CRDs: []string{}})

@@ -13,6 +13,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/candor-dev/candor/internal/app"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 // runManagerVariable makes the test binary run the manager instead of the tests.
@@ -38,6 +39,7 @@ func TestARestartAllocatesAtMost150KiBForEachReport(t *testing.T) {
 	if testing.Short() {
 		t.Skip("make test-long runs this test")
 	}
+	needs.ControlPlane(t)
 	t.Setenv(runManagerVariable, "true")
 	g, s := NewWithT(t), size{data: realistic, reports: 600, namespaces: 10, workers: 4}
 	var costs []restartCost

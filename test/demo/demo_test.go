@@ -17,12 +17,12 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/candor-dev/candor/test/needs"
 )
 
 func TestDemo(t *testing.T) {
-	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
-		t.Skip("KUBEBUILDER_ASSETS is not set; make test sets it")
-	}
+	needs.ControlPlane(t)
 	g := NewWithT(t)
 	t.Setenv("TMPDIR", t.TempDir())
 	ctx, interrupt := context.WithCancel(t.Context())
@@ -41,9 +41,7 @@ func TestDemo(t *testing.T) {
 }
 
 func TestFleetTour(t *testing.T) {
-	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
-		t.Skip("KUBEBUILDER_ASSETS is not set; make test sets it")
-	}
+	needs.ControlPlane(t)
 	g := NewWithT(t)
 	t.Setenv("TMPDIR", t.TempDir())
 	var out bytes.Buffer

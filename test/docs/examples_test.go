@@ -24,6 +24,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/candor-dev/candor/test/kube"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 const (
@@ -52,9 +53,7 @@ type example struct {
 // TestExamplesKeepEarlierResources works through the documentation in order, applying each page's manifests and deletions. A page may add
 // fields to a resource from an earlier page, but it must not remove fields or delete the resource.
 func TestExamplesKeepEarlierResources(t *testing.T) {
-	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
-		t.Skip("needs an API server: run make test ALL=true")
-	}
+	needs.ControlPlane(t)
 	cluster, err := kube.Start(kube.Options{})
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	t.Cleanup(func() { NewWithT(t).Expect(cluster.Stop()).To(Succeed()) })

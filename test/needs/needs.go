@@ -34,6 +34,17 @@ func Variables(t testing.TB, names ...string) {
 	}
 }
 
+// ControlPlane checks that the test can start an API server. If it cannot, the test fails in CI and is skipped in other environments.
+func ControlPlane(t testing.TB) {
+	t.Helper()
+	if os.Getenv("SKIP_SPECS") != "" {
+		t.Skip("make test-unit omits the tests that need an API server")
+	}
+	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
+		skipOutsideCI(t, "the test needs an API server: run make test, or export KUBEBUILDER_ASSETS=$(go run -C test/controlplane .)")
+	}
+}
+
 func skipOutsideCI(t testing.TB, reason string) {
 	t.Helper()
 	if os.Getenv("CI") != "" {

@@ -30,12 +30,14 @@ import (
 
 	"github.com/candor-dev/candor/internal/app"
 	"github.com/candor-dev/candor/test/kube"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 // Run runs a package's specs. Unless a label filter is set, it skips those labeled "long". If SKIP_SCENARIOS is set, it also skips those
 // labeled "scenario".
 func Run(t *testing.T, description string) {
 	t.Helper()
+	needs.ControlPlane(t)
 	RegisterFailHandler(Fail)
 	SetDefaultEventuallyTimeout(30 * time.Second)
 	configuration, reporter := GinkgoConfiguration()

@@ -11,7 +11,6 @@ import (
 	"net/http/httptest"
 	"net/http/httputil"
 	"net/url"
-	"os"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -36,6 +35,7 @@ import (
 	"github.com/candor-dev/candor/internal/load"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/kube"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 // site is a Server with a real API server. The Server's own credentials are an administrator's certificate, which no review may use.
@@ -49,9 +49,7 @@ type site struct {
 }
 
 func startSite(t *testing.T) site {
-	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
-		t.Skip("KUBEBUILDER_ASSETS is not set; make test sets it")
-	}
+	needs.ControlPlane(t)
 	logf.SetLogger(logr.Discard())
 	s, scheme := site{WithT: NewWithT(t), clock: testingclock.NewFakeClock(noon), logs: gbytes.NewBuffer()}, runtime.NewScheme()
 	s.Expect(errors.Join(candorv1alpha1.AddToScheme(scheme), clientgoscheme.AddToScheme(scheme))).To(Succeed())

@@ -28,6 +28,7 @@ import (
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
 	"github.com/candor-dev/candor/test/fakes/llmserver"
 	"github.com/candor-dev/candor/test/kube"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 const (
@@ -42,6 +43,7 @@ type families map[string]*dto.MetricFamily
 // only after their first use, so collectMetrics exercises the leader before it gathers the metrics.
 func collectMetrics(t *testing.T) (leader, standby families) {
 	t.Helper()
+	needs.ControlPlane(t)
 	g, ctx := NewWithT(t), t.Context()
 	log.SetLogger(logr.Discard())
 	cluster, err := kube.Start(kube.Options{Scheme: app.NewScheme()})

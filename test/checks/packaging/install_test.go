@@ -6,7 +6,6 @@ package packaging
 import (
 	"io"
 	"log/slog"
-	"os"
 	"path/filepath"
 	"testing"
 	"time"
@@ -23,6 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/candor-dev/candor/test/kube"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 // cluster holds the Kubernetes and Helm clients for a test API server.
@@ -35,9 +35,7 @@ type cluster struct {
 
 func newCluster(t *testing.T) cluster {
 	t.Helper()
-	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
-		t.Skip("KUBEBUILDER_ASSETS is not set: make test-checks sets it")
-	}
+	needs.ControlPlane(t)
 	g := NewWithT(t)
 	log.SetLogger(logr.Discard())
 	server, err := kube.Start(kube.Options{CRDs: []string{}})

@@ -47,6 +47,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/test/kube"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 const (
@@ -80,9 +81,7 @@ func (s *site) freeAddress() string {
 }
 
 func newSite(t *testing.T) *site {
-	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
-		t.Skip("KUBEBUILDER_ASSETS is not set; make test sets it")
-	}
+	needs.ControlPlane(t)
 	log.SetLogger(logr.Discard())
 	s := &site{WithT: NewWithT(t), t: t, caFile: filepath.Join(t.TempDir(), "ca.crt"), logs: gbytes.NewBuffer()}
 	s.ingress = httptest.NewTLSServer(&httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) {

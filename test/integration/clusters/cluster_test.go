@@ -32,6 +32,7 @@ import (
 	"github.com/candor-dev/candor/internal/app"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/kube"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 const namespace = "team-a"
@@ -68,9 +69,7 @@ type cluster struct {
 // startCluster starts an API server with a policy for Trivy's reports.
 func startCluster(t testing.TB) *cluster {
 	t.Helper()
-	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
-		t.Skip("KUBEBUILDER_ASSETS is not set; make test ALL=true sets it")
-	}
+	needs.ControlPlane(t)
 	g := NewWithT(t)
 	server, err := kube.Start(kube.Options{Scheme: app.NewScheme()})
 	g.Expect(err).NotTo(HaveOccurred())

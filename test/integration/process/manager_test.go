@@ -28,6 +28,7 @@ import (
 
 	"github.com/candor-dev/candor/internal/app"
 	"github.com/candor-dev/candor/test/kube"
+	"github.com/candor-dev/candor/test/needs"
 )
 
 // runManagerVariable is the environment variable that makes the test binary run the manager.
@@ -57,6 +58,7 @@ func startCluster(t *testing.T) *kube.Cluster {
 	if testing.Short() {
 		t.Skip("make test-long runs this test")
 	}
+	needs.ControlPlane(t)
 	g := NewWithT(t)
 	ctrl.SetLogger(logr.Discard())
 	cluster, err := kube.Start(kube.Options{Scheme: app.NewScheme()})

@@ -32,6 +32,7 @@ import (
 	"github.com/candor-dev/candor/test/fakes/rhacsserver"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/gitea"
+	"github.com/candor-dev/candor/test/needs"
 	"github.com/candor-dev/candor/test/rendertest"
 	"github.com/candor-dev/candor/test/suite"
 )
@@ -44,6 +45,7 @@ var (
 )
 
 func TestInAManager(t *testing.T) {
+	needs.ControlPlane(t)
 	git = gitea.Start(t, "127.0.0.1:0")
 	suite.Run(t, "fixes with RHACS")
 }
