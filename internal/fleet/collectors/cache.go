@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"k8s.io/utils/clock"
+	"k8s.io/utils/ptr"
 
 	"github.com/candor-dev/candor/internal/fleet/attributes"
 	"github.com/candor-dev/candor/internal/fleet/client"
@@ -91,7 +92,7 @@ func (c *Cache) Len() int {
 func (c *Cache) Refresh(ctx context.Context, maxAge time.Duration) error {
 	c.listing.Lock()
 	defer c.listing.Unlock()
-	if listed := c.Listed(); !listed.IsZero() && c.Clock.Since(listed) < maxAge {
+	if c.Clock.Since(c.Listed()) < maxAge {
 		return nil
 	}
 	if c.failure != nil && c.Clock.Since(c.failedAt) < retryDelay {
@@ -173,8 +174,7 @@ func findChangedIDs(before, after map[string]*client.Collector) map[string]bool 
 }
 
 func equalIgnoringTimes(a, b *client.Collector) bool {
-	sameEnabled := a.Enabled == b.Enabled || a.Enabled != nil && b.Enabled != nil && *a.Enabled == *b.Enabled
-	return sameEnabled && a.Name == b.Name && a.Type == b.Type && a.MarkedInactiveAt.Equal(b.MarkedInactiveAt) &&
+	return ptr.Equal(a.Enabled, b.Enabled) && a.Name == b.Name && a.Type == b.Type && a.MarkedInactiveAt.Equal(b.MarkedInactiveAt) &&
 		a.State.Health == b.State.Health && a.State.ConfigError == b.State.ConfigError &&
 		maps.Equal(a.LocalAttributes, b.LocalAttributes) && maps.Equal(a.RemoteAttributes, b.RemoteAttributes)
 }

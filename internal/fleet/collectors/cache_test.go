@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"maps"
+	"slices"
 	"testing"
 	"time"
 
@@ -47,6 +48,8 @@ func TestChangedReceivesTheCollectorsThatDiffer(t *testing.T) {
 		"the name":           {editCollector(func(c *client.Collector) { c.Name = "edge" }), all},
 		"enabled":            {editCollector(func(c *client.Collector) { c.Enabled = new(bool) }), all},
 		"the health":         {editCollector(func(c *client.Collector) { c.State.Health = "error" }), all},
+		"the type":           {editCollector(func(c *client.Collector) { c.Type = "Alloy" }), all},
+		"a config error":     {editCollector(func(c *client.Collector) { c.State.ConfigError = "invalid" }), all},
 		"inactivity":         {editCollector(func(c *client.Collector) { c.MarkedInactiveAt = time.Now() }), all},
 		"a deletion":         {func(f *fakeFleet) { delete(f.collectors, "one") }, all},
 		"a registration":     {func(f *fakeFleet) { f.collectors["two"] = client.Collector{ID: "two"} }, map[string]bool{"two": true}},
@@ -131,4 +134,58 @@ func TestEqualAttributesShareMemory(t *testing.T) {
 	g.Expect(after.RemoteAttributes).To(HaveKeyWithValue("team", "a"))
 	before.RemoteAttributes["same"] = "map"
 	g.Expect(after.RemoteAttributes).To(HaveKey("same"))
+}
+
+func TestOnlyAFailureOfTheServerDelaysTheNextList(t *testing.T) {
+	canceled, cancel := context.WithCancel(t.Context())
+	cancel()
+	for name, test := range map[string]struct {
+		ctx context.Context
+		err error
+	}{
+		"a rate limit":       {t.Context(), errRateLimit},
+		"another stack":      {t.Context(), client.ErrOtherStack},
+		"a canceled request": {canceled, errOutage},
+	} {
+		g := NewWithT(t)
+		f := newFakeFleet("one")
+		c, _, _ := newCache(f)
+		c.List = func(context.Context, func(client.Collector)) error { return test.err }
+		g.Expect(c.Refresh(test.ctx, 0)).To(MatchError(test.err))
+
+		c.List = f.list
+		g.Expect(c.Refresh(t.Context(), 0)).To(Succeed(), name)
+		g.Expect(f.lists).To(Equal(1), name)
+	}
+}
+
+func TestChangesKeepTheStateAndCreateNoCollector(t *testing.T) {
+	g := NewWithT(t)
+	c, _, _ := newCache(newFakeFleet())
+	c.Set(client.Collector{ID: "one", State: client.CollectorState{Health: "error"}})
+	c.Set(client.Collector{ID: "one", Name: "edge"})
+	c.apply("deleted", []client.Op{addOp("team", "a")})
+	g.Expect(slices.Collect(c.All)).To(Equal([]client.Collector{{ID: "one", Name: "edge", State: client.CollectorState{Health: "error"}}}))
+}
+
+func TestAllStopsOnRequest(t *testing.T) {
+	g := NewWithT(t)
+	c, _, _ := newCache(newFakeFleet("one", "two"))
+	g.Expect(c.Refresh(t.Context(), 0)).To(Succeed())
+	visits := 0
+	c.All(func(client.Collector) bool { visits++; return false })
+	g.Expect(visits).To(Equal(1))
+}
+
+func TestALostResponseCausesAListOnlyAfterTenSeconds(t *testing.T) {
+	g := NewWithT(t)
+	f := newFakeFleet("one", "two")
+	c, clock, _ := newCache(f)
+	c.markUnconfirmed([]string{"one"}, errOutage)
+	c.markUnconfirmed([]string{"two"}, errOutage)
+	g.Expect(c.Confirm(t.Context(), "one")).To(MatchError(errOutage))
+	g.Expect(f.lists).To(BeZero())
+
+	clock.Step(10 * time.Second)
+	g.Expect(c.Confirm(t.Context(), "one")).To(Succeed())
 }

@@ -34,3 +34,28 @@ func TestAChangeIsUnpolledUntilTheNextHeartbeat(t *testing.T) {
 	g.Expect(list(5, 2, both)).To(Equal(&client.CollectorChange{Time: minute(5), Keys: []string{"other", "own"}}))
 	g.Expect(list(5, 6, both)).To(BeNil())
 }
+
+func TestOnlyAVisibleChangeAfterTheLastHeartbeatIsUnpolled(t *testing.T) {
+	at := func(second int64) time.Time { return time.Unix(second, 0) }
+	change := func(second int64, keys ...string) *client.CollectorChange {
+		return &client.CollectorChange{Time: at(second), Keys: keys}
+	}
+	team := map[string]string{"team": "a"}
+	for name, test := range map[string]struct {
+		known      client.Collector
+		seen       time.Time
+		last, want *client.CollectorChange
+	}{
+		"no heartbeat at all":          {known: client.Collector{ID: "a", RemoteAttributes: team}},
+		"a registration":               {seen: at(5)},
+		"a heartbeat after the change": {known: client.Collector{ID: "a", RemoteAttributes: team}, seen: at(6)},
+		"a heartbeat at the same time": {known: client.Collector{ID: "a", RemoteAttributes: team}, seen: at(5), want: change(5, "team")},
+		"a change to enabled":          {known: client.Collector{ID: "a", Enabled: new(false)}, seen: at(1), want: change(5)},
+		"no further change":            {known: client.Collector{ID: "a"}, seen: at(1), last: change(2, "env"), want: change(2, "env")},
+		"after unknown keys":           {known: client.Collector{ID: "a", RemoteAttributes: team}, seen: at(1), last: change(2), want: change(5)},
+	} {
+		test.known.State.Unpolled = test.last
+		next := client.Collector{ID: "a", State: client.CollectorState{LastSeen: test.seen}}
+		NewWithT(t).Expect(findUnpolled(&test.known, &next, at(5))).To(Equal(test.want), name)
+	}
+}

@@ -205,8 +205,8 @@ func (w *Writer) Rejections(id string) map[string]Rejection {
 
 // RejectedSettings reports whether Fleet Management recently rejected the same settings for this collector and, if so, why.
 func (w *Writer) RejectedSettings(id string, settings Settings) (reason string, rejected bool) {
-	r, exists := w.Rejections(id)[""]
-	return r.Reason, exists && r.Concerns(settingsOp(settings))
+	r := w.Rejections(id)[""]
+	return r.Reason, r.Concerns(settingsOp(settings))
 }
 
 // Forget clears a collector's errors and rejections. Call it after the Collector has been deleted.
@@ -336,7 +336,7 @@ func (w *Writer) write(ctx context.Context, ids []string, ops []client.Op) {
 			w.write(ctx, ids, []client.Op{op})
 		}
 		return
-	case kind == fault.Terminal && len(ids) == 1:
+	case len(ids) == 1:
 		w.reject(ids, ops[0], err)
 		return
 	case kind == fault.Terminal && len(ids) > 2:
@@ -356,8 +356,7 @@ func (w *Writer) write(ctx context.Context, ids []string, ops []client.Op) {
 }
 
 func (w *Writer) isRejected(id string, op client.Op) bool {
-	r, rejected := w.Rejections(id)[op.Key]
-	return rejected && r.Concerns(op)
+	return w.Rejections(id)[op.Key].Concerns(op)
 }
 
 // send sends one request and, if it succeeds, applies the operations to the Cache.

@@ -23,10 +23,11 @@ import (
 )
 
 var (
-	errRejected = &fault.Fault{Kind: fault.Terminal, Reason: "ValidationError", Err: errors.New("invalid value")}
-	errNotFound = &fault.Fault{Kind: fault.NotFound, Reason: "SyncFailed", Err: errors.New("no such collector")}
-	errMismatch = &fault.Fault{Kind: fault.Retry, Reason: "SyncFailed", Err: fmt.Errorf("conflict: %w", client.ErrMismatch)}
-	errOutage   = &fault.Fault{Kind: fault.Retry, Reason: "SyncFailed", Err: errors.New("unavailable")}
+	errRejected  = &fault.Fault{Kind: fault.Terminal, Reason: "ValidationError", Err: errors.New("invalid value")}
+	errNotFound  = &fault.Fault{Kind: fault.NotFound, Reason: "SyncFailed", Err: errors.New("no such collector")}
+	errMismatch  = &fault.Fault{Kind: fault.Retry, Reason: "SyncFailed", Err: fmt.Errorf("conflict: %w", client.ErrMismatch)}
+	errRateLimit = &fault.Fault{Kind: fault.Wait, Reason: "RateLimited", Err: errors.New("too many requests")}
+	errOutage    = &fault.Fault{Kind: fault.Retry, Reason: "SyncFailed", Err: errors.New("unavailable")}
 )
 
 // fakeFleet is an in-memory implementation of API. Its bulk updates are atomic.
@@ -391,4 +392,203 @@ func TestOneListConfirmsAllCollectorsAfterALostResponse(t *testing.T) {
 		cached, _ := w.Cache.Get(ids[0])
 		g.Expect(cached.RemoteAttributes).To(HaveKey("team"))
 	})
+}
+
+func TestSettingsMatchOnlyInTheFieldsThatTheySet(t *testing.T) {
+	edge := client.Collector{Name: "edge", Enabled: new(true)}
+	for name, test := range map[string]struct {
+		settings  Settings
+		collector client.Collector
+		want      bool
+	}{
+		"none":             {Settings{}, edge, true},
+		"the same":         {Settings{"edge", new(true)}, edge, true},
+		"another name":     {Settings{Name: "core"}, edge, false},
+		"disabled":         {Settings{Enabled: new(false)}, edge, false},
+		"an unknown state": {Settings{Enabled: new(true)}, client.Collector{}, false},
+	} {
+		NewWithT(t).Expect(test.settings.MatchedBy(test.collector)).To(Equal(test.want), name)
+	}
+}
+
+func TestARejectionBlocksNoOtherChange(t *testing.T) {
+	g := NewWithT(t)
+	r := Rejection{Op: addOp("team", "")}
+	g.Expect(r.Concerns(addOp("site", ""))).To(BeFalse())
+	g.Expect(r.Concerns(client.Op{Kind: client.OpRemove, Key: "team"})).To(BeFalse())
+
+	r.Op = settingsOp(Settings{Enabled: new(true)})
+	g.Expect(r.Concerns(settingsOp(Settings{Enabled: new(false)}))).To(BeFalse())
+}
+
+func TestRejectionsLastUntilTheRetryAnnotationChanges(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		f := newFakeFleet("one")
+		f.err = errRejected
+		w, _ := startWriter(t, f)
+		w.AllowRetry("one", "1")
+		w.Submit("one", []client.Op{addOp("team", "a"), addOp("site", "b")})
+		advanceTime(3 * time.Second)
+
+		w.AllowRetry("one", "1")
+		g.Expect(w.Rejections("one")).To(HaveLen(2))
+		w.AllowRetry("one", "2")
+		g.Expect(w.Rejections("one")).To(BeEmpty())
+	})
+}
+
+func TestAGroupIsSentWhenItIsFullOrHasStoppedGrowing(t *testing.T) {
+	for name, test := range map[string]struct {
+		// Each second, the first submitted(second) collectors get the same change.
+		submitted  func(second int) int
+		hasBacklog bool
+		seconds    int
+	}{
+		"a full group":         {func(int) int { return 500 }, true, 1},
+		"a repeated change":    {func(int) int { return 1 }, false, 2},
+		"a growing group":      {func(second int) int { return second + 1 }, false, 5},
+		"a backlog that lasts": {func(int) int { return 1 }, true, 60},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			g := NewWithT(t)
+			ids := numberedIDs(500)
+			w, done := startWriter(t, newFakeFleet(ids...), func(w *Writer) { w.HasBacklog = func() bool { return test.hasBacklog } })
+			for second := range test.seconds {
+				g.Expect(done()).To(BeEmpty(), name)
+				for _, id := range ids[:test.submitted(second)] {
+					w.Submit(id, []client.Op{addOp("team", "a")})
+				}
+				advanceTime(time.Second)
+			}
+			g.Expect(done()).NotTo(BeEmpty(), name)
+		})
+	}
+}
+
+func TestCollectorsWithDifferentValuesAreChangedSeparately(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeFleet("a", "b")
+		f.setAttributes("a", map[string]string{"team": "a"})
+		f.setAttributes("b", map[string]string{"team": "b"})
+		w, _ := startWriter(t, f)
+		for _, id := range []string{"a", "b"} {
+			w.Submit(id, []client.Op{{Kind: client.OpReplace, Key: "team", Value: "c", Old: &id}})
+		}
+		advanceTime(3 * time.Second)
+		NewWithT(t).Expect(f.idsWith("team", "c")).To(ConsistOf("a", "b"))
+	})
+}
+
+func TestAnOutdatedChangeCausesNoRequest(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		f := newFakeFleet("changed")
+		f.setAttributes("changed", map[string]string{"team": "b"})
+		w, done := startWriter(t, f)
+		w.Submit("changed", []client.Op{addOp("team", "a")})
+		w.Submit("deleted", []client.Op{addOp("team", "a")})
+		advanceTime(3 * time.Second)
+		g.Expect(f.sizes).To(BeEmpty())
+		g.Expect(done()).To(ConsistOf("changed", "deleted"))
+	})
+}
+
+func TestAChangeIsPendingUntilItIsDone(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		var wasPending atomic.Bool
+		w, _ := startWriter(t, newFakeFleet("one", "two"), func(w *Writer) {
+			w.Cache.Applied = func([]client.Op) { wasPending.Store(w.Pending("one")) }
+		})
+		w.Submit("one", []client.Op{addOp("team", "a")})
+		w.SubmitSettings("two", Settings{Name: "edge"})
+		g.Expect(w.Pending("two")).To(BeTrue())
+
+		advanceTime(3 * time.Second)
+		g.Expect(wasPending.Load()).To(BeTrue())
+		g.Expect(w.Pending("two")).To(BeFalse())
+	})
+}
+
+func TestAWriterThatStopsSendsNoFurtherRequest(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		f := newFakeFleet("one", "two")
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		f.isInvalid = func(string, client.Op) bool { cancel(); return true }
+		cache, _, _ := newCache(f)
+		g.Expect(cache.Refresh(ctx, 0)).To(Succeed())
+		w := NewWriter(f, cache, clock.RealClock{})
+		for _, id := range []string{"one", "two"} {
+			w.Submit(id, []client.Op{addOp("team", id), addOp("site", id)})
+		}
+		g.Expect(w.Start(ctx)).To(Succeed())
+		g.Expect(f.sizes).To(HaveLen(1))
+	})
+}
+
+func TestTheCauseOfAFailedRequestIsFoundWithFewRequests(t *testing.T) {
+	type outcome struct {
+		Sizes                          []int
+		Reads, Lists, Failed, Rejected int
+	}
+	rejects := func(id string) func(*fakeFleet) {
+		return func(f *fakeFleet) { f.isInvalid = func(other string, _ client.Op) bool { return other == id } }
+	}
+	failsWith := func(err error) func(*fakeFleet) { return func(f *fakeFleet) { f.err = err } }
+	lacksA := func(f *fakeFleet) { delete(f.collectors, "a") }
+	one := []client.Op{addOp("team", "a")}
+	two := []client.Op{addOp("team", "a"), addOp("site", "b")}
+	for name, test := range map[string]struct {
+		change  func(*fakeFleet)
+		ops     []client.Op
+		listAge time.Duration
+		want    outcome
+	}{
+		"the first collector rejects":  {rejects("a"), one, time.Hour, outcome{Sizes: []int{4, 1, 1, 1, 1}, Rejected: 1}},
+		"the second collector rejects": {rejects("b"), one, 0, outcome{Sizes: []int{4, 1, 1, 1, 1}, Rejected: 1}},
+		"a deletion after a new list":  {lacksA, two, time.Minute, outcome{Sizes: []int{4, 2, 1, 1, 2}, Reads: 1}},
+		"a deletion after an old list": {lacksA, one, time.Hour, outcome{Sizes: []int{4}, Lists: 1}},
+		"a conflict without a change":  {failsWith(errMismatch), one, 0, outcome{Sizes: []int{4, 2, 1, 1, 2, 1, 1}, Reads: 4, Failed: 4}},
+		"a rate limit":                 {failsWith(errRateLimit), one, 0, outcome{Sizes: []int{4}, Failed: 4}},
+	} {
+		g := NewWithT(t)
+		ids := []string{"a", "b", "c", "d"}
+		f := newFakeFleet(ids...)
+		cache, clock, _ := newCache(f)
+		g.Expect(cache.Refresh(t.Context(), 0)).To(Succeed())
+		clock.Step(test.listAge)
+		test.change(f)
+
+		w := NewWriter(f, cache, clock)
+		w.write(t.Context(), ids, test.ops)
+
+		g.Expect(outcome{f.sizes, f.reads, f.lists - 1, len(w.failures), len(w.rejections)}).To(Equal(test.want), name)
+		g.Expect(cache.Len()).To(Equal(len(f.collectors)), name)
+		g.Expect(cache.Confirm(t.Context(), "a")).To(Succeed(), "%s: no response was lost", name)
+	}
+}
+
+func TestSettingsReachOnlyTheirOwnFieldsOfAnExistingCollector(t *testing.T) {
+	g := NewWithT(t)
+	f := newFakeFleet("one")
+	cache, clock, _ := newCache(f)
+	w := NewWriter(f, cache, clock)
+	write := func(settings Settings) error {
+		w.SubmitSettings("one", settings)
+		w.writeSettings(t.Context())
+		return w.TakeFailure("one")
+	}
+	g.Expect(write(Settings{Enabled: new(false)})).To(Succeed())
+	g.Expect(write(Settings{Name: "edge"})).To(Succeed())
+	g.Expect(f.collectors["one"]).To(Equal(client.Collector{ID: "one", Name: "edge", Enabled: new(false)}))
+
+	f.settingsErr = errOutage
+	g.Expect(write(Settings{Name: "core"})).To(MatchError(errOutage))
+
+	delete(f.collectors, "one")
+	g.Expect(write(Settings{Name: "core"})).To(Succeed())
+	g.Expect(cache.Len()).To(BeZero())
 }

@@ -8,6 +8,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 )
 
@@ -35,4 +36,8 @@ func TestContentsThatCollectorsRejectAreNotSent(t *testing.T) {
 		err := CheckContents(*test.want, test.live)
 		NewWithT(t).Expect(err == nil).To(Equal(test.isSent), "%s: %v", name, err)
 	}
+}
+
+func TestTheRulesForAlloyDoNotApplyToOpenTelemetry(t *testing.T) {
+	NewWithT(t).Expect(ContentsWarning(fleetmanagementv1alpha1.ConfigTypeOTel, "logging { }")).To(BeEmpty())
 }

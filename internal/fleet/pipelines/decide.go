@@ -195,10 +195,7 @@ func (in Input) resolveName(d Decision, want, named fleetclient.Pipeline) Decisi
 	fields, policy := Diff(want, named), cmp.Or(in.Pipeline.Spec.AdoptionPolicy, fleetmanagementv1alpha1.AdoptIfIdentical)
 	owner, owned := OwnerOf(named)
 	elsewhere := owned && owner.Cluster != in.Cluster && !slices.Contains(in.RetiredClusters, owner.Cluster)
-	manager := ""
-	if !elsewhere {
-		manager = in.ManagerOf(named)
-	}
+	manager := in.ManagerOf(named)
 	// The same source in the spec is an explicit request, and so is IfUnmanaged unless an earlier version stored it as the default.
 	isRequested := want.Source != nil && !slices.Contains(fields, fieldSource) ||
 		policy != fleetmanagementv1alpha1.AdoptIfIdentical && !in.isAdoptionBlocked()

@@ -4,6 +4,7 @@
 package pipelines
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -149,6 +150,12 @@ func TestDecide(t *testing.T) {
 		"recreates a deleted pipeline":               {newInput(nil, withAppliedSpec("1")), result{Create, "Recreated", "", false}},
 		"waits for a discovery to delete a Pipeline": {newInput(nil, withAppliedSpec("1"), func(in *Input) { in.DeletedBy = "team-a/all" }), result{Wait, "RemoteDeleted", "", false}},
 		"applies a changed spec with policy Ignore":  {newInput(fakeLive{livePipeline("1", "metrics", ownedBy(self), changeContents)}, withOutdatedSpec("1"), withDriftPolicy("Ignore")), result{Update, "Updated", "1", false}},
+		"restores a discovered pipeline":             {newInput(fakeLive{livePipeline("1", "metrics", ownedBy(self), changeContents)}, withAppliedSpec("1"), func(in *Input) { in.DeletedBy = "team-a/all" }), result{Update, "DriftCorrected", "1", false}},
+		"creates a pipeline that it only followed":   {newInput(nil, withAppliedSpec(""), withDriftPolicy("Warn")), result{Create, "Created", "", false}},
+		"reports a changed source with policy Warn":  {newInput(fakeLive{livePipeline("1", "metrics", ownedBy(self))}, withSource("Git", "repo"), withAppliedSpec("1"), withDriftPolicy("Warn")), result{None, "RemoteModified", "", false}},
+		"keeps a source that the spec omits":         {newInput(fakeLive{livePipeline("1", "metrics", ownedBy(self), fromSource("Git"))}, withAppliedSpec("1")), inSync},
+		"keeps the source in the spec":               {newInput(fakeLive{livePipeline("1", "metrics", ownedBy(self), fromSource("Git"))}, withSource("Git", "default"), withAppliedSpec("1")), inSync},
+		"clears a source for a changed spec":         {newInput(fakeLive{livePipeline("1", "metrics", ownedBy(self), fromSource("Git"))}, withSource("Unspecified", ""), withOutdatedSpec("1")), result{Update, "Updated", "1", false}},
 		"reports changes with policy Warn":           {newInput(fakeLive{livePipeline("1", "metrics", ownedBy(self), changeContents)}, withAppliedSpec("1"), withDriftPolicy("Warn")), result{None, "RemoteModified", "", false}},
 		"reports a deletion with policy Warn":        {newInput(nil, withAppliedSpec("1"), withDriftPolicy("Warn")), result{Wait, "RemoteDeleted", "", false}},
 		"keeps changes with policy Ignore":           {newInput(fakeLive{livePipeline("1", "metrics", ownedBy(self), changeContents)}, withAppliedSpec("1"), withDriftPolicy("Ignore")), inSync},
@@ -159,6 +166,9 @@ func TestDecide(t *testing.T) {
 		"does not adopt a different pipeline by default":      {newInput(fakeLive{livePipeline("7", "metrics", changeContents)}), result{Wait, "NameInUse", "", false}},
 		"adopts a different pipeline with IfUnmanaged":        {newInput(fakeLive{livePipeline("7", "metrics", changeContents)}, withAdoptionPolicy("IfUnmanaged")), result{Update, "Adopted", "7", true}},
 		"overwrites no pipeline under a respelled name":       {newInput(fakeLive{livePipeline("7", "metrics", changeContents)}, withAdoptionPolicy("IfUnmanaged"), func(in *Input) { in.Pipeline.Status.RefusedName = "a.b" }), result{Wait, "NameInUse", "", false}},
+		"adopts an identical pipeline under a respelled name": {newInput(fakeLive{livePipeline("7", "metrics")}, func(in *Input) { in.Pipeline.Status.RefusedName = "a.b" }), result{Update, "Adopted", "7", true}},
+		"adopts an orphan whose source Candor has set":        {newInput(fakeLive{livePipeline("7", "metrics", ownedBy(other), fromSource("Git"))}), result{Update, "Adopted", "7", false}},
+		"applies a spec whose first write has failed":         {newInput(fakeLive{livePipeline("1", "metrics", ownedBy(self), changeContents)}, withLegacyStatus("", 2), withDriftPolicy("Warn")), result{Update, "Updated", "1", false}},
 		"adopts no pipeline with policy Never":                {newInput(fakeLive{livePipeline("7", "metrics")}, withAdoptionPolicy("Never")), result{Wait, "NameInUse", "", false}},
 		"does not adopt a different, recreated pipeline":      {newInput(fakeLive{livePipeline("2", "metrics", changeContents)}, withAppliedSpec("1")), result{Wait, "NameInUse", "", false}},
 		"adopts the pipeline of a deleted Pipeline":           {newInput(fakeLive{livePipeline("7", "metrics", ownedBy(other))}), result{Update, "Adopted", "7", false}},
@@ -322,7 +332,7 @@ func TestRareChangesAreAlwaysCorrected(t *testing.T) {
 		d := Decide(in)
 		NewWithT(t).Expect(d.Reason).To(Equal("DriftCorrected"))
 		in.Pipeline.Status.Drift = d.Drift
-		in.Now = in.Now.Add(61 * time.Minute)
+		in.Now = in.Now.Add(time.Hour)
 	}
 }
 
@@ -410,4 +420,45 @@ func TestASourceIsClearedWithoutAnotherChange(t *testing.T) {
 		g.Expect(d.Reason).To(Equal(test.reason), name)
 		g.Expect(d.Write.Source).To(BeNil(), name)
 	}
+}
+
+func withAnnotation(key, value string) func(*Input) {
+	return func(in *Input) { in.Pipeline.Annotations = map[string]string{key: value} }
+}
+
+func TestManagedListsEachPipelineOnceAndTheOneToKeepFirst(t *testing.T) {
+	for name, test := range map[string]struct {
+		in   Input
+		want string
+	}{
+		"imported and applied":        {newInput(fakeLive{livePipeline("7", "metrics")}, withAppliedSpec("7"), withPipelineID("7")), "7"},
+		"imported and owned":          {newInput(fakeLive{livePipeline("7", "metrics", ownedBy(self))}, withPipelineID("7")), "7"},
+		"the ID of another cluster's": {newInput(fakeLive{livePipeline("7", "metrics", ownedBy(otherCluster))}, withPipelineID("7")), ""},
+		"two with other names":        {newInput(fakeLive{livePipeline("1", "a", ownedBy(self)), livePipeline("2", "b", ownedBy(self))}, withAppliedSpec("2")), "2 1"},
+	} {
+		var ids []string
+		for _, p := range Managed(test.in) {
+			ids = append(ids, p.ID)
+		}
+		NewWithT(t).Expect(strings.Join(ids, " ")).To(Equal(test.want), name)
+	}
+}
+
+func TestTheStatusMarksOnlyItsOwnPipelineAsAdopted(t *testing.T) {
+	g := NewWithT(t)
+	in := newInput(nil, withAppliedSpec("1"))
+	in.Pipeline.Status.Adopted = true
+	g.Expect(ShouldOrphan(in, livePipeline("1", "metrics"))).To(BeTrue())
+	g.Expect(ShouldOrphan(in, livePipeline("2", "metrics", ownedBy(self)))).To(BeFalse())
+}
+
+func TestTheSourceInTheSpecReplacesThatOfAnAdoptedPipeline(t *testing.T) {
+	live := withOwner(livePipeline("7", "metrics", fromSource("Terraform")), self, true)
+	d := Decide(newInput(fakeLive{live}, withOutdatedSpec("7"), withSource("Git", "repo")))
+	NewWithT(t).Expect(d.Write.Source).To(Equal(&fleetclient.Source{Type: "Git", Namespace: "repo"}))
+}
+
+func TestASourceWithoutATypeIsCalledAnotherTool(t *testing.T) {
+	d := Decide(newInput(fakeLive{livePipeline("7", "metrics", fromSource("Unspecified"))}))
+	NewWithT(t).Expect(d.Message).To(HavePrefix("Another tool"))
 }

@@ -32,6 +32,9 @@ func TestDesired(t *testing.T) {
 				Source: &fleetclient.Source{Type: "Git", Namespace: "repo"},
 			},
 		},
+		"is enabled on request": {
+			fleetmanagementv1alpha1.PipelineSpec{Enabled: new(true)}, fleetclient.Pipeline{Name: "x", Enabled: true, ConfigType: "Alloy"},
+		},
 		"omits a Kubernetes source": {
 			fleetmanagementv1alpha1.PipelineSpec{Contents: "a {}", Source: source("Kubernetes")}, fleetclient.Pipeline{Name: "x", Contents: "a {}", Enabled: true, ConfigType: "Alloy"},
 		},

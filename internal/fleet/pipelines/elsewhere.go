@@ -73,7 +73,7 @@ func (in Input) pendingRename() *fleetmanagementv1alpha1.ManagedElsewhere {
 	if elsewhere == nil || in.Pipeline.Status.SyncedHash == "" {
 		return nil
 	}
-	if followed, exists := in.Live.Get(elsewhere.ID); !exists || !in.isOwned(followed) {
+	if followed, _ := in.Live.Get(elsewhere.ID); !in.isOwned(followed) {
 		return nil
 	}
 

@@ -94,3 +94,24 @@ func TestAFollowerAwaitsNoRenameThatCannotCome(t *testing.T) {
 		NewWithT(t).Expect(Decide(in).Action).To(Equal(Create), name)
 	}
 }
+
+func TestAPipelineWithoutOwnershipMetadataIsNotReplacedByAnotherClusters(t *testing.T) {
+	d := Decide(newInput(fakeLive{livePipeline("1", "old"), livePipeline("7", "metrics", ownedBy(otherCluster))}, withOutdatedSpec("1")))
+	NewWithT(t).Expect(d).To(And(HaveField("Reason", "NameInUse"), HaveField("Duplicates", BeEmpty())))
+}
+
+func TestAChangeInTheOtherClusterStartsTheWait(t *testing.T) {
+	g := NewWithT(t)
+	in := newFollower()
+	in.Pipeline.Status.ObservedGeneration = in.Pipeline.Generation
+	g.Expect(IsAwaitingChange(in.Pipeline.Status.ManagedElsewhere, now)).To(BeFalse())
+
+	in.Live = fakeLive{livePipeline("7", "metrics", ownedBy(otherCluster), changeContents)}
+	g.Expect(Decide(in).Action).To(Equal(Follow))
+}
+
+func TestAFollowerWithItsOwnPipelineAwaitsNoRename(t *testing.T) {
+	in := newFollower()
+	in.Live = append(in.Live.(fakeLive), livePipeline("1", "metrics", ownedBy(self)))
+	NewWithT(t).Expect(Decide(in).Action).To(Equal(None))
+}

@@ -41,3 +41,29 @@ func TestTheRenamedPipelineIsTheFirstSuccessor(t *testing.T) {
 	g.Expect(successors("Delete")).To(Equal([]string{"moved", "edited", "forgotten", "stranger"}))
 	g.Expect(successors("Orphan")).To(Equal([]string{"edited", "forgotten"}))
 }
+
+func TestOnlyAPipelineThatWouldWriteIsASuccessor(t *testing.T) {
+	dryRun := withAnnotation(fleetmanagementv1alpha1.AnnotationDryRun, "true")
+	for name, test := range map[string]struct {
+		deleted, waiting Input
+		want             int
+	}{
+		"a copy":                {newInput(nil), newInput(nil), 1},
+		"two dry runs":          {newInput(nil, dryRun), newInput(nil, dryRun), 1},
+		"a mirror":              {newInput(nil), newInput(nil, withSource("Grafana", "")), 0},
+		"a deleted copy":        {newInput(nil), newInput(nil, func(in *Input) { in.Pipeline.DeletionTimestamp = &metav1.Time{Time: now} }), 0},
+		"an unfinished rename":  {newInput(nil, func(in *Input) { in.Name = "new" }), newInput(nil), 0},
+		"an invalid annotation": {newInput(nil, withAnnotation(fleetmanagementv1alpha1.AnnotationDryRun, "True")), newInput(nil), 0},
+	} {
+		successors := Successors(test.deleted, livePipeline("1", "metrics", ownedBy(self)), []fleetmanagementv1alpha1.Pipeline{*test.waiting.Pipeline})
+		NewWithT(t).Expect(successors).To(HaveLen(test.want), name)
+	}
+}
+
+func TestAHandoverKeepsTheMarkOfAnAdoptedPipeline(t *testing.T) {
+	successor := &fleetmanagementv1alpha1.Pipeline{ObjectMeta: metav1.ObjectMeta{Namespace: other.Namespace, Name: other.Name}}
+	live := livePipeline("1", "metrics")
+	for _, isAdopted := range []bool{true, false} {
+		NewWithT(t).Expect(HandOver(newInput(nil), withOwner(live, self, isAdopted), successor)).To(Equal(withOwner(live, other, isAdopted)))
+	}
+}

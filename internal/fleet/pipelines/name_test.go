@@ -62,6 +62,8 @@ func TestAScopedNameGetsUnderscoresOnlyAfterARefusal(t *testing.T) {
 		"a restored Pipeline":               {live: fakeLive{livePipeline("1", respelled, ownedBy(self))}, want: respelled},
 		"the Pipeline in another cluster":   {live: fakeLive{livePipeline("1", respelled, ownedBy(otherCluster))}, want: respelled},
 		"another Pipeline's pipeline":       {live: fakeLive{livePipeline("1", respelled, ownedBy(other))}, want: scoped},
+		"a namesake in another namespace":   {live: fakeLive{livePipeline("1", respelled, ownedBy(Owner{"c1", "team", "one"}))}, want: scoped},
+		"a neighbor's pipeline":             {live: fakeLive{livePipeline("1", respelled, ownedBy(Owner{"c1", "team-a", "two"}))}, want: scoped},
 		"an unmanaged pipeline":             {live: fakeLive{livePipeline("1", respelled)}, want: scoped},
 		"a name that is accepted after all": {refused: scoped, live: fakeLive{livePipeline("1", scoped)}, want: scoped},
 	} {
