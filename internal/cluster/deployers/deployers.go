@@ -21,6 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/fixes/origin"
@@ -202,7 +203,7 @@ func readOnce(get getter) getter {
 func (r *Reader) get(ctx context.Context, kind schema.GroupVersionKind, namespace, name string) (*unstructured.Unstructured, error) {
 	o := &unstructured.Unstructured{}
 	o.SetGroupVersionKind(kind)
-	err := r.API.Get(withoutLog(ctx), client.ObjectKey{Namespace: namespace, Name: name}, o)
+	err := cache.GetLive(withoutLog(ctx), r.API, client.ObjectKey{Namespace: namespace, Name: name}, o)
 	switch {
 	case apierrors.IsNotFound(err), meta.IsNoMatchError(err):
 		return nil, nil

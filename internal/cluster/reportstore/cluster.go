@@ -127,7 +127,7 @@ func (c *Cluster) get(ctx context.Context, namespace string, workload reader.Ref
 		return reader.WorkloadUnknown, nil
 	}
 	object.GetObjectKind().SetGroupVersionKind(kind)
-	err := c.live.Get(ctx, client.ObjectKey{Namespace: namespace, Name: workload.Name}, object)
+	err := cache.GetLive(ctx, c.live, client.ObjectKey{Namespace: namespace, Name: workload.Name}, object)
 	switch {
 	case apierrors.IsNotFound(err):
 		return reader.WorkloadGone, nil

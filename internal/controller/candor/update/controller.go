@@ -95,6 +95,7 @@ type progress struct {
 // Sync implements lifecycle.Syncer. Tags and versions of a chart take the same steps. Each ImageUpdate of a chart's release reaches the
 // same verdicts, from shared renderings and scans.
 func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (lifecycle.SyncResult, error) {
+	ctx = cache.RememberWorkloads(ctx)
 	migrate.ImageUpdateStatus(&u.Status)
 	if err := r.slots.restore(ctx); err != nil {
 		return lifecycle.SyncResult{}, err
