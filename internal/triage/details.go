@@ -104,12 +104,8 @@ func compareDetails(a, b *Detail) int {
 	return cmp.Or(CompareRecords(a.Record, b.Record), cmp.Compare(a.ID, b.ID))
 }
 
-// ListDetails returns a Detail for each ID in records, which must belong to f. Without a report, it uses the entries that f stores.
-func (p *Planner) ListDetails(ctx context.Context, f *candorv1alpha1.Finding, records []*Record) ([]Detail, error) {
-	return p.listDetails(ctx, f, records, entryIndex{})
-}
-
-// listDetails overwrites byID, which many Findings can therefore use in turn.
+// listDetails returns a Detail for each ID in records, which must belong to f. Without a report, it uses the entries that f stores. It
+// overwrites byID, which many Findings can therefore use in turn.
 func (p *Planner) listDetails(ctx context.Context, f *candorv1alpha1.Finding, records []*Record, byID entryIndex) ([]Detail, error) {
 	entries, image, err := p.readEntries(ctx, f)
 	if err != nil {

@@ -13,9 +13,11 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/golden"
+	"github.com/candor-dev/candor/test/match"
 )
 
 func withCondition(condition string, status metav1.ConditionStatus, reason, message string) findingOption {
@@ -147,4 +149,55 @@ func TestOnlyAnExpiredSuppressionOfTheFindingsEntriesIsCited(t *testing.T) {
 		h := History{Finding: &f, Rules: suppression.Rules{suppression.RuleOf(expired, 0)}}
 		NewWithT(t).Expect(strings.Contains(h.suppressedStep(noon).Reason, "old expired")).To(Equal(isCited), id)
 	}
+}
+
+func TestAStepCitesOnlyTheFactsThatApply(t *testing.T) {
+	operating := fromYAML[candorv1alpha1.OperatingPolicy]("spec: {exploitData: {kev: {}}}, status: {conditions: [{type: ExploitDataAvailable, status: 'True'}, " +
+		"{type: LLMPaused, status: 'True', message: Paused.}, {type: BudgetExhausted, status: 'False', message: Within.}]}")
+	explanation := fromYAML[candorv1alpha1.Explanation]("status: {conditions: [{type: Ready, message: Queued.}]}")
+	rules := ruleSetOf(newRule("active", -9, 9, wholeWorkload), newRule("other", -9, -1, "workload: {kind: Deployment, name: db}"))
+	event := corev1.Event{Reason: "Repeated", Series: &corev1.EventSeries{LastObservedTime: metav1.MicroTime(daysFromNoon(-3))}}
+	for name, test := range map[string]struct {
+		finding *candorv1alpha1.Finding
+		want    string
+	}{
+		"no status":              {webFinding(withStatus("firstSeenTime: null")), "^Seen unknown"},
+		"ransomware":             {webFinding(withEvidence("exploited: [{id: A, ransomware: true}]")), "^Exploited yes.*ransomware attacks.$"},
+		"a suppressed exploit":   {webFinding(withEvidence("suppressedExploited: [{id: A, suppressedBy: r}]")), "^Exploited yes.*suppressed by r"},
+		"an ended Finding":       {webFinding(markResolved), "^Exploited unknown"},
+		"no evidence":            {webFinding(withoutEvidence), "^Exploited no"},
+		"unchecked suppressions": {webFinding(withEvidence("suppressed: 1")), "^Exploited unknown"},
+		"checked suppressions":   {webFinding(withEvidence("suppressed: 1, suppressedExploitedTotal: 0")), "^Exploited no"},
+		"delays":                 {webFinding(withStatus("conditions: [{type: Explained, reason: Pending, message: Pending.}]")), "^Explained no Pending. Paused. Queued.$"},
+		"suppressed entries":     {webFinding(withEvidence("suppressed: 1, suppressedBy: [r]")), "^Suppressed no.* 1 of 2 .*: r.$"},
+		"no deadline at the end": {webFinding(markResolved), "^Due no Only open"},
+		"a missed deadline":      {webFinding(withDeadlineInDays(-3), withStatus("conditions: [{type: Overdue, message: Missed.}]")), "^Due 3d ago Missed.$"},
+		"a series of events":     {webFinding(), "^Event 3d ago"},
+	} {
+		h := History{Finding: test.finding, OperatingPolicy: &operating, Explanation: &explanation, Rules: rules.Rules, Events: []corev1.Event{event}}
+		var rows []string
+		for _, step := range h.Steps(noon) {
+			rows = append(rows, step.Name+" "+step.Result+" "+step.Reason)
+		}
+		NewWithT(t).Expect(rows).To(ContainElement(MatchRegexp(test.want)), name)
+	}
+}
+
+func TestScoresAloneAreNoExploitData(t *testing.T) {
+	operating := fromYAML[candorv1alpha1.OperatingPolicy]("spec: {exploitData: {epss: {}}}")
+	NewWithT(t).Expect(DescribeMissingExploitData(&operating)).To(ContainSubstring("spec.exploitData.kev"))
+}
+
+func TestANotificationNamesItsClusterPolicyAndTheRefusedRecipients(t *testing.T) {
+	platform := fromYAML[candorv1alpha1.ClusterSignalPolicy]("metadata: {name: platform}, spec: {providers: [trivy], sinks: [{name: mail, type: Email}]}, " +
+		"status: {sinks: [{name: mail, startTime: '2026-12-01T00:00:00Z', summaryTime: '2026-12-01T00:00:00Z', refusedRecipients: [{address: a@example.com}]}]}")
+	f := webFinding(withSpec("severity: HIGH"), withStatus("clusterPolicies: [platform]"))
+	h := History{Finding: f, Policies: policy.Set{Cluster: []candorv1alpha1.ClusterSignalPolicy{platform}}.All()}
+	NewWithT(t).Expect(h.notifiedSteps(noon)).To(ConsistOf(And(
+		HaveField("Result", yes), HaveField("Reason", match.Substrings("ClusterSignalPolicy platform/mail", "a@example.com")))))
+}
+
+func TestAnotherScannersFindingIsNoSuccessor(t *testing.T) {
+	h := History{Finding: webFinding(withSpec("observed: Replaced")), Others: []candorv1alpha1.Finding{*webFinding(fromProvider("rhacs"))}}
+	NewWithT(t).Expect(h.replacedStep().Reason).To(ContainSubstring("kubectl get findings"))
 }

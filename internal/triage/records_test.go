@@ -83,7 +83,7 @@ func TestSummarize_CountsTheStateAtTheEndAndTheRecentChanges(t *testing.T) {
 
 func detailsOf(t *testing.T, cluster string, list ...candorv1alpha1.Finding) (all []*Detail) {
 	for _, f := range list {
-		details, err := NewPlanner(policy.Set{}, RuleSet{}, noon).ListDetails(t.Context(), &f, recordsOf(f))
+		details, err := NewPlanner(policy.Set{}, RuleSet{}, noon).listDetails(t.Context(), &f, recordsOf(f), entryIndex{})
 		NewWithT(t).Expect(err).NotTo(HaveOccurred())
 		for i := range details {
 			details[i].Cluster, all = cluster, append(all, &details[i])

@@ -1,0 +1,79 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"fmt"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/labels"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+)
+
+func TestExceptionsCountTheOpenFindingsThatTheyCover(t *testing.T) {
+	rules := NewRuleSet(suppression.Resources{
+		Suppressions: []candorv1alpha1.Suppression{
+			newRule("by-id", -9, 9, "vulnerabilityIDs: [A], untilFixAvailable: true"),
+			newRule("whole", -9, 9, wholeWorkload),
+			newRule("expired", -9, -1, wholeWorkload),
+		},
+		ClusterSuppressions: []candorv1alpha1.ClusterSuppression{
+			fromYAML[candorv1alpha1.ClusterSuppression]("metadata: {name: shared}, spec: {packages: [xz], namespaceSelector: {matchLabels: {tier: test}}}"),
+		},
+		VEXSources: vendorVEX(),
+	})
+	rules.Labels["team-a"] = labels.Set{"tier": "test"}
+	list := []candorv1alpha1.Finding{
+		*webFinding(withEvidence("suppressedBy: [by-id, deleted, ClusterSuppression/shared, VEXSource/hidden], suppressedExploited: " +
+			"[{id: A, suppressedBy: by-id}, {id: B, suppressedBy: ClusterSuppression/shared}, {id: C, suppressedBy: deleted}]")),
+		*webFinding(markResolved, withEvidence("suppressedExploited: [{id: D}]")),
+		newFinding("db", "HIGH", hiddenByPlatform, withoutEvidence),
+	}
+
+	g := NewWithT(t)
+	var rows []string
+	for _, e := range rules.ListExceptions(nil, list, noon) {
+		rows = append(rows, fmt.Sprintf("%s: %d %q %s", e.Name, e.Findings, e.Covers, e.Exploited))
+	}
+	g.Expect(rows).To(ConsistOf(
+		`by-id: 1 ["A" "until a fix is available"] [A]`,
+		`whole: 1 ["Deployment/web"] []`,
+		`shared: 1 ["packages xz" "namespaces tier=test"] [B]`,
+		`vendor: 0 ["1 statement" "images nginx"] []`,
+		`hidden: 1 [] []`,
+		`platform: 1 [] []`,
+	))
+	g.Expect(rules.ListExceptions([]string{"team-b"}, nil, noon)).To(ConsistOf(HaveField("Name", "vendor")))
+	g.Expect(ListSuppressedExploits(list)).To(Equal([]string{"A", "B", "C"}))
+}
+
+func TestAReadableClusterSuppressionCountsAFindingOnce(t *testing.T) {
+	platform := fromYAML[candorv1alpha1.ClusterSuppression]("metadata: {name: platform}, spec: {" + wholeWorkload + "}")
+	rules := NewRuleSet(suppression.Resources{ClusterSuppressions: []candorv1alpha1.ClusterSuppression{platform}})
+	NewWithT(t).Expect(rules.ListExceptions(nil, []candorv1alpha1.Finding{*webFinding(hiddenByPlatform)}, noon)).To(ConsistOf(HaveField("Findings", 1)))
+}
+
+func TestOnlyACurrentStatusShortensASuppression(t *testing.T) {
+	for observed, expires := range map[int64]int{2: 3, 1: 9} {
+		rule := newRule("long", -9, 9, wholeWorkload)
+		rule.Generation = 2
+		rule.Status = candorv1alpha1.SuppressionStatus{ObservedGeneration: observed, ExpirationTime: new(daysFromNoon(3))}
+		NewWithT(t).Expect(ruleSetOf(rule).Rules[0].Expiration).To(Equal(daysFromNoon(expires).Time))
+	}
+}
+
+func TestAnExpiredRuleIsListedOnceIfItWasInForceDuringThePeriod(t *testing.T) {
+	rules := ruleSetOf(
+		newRule("during", -30, -15, wholeWorkload),
+		newRule("before", -30, -25, wholeWorkload),
+		newRule("after", -5, -1, wholeWorkload),
+		newRule("never", -12, -15, wholeWorkload),
+		newRule("active", -30, 1, wholeWorkload),
+	)
+	expired := rules.ListExpired([]string{"team-a", "team-a"}, daysFromNoon(-20).Time, daysFromNoon(-10).Time, noon)
+	NewWithT(t).Expect(expired).To(ConsistOf(HaveField("Name", "during")))
+}
