@@ -165,7 +165,7 @@ func newBuilder(mgr manager.Manager, options Options, deps Dependencies) (*build
 	b := &builder{
 		mgr: mgr, options: options, deps: deps, fleet: fleet, caFiles: caFiles, process: string(uuid.NewUUID()),
 		providers: &reportstore.Providers{ReportTypes: reportTypes, ClusterNamespace: clusterNamespace, Pool: list},
-		metrics:   metrics.NewMetrics(mgr.GetCache()).WithPool(list),
+		metrics:   metrics.NewMetrics(mgr.GetCache()).WithPool(list).WithMemoryLimit(options.Memory.Container),
 		secrets:   secrets.NewSecrets(mgr.GetAPIReader(), deps.Clock),
 		exploits:  &exploits.Store{},
 		ledger:    &migrate.Ledger{APIReader: mgr.GetAPIReader()},

@@ -15,6 +15,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -72,6 +73,10 @@ type Cluster struct {
 	AdmissionBindings      Listing[Resource]
 	// AdmissionFiles has the ConfigMap of admission.yaml for each namespace in which that file was applied.
 	AdmissionFiles Listing[Resource]
+	// Settings has the ConfigMaps with the SettingsName.
+	Settings Listing[corev1.ConfigMap]
+	// ClosedFindings has the namespace of each Finding that is not open. It can be empty if they are within the FindingCapacity.
+	ClosedFindings Listing[string]
 	TrivyOperators Listing[appsv1.Deployment]
 	// TrivyVersions has the scanner's version in one VulnerabilityReport, if there is a report. An old version is that of the newest one.
 	TrivyVersions     Listing[string]

@@ -50,6 +50,9 @@ func checkManager(c *Cluster, check *Check) {
 	default:
 		check.add(Unknown, "", "No Lease was found. The manager is not installed, or runs without --leader-elect.")
 	}
+
+	checkPause(c, check)
+	checkCapacity(c, check)
 }
 
 func describeDeployment(d appsv1.Deployment) string {

@@ -139,6 +139,10 @@ func checkPolicies(c *Cluster, check *Check) {
 		check.addIfTrue(Failed, s, candorv1alpha1.ConditionReceiverFull, candorv1alpha1.ConditionMemoryLimitReached)
 		check.addIfTrue(Warning, s, candorv1alpha1.ConditionFieldsWithoutEffect)
 		for _, omission := range p.Status.Omitted {
+			if omission.Reason == policy.ReasonRejected {
+				check.add(Failed, s.name, fmt.Sprintf("Candor cannot write %s. %s", strings.TrimSuffix(omission.Example, "."), omission.Remedy))
+				continue
+			}
 			check.add(Warning, s.name, describeOmission(omission))
 		}
 	}

@@ -28,6 +28,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
+	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/internal/health"
 	"github.com/candor-dev/candor/internal/load"
 )
@@ -75,6 +76,11 @@ func (r *healthReader) read(ctx context.Context, now time.Time) (c *health.Clust
 	c.AdmissionBindings = readListing[health.Resource](ctx, r, admission.WithKind("ValidatingAdmissionPolicyBinding"))
 	c.AdmissionFiles = readListing[health.Resource](ctx, r, corev1.SchemeGroupVersion.WithKind("ConfigMap"),
 		client.MatchingFields{metav1.ObjectNameField: "candor-admission-version"})
+	c.Settings = readListing[corev1.ConfigMap](ctx, r, corev1.SchemeGroupVersion.WithKind("ConfigMap"),
+		client.MatchingFields{metav1.ObjectNameField: health.SettingsName})
+	if capacity := c.FindingCapacity(); capacity > 0 {
+		c.ClosedFindings = r.readClosedFindings(ctx, capacity)
+	}
 	c.TrivyOperators = readListing[appsv1.Deployment](ctx, r, deployments, client.MatchingLabels{nameLabel: "trivy-operator"})
 	c.TrivyVersions = r.readTrivyVersion(ctx)
 	c.OperatingPolicies = readListing[candorv1alpha1.OperatingPolicy](ctx, r, load.OperatingPolicies.GroupVersionKind)
@@ -111,6 +117,32 @@ func (r *healthReader) findCRDs(version schema.GroupVersion, addToScheme func(*r
 		}
 	}
 	return crds, nil
+}
+
+// readClosedFindings needs only one small request if all Findings together are within the capacity.
+func (r *healthReader) readClosedFindings(ctx context.Context, capacity int64) health.Listing[string] {
+	kind := candorv1alpha1.GroupVersion.WithKind("Finding")
+	return readWhereAllowed(r, kind, func(_ *unstructured.UnstructuredList, in client.InNamespace) ([]string, error) {
+		empty := &metav1.PartialObjectMetadataList{}
+		empty.SetGroupVersionKind(listKind(kind))
+
+		first := empty.DeepCopy()
+		if err := r.client.List(ctx, first, in, client.Limit(1)); err != nil {
+			return nil, err
+		}
+		if remaining := first.RemainingItemCount; remaining != nil && *remaining < capacity {
+			return nil, nil
+		}
+
+		var namespaces []string
+		open := verify.StateLabel(candorv1alpha1.OutcomeStillPresent)
+		err := forEachItem(ctx, r.client, empty, func(f *metav1.PartialObjectMetadata) {
+			if f.Labels[candorv1alpha1.LabelState] != open {
+				namespaces = append(namespaces, f.Namespace)
+			}
+		}, in)
+		return namespaces, err
+	})
 }
 
 // readTrivyVersion reads one report, because reports are large. If that is from an old Trivy, it may predate an upgrade, so the newest

@@ -63,6 +63,16 @@ spec:
         description: Candor omits the least severe entries from {{ $value }} reports, and cannot resolve their Findings.
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorMemoryLimitReached.md
 
+    - alert: CandorTooManyFindings
+      expr: max by (namespace) (candor_closed_findings_ratio{job="candor"}) > 1
+      for: 1h
+      labels:
+        severity: warning
+      annotations:
+        summary: The cluster has more Findings than Candor's memory limit is sized for.
+        description: The Findings that are no longer open have reached {{ $value | humanizePercentage }} of the capacity.
+        runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorTooManyFindings.md
+
     # Each test request briefly lifts the pause, so the expression looks back 5 minutes. The alert waits 30 minutes to ignore short outages.
     - alert: CandorLLMPaused
       expr: max by (namespace) (max_over_time(candor_llm_paused{job="candor"}[5m])) == 1

@@ -29,13 +29,14 @@ func (r *Rejections) AddHandler(handler func(namespace string)) {
 	r.handlers = append(r.handlers, handler)
 }
 
-// Record stores the result of writing f. Errors that do not depend on the Finding, such as timeouts, change nothing.
+// Record stores the result of writing f. Errors that pass by themselves, such as timeouts, change nothing.
 func (r *Rejections) Record(f *candorv1alpha1.Finding, err error) {
 	id := findings.IdentityOf(f)
 	switch {
 	case err == nil, apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause): // a deleted namespace needs no Findings
 		r.Forget(id)
-	case apierrors.IsInvalid(err) || apierrors.IsForbidden(err) || apierrors.IsBadRequest(err) || apierrors.IsRequestEntityTooLargeError(err):
+	case apierrors.IsInvalid(err) || apierrors.IsForbidden(err) || apierrors.IsBadRequest(err) || apierrors.IsRequestEntityTooLargeError(err),
+		apierrors.IsInternalError(err): // such as an admission webhook that is down
 		rejection := policy.Rejection{Provider: id.Provider, Finding: f.Name, Message: findings.Clean(err.Error(), 512)}
 		if f.Spec.Evidence != nil {
 			rejection.Entries = int(f.Spec.Evidence.Total)

@@ -16,6 +16,21 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
+func TestAFailingWebhookIsARejectionUntilAWriteSucceeds(t *testing.T) {
+	g := NewWithT(t)
+	f := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "web"}}
+
+	var rejections Rejections
+	rejections.Record(f, apierrors.NewTooManyRequests("busy", 1))
+	g.Expect(rejections.List("shop")).To(BeEmpty())
+
+	rejections.Record(f, apierrors.NewInternalError(errors.New("failed calling webhook")))
+	g.Expect(rejections.List("shop")).To(ConsistOf(HaveField("Message", ContainSubstring("webhook"))))
+
+	rejections.Record(f, nil)
+	g.Expect(rejections.List("shop")).To(BeEmpty())
+}
+
 func TestATerminatingNamespaceRejectsNoFinding(t *testing.T) {
 	g := NewWithT(t)
 	f := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "web"}}

@@ -99,9 +99,11 @@ func NewMetrics(c ctrlcache.Cache) *Metrics {
 			Name: "candor_provider_up", Help: "1 if the provider's reports are being watched, or if its CRD is installed and no policy selects it. 0 otherwise.",
 		}, []string{"provider"}),
 		findings: &findingsCollector{
-			cache:      c,
-			byOutcome:  prometheus.NewDesc("candor_findings", "Number of unsuppressed Findings, by severity and outcome.", []string{"severity", "outcome"}, nil),
-			entries:    prometheus.NewDesc("candor_entries_open", "Number of unsuppressed entries, such as CVEs, in open Findings, by severity. An entry counts once for each Finding.", []string{"severity"}, nil),
+			cache:     c,
+			byOutcome: prometheus.NewDesc("candor_findings", "Number of unsuppressed Findings, by severity and outcome.", []string{"severity", "outcome"}, nil),
+			entries:   prometheus.NewDesc("candor_entries_open", "Number of unsuppressed entries, such as CVEs, in open Findings, by severity. An entry counts once for each Finding.", []string{"severity"}, nil),
+			closedRatio: prometheus.NewDesc("candor_closed_findings_ratio",
+				"Number of Findings that are not open, divided by the number for which the container's memory limit is sized.", nil, nil),
 			suppressed: prometheus.NewDesc("candor_findings_suppressed", "Number of suppressed Findings.", nil, nil),
 			exploited:  prometheus.NewDesc("candor_findings_exploited", "Number of open, unsuppressed Findings with known exploits, by severity.", []string{"severity"}, nil),
 			overdue:    prometheus.NewDesc("candor_findings_overdue", "Number of open Findings whose deadline has passed, by severity.", []string{"severity"}, nil),
@@ -147,6 +149,12 @@ func NewMetrics(c ctrlcache.Cache) *Metrics {
 			m.transitions.WithLabelValues(string(outcome), severity)
 		}
 	}
+	return m
+}
+
+// WithMemoryLimit makes m compare the closed Findings with the container's memory limit in bytes, unless that is zero. It returns m.
+func (m *Metrics) WithMemoryLimit(limit int64) *Metrics {
+	m.findings.capacity = history.Capacity(limit)
 	return m
 }
 
@@ -381,6 +389,8 @@ func (c *sourcesCollector) countGitFailures(ctx context.Context) (map[string]int
 type findingsCollector struct {
 	cache                                              ctrlcache.Cache
 	byOutcome, suppressed, exploited, overdue, entries *prometheus.Desc
+	closedRatio                                        *prometheus.Desc
+	capacity                                           int64
 }
 
 // Describe implements prometheus.Collector.
@@ -390,6 +400,7 @@ func (c *findingsCollector) Describe(ch chan<- *prometheus.Desc) {
 	ch <- c.exploited
 	ch <- c.overdue
 	ch <- c.entries
+	ch <- c.closedRatio
 }
 
 // Collect implements prometheus.Collector.
@@ -405,8 +416,12 @@ func (c *findingsCollector) Collect(ch chan<- prometheus.Metric) {
 	counts, suppressed := map[labels]int{}, 0
 	exploited, overdue := map[candorv1alpha1.Severity]int{}, map[candorv1alpha1.Severity]int{}
 	entries := map[candorv1alpha1.Severity]int32{}
+	closed := 0
 	for _, f := range list {
 		status := &f.Status
+		if status.VerificationOutcome != "" && !verify.IsOpen(status.VerificationOutcome) {
+			closed++
+		}
 		if meta.IsStatusConditionTrue(status.Conditions, candorv1alpha1.ConditionSuppressed) {
 			suppressed++
 			continue
@@ -434,6 +449,9 @@ func (c *findingsCollector) Collect(ch chan<- prometheus.Metric) {
 		ch <- prometheus.MustNewConstMetric(c.byOutcome, prometheus.GaugeValue, float64(n), l.severity, l.outcome)
 	}
 	ch <- prometheus.MustNewConstMetric(c.suppressed, prometheus.GaugeValue, float64(suppressed))
+	if c.capacity > 0 {
+		ch <- prometheus.MustNewConstMetric(c.closedRatio, prometheus.GaugeValue, float64(closed)/float64(c.capacity))
+	}
 }
 
 // explanationsCollector counts the cached Explanations, and reads the LLM budget and pause state from the OperatingPolicy's status.

@@ -23,6 +23,9 @@ const (
 // ReasonNotScanned is the reason of the Omission that counts containers without a complete scan.
 const ReasonNotScanned = "NotScanned"
 
+// ReasonRejected is the reason of the Omission that counts the entries of Findings that could not be written.
+const ReasonRejected = "Rejected"
+
 const moreMemory = "Ask an administrator to increase the manager's memory limit, and GOMEMLIMIT if it is set."
 
 // omissionKinds holds the reason and the remedy for each cause of an omission. Drops that are routine, such as reports about a scanner's
@@ -38,8 +41,8 @@ var omissionKinds = map[string]candorv1alpha1.Omission{
 	findings.DropClusterLimit:     {Reason: candorv1alpha1.ReasonClusterLimit, Remedy: moreMemory},
 	findings.DropNotScanned:       {Reason: ReasonNotScanned, Remedy: "Check that the scanner can pull the image and supports it."},
 	findings.DropRejected: {
-		Reason: "Rejected",
-		Remedy: "Ask an administrator to upgrade Candor's CRDs, or to change the quota or admission policy that the example names.",
+		Reason: ReasonRejected,
+		Remedy: "Ask an administrator to upgrade Candor's CRDs, or to fix the quota, admission policy or webhook that the error names.",
 	},
 }
 

@@ -185,6 +185,13 @@ func TestAlertsFireInEachScenario(t *testing.T) {
 			healthySeries(`candor_reports_incomplete{reason="cluster_limit"} 0x60 500x300`), 80 * time.Minute,
 			[]string{`CandorMemoryLimitReached{namespace="candor-system", severity="warning"}`},
 		},
+		"the closed Findings exceed the capacity": {
+			healthySeries(`candor_closed_findings_ratio{} 1x60 1.1x300`), 125 * time.Minute,
+			[]string{`CandorTooManyFindings{namespace="candor-system", severity="warning"}`},
+		},
+		"the closed Findings are at the capacity": {
+			healthySeries(`candor_closed_findings_ratio{} 1x300`), 125 * time.Minute, nil,
+		},
 		"the cluster's reports exceed the memory limit for 10 minutes": {
 			healthySeries(`candor_reports_incomplete{reason="cluster_limit"} 0x60 500x10 0x100`), 80 * time.Minute, nil,
 		},
