@@ -114,6 +114,9 @@ func (c chatPlanner) judgeByFinding(f tracked) verdict {
 	if isInheritedAndGone(f.Finding) {
 		whole = stateChange{known: whole.known, reason: inheritedRun}
 	}
+	if f.Spec.Tracking.End.Late { // the workload stopped long ago, so its end is no news
+		whole = stateChange{known: whole.known, reason: noLongerPresent}
+	}
 	v := c.combine(f, whole, c.judgeEntries(f, c.entriesNotifiedUntil(f)))
 	if v.event != nil && v.event.isAboutInheritedState() {
 		v.reason = comparisonPending

@@ -259,6 +259,11 @@ func (c *inventory) PodController(_ context.Context, namespace, name string) (re
 	return reader.ControllerOf(pod), true, nil
 }
 
+// PodFinishTime implements reader.Cluster. A search lists the reports about finished pods too, so an inventory does not keep their times.
+func (*inventory) PodFinishTime(context.Context, string, string) (time.Time, error) {
+	return time.Time{}, nil
+}
+
 // Exists implements reader.Cluster. A DaemonSet or StatefulSet is known only through its pods.
 func (c *inventory) Exists(_ context.Context, namespace string, workload reader.Ref) (bool, error) {
 	for resource := range c.pods {

@@ -6,7 +6,6 @@ package reportstore
 import (
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 	"sync"
 	"time"
@@ -18,7 +17,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/types"
 	lru "k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/utils/clock"
 	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
@@ -42,16 +40,14 @@ const (
 	podPageSize = 100
 )
 
-// generatedPodName matches pod names with a random suffix. Unlike the names of StatefulSet pods, these names are never reused.
-var generatedPodName = regexp.MustCompile(`-[bcdfghjklmnpqrstvwxz2456789]{5}$`)
-
 // Cluster implements reader.Cluster for the manager.
 type Cluster struct {
 	*Providers
 	cache ctrlcache.Cache
 	// live reads pods and workloads directly from the API server, because caching all pods would use too much memory.
-	live client.Reader
-	// lookups holds the results of PodController and Exists, which rarely change, and the shared lists of StartedContainers.
+	live  client.Reader
+	clock clock.PassiveClock
+	// lookups holds the results of readPod and Exists, which rarely change, and the shared lists of StartedContainers.
 	lookups     *lru.LRUExpireCache
 	sharedLists singleflight.Group
 	// podIndexes maps each podIndexKey to a *podIndex. podIndexesMu is held to add one.
@@ -59,42 +55,12 @@ type Cluster struct {
 	podIndexesMu sync.Mutex
 }
 
-type podController struct {
-	reader.Ref
-	exists bool
-}
-
 // NewCluster returns a Cluster with an empty cache of pods.
 func NewCluster(providers *Providers, cached ctrlcache.Cache, live client.Reader, clk clock.PassiveClock) *Cluster {
 	return &Cluster{
-		Providers: providers, cache: cached, live: live,
+		Providers: providers, cache: cached, live: live, clock: clk,
 		lookups: lru.NewLRUExpireCacheWithClock(maxLookups, clk), podIndexes: lru.NewLRUExpireCacheWithClock(maxLookups, clk),
 	}
-}
-
-// PodController implements reader.Cluster.
-func (c *Cluster) PodController(ctx context.Context, namespace, name string) (reader.Ref, bool, error) {
-	key := types.NamespacedName{Namespace: namespace, Name: name}
-	if cached, isKnown := c.lookups.Get(key); isKnown {
-		return cached.(podController).Ref, cached.(podController).exists, nil
-	}
-	pod := &metav1.PartialObjectMetadata{}
-	pod.SetGroupVersionKind(findings.WorkloadKinds[reader.PodKind])
-	err := c.live.Get(ctx, key, pod)
-	if client.IgnoreNotFound(err) != nil {
-		return reader.Ref{}, false, fmt.Errorf("reading pod %s: %w", key, err)
-	}
-	controller := podController{reader.ControllerOf(pod), err == nil}
-	if controller.exists || generatedPodName.MatchString(name) { // reports can refer to hundreds of deleted pods
-		c.lookups.Add(key, controller, lookupTTL)
-	}
-	return controller.Ref, controller.exists, nil
-}
-
-// IsPodCached reports whether PodController needs no request for a pod.
-func (c *Cluster) IsPodCached(namespace, name string) bool {
-	_, isKnown := c.lookups.Get(types.NamespacedName{Namespace: namespace, Name: name})
-	return isKnown
 }
 
 // ReadState returns the state of a workload. sourceKind is the provider's SourceKind. It is needed only for Pipelines and scans, which
@@ -164,13 +130,13 @@ func (c *Cluster) VisitPods(ctx context.Context, namespace string, workload read
 		return err
 	}
 	labels, _, _ := unstructured.NestedStringMap(object.Object, "spec", "selector", "matchLabels")
-	return c.listPods(ctx, namespace, labels, visit)
+	return c.listPods(ctx, namespace, visit, client.MatchingLabels(labels))
 }
 
-func (c *Cluster) listPods(ctx context.Context, namespace string, labels map[string]string, visit func([]corev1.Pod)) error {
+func (c *Cluster) listPods(ctx context.Context, namespace string, visit func([]corev1.Pod), options ...client.ListOption) error {
 	for page := ""; ; {
 		var pods corev1.PodList
-		err := c.live.List(ctx, &pods, client.InNamespace(namespace), client.MatchingLabels(labels), client.Limit(podPageSize), client.Continue(page))
+		err := c.live.List(ctx, &pods, append(options, client.InNamespace(namespace), client.Limit(podPageSize), client.Continue(page))...)
 		if err != nil {
 			return fmt.Errorf("listing the pods in namespace %s: %w", namespace, err)
 		}

@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"slices"
 	"time"
 
 	"github.com/go-json-experiment/json/jsontext"
@@ -83,7 +84,11 @@ func newObjectTypes() map[string]client.Object {
 func NewObjectInformer(cfg *rest.Config, httpClient *http.Client, kind string) (func(time.Duration, toolscache.Indexers) toolscache.SharedIndexInformer, error) {
 	gvk := findings.WorkloadKinds[kind]
 	resource, _ := meta.UnsafeGuessKindToResource(gvk)
-	decodeFields := listwatch.Unstructured(gvk, reader.ObjectFields)
+	fields := reader.ObjectFields
+	if kind == "Job" {
+		fields = slices.Concat(fields, reader.JobFields)
+	}
+	decodeFields := listwatch.Unstructured(gvk, fields)
 	decode := func(d *jsontext.Decoder) (client.Object, error) {
 		full, err := decodeFields(d)
 		if err != nil {

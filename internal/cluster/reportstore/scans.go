@@ -94,7 +94,8 @@ func (c *Cluster) AwaitedRescans(ctx context.Context, f *candorv1alpha1.Finding,
 	return awaited.UnsortedList(), nil
 }
 
-// readWorkload returns what the reports show about the workload that a subject belongs to. The results are empty if there is none.
+// readWorkload returns what the reports show about the workload that a subject belongs to. The results are empty if there is none, or
+// if it finished long ago.
 func (c *Cluster) readWorkload(ctx context.Context, reportType findings.ReportType, s findings.Subject) (findings.Identity, reader.View, error) {
 	r := reader.Reader{Cluster: c}
 	workload, exists, err := r.Resolve(ctx, s.Namespace, reader.Ref{Kind: s.Kind, Name: s.Name})
@@ -103,5 +104,8 @@ func (c *Cluster) readWorkload(ctx context.Context, reportType findings.ReportTy
 	}
 	id := findings.Identity{Provider: reportType.Provider, Namespace: s.Namespace, Kind: workload.Kind, Name: workload.Name, Container: s.Container}
 	view, err := r.Read(ctx, reportType, id)
+	if view.IsOver(c.clock.Now()) {
+		return findings.Identity{}, reader.View{}, err
+	}
 	return id, view, err
 }

@@ -34,7 +34,7 @@ func (c *Cluster) StartedContainers(
 		if cached, isKnown := c.lookups.Get(key); isKnown {
 			return cached, nil
 		}
-		if err := c.listPods(ctx, namespace, nil, add); err != nil {
+		if err := c.listPods(ctx, namespace, add); err != nil {
 			return nil, err
 		}
 		c.lookups.Add(key, started, sharedListTTL)

@@ -53,6 +53,7 @@ type fakeCluster struct {
 	suppressions []candorv1alpha1.Suppression
 	exploits     exploits.Data
 	state        reader.WorkloadState
+	finished     time.Time
 	unprovenFor  time.Duration
 	memo         *Memo
 
@@ -209,8 +210,8 @@ func (c *fakeCluster) StartedContainers(maxAge time.Duration) ([]reader.StartedC
 
 func (c *fakeCluster) WorkloadState() (reader.WorkloadState, error) { return c.state, nil }
 
-func (*fakeCluster) Object(_ context.Context, _ string, resource reader.Ref) (reader.Object, bool, error) {
-	return reader.Object{Ref: resource}, true, nil
+func (c *fakeCluster) Object(_ context.Context, _ string, resource reader.Ref) (reader.Object, bool, error) {
+	return reader.Object{Ref: resource, Finished: c.finished}, true, nil
 }
 
 func (c *fakeCluster) Owned(_ context.Context, _ string, owner reader.Ref) (owned []reader.Object, _ error) {
@@ -223,6 +224,10 @@ func (c *fakeCluster) Owned(_ context.Context, _ string, owner reader.Ref) (owne
 func (c *fakeCluster) PodController(_ context.Context, _, name string) (reader.Ref, bool, error) {
 	pod, exists := c.pods[name]
 	return reader.ControllerOf(&pod), exists, nil
+}
+
+func (c *fakeCluster) PodFinishTime(_ context.Context, _, name string) (time.Time, error) {
+	return reader.FinishTime(new(c.pods[name])), nil
 }
 
 func (c *fakeCluster) Reports(_ context.Context, _ findings.ReportType, _ string, resource reader.Ref) (reports []findings.Report, _ error) {

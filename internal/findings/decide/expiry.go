@@ -71,11 +71,14 @@ func (s *step) noteOutdatedScan(v verdict) verdict {
 	return v
 }
 
-// checkedAtExpiry returns r with a check for the time when the report expires. That time differs between the workloads of an image, so the
-// Memo does not hold it.
+// checkedAtExpiry returns r with a check for the time when the report expires, or finished work ends. These times differ between the
+// workloads of an image, so the Memo does not hold them.
 func (r Result) checkedAtExpiry(in *Input) Result {
 	if r.Finding != nil && !in.isExpired() {
 		r.checkAt(in.expiry())
+	}
+	if isPending := r.Finding != nil || r.IsUnproven; isPending && !in.IsOver(in.Now) {
+		r.checkAt(in.OverTime())
 	}
 	if scanned := in.storedScanTime(); r.Finding != nil && !scanned.IsZero() && !in.isScanOutdated() {
 		r.checkAt(coverage.CoversUntil(scanned, 0).Add(time.Second))

@@ -4,6 +4,8 @@
 package decide
 
 import (
+	"slices"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -30,6 +32,7 @@ func (s *step) newScan(next *candorv1alpha1.FindingSpec, v verdict, unsuppressed
 		scan.PreviousExploited = s.spec.Evidence.Exploited
 	}
 	if v.closeAs != nil {
+		scan.Fixed = slices.Concat(v.fixed, s.findPassedRules())
 		scan.Close = func(item history.Item) history.Item {
 			item.Outcome = v.closeAs(item.ID)
 			return s.withFinalFacts(item)
@@ -80,6 +83,10 @@ func (s *step) setHistory(next *candorv1alpha1.Finding, scan history.Scan) histo
 	result := history.Update(previous, scan, s.Now)
 	if result.History != previous || s.spec.History == nil {
 		next.Spec.History = result.History
+	}
+	if result.History != previous && s.Type.IsCombined {
+		storedErrors := slices.DeleteFunc(s.listedEntries(), func(e findings.Entry) bool { return !s.isStoredError(e) })
+		trackUnfixedRules(&next.Spec, s.proofOf, history.Keys(storedErrors))
 	}
 	if previous == nil && len(scan.Inherited) > 0 && len(result.Opened) == 0 {
 		next.Spec.Tracking.InheritedFrom = s.relatives()[0].Name

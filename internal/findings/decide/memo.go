@@ -59,7 +59,7 @@ func dependsOnlyOnImage(current *candorv1alpha1.Finding, in Input) bool {
 		return false
 	case !in.IsGoverned || in.Gap != nil || in.HasPodRevisions || len(in.Reports()) != 1:
 		return false
-	case in.Report.Content == findings.Content{} || in.isExpired() || in.isScanOutdated():
+	case in.Report.Content == findings.Content{} || in.isExpired() || in.isScanOutdated() || in.IsOver(in.Now):
 		return false
 	case current.Spec.History == nil || history.IsInFuture(current.Spec.History, in.Now):
 		return false

@@ -4,6 +4,7 @@
 package decide
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -55,6 +56,10 @@ type verdict struct {
 	entries findings.Evidence
 	// closeAs returns the outcome of an open ID that is not among the entries. If closeAs is nil, all IDs stay open.
 	closeAs func(id string) candorv1alpha1.Outcome
+	// fixed lists the IDs that were closed without a fix, and are now proven to be fixed.
+	fixed []string
+	// end is set if the workload has just ended.
+	end candorv1alpha1.EndReason
 	// isUnproven is true if the reports neither confirm nor refute some IDs. The grace period then runs.
 	isUnproven bool
 	// recheck is the time after which the verdict can change although its inputs do not, or zero.
@@ -81,6 +86,12 @@ func (s *step) judge() verdict {
 		return verdict{}
 	case !s.IsGoverned:
 		return closeAll(candorv1alpha1.OutcomeOutOfPolicy, "")
+	case s.IsOver(s.Now) && s.spec.WasResolved:
+		return closeAll(candorv1alpha1.OutcomeResolved, "")
+	case s.IsOver(s.Now) && !s.isPending(): // the reports about finished work open nothing
+		return verdict{}
+	case s.observed() == candorv1alpha1.OutcomeWorkloadGone && s.hasUsableReport():
+		return s.judgeReturn()
 	case s.hasSelectedEntries() && !s.isPending(): // there is no Finding, or it has ended
 		return s.takeEntries() // a new Finding, or a rollback that the scanner has reported on
 	case !s.isTracked():
@@ -89,8 +100,14 @@ func (s *step) judge() verdict {
 		return s.judgeResolved()
 	case s.observed() == candorv1alpha1.OutcomeWorkloadGone:
 		return s.judgeDeleted()
+	}
+
+	workload := s.readPresence()
+	switch end := workload.end(); {
+	case s.podsConfirm(end):
+		return endWorkload(end, s.ID)
 	case !s.hasUsableReport():
-		return s.judgeWithoutReport()
+		return s.judgeWithoutReport(workload)
 	default:
 		return s.judgeReports()
 	}
@@ -180,7 +197,12 @@ func (s *step) takeEntries() verdict {
 // closeByID closes a Finding without selected entries. It is Resolved only if all of its IDs are.
 func (s *step) closeByID() verdict {
 	v := verdict{action: mark, outcome: candorv1alpha1.OutcomeResolved, closeAs: s.outcomeOfID}
-	for _, item := range s.knownIDs() {
+	items := s.knownIDs()
+	if s.observed() == candorv1alpha1.OutcomeOutOfPolicy { // the pass of one rule does not end the exception for another
+		items = append(items, slices.DeleteFunc(listUnfixed(s.stored()), func(item history.Item) bool { return !s.isExcepted(item.ID) })...)
+	}
+
+	for _, item := range items {
 		switch outcome := s.outcomeOfID(item.ID); outcome {
 		case candorv1alpha1.OutcomeOutOfPolicy:
 			v.outcome = outcome
@@ -239,24 +261,20 @@ func (s *step) addOnly(gap *reader.Gap) verdict {
 
 // judgeWithoutReport decides about a Finding whose reports are missing or unusable. Scanners recreate their reports routinely, so a missing
 // report never resolves anything.
-func (s *step) judgeWithoutReport() verdict {
-	state := s.workloadState()
-	source := s.spec.Source
-	switch {
-	case state == reader.WorkloadGone:
-		return closeAll(candorv1alpha1.OutcomeWorkloadGone, "")
-	case s.isContainerStillInPods():
+func (s *step) judgeWithoutReport(workload presence) verdict {
+	if s.IsContainerRemoved && s.gap != nil { // a Pod still has the container
 		return verdict{action: mark, outcome: s.observed(), reason: s.gap.Message, isUnproven: true}
-	case s.isContainerRemoved():
-		return closeAll(candorv1alpha1.OutcomeWorkloadGone, fmt.Sprintf("Container %s was removed from %s %s.", source.Container, source.Kind, source.Name))
-	case state == reader.WorkloadUnknown && s.hasLostAllPods(): // such as a finished Workflow
-		return closeAll(candorv1alpha1.OutcomeWorkloadGone, fmt.Sprintf("%s %s has neither Pods nor reports.", source.Kind, source.Name))
 	}
+
 	v := wait
 	if s.isGraceOver() && s.observed() != candorv1alpha1.OutcomeStale {
 		v = stale("")
 	}
-	v.recheck = s.untilWorkloadCheck(state)
+
+	v.recheck = workload.untilCheck()
+	if s.Type.Scan != nil && s.Report == nil {
+		v.recheck = cmp.Or(v.recheck, scanRecheck)
+	}
 	return v
 }
 

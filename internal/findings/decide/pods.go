@@ -10,6 +10,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
@@ -33,6 +35,10 @@ func (s *step) checkPods(isProofNeeded bool) {
 	}
 	s.podsByDigest = map[string]string{}
 	s.running = sets.New[reader.RunningImage]()
+	if !s.CanHavePods() {
+		return
+	}
+
 	named, earlier := s.spec.Evidence.Artifact, s.EarlierImages(s.spec)
 	s.lookedUp(s.Lookup.VisitPods(func(pods []corev1.Pod) {
 		s.AddRunningPods(s.podsByDigest, pods)
@@ -110,7 +116,13 @@ func (s *step) canHaveOldPods() bool {
 	if digestOf(s.spec) == "" {
 		return false
 	}
-	return s.Report != nil || s.ID.Kind == "StatefulSet" || s.ID.Kind == "DaemonSet"
+	if s.Report != nil {
+		return true
+	}
+	if history.IsRun(s.spec) && s.Now.Sub(s.spec.History.ChangeTime.Time) > maxRecheck { // each start would read every deleted preview
+		return false
+	}
+	return s.ID.Kind == "StatefulSet" || s.ID.Kind == "DaemonSet"
 }
 
 // workloadState assumes that a workload with a report exists, because the report is deleted along with it.
@@ -123,53 +135,41 @@ func (s *step) workloadState() reader.WorkloadState {
 	return state
 }
 
-// isContainerStillInPods reports whether Pods have a container that was removed from all revisions that count.
-func (s *step) isContainerStillInPods() bool {
-	if !s.IsContainerRemoved {
-		return false
+// readPresence makes a request only for a workload that has no report and has not finished.
+func (s *step) readPresence() presence {
+	p := presence{
+		state:              reader.WorkloadExists,
+		isOver:             s.IsOver(s.Now),
+		isContainerRemoved: s.IsContainerRemoved,
+		isAboutPods:        isAboutPods(s.Type, s.spec),
+		hasReport:          s.Report != nil,
+		hasReportedPods:    s.HasPodRevisions,
+		hasRevisions:       s.HasRevisions(),
+		unprovenFor:        s.UnprovenFor,
+		grace:              s.Grace,
 	}
-	s.checkPods(needsProof)
-	return s.gap != nil
-}
-
-// isContainerRemoved waits for the grace period if a custom resource controls the Pods. Without a Pod template, a Pod that is being
-// replaced looks the same as a removed container.
-func (s *step) isContainerRemoved() bool {
-	if s.IsContainerRemoved {
-		return true
+	if !p.isOver {
+		p.state = s.workloadState()
 	}
-	return s.Report == nil && s.HasPodRevisions && s.isGraceOver() && s.runsNowhere()
+	return p
 }
 
-// hasLostAllPods reports whether a workload that controls its Pods directly has had no report for RolloutTime, and has no Pod.
-func (s *step) hasLostAllPods() bool {
-	return s.canLoseAllPods() && s.UnprovenFor >= min(RolloutTime, s.Grace) && s.runsNowhere()
-}
-
-func (s *step) canLoseAllPods() bool {
-	return s.ID.Container != "" && !s.HasRevisions() && !s.HasPodRevisions
-}
-
-func (s *step) runsNowhere() bool {
-	if s.ID.Container == "" || s.spec.Evidence == nil {
-		return false
-	}
-	s.checkPods(needsProof)
-	return len(s.podsByDigest) == 0
-}
-
-// untilWorkloadCheck returns the time until a workload without a report must be read again because no watch reports its end, or zero.
-func (s *step) untilWorkloadCheck(state reader.WorkloadState) time.Duration {
+// podsConfirm reports whether the Pods agree that the workload has ended for a reason. The result is false if the reason is empty.
+func (s *step) podsConfirm(reason candorv1alpha1.EndReason) bool {
 	switch {
-	case state == reader.WorkloadTerminating:
-		return shortRecheck
-	case s.Type.Scan != nil && s.Report == nil:
-		return scanRecheck
-	case state == reader.WorkloadUnknown && s.canLoseAllPods():
-		return max(RolloutTime-s.UnprovenFor, 0)
-	default:
-		return 0
+	case reason == "":
+		return false
+	case reason == candorv1alpha1.EndDeleted:
+		return true
+	case reason == candorv1alpha1.EndContainerRemoved && s.ID.Container == "":
+		return false
 	}
+
+	s.checkPods(needsProof)
+	if s.IsContainerRemoved { // a terminating Pod is no gap
+		return s.gap == nil
+	}
+	return len(s.podsByDigest) == 0
 }
 
 // untilProofCheck returns the time until an unproven Finding must be checked again.

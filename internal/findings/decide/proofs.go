@@ -38,6 +38,8 @@ func (p proof) record(id string) string {
 
 func (s *step) proofOf(id string) proof {
 	switch records := s.spec.Tracking.RuleProofs; {
+	case s.spec.Tracking.UnfixedRules != "" && strings.Contains(s.spec.Tracking.UnfixedRules, passOfPod.record(id)):
+		return passOfPod
 	case records == "" && !s.reportsPasses():
 		return absence
 	case records == "":
@@ -79,7 +81,11 @@ func (s *step) trackProofs(next *candorv1alpha1.FindingSpec, v verdict) {
 			records.Insert(p.record(e.ID))
 		}
 	}
-	next.Tracking.RuleProofs = strings.Join(sets.List(records)[:min(len(records), maxRuleProofs)], " ")
+	next.Tracking.RuleProofs = joinRecords(records)
+}
+
+func joinRecords(records sets.Set[string]) string {
+	return strings.Join(sets.List(records)[:min(len(records), maxRuleProofs)], " ")
 }
 
 // listFailuresOfWorkload returns the IDs that the workload itself or one of its revisions fails.

@@ -38,6 +38,7 @@ func TestWhenAFindingIsCheckedAgainWithoutAnEvent(t *testing.T) {
 	} {
 		c := newDeployment(t, "CVE-1")
 		c.state = test.state
+		c.finding.Spec.Source.Container = test.in.ID.Container
 		in := test.in
 		in.IsGoverned = true
 		in.Filter = selectHigh

@@ -42,6 +42,9 @@ func (s *step) apply(v verdict) (Result, error) {
 		s.trackPackages(&next.Spec, v)
 		trackScores(&next.Spec, v)
 		s.trackProofs(&next.Spec, v)
+		if !v.isUnproven {
+			trackFailedBy(&next.Spec, s.Type, s.HasOwnEntries())
+		}
 	}
 	s.trackImageIDs(&next.Spec, v)
 	verify.SetObserved(next, v.outcome)
@@ -63,6 +66,7 @@ func (s *step) apply(v verdict) (Result, error) {
 		}
 		result.Changes = s.setHistory(next, s.newScan(&next.Spec, v, suppressed.Remaining, whole != nil))
 		s.trackDigests(&next.Spec, v)
+		trackEnd(&next.Spec, s.spec, v.end, whole)
 		s.setSuppressedExploits(next, v, suppressed, whole)
 	}
 	if s.err != nil {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -104,6 +105,19 @@ func ClosedEntries(h *candorv1alpha1.History) []Item {
 		return nil
 	}
 	return ungroup(h.Closed)
+}
+
+// Unfixed returns the last record of each ID that is closed without a fix.
+func Unfixed(h *candorv1alpha1.History) []Item {
+	var unfixed []Item
+	seen := sets.New[string]()
+	for _, item := range slices.Concat(OpenEntries(h), ClosedEntries(h)) {
+		if !seen.Has(Key(item.ID)) && item.Outcome != "" && !item.IsFixed() {
+			unfixed = append(unfixed, item)
+		}
+		seen.Insert(Key(item.ID))
+	}
+	return unfixed
 }
 
 // Latest returns the items that a Finding's evidence stands for: the open ones, or else those that were closed last. If the Finding has no

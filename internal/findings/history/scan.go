@@ -36,6 +36,8 @@ type Scan struct {
 	Exploited, PreviousExploited []candorv1alpha1.ExploitedVulnerability
 	// Close returns an open item that is not among the entries, with its outcome. If Close is nil, all IDs stay open.
 	Close func(Item) Item
+	// Fixed lists the IDs that were closed without a fix, and that the scan proves to be fixed. It requires Close.
+	Fixed []string
 	// IsUnchanged, if set, reports whether the packages in which an ID was last reported still have the same versions.
 	IsUnchanged func(id string) bool
 	// DeployedTime, if set, returns the time of the deployment that has caused the scan, or the zero time for a rescan. It is called at most
@@ -118,7 +120,7 @@ func (s Scan) keepsSuppressed(item Item) bool {
 // be false even though Update would change nothing.
 func (s Scan) IsRecorded(h *candorv1alpha1.History, now time.Time) bool {
 	switch {
-	case h == nil || IsInFuture(h, now):
+	case h == nil || IsInFuture(h, now) || len(s.Fixed) > 0:
 		return false
 	case s.IsPresent && h.Digest == "":
 		return false

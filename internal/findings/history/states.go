@@ -164,6 +164,9 @@ func (u *update) remember(before, after Item) Item {
 
 	states = slices.DeleteFunc(states, func(state string) bool { return !u.isRetained(endOf(state)) })
 	if len(states) > maxStates {
+		states = omitRepeatedRun(states)
+	}
+	if len(states) > maxStates {
 		states = states[len(states)-maxStates-1:]
 		states[0] = formatTruncation(endOf(states[0]))
 	}

@@ -66,6 +66,9 @@ func Update(previous *candorv1alpha1.History, s Scan, now time.Time) Result {
 			u.close(u.remember(item, s.Close(item)))
 		}
 	}
+	for _, id := range s.Fixed {
+		u.fixClosed(Key(id))
+	}
 	for _, earlier := range []map[string]Item{recorded, u.reopened} {
 		for key, before := range earlier {
 			if after, isOpen := u.open[key]; isOpen {
@@ -75,7 +78,7 @@ func Update(previous *candorv1alpha1.History, s Scan, now time.Time) Result {
 	}
 	h := &candorv1alpha1.History{Digest: digest(u.open, s.Exploited), StartTime: u.now, ChangeTime: u.now}
 	if previous != nil {
-		if h.Digest == previous.Digest {
+		if h.Digest == previous.Digest && len(u.Fixed) == 0 {
 			return Result{History: previous}
 		}
 		h.StartTime, h.ReopenedAsNew = previous.StartTime, previous.ReopenedAsNew
@@ -381,6 +384,24 @@ func (u *update) suppress(item Item, isSuppressed bool) Item {
 	}
 	item.Suppressed, item.SuppressionTime = isSuppressed, u.now
 	return item
+}
+
+// fixClosed records the fix of an ID that was closed without one. The time in between becomes an earlier state.
+func (u *update) fixClosed(key string) {
+	i, wasClosed := u.lastClosed[key]
+	_, isOpen := u.open[key]
+	if !wasClosed || isOpen {
+		return
+	}
+	before := u.closed[i]
+	if before.Outcome == "" || before.IsFixed() {
+		return
+	}
+
+	fixed := u.scan.Close(u.remember(before, asOpen(before)))
+	fixed.Outcome = candorv1alpha1.OutcomeResolved
+	u.closed[i].Outcome = ""
+	u.close(fixed)
 }
 
 func (u *update) close(item Item) {

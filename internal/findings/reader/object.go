@@ -33,6 +33,9 @@ var ObjectFields = []string{
 	"metadata.deletionTimestamp", "spec.replicas", "spec.parallelism", "status.replicas", "status.active",
 }
 
+// JobFields lists the further paths that ObjectOf reads in a Job.
+var JobFields = []string{"status.conditions.type", "status.conditions.status", "status.conditions.lastTransitionTime"}
+
 // Ref identifies a resource within a namespace.
 type Ref struct{ Kind, Name string }
 
@@ -47,6 +50,8 @@ type Object struct {
 	// Number is the revision number, or zero if there is none.
 	Number  int
 	Created time.Time
+	// Finished is the time when a Job succeeded or failed, or zero.
+	Finished time.Time
 	// HasReplicas is true if the object has pods or is about to create them.
 	HasReplicas, IsTerminating bool
 	// IsScanRequest is true for a Job with which an ImageUpdate requests a scan. Such a Job belongs to no workload.
@@ -62,6 +67,9 @@ func ObjectOf(resource *unstructured.Unstructured) Object {
 	for _, path := range [][]string{{"spec", "replicas"}, {"status", "replicas"}, {"status", "active"}} {
 		count, _, _ := unstructured.NestedNumberAsFloat64(resource.Object, path...)
 		o.HasReplicas = o.HasReplicas || count > 0
+	}
+	if o.Kind == jobKind {
+		o.Finished = jobFinishTime(resource)
 	}
 	isOwnedByCandor := o.Owner.Kind == "ImageUpdate" || o.Owner.Kind == "ClusterSignalPolicy"
 	if o.Kind == jobKind && isOwnedByCandor && !o.HasReplicas {

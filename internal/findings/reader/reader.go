@@ -18,6 +18,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -31,6 +32,8 @@ type Cluster interface {
 	Owned(ctx context.Context, namespace string, owner Ref) ([]Object, error)
 	// PodController returns ControllerOf a pod. The boolean is false if the pod does not exist.
 	PodController(ctx context.Context, namespace, pod string) (Ref, bool, error)
+	// PodFinishTime returns the FinishTime of a pod, or the zero time if the pod does not exist.
+	PodFinishTime(ctx context.Context, namespace, pod string) (time.Time, error)
 	// Exists reports whether a workload of one of the findings.WorkloadKinds is known to exist.
 	Exists(ctx context.Context, namespace string, workload Ref) (bool, error)
 	// LacksContainer reports whether a resource's pod template is known not to have the container.
@@ -73,6 +76,8 @@ type View struct {
 	running []Ref
 	// controllers holds the workload and all of its revisions, mapped to whether they count.
 	controllers map[Ref]bool
+	// finished is the time when the workload stopped for good, or zero.
+	finished time.Time
 }
 
 // Gap is a reason why the absence of an entry from the reports does not prove that the problem was fixed.
@@ -246,13 +251,14 @@ func missingReport(reportType findings.ReportType, resource Ref) *Gap {
 	return &Gap{IsUnscanned: true, Message: fmt.Sprintf("%s has no usable %s. Check the scanner's log.", resource, reportType.Kind.Kind)}
 }
 
-// addPodReports adds the reports about the workload's pods.
+// addPodReports adds the reports about the workload's pods, and notes whether the workload has finished.
 func (r Reader) addPodReports(ctx context.Context, v *View, reportType findings.ReportType) error {
 	pods, err := r.Cluster.ReportedPods(ctx, reportType, v.id.Namespace, maps.Keys(v.controllers))
 	if err != nil {
 		return err
 	}
 	workload, first := Ref{v.id.Kind, v.id.Name}, len(v.parts)
+	var existing []string
 	for _, name := range pods {
 		pod := Ref{PodKind, name}
 		controller, exists, err := r.findPodOwner(ctx, v.id.Namespace, name)
@@ -269,6 +275,9 @@ func (r Reader) addPodReports(ctx context.Context, v *View, reportType findings.
 		if !belongs || pod == workload {
 			continue
 		}
+		if exists {
+			existing = append(existing, name)
+		}
 		v.HasPodRevisions = v.HasPodRevisions || counts && !reportType.IsCombined
 		if err := r.addReports(ctx, v, reportType, pod, counts); err != nil {
 			return err
@@ -276,7 +285,9 @@ func (r Reader) addPodReports(ctx context.Context, v *View, reportType findings.
 	}
 	// Pod names can be random, and must not decide which repository the Finding names.
 	slices.SortStableFunc(v.parts[first:], func(a, b findings.Report) int { return cmp.Compare(a.Artifact.Repository, b.Artifact.Repository) })
-	return nil
+
+	v.finished, err = r.readFinishTime(ctx, v, existing)
+	return err
 }
 
 func (r Reader) addReports(ctx context.Context, v *View, reportType findings.ReportType, resource Ref, counts bool) error {
@@ -357,6 +368,16 @@ func (v View) Unreported() []Ref {
 
 // HasRevisions reports whether the workload has ReplicaSets, Jobs or other revisions.
 func (v View) HasRevisions() bool { return len(v.controllers) > 1 }
+
+// CanHavePods is false if the workload is known not to exist.
+func (v View) CanHavePods() bool { return len(v.controllers) > 0 }
+
+// HasOwnEntries reports whether the resource itself has a problem, as opposed to its containers, pods and revisions.
+func (v View) HasOwnEntries() bool {
+	return slices.ContainsFunc(v.parts, func(r findings.Report) bool {
+		return r.Subject.Kind == v.id.Kind && !isAboutContainer(r) && len(r.Entries) > 0
+	})
+}
 
 // Reports returns the reports that Report is made of, oldest revision first.
 func (v View) Reports() []findings.Report { return v.parts }

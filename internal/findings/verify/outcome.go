@@ -52,6 +52,8 @@ func Next(state State, observed candorv1alpha1.Outcome) State {
 		state.Outcome = candorv1alpha1.OutcomeStillPresent
 	case observed == candorv1alpha1.OutcomeStale && state.Outcome == candorv1alpha1.OutcomeResolved:
 		state.Outcome, state.Previous = observed, state.Outcome
+	case observed == candorv1alpha1.OutcomeResolved: // a deleted workload can return with a fix
+		state.Outcome = observed
 	case !isPresent && !HasEnded(state.Outcome):
 		state.Outcome = observed
 	}

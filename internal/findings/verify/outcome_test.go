@@ -48,7 +48,7 @@ var transitions = map[candorv1alpha1.Outcome]map[candorv1alpha1.Outcome]verify.S
 		stale: {Outcome: stale, Previous: resolved},
 	},
 	workloadGone: {
-		stillPresent: {Outcome: recurred, TimesRecurred: 1}, resolved: {Outcome: workloadGone}, stale: {Outcome: workloadGone}, workloadGone: {Outcome: workloadGone},
+		stillPresent: {Outcome: recurred, TimesRecurred: 1}, resolved: {Outcome: resolved}, stale: {Outcome: workloadGone}, workloadGone: {Outcome: workloadGone},
 	},
 }
 
@@ -60,7 +60,7 @@ var reselectionOutcomes = map[candorv1alpha1.Outcome]map[candorv1alpha1.Outcome]
 	recurred:     {stillPresent: recurred, resolved: resolved, stale: stale, workloadGone: workloadGone},
 	stale:        {stillPresent: stillPresent, resolved: resolved, stale: stale, workloadGone: workloadGone},
 	resolved:     {stillPresent: stillPresent, resolved: resolved, stale: stale, workloadGone: resolved},
-	workloadGone: {stillPresent: stillPresent, resolved: workloadGone, stale: workloadGone, workloadGone: workloadGone},
+	workloadGone: {stillPresent: stillPresent, resolved: resolved, stale: workloadGone, workloadGone: workloadGone},
 }
 
 func describeOutcome(outcome candorv1alpha1.Outcome) string {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/workqueue"
 	clocktesting "k8s.io/utils/clock/testing"
@@ -65,10 +66,9 @@ func newLargeNamespace(t *testing.T) largeNamespace {
 
 // addPod adds a pod and a report with one failed rule, which has the pod's name.
 func (n largeNamespace) addPod(t *testing.T, owner findings.Identity, name string) {
-	pod := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{
+	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{
 		Namespace: "shop", Name: name, OwnerReferences: []metav1.OwnerReference{{Kind: owner.Kind, Name: owner.Name, Controller: new(true)}},
 	}}
-	pod.SetGroupVersionKind(findings.WorkloadKinds[reader.PodKind])
 	n.cache.Add(pod, pod)
 	full := builder.PolicyReport("shop", name, []any{builder.Result("kyverno", name, "", "fail", "high")}, builder.Scope("Pod", name))
 	report := n.Cluster.Pool.Add(n.reportType, full)

@@ -86,7 +86,7 @@ func (r *Reconciler) readInput(ctx context.Context, id findings.Identity, curren
 	if r.Cluster.IsStarting(id.Provider) || isWaitingForCatalog(in, current) {
 		return in, false, nil
 	}
-	in.View, err = reader.Reader{Cluster: r.Cluster}.Read(ctx, in.Type, id)
+	in.View, err = r.readView(ctx, in.Type, id, current)
 	if err != nil {
 		return in, false, err
 	}

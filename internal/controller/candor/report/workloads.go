@@ -49,6 +49,7 @@ func (r *Reconciler) followWorkloads(mgr manager.Manager) source.TypedFunc[findi
 			return err
 		}
 		err := follow(reader.PodKind, podFields, func(pod client.Object) {
+			r.Cluster.ForgetChangedPod(client.ObjectKeyFromObject(pod), hasFinished(pod.(*unstructured.Unstructured)))
 			r.enqueueForPod(ctx, pod.(*unstructured.Unstructured))
 			r.enqueueUnlessEnded(ctx, reader.PodKind, pod)
 			r.announcePodChange(pod.GetNamespace())
@@ -100,6 +101,7 @@ func (r *Reconciler) enqueueForPod(ctx context.Context, pod *unstructured.Unstru
 			logf.FromContext(ctx).Error(err, "Failed to find the workload for a pod")
 		}
 	}
+	_, isWatched := findings.WorkloadKinds[workload.Kind]
 	for _, f := range r.listFindingsNamed(ctx, pod.GetNamespace(), workload.Name) {
 		id := findings.IdentityOf(f)
 		_, isUnproven := r.unprovenSince.Load(id)
@@ -109,8 +111,15 @@ func (r *Reconciler) enqueueForPod(ctx context.Context, pod *unstructured.Unstru
 			r.queue.Add(id)
 		case isUnproven || verify.HasEnded(f.Spec.Observed):
 			r.queue.AddAfter(id, decide.LongRecheck)
+		case !isWatched && hasFinished(pod): // only its pods show the end of a custom resource
+			r.queue.Add(id)
 		}
 	}
+}
+
+func hasFinished(pod *unstructured.Unstructured) bool {
+	phase, _, _ := unstructured.NestedString(pod.Object, "status", "phase")
+	return phase == string(corev1.PodSucceeded) || phase == string(corev1.PodFailed)
 }
 
 func runsAnyOf(object *unstructured.Unstructured, container string, digests []string) bool {

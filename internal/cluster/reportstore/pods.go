@@ -1,0 +1,94 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package reportstore
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/fields"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/candor-dev/candor/internal/findings/reader"
+)
+
+// generatedPodName matches pod names with a random suffix. Unlike the names of StatefulSet pods, these names are never reused.
+var generatedPodName = regexp.MustCompile(`-[bcdfghjklmnpqrstvwxz2456789]{5}$`)
+
+// knownPod is what a Cluster remembers about a pod. It is zero for a pod that does not exist.
+type knownPod struct {
+	controller reader.Ref
+	finished   time.Time
+	exists     bool
+}
+
+func newKnownPod(pod *corev1.Pod) knownPod {
+	return knownPod{controller: reader.ControllerOf(pod), finished: reader.FinishTime(pod), exists: true}
+}
+
+// PodController implements reader.Cluster.
+func (c *Cluster) PodController(ctx context.Context, namespace, name string) (reader.Ref, bool, error) {
+	pod, err := c.readPod(ctx, namespace, name)
+	return pod.controller, pod.exists, err
+}
+
+// PodFinishTime implements reader.Cluster.
+func (c *Cluster) PodFinishTime(ctx context.Context, namespace, name string) (time.Time, error) {
+	pod, err := c.readPod(ctx, namespace, name)
+	return pod.finished, err
+}
+
+func (c *Cluster) readPod(ctx context.Context, namespace, name string) (knownPod, error) {
+	key := types.NamespacedName{Namespace: namespace, Name: name}
+	if cached, isKnown := c.lookups.Get(key); isKnown {
+		return cached.(knownPod), nil
+	}
+
+	var pod corev1.Pod
+	err := c.live.Get(ctx, key, &pod)
+	if client.IgnoreNotFound(err) != nil {
+		return knownPod{}, fmt.Errorf("reading pod %s: %w", key, err)
+	}
+
+	var known knownPod
+	if err == nil {
+		known = newKnownPod(&pod)
+	}
+	if known.exists || generatedPodName.MatchString(name) { // reports can refer to hundreds of deleted pods
+		c.lookups.Add(key, known, lookupTTL)
+	}
+	return known, nil
+}
+
+// IsPodCached reports whether PodController needs no request for a pod.
+func (c *Cluster) IsPodCached(namespace, name string) bool {
+	_, isKnown := c.lookups.Get(types.NamespacedName{Namespace: namespace, Name: name})
+	return isKnown
+}
+
+// ForgetChangedPod drops a pod from the cache if the pod has finished since it was read, or a new pod has the name of a finished one.
+func (c *Cluster) ForgetChangedPod(key types.NamespacedName, hasFinished bool) {
+	cached, isKnown := c.lookups.Get(key)
+	if !isKnown {
+		return
+	}
+	if hadFinished := !cached.(knownPod).finished.IsZero(); hadFinished != hasFinished {
+		c.lookups.Remove(key)
+	}
+}
+
+// LoadFinishedPods caches a namespace's finished pods with one list, instead of a request for each.
+func (c *Cluster) LoadFinishedPods(ctx context.Context, namespace string) error {
+	remember := func(pods []corev1.Pod) {
+		for i := range pods {
+			c.lookups.Add(client.ObjectKeyFromObject(&pods[i]), newKnownPod(&pods[i]), lookupTTL)
+		}
+	}
+	notRunning := fields.OneTermNotEqualSelector("status.phase", string(corev1.PodRunning))
+	return c.listPods(ctx, namespace, remember, client.MatchingFieldsSelector{Selector: notRunning})
+}

@@ -1,0 +1,56 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package decide
+
+import (
+	"cmp"
+	"fmt"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+)
+
+// endWorkload returns the verdict that ends a Finding without a fix.
+func endWorkload(reason candorv1alpha1.EndReason, id findings.Identity) verdict {
+	v := closeAll(candorv1alpha1.OutcomeWorkloadGone, "")
+	v.end = reason
+
+	switch reason {
+	case candorv1alpha1.EndContainerRemoved:
+		v.reason = fmt.Sprintf("Container %s was removed from %s %s.", id.Container, id.Kind, id.Name)
+	case candorv1alpha1.EndNoPods:
+		v.reason = fmt.Sprintf("%s %s has neither Pods nor reports.", id.Kind, id.Name)
+	case candorv1alpha1.EndFinished:
+		v.reason = fmt.Sprintf("%s %s finished more than 7 days ago.", id.Kind, id.Name)
+	}
+	return v
+}
+
+// trackEnd sets next.Tracking.End. The history must already have its new value. reason is empty unless the workload has just ended, and
+// whole is the Suppression of the whole Finding, or nil.
+func trackEnd(next, previous *candorv1alpha1.FindingSpec, reason candorv1alpha1.EndReason, whole *suppression.Rule) {
+	if next.History == previous.History { // such as a policy that selects an ended Finding again
+		next.Tracking.End.Reason = cmp.Or(reason, next.Tracking.End.Reason)
+	} else {
+		next.Tracking.End = candorv1alpha1.WorkloadEnd{Reason: reason}
+	}
+	if reason == "" {
+		return
+	}
+
+	end := &next.Tracking.End
+	wasOverlooked := reason == candorv1alpha1.EndNoPods && previous.Observed == candorv1alpha1.OutcomeStale
+	end.Late = end.Late || wasOverlooked || reason == candorv1alpha1.EndFinished
+	if next.History == previous.History || !history.IsRun(next) {
+		return
+	}
+
+	suppressedBy := ""
+	if whole != nil {
+		suppressedBy = whole.Reference()
+	}
+	end.RunDigest = history.RunDigest(next.History, suppressedBy)
+}
