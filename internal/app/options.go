@@ -245,7 +245,7 @@ func (o *Options) addFlags(fs *flag.FlagSet) {
 			"open Findings. The minimum is 1m. Set to 0 to keep both indefinitely.")
 	fs.IntVar(&o.MaxClosedFindings, "max-closed-findings", 1000,
 		"Number of resolved Findings to keep in each namespace, and separately of Stale and OutOfPolicy Findings. "+
-			"The oldest are deleted first. There is no limit if this flag or --finding-retention is 0.")
+			"Repeated runs are deleted first, and fixes last. If this flag or --finding-retention is 0, there is no limit, and all runs are kept.")
 	fs.StringVar(&o.CABundle, flagCABundle, "", "PEM file with additional CA certificates for LLM services, notification sinks, exploit data, image registries, Git servers, RHACS, Fleet Management and HTTP sources. Changes to the file apply without a restart.")
 	o.ClusterCertificates.addFlags(fs)
 	o.Models.addFlags(fs)

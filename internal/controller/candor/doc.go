@@ -9,7 +9,7 @@
 //   - report-selection (report): all providers at once. Starts and stops the watches on reports.
 //   - coverage (coveragecheck): a namespace. Is the source of the coverage provider's reports.
 //   - finding: a Finding. Writes Finding.status, creates Explanations, and deletes expired Findings.
-//   - finding-limit (finding): a namespace. Deletes the closed Findings that exceed --max-closed-findings, and writes
+//   - finding-limit (finding): a namespace. Deletes repeated runs and the closed Findings that exceed --max-closed-findings, and writes
 //     Finding.status.retention.evictedUntilTime.
 //   - explanation (explain): a slot for an LLM request. Writes Explanation.status and the OperatingPolicy's LLMPaused condition.
 //   - explanation-retention (explain): an Explanation. Writes status.findings, copies the status to an annotation and back after a restore,

@@ -151,9 +151,14 @@ func (s *simulation) compareExport(e pendingExport) {
 	must(0, export.WriteCSV(&text))
 	table := must(csv.NewReader(strings.NewReader(text.String())).ReadAll())
 	missing := sets.KeySet(e.rows)
+	var runs []row
 	for _, cells := range table[1:] {
 		cell := func(column string) string { return cells[slices.Index(table[0], column)] }
 		exported := parseRow(cell)
+		if strings.Contains(exported.workload, "/"+runPrefix) {
+			runs = append(runs, exported)
+			continue
+		}
 		if !missing.Has(exported) {
 			differ("has %v", exported)
 		}
@@ -170,6 +175,9 @@ func (s *simulation) compareExport(e pendingExport) {
 	}
 	for r := range missing {
 		differ("lacks %v", r)
+	}
+	if s.ci != nil {
+		s.ci.compareRuns(runs, e.period, differ)
 	}
 }
 

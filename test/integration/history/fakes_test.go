@@ -11,6 +11,7 @@ import (
 	"reflect"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -43,6 +44,9 @@ func (s objects) Get(_ context.Context, key client.ObjectKey, o client.Object, _
 		return s.getWorkload(key, o)
 	}
 	stored, exists := s[reflect.TypeOf(o).Elem()][key.String()]
+	if _, isPod := o.(*corev1.Pod); isPod && !exists { // a Pod that is a workload
+		return s.getWorkload(key, o)
+	}
 	if !exists {
 		return apierrors.NewNotFound(schema.GroupResource{}, key.Name)
 	}
@@ -77,6 +81,22 @@ func (s objects) List(_ context.Context, list client.ObjectList, options ...clie
 		}
 	}
 	return meta.SetList(list, items)
+}
+
+// countingReader counts the requests that bypass the manager's cache.
+type countingReader struct {
+	objects
+	count *int
+}
+
+func (r countingReader) Get(ctx context.Context, key client.ObjectKey, o client.Object, _ ...client.GetOption) error {
+	*r.count++
+	return r.objects.Get(ctx, key, o)
+}
+
+func (r countingReader) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
+	*r.count++
+	return r.objects.List(ctx, list, options...)
 }
 
 // apiServer is a client.Client that reads from a cache like the manager's. The fake client of controller-runtime is too slow for the
@@ -235,10 +255,10 @@ func (c informers) GetInformer(_ context.Context, o client.Object, _ ...ctrlcach
 	return informer{items: c.byKind[o.GetObjectKind().GroupVersionKind().Kind]}, nil
 }
 
-type servingGate struct{ cache informers }
+type servingGate struct{ reports index }
 
 func (g servingGate) Indexer() toolscache.Indexer {
-	return informer{items: g.cache.byKind["VulnerabilityReport"]}.GetIndexer()
+	return informer{items: g.reports}.GetIndexer()
 }
 
 func (servingGate) State() crdgate.State                { return crdgate.State{Phase: crdgate.Serving} }

@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/cluster/cache"
 	"github.com/candor-dev/candor/internal/cluster/llmsettings"
 	"github.com/candor-dev/candor/internal/cluster/reportstore"
 	"github.com/candor-dev/candor/internal/controller/candor/explain"
@@ -25,6 +26,7 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/notification"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
 	"github.com/candor-dev/candor/internal/egress/netguard"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
@@ -37,26 +39,32 @@ var errCrashed = errors.New("the manager has crashed")
 type manager struct {
 	reports       *report.Reconciler
 	findings      reconcile.Reconciler
+	limit         *finding.LimitReconciler
 	notifications *notification.Reconciler
 	queue         []task
 	started       time.Time
 	hasCrashed    bool
 }
 
-// task is a queued reconciliation. Its key is a *workload, the client.ObjectKey of a Finding, or a *sink.
+// task is a queued reconciliation. Its key is a *workload, the findings.Identity of a run, the client.ObjectKey of a Finding, the
+// name of a namespace, or a *sink.
 type task struct {
 	key any
 	due time.Time
 }
 
 func (s *simulation) startManager() {
-	providers := &reportstore.Providers{ReportTypes: provider.ReportTypes(), Sources: map[string]reportstore.Source{"trivy": servingGate{s.informers}}}
+	providers := &reportstore.Providers{ReportTypes: provider.ReportTypes(), Sources: map[string]reportstore.Source{
+		"trivy":        servingGate{s.informers.byKind["VulnerabilityReport"]},
+		"trivy/config": servingGate{s.informers.byKind["ConfigAuditReport"]},
+	}}
 	providers.Pool = s.reports
-	cluster, recorder := reportstore.NewCluster(providers, s.informers, s.api.stored, s.clock), &events.FakeRecorder{}
+	live := countingReader{s.api.stored, &s.reads}
+	cluster, recorder := reportstore.NewCluster(providers, s.informers, live, s.clock), &events.FakeRecorder{}
 	s.manager = &manager{
 		started: s.clock.Now(),
 		reports: &report.Reconciler{
-			Client: s.api, APIReader: s.api.stored, Cluster: cluster, Clock: s.clock, Exploits: &s.exploits, Grace: day, Metrics: s.metrics,
+			Client: s.api, APIReader: live, Cluster: cluster, Clock: s.clock, Exploits: &s.exploits, Grace: day, Metrics: s.metrics,
 			Retention: s.retention,
 		},
 		findings: reconcile.AsReconciler(s.api, &lifecycle.Reconciler[*candorv1alpha1.Finding]{
@@ -66,13 +74,17 @@ func (s *simulation) startManager() {
 				Explanations: &explain.Requester{Client: s.api, Models: &llmsettings.Models{}, Clock: s.clock},
 			},
 		}),
+		limit: &finding.LimitReconciler{Client: s.api, Clock: s.clock, MaxClosed: s.maxClosed, Retention: s.retention},
 		notifications: &notification.Reconciler{
-			Client: s.api, APIReader: s.api.stored, Reports: cluster, Exploits: &s.exploits, Recorder: recorder, Clock: s.clock,
+			Client: s.api, APIReader: live, Reports: cluster, Exploits: &s.exploits, Recorder: recorder, Clock: s.clock,
 			Metrics: s.metrics, GroupingDelay: groupingDelay, DigestInterval: day,
 			Sinks: &notification.SinkClient{HTTP: &http.Client{Transport: s}, Guard: &netguard.Guard{}, Clock: s.clock, Timeout: time.Hour},
 		},
 	}
 	s.markProvidersAvailable()
+	for _, f := range must(cache.ListFindings(s.t.Context(), s.api, ciNamespace)) {
+		s.enqueueForCI(f, false)
+	}
 }
 
 // markProvidersAvailable stands in for the controller that writes the status of policies.
@@ -118,7 +130,10 @@ func (s *simulation) enqueue(key any, delay time.Duration) {
 }
 
 func (s *simulation) enqueueAffected(o client.Object, isStatus bool) {
-	_, isFinding := o.(*candorv1alpha1.Finding)
+	f, isFinding := o.(*candorv1alpha1.Finding)
+	if isFinding {
+		s.enqueueForCI(f, isStatus)
+	}
 	concerns := func(namespace string) bool {
 		return namespace == "" || o.GetNamespace() == "" || namespace == o.GetNamespace()
 	}
@@ -189,6 +204,10 @@ func (s *simulation) reconcile(ctx context.Context, key any) {
 		if result, err = s.manager.reports.Reconcile(ctx, key.identity()); err == nil {
 			s.observe(key)
 		}
+	case findings.Identity:
+		result, err = s.manager.reports.Reconcile(ctx, key)
+	case string:
+		result, err = s.manager.limit.Reconcile(ctx, reconcile.Request{NamespacedName: client.ObjectKey{Namespace: key}})
 	case client.ObjectKey:
 		result, err = s.manager.findings.Reconcile(ctx, reconcile.Request{NamespacedName: key})
 	case *sink:

@@ -123,6 +123,10 @@ type simulation struct {
 
 	// retention is the manager's --finding-retention.
 	retention time.Duration
+	// maxClosed is its --max-closed-findings, and reads the number of its reads from the API server.
+	maxClosed, reads int
+	// ci is nil in a cluster that has only applications.
+	ci *ciSystem
 	// audit is nil unless each month is exported.
 	audit *audit
 
@@ -197,10 +201,12 @@ func simulate(t *testing.T, seed uint64, days int) *simulation {
 func newSimulation(t *testing.T, seed uint64) *simulation {
 	s := &simulation{
 		t: t, random: rand.New(rand.NewPCG(seed, 0)), clock: clocktesting.NewFakeClock(time.Date(2026, time.January, 1, 3, 0, 0, 0, time.UTC)),
-		informers: informers{byKind: map[string]index{"Deployment": {}, "ReplicaSet": {}, "Job": {}, "VulnerabilityReport": {}}},
-		metrics:   metrics.NewMetrics(nil), latestVersion: 1, kev: map[string]time.Time{}, fixed: map[candorv1alpha1.Severity]fixTimes{},
+		informers: informers{byKind: map[string]index{
+			"Deployment": {}, "ReplicaSet": {}, "Job": {}, "VulnerabilityReport": {}, "ConfigAuditReport": {},
+		}},
+		metrics: metrics.NewMetrics(nil), latestVersion: 1, kev: map[string]time.Time{}, fixed: map[candorv1alpha1.Severity]fixTimes{},
 		reports: pool.New(1 << 30), counts: map[string]int{}, transcript: sha256.New(), log: map[string][]string{},
-		retention: history.DefaultRetention,
+		retention: history.DefaultRetention, maxClosed: 1000,
 	}
 	s.api = &apiServer{stored: objects{}, cached: objects{}, beforeWrite: s.beforeWrite, afterWrite: s.enqueueAffected}
 	operatingPolicy := &candorv1alpha1.OperatingPolicy{}

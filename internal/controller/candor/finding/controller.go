@@ -126,7 +126,7 @@ func (r *Reconciler) Sync(ctx context.Context, f *candorv1alpha1.Finding) (lifec
 	f.Status.Retention = history.NextRetention(previous, r.Retention, now)
 	var expiration time.Time
 	if isManaged && expires(f, r.Retention) {
-		if expiration = f.Status.LastChangeTime.Add(r.Retention); !expiration.After(now) {
+		if expiration = keptSince(f).Add(r.Retention); !expiration.After(now) {
 			return r.deleteFinding(ctx, f)
 		}
 	}

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -31,13 +33,17 @@ import (
 const (
 	// minEndedRetention is how long a Finding whose problem has ended is kept despite the limit, so that the sinks can be notified.
 	minEndedRetention = time.Hour
+	// repeatRetention is how long a repeated run is kept below the limit, so that the daily messages include it. While a sink fails, it is
+	// kept for outageRetention.
+	repeatRetention = 24 * time.Hour
+	outageRetention = 7 * 24 * time.Hour
 	// limitDelay is how long closed Findings can accumulate between two checks of a namespace.
 	limitDelay = time.Minute
 	// maxDeletions is the number of deletions after which another namespace gets its turn.
 	maxDeletions = 100
 )
 
-// LimitReconciler deletes the oldest closed Findings of a namespace that has too many.
+// LimitReconciler deletes the Findings of repeated runs, and other closed Findings if a namespace has too many.
 type LimitReconciler struct {
 	Client client.Client
 	Clock  clock.PassiveClock
@@ -49,16 +55,22 @@ type LimitReconciler struct {
 
 // Reconcile enforces the limit in the request's namespace.
 func (r *LimitReconciler) Reconcile(ctx context.Context, request reconcile.Request) (ctrl.Result, error) {
-	findings, err := cache.ListFindings(ctx, r.Client, request.Namespace)
+	list, err := cache.ListFindings(ctx, r.Client, request.Namespace)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	excess, wait := selectExcess(findings, r.MaxClosed, r.Clock.Now())
-	if len(excess) > maxDeletions {
-		excess, wait = excess[:maxDeletions], time.Millisecond
+	policies, err := cache.ListPolicies(ctx, r.Client, findings.Identity{Namespace: request.Namespace})
+	if err != nil {
+		return ctrl.Result{}, client.IgnoreNotFound(err) // the namespace was deleted
 	}
 
-	err = r.recordEviction(ctx, findings, excess)
+	retention := repeatRetention
+	if slices.ContainsFunc(policies, hasFailingSink) {
+		retention = outageRetention
+	}
+	deleted := selectExcess(list, r.MaxClosed, retention, r.Clock.Now()).first(maxDeletions)
+
+	err = r.recordEviction(ctx, list, deleted)
 	if apierrors.IsConflict(err) {
 		return ctrl.Result{RequeueAfter: time.Second}, nil
 	}
@@ -66,7 +78,8 @@ func (r *LimitReconciler) Reconcile(ctx context.Context, request reconcile.Reque
 		return ctrl.Result{}, fmt.Errorf("recording the deletion of Findings in namespace %s: %w", request.Namespace, err)
 	}
 
-	for _, f := range excess {
+	wait := deleted.wait
+	for _, f := range deleted.all() {
 		err := r.Client.Delete(ctx, f.DeepCopy(), client.Preconditions{UID: &f.UID, ResourceVersion: &f.ResourceVersion})
 		if apierrors.IsConflict(err) {
 			wait = lifecycle.Earliest(wait, limitDelay)
@@ -77,15 +90,21 @@ func (r *LimitReconciler) Reconcile(ctx context.Context, request reconcile.Reque
 	return ctrl.Result{RequeueAfter: wait}, nil
 }
 
+func hasFailingSink(p candorv1alpha1.SignalPolicy) bool {
+	return slices.ContainsFunc(p.Status.Sinks, func(sink candorv1alpha1.SinkStatus) bool {
+		return meta.IsStatusConditionFalse(sink.Conditions, candorv1alpha1.ConditionReady)
+	})
+}
+
 // recordEviction sets status.retention.evictedUntilTime in the remaining Finding that has changed last. That Finding is kept for as long as
 // the excess would have been, unless a later eviction replaces the record.
-func (r *LimitReconciler) recordEviction(ctx context.Context, all, excess []*candorv1alpha1.Finding) error {
-	remaining := slices.DeleteFunc(slices.Clone(all), func(f *candorv1alpha1.Finding) bool { return slices.Contains(excess, f) })
-	if len(excess) == 0 || len(remaining) == 0 {
+func (r *LimitReconciler) recordEviction(ctx context.Context, all []*candorv1alpha1.Finding, deleted excess) error {
+	until := lostUntil(deleted, r.Clock.Now())
+	remaining := slices.DeleteFunc(slices.Clone(all), sets.New(deleted.all()...).Has)
+	if until.IsZero() || len(remaining) == 0 {
 		return nil
 	}
 
-	until := lostUntil(excess, r.Clock.Now())
 	newest := slices.MaxFunc(remaining, compareLastChange)
 	retention := history.NextRetention(&newest.Status, r.Retention, r.Clock.Now())
 	if !until.After(retention.EvictedUntilTime.Time) {
@@ -94,33 +113,6 @@ func (r *LimitReconciler) recordEviction(ctx context.Context, all, excess []*can
 
 	retention.EvictedUntilTime = until
 	return lifecycle.StoreIntent(ctx, r.Client, newest.DeepCopy(), func(f *candorv1alpha1.Finding) { f.Status.Retention = retention })
-}
-
-func compareLastChange(a, b *candorv1alpha1.Finding) int {
-	return a.Status.LastChangeTime.Compare(b.Status.LastChangeTime.Time)
-}
-
-// selectExcess returns the Findings to delete now, and the time until more can be deleted. That time is zero if the limit is then met.
-func selectExcess(list []*candorv1alpha1.Finding, limit int, now time.Time) (excess []*candorv1alpha1.Finding, wait time.Duration) {
-	byRetention := map[time.Duration][]*candorv1alpha1.Finding{}
-	for _, f := range list {
-		if retention := minRetention(f); retention > 0 {
-			byRetention[retention] = append(byRetention[retention], f)
-		}
-	}
-	for retention, closed := range byRetention {
-		slices.SortFunc(closed, compareLastChange)
-		for _, f := range closed[:max(len(closed)-limit, 0)] {
-			if remaining := f.Status.LastChangeTime.Add(retention).Sub(now); remaining > 0 {
-				wait = lifecycle.Earliest(wait, max(remaining, limitDelay))
-				break
-			}
-			if findings.IsManaged(f) {
-				excess = append(excess, f)
-			}
-		}
-	}
-	return excess, wait
 }
 
 // minRetention returns how long a closed Finding is kept despite the limit. It returns zero if the limit does not apply to f.

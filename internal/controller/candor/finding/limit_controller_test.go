@@ -37,9 +37,10 @@ func TestOneClosedFindingAMinuteIsBounded(t *testing.T) {
 				f.Name, list[i] = findings.IdentityOf(f).FindingName(), f
 			}
 			g := NewWithT(t)
-			excess, wait := selectExcess(list, test.limit, now)
+			selected := selectExcess(list, test.limit, repeatRetention, now)
+			excess := selected.losses
 			g.Expect(len(list) - len(excess)).To(Equal(test.kept))
-			isRechecked := wait > 0
+			isRechecked := selected.wait > 0
 			g.Expect(isRechecked).To(Equal(len(excess) > 0 && test.kept > test.limit))
 			for _, f := range excess {
 				g.Expect(now.Sub(f.Status.LastChangeTime.Time).Minutes()).To(BeNumerically(">=", test.kept))

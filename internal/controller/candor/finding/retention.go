@@ -36,10 +36,39 @@ func awaitsScan(f *candorv1alpha1.Finding) bool {
 	return isStale && hasOpenIDs && provider.ClassOf(f.Spec.Source.Provider) == findings.ClassVulnerability
 }
 
-// lostUntil returns the time up to which the records are incomplete without some Findings. The list must not be empty.
-func lostUntil(deleted []*candorv1alpha1.Finding, now time.Time) metav1.Time {
-	if slices.ContainsFunc(deleted, awaitsScan) {
+// lastChange returns the time from which a closed Finding's retention runs. A late fix can leave the status as it is.
+func lastChange(f *candorv1alpha1.Finding) time.Time {
+	if fixTime := history.LastFixTime(f.Spec.History); fixTime.After(f.Status.LastChangeTime.Time) {
+		return fixTime
+	}
+	return f.Status.LastChangeTime.Time
+}
+
+// keptSince is like lastChange, but keeps the record of an eviction for as long as the evicted Findings would have been kept.
+func keptSince(f *candorv1alpha1.Finding) time.Time {
+	if r := f.Status.Retention; r != nil && r.EvictedUntilTime.After(lastChange(f)) {
+		return r.EvictedUntilTime.Time
+	}
+	return lastChange(f)
+}
+
+func compareLastChange(a, b *candorv1alpha1.Finding) int { return lastChange(a).Compare(lastChange(b)) }
+
+// lostUntil returns the time up to which the records are incomplete without some Findings, or the zero time. Any of them can be the one
+// that records an earlier loss.
+func lostUntil(deleted excess, now time.Time) metav1.Time {
+	if slices.ContainsFunc(deleted.losses, awaitsScan) {
 		return metav1.NewTime(now.Truncate(time.Second))
 	}
-	return slices.MaxFunc(deleted, compareLastChange).Status.LastChangeTime
+
+	times := []time.Time{{}}
+	for _, f := range deleted.losses {
+		times = append(times, lastChange(f))
+	}
+	for _, f := range deleted.all() {
+		if f.Status.Retention != nil {
+			times = append(times, f.Status.Retention.EvictedUntilTime.Time)
+		}
+	}
+	return metav1.NewTime(slices.MaxFunc(times, time.Time.Compare))
 }

@@ -39,7 +39,7 @@ func TestVulnerabilitiesThatAwaitAScanOutlastTheDefaultRetention(t *testing.T) {
 			g.Expect(expires(f, time.Hour)).To(BeTrue())
 			g.Expect(expires(f, 0)).To(BeFalse())
 
-			isTodayComplete := now.After(lostUntil([]*candorv1alpha1.Finding{f}, now).Time)
+			isTodayComplete := now.After(lostUntil(excess{losses: []*candorv1alpha1.Finding{f}}, now).Time)
 			g.Expect(isTodayComplete).To(Equal(test.hasEnded))
 		})
 	}
