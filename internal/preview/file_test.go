@@ -66,6 +66,7 @@ func TestAnUnusableFileIsAnErrorWithItsCause(t *testing.T) {
 		{`{"items": [], "metadata": {"continue": "next"}}`, "one page"},
 		{`{"kind": "VulnerabilityReport"}`, "metadata.namespace"},
 		{asJSON(newReport("web", "1.0", "not an entry")), "no report is usable"},
+		{`{"report": {"vulnerabilities": [` + strings.Repeat("0,", 4*maxValues), "500,000 values"},
 		{strings.Repeat("x", maxResourceBytes+1<<20), "larger than"},
 	} {
 		NewWithT(t).Expect(planFile(t, c.content, Catalog{})).Error().To(MatchError(ContainSubstring(c.cause)))
@@ -87,7 +88,7 @@ func TestTheOutputOfAnotherScannerIsRefusedWithThePrerequisite(t *testing.T) {
 func TestYAMLThatWouldExhaustTheMemoryIsRefused(t *testing.T) {
 	for name, content := range map[string]string{
 		"a long value":            "a: " + strings.Repeat("x", maxYAMLBytes),
-		"many values":             "a: [" + strings.Repeat("1,", maxYAMLValues) + "]",
+		"many values":             "a: [" + strings.Repeat("1,", maxValues) + "]",
 		"aliases of a long value": "a: &a " + strings.Repeat("x", 1<<16) + "\nb: [" + strings.Repeat("*a,", 64) + "]",
 		"aliases of many values":  "a: &a [" + strings.Repeat("[],", 1000) + "]\nb: [" + strings.Repeat("*a,", 500) + "]",
 		"an anchor within itself": "a: &a [*a, *a]",

@@ -22,6 +22,8 @@ import (
 const (
 	// maxResourceBytes is several times the size of the largest resource that etcd stores by default, because kubectl adds indentation.
 	maxResourceBytes = 32 << 20
+	// maxValues is several times the number of values in such a resource. Even an empty value can take hundreds of bytes in memory.
+	maxValues = 500_000
 	// sniffBytes is the number of bytes at the start of a file that determine its format.
 	sniffBytes = 512
 )
@@ -29,7 +31,7 @@ const (
 var (
 	errCutOff      = errors.New("the file is cut off")
 	errOtherFormat = errors.New("the file does not consist of Kubernetes resources in JSON or YAML")
-	errTooLarge    = fmt.Errorf("a resource in the file is larger than %d MiB", maxResourceBytes>>20)
+	errTooLarge    = fmt.Errorf("a resource in the file is larger than %d MiB, or has more than about 500,000 values", maxResourceBytes>>20)
 )
 
 // resourceStream holds one resource in memory at a time, because the reports of a large cluster take gigabytes.
@@ -37,9 +39,13 @@ type resourceStream struct {
 	text   io.Reader
 	fields sparse.Fields
 	visit  func(*unstructured.Unstructured) error
-	// pending is the number of bytes that were read since the last resource.
-	pending int
+	// pending measures the text that was read since the last resource.
+	pending resourceSize
 }
+
+type resourceSize struct{ bytes, values int }
+
+func (s resourceSize) exceeds(maxBytes int) bool { return s.bytes > maxBytes || s.values > maxValues }
 
 // readResources calls visit with some fields of each resource in a JSON or YAML file. The file can have lists and single resources.
 func readResources(content io.Reader, fields sparse.Fields, visit func(*unstructured.Unstructured) error) error {
@@ -67,11 +73,12 @@ func readResources(content io.Reader, fields sparse.Fields, visit func(*unstruct
 
 // Read implements io.Reader, and limits the size of a resource.
 func (s *resourceStream) Read(p []byte) (int, error) {
-	if s.pending > maxResourceBytes {
+	if s.pending.exceeds(maxResourceBytes) {
 		return 0, errTooLarge
 	}
 	n, err := s.text.Read(p)
-	s.pending += n
+	s.pending.bytes += n
+	s.pending.values += bytes.Count(p[:n], []byte(","))
 	return n, err
 }
 
@@ -159,6 +166,6 @@ func (s *resourceStream) readResource(d *jsontext.Decoder) error {
 		return errOtherFormat
 	}
 
-	s.pending = 0
+	s.pending = resourceSize{}
 	return s.visit(&unstructured.Unstructured{Object: object})
 }

@@ -11,18 +11,15 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-const (
-	// maxYAMLBytes is about twice the YAML of the largest resource that etcd stores by default.
-	maxYAMLBytes = 4 << 20
-	// maxYAMLValues is several times the number of values in such a resource. The parser needs hundreds of bytes even for an empty value.
-	maxYAMLValues = 500_000
-)
+// maxYAMLBytes is about twice the YAML of the largest resource that etcd stores by default.
+const maxYAMLBytes = 4 << 20
 
 var errYAMLTooLarge = fmt.Errorf("a resource in YAML is limited to %d MiB and about 500,000 values, with its aliases expanded", maxYAMLBytes>>20)
 
 // convertYAML returns the JSON for a YAML document, or errYAMLTooLarge before it has used much memory.
 func convertYAML(text []byte) ([]byte, error) {
-	if (yamlSize{len(text), countSeparators(text)}).isTooLarge() {
+	size := resourceSize{bytes: len(text), values: countSeparators(text)}
+	if size.exceeds(maxYAMLBytes) {
 		return nil, errYAMLTooLarge
 	}
 
@@ -31,17 +28,13 @@ func convertYAML(text []byte) ([]byte, error) {
 		if err := yamlv3.Unmarshal(text, &document); err != nil {
 			return nil, err
 		}
-		if measureExpanded(&document).isTooLarge() {
+		if measureExpanded(&document).exceeds(maxYAMLBytes) {
 			return nil, errYAMLTooLarge
 		}
 	}
 
 	return yaml.YAMLToJSONStrict(text) // a repeated key means that two documents were joined without a marker
 }
-
-type yamlSize struct{ bytes, values int }
-
-func (s yamlSize) isTooLarge() bool { return s.bytes > maxYAMLBytes || s.values > maxYAMLValues }
 
 // countSeparators estimates the number of values without parsing them. Each item and each field needs one of these characters.
 func countSeparators(text []byte) int {
@@ -53,10 +46,10 @@ func countSeparators(text []byte) int {
 }
 
 // measureExpanded stops at the limit, so it also ends if an anchor contains itself.
-func measureExpanded(document *yamlv3.Node) yamlSize {
-	var size yamlSize
+func measureExpanded(document *yamlv3.Node) resourceSize {
+	var size resourceSize
 	pending := []*yamlv3.Node{document}
-	for len(pending) > 0 && !size.isTooLarge() {
+	for len(pending) > 0 && !size.exceeds(maxYAMLBytes) {
 		node := pending[0]
 		if node.Kind == yamlv3.AliasNode {
 			node = node.Alias
